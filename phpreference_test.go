@@ -36,7 +36,11 @@ func TestReferenceOfPHP(t *testing.T) {
 	}
 
 	want, declared := phpReferenceHead, 0
-	for _, section := range [][2]string{{"Functions", "pogo"}, {"Functions for locks and values", "pogo-locks"}} {
+	for _, section := range [][2]string{
+		{"Functions", "pogo"},
+		{"Functions for many short jobs", "pogo-batches"},
+		{"Functions for locks and values", "pogo-locks"},
+	} {
 		stubs := read("php/stubs/" + section[1] + ".php")
 		want += "## " + section[0] + "\n\n" + phpDocAsMarkdown(phpFileComment.FindStringSubmatch(stubs)[1]) +
 			phpDeclarationsAsMarkdown(stubs)

@@ -1,11 +1,7 @@
 package workers
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"fmt"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -21,12 +17,13 @@ import (
 type runner struct {
 	conn       *link.Conn
 	worker     string
-	waiting    bool       // in Next or Wait
-	limit      *waitLimit // of its last call; nil: that was Next
-	running    *attempt   // nil between attempts
-	jobs       int        // attempts that it began
-	quick      bool       // its last handler came back to Next right after it had settled
-	almostFree bool       // it is quick and its handler is settling, so it counts as free
+	waiting    bool          // in Next or Wait
+	limit      *waitLimit    // of its last call; nil: that was Next
+	running    *attempt      // nil between attempts
+	jobs       int           // attempts that it began
+	quick      bool          // its last handler came back to Next right after it had settled
+	almostFree bool          // it is quick and its handler is settling, so it counts as free
+	usual      time.Duration // moving average of the time that its attempts take
 	// Set if this runner stands for a call of pogo_queue_reserve, or for the delivery that the call got.
 	reserver *reserver
 
@@ -40,6 +37,9 @@ type runner struct {
 type attempt struct {
 	delivery    queue.Delivery
 	runner      *runner
+	began       time.Time
+	ahead       bool          // its script need not wait for its ack; never changes
+	acked       bool          // and has not
 	timer       clock.Timer   // interrupts it at the job's time-out
 	stuck       clock.Timer   // after an interrupt: kills its process if it has not ended
 	settled     time.Time     // when its handler began to settle it; zero: not yet
@@ -67,49 +67,14 @@ func lostBy(e hosts.Exit) (command.Cause, string) {
 	return command.Crashed, reason
 }
 
-// message is what the worker's closure gets, as JSON.
-type message struct {
-	ID       string `json:"id"`
-	Queue    string `json:"queue"`
-	Payload  string `json:"payload"`
-	Attempts uint64 `json:"attempts"`
-	Job      string `json:"job"`
-	Retried  bool   `json:"retried,omitempty"`
-	Group    string `json:"group,omitempty"`
-}
-
-// encodeDelivery returns the body of Next's answer. It fails with link.ErrTooLong.
-func encodeDelivery(d *queue.Delivery) ([]byte, error) {
-	if strings.HasPrefix(d.Queue, command.RunQueues) { // for the extension itself: call_for_run in phpext/ext/worker.c
-		return link.AppendDelivery(nil, d.Lease, fmt.Appendf(nil, "%s %s", d.ID(), d.Payload)), nil
-	}
-
-	var b bytes.Buffer
-	b.Grow(256 + len(d.Payload) + len(d.Payload)/8)
-	b.Write(link.AppendDelivery(nil, d.Lease, nil))
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false) // escaping turns one byte into six
-	m := message{d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String(), d.Retried, d.Group}
-	if err := e.Encode(m); err != nil {
-		return nil, fmt.Errorf("the message of a job: %w", err)
-	}
-
-	body := bytes.TrimSuffix(b.Bytes(), []byte{'\n'})
-	if len(body)+4 > link.MaxFrame {
-		return nil, fmt.Errorf("the payload of %d bytes takes %d as JSON, more than a message may have: %w",
-			len(d.Payload), len(body), link.ErrTooLong)
-	}
-	return body, nil
-}
-
 // begin makes r run d. mu is held.
 func (rs *Runners) begin(r *runner, d queue.Delivery) *attempt {
-	a := &attempt{delivery: d, runner: r}
+	a := &attempt{delivery: d, runner: r, began: rs.cfg.Clock.Now()}
+	a.ahead = rs.mayOweLocked(a)
 	r.waiting, r.running = false, a
 	r.jobs++
 	rs.offerLocked(a)
 	rs.attempts[d.Lease] = a
-	delete(rs.pending, d.Lease)
 	rs.handled[d.Lease] = struct{}{}
 	if r.reserver != nil {
 		r.reserver.took(a)
@@ -119,66 +84,26 @@ func (rs *Runners) begin(r *runner, d queue.Delivery) *attempt {
 	return a
 }
 
-// deliver hands the attempt's message to its runner and starts its time-out.
-func (rs *Runners) deliver(a *attempt) {
-	if a.runner.execute != nil {
-		rs.timeOutIn(a, a.delivery.Timeout, a.delivery.Timeout)
-		rs.wg.Go(func() { a.runner.execute(a) }) // ended with the program, by its time-out or by InterruptAll
-		return
-	}
-
-	body, err := encodeDelivery(&a.delivery)
-	if err != nil {
-		// The message will never fit, so the attempt counts. If the job were given back,
-		// it would be delivered again at once, without end.
-		rs.jobLog(&a.delivery).Error("a job cannot be delivered", "error", err)
-		rs.mu.Lock()
-		a.offered = false
-		rs.mu.Unlock()
-		rs.later(func() {
-			rs.finish(a, command.Broke, err.Error())
-			if a.runner.reserver != nil {
-				_ = a.runner.conn.Answer(1, nothing) // a connection that is gone needs no answer
-				return
-			}
-			rs.setFree(a.runner)
-		})
-		return
-	}
-
-	if a.runner.reserver != nil {
-		_, body, _ = link.ParseDelivery(body) // nothing can interrupt it: the state frees the job
-	} else if a.delivery.Timeout > 0 {
-		rs.timeOutIn(a, a.delivery.Timeout, a.delivery.Timeout)
-	}
-
-	if len(body) <= link.InlineAnswer {
-		rs.answer(a, body)
-		return
-	}
-	rs.later(func() { rs.answer(a, body) })
-}
-
 // later runs f in a goroutine, so that reconcile does not wait for it. f ends with its write (the runner
 // reads, or its connection closes) or by settleTimeout.
 func (rs *Runners) later(f func()) { rs.wg.Go(f) }
-
-func (rs *Runners) answer(a *attempt, body []byte) {
-	if a.runner.conn.Answer(1, body) != nil {
-		// The runner is gone before it could start: Closed removes the runner.
-		rs.later(func() { rs.finish(a, command.Unstarted, "") })
-	}
-}
 
 // setFree notes that a runner, still in Next, is free again.
 func (rs *Runners) setFree(r *runner) {
 	rs.mu.Lock()
 	_, connected := rs.runners[r.conn]
 	leave := connected && rs.leavesLocked(r)
-	if r.waiting = connected && !leave; r.waiting {
+	r.waiting = connected && !leave
+	next := rs.startPendingLocked(r)
+	if r.waiting {
 		rs.limitLocked(r)
 	}
 	rs.mu.Unlock()
+
+	if next != nil {
+		rs.deliver(next)
+		return
+	}
 	if leave {
 		_ = r.conn.Answer(0, nil) // a runner that is gone needs no answer
 	}
@@ -192,12 +117,18 @@ const settleTimeout = 10 * time.Second
 // finish ends an attempt. It frees the runner, and releases the job unless the handler settled it.
 // Only the first call for an attempt has an effect.
 func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (released bool) {
+	defer rs.signal()
+	return rs.finishQuietly(a, cause, reason)
+}
+
+// finishQuietly is finish for a caller that wakes reconcile itself, if that is needed.
+func (rs *Runners) finishQuietly(a *attempt, cause command.Cause, reason string) (released bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
 	defer cancel()
 	return rs.finishWithin(ctx, a, cause, reason)
 }
 
-// finishWithin is finish for a caller that has spent some of settleTimeout already.
+// finishWithin is finishQuietly for a caller that has spent some of settleTimeout already.
 func (rs *Runners) finishWithin(ctx context.Context, a *attempt, cause command.Cause, reason string) (released bool) {
 	rs.mu.Lock()
 	if a.runner.running != a {
@@ -205,8 +136,9 @@ func (rs *Runners) finishWithin(ctx context.Context, a *attempt, cause command.C
 		return false
 	}
 
+	now := rs.cfg.Clock.Now()
 	a.runner.running, a.runner.almostFree = nil, false
-	a.runner.quick = !a.settled.IsZero() && rs.cfg.Clock.Now().Sub(a.settled) < quickReturn
+	a.runner.quick = !a.settled.IsZero() && now.Sub(a.settled) < quickReturn
 	rs.dropAttempt(a)
 	rs.remember(a)
 	if a.runner.reserver != nil {
@@ -224,6 +156,9 @@ func (rs *Runners) finishWithin(ctx context.Context, a *attempt, cause command.C
 	} else if a.interrupted != nil {
 		cause, reason = a.interrupted.cause, a.interrupted.reason
 	}
+	if cause != command.Unstarted {
+		a.runner.noteTime(now.Sub(a.began))
+	}
 	ended := a.handling.take()
 	rs.mu.Unlock()
 
@@ -235,7 +170,6 @@ func (rs *Runners) finishWithin(ctx context.Context, a *attempt, cause command.C
 	case released:
 		rs.logRelease(&a.delivery, cause, reason)
 	}
-	rs.signal()
 	return released
 }
 
@@ -243,10 +177,7 @@ func (rs *Runners) finishWithin(ctx context.Context, a *attempt, cause command.C
 func (rs *Runners) dropAttempt(a *attempt) {
 	delete(rs.attempts, a.delivery.Lease)
 	rs.uncountHeld(a)
-	if len(rs.attempts) == 0 && rs.idle != nil {
-		close(rs.idle)
-		rs.idle = nil
-	}
+	rs.noteIdleLocked()
 }
 
 // giveBack releases a delivery that found no runner in time.

@@ -78,7 +78,12 @@ func (b *bench) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	case link.Accept:
 		return b.runners.Accept(c, uint64(f.Int()))
 	case link.Reserve:
-		return b.runners.Reserve(c, strings.Split(f.String(), "\n"), time.Duration(f.Int())*time.Millisecond)
+		return b.runners.Reserve(c, strings.Split(f.String(), "\n"), time.Duration(f.Int())*time.Millisecond, 0)
+	case link.ReserveMany:
+		return b.runners.Reserve(c, []string{f.String()}, time.Duration(f.Int())*time.Millisecond, int(f.Int()))
+	case link.AckAsync:
+		b.runners.AckAsync(c, uint64(f.Int()))
+		return nil
 	case link.Ended:
 		worker, lease, status, text := f.String(), f.Int(), f.Int(), f.String()
 		return b.runners.Ended(c, worker, uint64(lease), status, text)

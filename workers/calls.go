@@ -29,7 +29,7 @@ func (rs *Runners) ask(c *link.Conn, worker string, limit *waitLimit, unstarted 
 	}
 
 	if r == nil {
-		r = &runner{conn: c, worker: worker}
+		r = &runner{conn: c, worker: worker, usual: shortJob}
 		rs.runners[c] = r
 	}
 	r.limit.stop()
@@ -39,9 +39,9 @@ func (rs *Runners) ask(c *link.Conn, worker string, limit *waitLimit, unstarted 
 
 	rs.releaseHeld(c, "the attempt that reserved it has ended")
 	if last != nil && last.delivery.Lease == unstarted {
-		rs.finish(last, command.Unstarted, "")
+		rs.finishQuietly(last, command.Unstarted, "")
 	} else if last != nil {
-		rs.finish(last, command.Unsettled, "the handler in "+script+" ended without ack, release or fail")
+		rs.finishQuietly(last, command.Unsettled, "the handler in "+script+" ended without ack, release or fail")
 	}
 
 	rs.setFree(r)

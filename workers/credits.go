@@ -6,12 +6,6 @@ import (
 	"pogod/raftfsm/leader"
 )
 
-// pending is a reservation that waits for its runner.
-type pending struct {
-	worker string
-	since  time.Time
-}
-
 // view is what reconcile saw last.
 type view struct {
 	session uint64
@@ -47,30 +41,37 @@ func (rs *Runners) settling(a *attempt) {
 func (rs *Runners) creditsLocked(now time.Time) leader.Credits {
 	all := make([]leader.Worker, 0, len(rs.workers()))
 	for _, w := range rs.workers() {
-		all = append(all, leader.Worker{Name: w.Name, Queues: w.Queues, Free: rs.countFreeLocked(&w, now)})
+		all = append(all, rs.creditOfLocked(&w, now))
 	}
 	return leader.Credits{Session: rs.view.session, Applied: rs.view.applied, Workers: rs.reserverCredits(all)}
 }
 
-// countFreeLocked counts the runners that are free or about to be, less those that pending reservations
-// will take. mu is held.
-func (rs *Runners) countFreeLocked(worker *Worker, now time.Time) int {
+// creditOfLocked counts the runners that are free or about to be, and the jobs that they need ahead. The pending
+// reservations fill both, in that order. mu is held.
+func (rs *Runners) creditOfLocked(worker *Worker, now time.Time) leader.Worker {
+	credit := leader.Worker{Name: worker.Name, Queues: worker.Queues}
 	if rs.draining || !rs.view.fresh {
-		return 0
+		return credit
 	}
 
-	free := rs.freePrograms(worker)
+	free, ahead := rs.freePrograms(worker), 0
 	for _, r := range rs.runners {
-		almostFree := r.almostFree && now.Sub(r.running.settled) < quickReturn
-		if r.worker == worker.Name && (r.wantsJob() || almostFree) && !rs.leavesLocked(r) {
+		if r.worker != worker.Name || rs.leavesLocked(r) {
+			continue
+		}
+		if r.wantsJob() || r.almostFree && now.Sub(r.running.settled) < quickReturn {
 			free++
 		}
-	}
-
-	for _, w := range rs.pending {
-		if w.worker == worker.Name {
-			free--
+		if worker.WorkAhead {
+			ahead += r.needs(now)
 		}
 	}
-	return max(free, 0)
+
+	has := rs.pending[worker.Name]
+	credit.Free = max(free-len(has.jobs), 0)
+	if ahead > 0 && has.bytes < maxAheadBytes {
+		credit.Ahead = max(free+min(ahead, maxAhead)-len(has.jobs), 0) - credit.Free
+		rs.askedAhead = true
+	}
+	return credit
 }

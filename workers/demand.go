@@ -34,9 +34,9 @@ func NewDemand(rs *Runners) *Demand {
 }
 
 // Reserve is Runners.Reserve, and notes the queues.
-func (d *Demand) Reserve(c *link.Conn, queues []string, wait time.Duration) error {
+func (d *Demand) Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error {
 	d.note(c, queues)
-	return d.Runners.Reserve(c, queues, wait)
+	return d.Runners.Reserve(c, queues, wait, most)
 }
 
 func (d *Demand) note(c *link.Conn, queues []string) {

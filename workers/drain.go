@@ -9,18 +9,15 @@ import (
 )
 
 // Drain stops handing out jobs, tells waiting runners to leave their loops, and waits
-// until no attempt runs or ctx ends. It reports whether all have ended; InterruptAll ends the
-// others.
+// until no attempt runs and no asynchronous ack is owed, or ctx ends. It reports whether all have ended;
+// InterruptAll ends the others.
 func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 	rs.mu.Lock()
 	rs.draining = true
 	calls := rs.drainReservers()
 	ended := make(chan struct{})
-	if len(rs.attempts) == 0 {
-		close(ended)
-	} else {
-		rs.idle = ended
-	}
+	rs.idle = ended
+	rs.noteIdleLocked()
 	rs.mu.Unlock()
 
 	rs.dismissWaiting()
@@ -29,6 +26,14 @@ func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 	}
 
 	return wake.Wait(ctx, ended)
+}
+
+// noteIdleLocked ends the wait of Drain if nothing is left to wait for. mu is held.
+func (rs *Runners) noteIdleLocked() {
+	if len(rs.attempts) == 0 && rs.owedAcks == 0 && rs.idle != nil {
+		close(rs.idle)
+		rs.idle = nil
+	}
 }
 
 // InterruptAll interrupts the attempts that still run and releases their jobs, as interruptions.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -66,6 +67,11 @@ type fakeState struct {
 	held     []queue.Delivery
 	watchers []chan struct{}
 	opened   chan struct{}
+
+	paused     atomic.Bool                // all queues are
+	gate       atomic.Pointer[queue.Gate] // of all queues
+	posted     []posted
+	onTheirWay []queue.Delivery // CatchUp reserves them
 
 	running    map[uint64]bool   // begun, not ended
 	before     map[uint64]func() // by lease: what Begin was given
@@ -286,7 +292,31 @@ func (s *fakeState) Ready(queue string) uint64 {
 	return s.ready[queue]
 }
 
-func (s *fakeState) Paused(queue string) bool { return queue == "paused" }
+func (s *fakeState) Paused(queue string) bool { return queue == "paused" || s.paused.Load() }
+
+func (s *fakeState) Gate(string) *queue.Gate { return s.gate.Load() }
+
+// posted is one call of AckAsync.
+type posted struct {
+	when   command.Urgency
+	commit func()
+}
+
+func (s *fakeState) AckAsync(d *queue.Delivery, when command.Urgency, done func(error)) {
+	s.change(func() {
+		s.settled[d.Lease] = true
+		s.posted = append(s.posted, posted{when, func() { s.settle(d.Lease); done(nil) }})
+	})
+}
+
+func (s *fakeState) CatchUp(context.Context) error {
+	s.apply(func() {
+		for _, d := range s.onTheirWay {
+			s.reserveLocked(d)
+		}
+	})
+	return nil
+}
 
 func (s *fakeState) Kill(pid int, _ string) bool {
 	s.change(func() { s.killed = append(s.killed, pid) })

@@ -47,6 +47,14 @@ func (rs *Runners) uncountHeld(a *attempt) {
 	}
 }
 
+// roomLocked is how many jobs a call of res may get, if it is not refused. mu is held.
+func (rs *Runners) roomLocked(res *reserver) int {
+	if rs.holding.reaches(maxHeldByNode) {
+		return 1
+	}
+	return min(maxHeldByConnection.jobs-res.holding.jobs, maxHeldByNode.jobs-rs.holding.jobs)
+}
+
 // refusal is why a call of pogo_queue_reserve gets no job, and who hears of it.
 type refusal struct {
 	why       string

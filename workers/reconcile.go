@@ -3,16 +3,13 @@ package workers
 import (
 	"cmp"
 	"maps"
+	"slices"
 	"time"
 
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/raftfsm/proposer"
 )
-
-// maxRunnerWait is how long a reserved job may wait for its runner before it is given back. That
-// does not count as an attempt.
-const maxRunnerWait = time.Second
 
 // maxReservedAge is how long after its reservation a job may still start. A lease lasts at least 5 s, and this
 // node's state may be 3 s old (half the time to live of its session). That leaves 2 s in which the lease is valid.
@@ -27,6 +24,7 @@ func (rs *Runners) run() {
 	for {
 		select {
 		case <-rs.quit:
+			rs.giveBackLast()
 			return
 		case <-applied:
 		case <-rs.cfg.Session.Confirmed():
@@ -42,12 +40,18 @@ func (rs *Runners) run() {
 
 // plan is what reconcile decides under the lock, and does after it.
 type plan struct {
-	start   []*attempt       // to be delivered to their runners
-	lost    []*attempt       // to be interrupted: their leases are gone
-	unheard []*attempt       // to be ended: taken with pogo_queue_reserve, and the call that settles them has failed
-	deleted []*attempt       // to be interrupted: their jobs were deleted
-	late    []queue.Delivery // to be given back: they cannot start in time
-	again   time.Duration    // when to look again; 0: only when something happens
+	start    []*attempt       // to be delivered to their runners
+	handfuls []*handful       // likewise
+	lost     []*attempt       // to be interrupted: their leases are gone
+	unheard  []*attempt       // to be ended: taken with pogo_queue_reserve, and the call that settles them has failed
+	deleted  []*attempt       // to be interrupted: their jobs were deleted
+	late     []queue.Delivery // to be given back: they cannot start in time
+	again    time.Duration    // when to look again; 0: only when something happens
+
+	// While it is made:
+	free    map[string][]*runner // by worker; listed when the first is needed
+	filling map[string]*handful  // by worker: the last of handfuls
+	stalled []string             // workers with a reservation that has waited too long
 }
 
 // reconcile compares the jobs that are reserved for this node's session with the attempts that run. It starts,
@@ -82,11 +86,14 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 }
 
 // matchLocked gives each new reservation a free runner. If there is none, the reservation waits for
-// maxRunnerWait, and is then given back. Nothing starts unless the session was confirmed recently: otherwise
+// a while, and is then given back. Nothing starts unless the session was confirmed recently: otherwise
 // its jobs may belong to another node by now. mu is held.
 func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo plan) {
-	var free map[string][]*runner // listed when the first is needed
-	for _, d := range reserved {
+	before := rs.pending
+	rs.pending = lines{}
+
+	for i := range reserved {
+		d := &reserved[i]
 		if _, ok := rs.handled[d.Lease]; ok {
 			if d.Stopping && rs.markDeleted(d.Lease) { // its job was deleted, and it is not interrupted yet
 				todo.deleted = append(todo.deleted, rs.attempts[d.Lease])
@@ -94,33 +101,62 @@ func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo p
 			continue
 		}
 
-		if !d.Stopping && d.Waited < maxReservedAge && !rs.callEnded(&d) {
-			if free == nil && rs.view.fresh {
-				free = rs.free()
-			}
-			if r := rs.runnerFor(d.Worker, free); r != nil {
-				todo.start = append(todo.start, rs.begin(r, d))
-				continue
-			}
-			if left := rs.notePendingLocked(&d, now); left > 0 && !rs.draining {
-				todo.again = min(cmp.Or(todo.again, left), left)
-				continue
-			}
+		p := before.take(d)
+		if p == nil {
+			p = &pending{*d, now, rs.cfg.Reservations.Gate(d.Queue) != nil}
 		}
-
-		delete(rs.pending, d.Lease)
+		may := !d.Stopping && d.Waited < maxReservedAge && !rs.heldBack(p)
+		if may && (rs.startLocked(&todo, d) || rs.keepLocked(&todo, p, now)) {
+			continue
+		}
 		rs.handled[d.Lease] = struct{}{}
-		todo.late = append(todo.late, d)
+		todo.late = append(todo.late, *d)
 	}
 	return todo
 }
 
-// notePendingLocked notes that a reservation has no runner yet, and returns how much longer it may wait. mu is held.
-func (rs *Runners) notePendingLocked(d *queue.Delivery, now time.Time) time.Duration {
-	if _, ok := rs.pending[d.Lease]; !ok {
-		rs.pending[d.Lease] = pending{d.Worker, now}
+// startLocked begins an attempt of d, if there is a runner for it. mu is held.
+func (rs *Runners) startLocked(todo *plan, d *queue.Delivery) bool {
+	if !rs.view.fresh {
+		return false
 	}
-	return maxRunnerWait - now.Sub(rs.pending[d.Lease].since)
+	if todo.free == nil {
+		todo.free, todo.filling = rs.free(), map[string]*handful{}
+	}
+	if rs.addToLocked(todo.filling[d.Worker], d) {
+		return true
+	}
+
+	r := rs.runnerFor(d.Worker, todo.free)
+	switch {
+	case r == nil:
+		return false
+	case r.reserver != nil && r.reserver.most > 0:
+		h := &handful{[]*attempt{rs.begin(r, *d)}, r.reserver.most, messageSize(d)}
+		todo.handfuls, todo.filling[d.Worker] = append(todo.handfuls, h), h
+	default:
+		todo.start = append(todo.start, rs.begin(r, *d))
+	}
+	return true
+}
+
+// keepLocked lets a reservation wait for a runner, unless none will come in time. mu is held.
+func (rs *Runners) keepLocked(todo *plan, p *pending, now time.Time) bool {
+	worker := p.delivery.Worker
+	if rs.draining || rs.callEnded(&p.delivery) || slices.Contains(todo.stalled, worker) {
+		return false
+	}
+
+	left := rs.patienceLeft(p, now)
+	if left <= 0 {
+		if rs.worksAhead(worker) { // its later jobs go back too, or they would overtake this one
+			todo.stalled = append(todo.stalled, worker)
+		}
+		return false
+	}
+	rs.pending.add(p)
+	todo.again = min(cmp.Or(todo.again, left), left)
+	return true
 }
 
 // dropLostLocked forgets the leases that the state no longer has, and adds to todo the attempts that must
@@ -131,7 +167,6 @@ func (rs *Runners) dropLostLocked(todo *plan, reserved []queue.Delivery, standin
 		held[reserved[i].Lease] = true
 	}
 	maps.DeleteFunc(rs.handled, func(lease uint64, _ struct{}) bool { return !held[lease] })
-	maps.DeleteFunc(rs.pending, func(lease uint64, _ pending) bool { return !held[lease] })
 	maps.DeleteFunc(rs.owed, func(lease uint64, _ *debt) bool { return !held[lease] })
 
 	for lease, a := range rs.attempts {
@@ -153,6 +188,9 @@ func (rs *Runners) dropLostLocked(todo *plan, reserved []queue.Delivery, standin
 func (rs *Runners) carryOut(todo *plan) {
 	for _, a := range todo.start {
 		rs.deliver(a)
+	}
+	for _, h := range todo.handfuls {
+		rs.deliverAll(h)
 	}
 
 	for _, a := range todo.lost {
@@ -195,12 +233,8 @@ func (rs *Runners) free() map[string][]*runner {
 	return all
 }
 
-// runnerFor takes one of the free runners, or makes one for a program; nil: there is none. free is nil
-// while nothing may start. mu is held.
+// runnerFor takes one of the free runners, or makes one for a program; nil: there is none. mu is held.
 func (rs *Runners) runnerFor(worker string, free map[string][]*runner) *runner {
-	if free == nil {
-		return nil
-	}
 	if all := free[worker]; len(all) > 0 {
 		free[worker] = all[1:]
 		return all[0]

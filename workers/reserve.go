@@ -24,6 +24,7 @@ import (
 type reserver struct {
 	waiting    *runner // of the call that waits; nil: none does
 	queues     []string
+	most       int  // of that call, see Reserve
 	noWait     bool // that call has a wait of 0: it takes only a job that is ready now
 	timer      clock.Timer
 	held       map[uint64]*attempt // by lease
@@ -54,7 +55,9 @@ var nothing = []byte("null")
 // answer is 1 and the delivery's message, or 1 and "null" if no job came within wait. A draining
 // node answers 0 and "null". The connection holds the delivery until it is settled, or until
 // Closed, Next or the job's time-out frees it. If it holds too much, the answer is 5, now and then with a warning.
-func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration) error {
+//
+// With most above 0, the answer is a list of up to that many messages. It does not wait for more than the first.
+func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error {
 	rs.endWork(c)
 
 	noWait := wait <= 0
@@ -89,6 +92,7 @@ func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration) er
 
 	r := &runner{conn: c, worker: reserveWorker(queues), waiting: true, reserver: res}
 	res.waiting, res.queues, res.noWait = r, queues, noWait
+	res.most = min(most, rs.roomLocked(res))
 	res.timer = rs.cfg.Clock.AfterFunc(wait, func() { rs.answerNothing(r) })
 	rs.mu.Unlock()
 	rs.forget(settled)
@@ -167,10 +171,13 @@ func (rs *Runners) dropSettledLocked(a *attempt) {
 
 // forget ends attempts that were settled.
 func (rs *Runners) forget(settled []queue.Delivery) {
+	if len(settled) == 0 {
+		return
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
+	defer cancel()
 	for i := range settled {
-		ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
 		_, _ = rs.cfg.Attempts.End(ctx, &settled[i], command.Interrupted, "") // there is nothing left to release
-		cancel()
 	}
 }
 
@@ -184,18 +191,14 @@ func (rs *Runners) reserverCredits(all []leader.Worker) []leader.Worker {
 	for _, res := range rs.reservers {
 		if res.waiting != nil {
 			name := res.waiting.worker
-			calls[name] = leader.Worker{Name: name, Queues: res.queues, Free: calls[name].Free + 1}
+			calls[name] = leader.Worker{Name: name, Queues: res.queues, Free: calls[name].Free + max(res.most, 1)}
 		}
 	}
 
-	for _, w := range rs.pending {
-		if worker, ok := calls[w.worker]; ok && worker.Free > 0 {
-			worker.Free--
-			calls[w.worker] = worker
-		}
-	}
 	for _, name := range slices.Sorted(maps.Keys(calls)) {
-		all = append(all, calls[name])
+		worker := calls[name]
+		worker.Free = max(worker.Free-len(rs.pending[name].jobs), 0)
+		all = append(all, worker)
 	}
 	return all
 }
@@ -230,7 +233,7 @@ func (rs *Runners) releaseHeld(c *link.Conn, reason string) {
 	res.settled = nil
 	rs.mu.Unlock()
 	rs.forget(settled)
-	if waited {
+	if waited || len(held) > 0 {
 		rs.signal()
 	}
 }

@@ -28,6 +28,8 @@ type Reservations interface {
 	Ready(queue string) uint64
 	// Paused reports whether nothing is reserved from a queue.
 	Paused(queue string) bool
+	// Gate is nil unless a queue has limits, or it or one of its groups is held.
+	Gate(queue string) *queue.Gate
 }
 
 // Session describes this node's session. *proposer.Proposer implements it.
@@ -52,6 +54,10 @@ type Attempts interface {
 	End(ctx context.Context, d *queue.Delivery, cause command.Cause, reason string) (released bool, err error)
 	// GiveBack releases a delivery that never started.
 	GiveBack(ctx context.Context, d *queue.Delivery) error
+	// AckAsync acks an attempt, and calls done when that is committed or never will be.
+	AckAsync(d *queue.Delivery, when command.Urgency, done func(error))
+	// CatchUp waits until this node has applied all that the leader has proposed so far.
+	CatchUp(ctx context.Context) error
 }
 
 // Offers receives the number of this node's free runners. *leader.Leader implements it.
@@ -83,6 +89,8 @@ type Worker struct {
 	Script string   // for messages; "" if the runners run outside pogod
 	// MaxJobs is how many jobs a script is given before it is told to end; 0: no bound.
 	MaxJobs int
+	// WorkAhead takes the disk out of the loop of its runners: see ahead.go.
+	WorkAhead bool
 	// Program is started for each job, in place of runners; nil: it has runners.
 	Program *Program
 }
@@ -117,7 +125,7 @@ type Runners struct {
 	attempts map[uint64]*attempt     // by lease: running
 	handled  map[uint64]struct{}     // leases that were started or given back, until the state no longer has them
 	owed     map[uint64]*debt        // by lease: ends that are not committed yet (owed.go)
-	pending  map[uint64]pending      // leases that have no runner yet
+	pending  lines                   // reservations that have no runner yet
 	view     view                    // when credits were counted last
 	ends     map[string]WorkerStatus // by worker: restarts and the last error; Status adds the rest
 	programs map[string]int          // by worker: programs that run
@@ -128,8 +136,10 @@ type Runners struct {
 	reservers  map[*link.Conn]*reserver
 	holding    holding       // what they hold together (held.go)
 	quietUntil time.Duration // no refusal is logged before, by Clock.Mono
+	owedAcks   int           // asynchronous acks without an outcome (ahead.go)
+	askedAhead bool          // credits have asked for jobs ahead
 	draining   bool
-	idle       chan struct{} // non-nil while Drain waits for the last attempt
+	idle       chan struct{} // non-nil while Drain waits for the last attempt and its ack
 
 	wake  chan struct{} // holds one signal: a runner came free, an attempt ended
 	owing chan struct{} // holds one signal: there is a new debt
@@ -142,7 +152,7 @@ func NewRunners(cfg Config) *Runners {
 	rs := &Runners{
 		cfg: cfg, runners: map[*link.Conn]*runner{}, reservers: map[*link.Conn]*reserver{},
 		attempts: map[uint64]*attempt{}, owed: map[uint64]*debt{},
-		handled: map[uint64]struct{}{}, pending: map[uint64]pending{}, programs: map[string]int{},
+		handled: map[uint64]struct{}{}, programs: map[string]int{},
 		ends: map[string]WorkerStatus{}, leaving: map[int]struct{}{},
 		wake: make(chan struct{}, 1), owing: make(chan struct{}, 1), quit: make(chan struct{}),
 	}

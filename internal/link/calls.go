@@ -10,7 +10,7 @@ import (
 var Calls = map[Op]uint8{
 	Push: 4, Ack: 2, Release: 3, Fail: 3, Status: 1,
 	Failed: 2, RetryFailed: 2, ForgetFailed: 2, PurgeFailed: 1,
-	Next: 1, Ended: 4, Wait: 4, Revision: 1, Accept: 1, Reserve: 2,
+	Next: 1, Ended: 4, Wait: 4, Revision: 1, Accept: 1, AckAsync: 1, Reserve: 2, ReserveMany: 3, SettleMany: 1,
 	Dispatch: 3, Await: 2, Abandon: 0, NextTask: 4, TaskEnded: 5,
 	Publish: 4, Broadcast: 4, PublishWith: 5,
 	PushWith: 4, PushMany: 4, Touch: 3, List: 4, Delete: 2, Clear: 1, Pause: 2, Resume: 1, Postpone: 4,

@@ -69,6 +69,7 @@
 //	Wait          worker, wait, take, lease   as Next, or 1 and nothing after wait, in ms; take 0: no
 //	                                         job may come; lease: a delivery that was not started, or 0
 //	Accept        lease                      1, or 0: the node has taken back what a Wait above 0 brought
+//	AckAsync      lease                      none; only for an attempt whose message ends with "ahead":true
 //	Revision      revision                   1, or 0: the caller's host has outdated code
 //	Ended         worker, lease, status, message   1
 //	Dispatch      handle, pool, message      none: Await reports any error
@@ -79,6 +80,9 @@
 //	Reserve       queues (one a line), wait  1 and a message, "null" for none; 0 and "null": the
 //	                                         node is draining; 6 and an error message; 5 and a warning,
 //	                                         or nothing: too many jobs are held; wait in ms
+//	ReserveMany   queues, wait, most         as Reserve, with a list of messages in place of one
+//	SettleMany    deliveries                 code and JSON; a field of fields, five for each: Ack, Release, Fail or
+//	                                         Postpone, queue, delivery, time in ms, reason
 //	Publish       app, channel, event, data  a code of the WebSocket functions
 //	Broadcast     app, channels, event, data           likewise; channels are a JSON list
 //	PublishWith   app, channels, event, data, except   likewise; except is a socket id, "" for none

@@ -35,6 +35,7 @@ const (
 	Wait     Op = 18
 	Revision Op = 19
 	Accept   Op = 20
+	AckAsync Op = 21
 
 	Dispatch  Op = 64
 	Await     Op = 65
@@ -73,6 +74,9 @@ const (
 	Pause    Op = 118
 	Resume   Op = 119
 	Postpone Op = 120
+
+	ReserveMany Op = 121
+	SettleMany  Op = 122
 
 	LockAcquire      Op = 128
 	LockAbandon      Op = 129

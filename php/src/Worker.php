@@ -19,18 +19,21 @@ final class Worker
      * A handler may settle its job itself, with pogo_queue_release or pogo_queue_fail and the job's queue and id;
      * the ack after it changes nothing then. To try later without spending an attempt: `return $job->postpone(30);`
      *
+     * In a worker with `work_ahead`, the next job does not wait until the ack is on disk.
+     *
      * @param callable(Job): mixed $handler what it returns is not used
      */
     public static function run(callable $handler): void
     {
-        $one = static function (string $message) use ($handler): void {
+        $ack = function_exists('pogo_queue_ack_async') ? pogo_queue_ack_async(...) : pogo_queue_ack(...);
+        $one = static function (string $message) use ($handler, $ack): void {
             $job = Job::fromMessage($message);
             $handler($job);
             if ($job->isPostponed()) { // if that call got no quorum, an ack would take its place and lose the job
                 return;
             }
 
-            $code = pogo_queue_ack($job->queue, $job->id);
+            $code = $ack($job->queue, $job->id);
             if ($code !== 1 && $code !== 5) { // 5: it was settled already, or its time was up
                 $name = "job {$job->job} of queue {$job->queue}";
                 trigger_error("$name was done, but its ack was answered {$code}: it will run again", E_USER_WARNING);

@@ -37,6 +37,7 @@ type Queue interface {
 	PushMany(ctx context.Context, queue string, payloads [][]byte, o queue.PushOptions) (queue.Pushed, error)
 	Touch(ctx context.Context, queue, delivery string, run time.Duration) error
 	Postpone(ctx context.Context, queue, delivery string, delay time.Duration, holds command.Holds) error
+	SettleMany(ctx context.Context, all []queue.Settlement) []error
 	List(
 		ctx context.Context, queue string, which queue.Selection, after queue.Position, limit int,
 	) ([]*queue.Job, queue.Position, error)
@@ -52,7 +53,8 @@ type Runners interface {
 	Next(c *link.Conn, worker string) error
 	Wait(c *link.Conn, worker string, wait time.Duration, take bool, unstarted uint64) error
 	Accept(c *link.Conn, lease uint64) error
-	Reserve(c *link.Conn, queues []string, wait time.Duration) error
+	Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error
+	AckAsync(c *link.Conn, lease uint64)
 	Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error
 	Closed(c *link.Conn)
 	JobOf(c *link.Conn) (job command.Origin, ok bool)
@@ -125,8 +127,12 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.acceptOffer(c, f)
 	case link.Revision:
 		return s.revision(c, f)
-	case link.Reserve:
-		return s.reserve(c, f)
+	case link.Reserve, link.ReserveMany:
+		return s.reserve(c, op, f)
+	case link.AckAsync:
+		return s.ackAsync(c, f)
+	case link.SettleMany:
+		return s.settleMany(c, f)
 	case link.Ack, link.Release, link.Fail, link.Touch:
 		return s.settle(c, op, f)
 	case link.Postpone:

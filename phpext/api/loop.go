@@ -34,6 +34,16 @@ func (s *Server) acceptOffer(c *link.Conn, f *link.Fields) error {
 	return s.runners.Accept(c, uint64(lease))
 }
 
+// ackAsync takes the frame of pogo_queue_ack_async, which has no answer.
+func (s *Server) ackAsync(c *link.Conn, f *link.Fields) error {
+	lease := f.Int()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	s.runners.AckAsync(c, uint64(lease))
+	return nil
+}
+
 // revision answers pogo_worker_revision.
 func (s *Server) revision(c *link.Conn, f *link.Fields) error {
 	revision := f.String()

@@ -29,12 +29,16 @@ func (s *Server) postpone(c *link.Conn, f *link.Fields) error {
 	if name != "" && delivery != "" {
 		err = s.queue.Postpone(s.ctx, name, delivery, delay, holds)
 	}
+	return c.Answer(int32(settlingCode(err)), nil)
+}
 
+// settlingCode is the code for a call that settles a delivery.
+func settlingCode(err error) command.Code {
 	// After a 5 the job may be postponed. Here it is not, and the script must know that to settle it in another way.
 	if errors.Is(err, command.ErrHeldBack) {
-		return c.Answer(int32(command.Unmet), nil)
+		return command.Unmet
 	}
-	return c.Answer(int32(queue.Code(err)), nil)
+	return queue.Code(err)
 }
 
 // pause answers pogo_queue_pause. It counts the queue itself.

@@ -18,9 +18,14 @@ const (
 	maxReserveQueues = 64 // their names are joined into the name of a worker
 )
 
-// reserve answers pogo_queue_reserve, at once or when there is a delivery.
-func (s *Server) reserve(c *link.Conn, f *link.Fields) error {
-	names, millis := f.String(), f.Int()
+// reserve answers pogo_queue_reserve and pogo_queue_reserve_many, at once or when there is a delivery.
+func (s *Server) reserve(c *link.Conn, op link.Op, f *link.Fields) error {
+	names, millis, most := f.String(), f.Int(), int64(0)
+	if op == link.ReserveMany {
+		if most = f.Int(); most < 1 || most > command.MaxRecords {
+			return fmt.Errorf("%w: a call for %d jobs", link.ErrFrame, most)
+		}
+	}
 	if err := f.Done(); err != nil {
 		return err
 	}
@@ -42,7 +47,7 @@ func (s *Server) reserve(c *link.Conn, f *link.Fields) error {
 
 	switch err := s.queue.Reservable(s.ctx, queues); {
 	case err == nil:
-		return s.runners.Reserve(c, queues, wait)
+		return s.runners.Reserve(c, queues, wait, int(most))
 	case errors.Is(err, queue.ErrInvalidName):
 		return c.Answer(int32(command.UnknownQueue), []byte("must name queues: "+err.Error()))
 	case errors.Is(err, queue.ErrUnknownQueue):

@@ -16,7 +16,9 @@ func (q *fakeQueue) Reservable(_ context.Context, queues []string) error {
 	return q.note("reservable %q", queues)
 }
 
-func (f *fakeRunners) Reserve(c *link.Conn, queues []string, wait time.Duration) error {
+func (f *fakeRunners) AckAsync(*link.Conn, uint64) {}
+
+func (f *fakeRunners) Reserve(c *link.Conn, queues []string, wait time.Duration, _ int) error {
 	f.note("reserve %q %s", queues, wait)
 	return c.Answer(1, []byte("null"))
 }

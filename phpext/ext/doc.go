@@ -15,6 +15,7 @@
 //	5  functions.c   the functions of section Queue
 //	5  locks.c       the functions of section Locks and values
 //	5  reserve.c     pogo_queue_reserve, and the end of what a request holds
+//	5  settle.c      pogo_queue_settle_many
 //	4  dispatch.c    the functions of section Dispatch, the results of a pool's processes
 //	4  websocket.c   the functions of section WebSocket
 //	4  answer.c      the node's JSON, or the refusal that the extension gives in its place

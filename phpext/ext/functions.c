@@ -24,6 +24,9 @@ static zend_long call_settle(pogo_request *r) {
   if (r->op != POGO_DELETE && pogo_in_worker()) {
     sapi_flush();
   }
+  if (r->op != POGO_DELETE && r->op != POGO_TOUCH) {
+    pogo_forget(&POGO_G(worker).unsettled);
+  }
 
   pogo_answer a;
   pogo_outcome o = pogo_call(&POGO_G(link), r, POGO_WAIT_PLAIN, &a);
@@ -65,6 +68,14 @@ ZEND_FUNCTION(pogo_queue_push) {
   pogo_call_json(return_value, pogo_with_origin(&r, &from));
 }
 
+static zend_long ack(const zend_string *queue, const zend_string *id) {
+  zend_long code = call_settle(&POGO_REQUEST(POGO_ACK, pogo_text(queue), pogo_text(id)));
+  if (code == 1 && is_attempt(id)) {
+    pogo_attempt_ack();
+  }
+  return code;
+}
+
 ZEND_FUNCTION(pogo_queue_ack) {
   zend_string *queue, *id;
   ZEND_PARSE_PARAMETERS_START(2, 2)
@@ -72,11 +83,47 @@ ZEND_FUNCTION(pogo_queue_ack) {
     Z_PARAM_STR(id)
   ZEND_PARSE_PARAMETERS_END();
 
-  zend_long code = call_settle(&POGO_REQUEST(POGO_ACK, pogo_text(queue), pogo_text(id)));
-  if (code == 1 && is_attempt(id)) {
-    pogo_attempt_ack();
+  RETURN_LONG(ack(queue, id));
+}
+
+/* Whether this is the running attempt, and its message allows an ack without an answer. In every other case the
+ * script must get the node's code. */
+static bool may_ack_async(const zend_string *queue, const zend_string *id) {
+  static const char end[] = ",\"ahead\":true}";
+  const zend_string *message = POGO_G(worker).unsettled;
+  const pogo_link *l = &POGO_G(link);
+  if (!message || ZSTR_LEN(message) < sizeof end || strcmp(ZSTR_VAL(message) + ZSTR_LEN(message) - strlen(end), end)) {
+    return false;
   }
-  RETURN_LONG(code);
+
+  smart_str begin = {0};
+  smart_str_appends(&begin, "{\"id\":\"");
+  smart_str_append(&begin, id);
+  smart_str_appends(&begin, "\",\"queue\":\"");
+  smart_str_append(&begin, queue);
+  smart_str_appends(&begin, "\",\"payload\"");
+  bool same = zend_string_starts_with(message, begin.s);
+  smart_str_free(&begin);
+  return same && l->fd >= 0 && l->serial == POGO_G(worker).serial && pogo_in_worker();
+}
+
+ZEND_FUNCTION(pogo_queue_ack_async) {
+  zend_string *queue, *id;
+  ZEND_PARSE_PARAMETERS_START(2, 2)
+    Z_PARAM_STR(queue)
+    Z_PARAM_STR(id)
+  ZEND_PARSE_PARAMETERS_END();
+
+  pogo_worker *w = &POGO_G(worker);
+  if (may_ack_async(queue, id)) {
+    pogo_forget(&w->unsettled);
+    sapi_flush(); /* as in call_settle */
+    if (pogo_send(&POGO_G(link), &POGO_REQUEST(POGO_ACK_ASYNC, pogo_int((int64_t)w->lease)), POGO_WAIT_PLAIN)) {
+      pogo_attempt_ack();
+      RETURN_LONG(1);
+    }
+  }
+  RETURN_LONG(ack(queue, id));
 }
 
 /* A call that names a delivery and a number of seconds. */

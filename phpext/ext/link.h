@@ -9,6 +9,7 @@
 #define POGO_PROTOCOL 2
 #define POGO_MAX_FRAME (17u << 20)
 #define POGO_MAX_FIELDS 6
+#define POGO_MAX_MANY 1000 /* deliveries of one call */
 
 enum pogo_op {
   POGO_HELLO = 0,
@@ -26,6 +27,7 @@ enum pogo_op {
   POGO_WAIT = 18,
   POGO_REVISION = 19,
   POGO_ACCEPT = 20,
+  POGO_ACK_ASYNC = 21,
   POGO_DISPATCH = 64,
   POGO_AWAIT = 65,
   POGO_ABANDON = 66,
@@ -44,6 +46,8 @@ enum pogo_op {
   POGO_PAUSE = 118,
   POGO_RESUME = 119,
   POGO_POSTPONE = 120,
+  POGO_RESERVE_MANY = 121,
+  POGO_SETTLE_MANY = 122,
   POGO_LOCK_ACQUIRE = 128,
   POGO_LOCK_ABANDON = 129,
   POGO_LOCK_RELEASE = 130,

@@ -54,21 +54,22 @@ static void refused(zval *return_value, pogo_link *l, const pogo_answer *a, int6
 }
 
 /* Asks until there is an answer or the time is over, because a node that is down or shutting down
- * may come back in time. A host does not wait for a node that is shutting down. */
-static void reserve(zval *return_value, const zend_string *names, int64_t wait) {
+ * may come back in time. A host does not wait for a node that is shutting down. most: 0 for one delivery. */
+static void reserve(zval *return_value, const zend_string *names, int64_t wait, zend_long most) {
   pogo_link *l = &POGO_G(link);
   int64_t until = pogo_now_ms() + wait + (wait > 0); /* the clock is cut to whole milliseconds */
   for (int delay = 50;; delay = MIN(2 * delay, 1000)) {
     int64_t left = MIN(MAX(until - pogo_now_ms(), 0), wait);
     pogo_answer a;
-    pogo_request r = POGO_REQUEST(POGO_RESERVE, pogo_text(names), pogo_int(left));
+    pogo_request r = most ? POGO_REQUEST(POGO_RESERVE_MANY, pogo_text(names), pogo_int(left), pogo_int(most))
+                          : POGO_REQUEST(POGO_RESERVE, pogo_text(names), pogo_int(left));
     pogo_outcome o = pogo_call_until(l, &r, POGO_WAIT_HANDLERS, until + SLACK_MS, &a);
 
     if (EG(exception)) { /* thrown by a signal handler */
       RETURN_THROWS();
     }
     if (o == POGO_ANSWERED && a.code == 1) {
-      l->holds = l->holds || (a.len && a.body[0] == '{');
+      l->holds = l->holds || a.body[0] == '{' || a.body[0] == '[';
       RETURN_STRINGL(a.body, a.len);
     }
     if (o == POGO_ANSWERED && a.code == POGO_CODE_UNKNOWN) {
@@ -96,17 +97,9 @@ static void reserve(zval *return_value, const zend_string *names, int64_t wait) 
   }
 }
 
-ZEND_FUNCTION(pogo_queue_reserve) {
-  HashTable *queues;
-  double wait = 0;
-  ZEND_PARSE_PARAMETERS_START(1, 2)
-    Z_PARAM_ARRAY_HT(queues)
-    Z_PARAM_OPTIONAL
-    Z_PARAM_DOUBLE(wait)
-  ZEND_PARSE_PARAMETERS_END();
-
+static void reserve_from(zval *return_value, HashTable *queues, double wait, zend_long most) {
   if (!(wait >= 0 && wait <= MAX_WAIT)) {
-    zend_argument_value_error(2, "must be between 0 and %d seconds (a day)", (int)MAX_WAIT);
+    zend_argument_value_error(most ? 3 : 2, "must be between 0 and %d seconds (a day)", (int)MAX_WAIT);
     RETURN_THROWS();
   }
 
@@ -117,9 +110,43 @@ ZEND_FUNCTION(pogo_queue_reserve) {
   if (take_names(&names, queues)) {
     smart_str_0(&names);
     /* A wait too short for the wire is still a wait. */
-    reserve(return_value, names.s, wait > 0 ? (int64_t)MAX(wait * 1000, 1) : 0);
+    reserve(return_value, names.s, wait > 0 ? (int64_t)MAX(wait * 1000, 1) : 0, most);
   }
   smart_str_free(&names);
+}
+
+ZEND_FUNCTION(pogo_queue_reserve) {
+  HashTable *queues;
+  double wait = 0;
+  ZEND_PARSE_PARAMETERS_START(1, 2)
+    Z_PARAM_ARRAY_HT(queues)
+    Z_PARAM_OPTIONAL
+    Z_PARAM_DOUBLE(wait)
+  ZEND_PARSE_PARAMETERS_END();
+
+  reserve_from(return_value, queues, wait, 0);
+}
+
+ZEND_FUNCTION(pogo_queue_reserve_many) {
+  HashTable *queues;
+  zend_long most;
+  double wait = 0;
+  ZEND_PARSE_PARAMETERS_START(2, 3)
+    Z_PARAM_ARRAY_HT(queues)
+    Z_PARAM_LONG(most)
+    Z_PARAM_OPTIONAL
+    Z_PARAM_DOUBLE(wait)
+  ZEND_PARSE_PARAMETERS_END();
+  if (most < 1 || most > POGO_MAX_MANY) {
+    zend_argument_value_error(2, "must be between 1 and %d", POGO_MAX_MANY);
+    RETURN_THROWS();
+  }
+
+  reserve_from(return_value, queues, wait, most);
+  if (Z_TYPE_P(return_value) == IS_STRING && zend_string_equals_literal(Z_STR_P(return_value), "null")) {
+    zval_ptr_dtor(return_value);
+    RETURN_STRING("[]");
+  }
 }
 
 void pogo_request_end(void) {

@@ -26,8 +26,11 @@ FUNCTION(pogo_await, IS_MIXED, 1, INT(handle) OPTIONAL(IS_DOUBLE, timeout, "5.0"
 FUNCTION(pogo_pool_size, IS_LONG, 0, OPTIONAL(IS_STRING, pool, "'default'"))
 FUNCTION(pogo_spawn, IS_LONG, 1, STRING(class) OPTIONAL(IS_ARRAY, args, "[]") OPTIONAL(IS_STRING, pool, "'default'"))
 
-/* Queue, beyond Pogo: reserve.c and functions.c */
+/* Queue, beyond Pogo: reserve.c, settle.c and functions.c */
 FUNCTION(pogo_queue_reserve, IS_STRING, 1, ARRAY(queues) OPTIONAL(IS_DOUBLE, wait, "0.0"))
+FUNCTION(pogo_queue_reserve_many, IS_STRING, 2, ARRAY(queues) INT(max) OPTIONAL(IS_DOUBLE, wait, "0.0"))
+FUNCTION(pogo_queue_settle_many, IS_STRING, 1, ARRAY(deliveries))
+FUNCTION(pogo_queue_ack_async, IS_LONG, 2, STRING(queue) STRING(deliveryId))
 FUNCTION(pogo_queue_push_with, IS_STRING, 3, STRING(queue) STRING(payload) ARRAY(options))
 FUNCTION(pogo_queue_push_many, IS_STRING, 2, STRING(queue) ARRAY(payloads) OPTIONAL(IS_ARRAY, options, "[]"))
 FUNCTION(pogo_queue_touch, IS_LONG, 2, STRING(queue) STRING(deliveryId) OPTIONAL(IS_LONG, seconds, "0"))

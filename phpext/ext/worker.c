@@ -64,6 +64,7 @@ static bool end_attempt(pogo_worker *w) {
   pogo_tasks_end();
   w->last.number = w->lease;
   w->lease = 0;
+  pogo_forget(&w->unsettled);
 
   w->exited = w->escaped = false;
   pogo_forget(&w->thrown);
@@ -116,6 +117,7 @@ static void ask_for_offer(pogo_worker *w, pogo_request *r) {
     memcpy(&w->offer.lease, a.body, sizeof w->offer.lease);
     w->offer.message = zend_string_init(a.body + sizeof w->offer.lease, a.len - sizeof w->offer.lease, false);
     w->offer.since = pogo_now_ms();
+    w->serial = POGO_G(link).serial;
   } else if (a.code != 1 || r->op != POGO_WAIT) {
     if (a.code != 0) {
       php_error_docref(NULL, E_WARNING, "the node gave %s \"%s\" no job: code %d %.500s",
@@ -170,6 +172,7 @@ static bool next(pogo_worker *w, zval *message) {
   }
 
   w->lease = w->offer.lease;
+  w->unsettled = w->pool ? NULL : zend_string_copy(w->offer.message);
   ZVAL_STR(message, w->offer.message);
   memset(&w->offer, 0, sizeof w->offer);
   /* Before begin: starting a timer clears the flag that an interrupt sets. */
@@ -390,6 +393,7 @@ void pogo_worker_rshutdown(void) {
   pogo_signals_listen(false);
   zval_ptr_dtor(&w->on_signal);
   pogo_forget(&w->offer.message);
+  pogo_forget(&w->unsettled);
   pogo_forget(&w->thrown);
   pogo_task_forget(w);
   zend_string_release(w->name);

@@ -174,8 +174,9 @@ type Host struct {
 // Worker is one [[worker]]: a PHP script that handles jobs.
 type Worker struct {
 	Host
-	Queues  []string
-	MaxJobs int
+	Queues    []string
+	MaxJobs   int
+	WorkAhead bool
 }
 
 // Pool is one [[pool]]: a PHP script that serves pogo_dispatch.

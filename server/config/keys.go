@@ -174,7 +174,9 @@ func (w *Worker) keys() []key {
 		row("queues", texts(&w.Queues, []string{defaultName}, `["high", "default"]`, checkQueues).
 			within("at least one, each once"), Live, "The queues that it takes jobs from, the most urgent first."),
 		row("max_jobs", integer(&w.MaxJobs, 0, upToMillion), Live,
-			"The script is restarted after this many jobs. 0 means never."))
+			"The script is restarted after this many jobs. 0 means never."),
+		row("work_ahead", boolean(&w.WorkAhead, false), Live,
+			"Short jobs do not wait for the disk. If the node dies, more jobs are delivered again."))
 }
 
 func (p *Pool) keys() []key {

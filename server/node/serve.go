@@ -413,7 +413,9 @@ func bind(addr, key string) (*net.TCPListener, error) {
 // workersOf returns the workers of a configuration, with those of schedules and webhooks.
 func (n *node) workersOf(cfg *config.Config) []workers.Worker {
 	all := mapped(cfg.Workers, func(w config.Worker) workers.Worker {
-		return workers.Worker{Name: w.Name, Script: n.ownScript(w.Host), Queues: w.Queues, MaxJobs: w.MaxJobs}
+		return workers.Worker{
+			Name: w.Name, Script: n.ownScript(w.Host), Queues: w.Queues, MaxJobs: w.MaxJobs, WorkAhead: w.WorkAhead,
+		}
 	})
 	return slices.Concat(all, n.runWorkers(cfg), n.webhookWorkers(), n.noticeWorkers(cfg))
 }

@@ -131,7 +131,7 @@ class PogodJob extends Job implements JobContract
             return;
         }
         if (!$this->hasFailed()) {
-            $this->leave(pogo_queue_ack(...));
+            $this->leave(function_exists('pogo_queue_ack_async') ? pogo_queue_ack_async(...) : pogo_queue_ack(...));
         } elseif (!$this->failing) {
             $this->settle(pogo_queue_fail(...), Reason::of(null));
         }

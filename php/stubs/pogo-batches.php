@@ -1,0 +1,63 @@
+<?php
+
+/**
+ * Ways to wait for the disk less often than once for each job. The codes are those of the other queue functions.
+ */
+
+declare(strict_types=1);
+
+/**
+ * Acks a job, without waiting for the disk if its worker has `work_ahead`.
+ *
+ * It returns 1 at once for the delivery of the running attempt, if that has `"ahead":true` and the script has not
+ * tried to settle any job since. The node then owes the ack, even if the script crashes, and commits it before
+ * whatever the script changes next. If the node dies first, or has lost the job, that is delivered again. A status or a
+ * list may show the job as reserved for some milliseconds more.
+ *
+ * In every other case it is `pogo_queue_ack`. So it is for a queue with limits or holds, for a job from
+ * `pogo_queue_reserve`, and while the node owes 1,024 acks.
+ *
+ * @return int a code of `pogo_queue_ack`
+ */
+function pogo_queue_ack_async(string $queue, string $deliveryId): int {}
+
+/**
+ * Is `pogo_queue_reserve` for up to `$max` jobs. It returns as soon as there is one, with those that are ready then.
+ *
+ * The time-out of each job runs from this call, so it must allow for the whole batch. A call gets no more than the
+ * limits of its queues and of held jobs allow, and about 8 MiB of payloads, but at least one job.
+ *
+ * @param list<string> $queues 1 to 64 queues, the most urgent first
+ * @param int          $max    1 to 1,000
+ * @param float        $wait   seconds, 0 to a day
+ *
+ * @return string JSON: a list of what `pogo_queue_reserve` returns, and `[]` where that returns `null`
+ *
+ * @throws ValueError as `pogo_queue_reserve` does, and for a `$max` out of bounds
+ * @throws TypeError  for a name that is no string
+ */
+function pogo_queue_reserve_many(array $queues, int $max, float $wait = 0.0): string {}
+
+/**
+ * Settles up to 1,000 deliveries, of any queues, in one commit. One that is refused does not hold back the others.
+ *
+ * Each entry has the `queue` and `id` of a delivery, and exactly one of the keys below. It may keep the delivery's
+ * other keys, so `$job + ['ack' => true]` is an entry.
+ *
+ * | Key | Value | As |
+ * |---|---|---|
+ * | `ack` | `true` | `pogo_queue_ack` |
+ * | `release` | seconds | `pogo_queue_release` |
+ * | `postpone` | seconds | `pogo_queue_postpone`, which holds nothing else |
+ * | `fail` | the reason | `pogo_queue_fail` |
+ *
+ * @param array<array<string, mixed>> $deliveries
+ *
+ * @return string JSON: `{"ok":true,"codes":[1,1],"code":1}`, with the code of each entry in their order. If one is not
+ *     1, `ok` is false, and `code` and `message` are about the first such entry. Without an answer from the node there
+ *     are no `codes`.
+ *
+ * @throws ValueError for a wrong entry, or too many; nothing is settled then
+ * @throws TypeError  for an entry that is no array
+ */
+function pogo_queue_settle_many(array $deliveries): string {}

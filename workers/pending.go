@@ -1,0 +1,74 @@
+package workers
+
+import (
+	"time"
+
+	"pogod/queue"
+	"pogod/raftfsm/proposer"
+)
+
+// pending is a reservation that waits for a runner.
+type pending struct {
+	delivery queue.Delivery
+	since    time.Time
+	gated    bool // its queue had a gate then
+}
+
+// line holds the pending reservations of a worker, oldest lease first.
+type line struct {
+	jobs  []*pending
+	bytes int // of their payloads
+}
+
+// lines has the line of each worker. reconcile makes them anew from the state. Runners.mu guards them.
+type lines map[string]line
+
+func (all lines) add(p *pending) {
+	l := all[p.delivery.Worker]
+	all[p.delivery.Worker] = line{append(l.jobs, p), l.bytes + len(p.delivery.Payload)}
+}
+
+// take removes a reservation, and those of its worker before it. It returns nil if that reservation is not pending.
+func (all lines) take(d *queue.Delivery) (found *pending) {
+	l, ok := all[d.Worker]
+	if !ok {
+		return nil
+	}
+	for ; len(l.jobs) > 0 && l.jobs[0].delivery.Lease <= d.Lease; l.jobs = l.jobs[1:] {
+		if l.bytes -= len(l.jobs[0].delivery.Payload); l.jobs[0].delivery.Lease == d.Lease {
+			found = l.jobs[0]
+		}
+	}
+	all[d.Worker] = l
+	return found
+}
+
+// maxRunnerWait is how long a reserved job may wait for its runner before it is given back. That
+// does not count as an attempt.
+const maxRunnerWait = time.Second
+
+// patienceLeft is how much longer a reservation may wait for a runner.
+func (rs *Runners) patienceLeft(p *pending, now time.Time) time.Duration {
+	if rs.worksAhead(p.delivery.Worker) {
+		return maxAheadWait - now.Sub(p.since)
+	}
+	return maxRunnerWait - now.Sub(p.since)
+}
+
+// startPendingLocked gives a free runner the first pending reservation of its worker, which saves a round of
+// reconcile. It returns nil if there is none, or if reconcile must look at it again. mu is held.
+func (rs *Runners) startPendingLocked(r *runner) *attempt {
+	jobs := rs.pending[r.worker].jobs
+	if len(jobs) == 0 || !r.wantsJob() || !rs.view.fresh {
+		return nil
+	}
+
+	p := jobs[0]
+	waited := rs.cfg.Clock.Now().Sub(p.since)
+	if waited >= maxAheadWait || p.delivery.Waited+waited >= maxReservedAge || rs.heldBack(p) ||
+		rs.cfg.Session.Standing(rs.view.applied) != proposer.Fresh {
+		return nil
+	}
+	rs.pending.take(&p.delivery)
+	return rs.begin(r, p.delivery)
+}
