@@ -58,7 +58,7 @@ type publishers struct {
 
 // runEvents measures events from PHP on one node to sockets on another, and prints a table.
 func runEvents(ctx context.Context, o *options, dir string) error {
-	c, err := newPogod(o, dir)
+	c, err := newPogod(o, o.pogod, dir)
 	if err != nil {
 		return err
 	}

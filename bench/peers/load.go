@@ -23,6 +23,7 @@ type loadSpec struct {
 	Conns    int
 	Depth    int
 	Many     int
+	Batch    int
 	From, To int
 	Pinned   bool
 	Plain    bool
@@ -41,6 +42,7 @@ const (
 // loadResult is what was done between begin and end.
 type loadResult struct {
 	Ops            int
+	Batches        int // in which the operations were done
 	Seconds        float64
 	P50, P99, P999 float64 // in microseconds
 	CPU            float64 // seconds, of this process
@@ -60,18 +62,24 @@ type producer interface {
 // pipeliner is a producer that can have many pushes outstanding.
 type pipeliner interface {
 	// pushes does, without end. It tells done of each that was answered, with the time when it began.
+	// A payload is valid until the next one is asked for.
 	pushes(payload func() []byte, done func(begin time.Time)) error
 }
 
-// consumer is one connection that takes jobs, one at a time.
+// consumer is one connection that takes jobs.
 type consumer interface {
-	next() (payload []byte, ack func() error, err error)
+	// next waits for jobs. The payload is that of the last one, and is valid until ack.
+	next() (jobs int, payload []byte, err error)
+	// ack acks all that next has given.
+	ack() error
 }
 
 const (
 	payloadBytes = 256
 	warmFor      = time.Second
 	wakeEvery    = 50 * time.Millisecond
+	reserveWait  = 5 * time.Second // then a consumer asks again
+	readBuffer   = 16 << 10        // bytes; a full batch takes one read
 )
 
 // load is the process that pushes and consumes. Its connections and goroutines end with it.
@@ -80,9 +88,10 @@ type load struct {
 	start time.Time
 	fail  chan error // of 1: the first that goes wrong
 
-	on   atomic.Bool // between begin and end
-	mu   sync.Mutex  // guards took
-	took []time.Duration
+	on   atomic.Bool     // between begin and end
+	mu   sync.Mutex      // guards took and ops
+	took []time.Duration // for each batch
+	ops  int
 }
 
 // runLoad is the main function of the load's process.
@@ -113,17 +122,20 @@ func runLoad(spec string) error {
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if r.Ops = len(l.took); r.Ops > 0 {
+	if r.Ops, r.Batches = l.ops, len(l.took); r.Ops > 0 {
 		slices.Sort(l.took)
-		at := func(q float64) float64 { return float64(l.took[int(float64(r.Ops-1)*q)]) / float64(time.Microsecond) }
+		at := func(q float64) float64 { return l.took[int(float64(r.Batches-1)*q)].Seconds() * 1e6 }
 		r.P50, r.P99, r.P999 = at(.5), at(.99), at(.999)
 	}
 	return json.NewEncoder(os.Stdout).Encode(r)
 }
 
 func newClient(s *loadSpec) client {
-	if s.Side == "nats" {
+	switch s.Side {
+	case "nats":
 		return &natsClient{s}
+	case "redis":
+		return &redisClient{spec: s}
 	}
 	return &pogodClient{s}
 }
@@ -146,11 +158,12 @@ func (l *load) failed(err error) {
 	}
 }
 
-// note counts an operation that took d, if it ended within the measurement.
-func (l *load) note(d time.Duration) {
+// note counts a batch of operations that took d, if it ended within the measurement.
+func (l *load) note(ops int, d time.Duration) {
 	if l.on.Load() {
 		l.mu.Lock()
 		l.took = append(l.took, d)
+		l.ops += ops
 		l.mu.Unlock()
 	}
 }
@@ -167,7 +180,7 @@ func (l *load) begin(c client) error {
 
 	var tokens chan struct{} // jobs pushed and not acked: bounded, or the pushes would run away from the acks
 	if s.Kind == kindCycle {
-		tokens = make(chan struct{}, backlog*s.Conns)
+		tokens = make(chan struct{}, backlog*max(s.Batch, 1)*s.Conns)
 	}
 	if s.Kind.consumes() {
 		for i := range s.Conns {
@@ -180,7 +193,7 @@ func (l *load) begin(c client) error {
 	}
 
 	conns := s.Conns
-	pipelines := s.Side == "nats" && s.Kind == kindAsync
+	pipelines := (s.Side == "nats" || s.Side == "redis") && s.Kind == kindAsync
 	if !pipelines {
 		conns = conns * s.Depth / max(s.Many, 1)
 	}
@@ -201,7 +214,7 @@ func (l *load) begin(c client) error {
 	return nil
 }
 
-// backlog is how many jobs of a cycle are on their way, for each connection that consumes.
+// backlog is how many jobs, or full batches, of a cycle are on their way, for each connection that consumes.
 const backlog = 5
 
 // text fills b with a payload that says when it was made.
@@ -233,16 +246,17 @@ func (l *load) push(p producer, tokens chan<- struct{}) {
 			return
 		}
 		if tokens == nil {
-			l.note(time.Since(begin))
+			l.note(1, time.Since(begin))
 		}
 	}
 }
 
 // stream keeps many pushes outstanding.
 func (l *load) stream(p pipeliner) {
+	b := make([]byte, 0, payloadBytes)
 	err := p.pushes(
-		func() []byte { return l.text(make([]byte, 0, payloadBytes)) },
-		func(begin time.Time) { l.note(time.Since(begin)) },
+		func() []byte { return l.text(b) },
+		func(begin time.Time) { l.note(1, time.Since(begin)) },
 	)
 	if err != nil {
 		l.failed(fmt.Errorf("a push: %w", err))
@@ -261,29 +275,31 @@ func (l *load) knock(p producer) {
 	}
 }
 
-// consume takes one job after the other. Of a cycle it counts the ack, of a wake-up the time since before the push.
+// consume takes jobs and acks them. Of a cycle it counts the ack, of a wake-up the time since before the push.
 func (l *load) consume(k consumer, tokens <-chan struct{}) {
 	for {
-		payload, ack, err := k.next()
+		jobs, payload, err := k.next()
 		arrived := time.Since(l.start)
 		if err == nil && l.spec.Kind == kindWake {
 			var at time.Duration
 			if at, err = l.made(payload); err == nil {
-				l.note(arrived - at)
+				l.note(1, arrived-at)
 			}
 		}
 
 		begin := time.Now()
 		if err == nil {
-			err = ack()
+			err = k.ack()
 		}
 		if err != nil {
 			l.failed(fmt.Errorf("a consumer: %w", err))
 			return
 		}
 		if tokens != nil {
-			l.note(time.Since(begin))
-			<-tokens
+			l.note(jobs, time.Since(begin))
+			for range jobs {
+				<-tokens
+			}
 		}
 	}
 }

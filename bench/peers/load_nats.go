@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"time"
 
@@ -38,7 +39,7 @@ func (c *natsClient) consumer(node int) (consumer, error) {
 		}
 		got := make(chan jetstream.Msg) // handed over at once: the handler is the consumer
 		_, err = k.Consume(func(m jetstream.Msg) { got <- m })
-		return &natsConsumer{func() (jetstream.Msg, error) { return <-got, nil }, false}, err
+		return &natsConsumer{take: func() (jetstream.Msg, error) { return <-got, nil }}, err
 	}
 
 	k, err := js.Consumer(context.Background(), c.spec.ID, natsConsumerName)
@@ -49,7 +50,7 @@ func (c *natsClient) consumer(node int) (consumer, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &natsConsumer{func() (jetstream.Msg, error) { return messages.Next() }, c.spec.Plain}, nil
+	return &natsConsumer{take: func() (jetstream.Msg, error) { return messages.Next() }, plain: c.spec.Plain}, nil
 }
 
 type natsProducer struct {
@@ -84,7 +85,7 @@ func (p *natsProducer) pushes(payload func() []byte, done func(begin time.Time))
 	}()
 
 	for {
-		b, begin := payload(), time.Now()
+		b, begin := bytes.Clone(payload()), time.Now() // nats.go keeps it, to try again
 		a, err := p.js.PublishAsync(p.subject, b)
 		if err != nil {
 			return err
@@ -100,15 +101,19 @@ func (p *natsProducer) pushes(payload func() []byte, done func(begin time.Time))
 type natsConsumer struct {
 	take  func() (jetstream.Msg, error)
 	plain bool
+	last  jetstream.Msg
 }
 
-func (k *natsConsumer) next() ([]byte, func() error, error) {
-	m, err := k.take()
-	if err != nil {
-		return nil, nil, err
+func (k *natsConsumer) next() (jobs int, payload []byte, err error) {
+	if k.last, err = k.take(); err != nil {
+		return 0, nil, err
 	}
+	return 1, k.last.Data(), nil
+}
+
+func (k *natsConsumer) ack() error {
 	if k.plain {
-		return m.Data(), m.Ack, nil
+		return k.last.Ack()
 	}
-	return m.Data(), func() error { return m.DoubleAck(context.Background()) }, nil
+	return k.last.DoubleAck(context.Background())
 }

@@ -1,5 +1,5 @@
-// Command peers measures three nodes of pogod beside three nodes of NATS JetStream, on one machine, in interleaved
-// rounds:
+// Command peers measures pogod beside NATS JetStream, Redis streams or another build of itself, on one machine, in
+// interleaved rounds:
 //
 //	go run . -pogod ../../bin/pogod -rounds 5
 //
@@ -18,6 +18,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -26,12 +27,13 @@ import (
 // options are the flags.
 type options struct {
 	pogod, nats string
+	other       string
 	dir         string
 	nodes       int
 	rounds      int
 	seconds     time.Duration
 	only        *regexp.Regexp
-	sides       string
+	sides       []string
 	prefetch    int
 	keep        bool
 	events      bool
@@ -51,14 +53,15 @@ func main() {
 	var o options
 	flag.BoolVar(&o.events, "events", false, "measure events of WebSockets beside centrifuge, instead of jobs")
 	flag.StringVar(&o.pogod, "pogod", "../../bin/pogod", "the binary of pogod")
+	flag.StringVar(&o.other, "other", "", "another binary of pogod, to run as the side \"other\"")
 	flag.StringVar(&o.nats, "nats", "", "the binary of nats-server; \"\": build the version in go.mod")
-	flag.StringVar(&o.dir, "dir", os.TempDir(), "where both sides keep their data; the disk that is measured")
-	flag.IntVar(&o.nodes, "nodes", 3, "nodes of each side: 3, or 1 for a node alone beside JetStream R1")
+	flag.StringVar(&o.dir, "dir", os.TempDir(), "where all sides keep their data; the disk that is measured")
+	flag.IntVar(&o.nodes, "nodes", 3, "nodes of each side: 3, or 1 for a node alone beside JetStream R1 and Redis")
 	flag.IntVar(&o.rounds, "rounds", 5, "interleaved rounds")
 	flag.DurationVar(&o.seconds, "for", 5*time.Second,
 		"how long each measurement is; wake-ups and idling four times as long")
 	only := flag.String("only", ".", "regular expression of the works to measure, as \"^push\"")
-	flag.StringVar(&o.sides, "sides", "pogod,nats", "the sides to run, in their order")
+	sides := flag.String("sides", "", "the sides to run, in their order (default pogod,nats; with -nodes 1 also redis)")
 	flag.IntVar(&o.prefetch, "prefetch", 4, "messages that a pull consumer of NATS asks for ahead")
 	flag.BoolVar(&o.keep, "keep", false, "keep configuration and logs")
 	flag.StringVar(&o.perf, "perf", "",
@@ -70,11 +73,40 @@ func main() {
 		err = errors.New("-nodes is 3, or 1 without -events")
 	}
 	if err == nil {
+		err = o.setSides(*sides)
+	}
+	if err == nil {
 		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 		err = run(ctx, &o)
 		stop()
 	}
 	exit(err)
+}
+
+// setSides reads the flag -sides. Another build runs right after pogod, unless the list gives its place.
+func (o *options) setSides(list string) error {
+	known := []string{"pogod", "nats"}
+	if o.nodes == 1 {
+		known = append(known, "redis")
+	}
+	o.sides = slices.Clone(known)
+	if list != "" {
+		o.sides = strings.Split(list, ",")
+	}
+
+	if o.other != "" {
+		known = append(known, "other")
+		if !slices.Contains(o.sides, "other") {
+			o.sides = slices.Insert(o.sides, slices.Index(o.sides, "pogod")+1, "other")
+		}
+	}
+
+	for _, side := range o.sides {
+		if !slices.Contains(known, side) {
+			return fmt.Errorf("no side %q: there are pogod, nats, redis with -nodes 1, and other with -other", side)
+		}
+	}
+	return nil
 }
 
 func exit(err error) {
@@ -124,7 +156,7 @@ func run(ctx context.Context, o *options) error {
 	}
 	defer d.close()
 
-	if o.nats == "" && strings.Contains(o.sides, "nats") {
+	if o.nats == "" && slices.Contains(o.sides, "nats") {
 		o.nats = filepath.Join(dir, "nats-server")
 		if out, err := exec.CommandContext(ctx, "go", "build", "-o", o.nats,
 			"github.com/nats-io/nats-server/v2").CombinedOutput(); err != nil {
@@ -132,11 +164,11 @@ func run(ctx context.Context, o *options) error {
 		}
 	}
 
-	r := &report{nodes: o.nodes}
+	r := &report{nodes: o.nodes, sides: o.sides}
 	r.about(ctx, o)
 	for round := 1; round <= o.rounds; round++ {
 		for _, g := range groups(o) {
-			for _, name := range strings.Split(o.sides, ",") {
+			for _, name := range o.sides {
 				home := filepath.Join(dir, fmt.Sprintf("%s%d%s", name, round, g[0].kind))
 				c, err := newCluster(name, o, home)
 				if err == nil {
@@ -157,12 +189,15 @@ func run(ctx context.Context, o *options) error {
 
 func newCluster(name string, o *options, home string) (cluster, error) {
 	switch name {
-	case "pogod":
-		return newPogod(o, home)
 	case "nats":
 		return newNATS(o, home)
+	case "redis":
+		abs, err := filepath.Abs(home) // Redis changes its directory
+		return &redisSide{home: abs}, err
+	case "other":
+		return newPogod(o, o.other, home)
 	}
-	return nil, fmt.Errorf("no side %q: pogod or nats", name)
+	return newPogod(o, o.pogod, home)
 }
 
 // turn is one side's works of a group, one after the other.
@@ -172,11 +207,15 @@ func turn(ctx context.Context, o *options, c cluster, side string, round int, g 
 		return err
 	}
 	for _, w := range g {
-		if w.side != "" && w.side != side {
+		if !w.runsOn(side) {
 			continue
 		}
 
 		nodes, err := c.prepare(ctx, w)
+		if errors.Is(err, errors.ErrUnsupported) {
+			fmt.Printf("# %s leaves out %q: %v\n", side, w.name, err)
+			continue
+		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", w.name, err)
 		}

@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+
+	"pogod/internal/link"
 )
 
 // pogod is the product's side.
@@ -41,10 +43,24 @@ func (n *pogodNode) status(ctx context.Context) (*pogodStatus, error) {
 	return s, getJSON(ctx, "http://"+n.admin+"/status", s)
 }
 
+// tryBatch fails with errors.ErrUnsupported if the node's build does not reserve in batches.
+func (n *pogodNode) tryBatch(w *work) error {
+	c, err := dialPogod(n.socket(), link.RoleTool, "peers")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = c.conn.Close() }()
+
+	if _, err := c.reserveMany(w.id, 0, w.batch); err != nil {
+		return fmt.Errorf("%w: ReserveMany: %w", errors.ErrUnsupported, err)
+	}
+	return nil
+}
+
 // newPogod writes the configuration of the nodes. The worker of each cycle and wake-up has no threads of the node's
 // own.
-func newPogod(o *options, home string) (*pogod, error) {
-	bin, err := filepath.Abs(o.pogod)
+func newPogod(o *options, bin, home string) (*pogod, error) {
+	bin, err := filepath.Abs(bin)
 	if err != nil {
 		return nil, err
 	}
@@ -159,7 +175,13 @@ func (c *pogod) command(ctx context.Context, arg ...string) (string, error) {
 	return text[strings.LastIndexByte(text, '\n')+1:], nil
 }
 
-func (c *pogod) prepare(ctx context.Context, _ *work) ([]node, error) {
+func (c *pogod) prepare(ctx context.Context, w *work) ([]node, error) {
+	if w.batch > 0 {
+		if err := c.nodes[0].tryBatch(w); err != nil {
+			return nil, err
+		}
+	}
+
 	s, err := c.nodes[0].status(ctx)
 	if err != nil {
 		return nil, err

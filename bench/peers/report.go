@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -34,8 +35,11 @@ func (s *sample) client() float64  { return s.CPU * s.each() }
 // flushed returns the disk's flushes for each operation.
 func (s *sample) flushed() float64 { return s.flushes / float64(max(s.Ops, 1)) }
 
-// batch returns how many operations share an entry of the log.
-func (s *sample) batch() float64 {
+// batch returns the mean number of jobs that a consumer took in one call.
+func (s *sample) batch() float64 { return float64(s.Ops) / float64(max(s.Batches, 1)) }
+
+// perEntry returns how many operations share an entry of the log.
+func (s *sample) perEntry() float64 {
 	if s.entries <= 0 {
 		return math.NaN()
 	}
@@ -55,6 +59,7 @@ func sum(all []float64) (n float64) {
 // report collects the samples of a run.
 type report struct {
 	nodes   int
+	sides   []string
 	samples []*sample
 }
 
@@ -72,7 +77,14 @@ func firstLine(ctx context.Context, name string, arg ...string) string {
 func (r *report) about(ctx context.Context, o *options) {
 	fmt.Printf("# machine=%d cores, Linux %s\n", runtime.NumCPU(), firstLine(ctx, "uname", "-r"))
 	fmt.Printf("# pogod=%s\n", firstLine(ctx, o.pogod, "version"))
-	if o.nats != "" {
+	if o.other != "" {
+		fmt.Printf("# other=%s\n", firstLine(ctx, o.other, "version"))
+	}
+	if slices.Contains(o.sides, "redis") {
+		fmt.Printf("# redis=%s: streams, appendonly yes, appendfsync always\n",
+			firstLine(ctx, "redis-server", "--version"))
+	}
+	if slices.Contains(o.sides, "nats") {
 		fmt.Printf("# nats=%s: JetStream, file store, %d replicas, sync_interval: always\n",
 			firstLine(ctx, o.nats, "-v"), r.nodes)
 	}
@@ -85,9 +97,9 @@ func (r *report) add(s *sample) {
 	r.samples = append(r.samples, s)
 	fmt.Printf("round=%d side=%s work=%q probe_us=%.0f paced_probe_us=%.0f ops=%d seconds=%.2f ops_per_s=%.0f "+
 		"p50_us=%.0f p99_us=%.0f p999_us=%.0f "+
-		"client_cpu_s=%.2f nodes_cpu_s=%.2f flushes=%.0f entries=%.0f\n",
+		"client_cpu_s=%.2f nodes_cpu_s=%.2f flushes=%.0f entries=%.0f mean_batch=%.1f\n",
 		s.round, s.side, s.work.name, s.probe, s.paced, s.Ops, s.Seconds, s.rate(), s.P50, s.P99, s.P999, s.CPU, s.cpu,
-		s.flushes, s.entries)
+		s.flushes, s.entries, s.batch())
 }
 
 // moved is how far the disk may be from its median in a good round.
@@ -105,60 +117,12 @@ func (r *report) print(w io.Writer) {
 	}
 	r.discard(w)
 
-	r.table(w, []string{"", "pogod/s", "NATS/s", "ratio", "pogod p50, p99, p99.9", "NATS p50, p99, p99.9"},
-		func(p *pair) []string {
-			if p.work.kind == kindIdle || p.work.kind == kindWake {
-				return nil
-			}
-			rate, answered := (*sample).rate, latency(p.nats)
-			if p.work.plain {
-				answered = "-"
-			}
-			return []string{
-				spread(each(p.pogod, rate)), spread(each(p.nats, rate)), p.ratio(rate), latency(p.pogod), answered,
-			}
-		})
-
-	r.table(w, []string{
-		"from before the push to the handler", "NATS p50 / pogod p50", "pogod p50, p99, p99.9", "NATS p50, p99, p99.9",
-	}, func(p *pair) []string {
-		if p.work.kind != kindWake {
-			return nil
-		}
-		return []string{p.ratio(func(s *sample) float64 { return 1 / s.P50 }), latency(p.pogod), latency(p.nats)}
-	})
-
-	r.table(w, []string{
-		"for each job", "pogod: CPU of all nodes + client", "NATS", "pogod: disk flushes", "NATS",
-		"pogod: jobs a log entry", "NATS",
-	}, func(p *pair) []string {
-		if p.work.kind == kindIdle || p.work.kind == kindWake {
-			return nil
-		}
-		cost := func(all []*sample) string {
-			return number(each(all, (*sample).servers)) + " + " + number(each(all, (*sample).client)) + " us"
-		}
-		flushed, batch := (*sample).flushed, (*sample).batch
-		return []string{
-			cost(p.pogod), cost(p.nats), number(each(p.pogod, flushed)), number(each(p.nats, flushed)),
-			number(each(p.pogod, batch)), number(each(p.nats, batch)),
-		}
-	})
-
-	r.table(w, []string{"CPU of an idle node, of one core", "pogod: the leader", "a follower", "NATS: a node"},
-		func(p *pair) []string {
-			if p.work.kind != kindIdle {
-				return nil
-			}
-			percent := func(all []*sample, f func(cpu []float64) float64) string {
-				share := func(s *sample) float64 { return 100 * f(s.cpu) / s.Seconds }
-				return number(each(all, share)) + "%"
-			}
-			leader := func(cpu []float64) float64 { return cpu[0] }
-			follower := func(cpu []float64) float64 { return sum(cpu[1:]) / float64(len(cpu)-1) }
-			node := func(cpu []float64) float64 { return sum(cpu) / float64(len(cpu)) }
-			return []string{percent(p.pogod, leader), percent(p.pogod, follower), percent(p.nats, node)}
-		})
+	busy := []kind{kindPush, kindAsync, kindCycle}
+	r.table(w, busy, (*row).rates, "work", "a second", "pogod / side", "p50, p99, p99.9", "mean batch")
+	r.table(w, []kind{kindWake}, (*row).wakes,
+		"from before the push to the handler", "its p50 / pogod's", "p50, p99, p99.9")
+	r.table(w, busy, (*row).costs, "for each job", "CPU of all nodes + client", "disk flushes", "jobs a log entry")
+	r.table(w, []kind{kindIdle}, (*row).idling, "CPU, % of one core", "the first node (pogod's leader)", "another")
 }
 
 // discard throws away the rounds of a work in which the disk was not as in its others.
@@ -179,17 +143,46 @@ func (r *report) discard(w io.Writer) {
 	r.samples = slices.DeleteFunc(r.samples, func(s *sample) bool { return bad[s.key()] })
 }
 
-// pair is what both sides did of one work.
-type pair struct {
-	work        *work
-	pogod, nats []*sample
+// row is what one side did of one work.
+type row struct {
+	work  *work
+	own   []*sample
+	pogod []*sample // to compare with; none in pogod's own row
 }
 
-// ratio shows pogod's f over that of NATS, round by round.
-func (p *pair) ratio(f func(*sample) float64) string {
+func (r *row) rates() []string {
+	answered, batch := latency(r.own), "-"
+	if r.work.plain {
+		answered = "-"
+	}
+	if r.work.batch > 0 {
+		batch = r.median((*sample).batch)
+	}
+	return []string{spread(each(r.own, (*sample).rate)), r.ratio((*sample).rate), answered, batch}
+}
+
+func (r *row) wakes() []string {
+	return []string{r.ratio(func(s *sample) float64 { return 1 / s.P50 }), latency(r.own)}
+}
+
+func (r *row) costs() []string {
+	cpu := r.median((*sample).servers) + " + " + r.median((*sample).client) + " us"
+	return []string{cpu, r.median((*sample).flushed), r.median((*sample).perEntry)}
+}
+
+func (r *row) idling() []string {
+	first := func(s *sample) float64 { return 100 * s.cpu[0] / s.Seconds }
+	another := func(s *sample) float64 { return 100 * sum(s.cpu[1:]) / float64(len(s.cpu)-1) / s.Seconds }
+	return []string{r.median(first), r.median(another)}
+}
+
+func (r *row) median(f func(*sample) float64) string { return number(each(r.own, f)) }
+
+// ratio shows pogod's f over that of the side, round by round.
+func (r *row) ratio(f func(*sample) float64) string {
 	var all []float64
-	for _, a := range p.pogod {
-		for _, b := range p.nats {
+	for _, a := range r.pogod {
+		for _, b := range r.own {
 			if a.round == b.round {
 				all = append(all, f(a)/f(b))
 			}
@@ -202,36 +195,35 @@ func (p *pair) ratio(f func(*sample) float64) string {
 	return fmt.Sprintf("%.2f x (%.2f to %.2f)", median(all), all[0], all[len(all)-1])
 }
 
-// table prints a row for each work for which row has cells.
-func (r *report) table(w io.Writer, head []string, row func(p *pair) []string) {
-	begun := false
+// table prints a row for each side of each work of these kinds.
+func (r *report) table(w io.Writer, kinds []kind, cells func(*row) []string, title string, head ...string) {
 	done := map[string]bool{}
 	for _, s := range r.samples {
-		if done[s.work.name] {
+		if done[s.work.name] || !slices.Contains(kinds, s.work.kind) {
 			continue
+		}
+		if len(done) == 0 {
+			fmt.Fprintf(w, "\n| %s | side | %s |\n", title, strings.Join(head, " | "))
+			fmt.Fprintf(w, "|%s\n", strings.Repeat("---|", len(head)+2))
 		}
 		done[s.work.name] = true
 
-		p := &pair{work: s.work}
-		for _, t := range r.samples {
-			switch {
-			case t.side == "nats" && t.work.name == s.work.name:
-				p.nats = append(p.nats, t)
-			case t.side == "pogod" && (t.work.name == s.work.name || t.work.name == s.work.beside):
-				p.pogod = append(p.pogod, t)
+		for _, side := range r.sides {
+			line := &row{work: s.work, own: r.of(side, s.work.name)}
+			if side != "pogod" {
+				line.pogod = r.of("pogod", cmp.Or(s.work.beside, s.work.name))
+			}
+			if len(line.own) > 0 {
+				fmt.Fprintf(w, "| %s | %s | %s |\n", s.work.name, side, strings.Join(cells(line), " | "))
 			}
 		}
-
-		cells := row(p)
-		if cells == nil {
-			continue
-		}
-		if !begun {
-			begun = true
-			fmt.Fprintf(w, "\n| %s |\n|%s\n", strings.Join(head, " | "), strings.Repeat("---|", len(head)))
-		}
-		fmt.Fprintf(w, "| %s | %s |\n", s.work.name, strings.Join(cells, " | "))
 	}
+}
+
+// of returns a side's samples of a work.
+func (r *report) of(side, work string) []*sample {
+	return slices.DeleteFunc(slices.Clone(r.samples),
+		func(s *sample) bool { return s.side != side || s.work.name != work })
 }
 
 func each(all []*sample, f func(*sample) float64) []float64 {

@@ -27,12 +27,20 @@ type work struct {
 	conns    int           // that push; a cycle has as many that consume
 	depth    int           // outstanding on each, where the side can: else so many times the connections
 	many     int           // jobs in each call of pogod, on so many fewer connections; 0: a plain push
+	batch    int           // most jobs that a consumer takes in one call, and acks in one; 0: no batches
 	from, to int           // node of the first connection that pushes, that consumes; 0 leads
 	pinned   bool          // all are on that node, not spread
 	plain    bool          // acks are sent and not answered
-	side     string        // "": both
-	beside   string        // name of the other side's work that it is compared with; "": its own
+	beside   string        // name of pogod's work that it is compared with; "": its own
 	length   time.Duration // of the measurement
+}
+
+// runsOn reports whether a side does the work.
+func (w *work) runsOn(side string) bool {
+	if side == "nats" {
+		return w.batch == 0
+	}
+	return !w.plain
 }
 
 // groups returns the works, by kind.
@@ -57,11 +65,12 @@ func groups(o *options) [][]*work {
 			{name: "cycle, 1 + 1", conns: 1, from: follower},
 			{name: "cycle, 32 + 32", conns: 32},
 			{name: "cycle, 128 + 128", conns: 128},
-			{name: "cycle, 32 + 32, acks not answered", conns: 32, plain: true, side: "nats", beside: "cycle, 32 + 32"},
+			{name: "cycle, 32 + 32, acks not answered", conns: 32, plain: true, beside: "cycle, 32 + 32"},
 			{
-				name: "cycle, 128 + 128, acks not answered", conns: 128, plain: true, side: "nats",
+				name: "cycle, 128 + 128, acks not answered", conns: 128, plain: true,
 				beside: "cycle, 128 + 128",
 			},
+			{name: "cycle in batches of 16, 64 + 64", conns: 64, batch: 16},
 		},
 		{
 			{name: "wake, leader to follower", conns: 1, to: follower, pinned: true},
