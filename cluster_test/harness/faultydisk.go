@@ -23,6 +23,8 @@ type FaultyDisk struct {
 	server *fuse.Server
 	fault  atomic.Pointer[DiskFault]
 	Struck atomic.Int64 // calls that had the fault
+
+	passthrough bool // reads and writes stay in the kernel, where it can do that, and so have no faults
 }
 
 // DiskFault is what is wrong with a disk. Its zero value is nothing.
@@ -52,14 +54,30 @@ func NewFaultyDisk(t *testing.T) *FaultyDisk {
 	return d
 }
 
+// MountSlowDisk serves the directory behind at path, with a delay before each sync. It is for benchmarks, so
+// all else costs as little as FUSE allows. The caller unmounts it.
+func MountSlowDisk(behind, path string, delay time.Duration) error {
+	d := &FaultyDisk{behind: behind, path: path, passthrough: true}
+	d.Strike(DiskFault{Delay: delay})
+	return d.mount(time.Hour)
+}
+
 // Mount serves the file system.
 func (d *FaultyDisk) Mount() {
 	d.t.Helper()
+	if err := d.mount(0); err != nil {
+		d.t.Skipf("needs the right to mount FUSE: %v", err)
+	}
+}
+
+// mount lets the kernel keep names and attributes for cacheFor.
+func (d *FaultyDisk) mount(cacheFor time.Duration) error {
 	root, err := fs.NewLoopbackRoot(d.behind)
 	if err != nil {
-		d.t.Fatal(err)
+		return err
 	}
 	d.server, err = fs.Mount(d.path, &faultyNode{root.(*fs.LoopbackNode), d}, &fs.Options{
+		EntryTimeout: &cacheFor, AttrTimeout: &cacheFor,
 		MountOptions: fuse.MountOptions{
 			DirectMount: true, FsName: "pogod-test", Name: "pogod-test",
 			// Else each stat of a file that was written drops all of it from the page cache, and a node
@@ -68,9 +86,7 @@ func (d *FaultyDisk) Mount() {
 			DisableXAttrs:            true, // they are asked for before each write
 		},
 	})
-	if err != nil {
-		d.t.Skipf("needs the right to mount FUSE: %v", err)
-	}
+	return err
 }
 
 // Unmount takes the file system away, and what the page cache has of it. Nobody uses it.
@@ -169,8 +185,13 @@ type faultyFile struct {
 	fresh bool // see DiskFault
 }
 
-// PassthroughFd implements fs.FilePassthroughFder: the kernel is to ask here.
-func (f *faultyFile) PassthroughFd() (int, bool) { return 0, false }
+// PassthroughFd implements fs.FilePassthroughFder.
+func (f *faultyFile) PassthroughFd() (int, bool) {
+	if !f.disk.passthrough {
+		return 0, false
+	}
+	return f.LoopbackFile.PassthroughFd()
+}
 
 // Write implements fs.FileWriter.
 func (f *faultyFile) Write(ctx context.Context, data []byte, off int64) (uint32, syscall.Errno) {
