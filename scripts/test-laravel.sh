@@ -4,6 +4,7 @@
 #   scripts/test-laravel.sh --filter FailedJobs     arguments are PHPUnit's
 #   LARAVEL_SUITE=sid scripts/test-laravel.sh       with the Laravel of another Debian suite, see laravel.sh
 #   scripts/test-laravel.sh bench 5                 five rounds; needs redis-server and php-redis
+#   scripts/test-laravel.sh bench 5 --nodes 3       --help lists the options
 #   scripts/test-laravel.sh bench-locks 5           needs mariadb-server and php-mysql too
 #
 # PUSHER_SDK may name the src/ directory of pusher/pusher-php-server, which Debian does not have.

@@ -193,8 +193,7 @@ foreach (range(1, $rounds) as $round) {
     }
 }
 
-$usual = collect($probes)->sort()->values()[intdiv($rounds, 2)];
-$unsteady = array_keys(array_filter($probes, fn (float $probe) => abs($probe / $usual - 1) > 0.25));
+$unsteady = Disk::unsteady($probes);
 if ($unsteady !== []) {
     printf("\nRounds left out, for a sync over 25%% off the median: %s\n", implode(', ', $unsteady));
 }

@@ -1,90 +1,148 @@
 <?php
 
-// Jobs a second and memory for the same empty job, worked in four ways: `make bench-laravel`.
+// Jobs a second, processor time and memory for the same empty job, worked in several ways: `make bench-laravel`.
+// `scripts/test-laravel.sh bench --help` lists the options.
 
 declare(strict_types=1);
 
-use App\Nothing;
+use Illuminate\Foundation\Application;
+use Illuminate\Support\Collection;
 use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\Tests\Support\Bench\Deployment;
+use Pogod\Laravel\Tests\Support\Bench\Options;
+use Pogod\Laravel\Tests\Support\Bench\SlowDisk;
+use Pogod\Laravel\Tests\Support\Bench\Way;
 use Pogod\Laravel\Tests\Support\Disk;
-use Pogod\Laravel\Tests\Support\Project;
-use Pogod\Laravel\Tests\Support\Server;
 
 require __DIR__ . '/bootstrap.php';
 
-const JOBS = 4000;
+const WARM_SECONDS = 1;
+const SECONDS = 2;
 
-/** Starts one way of working, with its jobs pushed. @return list<int> its processes, the server first */
-function start(Project $project, string $way, int $workers): array
+/** With fewer jobs left at the end, a worker may have been idle. */
+const SPARE_JOBS = 1000;
+
+/** A way that runs out of jobs is measured again. From then on, all ways get twice as many. */
+function measure(Way $way, Options $options, string $disk): array
 {
-    $project->replace('pogod.toml', 'processes = 1', 'processes = 0'); // the scheduler's
-    $project->replace('pogod.toml', 'processes = 4', 'processes = ' . ($way === 'pogod, script' ? $workers : 0));
-    $project->boot();
+    static $jobs = 25_000;
 
-    if (str_starts_with($way, 'pogod')) {
-        $pids = [(new Server($project))->start()->connect()->process->getPid()];
-        Queue::connection()->pause();
-        Queue::bulk(array_fill(0, JOBS, new Nothing()));
-        Queue::connection()->resume();
-    } else {
-        $sync = $way === 'Redis, always' ? '--appendonly yes --appendfsync always' : '';
-        $pids = [$project->start("redis-server --port 0 --unixsocket storage/redis.sock $sync")->getPid()];
-        $project->await('Redis listens', fn () => @stream_socket_client('unix://' . storage_path('redis.sock')));
-        Queue::setDefaultDriver('redis');
-        Queue::bulk(array_fill(0, JOBS, new Nothing()));
+    while (true) {
+        $deployment = new Deployment($way, $options, $disk);
+        try {
+            $deployment->start($jobs);
+            $deployment->project->await('the work begins', fn () => Queue::size() < $jobs);
+            sleep(WARM_SECONDS);
+            $result = observe($deployment);
+            throw_if($errors = $deployment->project->read('storage/logs/laravel.log'), $errors);
+        } finally {
+            $deployment->close();
+        }
+
+        if ($result !== null) {
+            return $result;
+        }
+        printf("  %s has run out of jobs; again with %d\n", $way->title(), $jobs *= 2);
+    }
+}
+
+/** Asks the server nothing between the beginning and the end. Null: there were too few jobs. */
+function observe(Deployment $deployment): ?array
+{
+    [$servers, $php] = [$deployment->servers(), $deployment->php()];
+    $read = fn () => [
+        'jobs' => Queue::size(),
+        'time' => hrtime(true),
+        'servers' => $servers->seconds(),
+        'php' => $php->seconds(),
+    ];
+
+    $before = $read();
+    sleep(SECONDS);
+    $after = $read();
+    if ($after['jobs'] < SPARE_JOBS) {
+        return null;
     }
 
-    $command = 'pogod php artisan queue:work --quiet --sleep=.05 ' . config('queue.default');
-    while ($way !== 'pogod, script' && count($pids) <= $workers) {
-        $pids[] = $project->start($command)->getPid();
+    $done = throw_unless($before['jobs'] - $after['jobs'], 'No job was done.');
+
+    return [
+        'rate' => $done * 1e9 / ($after['time'] - $before['time']),
+        'servers' => ($after['servers'] - $before['servers']) * 1e6 / $done,
+        'php' => ($after['php'] - $before['php']) * 1e6 / $done,
+        'mb' => $servers->megabytes() + $php->megabytes(),
+    ];
+}
+
+function describe(Options $options): void
+{
+    printf("Laravel %s, PHP %s, %d cores for all processes\n", Application::VERSION, PHP_VERSION, exec('nproc'));
+    printf('workers: %d, nodes: %d, delay of a sync: %s', $options->workers, $options->nodes, $options->sync ?? 'none');
+    printf("; %d s are measured, after %d s of warming up\n", SECONDS, WARM_SECONDS);
+
+    foreach ($options->ways as $way) {
+        $pogod = escapeshellarg($options->checkout($way) . '/bin/pogod');
+        $version = shell_exec($way->usesRedis() ? 'redis-server --version' : "$pogod version");
+        printf("  %-26s %s\n", $way->title(), strtok($version, "\n"));
+    }
+}
+
+function show(Way $way, array $figures): void
+{
+    $format = "  %-26s %6.0f jobs/s   CPU a job: server %4.0f µs, PHP %4.0f µs   %4.0f MB\n";
+    printf($format, $way->title(), $figures['rate'], $figures['servers'], $figures['php'], $figures['mb']);
+}
+
+/** @param list<Way> $ways */
+function summarize(array $ways, Collection $rounds): void
+{
+    printf("\nMedians of rounds %s\n", $rounds->keys()->join(', '));
+    foreach ($ways as $way) {
+        $own = $rounds->pluck($way->value);
+        show($way, collect($own->first())->map(fn ($_, string $figure) => $own->median($figure))->all());
     }
 
-    return $pids;
-}
+    foreach ([Way::Redis, Way::RedisAlways, Way::Script, Way::Other] as $base) {
+        if (count($ways) === 1 || !in_array($base, $ways, true)) {
+            continue;
+        }
 
-/** The proportional set size of a process and all below it. */
-function megabytes(int|string $pid): float
-{
-    preg_match('/^Pss: +(\d+)/m', file_get_contents("/proc/$pid/smaps_rollup"), $pss);
-    $children = explode(' ', implode(array_map(file_get_contents(...), glob("/proc/$pid/task/*/children"))));
-
-    return $pss[1] / 1024 + array_sum(array_map(megabytes(...), array_filter($children)));
-}
-
-/** The first quarter of the jobs warms up. */
-function measure(string $way, int $workers): array
-{
-    $project = Project::installed();
-    $pids = start($project, $way, $workers);
-
-    $project->await('all are warm', fn () => Queue::size() < JOBS * 0.75);
-    [$jobs, $began] = [Queue::size(), hrtime(true)];
-    while (Queue::size() > 0) {
-        usleep(5000);
+        printf("\nTimes \"%s\", round by round\n", $base->title());
+        foreach (array_filter($ways, fn (Way $way) => $way !== $base) as $way) {
+            $ratios = $rounds->map(fn (array $round) => $round[$way->value]['rate'] / $round[$base->value]['rate']);
+            printf("  %-26s %6.2f (%.2f to %.2f)\n", $way->title(), $ratios->median(), $ratios->min(), $ratios->max());
+        }
     }
-    $result = ['rate' => $jobs * 1e9 / (hrtime(true) - $began), 'mb' => array_sum(array_map(megabytes(...), $pids))];
-
-    throw_if($errors = $project->read('storage/logs/laravel.log'), $errors);
-    $project->close();
-
-    return $result;
 }
 
-[$rounds, $workers] = [(int) ($argv[1] ?? 5), (int) ($argv[2] ?? 4)];
-$ways = ['pogod, script', 'pogod, queue:work', 'Redis, always', 'Redis, default'];
-printf("%d workers, Laravel %s, PHP %s\n", $workers, Illuminate\Foundation\Application::VERSION, PHP_VERSION);
-passthru('redis-server --version');
+function run(Options $options): void
+{
+    $disk = $options->sync === null ? getenv('SCRATCH') : SlowDisk::mount($options->sync);
+    describe($options);
 
-$results = collect(range(1, $rounds))->map(function (int $round) use ($ways, $workers) {
-    printf('round %d, a sync takes %.0f µs:', $round, Disk::probe());
-    $result = array_combine($ways, array_map(fn ($way) => measure($way, $workers), $ways));
-    vprintf(" %.0f %.0f %.0f %.0f jobs/s\n", array_column($result, 'rate'));
+    [$results, $probes] = [[], []];
+    foreach (range(1, $options->rounds) as $round) {
+        printf("\nRound %d, a sync takes %.0f µs\n", $round, $probes[$round] = Disk::probe($disk));
+        foreach ($options->ways as $way) {
+            show($way, $results[$round][$way->value] = measure($way, $options, $disk));
+        }
+    }
 
-    return $result;
-});
-
-foreach ($ways as $way) {
-    $ratios = $results->map(fn (array $round) => $round[$way]['rate'] / $round['Redis, always']['rate']);
-    printf('%-18s %6.0f jobs/s %5.0f MB', $way, $results->median("$way.rate"), $results->median("$way.mb"));
-    printf("   %.2f x Redis, always (%.2f to %.2f)\n", $ratios->median(), $ratios->min(), $ratios->max());
+    $unsteady = Disk::unsteady($probes);
+    if ($unsteady !== []) {
+        printf("\nRounds left out, for a sync over 25%% off the median: %s\n", implode(', ', $unsteady));
+    }
+    summarize($options->ways, collect($results)->except($unsteady));
 }
+
+if (in_array('--help', $argv, true)) {
+    exit(Options::USAGE);
+}
+
+try {
+    $options = new Options(array_slice($argv, 1));
+} catch (InvalidArgumentException $e) {
+    fwrite(STDERR, $e->getMessage() . "\n" . Options::USAGE);
+    exit(2);
+}
+run($options);

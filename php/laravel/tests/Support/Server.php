@@ -11,27 +11,31 @@ final class Server
 {
     public readonly string $host;
     public Process $process;
-    private readonly array $env;
+    public readonly array $env;
 
-    public function __construct(private readonly Project $project, private readonly string $data = '.pogod')
-    {
+    public function __construct(
+        private readonly Project $project,
+        private readonly string $data = '.pogod',
+        int $firstPort = 8080,
+    ) {
         $this->host = '127.' . random_int(1, 254) . '.' . random_int(1, 254) . '.' . random_int(1, 254);
         $this->env = [
             'POGOD_SOCKET' => false,
             'POGOD_DATA_DIR' => $data,
             'POGOD_WEB_PROCESSES' => 1,
-            'POGOD_WEB_LISTEN' => "$this->host:8080",
-            'POGOD_WEBSOCKET_LISTEN' => "$this->host:8081",
+            'POGOD_WEB_LISTEN' => "$this->host:$firstPort",
+            'POGOD_WEBSOCKET_LISTEN' => "$this->host:" . ($firstPort + 1),
             'POGOD_WEBSOCKET_PING' => '10m', // Browser answers none
-            'POGOD_ADMIN_LISTEN' => "$this->host:8082",
-            'POGOD_CLUSTER_LISTEN' => "$this->host:8083",
+            'POGOD_ADMIN_LISTEN' => "$this->host:" . ($firstPort + 2),
+            'POGOD_CLUSTER_LISTEN' => "$this->host:" . ($firstPort + 3),
         ];
     }
 
     public function start(string $command = 'pogod serve'): self
     {
         $this->startWithoutWaiting($command);
-        $this->project->await('the node is ready', fn () => @file_get_contents("http://$this->host:8082/readyz"));
+        $url = "http://{$this->env['POGOD_ADMIN_LISTEN']}/readyz";
+        $this->project->await('the node is ready', fn () => @file_get_contents($url));
 
         return $this;
     }

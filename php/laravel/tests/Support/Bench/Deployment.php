@@ -1,0 +1,149 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests\Support\Bench;
+
+use App\Nothing;
+use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\Tests\Support\Project;
+use Pogod\Laravel\Tests\Support\Server;
+
+/** A fresh application with the servers and workers of one way. The facade Queue is connected to it. */
+final class Deployment
+{
+    private const FIRST_PORT = 23080;
+
+    public readonly Project $project;
+    private readonly string $pogod;
+    private readonly string $data;
+
+    /** @var list<int> process ids */
+    private array $servers = [];
+
+    /** @var list<int> process ids of queue:work */
+    private array $workers = [];
+
+    /** @param string $disk the directory for the servers' data */
+    public function __construct(private readonly Way $way, private readonly Options $options, string $disk)
+    {
+        $this->project = Project::withPackage();
+        $this->pogod = escapeshellarg($options->checkout($way) . '/bin/pogod');
+
+        mkdir($this->data = "$disk/" . uniqid());
+        symlink($this->data, "{$this->project->dir}/data");
+    }
+
+    /** Pushes the jobs, and only then lets the workers begin. */
+    public function start(int $jobs): void
+    {
+        $this->install();
+        $this->project->boot();
+
+        if ($this->way->usesRedis()) {
+            $this->startRedis();
+            $this->push($jobs);
+        } else {
+            $this->startNodes();
+            Queue::connection()->pause();
+            $this->push($jobs);
+            Queue::connection()->resume();
+        }
+
+        if (!$this->way->usesScript()) {
+            $this->workers = array_map($this->startQueueWork(...), range(0, $this->options->workers - 1));
+        }
+    }
+
+    public function servers(): Processes
+    {
+        return new Processes($this->servers);
+    }
+
+    public function php(): Processes
+    {
+        $parents = $this->way->usesRedis() ? $this->workers : [...$this->workers, ...$this->servers];
+
+        return new Processes([...$this->workers, ...Processes::below($parents)]);
+    }
+
+    /** Leaves nothing for the disk to write during the next measurement. */
+    public function close(): void
+    {
+        $this->project->close();
+        $this->project->run('rm -rf ' . escapeshellarg($this->data) . ' && sync --file-system .');
+    }
+
+    /** Installs the package of the way's checkout, without a scheduler. */
+    private function install(): void
+    {
+        unlink($package = "{$this->project->dir}/vendor/pogod/laravel");
+        symlink($this->options->checkout($this->way) . '/php/laravel', $package);
+        $this->project->run("$this->pogod php artisan pogod:install");
+
+        $this->project->replace('pogod.toml', 'cron = "* * * * *"', 'at = "2099-01-01 00:00"');
+        $this->project->replace('pogod.toml', "processes = 4\noverlap", "processes = 0\noverlap");
+        if ($this->way === Way::WorkAhead) {
+            $this->project->replace('pogod.toml', 'processes = 4', "work_ahead = true\nprocesses = 4");
+        }
+    }
+
+    private function startRedis(): void
+    {
+        $socket = storage_path('redis.sock');
+        $sync = $this->way === Way::RedisAlways ? '--appendonly yes --appendfsync always' : '';
+        $command = "redis-server --port 0 --dir data $sync --unixsocket " . escapeshellarg($socket);
+
+        $this->servers[] = $this->project->start($command)->getPid();
+        $this->project->await('Redis listens', fn () => @stream_socket_client("unix://$socket"));
+        Queue::setDefaultDriver('redis');
+    }
+
+    private function startNodes(): void
+    {
+        $count = $this->options->nodes;
+        $nodes = array_map(fn ($i) => new Server($this->project, "data/$i", self::FIRST_PORT), range(0, $count - 1));
+        $first = $nodes[0];
+        $first->run("$this->pogod config check"); // a build may not know a key
+
+        foreach ($nodes as $i => $node) {
+            if ($i > 0) {
+                $token = $first->run("$this->pogod cluster token");
+                $node->run("$this->pogod cluster join {$first->env['POGOD_CLUSTER_LISTEN']} $token");
+            } elseif ($count > 1) {
+                $node->run("$this->pogod cluster init");
+            }
+            $this->servers[] = $node->start("$this->pogod serve --config {$this->configure($i)}")->process->getPid();
+        }
+
+        if ($count > 1) {
+            $this->project->await('all vote', fn () => collect($first->members())->where('voter')->count() === $count);
+        }
+        $first->connect();
+    }
+
+    /** Returns a file that gives the node its share of the workers. Four on three nodes are 2, 1 and 1. */
+    private function configure(int $node): string
+    {
+        $share = $this->way->usesScript() ? (int) ceil(($this->options->workers - $node) / $this->options->nodes) : 0;
+        $this->project->write($file = "node$node.toml", $this->project->read('pogod.toml'));
+        $this->project->replace($file, 'processes = 4', "processes = $share");
+
+        return $file;
+    }
+
+    private function push(int $jobs): void
+    {
+        foreach (array_chunk(array_fill(0, $jobs, new Nothing()), 1000) as $chunk) {
+            Queue::bulk($chunk);
+        }
+    }
+
+    private function startQueueWork(int $worker): int
+    {
+        $node = $worker % $this->options->nodes;
+        $command = "$this->pogod php artisan queue:work --quiet --sleep=.05 " . config('queue.default');
+
+        return $this->project->start($command, ['POGOD_SOCKET' => "$this->data/$node/pogod.sock"])->getPid();
+    }
+}

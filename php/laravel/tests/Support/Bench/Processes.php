@@ -1,0 +1,51 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests\Support\Bench;
+
+/** What some processes use, as /proc tells it. */
+final class Processes
+{
+    private const TICKS_A_SECOND = 100;
+
+    /** @param list<int> $pids */
+    public function __construct(private readonly array $pids)
+    {
+    }
+
+    /** @return list<int> the children of the processes, their children, and so on */
+    public static function below(array $pids): array
+    {
+        $lists = collect($pids)->flatMap(fn (int $pid) => glob("/proc/$pid/task/*/children"));
+        $text = $lists->map(fn (string $file) => @file_get_contents($file))->join(' ');
+        $children = array_filter(array_map(intval(...), explode(' ', $text)));
+
+        return $children === [] ? [] : [...$children, ...self::below($children)];
+    }
+
+    /** Processor time so far, the kernel's included. */
+    public function seconds(): float
+    {
+        return collect($this->pids)->sum(function (int $pid) {
+            [12 => $user, 13 => $system] = explode(' ', strrchr(self::read($pid, 'stat'), ')'));
+
+            return ($user + $system) / self::TICKS_A_SECOND;
+        });
+    }
+
+    /** The proportional set size. */
+    public function megabytes(): float
+    {
+        return collect($this->pids)->sum(function (int $pid) {
+            preg_match('/^Pss: +(\d+)/m', self::read($pid, 'smaps_rollup'), $pss);
+
+            return $pss[1] / 1024;
+        });
+    }
+
+    private static function read(int $pid, string $file): string
+    {
+        return throw_unless(@file_get_contents("/proc/$pid/$file"), "Process $pid has ended during the measurement.");
+    }
+}
