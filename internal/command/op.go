@@ -1,0 +1,126 @@
+package command
+
+import (
+	"cmp"
+	"fmt"
+)
+
+// Op is the number of a command. Numbers are append-only.
+type Op uint8
+
+// The commands; doc.go lists their fields. Only the leader may propose those below Push: a node's
+// batch must not contain them.
+const (
+	OpenSession  Op = 1
+	EndSession   Op = 2
+	Define       Op = 3
+	Tick         Op = 4
+	Reserve      Op = 5
+	SetTime      Op = 7
+	SetLevel     Op = 8
+	Fire         Op = 9
+	Skip         Op = 10
+	Push         Op = 16
+	Ack          Op = 17
+	Release      Op = 18
+	Fail         Op = 19
+	RetryFailed  Op = 20
+	ForgetFailed Op = 21
+	PurgeFailed  Op = 22
+	Count        Op = 23
+	Pause        Op = 24
+	Resume       Op = 25
+	Clear        Op = 26
+	Delete       Op = 27
+	RetryAll     Op = 28
+	RemoveQueue  Op = 29
+
+	PauseSchedule  Op = 30
+	ResumeSchedule Op = 31
+
+	PushMany   Op = 32
+	Touch      Op = 33
+	DeleteMany Op = 34
+
+	RunSchedule Op = 35
+
+	PromoteMany Op = 36
+	RetryMany   Op = 37
+
+	Lock        Op = 38
+	Unlock      Op = 39
+	ExtendLock  Op = 40
+	SetValue    Op = 41
+	Increment   Op = 42
+	DeleteValue Op = 43
+	ExtendValue Op = 44
+	ClearValues Op = 45
+	Read        Op = 46
+
+	Postpone  Op = 47
+	SetLimits Op = 48
+)
+
+// names of the commands, for people.
+var names = map[Op]string{
+	OpenSession:  "open a session",
+	EndSession:   "end a session",
+	Define:       "define the queues",
+	Tick:         "tick",
+	Reserve:      "reserve",
+	SetTime:      "set the time",
+	SetLevel:     "raise the feature level",
+	Push:         "push",
+	PushMany:     "push many",
+	Touch:        "touch",
+	Ack:          "ack",
+	Release:      "release",
+	Fail:         "fail",
+	RetryFailed:  "retry",
+	ForgetFailed: "forget",
+	PurgeFailed:  "forget all failed",
+	Count:        "count",
+	Pause:        "pause",
+	Resume:       "resume",
+	Clear:        "clear",
+	Delete:       "delete",
+	RetryAll:     "retry all",
+	DeleteMany:   "delete many",
+	PromoteMany:  "run now",
+	RetryMany:    "retry many",
+	RemoveQueue:  "remove the queue",
+	Postpone:     "postpone",
+	SetLimits:    "override the limits",
+
+	Fire:           "fire a schedule",
+	Skip:           "skip a slot",
+	PauseSchedule:  "pause a schedule",
+	ResumeSchedule: "resume a schedule",
+	RunSchedule:    "run a schedule",
+
+	Lock:        "take a lock",
+	Unlock:      "release a lock",
+	ExtendLock:  "refresh a lock",
+	SetValue:    "set a value",
+	Increment:   "increment",
+	DeleteValue: "delete a value",
+	ExtendValue: "extend a value",
+	ClearValues: "clear values",
+	Read:        "read",
+}
+
+type knownOp struct {
+	name   string // "": there is no such command
+	fields Set    // the tags that it may carry
+}
+
+// known has a row for each command of any level.
+var known = func() (rows [256]knownOp) {
+	for op, fields := range At(MaxLevel()).Commands {
+		rows[op].name, rows[op].fields = cmp.Or(names[op], fmt.Sprint("command ", op)), fields
+	}
+	return rows
+}()
+
+// NamesQueue reports whether the command has the field Queue.
+func (o Op) NamesQueue() bool { return known[o].fields.Has(tagQueue) }
