@@ -28,7 +28,7 @@ func millis(d time.Duration) uint64 {
 // Postpone puts the job back in its place and spends no attempt. The job waits for delay, and so does what it holds
 // back. Errors as with Ack.
 func (c *Client) Postpone(ctx context.Context, queue, delivery string, delay time.Duration, holds command.Holds) error {
-	if _, known := c.Features().Commands[command.Postpone]; !known { // before the node could come to owe it
+	if !c.Features().HasGroups() { // before the node could come to owe it
 		return command.ErrHeldBack
 	}
 	return c.settle(ctx, delivery, &command.Command{

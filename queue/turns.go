@@ -148,20 +148,26 @@ func (q *queueState) nextOf(tx *storage.Tx, g *group) (next []byte, err error) {
 
 // beginTurn sends the group of a job that is being reserved to the back of the line.
 func (q *queueState) beginTurn(j *Job, now int64) {
+	q.sendToBack(j.group)
 	if g := j.group; g != nil {
 		g.reserved++
-		g.turn, g.pace = q.groups.nextTurn(), q.limits.GroupRate.spend(g.pace, now)
-	} else if q.groups.count > 0 {
-		q.groups.looseTurn = q.groups.nextTurn()
+		g.pace = q.limits.GroupRate.spend(g.pace, now)
 	}
 }
 
 // endTurn does so again when the attempt ends. So the process that it frees goes to a group that has come meanwhile.
 func (q *queueState) endTurn(j *Job) {
+	q.sendToBack(j.group)
 	if g := j.group; g != nil {
 		g.reserved--
-		g.turn = q.groups.nextTurn()
 		g.touch()
+	}
+}
+
+// sendToBack gives g the last turn. nil stands for the jobs without a group, which share one turn.
+func (q *queueState) sendToBack(g *group) {
+	if g != nil {
+		g.turn = q.groups.nextTurn()
 	} else if q.groups.count > 0 {
 		q.groups.looseTurn = q.groups.nextTurn()
 	}

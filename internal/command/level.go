@@ -178,7 +178,7 @@ func At(level uint64) *Features { return upTo[min(max(level, 1), MaxLevel())-1] 
 // Follows reports whether a rule applies.
 func (f *Features) Follows(r Rule) bool { return f.Rules.Has(uint64(r)) }
 
-// HasGroups reports whether jobs may have a group.
+// HasGroups reports whether jobs may have a group, and may be postponed.
 func (f *Features) HasGroups() bool { return f.Options.Has(optionGroup) }
 
 // Allow reports whether well-formed encoded commands use nothing but these features. It does not look into
