@@ -52,3 +52,17 @@ func TestANodeThatLagsDropsNoGroup(t *testing.T) {
 		t.Errorf("%v, %+v", err, l.pushed)
 	}
 }
+
+func TestANodeThatLagsCatchesUpForOwnTimes(t *testing.T) {
+	t.Parallel()
+	for _, own := range []command.Own{{Delay: command.Some(0)}, {Timeout: command.MaxTime}} {
+		l := &laggard{level: 1}
+		c := queue.NewClient(l, l)
+		c.Features = func() *command.Features { return command.At(l.level) }
+
+		_, err := c.PushMany(t.Context(), "q", [][]byte{nil}, queue.PushOptions{Each: []command.Own{own}})
+		if err != nil || l.level == 1 {
+			t.Errorf("%+v: %v at level %d", own, err, l.level)
+		}
+	}
+}

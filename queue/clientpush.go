@@ -174,11 +174,12 @@ func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions)
 	return Pushed{}, cmp.Or(Refusal(r), Unknown(cmd.Queue))
 }
 
-// knowLevel makes sure that a push loses its groups only if the cluster has none. A node that is catching up sees a
-// level that the cluster has long left. So it commits a command without effect, and waits until it has applied that.
+// knowLevel makes sure that a push loses its groups, or is refused for the times of its jobs, only if the cluster lacks
+// them. A node that is catching up sees a level that the cluster has long left. So it commits a command without
+// effect, and waits until it has applied that.
 func (c *Client) knowLevel(ctx context.Context, queue string, o *PushOptions) error {
-	grouped := func(own command.Options) bool { return own.Group != "" }
-	if o.Group == "" && !slices.ContainsFunc(o.Each, grouped) || c.Features().HasGroups() {
+	needsLevel := func(own command.Own) bool { return own.Group != "" || own.HasTimes() }
+	if o.Group == "" && !slices.ContainsFunc(o.Each, needsLevel) || c.Features().HasGroups() {
 		return nil
 	}
 

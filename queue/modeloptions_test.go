@@ -148,9 +148,9 @@ func (m *model) admit(q *modelQueue, c *command.Command, options command.Options
 		j.origin = c.Origin
 		o.job.Seq++
 		j.first, answer.Job = j.id, cmp.Or(answer.Job, j.id)
-		m.give(j, each[i])
-		if c.Delay > 0 {
-			j.place, j.due = isDelayed, m.now+int64(c.Delay)
+		m.give(j, each[i].Options)
+		if each[i].Delay > 0 {
+			j.place, j.due = isDelayed, m.now+int64(each[i].Delay)
 		}
 		m.joins(j)
 	}
@@ -158,17 +158,20 @@ func (m *model) admit(q *modelQueue, c *command.Command, options command.Options
 }
 
 // modelEach returns the options of each job of a push, or nil if they cannot be had.
-func modelEach(c *command.Command, shared command.Options, jobs int) []command.Options {
-	all, items := slices.Repeat([]command.Options{shared}, jobs), itemsOf(&command.Command{Items: c.Each})
+func modelEach(c *command.Command, shared command.Options, jobs int) []command.JobOptions {
+	all := slices.Repeat([]command.JobOptions{{Options: shared, Delay: c.Delay}}, jobs)
+	items := itemsOf(&command.Command{Items: c.Each})
 	if items != nil && len(items) != jobs {
 		return nil
 	}
 	for i, item := range items {
-		own, _ := command.DecodeOptions([]byte(item))
+		own, _ := command.DecodeOwn([]byte(item))
+		o := &all[i].Options
 		more := slices.DeleteFunc(own.Tags, func(tag string) bool { return slices.Contains(shared.Tags, tag) })
-		all[i].Name, all[i].Tags = cmp.Or(own.Name, shared.Name), slices.Concat(shared.Tags, more)
-		all[i].Group = cmp.Or(own.Group, shared.Group)
-		if len(all[i].Tags) > 16 {
+		o.Name, o.Tags = cmp.Or(own.Name, shared.Name), slices.Concat(shared.Tags, more)
+		o.Group, o.Timeout = cmp.Or(own.Group, shared.Group), cmp.Or(own.Timeout, shared.Timeout)
+		all[i].Delay = own.Delay.Or(c.Delay)
+		if len(o.Tags) > 16 {
 			return nil
 		}
 	}

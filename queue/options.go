@@ -12,9 +12,9 @@ import (
 
 // PushOptions holds the options of a push.
 type PushOptions struct {
-	Delay  time.Duration     // until the jobs are ready
-	Each   []command.Options // for PushMany: the name, the group and the further tags of each job
-	Origin command.Origin    // set by whoever serves the push, never by ParseOptions
+	Delay  time.Duration  // until the jobs are ready
+	Each   []command.Own  // for PushMany: what each job has for itself
+	Origin command.Origin // set by whoever serves the push, never by ParseOptions
 	command.Options
 }
 
@@ -74,6 +74,12 @@ func ParseOptions(given map[string]any) (o PushOptions, err error) {
 	case o.Expires > 0 && o.Expires <= o.Delay:
 		return o, OptionError("expires must be longer than delay: both count from the push")
 	}
+
+	tooLate := func(own command.Own) bool { return o.Expires > 0 && own.Delay.Or(0) >= millis(o.Expires) }
+	if i := slices.IndexFunc(o.Each, tooLate); i >= 0 {
+		return o, OptionError(fmt.Sprintf(
+			"expires must be longer than the delay that each gives payload %d: both count from the push", i))
+	}
 	return o, nil
 }
 
@@ -106,27 +112,33 @@ func textOption(to *string, longest int) option {
 	}}
 }
 
-func eachOption(to *[]command.Options) option {
-	var own command.Options
+func eachOption(to *[]command.Own) option {
+	var own command.Own
 	known := map[string]option{
-		"name": textOption(&own.Name, command.MaxName), "group": textOption(&own.Group, command.MaxGroup),
-		"tags": tagsOption(&own.Tags),
+		"name":    textOption(&own.Name, command.MaxName),
+		"group":   textOption(&own.Group, command.MaxGroup),
+		"tags":    tagsOption(&own.Tags),
+		"delay":   ownDelayOption(&own.Delay),
+		"timeout": secondsOption(&own.Timeout, time.Millisecond),
 	}
 	must := func() string {
-		return fmt.Sprintf("a list with an entry for each payload, which may have name (%s), group (%s) and tags (%s)",
-			known["name"].must(), known["group"].must(), known["tags"].must())
+		var all []string
+		for _, name := range sortedKeys(known) {
+			all = append(all, fmt.Sprintf("%s (%s)", name, known[name].must()))
+		}
+		return "a list with an entry for each payload, which may have " + strings.Join(all, ", ")
 	}
 
 	return option{must, func(value any) bool {
 		list, isList := value.([]any)
-		*to = make([]command.Options, 0, min(len(list), command.MaxRecords))
+		*to = make([]command.Own, 0, min(len(list), command.MaxRecords))
 		for _, item := range list {
 			given, ok := item.(map[string]any)
 			if empty, is := item.([]any); !ok && (!is || len(empty) > 0) { // PHP encodes an empty array as a list
 				return false
 			}
 
-			own = command.Options{}
+			own = command.Own{}
 			for name, value := range given {
 				if option, ok := known[name]; !ok || value != nil && !option.read(value) {
 					return false
@@ -137,6 +149,17 @@ func eachOption(to *[]command.Options) option {
 			}
 		}
 		return isList
+	}}
+}
+
+// ownDelayOption tells 0 from no value, because 0 replaces a shared delay too.
+func ownDelayOption(to *command.Optional) option {
+	var delay time.Duration
+	seconds := secondsOption(&delay, 0)
+	return option{seconds.must, func(value any) bool {
+		ok := seconds.read(value)
+		*to = command.Some(millis(delay))
+		return ok
 	}}
 }
 

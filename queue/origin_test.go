@@ -3,8 +3,10 @@ package queue_test
 import (
 	"encoding/json"
 	"errors"
+	"reflect"
 	"strings"
 	"testing"
+	"time"
 
 	"pogod/internal/command"
 	"pogod/queue"
@@ -37,8 +39,9 @@ func TestABadNameOrEachPushesNothing(t *testing.T) {
 	for option, values := range map[string][]string{
 		"name": {`""`, `7`, long, `["a","b"]`},
 		"each": {
-			`7`, `[]`, `[{}]`, `[{},{},{}]`, `["a","b"]`, `[{},["a"]]`, `[{},{"delay":1}]`, `[{},{"tags":[""]}]`,
+			`7`, `[]`, `[{}]`, `[{},{},{}]`, `["a","b"]`, `[{},["a"]]`, `[{},{"expires":1}]`, `[{},{"tags":[""]}]`,
 			`[{},{"name":` + long + `}]`, `[{},{"tags":` + string(sixteen) + `}]`,
+			`[{},{"delay":-1}]`, `[{},{"delay":"1"}]`, `[{},{"delay":1e9}]`, `[{},{"timeout":0}]`,
 		},
 	} {
 		for _, value := range values {
@@ -72,6 +75,19 @@ func TestOwnTagsCountTowardsTheLimitOfAPush(t *testing.T) {
 		if _, err = c.PushMany(t.Context(), "q", make([][]byte, 1000), o); errors.Is(err, queue.ErrTooMany) != tooMany {
 			t.Errorf("with %s: %v", last, err)
 		}
+	}
+}
+
+func TestOwnTimes(t *testing.T) {
+	t.Parallel()
+	const each = `"each":[{"delay":0},{"delay":1.5,"timeout":2},{"delay":null}]`
+	want := []command.Own{{Delay: command.Some(0)}, {Delay: command.Some(1500), Timeout: 2 * time.Second}, {}}
+	if o, err := parseOptions(t, `{"expires":1.501,`+each+`}`); err != nil || !reflect.DeepEqual(o.Each, want) {
+		t.Errorf("%+v, %v", o.Each, err)
+	}
+	_, err := parseOptions(t, `{"expires":1.5,`+each+`}`)
+	if err == nil || !strings.Contains(err.Error(), "payload 1") {
+		t.Errorf("a job that expires as it becomes ready: %v", err)
 	}
 }
 

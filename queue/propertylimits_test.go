@@ -86,17 +86,15 @@ func (o modelOverride) command(name string, millis uint64) *command.Command {
 
 // inGroups puts the jobs of a push into groups, some of them into one of their own.
 func inGroups(c *command.Command, intN func(int) int) {
-	regroup := func(encoded []byte) []byte {
-		o, _ := command.DecodeOptions(encoded)
-		with := *o
-		with.Group = oneOf(intN, someGroups...)
-		return with.Encode()
-	}
+	shared, _ := command.DecodeOptions(c.Options)
+	shared.Group = oneOf(intN, someGroups...)
 
 	each := itemsOf(&command.Command{Items: c.Each})
-	c.Options, c.Each = regroup(c.Options), nil
-	for _, own := range each {
-		c.Each = tagged.Item(c.Each, regroup([]byte(own)))
+	c.Options, c.Each = shared.Encode(), nil
+	for _, item := range each {
+		own, _ := command.DecodeOwn([]byte(item))
+		own.Group = oneOf(intN, someGroups...)
+		c.Each = tagged.Item(c.Each, own.Encode())
 	}
 }
 

@@ -38,7 +38,10 @@ func withOptions(c *command.Command, intN func(n int) int) {
 		for range 1 + intN(3) {
 			if differ && intN(12) < 11 { // now and then the list is too short
 				tags := oneOf(intN, nil, []string{"t"}, []string{"u", "t"}, strings.Split("abcdefghijklmnop", ""))
-				own := command.Options{Name: oneOf(intN, "", "m", "o"), Tags: tags}
+				own := command.Own{
+					Name: oneOf(intN, "", "m", "o"), Tags: tags, Timeout: oneOf(intN, 0, 120*ms),
+					Delay: oneOf(intN, 0, command.Some(0), command.Some(20), command.Some(90)),
+				}
 				c.Each = tagged.Item(c.Each, own.Encode())
 			}
 			c.Items = tagged.Item(c.Items, oneOf(intN, "", "x", "a \"longer\" one"))

@@ -102,10 +102,11 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 	}
 	for i, p := range payloads {
 		j := &Job{Payload: p, Schedule: base.Schedule, PushedBy: c.Origin, options: base.options}
+		delay := c.Delay
 		if each != nil {
-			j.options = &each[i]
+			j.options, delay = &each[i].Options, each[i].Delay
 		}
-		if err := q.enter(env, j, c.Delay); err != nil {
+		if err := q.enter(env, j, delay); err != nil {
 			return r, err
 		}
 	}

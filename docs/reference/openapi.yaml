@@ -2759,7 +2759,8 @@ components:
           type: array
           maxItems: 1000
           items: {$ref: '#/components/schemas/OwnOptions'}
-          description: One for each payload. It is dropped while the feature level is 1. All options may have 256 KiB.
+          description: One for each payload. Feature level 1 drops it, or refuses the push if it has a delay or a
+            timeout. All options may have 256 KiB.
         base64: {type: boolean, default: false, description: The payloads are in base64.}
     OwnOptions:
       type: object
@@ -2772,6 +2773,8 @@ components:
           items: {type: string, minLength: 1, maxLength: 128}
           description: Added to the shared ones, up to 16 in all.
         group: {type: string, minLength: 1, maxLength: 128, description: In place of the shared one.}
+        delay: {type: number, minimum: 0, maximum: 315360000, description: Seconds in place of the shared ones.}
+        timeout: {type: number, minimum: 0.001, maximum: 315360000, description: Seconds in place of the shared ones.}
     PushOptions:
       type: object
       description: Times are seconds. What is left out comes from the queue.

@@ -93,7 +93,7 @@ type Command struct {
 	Tag         string // RetryAll: a tag that the jobs have
 	Text        string // RetryAll: a part of their payloads
 	Origin      string // Origin.Encode
-	Each        []byte // PushMany: a tagged list with Options.Encode for each job; see OptionsOfEach
+	Each        []byte // PushMany: a tagged list with Own.Encode for each job; see OptionsOfEach
 	Key         string // of a lock or a value; ClearValues: their prefix; Pause, Resume: a group
 	Flags       Flags
 	Holds       Holds

@@ -98,7 +98,7 @@ var full = []Command{
 // described holds the commands with the fields that they got later.
 var described = []Command{
 	{Op: Push, Origin: Origin{Kind: FromJob, Name: "n", Queue: "mail", Job: JobID{1763849472123, 57}}.Encode()},
-	{Op: PushMany, Origin: Origin{Kind: FromPage, Name: "GET /"}.Encode(), Each: each(Options{Name: "a"}, Options{})},
+	{Op: PushMany, Origin: Origin{Kind: FromPage, Name: "GET /"}.Encode(), Each: each(Own{Name: "a"}, Own{})},
 	{Op: Pause, Delay: 5000, Key: "tenant:7"},
 	{Op: Resume, Key: "tenant:7"},
 }

@@ -39,9 +39,8 @@ type Options struct {
 	Group          string // groups take turns, and may have limits
 }
 
-// The tags of the options that one job among many may have for itself.
+// The tags of the options that feature level 1 drops.
 const (
-	optionTags  = 10
 	optionName  = 12
 	optionGroup = 13
 )
@@ -62,11 +61,6 @@ func (o Optional) Or(otherwise uint64) uint64 {
 
 // Encode returns the bytes that a command carries and a job keeps. They are empty if no option is set.
 func (o *Options) Encode() []byte {
-	var tags []byte
-	for _, tag := range o.Tags {
-		tags = tagged.Item(tags, tag)
-	}
-
 	b := tagged.Uint(nil, 1, uint64(o.Priority))
 	b = tagged.Uint(b, 2, uint64(o.MaxAttempts))
 	b = tagged.Uint(b, 3, uint64(o.MaxCrashes))
@@ -76,7 +70,7 @@ func (o *Options) Encode() []byte {
 	b = tagged.Bytes(b, 7, o.UniqueKey)
 	b = tagged.Uint(b, 8, uint64(o.UniqueFor.Milliseconds()))
 	b = tagged.Bytes(b, 9, o.IdempotencyKey)
-	b = tagged.Bytes(b, optionTags, tags)
+	b = tagged.Bytes(b, 10, encodeTags(o.Tags))
 	b = tagged.Bool(b, 11, o.AtMostOnce)
 	b = tagged.Bytes(b, optionName, o.Name)
 	return tagged.Bytes(b, optionGroup, o.Group)
@@ -86,7 +80,7 @@ func (o *Options) Encode() []byte {
 // for values out of bounds.
 func DecodeOptions(p []byte) (*Options, error) {
 	o := &Options{}
-	var tags []byte
+	var err error
 	r := tagged.Read(p)
 	for tag := range r.Tags() {
 		switch tag {
@@ -108,8 +102,8 @@ func DecodeOptions(p []byte) (*Options, error) {
 			o.UniqueFor = time.Duration(r.Uint()) * time.Millisecond
 		case 9:
 			o.IdempotencyKey = string(r.Bytes())
-		case optionTags:
-			tags = r.Bytes()
+		case 10:
+			o.Tags, err = decodeTags(r.Bytes())
 		case 11:
 			o.AtMostOnce = r.Uint() == 1
 		case optionName:
@@ -121,14 +115,25 @@ func DecodeOptions(p []byte) (*Options, error) {
 		}
 	}
 
-	err := tagged.Each(tags, func(tag []byte) error {
-		o.Tags = append(o.Tags, string(tag))
-		return nil
-	})
 	if err != nil || r.Err() != nil || !o.bounded() {
 		return nil, fmt.Errorf("%w: the options of a job", ErrMalformed)
 	}
 	return o, nil
+}
+
+func encodeTags(tags []string) (list []byte) {
+	for _, tag := range tags {
+		list = tagged.Item(list, tag)
+	}
+	return list
+}
+
+func decodeTags(list []byte) (tags []string, err error) {
+	err = tagged.Each(list, func(tag []byte) error {
+		tags = append(tags, string(tag))
+		return nil
+	})
+	return tags, err
 }
 
 func (o *Options) bounded() bool {

@@ -2,6 +2,7 @@ package command
 
 import (
 	"fmt"
+	"slices"
 
 	"pogod/internal/tagged"
 )
@@ -103,10 +104,15 @@ func checkOrigin(size int) error {
 
 // Within returns c, or a copy without name, group, origin and Each if the features lack them. A push must not be refused
 // for them: they only describe a job, and where there are no groups there are no limits of groups either.
+// But an Each with a delay or a time-out stays, so that Features.Allow refuses the push.
 func (c *Command) Within(f *Features) *Command {
 	if f.Follows(JobsDescribed) || c.Op != Push && c.Op != PushMany {
 		return c
 	}
+	if each, err := decodeEach(c.Each); err != nil || slices.ContainsFunc(each, Own.HasTimes) {
+		return c
+	}
+
 	plain := *c
 	plain.Origin, plain.Each = "", nil
 	plain.Options = tagged.Only(c.Options, func(tag uint64) bool { return tag != optionName && tag != optionGroup })

@@ -26,9 +26,11 @@ func TestWhatDescribesAJobIsBounded(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]Command{
 		"a long origin": {Origin: strings.Repeat("o", maxOrigin+1)},
-		"a long name":   {Each: each(Options{Name: strings.Repeat("n", MaxName+1)})},
-		"many tags":     {Each: each(Options{Tags: strings.Fields(strings.Repeat("t ", MaxTags+1))})},
-		"a unique key":  {Each: each(Options{}, Options{UniqueKey: "k"})},
+		"a long name":   {Each: each(Own{Name: strings.Repeat("n", MaxName+1)})},
+		"many tags":     {Each: each(Own{Tags: strings.Fields(strings.Repeat("t ", MaxTags+1))})},
+		"a unique key":  {Each: tagged.Item(nil, (&Options{UniqueKey: "k"}).Encode())},
+		"a long delay":  {Each: each(Own{Delay: Some(uint64(MaxTime.Milliseconds()) + 1)})},
+		"a long run":    {Each: each(Own{Timeout: 2 * MaxTime})},
 		"a long list":   {Each: make([]byte, MaxRecords+1)},
 		"a short list":  {Each: []byte("\x05a")},
 		"a short item":  {Each: []byte("\x02\x19\x05")},
@@ -46,7 +48,7 @@ func TestWhatDescribesAJobIsBounded(t *testing.T) {
 	}
 }
 
-func each(all ...Options) (list []byte) {
+func each(all ...Own) (list []byte) {
 	for _, own := range all {
 		list = tagged.Item(list, own.Encode())
 	}
@@ -55,7 +57,7 @@ func each(all ...Options) (list []byte) {
 
 func TestOwnTagsCountAsRecords(t *testing.T) {
 	t.Parallel()
-	c := Command{Op: PushMany, Items: make([]byte, 2), Each: each(Options{Tags: []string{"a", "b"}}, Options{})}
+	c := Command{Op: PushMany, Items: make([]byte, 2), Each: each(Own{Tags: []string{"a", "b"}}, Own{})}
 	alone := c.Records()
 	c.Options = (&Options{Tags: []string{"shared"}}).Encode()
 	if alone != 4 || c.Records() != 6 {
