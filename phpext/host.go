@@ -9,8 +9,10 @@ import (
 	"log/slog"
 	"net"
 	"os"
+	"os/signal"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 
 	"github.com/dunglas/frankenphp"
@@ -85,6 +87,10 @@ type host struct {
 
 // startPHP starts PHP with one thread, and drops FrankenPHP's warning about that.
 func startPHP(log *slog.Logger, opts ...frankenphp.Option) error {
+	// Go preempts a thread with SIGURG, also PHP's while that calls into Go, as for an echo. The signal may arrive when
+	// the thread is back in PHP, and would end a sleep there. Without it, Go still preempts at function calls.
+	signal.Ignore(syscall.SIGURG)
+
 	log = slog.New(oneThread{log.Handler()})
 	usual := []frankenphp.Option{frankenphp.WithNumThreads(1), frankenphp.WithLogger(log)}
 	if err := frankenphp.Init(append(usual, opts...)...); err != nil {

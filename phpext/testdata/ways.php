@@ -102,6 +102,10 @@ $handle = static function (string $message) use (&$late): void {
             echo "napping\n";
             usleep(1_300_000);
             break;
+        case 'doze':
+            echo "dozing\n";
+            time_nanosleep(0, 200_000_000) === true || throw new DomainException('woken early');
+            break;
         case 'pcntl':
             echo json_encode([pcntl_signal(SIGTERM, static fn () => null), pcntl_fork()]), "\n";
             break;
