@@ -187,14 +187,6 @@ final class QueueTest extends TestCase
         $this->assertSame([1318, 1], [Queue::pendingSize(), Queue::delayedSize()]);
     }
 
-    public function testBulkKeepsTheOrderOfJobsWithDifferentTimeouts(): void
-    {
-        Queue::bulk([new Step('a'), new Step('b', timeout: 500), new Step('c'), new Step('d')]);
-        $name = fn (array $job) => unserialize(json_decode($job['payload'])->data->command)->name;
-
-        $this->assertSame(['a', 'b', 'c', 'd'], array_map($name, $this->jobs('ready')));
-    }
-
     public function testAfterCommit(): void
     {
         foreach (['rollBack' => 1, 'commit' => 3] as $end => $size) {

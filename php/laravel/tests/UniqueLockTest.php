@@ -39,7 +39,7 @@ final class UniqueLockTest extends TestCase
             'delay out of range' => fn () => dispatch(new UniqueStep('job'))->delay(now()->addYears(11)),
             'head of a chain' => fn () => dispatch(new UniqueStep('job'))->chain([new Step($large)]),
             'bulk' => fn () => Queue::bulk([$this->locked(), new Step($large)]),
-            'later commit of a bulk' => fn () => Queue::bulk([new Step($large, delay: 5), $this->locked()]),
+            'later commit of a bulk' => fn () => Queue::bulk([...array_fill(0, 7, new Step($large)), $this->locked()]),
             'payload of a bulk' => fn () => Queue::bulk([new Step("\xff"), $this->locked()]),
             'after commit' => fn () => DB::transaction(function () use ($large) {
                 dispatch(new UniqueStep($large))->afterCommit();
@@ -104,6 +104,17 @@ final class UniqueLockTest extends TestCase
         $unknown = fn () => throw new PogodException('the outcome is unknown', PogodException::FAILED);
         $this->thrownBy(fn () => DispatchLock::handOver([new DispatchLock(app(), $this->locked())], $unknown));
         $this->assertTrue($this->isLocked());
+    }
+
+    public function testBulkThatIsPushedAgainInPartsKeepsOnlyTheLocksOfStoredJobs(): void
+    {
+        $this->serve(0, ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\nmax_messages = 1\n"]);
+
+        $this->thrownBy(fn () => Queue::bulk([new Step('first', delay: 600), $this->locked()], '', 'other'));
+        $this->assertSame([1, false], [Queue::size('other'), $this->isLocked()]);
+
+        $this->thrownBy(fn () => Queue::bulk([$this->locked(), new Step('second', delay: 600)]));
+        $this->assertSame([1, true], [Queue::size(), $this->isLocked()]);
     }
 
     public function testRefusedJobSupersedesNoDebouncedOne(): void

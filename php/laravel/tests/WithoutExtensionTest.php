@@ -68,6 +68,19 @@ final class WithoutExtensionTest extends TestCase
         $this->assertSame(['App\Step'], $this->jobs('ready')[3]['tags']);
     }
 
+    public function testOlderNodeOrLevelDropsNoDelayAndNoTimeout(): void
+    {
+        $this->serve(workers: 0, tomlChanges: ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\n"]);
+        $proxy = $this->startProxy();
+
+        foreach (['older', 'whole'] as $way) {
+            $code = "app('queue')->bulk([new App\Step('a', delay: 600), new App\Step('b', timeout: 7)], '', '$way');";
+            $this->assertSame('', $this->evaluate($code, "POGOD_URL=$proxy/$way"));
+            $this->assertSame([7], array_column($this->jobs('ready', $way), 'timeout'));
+            $this->assertSame(1, Queue::delayedSize($way));
+        }
+    }
+
     public function testUrlWithTokenAndAuthority(): void
     {
         $token = '[[admin.tokens]]' . "\nname = 'shop'\nrole = 'app'\nhash = 'sha256:" . hash('sha256', self::TOKEN);

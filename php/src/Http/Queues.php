@@ -57,7 +57,8 @@ final class Queues
             } catch (Refused $e) {
                 $step = "push.$e->index";
 
-                return ['ok' => false, 'code' => $e->getCode(), 'step' => $step, 'message' => $e->getMessage()];
+                return ['ok' => false, 'code' => $e->getCode(), 'step' => $step, 'message' => $e->getMessage()]
+                    + ($e->heldBack ? ['held_back' => true] : []);
             }
 
             return self::only($pushed, 'ids', 'duplicate');

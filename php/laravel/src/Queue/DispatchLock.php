@@ -11,6 +11,7 @@ use Illuminate\Contracts\Container\Container;
 use Illuminate\Contracts\Queue\ShouldBeUnique;
 use Illuminate\Events\CallQueuedListener;
 use Pogod\Laravel\PogodException;
+use Throwable;
 
 /**
  * The lock that Laravel takes for a unique or debounced job before it pushes the job. A lock without its job would
@@ -38,7 +39,8 @@ final class DispatchLock
     }
 
     /**
-     * Makes a push, and leaves the locks to its jobs if they may have been stored.
+     * Makes a push, and leaves the locks to its jobs if they may have been stored. A push that returns null has stored
+     * nothing and will be made again, so its locks stay as they are.
      *
      * @template T
      * @param list<self> $locks
@@ -47,21 +49,24 @@ final class DispatchLock
      */
     public static function handOver(array $locks, Closure $push): mixed
     {
-        $stored = false;
         try {
             $result = $push();
-            $stored = true;
-
-            return $result;
-        } catch (PogodException $e) {
-            $stored = $e->mayHaveTakenPlace();
+        } catch (Throwable $e) {
+            $mayBeStored = $e instanceof PogodException && $e->mayHaveTakenPlace();
+            foreach ($locks as $lock) {
+                $mayBeStored ? $lock->pending = false : $lock->free();
+            }
 
             throw $e;
-        } finally {
+        }
+
+        if ($result !== null) {
             foreach ($locks as $lock) {
-                $stored ? $lock->pending = false : $lock->free();
+                $lock->pending = false;
             }
         }
+
+        return $result;
     }
 
     /** Does nothing once the lock is the job's. An error of the cache is reported: it must not hide the push's. */

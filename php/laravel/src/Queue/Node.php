@@ -45,13 +45,20 @@ final class Node
             ?? pogo_queue_push_with($queue, $payload, $options));
     }
 
-    /** Answers as pogo_queue_push_many. */
-    public static function pushMany(string $queue, array $payloads, array $options): string
+    /**
+     * Answers as pogo_queue_push_many. Null: nothing was pushed, because `each` has a delay or a time-out, and the node
+     * or its feature level is too old for that.
+     */
+    public static function pushMany(string $queue, array $payloads, array $options): ?string
     {
         $client = WithoutExtension::client();
+        $push = fn (array $options): string => $client?->pushMany($queue, $payloads, $options)
+            ?? pogo_queue_push_many($queue, $payloads, $options);
 
-        return self::evenIfOlder($options, fn (array $options) => $client?->pushMany($queue, $payloads, $options)
-            ?? pogo_queue_push_many($queue, $payloads, $options));
+        $each = $options['each'] ?? [];
+        $hasOwnTimes = array_column($each, 'delay') || array_column($each, 'timeout');
+
+        return $hasOwnTimes ? self::unlessOlder($options, $push) : self::evenIfOlder($options, $push);
     }
 
     /** False: the node, its feature level, the extension or the client is too old for a pause with an end. */
@@ -102,6 +109,22 @@ final class Node
             }
             $cursor = $page['cursor'];
         } while ($cursor !== '');
+    }
+
+    /**
+     * Pushes with all of the options, or returns null.
+     *
+     * @param array<string, mixed> $options
+     */
+    private static function unlessOlder(array $options, callable $push): ?string
+    {
+        try {
+            $answer = $push($options);
+        } catch (ValueError $e) {
+            return Str::contains($e->getMessage(), self::NO_NAMES) ? null : throw $e;
+        }
+
+        return isset(json_decode($answer)->held_back) ? null : $answer;
     }
 
     /**

@@ -64,7 +64,7 @@ final class Options
     /**
      * What a job has besides the shared options, as an entry of the option `each`.
      *
-     * @return array{name?: string, group?: string, tags?: list<string>}
+     * @return array{name?: string, group?: string, tags?: list<string>, delay?: int, timeout?: int}
      */
     public static function own(array $options, array $shared): array
     {
@@ -72,6 +72,8 @@ final class Options
             'name' => isset($shared['name']) ? null : $options['name'],
             'group' => isset($shared['group']) ? null : $options['group'] ?? null,
             'tags' => array_values(array_diff($options['tags'], $shared['tags'])) ?: null,
+            'delay' => isset($shared['delay']) ? null : ($options['delay'] ?: null),
+            'timeout' => isset($shared['timeout']) ? null : $options['timeout'] ?? null,
         ];
 
         return array_filter($own, fn (mixed $value) => $value !== null);

@@ -54,26 +54,47 @@ trait PushesInBulk
     }
 
     /**
-     * A commit has one set of options, besides names, groups and tags. Workers make up for those that it leaves out,
-     * but for the delay and the time-out. Jobs of one delay keep their order.
+     * A commit has one set of options, besides what Options::own returns. Workers make up for those that it leaves out.
+     * The events get their arguments by name, because versions of Laravel want different ones.
      */
     private function pushAll(string $queue, Collection $pushes): void
     {
-        $timeout = fn (array $push) => $push['options']['timeout'] ?? null;
-        $sameTimeout = fn (array $push, int $i, Collection $run) => $timeout($push) === $timeout($run->first());
-        $groups = $pushes->groupBy('options.delay')->flatMap(fn (Collection $all) => $all->chunkWhile($sameTimeout));
+        if ($pushes->isEmpty()) {
+            return;
+        }
 
-        foreach ($groups as $group) {
-            $options = Options::shared($group->pluck('options')->all());
-            foreach ($this->splitIntoCommits($group, $options) as $commit) {
-                $this->commit($queue, $commit, $options);
+        foreach ($this->splitIntoCommits($pushes) as $commit) {
+            foreach ($commit as $push) {
+                $this->container->call($this->raiseJobQueueingEvent(...), $push);
+            }
+
+            if (!$this->commit($queue, $commit)) {
+                foreach ($this->splitByTimes($commit) as $part) {
+                    $this->commit($queue, $part->values()->all());
+                }
             }
         }
     }
 
-    /** @return Generator<non-empty-list<array>> */
-    private function splitIntoCommits(Collection $pushes, array $shared): Generator
+    /**
+     * The jobs of each part share their delay and time-out, so any node takes them. Jobs of one delay keep their order.
+     *
+     * @return Collection<int, Collection>
+     */
+    private function splitByTimes(array $pushes): Collection
     {
+        $timeout = fn (array $push): ?int => $push['options']['timeout'] ?? null;
+        $sameTimeout = fn (array $push, int $i, Collection $run): bool => $timeout($push) === $timeout($run->first());
+
+        return collect($pushes)
+            ->groupBy('options.delay')
+            ->flatMap(fn (Collection $all): Collection => $all->chunkWhile($sameTimeout));
+    }
+
+    /** @return Generator<non-empty-list<array>> */
+    private function splitIntoCommits(Collection $pushes): Generator
+    {
+        $shared = Options::shared($pushes->pluck('options')->all()); // the jobs of each commit share at least these
         $empty = [
             self::JOBS_IN_COMMIT,
             self::TAGS_IN_COMMIT,
@@ -97,30 +118,30 @@ trait PushesInBulk
                 yield $commit;
                 [$commit, $room] = [[], $empty];
             }
-            $commit[] = $push + ['own' => $own];
+            $commit[] = $push;
             $room = $less($room, $needs);
         }
 
         yield $commit;
     }
 
-    /** The events get their arguments by name, because versions of Laravel want different ones. */
-    private function commit(string $queue, array $pushes, array $options): void
+    /** False: nothing was pushed, because the jobs differ in delay or time-out, and the node is too old for that. */
+    private function commit(string $queue, array $pushes): bool
     {
-        foreach ($pushes as $push) {
-            $this->container->call($this->raiseJobQueueingEvent(...), $push);
-        }
-
-        $each = array_column($pushes, 'own');
+        $options = Options::shared(array_column($pushes, 'options'));
+        $each = array_map(fn (array $push): array => Options::own($push['options'], $options), $pushes);
         $options += array_filter($each) ? ['each' => $each] : [];
+
         $ids = DispatchLock::handOver(array_column($pushes, 'lock'), function () use ($queue, $pushes, $options) {
             $answer = Node::pushMany($queue, array_column($pushes, 'payload'), $options);
 
-            return Node::expect("push to [$queue]", $answer)['ids'];
+            return $answer === null ? null : Node::expect("push to [$queue]", $answer)['ids'];
         });
 
-        foreach ($ids as $i => $id) {
+        foreach ($ids ?? [] as $i => $id) {
             $this->container->call($this->raiseJobQueuedEvent(...), ['jobId' => $id] + $pushes[$i]);
         }
+
+        return $ids !== null;
     }
 }
