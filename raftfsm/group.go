@@ -18,7 +18,6 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
-	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/types"
 
 	"pogod/internal/clock"
@@ -141,7 +140,7 @@ func (g *Group) open(ctx context.Context) error {
 	if g.snaps, damage = openSnapshotStore(g.cfg.Dir.Path, g.streams); g.snaps == nil {
 		return damage
 	}
-	files, logger := cmp.Or[types.VFS](g.cfg.logDisk, fs.New()), LibraryLog(g.cfg.Log, "log", slog.LevelError)
+	files, logger := cmp.Or(g.cfg.logDisk, wal.Disk()), LibraryLog(g.cfg.Log, "log", slog.LevelError)
 	if g.log, err = wal.OpenOn(files, g.cfg.Dir.File(logDir), limit, logger); err != nil {
 		return err
 	}

@@ -17,7 +17,6 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	raftwal "github.com/hashicorp/raft-wal"
-	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/metadb"
 	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
@@ -85,7 +84,7 @@ var endKey = []byte("pogod-log-end")
 // Open opens or creates the log in dir. limit is the size of a segment, and how much the log may grow before Full asks
 // for a snapshot. It fails with ErrDamaged.
 func Open(dir string, limit int64, logger hclog.Logger) (*Log, error) {
-	return OpenOn(fs.New(), dir, limit, logger)
+	return OpenOn(Disk(), dir, limit, logger)
 }
 
 // OpenOn is Open on a given file system, which tests can replace.
