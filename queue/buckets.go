@@ -79,6 +79,9 @@ func (q *queueState) bucket(tx *storage.Tx, which bucket) (_ *storage.Bucket, er
 	}
 	if q.buckets[which] == nil {
 		q.buckets[which], err = which.open(tx, q.id)
+		if which == readyJobs || which == completedJobs || which == completedPlaces {
+			q.buckets[which].GrowsAtEnd()
+		}
 	}
 	return q.buckets[which], err
 }

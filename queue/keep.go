@@ -59,7 +59,11 @@ func (q *queueState) trimCompleted(a *allowance) error {
 		oldest = append(oldest, r)
 		return more()
 	})
-	return errors.Join(err, q.removeFirst(a.env.Tx, oldest))
+	err = errors.Join(err, q.removeFirst(a.env.Tx, oldest))
+	for _, r := range oldest {
+		r.recycle()
+	}
+	return err
 }
 
 // loadFailedAt reads when the oldest failed job failed. Call it after failed jobs were removed or retain_failed

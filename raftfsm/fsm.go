@@ -243,7 +243,7 @@ func (f *FSM) applyNodeBatch(p []byte, o *Outcome) error {
 		}
 	default:
 		f.batchSession = b.Session
-		o.Results, err = f.applyAll(b.Commands, make([]command.Result, 0, 64))
+		o.Results, err = f.applyAll(b.Commands, make([]command.Result, 0, command.CountOf(b.Commands)))
 		if f.batchSession = 0; err != nil {
 			return err
 		}

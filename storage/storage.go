@@ -320,6 +320,13 @@ type Bucket struct {
 	tx *Tx
 }
 
+// GrowsAtEnd says that most new keys follow the others. The commit then fills pages, where it would leave half of each.
+func (b *Bucket) GrowsAtEnd() {
+	if b != nil {
+		b.b.FillPercent = 1
+	}
+}
+
 // Put stores value under key, and takes ownership of value: do not use it again, because bbolt
 // keeps it until the commit. Leave SealSize bytes of spare capacity to avoid a copy.
 func (b *Bucket) Put(key, value []byte) error {

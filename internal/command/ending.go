@@ -21,3 +21,11 @@ func Ending(batch []byte, queue string) (n uint64) {
 	}
 	return n
 }
+
+// CountOf counts encoded commands, up to the first that is cut short.
+func CountOf(commands []byte) (n int) {
+	for ; len(commands) > 0; n++ {
+		_, commands, _ = cut(commands[1:])
+	}
+	return n
+}
