@@ -25,7 +25,9 @@ type Proposer interface {
 	Propose(ctx context.Context, c *command.Command) (command.Result, error)
 	// ProposeAll is Propose for commands that share one log entry. Do not change its results.
 	ProposeAll(ctx context.Context, all []*command.Command) ([]command.Result, error)
-	// Post is Propose without a wait and without a time limit. It calls then once, which must not block.
+	// Start is Propose without the wait: it copies c, and calls then once, which must not block.
+	Start(ctx context.Context, c *command.Command, then func(command.Result, error))
+	// Post is Start without a time limit.
 	Post(c *command.Command, when command.Urgency, then func(command.Result, error))
 	// LastIndex returns the latest log entry whose outcome Propose has returned.
 	LastIndex() uint64

@@ -58,13 +58,35 @@ func (c *Client) Push(ctx context.Context, queue string, payload []byte, delay t
 
 // PushWith is Push with options.
 func (c *Client) PushWith(ctx context.Context, queue string, payload []byte, o PushOptions) (Pushed, error) {
-	if o.Each != nil {
-		return Pushed{}, OptionError("each is for a push of several jobs: use name, group and tags")
-	}
-	if _, err := c.checkPush(queue, payload); err != nil {
+	if err := c.checkOne(queue, payload, &o); err != nil {
 		return Pushed{}, err
 	}
 	return c.push(ctx, &command.Command{Op: command.Push, Queue: queue, Payload: payload}, &o)
+}
+
+// StartPush is PushWith for a caller that need not be woken. It copies the payload, and calls then once, which must
+// not block.
+func (c *Client) StartPush(ctx context.Context, queue string, payload []byte, o PushOptions, then func(Pushed, error)) {
+	if err := c.checkOne(queue, payload, &o); err != nil {
+		then(Pushed{}, err)
+		return
+	}
+
+	answer := func(r command.Result, err error) { then(c.pushed(queue, r, err)) }
+	cmd := &command.Command{Op: command.Push, Queue: queue, Payload: payload}
+	if err := c.prepare(ctx, cmd, &o); err != nil {
+		answer(command.Result{}, err)
+		return
+	}
+	c.proposer.Start(ctx, cmd, answer)
+}
+
+func (c *Client) checkOne(queue string, payload []byte, o *PushOptions) error {
+	if o.Each != nil {
+		return OptionError("each is for a push of several jobs: use name, group and tags")
+	}
+	_, err := c.checkPush(queue, payload)
+	return err
 }
 
 // PushMany pushes one job for each payload, all in one commit or none. All have the same options but for o.Each, and
@@ -150,18 +172,28 @@ func (c *Client) checkPush(queue string, payloads ...[]byte) (blamed int, err er
 }
 
 func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions) (Pushed, error) {
-	cmd.Delay, cmd.Options, cmd.Origin = uint64(o.Delay.Milliseconds()), o.Encode(), o.Origin.Encode()
 	var r command.Result
-	err := c.knowLevel(ctx, cmd.Queue, o)
+	err := c.prepare(ctx, cmd, o)
 	if err == nil {
 		r, err = c.proposer.Propose(ctx, cmd)
 	}
-	if err != nil {
-		c.refuse(cmd.Queue, refusals{backend: 1})
-		return Pushed{}, err
-	}
+	return c.pushed(cmd.Queue, r, err)
+}
 
+// prepare completes a push with its options.
+func (c *Client) prepare(ctx context.Context, cmd *command.Command, o *PushOptions) error {
+	cmd.Delay, cmd.Options, cmd.Origin = uint64(o.Delay.Milliseconds()), o.Encode(), o.Origin.Encode()
+	return c.knowLevel(ctx, o)
+}
+
+// pushed turns what the proposer has answered into the answer to a push.
+func (c *Client) pushed(queue string, r command.Result, err error) (Pushed, error) {
 	switch {
+	case errors.Is(err, command.ErrHeldBack): // no failure: the caller may push in a way that all nodes know
+		return Pushed{}, err
+	case err != nil:
+		c.refuse(queue, refusals{backend: 1})
+		return Pushed{}, err
 	case r.Code == command.Accepted:
 		return Pushed{r.Job, max(int(r.Count), 1), r.Duplicate}, nil
 	case r.Code == command.Full && r.KeyLimit() > 0:
@@ -171,22 +203,18 @@ func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions)
 	case r.Code == command.TooLarge:
 		return Pushed{}, ErrPayloadTooLarge
 	}
-	return Pushed{}, cmp.Or(Refusal(r), Unknown(cmd.Queue))
+	return Pushed{}, cmp.Or(Refusal(r), Unknown(queue))
 }
 
 // knowLevel makes sure that a push loses its groups, or is refused for the times of its jobs, only if the cluster lacks
-// them. A node that is catching up sees a level that the cluster has long left. So it commits a command without
-// effect, and waits until it has applied that.
-func (c *Client) knowLevel(ctx context.Context, queue string, o *PushOptions) error {
+// them. A node that is catching up sees a level that the cluster has long left.
+func (c *Client) knowLevel(ctx context.Context, o *PushOptions) error {
 	needsLevel := func(own command.Own) bool { return own.Group != "" || own.HasTimes() }
 	if o.Group == "" && !slices.ContainsFunc(o.Each, needsLevel) || c.Features().HasGroups() {
 		return nil
 	}
 
-	_, err := c.proposer.Propose(ctx, &command.Command{Op: command.Count, Queue: queue})
-	if err == nil {
-		err = c.ownWrites(ctx)
-	}
+	err := c.CatchUp(ctx)
 	if err == nil || errors.Is(err, command.ErrNotAccepted) || errors.Is(err, command.ErrClosed) {
 		return err
 	}

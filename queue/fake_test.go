@@ -53,6 +53,10 @@ func (n *fakeNode) ProposeAll(ctx context.Context, all []*command.Command) (resu
 	return results, err
 }
 
+func (n *fakeNode) Start(ctx context.Context, c *command.Command, then func(command.Result, error)) {
+	then(n.Propose(ctx, c))
+}
+
 func (n *fakeNode) Post(c *command.Command, _ command.Urgency, then func(command.Result, error)) {
 	then(n.Propose(context.Background(), c))
 }

@@ -95,6 +95,7 @@ func (s *Server) serveLong(c *Conn, r *bufio.Reader) bool {
 
 	_ = c.nc.SetReadDeadline(time.Now().Add(longWithin))
 	_, ok := s.serveFrame(c, r, nil)
+	c.promised.Wait() // its copy is in memory until then
 	_ = c.nc.SetReadDeadline(time.Time{})
 	return ok
 }

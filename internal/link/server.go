@@ -23,7 +23,7 @@ const MaxSocketPath = 107
 // connection's own goroutine, one at a time for one connection.
 type Handler interface {
 	// Serve handles one frame after Hello. For an operation that has an answer
-	// it calls c.Answer exactly once, before it returns or later from anywhere.
+	// it calls c.Answer exactly once, before it returns or later from anywhere, or c.Promise.
 	// fields alias a buffer that is reused when Serve returns. An error closes
 	// the connection and is logged.
 	Serve(c *Conn, op Op, fields *Fields) error
@@ -54,9 +54,13 @@ type Conn struct {
 
 	version int64 // of its Hello
 
-	nc  *net.UnixConn
-	wmu sync.Mutex // guards out and writes to nc
-	out []byte
+	nc   *net.UnixConn
+	raw  syscall.RawConn // of nc
+	wmu  sync.Mutex      // guards out, sent and writes to nc
+	out  []byte
+	sent int // bytes of out, see sendNow
+
+	promised sync.WaitGroup // at most one Promise
 }
 
 // InlineAnswer is the largest answer that needs no goroutine of its own: it fits the socket's buffer,
@@ -249,6 +253,7 @@ func (s *Server) begin(nc *net.UnixConn) {
 		return
 	}
 	c := &Conn{nc: nc, Peer: Peer{PID: int(cred.Pid), Guest: s.guests.is(cred)}}
+	c.raw, _ = nc.SyscallConn() // it has just worked for Credentials
 
 	leave, refusal := s.enter(c, cred)
 	if leave == nil {
@@ -324,6 +329,7 @@ func (s *Server) serveFrames(c *Conn, r *bufio.Reader) {
 // serveFrame reads and serves one frame. It returns the buffer for the next one, and false to end the connection.
 func (s *Server) serveFrame(c *Conn, r *bufio.Reader, buf []byte) (next []byte, ok bool) {
 	op, body, err := readFrame(r, buf)
+	c.promised.Wait()
 	if err != nil {
 		if errors.Is(err, ErrFrame) || errors.Is(err, ErrTooLong) {
 			s.warn(c, "link: closed a connection", "error", err)

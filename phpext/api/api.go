@@ -33,7 +33,7 @@ type Queue interface {
 	Reservable(ctx context.Context, queues []string) error
 
 	// For the functions beyond Pogo's.
-	PushWith(ctx context.Context, queue string, payload []byte, o queue.PushOptions) (queue.Pushed, error)
+	StartPush(ctx context.Context, queue string, payload []byte, o queue.PushOptions, then func(queue.Pushed, error))
 	PushMany(ctx context.Context, queue string, payloads [][]byte, o queue.PushOptions) (queue.Pushed, error)
 	Touch(ctx context.Context, queue, delivery string, run time.Duration) error
 	Postpone(ctx context.Context, queue, delivery string, delay time.Duration, holds command.Holds) error
@@ -194,8 +194,21 @@ func (s *Server) push(c *link.Conn, f *link.Fields) error {
 	if err := check(f, delay); err != nil {
 		return err
 	}
-	pushed, err := s.queue.PushWith(s.ctx, name, payload, queue.PushOptions{Delay: delay, Origin: origin})
-	return s.answerJob(c, pushed.ID, err)
+	s.startPush(c, name, payload, queue.PushOptions{Delay: delay, Origin: origin})
+	return nil
+}
+
+// startPush pushes one job. The goroutine that learns of the commit answers.
+func (s *Server) startPush(c *link.Conn, name string, payload []byte, o queue.PushOptions) {
+	promise := c.Promise()
+	s.queue.StartPush(s.ctx, name, payload, o, func(pushed queue.Pushed, err error) {
+		_ = s.answerJob(promise, pushed, err) // a promise has no errors
+	})
+}
+
+// caller is a *link.Conn or a link.Promise.
+type caller interface {
+	Answer(code int32, body []byte) error
 }
 
 // origin reads the last field of a push or of an acquire, which earlier extensions do not send. Only the node knows the
@@ -238,7 +251,7 @@ func (s *Server) onFailedJob(c *link.Conn, op link.Op, f *link.Fields) error {
 
 	if op == link.RetryFailed {
 		job, err := s.queue.RetryFailed(s.ctx, name, id)
-		return s.answerJob(c, job, err)
+		return s.answerJob(c, queue.Pushed{ID: job}, err)
 	}
 	n, err := s.queue.ForgetFailed(s.ctx, name, id)
 	return s.answerCount(c, n, err)
@@ -298,10 +311,10 @@ type refusal struct {
 	HeldBack bool `json:"held_back,omitzero"` // the feature level is too low, so nothing was done
 }
 
-func (s *Server) refuse(c *link.Conn, err error) error { return s.refuseAs(c, refusal{}, err) }
+func (s *Server) refuse(c caller, err error) error { return s.refuseAs(c, refusal{}, err) }
 
 // refuseAs fills a refusal from err, and answers with it.
-func (s *Server) refuseAs(c *link.Conn, r refusal, err error) error {
+func (s *Server) refuseAs(c caller, r refusal, err error) error {
 	if _, is := errors.AsType[queue.OptionError](err); is {
 		return c.Answer(link.BadArgument, []byte(err.Error()))
 	}
@@ -315,7 +328,7 @@ func (s *Server) accept(c *link.Conn, v any) error {
 }
 
 // answerOr answers with v as JSON, or with the refusal when that is too large.
-func (s *Server) answerOr(c *link.Conn, code int32, v any, r refusal) error {
+func (s *Server) answerOr(c caller, code int32, v any, r refusal) error {
 	err := answerJSON(c, code, v)
 	if errors.Is(err, link.ErrTooLong) {
 		return s.refuseAs(c, r, errors.New("the answer is too large: ask for fewer at once"))
@@ -323,7 +336,7 @@ func (s *Server) answerOr(c *link.Conn, code int32, v any, r refusal) error {
 	return err
 }
 
-func answerJSON(c *link.Conn, code int32, v any) error {
+func answerJSON(c caller, code int32, v any) error {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false) // escaping turns one byte into six
@@ -333,14 +346,17 @@ func answerJSON(c *link.Conn, code int32, v any) error {
 	return c.Answer(code, bytes.TrimSuffix(b.Bytes(), []byte{'\n'}))
 }
 
-func (s *Server) answerJob(c *link.Conn, id command.JobID, err error) error {
+func (s *Server) answerJob(c caller, job queue.Pushed, err error) error {
 	if err != nil {
 		return s.refuse(c, err)
 	}
 	b := make([]byte, 0, 64)
 	b = append(b, `{"ok":true,"id":"`...)
-	b = id.Append(b)
-	b = append(b, `","code":1}`...)
+	b = append(job.ID.Append(b), '"')
+	if job.Duplicate {
+		b = append(b, `,"duplicate":true`...)
+	}
+	b = append(b, `,"code":1}`...)
 	return c.Answer(int32(command.Accepted), b)
 }
 

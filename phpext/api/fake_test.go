@@ -47,13 +47,13 @@ func (q *fakeQueue) note(format string, args ...any) error {
 	return q.err
 }
 
-func (q *fakeQueue) PushWith(
-	_ context.Context, name string, payload []byte, o queue.PushOptions,
-) (queue.Pushed, error) {
+func (q *fakeQueue) StartPush(
+	_ context.Context, name string, payload []byte, o queue.PushOptions, then func(queue.Pushed, error),
+) {
 	q.mu.Lock()
 	q.big = append([]byte(nil), payload...)
 	q.mu.Unlock()
-	return queue.Pushed{ID: q.id}, q.note("push %s %d %s", name, len(payload), o.Delay)
+	then(queue.Pushed{ID: q.id}, q.note("push %s %d %s", name, len(payload), o.Delay))
 }
 
 func (q *fakeQueue) Ack(_ context.Context, name, delivery string) error {

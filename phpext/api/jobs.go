@@ -29,7 +29,7 @@ func readOptions(text []byte) (queue.PushOptions, error) {
 	return queue.ParseOptions(given)
 }
 
-// pushedJobs is the JSON of pogo_queue_push_with, which has id, and of pogo_queue_push_many.
+// pushedJobs is the JSON of pogo_queue_push_many. With id in place of ids, it is what answerJob writes.
 type pushedJobs struct {
 	OK        bool         `json:"ok"`
 	ID        string       `json:"id,omitzero"`
@@ -50,12 +50,8 @@ func (s *Server) pushWith(c *link.Conn, f *link.Fields) error {
 	}
 
 	o.Origin = origin
-	pushed, err := s.queue.PushWith(s.ctx, name, payload, o)
-	if err != nil {
-		return s.refuse(c, err)
-	}
-	doc := pushedJobs{OK: true, ID: pushed.ID.String(), Duplicate: pushed.Duplicate, Code: command.Accepted}
-	return s.accept(c, doc)
+	s.startPush(c, name, payload, o)
+	return nil
 }
 
 func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/wake"
 	"pogod/raftfsm"
 )
 
@@ -21,7 +22,12 @@ type call struct {
 	ready    int    // jobs that it makes ready there
 	records  int
 	alone    bool // it gets its own batch, because a batch with it was refused
+	posted   bool // nobody waits for it
 	lingers  bool // it starts no batch yet; guarded by mu
+
+	// Only for Start:
+	cancelled <-chan struct{}
+	deadline  time.Duration // by Clock.Mono; 0: none
 
 	then     func(results []command.Result, err error) // called once, without mu
 	answered atomic.Bool
@@ -54,8 +60,8 @@ func only(results []command.Result, err error) (command.Result, error) {
 
 // ProposeAll implements queue.Proposer.
 func (p *Proposer) ProposeAll(ctx context.Context, all []*command.Command) ([]command.Result, error) {
-	k, err := p.newCall(all...)
-	if err != nil {
+	k := &call{}
+	if err := p.encode(k, all...); err != nil {
 		return nil, err
 	}
 
@@ -84,54 +90,64 @@ func (p *Proposer) ProposeAll(ctx context.Context, all []*command.Command) ([]co
 	return got.results, got.err
 }
 
-// lingerFor is how long a call that nobody waits for may wait for others to share its batch.
-const lingerFor = 5 * time.Millisecond
+// Start implements queue.Proposer.
+func (p *Proposer) Start(ctx context.Context, c *command.Command, then func(command.Result, error)) {
+	p.launch(&call{cancelled: ctx.Done(), deadline: p.cfg.Clock.Mono() + time.Duration(p.timeout.Load())}, c, then)
+}
 
 // Post implements queue.Proposer.
 func (p *Proposer) Post(c *command.Command, when command.Urgency, then func(command.Result, error)) {
-	k, err := p.newCall(c)
+	p.launch(&call{posted: true, lingers: when == command.Soon}, c, then)
+}
+
+func (p *Proposer) launch(k *call, c *command.Command, then func(command.Result, error)) {
+	k.then = func(results []command.Result, err error) { then(only(results, err)) }
+	err := p.encode(k, c)
 	if err == nil {
-		k.lingers = when == command.Soon
-		k.then = func(results []command.Result, err error) { then(only(results, err)) }
 		err = p.enqueue(k)
 	}
 	if err != nil {
-		then(command.Result{}, err)
+		k.answer(nil, err)
 	}
 }
 
-// newCall encodes commands, of which at most one pushes.
-func (p *Proposer) newCall(all ...*command.Command) (k *call, err error) {
+const (
+	// lingerFor is how long a call that nobody waits for may wait for others to share its batch.
+	lingerFor = 5 * time.Millisecond
+	// sweepEvery is how often the calls of Start are looked at. That is cheaper than a timer for each.
+	sweepEvery = 25 * time.Millisecond
+)
+
+// encode puts commands into a call. At most one of them may push.
+func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 	var features *command.Features // read once, for the level may rise meanwhile
 	if p.cfg.Features != nil {
 		features = p.cfg.Features()
 	}
 
-	k = &call{commands: len(all)}
+	k.commands = len(all)
 	for _, c := range all {
 		if features != nil {
 			c = c.Within(features)
 		}
 		size := 96 + len(c.Payload) + len(c.Options) + len(c.Items) + len(c.Origin) + len(c.Each) + len(c.Key)
 		if k.enc, err = c.Append(slices.Grow(k.enc, size)); err != nil {
-			return nil, err
+			return err
 		}
 
 		k.records += c.Records()
 		if raftfsm.Pushes(c.Op) {
-			if k.push = c.Queue; c.Delay == 0 {
-				k.ready = c.Jobs()
-			}
+			k.push, k.ready = c.Queue, c.ReadyJobs()
 		}
 	}
 
 	switch {
 	case len(all) > 1 && len(k.enc) > command.MaxCommand:
-		return nil, command.ErrTooLarge
+		return command.ErrTooLarge
 	case features != nil && !features.Allow(k.enc):
-		return nil, command.ErrHeldBack
+		return command.ErrHeldBack
 	}
-	return k, nil
+	return nil
 }
 
 // enqueue adds a call to those that wait for the next batch, or returns why it is refused.
@@ -152,6 +168,10 @@ func (p *Proposer) enqueue(k *call) error {
 	if k.lingers && !p.lingering {
 		p.lingering = true
 		p.cfg.Clock.AfterFunc(lingerFor, p.endLingering)
+	}
+	if k.deadline > 0 && !p.sweeping {
+		p.sweeping = true
+		p.cfg.Clock.AfterFunc(sweepEvery, p.sweep)
 	}
 	if p.flying == nil && (first || len(p.waiting) == p.target) {
 		p.cond.Broadcast()
@@ -175,6 +195,19 @@ func (p *Proposer) endLingering() {
 	p.cond.Broadcast()
 }
 
+// sweep gives up the calls of Start whose time is over. It comes again while there are others.
+func (p *Proposer) sweep() {
+	now := p.cfg.Clock.Mono()
+	p.giveUp(func(k *call) bool { return k.deadline > 0 && (now >= k.deadline || wake.Closed(k.cancelled)) })
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	open := func(k *call) bool { return k.deadline > 0 && !k.answered.Load() }
+	if p.sweeping = slices.ContainsFunc(p.waiting, open) || slices.ContainsFunc(p.sent(), open); p.sweeping {
+		p.cfg.Clock.AfterFunc(sweepEvery, p.sweep)
+	}
+}
+
 // sent returns the calls of the batch that travels. mu is held.
 func (p *Proposer) sent() []*call {
 	if p.flying == nil {
@@ -186,11 +219,20 @@ func (p *Proposer) sent() []*call {
 // giveUp answers some calls before their outcome. Those that are not yet in a batch are withdrawn. For those in an
 // unanswered batch, the outcome is unknown.
 func (p *Proposer) giveUp(which func(*call) bool) {
-	others := func(k *call) bool { return !which(k) }
+	var withdrawn, unknown []*call
 	p.mu.Lock()
-	withdrawn := slices.DeleteFunc(slices.Clone(p.waiting), others)
-	unknown := slices.DeleteFunc(slices.Clone(p.sent()), others)
-	p.waiting = slices.DeleteFunc(p.waiting, which)
+	p.waiting = slices.DeleteFunc(p.waiting, func(k *call) bool {
+		goes := which(k)
+		if goes {
+			withdrawn = append(withdrawn, k)
+		}
+		return goes
+	})
+	for _, k := range p.sent() {
+		if which(k) {
+			unknown = append(unknown, k)
+		}
+	}
 	why := cmp.Or(p.failure, command.ErrNotTaken)
 	p.mu.Unlock()
 

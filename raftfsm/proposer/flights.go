@@ -19,6 +19,7 @@ type flight struct {
 	number    uint64
 	session   uint64
 	calls     []*call
+	callers   int   // that wait for it
 	commands  int   // of all calls
 	ambiguous bool  // it may have been applied
 	refused   error // why the leader refused it; it is then sent without its calls
@@ -53,9 +54,7 @@ func (p *Proposer) run() {
 
 		f := p.take()
 		p.mu.Unlock()
-		wait := p.submit(f)
-		p.wg.Add(1)
-		go p.awaitOutcome(f, wait) // ended by the batch's outcome, or by Close
+		p.send(f)
 	}
 }
 
@@ -71,7 +70,7 @@ func (p *Proposer) canGoOn() bool {
 // gather waits until the callers that were just answered call again, or Gather has passed. mu is
 // held, and is released while it waits.
 func (p *Proposer) gather() {
-	target, before := min(p.target, batchCommands), len(p.waiting)
+	target, before := p.target, len(p.waiting)
 	if p.cfg.Gather == 0 || before >= target || before == 0 {
 		return
 	}
@@ -80,7 +79,7 @@ func (p *Proposer) gather() {
 		return
 	}
 
-	over, t := p.alarm(min(max(p.took/2, leastGather), p.cfg.Gather))
+	over, t := p.alarm(min(max(2*p.took, leastGather), p.cfg.Gather))
 	defer t.Stop()
 	for !*over && !p.quit && len(p.waiting) < target {
 		p.cond.Wait()
@@ -162,6 +161,9 @@ func (p *Proposer) take() *flight {
 	f := &flight{number: p.number, session: p.session, calls: slices.Clone(p.waiting[:n]), started: p.cfg.Clock.Now()}
 	for _, k := range f.calls {
 		f.commands += k.commands
+		if !k.posted {
+			f.callers++
+		}
 	}
 	p.waiting = slices.Delete(p.waiting, 0, n)
 	p.flying = f
@@ -201,12 +203,10 @@ func (p *Proposer) submit(f *flight) func() (*raftfsm.Outcome, error) {
 	return p.cfg.Submitter.Submit(b, pushes)
 }
 
-// awaitOutcome waits for a batch's outcome and sends it again, with the same number, until it
-// has one.
-func (p *Proposer) awaitOutcome(f *flight, wait func() (*raftfsm.Outcome, error)) {
-	defer p.wg.Done()
+// send sends a batch, and again with the same number, until it has an outcome.
+func (p *Proposer) send(f *flight) {
 	for {
-		o, err := wait()
+		o, err := p.submit(f)()
 		if p.conclude(f, o, err) {
 			return
 		}
@@ -219,7 +219,6 @@ func (p *Proposer) awaitOutcome(f *flight, wait func() (*raftfsm.Outcome, error)
 			p.finish(f, nil, command.ErrOutcomeUnknown)
 			return
 		}
-		wait = p.submit(f)
 	}
 }
 
@@ -352,7 +351,7 @@ func (p *Proposer) finish(f *flight, results []command.Result, err error) {
 
 	took := p.cfg.Clock.Now().Sub(f.started)
 	p.mu.Lock()
-	p.target = len(p.waiting) + len(f.calls)
+	p.target = min(len(p.waiting)+f.callers, mostGathered)
 	p.took += (took - p.took) / 8
 	p.mu.Unlock()
 

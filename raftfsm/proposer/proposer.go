@@ -66,11 +66,13 @@ const (
 )
 
 // A batch waits for the callers that the last one answered, so that they share its sync. Otherwise callers that push in
-// a loop would split into two halves that take turns. It waits for half the time that a batch takes, and at least
-// leastGather. If nobody came, the next gatherAgain batches do not wait.
+// a loop would split into two halves that take turns. It waits for twice the time that a batch takes, and at least
+// leastGather. If nobody came, the next gatherAgain batches do not wait. Beyond mostGathered calls, halves are faster:
+// one is read while the other is synced.
 const (
-	leastGather = 60 * time.Microsecond
-	gatherAgain = 16
+	leastGather  = 60 * time.Microsecond
+	gatherAgain  = 16
+	mostGathered = 128
 )
 
 // Config configures a Proposer.
@@ -105,6 +107,7 @@ type Proposer struct {
 	noSpace      error         // why the leader refused pushes at noSpaceAt
 	noSpaceAt    time.Time
 	lingering    bool  // a timer runs that ends the lingering of the waiting calls
+	sweeping     bool  // a timer runs for sweep
 	keepAliveDue bool  // send a batch, even an empty one
 	closing      bool  // no new calls
 	quit         bool  // give up

@@ -8,6 +8,7 @@ import (
 	"net"
 	"os"
 	"os/signal"
+	"runtime"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -104,7 +105,11 @@ type node struct {
 
 // gatherFor is the longest time that a batch waits for the callers of the previous batch to call
 // again. It applies on a disk that syncs slowly.
-const gatherFor = time.Millisecond
+const gatherFor = 2 * time.Millisecond
+
+// heapRoom is how much more garbage there may be between two collections. A node keeps only a few megabytes, so Go would
+// collect after every thousand pushes. It is an array that nobody touches, which itself takes no memory.
+const heapRoom = 6 << 20
 
 // reportEvery is how often the node proposes its counts of calls that were refused before they reached the log.
 const reportEvery = time.Second
@@ -128,6 +133,7 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 		departure: newDeparture(), hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
 	}
 	n.current.Store(cfg)
+	defer runtime.KeepAlive(make([]byte, heapRoom))
 	signal.Notify(n.hangups, syscall.SIGHUP) // a signal during the start is handled afterwards
 	defer signal.Stop(n.hangups)
 
