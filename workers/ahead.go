@@ -86,13 +86,13 @@ func (rs *Runners) AckAsync(c *link.Conn, lease uint64) {
 }
 
 // lastLookWithin bounds giveBackLast.
-const lastLookWithin = 2 * time.Second
+const lastLookWithin = time.Second
 
 // giveBackLast gives back the jobs that were on their way when the node began to drain. The end of the session would
 // count an attempt for each.
 func (rs *Runners) giveBackLast() {
 	rs.mu.Lock()
-	needed := rs.askedAhead && rs.draining
+	needed := rs.draining && rs.view.fresh && rs.view.newest > 0
 	rs.mu.Unlock()
 	if !needed {
 		return

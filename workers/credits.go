@@ -10,7 +10,8 @@ import (
 type view struct {
 	session uint64
 	applied uint64
-	fresh   bool // the session was Fresh: jobs may start
+	newest  uint64 // the greatest lease so far
+	fresh   bool   // the session was Fresh: jobs may start
 }
 
 // quickReturn is how soon after it began to settle its job a handler must be back in Next to count as
@@ -43,7 +44,8 @@ func (rs *Runners) creditsLocked(now time.Time) leader.Credits {
 	for _, w := range rs.workers() {
 		all = append(all, rs.creditOfLocked(&w, now))
 	}
-	return leader.Credits{Session: rs.view.session, Applied: rs.view.applied, Workers: rs.reserverCredits(all)}
+	v := &rs.view
+	return leader.Credits{Session: v.session, Applied: v.applied, Newest: v.newest, Workers: rs.reserverCredits(all)}
 }
 
 // creditOfLocked counts the runners that are free or about to be, and the jobs that they need ahead. The pending
@@ -71,7 +73,6 @@ func (rs *Runners) creditOfLocked(worker *Worker, now time.Time) leader.Worker {
 	credit.Free = max(free-len(has.jobs), 0)
 	if ahead > 0 && has.bytes < maxAheadBytes {
 		credit.Ahead = max(free+min(ahead, maxAhead)-len(has.jobs), 0) - credit.Free
-		rs.askedAhead = true
 	}
 	return credit
 }

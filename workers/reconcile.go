@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"sort"
 	"time"
 
 	"pogod/internal/command"
@@ -66,7 +67,10 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	now := rs.cfg.Clock.Now()
 
 	rs.mu.Lock()
-	rs.view = view{session, applied, standing == proposer.Fresh}
+	rs.view = view{session, applied, rs.view.newest, standing == proposer.Fresh}
+	if n := len(reserved); n > 0 {
+		rs.view.newest = max(rs.view.newest, reserved[n-1].Lease)
+	}
 	todo := rs.matchLocked(reserved, now)
 	rs.dropLostLocked(&todo, reserved, standing)
 	credits := rs.creditsLocked(now)
@@ -162,12 +166,12 @@ func (rs *Runners) keepLocked(todo *plan, p *pending, now time.Time) bool {
 // dropLostLocked forgets the leases that the state no longer has, and adds to todo the attempts that must
 // end. While the session is overdue, every lease counts as lost. mu is held.
 func (rs *Runners) dropLostLocked(todo *plan, reserved []queue.Delivery, standing proposer.Standing) {
-	held := make(map[uint64]bool, len(reserved))
-	for i := range reserved {
-		held[reserved[i].Lease] = true
+	held := func(lease uint64) bool {
+		i := sort.Search(len(reserved), func(i int) bool { return reserved[i].Lease >= lease })
+		return i < len(reserved) && reserved[i].Lease == lease
 	}
-	maps.DeleteFunc(rs.handled, func(lease uint64, _ struct{}) bool { return !held[lease] })
-	maps.DeleteFunc(rs.owed, func(lease uint64, _ *debt) bool { return !held[lease] })
+	maps.DeleteFunc(rs.handled, func(lease uint64, _ struct{}) bool { return !held(lease) })
+	maps.DeleteFunc(rs.owed, func(lease uint64, _ *debt) bool { return !held(lease) })
 
 	for lease, a := range rs.attempts {
 		switch {
@@ -175,11 +179,11 @@ func (rs *Runners) dropLostLocked(todo *plan, reserved []queue.Delivery, standin
 		case rs.unheard(a):
 			a.interrupted = &interruption{command.Interrupted, "the cluster did not answer its script"}
 			todo.unheard = append(todo.unheard, a)
-		case held[lease] && standing != proposer.Overdue: // still ours
+		case held(lease) && standing != proposer.Overdue: // still ours
 		case !rs.cfg.Attempts.Settling(lease):
 			a.interrupted = &interruption{command.Interrupted, "its lease was lost"}
 			todo.lost = append(todo.lost, a)
-		case !held[lease] && a.runner.reserver != nil: // settled, and taken with pogo_queue_reserve
+		case !held(lease) && a.runner.reserver != nil: // settled, and taken with pogo_queue_reserve
 			rs.dropSettledLocked(a) // no Next will end it
 		}
 	}

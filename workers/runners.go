@@ -137,7 +137,6 @@ type Runners struct {
 	holding    holding       // what they hold together (held.go)
 	quietUntil time.Duration // no refusal is logged before, by Clock.Mono
 	owedAcks   int           // asynchronous acks without an outcome (ahead.go)
-	askedAhead bool          // credits have asked for jobs ahead
 	draining   bool
 	idle       chan struct{} // non-nil while Drain waits for the last attempt and its ack
 

@@ -12,6 +12,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
@@ -79,7 +80,16 @@ type Credits struct {
 	Session uint64
 	Applied uint64 // the last entry that the node had applied when it counted
 	Workers []Worker
-	Follows bool // a batch of the node follows at once, and its entry can carry the Reserves
+	Follows bool   // a batch of the node follows at once, and its entry can carry the Reserves
+	Newest  uint64 // the newest lease that the node has seen; only for Same
+}
+
+// Same reports whether both count the same processes as free, after the same reservations.
+func (c *Credits) Same(other *Credits) bool {
+	return c.Session == other.Session && c.Newest == other.Newest &&
+		slices.EqualFunc(c.Workers, other.Workers, func(a, b Worker) bool {
+			return a.Name == b.Name && a.Free == b.Free && a.Ahead == b.Ahead && slices.Equal(a.Queues, b.Queues)
+		})
 }
 
 // applyTimeout bounds how long an entry waits for raft to accept it.

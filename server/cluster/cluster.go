@@ -117,6 +117,8 @@ type Cluster struct {
 	hub    func(node string, conn net.Conn)
 	hasHub chan struct{} // closed when hub is set
 
+	offering sync.Mutex // keeps credits in their order; taken before mu
+
 	mu          sync.Mutex // guards the rest; never held during network or file I/O, or while logging
 	closed      bool
 	conns       map[net.Conn]struct{}
@@ -124,9 +126,10 @@ type Cluster struct {
 	peers       map[string]*peer       // the other nodes, by id
 	leader      string                 // as raft last reported it; "": nobody
 	credits     *leader.Credits        // they wait to be sent with the next batch
-	lastRefused time.Time              // when a refused connection was last logged
-	yieldAt     time.Duration          // by Mono: the earliest time for the next yield
-	unrenewed   error                  // why the node's certificate could not be loaded or renewed
+	offers      offers
+	lastRefused time.Time     // when a refused connection was last logged
+	yieldAt     time.Duration // by Mono: the earliest time for the next yield
+	unrenewed   error         // why the node's certificate could not be loaded or renewed
 }
 
 // observations bounds the queue of leader changes. If more come at once, watchLeader asks raft for

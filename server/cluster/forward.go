@@ -5,12 +5,10 @@ import (
 	"fmt"
 	"math"
 	"net"
-	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
 
-	"pogod/internal/command"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
@@ -206,32 +204,6 @@ func (c *Cluster) Redefine(ctx context.Context, definitions []byte, hash, base s
 	_, err := c.onLeader(ctx, appendDefine(newFrame(opDefine, len(definitions)+64), define{definitions, hash, base}),
 		func() (answer, error) { return answer{}, c.services.Leader.Redefine(ctx, definitions, hash, base) })
 	return err
-}
-
-// Offer sends this node's credits to the leader. They may get lost; LeaderChanged asks for new
-// ones. If a batch follows, the credits travel with it, so that the leader has them before it
-// assigns the batch's jobs.
-func (c *Cluster) Offer(cr leader.Credits) {
-	if !c.features().Follows(command.CreditsAhead) {
-		cr.Workers = slices.Clone(cr.Workers)
-		for i := range cr.Workers {
-			cr.Workers[i].Ahead = 0
-		}
-	}
-
-	c.mu.Lock()
-	local, pc, _ := c.routeLocked()
-	c.credits = nil // out of date now
-	if cr.Follows && !local {
-		c.credits = &cr
-	}
-	c.mu.Unlock()
-	switch {
-	case local:
-		c.services.Leader.Offer(cr)
-	case pc != nil && !cr.Follows:
-		pc.post(appendCredits(newFrame(opOffer, 256), cr), 0)
-	}
 }
 
 // handle serves one frame, on the goroutine that reads the connection. So batches reach the leader
