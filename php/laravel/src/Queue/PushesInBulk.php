@@ -17,7 +17,6 @@ trait PushesInBulk
     private const TAGS_IN_COMMIT = 4000;
     private const BYTES_IN_COMMIT = 7 << 20;
     private const OWN_BYTES_IN_COMMIT = 240 << 10; // of the option `each`, as JSON
-    private const OWN_VALUES_IN_COMMIT = 5500; // with more, an older node's API would not say that it lacks `each`
 
     public function bulk($jobs, $data = '', $queue = null): void
     {
@@ -100,7 +99,6 @@ trait PushesInBulk
             self::TAGS_IN_COMMIT,
             self::BYTES_IN_COMMIT,
             self::OWN_BYTES_IN_COMMIT,
-            self::OWN_VALUES_IN_COMMIT,
         ];
         $less = fn (array $room, array $needs) => array_map(fn (int $has, int $need) => $has - $need, $room, $needs);
 
@@ -112,7 +110,6 @@ trait PushesInBulk
                 count($push['options']['tags']),
                 strlen($push['payload']),
                 strlen(json_encode($own)) + 1,
-                count($own, COUNT_RECURSIVE),
             ];
             if ($commit && min($less($room, $needs)) < 0) {
                 yield $commit;
