@@ -13,11 +13,6 @@ import (
 	"pogod/internal/link"
 )
 
-const (
-	opReserveMany link.Op = 121
-	opSettleMany  link.Op = 122
-)
-
 // pogodClient speaks the link, as PHP does: one call outstanding on a connection.
 type pogodClient struct{ spec *loadSpec }
 
@@ -87,7 +82,7 @@ func (c *pogodConn) call(request link.Builder) (body []byte, err error) {
 }
 
 func (c *pogodConn) reserveMany(queue string, wait time.Duration, most int) ([]byte, error) {
-	return c.call(c.request(opReserveMany).String(queue).Int(wait.Milliseconds()).Int(int64(most)))
+	return c.call(c.request(link.ReserveMany).String(queue).Int(wait.Milliseconds()).Int(int64(most)))
 }
 
 type pogodProducer struct {
@@ -160,7 +155,7 @@ func (k *pogodBatchConsumer) next() (jobs int, payload []byte, err error) {
 		}
 	}
 
-	acks := link.Request(k.acks, opSettleMany)
+	acks := link.Request(k.acks, link.SettleMany)
 	for ; bytes.Contains(list, idKey); jobs++ {
 		if id, payload, list, err = cutMessage(list); err != nil {
 			return 0, nil, err
@@ -173,7 +168,7 @@ func (k *pogodBatchConsumer) next() (jobs int, payload []byte, err error) {
 
 func (k *pogodBatchConsumer) ack() error {
 	const head = 5 // of a frame: its length and its operation
-	_, err := k.call(k.request(opSettleMany).Bytes(k.acks[head:]))
+	_, err := k.call(k.request(link.SettleMany).Bytes(k.acks[head:]))
 	return err
 }
 
