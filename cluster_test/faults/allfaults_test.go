@@ -85,6 +85,7 @@ func newBesieged(t *testing.T, env ...string) (c *harness.Cluster, disks []*harn
 	return newFrail(t, func(n *harness.Node) {
 		nodes = append(nodes, n)
 		declareLimitQueues(n)
+		n.FastWay = true
 		n.PHP += eachSecond() + "\n[queue." + harness.QueueBallast + "]\nmax_failed = 1\n" +
 			harness.Schedule(harness.RunsOften,
 				"every = '1s'\noverlap = 'replace'\ntags = ['t']\ncommand = 'sleep 0.8'") +

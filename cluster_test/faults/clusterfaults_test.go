@@ -44,11 +44,13 @@ func TestClusterFaults(t *testing.T) {
 				s.c = harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 					declareOptionQueues(n)
 					declareLimitQueues(n)
+					n.FastWay = true
 				})
 			}
 			s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
 			r, err := s.besiege(seed, newStrikes(draw, total, kinds), pushRate)
 			r.Consistent(t, err)
+			r.RequireFastWay(t)
 			if len(seeds) == 1 {
 				t.Logf("seed %d, %s of faults, %d pushes/s\n\n%s", seed, total, pushRate, r.Markdown())
 			}

@@ -22,6 +22,7 @@ const (
 	bugEarlyCommit        = "early-commit"
 	bugSlotTwice          = "slot-twice"
 	bugLocalRead          = "local-read"
+	bugDroppedAsyncAck    = "dropped-async-ack"
 )
 
 // controlRounds is how many rounds a bug may take to be seen.
@@ -68,6 +69,22 @@ func TestControlNoLogFsync(t *testing.T) {
 		r, err := tr.Run(t, n)
 		requireLoss(t, r, err)
 	})
+}
+
+// TestControlDroppedAsyncAck takes a node that drops some acks that it owes. Its kill must not excuse the repeats.
+func TestControlDroppedAsyncAck(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	for range controlRounds {
+		tr := harness.Trial{Rounds: 1, Seed: harness.NewSeed(t), Plain: true}
+		n := harness.NewNode(t, harness.Build(t, "seeded"), "")
+		n.Env, n.FastWay = []string{bugEnv + "=" + bugDroppedAsyncAck}, true
+		r, err := tr.Run(t, n)
+		if t.Logf("%v\n%s", err, r); r.Count(harness.Repeated) > 0 {
+			return
+		}
+	}
+	t.Error("the bug was not found: no job is repeated")
 }
 
 // requireLoss fails the test unless jobs were lost. err is that of trial.run.

@@ -14,9 +14,11 @@ func TestCrash(t *testing.T) {
 	t.Parallel()
 	tr := harness.Trial{Rounds: harness.EnvInt(t, "POGOD_CRASH_ROUNDS", 5), Seed: harness.NewSeed(t)}
 	n := harness.NewNode(t, harness.Build(t, ""), "")
+	n.FastWay = true
 	r, err := tr.Run(t, n)
 	if err != nil {
 		t.Error(err)
 	}
 	r.Require(t)
+	r.RequireFastWay(t)
 }

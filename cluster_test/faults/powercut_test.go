@@ -18,9 +18,11 @@ func TestPowerCut(t *testing.T) {
 		Restore: d.Restore,
 	}
 	d.Users = n.Kill
+	n.FastWay = true
 	r, err := tr.Run(t, n)
 	if err != nil {
 		t.Error(err)
 	}
 	r.Require(t)
+	r.RequireFastWay(t)
 }

@@ -17,7 +17,7 @@ import (
 func TestClusterRollingRestart(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	c := harness.NewCluster(t, harness.Build(t, ""), nil)
+	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) { n.FastWay = true })
 	l := c.UsualLoad(pushRate)
 	term := c.Term()
 	var took []time.Duration
@@ -33,6 +33,8 @@ func TestClusterRollingRestart(t *testing.T) {
 	}
 	elections := c.Term() - term
 	r := unharmed(c, l)
+	r.RequireFastWay(t)
+	unhurt(t, r.Fast)
 	r.Elections = elections
 	t.Logf("%d nodes left, %d of them leading, within %v; %d elections", round, leaders, took, elections)
 	if leaders == 0 {

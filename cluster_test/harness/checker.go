@@ -2,11 +2,8 @@ package harness
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
-	"text/tabwriter"
 	"time"
 )
 
@@ -23,6 +20,11 @@ type Report struct {
 	acked, AckedMaybe, failed                     int
 	snapshots                                     int // that status showed
 	byQueue                                       map[string]*totals
+
+	// Of the fast way, whose jobs are counted apart.
+	Fast   *Report // nil: it had none. Its violations are with the others
+	use    fastUse
+	unseen map[string]int // only in Fast: attempts that no consumer saw, by cause
 
 	// Of a cluster.
 	faults    map[string]int // by kind
@@ -63,17 +65,17 @@ func (r *Report) Count(k Kind) int {
 // check judges the history, after everything was worked off. failed is what the
 // queues' failed lists hold.
 func (h *History) check(failed []FailedJob) *Report {
-	r := &Report{byQueue: map[string]*totals{}, Repeats: map[string]int{}, faults: map[string]int{}}
+	r := &Report{byQueue: map[string]*totals{}, Repeats: map[string]int{}, faults: map[string]int{}, use: h.use}
 	h.silent, h.stuck = silences(h.Faults, h.nodes, h.At), h.lastStuck()
 	h.takeFailed(failed)
 	for _, id := range slices.Sorted(maps.Keys(h.jobs)) {
 		h.assign(h.jobs[id])
 	}
 	for _, n := range slices.Sorted(maps.Keys(h.Pushes)) {
-		h.checkPush(h.Pushes[n], r)
+		h.checkPush(h.Pushes[n], r.of(h.Pushes[n].Queue))
 	}
 	for _, id := range slices.Sorted(maps.Keys(h.jobs)) {
-		h.checkJob(h.jobs[id], r)
+		h.checkJob(h.jobs[id], r.of(h.jobs[id].queue))
 	}
 	h.checkAccepts()
 	h.checkReserved()
@@ -231,6 +233,8 @@ func (h *History) end(j *jobHistory, a, next *attempt) ending {
 	}
 	for _, c := range a.calls {
 		switch {
+		case c.code == codeOwed: // the only call of its attempt
+			return h.endOwed(a, c, next)
 		case c.code == 1 && gone(c) && !outlived(c):
 			h.violate(Stale, "job %s, lease %d: %s was accepted after the lease was gone", j.id, a.Lease, c.Verb)
 		case c.code == 1 && e.verb != "" && e.verb != c.Verb:
@@ -325,6 +329,9 @@ func (h *History) checkJob(j *jobHistory, r *Report) {
 		return a.dark
 	})
 	r.deliveries += len(attempts)
+	if isFast(j.queue) {
+		h.checkNumbers(j, attempts, r)
+	}
 	p := h.Pushes[j.n]
 	limit := h.rules[j.queue].maxAttempts
 	least, most := 0, 0 // attempts that were spent
@@ -342,13 +349,13 @@ func (h *History) checkJob(j *jobHistory, r *Report) {
 		} else {
 			switch {
 			case !end.reason:
-				h.violate(repeated, "job %s: lease %d ended with %q, and lease %d was delivered",
+				h.violate(Repeated, "job %s: lease %d ended with %q, and lease %d was delivered",
 					j.id, attempts[i-1].Lease, end.verb, a.Lease)
 			case a.seq < end.fromSeq:
-				h.violate(repeated, "job %s: lease %d was delivered while lease %d was held",
+				h.violate(Repeated, "job %s: lease %d was delivered while lease %d was held",
 					j.id, a.Lease, attempts[i-1].Lease)
 			case limit > 0 && least >= limit:
-				h.violate(repeated, "job %s: lease %d was delivered after %d attempts were spent", j.id, a.Lease, least)
+				h.violate(Repeated, "job %s: lease %d was delivered after %d attempts were spent", j.id, a.Lease, least)
 			default:
 				r.Repeats[end.cause]++
 			}
@@ -435,109 +442,3 @@ func (h *History) checkLast(j *jobHistory, attempts []*attempt, end ending, most
 			"and it is neither delivered again nor failed", j.id, j.n, j.queue, attempts[len(attempts)-1].Lease, how)
 	}
 }
-
-// rows are the report's table: names and values. An indented name is part of the one above.
-func (r *Report) rows() (rows [][2]string) {
-	row := func(name string, values ...any) {
-		rows = append(rows, [2]string{name, strings.TrimSpace(fmt.Sprintln(values...))})
-	}
-	parts := func(of map[string]int) {
-		for _, name := range slices.Sorted(maps.Keys(of)) {
-			row("  "+name, of[name])
-		}
-	}
-	if len(r.faults) == 0 {
-		row("rounds", r.rounds)
-		row("  cut with pushes in flight", r.inFlight)
-		if n := len(r.calls); n > 0 {
-			calls := slices.Sorted(slices.Values(r.calls))
-			row("  calls outstanding at the cut",
-				fmt.Sprintf("least %d, median %d, most %d", calls[0], calls[n/2], calls[n-1]))
-		}
-		row("more cuts, while it started", r.atStart)
-		row("snapshots seen", r.snapshots)
-	} else {
-		n := 0
-		for _, k := range r.faults {
-			n += k
-		}
-		row("faults", n)
-		parts(r.faults)
-		if len(r.Losses) > 0 {
-			row("calls between nodes that were cut off")
-			parts(r.Losses)
-		}
-		row("pushes under way at the kills", r.atKills)
-		row("elections", r.Elections)
-		row("longest time without an accepted push", r.gap.Round(time.Millisecond))
-		row("  while two nodes could talk", r.quorate.Round(time.Millisecond))
-		row("  beside", strings.Join(r.beside, ", "))
-	}
-	row("pushes attempted", r.pushes)
-	row("  accepted", r.accepted)
-	row("  refused", r.refused)
-	row("  not sent", r.notSent)
-	row("  withdrawn", r.Withdrawn)
-	row("  outcome unknown", fmt.Sprintf("%d, of these answered 5: %d, found: %d",
-		r.Unknown, r.Answered5, r.unknownFound))
-	row("deliveries", r.deliveries)
-	row("repeats, justified", r.justified())
-	parts(r.Repeats)
-	row("jobs acked", fmt.Sprintf("%d, and %d by a call of unknown outcome", r.acked, r.AckedMaybe))
-	row("jobs failed", r.failed)
-	for _, k := range kinds {
-		row(string(k), r.Count(k))
-	}
-	if r.Shared.Entries > 0 {
-		row("entries that were the same on all nodes", r.Shared.Entries)
-		row("states that were, while they ran", r.Shared.States)
-		row("entries of deposed leaders that were replaced", r.Shared.Leftovers)
-	}
-	if r.hash != "" {
-		row("state of all nodes", r.hash)
-	}
-	return rows
-}
-
-// Markdown is the table, for docs/reliability.md.
-func (r *Report) Markdown() string {
-	var b strings.Builder
-	b.WriteString("| what | count |\n|---|---|\n")
-	for _, row := range r.rows() {
-		name, part := strings.CutPrefix(row[0], "  ")
-		if part {
-			name = "… " + name
-		}
-		fmt.Fprintf(&b, "| %s | %s |\n", name, row[1])
-	}
-	return b.String()
-}
-
-// String is the table of the report, and the first violations of each kind.
-func (r *Report) String() string {
-	var b strings.Builder
-	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	for _, row := range r.rows() {
-		fmt.Fprintf(w, "  %s\t%s\n", row[0], row[1])
-	}
-	_ = w.Flush() // to memory
-	const show = 5
-	for _, k := range kinds {
-		n := 0
-		for _, v := range r.Violations {
-			if v.Kind != k {
-				continue
-			}
-			if n++; n > show {
-				fmt.Fprintf(&b, "  %s: ... and %d more\n", k, r.Count(k)-show)
-				break
-			}
-			fmt.Fprintf(&b, "  %s: %s\n", k, v.Text)
-		}
-	}
-	return b.String()
-}
-
-// Shared says how many entries, and states behind one, all nodes have had, and the same; and
-// how many entries of deposed leaders were replaced by others.
-type Shared struct{ Entries, States, Leftovers int }

@@ -122,7 +122,7 @@ func TestChecker(t *testing.T) {
 		{
 			"acked before the dark, and back", pushOne + gotOne + ackOne + "dark 325\n" + cutOne + gotAgain + ackAgain,
 			nil,
-			[]Kind{repeated},
+			[]Kind{Repeated},
 		},
 		{"answered before the dark", pushOne + "dark 305\n" + cutOne, nil, []Kind{LostJob}},
 		{"gone after the node's death", pushOne + gotOne + "lost 330 9 idle\n" + cutOne, nil, []Kind{LostJob}},
@@ -166,21 +166,21 @@ func TestChecker(t *testing.T) {
 		},
 		{"another id", "push 100 1 1 now ack 0\npushed 200 1 1 1 10-2\n" + gotOne + ackOne, nil, []Kind{PushedTwice}},
 
-		{"delivered again after an ack", pushOne + gotOne + ackOne + gotAgain + ackAgain, nil, []Kind{repeated}},
+		{"delivered again after an ack", pushOne + gotOne + ackOne + gotAgain + ackAgain, nil, []Kind{Repeated}},
 		{
 			"delivered again after an ack and a death",
 			pushOne + gotOne + ackOne + "lost 330 9 next\n" + cutOne + gotAgain + ackAgain, nil,
-			[]Kind{repeated},
+			[]Kind{Repeated},
 		},
-		{"delivered again after a fail", pushOne + gotOne + failAsked + gotAgain + ackAgain, nil, []Kind{repeated}},
+		{"delivered again after a fail", pushOne + gotOne + failAsked + gotAgain + ackAgain, nil, []Kind{Repeated}},
 		{
 			"delivered while held", pushOne + gotOne + gotAgain + ackAgain + "settle 950 9 release 10-1 2 0\n" +
-				"settled 960 9 release 10-1 2 5\n", nil, []Kind{repeated},
+				"settled 960 9 release 10-1 2 5\n", nil, []Kind{Repeated},
 		},
 		{"the same lease twice", pushOne + gotOne + gotOne + ackOne, nil, []Kind{heldTwice}},
 		{
 			"beyond max_attempts", pushOne + released("2", "1") + released("3", "2") + released("4",
-				"3") + "got 900 8 1 now 10-1 5 4 850\n" + ackAgain, nil, []Kind{repeated},
+				"3") + "got 900 8 1 now 10-1 5 4 850\n" + ackAgain, nil, []Kind{Repeated},
 		},
 
 		{
@@ -349,30 +349,30 @@ func TestCheckerOfCluster(t *testing.T) {
 			[]Kind{dropped},
 			"",
 		},
-		{"paused too shortly", begin + gotOne + fault + "pause 0\n" + tooSoon + again + fence, []Kind{repeated}, ""},
-		{"another node paused", begin + gotOne + fault + "pause 1\n" + healed + again + fence, []Kind{repeated}, ""},
-		{"another node alone", begin + gotOne + fault + alone1 + healed + again + fence, []Kind{repeated}, ""},
+		{"paused too shortly", begin + gotOne + fault + "pause 0\n" + tooSoon + again + fence, []Kind{Repeated}, ""},
+		{"another node paused", begin + gotOne + fault + "pause 1\n" + healed + again + fence, []Kind{Repeated}, ""},
+		{"another node alone", begin + gotOne + fault + alone1 + healed + again + fence, []Kind{Repeated}, ""},
 		{
 			"partitioned elsewhere", begin + gotOne + fault + "bridge 1>2,2>1\n" + healed + again + fence,
-			[]Kind{repeated},
+			[]Kind{Repeated},
 			"",
 		},
 		{
 			"paused before", begin + fault + "pause 0\n" + healed + "got 7500000 9 1 now 10-1 2 1 250\n" +
-				"got 7600000 8 1 now 10-1 5 2 850\n" + ackAgain, []Kind{repeated}, "",
+				"got 7600000 8 1 now 10-1 5 2 850\n" + ackAgain, []Kind{Repeated}, "",
 		},
 		{
 			"paused later", begin + gotOne + again + "fault 6600000 1 pause 0\nheal 16600000 1\n" + fence,
-			[]Kind{repeated},
+			[]Kind{Repeated},
 			"",
 		},
 		{
 			"paused and given to another too soon",
 			begin + gotOne + fault + "pause 0\n" + gotAgain + ackAgain + healed + fence,
-			[]Kind{repeated},
+			[]Kind{Repeated},
 			"",
 		},
-		{"acked and paused", begin + gotOne + ackOne + fault + "pause 0\n" + healed + again, []Kind{repeated}, ""},
+		{"acked and paused", begin + gotOne + ackOne + fault + "pause 0\n" + healed + again, []Kind{Repeated}, ""},
 		{
 			"an ack after the session's end", begin + gotOne + fault + "pause 0\n" + again + "heal 8000000 1\n" +
 				"settle 9000000 9 ack 10-1 2 0\nsettled 9000010 9 ack 10-1 2 1\n", []Kind{Stale}, "",

@@ -272,6 +272,7 @@ func (c *Cluster) StartLoad(spec LoadSpec) *Loader {
 	for _, n := range c.Nodes {
 		spec.Sockets = append(spec.Sockets, n.Socket())
 	}
+	spec.FastWay = c.Nodes[0].FastWay
 	l := startLoad(c.T, spec)
 	if line, err := l.Ask("loaded", nil); err != nil || line != "loaded" {
 		c.T.Fatal(line, err)
@@ -322,7 +323,7 @@ func (c *Cluster) Judge(l *Loader, extra func(*History) error) (*Report, error) 
 	if err != nil {
 		c.T.Fatal(err)
 	}
-	h := newHistory(QueueRules)
+	h := newHistory(allRules)
 	h.nodes, h.pushTimeout = len(c.Nodes), PushTimeout
 	r := l.judge(h, extra, failed)
 	r.hash = hash

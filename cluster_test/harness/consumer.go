@@ -18,6 +18,7 @@ type Delivery struct {
 	Payload  string `json:"payload"`
 	Attempts int    `json:"attempts"`
 	Job      string `json:"job"`
+	Ahead    bool   `json:"ahead"`
 
 	Lease uint64 `json:"-"`
 	n     int64
@@ -73,27 +74,38 @@ func (k *consumer) take(c *client) *Delivery {
 			fmt.Fprintf(os.Stderr, "a delivery that cannot be read: %q: %v\n", body, err)
 		}
 		d.Lease = lease
-		d.n, d.plan, ok = ParsePayload(d.Payload)
-		if !ok {
-			fmt.Fprintf(os.Stderr, "a payload that was never pushed: %.200q\n", d.Payload)
-			d.n = -1
-		}
-		l.rec.add(Event{
-			What: EvGot, Conn: k.conn, N: d.n, Queue: word(d.Queue), Job: word(d.Job), Lease: lease,
-			Attempts: d.Attempts, Asked: asked,
-		})
-		l.mu.Lock()
-		if l.jobs[d.n] == seenAccepted {
-			l.backlog--
-		}
-		l.jobs[d.n] |= seenDelivered
-		d.dark = l.dark
-		l.cond.Broadcast()
-		l.mu.Unlock()
+		k.got(d, asked)
 		if !k.handle(c, d) {
 			return d
 		}
 	}
+}
+
+// got reads the plan of a delivery, and records that it came.
+func (k *consumer) got(d *Delivery, asked int64) {
+	l := k.l
+	var ok bool
+	d.n, d.plan, ok = ParsePayload(d.Payload)
+	if !ok {
+		fmt.Fprintf(os.Stderr, "a payload that was never pushed: %.200q\n", d.Payload)
+		d.n = -1
+	}
+	l.rec.add(Event{
+		What: EvGot, Conn: k.conn, N: d.n, Queue: word(d.Queue), Job: word(d.Job), Lease: d.Lease,
+		Attempts: d.Attempts, Asked: asked,
+	})
+
+	if isFast(d.Queue) {
+		l.addFastBacklog(d.Queue, -1)
+	}
+	l.mu.Lock()
+	if l.jobs[d.n] == seenAccepted {
+		l.backlog--
+	}
+	l.jobs[d.n] |= seenDelivered
+	d.dark = l.dark
+	l.cond.Broadcast()
+	l.mu.Unlock()
 }
 
 // leaseGrace is how long after an attempt's time-out its lease is lost at the latest.
@@ -134,6 +146,9 @@ func (k *consumer) handle(c *client, d *Delivery) bool {
 		l.mu.Lock()
 		l.late = max(0, l.late-1)
 		l.mu.Unlock()
+	}
+	if d.Ahead {
+		return k.ackAsync(c, d)
 	}
 	return k.settle(c, d, "ack", 0)
 }

@@ -34,6 +34,15 @@
 // "Held twice" is never excused. This package's own tests have a small history for each violation, which must be found,
 // and for each allowed case, which must pass.
 //
+// # The fast way
+//
+// A node with FastWay gets more jobs, in bursts. A worker with work_ahead takes half of them, and acks without waiting.
+// The others are reserved and settled in batches. They meet all the checks above, and two more:
+//
+//   - An async ack counts as accepted, unless its node was killed, failed or lost its session while it owed the ack. It
+//     owes it for at most push_timeout, and only until it accepts a later call of the same connection.
+//   - An attempt that no consumer saw needs such a fault, of any node, while the job waited. A graceful stop is none.
+//
 // # Locks and counters
 //
 // A [KeyCaller] makes the calls, and [CheckKeys] judges them key by key: with porcupine, and again without its models.

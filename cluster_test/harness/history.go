@@ -15,7 +15,7 @@ const (
 	LostJob      Kind = "lost"                 // accepted, and neither acked nor failed
 	inventedJob  Kind = "invented"             // never pushed, or refused, and yet delivered or failed
 	PushedTwice  Kind = "pushed twice"         // one push, two jobs; or another id than was answered
-	repeated     Kind = "repeated"             // delivered again without a reason
+	Repeated     Kind = "repeated"             // delivered again without a reason
 	heldTwice    Kind = "held twice"           // one delivery, started by two threads
 	Stale        Kind = "settled when stale"   // a lease that was gone settled its job
 	Early        Kind = "early"                // handed out before its time
@@ -48,14 +48,16 @@ const (
 	TooFast       Kind = "more deliveries than allowed" // by the rate of a queue or a group
 	OutOfOrder    Kind = "group out of order"           // a job came after a later one of its ordered group
 	AttemptSpent  Kind = "attempt spent by waiting"     // or by postponing
+
+	attemptUnseen Kind = "attempt unseen without cause" // on the fast way: counted, and no node lost its leases
 )
 
 // kinds in the order of the report.
 var kinds = []Kind{
-	LostJob, inventedJob, PushedTwice, repeated, heldTwice, Stale, Early, refused, failedWrong, attemptsKind, dropped,
+	LostJob, inventedJob, PushedTwice, Repeated, heldTwice, Stale, Early, refused, failedWrong, attemptsKind, dropped,
 	Protocol, statusKind, hashKind, UniqueTwice, UniqueStuck, Overtaken, ExpiredRan, SlotTwice, SlotLost,
 	stalled, stranded, refusedChanged, needChanged, NotLinearizable, TwoHolders, FenceFell, LockStuck, Miscounted,
-	TooManyLeases, TooFast, OutOfOrder, AttemptSpent,
+	TooManyLeases, TooFast, OutOfOrder, AttemptSpent, attemptUnseen,
 }
 
 // Violation is one thing that should not have happened.
@@ -94,6 +96,10 @@ type History struct {
 	cuts       []Event
 	reserved   []Event
 	violations []Violation
+
+	use       fastUse
+	highest   uint64           // lease, since the last cut
+	highestAt map[int][]uint64 // by node: what that was at its last deliveries of queueAhead
 }
 
 // PushSeen is a push, with its answer and the jobs that it made.
@@ -133,20 +139,24 @@ type settleCall struct {
 	code  int
 	endAt int64 // when the answer came
 	dying bool  // the connection was lost in the same attempt
+
+	owedUntil int64 // of an async ack: it was committed by then, or lost
 }
 
 type connSeen struct {
-	held   *attempt
-	open   *settleCall // under way
-	node   int         // of the dial
-	round  int         // of the dial
-	dialed int64       // when
+	held   []*attempt
+	open   []*settleCall // under way, in the order of their answers
+	owed   []*settleCall // async acks since its last accepted call
+	node   int           // of the dial
+	round  int           // of the dial
+	dialed int64         // when
 	lost   bool
 }
 
 func newHistory(rules map[string]Rule) *History {
 	return &History{
 		rules: rules, Pushes: map[int64]*PushSeen{}, jobs: map[string]*jobHistory{}, conns: map[int]*connSeen{},
+		highestAt: map[int][]uint64{},
 	}
 }
 
@@ -199,28 +209,30 @@ func (h *History) Add(e Event) {
 		}
 		c.held = nil
 	case EvSettle:
-		c.open = &settleCall{Event: e, seq: h.seq, code: codeLost}
+		call := &settleCall{Event: e, seq: h.seq, code: codeLost}
+		c.open = append(c.open, call)
 		if a := h.attempt(e.Job, e.Lease); a != nil {
-			a.calls = append(a.calls, c.open)
+			a.calls = append(a.calls, call)
 		}
 	case EvSettled:
-		if c.open != nil {
-			c.open.code, c.open.endAt = e.Code, e.At
-			c.open = nil
+		if len(c.open) > 0 {
+			c.open[0].code, c.open[0].endAt = e.Code, e.At
+			h.noteOwed(c, c.open[0])
+			c.open = c.open[1:]
 		}
 	case evLost:
-		if c.held != nil {
-			c.held.lost = h.seq
-			for _, call := range c.held.calls {
+		for _, a := range c.held {
+			a.lost = h.seq
+			for _, call := range a.calls {
 				call.dying = true
 			}
-			c.held = nil
 		}
-		c.lost = true
+		c.lost, c.held, c.open, c.owed = true, nil, nil, nil
 	case evDark:
 		h.dark = true
 	case evCut:
-		h.dark = false
+		h.dark, h.highest = false, 0 // the leases of the dark may be given again
+		clear(h.highestAt)
 		h.cuts = append(h.cuts, e)
 	case EvReserved:
 		h.reserved = append(h.reserved, e)
@@ -273,5 +285,6 @@ func (h *History) got(c *connSeen, e Event) {
 			e.Job, j.n, j.queue, e.N, e.Queue)
 	}
 	j.deliveries[e.Lease] = a
-	c.held = a
+	h.hold(c, a)
+	h.noteLease(e)
 }

@@ -29,6 +29,7 @@ type LoadSpec struct {
 	Long        int  // share of the others whose handlers take seconds
 	Plain       bool // neither planTight nor planLate
 	Options     bool // one push in four has options
+	FastWay     bool // more jobs, which are worked ahead and in batches
 	Outstanding int  // calls that must be outstanding before "loaded" is answered
 	Rate        int  // pushes a second, all producers together; 0: as fast as it goes
 }
@@ -75,6 +76,8 @@ type load struct {
 	next     time.Time // when the next push is due, with a rate
 	burst    time.Time // end of the last burst
 	dark     bool      // from dark to killed
+
+	fastBacklog map[string]int // by queue, since the last cut
 }
 
 // target is a node, seen from the load.
@@ -95,7 +98,7 @@ const (
 
 // runLoad is the main function of the load's process.
 func runLoad(spec string) error {
-	l := &load{jobs: map[int64]jobSeen{}, large: largeLight}
+	l := &load{jobs: map[int64]jobSeen{}, large: largeLight, fastBacklog: map[string]int{}}
 	l.cond = sync.NewCond(&l.mu)
 	err := json.Unmarshal([]byte(spec), &l.spec)
 	if err != nil {
@@ -128,6 +131,9 @@ func runLoad(spec string) error {
 		}
 		consumers.Go(k.run) // ended by finish
 		conn++
+	}
+	if l.spec.FastWay {
+		l.startFastWay(conn, &producers, &consumers)
 	}
 
 	return l.obey(stop, finish, &producers, &consumers)
@@ -227,6 +233,7 @@ func (l *load) cut(e *Event) {
 	e.calls, e.pushes = n.lost, n.lostPush
 	n.lost, n.lostPush, l.accepted = 0, 0, 0
 	n.cuts++
+	clear(l.fastBacklog)
 	l.dark = false
 	l.mu.Unlock()
 	l.rec.wait(l.rec.answer(*e))

@@ -99,6 +99,7 @@ type Node struct {
 	Env      []string
 	PHP      string       // the rest of the configuration, for a node with PHP
 	Settings string       // more of [node] in the configuration
+	FastWay  bool         // its load also works ahead and in batches, which no released node can
 	Admin    string       // address of the admin endpoint
 	Space    *Netspace    // where it runs; nil: where the test does
 	Addr     string       // of the cluster port, in space
@@ -196,15 +197,7 @@ func (n *Node) Configure() error {
 	if n.Space != nil {
 		fmt.Fprintf(&b, "\n[cluster]\nlisten = %q\n", n.Addr)
 	}
-	names := make([]string, 0, len(QueueRules))
-	for name, r := range QueueRules {
-		names = append(names, fmt.Sprintf("\n[queue.%s]\nmax_attempts = %d\nvisibility_timeout = %q\n%s\n",
-			name, r.maxAttempts, r.timeout, r.settings))
-	}
-	slices.Sort(names)
-	b.WriteString(strings.Join(names, ""))
-	fmt.Fprintf(&b, "\n[[worker]]\nname = %q\nqueues = [%q, %q, %q]\n", WorkerExt, QueueNow, QueueLater, QueueTight)
-	fmt.Fprintf(&b, "\n[[worker]]\nname = %q\nqueues = [%q]\n", workerLate, QueueLate)
+	b.WriteString(n.declarations())
 	b.WriteString(n.PHP)
 	return os.WriteFile(n.Config(), []byte(b.String()), 0o600)
 }

@@ -133,7 +133,7 @@ func (n *Node) status() (map[string]QueueStatus, error) {
 			n.disagree("a gauge of queue %s is negative: %+v", q.Queue, q)
 		}
 	}
-	for name := range QueueRules {
+	for name := range n.rules() {
 		if _, ok := all[name]; !ok {
 			n.disagree("queue %s is missing", name)
 		}
@@ -176,7 +176,7 @@ func (n *Node) takeFailed() ([]FailedJob, error) {
 	}
 	defer c.Close()
 	var all []FailedJob
-	for name := range QueueRules {
+	for name := range n.rules() {
 		for {
 			page, err := failedPage(c, name)
 			if err != nil {

@@ -124,10 +124,11 @@ func during(faults []Event, end int64, such func(active []Event) bool) (spans []
 	return spans
 }
 
-// acceptedAt returns when pushes were answered that were accepted, in order.
+// acceptedAt returns when pushes were answered that were accepted, in order. The fast way must not hide that
+// the other pushes stand still, so it is left out.
 func (h *History) acceptedAt() (at []int64) {
 	for _, p := range h.Pushes {
-		if p.Code == 1 {
+		if p.Code == 1 && !isFast(p.Queue) {
 			at = append(at, p.EndAt)
 		}
 	}

@@ -2,7 +2,9 @@ package harness
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -40,6 +42,38 @@ var QueueRules = map[string]Rule{
 	QueueLate:  {maxAttempts: 3, timeout: 300 * time.Millisecond, settings: `backoff = ["50ms"]`},
 	QueueTight: {maxAttempts: 3, timeout: time.Minute, settings: "max_messages = 2\nmax_payload_bytes = 2000"},
 	QueuePHP:   {maxAttempts: 3, timeout: time.Minute, settings: `backoff = ["0s"]`},
+}
+
+// allRules are the queues of a node with FastWay.
+var allRules = func() map[string]Rule {
+	all := maps.Clone(QueueRules)
+	all[queueAhead], all[queueBatched] = all[QueueNow], all[QueueNow]
+	return all
+}()
+
+// rules are the queues of the load that the node declares.
+func (n *Node) rules() map[string]Rule {
+	if n.FastWay {
+		return allRules
+	}
+	return QueueRules
+}
+
+// declarations are the queues and workers of the load, as TOML.
+func (n *Node) declarations() string {
+	var b strings.Builder
+	for _, name := range slices.Sorted(maps.Keys(n.rules())) {
+		r := allRules[name]
+		fmt.Fprintf(&b, "\n[queue.%s]\nmax_attempts = %d\nvisibility_timeout = %q\n%s\n",
+			name, r.maxAttempts, r.timeout, r.settings)
+	}
+
+	fmt.Fprintf(&b, "\n[[worker]]\nname = %q\nqueues = [%q, %q, %q]\n", WorkerExt, QueueNow, QueueLater, QueueTight)
+	fmt.Fprintf(&b, "\n[[worker]]\nname = %q\nqueues = [%q]\n", workerLate, QueueLate)
+	if n.FastWay {
+		fmt.Fprintf(&b, "\n[[worker]]\nname = %q\nqueues = [%q]\nwork_ahead = true\n", workerAhead, queueAhead)
+	}
+	return b.String()
 }
 
 // Plan is what becomes of a job; its payload says it, so any consumer can follow it.

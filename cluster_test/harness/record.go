@@ -17,6 +17,7 @@ const (
 	codeNotSent   = 2  // certainly nothing happened
 	codeLost      = -1 // the link was lost after sending: anything may have happened
 	codeWithdrawn = -2 // 5, and the node says that nothing was accepted
+	codeOwed      = -3 // an async ack was sent, which has no answer
 )
 
 // Event is one line of the record. The words are those of the line; which fields it

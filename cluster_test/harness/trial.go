@@ -186,7 +186,7 @@ func (tr *Trial) Run(t *testing.T, n *Node) (*Report, error) {
 	r := rand.New(rand.NewPCG(tr.Seed, 0))
 	l := startLoad(t, LoadSpec{
 		Sockets: []string{n.Socket()}, Seed: tr.Seed, Producers: Producers, Consumers: Consumers, Late: Lates,
-		PHP: tr.PHP, Plain: tr.Plain, Outstanding: Outstanding,
+		PHP: tr.PHP, Plain: tr.Plain, Outstanding: Outstanding, FastWay: n.FastWay,
 	})
 	var seen counts
 	for round := 1; round <= tr.Rounds; round++ {
@@ -271,7 +271,7 @@ func (tr *Trial) end(n *Node, l *Loader, r *rand.Rand, round int) error {
 // judge ends the load and checks its record, and what status said.
 func (tr *Trial) judge(n *Node, l *Loader, failed []FailedJob, queues map[string]QueueStatus) *Report {
 	l.t.Helper()
-	h := newHistory(QueueRules)
+	h := newHistory(allRules)
 	h.dying = tr.Cut != nil
 	r := l.judge(h, tr.Extra, failed)
 	r.snapshots = n.snapshots
