@@ -17,7 +17,7 @@ $handle = static function (string $message) use ($record): void {
 
     usleep(1000 * (int) $millis);
     fwrite($record, sprintf("%d %d %s\n", $start * 1e6, microtime(true) * 1e6, $word));
-    pogo_queue_ack($job['queue'], $job['id']);
+    pogo_queue_ack_async($job['queue'], $job['id']); // a plain ack without work_ahead
 };
 
 while (frankenphp_handle_request($handle)) {
