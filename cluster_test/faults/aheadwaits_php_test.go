@@ -62,7 +62,8 @@ func measureBehindLongJob(n *harness.Node, record string, processes int) {
 		waits = append(waits, timeFree(runs, runs[long].start, processes))
 	}
 
-	t.Logf("wait beside a free process: max=%s all=%v given-back=%d", slices.Max(waits), waits, is.ReservedTotal-is.Acked)
+	t.Logf("wait beside a free process: max=%s all=%v given-back=%d", slices.Max(waits), waits,
+		is.ReservedTotal-is.Acked)
 	if slices.Max(waits) > aheadLateBy {
 		t.Errorf("want at most %s", aheadLateBy)
 	}

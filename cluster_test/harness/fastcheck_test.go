@@ -44,16 +44,16 @@ func TestCheckerOfTheFastWay(t *testing.T) {
 		record string
 		want   Kind
 	}{
-		"async ack":                   {owed, ""},
-		"lost with its node":          {owed + fault(FaultKill, 0, 20, 500) + again, ""},
-		"lost with its disk":          {owed + fault(FaultDisk, 0, 20, 500) + again, ""},
-		"lost with its session":       {owed + fault(FaultPause, 0, 20, 8000) + again, ""},
-		"lost until the time-out":     {owed + again, Repeated},
-		"lost with another node":      {owed + fault(FaultKill, 2, 20, 500) + again, Repeated},
-		"lost in a graceful stop":     {owed + "lost 15000 9 next\n" + fault(FaultLeave, 0, 20, 500) + again, Repeated},
-		"lost in a short pause":       {owed + fault(FaultPause, 0, 20, 500) + again, Repeated},
-		"lost long before a kill":     {owed + fault(FaultKill, 0, 20_000, 28_000) + again, Repeated},
-		"lost and back before a kill": {owed + acked(15, 8, queueAhead, 1, 2, 1) + fault(FaultKill, 0, 20, 50), Repeated},
+		"async ack":               {owed, ""},
+		"lost with its node":      {owed + fault(FaultKill, 0, 20, 500) + again, ""},
+		"lost with its disk":      {owed + fault(FaultDisk, 0, 20, 500) + again, ""},
+		"lost with its session":   {owed + fault(FaultPause, 0, 20, 8000) + again, ""},
+		"lost until the time-out": {owed + again, Repeated},
+		"lost with another node":  {owed + fault(FaultKill, 2, 20, 500) + again, Repeated},
+		"lost in a graceful stop": {owed + "lost 15000 9 next\n" + fault(FaultLeave, 0, 20, 500) + again, Repeated},
+		"lost in a short pause":   {owed + fault(FaultPause, 0, 20, 500) + again, Repeated},
+		"lost long before a kill": {owed + fault(FaultKill, 0, 20_000, 28_000) + again, Repeated},
+		"back before a kill":      {owed + acked(15, 8, queueAhead, 1, 2, 1) + fault(FaultKill, 0, 20, 50), Repeated},
 		"lost though a later call was accepted": {
 			push(queueAhead, 2) + owed + acked(15, 9, queueAhead, 2, 1, 1) + fault(FaultKill, 0, 20, 500) + again,
 			Repeated,

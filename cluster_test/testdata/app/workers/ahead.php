@@ -45,6 +45,17 @@ function waitAtGate(stdClass $job): void
     }
 }
 
+/** A delete may be late for a job that is reserved ahead, so this waits until the node has let go of it. */
+function deleteBehind(stdClass $job, string $next): int
+{
+    $code = pogo_queue_delete($job->queue, $next);
+    while (in_array($next, behind($job), true)) {
+        usleep(1_000);
+    }
+
+    return $code;
+}
+
 $handle = static function (string $message): void {
     $job = json_decode($message);
     [$queue, $id] = [$job->queue, $job->id];
@@ -54,7 +65,7 @@ $handle = static function (string $message): void {
     $result = match ($job->payload) {
         'long' => once($job, fn () => waitAtGate($job)),
         'pause' => once($job, fn () => json_decode(pogo_queue_pause($queue))->code),
-        'delete' => once($job, fn (string $next) => pogo_queue_delete($queue, $next)),
+        'delete' => once($job, fn (string $next) => deleteBehind($job, $next)),
         'look' => count(behind($job)),
         'feed' => isOpen($job) || pogo_queue_push_many($queue, [...array_fill(0, 199, 'short'), 'feed']),
         'crash' => [$ack(), posix_kill(getmypid(), SIGKILL)],
