@@ -57,10 +57,10 @@ type Backlog struct {
 	Ready uint64
 }
 
-// Backlogs appends the queues that have ready jobs to buf, without the queues of runs.
+// Backlogs appends the queues that have ready jobs to buf, without those of runs and of "pogod bench".
 func (s *State) Backlogs(buf []Backlog) []Backlog {
 	for _, q := range s.queues.all {
-		if q.gauges.Ready > 0 && !holdsRuns(q.name) {
+		if q.gauges.Ready > 0 && !holdsRuns(q.name) && !IsBench(q.name) {
 			buf = append(buf, Backlog{q.name, q.gauges.Ready})
 		}
 	}

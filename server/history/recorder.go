@@ -43,6 +43,7 @@ type recorder struct {
 	tallies  []tally // the last is the current one
 	cells    int     // in tallies
 	spare    []*cell
+	ignored  figures // never read: the jobs of "pogod bench" would dwarf the application's
 }
 
 // Loaded says that the state has been read from a data file, which has a log's entries up to applied. The entries up
@@ -165,8 +166,11 @@ func (r *recorder) Failed(queue, name string) {
 }
 
 // figuresOf returns where an event is counted: for its queue, and for its name.
-func (r *recorder) figuresOf(queue, name string) (q, n *figures) {
-	return r.figuresIn(&r.places[ofQueue], Subject{Queue: queue}), r.figuresIn(&r.places[ofName], nameOf(queue, name))
+func (r *recorder) figuresOf(in, name string) (q, n *figures) {
+	if queue.IsBench(in) {
+		return &r.ignored, &r.ignored
+	}
+	return r.figuresIn(&r.places[ofQueue], Subject{Queue: in}), r.figuresIn(&r.places[ofName], nameOf(in, name))
 }
 
 func (r *recorder) figuresIn(p *places, of Subject) *figures {

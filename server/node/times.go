@@ -60,6 +60,11 @@ func newTimed(a workers.Attempts) *timed {
 
 // Begin implements workers.Attempts.
 func (t *timed) Begin(d *queue.Delivery, settling func()) {
+	if queue.IsBench(d.Queue) { // each run would take one of the maxTimed places for good
+		t.Attempts.Begin(d, settling)
+		return
+	}
+
 	t.mu.Lock()
 	t.begun[d.Lease] = t.now()
 	if d.Attempts == 1 { // later ones wait for their back-off

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"pogod/internal/wake"
+	"pogod/queue"
 	"pogod/raftfsm/proposer"
 	"pogod/workers"
 )
@@ -59,7 +60,8 @@ func (n *node) watchUnserved(life context.Context) {
 			continue
 		}
 
-		queues, certain := n.unwantedByAll(life, n.demand.Unwanted(n.group.FSM.Queues().Waiting()))
+		waiting := slices.DeleteFunc(n.group.FSM.Queues().Waiting(), queue.IsBench)
+		queues, certain := n.unwantedByAll(life, n.demand.Unwanted(waiting))
 		if !certain {
 			before := n.unserved.list()
 			queues = slices.DeleteFunc(queues, func(name string) bool { return !hasSorted(before, name) })

@@ -333,3 +333,11 @@ func TestAfterTimeWasSetBack(t *testing.T) {
 		})
 	}
 }
+
+func TestAQueueOfBenchRaisesNoNotice(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.push(queue.BenchName(1), 0)
+	w.push("mail", 0)
+	w.hears(7*minute, "open wait mail")
+}

@@ -80,7 +80,7 @@ func (m *memory) find(s *sight, rules *config.Notices) (found []finding) {
 		}
 	}
 	for i := range s.queues {
-		if v := &s.queues[i]; v.Name != config.NoticeQueue {
+		if v := &s.queues[i]; v.Name != config.NoticeQueue && !queue.IsBench(v.Name) {
 			q := m.queues[v.Name]
 			if q == nil {
 				q = &queueMemory{}
