@@ -1046,6 +1046,44 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/cluster/bench:
+    get:
+      operationId: readBench
+      summary: Read the members' usage for pogod bench
+      description: The list of nodes, but never from a cache.
+      tags: [cluster]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NodeList'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createBenchQueue
+      summary: Make a queue for pogod bench
+      description: Removing this queue deletes its jobs too. Unused, it is removed in about a minute.
+      tags: [cluster]
+      x-roles: [admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BenchQueue'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/cluster/backup:
     post:
       operationId: createBackup
@@ -2271,6 +2309,25 @@ components:
           type: array
           items: {$ref: '#/components/schemas/NodeClock'}
           description: sorted by id
+    BenchQueue:
+      type: object
+      required: [queue, socket]
+      properties:
+        queue: {type: string}
+        socket: {type: string, description: 'the path of [node] socket'}
+    Usage:
+      type: object
+      description: Except for cores, only the difference of two readings has a meaning. What cannot be read is 0.
+      required: [seconds, syncs, sync_seconds, node_seconds, cores, busy_seconds, periods, throttled]
+      properties:
+        seconds: {type: number, description: on a steady clock}
+        syncs: {type: integer, description: of the log}
+        sync_seconds: {type: number, description: that they took}
+        node_seconds: {type: number, description: processor time of the node's process}
+        cores: {type: integer, description: on which it may run}
+        busy_seconds: {type: number, description: 'of those cores, for any process'}
+        periods: {type: integer, description: of its cgroup's processor quota}
+        throttled: {type: integer, description: periods in which the quota ran out}
     ClockReset:
       type: object
       required: [back_ms, time]
@@ -3780,6 +3837,7 @@ components:
         web: {$ref: '#/components/schemas/Web'}
         hub: {oneOf: [{$ref: '#/components/schemas/Hub'}, {type: 'null'}]}
         cut: {type: boolean, description: 'there are more workers, processes or pools than a report can hold'}
+        usage: {$ref: '#/components/schemas/Usage'}
     RunningJob:
       type: object
       required: [queue, id, name, attempt, since]

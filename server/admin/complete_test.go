@@ -73,6 +73,10 @@ func (c *complete) History(context.Context, string) ([]RunDetail, error) {
 	return sample[[]RunDetail](c), c.err
 }
 
+func (c *complete) NewBenchQueue(context.Context) (BenchQueue, error) {
+	return BenchQueue{queue.BenchName(1), "/run/pogod/pogod.sock"}, c.did("bench")
+}
+
 func (c *complete) ResetClock(context.Context) (leader.Reset, error) {
 	return leader.Reset{}, c.did("reset")
 }

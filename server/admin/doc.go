@@ -27,6 +27,7 @@
 //	                               one did not start, and the old ones keep running. ?node= names
 //	                               another member
 //	POST /api/v1/config/reload     a Reconfigured; 422 when the configuration is wrong
+//	POST /api/v1/cluster/bench     a BenchQueue; GET is a NodeList that is never cached
 //
 //	GET    /api/v1/queues                           {"queues":[...]}, each as in the status;
 //	                                                ?order=configured and ?queue= as pogo_queue_status

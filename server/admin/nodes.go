@@ -32,6 +32,8 @@ type Report struct {
 	Web       Web            `json:"web"`
 	Hub       *Hub           `json:"hub"`
 	Cut       bool           `json:"cut"` // there are more workers, processes or pools than a report can hold
+
+	Usage *Usage `json:"usage,omitempty"` // nil from an older node
 }
 
 // StorageReport is a part of Storage.

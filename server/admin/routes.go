@@ -97,6 +97,8 @@ func (s *Server) serviceRoutes() []route {
 		{"GET", ClockPath, readers, statusTimeout, s.clock},
 		{"POST", ClockResetPath, admins, changeTimeout, s.resetClock},
 		{"POST", BackupPath, admins, changeTimeout, s.backup},
+		{"GET", BenchPath, readers, statusTimeout, s.freshNodes},
+		{"POST", BenchPath, admins, changeTimeout, s.newBenchQueue},
 
 		{"GET", QueuesPath, readers | app, statusTimeout, s.queueList},
 		{"GET", aQueue, readers | app, statusTimeout, s.queue},

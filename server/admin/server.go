@@ -43,6 +43,7 @@ type Service interface {
 	Views
 	Notices
 	Locks
+	Bench
 
 	// Notes describes what is wrong although the node is ready.
 	Notes() []string

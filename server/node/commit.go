@@ -81,7 +81,7 @@ func (n *node) propose(ctx context.Context, file queue.Definitions, whole bool) 
 func (n *node) merged(now, file queue.Definitions, whole bool) queue.Definitions {
 	p := &n.proposals
 	if whole || n.cluster == nil {
-		return file
+		return withBenchQueues(file, now.Queues)
 	}
 
 	now.Queues = maps.Clone(now.Queues)

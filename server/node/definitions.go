@@ -33,6 +33,7 @@ func (n *node) compare() *comparison {
 	if _, c.own = own.Encode(); c.inForce != "" && c.inForce != c.own {
 		var now queue.Definitions
 		now, c.inForce = n.group.FSM.Definitions()
+		file = withBenchQueues(file, now.Queues)
 		c.differing = differingTables(now.Against(file), file)
 	}
 	n.compared.Store(c)

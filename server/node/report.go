@@ -14,6 +14,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/server/admin"
+	"pogod/server/bench"
 	"pogod/server/cluster"
 	"pogod/workers"
 )
@@ -121,6 +122,7 @@ func (n *node) ownReport() (*admin.Report, error) {
 			LowSpace: s.LowSpace, SyncMedianMS: s.Syncs.MedianMS, Slow: s.Syncs.Slow,
 		},
 		Workers: n.workerReports(), Pools: mapped(n.tasks.Status(), poolDoc), Web: n.statusWeb(), Hub: n.statusHub(),
+		Usage: bench.ReadUsage(time.Since(n.started), &s.Syncs),
 	}
 	if why := n.Ready(); why != nil {
 		r.Ready, r.Reason = false, why.Error()

@@ -248,6 +248,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	n.background.Go(func() { n.report(life) })
 	n.background.Go(func() { n.kv.Run(life) })
 	n.background.Go(func() { n.watchUnserved(life) })
+	n.background.Go(func() { n.sweepBenchQueues(life) })
 	n.background.Go(func() { n.reloads(life) })
 	n.background.Go(func() { n.keepHistory(life) })
 	n.background.Go(func() { n.watchForNotices(life) })
