@@ -8,7 +8,6 @@ import (
 	"net"
 	"os"
 	"os/signal"
-	"runtime"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -107,10 +106,6 @@ type node struct {
 // again. It applies on a disk that syncs slowly.
 const gatherFor = 2 * time.Millisecond
 
-// heapRoom is how much more garbage there may be between two collections. A node keeps only a few megabytes, so Go would
-// collect after every thousand pushes. It is an array that nobody touches, which itself takes no memory.
-const heapRoom = 6 << 20
-
 // reportEvery is how often the node proposes its counts of calls that were refused before they reached the log.
 const reportEvery = time.Second
 
@@ -133,7 +128,6 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 		departure: newDeparture(), hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
 	}
 	n.current.Store(cfg)
-	defer runtime.KeepAlive(make([]byte, heapRoom))
 	signal.Notify(n.hangups, syscall.SIGHUP) // a signal during the start is handled afterwards
 	defer signal.Stop(n.hangups)
 
@@ -246,6 +240,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	// All are ended by life.
 	n.background.Go(func() { n.keepProposing(life) })
 	n.background.Go(func() { n.report(life) })
+	n.background.Go(func() { paceCollector(life) })
 	n.background.Go(func() { n.kv.Run(life) })
 	n.background.Go(func() { n.watchUnserved(life) })
 	n.background.Go(func() { n.sweepBenchQueues(life) })
