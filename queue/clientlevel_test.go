@@ -12,9 +12,10 @@ import (
 
 // laggard is a node that sees level 1 until it has caught up.
 type laggard struct {
-	level  uint64
-	stuck  bool
-	pushed []*command.Command
+	queue.Proposer // nil: a push needs only Propose and LastIndex
+	level          uint64
+	stuck          bool
+	pushed         []*command.Command
 }
 
 func (l *laggard) Propose(_ context.Context, c *command.Command) (command.Result, error) {

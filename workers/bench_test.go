@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -23,6 +24,7 @@ type bench struct {
 	state   *fakeState
 	clock   *spyClock
 	runners *Runners
+	stop    func() // closes runners
 	path    string
 	closed  chan struct{} // Closed waits for it; nil: it does not
 }
@@ -45,6 +47,7 @@ func (b *bench) start(workers []Worker) {
 		Workers: workers, Reservations: s, Session: s, Attempts: s, Offers: s, Processes: s,
 		Untie: s.Untie, KillGrace: killGrace, Clock: b.clock, Log: log,
 	})
+	b.stop = sync.OnceFunc(b.runners.Close)
 	dir, err := os.MkdirTemp("", "p") // a short path, for the socket
 	if err != nil {
 		b.t.Fatal(err)
@@ -63,7 +66,7 @@ func (b *bench) start(workers []Worker) {
 			}
 		}
 		server.Close()
-		b.runners.Close()
+		b.stop()
 		_ = os.RemoveAll(dir)
 	})
 	s.await(b.t, "Runners watches", func() bool { return len(s.watchers) == 1 })

@@ -19,7 +19,9 @@ declare(strict_types=1);
  *
  * @return int a code of `pogo_queue_ack`
  */
-function pogo_queue_ack_async(string $queue, string $deliveryId): int {}
+function pogo_queue_ack_async(string $queue, string $deliveryId): int
+{
+}
 
 /**
  * Is `pogo_queue_reserve` for up to `$max` jobs. It returns as soon as there is one, with those that are ready then.
@@ -36,7 +38,9 @@ function pogo_queue_ack_async(string $queue, string $deliveryId): int {}
  * @throws ValueError as `pogo_queue_reserve` does, and for a `$max` out of bounds
  * @throws TypeError  for a name that is no string
  */
-function pogo_queue_reserve_many(array $queues, int $max, float $wait = 0.0): string {}
+function pogo_queue_reserve_many(array $queues, int $max, float $wait = 0.0): string
+{
+}
 
 /**
  * Settles up to 1,000 deliveries, of any queues, in one commit. One that is refused does not hold back the others.
@@ -60,4 +64,6 @@ function pogo_queue_reserve_many(array $queues, int $max, float $wait = 0.0): st
  * @throws ValueError for a wrong entry, or too many; nothing is settled then
  * @throws TypeError  for an entry that is no array
  */
-function pogo_queue_settle_many(array $deliveries): string {}
+function pogo_queue_settle_many(array $deliveries): string
+{
+}

@@ -201,7 +201,7 @@ func TestLaterShareOfTwoWorkers(t *testing.T) {
 	got := map[string]uint64{}
 	for range 4 * laterShare {
 		b.Offer(Credits{
-			Session: 7, Applied: b.index, Workers: []Worker{{"p", []string{"a", "b"}, 1, 0}, {"o", []string{"c", "d"}, 1}},
+			Session: 7, Applied: b.index, Workers: []Worker{{"p", []string{"a", "b"}, 1, 0}, {"o", []string{"c", "d"}, 1, 0}},
 		})
 		e := b.entry()
 		for k, n := range e.reserves() {
@@ -218,7 +218,7 @@ func TestLaterShareOfTwoWorkers(t *testing.T) {
 func TestTwoWorkersShareOneQueue(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.Offer(Credits{Session: 7, Applied: 1, Workers: []Worker{{"one", []string{"q"}, 2, 0}, {"two", []string{"q"}, 2}}})
+	b.Offer(Credits{Session: 7, Applied: 1, Workers: []Worker{{"one", []string{"q"}, 2, 0}, {"two", []string{"q"}, 2, 0}}})
 	b.Submit(nil, pushes("q", 3))
 	want(t, b.entry(), map[string]uint64{"one/q": 2, "two/q": 1})
 }

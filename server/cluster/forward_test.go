@@ -90,7 +90,7 @@ func TestLeaderAsksItself(t *testing.T) {
 	if err := <-a.submit("batch"); err != nil {
 		t.Error(err)
 	}
-	a.wants("offer {Session:1 Applied:0 Workers:[] Follows:true}")
+	a.wants("offer {Session:1 Applied:0 Workers:[] Follows:true Newest:0}")
 	a.wants("submit batch []")
 	if session, err := a.OpenSession(a.id, 1); session != 7 || err != nil {
 		t.Error(session, err)
@@ -192,9 +192,9 @@ func TestANodeWhoseLinkIsLostOffersNothing(t *testing.T) {
 	t.Parallel()
 	a, b, _ := three(t)
 	b.Offer(leader.Credits{Session: 7, Applied: 3, Workers: []leader.Worker{{Name: "p", Free: 2}}})
-	a.wants("offer {Session:7 Applied:3 Workers:[{Name:p Queues:[] Free:2}] Follows:false}")
+	a.wants("offer {Session:7 Applied:3 Workers:[{Name:p Queues:[] Free:2 Ahead:0}] Follows:false Newest:0}")
 	a.way.cut("") // and it does not come back
-	a.wants("offer {Session:7 Applied:3 Workers:[] Follows:false}")
+	a.wants("offer {Session:7 Applied:3 Workers:[] Follows:false Newest:0}")
 }
 
 // What waits for a leader that was deposed fails at once, though it is silent.
@@ -268,7 +268,7 @@ func TestCreditsThatABatchFollows(t *testing.T) {
 	a, b, _ := three(t)
 	follows := func(session uint64) leader.Credits { return leader.Credits{Session: session, Follows: true} }
 	offer := func(c leader.Credits) string {
-		return fmt.Sprintf("offer {Session:%d Applied:%d Workers:[] Follows:%v}", c.Session, c.Applied, c.Follows)
+		return fmt.Sprintf("offer %+v", c)
 	}
 	b.Offer(follows(1))
 	b.Offer(follows(2)) // overtakes

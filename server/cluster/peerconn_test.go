@@ -282,7 +282,7 @@ func TestOfferOutlivesOneOfTwoLinks(t *testing.T) {
 		s.say(t, appendCredits(newFrame(opOffer, 0), leader.Credits{
 			Session: session, Applied: 3, Workers: []leader.Worker{{Name: "p", Free: 2}},
 		}), 0)
-		a.wants(fmt.Sprintf("offer {Session:%d Applied:3 Workers:[{Name:p Queues:[] Free:2}] Follows:false}", session))
+		a.wants(fmt.Sprintf("offer {Session:%d Applied:3 Workers:[{Name:p Queues:[] Free:2 Ahead:0}] Follows:false Newest:0}", session))
 	}
 	first := visit(t, a, b, identity.ProtoPeer)
 	offer(first, 7)
@@ -294,7 +294,7 @@ func TestOfferOutlivesOneOfTwoLinks(t *testing.T) {
 	read(second) // and no offer came
 	offer(second, 8)
 	second.Close()
-	a.wants("offer {Session:8 Applied:3 Workers:[] Follows:false}")
+	a.wants("offer {Session:8 Applied:3 Workers:[] Follows:false Newest:0}")
 }
 
 // A peer that lives and speaks but does not read is given up as well: the batch that it
