@@ -72,3 +72,6 @@ func (g *Gate) Next() int64 {
 
 // HasJobs reports whether jobs wait for a process, or for a limit that may let them go at any moment.
 func (g *Gate) HasJobs() bool { return !g.closed && (g.supply+g.behind > 0 || g.wakeAt != 0) }
+
+// Closed reports whether the queue is paused or held.
+func (g *Gate) Closed() bool { return g.closed }

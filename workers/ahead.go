@@ -2,6 +2,7 @@ package workers
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"pogod/internal/command"
@@ -50,7 +51,16 @@ func (r *runner) needs(now time.Time) int {
 // limited since.
 func (rs *Runners) heldBack(p *pending) bool {
 	state, d := rs.cfg.Reservations, &p.delivery
-	return (state.Paused(d.Queue) || !p.gated && state.Gate(d.Queue) != nil) && rs.worksAhead(d.Worker)
+	gate := state.Gate(d.Queue)
+	return (state.Paused(d.Queue) || gate != nil && (!p.gated || gate.Closed())) && rs.worksAhead(d.Worker)
+}
+
+// noteReturningLocked notes that a job of a worker is going back. Until all are in their places again, a worker that
+// works ahead gives back its later ones too, and asks for none. They would overtake those. mu is held.
+func (rs *Runners) noteReturningLocked(worker string) {
+	if rs.worksAhead(worker) && !slices.Contains(rs.returning, worker) {
+		rs.returning = append(rs.returning, worker)
+	}
 }
 
 // mayOweLocked reports whether the script of an attempt that begins need not wait for its ack. mu is held.

@@ -153,3 +153,39 @@ func TestAHandfulFitsItsCallAndItsAnswer(t *testing.T) {
 		s.await(t, "the rest goes back", func() bool { return len(s.gaveBack) == 4-want })
 	}
 }
+
+func TestNoJobOvertakesThoseThatGoBack(t *testing.T) {
+	t.Parallel()
+	b, k, long := aheadBench(t)
+	s := b.state
+	s.change(func() { s.slow = true })
+	first := s.reserve(job("mail", "q", "first"))
+	b.reconciled()
+	b.clock.Advance(maxAheadWait)
+	b.reconciled()
+
+	s.settle(long.Lease)
+	k.next()
+	var second queue.Delivery
+	s.apply(func() { // the node sees both at once
+		second = s.reserveLocked(job("mail", "q", "second"))
+		s.dropLocked(first.Lease)
+	})
+	s.await(t, "the second goes back too", func() bool { return len(s.gaveBack) == 2 && s.free("mail") == 0 })
+	s.apply(func() { s.dropLocked(second.Lease) })
+	s.await(t, "it asks again", func() bool { return s.free("mail") == 1 })
+}
+
+func TestAStopGivesUpTheAcksOfALostSession(t *testing.T) {
+	t.Parallel()
+	b, k, running := aheadBench(t)
+	k.ackAsync(running.Lease)
+	k.ended(running.Lease, "")
+	b.state.apply(func() { b.state.session = 0 })
+
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	if !b.runners.Drain(ctx) {
+		t.Error("it still waits")
+	}
+}

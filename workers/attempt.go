@@ -75,7 +75,7 @@ func (rs *Runners) begin(r *runner, d queue.Delivery) *attempt {
 	r.jobs++
 	rs.offerLocked(a)
 	rs.attempts[d.Lease] = a
-	rs.handled[d.Lease] = struct{}{}
+	rs.handled[d.Lease] = false
 	if r.reserver != nil {
 		r.reserver.took(a)
 		rs.countHeld(a)

@@ -1,6 +1,7 @@
 package workers
 
 import (
+	"slices"
 	"time"
 
 	"pogod/raftfsm/leader"
@@ -12,6 +13,7 @@ type view struct {
 	applied uint64
 	newest  uint64 // the greatest lease so far
 	fresh   bool   // the session was Fresh: jobs may start
+	overdue bool   // or Overdue: its jobs count as lost
 }
 
 // quickReturn is how soon after it began to settle its job a handler must be back in Next to count as
@@ -52,7 +54,7 @@ func (rs *Runners) creditsLocked(now time.Time) leader.Credits {
 // reservations fill both, in that order. mu is held.
 func (rs *Runners) creditOfLocked(worker *Worker, now time.Time) leader.Worker {
 	credit := leader.Worker{Name: worker.Name, Queues: worker.Queues}
-	if rs.draining || !rs.view.fresh {
+	if rs.draining || !rs.view.fresh || slices.Contains(rs.returning, worker.Name) {
 		return credit
 	}
 

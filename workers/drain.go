@@ -28,9 +28,10 @@ func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 	return wake.Wait(ctx, ended)
 }
 
-// noteIdleLocked ends the wait of Drain if nothing is left to wait for. mu is held.
+// noteIdleLocked ends the wait of Drain if nothing is left to wait for. Acks are given up with their session.
+// mu is held.
 func (rs *Runners) noteIdleLocked() {
-	if len(rs.attempts) == 0 && rs.owedAcks == 0 && rs.idle != nil {
+	if len(rs.attempts) == 0 && (rs.owedAcks == 0 || rs.view.overdue) && rs.idle != nil {
 		close(rs.idle)
 		rs.idle = nil
 	}

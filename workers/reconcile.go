@@ -52,7 +52,6 @@ type plan struct {
 	// While it is made:
 	free    map[string][]*runner // by worker; listed when the first is needed
 	filling map[string]*handful  // by worker: the last of handfuls
-	stalled []string             // workers with a reservation that has waited too long
 }
 
 // reconcile compares the jobs that are reserved for this node's session with the attempts that run. It starts,
@@ -67,7 +66,8 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	now := rs.cfg.Clock.Now()
 
 	rs.mu.Lock()
-	rs.view = view{session, applied, rs.view.newest, standing == proposer.Fresh}
+	rs.view = view{session, applied, rs.view.newest, standing == proposer.Fresh, standing == proposer.Overdue}
+	rs.noteIdleLocked()
 	if n := len(reserved); n > 0 {
 		rs.view.newest = max(rs.view.newest, reserved[n-1].Lease)
 	}
@@ -93,13 +93,15 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 // a while, and is then given back. Nothing starts unless the session was confirmed recently: otherwise
 // its jobs may belong to another node by now. mu is held.
 func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo plan) {
-	before := rs.pending
-	rs.pending = lines{}
+	before, returned := rs.pending, rs.returning
+	rs.pending, rs.returning = lines{}, nil
 
 	for i := range reserved {
 		d := &reserved[i]
-		if _, ok := rs.handled[d.Lease]; ok {
-			if d.Stopping && rs.markDeleted(d.Lease) { // its job was deleted, and it is not interrupted yet
+		if givenBack, ok := rs.handled[d.Lease]; ok {
+			if givenBack {
+				rs.noteReturningLocked(d.Worker)
+			} else if d.Stopping && rs.markDeleted(d.Lease) { // its job was deleted, and it is not interrupted yet
 				todo.deleted = append(todo.deleted, rs.attempts[d.Lease])
 			}
 			continue
@@ -109,11 +111,13 @@ func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo p
 		if p == nil {
 			p = &pending{*d, now, rs.cfg.Reservations.Gate(d.Queue) != nil}
 		}
-		may := !d.Stopping && d.Waited < maxReservedAge && !rs.heldBack(p)
+		overtakes := slices.Contains(returned, d.Worker) || slices.Contains(rs.returning, d.Worker)
+		may := !d.Stopping && !overtakes && d.Waited < maxReservedAge && !rs.heldBack(p)
 		if may && (rs.startLocked(&todo, d) || rs.keepLocked(&todo, p, now)) {
 			continue
 		}
-		rs.handled[d.Lease] = struct{}{}
+		rs.handled[d.Lease] = true
+		rs.noteReturningLocked(d.Worker)
 		todo.late = append(todo.late, *d)
 	}
 	return todo
@@ -146,16 +150,12 @@ func (rs *Runners) startLocked(todo *plan, d *queue.Delivery) bool {
 
 // keepLocked lets a reservation wait for a runner, unless none will come in time. mu is held.
 func (rs *Runners) keepLocked(todo *plan, p *pending, now time.Time) bool {
-	worker := p.delivery.Worker
-	if rs.draining || rs.callEnded(&p.delivery) || slices.Contains(todo.stalled, worker) {
+	if rs.draining || rs.callEnded(&p.delivery) {
 		return false
 	}
 
 	left := rs.patienceLeft(p, now)
 	if left <= 0 {
-		if rs.worksAhead(worker) { // its later jobs go back too, or they would overtake this one
-			todo.stalled = append(todo.stalled, worker)
-		}
 		return false
 	}
 	rs.pending.add(p)
@@ -170,7 +170,7 @@ func (rs *Runners) dropLostLocked(todo *plan, reserved []queue.Delivery, standin
 		i := sort.Search(len(reserved), func(i int) bool { return reserved[i].Lease >= lease })
 		return i < len(reserved) && reserved[i].Lease == lease
 	}
-	maps.DeleteFunc(rs.handled, func(lease uint64, _ struct{}) bool { return !held(lease) })
+	maps.DeleteFunc(rs.handled, func(lease uint64, _ bool) bool { return !held(lease) })
 	maps.DeleteFunc(rs.owed, func(lease uint64, _ *debt) bool { return !held(lease) })
 
 	for lease, a := range rs.attempts {

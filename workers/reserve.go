@@ -191,7 +191,10 @@ func (rs *Runners) reserverCredits(all []leader.Worker) []leader.Worker {
 	for _, res := range rs.reservers {
 		if res.waiting != nil {
 			name := res.waiting.worker
-			calls[name] = leader.Worker{Name: name, Queues: res.queues, Free: calls[name].Free + max(res.most, 1)}
+			others := calls[name]
+			calls[name] = leader.Worker{
+				Name: name, Queues: res.queues, Free: others.Free + max(res.most, 1), Batches: others.Batches || res.most > 1,
+			}
 		}
 	}
 

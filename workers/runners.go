@@ -123,7 +123,7 @@ type Runners struct {
 	mu       sync.Mutex // guards the fields below; held for map operations, never during a call that waits
 	runners  map[*link.Conn]*runner
 	attempts map[uint64]*attempt     // by lease: running
-	handled  map[uint64]struct{}     // leases that were started or given back, until the state no longer has them
+	handled  map[uint64]bool         // leases that were started, or given back (true), until the state no longer has them
 	owed     map[uint64]*debt        // by lease: ends that are not committed yet (owed.go)
 	pending  lines                   // reservations that have no runner yet
 	view     view                    // when credits were counted last
@@ -136,6 +136,7 @@ type Runners struct {
 	reservers  map[*link.Conn]*reserver
 	holding    holding       // what they hold together (held.go)
 	quietUntil time.Duration // no refusal is logged before, by Clock.Mono
+	returning  []string      // workers whose jobs ahead are going back (ahead.go)
 	owedAcks   int           // asynchronous acks without an outcome (ahead.go)
 	draining   bool
 	idle       chan struct{} // non-nil while Drain waits for the last attempt and its ack
@@ -151,7 +152,7 @@ func NewRunners(cfg Config) *Runners {
 	rs := &Runners{
 		cfg: cfg, runners: map[*link.Conn]*runner{}, reservers: map[*link.Conn]*reserver{},
 		attempts: map[uint64]*attempt{}, owed: map[uint64]*debt{},
-		handled: map[uint64]struct{}{}, programs: map[string]int{},
+		handled: map[uint64]bool{}, programs: map[string]int{},
 		ends: map[string]WorkerStatus{}, leaving: map[int]struct{}{},
 		wake: make(chan struct{}, 1), owing: make(chan struct{}, 1), quit: make(chan struct{}),
 	}

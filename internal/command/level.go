@@ -109,7 +109,7 @@ const (
 	LagsNoted Rule = 5
 	// JobsDescribed: jobs have a name and an origin, also those that a state machine pushes.
 	JobsDescribed Rule = 6
-	// CreditsAhead: the credits that a node sends may ask for jobs ahead.
+	// CreditsAhead: the credits that a node sends may ask for jobs ahead, and in batches.
 	CreditsAhead Rule = 7
 )
 

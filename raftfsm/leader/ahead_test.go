@@ -6,7 +6,7 @@ import (
 )
 
 func (b *bench) offerAhead(session uint64, free, ahead int) {
-	b.Offer(Credits{Session: session, Applied: b.index, Workers: []Worker{{"p", []string{"q"}, free, ahead}}})
+	b.Offer(Credits{Session: session, Applied: b.index, Workers: []Worker{{"p", []string{"q"}, free, ahead, false}}})
 }
 
 func TestFreeProcessesComeBeforeJobsAhead(t *testing.T) {
@@ -33,4 +33,38 @@ func TestJobsAheadGetNoEntryOfTheirOwn(t *testing.T) {
 	b.quiet("no process is free")
 	b.offerAhead(7, 1, 10)
 	want(t, b.entry(), map[string]uint64{"p/q": 11})
+}
+
+// The call ends with the first job. Later ones would go back, and have spent their queue's rate.
+func TestOneEntrySpendsTheCreditsOfABatch(t *testing.T) {
+	t.Parallel()
+	b := leading(t)
+	b.Offer(Credits{Session: 7, Applied: b.index, Workers: []Worker{
+		{Name: "p", Queues: []string{"q"}, Free: 100, Batches: true},
+	}})
+	b.Submit(nil, pushes("q", 3))
+	want(t, b.entry(), map[string]uint64{"p/q": 3})
+	b.Submit(nil, pushes("q", 3))
+	want(t, b.entry(), map[string]uint64{})
+}
+
+func TestLaterQueuesKeepTheirShareOfManyJobs(t *testing.T) {
+	t.Parallel()
+	for _, w := range []Worker{{Ahead: 20}, {Free: 1, Ahead: 19}, {Free: 20, Batches: true}} {
+		b, later := leading(t), uint64(0)
+		w.Name, w.Queues = "p", []string{"q", "later"}
+		for range laterShare {
+			b.Offer(Credits{Session: 7, Applied: b.index, Workers: []Worker{w}})
+			wait := b.Submit(nil, append(pushes("q", 50), pushes("later", 50)...))
+			e := b.entry()
+			later += e.reserves()["p/later"]
+			b.apply(e)
+			if _, err := wait(); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if later != 20 {
+			t.Errorf("%+v: %d of 160 jobs", w, later)
+		}
+	}
 }

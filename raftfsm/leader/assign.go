@@ -30,13 +30,14 @@ type assignment struct {
 // candidate is a session's worker with free processes. Those of one session are adjacent. This node's session comes
 // first, because it learns of a commit first; the others take turns.
 type candidate struct {
-	session *session
-	worker  *worker
-	queues  []*supply // from the first that may have jobs, in the worker's order
-	later   *supply   // the later queue whose turn it is
-	turn    int
-	free    int
-	ahead   int
+	session  *session
+	worker   *worker
+	queues   []*supply // from the first that may have jobs, in the worker's order
+	forLater int       // how many jobs it is to get from later
+	later    *supply   // the later queue whose turn it is
+	turn     int
+	free     int
+	ahead    int
 }
 
 // grant is a planned Reserve.
@@ -90,6 +91,9 @@ func (l *Leader) assign(commands, batch []byte, pushes []proposer.QueueCount) ex
 
 // capacity is how many jobs an entry may reserve for the worker's free processes, and how many more ahead.
 func (p *worker) capacity() (free, ahead int) {
+	if p.batches && p.spent > 0 {
+		return 0, 0
+	}
 	within := func(n int) int { return min(max(n-p.spent, 0), command.MaxRecords) }
 	return within(p.free), within(p.free+p.ahead) - within(p.free)
 }
@@ -110,6 +114,7 @@ func (soft *softState) dealAhead() {
 		if s.free = s.ahead; s.free > 0 && slices.ContainsFunc(s.worker.queues, func(q *supply) bool { return q.queued }) {
 			s.free = 0
 		}
+		s.forLater = s.free
 	}
 	soft.dealAll()
 }
@@ -147,6 +152,9 @@ func (l *Leader) findCandidates(batch []byte, pushes []proposer.QueueCount) {
 		}
 		if k := len(s.queues); k > 1 && s.turn%laterShare == 0 {
 			s.later = s.queues[1+(s.turn/laterShare)%(k-1)]
+			if s.forLater = min(s.free, 1); s.worker.batches {
+				s.forLater = s.free
+			}
 		}
 	}
 
@@ -188,22 +196,22 @@ func (s *session) rank(last uint64) int {
 	return 2
 }
 
-// dealLater gives a job of a later queue to each worker whose turn it is. The worker with the most free
-// processes comes first.
+// dealLater gives a job of a later queue to each worker whose turn it is, or all jobs of a batch or ahead: there, one
+// entry stands for many. The worker with the most free processes comes first.
 func (soft *softState) dealLater() {
 	for {
 		var freest *candidate
 		for i := range soft.assignment.candidates {
 			s := &soft.assignment.candidates[i]
-			if s.free > 0 && s.later != nil && s.later.left() > 0 && (freest == nil || s.free > freest.free) {
+			if s.forLater > 0 && s.later != nil && s.later.left() > 0 && (freest == nil || s.free > freest.free) {
 				freest = s
 			}
 		}
 		if freest == nil {
 			return
 		}
-		soft.grant(freest, freest.later, 1)
-		freest.later = nil
+		soft.grant(freest, freest.later, min(freest.forLater, freest.later.left()))
+		freest.forLater = 0
 		soft.served(freest.session)
 	}
 }

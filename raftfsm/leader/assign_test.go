@@ -176,7 +176,7 @@ func TestWorkersOfOneNodeCountTogether(t *testing.T) {
 	b := leading(t)
 	b.Offer(Credits{
 		Session: 8, Follows: true, Applied: b.index,
-		Workers: []Worker{{"one", []string{"q"}, 2, 0}, {"two", []string{"q", "r"}, 2, 0}},
+		Workers: []Worker{{"one", []string{"q"}, 2, 0, false}, {"two", []string{"q", "r"}, 2, 0, false}},
 	})
 	b.offer(9, 3, "q")
 	wantShare(t, b.push("q", 1), map[uint64]int{8: 1})

@@ -112,7 +112,7 @@ func BenchmarkSubmit(b *testing.B) {
 				for n := range nodes {
 					l.Offer(Credits{
 						Session: uint64(n + 1), Applied: at, Follows: true,
-						Workers: []Worker{{"mail", []string{"mail"}, 2, 0}, {"jobs", queues, 16, 0}},
+						Workers: []Worker{{"mail", []string{"mail"}, 2, 0, false}, {"jobs", queues, 16, 0, false}},
 					})
 				}
 				o, err := l.Submit(batch, pushed)()
@@ -135,7 +135,7 @@ func BenchmarkAssign(b *testing.B) {
 				for n := range nodes {
 					l.Offer(Credits{
 						Session: uint64(n + 1), Follows: true,
-						Workers: []Worker{{"mail", []string{"mail"}, 20, 0}, {"jobs", queues, 400 + n, 0}},
+						Workers: []Worker{{"mail", []string{"mail"}, 20, 0, false}, {"jobs", queues, 400 + n, 0, false}},
 					})
 				}
 				l.mu.Lock()

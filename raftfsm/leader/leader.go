@@ -73,6 +73,8 @@ type Worker struct {
 	Queues []string // in the order in which they are served
 	Free   int
 	Ahead  int // jobs beyond those that its busy processes will take within moments
+	// Batches: Free counts jobs of calls that end with the first that they get, so one entry spends all of it.
+	Batches bool
 }
 
 // Credits are a node's free processes. They replace the earlier credits of that session.
@@ -88,7 +90,8 @@ type Credits struct {
 func (c *Credits) Same(other *Credits) bool {
 	return c.Session == other.Session && c.Newest == other.Newest &&
 		slices.EqualFunc(c.Workers, other.Workers, func(a, b Worker) bool {
-			return a.Name == b.Name && a.Free == b.Free && a.Ahead == b.Ahead && slices.Equal(a.Queues, b.Queues)
+			return a.Name == b.Name && a.Free == b.Free && a.Ahead == b.Ahead && a.Batches == b.Batches &&
+				slices.Equal(a.Queues, b.Queues)
 		})
 }
 

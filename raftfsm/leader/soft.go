@@ -36,12 +36,13 @@ type session struct {
 
 // worker is what is left of a worker's credits.
 type worker struct {
-	name   string
-	queues []*supply
-	turns  *int
-	free   int
-	ahead  int
-	spent  int // how many of free and ahead are used by proposals
+	name    string
+	queues  []*supply
+	turns   *int
+	free    int
+	ahead   int
+	batches bool
+	spent   int // how many of free and ahead are used by proposals
 }
 
 // supply is the ready jobs of a queue.
@@ -122,7 +123,7 @@ func (soft *softState) credit(s *session, c Credits) {
 				p.queues = append(p.queues, t)
 			}
 		}
-		p.free, p.ahead, p.spent = said.Free, said.Ahead, 0
+		p.free, p.ahead, p.batches, p.spent = said.Free, said.Ahead, said.Batches, 0
 	}
 
 	for _, p := range s.proposals {

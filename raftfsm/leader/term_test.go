@@ -21,7 +21,7 @@ func TestCreditsAreKeptPerSession(t *testing.T) {
 	b.offer(7, 3, "q")
 	b.offer(8, 3, "q")
 	b.offer(8, 5, "q")
-	b.Offer(Credits{Session: 7, Applied: b.index - 1, Follows: true, Workers: []Worker{{"p", []string{"q"}, 50, 0}}})
+	b.Offer(Credits{Session: 7, Applied: b.index - 1, Follows: true, Workers: []Worker{{"p", []string{"q"}, 50, 0, false}}})
 	wantShare(t, b.push("q", 99), map[uint64]int{7: 3, 8: 5})
 	b.offer(8, 5, "q")
 	wantShare(t, b.push("q", 99), map[uint64]int{}) // both are on their way

@@ -48,7 +48,7 @@
 //	applied   the index of the last applied entry
 //	wall      the sender's clock, unix microseconds
 //	peer      id, address, version, name; the greatest version is that of a node that was removed
-//	credits   session, applied, follows (0 or 1), list of workers, and for each the jobs ahead, or nothing
+//	credits   session, applied, follows (0 or 1), list of workers, and nothing or for each: ahead, batches (0 or 1)
 //	worker      name, free, list of queues
 //	class     0 no error, 1 surely not done, 2 session refused, 3 other, 4 that node cannot join,
 //	          5 time was not set back, 6 the leader has no disk space for pushes, 7 declined, 8 batch refused

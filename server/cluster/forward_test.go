@@ -192,7 +192,7 @@ func TestANodeWhoseLinkIsLostOffersNothing(t *testing.T) {
 	t.Parallel()
 	a, b, _ := three(t)
 	b.Offer(leader.Credits{Session: 7, Applied: 3, Workers: []leader.Worker{{Name: "p", Free: 2}}})
-	a.wants("offer {Session:7 Applied:3 Workers:[{Name:p Queues:[] Free:2 Ahead:0}] Follows:false Newest:0}")
+	a.wants("offer {Session:7 Applied:3 Workers:[{Name:p Queues:[] Free:2 Ahead:0 Batches:false}] Follows:false Newest:0}")
 	a.way.cut("") // and it does not come back
 	a.wants("offer {Session:7 Applied:3 Workers:[] Follows:false Newest:0}")
 }

@@ -26,7 +26,7 @@ func (c *Cluster) Offer(cr leader.Credits) {
 	if !c.features().Follows(command.CreditsAhead) {
 		cr.Workers = slices.Clone(cr.Workers)
 		for i := range cr.Workers {
-			cr.Workers[i].Ahead = 0
+			cr.Workers[i].Ahead, cr.Workers[i].Batches = 0, false
 		}
 	}
 

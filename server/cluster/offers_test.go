@@ -10,7 +10,7 @@ import (
 
 func TestCreditsAheadCrossTheWire(t *testing.T) {
 	t.Parallel()
-	sent := leader.Credits{Session: 3, Workers: []leader.Worker{{Name: "a", Free: 1}, {Name: "b", Ahead: 256}}}
+	sent := leader.Credits{Workers: []leader.Worker{{Name: "a", Free: 9, Batches: true}, {Name: "b", Ahead: 256}}}
 	f := fields{b: appendCredits(nil, sent)}
 	if got := f.credits(); f.done() != nil || !reflect.DeepEqual(got, sent) {
 		t.Errorf("%+v, %v", got, f.done())

@@ -282,7 +282,7 @@ func TestOfferOutlivesOneOfTwoLinks(t *testing.T) {
 		s.say(t, appendCredits(newFrame(opOffer, 0), leader.Credits{
 			Session: session, Applied: 3, Workers: []leader.Worker{{Name: "p", Free: 2}},
 		}), 0)
-		a.wants(fmt.Sprintf("offer {Session:%d Applied:3 Workers:[{Name:p Queues:[] Free:2 Ahead:0}] Follows:false Newest:0}", session))
+		a.wants(fmt.Sprintf("offer {Session:%d Applied:3 Workers:[{Name:p Queues:[] Free:2 Ahead:0 Batches:false}] Follows:false Newest:0}", session))
 	}
 	first := visit(t, a, b, identity.ProtoPeer)
 	offer(first, 7)

@@ -322,9 +322,9 @@ func appendCredits(b []byte, c leader.Credits) []byte {
 		}
 	}
 
-	if slices.ContainsFunc(c.Workers, func(p leader.Worker) bool { return p.Ahead > 0 }) {
+	if slices.ContainsFunc(c.Workers, func(p leader.Worker) bool { return p.Ahead > 0 || p.Batches }) {
 		for _, p := range c.Workers {
-			b = appendUint(b, uint64(p.Ahead))
+			b = appendBool(appendUint(b, uint64(p.Ahead)), p.Batches)
 		}
 	}
 	return b
@@ -340,7 +340,7 @@ func (f *fields) credits() leader.Credits {
 
 	if len(f.b) > 0 { // credits end their frame
 		for i := range c.Workers {
-			c.Workers[i].Ahead = int(f.uint(math.MaxInt32))
+			c.Workers[i].Ahead, c.Workers[i].Batches = int(f.uint(math.MaxInt32)), f.uint(1) == 1
 		}
 	}
 	return c
