@@ -206,10 +206,10 @@ func (c *Client) pushed(queue string, r command.Result, err error) (Pushed, erro
 	return Pushed{}, cmp.Or(Refusal(r), Unknown(queue))
 }
 
-// knowLevel makes sure that a push loses its groups, or is refused for the times of its jobs, only if the cluster lacks
+// knowLevel makes sure that a push loses its groups, or is refused for its jobs' own options, only if the cluster lacks
 // them. A node that is catching up sees a level that the cluster has long left.
 func (c *Client) knowLevel(ctx context.Context, o *PushOptions) error {
-	needsLevel := func(own command.Own) bool { return own.Group != "" || own.HasTimes() }
+	needsLevel := func(own command.Own) bool { return own.Group != "" || own.Binds() }
 	if o.Group == "" && !slices.ContainsFunc(o.Each, needsLevel) || c.Features().HasGroups() {
 		return nil
 	}

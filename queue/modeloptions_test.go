@@ -170,6 +170,10 @@ func modelEach(c *command.Command, shared command.Options, jobs int) []command.J
 		more := slices.DeleteFunc(own.Tags, func(tag string) bool { return slices.Contains(shared.Tags, tag) })
 		o.Name, o.Tags = cmp.Or(own.Name, shared.Name), slices.Concat(shared.Tags, more)
 		o.Group, o.Timeout = cmp.Or(own.Group, shared.Group), cmp.Or(own.Timeout, shared.Timeout)
+		o.MaxAttempts, o.MaxCrashes = cmp.Or(own.MaxAttempts, o.MaxAttempts), cmp.Or(own.MaxCrashes, o.MaxCrashes)
+		if own.Backoff != nil {
+			o.Backoff = own.Backoff
+		}
 		all[i].Delay = own.Delay.Or(c.Delay)
 		if len(o.Tags) > 16 {
 			return nil

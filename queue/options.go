@@ -120,6 +120,10 @@ func eachOption(to *[]command.Own) option {
 		"tags":    tagsOption(&own.Tags),
 		"delay":   ownDelayOption(&own.Delay),
 		"timeout": secondsOption(&own.Timeout, time.Millisecond),
+		"backoff": backoffOption(&own.Backoff),
+
+		"max_attempts": numberOption(&own.MaxAttempts, command.MaxTries),
+		"max_crashes":  numberOption(&own.MaxCrashes, command.MaxTries),
 	}
 	must := func() string {
 		var all []string

@@ -40,7 +40,9 @@ func withOptions(c *command.Command, intN func(n int) int) {
 				tags := oneOf(intN, nil, []string{"t"}, []string{"u", "t"}, strings.Split("abcdefghijklmnop", ""))
 				own := command.Own{
 					Name: oneOf(intN, "", "m", "o"), Tags: tags, Timeout: oneOf(intN, 0, 120*ms),
-					Delay: oneOf(intN, 0, command.Some(0), command.Some(20), command.Some(90)),
+					Delay:       oneOf(intN, 0, command.Some(0), command.Some(20), command.Some(90)),
+					MaxAttempts: oneOf(intN, 0, command.Some(1)), MaxCrashes: oneOf(intN, 0, command.Some(1)),
+					Backoff: oneOf(intN, nil, []time.Duration{30 * ms}),
 				}
 				c.Each = tagged.Item(c.Each, own.Encode())
 			}

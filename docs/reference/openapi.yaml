@@ -2816,8 +2816,8 @@ components:
           type: array
           maxItems: 1000
           items: {$ref: '#/components/schemas/OwnOptions'}
-          description: One for each payload. Feature level 1 drops it, or refuses the push if it has a delay or a
-            timeout. All options may have 256 KiB.
+          description: One for each payload. Feature level 1 drops it, or refuses the push if it has more than
+            names, groups and tags. All options may have 256 KiB.
         base64: {type: boolean, default: false, description: The payloads are in base64.}
     OwnOptions:
       type: object
@@ -2832,6 +2832,15 @@ components:
         group: {type: string, minLength: 1, maxLength: 128, description: In place of the shared one.}
         delay: {type: number, minimum: 0, maximum: 315360000, description: Seconds in place of the shared ones.}
         timeout: {type: number, minimum: 0.001, maximum: 315360000, description: Seconds in place of the shared ones.}
+        max_attempts: {type: integer, minimum: 0, maximum: 1000000, description: In place of the shared one.}
+        max_crashes: {type: integer, minimum: 0, maximum: 1000000, description: In place of the shared one.}
+        backoff:
+          description: The wait before each further attempt.
+          oneOf:
+            - {type: number, minimum: 0, maximum: 315360000}
+            - type: array
+              maxItems: 100
+              items: {type: number, minimum: 0, maximum: 315360000}
     PushOptions:
       type: object
       description: Times are seconds. What is left out comes from the queue.

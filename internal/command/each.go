@@ -17,23 +17,34 @@ type Own struct {
 	Tags    []string
 	Timeout time.Duration
 	Delay   Optional // milliseconds
+
+	MaxAttempts, MaxCrashes Optional
+	Backoff                 []time.Duration
 }
 
 // The tags of Own. Feature levels do not tell these apart, so a further one needs a new field of Command.
 const (
-	tagOwnTimeout = 5
-	tagOwnTags    = 10
-	tagOwnName    = 12
-	tagOwnGroup   = 13
-	tagOwnDelay   = 14
+	tagOwnAttempts = 2
+	tagOwnCrashes  = 3
+	tagOwnBackoff  = 4
+	tagOwnTimeout  = 5
+	tagOwnTags     = 10
+	tagOwnName     = 12
+	tagOwnGroup    = 13
+	tagOwnDelay    = 14
 )
 
-// HasTimes reports whether the job has its own delay or time-out. A push must never lose those.
-func (o Own) HasTimes() bool { return o.Delay != 0 || o.Timeout != 0 }
+// Binds reports whether o changes when, how long or how often the job runs. A push must never lose that.
+func (o Own) Binds() bool {
+	return o.Delay|o.MaxAttempts|o.MaxCrashes != 0 || o.Timeout != 0 || len(o.Backoff) > 0
+}
 
 // Encode returns an item of Command.Each.
 func (o Own) Encode() []byte {
-	b := tagged.Uint(nil, tagOwnTimeout, uint64(o.Timeout.Milliseconds()))
+	b := tagged.Uint(nil, tagOwnAttempts, uint64(o.MaxAttempts))
+	b = tagged.Uint(b, tagOwnCrashes, uint64(o.MaxCrashes))
+	b = tagged.Durations(b, tagOwnBackoff, o.Backoff)
+	b = tagged.Uint(b, tagOwnTimeout, uint64(o.Timeout.Milliseconds()))
 	b = tagged.Bytes(b, tagOwnTags, encodeTags(o.Tags))
 	b = tagged.Bytes(b, tagOwnName, o.Name)
 	b = tagged.Bytes(b, tagOwnGroup, o.Group)
@@ -45,6 +56,12 @@ func DecodeOwn(p []byte) (o Own, err error) {
 	r := tagged.Read(p)
 	for tag := range r.Tags() {
 		switch tag {
+		case tagOwnAttempts:
+			o.MaxAttempts = Optional(r.Uint())
+		case tagOwnCrashes:
+			o.MaxCrashes = Optional(r.Uint())
+		case tagOwnBackoff:
+			o.Backoff = r.Durations()
 		case tagOwnTimeout:
 			o.Timeout = time.Duration(r.Uint()) * time.Millisecond
 		case tagOwnTags:
@@ -67,7 +84,10 @@ func DecodeOwn(p []byte) (o Own, err error) {
 }
 
 func (o Own) bounded() bool {
-	options := Options{Name: o.Name, Group: o.Group, Tags: o.Tags, Timeout: o.Timeout}
+	options := Options{
+		Name: o.Name, Group: o.Group, Tags: o.Tags, Timeout: o.Timeout,
+		MaxAttempts: o.MaxAttempts, MaxCrashes: o.MaxCrashes, Backoff: o.Backoff,
+	}
 	return options.bounded() && o.Delay.Or(0) <= uint64(MaxTime.Milliseconds())
 }
 
@@ -76,6 +96,11 @@ func (o *Options) With(own *Own) Options {
 	both := *o
 	both.Name, both.Group = cmp.Or(own.Name, o.Name), cmp.Or(own.Group, o.Group)
 	both.Timeout, both.Tags = cmp.Or(own.Timeout, o.Timeout), slices.Clip(o.Tags)
+	both.MaxAttempts, both.MaxCrashes = cmp.Or(own.MaxAttempts, o.MaxAttempts), cmp.Or(own.MaxCrashes, o.MaxCrashes)
+	if len(own.Backoff) > 0 {
+		both.Backoff = own.Backoff
+	}
+
 	for _, tag := range own.Tags {
 		if !slices.Contains(both.Tags, tag) {
 			both.Tags = append(both.Tags, tag)

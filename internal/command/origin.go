@@ -104,12 +104,12 @@ func checkOrigin(size int) error {
 
 // Within returns c, or a copy without name, group, origin and Each if the features lack them. A push must not be refused
 // for them: they only describe a job, and where there are no groups there are no limits of groups either.
-// But an Each with a delay or a time-out stays, so that Features.Allow refuses the push.
+// But an Each that binds a job stays, so that Features.Allow refuses the push.
 func (c *Command) Within(f *Features) *Command {
 	if f.Follows(JobsDescribed) || c.Op != Push && c.Op != PushMany {
 		return c
 	}
-	if each, err := decodeEach(c.Each); err != nil || slices.ContainsFunc(each, Own.HasTimes) {
+	if each, err := decodeEach(c.Each); err != nil || slices.ContainsFunc(each, Own.Binds) {
 		return c
 	}
 

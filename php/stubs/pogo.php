@@ -282,9 +282,10 @@ function pogo_queue_push_with(string $queue, string $payload, array $options): s
  * @param array<string>        $payloads
  * @param array<string, mixed> $options  for all jobs, as of `pogo_queue_push_with`. An idempotency key stands for the
  *     whole call, and a unique key is not allowed. `each` is a list with an entry for each payload, such as
- *     `['name' => 'Invoice', 'group' => 'acme', 'tags' => ['user:7']]` or `[]`. Its `name`, `group`, `delay` and
- *     `timeout` replace the shared ones, and its `tags` are added, up to 16 in all. Feature level 1 drops `each`, or
- *     refuses the push with `held_back` if an entry has a delay or a time-out. As JSON, the options may have 256 KiB.
+ *     `['name' => 'Invoice', 'group' => 'acme', 'tags' => ['user:7']]` or `[]`. Its `name`, `group`, `delay`,
+ *     `timeout`, `max_attempts`, `max_crashes` and `backoff` replace the shared ones, and its `tags` are added, up to
+ *     16 in all. Feature level 1 drops `each`, or refuses the push with `held_back` if an entry has more than a name, a
+ *     group and tags. As JSON, the options may have 256 KiB.
  *
  * @return string JSON: `{"ok":true,"ids":["..."],"code":1}`, or `{"ok":false,"code":3,"step":"push.7","message":"..."}`
  *

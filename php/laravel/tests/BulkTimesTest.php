@@ -29,6 +29,21 @@ final class BulkTimesTest extends TestCase
         $this->assertBulkKeepsTimes();
     }
 
+    public function testJobsHaveTheTriesOfAPushOfTheirOwn(): void
+    {
+        $this->serve(workers: 0);
+        $jobs = [new Step('a'), new Step('b', tries: 3, backoff: 9), new Step('c', tries: 5)];
+        Queue::bulk($jobs, '', 'together');
+        array_map(fn (Step $job) => Queue::pushOn('alone', $job), $jobs);
+
+        $tries = fn (string $queue) => array_map(
+            fn (array $job) => [$job['max_attempts'], $job['max_crashes'] ?? null, $job['backoff'] ?? null],
+            $this->jobs('ready', $queue),
+        );
+        $this->assertSame([4, 3, [9, 9, 0]], $tries('together')[1]);
+        $this->assertSame($tries('alone'), $tries('together'));
+    }
+
     public function testFeatureLevelOneTakesSeveralCommits(): void
     {
         $this->serve(workers: 0, tomlChanges: ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\n"]);

@@ -46,8 +46,8 @@ final class Node
     }
 
     /**
-     * Answers as pogo_queue_push_many. Null: nothing was pushed, because `each` has a delay or a time-out, and the node
-     * or its feature level is too old for that.
+     * Answers as pogo_queue_push_many. Null: nothing was pushed, because `each` does more than describe jobs, and the
+     * node or its feature level is too old for that.
      */
     public static function pushMany(string $queue, array $payloads, array $options): ?string
     {
@@ -55,10 +55,9 @@ final class Node
         $push = fn (array $options): string => $client?->pushMany($queue, $payloads, $options)
             ?? pogo_queue_push_many($queue, $payloads, $options);
 
-        $each = $options['each'] ?? [];
-        $hasOwnTimes = array_column($each, 'delay') || array_column($each, 'timeout');
+        $binds = Arr::except(array_merge(...$options['each'] ?? []), Options::DESCRIBING) !== [];
 
-        return $hasOwnTimes ? self::unlessOlder($options, $push) : self::evenIfOlder($options, $push);
+        return $binds ? self::unlessOlder($options, $push) : self::evenIfOlder($options, $push);
     }
 
     /** False: the node, its feature level, the extension or the client is too old for a pause with an end. */

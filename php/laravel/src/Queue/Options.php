@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Illuminate\Support\Arr;
+
 /**
  * Turns what a Laravel payload says into the options of a push. They let the node act for a job whose PHP is gone.
  *
@@ -11,6 +13,9 @@ namespace Pogod\Laravel\Queue;
  */
 final class Options
 {
+    /** The options that an older node may drop. */
+    public const DESCRIBING = ['name', 'group', 'tags'];
+
     /** Where the node is not told the tries, the worker counts them: the queue's limit must not come first. */
     private const DEFAULTS = ['max_attempts' => 0];
 
@@ -54,9 +59,6 @@ final class Options
     {
         $shared = array_uintersect_assoc(...[...$all, fn ($a, $b) => (int) ($a !== $b)]); // "07" is not "7"
         $shared['tags'] = array_values(array_intersect(...array_column($all, 'tags')));
-        if (array_column($all, 'max_crashes')) {
-            $shared['max_crashes'] ??= 0; // their tries differ, so the worker counts
-        }
 
         return $shared + self::DEFAULTS;
     }
@@ -64,19 +66,31 @@ final class Options
     /**
      * What a job has besides the shared options, as an entry of the option `each`.
      *
-     * @return array{name?: string, group?: string, tags?: list<string>, delay?: int, timeout?: int}
+     * @return array<string, mixed>
      */
     public static function own(array $options, array $shared): array
     {
-        $own = [
-            'name' => isset($shared['name']) ? null : $options['name'],
-            'group' => isset($shared['group']) ? null : $options['group'] ?? null,
-            'tags' => array_values(array_diff($options['tags'], $shared['tags'])) ?: null,
-            'delay' => isset($shared['delay']) ? null : ($options['delay'] ?: null),
-            'timeout' => isset($shared['timeout']) ? null : $options['timeout'] ?? null,
-        ];
+        $options['tags'] = array_values(array_diff($options['tags'], $shared['tags'])) ?: null;
+        $shared += ['delay' => 0];
+        $isOwn = fn (mixed $value, string $name): bool => $value !== null && $value !== ($shared[$name] ?? null);
 
-        return array_filter($own, fn (mixed $value) => $value !== null);
+        return array_filter($options, $isOwn, ARRAY_FILTER_USE_BOTH);
+    }
+
+    /**
+     * The options of jobs without the tries and back-offs in which they differ. Workers make up for those.
+     *
+     * @param non-empty-list<array<string, mixed>> $all
+     * @return non-empty-list<array<string, mixed>>
+     */
+    public static function alike(array $all): array
+    {
+        $shared = self::shared($all);
+        if (array_column($all, 'max_crashes')) {
+            $shared['max_crashes'] ??= 0; // their tries differ, so the worker counts
+        }
+
+        return array_map(fn (array $options): array => Arr::only($options, self::DESCRIBING) + $shared, $all);
     }
 
     private static function name(array $job): ?string

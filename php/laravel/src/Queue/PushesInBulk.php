@@ -52,10 +52,7 @@ trait PushesInBulk
         return compact('job', 'queue', 'payload', 'delay', 'options');
     }
 
-    /**
-     * A commit has one set of options, besides what Options::own returns. Workers make up for those that it leaves out.
-     * The events get their arguments by name, because versions of Laravel want different ones.
-     */
+    /** The events get their arguments by name, because versions of Laravel want different ones. */
     private function pushAll(string $queue, Collection $pushes): void
     {
         if ($pushes->isEmpty()) {
@@ -67,9 +64,9 @@ trait PushesInBulk
                 $this->container->call($this->raiseJobQueueingEvent(...), $push);
             }
 
-            if (!$this->commit($queue, $commit)) {
+            if (!$this->commit($queue, $commit, array_column($commit, 'options'))) {
                 foreach ($this->splitByTimes($commit) as $part) {
-                    $this->commit($queue, $part->values()->all());
+                    $this->commit($queue, $part->values()->all(), Options::alike($part->pluck('options')->all()));
                 }
             }
         }
@@ -122,11 +119,15 @@ trait PushesInBulk
         yield $commit;
     }
 
-    /** False: nothing was pushed, because the jobs differ in delay or time-out, and the node is too old for that. */
-    private function commit(string $queue, array $pushes): bool
+    /**
+     * False: nothing was pushed, because the jobs differ in their times or tries, and the node is too old for that.
+     *
+     * @param non-empty-list<array<string, mixed>> $all the options of each push
+     */
+    private function commit(string $queue, array $pushes, array $all): bool
     {
-        $options = Options::shared(array_column($pushes, 'options'));
-        $each = array_map(fn (array $push): array => Options::own($push['options'], $options), $pushes);
+        $options = Options::shared($all);
+        $each = array_map(fn (array $one): array => Options::own($one, $options), $all);
         $options += array_filter($each) ? ['each' => $each] : [];
 
         $ids = DispatchLock::handOver(array_column($pushes, 'lock'), function () use ($queue, $pushes, $options) {
