@@ -13,8 +13,8 @@ import (
 type modelRate struct{ count, per, burst int64 } // per: milliseconds
 
 // interval and tolerance are in microseconds.
-func (r modelRate) interval() int64  { return (r.per*1030 + r.count - 1) / r.count }
-func (r modelRate) tolerance() int64 { return r.per*30 + (max(r.burst, 1)-1)*r.interval() }
+func (r modelRate) interval() int64  { return (r.per*1000 + 30_000 + r.count - 1) / r.count }
+func (r modelRate) tolerance() int64 { return 30_000 + (max(r.burst, 1)-1)*r.interval() }
 
 // modelPace is how far a rate is used up.
 type modelPace struct {

@@ -117,8 +117,8 @@ type pace int64
 // Without a tolerance, each millisecond that the leader is late would be lost. With one, a window could get a job too
 // many. So the jobs are spread over the period and its tolerance: no period has over Count, and 0.97 of it can be used.
 func (r Rate) steps() (interval, tolerance int64) {
+	const slack = 30_000 // whatever the period, for it is also a burst that nobody has asked for
 	per, count := r.Per.Microseconds(), int64(r.Count)
-	slack := per * 3 / 100
 	interval = max((per+slack+count-1)/count, 1)
 	return interval, slack + int64(max(r.Burst, 1)-1)*interval
 }
