@@ -27,7 +27,8 @@ function pogo_queue_ack_async(string $queue, string $deliveryId): int
  * Is `pogo_queue_reserve` for up to `$max` jobs. It returns as soon as there is one, with those that are ready then.
  *
  * The time-out of each job runs from this call, so it must allow for the whole batch. A call gets no more than the
- * limits of its queues and of held jobs allow, and about 8 MiB of payloads, but at least one job.
+ * limits of its queues and of held jobs allow, and about 8 MiB of payloads, but at least one job. Under a
+ * `rate`, its `burst` decides how many come together.
  *
  * @param list<string> $queues 1 to 64 queues, the most urgent first
  * @param int          $max    1 to 1,000

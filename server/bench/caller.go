@@ -113,6 +113,9 @@ func (c *caller) call(what string, frame link.Builder) ([]byte, error) {
 	if code == int32(command.Accepted) {
 		return body, nil
 	}
+	if code == 0 && string(body) == "null" { // the answer to a reserve
+		return nil, fmt.Errorf("%s failed: %w", what, command.ErrClosed)
+	}
 
 	var refusal struct{ Message string }
 	if json.Unmarshal(body, &refusal) != nil {

@@ -176,7 +176,8 @@ func (w *Worker) keys() []key {
 		row("max_jobs", integer(&w.MaxJobs, 0, upToMillion), Live,
 			"The script is restarted after this many jobs. 0 means never."),
 		row("work_ahead", boolean(&w.WorkAhead, false), Live,
-			"Short jobs do not wait for the disk. If the node dies, more jobs are delivered again."))
+			"Short jobs do not wait for the disk. If the node dies, more jobs are delivered again, "+
+				"and Laravel fails those that have one try."))
 }
 
 func (p *Pool) keys() []key {
