@@ -20,7 +20,11 @@ func serves(n *harness.Node, op link.Op, fields uint8) bool {
 	n.T.Helper()
 	call := link.Request(nil, op)
 	for range fields {
-		call = call.Int(4)
+		if op == link.SettleMany { // its list has five fields for each entry
+			call = call.Bytes(nil)
+		} else {
+			call = call.Int(4)
+		}
 	}
 	c, err := link.Dial(n.T.Context(), n.Socket(), link.RoleWorker, "")
 	if err != nil {
@@ -28,7 +32,7 @@ func serves(n *harness.Node, op link.Op, fields uint8) bool {
 	}
 	defer c.Close()
 
-	if op == link.Dispatch || op == link.Abandon || op == link.LockAbandon { // they have no answer
+	if op == link.Dispatch || op == link.Abandon || op == link.LockAbandon || op == link.AckAsync { // no answer
 		if err := c.Send(call); err != nil {
 			n.T.Fatal(err)
 		}
