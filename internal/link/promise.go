@@ -2,8 +2,7 @@ package link
 
 import (
 	"bytes"
-
-	"golang.org/x/sys/unix"
+	"syscall"
 )
 
 // Promise is the answer to a call, which another goroutine gives after Serve has returned. So one goroutine answers all
@@ -47,7 +46,7 @@ func (p Promise) kept() {
 
 // sendNow writes as much of out as the socket takes at once. wmu is held.
 func (c *Conn) sendNow(fd uintptr) {
-	if n, err := unix.Write(int(fd), c.out); err == nil {
+	if n, err := syscall.Write(int(fd), c.out); err == nil {
 		c.sent = n
 	}
 }
