@@ -39,7 +39,7 @@ type attempt struct {
 	runner      *runner
 	began       time.Time
 	ahead       bool          // its script need not wait for its ack; never changes
-	acked       bool          // and has not
+	acked       bool          // it has sent such an ack
 	timer       clock.Timer   // interrupts it at the job's time-out
 	stuck       clock.Timer   // after an interrupt: kills its process if it has not ended
 	settled     time.Time     // when its handler began to settle it; zero: not yet
