@@ -39,6 +39,7 @@ func TestReferenceOfPHP(t *testing.T) {
 	for _, section := range [][2]string{
 		{"Functions", "pogo"},
 		{"Functions for many short jobs", "pogo-batches"},
+		{"Functions for frameworks", "pogo-frameworks"},
 		{"Functions for locks and values", "pogo-locks"},
 	} {
 		stubs := read("php/stubs/" + section[1] + ".php")

@@ -45,6 +45,9 @@ pogo_queue_push_many(string $queue, array $payloads, array $options = array (
 )): string
 pogo_queue_touch(string $queue, string $deliveryId, int $seconds = 0): int
 pogo_queue_postpone(string $queue, string $deliveryId, float $seconds = 0.0, string $hold = ''): int
+pogo_queue_release_as(string $queue, string $deliveryId, string $payload, float $seconds = 0.0, ` +
+		`string $reason = ''): int
+pogo_queue_fail_as(string $queue, string $deliveryId, string $payload, string $reason = ''): int
 pogo_queue_list(string $queue, string $state, int $limit = 100, string $cursor = ''): string
 pogo_queue_delete(string $queue, string $jobId): int
 pogo_queue_clear(string $queue): string
@@ -52,6 +55,7 @@ pogo_queue_pause(string $queue, float $seconds = 0.0): string
 pogo_queue_resume(string $queue): string
 pogo_worker_wait(float $seconds): string
 pogo_worker_sleep(float $seconds): bool
+pogo_worker_keep(): bool
 pogo_worker_revision(string $revision): bool
 pogo_worker_on_signal(callable $handler): void
 pogo_websocket_publish(string $appId, string $channel, string $event, string $data): int

@@ -99,6 +99,9 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 	if c.Cause != command.Unstarted { // an unstarted attempt printed nothing: keep the earlier output
 		j.Output = c.Output
 	}
+	if len(c.Payload) > 0 {
+		s.replacePayload(j, c.Payload)
+	}
 
 	var err error
 	switch {
@@ -118,6 +121,15 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		err = s.fail(env, q, j, c.Reason)
 	}
 	return command.Result{Code: command.Accepted}, err
+}
+
+// replacePayload is for a reserved job that is being settled. The job was accepted, so a full queue does not refuse it.
+func (s *State) replacePayload(j *Job, payload []byte) {
+	if !j.stored {
+		s.unwritten += len(payload) - len(j.Payload)
+	}
+	j.queue.gauges.Bytes = j.queue.gauges.Bytes - uint64(len(j.Payload)) + uint64(len(payload))
+	j.Payload = payload
 }
 
 // touch gives an attempt more time, never less. It fails for a deleted job, which tells a handler

@@ -154,12 +154,11 @@ func (c *Client) checkPush(queue string, payloads ...[]byte) (blamed int, err er
 
 	limit, declared := c.reader.Queues().Declared(queue)
 	for i, p := range payloads {
-		if uint64(len(p)) > limit && limit > 0 || len(p) > command.MaxPayload || !deliverable(p) {
-			c.refuse(queue, refusals{tooLarge: 1})
-			return i, ErrPayloadTooLarge
-		}
-		if !utf8.Valid(p) {
-			return i, ErrPayloadNotUTF8
+		if err := checkPayload(p, limit); err != nil {
+			if errors.Is(err, ErrPayloadTooLarge) {
+				c.refuse(queue, refusals{tooLarge: 1})
+			}
+			return i, err
 		}
 	}
 
@@ -169,6 +168,17 @@ func (c *Client) checkPush(queue string, payloads ...[]byte) (blamed int, err er
 		return -1, Unknown(queue)
 	}
 	return -1, nil
+}
+
+// checkPayload fails for what a queue with that max_payload_bytes cannot store or deliver.
+func checkPayload(p []byte, limit uint64) error {
+	switch {
+	case uint64(len(p)) > limit && limit > 0 || len(p) > command.MaxPayload || !deliverable(p):
+		return ErrPayloadTooLarge
+	case !utf8.Valid(p):
+		return ErrPayloadNotUTF8
+	}
+	return nil
 }
 
 func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions) (Pushed, error) {

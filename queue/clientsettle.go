@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"bytes"
 	"context"
 	"time"
 
@@ -42,12 +43,16 @@ func (c *Client) AckAsync(d *Delivery, when command.Urgency, done func(error)) {
 	c.proposer.Post(cmd, when, func(r command.Result, err error) { done(c.endSettling(a, cmd, r, err)) })
 }
 
-// Settlement says how SettleMany is to settle a delivery.
+// Settlement says how to settle a delivery.
 type Settlement struct {
 	Op              command.Op // Ack, Release, Fail or Postpone
 	Queue, Delivery string
 	Delay           time.Duration // only for Release and Postpone
-	Reason          string        // only for Fail
+	Reason          string        // only for Fail and Release
+}
+
+func (s *Settlement) command() *command.Command {
+	return &command.Command{Op: s.Op, Queue: s.Queue, Delay: millis(s.Delay), Reason: CutReason(s.Reason)}
 }
 
 // SettleMany settles deliveries in one commit. It returns for each what Ack, Release, Fail or Postpone would.
@@ -55,7 +60,7 @@ func (c *Client) SettleMany(ctx context.Context, all []Settlement) []error {
 	errs, attempts := make([]error, len(all)), make([]*running, len(all))
 	cmds := make([]*command.Command, 0, len(all))
 	for i, s := range all {
-		cmd := &command.Command{Op: s.Op, Queue: s.Queue, Delay: millis(s.Delay), Reason: CutReason(s.Reason)}
+		cmd := s.command()
 		if s.Op == command.Postpone && !c.Features().HasGroups() {
 			errs[i] = command.ErrHeldBack
 		} else if attempts[i], errs[i] = c.beginSettling(s.Delivery, cmd); attempts[i] != nil {
@@ -77,6 +82,22 @@ func (c *Client) SettleMany(ctx context.Context, all []Settlement) []error {
 		}
 	}
 	return errs
+}
+
+// SettleAs is Release or Fail, and gives the job another payload, which must not be empty. A Release keeps its Reason.
+// After command.ErrHeldBack, ErrPayloadTooLarge and ErrPayloadNotUTF8 the delivery is still to be settled.
+func (c *Client) SettleAs(ctx context.Context, s Settlement, payload []byte) error {
+	if !c.Features().ReplacesPayloads() { // before the node could come to owe it
+		return command.ErrHeldBack
+	}
+	limit, _ := c.reader.Queues().Declared(s.Queue)
+	if err := checkPayload(payload, limit); err != nil {
+		return err
+	}
+
+	cmd := s.command()
+	cmd.Payload = bytes.Clone(payload) // the node may repeat the command after the call has ended
+	return c.settle(ctx, s.Delivery, cmd)
 }
 
 // settle proposes an Ack, Release, Fail or Postpone.

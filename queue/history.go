@@ -77,6 +77,29 @@ func (j *Job) CutOff() string {
 	return ""
 }
 
+// ReasonAbandoned is that of an interruption whose script has ended, or lost its link, while it held the job.
+const ReasonAbandoned = "the connection that reserved it was closed"
+
+// Unfinished tells of the attempts that a handler did not settle, since the last one that it did.
+type Unfinished struct {
+	Attempts int    `json:"attempts"` // at most keptAttempts
+	Reason   string `json:"reason"`   // of the latest
+}
+
+// unfinished leaves out what was cut off through no fault of the handler.
+func (j *Job) unfinished() (u Unfinished) {
+	for _, a := range slices.Backward(j.History) {
+		if a.Outcome == Released || a.Outcome == Postponed {
+			break
+		}
+		if a.Outcome != Interrupted || a.Reason == ReasonAbandoned {
+			u.Attempts++
+			u.Reason = cmp.Or(u.Reason, a.Reason, a.Outcome.String())
+		}
+	}
+	return u
+}
+
 func encodeHistory(history []Attempt) (list []byte) {
 	var buf [128]byte
 	for _, a := range history {

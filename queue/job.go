@@ -347,6 +347,7 @@ type Delivery struct {
 	Stopping   bool   // somebody has deleted the job: the attempt must stop
 	Last       bool   // the job fails if this attempt is spent
 	Retried    bool   // the job was made from a failed one
+	Unfinished Unfinished
 }
 
 // ID returns the delivery's id, "<job id>:<lease>".

@@ -88,7 +88,7 @@ func (j *Job) delivery() Delivery {
 	return Delivery{
 		Queue: j.queue.name, Job: j.ID, Lease: j.Lease, Worker: j.Worker, Payload: j.Payload, Name: j.Name(),
 		Group: j.Group(), Attempts: j.Attempts, ReservedAt: j.ReservedAt, Timeout: j.timeout(),
-		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping,
+		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping, Unfinished: j.unfinished(),
 		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(), Retried: j.FirstID() != j.ID,
 	}
 }

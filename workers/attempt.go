@@ -24,7 +24,9 @@ type runner struct {
 	quick      bool          // its last handler came back to Next right after it had settled
 	almostFree bool          // it is quick and its handler is settling, so it counts as free
 	usual      time.Duration // moving average of the time that its attempts take
-	// Set if this runner stands for a call of pogo_queue_reserve, or for the delivery that the call got.
+	calls      int           // of Next and Wait
+	kept       *reserver     // holds the jobs that its script keeps (keep.go); nil until the first
+	// Set if this runner stands for a call of pogo_queue_reserve, or for a delivery that a script holds.
 	reserver *reserver
 
 	// Set only for a Program, which has no connection.
@@ -47,6 +49,7 @@ type attempt struct {
 	offered     bool          // its script has not accepted it, so it has certainly not begun (wait.go)
 	withdraw    clock.Timer   // takes an offer back
 	withdrawn   bool          // the offer can no longer be accepted
+	keep        bool          // its script has asked to keep the job (keep.go)
 	counted     bool          // against the limits of held jobs (held.go)
 	handling    handling      // unused if it was taken with pogo_queue_reserve: the reserver has one for all
 }
@@ -144,11 +147,6 @@ func (rs *Runners) finishWithin(ctx context.Context, a *attempt, cause command.C
 	if a.runner.reserver != nil {
 		delete(a.runner.reserver.held, a.delivery.Lease)
 	}
-	for _, timer := range []clock.Timer{a.timer, a.stuck, a.withdraw} {
-		if timer != nil {
-			timer.Stop()
-		}
-	}
 
 	if a.offered || cause == command.Unstarted {
 		cause, reason = command.Unstarted, ""
@@ -176,6 +174,11 @@ func (rs *Runners) finishWithin(ctx context.Context, a *attempt, cause command.C
 // dropAttempt forgets an attempt, and tells Drain when it was the last. mu is held.
 func (rs *Runners) dropAttempt(a *attempt) {
 	delete(rs.attempts, a.delivery.Lease)
+	for _, timer := range []clock.Timer{a.timer, a.stuck, a.withdraw} {
+		if timer != nil {
+			timer.Stop()
+		}
+	}
 	rs.uncountHeld(a)
 	rs.noteIdleLocked()
 }

@@ -8,6 +8,7 @@ import (
 	"pogod/internal/children"
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/queue"
 )
 
 // The calls that runners make over the link.
@@ -34,9 +35,13 @@ func (rs *Runners) ask(c *link.Conn, worker string, limit *waitLimit, unstarted 
 	}
 	r.limit.stop()
 	r.limit = limit
-	last := r.running
+	r.calls++
+	last, keeps := r.running, r.kept != nil
 	rs.mu.Unlock()
 
+	if keeps {
+		last = rs.setAside(r)
+	}
 	rs.releaseHeld(c, "the attempt that reserved it has ended")
 	if last != nil && last.delivery.Lease == unstarted {
 		rs.finishQuietly(last, command.Unstarted, "")
@@ -84,7 +89,8 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 		}
 		rs.ends[worker] = s
 	}
-	if r := rs.runners[c]; r != nil {
+	r := rs.runners[c]
+	if r != nil {
 		r.waiting = false
 	}
 	rs.mu.Unlock()
@@ -92,18 +98,22 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 	if interrupted || overLimit {
 		children.Kill(c.Peer.PID, lease) // before the job can run again
 	}
-	released := a != nil && rs.finish(a, command.Broke, cmp.Or(text, "the script ended before the job was settled"))
+	reason := cmp.Or(text, "the script ended before the job was settled")
+	rs.releaseKept(r, command.Broke, reason)
+	released := a != nil && rs.finish(a, command.Broke, reason)
 	if text != "" && !released && !rs.cfg.Processes.Starting(c.Peer.PID) {
 		rs.cfg.Log.Warn("a worker script ended", "worker", worker, "status", status, "error", text)
 	}
 	return c.Answer(1, nil)
 }
 
+const reasonLost = "the worker's connection was lost"
+
 // Closed is called when a connection has closed. It releases the runner's job. The reason is the
 // signal that killed the host, or the lost connection. The connections of a dead host call Closed
 // concurrently, so their releases share log entries.
 func (rs *Runners) Closed(c *link.Conn) {
-	rs.releaseHeld(c, "the connection that reserved it was closed")
+	rs.releaseHeld(c, queue.ReasonAbandoned)
 	rs.mu.Lock()
 	r := rs.runners[c]
 	if r == nil {
@@ -117,6 +127,7 @@ func (rs *Runners) Closed(c *link.Conn) {
 	interrupted := a != nil && a.interrupted != nil
 	rs.mu.Unlock()
 
+	rs.loseKept(r)
 	switch {
 	case a == nil:
 		rs.signal()
@@ -124,7 +135,7 @@ func (rs *Runners) Closed(c *link.Conn) {
 		children.Kill(c.Peer.PID, a.delivery.Lease)
 		rs.finish(a, command.TimedOut, "")
 	default:
-		cause, reason := command.Interrupted, "the worker's connection was lost"
+		cause, reason := command.Interrupted, reasonLost
 		if e, ok := rs.cfg.Processes.Ended(c.Peer.PID); ok {
 			cause, reason = lostBy(e)
 			if !rs.cfg.Attempts.Settling(a.delivery.Lease) {

@@ -8,24 +8,28 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/queue"
 )
 
 // message is what the worker's closure gets, as JSON. The extension reads the first two fields and the last by their
 // places: may_ack_async in phpext/ext/functions.c.
 type message struct {
-	ID       string `json:"id"`
-	Queue    string `json:"queue"`
-	Payload  string `json:"payload"`
-	Attempts uint64 `json:"attempts"`
-	Job      string `json:"job"`
-	Retried  bool   `json:"retried,omitempty"`
-	Group    string `json:"group,omitempty"`
-	Ahead    bool   `json:"ahead,omitempty"`
+	ID         string           `json:"id"`
+	Queue      string           `json:"queue"`
+	Payload    string           `json:"payload"`
+	Attempts   uint64           `json:"attempts"`
+	Job        string           `json:"job"`
+	Retried    bool             `json:"retried,omitempty"`
+	Group      string           `json:"group,omitempty"`
+	Unfinished queue.Unfinished `json:"unfinished,omitzero"`
+	Ahead      bool             `json:"ahead,omitempty"`
 }
 
 func (a *attempt) message() message {
 	d := &a.delivery
-	return message{d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String(), d.Retried, d.Group, a.ahead}
+	return message{
+		d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String(), d.Retried, d.Group, d.Unfinished, a.ahead,
+	}
 }
 
 // encode returns the body of the answer that delivers the attempt. It fails with link.ErrTooLong.

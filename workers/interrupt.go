@@ -34,8 +34,13 @@ func (rs *Runners) timeOut(a *attempt, limit time.Duration) {
 		return
 	}
 	a.interrupted = &interruption{command.TimedOut, reason}
+	kept := a.runner.reserver != nil
 	rs.mu.Unlock()
 
+	if kept {
+		rs.timeOutKept(a)
+		return
+	}
 	rs.jobLog(&a.delivery).Warn("an attempt " + reason + " and is interrupted")
 	rs.interrupt(a)
 }

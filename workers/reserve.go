@@ -217,7 +217,7 @@ func (rs *Runners) releaseHeld(c *link.Conn, reason string) {
 	}
 	delete(rs.reservers, c)
 	waited := res.endCall(res.waiting)
-	held := slices.Collect(maps.Values(res.held))
+	holds := len(res.held) > 0
 	handled := res.handling.take()
 	rs.mu.Unlock()
 
@@ -225,9 +225,21 @@ func (rs *Runners) releaseHeld(c *link.Conn, reason string) {
 	defer cancel()
 	rs.untie(ctx, handled) // first, as in finish
 
+	rs.finishHeld(ctx, res, command.Interrupted, reason)
+	if waited || holds {
+		rs.signal()
+	}
+}
+
+// finishHeld ends all attempts of a reserver that gets no more.
+func (rs *Runners) finishHeld(ctx context.Context, res *reserver, cause command.Cause, reason string) {
+	rs.mu.Lock()
+	held := slices.Collect(maps.Values(res.held))
+	rs.mu.Unlock()
+
 	var ended sync.WaitGroup // together, so that they share log entries
 	for _, a := range held {
-		ended.Go(func() { rs.finishWithin(ctx, a, command.Interrupted, reason) })
+		ended.Go(func() { rs.finishWithin(ctx, a, cause, reason) })
 	}
 	ended.Wait()
 
@@ -236,9 +248,6 @@ func (rs *Runners) releaseHeld(c *link.Conn, reason string) {
 	res.settled = nil
 	rs.mu.Unlock()
 	rs.forget(settled)
-	if waited || len(held) > 0 {
-		rs.signal()
-	}
 }
 
 // drainReservers ends the calls that wait, and returns them to be answered. mu is held.

@@ -89,6 +89,10 @@ func testSignatures(t *testing.T, s *site) {
 		"pogo_queue_push_many(string $queue, array $payloads, array $options = array (\n)): string",
 		"pogo_queue_touch(string $queue, string $deliveryId, int $seconds = 0): int",
 		"pogo_queue_postpone(string $queue, string $deliveryId, float $seconds = 0.0, string $hold = ''): int",
+		"pogo_queue_release_as(string $queue, string $deliveryId, string $payload, float $seconds = 0.0, " +
+			"string $reason = ''): int",
+		"pogo_queue_fail_as(string $queue, string $deliveryId, string $payload, string $reason = ''): int",
+		"pogo_worker_keep(): bool",
 		"pogo_queue_list(string $queue, string $state, int $limit = 100, string $cursor = ''): string",
 		"pogo_queue_delete(string $queue, string $jobId): int",
 		"pogo_queue_clear(string $queue): string",

@@ -34,8 +34,8 @@
 //	PushMany        queue, items, delay, options, origin, each  all of the payloads, or none
 //	Touch           queue, job, lease, delay  the attempt may run this long from now on; 0: its whole time-out
 //	Ack             queue, job, lease, output
-//	Release         queue, job, lease, delay, reason, cause, output
-//	Fail            queue, job, lease, reason, output
+//	Release         queue, job, lease, delay, reason, cause, output, payload (a new one)
+//	Fail            queue, job, lease, reason, output, payload (a new one)
 //	RetryFailed     queue, job
 //	ForgetFailed    queue, job
 //	PurgeFailed     queue                  answers whether more is left

@@ -65,6 +65,8 @@ var levels = []Features{
 		Commands: map[Op]Set{
 			Push:        bits(tagOrigin),
 			PushMany:    bits(tagOrigin, tagEach),
+			Release:     bits(tagPayload),
+			Fail:        bits(tagPayload),
 			PromoteMany: bits(tagQueue, tagItems),
 			RetryMany:   bits(tagQueue, tagItems),
 			Postpone:    bits(tagQueue, tagMillis, tagSeq, tagLease, tagDelay, tagOutput, tagHolds),
@@ -180,6 +182,9 @@ func (f *Features) Follows(r Rule) bool { return f.Rules.Has(uint64(r)) }
 
 // HasGroups reports whether jobs may have a group, and may be postponed.
 func (f *Features) HasGroups() bool { return f.Options.Has(optionGroup) }
+
+// ReplacesPayloads reports whether Release and Fail may give their job another payload.
+func (f *Features) ReplacesPayloads() bool { return f.Commands[Release].Has(tagPayload) }
 
 // Allow reports whether well-formed encoded commands use nothing but these features. It does not look into
 // definitions; leader.Leader does.

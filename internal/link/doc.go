@@ -83,6 +83,9 @@
 //	ReserveMany   queues, wait, most         as Reserve, with a list of messages in place of one
 //	SettleMany    deliveries                 code and JSON; a field of fields, five for each: Ack, Release, Fail or
 //	                                         Postpone, queue, delivery, time in ms, reason
+//	ReleaseAs     queue, delivery, payload, reason, time   code; time in ms
+//	FailAs        queue, delivery, payload, reason         code
+//	Keep          lease                      1: the job of that attempt stays held after the next call; 0: not
 //	Publish       app, channel, event, data  a code of the WebSocket functions
 //	Broadcast     app, channels, event, data           likewise; channels are a JSON list
 //	PublishWith   app, channels, event, data, except   likewise; except is a socket id, "" for none

@@ -77,6 +77,9 @@ const (
 
 	ReserveMany Op = 121
 	SettleMany  Op = 122
+	ReleaseAs   Op = 123
+	FailAs      Op = 124
+	Keep        Op = 125
 
 	LockAcquire      Op = 128
 	LockAbandon      Op = 129

@@ -17,7 +17,7 @@
  * | 4 | shutting down | the node has drained; only pushes get this |
  * | 5 | failed | see below |
  * | 6 | queue unknown | the name is invalid; or it is not declared, and `auto_create` is off or 20,000 queues exist |
- * | 7 | not yet | `pogo_queue_postpone` while the feature level is 1 |
+ * | 7 | not yet | a newer way to settle, such as `pogo_queue_postpone`, while the feature level is 1 |
  *
  * Code 5 means one of these:
  *
@@ -232,7 +232,8 @@ function pogo_queue_purge_failed(string $queue): string {}
  *
  * @return string JSON: `{"id":"1763849472123-57:58","queue":"mail","payload":"...","attempts":1,
  *     "job":"1763849472123-57"}`, or `null`. A job that was made from a failed one also has `"retried":true`, and
- *     one with a group has `"group"`.
+ *     one with a group has `"group"`. `"unfinished":{"attempts":2,"reason":"..."}` counts the attempts in a row, up to
+ *     ten, that threw, timed out, crashed or were left unsettled, with the reason of the last. Lost nodes do not count.
  *
  * @throws ValueError for no queue, too many, an empty name, one that is not declared while `auto_create` is off, or a
  *     wait out of bounds
@@ -482,72 +483,6 @@ function pogo_websocket_broadcast_multi(string $appId, string $channels, string 
 function pogo_websocket_publish_with(
     string $appId, array $channels, string $event, string $data, array $options
 ): int {}
-
-/**
- * In a worker's script: ends the last attempt, and waits for a job without starting it.
- *
- * The job is only offered. `frankenphp_handle_request` starts it, without waiting. If the script sleeps or ends
- * instead, the job goes back with its id and its attempts. Its time-out runs from the offer, so another
- * `pogo_worker_wait` exchanges an offer that is older than 250 ms.
- *
- * After a wait above 0, the job also goes back if the script dies, or makes neither call within a second.
- * `frankenphp_handle_request` then waits for another job.
- *
- * @param float $seconds 0 takes only a job that is ready now
- *
- * @return string JSON: the job's message; `null`: none has come; `false`: the script is to end
- *
- * @throws ValueError       for a wait below 0 or over a day
- * @throws RuntimeException outside a worker's script
- */
-function pogo_worker_wait(float $seconds): string {}
-
-/**
- * In a worker's script: ends the last attempt, gives back a job that was not started, and takes none for a while.
- *
- * @return bool false, at once, if the script is to end
- *
- * @throws ValueError       for a wait below 0 or over a day
- * @throws RuntimeException outside a worker's script
- */
-function pogo_worker_sleep(float $seconds): bool {}
-
-/**
- * In a worker's script: says which revision of the application it sees. A new one makes the node reload PHP.
- *
- * Pass a string that changes with each deployment: first what the script saw at boot, then whatever it sees later. The
- * first string that a worker reports after a reload stands for its code. From the first other string on, the function
- * returns false in all of that worker's processes, and the node reloads once. If the reload fails, the node logs why
- * and tries again, after pauses of up to 30 seconds.
- *
- * @return bool false: this process has outdated code, and should call `pogo_worker_sleep` until it is told to end. On
- *     the command line it is always true.
- *
- * @throws ValueError       for more than 256 bytes
- * @throws RuntimeException outside a worker's script
- */
-function pogo_worker_revision(string $revision): bool {}
-
-/**
- * In a worker's script: sets what is called at a stop or a time-out. It takes the place of `pcntl_signal` in a PHP
- * host.
- *
- * The handler runs between two operations of PHP, also in the middle of a job. A `sleep` ends early for it. A job that
- * is stuck in one call hears nothing, and neither does a worker on the command line.
- *
- * | Its argument | When | Afterwards |
- * |---|---|---|
- * | `'stop'` | the node stops or reloads, but not for this worker's `pogo_worker_revision` | the job goes on |
- * | `'timeout'` | the attempt's time is over | the script ends, without `finally` blocks or destructors |
- *
- * After `'timeout'` the handler has 5 seconds to settle the job, and `kill_grace` to return. If it returns true, the
- * script goes on, and must end the attempt within `kill_grace`.
- *
- * @param callable('stop'|'timeout'): mixed $handler
- *
- * @throws RuntimeException outside a worker's script
- */
-function pogo_worker_on_signal(callable $handler): void {}
 
 /**
  * Waits for the next job, task or request, and calls the callable for it.

@@ -38,6 +38,7 @@ type Queue interface {
 	Touch(ctx context.Context, queue, delivery string, run time.Duration) error
 	Postpone(ctx context.Context, queue, delivery string, delay time.Duration, holds command.Holds) error
 	SettleMany(ctx context.Context, all []queue.Settlement) []error
+	SettleAs(ctx context.Context, s queue.Settlement, payload []byte) error
 	List(
 		ctx context.Context, queue string, which queue.Selection, after queue.Position, limit int,
 	) ([]*queue.Job, queue.Position, error)
@@ -53,6 +54,7 @@ type Runners interface {
 	Next(c *link.Conn, worker string) error
 	Wait(c *link.Conn, worker string, wait time.Duration, take bool, unstarted uint64) error
 	Accept(c *link.Conn, lease uint64) error
+	Keep(c *link.Conn, lease uint64) error
 	Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error
 	AckAsync(c *link.Conn, lease uint64)
 	Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error
@@ -125,6 +127,8 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.wait(c, f)
 	case link.Accept:
 		return s.acceptOffer(c, f)
+	case link.Keep:
+		return s.keep(c, f)
 	case link.Revision:
 		return s.revision(c, f)
 	case link.Reserve, link.ReserveMany:
@@ -135,6 +139,8 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.settleMany(c, f)
 	case link.Ack, link.Release, link.Fail, link.Touch:
 		return s.settle(c, op, f)
+	case link.ReleaseAs, link.FailAs:
+		return s.settleAs(c, op, f)
 	case link.Postpone:
 		return s.postpone(c, f)
 	case link.Ended:

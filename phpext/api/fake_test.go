@@ -134,6 +134,7 @@ func (f *fakeRunners) Wait(c *link.Conn, worker string, wait time.Duration, take
 	return c.Answer(1, nil)
 }
 
+func (f *fakeRunners) Keep(c *link.Conn, _ uint64) error   { return c.Answer(1, nil) }
 func (f *fakeRunners) Accept(c *link.Conn, _ uint64) error { return c.Answer(1, nil) }
 
 func (f *fakeRunners) Revision(_ int, revision string) bool { return revision != "new" }

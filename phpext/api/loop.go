@@ -34,6 +34,15 @@ func (s *Server) acceptOffer(c *link.Conn, f *link.Fields) error {
 	return s.runners.Accept(c, uint64(lease))
 }
 
+// keep answers pogo_worker_keep.
+func (s *Server) keep(c *link.Conn, f *link.Fields) error {
+	lease := f.Int()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	return s.runners.Keep(c, uint64(lease))
+}
+
 // ackAsync takes the frame of pogo_queue_ack_async, which has no answer.
 func (s *Server) ackAsync(c *link.Conn, f *link.Fields) error {
 	lease := f.Int()

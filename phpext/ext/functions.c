@@ -30,7 +30,8 @@ static zend_long call_settle(pogo_request *r) {
 
   pogo_answer a;
   pogo_outcome o = pogo_call(&POGO_G(link), r, POGO_WAIT_PLAIN, &a);
-  return o == POGO_ANSWERED ? a.code : o == POGO_TOO_LONG ? POGO_CODE_BACKEND : pogo_code_of(o);
+  bool has_payload = r->op == POGO_RELEASE_AS || r->op == POGO_FAIL_AS;
+  return o == POGO_ANSWERED ? a.code : o == POGO_TOO_LONG && !has_payload ? POGO_CODE_BACKEND : pogo_code_of(o);
 }
 
 /* Whether a delivery is the one that this thread's handler got. */
@@ -179,6 +180,52 @@ ZEND_FUNCTION(pogo_queue_fail) {
   ZEND_PARSE_PARAMETERS_END();
 
   RETURN_LONG(call_settle(&POGO_REQUEST(POGO_FAIL, pogo_text(queue), pogo_text(id), pogo_cut(reason, MAX_REASON))));
+}
+
+/* Throws for an empty payload, which the log could not tell from none. */
+static bool bad_new_payload(zend_string *payload) {
+  if (!ZSTR_LEN(payload)) {
+    zend_argument_value_error(3, "must not be empty");
+  }
+  return !ZSTR_LEN(payload);
+}
+
+ZEND_FUNCTION(pogo_queue_release_as) {
+  zend_string *queue, *id, *payload, *reason = NULL;
+  double seconds = 0;
+  ZEND_PARSE_PARAMETERS_START(3, 5)
+    Z_PARAM_STR(queue)
+    Z_PARAM_STR(id)
+    Z_PARAM_STR(payload)
+    Z_PARAM_OPTIONAL
+    Z_PARAM_DOUBLE(seconds)
+    Z_PARAM_STR(reason)
+  ZEND_PARSE_PARAMETERS_END();
+  if (bad_new_payload(payload) || bad_delay(4, seconds)) {
+    RETURN_THROWS();
+  }
+
+  pogo_request r = POGO_REQUEST(POGO_RELEASE_AS, pogo_text(queue), pogo_text(id), pogo_text(payload),
+                                pogo_cut(reason, MAX_REASON), pogo_millis(seconds));
+  RETURN_LONG(call_settle(&r));
+}
+
+ZEND_FUNCTION(pogo_queue_fail_as) {
+  zend_string *queue, *id, *payload, *reason = NULL;
+  ZEND_PARSE_PARAMETERS_START(3, 4)
+    Z_PARAM_STR(queue)
+    Z_PARAM_STR(id)
+    Z_PARAM_STR(payload)
+    Z_PARAM_OPTIONAL
+    Z_PARAM_STR(reason)
+  ZEND_PARSE_PARAMETERS_END();
+  if (bad_new_payload(payload)) {
+    RETURN_THROWS();
+  }
+
+  pogo_request r =
+      POGO_REQUEST(POGO_FAIL_AS, pogo_text(queue), pogo_text(id), pogo_text(payload), pogo_cut(reason, MAX_REASON));
+  RETURN_LONG(call_settle(&r));
 }
 
 ZEND_FUNCTION(pogo_queue_status) {

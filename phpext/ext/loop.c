@@ -89,6 +89,19 @@ ZEND_FUNCTION(pogo_worker_sleep) {
   RETURN_BOOL(!w->told_to_end);
 }
 
+ZEND_FUNCTION(pogo_worker_keep) {
+  ZEND_PARSE_PARAMETERS_NONE();
+
+  pogo_worker *w = queue_worker();
+  if (!w) {
+    RETURN_THROWS();
+  }
+
+  pogo_answer a;
+  pogo_request r = POGO_REQUEST(POGO_KEEP, pogo_int((int64_t)w->lease));
+  RETURN_BOOL(w->lease && pogo_call(&POGO_G(link), &r, POGO_WAIT_PLAIN, &a) == POGO_ANSWERED && a.code == 1);
+}
+
 /* ---- new code ---- */
 
 ZEND_FUNCTION(pogo_worker_revision) {

@@ -36,6 +36,11 @@ FUNCTION(pogo_queue_push_many, IS_STRING, 2, STRING(queue) ARRAY(payloads) OPTIO
 FUNCTION(pogo_queue_touch, IS_LONG, 2, STRING(queue) STRING(deliveryId) OPTIONAL(IS_LONG, seconds, "0"))
 FUNCTION(pogo_queue_postpone, IS_LONG, 2,
          STRING(queue) STRING(deliveryId) OPTIONAL(IS_DOUBLE, seconds, "0.0") OPTIONAL(IS_STRING, hold, "''"))
+FUNCTION(pogo_queue_release_as, IS_LONG, 3,
+         STRING(queue) STRING(deliveryId) STRING(payload) OPTIONAL(IS_DOUBLE, seconds, "0.0")
+         OPTIONAL(IS_STRING, reason, "''"))
+FUNCTION(pogo_queue_fail_as, IS_LONG, 3,
+         STRING(queue) STRING(deliveryId) STRING(payload) OPTIONAL(IS_STRING, reason, "''"))
 FUNCTION(pogo_queue_list, IS_STRING, 2,
          STRING(queue) STRING(state) OPTIONAL(IS_LONG, limit, "100") OPTIONAL(IS_STRING, cursor, "''"))
 FUNCTION(pogo_queue_delete, IS_LONG, 2, STRING(queue) STRING(jobId))
@@ -46,6 +51,7 @@ FUNCTION(pogo_queue_resume, IS_STRING, 1, STRING(queue))
 /* The loop of a worker script: loop.c */
 FUNCTION(pogo_worker_wait, IS_STRING, 1, FLOAT(seconds))
 FUNCTION(pogo_worker_sleep, _IS_BOOL, 1, FLOAT(seconds))
+FUNCTION(pogo_worker_keep, _IS_BOOL, 0, )
 FUNCTION(pogo_worker_revision, _IS_BOOL, 1, STRING(revision))
 FUNCTION(pogo_worker_on_signal, IS_VOID, 1, CALLABLE(handler))
 
