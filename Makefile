@@ -129,6 +129,10 @@ test-upgrade: build setup-tests ## upgrades from the releases, which it builds; 
 test-laravel: build ## the Laravel package, with Debian 13's Laravel; not a part of make test (LARAVEL_SUITE=sid)
 	scripts/test-laravel.sh
 
+.PHONY: test-symfony
+test-symfony: build ## the Symfony bundle, with Debian's Symfony 6.4 and 7.4; not a part of make test
+	scripts/test-symfony.sh
+
 .PHONY: test-pages
 test-pages: build ## the same requests to nginx with php-fpm and to pogod in both modes; not a part of make test
 	root=$$(scripts/fpm.sh); $(GO_PHP) test -count=1 -timeout 10m ./cluster_test/node -run '^TestFPM' -fpm "$$root"

@@ -1,8 +1,10 @@
 #!/usr/bin/env bash
-# Prints a directory that has Laravel, PHPUnit and Composer of a Debian suite, and unpacks them there at the first call:
+# Prints a directory that has a framework of a Debian suite, and unpacks it there at the first call:
 #
-#   scripts/laravel.sh          Debian 13: Laravel 10
-#   scripts/laravel.sh sid      the newest, which wants a newer PHP than Debian 12 has
+#   scripts/framework.sh laravel          Debian 13: Laravel 10, with PHPUnit and Composer
+#   scripts/framework.sh laravel sid      the newest, which wants a newer PHP than Debian 12 has
+#   scripts/framework.sh symfony          Debian 13: Symfony 6.4
+#   scripts/framework.sh symfony forky    Debian 14: Symfony 7.4
 #
 # They are plain PHP, so they run with the PHP of another suite. Nothing is installed on the machine.
 set -euo pipefail
@@ -12,9 +14,18 @@ here=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/apt.sh
 . "$here/apt.sh"
 
-suite=${1:-trixie}
-wanted=(php-laravel-framework php-guzzlehttp-guzzle phpunit composer)
-dir=$(cache_dir)/laravel-$suite
+framework=${1:-} suite=${2:-trixie}
+case $framework in
+laravel) wanted=(php-laravel-framework php-guzzlehttp-guzzle phpunit composer) ;;
+symfony)
+	wanted=(php-symfony-{framework-bundle,security-bundle,runtime,console,dotenv,yaml,process,expression-language}
+		php-symfony-{messenger,doctrine-messenger,redis-messenger,scheduler,lock,rate-limiter,mailer,validator}
+		php-symfony-{serializer,property-access,property-info} php-dragonmantank-cron-expression)
+	[ "$suite" = trixie ] || wanted+=(php-symfony-polyfill-php{83,84}) # Debian's own PHP does not need them
+	;;
+*) die "name a framework: laravel or symfony" ;;
+esac
+dir=$(cache_dir)/$framework-$suite
 
 unpack() {
 	local work=$dir.new packages deb bare=(-o Dir::State::status=/dev/null)
@@ -35,17 +46,17 @@ unpack() {
 	# Debian's autoloaders name each other by the path at which they would be installed.
 	grep -rlZF /usr/share/php "$work"/root/usr/{bin,share/php} | xargs -0 sed -i "s|/usr/share/php|$dir/share/php|g"
 	# From version 11 on Laravel has default settings, and looks for them where Debian has not put them.
-	ln -s php/Illuminate/config "$work/root/usr/share/config"
+	[ "$framework" != laravel ] || ln -s php/Illuminate/config "$work/root/usr/share/config"
 
 	mv "$work/root/usr" "$dir"
 	rm -rf "$work"
 }
 
 mkdir -p "$(cache_dir)"
-hold_lock "$dir.lock" "Laravel"
+hold_lock "$dir.lock" "${framework^}"
 if [ ! -d "$dir" ]; then
-	[ "$(os_field ID)" = debian ] || die "the tests take Laravel from Debian's archive, and this machine is no Debian"
-	begin "Laravel of $suite" unpack
+	[ "$(os_field ID)" = debian ] || die "the tests take ${framework^} from Debian's archive, and this machine is no Debian"
+	begin "${framework^} of $suite" unpack
 	finish
 fi
 printf '%s\n' "$dir"

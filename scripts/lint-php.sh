@@ -26,9 +26,10 @@ else
 fi
 
 if command -v phpstan >/dev/null; then
-	POGOD_LARAVEL=$(scripts/laravel.sh)
-	export POGOD_LARAVEL
-	new_files 'php/src/*.php' 'php/laravel/src/*.php' |
+	POGOD_LARAVEL=$(scripts/framework.sh laravel)
+	POGOD_SYMFONY=$(scripts/framework.sh symfony forky)
+	export POGOD_LARAVEL POGOD_SYMFONY
+	new_files 'php/src/*.php' 'php/laravel/src/*.php' 'php/symfony/src/*.php' |
 		xargs -r -d '\n' phpstan analyse --no-progress --memory-limit=1G --configuration=tools/phpstan.neon
 else
 	say "PHPStan is skipped: phpstan is not installed, and Debian has no package of it."

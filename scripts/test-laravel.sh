@@ -2,7 +2,7 @@
 # Runs the tests of php/laravel against bin/pogod, or a benchmark:
 #
 #   scripts/test-laravel.sh --filter FailedJobs     arguments are PHPUnit's
-#   LARAVEL_SUITE=sid scripts/test-laravel.sh       with the Laravel of another Debian suite, see laravel.sh
+#   LARAVEL_SUITE=sid scripts/test-laravel.sh       with the Laravel of another Debian suite, see framework.sh
 #   scripts/test-laravel.sh bench 5                 five rounds; needs redis-server and php-redis
 #   scripts/test-laravel.sh bench 5 --nodes 3       --help lists the options
 #   scripts/test-laravel.sh bench-locks 5           needs mariadb-server and php-mysql too
@@ -17,7 +17,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/apt.sh
 
 need "the tests" curl ca-certificates git openssl chromium
-DISTRIBUTION=$(scripts/laravel.sh "${LARAVEL_SUITE:-trixie}")
+DISTRIBUTION=$(scripts/framework.sh laravel "${LARAVEL_SUITE:-trixie}")
 SCRATCH=$(mktemp -d)
 trap 'rm -rf "$SCRATCH"' EXIT
 export DISTRIBUTION SCRATCH POGOD_SOCKET=$SCRATCH/pogod.sock PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH

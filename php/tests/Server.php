@@ -2,7 +2,7 @@
 
 declare(strict_types=1);
 
-namespace Pogod\Laravel\Tests\Support;
+namespace Pogod\Tests;
 
 use Symfony\Component\Process\Process;
 
@@ -14,7 +14,7 @@ final class Server
     public readonly array $env;
 
     public function __construct(
-        private readonly Project $project,
+        private readonly Directory $project,
         private readonly string $data = '.pogod',
         int $firstPort = 8080,
     ) {

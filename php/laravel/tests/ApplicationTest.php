@@ -13,8 +13,8 @@ use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Tests\Support\Browser;
 use Pogod\Laravel\Tests\Support\Project;
-use Pogod\Laravel\Tests\Support\Server;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Tests\Server;
 
 /** The same jobs have the same effects, however they are worked. */
 final class ApplicationTest extends TestCase

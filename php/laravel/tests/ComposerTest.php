@@ -7,9 +7,9 @@ namespace Pogod\Laravel\Tests;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\Project;
-use Pogod\Laravel\Tests\Support\Repository;
-use Pogod\Laravel\Tests\Support\Server;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Tests\Repository;
+use Pogod\Tests\Server;
 
 /** The ways in which an application gets the package. */
 final class ComposerTest extends TestCase

@@ -6,9 +6,9 @@ namespace Pogod\Laravel\Tests;
 
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\Project;
-use Pogod\Laravel\Tests\Support\Repository;
-use Pogod\Laravel\Tests\Support\Server;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Tests\Repository;
+use Pogod\Tests\Server;
 
 /**
  * Follows docs/laravel.md in an empty directory. A block "php NAME" is a file, a block "sh" is run, and "sh stopped"

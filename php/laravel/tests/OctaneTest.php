@@ -5,8 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use Pogod\Laravel\Tests\Support\Project;
-use Pogod\Laravel\Tests\Support\Server;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Tests\Server;
 use Symfony\Component\Process\InputStream;
 use Symfony\Component\Process\Process;
 

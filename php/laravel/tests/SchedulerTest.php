@@ -7,8 +7,8 @@ namespace Pogod\Laravel\Tests;
 use App\Ledger;
 use Illuminate\Console\Scheduling\SchedulePauseCommand;
 use Pogod\Laravel\Tests\Support\Project;
-use Pogod\Laravel\Tests\Support\Server;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Tests\Server;
 
 /** Tasks run as under cron, also when the node stops. */
 final class SchedulerTest extends TestCase

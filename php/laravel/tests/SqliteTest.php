@@ -9,8 +9,8 @@ use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\DB;
 use PDO;
 use Pogod\Laravel\Tests\Support\Project;
-use Pogod\Laravel\Tests\Support\Server;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Tests\Server;
 
 final class SqliteTest extends TestCase
 {

@@ -9,7 +9,7 @@ use Illuminate\Foundation\Application;
 use Illuminate\Support\Collection;
 use Pogod\Laravel\Tests\Support\Disk;
 use Pogod\Laravel\Tests\Support\Project;
-use Pogod\Laravel\Tests\Support\Server;
+use Pogod\Tests\Server;
 
 require __DIR__ . '/bootstrap.php';
 

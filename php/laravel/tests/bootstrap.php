@@ -7,6 +7,7 @@ spl_autoload_register(function (string $class): void {
     $file = strtr("^$class.php", [
         '^Pogod\\Laravel\\Tests\\' => __DIR__ . '/',
         '^Pogod\\Laravel\\' => __DIR__ . '/../src/',
+        '^Pogod\\Tests\\' => __DIR__ . '/../../tests/',
         '^Pogod\\' => __DIR__ . '/../../src/',
         '^App\\' => __DIR__ . '/skeleton/app/',
         '^Pusher\\' => getenv('PUSHER_SDK') . '/',

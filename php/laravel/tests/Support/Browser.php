@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests\Support;
 
 use PHPUnit\Framework\Assert;
+use Pogod\Tests\Server;
 
 /** A WebSocket to the hub, with as much of the protocol as short text messages need. */
 final class Browser

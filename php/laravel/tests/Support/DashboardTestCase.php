@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests\Support;
 
 use Illuminate\Support\Facades\Queue;
+use Pogod\Tests\Server;
 use RuntimeException;
 
 /** Serves the skeleton with the sessions, users and pages of ../site. */

@@ -8,21 +8,12 @@ use Illuminate\Contracts\Console\Kernel;
 use Illuminate\Queue\Queue;
 use Illuminate\Support\Env;
 use PDO;
-use RuntimeException;
-use Symfony\Component\Process\Process;
+use Pogod\Tests\Directory;
 
-/** A directory with an application, and the processes that run in it. */
-final class Project
+/** A directory with a Laravel application. */
+final class Project extends Directory
 {
-    public string $dir;
-
-    /** @var list<Process> */
-    private array $processes = [];
-
-    public function __construct()
-    {
-        mkdir($this->dir = getenv('SCRATCH') . '/' . uniqid());
-    }
+    protected const LOGS = 'storage/logs';
 
     public static function skeleton(): self
     {
@@ -78,63 +69,5 @@ final class Project
         [$_ENV, $_SERVER] = $before; // other processes are to read their own .env
         restore_error_handler();
         restore_exception_handler();
-    }
-
-    public function read(string $file): string
-    {
-        return is_file("$this->dir/$file") ? file_get_contents("$this->dir/$file") : '';
-    }
-
-    public function write(string $file, string $content): void
-    {
-        file_put_contents("$this->dir/$file", $content);
-    }
-
-    public function replace(string $file, string $old, string $new): void
-    {
-        throw_unless(str_contains($this->read($file), $old), "$file does not have $old");
-        $this->write($file, str_replace($old, $new, $this->read($file)));
-    }
-
-    /** Returns what the command has printed, and throws if it fails. */
-    public function run(string $command, array $env = []): string
-    {
-        $process = Process::fromShellCommandline($command, $this->dir, $env + ['COLUMNS' => 150], timeout: 120);
-
-        return $process->mustRun()->getOutput();
-    }
-
-    /** The process ends with close(), or with this one. */
-    public function start(string $command, array $env = []): Process
-    {
-        $line = "exec setpriv --pdeathsig KILL $command >>storage/logs/processes.log 2>&1";
-        $process = Process::fromShellCommandline($line, $this->dir, $env, timeout: null);
-        $process->start();
-
-        return $this->processes[] = $process;
-    }
-
-    /** Waits until the condition gives something, and returns that. */
-    public function await(string $what, callable $condition): mixed
-    {
-        for ($deadline = time() + 180; time() < $deadline; usleep(20_000)) {
-            if ($result = $condition()) {
-                return $result;
-            }
-        }
-
-        throw new RuntimeException("Waited in vain until $what.\n" . $this->run('tail -n 40 storage/logs/*'));
-    }
-
-    public function close(): void
-    {
-        foreach (array_reverse($this->processes) as $process) {
-            $process->stop(0);
-        }
-    }
-
-    private function copy(): self
-    {
-        return tap(new self(), fn (self $copy) => $copy->run('cp -a ' . escapeshellarg("$this->dir/.") . ' .'));
     }
 }

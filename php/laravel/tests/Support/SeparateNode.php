@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests\Support;
 
+use Pogod\Tests\Server;
 use Symfony\Component\Process\Process;
 
 /**

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Tests\Support;
 
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Queue\Node;
+use Pogod\Tests\Server;
 use Throwable;
 
 abstract class TestCase extends \PHPUnit\Framework\TestCase

@@ -7,7 +7,7 @@ namespace Pogod\Laravel\Tests\Support\Bench;
 use App\Nothing;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Tests\Support\Project;
-use Pogod\Laravel\Tests\Support\Server;
+use Pogod\Tests\Server;
 
 /** A fresh application with the servers and workers of one way. The facade Queue is connected to it. */
 final class Deployment

@@ -1,0 +1,34 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Symfony\Component\DependencyInjection\Loader\Configurator;
+
+use Pogod\Client;
+use Pogod\Symfony\Messenger\Deliveries;
+use Pogod\Symfony\Messenger\Failures;
+use Pogod\Symfony\Messenger\Loop;
+use Pogod\Symfony\Messenger\TransportFactory;
+
+return static function (ContainerConfigurator $container): void {
+    $services = $container->services();
+
+    $services->set(Deliveries::class)
+        ->args([service('logger')])
+        ->tag('monolog.logger', ['channel' => 'messenger']);
+
+    $services->set(TransportFactory::class)
+        ->args([service(Client::class), service(Deliveries::class)])
+        ->tag('messenger.transport_factory');
+
+    $services->set(Failures::class)
+        ->args([service('messenger.receiver_locator')->nullOnInvalid()])
+        ->tag('kernel.event_subscriber');
+
+    $services->set(Loop::class)->public()->args([
+        abstract_arg('the transports'),
+        service(Deliveries::class),
+        service('event_dispatcher'),
+        service('cache.messenger.restart_workers_signal')->nullOnInvalid(),
+    ]);
+};

@@ -1,0 +1,11 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Run by `make test-symfony` in the root of the repository. -->
+<phpunit bootstrap="tests/bootstrap.php" cacheResult="false" colors="true"
+         failOnRisky="true" failOnWarning="true" displayDetailsOnSkippedTests="true"
+         displayDetailsOnTestsThatTriggerWarnings="true">
+    <testsuites>
+        <testsuite name="symfony">
+            <directory>tests</directory>
+        </testsuite>
+    </testsuites>
+</phpunit>

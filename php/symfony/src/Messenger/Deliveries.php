@@ -1,0 +1,121 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Messenger;
+
+use Psr\Log\LoggerInterface;
+use Symfony\Component\Messenger\Exception\TransportException;
+use ValueError;
+
+/**
+ * Brings jobs to the transports of this process. The node offers a worker script its next job, keeps its time, and
+ * knows of its crash. Any other script reserves jobs itself.
+ *
+ * @internal
+ */
+final class Deliveries
+{
+    /** @var list<string> the queues of the [[worker]], if this is its script */
+    public array $offered = [];
+
+    /** The delivery that was taken last, until it is settled or kept for a batch. */
+    private ?string $running = null;
+
+    /** @var array<string, true>|null not null: each queue gives nothing once, so Messenger flushes its batches */
+    private ?array $flushing = null;
+
+    public function __construct(private readonly LoggerInterface $logger)
+    {
+    }
+
+    public static function needExtension(): void
+    {
+        if (!function_exists('pogo_worker_keep')) {
+            throw new TransportException(extension_loaded('pogo')
+                ? 'The package pogod/pogod is newer than pogod: upgrade pogod, and restart it.'
+                : 'Only a PHP with pogod\'s extension can take messages: run "pogod php bin/console ...".');
+        }
+    }
+
+    /** @return array<string, mixed>|null a job that is ready now, as pogo_queue_reserve has it */
+    public function take(string $queue): ?array
+    {
+        self::needExtension();
+        if ($this->flushing !== null && !isset($this->flushing[$queue])) {
+            $this->flushing[$queue] = true;
+
+            return null;
+        }
+
+        $job = in_array($queue, $this->offered, true) ? $this->startOffer($queue) : $this->reserve($queue);
+        if ($job !== null) {
+            $this->running = $job['id'];
+            // It may be what has crashed its last batch. If it ends its next one, it takes fewer others with it.
+            $this->flushing = isset($job['unfinished']) ? [] : null;
+        }
+
+        return $job;
+    }
+
+    /** In a worker script: sleeps until a job is offered. False: the script is to end. */
+    public function await(float $seconds): bool
+    {
+        $this->keepRunning();
+        $this->running = null;
+
+        return pogo_worker_wait($seconds) !== 'false';
+    }
+
+    /** Notes the answer to a call that settles. A worker goes on after any: the node repeats the call, or the job. */
+    public function settled(string $id, int $code): void
+    {
+        if ($id === $this->running) {
+            [$this->running, $this->flushing] = [null, null];
+        }
+        if ($code !== Queue::ACCEPTED) {
+            $this->logger->error(
+                'pogod answered {code} for delivery {id}: it has timed out, was deleted, or the cluster does not '
+                . 'answer. The message may be handled again.',
+                ['code' => $code, 'id' => $id],
+            );
+        }
+    }
+
+    /** @return array<string, mixed>|null */
+    private function reserve(string $queue): ?array
+    {
+        try {
+            // The warning about too many held jobs would be an exception in debug mode. The node logs it too.
+            return json_decode(@pogo_queue_reserve([$queue]), true);
+        } catch (ValueError $e) {
+            throw new TransportException($e->getMessage(), Queue::UNKNOWN, $e);
+        }
+    }
+
+    /** @return array<string, mixed>|null */
+    private function startOffer(string $queue): ?array
+    {
+        if (!$this->keepRunning()) {
+            return null;
+        }
+
+        $job = json_decode(pogo_worker_wait(0), true);
+        if (!$job || $job['queue'] !== $queue) { // the offer stays, for the transport of its queue
+            return null;
+        }
+        frankenphp_handle_request(static fn (): null => null); // the attempt lasts until the next wait
+
+        return $job;
+    }
+
+    /** An unsettled job is in a batch. False: the script may hold no more. */
+    private function keepRunning(): bool
+    {
+        if ($this->running !== null && pogo_worker_keep()) {
+            $this->running = null;
+        }
+
+        return $this->running === null;
+    }
+}

@@ -1,0 +1,45 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Messenger;
+
+use Symfony\Component\Messenger\Envelope;
+use Symfony\Component\Messenger\Exception\LogicException;
+use Symfony\Component\Messenger\Stamp\NonSendableStampInterface;
+
+/**
+ * The job that an envelope was made from, and what Messenger has decided about it so far.
+ *
+ * @internal
+ */
+final class Delivery implements NonSendableStampInterface
+{
+    public bool $settled = false;
+
+    /** The exception, once the message has failed. */
+    public ?string $reason = null;
+
+    /** What Messenger has sent for a retry. */
+    public ?Envelope $retry = null;
+
+    /** @var array{string, string}|null the queue and id of its copy in a failure transport */
+    public ?array $copy = null;
+
+    /** Not null: it has used up its unfinished attempts, and is not handled again. */
+    public ?string $givenUp = null;
+
+    /** @param string|null $id null for a job that was only listed */
+    public function __construct(
+        public readonly string $queue,
+        public readonly string $job,
+        public readonly Payload $payload,
+        public readonly ?string $id = null,
+    ) {
+    }
+
+    public static function of(Envelope $envelope): self
+    {
+        return $envelope->last(self::class) ?? throw new LogicException('The envelope did not come from pogod.');
+    }
+}

@@ -1,0 +1,69 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Messenger;
+
+use Psr\Container\ContainerInterface;
+use Symfony\Component\EventDispatcher\EventSubscriberInterface;
+use Symfony\Component\Messenger\Event\WorkerMessageFailedEvent;
+use Symfony\Component\Messenger\Event\WorkerMessageReceivedEvent;
+use Symfony\Component\Messenger\Exception\HandlerFailedException;
+use Symfony\Contracts\EventDispatcher\EventDispatcherInterface;
+use Throwable;
+
+/**
+ * Tells pogod why a handler has failed, and Messenger of the failures that only pogod has seen.
+ *
+ * @internal
+ */
+final class Failures implements EventSubscriberInterface
+{
+    public function __construct(private readonly ?ContainerInterface $receivers)
+    {
+    }
+
+    public static function getSubscribedEvents(): array
+    {
+        return [
+            WorkerMessageFailedEvent::class => ['noteReason', 4096],
+            WorkerMessageReceivedEvent::class => ['giveUp', -4096],
+        ];
+    }
+
+    /** The dashboard groups failures by their first line, so that is the handler's exception, and not its wrapper. */
+    public static function reasonOf(Throwable $e): string
+    {
+        while ($e instanceof HandlerFailedException && $e->getPrevious()) {
+            $e = $e->getPrevious();
+        }
+
+        $headlines = [];
+        for ($one = $e; $one !== null; $one = $one->getPrevious()) {
+            $headlines[] = get_debug_type($one) . ": {$one->getMessage()} in {$one->getFile()}:{$one->getLine()}";
+        }
+
+        return implode("\nCaused by ", $headlines) . "\nStack trace:\n" . $e->getTraceAsString();
+    }
+
+    public function noteReason(WorkerMessageFailedEvent $event): void
+    {
+        if ($delivery = $event->getEnvelope()->last(Delivery::class)) {
+            $delivery->reason = self::reasonOf($event->getThrowable());
+        }
+    }
+
+    /** Does what Messenger's worker does after an exception, but without the handler, which would not return. */
+    public function giveUp(WorkerMessageReceivedEvent $event, string $name, EventDispatcherInterface $events): void
+    {
+        [$envelope, $transport] = [$event->getEnvelope(), $event->getReceiverName()];
+        $why = $envelope->last(Delivery::class)?->givenUp;
+        if ($why === null || !$event->shouldHandle() || !$this->receivers?->has($transport)) {
+            return;
+        }
+
+        $event->shouldHandle(false);
+        $failed = $events->dispatch(new WorkerMessageFailedEvent($envelope, $transport, new UnfinishedException($why)));
+        $this->receivers->get($transport)->reject($failed->getEnvelope());
+    }
+}

@@ -1,0 +1,31 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Messenger;
+
+use Symfony\Component\Messenger\Envelope;
+use Symfony\Component\Messenger\Exception\TransportException;
+use Symfony\Component\Messenger\Transport\Receiver\KeepaliveReceiverInterface;
+
+/**
+ * The transport from Symfony 7.2 on.
+ *
+ * @internal
+ */
+final class KeepaliveTransport extends Transport implements KeepaliveReceiverInterface
+{
+    /** Gives the attempt its whole time-out again. */
+    public function keepalive(Envelope $envelope, ?int $seconds = null): void
+    {
+        $delivery = Delivery::of($envelope);
+        if ($delivery->id === null || $delivery->settled) {
+            return;
+        }
+
+        $code = pogo_queue_touch($delivery->queue, $delivery->id);
+        if ($code !== Queue::ACCEPTED) {
+            throw new TransportException("pogod could not give job $delivery->job more time.", $code);
+        }
+    }
+}

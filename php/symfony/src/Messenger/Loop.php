@@ -1,0 +1,107 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Messenger;
+
+use Psr\Cache\CacheItemPoolInterface;
+use Symfony\Component\EventDispatcher\EventDispatcherInterface;
+use Symfony\Component\Messenger\Event\WorkerRunningEvent;
+use Symfony\Component\Messenger\Event\WorkerStartedEvent;
+use Symfony\Component\Messenger\EventListener\StopWorkerOnRestartSignalListener as RestartSignal;
+use Symfony\Component\Messenger\Exception\LogicException;
+use Symfony\Component\Messenger\Worker;
+
+/**
+ * Ties the loop of messenger:consume to a [[worker]]: the node chooses its queues, ends its sleep, and stops it.
+ *
+ * @internal
+ */
+final class Loop
+{
+    /** Seconds between two idle rounds, as with the command's default. */
+    private const IDLE = 1.0;
+
+    private ?Worker $worker = null;
+
+    /** @param array<string, array{string, array<string, mixed>}> $transports the DSN and options of each, by name */
+    public function __construct(
+        private readonly array $transports,
+        private readonly Deliveries $deliveries,
+        private readonly EventDispatcherInterface $events,
+        private readonly ?CacheItemPoolInterface $restarts,
+    ) {
+    }
+
+    /**
+     * @param list<string>|null           $queues  null for those of all transports
+     * @param callable(list<string>): int $consume runs the command for these transports
+     */
+    public function run(?array $queues, callable $consume): int
+    {
+        Deliveries::needExtension();
+        $names = $this->namesByQueue();
+        $this->deliveries->offered = $queues ??= array_map(strval(...), array_keys($names));
+        $receivers = array_map(fn (string $queue): string => $names[$queue] ?? $this->missing($queue), $queues);
+
+        $this->events->addListener(WorkerStartedEvent::class, $this->start(...), 4096);
+        $this->events->addListener(WorkerRunningEvent::class, $this->sleep(...), -4096);
+        pogo_worker_on_signal($this->hear(...));
+
+        // In a reload the first call returns when the new workers take over.
+        $atBoot = $this->lastRestart();
+        $status = pogo_worker_sleep(0) && pogo_worker_revision($atBoot) ? $consume($receivers) : 0;
+
+        // After messenger:stop-workers the node reloads PHP, for another script would have the same old code.
+        if (!pogo_worker_revision($this->lastRestart())) {
+            while (pogo_worker_sleep(60)) {
+            }
+        }
+
+        return $status;
+    }
+
+    /** @return array<string, string> */
+    private function namesByQueue(): array
+    {
+        $names = [];
+        foreach ($this->transports as $name => [$dsn, $options]) {
+            if (str_starts_with($dsn, Settings::SCHEME)) {
+                $names[(new Settings($dsn, $options))->queue] ??= (string) $name;
+            }
+        }
+
+        return $names;
+    }
+
+    private function missing(string $queue): never
+    {
+        throw new LogicException("No transport of Messenger has the DSN pogod://$queue. Add one in "
+            . "config/packages/messenger.yaml, or take \"$queue\" out of this worker's queues in pogod.toml.");
+    }
+
+    private function lastRestart(): string
+    {
+        return (string) $this->restarts?->getItem(RestartSignal::RESTART_REQUESTED_TIMESTAMP_KEY)->get();
+    }
+
+    private function start(WorkerStartedEvent $event): void
+    {
+        $this->worker ??= $event->getWorker(); // a handler may run another, as messenger:failed:retry does
+    }
+
+    private function sleep(WorkerRunningEvent $event): void
+    {
+        if ($event->isWorkerIdle() && $event->getWorker() === $this->worker && !$this->deliveries->await(self::IDLE)) {
+            $this->worker->stop();
+        }
+    }
+
+    /** A time-out ends the script. */
+    private function hear(string $signal): void
+    {
+        if ($signal === 'stop') {
+            $this->worker?->stop();
+        }
+    }
+}

@@ -1,0 +1,142 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Messenger;
+
+use Generator;
+use Pogod\Client;
+use Pogod\Symfony\Stamp\GroupStamp;
+use Pogod\Symfony\Stamp\PriorityStamp;
+use Pogod\Symfony\Stamp\TagsStamp;
+use Symfony\Component\Messenger\Envelope;
+use Symfony\Component\Messenger\Exception\TransportException;
+use Symfony\Component\Messenger\Stamp\DelayStamp;
+use ValueError;
+
+/**
+ * The queue of a transport, as any PHP can reach it. Every refusal becomes a TransportException with pogod's code.
+ *
+ * @internal
+ */
+final class Queue
+{
+    public const FULL = 0;
+    public const ACCEPTED = 1;
+    public const UNAVAILABLE = 2;
+    public const TOO_LARGE = 3;
+    public const FAILED = 5;
+    public const UNKNOWN = 6;
+    public const NOT_YET = 7;
+
+    private const PAGE = 200;
+    private const NAME_BYTES = 256;
+    private const TEN_YEARS = 315_360_000;
+
+    public readonly string $name;
+
+    public function __construct(private readonly Client $client, public readonly Settings $settings)
+    {
+        $this->name = $settings->queue;
+    }
+
+    /** In seconds. A time in the past is now, and a back-off that has grown beyond all reason is cut. */
+    public static function delayOf(Envelope $envelope): float
+    {
+        return min(max(0, ($envelope->last(DelayStamp::class)?->getDelay() ?? 0) / 1000), self::TEN_YEARS);
+    }
+
+    /** Returns the id of the job. */
+    public function push(Envelope $envelope, Payload $payload): string
+    {
+        $class = get_debug_type($envelope->getMessage());
+        $tags = array_merge(...array_column($envelope->all(TagsStamp::class), 'tags'));
+        $options = [
+            'name' => strlen($class) <= self::NAME_BYTES ? $class : null,
+            'delay' => self::delayOf($envelope) ?: null,
+            'priority' => $envelope->last(PriorityStamp::class)?->priority,
+            'group' => $envelope->last(GroupStamp::class)?->group,
+            'tags' => array_values(array_unique($tags)) ?: null,
+            'timeout' => $this->settings->timeout,
+            // One copy, even if a worker dies before it has failed the job.
+            'unique_key' => $payload->record ? "failed:{$payload->record[1]}" : null,
+            // Messenger decides when a message has failed.
+            'max_attempts' => 0,
+            'max_crashes' => 0,
+        ];
+
+        try {
+            $given = array_filter($options, static fn (mixed $value): bool => $value !== null && $value !== '');
+
+            return $this->expect('push to', $this->client->push($this->name, $payload->text(), $given))['id'];
+        } catch (ValueError $e) {
+            throw new TransportException("pogod could not push to \"$this->name\": {$e->getMessage()}", self::FAILED, $e);
+        }
+    }
+
+    public function countReady(): int
+    {
+        return json_decode($this->client->status($this->name), true)['queues'][0]['pending']
+            ?? throw new TransportException(
+                $this->client->lastError() ?? 'No pogod node answers. Does "pogod serve" run?',
+                self::UNAVAILABLE,
+            );
+    }
+
+    /** @return Generator<array<string, mixed>> as pogo_queue_list has them; none before the queue's first push */
+    public function jobs(string $state, int $limit = PHP_INT_MAX): Generator
+    {
+        for ($cursor = null; $limit > 0 && $cursor !== ''; $limit -= count($jobs)) {
+            $answer = $this->client->list($this->name, $state, min($limit, self::PAGE), $cursor ?? '');
+            $page = $this->expect('list', $answer, self::UNKNOWN);
+            [$jobs, $cursor] = [$page['jobs'] ?? [], $page['cursor'] ?? ''];
+
+            yield from $jobs;
+        }
+    }
+
+    /** @return array<string, mixed>|null a job that waits or runs */
+    public function find(string $id): ?array
+    {
+        foreach (['delayed', 'ready', 'reserved'] as $state) { // the way that it may be moving
+            foreach ($this->jobs($state) as $job) {
+                if ($job['id'] === $id) {
+                    return $job;
+                }
+            }
+        }
+
+        return null;
+    }
+
+    /** A job that is gone already is no error. */
+    public function delete(string $id): void
+    {
+        $code = $this->client->delete($this->name, $id);
+        if ($code !== self::ACCEPTED && $this->find($id) !== null) {
+            throw new TransportException("pogod could not delete job $id of \"$this->name\".", $code);
+        }
+    }
+
+    /** A failed message can be retried in the dashboard or from the failure transport, but not in both. */
+    public function removeTwin(Payload $payload): void
+    {
+        if ($payload->copy) {
+            $this->client->delete(...$payload->copy);
+        }
+        if ($payload->record) {
+            $this->client->forgetFailed(...$payload->record);
+        }
+    }
+
+    /** @return array<string, mixed> */
+    private function expect(string $verb, string $json, ?int $harmless = null): array
+    {
+        $answer = json_decode($json, true, flags: JSON_THROW_ON_ERROR);
+        if (!$answer['ok'] && $answer['code'] !== $harmless) {
+            throw new TransportException("pogod could not $verb \"$this->name\": {$answer['message']}", $answer['code']);
+        }
+
+        return $answer;
+    }
+}

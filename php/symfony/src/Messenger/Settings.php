@@ -1,0 +1,72 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Messenger;
+
+use Symfony\Component\Messenger\Exception\InvalidArgumentException;
+
+/**
+ * What the DSN and the options of a transport say.
+ *
+ * @internal
+ */
+final class Settings
+{
+    public const SCHEME = 'pogod://';
+
+    /** A delivery counts up to ten unfinished attempts, and the last three are for giving up. */
+    private const MOST_UNFINISHED = 7;
+
+    /** Options of Doctrine's and Redis's transports that mean nothing here, so that only the DSN has to change. */
+    private const IGNORED = [
+        'transport_name', 'auto_setup', 'table_name', 'use_notify', 'check_delayed_interval', 'get_notify_timeout',
+        'group', 'consumer', 'delete_after_ack', 'delete_after_reject', 'lazy', 'claim_interval', 'stream_max_entries',
+    ];
+
+    private const KNOWN = ['queue_name', 'stream', 'redeliver_timeout', 'max_unfinished'];
+
+    public readonly string $queue;
+
+    /** Seconds for one attempt. Null: the queue's visibility_timeout. */
+    public readonly ?float $timeout;
+
+    /** After so many crashes and time-outs in a row, a message has failed. */
+    public readonly int $maxUnfinished;
+
+    /** @param array<string, mixed> $options */
+    public function __construct(string $dsn, array $options)
+    {
+        [$name, $query] = explode('?', substr(trim($dsn), strlen(self::SCHEME)), 2) + [1 => ''];
+        parse_str($query, $fromQuery);
+        $options = $fromQuery + $options;
+
+        $unknown = array_diff(array_keys($options), self::KNOWN, self::IGNORED);
+        self::expect(!$unknown, $dsn, sprintf(
+            'there is no option "%s"; the options are %s',
+            implode('", "', $unknown),
+            implode(', ', self::KNOWN),
+        ));
+
+        $queue = $options['queue_name'] ?? $options['stream'] ?? rtrim($name, '/');
+        self::expect(is_scalar($queue) && !preg_match('~[/@\s]~', (string) $queue), $dsn, 'write pogod://QUEUE');
+        $this->queue = $queue === '' ? 'default' : (string) $queue;
+
+        $timeout = $options['redeliver_timeout'] ?? null;
+        $isTime = is_numeric($timeout) && $timeout > 0;
+        self::expect($timeout === null || $isTime, $dsn, 'redeliver_timeout must be a number of seconds above 0');
+        $this->timeout = $isTime ? (float) $timeout : null;
+
+        $most = filter_var($options['max_unfinished'] ?? 3, FILTER_VALIDATE_INT);
+        $fits = $most >= 1 && $most <= self::MOST_UNFINISHED;
+        self::expect($fits, $dsn, 'max_unfinished must be from 1 to ' . self::MOST_UNFINISHED);
+        $this->maxUnfinished = $most;
+    }
+
+    private static function expect(bool $holds, string $dsn, string $otherwise): void
+    {
+        if (!$holds) {
+            throw new InvalidArgumentException("The transport \"$dsn\" is invalid: $otherwise.");
+        }
+    }
+}

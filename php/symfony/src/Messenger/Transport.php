@@ -1,0 +1,209 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Messenger;
+
+use Symfony\Component\Messenger\Envelope;
+use Symfony\Component\Messenger\Exception\MessageDecodingFailedException;
+use Symfony\Component\Messenger\Exception\TransportException;
+use Symfony\Component\Messenger\Stamp\RedeliveryStamp;
+use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
+use Symfony\Component\Messenger\Stamp\TransportMessageIdStamp;
+use Symfony\Component\Messenger\Transport\Receiver\ListableReceiverInterface;
+use Symfony\Component\Messenger\Transport\Receiver\MessageCountAwareInterface;
+use Symfony\Component\Messenger\Transport\Serialization\SerializerInterface;
+use Symfony\Component\Messenger\Transport\TransportInterface;
+use Throwable;
+
+/**
+ * A queue of pogod as a transport of Messenger.
+ *
+ * For a retry, Messenger sends a changed envelope, and then acks or rejects the first. Here the two calls become one
+ * release with a new payload. So the message stays one job, with its history and its place in an ordered group.
+ *
+ * @internal
+ */
+class Transport implements TransportInterface, ListableReceiverInterface, MessageCountAwareInterface
+{
+    /** If giving up a message ends PHP so often too, its job is failed without a look at it. */
+    private const TRIES_TO_GIVE_UP = 3;
+
+    public function __construct(
+        private readonly Queue $queue,
+        private readonly Deliveries $deliveries,
+        private readonly SerializerInterface $serializer,
+    ) {
+    }
+
+    public function send(Envelope $envelope): Envelope
+    {
+        $from = $envelope->last(Delivery::class);
+        $isFailing = $from?->id !== null && $from->reason !== null && !$from->settled;
+        $isRetry = $isFailing && RedeliveryStamp::getRetryCountFromEnvelope($envelope) > 0;
+
+        if ($isRetry && $from->queue === $this->queue->name && $from->retry === null) {
+            [$from->retry, $id] = [$envelope, $from->job];
+        } elseif ($isFailing && !$isRetry && $envelope->last(SentToFailureTransportStamp::class)) {
+            $id = $this->pushCopy($envelope, $from);
+        } else {
+            $id = $this->queue->push($envelope, new Payload($this->serializer->encode($envelope)));
+        }
+
+        return $envelope->with(new TransportMessageIdStamp($id));
+    }
+
+    /** @return list<Envelope> */
+    public function get(): iterable
+    {
+        $job = $this->deliveries->take($this->queue->name);
+        if ($job === null) {
+            return [];
+        }
+
+        $unfinished = $job['unfinished'] ?? ['attempts' => 0];
+        $beyond = $unfinished['attempts'] - $this->queue->settings->maxUnfinished;
+        if ($beyond >= self::TRIES_TO_GIVE_UP) {
+            $this->failUnread($job['id'], $unfinished['reason']);
+
+            return [];
+        }
+
+        try {
+            $envelope = $this->decode($job['job'], $job['payload'], $job['id']);
+        } catch (MessageDecodingFailedException $e) {
+            $this->failUnread($job['id'], Failures::reasonOf($e));
+
+            throw $e;
+        }
+
+        $delivery = Delivery::of($envelope);
+        $delivery->givenUp = $beyond >= 0 ? "The handler did not finish: {$unfinished['reason']}" : null;
+        $this->queue->removeTwin($delivery->payload);
+
+        return [$envelope];
+    }
+
+    public function ack(Envelope $envelope): void
+    {
+        $this->settle($envelope, static fn (Delivery $d): int => pogo_queue_ack_async($d->queue, $d->id));
+    }
+
+    public function reject(Envelope $envelope): void
+    {
+        $this->settle($envelope, fn (Delivery $d): int => $this->fail($d, $envelope));
+    }
+
+    /** Counts the messages that are ready, as Doctrine's transport does. */
+    public function getMessageCount(): int
+    {
+        return $this->queue->countReady();
+    }
+
+    /** @return iterable<Envelope> */
+    public function all(?int $limit = null): iterable
+    {
+        foreach ($this->queue->jobs('ready', $limit ?? PHP_INT_MAX) as $job) {
+            yield $this->decodeListed($job);
+        }
+    }
+
+    public function find(mixed $id): ?Envelope
+    {
+        $job = $this->queue->find(trim((string) $id));
+
+        return $job === null ? null : $this->decodeListed($job);
+    }
+
+    /** @param array<string, mixed> $job */
+    private function decodeListed(array $job): Envelope
+    {
+        try {
+            return $this->decode($job['id'], $job['payload']);
+        } catch (MessageDecodingFailedException $e) {
+            $remedy = "To remove it, run \"pogod queue delete {$job['queue']} {$job['id']}\".";
+
+            throw new MessageDecodingFailedException("{$e->getMessage()} $remedy", 0, $e);
+        }
+    }
+
+    private function decode(string $job, string $text, ?string $deliveryId = null): Envelope
+    {
+        $payload = Payload::read($text);
+
+        return $this->serializer->decode($payload->encoded)
+            ->withoutAll(TransportMessageIdStamp::class)
+            ->with(new Delivery($this->queue->name, $job, $payload, $deliveryId), new TransportMessageIdStamp($job));
+    }
+
+    /** If this failure transport has no room for the copy, the failed job alone keeps the message. */
+    private function pushCopy(Envelope $envelope, Delivery $from): string
+    {
+        $payload = new Payload($this->serializer->encode($envelope), record: [$from->queue, $from->job]);
+        try {
+            $from->copy = [$this->queue->name, $this->queue->push($envelope, $payload)];
+        } catch (TransportException $e) {
+            if (!in_array($e->getCode(), [Queue::FULL, Queue::TOO_LARGE, Queue::UNKNOWN], true)) {
+                throw $e;
+            }
+            $from->reason = "Not in the failure transport, because {$e->getMessage()}\n$from->reason";
+        }
+
+        return $from->copy[1] ?? $from->job;
+    }
+
+    /** @param callable(Delivery): int $end settles a delivery that is not retried */
+    private function settle(Envelope $envelope, callable $end): void
+    {
+        $delivery = Delivery::of($envelope);
+        if ($delivery->settled) {
+            return;
+        }
+
+        if ($delivery->id === null) {
+            $this->queue->delete($delivery->job);
+            $this->queue->removeTwin($delivery->payload);
+        } else {
+            $this->deliveries->settled($delivery->id, $delivery->retry ? $this->retry($delivery) : $end($delivery));
+        }
+        [$delivery->settled, $delivery->retry] = [true, null];
+    }
+
+    private function retry(Delivery $d): int
+    {
+        $payload = new Payload($this->serializer->encode($d->retry));
+        $code = pogo_queue_release_as($d->queue, $d->id, $payload->text(), Queue::delayOf($d->retry), $d->reason);
+
+        if ($code === Queue::NOT_YET) {
+            $this->queue->push($d->retry, $payload);
+
+            return pogo_queue_ack($d->queue, $d->id);
+        }
+
+        return $code === Queue::TOO_LARGE
+            ? pogo_queue_fail($d->queue, $d->id, "Not retried, because it has outgrown max_payload_bytes\n$d->reason")
+            : $code;
+    }
+
+    /** The job keeps what a retry in the dashboard needs: which handlers are done, and a count of retries from 0. */
+    private function fail(Delivery $d, Envelope $envelope): int
+    {
+        $reason = $d->reason ?? 'rejected by the application';
+        try {
+            $text = (new Payload($this->serializer->encode($envelope->with(new RedeliveryStamp(0))), $d->copy))->text();
+        } catch (Throwable) { // the handler has put something into its message that cannot be serialized
+            return pogo_queue_fail($d->queue, $d->id, $reason);
+        }
+
+        $code = pogo_queue_fail_as($d->queue, $d->id, $text, $reason);
+
+        return in_array($code, [Queue::NOT_YET, Queue::TOO_LARGE], true)
+            ? pogo_queue_fail($d->queue, $d->id, $reason)
+            : $code;
+    }
+
+    private function failUnread(string $deliveryId, string $reason): void
+    {
+        $this->deliveries->settled($deliveryId, pogo_queue_fail($this->queue->name, $deliveryId, $reason));
+    }
+}

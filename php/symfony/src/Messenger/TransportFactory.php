@@ -1,0 +1,36 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Messenger;
+
+use Pogod\Client;
+use Symfony\Component\Messenger\Transport\Receiver\KeepaliveReceiverInterface;
+use Symfony\Component\Messenger\Transport\Serialization\SerializerInterface;
+use Symfony\Component\Messenger\Transport\TransportFactoryInterface;
+
+/**
+ * Makes the transports `pogod://QUEUE`.
+ *
+ * @internal
+ */
+final class TransportFactory implements TransportFactoryInterface
+{
+    public function __construct(private readonly Client $client, private readonly Deliveries $deliveries)
+    {
+    }
+
+    /** @param array<string, mixed> $options */
+    public function createTransport(string $dsn, array $options, SerializerInterface $serializer): Transport
+    {
+        $class = interface_exists(KeepaliveReceiverInterface::class) ? KeepaliveTransport::class : Transport::class;
+
+        return new $class(new Queue($this->client, new Settings($dsn, $options)), $this->deliveries, $serializer);
+    }
+
+    /** @param array<string, mixed> $options */
+    public function supports(string $dsn, array $options): bool
+    {
+        return str_starts_with($dsn, Settings::SCHEME);
+    }
+}

@@ -1,0 +1,75 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony;
+
+use LogicException;
+use Pogod\Symfony\Messenger\Loop;
+use Symfony\Bundle\FrameworkBundle\Console\Application;
+use Symfony\Component\Console\Input\StringInput;
+use Symfony\Component\Console\Output\ConsoleOutput;
+use Symfony\Component\HttpKernel\KernelInterface;
+use Symfony\Component\Runtime\RunnerInterface;
+use Throwable;
+
+/**
+ * What the script of a [[worker]] returns to Symfony's runtime. It runs messenger:consume itself, for the transports of
+ * the worker's queues. The variable MESSENGER_OPTIONS has further options of that command.
+ */
+final class Worker implements RunnerInterface
+{
+    public function __construct(private readonly KernelInterface $kernel)
+    {
+    }
+
+    public function run(): int
+    {
+        // Packages look at the arguments for the command that runs.
+        $GLOBALS['argv'] = $_SERVER['argv'] = ['bin/console', 'messenger:consume'];
+        $GLOBALS['argc'] = $_SERVER['argc'] = 2;
+
+        try {
+            $queues = isset($_SERVER['POGO_QUEUES']) ? explode(',', $_SERVER['POGO_QUEUES']) : null;
+
+            return $this->boot()->run($queues, $this->consume(...));
+        } catch (Throwable $e) {
+            set_exception_handler(null); // Symfony's would print a web page, and the node would not learn the reason
+
+            throw $e;
+        }
+    }
+
+    private function boot(): Loop
+    {
+        $this->kernel->boot();
+        $container = $this->kernel->getContainer();
+
+        return $container->has(Loop::class) ? $container->get(Loop::class) : throw new LogicException(
+            'A worker needs the package symfony/messenger, and ' . PogodSymfonyBundle::class . ' in config/bundles.php.',
+        );
+    }
+
+    /** @param list<string> $transports */
+    private function consume(array $transports): int
+    {
+        $maxJobs = (int) ($_SERVER['POGO_MAX_JOBS'] ?? 0);
+        $input = new StringInput(implode(' ', [
+            'messenger:consume',
+            ...array_map(escapeshellarg(...), $transports),
+            $maxJobs > 0 ? "--limit=$maxJobs" : '',
+            $_SERVER['MESSENGER_OPTIONS'] ?? '',
+            '--sleep=0 --no-interaction', // the loop sleeps until a job comes
+        ]));
+        if ($input->hasParameterOption(['--keepalive', '--all', '--queues'])) {
+            throw new LogicException('MESSENGER_OPTIONS cannot have --keepalive, --all or --queues: '
+                . 'set visibility_timeout and the queues of the worker in pogod.toml.');
+        }
+
+        $console = new Application($this->kernel);
+        $console->setAutoExit(false);
+        $console->setCatchExceptions(false);
+
+        return $console->run($input, new ConsoleOutput());
+    }
+}

@@ -1,0 +1,35 @@
+<?php
+
+namespace App;
+
+/** What handlers have done, one line each, for the test to read. */
+final class Ledger
+{
+    private const FILE = __DIR__ . '/../var/ledger';
+
+    /** Returns how often the ledger has the line now. */
+    public static function note(string $line): int
+    {
+        file_put_contents(self::FILE, "$line\n", FILE_APPEND | LOCK_EX);
+
+        return count(array_keys(file(self::FILE, FILE_IGNORE_NEW_LINES), $line, true));
+    }
+
+    /** Takes the step for this try; the last one repeats. Once the file var/mended exists, all goes well. */
+    public static function act(string $name, array $steps): void
+    {
+        $step = $steps[self::note("begin $name") - 1] ?? end($steps);
+        $mended = fn () => file_exists(__DIR__ . '/../var/mended');
+
+        while ($step === 'hang' && !$mended()) {
+            usleep(10_000);
+        }
+        match ($mended() ? 'ok' : $step) {
+            'throw' => throw new \RuntimeException("$name went wrong"),
+            'crash' => posix_kill(getmypid(), 9),
+            'exit' => exit(0),
+            'swell' => ini_set('memory_limit', '64M') . str_repeat('x', 1 << 30),
+            'ok' => self::note("done $name"),
+        };
+    }
+}

@@ -1,0 +1,4 @@
+framework:
+    messenger:
+        transports:
+            sync: 'sync://'

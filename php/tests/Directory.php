@@ -1,0 +1,89 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Tests;
+
+use RuntimeException;
+use Symfony\Component\Process\Process;
+
+/** A directory of a test, and the processes that run in it. */
+class Directory
+{
+    /** Where the application and its processes write their logs. */
+    protected const LOGS = '.';
+
+    public string $dir;
+
+    /** @var list<Process> */
+    private array $processes = [];
+
+    public function __construct()
+    {
+        mkdir($this->dir = getenv('SCRATCH') . '/' . uniqid());
+    }
+
+    public function read(string $file): string
+    {
+        return is_file("$this->dir/$file") ? file_get_contents("$this->dir/$file") : '';
+    }
+
+    public function write(string $file, string $content): void
+    {
+        is_dir($parent = dirname("$this->dir/$file")) || mkdir($parent, recursive: true);
+        file_put_contents("$this->dir/$file", $content);
+    }
+
+    public function replace(string $file, string $old, string $new): void
+    {
+        if (!str_contains($this->read($file), $old)) {
+            throw new RuntimeException("$file does not have $old");
+        }
+        $this->write($file, str_replace($old, $new, $this->read($file)));
+    }
+
+    /** Returns what the command has printed, and throws if it fails. */
+    public function run(string $command, array $env = []): string
+    {
+        $process = Process::fromShellCommandline($command, $this->dir, $env + ['COLUMNS' => 150], timeout: 120);
+
+        return $process->mustRun()->getOutput();
+    }
+
+    /** The process ends with close(), or with this one. */
+    public function start(string $command, array $env = []): Process
+    {
+        $line = "exec setpriv --pdeathsig KILL $command >>" . static::LOGS . '/processes.log 2>&1';
+        $process = Process::fromShellCommandline($line, $this->dir, $env, timeout: null);
+        $process->start();
+
+        return $this->processes[] = $process;
+    }
+
+    /** Waits until the condition gives something, and returns that. */
+    public function await(string $what, callable $condition): mixed
+    {
+        for ($deadline = time() + 180; time() < $deadline; usleep(20_000)) {
+            if ($result = $condition()) {
+                return $result;
+            }
+        }
+
+        throw new RuntimeException("Waited in vain until $what.\n" . $this->run('tail -n 40 ' . static::LOGS . '/*'));
+    }
+
+    public function close(): void
+    {
+        foreach (array_reverse($this->processes) as $process) {
+            $process->stop(0);
+        }
+    }
+
+    public function copy(): static
+    {
+        $copy = new static();
+        $copy->run('cp -a ' . escapeshellarg("$this->dir/.") . ' .');
+
+        return $copy;
+    }
+}
