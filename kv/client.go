@@ -145,6 +145,9 @@ func (l Life) outlives(age time.Duration) bool { return l.Expires == 0 || l.Expi
 // read is a linearizable read: f sees everything that any node has answered before. f may be called twice.
 //
 // An entry of the log proves that, and brings the time. A single node needs one only if the time may matter.
+//
+// Raft's VerifyLeader would save the sync, but accepts answers to heartbeats that were sent before it was called. A
+// single node is never behind, and the time matters there when an expiry may be near, or its last entry is old.
 func (c *Client) read(ctx context.Context, f func(v View) (Life, error)) error {
 	var life Life
 	look := func(v View) (err error) {

@@ -64,6 +64,9 @@ func (g *Group) SendState(node string, w io.Writer) error {
 // rebuild replaces this node's unusable data file with that of another member. The log is intact,
 // so the node keeps its id and its votes. It must fetch the file itself: raft is not running yet,
 // and the leader would never send a file to a node that has the entries.
+//
+// It takes a file that ends after the node's log, or at an entry that the log shares. It cannot wait for a newer
+// one, because no file advances without a quorum.
 func (g *Group) rebuild(ctx context.Context, reason error) error {
 	g.cfg.Log.Error("this node does not serve until it has fetched the data file of another node", "reason", reason)
 	if g.cfg.Rebuilding != nil {

@@ -41,6 +41,8 @@ const (
 // proceed sees the result before anything changes, and can stop it with an error. copied reports the progress. A crash
 // leaves the old state, the new one, or a directory with which no node starts until Recover runs again. It fails with
 // ErrNotRecoverable.
+//
+// It does not use raft's RecoverCluster, which ignores errors of entries and cannot handle a partly lost log.
 func Recover(
 	dir *datadir.Dir, c clock.Clock, proceed func(Recovery) error, copied func(done, total int64),
 ) (r Recovery, err error) {

@@ -14,6 +14,8 @@ const compactBatch = 16 << 20
 // Compact copies the data file at from, which nobody may have open, to a new file at to, without
 // the free pages. It syncs the new file, and fully verifies both. It fails with ErrCorrupt; the
 // caller must then remove the file at to.
+//
+// The old file is verified first, because bbolt would copy any damage that leaves the tree readable.
 func Compact(from, to string) error {
 	if err := VerifyFile(from); err != nil {
 		return err

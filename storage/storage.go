@@ -50,6 +50,10 @@ type Store struct {
 }
 
 // Open opens the file at path, or makes it with mode 0600.
+//
+// Leaving out the list of free pages (NoFreelistSync) would cost more than writing it. Verify would miss a damaged
+// pointer to an older version of a page, and old jobs would come back. A start after a crash would also read every
+// page in use, which took 20 s instead of 0.4 for 256 MiB of values.
 func Open(path string) (*Store, error) {
 	s := &Store{}
 	err := Guard(func() (err error) {

@@ -29,6 +29,9 @@ func (l *Leader) hear(session uint64) {
 // expireSessions ends the sessions of other nodes that were silent for their time to live, and returns when to check
 // again. Only time within this leadership counts, on the monotonic clock. A batch that arrives just now is before or
 // after the EndSession in the log, and that order decides.
+//
+// The leader starts counting again if it stalls itself. Credits are no sign of life, because they prove nothing
+// about the log.
 func (l *Leader) expireSessions() time.Duration {
 	ttl := l.cfg.SessionTTL
 	if ttl == 0 || !l.Leading() {
@@ -86,6 +89,9 @@ const openedWithin = 2 * time.Second
 // inherited returns the time up to which leases come from earlier leaders. It returns 0 once this leader can know
 // whether their nodes are alive. A job is not blamed when such a lease ends, because the machine may have been off for
 // an hour. mu is held.
+//
+// The leader's first Ticks carry that time. Without it, an outage would fail every job that was in its last
+// attempt.
 func (l *Leader) inherited() int64 {
 	if l.cfg.Clock.Mono()-l.stamps.begunAt > l.cfg.SessionTTL+openedWithin {
 		return 0

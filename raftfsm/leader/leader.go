@@ -174,6 +174,10 @@ func (l *Leader) signal() { wake.Signal(l.wake) }
 // Submit implements proposer.Submitter. An error that wraps proposer.ErrNotSent, proposer.ErrNoSpace
 // or proposer.ErrBatchRefused means that the batch is in no log. The caller must call the returned
 // function exactly once.
+//
+// Below the minimum of free space, the leader refuses batches with pushes before they use space in any log. It
+// accepts one that may already be in a log, or that session could not continue. Only the leader's disk counts, so
+// one full follower does not stop the cluster.
 func (l *Leader) Submit(batch []byte, pushes []proposer.QueueCount) func() (*raftfsm.Outcome, error) {
 	session, err := l.check(batch)
 	if err == nil && len(pushes) > 0 && l.cfg.CheckSpace != nil {

@@ -22,6 +22,9 @@ const (
 //
 // An applied batch confirms the session as of the moment it was sent; the leader counts from a later moment. Times come
 // from clock.Boot, which keeps running while the machine is suspended.
+//
+// The leader counts from when it received the batch, so the node gives up first. After a stall of its own the node
+// waits an extra half TTL, because all nodes may have been paused together.
 type standing struct {
 	clock clock.Clock
 	ttl   time.Duration // 0: nobody ends the session

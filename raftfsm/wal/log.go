@@ -1,7 +1,20 @@
 // Package wal is raft's log on disk, with the node's term and vote. It adds to raft-wal what that lacks: checksums, an
 // identity, a record of where the log ended, and no write after a failure.
 //
-// ../DESIGN.md lists the workarounds.
+// Check these workarounds for raft-wal v0.4.1 when you upgrade it:
+//
+//   - It checks sums only when it opens the last segment, and has none for term and vote. entrysum.go and stable.go
+//     add their own.
+//   - It mistakes a damaged end for an interrupted write. So a clean stop records the end.
+//   - It panics on some damage. So wal-meta.db is verified first, and panics are caught.
+//   - It writes an entry of 64 MiB that it cannot read. See MaxEntry.
+//   - After a kill between two segments, it refuses every append. See rotation.go.
+//   - It only logs a failure to begin a segment. See logfiles.go.
+//   - A cut may close a segment under a read. The read is then repeated.
+//   - An empty log accepts any index. See Log.follows.
+//   - Its Close leaves the meta database locked. The log closes that itself.
+//
+// Do not go back to v0.4.0, which cannot reopen a truncated log.
 package wal
 
 import (

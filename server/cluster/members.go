@@ -357,6 +357,9 @@ func (c *Cluster) replaced(node string) bool {
 }
 
 // promote gives a vote to members that are up and have caught up, while this node leads.
+//
+// A member has caught up if it is at most 1,000 entries behind. The leader's log must still have those entries, or
+// the member needs the data file first.
 func (c *Cluster) promote() {
 	for c.ctx.Err() == nil {
 		c.checkMembers()

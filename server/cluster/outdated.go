@@ -22,6 +22,10 @@ var errOutdated = errors.New("the data directory of this node is an old copy")
 
 // reopen takes a new number whenever a peer has accepted the present one, at most once in reopenEvery. It takes the
 // first at once: a copy made before this start would begin with the same number as this start.
+//
+// Each rise is on disk before a peer hears it, so no crash makes a sound directory look old. A new address spreads
+// with the first rise after a start. Sessions need a new number at every start, also without a peer, so node.json
+// counts them apart from the announced one.
 func (c *Cluster) reopen() {
 	for wake.Wait(c.ctx, c.table.accepted) && c.ctx.Err() == nil && !c.table.isOutdated() {
 		if number, err := c.cfg.Dir.AnnounceNext(); err != nil {

@@ -43,6 +43,9 @@ func Unanswered(err error) bool {
 
 // peerConn is one connection between two nodes, dialed or accepted. Both sides may ask, and
 // both answer; nodes ask on the connections that they have dialed, except in Overtake.
+//
+// Both sides ping, because a side that only answered would go silent while it reads a large batch. Any byte counts
+// as a sign of life, so a slow connection is not mistaken for a dead one.
 type peerConn struct {
 	features func() *command.Features // of the cluster
 

@@ -17,6 +17,8 @@ import (
 
 // peerTable holds the address that each node last gave for itself. Nodes send each other the whole table whenever it
 // changes, so all tables become equal.
+//
+// They also send it when they connect. So two nodes that move at the same time find each other through any third.
 type peerTable struct {
 	self     string
 	changed  chan struct{} // holds one signal: something was learned

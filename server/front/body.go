@@ -26,6 +26,9 @@ type body struct {
 }
 
 // receive reads the body of r. It fails with the client's read error, errTooLarge, errShare or errFull.
+//
+// Space is taken only by bytes that have come. If an announced length reserved it, a client behind an unlisted
+// proxy could block the uploads of all others for free.
 func (s *store) receive(w http.ResponseWriter, r *http.Request) (b *body, err error) {
 	b = &body{store: s}
 	if r.ContentLength == 0 || r.Body == http.NoBody {

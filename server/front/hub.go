@@ -32,6 +32,9 @@ const (
 )
 
 // hub passes requests on to the node's WebSocket hub.
+//
+// A call never hands over its connection, on which a proxy may ask for a page next, or with HTTP/2 at the same
+// time.
 type hub struct {
 	spec *link.HubSpec   // nil: the application gets all requests
 	life context.Context // its end closes the sockets that are kept

@@ -18,6 +18,9 @@ const (
 )
 
 // pace cuts a client off that moves bytes too slowly.
+//
+// A client may go two minutes without progress, and every 100 bytes give it one second back. The kernel is told to
+// buffer little (TCP_NOTSENT_LOWAT). With its usual megabytes, a client at 1 KB/s would seem to hang for an hour.
 type pace struct {
 	cut  func()
 	most time.Duration // the upper limit of left

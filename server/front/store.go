@@ -21,6 +21,8 @@ const (
 )
 
 // maxEncoders is how many answers may be compressed while their clients read them. Each takes about a megabyte.
+//
+// A short, complete answer is compressed in one go, and keeps no encoder.
 const maxEncoders = 256
 
 // store holds request bodies and unsent answers. Each gets some memory first, and then an unnamed

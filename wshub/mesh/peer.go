@@ -29,6 +29,10 @@ const (
 // When the connection is full, a channel does not queue its updates. It notes in owed that it owes the peer its whole
 // state, and the writer fetches that later (channel.catchUp). This works in both directions: a home owes a snapshot
 // to a follower that is behind, and a follower owes a sayFollow to its home.
+//
+// An event that was given up must not arrive behind newer ones of its publisher. So a closed connection drops what
+// the kernel has not sent. A node that was paused reads nothing that has waited for it, and numbers nothing that it
+// had read or held before.
 type peer struct {
 	mesh    *Mesh
 	node    string

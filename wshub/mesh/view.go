@@ -10,6 +10,10 @@ import (
 )
 
 // Which node is the home of a channel, and how homes move: see "Who is the home" in DESIGN.md.
+//
+// A node that was cut off is still the home of its channels when it comes back. Publishers switch back to it, and
+// mark their events as rerouted. It holds these as a new home does, because earlier ones may still be on the way to
+// the node that replaced it.
 
 // These count rounds of pings: see roundEvery.
 const (
