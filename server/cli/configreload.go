@@ -37,7 +37,17 @@ a file that names it loads.
 
 A change of queues or schedules is refused without a majority. If the majority is lost
 just as the change is sent, the new hosts take over, a note says so, and the node completes
-the change later. It never undoes later reloads for that: in doubt it reports what differs.`,
+the change later. It never undoes later reloads for that: in doubt it reports what differs.
+
+A node runs one reload at a time. If another waits, hosts that are not ready after 3
+seconds are given up, so they do not delay a roll-back. Tasks that wait for a removed
+pool fail. A node that started without a file reads none.
+
+If two nodes change the same queue, each sets only the values that changed in its file.
+For the same value, the later reload wins. A schedule changes as a whole. A queue that
+was added to one file stays when a node without it reloads. One that was removed from
+one file is not brought back by files that still have it. After a join or a restore, the
+file only adds the queues and queue tables that the cluster lacks.`,
 		Example: `  pogod config check && pogod config reload
   pogod config reload --config /etc/pogod/pogod.toml
   pogod config reload --json | jq -e '.restart == []'`,

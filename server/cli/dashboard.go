@@ -35,7 +35,10 @@ loopback nobody needs to sign in, and the link is the plain address.
 
 On the node's machine the command needs no token. The link has the role "operate", or
 "read" if --role or your token says so. Behind a proxy or a tunnel, --url gives the
-address by which the browser reaches [admin] listen.`,
+address by which the browser reaches [admin] listen.
+
+A proxy may serve the dashboard under a prefix, which it strips; the address must end in
+"/". Without TLS the proxy must keep Host.`,
 		Example: `  pogod dashboard
   pogod dashboard --role read
   pogod dashboard --url https://ops.example.com/pogod/

@@ -25,7 +25,15 @@ func (p *program) history() *cobra.Command {
 		Long: `history plots how many jobs were pushed, done, failed and released, how many waited,
 and how long they waited and ran. It covers the whole cluster, without the runs of
 schedules. A dot means that the node has no record of that time. Only the 200 busiest
-queues and names have a history of their own.`,
+queues and names have a history of their own, and the rest count as "other".
+
+Percentiles come from histograms: they are usually within a few percent, and at worst
+off by half. Times above 3.5 hours share a bucket.
+
+Each node records the whole cluster by itself, outside the log, in at most 64 MiB. It
+marks its own starts and reloads. It saves the file "history" in its data directory at a
+stop, and every 1 to 15 minutes, depending on its size. A plot has a hole for what the
+node has missed. The file is not in backups, and a damaged one is replaced.`,
 		Example: `  pogod history
   pogod history --queue mail --range day
   pogod history --name 'App\Jobs\SendMail' --json | jq '.failed | add'`,

@@ -24,7 +24,11 @@ case. If TEXT is an id, it finds that job. Failed jobs come first, then reserved
 delayed and completed ones.
 
 It reads jobs until it has found --limit of them. If you interrupt it, it lists those
-that it has found so far.`,
+that it has found so far.
+
+It does not matter whether JSON has escaped the text, but a search in one field is
+exact. Ids and whole tags are looked up, and anything else is read job by job. The runs
+of a schedule with a queue of its own are found only by id or queue.`,
 		Example: `  pogod queue search ada@example.org
   pogod queue search 1763849472123-57
   pogod queue search 'timed out' --queue mail --state failed

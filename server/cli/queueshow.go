@@ -28,7 +28,19 @@ last ten attempts. A completed job can be shown while it is among the newest max
 
 The counters of --json add up: enqueued = pending + delayed + reserved + acked +
 failed_total + deleted, and failed_total = failed + purged + retried + trimmed. In a queue
-that is older than the last three, they cover only the time since the upgrade.`,
+that is older than the last three, they cover only the time since the upgrade.
+
+An attempt is acked, released or failed if its handler settled it that way. Otherwise
+its outcome is one of these:
+
+- unsettled: it ended without being settled.
+- error: it threw, exited or ran out of memory.
+- timed_out: it ran past its time-out.
+- crashed: it ended its PHP process.
+- interrupted: it lost its node, or its script on the command line. It is not counted.
+- postponed: its handler put it back. It is not counted, and only the last of several is
+  listed.
+- stopped: the job was deleted while it ran.`,
 		Example: `  pogod queue show mail
   pogod queue show mail --json | jq .pending
   pogod queue show mail 1763849472123-57`,

@@ -27,7 +27,11 @@ The configuration is the file named by --config, or pogod.toml in the working di
 if it exists. Without a file, pogod runs as a single node in development mode. It then
 runs the application's queue-worker.php, if there is one, for the queue "default".
 Environment variables such as POGOD_DATA_DIR and POGOD_WEB_LISTEN override the file, and
-flags override both. "pogod config docs" lists the variables.`,
+flags override both. "pogod config docs" lists the variables.
+
+A start fails if an address is in use, or if data_dir belongs to a running node, is not
+writable, or was written by a newer pogod. serve then says why, exits with 1, and
+changes no stored data.`,
 		Example: `  pogod serve
   pogod serve --app ~/shop --data /tmp/shop-data
   pogod serve --config /etc/pogod/pogod.toml`,

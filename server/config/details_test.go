@@ -3,16 +3,32 @@ package config
 // details continues the meaning of some rows of keys.go. The reference shows it; "pogod config docs" has one line
 // for each key, and does not.
 var details = map[string]string{
+	"[node] min_free_bytes": "Pushes are accepted again at 25% above the minimum. In a cluster, the leader first " +
+		"hands over to a node with more space.",
+	"[node] shutdown_timeout": "Running jobs and tasks continue, and can still push. After this time a job's " +
+		"pushes answer code 4 for five seconds, and then it is interrupted. Jobs that were waiting for a process " +
+		"go to another node, or wait for the next start. Background tasks of Laravel's scheduler that outlast " +
+		"this time are killed, and the node waits up to ten seconds more for their mutexes. Requests are " +
+		"answered, and a keep-alive client has one second to send another. Then the port closes. A client that " +
+		"connects while it is closing waits a second, and then reaches the next process or is refused. Calls that " +
+		"the node has taken are answered. Without a leader, it waits up to five seconds.",
+
 	"[php] watch": "Files in vendor, node_modules, storage, var and directories that begin with a dot do not " +
 		"count.",
 	"[php] ini": "A value reaches PHP as it is written, but for three forms of php.ini. On, Yes, True, Off, No " +
 		"and False are booleans. Constants and numbers with & | ^ ~ ! and parentheses give their result. none and " +
 		"null are empty in a setting that this turns off, such as open_basedir. In settings that hold a name, a " +
 		"password or free text, these are text too.",
+	"[php] fork": "If PHP is thread-safe, an extension starts threads, or this is false, each host starts PHP " +
+		"itself and shares neither. Both caches start empty again if a host is killed while it changes APCu, or " +
+		"if opcache needs a reset.",
+	"[php] kill_grace": "The job is free again at most 5 seconds after its time-out, even if the attempt has not " +
+		"ended. That attempt can then no longer settle it.",
 
 	"[web] access_log": "A line has the client's address, method, path with query, status, body size, duration in " +
 		"seconds, user agent and referer. Lines are written once a second, so a crash loses the last second. A " +
-		"file that was moved away is created again within a second.",
+		"file that was moved away is created again within a second. Requests for files are logged too. The status " +
+		"499 means that the client went away.",
 	"[web] tls": "cert also holds the intermediate certificates. If certificate and key do not match, the old " +
 		"pair stays, and the log says so.",
 	"[web] compress": "It applies to text, JSON, XML, SVG, JavaScript, WebAssembly, and fonts and icons without " +
@@ -24,31 +40,86 @@ var details = map[string]string{
 		"there is one.",
 	"[web] accel_redirect": "The longest prefix wins. The answer is 404, and the log says why, if the file is " +
 		"missing, if its path has .. or none of the prefixes, or if a symbolic link below the directory is " +
-		"absolute or leaves it.",
+		"absolute or leaves it. Of the page's answer only Content-Type, Content-Disposition, Cache-Control, " +
+		"Expires and Set-Cookie are kept. Without accel_redirect the header is passed on for a proxy, as " +
+		"X-Sendfile always is.",
+	"[web] root": "Files under root have ETag and Last-Modified, and conditional requests and ranges work. Unlike " +
+		"in nginx, a 304 has no Last-Modified, and a 206 has Accept-Ranges. As in nginx, the segments \".\" and " +
+		"\"..\" and doubled slashes are resolved, and a path above the root gets 400. So do a method in lower case " +
+		"and a repeated header such as Authorization. TRACE and CONNECT get 405.",
+	"[web] trusted_proxies": "X-Forwarded-For sets REMOTE_ADDR and the client in the access log, and REMOTE_PORT " +
+		"is then empty. X-Forwarded-Proto sets HTTPS and REQUEST_SCHEME. X-Forwarded-Host sets HTTP_HOST and " +
+		"SERVER_NAME. X-Forwarded-Port sets SERVER_PORT, and the port in HTTP_HOST. The client is the right-most " +
+		"address in X-Forwarded-For that is not a trusted proxy. In the other headers, the last element counts.",
+	"[web] max_visitor_bytes": "An IPv6 /64 counts as one address, which may also use a quarter of the memory and " +
+		"the open files that all clients share. A body over the limit gets 413. A request gets 429 if its address " +
+		"has used its share, and 503 if all space is used, both with Retry-After: 10.",
+	"[web] listen": "Without TLS, HTTP/2 works only for clients that start with it, as a proxy can.",
 
 	"[queue] failed_to": "A notice that fails makes no further notice. If that queue is full, the notice is " +
-		"dropped and counted in its dropped_full.",
+		"dropped and counted in its dropped_full. In a notice, payload is null if the job's has over 2 MiB.",
 	"[queue] max_idempotency_keys": "Beyond it, a push with a new key answers 0. No key is forgotten early.",
+	"[queue] rate": "Starts are even to within 30 ms: with \"10/s\", no second has more than ten, and 97% of that can " +
+		"be used. With \"100/m burst 20\", twenty may start at once after a rest, so a minute can have 119. A burst is " +
+		"at most the count, and a number alone is per second.",
+	"[queue] auto_create": "There can be 20,000 queues. At that limit, a push that would create a queue answers " +
+		"6, and a configuration that adds one is refused. Existing queues keep working, and one that a schedule " +
+		"or failed_to needs is still created.",
+	"[queue] max_crashes": "No crash is counted if the node itself ended the process, or lost its connection to a " +
+		"worker on the command line. The job is then ready again at once.",
+	"[queue] max_completed": "They do not count toward a full queue.",
+
+	"[[worker]] queues": "A queue counts as served while a worker with processes names it on any node, even a " +
+		"busy or failing one. It also counts as served for 2 minutes after an outside process, such as " +
+		"queue:work, last took or waited for its jobs. A node that has just started waits as long for such " +
+		"processes. No further queue is reported as unserved in the first minute in which a member is " +
+		"unreachable, or while one runs an earlier release. The runs of schedules are not checked.",
+	"[[worker]] work_ahead": "While jobs take under 10 ms, the node reserves those of the next 25 ms, up to 256. " +
+		"What has not started within 50 ms goes back uncounted, so priorities, pausing and deleting are at most " +
+		"that late. Queues with limits are never reserved ahead. While one has jobs waiting, neither are its " +
+		"worker's other queues. Jobs reserved ahead count as running, in the dashboard's times and for clear.",
+	"[[worker]] max_processes": "The number grows when work that may run has waited for 50 ms and no process is " +
+		"free: by four, then at most doubling. Jobs that wait for a limit do not count, and each node decides " +
+		"alone. It does not grow if under a tenth of the memory of the machine or its cgroup would stay free, or " +
+		"while new processes fail to start. Workers also yield to pages that wait for a processor. pogod php " +
+		"status says which. It shrinks to the most that was needed within [php] idle_timeout, and a quarter more. " +
+		"Only idle processes go, and one that gets work at that moment finishes it. A script that takes its jobs " +
+		"only with pogo_queue_reserve stays at processes. Pools and [web] grow and shrink in the same way.",
 
 	"[[schedule]] cron": "Letter case does not matter, nor does a space after a comma. Sunday is 0 or 7. You can " +
 		"also write @hourly, @daily, @weekly, @monthly, @yearly and @every 15m. The forms of Quartz and AWS, " +
-		"known by ? or a year, are refused with a message that shows what to write.",
-	"[[schedule]] at":       "With Z or an offset it is that instant, in any timezone.",
-	"[[schedule]] timezone": "It is a name, or an offset of whole hours such as +02:00.",
-	"[[schedule]] exclude":  "They are days in the schedule's zone, and a range includes both ends.",
-	"[[schedule]] jitter":   "The slot itself does not change.",
+		"known by ? or a year, are refused with a message that shows what to write. L is the last day of the " +
+		"month, and L-3 three days before it. 15W is the weekday nearest to the 15th, and LW the last weekday. " +
+		"FRI#3 is the third Friday, and FRI#L the last. H is a fixed number, computed from the schedule's name.",
+	"[[schedule]] at": "With Z or an offset it is that instant, in any timezone.",
+	"[[schedule]] timezone": "It is a name, or an offset of whole hours such as +02:00. pogod has the zones built " +
+		"in, and prefers the machine's tzdata. A schedule does not fire while the leader lacks its zone. pogod " +
+		"doctor reports that on any node. Install the zone, and it continues within about 10 seconds.",
+	"[[schedule]] exclude": "They are days in the schedule's zone, and a range includes both ends.",
+	"[[schedule]] jitter":  "The slot itself does not change.",
 	"[[schedule]] worker": "What it has started is killed when its run is cut off, except processes with " +
 		"POGO_CLEANUP=1 in their environment, which can wait for the others and release their locks. A node that " +
 		"stops waits for those up to ten seconds after shutdown_timeout.",
 	"[[schedule]] processes": "With 0 the node takes no runs.",
 	"[[schedule]] at_most_once": "It also works for pushed jobs, and overrides their queue's max_attempts and " +
-		"max_crashes. It has no effect below feature level 2.",
+		"max_crashes. It has no effect below feature level 2. Nobody knows how far a lost node had come, so its " +
+		"run fails even if it was about to begin or had just ended.",
 	"[[schedule]] unique_key": "With overlap = replace, the new job takes the key from the one that it replaces. " +
 		"overlap = queue cannot have a key. A key that another job holds refuses pogod cron run, and ends a " +
 		"backfill.",
+	"[[schedule]] command": "At its time-out, the command's process group gets SIGTERM, and SIGKILL within two " +
+		"seconds. The group is also killed when its node dies. Programs that leave it, as timeout and setsid do, " +
+		"are never stopped. Nor are the background processes of a command that ends by itself, so redirect their " +
+		"output.",
+	"[[schedule]] overlap": "Runs from pogod cron run, a back-fill or catch_up = \"all\" wait for their turn, but " +
+		"pushed jobs do not.",
+	"[[schedule]] catch_up_window": "A job that a full queue or disk refuses is tried again within this time. " +
+		"After that, its slot is missed.",
 
 	"[notices] webhook_url": "Notices wait in the queue pogod-notices. The leader's settings decide, so give all " +
-		"nodes the same.",
+		"nodes the same. The JSON has id, kind, subject, state (open or over), since, link, and a text that Slack " +
+		"and Mattermost show. Beyond five of a kind, one notice with an empty subject stands for the rest. Up to " +
+		"200 notices wait, for three days.",
 	"[notices] secret": "The header Pogod-Signature is sha256= and the HMAC-SHA256 of the body, in hexadecimal.",
 
 	"[websocket] listen": "pogod ws uses it, and GET /up there answers 200.",
@@ -66,15 +137,29 @@ var details = map[string]string{
 	"[websocket] history": "A channel that has had no subscriber for so long keeps nothing. Only a limited number " +
 		"of channels without subscribers is kept. Unauthenticated clients can use that up for public channels, " +
 		"but not for private ones.",
+	"[websocket] on_web": "With [web] tls, the HTTP process relays each socket with two more file descriptors, " +
+		"and the socket is lost if that process is killed. After a change of [web], the old process stays until " +
+		"its last socket closes. The HTTP process keeps a quarter of its descriptors for pages, and answers 503 " +
+		"to sockets beyond that.",
+	"[websocket] max_http_event_bytes": "A body that is over 16 MiB too large may end in a reset connection " +
+		"instead of the answer 413.",
 
-	"[[websocket.app]] secret": "secret_file = \"PATH\" reads it from a file instead.",
+	"[[websocket.app]] secret": "secret_file = \"PATH\" reads it from a file instead. That file may have 64 KiB, " +
+		"and must not be readable or writable by every user. Spaces and blank lines around the secret do not " +
+		"count. With systemd's LoadCredential=, the path is \"${CREDENTIALS_DIRECTORY}/NAME\".",
 	"[[websocket.app]] max_members": "A channel can exceed it when users join on several nodes at once, or on a " +
 		"node where it has no subscriber yet.",
 	"[[websocket.app]] webhook_url": "Give it to all nodes: one without it reports nothing for the channels whose " +
-		"home it is. The queue's max_payload_bytes is at least 1 MiB.",
+		"home it is. The queue's max_payload_bytes is at least 1 MiB. A node that dies loses what has not become " +
+		"a job: the last 100 ms, and what waited for a full queue or a leader. A node that is cut off reports its " +
+		"members and channels only when it is back. When all nodes stop, none reports that the last members have " +
+		"left.",
 	"[[websocket.app]] webhook_events": "channel_vacated and member_removed wait three seconds, and nothing is " +
 		"reported if the user is back by then. cache_miss is reported once (at feature level 1, by each node), " +
 		"and again if the channel is still empty ten seconds later. subscription_count never reports 0.",
+	"[[websocket.app]] max_client_events": "Beyond it, the client gets pusher:error 4301.",
+
+	"[admin] tls": "An unusable or expired certificate does not replace a valid one while the node runs.",
 
 	"[cluster] advertise": "Set it if listen is a wildcard such as 0.0.0.0. Nodes keep each other's addresses in " +
 		"cluster/peers.json in data_dir.",
