@@ -1,0 +1,122 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Tests;
+
+use Pogod\Symfony\Tests\Support\Project;
+use Pogod\Symfony\Tests\Support\TestCase;
+
+/** Handlers that do not return, and how a worker ends. */
+final class WorkerTest extends TestCase
+{
+    private const HASTY = '[new Symfony\Component\Messenger\Stamp\TransportNamesStamp("hasty")]';
+
+    public function testUnfinishedMessagesGoToTheFailureTransport(): void
+    {
+        $this->serve(2);
+        $this->project->evaluate('foreach (["crash", "exit", "swell"] as $s) $bus->dispatch(new App\Task($s, [$s]));
+            $bus->dispatch(new App\Task("hang", ["hang"]), ' . self::HASTY . ');');
+
+        $this->awaitJobs(4, 'ready', 'failed');
+        $shown = $this->console('messenger:failed:show');
+        foreach (['PHP ended by SIGKILL', 'the script ended', 'Allowed memory size', 'timed out after 1s'] as $why) {
+            $this->assertStringContainsString($why, $shown);
+        }
+        $this->assertCount(3, $this->project->ledger('begin crash'));
+        $this->assertStringNotContainsString('<html', $this->project->read('var/log/processes.log'));
+    }
+
+    public function testCommandGivesUpAMessageThatKillsIt(): void
+    {
+        $this->serve(0);
+        $this->project->evaluate('$bus->dispatch(new App\Task("a", ["crash"]));');
+        $this->server->run('for i in 1 2 3 4; do pogod php bin/console messenger:consume async --limit=1; done');
+
+        $this->assertCount(3, $this->project->ledger('begin'));
+        $this->assertCount(1, $this->jobs('ready', 'failed'));
+    }
+
+    public function testCrashOfABatchFailsOnlyItsCause(): void
+    {
+        $this->serve();
+        $this->project->evaluate('pogo_queue_pause("default");
+            foreach (range(1, 25) as $i) $bus->dispatch(new App\Row("$i", [$i === 13 ? "crash" : "ok"]));
+            pogo_queue_resume("default");');
+
+        $this->awaitJobs(24, 'completed');
+        $this->assertStringContainsString('"13"', json_decode($this->awaitJobs(1, 'failed')[0]['payload'])->php);
+        $this->assertContains('batch of 10', $this->project->ledger());
+    }
+
+    public function testStuckBatchCostsItsProcess(): void
+    {
+        $this->serve(1, ["[queue]\n" => "[php]\nkill_grace = '1s'\n[queue]\n"]);
+        $this->project->evaluate('$bus->dispatch(new App\Row("a", ["hang", "ok"]), ' . self::HASTY . ');');
+
+        $this->assertSame('timed_out', $this->awaitJobs(1, 'completed', 'hasty')[0]['history'][0]['outcome']);
+    }
+
+    public function testStopFinishesTheMessageAndTheBatch(): void
+    {
+        $this->serve();
+        $this->project->evaluate('pogo_queue_pause("default");
+            array_map($bus->dispatch(...), [new App\Row("a"), new App\Task("b", ["hang"]), new App\Task("c")]);
+            pogo_queue_resume("default");');
+        $this->project->await('b runs', fn () => $this->project->ledger('begin b'));
+
+        $this->server->process->signal(15);
+        $this->project->await('it drains', fn () => !json_decode(pogo_queue_status())->ready);
+        $this->project->write('var/mended', '');
+        $this->assertSame(0, $this->server->process->wait());
+
+        $this->server->start()->connect();
+        $this->assertSame([1, 1, 1], array_column($this->awaitJobs(3, 'completed'), 'attempts'));
+    }
+
+    public function testStopWorkersBringsNewCode(): void
+    {
+        $this->serve(1, ['queues =' => "max_jobs = 2\nqueues ="]);
+        $this->project->evaluate('foreach (range(1, 5) as $i) $bus->dispatch(new App\Row("$i"));
+            $bus->dispatch(new App\Task("old"));');
+        $this->assertSame([1], array_unique(array_column($this->awaitJobs(6, 'completed'), 'attempts')));
+
+        $this->project->replace('src/Ledger.php', '"done ', '"finished ');
+        $this->console('messenger:stop-workers');
+        $this->project->await('the new code runs', function () {
+            $this->project->evaluate('$bus->dispatch(new App\Task("new"));');
+
+            return $this->project->ledger('finished new');
+        });
+    }
+
+    public function testKeepaliveOutlastsTheTimeout(): void
+    {
+        if (!Project::hasSymfony7()) {
+            $this->markTestSkipped('Symfony 6.4 has no keepalive.');
+        }
+        $this->serve(0);
+        $this->project->evaluate('$bus->dispatch(new App\Task("a", ["hang"]), ' . self::HASTY . ');');
+        $this->project->start('pogod php bin/console messenger:consume hasty --keepalive=1');
+        $this->project->await('a runs', fn () => $this->project->ledger('begin a'));
+
+        // A later job with a longer time-out is the clock.
+        pogo_queue_push_with('clock', '', ['timeout' => 2, 'max_attempts' => 1]);
+        pogo_queue_reserve(['clock'], 60);
+        $this->awaitJobs(1, 'failed', 'clock');
+
+        $this->project->write('var/mended', '');
+        $this->assertSame(1, $this->awaitJobs(1, 'completed', 'hasty')[0]['attempts']);
+    }
+
+    public function testQueueWithoutTransportIsNamed(): void
+    {
+        $this->project = Project::installed();
+        $this->project->replace('pogod.toml', '"hasty"', '"mail"');
+        (new \Pogod\Tests\Server($this->project))->startWithoutWaiting();
+
+        $log = fn () => $this->project->read('var/log/processes.log');
+        $this->project->await('it is said', fn () => str_contains($log(), 'has the DSN pogod://mail. Add one'));
+        $this->assertStringNotContainsString('<html', $log());
+    }
+}
