@@ -101,3 +101,17 @@ func TestWorkerDoesNotAckWhatItTriedToPostpone(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 }
+
+func TestArgumentsOfSettlingWithAPayload(t *testing.T) {
+	got := run(t, php(t, filepath.Join(t.TempDir(), "none"), "-r", `
+		$try = function ($f) { try { echo $f(), "\n"; } catch (ValueError $e) { echo $e->getMessage(), "\n"; } };
+		$try(fn () => pogo_queue_release_as('q', 'd', 'p', NAN));
+		$try(fn () => pogo_queue_fail_as('q', 'd', ''));
+		echo pogo_queue_release_as('q', 'd', 'p', reason: 'r'), pogo_queue_fail_as('q', '', 'p');`))
+
+	want := "pogo_queue_release_as(): Argument #4 ($seconds) must be between 0 and 315360000 seconds (ten years)\n" +
+		"pogo_queue_fail_as(): Argument #3 ($payload) must not be empty\n25"
+	if got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}

@@ -67,3 +67,23 @@ func TestANodeThatLagsCatchesUpForOwnTimes(t *testing.T) {
 		}
 	}
 }
+
+func TestANewPayloadIsCheckedBeforeItIsProposed(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		level   uint64
+		payload []byte
+		want    error
+	}{
+		{1, []byte("x"), command.ErrHeldBack},
+		{2, []byte{0xff}, queue.ErrPayloadNotUTF8},
+		{2, make([]byte, command.MaxPayload+1), queue.ErrPayloadTooLarge},
+	} {
+		c := queue.NewClient(nil, &laggard{})
+		c.Features = func() *command.Features { return command.At(tc.level) }
+		how := queue.Settlement{Op: command.Release, Queue: "q", Delivery: "1-1:2"}
+		if err := c.SettleAs(t.Context(), how, tc.payload); !errors.Is(err, tc.want) {
+			t.Errorf("%v, want %v", err, tc.want)
+		}
+	}
+}

@@ -352,6 +352,7 @@ func (m *model) drop(j *modelJob) {
 }
 
 func (m *model) settle(j *modelJob, c *command.Command) {
+	j.payload = cmp.Or(string(c.Payload), j.payload)
 	switch c.Op {
 	case command.Touch:
 		j.deadline = max(j.deadline, m.now+cmp.Or(int64(c.Delay), j.limits().timeout)+5000)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/queue"
 	"pogod/internal/tagged"
 )
 
@@ -237,6 +238,18 @@ func (m *model) note(j *modelJob, outcome, reason string) {
 	if j.history = append(j.history, a); len(j.history) > 10 {
 		j.history = j.history[1:]
 	}
+}
+
+func (j *modelJob) unfinished() (u queue.Unfinished) {
+	for _, a := range j.history {
+		switch {
+		case a.outcome == "released" || a.outcome == "postponed":
+			u = queue.Unfinished{}
+		case a.outcome != "interrupted" || a.reason == queue.ReasonAbandoned:
+			u = queue.Unfinished{Attempts: u.Attempts + 1, Reason: cmp.Or(a.reason, a.outcome)}
+		}
+	}
+	return u
 }
 
 // stops ends a job if it was asked to.

@@ -214,7 +214,8 @@ func (p *pair) settle(t *rapid.T) {
 		c.Delay = rapid.SampledFrom([]uint64{0, 0, 30, 3000}).Draw(t, "delay")
 	}
 	if c.Op != command.Ack {
-		c.Reason = rapid.SampledFrom([]string{"", "boom", "it threw"}).Draw(t, "reason")
+		c.Reason = rapid.SampledFrom([]string{"", "boom", "it threw", queue.ReasonAbandoned}).Draw(t, "reason")
+		c.Payload = []byte(rapid.SampledFrom([]string{"", "", "", "n", "a longer one"}).Draw(t, "new payload"))
 	}
 	c.Output = rapid.SampledFrom([]string{"", "half way", "é\n"}).Draw(t, "output")
 	p.apply(c)
@@ -534,7 +535,7 @@ func (p *pair) compareReserved(session uint64) {
 			Attempts: j.attempts, ReservedAt: j.reservedAt, Timeout: timeout,
 			Crashes: j.crashes, MaxCrashes: j.limits().crashes, Stopping: j.stopping,
 			Name: j.options.Name, Group: j.options.Group, Retried: j.first != j.id,
-			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts,
+			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts, Unfinished: j.unfinished(),
 		}
 		if string(d.Payload) != j.payload {
 			p.Fatalf("delivery %s has payload %q, want %q", d.ID(), d.Payload, j.payload)

@@ -80,6 +80,8 @@ func (b *bench) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return b.runners.Wait(c, f.String(), time.Duration(f.Int())*time.Millisecond, f.Int() != 0, 0)
 	case link.Accept:
 		return b.runners.Accept(c, uint64(f.Int()))
+	case link.Keep:
+		return b.runners.Keep(c, uint64(f.Int()))
 	case link.Reserve:
 		return b.runners.Reserve(c, strings.Split(f.String(), "\n"), time.Duration(f.Int())*time.Millisecond, 0)
 	case link.ReserveMany:

@@ -101,6 +101,8 @@ var described = []Command{
 	{Op: PushMany, Origin: Origin{Kind: FromPage, Name: "GET /"}.Encode(), Each: each(Own{Name: "a"}, Own{})},
 	{Op: Pause, Delay: 5000, Key: "tenant:7"},
 	{Op: Resume, Key: "tenant:7"},
+	{Op: Release, Payload: []byte("new")},
+	{Op: Fail, Payload: []byte("new")},
 }
 
 var allOptions = Options{

@@ -18,11 +18,11 @@ final class ClusterTest extends TestCase
         usort($nodes, fn (Server $a, Server $b) => $leads["$b->host:8083"] <=> $leads["$a->host:8083"]);
         $nodes[0]->run('pogod queue pause default && pogod queue pause hasty');
 
-        $hopeless = $this->project->evaluate('
+        $hopeless = $this->project->evaluate('use Symfony\Component\Messenger\Stamp\TransportNamesStamp;
             $kinds = [["ok"], ["throw", "ok"], ["ok"], ["throw"], ["ok"], ["crash", "ok"], ["crash"]];
             for ($i = 0; $i < ' . self::MESSAGES . '; $i++) {
                 $steps = [2 => ["hang"], 4 => ["hang", "ok"]][$i % 63] ?? $kinds[$i % 7];
-                $to = new Symfony\Component\Messenger\Stamp\TransportNamesStamp($steps[0] === "hang" ? "hasty" : "async");
+                $to = new TransportNamesStamp($steps[0] === "hang" ? "hasty" : "async");
                 $bus->dispatch($i % 7 < 2 ? new App\Row("m$i", $steps) : new App\Task("m$i", $steps), [$to]);
                 end($steps) === "ok" || $hopeless[] = "m$i";
             }
@@ -33,7 +33,7 @@ final class ClusterTest extends TestCase
         $this->project->await('work is under way', fn () => count($this->project->ledger('begin')) > 40);
         $nodes[0]->kill();
         $this->server = $nodes[1]->connect();
-        $this->project->await('nothing waits or runs', fn () => $this->isDrained('default') && $this->isDrained('hasty'));
+        $this->project->await('all have ended', fn () => $this->isDrained('default') && $this->isDrained('hasty'));
 
         $failed = $this->project->evaluate(
             'return array_map(fn ($e) => $e->getMessage()->name, [...$transports->get("failed")->all()]);',
