@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Dashboard;
 
 use Closure;
 use Illuminate\Http\Request;
+use Pogod\Dashboard\Guard;
 use Symfony\Component\HttpFoundation\Response;
 
 /**
@@ -21,15 +22,11 @@ final class Authorize
     /** Leaves the Visitor in the request's attributes. */
     public function handle(Request $request, Closure $next): Response
     {
+        Relay::loadShared();
         $visitor = Visitor::admit($request);
         $request->attributes->set(Visitor::class, $visitor);
 
-        if (self::isScriptOfAnotherSite($request)) {
-            Problem::raise(403, 'Pages of other sites may not use the dashboard.');
-        }
-        if ($request->getRealMethod() !== $request->getMethod()) {
-            Problem::raise(400, 'The dashboard takes no _method and no X-HTTP-Method-Override.');
-        }
+        Problem::unlessRefused(self::guard($request)->checkRequest(...));
         if (!$request->isMethodSafe()) {
             self::checkChange($request, $visitor);
         }
@@ -37,19 +34,11 @@ final class Authorize
         return $next($request);
     }
 
-    /** The application's CORS settings may let such a script read the answer. Ports often differ behind a proxy. */
-    private static function isScriptOfAnotherSite(Request $request): bool
+    public static function guard(Request $request): Guard
     {
-        if (!$request->headers->has('Origin')) {
-            return false;
-        }
-        if ($request->headers->has('Sec-Fetch-Site')) {
-            return $request->headers->get('Sec-Fetch-Site') !== 'same-origin';
-        }
+        $named = [parse_url((string) config('app.url'), PHP_URL_HOST), config('services.pogod.dashboard.domain')];
 
-        $own = [$request->getHost(), parse_url((string) config('app.url'), PHP_URL_HOST)];
-
-        return !in_array((string) parse_url($request->headers->get('Origin'), PHP_URL_HOST), $own, true);
+        return new Guard($request, array_values(array_filter($named)));
     }
 
     private static function checkChange(Request $request, Visitor $visitor): void
@@ -62,9 +51,6 @@ final class Authorize
             Problem::raise(403, "Changes need a session. Add 'web' to services.pogod.dashboard.middleware.");
         }
 
-        $token = (string) $request->session()->token();
-        if ($token === '' || !hash_equals($token, (string) $request->headers->get('X-CSRF-TOKEN'))) {
-            Problem::raise(419, self::EXPIRED);
-        }
+        Problem::unlessRefused(fn () => self::guard($request)->checkToken((string) $request->session()->token()));
     }
 }

@@ -5,47 +5,26 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Dashboard;
 
 use Illuminate\Http\Request;
-use Illuminate\Support\Str;
+use Pogod\Dashboard\Relay as Shared;
 use Symfony\Component\HttpFoundation\Response;
 
 /**
- * Answers the dashboard's routes. The page and its files come from the node, so they always fit its API.
+ * Answers the dashboard's routes.
  *
  * @internal
  */
 final class Controller
 {
-    /** The node has a lower limit, and tells of it. This one spares sending it a large body. */
-    private const MOST_BODY = 64 << 10;
-
     public function page(Request $request): Response
     {
-        $page = self::expect((new Relay(self::visitor($request)))->ask('GET', []));
-
-        // Without a final slash, the browser looks for the files beside the page. Web servers often take the slash
-        // away, so a redirect could loop.
-        $name = rawurldecode(Str::afterLast(Str::before($request->getRequestUri(), '?'), '/'));
-        if ($name !== '') {
-            $page->setContent(str_replace('"assets/', '"' . rawurlencode($name) . '/assets/', $page->getContent()));
-        }
-
-        return $page;
+        return self::relay($request)->answer(fn (Shared $node) => $node->page());
     }
 
     public function asset(Request $request): Response
     {
-        $file = Paths::rest($request);
-        if (!Paths::isAsset($file)) {
-            Problem::raise(404, 'The dashboard has no such file.');
-        }
+        $relay = new Relay(new Visitor(Visitor::READ, 'anybody'));
 
-        // Anybody may ask for a file, and is not to learn where the node is.
-        $answer = rescue(
-            fn () => (new Relay(new Visitor(Visitor::READ, 'anybody')))->ask('GET', ['assets', ...$file]),
-            report: false,
-        );
-
-        return $answer ?? Problem::response(502, 'pogod does not answer.');
+        return $relay->answer(fn (Shared $node) => $node->asset(Paths::rest($request)));
     }
 
     public function api(Request $request): Response
@@ -62,46 +41,22 @@ final class Controller
             $method === 'GET' && $path === ['batches'] => self::json(Batches::page($request)),
             $method === 'POST' && Paths::is('batches/NAME/cancel', $path) =>
                 self::json(Batches::cancel($path[1], self::visitor($request))),
-            Paths::isPassedOn($method, $path) => self::passOn($request, $method, $path),
-            default => Problem::response(404, "The application passes no such request on. Use pogod's admin endpoint."),
+            default => self::relay($request)->answer(fn (Shared $node) => $node->passOn($path)),
         };
     }
 
     private static function session(Request $request): Response
     {
-        $answer = self::expect(self::passOn($request, 'GET', ['session']));
-
-        return self::json([
+        return self::relay($request)->answer(fn (Shared $node) => $node->session([
             'csrf_token' => $request->hasSession() ? $request->session()->token() : null,
             'application' => ['name' => (string) config('app.name'), 'url' => url('/')],
             'batches' => Batches::exist(),
-        ] + (array) json_decode($answer->getContent(), true));
+        ]));
     }
 
-    /** @param list<string> $path */
-    private static function passOn(Request $request, string $method, array $path): Response
+    private static function relay(Request $request): Relay
     {
-        $body = $method === 'GET' ? '' : $request->getContent();
-        if (strlen($body) > self::MOST_BODY) {
-            Problem::raise(413, 'The body of the request is too large.');
-        }
-
-        // Laravel's own copies of the query are trimmed and sorted.
-        $query = (string) $request->server->get('QUERY_STRING');
-
-        return (new Relay(self::visitor($request)))->ask($method, ['api', 'v1', ...$path], $query, $body);
-    }
-
-    /** For what every node with a dashboard has. */
-    private static function expect(Response $answer): Response
-    {
-        $detail = json_decode($answer->getContent(), true)['detail'] ?? 'no reason was given';
-
-        return match ($answer->getStatusCode()) {
-            200 => $answer,
-            404 => Problem::raise(502, 'This pogod has no dashboard. Upgrade pogod, and restart it.'),
-            default => Problem::raise(502, "pogod has answered {$answer->getStatusCode()}: $detail"),
-        };
+        return new Relay(self::visitor($request));
     }
 
     /** @param array<string, mixed> $document */

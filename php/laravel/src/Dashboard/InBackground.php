@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Dashboard;
 use Closure;
 use Illuminate\Http\Request;
 use Illuminate\Session\Store;
+use Pogod\Dashboard\Refusal;
 use Symfony\Component\HttpFoundation\Response;
 
 /**
@@ -21,6 +22,7 @@ final class InBackground
 {
     public function handle(Request $request, Closure $next): Response
     {
+        Relay::loadShared();
         $request->headers->set('Accept', 'application/json');
         $request->headers->set('X-Requested-With', 'XMLHttpRequest'); // Laravel then keeps the previous URL
 
@@ -28,7 +30,7 @@ final class InBackground
         $mayWrite = !config('session.driver') || Paths::rest($request) === ['session'];
         $response = $mayWrite ? $next($request) : self::withoutWriting(app('session')->driver(), $request, $next);
 
-        return self::asProblem($response);
+        return Refusal::translate($response);
     }
 
     private static function withoutWriting(Store $session, Request $request, Closure $next): Response
@@ -45,20 +47,5 @@ final class InBackground
         $response->headers->remove('Set-Cookie');
 
         return $response;
-    }
-
-    /** Puts what the application's middleware refuses into the page's terms. A 401 would make it ask for a token. */
-    private static function asProblem(Response $response): Response
-    {
-        $status = $response->getStatusCode();
-
-        return match (true) {
-            $status < 300, $response->headers->get('Content-Type') === Problem::TYPE => $response,
-            $response->headers->has('WWW-Authenticate') => $response, // the browser answers it
-            $status === 419 => Problem::response(419, Authorize::EXPIRED),
-            $response->isRedirection(), in_array($status, [401, 403], true) =>
-                Problem::response(403, 'The application does not let you in. Are you signed in?'),
-            default => Problem::response($status, "The application has answered $status. Its log may say why."),
-        };
     }
 }

@@ -6,39 +6,15 @@ namespace Pogod\Laravel\Dashboard;
 
 use Illuminate\Http\Request;
 use Illuminate\Support\Str;
+use Pogod\Dashboard\Paths as Shared;
 
 /**
- * Says which requests may go on to the node.
- *
- * Pushing is not among them: a worker unserializes a payload, so whoever may write one can run code. Nor are the
- * values of the store, which may be secret, and which Laravel unserializes too.
+ * The paths of the dashboard's routes.
  *
  * @internal
  */
 final class Paths
 {
-    /** Below /api/v1. NAME is that of a queue, a schedule or an app, and ID that of a job. */
-    private const PASSED_ON = [
-        'GET' => [
-            'session', 'overview', 'nodes', 'doctor', 'notices',
-            'history', 'history/names', 'history/queues', 'history/processes',
-            'jobs', 'jobs/count', 'jobs/reasons',
-            'queues', 'queues/NAME', 'queues/NAME/jobs', 'queues/NAME/jobs/count', 'queues/NAME/jobs/ID',
-            'queues/NAME/failed', 'queues/NAME/failed/reasons', 'queues/NAME/groups',
-            'schedules', 'schedules/upcoming', 'schedules/NAME/next', 'schedules/NAME/history',
-            'locks', 'kv',
-            'apps', 'apps/NAME/channels',
-        ],
-        'POST' => [
-            'jobs/retry', 'jobs/delete', 'jobs/run',
-            'queues/NAME/pause', 'queues/NAME/resume', 'queues/NAME/jobs/ID/run', 'queues/NAME/failed/ID/retry',
-            'queues/NAME/limits',
-            'schedules/NAME/run', 'schedules/NAME/pause', 'schedules/NAME/resume',
-            'locks/force-release',
-        ],
-        'DELETE' => ['queues/NAME/jobs/ID', 'queues/NAME/failed/ID', 'queues/NAME/limits'],
-    ];
-
     /**
      * What the route's {rest} stands for. The router has decoded the path as a whole, and lost which slashes were %2F.
      *
@@ -54,31 +30,18 @@ final class Paths
     /** @param list<string> $segments */
     public static function isPassedOn(string $method, array $segments): bool
     {
-        return collect(self::PASSED_ON[$method] ?? [])->contains(fn (string $path) => self::is($path, $segments));
+        return Shared::isPassedOn($method, $segments);
     }
 
     /** @param list<string> $segments */
     public static function isAsset(array $segments): bool
     {
-        return $segments !== [] && preg_grep('/^\w[\w.-]*$/D', $segments, PREG_GREP_INVERT) === [];
+        return Shared::isAsset($segments);
     }
 
     /** @param list<string> $segments */
     public static function is(string $pattern, array $segments): bool
     {
-        $parts = explode('/', $pattern);
-
-        return count($parts) === count($segments)
-            && !in_array(false, array_map(self::fits(...), $parts, $segments), true);
-    }
-
-    private static function fits(string $part, string $segment): bool
-    {
-        return match ($part) {
-            'ID' => preg_match('/^\d{1,20}-\d{1,20}$/D', $segment) === 1,
-            // A proxy before the node may decode "../x", and follow it to another route.
-            'NAME' => $segment !== '' && !preg_match('~(^|/)\.\./|/\.\.$~D', $segment),
-            default => $segment === $part,
-        };
+        return Shared::is($pattern, $segments);
     }
 }

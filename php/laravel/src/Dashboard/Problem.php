@@ -4,7 +4,9 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Dashboard;
 
+use Closure;
 use Illuminate\Http\Exceptions\HttpResponseException;
+use Pogod\Dashboard\Refusal;
 use Symfony\Component\HttpFoundation\Response;
 
 /**
@@ -14,9 +16,9 @@ use Symfony\Component\HttpFoundation\Response;
  */
 final class Problem
 {
-    public const TYPE = 'application/problem+json';
+    public const TYPE = Refusal::TYPE;
 
-    public const HEADERS = ['Cache-Control' => 'no-store', 'X-Content-Type-Options' => 'nosniff'];
+    public const HEADERS = Refusal::HEADERS;
 
     /** Ends the request, without a report in the application's log. */
     public static function raise(int $status, string $detail): never
@@ -26,14 +28,18 @@ final class Problem
 
     public static function response(int $status, string $detail): Response
     {
-        if (!request()->expectsJson()) {
-            return new Response("$detail\n", $status, ['Content-Type' => 'text/plain; charset=utf-8'] + self::HEADERS);
+        $refusal = new Refusal($status, $detail);
+
+        return request()->expectsJson() ? $refusal->asProblem() : $refusal->asText();
+    }
+
+    /** Returns what the step returns, or ends the request with its Refusal. */
+    public static function unlessRefused(Closure $step): mixed
+    {
+        try {
+            return $step();
+        } catch (Refusal $e) {
+            self::raise($e->getCode(), $e->getMessage());
         }
-
-        $title = Response::$statusTexts[$status] ?? 'Page Expired'; // 419 is Laravel's own
-        $document = ['type' => 'about:blank', 'title' => $title, 'status' => $status, 'detail' => $detail];
-        $body = json_encode($document, JSON_UNESCAPED_SLASHES | JSON_INVALID_UTF8_SUBSTITUTE | JSON_THROW_ON_ERROR);
-
-        return new Response($body, $status, ['Content-Type' => self::TYPE] + self::HEADERS);
     }
 }

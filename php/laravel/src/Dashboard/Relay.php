@@ -4,74 +4,41 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Dashboard;
 
-use Pogod\Http\Api;
-use Pogod\Http\Lost;
-use Pogod\Http\Unsent;
+use Closure;
+use Pogod\Dashboard\Relay as Shared;
 use Pogod\Laravel\WithoutExtension;
 use Symfony\Component\HttpFoundation\Response;
 
 /**
- * Asks the node on behalf of a visitor. None of the visitor's headers goes along.
+ * Asks the application's node on behalf of a visitor. A refusal ends the request.
  *
  * @internal
  */
 final class Relay
 {
-    /** A read that takes longer holds a PHP process for nothing: the page asks again. */
-    private const SECONDS_TO_READ = 10;
-    private const SECONDS_TO_CHANGE = 30;
-
-    /** The node's headers that the browser gets. */
-    private const KEPT = 'content-type|content-security-policy|cache-control|retry-after|referrer-policy'
-        . '|permissions-policy|x-content-type-options|x-frame-options|cross-origin-(?:resource|opener)-policy';
-
-    private readonly Api $api;
-
     public function __construct(private readonly Visitor $visitor)
     {
-        $this->api = WithoutExtension::api(self::SECONDS_TO_READ);
+        self::loadShared();
     }
 
-    /**
-     * Ends the request if the node does not answer, or does not let the application in.
-     *
-     * @param list<string> $segments of the path, decoded
-     * @param string       $query    as the browser has sent it
-     */
+    /** Pogod\Dashboard comes with the client, which Composer does not know if this package is installed alone. */
+    public static function loadShared(): void
+    {
+        WithoutExtension::api(1); // finds the client, and connects to nothing
+    }
+
+    /** @param Closure(Shared): Response $question */
+    public function answer(Closure $question): Response
+    {
+        $api = WithoutExtension::api(Shared::SECONDS_TO_READ);
+        $node = new Shared($api, request(), $this->visitor->role, $this->visitor->name);
+
+        return Problem::unlessRefused(fn () => $question($node));
+    }
+
+    /** @param list<string> $segments of the path, decoded */
     public function ask(string $method, array $segments, string $query = '', string $body = ''): Response
     {
-        $headers = "Pogod-Role: {$this->visitor->role}\r\nPogod-User: " . rawurlencode($this->visitor->name) . "\r\n";
-        $seconds = $method === 'GET' ? self::SECONDS_TO_READ : self::SECONDS_TO_CHANGE;
-
-        try {
-            [$address, $target] = [$this->api->address(), self::target($segments, $query)];
-            [$status, $text, $head] = $this->api->send($address, $method, $target, $body, $headers, $seconds);
-        } catch (Unsent $e) {
-            Problem::raise(502, "pogod does not answer: {$e->getMessage()}. Does `pogod serve` run?");
-        } catch (Lost $e) {
-            $advice = $method === 'GET' ? 'Try again.' : 'The change may be done: look before you try again.';
-            Problem::raise(504, "pogod does not answer: {$e->getMessage()}. $advice");
-        }
-
-        if ($status === 401) {
-            Problem::raise(502, 'pogod does not let the application in. Check POGOD_TOKEN against its [admin] tokens.');
-        }
-
-        preg_match_all('/^(' . self::KEPT . '):[ \t]*([^\r\n]*)/mi', $head, $kept);
-        $response = new Response($text, $status, array_combine($kept[1], $kept[2]));
-        if (!request()->isSecure()) {
-            $response->headers->remove('Cross-Origin-Opener-Policy'); // browsers report it as an error there
-        }
-
-        return $response;
-    }
-
-    /** @param list<string> $segments */
-    private static function target(array $segments, string $query): string
-    {
-        $encode = fn (string $part): string => trim($part, '.') === '' ? Api::segment($part) : rawurlencode($part);
-        $query = preg_replace_callback('/[^!-~]|#/', fn (array $byte): string => rawurlencode($byte[0]), $query);
-
-        return '/' . implode('/', array_map($encode, $segments)) . ($query === '' ? '' : "?$query");
+        return $this->answer(fn (Shared $node) => $node->ask($method, $segments, $query, $body));
     }
 }

@@ -6,7 +6,6 @@ namespace Pogod\Laravel\Dashboard;
 
 use Illuminate\Http\Request;
 use Illuminate\Support\Facades\Gate;
-use Illuminate\Support\Str;
 
 /**
  * Who looks at the dashboard, and what the application's gates allow them.
@@ -54,21 +53,9 @@ final class Visitor
 
     private static function roleWithoutGate(Request $request): string
     {
-        // The header too: a page can set X-Forwarded-Host, and many applications trust every proxy.
-        $hosts = [$request->getHost(), (string) parse_url("//{$request->headers->get('Host')}", PHP_URL_HOST)];
-
-        return app()->environment('local') && collect($hosts)->every(self::isOwn(...))
+        return app()->environment('local') && Authorize::guard($request)->isAtOwnHost()
             ? self::OPERATE
             : Problem::raise(403, 'The dashboard is closed until the application defines the gate viewPogod or '
                 . 'operatePogod. Without one it opens only in the environment local, at localhost or APP_URL.');
-    }
-
-    /** Another site can point its own name at this machine, and its pages then have the dashboard's origin. */
-    private static function isOwn(string $host): bool
-    {
-        $named = [parse_url((string) config('app.url'), PHP_URL_HOST), config('services.pogod.dashboard.domain')];
-
-        return filter_var(trim($host, '[]'), FILTER_VALIDATE_IP) !== false
-            || Str::is(['localhost', '*.localhost', '*.test', ...array_filter($named)], strtolower($host));
     }
 }
