@@ -1,0 +1,1 @@
+sign_in: {path: /sign-in}
