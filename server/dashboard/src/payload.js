@@ -98,13 +98,27 @@ const plumbing = new RegExp(
 		"tries|timeout|backoff)$",
 );
 
+const messengerMark = '{"messenger":1,';
+
+/**
+ * The message in an envelope of Symfony's Messenger. A list has only the beginning of a payload, which may do.
+ * @param {string} payload
+ * @returns {Value} an empty text if the message is cut off, or binary
+ */
+function message(payload) {
+	const field = /^"(?:php|body)":"(?:[^"\\]|\\.)*"/.exec(payload.slice(messengerMark.length))?.[0];
+	const fields = parse(`{${field ?? ""}}`);
+	const [php, body] = [member(fields, "php"), member(fields, "body")];
+	return (php ? member(opened(php), "message") : body && opened(body)) ?? { kind: "string", text: "" };
+}
+
 /**
  * The arguments of a job in one line.
  * @param {string} payload
  * @returns {string}
  */
 export function summary(payload) {
-	const whole = parse(payload);
+	const whole = payload.startsWith(messengerMark) ? message(payload) : parse(payload);
 	if (!whole.members) return withoutSecrets(whole.text.slice(0, 400)).slice(0, 200);
 
 	const command = member(member(whole, "data"), "command");

@@ -69,3 +69,11 @@ test("a job of Laravel has as many attempts as tries", () => {
 	assert.equal(mostAttempts({ payload, attempts: 1, max_attempts: 0 }), 0);
 	assert.equal(mostAttempts({ payload: '{"maxTries":2,"a":1}', attempts: 1, max_attempts: 3 }), 3);
 });
+
+test("a row shows the message of Messenger without its envelope", () => {
+	const php = 'O:1:"E":2:{s:9:"\0E\0stamps";a:0:{}s:10:"\0E\0message";O:1:"M":2:{s:2:"to";s:3:"ada";s:5:"token";i:1;}}';
+	const native = JSON.stringify({ messenger: 1, php, copy: ["failed", "1-0"] });
+	const json = JSON.stringify({ messenger: 1, body: '{"to":"ada","token":1}', headers: { type: "M" } });
+	for (const payload of [native, json, json.slice(0, -8)]) assert.equal(summary(payload), `to: ada, token: ${hidden}`);
+	for (const payload of [native.slice(0, 60), '{"messenger":1,"base64":"/w=="}']) assert.equal(summary(payload), "");
+});

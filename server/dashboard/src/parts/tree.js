@@ -17,11 +17,13 @@ export function Tree({ value, depth = 0 }) {
 
 	// Small branches begin open.
 	const open = depth < 4 && members.length <= 24;
+	// After a failure, Symfony's stamps would push the message off the screen.
+	const closed = value.text.endsWith("\\Messenger\\Envelope") ? "stamps" : undefined;
 	const showMore = () => setShown(shown + 10 * membersAtOnce);
 
 	return html`<ul>
 		${members.slice(0, shown).map(([name, member]) => html`
-			<${Member} name=${name} value=${member} depth=${depth} open=${open} />
+			<${Member} name=${name} value=${member} depth=${depth} open=${open && name !== closed} />
 		`)}
 		${members.length > shown && html`<li>
 			<button class="link" onClick=${showMore}>${count(members.length - shown)} more</button>
