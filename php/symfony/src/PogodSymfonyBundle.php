@@ -6,6 +6,7 @@ namespace Pogod\Symfony;
 
 use Pogod\Client;
 use Pogod\Symfony\Messenger\TransportsPass;
+use Symfony\Component\Config\Definition\Configurator\DefinitionConfigurator;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
 use Symfony\Component\DependencyInjection\Loader\Configurator\ContainerConfigurator;
 use Symfony\Component\HttpKernel\Bundle\AbstractBundle;
@@ -21,11 +22,23 @@ final class PogodSymfonyBundle extends AbstractBundle
         $container->addCompilerPass(new TransportsPass());
     }
 
+    public function configure(DefinitionConfigurator $definition): void
+    {
+        $dashboard = $definition->rootNode()->children()->arrayNode('dashboard')->canBeDisabled()->children();
+        $dashboard->scalarNode('path')->defaultValue('/pogod')->cannotBeEmpty();
+        $dashboard->scalarNode('host')->defaultNull();
+    }
+
     /** @param array<string, mixed> $config */
     public function loadExtension(array $config, ContainerConfigurator $container, ContainerBuilder $builder): void
     {
         $container->services()->set(Client::class)->arg('$directory', '%kernel.project_dir%');
 
+        if ($config['dashboard']['enabled']) {
+            $builder->setParameter('pogod.dashboard.path', $config['dashboard']['path']);
+            $builder->setParameter('pogod.dashboard.host', $config['dashboard']['host']);
+            $container->import('../config/dashboard.php');
+        }
         if (class_exists(Envelope::class)) {
             $container->import('../config/messenger.php');
         }

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests\Support;
 
+use Pogod\Tests\Directory;
+
 /** Somebody at the pages of a project, with cookies of their own. */
 final class Visitor
 {
@@ -13,7 +15,7 @@ final class Visitor
 
     private readonly string $cookies;
 
-    public function __construct(private readonly Project $project, public readonly string $site)
+    public function __construct(private readonly Directory $project, public readonly string $site)
     {
         $this->cookies = uniqid('cookies');
     }
