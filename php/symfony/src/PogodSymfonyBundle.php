@@ -5,12 +5,15 @@ declare(strict_types=1);
 namespace Pogod\Symfony;
 
 use Pogod\Client;
+use Pogod\Symfony\Lock\StoresPass;
 use Pogod\Symfony\Messenger\TransportsPass;
+use Pogod\Symfony\RateLimiter\LocksPass;
 use Symfony\Component\Config\Definition\Configurator\DefinitionConfigurator;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
 use Symfony\Component\DependencyInjection\Loader\Configurator\ContainerConfigurator;
 use Symfony\Component\HttpKernel\Bundle\AbstractBundle;
 use Symfony\Component\Messenger\Envelope;
+use Symfony\Component\RateLimiter\RateLimiterFactory;
 
 /** Adds pogod to those of Symfony's components that the application has. */
 final class PogodSymfonyBundle extends AbstractBundle
@@ -20,6 +23,8 @@ final class PogodSymfonyBundle extends AbstractBundle
     public function build(ContainerBuilder $container): void
     {
         $container->addCompilerPass(new TransportsPass());
+        $container->addCompilerPass(new StoresPass());
+        $container->addCompilerPass(new LocksPass());
     }
 
     public function configure(DefinitionConfigurator $definition): void
@@ -41,6 +46,9 @@ final class PogodSymfonyBundle extends AbstractBundle
         }
         if (class_exists(Envelope::class)) {
             $container->import('../config/messenger.php');
+        }
+        if (class_exists(RateLimiterFactory::class)) {
+            $container->import('../config/rate_limiter.php');
         }
     }
 }

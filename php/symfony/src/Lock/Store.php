@@ -1,0 +1,123 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Lock;
+
+use RuntimeException;
+use Symfony\Component\Lock\BlockingStoreInterface;
+use Symfony\Component\Lock\Exception\InvalidTtlException;
+use Symfony\Component\Lock\Exception\LockConflictedException;
+use Symfony\Component\Lock\Exception\LockStorageException;
+use Symfony\Component\Lock\Key;
+
+/**
+ * The store of the DSN pogod://. A Key carries its lock's owner, so it works in any process, and no lock is tied to a
+ * job. A Key without an owner holds nothing, which spares the read that Symfony makes after each release.
+ *
+ * @internal
+ */
+final class Store implements BlockingStoreInterface
+{
+    /** The longest wait of one call, in seconds. */
+    private const MOST_WAIT = 86_400.0;
+
+    /** Where a Key has its owner. A combined store gives one Key to several stores. */
+    private readonly string $state;
+
+    /** @param float $initialTtl seconds until the first refresh, as in Symfony's stores for Redis and databases */
+    public function __construct(private readonly Folder $folder, private readonly float $initialTtl = 300.0)
+    {
+        $this->state = "pogod://$folder->prefix";
+    }
+
+    public function save(Key $key): void
+    {
+        if (!$this->refresh($key, $this->initialTtl) && !$this->take($key, 0.0)) {
+            throw new LockConflictedException();
+        }
+    }
+
+    public function waitAndSave(Key $key): void
+    {
+        while (!$this->refresh($key, $this->initialTtl) && !$this->take($key, self::MOST_WAIT)) {
+        }
+    }
+
+    public function putOffExpiration(Key $key, float $ttl): void
+    {
+        if (!($ttl > 0)) {
+            throw new InvalidTtlException("A lock's time to live must be greater than 0.");
+        }
+        if (!$this->refresh($key, Folder::seconds($ttl))) {
+            throw new LockConflictedException();
+        }
+    }
+
+    public function delete(Key $key): void
+    {
+        if ($key->hasState($this->state)) {
+            $this->call('lockRelease', $key, $key->getState($this->state));
+            $key->removeState($this->state);
+        }
+    }
+
+    public function exists(Key $key): bool
+    {
+        return $key->hasState($this->state)
+            && ($this->call('lockGet', $key)['lock']['owner'] ?? null) === $key->getState($this->state);
+    }
+
+    private function take(Key $key, float $wait): bool
+    {
+        $owner = bin2hex(random_bytes(16));
+        try {
+            $answer = $this->call('lockAcquire', $key, $owner, $this->initialTtl, ['wait' => $wait]);
+        } catch (LockStorageException $e) {
+            if ($e->getCode() === Folder::FAILED) {
+                $this->giveBack($key, $owner);
+            }
+
+            throw $e;
+        }
+
+        if ($answer['ok']) {
+            $key->setState($this->state, $owner);
+            $key->reduceLifetime($answer['expires_in']);
+        }
+
+        return $answer['ok'];
+    }
+
+    /** If only the answer was lost, the node does not know that nobody has the lock. */
+    private function giveBack(Key $key, string $owner): void
+    {
+        try {
+            $this->call('lockRelease', $key, $owner);
+        } catch (LockStorageException) {
+            // Its time to live frees it.
+        }
+    }
+
+    private function refresh(Key $key, float $ttl): bool
+    {
+        $asked = hrtime(true);
+        $held = $key->hasState($this->state)
+            && $this->call('lockRefresh', $key, $key->getState($this->state), $ttl)['ok'];
+        if ($held) {
+            $key->reduceLifetime($ttl - (hrtime(true) - $asked) / 1e9);
+        }
+
+        return $held;
+    }
+
+    /** @return array<string, mixed> */
+    private function call(string $method, Key $key, mixed ...$arguments): array
+    {
+        try {
+            return $this->folder->call($method, (string) $key, ...$arguments);
+        } catch (RuntimeException $e) {
+            throw new LockStorageException($e->getMessage(), $e->getCode(), $e);
+        }
+    }
+}
