@@ -14,6 +14,7 @@ use Symfony\Component\DependencyInjection\Loader\Configurator\ContainerConfigura
 use Symfony\Component\HttpKernel\Bundle\AbstractBundle;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\RateLimiter\RateLimiterFactory;
+use Symfony\Component\Scheduler\Schedule;
 
 /** Adds pogod to those of Symfony's components that the application has. */
 final class PogodSymfonyBundle extends AbstractBundle
@@ -49,6 +50,9 @@ final class PogodSymfonyBundle extends AbstractBundle
         }
         if (class_exists(RateLimiterFactory::class)) {
             $container->import('../config/rate_limiter.php');
+        }
+        if (class_exists(Schedule::class) && class_exists(Envelope::class)) {
+            $container->import('../config/scheduler.php');
         }
     }
 }

@@ -1,0 +1,27 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Symfony\Component\DependencyInjection\Loader\Configurator;
+
+use Pogod\Client;
+use Pogod\Symfony\Lock\Folder;
+use Pogod\Symfony\Scheduler\Run;
+use Pogod\Symfony\Scheduler\ScheduleCommand;
+
+return static function (ContainerConfigurator $container): void {
+    $services = $container->services();
+
+    $services->set(Run::class)
+        ->args([
+            tagged_locator('scheduler.schedule_provider', 'name'),
+            inline_service(Folder::class)->args([service(Client::class), 'symfony:schedule']),
+            service('clock'),
+            service('logger'),
+        ])
+        ->tag('messenger.transport_factory', ['priority' => 1]);
+
+    $services->set(ScheduleCommand::class)
+        ->args([service(Run::class), service('event_dispatcher')])
+        ->tag('console.command');
+};

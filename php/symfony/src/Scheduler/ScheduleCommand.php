@@ -1,0 +1,73 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Scheduler;
+
+use Symfony\Component\Console\Attribute\AsCommand;
+use Symfony\Component\Console\Command\Command;
+use Symfony\Component\Console\Exception\InvalidOptionException;
+use Symfony\Component\Console\Exception\RuntimeException;
+use Symfony\Component\Console\Input\ArrayInput;
+use Symfony\Component\Console\Input\InputArgument;
+use Symfony\Component\Console\Input\InputInterface;
+use Symfony\Component\Console\Input\InputOption;
+use Symfony\Component\Console\Output\NullOutput;
+use Symfony\Component\Console\Output\OutputInterface;
+use Symfony\Component\EventDispatcher\EventDispatcherInterface;
+use Symfony\Component\Messenger\Event\WorkerRunningEvent;
+
+/**
+ * Runs messenger:consume for the messages that are due before the next slot of its [[schedule]]. It takes no lock,
+ * for the cluster starts one run at a time.
+ *
+ * @internal
+ */
+#[AsCommand('pogod:schedule', 'Handle the recurring messages that are due, as the command of a [[schedule]]')]
+final class ScheduleCommand extends Command
+{
+    public function __construct(private readonly Run $run, private readonly EventDispatcherInterface $events)
+    {
+        parent::__construct();
+    }
+
+    protected function configure(): void
+    {
+        $this->addArgument('schedules', InputArgument::IS_ARRAY, 'The names of the schedules, by default all');
+        $this->addOption('every', null, InputOption::VALUE_REQUIRED, 'The seconds between two runs', '10');
+    }
+
+    protected function execute(InputInterface $input, OutputInterface $output): int
+    {
+        $every = filter_var($input->getOption('every'), FILTER_VALIDATE_INT, ['options' => ['min_range' => 1]])
+            ?: throw new InvalidOptionException('--every must be a whole number of seconds, at least 1.');
+        if (getenv('POGO_SCHEDULE') === false) {
+            throw new RuntimeException('Only a [[schedule]] of pogod.toml may start this command, '
+                . 'or messages could be handled twice. Use `pogod cron run symfony`.');
+        }
+
+        $names = $input->getArgument('schedules') ?: $this->run->scheduleNames();
+        if ($names === []) {
+            return self::SUCCESS;
+        }
+
+        $this->run->begin($every);
+        $this->events->addListener(WorkerRunningEvent::class, $this->stopWhenDone(...));
+        $consume = new ArrayInput([
+            'command' => 'messenger:consume',
+            'receivers' => array_map(static fn (int|string $name): string => "scheduler_$name", $names),
+            '--sleep' => '0.1',
+        ]);
+        $consume->setInteractive(false);
+
+        // The command's greeting would fill the node's log.
+        return $this->getApplication()->doRun($consume, $output->isVerbose() ? $output : new NullOutput());
+    }
+
+    private function stopWhenDone(WorkerRunningEvent $event): void
+    {
+        if ($event->isWorkerIdle() && $this->run->isDone()) {
+            $event->getWorker()->stop();
+        }
+    }
+}
