@@ -1,0 +1,68 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Tests;
+
+use PHPUnit\Framework\Assert;
+
+/**
+ * Follows a page of docs/ in an empty directory. A block "php NAME" or "yaml NAME" is a file, a block "sh" is run, and
+ * "sh stopped" is run when the node has ended. A command with "# shows: TEXT" is repeated until it does.
+ */
+final class Guide
+{
+    /** @var array<string, Server> by prompt */
+    public array $nodes;
+
+    private Repository $repository;
+    private string $token = '';
+
+    /** @param string $php the command that stands for "php" */
+    public function __construct(private readonly Directory $project, private readonly string $php)
+    {
+        $this->repository = new Repository();
+        foreach (['node1', 'node2', 'node3'] as $name) {
+            $this->nodes[$name] = new Server($this->project, $name === 'node1' ? '.pogod' : ".$name");
+        }
+    }
+
+    public function follow(string $page): void
+    {
+        $guide = file_get_contents(dirname(__DIR__, 2) . "/docs/$page");
+        preg_match_all('/^```(sh|(?:php|yaml)(?= )) ?(\S*)\n(.*?)^```/ms', $guide, $blocks, PREG_SET_ORDER);
+        foreach ($blocks as [, $language, $name, $text]) {
+            if ($name === 'stopped') {
+                Assert::assertSame(0, $this->nodes['node1']->process->stop(60));
+            }
+            if ($language !== 'sh') {
+                $this->project->write($name, $text);
+            } else {
+                array_map($this->run(...), explode("\n", trim($text)));
+            }
+        }
+    }
+
+    private function run(string $line): void
+    {
+        preg_match('/^(?:(node\d)\$ )?(.*?)(?: +# shows: (.*))?$/', $line, $parts, PREG_UNMATCHED_AS_NULL);
+        [, $prompt, $command, $shows] = $parts;
+
+        $node = $this->nodes[$prompt ?? 'node1'];
+        $command = strtr($command, [
+            'URL' => escapeshellarg($this->repository->url()),
+            '127.0.0.1' => $node->host,
+            'node1' => $this->nodes['node1']->host,
+            'TOKEN' => $this->token,
+        ]);
+        $command = preg_replace('/^php /', "$this->php ", $command);
+
+        match (true) {
+            str_starts_with($command, 'cd ') => $this->project->dir .= '/' . substr($command, 3),
+            str_ends_with($command, 'pogod serve') => $node->start($command),
+            $command === 'pogod cluster token' => $this->token = trim($node->run($command)),
+            $shows !== null => $this->project->await($line, fn () => str_contains($node->run("$command || :"), $shows)),
+            default => $node->run($command),
+        };
+    }
+}
