@@ -97,12 +97,15 @@ var spelled = []struct {
 }{
 	{
 		pinned.Offered, "variable", `\.(go|c|php)$`,
-		`["'](POGOD?_[A-Z_]+|APP_BASE_PATH)[="']|(?:[gG]etenv|LookupEnv|\benv)\(["'](\w+)|"(REVERB_APP_)"`,
+		`["'](POGOD?_[A-Z_]+|APP_BASE_PATH|MESSENGER_OPTIONS)[="']|` +
+			`(?:[gG]etenv|LookupEnv|\benv)\(["'](\w+)|"(REVERB_APP_)"`,
 	},
 	{pinned.Offered, "inner-key", `^server/config/`, `\{name: "(\w+)", field:`},
 	{pinned.Offered, "former", `/former\w*\.go$`, `\w += "(\w+)"|"([a-z]+)": +"`},
 	{pinned.Offered, "laravel-key", `^php/laravel/src/`, `\$config\['(\w+)'\]|setDefaults\('([\w.]+)'`},
 	{pinned.Offered, "laravel-driver", `^php/laravel/src/`, `(?:addConnector|broadcasters->extend)\('(\w+)'`},
+	{pinned.Offered, "symfony-option", `^php/symfony/src/Messenger/Settings\.php$`, `'([a-z_]+)'[,\]]`},
+	{pinned.Offered, "symfony-name", `^php/symfony/src/`, `(?:SCHEME|\$extensionAlias) = '([\w:/]+)'`},
 	{pinned.Offered, "hub-path", `^wshub/`, `"(/[a-z]+/?)"`},
 	{pinned.Offered, "hub-event", `^wshub/`, `"(pusher(?:_internal)?:\w+)"`},
 	{

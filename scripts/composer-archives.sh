@@ -36,9 +36,10 @@ pack() {
 	printf '%s\n' "$file"
 }
 
-mkdir -p "$work/pogod/php/laravel" "$work/laravel"
+mkdir -p "$work"/pogod/php/{laravel,symfony} "$work/laravel"
 cp -r php/{src,stubs} "$work/pogod/php/"
 cp -r php/laravel/{src,stubs} "$work/pogod/php/laravel/"
+cp -r php/symfony/{src,config} "$work/pogod/php/symfony/"
 pack pogod .
 
 cp -r php/laravel/{src,stubs} "$work/laravel/"

@@ -57,6 +57,8 @@ check_files() {
 		fish/vendor_completions.d/pogod.fish doc/pogod/copyright; do
 		[ -s "$usr/share/$file" ] || fail "the package lacks $file"
 	done
+	tar --list --file "$usr"/share/pogod/composer/pogod-pogod-*.tar.gz pogod/php/{laravel/src,symfony/{src,config}} \
+		>/dev/null || fail "Composer's archive lacks the part of a framework"
 	zgrep -q '^======== github.com/dunglas/frankenphp@' "$usr/share/doc/pogod/third-party-licenses.gz" ||
 		fail "the package lacks the licence of FrankenPHP"
 	grep -q '^ExecStart=/usr/bin/pogod ' "$usr/lib/systemd/system/pogod.service" ||

@@ -1,7 +1,7 @@
 <?php
 
 // Prints what the Composer packages below a directory declare for others, one name a line. It reads tokens and loads
-// nothing, so it needs no Laravel.
+// nothing, so it needs no framework. The bundle's internal classes are left out.
 
 declare(strict_types=1);
 
@@ -102,7 +102,11 @@ foreach (glob("$argv[1]/{,*/}composer.json", GLOB_BRACE) as $manifest) {
     foreach ($package['autoload']['psr-4'] as $folder) {
         $files = new RecursiveIteratorIterator(new RecursiveDirectoryIterator(dirname($manifest) . "/$folder"));
         foreach (new RegexIterator($files, '/\.php$/') as $path => $_) {
-            foreach (declared(file_get_contents($path)) as $name) {
+            $source = file_get_contents($path);
+            if (preg_match('/^namespace Pogod.Symfony\b.*^(?: \*|\/\*\*) @internal\b/ms', $source)) {
+                continue;
+            }
+            foreach (declared($source) as $name) {
                 echo "$name\n";
             }
         }

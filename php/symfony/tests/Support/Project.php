@@ -13,7 +13,7 @@ final class Project extends Directory
 {
     protected const LOGS = 'var/log';
 
-    /** The skeleton after `composer require`. */
+    /** The skeleton after `composer require`, which adds the bundle. */
     public static function withPackage(): self
     {
         static $template;
@@ -30,7 +30,7 @@ final class Project extends Directory
     }
 
     /**
-     * The same with the bundle and the worker script, in the environment prod. The files of ../app are copied over it,
+     * The same with the worker script, in the environment prod. The files of ../app are copied over it,
      * and then those of the other folders. Its container is compiled, so remove var/cache after a change of config/.
      */
     public static function installed(string ...$folders): self
@@ -39,8 +39,6 @@ final class Project extends Directory
         $template = &$templates[implode(',', $folders)];
         if ($template === null) {
             $template = self::withPackage();
-            $bundle = "    Pogod\Symfony\PogodSymfonyBundle::class => ['all' => true],";
-            $template->replace('config/bundles.php', "\n];", "\n$bundle\n];");
             $script = dirname(__DIR__, 4) . '/server/scaffold/files/messenger-worker.php';
             $template->write('queue-worker.php', file_get_contents($script));
 
