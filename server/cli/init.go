@@ -24,6 +24,7 @@ command. It never replaces a file, so you can run it again.
 
 An empty directory gets pogod.toml, a page that pushes a job, and a worker that runs it.
 A Symfony or plain PHP application keeps its pages, and gets pogod.toml and a worker.
+With Messenger, that worker takes the queues of the transports in config/packages.
 Laravel's files come from "artisan pogod:install", and init lists the steps to it. In
 each case .gitignore gets a line for the data directory, .pogod. A directory that has a
 pogod.toml gets only that line.
@@ -125,6 +126,12 @@ func nextSteps(plan *scaffold.Plan, c *config.Config, free ports) (steps []strin
 	if plan.Kind == scaffold.Laravel {
 		steps = append(steps, laravelSteps(plan)...)
 	}
+	if plan.UsesBundle && !plan.Has("vendor/pogod/pogod") {
+		steps = append(steps, packageSteps()...)
+	}
+	for _, edit := range plan.Edits {
+		steps = append(steps, "# "+edit)
+	}
 
 	// A new pogod.toml has the free ports in it.
 	serve := "pogod serve"
@@ -138,21 +145,24 @@ func nextSteps(plan *scaffold.Plan, c *config.Config, free ports) (steps []strin
 }
 
 func laravelSteps(plan *scaffold.Plan) (steps []string) {
-	switch archives := composerArchives(); {
-	case plan.Has("vendor/pogod/pogod") || plan.Has("vendor/pogod/laravel"):
-	case archives != "":
-		steps = archiveSteps(archives)
-	default:
-		steps = []string{
-			"composer config repositories.pogod vcs URL   # URL is pogod's git address",
-			"composer require pogod/pogod:@dev",
-		}
+	if !plan.Has("vendor/pogod/pogod") && !plan.Has("vendor/pogod/laravel") {
+		steps = packageSteps()
 	}
-
 	if !plan.Has(config.DefaultFile) {
 		steps = append(steps, "pogod php artisan pogod:install")
 	}
 	return steps
+}
+
+// packageSteps returns the commands that install the Composer package.
+func packageSteps() []string {
+	if archives := composerArchives(); archives != "" {
+		return archiveSteps(archives)
+	}
+	return []string{
+		"composer config repositories.pogod vcs URL   # URL is pogod's git address",
+		"composer require pogod/pogod:@dev",
+	}
 }
 
 // archiveSteps takes the package from a copy in the application. composer.lock names the archive's
@@ -184,6 +194,9 @@ func machineAdvice(plan *scaffold.Plan) string {
 	if plan.Kind == scaffold.Laravel {
 		take = `take all tables from the pogod.toml here, and make the path in secret_file absolute
   let that user write: sudo chgrp -R pogod storage bootstrap/cache && sudo chmod -R g+w storage bootstrap/cache`
+	}
+	if plan.Kind == scaffold.Symfony {
+		take += "\n  let that user write: sudo chgrp -R pogod var && sudo chmod -R g+w var"
 	}
 	return fmt.Sprintf(`
 To have this machine's node serve it instead, edit %s:

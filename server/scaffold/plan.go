@@ -57,6 +57,9 @@ type Plan struct {
 	Kind    Kind
 	Changes []Change // the configuration is last, so that an interrupted run can be repeated
 	Notes   []string // what the user must know about them
+
+	UsesBundle bool     // the worker needs pogod's bundle for Symfony
+	Edits      []string // what the user has yet to change in the application's own files
 }
 
 // Look makes the plan for a directory, which need not exist. It changes nothing.
@@ -71,17 +74,21 @@ func Look(dir string, listen Listen) (*Plan, error) {
 		return nil, err
 	}
 
+	j := plainJobs()
+	if p.Kind == Symfony {
+		j = p.symfonyJobs()
+	}
+
 	// Laravel's package writes the rest, from the application's settings.
 	if p.Kind == Laravel || p.Has(config.DefaultFile) {
 		return p, nil
 	}
 
 	site := p.site()
-	p.create(workerScript, firstWorker)
-	p.create(config.DefaultFile, configuration(site, listen))
-	if p.Kind == Symfony {
-		p.Notes = append(p.Notes, "There is no Symfony bundle yet, and no transport for Messenger. Pages run as they "+
-			"are. Push with pogo_queue_push(), and handle the jobs in "+workerScript+".")
+	p.create(workerScript, j.script)
+	p.create(config.DefaultFile, configuration(site, listen)+j.tables)
+	if j.note != "" {
+		p.Notes = append(p.Notes, j.note)
 	}
 	return p, nil
 }
@@ -96,7 +103,7 @@ func (p *Plan) kind() Kind {
 	switch {
 	case p.Has("artisan") && p.Has("bootstrap/app.php"):
 		return Laravel
-	case p.Has("bin/console") && (p.Has("config/bundles.php") || p.Has("app/AppKernel.php")):
+	case p.Has("bin/console") && (p.Has(bundlesFile) || p.Has("app/AppKernel.php")):
 		return Symfony
 	}
 
@@ -150,7 +157,7 @@ func (p *Plan) ignoreData() error {
 	return nil
 }
 
-// configuration returns the text of pogod.toml.
+// configuration returns the first tables of pogod.toml.
 func configuration(s site, listen Listen) string {
 	text := `# "pogod config docs" lists every key.
 
@@ -170,13 +177,23 @@ root = ` + config.TOML(s.root) + "\n"
 	if listen.Admin != "" {
 		text += "\n[admin]\nlisten = " + config.TOML(listen.Admin) + taken
 	}
+	return text
+}
 
-	return text + `
+// jobs is how an application runs its jobs.
+type jobs struct {
+	script string // the text of the worker script
+	tables string // the end of pogod.toml
+	note   string // for the user, when these are written
+}
+
+func plainJobs() jobs {
+	return jobs{script: firstWorker, tables: `
 [queue]
 auto_create = true
 
 [[worker]]
 script = "` + workerScript + `"
 queues = ["default"]
-`
+`}
 }
