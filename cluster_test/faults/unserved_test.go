@@ -9,6 +9,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
+	"pogod/server/admin"
 )
 
 const (
@@ -40,7 +41,7 @@ func TestAQueueWithoutAWorkerIsReported(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
-		n.PHP = "[queue.busy]\n[queue.paused]\n[queue.later_on]\n[queue.forgotten]\n"
+		n.PHP = "[queue.busy]\n[queue.paused]\n[queue.later_on]\n[queue.forgotten]\n[queue.kept]\nparked = true\n"
 	})
 	k := c.Nodes[0].Caller(link.RoleTool, "")
 	k.MustPush("busy", "taken")
@@ -49,6 +50,7 @@ func TestAQueueWithoutAWorkerIsReported(t *testing.T) {
 	c.Nodes[0].Run("queue", "pause", "paused")
 	k.MustPush("paused", "x")
 	c.Nodes[0].Run("queue", "push", "later_on", "x", "--delay", "1h")
+	k.MustPush("kept", "x")
 	k.MustPush("forgotten", "1")
 
 	for _, n := range c.Nodes {
@@ -67,6 +69,15 @@ func TestAQueueWithoutAWorkerIsReported(t *testing.T) {
 			t.Errorf("no %q in\n%s", c[1], c[0])
 		}
 	}
+
+	for path, part := range map[string]string{
+		"/metrics": `oldest_pending_timestamp_seconds{queue="kept"}`, admin.QueuePath("kept"): `"oldest_pending_at":"`,
+	} {
+		if body, err := n.Get(t.Context(), path); err != nil || strings.Contains(string(body), part) {
+			t.Errorf("%s has the wait of a parked queue: %v", path, err)
+		}
+	}
+	waitsFor(n, "kept")
 
 	waitsFor(c.Nodes[2], "forgotten") // the other job still waits
 	reportsUnserved(t, n)

@@ -2956,7 +2956,7 @@ components:
         oldest_pending_at:
           type: [string, 'null']
           format: date-time
-          description: 'null: none is ready'
+          description: 'null: none is ready, or the queue is parked'
         paused: {type: boolean, description: no job is delivered; pushes are accepted}
         deleted: {type: integer, description: jobs deleted while they waited or ran}
         purged: {type: integer, description: failed jobs deleted}

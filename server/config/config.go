@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -140,6 +141,15 @@ func (q *Queues) Lookup(name string) (Queue, bool) {
 	return Queue{}, false
 }
 
+// IsParked reports whether the jobs of a queue, declared or not, are meant to wait.
+func (q *Queues) IsParked(name string) bool {
+	byName := func(d Queue, name string) int { return strings.Compare(d.Name, name) }
+	if i, declared := slices.BinarySearchFunc(q.Declared, name, byName); declared {
+		return q.Declared[i].Parked
+	}
+	return q.Defaults.Parked
+}
+
 // Queue is the settings of one queue: a table [queue.NAME].
 type Queue struct {
 	Name               string
@@ -155,6 +165,7 @@ type Queue struct {
 	MaxIdempotencyKeys int64
 	MaxMessages        int64
 	MaxBytes           int64
+	Parked             bool
 
 	Concurrency, GroupConcurrency int
 	Rate, GroupRate               string // as queue.Rate writes them

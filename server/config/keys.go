@@ -143,6 +143,8 @@ func (q *Queue) keys() []key {
 			"How many ready, delayed and reserved jobs the queue holds. 0 means no limit."),
 		row("max_bytes", integer(&q.MaxBytes, 0, anyCount), Live,
 			"The total payload size of the ready, delayed and reserved jobs. 0 means no limit."),
+		row("parked", boolean(&q.Parked, false), Live,
+			"Its jobs are meant to wait: this node reports neither their wait nor a missing worker."),
 		row("concurrency", integer(&q.Concurrency, 0, upToMillion), Live,
 			"How many of its jobs run at a time, in the whole cluster. 0 means no limit."),
 		row("rate", rate(&q.Rate), Live,

@@ -57,9 +57,10 @@ func derived(t *testing.T, c *config.Config) string {
 		Node        config.Node
 		Tokens      []config.AdminToken
 		Notices     config.Notices
+		Parked      bool
 	}{
 		n.sets(c), c.PHP.Fork, n.workersOf(c), n.taskPoolsOf(c), definitions(c), c.PHP.KillGrace, c.PHP.Watch,
-		c.Node, c.Admin.Tokens, c.Notices,
+		c.Node, c.Admin.Tokens, c.Notices, c.Queue.IsParked("default"),
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -82,6 +83,7 @@ var samples = map[string]string{
 	"[queue] auto_create":   `true`,
 	"[queue] max_attempts":  `7`, "[queue] max_crashes": `7`, "[queue] max_messages": `7`,
 	"[queue] max_failed":    `7`,
+	"[queue] parked":        `true`,
 	"[queue] retain_failed": `"7h"`, "[queue] max_bytes": `7`, "[queue] max_payload_bytes": `7`,
 	"[queue] failed_to": `"q"`, "[queue] max_completed": `7`, "[queue] max_idempotency_keys": `7`,
 	"[queue] concurrency": `7`, "[queue] group_concurrency": `7`, "[queue] rate": `"7/s"`, "[queue] group_rate": `"7/m"`,

@@ -44,8 +44,19 @@ func (n *node) Publish(e admin.Event) (code int, err error) {
 
 func (n *node) queueStatuses(all []queue.Stats) []queue.Status {
 	ready := n.Ready() == nil
-	return mapped(all, func(s queue.Stats) queue.Status { return s.Status(ready) })
+	return mapped(all, func(s queue.Stats) queue.Status { return n.queueStatus(&s, ready) })
 }
+
+// queueStatus leaves out the wait of a parked queue, so that no view, metric or check takes it for a backlog.
+func (n *node) queueStatus(s *queue.Stats, ready bool) queue.Status {
+	status := s.Status(ready)
+	if status.OldestPendingAt != nil && n.isParked(s.Name) {
+		status.OldestPendingAt = nil
+	}
+	return status
+}
+
+func (n *node) isParked(name string) bool { return n.current.Load().Queue.IsParked(name) }
 
 // Queue implements admin.Queues.
 func (n *node) Queue(ctx context.Context, name string) (queue.Status, error) {
@@ -57,7 +68,7 @@ func (n *node) Queue(ctx context.Context, name string) (queue.Status, error) {
 	if g := st.Gauges; !st.Declared && g.Ready+g.Delayed+g.Reserved+g.Failed == 0 {
 		return queue.Status{}, queue.Unknown(name)
 	}
-	return st.Status(n.Ready() == nil), nil
+	return n.queueStatus(&st, n.Ready() == nil), nil
 }
 
 // served is what the admin endpoint gets: the node and the queue's client.

@@ -61,6 +61,7 @@ func (n *node) watchUnserved(life context.Context) {
 		}
 
 		waiting := slices.DeleteFunc(n.group.FSM.Queues().Waiting(), queue.IsBench)
+		waiting = slices.DeleteFunc(waiting, n.isParked)
 		queues, certain := n.unwantedByAll(life, n.demand.Unwanted(waiting))
 		if !certain {
 			before := n.unserved.list()
@@ -174,5 +175,6 @@ func noteUnserved(names []string) string {
 	quoted := mapped(names[:min(len(names), maxNamed)], func(name string) string { return fmt.Sprintf("%q", name) })
 	return fmt.Sprintf(`no worker takes the jobs of %s%s. In pogod.toml, add queues = [%s] to a [[worker]], `+
 		`or extend its list, and run "pogod config reload". If its processes run outside pogod, start them. `+
-		`If the jobs are meant to wait, use "pogod queue pause"`, what, someNames(names), strings.Join(quoted, ", "))
+		`If the jobs are meant to wait, use "pogod queue pause", or set parked = true for the queue`,
+		what, someNames(names), strings.Join(quoted, ", "))
 }

@@ -50,7 +50,7 @@ func (n *node) QueuesSeen(ctx context.Context) ([]admin.Queue, error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	all := make([]admin.Queue, 0, v.queues)
-	err := n.queue.Glance(&v.glance, func(s *queue.Stats) { all = append(all, s.Status(ready)) })
+	err := n.queue.Glance(&v.glance, func(s *queue.Stats) { all = append(all, n.queueStatus(s, ready)) })
 	v.queues = len(all)
 	return all, err
 }

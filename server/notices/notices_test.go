@@ -67,7 +67,7 @@ func TestWhatIsNoWait(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.rules.QueueWaits = map[string]time.Duration{"never": 0, "slow": 30 * minute}
-	for _, name := range []string{"never", "slow", "paused", "released"} {
+	for _, name := range []string{"never", "slow", "parked", "paused", "released"} {
 		w.push(name, 0)
 	}
 	w.push("delayed", 10*minute)

@@ -16,6 +16,7 @@ type sight struct {
 	now       time.Time
 	counter   uint64 // the state's, read before the queues
 	queues    []queue.Vitals
+	parked    func(queue string) bool
 	schedules []cron.Status
 }
 
@@ -90,7 +91,9 @@ func (m *memory) find(s *sight, rules *config.Notices) (found []finding) {
 				q.failedTotal = v.FailedTotal
 			}
 			q.note(v, s.now, rules.FailuresWithin)
-			add(m.wait(v, q, s.now, rules.WaitOf(v.Name)))
+			if !s.parked(v.Name) {
+				add(m.wait(v, q, s.now, rules.WaitOf(v.Name)))
+			}
 			add(m.failures(v, q, s.now, rules))
 		}
 	}

@@ -17,6 +17,7 @@ type Config struct {
 	Schedules func(ctx context.Context) ([]cron.Status, error)
 	Counter   func() uint64 // the state's
 	Leading   func() bool
+	Parked    func(queue string) bool // its jobs are meant to wait
 	Log       *slog.Logger
 }
 
@@ -66,7 +67,7 @@ func (w *Watcher) Check(ctx context.Context, rules *config.Notices, now time.Tim
 		told = w.box.ledger
 	}
 
-	s := &sight{now: now, counter: w.cfg.Counter()}
+	s := &sight{now: now, counter: w.cfg.Counter(), parked: w.cfg.Parked}
 	if s.queues, err = w.cfg.Queues.Vitals(); err != nil {
 		return err
 	}

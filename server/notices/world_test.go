@@ -92,7 +92,7 @@ func (w *world) restart() {
 	cfg := Config{
 		Queues: w.queues, Schedules: func(context.Context) ([]cron.Status, error) { return w.schedules, nil },
 		Counter: func() uint64 { return w.counter }, Leading: func() bool { return true },
-		Log: slog.New(slog.DiscardHandler),
+		Parked: func(name string) bool { return name == "parked" }, Log: slog.New(slog.DiscardHandler),
 	}
 	w.nodes = []*Watcher{NewWatcher(cfg), NewWatcher(cfg)}
 }
