@@ -20,6 +20,9 @@ final class Delivery implements NonSendableStampInterface
     /** The exception, once the message has failed. */
     public ?string $reason = null;
 
+    /** Its count of retries when it failed. A retry has a higher one, unlike a copy that a listener sends. */
+    public int $retries = 0;
+
     /** What Messenger has sent for a retry. */
     public ?Envelope $retry = null;
 

@@ -9,6 +9,7 @@ use Symfony\Component\EventDispatcher\EventSubscriberInterface;
 use Symfony\Component\Messenger\Event\WorkerMessageFailedEvent;
 use Symfony\Component\Messenger\Event\WorkerMessageReceivedEvent;
 use Symfony\Component\Messenger\Exception\HandlerFailedException;
+use Symfony\Component\Messenger\Stamp\RedeliveryStamp;
 use Symfony\Contracts\EventDispatcher\EventDispatcherInterface;
 use Throwable;
 
@@ -50,6 +51,7 @@ final class Failures implements EventSubscriberInterface
     {
         if ($delivery = $event->getEnvelope()->last(Delivery::class)) {
             $delivery->reason = self::reasonOf($event->getThrowable());
+            $delivery->retries = RedeliveryStamp::getRetryCountFromEnvelope($event->getEnvelope());
         }
     }
 

@@ -40,11 +40,12 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
     {
         $from = $envelope->last(Delivery::class);
         $isFailing = $from?->id !== null && $from->reason !== null && !$from->settled;
-        $isRetry = $isFailing && RedeliveryStamp::getRetryCountFromEnvelope($envelope) > 0;
+        $retries = RedeliveryStamp::getRetryCountFromEnvelope($envelope);
+        $isRetry = $isFailing && $retries > $from->retries;
 
         if ($isRetry && $from->queue === $this->queue->name && $from->retry === null) {
             [$from->retry, $id] = [$envelope, $from->job];
-        } elseif ($isFailing && !$isRetry && $envelope->last(SentToFailureTransportStamp::class)) {
+        } elseif ($isFailing && $retries === 0 && $envelope->last(SentToFailureTransportStamp::class)) {
             $id = $this->pushCopy($envelope, $from);
         } else {
             $id = $this->queue->push($envelope, new Payload($this->serializer->encode($envelope)));
