@@ -1,0 +1,8 @@
+<?php
+
+namespace App;
+
+/** Its handler asks for a signature. */
+final class Signed
+{
+}
