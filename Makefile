@@ -221,6 +221,10 @@ bench-php: build ## pushes, job cycles, dispatches and events from PHP, beside t
 bench-laravel: build ## Laravel's jobs beside redis-server with php-redis, which are to be installed (ROUNDS=5)
 	scripts/test-laravel.sh bench $(ROUNDS)
 
+.PHONY: bench-symfony
+bench-symfony: build ## Messenger beside redis-server with php-redis, which are to be installed (ROUNDS=5)
+	scripts/test-symfony.sh bench $(ROUNDS)
+
 # It is a module of its own, which ./... does not reach.
 .PHONY: vet-peers
 vet-peers: ## see that the comparison with NATS and centrifuge, bench/peers, still compiles

@@ -3,6 +3,7 @@
 #
 #   scripts/test-symfony.sh --filter Transport      arguments are PHPUnit's
 #   SYMFONY_SUITES=forky scripts/test-symfony.sh    with the Symfony of these Debian suites, see framework.sh
+#   scripts/test-symfony.sh bench 5                 five rounds with the last suite; needs redis-server and php-redis
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
@@ -27,6 +28,11 @@ php_with() {
 }
 
 read -ra suites <<<"${SYMFONY_SUITES:-trixie forky}"
+if [ "${1:-}" = bench ]; then
+	php_with "${suites[-1]}" php/symfony/tests/bench.php "${@:2}"
+	exit
+fi
+
 pids=() status=0
 for suite in "${suites[@]}"; do
 	php_with "$suite" "$DISTRIBUTION/bin/phpunit" --configuration php/symfony/phpunit.xml "$@" >"$work/$suite.log" 2>&1 &

@@ -1,0 +1,113 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Tests\Support;
+
+use Pogod\Laravel\Tests\Support\Bench\Way;
+use Pogod\Tests\Server;
+use Redis;
+
+/** A fresh application with the server of one way of the benchmark. Nothing is handled before work(). */
+final class Deployment
+{
+    private const WORKERS = 4; // as in ../bench/pogod.toml
+
+    public readonly Project $project;
+    private ?Redis $redis = null;
+    private string $dsn = 'pogod://default';
+
+    public function __construct(Way $way)
+    {
+        $this->project = Project::installed('bench');
+        $this->project->run('sync --file-system .');
+        $way->usesRedis() ? $this->startRedis($way) : $this->startNode($way);
+    }
+
+    /** Messages a second from one process, which waits for each answer. */
+    public function dispatch(float $seconds): float
+    {
+        return $this->project->evaluate("\$seconds = $seconds;" . <<<'PHP'
+            $bus->dispatch($message = new App\Nothing(str_repeat('x', 256)));
+            for ([$sent, $began] = [0, hrtime(true)]; ($took = (hrtime(true) - $began) / 1e9) < $seconds; $sent++) {
+                $bus->dispatch($message);
+            }
+
+            return $sent / $took;
+            PHP, ['MESSENGER_TRANSPORT_DSN' => $this->dsn]);
+    }
+
+    /** Copies a dispatched message until so many wait. */
+    public function fill(int $messages): void
+    {
+        while ($this->count() < $messages) {
+            if ($this->redis) {
+                $fields = current($this->redis->xRange('messages', '-', '+', 1));
+                $pipeline = $this->redis->pipeline();
+                array_map(fn () => $pipeline->xAdd('messages', '*', $fields), range(1, 1000));
+                $pipeline->exec();
+            } else {
+                $job = json_decode(pogo_queue_list('default', 'ready', 1))->jobs[0];
+                $options = ['name' => $job->name, 'max_attempts' => 0, 'max_crashes' => 0];
+                $answer = pogo_queue_push_many('default', array_fill(0, 1000, $job->payload), $options);
+                throw_unless(json_decode($answer)->ok, $answer);
+            }
+        }
+    }
+
+    public function work(): void
+    {
+        if (!$this->redis) {
+            pogo_queue_resume('default');
+
+            return;
+        }
+
+        foreach (range(1, self::WORKERS) as $i) {
+            $env = ['MESSENGER_TRANSPORT_DSN' => "$this->dsn&consumer=worker$i"];
+            $this->project->start('pogod php bin/console messenger:consume async', $env);
+        }
+        $consumers = fn () => $this->redis->xInfo('CONSUMERS', 'messages', 'symfony');
+        $this->project->await('all work', fn () => count($consumers()) === self::WORKERS);
+    }
+
+    /** The messages that are not handled yet. */
+    public function count(): int
+    {
+        if ($this->redis) {
+            return $this->redis->xLen('messages');
+        }
+        $queue = json_decode(pogo_queue_status('default'))->queues[0];
+
+        return $queue->pending + $queue->reserved + $queue->delayed;
+    }
+
+    public function close(): void
+    {
+        $this->project->close();
+        $this->project->run('rm -rf .pogod appendonlydir');
+    }
+
+    private function startRedis(Way $way): void
+    {
+        $socket = "{$this->project->dir}/redis.sock";
+        $sync = $way === Way::RedisAlways ? '--appendonly yes --appendfsync always' : '';
+        $this->project->start("redis-server --port 0 $sync --unixsocket " . escapeshellarg($socket));
+        $this->project->await('Redis listens', fn () => @stream_socket_client("unix://$socket"));
+
+        $this->dsn = "redis://$socket?stream=messages";
+        $this->redis = new Redis();
+        $this->redis->connect($socket);
+    }
+
+    private function startNode(Way $way): void
+    {
+        $this->project->write('.env.local', "MESSENGER_TRANSPORT_DSN=$this->dsn\n");
+        if ($way === Way::WorkAhead) {
+            $this->project->replace('pogod.toml', 'work_ahead = false', 'work_ahead = true');
+        }
+
+        (new Server($this->project))->start()->connect();
+        throw_unless(json_decode($answer = pogo_queue_pause('default'))->ok, $answer);
+    }
+}
