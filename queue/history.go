@@ -77,8 +77,11 @@ func (j *Job) CutOff() string {
 	return ""
 }
 
-// ReasonAbandoned is that of an interruption whose script has ended, or lost its link, while it held the job.
-const ReasonAbandoned = "the connection that reserved it was closed"
+// The reasons of an interruption whose script is no PHP host, and has ended or lost its link. It may have crashed.
+const (
+	ReasonAbandoned  = "the connection that reserved it was closed"
+	ReasonWorkerLost = "the worker's connection was lost"
+)
 
 // Unfinished tells of the attempts that a handler did not settle, since the last one that it did.
 type Unfinished struct {
@@ -92,7 +95,7 @@ func (j *Job) unfinished() (u Unfinished) {
 		if a.Outcome == Released || a.Outcome == Postponed {
 			break
 		}
-		if a.Outcome != Interrupted || a.Reason == ReasonAbandoned {
+		if a.Outcome != Interrupted || a.Reason == ReasonAbandoned || a.Reason == ReasonWorkerLost {
 			u.Attempts++
 			u.Reason = cmp.Or(u.Reason, a.Reason, a.Outcome.String())
 		}

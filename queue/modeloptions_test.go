@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"pogod/internal/command"
-	"pogod/queue"
 	"pogod/internal/tagged"
+	"pogod/queue"
 )
 
 // The model of a job's options, and of what is kept of its life.

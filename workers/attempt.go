@@ -26,6 +26,7 @@ type runner struct {
 	usual      time.Duration // moving average of the time that its attempts take
 	calls      int           // of Next and Wait
 	kept       *reserver     // holds the jobs that its script keeps (keep.go); nil until the first
+	watched    bool          // it may hang in a batch
 	// Set if this runner stands for a call of pogo_queue_reserve, or for a delivery that a script holds.
 	reserver *reserver
 

@@ -107,8 +107,6 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 	return c.Answer(1, nil)
 }
 
-const reasonLost = "the worker's connection was lost"
-
 // Closed is called when a connection has closed. It releases the runner's job. The reason is the
 // signal that killed the host, or the lost connection. The connections of a dead host call Closed
 // concurrently, so their releases share log entries.
@@ -135,7 +133,7 @@ func (rs *Runners) Closed(c *link.Conn) {
 		children.Kill(c.Peer.PID, a.delivery.Lease)
 		rs.finish(a, command.TimedOut, "")
 	default:
-		cause, reason := command.Interrupted, reasonLost
+		cause, reason := command.Interrupted, queue.ReasonWorkerLost
 		if e, ok := rs.cfg.Processes.Ended(c.Peer.PID); ok {
 			cause, reason = lostBy(e)
 			if !rs.cfg.Attempts.Settling(a.delivery.Lease) {

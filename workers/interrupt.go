@@ -38,7 +38,8 @@ func (rs *Runners) timeOut(a *attempt, limit time.Duration) {
 	rs.mu.Unlock()
 
 	if kept {
-		rs.timeOutKept(a)
+		rs.jobLog(&a.delivery).Warn("a job that its script has kept " + reason)
+		rs.takeBack(a)
 		return
 	}
 	rs.jobLog(&a.delivery).Warn("an attempt " + reason + " and is interrupted")

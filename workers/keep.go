@@ -2,9 +2,11 @@ package workers
 
 import (
 	"context"
+	"time"
 
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/queue"
 	"pogod/workers/hosts"
 )
 
@@ -72,7 +74,7 @@ func (rs *Runners) loseKept(r *runner) {
 	holds := r.kept != nil && len(r.kept.held) > 0
 	rs.mu.Unlock()
 
-	cause, reason := command.Interrupted, reasonLost
+	cause, reason := command.Interrupted, queue.ReasonWorkerLost
 	if holds {
 		if e, ok := rs.cfg.Processes.Ended(r.conn.Peer.PID); ok {
 			cause, reason = lostBy(e)
@@ -81,24 +83,38 @@ func (rs *Runners) loseKept(r *runner) {
 	rs.releaseKept(r, cause, reason)
 }
 
-// timeOutKept releases a kept job whose time is over. A script that hangs in its batch runs no attempt that could be
-// interrupted. So its process is killed unless it waits, runs one, or soon asks for one.
-func (rs *Runners) timeOutKept(a *attempt) {
-	c := a.runner.conn
-	rs.jobLog(&a.delivery).Warn("a job that its script has kept " + a.interrupted.reason)
-
+// takeBack ends the attempt of a held job that has timed out, or has lost its lease.
+func (rs *Runners) takeBack(a *attempt) {
 	rs.mu.Lock()
-	if r := rs.runners[c]; r != nil && !r.waiting && r.running == nil {
-		calls := r.calls
-		rs.cfg.Clock.AfterFunc(max(rs.set.Load().killGrace, hosts.MinGrace), func() {
-			rs.mu.Lock()
-			hangs := rs.runners[c] == r && r.calls == calls && !r.waiting && r.running == nil
-			rs.mu.Unlock()
-			if hangs {
-				rs.cfg.Processes.Kill(c.Peer.PID, "a batch was stuck")
-			}
-		})
+	if r := rs.runners[a.runner.conn]; a.keep && r != nil && !r.watched {
+		grace := max(rs.set.Load().killGrace, hosts.MinGrace)
+		first, later := grace, max(grace, a.delivery.Timeout)
+		if a.interrupted.cause != command.TimedOut {
+			first = later
+		}
+		rs.watchLocked(r, first, later)
 	}
 	rs.mu.Unlock()
-	rs.finish(a, command.TimedOut, "")
+	rs.finish(a, a.interrupted.cause, "")
+}
+
+// watchLocked watches a script that still has a job in its batch which the node has taken back. If it hangs in that
+// batch, it runs no attempt that could be interrupted. So it is killed if it neither runs one nor calls between two
+// looks. The watch ends when the script rests. mu is held.
+func (rs *Runners) watchLocked(r *runner, next, later time.Duration) {
+	calls, outside := r.calls, !r.waiting && r.running == nil
+	r.watched = true
+	rs.cfg.Clock.AfterFunc(next, func() {
+		rs.mu.Lock()
+		over := rs.runners[r.conn] != r || r.waiting && (r.limit == nil || r.limit.wait > 0)
+		hangs := !over && outside && r.calls == calls && !r.waiting && r.running == nil
+		if r.watched = false; !over && !hangs {
+			rs.watchLocked(r, later, later)
+		}
+		rs.mu.Unlock()
+
+		if hangs {
+			rs.cfg.Processes.Kill(r.conn.Peer.PID, "a batch was stuck")
+		}
+	})
 }

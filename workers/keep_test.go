@@ -39,7 +39,7 @@ func TestKeptJobEndsWithItsScript(t *testing.T) {
 
 	b, k, lease = keeping(t, job("mail", "q", "x"))
 	k.c.Close()
-	b.onlyEnd(lease, command.Interrupted, reasonLost)
+	b.onlyEnd(lease, command.Interrupted, queue.ReasonWorkerLost)
 }
 
 func TestKeptJobThatTimesOutKillsOnlyAScriptThatHangs(t *testing.T) {
@@ -58,6 +58,21 @@ func TestKeptJobThatTimesOutKillsOnlyAScriptThatHangs(t *testing.T) {
 		b.reconciled()
 		b.state.await(t, "the verdict", func() bool { return len(b.state.killed) == 1 == hangs })
 	}
+}
+
+func TestScriptThatHangsAfterItsKeptJobHasGoneIsKilled(t *testing.T) {
+	t.Parallel()
+	d := job("mail", "q", "x")
+	d.Timeout = 7 * time.Second
+	b, k, lease := keeping(t, d)
+	b.deliver(k, job("mail", "q", "another"))
+	b.clock.Advance(d.Timeout)
+	b.onlyEnd(lease, command.TimedOut, "timed out after 7s")
+
+	get(t, k.wait(0, 1))
+	b.clock.Advance(killGrace)
+	b.clock.Advance(max(d.Timeout, killGrace))
+	b.state.await(t, "it is killed", func() bool { return len(b.state.killed) == 1 })
 }
 
 func TestKeptJobsHaveALimit(t *testing.T) {

@@ -200,7 +200,7 @@ func (rs *Runners) carryOut(todo *plan) {
 	for _, a := range todo.lost {
 		rs.jobLog(&a.delivery).Warn("an attempt lost its lease and is interrupted")
 		if a.runner.reserver != nil {
-			rs.later(func() { rs.finish(a, command.Interrupted, "") })
+			rs.later(func() { rs.takeBack(a) })
 		} else {
 			rs.interrupt(a)
 		}

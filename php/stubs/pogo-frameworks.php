@@ -84,8 +84,8 @@ function pogo_worker_on_signal(callable $handler): void
  * In a worker's script: keeps the running job when the script asks for the next, so that it can settle several later.
  *
  * The job's time-out runs on, and its tied locks are freed. If the script ends or crashes, that counts for each job
- * that it keeps. If a kept job times out while the script neither waits nor runs an attempt, the script has
- * `kill_grace` to ask for a job, or its process is killed.
+ * that it keeps. Once a kept job has timed out, a script that neither waits nor runs an attempt is killed: after
+ * `kill_grace` if it was so then, and otherwise within two more time-outs.
  *
  * @return bool false: no unsettled job runs, or as many are held as `pogo_queue_reserve` allows
  *

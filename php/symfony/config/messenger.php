@@ -9,16 +9,19 @@ use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Messenger\Failures;
 use Pogod\Symfony\Messenger\Loop;
 use Pogod\Symfony\Messenger\TransportFactory;
+use Symfony\Component\Messenger\Event\WorkerMessageReceivedEvent;
 
 return static function (ContainerConfigurator $container): void {
     $services = $container->services();
 
     $services->set(Deliveries::class)
         ->args([service('logger')])
+        ->tag('kernel.event_listener', ['method' => 'onRateLimited'])
+        ->tag('kernel.event_listener', ['method' => 'onReceived', 'event' => WorkerMessageReceivedEvent::class])
         ->tag('monolog.logger', ['channel' => 'messenger']);
 
     $services->set(TransportFactory::class)
-        ->args([service(Client::class), service(Deliveries::class)])
+        ->args([service(Client::class), service(Deliveries::class), service('logger')])
         ->tag('messenger.transport_factory');
 
     $services->set(Failures::class)

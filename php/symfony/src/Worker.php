@@ -46,7 +46,7 @@ final class Worker implements RunnerInterface
         $container = $this->kernel->getContainer();
 
         return $container->has(Loop::class) ? $container->get(Loop::class) : throw new LogicException(
-            'A worker needs the package symfony/messenger, and ' . PogodSymfonyBundle::class . ' in config/bundles.php.',
+            'A worker needs symfony/messenger, and ' . PogodSymfonyBundle::class . ' in config/bundles.php.',
         );
     }
 

@@ -31,7 +31,8 @@ final class WorkerTest extends TestCase
     {
         $this->serve(0);
         $this->project->evaluate('$bus->dispatch(new App\Task("a", ["crash"]));');
-        $this->server->run('for i in 1 2 3 4; do pogod php bin/console messenger:consume async --limit=1; done');
+        $this->server->run('POGO_WORKER=default pogod php queue-worker.php
+            for i in 1 2 3; do pogod php bin/console messenger:consume async --limit=1; done');
 
         $this->assertCount(3, $this->project->ledger('begin'));
         $this->assertCount(1, $this->jobs('ready', 'failed'));
@@ -107,6 +108,31 @@ final class WorkerTest extends TestCase
 
         $this->project->write('var/mended', '');
         $this->assertSame(1, $this->awaitJobs(1, 'completed', 'hasty')[0]['attempts']);
+    }
+
+    public function testLateAckOfTheCommandStillEndsTheMessage(): void
+    {
+        $this->serve(0);
+        $this->project->evaluate('$bus->dispatch(new App\Task("a", ["hang"]), ' . self::HASTY . ');');
+        $command = $this->project->start('pogod php bin/console messenger:consume hasty --limit=1');
+        $this->project->await('it has timed out', fn () => $this->jobs('ready', 'hasty')[0]['history'] ?? null);
+
+        $this->project->write('var/mended', '');
+        $command->wait();
+        $this->assertSame([], $this->jobs('ready', 'hasty'));
+    }
+
+    public function testWaitForARateLimiterIsNoTimeout(): void
+    {
+        $this->project = Project::installed();
+        $this->project->write('config/packages/z.yaml', 'framework:
+            messenger: {transports: {hasty: {dsn: "pogod://hasty?redeliver_timeout=2", rate_limiter: l}}}
+            rate_limiter: {l: {policy: token_bucket, limit: 1, rate: {interval: 4 seconds}}}');
+        $this->project->run('rm -r var/cache');
+        $this->serve();
+        $this->project->evaluate('foreach (["a", "b"] as $n) $bus->dispatch(new App\Task($n), ' . self::HASTY . ');');
+
+        $this->assertSame([1, 1], array_column($this->awaitJobs(2, 'completed', 'hasty'), 'attempts'));
     }
 
     public function testQueueWithoutTransportIsNamed(): void

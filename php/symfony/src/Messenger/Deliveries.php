@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Messenger;
 
 use Psr\Log\LoggerInterface;
+use Symfony\Component\Messenger\Event\WorkerRateLimitedEvent;
 use Symfony\Component\Messenger\Exception\TransportException;
 use ValueError;
 
@@ -16,11 +17,20 @@ use ValueError;
  */
 final class Deliveries
 {
+    /** Seconds for which a message waits in a batch while others keep the worker busy. */
+    private const LONGEST_IN_BATCH = 30.0;
+
     /** @var list<string> the queues of the [[worker]], if this is its script */
     public array $offered = [];
 
     /** The delivery that was taken last, until it is settled or kept for a batch. */
     private ?string $running = null;
+    private string $runningQueue = '';
+
+    /** @var array<string, float> by unsettled delivery, when its batch is to be flushed */
+    private array $flushAt = [];
+
+    private bool $limited = false;
 
     /** @var array<string, true>|null not null: each queue gives nothing once, so Messenger flushes its batches */
     private ?array $flushing = null;
@@ -39,9 +49,13 @@ final class Deliveries
     }
 
     /** @return array<string, mixed>|null a job that is ready now, as pogo_queue_reserve has it */
-    public function take(string $queue): ?array
+    public function take(Settings $from): ?array
     {
         self::needExtension();
+        [$queue, $now] = [$from->queue, hrtime(true) / 1e9];
+        if ($this->flushAt && min($this->flushAt) <= $now) {
+            [$this->flushAt, $this->flushing] = [[], []];
+        }
         if ($this->flushing !== null && !isset($this->flushing[$queue])) {
             $this->flushing[$queue] = true;
 
@@ -50,9 +64,10 @@ final class Deliveries
 
         $job = in_array($queue, $this->offered, true) ? $this->startOffer($queue) : $this->reserve($queue);
         if ($job !== null) {
-            $this->running = $job['id'];
+            [$this->running, $this->runningQueue, $this->flushing] = [$job['id'], $queue, null];
             // It may be what has crashed its last batch. If it ends its next one, it takes fewer others with it.
-            $this->flushing = isset($job['unfinished']) ? [] : null;
+            $patience = isset($job['unfinished']) ? 0 : min(self::LONGEST_IN_BATCH, ($from->timeout ?? INF) / 3);
+            $this->flushAt[$job['id']] = $now + $patience;
         }
 
         return $job;
@@ -67,11 +82,29 @@ final class Deliveries
         return pogo_worker_wait($seconds) !== 'false';
     }
 
+    /** The wait for a transport's rate_limiter is not the handler's time. Others may reserve a token first. */
+    public function onRateLimited(WorkerRateLimitedEvent $event): void
+    {
+        if ($this->limited = $this->running !== null) {
+            $wait = $event->getLimiter()->consume(0)->getRetryAfter()->getTimestamp() - time();
+            pogo_queue_touch($this->runningQueue, $this->running, 3 * (max($wait, 0) + 1));
+        }
+    }
+
+    public function onReceived(): void
+    {
+        if ($this->limited && $this->running !== null) {
+            pogo_queue_touch($this->runningQueue, $this->running);
+        }
+        $this->limited = false;
+    }
+
     /** Notes the answer to a call that settles. A worker goes on after any: the node repeats the call, or the job. */
     public function settled(string $id, int $code): void
     {
+        unset($this->flushAt[$id]);
         if ($id === $this->running) {
-            [$this->running, $this->flushing] = [null, null];
+            $this->running = null;
         }
         if ($code !== Queue::ACCEPTED) {
             $this->logger->error(

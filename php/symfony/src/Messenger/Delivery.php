@@ -29,6 +29,9 @@ final class Delivery implements NonSendableStampInterface
     /** @var array{string, string}|null the queue and id of its copy in a failure transport */
     public ?array $copy = null;
 
+    /** A failure transport has the message, and will not say when it is mended. So no failed job may stay. */
+    public bool $handedOver = false;
+
     /** Not null: it has used up its unfinished attempts, and is not handled again. */
     public ?string $givenUp = null;
 

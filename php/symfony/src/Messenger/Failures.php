@@ -20,14 +20,16 @@ use Throwable;
  */
 final class Failures implements EventSubscriberInterface
 {
-    public function __construct(private readonly ?ContainerInterface $receivers)
-    {
+    public function __construct(
+        private readonly ?ContainerInterface $receivers,
+        private readonly ?ContainerInterface $failureSenders = null,
+    ) {
     }
 
     public static function getSubscribedEvents(): array
     {
         return [
-            WorkerMessageFailedEvent::class => ['noteReason', 4096],
+            WorkerMessageFailedEvent::class => [['noteReason', 4096], ['noteHandOver', -99]],
             WorkerMessageReceivedEvent::class => ['giveUp', -4096],
         ];
     }
@@ -52,6 +54,15 @@ final class Failures implements EventSubscriberInterface
         if ($delivery = $event->getEnvelope()->last(Delivery::class)) {
             $delivery->reason = self::reasonOf($event->getThrowable());
             $delivery->retries = RedeliveryStamp::getRetryCountFromEnvelope($event->getEnvelope());
+        }
+    }
+
+    /** Runs just before Messenger sends to the failure transport. If that throws, the job is not settled. */
+    public function noteHandOver(WorkerMessageFailedEvent $event): void
+    {
+        [$delivery, $from] = [$event->getEnvelope()->last(Delivery::class), $event->getReceiverName()];
+        if ($delivery && !$event->willRetry() && $this->failureSenders?->has($from)) {
+            $delivery->handedOver = !$this->failureSenders->get($from) instanceof Transport;
         }
     }
 

@@ -42,7 +42,7 @@ final class Loop
         Deliveries::needExtension();
         $names = $this->namesByQueue();
         $this->deliveries->offered = $queues ??= array_map(strval(...), array_keys($names));
-        $receivers = array_map(fn (string $queue): string => $names[$queue] ?? $this->missing($queue), $queues);
+        $receivers = array_map(static fn (string $queue): string => self::only($names[$queue] ?? [], $queue), $queues);
 
         $this->events->addListener(WorkerStartedEvent::class, $this->start(...), 4096);
         $this->events->addListener(WorkerRunningEvent::class, $this->sleep(...), -4096);
@@ -61,22 +61,28 @@ final class Loop
         return $status;
     }
 
-    /** @return array<string, string> */
+    /** @return array<string, list<string>> */
     private function namesByQueue(): array
     {
         $names = [];
         foreach ($this->transports as $name => [$dsn, $options]) {
             if (str_starts_with($dsn, Settings::SCHEME)) {
-                $names[(new Settings($dsn, $options))->queue] ??= (string) $name;
+                $names[(new Settings($dsn, $options))->queue][] = (string) $name;
             }
         }
 
         return $names;
     }
 
-    private function missing(string $queue): never
+    /** @param list<string> $names the transports of a queue */
+    private static function only(array $names, string $queue): string
     {
-        throw new LogicException("No transport of Messenger has the DSN pogod://$queue. Add one in "
+        if (count($names) > 1) {
+            throw new LogicException('The transports ' . implode(' and ', $names) . " share the queue \"$queue\", "
+                . 'and would take the messages of each other. Give each its own: pogod://QUEUE, or queue_name.');
+        }
+
+        return $names[0] ?? throw new LogicException("No transport of Messenger has the DSN pogod://$queue. Add one in "
             . "config/packages/messenger.yaml, or take \"$queue\" out of this worker's queues in pogod.toml.");
     }
 

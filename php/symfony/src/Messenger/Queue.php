@@ -9,9 +9,11 @@ use Pogod\Client;
 use Pogod\Symfony\Stamp\GroupStamp;
 use Pogod\Symfony\Stamp\PriorityStamp;
 use Pogod\Symfony\Stamp\TagsStamp;
+use Psr\Log\LoggerInterface;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
 use Symfony\Component\Messenger\Stamp\DelayStamp;
+use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
 use ValueError;
 
 /**
@@ -35,8 +37,11 @@ final class Queue
 
     public readonly string $name;
 
-    public function __construct(private readonly Client $client, public readonly Settings $settings)
-    {
+    public function __construct(
+        private readonly Client $client,
+        public readonly Settings $settings,
+        private readonly LoggerInterface $logger,
+    ) {
         $this->name = $settings->queue;
     }
 
@@ -64,13 +69,16 @@ final class Queue
             'max_attempts' => 0,
             'max_crashes' => 0,
         ];
+        if ($envelope->last(SentToFailureTransportStamp::class)) {
+            unset($options['priority'], $options['group']); // "skip" in messenger:failed:retry must reach the end
+        }
 
         try {
             $given = array_filter($options, static fn (mixed $value): bool => $value !== null && $value !== '');
 
             return $this->expect('push to', $this->client->push($this->name, $payload->text(), $given))['id'];
         } catch (ValueError $e) {
-            throw new TransportException("pogod could not push to \"$this->name\": {$e->getMessage()}", self::FAILED, $e);
+            throw $this->refusal('push to', $e->getMessage(), self::FAILED);
         }
     }
 
@@ -118,14 +126,37 @@ final class Queue
         }
     }
 
-    /** A failed message can be retried in the dashboard or from the failure transport, but not in both. */
+    /** For a job that was done after its time-out. Deleting one that runs again would interrupt its handler. */
+    public function deleteUnlessRunning(string $id): bool
+    {
+        try {
+            foreach ($this->jobs('reserved') as $job) {
+                if ($job['id'] === $id) {
+                    return false;
+                }
+            }
+        } catch (TransportException) {
+            return false;
+        }
+
+        return $this->client->delete($this->name, $id) === self::ACCEPTED;
+    }
+
+    /** Of the two jobs of a failed message, the one that is taken first removes the other. */
     public function removeTwin(Payload $payload): void
     {
-        if ($payload->copy) {
-            $this->client->delete(...$payload->copy);
+        if ($payload->copy && $this->client->delete(...$payload->copy) !== self::ACCEPTED) {
+            $this->logger->notice('Job {1} of "{0}" was not deleted. If it exists, do not retry it.', $payload->copy);
         }
         if ($payload->record) {
-            $this->client->forgetFailed(...$payload->record);
+            $this->forget(...$payload->record);
+        }
+    }
+
+    public function forget(string $queue, string $id): void
+    {
+        if (!json_decode($this->client->forgetFailed($queue, $id))->ok) {
+            $this->logger->warning('The failed job {1} of "{0}" was not removed. Do not retry it.', [$queue, $id]);
         }
     }
 
@@ -134,9 +165,14 @@ final class Queue
     {
         $answer = json_decode($json, true, flags: JSON_THROW_ON_ERROR);
         if (!$answer['ok'] && $answer['code'] !== $harmless) {
-            throw new TransportException("pogod could not $verb \"$this->name\": {$answer['message']}", $answer['code']);
+            throw $this->refusal($verb, $answer['message'], $answer['code']);
         }
 
         return $answer;
+    }
+
+    private function refusal(string $verb, string $why, int $code): TransportException
+    {
+        return new TransportException("pogod could not $verb \"$this->name\": $why", $code);
     }
 }

@@ -57,7 +57,7 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
     /** @return list<Envelope> */
     public function get(): iterable
     {
-        $job = $this->deliveries->take($this->queue->name);
+        $job = $this->deliveries->take($this->queue->settings);
         if ($job === null) {
             return [];
         }
@@ -87,12 +87,23 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
 
     public function ack(Envelope $envelope): void
     {
-        $this->settle($envelope, static fn (Delivery $d): int => pogo_queue_ack_async($d->queue, $d->id));
+        $this->settle($envelope, function (Delivery $d): int {
+            $code = pogo_queue_ack_async($d->queue, $d->id);
+
+            return $code === Queue::FAILED && $this->queue->deleteUnlessRunning($d->job) ? Queue::ACCEPTED : $code;
+        });
     }
 
     public function reject(Envelope $envelope): void
     {
-        $this->settle($envelope, fn (Delivery $d): int => $this->fail($d, $envelope));
+        $this->settle($envelope, function (Delivery $d) use ($envelope): int {
+            $code = $this->fail($d, $envelope);
+            if ($d->handedOver) {
+                $this->queue->forget($d->queue, $d->job);
+            }
+
+            return $code;
+        });
     }
 
     /** Counts the messages that are ready, as Doctrine's transport does. */
@@ -141,6 +152,7 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
     private function pushCopy(Envelope $envelope, Delivery $from): string
     {
         $payload = new Payload($this->serializer->encode($envelope), record: [$from->queue, $from->job]);
+        $from->handedOver = false;
         try {
             $from->copy = [$this->queue->name, $this->queue->push($envelope, $payload)];
         } catch (TransportException $e) {
@@ -176,14 +188,26 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
         $code = pogo_queue_release_as($d->queue, $d->id, $payload->text(), Queue::delayOf($d->retry), $d->reason);
 
         if ($code === Queue::NOT_YET) {
-            $this->queue->push($d->retry, $payload);
-
-            return pogo_queue_ack($d->queue, $d->id);
+            $code = $this->retryAsNewJob($d, $payload);
         }
 
         return $code === Queue::TOO_LARGE
             ? pogo_queue_fail($d->queue, $d->id, "Not retried, because it has outgrown max_payload_bytes\n$d->reason")
             : $code;
+    }
+
+    /** At feature level 1. If the queue takes no new job, the old one goes back, and this retry is not counted. */
+    private function retryAsNewJob(Delivery $d, Payload $payload): int
+    {
+        try {
+            $this->queue->push($d->retry, $payload);
+        } catch (TransportException $e) {
+            return $e->getCode() === Queue::TOO_LARGE
+                ? Queue::TOO_LARGE
+                : pogo_queue_release($d->queue, $d->id, max(1, (int) Queue::delayOf($d->retry)));
+        }
+
+        return pogo_queue_ack($d->queue, $d->id);
     }
 
     /** The job keeps what a retry in the dashboard needs: which handlers are done, and a count of retries from 0. */
@@ -197,10 +221,12 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
         }
 
         $code = pogo_queue_fail_as($d->queue, $d->id, $text, $reason);
+        if ($code !== Queue::NOT_YET && $code !== Queue::TOO_LARGE) {
+            return $code;
+        }
+        $d->handedOver = $d->handedOver || $d->copy !== null; // the job cannot name its copy
 
-        return in_array($code, [Queue::NOT_YET, Queue::TOO_LARGE], true)
-            ? pogo_queue_fail($d->queue, $d->id, $reason)
-            : $code;
+        return pogo_queue_fail($d->queue, $d->id, $reason);
     }
 
     private function failUnread(string $deliveryId, string $reason): void

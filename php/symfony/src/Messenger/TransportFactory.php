@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Messenger;
 
 use Pogod\Client;
+use Psr\Log\LoggerInterface;
 use Symfony\Component\Messenger\Transport\Receiver\KeepaliveReceiverInterface;
 use Symfony\Component\Messenger\Transport\Serialization\SerializerInterface;
 use Symfony\Component\Messenger\Transport\TransportFactoryInterface;
@@ -16,16 +17,20 @@ use Symfony\Component\Messenger\Transport\TransportFactoryInterface;
  */
 final class TransportFactory implements TransportFactoryInterface
 {
-    public function __construct(private readonly Client $client, private readonly Deliveries $deliveries)
-    {
+    public function __construct(
+        private readonly Client $client,
+        private readonly Deliveries $deliveries,
+        private readonly LoggerInterface $logger,
+    ) {
     }
 
     /** @param array<string, mixed> $options */
     public function createTransport(string $dsn, array $options, SerializerInterface $serializer): Transport
     {
         $class = interface_exists(KeepaliveReceiverInterface::class) ? KeepaliveTransport::class : Transport::class;
+        $queue = new Queue($this->client, new Settings($dsn, $options), $this->logger);
 
-        return new $class(new Queue($this->client, new Settings($dsn, $options)), $this->deliveries, $serializer);
+        return new $class($queue, $this->deliveries, $serializer);
     }
 
     /** @param array<string, mixed> $options */

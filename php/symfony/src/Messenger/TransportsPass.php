@@ -8,12 +8,14 @@ use Symfony\Component\DependencyInjection\Compiler\CompilerPassInterface;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
 
 /**
- * Gives the worker script the DSN and options of each transport. Which are pogod's is known only at run time.
+ * Passes on Messenger's configuration of the transports. Which are pogod's is known only at run time.
  *
  * @internal
  */
 final class TransportsPass implements CompilerPassInterface
 {
+    private const FAILURE_LISTENER = 'messenger.failure.send_failed_message_to_failure_transport_listener';
+
     public function process(ContainerBuilder $container): void
     {
         $transports = [];
@@ -26,6 +28,10 @@ final class TransportsPass implements CompilerPassInterface
 
         if ($container->hasDefinition(Loop::class)) {
             $container->getDefinition(Loop::class)->replaceArgument(0, $transports);
+        }
+        if ($container->hasDefinition(self::FAILURE_LISTENER)) {
+            $senders = $container->getDefinition(self::FAILURE_LISTENER)->getArgument(0);
+            $container->getDefinition(Failures::class)->setArgument(1, $senders);
         }
     }
 }

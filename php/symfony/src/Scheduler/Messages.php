@@ -32,6 +32,9 @@ final class Messages implements MessageGeneratorInterface
 
     private bool $planned = false;
 
+    /** The worker has a message, and has neither handled nor failed it yet. */
+    private bool $handling = false;
+
     public function __construct(
         private readonly Schedule $schedule,
         private readonly Progress $progress,
@@ -72,6 +75,11 @@ final class Messages implements MessageGeneratorInterface
         }
     }
 
+    public function messageEnded(): void
+    {
+        $this->handling = false;
+    }
+
     public function isDone(): bool
     {
         return $this->done;
@@ -96,12 +104,13 @@ final class Messages implements MessageGeneratorInterface
         $left = count($messages);
         try {
             foreach ($messages as $message) {
-                $left--;
+                [$left, $this->handling] = [$left - 1, true];
                 yield $context => $message;
+                $this->handling = false;
             }
         } finally {
-            // A worker that stops after a message does not come back for the next.
-            if ($left === 0) {
+            // A worker that stops after a message does not come back for the next. An exit also leads here.
+            if ($left === 0 && !$this->handling) {
                 $this->progress->advance($recurring, $next);
                 $this->progress->save();
             }

@@ -19,7 +19,8 @@ use Symfony\Component\Scheduler\Trigger\TriggerInterface;
  *
  *     from      when the schedule first ran; periods count from then
  *     until     all was handled up to this time; a message with a new id begins here
- *     messages  by id: its "last" and "next" time, and the "tries" that the next one has had
+ *     messages  by id: its "last" and "next" time, and the "tries" that the next one has had; "missed" since when no
+ *               run has had it
  *
  * Symfony's checkpoint is one time and one position for all messages. A new process would lose a message that waits
  * for its jitter, and mistake the position after a change of the list.
@@ -30,6 +31,9 @@ final class Progress
 {
     private const VERSION = 1;
     private const TIME = 'U.u';
+
+    /** Seconds for which a message is remembered. During a deployment, runs of old and new code alternate. */
+    private const KEEP_MISSED = 3600;
 
     private readonly DateTimeZone $zone;
 
@@ -56,11 +60,15 @@ final class Progress
         }
     }
 
-    /** @param list<RecurringMessage> $messages all that the schedule has now; others are forgotten */
+    /** @param list<RecurringMessage> $messages all that the schedule has now */
     public function plan(array $messages): void
     {
         $known = $this->state['messages'];
-        $this->messages = $this->state['messages'] = [];
+        $this->messages = [];
+        $this->state['messages'] = array_filter(
+            array_map(fn (array $entry): array => $entry + ['missed' => $this->state['until']], $known),
+            fn (array $entry): bool => $this->state['until'] - $entry['missed'] < self::KEEP_MISSED,
+        );
 
         foreach ($messages as $message) {
             [$id, $trigger] = [$message->getId(), $message->getTrigger()];
@@ -70,6 +78,7 @@ final class Progress
 
             // Jitter is drawn once. Other triggers are asked again, for an id does not tell of a new zone or end.
             $entry = $known[$id] ?? ['last' => $this->state['until'], 'next' => null, 'tries' => 0];
+            unset($entry['missed']);
             if ($entry['next'] === null || !self::hasJitter($trigger)) {
                 $entry['next'] = $trigger->getNextRunDate($this->date($entry['last']))?->format(self::TIME);
             }
@@ -80,7 +89,8 @@ final class Progress
     /** @return array{RecurringMessage, DateTimeImmutable}|null the earliest message that is due by then, and when */
     public function due(DateTimeImmutable $by): ?array
     {
-        $times = array_filter(array_map(static fn (array $entry): ?string => $entry['next'], $this->state['messages']));
+        $planned = array_intersect_key($this->state['messages'], $this->messages);
+        $times = array_filter(array_map(static fn (array $entry): ?string => $entry['next'], $planned));
         if ($times === [] || ($time = $this->date(min($times))) > $by) {
             return null;
         }

@@ -46,6 +46,13 @@ final class Run implements TransportFactoryInterface
         $this->end = (new DateTimeImmutable('@' . ($now - $now % $every + $every)))->modify('-1 microsecond');
     }
 
+    public function messageEnded(): void
+    {
+        foreach ($this->generators as $messages) {
+            $messages->messageEnded();
+        }
+    }
+
     public function isDone(): bool
     {
         return array_filter($this->generators, static fn (Messages $messages): bool => !$messages->isDone()) === [];

@@ -52,6 +52,7 @@ final class ScheduleCommand extends Command
         }
 
         $this->run->begin($every);
+        $this->events->addListener(WorkerRunningEvent::class, $this->run->messageEnded(...), 4096);
         $this->events->addListener(WorkerRunningEvent::class, $this->stopWhenDone(...));
         $consume = new ArrayInput([
             'command' => 'messenger:consume',
