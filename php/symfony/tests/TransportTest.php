@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Tests;
 
 use Pogod\Laravel\Tests\Support\PlainPhp;
+use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\TestCase;
 
 /** What the transport has beyond Symfony's own. */
