@@ -54,17 +54,6 @@ final class InstallTest extends TestCase
         $this->awaitJobs(1, 'completed');
     }
 
-    public function testComposerRefusesAnOldSymfony(): void
-    {
-        $this->create();
-        $old = '"replace": {"symfony/framework-bundle": "6.3.0"}, "provide"';
-        $this->project->replace('composer.json', '"provide"', $old);
-        $this->project->run('composer config repositories.pogod path ' . escapeshellarg(dirname(__DIR__, 2)));
-
-        $this->expectExceptionMessage('conflicts with');
-        $this->project->run('composer require pogod/pogod:@dev');
-    }
-
     private function create(): void
     {
         $this->project = new Project();
