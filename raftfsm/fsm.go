@@ -279,6 +279,11 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 		if !ok {
 			return command.Result{Code: command.Failure}, nil
 		}
+		if f.Features().Follows(command.SessionsBounded) {
+			if err := f.sessions.trim(f.env.Tx); err != nil {
+				return command.Result{}, err
+			}
+		}
 		// This has ended the node's earlier session, so what that held is freed.
 		return command.Result{Code: command.Accepted, Session: id}, f.machines.endSession()
 	case command.EndSession:

@@ -41,6 +41,8 @@ type Config struct {
 	// Joins makes a new node wait for the group that admitted it. Otherwise a new node starts a
 	// group of one.
 	Joins bool
+	// Founders are the voters of a new group, if they are more than this node. All must have them in the same order.
+	Founders []string
 	// Peers supply a data file when this node's file cannot be used. If Peers is nil, Open fails in that case.
 	Peers Peers
 	// Rebuilding is called during Open when a data file is fetched from Peers, with the reason and a function that
@@ -298,13 +300,13 @@ func (g *Group) start() (err error) {
 	if err != nil {
 		return fmt.Errorf("read the log: %w", err)
 	}
-	one := raft.Configuration{Servers: []raft.Server{{ID: id, Address: raft.ServerAddress(id)}}}
+	first := g.firstConfiguration()
 	switch {
 	case g.cfg.Joins: // the leader will send everything
 	case exists:
-		err = g.finishBootstrap(one, term)
+		err = g.finishBootstrap(first, term)
 	default:
-		err = raft.BootstrapCluster(c, g.log, g.log, g.snaps, peers, one)
+		err = raft.BootstrapCluster(c, g.log, g.log, g.snaps, peers, first)
 	}
 	if err != nil {
 		return fmt.Errorf("begin a new group: %w", err)
@@ -324,21 +326,6 @@ func membersOf(r *raft.Raft) []raft.Server {
 		return nil
 	}
 	return r.GetConfiguration().Configuration().Servers
-}
-
-// finishBootstrap completes a first start that was killed. raft writes term 1 and then the group's configuration as
-// entry 1, and without that entry the node would never lead. An empty log with a later term has been lost.
-func (g *Group) finishBootstrap(one raft.Configuration, term uint64) error {
-	_, last, err := g.log.Indexes()
-	if err != nil || last > 0 || g.snaps.marker() != nil {
-		return err
-	}
-	if term > 1 {
-		return fmt.Errorf("%w: it is empty, but raft was in term %d", ErrLogLost, term)
-	}
-	return g.log.StoreLog(&raft.Log{
-		Index: 1, Term: 1, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(one),
-	})
 }
 
 // snapshotLoop takes a snapshot when the log has grown by enough bytes, so that the log stays

@@ -70,6 +70,29 @@ func (s *sessions) open(node string, number uint64, next func() uint64) (id uint
 	return n.id, true
 }
 
+// maxEnded is how many nodes without a live session are remembered. Worker nodes come and go without end.
+const maxEnded = 1000
+
+// trim forgets one node beyond maxEnded. Any will do: if a late opening of it is taken, its next one replaces that.
+func (s *sessions) trim(tx *storage.Tx) error {
+	if len(s.byNode)-len(s.byID) <= maxEnded {
+		return nil
+	}
+	least := ""
+	for node, n := range s.byNode {
+		if n.id == 0 && (least == "" || node < least) {
+			least = node
+		}
+	}
+
+	delete(s.byNode, least)
+	b, err := tx.Bucket(sessionsBucket)
+	if err != nil {
+		return err
+	}
+	return b.Delete([]byte(least))
+}
+
 func (s *sessions) end(id uint64) bool {
 	n := s.byID[id]
 	if n == nil {

@@ -85,10 +85,11 @@ var levels = []Features{
 			Read:        0,
 		},
 		Rules: bits(
-			FormatMarked, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted, JobsDescribed, CreditsAhead),
+			FormatMarked, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted, JobsDescribed, CreditsAhead,
+			SessionsBounded),
 		Options:       span(11, 13),
 		QueueSettings: span(13, 21),
-		PeerFrames:    span(27, 28),
+		PeerFrames:    span(27, 29),
 		HubPackets:    span(22, 22),
 		HubFields:     span(23, 23),
 	},
@@ -113,6 +114,8 @@ const (
 	JobsDescribed Rule = 6
 	// CreditsAhead: the credits that a node sends may ask for jobs ahead, and in batches.
 	CreditsAhead Rule = 7
+	// SessionsBounded: only so many nodes without a live session are remembered.
+	SessionsBounded Rule = 8
 )
 
 // Features is what a feature level has.

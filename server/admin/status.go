@@ -100,6 +100,8 @@ type Member struct {
 	AppliedIndex uint64     `json:"applied_index"` // last index that it has reported as applied
 	Lag          uint64     `json:"lag"`           // entries behind the commit index, as far as this node knows
 	RoundTripMS  float64    `json:"round_trip_ms"` // of the connection, in milliseconds; 0: not measured
+
+	Credential string `json:"credential,omitempty"` // the name of that with which a worker node has joined
 }
 
 // Title is how messages name the member: by its name, if that is known, and its id.

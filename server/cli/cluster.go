@@ -22,8 +22,8 @@ be reachable by the others at its [cluster] advertise address.`,
   node2$ pogod cluster members`,
 	}
 
-	return group(cmd, p.clusterInit(), p.clusterToken(), p.clusterJoin(), p.clusterMembers(), p.clusterClock(),
-		p.clusterTransfer(), p.clusterLeave(), p.clusterMoved(), p.clusterRecover())
+	return group(cmd, p.clusterInit(), p.clusterToken(), p.clusterJoin(), p.clusterCredential(), p.clusterMembers(),
+		p.clusterClock(), p.clusterTransfer(), p.clusterLeave(), p.clusterMoved(), p.clusterRecover())
 }
 
 // membership is the JSON of init and join.

@@ -20,6 +20,7 @@ import (
 	"pogod/internal/wake"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
+	"pogod/server/cluster/forming"
 	"pogod/server/cluster/identity"
 	"pogod/server/stranger"
 )
@@ -63,6 +64,8 @@ type Config struct {
 	Dir       *datadir.Dir     // counts the node's openings, and stores the members' addresses
 	Standing  func() []byte    // the answer to Standings; may be nil
 	HoldLevel uint64           // the cluster's feature level must not rise above it; 0: no limit
+	Key       *forming.Key     // of the shared secret; nil: nodes join only by tokens
+	Disposal  func() Disposal
 	Clock     clock.Clock
 	Log       *slog.Logger
 }
@@ -112,10 +115,13 @@ type Cluster struct {
 	connected   chan struct{}   // holds one signal: the connection to the leader is up
 	whyOutdated chan error      // holds the reason why this node must not take part: see outdated.go
 	joining     *stranger.Crowd // the nodes that want to join
+	asking      *stranger.Crowd // those that look for their cluster
 	sending     chan struct{}   // the data files that are being sent
 
 	hub    func(node string, conn net.Conn)
 	hasHub chan struct{} // closed when hub is set
+
+	disposal disposal
 
 	offering sync.Mutex // keeps credits in their order; taken before mu
 
@@ -150,10 +156,11 @@ func Open(cfg Config) (*Cluster, error) {
 	c := &Cluster{
 		cfg: cfg, table: newPeerTable(own), serving: make(chan struct{}), hasHub: make(chan struct{}),
 		observed: make(chan raft.Observation, observations), connected: make(chan struct{}, 1),
-		joining: stranger.NewCrowd(joins), sending: make(chan struct{}, sends),
+		joining: stranger.NewCrowd(joins), asking: stranger.NewCrowd(handshakes), sending: make(chan struct{}, sends),
 		whyOutdated: make(chan error, 1),
 		conns:       map[net.Conn]struct{}{}, peerConns: map[*peerConn]struct{}{}, peers: map[string]*peer{},
 	}
+	c.table.now = cfg.Clock.Now
 	known, err := readPeers(cfg.Dir)
 	if err != nil {
 		cfg.Log.Warn("cannot read the members' addresses; this node will learn them again "+
@@ -192,6 +199,7 @@ func (c *Cluster) Serve(s Services) {
 	c.spawn(c.sharePeers)
 	c.spawn(c.promote)
 	c.spawn(c.reopen)
+	c.spawn(c.searchNames)
 	for _, address := range c.cfg.Seeds {
 		c.spawn(func() { c.dialSeed(address) })
 	}
@@ -267,7 +275,7 @@ func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 		return false, fmt.Errorf("node %s is refused: %w", k.node, err)
 	}
 
-	c.table.hear(h.table...)
+	c.hearFrom(k, h.table)
 	if c.table.isRemoved(k.node) || c.table.isRemoved(c.cfg.Identity.Node) {
 		return false, errRemoved // this node's hello has told the peer
 	}

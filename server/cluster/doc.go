@@ -44,10 +44,12 @@
 //	reload       26                                        the PHP hosts of the node that is asked, whoever leads
 //	unwanted     27 list of at most 64 queues              value has a bit for each that the node takes no jobs from
 //	report       28                                        text is what the node says about itself, as JSON
+//	admit disposable 29 peer, the name of its credential
 //
 //	applied   the index of the last applied entry
 //	wall      the sender's clock, unix microseconds
-//	peer      id, address, version, name; the greatest version is that of a node that was removed
+//	peer      id, address, version, name; the greatest version is that of a node that was removed,
+//	          and its name may then be "until@" and the unix time at which it is forgotten
 //	credits   session, applied, follows (0 or 1), list of workers, and nothing or for each: ahead, batches (0 or 1)
 //	worker      name, free, list of queues
 //	class     0 no error, 1 surely not done, 2 session refused, 3 other, 4 that node cannot join,

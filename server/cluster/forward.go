@@ -224,7 +224,7 @@ func (c *Cluster) handle(pc *peerConn, f frame) error {
 		}
 	case opPeers:
 		if peers := body.peers(); body.done() == nil {
-			c.table.hear(peers...)
+			c.hearFrom(pc.k, peers)
 		}
 	case opOffer:
 		if cr := body.credits(); body.done() == nil {
@@ -243,6 +243,11 @@ func (c *Cluster) handle(pc *peerConn, f frame) error {
 // beginRequest decodes a request and returns the part of its work that may wait. The result must not be called if the
 // body is malformed.
 func (c *Cluster) beginRequest(pc *peerConn, f frame, body *fields) func() (answer, error) {
+	if !mayAsk(pc.k, f) {
+		body.b = nil
+		return func() (answer, error) { return answer{}, declined("%v: run it on a voter", errDisposable) }
+	}
+
 	lead := c.services.Leader
 	switch f.op {
 	case opSubmit:
@@ -271,9 +276,11 @@ func (c *Cluster) beginRequest(pc *peerConn, f frame, body *fields) func() (answ
 		d := body.define()
 		return func() (answer, error) { return answer{}, lead.Redefine(c.ctx, d.definitions, d.hash, d.base) }
 
-	case opAdmit, opAdmitWorker:
+	case opAdmit, opAdmitWorker, opAdmitDisposable:
 		p := body.peer()
-		p.Worker = f.op == opAdmitWorker
+		if p.Worker = f.op != opAdmit; f.op == opAdmitDisposable {
+			p.Credential = string(body.bytes())
+		}
 		return func() (answer, error) { return answer{}, c.admitHere(p) }
 	case opReload:
 		return func() (answer, error) { return answer{}, c.services.Reload(c.ctx) }

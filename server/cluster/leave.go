@@ -101,7 +101,11 @@ func (c *Cluster) removeHere(r Removal, own bool) error {
 	}
 
 	c.cfg.Log.Info("node removed", "node", r.Node, "address", c.table.address(r.Node))
-	c.table.remove(r.Node)
+	if credentialAt(s.Address) != "" {
+		c.table.removeForNow(r.Node)
+	} else {
+		c.table.remove(r.Node)
+	}
 	return nil
 }
 

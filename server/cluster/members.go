@@ -1,9 +1,7 @@
 package cluster
 
 import (
-	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -11,7 +9,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/wake"
-	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/identity"
 )
 
@@ -35,15 +32,21 @@ var errBarred = errors.New("this node cannot join")
 const workerPrefix = "worker:"
 
 // raftAddress is where raft finds a node.
-func raftAddress(id string, worker bool) raft.ServerAddress {
-	if worker {
-		id = workerPrefix + id
+func raftAddress(p identity.Peer) raft.ServerAddress {
+	switch {
+	case p.Credential != "":
+		return raft.ServerAddress(workerPrefix + p.ID + ":" + p.Credential)
+	case p.Worker:
+		return raft.ServerAddress(workerPrefix + p.ID)
 	}
-	return raft.ServerAddress(id)
+	return raft.ServerAddress(p.ID)
 }
 
 // nodeAt returns the id of the node at a raft address.
-func nodeAt(a raft.ServerAddress) string { return strings.TrimPrefix(string(a), workerPrefix) }
+func nodeAt(a raft.ServerAddress) string {
+	id, _, _ := strings.Cut(strings.TrimPrefix(string(a), workerPrefix), ":")
+	return id
+}
 
 func isWorker(s raft.Server) bool { return strings.HasPrefix(string(s.Address), workerPrefix) }
 
@@ -60,6 +63,7 @@ type peer struct {
 	trip       time.Duration // round-trip time
 	lowSpace   bool          // its disk has little space
 	caughtUp   bool          // at the last check it was up and had applied nearly everything
+	wiped      time.Time     // when an empty node of its name last asked to join
 	missed     uint64        // the log's last entry when a transfer to it failed; 0: none has
 }
 
@@ -82,7 +86,7 @@ func (c *Cluster) peer(id string) *peer {
 // keepConnected keeps a connection to a node until Close, or until it is removed.
 func (c *Cluster) keepConnected(p *peer) {
 	pause := minPause
-	for c.ctx.Err() == nil && !c.table.isRemoved(p.id) {
+	for c.ctx.Err() == nil && !c.forget(p) {
 		if c.connTo(p.id) == nil && !c.replaced(p.id) {
 			k, err := c.dial(c.table.address(p.id), p.id, identity.ProtoPeer, dialFor)
 			up := false
@@ -104,31 +108,16 @@ func (c *Cluster) keepConnected(p *peer) {
 	}
 }
 
-// dialSeed looks for a member at an address until Close. The node that answers there is not known
-// in advance, and may change.
-func (c *Cluster) dialSeed(address string) {
-	node, logged := "", false
-	for pause := minPause; c.ctx.Err() == nil; pause = min(2*pause, maxPause) {
-		if node == "" || c.connTo(node) == nil {
-			k, err := c.dial(address, "", identity.ProtoPeer, dialFor)
-			up := false
-			if err == nil {
-				node = k.node
-				up, err = c.run(k, true)
-			}
-			switch {
-			case errors.Is(err, errSelf):
-				return // the address stays this node's own
-			case up:
-				pause, logged = minPause, false
-			case !logged && !errors.Is(err, errSecond) && c.ctx.Err() == nil:
-				logged = true
-				c.cfg.Log.Info("no member can be reached at an address of [cluster] join",
-					"address", address, "reason", err)
-			}
-		}
-		c.pause(pause, nil)
+// forget drops a node that is gone from the peer table, or was removed. It reports whether it did.
+func (c *Cluster) forget(p *peer) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	entry := c.table.get(p.id)
+	gone := p.conn == nil && (entry.Version == removed || entry.ID == "")
+	if gone {
+		delete(c.peers, p.id)
 	}
+	return gone
 }
 
 // connTo returns the connection to a node that this one has dialed, nil while it is down.
@@ -155,7 +144,7 @@ func (c *Cluster) connFrom(node string) *peerConn {
 func (c *Cluster) attach(pc *peerConn) bool {
 	p := c.peer(pc.node)
 	c.mu.Lock()
-	if pc.dialed && p.conn != nil {
+	if pc.dialed && (p.conn != nil || c.peers[p.id] != p) {
 		c.mu.Unlock()
 		return false
 	}
@@ -250,109 +239,16 @@ func (c *Cluster) pong(pc *peerConn, said pong) {
 	}
 }
 
-// admit asks the leader to add a node that has shown a token. It returns the node and all earlier members, including
-// any that it replaces.
-func (c *Cluster) admit(ctx context.Context, p identity.Peer) ([]identity.Peer, error) {
-	if err := c.checkLevel(max(p.Level, 1)); err != nil {
-		return nil, fmt.Errorf("%w: %w", errBarred, err)
-	}
-	p.Level = 0
-	before := slices.DeleteFunc(c.table.present(), func(o identity.Peer) bool { return o.ID == p.ID })
-
-	for {
-		err := c.admitOnce(ctx, p)
-		if err == nil {
-			break
-		}
-		if errors.Is(err, errBarred) {
-			return nil, err
-		}
-		// Admitting is idempotent, so any other error is worth another attempt.
-		c.pause(admitAgain, ctx.Done())
-		if ctx.Err() != nil || c.ctx.Err() != nil {
-			return nil, fmt.Errorf("no leader accepted the node in time: "+
-				"are a majority of the members up? The last attempt: %w", err)
-		}
-	}
-
-	c.table.learn(p)
-	c.cfg.Log.Info("node joined", "node", p.ID, "address", p.Address, "worker", p.Worker)
-	return append(before, p), nil
-}
-
-func (c *Cluster) admitOnce(ctx context.Context, p identity.Peer) error {
-	o := opAdmit
-	if p.Worker {
-		o = opAdmitWorker
-	}
-	_, err := c.onLeader(ctx, appendPeer(newFrame(o, 64), p),
-		func() (answer, error) { return answer{}, c.admitHere(p) })
-	return err
-}
-
-// admitHere adds a node to the group that this one leads, as a member without a vote.
-func (c *Cluster) admitHere(p identity.Peer) error {
-	if !c.leads() {
-		return fmt.Errorf("%w: this node does not lead", proposer.ErrNotSent)
-	}
-	f := c.services.Raft.GetConfiguration()
-	if err := f.Error(); err != nil {
-		return err
-	}
-
-	id, address := raft.ServerID(p.ID), raftAddress(p.ID, p.Worker)
-	if c.table.isRemoved(p.ID) {
-		return fmt.Errorf("%w: node %s was removed, and can only return as a new node: "+
-			"join with an empty data directory", errBarred, p.ID)
-	}
-	old, err := c.inPlaceOf(p, f.Configuration().Servers)
-	if err != nil {
-		return err
-	}
-
-	// A node whose answer was lost joins again, perhaps with the other kind of token.
-	known := func(s raft.Server) bool { return s.ID == id && (s.Address == address || s.Suffrage == raft.Voter) }
-	if !slices.ContainsFunc(f.Configuration().Servers, known) {
-		if err := c.services.Raft.AddNonvoter(id, address, f.Index(), raftEnqueue).Error(); err != nil {
-			return err
-		}
-	}
-
-	for _, o := range old {
-		// Remove them before the new node votes: a group of four voters with one dead could not lose another.
-		if err := c.services.Raft.RemoveServer(raft.ServerID(o), 0, raftEnqueue).Error(); err != nil {
-			return err
-		}
-		c.table.remove(o)
-		c.cfg.Log.Info("node removed: another one joined in its place", "node", o, "address", p.Address, "by", p.ID)
-	}
-	c.table.learn(p)
-	return nil
-}
-
-// inPlaceOf returns the members that a joining node replaces: those with its address. They have lost their data and
-// cannot come back. It fails if such a member is up.
-func (c *Cluster) inPlaceOf(p identity.Peer, servers []raft.Server) (old []string, err error) {
-	for _, s := range servers {
-		o := string(s.ID)
-		if o == p.ID || c.table.address(o) != p.Address {
-			continue
-		}
-		if o == c.cfg.Identity.Node || c.connTo(o) != nil {
-			return nil, fmt.Errorf("%w: node %s is up at %s; stop it, or give this node another [cluster] advertise",
-				errBarred, o, p.Address)
-		}
-		old = append(old, o)
-	}
-	return old, nil
-}
-
 // replaced reports whether another node now has this node's address. Dialing it would only make
 // both sides log errors.
 func (c *Cluster) replaced(node string) bool {
 	address := c.table.address(node)
 	return slices.ContainsFunc(c.table.present(), func(p identity.Peer) bool {
-		return p.ID != node && p.Address == address && (p.ID == c.cfg.Identity.Node || c.connTo(p.ID) != nil)
+		if p.ID == node || p.Address != address {
+			return false
+		}
+		pc := c.connTo(p.ID)
+		return p.ID == c.cfg.Identity.Node || pc != nil && pc.k.credential == ""
 	})
 }
 
@@ -385,6 +281,12 @@ func (c *Cluster) checkMembers() {
 		c.raise(f.Configuration().Servers)
 		c.yield(f.Configuration().Servers)
 	}
+	if leads && c.features().PeerFrames.Has(uint64(opAdmitDisposable)) {
+		c.dispose(&c.disposal, f.Configuration().Servers)
+		c.dropStrays(&c.disposal, f.Configuration().Servers)
+	} else {
+		c.disposal = disposal{}
+	}
 
 	var ready []string
 	own, now := c.services.Applied(), c.cfg.Clock.Now()
@@ -414,17 +316,18 @@ func (c *Cluster) checkMembers() {
 
 // Member is a node of the cluster.
 type Member struct {
-	ID        string
-	Name      string // what people call it; "" when it is not known
-	Address   string // host:port of its cluster port; "" when it is not known
-	Voter     bool
-	Worker    bool // it never votes
-	Leader    bool
-	Self      bool
-	Up        bool          // the connection to it is up, or it is this node
-	LastHeard time.Time     // zero: never, or it is this node
-	Applied   uint64        // as it last reported
-	RoundTrip time.Duration // of the connection; 0: not measured
+	ID         string
+	Name       string // what people call it; "" when it is not known
+	Address    string // host:port of its cluster port; "" when it is not known
+	Voter      bool
+	Worker     bool   // it never votes
+	Credential string // the name of that of a disposable node
+	Leader     bool
+	Self       bool
+	Up         bool          // the connection to it is up, or it is this node
+	LastHeard  time.Time     // zero: never, or it is this node
+	Applied    uint64        // as it last reported
+	RoundTrip  time.Duration // of the connection; 0: not measured
 }
 
 // Members returns the members of raft's configuration, sorted by id. Until this node has one, it uses the peer table.
@@ -449,6 +352,7 @@ func (c *Cluster) Members() []Member {
 		m := Member{
 			ID: string(s.ID), Name: c.table.name(string(s.ID)), Address: c.table.address(string(s.ID)),
 			Voter: s.Suffrage == raft.Voter, Worker: isWorker(s), Leader: string(s.ID) == c.leader,
+			Credential: credentialAt(s.Address),
 		}
 		if m.ID == c.cfg.Identity.Node {
 			m.Self, m.Up, m.Applied = true, true, c.services.Applied()

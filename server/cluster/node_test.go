@@ -27,6 +27,7 @@ type node struct {
 	listens string
 	way     *proxy // to it, for the others
 	seeds   []string
+	rules   atomic.Pointer[Disposal]
 	raft    *fakeRaft
 	leader  *fakeLeader
 	real    Leader  // in its place; nil: none
@@ -79,8 +80,9 @@ func (n *node) listen() {
 	n.way.lead(n.listens)
 	if n.Cluster, err = Open(Config{
 		Identity: id, Tokens: identity.NewTokens(id, time.Now), Listener: ln, Advertise: n.way.address(),
-		Name:  "name-of-" + n.id,
-		Seeds: n.seeds, Dir: n.dir, Clock: n.clock, Log: n.journal.log(),
+		Name:     "name-of-" + n.id,
+		Disposal: func() Disposal { return *cmp.Or(n.rules.Load(), &Disposal{After: time.Hour}) },
+		Seeds:    n.seeds, Dir: n.dir, Clock: n.clock, Log: n.journal.log(),
 	}); err != nil {
 		n.t.Fatal(err)
 	}

@@ -91,7 +91,7 @@ func (c *Cluster) hearOpening(k *conn) error {
 		return identity.ErrFirstFormat
 	}
 
-	c.table.hear(own) // if that opening is later than this node's own, watchOutdated stops the node
+	c.hearFrom(k, []identity.Peer{own}) // if that opening is later than this node's own, watchOutdated stops the node
 	if c.table.isOutdated() {
 		return errOutdated
 	}

@@ -7,8 +7,10 @@ import (
 	"maps"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
+	"time"
 
 	"pogod/internal/datadir"
 	"pogod/internal/wake"
@@ -21,6 +23,7 @@ import (
 // They also send it when they connect. So two nodes that move at the same time find each other through any third.
 type peerTable struct {
 	self     string
+	now      func() time.Time
 	changed  chan struct{} // holds one signal: something was learned
 	gone     chan struct{} // closed when this node was removed
 	older    chan uint64   // holds one value: an opening of this node that peers know and that is later than its own
@@ -34,7 +37,7 @@ type peerTable struct {
 func newPeerTable(own identity.Peer) *peerTable {
 	return &peerTable{
 		self: own.ID, changed: make(chan struct{}, 1), gone: make(chan struct{}), older: make(chan uint64, 1),
-		accepted: make(chan struct{}, 1), peers: map[string]identity.Peer{own.ID: own},
+		now: time.Now, accepted: make(chan struct{}, 1), peers: map[string]identity.Peer{own.ID: own},
 	}
 }
 
@@ -57,6 +60,11 @@ func (t *peerTable) learn(peers ...identity.Peer) {
 			if p.Version > known.Version && !t.outdated {
 				t.outdated = true
 				t.older <- p.Version
+			}
+			continue
+		case t.isPast(p):
+			if ok && (known.Version != removed || t.isPast(known)) {
+				delete(t.peers, p.ID)
 			}
 			continue
 		case ok && p.Version <= known.Version, !ok && !t.fitsLocked(p):
@@ -138,10 +146,36 @@ func (t *peerTable) remove(id string) {
 	t.learn(identity.Peer{ID: id, Address: t.address(id), Version: removed})
 }
 
+// Disposable nodes come and go without end, so their removals are forgotten after keepRemoval. The entry's name says
+// when.
+const (
+	keepRemoval = 10 * time.Minute
+	untilPrefix = "until@"
+)
+
+// removeForNow is remove for a node that may be forgotten.
+func (t *peerTable) removeForNow(id string) {
+	if address := t.address(id); address != "" {
+		until := untilPrefix + strconv.FormatInt(t.now().Add(keepRemoval).Unix(), 10)
+		t.learn(identity.Peer{ID: id, Address: address, Version: removed, Name: until})
+	}
+}
+
+// isPast reports whether an entry is a removal that is to be forgotten by now.
+func (t *peerTable) isPast(p identity.Peer) bool {
+	text, limited := strings.CutPrefix(p.Name, untilPrefix)
+	if !limited || p.Version != removed {
+		return false
+	}
+	until, _ := strconv.ParseInt(text, 10, 64)
+	return until < t.now().Unix()
+}
+
 // all returns the nodes that are known, sorted by id.
 func (t *peerTable) all() []identity.Peer {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	maps.DeleteFunc(t.peers, func(id string, p identity.Peer) bool { return id != t.self && t.isPast(p) })
 	return slices.SortedFunc(maps.Values(t.peers), func(x, y identity.Peer) int { return strings.Compare(x.ID, y.ID) })
 }
 

@@ -1,13 +1,16 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"time"
 
+	"pogod/server/cluster/forming"
 	"pogod/server/cluster/identity"
 	"pogod/server/stranger"
 )
@@ -24,8 +27,17 @@ const (
 // conn is a connection of the port, accepted or dialed, whose handshake is complete.
 type conn struct {
 	*tls.Conn
-	node string // the other side's id, from its certificate; "" for a node that joins
-	c    *Cluster
+	node       string // the other side's id, from its certificate; "" for a node that joins
+	credential string // likewise; "" unless it is a disposable node
+	c          *Cluster
+}
+
+// identify reads who the other side is.
+func (k *conn) identify() (err error) {
+	s := k.ConnectionState()
+	k.node, err = k.c.cfg.Identity.Peer(s)
+	k.credential = identity.CredentialOf(s)
+	return err
 }
 
 // Close ends the connection without TLS's closing alert, which would wait for a peer that does not read.
@@ -64,7 +76,10 @@ func (c *Cluster) dial(address, id, proto string, timeout time.Duration) (*conn,
 
 	k := &conn{Conn: tls.Client(nc, c.cfg.Identity.ClientTLS(id, proto)), c: c}
 	if err = k.HandshakeContext(ctx); err == nil {
-		k.node, err = c.cfg.Identity.Peer(k.ConnectionState())
+		err = k.identify()
+	}
+	if err == nil && c.isRevoked(k.credential) {
+		err = fmt.Errorf("its credential %q is revoked", k.credential)
 	}
 	if err != nil {
 		_ = k.Close()
@@ -73,9 +88,22 @@ func (c *Cluster) dial(address, id, proto string, timeout time.Duration) (*conn,
 	return k, nil
 }
 
+// serverTLS adds the protocol of candidates to those of the identity.
+func (c *Cluster) serverTLS() *tls.Config {
+	config := c.cfg.Identity.ServerTLS()
+	ofIdentity := config.GetConfigForClient
+	config.GetConfigForClient = func(h *tls.ClientHelloInfo) (*tls.Config, error) {
+		if c.cfg.Key != nil && slices.Equal(h.SupportedProtos, []string{forming.Proto}) {
+			return c.cfg.Key.ServerTLS(), nil
+		}
+		return ofIdentity(h)
+	}
+	return config
+}
+
 // accept takes connections until Close.
 func (c *Cluster) accept() {
-	config := c.cfg.Identity.ServerTLS()
+	config := c.serverTLS()
 	shaking := stranger.NewCrowd(handshakes)
 	for {
 		nc, err := c.cfg.Listener.Accept()
@@ -104,8 +132,11 @@ func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
 	guest.Leave()
 
 	proto := k.ConnectionState().NegotiatedProtocol
-	if err == nil && proto != identity.ProtoJoin {
-		k.node, err = c.cfg.Identity.Peer(k.ConnectionState())
+	if err == nil && proto != identity.ProtoJoin && proto != forming.Proto {
+		err = k.identify()
+	}
+	if err == nil && !c.mayOpen(k, proto) {
+		err = fmt.Errorf("node %s, with the credential %q, may not use %s", k.node, k.credential, proto)
 	}
 	if err != nil {
 		_ = k.Close()
@@ -142,6 +173,10 @@ func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
 		c.passToHub(k)
 	case identity.ProtoJoin:
 		c.join(k)
+	case identity.ProtoRenewal:
+		c.sendRenewed(k)
+	case forming.Proto:
+		c.serveCandidate(k)
 	default:
 		_ = k.Close()
 	}
@@ -202,7 +237,9 @@ func (c *Cluster) join(k *conn) {
 // refresh renews the node's certificate when it is due, and loads changes of its files, until Close.
 func (c *Cluster) refresh() {
 	for c.ctx.Err() == nil {
+		unanswered := c.askForRenewal()
 		did, err := c.cfg.Identity.Refresh(c.cfg.Dir)
+		err = cmp.Or(err, unanswered)
 		c.mu.Lock()
 		former := c.unrenewed
 		c.unrenewed = err

@@ -65,6 +65,9 @@ func (c *Cluster) readFrom(
 	if k.node == c.cfg.Identity.Node {
 		return errSelf
 	}
+	if k.credential != "" {
+		return errDisposable
+	}
 	defer context.AfterFunc(ctx, func() { _ = k.Close() })()
 	return take(k.node, paced{k})
 }

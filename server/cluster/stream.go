@@ -100,6 +100,10 @@ func (s *stream) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, e
 	if err != nil {
 		return nil, &dialError{err}
 	}
+	if k.credential != credentialAt(to) { // its answers must never count as a voter's
+		_ = k.Close()
+		return nil, &dialError{errDisposable}
+	}
 	return &slidingConn{conn: k}, nil
 }
 

@@ -56,6 +56,8 @@ const (
 	opReload      op = 26
 	opUnwanted    op = 27
 	opReport      op = 28
+
+	opAdmitDisposable op = 29
 )
 
 // errMalformed is returned when bytes are not what this file writes.

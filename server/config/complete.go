@@ -51,14 +51,7 @@ func (d *decoder) completeWeb() error {
 }
 
 func (d *decoder) completeAddresses() error {
-	c := d.cfg
-	err := cmp.Or(d.blame(checkExposed(&c.Admin), "[admin] listen"), d.checkApart())
-	if err != nil || c.Cluster.Advertise != "" {
-		return err
-	}
-
-	c.Cluster.Advertise = c.Cluster.Listen
-	return d.blame(checkOwn(c.Cluster.Listen), "[cluster] listen")
+	return cmp.Or(d.blame(checkExposed(&d.cfg.Admin), "[admin] listen"), d.checkApart(), d.completeCluster())
 }
 
 // checkApart refuses a listener that has the address of an earlier one.

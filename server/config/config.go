@@ -216,14 +216,6 @@ type AdminToken struct {
 	Hash string
 }
 
-// Cluster is the section [cluster]. It has an effect on a node whose data
-// directory belongs to a cluster.
-type Cluster struct {
-	Listen    string
-	Advertise string // if it is Listen, port 0 means the port that was picked
-	Join      []string
-}
-
 // Options says what Load reads.
 type Options struct {
 	// File is the configuration file; "" means none.
@@ -246,6 +238,8 @@ type Options struct {
 	Unset bool
 	// Secrets leaves the secrets of apps out of Unset, for a command that signs with them.
 	Secrets bool
+	// ClusterSecret does the same for that of [cluster].
+	ClusterSecret bool
 	// Insecure lets [admin] listen be any address without TLS and a token.
 	Insecure bool
 	// Dir is the base of relative paths in the options and the environment. "" means the working

@@ -161,6 +161,18 @@ var details = map[string]string{
 
 	"[admin] tls": "An unusable or expired certificate does not replace a valid one while the node runs.",
 
-	"[cluster] advertise": "Set it if listen is a wildcard such as 0.0.0.0. Nodes keep each other's addresses in " +
+	"[cluster] advertise": "Set it if listen is a wildcard such as 0.0.0.0. With a secret or a credential you need " +
+		"not: the node then takes its address on the way to join. Nodes keep each other's addresses in " +
 		"cluster/peers.json in data_dir.",
+	"[cluster] join": "Name only voters. Of a name with IPv4 and IPv6 addresses, those of IPv4 count. Up to 64 are asked.",
+	"[cluster] secret": "Whoever has it can become a voter. A cluster that was formed by hand may get one later. If you " +
+		"change it, members stay members, but credentials of the old one admit no further node.",
+	"[cluster] bootstrap_expect": "All addresses of join must answer, and with this node be exactly so many empty nodes " +
+		"with different names. Once there is a cluster, further nodes with the secret join it as voters.",
+	"[cluster] credential": "It needs feature level 2, and a cluster takes such nodes up to 100 members. A node that " +
+		"was removed deletes its copy of the data, and joins anew. If its voters are in another cluster by then, as " +
+		"after a recovery, it keeps the copy in left-ID in data_dir.",
+	"[cluster] revoked": "Keep a name here for as long as the secret stays.",
+	"[cluster] worker_timeout": "Its jobs go to other nodes after 6 seconds, whatever this is. The time begins again " +
+		"with a new leader.",
 }

@@ -312,7 +312,7 @@ func (a *WebsocketApp) keys() []key {
 
 func (n *Notices) keys() []key {
 	return []key{
-		row("webhook_url", secretURL(&n.WebhookURL), Live,
+		row("webhook_url", formedSecret(&n.WebhookURL, must("an http or https URL", checkWebhookURL)), Live,
 			"Where notices of long waits, failures and schedules are posted. It is treated as a secret."),
 		row("secret", secret(&n.Secret, must("1 to 1024 bytes", checkAppSecret)), Live, "Signs each notice."),
 		row("wait", duration(&n.Wait, 5*time.Minute, aWait), Live,
@@ -341,17 +341,5 @@ func (a *Admin) keys() []key {
 		row("tokens", adminTokens(&a.Tokens), Live,
 			"Who may use the API at listen. With no token nobody may, except on loopback in development mode."),
 		planned("dashboard"),
-	}
-}
-
-func (c *Cluster) keys() []key {
-	return []key{
-		row("listen", text(&c.Listen, defaultCluster, aListener), Restart,
-			"Where the node listens for other nodes, once it is in a cluster."),
-		row("advertise", text(&c.Advertise, "", must("host:port", CheckAddress)).byDefault("listen"), Restart,
-			"The address at which the other nodes reach this one."),
-		row("join", texts(&c.Join, nil, `["node1:8083"]`, checkJoin).within("addresses, each once"), Restart,
-			"More addresses at which to look for members."),
-		planned("bootstrap_expect"), planned("tls"),
 	}
 }

@@ -51,20 +51,6 @@ func (q Queue) withOwnLimits() Queue {
 
 var aWait = lasting(0, 24*time.Hour)
 
-// secretURL is a secret whose form is checked, unless Options.Unset has left something else in its place.
-func secretURL(to *string) field {
-	f := secret(to, must("an http or https URL", checkWebhookURL))
-	decode := f.decode
-	f.decode = func(d *decoder, key string, v *value) error {
-		if v.unset != nil {
-			*to = v.text
-			return nil
-		}
-		return decode(d, key, v)
-	}
-	return f
-}
-
 func checkDashboardURL(text string) error {
 	if checkWebhookURL(text) != nil || !isWord(text, "<>|?@") || strings.Contains(strings.TrimRight(text, "#/"), "#") {
 		return errors.New(`must be the address of the dashboard's first page, such as "https://example.org/pogod"`)

@@ -44,8 +44,10 @@ func (d *decoder) secret(name string, t *value, e *entry, base string) (*entry, 
 
 var errNotRead = errors.New("the file of the secret was not read")
 
-// signsWith reports whether Options.Secrets asks for the secrets of a table.
-func (d *decoder) signsWith(header string) bool { return d.options.Secrets && header == appTable }
+// signsWith reports whether the options ask for the secrets of a table.
+func (d *decoder) signsWith(header string) bool {
+	return d.options.Secrets && header == appTable || d.options.ClusterSecret && header == "[cluster]"
+}
 
 // readSecret returns the text of a file, without the spaces and blank lines around it.
 func readSecret(path string) (string, error) {
@@ -98,4 +100,18 @@ func masked(line string) string {
 		}, m[2])
 		return m[1] + hidden
 	})
+}
+
+// formedSecret is a secret whose form is checked, unless Options.Unset has left something else in its place.
+func formedSecret(to *string, r rule[string]) field {
+	f := secret(to, r)
+	decode := f.decode
+	f.decode = func(d *decoder, key string, v *value) error {
+		if v.unset != nil {
+			*to = v.text
+			return nil
+		}
+		return decode(d, key, v)
+	}
+	return f
 }

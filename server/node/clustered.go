@@ -36,14 +36,15 @@ func (n *node) openCluster(group *raftfsm.Config) error {
 	n.clusterID = id.Cluster
 	n.tokens = identity.NewTokens(id, time.Now)
 	n.cluster, err = cluster.Open(cluster.Config{
-		Identity: id, Tokens: n.tokens, Listener: ln, Advertise: n.cfg.Cluster.Advertise, Name: n.name(),
+		Identity: id, Tokens: n.tokens, Listener: ln, Advertise: n.candidate.Address, Name: n.name(),
 		Seeds: n.cfg.Cluster.Join, Dir: n.dir, Standing: n.migration.encoded, HoldLevel: n.agreedLevel(),
-		Clock: clock.System(), Log: n.log,
+		Key: n.candidate.Key, Disposal: n.disposal, Clock: clock.System(), Log: n.log,
 	})
 	if err != nil {
 		return err
 	}
-	group.Transport, group.Joins, group.Peers = n.cluster.Transport(), id.Joined, n.cluster
+	group.Transport, group.Peers = n.cluster.Transport(), n.cluster
+	group.Joins, group.Founders = id.Joined && id.Founders == nil, id.Founders
 	return nil
 }
 
@@ -64,6 +65,10 @@ func (n *node) knowsLeader() bool {
 	return id != ""
 }
 
+func (n *node) whyLeaderless() error {
+	return cmp.Or(n.cluster.MajorityLost(), errors.New(leaderless(n.members())))
+}
+
 // clusterView shows the cluster to the admin endpoint; nil: there is none.
 func (n *node) clusterView() admin.Cluster {
 	if n.cluster == nil {
@@ -74,6 +79,9 @@ func (n *node) clusterView() admin.Cluster {
 
 // NewToken implements admin.Cluster.
 func (n *node) NewToken(worker bool) (token string, expires time.Time, err error) {
+	if identity.IsDisposable(n.dir) {
+		return "", expires, fmt.Errorf("%w: %w: ask a voter", admin.ErrDeclined, identity.ErrKeyless)
+	}
 	issue := n.tokens.Issue
 	if worker {
 		issue = n.tokens.IssueWorker
@@ -123,7 +131,7 @@ func (n *node) members() []admin.Member {
 	return mapped(known, func(m cluster.Member) admin.Member {
 		return admin.Member{
 			ID: m.ID, Name: m.Name, Address: m.Address, Voter: m.Voter, Worker: m.Worker, Leader: m.Leader,
-			Self: m.Self, Up: m.Up, LastHeardAt: timeOrNil(m.LastHeard),
+			Credential: m.Credential, Self: m.Self, Up: m.Up, LastHeardAt: timeOrNil(m.LastHeard),
 			AppliedIndex: m.Applied, Lag: head - m.Applied, RoundTripMS: milliseconds(m.RoundTrip),
 		}
 	})

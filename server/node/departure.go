@@ -65,6 +65,7 @@ func (n *node) Leave(ctx context.Context, node string, force bool) error {
 func (n *node) depart() {
 	d := &n.departure
 	if !wake.Closed(d.asked) {
+		n.departDisposable()
 		return
 	}
 	defer close(d.done)
@@ -83,4 +84,22 @@ func (n *node) depart() {
 		return
 	}
 	n.log.Info("the node has left its cluster; its data is kept", "data", n.dir.Path)
+}
+
+// stopWithin is how long a disposable node tries to leave at its stop. The voters may be stopping too.
+const stopWithin = 3 * time.Second
+
+// departDisposable takes a disposable node out of its cluster at every stop.
+func (n *node) departDisposable() {
+	if n.proposer == nil || !n.isDisposable() {
+		return
+	}
+
+	ctx, cancel := context.WithTimeout(context.Background(), stopWithin)
+	defer cancel()
+	err := n.cluster.Remove(ctx, cluster.Removal{})
+	if err == nil {
+		err = identity.MarkLeft(n.dir)
+	}
+	n.warnIf(err, "this worker node has not left its cluster, which removes it after [cluster] worker_timeout")
 }

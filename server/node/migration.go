@@ -11,7 +11,6 @@ import (
 
 	"pogod/internal/wake"
 	"pogod/raftfsm"
-	"pogod/server/admin"
 	"pogod/server/migrate"
 )
 
@@ -131,27 +130,7 @@ func (n *node) showMigration(ctx context.Context) (stop func()) {
 	state := func() error {
 		return errors.New("migrating the data from the first format: " + *n.migration.step.Load())
 	}
-	n.showUnserving(unserving{n, "migrating", state, func() admin.Storage { return admin.Storage{} }})
-
-	shown, end := context.WithCancel(ctx)
-	done := make(chan struct{})
-	go func() { // ended by stop
-		defer close(done)
-		last := ""
-		for ticks, open := time.Tick(logStepEvery), true; open; open = wake.Wait(shown, ticks) {
-			now := state().Error()
-			if n.notified(n.manager.Waiting(now, waitFurther)); now != last {
-				n.log.Info(now)
-			}
-			last = now
-		}
-	}()
-
-	return func() {
-		end()
-		<-done
-		n.rebuilt(context.WithoutCancel(ctx))
-	}
+	return n.showWaiting(ctx, "migrating", state)
 }
 
 // adviseMigration adds to an error what the operator can do.

@@ -122,7 +122,7 @@ func (n *node) logLasting(w *watch, now time.Time) {
 	} else if w.leaderless.IsZero() {
 		w.leaderless = now
 	} else if now.Sub(w.leaderless) >= leaderlessFor {
-		text = leaderless(n.members())
+		text = n.whyLeaderless().Error()
 	}
 	n.logOnce(w, "leader", text, "a leader is known again", n.log.Error)
 

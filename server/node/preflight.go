@@ -1,8 +1,13 @@
 package node
 
 import (
+	"context"
+	"errors"
 	"fmt"
+	"net"
 	"os"
+	"syscall"
+	"time"
 
 	"pogod/internal/certificate"
 	"pogod/internal/link"
@@ -61,4 +66,23 @@ func (n *node) socketsOpen() error {
 		_, _ = ln.Close(), os.Remove(s.path) // it is created again when its server is ready
 	}
 	return nil
+}
+
+// bindFor is how long bind retries an address that is in use. The PHP hosts of a killed node need a
+// moment to exit.
+const bindFor = 2 * time.Second
+
+// bind listens on addr. key is its configuration key, for the error.
+func bind(addr, key string) (*net.TCPListener, error) {
+	var lc net.ListenConfig
+	lc.SetMultipathTCP(false) // MPTCP allows no filter, and the last web host needs one (server/web/lastcall.go)
+	for begin := time.Now(); ; time.Sleep(50 * time.Millisecond) {
+		ln, err := lc.Listen(context.Background(), "tcp", addr)
+		if err == nil {
+			return ln.(*net.TCPListener), nil
+		}
+		if !errors.Is(err, syscall.EADDRINUSE) || time.Since(begin) > bindFor {
+			return nil, fmt.Errorf("%s = %q: %w; stop what uses it, or choose another address", key, addr, err)
+		}
+	}
 }

@@ -3,7 +3,9 @@ package node
 import (
 	"context"
 	"os"
+	"time"
 
+	"pogod/internal/wake"
 	"pogod/raftfsm"
 	"pogod/server/admin"
 )
@@ -30,6 +32,31 @@ func (n *node) showUnserving(u unserving) {
 		err = n.serveAdmin(a, u, nil, nil)
 	}
 	n.warnIf(err, "the admin endpoint cannot show why the node does not serve")
+}
+
+// showWaiting tells the admin endpoint, the log and the service manager what a start waits for, until stop is called.
+func (n *node) showWaiting(ctx context.Context, role string, state func() error) (stop func()) {
+	n.showUnserving(unserving{n, role, state, func() admin.Storage { return admin.Storage{} }})
+
+	shown, end := context.WithCancel(ctx)
+	done := make(chan struct{})
+	go func() { // ended by stop
+		defer close(done)
+		last := ""
+		for ticks, open := time.Tick(logStepEvery), true; open; open = wake.Wait(shown, ticks) {
+			now := state().Error()
+			if n.notified(n.manager.Waiting(now, waitFurther)); now != last {
+				n.log.Info(now)
+			}
+			last = now
+		}
+	}()
+
+	return func() {
+		end()
+		<-done
+		n.rebuilt(context.WithoutCancel(ctx))
+	}
 }
 
 // rebuilt ends what showRebuilding began.

@@ -28,6 +28,7 @@ import (
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
 	"pogod/server/cluster"
+	"pogod/server/cluster/forming"
 	"pogod/server/cluster/identity"
 	"pogod/server/config"
 	"pogod/server/programs"
@@ -53,6 +54,8 @@ type node struct {
 	cluster   *cluster.Cluster // nil on a single node
 	clusterID string           // "" on a single node
 	tokens    *identity.Tokens // of cluster
+	candidate *forming.Candidate
+	outside   chan error // holds why a disposable node is no member any more
 	space     *disk.Space
 	group     *raftfsm.Group
 	clocks    *clocks.Clocks
@@ -126,6 +129,7 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 	n := &node{
 		build: build, cfg: cfg, log: log, logging: logging, started: time.Now(), reread: reread, manager: systemd.New(),
 		departure: newDeparture(), hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
+		outside: make(chan error, 1),
 	}
 	n.current.Store(cfg)
 	signal.Notify(n.hangups, syscall.SIGHUP) // a signal during the start is handled afterwards
@@ -151,6 +155,7 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 	case <-removed:
 		gone = errors.Join(fmt.Errorf("%w: it was removed by another node", identity.ErrLeft), identity.MarkLeft(n.dir))
 	case gone = <-outdated:
+	case gone = <-n.outside:
 	case <-n.group.Failed():
 		if err := n.group.Err(); errors.Is(err, raftfsm.ErrDisk) || errors.Is(err, raftfsm.ErrRestart) {
 			return n.restart(ctx)
@@ -159,6 +164,9 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 		// Nothing can be closed cleanly. The process exits, and its hosts exit with it.
 		n.notified(n.manager.Status("the node cannot continue: " + n.group.Err().Error()))
 		return fmt.Errorf("the node cannot continue: %w", n.group.Err())
+	}
+	if gone != nil && n.isDisposable() {
+		return n.rejoin(gone)
 	}
 	if gone != nil {
 		n.noteEnd(gone)
@@ -172,6 +180,7 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 func (n *node) startFailed(ctx context.Context, err error) error {
 	if ctx.Err() == nil {
 		n.noteEnd(err)
+		n.disposeDamaged(err)
 	}
 	if n.group == nil || n.group.Err() == nil {
 		n.stop(context.Background())
@@ -220,6 +229,9 @@ func (n *node) start(ctx context.Context) (err error) {
 	if n.appGroup, err = n.readAppGroup(); err != nil {
 		return err
 	}
+	if err := n.findCluster(ctx); err != nil {
+		return err
+	}
 	n.openHistory()
 	if err := n.startGroup(ctx); err != nil {
 		return err
@@ -247,6 +259,9 @@ func (n *node) start(ctx context.Context) (err error) {
 	n.background.Go(func() { n.reloads(life) })
 	n.background.Go(func() { n.keepHistory(life) })
 	n.background.Go(func() { n.watchForNotices(life) })
+	if n.isDisposable() {
+		n.background.Go(func() { n.watchMembership(life) })
+	}
 	return nil
 }
 
@@ -393,25 +408,6 @@ func (n *node) startPHP(life context.Context) (err error) {
 	return nil
 }
 
-// bindFor is how long bind retries an address that is in use. The PHP hosts of a killed node need a
-// moment to exit.
-const bindFor = 2 * time.Second
-
-// bind listens on addr. key is its configuration key, for the error.
-func bind(addr, key string) (*net.TCPListener, error) {
-	var lc net.ListenConfig
-	lc.SetMultipathTCP(false) // MPTCP allows no filter, and the last web host needs one (server/web/lastcall.go)
-	for begin := time.Now(); ; time.Sleep(50 * time.Millisecond) {
-		ln, err := lc.Listen(context.Background(), "tcp", addr)
-		if err == nil {
-			return ln.(*net.TCPListener), nil
-		}
-		if !errors.Is(err, syscall.EADDRINUSE) || time.Since(begin) > bindFor {
-			return nil, fmt.Errorf("%s = %q: %w; stop what uses it, or choose another address", key, addr, err)
-		}
-	}
-}
-
 // workersOf returns the workers of a configuration, with those of schedules and webhooks.
 func (n *node) workersOf(cfg *config.Config) []workers.Worker {
 	all := mapped(cfg.Workers, func(w config.Worker) workers.Worker {
@@ -456,7 +452,7 @@ func (n *node) Ready() error {
 	case n.cluster == nil && !n.leader.Leading():
 		return errors.New("the node is not the leader of its group")
 	case n.cluster != nil && !n.knowsLeader():
-		return errors.New(leaderless(n.members()))
+		return n.whyLeaderless()
 	case n.proposer.Session() == 0:
 		return errors.New("the node has no session yet")
 	case n.proposer.Standing(n.group.FSM.Applied()) != proposer.Fresh:

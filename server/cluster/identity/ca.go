@@ -27,7 +27,7 @@ const (
 type authority struct {
 	cluster string
 	cert    *x509.Certificate
-	key     crypto.Signer
+	key     crypto.Signer // nil on a disposable node
 }
 
 func newKey() (*ecdsa.PrivateKey, error) { return ecdsa.GenerateKey(elliptic.P256(), rand.Reader) }
@@ -58,13 +58,26 @@ func newAuthority(cluster string) (*authority, error) {
 
 // sign makes the certificate of a node.
 func (a *authority) sign(node string, pub crypto.PublicKey) (*x509.Certificate, error) {
+	return a.signAs(node, "", pub)
+}
+
+// signAs makes that of a disposable node, unless credential is "".
+func (a *authority) signAs(node, credential string, pub crypto.PublicKey) (*x509.Certificate, error) {
+	if a.key == nil {
+		return nil, ErrKeyless
+	}
+	subject := pkix.Name{CommonName: "pogod node " + node}
+	if credential != "" {
+		subject.OrganizationalUnit = []string{rolePrefix + credential}
+	}
+
 	now := time.Now()
 	end := now.AddDate(nodeYears, 0, 0)
 	if end.After(a.cert.NotAfter) {
 		end = a.cert.NotAfter
 	}
 	return certify(&x509.Certificate{
-		Subject:               pkix.Name{CommonName: "pogod node " + node},
+		Subject:               subject,
 		DNSNames:              []string{certName(node, a.cluster)},
 		NotBefore:             a.cert.NotBefore, // so that a clock that is ahead signs nothing that is not valid yet
 		NotAfter:              end,

@@ -12,7 +12,9 @@
 //	node-key.pem   this node's key: made here, never sent
 //	cluster.json   {"id": the cluster's id, 16 hexadecimal digits,
 //	                "joined": true unless this node began the cluster,
-//	                "worker": true if it joined as a worker}
+//	                "worker": true if it joined as a worker,
+//	                "keyless": true if it is a disposable node, which has no ca-key.pem,
+//	                "founders": the ids of the first voters, if they founded the cluster together}
 //
 // Each file has mode 0600, and a key that its group or others can read is refused. Init and Join
 // write all files to cluster.tmp/, sync them, and rename the folder. So after a crash the folder is
@@ -56,11 +58,14 @@
 // little-endian length of four bytes, followed by JSON (joinRequest, at most 64 KiB; joinAnswer, at
 // most 1 MiB).
 //
-// # Every member has the CA's key
+// # Who has the CA's key
 //
 // A joining node gets the CA's key, so that any member can invite the next one and no member is
 // special. So anyone who reads a member's data directory, or gets an unused token within its 15
 // minutes, can make certificates for any node of the cluster. And a node cannot be shut out by
 // revoking its certificate. Members trust each other fully; the CA keeps strangers and other
 // clusters out.
+//
+// The exception is a disposable node, whose token was given for a credential (package forming). It
+// gets no key, its certificate names the credential, and a voter renews that over ProtoRenewal.
 package identity

@@ -36,6 +36,9 @@ type Identity struct {
 	Joined  bool   // a member admitted it; otherwise it created the cluster
 	Worker  bool   // it was admitted as a worker, which never has a vote
 
+	Credential string   // the name of the one with which a disposable node has joined
+	Founders   []string // the voters of raft's first configuration, if several have founded the cluster, and it is one
+
 	ca   *authority
 	mu   sync.Mutex // guards the rest
 	leaf *x509.Certificate
@@ -55,9 +58,11 @@ const (
 
 // clusterDoc is the content of cluster.json.
 type clusterDoc struct {
-	ID     string `json:"id"`
-	Joined bool   `json:"joined,omitempty"`
-	Worker bool   `json:"worker,omitempty"`
+	ID       string   `json:"id"`
+	Joined   bool     `json:"joined,omitempty"`
+	Worker   bool     `json:"worker,omitempty"`
+	Keyless  bool     `json:"keyless,omitempty"`
+	Founders []string `json:"founders,omitempty"`
 }
 
 // Types of PEM blocks.
@@ -74,7 +79,10 @@ func Exists(dir *datadir.Dir) bool {
 
 // Init makes a new cluster with this node as its first member. Other files in the directory stay
 // unchanged. It fails with ErrExists.
-func Init(dir *datadir.Dir) (*Identity, error) {
+func Init(dir *datadir.Dir) (*Identity, error) { return Found(dir, nil) }
+
+// Found is Init for a cluster that has these voters from its beginning, this node among them.
+func Found(dir *datadir.Dir, founders []string) (*Identity, error) {
 	if err := joinable(dir); err != nil {
 		return nil, err
 	}
@@ -96,6 +104,7 @@ func Init(dir *datadir.Dir) (*Identity, error) {
 		return nil, err
 	}
 
+	i.Founders = founders
 	tmp, err := stage(dir)
 	if err != nil {
 		return nil, err
@@ -128,8 +137,10 @@ func Load(dir *datadir.Dir) (*Identity, error) {
 	if ca.cert, err = readCertificate(filepath.Join(path, caFile)); err != nil {
 		return nil, err
 	}
-	if ca.key, err = readKey(filepath.Join(path, caKeyFile)); err != nil {
-		return nil, err
+	if !doc.Keyless {
+		if ca.key, err = readKey(filepath.Join(path, caKeyFile)); err != nil {
+			return nil, err
+		}
 	}
 
 	leaf, key, err := readNodePair(path)
@@ -151,14 +162,14 @@ func Load(dir *datadir.Dir) (*Identity, error) {
 			"it was copied from another node. Give node %s its own folder back; to make this a new member, "+
 			"use an empty data directory and `pogod cluster join`", path, i.Node, node, i.Node)
 	}
-	i.Joined, i.Worker = doc.Joined, doc.Worker
+	i.Joined, i.Worker, i.Founders = doc.Joined, doc.Worker, doc.Founders
 	return i, nil
 }
 
 // assemble builds an identity from its parts, if they belong together. The node is the one that the
 // certificate names.
 func assemble(ca *authority, leaf *x509.Certificate, key crypto.Signer) (*Identity, error) {
-	if !isOf(ca.key, ca.cert.PublicKey) {
+	if ca.key != nil && !isOf(ca.key, ca.cert.PublicKey) {
 		return nil, errors.New("the CA's key does not match its certificate")
 	}
 	if !isOf(key, leaf.PublicKey) {
@@ -168,7 +179,7 @@ func assemble(ca *authority, leaf *x509.Certificate, key crypto.Signer) (*Identi
 	if err != nil {
 		return nil, fmt.Errorf("the node's certificate: %w", err)
 	}
-	return &Identity{Cluster: ca.cluster, Node: node, ca: ca, leaf: leaf, key: key}, nil
+	return &Identity{Cluster: ca.cluster, Node: node, Credential: credentialIn(leaf), ca: ca, leaf: leaf, key: key}, nil
 }
 
 // certificate is the chain that the node shows. It includes the CA, because a joining node knows only its hash.
@@ -215,26 +226,30 @@ func (i *Identity) store(dir *datadir.Dir, tmp string) error {
 }
 
 func (i *Identity) write(path string) error {
-	caKey, err := x509.MarshalPKCS8PrivateKey(i.ca.key)
-	if err != nil {
-		return err
-	}
 	nodeKey, err := x509.MarshalPKCS8PrivateKey(i.key)
 	if err != nil {
 		return err
 	}
-	doc, err := json.Marshal(clusterDoc{i.Cluster, i.Joined, i.Worker})
+	doc, err := json.Marshal(clusterDoc{i.Cluster, i.Joined, i.Worker, i.ca.key == nil, i.Founders})
 	if err != nil {
 		return err
 	}
 
-	for name, content := range map[string][]byte{
+	files := map[string][]byte{
 		caFile:      encodePEM(pemCertificate, i.ca.cert.Raw),
-		caKeyFile:   encodePEM(pemKey, caKey),
 		nodeFile:    encodePEM(pemCertificate, i.leaf.Raw),
 		nodeKeyFile: encodePEM(pemKey, nodeKey),
 		clusterFile: append(doc, '\n'),
-	} {
+	}
+	if i.ca.key != nil {
+		caKey, err := x509.MarshalPKCS8PrivateKey(i.ca.key)
+		if err != nil {
+			return err
+		}
+		files[caKeyFile] = encodePEM(pemKey, caKey)
+	}
+
+	for name, content := range files {
 		if err := datadir.WriteFile(filepath.Join(path, name), content); err != nil {
 			return err
 		}

@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"slices"
 	"time"
 
 	"pogod/internal/command"
@@ -84,25 +85,29 @@ func (i *Identity) answer(ctx context.Context, conn net.Conn, t *Tokens, admit A
 	}
 
 	// All that can fail comes before admit.
-	leaf, err := i.ca.sign(r.Node, pub)
+	p := k.admits
+	p.ID, p.Address, p.Level = r.Node, r.Address, r.Level
+	leaf, err := i.ca.signAs(p.ID, p.Credential, pub)
 	if err != nil {
 		return nil, err
 	}
-	caKey, err := x509.MarshalPKCS8PrivateKey(i.ca.key)
-	if err != nil {
-		return nil, err
+	a := &joinAnswer{Cluster: i.Cluster, Certificate: leaf.Raw, CA: i.ca.cert.Raw, Worker: p.Worker}
+	if p.Credential == "" {
+		if a.CAKey, err = x509.MarshalPKCS8PrivateKey(i.ca.key); err != nil {
+			return nil, err
+		}
+	}
+	if slices.Contains(i.Founders, p.ID) {
+		a.Founders = i.Founders
 	}
 
 	admitCtx, cancel := context.WithTimeout(ctx, admitTime)
 	defer cancel()
-	peers, err := admit(admitCtx, Peer{ID: r.Node, Address: r.Address, Worker: k.worker, Level: r.Level})
-	if err != nil {
+	if a.Peers, err = admit(admitCtx, p); err != nil {
 		return nil, fmt.Errorf("the cluster did not admit node %s: %w", r.Node, err)
 	}
 	admitted = true
-	return &joinAnswer{
-		Cluster: i.Cluster, Certificate: leaf.Raw, CA: i.ca.cert.Raw, CAKey: caKey, Peers: peers, Worker: k.worker,
-	}, nil
+	return a, nil
 }
 
 // Join adds the node to the cluster of the member at addr, with a token from that member. advertise
@@ -164,7 +169,7 @@ func Join(ctx context.Context, dir *datadir.Dir, addr, token, advertise string) 
 		return nil, nil, fmt.Errorf("the answer of %s is wrong: %w", addr, err)
 	}
 
-	i.Joined, i.Worker = true, a.Worker
+	i.Joined, i.Worker, i.Founders = true, a.Worker, a.Founders
 	if err := i.store(dir, tmp); err != nil {
 		return nil, nil, err
 	}
@@ -176,15 +181,19 @@ func prepareJoin(dir *datadir.Dir) (tmp string, err error) {
 	if err := putAway(dir); err != nil {
 		return "", err
 	}
-	if err := cmp.Or(joinable(dir), empty(dir)); err != nil {
+	if err := Vacant(dir); err != nil {
 		return "", err
 	}
-	if dir.Refused() != nil { // a copy: its id may be that of a node elsewhere
-		if err := dir.Renew(); err != nil {
-			return "", err
-		}
-	}
 	return stage(dir)
+}
+
+// Vacant fails with ErrExists or ErrHasData unless the directory can become a new member's. It gets a new id if its
+// old one may be that of a node elsewhere, or of one that has voted.
+func Vacant(dir *datadir.Dir) error {
+	if err := cmp.Or(joinable(dir), empty(dir)); err != nil || dir.Refused() == nil && dir.LogID() == "" {
+		return err
+	}
+	return dir.Renew()
 }
 
 // empty refuses a directory with the data of a node that has run.
@@ -258,10 +267,10 @@ func (a *joinAnswer) identity(wanted [sha256.Size]byte, key crypto.Signer) (*Ide
 	if pin(ca.cert) != wanted {
 		return nil, errors.New("the CA does not match the token")
 	}
-	if ca.key, err = parseKey(a.CAKey); err != nil {
-		return nil, err
-	}
 	leaf, err := x509.ParseCertificate(a.Certificate)
+	if err == nil && credentialIn(leaf) == "" {
+		ca.key, err = parseKey(a.CAKey)
+	}
 	if err != nil {
 		return nil, err
 	}

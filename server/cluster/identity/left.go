@@ -17,13 +17,22 @@ var ErrLeft = errors.New("this node has left its cluster")
 const leftFile = "left.json"
 
 type leftDoc struct {
-	Node string `json:"node"`
+	Node     string `json:"node"`
+	Orphaned bool   `json:"orphaned,omitempty"`
 }
+
+// leftPrefix and a former id name the folder that has the data of that node.
+const leftPrefix = "left-"
 
 // MarkLeft records that the node is no longer a member. Its data stays. From now on Load fails with
 // ErrLeft, and Join turns the directory into that of a new node.
-func MarkLeft(dir *datadir.Dir) error {
-	b, err := json.Marshal(leftDoc{dir.NodeID()})
+func MarkLeft(dir *datadir.Dir) error { return mark(dir, leftDoc{Node: dir.NodeID()}) }
+
+// MarkOrphaned is MarkLeft for a node whose voters are in another cluster now. It may have jobs that they lack.
+func MarkOrphaned(dir *datadir.Dir) error { return mark(dir, leftDoc{dir.NodeID(), true}) }
+
+func mark(dir *datadir.Dir, doc leftDoc) error {
+	b, err := json.Marshal(doc)
 	if err == nil {
 		err = datadir.WriteFile(filepath.Join(dir.File(folder), leftFile), append(b, '\n'))
 	}
@@ -33,28 +42,27 @@ func MarkLeft(dir *datadir.Dir) error {
 	return nil
 }
 
-// hasLeft reports whether the node has left, and returns its former id.
-func hasLeft(dir *datadir.Dir) (node string, left bool) {
+// hasLeft reports whether the node has left, and returns the mark.
+func hasLeft(dir *datadir.Dir) (doc leftDoc, left bool) {
 	b, err := os.ReadFile(filepath.Join(dir.File(folder), leftFile))
 	if err != nil {
-		return "", false
+		return doc, false
 	}
-	var doc leftDoc
 	if json.Unmarshal(b, &doc) != nil || !validID(doc.Node) {
-		return "unknown", true
+		return leftDoc{Node: "unknown"}, true
 	}
-	return doc.Node, true
+	return doc, true
 }
 
 // putAway turns the directory of a node that has left into that of a new node, and moves the old data to left-ID in it.
 // The mark moves last, so the next attempt finishes the work after a crash. Other directories stay as they are.
 func putAway(dir *datadir.Dir) error {
-	node, left := hasLeft(dir)
+	doc, left := hasLeft(dir)
 	if !left {
 		return nil
 	}
 
-	to := dir.File("left-" + node)
+	node, to := doc.Node, dir.File(leftPrefix+doc.Node)
 	err := os.MkdirAll(to, 0o700)
 	if err == nil && dir.NodeID() == node {
 		err = dir.Renew()

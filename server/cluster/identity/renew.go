@@ -47,7 +47,7 @@ func (i *Identity) Refresh(dir *datadir.Dir) (did string, err error) {
 		did = "loaded from its files"
 	}
 
-	if now := time.Now(); !now.Before(due(leaf)) && i.ca.cert.NotAfter.After(leaf.NotAfter) {
+	if i.ca.key != nil && i.isDue(leaf) {
 		if leaf, err = i.ca.renew(path, leaf, key); err != nil {
 			return "", err
 		}

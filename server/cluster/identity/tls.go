@@ -15,6 +15,7 @@ const (
 	ProtoHub   = "pogod-hub/2"   // between the WebSocket hubs of members
 	ProtoJoin  = "pogod-join/1"  // a node that joins, which has no certificate yet
 
+	ProtoRenewal   = "pogod-renewal/1"   // a new certificate, for a member without the CA's key
 	ProtoMigration = "pogod-migration/1" // how far the log of a member with data of the first format goes
 )
 
@@ -23,7 +24,7 @@ const (
 // with ErrForeign.
 func (i *Identity) ServerTLS() *tls.Config {
 	byProto := map[string]*tls.Config{}
-	for _, proto := range []string{ProtoRaft, ProtoPeer, ProtoState, ProtoHub, ProtoJoin, ProtoMigration} {
+	for _, proto := range []string{ProtoRaft, ProtoPeer, ProtoState, ProtoHub, ProtoJoin, ProtoMigration, ProtoRenewal} {
 		c := config(proto)
 		c.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return new(i.certificate()), nil }
 		if proto != ProtoJoin {

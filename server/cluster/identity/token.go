@@ -38,7 +38,7 @@ type Tokens struct {
 type token struct {
 	hash    [sha256.Size]byte // of the secret
 	expires time.Time
-	worker  bool // the node that joins with it is a worker
+	admits  Peer // the Worker, Name and Credential of the node that joins with it
 	state   tokenState
 }
 
@@ -57,13 +57,19 @@ func NewTokens(i *Identity, c func() time.Time) *Tokens {
 
 // Issue makes a token: one line of text, with which one node can join within 15 minutes. At most
 // 100 tokens are valid at a time; beyond that the oldest becomes invalid.
-func (t *Tokens) Issue() (line string, expires time.Time) { return t.issue(false) }
+func (t *Tokens) Issue() (line string, expires time.Time) { return t.issue(Peer{}) }
 
 // IssueWorker is like Issue, but the node that joins with the token is a worker, and never has a
 // vote.
-func (t *Tokens) IssueWorker() (line string, expires time.Time) { return t.issue(true) }
+func (t *Tokens) IssueWorker() (line string, expires time.Time) { return t.issue(Peer{Worker: true}) }
 
-func (t *Tokens) issue(worker bool) (line string, expires time.Time) {
+// IssueFor is Issue for a node that finds its cluster by itself. With a credential, it becomes a disposable node.
+func (t *Tokens) IssueFor(name, credential string) string {
+	line, _ := t.issue(Peer{Name: name, Credential: credential, Worker: credential != ""})
+	return line
+}
+
+func (t *Tokens) issue(admits Peer) (line string, expires time.Time) {
 	secret := make([]byte, secretSize)
 	_, _ = rand.Read(secret) // never fails
 
@@ -78,7 +84,7 @@ func (t *Tokens) issue(worker bool) (line string, expires time.Time) {
 		t.made = slices.Delete(t.made, oldest, oldest+1)
 	}
 
-	k := &token{hash: sha256.Sum256(secret), expires: now.Add(tokenLife), worker: worker}
+	k := &token{hash: sha256.Sum256(secret), expires: now.Add(tokenLife), admits: admits}
 	t.made = append(t.made, k)
 	return tokenPrefix + tokenEncoding.EncodeToString(append(t.pin[:], secret...)), k.expires
 }

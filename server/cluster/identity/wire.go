@@ -29,6 +29,8 @@ type Peer struct {
 	// Worker is set for a joining node whose token is for a worker: it never has a vote. For
 	// members, raft's configuration records this.
 	Worker bool `json:"-"`
+	// Credential is likewise set for one that joins as a disposable node.
+	Credential string `json:"-"`
 	// Level is the feature level of a joining node, or 0 if it sent none.
 	Level uint64 `json:"-"`
 }
@@ -44,13 +46,14 @@ type joinRequest struct {
 
 // joinAnswer has either an Error or all the other fields.
 type joinAnswer struct {
-	Error       string `json:"error,omitempty"`
-	Cluster     string `json:"cluster,omitempty"`
-	Certificate []byte `json:"certificate,omitempty"` // DER, like CA
-	CA          []byte `json:"ca,omitempty"`
-	CAKey       []byte `json:"ca_key,omitempty"` // PKCS #8
-	Peers       []Peer `json:"peers,omitempty"`
-	Worker      bool   `json:"worker,omitempty"` // by the token
+	Error       string   `json:"error,omitempty"`
+	Cluster     string   `json:"cluster,omitempty"`
+	Certificate []byte   `json:"certificate,omitempty"` // DER, like CA
+	CA          []byte   `json:"ca,omitempty"`
+	CAKey       []byte   `json:"ca_key,omitempty"` // PKCS #8; not for a disposable node
+	Peers       []Peer   `json:"peers,omitempty"`
+	Worker      bool     `json:"worker,omitempty"`   // by the token
+	Founders    []string `json:"founders,omitempty"` // if the node is one of them
 }
 
 // decodeRequest reads a request that anybody may have sent. It validates all fields except the CSR.

@@ -1,0 +1,108 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"pogod/server/cluster/forming"
+	"pogod/server/cluster/identity"
+)
+
+// How a member answers the nodes that find the cluster by themselves.
+
+// wipedFor is how long a voter counts as wiped after an empty node of its name has asked.
+const wipedFor = 15 * time.Second
+
+func (c *Cluster) serveCandidate(k *conn) {
+	defer func() { _ = k.Close() }()
+	defer c.asking.Enter(k.NetConn()).Leave()
+	if !c.pause(silence, c.serving) {
+		return
+	}
+	if err := c.cfg.Key.Serve(k.Conn, c.answerCandidate); err != nil {
+		c.refused(k, err)
+	}
+}
+
+func (c *Cluster) answerCandidate(q forming.Question) forming.Answer {
+	members := c.Members()
+	a := forming.Answer{
+		Peer: c.table.get(c.cfg.Identity.Node), Cluster: c.cfg.Identity.Cluster,
+		Outside: c.leads() && !slices.ContainsFunc(members, func(m Member) bool { return m.ID == q.Node }),
+	}
+	if q.Credential == "" {
+		c.noteWiped(q, members)
+	}
+
+	if err := c.obstacle(q); err != nil {
+		a.Obstacle = err.Error()
+	} else if q.Join {
+		a.Token = c.cfg.Tokens.IssueFor(q.Name, q.Credential)
+	}
+	return a
+}
+
+// obstacle returns why a node cannot be admitted now, or nil.
+func (c *Cluster) obstacle(q forming.Question) error {
+	if err := checkPeer(identity.Peer{ID: q.Node, Name: q.Name, Address: c.cfg.Advertise}); err != nil {
+		return err
+	}
+	if q.Credential == "" && c.awaitsFounder(q.Node) {
+		return nil
+	}
+	if c.leaderNow() == "" {
+		return c.leaderless()
+	}
+	return c.checkCredential(q.Credential)
+}
+
+// awaitsFounder reports whether a node is a voter of the first configuration. It needs its certificate before there can
+// be a leader.
+func (c *Cluster) awaitsFounder(node string) bool {
+	return slices.Contains(c.cfg.Identity.Founders, node) && !c.table.isRemoved(node) &&
+		slices.ContainsFunc(c.Members(), func(m Member) bool { return m.ID == node && m.Voter })
+}
+
+func (c *Cluster) noteWiped(q forming.Question, members []Member) {
+	now := c.cfg.Clock.Now()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, m := range members {
+		if p := c.peers[m.ID]; p != nil && m.Name == q.Name && m.ID != q.Node {
+			p.wiped = now
+		}
+	}
+}
+
+// MajorityLost returns an error that says what to do if so many voters are wiped that there can be no leader.
+func (c *Cluster) MajorityLost() error {
+	voters := slices.DeleteFunc(c.Members(), func(m Member) bool { return !m.Voter })
+	now := c.cfg.Clock.Now()
+
+	var wiped, left []string
+	c.mu.Lock()
+	for _, m := range voters {
+		if p := c.peers[m.ID]; p != nil && !m.Up && now.Sub(p.wiped) < wipedFor {
+			wiped = append(wiped, m.Name)
+		} else {
+			left = append(left, m.Name)
+		}
+	}
+	c.mu.Unlock()
+
+	if len(wiped) == 0 || len(left) > len(voters)/2 {
+		return nil
+	}
+	return fmt.Errorf(`the data of %s is gone, so the cluster has no majority. Stop %s, run "pogod cluster recover" `+
+		`there, and start it again: the others then join by themselves`,
+		strings.Join(wiped, " and "), strings.Join(left, " or "))
+}
+
+func (c *Cluster) leaderless() error {
+	if err := c.MajorityLost(); err != nil {
+		return err
+	}
+	return fmt.Errorf("cluster %s has no leader", c.cfg.Identity.Cluster)
+}

@@ -1,0 +1,124 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	"pogod/internal/wake"
+	"pogod/raftfsm"
+	"pogod/server/cluster"
+	"pogod/server/cluster/forming"
+	"pogod/server/cluster/identity"
+)
+
+// askVotersEvery is how often a disposable node that has no leader asks whether it is still a member.
+const askVotersEvery = 3 * time.Second
+
+// findCluster makes an empty node with a secret or a credential a member. It waits until ctx ends.
+func (n *node) findCluster(ctx context.Context) (err error) {
+	if n.candidate, err = n.newCandidate(ctx); err != nil || !n.cfg.Cluster.FormsItself() {
+		return err
+	}
+	if n.isDisposable() {
+		if _, unusable := identity.Load(n.dir); unusable != nil || n.dir.Refused() != nil {
+			if err := identity.Dispose(n.dir); err != nil {
+				return err
+			}
+		}
+	}
+
+	switch err := identity.Vacant(n.dir); {
+	case errors.Is(err, identity.ErrExists):
+		return nil
+	case errors.Is(err, identity.ErrHasData):
+		return fmt.Errorf(`%s has the jobs of a single node, and is not emptied to join a cluster. To keep them, run `+
+			`"pogod cluster init" here: empty nodes with its [cluster] secret then join it. Otherwise give this node `+
+			`another data directory`, n.dir.Path)
+	case err != nil:
+		return err
+	}
+	return n.enterCluster(ctx)
+}
+
+func (n *node) newCandidate(ctx context.Context) (c *forming.Candidate, err error) {
+	cfg := n.cfg.Cluster
+	c = &forming.Candidate{Dir: n.dir, Name: n.name(), Join: cfg.Join, Expect: cfg.BootstrapExpect}
+	c.Address, err = forming.OwnAddress(ctx, cfg.Advertise, cfg.Join)
+	switch {
+	case err != nil:
+	case cfg.Secret != "":
+		c.Key, err = forming.NewKey(cfg.Secret)
+	case cfg.Credential != "" && len(cfg.Join) == 0:
+		err = errors.New("[cluster] credential needs [cluster] join, to find the voters")
+	case cfg.Credential != "":
+		c.Credential, err = forming.ParseCredential(cfg.Credential)
+	}
+	return c, err
+}
+
+func (n *node) enterCluster(ctx context.Context) error {
+	ln, err := bind(n.cfg.Cluster.Listen, "[cluster] listen")
+	if err != nil {
+		return err
+	}
+
+	var step atomic.Pointer[string]
+	step.Store(new("asking the nodes of [cluster] join"))
+	defer n.showWaiting(ctx, "waiting", func() error {
+		return errors.New("this node is in no cluster yet: " + *step.Load())
+	})()
+
+	members, err := n.candidate.Enter(ctx, ln, func(why string) { step.Store(&why) })
+	if err != nil {
+		return err
+	}
+	n.log.Info("this node is a member of a cluster now", "node", n.dir.NodeID(), "address", n.candidate.Address)
+	return cluster.WritePeers(n.dir, members)
+}
+
+// isDisposable reports whether this node has joined with a credential, and has one to join again.
+func (n *node) isDisposable() bool {
+	return n.cfg.Cluster.Credential != "" && n.dir != nil && identity.IsDisposable(n.dir)
+}
+
+// watchMembership tells n.outside when a disposable node is no member, and no peer has told it: its removal is
+// forgotten, its credential is revoked, its certificate has expired, or the cluster was recovered.
+func (n *node) watchMembership(life context.Context) {
+	for ticks := time.Tick(askVotersEvery); wake.Wait(life, ticks); {
+		if n.knowsLeader() {
+			continue
+		}
+		if theirs := n.candidate.Outside(life); theirs != "" {
+			mark := identity.MarkLeft
+			if theirs != n.clusterID {
+				mark = identity.MarkOrphaned
+			}
+			n.outside <- errors.Join(fmt.Errorf("%w: the voters do not know it", identity.ErrLeft), mark(n.dir))
+			return
+		}
+	}
+}
+
+// rejoin starts a disposable node anew. Its jobs run elsewhere by now, so it does not wait for them.
+func (n *node) rejoin(why error) error {
+	n.log.Warn("this worker node restarts, to join as a new one", "reason", why)
+	n.proposer.Fail(why)
+	n.abandon()
+	return n.reexec()
+}
+
+// disposeDamaged lets the next start of a disposable node join anew, if this one has failed for its log.
+func (n *node) disposeDamaged(err error) {
+	if n.isDisposable() && (errors.Is(err, raftfsm.ErrLogLost) || errors.Is(err, raftfsm.ErrLogDamaged)) {
+		n.warnIf(identity.MarkLeft(n.dir), "the damaged data was not given up")
+	}
+}
+
+// disposal is cluster.Config.Disposal.
+func (n *node) disposal() cluster.Disposal {
+	c := &n.current.Load().Cluster
+	return cluster.Disposal{After: c.WorkerTimeout, Revoked: c.Revoked}
+}
