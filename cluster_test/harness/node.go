@@ -99,6 +99,7 @@ type Node struct {
 	Env      []string
 	PHP      string       // the rest of the configuration, for a node with PHP
 	Settings string       // more of [node] in the configuration
+	Cluster  string       // more of [cluster]
 	FastWay  bool         // its load also works ahead and in batches, which no released node can
 	Admin    string       // address of the admin endpoint
 	Space    *Netspace    // where it runs; nil: where the test does
@@ -195,7 +196,7 @@ func (n *Node) Configure() error {
 	fmt.Fprintf(&b, "[node]\ndata_dir = %q\nsocket = %q\n%s\n[admin]\nlisten = %q\n",
 		n.Dir, n.Socket(), n.Settings, n.Admin)
 	if n.Space != nil {
-		fmt.Fprintf(&b, "\n[cluster]\nlisten = %q\n", n.Addr)
+		fmt.Fprintf(&b, "\n[cluster]\nlisten = %q\n%s", n.Addr, n.Cluster)
 	}
 	b.WriteString(n.declarations())
 	b.WriteString(n.PHP)
