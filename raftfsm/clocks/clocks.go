@@ -75,9 +75,6 @@ type node struct {
 	logged  time.Duration // the offset that was last logged; 0: none
 }
 
-// forgetAfter is how long a node that is not measured any more is remembered.
-const forgetAfter = time.Minute
-
 // sample is one measurement.
 type sample struct {
 	offset int64         // unix time minus this node's Mono, microseconds
@@ -147,7 +144,7 @@ func (c *Clocks) Measured(id string, wall time.Time, sent, received time.Duratio
 	n := c.nodes[id]
 	if n == nil {
 		maps.DeleteFunc(c.nodes, func(_ string, o *node) bool { // worker nodes come and go
-			return len(o.samples) > 0 && received-o.samples[len(o.samples)-1].at > forgetAfter
+			return len(o.samples) > 0 && received-o.samples[len(o.samples)-1].at > fresh
 		})
 		n = &node{}
 		c.nodes[id] = n

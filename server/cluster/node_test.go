@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -28,6 +29,7 @@ type node struct {
 	way     *proxy // to it, for the others
 	seeds   []string
 	rules   atomic.Pointer[Disposal]
+	level   atomic.Uint64
 	raft    *fakeRaft
 	leader  *fakeLeader
 	real    Leader  // in its place; nil: none
@@ -104,7 +106,7 @@ func (n *node) serve() {
 		leads = n.leader
 	}
 	n.Serve(Services{
-		Raft: n.raft, Leader: leads, Level: noLevel, Raise: neverRaise,
+		Raft: n.raft, Leader: leads, Level: n.level.Load, Raise: neverRaise,
 		Applied: func() uint64 {
 			n.raft.mu.Lock()
 			defer n.raft.mu.Unlock()
@@ -186,6 +188,11 @@ func (n *node) found() *node {
 func (n *node) join(at *node) *node {
 	n.t.Helper()
 	token, _ := at.cfg.Tokens.Issue()
+	return n.joinWith(at, token)
+}
+
+func (n *node) joinWith(at *node, token string) *node {
+	n.t.Helper()
 	_, peers, err := identity.Join(n.t.Context(), n.dir, at.listens, token, n.way.address())
 	if err == nil {
 		err = WritePeers(n.dir, peers)

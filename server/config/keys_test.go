@@ -51,7 +51,8 @@ func TestEnvironment(t *testing.T) {
 		"listen":        "127.0.0.1:7", "root": "r", "index": "i.php", "worker": "w.php",
 		"access_log": "env/a", "advertise": "n:7",
 		"name": "n7", "socket": "env/s", "group": "adm", "failed_to": "dead", "rate": "7/s", "group_rate": "7/m",
-		"webhook_url": "http://127.0.0.1:7", "dashboard_url": "http://127.0.0.1:7", "secret": "s",
+		"webhook_url": "http://127.0.0.1:7", "dashboard_url": "http://127.0.0.1:7", "secret": someSecret,
+		"credential": someCredential,
 	}
 	n := 0
 	for _, k := range Keys() {
