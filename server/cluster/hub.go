@@ -34,6 +34,12 @@ func (c *Cluster) DialHub(node string) (net.Conn, error) {
 	return k.forHub(), nil
 }
 
+// ToDisposable reports whether a hub's connection leads to a disposable node, by that node's certificate.
+func ToDisposable(hub net.Conn) bool { return hub.(*conn).credential != "" }
+
+// Disposable reports whether this node is disposable, by its certificate.
+func (c *Cluster) Disposable() bool { return c.cfg.Identity.Credential != "" }
+
 // forHub makes Close drop unsent bytes. Otherwise the kernel could deliver an event after later events that took
 // another route.
 func (k *conn) forHub() *conn {

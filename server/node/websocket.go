@@ -14,6 +14,7 @@ import (
 	"pogod/internal/webhook"
 	"pogod/queue"
 	"pogod/server/admin"
+	"pogod/server/cluster"
 	"pogod/server/config"
 	"pogod/workers"
 	"pogod/wshub"
@@ -35,6 +36,7 @@ func (n *node) startHub() error {
 		n.mesh = mesh.New(mesh.Cluster{
 			Node: n.dir.NodeID(), Others: n.cluster.Others, Dial: n.cluster.DialHub, KnowsLeader: n.knowsLeader,
 			Features: n.group.FSM.Features,
+			Lasting:  n.cluster.Lasting, Disposable: n.cluster.Disposable(), ToDisposable: cluster.ToDisposable,
 		})
 		cfg.Broker = n.mesh
 	}

@@ -19,11 +19,13 @@ type absence struct {
 	process uint64 // see hello.Process
 	since   int64  // the hub's time
 	told    bool   // all channels were put in doubt since then
+
+	disposable bool // it accepts no events while it reaches no home, so telling once is enough
 }
 
 // endAbsence handles a node that is back, or was removed (process 0). If the process differs, the lost one has died.
 func (m *Mesh) endAbsence(node string, process uint64) {
-	if a := m.absent[node]; a != nil && a.process != process {
+	if a := m.absent[node]; a != nil && a.process != process && (!a.disposable || !a.told) {
 		m.died = true
 	}
 	delete(m.absent, node)
@@ -35,13 +37,23 @@ func (m *Mesh) tellAbsences(grace time.Duration) {
 	due := m.died
 	for node, a := range m.absent {
 		overdue := m.hub.Time()-a.since >= int64(grace)
-		due = due || overdue && !a.told && !slices.Contains(m.indirectPeers(), node)
+		due = due || overdue && !a.told && !m.peerReaches(node)
 	}
 
 	if due && m.view.Load().settled {
 		m.spreadDoubt(packet{body: everyChannel})
 		m.absencesTold()
 	}
+}
+
+// peerReaches reports whether a lasting peer is connected to a node.
+func (m *Mesh) peerReaches(node string) bool {
+	for _, p := range m.peers {
+		if !p.disposable && (slices.Contains(p.status.Peers, node) || slices.Contains(p.status.Disposables, node)) {
+			return true
+		}
+	}
+	return false
 }
 
 // absencesTold notes that this node or a peer has told all channels. Once is enough for clients, which then reload.

@@ -64,6 +64,13 @@ func (c *channel) Place() {
 	v := c.app.mesh.view.Load()
 	home := v.homeOf(c.app, c.hash)
 
+	if c.app.mesh.Disposable {
+		if home != c.source {
+			c.follow(home)
+		}
+		return
+	}
+
 	// While homes move, the home of the last settled view still serves, even a channel that is new to it. So it
 	// claims the channel for an event that was routed by that view. If the channel moves, the event moves with it.
 	// The publisher used that view if the new one names another home, or if it did not reroute the event.

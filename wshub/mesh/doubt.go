@@ -54,6 +54,7 @@ func (m *Mesh) unconfirmed(node string) uint32 { return max(m.lastPong[node], 1)
 
 // setStatus records a peer's status. Its first status shows whether both nodes were serving while they were apart.
 func (m *Mesh) setStatus(p *peer, s status) {
+	s.Eligible = s.Eligible && !p.disposable
 	if p.status.Homes == nil && s.Eligible && m.serving {
 		m.noteApart(p.node)
 		m.died = m.died || p.isNew // neither knows which nodes have died on the other side
@@ -114,7 +115,7 @@ func (m *Mesh) receiveDoubt(p *peer, k *packet) {
 // have moved.
 func (m *Mesh) doubt(k *packet, metAt uint32) {
 	age := time.Duration(k.age)
-	allHomes := len(m.view.Load().homes) == int(m.others.Load())
+	allHomes := len(m.view.Load().homes) == int(m.lasting.Load())
 	m.mu.RLock()
 	sameSide := age > 0 && time.Duration(m.round-max(metAt, m.ineligibleAt))*roundEvery > age
 	m.mu.RUnlock()

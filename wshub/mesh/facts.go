@@ -169,7 +169,7 @@ func (w *ledger) flush() {
 	_, cutOff := w.mesh.lost() // then the others may still have members
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if len(w.mesh.view.Load().peers) == 0 && !cutOff {
+	if len(w.mesh.view.Load().lasting) == 0 && !cutOff {
 		w.endAll(slices.Collect(maps.Keys(w.reported)))
 		w.muted = true
 	}
@@ -182,13 +182,14 @@ func (w *ledger) adopt(v *view) {
 	}
 
 	// The last reports of a lost peer may have reached only this node.
-	passOn := slices.ContainsFunc(w.informed, func(p *peer) bool { return !slices.Contains(v.peers, p) }) && w.stamped()
-	for _, p := range v.peers {
+	isLost := func(p *peer) bool { return !slices.Contains(v.lasting, p) }
+	passOn := slices.ContainsFunc(w.informed, isLost) && w.stamped()
+	for _, p := range v.lasting {
 		if passOn || !slices.Contains(w.informed, p) {
 			w.inform(p)
 		}
 	}
-	w.informed = v.peers
+	w.informed = v.lasting
 	if !v.settled {
 		return
 	}
@@ -196,7 +197,7 @@ func (w *ledger) adopt(v *view) {
 	// A node that is cut off leaves the reports to the others. If they are dead, it catches up when they are back.
 	lost, cutOff := w.mesh.lost()
 	w.mu.Lock()
-	if w.muted = cutOff; !cutOff {
+	if w.muted = cutOff || w.mesh.Disposable; !w.muted {
 		maps.Copy(w.stoodIn, lost)
 	}
 	w.mu.Unlock()
@@ -242,6 +243,12 @@ func (w *ledger) sendUnstamped(p *peer) {
 			p.send(end.packet(false, 0))
 		}
 	}
+}
+
+func (w *ledger) forgetNodes(removed func(node string) bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	maps.DeleteFunc(w.stoodIn, func(node string, _ uint32) bool { return removed(node) })
 }
 
 func (w *ledger) stoodInFor(node string) bool {

@@ -259,6 +259,9 @@ func (c *channel) fromFollower(p *peer, k *packet) {
 	f := c.follower(p.node)
 	switch {
 	case k.verb == sayPublish:
+		if m := c.app.mesh; p.disposable { // it may be gone when a partition heals, so this node tells the doubt
+			m.published.note(c.hash, m.pingedIn.Load())
+		}
 		c.accept(publication{
 			Event: k.event(), rerouted: k.rerouted, from: p, turns: &p.turns,
 		})

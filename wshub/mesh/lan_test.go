@@ -36,6 +36,9 @@ type lan struct {
 	led   atomic.Bool    // the nodes know a leader
 	level atomic.Uint64  // the cluster's feature level; 0: the highest
 
+	disposable [3]atomic.Bool // as its certificate would say
+	removed    [3]atomic.Bool // from the cluster
+
 	stalls [3][3]stall // by writer and reader
 
 	mu    sync.Mutex // guards the rest
@@ -50,6 +53,7 @@ type wire struct {
 	net.Conn
 	jam, closed *atomic.Bool
 	stall       *stall
+	to          int // the node at the other end
 }
 
 // stall stops one direction of a connection while a condition holds. That is asked before each KiB.
@@ -106,11 +110,28 @@ func newLAN(t *testing.T, cfg wshub.Config) *lan {
 	return l
 }
 
+// others lists the members beside a node, but for those that are marked.
+func (l *lan) others(node int, without *[3]atomic.Bool) func() map[string]string {
+	return func() map[string]string {
+		names := map[string]string{}
+		for i, name := range []string{"ant", "bee", "cat"} {
+			if i != node && !l.removed[i].Load() && !without[i].Load() {
+				names[fmt.Sprint(i)] = name
+			}
+		}
+		return names
+	}
+}
+
+func (l *lan) toDisposable(conn net.Conn) bool {
+	w, ok := conn.(*wire)
+	return ok && l.disposable[w.to].Load()
+}
+
 func (l *lan) start(i int) *Mesh {
-	others := map[string]string{"0": "ant", "1": "bee", "2": "cat"}
-	delete(others, fmt.Sprint(i))
 	m := New(Cluster{
-		Node: fmt.Sprint(i), Others: func() map[string]string { return others },
+		Node: fmt.Sprint(i), Others: l.others(i, &l.removed), Lasting: l.others(i, &l.disposable),
+		Disposable: l.disposable[i].Load(), ToDisposable: l.toDisposable,
 		Dial: func(node string) (net.Conn, error) { return l.dial(i, node) }, KnowsLeader: l.led.Load,
 		Features: func() *command.Features { return command.At(cmp.Or(l.level.Load(), command.MaxLevel())) },
 	})
@@ -145,8 +166,8 @@ func (l *lan) dial(from int, node string) (net.Conn, error) {
 	}
 
 	near, far := net.Pipe()
-	l.conns[pair] = &wire{near, &l.jam[from], new(atomic.Bool), &l.stalls[from][to]}
-	back := &wire{far, &l.jam[to], l.conns[pair].closed, &l.stalls[to][from]}
+	l.conns[pair] = &wire{near, &l.jam[from], new(atomic.Bool), &l.stalls[from][to], to}
+	back := &wire{far, &l.jam[to], l.conns[pair].closed, &l.stalls[to][from], from}
 	go l.mesh[to].ServePeer(fmt.Sprint(from), back) // ended by either hub
 	return l.conns[pair], nil
 }

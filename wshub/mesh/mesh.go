@@ -24,6 +24,12 @@ type Cluster struct {
 	Node string
 	// Others returns the names of the other nodes by their ids, including nodes that are down.
 	Others func() map[string]string
+	// Lasting is Others without the disposable nodes.
+	Lasting func() map[string]string
+	// Disposable says that this node is never the home of a channel: see disposable.go.
+	Disposable bool
+	// ToDisposable reports the same of the node at the other end of a connection. It must not rely on that node's word.
+	ToDisposable func(net.Conn) bool
 	// Dial connects to a node, which passes its end of the connection to ServePeer. Dial returns within seconds. The
 	// connection's Close must not block.
 	Dial func(node string) (net.Conn, error)
@@ -57,7 +63,7 @@ type Mesh struct {
 	view      atomic.Pointer[view] // replaced under mu
 	published *traffic             // by this node
 	turns     atomic.Uint32        // as peer.turns, for this node's own events
-	others    atomic.Int32         // len(Others()) in the last round
+	lasting   atomic.Int32         // len(Lasting()) in the last round
 	doubted   atomic.Bool          // a doubt for all homes has come since the view was last settled
 	maxPause  time.Duration        // see wasSilent
 	tickets   atomic.Uint64
@@ -79,11 +85,11 @@ type Mesh struct {
 	doubts      []packet            // sayDoubt packets that moveChannels has yet to apply to this node's channels
 	status      status              // the last one sent to the peers
 	lastSettled *view               // the last settled view since Join; nil: none yet
-	serving     bool                // between Join and Drain
+	serving     bool                // between Join and Drain; never on a disposable node
 	done        bool                // see status.Done
 	hasLeader   bool                // KnowsLeader() in the last round
 
-	// The keys are the known hubs: every node that was a peer, until it says bye or is removed from the cluster.
+	// The keys are the known hubs: every lasting node that was a peer, until it says bye or is removed.
 	// The value is the round of the node's last pong, or 1 before its first. The node has received everything
 	// that this node sent it before that round.
 	lastPong map[string]uint32
@@ -105,7 +111,7 @@ func New(cluster Cluster) *Mesh {
 		lastPong: map[string]uint32{}, absent: map[string]*absence{},
 	}
 	m.life, m.end = context.WithCancel(context.Background())
-	m.view.Store(&view{self: true, agreed: true, settled: true})
+	m.view.Store(&view{self: !m.Disposable, agreed: true, settled: true})
 	m.ledger = newLedger(m)
 	return m
 }
@@ -127,14 +133,19 @@ func (m *Mesh) Status() wshub.Status {
 func (m *Mesh) EndDue(now time.Duration) { m.ledger.endDue(now) }
 
 // LacksPeer implements wshub.Broker.
-func (m *Mesh) LacksPeer() bool { return len(m.view.Load().peers) < int(m.others.Load()) }
+func (m *Mesh) LacksPeer() bool { return len(m.view.Load().lasting) < int(m.lasting.Load()) }
 
 // Join connects the hub to the other hubs, and takes its share of the channels. It waits at most a
-// second for nodes that are down. Call it once, before you serve sockets or publish events.
+// second for nodes that are down, or findHomesWithin on a disposable node. Call it once, before you serve sockets or
+// publish events.
 func (m *Mesh) Join() {
 	m.running.Go(m.moveChannels) // ended by Close
 	m.running.Go(m.countRounds)  // ended by Close
 
+	if m.Disposable {
+		wshub.Await(findHomesWithin, m.reachesHomes)
+		return
+	}
 	wshub.Await(meetWithin, func() bool {
 		v := m.view.Load()
 		return len(v.peers) >= len(m.Others()) && v.agreed
@@ -153,7 +164,7 @@ func (m *Mesh) change(f func()) {
 func (m *Mesh) countRounds() {
 	for open := true; open; open = wake.Wait(m.life, time.After(roundEvery)) {
 		others := m.Others()
-		m.others.Store(int32(len(others)))
+		m.lasting.Store(int32(len(m.Lasting())))
 		m.change(func() {
 			m.hasLeader = m.KnowsLeader()
 			m.ping()
@@ -196,16 +207,23 @@ func (m *Mesh) track(others map[string]string) {
 		}
 	}
 
-	for node := range m.lastPong {
-		if _, member := others[node]; member {
-			continue
-		}
-		delete(m.lastPong, node)
-		m.endAbsence(node, 0)
-		if p := m.peers[node]; p != nil {
+	removed := func(node string) bool {
+		_, member := others[node]
+		p := m.peers[node]
+		return !member && (p == nil || m.round-p.metAt > strangerRounds)
+	}
+	for node, p := range m.peers {
+		if removed(node) {
 			p.close()
 		}
 	}
+	for node := range m.absent {
+		if removed(node) {
+			m.endAbsence(node, 0)
+		}
+	}
+	maps.DeleteFunc(m.lastPong, func(node string, _ uint32) bool { return removed(node) })
+	m.ledger.forgetNodes(removed)
 }
 
 func (m *Mesh) keepConnected(node string) {
@@ -223,6 +241,7 @@ func (m *Mesh) keepConnected(node string) {
 // ServePeer serves a connection to the hub of another node until the connection ends, and then closes it.
 func (m *Mesh) ServePeer(node string, conn net.Conn) {
 	p := newPeer(m, node, conn)
+	p.disposable = m.ToDisposable(conn)
 	var writer sync.WaitGroup
 	writer.Go(p.write) // ended by p.close
 	defer writer.Wait()
@@ -244,7 +263,7 @@ func (m *Mesh) ServePeer(node string, conn net.Conn) {
 	}
 
 	m.change(func() { m.detach(p) })
-	if !errors.Is(err, errBye) && !m.hub.Closed() {
+	if !errors.Is(err, errBye) && !m.hub.Closed() && (!m.Disposable || !p.disposable) {
 		m.cfg.Log.Warn("websocket: lost the connection to the hub of another node", "node", node, "reason", err)
 	}
 }
@@ -274,7 +293,7 @@ func (m *Mesh) greet(p *peer, r *bufio.Reader) bool {
 	m.mu.RUnlock()
 
 	// The peer's facts replace this node's. If each has stood in for the other, the smaller id wins.
-	if theirs.StoodIn && (!own.StoodIn || p.node < m.Node) {
+	if theirs.StoodIn && !p.disposable && (!own.StoodIn || p.node < m.Node) {
 		m.ledger.forgetFacts(p)
 	}
 	return true
@@ -297,8 +316,10 @@ func (m *Mesh) attach(p *peer) bool {
 	m.running.Add(1)
 
 	// The peer may have kept channels while the two were apart. They did not get what was published here.
-	m.lastPong[p.node] = m.unconfirmed(p.node)
-	p.send(&packet{verb: sayDoubt, body: m.published.since(m.lastPong[p.node])})
+	if !p.disposable {
+		m.lastPong[p.node] = m.unconfirmed(p.node)
+		p.send(&packet{verb: sayDoubt, body: m.published.since(m.lastPong[p.node])})
+	}
 	m.update()
 	return true
 }
@@ -318,7 +339,12 @@ func (m *Mesh) detach(p *peer) {
 		delete(m.lastPong, p.node)
 		return
 	}
-	m.absent[p.node] = &absence{process: p.process, since: m.hub.Time()}
+	if !m.Disposable {
+		m.absent[p.node] = &absence{process: p.process, since: m.hub.Time(), disposable: p.disposable}
+	}
+	if p.disposable {
+		return
+	}
 	m.aloneFrom = m.round + aloneRounds
 	m.spreadDoubt(packet{body: p.sent.since(m.unconfirmed(p.node)), node: p.node})
 }
@@ -337,6 +363,9 @@ func (m *Mesh) receive(p *peer, k *packet) error {
 		return io.EOF // the peer was detached, and a newer connection may have replaced it
 	}
 	m.hub.Serials().Advance(max(k.reached, k.Serial))
+	if m.ignores(p, k.verb) {
+		return nil
+	}
 
 	switch k.verb {
 	case sayPing:
@@ -393,7 +422,7 @@ func (m *Mesh) lost() (nodes map[string]uint32, cutOff bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	nodes = maps.Clone(m.lastPong)
-	for _, p := range m.peers {
+	for _, p := range m.view.Load().lasting {
 		delete(nodes, p.node)
 		for _, node := range p.status.Peers {
 			delete(nodes, node)
@@ -407,15 +436,18 @@ func (m *Mesh) Retire() { m.change(func() { m.serving = false }) }
 
 // Flush implements wshub.Broker.
 func (m *Mesh) Flush() {
-	wshub.Await(meetWithin, func() bool { return m.view.Load().settled }) // then other nodes report webhooks
+	wshub.Await(meetWithin, m.handedOver) // then other nodes report webhooks
 	m.ledger.flush()
 }
+
+// handedOver reports whether a node that has retired is rid of its channels.
+func (m *Mesh) handedOver() bool { return m.Disposable || m.view.Load().settled }
 
 func (m *Mesh) closed() bool { return m.life.Err() != nil }
 
 // Close says bye if all channels are handed over in time, and closes the connections.
 func (m *Mesh) Close() {
-	settled := wshub.Await(meetWithin, func() bool { return m.view.Load().settled })
+	settled := wshub.Await(meetWithin, m.handedOver)
 	m.mu.Lock()
 	m.tellAbsences(0) // this node may be the only one that knows about the absent nodes
 	m.end()

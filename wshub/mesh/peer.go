@@ -45,11 +45,14 @@ type peer struct {
 	turns   atomic.Uint32 // rises when the peer may start publishing to another home instead, or is lost
 	lostAt  atomic.Int64  // the hub's time; 0: it is connected
 
+	disposable bool // see Cluster.ToDisposable
+
 	// mesh.mu guards this group.
-	status  status // the last one that it sent
-	saidBye bool
-	isNew   bool   // it was not a known hub: this node had not met it, or it had said bye
-	metAt   uint32 // the round in which it was attached
+	status   status // the last one that it sent
+	saidBye  bool
+	isNew    bool   // it was not a known hub: this node had not met it, or it had said bye
+	metAt    uint32 // the round in which it was attached
+	inStepAt uint32 // the last round in which it was done with this node's view; 0: none
 
 	mu      sync.Mutex // guards the rest
 	changed sync.Cond

@@ -1,6 +1,10 @@
 package mesh
 
-import "pogod/wshub"
+import (
+	"slices"
+
+	"pogod/wshub"
+)
 
 // Publish gives the events to the homes of all their channels, or, with an error, to none.
 func (m *Mesh) Publish(s *wshub.Posts) error {
@@ -10,6 +14,9 @@ func (m *Mesh) Publish(s *wshub.Posts) error {
 
 	if err := s.Address(a.route); err != nil {
 		return err
+	}
+	if m.Disposable && slices.ContainsFunc(s.Targets, func(t wshub.Target) bool { return t.Home == nil }) {
+		return errNoHome
 	}
 	if err := m.reserve(s.Targets); err != nil {
 		return err
@@ -27,6 +34,9 @@ func (a *app) route(channel []byte) wshub.Route {
 	r := wshub.Route{Hash: hashOf(a.seed, channel), Always: !v.settled}
 	if home := v.homeOf(a, r.Hash); home != nil {
 		r.Home = home
+	} else if m.Disposable {
+		r.Always = true // so that Publish finds the target, and refuses it
+		return r
 	}
 	m.published.note(r.Hash, m.round)
 	return r

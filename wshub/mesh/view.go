@@ -23,17 +23,22 @@ const (
 	aloneRounds = 4
 	// settleRounds is how long a node waits for its peers to agree, before it goes on with its own view.
 	settleRounds = 16
+	// strangerRounds is how long a new peer may be no member. Its hub can be faster than the news of its joining.
+	strangerRounds = 4
 )
 
 // view is what a node knows of the homes. It is never changed, only replaced.
 type view struct {
-	peers []*peer  // all that are connected, by node
-	homes []*peer  // those that take channels
-	self  bool     // this node takes channels
-	seed  uint64   // the hash of this node's id
-	nodes []string // the ids of all that take channels, sorted
+	peers   []*peer  // all that are connected
+	lasting []*peer  // those that are not disposable
+	homes   []*peer  // those that take channels
+	self    bool     // this node takes channels
+	seed    uint64   // the hash of this node's id
+	nodes   []string // the ids of all that take channels, sorted
 
-	// This node reaches fewer than half of the nodes and knows no leader. So the other nodes may have hubs that it
+	unreached []uint64 // on a disposable node: the seeds of the homes that only its peers reach
+
+	// This node reaches fewer than half of the lasting nodes and knows no leader. So the others may have hubs that it
 	// has never met. With a leader, it assumes that they have none.
 	outnumbered bool
 
@@ -46,13 +51,15 @@ type view struct {
 // status is what a node tells its peers whenever it changes.
 type status struct {
 	Eligible bool     // it takes channels
-	Peers    []string // the nodes that it is connected to
+	Peers    []string // the lasting nodes that it is connected to
 	Homes    []string // those that take channels in its view, sorted; nil: no status yet
 	Done     bool     // it has handed over and follows as that view says
+
+	Disposables []string `json:",omitempty"` // the other nodes that it is connected to
 }
 
 // homeOf returns the home of the channel with this hash; nil means this node. The node with the highest score wins.
-// So when a node joins or leaves, only its own channels move.
+// So when a node joins or leaves, only its own channels move. On a disposable node, nil means out of reach.
 func (v *view) homeOf(a *app, hash uint64) (home *peer) {
 	var best uint64
 	if v.self {
@@ -61,6 +68,11 @@ func (v *view) homeOf(a *app, hash uint64) (home *peer) {
 	for _, p := range v.homes {
 		if score := mix(hash ^ p.seed); score > best && p.apps[a.ID] != nil {
 			home, best = p, score
+		}
+	}
+	for _, seed := range v.unreached {
+		if mix(hash^seed) > best {
+			return nil
 		}
 	}
 	return home
@@ -97,7 +109,7 @@ func mix(x uint64) uint64 {
 // update builds a new view and sends the peers this node's status. The caller holds mu, so nothing is published
 // meanwhile. A peer therefore gets the status between the last event of one view and the first of the next.
 func (m *Mesh) update() {
-	own := status{Eligible: m.eligible(), Peers: slices.Sorted(maps.Keys(m.peers))}
+	own := m.newStatus()
 	old, v := m.view.Load(), m.newView(own)
 	if !own.Eligible {
 		m.noteIneligible()
@@ -106,13 +118,15 @@ func (m *Mesh) update() {
 	if mayLoseChannels(m.Node, old.nodes, v.nodes) {
 		m.turns.Add(1)
 	}
-	moved := !slices.Equal(v.nodes, old.nodes) || !slices.Equal(v.peers, old.peers)
+	moved := !slices.Equal(v.nodes, old.nodes) || !slices.Equal(v.lasting, old.lasting) ||
+		!slices.Equal(v.unreached, old.unreached)
+	changed := moved || !slices.Equal(v.peers, old.peers)
 	if moved {
 		m.done = false
 	}
 
 	m.judge(v)
-	if v.settled && (m.serving || m.lastSettled != nil) {
+	if v.settled && (m.serving || m.Disposable || m.lastSettled != nil) {
 		m.lastSettled = v
 	}
 	if v.settled {
@@ -121,7 +135,7 @@ func (m *Mesh) update() {
 	v.former = v.formerAfter(old)
 
 	own.Homes, own.Done = v.nodes, m.done
-	if moved || own.Eligible != m.status.Eligible || own.Done != m.status.Done {
+	if changed || own.Eligible != m.status.Eligible || own.Done != m.status.Done {
 		m.status = own
 		body, _ := json.Marshal(own) // of strings and numbers
 		v.broadcast(&packet{verb: sayStatus, body: body})
@@ -129,10 +143,23 @@ func (m *Mesh) update() {
 
 	// Storing a view makes moveChannels visit every channel, so an equal one is dropped.
 	judged := v.agreed != old.agreed || v.settled != old.settled || v.outnumbered != old.outnumbered
-	if moved || judged || len(m.doubts) > 0 {
+	if changed || judged || len(m.doubts) > 0 {
 		m.view.Store(v)
 		wake.Signal(m.wake)
 	}
+}
+
+// newStatus returns the part of this node's status that does not depend on the view.
+func (m *Mesh) newStatus() status {
+	own := status{Eligible: m.eligible()}
+	for _, node := range slices.Sorted(maps.Keys(m.peers)) {
+		if !m.peers[node].disposable {
+			own.Peers = append(own.Peers, node)
+		} else {
+			own.Disposables = append(own.Disposables, node)
+		}
+	}
+	return own
 }
 
 // noteIneligible notes that this node takes no channels in this round. If it has just given them up because it
@@ -180,11 +207,11 @@ func (m *Mesh) eligible() bool {
 	return m.serving && m.round-m.completeAt < lackRounds
 }
 
-// indirectPeers returns the nodes that a peer is connected to, but this node is not.
+// indirectPeers returns the lasting nodes that a lasting peer is connected to, but this node is not.
 func (m *Mesh) indirectPeers() (nodes []string) {
 	for _, p := range m.peers {
 		for _, node := range p.status.Peers {
-			if node != m.Node && m.peers[node] == nil {
+			if !p.disposable && node != m.Node && m.peers[node] == nil {
 				nodes = append(nodes, node)
 			}
 		}
@@ -194,16 +221,24 @@ func (m *Mesh) indirectPeers() (nodes []string) {
 
 func (m *Mesh) newView(own status) *view {
 	v := &view{self: own.Eligible, seed: hashOf(0, m.Node)}
-	v.outnumbered = !m.hasLeader && 2*(len(own.Peers)+1) < int(m.others.Load())+1
+	v.outnumbered = !m.hasLeader && 2*(len(own.Peers)+1) < int(m.lasting.Load())+1
 	for _, node := range own.Peers {
 		p := m.peers[node]
-		v.peers = append(v.peers, p)
+		v.lasting = append(v.lasting, p)
 		if p.status.Eligible {
 			v.homes = append(v.homes, p)
 		}
 	}
-	if !v.self && len(v.homes) == 0 { // no node is eligible, but channels need homes: use all nodes
-		v.self, v.homes = true, v.peers
+	v.peers = slices.Clone(v.lasting)
+	for _, node := range own.Disposables {
+		v.peers = append(v.peers, m.peers[node])
+	}
+
+	if !v.self && len(v.homes) == 0 { // no node is eligible, but channels need homes: use all lasting nodes
+		v.self, v.homes = !m.Disposable, v.lasting
+	}
+	if m.Disposable {
+		m.findUnreached(v)
 	}
 
 	if v.self {
@@ -219,11 +254,16 @@ func (m *Mesh) newView(own status) *view {
 // judge sets agreed and settled in a new view, and forces both after settleRounds. When the nodes really settle
 // after that, it puts all channels in doubt.
 func (m *Mesh) judge(v *view) {
-	v.agreed = len(v.peers) > 0 || m.round >= m.aloneFrom
+	v.agreed = len(v.lasting) > 0 || m.round >= m.aloneFrom
 	done := m.done
 	for _, p := range v.peers {
-		v.agreed = v.agreed && slices.Equal(p.status.Homes, v.nodes)
-		done = done && p.status.Done
+		same := slices.Equal(p.status.Homes, v.nodes)
+		if same && p.status.Done {
+			p.inStepAt = m.round
+		}
+		if !p.disposable || m.waitsFor(p, v) {
+			v.agreed, done = v.agreed && same, done && p.status.Done
+		}
 	}
 	v.settled = v.agreed && done
 
@@ -231,7 +271,7 @@ func (m *Mesh) judge(v *view) {
 	switch {
 	case v.settled:
 		m.settledAt = m.round
-		if overdue { // any channel may have had two homes
+		if overdue && !m.Disposable { // any channel may have had two homes
 			m.spreadDoubt(packet{body: everyChannel})
 		}
 	case overdue:
