@@ -70,8 +70,9 @@ func newStreams(c clock.Clock, log *slog.Logger) *streams {
 
 // backoff is the pause for a member that did not accept the data file. Its disk may be full, and the file may be large.
 type backoff struct {
-	times int
-	until time.Time
+	times  int
+	failed time.Time // the last time
+	until  time.Time
 }
 
 // The pause before the file is sent to a member again. The second attempt has no pause. After that
@@ -80,6 +81,9 @@ const (
 	minBackoff = 5 * time.Second
 	maxBackoff = 2 * time.Minute
 )
+
+// forgetBackoff is how long a failure is remembered. Worker nodes die during a transfer, and never come back.
+const forgetBackoff = 24 * time.Hour
 
 // ErrBackoff is returned instead of sending the data file, while the member's pause lasts.
 var ErrBackoff = errors.New("raftfsm: the member did not accept the data file; it will be sent again later")
@@ -99,9 +103,13 @@ func (s *streams) took(peer string, ok bool) {
 		delete(s.backoff, peer)
 		return
 	}
+
+	now := s.clock.Now()
+	maps.DeleteFunc(s.backoff, func(_ string, v backoff) bool { return now.Sub(v.failed) > forgetBackoff })
 	v := s.backoff[peer]
+	v.failed = now
 	if v.times > 0 {
-		v.until = s.clock.Now().Add(min(minBackoff<<min(v.times-1, 10), maxBackoff))
+		v.until = now.Add(min(minBackoff<<min(v.times-1, 10), maxBackoff))
 	}
 	v.times++
 	s.backoff[peer] = v

@@ -11,6 +11,7 @@ import (
 	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/raftfsm/proposer"
+	"pogod/server/cluster"
 	"pogod/workers"
 )
 
@@ -90,6 +91,12 @@ func (n *node) expectFormerTakers() error {
 	return nil
 }
 
+// isGone reports whether a member is down and not expected back. A disposable one never is expected: where they come
+// and go, one is always down, and nothing would ever be certain.
+func isGone(m cluster.Member, started, now time.Time) bool {
+	return !m.Up && (m.Credential != "" || min(now.Sub(m.LastHeard), now.Sub(started)) >= memberBackWithin)
+}
+
 // unwantedByAll returns those of the queues that no other member wants. certain is false if a member has not answered.
 func (n *node) unwantedByAll(life context.Context, queues []string) (_ []string, certain bool) {
 	if n.cluster == nil || len(queues) == 0 {
@@ -100,8 +107,7 @@ func (n *node) unwantedByAll(life context.Context, queues []string) (_ []string,
 
 	certain = true
 	for _, m := range n.cluster.Members() {
-		gone := !m.Up && min(time.Since(m.LastHeard), time.Since(n.started)) >= memberBackWithin
-		if m.Self || gone || len(queues) == 0 {
+		if m.Self || isGone(m, n.started, time.Now()) || len(queues) == 0 {
 			continue
 		}
 		if rest, err := n.cluster.Unwanted(ctx, m.ID, queues); err == nil {

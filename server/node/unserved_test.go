@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"pogod/server/cluster"
 )
 
 func TestAQueueIsUnservedAfterAnUnbrokenWait(t *testing.T) {
@@ -47,5 +49,20 @@ func TestManyUnservedQueuesAreOneLineOfTheLog(t *testing.T) {
 	}
 	if !slices.EqualFunc(lines, want, strings.Contains) {
 		t.Error(log.String())
+	}
+}
+
+func TestOnlyLastingMembersAreExpectedBack(t *testing.T) {
+	t.Parallel()
+	now := time.Now()
+	for m, want := range map[cluster.Member]bool{
+		{LastHeard: now}:                        false,
+		{LastHeard: now.Add(-memberBackWithin)}: true,
+		{LastHeard: now, Credential: "w"}:       true,
+		{Up: true, Credential: "w"}:             false,
+	} {
+		if isGone(m, now.Add(-time.Hour), now) != want {
+			t.Errorf("%+v: want %v", m, want)
+		}
 	}
 }
