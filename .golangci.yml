@@ -48,11 +48,16 @@ linters:
           files: ["${config-path}/kv/**"]
           deny: *upward
           allow: [pogod/kv, pogod/storage, pogod/internal]
+        vault:
+          list-mode: lax
+          files: ["${config-path}/vault/**"]
+          deny: *upward
+          allow: [pogod/vault, pogod/storage, pogod/internal]
         wshub:
           list-mode: lax
           files: ["${config-path}/wshub/**"]
           deny: *upward
-          allow: [pogod/wshub, pogod/queue, pogod/cron, pogod/kv, pogod/storage, pogod/internal]
+          allow: [pogod/wshub, pogod/queue, pogod/cron, pogod/kv, pogod/vault, pogod/storage, pogod/internal]
         hub:
           list-mode: lax
           files: ["${config-path}/wshub/*.go"]
@@ -61,17 +66,17 @@ linters:
           list-mode: lax
           files: ["${config-path}/raftfsm/**"]
           deny: *upward
-          allow: [pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/kv, pogod/storage, pogod/internal]
+          allow: [pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/kv, pogod/vault, pogod/storage, pogod/internal]
         workers:
           list-mode: lax
           files: ["${config-path}/workers/**"]
           deny: *upward
-          allow: [pogod/workers, pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/kv, pogod/storage, pogod/internal]
+          allow: [pogod/workers, pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/kv, pogod/vault, pogod/storage, pogod/internal]
         phpext:
           list-mode: lax
           files: ["${config-path}/phpext/**"]
           deny: *upward
-          allow: [pogod/phpext, pogod/workers, pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/kv, pogod/storage, pogod/internal]
+          allow: [pogod/phpext, pogod/workers, pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/kv, pogod/vault, pogod/storage, pogod/internal]
         server:
           list-mode: lax
           files: ["${config-path}/server/**"]
@@ -121,7 +126,7 @@ linters:
   exclusions:
     rules:
       # The clock rule is for the packages whose behaviour must not depend on when they run.
-      - path-except: ^(queue|cron|kv|storage|raftfsm)/
+      - path-except: ^(queue|cron|kv|vault|storage|raftfsm)/
         linters: [forbidigo]
       - path: _test\.go$
         linters: [forbidigo]

@@ -47,7 +47,8 @@ ENV POGOD_DATA_DIR=/var/lib/pogod/data \
 USER 1000:1000
 WORKDIR /app
 VOLUME /var/lib/pogod
-EXPOSE 8080
+# With [web] domains, 80 and 443 take the place of 8080.
+EXPOSE 8080 80 443
 
 # A large log takes a while to apply, so failures in the first minutes do not count.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=5m CMD ["pogod-health"]

@@ -63,6 +63,7 @@
 //	ExtendValue     key, payload, delay, flags
 //	ClearValues     key                    deletes values with that prefix; answers whether more is left
 //	Read                                   does nothing: a node that has applied it may read
+//	SetSecret       key, payload, number   only if the vault has that revision; no payload deletes the key
 //
 // Numbers of commands and of fields are append-only. A node that finds an unknown command or field
 // in the log stops, because it must not guess. So the leader accepts none, and none above the

@@ -31,7 +31,7 @@ var opNames = map[Op]string{
 	RunSchedule: "RunSchedule", PromoteMany: "PromoteMany", RetryMany: "RetryMany",
 	Lock: "Lock", Unlock: "Unlock", ExtendLock: "ExtendLock", SetValue: "SetValue", Increment: "Increment",
 	DeleteValue: "DeleteValue", ExtendValue: "ExtendValue", ClearValues: "ClearValues", Read: "Read",
-	Postpone: "Postpone", SetLimits: "SetLimits",
+	Postpone: "Postpone", SetLimits: "SetLimits", SetSecret: "SetSecret",
 }
 
 // full holds each command with all its fields set.
@@ -93,6 +93,7 @@ var full = []Command{
 	{Op: Read},
 	{Op: Postpone, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Delay: 5000, Output: "429", Holds: HoldsQueue},
 	{Op: SetLimits, Queue: "mail", Payload: []byte{2, 1}, Delay: 5000},
+	{Op: SetSecret, Key: "turn", Payload: []byte{2, 1}, Number: 7},
 }
 
 // described holds the commands with the fields that they got later.

@@ -83,6 +83,8 @@ var levels = []Features{
 			ExtendValue: bits(tagKey, tagPayload, tagDelay, tagFlags),
 			ClearValues: bits(tagKey),
 			Read:        0,
+
+			SetSecret: bits(tagKey, tagPayload, tagNumber),
 		},
 		Rules: bits(
 			FormatMarked, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted, JobsDescribed, CreditsAhead,

@@ -59,6 +59,8 @@ const (
 
 	Postpone  Op = 47
 	SetLimits Op = 48
+
+	SetSecret Op = 49
 )
 
 // names of the commands, for people.
@@ -107,6 +109,8 @@ var names = map[Op]string{
 	ExtendValue: "extend a value",
 	ClearValues: "clear values",
 	Read:        "read",
+
+	SetSecret: "store a secret",
 }
 
 type knownOp struct {

@@ -21,6 +21,9 @@ type WebSpec struct {
 	// Cert and Key are absolute paths of PEM files; if both are "", pages are served without TLS.
 	Cert string `json:"cert,omitempty"`
 	Key  string `json:"key,omitempty"`
+	// Domains are served over TLS in place of that, each with its file in DomainsDir.
+	Domains    []string `json:"domains,omitempty"`
+	DomainsDir string   `json:"domains_dir,omitempty"`
 	// Compress says that answers are compressed for clients that accept it.
 	Compress bool `json:"compress,omitempty"`
 	// IndexHTML says that a directory without an index script is answered with its index.html.

@@ -60,13 +60,13 @@ type Node struct {
 	// CertificateExpiresAt is when the node's cluster certificate expires, unless it is renewed
 	// first. null: a single node.
 	CertificateExpiresAt *time.Time `json:"certificate_expires_at"`
-	// Certificates are those that an operator renews.
+	// Certificates are those that an operator renews, and those of [web] domains.
 	Certificates []Certificate `json:"certificates"`
 }
 
 // Certificate is a TLS certificate that the configuration names.
 type Certificate struct {
-	Of        string    `json:"of"`         // "[web] tls" or "[admin] tls"
+	Of        string    `json:"of"`         // a key, such as "[web] tls", or a domain
 	ExpiresAt time.Time `json:"expires_at"` // of the one in the file
 	// FormerUntil is set if the certificate in the file has expired and the node still uses the
 	// previous one. It is when the previous one expires.

@@ -18,7 +18,7 @@ func (d *decoder) complete() error {
 	c.declareQueues()
 
 	return cmp.Or(d.completeSockets(), d.completeWeb(), d.completePageProcesses(), d.completeAddresses(),
-		d.checkMemoryLimit())
+		d.checkMemoryLimit(), d.checkDomains())
 }
 
 func (d *decoder) completeSockets() error {
@@ -57,15 +57,19 @@ func (d *decoder) completeAddresses() error {
 // checkApart refuses a listener that has the address of an earlier one.
 func (d *decoder) checkApart() error {
 	c := d.cfg
-	listeners := []struct {
+	type listener struct {
 		key, address string
 		checked      bool
-	}{
-		{"[web] listen", c.Web.Listen, true},
+	}
+	var listeners []listener
+	for _, l := range c.Web.Listeners() {
+		listeners = append(listeners, listener{l.Key, l.Address, true})
+	}
+	listeners = append(listeners, []listener{
 		{"[admin] listen", c.Admin.Listen, true},
 		{"[cluster] listen", c.Cluster.Listen, c.Cluster.Listen != defaultCluster}, // a single node does not listen
 		{"[websocket] listen", c.Websocket.Listen, len(c.Websocket.Apps) > 0},      // nor does a hub without an app
-	}
+	}...)
 
 	for i, l := range listeners {
 		for _, earlier := range listeners[:i] {

@@ -104,6 +104,7 @@ type Web struct {
 	FinishTimeout  time.Duration
 	Env            map[string]string
 	TLS            TLS
+	HTTPS          HTTPS
 
 	Compress        bool
 	IndexHTML       bool

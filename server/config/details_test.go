@@ -31,6 +31,22 @@ var details = map[string]string{
 		"499 means that the client went away.",
 	"[web] tls": "cert also holds the intermediate certificates. If certificate and key do not match, the old " +
 		"pair stays, and the log says so.",
+	"[web] domains": "Setting it accepts the authority's terms. It excludes tls, and listen is not used." +
+		" Case and a trailing dot do not matter, and international names may be written as they are. A reload " +
+		"adds and removes names, but adding the first or removing the last needs a restart. Each name has its own" +
+		" certificate, which is renewed after two thirds of its life. Revocation is not noticed. A client that " +
+		"asks for another name, or none, gets the certificate of the first. After a failed or interrupted order " +
+		"the cluster waits 2 minutes, then twice as long each time, up to 2 hours. A restart does not shorten " +
+		"that. Readiness does not wait for a certificate. At feature level 1 nothing is ordered, so handshakes " +
+		"fail, and a note says why. Certificates and accounts have room for 1,000 entries of 32 KiB, apart from " +
+		"locks and values. The next order deletes a certificate that expired over 30 days ago. The keys are not " +
+		"encrypted in the data directory, so PHP that runs as the node's user can read those files.",
+	"[web] http_listen": "Port 80 of each domain must lead here, on any node. It redirects with 308 to port " +
+		"443, whatever https_listen is, and answers 404 for other hosts. It serves 2,048 connections at once. " +
+		"Where a container may not listen below port 1024, set both addresses to higher ports, and publish them " +
+		"as 80 and 443.",
+	"[web] acme_directory": "The authority must offer the challenge http-01, and need no external account " +
+		"binding. After a change, each node keeps its certificates until the new authority has issued others.",
 	"[web] compress": "It applies to text, JSON, XML, SVG, JavaScript, WebAssembly, and fonts and icons without " +
 		"compression of their own, and makes the ETag weak. It leaves out event streams, ranges, answers to HEAD, " +
 		"answers under 1 KiB, and those with Content-Encoding, a digest or Cache-Control: no-transform. A flushed " +

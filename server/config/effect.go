@@ -101,5 +101,5 @@ func (c *Config) Over(running *Config) (next *Config, restart []string) {
 			}
 		}
 	}
-	return next, restart
+	return next, append(restart, next.Web.keepPorts(&running.Web)...)
 }

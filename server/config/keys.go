@@ -71,7 +71,7 @@ func (w *Web) keys() []key {
 	// A page waits for its database or a commit half of the time.
 	processes := min(max(4, 2*runtime.GOMAXPROCS(0)), MaxProcesses)
 
-	return []key{
+	return append([]key{
 		row("listen", text(&w.Listen, "127.0.0.1:8080", aListener), Restart, "The address of the web server."),
 		row("root", text(&w.Root, "public", aPath).within("a directory in app"), NewPHP, "The document root."),
 		row("index", text(&w.Index, "index.php", must("a file in root", checkIndex)), NewPHP,
@@ -100,7 +100,7 @@ func (w *Web) keys() []key {
 			"The directories from which a page may send a file with X-Accel-Redirect."),
 		row("max_visitor_bytes", integer(&w.MaxVisitorBytes, 2<<30, between(1, 8<<30)), NewPHP,
 			"How much disk space the request bodies and the unread answers of one address may take."),
-	}
+	}, w.HTTPS.keys()...)
 }
 
 func maxProcessesRow(to *int, work string) key {

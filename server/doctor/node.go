@@ -135,7 +135,9 @@ func (p *patient) ended(check string) {
 func (p *patient) ports() {
 	p.port("[admin] listen", p.cfg.Admin.Listen)
 	if p.HasPHP {
-		p.port("[web] listen", p.cfg.Web.Listen)
+		for _, l := range p.cfg.Web.Listeners() {
+			p.port(l.Key, l.Address)
+		}
 	}
 	if p.inCluster() {
 		p.port("[cluster] listen", p.cfg.Cluster.Listen)

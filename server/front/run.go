@@ -41,8 +41,10 @@ func Run(ctx context.Context, spec link.HostSpec, ln net.Listener, log *slog.Log
 	if err := prepare(ln); err != nil {
 		return err
 	}
-	var cert *certificate.Certificate
-	if spec.Web.Cert != "" {
+	var cert certificate.Source
+	if len(spec.Web.Domains) > 0 {
+		cert = certificate.ForDomains(spec.Web.DomainsDir, spec.Web.Domains, log)
+	} else if spec.Web.Cert != "" {
 		var err error
 		if cert, err = certificate.Load("the web server", spec.Web.Cert, spec.Web.Key, log); err != nil {
 			return err
@@ -100,7 +102,7 @@ func limitUnsent(socket syscall.Conn, most int) {
 
 // serve answers clients until the node tells it to stop, and returns when the last has gone. When
 // life ends it cuts them off.
-func (c *control) serve(life context.Context, ln net.Listener, cert *certificate.Certificate) {
+func (c *control) serve(life context.Context, ln net.Listener, cert certificate.Source) {
 	pages := c.site.pages
 	stop := make(chan struct{})
 	var reporting, writing sync.WaitGroup

@@ -19,6 +19,9 @@ func (n *node) places() []place {
 	pages := "none: there is no pogod-host beside this pogod"
 	if n.web.web != nil {
 		pages = scheme("http", n.cfg.Web.TLS) + n.web.web.Addr().String()
+		if h := n.cfg.Web.HTTPS; h.On() {
+			pages = fmt.Sprintf("https://%s at %s", h.Domains[0], n.web.web.Addr())
+		}
 		if n.cfg.Web.Worker != "" {
 			pages += " (worker mode)"
 		}

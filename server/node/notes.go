@@ -38,7 +38,7 @@ func (n *node) Notes() []string {
 	}
 
 	clock := n.Clock()
-	all = slices.Concat(all, []string{aheadNote(clock)}, clockNotes(clock))
+	all = slices.Concat(all, n.domainNotes(), []string{aheadNote(clock)}, clockNotes(clock))
 	return slices.DeleteFunc(all, func(note string) bool { return note == "" })
 }
 
@@ -112,6 +112,7 @@ func (n *node) logConditions(w *watch) {
 	n.logOnce(w, "syncs", n.slowNote(), "the disk is no longer slow", n.log.Warn)
 	n.logOnce(w, "programs", n.noteReplaced(), "the programs on the disk are those that run again", n.log.Warn)
 	n.logStore(w)
+	n.logDomains(w)
 }
 
 // logLasting logs lasting problems: a long election, a stalled worker, a certificate that expires soon.

@@ -39,7 +39,7 @@ func (n *node) watchForNotices(life context.Context) {
 			continue
 		}
 		if time.Since(checked) > outOfTouchAfter {
-			if n.catchUpForNotices(life) != nil {
+			if n.catchUpWithLeader(life) != nil { // otherwise old failures would look new
 				continue
 			}
 			watcher.Forget()
@@ -58,8 +58,8 @@ func (n *node) watchForNotices(life context.Context) {
 	}
 }
 
-// catchUpForNotices waits until this node has the leader's state. Otherwise old failures would look new.
-func (n *node) catchUpForNotices(life context.Context) error {
+// catchUpWithLeader waits until this node has the leader's state.
+func (n *node) catchUpWithLeader(life context.Context) error {
 	ctx, cancel := context.WithTimeout(life, catchUpWithin)
 	defer cancel()
 	index, err := n.toLeader.ReadIndex(ctx)

@@ -13,6 +13,7 @@ import (
 	"pogod/internal/wake"
 	"pogod/server/admin"
 	"pogod/server/config"
+	"pogod/server/https"
 	"pogod/server/phpwatch"
 	"pogod/workers/hosts"
 )
@@ -23,11 +24,14 @@ type listeners struct {
 	web   *net.TCPListener
 	pages *net.UnixListener
 	files [2]*os.File // of web and pages, as they are handed over
+
+	keeper *https.Keeper // has the plain port; nil without domains
 }
 
 // openWeb opens the listeners of pages.
 func (n *node) openWeb() (err error) {
-	if n.web.web, err = bind(n.cfg.Web.Listen, "[web] listen"); err != nil {
+	at := n.cfg.Web.Listeners()[0]
+	if n.web.web, err = bind(at.Address, at.Key); err != nil {
 		return err
 	}
 	if n.web.pages, err = link.Open(pagesSocket(n.cfg), link.Nobody); err != nil {
@@ -36,8 +40,10 @@ func (n *node) openWeb() (err error) {
 	if n.web.files[0], err = n.web.web.File(); err != nil {
 		return err
 	}
-	n.web.files[1], err = n.web.pages.File()
-	return err
+	if n.web.files[1], err = n.web.pages.File(); err != nil {
+		return err
+	}
+	return n.startHTTPS()
 }
 
 // pagesSocket is the path of the socket for pages, next to the node's own socket.
@@ -73,7 +79,7 @@ func (n *node) sets(cfg *config.Config) []hosts.Set {
 		AccessLog:      accessLog(cfg.Web),
 		TrustedProxies: cfg.Web.Proxies(), Cert: cfg.Web.TLS.Cert, Key: cfg.Web.TLS.Key, Hub: n.hubOnWeb(),
 		Compress: cfg.Web.Compress, IndexHTML: cfg.Web.IndexHTML, AccelRedirect: cfg.Web.AccelRedirect,
-		MaxVisitorBytes: cfg.Web.MaxVisitorBytes,
+		MaxVisitorBytes: cfg.Web.MaxVisitorBytes, Domains: cfg.Web.HTTPS.Domains, DomainsDir: domainsDir(cfg),
 	}
 	pages.Pages = &link.PagesSpec{
 		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker,

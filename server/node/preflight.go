@@ -24,7 +24,9 @@ func (n *node) addressesFree() error {
 	type address struct{ addr, key string }
 	keys := []address{{n.cfg.Admin.Listen, "[admin] listen"}}
 	if n.build.hasPHP() {
-		keys = append(keys, address{n.cfg.Web.Listen, "[web] listen"})
+		for _, l := range n.cfg.Web.Listeners() {
+			keys = append(keys, address{l.Address, l.Key})
+		}
 	}
 	if len(n.cfg.Websocket.Apps) > 0 {
 		keys = append(keys, address{n.cfg.Websocket.Listen, socketsKey})
@@ -80,6 +82,10 @@ func bind(addr, key string) (*net.TCPListener, error) {
 		ln, err := lc.Listen(context.Background(), "tcp", addr)
 		if err == nil {
 			return ln.(*net.TCPListener), nil
+		}
+		if errors.Is(err, syscall.EACCES) {
+			return nil, fmt.Errorf("%s = %q: %w; give pogod CAP_NET_BIND_SERVICE, or choose a port from 1024 on",
+				key, addr, err)
 		}
 		if !errors.Is(err, syscall.EADDRINUSE) || time.Since(begin) > bindFor {
 			return nil, fmt.Errorf("%s = %q: %w; stop what uses it, or choose another address", key, addr, err)

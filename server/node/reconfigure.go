@@ -11,6 +11,7 @@ import (
 	"pogod/queue"
 	"pogod/server/admin"
 	"pogod/server/config"
+	"pogod/server/https"
 	"pogod/workers"
 	"pogod/workers/tasks"
 )
@@ -136,11 +137,12 @@ func both[P any](before, after []P, name func(P) string) []P {
 	return all
 }
 
-// webCertificate returns nil if the certificate and key of [web] tls can be loaded, or if none is configured.
+// webCertificate returns nil if the files of [web] tls or acme_root can be loaded, or if none is configured.
 func webCertificate(cfg *config.Config) error {
 	t := cfg.Web.TLS
 	if t == (config.TLS{}) {
-		return nil
+		_, err := https.Roots(&cfg.Web.HTTPS)
+		return err
 	}
 	if _, err := certificate.Pair(t.Cert, t.Key); err != nil { // each web host loads it
 		return fmt.Errorf("[web] tls: cannot load a certificate and its key from %s and %s: %w", t.Cert, t.Key, err)

@@ -58,9 +58,10 @@ func derived(t *testing.T, c *config.Config) string {
 		Tokens      []config.AdminToken
 		Notices     config.Notices
 		Parked      bool
+		HTTPS       config.HTTPS
 	}{
 		n.sets(c), c.PHP.Fork, n.workersOf(c), n.taskPoolsOf(c), definitions(c), c.PHP.KillGrace, c.PHP.Watch,
-		c.Node, c.Admin.Tokens, c.Notices, c.Queue.IsParked("default"),
+		c.Node, c.Admin.Tokens, c.Notices, c.Queue.IsParked("default"), c.Web.HTTPS,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -110,6 +111,9 @@ var samples = map[string]string{
 	"[[schedule]] max_crashes": `7`, "[[schedule]] expires": `"7s"`, "[[schedule]] priority": `7`,
 	"[[schedule]] unique_key": `"k"`, "[[schedule]] unique_for": `"7s"`, "[[schedule]] tags": `["t"]`,
 	"[[schedule]] at_most_once": `true`,
+
+	"[web] domains": "['shop.example']\nacme_directory = 'https://127.0.0.1:7'", "[web] acme_root": `"r"`,
+	"[web] acme_email": `"a@shop.example"`, "[web] acme_directory": `"https://127.0.0.1:7"`,
 
 	"[notices] webhook_url": `"http://127.0.0.1:7"`, "[notices] secret": `"7"`, "[notices] wait": `"7s"`,
 	"[notices] queue_waits": `{ q = "7s" }`, "[notices] failures": `7`, "[notices] failures_within": `"7s"`,

@@ -93,7 +93,7 @@ func (n *node) statusNode() admin.Node {
 	role := strings.ToLower(n.group.Raft.State().String())
 	doc := admin.Node{
 		ID: n.dir.NodeID(), Name: n.name(), Role: role, Mode: n.current.Load().Node.Mode, Version: n.build.Version,
-		StartedAt: n.started, PID: os.Getpid(), DataDir: n.dir.Path, Certificates: n.certificates(),
+		StartedAt: n.started, PID: os.Getpid(), DataDir: n.dir.Path, Certificates: n.allCertificates(),
 	}
 	if keys := n.needRestart.Load(); keys != nil {
 		doc.RestartFor = *keys

@@ -83,7 +83,7 @@ func (s *Server) state(c net.Conn, now http.ConnState) {
 func (s *Server) Serve(ln net.Listener) error { return s.serve(s.http.Serve(ln)) }
 
 // ServeTLS is Serve, with TLS.
-func (s *Server) ServeTLS(ln net.Listener, c *certificate.Certificate) error {
+func (s *Server) ServeTLS(ln net.Listener, c certificate.Source) error {
 	s.http.TLSConfig = &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: c.Get}
 	return s.serve(s.http.ServeTLS(ln, "", ""))
 }

@@ -1,0 +1,81 @@
+// Package https gets and renews the certificates of [web] domains, and serves the plain port.
+//
+// certmagic speaks to the authority. This package decides when, because certmagic keeps its pauses in memory, and so
+// each node and each restart would ask again. All that nodes share is in the vault:
+//
+//	turn                       which order runs, and until when
+//	challenge                  that of the running order
+//	domain/NAME DIRECTORY      a domain's certificate from one authority, and when it may be ordered next
+//	acme/...                   accounts, as certmagic names them
+//
+// Any node with domains may take the turn. It stores the pause of a failed order before it asks the authority, so its
+// death counts as a failure. A node that has lost the turn can store nothing more but a newer certificate.
+//
+// Each node copies the certificates into files, from which its front serves. That needs no quorum.
+package https
+
+import (
+	"context"
+	"log/slog"
+	"net"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"pogod/internal/wake"
+	"pogod/server/config"
+	"pogod/vault"
+)
+
+// lookEvery is how often a node looks for new certificates, and for those that are due.
+const lookEvery = time.Second
+
+// Config configures a Keeper.
+type Config struct {
+	Settings func() *config.HTTPS // those in effect
+	Vault    *vault.Client
+	Dir      string       // for the front's files
+	Plain    net.Listener // of TCP
+
+	Now     func() int64                    // cluster time, in unix milliseconds
+	Fresh   func() bool                     // whether the node follows a leader closely
+	CatchUp func(ctx context.Context) error // waits until the node has all that is committed
+	Log     *slog.Logger
+}
+
+// Keeper keeps a node's domains supplied with certificates.
+type Keeper struct {
+	cfg      Config
+	copied   map[string]copied // by domain; only copyAll uses it
+	statuses atomic.Pointer[[]Status]
+	unstored atomic.Pointer[error] // why the last order could not begin
+	catching chan struct{}         // a place for each request that waits for CatchUp; further ones wait for a place
+}
+
+// New returns a keeper, and writes the files of the certificates that the node has. Call Run next.
+func New(cfg Config) *Keeper {
+	k := &Keeper{cfg: cfg, catching: make(chan struct{}, maxCatching)}
+	k.unstored.Store(new(error))
+	k.copyAll()
+	return k
+}
+
+// Run works until life ends, and then closes the plain port.
+func (k *Keeper) Run(life context.Context) {
+	var all sync.WaitGroup // all are ended by life
+	defer all.Wait()
+	all.Go(func() { k.servePlain(life) })
+	all.Go(func() {
+		for pause := lookEvery; wake.Wait(life, time.After(pause)); {
+			err := k.orderDue(life)
+			k.unstored.Store(&err)
+			if pause = lookEvery; err != nil {
+				pause = unstoredPause
+			}
+		}
+	})
+
+	for ticks := time.Tick(lookEvery); wake.Wait(life, ticks); {
+		k.copyAll()
+	}
+}

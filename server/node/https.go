@@ -1,0 +1,74 @@
+package node
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"pogod/raftfsm/proposer"
+	"pogod/server/admin"
+	"pogod/server/config"
+	"pogod/server/https"
+	"pogod/vault"
+)
+
+// domainsFile is the folder in the data directory from which the front reads the certificates of [web] domains.
+const domainsFile = "https"
+
+func domainsDir(cfg *config.Config) string { return filepath.Join(cfg.Node.DataDir, domainsFile) }
+
+// startHTTPS opens the plain port and begins to order certificates, if there are domains.
+func (n *node) startHTTPS() error {
+	if !n.cfg.Web.HTTPS.On() {
+		return nil
+	}
+	plain, err := bind(n.cfg.Web.HTTPS.Plain, "[web] http_listen")
+	if err != nil {
+		return err
+	}
+
+	n.web.keeper = https.New(https.Config{
+		Settings: func() *config.HTTPS { return &n.current.Load().Web.HTTPS },
+		Vault:    vault.NewClient(n.proposer, n.group.FSM), Dir: domainsDir(n.cfg), Plain: plain,
+		Now: n.group.FSM.Now, Log: n.log,
+		Fresh: func() bool {
+			return !n.leaving.Load() && n.proposer.Standing(n.group.FSM.Applied()) == proposer.Fresh
+		},
+		CatchUp: n.catchUpWithLeader,
+	})
+	n.background.Go(func() { n.web.keeper.Run(n.life) }) // ended by life
+	return nil
+}
+
+func (n *node) domains() []https.Status {
+	if n.web.keeper == nil {
+		return nil
+	}
+	return n.web.keeper.Statuses()
+}
+
+func (n *node) domainNotes() []string {
+	return mapped(n.domains(), func(d https.Status) string { return d.Note })
+}
+
+// allCertificates returns those from files, and those of domains.
+func (n *node) allCertificates() []admin.Certificate {
+	all := n.certificates()
+	for _, d := range n.domains() {
+		if !d.Expires.IsZero() {
+			all = append(all, admin.Certificate{Of: d.Domain, ExpiresAt: d.Expires})
+		}
+	}
+	return all
+}
+
+// logDomains logs each new note on a domain. The keeper logs the certificate that ends it.
+func (n *node) logDomains(w *watch) {
+	notes, before := n.domainNotes(), strings.Split(w.logged["domains"], "\n")
+	for _, note := range notes {
+		if note != "" && !slices.Contains(before, note) {
+			n.log.Warn(note)
+		}
+	}
+	w.logged["domains"] = strings.Join(notes, "\n")
+}
