@@ -137,6 +137,10 @@ test-symfony: build ## the Symfony bundle, with Debian's Symfony 6.4 and 7.4; no
 test-pages: build ## the same requests to nginx with php-fpm and to pogod in both modes; not a part of make test
 	root=$$(scripts/fpm.sh); $(GO_PHP) test -count=1 -timeout 10m ./cluster_test/node -run '^TestFPM' -fpm "$$root"
 
+.PHONY: test-https
+test-https: build setup-tests ## automatic certificates from pebble; not a part of make test (needs root)
+	$(GO_PHP) test -count=1 -timeout 10m ./cluster_test/node -run '^TestDomains' -pebble
+
 .PHONY: test-dashboard
 test-dashboard: build setup-tests ## the dashboard in Chromium; not a part of make test (SCREENSHOTS=directory)
 	scripts/dashboard.sh install

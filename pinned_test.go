@@ -119,7 +119,7 @@ var spelled = []struct {
 		`(?m)(?:^\s*|[{,] ?)\\?"(\w+)\\?":|\w\["(\w+)"\] = |equals_literal\(name, "(\w+)"`,
 	},
 
-	{pinned.Formats, "stored-name", `^(storage|queue|cron|kv|raftfsm)/`, `(\w+) +(=) \[\]byte\(("[\w-]+")\)`},
+	{pinned.Formats, "stored-name", `^(storage|queue|cron|kv|vault|raftfsm)/`, `(\w+) +(=) \[\]byte\(("[\w-]+")\)`},
 	{pinned.Formats, "file", `^(internal/datadir|server/config)/`, `filepath\.Join\((?:path|c\.Node\.DataDir), ("[\w.]+")\)`},
 	{pinned.Formats, "c-constant", `^phpext/ext/(link\.h|dispatch\.c)$`, `\b([A-Z_]{4,}) (=) (-?\d+)[, ]`},
 }

@@ -2,7 +2,7 @@
 // function, API or listing reads it.
 //
 //	vault            "revision"    the number of changes so far, 8 bytes, big-endian
-//	vault/secrets    key           its value
+//	vault-secrets    key           its value
 //
 // A change names the revision that its proposer has read, and is refused if there was another change since. So nodes
 // can decide on what they have read, without a lock. Changes are rare, and nothing is kept in memory.
@@ -28,7 +28,7 @@ const (
 
 var (
 	topBucket     = []byte("vault")
-	secretsBucket = []byte("vault/secrets")
+	secretsBucket = []byte("vault-secrets")
 	revisionKey   = []byte("revision")
 )
 

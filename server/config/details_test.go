@@ -41,7 +41,7 @@ var details = map[string]string{
 		"fail, and a note says why. Certificates and accounts have room for 1,000 entries of 32 KiB, apart from " +
 		"locks and values. The next order deletes a certificate that expired over 30 days ago. The keys are not " +
 		"encrypted in the data directory, so PHP that runs as the node's user can read those files.",
-	"[web] http_listen": "Port 80 of each domain must lead here, on any node. It redirects with 308 to port " +
+	"[web] plain_listen": "Port 80 of each domain must lead here, on any node. It redirects with 308 to port " +
 		"443, whatever https_listen is, and answers 404 for other hosts. It serves 2,048 connections at once. " +
 		"Where a container may not listen below port 1024, set both addresses to higher ports, and publish them " +
 		"as 80 and 443.",

@@ -57,7 +57,7 @@ func TestOver(t *testing.T) {
 		"[node] group":                          "[node]\ngroup = \"adm\"\nsocket = \"s\"\n",
 		"[web] listen":                          "[web]\nlisten = \"127.0.0.1:7\"\n",
 		"[web] https_listen":                    "[web]\nhttps_listen = \"127.0.0.1:7\"\n",
-		"[web] http_listen":                     "[web]\nhttp_listen = \"127.0.0.1:7\"\n",
+		"[web] plain_listen":                    "[web]\nplain_listen = \"127.0.0.1:7\"\n",
 		"[admin] listen":                        "[admin]\nlisten = \"127.0.0.1:7\"\n",
 		"[admin] socket":                        "[admin]\nsocket = \"elsewhere\"\n",
 		"[admin] group":                         "[admin]\ngroup = \"adm\"\nsocket = \"a\"\n",

@@ -36,7 +36,7 @@ type Listener struct{ Key, Address string }
 // Listeners returns the address of the pages and then, with domains, that of the plain port.
 func (w *Web) Listeners() []Listener {
 	if w.HTTPS.On() {
-		return []Listener{{"[web] https_listen", w.HTTPS.Listen}, {"[web] http_listen", w.HTTPS.Plain}}
+		return []Listener{{"[web] https_listen", w.HTTPS.Listen}, {"[web] plain_listen", w.HTTPS.Plain}}
 	}
 	return []Listener{{"[web] listen", w.Listen}}
 }
@@ -47,7 +47,7 @@ func (h *HTTPS) keys() []key {
 			"Serve these names over HTTPS, with certificates that pogod orders and renews."),
 		row("https_listen", text(&h.Listen, ":443", aListener), Restart,
 			"With domains, the address of the web server, in place of listen."),
-		row("http_listen", text(&h.Plain, ":80", aListener), Restart,
+		row("plain_listen", text(&h.Plain, ":80", aListener), Restart,
 			"With domains, the address that answers the authority's challenges and redirects to HTTPS."),
 		row("acme_email", text(&h.Email, "", must("an e-mail address", checkEmail)), Live,
 			"Where the certificate authority can reach you."),

@@ -50,7 +50,7 @@ func TestEnvironment(t *testing.T) {
 		"extension_dir": "env/e",
 		"listen":        "127.0.0.1:7", "root": "r", "index": "i.php", "worker": "w.php",
 		"access_log": "env/a", "advertise": "n:7",
-		"https_listen": "127.0.0.1:7", "http_listen": "127.0.0.1:7", "acme_email": "a@shop.example",
+		"https_listen": "127.0.0.1:7", "plain_listen": "127.0.0.1:7", "acme_email": "a@shop.example",
 		"acme_directory": "https://127.0.0.1:7", "acme_root": "env/r",
 		"name": "n7", "socket": "env/s", "group": "adm", "failed_to": "dead", "rate": "7/s", "group_rate": "7/m",
 		"webhook_url": "http://127.0.0.1:7", "dashboard_url": "http://127.0.0.1:7", "secret": someSecret,

@@ -181,6 +181,8 @@ func (p *patient) port(key, address string) {
 	case errors.Is(err, unix.EADDRINUSE):
 		p.problem(key, "stop the program that uses it (\"ss -ltnp\" names it), or choose another address",
 			"%s is in use by another program", address)
+	case errors.Is(err, unix.EACCES) && p.node != 0: // the service has a capability that this command lacks
+		p.ok(key, "%s is not tried: the node runs, and this command may not listen below port 1024", address)
 	case errors.Is(err, unix.EACCES):
 		p.problem(key, "set AmbientCapabilities=CAP_NET_BIND_SERVICE in the unit, or use a higher port behind a proxy",
 			"%s: this user may not listen on a port below 1024", address)

@@ -37,7 +37,7 @@ func (k *Keeper) servePlain(life context.Context) {
 	defer context.AfterFunc(life, func() { _ = srv.Close() })()
 
 	if err := srv.Serve(netutil.LimitListener(k.cfg.Plain, maxConnections)); !errors.Is(err, http.ErrServerClosed) {
-		k.cfg.Log.Error("[web] http_listen is no longer served", "error", err)
+		k.cfg.Log.Error("[web] plain_listen is no longer served", "error", err)
 	}
 }
 

@@ -22,7 +22,7 @@ func (n *node) startHTTPS() error {
 	if !n.cfg.Web.HTTPS.On() {
 		return nil
 	}
-	plain, err := bind(n.cfg.Web.HTTPS.Plain, "[web] http_listen")
+	plain, err := bind(n.cfg.Web.HTTPS.Plain, "[web] plain_listen")
 	if err != nil {
 		return err
 	}

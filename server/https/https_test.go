@@ -1,0 +1,137 @@
+package https
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"pogod/server/config"
+	"pogod/vault/vaulttest"
+)
+
+// testConfig has a clock that the test moves. Its orders fail before they connect, because acme_root is missing.
+func testConfig(t *testing.T) (cfg Config, pass func(time.Duration)) {
+	t.Helper()
+	now := time.Now()
+	settings := &config.HTTPS{
+		Domains: []string{"shop.test"}, Directory: "https://127.0.0.1:21700", Roots: t.TempDir() + "/missing",
+	}
+	return Config{
+		Settings: func() *config.HTTPS { return settings }, Vault: vaulttest.New(t), Dir: t.TempDir(),
+		Now: func() int64 { return now.UnixMilli() }, Fresh: func() bool { return true },
+		CatchUp: func(context.Context) error { return nil }, Log: slog.New(slog.DiscardHandler),
+	}, func(d time.Duration) { now = now.Add(d) }
+}
+
+// restarted returns an order of a node that remembers nothing.
+func restarted(cfg Config, domain string) *order { return New(cfg).newOrder(cfg.Settings(), domain) }
+
+func expect(t *testing.T, err, want error) {
+	t.Helper()
+	if !errors.Is(err, want) {
+		t.Fatalf("%v, want %v", err, want)
+	}
+}
+
+func TestPausesOutliveRestarts(t *testing.T) {
+	t.Parallel()
+	cfg, pass := testConfig(t)
+	var minutes []int
+	for minute := range 400 {
+		if restarted(cfg, "shop.test").run(t.Context()) == nil {
+			minutes = append(minutes, minute)
+		}
+		pass(time.Minute)
+	}
+	if !slices.Equal(minutes, []int{0, 2, 6, 14, 30, 62, 126, 246, 366}) {
+		t.Errorf("orders in the minutes %v", minutes)
+	}
+	if note := New(cfg).Statuses()[0].Note; !strings.Contains(note, "has failed: [web] acme_root") {
+		t.Error(note)
+	}
+
+	pass(forgetAfter + longestPause)
+	expect(t, restarted(cfg, "other.test").run(t.Context()), nil)
+	if s, _ := cfg.Vault.Read(); len(s) != 1 {
+		t.Errorf("the former domain is not forgotten: %q", s)
+	}
+}
+
+func TestTurnOfASilentNodeRunsOut(t *testing.T) {
+	t.Parallel()
+	cfg, pass := testConfig(t)
+	ctx, silent, next := t.Context(), restarted(cfg, "shop.test"), restarted(cfg, "shop.test")
+	expect(t, silent.takeTurn(ctx), nil)
+	expect(t, next.takeTurn(ctx), errNotDue)
+	pass(turnFor)
+	expect(t, next.takeTurn(ctx), nil)
+
+	expect(t, silent.set(ctx, challengeKey, []byte("late")), errTurnLost)
+	silent.endTurn(ctx)
+	expect(t, next.set(ctx, challengeKey, []byte("own")), nil)
+
+	expect(t, next.keep(ctx, record{pem: []byte("newer"), from: 2}), nil)
+	expect(t, silent.keep(ctx, record{pem: []byte("older"), from: 1}), nil)
+	s, _ := cfg.Vault.Read()
+	if r := recordOf(s, next.key); string(r.pem) != "newer" || r.due(cfg.Now()) {
+		t.Errorf("%+v", r)
+	}
+}
+
+func TestPlainPort(t *testing.T) {
+	t.Parallel()
+	for url, want := range map[string]string{
+		"http://Shop.Test.:80/a%2Fb?c=d":         "https://shop.test/a%2Fb?c=d",
+		"http://shop.test//other.test":           "https://shop.test//other.test",
+		"http://other.test/":                     "",
+		"http://new.test" + challengePath + "t":  "t.proof",
+		"http://new.test" + challengePath + "x":  "",
+		"http://shop.test" + challengePath + "t": "",
+	} {
+		// The node lags: it has the challenge only when it has caught up.
+		cfg, _ := testConfig(t)
+		o := restarted(cfg, "new.test")
+		expect(t, o.takeTurn(t.Context()), nil)
+		cfg.CatchUp = func(ctx context.Context) error {
+			return o.set(ctx, challengeKey,
+				[]byte(`{"token": "t", "keyAuthorization": "t.proof", "identifier": {"value": "new.test"}}`))
+		}
+
+		w := httptest.NewRecorder()
+		New(cfg).answer(w, httptest.NewRequest(http.MethodGet, url, nil))
+		got := w.Header().Get("Location")
+		if w.Code == http.StatusOK {
+			got = w.Body.String()
+		}
+		if got != want || (w.Code == http.StatusNotFound) != (want == "") {
+			t.Errorf("%s: %d %q", url, w.Code, got)
+		}
+	}
+}
+
+func TestExpiryIsNoted(t *testing.T) {
+	t.Parallel()
+	from := time.Unix(0, 0).UTC()
+	file := copied{[]byte("x"), from, from.AddDate(0, 0, 90)}
+	for day, want := range map[int]string{74: "", 76: "expires at", 91: "expired at"} {
+		got := note("shop.test", file, &record{}, nil, from.AddDate(0, 0, day))
+		if !strings.Contains(got, want) || want == "" && got != "" {
+			t.Errorf("day %d: %q", day, got)
+		}
+	}
+}
+
+func TestLaggingStateKeepsANewerFile(t *testing.T) {
+	t.Parallel()
+	file := copied{pem: []byte("newer"), from: time.Now()}
+	older := record{pem: []byte("older"), until: time.Now().Add(time.Hour).UnixMilli()}
+	if older.replaces(file, false) || !older.replaces(file, true) || !older.replaces(copied{}, false) {
+		t.Error("an older certificate must replace a file only on a node that is up to date")
+	}
+}
