@@ -50,7 +50,8 @@ func startPebble(t *testing.T, lan *harness.LAN, seconds int) *pebble {
 	p.run("pebble-challtestsrv", "-dns01=127.0.0.1:8053", "-management=127.0.0.1:8055", "-defaultIPv6=",
 		"-http01=", "-https01=", "-tlsalpn01=")
 	p.stop = p.run("pebble", "-config=config", "-dnsserver=127.0.0.1:8053")
-	go http.Serve(p.listen(p.host, "127.0.0.1:80"), http.HandlerFunc(p.askAll)) // ended with its listener
+	balancer := p.listen(p.host, "127.0.0.1:80")
+	go func() { _ = http.Serve(balancer, http.HandlerFunc(p.askAll)) }() // ended with its listener
 	for _, host := range lan.Hosts[:nodes] {
 		go p.forward(p.listen(host, pebbleAddress)) // likewise
 	}
@@ -108,7 +109,7 @@ func (p *pebble) dial(address string) (c net.Conn, err error) {
 
 func (p *pebble) forward(ln net.Listener) {
 	pass := func(to, from net.Conn) {
-		io.Copy(to, from)
+		_, _ = io.Copy(to, from)
 		to.Close()
 	}
 	for node, err := ln.Accept(); err == nil; node, err = ln.Accept() {
@@ -155,7 +156,7 @@ func (p *pebble) askAll(w http.ResponseWriter, r *http.Request) {
 		proof = body
 	}
 	p.answered.Add(1)
-	io.WriteString(w, proof)
+	_, _ = io.WriteString(w, proof)
 }
 
 // browser trusts what pebble has issued for a domain. It ignores expiry, which a slow machine would reach.
