@@ -13,7 +13,8 @@ var details = map[string]string{
 		"connects while it is closing waits a second, and then reaches the next process or is refused. Calls that " +
 		"the node has taken are answered. Without a leader, it waits up to five seconds.",
 
-	"[php] watch": "Files in vendor, node_modules, storage, var and directories that begin with a dot do not " +
+	"[php] watch": "So do changes of .env and its local variants, and of YAML and XML in config. " +
+		"Files in vendor, node_modules, storage, var and directories that begin with a dot do not " +
 		"count.",
 	"[php] ini": "A value reaches PHP as it is written, but for three forms of php.ini. On, Yes, True, Off, No " +
 		"and False are booleans. Constants and numbers with & | ^ ~ ! and parentheses give their result. none and " +

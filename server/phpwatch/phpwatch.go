@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -105,16 +106,18 @@ func (w *Watcher) concerns(e fsnotify.Event) string {
 	return w.php(e.Name)
 }
 
-// php returns the name of a PHP file relative to the root, "" for any other file.
+// settings matches the other files that a worker reads only when it boots.
+var settings = regexp.MustCompile(`^(\.env(\.(local|dev|prod))*|config/(.*/)?[^./][^/]*\.(ya?ml|xml))$`)
+
+// php returns the name of a PHP file or one of settings relative to the root, "" for any other file.
 func (w *Watcher) php(path string) string {
-	name := filepath.Base(path)
-	if filepath.Ext(name) != ".php" || strings.HasPrefix(name, ".") {
-		return ""
-	}
 	if rel, err := filepath.Rel(w.root, path); err == nil {
-		return rel
+		path = rel
 	}
-	return path
+	if filepath.Ext(path) == ".php" && !strings.HasPrefix(filepath.Base(path), ".") || settings.MatchString(path) {
+		return path
+	}
+	return ""
 }
 
 // add watches a directory and those in it, and returns one of their PHP files. A directory that is

@@ -131,3 +131,15 @@ func TestRootThatIsNotThere(t *testing.T) {
 		t.Error("no error")
 	}
 }
+
+func TestSettingsCountAsCode(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string]bool{
+		".env": true, ".env.dev.local": true, "config/packages/messenger.yaml": true, "config/services.xml": true,
+		".env.swp": false, "config/.#services.yaml": false, "public/sitemap.xml": false,
+	} {
+		if got := (&Watcher{root: "/app"}).php("/app/" + name); got == name != want {
+			t.Errorf("%s: %q", name, got)
+		}
+	}
+}

@@ -70,6 +70,7 @@ func messengerTables(served, parked []string) string {
 [queue]
 auto_create = true
 visibility_timeout = "1h" # the time for one attempt, as Symfony's redeliver_timeout
+max_payload_bytes = 15_000_000 # a mail has its attachments in it
 `
 	for _, name := range parked {
 		text += "\n" + config.TableHeader("[queue."+name+"]") +

@@ -28,6 +28,7 @@ final class Worker implements RunnerInterface
         // Packages look at the arguments for the command that runs.
         $GLOBALS['argv'] = $_SERVER['argv'] = ['bin/console', 'messenger:consume'];
         $GLOBALS['argc'] = $_SERVER['argc'] = 2;
+        $_SERVER['VAR_DUMPER_FORMAT'] ??= 'cli'; // by PHP_SAPI, dump() would write HTML
 
         try {
             $queues = isset($_SERVER['POGO_QUEUES']) ? explode(',', $_SERVER['POGO_QUEUES']) : null;

@@ -22,6 +22,7 @@ final class Settings
     private const IGNORED = [
         'transport_name', 'auto_setup', 'table_name', 'use_notify', 'check_delayed_interval', 'get_notify_timeout',
         'group', 'consumer', 'delete_after_ack', 'delete_after_reject', 'lazy', 'claim_interval', 'stream_max_entries',
+        'serializer', 'dbindex', 'auth', 'timeout', 'read_timeout', 'retry_interval', 'persistent_id', 'ssl',
     ];
 
     private const KNOWN = ['queue_name', 'stream', 'redeliver_timeout', 'max_unfinished'];
@@ -48,6 +49,7 @@ final class Settings
             implode(', ', self::KNOWN),
         ));
 
+        self::expect(!preg_match('/^[^:]*(\.|localhost)[^:]*:\d+/', $name), $dsn, 'write pogod://QUEUE, no host');
         $queue = $options['queue_name'] ?? $options['stream'] ?? rtrim($name, '/');
         self::expect(is_scalar($queue) && !preg_match('~[/@\s]~', (string) $queue), $dsn, 'write pogod://QUEUE');
         $this->queue = $queue === '' ? 'default' : (string) $queue;
