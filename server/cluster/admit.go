@@ -32,6 +32,9 @@ func (c *Cluster) admit(ctx context.Context, p identity.Peer) ([]identity.Peer, 
 		if errors.Is(err, errBarred) {
 			return nil, err
 		}
+		if err := c.MajorityLost(); err != nil {
+			return nil, err
+		}
 		// Admitting is idempotent, so any other error is worth another attempt.
 		c.pause(admitAgain, ctx.Done())
 		if ctx.Err() != nil || c.ctx.Err() != nil {

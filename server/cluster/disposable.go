@@ -96,7 +96,7 @@ func (c *Cluster) dispose(d *disposal, servers []raft.Server) {
 			}
 			since, known := before[id]
 			if !known {
-				since = now
+				since = now + c.startGrace(id)
 			}
 			if d.downSince[id], why = since, "it is down"; now-since < c.cfg.Disposal().After {
 				continue
@@ -108,6 +108,14 @@ func (c *Cluster) dispose(d *disposal, servers []raft.Server) {
 			c.cfg.Log.Debug("a worker node was not removed", "node", id, "error", err)
 		}
 	}
+}
+
+// startGrace is the further time for a node that has joined, and has not started yet.
+func (c *Cluster) startGrace(node string) time.Duration {
+	if c.table.version(node) == 0 {
+		return min(5*c.cfg.Disposal().After, 15*time.Second)
+	}
+	return 0
 }
 
 // dropStrays takes nodes out of the peer table that are no members. A node that was down for long brings back those
@@ -125,11 +133,11 @@ func (c *Cluster) dropStrays(d *disposal, servers []raft.Server) {
 	}
 }
 
-// Lasting returns the names of the other nodes that are not disposable, by their ids.
+// Lasting returns the names of the other members that are not disposable, by their ids.
 func (c *Cluster) Lasting() map[string]string {
 	names, members := c.Others(), c.Members()
 	maps.DeleteFunc(names, func(id, _ string) bool {
-		return slices.ContainsFunc(members, func(m Member) bool { return m.ID == id && m.Credential != "" })
+		return !slices.ContainsFunc(members, func(m Member) bool { return m.ID == id && m.Credential == "" })
 	})
 	return names
 }

@@ -87,7 +87,7 @@ func (c *Cluster) peer(id string) *peer {
 func (c *Cluster) keepConnected(p *peer) {
 	pause := minPause
 	for c.ctx.Err() == nil && !c.forget(p) {
-		if c.connTo(p.id) == nil && !c.replaced(p.id) {
+		if c.connTo(p.id) == nil && !c.replaced(p.id) && !wake.Closed(c.table.gone) {
 			k, err := c.dial(c.table.address(p.id), p.id, identity.ProtoPeer, dialFor)
 			up := false
 			if err == nil {
