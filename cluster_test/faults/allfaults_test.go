@@ -86,13 +86,14 @@ func newBesieged(t *testing.T, env ...string) (c *harness.Cluster, disks []*harn
 		nodes = append(nodes, n)
 		declareLimitQueues(n)
 		n.FastWay = true
+		n.Settings += fmt.Sprintf("name = 'n%d'\n", len(nodes))
 		n.PHP += eachSecond() + "\n[queue." + harness.QueueBallast + "]\nmax_failed = 1\n" +
 			harness.Schedule(harness.RunsOften,
 				"every = '1s'\noverlap = 'replace'\ntags = ['t']\ncommand = 'sleep 0.8'") +
 			harness.Schedule(harness.RunsInOutage, fmt.Sprintf("%soverlap = 'allow'\ntimeout = '1m'\n"+
 				"command = 'while test -e %s; do sleep 0.5; done'", harness.ByHand, outageFile(nodes[0]))) +
 			fileOf(len(nodes)-1, 0)
-	}, env...)
+	}, append(env, foundingSecret)...)
 }
 
 // slowReadsEnv names the file that says how slow the log of a node is to be read that was built
@@ -171,6 +172,10 @@ func (s *siege) overMore(ctx context.Context, o *ongoing) bool {
 			slowReads(n, 0, 0)
 		case o.kind == harness.FaultWipe && s.c.Leads() < 0:
 			return false // who would take it in?
+		case o.kind == harness.FaultWipe && o.pick%2 == 0 && slices.Contains(n.Env, foundingSecret):
+			wipeDisk(n)
+			n.Snapshot, n.Cluster = 0, foundingKeys(s.c.LAN)
+			n.Start()
 		case o.kind == harness.FaultWipe:
 			wipe(s.c, o.node)
 			n.Start()

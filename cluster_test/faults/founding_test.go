@@ -17,10 +17,10 @@ import (
 
 const foundingSecret = "POGOD_CLUSTER_SECRET=0123456789abcdef0123456789abcdef"
 
-// emptyNodes prepares three voters with the same [cluster], on a network with a fourth host.
-func emptyNodes(t *testing.T) *harness.Cluster {
+// emptyNodes prepares three voters with the same [cluster], on a network with further hosts.
+func emptyNodes(t *testing.T, further int) *harness.Cluster {
 	t.Helper()
-	c := &harness.Cluster{T: t, LAN: harness.NewLAN(t, 4)}
+	c := &harness.Cluster{T: t, LAN: harness.NewLAN(t, 3+further)}
 	for i := range 3 {
 		c.Nodes = append(c.Nodes, emptyNode(c, i, fmt.Sprint("n", i), foundingSecret))
 	}
@@ -31,9 +31,12 @@ func emptyNode(c *harness.Cluster, host int, name, env string) *harness.Node {
 	n := harness.NewNode(c.T, harness.Build(c.T, ""), "")
 	n.Enter(c.LAN, host)
 	n.Addr, n.Env, n.Settings = "0.0.0.0:8083", []string{env}, fmt.Sprintf("name = %q\n", name)
-	n.Cluster = "bootstrap_expect = 3\nworker_timeout = '3s'\njoin = ['" +
-		strings.Join(c.LAN.Addrs[:3], ":8083', '") + ":8083']\n"
+	n.Cluster = foundingKeys(c.LAN)
 	return n
+}
+
+func foundingKeys(lan *harness.LAN) string {
+	return "bootstrap_expect = 3\njoin = ['" + strings.Join(lan.Addrs[:3], ":8083', '") + ":8083']\n"
 }
 
 // authorities returns how many different ones the nodes have, which is the number of their clusters.
@@ -78,7 +81,7 @@ func TestClusterFormsItself(t *testing.T) {
 	for round := range harness.EnvInt(t, "POGOD_FOUNDINGS", 1) {
 		t.Run(fmt.Sprint(round), func(t *testing.T) {
 			t.Parallel()
-			c, r := emptyNodes(t), rand.New(rand.NewPCG(seed, uint64(round)))
+			c, r := emptyNodes(t, 1), rand.New(rand.NewPCG(seed, uint64(round)))
 			startAmidFaults(c, r)
 			pushAndCount(c, 1)
 
@@ -136,7 +139,7 @@ func startAmidFaults(c *harness.Cluster, r *rand.Rand) {
 func TestClusterAroundANodeWithJobs(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	c := emptyNodes(t)
+	c := emptyNodes(t, 1)
 	first, voters := c.Nodes[0], c.Nodes
 	first.Addr, first.Env = c.LAN.Addrs[0]+":8083", nil
 	first.Up()
@@ -151,6 +154,7 @@ func TestClusterAroundANodeWithJobs(t *testing.T) {
 	w := emptyNode(c, 3, "w", foundingSecret+"x")
 	c.Nodes = append(slices.Clip(voters), w)
 	for _, n := range c.Nodes {
+		n.Cluster += "worker_timeout = '3s'\n"
 		n.Start()
 	}
 	w.Logged(t, "has another [cluster] secret")

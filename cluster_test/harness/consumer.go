@@ -147,6 +147,9 @@ func (k *consumer) handle(c *client, d *Delivery) bool {
 		l.late = max(0, l.late-1)
 		l.mu.Unlock()
 	}
+	if d.plan == planSlow && k.worker == workerAhead {
+		return k.keep(c, d) && k.settle(c, d, "ack", 0)
+	}
 	if d.Ahead {
 		return k.ackAsync(c, d)
 	}
@@ -157,12 +160,17 @@ func (k *consumer) handle(c *client, d *Delivery) bool {
 func (k *consumer) settle(c *client, d *Delivery, verb string, delay time.Duration) bool {
 	l := k.l
 	var f link.Builder
-	switch verb {
-	case "ack":
+	switch asFramework := k.worker == workerAhead && d.n%2 == 0; {
+	case verb == "release" && asFramework:
+		f = link.Request(nil, link.ReleaseAs).String(d.Queue).String(d.ID).
+			String(payload(d.n, d.plan, k.rand.IntN(10))).String("").Int(delay.Milliseconds())
+	case verb == "fail" && asFramework:
+		f = link.Request(nil, link.FailAs).String(d.Queue).String(d.ID).String(d.Payload).String(failReason(d.n))
+	case verb == "ack":
 		f = link.Request(nil, link.Ack).String(d.Queue).String(d.ID)
-	case "release":
+	case verb == "release":
 		f = link.Request(nil, link.Release).String(d.Queue).String(d.ID).Int(int64(delay / time.Second))
-	case "fail":
+	case verb == "fail":
 		f = link.Request(nil, link.Fail).String(d.Queue).String(d.ID).String(failReason(d.n))
 	}
 	e := Event{What: EvSettle, Conn: k.conn, Verb: verb, Job: word(d.Job), Lease: d.Lease, delay: delay.Milliseconds()}

@@ -169,6 +169,18 @@ func (k *consumer) ackAsync(c *client, d *Delivery) bool {
 	return err == nil
 }
 
+// keep ends an attempt and holds on to its job, as for a batch; false means that the connection was lost.
+func (k *consumer) keep(c *client, d *Delivery) bool {
+	code, _, ok := k.l.call(c, "keep", link.Request(nil, link.Keep).Int(int64(d.Lease)))
+	if ok && code == 1 {
+		_, _, ok = k.l.call(c, "keep", link.Request(nil, link.Wait).String(k.worker).Int(0).Int(0).Int(0))
+	}
+	if !ok {
+		k.l.noteLoss(c, "keep")
+	}
+	return ok
+}
+
 // runBatches takes and settles many jobs at a time, until finish.
 func (k *consumer) runBatches() {
 	l := k.l

@@ -20,7 +20,8 @@ restarts. It gives access to the whole cluster, so keep it secret.
 
 With --worker the token admits a worker node. Such a node pushes and runs jobs like the
 others and has a copy of the data, but never votes or leads. The cluster keeps working
-without it.`,
+without it. It gets the key of the cluster's authority, unlike one that joins with
+"pogod cluster credential".`,
 		Example: `  pogod cluster token
   pogod cluster token --worker
   pogod cluster token --config /etc/pogod/pogod.toml

@@ -59,9 +59,10 @@ func derived(t *testing.T, c *config.Config) string {
 		Notices     config.Notices
 		Parked      bool
 		HTTPS       config.HTTPS
+		Cluster     config.Cluster
 	}{
 		n.sets(c), c.PHP.Fork, n.workersOf(c), n.taskPoolsOf(c), definitions(c), c.PHP.KillGrace, c.PHP.Watch,
-		c.Node, c.Admin.Tokens, c.Notices, c.Queue.IsParked("default"), c.Web.HTTPS,
+		c.Node, c.Admin.Tokens, c.Notices, c.Queue.IsParked("default"), c.Web.HTTPS, c.Cluster,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -131,6 +132,7 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 	}
 	tables := []string{
 		"[node]", "[php]", "[web]", "[queue]", "[[worker]]", "[[pool]]", "[[schedule]]", "[notices]", "[admin]",
+		"[cluster]",
 	}
 	text := func(key, beside string) string {
 		var b strings.Builder
