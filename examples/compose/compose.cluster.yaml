@@ -10,6 +10,9 @@
 #   docker compose stop node3
 #   docker compose run --rm node3 pogod cluster recover --yes
 #   docker compose start node3
+#
+# Checked with "docker compose config", but not run in Docker. Only imitated, with cluster.toml, by processes in
+# network namespaces: the first start, a restart with swapped addresses, and one and two lost volumes.
 name: pogod-cluster
 
 # No depends_on between the nodes: at the first start, none is healthy until all three run.

@@ -11,6 +11,10 @@
 #   kubectl port-forward service/pogod-web 8080:80
 #
 # The worker nodes show CreateContainerConfigError until their Secret exists.
+#
+# Checked: a Kubernetes API server accepts these files, under the "restricted" Pod Security level. No pod was run.
+# Only imitated, with this pogod.toml and these probes, by processes in network namespaces with /etc/hosts for DNS:
+# the first start, new addresses for all, one and two lost volumes, fsGroup's modes, scaling, and revoking.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [services.yaml, voters.yaml, workers.yaml]

@@ -8,7 +8,7 @@ spec:
   replicas: 3 # as bootstrap_expect; for more work, scale the worker nodes
   serviceName: pogod-voters
   podManagementPolicy: Parallel # the default waits for the first pod to be ready, which it cannot be alone
-  minReadySeconds: 10
+  minReadySeconds: 10 # a node can be ready shortly before it votes
   selector:
     matchLabels: {app: pogod, role: voter}
   template:
@@ -32,6 +32,16 @@ spec:
           nodeTaintsPolicy: Honor
           labelSelector:
             matchLabels: {app: pogod, role: voter}
+      # pogod refuses keys that the group can read. A storage driver may apply fsGroup whatever the policy says.
+      initContainers:
+        - name: private-keys
+          image: app
+          args: [sh, -c, 'test ! -d "$POGOD_DATA_DIR" || chmod -R go= "$POGOD_DATA_DIR"']
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/pogod}
       containers:
         - name: pogod
           image: app
