@@ -1,4 +1,4 @@
-package raftfsm
+package raftfsm_test
 
 import (
 	"fmt"
@@ -10,8 +10,8 @@ import (
 
 func TestEndedSessionsAreBoundedFromLevel2(t *testing.T) {
 	t.Parallel()
-	const gone = maxEnded + 20
-	for level, want := range map[uint64]int{1: gone + 1, 2: maxEnded + 2} {
+	const kept, gone = 1000, 1020
+	for level, want := range map[uint64]int{1: 0, 2: gone - kept} {
 		a := newApplier(t, filepath.Join(t.TempDir(), "f"))
 		a.leader(command.Command{Op: command.SetLevel, Number: level})
 		stays := a.leader(command.Command{Op: command.OpenSession, Node: "a", Number: 1}).Session
@@ -20,8 +20,16 @@ func TestEndedSessionsAreBoundedFromLevel2(t *testing.T) {
 			a.leader(command.Command{Op: command.EndSession, Session: id})
 		}
 
-		if got := len(a.fsm.sessions.byNode); got != want || a.fsm.Sessions()[stays] != "a" {
-			t.Errorf("level %d: %d nodes, want %d; live: %v", level, got, want, a.fsm.Sessions())
+		a.leader(command.Command{Op: command.OpenSession, Node: "b", Number: 1})
+
+		forgotten := 0 // a node that is remembered cannot repeat its opening
+		for i := range gone {
+			if a.leader(command.Command{Op: command.OpenSession, Node: fmt.Sprint("w", i), Number: 1}).Session != 0 {
+				forgotten++
+			}
+		}
+		if forgotten != want || a.fsm.Sessions()[stays] != "a" {
+			t.Errorf("level %d: %d are forgotten, want %d; live: %v", level, forgotten, want, a.fsm.Sessions())
 		}
 		_ = a.fsm.Close()
 	}

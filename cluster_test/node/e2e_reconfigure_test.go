@@ -158,7 +158,7 @@ func TestE2EReconfigureLive(t *testing.T) {
 	harness.Eventually(t, "files are watched", func() bool {
 		deploy(t, dir, "dev")
 		harness.Pause(t.Context(), time.Second) // a change counts when no other has come behind it for a moment
-		return strings.Contains(s.log(t), "a PHP file has changed")
+		return strings.Contains(s.log(t), "a file has changed")
 	})
 	job := s.pushByCommand(t, "hang", fmt.Sprintf(`{"*":[["curl", %d]]}`, silent(t)))
 	old := s.await(t, "hang", job, "start", 1).PID

@@ -369,7 +369,7 @@ func TestE2EWatch(t *testing.T) {
 				if err := s.reload(t); err != nil { // it comes behind whatever a change would have begun
 					t.Fatal(err)
 				}
-				if strings.Contains(s.log(t), "a PHP file has changed") {
+				if strings.Contains(s.log(t), "a file has changed") {
 					t.Error("files are watched")
 				}
 				return
@@ -378,7 +378,7 @@ func TestE2EWatch(t *testing.T) {
 				now := s.document(t).host(t, "worker/d").pids()
 				return len(now) == 1 && !slices.Contains(now, before[0])
 			})
-			if !strings.Contains(s.log(t), "a PHP file has changed") {
+			if !strings.Contains(s.log(t), "a file has changed") {
 				t.Error("the log does not say why")
 			}
 		})

@@ -3700,6 +3700,7 @@ components:
         address: {type: string, description: 'host:port of its cluster port; "" on a node without one'}
         voter: {type: boolean}
         worker: {type: boolean, description: 'it joined as one, and never votes'}
+        credential: {type: string, description: the name of that with which a worker node has joined}
         leader: {type: boolean}
         self: {type: boolean, description: 'it is the node that answers'}
         up: {type: boolean, description: 'the connection to it is up, or it is the node that answers'}

@@ -8,7 +8,6 @@ spec:
   replicas: 3 # as bootstrap_expect; for more work, scale the worker nodes
   serviceName: pogod-voters
   podManagementPolicy: Parallel # the default waits for the first pod to be ready, which it cannot be alone
-  minReadySeconds: 10 # a node can be ready shortly before it votes
   selector:
     matchLabels: {app: pogod, role: voter}
   template:

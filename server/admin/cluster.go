@@ -89,10 +89,15 @@ var errNoCluster = fail(fasthttp.StatusConflict,
 
 // inCluster returns h, or on a node without a cluster a handler that says so.
 func (s *Server) inCluster(h handler) handler {
-	if s.cluster == nil {
-		return func(*call) (any, error) { return nil, errNoCluster }
+	if s.cluster != nil {
+		return h
 	}
-	return h
+	return func(*call) (any, error) {
+		if why := s.src.Ready(); why != nil && s.service == nil { // it starts, and may be looking for its cluster
+			return nil, fail(fasthttp.StatusConflict, "%s", why)
+		}
+		return nil, errNoCluster
+	}
 }
 
 func (s *Server) members(c *call) (any, error) {

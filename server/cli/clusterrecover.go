@@ -54,7 +54,8 @@ and changes nothing.
 The other members are left behind, and can no longer reach this node. Never start them
 again on their data, because two of them would continue without this one. Keep their
 data, and join them again with new directories: run "pogod cluster token", then
-"pogod cluster join".
+"pogod cluster join". Empty nodes with [cluster] secret join by themselves, and so do
+worker nodes with a credential.
 
 A log entry that this pogod cannot apply stops the node at every start. If other nodes
 still work, join this one again. If a newer pogod wrote the entry, start that version.
@@ -197,7 +198,9 @@ func (l *offline) recovered(r *recovery) error {
 			"  pogod serve --data %s\n", r.DataDir)
 	default:
 		fmt.Fprintf(&b, "\nnext:\n  %s\n", l.serveCommand())
-		if r.Cluster != "" {
+		if r.Cluster != "" && l.cfg.Cluster.Secret != "" {
+			b.WriteString("empty voters, and worker nodes with a credential, then join by themselves\n")
+		} else if r.Cluster != "" {
 			fmt.Fprintf(&b, "  pogod cluster token%s   # the cluster is now %s: one for each node that joins again\n",
 				asFlag("config", l.options.File), r.Cluster)
 		}

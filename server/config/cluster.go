@@ -84,5 +84,10 @@ func (d *decoder) completeCluster() error {
 	if c.Advertise = c.Listen; c.FormsItself() || d.options.Unset && len(c.Join) > 0 {
 		return nil
 	}
-	return d.blame(checkOwn(c.Listen), "[cluster] listen")
+	err := checkOwn(c.Listen)
+	if err != nil && c.BootstrapExpect > 0 {
+		return d.blame(errors.New("needs [cluster] secret, or on a worker node a credential: "+
+			"set POGOD_CLUSTER_SECRET or POGOD_CLUSTER_CREDENTIAL"), "[cluster] bootstrap_expect")
+	}
+	return d.blame(err, "[cluster] listen")
 }

@@ -182,7 +182,8 @@ var details = map[string]string{
 		"not: the node then takes its address on the way to join. Nodes keep each other's addresses in " +
 		"cluster/peers.json in data_dir.",
 	"[cluster] join": "Name only voters. Of a name with IPv4 and IPv6 addresses, those of IPv4 count. Up to 64 are asked.",
-	"[cluster] secret": "Whoever has it can become a voter. A cluster that was formed by hand may get one later. If you " +
+	"[cluster] secret": "secret_file reads it from a file instead, as credential_file does a credential. " +
+		"Whoever has it can become a voter. A cluster that was formed by hand may get one later. If you " +
 		"change it, members stay members, but credentials of the old one admit no further node.",
 	"[cluster] bootstrap_expect": "All addresses of join must answer, and with this node be exactly so many empty nodes " +
 		"with different names. Once there is a cluster, further nodes with the secret join it as voters.",

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -77,6 +78,21 @@ func (n *node) enterCluster(ctx context.Context) error {
 	}
 	n.log.Info("this node is a member of a cluster now", "node", n.dir.NodeID(), "address", n.candidate.Address)
 	return cluster.WritePeers(n.dir, members)
+}
+
+// settledIn says what a node that joins by itself still lacks. Whoever restarts such nodes in turn goes by readiness.
+func (n *node) settledIn() error {
+	if !n.cfg.Cluster.FormsItself() {
+		return nil
+	}
+	// A new session is fresh even with an empty state, which has no queues and no locks yet.
+	if _, caughtUp := n.proposer.Age(n.group.FSM.Applied()); !caughtUp {
+		return errors.New("the node has not caught up with its cluster yet")
+	}
+	if !slices.ContainsFunc(n.cluster.Members(), func(m cluster.Member) bool { return m.Self && (m.Voter || m.Worker) }) {
+		return errors.New("the node has no vote yet")
+	}
+	return nil
 }
 
 // isDisposable reports whether this node has joined with a credential, and has one to join again.

@@ -304,7 +304,7 @@ func (n *node) reloadOnChange(life context.Context, file string) {
 	ctx, cancel := context.WithTimeout(life, reloadWithin)
 	defer cancel()
 
-	n.log.Info("a PHP file has changed: starting new PHP hosts", "file", file)
+	n.log.Info("a file has changed: starting new PHP hosts", "file", file)
 	if n.current.Load().ScriptsMoved() {
 		_, _ = n.Reconfigure(ctx, false) // which logs its errors
 	} else {

@@ -459,9 +459,8 @@ func (n *node) Ready() error {
 		return errors.New("the node has not heard from the leader recently, or lags behind it")
 	}
 
-	// A new session is fresh even with an empty state, which has no queues and no locks yet.
-	if _, caughtUp := n.proposer.Age(n.group.FSM.Applied()); !caughtUp && n.cfg.Cluster.FormsItself() {
-		return errors.New("the node has not caught up with its cluster yet")
+	if err := n.settledIn(); err != nil {
+		return err
 	}
 	if missing := n.hosts.NotReady(); missing != "" {
 		return errors.New(missing)

@@ -11,6 +11,7 @@ use Symfony\Component\Console\Input\StringInput;
 use Symfony\Component\Console\Output\ConsoleOutput;
 use Symfony\Component\HttpKernel\KernelInterface;
 use Symfony\Component\Runtime\RunnerInterface;
+use Symfony\Component\VarDumper\Dumper\CliDumper;
 use Throwable;
 
 /**
@@ -25,10 +26,7 @@ final class Worker implements RunnerInterface
 
     public function run(): int
     {
-        // Packages look at the arguments for the command that runs.
-        $GLOBALS['argv'] = $_SERVER['argv'] = ['bin/console', 'messenger:consume'];
-        $GLOBALS['argc'] = $_SERVER['argc'] = 2;
-        $_SERVER['VAR_DUMPER_FORMAT'] ??= 'cli'; // by PHP_SAPI, dump() would write HTML
+        self::actAsCommand();
 
         try {
             $queues = isset($_SERVER['POGO_QUEUES']) ? explode(',', $_SERVER['POGO_QUEUES']) : null;
@@ -39,6 +37,21 @@ final class Worker implements RunnerInterface
 
             throw $e;
         }
+    }
+
+    private static function actAsCommand(): void
+    {
+        // Packages look at the arguments for the command that runs.
+        $GLOBALS['argv'] = $_SERVER['argv'] = ['bin/console', 'messenger:consume'];
+        $GLOBALS['argc'] = $_SERVER['argc'] = 2;
+
+        // By PHP_SAPI, dump() would write HTML. Only PHP's own output stays with the job.
+        $_SERVER['VAR_DUMPER_FORMAT'] ??= 'cli';
+        CliDumper::$defaultOutput = 'php://output';
+
+        // The logger takes its level at the boot, before the console reads its options.
+        preg_match('/(?<!\S)--?(v{1,3})(erbose)?(?!\S)/', $_SERVER['MESSENGER_OPTIONS'] ?? '', $verbose);
+        $_SERVER['SHELL_VERBOSITY'] ??= strlen($verbose[1] ?? '');
     }
 
     private function boot(): Loop

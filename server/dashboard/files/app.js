@@ -1075,7 +1075,7 @@ return u`<${de} title="Overview"><${Pn} range=${n} /><//>
 			<${Se} label="Ready" value=${W(c.ready)}
 				note="and ${W(c.delayed)} delayed" href=${A("jobs",{state:"ready"})} />
 			<${Se} label="Oldest wait" value=${f?It(f.since):We}
-				note=${f?`in ${f.queue}`:c.ready?"paused and parked queues do not count":"no job waits"}
+				note=${f?`in ${f.queue}`:c.ready?"all are paused or parked":"no job waits"}
 				href=${f?A("queue",{name:f.queue}):A("queues")} />
 			<${Se} label="Running" value=${W(c.reserved)}
 				note="on ${se(h.total,"process","processes")}" href=${A("workers")} />

@@ -31,7 +31,7 @@ export function Overview({ params, overview }) {
 			<${Figure} label="Ready" value=${count(jobs.ready)}
 				note="and ${count(jobs.delayed)} delayed" href=${to("jobs", { state: "ready" })} />
 			<${Figure} label="Oldest wait" value=${oldest ? age(oldest.since) : none}
-				note=${oldest ? `in ${oldest.queue}` : jobs.ready ? "paused and parked queues do not count" : "no job waits"}
+				note=${oldest ? `in ${oldest.queue}` : jobs.ready ? "all are paused or parked" : "no job waits"}
 				href=${oldest ? to("queue", { name: oldest.queue }) : to("queues")} />
 			<${Figure} label="Running" value=${count(jobs.reserved)}
 				note="on ${plural(processes.total, "process", "processes")}" href=${to("workers")} />
