@@ -206,4 +206,10 @@ func testWorkerNodeRejoins(t *testing.T, c *harness.Cluster, w *harness.Node) {
 		n.Start()
 	}
 	returns(5, 1)
+
+	w.Logged(t, "was in another cluster")
+	kept, _ := filepath.Glob(w.Dir + "/left-*")
+	if said := w.Run("cluster", "recover", "--dry-run", "--data", kept[0]); strings.Contains(said, "not the log") {
+		t.Error(said)
+	}
 }

@@ -29,7 +29,7 @@ func (c *Cluster) serveCandidate(k *conn) {
 func (c *Cluster) answerCandidate(q forming.Question) forming.Answer {
 	members := c.Members()
 	a := forming.Answer{
-		Peer: c.table.get(c.cfg.Identity.Node), Cluster: c.cfg.Identity.Cluster,
+		Peer: c.table.get(c.cfg.Identity.Node), Cluster: c.cfg.Identity.Cluster, Removed: c.table.isRemoved(q.Node),
 		Outside: c.leads() && !slices.ContainsFunc(members, func(m Member) bool { return m.ID == q.Node }),
 	}
 	if q.Credential == "" {
@@ -55,7 +55,28 @@ func (c *Cluster) obstacle(q forming.Question) error {
 	if c.leaderNow() == "" {
 		return c.leaderless()
 	}
+	if q.Credential == "" {
+		return placeFor(q, c.Members())
+	}
 	return c.checkCredential(q.Credential)
+}
+
+// placeFor returns why there is no place for a voter. If machines returned under new names, and each were added beside
+// the voter that it was, the dead would soon be the majority.
+func placeFor(q forming.Question, members []Member) (err error) {
+	for _, m := range members {
+		switch {
+		case m.Worker:
+		case m.ID == q.Node, m.Name == q.Name && !m.Up:
+			return nil
+		case m.Name == q.Name:
+			return fmt.Errorf("a voter called %s is up at %s: stop it, or set another [node] name", m.Name, m.Address)
+		case m.Voter && !m.Up:
+			err = fmt.Errorf(`the voter %s is down. To replace it, set [node] name = %[1]q, or run `+
+				`"pogod cluster leave %s"`, m.Name, m.ID)
+		}
+	}
+	return err
 }
 
 // awaitsFounder reports whether a node is a voter of the first configuration. It needs its certificate before there can
@@ -78,26 +99,32 @@ func (c *Cluster) noteWiped(q forming.Question, members []Member) {
 
 // MajorityLost returns an error that says what to do if so many voters are wiped that there can be no leader.
 func (c *Cluster) MajorityLost() error {
-	voters := slices.DeleteFunc(c.Members(), func(m Member) bool { return !m.Voter })
-	now := c.cfg.Clock.Now()
+	members, now := c.Members(), c.cfg.Clock.Now()
 
-	var wiped, left []string
+	var wiped, left, ahead []string
 	c.mu.Lock()
-	for _, m := range voters {
-		if p := c.peers[m.ID]; p != nil && !m.Up && now.Sub(p.wiped) < wipedFor {
+	for _, m := range members {
+		switch p := c.peers[m.ID]; {
+		case m.Voter && p != nil && !m.Up && now.Sub(p.wiped) < wipedFor:
 			wiped = append(wiped, m.Name)
-		} else {
+		case m.Voter:
 			left = append(left, m.Name)
+		case m.Up && m.Applied > c.services.Applied():
+			ahead = append(ahead, m.Name)
 		}
 	}
 	c.mu.Unlock()
-
-	if len(wiped) == 0 || len(left) > len(voters)/2 {
+	if len(wiped) == 0 || len(left) > len(wiped) {
 		return nil
 	}
-	return fmt.Errorf(`the data of %s is gone, so the cluster has no majority. Stop %s, run "pogod cluster recover" `+
-		`there, and start it again: the others then join by themselves`,
-		strings.Join(wiped, " and "), strings.Join(left, " or "))
+
+	lost := "the data of " + strings.Join(wiped, " and ") + " is gone, so the cluster has no majority"
+	if left = append(left, ahead...); len(left) != 1 {
+		return fmt.Errorf(`%s. Any of %s may have the newest jobs: keep their data, stop them, compare `+
+			`"pogod cluster recover --dry-run" on each, and recover the one that is furthest`, lost, strings.Join(left, ", "))
+	}
+	return fmt.Errorf(`%s. Stop %s, run "pogod cluster recover" there, and start it again: the others then join by `+
+		`themselves`, lost, left[0])
 }
 
 func (c *Cluster) leaderless() error {

@@ -33,6 +33,11 @@ func (n *node) openCluster(group *raftfsm.Config) error {
 		return err
 	}
 
+	n.warnIf(id.DropCopies(n.dir), "an old copy of the data was not deleted")
+	if note := n.noteCopies(); note != "" {
+		n.log.Warn(note)
+	}
+
 	n.clusterID = id.Cluster
 	n.tokens = identity.NewTokens(id, time.Now)
 	n.cluster, err = cluster.Open(cluster.Config{

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -104,15 +105,8 @@ func (n *node) isDisposable() bool {
 // forgotten, its credential is revoked, its certificate has expired, or the cluster was recovered.
 func (n *node) watchMembership(life context.Context) {
 	for ticks := time.Tick(askVotersEvery); wake.Wait(life, ticks); {
-		if n.knowsLeader() {
-			continue
-		}
-		if theirs := n.candidate.Outside(life); theirs != "" {
-			mark := identity.MarkLeft
-			if theirs != n.clusterID {
-				mark = identity.MarkOrphaned
-			}
-			n.outside <- errors.Join(fmt.Errorf("%w: the voters do not know it", identity.ErrLeft), mark(n.dir))
+		if !n.knowsLeader() && n.candidate.Outside(life) {
+			n.outside <- errors.Join(fmt.Errorf("%w: the voters do not know it", identity.ErrLeft), identity.MarkLeft(n.dir))
 			return
 		}
 	}
@@ -131,6 +125,19 @@ func (n *node) disposeDamaged(err error) {
 	if n.isDisposable() && (errors.Is(err, raftfsm.ErrLogLost) || errors.Is(err, raftfsm.ErrLogDamaged)) {
 		n.warnIf(identity.MarkLeft(n.dir), "the damaged data was not given up")
 	}
+}
+
+// noteCopies tells of the data that a worker node has from earlier clusters. It returns "" if there is none.
+func (n *node) noteCopies() string {
+	if n.cfg.Cluster.Credential == "" {
+		return ""
+	}
+	copies := identity.Copies(n.dir)
+	if len(copies) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(`this worker node was in another cluster, whose data is in %s. If jobs are missing, `+
+		`"pogod cluster recover --data" can use that. Otherwise delete it`, strings.Join(copies, " and "))
 }
 
 // disposal is cluster.Config.Disposal.

@@ -28,7 +28,8 @@ func (n *node) Notes() []string {
 		all = append(all, noteEnds(c, time.Now()))
 	}
 
-	all = append(all, n.noteDiffers(), n.noteApps(), n.noteLevel(), n.noteReplaced())
+	all = append(all, n.noteDiffers(), n.noteApps(), n.noteLevel(),
+		n.noteCopies(), n.noteReplaced())
 	all = append(all, noteUncomputable(n.cron.Uncomputable()))
 	if n.cluster != nil {
 		if expires, err := n.cluster.Certificate(); err != nil {

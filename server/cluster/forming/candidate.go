@@ -104,6 +104,8 @@ func (c *Candidate) join(ctx context.Context, others []Answer) ([]identity.Peer,
 	for _, a := range others {
 		switch {
 		case a.Cluster == "":
+		case a.Removed: // it was admitted, never heard so, and was given up
+			return nil, errors.Join(errors.New("the cluster has removed its id, so it takes a new one"), c.Dir.Renew())
 		case a.Obstacle != "":
 			obstacle = fmt.Errorf("node %s cannot admit this node: %s", a.Name, a.Obstacle)
 		case len(willing) > 0 && willing[0].Cluster != a.Cluster:
@@ -126,14 +128,10 @@ func (c *Candidate) join(ctx context.Context, others []Answer) ([]identity.Peer,
 	return members, err
 }
 
-// Outside asks the voters about a member that hears of no leader. If one leads and does not count it as a member,
-// Outside returns the id of that cluster, and otherwise "".
-func (c *Candidate) Outside(ctx context.Context) (cluster string) {
+// Outside is for a member that hears of no leader. It reports whether a voter leads, and does not count it as a member.
+func (c *Candidate) Outside(ctx context.Context) bool {
 	others, _ := c.askAll(ctx)
-	if i := slices.IndexFunc(others, func(a Answer) bool { return a.Outside }); i >= 0 {
-		return others[i].Cluster
-	}
-	return ""
+	return slices.ContainsFunc(others, func(a Answer) bool { return a.Outside })
 }
 
 func (c *Candidate) self() identity.Peer {

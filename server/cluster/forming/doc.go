@@ -21,6 +21,7 @@
 //
 // # Joining
 //
-// A voter replaces the dead voter of its name, and no other: addresses are reused. That needs a leader. If the wiped
-// voters were the majority, the member says so, and all wait for "pogod cluster recover".
+// A voter replaces the dead voter of its name, and no other: addresses are reused. A new name waits while a voter is
+// down. All that needs a leader. If the wiped voters were the majority, the member says so, and all wait for
+// "pogod cluster recover".
 package forming

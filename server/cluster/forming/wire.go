@@ -45,6 +45,7 @@ type Answer struct {
 	Cluster  string `json:"cluster,omitempty"`
 	Obstacle string `json:"obstacle,omitempty"` // why it cannot admit the node now
 	Outside  bool   `json:"outside,omitempty"`  // it leads, and the node is no member
+	Removed  bool   `json:"removed,omitempty"`  // the node's id cannot return
 	Token    string `json:"token,omitempty"`
 
 	at string // where it was asked

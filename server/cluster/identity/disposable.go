@@ -74,18 +74,37 @@ func IsDisposable(dir *datadir.Dir) bool {
 	return err == nil && doc.Keyless
 }
 
-// Dispose makes the directory of a disposable node that of a new one. It deletes the data, which is only a copy,
-// unless MarkOrphaned was called. Then the data stays in left-ID.
+// Dispose makes the directory of a disposable node that of a new one. Its data stays in left-ID, for DropCopies.
 func Dispose(dir *datadir.Dir) error {
 	if _, left := hasLeft(dir); !left {
 		if err := MarkLeft(dir); err != nil {
 			return err
 		}
 	}
+	return putAway(dir)
+}
 
-	doc, _ := hasLeft(dir)
-	if err := putAway(dir); err != nil || doc.Orphaned {
-		return err
+// Copies returns the folders that Dispose has left.
+func Copies(dir *datadir.Dir) (paths []string) {
+	entries, _ := os.ReadDir(dir.Path) // what cannot be read is left alone
+	for _, e := range entries {
+		if !strings.HasPrefix(e.Name(), leftPrefix) {
+			continue
+		}
+		if doc, err := readCluster(filepath.Join(dir.File(e.Name()), folder)); err == nil && doc.Keyless {
+			paths = append(paths, dir.File(e.Name()))
+		}
 	}
-	return os.RemoveAll(dir.File(leftPrefix + doc.Node))
+	return paths
+}
+
+// DropCopies deletes those of the cluster that has admitted the node again, and so has all of their data. A copy from
+// another cluster may have jobs that no node has.
+func (i *Identity) DropCopies(dir *datadir.Dir) (err error) {
+	for _, path := range Copies(dir) {
+		if doc, _ := readCluster(filepath.Join(path, folder)); doc.ID == i.Cluster {
+			err = errors.Join(err, os.RemoveAll(path))
+		}
+	}
+	return err
 }

@@ -16,23 +16,17 @@ var ErrLeft = errors.New("this node has left its cluster")
 // leftFile, in the cluster's folder, marks a directory whose node is no longer a member.
 const leftFile = "left.json"
 
-type leftDoc struct {
-	Node     string `json:"node"`
-	Orphaned bool   `json:"orphaned,omitempty"`
-}
-
 // leftPrefix and a former id name the folder that has the data of that node.
 const leftPrefix = "left-"
 
+type leftDoc struct {
+	Node string `json:"node"`
+}
+
 // MarkLeft records that the node is no longer a member. Its data stays. From now on Load fails with
 // ErrLeft, and Join turns the directory into that of a new node.
-func MarkLeft(dir *datadir.Dir) error { return mark(dir, leftDoc{Node: dir.NodeID()}) }
-
-// MarkOrphaned is MarkLeft for a node whose voters are in another cluster now. It may have jobs that they lack.
-func MarkOrphaned(dir *datadir.Dir) error { return mark(dir, leftDoc{dir.NodeID(), true}) }
-
-func mark(dir *datadir.Dir, doc leftDoc) error {
-	b, err := json.Marshal(doc)
+func MarkLeft(dir *datadir.Dir) error {
+	b, err := json.Marshal(leftDoc{dir.NodeID()})
 	if err == nil {
 		err = datadir.WriteFile(filepath.Join(dir.File(folder), leftFile), append(b, '\n'))
 	}
@@ -42,30 +36,31 @@ func mark(dir *datadir.Dir, doc leftDoc) error {
 	return nil
 }
 
-// hasLeft reports whether the node has left, and returns the mark.
-func hasLeft(dir *datadir.Dir) (doc leftDoc, left bool) {
+// hasLeft reports whether the node has left, and returns its former id.
+func hasLeft(dir *datadir.Dir) (node string, left bool) {
 	b, err := os.ReadFile(filepath.Join(dir.File(folder), leftFile))
 	if err != nil {
-		return doc, false
+		return "", false
 	}
+	var doc leftDoc
 	if json.Unmarshal(b, &doc) != nil || !validID(doc.Node) {
-		return leftDoc{Node: "unknown"}, true
+		return "unknown", true
 	}
-	return doc, true
+	return doc.Node, true
 }
 
 // putAway turns the directory of a node that has left into that of a new node, and moves the old data to left-ID in it.
 // The mark moves last, so the next attempt finishes the work after a crash. Other directories stay as they are.
 func putAway(dir *datadir.Dir) error {
-	doc, left := hasLeft(dir)
+	node, left := hasLeft(dir)
 	if !left {
 		return nil
 	}
 
-	node, to := doc.Node, dir.File(leftPrefix+doc.Node)
+	to := dir.File(leftPrefix + node)
 	err := os.MkdirAll(to, 0o700)
 	if err == nil && dir.NodeID() == node {
-		err = dir.Renew()
+		err = passOnID(dir, to)
 	}
 	// raftfsm defines all of these names except the last.
 	for _, name := range []string{"state.db", "state.db.damaged", "log", "snapshot.json", folder} {
@@ -84,4 +79,17 @@ func putAway(dir *datadir.Dir) error {
 		return fmt.Errorf("move the data of node %s, which has left, into %s: %w", node, to, err)
 	}
 	return nil
+}
+
+// passOnID gives the node's id to another folder, so that "pogod cluster recover" accepts the log there, and takes a
+// new one.
+func passOnID(dir *datadir.Dir, to string) error {
+	b, err := os.ReadFile(dir.File("node.json"))
+	if err == nil {
+		err = datadir.WriteFile(filepath.Join(to, "node.json"), b)
+	}
+	if err != nil {
+		return err
+	}
+	return dir.Renew()
 }
