@@ -45,6 +45,8 @@ type Config struct {
 	Founders []string
 	// Peers supply a data file when this node's file cannot be used. If Peers is nil, Open fails in that case.
 	Peers Peers
+	// HeadStart makes a new node begin with a data file from Peers. It is only for one that never votes.
+	HeadStart bool
 	// Rebuilding is called during Open when a data file is fetched from Peers, with the reason and a function that
 	// reports the progress. It may be nil.
 	Rebuilding func(reason error, running func() []Stream)
@@ -156,6 +158,7 @@ func (g *Group) open(ctx context.Context) error {
 	}
 
 	if damage == nil {
+		g.headStart(ctx)
 		damage = g.openState()
 	}
 	if g.cfg.Peers != nil && (errors.Is(damage, ErrFileDamaged) || errors.Is(damage, storage.ErrCorrupt)) {

@@ -98,6 +98,24 @@ func (g *Group) rebuild(ctx context.Context, reason error) error {
 	return nil
 }
 
+// headStartWithin bounds headStart. The node counts as down meanwhile, so a larger file must come through raft.
+const headStartWithin = 10 * time.Second
+
+// headStart fetches the first data file of a new node. While the leader's log is whole, raft would send all of it, with
+// a sync for every 64 entries. Under load that takes minutes.
+func (g *Group) headStart(ctx context.Context) {
+	_, last, err := g.log.Indexes()
+	if !g.cfg.HeadStart || err != nil || last > 0 || g.snaps.marker() != nil {
+		return
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, headStartWithin)
+	defer cancel()
+	if err := g.cfg.Peers.Fetch(ctx, g.fetch); err != nil {
+		g.cfg.Log.Info("this node begins without a data file, and gets its data from the leader", "reason", err)
+	}
+}
+
 // fetch receives a member's data file, if this node can continue from it.
 func (g *Group) fetch(node string, r io.Reader) error {
 	meta, err := readStateHeader(r)

@@ -192,6 +192,7 @@ func testWorkerNodeRejoins(t *testing.T, c *harness.Cluster, w *harness.Node) {
 	}
 	w.Start()
 	returns(3, 0)
+	w.Logged(t, "the data file was received")
 
 	c.LAN.Must(w.Freeze())
 	voters.Whole()

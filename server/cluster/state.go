@@ -34,12 +34,15 @@ func (c *Cluster) Fetch(ctx context.Context, take func(node string, r io.Reader)
 	return err
 }
 
-// othersAndSeeds returns the known nodes but this one, and then the addresses of [cluster] join.
+// othersAndSeeds returns the known nodes but this one and the addresses of [cluster] join, the likeliest first.
 func (c *Cluster) othersAndSeeds() []identity.Peer {
 	own := c.cfg.Identity.Node
 	all := slices.DeleteFunc(c.table.present(), func(p identity.Peer) bool { return p.ID == own })
 	for _, address := range c.cfg.Seeds {
 		all = append(all, identity.Peer{Address: address})
+	}
+	if c.Disposable() { // most of its peers may be like it, or dead
+		slices.Reverse(all)
 	}
 	return all
 }

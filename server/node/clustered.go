@@ -48,7 +48,7 @@ func (n *node) openCluster(group *raftfsm.Config) error {
 	if err != nil {
 		return err
 	}
-	group.Transport, group.Peers = n.cluster.Transport(), n.cluster
+	group.Transport, group.Peers, group.HeadStart = n.cluster.Transport(), n.cluster, n.cluster.Disposable()
 	group.Joins, group.Founders = id.Joined && id.Founders == nil, id.Founders
 	return nil
 }
