@@ -115,8 +115,8 @@ func (c *churn) replace(i, round int) {
 		must(c.load.Tell(fmt.Sprint("fault ", round, " ", harness.FaultLeave, " ", i)))
 		n.Stop()
 	} else {
-		c.kills++
-		must(c.load.Tell(fmt.Sprint("fault ", round, " ", harness.FaultKill, " ", i)))
+		c.kills++ // the new node has another id, so the old session lives on for a while, as after a wipe
+		must(c.load.Tell(fmt.Sprint("fault ", round, " ", harness.FaultWipe, " ", i)))
 	}
 	must(c.Killed(c.load, i, round))
 	must(os.RemoveAll(n.Dir))

@@ -6,7 +6,7 @@ import "fmt"
 // nodes that were neither killed nor stopped at that time. It needs a load with LoadSpec.Plain.
 func (h *History) FailedOnSpared() (failed []string) {
 	check := func(call string, node, code int, during span) {
-		if code != 1 && !h.under(node, during, FaultKill, FaultLeave) {
+		if code != 1 && !h.under(node, during, FaultWipe, FaultLeave) {
 			failed = append(failed, fmt.Sprintf("%s on node %d: code %d", call, node, code))
 		}
 	}
