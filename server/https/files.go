@@ -31,6 +31,8 @@ type copied struct {
 
 // copyAll brings the files and the statuses up to date.
 func (k *Keeper) copyAll() {
+	k.copying.Lock()
+	defer k.copying.Unlock()
 	settings, fresh := k.cfg.Settings(), k.cfg.Fresh()
 	secrets, unread := k.cfg.Vault.Read()
 

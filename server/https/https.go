@@ -46,6 +46,8 @@ type Config struct {
 // Keeper keeps a node's domains supplied with certificates.
 type Keeper struct {
 	cfg      Config
+	caughtUp sync.Once
+	copying  sync.Mutex        // held by copyAll
 	copied   map[string]copied // by domain; only copyAll uses it
 	statuses atomic.Pointer[[]Status]
 	unstored atomic.Pointer[error] // why the last order could not begin
@@ -59,6 +61,9 @@ func New(cfg Config) *Keeper {
 	k.copyAll()
 	return k
 }
+
+// CaughtUp writes the files at once when a new node has got the cluster's state. Only the first call does so.
+func (k *Keeper) CaughtUp() { k.caughtUp.Do(k.copyAll) }
 
 // Run works until life ends, and then closes the plain port.
 func (k *Keeper) Run(life context.Context) {

@@ -93,6 +93,9 @@ func (n *node) settledIn() error {
 	if !slices.ContainsFunc(n.cluster.Members(), func(m cluster.Member) bool { return m.Self && (m.Voter || m.Worker) }) {
 		return errors.New("the node has no vote yet")
 	}
+	if n.web.keeper != nil {
+		n.web.keeper.CaughtUp()
+	}
 	return nil
 }
 
