@@ -10,6 +10,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
+	"pogod/server/config"
 )
 
 // What is not to be recovered is left alone.
@@ -59,7 +60,7 @@ func TestRecoverSaysWhatBecomesOfTheOthers(t *testing.T) {
 		true:  {"up to entry 7 of term 3", "leave them and their data as they are", "pogod serve --data /d"},
 	} {
 		var out strings.Builder
-		p := offline{program: newProgram(Deps{Stdout: &out})}
+		p := offline{cfg: &config.Config{}, program: newProgram(Deps{Stdout: &out})}
 		err := p.recovered(&recovery{
 			Node: "a", Cluster: "c", DataDir: "/d", Index: 7, Term: 3, LeftBehind: []string{"b"}, Overtaken: overtaken,
 		})
