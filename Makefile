@@ -162,11 +162,11 @@ test-crash: build ## the long kill test: 50 rounds of SIGKILL (POGOD_CRASH_ROUND
 		-run Crash -count=1 -timeout 60m -v
 
 # Ten minutes of faults, then the leader is killed and each node restarted 20 times. FAULTS=all adds faults of disks,
-# data and clocks, lost calls, outages and reloads. Records stay in _artifacts.
+# data and clocks, lost calls, outages and reloads, and a worker node, HTTPS and sockets. Records stay in _artifacts.
 .PHONY: test-cluster
-test-cluster: build ## three nodes under faults (SEED=1 FOR=600 KILLS=20 ROLLS=20; FAULTS=all for more; needs root)
+test-cluster: build setup-tests ## a cluster under faults (SEED=1 FOR=600 KILLS=20 ROLLS=20, FAULTS=all; needs root)
 	POGOD_SEED=$(SEED) POGOD_FAULTS=$(FAULTS) POGOD_CLUSTER_SECONDS=$(FOR) \
-		$(GO) test ./cluster_test/faults -run 'TestClusterFaults' -count=1 -timeout 120m -v -artifacts
+		$(GO_PHP) test ./cluster_test/faults -run 'TestClusterFaults' -count=1 -timeout 120m -v -artifacts
 	POGOD_SEED=$(SEED) POGOD_CRASH_ROUNDS=$(KILLS) \
 		$(GO_PHP) test ./cluster_test/faults -run 'TestClusterKillLeader' -count=1 -timeout 60m -v
 	POGOD_SEED=$(SEED) POGOD_ROLLS=$(ROLLS) \

@@ -2,6 +2,7 @@ package faults_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -67,33 +68,62 @@ func newFrail(
 		if prepare != nil {
 			prepare(n)
 		}
-		disks = append(disks, onFaultyDisk(n))
-		n.Env = []string{
-			harness.SkewEnv + "=" + n.SkewFile(), slowReadsEnv + "=" + slowReadsFile(n),
-			ledgerEnv + "=" + ledgerFile(n),
-			lossesEnv + "=" + lossesFile(n), "POGOD_SEEDED_LOG_BYTES=4194304",
-		}
-		n.Env = append(n.Env, env...)
+		disks = append(disks, makeFrail(n, env...))
 	})
 	return c, disks
 }
 
-// newBesieged is newFrail with the schedules and queues that streams, outages and reloads need.
-func newBesieged(t *testing.T, env ...string) (c *harness.Cluster, disks []*harness.FaultyDisk) {
+func makeFrail(n *harness.Node, env ...string) *harness.FaultyDisk {
+	n.Env = append([]string{
+		harness.SkewEnv + "=" + n.SkewFile(), slowReadsEnv + "=" + slowReadsFile(n), ledgerEnv + "=" + ledgerFile(n),
+		lossesEnv + "=" + lossesFile(n), "POGOD_SEEDED_LOG_BYTES=4194304",
+	}, env...)
+	return onFaultyDisk(n)
+}
+
+// newBesieged lets three frail voters and a worker node form a cluster. They serve pages and sockets, and have the
+// schedules and queues that streams, outages and reloads need.
+func newBesieged(t *testing.T) *siege {
 	t.Helper()
-	var nodes []*harness.Node
-	return newFrail(t, func(n *harness.Node) {
-		nodes = append(nodes, n)
+	bin := seededWithPHP(t)
+	c := &harness.Cluster{T: t, LAN: harness.NewLAN(t, voters+2), Workers: 1}
+	s := &siege{c: c, pages: newPageLoad(c)}
+
+	for i := range voters + c.Workers {
+		n, entry := harness.NewNode(t, bin, ""), foundingSecret
+		if c.Nodes = append(c.Nodes, n); i >= voters {
+			entry = credential(c.Nodes[0], "pool")
+		}
+		n.Enter(c.LAN, i)
+		s.disks = append(s.disks, makeFrail(n, entry, quickOrders, bugEnv+"="+os.Getenv(bugEnv)))
+
+		declareOptionQueues(n)
 		declareLimitQueues(n)
-		n.FastWay = true
-		n.Settings += fmt.Sprintf("name = 'n%d'\n", len(nodes))
-		n.PHP += eachSecond() + "\n[queue." + harness.QueueBallast + "]\nmax_failed = 1\n" +
+		n.FastWay, n.Settings = true, fmt.Sprintf("name = 'n%d'\n", i)
+		n.Cluster = foundingKeys(c.LAN) + "worker_timeout = '30s'\n"
+		n.PHP += s.pages.settings() + hubApp + eachSecond() + "\n[queue." + harness.QueueBallast + "]\nmax_failed = 1\n" +
 			harness.Schedule(harness.RunsOften,
 				"every = '1s'\noverlap = 'replace'\ntags = ['t']\ncommand = 'sleep 0.8'") +
 			harness.Schedule(harness.RunsInOutage, fmt.Sprintf("%soverlap = 'allow'\ntimeout = '1m'\n"+
-				"command = 'while test -e %s; do sleep 0.5; done'", harness.ByHand, outageFile(nodes[0]))) +
-			fileOf(len(nodes)-1, 0)
-	}, append(env, foundingSecret)...)
+				"command = 'while test -e %s; do sleep 0.5; done'", harness.ByHand, outageFile(c.Nodes[0]))) +
+			fileOf(i, 0)
+		n.Start()
+	}
+
+	c.Whole()
+	hubsMeet(c)
+	return s
+}
+
+// seededWithPHP returns the node with the patches, beside the PHP host of POGOD_BIN.
+func seededWithPHP(t *testing.T) string {
+	t.Helper()
+	host, dir := filepath.Join(filepath.Dir(phpBin(t)), "pogod-host"), t.TempDir()
+	bin := filepath.Join(dir, "pogod")
+	if err := errors.Join(os.Link(harness.Build(t, "seeded"), bin), os.Symlink(host, bin+"-host")); err != nil {
+		t.Fatal(err)
+	}
+	return bin
 }
 
 // slowReadsEnv names the file that says how slow the log of a node is to be read that was built
@@ -172,9 +202,9 @@ func (s *siege) overMore(ctx context.Context, o *ongoing) bool {
 			slowReads(n, 0, 0)
 		case o.kind == harness.FaultWipe && s.c.Leads() < 0:
 			return false // who would take it in?
-		case o.kind == harness.FaultWipe && o.pick%2 == 0 && slices.Contains(n.Env, foundingSecret):
+		case o.kind == harness.FaultWipe && (o.node >= voters || o.pick%2 == 0 && slices.Contains(n.Env, foundingSecret)):
 			wipeDisk(n)
-			n.Snapshot, n.Cluster = 0, foundingKeys(s.c.LAN)
+			n.Snapshot = 0
 			n.Start()
 		case o.kind == harness.FaultWipe:
 			wipe(s.c, o.node)
@@ -201,8 +231,8 @@ func (s *siege) overMore(ctx context.Context, o *ongoing) bool {
 	}
 	switch o.kind {
 	case harness.FaultWipe:
-		return len(doc.Raft.Members) == len(s.c.Nodes) &&
-			!slices.ContainsFunc(doc.Raft.Members, func(m harness.Member) bool { return !m.Voter })
+		lasting := slices.DeleteFunc(doc.Raft.Members, func(m harness.Member) bool { return m.Worker })
+		return len(lasting) == voters && !slices.ContainsFunc(lasting, func(m harness.Member) bool { return !m.Voter })
 	case harness.FaultDisk, harness.FaultFull: // it executes itself anew when it was refused something
 		return s.disks[o.node].Struck.Load() == 0 || !doc.Node.StartedAt.Equal(o.since)
 	}

@@ -11,12 +11,8 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-const (
-	churnVoters = 3
-	churnSecret = "POGOD_CLUSTER_SECRET=0123456789abcdef0123456789abcdef"
-	// churnDead is how many dead worker nodes may be listed at a time.
-	churnDead = 5
-)
+// churnDead is how many dead worker nodes may be listed at a time.
+const churnDead = 5
 
 // churn is a cluster whose worker nodes are replaced. The first nodes are the voters.
 type churn struct {
@@ -46,7 +42,7 @@ func TestWorkerNodesComeAndGo(t *testing.T) {
 	pace := time.Tick(every)
 	for round := 1; round <= rounds; round++ {
 		<-pace
-		c.replace(churnVoters+round%workers, round)
+		c.replace(voters+round%workers, round)
 		c.checkLists(round)
 	}
 
@@ -67,42 +63,28 @@ func TestWorkerNodesComeAndGo(t *testing.T) {
 // newChurn lets a cluster form. The last worker node has the credential "kept", and the others have "old".
 func newChurn(t *testing.T, workers int) *churn {
 	bin := harness.Build(t, "")
-	c := &churn{Cluster: &harness.Cluster{T: t, LAN: harness.NewLAN(t, churnVoters+workers)}}
-	join := `join = ["` + strings.Join(c.LAN.Addrs[:churnVoters], `:8083", "`) + ":8083\"]\n"
-	credential := func(name string) []string {
-		return []string{"POGOD_CLUSTER_CREDENTIAL=" + strings.TrimSpace(c.Nodes[0].Run("cluster", "credential", name))}
-	}
+	c := &churn{Cluster: &harness.Cluster{T: t, LAN: harness.NewLAN(t, voters+workers), Workers: workers}}
 
 	for i := range c.LAN.Hosts {
 		n := harness.NewNode(t, bin, "")
 		n.Enter(c.LAN, i)
-		n.Settings, n.Cluster, n.PHP = fmt.Sprintf("name = \"node-%d\"\n", i), join, hubApp
+		n.Settings, n.Cluster, n.PHP = fmt.Sprintf("name = \"node-%d\"\n", i), foundingKeys(c.LAN), hubApp
 		switch {
-		case i < churnVoters:
-			n.Env = []string{churnSecret}
-			n.Cluster += "bootstrap_expect = 3\nworker_timeout = \"15s\"\nrevoked = []\n"
+		case i < voters:
+			n.Env = []string{foundingSecret}
+			n.Cluster += "worker_timeout = \"15s\"\nrevoked = []\n"
 		case i < len(c.LAN.Hosts)-1:
-			n.Env = credential("old")
+			n.Env = []string{credential(c.Nodes[0], "old")}
 		default:
-			n.Env = credential("kept")
+			n.Env = []string{credential(c.Nodes[0], "kept")}
 		}
 		n.Start()
 		c.Nodes = append(c.Nodes, n)
 	}
 
 	c.Whole()
-	c.awaitPeers()
+	hubsMeet(c.Cluster)
 	return c
-}
-
-func (c *churn) awaitPeers() {
-	c.T.Helper()
-	for _, n := range c.Nodes {
-		harness.Eventually(c.T, "each hub has the other nodes as its peers", func() bool {
-			metrics, _ := n.Get(c.T.Context(), "/metrics")
-			return strings.Contains(string(metrics), fmt.Sprintf("pogod_websocket_peers %d\n", len(c.Nodes)-1))
-		})
-	}
 }
 
 // replace ends a worker node, and starts an empty one. One in four is stopped, and the others are killed. Every second
@@ -134,7 +116,7 @@ func (c *churn) replace(i, round int) {
 // checkLists checks that dead nodes do not pile up.
 func (c *churn) checkLists(round int) {
 	c.LAN.Must(c.Exited())
-	for i, n := range c.Nodes[:churnVoters] {
+	for i, n := range c.Nodes[:voters] {
 		doc, err := n.Document(c.T.Context(), "")
 		c.LAN.Must(err)
 		if len(doc.Raft.Members) > len(c.Nodes)+churnDead {
@@ -145,8 +127,8 @@ func (c *churn) checkLists(round int) {
 
 // checkFarewells checks that no hub has taken a stop for a death.
 func (c *churn) checkFarewells() {
-	c.awaitPeers()
-	for _, n := range c.Nodes[:churnVoters] {
+	hubsMeet(c.Cluster)
+	for _, n := range c.Nodes[:voters] {
 		for line := range strings.Lines(string(harness.ReadFile(c.T, n.LogPath()))) {
 			named := func(id string) bool { return strings.Contains(line, id) }
 			if strings.Contains(line, "lost the connection to the hub") && slices.ContainsFunc(c.left, named) {
@@ -157,7 +139,7 @@ func (c *churn) checkFarewells() {
 }
 
 func (c *churn) reloadVoters(key, from, to string) {
-	for _, n := range c.Nodes[:churnVoters] {
+	for _, n := range c.Nodes[:voters] {
 		applied, _, err := n.Reconfigured(c.T, strings.NewReplacer(key+" = "+from, key+" = "+to).Replace)
 		if err != nil || !strings.Contains(applied, key) {
 			c.T.Fatal(applied, err)
@@ -167,16 +149,16 @@ func (c *churn) reloadVoters(key, from, to string) {
 
 // revoke revokes the credential "old". Its nodes are removed, a new one is refused, and the other node stays.
 func (c *churn) revoke() {
-	t, old, kept := c.T, c.Nodes[churnVoters], c.Nodes[len(c.Nodes)-1]
+	t, old, kept := c.T, c.Nodes[voters], c.Nodes[len(c.Nodes)-1]
 	id := kept.ID()
 	c.reloadVoters("revoked", "[]", `["old"]`)
-	c.Nodes = append(c.Nodes[:churnVoters], kept)
+	c.Nodes = append(c.Nodes[:voters], kept)
 	c.Whole()
-	c.awaitPeers()
+	hubsMeet(c.Cluster)
 
 	old.Kill()
 	n := harness.NewNode(t, old.Bin, "")
-	n.Enter(c.LAN, churnVoters)
+	n.Enter(c.LAN, voters)
 	n.Env, n.Cluster = old.Env, old.Cluster
 	n.Start()
 	n.Logged(t, "is revoked")

@@ -127,7 +127,7 @@ func (p *churnProbes) judge(kills int) {
 	t, missed := p.c.T, int(p.missed.Load())
 	t.Logf("%d events, the slowest in %s; %d pusher:missed on %d channels after %d kills; %d calls for the lock",
 		p.count.Load(), p.slowest, missed, churnChannels, kills, len(p.calls))
-	if missed > kills*churnChannels*churnVoters {
+	if missed > kills*churnChannels*voters {
 		t.Error("the kills do not explain so many pusher:missed")
 	}
 	for _, v := range harness.CheckKeys(p.calls) {

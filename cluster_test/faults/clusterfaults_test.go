@@ -2,7 +2,6 @@ package faults_test
 
 import (
 	"cmp"
-	"fmt"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -20,42 +19,40 @@ const pushRate = 300
 // or pushed twice, none repeated without a fault that justifies it, and in the end all
 // nodes have the same state. The calls for locks and counters must be linearizable. Queues and groups must keep
 // their limits and their order, and spend no attempt on that.
-// With POGOD_FAULTS=all, and in the second run, disks fail and are
-// full, data is wiped and flipped, clocks are set, calls are lost and files are reloaded, too. POGOD_FAULTS can also
-// name kinds of faults. POGOD_CLUSTER_SECONDS says how long each run takes, and POGOD_SEED asks for one run with
-// that seed.
+//
+// With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost and files
+// are reloaded, too. There is a worker node then, and all nodes serve sockets, and pages over HTTPS. That needs the
+// build with PHP, where it is the default. POGOD_FAULTS can also name kinds of faults. POGOD_CLUSTER_SECONDS says how
+// long the run takes.
 func TestClusterFaults(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
-	seconds := harness.EnvInt(t, "POGOD_CLUSTER_SECONDS", 35)
-	seeds := []uint64{1, 2}
+	total := time.Duration(harness.EnvInt(t, "POGOD_CLUSTER_SECONDS", 35)) * time.Second
+	seed, names := uint64(1), os.Getenv("POGOD_FAULTS")
 	if os.Getenv("POGOD_SEED") != "" {
-		seeds = []uint64{harness.NewSeed(t)}
+		seed = harness.NewSeed(t)
+	} else if os.Getenv("POGOD_BIN") != "" {
+		seed, names = 2, cmp.Or(names, "all")
 	}
-	for _, seed := range seeds {
-		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
-			total := time.Duration(seconds) * time.Second
-			draw := rand.New(rand.NewPCG(seed, 1))
-			s, kinds := &siege{}, strikeKinds
-			if names := os.Getenv("POGOD_FAULTS"); names != "" || len(seeds) > 1 && seed == seeds[1] {
-				kinds = strikeKindsOf(t, cmp.Or(names, "all"))
-				s.c, s.disks = newBesieged(t, bugEnv+"="+os.Getenv(bugEnv)) // to see that a bug is found
-			} else {
-				s.c = harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
-					declareOptionQueues(n)
-					declareLimitQueues(n)
-					n.FastWay = true
-				})
-			}
-			s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
-			r, err := s.besiege(seed, newStrikes(draw, total, kinds), pushRate)
-			r.Consistent(t, err)
-			r.RequireFastWay(t)
-			if len(seeds) == 1 {
-				t.Logf("seed %d, %s of faults, %d pushes/s\n\n%s", seed, total, pushRate, r.Markdown())
-			}
+
+	s, kinds := &siege{}, strikeKinds
+	if names != "" {
+		s, kinds = newBesieged(t), strikeKindsOf(t, names)
+		s.pages.start()
+		s.hub = startHubLoad(s.c, seed, lightHub)
+		s.hub.calm.Store(false)
+	} else {
+		s.c = harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
+			declareOptionQueues(n)
+			declareLimitQueues(n)
+			n.FastWay = true
 		})
 	}
+
+	s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
+	r, err := s.besiege(seed, newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds), pushRate)
+	r.Consistent(t, err)
+	r.RequireFastWay(t)
+	t.Logf("seed %d, %s of faults, %d pushes/s\n\n%s", seed, total, pushRate, r.Markdown())
 }
 
 // besiege brings faults over a cluster under load, lets all be worked off, and judges.
@@ -93,6 +90,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	if s.reloads != nil {
 		c.Nodes[0].Run("cron", "pause", harness.RunsOften)
 		found = slices.Concat(found, s.reloads.finish(), finishSchedules(c, begin))
+	}
+	if s.pages != nil {
+		found = slices.Concat(found, s.hub.finish(), s.pages.finish())
 	}
 	if err := s.awaitFree(c.T.Context()); err != nil {
 		c.T.Fatal(err)

@@ -16,16 +16,6 @@ import (
 	"pogod/internal/command"
 )
 
-// phpBin is the node that POGOD_BIN names.
-func phpBin(t *testing.T) string {
-	t.Helper()
-	bin := os.Getenv("POGOD_BIN")
-	if bin == "" {
-		t.Skip("needs POGOD_BIN, a pogod with PHP: make test-php sets it")
-	}
-	return bin
-}
-
 // runPHP gives a node a jobs host that runs testdata/worker.php as the consumer of one of
 // the queues, and returns the path of what the script records.
 func runPHP(n *harness.Node) (record string) {

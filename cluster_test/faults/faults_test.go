@@ -14,6 +14,9 @@ import (
 	"pogod/cluster_test/harness"
 )
 
+// voters is how many nodes vote. Any further ones are worker nodes.
+const voters = 3
+
 // strike is a planned fault.
 type strike struct {
 	at, lasts time.Duration
@@ -113,6 +116,8 @@ type siege struct {
 	reloads *reloads              // of the nodes' files; nil: they were not made for that
 	keys    *keyLoad              // nil: there is no load of locks and counters
 	limits  *limitLoad            // nil: there is no load of queues with limits
+	pages   *pageLoad             // nil: the nodes serve none
+	hub     *hubLoad              // nil: the siege has no load of events
 	ongoing []*ongoing
 	number  int
 	struck  int       // the node that the last fault has struck
@@ -213,7 +218,8 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 
 	free := []int{}
 	for i := range s.c.Nodes {
-		if (i == leader) == p.leader || leader < 0 {
+		needsVoter := p.kind == harness.FaultStream || p.kind == harness.FaultOutage
+		if ((i == leader) == p.leader || leader < 0) && (i < voters || !needsVoter) {
 			free = append(free, i)
 		}
 	}
@@ -249,7 +255,7 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 	} else {
 		harness.Pause(ctx, harness.BurstFor/4+time.Duration(p.pick)%(harness.BurstFor/2))
 	}
-	if err := s.l.Tell(fmt.Sprint("fault ", o.number, " ", p.kind, " ", where)); err != nil {
+	if err := s.announce(p.kind, where); err != nil {
 		return err
 	}
 
@@ -284,7 +290,15 @@ func (s *siege) steps(kind string) func(context.Context, *ongoing) error {
 func (s *siege) note(kind, where string) (int, error) {
 	s.number++
 	s.c.T.Logf("fault %d: %s %s", s.number, kind, where)
-	return s.number, s.l.Tell(fmt.Sprint("fault ", s.number, " ", kind, " ", where))
+	return s.number, s.announce(kind, where)
+}
+
+// announce tells the loads of the newest fault.
+func (s *siege) announce(kind, where string) error {
+	if s.pages != nil {
+		s.pages.struck(s.number, kind, where)
+	}
+	return s.l.Tell(fmt.Sprint("fault ", s.number, " ", kind, " ", where))
 }
 
 // kill is a step that kills a node.
@@ -296,20 +310,30 @@ func (s *siege) kill(node int) (int, error) {
 // heal has the load note that faults are over.
 func (s *siege) heal(numbers ...int) (err error) {
 	for _, number := range numbers {
+		if s.pages != nil {
+			s.pages.healed(number)
+		}
 		err = errors.Join(err, s.l.Tell(fmt.Sprint("heal ", number)))
 	}
 	return err
 }
 
-// chooseWays sets the directions that a partition cuts. Other faults cut none.
+// chooseWays sets the directions that a partition cuts. Other faults cut none. A voter that is alone still reaches
+// the worker nodes, which must not take it for their leader.
 func (o *ongoing) chooseWays() {
 	x, y, z := o.node, (o.node+1)%3, (o.node+2)%3
+	if x >= voters {
+		y, z = o.pick/12%3, (o.pick/12+1)%3
+	}
 	if o.pick%2 == 0 {
 		y, z = z, y
 	}
 	switch o.kind {
 	case harness.FaultAlone:
 		o.ways = []harness.Way{{From: x, To: y}, {From: y, To: x}, {From: x, To: z}, {From: z, To: x}}
+		if third := 3 - y - z; x >= voters {
+			o.ways = append(o.ways, harness.Way{From: x, To: third}, harness.Way{From: third, To: x})
+		}
 	case harness.FaultBridge:
 		o.ways = []harness.Way{{From: x, To: y}, {From: y, To: x}}
 	case harness.FaultOneWay:

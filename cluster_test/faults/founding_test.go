@@ -39,6 +39,11 @@ func foundingKeys(lan *harness.LAN) string {
 	return "bootstrap_expect = 3\njoin = ['" + strings.Join(lan.Addrs[:3], ":8083', '") + ":8083']\n"
 }
 
+// credential returns the variable for a worker node.
+func credential(voter *harness.Node, name string) string {
+	return "POGOD_CLUSTER_CREDENTIAL=" + voter.Run("cluster", "credential", name)
+}
+
 // authorities returns how many different ones the nodes have, which is the number of their clusters.
 func authorities(nodes ...*harness.Node) int {
 	all := map[string]bool{}
@@ -162,7 +167,7 @@ func TestClusterAroundANodeWithJobs(t *testing.T) {
 		t.Fatal("a wrong secret has joined")
 	}
 
-	w.Env = []string{"POGOD_CLUSTER_CREDENTIAL=" + first.Run("cluster", "credential", "pool")}
+	w.Env = []string{credential(first, "pool")}
 	w.Start()
 	pushAndCount(c, 2)
 	if said := w.Refused("cluster", "token"); !strings.Contains(said, "ask a voter") {

@@ -35,9 +35,9 @@ func newHubs(t *testing.T, app string) *harness.Cluster {
 func hubsMeet(c *harness.Cluster) {
 	c.T.Helper()
 	for _, n := range c.Nodes {
-		harness.Eventually(c.T, "the hub has two peers", func() bool {
+		harness.Eventually(c.T, "the hub has the other nodes as its peers", func() bool {
 			status, _ := n.Get(c.T.Context(), "/metrics")
-			return strings.Contains(string(status), "pogod_websocket_peers 2")
+			return strings.Contains(string(status), fmt.Sprintf("pogod_websocket_peers %d\n", len(c.Nodes)-1))
 		})
 	}
 }

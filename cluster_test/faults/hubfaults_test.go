@@ -23,7 +23,7 @@ func TestHubFaults(t *testing.T) {
 	t.Parallel()
 	c, seed := newHubs(t, ""), uint64(harness.EnvInt(t, "POGOD_SEED", 1))
 	total := time.Duration(harness.EnvInt(t, "POGOD_HUB_SECONDS", 20)) * time.Second
-	hub := startHubLoad(c, seed)
+	hub := startHubLoad(c, seed, fullHub)
 	jobs := c.StartLoad(harness.LoadSpec{
 		Seed: seed, Producers: 3, Consumers: harness.Consumers, Late: harness.Lates, Outstanding: 4, Rate: 50,
 	})
@@ -45,18 +45,9 @@ func TestHubFaults(t *testing.T) {
 		}
 	}
 
-	hub.silent.Store(true)
-	harness.Pause(t.Context(), time.Second) // so that what is on its way counts as got, not as told
-	defer func() {
-		hub.stop()
-		t.Logf("%+v; %d returns recovered, %d were told", hub.tally(), hub.recovered, hub.notRecovered)
-		t.Logf("%d events were known to be in the history of the node that a client came to", hub.replayed)
-		hub.checkEpochs()
-		if n := len(hub.wrong); n > 0 || hub.recovered == 0 || hub.replayed == 0 {
-			t.Errorf("%d violations:\n%s", n, strings.Join(hub.wrong[:min(n, 40)], "\n"))
-		}
-	}()
-	harness.Until(t, func() bool { return hub.tally().Untold == 0 }, func() string { return "gaps were not told" })
+	if found := hub.finish(); len(found) > 0 || hub.recovered == 0 || hub.replayed == 0 {
+		t.Errorf("%d violations: %v", len(found), found[:min(len(found), 40)])
+	}
 	if r, err := c.Judge(jobs, nil); err != nil || len(r.Violations) > 0 {
 		t.Errorf("%v\n%s", err, r)
 	}
@@ -90,7 +81,7 @@ func measurement(t *testing.T) {
 func TestPushesBesideTheHub(t *testing.T) {
 	measurement(t)
 	c := newHubs(t, "")
-	own, other := startHubLoad(c, 1), startHubLoad(newHubs(t, ""), 1)
+	own, other := startHubLoad(c, 1, fullHub), startHubLoad(newHubs(t, ""), 1, fullHub)
 	k := c.Nodes[(c.Leader()+1)%3].Caller(link.RoleTool, "test")
 	turns := []struct {
 		name string

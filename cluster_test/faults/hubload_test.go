@@ -22,10 +22,17 @@ import (
 	"pogod/internal/link"
 )
 
-const (
-	hubClients  = 300
-	hubChannels = 30
-	hubPace     = 20 * time.Millisecond // between two events of one node
+const hubChannels = 30
+
+// hubSize is that of a hubLoad.
+type hubSize struct {
+	clients int
+	pace    time.Duration // between two events of one node
+}
+
+var (
+	fullHub  = hubSize{300, 20 * time.Millisecond}
+	lightHub = hubSize{60, 100 * time.Millisecond}
 )
 
 // hubLoad publishes on each node as PHP does, to clients that go from node to node and recover.
@@ -80,7 +87,7 @@ type hubClient struct {
 	place
 	epochAt time.Time
 	socket  *hubSocket
-	last    [3]int // of each node
+	last    [voters + 1]int // of each node
 	got     map[hubEvent]bool
 	steps   []hubStep
 	told    []time.Time
@@ -101,7 +108,7 @@ type hubFrame struct {
 	Recovered                *bool
 }
 
-func startHubLoad(c *harness.Cluster, seed uint64) *hubLoad {
+func startHubLoad(c *harness.Cluster, seed uint64, size hubSize) *hubLoad {
 	ctx, cancel := context.WithCancel(c.T.Context())
 	var all sync.WaitGroup
 	l := &hubLoad{c: c, serials: map[hubEvent]uint64{}, since: map[hubEvent]sighting{}}
@@ -109,7 +116,7 @@ func startHubLoad(c *harness.Cluster, seed uint64) *hubLoad {
 	l.calm.Store(true)
 	c.T.Cleanup(l.stop)
 
-	for i := range hubClients {
+	for i := range size.clients {
 		client := &hubClient{channel: i % hubChannels, got: map[hubEvent]bool{}}
 		l.locked(func() { l.clients = append(l.clients, client) })
 		r := rand.New(rand.NewPCG(seed, uint64(i)))
@@ -122,7 +129,7 @@ func startHubLoad(c *harness.Cluster, seed uint64) *hubLoad {
 	harness.Eventually(c.T, "all clients see each other", func() bool { return l.presenceDiffers() == "" })
 
 	for i := range c.Nodes {
-		all.Go(func() { l.publish(ctx, i) }) // ended by stop
+		all.Go(func() { l.publish(ctx, i, size.pace) }) // ended by stop
 	}
 	return l
 }
@@ -133,14 +140,14 @@ func (l *hubLoad) locked(f func()) {
 	f()
 }
 
-func (l *hubLoad) publish(ctx context.Context, node int) {
-	for n := 0; harness.Pause(ctx, hubPace); {
+func (l *hubLoad) publish(ctx context.Context, node int, pace time.Duration) {
+	for n := 0; harness.Pause(ctx, pace); {
 		conn, err := link.Dial(ctx, l.c.Nodes[node].Socket(), link.RolePHP, "")
 		if err != nil {
 			continue
 		}
 
-		for err == nil && harness.Pause(ctx, hubPace) {
+		for err == nil && harness.Pause(ctx, pace) {
 			if l.silent.Load() {
 				continue
 			}
@@ -180,7 +187,7 @@ func openSocket(n *harness.Node) (*websocket.Conn, string, error) {
 
 // visit is one socket of a client, for up to half a minute.
 func (l *hubLoad) visit(ctx context.Context, client *hubClient, r *rand.Rand) {
-	socket := &hubSocket{node: r.IntN(3), open: true, witnessed: map[*hubSocket][]uint64{}}
+	socket := &hubSocket{node: r.IntN(len(l.c.Nodes)), open: true, witnessed: map[*hubSocket][]uint64{}}
 	ws, id, err := openSocket(l.c.Nodes[socket.node])
 	if err != nil {
 		return
@@ -350,7 +357,7 @@ func (l *hubLoad) presenceDiffers() string {
 	defer l.mu.Unlock()
 	for _, client := range l.clients {
 		want := map[string]bool{}
-		for i := client.channel; i < hubClients; i += hubChannels {
+		for i := client.channel; i < len(l.clients); i += hubChannels {
 			want[l.clients[i].user] = true
 		}
 		if !maps.Equal(client.members, want) {
@@ -396,4 +403,30 @@ func (l *hubLoad) tally() (sum hubTally) {
 		}
 	}
 	return sum
+}
+
+// finish ends the load when the faults are over, and judges.
+func (l *hubLoad) finish() (found []harness.Violation) {
+	t := l.c.T
+	l.calm.Store(true)
+	harness.Until(t, func() bool { return l.presenceDiffers() == "" }, l.presenceDiffers)
+	l.silent.Store(true)
+
+	ctx, cancel := context.WithTimeout(t.Context(), toldWithin)
+	defer cancel()
+	sum := hubTally{Untold: 1}
+	for sum.Untold > 0 && harness.Pause(ctx, time.Second) { // what is on its way counts as got, not as told
+		sum = l.tally()
+	}
+	l.stop()
+
+	t.Logf("events: %+v; %d returns recovered, %d were told", sum, l.recovered, l.notRecovered)
+	t.Logf("%d events were known to be in the history of the node that a client came to", l.replayed)
+	if l.checkEpochs(); sum.Untold > 0 {
+		l.wrong = append(l.wrong, fmt.Sprintf("%d gaps were not told, such as %s", sum.Untold, sum.Example))
+	}
+	for _, text := range l.wrong {
+		found = append(found, harness.Violation{Kind: harness.EventWrong, Text: text})
+	}
+	return found
 }

@@ -64,7 +64,7 @@ func newUpgrade(t *testing.T, current string, prepare func(*harness.Node)) *upgr
 func (u *upgrade) startLoads(spec harness.LoadSpec) {
 	spec.Seed, spec.Producers, spec.Outstanding, spec.Rate = harness.NewSeed(u.T), 12, 16, 100
 	hubsMeet(u.Cluster)
-	u.hub = startHubLoad(u.Cluster, spec.Seed)
+	u.hub = startHubLoad(u.Cluster, spec.Seed, fullHub)
 	u.jobs = u.StartLoad(spec)
 	u.options = startOptionLoad(u.Cluster, spec.Seed)
 }

@@ -17,6 +17,8 @@ type Cluster struct {
 	T     *testing.T
 	LAN   *LAN
 	Nodes []*Node
+
+	Workers int // how many of the last nodes have no vote
 }
 
 // NewCluster makes a cluster of three voters that are ready. prepare is called before a
@@ -324,7 +326,7 @@ func (c *Cluster) Judge(l *Loader, extra func(*History) error) (*Report, error) 
 		c.T.Fatal(err)
 	}
 	h := newHistory(allRules)
-	h.nodes, h.pushTimeout = len(c.Nodes), PushTimeout
+	h.nodes, h.workers, h.pushTimeout = len(c.Nodes), c.Workers, PushTimeout
 	r := l.judge(h, extra, failed)
 	r.hash = hash
 	r.Violations = append(r.Violations, differ...)

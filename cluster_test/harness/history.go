@@ -49,6 +49,11 @@ const (
 	OutOfOrder    Kind = "group out of order"           // a job came after a later one of its ordered group
 	AttemptSpent  Kind = "attempt spent by waiting"     // or by postponing
 
+	PageFailed   Kind = "page not served"            // over HTTPS, by a node that ran and had its disk
+	OlderServed  Kind = "older certificate served"   // than the same node had served before
+	OrderedEarly Kind = "certificate ordered early"  // while the last one was not due
+	EventWrong   Kind = "event lost or out of order" // or twice; a loss of which the client is told is none
+
 	attemptUnseen Kind = "attempt unseen without cause" // on the fast way: counted, and no node lost its leases
 )
 
@@ -57,7 +62,7 @@ var kinds = []Kind{
 	LostJob, inventedJob, PushedTwice, Repeated, heldTwice, Stale, Early, refused, failedWrong, attemptsKind, dropped,
 	Protocol, statusKind, hashKind, UniqueTwice, UniqueStuck, Overtaken, ExpiredRan, SlotTwice, SlotLost,
 	stalled, stranded, refusedChanged, needChanged, NotLinearizable, TwoHolders, FenceFell, LockStuck, Miscounted,
-	TooManyLeases, TooFast, OutOfOrder, AttemptSpent, attemptUnseen,
+	TooManyLeases, TooFast, OutOfOrder, AttemptSpent, attemptUnseen, PageFailed, OlderServed, OrderedEarly, EventWrong,
 }
 
 // Violation is one thing that should not have happened.
@@ -83,6 +88,7 @@ type History struct {
 	dark  bool // from a dark to a cut
 
 	nodes       int           // of a cluster, 0: a single one
+	workers     int           // how many of the last nodes have no vote
 	pushTimeout time.Duration // of a cluster's nodes: a call that takes as long is answered 5
 	Faults      []Event
 	silent      [][]span // by node

@@ -19,7 +19,7 @@ const (
 func (h *History) checkAccepts() {
 	accepted, stalls := h.acceptedAt(), map[int]string{}
 	faults := append([]Event{{What: evHeal}}, h.Faults...) // all is well at the beginning
-	for a := range h.nodes {
+	for a := range h.nodes - h.workers {
 		for b := range a {
 			healthy := during(faults, h.At, func(active []Event) bool { return canServe(active, a, b) })
 			for _, p := range h.Pushes {

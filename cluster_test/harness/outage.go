@@ -18,7 +18,7 @@ const (
 	FaultLeave  = "leave"  // SIGTERM, and a start; over when the node is ready again
 	FaultDisk   = "disk"   // writes or syncs fail; over when the node is ready again
 	FaultFull   = "full"   // the same, for there is no room
-	FaultWipe   = "wipe"   // SIGKILL, its data is gone, and it joins again; over when it votes
+	FaultWipe   = "wipe"   // SIGKILL, its data is gone, and it joins again; over when it is ready, and votes if it did
 	FaultFlip   = "flip"   // SIGKILL, and a flipped bit in the data file; over when the node is ready again
 	FaultClock  = "clock"  // its clock is set wrong; over when it is right
 	FaultStop   = "stop"   // as pause, for a moment, of the node that leads
@@ -64,10 +64,11 @@ const (
 // silences returns for each node when it may not have been heard by whoever led: it was
 // down or paused, had no other node, or not one that could lead. Two of three nodes elect a
 // leader and hear each other, so the third one's faults are no excuse of theirs.
-func silences(faults []Event, nodes int, end int64) [][]span {
+func silences(faults []Event, nodes, workers int, end int64) [][]span {
 	all := make([][]span, nodes)
 	for i := range nodes {
-		for _, s := range during(faults, end, func(active []Event) bool { return silentNodes(active, nodes)[i] }) {
+		silent := func(active []Event) bool { return silentNodes(active, nodes, workers)[i] }
+		for _, s := range during(faults, end, silent) {
 			if n := len(all[i]); n > 0 && Micros(s.from-all[i][n-1].to) < heardAfter {
 				all[i][n-1].to = s.to
 				continue
@@ -143,7 +144,7 @@ func (h *History) longestGaps() (gap, quorate time.Duration, beside []string) {
 	none := during(h.Faults, h.At, func(active []Event) bool {
 		// The steps of a stream are faults of their own.
 		active = slices.DeleteFunc(slices.Clone(active), func(e Event) bool { return e.fault == FaultStream })
-		return !slices.Contains(silentNodes(active, h.nodes), false)
+		return !slices.Contains(silentNodes(active, h.nodes, h.workers), false)
 	})
 	var worst span
 	for i := 1; i < len(at); i++ {
@@ -174,8 +175,8 @@ func (h *History) longestGaps() (gap, quorate time.Duration, beside []string) {
 	return gap, quorate, beside
 }
 
-// silentNodes says which nodes may not be heard while these faults last.
-func silentNodes(active []Event, nodes int) []bool {
+// silentNodes says which nodes may not be heard while these faults last. The last nodes are workers.
+func silentNodes(active []Event, nodes, workers int) []bool {
 	down, cut := make([]bool, nodes), map[Way]bool{}
 	for _, e := range active {
 		for _, w := range parseWays(e.Where) {
@@ -188,18 +189,20 @@ func silentNodes(active []Event, nodes int) []bool {
 			down[node] = true
 		}
 	}
-	others := make([]int, nodes) // that each one can talk to
+	voters := nodes - workers
+	others := make([]int, nodes) // voters that each one can talk to
 	for i := range nodes {
-		for k := range nodes {
+		for k := range voters {
 			if i != k && !down[i] && !down[k] && !cut[Way{i, k}] {
 				others[i]++
 			}
 		}
 	}
 	silent := make([]bool, nodes)
+	quorum := slices.ContainsFunc(others[:voters], func(n int) bool { return n > 0 })
 	for i := range nodes {
-		silent[i] = others[i] == 0
-		for k := range nodes {
+		silent[i] = others[i] == 0 || !quorum
+		for k := range voters {
 			silent[i] = silent[i] || cut[Way{i, k}] && others[k] > 0
 		}
 	}

@@ -39,6 +39,13 @@ func TestSilences(t *testing.T) {
 			"[[{1 6} {9 10}] [] []]",
 		},
 		{"never over", "fault 1 1 pause 0", "[[{1 20}] [] []]"},
+		{"a worker node, beside a dead voter", "fault 1 1 kill 0\nheal 9 1", "[[{1 9}] [] [] []]"},
+		{"… is no company", "fault 1 1 alone 0>1,1>0,0>2,2>0\nheal 9 1", "[[{1 9}] [] [] []]"},
+		{"… excuses no voter", "fault 1 1 bridge 0>3,3>0\nheal 9 1", "[[] [] [] [{1 9}]]"},
+		{
+			"… makes no quorum", "fault 1 1 kill 0\nfault 3 2 kill 1\nheal 5 1\nheal 9 2",
+			"[[{1 5}] [{3 9}] [{3 5}] [{3 5}]]",
+		},
 	} {
 		var faults []Event
 		if err := readRecord(strings.NewReader(c.record),
@@ -48,7 +55,8 @@ func TestSilences(t *testing.T) {
 		for i := range faults {
 			faults[i].At *= second
 		}
-		got := silences(faults, 3, 20*second)
+		nodes := strings.Count(c.want, "[") - 1
+		got := silences(faults, nodes, nodes-3, 20*second)
 		for _, spans := range got {
 			for i := range spans {
 				spans[i].from /= second

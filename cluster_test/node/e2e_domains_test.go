@@ -7,9 +7,11 @@ import (
 	"flag"
 	"fmt"
 	"net"
+	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -25,7 +27,9 @@ const shopDomain = "shop.test"
 // shop is nodes with [web] domains, and their authority.
 type shop struct {
 	*harness.Cluster
-	ca *pebble
+	ca       *harness.Pebble
+	app      string
+	answered atomic.Int64 // requests for a challenge that all nodes have answered alike
 }
 
 // newShop returns nodes that have yet to start. Their certificates last so many seconds.
@@ -35,17 +39,17 @@ func newShop(t *testing.T, nodes, seconds int) *shop {
 		t.Skip("run make test-https")
 	}
 	lan := harness.NewLAN(t, nodes+1)
-	s := &shop{&harness.Cluster{T: t, LAN: lan}, startPebble(t, lan, seconds)}
-	lan.Must(os.Mkdir(s.ca.file("public"), 0o700))
-	harness.WriteFile(t, s.ca.file("public/index.php"), []byte(`<?php echo $_SERVER['REQUEST_SCHEME'];`))
-	harness.WriteFile(t, s.ca.file("queue-worker.php"), []byte(`<?php while (frankenphp_handle_request(fn () => 0));`))
+	s := &shop{Cluster: &harness.Cluster{T: t, LAN: lan}, app: t.TempDir()}
+	s.ca = harness.StartPebble(t, lan, seconds, s.askAll)
+	lan.Must(os.Mkdir(s.app+"/public", 0o700))
+	harness.WriteFile(t, s.app+"/public/index.php", []byte(harness.SchemePage))
+	harness.WriteFile(t, s.app+"/queue-worker.php", []byte(`<?php while (frankenphp_handle_request(fn () => 0));`))
 	return s
 }
 
 func (s *shop) settings(domains string) string {
-	return fmt.Sprintf("[php]\napp = %q\n[web]\nprocesses = 1\ndomains = [%s]\nacme_directory = 'https://%s/dir'\n"+
-		"acme_root = %q\n[[websocket.app]]\nid = 'shop'\nkey = 'key'\nsecret = 'secret'\n",
-		s.ca.dir, domains, pebbleAddress, s.ca.file("cert"))
+	return fmt.Sprintf("[php]\napp = %q\n[web]\nprocesses = 1\ndomains = [%s]\n%s"+
+		"[[websocket.app]]\nid = 'shop'\nkey = 'key'\nsecret = 'secret'\n", s.app, domains, s.ca.Settings())
 }
 
 func (s *shop) reload(domains string) {
@@ -56,26 +60,22 @@ func (s *shop) reload(domains string) {
 	}
 }
 
-// page asks a node for a page, and returns its certificate.
-func (s *shop) page(node int, domain string) (*x509.Certificate, error) {
-	res, body, err := s.ca.get(s.LAN.Addrs[node]+":443", "https://"+domain, s.ca.browser(domain))
-	if err != nil {
-		return nil, err
+// askAll stands where a load balancer would. A challenge passes only if every node answers it.
+func (s *shop) askAll(w http.ResponseWriter, r *http.Request) {
+	proof := ""
+	for i, node := range s.LAN.Addrs[:len(s.LAN.Addrs)-1] {
+		res, body, err := s.ca.Get(node+":80", "http://"+r.Host+r.URL.Path, nil)
+		for err != nil && harness.Pause(r.Context(), harness.LookPause) { // it is still starting
+			res, body, err = s.ca.Get(node+":80", "http://"+r.Host+r.URL.Path, nil)
+		}
+		if err != nil || res.StatusCode != http.StatusOK || i > 0 && body != proof {
+			fmt.Fprintf(w, "node %d answers %q, %v", i, body, err)
+			return
+		}
+		proof = body
 	}
-	if body != "https" {
-		return nil, fmt.Errorf("%s: %s", res.Status, body)
-	}
-	return res.TLS.PeerCertificates[0], nil
-}
-
-func (s *shop) awaitPage(node int, domain string) (cert *x509.Certificate) {
-	s.T.Helper()
-	var err error
-	harness.Until(s.T, func() bool {
-		cert, err = s.page(node, domain)
-		return err == nil
-	}, func() string { return fmt.Sprintf("node %d does not serve %s: %v", node, domain, err) })
-	return cert
+	s.answered.Add(1)
+	fmt.Fprint(w, proof)
 }
 
 func (s *shop) awaitStatus(node int, text string) {
@@ -100,17 +100,17 @@ func TestDomainsOnThreeNodes(t *testing.T) {
 		n.Start()
 	}
 
-	first := s.awaitPage(0, shopDomain)
-	same := first.Equal(s.awaitPage(1, shopDomain)) && first.Equal(s.awaitPage(2, shopDomain))
-	orders, due := s.ca.orders(), first.NotBefore.Add(first.NotAfter.Sub(first.NotBefore)*2/3)
-	if (orders != 1 || !same) && time.Now().Before(due) || s.ca.answered.Load() == 0 {
-		t.Fatalf("%d orders, %d challenges, the same certificate: %t", orders, s.ca.answered.Load(), same)
+	first := s.ca.AwaitPage(0, shopDomain)
+	same := first.Equal(s.ca.AwaitPage(1, shopDomain)) && first.Equal(s.ca.AwaitPage(2, shopDomain))
+	orders, due := s.ca.Orders(), first.NotBefore.Add(first.NotAfter.Sub(first.NotBefore)*2/3)
+	if (orders != 1 || !same) && time.Now().Before(due) || s.answered.Load() == 0 {
+		t.Fatalf("%d orders, %d challenges, the same certificate: %t", orders, s.answered.Load(), same)
 	}
 
 	s.renewsUnderLoad(first)
 	s.reload("'shop.test', 'Bücher.test'")
 	for i := range s.Nodes {
-		s.awaitPage(i, "xn--bcher-kva.test")
+		s.ca.AwaitPage(i, "xn--bcher-kva.test")
 	}
 	s.servesWithoutAuthority()
 
@@ -119,7 +119,7 @@ func TestDomainsOnThreeNodes(t *testing.T) {
 	}
 	s.Nodes[2].Start()
 	s.awaitStatus(2, `"shop.test"`)
-	s.awaitPage(2, shopDomain)
+	s.ca.AwaitPage(2, shopDomain)
 	if _, err := s.Nodes[2].Get(t.Context(), "/readyz"); err == nil {
 		t.Error("a lone node has a quorum")
 	}
@@ -127,8 +127,8 @@ func TestDomainsOnThreeNodes(t *testing.T) {
 
 func (s *shop) renewsUnderLoad(first *x509.Certificate) {
 	dialer := websocket.Dialer{
-		TLSClientConfig: s.ca.browser(shopDomain),
-		NetDial:         func(string, string) (net.Conn, error) { return s.ca.dial(s.LAN.Addrs[1] + ":443") },
+		TLSClientConfig: s.ca.Browser(shopDomain),
+		NetDial:         func(string, string) (net.Conn, error) { return s.ca.Dial(s.LAN.Addrs[1] + ":443") },
 	}
 	ws, _, err := dialer.Dial("wss://shop.test/app/key?protocol=7", nil)
 	s.LAN.Must(err)
@@ -139,7 +139,7 @@ func (s *shop) renewsUnderLoad(first *x509.Certificate) {
 	harness.Eventually(s.T, "all nodes have a new certificate", func() bool {
 		renewed := true
 		for i := range s.Nodes {
-			cert, err := s.page(i, shopDomain)
+			cert, err := s.ca.Page(i, shopDomain)
 			s.LAN.Must(err)
 			renewed = renewed && cert.NotAfter.After(first.NotAfter)
 			requests++
@@ -147,12 +147,12 @@ func (s *shop) renewsUnderLoad(first *x509.Certificate) {
 		return renewed
 	})
 	subscribeHub(s.T, ws, "a")
-	s.T.Logf("%d requests until the renewal; %d orders so far", requests, s.ca.orders())
+	s.T.Logf("%d requests until the renewal; %d orders so far", requests, s.ca.Orders())
 }
 
 func (s *shop) servesWithoutAuthority() {
 	const failed = "late.test has no certificate yet, and the last order has failed"
-	s.ca.stop()
+	s.ca.Stop()
 	s.reload("'shop.test', 'late.test'")
 	s.awaitStatus(0, failed)
 
@@ -161,7 +161,7 @@ func (s *shop) servesWithoutAuthority() {
 	n.Stop()
 	s.LAN.Must(os.RemoveAll(filepath.Join(n.Dir, "https")))
 	n.Up()
-	s.awaitPage(0, shopDomain)
+	s.ca.AwaitPage(0, shopDomain)
 	s.awaitStatus(0, failed)
 	n.Logged(s.T, "WARN", failed)
 	if said, _ := n.Try("doctor"); !strings.Contains(said, failed) ||
@@ -179,23 +179,23 @@ func TestDomainsOnOneNode(t *testing.T) {
 	s.Nodes, n.PHP, n.Settings = append(s.Nodes, n), s.settings("'shop.test'"), "feature_level = 1\n"
 	n.Up()
 	s.awaitStatus(0, "the cluster is below feature level 2")
-	if n.Stop(); s.ca.orders() != 0 {
+	if n.Stop(); s.ca.Orders() != 0 {
 		t.Error("it has ordered what it cannot store")
 	}
 
 	n.Settings = ""
 	n.Up()
-	first := s.awaitPage(0, shopDomain)
-	if _, _, err := s.ca.get(s.LAN.Addrs[0]+":443", "https://"+s.LAN.Addrs[0], s.ca.browser(shopDomain)); err != nil {
+	first := s.ca.AwaitPage(0, shopDomain)
+	if _, _, err := s.ca.Get(s.LAN.Addrs[0]+":443", "https://"+s.LAN.Addrs[0], s.ca.Browser(shopDomain)); err != nil {
 		t.Errorf("a health check by address: %v", err)
 	}
 
-	n.Run("backup", s.ca.file("backup"))
+	n.Run("backup", s.app+"/backup")
 	n.Stop()
 	s.LAN.Must(os.RemoveAll(n.Dir))
-	n.Run("restore", s.ca.file("backup"))
+	n.Run("restore", s.app+"/backup")
 	n.Up()
-	if !first.Equal(s.awaitPage(0, shopDomain)) || s.ca.orders() != 1 {
-		t.Errorf("the backup lacks the certificate: %d orders", s.ca.orders())
+	if !first.Equal(s.ca.AwaitPage(0, shopDomain)) || s.ca.Orders() != 1 {
+		t.Errorf("the backup lacks the certificate: %d orders", s.ca.Orders())
 	}
 }

@@ -1,0 +1,13 @@
+package https
+
+import (
+	"os"
+	"time"
+)
+
+func init() {
+	if os.Getenv("POGOD_SEEDED_QUICK_ORDERS") != "" {
+		turnFor, orderWithin = 14*time.Second, 10*time.Second
+		firstPause, longestPause = 2*time.Second, 8*time.Second
+	}
+}
