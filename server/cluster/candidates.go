@@ -36,7 +36,7 @@ func (c *Cluster) answerCandidate(q forming.Question) forming.Answer {
 		c.noteWiped(q, members)
 	}
 
-	if err := c.obstacle(q); err != nil {
+	if err := c.obstacle(q, members); err != nil {
 		a.Obstacle = err.Error()
 	} else if q.Join {
 		a.Token = c.cfg.Tokens.IssueFor(q.Name, q.Credential)
@@ -45,7 +45,7 @@ func (c *Cluster) answerCandidate(q forming.Question) forming.Answer {
 }
 
 // obstacle returns why a node cannot be admitted now, or nil.
-func (c *Cluster) obstacle(q forming.Question) error {
+func (c *Cluster) obstacle(q forming.Question, members []Member) error {
 	if err := checkPeer(identity.Peer{ID: q.Node, Name: q.Name, Address: c.cfg.Advertise}); err != nil {
 		return err
 	}
@@ -56,7 +56,7 @@ func (c *Cluster) obstacle(q forming.Question) error {
 		return c.leaderless()
 	}
 	if q.Credential == "" {
-		return placeFor(q, c.Members())
+		return placeFor(q, members)
 	}
 	return c.checkCredential(q.Credential)
 }

@@ -83,7 +83,8 @@ type disposal struct {
 }
 
 // dispose removes the disposable nodes that are dead or revoked.
-func (c *Cluster) dispose(d *disposal, servers []raft.Server) {
+func (c *Cluster) dispose(servers []raft.Server) {
+	d := &c.disposal
 	before, now := d.downSince, c.cfg.Clock.Mono()
 	d.downSince = map[string]time.Duration{}
 
@@ -120,7 +121,8 @@ func (c *Cluster) startGrace(node string) time.Duration {
 
 // dropStrays takes nodes out of the peer table that are no members. A node that was down for long brings back those
 // whose removal the others have forgotten.
-func (c *Cluster) dropStrays(d *disposal, servers []raft.Server) {
+func (c *Cluster) dropStrays(servers []raft.Server) {
+	d := &c.disposal
 	before := d.strays
 	d.strays = map[string]int{}
 	for _, p := range c.table.present() {

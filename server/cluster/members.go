@@ -282,8 +282,8 @@ func (c *Cluster) checkMembers() {
 		c.yield(f.Configuration().Servers)
 	}
 	if leads && c.features().PeerFrames.Has(uint64(opAdmitDisposable)) {
-		c.dispose(&c.disposal, f.Configuration().Servers)
-		c.dropStrays(&c.disposal, f.Configuration().Servers)
+		c.dispose(f.Configuration().Servers)
+		c.dropStrays(f.Configuration().Servers)
 	} else {
 		c.disposal = disposal{}
 	}

@@ -84,7 +84,7 @@ func (n *node) clusterView() admin.Cluster {
 
 // NewToken implements admin.Cluster.
 func (n *node) NewToken(worker bool) (token string, expires time.Time, err error) {
-	if identity.IsDisposable(n.dir) {
+	if n.cluster.Disposable() {
 		return "", expires, fmt.Errorf("%w: %w: ask a voter", admin.ErrDeclined, identity.ErrKeyless)
 	}
 	issue := n.tokens.Issue

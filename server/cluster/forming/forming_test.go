@@ -135,3 +135,12 @@ func TestWrongSecretOrCredentialGetsNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestRemovedCandidateTakesANewID(t *testing.T) {
+	t.Parallel()
+	c := candidates(t, "a")[0]
+	before := c.Dir.NodeID()
+	if _, err := c.join(t.Context(), []Answer{{Cluster: "c", Removed: true}}); err == nil || c.Dir.NodeID() == before {
+		t.Errorf("it is still %s: %v", before, err)
+	}
+}
