@@ -65,6 +65,19 @@ func checkCredential(s string) error {
 
 func checkRevoked(names []string) error { return eachOnce("credential", names, forming.CheckName) }
 
+// checkEmptySecrets refuses a variable that was meant to let the node join. It would start alone, and take jobs.
+func (d *decoder) checkEmptySecrets() error {
+	if c := &d.cfg.Cluster; c.FormsItself() || len(c.Join) == 0 || d.options.Unset {
+		return nil
+	}
+	for _, name := range []string{"POGOD_CLUSTER_SECRET", "POGOD_CLUSTER_CREDENTIAL"} {
+		if _, set := d.options.Env(name); set {
+			return invalid("the environment's %s is empty, so the node cannot join: give it a value, or unset it", name)
+		}
+	}
+	return nil
+}
+
 // completeCluster checks what depends on several keys.
 func (d *decoder) completeCluster() error {
 	c := &d.cfg.Cluster

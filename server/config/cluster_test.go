@@ -34,3 +34,16 @@ func TestWrongSecretsAreNotRepeated(t *testing.T) {
 		}
 	}
 }
+
+func TestEmptySecretStartsNoSingleNode(t *testing.T) {
+	t.Parallel()
+	const file = "[cluster]\njoin = ['node1:8083']\n"
+	for _, name := range []string{"POGOD_CLUSTER_SECRET", "POGOD_CLUSTER_CREDENTIAL"} {
+		_, err := build(Options{Dir: "/srv/app", Env: vars{name: ""}.lookup}, &document{data: []byte(file)})
+		if err == nil || !strings.Contains(err.Error(), name+" is empty") {
+			t.Errorf("%s: %v", name, err)
+		}
+		parsed(t, "", vars{name: ""})
+	}
+	parsed(t, file, vars{"POGOD_CLUSTER_SECRET": someSecret, "POGOD_CLUSTER_CREDENTIAL": ""})
+}

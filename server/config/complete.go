@@ -51,7 +51,8 @@ func (d *decoder) completeWeb() error {
 }
 
 func (d *decoder) completeAddresses() error {
-	return cmp.Or(d.blame(checkExposed(&d.cfg.Admin), "[admin] listen"), d.checkApart(), d.completeCluster())
+	return cmp.Or(d.blame(checkExposed(&d.cfg.Admin), "[admin] listen"), d.checkApart(), d.checkEmptySecrets(),
+		d.completeCluster())
 }
 
 // checkApart refuses a listener that has the address of an earlier one.

@@ -120,9 +120,16 @@ func checkAuthority(text string) error {
 }
 
 func (d *decoder) checkDomains() error {
-	if w := &d.cfg.Web; w.HTTPS.On() && w.TLS != (TLS{}) {
+	w := &d.cfg.Web
+	if w.HTTPS.On() && w.TLS != (TLS{}) {
 		return d.blame(errors.New("must not be set beside [web] tls: remove tls for automatic certificates, "+
 			"or domains for your own"), "[web] domains")
+	}
+
+	// Not for the variable, which the container image always sets.
+	if from := d.sources[place{"[web]", 0, "listen"}]; w.HTTPS.On() && from.val != nil {
+		d.cfg.Inert = append(d.cfg.Inert, printable(fmt.Sprintf(
+			"%s: [web] listen has no effect beside domains: pages are served at https_listen, %q", from.where, w.HTTPS.Listen)))
 	}
 	return nil
 }

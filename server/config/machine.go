@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 
 	"golang.org/x/sys/unix"
+
+	certs "pogod/internal/certificate"
 )
 
 // Check is like Load, but also checks this machine: the application, the document root and the
@@ -47,6 +49,9 @@ func (d *decoder) machine() error {
 	}
 	if c.PHP.ExtensionDir != "" {
 		look(place{"[php]", 0, "extension_dir"}, isDirectory(c.PHP.ExtensionDir))
+	}
+	if h := &c.Web.HTTPS; h.On() && h.Roots != "" {
+		look(place{"[web]", 0, "acme_root"}, hasRoots(h.Roots))
 	}
 	if to := c.Web.AccessLog; to != AccessOff && to != AccessLog {
 		look(place{"[web]", 0, "access_log"}, takesFiles(filepath.Dir(to)))
@@ -187,6 +192,13 @@ func canWrite(path string) error {
 		}
 		return fmt.Errorf("must be a directory that can be written to, but this user cannot %s (%w): "+
 			"change its permissions, or name another", what, err)
+	}
+	return nil
+}
+
+func hasRoots(path string) error {
+	if _, err := certs.Authorities(path); err != nil {
+		return fmt.Errorf("must be a PEM file with certificates: %w", err)
 	}
 	return nil
 }

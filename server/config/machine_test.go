@@ -92,3 +92,20 @@ func TestScriptsWithoutATable(t *testing.T) {
 		}
 	}
 }
+
+func TestCheckOfDomains(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	file := "[web]\ndomains = ['shop.test']\nlisten = ':8080'\nacme_root = 'missing.pem'\n"
+	if err := os.WriteFile(dir+"/pogod.toml", []byte(file), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	c, err := Check(Options{File: dir + "/pogod.toml", Dir: dir, Env: vars{}.lookup})
+	if err == nil || !strings.Contains(err.Error(), "acme_root must be a PEM file") {
+		t.Fatal(err)
+	}
+	if len(c.Inert) != 1 || !strings.Contains(c.Inert[0], "pogod.toml:3: [web] listen has no effect") {
+		t.Error(c.Inert)
+	}
+}
