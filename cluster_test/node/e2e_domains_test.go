@@ -164,6 +164,9 @@ func (s *shop) servesWithoutAuthority() {
 	s.ca.AwaitPage(0, shopDomain)
 	s.awaitStatus(0, failed)
 	n.Logged(s.T, "WARN", failed)
+	if metrics, _ := n.Get(s.T.Context(), "/metrics"); !strings.Contains(string(metrics), "without_certificate 1\n") {
+		s.T.Error("no metric tells of it")
+	}
 	if said, _ := n.Try("doctor"); !strings.Contains(said, failed) ||
 		!strings.Contains(said, ":443 is in use, by the running node") {
 		s.T.Errorf("the doctor says:\n%s", said)
@@ -186,8 +189,14 @@ func TestDomainsOnOneNode(t *testing.T) {
 	n.Settings = ""
 	n.Up()
 	first := s.ca.AwaitPage(0, shopDomain)
-	if _, _, err := s.ca.Get(s.LAN.Addrs[0]+":443", "https://"+s.LAN.Addrs[0], s.ca.Browser(shopDomain)); err != nil {
-		t.Errorf("a health check by address: %v", err)
+	_, page, err := s.ca.Get(s.LAN.Addrs[0]+":443", "https://"+s.LAN.Addrs[0], s.ca.Browser(shopDomain))
+	if page != "https" {
+		t.Errorf("a health check by address: %q, %v", page, err)
+	}
+
+	res, _, err := s.ca.Get(s.LAN.Addrs[0]+":443", "https://other.test", s.ca.Browser(shopDomain))
+	if err != nil || res.StatusCode != http.StatusMisdirectedRequest {
+		t.Errorf("another host: %v, %v", res, err)
 	}
 
 	n.Run("backup", s.app+"/backup")

@@ -2631,7 +2631,11 @@ components:
         certificates:
           type: array
           items: {$ref: '#/components/schemas/Certificate'}
-          description: those that an operator renews.
+          description: 'those that an operator renews, and those of [web] domains.'
+        domains_without_certificate:
+          type: array
+          items: {type: string}
+          description: absent if there are none.
     NodeClock:
       type: object
       required: [node, self, voter, offset_ms, error_ms, age_ms]

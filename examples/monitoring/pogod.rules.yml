@@ -96,7 +96,14 @@ groups:
         annotations:
           summary:
             "The certificate of {{ $labels.of }} at {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
-          next: "put a new one into its files"
+          next: "put a new one into its files; for a domain, pogod status says why it was not renewed"
+      - alert: PogodDomainWithoutCertificate
+        expr: pogod_domains_without_certificate > 0
+        for: 15m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $value }} domains have no certificate at {{ $labels.instance }}"
+          next: "pogod status"
       - alert: PogodClockOff
         expr: max by (member) (abs(pogod_clock_offset_seconds)) > 1
         for: 5m

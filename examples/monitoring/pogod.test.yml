@@ -30,6 +30,7 @@ tests:
         values: '1000000x2000'
       - series: 'pogod_tls_certificate_expiry_timestamp_seconds{job="pogod", instance="node1:8082", of="[admin] tls"}'
         values: '100000000x2000'
+      - { series: 'pogod_domains_without_certificate{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_clock_offset_seconds{job="pogod", instance="node1:8082", member="b"}', values: '-3x2000' }
       - { series: 'pogod_definitions_differ{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_schedules_uncomputable{job="pogod", instance="node1:8082"}', values: '1x2000' }
@@ -106,6 +107,12 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="PogodCertificateEnds", alertstate="firing", severity="warning",
               of="[web] tls", instance="node1:8082"}'
+            value: 1
+      - expr: ALERTS{alertname="PogodDomainWithoutCertificate", alertstate="firing"}
+        eval_time: 3h
+        exp_samples:
+          - labels: 'ALERTS{alertname="PogodDomainWithoutCertificate", alertstate="firing", severity="critical",
+              job="pogod", instance="node1:8082"}'
             value: 1
       - expr: ALERTS{alertname="PogodClockOff", alertstate="firing"}
         eval_time: 3h

@@ -38,7 +38,7 @@ func Load(what, cert, key string, log *slog.Logger) (*Certificate, error) {
 func (c *Certificate) Get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if time.Since(c.looked) >= c.every {
+	if c.loaded == nil || time.Since(c.looked) >= c.every {
 		switch changed, err := c.loadLocked(); {
 		case err != nil && changed:
 			c.log.Error("the certificate of "+c.what+" has changed and cannot be used: the previous one stays in use",

@@ -115,8 +115,9 @@ var (
 	certificateExpires = gauge("certificate_expiry_timestamp_seconds", "When this node's cluster certificate "+
 		"expires. It is renewed a year before. Absent on a single node.")
 	tlsExpires = gauge("tls_certificate_expiry_timestamp_seconds",
-		"When a certificate from the configuration expires. An operator must renew it.", "of")
-	clockAhead = gauge("cluster_time_ahead_seconds",
+		"When a certificate from the configuration expires, or that of a domain. pogod renews only the latter.", "of")
+	uncertified = gauge("domains_without_certificate", "How many of [web] domains this node cannot serve yet.")
+	clockAhead  = gauge("cluster_time_ahead_seconds",
 		"How far cluster time is ahead of the median of the voters' clocks. While ahead, it runs at half speed.")
 
 	definitionsDiffer = gauge("definitions_differ",
@@ -287,6 +288,7 @@ func (s sink) node(st *Status) {
 	s.put(definitionsDiffer, flag(st.Defined.Differ))
 
 	s.moment(certificateExpires, st.Node.CertificateExpiresAt, time.Second)
+	s.put(uncertified, float64(len(st.Node.Uncertified)))
 	for _, c := range st.Node.Certificates {
 		s.put(tlsExpires, float64(c.ExpiresAt.Unix()), c.Of)
 	}

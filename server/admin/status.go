@@ -62,6 +62,8 @@ type Node struct {
 	CertificateExpiresAt *time.Time `json:"certificate_expires_at"`
 	// Certificates are those that an operator renews, and those of [web] domains.
 	Certificates []Certificate `json:"certificates"`
+	// Uncertified are those of [web] domains that the node cannot serve yet.
+	Uncertified []string `json:"domains_without_certificate,omitempty"`
 }
 
 // Certificate is a TLS certificate that the configuration names.

@@ -36,9 +36,12 @@ var details = map[string]string{
 		" Case and a trailing dot do not matter, and international names may be written as they are. A reload " +
 		"adds and removes names, but adding the first or removing the last needs a restart. Each name has its own" +
 		" certificate, which is renewed after two thirds of its life. Revocation is not noticed. A client that " +
-		"asks for another name, or none, gets the certificate of the first. After a failed or interrupted order " +
+		"asks for another name, or none, gets the certificate of the first. A request for another host gets 421, " +
+		"and is not in the access log. For health checks, these hosts pass: localhost, private addresses, and the " +
+		"address that the request came to. After a failed or interrupted order " +
 		"the cluster waits 2 minutes, then twice as long each time, up to 2 hours. A restart does not shorten " +
-		"that. Readiness does not wait for a certificate. At feature level 1 nothing is ordered, so handshakes " +
+		"that. After pogod config reload, the next order waits only until the last is a minute old. " +
+		"Readiness does not wait for a certificate. At feature level 1 nothing is ordered, so handshakes " +
 		"fail, and a note says why. Certificates and accounts have room for 1,000 entries of 32 KiB, apart from " +
 		"locks and values. The next order deletes a certificate that expired over 30 days ago. The keys are not " +
 		"encrypted in the data directory, so PHP that runs as the node's user can read those files.",

@@ -123,6 +123,9 @@ func (c *control) serve(life context.Context, ln net.Listener, cert certificate.
 	if trusted := c.site.spec.TrustedProxies; len(trusted) > 0 {
 		handler = web.NewProxies(handler, trusted)
 	}
+	if domains := c.site.spec.Domains; len(domains) > 0 {
+		handler = web.OnlyFor(domains, handler)
+	}
 	srv := web.NewServer(handler, c.log)
 	stopCutting := context.AfterFunc(life, srv.Close)
 	defer stopCutting()

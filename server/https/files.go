@@ -3,6 +3,7 @@ package https
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/datadir"
+	"pogod/vault"
 )
 
 // Status is how a domain is served by this node.
@@ -31,10 +33,11 @@ type copied struct {
 
 // copyAll brings the files and the statuses up to date.
 func (k *Keeper) copyAll() {
-	k.copying.Lock()
-	defer k.copying.Unlock()
 	settings, fresh := k.cfg.Settings(), k.cfg.Fresh()
 	secrets, unread := k.cfg.Vault.Read()
+	if !fresh && errors.Is(unread, vault.ErrLevel) {
+		unread = nil // an empty state has the first level, whatever the cluster has
+	}
 
 	var statuses []Status
 	files := map[string]copied{}
@@ -47,7 +50,7 @@ func (k *Keeper) copyAll() {
 		}
 
 		trouble := cmp.Or(unread, unwritten)
-		if r.due(k.cfg.Now()) {
+		if r.hurry(k.reloaded.Load()); r.due(k.cfg.Now()) {
 			trouble = cmp.Or(trouble, *k.unstored.Load())
 		}
 		files[domain] = file
@@ -56,6 +59,7 @@ func (k *Keeper) copyAll() {
 
 	k.copied = files
 	k.statuses.Store(&statuses)
+	k.current.CompareAndSwap(false, fresh)
 	k.removeOthers(settings.Domains)
 }
 
@@ -115,7 +119,7 @@ func note(domain string, file copied, r *record, trouble error, now time.Time) s
 		return fmt.Sprintf("%s, and a new one cannot be stored: %v", state, trouble)
 	case r.failure != "":
 		return fmt.Sprintf("%s, and the last order has failed: %s. Check that the nodes reach the authority, and that "+
-			"port 80 of the domain leads to them. The next order is at %s",
+			`port 80 of the domain leads to them. The next order is at %s, or within a minute of "pogod config reload"`,
 			state, r.failure, stamp(time.UnixMilli(r.next)))
 	case file.until.Sub(now) < file.until.Sub(file.from)/6:
 		return state + ": a node orders one while the cluster has a leader"

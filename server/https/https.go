@@ -46,8 +46,8 @@ type Config struct {
 // Keeper keeps a node's domains supplied with certificates.
 type Keeper struct {
 	cfg      Config
-	caughtUp sync.Once
-	copying  sync.Mutex        // held by copyAll
+	current  atomic.Bool
+	reloaded atomic.Int64      // the cluster time of the last reload
 	copied   map[string]copied // by domain; only copyAll uses it
 	statuses atomic.Pointer[[]Status]
 	unstored atomic.Pointer[error] // why the last order could not begin
@@ -62,8 +62,11 @@ func New(cfg Config) *Keeper {
 	return k
 }
 
-// CaughtUp writes the files at once when a new node has got the cluster's state. Only the first call does so.
-func (k *Keeper) CaughtUp() { k.caughtUp.Do(k.copyAll) }
+// CaughtUp reports whether the files have been brought up to the cluster's state since the start.
+func (k *Keeper) CaughtUp() bool { return k.current.Load() }
+
+// Reloaded has failed orders repeated once, without their long pause.
+func (k *Keeper) Reloaded() { k.reloaded.Store(k.cfg.Now()) }
 
 // Run works until life ends, and then closes the plain port.
 func (k *Keeper) Run(life context.Context) {

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -60,6 +61,44 @@ func TestPausesOutliveRestarts(t *testing.T) {
 	expect(t, restarted(cfg, "other.test").run(t.Context()), nil)
 	if s, _ := cfg.Vault.Read(); len(s) != 1 {
 		t.Errorf("the former domain is not forgotten: %q", s)
+	}
+}
+
+func TestReloadRepeatsAnOrderOnce(t *testing.T) {
+	t.Parallel()
+	cfg, pass := testConfig(t)
+	nodes := []*Keeper{New(cfg), New(cfg)}
+	var minutes []int
+	for half := range 120 {
+		if half == 40 || half == 41 { // the second comes while the order of the first is new
+			nodes[half-40].Reloaded()
+		}
+		for _, k := range nodes {
+			if k.newOrder(cfg.Settings(), "shop.test").run(t.Context()) == nil {
+				minutes = append(minutes, half/2)
+			}
+		}
+		pass(time.Minute / 2)
+	}
+	if !slices.Equal(minutes, []int{0, 2, 6, 14, 20, 21}) {
+		t.Errorf("orders in the minutes %v", minutes)
+	}
+}
+
+func TestCaughtUpOnlyWithTheFiles(t *testing.T) {
+	t.Parallel()
+	cfg, _ := testConfig(t)
+	fresh := false
+	cfg.Fresh = func() bool { return fresh }
+	k := New(cfg)
+
+	expect(t, k.newOrder(cfg.Settings(), "shop.test").keep(t.Context(), record{pem: []byte("pair")}), nil)
+	if fresh = true; k.CaughtUp() {
+		t.Error("it has caught up without its files")
+	}
+	k.copyAll()
+	if pem, err := os.ReadFile(cfg.Dir + "/shop.test"); !k.CaughtUp() || string(pem) != "pair" {
+		t.Error(k.CaughtUp(), string(pem), err)
 	}
 }
 

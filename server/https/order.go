@@ -31,10 +31,11 @@ type order struct {
 	*Config
 	settings        *config.HTTPS
 	id, domain, key string
+	reloaded        int64 // as in Keeper
 }
 
 func (k *Keeper) newOrder(settings *config.HTTPS, domain string) *order {
-	return &order{&k.cfg, settings, rand.Text(), domain, domainKey(domain, settings.Directory)}
+	return &order{&k.cfg, settings, rand.Text(), domain, domainKey(domain, settings.Directory), k.reloaded.Load()}
 }
 
 // orderDue orders the certificates that are due. It returns why an order could not begin.
@@ -87,7 +88,7 @@ func (o *order) run(life context.Context) error {
 func (o *order) takeTurn(ctx context.Context) error {
 	return o.Vault.Change(ctx, turnKey, func(s vault.Secrets) ([]byte, error) {
 		r, now := recordOf(s, o.key), o.Now()
-		if !r.due(now) || pending(turnOf(s).until, now, turnFor) {
+		if r.hurry(o.reloaded); !r.due(now) || pending(turnOf(s).until, now, turnFor) {
 			return nil, errNotDue
 		}
 		mine := turn{order: o.id, until: now + turnFor.Milliseconds()}

@@ -14,6 +14,8 @@ import (
 
 	"github.com/mholt/acmez/v3/acme"
 	"golang.org/x/net/netutil"
+
+	"pogod/server/web"
 )
 
 // The plain port is public, and shares the node's descriptors and memory. So it has narrow limits.
@@ -43,7 +45,7 @@ func (k *Keeper) servePlain(life context.Context) {
 
 // answer answers a challenge, also for a domain that only other nodes have yet. It redirects all else.
 func (k *Keeper) answer(w http.ResponseWriter, r *http.Request) {
-	domain := strings.TrimSuffix(strings.ToLower((&url.URL{Host: r.Host}).Hostname()), ".")
+	domain := web.HostName(r)
 	token, challenged := strings.CutPrefix(r.URL.Path, challengePath)
 
 	switch {

@@ -18,6 +18,7 @@ const (
 const (
 	firstPause   = 2 * time.Minute
 	longestPause = 2 * time.Hour
+	leastPause   = time.Minute // after a reload, which may come on many nodes in turn
 )
 
 // domainKey names the authority too. Otherwise nodes that differ in it would replace each other's certificates.
@@ -50,8 +51,20 @@ func (r *record) due(now int64) bool {
 
 // begin counts an order as failed, until it is known to have worked.
 func (r *record) begin(now int64) {
-	r.next = now + min(firstPause<<min(r.orders, 16), longestPause).Milliseconds()
 	r.orders++
+	r.next = now + r.pause()
+}
+
+// pause is that from the beginning of the last order, which has failed.
+func (r *record) pause() int64 {
+	return min(firstPause<<min(r.orders-1, 16), longestPause).Milliseconds()
+}
+
+// hurry shortens the pause of an order that began before a reload: its cause may be mended.
+func (r *record) hurry(reloaded int64) {
+	if began := r.next - r.pause(); r.orders > 0 && began < reloaded {
+		r.next = min(r.next, began+leastPause.Milliseconds())
+	}
 }
 
 // pending reports whether a wait has yet to end. One that ends much later than any can was set by a wrong clock.

@@ -86,17 +86,19 @@ func (n *node) settledIn() error {
 	if !n.cfg.Cluster.FormsItself() {
 		return nil
 	}
-	// A new session is fresh even with an empty state, which has no queues and no locks yet.
-	if _, caughtUp := n.proposer.Age(n.group.FSM.Applied()); !caughtUp {
+	if !n.hasCaughtUp() {
 		return errors.New("the node has not caught up with its cluster yet")
 	}
 	if !slices.ContainsFunc(n.cluster.Members(), func(m cluster.Member) bool { return m.Self && (m.Voter || m.Worker) }) {
 		return errors.New("the node has no vote yet")
 	}
-	if n.web.keeper != nil {
-		n.web.keeper.CaughtUp()
-	}
 	return nil
+}
+
+// hasCaughtUp reports whether the node's state is recent. A new session is fresh even with an old or empty one.
+func (n *node) hasCaughtUp() bool {
+	_, known := n.proposer.Age(n.group.FSM.Applied())
+	return known || n.cluster == nil
 }
 
 // isDisposable reports whether this node has joined with a credential, and has one to join again.

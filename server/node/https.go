@@ -2,8 +2,6 @@ package node
 
 import (
 	"path/filepath"
-	"slices"
-	"strings"
 
 	"pogod/raftfsm/proposer"
 	"pogod/server/admin"
@@ -32,7 +30,7 @@ func (n *node) startHTTPS() error {
 		Vault:    vault.NewClient(n.proposer, n.group.FSM), Dir: domainsDir(n.cfg), Plain: plain,
 		Now: n.group.FSM.Now, Log: n.log,
 		Fresh: func() bool {
-			return !n.leaving.Load() && n.proposer.Standing(n.group.FSM.Applied()) == proposer.Fresh
+			return !n.leaving.Load() && n.hasCaughtUp() && n.proposer.Standing(n.group.FSM.Applied()) == proposer.Fresh
 		},
 		CatchUp: n.catchUpWithLeader,
 	})
@@ -62,13 +60,26 @@ func (n *node) allCertificates() []admin.Certificate {
 	return all
 }
 
-// logDomains logs each new note on a domain. The keeper logs the certificate that ends it.
+func (n *node) domainsWithoutCertificate() (names []string) {
+	for _, d := range n.domains() {
+		if d.Expires.IsZero() {
+			names = append(names, d.Domain)
+		}
+	}
+	return names
+}
+
+// domainChecks is at how many checks in a row a note on a domain must stand to be logged. A new cluster needs a moment
+// for its feature level and its first order.
+const domainChecks = 8
+
+// logDomains logs each lasting note on a domain. The keeper logs the certificate that ends it.
 func (n *node) logDomains(w *watch) {
-	notes, before := n.domainNotes(), strings.Split(w.logged["domains"], "\n")
-	for _, note := range notes {
-		if note != "" && !slices.Contains(before, note) {
+	before := w.domains
+	w.domains = map[string]int{}
+	for _, note := range n.domainNotes() {
+		if w.domains[note] = before[note] + 1; note != "" && w.domains[note] == domainChecks {
 			n.log.Warn(note)
 		}
 	}
-	w.logged["domains"] = strings.Join(notes, "\n")
 }

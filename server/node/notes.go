@@ -78,6 +78,7 @@ type watch struct {
 	leaderless time.Time            // since when no leader is known; zero: one is
 	stalled    map[string]time.Time // since when a worker has no process that works or waits
 	logged     map[string]string    // the notes that were logged, by subject
+	domains    map[string]int       // at how many checks in a row each note on a domain has stood
 	certified  time.Time            // when certificates were last checked
 	expired    map[string]uint64    // how many jobs had expired, by queue; nil before the first check
 	counted    time.Time            // when expired jobs were last counted

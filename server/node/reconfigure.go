@@ -76,6 +76,9 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 	n.current.Store(next)
 	n.needRestart.Store(&restart)
 	wake.Signal(n.rewatch)
+	if n.web.keeper != nil {
+		n.web.keeper.Reloaded()
+	}
 
 	done.Restart, done.Notes = restart, slices.Clone(read.Inert)
 	if n.proposals.unsure != nil {

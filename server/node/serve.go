@@ -462,6 +462,9 @@ func (n *node) Ready() error {
 	if err := n.settledIn(); err != nil {
 		return err
 	}
+	if n.cluster != nil && n.web.keeper != nil && !n.web.keeper.CaughtUp() {
+		return errors.New("the node has not copied the certificates of its cluster yet")
+	}
 	if missing := n.hosts.NotReady(); missing != "" {
 		return errors.New(missing)
 	}

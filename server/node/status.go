@@ -94,6 +94,7 @@ func (n *node) statusNode() admin.Node {
 	doc := admin.Node{
 		ID: n.dir.NodeID(), Name: n.name(), Role: role, Mode: n.current.Load().Node.Mode, Version: n.build.Version,
 		StartedAt: n.started, PID: os.Getpid(), DataDir: n.dir.Path, Certificates: n.allCertificates(),
+		Uncertified: n.domainsWithoutCertificate(),
 	}
 	if keys := n.needRestart.Load(); keys != nil {
 		doc.RestartFor = *keys
