@@ -52,7 +52,7 @@ func (n *node) raiseAlone(ctx context.Context) error {
 func (n *node) noteLevel() string {
 	level, until := n.group.FSM.Level(), "all members are up, know it, and have no lower [node] feature_level"
 	switch {
-	case level == command.MaxLevel(), !n.hasCaughtUp():
+	case level == command.MaxLevel(), n.settledIn() != nil: // a ready node always says it
 		return ""
 	case level >= n.agreedLevel():
 		until = "this node is restarted without [node] feature_level"
