@@ -10,7 +10,7 @@ import (
 func (p *Pages) forScript(r *http.Request) *http.Request {
 	same := p.accel == nil
 	for name := range r.Header {
-		same = same && isPlain(name)
+		same = same && isPassed(name)
 	}
 	if same {
 		return r
@@ -18,12 +18,15 @@ func (p *Pages) forScript(r *http.Request) *http.Request {
 
 	r = r.WithContext(r.Context()) // a copy
 	r.Header = maps.Clone(r.Header)
-	maps.DeleteFunc(r.Header, func(name string, _ []string) bool { return !isPlain(name) })
+	maps.DeleteFunc(r.Header, func(name string, _ []string) bool { return !isPassed(name) })
 	if p.accel != nil {
 		p.accel.Offer(r.Header)
 	}
 	return r
 }
+
+// isPassed reports whether a script gets a header. HTTP/2 can have a Host beside the host that was checked.
+func isPassed(name string) bool { return name != "Host" && isPlain(name) }
 
 // isPlain reports whether the name of a header has only letters, digits and "-". In $_SERVER other characters
 // become "_", so X.Remote.User would replace the X-Remote-User of a proxy.
