@@ -3,11 +3,13 @@ package https
 import (
 	"bytes"
 	"cmp"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"pogod/internal/certificate"
@@ -50,7 +52,7 @@ func (k *Keeper) copyAll() {
 		}
 
 		trouble := cmp.Or(unread, unwritten)
-		if r.hurry(k.reloaded.Load()); r.due(k.cfg.Now()) {
+		if r.hurry(k.reloaded.Load(), k.cfg.Now()); r.due(k.cfg.Now()) {
 			trouble = cmp.Or(trouble, *k.unstored.Load())
 		}
 		files[domain] = file
@@ -117,6 +119,9 @@ func note(domain string, file copied, r *record, trouble error, now time.Time) s
 	switch {
 	case trouble != nil:
 		return fmt.Sprintf("%s, and a new one cannot be stored: %v", state, trouble)
+	case strings.Contains(r.failure, x509.UnknownAuthorityError{}.Error()):
+		return fmt.Sprintf("%s, and the last order has failed: %s. For an authority of your own, set [web] acme_root",
+			state, r.failure)
 	case r.failure != "":
 		return fmt.Sprintf("%s, and the last order has failed: %s. Check that the nodes reach the authority, and that "+
 			`port 80 of the domain leads to them. The next order is at %s, or within a minute of "pogod config reload"`,

@@ -88,7 +88,7 @@ func (o *order) run(life context.Context) error {
 func (o *order) takeTurn(ctx context.Context) error {
 	return o.Vault.Change(ctx, turnKey, func(s vault.Secrets) ([]byte, error) {
 		r, now := recordOf(s, o.key), o.Now()
-		if r.hurry(o.reloaded); !r.due(now) || pending(turnOf(s).until, now, turnFor) {
+		if r.hurry(o.reloaded, now); !r.due(now) || pending(turnOf(s).until, now, turnFor) {
 			return nil, errNotDue
 		}
 		mine := turn{order: o.id, until: now + turnFor.Milliseconds()}

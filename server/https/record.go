@@ -60,9 +60,10 @@ func (r *record) pause() int64 {
 	return min(firstPause<<min(r.orders-1, 16), longestPause).Milliseconds()
 }
 
-// hurry shortens the pause of an order that began before a reload: its cause may be mended.
-func (r *record) hurry(reloaded int64) {
-	if began := r.next - r.pause(); r.orders > 0 && began < reloaded {
+// hurry shortens the pause of an order that began before a reload: its cause may be mended. A reload in the
+// future was timed by a wrong clock.
+func (r *record) hurry(reloaded, now int64) {
+	if began := r.next - r.pause(); r.orders > 0 && began < reloaded && reloaded <= now {
 		r.next = min(r.next, began+leastPause.Milliseconds())
 	}
 }
