@@ -43,6 +43,8 @@ type pageLoad struct {
 
 	mu             sync.Mutex     // guards the rest
 	down           map[int]string // the node that a fault stops, by the fault's number
+	faults         int            // how many last
+	calmSince      time.Time
 	upSince        map[string]time.Time
 	seen           map[string][]seenCertificate // by domain
 	served, missed int
@@ -105,6 +107,7 @@ func (l *pageLoad) start() {
 func (l *pageLoad) struck(fault int, kind, where string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.faults++
 	if slices.Contains(stopsPages, kind) {
 		l.down[fault] = where
 	}
@@ -115,6 +118,7 @@ func (l *pageLoad) healed(fault int) {
 	defer l.mu.Unlock()
 	l.upSince[l.down[fault]] = time.Now()
 	delete(l.down, fault)
+	l.faults, l.calmSince = l.faults-1, time.Now()
 }
 
 // visit asks for one page. last has the newest certificates of that node.
@@ -139,7 +143,8 @@ func (l *pageLoad) visit(node int, domain string, last map[string]*x509.Certific
 	}
 }
 
-// see notes a certificate. Once one is served, only an order that had begun before may bring another ahead of time.
+// see notes a certificate. Once one is served, another may come ahead of time only after a fault, from an order that
+// had begun before.
 func (l *pageLoad) see(domain string, cert *x509.Certificate) {
 	all := l.seen[domain]
 	if slices.ContainsFunc(all, func(s seenCertificate) bool { return s.Equal(cert) }) {
@@ -147,7 +152,8 @@ func (l *pageLoad) see(domain string, cert *x509.Certificate) {
 	}
 	for _, s := range all {
 		due := s.NotBefore.Add(certificateLife*2/3 - 2*time.Second) // their times are in whole seconds
-		if cert.NotBefore.Before(due) && cert.NotBefore.After(s.first.Add(orderWithin)) {
+		calm := l.faults == 0 && l.calmSince.Before(s.NotBefore.Add(-orderWithin))
+		if cert.NotBefore.Before(due) && (calm || cert.NotBefore.After(s.first.Add(orderWithin))) {
 			l.violate(harness.OrderedEarly, "%s at %s, after one at %s", domain, cert.NotBefore, s.NotBefore)
 		}
 	}

@@ -29,7 +29,7 @@ func fileOf(node, pick int) string {
 	}
 	return text + []string{
 		"",
-		fmt.Sprintf("\n[[worker]]\nname = 'needs'\nqueues = [%q]\n", harness.QueueDeclared),
+		fmt.Sprintf("\n[[worker]]\nname = 'needs'\nprocesses = 0\nqueues = [%q]\n", harness.QueueDeclared),
 		harness.Schedule("needs", fmt.Sprintf("%squeue = %q", harness.ByHand, harness.QueueDeclared)),
 	}[pick%3]
 }
@@ -43,7 +43,7 @@ func refusedFile(text string, pick int) string {
 	if pick%3 != 1 {
 		text = strings.Replace(text, fmt.Sprintf("name = %q", harness.KeptPaused), "name = 'other'", 1)
 	}
-	return text + fmt.Sprintf("\n[[worker]]\nname = 'fails-to-start'\nqueues = [%q]\n", harness.QueueNow)
+	return text + fmt.Sprintf("\n[[worker]]\nname = 'fails-to-start'\nprocesses = 0\nqueues = [%q]\n", harness.QueueNow)
 }
 
 func reloadState(ctx context.Context, n *harness.Node) (is harness.ReloadState, err error) {
@@ -163,5 +163,8 @@ func (r *reloads) finish() []harness.Violation {
 	t := r.c.T
 	harness.Eventually(t, "the state is shown", func() bool { return r.look(t.Context(), r.c.Nodes[0]) })
 	t.Logf("reloads: %d taken, %d refused, %d with an unknown outcome", r.taken, r.refused, r.unknown)
+	if r.taken < r.refused/3 {
+		t.Error("too few of the right files were taken")
+	}
 	return r.found
 }

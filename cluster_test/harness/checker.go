@@ -66,7 +66,7 @@ func (r *Report) Count(k Kind) int {
 // queues' failed lists hold.
 func (h *History) check(failed []FailedJob) *Report {
 	r := &Report{byQueue: map[string]*totals{}, Repeats: map[string]int{}, faults: map[string]int{}, use: h.use}
-	h.silent, h.stuck = silences(h.Faults, h.nodes, h.workers, h.At), h.lastStuck()
+	h.silent, h.stuck = silences(h.Faults, h.nodes, h.workers, h.At), h.stalls()
 	h.takeFailed(failed)
 	for _, id := range slices.Sorted(maps.Keys(h.jobs)) {
 		h.assign(h.jobs[id])

@@ -92,7 +92,7 @@ type History struct {
 	pushTimeout time.Duration // of a cluster's nodes: a call that takes as long is answered 5
 	Faults      []Event
 	silent      [][]span // by node
-	stuck       int64    // when nothing had been accepted for PushTimeout the last time; 0: never
+	stuck       []span   // when nothing was accepted for PushTimeout
 
 	seq        int   // of the event, its place in the record
 	At         int64 // the event's

@@ -92,22 +92,23 @@ func Build(t *testing.T, variant string) string {
 
 // Node is a data directory and the process that serves it, if one runs.
 type Node struct {
-	T        *testing.T
-	Bin      string
-	Dir      string // data directory
-	Home     string // configuration, socket, log; short, for the socket's sake
-	Env      []string
-	PHP      string       // the rest of the configuration, for a node with PHP
-	Settings string       // more of [node] in the configuration
-	Cluster  string       // more of [cluster]
-	FastWay  bool         // its load also works ahead and in batches, which no released node can
-	Admin    string       // address of the admin endpoint
-	Space    *Netspace    // where it runs; nil: where the test does
-	Addr     string       // of the cluster port, in space
-	HTTP     *http.Client // over own, whatever the address
-	Cmd      *exec.Cmd
-	Exited   chan struct{} // closed when the process has ended
-	Err      error         // of its end; read after exited
+	T         *testing.T
+	Bin       string
+	Dir       string // data directory
+	Home      string // configuration, socket, log; short, for the socket's sake
+	Env       []string
+	PHP       string       // the rest of the configuration, for a node with PHP
+	Settings  string       // more of [node] in the configuration
+	Cluster   string       // more of [cluster]
+	FastWay   bool         // its load also works ahead and in batches, which no released node can
+	NoScripts bool         // the workers of the load have no processes of their own
+	Admin     string       // address of the admin endpoint
+	Space     *Netspace    // where it runs; nil: where the test does
+	Addr      string       // of the cluster port, in space
+	HTTP      *http.Client // over own, whatever the address
+	Cmd       *exec.Cmd
+	Exited    chan struct{} // closed when the process has ended
+	Err       error         // of its end; read after exited
 
 	wrong     []string // what status said that cannot be
 	Snapshot  uint64   // index of the last one that status showed

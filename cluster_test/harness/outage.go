@@ -79,23 +79,34 @@ func silences(faults []Event, nodes, workers int, end int64) [][]span {
 	return all
 }
 
-// lastStuck returns when nodes had accepted nothing for as long as a call may take, the last
-// time; 0: never.
-func (h *History) lastStuck() (until int64) {
+// stalls returns when nodes had accepted nothing for as long as a call may take.
+func (h *History) stalls() (all []span) {
 	at := h.acceptedAt()
 	for i := 1; i < len(at) && h.pushTimeout > 0; i++ {
 		if Micros(at[i]-at[i-1]) >= h.pushTimeout {
-			until = at[i]
+			all = append(all, span{at[i-1], at[i]})
 		}
 	}
-	return until
+	return all
 }
+
+// dueWithin is how long after its push or its last delivery a job may wait for the next one.
+const dueWithin = time.Minute
 
 // unseen returns how many deliveries of a failed job the load may not have seen, beside those
 // that it saw. A node that cannot start a job gives it back. When that is not accepted in time,
 // the lease ends by itself, and an attempt is spent.
 func (h *History) unseen(j *jobHistory, seen int) int {
-	if p := h.Pushes[j.n]; j.failed == nil || p == nil || p.At > h.stuck {
+	p := h.Pushes[j.n]
+	if j.failed == nil || p == nil {
+		return 0
+	}
+
+	last := p.At
+	for _, a := range j.deliveries {
+		last = max(last, a.At)
+	}
+	if !slices.ContainsFunc(h.stuck, func(s span) bool { return s.to >= p.At && Micros(s.from-last) < dueWithin }) {
 		return 0
 	}
 	return max(0, j.failed.Attempts-seen)

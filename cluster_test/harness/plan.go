@@ -73,6 +73,9 @@ func (n *Node) declarations() string {
 	if n.FastWay {
 		fmt.Fprintf(&b, "\n[[worker]]\nname = %q\nqueues = [%q]\nwork_ahead = true\n", workerAhead, queueAhead)
 	}
+	if n.NoScripts {
+		return strings.ReplaceAll(b.String(), "[[worker]]\n", "[[worker]]\nprocesses = 0\n")
+	}
 	return b.String()
 }
 
