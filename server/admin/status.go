@@ -66,6 +66,11 @@ type Node struct {
 	Uncertified []string `json:"domains_without_certificate,omitempty"`
 }
 
+// IsStarting reports whether the node waits for something before it opens its data and its ports.
+func (n *Node) IsStarting() bool {
+	return n.Role == "migrating" || n.Role == "rebuilding" || n.Role == "waiting"
+}
+
 // Certificate is a TLS certificate that the configuration names.
 type Certificate struct {
 	Of        string    `json:"of"`         // a key, such as "[web] tls", or a domain

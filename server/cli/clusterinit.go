@@ -83,6 +83,9 @@ func (l *offline) initiated(m *membership) error {
 
 	file := asFlag("config", l.options.File)
 	fmt.Fprintf(&b, "\nnext:\n  %s\n", l.serveCommand())
+	if c := &l.cfg.Cluster; c.Secret != "" || c.BootstrapExpect > 0 && len(c.Join) > 0 {
+		return l.printf("%sempty nodes with the same [cluster] secret then join by themselves\n", b.String())
+	}
 	fmt.Fprintf(&b, "  pogod cluster token%s   # while it runs: prints a TOKEN for one more node\n", file)
 	fmt.Fprintf(&b, "  pogod cluster join %s TOKEN   # on that node\n", m.Address)
 	return l.printf("%s", b.String())

@@ -188,7 +188,8 @@ func (l *offline) recovered(r *recovery) error {
 			"most jobs are in both: start this node without workers, and push to the others what only this one has\n")
 	} else if others != "" {
 		fmt.Fprintf(&b, "may be missing: what the others accepted but did not send to this node\n"+
-			"left behind: %s; never start them again on their data\n", others)
+			"left behind: %s; never start them again on their data\n"+
+			"worker nodes with a credential are the exception: they join again by themselves\n", others)
 	}
 
 	switch {

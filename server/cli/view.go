@@ -127,6 +127,10 @@ func table(w io.Writer, p paint, header []string, rows [][]cell) {
 func view(w io.Writer, s *admin.Status, now time.Time, p paint) {
 	label := labels(w, p, 7)
 	nodeLines(label, s, now, p)
+	if s.Node.IsStarting() {
+		troubleLines(label, &s.Storage, now, p)
+		return
+	}
 	raftLines(label, s, now, p)
 	storageLines(label, &s.Storage, now, p)
 
@@ -206,7 +210,10 @@ func storageLines(label func(name, text string), st *admin.Storage, now time.Tim
 	}
 	label("storage", fmt.Sprintf("file %s, %s of it free; %s; %s; %s free on disk",
 		disk.Size(st.FileBytes), disk.Size(st.FreeBytesInFile), log, snapshot, disk.Size(st.DiskFreeBytes)))
+	troubleLines(label, st, now, p)
+}
 
+func troubleLines(label func(name, text string), st *admin.Storage, now time.Time, p paint) {
 	if st.Failure != "" {
 		label("failure", p.the(red, clean(st.Failure)))
 	}

@@ -122,6 +122,7 @@ type Cluster struct {
 	hasHub chan struct{} // closed when hub is set
 
 	disposal disposal
+	foreign  sync.Map // has the seeds at which another cluster answers
 
 	offering sync.Mutex // keeps credits in their order; taken before mu
 

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"sync"
 
@@ -16,6 +17,7 @@ func (c *Cluster) dialSeed(address string) {
 	for pause := minPause; c.ctx.Err() == nil; pause = min(2*pause, maxPause) {
 		if node == "" || c.connTo(node) == nil {
 			k, err := c.dial(address, "", identity.ProtoPeer, dialFor)
+			c.noteForeign(address, err)
 			up := false
 			if err == nil {
 				node = k.node
@@ -34,6 +36,26 @@ func (c *Cluster) dialSeed(address string) {
 		}
 		c.pause(pause, nil)
 	}
+}
+
+// noteForeign remembers whether the last dial of a seed has met another cluster.
+func (c *Cluster) noteForeign(address string, err error) {
+	if !errors.Is(err, identity.ErrOtherCluster) {
+		c.foreign.Delete(address)
+	} else if _, known := c.foreign.Swap(address, true); !known {
+		c.cfg.Log.Warn(c.Split().Error())
+	}
+}
+
+// Split returns an error that says what to do if [cluster] join leads to another cluster.
+func (c *Cluster) Split() error {
+	for _, address := range c.cfg.Seeds {
+		if _, is := c.foreign.Load(address); is {
+			return fmt.Errorf("the node at %s of [cluster] join is in another cluster, so the two share no jobs, and "+
+				"both run their schedules. Let the wrong one finish its jobs, and give it an empty data directory", address)
+		}
+	}
+	return nil
 }
 
 // searchNames dials every address behind the names of [cluster] join while a member is missing, until Close. dialSeed

@@ -80,12 +80,12 @@ func (d *decoder) checkEmptySecrets() error {
 
 // completeCluster checks what depends on several keys.
 func (d *decoder) completeCluster() error {
-	c := &d.cfg.Cluster
+	c, elsewhere := &d.cfg.Cluster, d.options.Unset || d.options.SecretElsewhere
 	switch {
 	case c.Secret != "" && c.Credential != "":
 		return d.blame(errors.New("is for worker nodes, which must not have [cluster] secret: remove one"),
 			"[cluster] credential")
-	case c.BootstrapExpect > 0 && !c.FormsItself() && !d.options.Unset:
+	case c.BootstrapExpect > 0 && !c.FormsItself() && !elsewhere:
 		d.cfg.Inert = append(d.cfg.Inert, "[cluster] bootstrap_expect has no effect without [cluster] secret: "+
 			"an empty node starts as a single node")
 	}
@@ -94,7 +94,7 @@ func (d *decoder) completeCluster() error {
 	}
 
 	// A command may lack the secret that the node has in its environment.
-	if c.Advertise = c.Listen; c.FormsItself() || d.options.Unset && len(c.Join) > 0 {
+	if c.Advertise = c.Listen; c.FormsItself() || elsewhere && len(c.Join) > 0 {
 		return nil
 	}
 	err := checkOwn(c.Listen)

@@ -237,6 +237,8 @@ type Options struct {
 	// an address or a directory, and lack the secrets in the node's environment. Secret files are
 	// not read, and variables are not checked for misspellings.
 	Unset bool
+	// SecretElsewhere says that the secret or credential of [cluster] may be only in the running node's environment.
+	SecretElsewhere bool
 	// Secrets leaves the secrets of apps out of Unset, for a command that signs with them.
 	Secrets bool
 	// ClusterSecret does the same for that of [cluster].

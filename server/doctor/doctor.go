@@ -51,9 +51,10 @@ type Options struct {
 // patient is one examination.
 type patient struct {
 	Options
-	cfg  *config.Config
-	node int // process id of the node that runs on the data directory; 0: none does
-	all  []Finding
+	starting bool // the node waits for something before it opens its ports and sockets
+	cfg      *config.Config
+	node     int // process id of the node that runs on the data directory; 0: none does
+	all      []Finding
 }
 
 // Examine makes all checks, the most basic first.
@@ -64,8 +65,10 @@ func Examine(ctx context.Context, o Options) []Finding {
 		p.dataDirectory()
 		p.disk()
 		answers := p.running(ctx)
-		p.ports()
-		if answers { // a node that gives no status might never answer on its sockets either
+		if !p.starting {
+			p.ports()
+		}
+		if answers && !p.starting { // a node that gives no status might never answer on its sockets either
 			p.sockets(ctx)
 			p.receivers(ctx) // which may be the node's own pages
 		}
@@ -97,7 +100,12 @@ func line(text string) string {
 // configuration reads the configuration, and reports whether the other checks can use it.
 func (p *patient) configuration() bool {
 	const check = "configuration"
-	c, err := config.Check(p.Config)
+	lenient := p.Config
+	lenient.SecretElsewhere = true
+	c, err := config.Check(lenient)
+	if c == nil || holder(c.Node.DataDir) == 0 {
+		c, err = config.Check(p.Config)
+	}
 	if p.cfg = c; c == nil {
 		advice := "fix it; \"pogod config docs\" lists every key"
 		if errors.Is(err, fs.ErrNotExist) {

@@ -32,6 +32,9 @@ func (n *node) Notes() []string {
 		n.noteCopies(), n.noteReplaced())
 	all = append(all, noteUncomputable(n.cron.Uncomputable()))
 	if n.cluster != nil {
+		if err := cmp.Or(n.cluster.MajorityLost(), n.cluster.Split()); err != nil {
+			all = append(all, err.Error())
+		}
 		if expires, err := n.cluster.Certificate(); err != nil {
 			all = append(all, fmt.Sprintf("the certificate of this node, which expires at %s, "+
 				"cannot be loaded from its files or renewed: %v", expires.UTC().Format(time.RFC3339), err))

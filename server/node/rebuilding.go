@@ -82,7 +82,7 @@ func (u unserving) Status(_ context.Context, o admin.StatusOptions) (*admin.Stat
 	if n.dir != nil {
 		id, dir = n.dir.NodeID(), n.dir.Path
 	}
-	return &admin.Status{
+	status := &admin.Status{
 		Node: admin.Node{
 			ID: id, Role: u.role, Mode: n.cfg.Node.Mode, Version: n.build.Version,
 			StartedAt: n.started, PID: os.Getpid(), DataDir: dir,
@@ -91,7 +91,11 @@ func (u unserving) Status(_ context.Context, o admin.StatusOptions) (*admin.Stat
 		Raft:    admin.Raft{State: "Shutdown"}, // raft does not run
 		Storage: u.storage(),
 		Build:   admin.ReadBuild(n.build.Version, n.build.hasPHP()),
-	}, nil
+	}
+	if status.Storage.Damage == "" && status.Storage.Failure == "" { // these say it themselves
+		status.Notes = []string{u.reason().Error()}
+	}
+	return status, nil
 }
 
 // streamDoc shows a data file that is being transferred.

@@ -17,6 +17,9 @@ import (
 // ErrForeign is returned when a peer is not a member of this cluster.
 var ErrForeign = errors.New("the peer does not belong to this cluster")
 
+// ErrOtherCluster is the ErrForeign for a member of another cluster.
+var ErrOtherCluster = fmt.Errorf("%w", ErrForeign)
+
 const (
 	caYears   = 20
 	nodeYears = 3
@@ -103,7 +106,7 @@ func (a *authority) verify(leaf *x509.Certificate) (node string, err error) {
 	}
 	if cluster != a.cluster {
 		return "", fmt.Errorf("%w: node %s is in cluster %s, this node is in cluster %s",
-			ErrForeign, node, cluster, a.cluster)
+			ErrOtherCluster, node, cluster, a.cluster)
 	}
 
 	err = verifyLeaf(a.cert, leaf)
