@@ -103,6 +103,11 @@ func TestClusterFormsItself(t *testing.T) {
 			moved.Start()
 			second.Start()
 			second.Logged(t, "is gone, so the cluster has no majority", "pogod cluster recover")
+			for _, n := range []*harness.Node{second, survivor} {
+				harness.Eventually(t, "its status says so", func() bool {
+					return strings.Contains(n.Run("status"), "is gone, so the cluster has no majority")
+				})
+			}
 
 			survivor.Kill()
 			survivor.Run("cluster", "recover", "--yes")
@@ -213,7 +218,7 @@ func testWorkerNodeRejoins(t *testing.T, c *harness.Cluster, w *harness.Node) {
 	}
 	returns(5, 1)
 
-	w.Logged(t, "was in another cluster")
+	w.Logged(t, "has data that its cluster may lack")
 	kept, _ := filepath.Glob(w.Dir + "/left-*")
 	if said := w.Run("cluster", "recover", "--dry-run", "--data", kept[0]); strings.Contains(said, "not the log") {
 		t.Error(said)

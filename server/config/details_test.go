@@ -191,9 +191,11 @@ var details = map[string]string{
 	"[cluster] bootstrap_expect": "All addresses of join must answer, and with this node be exactly so many empty nodes " +
 		"with different names. Once there is a cluster, further nodes with the secret join it as voters.",
 	"[cluster] credential": "It needs feature level 2, and a cluster takes such nodes up to 100 members. A node that " +
-		"was removed joins anew, and then deletes its old data. If its voters are in another cluster by then, as " +
-		"after a recovery, it keeps the copy in left-ID in data_dir, and says so in a note.",
-	"[cluster] revoked": "Keep a name here for as long as the secret stays.",
+		"was removed joins anew, and then deletes its old data. If its voters may lack some of that, as " +
+		"after a recovery, it keeps the copy in left-ID in data_dir, and says so in a note. The schedules in its " +
+		"file are not added to the cluster when it joins.",
+	"[cluster] revoked": "Keep a name here for as long as the secret stays. A voter that lacks it still admits such " +
+		"nodes while it leads.",
 	"[cluster] worker_timeout": "Its jobs go to other nodes after 6 seconds, whatever this is. The time begins again " +
 		"with a new leader.",
 }

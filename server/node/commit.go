@@ -97,7 +97,11 @@ func (n *node) merged(now, file queue.Definitions, whole bool) queue.Definitions
 	})
 
 	if p.last == nil {
-		return now.Change(beforeFirst(now, file), file)
+		before := beforeFirst(now, file)
+		if n.isDisposable() { // its file may be an old one, and no later reload would remove what it adds
+			before.Schedules = file.Schedules
+		}
+		return now.Change(before, file)
 	}
 	next := now.Change(*p.last, file)
 	for name, q := range next.Queues { // those that only other files need follow [queue] too

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -36,9 +37,9 @@ func (n *node) findCluster(ctx context.Context) (err error) {
 	case errors.Is(err, identity.ErrExists):
 		return nil
 	case errors.Is(err, identity.ErrHasData):
-		return fmt.Errorf(`%s has the jobs of a single node, and is not emptied to join a cluster. To keep them, run `+
-			`"pogod cluster init" here: empty nodes with its [cluster] secret then join it. Otherwise give this node `+
-			`another data directory`, n.dir.Path)
+		return fmt.Errorf(`%s has the data of a single node, and is not emptied to join a cluster. Give this node `+
+			`another data directory. Or, only if there is no cluster yet, keep its jobs with "pogod cluster init": `+
+			`empty nodes with its [cluster] secret then join it`, n.dir.Path)
 	case err != nil:
 		return err
 	}
@@ -106,23 +107,49 @@ func (n *node) isDisposable() bool {
 	return n.cfg.Cluster.Credential != "" && n.dir != nil && identity.IsDisposable(n.dir)
 }
 
-// watchMembership tells n.outside when a disposable node is no member, and no peer has told it: its removal is
-// forgotten, its credential is revoked, its certificate has expired, or the cluster was recovered.
-func (n *node) watchMembership(life context.Context) {
-	for ticks := time.Tick(askVotersEvery); wake.Wait(life, ticks); {
-		if !n.knowsLeader() && n.candidate.Outside(life) {
-			n.outside <- errors.Join(fmt.Errorf("%w: the voters do not know it", identity.ErrLeft), identity.MarkLeft(n.dir))
+// errOutside says that a disposable node is no member, though no peer has told it: its removal is forgotten, its
+// credential is revoked, its certificate has expired, or the cluster was recovered.
+var errOutside = fmt.Errorf("%w: the voters do not know it", identity.ErrLeft)
+
+// watchMembership asks the voters whenever isLed is false, until ctx ends or it has called tell with an errOutside.
+func (n *node) watchMembership(ctx context.Context, isLed func() bool, tell func(error)) {
+	for ticks := time.Tick(askVotersEvery); wake.Wait(ctx, ticks); {
+		if !isLed() && n.candidate.Outside(ctx) {
+			tell(errors.Join(errOutside, identity.MarkLeft(n.dir)))
 			return
 		}
 	}
 }
 
+// openGroup may wait for another member's data file. A disposable node that was removed gets none, and gives up.
+func (n *node) openGroup(ctx context.Context, cfg raftfsm.Config) (*raftfsm.Group, error) {
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	ctx, giveUp := context.WithCancelCause(ctx)
+	defer giveUp(nil)
+	defer n.rebuilt(context.WithoutCancel(ctx))
+
+	cfg.Rebuilding = func(reason error, running func() []raftfsm.Stream) {
+		n.showRebuilding(reason, running)
+		if n.isDisposable() {
+			watching.Go(func() { n.watchMembership(ctx, func() bool { return false }, giveUp) })
+		}
+	}
+	group, err := raftfsm.Open(ctx, cfg)
+	if why := context.Cause(ctx); errors.Is(why, errOutside) {
+		err = why
+	}
+	return group, err
+}
+
+const rejoining = "this worker node restarts, to join as a new one"
+
 // rejoin starts a disposable node anew. Its jobs run elsewhere by now, so it does not wait for them.
-func (n *node) rejoin(why error) error {
-	n.log.Warn("this worker node restarts, to join as a new one", "reason", why)
+func (n *node) rejoin(ctx context.Context, why error) error {
+	n.log.Warn(rejoining, "reason", why)
 	n.proposer.Fail(why)
 	n.abandon()
-	return n.reexec()
+	return n.reexec(ctx)
 }
 
 // disposeDamaged lets the next start of a disposable node join anew, if this one has failed for its log.
@@ -132,7 +159,7 @@ func (n *node) disposeDamaged(err error) {
 	}
 }
 
-// noteCopies tells of the data that a worker node has from earlier clusters. It returns "" if there is none.
+// noteCopies tells of the data that a worker node has from earlier memberships. It returns "" if there is none.
 func (n *node) noteCopies() string {
 	if n.cfg.Cluster.Credential == "" {
 		return ""
@@ -141,7 +168,7 @@ func (n *node) noteCopies() string {
 	if len(copies) == 0 {
 		return ""
 	}
-	return fmt.Sprintf(`this worker node was in another cluster, whose data is in %s. If jobs are missing, `+
+	return fmt.Sprintf(`this worker node has data that its cluster may lack, in %s. If jobs are missing, `+
 		`"pogod cluster recover --data" can use that. Otherwise delete it`, strings.Join(copies, " and "))
 }
 

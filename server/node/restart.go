@@ -46,7 +46,7 @@ func (n *node) restart(ctx context.Context) error {
 		return nil
 	}
 	n.abandon()
-	return n.reexec()
+	return n.reexec(ctx)
 }
 
 // restartedEnv is set in a process that restart has started.
@@ -72,7 +72,7 @@ func (n *node) retryStart(ctx context.Context, why error) error {
 	if !n.awaitRepair(ctx, repair) {
 		return nil
 	}
-	return n.reexec()
+	return n.reexec(ctx)
 }
 
 // awaitRepair waits until the disk can be written again. It returns false if the node must exit.
@@ -125,8 +125,14 @@ func (n *node) abandon() {
 }
 
 // reexec replaces the process with a new one that has the same process id and programs. That closes all files
-// and listeners, and the new process opens them again. It returns only on failure.
-func (n *node) reexec() error {
+// and listeners, and the new process opens them again. It returns only on failure, or if the node was told to stop.
+func (n *node) reexec(ctx context.Context) error {
+	select {
+	case <-ctx.Done():
+		return nil
+	default:
+	}
+
 	err := os.Setenv(restartedEnv, "1")
 	if err == nil {
 		err = n.build.Programs.Restart(append(os.Environ(), n.manager.Environment()...))

@@ -166,7 +166,7 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 		return fmt.Errorf("the node cannot continue: %w", n.group.Err())
 	}
 	if gone != nil && n.isDisposable() {
-		return n.rejoin(gone)
+		return n.rejoin(ctx, gone)
 	}
 	if gone != nil {
 		n.noteEnd(gone)
@@ -188,6 +188,10 @@ func (n *node) startFailed(ctx context.Context, err error) error {
 
 	if errors.Is(err, context.Canceled) && ctx.Err() != nil {
 		return nil // stopped while it waited for another node, or migrated
+	}
+	if errors.Is(err, errOutside) {
+		n.log.Warn(rejoining, "reason", err)
+		return n.reexec(ctx)
 	}
 	if os.Getenv(restartedEnv) != "" && raftfsm.Refused(err) {
 		return n.retryStart(ctx, err)
@@ -260,7 +264,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	n.background.Go(func() { n.keepHistory(life) })
 	n.background.Go(func() { n.watchForNotices(life) })
 	if n.isDisposable() {
-		n.background.Go(func() { n.watchMembership(life) })
+		n.background.Go(func() { n.watchMembership(life, n.knowsLeader, func(why error) { n.outside <- why }) })
 	}
 	return nil
 }
@@ -287,10 +291,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	}
 	group.Joins = group.Joins || n.cluster != nil && n.migration.standing.Load() != nil // even the founder waits
 
-	group.Rebuilding = n.showRebuilding
-	n.group, err = raftfsm.Open(ctx, group)
-	n.rebuilt(context.WithoutCancel(ctx))
-	if err != nil {
+	if n.group, err = n.openGroup(ctx, group); err != nil {
 		return err
 	}
 

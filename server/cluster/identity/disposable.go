@@ -99,10 +99,11 @@ func Copies(dir *datadir.Dir) (paths []string) {
 }
 
 // DropCopies deletes those of the cluster that has admitted the node again, and so has all of their data. A copy from
-// another cluster may have jobs that no node has.
+// another cluster may have jobs that no node has, and so may one that the voters have overtaken.
 func (i *Identity) DropCopies(dir *datadir.Dir) (err error) {
 	for _, path := range Copies(dir) {
-		if doc, _ := readCluster(filepath.Join(path, folder)); doc.ID == i.Cluster {
+		doc, _ := readCluster(filepath.Join(path, folder))
+		if doc.ID == i.Cluster && !errors.Is(datadir.Refused(path), datadir.ErrOvertaken) {
 			err = errors.Join(err, os.RemoveAll(path))
 		}
 	}
