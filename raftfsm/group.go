@@ -277,7 +277,7 @@ func (g *Group) start() (err error) {
 		const soon = 50 * time.Millisecond
 		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout, c.CommitTimeout = soon, soon, soon, soon
 	} else if m, ok := peers.(transport.Member); ok {
-		t := transport.Wrap(streamed{m, g.streams}, transport.Config{
+		t := transport.Wrap(streamed{m, g.streams, g.FSM.Applied}, transport.Config{
 			Clock: g.cfg.Clock, Term: g.log.Term, AfterSnapshot: g.snaps.afterSnapshot,
 			Members: func() []raft.Server { return membersOf(running.Load()) },
 			Leads: func(term uint64) bool {

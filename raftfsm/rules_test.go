@@ -135,9 +135,9 @@ func TestNoSnapshotWhileAStreamRuns(t *testing.T) {
 		t.Fatal(err)
 	}
 	held("before its receiver follows", true)
-	b.snaps.streams.follows("c")
+	b.snaps.streams.follows("c", 0)
 	held("when another one follows", true)
-	b.snaps.streams.follows("b")
+	b.snaps.streams.follows("b", 0)
 	held("when its receiver follows", false)
 	if _, sent, _ := b.snaps.streams.all(); sent != 1 {
 		t.Error(sent, "streams were sent")

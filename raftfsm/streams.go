@@ -6,6 +6,7 @@ import (
 	"io"
 	"log/slog"
 	"maps"
+	"math"
 	"net"
 	"path/filepath"
 	"slices"
@@ -31,16 +32,12 @@ type Stream struct {
 	Since   time.Time
 }
 
-// heldFor is the longest time after a stream that the log is kept for its receiver. A member that
-// never catches up must not make the log grow forever.
-const heldFor = 30 * time.Second
-
 // errCut is the error of a stream that did not finish.
 var errCut = errors.New("raftfsm: the stream was cut off")
 
 // streams tracks the running transfers of data files, and the members for which the log is kept.
 //
-// No snapshot is taken while a stream runs, or until its receiver follows the log again. A snapshot
+// No snapshot is taken while a stream runs, or until its receiver has caught up. A snapshot
 // would delete the entries that the receiver needs next, and the file would be sent again and
 // again.
 type streams struct {
@@ -49,9 +46,9 @@ type streams struct {
 
 	mu       sync.Mutex // guards the rest
 	active   []*stream
-	held     map[string]time.Time // until when the log is kept for members that got a whole file
-	backoff  map[string]backoff   // members that did not accept the last file
-	sent     uint64               // whole streams, since the start
+	held     map[string]logHold // the log is kept for members that got a whole file
+	backoff  map[string]backoff // members that did not accept the last file
+	sent     uint64             // whole streams, since the start
 	received uint64
 }
 
@@ -65,7 +62,7 @@ type stream struct {
 }
 
 func newStreams(c clock.Clock, log *slog.Logger) *streams {
-	return &streams{clock: c, log: log, held: map[string]time.Time{}, backoff: map[string]backoff{}}
+	return &streams{clock: c, log: log, held: map[string]logHold{}, backoff: map[string]backoff{}}
 }
 
 // backoff is the pause for a member that did not accept the data file. Its disk may be full, and the file may be large.
@@ -142,7 +139,7 @@ func (s *streams) end(t *stream, err error) {
 	case err == nil && t.sending:
 		s.sent++
 		if t.peer != "" {
-			s.held[t.peer] = s.clock.Now().Add(heldFor)
+			s.held[t.peer] = logHold{s.clock.Now().Add(heldFor), math.MaxUint64}
 		}
 	case err == nil:
 		s.received++
@@ -177,22 +174,6 @@ func (s *streams) setPeer(t *stream, peer string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	t.peer = peer
-}
-
-// follows notes that a member has caught up and gets new entries from the log.
-func (s *streams) follows(peer string) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.held, peer)
-}
-
-// holding reports whether the log must be kept as it is.
-func (s *streams) holding() bool {
-	now := s.clock.Now()
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	maps.DeleteFunc(s.held, func(_ string, until time.Time) bool { return now.After(until) })
-	return len(s.held) > 0 || slices.ContainsFunc(s.active, func(t *stream) bool { return t.sending })
 }
 
 // all returns the running streams, and how many were completed.
@@ -302,6 +283,7 @@ func (i *incoming) drop(err error) error {
 type streamed struct {
 	transport.Member
 	streams *streams
+	applied func() uint64 // on this node
 }
 
 // InstallSnapshot implements raft.Transport.
@@ -324,14 +306,4 @@ func (t streamed) InstallSnapshot(
 		t.streams.took(string(id), err == nil && resp.Success)
 	}
 	return err
-}
-
-// AppendEntriesPipeline implements raft.Transport. raft opens a pipeline when the member has caught
-// up.
-func (t streamed) AppendEntriesPipeline(id raft.ServerID, to raft.ServerAddress) (raft.AppendPipeline, error) {
-	p, err := t.Member.AppendEntriesPipeline(id, to)
-	if err == nil {
-		t.streams.follows(string(id))
-	}
-	return p, err
 }

@@ -53,7 +53,7 @@ func TestAMemberThatTakesNoFileIsSentItSeldom(t *testing.T) {
 		}
 		o := s.send(c)
 		defer o.Close()
-		return streamed{member, s}.InstallSnapshot("m", "m", &raft.InstallSnapshotRequest{},
+		return streamed{member, s, nil}.InstallSnapshot("m", "m", &raft.InstallSnapshotRequest{},
 			&raft.InstallSnapshotResponse{}, o)
 	}
 	asked := 0
