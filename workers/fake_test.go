@@ -59,6 +59,7 @@ type fakeState struct {
 	mu       sync.Mutex
 	changed  chan struct{} // closed and made anew at every change
 	slow     bool          // what is given back is not applied
+	reopens  bool          // the next session opens once a reservation was read
 	outage   bool          // End and GiveBack fail
 	refused  int           // how often they did
 	session  uint64
@@ -186,6 +187,10 @@ func (s *fakeState) Reserved(buf []queue.Delivery, session uint64) ([]queue.Deli
 	defer s.mu.Unlock()
 	if session == s.session {
 		buf = append(buf, s.held...)
+	}
+	if s.reopens && len(buf) > 0 {
+		s.session, s.held = s.session+1, nil
+		s.tell()
 	}
 	return buf, s.applied
 }

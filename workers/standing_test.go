@@ -87,3 +87,19 @@ func TestAnOverdueSessionsAttemptsAreInterrupted(t *testing.T) {
 		b.onlyEnd(d.Lease, command.Interrupted, "its lease was lost")
 	}
 }
+
+// The next session opens while the state is read, which takes long on a node that catches up.
+func TestANewSessionStartsNoJobOfTheOldOne(t *testing.T) {
+	t.Parallel()
+	b := newBench(t)
+	s := b.state
+	b.runner("mail").next()
+	s.await(t, "the credit", func() bool { return s.free("mail") == 1 })
+	s.change(func() { s.reopens = true })
+	s.reserve(job("mail", "q", "x"))
+	s.await(t, "the next session", func() bool { return s.session == 8 })
+	b.reconciled()
+	if now := s.seen(); now.running != 0 {
+		t.Fatal("it was started")
+	}
+}
