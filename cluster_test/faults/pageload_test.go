@@ -162,6 +162,9 @@ func (l *pageLoad) see(domain string, cert *x509.Certificate) {
 
 func (l *pageLoad) violate(kind harness.Kind, format string, args ...any) {
 	text := time.Now().Format("15:04:05.000 ") + fmt.Sprintf(format, args...)
+	if len(l.found) < 20 { // a run that ends early has no report
+		l.c.T.Logf("%s: %s", kind, text)
+	}
 	l.found = append(l.found, harness.Violation{Kind: kind, Text: text})
 }
 
