@@ -95,6 +95,9 @@ var levels = []Features{
 		HubPackets:    span(22, 22),
 		HubFields:     span(23, 23),
 	},
+	{
+		Rules: bits(NoticesAtOnce),
+	},
 }
 
 // Rule is a change of what a state machine does with the same command. Numbers are append-only.
@@ -118,6 +121,8 @@ const (
 	CreditsAhead Rule = 7
 	// SessionsBounded: only so many nodes without a live session are remembered.
 	SessionsBounded Rule = 8
+	// NoticesAtOnce: the end of a session pushes the notices of the jobs that it fails, instead of the next command.
+	NoticesAtOnce Rule = 9
 )
 
 // Features is what a feature level has.
