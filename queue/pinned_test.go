@@ -47,6 +47,8 @@ func TestPinnedRecords(t *testing.T) {
 		return s, err
 	})
 
+	pinned.Record(t, "waiting-notices", (*waitingNotices).encode, decodeWaitingNotices)
+
 	encode := func(d *Definitions) []byte {
 		b, _ := d.Encode()
 		return b

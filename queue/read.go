@@ -78,7 +78,7 @@ func (s *State) DefinitionsHash() string { return s.defHash }
 // NextDue returns when a Tick is wanted next, in unix milliseconds of cluster time:
 // a lower bound, 0 for at once, math.MaxInt64 for never.
 func (s *State) NextDue() int64 {
-	if s.orphans {
+	if s.orphans || len(s.notices) > 0 {
 		return 0
 	}
 	return min(s.firstDeadline, s.queues.next())

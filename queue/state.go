@@ -57,6 +57,7 @@ type State struct {
 	settingsDirty bool          // the four fields above have changed
 	failedChanged []*queueState // those that need loadFailedAt at the end of the command
 	notices       []notice      // for the jobs that the current command has failed
+	noticesStored bool          // the data file has a record of notices
 	unwritten     int           // bytes of the reserved jobs that the next Flush writes
 
 	firstDeadline int64 // a lower bound: no lease expires earlier
@@ -162,6 +163,7 @@ func (s *State) reset() {
 	s.holders, s.unwritten, s.moved, s.failedChanged = map[uint64]*holder{}, 0, 0, nil
 	s.defaults, s.autoCreate, s.defHash, s.settingsDirty = Definition{}, false, "", false
 	s.firstDeadline, s.orphans = math.MaxInt64, false
+	s.notices, s.noticesStored = nil, false
 	s.filling = newTable()
 }
 

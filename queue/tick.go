@@ -58,14 +58,23 @@ func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 // EndSession frees the jobs of a session that ended, as many as one command may move; the
 // next Ticks free the rest.
 func (s *State) EndSession(env *Env) error {
-	return errors.Join(s.freeOrphans(env, env.allow(command.MaxRecords)), s.queues.fileGroups(env))
+	if err := s.freeOrphans(env, env.allow(command.MaxRecords)); err != nil {
+		return err
+	}
+	if !env.Features.Follows(command.NoticesAtOnce) {
+		return s.queues.fileGroups(env) // the notices wait for the next command: see FlushNotices
+	}
+	return s.afterCommand(env)
 }
 
 // EndSessions frees the jobs of all sessions that are not live, with no limit on their number. Use
 // it only on a state that nothing else changes meanwhile.
 func (s *State) EndSessions(env *Env) error {
 	env.Budget = math.MaxInt
-	return errors.Join(s.freeOrphans(env, env.allow(math.MaxInt)), s.queues.fileGroups(env))
+	if err := s.freeOrphans(env, env.allow(math.MaxInt)); err != nil {
+		return err
+	}
+	return s.afterCommand(env) // at every level, because no replica has to do the same
 }
 
 // freeOrphans releases jobs whose session is not live, in the order of their numbers.

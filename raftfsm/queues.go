@@ -1,6 +1,8 @@
 package raftfsm
 
 import (
+	"errors"
+
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/storage"
@@ -30,8 +32,15 @@ func openQueues(f *FSM) hooks {
 
 	return hooks{
 		apply: apply, tick: apply, define: apply, due: s.NextDue,
-		load:  func(tx *storage.Tx) error { return s.Load(tx, f.sessions.live) },
-		flush: s.Flush, unwritten: s.Unwritten, check: s.Check,
+		unwritten: s.Unwritten, check: s.Check,
+
+		load: func(tx *storage.Tx) error {
+			if err := s.Load(tx, f.sessions.live); err != nil {
+				return err
+			}
+			return s.LoadNotices(tx, f.applied.index)
+		},
+		flush: func(tx *storage.Tx) error { return errors.Join(s.Flush(tx), s.FlushNotices(tx, f.applied.index)) },
 
 		endSession:  func() error { return s.EndSession(env) },
 		endSessions: func() error { return s.EndSessions(env) },

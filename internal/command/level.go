@@ -193,6 +193,9 @@ func (f *Features) Follows(r Rule) bool { return f.Rules.Has(uint64(r)) }
 // HasGroups reports whether jobs may have a group, and may be postponed.
 func (f *Features) HasGroups() bool { return f.Options.Has(optionGroup) }
 
+// HasAtMostOnce reports whether a job may fail at an interruption.
+func (f *Features) HasAtMostOnce() bool { return f.Options.Has(optionAtMostOnce) }
+
 // ReplacesPayloads reports whether Release and Fail may give their job another payload.
 func (f *Features) ReplacesPayloads() bool { return f.Commands[Release].Has(tagPayload) }
 

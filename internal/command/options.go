@@ -39,10 +39,11 @@ type Options struct {
 	Group          string // groups take turns, and may have limits
 }
 
-// The tags of the options that feature level 1 drops.
+// The tags of the options that feature level 1 lacks.
 const (
-	optionName  = 12
-	optionGroup = 13
+	optionAtMostOnce = 11
+	optionName       = 12
+	optionGroup      = 13
 )
 
 // Optional is a number that may be absent, for fields where 0 is a valid value. Its zero value means absent.
@@ -71,7 +72,7 @@ func (o *Options) Encode() []byte {
 	b = tagged.Uint(b, 8, uint64(o.UniqueFor.Milliseconds()))
 	b = tagged.Bytes(b, 9, o.IdempotencyKey)
 	b = tagged.Bytes(b, 10, encodeTags(o.Tags))
-	b = tagged.Bool(b, 11, o.AtMostOnce)
+	b = tagged.Bool(b, optionAtMostOnce, o.AtMostOnce)
 	b = tagged.Bytes(b, optionName, o.Name)
 	return tagged.Bytes(b, optionGroup, o.Group)
 }
@@ -104,7 +105,7 @@ func DecodeOptions(p []byte) (*Options, error) {
 			o.IdempotencyKey = string(r.Bytes())
 		case 10:
 			o.Tags, err = decodeTags(r.Bytes())
-		case 11:
+		case optionAtMostOnce:
 			o.AtMostOnce = r.Uint() == 1
 		case optionName:
 			o.Name = string(r.Bytes())

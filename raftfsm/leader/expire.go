@@ -62,7 +62,7 @@ func (l *Leader) expireSessions() time.Duration {
 		if s.own || s.ending || now-s.heard < ttl {
 			continue
 		}
-		enc, err := (&command.Command{Op: command.EndSession, Session: id}).Append(commands)
+		enc, err := l.appendOwn(commands, &command.Command{Op: command.EndSession, Session: id})
 		if err != nil {
 			continue // cannot happen: the command is small
 		}

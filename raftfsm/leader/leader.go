@@ -267,7 +267,7 @@ func (l *Leader) ReadIndex(ctx context.Context) (uint64, error) {
 
 // command proposes one command of its own and waits.
 func (l *Leader) command(c *command.Command) (command.Result, error) {
-	enc, err := c.Append(nil)
+	enc, err := l.appendOwn(nil, c)
 	if err != nil {
 		return command.Result{}, err
 	}

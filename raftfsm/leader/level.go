@@ -24,3 +24,17 @@ func (l *Leader) checkOwn(commands []byte) error {
 	}
 	return nil
 }
+
+// appendOwn appends one of the leader's own commands.
+//
+// Before the rule NoticesAtOnce, the end of a session leaves its notices to the next command of the queues, and an
+// earlier pogod loses them if it restarts meanwhile. So such a command follows in the same entry: a Reserve of nothing.
+func (l *Leader) appendOwn(commands []byte, c *command.Command) ([]byte, error) {
+	commands, err := c.Append(commands)
+	endsSession := c.Op == command.EndSession || c.Op == command.OpenSession
+	f := l.cfg.State.Features()
+	if err != nil || !endsSession || !f.HasAtMostOnce() || f.Follows(command.NoticesAtOnce) {
+		return commands, err
+	}
+	return (&command.Command{Op: command.Reserve}).Append(commands)
+}

@@ -3,8 +3,11 @@ package leader
 import (
 	"errors"
 	"maps"
+	"slices"
 	"testing"
 	"time"
+
+	"github.com/hashicorp/raft"
 
 	"pogod/cron"
 	"pogod/internal/command"
@@ -56,6 +59,30 @@ func TestALevelHoldsBackSettings(t *testing.T) {
 		}
 		if got := raftfsm.DefinitionsWithin(newer, &older); !got.Equal(plain) {
 			t.Errorf("%+v", got)
+		}
+	}
+}
+
+// Only at level 2 can the end of a session fail a job without pushing its notice.
+func TestACommandOfTheQueuesFollowsTheEndOfASessionAtLevelTwo(t *testing.T) {
+	t.Parallel()
+	for level, follow := range map[uint64][]command.Op{1: nil, 2: {command.Reserve}, 3: nil} {
+		b := leading(t)
+		b.state.set(func() { b.state.features = command.At(level) })
+		for op, propose := range map[command.Op]func(){
+			command.EndSession:  func() { _ = b.EndSession(8) },
+			command.OpenSession: func() { _, _ = b.OpenSession("a", 2) },
+		} {
+			go propose() // ended by the entry's answer
+			e := b.entry()
+			var got []command.Op
+			for _, c := range e.commands {
+				got = append(got, c.Op)
+			}
+			if want := append([]command.Op{op}, follow...); !slices.Equal(got, want) {
+				t.Errorf("level %d: the entry has %v, not %v", level, got, want)
+			}
+			e.resolve(nil, raft.ErrLeadershipLost)
 		}
 	}
 }
