@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"pogod/raftfsm/transport"
 )
 
 // heldFor is how long the receiver of a data file may take to make up a tenth of its lag. Then the log is no longer
@@ -39,7 +41,8 @@ func (s *streams) holding() bool {
 }
 
 func (t streamed) appended(id raft.ServerID, args *raft.AppendEntriesRequest) {
-	if last := args.PrevLogEntry + uint64(len(args.Entries)); last > 0 { // a heartbeat names no entry
+	last := transport.LastOf(args)
+	if last > 0 { // a heartbeat names no entry
 		t.streams.follows(string(id), max(t.applied(), last)-last)
 	}
 }

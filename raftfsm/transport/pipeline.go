@@ -59,7 +59,7 @@ func (a *announcer) prepare(args *raft.AppendEntriesRequest, applied uint64) err
 			break
 		}
 	}
-	if index := min(max(args.LeaderCommitIndex, applied), lastOf(args)); index != args.LeaderCommitIndex {
+	if index := min(max(args.LeaderCommitIndex, applied), LastOf(args)); index != args.LeaderCommitIndex {
 		args.LeaderCommitIndex = index
 	}
 
@@ -81,8 +81,8 @@ func (a *announcer) AppendEntries(
 	return a.Member.AppendEntries(id, target, args, resp)
 }
 
-// lastOf returns the index of an append's last entry, or of the previous entry if the append is empty.
-func lastOf(args *raft.AppendEntriesRequest) uint64 {
+// LastOf returns the index of an append's last entry, or of the previous entry if the append is empty.
+func LastOf(args *raft.AppendEntriesRequest) uint64 {
 	if n := len(args.Entries); n > 0 {
 		return args.Entries[n-1].Index
 	}
