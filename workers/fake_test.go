@@ -209,11 +209,11 @@ func (s *fakeState) Session() uint64 {
 
 func (s *fakeState) Confirmed() <-chan struct{} { return s.opened }
 
-func (s *fakeState) Standing(applied uint64) proposer.Standing {
+func (s *fakeState) Standing(session, applied uint64) proposer.Standing {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
-	case s.session == 0:
+	case session == 0 || session != s.session:
 		return proposer.Overdue
 	case applied < s.needs:
 		return proposer.Stale

@@ -66,7 +66,7 @@ func (rs *Runners) startPendingLocked(r *runner) *attempt {
 	p := jobs[0]
 	waited := rs.cfg.Clock.Now().Sub(p.since)
 	if waited >= maxAheadWait || p.delivery.Waited+waited >= maxReservedAge || rs.heldBack(p) ||
-		rs.standingOf(rs.view.session, rs.view.applied) != proposer.Fresh {
+		rs.cfg.Session.Standing(rs.view.session, rs.view.applied) != proposer.Fresh {
 		return nil
 	}
 	rs.pending.take(&p.delivery)

@@ -62,7 +62,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	jobless := rs.callsWithoutJobs() // first, so that a job reserved meanwhile is not overlooked
 	idle := rs.waitsWithoutJobs()
 	reserved, applied := rs.cfg.Reservations.Reserved(buf, session)
-	standing := rs.standingOf(session, applied)
+	standing := rs.cfg.Session.Standing(session, applied)
 	now := rs.cfg.Clock.Now()
 
 	rs.mu.Lock()
@@ -87,16 +87,6 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 		rs.endWait(limit)
 	}
 	return reserved, todo.again
-}
-
-// standingOf returns the standing of a session that may have ended meanwhile. The next one is fresh from its opening,
-// while the state may still show jobs of the old one that have run elsewhere.
-func (rs *Runners) standingOf(session, applied uint64) proposer.Standing {
-	standing := rs.cfg.Session.Standing(applied)
-	if standing == proposer.Fresh && rs.cfg.Session.Session() != session { // in this order
-		return proposer.Stale
-	}
-	return standing
 }
 
 // matchLocked gives each new reservation a free runner. If there is none, the reservation waits for

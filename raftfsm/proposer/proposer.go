@@ -158,7 +158,8 @@ func (p *Proposer) keepAlive(every time.Duration, t clock.Timer, tick <-chan str
 		}
 		t.Reset(every)
 		was := overdue
-		if overdue = p.Standing(math.MaxUint64) == Overdue; overdue && !was {
+		overdue = p.Standing(p.Session(), math.MaxUint64) == Overdue
+		if overdue && !was {
 			wake.Signal(p.confirmed)
 		}
 		if p.cfg.Clock.Boot()-p.standing.last() >= every+every/2 { // two ticks, or a slow one
@@ -176,8 +177,12 @@ func (p *Proposer) Nudge() {
 	p.cond.Broadcast()
 }
 
-// Standing says what may be done with a state that has applied up to that index.
-func (p *Proposer) Standing(applied uint64) Standing { return p.standing.of(applied) }
+// Standing says what may be done with the jobs of a session, in a state that has applied up to that index. A session
+// that has ended stays Overdue when the next one opens: the state may still show its jobs, which have run elsewhere.
+func (p *Proposer) Standing(session, applied uint64) Standing { return p.standing.of(session, applied) }
+
+// IsFresh reports whether the node's current session is Fresh.
+func (p *Proposer) IsFresh(applied uint64) bool { return p.Standing(p.Session(), applied) == Fresh }
 
 // Age returns the greatest possible age of a state that has applied up to that index.
 // ok is false when that is not known.

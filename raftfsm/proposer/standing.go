@@ -30,6 +30,7 @@ type standing struct {
 	ttl   time.Duration // 0: nobody ends the session
 
 	mu       sync.Mutex     // guards the rest
+	session  uint64         // 0: none
 	confirms []confirmation // oldest first, spaced; only the last may be older than ttl; empty: no session
 	checked  time.Duration  // when the clock was last read
 	grace    time.Duration  // not overdue before this: after a stall the session gets time to be confirmed
@@ -52,7 +53,7 @@ const stalled = 4
 func (s *standing) opened(session uint64, sent time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.confirms = nil
+	s.session, s.confirms = session, nil
 	if session != 0 {
 		// Nothing was reserved for the session before it was opened, so the state is never too old.
 		s.confirms = append(s.confirms, confirmation{sent, 0})
@@ -84,11 +85,11 @@ func (s *standing) last() time.Duration {
 	return s.confirms[len(s.confirms)-1].sent
 }
 
-// of returns the standing of a state that has applied up to that entry.
-func (s *standing) of(applied uint64) Standing {
+// of returns the standing of a session, in a state that has applied up to that entry.
+func (s *standing) of(session, applied uint64) Standing {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.confirms) == 0 {
+	if session == 0 || session != s.session {
 		return Overdue
 	}
 	if s.ttl == 0 {

@@ -24,13 +24,13 @@ func withSession(t *testing.T) *proposerBench {
 func (b *proposerBench) tick(d time.Duration) {
 	for ; d > 0; d -= 500 * time.Millisecond {
 		b.clock.Advance(min(d, 500*time.Millisecond))
-		b.Standing(0)
+		b.Standing(b.Session(), 0)
 	}
 }
 
 func (b *proposerBench) wantStanding(applied uint64, want proposer.Standing) {
 	b.t.Helper()
-	if got := b.Standing(applied); got != want {
+	if got := b.Standing(b.Session(), applied); got != want {
 		b.t.Errorf("standing %d at entry %d, want %d", got, applied, want)
 	}
 }
@@ -90,7 +90,7 @@ func TestANodeThatLagsInApplyStartsNothing(t *testing.T) {
 	for range len(b.submitter.batches) { // keep-alives
 		b.batch().appliedAs(5)
 	}
-	for b.Standing(5) != proposer.Fresh { // it was answered
+	for b.Standing(b.Session(), 5) != proposer.Fresh { // it was answered
 		<-b.Confirmed()
 	}
 	b.tick(ttl/2 - 500*time.Millisecond)
@@ -119,7 +119,7 @@ func TestAfterAStallTheSessionIsConfirmedOnceMore(t *testing.T) {
 	b.clock.Stall(time.Minute)
 	b.wantStanding(math.MaxUint64, proposer.Stale)
 	b.batch().appliedAs(9)
-	for b.Standing(9) != proposer.Fresh {
+	for b.Standing(b.Session(), 9) != proposer.Fresh {
 		<-b.Confirmed()
 	}
 	b.clock.Stall(time.Minute)
@@ -131,6 +131,7 @@ func TestAfterAStallTheSessionIsConfirmedOnceMore(t *testing.T) {
 func TestAnEndedSessionIsOverdueUntilTheNextIsOpened(t *testing.T) {
 	t.Parallel()
 	b := withSession(t)
+	ended := b.Session()
 	b.submitter.mu.Lock()
 	b.submitter.refuse = []error{errFake}
 	b.submitter.mu.Unlock()
@@ -143,6 +144,9 @@ func TestAnEndedSessionIsOverdueUntilTheNextIsOpened(t *testing.T) {
 		<-b.Confirmed()
 	}
 	b.wantStanding(math.MaxUint64, proposer.Fresh)
+	if got := b.Standing(ended, math.MaxUint64); got != proposer.Overdue {
+		t.Errorf("the ended session has standing %d", got)
+	}
 }
 
 func TestTheOnlyVoterNeedsNoConfirmation(t *testing.T) {

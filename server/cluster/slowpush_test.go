@@ -82,7 +82,7 @@ func TestALargePushOverASlowLineKeepsItsSession(t *testing.T) {
 		case <-p.Confirmed():
 		case <-pushing.Done():
 		}
-		overdue = overdue || p.Standing(math.MaxUint64) == proposer.Overdue
+		overdue = overdue || p.Standing(p.Session(), math.MaxUint64) == proposer.Overdue
 	}
 
 	if err != nil || r.Code != command.Accepted {

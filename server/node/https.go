@@ -3,7 +3,6 @@ package node
 import (
 	"path/filepath"
 
-	"pogod/raftfsm/proposer"
 	"pogod/server/admin"
 	"pogod/server/config"
 	"pogod/server/https"
@@ -30,7 +29,7 @@ func (n *node) startHTTPS() error {
 		Vault:    vault.NewClient(n.proposer, n.group.FSM), Dir: domainsDir(n.cfg), Plain: plain,
 		Now: n.group.FSM.Now, Log: n.log,
 		Fresh: func() bool {
-			return !n.leaving.Load() && n.hasCaughtUp() && n.proposer.Standing(n.group.FSM.Applied()) == proposer.Fresh
+			return !n.leaving.Load() && n.hasCaughtUp() && n.proposer.IsFresh(n.group.FSM.Applied())
 		},
 		CatchUp: n.catchUpWithLeader,
 	})

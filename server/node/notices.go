@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"pogod/internal/wake"
-	"pogod/raftfsm/proposer"
 	"pogod/server/admin"
 	"pogod/server/config"
 	"pogod/server/notices"
@@ -35,7 +34,7 @@ func (n *node) watchForNotices(life context.Context) {
 
 	var checked, warned time.Time
 	for wake.Wait(life, time.After(notices.Interval(&n.current.Load().Notices))) {
-		if n.leaving.Load() || n.proposer.Standing(n.group.FSM.Applied()) != proposer.Fresh {
+		if n.leaving.Load() || !n.proposer.IsFresh(n.group.FSM.Applied()) {
 			continue
 		}
 		if time.Since(checked) > outOfTouchAfter {

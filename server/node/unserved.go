@@ -10,7 +10,6 @@ import (
 
 	"pogod/internal/wake"
 	"pogod/queue"
-	"pogod/raftfsm/proposer"
 	"pogod/server/cluster"
 	"pogod/workers"
 )
@@ -54,7 +53,7 @@ func (n *node) watchUnserved(life context.Context) {
 	var since suspects
 	for ticks := time.Tick(reportEvery); wake.Wait(life, ticks); {
 		n.demand.Refresh()
-		if n.leaving.Load() || n.proposer.Standing(n.group.FSM.Applied()) != proposer.Fresh {
+		if n.leaving.Load() || !n.proposer.IsFresh(n.group.FSM.Applied()) {
 			continue
 		}
 		if n.unserved.demand.Load() == nil && n.expectFormerTakers() != nil {
