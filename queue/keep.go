@@ -92,12 +92,21 @@ func (q *queueState) idleCheckDue() int64 {
 // time of the next check is stored, because it is state and not just a lower bound.
 func (q *queueState) checkIdle(env *Env) (needless bool) {
 	empty := q.jobs() == 0 && !q.paused && q.brakesDue() == math.MaxInt64 && q.groups.count == 0
-	if empty && q.idle && q.gauges.IdempotencyKeys == 0 && q.seen == q.counters.Enqueued {
+	if empty && q.idle && q.seen == q.counters.Enqueued && !q.remembers(env) {
 		return true
 	}
 	q.idle, q.seen, q.idleCheckAt = empty, q.counters.Enqueued, env.Now+idleCheckEvery.Milliseconds()
 	q.dirty = true
 	return false
+}
+
+// remembers reports whether the queue's earlier jobs still bind later ones: by an idempotency key, or by the rate.
+func (q *queueState) remembers(env *Env) bool {
+	if q.gauges.IdempotencyKeys > 0 {
+		return true
+	}
+	_, recovered := q.limits.Rate.times(q.brakes.pace)
+	return env.Features.Follows(command.RateKeepsQueue) && q.set.clusterTime(recovered) > env.Now
 }
 
 // removeQueue removes an empty queue. It answers Failure for a declared queue, which would come

@@ -506,7 +506,8 @@ func (m *model) keeps(j *modelJob) bool {
 func (m *model) looks(q *modelQueue) bool {
 	jobs := len(m.in(q, isReady)) + len(m.in(q, isDelayed)) + len(m.in(q, isReserved)) + len(m.in(q, isFailed))
 	empty := jobs == 0 && !q.paused && q.timesDue() == math.MaxInt64 && len(q.existing()) == 0
-	if empty && q.idle && len(q.pushes) == 0 && q.seen == q.counters[enqueued] {
+	paced := m.level > 2 && q.pace.recoveredAt(q.inForce().rate) > m.now
+	if empty && q.idle && !paced && len(q.pushes) == 0 && q.seen == q.counters[enqueued] {
 		m.remove(q)
 		return true
 	}

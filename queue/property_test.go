@@ -37,7 +37,7 @@ func TestStateAgreesWithModel(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	rapid.Check(t, func(rt *rapid.T) {
-		p := newPair(rt, dir, rapid.Uint64Range(1, 2).Draw(rt, "level"))
+		p := newPair(rt, dir, rapid.Uint64Range(1, command.MaxLevel()).Draw(rt, "level"))
 		defer p.close()
 		p.define(modelDefinitions{queues: map[string]modelLimits{
 			"a": {timeout: 1000, completed: 2},

@@ -96,7 +96,7 @@ var levels = []Features{
 		HubFields:     span(23, 23),
 	},
 	{
-		Rules: bits(NoticesAtOnce),
+		Rules: bits(NoticesAtOnce, RateKeepsQueue),
 	},
 }
 
@@ -123,6 +123,8 @@ const (
 	SessionsBounded Rule = 8
 	// NoticesAtOnce: the end of a session pushes the notices of the jobs that it fails, instead of the next command.
 	NoticesAtOnce Rule = 9
+	// RateKeepsQueue: an idle queue that a push made is not removed while its last job still counts against its rate.
+	RateKeepsQueue Rule = 10
 )
 
 // Features is what a feature level has.
