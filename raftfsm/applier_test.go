@@ -14,13 +14,13 @@ import (
 
 // applier applies entries directly, as raft would.
 type applier struct {
-	t     *testing.T
+	t     testing.TB
 	fsm   *raftfsm.FSM
 	index uint64
 	time  int64 // of the entries
 }
 
-func newApplier(t *testing.T, path string) *applier {
+func newApplier(t testing.TB, path string) *applier {
 	t.Helper()
 	store, err := storage.Open(path)
 	if err != nil {

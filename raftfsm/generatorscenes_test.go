@@ -1,0 +1,65 @@
+package raftfsm_test
+
+import (
+	"time"
+
+	"pogod/cron"
+	"pogod/internal/command"
+)
+
+// A scene is several entries in a row, which random moves would seldom make. A new rule may need one.
+var scenes = []func(g *generator){
+	(*generator).restoreBackup,
+	(*generator).useQueueOnce,
+	(*generator).overtakeRun,
+}
+
+func (g *generator) restoreBackup() {
+	g.add(step{restores: true})
+	g.term = 1
+	g.enter(command.NoLag, 0, g.openAll())
+}
+
+// useQueueOnce lets a push make a queue. Its job is done, and then the queue is removed or rests for days.
+func (g *generator) useQueueOnce() {
+	d := g.definitions()
+	d.AutoCreate, d.Default.Limits.Rate = true, g.rate()
+	g.enter(command.NoLag, 0, append(g.defineWithin(d), g.open(nodeNames[0])))
+	g.enter(command.NoLag, 0, []command.Command{
+		{Op: command.Push, Queue: onceQueue, Options: g.options(command.Push)},
+		{Op: command.Reserve, Queue: onceQueue, Session: g.sessions[0], Count: 1},
+	})
+
+	held, _ := g.fsm.Reserved(nil, g.sessions[0])
+	for _, j := range held {
+		g.enter(command.NoLag, 0, only(command.Command{Op: command.Ack, Queue: j.Queue, Job: j.Job, Lease: j.Lease}))
+	}
+
+	if g.oneIn(3) {
+		g.enter(command.NoLag, 0, only(command.Command{Op: command.RemoveQueue, Queue: onceQueue}))
+		return
+	}
+	for range 3 {
+		g.now += 25 * hour
+		g.enter(command.NoLag, 0, g.tick())
+	}
+}
+
+// overtakeRun lets the next slot of a schedule come while a run holds the schedule's unique key.
+func (g *generator) overtakeRun() {
+	const id, every = "s0", 3 * time.Second
+	schedule := cron.Definition{
+		Every: every, Queue: command.RunQueues + id, Payload: cron.Slot,
+		Overlap: oneOf(g, cron.OverlapReplace, cron.OverlapReplace, cron.OverlapQueue),
+		Options: string((&command.Options{UniqueKey: "0"}).Encode()),
+	}
+	d := g.definitions()
+	d.Schedules[id] = schedule.Encode()
+	g.enter(command.NoLag, 0, append(g.defineWithin(d), g.open(nodeNames[0])))
+
+	reserve := command.Command{Op: command.Reserve, Queue: schedule.Queue, Session: g.sessions[0], Count: 1}
+	for range 2 {
+		g.now += every.Milliseconds()
+		g.enter(command.NoLag, 0, append(g.planSlots(), reserve))
+	}
+}

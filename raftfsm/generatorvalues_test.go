@@ -1,0 +1,49 @@
+package raftfsm_test
+
+import "pogod/internal/command"
+
+// The moves that concern locks, values and secrets.
+
+// keyed is a command with the fields that most of those for locks and values have.
+func (g *generator) keyed(op command.Op) command.Command {
+	return command.Command{
+		Op: op, Key: oneOf(g, "k1", "k2", "l"), Payload: oneOf(g, []byte("1"), []byte("me")), Delay: g.delay(),
+		Flags: command.Flags(g.below(32)),
+	}
+}
+
+func (g *generator) changeLock() []command.Command {
+	c := g.keyed(oneOf(g, command.Lock, command.Lock, command.Unlock, command.Unlock, command.ExtendLock))
+	switch c.Op {
+	case command.Lock:
+		c.Number, c.Origin = g.below(3), g.origin()
+	case command.Unlock:
+		c.Delay = 0
+		c.Number, c.Count = g.below(3), oneOf(g, 0, g.fence)
+	}
+	return only(c)
+}
+
+func (g *generator) changeValue() []command.Command {
+	c := g.keyed(oneOf(g, command.SetValue, command.SetValue, command.Increment, command.DeleteValue,
+		command.ExtendValue, command.ClearValues, command.Read))
+	switch c.Op {
+	case command.Increment:
+		c.Payload = nil
+		c.Count, c.To = g.below(5)-2, g.below(4) // in two's complement
+	case command.DeleteValue:
+		c.Delay = 0
+	case command.ClearValues:
+		c = command.Command{Op: c.Op, Key: oneOf(g, "", "k")}
+	case command.Read:
+		c = command.Command{Op: c.Op}
+	}
+	return only(c)
+}
+
+func (g *generator) setSecret() []command.Command {
+	return only(command.Command{
+		Op: command.SetSecret, Key: oneOf(g, "k", "k", "l", ""), Payload: oneOf(g, nil, []byte("v")),
+		Number: g.revision + oneOf[uint64](g, 0, 0, 0, 1),
+	})
+}

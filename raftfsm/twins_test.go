@@ -1,0 +1,117 @@
+package raftfsm_test
+
+import (
+	"fmt"
+	"os"
+	"strconv"
+	"testing"
+	"time"
+
+	"pogod/internal/command"
+)
+
+// Twin replicas get the same random log, and are treated as differently as nodes can be. Nothing but the log may
+// decide a result, so they must be equal after each entry.
+//
+//	twinsplan_test.go      what a seed stands for, and how a failure is shrunk
+//	generator*_test.go     turn a plan into entries; add a new command, field, option or setting there
+//	twinsreplicas_test.go  the replicas, and what happens to each
+//	twinscompare_test.go   what must be equal
+//	twinscoverage_test.go  fails for anything in the table of levels that the fixed seeds do not use
+
+// Of the fixed seeds, each round has one for each level, and one in which the level rises.
+const (
+	twinRounds      = 16
+	twinRoundsShort = 4
+)
+
+// POGOD_SEED=n runs only that seed. POGOD_TWIN_SECONDS=n runs seed after seed for so long, from POGOD_SEED or from a
+// new one.
+func TestTwinsAgree(t *testing.T) {
+	t.Parallel()
+	seed, hasSeed := numberIn(t, "POGOD_SEED")
+	seconds, isLong := numberIn(t, "POGOD_TWIN_SECONDS")
+
+	switch {
+	case isLong && hasSeed:
+		runTwinsFor(t, seed, seconds)
+	case isLong:
+		runTwinsFor(t, uint64(time.Now().UnixMilli()), seconds)
+	case hasSeed:
+		runTwins(t, seed)
+	case testing.Short():
+		runTwinsUpTo(t, seedsOf(twinRoundsShort))
+	default:
+		runTwinsUpTo(t, seedsOf(twinRounds))
+	}
+}
+
+// seedsOf returns how many seeds so many rounds have.
+func seedsOf(rounds uint64) uint64 { return rounds * (command.MaxLevel() + 1) }
+
+func numberIn(t *testing.T, variable string) (n uint64, isSet bool) {
+	t.Helper()
+	text := os.Getenv(variable)
+	if text == "" {
+		return 0, false
+	}
+	n, err := strconv.ParseUint(text, 10, 64)
+	if err != nil {
+		t.Fatalf("%s: %v", variable, err)
+	}
+	return n, true
+}
+
+func runTwinsUpTo(t *testing.T, end uint64) {
+	for seed := range end {
+		runTwins(t, seed)
+	}
+}
+
+func runTwinsFor(t *testing.T, first, seconds uint64) {
+	end := time.Now().Add(time.Duration(seconds) * time.Second)
+	seed, entries := first, 0
+	for ; time.Now().Before(end); seed++ {
+		entries += runTwins(t, seed)
+	}
+	t.Logf("%d entries, with the seeds from %d to %d", entries, first, seed-1)
+}
+
+// runTwins returns how many entries the twins have agreed on. It ends the test if they differ.
+func runTwins(t *testing.T, seed uint64) int {
+	p := newPlan(seed)
+	log, found := playOnTwins(t, p)
+	if found == nil {
+		return len(log)
+	}
+
+	t.Errorf("seed %d, step %d: %s\nrepeat it with: POGOD_SEED=%d go test ./raftfsm -run TestTwinsAgree",
+		seed, len(log), found.kind, seed)
+	p.shrink(func(smaller plan) bool {
+		shorter, again := playOnTwins(t, smaller)
+		if again == nil || again.kind != found.kind {
+			return false
+		}
+		log, found = shorter, again
+		return true
+	})
+	t.Fatalf("shrunk to %d steps:\n%s\n%s", len(log), describeSteps(log), found)
+	return 0
+}
+
+// playOnTwins returns the steps up to the first difference, and that difference or nil.
+func playOnTwins(t *testing.T, p plan) ([]step, *difference) {
+	w := newTwins(t)
+	defer w.close()
+
+	log, found := p.play(w.steady.fsm, w.take)
+	if found == nil {
+		found = w.compareFiles(w.late)
+	}
+	return log, found
+}
+
+// difference is what a run has found. Runs that find the same fault have the same kind.
+type difference struct{ kind, detail string }
+
+func (d *difference) String() string { return fmt.Sprintf("%s\n%.4000s", d.kind, d.detail) }
