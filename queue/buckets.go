@@ -75,8 +75,8 @@ func (b bucket) open(tx *storage.Tx, queue uint32) (*storage.Bucket, error) {
 // bucket returns one of the queue's buckets, and remembers it for the rest of the transaction.
 func (q *queueState) bucket(tx *storage.Tx, which bucket) (_ *storage.Bucket, err error) {
 	if q.tx != tx {
+		q.dropBuckets()
 		q.tx = tx
-		clear(q.buckets[:])
 	}
 	if q.buckets[which] == nil {
 		q.buckets[which], err = which.open(tx, q.id)
@@ -85,6 +85,15 @@ func (q *queueState) bucket(tx *storage.Tx, which bucket) (_ *storage.Bucket, er
 		}
 	}
 	return q.buckets[which], err
+}
+
+// dropBuckets forgets the buckets of a transaction. They refer to what was put into them, also to jobs that are gone,
+// so an idle queue would keep its last payloads in memory.
+func (q *queueState) dropBuckets() {
+	if q.tx != nil {
+		q.tx = nil
+		clear(q.buckets[:])
+	}
 }
 
 func (q *queueState) get(tx *storage.Tx, from bucket, key []byte) ([]byte, error) {

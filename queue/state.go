@@ -260,6 +260,7 @@ func (s *State) Flush(tx *storage.Tx) error {
 	}
 
 	for _, q := range s.queues.all {
+		q.dropBuckets()
 		if !q.dirty {
 			continue
 		}
