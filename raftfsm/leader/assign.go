@@ -135,7 +135,7 @@ func (l *Leader) findCandidates(batch []byte, pushes []proposer.QueueCount) {
 				p := &s.workers[i]
 				if free, ahead := p.capacity(); free+ahead > 0 {
 					t.candidates = append(t.candidates, candidate{
-						session: s, worker: p, queues: p.queues, free: free, ahead: ahead, turn: *p.turns + 1,
+						session: s, worker: p, queues: p.queues, free: free, ahead: ahead, turn: soft.turns.next(p),
 					})
 				}
 			}
@@ -159,7 +159,7 @@ func (l *Leader) findCandidates(batch []byte, pushes []proposer.QueueCount) {
 	}
 
 	for _, p := range pushes {
-		if q := soft.queues[p.Queue]; q != nil && !q.gated && !l.cfg.State.Paused(p.Queue) {
+		if q := soft.queues.byName[p.Queue]; q != nil && !q.gated && !l.cfg.State.Paused(p.Queue) {
 			q.pushed += p.Count
 		}
 	}
@@ -321,7 +321,7 @@ func (soft *softState) grant(s *candidate, queue *supply, n int) {
 	queue.pushed -= n - claimed
 	queue.ready -= claimed
 	s.free -= n
-	*s.worker.turns = s.turn
+	soft.turns.note(s.worker, s.turn)
 
 	t := &soft.assignment
 	for i := range t.grants {

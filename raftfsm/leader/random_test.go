@@ -332,7 +332,7 @@ func (w *world) another(elected bool) {
 	w.until("it leads", w.Leading)
 	turn := rapid.IntRange(0, 2*laterShare).Draw(w.t, "turn") // no run is long enough to come to a later queue's
 	w.mu.Lock()
-	*entryOf(w.soft.turns, "p") = turn
+	w.soft.turns[turnKey("p")] = turn
 	w.mu.Unlock()
 	w.take(batch{})
 }

@@ -9,11 +9,11 @@ import (
 // softState is what the leader knows beyond the replicated state. Each leadership has a new one, so late outcomes of an
 // earlier leadership go into one that nobody reads.
 type softState struct {
-	sessions []*session         // sorted by id; may include ended ones until the next prune
-	queues   map[string]*supply // the queues that workers name
-	turns    map[string]*int    // by worker: entries with Reserves for it, for the share of later queues
-	last     uint64             // the session that last won a tie, see rank
-	floor    uint64             // credits from before this entry are void: an earlier leader may have spent them
+	sessions []*session // sorted by id; may include ended ones until the next prune
+	queues   supplies
+	turns    turns
+	last     uint64 // the session that last won a tie, see rank
+	floor    uint64 // credits from before this entry are void: an earlier leader may have spent them
 
 	assignment assignment // scratch space of assign
 }
@@ -38,7 +38,6 @@ type session struct {
 type worker struct {
 	name    string
 	queues  []*supply
-	turns   *int
 	free    int
 	ahead   int
 	batches bool
@@ -68,7 +67,7 @@ type proposal struct {
 }
 
 func newSoftState() *softState {
-	return &softState{queues: map[string]*supply{}, turns: map[string]*int{}}
+	return &softState{queues: supplies{byName: map[string]*supply{}}, turns: turns{}}
 }
 
 // find returns where a session is, or would be.
@@ -112,15 +111,11 @@ func (soft *softState) credit(s *session, c Credits) {
 	}
 	for i := range c.Workers {
 		said, p := &c.Workers[i], &s.workers[i]
-		if p.turns == nil || p.name != said.Name {
-			p.name, p.turns = said.Name, entryOf(soft.turns, said.Name)
-		}
+		p.name = said.Name
 		if !slices.EqualFunc(p.queues, said.Queues, func(t *supply, queue string) bool { return t.queue == queue }) {
 			p.queues = nil
 			for _, queue := range said.Queues {
-				t := entryOf(soft.queues, queue)
-				t.queue = queue
-				p.queues = append(p.queues, t)
+				p.queues = append(p.queues, soft.queues.of(queue))
 			}
 		}
 		p.free, p.ahead, p.batches, p.spent = said.Free, said.Ahead, said.Batches, 0
@@ -129,13 +124,7 @@ func (soft *softState) credit(s *session, c Credits) {
 	for _, p := range s.proposals {
 		s.spend(p.worker, p.n)
 	}
-}
-
-func entryOf[T any](m map[string]*T, key string) *T {
-	if m[key] == nil {
-		m[key] = new(T)
-	}
-	return m[key]
+	soft.queues.sweep(soft.sessions)
 }
 
 // hear notes a sign of life.
