@@ -26,6 +26,7 @@ type bench struct {
 	runners *Runners
 	stop    func() // closes runners
 	path    string
+	alone   bool
 	closed  chan struct{} // Closed waits for it; nil: it does not
 }
 
@@ -45,7 +46,7 @@ func (b *bench) start(workers []Worker) {
 	s := b.state
 	b.runners = NewRunners(Config{
 		Workers: workers, Reservations: s, Session: s, Attempts: s, Offers: s, Processes: s,
-		Untie: s.Untie, KillGrace: killGrace, Clock: b.clock, Log: log,
+		Untie: s.Untie, Alone: b.alone, KillGrace: killGrace, Clock: b.clock, Log: log,
 	})
 	b.stop = sync.OnceFunc(b.runners.Close)
 	dir, err := os.MkdirTemp("", "p") // a short path, for the socket

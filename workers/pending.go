@@ -14,6 +14,28 @@ type pending struct {
 	gated    bool // its queue had a gate then
 }
 
+// maxReservedAge is how long after its reservation a job may still start. A lease lasts at least 5 s, and this
+// node's state may be 3 s old (half the time to live of its session). That leaves 2 s in which the lease is valid.
+const maxReservedAge = 2 * time.Second
+
+// newPending is for a reservation that the node sees for the first time.
+func (rs *Runners) newPending(d *queue.Delivery, now time.Time) *pending {
+	p := &pending{delivery: *d, since: now, gated: rs.cfg.Reservations.Gate(d.Queue) != nil}
+
+	// A single node's state is always fresh, even if it stood still while it wrote the reservation. But its clock is
+	// cluster time.
+	if rs.cfg.Alone && now.Add(d.Timeout).UnixMilli() >= d.LeaseEnd() {
+		p.delivery.Waited = now.Sub(time.UnixMilli(d.ReservedAt))
+	}
+	return p
+}
+
+// tooOld reports whether it is too late to start the job. The state alone does not tell: its time stands still with
+// the node.
+func (p *pending) tooOld(now time.Time) bool {
+	return p.delivery.Waited+now.Sub(p.since) >= maxReservedAge
+}
+
 // line holds the pending reservations of a worker, oldest lease first.
 type line struct {
 	jobs  []*pending
@@ -63,9 +85,8 @@ func (rs *Runners) startPendingLocked(r *runner) *attempt {
 		return nil
 	}
 
-	p := jobs[0]
-	waited := rs.cfg.Clock.Now().Sub(p.since)
-	if waited >= maxAheadWait || p.delivery.Waited+waited >= maxReservedAge || rs.heldBack(p) ||
+	p, now := jobs[0], rs.cfg.Clock.Now()
+	if now.Sub(p.since) >= maxAheadWait || p.tooOld(now) || rs.heldBack(p) ||
 		rs.cfg.Session.Standing(rs.view.session, rs.view.applied) != proposer.Fresh {
 		return nil
 	}

@@ -12,10 +12,6 @@ import (
 	"pogod/raftfsm/proposer"
 )
 
-// maxReservedAge is how long after its reservation a job may still start. A lease lasts at least 5 s, and this
-// node's state may be 3 s old (half the time to live of its session). That leaves 2 s in which the lease is valid.
-const maxReservedAge = 2 * time.Second
-
 func (rs *Runners) run() {
 	applied := rs.cfg.Reservations.Watch()
 	var buf []queue.Delivery
@@ -109,10 +105,11 @@ func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo p
 
 		p := before.take(d)
 		if p == nil {
-			p = &pending{*d, now, rs.cfg.Reservations.Gate(d.Queue) != nil}
+			p = rs.newPending(d, now)
 		}
 		overtakes := slices.Contains(returned, d.Worker) || slices.Contains(rs.returning, d.Worker)
-		may := !d.Stopping && !overtakes && d.Waited < maxReservedAge && !rs.heldBack(p)
+		tooOld := d.Waited >= maxReservedAge || p.tooOld(now)
+		may := !d.Stopping && !overtakes && !tooOld && !rs.heldBack(p)
 		if may && (rs.startLocked(&todo, d) || rs.keepLocked(&todo, p, now)) {
 			continue
 		}

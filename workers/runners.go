@@ -108,6 +108,8 @@ type Config struct {
 	Output func(worker string, lease uint64, text string)
 	// Untie frees the locks that are tied to a context of Handling. It returns when they are free, or when ctx ends.
 	Untie func(ctx context.Context, handling any)
+	// Alone says that the node is in no cluster.
+	Alone bool
 	// KillGrace is how long after its interrupt an attempt may be stuck before its PHP
 	// host is killed.
 	KillGrace time.Duration

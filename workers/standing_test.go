@@ -103,3 +103,42 @@ func TestANewSessionStartsNoJobOfTheOldOne(t *testing.T) {
 		t.Fatal("it was started")
 	}
 }
+
+// Its lease would end while it runs, and it would be charged as timed out.
+func TestAJobThatWaitedWhileTheNodeStoodStillIsGivenBack(t *testing.T) {
+	t.Parallel()
+	b := newBench(t)
+	s := b.state
+	b.runner("mail").next()
+	s.await(t, "the credit", func() bool { return s.free("mail") == 1 })
+	s.change(func() { s.standing = proposer.Stale })
+	s.reserve(job("mail", "q", "x"))
+	b.reconciled()
+
+	b.clock.Step(9 * time.Second) // no timer has fired yet, and no entry is applied
+	s.change(func() { s.standing = proposer.Fresh })
+	b.reconciled()
+	s.await(t, "its fate", func() bool { return len(s.gaveBack)+len(s.running) > 0 })
+	if s.seen().running != 0 {
+		t.Error("it was started")
+	}
+}
+
+func TestASingleNodeGivesBackWhatItReservedBeforeItStoodStill(t *testing.T) {
+	t.Parallel()
+	for written, started := range map[time.Duration]int{4 * time.Second: 1, 5 * time.Second: 0} {
+		b := &bench{t: t, state: newFakeState(), clock: newSpyClock(), alone: true}
+		b.start(nil)
+		s := b.state
+		b.runner("mail").next()
+		s.await(t, "the credit", func() bool { return s.free("mail") == 1 })
+
+		d := job("mail", "q", "x")
+		d.ReservedAt = b.clock.Now().Add(-written).UnixMilli()
+		s.reserve(d)
+		s.await(t, "its fate", func() bool { return len(s.gaveBack)+len(s.running) > 0 })
+		if got := s.seen().running; got != started {
+			t.Errorf("its entry took %s, and %d jobs have started", written, got)
+		}
+	}
+}

@@ -68,6 +68,7 @@ func (l *Leader) assign(commands, batch []byte, pushes []proposer.QueueCount) ex
 		return x
 	}
 
+	now := l.cfg.Clock.Mono()
 	x.proposals = make([]proposal, len(soft.assignment.grants))
 	for i, g := range soft.assignment.grants {
 		c := command.Command{
@@ -80,7 +81,7 @@ func (l *Leader) assign(commands, batch []byte, pushes []proposer.QueueCount) ex
 		}
 		x.commands = enc
 		p := &x.proposals[i]
-		*p = proposal{session: g.session, worker: g.worker.name, queue: g.queue, n: g.n, claimed: g.claimed}
+		*p = proposal{session: g.session, worker: g.worker.name, queue: g.queue, n: g.n, claimed: g.claimed, madeAt: now}
 		g.session.proposals = append(g.session.proposals, p)
 		g.worker.spent += g.n
 		g.queue.claimed += g.claimed

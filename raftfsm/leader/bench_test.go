@@ -63,6 +63,8 @@ func (stillState) Features() *command.Features    { return command.At(1) }
 func (stillState) NextSlot() int64                { return cron.Never }
 func (stillState) DueSlots(int64, int) []cron.Due { return nil }
 
+func (stillState) Reserved([]queue.Delivery, uint64) ([]queue.Delivery, uint64) { return nil, 0 }
+
 func (stillState) Schedules(func(*cron.State, int64)) error { return nil }
 
 func benchLeader(b *testing.B, nodes int, ready uint64) *Leader {

@@ -22,6 +22,7 @@ func (l *Leader) hear(session uint64) {
 	if i, ok := l.soft.find(session); ok {
 		s := l.soft.sessions[i]
 		s.hear(l.cfg.Clock.Mono())
+		s.pulse.beat(s.heard)
 		s.batch = l.given + 1
 	}
 }

@@ -128,6 +128,7 @@ type fakeState struct {
 	now      int64
 	hash     string
 	sessions map[uint64]string
+	held     map[uint64][]queue.Delivery // by session
 	applied  uint64
 	features *command.Features
 	slots    []cron.Due  // that are due
@@ -179,6 +180,12 @@ func (s *fakeState) NextTick() (due, now int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.due, s.now
+}
+
+func (s *fakeState) Reserved(buf []queue.Delivery, session uint64) ([]queue.Delivery, uint64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return append(buf, s.held[session]...), s.applied
 }
 
 func (s *fakeState) DefinitionsHash() string {

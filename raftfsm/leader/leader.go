@@ -42,6 +42,7 @@ type State interface {
 	Paused(queue string) bool
 	Gate(queue string) *queue.Gate // nil: nothing but a pause limits the queue
 	NextTick() (due, now int64)
+	Reserved(buf []queue.Delivery, session uint64) (deliveries []queue.Delivery, applied uint64)
 	DefinitionsHash() string // of the definitions in force; "" before there are any
 	Watch() <-chan struct{}
 	Sessions() map[uint64]string // the node of each live session
@@ -116,6 +117,7 @@ type Leader struct {
 	closed       bool   // raft is given no more entries
 	given        uint64 // entries that raft was given
 	lastAnswered uint64 // the last of them that has an answer: raft answers in order
+	pulse        pulse  // beats while this process runs and its log moves
 
 	restUntil time.Duration // Mono: no Tick is proposed before this; guarded by mu
 
@@ -349,12 +351,11 @@ func unsent(err error) error {
 
 // answered records the result of an entry. outcome is nil if the result is unknown.
 func (l *Leader) answered(number uint64, x extra, outcome *raftfsm.Outcome) {
-	if len(x.proposals) == 0 && l.cfg.SessionTTL == 0 {
-		return
-	}
-
 	l.mu.Lock()
 	l.lastAnswered = max(l.lastAnswered, number)
+	if outcome != nil {
+		l.pulse.beat(l.cfg.Clock.Mono())
+	}
 	short := false
 	for i := range x.proposals {
 		p := &x.proposals[i]

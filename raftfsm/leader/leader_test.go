@@ -236,7 +236,7 @@ func TestTickWhenDueAndNotBefore(t *testing.T) {
 	b := leading(t)
 	b.state.set(func() { b.state.due = begin + 5000 })
 	b.state.watch <- struct{}{}
-	b.clock.await(t, 5*time.Second)
+	b.clock.await(t, 5*time.Second-speakFor)
 	b.clock.Advance(4999 * time.Millisecond)
 	b.quiet("it is not due")
 	b.credits(1, "q")

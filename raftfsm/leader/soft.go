@@ -29,6 +29,7 @@ type session struct {
 	counts bool          // heard is set; otherwise the next check sets it
 	heard  time.Duration // Mono when its last batch arrived
 	batch  uint64        // the number of that batch's entry; see Leader.given
+	pulse  pulse         // beats with its batches
 	ending bool          // an EndSession is under way
 
 	free, take int // scratch space of deal
@@ -62,8 +63,9 @@ type proposal struct {
 	worker  string
 	queue   *supply
 	n       int
-	claimed int    // of n, the jobs that were ready before its entry, see supply.claimed
-	index   uint64 // of its entry; 0 until it is applied
+	claimed int           // of n, the jobs that were ready before its entry, see supply.claimed
+	index   uint64        // of its entry; 0 until it is applied
+	madeAt  time.Duration // Mono
 }
 
 func newSoftState() *softState {
@@ -128,7 +130,12 @@ func (soft *softState) credit(s *session, c Credits) {
 }
 
 // hear notes a sign of life.
-func (s *session) hear(mono time.Duration) { s.counts, s.heard = true, mono }
+func (s *session) hear(mono time.Duration) {
+	if !s.counts { // its silence counts from here
+		s.pulse.beat(mono)
+	}
+	s.counts, s.heard = true, mono
+}
 
 func (s *session) spend(worker string, n int) {
 	for i := range s.workers {

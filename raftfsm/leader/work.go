@@ -22,20 +22,26 @@ func (l *Leader) work() time.Duration {
 		return time.Hour // run is woken when either changes
 	}
 
+	now := l.cfg.Clock.Mono()
+	if l.lastAnswered == l.given { // otherwise the log may stand still
+		l.pulse.beat(now)
+	}
+
 	// The entry holds a Tick if one is due, then the commands of schedules, then Reserves.
 	commands, ticks := l.commands[:0], 0
-	now := l.cfg.Clock.Mono()
 	switch left := due - l.time(); {
 	case left <= 0 && now < l.restUntil:
 		wait = min(wait, l.restUntil-now)
+	case left <= 0 && l.tickMustWait(now):
+		wait = min(wait, askAgain)
 	case left <= 0:
 		tick, err := (&command.Command{Op: command.Tick, Time: l.inherited()}).Append(commands)
 		if err != nil {
 			return wait
 		}
 		commands, ticks = tick, 1
-	case left < wait.Milliseconds():
-		wait = time.Duration(left) * time.Millisecond
+	case left < (wait + speakFor).Milliseconds():
+		wait = min(wait, untilTick(time.Duration(left)*time.Millisecond))
 	}
 
 	commands, pushes, added := appendSlots(commands, l.stillValid(slots))

@@ -1,0 +1,82 @@
+package leader
+
+import (
+	"slices"
+	"time"
+)
+
+// A Tick charges a job whose lease has ended. Only the job's node knows whether it has begun, and says so by giving it
+// back. So no Tick ends a lease unless its node has just had time to speak. It had none if the node, the leader or the
+// log stood still.
+//
+// The wait is short. After speakFor the node has spoken, and a node that stays silent loses its session.
+
+const (
+	// stillFrom is the gap between two signs of life that counts as standing still. It is twice the time between two
+	// batches of an idle node. A job waits in its node for at most 2 s, so a shorter gap leaves some of the lease's 5 s.
+	stillFrom = 2 * time.Second
+	// speakFor is how long a node needs to give back its jobs. It is less than stillFrom, or a disk on which each sync
+	// takes that long would stop all Ticks.
+	speakFor = time.Second
+	// stampWithin covers the time from the decision for a Tick to its stamp.
+	stampWithin = 100 * time.Millisecond
+)
+
+// pulse follows signs of life, by Mono.
+type pulse struct {
+	last  time.Duration
+	since time.Duration // the first sign after it stood still
+}
+
+func (p *pulse) beat(now time.Duration) {
+	if now-p.last > stillFrom {
+		p.since = now
+	}
+	p.last = now
+}
+
+// steady reports whether it has not stood still within the last speakFor.
+func (p *pulse) steady(now time.Duration) bool {
+	return now-p.last <= stillFrom && now-p.since >= speakFor
+}
+
+// askAgain is how often the leader looks whether a Tick must still wait.
+const askAgain = 50 * time.Millisecond
+
+// untilTick returns how long the leader may sleep before a Tick that is due after left. It wakes speakFor earlier,
+// because a long sleep cannot be told from standing still.
+func untilTick(left time.Duration) time.Duration {
+	if left > speakFor {
+		return left - speakFor
+	}
+	return left
+}
+
+// tickMustWait reports whether a Tick could end a lease whose node has not had time to speak. mu is held.
+func (l *Leader) tickMustWait(now time.Duration) bool {
+	for _, s := range l.soft.sessions {
+		sendsBatches := !s.own && l.cfg.SessionTTL > 0
+		heard := l.pulse.steady(now) && (!sendsBatches || s.pulse.steady(now))
+		if !heard && l.mayLoseLease(s) {
+			return true
+		}
+	}
+	return false
+}
+
+// mayLoseLease reports whether a Tick that is made now could end a lease of the session. mu is held.
+func (l *Leader) mayLoseLease(s *session) bool {
+	stuck := func(p *proposal) bool { return p.index == 0 && l.cfg.Clock.Mono()-p.madeAt > stillFrom }
+	if slices.ContainsFunc(s.proposals, stuck) { // its leases run already, though the state does not have them
+		return true
+	}
+
+	stamp := l.time() + stampWithin.Milliseconds()
+	held, _ := l.cfg.State.Reserved(nil, s.id)
+	for i := range held {
+		if held[i].LeaseEnd() <= stamp {
+			return true
+		}
+	}
+	return false
+}
