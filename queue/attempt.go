@@ -177,6 +177,10 @@ func (s *State) unreserve(j *Job) {
 // release takes a reserved job back: it waits again, or fails when this attempt was its last.
 func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, reason string) error {
 	q := j.queue
+	if cause == command.Unstarted && env.Features.Follows(command.RatesRefunded) {
+		q.refundRates(j)
+	}
+
 	switch {
 	case j.Stopping && cause == command.Unstarted: // delete it like a waiting job
 		s.unreserve(j)

@@ -392,6 +392,12 @@ func (m *model) fail(j *modelJob, reason string) {
 
 func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason string) {
 	m.toBack(j.group())
+	if cause == command.Unstarted && m.level > 2 {
+		j.queue.pace.refund(j.queue.inForce().rate, j.reservedAt)
+		if g := j.group(); g != nil {
+			g.pace.refund(j.queue.inForce().groupRate, j.reservedAt)
+		}
+	}
 	if j.stopping && cause == command.Unstarted {
 		j.queue.counters[deleted]++
 		m.drop(j)

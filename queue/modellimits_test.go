@@ -48,6 +48,12 @@ func (p *modelPace) spend(r modelRate, now int64) {
 	}
 }
 
+func (p *modelPace) refund(r modelRate, went int64) {
+	if ahead := p.last - went*1000; p.used && ahead >= 0 && ahead <= 30_000 && ahead < r.interval() {
+		p.last -= r.interval()
+	}
+}
+
 func (p *modelPace) change(from, to modelRate, now int64) {
 	switch {
 	case to.count == 0:

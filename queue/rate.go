@@ -112,12 +112,15 @@ func (r Rate) String() string {
 // rate changes.
 type pace int64
 
+// slack is the tolerance of a rate without a burst, in microseconds. It is the same whatever the period, for it is
+// also a burst that nobody has asked for.
+const slack = 30_000
+
 // steps returns the distance between two jobs, and how much sooner than that a job may go, in microseconds.
 //
 // Without a tolerance, each millisecond that the leader is late would be lost. With one, a window could get a job too
 // many. So the jobs are spread over the period and its tolerance: no period has over Count, and 0.97 of it can be used.
 func (r Rate) steps() (interval, tolerance int64) {
-	const slack = 30_000 // whatever the period, for it is also a burst that nobody has asked for
 	per, count := r.Per.Microseconds(), int64(r.Count)
 	interval = max((per+slack+count-1)/count, 1)
 	return interval, slack + int64(max(r.Burst, 1)-1)*interval
@@ -148,6 +151,20 @@ func (r Rate) spend(p pace, now int64) pace {
 	}
 	interval, _ := r.steps()
 	return max(p+pace(interval), pace(now*1000))
+}
+
+// refund undoes the spend of a job that went at a time, if the pace shows that no other has gone since. Otherwise the
+// next job would come too close to that other one.
+func (r Rate) refund(p pace, went int64) pace {
+	if r.Count == 0 || p == 0 {
+		return p
+	}
+	interval, _ := r.steps()
+	ahead := int64(p) - went*1000
+	if ahead < 0 || ahead > slack || ahead >= interval {
+		return p
+	}
+	return p - pace(interval)
 }
 
 // adopt returns the pace with which this rate follows another one.

@@ -137,6 +137,9 @@ func (a *audit) endAttempt() {
 	switch c.Op {
 	case command.Release:
 		c.Cause, c.Delay = command.Cause(intN(int(command.Crashed)+1)), oneOf[uint64](intN, 0, 100)
+		if c.Cause == command.Unstarted {
+			a.forgetStart(&d)
+		}
 	case command.Postpone:
 		somePostpone(c, intN)
 		c.Delay = min(c.Delay, 300)
@@ -144,6 +147,15 @@ func (a *audit) endAttempt() {
 		a.lines[d.Group] = slices.DeleteFunc(a.lines[d.Group], func(id command.JobID) bool { return id == d.Job })
 	}
 	a.do(event{command: c})
+}
+
+// forgetStart is for a job that is given back.
+func (a *audit) forgetStart(d *queue.Delivery) {
+	for _, group := range []string{wholeQueue, d.Group} {
+		if i := slices.Index(a.starts[group], d.ReservedAt-a.jumped); i >= 0 {
+			a.starts[group] = slices.Delete(a.starts[group], i, i+1)
+		}
+	}
 }
 
 func (a *audit) reserveSome(n uint64) {

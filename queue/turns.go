@@ -164,6 +164,15 @@ func (q *queueState) endTurn(j *Job) {
 	}
 }
 
+// refundRates lets another job go in place of a reserved one that has never begun.
+func (q *queueState) refundRates(j *Job) {
+	went := q.set.steady(j.ReservedAt)
+	q.brakes.pace = q.limits.Rate.refund(q.brakes.pace, went)
+	if g := j.group; g != nil {
+		g.pace = q.limits.GroupRate.refund(g.pace, went)
+	}
+}
+
 // sendToBack gives g the last turn. nil stands for the jobs without a group, which share one turn.
 func (q *queueState) sendToBack(g *group) {
 	if g != nil {

@@ -96,7 +96,7 @@ var levels = []Features{
 		HubFields:     span(23, 23),
 	},
 	{
-		Rules: bits(NoticesAtOnce, RateKeepsQueue),
+		Rules: bits(NoticesAtOnce, RateKeepsQueue, RatesRefunded),
 	},
 }
 
@@ -125,6 +125,8 @@ const (
 	NoticesAtOnce Rule = 9
 	// RateKeepsQueue: an idle queue that a push made is not removed while its last job still counts against its rate.
 	RateKeepsQueue Rule = 10
+	// RatesRefunded: the last job that has used a rate uses none of it if it is given back.
+	RatesRefunded Rule = 11
 )
 
 // Features is what a feature level has.
