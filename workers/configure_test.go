@@ -53,3 +53,17 @@ func TestConfigureKillGrace(t *testing.T) {
 	b.runners.Configure(b.runners.workers(), killGrace+11*time.Second)
 	b.stick(killGrace + 11*time.Second)
 }
+
+func TestARemovedWorkerIsForgotten(t *testing.T) {
+	t.Parallel()
+	mail, other := Worker{Name: "mail", Queues: []string{"q"}}, Worker{Name: "other", Queues: []string{"p"}}
+	b := newBench(t, mail, other)
+	b.runner("mail").ended(0, "Parse error")
+	b.runner("other").ended(0, "Parse error")
+
+	b.runners.Configure([]Worker{other}, killGrace)
+	b.runners.Configure([]Worker{mail, other}, killGrace)
+	if st := b.runners.Status(); st[0].LastError != "" || st[1].LastError == "" {
+		t.Errorf("%+v", st)
+	}
+}

@@ -301,6 +301,8 @@ func (s *fakeState) Paused(queue string) bool { return queue == "paused" || s.pa
 
 func (s *fakeState) Gate(string) *queue.Gate { return s.gate.Load() }
 
+func (s *fakeState) Now() int64 { return 0 }
+
 // posted is one call of AckAsync.
 type posted struct {
 	when   command.Urgency

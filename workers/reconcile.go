@@ -1,7 +1,6 @@
 package workers
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"sort"
@@ -57,6 +56,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	session := rs.cfg.Session.Session()
 	jobless := rs.callsWithoutJobs() // first, so that a job reserved meanwhile is not overlooked
 	idle := rs.waitsWithoutJobs()
+	woken, wakeIn := rs.sleepersToWake()
 	reserved, applied := rs.cfg.Reservations.Reserved(buf, session)
 	standing := rs.cfg.Session.Standing(session, applied)
 	now := rs.cfg.Clock.Now()
@@ -79,10 +79,10 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	for _, r := range jobless {
 		rs.answerNothing(r)
 	}
-	for _, limit := range idle {
+	for _, limit := range append(idle, woken...) {
 		rs.endWait(limit)
 	}
-	return reserved, todo.again
+	return reserved, sooner(todo.again, wakeIn)
 }
 
 // matchLocked gives each new reservation a free runner. If there is none, the reservation waits for
@@ -156,7 +156,7 @@ func (rs *Runners) keepLocked(todo *plan, p *pending, now time.Time) bool {
 		return false
 	}
 	rs.pending.add(p)
-	todo.again = min(cmp.Or(todo.again, left), left)
+	todo.again = sooner(todo.again, left)
 	return true
 }
 

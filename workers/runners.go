@@ -3,6 +3,7 @@ package workers
 import (
 	"context"
 	"log/slog"
+	"maps"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -30,6 +31,8 @@ type Reservations interface {
 	Paused(queue string) bool
 	// Gate is nil unless a queue has limits, or it or one of its groups is held.
 	Gate(queue string) *queue.Gate
+	// Now estimates cluster time, in unix milliseconds.
+	Now() int64
 }
 
 // Session describes this node's session. *proposer.Proposer implements it.
@@ -130,10 +133,11 @@ type Runners struct {
 	pending  lines                   // reservations that have no runner yet
 	view     view                    // when credits were counted last
 	ends     map[string]WorkerStatus // by worker: restarts and the last error; Status adds the rest
-	programs map[string]int          // by worker: programs that run
-	recent   [keptNames]endedName    // names of attempts that ended, a ring
-	nextName int                     // where recent is written next
-	leaving  map[int]struct{}        // process ids of hosts that get no new jobs
+	slow     slowLoops
+	programs map[string]int       // by worker: programs that run
+	recent   [keptNames]endedName // names of attempts that ended, a ring
+	nextName int                  // where recent is written next
+	leaving  map[int]struct{}     // process ids of hosts that get no new jobs
 	// Connections that have asked for a delivery (reserve.go).
 	reservers  map[*link.Conn]*reserver
 	holding    holding       // what they hold together (held.go)
@@ -155,7 +159,7 @@ func NewRunners(cfg Config) *Runners {
 		cfg: cfg, runners: map[*link.Conn]*runner{}, reservers: map[*link.Conn]*reserver{},
 		attempts: map[uint64]*attempt{}, owed: map[uint64]*debt{},
 		handled: map[uint64]bool{}, programs: map[string]int{},
-		ends: map[string]WorkerStatus{}, leaving: map[int]struct{}{},
+		ends: map[string]WorkerStatus{}, slow: slowLoops{}, leaving: map[int]struct{}{},
 		wake: make(chan struct{}, 1), owing: make(chan struct{}, 1), quit: make(chan struct{}),
 	}
 	rs.set.Store(&settings{cfg.Workers, cfg.KillGrace})
@@ -178,6 +182,12 @@ type settings struct {
 // their attempts and get no more jobs.
 func (rs *Runners) Configure(workers []Worker, killGrace time.Duration) {
 	rs.set.Store(&settings{workers, killGrace})
+
+	rs.mu.Lock()
+	maps.DeleteFunc(rs.ends, func(name string, _ WorkerStatus) bool { return rs.worker(name) == nil })
+	clear(rs.slow) // the scripts may be others
+	rs.mu.Unlock()
+
 	rs.dismissWaiting()
 }
 

@@ -15,13 +15,24 @@ type waitLimit struct {
 	wait   time.Duration
 	take   bool // a job may come
 	timer  clock.Timer
+
+	offers  bool          // its answer is an offer that the script has not accepted
+	wakes   bool          // it takes no job, but ends when there is one (slowloop.go)
+	endedAt time.Duration // Mono, if it was answered without a job
 }
 
 // Wait is Next for a loop that has work of its own between jobs. If no job comes within wait, the answer is 1 and
 // nothing. A wait of 0 takes only a job that is ready now. Without take, only the time or the runner's end answers.
 // unstarted is the lease of the runner's last delivery if the script gives that back, and otherwise 0.
 func (rs *Runners) Wait(c *link.Conn, worker string, wait time.Duration, take bool, unstarted uint64) error {
-	return rs.ask(c, worker, &waitLimit{wait: wait, take: take}, unstarted)
+	limit := &waitLimit{wait: wait, take: take}
+	rs.mu.Lock()
+	if r := rs.runners[c]; r != nil && r.limit != nil {
+		rs.slow.follow(r.worker, r.limit, limit, rs.cfg.Clock.Mono())
+	}
+	rs.mu.Unlock()
+
+	return rs.ask(c, worker, limit, unstarted)
 }
 
 // offerLasts is how long a script may take to accept an offer. It is much shorter than the shortest lease.
@@ -31,7 +42,7 @@ const offerLasts = time.Second
 // if it hangs or dies in that, the job must not pay for it. mu is held.
 func (rs *Runners) offerLocked(a *attempt) {
 	if l := a.runner.limit; l != nil && l.wait > 0 {
-		a.offered = true
+		a.offered, l.offers = true, true
 		a.withdraw = rs.cfg.Clock.AfterFunc(offerLasts, func() { rs.withdraw(a) })
 	}
 }
@@ -55,6 +66,9 @@ func (rs *Runners) Accept(c *link.Conn, lease uint64) error {
 	may := a != nil && a.runner.conn == c && !a.withdrawn && a.interrupted == nil
 	if may {
 		a.offered = false
+		if l := a.runner.limit; l != nil {
+			l.offers = false
+		}
 	}
 	rs.mu.Unlock()
 
@@ -103,7 +117,7 @@ func (rs *Runners) endWait(l *waitLimit) {
 	r := l.runner
 	waits := r.waiting && r.limit == l
 	if waits {
-		r.waiting = false
+		r.waiting, l.endedAt = false, rs.cfg.Clock.Mono()
 	}
 	rs.mu.Unlock()
 

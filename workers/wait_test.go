@@ -82,3 +82,39 @@ func TestOfferCostsNoAttemptUntilItIsAccepted(t *testing.T) {
 	k.ended(lease, "a fatal error")
 	b.onlyEnd(lease, command.Broke, "a fatal error")
 }
+
+func TestASlowLoopIsWokenAndOfferedNothing(t *testing.T) {
+	t.Parallel()
+	b := newBench(t)
+	s, k := b.state, b.runner("mail")
+	sleep := func() <-chan answer { // after a poll in vain
+		s.change(func() { s.ready["q"] = 0 })
+		get(t, k.wait(0, 1))
+		sleeping := k.wait(time.Minute, 1)
+		b.clock.await(t, time.Minute)
+		b.reconciled()
+		return sleeping
+	}
+	wake := func(sleeping <-chan answer) {
+		t.Helper()
+		if free := s.seen().credits.Workers[0].Free; free != 0 {
+			t.Fatal("its sleep is a credit")
+		}
+		s.apply(func() { s.ready["q"] = 1 })
+		if a := get(t, sleeping); a.code != 1 || a.msg != "" {
+			t.Fatalf("%+v", a)
+		}
+	}
+
+	sleeping := sleep()
+	s.reserve(job("mail", "q", "x"))
+	get(t, sleeping)
+	b.clock.Advance(offerLasts)
+
+	wake(sleep())
+	b.clock.Advance(quickLoop)
+	wake(sleep()) // and this time it polls at once
+
+	sleep()
+	s.await(t, "offers again", func() bool { return s.free("mail") == 1 })
+}

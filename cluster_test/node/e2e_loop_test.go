@@ -38,3 +38,19 @@ func TestE2ELoopOfAFramework(t *testing.T) {
 	}
 	result(job, "done")
 }
+
+// Once the burst is spent, a job that is given back has used its share of the rate.
+func TestE2EASlowLoopGetsTheJobsOfARate(t *testing.T) {
+	t.Parallel()
+	s := startSite(t, "[queue.q]\nrate = \"2/2s burst 2\"\n"+worker(t, "q", "slow-loop.php", 2))
+
+	var jobs []string
+	for range 4 {
+		jobs = append(jobs, s.push(t, "q", "x"))
+	}
+	for _, job := range jobs {
+		if got := s.await(t, "q", job, "done", 1).code(); got != "1" {
+			t.Errorf("a job ran as attempt %s", got)
+		}
+	}
+}

@@ -16,6 +16,9 @@ declare(strict_types=1);
  * After a wait above 0, the job also goes back if the script dies, or makes neither call within a second.
  * `frankenphp_handle_request` then waits for another job.
  *
+ * A loop may come for such offers too late, with a wait of 0. While it is that slow, a longer wait that follows a wait
+ * of 0 returns `null` as soon as a job is ready, and the next wait of 0 takes the job.
+ *
  * @param float $seconds 0 takes only a job that is ready now
  *
  * @return string JSON: the job's message; `null`: none has come; `false`: the script is to end
