@@ -221,6 +221,15 @@ func TestConfigureChangesTheSets(t *testing.T) {
 	}
 	b.ready(old)
 	b.await("mail has gone", func(HostStatus) bool { return len(b.hosts.Status()) == 1 })
+
+	if err := b.hosts.Configure(t.Context(), []Set{jobs}, false); err != nil {
+		t.Fatal(err)
+	}
+	b.hosts.mu.Lock()
+	defer b.hosts.mu.Unlock()
+	if _, kept := b.hosts.records["mail"]; kept {
+		t.Error("the record of a removed set stays")
+	}
 }
 
 // forked has hosts forked from a parent.

@@ -121,6 +121,7 @@ func (s *Standby) TakeOver(ctx context.Context) error {
 	}
 	h.current.end()
 	h.current, h.next = g, nil
+	h.forgetRemovedLocked()
 	h.cfg.Sets, h.cfg.Fork, h.reloadError = s.sets, s.fork, ""
 	begin, _ := h.beginLocked() // its places replace no others
 	h.followLocked()

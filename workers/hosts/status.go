@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -126,5 +127,13 @@ func (h *Hosts) NotReady() string {
 func (h *Hosts) WaitStopped(ctx context.Context, of func(*link.HostSpec) bool) {
 	h.waitUntil(ctx, func() bool {
 		return !slices.ContainsFunc(h.places, func(p *place) bool { return p.host != nil && of(&p.set.Spec) })
+	})
+}
+
+// forgetRemovedLocked drops the records of the sets that are no longer configured, and have no place left. mu is held.
+func (h *Hosts) forgetRemovedLocked() {
+	maps.DeleteFunc(h.records, func(name string, _ record) bool {
+		configured := slices.ContainsFunc(h.current.sets, func(s Set) bool { return s.Spec.Name == name })
+		return !configured && !slices.ContainsFunc(h.places, func(p *place) bool { return p.set.Spec.Name == name })
 	})
 }
