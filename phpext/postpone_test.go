@@ -69,7 +69,7 @@ func TestPostponeAndPauseWithOlderNode(t *testing.T) {
 	}
 }
 
-// The node repeats the last call of a handler that got no quorum. If that were an ack, the job would be lost.
+// An older node repeats the last call of a handler that got no quorum. If that were an ack, the job would be lost.
 func TestWorkerDoesNotAckWhatItTriedToPostpone(t *testing.T) {
 	n := newNode(t)
 	n.stop()

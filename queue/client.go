@@ -23,8 +23,9 @@ type Proposer interface {
 	// result. Its errors are command.ErrNotAccepted, ErrOutcomeUnknown, ErrTooLarge
 	// and ErrClosed. c and what it points to must not change until then.
 	Propose(ctx context.Context, c *command.Command) (command.Result, error)
-	// ProposeAll is Propose for commands that share one log entry. Do not change its results.
-	ProposeAll(ctx context.Context, all []*command.Command) ([]command.Result, error)
+	// ProposeAll is Propose for commands that share one log entry. Do not change its results. applied, unless nil, gets
+	// them first, and also when they come after ErrOutcomeUnknown: before any later call gets its own. It must not block.
+	ProposeAll(ctx context.Context, all []*command.Command, applied func([]command.Result)) ([]command.Result, error)
 	// Start is Propose without the wait: it copies c, and calls then once, which must not block.
 	Start(ctx context.Context, c *command.Command, then func(command.Result, error))
 	// Post is Start without a time limit.
@@ -94,14 +95,12 @@ type Client struct {
 // running is an attempt on this node.
 type running struct {
 	delivery *Delivery
-	settled  command.Op       // 0: not yet
-	asked    *command.Command // its handler's last ack, release or fail; nil: there was none
-	settling int              // calls in progress
-	posted   bool             // AckAsync was called: the proposer keeps that ack until it has an outcome
-	before   func()           // called before a settling call is proposed; nil: nothing
-	printed  tail             // what it printed last
-
-	repeating sync.Mutex // held while the node proposes asked, see settleFor
+	verdict  verdict
+	settling int    // calls of its script in progress
+	unheard  bool   // the last of them has ended before the verdict was decided
+	posted   bool   // AckAsync was called: the proposer keeps that ack until it has an outcome
+	before   func() // called before a settling call is proposed; nil: nothing
+	printed  tail   // what it printed last
 }
 
 // NewClient returns a client over p and r.
@@ -144,7 +143,7 @@ func (c *Client) Settling(lease uint64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	a := c.attempts[lease]
-	return a != nil && (a.settled != 0 || a.settling > 0)
+	return a != nil && (a.verdict.accepted() || a.settling > 0)
 }
 
 // RetryFailed turns a failed job into a new job, and returns the new id. Errors: ErrUnknownQueue,

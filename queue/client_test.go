@@ -162,11 +162,11 @@ func TestSettleRefuses(t *testing.T) {
 		for _, id := range append(badDeliveryIDs, d.Job.String(), d.Job.String()+":0", d.Job.String()+":999", "0-0:0") {
 			want(t, name+" of "+id, settle("q", id), queue.ErrNotHeld)
 		}
-		for _, n.err = range []error{command.ErrNotAccepted, command.ErrOutcomeUnknown} {
-			want(t, name, settle("q", d.ID()), n.err)
-		}
-		n.err = nil
 	}
+	for _, n.err = range []error{command.ErrNotAccepted, command.ErrOutcomeUnknown} {
+		want(t, "without a quorum", c.Ack(t.Context(), "q", d.ID()), n.err)
+	}
+	n.err = nil
 	if got := n.stats("q"); got.Gauges.Reserved != 1 ||
 		got.Counters.Released+got.Counters.Acked+got.Counters.FailedTotal != 0 {
 		t.Errorf("a refused call changed something: %+v", got)

@@ -20,27 +20,28 @@ func (e *OwedError) Error() string { return e.Err.Error() }
 func (e *OwedError) Unwrap() error { return e.Err }
 
 // End notes that the attempt has ended, and releases the job if its handler did not try to settle it. released
-// reports whether it did. If the handler tried and got no answer, End proposes the handler's last call instead.
+// reports whether it did. If the handler tried and got no answer, End proposes the handler's verdict instead.
 // Every error is an *OwedError. A lease that was lost meanwhile is not an error.
 func (c *Client) End(ctx context.Context, d *Delivery, cause command.Cause, reason string) (released bool, err error) {
 	c.mu.Lock()
 	a := cmp.Or(c.attempts[d.Lease], &running{})
 	delete(c.attempts, d.Lease)
-	settled, asked, output := a.settled != 0 || a.posted, a.asked != nil, ""
+	asked, posted := a.verdict.op != 0, a.posted
+	output := ""
 	switch {
-	case settled:
-	case asked:
+	case posted:
+	case a.unheard || a.verdict.open != nil:
 		c.rememberUnheard(a)
-	case cause != command.Unstarted:
+	case !asked && cause != command.Unstarted:
 		output = a.printed.text()
 	}
 	c.mu.Unlock()
 
 	switch {
-	case settled:
+	case posted:
 		return false, nil
 	case asked:
-		return c.settleFor(ctx, d, a)
+		return c.settleFor(ctx, a)
 	}
 
 	cmd := releaseOf(d, cause)
@@ -78,7 +79,9 @@ func (c *Client) rememberUnheard(a *running) {
 	d := *a.delivery
 	d.Payload = nil
 	a.delivery, a.before = &d, nil
-	if c.unheard = append(c.unheard, a); len(c.unheard) > maxUnheard {
+	a.printed = tail{}
+	c.unheard = append(c.unheard, a)
+	if len(c.unheard) > maxUnheard {
 		c.unheard = slices.Delete(c.unheard, 0, 1)
 	}
 }
@@ -94,33 +97,19 @@ func (c *Client) attempt(lease uint64) *running {
 	return nil
 }
 
-// settleFor proposes what a handler has asked for last. That is not the node's release, so released is false.
-func (c *Client) settleFor(ctx context.Context, d *Delivery, a *running) (released bool, err error) {
-	a.repeating.Lock()
-	defer a.repeating.Unlock()
+// settleFor proposes a handler's verdict, if that is open. It is not the node's release, so released is false.
+func (c *Client) settleFor(ctx context.Context, a *running) (released bool, err error) {
 	c.mu.Lock()
-	cmd := a.asked
+	cmd, fails := a.verdict.open, a.verdict.failed != nil
 	c.mu.Unlock()
 
-	r, err := c.proposer.Propose(ctx, cmd)
-	if err != nil {
-		return false, &OwedError{err, func(ctx context.Context) (bool, error) { return c.settleFor(ctx, d, a) }}
+	if cmd != nil {
+		if err := c.proposeVerdicts(ctx, []*running{a}, []*command.Command{cmd}); err != nil {
+			return false, &OwedError{err, func(ctx context.Context) (bool, error) { return c.settleFor(ctx, a) }}
+		}
 	}
-	if r.Code == command.Accepted {
-		c.mu.Lock()
-		a.settled = cmd.Op
-		c.mu.Unlock()
-		c.reportFailure(d, cmd)
+	if fails {
+		c.reportFailure(a)
 	}
 	return false, nil
-}
-
-// settledFor reports whether the node has settled an attempt in that way for its handler. It waits for the answer to a
-// call that is on its way.
-func (c *Client) settledFor(a *running, op command.Op) bool {
-	a.repeating.Lock()
-	defer a.repeating.Unlock()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return a.settled == op
 }

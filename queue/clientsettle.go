@@ -8,9 +8,8 @@ import (
 	"pogod/internal/command"
 )
 
-// Ack settles a delivery: its job is done. Errors: ErrUnknownQueue,
-// ErrNotHeld, those of Proposer. The same call again during the same attempt
-// succeeds again; another verb fails with ErrNotHeld.
+// Ack settles a delivery: its job is done. Errors: ErrUnknownQueue, ErrNotHeld, those of Proposer. The first call of an
+// attempt counts, whatever it has returned (verdict.go). The same verb repeats it; another fails with ErrNotHeld.
 func (c *Client) Ack(ctx context.Context, queue, delivery string) error {
 	return c.settle(ctx, delivery, &command.Command{Op: command.Ack, Queue: queue})
 }
@@ -30,8 +29,7 @@ func (c *Client) Fail(ctx context.Context, queue, delivery, reason string) error
 // AckAsync is Ack without the wait, for an attempt that runs on this node. Whatever the node proposes afterwards comes
 // after it. done gets the result, however long that takes, and must not block.
 func (c *Client) AckAsync(d *Delivery, when command.Urgency, done func(error)) {
-	cmd := &command.Command{Op: command.Ack, Queue: d.Queue}
-	a, err := c.beginSettling(d.ID(), cmd)
+	a, cmd, err := c.beginSettling(d.ID(), &command.Command{Op: command.Ack, Queue: d.Queue})
 	if a == nil {
 		done(err)
 		return
@@ -40,7 +38,14 @@ func (c *Client) AckAsync(d *Delivery, when command.Urgency, done func(error)) {
 	c.mu.Lock()
 	a.posted = true
 	c.mu.Unlock()
-	c.proposer.Post(cmd, when, func(r command.Result, err error) { done(c.endSettling(a, cmd, r, err)) })
+	c.proposer.Post(cmd, when, func(r command.Result, err error) {
+		if err == nil {
+			c.mu.Lock()
+			a.verdict.decide(r)
+			c.mu.Unlock()
+		}
+		done(c.endSettling(a, d.Queue, err))
+	})
 }
 
 // Settlement says how to settle a delivery.
@@ -57,29 +62,31 @@ func (s *Settlement) command() *command.Command {
 
 // SettleMany settles deliveries in one commit. It returns for each what Ack, Release, Fail or Postpone would.
 func (c *Client) SettleMany(ctx context.Context, all []Settlement) []error {
-	errs, attempts := make([]error, len(all)), make([]*running, len(all))
-	cmds := make([]*command.Command, 0, len(all))
+	errs := make([]error, len(all))
+	var places []int // in all, of those that are proposed
+	var attempts []*running
+	var cmds []*command.Command
 	for i, s := range all {
-		cmd := s.command()
 		if s.Op == command.Postpone && !c.Features().HasGroups() {
 			errs[i] = command.ErrHeldBack
-		} else if attempts[i], errs[i] = c.beginSettling(s.Delivery, cmd); attempts[i] != nil {
-			cmds = append(cmds, cmd)
+			continue
 		}
+		a, cmd, err := c.beginSettling(s.Delivery, s.command())
+		if a == nil {
+			errs[i] = err
+			continue
+		}
+		places = append(places, i)
+		attempts = append(attempts, a)
+		cmds = append(cmds, cmd)
 	}
 	if len(cmds) == 0 {
 		return errs
 	}
 
-	results, err := c.proposer.ProposeAll(ctx, cmds)
-	if err != nil {
-		results = make([]command.Result, len(cmds))
-	}
-	for i, a := range attempts {
-		if a != nil {
-			errs[i] = c.answerSettling(a, cmds[0], results[0], err)
-			cmds, results = cmds[1:], results[1:]
-		}
+	err := c.proposeVerdicts(ctx, attempts, cmds)
+	for i, place := range places {
+		errs[place] = c.endSettling(attempts[i], all[place].Queue, err)
 	}
 	return errs
 }
@@ -101,95 +108,78 @@ func (c *Client) SettleAs(ctx context.Context, s Settlement, payload []byte) err
 }
 
 // settle proposes an Ack, Release, Fail or Postpone.
-func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Command) error {
-	a, err := c.beginSettling(delivery, cmd)
+func (c *Client) settle(ctx context.Context, delivery string, asked *command.Command) error {
+	a, cmd, err := c.beginSettling(delivery, asked)
 	if a == nil {
 		return err
 	}
-	r, err := c.proposer.Propose(ctx, cmd)
-	return c.answerSettling(a, cmd, r, err)
+	err = c.proposeVerdicts(ctx, []*running{a}, []*command.Command{cmd})
+	return c.endSettling(a, cmd.Queue, err)
 }
 
-// beginSettling completes cmd, and returns the attempt for endSettling. It returns nil and the answer if there is
-// nothing to propose: a repeated call within one attempt is answered from the first.
-func (c *Client) beginSettling(delivery string, cmd *command.Command) (*running, error) {
-	q := c.reader.Queues().find(cmd.Queue)
+// beginSettling makes asked the verdict of its attempt, unless that has one. It returns the attempt for endSettling, and
+// the command to propose. If there is nothing to propose, it returns no attempt, and the answer.
+func (c *Client) beginSettling(delivery string, asked *command.Command) (*running, *command.Command, error) {
+	q := c.reader.Queues().find(asked.Queue)
 	if q == nil {
-		return nil, Unknown(cmd.Queue)
+		return nil, nil, Unknown(asked.Queue)
 	}
 	id, lease, ok := ParseDeliveryID(delivery)
 	if !ok {
-		return nil, ErrNotHeld
+		return nil, nil, ErrNotHeld
 	}
-	cmd.Job, cmd.Lease = id, lease
+	asked.Job, asked.Lease = id, lease
 
 	c.mu.Lock()
 	a := c.attempt(lease)
-	if a == nil || a.delivery.Queue != cmd.Queue || a.delivery.Job != id {
+	if a == nil || a.delivery.Queue != asked.Queue || a.delivery.Job != id {
 		a = &running{} // the attempt runs on another node, has ended, or the id is wrong
 	}
-	settled, before := a.settled, a.before
-	if cmd.Op != command.Ack && a.delivery != nil {
-		cmd.Moves = len(a.delivery.Payload)
+	if a.verdict.op == 0 {
+		a.adopt(asked, q.keepsCompleted)
 	}
-	if settled == 0 {
+	v, before := a.verdict, a.before
+	if v.op == asked.Op && v.open != nil {
 		a.settling++
-		if cmd.Op != command.Ack || q.keepsCompleted {
-			cmd.Output = a.printed.text()
-		}
-		a.asked = cmd
 	}
 	c.mu.Unlock()
 
 	switch {
-	case settled == cmd.Op:
-		return nil, nil //nolint:nilnil // the answer is success
-	case settled != 0:
-		return nil, ErrNotHeld
+	case v.op != asked.Op:
+		return nil, nil, ErrNotHeld
+	case v.decided():
+		return nil, nil, v.answer()
 	case before != nil:
 		before()
 	}
-	return a, nil
+	return a, v.open, nil
 }
 
-// answerSettling is endSettling for a caller that waits. It succeeds too if the node has made the same call earlier.
-func (c *Client) answerSettling(a *running, cmd *command.Command, r command.Result, err error) error {
-	if err = c.endSettling(a, cmd, r, err); r.Code == command.Failure && c.settledFor(a, cmd.Op) {
-		return nil
+// adopt completes cmd, and makes it the verdict. Client.mu is held.
+func (a *running) adopt(cmd *command.Command, keepsCompleted bool) {
+	if cmd.Op != command.Ack && a.delivery != nil {
+		cmd.Moves = len(a.delivery.Payload)
 	}
-	return err
+	if cmd.Op != command.Ack || keepsCompleted {
+		cmd.Output = a.printed.text()
+	}
+	a.verdict = verdictOf(cmd, a.delivery)
 }
 
-// endSettling notes what the proposer has answered. It does not block.
-func (c *Client) endSettling(a *running, cmd *command.Command, r command.Result, err error) error {
+// endSettling returns the answer to a script's call. err is the proposer's. It does not block.
+func (c *Client) endSettling(a *running, queue string, err error) error {
 	c.mu.Lock()
 	a.settling--
-	if err == nil && r.Code == command.Accepted {
-		a.settled = cmd.Op
-	}
-	d := a.delivery
+	v := a.verdict
+	a.unheard = !v.decided()
 	c.mu.Unlock()
 
-	switch {
-	case err != nil:
-		c.refuse(cmd.Queue, refusals{backend: 1})
+	if !v.decided() {
+		c.refuse(queue, refusals{backend: 1})
 		return err
-	case r.Code == command.UnknownQueue:
-		return ErrUnknownQueue
-	case r.Code != command.Accepted:
-		return ErrNotHeld
 	}
-	c.reportFailure(d, cmd)
-	return nil
-}
-
-// reportFailure calls OnFail if a handler's accepted command has failed its job. d is nil for an attempt elsewhere.
-func (c *Client) reportFailure(d *Delivery, cmd *command.Command) {
-	switch {
-	case d == nil || c.OnFail == nil:
-	case cmd.Op == command.Fail:
-		c.OnFail(d, cmd.Reason)
-	case cmd.Op == command.Release && d.Last:
-		c.OnFail(d, reasonMaxAttempts)
+	if v.failed != nil {
+		c.reportFailure(a)
 	}
+	return v.answer()
 }

@@ -17,6 +17,7 @@ type fakeNode struct {
 	proposed []command.Command // in order, refused ones too
 	err      error             // what Propose answers, nothing applied
 	unknown  bool              // apply, then answer that the outcome is unknown
+	late     []func()          // see answerLate
 	during   func()            // called while Propose waits
 	waited   uint64            // what WaitApplied was asked for last
 	lags     error             // what it answers
@@ -45,12 +46,36 @@ func (n *fakeNode) Propose(_ context.Context, c *command.Command) (command.Resul
 	return r, nil
 }
 
-func (n *fakeNode) ProposeAll(ctx context.Context, all []*command.Command) (results []command.Result, err error) {
-	results = make([]command.Result, len(all))
+func (n *fakeNode) ProposeAll(
+	ctx context.Context, all []*command.Command, applied func([]command.Result),
+) ([]command.Result, error) {
+	var err error
+	unknown := n.unknown
+	n.unknown = false
+	results := make([]command.Result, len(all))
 	for i, c := range all {
 		results[i], err = n.Propose(ctx, c)
 	}
-	return results, err
+	n.unknown = unknown
+
+	switch {
+	case err != nil:
+		return nil, err
+	case unknown:
+		n.late = append(n.late, func() { applied(results) })
+		return nil, command.ErrOutcomeUnknown
+	}
+	n.answerLate()
+	applied(results)
+	return results, nil
+}
+
+// answerLate hands over the results of the calls of ProposeAll whose outcome was unknown.
+func (n *fakeNode) answerLate() {
+	for _, applied := range n.late {
+		applied()
+	}
+	n.late = nil
 }
 
 func (n *fakeNode) Start(ctx context.Context, c *command.Command, then func(command.Result, error)) {

@@ -29,7 +29,7 @@ final class Worker
         $one = static function (string $message) use ($handler, $ack): void {
             $job = Job::fromMessage($message);
             $handler($job);
-            if ($job->isPostponed()) { // if that call got no quorum, an ack would take its place and lose the job
+            if ($job->isPostponed()) { // on an older node, an ack would replace a call that got no quorum
                 return;
             }
 

@@ -49,13 +49,14 @@ function pogo_queue_push(string $queue, string $payload, int $delaySeconds = 0):
 /**
  * Settles a delivery: its job is done.
  *
- * Ack, release, postpone and fail all settle a delivery. Repeating the same call during the same attempt returns 1
- * again, but a different call returns 5. A stale delivery or a bare job id returns 5, and changes nothing.
+ * Ack, release, postpone and fail all settle a delivery, and **the first such call of an attempt counts**, even if it
+ * got no quorum. The same kind of call again repeats the first, with the first's arguments, and returns 1 if that has
+ * worked. Any other kind returns 5, and changes nothing. So does a stale delivery or a bare job id.
  *
- * A call that got no quorum returns 5, but is not forgotten. When the attempt ends, the node repeats the handler's last
- * such call, and does not treat the job as unsettled. For a job from `pogo_queue_reserve` it does so while the script
- * goes on. If the script repeats the call too, it gets 1 once either has worked; the node remembers the last 1,000 such
- * jobs. If the job has lost its lease by then, it runs again.
+ * A call that got no quorum returns 5, but is not forgotten. When the attempt ends, the node repeats it, and does not
+ * treat the job as unsettled. For a job from `pogo_queue_reserve` it does so while the script goes on. If the script
+ * repeats the call too, it gets 1 once either has worked; the node remembers the last 1,000 such jobs. If the job has
+ * lost its lease by then, it runs again. If the node has lost its session, a repeat may get 5 though the job is settled.
  *
  * @param string $deliveryId the delivery's id, `<job id>:<lease>`
  *

@@ -30,11 +30,15 @@ type call struct {
 	deadline  time.Duration // by Clock.Mono; 0: none
 
 	then     func(results []command.Result, err error) // called once, without mu
+	applied  func(results []command.Result)            // of ProposeAll; may be nil
 	answered atomic.Bool
 }
 
 // answer tells the caller, unless that has an answer already. mu is not held.
 func (k *call) answer(results []command.Result, err error) {
+	if err == nil && k.applied != nil {
+		k.applied(results)
+	}
 	if !k.answered.Swap(true) {
 		k.then(results, err)
 	}
@@ -48,7 +52,7 @@ func failAll(calls []*call, err error) {
 
 // Propose implements queue.Proposer.
 func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Result, error) {
-	return only(p.ProposeAll(ctx, []*command.Command{c}))
+	return only(p.ProposeAll(ctx, []*command.Command{c}, nil))
 }
 
 func only(results []command.Result, err error) (command.Result, error) {
@@ -59,8 +63,10 @@ func only(results []command.Result, err error) (command.Result, error) {
 }
 
 // ProposeAll implements queue.Proposer.
-func (p *Proposer) ProposeAll(ctx context.Context, all []*command.Command) ([]command.Result, error) {
-	k := &call{}
+func (p *Proposer) ProposeAll(
+	ctx context.Context, all []*command.Command, applied func([]command.Result),
+) ([]command.Result, error) {
+	k := &call{applied: applied}
 	if err := p.encode(k, all...); err != nil {
 		return nil, err
 	}

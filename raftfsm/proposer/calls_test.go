@@ -113,7 +113,7 @@ func TestEachCallGetsItsOwnResults(t *testing.T) {
 	b.post("b")
 	many := make(chan []command.Result, 1)
 	go func() { // ended by the answer
-		results, _ := b.ProposeAll(t.Context(), []*command.Command{ackOf("c"), ackOf("d")})
+		results, _ := b.ProposeAll(t.Context(), []*command.Command{ackOf("c"), ackOf("d")}, nil)
 		many <- results
 	}()
 	b.clock.await(t, timeout, 1)
@@ -126,5 +126,30 @@ func TestEachCallGetsItsOwnResults(t *testing.T) {
 	}
 	if got := b.want(last, nil); got.result.Count != 3 {
 		t.Errorf("%+v", got)
+	}
+}
+
+// Its caller has given up. Whoever repeats the command must be able to learn what the first has done.
+func TestResultsComeAfterAnUnknownOutcome(t *testing.T) {
+	t.Parallel()
+	b := newProposerBench(t)
+	ctx, cancel := context.WithCancel(t.Context())
+	failed, late := make(chan error, 1), make(chan int, 1)
+	go func() { // ended by cancel
+		_, err := b.ProposeAll(ctx, []*command.Command{ackOf("a")}, func(r []command.Result) { late <- len(r) })
+		failed <- err
+	}()
+	first := b.batch()
+	cancel()
+	if err := <-failed; !errors.Is(err, command.ErrOutcomeUnknown) {
+		t.Fatal(err)
+	}
+
+	next := b.propose("b", 0)
+	first.applied()
+	b.batch().applied()
+	b.want(next, nil)
+	if len(late) != 1 || <-late != 1 {
+		t.Error("a later call was answered, and the results have not come")
 	}
 }
