@@ -76,6 +76,11 @@ func TestTimesAreSentAsMilliseconds(t *testing.T) {
 // interruptAcquire waits for an acquire, and then has its script's handler of SIGUSR1 run.
 func (c rawConn) interruptAcquire() {
 	c.expect(link.LockAcquire)
+	c.interrupt()
+}
+
+// interrupt has the script's handler of SIGUSR1 run.
+func (c rawConn) interrupt() {
 	peer, err := link.Credentials(c.Conn.(syscall.Conn))
 	if err == nil {
 		err = syscall.Kill(int(peer.Pid), syscall.SIGUSR1)

@@ -25,6 +25,8 @@ type runner struct {
 	almostFree bool          // it is quick and its handler is settling, so it counts as free
 	usual      time.Duration // moving average of the time that its attempts take
 	calls      int           // of Next and Wait
+	frame      uint64        // of the last of them, see link.Conn.Frames
+	calledOff  bool          // its script no longer waits for that one (calloff.go)
 	kept       *reserver     // holds the jobs that its script keeps (keep.go); nil until the first
 	watched    bool          // it may hang in a batch
 	// Set if this runner stands for a call of pogo_queue_reserve, or for a delivery that a script holds.
@@ -96,7 +98,7 @@ func (rs *Runners) later(f func()) { rs.wg.Go(f) }
 func (rs *Runners) setFree(r *runner) {
 	rs.mu.Lock()
 	_, connected := rs.runners[r.conn]
-	leave := connected && rs.leavesLocked(r)
+	leave := connected && (r.calledOff || rs.leavesLocked(r))
 	r.waiting = connected && !leave
 	next := rs.startPendingLocked(r)
 	if r.waiting {

@@ -90,6 +90,9 @@ func (b *bench) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	case link.AckAsync:
 		b.runners.AckAsync(c, uint64(f.Int()))
 		return nil
+	case link.CallOff:
+		b.runners.CallOff(c)
+		return nil
 	case link.Ended:
 		worker, lease, status, text := f.String(), f.Int(), f.Int(), f.String()
 		return b.runners.Ended(c, worker, uint64(lease), status, text)

@@ -36,6 +36,7 @@ func (rs *Runners) ask(c *link.Conn, worker string, limit *waitLimit, unstarted 
 	r.limit.stop()
 	r.limit = limit
 	r.calls++
+	r.frame, r.calledOff = c.Frames, false
 	last, keeps := r.running, r.kept != nil
 	rs.mu.Unlock()
 

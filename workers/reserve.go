@@ -27,6 +27,7 @@ type reserver struct {
 	most       int  // of that call, see Reserve
 	noWait     bool // that call has a wait of 0: it takes only a job that is ready now
 	timer      clock.Timer
+	last       reserveCall
 	held       map[uint64]*attempt // by lease
 	holding    holding             // those that count against the limits (held.go)
 	quietUntil time.Duration       // its script gets no warning before, by Clock.Mono
@@ -74,6 +75,7 @@ func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, mo
 	}
 	settled := res.settled
 	res.settled = nil
+	res.last = reserveCall{frame: c.Frames, wasWorking: res.working}
 
 	if r := rs.refusalLocked(res); r != nil {
 		rs.mu.Unlock()
@@ -131,6 +133,7 @@ func (res *reserver) endCall(r *runner) bool {
 func (res *reserver) took(a *attempt) {
 	res.endCall(a.runner)
 	res.held[a.delivery.Lease] = a
+	res.last.brought = append(res.last.brought, a.delivery.Lease)
 	res.working = true
 }
 
@@ -237,17 +240,22 @@ func (rs *Runners) finishHeld(ctx context.Context, res *reserver, cause command.
 	held := slices.Collect(maps.Values(res.held))
 	rs.mu.Unlock()
 
-	var ended sync.WaitGroup // together, so that they share log entries
-	for _, a := range held {
-		ended.Go(func() { rs.finishWithin(ctx, a, cause, reason) })
-	}
-	ended.Wait()
+	rs.finishAll(ctx, held, cause, reason)
 
 	rs.mu.Lock()
 	settled := res.settled // reconcile may have added some meanwhile
 	res.settled = nil
 	rs.mu.Unlock()
 	rs.forget(settled)
+}
+
+// finishAll ends attempts together, so that they share log entries.
+func (rs *Runners) finishAll(ctx context.Context, all []*attempt, cause command.Cause, reason string) {
+	var ended sync.WaitGroup
+	for _, a := range all {
+		ended.Go(func() { rs.finishWithin(ctx, a, cause, reason) })
+	}
+	ended.Wait()
 }
 
 // drainReservers ends the calls that wait, and returns them to be answered. mu is held.

@@ -2,6 +2,7 @@ package node_test
 
 import (
 	"errors"
+	"slices"
 	"testing"
 
 	"pogod/cluster_test/harness"
@@ -13,6 +14,8 @@ var releasedCalls = map[link.Op]uint8{
 	1: 3, 2: 2, 3: 3, 4: 3, 5: 1, 6: 2, 7: 2, 8: 2, 9: 1, 16: 1, 17: 4, 64: 3, 65: 2, 66: 0, 67: 4, 68: 5, 80: 2,
 	96: 4, 97: 4, 98: 5, 112: 3, 113: 3, 114: 3, 115: 4, 116: 2, 117: 1, 118: 1, 119: 1,
 }
+
+var unanswered = []link.Op{link.Dispatch, link.Abandon, link.LockAbandon, link.AckAsync, link.CallOff}
 
 // serves reports whether the connection outlasts a call with so many fields. Each is valid as an integer, as a text,
 // and as a list of fields.
@@ -32,7 +35,7 @@ func serves(n *harness.Node, op link.Op, fields uint8) bool {
 	}
 	defer c.Close()
 
-	if op == link.Dispatch || op == link.Abandon || op == link.LockAbandon || op == link.AckAsync { // no answer
+	if slices.Contains(unanswered, op) {
 		if err := c.Send(call); err != nil {
 			n.T.Fatal(err)
 		}

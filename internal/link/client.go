@@ -57,7 +57,7 @@ func (c *Client) Call(f Builder) (code int32, body []byte, err error) {
 	return code, body, nil
 }
 
-// Send sends a frame that has no answer: control connections only.
+// Send sends a frame that has no answer.
 func (c *Client) Send(f Builder) error {
 	b, err := f.Frame()
 	if err != nil {

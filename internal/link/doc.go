@@ -26,7 +26,7 @@
 //
 // A frame or an answer is at most MaxFrame long; a longer length, a field that
 // runs past its frame, or an operation that the peer does not know closes the
-// connection. On one connection a client waits for an answer before it sends its
+// connection. On one connection a client reads an answer before it sends its
 // next request.
 //
 // The first frame is Hello with the protocol's version; its answer has code 1, or another code and
@@ -70,6 +70,7 @@
 //	                                         job may come; lease: a delivery that was not started, or 0
 //	Accept        lease                      1, or 0: the node has taken back what a Wait above 0 brought
 //	AckAsync      lease                      none; only for an attempt whose message ends with "ahead":true
+//	CallOff                                  none: see "Calls that are given up"
 //	Revision      revision                   1, or 0: the caller's host has outdated code
 //	Ended         worker, lease, status, message   1
 //	Dispatch      handle, pool, message      none: Await reports any error
@@ -141,9 +142,21 @@
 //	KVExtend          key, ttl, [expected]
 //	KVClear           prefix
 //
-// LockAbandon is the only frame that a client may send while it waits for an answer. It calls off the connection's
-// last LockAcquire: the node ends the wait, or gives the lock back if it has granted it already. That LockAcquire
-// still gets its one answer, which the client reads and ignores. So the connection stays, with the job that it runs.
+// # Calls that are given up
+//
+// A script may stop waiting for an answer: its signal handler throws, its time is over, or the node is late. Its jobs,
+// tied locks and tasks live with its connection, so that stays open. The call still gets its one answer, which the
+// client reads before its next request, and ignores. Only the results in an answer to Await are kept.
+//
+// A call that waits, or that hands something to its caller, is also called off, by a frame without an answer. The node
+// then answers at once, if it has not yet. These are the only frames that a client may send before it has an answer.
+//
+//	LockAcquire                        LockAbandon   a lock that was granted is given back
+//	Reserve, ReserveMany, Next, Wait   CallOff       jobs that were delivered go back, and spend no attempt
+//	Await                              CallOff       the task is cancelled
+//
+// CallOff concerns only the frame just before it. The client closes the connection instead if the node does not serve
+// CallOff, if the call is NextTask, or if the request was not sent whole.
 //
 // # Dispatch
 //

@@ -36,6 +36,7 @@ const (
 	Revision Op = 19
 	Accept   Op = 20
 	AckAsync Op = 21
+	CallOff  Op = 22
 
 	Dispatch  Op = 64
 	Await     Op = 65

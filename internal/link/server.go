@@ -51,6 +51,8 @@ type Conn struct {
 	Peer Peer
 	// State belongs to the Handler.
 	State any
+	// Frames counts those after Hello, with the one that is being served. Only Serve may read it.
+	Frames uint64
 
 	version int64 // of its Hello
 
@@ -343,6 +345,7 @@ func (s *Server) serveFrame(c *Conn, r *bufio.Reader, buf []byte) (next []byte, 
 	if c.version == firstVersion {
 		body = fromFirstVersion(op, body)
 	}
+	c.Frames++
 	if err := s.h.Serve(c, op, NewFields(body)); err != nil {
 		s.warn(c, "link: closed a connection", "op", op, "error", err)
 		return nil, false

@@ -185,7 +185,7 @@ final class Client
 
     /**
      * Stands for `pogo_lock_acquire`. Over HTTP no lock is tied, and a wait takes one request for each 20 seconds. If
-     * the answer is lost, the lock may be held.
+     * the answer is lost, or a signal handler throws meanwhile, the lock may be held.
      *
      * @param array{wait?: int|float, tied?: bool} $options
      */

@@ -19,6 +19,10 @@
  * | 5 | failed | empty or not UTF-8; too little disk space; the feature level is 1; or the outcome is unknown |
  * | 7 | condition not met | an ordinary answer, which each function describes |
  *
+ * After an unknown outcome a change may still happen, but never after a later change through the same node. The node
+ * does not repeat it, so call a release again. A repeated release, add or delete gets 7 if the first has worked, and a
+ * repeated increment may count twice.
+ *
  * Answers with code 1 or 7 have further keys. `expires_in` is the time that the lock or value has left, in seconds, or
  * null if it never expires or does not exist. `clock` is the cluster's clock in milliseconds, for comparing answers.
  */

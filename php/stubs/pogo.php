@@ -27,6 +27,24 @@
  * - A push found less free disk space than `[node] min_free_bytes`.
  * - The outcome is unknown.
  *
+ * **After an unknown outcome** a change may still happen, but never after a later change through the same node. Only
+ * the node's own repeat of a settling call may come later, see `pogo_queue_ack`.
+ *
+ * | If the script repeats | Then |
+ * |---|---|
+ * | a push | the job may be there twice, unless it has an `idempotency_key` |
+ * | an ack, release, postpone or fail | it happens once, and the script hears whether it has worked |
+ * | a retry or a delete | it happens once; the repeat gets 5 if the first call has worked |
+ * | a forget, purge or clear | `count` lacks what the first call has removed |
+ * | a touch, pause or resume | its time counts from the repeat |
+ * | a publish | clients may get the event twice |
+ *
+ * **An interrupted call takes nothing away.** A script keeps its jobs, tied locks and tasks when a time-out ends a
+ * call, or a signal handler ends a wait by throwing. A wait for a job, a lock or a task is called off: a job or a lock
+ * that was on its way goes back, and no attempt is spent. Any other call has an unknown outcome. The link is closed
+ * instead if a large request was not sent whole, or if a pool's script waited for its next task. With an older node or
+ * extension, only the wait for a lock is sure to keep it open.
+ *
  * A call that an older node does not know is not sent. It raises the warning "the node is older than this pogo
  * extension", and returns what it would return without a node.
  * Only a node that speaks version 1 of the link refuses a newer extension altogether.
@@ -56,7 +74,7 @@ function pogo_queue_push(string $queue, string $payload, int $delaySeconds = 0):
  * A call that got no quorum returns 5, but is not forgotten. When the attempt ends, the node repeats it, and does not
  * treat the job as unsettled. For a job from `pogo_queue_reserve` it does so while the script goes on. If the script
  * repeats the call too, it gets 1 once either has worked; the node remembers the last 1,000 such jobs. If the job has
- * lost its lease by then, it runs again. If the node has lost its session, a repeat may get 5 though the job is settled.
+ * lost its lease by then, it runs again. If the node has lost its session, a repeat may get 5 for a call that worked.
  *
  * @param string $deliveryId the delivery's id, `<job id>:<lease>`
  *
@@ -210,11 +228,10 @@ function pogo_queue_purge_failed(string $queue): string {}
  *   push. If nothing is ready it returns `null` at once, and it also does if another worker gets the job first.
  * - A job that waits for a limit or a hold is not ready in this sense. A wait gets it as soon as it may start.
  * - During the wait, `pcntl_signal` handlers run if `pcntl_async_signals(true)` is set, and then the wait continues. A
- *   PHP time limit ends it.
+ *   handler that throws ends it, and so does a PHP time limit.
  * - If there is no node, the call retries until `$wait` is over. On the command line it also does so while the node
  *   shuts down. In a page it returns `null` then.
- * - If the node does not answer, the call returns `null` 3 seconds after `$wait`. It closes the link, so the script's
- *   deliveries go back.
+ * - If the node does not answer, the call returns `null` 3 seconds after `$wait`. The script keeps its deliveries.
  *
  * Every node keeps all reserved jobs in memory, so unsettled deliveries have limits:
  *
@@ -393,9 +410,9 @@ function pogo_dispatch(string $class, array $args = [], string $pool = 'default'
 /**
  * Waits for the result of a task. Handles can be awaited in any order.
  *
- * It uses up the handle whatever the outcome, unless the time-out is negative. At the time-out the task is cancelled: a
- * waiting one is removed, and a running one is interrupted like an attempt. In a pool's process on the command line, it
- * runs to its end.
+ * It uses up the handle whatever the outcome, unless the time-out is negative. At the time-out, or if a signal handler
+ * throws, the task is cancelled: a waiting one is removed, and a running one is interrupted like an attempt. In a
+ * pool's process on the command line, it runs to its end. The script's other tasks go on.
  *
  * It throws if:
  *

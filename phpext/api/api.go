@@ -57,6 +57,7 @@ type Runners interface {
 	Keep(c *link.Conn, lease uint64) error
 	Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error
 	AckAsync(c *link.Conn, lease uint64)
+	CallOff(c *link.Conn)
 	Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error
 	Closed(c *link.Conn)
 	JobOf(c *link.Conn) (job command.Origin, ok bool)
@@ -143,6 +144,8 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.settleAs(c, op, f)
 	case link.Postpone:
 		return s.postpone(c, f)
+	case link.CallOff:
+		return s.callOff(c, f)
 	case link.Ended:
 		return s.ended(c, f)
 

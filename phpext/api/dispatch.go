@@ -11,6 +11,7 @@ type Tasks interface {
 	Sizes() []link.PoolSize
 	Dispatch(c *link.Conn, handle int64, pool string, message []byte) error
 	Await(c *link.Conn, handle int64, timeout time.Duration) error
+	CallOff(c *link.Conn)
 	Abandon(c *link.Conn)
 	NextTask(c *link.Conn, pool string, task uint64, outcome link.Outcome, result []byte) error
 	TaskEnded(c *link.Conn, pool string, task uint64, outcome link.Outcome, result []byte, status int64) error

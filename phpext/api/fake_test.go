@@ -155,6 +155,8 @@ func (f *fakeRunners) Handling(*link.Conn) context.Context {
 	return f.handling()
 }
 
+func (f *fakeRunners) CallOff(*link.Conn) {}
+
 func (f *fakeRunners) Closed(*link.Conn) { f.closed <- struct{}{} }
 
 func (f *fakeRunners) Serve(_ *link.Conn, op link.Op, _ *link.Fields) error {

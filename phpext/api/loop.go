@@ -53,6 +53,16 @@ func (s *Server) ackAsync(c *link.Conn, f *link.Fields) error {
 	return nil
 }
 
+// callOff takes the frame of a script that has stopped waiting for a job or a task. It has no answer.
+func (s *Server) callOff(c *link.Conn, f *link.Fields) error {
+	if err := f.Done(); err != nil {
+		return err
+	}
+	s.tasks.CallOff(c)
+	s.runners.CallOff(c)
+	return nil
+}
+
 // revision answers pogo_worker_revision.
 func (s *Server) revision(c *link.Conn, f *link.Fields) error {
 	revision := f.String()

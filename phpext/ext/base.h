@@ -21,6 +21,9 @@
 /* A delay may be this many seconds at most: ten years. */
 #define POGO_MAX_DELAY ((zend_long)10 * 365 * 86400)
 
+/* Takes the body of an answer with code 1 that has come after its call was given up. */
+typedef void (*pogo_late)(const char *body, size_t len);
+
 /* The connection of one PHP thread. */
 typedef struct {
   int fd;          /* -1: none */
@@ -35,8 +38,11 @@ typedef struct {
   uint8_t serves[256]; /* by op: 1 + the most fields that the node reads; 0: it does not know the op */
   char *in;        /* answers; grows, and is freed once it is over 1 MiB */
   size_t cap;
+  size_t have;     /* bytes of an answer that is not whole yet */
   bool holds;      /* the node has given it deliveries by pogo_queue_reserve */
-  uint8_t undo;    /* of the request whose answer has not been read yet; 0: none */
+  uint8_t awaited; /* the operation whose answer has not been read yet; 0: none, or Hello */
+  bool given_up;   /* its call has ended without that answer, so the next call reads it first */
+  pogo_late late;  /* of that request */
   bool stopped;    /* the last call was ended by a time-out or a signal handler, or is too new for the node */
   char error[480]; /* why the last call was not answered */
 } pogo_link;

@@ -277,8 +277,8 @@ ZEND_FUNCTION(pogo_spawn) { ZEND_FN(pogo_dispatch)(INTERNAL_FUNCTION_PARAM_PASST
 /* ---- await ---- */
 
 /* Keeps the results of an answer, each with its handle. */
-static void keep_results(const pogo_answer *a) {
-  pogo_field rest = pogo_bytes(a->body, a->len), result;
+static void keep_results(const char *body, size_t len) {
+  pogo_field rest = pogo_bytes(body, len), result;
   int64_t handle, outcome;
   while (take_int(&rest, &handle) && take_int(&rest, &outcome) && pogo_take(&rest, &result)) {
     pending *p = zend_hash_index_find_ptr(handles(), (zend_ulong)handle);
@@ -289,10 +289,28 @@ static void keep_results(const pogo_answer *a) {
   }
 }
 
+/* Throws for a call without an answer, unless a signal handler has thrown. */
+static void throw_unanswered(const pogo_link *l, const char *what) {
+  if (EG(exception)) {
+    return;
+  }
+  if (l->stopped && zend_atomic_bool_load_ex(&EG(timed_out))) {
+    zend_timeout();
+  }
+  fail("%s: %s", what, l->error);
+}
+
 /* Waits for the result of a handle, and returns its entry. On NULL an exception was thrown, and the
  * handle is consumed unless the node could not be asked at all. */
 static pending *fetch(zend_long handle, double timeout) {
   pogo_link *l = &POGO_G(link);
+  int64_t micros = (int64_t)ceil(MIN(timeout, 1e8) * 1e6); /* at most three years */
+  int64_t until = pogo_now_ms() + micros / 1000 + AWAIT_SLACK_MS;
+  if (l->late && !pogo_catch_up(l, POGO_WAIT_HANDLERS, until)) { /* an earlier Await may bring this result */
+    throw_unanswered(l, "the node was not asked");
+    return NULL;
+  }
+
   pending *p = zend_hash_index_find_ptr(handles(), (zend_ulong)handle);
   if (!p) {
     fail("handle " ZEND_LONG_FMT " is unknown, or was awaited already", handle);
@@ -307,12 +325,12 @@ static pending *fetch(zend_long handle, double timeout) {
   }
 
   pogo_answer a;
-  timeout = MIN(timeout, 1e8); /* three years */
-  pogo_request r = POGO_REQUEST(POGO_AWAIT, pogo_int(handle), pogo_int((int64_t)ceil(timeout * 1e6)));
-  pogo_outcome o = pogo_call_on(l, p->serial, &r, pogo_now_ms() + (int64_t)ceil(timeout * 1e3) + AWAIT_SLACK_MS, &a);
+  pogo_request r = POGO_REQUEST(POGO_AWAIT, pogo_int(handle), pogo_int(micros));
+  r.late = keep_results; /* the node sends each only once */
+  pogo_outcome o = pogo_call_on(l, p->serial, &r, until, &a);
 
   if (o == POGO_ANSWERED && a.code == 1) {
-    keep_results(&a);
+    keep_results(a.body, a.len);
     p = zend_hash_index_find_ptr(handles(), (zend_ulong)handle);
     if (p && p->outcome) {
       return p;
@@ -322,17 +340,11 @@ static pending *fetch(zend_long handle, double timeout) {
   }
 
   zend_hash_index_del(handles(), (zend_ulong)handle);
-  if (EG(exception)) { /* thrown by a signal handler */
-    return NULL;
-  }
   if (o == POGO_ANSWERED && a.code != 1) {
     fail("%.*s", (int)MIN(a.len, 500), a.body);
-    return NULL;
+  } else {
+    throw_unanswered(l, "the task is lost");
   }
-  if (l->stopped && zend_atomic_bool_load_ex(&EG(timed_out))) {
-    zend_timeout();
-  }
-  fail("the task is lost: %s", l->error);
   return NULL;
 }
 

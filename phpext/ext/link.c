@@ -26,35 +26,10 @@
 #define KEEP_BUFFER ((size_t)1 << 20) /* a larger buffer is freed */
 #define GREETING_MS 10000             /* how long the node may take to greet */
 #define DEAF_MS 10000
+#define CALLED_OFF_MS 1000 /* how long the end of a request waits for the answer to a call that was called off */
 #define POLL_MS 1000 /* a signal between checking a flag and poll() is noticed after this long */
 
-/* ---- requests ---- */
-
-size_t pogo_request_len(const pogo_request *r) {
-  size_t len = 1;
-  for (unsigned i = 0; i < r->n; i++) {
-    len += 4 + r->field[i].len;
-  }
-  return len;
-}
-
-bool pogo_take(pogo_field *rest, pogo_field *field) {
-  uint32_t len;
-  if (rest->len < sizeof len) {
-    return false;
-  }
-  memcpy(&len, rest->p, sizeof len);
-  if (rest->len - sizeof len < len) {
-    return false;
-  }
-
-  *field = pogo_bytes(rest->p + sizeof len, len);
-  *rest = pogo_bytes(field->p + len, rest->len - sizeof len - len);
-  return true;
-}
-
-/* Notes why the call is not answered, and returns false. It closes the connection, because a late
- * answer would be mistaken for the answer to the next call. */
+/* Notes why the call is not answered, closes the connection, and returns false. */
 ZEND_ATTRIBUTE_FORMAT(printf, 2, 3) static bool fail(pogo_link *l, const char *format, ...) {
   va_list args;
   va_start(args, format);
@@ -113,25 +88,42 @@ static bool stopped(pogo_link *l, enum pogo_wait how) {
   return false;
 }
 
-/* Sends the frame that calls off the request in progress, if that has one. False: it was not sent. */
-static bool send_undo(pogo_link *l) {
-  const uint8_t frame[] = {1, 0, 0, 0, l->undo};
-  bool ours = l->undo && l->fd >= 0 && l->pid == getpid();
-  l->undo = 0;
-  return ours && send(l->fd, frame, sizeof frame, MSG_NOSIGNAL) == sizeof frame; /* the socket's buffer is empty */
+/* Lets the connection go on without the answer that it waits for, and tells the node if that has something
+ * to undo. False: the connection cannot go on. */
+static bool call_off(pogo_link *l) {
+  if (!l->awaited || l->awaited == POGO_NEXT_TASK || l->fd < 0 || l->pid != getpid()) {
+    return false;
+  }
+
+  uint8_t undo = pogo_undo_of(l->awaited);
+  const uint8_t frame[] = {1, 0, 0, 0, undo}; /* if the socket is full, the connection is closed */
+  if (!l->given_up) {
+    l->given_up = !undo || (l->serves[undo] && send(l->fd, frame, sizeof frame, MSG_NOSIGNAL) == sizeof frame);
+  }
+  return l->given_up;
 }
 
-/* Waits until the socket is ready for `events`. until: a time of pogo_now_ms, 0 forever. After false the
- * connection is closed, unless the request was called off. */
+/* Ends a call before its answer, and returns false. The script's jobs, tied locks and tasks live with the
+ * connection, so that stays if it can. */
+static bool give_up(pogo_link *l, const char *why) {
+  if (!call_off(l)) {
+    return fail(l, "%s", why);
+  }
+  snprintf(l->error, sizeof l->error, "%s", why);
+  return false;
+}
+
+/* Waits until the socket is ready for `events`. until: a time of pogo_now_ms, 0 forever. */
 static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until) {
+  static const char late[] = "the node did not answer in time";
   for (;;) {
     if (stopped(l, how)) {
-      return send_undo(l) ? false : fail(l, "the call was interrupted");
+      return give_up(l, "the call was interrupted");
     }
 
     int64_t left = until ? until - pogo_now_ms() : POLL_MS;
     if (left <= 0) {
-      return fail(l, "the node did not answer in time");
+      return how == POGO_WAIT_DEAF ? fail(l, "%s", late) : give_up(l, late);
     }
 
     struct pollfd p = {.fd = l->fd, .events = events};
@@ -190,14 +182,20 @@ static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t 
   }
 }
 
+static void expect_nothing(pogo_link *l) {
+  l->have = 0;
+  l->awaited = 0;
+  l->given_up = false;
+  l->late = NULL;
+}
+
 /* Makes room for want bytes; the buffer grows with what has arrived, not with
  * what a length announced. */
 static bool reserve(pogo_link *l, size_t want) {
   if (l->cap >= want) {
     return true;
   }
-  size_t cap = MAX(l->cap * 2, 4096);
-  if (cap < want) cap = want;
+  size_t cap = MAX(MAX(l->cap * 2, 4096), want);
   char *bigger = realloc(l->in, cap);
   if (!bigger) {
     return fail(l, "no memory for an answer of %zu bytes", want);
@@ -207,34 +205,41 @@ static bool reserve(pogo_link *l, size_t want) {
   return true;
 }
 
+/* The bytes of the answer that is being read, as far as that is known. */
+static size_t answer_len(const pogo_link *l) {
+  uint32_t n = 4;
+  if (l->have >= 8) {
+    memcpy(&n, l->in, 4);
+  }
+  return 4 + (size_t)n;
+}
+
+/* Reads an answer, or goes on with one that was given up. */
 static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer *a) {
-  size_t have = 0, need = 8;
-  while (have < need) {
-    if (!reserve(l, MIN(need, have + KEEP_BUFFER) + 1) || !await(l, POLLIN, how, until)) {
+  size_t need = answer_len(l);
+  while (l->have < need) {
+    if (!reserve(l, MIN(need, l->have + KEEP_BUFFER) + 1) || !await(l, POLLIN, how, until)) {
       return false;
     }
-    ssize_t k = recv(l->fd, l->in + have, l->cap - have - 1, 0);
+    ssize_t k = recv(l->fd, l->in + l->have, l->cap - l->have - 1, 0);
     if (k <= 0) {
       if (k < 0 && (errno == EINTR || errno == EAGAIN || errno == EWOULDBLOCK)) continue;
       const char *why = k ? strerror(errno) : "it closed the connection";
       return fail(l, "the link to the node was lost: %s", why);
     }
 
-    have += (size_t)k;
-    if (need == 8 && have >= 8) {
-      uint32_t n;
-      memcpy(&n, l->in, 4);
-      if (n < 4 || n > POGO_MAX_FRAME) {
-        return fail(l, "the node sent an answer of %u bytes", n);
-      }
-      need = 4 + (size_t)n;
+    l->have += (size_t)k;
+    need = answer_len(l);
+    if (need < 8 || need - 4 > POGO_MAX_FRAME) {
+      return fail(l, "the node sent an answer of %zu bytes", need - 4);
     }
   }
 
-  if (have > need) { /* one call at a time, so extra bytes are an error */
+  if (l->have > need) { /* one call at a time, so extra bytes are an error */
     return fail(l, "the node sent more than one answer");
   }
   l->in[need] = 0; /* PHP's snprintf looks for it even with %.*s */
+  expect_nothing(l);
 
   memcpy(&a->code, l->in + 4, 4);
   a->body = l->in + 8;
@@ -244,19 +249,17 @@ static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer
 
 /* ---- the connection ---- */
 
-void pogo_link_init(pogo_link *l) {
-  memset(l, 0, sizeof *l);
-  l->fd = -1;
-}
+void pogo_link_init(pogo_link *l) { *l = (pogo_link){.fd = -1}; }
 
 /* In a forked child this closes only the child's copy of the descriptor. */
 void pogo_link_close(pogo_link *l) {
-  (void)send_undo(l); /* the node may have answered already, and cannot know that nobody has read it */
+  (void)call_off(l); /* the node may have answered already, and cannot know that nobody has read it */
   if (l->fd >= 0) {
     close(l->fd);
     l->fd = -1;
   }
   l->holds = false;
+  expect_nothing(l);
 }
 
 void pogo_link_free(pogo_link *l) {
@@ -267,7 +270,7 @@ void pogo_link_free(pogo_link *l) {
 }
 
 void pogo_link_trim(pogo_link *l) {
-  if (l->cap > KEEP_BUFFER) {
+  if (l->cap > KEEP_BUFFER && !l->have) {
     free(l->in);
     l->in = NULL;
     l->cap = 0;
@@ -387,11 +390,33 @@ static bool usable(pogo_link *l) {
 
 /* ---- calls ---- */
 
-static void begin_call(pogo_link *l) {
+bool pogo_catch_up(pogo_link *l, enum pogo_wait how, int64_t until) {
   l->stopped = false;
+  if (l->given_up && l->pid == getpid()) {
+    pogo_late late = l->late;
+    pogo_answer a;
+    bool read = receive(l, how, until, &a);
+    if (l->given_up || l->stopped) {
+      return false;
+    }
+    if (read && late && a.code == 1) {
+      late(a.body, a.len);
+    }
+  }
+
   l->error[0] = 0;
   pogo_link_trim(l);
+  return true;
 }
+
+void pogo_catch_up_last(pogo_link *l) {
+  if (l->given_up) {
+    (void)pogo_catch_up(l, POGO_WAIT_DEAF, pogo_now_ms() + (pogo_undo_of(l->awaited) ? CALLED_OFF_MS : 0));
+  }
+}
+
+/* When a call without a limit of its own gives up; 0: never. */
+static int64_t limit_of(enum pogo_wait how) { return how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0; }
 
 /* Whether the node would close the connection for this request. It warns then, because many functions return only a
  * code. An optional field that the node does not read is taken out of the request. */
@@ -412,29 +437,28 @@ static bool too_new(pogo_link *l, pogo_request *r) {
   return true;
 }
 
-/* Receives the answer to a request that can be called off. One that was called off is answered too, and
- * reading that keeps the connection in step. */
-static pogo_outcome receive_or_undo(pogo_link *l, uint8_t undo, enum pogo_wait how, int64_t until, pogo_answer *a) {
-  l->undo = undo;
-  bool wanted = await(l, POLLIN, how, until);
-  bool read = l->fd >= 0 && receive(l, POGO_WAIT_DEAF, pogo_now_ms() + DEAF_MS, a);
-  l->undo = 0;
-
-  if (!read) {
-    return POGO_LOST;
+/* Waits for the answer to a request that was sent whole. */
+static pogo_outcome hear(pogo_link *l, const pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a) {
+  l->awaited = r->op;
+  l->late = r->late;
+  if (receive(l, how, until, a)) {
+    return POGO_ANSWERED;
   }
-  return wanted ? POGO_ANSWERED : POGO_UNDONE;
+  return l->given_up && pogo_undo_of(r->op) ? POGO_UNDONE : POGO_LOST;
 }
 
 pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a) {
-  return pogo_call_until(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0, a);
+  return pogo_call_until(l, r, how, limit_of(how), a);
 }
 
 /* If the connection breaks before the whole request was written, it is reopened once and the call
  * is repeated. That is safe because the node ignores a partial frame. After the last byte was
  * written there is no second try. */
 pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a) {
-  begin_call(l);
+  if (!pogo_catch_up(l, how, until)) {
+    return POGO_UNSENT;
+  }
+
   for (bool fresh = !usable(l);; fresh = true) {
     if ((fresh && !open_link(l, how, until)) || too_new(l, r)) {
       return POGO_UNSENT;
@@ -443,10 +467,7 @@ pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, 
       return POGO_TOO_LONG; /* checked after connecting: without a node the answer is 2 */
     }
     if (send_all(l, r, how, until)) {
-      if (r->undo) {
-        return receive_or_undo(l, r->undo, how, until, a);
-      }
-      return receive(l, how, until, a) ? POGO_ANSWERED : POGO_LOST;
+      return hear(l, r, how, until, a);
     }
     if (fresh || l->stopped) {
       return POGO_UNSENT;
@@ -455,7 +476,9 @@ pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, 
 }
 
 pogo_outcome pogo_call_on(pogo_link *l, uint64_t serial, pogo_request *r, int64_t until, pogo_answer *a) {
-  begin_call(l);
+  if (!pogo_catch_up(l, POGO_WAIT_HANDLERS, until)) {
+    return POGO_UNSENT;
+  }
   if (l->serial != serial || !usable(l)) {
     snprintf(l->error, sizeof l->error, "the link to the node was lost"); /* a newer connection stays open */
     return POGO_UNSENT;
@@ -464,15 +487,13 @@ pogo_outcome pogo_call_on(pogo_link *l, uint64_t serial, pogo_request *r, int64_
   if (too_new(l, r) || !send_all(l, r, POGO_WAIT_HANDLERS, until)) {
     return POGO_UNSENT;
   }
-  return receive(l, POGO_WAIT_HANDLERS, until, a) ? POGO_ANSWERED : POGO_LOST;
+  return hear(l, r, POGO_WAIT_HANDLERS, until, a);
 }
 
 bool pogo_connect(pogo_link *l, enum pogo_wait how) {
-  begin_call(l);
-  return usable(l) || open_link(l, how, 0);
+  return pogo_catch_up(l, how, 0) && (usable(l) || open_link(l, how, 0));
 }
 
 bool pogo_send(pogo_link *l, pogo_request *r, enum pogo_wait how) {
-  begin_call(l);
-  return !too_new(l, r) && send_all(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0);
+  return pogo_catch_up(l, how, limit_of(how)) && !too_new(l, r) && send_all(l, r, how, limit_of(how));
 }

@@ -28,6 +28,7 @@ enum pogo_op {
   POGO_REVISION = 19,
   POGO_ACCEPT = 20,
   POGO_ACK_ASYNC = 21,
+  POGO_CALL_OFF = 22,
   POGO_DISPATCH = 64,
   POGO_AWAIT = 65,
   POGO_ABANDON = 66,
@@ -123,12 +124,12 @@ typedef struct {
   unsigned n;
   pogo_field field[POGO_MAX_FIELDS];
   bool last_optional; /* the last field is left out for a node that does not read it */
-  uint8_t undo;       /* the operation that calls it off when PHP stops waiting; 0: the connection is closed */
+  pogo_late late;     /* NULL: such an answer is ignored */
 } pogo_request;
 
 /* A request with these fields. Its address is valid until the end of the block. */
 #define POGO_REQUEST(op, ...) \
-  ((pogo_request){op, sizeof((pogo_field[]){__VA_ARGS__}) / sizeof(pogo_field), {__VA_ARGS__}, false, 0})
+  ((pogo_request){op, sizeof((pogo_field[]){__VA_ARGS__}) / sizeof(pogo_field), {__VA_ARGS__}, false, NULL})
 
 typedef struct {
   int32_t code;
@@ -137,10 +138,42 @@ typedef struct {
 } pogo_answer;
 
 /* Takes the first of the fields in rest. False: there is none. */
-bool pogo_take(pogo_field *rest, pogo_field *field);
+static inline bool pogo_take(pogo_field *rest, pogo_field *field) {
+  uint32_t len;
+  if (rest->len < sizeof len) {
+    return false;
+  }
+  memcpy(&len, rest->p, sizeof len);
+  if (rest->len - sizeof len < len) {
+    return false;
+  }
+
+  *field = pogo_bytes(rest->p + sizeof len, len);
+  *rest = pogo_bytes(field->p + len, rest->len - sizeof len - len);
+  return true;
+}
 
 /* The bytes of its frame after the length: the op and all fields. */
-size_t pogo_request_len(const pogo_request *r);
+static inline size_t pogo_request_len(const pogo_request *r) {
+  size_t len = 1;
+  for (unsigned i = 0; i < r->n; i++) {
+    len += 4 + r->field[i].len;
+  }
+  return len;
+}
+
+/* The operation that calls off a request when PHP stops waiting; 0: the node goes on with it. */
+static inline uint8_t pogo_undo_of(uint8_t op) {
+  switch (op) {
+    case POGO_LOCK_ACQUIRE: return POGO_LOCK_ABANDON;
+    case POGO_RESERVE:
+    case POGO_RESERVE_MANY:
+    case POGO_NEXT:
+    case POGO_WAIT:
+    case POGO_AWAIT: return POGO_CALL_OFF;
+    default: return 0;
+  }
+}
 
 /* Sends r and waits for its answer, over the thread's connection or a new one. */
 pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a);
@@ -153,8 +186,14 @@ pogo_outcome pogo_call_on(pogo_link *l, uint64_t serial, pogo_request *r, int64_
 /* Opens the connection if it is not open. False: the link's error says why. */
 bool pogo_connect(pogo_link *l, enum pogo_wait how);
 /* Sends a request that has no answer over the open connection. False: likewise, and
- * the connection is closed, unless the request is too new for the node. */
+ * the node ignores what it has got of it. */
 bool pogo_send(pogo_link *l, pogo_request *r, enum pogo_wait how);
+
+/* Reads the answer to a call that was given up, if there is one. Each call begins with this. False: it
+ * was given up again, and the link's error says why. */
+bool pogo_catch_up(pogo_link *l, enum pogo_wait how, int64_t until);
+/* The same for the end of a request, which closes the connection rather than wait long. */
+void pogo_catch_up_last(pogo_link *l);
 
 void pogo_link_init(pogo_link *l);
 void pogo_link_close(pogo_link *l);

@@ -113,7 +113,6 @@ ZEND_FUNCTION(pogo_lock_acquire) {
   pogo_origin from;
   pogo_request r = POGO_REQUEST(POGO_LOCK_ACQUIRE, pogo_text(name), pogo_text(owner), pogo_millis(seconds),
                                 pogo_millis(options.wait), pogo_int(options.tied));
-  r.undo = POGO_LOCK_ABANDON;
   pogo_await_json(return_value, pogo_with_origin(&r, &from), options.wait > 0 ? POGO_WAIT_HANDLERS : POGO_WAIT_PLAIN);
 }
 

@@ -89,6 +89,7 @@ static PHP_RINIT_FUNCTION(pogo) {
 }
 
 static PHP_RSHUTDOWN_FUNCTION(pogo) {
+  pogo_catch_up_last(&POGO_G(link));
   pogo_tasks_end();
   pogo_worker_rshutdown();
 #ifdef POGO_STATIC

@@ -150,6 +150,7 @@ ZEND_FUNCTION(pogo_queue_reserve_many) {
 }
 
 void pogo_request_end(void) {
+  pogo_catch_up_last(&POGO_G(link));
   pogo_tasks_end();
   if (POGO_G(link).holds) { /* release the jobs that this request reserved and did not settle */
     pogo_link_close(&POGO_G(link));

@@ -98,6 +98,22 @@ func (d *Dispatch) cancelLocked(t *task, why string) {
 	}
 }
 
+// CallOff ends a connection's call of Await, if that still waits, and cancels its task.
+func (d *Dispatch) CallOff(c *link.Conn) {
+	d.mu.Lock()
+	defer d.unlock()
+
+	caller := d.callers[c]
+	if caller == nil || caller.awaited == nil {
+		return
+	}
+	const why = "its caller has stopped waiting"
+	t := caller.awaited
+	t.pool.figures.Cancelled++
+	d.cancelLocked(t, why)
+	d.concludeLocked(t, link.Broke, []byte(why))
+}
+
 // Abandon gives up all handles of a connection.
 func (d *Dispatch) Abandon(c *link.Conn) {
 	d.mu.Lock()
