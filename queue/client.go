@@ -24,7 +24,7 @@ type Proposer interface {
 	// and ErrClosed. c and what it points to must not change until then.
 	Propose(ctx context.Context, c *command.Command) (command.Result, error)
 	// ProposeAll is Propose for commands that share one log entry. Do not change its results. applied, unless nil, gets
-	// them first, and also when they come after ErrOutcomeUnknown: before any later call gets its own. It must not block.
+	// them first, even after ErrOutcomeUnknown, and before any later call gets its own. It must not block.
 	ProposeAll(ctx context.Context, all []*command.Command, applied func([]command.Result)) ([]command.Result, error)
 	// Start is Propose without the wait: it copies c, and calls then once, which must not block.
 	Start(ctx context.Context, c *command.Command, then func(command.Result, error))

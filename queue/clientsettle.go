@@ -117,8 +117,8 @@ func (c *Client) settle(ctx context.Context, delivery string, asked *command.Com
 	return c.endSettling(a, cmd.Queue, err)
 }
 
-// beginSettling makes asked the verdict of its attempt, unless that has one. It returns the attempt for endSettling, and
-// the command to propose. If there is nothing to propose, it returns no attempt, and the answer.
+// beginSettling makes asked the verdict of its attempt, unless that has one. It returns the attempt for endSettling,
+// and the command to propose. If there is nothing to propose, it returns no attempt, and the answer.
 func (c *Client) beginSettling(delivery string, asked *command.Command) (*running, *command.Command, error) {
 	q := c.reader.Queues().find(asked.Queue)
 	if q == nil {

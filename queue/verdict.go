@@ -53,8 +53,8 @@ func (v *verdict) answer() error {
 	}
 }
 
-// proposeVerdicts proposes cmds, the open verdicts of those attempts, in one entry. Their results are noted even if they
-// come after it has returned an error.
+// proposeVerdicts proposes cmds, the open verdicts of those attempts, in one entry. Their results are noted even if
+// they come after it has returned an error.
 func (c *Client) proposeVerdicts(ctx context.Context, attempts []*running, cmds []*command.Command) error {
 	_, err := c.proposer.ProposeAll(ctx, cmds, func(results []command.Result) {
 		c.mu.Lock()

@@ -111,7 +111,6 @@ func TestALostAnswerChangesNothing(t *testing.T) {
 		if first.op != second.op {
 			s.reported = 0 // nobody has come back for a result that was late
 		}
-		s.gauges.Completed = 0
 		_, err := c.Clear(t.Context(), "q")
 		_, purged := c.PurgeFailed(t.Context(), "q")
 		want(t, "emptying the queue", errors.Join(err, purged), nil)

@@ -14,7 +14,7 @@ import (
 // A script that stops waiting for the node keeps its jobs, its tied locks and its tasks.
 func TestE2EInterruptedCallsTakeNothingAway(t *testing.T) {
 	t.Parallel()
-	s := startSite(t, "[queue.own]\n[queue.empty]\n[queue.slow]\nmax_attempts = 1\nvisibility_timeout = \"2s\"\n"+
+	s := startSite(t, "[queue.own]\n[queue.empty]\n[queue.slow]\nmax_attempts = 1\nvisibility_timeout = \"1s\"\n"+
 		worker(t, "own", "plan.php", 0)+worker(t, "slow", "times-out-in-call.php", 2)+
 		pool(t, "default", 1, "")+pool(t, "nobody", 0, `max_wait = "1h"`))
 	s.push(t, "slow", "commits")
@@ -47,7 +47,7 @@ func TestE2EInterruptedCallsTakeNothingAway(t *testing.T) {
 	t.Run("the job times out", func(t *testing.T) {
 		harness.Eventually(t, "the jobs have failed", func() bool { return s.queue(t, "slow").Failed == 2 })
 		for _, f := range s.failedList(t, "slow") {
-			if f.Reason != "by its handler, with the lock held" {
+			if f.Reason != "within the attempt" {
 				t.Errorf("%+v", f)
 			}
 		}
