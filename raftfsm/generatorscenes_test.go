@@ -10,6 +10,7 @@ import (
 // A scene is several entries in a row, which random moves would seldom make. A new rule may need one.
 var scenes = []func(g *generator){
 	(*generator).restoreBackup,
+	(*generator).loseNode,
 	(*generator).useQueueOnce,
 	(*generator).overtakeRun,
 }
@@ -18,6 +19,23 @@ func (g *generator) restoreBackup() {
 	g.add(step{restores: true})
 	g.term = 1
 	g.enter(command.NoLag, 0, g.openAll())
+}
+
+// loseNode ends a session while it runs jobs of all kinds. Nothing follows that in its entry.
+func (g *generator) loseNode() {
+	var commands []command.Command
+	for _, name := range pushedQueues {
+		commands = append(commands,
+			command.Command{Op: command.Push, Queue: name, Payload: g.payload(), Options: g.options(command.Push)},
+			command.Command{Op: command.Reserve, Queue: name, Session: g.sessions[0], Count: 2})
+	}
+	g.enter(command.NoLag, 0, commands)
+
+	if g.oneIn(4) {
+		g.restoreBackup()
+		return
+	}
+	g.enter(command.NoLag, 0, only(g.open(nodeNames[0])))
 }
 
 // useQueueOnce lets a push make a queue. Its job is done, and then the queue is removed or rests for days.

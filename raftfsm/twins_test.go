@@ -79,14 +79,19 @@ func runTwinsFor(t *testing.T, first, seconds uint64) {
 
 // runTwins returns how many entries the twins have agreed on. It ends the test if they differ.
 func runTwins(t *testing.T, seed uint64) int {
+	defer func() {
+		if t.Failed() { // also if a replica cannot be opened, which ends the test at once
+			t.Logf("repeat it with: POGOD_SEED=%d go test ./raftfsm -run TestTwinsAgree", seed)
+		}
+	}()
+
 	p := newPlan(seed)
 	log, found := playOnTwins(t, p)
 	if found == nil {
 		return len(log)
 	}
 
-	t.Errorf("seed %d, step %d: %s\nrepeat it with: POGOD_SEED=%d go test ./raftfsm -run TestTwinsAgree",
-		seed, len(log), found.kind, seed)
+	t.Errorf("step %d: %s", len(log), found.kind)
 	p.shrink(func(smaller plan) bool {
 		shorter, again := playOnTwins(t, smaller)
 		if again == nil || again.kind != found.kind {
