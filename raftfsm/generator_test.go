@@ -92,7 +92,7 @@ func (p plan) play(fsm *raftfsm.FSM, take func(*step) *difference) ([]step, *dif
 
 func (g *generator) playEntry(e plannedEntry) {
 	g.draw(e.seed)
-	if g.sometimes("scenes", 25) {
+	if g.sometimes("scenes", 20) {
 		oneOf(g, scenes...)(g)
 	}
 

@@ -5,12 +5,14 @@ import (
 
 	"pogod/cron"
 	"pogod/internal/command"
+	"pogod/queue"
 )
 
 // A scene is several entries in a row, which random moves would seldom make. A new rule may need one.
 var scenes = []func(g *generator){
 	(*generator).restoreBackup,
 	(*generator).loseNode,
+	(*generator).giveBack,
 	(*generator).useQueueOnce,
 	(*generator).overtakeRun,
 }
@@ -36,6 +38,25 @@ func (g *generator) loseNode() {
 		return
 	}
 	g.enter(command.NoLag, 0, only(g.open(nodeNames[0])))
+}
+
+// giveBack gives jobs back that have used the rates of their queue and group.
+func (g *generator) giveBack() {
+	rates := queue.Override{Rate: new(g.rate()), GroupRate: new(g.rate())}
+	g.enter(command.NoLag, 0, []command.Command{
+		{Op: command.Push, Queue: "a", Options: g.options(command.Push)},
+		{Op: command.SetLimits, Queue: "a", Payload: rates.Encode(), Delay: 30_000},
+		{Op: command.Reserve, Queue: "a", Session: g.sessions[0], Count: 2},
+	})
+
+	held, _ := g.fsm.Reserved(nil, g.sessions[0])
+	var releases []command.Command
+	for _, j := range held {
+		releases = append(releases, command.Command{
+			Op: command.Release, Queue: j.Queue, Job: j.Job, Lease: j.Lease, Cause: command.Unstarted,
+		})
+	}
+	g.enter(command.NoLag, 0, releases)
 }
 
 // useQueueOnce lets a push make a queue. Its job is done, and then the queue is removed or rests for days.
