@@ -24,6 +24,7 @@ var constants = map[string]string{
 	"internal/command":        `:Op|:Cause|:Lag|:Code|:Flags|tag[A-Z]\w*|RunQueues`,
 	"internal/datadir":        `:reason|\w+File`,
 	"internal/link":           `:Op|:Role|:Outcome|BadArgument|TaskBit`,
+	"server/compare":          `:Verdict`,
 	"server/migrate":          `\w+File|Kept|building|verified|leaving`,
 	"server/history":          `:Range|:kind|\w+File|fileMagic|totalID|firstID`,
 	"server/node":             `\w+File`,

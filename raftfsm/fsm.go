@@ -80,7 +80,8 @@ type FSM struct {
 
 	batchSession uint64         // whose batch is being applied; 0: nobody's
 	handedOut    bool           // a job was reserved, or an awaited lock freed, since the last call of announce
-	closing      sync.WaitGroup // closes the files that Restore replaced
+	closing      sync.WaitGroup // closes the files that Restore replaced, and computes digests
+	comparing    comparing
 
 	// These are set before raft runs, and may be nil.
 	announce      func(index uint64, urgent bool) // entries were applied; urgent if one has jobs for a node
@@ -192,6 +193,9 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	}
 
 	f.applied = position{l.Index, l.Term}
+	if f.comparing.asked {
+		return f.beginDigest()
+	}
 	if f.cmds+f.inspected >= commitCommands || f.store.Written()+f.machines.unwritten() >= commitBytes {
 		return f.commit()
 	}
@@ -292,6 +296,12 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 		}
 		return command.Result{Code: command.Accepted}, f.machines.endSession()
 
+	case command.Compare:
+		f.comparing.asked = true
+		return command.Result{Code: command.Accepted}, nil
+	case command.Compared:
+		return command.Result{Code: command.Accepted}, f.comparing.store(f.env.Tx, c.Payload)
+
 	case command.SetLevel:
 		return command.Result{Code: command.Accepted}, f.setLevel(c.Number)
 	case command.SetTime:
@@ -343,6 +353,7 @@ func (f *FSM) Close() error {
 	if f.err == nil {
 		f.err = ErrStopped // for later callers
 	}
+	f.comparing.drop()
 	f.mu.Unlock()
 	f.closing.Wait()
 	if errors.Is(err, storage.ErrCorrupt) {

@@ -74,6 +74,7 @@ var moves = []move{
 	{12, "", (*generator).changeLock},
 	{14, "", (*generator).changeValue},
 	{2, "", (*generator).setSecret},
+	{1, "", (*generator).compare},
 }
 
 // play returns the steps up to the first difference, and that difference or nil.

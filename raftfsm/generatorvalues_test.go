@@ -47,3 +47,8 @@ func (g *generator) setSecret() []command.Command {
 		Number: g.revision + oneOf[uint64](g, 0, 0, 0, 1),
 	})
 }
+
+func (g *generator) compare() []command.Command {
+	result := command.Command{Op: command.Compared, Payload: oneOf(g, []byte("same"), []byte("differs"))}
+	return only(oneOf(g, command.Command{Op: command.Compare}, result))
+}

@@ -157,12 +157,16 @@ func (g *Group) open(ctx context.Context) error {
 		return err
 	}
 
-	if damage == nil {
+	replaced, err := g.replaceDiffering(ctx)
+	if err != nil {
+		return err
+	}
+	if damage == nil || replaced {
 		g.headStart(ctx)
 		damage = g.openState()
 	}
 	if g.cfg.Peers != nil && (errors.Is(damage, ErrFileDamaged) || errors.Is(damage, storage.ErrCorrupt)) {
-		if err := g.rebuild(ctx, damage); err != nil {
+		if err := g.rebuild(ctx, damage, func() error { return g.cfg.Peers.Fetch(ctx, g.fetch) }); err != nil {
 			return err
 		}
 		damage = g.openState()

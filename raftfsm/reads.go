@@ -1,10 +1,7 @@
 package raftfsm
 
 import (
-	"bytes"
 	"context"
-	"crypto/sha256"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"slices"
@@ -184,37 +181,6 @@ func (f *FSM) WaitApplied(ctx context.Context, index uint64) error {
 		}
 	}
 	return nil
-}
-
-// Hash returns a SHA-256 of the replicated state, and the last entry that this state includes.
-// Nodes at the same entry have the same hash. Hash reads the whole state, and nothing is applied
-// until the read has begun.
-func (f *FSM) Hash() (sum [sha256.Size]byte, applied uint64, err error) {
-	err = f.View(func(tx *storage.Tx) (err error) {
-		sum, applied, err = hashState(tx)
-		return err
-	})
-	return sum, applied, err
-}
-
-// hashState is the Hash of what a transaction sees.
-func hashState(tx *storage.Tx) (sum [sha256.Size]byte, applied uint64, err error) {
-	m := readMeta(tx)
-	if applied = m.number(keyApplied); m.err != nil {
-		return sum, 0, m.err
-	}
-
-	h := sha256.New()
-	err = tx.Walk(func(path [][]byte, key, value []byte) {
-		if len(path) == 1 && bytes.Equal(path[0], metaBucket) && bytes.Equal(key, keyEpoch) {
-			return // differs between files
-		}
-		for _, p := range append(path, key, value) {
-			_, _ = h.Write(binary.AppendUvarint(nil, uint64(len(p)))) // never fails
-			_, _ = h.Write(p)
-		}
-	})
-	return [sha256.Size]byte(h.Sum(nil)), applied, err
 }
 
 // Indexes returns the last entry that was applied, and the last that the data file

@@ -153,5 +153,5 @@ func (f *FSM) rebase() error {
 	}
 
 	f.applied, f.confIdx = position{}, 0
-	return errors.Join(meta.Delete(keyConf), f.newEpoch(meta))
+	return errors.Join(meta.Delete(keyConf), meta.Delete(keyComparison), f.newEpoch(meta))
 }

@@ -67,7 +67,7 @@ func (g *Group) SendState(node string, w io.Writer) error {
 //
 // It takes a file that ends after the node's log, or at an entry that the log shares. It cannot wait for a newer
 // one, because no file advances without a quorum.
-func (g *Group) rebuild(ctx context.Context, reason error) error {
+func (g *Group) rebuild(ctx context.Context, reason error, fetch func() error) error {
 	g.cfg.Log.Error("this node does not serve until it has fetched the data file of another node", "reason", reason)
 	if g.cfg.Rebuilding != nil {
 		g.cfg.Rebuilding(reason, func() []Stream {
@@ -77,7 +77,7 @@ func (g *Group) rebuild(ctx context.Context, reason error) error {
 	}
 
 	for last := ""; ; {
-		err := g.cfg.Peers.Fetch(ctx, g.fetch)
+		err := fetch()
 		if err == nil {
 			break
 		}
@@ -122,6 +122,11 @@ func (g *Group) fetch(node string, r io.Reader) error {
 	if err != nil {
 		return err
 	}
+	return g.receive(node, meta, r)
+}
+
+// receive is fetch after the header.
+func (g *Group) receive(node string, meta *raft.SnapshotMeta, r io.Reader) error {
 	if err := g.reaches(meta); err != nil {
 		return err
 	}

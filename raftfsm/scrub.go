@@ -18,11 +18,7 @@ const (
 	scrubFirst = time.Minute // after the start
 	scrubEvery = 24 * time.Hour
 	scrubRate  = 64 << 20 // bytes per second, at most
-	scrubStep  = 1 << 20  // bytes between two pauses
 )
-
-// errClosing ends a scrub when the node shuts down.
-var errClosing = errors.New("the node is shutting down")
 
 // ScrubStats say what the scrubber has done since the start.
 type ScrubStats struct {
@@ -61,20 +57,12 @@ func (g *Group) Scrub(rate int) error {
 	s.stats.Running = true
 	s.mu.Unlock()
 
-	step := 0
+	slowly := throttle{clock: g.cfg.Clock, rate: rate, stop: g.quit}
 	read := func(n int) error {
 		s.mu.Lock()
 		s.stats.Bytes += uint64(n)
 		s.mu.Unlock()
-		if step += n; step < scrubStep || rate == 0 {
-			return nil
-		}
-		pause := time.Duration(step) * time.Second / time.Duration(rate)
-		step = 0
-		if !clock.Sleep(g.cfg.Clock, pause, g.quit) {
-			return errClosing
-		}
-		return nil
+		return slowly.read(n)
 	}
 
 	err := g.FSM.Verify(read)

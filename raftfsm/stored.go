@@ -25,6 +25,8 @@ var (
 	keyConf    = []byte("configuration")
 	keyConfIdx = []byte("configuration-index")
 	keyLevel   = []byte("feature-level")
+
+	keyComparison = []byte("comparison")
 )
 
 // metaReader reads metaBucket and collects its errors: read everything, then check err.
@@ -88,6 +90,7 @@ func (f *FSM) load() error {
 	f.counter, f.now, f.confIdx = m.number(keyCounter), int64(m.number(keyNow)), m.number(keyConfIdx)
 	f.level.Store(max(m.number(keyLevel), 1)) // no level is stored until it is first raised
 	epoch := m.bytes(keyEpoch)
+	f.comparing.load(m.bytes(keyComparison), f.applied.index)
 	if m.err != nil {
 		return m.err
 	}

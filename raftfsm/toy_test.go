@@ -108,7 +108,7 @@ func TestEachCommandHasOneStateMachine(t *testing.T) {
 	t.Parallel()
 	owners := map[command.Op]int{ // the FSM's own, and those for all machines
 		command.OpenSession: 1, command.EndSession: 1, command.SetLevel: 1, command.SetTime: 1,
-		command.Tick: 1, command.Define: 1,
+		command.Compare: 1, command.Compared: 1, command.Tick: 1, command.Define: 1,
 	}
 	for i, m := range machines {
 		if i > 0 && m.level < machines[i-1].level {

@@ -296,6 +296,14 @@ func drop(parent *bolt.Bucket, name []byte) error {
 // Walk calls f with every value, in the order of buckets and keys; path names the bucket. It skips
 // the format version. The arguments of f are valid only during the call.
 func (t *Tx) Walk(f func(path [][]byte, key, value []byte)) error {
+	return t.WalkUntil(func(path [][]byte, key, value []byte) error {
+		f(path, key, value)
+		return nil
+	})
+}
+
+// WalkUntil is Walk up to the first error of f.
+func (t *Tx) WalkUntil(f func(path [][]byte, key, value []byte) error) error {
 	return t.tx.ForEach(func(name []byte, b *bolt.Bucket) error {
 		if bytes.Equal(name, formatBucket) {
 			return nil
@@ -304,7 +312,7 @@ func (t *Tx) Walk(f func(path [][]byte, key, value []byte)) error {
 	})
 }
 
-func walk(path [][]byte, b *bolt.Bucket, f func(path [][]byte, key, value []byte)) error {
+func walk(path [][]byte, b *bolt.Bucket, f func(path [][]byte, key, value []byte) error) error {
 	return b.ForEach(func(k, v []byte) error {
 		if v == nil {
 			return walk(append(slices.Clip(path), k), b.Bucket(k), f)
@@ -313,8 +321,7 @@ func walk(path [][]byte, b *bolt.Bucket, f func(path [][]byte, key, value []byte
 		if err != nil {
 			return err
 		}
-		f(path, k, value)
-		return nil
+		return f(path, k, value)
 	})
 }
 

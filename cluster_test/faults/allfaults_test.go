@@ -100,7 +100,7 @@ func newBesieged(t *testing.T) *siege {
 		declareOptionQueues(n)
 		declareLimitQueues(n)
 		n.FastWay, n.NoScripts, n.Settings = true, true, fmt.Sprintf("name = 'n%d'\n", i)
-		n.Cluster = foundingKeys(c.LAN) + "worker_timeout = '30s'\n"
+		n.Cluster = foundingKeys(c.LAN) + "worker_timeout = '30s'\ncompare_every = '3s'\n"
 		n.PHP += s.pages.settings() + hubApp + eachSecond() + "\n[queue." + harness.QueueBallast + "]\nmax_failed = 1\n" +
 			harness.Schedule(harness.RunsOften,
 				"every = '1s'\noverlap = 'replace'\ntags = ['t']\ncommand = 'sleep 0.8'") +

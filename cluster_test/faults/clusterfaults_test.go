@@ -18,7 +18,8 @@ const pushRate = 300
 // over them, as each seed has them. Whatever happened, no job may be lost, none invented
 // or pushed twice, none repeated without a fault that justifies it, and in the end all
 // nodes have the same state. The calls for locks and counters must be linearizable. Queues and groups must keep
-// their limits and their order, and spend no attempt on that.
+// their limits and their order, and spend no attempt on that. The nodes compare their states all the time, and must
+// find no difference.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost and files
 // are reloaded, too. There is a worker node then, and all nodes serve sockets, and pages over HTTPS. That needs the
@@ -49,7 +50,9 @@ func TestClusterFaults(t *testing.T) {
 	}
 
 	s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
+	comparisons := startCompareLoad(s.c)
 	r, err := s.besiege(seed, newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds), pushRate)
+	comparisons.finish()
 	r.Consistent(t, err)
 	r.RequireFastWay(t)
 	t.Logf("seed %d, %s of faults, %d pushes/s\n\n%s", seed, total, pushRate, r.Markdown())

@@ -18,7 +18,8 @@ import (
 
 // TestManyTaggedJobs has POGOD_TAGGED_JOBS jobs wait, 5,000 without, with two tags and a priority each.
 // Beside steady pushes it says what a push with options, a list by tag and a look at one job take, and
-// how long pushes wait while a tenth of the jobs is deleted. It prints times and judges counts alone.
+// how long pushes wait while the nodes compare their states, and while a tenth of the jobs is deleted. It prints
+// times and judges counts alone.
 func TestManyTaggedJobs(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
@@ -58,6 +59,8 @@ func TestManyTaggedJobs(t *testing.T) {
 	})
 	measure("list-by-tag", times, func(call int) { ask("GET", fmt.Sprint("?tag=user:", call), "", ids[call]) })
 	measure("one-job", times, func(call int) { ask("GET", "/"+ids[call], "", `"state":"ready"`) })
+	measure("nothing", 1, func(int) { harness.Pause(t.Context(), time.Duration(jobs)*10*time.Microsecond) })
+	measure("compare", 1, func(int) { requireAllAgree(n) })
 	measure("delete-by-tag", 1, func(int) { ask("DELETE", "?tag=shop:3", "", tenth) })
 	measure("delete-by-text", 1, func(int) { ask("DELETE", "?text=shop-7", "", tenth) })
 	requireSameState(c)

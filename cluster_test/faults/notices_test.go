@@ -22,27 +22,7 @@ func TestNoticesOutliveTheLeader(t *testing.T) {
 			"queue_waits = { stalled = '200ms' }\nover_after = '400ms'\n"
 	})
 
-	type notice struct{ ID, Kind, Subject, State string }
-	var mu sync.Mutex
-	var heard []notice
-	receiver := &http.Server{Handler: http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		mu.Lock()
-		defer mu.Unlock()
-		var n notice
-		if json.NewDecoder(r.Body).Decode(&n) == nil && !slices.Contains(heard, n) { // a post may be repeated
-			heard = append(heard, n)
-		}
-	})}
-	defer receiver.Close()
-	for _, n := range c.Nodes {
-		c.LAN.Must(n.Within(func() error {
-			ln, err := net.Listen("tcp", "127.0.0.1:9000")
-			if err == nil {
-				go func() { _ = receiver.Serve(ln) }() // ended by Close
-			}
-			return err
-		}))
-	}
+	all := hearNotices(c)
 	posted := func(n *harness.Node, notices int, open string) {
 		t.Helper()
 		harness.Eventually(t, "the notices are posted, and "+open, func() bool {
@@ -63,13 +43,44 @@ func TestNoticesOutliveTheLeader(t *testing.T) {
 	survivor.Insist("queue", "pause", "stalled")
 	posted(survivor, 2, `"open":[]`)
 
-	mu.Lock()
-	defer mu.Unlock()
+	heard := all()
 	if len(heard) == 0 || !slices.Equal(heard,
-		[]notice{{heard[0].ID, "wait", "stalled", "open"}, {heard[0].ID, "wait", "stalled", "over"}}) {
+		[]heardNotice{{heard[0].ID, "wait", "stalled", "open"}, {heard[0].ID, "wait", "stalled", "over"}}) {
 		t.Error(heard)
 	}
 	if log := string(harness.ReadFile(t, survivor.LogPath())); strings.Contains(log, "hush") {
 		t.Error(log)
+	}
+}
+
+type heardNotice struct{ ID, Kind, Subject, State string }
+
+// hearNotices listens at port 9000 of every node, and returns a function that lists what was posted there.
+func hearNotices(c *harness.Cluster) func() []heardNotice {
+	var mu sync.Mutex
+	var heard []heardNotice
+	receiver := &http.Server{Handler: http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		mu.Lock()
+		defer mu.Unlock()
+		var n heardNotice
+		if json.NewDecoder(r.Body).Decode(&n) == nil && !slices.Contains(heard, n) { // a post may be repeated
+			heard = append(heard, n)
+		}
+	})}
+	c.T.Cleanup(func() { receiver.Close() })
+	for _, n := range c.Nodes {
+		c.LAN.Must(n.Within(func() error {
+			ln, err := net.Listen("tcp", "127.0.0.1:9000")
+			if err == nil {
+				go func() { _ = receiver.Serve(ln) }() // ended by Close
+			}
+			return err
+		}))
+	}
+
+	return func() []heardNotice {
+		mu.Lock()
+		defer mu.Unlock()
+		return slices.Clone(heard)
 	}
 }

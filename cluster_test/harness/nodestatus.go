@@ -61,13 +61,24 @@ type StatusDoc struct {
 			Sending      bool
 			Bytes, Total int64
 		}
+		Kept      []string
 		Received  uint64 `json:"streams_received"`
 		Hash      string `json:"state_hash"`
 		HashIndex uint64 `json:"state_hash_index"`
 	}
+	Comparison Comparison
+
 	Notes     []string
 	Queues    []QueueStatus
 	Schedules []ScheduleDoc
+}
+
+// Comparison is what the nodes have found when they compared their states.
+type Comparison struct {
+	Entry       uint64
+	Differences int
+	Problem     string
+	Members     []struct{ ID, Verdict string }
 }
 
 // Member of a cluster, as a node sees it.
@@ -109,6 +120,9 @@ func (n *Node) status() (map[string]QueueStatus, error) {
 	}
 	if doc.Raft.Committed > doc.Raft.Applied {
 		n.disagree("the file holds entry %d, and %d is applied", doc.Raft.Committed, doc.Raft.Applied)
+	}
+	if doc.Comparison.Differences > 0 { // a node that has repaired itself would show nothing else
+		n.disagree("the nodes have found that their states differ: %+v", doc.Comparison)
 	}
 	if doc.Storage.Snapshot < n.Snapshot {
 		n.disagree("the snapshot went back from entry %d to %d", n.Snapshot, doc.Storage.Snapshot)

@@ -976,6 +976,32 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/cluster/compare:
+    post:
+      operationId: compareStates
+      summary: Compare the states of the members
+      description: It answers when all members that are up have hashed their states. One that differs from a
+        majority of the voters then repairs itself. It needs feature level 3.
+      tags: [cluster]
+      x-roles: [admin]
+      parameters:
+        - name: trust
+          in: query
+          description: The id or the name of the voter whose state is right if no majority agrees.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Compared, whether or not the states differ.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Comparison'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/cluster/leave:
     post:
       operationId: leaveCluster
@@ -3197,6 +3223,43 @@ components:
       properties:
         schedule: {type: string}
         id: {type: string, description: of the job that was pushed}
+    Comparison:
+      type: object
+      required: [entry, at, took_ms, level, trusted, differences, members, problem, advice]
+      properties:
+        entry: {type: integer, description: 'of the log, at which the states were compared last'}
+        at: {type: string, format: date-time, description: 'when that had ended, in cluster time'}
+        took_ms: {type: integer}
+        level: {type: integer, description: the cluster's feature level then}
+        trusted: {type: string, description: 'the id of the node that was to count without a majority; "": none'}
+        differences: {type: integer, description: how many comparisons have found one}
+        members:
+          type: array
+          items: {$ref: '#/components/schemas/ComparedMember'}
+          description: sorted by id
+        problem: {type: string, description: 'for people: which states differ; "": none is known to'}
+        advice: {type: string, description: what to do about it}
+    ComparedMember:
+      type: object
+      required: [id, name, version, verdict, entry, hash, parts, differed_at]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        version: {type: string, description: 'of its pogod when it last took part; "": it never has'}
+        verdict:
+          type: string
+          description: '"agrees" with a majority of the voters, "differs" from one, "undecided" if states differ and no
+            majority agrees, or "unchecked" if it, or too many others, took no part'
+        entry: {type: integer, description: 'at which that was found; 0: unchecked'}
+        hash: {type: string, description: 'of its state there, shortened; "": unchecked'}
+        parts:
+          type: array
+          items: {type: string}
+          description: the buckets of the data file that differ
+        differed_at:
+          type: [string, 'null']
+          format: date-time
+          description: 'when it last differed, also if it is repaired; null: never'
     Scrub:
       type: object
       required: [running, runs, bytes, last_end_at]
@@ -3211,8 +3274,13 @@ components:
     Status:
       type: object
       required: [read, node, notes, raft, clock, queues, unserved, definitions, workers, times, pools, schedules,
-        kv, hub, web, php, storage, build]
+        kv, hub, web, php, storage, build, comparison]
       properties:
+        comparison:
+          oneOf:
+            - {$ref: '#/components/schemas/Comparison'}
+            - {type: 'null'}
+          description: of the members' states; null before the first
         read: {$ref: '#/components/schemas/Read'}
         node: {$ref: '#/components/schemas/Node'}
         notes:
@@ -3290,6 +3358,10 @@ components:
         streams_sent: {type: integer, description: completed since the node started}
         streams_received: {type: integer}
         scrub: {$ref: '#/components/schemas/Scrub'}
+        kept:
+          type: array
+          items: {type: string}
+          description: folders with data files that differed from the other nodes'
         state_hash: {type: string, description: 'SHA-256 of the replicated state, hexadecimal'}
         state_hash_index: {type: integer, description: last index that is in it}
     Stream:
@@ -3929,7 +4001,7 @@ components:
       type: object
       required: [kind, subject, since, text]
       properties:
-        kind: {type: string, enum: [wait, failures, schedule_failed, schedule_missed]}
+        kind: {type: string, enum: [wait, failures, schedule_failed, schedule_missed, state_differs]}
         subject: {type: string, description: 'a queue or a schedule; empty: the summary of those beyond five'}
         since: {type: string, format: date-time}
         text: {type: string, description: plain text}

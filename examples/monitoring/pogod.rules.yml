@@ -32,6 +32,19 @@ groups:
         annotations:
           summary: "Member {{ $labels.member }} is down: one more, and the cluster may stop"
           next: "pogod cluster members"
+      - alert: PogodStatesDiffer
+        expr: max(pogod_cluster_states_differing) > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "The states of the nodes differ, and no repair has ended that"
+          next: "pogod cluster compare"
+      - alert: PogodDataFileKept
+        expr: pogod_data_files_kept > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "The node at {{ $labels.instance }} has replaced a data file that may have jobs which the others lack"
+          next: "pogod doctor"
       - alert: PogodWorkerStalled
         expr: pogod_worker_stalled == 1
         for: 1m

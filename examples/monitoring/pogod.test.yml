@@ -8,6 +8,8 @@ tests:
       - { series: 'pogod_ready{job="pogod", instance="node1:8082"}', values: '0x2000' }
       - { series: 'pogod_raft_is_leader{job="pogod", instance="node1:8082"}', values: '0x2000' }
       - { series: 'pogod_member_up{job="pogod", instance="node1:8082", member="b"}', values: '0x2000' }
+      - { series: 'pogod_cluster_states_differing{job="pogod", instance="node1:8082"}', values: '1x2000' }
+      - { series: 'pogod_data_files_kept{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_worker_stalled{job="pogod", instance="node1:8082", worker="mail"}', values: '1x2000' }
       - { series: 'pogod_cluster_queue_unserved{job="pogod", instance="node1:8082", queue="mail"}', values: '1x2000' }
       - series: 'pogod_cluster_queue_oldest_pending_timestamp_seconds{job="pogod", instance="node1:8082", queue="mail"}'
@@ -56,6 +58,17 @@ tests:
         eval_time: 3h
         exp_samples:
           - labels: 'ALERTS{alertname="PogodMemberDown", alertstate="firing", severity="warning", member="b"}'
+            value: 1
+      - expr: ALERTS{alertname="PogodStatesDiffer", alertstate="firing"}
+        eval_time: 3h
+        exp_samples:
+          - labels: 'ALERTS{alertname="PogodStatesDiffer", alertstate="firing", severity="critical"}'
+            value: 1
+      - expr: ALERTS{alertname="PogodDataFileKept", alertstate="firing"}
+        eval_time: 3h
+        exp_samples:
+          - labels: 'ALERTS{alertname="PogodDataFileKept", alertstate="firing", severity="warning",
+              job="pogod", instance="node1:8082"}'
             value: 1
       - expr: ALERTS{alertname="PogodWorkerStalled", alertstate="firing"}
         eval_time: 3h

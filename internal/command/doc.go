@@ -30,6 +30,8 @@
 //	SetLevel        number                 commands up to that feature level may come from here on
 //	Fire            number, from, to       pushes the job of a schedule's slot, if that is still the next one
 //	Skip            number, from, to, count, reason  likewise moves on, without a job; count slots were missed
+//	Compare                                each node hashes its state as it is after this entry
+//	Compared        payload                what that has shown, which is stored as it is
 //	Push            queue, payload, delay, options, origin
 //	PushMany        queue, items, delay, options, origin, each  all of the payloads, or none
 //	Touch           queue, job, lease, delay  the attempt may run this long from now on; 0: its whole time-out

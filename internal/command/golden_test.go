@@ -21,7 +21,7 @@ const goldenFile = "testdata/golden.txt"
 // opNames in the order of their numbers.
 var opNames = map[Op]string{
 	OpenSession: "OpenSession", EndSession: "EndSession", Define: "Define", Tick: "Tick", Reserve: "Reserve",
-	SetTime: "SetTime", SetLevel: "SetLevel",
+	SetTime: "SetTime", SetLevel: "SetLevel", Compare: "Compare", Compared: "Compared",
 	Push: "Push", Ack: "Ack", Release: "Release", Fail: "Fail",
 	RetryFailed: "RetryFailed", ForgetFailed: "ForgetFailed", PurgeFailed: "PurgeFailed", Count: "Count",
 	Pause: "Pause", Resume: "Resume", Clear: "Clear", Delete: "Delete", RetryAll: "RetryAll",
@@ -94,6 +94,8 @@ var full = []Command{
 	{Op: Postpone, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Delay: 5000, Output: "429", Holds: HoldsQueue},
 	{Op: SetLimits, Queue: "mail", Payload: []byte{2, 1}, Delay: 5000},
 	{Op: SetSecret, Key: "turn", Payload: []byte{2, 1}, Number: 7},
+	{Op: Compare},
+	{Op: Compared, Payload: []byte(`{"entry":7}`)},
 }
 
 // described holds the commands with the fields that they got later.

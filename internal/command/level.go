@@ -96,6 +96,12 @@ var levels = []Features{
 		HubFields:     span(23, 23),
 	},
 	{
+		Commands: map[Op]Set{
+			Compare:  0,
+			Compared: bits(tagPayload),
+		},
+		PeerFrames: span(30, 31),
+
 		Rules: bits(NoticesAtOnce, RateKeepsQueue, RatesRefunded),
 	},
 }
@@ -199,6 +205,12 @@ func (f *Features) HasGroups() bool { return f.Options.Has(optionGroup) }
 
 // HasAtMostOnce reports whether a job may fail at an interruption.
 func (f *Features) HasAtMostOnce() bool { return f.Options.Has(optionAtMostOnce) }
+
+// ComparesStates reports whether the members can compare their states.
+func (f *Features) ComparesStates() bool {
+	_, ok := f.Commands[Compare]
+	return ok
+}
 
 // ReplacesPayloads reports whether Release and Fail may give their job another payload.
 func (f *Features) ReplacesPayloads() bool { return f.Commands[Release].Has(tagPayload) }

@@ -20,6 +20,8 @@ const (
 	SetLevel     Op = 8
 	Fire         Op = 9
 	Skip         Op = 10
+	Compare      Op = 11
+	Compared     Op = 12
 	Push         Op = 16
 	Ack          Op = 17
 	Release      Op = 18
@@ -72,6 +74,8 @@ var names = map[Op]string{
 	Reserve:      "reserve",
 	SetTime:      "set the time",
 	SetLevel:     "raise the feature level",
+	Compare:      "compare the states",
+	Compared:     "record a comparison",
 	Push:         "push",
 	PushMany:     "push many",
 	Touch:        "touch",

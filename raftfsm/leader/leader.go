@@ -269,18 +269,23 @@ func (l *Leader) ReadIndex(ctx context.Context) (uint64, error) {
 
 // command proposes one command of its own and waits.
 func (l *Leader) command(c *command.Command) (command.Result, error) {
-	enc, err := l.appendOwn(nil, c)
-	if err != nil {
-		return command.Result{}, err
-	}
-	l.mu.Lock()
-	wait := l.giveToRaft(nil, extra{commands: enc})
-	l.mu.Unlock()
-	o, err := wait()
+	o, err := l.entryWith(c)
 	if err != nil {
 		return command.Result{}, err
 	}
 	return o.Leader[0], nil
+}
+
+// entryWith is command, with all that its entry did.
+func (l *Leader) entryWith(c *command.Command) (*raftfsm.Outcome, error) {
+	enc, err := l.appendOwn(nil, c)
+	if err != nil {
+		return nil, err
+	}
+	l.mu.Lock()
+	wait := l.giveToRaft(nil, extra{commands: enc})
+	l.mu.Unlock()
+	return wait()
 }
 
 // extra is what the leader adds to an entry, and what it notes when that is answered.

@@ -18,6 +18,7 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/certificate/certtest"
+	"pogod/server/compare"
 	"pogod/server/stranger"
 )
 
@@ -70,6 +71,10 @@ func (joinable) Leave(context.Context, string, bool) error { return nil }
 
 func (joinable) Transfer(context.Context, string) (string, error) { return "a", nil }
 
+func (joinable) Compare(context.Context, string) (*compare.Result, error) {
+	return &compare.Result{Members: []compare.Member{{Verdict: compare.Differs, Parts: []string{"jobs"}}}}, nil
+}
+
 func start(t *testing.T, s *Server) {
 	t.Helper()
 	served := make(chan error, 1)
@@ -115,6 +120,7 @@ func TestRoles(t *testing.T) {
 		{"POST", QueuesPath + "/mail/failed/retry", "", RoleOperate},
 		{"POST", TokensPath, "", RoleAdmin},
 		{"POST", TransferPath, "", RoleAdmin},
+		{"POST", ComparePath, "", RoleAdmin},
 		{"POST", LeavePath, "", RoleAdmin},
 	} {
 		for role := Role(0); role <= RoleAdmin; role++ {

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/valyala/fasthttp"
+
+	"pogod/server/compare"
 )
 
 // Cluster is what the endpoint needs from the node's cluster. Its methods are called from many
@@ -23,6 +25,8 @@ type Cluster interface {
 	// Transfer makes the member with that id the leader, or the best follower if node is "". It
 	// returns the new leader. ErrDeclined means that this is not possible, and nothing was changed.
 	Transfer(ctx context.Context, node string) (leads string, err error)
+	// Compare has the members' states compared, and returns the result: see compare.Comparer.Compare.
+	Compare(ctx context.Context, trusted string) (*compare.Result, error)
 }
 
 // The paths of the cluster.

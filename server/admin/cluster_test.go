@@ -12,6 +12,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"pogod/server/compare"
 )
 
 // fakeCluster is a Cluster with fixed answers.
@@ -40,6 +42,10 @@ func (f *fakeCluster) Leave(_ context.Context, node string, force bool) error {
 
 func (f *fakeCluster) Transfer(_ context.Context, node string) (string, error) {
 	return "leads-" + node, f.full
+}
+
+func (f *fakeCluster) Compare(_ context.Context, trusted string) (*compare.Result, error) {
+	return nil, fmt.Errorf("%w: %s is no voter", compare.ErrRefused, trusted)
 }
 
 func (f *fakeCluster) Members(ctx context.Context) ([]Member, error) { return f.members(ctx) }

@@ -18,6 +18,7 @@
 //	POST /api/v1/cluster/leave     {"left":"..."}: the answering node ("") has left and
 //	                               exits, or the dead node ?node= was removed.
 //	                               409 when the rest could not continue; ?force=1 accepts risks
+//	POST /api/v1/cluster/compare   a Comparison, once the members have compared their states
 //	GET  /api/v1/cluster/clock     a Clock; also on a single node
 //	POST /api/v1/cluster/clock/reset  sets cluster time back to the clocks; a ClockReset,
 //	                               or 409 when it is not ahead of them

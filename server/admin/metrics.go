@@ -241,6 +241,7 @@ func (c *collector) Collect(to chan<- prometheus.Metric) {
 	out.put(ready, flag(c.ready))
 	out.node(st)
 	out.cluster(st)
+	out.comparison(st.Comparison)
 	out.queues(st.Queues)
 	for _, name := range st.Unserved[:min(len(st.Unserved), maxQueueSeries)] {
 		out.put(queueUnserved, 1, name)
@@ -345,6 +346,7 @@ func (s sink) storage(st *Storage) {
 	s.put(dataBytes, float64(st.FileBytes))
 	s.put(dataFree, float64(st.FreeBytesInFile))
 	s.put(logBytes, float64(st.LogBytes))
+	s.put(keptFiles, float64(len(st.Kept)))
 	s.streams(st)
 
 	s.put(diskFree, float64(st.DiskFreeBytes))

@@ -53,6 +53,7 @@ var apiPaths = map[string]string{
 	LinksPath:                             "POST",
 	MembersPath:                           "GET, HEAD",
 	TokensPath:                            "POST",
+	ComparePath:                           "POST",
 	TransferPath:                          "POST",
 	LeavePath:                             "POST",
 	ReloadPath:                            "POST",

@@ -34,6 +34,8 @@ type Status struct {
 	PHP       PHP         `json:"php"`
 	Storage   Storage     `json:"storage"`
 	Build     Build       `json:"build"`
+
+	Comparison *Comparison `json:"comparison"` // of the members' states; null before the first
 }
 
 // Read says whose state the document shows, and how old it may be.
@@ -263,6 +265,7 @@ type Storage struct {
 	StreamsSent     uint64   `json:"streams_sent"`      // completed since the node started
 	StreamsReceived uint64   `json:"streams_received"`  //
 	Scrub           Scrub    `json:"scrub"`
+	Kept            []string `json:"kept,omitempty"` // folders with data files that differed from the other nodes'
 
 	// Only with ?hash=1.
 	StateHash      string `json:"state_hash,omitempty"`       // SHA-256 of the replicated state, hexadecimal

@@ -24,6 +24,7 @@ import (
 
 	"pogod/raftfsm/leader"
 	"pogod/server/admin"
+	"pogod/server/compare"
 	"pogod/server/config"
 )
 
@@ -402,6 +403,10 @@ func (m member) Leave(_ context.Context, node string, force bool) error {
 		return fmt.Errorf("%w: node %s stays", admin.ErrDeclined, node)
 	}
 	return nil
+}
+
+func (member) Compare(context.Context, string) (*compare.Result, error) {
+	return nil, compare.ErrRefused
 }
 
 func (m member) Transfer(_ context.Context, node string) (string, error) {

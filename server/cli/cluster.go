@@ -23,7 +23,7 @@ be reachable by the others at its [cluster] advertise address.`,
 	}
 
 	return group(cmd, p.clusterInit(), p.clusterToken(), p.clusterJoin(), p.clusterCredential(), p.clusterMembers(),
-		p.clusterClock(), p.clusterTransfer(), p.clusterLeave(), p.clusterMoved(), p.clusterRecover())
+		p.clusterClock(), p.clusterCompare(), p.clusterTransfer(), p.clusterLeave(), p.clusterMoved(), p.clusterRecover())
 }
 
 // membership is the JSON of init and join.

@@ -96,6 +96,10 @@ type Services struct {
 	Unwanted func(queues []string) (unwanted []string, known bool)
 	// Report returns what this node says about itself, in at most MaxReport bytes.
 	Report func() ([]byte, error)
+	// Compare has this node, which leads, compare the members' states. It does not wait.
+	Compare func(after uint64, trusted string)
+	// Digest says how far this node is with hashing its state at an entry. It does not wait.
+	Digest func(entry uint64) []byte
 }
 
 // Cluster is this node's port to the others. It implements proposer.Submitter.

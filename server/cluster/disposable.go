@@ -62,6 +62,9 @@ func mayAsk(k *conn, f frame) bool {
 	switch f.op {
 	case opAdmit, opAdmitWorker, opAdmitDisposable, opTransfer:
 		return k.credential == ""
+	case opCompare:
+		_, trusted := (&fields{b: f.body}).comparison()
+		return k.credential == "" || trusted == ""
 	case opRemove:
 		return k.credential == "" || (&fields{b: f.body}).removal().Node == k.node
 	}

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/internal/datadir"
 	"pogod/server/cluster/identity"
 )
@@ -49,6 +50,10 @@ func TestDisposableNodeCannotChangeTheCluster(t *testing.T) {
 		t.Errorf("it passes for a voter: %v", err)
 	}
 
+	for _, n := range []*node{a, w} {
+		n.level.Store(command.MaxLevel()) // with every request
+	}
+
 	// The requests follow this word on the same connection.
 	pc, newcomer := w.connTo(a.id), identity.Peer{ID: datadir.NewID(), Address: "127.0.0.1:1"}
 	pc.post(appendPeers(newFrame(opPeers, 0), []identity.Peer{
@@ -59,6 +64,7 @@ func TestDisposableNodeCannotChangeTheCluster(t *testing.T) {
 		"admit worker":     appendPeer(newFrame(opAdmitWorker, 0), newcomer),
 		"admit disposable": appendBytes(appendPeer(newFrame(opAdmitDisposable, 0), newcomer), "other"),
 		"remove":           appendRemoval(newFrame(opRemove, 0), Removal{Node: b.id, Force: true}),
+		"trust":            appendBytes(appendUint(newFrame(opCompare, 0), 1), b.id),
 		"transfer":         appendBytes(newFrame(opTransfer, 0), b.id),
 	} {
 		if _, err := pc.request(frame).wait(t.Context()); err == nil || !strings.Contains(err.Error(), "may not do") {

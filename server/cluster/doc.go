@@ -45,6 +45,8 @@
 //	unwanted     27 list of at most 64 queues              value has a bit for each that the node takes no jobs from
 //	report       28                                        text is what the node says about itself, as JSON
 //	admit disposable 29 peer, the name of its credential
+//	compare      30 entry, node id or nothing              asks for a comparison after that entry, trusting that node
+//	digest       31 entry                                  text is how far the node is with hashing its state, as JSON
 //
 //	applied   the index of the last applied entry
 //	wall      the sender's clock, unix microseconds

@@ -288,6 +288,12 @@ func (c *Cluster) beginRequest(pc *peerConn, f frame, body *fields) func() (answ
 		return c.beginUnwanted(body)
 	case opReport:
 		return c.answerReport
+	case opCompare:
+		after, trusted := body.comparison()
+		return func() (answer, error) { return c.compareHere(after, trusted) }
+	case opDigest:
+		entry := body.uint(math.MaxUint64)
+		return func() (answer, error) { return answer{text: string(c.services.Digest(entry))}, nil }
 	case opTransfer:
 		node := string(body.bytes())
 		return func() (answer, error) { return answer{}, c.transferHere(node) }

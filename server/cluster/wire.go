@@ -58,6 +58,9 @@ const (
 	opReport      op = 28
 
 	opAdmitDisposable op = 29
+
+	opCompare op = 30
+	opDigest  op = 31
 )
 
 // errMalformed is returned when bytes are not what this file writes.

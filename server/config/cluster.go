@@ -20,6 +20,8 @@ type Cluster struct {
 	BootstrapExpect int
 	Revoked         []string
 	WorkerTimeout   time.Duration
+
+	CompareEvery time.Duration
 }
 
 // FormsItself reports whether an empty node founds or joins a cluster at its start.
@@ -43,6 +45,8 @@ func (c *Cluster) keys() []key {
 			"On voters: credentials that are refused. Their worker nodes are removed."),
 		row("worker_timeout", duration(&c.WorkerTimeout, time.Minute, lasting(3*time.Second, 24*time.Hour)), Live,
 			"On voters: a worker node with a credential is removed when it has been down for so long."),
+		row("compare_every", duration(&c.CompareEvery, 24*time.Hour, lasting(time.Second, year)), Live,
+			"On voters: how often the nodes check that their states are the same. See `pogod cluster compare`."),
 		planned("tls"),
 	}
 }

@@ -122,7 +122,9 @@ func TestWithoutFile(t *testing.T) {
 		Queue:   Queues{AutoCreate: true, Defaults: every, Declared: []Queue{def}},
 		Notices: defaultNotices,
 		Admin:   Admin{Listen: "127.0.0.1:8082", Socket: dir + "/.pogod/pogod-admin.sock"},
-		Cluster: Cluster{WorkerTimeout: time.Minute, Listen: "127.0.0.1:8083", Advertise: "127.0.0.1:8083"},
+		Cluster: Cluster{
+			WorkerTimeout: time.Minute, CompareEvery: 24 * time.Hour, Listen: "127.0.0.1:8083", Advertise: "127.0.0.1:8083",
+		},
 		Websocket: Websocket{
 			Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10,
 			MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000,
@@ -358,7 +360,7 @@ ini = { precision = 5 }
 			},
 		},
 		Cluster: Cluster{
-			Listen: "[::]:8083", Advertise: "node1.example:8083", WorkerTimeout: time.Minute,
+			Listen: "[::]:8083", Advertise: "node1.example:8083", WorkerTimeout: time.Minute, CompareEvery: 24 * time.Hour,
 			Join: []string{"node2.example:8083", "[fd00::3]:9083"},
 		},
 	}

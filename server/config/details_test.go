@@ -196,6 +196,7 @@ var details = map[string]string{
 		"file are not added to the cluster when it joins.",
 	"[cluster] revoked": "Keep a name here for as long as the secret stays. A voter that lacks it still admits such " +
 		"nodes while it leads.",
+	"[cluster] compare_every": "The leader's setting decides. A comparison reads the whole data file on every node.",
 	"[cluster] worker_timeout": "Its jobs go to other nodes after 6 seconds, whatever this is. The time begins again " +
 		"with a new leader.",
 }

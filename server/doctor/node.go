@@ -91,10 +91,13 @@ func (p *patient) failing(check string, working, wanted int, lastError string) {
 // warnings reports what the status of a running node shows to be wrong.
 func (p *patient) warnings(check string, st *admin.Status) {
 	for _, note := range st.Notes {
-		if note == admin.NoteReload {
+		switch {
+		case note == admin.NoteReload:
 			p.warn(check, `fix it, then run "pogod php reload"`,
 				"the last reload has failed, and the old PHP hosts keep running: %s", st.PHP.ReloadError)
-		} else {
+		case st.Comparison != nil && note == st.Comparison.Note():
+			p.problem(check, st.Comparison.Advice, "%s", st.Comparison.Problem)
+		default:
 			p.warn(check, "do what the line says", "%s", note)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"pogod/server/admin"
 	"pogod/server/cluster"
 	"pogod/server/cluster/identity"
+	"pogod/server/compare"
 )
 
 // sessionTTL is how long a silent node keeps its jobs. It is much longer than an election.
@@ -55,12 +56,14 @@ func (n *node) openCluster(group *raftfsm.Config) error {
 
 // serveCluster lets the node forward calls to the leader, and accept forwarded calls.
 func (n *node) serveCluster() {
+	n.comparer = newComparer(n)
 	n.cluster.Serve(cluster.Services{
 		Raft: n.group.Raft, Leader: n.leader, Applied: n.group.FSM.Applied,
 		Level: n.group.FSM.Level, Raise: n.leader.Raise,
 		LeaderChanged: n.proposer.Nudge, SendState: n.group.SendState, Reaches: n.group.Reaches,
 		Measured: n.clocks.Measured, LowSpace: n.space.LowSpace, Reload: n.reloadForOthers,
 		Unwanted: n.unserved.unwanted, Report: n.reportForOthers,
+		Compare: n.comparer.Request, Digest: n.comparer.Progress,
 	})
 }
 
@@ -79,7 +82,13 @@ func (n *node) clusterView() admin.Cluster {
 	if n.cluster == nil {
 		return nil
 	}
-	return n
+	return clustered{n, n.comparer}
+}
+
+// clustered implements admin.Cluster.
+type clustered struct {
+	*node
+	*compare.Comparer
 }
 
 // NewToken implements admin.Cluster.

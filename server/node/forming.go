@@ -131,6 +131,12 @@ func (n *node) openGroup(ctx context.Context, cfg raftfsm.Config) (*raftfsm.Grou
 
 	cfg.Rebuilding = func(reason error, running func() []raftfsm.Stream) {
 		n.showRebuilding(reason, running)
+		watching.Go(func() { // ended by the return
+			// The service manager may have seen this process ready already, and would take it for hung.
+			for ticks := time.Tick(time.Second); wake.Wait(ctx, ticks); {
+				n.notified(errors.Join(n.manager.Ping(), n.manager.Waiting("not ready: "+reason.Error(), waitFurther)))
+			}
+		})
 		if n.isDisposable() {
 			watching.Go(func() { n.watchMembership(ctx, func() bool { return false }, giveUp) })
 		}

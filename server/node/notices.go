@@ -28,7 +28,7 @@ type noticing struct {
 func (n *node) watchForNotices(life context.Context) {
 	watcher := notices.NewWatcher(notices.Config{
 		Queues: n.queue, Schedules: n.cron.All, Counter: n.group.FSM.Counter, Leading: n.leader.Leading, Log: n.log,
-		Parked: n.isParked,
+		Parked: n.isParked, Differences: func() []notices.Difference { return differences(lastComparison(n.comparer)) },
 	})
 	n.noticing.watcher.Store(watcher)
 

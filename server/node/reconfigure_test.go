@@ -73,7 +73,7 @@ func derived(t *testing.T, c *config.Config) string {
 // samples has a value for each key that is not its default.
 var samples = map[string]string{
 	"[node] mode": `"development"`, "[node] log_level": `"warn"`, "[node] log_format": `"json"`,
-	"[cluster] revoked": `["old"]`, "[cluster] worker_timeout": `"7s"`,
+	"[cluster] revoked": `["old"]`, "[cluster] worker_timeout": `"7s"`, "[cluster] compare_every": `"1h"`,
 	"[node] shutdown_timeout": `"7s"`, "[node] push_timeout": `"7s"`, "[node] min_free_bytes": `7`,
 	"[php] app": `"sub"`, "[php] memory_limit": `"77M"`, "[php] extension_dir": `"e"`, "[php] kill_grace": `"7s"`,
 	"[php] watch": `false`, "[php] fork": `false`, "[php] ini": `{ precision = 7 }`,

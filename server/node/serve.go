@@ -30,6 +30,7 @@ import (
 	"pogod/server/cluster"
 	"pogod/server/cluster/forming"
 	"pogod/server/cluster/identity"
+	"pogod/server/compare"
 	"pogod/server/config"
 	"pogod/server/programs"
 	"pogod/server/systemd"
@@ -55,7 +56,8 @@ type node struct {
 	clusterID string           // "" on a single node
 	tokens    *identity.Tokens // of cluster
 	candidate *forming.Candidate
-	outside   chan error // holds why a disposable node is no member any more
+	comparer  *compare.Comparer // nil on a single node
+	outside   chan error        // holds why a disposable node is no member any more
 	space     *disk.Space
 	group     *raftfsm.Group
 	clocks    *clocks.Clocks
@@ -144,8 +146,10 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 
 	var removed <-chan struct{} // by other members
 	var outdated <-chan error   // the peers show that the data directory is an old copy
+	var differs <-chan struct{} // its state, from that of the majority
 	if n.cluster != nil {
 		removed, outdated = n.cluster.Removed(), n.cluster.Outdated()
+		differs = n.comparer.Differs()
 	}
 
 	var gone error
@@ -156,6 +160,8 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 		gone = errors.Join(fmt.Errorf("%w: it was removed by another node", identity.ErrLeft), identity.MarkLeft(n.dir))
 	case gone = <-outdated:
 	case gone = <-n.outside:
+	case <-differs:
+		return n.restartToRepair(ctx)
 	case <-n.group.Failed():
 		if err := n.group.Err(); errors.Is(err, raftfsm.ErrDisk) || errors.Is(err, raftfsm.ErrRestart) {
 			return n.restart(ctx)
@@ -263,6 +269,9 @@ func (n *node) start(ctx context.Context) (err error) {
 	n.background.Go(func() { n.reloads(life) })
 	n.background.Go(func() { n.keepHistory(life) })
 	n.background.Go(func() { n.watchForNotices(life) })
+	if n.comparer != nil {
+		n.background.Go(func() { n.comparer.Run(life) })
+	}
 	if n.isDisposable() {
 		n.background.Go(func() { n.watchMembership(life, n.knowsLeader, func(why error) { n.outside <- why }) })
 	}

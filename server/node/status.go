@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/raftfsm"
 	"pogod/server/admin"
 	"pogod/workers"
 	"pogod/workers/hosts"
@@ -32,7 +33,7 @@ func (n *node) Status(ctx context.Context, o admin.StatusOptions) (*admin.Status
 	doc := &admin.Status{
 		Node: n.statusNode(), Read: n.statusRead(o.Consistent), Notes: n.Notes(), Raft: n.statusRaft(),
 		Clock: n.Clock(), Defined: n.definitionsDoc(), Build: admin.ReadBuild(n.build.Version, n.build.hasPHP()),
-		KV: store,
+		KV: store, Comparison: lastComparison(n.comparer),
 	}
 
 	soon, cancel := context.WithTimeout(ctx, ownWritesWithin)
@@ -177,6 +178,7 @@ func (n *node) statusStorage() (admin.Storage, error) {
 	s := n.group.ScrubStats()
 	doc.Scrub = admin.Scrub{Running: s.Running, Runs: s.Runs, Bytes: s.Bytes, LastEndAt: timeOrNil(s.LastEnd)}
 	doc.Syncs = statusSyncs(n.group.Syncs())
+	doc.Kept = raftfsm.KeptFiles(n.dir.Path)
 
 	if err := n.failure(); err != nil {
 		doc.Failure = err.Error()

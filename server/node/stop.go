@@ -16,14 +16,19 @@ import (
 // stop shuts the node down in order. It accepts no new work, waits for running work until ctx ends, releases
 // the remaining jobs, and closes the parts from the top down. The node may be only half started.
 func (n *node) stop(ctx context.Context) {
+	n.stopWork(ctx)
+	n.depart()
+	n.closeGroup(ctx)
+}
+
+// stopWork is the first half of stop: afterwards the node runs nothing, has no session, and does not lead.
+func (n *node) stopWork(ctx context.Context) {
 	n.leaving.Store(true)
 	n.handOver()
 	n.drainWork(ctx)
 	n.endSession(ctx)
 
 	n.handOver() // it may have been elected meanwhile
-	n.depart()
-	n.closeGroup(ctx)
 }
 
 // drainWork lets jobs, tasks and pages end, and stops PHP. The hub drains meanwhile.

@@ -17,6 +17,7 @@ const (
 	Failures       Kind = "failures"
 	ScheduleFailed Kind = "schedule_failed"
 	ScheduleMissed Kind = "schedule_missed"
+	StateDiffers   Kind = "state_differs"
 )
 
 // The states of a notice.
@@ -32,7 +33,7 @@ const maxNamed = 5
 // topic is what an incident is about. One incident at a time has it.
 type topic struct {
 	Kind    Kind   `json:"kind"`
-	Subject string `json:"subject"` // a queue or a schedule; "": the summary of its kind
+	Subject string `json:"subject"` // a queue, a schedule or a node; "": the summary of its kind
 }
 
 type incident struct {
@@ -139,6 +140,7 @@ var titles = map[Kind]struct{ one, more string }{
 	Failures:       {"the run of failures in queue ", "runs of failures in more queues"},
 	ScheduleFailed: {"the failures of schedule ", "failures of more schedules"},
 	ScheduleMissed: {"the missed slots of schedule ", "missed slots of more schedules"},
+	StateDiffers:   {"the differing state of node ", "differing states of more nodes"},
 }
 
 func (t topic) title() string {

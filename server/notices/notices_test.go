@@ -131,6 +131,21 @@ func TestSchedules(t *testing.T) {
 	w.hears(10*minute, "open schedule_missed caught-up", "over schedule_missed caught-up")
 }
 
+func TestStatesThatDiffer(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.differing = []Difference{
+		{Node: "long-ago", At: w.now.Add(-time.Hour)},
+		{Node: "odd", At: w.now.Add(-time.Hour), Problem: "it differs", Advice: "wait"},
+		{Node: "repaired", At: w.now},
+	}
+	w.hears(minute, "open state_differs odd", "open state_differs repaired")
+	w.hears(10*minute, "over state_differs repaired")
+
+	w.differing[1].Problem = ""
+	w.hears(5*minute, "over state_differs odd")
+}
+
 func TestOnceForTheCluster(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

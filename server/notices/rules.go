@@ -18,6 +18,8 @@ type sight struct {
 	queues    []queue.Vitals
 	parked    func(queue string) bool
 	schedules []cron.Status
+
+	differences []Difference
 }
 
 // finding is a sign of trouble at one check.
@@ -115,6 +117,9 @@ func (m *memory) find(s *sight, rules *config.Notices) (found []finding) {
 		}
 	}
 	m.missed = missed
+	for _, d := range s.differences {
+		add(differing(d, s.now))
+	}
 
 	slices.SortStableFunc(found, func(a, b finding) int { return a.since.Compare(b.since) })
 	return found

@@ -19,6 +19,8 @@ type Config struct {
 	Leading   func() bool
 	Parked    func(queue string) bool // its jobs are meant to wait
 	Log       *slog.Logger
+
+	Differences func() []Difference
 }
 
 // Watcher finds incidents on one node. Only Open is safe for concurrent use.
@@ -67,7 +69,7 @@ func (w *Watcher) Check(ctx context.Context, rules *config.Notices, now time.Tim
 		told = w.box.ledger
 	}
 
-	s := &sight{now: now, counter: w.cfg.Counter(), parked: w.cfg.Parked}
+	s := &sight{now: now, counter: w.cfg.Counter(), parked: w.cfg.Parked, differences: w.cfg.Differences()}
 	if s.queues, err = w.cfg.Queues.Vitals(); err != nil {
 		return err
 	}

@@ -29,6 +29,7 @@ type world struct {
 	now       time.Time
 	rules     config.Notices
 	schedules []cron.Status
+	differing []Difference
 	queues    *queue.Client
 	nodes     []*Watcher // all take themselves for the leader
 
@@ -93,6 +94,7 @@ func (w *world) restart() {
 		Queues: w.queues, Schedules: func(context.Context) ([]cron.Status, error) { return w.schedules, nil },
 		Counter: func() uint64 { return w.counter }, Leading: func() bool { return true },
 		Parked: func(name string) bool { return name == "parked" }, Log: slog.New(slog.DiscardHandler),
+		Differences: func() []Difference { return w.differing },
 	}
 	w.nodes = []*Watcher{NewWatcher(cfg), NewWatcher(cfg)}
 }

@@ -1,0 +1,162 @@
+package raftfsm
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"pogod/internal/clock"
+	"pogod/internal/datadir"
+)
+
+// offering is Peers that offer the same file under several names, and then end the start.
+type offering struct {
+	file   []byte
+	nodes  []string
+	giveUp func()
+	taken  string
+}
+
+func (o *offering) Fetch(_ context.Context, take func(string, io.Reader) error) (err error) {
+	for _, node := range o.nodes {
+		if err = take(node, bytes.NewReader(o.file)); err == nil {
+			o.taken = node
+			return nil
+		}
+	}
+	o.giveUp()
+	return err
+}
+
+// marked is a stopped node whose data file is marked as differing, and the file as it sent it.
+type marked struct {
+	t    *testing.T
+	dir  *datadir.Dir
+	file []byte
+}
+
+// newMarked has a file that ends so many entries before the comparison. The node "odd" differs too.
+func newMarked(t *testing.T, before uint64) *marked {
+	m := &marked{t: t}
+	var err error
+	m.dir, err = datadir.Open(t.TempDir())
+	m.must(err)
+	t.Cleanup(func() { _ = m.dir.Close() })
+
+	g, err := Open(t.Context(), m.config(nil))
+	m.must(err)
+	<-g.Raft.LeaderCh()
+	m.must(g.Raft.Barrier(0).Error())
+	var file bytes.Buffer
+	m.must(g.SendState("other", &file))
+	m.must(g.MarkDiffering(g.FSM.Applied()+before, []string{"odd"}))
+	m.must(g.Close())
+	m.file = file.Bytes()
+	return m
+}
+
+func (m *marked) must(err error) {
+	m.t.Helper()
+	if err != nil {
+		m.t.Fatal(err)
+	}
+}
+
+func (m *marked) config(peers Peers) Config {
+	return Config{Dir: m.dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler), Peers: peers}
+}
+
+// start offers the file under these names. It returns the one that was taken, and why the start has failed.
+func (m *marked) start(nodes ...string) (taken string, err error) {
+	ctx, cancel := context.WithCancel(m.t.Context())
+	defer cancel()
+	peers := &offering{file: m.file, nodes: nodes, giveUp: cancel}
+	cfg := m.config(peers)
+	cfg.Rebuilding = func(reason error, _ func() []Stream) {
+		if strings.Contains(reason.Error(), "waits until") {
+			cancel()
+		}
+	}
+
+	g, err := Open(ctx, cfg)
+	if err == nil {
+		err = g.Close()
+	}
+	return peers.taken, err
+}
+
+func TestADifferingFileIsKeptAndReplaced(t *testing.T) {
+	t.Parallel()
+	m := newMarked(t, 0)
+	old, err := os.ReadFile(m.dir.File(stateFile))
+	m.must(err)
+
+	if taken, err := m.start("odd"); taken != "" || !strings.Contains(fmt.Sprint(err), "its state differs too") {
+		t.Fatalf("from a node that differs too: %q, %v", taken, err)
+	}
+	if _, err := os.Stat(m.dir.File(stateFile)); err != nil {
+		t.Error("nothing is left to recover from:", err)
+	}
+
+	if taken, err := m.start("odd", "sound"); taken != "sound" || err != nil {
+		t.Fatal(taken, err)
+	}
+	if taken, err := m.start("sound"); taken != "" || err != nil {
+		t.Errorf("the next start: %q, %v", taken, err)
+	}
+
+	kept := KeptFiles(m.dir.Path)
+	if len(kept) != 1 {
+		t.Fatal(kept)
+	}
+	if got, err := os.ReadFile(filepath.Join(kept[0], stateFile)); !bytes.Equal(got, old) {
+		t.Error("the kept file is not the old one:", err)
+	}
+}
+
+func TestAFileFromBeforeTheComparisonIsRefused(t *testing.T) {
+	t.Parallel()
+	if taken, err := newMarked(t, 1).start("sound"); !strings.Contains(fmt.Sprint(err), "before the comparison") {
+		t.Error(taken, err)
+	}
+}
+
+func TestARepairWaitsWhileTooManyFilesAreKept(t *testing.T) {
+	t.Parallel()
+	m := newMarked(t, 0)
+	for i := range maxKept {
+		m.must(os.Mkdir(m.dir.File(fmt.Sprint("differed-", i)), 0o700))
+	}
+	earlier := KeptFiles(m.dir.Path)
+
+	_, err := m.start("sound")
+	if !errors.Is(err, context.Canceled) || !strings.Contains(err.Error(), earlier[0]) {
+		t.Error(err)
+	}
+	if got := KeptFiles(m.dir.Path); !slices.Equal(got, earlier) {
+		t.Error(got)
+	}
+
+	m.must(os.Remove(earlier[0]))
+	if taken, err := m.start("sound"); taken != "sound" || err != nil {
+		t.Error(taken, err)
+	}
+}
+
+func TestRecoveryEndsARepair(t *testing.T) {
+	t.Parallel()
+	m := newMarked(t, 0)
+	_, err := Recover(m.dir, clock.System(), func(Recovery) error { return nil }, func(int64, int64) {})
+	m.must(err)
+	if taken, err := m.start("sound"); taken != "" || err != nil || len(KeptFiles(m.dir.Path)) > 0 {
+		t.Error(taken, err, KeptFiles(m.dir.Path))
+	}
+}

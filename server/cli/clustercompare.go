@@ -1,0 +1,93 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/admin"
+	"pogod/server/compare"
+)
+
+func (p *program) clusterCompare() *cobra.Command {
+	var trusted string
+	cmd := &cobra.Command{
+		Use:   "compare",
+		Short: "Check that all nodes have the same state",
+		Long: `compare has every member hash its state at the same entry of the log, and shows the result.
+It fails if states differ. Jobs go on meanwhile, and each node reads at most 64 MiB a
+second. The cluster also compares by itself: at [cluster] compare_every, after an upgrade,
+and when a voter returns that has missed a comparison. All of that needs feature level 3.
+
+A node that differs from a majority of the voters repairs itself. It lets its running jobs
+and pages end, restarts, and fetches the data file of another node. It does not serve
+meanwhile. The difference is reported until a later comparison shows that it is over.
+
+Without such a majority nothing is replaced. Look at the jobs on each node, and name the
+right one with --trust. All that differ from it then repair themselves at once, so the
+cluster accepts nothing until a majority is back.
+
+The old data file may have accepted jobs that the others lack. So the node keeps it in a
+folder "differed-..." of its data directory, until you delete that. With three of them, the
+next repair waits for you. To look for jobs, move the folder elsewhere and serve it alone,
+from an empty directory so that no worker starts. Then push what is missing to the cluster:
+
+  pogod cluster recover --data FOLDER --yes
+  cd "$(mktemp -d)" && pogod serve --data FOLDER
+  pogod queue peek QUEUE --data FOLDER --limit 1000 --json`,
+		Example: `  pogod cluster compare
+  pogod cluster compare --json | jq '.members[] | {name, verdict}'
+  pogod cluster compare --trust node2`,
+	}
+	cmd.Flags().StringVar(&trusted, "trust", "",
+		"if no majority agrees, the state of the voter with this id or name is right")
+
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+		c := posting(admin.ComparePath).within(admin.CompareTimeout+time.Minute).expecting("entry", anyValue)
+		if cmd.Flags().Changed("trust") {
+			if trusted == "" {
+				return usage(`--trust takes the id or the name of a voter: "pogod cluster members" lists them`)
+			}
+			c = c.with(url.Values{"trust": {trusted}}.Encode())
+		}
+		body, err := ask(ctx, q.node, c)
+		if err != nil {
+			return err
+		}
+		var doc admin.Comparison
+		if err := c.decode(q.node, body, &doc); err != nil {
+			return err
+		}
+
+		if !q.asJSON {
+			showComparison(p.Stdout, &doc, p.colours())
+		} else if err := q.printf("%s\n", bytes.TrimSpace(body)); err != nil {
+			return err
+		}
+		if doc.Problem != "" {
+			return errors.New(clean(doc.Note()))
+		}
+		return nil
+	})
+}
+
+func showComparison(w io.Writer, c *admin.Comparison, p paint) {
+	fmt.Fprintf(w, "compared at entry %d, in %s\n\n", c.Entry, time.Duration(c.TookMS)*time.Millisecond)
+
+	styles := map[compare.Verdict]style{
+		compare.Agrees: green, compare.Differs: red, compare.Undecided: red, compare.Unchecked: yellow,
+	}
+	var rows [][]cell
+	for _, m := range c.Members {
+		verdict := cell{string(m.Verdict), styles[m.Verdict]}
+		rows = append(rows, []cell{plain(m.ID), plain(m.Name), verdict, plain(m.Hash), plain(strings.Join(m.Parts, ", "))})
+	}
+	table(w, p, []string{"NODE", "NAME", "STATE", "HASH", "DIFFERS IN"}, rows)
+}

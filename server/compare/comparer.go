@@ -1,0 +1,235 @@
+package compare
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/internal/wake"
+	"pogod/raftfsm"
+)
+
+// State is the part of *raftfsm.FSM that a Comparer needs.
+type State interface {
+	Digest(entry uint64) (raftfsm.Digest, error)
+	Comparison() []byte
+	LoadedAt() uint64
+	Level() uint64
+	Now() int64
+}
+
+// Leader is the part of this node's *leader.Leader that a Comparer needs.
+type Leader interface {
+	Leading() bool
+	Compare() (entry uint64, err error)
+	Compared(result []byte) error
+}
+
+// Peers is the part of *cluster.Cluster that a Comparer needs.
+type Peers interface {
+	ReadIndex(ctx context.Context) (uint64, error)
+	// AskToCompare leads to Comparer.Request on the leader.
+	AskToCompare(ctx context.Context, after uint64, trusted string) error
+	// Digest returns Comparer.Progress of another member.
+	Digest(ctx context.Context, node string, entry uint64) ([]byte, error)
+}
+
+// Peer is a member of the cluster, as this node sees it now.
+type Peer struct {
+	ID, Name  string
+	Voter, Up bool
+}
+
+// Config of a Comparer.
+type Config struct {
+	Node    string // this node's id
+	Version string // of its pogod
+	State   State
+	Leader  Leader
+	Peers   Peers
+	Members func() []Peer        // sorted by id, with this node
+	Every   func() time.Duration // the time between two comparisons
+	// Mark has the next start replace the data file: see raftfsm.Group.MarkDiffering.
+	Mark func(entry uint64, others []string) error
+	Log  *slog.Logger
+}
+
+// Comparer is one node's part in comparing states.
+type Comparer struct {
+	cfg     Config
+	request atomic.Pointer[request] // the latest that has come to this node; those who ask repeat theirs
+	differs chan struct{}
+	stopped chan struct{} // closed when Run has returned
+
+	doubtSince time.Time // zero: there is no reason to compare; only Run uses it
+	logged     string    // the problem that the log has told of; likewise
+	unmarked   uint64    // the entry of the result for which Mark has failed; likewise
+
+	mu      sync.Mutex // guards the rest
+	stored  []byte
+	decoded *Result
+}
+
+// lookEvery is how often a node looks for a result, a request, and a comparison that is due.
+const lookEvery = 250 * time.Millisecond
+
+// New returns a Comparer, which does nothing by itself until Run.
+func New(cfg Config) *Comparer {
+	return &Comparer{cfg: cfg, differs: make(chan struct{}), stopped: make(chan struct{})}
+}
+
+// Last returns what the comparisons have shown, as far as this node has applied the log. It is nil before the first.
+// Do not change it.
+func (c *Comparer) Last() *Result {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if stored := c.cfg.State.Comparison(); !bytes.Equal(stored, c.stored) {
+		c.stored, c.decoded = stored, &Result{}
+		if json.Unmarshal(stored, c.decoded) != nil {
+			c.decoded = nil // the next comparison replaces it
+		}
+	}
+	return c.decoded
+}
+
+// Differs is closed when this node's state differs from the majority's, and its data file is marked. The node must
+// then stop, and start again.
+func (c *Comparer) Differs() <-chan struct{} { return c.differs }
+
+// Run compares when that is due or requested, and acts on the results. It returns when ctx ends, or Differs is closed.
+func (c *Comparer) Run(ctx context.Context) {
+	defer close(c.stopped)
+	for ticks := time.Tick(lookEvery); wake.Wait(ctx, ticks); {
+		last := c.Last()
+		c.logProblem(last)
+		if c.markIfDiffering(last) {
+			close(c.differs)
+			return
+		}
+		if err := c.compareIfDue(ctx, last); err != nil && ctx.Err() == nil {
+			c.cfg.Log.Debug("the states were not compared", "error", err)
+		}
+	}
+}
+
+func (c *Comparer) logProblem(last *Result) {
+	switch what, advice := last.Problem(); {
+	case what == c.logged:
+	case what == "":
+		c.cfg.Log.Info("the states of the nodes no longer differ")
+		c.logged = ""
+	default:
+		c.cfg.Log.Error(what+": "+advice, "entry", last.Entry)
+		c.logged = what
+	}
+}
+
+// markIfDiffering reports whether it has marked the data file. A file that was loaded after the comparison may be
+// another one, so it waits for the next.
+func (c *Comparer) markIfDiffering(last *Result) bool {
+	own := last.member(c.cfg.Node)
+	if own.Verdict != Differs || own.Entry <= c.cfg.State.LoadedAt() {
+		return false
+	}
+
+	var others []string
+	for _, m := range last.Members {
+		if m.IsOpen() && m.ID != own.ID {
+			others = append(others, m.ID)
+		}
+	}
+	if err := c.cfg.Mark(own.Entry, others); err != nil {
+		if c.unmarked != own.Entry {
+			c.cfg.Log.Error("this node cannot mark its data file to be replaced, and keeps trying", "error", err)
+		}
+		c.unmarked = own.Entry
+		return false
+	}
+	return true
+}
+
+func (c *Comparer) compareIfDue(ctx context.Context, last *Result) error {
+	requested := c.request.Swap(nil)
+	s := sight{last: last, now: time.UnixMilli(c.cfg.State.Now()), level: c.cfg.State.Level()}
+	if !command.At(s.level).ComparesStates() {
+		return nil
+	}
+	leads := c.cfg.Leader.Leading()
+	if leads && requested != nil && !requested.isAnswered(last) {
+		return c.compare(ctx, requested.trusted)
+	}
+
+	every := c.cfg.Every()
+	doubt := s.isUpgraded(c.cfg.Node, c.cfg.Version)
+	if leads {
+		s.members = c.cfg.Members()
+		if len(s.members) < 2 && last == nil {
+			return nil
+		}
+		if s.isOld(every) {
+			return c.compare(ctx, "")
+		}
+		doubt = doubt || s.leavesDoubt() || s.outlivesMember()
+	}
+	if !c.hasLasted(doubt, s.pause(every)) {
+		return nil
+	}
+
+	if leads {
+		return c.compare(ctx, "")
+	}
+	ctx, cancel := context.WithTimeout(ctx, answerWithin)
+	defer cancel()
+	return c.cfg.Peers.AskToCompare(ctx, last.Entry, "")
+}
+
+// hasLasted reports whether there has been doubt for that long. It then counts anew.
+func (c *Comparer) hasLasted(doubt bool, pause time.Duration) bool {
+	switch {
+	case !doubt:
+		c.doubtSince = time.Time{}
+	case c.doubtSince.IsZero():
+		c.doubtSince = time.Now()
+	case time.Since(c.doubtSince) >= pause:
+		c.doubtSince = time.Time{}
+		return true
+	}
+	return false
+}
+
+var errOvertaken = errors.New("another node has led meanwhile")
+
+// compare makes one comparison, on the leader.
+func (c *Comparer) compare(ctx context.Context, trusted string) error {
+	began := time.Now()
+	r := &Result{Level: c.cfg.State.Level(), Trusted: trusted}
+	var err error
+	if r.Entry, err = c.cfg.Leader.Compare(); err != nil {
+		return err
+	}
+
+	all := c.gather(ctx, r.Entry)
+	before := c.Last()
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	if !c.cfg.Leader.Leading() || (before != nil && before.Entry > r.Entry) {
+		return errOvertaken
+	}
+
+	c.doubtSince = time.Time{}
+	r.At = time.UnixMilli(c.cfg.State.Now()).UTC()
+	r.TookMS = time.Since(began).Milliseconds()
+	r.judge(all, before)
+	encoded, err := json.Marshal(r)
+	if err != nil {
+		return err
+	}
+	return c.cfg.Leader.Compared(encoded)
+}

@@ -1,0 +1,136 @@
+package compare
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestComparesAfterAnUpgradeAndAtTheInterval(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.change(func() { w.level = 2 })
+		w.comparesWithin(time.Minute, 0)
+		if _, err := w.members["b"].Comparer.Compare(w.t.Context(), ""); !errors.Is(err, ErrRefused) {
+			w.t.Error("below its level:", err)
+		}
+
+		w.change(func() { w.level = 3 })
+		w.comparesWithin(time.Minute, 1)
+		w.start("b", "1")
+		w.comparesWithin(5*time.Minute, 0)
+		w.start("b", "2")
+		w.comparesWithin(5*time.Minute, 1)
+
+		w.change(func() { w.leader = "c" }) // it knows when the last one was
+		w.comparesWithin(every-10*time.Minute, 0)
+		w.comparesWithin(20*time.Minute, 1)
+	})
+}
+
+func TestTheOddMemberRepairsItselfOnce(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.change(func() { w.members["b"].state, w.members["w"].state = state("y"), state("y") })
+		r := w.shows("b", "", Agrees, Differs, Agrees, Differs)
+		const want = `the state of the nodes name-b and name-w differs from the others in "jobs"`
+		if what, _ := r.Problem(); what != want || r.Differences != 1 {
+			w.t.Error(what, r.Differences)
+		}
+		if got := w.repairing(); got != "bw" || !slices.Equal(w.members["b"].marked, []string{"w"}) {
+			w.t.Errorf("%q repair themselves, and b avoids %q", got, w.members["b"].marked)
+		}
+
+		// A difference stands while its member is away.
+		w.change(func() { w.members["b"].down, w.members["w"].down = true, true })
+		w.shows("c", "", Agrees, Differs, Agrees, Differs)
+		w.comparesWithin(10*time.Minute, 0)
+
+		w.change(func() { w.members["b"].state, w.members["w"].state = state("x"), state("x") })
+		w.start("b", "1")
+		w.start("w", "1")
+		w.comparesWithin(10*time.Minute, 1)
+		r = w.members["a"].Last()
+		if what, _ := r.Problem(); what != "" || w.repairing() != "" || r.Differences != 1 || r.member("b").DifferedAt == nil {
+			w.t.Errorf("after the repair: %q, %+v", what, r)
+		}
+	})
+}
+
+func TestADifferenceEndsWithItsMember(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.change(func() { w.members["w"].state = state("y") })
+		w.shows("a", "", Agrees, Agrees, Agrees, Differs)
+		w.change(func() { w.ids = w.ids[:3] })
+		w.comparesWithin(10*time.Minute, 1)
+		if what, _ := w.members["a"].Last().Problem(); what != "" {
+			w.t.Error(what)
+		}
+	})
+}
+
+func TestWithoutAMajorityNothingIsReplaced(t *testing.T) {
+	inWorld(t, func(w *world) {
+		// The worker node agrees with a, and does not count.
+		w.change(func() { w.members["b"].state, w.members["c"].down = state("y"), true })
+		r := w.shows("a", "", Undecided, Undecided, Unchecked, Undecided)
+		if _, advice := r.Problem(); !strings.Contains(advice, "--trust") || w.repairing() != "" {
+			w.t.Error(advice, w.repairing())
+		}
+
+		for _, trusted := range []string{"w", "nobody"} {
+			if _, err := w.members["a"].Comparer.Compare(w.t.Context(), trusted); !errors.Is(err, ErrRefused) {
+				w.t.Error(trusted, err)
+			}
+		}
+		w.shows("a", "c", Undecided, Undecided, Unchecked, Undecided)
+		w.shows("a", "name-b", Differs, Agrees, Unchecked, Differs)
+		if got := w.repairing(); got != "aw" {
+			w.t.Errorf("%q repair themselves", got)
+		}
+	})
+}
+
+func TestAMajorityCountsBeforeTrust(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.change(func() { w.members["a"].state = state("y") })
+		w.shows("b", "a", Differs, Agrees, Agrees, Agrees)
+	})
+}
+
+func TestAMemberWithoutADigestIsNoAlarm(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.change(func() { w.members["b"].hashTakes = time.Minute })
+		w.shows("a", "", Agrees, Agrees, Agrees, Agrees)
+
+		w.change(func() { w.members["b"].behind, w.members["w"].down = true, true })
+		w.shows("a", "", Agrees, Unchecked, Agrees, Unchecked)
+
+		w.change(func() { w.members["b"].down, w.members["c"].down = true, true })
+		if r := w.shows("a", "", Unchecked, Unchecked, Unchecked, Unchecked); r.Differences > 0 {
+			w.t.Errorf("%+v", r)
+		}
+
+		// The voters that have missed it are compared when they return.
+		w.change(func() { w.members["b"].behind, w.members["b"].hashTakes = false, 0 })
+		w.start("b", "1")
+		w.start("c", "1")
+		w.comparesWithin(10*time.Minute, 1)
+	})
+}
+
+func TestARequestOutlastsTheLeader(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.change(func() { w.members["c"].hashTakes = 5 * time.Second })
+		time.AfterFunc(2*time.Second, func() { w.change(func() { w.leader = "" }) })
+		time.AfterFunc(4*time.Second, func() { w.change(func() { w.leader = "b" }) })
+		if r := w.shows("w", "", Agrees, Agrees, Agrees, Agrees); r.Entry != 2 {
+			w.t.Errorf("the result is of entry %d", r.Entry)
+		}
+
+		w.change(func() { w.leader = "" })
+		if _, err := w.members["w"].Comparer.Compare(w.t.Context(), ""); !errors.Is(err, errDown) {
+			w.t.Error("without a leader:", err)
+		}
+	})
+}

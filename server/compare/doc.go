@@ -1,0 +1,20 @@
+// Package compare finds members of a cluster whose states differ, though they have applied the same entries.
+//
+// # One comparison
+//
+//  1. The leader writes Compare to the log. Each member commits after that entry, and slowly hashes a view of that
+//     commit while it applies later entries (raftfsm/compare.go).
+//  2. The leader asks each member for its digest (gather.go). Digests do not travel in batches, because a member that
+//     differs may not agree on whose session is live.
+//  3. The state of more than half of the voters is right (judge.go). The leader writes the Result to the log, so it
+//     outlasts a leader, and every node can tell of it.
+//  4. A member that differs stops, keeps its data file aside, and fetches another (raftfsm/differing.go).
+//
+// A leader that is replaced drops its comparison, and the next one finds it due (due.go).
+//
+// # No false alarm
+//
+// Comparisons need feature level 3, so no member runs a release that cannot take part. A member that is down, lags or
+// restarts gives no digest, and nothing is concluded about it. A difference stands until its member is seen to agree,
+// or is removed.
+package compare

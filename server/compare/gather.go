@@ -1,0 +1,95 @@
+package compare
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"sync"
+	"time"
+
+	"pogod/internal/wake"
+	"pogod/raftfsm"
+)
+
+// How long the leader waits for a member's digest.
+const (
+	askEvery     = 100 * time.Millisecond
+	answerWithin = 2 * time.Second  // since its last answer
+	applyWithin  = 10 * time.Second // until it has applied the entry
+	hashWithin   = time.Hour
+)
+
+// progress is a member's answer to the leader. Nodes send it as JSON, so it only ever gains fields.
+type progress struct {
+	Version string         `json:"version"`
+	Behind  bool           `json:"behind"`  // it has not applied the entry yet
+	Hashing bool           `json:"hashing"` // it has, and works on the digest
+	Digest  raftfsm.Digest `json:"digest"`  // null without one
+}
+
+// Progress returns how far this node is with hashing its state at an entry, for Peers.Digest on the leader.
+func (c *Comparer) Progress(entry uint64) []byte {
+	digest, err := c.cfg.State.Digest(entry)
+	body, _ := json.Marshal(progress{ // it has only text and truth values
+		Version: c.cfg.Version, Digest: digest,
+		Behind: errors.Is(err, raftfsm.ErrNotApplied), Hashing: errors.Is(err, raftfsm.ErrHashing),
+	})
+	return body
+}
+
+// gather returns what all members have to say about their states at an entry.
+func (c *Comparer) gather(ctx context.Context, entry uint64) []testimony {
+	ctx, cancel := context.WithTimeout(ctx, hashWithin)
+	defer cancel()
+
+	members := c.cfg.Members()
+	all := make([]testimony, len(members))
+	var asking sync.WaitGroup
+	for i, m := range members {
+		asking.Go(func() { // one for each member; ended by hashWithin
+			p := c.awaitDigest(ctx, m.ID, entry)
+			all[i] = testimony{m, p.Version, p.Digest}
+		})
+	}
+	asking.Wait()
+	return all
+}
+
+// awaitDigest asks a member until it has its digest, or will have none in time. It gives up when this node no longer
+// leads.
+func (c *Comparer) awaitDigest(ctx context.Context, node string, entry uint64) progress {
+	began := time.Now()
+	answered := began
+	for c.cfg.Leader.Leading() {
+		p, err := c.ask(ctx, node, entry)
+		switch {
+		case err != nil && time.Since(answered) >= answerWithin, p.Behind && time.Since(began) >= applyWithin:
+			return progress{}
+		case err != nil:
+		case p.Behind || p.Hashing:
+			answered = time.Now()
+		default:
+			return p
+		}
+
+		if !wake.Wait(ctx, time.After(askEvery)) {
+			break
+		}
+	}
+	return progress{}
+}
+
+func (c *Comparer) ask(ctx context.Context, node string, entry uint64) (p progress, err error) {
+	var body []byte
+	if node == c.cfg.Node {
+		body = c.Progress(entry)
+	} else {
+		ctx, cancel := context.WithTimeout(ctx, answerWithin)
+		defer cancel()
+		if body, err = c.cfg.Peers.Digest(ctx, node, entry); err != nil {
+			return p, err
+		}
+	}
+	err = json.Unmarshal(body, &p)
+	return p, err
+}

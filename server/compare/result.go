@@ -1,0 +1,118 @@
+package compare
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Result is what the comparisons have shown so far. It is stored as JSON, so it only ever gains fields.
+type Result struct {
+	Entry       uint64    `json:"entry"`       // of the log, at which the states were compared last
+	At          time.Time `json:"at"`          // when that had ended, in cluster time
+	TookMS      int64     `json:"took_ms"`     // milliseconds
+	Level       uint64    `json:"level"`       // the cluster's feature level then
+	Trusted     string    `json:"trusted"`     // the id of the node that was to count without a majority; "": none
+	Differences uint64    `json:"differences"` // how many comparisons have found one
+	Members     []Member  `json:"members"`     // sorted by id
+}
+
+// Member is what is known of one member's state.
+type Member struct {
+	ID         string     `json:"id"`
+	Name       string     `json:"name"`
+	Version    string     `json:"version"` // of its pogod when it last took part; "": it never has
+	Verdict    Verdict    `json:"verdict"`
+	Entry      uint64     `json:"entry"`       // at which that was found; 0 for Unchecked
+	Hash       string     `json:"hash"`        // of its state there, shortened; "" for Unchecked
+	Parts      []string   `json:"parts"`       // the buckets of the data file that differ
+	DifferedAt *time.Time `json:"differed_at"` // when it last differed, also if it is repaired; null: never
+}
+
+// Verdict says how a member's state compares with the others.
+type Verdict string
+
+// The verdicts.
+const (
+	Agrees    Verdict = "agrees"    // with a majority of the voters
+	Differs   Verdict = "differs"   // from such a majority, so it repairs itself
+	Undecided Verdict = "undecided" // the states differ, and no majority agrees
+	Unchecked Verdict = "unchecked" // it gave no digest, or too few others did
+)
+
+// IsOpen reports whether the member has a part in a difference that is not over.
+func (m *Member) IsOpen() bool { return m.Verdict == Differs || m.Verdict == Undecided }
+
+// Title is what people call the member.
+func (m *Member) Title() string { return cmp.Or(m.Name, m.ID) }
+
+// member returns the zero Member for one that the result lacks, and for a nil result.
+func (r *Result) member(id string) Member {
+	if r != nil {
+		if i := slices.IndexFunc(r.Members, func(m Member) bool { return m.ID == id }); i >= 0 {
+			return r.Members[i]
+		}
+	}
+	return Member{}
+}
+
+// With returns the members with that verdict. A nil result has none.
+func (r *Result) With(v Verdict) []Member {
+	if r == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(r.Members), func(m Member) bool { return m.Verdict != v })
+}
+
+// Problem says which states differ, and what to do. Both are "" if none is known to.
+func (r *Result) Problem() (what, advice string) {
+	if undecided := r.With(Undecided); len(undecided) > 0 {
+		return fmt.Sprintf("the states of %s differ in %s, and no majority agrees", titles(undecided), parts(undecided)),
+			`nothing was replaced. Start the voters that are down. If all are up, see which node has the right jobs, ` +
+				`and run "pogod cluster compare --trust ID"`
+	}
+	if odd := r.With(Differs); len(odd) > 0 {
+		return fmt.Sprintf("the state of %s differs from the others in %s", titles(odd), parts(odd)),
+			`such a node keeps its data file aside, and fetches another. If this lasts, run "pogod doctor" there`
+	}
+	return "", ""
+}
+
+// mostNamed is how many members a sentence names.
+const mostNamed = 5
+
+func titles(members []Member) string {
+	var names []string
+	for _, m := range members[:min(len(members), mostNamed)] {
+		names = append(names, m.Title())
+	}
+	if more := len(members) - mostNamed; more > 0 {
+		names = append(names, fmt.Sprintf("%d more", more))
+	}
+
+	if len(names) == 1 {
+		return "node " + names[0]
+	}
+	return "the nodes " + listed(names)
+}
+
+func parts(members []Member) string {
+	var all []string
+	for _, m := range members {
+		for _, part := range m.Parts {
+			all = append(all, `"`+part+`"`)
+		}
+	}
+	slices.Sort(all)
+	return listed(slices.Compact(all))
+}
+
+func listed(words []string) string {
+	last := len(words) - 1
+	if last < 1 {
+		return strings.Join(words, "")
+	}
+	return strings.Join(words[:last], ", ") + " and " + words[last]
+}
