@@ -126,7 +126,7 @@ type Cluster struct {
 	hasHub chan struct{} // closed when hub is set
 
 	disposal disposal
-	foreign  sync.Map // has the seeds at which another cluster answers
+	foreign  sync.Map // has the addresses of [cluster] join at which another cluster answers
 
 	offering sync.Mutex // keeps credits in their order; taken before mu
 
