@@ -27,6 +27,62 @@ func TestTwoClustersInOneJoinAreTold(t *testing.T) {
 	}
 }
 
+// The node has a leader and misses nobody, and the name's first address is its own.
+func TestTwoClustersBehindOneNameAreTold(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	c := emptyNodes(t, 1)
+	dns, publish := startNameServer(c, voters)
+	publish(c.LAN.Addrs[:2])
+	for _, n := range c.Nodes[:2] {
+		n.Bin = harness.Build(t, "seeded")
+		n.Env = append(n.Env, "POGOD_SEEDED_DNS="+dns)
+		n.Cluster = "join = ['voters.test:8083']\n"
+		c.LAN.Must(n.Configure())
+		n.Run("cluster", "init")
+	}
+
+	// A node searches when it starts, and then only once a minute.
+	for _, n := range []*harness.Node{c.Nodes[1], c.Nodes[0]} {
+		n.Up()
+	}
+	want := "the node at " + c.LAN.Addrs[1] + ":8083 of [cluster] join is in another cluster"
+	c.Nodes[0].Logged(t, "WARN", want)
+	if said := c.Nodes[0].Run("status"); !strings.Contains(said, want) {
+		t.Error(said)
+	}
+}
+
+func TestDoctorAtASingleNodeThatExpectsOthers(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	n := harness.NewNode(t, harness.Build(t, ""), "")
+	n.PHP = "[cluster]\nbootstrap_expect = 3\n"
+	n.Up()
+
+	said, _ := n.Command("doctor").CombinedOutput()
+	if text := string(said); !strings.Contains(text, "is ready") ||
+		!strings.Contains(text, "bootstrap_expect has no effect") {
+		t.Error(text)
+	}
+}
+
+func TestDoctorAtAMemberWithoutItsSecret(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	c := emptyNodes(t, 1)
+	n := c.Nodes[0]
+	c.LAN.Must(n.Configure())
+	n.Run("cluster", "init")
+	n.Up()
+
+	n.Env = nil
+	said, _ := n.Command("doctor").CombinedOutput()
+	if text := string(said); !strings.Contains(text, "is ready") || strings.Contains(text, "bootstrap_expect") {
+		t.Error(text)
+	}
+}
+
 func TestDoctorAtAWaitingNodeWithoutItsSecret(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()

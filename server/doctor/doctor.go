@@ -6,6 +6,7 @@ package doctor
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -13,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"pogod/server/admin"
 	"pogod/server/config"
 )
 
@@ -60,7 +62,7 @@ type patient struct {
 // Examine makes all checks, the most basic first.
 func Examine(ctx context.Context, o Options) []Finding {
 	p := &patient{Options: o}
-	if p.configuration() {
+	if p.configuration(ctx) {
 		p.node = holder(p.cfg.Node.DataDir)
 		p.dataDirectory()
 		p.disk()
@@ -98,15 +100,11 @@ func line(text string) string {
 }
 
 // configuration reads the configuration, and reports whether the other checks can use it.
-func (p *patient) configuration() bool {
+func (p *patient) configuration(ctx context.Context) bool {
 	const check = "configuration"
-	lenient := p.Config
-	lenient.SecretElsewhere = true
-	c, err := config.Check(lenient)
-	if c == nil || holder(c.Node.DataDir) == 0 {
-		c, err = config.Check(p.Config)
-	}
-	if p.cfg = c; c == nil {
+	c, err := p.checkForNode(ctx)
+	p.cfg = c
+	if c == nil {
 		advice := "fix it; \"pogod config docs\" lists every key"
 		if errors.Is(err, fs.ErrNotExist) {
 			advice = "name a file that exists with --config, or leave it out to run without one"
@@ -131,6 +129,40 @@ func (p *patient) configuration() bool {
 		}
 	}
 	return true
+}
+
+// checkForNode is config.Check, except that a node of a cluster may have the secret in its environment, where doctor
+// does not see it.
+func (p *patient) checkForNode(ctx context.Context) (*config.Config, error) {
+	c, err := config.Check(p.Config)
+	if c != nil && (c.Cluster.BootstrapExpect == 0 || c.Cluster.FormsItself()) {
+		return c, err // it misses no secret
+	}
+
+	lenient := p.Config
+	lenient.SecretElsewhere = true
+	located := c
+	if c == nil {
+		located, _ = config.Load(lenient) // err says what is wrong
+	}
+	if located != nil && p.runsInCluster(ctx, located) {
+		return config.Check(lenient)
+	}
+	return c, err
+}
+
+// runsInCluster reports whether a node runs on the data directory that is in a cluster, waits for one, or cannot say.
+func (p *patient) runsInCluster(ctx context.Context, c *config.Config) bool {
+	if holder(c.Node.DataDir) == 0 {
+		return false
+	}
+
+	var st admin.Status
+	body, err := p.Get(ctx, c.Admin, "/status")
+	if err != nil || json.Unmarshal(body, &st) != nil {
+		return true
+	}
+	return st.Node.IsStarting() || st.Node.CertificateExpiresAt != nil
 }
 
 // inert reports the keys that have no effect.

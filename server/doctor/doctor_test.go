@@ -88,6 +88,27 @@ func (p *place) contents() string {
 	return b.String()
 }
 
+func TestWithoutANodeTheConfigurationIsReadOnce(t *testing.T) {
+	t.Parallel()
+	p := newPlace(t)
+	p.add("[cluster]\nbootstrap_expect = 3\n")
+	p.examine()
+	lookups := 0
+	o := config.Options{File: filepath.Join(p.dir, "pogod.toml"), Env: func(string) (string, bool) {
+		lookups++
+		return "", false
+	}}
+	if c, err := config.Check(o); c == nil {
+		t.Fatal(err)
+	}
+
+	once := lookups
+	lookups = 0
+	if !(&patient{Options: Options{Config: o}}).configuration(t.Context()) || lookups != once || once == 0 {
+		t.Errorf("%d variables were looked up, but one reading has %d", lookups, once)
+	}
+}
+
 func TestGoodPlace(t *testing.T) {
 	t.Parallel()
 	p := newPlace(t)
