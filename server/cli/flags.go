@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -40,6 +41,10 @@ func readAsTyped(cmd *cobra.Command) {
 		if !ok {
 			return
 		}
+		if slices.Contains(octalFlags[cmd.CommandPath()], f.Name) {
+			rewrite = printed(octalOrInteger)
+		}
+
 		f.Value = typedFlag{f.Value, rewrite}
 		if f.DefValue == "0s" || f.DefValue == "[]" { // pflag hides these in the help only for its own types
 			f.DefValue = ""

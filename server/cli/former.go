@@ -5,9 +5,11 @@ import (
 	"io/fs"
 	"net"
 	"os"
+	"strconv"
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/typed"
 	"pogod/server/config"
 )
 
@@ -62,4 +64,20 @@ func (f retryErrorFlag) Set(text string) error {
 		return nil
 	}
 	return f.onceFlag.Set(text)
+}
+
+// octalFlags has the flags, by command, that have always read "010" as eight. Later flags refuse it.
+var octalFlags = map[string][]string{
+	"pogod queue push":   {"priority", "max-attempts", "max-crashes"},
+	"pogod queue peek":   {"limit"},
+	"pogod queue failed": {"limit"},
+	"pogod cron next":    {"limit"},
+}
+
+// octalOrInteger is typed.Integer, except that a leading zero means octal.
+func octalOrInteger(text string) (int64, error) {
+	if n, err := strconv.ParseInt(text, 0, 64); err == nil {
+		return n, nil
+	}
+	return typed.Integer(text)
 }
