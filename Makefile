@@ -28,7 +28,7 @@ GO_PHP      := scripts/env.sh --php go
 # The packages that need no C and start no nodes. The root is left out: its tests only read the sources.
 UNITS        = $$($(GO) list ./... | grep -Ev '^pogod$$|/(cluster_test|phpext/ext)(/|$$)')
 # The long tests that run a released pogod beside this one.
-UPGRADES    := ^Test(RollingUpgrade|DataFilesCrossVersions|SingleNodeUpgrade|E2EExtensionOfAnotherVersion)
+UPGRADES    := ^Test(RollingUpgrade|DataFilesCrossVersions|SingleNodeUpgrade|E2EExtensionOfAnotherVersion|E2EReloadCountsRestarts)
 
 .PHONY: help
 help: ## list the targets
@@ -189,6 +189,7 @@ dashboard: ## bundle server/dashboard/src into the files that pogod embeds (need
 fixtures: ## save data of a released commit, which every later one must open (RELEASE=commit; needs root)
 	test -n "$(RELEASE)" || { echo "Name the commit: make fixtures RELEASE=COMMIT" >&2; exit 2; }
 	scripts/release.sh $(RELEASE) >/dev/null
+	scripts/release.sh --php $(RELEASE) >/dev/null
 	POGOD_FIXTURES=$(RELEASE) $(GO) test ./cluster_test/faults -run '^TestMakeFixtures$$' -count=1 -v
 	$(GO) test ./cluster_test/faults -run '^TestFixturesOpen$$' -count=1
 

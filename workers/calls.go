@@ -74,6 +74,7 @@ func (rs *Runners) worker(name string) *Worker {
 
 // Ended is called when a runner's script has ended. lease belongs to the attempt that it was running, or 0.
 func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error {
+	surplus := rs.cfg.Processes.Surplus(c.Peer.PID)
 	rs.mu.Lock()
 	a := rs.attempts[lease]
 	interrupted := a != nil && a.interrupted != nil
@@ -82,11 +83,13 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 		text = a.interrupted.reason // PHP's own text only describes the effect of the interrupt
 	}
 	_, retired := rs.leaving[c.Peer.PID]
-	if rs.worker(worker) != nil && (!retired || text != "") {
+	if rs.worker(worker) != nil && (!surplus || text != "") {
 		s := rs.ends[worker]
 		s.Restarts++
 		if text != "" {
 			s.LastError, s.LastErrorAt = text, rs.cfg.Clock.Now()
+		} else if retired {
+			s.Reloads++
 		}
 		rs.ends[worker] = s
 	}

@@ -374,3 +374,5 @@ func (s *fakeState) free(worker string) int {
 }
 
 func (s *fakeState) Starting(int) bool { return false }
+
+func (s *fakeState) Surplus(int) bool { return false }

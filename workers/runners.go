@@ -82,6 +82,8 @@ type Processes interface {
 	// Starting reports whether the process is a host that is not ready yet. If its script ends, the
 	// host exits too, and one log line reports both.
 	Starting(pid int) bool
+	// Surplus reports whether the process is a host that was retired because the load fell.
+	Surplus(pid int) bool
 }
 
 // Worker is one worker of the configuration: a script and its runners, or runners that run outside

@@ -14,7 +14,8 @@ type WorkerStatus struct {
 	Runners     int    // connected
 	Waiting     int    // free
 	Running     int    // in an attempt
-	Restarts    uint64 // scripts that ended, other than cleanly in a host that was retired
+	Restarts    uint64 // scripts that ended, other than cleanly because the load fell
+	Reloads     uint64 // those of them that ended cleanly in a reload
 	LastError   string
 	LastErrorAt time.Time
 }

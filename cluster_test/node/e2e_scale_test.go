@@ -102,6 +102,9 @@ func TestE2EPoolAndPagesFollowTheirLoad(t *testing.T) {
 			t.Error(err)
 		}
 	}
+	if p := s.pool(t, "default"); p.Restarts != 0 {
+		t.Errorf("retired processes count as restarts: %+v", p)
+	}
 }
 
 // TestScalingInTime measures how a worker follows a burst and a steady load. POGOD_SCALING=1 turns it on.

@@ -153,8 +153,8 @@ paths:
           schema: {type: string}
         - name: limit
           in: query
-          description: The most queues on a page, which may be two seconds old. Without it the list is whole and current.
-          schema: {type: integer, minimum: 1, maximum: 1000}
+          description: The most queues on a page, which may be two seconds old. With 0 the list is whole and current.
+          schema: {type: integer, minimum: 0, maximum: 1000, default: 0}
         - name: offset
           in: query
           description: How many queues to skip.
@@ -2784,6 +2784,7 @@ components:
         host: {type: string, deprecated: true}
         max_processes: {type: integer, description: 'it grows to so many under load; processes is the least'}
         current_processes: {type: integer, description: that are ready now}
+        reload_restarts: {type: integer, description: those of restarts that a reload has caused}
     Problem:
       type: object
       description: An error, as in RFC 9457.
@@ -3470,6 +3471,7 @@ components:
         host: {type: string, deprecated: true}
         max_processes: {type: integer, description: 'it grows to so many under load; processes is the least'}
         current_processes: {type: integer, description: that are ready now}
+        reload_restarts: {type: integer, description: those of restarts that a reload has caused}
     Identity:
       type: object
       required: [name, role, session, tokens]
@@ -3988,6 +3990,7 @@ components:
           description: 'sorted by pid'
         max_processes: {type: integer, description: 'it grows to so many under load; processes is the least'}
         current_processes: {type: integer, description: that are ready now}
+        reload_restarts: {type: integer, description: those of restarts that a reload has caused}
     NoticeList:
       type: object
       required: [configured, open]

@@ -174,6 +174,8 @@ var (
 		"worker", "state")
 	workerRestarts = counter("worker_script_restarts",
 		"Times that the worker's script has exited on this node.", "worker")
+	workerReloads = counter("worker_script_reload_restarts",
+		"Those restarts of the worker's script that a reload has caused.", "worker")
 	jobWait = histogram("job_wait_seconds",
 		"Time from the push of a job to its first attempt on this node, including its delay.", "worker")
 	jobRun        = histogram("job_run_seconds", "How long attempts ran on this node.", "worker")
@@ -187,6 +189,8 @@ var (
 	poolWait     = gauge("pool_mean_wait_seconds", "Mean time that tasks waited for a process of the pool.", "pool")
 	poolRun      = gauge("pool_mean_run_seconds", "Mean time that tasks ran in a process of the pool.", "pool")
 	poolRestarts = counter("pool_script_restarts", "Times that the pool's script has exited on this node.", "pool")
+	poolReloads  = counter("pool_script_reload_restarts",
+		"Those restarts of the pool's script that a reload has caused.", "pool")
 
 	hubConnections  = gauge("websocket_connections", "Sockets that are connected to this node.")
 	hubChannels     = gauge("websocket_channels", "Channels with a subscriber on this node.")
@@ -318,6 +322,7 @@ func (s sink) php(st *Status) {
 		s.put(workerProcesses, float64(w.Waiting), w.Name, "waiting")
 		s.put(workerProcesses, float64(w.Running), w.Name, "running")
 		s.put(workerRestarts, float64(w.Restarts), w.Name)
+		s.put(workerReloads, float64(w.ReloadRestarts), w.Name)
 		s.put(workerStalled, flag(w.Stalled), w.Name)
 	}
 	for _, t := range st.Times {
@@ -431,6 +436,7 @@ func (s sink) pool(p Pool) {
 	s.put(poolWait, p.WaitMS/1000, p.Name)
 	s.put(poolRun, p.RunMS/1000, p.Name)
 	s.put(poolRestarts, float64(p.Restarts), p.Name)
+	s.put(poolReloads, float64(p.ReloadRestarts), p.Name)
 }
 
 func (s sink) times(m metric, t *Times, labels ...string) {

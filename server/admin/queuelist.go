@@ -48,9 +48,14 @@ func (s *Server) queueList(c *call) (any, error) {
 		n, err := strconv.ParseUint(text, 10, 31)
 		return n, err == nil
 	}
+	aLimit := func(text string) (uint64, bool) {
+		n, ok := upTo(maxPage)(text)
+		return n, ok || text == "0"
+	}
 	err := cmp.Or(readOnce(c, "order", "name, configured or load", &p.order, anOrder),
 		readOnce(c, "queue", "the name of a queue", &name, anyName),
-		c.readMatch(&p.match), c.readLimit(&p.limit), readOnce(c, "offset", "a number from 0 on", &p.offset, anOffset))
+		readOnce(c, "limit", fmt.Sprintf("a number from 1 to %d, or 0 for all", maxPage), &p.limit, aLimit),
+		c.readMatch(&p.match), readOnce(c, "offset", "a number from 0 on", &p.offset, anOffset))
 	if err != nil {
 		return nil, err
 	}

@@ -134,6 +134,8 @@ type Worker struct {
 
 	MaxProcesses     int `json:"max_processes"`     // it grows to so many under load; Processes is the least
 	CurrentProcesses int `json:"current_processes"` // that are ready now
+
+	ReloadRestarts int64 `json:"reload_restarts"` // those of Restarts that a reload has caused
 }
 
 // JobTimes is how long the jobs of one worker waited and ran on this node, since it started.
@@ -176,6 +178,8 @@ type Pool struct {
 
 	MaxProcesses     int `json:"max_processes"`     // it grows to so many under load; Processes is the least
 	CurrentProcesses int `json:"current_processes"` // that are ready now
+
+	ReloadRestarts int64 `json:"reload_restarts"` // those of Restarts that a reload has caused
 }
 
 // Hub is this node's WebSocket hub. Counters are since the node started.

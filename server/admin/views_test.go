@@ -91,6 +91,16 @@ func TestOverviewSumsUp(t *testing.T) {
 	}
 }
 
+func TestLimitZeroListsAllQueues(t *testing.T) {
+	t.Parallel()
+	s := serve(t, newViewed())
+	_, whole := send(t, s, get(QueuesPath))
+	r, body := send(t, s, get(QueuesPath+"?limit=0"))
+	if r.StatusCode != 200 || body != whole || !strings.Contains(body, `"Q29"`) {
+		t.Errorf("%d %s, want %s", r.StatusCode, body, whole)
+	}
+}
+
 func TestPagesOfQueues(t *testing.T) {
 	t.Parallel()
 	s := serve(t, newViewed())

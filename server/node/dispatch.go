@@ -37,7 +37,8 @@ func poolDoc(p tasks.TaskPoolStatus) admin.Pool {
 		Done: p.Done, Failed: p.Failed, TimedOut: p.TimedOut, Cancelled: p.Cancelled,
 		WaitMS: milliseconds(p.Wait), RunMS: milliseconds(p.Run),
 		Restarts: int64(p.Restarts), LastError: p.LastError, LastErrorAt: timeOrNil(p.LastErrorAt),
-		MaxProcesses: max(p.Max, p.Size), CurrentProcesses: p.Waiting + p.Running,
+		ReloadRestarts: int64(p.Reloads),
+		MaxProcesses:   max(p.Max, p.Size), CurrentProcesses: p.Waiting + p.Running,
 	}
 }
 

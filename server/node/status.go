@@ -150,7 +150,7 @@ func (n *node) statusWorkers() []admin.Worker {
 	return mapped(n.runners.Status(), func(w workers.WorkerStatus) admin.Worker {
 		return admin.Worker{
 			Name: w.Name, Script: w.Script, Queues: w.Queues, Processes: processes[w.Name],
-			Waiting: w.Waiting, Running: w.Running, Restarts: int64(w.Restarts),
+			Waiting: w.Waiting, Running: w.Running, Restarts: int64(w.Restarts), ReloadRestarts: int64(w.Reloads),
 			LastError: w.LastError, LastErrorAt: timeOrNil(w.LastErrorAt),
 			Stalled: stalled != nil && slices.Contains(*stalled, w.Name),
 

@@ -417,6 +417,14 @@ func (h *Hosts) Starting(pid int) bool {
 	return x != nil && !x.ready
 }
 
+// Surplus reports whether the process is a host that was retired because the load fell. Nothing takes its place.
+func (h *Hosts) Surplus(pid int) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	x := h.byPID[pid]
+	return x != nil && x.surplus
+}
+
 // Drain tells all hosts to accept no new work and to exit when they are idle. They are not restarted. The
 // hosts for pages are an exception: they keep running until the HTTP process has exited.
 func (h *Hosts) Drain() {

@@ -63,6 +63,8 @@ func (b *dispatchBench) Interrupt(pid int, number uint64) {
 
 func (b *dispatchBench) Starting(int) bool { return false }
 
+func (b *dispatchBench) Surplus(int) bool { return false }
+
 func (b *dispatchBench) Kill(pid int, _ string) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

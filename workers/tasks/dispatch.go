@@ -36,6 +36,8 @@ type Processes interface {
 	// Starting reports whether the process is a host that is not ready yet. If its script ends, the
 	// host exits too, and one log line reports both.
 	Starting(pid int) bool
+	// Surplus reports whether the process is a host that was retired because the load fell.
+	Surplus(pid int) bool
 }
 
 // DispatchConfig configures Dispatch.

@@ -44,16 +44,20 @@ func (d *Dispatch) TaskEnded(
 		text = string(result)
 	}
 
+	surplus := d.cfg.Processes.Surplus(c.Peer.PID)
 	d.mu.Lock()
 	t := d.running[number]
 	if t != nil && t.canceled != "" {
 		text = t.canceled // PHP's own text only describes the effect of the interrupt
 	}
 	p := d.pools[pool]
-	if _, retired := d.retired[c.Peer.PID]; p != nil && (!retired || text != "") {
+	_, retired := d.retired[c.Peer.PID]
+	if p != nil && (!surplus || text != "") {
 		p.figures.Restarts++
 		if text != "" {
 			p.figures.LastError, p.figures.LastErrorAt = text, d.cfg.Clock.Now()
+		} else if retired {
+			p.figures.Reloads++
 		}
 	}
 

@@ -26,7 +26,8 @@ type TaskPoolStatus struct {
 	Cancelled   uint64        // their caller has ended
 	Wait        time.Duration // for a runner, on average
 	Run         time.Duration // on average
-	Restarts    uint64        // scripts that ended, other than cleanly in a host that was retired
+	Restarts    uint64        // scripts that ended, other than cleanly because the load fell
+	Reloads     uint64        // those of them that ended cleanly in a reload
 	LastError   string
 	LastErrorAt time.Time
 }
