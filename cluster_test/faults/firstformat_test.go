@@ -165,7 +165,7 @@ func TestANodeOfTheFirstFormatCannotJoin(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
 	release := filepath.Join(harness.Released(t, harness.FirstRelease), "pogod")
-	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) { n.Env = []string{holdLevel} })
+	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) { n.Env = []string{holdLevel(firstLevel)} })
 	a, old := c.Nodes[0], c.Nodes[2]
 	members := memberIDs(a)
 

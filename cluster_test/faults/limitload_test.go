@@ -126,7 +126,7 @@ func awaitLimits(n *harness.Node) {
 	k := &optionClient{Client: client.C}
 	harness.Eventually(n.T, "the limits are in force", func() bool {
 		q, ok := k.status(harness.QueueOrdered)
-		return ok && q.Limits.GroupConcurrency == 1 && levelOf(n) >= currentLevel
+		return ok && q.Limits.GroupConcurrency == 1 && levelOf(n) >= limitsLevel
 	})
 }
 

@@ -12,8 +12,12 @@ import (
 // own version.
 func TestRollingUpgradePHP(t *testing.T) {
 	t.Parallel()
+	fromEachOrigin(t, testRollingUpgradePHP)
+}
+
+func testRollingUpgradePHP(t *testing.T, from origin) {
 	var records []string
-	u := newUpgrade(t, phpBin(t), func(n *harness.Node) { records = append(records, runPHP(n)) })
+	u := newUpgrade(t, from, phpBin(t), func(n *harness.Node) { records = append(records, runPHP(n)) })
 	u.startLoads(harness.LoadSpec{Consumers: 60, PHP: 50, Plain: true})
 	u.roll()
 

@@ -11,89 +11,134 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-// The feature levels that the second release and this version know.
 const (
-	releasedLevel = 1
-	currentLevel  = 2
+	firstLevel  = 1
+	limitsLevel = 2 // it adds groups and limits, and locks and values
 )
 
-// holdLevel keeps the level of a cluster at that of the release, if one member has it.
-const holdLevel = "POGOD_FEATURE_LEVEL=1"
+// origin is a release that can be replaced one node at a time.
+type origin struct {
+	commit string
+	level  int // the highest that it knows
+}
 
-// TestRollingUpgrade replaces three nodes of the last release by this version, one at a time,
+var origins = []origin{{harness.ThirdRelease, limitsLevel}, {harness.SecondRelease, firstLevel}}
+
+// fromEachOrigin runs a test for each.
+func fromEachOrigin(t *testing.T, test func(*testing.T, origin)) {
+	for _, from := range origins {
+		t.Run(from.commit, func(t *testing.T) {
+			t.Parallel()
+			test(t, from)
+		})
+	}
+}
+
+func (o origin) pogod(t *testing.T) string {
+	t.Helper()
+	return filepath.Join(harness.Released(t, o.commit), "pogod")
+}
+
+// holdLevel returns the variable that keeps a cluster at a level, if one member has it.
+func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", level) }
+
+// TestRollingUpgrade replaces three nodes of a release by this version, one at a time,
 // under the load of jobs, schedules and sockets. One goes back before the level rises. No call
-// may fail and nothing may be lost. Locks and values are refused until the level has risen,
-// and groups and limits are ignored. From then on they work, and the release is refused.
+// may fail and nothing may be lost. Locks, values, groups and limits are under load from the level
+// that has them. Below it, the first two are refused, and the others ignored. At the end the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	u := newUpgrade(t, harness.Build(t, ""), func(*harness.Node) {})
-	u.startLoads(harness.LoadSpec{Consumers: 60, Late: 4})
-	u.roll()
-	u.judge(nil)
-	u.releaseIsRefused()
+	fromEachOrigin(t, func(t *testing.T, from origin) {
+		u := newUpgrade(t, from, harness.Build(t, ""), func(*harness.Node) {})
+		u.startLoads(harness.LoadSpec{Consumers: 60, Late: 4})
+		u.roll()
+		u.judge(nil)
+		u.releaseIsRefused()
+	})
 }
 
-// upgrade is a cluster that begins with the last release, and its loads.
+// upgrade is a cluster that begins with a release, and its loads.
 type upgrade struct {
 	*harness.Cluster
+	from             origin
 	release, current string // the paths of the two pogods
 
 	jobs     *harness.Loader
 	options  *optionLoad
-	limits   *limitLoad // begins when the level has risen
 	hub      *hubLoad
 	begin    time.Time // of the slots that are judged
 	restarts int
+
+	// These begin at limitsLevel.
+	limits *limitLoad
+	keys   *keyLoad
+	kept   *keptKeys
 }
 
 // newUpgrade starts three nodes of the release. prepare is as for NewCluster.
-func newUpgrade(t *testing.T, current string, prepare func(*harness.Node)) *upgrade {
+func newUpgrade(t *testing.T, from origin, current string, prepare func(*harness.Node)) *upgrade {
 	t.Helper()
-	u := &upgrade{release: filepath.Join(harness.Released(t, harness.SecondRelease), "pogod"), current: current}
+	u := &upgrade{from: from, release: from.pogod(t), current: current}
 	u.Cluster = harness.NewCluster(t, u.release, func(n *harness.Node) {
 		prepare(n)
 		declareOptionQueues(n)
-		n.PHP += limitsOfRelease() + eachSecond() + hubApp
+		n.PHP += from.limitSections() + eachSecond() + hubApp
 	})
+	for _, n := range u.Nodes {
+		reaches(n, from.level)
+	}
 	u.begin = time.Now()
 	return u
 }
 
-// startLoads starts all loads. spec names the consumers of the jobs.
+// startLoads starts all loads that the release can take. spec names the consumers of the jobs.
 func (u *upgrade) startLoads(spec harness.LoadSpec) {
 	spec.Seed, spec.Producers, spec.Outstanding, spec.Rate = harness.NewSeed(u.T), 12, 16, 100
 	hubsMeet(u.Cluster)
 	u.hub = startHubLoad(u.Cluster, spec.Seed, fullHub)
 	u.jobs = u.StartLoad(spec)
 	u.options = startOptionLoad(u.Cluster, spec.Seed)
+	if u.from.level >= limitsLevel {
+		u.startLimitsAndKeys(5 * time.Second)
+	}
+}
+
+// startLimitsAndKeys starts the loads that need limitsLevel. They will run for at least so long.
+func (u *upgrade) startLimitsAndKeys(lasts time.Duration) {
+	seed := harness.NewSeed(u.T)
+	u.limits = startLimitLoad(u.Cluster, seed)
+	u.keys = startKeyLoad(u.Cluster, seed, lasts)
+	u.kept = keepKeys(u.Nodes[0])
 }
 
 // roll takes the cluster through the upgrade. Each version leads in each mixture.
 func (u *upgrade) roll() {
+	level := u.from.level
 	u.replace(0, u.current)
-	u.worksUnder(releasedLevel, 1, 0)
+	u.worksUnder(level, 1, 0)
 	u.replace(1, u.current)
-	u.worksUnder(releasedLevel, 2, 0)
-	viewsAt(u.Nodes[0], releasedLevel)
+	u.worksUnder(level, 2, 0)
+	viewsAt(u.Nodes[0], level)
 
 	// All have this version, and only a follower's setting holds the level.
-	u.replace(2, u.current, holdLevel)
-	u.worksUnder(releasedLevel, 0)
+	u.replace(2, u.current, holdLevel(level))
+	u.worksUnder(level, 0)
 
 	// The leader goes back, to a log and a data file that this version has written.
 	u.replace(0, u.release)
 	u.replace(2, u.current)
-	u.worksUnder(releasedLevel, 1, 0)
+	u.worksUnder(level, 1, 0)
 
 	u.replace(0, u.current)
 	u.worksUnder(currentLevel, 0)
-	u.limits = startLimitLoad(u.Cluster, harness.NewSeed(u.T))
+	if level < limitsLevel {
+		u.startLimitsAndKeys(0)
+	}
 	viewsAt(u.Nodes[0], currentLevel)
 
-	keys := keepKeys(u.Nodes[0])
 	for _, n := range u.Nodes {
-		keys.areOn(n)
+		u.kept.areOn(n)
 		hasNoEarlyKeys(n)
 	}
 }
@@ -131,9 +176,12 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 		for _, n := range u.Nodes {
 			n.Done("push", harness.QueueRanked, "with options", "--priority", "9", "--tag", "t", "--max-attempts", "5")
 			reaches(n, level)
-			if n.Bin == u.current && level == releasedLevel {
+			if n.Bin == u.current && level < limitsLevel {
 				refusesKeys(n)
 				ignoresGroups(n)
+			}
+			if u.kept != nil {
+				u.kept.areOn(n)
 			}
 		}
 
@@ -162,7 +210,7 @@ func (u *upgrade) String() string {
 	for _, n := range u.Nodes {
 		version := "current"
 		if n.Bin == u.release {
-			version = harness.SecondRelease
+			version = u.from.commit
 		}
 		versions = append(versions, version)
 	}
@@ -188,7 +236,7 @@ func (u *upgrade) judge(extra func(*harness.History) error) {
 	t.Helper()
 	u.hub.judge()
 
-	found := slices.Concat(u.options.finish(), u.limits.finish(), finishSchedules(u.Cluster, u.begin))
+	found := slices.Concat(u.options.finish(), u.limits.finish(), u.keys.finish(), finishSchedules(u.Cluster, u.begin))
 	if u.options.duplicates == 0 || u.options.rounds == 0 {
 		t.Error("the load of options was too thin")
 	}
@@ -204,7 +252,7 @@ func (u *upgrade) releaseIsRefused() {
 	t, n := u.T, u.Nodes[1]
 	n.Stop()
 	u.declareLimitsFor(n, u.release)
-	refusesTheRelease(n, u.release)
+	refusesTheRelease(n, u.from)
 	u.declareLimitsFor(n, u.current)
 
 	fresh := harness.NewNode(t, u.release, "")
@@ -212,7 +260,7 @@ func (u *upgrade) releaseIsRefused() {
 	if err := fresh.Configure(); err != nil {
 		t.Fatal(err)
 	}
-	const want = "its pogod knows feature level 1 and the cluster has level 2: run the newer pogod there"
+	want := joinRefusal(u.from.level, currentLevel)
 	if said := fresh.Refused("cluster", "join", u.Nodes[0].Addr, tokenOf(u.Nodes[0])); !strings.Contains(said, want) {
 		t.Error(said)
 	}
@@ -224,14 +272,18 @@ func (u *upgrade) releaseIsRefused() {
 }
 
 // refusesTheRelease starts the release on the data of a stopped node whose level has risen.
-func refusesTheRelease(n *harness.Node, release string) {
+func refusesTheRelease(n *harness.Node, from origin) {
 	n.T.Helper()
 	counted := []string{"/lock", "/node.json"} // a member counts its start there, before it opens the data
 	current, before := n.Bin, harness.Contents(n.T, n.Dir, counted...)
-	n.Bin = release
+	n.Bin = from.pogod(n.T)
 	n.Start()
-	refuses(n, "the data file was written by a newer pogod: format 2, this pogod reads up to 1; "+
-		"run the pogod that wrote it")
+	if from.level == firstLevel {
+		refuses(n, "the data file was written by a newer pogod: format 2, this pogod reads up to 1; "+
+			"run the pogod that wrote it")
+	} else {
+		refuses(n, dataRefusal(from.level, currentLevel))
+	}
 	harness.Unchanged(n.T, before, harness.Contents(n.T, n.Dir, counted...))
 	n.Bin = current
 }

@@ -18,7 +18,11 @@ import (
 func TestDataFilesCrossVersions(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	u := newUpgrade(t, harness.Build(t, ""), func(*harness.Node) {})
+	fromEachOrigin(t, testDataFilesCrossVersions)
+}
+
+func testDataFilesCrossVersions(t *testing.T, from origin) {
+	u := newUpgrade(t, from, harness.Build(t, ""), func(*harness.Node) {})
 	current, old := u.Nodes[0], u.Nodes[1]
 	stock(old, "old")
 	current.Stop()
@@ -29,10 +33,22 @@ func TestDataFilesCrossVersions(t *testing.T) {
 	makeLeader(u.Cluster, 0)
 	stock(current, "new")
 	want := stocked(old)
+	var keys *keptKeys
+	if from.level >= limitsLevel {
+		keys = keepKeys(current)
+	}
+	hasAll := func(n *harness.Node) {
+		t.Helper()
+		hasStocked(n, want)
+		if keys != nil {
+			keys.areOn(n)
+		}
+	}
+
 	sendFile(u.Cluster, 0, 1)
-	hasStocked(old, want)
+	hasAll(old)
 	sendFile(u.Cluster, 1, 0)
-	hasStocked(current, want)
+	hasAll(current)
 
 	file := filepath.Join(t.TempDir(), "b")
 	backup(current, file)
@@ -47,7 +63,7 @@ func TestDataFilesCrossVersions(t *testing.T) {
 	}
 	restored.Run("restore", file)
 	restored.Up()
-	hasStocked(restored, want)
+	hasAll(restored)
 	firesAgain(t, restored)
 }
 
@@ -98,13 +114,19 @@ func firstEntry(n *harness.Node) uint64 {
 func TestSingleNodeUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	release, current := filepath.Join(harness.Released(t, harness.SecondRelease), "pogod"), harness.Build(t, "")
+	fromEachOrigin(t, testSingleNodeUpgrade)
+}
+
+func testSingleNodeUpgrade(t *testing.T, from origin) {
+	release, current := from.pogod(t), harness.Build(t, "")
 	n := harness.NewNode(t, release, "")
 	n.PHP = eachSecond()
 	n.Up()
 	begin := time.Now()
+	reaches(n, from.level)
 	stock(n, "first")
 
+	var keys *keptKeys
 	replace := func(end func(), bin string, level int, env ...string) {
 		t.Helper()
 		before := stocked(n)
@@ -114,19 +136,29 @@ func TestSingleNodeUpgrade(t *testing.T) {
 		firesAgain(t, n)
 		reaches(n, level)
 		hasStocked(n, before)
+		if keys != nil {
+			keys.areOn(n)
+		}
 	}
-	replace(n.Stop, current, releasedLevel, holdLevel)
+
+	hold := holdLevel(from.level)
+	replace(n.Stop, current, from.level, hold)
 	stock(n, "held")
-	refusesKeys(n)
-	replace(n.Kill, release, releasedLevel, holdLevel)
+	if from.level < limitsLevel {
+		refusesKeys(n)
+	} else {
+		keys = keepKeys(n)
+	}
+	replace(n.Kill, release, from.level, hold)
 	stock(n, "back")
 	replace(n.Stop, current, currentLevel)
 	stock(n, "risen")
-	keys := keepKeys(n)
+	if keys == nil {
+		keys = keepKeys(n)
+	}
 
 	// A level that has risen stays, whatever the setting says.
-	replace(func() { n.Stop(); refusesTheRelease(n, release) }, current, currentLevel, holdLevel)
-	keys.areOn(n)
+	replace(func() { n.Stop(); refusesTheRelease(n, from) }, current, currentLevel, hold)
 	hasNoEarlyKeys(n)
 	if found := finishSchedules((&harness.Cluster{T: t, Nodes: []*harness.Node{n}}), begin); len(found) > 0 {
 		t.Error(found)

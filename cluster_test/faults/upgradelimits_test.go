@@ -8,8 +8,11 @@ import (
 	"pogod/internal/link"
 )
 
-// limitsOfRelease declares the queues of limitLoad with the keys that the release accepts, and ignores.
-func limitsOfRelease() (text string) {
+// limitSections declares the queues of limitLoad with the keys that the release accepts, though it may ignore them.
+func (o origin) limitSections() (text string) {
+	if o.level >= limitsLevel {
+		return limitSections()
+	}
 	for _, q := range limitQueues {
 		known := harness.Limits{Concurrency: q.limits.Concurrency, Rate: q.limits.Rate}
 		text += fmt.Sprintf(limitSection, q.name, known)
@@ -19,7 +22,7 @@ func limitsOfRelease() (text string) {
 
 // declareLimitsFor changes a node's file for the version that it is about to start.
 func (u *upgrade) declareLimitsFor(n *harness.Node, bin string) {
-	from, to := limitsOfRelease(), limitSections()
+	from, to := u.from.limitSections(), limitSections()
 	if bin == u.release {
 		from, to = to, from
 	}

@@ -2,6 +2,7 @@ package faults_test
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"regexp"
 	"strings"
@@ -14,6 +15,24 @@ import (
 // newerEnv makes of a node that was built with the patches one of a later version: it has a changed
 // rule, and asks each second for one more command and one more field on Push. Without it the same is the older one.
 const newerEnv = "POGOD_SEEDED_LEVEL=next"
+
+// The feature levels that this version knows, and the later one of newerEnv.
+var (
+	currentLevel = int(command.MaxLevel())
+	nextLevel    = currentLevel + 1
+)
+
+// dataRefusal is what a pogod says of the data of a cluster whose level it does not know.
+func dataRefusal(known, level int) string {
+	return fmt.Sprintf("a newer pogod has used this data: the cluster has feature level %d, "+
+		"and this version knows up to %d; start the newer pogod again", level, known)
+}
+
+// joinRefusal is what it is told when it tries to join that cluster.
+func joinRefusal(known, level int) string {
+	return fmt.Sprintf("its pogod knows feature level %d and the cluster has level %d: run the newer pogod there",
+		known, level)
+}
 
 // levelOf returns the feature level of the cluster, as a node sees it.
 func levelOf(n *harness.Node) int {
@@ -75,7 +94,7 @@ func TestVersionsSideBySide(t *testing.T) {
 	bin := harness.Build(t, "seeded")
 	c := harness.NewCluster(t, bin, func(n *harness.Node) { n.Settings = "[queue." + harness.QueueProbed + "]\n" })
 	for _, n := range c.Nodes {
-		harness.Eventually(t, "the level is today's", func() bool { return levelOf(n) == 2 })
+		harness.Eventually(t, "the level is today's", func() bool { return levelOf(n) == currentLevel })
 	}
 
 	var l *harness.Loader
@@ -101,14 +120,15 @@ func TestVersionsSideBySide(t *testing.T) {
 		}
 		for _, probed := range probes {
 			harness.Eventually(t, "the newer one has asked", func() bool { return logs(n, probed) })
-			if levelOf(n) != 2 || logs(n, probed, "done=true") ||
+			if levelOf(n) != currentLevel || logs(n, probed, "done=true") ||
 				!logs(n, probed, "not all nodes of the cluster support this yet") {
 				t.Fatalf("with %d newer nodes of three the level is %d, or it was not held back: %s",
 					i+1, levelOf(n), probed)
 			}
 		}
-		if !strings.Contains(string(harness.Must(n.Get(t.Context(), "/readyz"))),
-			"knows feature level 3, but the cluster stays at 2 until all members") {
+		held := fmt.Sprintf("knows feature level %d, but the cluster stays at %d until all members",
+			nextLevel, currentLevel)
+		if !strings.Contains(string(harness.Must(n.Get(t.Context(), "/readyz"))), held) {
 			t.Errorf("node %d does not say that something is held back", i)
 		}
 
@@ -119,9 +139,12 @@ func TestVersionsSideBySide(t *testing.T) {
 
 	for i, n := range c.Nodes {
 		for _, probed := range probes {
-			harness.Eventually(t, "it is used", func() bool { return levelOf(n) == 3 && logs(n, probed, "done=true") })
+			harness.Eventually(t, "it is used", func() bool {
+				return levelOf(n) == nextLevel && logs(n, probed, "done=true")
+			})
 		}
-		if !strings.Contains(string(harness.Must(n.Get(t.Context(), "/status"))), `"known_level":3`) {
+		known := fmt.Sprint(`"known_level":`, nextLevel)
+		if !strings.Contains(string(harness.Must(n.Get(t.Context(), "/status"))), known) {
 			t.Errorf("node %d does not tell what it knows", i)
 		}
 	}
@@ -142,8 +165,7 @@ func testDowngradeIsRefused(t *testing.T, c *harness.Cluster, n *harness.Node) {
 	n.Stop()
 	n.Env = nil
 	n.Start()
-	refuses(n, "a newer pogod has used this data: the cluster has feature level 3, and this version knows up to 2; "+
-		"start the newer pogod again")
+	refuses(n, dataRefusal(currentLevel, nextLevel))
 
 	n.Env = []string{newerEnv}
 	n.Start()
@@ -169,8 +191,7 @@ func testOlderVersionCannotJoin(t *testing.T, c *harness.Cluster, n *harness.Nod
 		out, err = n.Command("cluster", "join", c.Nodes[0].Addr, token).CombinedOutput()
 		return err
 	})
-	if err == nil || !strings.Contains(string(out), "its pogod knows feature level 2 and the cluster has level 3: "+
-		"run the newer pogod there") {
+	if err == nil || !strings.Contains(string(out), joinRefusal(currentLevel, nextLevel)) {
 		t.Errorf("%v: %s", err, out)
 	}
 }

@@ -81,7 +81,7 @@ func TestViewsGoOnWhileNodesFail(t *testing.T) {
 
 // viewsAt checks the views of a node of this version, in a cluster that may have older ones.
 func viewsAt(n *harness.Node, level int) {
-	if level == releasedLevel {
+	if level == firstLevel {
 		shows(n, admin.NodesPath, `"error":"nodes report to each other only once`, `"error":"","report":{`)
 		shows(n, admin.OverviewPath, `"down":[]`, `"names":false`)
 	} else {

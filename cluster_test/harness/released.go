@@ -11,6 +11,7 @@ import (
 const (
 	FirstRelease  = "a1fcf60"
 	SecondRelease = "187a82e"
+	ThirdRelease  = "cb473ce"
 )
 
 // noHistory is the exit status of scripts/release.sh where the checkout lacks the commit.
@@ -23,13 +24,22 @@ const noHistory = 3
 // The test is skipped where the checkout does not have the commit.
 func Released(t *testing.T, commit string) string {
 	t.Helper()
-	args := []string{commit}
 	if withPHP {
-		args = append(args, "--php")
+		return ReleasedWithPHP(t, commit)
 	}
+	return buildRelease(t, commit)
+}
 
+// ReleasedWithPHP is Released as in a build with PHP.
+func ReleasedWithPHP(t *testing.T, commit string) string {
+	t.Helper()
+	return buildRelease(t, commit, "--php")
+}
+
+func buildRelease(t *testing.T, commit string, flags ...string) string {
+	t.Helper()
 	var said strings.Builder
-	cmd := exec.CommandContext(t.Context(), "../../scripts/release.sh", args...)
+	cmd := exec.CommandContext(t.Context(), "../../scripts/release.sh", append(flags, commit)...)
 	cmd.Stderr = &said
 	out, err := cmd.Output()
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == noHistory {
