@@ -41,6 +41,13 @@ type account struct {
 	Unlisted     map[string]fields `json:"unlisted,omitempty"`      // by job id, as later releases list it
 	LastAttempts map[string]int    `json:"last_attempts,omitempty"` // by job id: a release then fails the job
 	Keys         []takenKey        `json:"keys,omitempty"`
+
+	// From limitsLevel on.
+	Turns       map[string][]string `json:"turns,omitempty"`       // by queue: its ready jobs, in their turns
+	Later       []string            `json:"later,omitempty"`       // the queues that deliver only after storyDelay
+	Store       map[string]fields   `json:"store,omitempty"`       // the answers about locks and values, by path
+	Fence       float64             `json:"fence,omitempty"`       // the highest that a lock has had
+	Certificate string              `json:"certificate,omitempty"` // the SHA-256 of the one in the vault
 }
 
 // takenKey is a push with a unique or idempotency key, which must not make another job.
@@ -69,6 +76,7 @@ type listings map[string][]fields
 func queuePath(queue string) string       { return "queues/" + url.PathEscape(queue) }
 func jobsPath(queue, state string) string { return queuePath(queue) + "/jobs?state=" + state }
 func failedPath(queue string) string      { return queuePath(queue) + "/failed" }
+func groupsPath(queue string) string      { return queuePath(queue) + "/groups" }
 func scheduleRunsPath(name string) string { return "schedules/" + name + "/history" }
 
 // api makes a request below /api/v1/ that must succeed.
@@ -85,7 +93,7 @@ func api(n *harness.Node, method, path, body string) (doc fields) {
 func listed(n *harness.Node, path string) []fields {
 	n.T.Helper()
 	doc := api(n, "GET", path, "")
-	for _, name := range []string{"queues", "jobs", "failed", "schedules", "runs"} {
+	for _, name := range []string{"queues", "jobs", "failed", "groups", "schedules", "runs"} {
 		if list, ok := doc[name].([]any); ok && doc["next_cursor"] == nil {
 			items := []fields{}
 			for _, item := range list {
@@ -122,11 +130,12 @@ func configureWith(n *harness.Node, config string) {
 	if n.Admin == "" {
 		n.Admin = "127.0.0.1:0" // it is asked over its socket
 	}
-	own := fmt.Sprintf("[node]\ndata_dir = %q\nsocket = %q\n%s\n[admin]\nlisten = %q\n[web]\nlisten = %q\n",
-		n.Dir, n.Socket(), n.Settings, n.Admin, "127.0.0.1:0")
+	own := fmt.Sprintf("[node]\ndata_dir = %q\nsocket = %q\n%s\n[admin]\nlisten = %q\n",
+		n.Dir, n.Socket(), n.Settings, n.Admin)
 	if n.Space != nil {
 		own += fmt.Sprintf("[cluster]\nlisten = %q\n", n.Addr)
 	}
+	own += "[web]\nlisten = \"127.0.0.1:0\"\n" // last, so that config may begin with more of its keys
 	harness.WriteFile(n.T, n.Config(), []byte(own+config))
 }
 

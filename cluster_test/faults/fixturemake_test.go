@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"pogod/cluster_test/harness"
+	"pogod/vault"
 )
 
 // TestMakeFixtures runs the release that POGOD_FIXTURES names, and saves what it writes. It is what
@@ -84,7 +85,7 @@ func (m *fixtureMaker) single() {
 	empty := readFiles(m.t, s.Dir)
 	m.save("empty", empty)
 
-	s.refusals()
+	m.firstLives(s)
 	s.begin(s.Config)
 	s.past()
 	s.present()
@@ -106,13 +107,21 @@ func (m *fixtureMaker) single() {
 	m.save("backup", backup)
 
 	s.letGo()
-	s.Lists = s.everything()
+	s.ask()
 	m.saveAccount("stopped", s.account)
 	s.Stop()
 	m.save("stopped", readFiles(m.t, s.Dir))
 
 	s.restore(backup)
 	m.save("restored", readFiles(m.t, s.Dir))
+}
+
+// firstLives tells the parts of the story that need a start of their own.
+func (m *fixtureMaker) firstLives(s *story) {
+	if s.level >= vault.Level {
+		s.certify(m.commit)
+	}
+	s.refusals()
 }
 
 func (s *story) takeBackup() fixtureFiles {
@@ -145,7 +154,7 @@ func (m *fixtureMaker) members(network *harness.LAN) {
 
 	// A cluster that begins with a backup is like an old one: its logs do not begin with the first entry.
 	s := newStory(members[0])
-	s.refusals()
+	m.firstLives(s)
 	s.begin(s.Config)
 	backup := s.takeBackup()
 	s.Stop()
@@ -216,6 +225,9 @@ func (n *releasedNode) everything() listings {
 	for _, q := range lists["queues"] {
 		name := q.text("queue")
 		lists[failedPath(name)] = listed(n.Node, failedPath(name))
+		if n.level >= limitsLevel {
+			lists[groupsPath(name)] = listed(n.Node, groupsPath(name))
+		}
 		for _, state := range states {
 			lists[jobsPath(name, state)] = listed(n.Node, jobsPath(name, state))
 		}
@@ -223,9 +235,17 @@ func (n *releasedNode) everything() listings {
 	return lists
 }
 
+// ask puts what the node says now into the account.
+func (s *story) ask() {
+	s.Lists = s.everything()
+	if s.level >= limitsLevel {
+		s.Store = storeAnswers(s.Node)
+	}
+}
+
 // told returns the account of the whole story. It fails if two figures of "mail" could be mixed up unseen.
 func (s *story) told() account {
-	s.Lists = s.everything()
+	s.ask()
 	mail := api(s.Node, "GET", "queues/mail", "")
 	if !s.first {
 		delete(mail, "suspects")

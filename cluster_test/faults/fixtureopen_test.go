@@ -3,9 +3,11 @@ package faults_test
 import (
 	"encoding/json"
 	"fmt"
+	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -22,7 +24,7 @@ func TestFixturesOpen(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, commit := range []string{harness.FirstRelease, harness.SecondRelease} {
+	for _, commit := range []string{harness.FirstRelease, harness.SecondRelease, harness.ThirdRelease} {
 		if !slices.Contains(releases, filepath.Join(fixturesDir, commit)) {
 			t.Errorf("the fixtures of %s are missing", commit)
 		}
@@ -133,6 +135,7 @@ func (o *opening) check() {
 		for _, difference := range want.differences(n) {
 			o.T.Errorf("node %d: %s", i+1, difference)
 		}
+		o.hasStore(n)
 	}
 	o.equalHashes()
 	if o.T.Failed() {
@@ -140,9 +143,10 @@ func (o *opening) check() {
 	}
 
 	n := o.Nodes[len(o.Nodes)-1]
-	o.tagsFind(n, want)
+	o.filtersFind(n, want)
 	o.keysRefuse(n)
-	o.deliver(n, want, "ready")
+	now, later := o.queuesByTime(want)
+	o.deliver(n, want, now, "ready")
 	o.passDelay()
 
 	// The new job also wakes the leader, whose timers know nothing of the clocks that were set.
@@ -150,7 +154,9 @@ func (o *opening) check() {
 	id := n.Caller(link.RoleTool, "test").MustPush("default", payload).ID
 	due := jobsPath("default", "delayed")
 	want[due] = append(want[due], fields{"id": id, "queue": "default", "payload": payload})
-	o.deliver(n, want, "delayed")
+	o.deliver(n, want, want["queues"], "delayed")
+	o.deliver(n, want, later, "ready")
+	o.storeGoesOn(n)
 
 	for _, q := range listed(n, "queues") {
 		if q.number("pending")+q.number("delayed")+q.number("reserved") > 0 {
@@ -158,18 +164,55 @@ func (o *opening) check() {
 		}
 	}
 	o.equalHashes()
+	for _, n := range o.Nodes {
+		o.hasCertificate(n)
+	}
+}
+
+// queuesByTime returns the queues that deliver their ready jobs now, and those that do after storyDelay.
+func (o *opening) queuesByTime(want listings) (now, later []fields) {
+	for _, q := range want["queues"] {
+		if slices.Contains(o.Later, q.text("queue")) {
+			later = append(later, q)
+		} else {
+			now = append(now, q)
+		}
+	}
+	return now, later
 }
 
 // passDelay sets the clocks to a time when the delayed jobs are due.
 func (o *opening) passDelay() {
 	due := o.At.Add(storyDelay + time.Second)
-	for _, n := range o.Nodes {
-		n.Skew(time.Until(due.Add(time.Minute)))
+	setClocks := func() {
+		for _, n := range o.Nodes {
+			n.Skew(time.Until(due.Add(time.Minute)))
+		}
 	}
+	if o.Later == nil {
+		setClocks()
+	} else {
+		o.whileDown(setClocks) // holds and rates would move with a leap
+	}
+
 	harness.Eventually(o.T, "cluster time follows the clocks", func() bool {
 		doc, err := clockOf(o.T.Context(), o.Nodes[o.Leader()])
 		return err == nil && doc.Time.After(due)
 	})
+}
+
+// whileDown kills all nodes, calls f, and starts them again.
+func (o *opening) whileDown(f func()) {
+	for _, n := range o.Nodes {
+		n.Kill()
+	}
+	f()
+	for _, n := range o.Nodes {
+		serveWith(n, o.Config)
+	}
+	for _, n := range o.Nodes {
+		n.Serving()
+	}
 }
 
 func (o *opening) equalHashes() {
@@ -178,22 +221,37 @@ func (o *opening) equalHashes() {
 	}
 }
 
-// tagsFind checks that each tag finds the jobs that have it.
-func (o *opening) tagsFind(n *harness.Node, want listings) {
-	tagged := listings{}
+// filtersFind checks that each tag, name and group finds the jobs that have it.
+func (o *opening) filtersFind(n *harness.Node, want listings) {
+	found := listings{}
 	for path, jobs := range want {
+		if !strings.Contains(path, "/jobs?") {
+			continue
+		}
 		for _, job := range jobs {
-			tags, _ := job["tags"].([]any)
-			for _, tag := range tags {
-				path := fmt.Sprint(path, "&tag=", tag)
-				tagged[path] = append(tagged[path], fields{"id": job["id"]})
+			for _, filter := range filtersOf(job) {
+				path := path + "&" + filter
+				found[path] = append(found[path], fields{"id": job["id"]})
 			}
 		}
 	}
 
-	for _, difference := range tagged.differences(n) {
+	for _, difference := range found.differences(n) {
 		o.T.Error(difference)
 	}
+}
+
+func filtersOf(job fields) (all []string) {
+	tags, _ := job["tags"].([]any)
+	for _, tag := range tags {
+		all = append(all, "tag="+url.QueryEscape(tag.(string)))
+	}
+	for _, field := range []string{"name", "group"} {
+		if text := job.text(field); text != "" {
+			all = append(all, field+"="+url.QueryEscape(text))
+		}
+	}
+	return all
 }
 
 func (o *opening) keysRefuse(n *harness.Node) {
@@ -205,11 +263,24 @@ func (o *opening) keysRefuse(n *harness.Node) {
 	}
 }
 
-// deliver takes the jobs that were in a state, and acks them. They must come in the order of their list.
-func (o *opening) deliver(n *harness.Node, want listings, state string) {
+// inTurn returns the jobs of a queue in the order of their delivery. Without groups, it is that of their list.
+func (o *opening) inTurn(want listings, queue, state string) []fields {
+	turns := o.Turns[queue]
+	return slices.SortedStableFunc(slices.Values(want[jobsPath(queue, state)]), func(a, b fields) int {
+		return slices.Index(turns, a.text("id")) - slices.Index(turns, b.text("id"))
+	})
+}
+
+// deliver takes the jobs of these queues that were in a state, and acks them. They must come in their turn.
+func (o *opening) deliver(n *harness.Node, want listings, queues []fields, state string) {
 	worker := n.Caller(link.RoleTool, "test")
 	take := func(job fields, attempt int) *harness.Delivery {
 		_, message := worker.Call(reserveFrame(job.text("queue")))
+		if string(message) == "null" {
+			path := queuePath(job.text("queue"))
+			o.T.Fatalf("nothing was delivered, but %v waits in %v",
+				api(n, "GET", path+"/jobs/"+job.text("id"), ""), api(n, "GET", path, ""))
+		}
 		d := parseTaken(o.T, message)
 		if d.Job != job.text("id") || d.Payload != job.text("payload") || d.Attempts != attempt {
 			o.T.Fatalf("%+v was delivered, not attempt %d of %v", d, attempt, job)
@@ -222,13 +293,13 @@ func (o *opening) deliver(n *harness.Node, want listings, state string) {
 		}
 	}
 
-	for _, q := range want["queues"] {
+	for _, q := range queues {
 		name := q.text("queue")
-		if q["paused"] == true {
+		if q["paused"] == true && q["paused_until"] == nil {
 			api(n, "POST", queuePath(name)+"/resume", "")
 		}
 
-		for _, job := range want[jobsPath(name, state)] {
+		for _, job := range o.inTurn(want, name, state) {
 			attempt, last := int(job.number("attempts"))+1, o.LastAttempts[job.text("id")]
 			if last == 0 {
 				settle(ackFrame(take(job, attempt)))

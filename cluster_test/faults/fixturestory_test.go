@@ -30,9 +30,13 @@ func newStory(n *releasedNode) *story {
 	s.Unlisted, s.LastAttempts = map[string]fields{}, map[string]int{}
 
 	mail, schedules := "", ""
+	month := time.Now().AddDate(0, 6, 0).Month()
 	if !n.first {
 		mail = "max_failed = 3\nretain_failed = \"720h\"\nmax_completed = 4\n"
-		schedules = fmt.Sprintf(storySchedules, time.Now().AddDate(0, 6, 0).Month())
+		schedules = fmt.Sprintf(storySchedules, month)
+	}
+	if n.level >= limitsLevel {
+		schedules += fmt.Sprintf(storyLimits, month)
 	}
 	s.Config = fmt.Sprintf(storyQueues, mail) + schedules
 	return s
@@ -63,6 +67,9 @@ func (s *story) begin(config string) {
 	s.T.Helper()
 	serveWith(s.Node, config)
 	s.Serving()
+	if s.level >= limitsLevel {
+		reaches(s.Node, s.level)
+	}
 	s.link = s.tool()
 }
 
@@ -171,6 +178,9 @@ func (s *story) past() {
 	if !s.first {
 		s.pastWithOptions()
 	}
+	if s.level >= limitsLevel {
+		s.pastWithLimits()
+	}
 }
 
 // present leaves jobs in every state.
@@ -203,6 +213,14 @@ func (s *story) present() {
 
 	s.otherQueues()
 	s.tries()
+	if s.level >= limitsLevel {
+		s.turns()
+		s.holds()
+		s.described()
+		s.rewritten()
+		s.strictSchedules()
+		s.locksAndValues()
+	}
 }
 
 func (s *story) otherQueues() {
@@ -244,6 +262,9 @@ func (s *story) letGo() {
 	s.holder.hangUp()
 	s.await("mail", "reserved", 0)
 	s.await("tries", "reserved", 0)
+	if s.level >= limitsLevel {
+		harness.Eventually(s.T, "the tied lock is free", func() bool { return !isHeld(s.Node, lockPath+tiedLock) })
+	}
 }
 
 // suspects crashes hosts of the first release. It leaves a job that has failed of that, a suspect

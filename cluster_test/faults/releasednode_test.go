@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -20,11 +21,12 @@ import (
 type releasedNode struct {
 	*harness.Node
 	first bool // the first release: it has no admin socket, and another version of the link
+	level int  // the highest feature level that it knows
 }
 
 func newReleasedNode(t *testing.T, commit, bin string) *releasedNode {
 	t.Helper()
-	n := &releasedNode{harness.NewNode(t, bin, ""), commit == harness.FirstRelease}
+	n := &releasedNode{harness.NewNode(t, bin, ""), commit == harness.FirstRelease, levelOfRelease(t, commit)}
 	if !n.first {
 		n.Settings = `name = "released"` // and not this machine's
 		return n
@@ -33,6 +35,18 @@ func newReleasedNode(t *testing.T, commit, bin string) *releasedNode {
 	n.Admin = harness.FreeAddress(t)
 	askOverTCP(n.Node)
 	return n
+}
+
+func levelOfRelease(t *testing.T, commit string) int {
+	t.Helper()
+	if commit == harness.FirstRelease {
+		return firstLevel
+	}
+	i := slices.IndexFunc(origins, func(o origin) bool { return o.commit == commit })
+	if i < 0 {
+		t.Fatalf("add the release %s to origins", commit)
+	}
+	return origins[i].level
 }
 
 // askOverTCP is for the first release, which has no admin socket. Later ones are asked over theirs.
