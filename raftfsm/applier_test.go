@@ -16,6 +16,7 @@ import (
 type applier struct {
 	t     testing.TB
 	fsm   *raftfsm.FSM
+	clock *clock.Fake
 	index uint64
 	time  int64 // of the entries
 }
@@ -26,12 +27,13 @@ func newApplier(t testing.TB, path string) *applier {
 	if err != nil {
 		t.Fatal(err)
 	}
-	f, err := raftfsm.OpenFSM(store, clock.NewFake(time.UnixMilli(1000)))
+	c := clock.NewFake(time.UnixMilli(1000))
+	f, err := raftfsm.OpenFSM(store, c)
 	if err != nil {
 		t.Fatal(err)
 	}
 	applied, _ := f.Indexes()
-	return &applier{t, f, applied, 5000}
+	return &applier{t: t, fsm: f, clock: c, index: applied, time: 5000}
 }
 
 func (a *applier) apply(e command.Entry) *raftfsm.Outcome { return a.applyIn(1, e) }

@@ -44,7 +44,7 @@ func newChurn(t *testing.T) *churn {
 	noticed, paced := def, def
 	noticed.FailedTo = "notices"
 	paced.Limits.Rate = queue.Rate{Count: 1, Per: 36 * time.Hour}
-	hourly := cron.Definition{Every: time.Hour, Queue: command.RunQueues + "hourly", Payload: cron.Slot, Window: time.Hour}
+	hourly := cron.Definition{Every: time.Hour, Queue: command.RunQueues + "hourly", Payload: cron.Slot}
 	d := queue.Definitions{
 		Default: paced, AutoCreate: true,
 		Queues:    map[string]queue.Definition{"work": noticed, "notices": def},
@@ -97,6 +97,7 @@ func (c *churn) passDays(days int) {
 			c.leader(command.Command{Op: command.Tick})
 		}
 		c.commit()
+		c.clock.Advance(time.Hour) // until then, a fake clock keeps the timers that were stopped
 	}
 }
 

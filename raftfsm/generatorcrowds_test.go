@@ -35,7 +35,8 @@ func (g *generator) gatherJobs() {
 			c.Items = tagged.Item(c.Items, "j")
 			c.Each = tagged.Item(c.Each, command.Own{Group: fmt.Sprint(i)}.Encode())
 		}
-		commands = append(commands, c, command.Command{Op: command.Reserve, Queue: name, Session: g.sessions[0], Count: each})
+		reserve := command.Command{Op: command.Reserve, Queue: name, Session: g.sessions[0], Count: each}
+		commands = append(commands, c, reserve)
 	}
 	g.enter(command.NoLag, 0, commands)
 }
@@ -82,7 +83,7 @@ func (g *generator) gatherNodes() {
 	g.enter(command.NoLag, 0, append(ends, g.openAll()...))
 }
 
-// gatherQueues asks for more queues than there may be. A level without that limit would make them all, and the run slow.
+// gatherQueues asks for more queues than there may be. A level without that limit would be slow with them.
 func (g *generator) gatherQueues() {
 	if !g.fsm.Features().Follows(command.QueuesBounded) {
 		return

@@ -103,7 +103,7 @@ func (g *generator) rate() queue.Rate {
 		queue.Rate{Count: 1, Per: time.Second},
 		queue.Rate{Count: 5, Per: 10 * time.Second, Burst: 3},
 		queue.Rate{Count: 1000, Per: time.Second, Burst: 100},
-		queue.Rate{Count: 1, Per: 7 * 24 * time.Hour},
+		weekly,
 		queue.Rate{Count: 2, Per: 14 * 24 * time.Hour, Burst: 2})
 }
 

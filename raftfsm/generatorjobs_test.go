@@ -98,7 +98,8 @@ func (g *generator) push() []command.Command {
 
 func (g *generator) pushMany() []command.Command {
 	c := command.Command{
-		Op: command.PushMany, Queue: g.queue(), Delay: g.delay(), Options: g.options(command.PushMany), Origin: g.origin(),
+		Op: command.PushMany, Queue: g.queue(), Delay: g.delay(), Options: g.options(command.PushMany),
+		Origin: g.origin(),
 	}
 	hasEach := g.oneIn(2)
 	for range 1 + g.below(4) {

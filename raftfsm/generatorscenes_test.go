@@ -62,7 +62,7 @@ func (g *generator) giveBack() {
 // useQueueOnce lets a push make a queue. Its job is done, and then the queue is removed or rests for days.
 func (g *generator) useQueueOnce() {
 	d := g.definitions()
-	d.AutoCreate, d.Default.Limits.Rate = true, g.rate()
+	d.AutoCreate, d.Default.Limits.Rate = true, oneOf(g, weekly, weekly, g.rate())
 	g.enter(command.NoLag, 0, append(g.defineWithin(d), g.open(nodeNames[0])))
 	g.enter(command.NoLag, 0, []command.Command{
 		{Op: command.Push, Queue: onceQueue, Options: g.options(command.Push)},

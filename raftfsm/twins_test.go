@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -14,7 +15,7 @@ import (
 // decide a result, so they must be equal after each entry.
 //
 //	twinsplan_test.go      what a seed stands for, and how a failure is shrunk
-//	generator*_test.go     turn a plan into entries; add a new command, field, option or setting there
+//	generator*_test.go     turn a plan into entries; add a new command, field, option, setting or rule there
 //	twinsreplicas_test.go  the replicas, and what happens to each
 //	twinscompare_test.go   what must be equal
 //	twinscoverage_test.go  fails for anything in the table of levels that the fixed seeds do not use
@@ -120,3 +121,14 @@ func playOnTwins(t *testing.T, p plan) ([]step, *difference) {
 type difference struct{ kind, detail string }
 
 func (d *difference) String() string { return fmt.Sprintf("%s\n%.4000s", d.kind, d.detail) }
+
+// A failure must be readable whatever its log holds.
+func TestEachGeneratedLogCanBeDescribed(t *testing.T) {
+	t.Parallel()
+	for seed := range seedsOf(1) {
+		text := describeSteps(generate(t, newPlan(seed)).log)
+		if !strings.Contains(text, "push a: ") || strings.Contains(text, "%!") {
+			t.Errorf("seed %d: %.2000s", seed, text)
+		}
+	}
+}

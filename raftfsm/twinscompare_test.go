@@ -36,7 +36,8 @@ func compareTick(s *step, dueOnAll int64) *difference {
 	if len(answers) != 1 || answers[0].Op != command.Tick || answers[0].result.Count == 0 || dueOnAll <= s.time {
 		return nil
 	}
-	return &difference{"a replica does not know that a Tick is due", fmt.Sprint("it expects one at ", dueOnAll-firstTime)}
+	expected := fmt.Sprintf("it expects one at %d ms", dueOnAll-firstTime)
+	return &difference{"a replica does not know that a Tick is due", expected}
 }
 
 // fileSum is the hash of a data file, and its format, which the hash leaves out.
@@ -62,8 +63,9 @@ func (w *twins) compareFiles(other *replica) *difference {
 	if w.steady.hash() != other.hash() {
 		steady, others := w.steady.records(), other.records()
 		return &difference{
-			kind:   fmt.Sprintf("the file differs on the %s replica", other.name),
-			detail: fmt.Sprintf("only steady:\n%s\nonly %s:\n%s", onlyIn(steady, others), other.name, onlyIn(others, steady)),
+			kind: fmt.Sprintf("the file differs on the %s replica", other.name),
+			detail: fmt.Sprintf("only steady:\n%s\nonly %s:\n%s",
+				onlyIn(steady, others), other.name, onlyIn(others, steady)),
 		}
 	}
 
@@ -115,6 +117,7 @@ func (r *replica) sights() []sight {
 		{"the level", f.Level()},
 		{"the time", now},
 		{"the counter", f.Counter()},
+		{"the last comparison", string(f.Comparison())},
 		{"the list of sessions", f.Sessions()},
 		{"the list of deliveries", r.deliveries()},
 		{"the set of definitions", []any{d, hash}},

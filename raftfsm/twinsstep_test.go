@@ -108,8 +108,13 @@ func describeField(name string, value any) string {
 			return err.Error()
 		}
 		return describeFields(*o)
-	case "Payload", "Items", "Each", "Origin":
-		return fmt.Sprintf("%dB", reflect.ValueOf(value).Len())
+	}
+
+	switch v := value.(type) {
+	case []byte:
+		return fmt.Sprintf("%dB", len(v))
+	case string:
+		return fmt.Sprintf("%q", v)
 	}
 	return fmt.Sprintf("%+v", value)
 }
