@@ -25,11 +25,13 @@ func (g *generator) restoreBackup() {
 
 // loseNode ends a session while it runs jobs of all kinds. Nothing follows that in its entry.
 func (g *generator) loseNode() {
+	g.enter(command.NoLag, 0, append(g.defineWithin(g.definitions()), g.open(nodeNames[0])))
 	var commands []command.Command
 	for _, name := range pushedQueues {
-		commands = append(commands,
-			command.Command{Op: command.Push, Queue: name, Payload: g.payload(), Options: g.options(command.Push)},
-			command.Command{Op: command.Reserve, Queue: name, Session: g.sessions[0], Count: 2})
+		for range 4 {
+			commands = append(commands, command.Command{Op: command.Push, Queue: name, Options: g.options(command.Push)})
+		}
+		commands = append(commands, command.Command{Op: command.Reserve, Queue: name, Session: g.sessions[0], Count: 8})
 	}
 	g.enter(command.NoLag, 0, commands)
 
