@@ -205,7 +205,11 @@ func TestTheStateStopsGrowingInSteadyChurn(t *testing.T) {
 
 	// What is never deleted would have grown threefold.
 	for what, size := range final {
-		if size > settled[what]*5/4+jobsARound {
+		most := settled[what]*5/4 + jobsARound
+		if what == "bytes of pages" { // bbolt chooses free pages at random, and some records need several in a row
+			most = settled[what] * 2
+		}
+		if size > most {
 			t.Errorf("%s: %d after %d days, and %d after %d more", what, settled[what], daysToSettle, size, days)
 		}
 	}
