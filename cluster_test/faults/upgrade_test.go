@@ -67,6 +67,7 @@ type upgrade struct {
 	jobs     *harness.Loader
 	options  *optionLoad
 	hub      *hubLoad
+	compares *compareLoad
 	begin    time.Time // of the slots that are judged
 	restarts int
 
@@ -99,6 +100,7 @@ func (u *upgrade) startLoads(spec harness.LoadSpec) {
 	u.hub = startHubLoad(u.Cluster, spec.Seed, fullHub)
 	u.jobs = u.StartLoad(spec)
 	u.options = startOptionLoad(u.Cluster, spec.Seed)
+	u.compares = startCompareLoad(u.Cluster)
 	if u.from.level >= limitsLevel {
 		u.startLimitsAndKeys(5 * time.Second)
 	}
@@ -234,6 +236,7 @@ func makeLeader(c *harness.Cluster, i int) {
 func (u *upgrade) judge(extra func(*harness.History) error) {
 	t := u.T
 	t.Helper()
+	u.compares.finish()
 	u.hub.judge()
 
 	found := slices.Concat(u.options.finish(), u.limits.finish(), u.keys.finish(), finishSchedules(u.Cluster, u.begin))
