@@ -27,22 +27,35 @@ const (
 type differing struct {
 	Log    string   `json:"log"`    // the id of the node's log; with another one the mark does not count
 	Entry  uint64   `json:"entry"`  // at which the states were compared
-	Others []string `json:"others"` // the nodes that differ too
+	Sound  []string `json:"sound"`  // the nodes that had the right state there
 	Folder string   `json:"folder"` // in which the file is kept
+
+	// Replaced says that the data file is a sound one by now. The mark stays, so that other nodes may fetch that file.
+	Replaced bool `json:"replaced"`
 }
 
-// MarkDiffering notes that the state at that entry differed from the majority's, as it did on the other nodes that are
-// named. The next Open keeps the data file aside, and fetches another.
-func (g *Group) MarkDiffering(entry uint64, others []string) error {
+// MarkDiffering notes that the state at that entry differed from the right one, which the sound nodes had. The next Open
+// keeps the data file aside, and fetches another.
+func (g *Group) MarkDiffering(entry uint64, sound []string) error {
 	when := fmt.Sprint(g.cfg.Clock.Now().UTC().Format("20060102-150405-"), entry)
-	mark, err := json.Marshal(differing{
-		Log: g.cfg.Dir.LogID(), Entry: entry, Others: others, Folder: strings.Replace(keptFiles, "*", when, 1),
-	})
+	d := differing{Log: g.cfg.Dir.LogID(), Entry: entry, Sound: sound, Folder: strings.Replace(keptFiles, "*", when, 1)}
+	g.agreed.Store(0)
+	return d.write(g.cfg.Dir)
+}
+
+func (d *differing) write(dir *datadir.Dir) error {
+	mark, err := json.Marshal(d)
 	if err != nil {
 		return err
 	}
-	return datadir.WriteFile(g.cfg.Dir.File(differsFile), append(mark, '\n'))
+	return datadir.WriteFile(dir.File(differsFile), append(mark, '\n'))
 }
+
+// NoteAgreed notes that this node had the right state in the comparison at that entry. Only one goroutine may call it.
+func (g *Group) NoteAgreed(entry uint64) { g.agreed.Store(max(g.agreed.Load(), entry)) }
+
+// KeptFiles is the function of that name for this node's directory.
+func (g *Group) KeptFiles() []string { return KeptFiles(g.cfg.Dir.Path) }
 
 // KeptFiles returns the folders with the data files that have differed, the oldest first.
 func KeptFiles(dir string) (paths []string) {
@@ -68,23 +81,21 @@ func (g *Group) replaceDiffering(ctx context.Context) (replaced bool, err error)
 
 	// Without a mark that can be read, the next comparison finds the difference again.
 	var d differing
-	replaced = json.Unmarshal(mark, &d) == nil && d.Log == g.cfg.Dir.LogID() && g.cfg.Peers != nil
-	if replaced {
-		if err := g.rebuild(ctx, d.reason(g.cfg.Dir.Path), func() error { return g.fetchInstead(ctx, &d) }); err != nil {
-			return false, err
-		}
+	if json.Unmarshal(mark, &d) != nil || d.Log != g.cfg.Dir.LogID() || g.cfg.Peers == nil {
+		return false, os.Remove(path)
 	}
-	return replaced, errors.Join(os.Remove(path), datadir.SyncDir(g.cfg.Dir.Path))
-}
+	g.NoteAgreed(d.Entry) // no file is sent before Open returns
+	if d.Replaced {
+		return false, nil
+	}
 
-// reason says why the node does not serve.
-func (d *differing) reason(dir string) error {
-	why := fmt.Errorf("this node's state differed from that of the others at entry %d, so it keeps its data file in %s "+
-		"and fetches another", d.Entry, filepath.Join(dir, d.Folder))
-	if err := d.checkRoom(dir); err != nil {
-		return fmt.Errorf("%w; %w", why, err)
+	reason := fmt.Errorf("this node's state differed from that of the others at entry %d, so it keeps its data file in "+
+		"%s and fetches another", d.Entry, g.cfg.Dir.File(d.Folder))
+	if err := g.rebuild(ctx, reason, func() error { return g.fetchInstead(ctx, &d) }); err != nil {
+		return false, err
 	}
-	return why
+	d.Replaced = true
+	return true, d.write(g.cfg.Dir)
 }
 
 func (d *differing) checkRoom(dir string) error {
@@ -92,28 +103,27 @@ func (d *differing) checkRoom(dir string) error {
 	if len(kept) < maxKept || slices.Contains(kept, filepath.Join(dir, d.Folder)) {
 		return nil
 	}
-	return fmt.Errorf("it keeps at most %d such files, and waits until you move or delete one of %s",
+	return fmt.Errorf("this node keeps at most %d such files, and waits until you move or delete one of %s",
 		maxKept, strings.Join(kept, ", "))
 }
 
-// fetchInstead keeps the data file, and then takes one that is not known to differ. That file must not end before the
+// fetchInstead keeps the data file, and then takes one that is known to be sound. That file must not end before the
 // comparison, or the node would apply the result again, and replace it too.
 func (g *Group) fetchInstead(ctx context.Context, d *differing) error {
 	if err := d.keep(g.cfg.Dir.Path); err != nil {
 		return err
 	}
 	return g.cfg.Peers.Fetch(ctx, func(node string, r io.Reader) error {
-		if slices.Contains(d.Others, node) {
-			return errors.New("its state differs too")
-		}
-		meta, err := readStateHeader(r)
-		if err != nil {
+		h, err := readStateHeader(r)
+		switch {
+		case err != nil:
 			return err
+		case h.Agreed < d.Entry && !slices.Contains(d.Sound, node):
+			return errors.New("its state is not known to be right")
+		case h.Meta.Index < d.Entry:
+			return fmt.Errorf("its data file ends at entry %d, before the comparison", h.Meta.Index)
 		}
-		if meta.Index < d.Entry {
-			return fmt.Errorf("its data file ends at entry %d, before the comparison", meta.Index)
-		}
-		return g.receive(node, meta, r)
+		return g.receive(node, &h.Meta, r)
 	})
 }
 

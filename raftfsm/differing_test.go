@@ -36,14 +36,15 @@ func (o *offering) Fetch(_ context.Context, take func(string, io.Reader) error) 
 	return err
 }
 
-// marked is a stopped node whose data file is marked as differing, and the file as it sent it.
+// marked is a stopped node whose data file is marked as differing, and the file as it sent it last.
 type marked struct {
-	t    *testing.T
-	dir  *datadir.Dir
-	file []byte
+	t      *testing.T
+	dir    *datadir.Dir
+	file   []byte
+	reason error // that the last start gave for its wait
 }
 
-// newMarked has a file that ends so many entries before the comparison. The node "odd" differs too.
+// newMarked has a file that ends so many entries before the comparison. The node "sound" has agreed there.
 func newMarked(t *testing.T, before uint64) *marked {
 	m := &marked{t: t}
 	var err error
@@ -57,7 +58,7 @@ func newMarked(t *testing.T, before uint64) *marked {
 	m.must(g.Raft.Barrier(0).Error())
 	var file bytes.Buffer
 	m.must(g.SendState("other", &file))
-	m.must(g.MarkDiffering(g.FSM.Applied()+before, []string{"odd"}))
+	m.must(g.MarkDiffering(g.FSM.Applied()+before, []string{"sound"}))
 	m.must(g.Close())
 	m.file = file.Bytes()
 	return m
@@ -74,23 +75,28 @@ func (m *marked) config(peers Peers) Config {
 	return Config{Dir: m.dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler), Peers: peers}
 }
 
-// start offers the file under these names. It returns the one that was taken, and why the start has failed.
+// start offers the file under these names; with none, it tries only once. It returns the name that was taken, and why
+// the start has failed.
 func (m *marked) start(nodes ...string) (taken string, err error) {
 	ctx, cancel := context.WithCancel(m.t.Context())
 	defer cancel()
 	peers := &offering{file: m.file, nodes: nodes, giveUp: cancel}
 	cfg := m.config(peers)
 	cfg.Rebuilding = func(reason error, _ func() []Stream) {
-		if strings.Contains(reason.Error(), "waits until") {
+		m.reason = reason
+		if len(nodes) == 0 {
 			cancel()
 		}
 	}
 
 	g, err := Open(ctx, cfg)
-	if err == nil {
-		err = g.Close()
+	if err != nil {
+		return peers.taken, err
 	}
-	return peers.taken, err
+	var file bytes.Buffer
+	m.must(g.SendState("other", &file))
+	m.file = file.Bytes()
+	return peers.taken, g.Close()
 }
 
 func TestADifferingFileIsKeptAndReplaced(t *testing.T) {
@@ -99,8 +105,8 @@ func TestADifferingFileIsKeptAndReplaced(t *testing.T) {
 	old, err := os.ReadFile(m.dir.File(stateFile))
 	m.must(err)
 
-	if taken, err := m.start("odd"); taken != "" || !strings.Contains(fmt.Sprint(err), "its state differs too") {
-		t.Fatalf("from a node that differs too: %q, %v", taken, err)
+	if taken, err := m.start("odd"); taken != "" || !strings.Contains(fmt.Sprint(err), "not known to be right") {
+		t.Fatalf("from a node that has not agreed: %q, %v", taken, err)
 	}
 	if _, err := os.Stat(m.dir.File(stateFile)); err != nil {
 		t.Error("nothing is left to recover from:", err)
@@ -137,9 +143,9 @@ func TestARepairWaitsWhileTooManyFilesAreKept(t *testing.T) {
 	}
 	earlier := KeptFiles(m.dir.Path)
 
-	_, err := m.start("sound")
-	if !errors.Is(err, context.Canceled) || !strings.Contains(err.Error(), earlier[0]) {
-		t.Error(err)
+	_, err := m.start()
+	if !errors.Is(err, context.Canceled) || !strings.Contains(m.reason.Error(), earlier[0]) {
+		t.Error(err, m.reason)
 	}
 	if got := KeptFiles(m.dir.Path); !slices.Equal(got, earlier) {
 		t.Error(got)
@@ -158,5 +164,19 @@ func TestRecoveryEndsARepair(t *testing.T) {
 	m.must(err)
 	if taken, err := m.start("sound"); taken != "" || err != nil || len(KeptFiles(m.dir.Path)) > 0 {
 		t.Error(taken, err, KeptFiles(m.dir.Path))
+	}
+}
+
+func TestARepairedNodeMayRepairOthers(t *testing.T) {
+	t.Parallel()
+	first, second := newMarked(t, 0), newMarked(t, 0)
+	for range 2 { // the second is a restart
+		_, err := first.start("sound")
+		first.must(err)
+	}
+
+	second.file = first.file
+	if taken, err := second.start("repaired"); taken != "repaired" || err != nil {
+		t.Error(taken, err)
 	}
 }

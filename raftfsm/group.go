@@ -80,6 +80,7 @@ type Group struct {
 	snaps   *snapshotStore
 	streams *streams
 	scrub   scrub
+	agreed  atomic.Uint64 // see stateHeader.Agreed
 	quit    chan struct{}
 	loops   sync.WaitGroup // snapshotLoop, scrubLoop and watchDisk
 }

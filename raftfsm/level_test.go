@@ -2,6 +2,7 @@ package raftfsm_test
 
 import (
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -17,7 +18,8 @@ func TestANewerLevelStopsTheNode(t *testing.T) {
 	if err := errors.Join(n.leader.Raise(1), n.leader.Raise(0)); err != nil || n.group.FSM.Level() != 1 {
 		t.Errorf("%d %v", n.group.FSM.Level(), err)
 	}
-	const newer = "the cluster has feature level 9, and this version knows up to 2; start the newer pogod again"
+	newer := fmt.Sprintf("the cluster has feature level 9, and this version knows up to %d; start the newer pogod again",
+		command.MaxLevel())
 	raise, err := (&command.Command{Op: command.SetLevel, Number: 9}).Append(nil) // as a newer leader would
 	if err != nil {
 		t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"sync/atomic"
 	"time"
 
 	"pogod/internal/clock"
@@ -27,6 +28,8 @@ type Peers interface {
 //	length 4, little-endian | header, JSON | a copy as storage writes it
 type stateHeader struct {
 	Meta raft.SnapshotMeta `json:"meta"`
+	// Agreed is the entry of the last comparison after which the sender is known to have had the right state.
+	Agreed uint64 `json:"agreed,omitempty"`
 }
 
 const (
@@ -50,7 +53,7 @@ func (g *Group) SendState(node string, w io.Writer) error {
 	}
 
 	g.streams.to(out.t, node)
-	b, err := json.Marshal(stateHeader{*meta})
+	b, err := json.Marshal(stateHeader{*meta, g.agreed.Load()})
 	if err != nil {
 		return err
 	}
@@ -69,8 +72,9 @@ func (g *Group) SendState(node string, w io.Writer) error {
 // one, because no file advances without a quorum.
 func (g *Group) rebuild(ctx context.Context, reason error, fetch func() error) error {
 	g.cfg.Log.Error("this node does not serve until it has fetched the data file of another node", "reason", reason)
+	waiting := &waitError{reason: reason}
 	if g.cfg.Rebuilding != nil {
-		g.cfg.Rebuilding(reason, func() []Stream {
+		g.cfg.Rebuilding(waiting, func() []Stream {
 			running, _, _ := g.streams.all()
 			return running
 		})
@@ -81,6 +85,7 @@ func (g *Group) rebuild(ctx context.Context, reason error, fetch func() error) e
 		if err == nil {
 			break
 		}
+		waiting.last.Store(&err)
 		if ctx.Err() != nil {
 			return fmt.Errorf("%w; no other node supplied a replacement: %w", reason, errors.Join(ctx.Err(), err))
 		}
@@ -96,6 +101,21 @@ func (g *Group) rebuild(ctx context.Context, reason error, fetch func() error) e
 	}
 	g.cfg.Log.Info("this node's data file was replaced with a copy from another node")
 	return nil
+}
+
+// waitError is why a node fetches a data file, and why its last try has failed.
+type waitError struct {
+	reason error
+	last   atomic.Pointer[error]
+}
+
+func (e *waitError) Unwrap() error { return e.reason }
+
+func (e *waitError) Error() string {
+	if last := e.last.Load(); last != nil {
+		return fmt.Sprintf("%v; the last try has failed: %v", e.reason, *last)
+	}
+	return e.reason.Error()
 }
 
 // headStartWithin bounds headStart. The node counts as down meanwhile, so a larger file must come through raft.
@@ -118,11 +138,11 @@ func (g *Group) headStart(ctx context.Context) {
 
 // fetch receives a member's data file, if this node can continue from it.
 func (g *Group) fetch(node string, r io.Reader) error {
-	meta, err := readStateHeader(r)
+	h, err := readStateHeader(r)
 	if err != nil {
 		return err
 	}
-	return g.receive(node, meta, r)
+	return g.receive(node, &h.Meta, r)
 }
 
 // receive is fetch after the header.
@@ -178,7 +198,7 @@ func (g *Group) reaches(meta *raft.SnapshotMeta) error {
 	return fmt.Errorf("%w: it ends at entry %d, and the log at %d", errNotYet, meta.Index, last)
 }
 
-func readStateHeader(r io.Reader) (*raft.SnapshotMeta, error) {
+func readStateHeader(r io.Reader) (*stateHeader, error) {
 	b := make([]byte, 4)
 	if _, err := io.ReadFull(r, b); err != nil {
 		return nil, fmt.Errorf("it sent no data file: %w", err)
@@ -200,5 +220,5 @@ func readStateHeader(r io.Reader) (*raft.SnapshotMeta, error) {
 	if h.Meta.Index == 0 || h.Meta.Size <= 0 {
 		return nil, fmt.Errorf("%w: its header has no index or no size", ErrForeignStream)
 	}
-	return &h.Meta, nil
+	return &h, nil
 }

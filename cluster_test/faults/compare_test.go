@@ -77,6 +77,9 @@ func TestANodeThatDiffersIsFoundToldOfAndRepaired(t *testing.T) {
 	if notes := statusOf(odd).Notes; len(notes) != 1 || !strings.Contains(notes[0], kept) {
 		t.Errorf("the notes of the repaired node: %q", notes)
 	}
+	harness.Eventually(t, "the others tell of the kept file", func() bool {
+		return strings.Contains(strings.Join(statusOf(sound).Notes, "\n"), "is kept on node n0")
+	})
 
 	// The steps of the command's help show what only that file has.
 	alone := harness.NewNode(t, odd.Bin, "")
@@ -136,6 +139,12 @@ func TestWithoutAMajorityTheOperatorDecides(t *testing.T) {
 	}
 	if kept := statusOf(right).Storage.Kept; len(kept) > 0 {
 		t.Errorf("the trusted node has replaced its file: %v", kept)
+	}
+
+	makeLeader(c, 2)
+	c.Nodes[0].Kill()
+	if said, err := right.Try("cluster", "compare"); err == nil || !strings.Contains(said, "nothing is known of node n0") {
+		t.Errorf("with a voter down: %v\n%s", err, said)
 	}
 }
 

@@ -3226,7 +3226,7 @@ components:
         id: {type: string, description: of the job that was pushed}
     Comparison:
       type: object
-      required: [entry, at, took_ms, level, trusted, differences, members, problem, advice]
+      required: [entry, at, took_ms, level, trusted, differences, members, complete_at, problem, advice]
       properties:
         entry: {type: integer, description: 'of the log, at which the states were compared last'}
         at: {type: string, format: date-time, description: 'when that had ended, in cluster time'}
@@ -3238,11 +3238,15 @@ components:
           type: array
           items: {$ref: '#/components/schemas/ComparedMember'}
           description: sorted by id
+        complete_at:
+          type: [string, 'null']
+          format: date-time
+          description: 'when all voters last took part; null: never'
         problem: {type: string, description: 'for people: which states differ; "": none is known to'}
         advice: {type: string, description: what to do about it}
     ComparedMember:
       type: object
-      required: [id, name, version, verdict, entry, hash, parts, differed_at]
+      required: [id, name, version, verdict, entry, hash, parts, differed_at, voter, agreed_entry, kept_files]
       properties:
         id: {type: string}
         name: {type: string}
@@ -3250,7 +3254,7 @@ components:
         verdict:
           type: string
           description: '"agrees" with a majority of the voters, "differs" from one, "undecided" if states differ and no
-            majority agrees, or "unchecked" if it, or too many others, took no part'
+            majority has decided, or "unchecked" if it, or too many others, took no part'
         entry: {type: integer, description: 'at which that was found; 0: unchecked'}
         hash: {type: string, description: 'of its state there, shortened; "": unchecked'}
         parts:
@@ -3261,6 +3265,9 @@ components:
           type: [string, 'null']
           format: date-time
           description: 'when it last differed, also if it is repaired; null: never'
+        voter: {type: boolean}
+        agreed_entry: {type: integer, description: 'at which it last agreed; 0: it never has'}
+        kept_files: {type: integer, description: data files that it kept from repairs when it last took part}
     Scrub:
       type: object
       required: [running, runs, bytes, last_end_at]

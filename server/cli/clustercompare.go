@@ -22,26 +22,35 @@ func (p *program) clusterCompare() *cobra.Command {
 		Use:   "compare",
 		Short: "Check that all nodes have the same state",
 		Long: `compare has every member hash its state at the same entry of the log, and shows the result.
-It fails if states differ. Jobs go on meanwhile, and each node reads at most 64 MiB a
-second. The cluster also compares by itself: at [cluster] compare_every, after an upgrade,
-and when a voter returns that has missed a comparison. All of that needs feature level 3.
+It fails if states differ, or a voter could not be compared. Jobs go on meanwhile, and each
+node reads at most 64 MiB a second. The cluster also compares by itself: at [cluster]
+compare_every, after an upgrade, and when a voter returns that has missed a comparison.
+All of that needs feature level 3.
 
 A node that differs from a majority of the voters repairs itself. It lets its running jobs
-and pages end, restarts, and fetches the data file of another node. It does not serve
-meanwhile. The difference is reported until a later comparison shows that it is over.
+and pages end, restarts, and fetches the data file of a node that is known to be right. It
+does not serve meanwhile. The difference is reported until a later comparison shows that it
+is over. To call a repair off, stop the node and delete state.db.differs in its directory.
 
-Without such a majority nothing is replaced. Look at the jobs on each node, and name the
-right one with --trust. All that differ from it then repair themselves at once, so the
-cluster accepts nothing until a majority is back.
+Without such a majority nothing is replaced, even if one forms later: its members may only
+have copied each other. Look at the jobs on each node, and name the right one with --trust.
+All that differ from it then repair themselves at once, so the cluster accepts nothing
+until a majority is back.
 
-The old data file may have accepted jobs that the others lack. So the node keeps it in a
-folder "differed-..." of its data directory, until you delete that. With three of them, the
-next repair waits for you. To look for jobs, move the folder elsewhere and serve it alone,
-from an empty directory so that no worker starts. Then push what is missing to the cluster:
+The old data file may have accepted jobs that the cluster lacks, above all if its node has
+led. So the node keeps it in a folder "differed-..." of its data directory, until you delete
+that. With three of them, the next repair waits for you. To look for jobs, move the folder
+elsewhere and serve it alone, from an empty directory so that no worker starts. What recover
+says about the other members does not apply here: leave them running.
 
   pogod cluster recover --data FOLDER --yes
-  cd "$(mktemp -d)" && pogod serve --data FOLDER
-  pogod queue peek QUEUE --data FOLDER --limit 1000 --json`,
+  cd "$(mktemp -d)"
+  POGOD_ADMIN_LISTEN=127.0.0.1:0 POGOD_WEB_LISTEN=127.0.0.1:0 pogod serve --data FOLDER &
+  pogod queue peek QUEUE --data FOLDER --limit 1000 --json
+
+Check every queue, also with --state delayed and --state failed. Push what is missing to the
+cluster. Compare payloads, because the same job may have another id there. It may also have
+run there already: look among the completed jobs, or in your application's own records.`,
 		Example: `  pogod cluster compare
   pogod cluster compare --json | jq '.members[] | {name, verdict}'
   pogod cluster compare --trust node2`,
@@ -71,11 +80,24 @@ from an empty directory so that no worker starts. Then push what is missing to t
 		} else if err := q.printf("%s\n", bytes.TrimSpace(body)); err != nil {
 			return err
 		}
-		if doc.Problem != "" {
-			return errors.New(clean(doc.Note()))
-		}
-		return nil
+		return comparisonFailure(&doc)
 	})
+}
+
+// comparisonFailure is nil if all voters were compared, and no state differs.
+func comparisonFailure(c *admin.Comparison) error {
+	var faults []string
+	if missing := c.Missing(); missing != "" {
+		faults = append(faults, "nothing is known of "+missing+": try again when all voters are up, and have caught up")
+	}
+	if c.Problem != "" {
+		faults = append(faults, c.Note())
+	}
+
+	if len(faults) == 0 {
+		return nil
+	}
+	return errors.New(clean(strings.Join(faults, "; ")))
 }
 
 func showComparison(w io.Writer, c *admin.Comparison, p paint) {

@@ -40,6 +40,13 @@ type Peers interface {
 	Digest(ctx context.Context, node string, entry uint64) ([]byte, error)
 }
 
+// File is the part of *raftfsm.Group that looks after the data file.
+type File interface {
+	MarkDiffering(entry uint64, sound []string) error
+	NoteAgreed(entry uint64)
+	KeptFiles() []string
+}
+
 // Peer is a member of the cluster, as this node sees it now.
 type Peer struct {
 	ID, Name  string
@@ -55,9 +62,8 @@ type Config struct {
 	Peers   Peers
 	Members func() []Peer        // sorted by id, with this node
 	Every   func() time.Duration // the time between two comparisons
-	// Mark has the next start replace the data file: see raftfsm.Group.MarkDiffering.
-	Mark func(entry uint64, others []string) error
-	Log  *slog.Logger
+	File    File
+	Log     *slog.Logger
 }
 
 // Comparer is one node's part in comparing states.
@@ -68,8 +74,9 @@ type Comparer struct {
 	stopped chan struct{} // closed when Run has returned
 
 	doubtSince time.Time // zero: there is no reason to compare; only Run uses it
+	level      uint64    // the cluster's at the last look; likewise
 	logged     string    // the problem that the log has told of; likewise
-	unmarked   uint64    // the entry of the result for which Mark has failed; likewise
+	unmarked   uint64    // the entry of the result for which the mark has failed; likewise
 
 	mu      sync.Mutex // guards the rest
 	stored  []byte
@@ -81,7 +88,7 @@ const lookEvery = 250 * time.Millisecond
 
 // New returns a Comparer, which does nothing by itself until Run.
 func New(cfg Config) *Comparer {
-	return &Comparer{cfg: cfg, differs: make(chan struct{}), stopped: make(chan struct{})}
+	return &Comparer{cfg: cfg, level: cfg.State.Level(), differs: make(chan struct{}), stopped: make(chan struct{})}
 }
 
 // Last returns what the comparisons have shown, as far as this node has applied the log. It is nil before the first.
@@ -108,6 +115,7 @@ func (c *Comparer) Run(ctx context.Context) {
 	for ticks := time.Tick(lookEvery); wake.Wait(ctx, ticks); {
 		last := c.Last()
 		c.logProblem(last)
+		c.cfg.File.NoteAgreed(last.member(c.cfg.Node).AgreedEntry)
 		if c.markIfDiffering(last) {
 			close(c.differs)
 			return
@@ -138,13 +146,13 @@ func (c *Comparer) markIfDiffering(last *Result) bool {
 		return false
 	}
 
-	var others []string
+	var sound []string
 	for _, m := range last.Members {
-		if m.IsOpen() && m.ID != own.ID {
-			others = append(others, m.ID)
+		if m.AgreedEntry >= own.Entry && !m.IsOpen() {
+			sound = append(sound, m.ID)
 		}
 	}
-	if err := c.cfg.Mark(own.Entry, others); err != nil {
+	if err := c.cfg.File.MarkDiffering(own.Entry, sound); err != nil {
 		if c.unmarked != own.Entry {
 			c.cfg.Log.Error("this node cannot mark its data file to be replaced, and keeps trying", "error", err)
 		}
@@ -157,6 +165,8 @@ func (c *Comparer) markIfDiffering(last *Result) bool {
 func (c *Comparer) compareIfDue(ctx context.Context, last *Result) error {
 	requested := c.request.Swap(nil)
 	s := sight{last: last, now: time.UnixMilli(c.cfg.State.Now()), level: c.cfg.State.Level()}
+	upgraded := s.level > c.level
+	c.level = s.level
 	if !command.At(s.level).ComparesStates() {
 		return nil
 	}
@@ -166,13 +176,13 @@ func (c *Comparer) compareIfDue(ctx context.Context, last *Result) error {
 	}
 
 	every := c.cfg.Every()
-	doubt := s.isUpgraded(c.cfg.Node, c.cfg.Version)
+	doubt := s.isOutdated(c.cfg.Node, c.cfg.Version, c.cfg.File)
 	if leads {
 		s.members = c.cfg.Members()
 		if len(s.members) < 2 && last == nil {
 			return nil
 		}
-		if s.isOld(every) {
+		if upgraded || s.isOld(every) { // an upgrade may have made an odd node the leader, which loses jobs
 			return c.compare(ctx, "")
 		}
 		doubt = doubt || s.leavesDoubt() || s.outlivesMember()

@@ -17,7 +17,7 @@ func TestComparesAfterAnUpgradeAndAtTheInterval(t *testing.T) {
 		}
 
 		w.change(func() { w.level = 3 })
-		w.comparesWithin(time.Minute, 1)
+		w.comparesWithin(time.Second, 1)
 		w.start("b", "1")
 		w.comparesWithin(5*time.Minute, 0)
 		w.start("b", "2")
@@ -37,8 +37,11 @@ func TestTheOddMemberRepairsItselfOnce(t *testing.T) {
 		if what, _ := r.Problem(); what != want || r.Differences != 1 {
 			w.t.Error(what, r.Differences)
 		}
-		if got := w.repairing(); got != "bw" || !slices.Equal(w.members["b"].marked, []string{"w"}) {
-			w.t.Errorf("%q repair themselves, and b avoids %q", got, w.members["b"].marked)
+		if got := w.repairing(); got != "bw" || !slices.Equal(w.members["b"].marked, []string{"a", "c"}) {
+			w.t.Errorf("%q repair themselves, and b fetches from %q", got, w.members["b"].marked)
+		}
+		if a, b := w.members["a"].agreed, w.members["b"].agreed; a != r.Entry || b != 0 {
+			w.t.Errorf("a has agreed at %d, and b at %d", a, b)
 		}
 
 		// A difference stands while its member is away.
@@ -101,13 +104,14 @@ func TestAMajorityCountsBeforeTrust(t *testing.T) {
 func TestAMemberWithoutADigestIsNoAlarm(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.change(func() { w.members["b"].hashTakes = time.Minute })
-		w.shows("a", "", Agrees, Agrees, Agrees, Agrees)
+		whole := w.shows("a", "", Agrees, Agrees, Agrees, Agrees)
 
 		w.change(func() { w.members["b"].behind, w.members["w"].down = true, true })
 		w.shows("a", "", Agrees, Unchecked, Agrees, Unchecked)
 
 		w.change(func() { w.members["b"].down, w.members["c"].down = true, true })
-		if r := w.shows("a", "", Unchecked, Unchecked, Unchecked, Unchecked); r.Differences > 0 {
+		r := w.shows("a", "", Unchecked, Unchecked, Unchecked, Unchecked)
+		if r.Differences > 0 || !r.CompleteAt.Equal(whole.At) || r.Missing() != "the nodes name-a, name-b and name-c" {
 			w.t.Errorf("%+v", r)
 		}
 
@@ -133,4 +137,53 @@ func TestARequestOutlastsTheLeader(t *testing.T) {
 			w.t.Error("without a leader:", err)
 		}
 	})
+}
+
+// c returns with a copy of a's file.
+func TestCopiesDecideNothing(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.shows("a", "", Agrees, Agrees, Agrees, Agrees)
+		w.change(func() { w.members["b"].state, w.members["c"].down = state("y"), true })
+		w.shows("a", "", Undecided, Undecided, Unchecked, Undecided)
+		w.start("c", "1")
+		w.shows("a", "", Undecided, Undecided, Undecided, Undecided)
+
+		// Nor do they overturn the operator's word before they are repaired.
+		w.change(func() { w.members["c"].down = true })
+		w.members["a"].stop()
+		w.change(func() { w.leader = "b" })
+		if what, _ := w.shows("b", "b", Differs, Agrees, Unchecked, Differs).Problem(); strings.Contains(what, "decided") {
+			w.t.Error(what)
+		}
+		w.start("c", "1")
+		w.shows("b", "", Undecided, Undecided, Undecided, Undecided)
+
+		w.change(func() { w.members["b"].state = state("x") })
+		w.shows("b", "", Agrees, Agrees, Agrees, Agrees)
+	})
+}
+
+func TestAllKnowOfAKeptFileUntilItIsDeleted(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.change(func() { w.members["b"].kept = []string{"folder"} })
+		r := w.shows("a", "", Agrees, Agrees, Agrees, Agrees)
+		if r.Keepers("a") != "node name-b" || r.Keepers("b") != "" {
+			w.t.Errorf("%+v", r)
+		}
+		w.comparesWithin(10*time.Minute, 0)
+
+		w.change(func() { w.members["b"].kept = nil })
+		w.comparesWithin(10*time.Minute, 1)
+		if got := w.members["a"].Last().Keepers("a"); got != "" {
+			w.t.Error(got)
+		}
+	})
+}
+
+func TestMembersOfOneNameAreCalledByTheirIDs(t *testing.T) {
+	t.Parallel()
+	r := Result{Members: []Member{{ID: "1", Name: "vm"}, {ID: "2", Name: "vm"}, {ID: "3", Name: "own"}}}
+	if got := r.titles(r.Members); got != "the nodes 1, 2 and own" {
+		t.Error(got)
+	}
 }

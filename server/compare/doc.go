@@ -10,6 +10,8 @@
 //     outlasts a leader, and every node can tell of it.
 //  4. A member that differs stops, keeps its data file aside, and fetches another (raftfsm/differing.go).
 //
+// A difference that no majority decides stays undecided until the operator does, or all voters agree.
+//
 // A leader that is replaced drops its comparison, and the next one finds it due (due.go).
 //
 // # No false alarm

@@ -6,8 +6,8 @@ import (
 )
 
 const (
-	// settleFor is how long a reason to compare must last, other than the interval. Nodes that start, and those of an
-	// upgrade, so share one comparison.
+	// settleFor is how long a reason to compare must last, other than the interval and a new level. Nodes that
+	// restart so share one comparison.
 	settleFor = 30 * time.Second
 	// restFactor bounds the load of comparisons that follow each other: the pause is so many times as long as one takes.
 	restFactor = 10
@@ -27,21 +27,23 @@ func (s *sight) isOld(every time.Duration) bool {
 }
 
 // leavesDoubt reports whether a comparison could show more than the last one: the cluster has a new level, or a member
-// is up that differs, or a voter that was not compared.
+// is up that has not agreed, and votes or has differed.
 func (s *sight) leavesDoubt() bool {
 	if s.last == nil || s.last.Level != s.level {
 		return true
 	}
 	return slices.ContainsFunc(s.members, func(p Peer) bool {
 		m := s.last.member(p.ID)
-		return p.Up && (m.IsOpen() || (p.Voter && m.Verdict != Agrees))
+		return p.Up && m.Verdict != Agrees && (p.Voter || m.DifferedAt != nil)
 	})
 }
 
-// isUpgraded reports whether a member runs another version than at its last comparison.
-func (s *sight) isUpgraded(node, version string) bool {
-	was := s.last.member(node).Version
-	return was != "" && was != version
+// isOutdated reports whether a member has changed since it last took part: it runs another version, or its kept files
+// were deleted.
+func (s *sight) isOutdated(node, version string, file File) bool {
+	m := s.last.member(node)
+	upgraded := m.Version != "" && m.Version != version
+	return upgraded || (m.KeptFiles > 0 && len(file.KeptFiles()) == 0)
 }
 
 // pause is how long a doubt or an upgrade waits for its comparison.

@@ -25,13 +25,15 @@ type progress struct {
 	Behind  bool           `json:"behind"`  // it has not applied the entry yet
 	Hashing bool           `json:"hashing"` // it has, and works on the digest
 	Digest  raftfsm.Digest `json:"digest"`  // null without one
+
+	KeptFiles int `json:"kept_files"`
 }
 
 // Progress returns how far this node is with hashing its state at an entry, for Peers.Digest on the leader.
 func (c *Comparer) Progress(entry uint64) []byte {
 	digest, err := c.cfg.State.Digest(entry)
-	body, _ := json.Marshal(progress{ // it has only text and truth values
-		Version: c.cfg.Version, Digest: digest,
+	body, _ := json.Marshal(progress{ // it has only plain values
+		Version: c.cfg.Version, KeptFiles: len(c.cfg.File.KeptFiles()), Digest: digest,
 		Behind: errors.Is(err, raftfsm.ErrNotApplied), Hashing: errors.Is(err, raftfsm.ErrHashing),
 	})
 	return body
@@ -47,8 +49,7 @@ func (c *Comparer) gather(ctx context.Context, entry uint64) []testimony {
 	var asking sync.WaitGroup
 	for i, m := range members {
 		asking.Go(func() { // one for each member; ended by hashWithin
-			p := c.awaitDigest(ctx, m.ID, entry)
-			all[i] = testimony{m, p.Version, p.Digest}
+			all[i] = testimony{m, c.awaitDigest(ctx, m.ID, entry)}
 		})
 	}
 	asking.Wait()

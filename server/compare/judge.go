@@ -1,7 +1,6 @@
 package compare
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -14,85 +13,112 @@ import (
 // testimony is what one member has given to a comparison.
 type testimony struct {
 	Peer
-	version string
-	digest  raftfsm.Digest // nil: none
+	progress // the zero value if it has not answered
 }
 
 // hash stands for a whole digest. It is "" if there is none.
 func (t *testimony) hash() string {
-	if t.digest == nil {
+	if t.Digest == nil {
 		return ""
 	}
 	h := sha256.New()
-	for _, part := range slices.Sorted(maps.Keys(t.digest)) {
-		fmt.Fprintf(h, "%q %s\n", part, t.digest[part])
+	for _, part := range slices.Sorted(maps.Keys(t.Digest)) {
+		fmt.Fprintf(h, "%q %s\n", part, t.Digest[part])
 	}
 	return hex.EncodeToString(h.Sum(nil)[:8])
 }
 
-// judge fills in the members of r, and counts a difference. before is the result until now, or nil.
+// judge fills in what the members' digests show. before is the result until now, or nil.
 func (r *Result) judge(all []testimony, before *Result) {
-	right := rightDigest(all, r.Trusted)
+	right := rightDigest(all, before, r.Trusted)
 	var given []raftfsm.Digest
 	for _, t := range all {
-		if t.digest != nil {
-			given = append(given, t.digest)
+		if t.Digest != nil {
+			given = append(given, t.Digest)
 		}
 	}
 	disputed := partsThatDiffer(given...)
 
+	for _, t := range all {
+		m := before.member(t.ID)
+		m.learn(t)
+		switch {
+		case t.Digest == nil, right == nil && len(disputed) == 0:
+			m.leaveOut(right != nil)
+		case right == nil:
+			m.find(r, t, Undecided, disputed)
+		case maps.Equal(t.Digest, right):
+			m.find(r, t, Agrees, []string{})
+		default:
+			m.find(r, t, Differs, partsThatDiffer(t.Digest, right))
+		}
+		r.Members = append(r.Members, m)
+	}
+
 	if before != nil {
-		r.Differences = before.Differences
+		r.Differences, r.CompleteAt = before.Differences, before.CompleteAt
 	}
 	if len(disputed) > 0 {
 		r.Differences++
 	}
-
-	for _, t := range all {
-		earlier := before.member(t.ID)
-		m := Member{ID: t.ID, Entry: r.Entry, Hash: t.hash(), Parts: []string{}, DifferedAt: earlier.DifferedAt}
-		switch {
-		case t.digest == nil, right == nil && len(disputed) == 0:
-			m = earlier.withoutNews(t.ID)
-		case right == nil:
-			m.Verdict, m.Parts = Undecided, disputed
-			m.DifferedAt = new(r.At)
-		case maps.Equal(t.digest, right):
-			m.Verdict = Agrees
-		default:
-			m.Verdict, m.Parts = Differs, partsThatDiffer(t.digest, right)
-			m.DifferedAt = new(r.At)
-		}
-
-		m.Name = t.Name
-		m.Version = cmp.Or(t.version, earlier.Version)
-		r.Members = append(r.Members, m)
+	if r.Missing() == "" {
+		r.CompleteAt = new(r.At)
 	}
 }
 
-// withoutNews returns a member after a comparison that says nothing about it.
-func (m Member) withoutNews(id string) Member {
-	if m.IsOpen() {
-		return m
+// learn takes over what a member says about itself.
+func (m *Member) learn(t testimony) {
+	m.ID, m.Name = t.ID, t.Name
+	m.Voter = t.Voter
+	if t.Version != "" {
+		m.Version, m.KeptFiles = t.Version, t.KeptFiles
 	}
-	return Member{ID: id, Verdict: Unchecked, Parts: []string{}, DifferedAt: m.DifferedAt}
+}
+
+// find notes a verdict of the comparison r.
+func (m *Member) find(r *Result, t testimony, v Verdict, parts []string) {
+	m.Verdict, m.Parts = v, parts
+	m.Entry, m.Hash = r.Entry, t.hash()
+	if v == Agrees {
+		m.AgreedEntry = r.Entry
+	} else {
+		m.DifferedAt = new(r.At)
+	}
+}
+
+// leaveOut notes that a comparison says nothing about the member. A difference stands, but nothing stays undecided once
+// the right state is known.
+func (m *Member) leaveOut(decided bool) {
+	if m.Verdict == Differs || (m.Verdict == Undecided && !decided) {
+		return
+	}
+	m.Verdict, m.Parts = Unchecked, []string{}
+	m.Entry, m.Hash = 0, ""
 }
 
 // rightDigest returns that of more than half of the voters, or else that of the trusted voter, or else nil.
-func rightDigest(all []testimony, trusted string) (right raftfsm.Digest) {
+//
+// Data files are copied between members, so an odd state could multiply until it has the majority. While a difference
+// is open, a majority therefore counts only if it is all voters, or has one that agreed when the difference was found.
+func rightDigest(all []testimony, before *Result, trusted string) (right raftfsm.Digest) {
 	voters := slices.DeleteFunc(slices.Clone(all), func(t testimony) bool { return !t.Voter })
-	votes := map[string]int{}
 	for _, t := range voters {
-		if t.digest == nil {
+		if t.Digest == nil {
 			continue
 		}
 
-		votes[t.hash()]++
-		if votes[t.hash()] > len(voters)/2 {
-			return t.digest
+		alike := 0
+		for _, other := range voters {
+			if maps.Equal(other.Digest, t.Digest) {
+				alike++
+			}
+		}
+		witness := before.member(t.ID).AgreedEntry >= before.openEntry()
+		if alike == len(voters) || (witness && alike > len(voters)/2) {
+			return t.Digest
 		}
 		if t.ID == trusted {
-			right = t.digest
+			right = t.Digest
 		}
 	}
 	return right

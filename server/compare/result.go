@@ -17,6 +17,8 @@ type Result struct {
 	Trusted     string    `json:"trusted"`     // the id of the node that was to count without a majority; "": none
 	Differences uint64    `json:"differences"` // how many comparisons have found one
 	Members     []Member  `json:"members"`     // sorted by id
+
+	CompleteAt *time.Time `json:"complete_at"` // when all voters last took part; null: never
 }
 
 // Member is what is known of one member's state.
@@ -29,6 +31,10 @@ type Member struct {
 	Hash       string     `json:"hash"`        // of its state there, shortened; "" for Unchecked
 	Parts      []string   `json:"parts"`       // the buckets of the data file that differ
 	DifferedAt *time.Time `json:"differed_at"` // when it last differed, also if it is repaired; null: never
+
+	Voter       bool   `json:"voter"`
+	AgreedEntry uint64 `json:"agreed_entry"` // at which it last agreed; 0: it never has
+	KeptFiles   int    `json:"kept_files"`   // data files that it kept from repairs when it last took part
 }
 
 // Verdict says how a member's state compares with the others.
@@ -36,17 +42,22 @@ type Verdict string
 
 // The verdicts.
 const (
-	Agrees    Verdict = "agrees"    // with a majority of the voters
-	Differs   Verdict = "differs"   // from such a majority, so it repairs itself
-	Undecided Verdict = "undecided" // the states differ, and no majority agrees
+	Agrees    Verdict = "agrees"    // with the right state: see rightDigest
+	Differs   Verdict = "differs"   // from the right state, so it repairs itself
+	Undecided Verdict = "undecided" // the states differ, and the operator must say which is right
 	Unchecked Verdict = "unchecked" // it gave no digest, or too few others did
 )
 
 // IsOpen reports whether the member has a part in a difference that is not over.
 func (m *Member) IsOpen() bool { return m.Verdict == Differs || m.Verdict == Undecided }
 
-// Title is what people call the member.
-func (m *Member) Title() string { return cmp.Or(m.Name, m.ID) }
+// Title is what people call a member: its name, unless another has that too.
+func (r *Result) Title(m Member) string {
+	if slices.ContainsFunc(r.Members, func(other Member) bool { return other.Name == m.Name && other.ID != m.ID }) {
+		return m.ID
+	}
+	return cmp.Or(m.Name, m.ID)
+}
 
 // member returns the zero Member for one that the result lacks, and for a nil result.
 func (r *Result) member(id string) Member {
@@ -66,27 +77,55 @@ func (r *Result) With(v Verdict) []Member {
 	return slices.DeleteFunc(slices.Clone(r.Members), func(m Member) bool { return m.Verdict != v })
 }
 
+// openEntry returns the last entry at which a difference was found that is not over, or 0.
+func (r *Result) openEntry() (entry uint64) {
+	for _, m := range slices.Concat(r.With(Differs), r.With(Undecided)) {
+		entry = max(entry, m.Entry)
+	}
+	return entry
+}
+
 // Problem says which states differ, and what to do. Both are "" if none is known to.
 func (r *Result) Problem() (what, advice string) {
 	if undecided := r.With(Undecided); len(undecided) > 0 {
-		return fmt.Sprintf("the states of %s differ in %s, and no majority agrees", titles(undecided), parts(undecided)),
-			`nothing was replaced. Start the voters that are down. If all are up, see which node has the right jobs, ` +
+		return fmt.Sprintf("the states of %s differ in %s, and no majority has decided which is right",
+				r.titles(undecided), parts(undecided)),
+			`no node repairs itself until you decide. Start the voters that are down, see which has the right jobs, ` +
 				`and run "pogod cluster compare --trust ID"`
 	}
 	if odd := r.With(Differs); len(odd) > 0 {
-		return fmt.Sprintf("the state of %s differs from the others in %s", titles(odd), parts(odd)),
-			`such a node keeps its data file aside, and fetches another. If this lasts, run "pogod doctor" there`
+		return fmt.Sprintf("the state of %s differs from the others in %s", r.titles(odd), parts(odd)),
+			`such a node fetches another data file, and keeps its own, which may have accepted jobs that the others ` +
+				`lack. See "pogod cluster compare --help", and run "pogod doctor" there if this lasts`
 	}
 	return "", ""
+}
+
+// Missing names the voters that the last comparison has learnt nothing about. It returns "" if there is none.
+func (r *Result) Missing() string {
+	return r.titles(slices.DeleteFunc(slices.Clone(r.Members), func(m Member) bool {
+		return !m.Voter || m.Entry == r.Entry
+	}))
+}
+
+// Keepers names the members, other than that one, that keep data files from repairs. It returns "" if there is none.
+func (r *Result) Keepers(except string) string {
+	return r.titles(slices.DeleteFunc(slices.Clone(r.Members), func(m Member) bool {
+		return m.KeptFiles == 0 || m.ID == except
+	}))
 }
 
 // mostNamed is how many members a sentence names.
 const mostNamed = 5
 
-func titles(members []Member) string {
+func (r *Result) titles(members []Member) string {
+	if len(members) == 0 {
+		return ""
+	}
+
 	var names []string
 	for _, m := range members[:min(len(members), mostNamed)] {
-		names = append(names, m.Title())
+		names = append(names, r.Title(m))
 	}
 	if more := len(members) - mostNamed; more > 0 {
 		names = append(names, fmt.Sprintf("%d more", more))

@@ -39,7 +39,9 @@ type member struct {
 	loadedAt            uint64
 	hashed              uint64    // the entry of its digest
 	hashedAt            time.Time // when that is ready
-	marked              []string  // what Mark got last; nil: it was not called
+	marked              []string  // the sound nodes of its mark; nil: it has none
+	agreed              uint64
+	kept                []string
 	stop                func()
 }
 
@@ -70,7 +72,7 @@ func (w *world) start(id, version string) {
 	m.stop()
 	c := New(Config{
 		Node: id, Version: version, State: m, Leader: m, Peers: peers{w}, Members: w.peers,
-		Every: func() time.Duration { return every }, Mark: m.mark, Log: slog.New(slog.DiscardHandler),
+		Every: func() time.Duration { return every }, File: m, Log: slog.New(slog.DiscardHandler),
 	})
 	w.change(func() {
 		m.Comparer, m.loadedAt = c, w.entry
@@ -138,10 +140,13 @@ func (w *world) repairing() (ids string) {
 	return ids
 }
 
-func (m *member) mark(_ uint64, others []string) error {
-	m.w.change(func() { m.marked = append([]string{}, others...) })
+func (m *member) MarkDiffering(_ uint64, sound []string) error {
+	m.w.change(func() { m.marked = append([]string{}, sound...) })
 	return nil
 }
+
+func (m *member) NoteAgreed(entry uint64) { m.w.change(func() { m.agreed = entry }) }
+func (m *member) KeptFiles() []string     { return locked(m.w, &m.kept) }
 
 func (m *member) Digest(entry uint64) (raftfsm.Digest, error) {
 	m.w.mu.Lock()

@@ -2,11 +2,9 @@ package node
 
 import (
 	"context"
-	"fmt"
 	"strings"
 	"time"
 
-	"pogod/raftfsm"
 	"pogod/server/admin"
 	"pogod/server/cluster"
 	"pogod/server/compare"
@@ -17,7 +15,7 @@ import (
 func newComparer(n *node) *compare.Comparer {
 	return compare.New(compare.Config{
 		Node: n.dir.NodeID(), Version: n.build.Version, State: n.group.FSM, Leader: n.leader, Peers: n.cluster,
-		Mark: n.group.MarkDiffering, Log: n.log,
+		File: n.group, Log: n.log,
 		Every: func() time.Duration { return n.current.Load().Cluster.CompareEvery },
 		Members: func() []compare.Peer {
 			return mapped(n.cluster.Members(), func(m cluster.Member) compare.Peer {
@@ -35,22 +33,19 @@ func lastComparison(c *compare.Comparer) *admin.Comparison {
 	return admin.NewComparison(c.Last())
 }
 
-// noteComparison says which states differ. It returns "" if none is known to.
-func noteComparison(c *admin.Comparison) string {
-	if c == nil || c.Problem == "" {
-		return ""
+// comparisonNotes tell which states differ, and who keeps a data file that has differed. kept are this node's own.
+func comparisonNotes(c *admin.Comparison, node string, kept []string) (notes []string) {
+	const lookInto = `it may have accepted jobs that the cluster lacks. See "pogod cluster compare --help", and then delete `
+	if c != nil && c.Problem != "" {
+		notes = append(notes, c.Note())
 	}
-	return c.Note()
-}
-
-// noteKeptFiles tells of the data files that have differed. It returns "" if there is none.
-func noteKeptFiles(dir string) string {
-	kept := raftfsm.KeptFiles(dir)
-	if len(kept) == 0 {
-		return ""
+	if len(kept) > 0 {
+		notes = append(notes, "this node keeps a data file that differed: "+lookInto+strings.Join(kept, " and "))
 	}
-	return fmt.Sprintf(`this node has replaced a data file that differed from the others: it may have jobs that they `+
-		`lack. See "pogod cluster compare --help", and then delete %s`, strings.Join(kept, " and "))
+	if c != nil && c.Keepers(node) != "" {
+		notes = append(notes, "a data file that differed is kept on "+c.Keepers(node)+": "+lookInto+"it there")
+	}
+	return notes
 }
 
 // differences returns the members whose states have differed, for notices.
@@ -62,7 +57,7 @@ func differences(c *admin.Comparison) (all []notices.Difference) {
 		if m.DifferedAt == nil {
 			continue
 		}
-		d := notices.Difference{Node: m.Title(), At: *m.DifferedAt}
+		d := notices.Difference{Node: c.Title(m), At: *m.DifferedAt}
 		if m.IsOpen() {
 			d.Problem, d.Advice = c.Problem, c.Advice
 		}

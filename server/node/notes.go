@@ -29,7 +29,8 @@ func (n *node) Notes() []string {
 	}
 
 	all = append(all, n.noteDiffers(), n.noteApps(), n.noteLevel(),
-		n.noteCopies(), n.noteReplaced(), noteComparison(lastComparison(n.comparer)), noteKeptFiles(n.dir.Path))
+		n.noteCopies(), n.noteReplaced())
+	all = append(all, comparisonNotes(lastComparison(n.comparer), n.dir.NodeID(), n.group.KeptFiles())...)
 	all = append(all, noteUncomputable(n.cron.Uncomputable()))
 	if n.cluster != nil {
 		if err := cmp.Or(n.cluster.MajorityLost(), n.cluster.Split()); err != nil {

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"pogod/internal/command"
-	"pogod/raftfsm"
 	"pogod/server/admin"
 	"pogod/workers"
 	"pogod/workers/hosts"
@@ -178,7 +177,7 @@ func (n *node) statusStorage() (admin.Storage, error) {
 	s := n.group.ScrubStats()
 	doc.Scrub = admin.Scrub{Running: s.Running, Runs: s.Runs, Bytes: s.Bytes, LastEndAt: timeOrNil(s.LastEnd)}
 	doc.Syncs = statusSyncs(n.group.Syncs())
-	doc.Kept = raftfsm.KeptFiles(n.dir.Path)
+	doc.Kept = n.group.KeptFiles()
 
 	if err := n.failure(); err != nil {
 		doc.Failure = err.Error()

@@ -22,7 +22,8 @@ func differing(d Difference, now time.Time) finding {
 	f.text = func() string {
 		if d.Problem == "" {
 			return fmt.Sprintf("Node %s had a part in a difference between the nodes' states, which is over. "+
-				`"pogod doctor" on each node shows whether it has kept a data file.`, quoted(d.Node))
+				`A node that was repaired keeps its old data file, which may have accepted jobs that the cluster lacks: `+
+				`see "pogod doctor".`, quoted(d.Node))
 		}
 		return sentence(d.Problem) + " " + sentence(d.Advice)
 	}
