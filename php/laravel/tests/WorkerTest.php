@@ -173,6 +173,23 @@ final class WorkerTest extends TestCase
         $this->assertSame('TimeoutExceededException', last(Ledger::of('job')));
     }
 
+    public function testJobThatWaitsForItsAckDoesNotTimeOut(): void
+    {
+        $this->serve(workers: 1);
+        dispatch(new Step('job', 'wait', tries: 1, timeout: 2));
+        $this->project->await('the job runs', fn () => Ledger::of('job'));
+
+        $this->server->process->signal(SIGSTOP);
+        Ledger::add('gate', 'open');
+        usleep(2_500_000); // the node stands still until the job's time is over
+        $this->server->process->signal(SIGCONT);
+
+        dispatch(new Step('next'));
+        $this->awaitEmptyQueues();
+        $this->assertSame(['wait'], Ledger::of('job'));
+        $this->assertSame([], $this->jobs('failed'));
+    }
+
     public function testJobKnowsItsCommandAndCanEndItsWorker(): void
     {
         $this->serve(workers: 1);

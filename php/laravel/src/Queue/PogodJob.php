@@ -24,6 +24,8 @@ class PogodJob extends Job implements JobContract
 
     private bool $failing = false;
 
+    private bool $settling = false;
+
     /** True from the job's start until it returns. It stays so if the job throws. */
     private bool $running = false;
 
@@ -93,6 +95,12 @@ class PogodJob extends Job implements JobContract
     public function isRetried(): bool
     {
         return $this->delivery['retried'] ?? false;
+    }
+
+    /** True while the job only waits for the node to take its outcome. */
+    public function isSettling(): bool
+    {
+        return $this->settling;
     }
 
     /** Lets the attempt run for so many seconds from now on. False: the job was cancelled, or is another's. */
@@ -285,13 +293,19 @@ class PogodJob extends Job implements JobContract
             return;
         }
 
-        $code = $call($this->queue, $this->lease, ...$arguments);
+        $this->settling = true;
+        try {
+            $code = $call($this->queue, $this->lease, ...$arguments);
+        } finally {
+            $this->settling = false;
+        }
         $this->lease = null;
 
         if ($code !== Node::ACCEPTED) {
             report(new PogodException(
                 "pogod did not take the outcome of job {$this->getJobId()} of [$this->queue], code $code: "
-                . 'its time was up, or its node was lost. The job may be delivered again.',
+                . 'its time was up, its node was lost, or the cluster did not answer in time. '
+                . 'The outcome may still take effect, or the job may be delivered again.',
                 $code,
             ));
         }

@@ -182,7 +182,8 @@ final class Worker extends LaravelWorker
     /** What queue:work does at SIGALRM. True: the job has ended already, and the script goes on. */
     private function timeOut(): bool
     {
-        if (!$job = $this->deliveries->running) {
+        $job = $this->deliveries->running;
+        if (!$job || $job->isSettling()) {
             return true;
         }
 
