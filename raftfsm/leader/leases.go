@@ -9,15 +9,18 @@ import (
 // back. So no Tick ends a lease unless its node has just had time to speak. It had none if the node, the leader or the
 // log stood still.
 //
-// The wait is short. After speakFor the node has spoken, and a node that stays silent loses its session.
+// The wait is short. After speakFor the node has spoken, and a node that stays silent loses its session. If stalls
+// follow each other, the Tick goes after longestWait, because the delayed jobs of all queues wait with it.
 
 const (
 	// stillFrom is the gap between two signs of life that counts as standing still. It is twice the time between two
 	// batches of an idle node. A job waits in its node for at most 2 s, so a shorter gap leaves some of the lease's 5 s.
 	stillFrom = 2 * time.Second
-	// speakFor is how long a node needs to give back its jobs. It is less than stillFrom, or a disk on which each sync
-	// takes that long would stop all Ticks.
+	// speakFor is how long a node needs to give back its jobs. It is less than stillFrom, so that it fits between two
+	// slow syncs.
 	speakFor = time.Second
+	// longestWait bounds the wait of a Tick, by pulse.ran. It leaves a silent node the time to lose its session.
+	longestWait = 10 * time.Second
 	// stampWithin covers the time from the decision for a Tick to its stamp.
 	stampWithin = 100 * time.Millisecond
 )
@@ -26,9 +29,11 @@ const (
 type pulse struct {
 	last  time.Duration
 	since time.Duration // the first sign after it stood still
+	ran   time.Duration // the sum of the gaps between signs; a stall counts as stillFrom
 }
 
 func (p *pulse) beat(now time.Duration) {
+	p.ran += min(now-p.last, stillFrom)
 	if now-p.last > stillFrom {
 		p.since = now
 	}
@@ -52,8 +57,13 @@ func untilTick(left time.Duration) time.Duration {
 	return left
 }
 
-// tickMustWait reports whether a Tick could end a lease whose node has not had time to speak. mu is held.
+// tickMustWait reports whether a Tick could end a lease whose node has not had time to speak, and may still wait for
+// that. mu is held.
 func (l *Leader) tickMustWait(now time.Duration) bool {
+	if l.pulse.ran >= l.soft.tickBy {
+		return false
+	}
+
 	for _, s := range l.soft.sessions {
 		sendsBatches := !s.own && l.cfg.SessionTTL > 0
 		heard := l.pulse.steady(now) && (!sendsBatches || s.pulse.steady(now))

@@ -121,3 +121,36 @@ func TestTicksGoOnWhenTheSilentSessionHasEnded(t *testing.T) {
 	b.apply(e)
 	b.wantTick()
 }
+
+func TestATickComesThoughEachEntryIsSlow(t *testing.T) {
+	t.Parallel()
+	b := leading(t)
+	b.lease(7)
+	b.state.set(func() { b.state.ready["q"] = 1 }) // so there is always a Reserve to propose
+	b.credits(100, "q")
+
+	const slow = stillFrom + 200*time.Millisecond
+	for passed := time.Duration(0); passed < shortLease+2*longestWait; passed += slow {
+		e := b.entry()
+		if e.has(command.Tick) {
+			return
+		}
+		b.clock.Advance(slow)
+		b.apply(e)
+	}
+	t.Error("no Tick")
+}
+
+func TestAStallDoesNotUseUpTheWaitOfATick(t *testing.T) {
+	t.Parallel()
+	b := leading(t)
+	b.lease(7)
+	stuck := b.push("q", 1)
+	b.pass(shortLease + longestWait)
+	b.apply(stuck)
+	_, _ = b.wait()
+	b.quiet("its log stood still")
+
+	b.clock.Stall(time.Hour)
+	b.wantTickAfter(speakFor)
+}

@@ -15,6 +15,8 @@ type softState struct {
 	last     uint64 // the session that last won a tie, see rank
 	floor    uint64 // credits from before this entry are void: an earlier leader may have spent them
 
+	tickBy time.Duration // by Leader.pulse.ran: the Tick that is due waits no longer; 0: none is due
+
 	assignment assignment // scratch space of assign
 }
 

@@ -27,9 +27,16 @@ func (l *Leader) work() time.Duration {
 		l.pulse.beat(now)
 	}
 
+	left := due - l.time()
+	if left > 0 {
+		l.soft.tickBy = 0
+	} else if l.soft.tickBy == 0 {
+		l.soft.tickBy = l.pulse.ran + longestWait
+	}
+
 	// The entry holds a Tick if one is due, then the commands of schedules, then Reserves.
 	commands, ticks := l.commands[:0], 0
-	switch left := due - l.time(); {
+	switch {
 	case left <= 0 && now < l.restUntil:
 		wait = min(wait, l.restUntil-now)
 	case left <= 0 && l.tickMustWait(now):
@@ -40,6 +47,7 @@ func (l *Leader) work() time.Duration {
 			return wait
 		}
 		commands, ticks = tick, 1
+		l.soft.tickBy = 0
 	case left < (wait + speakFor).Milliseconds():
 		wait = min(wait, untilTick(time.Duration(left)*time.Millisecond))
 	}
