@@ -22,7 +22,6 @@ func (l *Leader) hear(session uint64) {
 	if i, ok := l.soft.find(session); ok {
 		s := l.soft.sessions[i]
 		s.hear(l.cfg.Clock.Mono())
-		s.pulse.beat(s.heard)
 		s.batch = l.given + 1
 	}
 }
@@ -57,8 +56,11 @@ func (l *Leader) expireSessions() time.Duration {
 	var silent []*session
 	for id, node := range l.retain(live) {
 		s := l.soft.live(id, node == l.cfg.Node)
-		if stalled || !s.counts || s.batch > l.lastAnswered {
-			s.hear(now) // not the node's fault: the leader stalled, or the node waits for a slow log
+		switch {
+		case !s.counts:
+			s.hear(now) // its silence counts from here
+		case stalled || s.batch > l.lastAnswered:
+			s.heard = now // not the node's fault: the leader stalled, or the node waits for a slow log
 		}
 		if s.own || s.ending || now-s.heard < ttl {
 			continue

@@ -133,10 +133,8 @@ func (soft *softState) credit(s *session, c Credits) {
 
 // hear notes a sign of life.
 func (s *session) hear(mono time.Duration) {
-	if !s.counts { // its silence counts from here
-		s.pulse.beat(mono)
-	}
 	s.counts, s.heard = true, mono
+	s.pulse.beat(mono)
 }
 
 func (s *session) spend(worker string, n int) {
