@@ -11,7 +11,8 @@ import (
 type pending struct {
 	delivery queue.Delivery
 	since    time.Time
-	gated    bool // its queue had a gate then
+	startBy  time.Time // by this node's clock, because the state's time stands still with the node
+	gated    bool      // its queue had a gate then
 }
 
 // maxReservedAge is how long after its reservation a job may still start. A lease lasts at least 5 s, and this
@@ -20,21 +21,32 @@ const maxReservedAge = 2 * time.Second
 
 // newPending is for a reservation that the node sees for the first time.
 func (rs *Runners) newPending(d *queue.Delivery, now time.Time) *pending {
-	p := &pending{delivery: *d, since: now, gated: rs.cfg.Reservations.Gate(d.Queue) != nil}
+	gated := rs.cfg.Reservations.Gate(d.Queue) != nil
+	return &pending{delivery: *d, since: now, startBy: now.Add(maxReservedAge), gated: gated}
+}
 
-	// A single node's state is always fresh, even if it stood still while it wrote the reservation. But its clock is
-	// cluster time.
-	if rs.cfg.Alone && now.Add(d.Timeout).UnixMilli() >= d.LeaseEnd() {
-		p.delivery.Waited = now.Sub(time.UnixMilli(d.ReservedAt))
+// timeToStart returns how much longer a job may start, by what the state says of it now.
+func (rs *Runners) timeToStart(d *queue.Delivery, now time.Time) time.Duration {
+	left := maxReservedAge - d.Waited
+	if !rs.cfg.Alone {
+		return left
 	}
-	return p
+
+	// A single node's state is always fresh, even if writing the reservation took long. But its clock is cluster time,
+	// so it knows how much of the lease is left. A job starts only if that is more than half its time-out.
+	leaseLeft := time.UnixMilli(d.LeaseEnd()).Sub(now)
+	return min(left, leaseLeft-d.Timeout/2)
 }
 
-// tooOld reports whether it is too late to start the job. The state alone does not tell: its time stands still with
-// the node.
-func (p *pending) tooOld(now time.Time) bool {
-	return p.delivery.Waited+now.Sub(p.since) >= maxReservedAge
+// hurry moves startBy to that time, if it is earlier.
+func (p *pending) hurry(by time.Time) {
+	if by.Before(p.startBy) {
+		p.startBy = by
+	}
 }
+
+// tooOld reports whether it is too late to start the job.
+func (p *pending) tooOld(now time.Time) bool { return !now.Before(p.startBy) }
 
 // line holds the pending reservations of a worker, oldest lease first.
 type line struct {

@@ -107,9 +107,9 @@ func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo p
 		if p == nil {
 			p = rs.newPending(d, now)
 		}
+		p.hurry(now.Add(rs.timeToStart(d, now)))
 		overtakes := slices.Contains(returned, d.Worker) || slices.Contains(rs.returning, d.Worker)
-		tooOld := d.Waited >= maxReservedAge || p.tooOld(now)
-		may := !d.Stopping && !overtakes && !tooOld && !rs.heldBack(p)
+		may := !d.Stopping && !overtakes && !p.tooOld(now) && !rs.heldBack(p)
 		if may && (rs.startLocked(&todo, d) || rs.keepLocked(&todo, p, now)) {
 			continue
 		}

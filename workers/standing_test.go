@@ -126,7 +126,8 @@ func TestAJobThatWaitedWhileTheNodeStoodStillIsGivenBack(t *testing.T) {
 
 func TestASingleNodeGivesBackWhatItReservedBeforeItStoodStill(t *testing.T) {
 	t.Parallel()
-	for written, started := range map[time.Duration]int{4 * time.Second: 1, 5 * time.Second: 0} {
+	// Its time-out is 90 s, and its lease 95 s.
+	for written, started := range map[time.Duration]int{6 * time.Second: 1, 49 * time.Second: 1, 50 * time.Second: 0} {
 		b := &bench{t: t, state: newFakeState(), clock: newSpyClock(), alone: true}
 		b.start(nil)
 		s := b.state
