@@ -56,7 +56,6 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	session := rs.cfg.Session.Session()
 	jobless := rs.callsWithoutJobs() // first, so that a job reserved meanwhile is not overlooked
 	idle := rs.waitsWithoutJobs()
-	woken, wakeIn := rs.sleepersToWake()
 	reserved, applied := rs.cfg.Reservations.Reserved(buf, session)
 	standing := rs.cfg.Session.Standing(session, applied)
 	now := rs.cfg.Clock.Now()
@@ -79,6 +78,8 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	for _, r := range jobless {
 		rs.answerNothing(r)
 	}
+
+	woken, wakeIn := rs.sleepersToWake() // last, so that it sees the jobs that are pending now
 	for _, limit := range append(idle, woken...) {
 		rs.endWait(limit)
 	}

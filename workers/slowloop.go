@@ -30,8 +30,8 @@ func (slow slowLoops) follow(worker string, last, next *waitLimit, now time.Dura
 // polls reports whether the call takes only a job that is ready now.
 func (l *waitLimit) polls() bool { return l.take && l.wait == 0 }
 
-// sleepersToWake returns the sleeps of slow loops for which a job may be reserved now. again is when a limit lets a job
-// go for one of the others, or 0.
+// sleepersToWake returns the sleeps of slow loops for which a job may be reserved now, or has come after their poll.
+// again is when a limit lets a job go for one of the others, or 0.
 func (rs *Runners) sleepersToWake() (calls []*waitLimit, again time.Duration) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
@@ -42,7 +42,7 @@ func (rs *Runners) sleepersToWake() (calls []*waitLimit, again time.Duration) {
 
 		switch w := rs.worker(r.worker); {
 		case w == nil: // it is told to leave
-		case rs.anyReady(w.Queues):
+		case len(rs.pending[r.worker].jobs) > 0, rs.anyReady(w.Queues):
 			calls = append(calls, r.limit)
 		default:
 			again = sooner(again, opensIn(rs.cfg.Reservations, w.Queues))

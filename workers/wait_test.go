@@ -118,3 +118,27 @@ func TestASlowLoopIsWokenAndOfferedNothing(t *testing.T) {
 	sleep()
 	s.await(t, "offers again", func() bool { return s.free("mail") == 1 })
 }
+
+// On a slow disk the job comes after the poll that asked for it has ended.
+func TestASlowLoopIsWokenForAJobThatCameLate(t *testing.T) {
+	t.Parallel()
+	b := newBench(t)
+	k := b.runner("mail")
+	b.runners.mu.Lock()
+	b.runners.slow["mail"] = true
+	b.runners.mu.Unlock()
+
+	get(t, k.wait(0, 1))
+	sleeping := k.wait(time.Minute, 1)
+	b.clock.await(t, time.Minute)
+	b.reconciled()
+	b.state.reserve(job("mail", "q", "x"))
+	if a := get(t, sleeping); a.code != 1 || a.msg != "" {
+		t.Fatalf("%+v", a)
+	}
+
+	b.clock.Advance(2 * quickLoop)
+	if a := get(t, k.wait(0, 1)); a.msg == "" {
+		t.Errorf("its poll got no job: %+v", a)
+	}
+}
