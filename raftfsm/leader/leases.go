@@ -90,3 +90,34 @@ func (l *Leader) mayLoseLease(s *session) bool {
 	}
 	return false
 }
+
+// unchargedUpTo returns the Time of a Tick that is made now: it charges no job that was reserved up to then. mu is held.
+//
+// A node whose disk stands still sends batches, but cannot give back a job that it has not seen. Such a job is freed
+// like that of a lost node. So are older leases that end in the same Tick, which has only one Time.
+func (l *Leader) unchargedUpTo() int64 {
+	upTo, now := l.inherited(), l.time()
+	for _, s := range l.soft.sessions {
+		lag := s.lag(l.cfg.Clock.Mono())
+		if lag <= stillFrom {
+			continue
+		}
+
+		unseenFrom := now - (lag + stampWithin).Milliseconds()
+		held, _ := l.cfg.State.Reserved(nil, s.id)
+		for i := range held {
+			if d := &held[i]; d.ReservedAt >= unseenFrom && d.LeaseEnd() <= now+stampWithin.Milliseconds() {
+				upTo = max(upTo, d.ReservedAt)
+			}
+		}
+	}
+	return upTo
+}
+
+// lag returns the age of the oldest Reserve that the session's credits do not show yet, or 0.
+func (s *session) lag(now time.Duration) time.Duration {
+	if len(s.proposals) == 0 {
+		return 0
+	}
+	return now - s.proposals[0].madeAt
+}

@@ -154,3 +154,31 @@ func TestAStallDoesNotUseUpTheWaitOfATick(t *testing.T) {
 	b.clock.Stall(time.Hour)
 	b.wantTickAfter(speakFor)
 }
+
+// The disk of a node stands still, but it still sends batches.
+func TestALeaseThatItsNodeHasNotAppliedIsNotCharged(t *testing.T) {
+	t.Parallel()
+	for _, applied := range []bool{false, true} {
+		b := cluster(t)
+		b.pass(ttl / 2)
+		b.heard(9)
+		b.offer(8, 1, "q")
+		reserve := b.push("q", 1)
+		b.apply(reserve)
+		_, _ = b.wait()
+		b.lease(8)
+		if applied {
+			b.offer(8, 0, "q")
+		}
+
+		for range shortLease / time.Second {
+			b.heard(8)
+			b.heard(9)
+			b.pass(time.Second)
+		}
+		tick := b.entry().commands[0]
+		if charged := tick.Time < reserve.time; tick.Op != command.Tick || charged != applied {
+			t.Errorf("applied: %t; reserved at %d: %+v", applied, reserve.time, tick)
+		}
+	}
+}

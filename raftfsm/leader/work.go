@@ -42,7 +42,7 @@ func (l *Leader) work() time.Duration {
 	case left <= 0 && l.tickMustWait(now):
 		wait = min(wait, askAgain)
 	case left <= 0:
-		tick, err := (&command.Command{Op: command.Tick, Time: l.inherited()}).Append(commands)
+		tick, err := (&command.Command{Op: command.Tick, Time: l.unchargedUpTo()}).Append(commands)
 		if err != nil {
 			return wait
 		}
