@@ -69,6 +69,8 @@ type fakeState struct {
 	watchers []chan struct{}
 	opened   chan struct{}
 
+	commit sync.Mutex // held while the data file is committed: Reserved waits
+
 	paused     atomic.Bool                // all queues are
 	gate       atomic.Pointer[queue.Gate] // of all queues
 	posted     []posted
@@ -183,6 +185,8 @@ func (s *fakeState) settle(lease uint64) {
 }
 
 func (s *fakeState) Reserved(buf []queue.Delivery, session uint64) ([]queue.Delivery, uint64) {
+	s.commit.Lock()
+	defer s.commit.Unlock()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if session == s.session {

@@ -98,7 +98,7 @@ func (rs *Runners) startPendingLocked(r *runner) *attempt {
 	}
 
 	p, now := jobs[0], rs.cfg.Clock.Now()
-	if now.Sub(p.since) >= maxAheadWait || p.tooOld(now) || rs.heldBack(p) ||
+	if rs.patienceLeft(p, now) <= 0 || p.tooOld(now) || rs.heldBack(p) ||
 		rs.cfg.Session.Standing(rs.view.session, rs.view.applied) != proposer.Fresh {
 		return nil
 	}

@@ -137,6 +137,8 @@ func TestASlowLoopIsWokenForAJobThatCameLate(t *testing.T) {
 		t.Fatalf("%+v", a)
 	}
 
+	b.state.commit.Lock() // the poll needs no look at the state
+	defer b.state.commit.Unlock()
 	b.clock.Advance(2 * quickLoop)
 	if a := get(t, k.wait(0, 1)); a.msg == "" {
 		t.Errorf("its poll got no job: %+v", a)
