@@ -91,7 +91,7 @@ func (l *Leader) mayLoseLease(s *session) bool {
 	return false
 }
 
-// unchargedUpTo returns the Time of a Tick that is made now: it charges no job that was reserved up to then. mu is held.
+// unchargedUpTo returns the Time for a Tick, which charges no job that was reserved up to then. mu is held.
 //
 // A node whose disk stands still sends batches, but cannot give back a job that it has not seen. Such a job is freed
 // like that of a lost node. So are older leases that end in the same Tick, which has only one Time.
