@@ -4,6 +4,7 @@
 #include "base.h"
 
 #include "answer.h"
+#include "call.h"
 #include "link.h"
 
 static void fail_json(zval *return_value, enum pogo_op op, int code, const char *message) {

@@ -5,6 +5,7 @@
  * passes arguments and results on unchanged: PHP encodes and decodes the JSON at both ends. */
 #include "base.h"
 
+#include "call.h"
 #include "dispatch.h"
 #include "link.h"
 

@@ -4,35 +4,36 @@
 // The files stand on floors. A file calls, uses the globals of, and includes only files on lower
 // floors. Its header has its name, and stands on its floor. TestFloors in package phpext reads this list.
 //
-//	9  parent.c      PHP is started before Go, and hosts are forked from there
-//	9  load.c        which copy of pogo.so PHP loads
-//	8  pogo.c        the module
-//	7  signatures.h  a row for each function
-//	7  host.c        what is different inside a PHP host
-//	6  web.c         pages
-//	6  loop.c        pogo_worker_wait and the other functions for the loop of a framework
-//	5  worker.c      frankenphp_handle_request, attempts, the end of a script
-//	5  functions.c   the functions of section Queue
-//	5  locks.c       the functions of section Locks and values
-//	5  reserve.c     pogo_queue_reserve, and the end of what a request holds
-//	5  settle.c      pogo_queue_settle_many
-//	4  dispatch.c    the functions of section Dispatch, the results of a pool's processes
-//	4  websocket.c   the functions of section WebSocket
-//	4  answer.c      the node's JSON, or the refusal that the extension gives in its place
-//	4  origin.c      where a job or a lock comes from
-//	3  link.c        one blocking call over the node's socket: connection, frames, waiting
-//	2  locate.c      which node a PHP talks to
-//	2  limit.c       max_execution_time
-//	2  variables.c   what a page reads of its request and its environment
-//	2  apcu.c        a host that is killed keeps no lock of APCu
-//	2  opcache.c     opcache is emptied although scripts run forever
-//	1  interrupt.c   how an attempt is interrupted, and never the wrong one; the timer of the time limit
-//	1  process.c     what a host's process has: its node, its gate, its parent
-//	1  reason.c      why a worker script ended
-//	1  page.c        whether a page runs
-//	1  status.c      the status of a page's answer
-//	1  echo.c        buffers the short pieces of a page
-//	0  base.c        the module's globals, and the clock
+//	10  parent.c      PHP is started before Go, and hosts are forked from there
+//	10  load.c        which copy of pogo.so PHP loads
+//	9   pogo.c        the module
+//	8   signatures.h  a row for each function
+//	8   host.c        what is different inside a PHP host
+//	7   web.c         pages
+//	7   loop.c        pogo_worker_wait and the other functions for the loop of a framework
+//	6   worker.c      frankenphp_handle_request, attempts, the end of a script
+//	6   functions.c   the functions of section Queue
+//	6   locks.c       the functions of section Locks and values
+//	6   reserve.c     pogo_queue_reserve, and the end of what a request holds
+//	6   settle.c      pogo_queue_settle_many
+//	5   dispatch.c    the functions of section Dispatch, the results of a pool's processes
+//	5   websocket.c   the functions of section WebSocket
+//	5   answer.c      the node's JSON, or the refusal that the extension gives in its place
+//	5   origin.c      where a job or a lock comes from
+//	4   call.c        one blocking call to the node
+//	3   link.c        the node's socket: connection, frames, waiting, calling off
+//	2   locate.c      which node a PHP talks to
+//	2   limit.c       max_execution_time
+//	2   variables.c   what a page reads of its request and its environment
+//	2   apcu.c        a host that is killed keeps no lock of APCu
+//	2   opcache.c     opcache is emptied although scripts run forever
+//	1   interrupt.c   how an attempt is interrupted, and never the wrong one; the timer of the time limit
+//	1   process.c     what a host's process has: its node, its gate, its parent
+//	1   reason.c      why a worker script ended
+//	1   page.c        whether a page runs
+//	1   status.c      the status of a page's answer
+//	1   echo.c        buffers the short pieces of a page
+//	0   base.c        the module's globals, and the clock
 //
 // The C files have the build tag php in their first line, where Go reads it.
 package ext

@@ -5,6 +5,7 @@
 #include "base.h"
 
 #include "answer.h"
+#include "call.h"
 #include "dispatch.h"
 #include "interrupt.h"
 #include "link.h"

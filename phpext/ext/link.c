@@ -1,6 +1,6 @@
 //go:build php
 
-/* One blocking call over the node's unix socket; see link.h. */
+/* The connection to the node's unix socket; see link.h. */
 #include "base.h"
 
 #include "interrupt.h"
@@ -25,7 +25,6 @@
 
 #define KEEP_BUFFER ((size_t)1 << 20) /* a larger buffer is freed */
 #define GREETING_MS 10000             /* how long the node may take to greet */
-#define DEAF_MS 10000
 #define CALLED_OFF_MS 1000 /* how long the end of a request waits for the answer to a call that was called off */
 #define POLL_MS 1000 /* a signal between checking a flag and poll() is noticed after this long */
 
@@ -150,7 +149,7 @@ bool pogo_pause(pogo_link *l, int milliseconds, enum pogo_wait how) {
 
 /* ---- bytes ---- */
 
-static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until) {
+bool pogo_link_write(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until) {
   /* Only the four low bytes of a length are sent. They come first in memory. */
   size_t len = pogo_request_len(r);
   struct iovec v[2 + 2 * POGO_MAX_FIELDS] = {{&len, 4}, {&r->op, 1}}, *end = v + 2;
@@ -307,7 +306,7 @@ static bool greet(pogo_link *l, enum pogo_wait how, int64_t until) {
   pogo_answer a;
   int64_t latest = pogo_now_ms() + GREETING_MS;
   until = until ? MIN(until, latest) : latest;
-  if (!send_all(l, &r, how, until) || !receive(l, how, until, &a)) {
+  if (!pogo_link_write(l, &r, how, until) || !receive(l, how, until, &a)) {
     return false;
   }
   if (a.code != 1) {
@@ -324,7 +323,7 @@ static bool greet(pogo_link *l, enum pogo_wait how, int64_t until) {
   return true;
 }
 
-static bool open_link(pogo_link *l, enum pogo_wait how, int64_t until) {
+bool pogo_link_open(pogo_link *l, enum pogo_wait how, int64_t until) {
   struct sockaddr_un to = {.sun_family = AF_UNIX};
   pogo_socket_path(l->path, sizeof l->path);
   l->inherited = false;
@@ -368,9 +367,7 @@ static bool same_node(pogo_link *l) {
   return !strcmp(path, l->path);
 }
 
-/* Whether the connection that we have can carry a call: ours, not a parent's, of
- * the right role, not closed by the node while idle, and with nothing unread. */
-static bool usable(pogo_link *l) {
+bool pogo_link_usable(pogo_link *l) {
   if (l->fd < 0) {
     return false;
   }
@@ -388,7 +385,7 @@ static bool usable(pogo_link *l) {
   return false;
 }
 
-/* ---- calls ---- */
+/* ---- answers ---- */
 
 bool pogo_catch_up(pogo_link *l, enum pogo_wait how, int64_t until) {
   l->stopped = false;
@@ -415,85 +412,11 @@ void pogo_catch_up_last(pogo_link *l) {
   }
 }
 
-/* When a call without a limit of its own gives up; 0: never. */
-static int64_t limit_of(enum pogo_wait how) { return how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0; }
-
-/* Whether the node would close the connection for this request. It warns then, because many functions return only a
- * code. An optional field that the node does not read is taken out of the request. */
-static bool too_new(pogo_link *l, pogo_request *r) {
-  static const char why[] = "the node is older than this pogo extension, and does not know this call or one of its "
-                            "arguments: upgrade pogod, and restart it";
-  if (r->last_optional && r->n == l->serves[r->op]) {
-    r->last_optional = false;
-    r->n--;
-  }
-  if (r->n < l->serves[r->op]) {
-    return false;
-  }
-
-  php_error_docref(NULL, E_WARNING, "%s", why); /* first, because an error handler may use the link */
-  snprintf(l->error, sizeof l->error, "%s", why);
-  l->stopped = true; /* asking again does not help */
-  return true;
-}
-
-/* Waits for the answer to a request that was sent whole. */
-static pogo_outcome hear(pogo_link *l, const pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a) {
+pogo_outcome pogo_link_hear(pogo_link *l, const pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a) {
   l->awaited = r->op;
   l->late = r->late;
   if (receive(l, how, until, a)) {
     return POGO_ANSWERED;
   }
   return l->given_up && pogo_undo_of(r->op) ? POGO_UNDONE : POGO_LOST;
-}
-
-pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a) {
-  return pogo_call_until(l, r, how, limit_of(how), a);
-}
-
-/* If the connection breaks before the whole request was written, it is reopened once and the call
- * is repeated. That is safe because the node ignores a partial frame. After the last byte was
- * written there is no second try. */
-pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a) {
-  if (!pogo_catch_up(l, how, until)) {
-    return POGO_UNSENT;
-  }
-
-  for (bool fresh = !usable(l);; fresh = true) {
-    if ((fresh && !open_link(l, how, until)) || too_new(l, r)) {
-      return POGO_UNSENT;
-    }
-    if (pogo_request_len(r) > POGO_MAX_FRAME) {
-      return POGO_TOO_LONG; /* checked after connecting: without a node the answer is 2 */
-    }
-    if (send_all(l, r, how, until)) {
-      return hear(l, r, how, until, a);
-    }
-    if (fresh || l->stopped) {
-      return POGO_UNSENT;
-    }
-  }
-}
-
-pogo_outcome pogo_call_on(pogo_link *l, uint64_t serial, pogo_request *r, int64_t until, pogo_answer *a) {
-  if (!pogo_catch_up(l, POGO_WAIT_HANDLERS, until)) {
-    return POGO_UNSENT;
-  }
-  if (l->serial != serial || !usable(l)) {
-    snprintf(l->error, sizeof l->error, "the link to the node was lost"); /* a newer connection stays open */
-    return POGO_UNSENT;
-  }
-
-  if (too_new(l, r) || !send_all(l, r, POGO_WAIT_HANDLERS, until)) {
-    return POGO_UNSENT;
-  }
-  return hear(l, r, POGO_WAIT_HANDLERS, until, a);
-}
-
-bool pogo_connect(pogo_link *l, enum pogo_wait how) {
-  return pogo_catch_up(l, how, 0) && (usable(l) || open_link(l, how, 0));
-}
-
-bool pogo_send(pogo_link *l, pogo_request *r, enum pogo_wait how) {
-  return pogo_catch_up(l, how, limit_of(how)) && !too_new(l, r) && send_all(l, r, how, limit_of(how));
 }

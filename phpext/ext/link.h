@@ -175,19 +175,17 @@ static inline uint8_t pogo_undo_of(uint8_t op) {
   }
 }
 
-/* Sends r and waits for its answer, over the thread's connection or a new one. */
-pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a);
-/* The same, but it gives up at a time of pogo_now_ms; 0: never. */
-pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a);
+/* The steps of a call. until is a time of pogo_now_ms; 0: never. After a failure, the link's error says why. */
 
-/* The same over the connection with that serial, for a request about something that lives with it.
- * Signal handlers run meanwhile. */
-pogo_outcome pogo_call_on(pogo_link *l, uint64_t serial, pogo_request *r, int64_t until, pogo_answer *a);
-/* Opens the connection if it is not open. False: the link's error says why. */
-bool pogo_connect(pogo_link *l, enum pogo_wait how);
-/* Sends a request that has no answer over the open connection. False: likewise, and
- * the node ignores what it has got of it. */
-bool pogo_send(pogo_link *l, pogo_request *r, enum pogo_wait how);
+/* Whether the connection that we have can carry a call: ours, not a parent's, of the right role, not closed by
+ * the node while idle, and with nothing unread. If not, it is closed. */
+bool pogo_link_usable(pogo_link *l);
+/* Connects, and reads the node's greeting. */
+bool pogo_link_open(pogo_link *l, enum pogo_wait how, int64_t until);
+/* Sends a request whole. */
+bool pogo_link_write(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until);
+/* Waits for the answer to the request that was just sent. */
+pogo_outcome pogo_link_hear(pogo_link *l, const pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a);
 
 /* Reads the answer to a call that was given up, if there is one. Each call begins with this. False: it
  * was given up again, and the link's error says why. */

@@ -4,6 +4,7 @@
  * for a limited time, sees a job before it starts it, and hears of its end and of a time-out. */
 #include "base.h"
 
+#include "call.h"
 #include "interrupt.h"
 #include "link.h"
 #include "loop.h"

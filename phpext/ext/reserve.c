@@ -5,6 +5,7 @@
  * (pogo.c). */
 #include "base.h"
 
+#include "call.h"
 #include "dispatch.h"
 #include "link.h"
 #include "process.h"

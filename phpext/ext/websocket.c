@@ -4,6 +4,7 @@
  * code back. */
 #include "base.h"
 
+#include "call.h"
 #include "link.h"
 
 #define PUBLISH_FAILED 6 /* this section's code for no node, or a lost node */

@@ -8,6 +8,7 @@
  * returns: a script may settle afterwards. */
 #include "base.h"
 
+#include "call.h"
 #include "dispatch.h"
 #include "interrupt.h"
 #include "limit.h"
