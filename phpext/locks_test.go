@@ -36,12 +36,18 @@ func TestLockArgumentsThrowWithoutANode(t *testing.T) {
 // lockNode is a node that knows today's calls. serve gets each connection, after the greeting.
 func lockNode(t *testing.T, serve func(c rawConn)) (path string) {
 	t.Helper()
+	return greetingNode(t, link.AppendGreeting(nil, nil), serve)
+}
+
+// greetingNode is a node with that greeting.
+func greetingNode(t *testing.T, greeting []byte, serve func(c rawConn)) (path string) {
+	t.Helper()
 	n := newNode(t)
 	n.stop()
 	t.Cleanup(rawListener(t, n.path, func(c rawConn) {
 		_ = c.SetDeadline(time.Now().Add(time.Minute)) // a script that sends something else must not hang the test
 		c.readFrame()
-		c.answer(1, string(link.AppendGreeting(nil, nil)))
+		c.answer(1, string(greeting))
 		serve(c)
 	}))
 	return n.path

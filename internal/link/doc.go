@@ -155,6 +155,9 @@
 //	Reserve, ReserveMany, Next, Wait   CallOff       jobs that were delivered go back, and spend no attempt
 //	Await                              CallOff       the task is cancelled
 //
+// A call is also called off if a signal comes with its answer. After CallOff the client reads the answer at once,
+// because a guest must not leave it unread.
+//
 // CallOff concerns only the frame just before it. The client closes the connection instead if the node does not serve
 // CallOff, if the call is NextTask, or if the request was not sent whole.
 //

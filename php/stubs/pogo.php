@@ -45,6 +45,13 @@
  * instead if a large request was not sent whole, or if a pool's script waited for its next task. With an older node or
  * extension, only the wait for a lock is sure to keep it open.
  *
+ * A handler can still throw just after a call has returned, before its result is assigned. The script then holds a job
+ * or a lock that it has not seen. For a wait, the signal must come in the moment that the call needs to return. For a
+ * lock without a wait, or with an older node or extension, it may come earlier. To be safe, only set a flag.
+ *
+ * A script of another user than the node's or root loses its link if it leaves a large answer unread for 5 seconds.
+ * That can happen while a signal handler runs, or if a late answer comes after its call has ended.
+ *
  * A call that an older node does not know is not sent. It raises the warning "the node is older than this pogo
  * extension", and returns what it would return without a node.
  * Only a node that speaks version 1 of the link refuses a newer extension altogether.
@@ -413,6 +420,9 @@ function pogo_dispatch(string $class, array $args = [], string $pool = 'default'
  * It uses up the handle whatever the outcome, unless the time-out is negative. At the time-out, or if a signal handler
  * throws, the task is cancelled: a waiting one is removed, and a running one is interrupted like an attempt. In a
  * pool's process on the command line, it runs to its end. The script's other tasks go on.
+ *
+ * It first waits for the answer to an earlier call that was given up. If it ends there, the task goes on, and the
+ * handle stays valid.
  *
  * It throws if:
  *

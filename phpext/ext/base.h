@@ -38,7 +38,7 @@ typedef struct {
   uint8_t serves[256]; /* by op: 1 + the most fields that the node reads; 0: it does not know the op */
   char *in;        /* answers; grows, and is freed once it is over 1 MiB */
   size_t cap;
-  size_t have;     /* bytes of an answer that is not whole yet */
+  size_t have;     /* bytes of an answer that no call has taken yet */
   bool holds;      /* the node has given it deliveries by pogo_queue_reserve */
   uint8_t awaited; /* the operation whose answer has not been read yet; 0: none, or Hello */
   bool given_up;   /* its call has ended without that answer, so the next call reads it first */

@@ -329,6 +329,10 @@ static pending *fetch(zend_long handle, double timeout) {
   pogo_request r = POGO_REQUEST(POGO_AWAIT, pogo_int(handle), pogo_int(micros));
   r.late = keep_results; /* the node sends each only once */
   pogo_outcome o = pogo_call_on(l, p->serial, &r, until, &a);
+  if (o == POGO_UNSENT && l->given_up) { /* the task goes on: with its handle, the end of the request cancels it */
+    throw_unanswered(l, "the node was not asked");
+    return NULL;
+  }
 
   if (o == POGO_ANSWERED && a.code == 1) {
     keep_results(a.body, a.len);

@@ -25,8 +25,11 @@
 
 #define KEEP_BUFFER ((size_t)1 << 20) /* a larger buffer is freed */
 #define GREETING_MS 10000             /* how long the node may take to greet */
-#define CALLED_OFF_MS 1000 /* how long the end of a request waits for the answer to a call that was called off */
+#define CALLED_OFF_MS 1000 /* how long the node may be silent about a call that was called off */
+#define MAX_LOOKS 8 /* for signals after an answer; bounded, because an extension may always ask for an interrupt */
 #define POLL_MS 1000 /* a signal between checking a flag and poll() is noticed after this long */
+
+static const char interrupted[] = "the call was interrupted";
 
 /* Notes why the call is not answered, closes the connection, and returns false. */
 ZEND_ATTRIBUTE_FORMAT(printf, 2, 3) static bool fail(pogo_link *l, const char *format, ...) {
@@ -87,6 +90,19 @@ static bool stopped(pogo_link *l, enum pogo_wait how) {
   return false;
 }
 
+/* The same, for the last look before a function returns. Another signal may come while a handler runs. */
+static bool stopped_at_last(pogo_link *l, enum pogo_wait how) {
+  for (int looks = 0; looks < MAX_LOOKS; looks++) {
+    if (stopped(l, how)) {
+      return true;
+    }
+    if (!zend_atomic_bool_load_ex(&EG(vm_interrupt))) {
+      break;
+    }
+  }
+  return false;
+}
+
 /* Lets the connection go on without the answer that it waits for, and tells the node if that has something
  * to undo. False: the connection cannot go on. */
 static bool call_off(pogo_link *l) {
@@ -117,7 +133,7 @@ static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until)
   static const char late[] = "the node did not answer in time";
   for (;;) {
     if (stopped(l, how)) {
-      return give_up(l, "the call was interrupted");
+      return give_up(l, interrupted);
     }
 
     int64_t left = until ? until - pogo_now_ms() : POLL_MS;
@@ -213,38 +229,77 @@ static size_t answer_len(const pogo_link *l) {
   return 4 + (size_t)n;
 }
 
-/* Reads an answer, or goes on with one that was given up. */
-static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer *a) {
-  size_t need = answer_len(l);
-  while (l->have < need) {
-    if (!reserve(l, MIN(need, l->have + KEEP_BUFFER) + 1) || !await(l, POLLIN, how, until)) {
-      return false;
-    }
-    ssize_t k = recv(l->fd, l->in + l->have, l->cap - l->have - 1, 0);
-    if (k <= 0) {
-      if (k < 0 && (errno == EINTR || errno == EAGAIN || errno == EWOULDBLOCK)) continue;
-      const char *why = k ? strerror(errno) : "it closed the connection";
-      return fail(l, "the link to the node was lost: %s", why);
-    }
+static bool answer_is_whole(const pogo_link *l) { return l->have >= answer_len(l); }
 
-    l->have += (size_t)k;
-    need = answer_len(l);
-    if (need < 8 || need - 4 > POGO_MAX_FRAME) {
-      return fail(l, "the node sent an answer of %zu bytes", need - 4);
-    }
+/* Adds what has arrived of an answer to the buffer. It does not wait. */
+static bool read_some(pogo_link *l) {
+  if (!reserve(l, MIN(answer_len(l), l->have + KEEP_BUFFER) + 1)) {
+    return false;
+  }
+  ssize_t k = recv(l->fd, l->in + l->have, l->cap - l->have - 1, 0);
+  if (k < 0 && (errno == EINTR || errno == EAGAIN || errno == EWOULDBLOCK)) {
+    return true;
+  }
+  if (k <= 0) {
+    const char *why = k ? strerror(errno) : "it closed the connection";
+    return fail(l, "the link to the node was lost: %s", why);
   }
 
+  l->have += (size_t)k;
+  size_t need = answer_len(l);
+  if (need < 8 || need - 4 > POGO_MAX_FRAME) {
+    return fail(l, "the node sent an answer of %zu bytes", need - 4);
+  }
   if (l->have > need) { /* one call at a time, so extra bytes are an error */
     return fail(l, "the node sent more than one answer");
   }
-  l->in[need] = 0; /* PHP's snprintf looks for it even with %.*s */
-  expect_nothing(l);
-
-  memcpy(&a->code, l->in + 4, 4);
-  a->body = l->in + 8;
-  a->len = need - 8;
   return true;
 }
+
+/* Reads an answer into the buffer, or goes on with one that was given up. */
+static bool read_answer(pogo_link *l, enum pogo_wait how, int64_t until) {
+  while (!answer_is_whole(l)) {
+    if (!await(l, POLLIN, how, until) || !read_some(l)) {
+      return false;
+    }
+  }
+  return true;
+}
+
+/* Hands out the whole answer that is in the buffer. */
+static void take_answer(pogo_link *l, pogo_answer *a) {
+  l->in[l->have] = 0; /* PHP's snprintf looks for it even with %.*s */
+  memcpy(&a->code, l->in + 4, 4);
+  a->body = l->in + 8;
+  a->len = l->have - 8;
+  expect_nothing(l);
+}
+
+static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer *a) {
+  if (!read_answer(l, how, until)) {
+    return false;
+  }
+  take_answer(l, a);
+  return true;
+}
+
+#ifndef POGO_STATIC /* a host is never a guest */
+/* Reads the answer to a call that was called off into the buffer, where the next call finds it. The node closes the
+ * connection of a guest that leaves a large answer unread. If the node is silent, the next call reads the rest. */
+static void drain(pogo_link *l) {
+  int64_t until = pogo_now_ms() + CALLED_OFF_MS;
+  while (!answer_is_whole(l)) {
+    int64_t left = until - pogo_now_ms();
+    struct pollfd p = {.fd = l->fd, .events = POLLIN};
+    if (poll(&p, 1, (int)MAX(left, 0)) > 0) {
+      if (!read_some(l)) return;
+      until = pogo_now_ms() + CALLED_OFF_MS;
+    } else if (left <= 0) {
+      return;
+    }
+  }
+}
+#endif
 
 /* ---- the connection ---- */
 
@@ -413,10 +468,25 @@ void pogo_catch_up_last(pogo_link *l) {
 }
 
 pogo_outcome pogo_link_hear(pogo_link *l, const pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a) {
+  uint8_t undo = pogo_undo_of(r->op);
   l->awaited = r->op;
   l->late = r->late;
-  if (receive(l, how, until, a)) {
-    return POGO_ANSWERED;
+
+  if (read_answer(l, how, until)) {
+    /* A signal may have come with the answer. If its handler threw after the function has returned, the script
+     * would never see the job or the lock that it holds. So the handler runs while the call can be called off. */
+    bool can_undo = undo && l->serves[undo];
+    if (!can_undo || !stopped_at_last(l, how)) {
+      take_answer(l, a);
+      return POGO_ANSWERED;
+    }
+    (void)give_up(l, interrupted);
   }
-  return l->given_up && pogo_undo_of(r->op) ? POGO_UNDONE : POGO_LOST;
+
+#ifndef POGO_STATIC
+  if (l->given_up && l->stopped && undo == POGO_CALL_OFF) { /* the answer about a lock is small */
+    drain(l);
+  }
+#endif
+  return l->given_up && undo ? POGO_UNDONE : POGO_LOST;
 }
