@@ -15,11 +15,20 @@ mkdir -p -- "$2"
 out=$(cd -- "$2" && pwd)
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-# Composer knows releases and their candidates. Any other version has to be the name of a branch.
 name=${1//[~+]/-}
 [[ $name =~ ^v[0-9] ]] && name=${name#v}
-version=dev-$name
-[[ $name =~ ^[0-9]+\.[0-9]+\.[0-9]+(-(alpha|beta|rc)\.?[0-9]*)?$ ]] && version=$name
+
+# Composer knows releases and their candidates, and ignores what follows a "+". So the time of an untagged build
+# becomes one more number: 0.3.0.20270105093000-dev comes after 0.3.0, and before 0.3.1. Any other version has to be
+# the name of a branch.
+release='^([0-9]+\.[0-9]+)(\.[0-9]+)?(-(alpha|beta|rc)\.?[0-9]*)?'
+if [[ $name =~ $release$ ]]; then
+	version=$name
+elif [[ $name =~ $release-([0-9]{14})(\.|$) ]]; then
+	version=${BASH_REMATCH[1]}${BASH_REMATCH[2]:-.0}${BASH_REMATCH[3]}.${BASH_REMATCH[5]}-dev
+else
+	version=dev-$name
+fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -70,10 +70,11 @@ check_files() {
 	diff <(files "$work/tar") <(files "$work/prefix") || fail "make install has other files"
 }
 
-# check_versions follows a repository from its first commit to a release, and beyond.
+# check_versions follows a repository from its first commit to a release, and beyond. All that comes after release 0.3,
+# also where the repository has only the tag of an older one.
 # shellcheck disable=SC2317 # eval calls the functions
 check_versions() {
-	local repo=$work/repo last=0 step next time=1800000000
+	local repo=$work/repo last=0.3.0 step next time=1800000000
 	install -D -t "$repo/scripts" scripts/version.sh
 	touch -d "@$time" "$repo/go.mod"
 	cd "$repo"
@@ -82,8 +83,9 @@ check_versions() {
 	git() { command git -c user.name=test -c user.email=test@example.org "$@"; }
 	commit() { git add . && GIT_COMMITTER_DATE="$((time += 60)) +0000" git commit --quiet --allow-empty -m change; }
 
-	for step in true "git init --quiet && commit" commit "git tag v0.9.0 && git tag nightly" commit \
-		"git tag v0.10.0-rc1" commit "git tag -a -m release v0.10.0" "echo >>go.mod" commit; do
+	for step in true "git init --quiet && commit" commit "git tag v0.2 && commit" \
+		"git tag v0.9.0 && git tag nightly" commit "git tag v0.10.0-rc1" commit "git tag -a -m release v0.10.0" \
+		"echo >>go.mod" commit; do
 		eval "$step"
 		next=$(scripts/version.sh)
 		dpkg --compare-versions "${next//-/\~}" gt "${last//-/\~}" || fail "after $step, $next follows $last"

@@ -65,6 +65,30 @@ final class ComposerTest extends TestCase
         $this->assertStringContainsString('accepted', $this->pushWith(PlainPhp::command()));
     }
 
+    public function testUntaggedBuildsSortBetweenReleases(): void
+    {
+        $newestFirst = [
+            '0.4+20270107000000' => '0.4.0.20270107000000-dev',
+            '0.4' => '0.4',
+            '0.4.0-rc1+20270106000000.g1a2b3c4' => '0.4.0-rc1.20270106000000-dev',
+            '0.4.0-rc1' => '0.4.0-rc1',
+            '0.3.0+20270105093000.g1a2b3c4' => '0.3.0.20270105093000-dev',
+            '0.3.0+20270104093000.gf00ba12.dirty' => '0.3.0.20270104093000-dev',
+            '0.3.0' => '0.3.0',
+        ];
+        $project = new Project();
+        $script = escapeshellarg(dirname(__DIR__, 3) . '/scripts/composer-archives.sh');
+        foreach (array_keys($newestFirst) as $version) {
+            $project->run("$script '$version' archives");
+        }
+        $repositories = [['packagist.org' => false], ['type' => 'artifact', 'url' => 'archives']];
+        $project->write('composer.json', json_encode(['repositories' => $repositories]));
+
+        $project->run('composer show --all --format=json pogod/pogod >shown.json');
+
+        $this->assertSame(array_values($newestFirst), json_decode($project->read('shown.json'), true)['versions']);
+    }
+
     #[TestWith([['php/laravel'], 'cannot talk'])]
     #[TestWith([['php/laravel', 'php'], 'accepted'])]
     public function testCopiedPaths(array $paths, string $withoutExtension): void
