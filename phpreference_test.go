@@ -13,6 +13,7 @@ import (
 const phpReferenceHead = `# PHP reference
 
 [The guide](../php-api.md) shows how these functions and classes work together.
+[Codes](../codes.md) says what to do after each code.
 
 `
 

@@ -15,8 +15,8 @@ use ValueError;
  * All that a script can ask of pogod without being a worker, from any PHP.
  *
  * Each method stands for a native function, and answers and throws as that does (see stubs/). Where pogo.so is
- * loaded, it calls the function. Elsewhere it makes one HTTP request, and never repeats it: code 2 says that nothing
- * was done, and code 5 that the outcome may be unknown.
+ * loaded, it calls the function. Elsewhere it makes one HTTP request, and never repeats it: *unavailable* (2) says that
+ * nothing was done, and *failed* (5) that the outcome may be unknown.
  *
  * | Over HTTP | Code | The message ends |
  * |---|---|---|
@@ -25,8 +25,9 @@ use ValueError;
  * | a proxy finds the request too large | 3 | `nothing was done` |
  * | the answer is late, cut off or not a node's, such as a proxy's 502, 503 or 504 | 5 | `the outcome is unknown` |
  *
- * publish() returns 6 in these cases, or 4 for an event that is too large. The client follows no redirect, and ignores
- * `HTTP_PROXY`. With a pogo.so that is too old for locks and values, or for a pause with a time, those use HTTP.
+ * publish() returns *hub unavailable* (6) in these cases, or *data too large* (4) for an event that is too large. The
+ * client follows no redirect, and ignores `HTTP_PROXY`. With a pogo.so that is too old for locks and values, or for a
+ * pause with a time, those use HTTP.
  */
 final class Client
 {
@@ -175,7 +176,7 @@ final class Client
      * @param string[]               $channels
      * @param array{except?: string} $options
      *
-     * @return int a code of pogo_websocket_publish_with, where 0 means done
+     * @return int a code of pogo_websocket_publish_with, where 0 means published
      */
     public function publish(string $appId, array $channels, string $event, string $data, array $options = []): int
     {

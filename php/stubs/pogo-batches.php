@@ -9,8 +9,8 @@ declare(strict_types=1);
 /**
  * Acks a job, without waiting for the disk if its worker has `work_ahead`.
  *
- * It returns 1 at once for the delivery of the running attempt, if that has `"ahead":true` and the script has not
- * tried to settle any job since. The node then owes the ack, even if the script crashes, and commits it before
+ * It returns *accepted* (1) at once for the delivery of the running attempt, if that has `"ahead":true` and the script
+ * has not tried to settle any job since. The node then owes the ack, even if the script crashes, and commits it before
  * whatever the script changes next. If the node dies first, or has lost the job, that is delivered again. A status or a
  * list may show the job as reserved for some milliseconds more.
  *
@@ -59,8 +59,8 @@ function pogo_queue_reserve_many(array $queues, int $max, float $wait = 0.0): st
  * @param array<array<string, mixed>> $deliveries
  *
  * @return string JSON: `{"ok":true,"codes":[1,1],"code":1}`, with the code of each entry in their order. If one is not
- *     1, `ok` is false, and `code` and `message` are about the first such entry. Without an answer from the node there
- *     are no `codes`.
+ *     *accepted* (1), `ok` is false, and `code` and `message` are about the first such entry. Without an answer from
+ *     the node there are no `codes`.
  *
  * @throws ValueError for a wrong entry, or too many; nothing is settled then
  * @throws TypeError  for an entry that is no array

@@ -109,8 +109,9 @@ function pogo_worker_keep(): bool
  * @param float  $seconds 0 to ten years
  * @param string $reason  is kept with the attempt
  *
- * @return int a code of `pogo_queue_ack`. The delivery is still to be settled after 3, after 5 for a payload that is
- *     not UTF-8, and after 7, which means that the feature level is 1.
+ * @return int a code of `pogo_queue_ack`. The delivery is still to be settled after *payload too large* (3), after
+ *     *failed* (5) for a payload that is not UTF-8, and after *not yet* (7), which means that not all nodes are
+ *     upgraded.
  *
  * @throws ValueError for an empty payload, or seconds out of bounds
  */

@@ -7,7 +7,7 @@
  * Names, keys, owners and values are UTF-8, and may contain NUL. Only a value may be empty. `$seconds` is a time to
  * live of at most ten years, and 0 means for ever. It is rounded to milliseconds, but never to 0.
  *
- * Each function returns JSON with `"ok"`, `"code"` and, unless the code is 1, `"message"`.
+ * Each function returns JSON with `"ok"`, `"code"` and, unless the code is *done* (1), `"message"`.
  *
  * | Code | Meaning | When |
  * |---|---|---|
@@ -16,21 +16,23 @@
  * | 2 | unavailable | no node is reachable, or it is older than these functions; nothing was sent |
  * | 3 | too large | a name or key has over 1,024 bytes, an owner over 256, or a value over 1 MiB |
  * | 4 | shutting down | the node stops |
- * | 5 | failed | empty or not UTF-8; too little disk space; the feature level is 1; or the outcome is unknown |
+ * | 5 | failed | empty or not UTF-8; the disk is too full; not all nodes are upgraded; or the outcome is unknown |
  * | 7 | condition not met | an ordinary answer, which each function describes |
  *
  * After an unknown outcome a change may still happen, but never after a later change through the same node. The node
- * does not repeat it, so call a release again. A repeated release, add or delete gets 7 if the first has worked, and a
- * repeated increment may count twice.
+ * does not repeat it, so call a release again. A repeated release, add or delete gets *condition not met* (7) if the
+ * first has worked, and a repeated increment may count twice.
  *
- * Answers with code 1 or 7 have further keys. `expires_in` is the time that the lock or value has left, in seconds, or
- * null if it never expires or does not exist. `clock` is the cluster's clock in milliseconds, for comparing answers.
+ * The answers *done* (1) and *condition not met* (7) have further keys. `expires_in` is the time that the lock or value
+ * has left, in seconds, or null if it never expires or does not exist. `clock` is the cluster's clock in milliseconds,
+ * for comparing answers.
  */
 
 declare(strict_types=1);
 
 /**
- * Takes a lock. After any code but 1 the caller does not have it: if the outcome is unknown, the node gives it back.
+ * Takes a lock. After any code but *done* (1) the caller does not have it: if the outcome is unknown, the node gives it
+ * back.
  *
  * `fence` is greater for each new holder. Pass it to what the lock protects, so that this can refuse a holder whose
  * time has run out.
@@ -50,8 +52,8 @@ declare(strict_types=1);
  * @param string $owner   who may release and refresh it, such as a random token
  * @param array{wait?: int|float|null, tied?: bool|null} $options
  *
- * @return string JSON: `{"ok":true,"code":1,"expires_in":10,"clock":1763849472123,"fence":57,"tied":false}`. Code 7:
- *     the lock is held, even if by the same owner; `fence` and `expires_in` are the holder's.
+ * @return string JSON: `{"ok":true,"code":1,"expires_in":10,"clock":1763849472123,"fence":57,"tied":false}`. *Condition
+ *     not met* (7): the lock is held, even if by the same owner; `fence` and `expires_in` are the holder's.
  *
  * @throws ValueError for seconds out of bounds, an unknown option, or a wrong value of one
  */
@@ -62,8 +64,8 @@ function pogo_lock_acquire(string $name, string $owner, float $seconds = 0.0, ar
 /**
  * Frees a lock of that owner.
  *
- * @return string JSON: `{"ok":true,"code":1,"expires_in":null,"clock":1763849472123,"fence":57}`. Code 7: the lock has
- *     another owner, or it is free and `fence` is 0.
+ * @return string JSON: `{"ok":true,"code":1,"expires_in":null,"clock":1763849472123,"fence":57}`. *Condition not met*
+ *     (7): the lock has another owner, or it is free and `fence` is 0.
  */
 function pogo_lock_release(string $name, string $owner): string
 {
@@ -72,7 +74,7 @@ function pogo_lock_release(string $name, string $owner): string
 /**
  * Frees a lock, whoever holds it. Its holder is not told.
  *
- * @return string JSON as from `pogo_lock_release`. Code 7: the lock is free.
+ * @return string JSON as from `pogo_lock_release`. *Condition not met* (7): the lock is free.
  */
 function pogo_lock_force_release(string $name): string
 {
@@ -93,7 +95,8 @@ function pogo_lock_refresh(string $name, string $owner, float $seconds): string
  * Says who holds a lock. `origin` is the page, job or command that took it, in the form of a job's origin.
  *
  * @return string JSON: `{"ok":true,"code":1,"lock":{"name":"report","owner":"...","fence":57,"since":"...",
- *     "expires_in":3.2,"node":"...","tied":false,"origin":{...}},"clock":1763849472123}`. Code 7: the lock is free.
+ *     "expires_in":3.2,"node":"...","tied":false,"origin":{...}},"clock":1763849472123}`. *Condition not met* (7): the
+ *     lock is free.
  */
 function pogo_lock_get(string $name): string
 {
@@ -102,8 +105,8 @@ function pogo_lock_get(string $name): string
 /**
  * Reads a value. It sees every change that any node has answered before.
  *
- * @return string JSON: `{"ok":true,"code":1,"expires_in":null,"clock":1763849472123,"value":"..."}`. Code 7: the key
- *     has no value.
+ * @return string JSON: `{"ok":true,"code":1,"expires_in":null,"clock":1763849472123,"value":"..."}`. *Condition not
+ *     met* (7): the key has no value.
  */
 function pogo_kv_get(string $key): string
 {
@@ -123,7 +126,7 @@ function pogo_kv_set(string $key, string $value, float $seconds = 0.0): string
 /**
  * Gives a key a value only if it has none.
  *
- * @return string JSON as from `pogo_kv_set`. Code 7: the key has a value.
+ * @return string JSON as from `pogo_kv_set`. *Condition not met* (7): the key has a value.
  *
  * @throws ValueError for seconds out of bounds
  */
@@ -133,14 +136,14 @@ function pogo_kv_add(string $key, string $value, float $seconds = 0.0): string
 
 /**
  * Adds to a counter, which is a value that is a decimal integer of 64 bits. Any other value, or an overflow, gives
- * code 5.
+ * *failed* (5).
  *
  * @param int      $by      may be negative
  * @param float    $seconds applies only if the key has no value, which counts as 0
  * @param int|null $limit   the greatest count that is allowed
  *
- * @return string JSON: `{"ok":true,"code":1,"expires_in":59.2,"clock":1763849472123,"count":3}`. Code 7: the sum would
- *     exceed the limit, and `count` is unchanged.
+ * @return string JSON: `{"ok":true,"code":1,"expires_in":59.2,"clock":1763849472123,"count":3}`. *Condition not met*
+ *     (7): the sum would exceed the limit, and `count` is unchanged.
  *
  * @throws ValueError for seconds out of bounds
  */
@@ -153,7 +156,7 @@ function pogo_kv_increment(string $key, int $by = 1, float $seconds = 0.0, ?int 
  *
  * @param string|null $expected the value that the key must have; null for any
  *
- * @return string JSON as from `pogo_kv_set`. Code 7: the key has no value, or not the expected one.
+ * @return string JSON as from `pogo_kv_set`. *Condition not met* (7): the key has no value, or not the expected one.
  */
 function pogo_kv_delete(string $key, ?string $expected = null): string
 {

@@ -17,9 +17,9 @@
  * | 4 | shutting down | the node has drained; only pushes get this |
  * | 5 | failed | see below |
  * | 6 | queue unknown | the name is invalid; or it is not declared, and `auto_create` is off or 20,000 queues exist |
- * | 7 | not yet | a newer way to settle, such as `pogo_queue_postpone`, while the feature level is 1 |
+ * | 7 | not yet | a newer way to settle, such as `pogo_queue_postpone`, while not all nodes are upgraded |
  *
- * Code 5 means one of these:
+ * *Failed* (5) means one of these:
  *
  * - The lease was lost, or the id is unknown.
  * - An ack, release, postpone or fail had an empty queue name or id.
@@ -34,7 +34,7 @@
  * |---|---|
  * | a push | the job may be there twice, unless it has an `idempotency_key` |
  * | an ack, release, postpone or fail | it happens once, and the script hears whether it has worked |
- * | a retry or a delete | it happens once; the repeat gets 5 if the first call has worked |
+ * | a retry or a delete | it happens once; the repeat gets *failed* (5) if the first call has worked |
  * | a forget, purge or clear | `count` lacks what the first call has removed |
  * | a touch, pause or resume | its time counts from the repeat |
  * | a publish | clients may get the event twice |
@@ -75,28 +75,32 @@ function pogo_queue_push(string $queue, string $payload, int $delaySeconds = 0):
  * Settles a delivery: its job is done.
  *
  * Ack, release, postpone and fail all settle a delivery, and **the first such call of an attempt counts**, even if it
- * got no quorum. The same kind of call again repeats the first, with the first's arguments, and returns 1 if that has
- * worked. Any other kind returns 5, and changes nothing. So does a stale delivery or a bare job id.
+ * got no quorum. The same kind of call again repeats the first, with the first's arguments, and returns *accepted* (1)
+ * if that has worked. Any other kind returns *failed* (5), and changes nothing. So does a stale delivery or a bare job
+ * id.
  *
- * A call that got no quorum returns 5, but is not forgotten. When the attempt ends, the node repeats it, and does not
- * treat the job as unsettled. For a job from `pogo_queue_reserve` it does so while the script goes on. If the script
- * repeats the call too, it gets 1 once either has worked; the node remembers the last 1,000 such jobs. If the job has
- * lost its lease by then, it runs again. If the node has lost its session, a repeat may get 5 for a call that worked.
+ * A call that got no quorum returns *failed* (5), but is not forgotten. When the attempt ends, the node repeats it, and
+ * does not treat the job as unsettled. For a job from `pogo_queue_reserve` it does so while the script goes on. If the
+ * script repeats the call too, it gets *accepted* (1) once either has worked; the node remembers the last 1,000 such
+ * jobs. If the job has lost its lease by then, it runs again. If the node has lost its session, a repeat may get
+ * *failed* (5) for a call that worked.
  *
  * @param string $deliveryId the delivery's id, `<job id>:<lease>`
  *
- * @return int 1, 2, or 5: a lost lease, an unknown id, settled otherwise already, or no quorum
+ * @return int *accepted* (1) or *unavailable* (2); *failed* (5) for a lost lease, an unknown id, a delivery that was
+ *     settled in another way, or no quorum
  */
 function pogo_queue_ack(string $queue, string $deliveryId): int {}
 
 /**
  * Settles a delivery: its job goes back to the queue.
  *
- * A job that has used `max_attempts` fails instead, with the reason `max attempts exceeded`. The call still returns 1.
+ * A job that has used `max_attempts` fails instead, with the reason `max attempts exceeded`. The call still returns
+ * *accepted* (1).
  *
  * @param int $delaySeconds 0 to ten years; the queue's back-off does not apply
  *
- * @return int 1, 2 or 5, as `pogo_queue_ack`
+ * @return int a code of `pogo_queue_ack`
  *
  * @throws ValueError for a delay out of bounds
  */
@@ -119,8 +123,8 @@ function pogo_queue_release(string $queue, string $deliveryId, int $delaySeconds
  * @param float              $seconds 0 to ten years. It is rounded to milliseconds, but never to 0.
  * @param ''|'group'|'queue' $hold
  *
- * @return int 1, 2 or 5, as `pogo_queue_ack`. 7 while the feature level is 1: nothing was done, so settle the delivery
- *     in another way.
+ * @return int a code of `pogo_queue_ack`, or *not yet* (7) while not all nodes are upgraded: nothing was done, so
+ *     settle the delivery in another way.
  *
  * @throws ValueError for seconds out of bounds, or another hold
  */
@@ -131,7 +135,7 @@ function pogo_queue_postpone(string $queue, string $deliveryId, float $seconds =
  *
  * @param string $reason up to 8 KiB of it are kept
  *
- * @return int 1, 2 or 5, as `pogo_queue_ack`
+ * @return int a code of `pogo_queue_ack`
  */
 function pogo_queue_fail(string $queue, string $deliveryId, string $reason = ''): int {}
 
@@ -158,7 +162,7 @@ function pogo_queue_fail(string $queue, string $deliveryId, string $reason = '')
  * | `purged`, `retried` | failed jobs that were deleted, or retried as new jobs |
  * | `trimmed` | failed jobs that the queue dropped |
  * | `dropped_full`, `dropped_payload_too_large`, `dropped_shutdown` | refused pushes, by reason |
- * | `backend_errors` | calls that answered 5 because of the node |
+ * | `backend_errors` | calls that answered *failed* (5) because of the node |
  * | `duplicates` | pushes whose key matched an earlier job |
  * | `idempotency_keys` | keys that are kept now |
  *
@@ -179,7 +183,7 @@ function pogo_queue_status(?string $queue = null): string {}
 /**
  * Pushes to the queue `default`.
  *
- * @return int a code, 0 to 6
+ * @return int a code of `pogo_queue_push`
  */
 function pogo_queue(string $data): int {}
 
@@ -229,7 +233,7 @@ function pogo_queue_purge_failed(string $queue): string {}
  * connection open. If the parent dies then, its jobs wait for their time-out.
  *
  * **The queue's time-out applies**, but nothing interrupts the script. The job goes to others up to 5 seconds after the
- * time-out, and settling it then returns 5.
+ * time-out, and settling it then returns *failed* (5).
  *
  * - Without a wait, the call takes what is ready now, including what its script has pushed. That takes as long as a
  *   push. If nothing is ready it returns `null` at once, and it also does if another worker gets the job first.
@@ -283,9 +287,10 @@ function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
  * | `idempotency_key` | a string of up to 256 bytes | |
  * | `tags` | a list of up to 16 strings of up to 128 bytes | |
  * | `name` | the kind of job, such as its class, in up to 256 bytes | |
- * | `group` | up to 128 bytes, such as a tenant. Groups take turns. It is dropped while the feature level is 1. | |
+ * | `group` | up to 128 bytes, such as a tenant. Groups take turns. It is dropped until all nodes are upgraded. | |
  *
- * A push that is refused does not use up its key. The node checks the options, so without a node the answer is code 2.
+ * A push that is refused does not use up its key. The node checks the options, so without a node the answer is
+ * *unavailable* (2).
  *
  * @param array{delay?: ?float, priority?: ?int<0, 9>, max_attempts?: ?int, max_crashes?: ?int,
  *     backoff?: float|list<float>|null, timeout?: ?float, expires?: ?float, unique_key?: ?string,
@@ -301,17 +306,17 @@ function pogo_queue_push_with(string $queue, string $payload, array $options): s
 /**
  * Pushes jobs in one commit: all, or none.
  *
- * One call takes up to 1,000 payloads, with 15 MiB and 4,000 tags together; more gives code 3. `step` names the refused
- * payload, counted from 0. If the node refused the whole call, it names the first. If the node did not answer, there is
- * no `step`.
+ * One call takes up to 1,000 payloads, with 15 MiB and 4,000 tags together; more gives *payload too large* (3). `step`
+ * names the refused payload, counted from 0. If the node refused the whole call, it names the first. If the node did
+ * not answer, there is no `step`.
  *
  * @param array<string>        $payloads
  * @param array<string, mixed> $options  for all jobs, as of `pogo_queue_push_with`. An idempotency key stands for the
  *     whole call, and a unique key is not allowed. `each` is a list with an entry for each payload, such as
  *     `['name' => 'Invoice', 'group' => 'acme', 'tags' => ['user:7']]` or `[]`. Its `name`, `group`, `delay`,
  *     `timeout`, `max_attempts`, `max_crashes` and `backoff` replace the shared ones, and its `tags` are added, up to
- *     16 in all. Feature level 1 drops `each`, or refuses the push with `held_back` if an entry has more than a name, a
- *     group and tags. As JSON, the options may have 256 KiB.
+ *     16 in all. While not all nodes are upgraded, the node drops `each`, or refuses the push with `held_back` if an
+ *     entry has more than a name, a group and tags. As JSON, the options may have 256 KiB.
  *
  * @return string JSON: `{"ok":true,"ids":["..."],"code":1}`, or `{"ok":false,"code":3,"step":"push.7","message":"..."}`
  *
@@ -326,7 +331,8 @@ function pogo_queue_push_many(string $queue, array $payloads, array $options = [
  *
  * @param int $seconds 0 gives it its whole time-out again
  *
- * @return int 1; 5 when the delivery is not held or the job was asked to stop; 2 or 6
+ * @return int *accepted* (1), *unavailable* (2) or *queue unknown* (6); *failed* (5) when the delivery is not held, or
+ *     the job was asked to stop
  *
  * @throws ValueError for seconds below 0 or over ten years
  */
@@ -363,7 +369,8 @@ function pogo_queue_list(string $queue, string $state, int $limit = 100, string 
 /**
  * Deletes a job that waits or has failed. One that runs is asked to stop, and is not tried again.
  *
- * @return int 1; 5 when there is no such job, it is done, or there is no quorum; 2 or 6
+ * @return int *accepted* (1), *unavailable* (2) or *queue unknown* (6); *failed* (5) when there is no such job, it is
+ *     done, or there is no quorum
  */
 function pogo_queue_delete(string $queue, string $jobId): int {}
 
@@ -377,8 +384,8 @@ function pogo_queue_clear(string $queue): string {}
 /**
  * Hands out no more jobs of the queue, on any node. It replaces an earlier pause.
  *
- * @param float $seconds up to ten years; 0: until it is resumed. While the feature level is 1, any other time pauses
- *     nothing, and gives code 5 with `"held_back":true`.
+ * @param float $seconds up to ten years; 0: until it is resumed. While not all nodes are upgraded, any other time
+ *     pauses nothing, and gives *failed* (5) with `"held_back":true`.
  *
  * @return string JSON: `{"ok":true,"count":1,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
  *
@@ -463,24 +470,26 @@ function pogo_spawn(string $class, array $args = [], string $pool = 'default'): 
 /**
  * Publishes an event to a channel's subscribers, on all nodes.
  *
- * | Code | When |
- * |---|---|
- * | 6 | no node is reachable; or the link was lost, and some sockets may have the event |
- * | 1 | no `[[websocket.app]]` has this id |
- * | 7 | `pogo_websocket_broadcast_multi`: the channels are not a JSON list of strings |
- * | 2 | a channel name has over 256 characters |
- * | 3 | the event name has over 200 characters |
- * | 4 | the data exceeds `[websocket] max_event_bytes` |
- * | 5 | the data is not JSON, or not UTF-8 |
- * | 6 | the node is stopping, and has closed its hub |
- * | 8 | the backlog of all sockets would exceed `max_pending_bytes`, or the connection to the channel's home is full |
- * | 9 | the backlog of one shard (a share of the sockets) would exceed half of `max_pending_bytes` |
- * | 0 | done: the channel's home has the event, or it is on its way there |
+ * | Code | Meaning | When |
+ * |---|---|---|
+ * | 6 | hub unavailable | no node is reachable; or the link was lost, and some sockets may have the event |
+ * | 1 | app unknown | no `[[websocket.app]]` has this id |
+ * | 7 | channels not a list | `pogo_websocket_broadcast_multi`: the channels are not a JSON list of strings |
+ * | 2 | channel name too long | a channel name has over 256 characters |
+ * | 3 | event name too long | the event name has over 200 characters |
+ * | 4 | data too large | the data exceeds `[websocket] max_event_bytes` |
+ * | 5 | data not JSON | the data is not JSON, or not UTF-8 |
+ * | 6 | hub unavailable | the node is stopping, and has closed its hub |
+ * | 8 | hub full | the backlog would exceed `max_pending_bytes`, or the connection to the channel's home is full |
+ * | 9 | shard full | the backlog of one shard (a share of the sockets) would exceed half of `max_pending_bytes` |
+ * | 0 | published | the channel's home has the event, or it is on its way there |
  *
- * The codes are checked in this order. With a code other than 0, no channel gets anything, unless the link was lost.
+ * The codes are checked in this order. With any code but *published* (0), no channel gets anything, unless the link was
+ * lost.
  *
  * @param string $appId   the app's id, not its key
- * @param string $channel any name; if nobody can subscribe to it, the event reaches nobody, and the code is 0
+ * @param string $channel any name; if nobody can subscribe to it, the event reaches nobody, and the code is
+ *     *published* (0)
  * @param string $data    JSON; clients get it as a string
  *
  * @return int a code of the table
@@ -488,7 +497,7 @@ function pogo_spawn(string $class, array $args = [], string $pool = 'default'): 
 function pogo_websocket_publish(string $appId, string $channel, string $event, string $data): int {}
 
 /**
- * Publishes an event to several channels, or, with a code other than 0, to none.
+ * Publishes an event to several channels, or, if the call fails, to none.
  *
  * @param string $channels a JSON list of channel names
  *
@@ -497,7 +506,7 @@ function pogo_websocket_publish(string $appId, string $channel, string $event, s
 function pogo_websocket_broadcast_multi(string $appId, string $channels, string $event, string $data): int {}
 
 /**
- * Publishes an event to several channels, or, with a code other than 0, to none.
+ * Publishes an event to several channels, or, if the call fails, to none.
  *
  * @param list<string>           $channels
  * @param array{except?: string} $options  `except` is the id of a socket that does not get it; an unknown id

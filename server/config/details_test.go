@@ -6,7 +6,8 @@ var details = map[string]string{
 	"[node] min_free_bytes": "Pushes are accepted again at 25% above the minimum. In a cluster, the leader first " +
 		"hands over to a node with more space.",
 	"[node] shutdown_timeout": "Running jobs and tasks continue, and can still push. After this time a job's " +
-		"pushes answer code 4 for five seconds, and then it is interrupted. Jobs that were waiting for a process " +
+		"pushes fail with shutting down (4) for five seconds, and then it is interrupted. " +
+		"Jobs that were waiting for a process " +
 		"go to another node, or wait for the next start. Background tasks of Laravel's scheduler that outlast " +
 		"this time are killed, and the node waits up to ten seconds more for their mutexes. Requests are " +
 		"answered, and a keep-alive client has one second to send another. Then the port closes. A client that " +
@@ -82,17 +83,18 @@ var details = map[string]string{
 		"has used its share, and 503 if all space is used, both with Retry-After: 10.",
 	"[web] listen": "Without TLS, HTTP/2 works only for clients that start with it, as a proxy can.",
 
-	"[queue] failed_to": "A notice that fails makes no further notice. If that queue is full, the notice is " +
-		"dropped and counted in its dropped_full. In a notice, payload is null if the job's has over 2 MiB.",
-	"[queue] max_idempotency_keys": "Beyond it, a push with a new key answers 0. No key is forgotten early.",
+	"[queue] failed_to": "A dead letter that fails makes no further one. If that queue is full, the dead letter is " +
+		"dropped and counted in its dropped_full. In a dead letter, payload is null if the job's has over 2 MiB.",
+	"[queue] max_idempotency_keys": "Beyond it, a push with a new key fails with queue full (0). " +
+		"No key is forgotten early.",
 	"[queue] rate": "Starts are even to within 30 ms: with \"10/s\", no second has more than ten, and 97% of that can " +
 		"be used. With \"100/m burst 20\", twenty may start at once after a rest, so a minute can have 119. A burst is " +
 		"at most the count, and a number alone is per second. " +
 		"The time is any duration, as in \"100/5 mins\". " +
 		"Fractions are multiplied out: \"0.5/s\" is \"1/2s\", and \"1/500ms\" is \"2/s\".",
-	"[queue] auto_create": "There can be 20,000 queues. At that limit, a push that would create a queue answers " +
-		"6, and a configuration that adds one is refused. Existing queues keep working, and one that a schedule " +
-		"or failed_to needs is still created.",
+	"[queue] auto_create": "There can be 20,000 queues. At that limit, a push that would create a queue fails " +
+		"with queue unknown (6), and a configuration that adds one is refused. Existing queues keep working, " +
+		"and one that a schedule or failed_to needs is still created.",
 	"[queue] max_crashes": "No crash is counted if the node itself ended the process, or lost its connection to a " +
 		"worker on the command line. The job is then ready again at once.",
 	"[queue] max_completed": "They do not count toward a full queue.",
