@@ -65,8 +65,8 @@ final class CompareTest extends TestCase
 
     public function testTheGuideListsTheDifferences(): void
     {
-        $guide = file_get_contents(__DIR__ . '/../../../docs/laravel.md');
-        $section = Str::betweenFirst($guide, "### What differs from `queue:work`\n", "\n#");
+        $guide = file_get_contents(__DIR__ . '/../../../docs/laravel-queues.md');
+        $section = Str::betweenFirst($guide, "## What differs from `queue:work`\n", "\n#");
         preg_match_all('/^\| (.+?) \|/m', Str::after($section, '|---'), $cells);
 
         $this->assertSame(array_column(Difference::cases(), 'value'), $cells[1]);

@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace App\Compare;
 
 /**
- * What must differ between queue:work and pogod. Each value is the first cell of a row in docs/laravel.md.
+ * What must differ between queue:work and pogod. Each value is the first cell of a row in docs/laravel-queues.md.
  *
  * In the patterns, "-" marks a line that only queue:work's record has, "+" one that only pogod's has, and * any text.
  */
