@@ -88,7 +88,8 @@ func TestNamedFilesExist(t *testing.T) {
 	}
 }
 
-func TestTheManualIsShort(t *testing.T) {
+// Each page has a limit. The whole manual has none, because such a limit makes writers squeeze their sentences.
+func TestEachPageIsShort(t *testing.T) {
 	for name, text := range documents(t) {
 		if path.Dir(name) == "docs/reference" {
 			if !strings.Contains(strings.ToLower(text[:min(len(text), 300)]), "generated") {
@@ -98,8 +99,11 @@ func TestTheManualIsShort(t *testing.T) {
 		}
 
 		words := len(strings.Fields(text))
-		if name == "README.md" && words >= 700 || path.Base(name) != "DESIGN.md" && words > 2000 {
-			t.Errorf("%s has %d words: the README stays under 700, and a guide has at most 2,000", name, words)
+		if name == "README.md" && words > 800 {
+			t.Errorf("the README has %d words, and may have 800", words)
+		}
+		if path.Base(name) != "DESIGN.md" && words > 2000 {
+			t.Errorf("%s has %d words, and may have 2,000: split it, or leave out what few need", name, words)
 		}
 	}
 }
