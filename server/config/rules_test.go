@@ -152,14 +152,16 @@ func TestRulesAreCheckedAgainstTheFiles(t *testing.T) {
 
 func TestTheExamplesOfRulesLoad(t *testing.T) {
 	t.Parallel()
-	guide, err := os.ReadFile("../../docs/rules.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, rest := range strings.Split(string(guide), "```toml\n")[1:] {
-		example, _, _ := strings.Cut(rest, "```")
-		if c := parsed(t, example, nil); len(c.Web.Rules) == 0 {
-			t.Errorf("no rule in\n%s", example)
+	for _, name := range []string{"rules.md", "guards.md"} {
+		guide, err := os.ReadFile("../../docs/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, rest := range strings.Split(string(guide), "```toml\n")[1:] {
+			example, _, _ := strings.Cut(rest, "```")
+			if c := parsed(t, example, nil); len(c.Web.Rules) == 0 {
+				t.Errorf("%s has no rule in\n%s", name, example)
+			}
 		}
 	}
 }
