@@ -4,13 +4,13 @@ import (
 	"io/fs"
 	"os"
 	"path"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"golang.org/x/sys/unix"
 
+	"pogod/internal/cgroup"
 	"pogod/server/admin"
 )
 
@@ -38,7 +38,7 @@ func ReadUsage(up time.Duration, syncs *admin.Syncs) *admin.Usage {
 // readCores counts the allowed cores and their busy time. That includes what a hypervisor has given to others.
 func readCores(root fs.FS, allowed func(core int) bool) (cores int, busySeconds float64) {
 	const user, nice, system, irq, softIRQ, steal = 1, 2, 3, 6, 7, 8
-	for _, words := range readLines(root, "proc/stat", strings.Fields) {
+	for _, words := range readLines(root, "proc/stat") {
 		if len(words) <= steal {
 			continue
 		}
@@ -54,37 +54,27 @@ func readCores(root fs.FS, allowed func(core int) bool) (cores int, busySeconds 
 	return cores, busySeconds
 }
 
-// readQuota counts the periods of the process's cgroup and those above it, in either version of cgroups.
+// readQuota counts the periods of the process's cgroup and those above it.
 func readQuota(root fs.FS) (periods, throttled uint64) {
-	byColon := func(line string) []string { return strings.SplitN(line, ":", 3) }
-	for _, entry := range readLines(root, "proc/self/cgroup", byColon) {
-		mount := "sys/fs/cgroup"
-		if slices.Contains(strings.Split(entry[1], ","), "cpu") {
-			mount += "/cpu"
-		} else if entry[1] != "" {
-			continue
-		}
-
-		for dir, last := path.Clean("/"+entry[len(entry)-1]), ""; dir != last; dir, last = path.Dir(dir), dir {
-			for _, words := range readLines(root, path.Join(mount, dir, "cpu.stat"), strings.Fields) {
-				switch words[0] {
-				case "nr_periods":
-					periods = max(periods, number(words[1]))
-				case "nr_throttled":
-					throttled += number(words[1])
-				}
+	for _, group := range cgroup.Limiting(root, "cpu") {
+		for _, words := range readLines(root, path.Join(group.Dir, "cpu.stat")) {
+			switch words[0] {
+			case "nr_periods":
+				periods = max(periods, number(words[1]))
+			case "nr_throttled":
+				throttled += number(words[1])
 			}
 		}
 	}
 	return periods, throttled
 }
 
-// readLines returns the lines that have at least two parts. A file that cannot be read has none.
-func readLines(root fs.FS, name string, split func(string) []string) (lines [][]string) {
+// readLines returns the words of each line that has at least two. A file that cannot be read has no lines.
+func readLines(root fs.FS, name string) (lines [][]string) {
 	text, _ := fs.ReadFile(root, name)
-	for line := range strings.SplitSeq(string(text), "\n") {
-		if parts := split(line); len(parts) > 1 {
-			lines = append(lines, parts)
+	for line := range strings.Lines(string(text)) {
+		if words := strings.Fields(line); len(words) > 1 {
+			lines = append(lines, words)
 		}
 	}
 	return lines

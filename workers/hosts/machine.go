@@ -5,10 +5,11 @@ import (
 	"math"
 	"os"
 	"path"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"pogod/internal/cgroup"
 )
 
 // Machine says whether there are resources for more hosts.
@@ -57,52 +58,37 @@ func (k *kernel) spareMemory() int64 {
 		spare = valueOf(info, "MemAvailable:")<<10 - total/100*keptFree
 	}
 
-	for line := range strings.Lines(k.text("proc/self/cgroup")) {
-		_, rest, _ := strings.Cut(strings.TrimSpace(line), ":")
-		controllers, group, _ := strings.Cut(rest, ":")
-		files := cgroup2
-		if slices.Contains(strings.Split(controllers, ","), "memory") {
-			files = cgroup1
-		} else if controllers != "" {
-			continue
-		}
-
-		// In a container, the group may be mounted as the root although it has a longer name.
-		for dir := path.Clean("/" + group); ; dir = path.Dir(dir) {
-			if spare = min(spare, k.spareIn(dir, files)); dir == "/" {
-				break
-			}
-		}
+	for _, group := range cgroup.Limiting(k.root, "memory") {
+		spare = min(spare, k.spareIn(group))
 	}
 	return spare
 }
 
-// cgroupFiles names what a version of cgroups says about memory.
-type cgroupFiles struct {
-	mount, usage string
-	limits       []string
-	total        string // the prefix of the lines in memory.stat that include the groups below
+// memoryFiles names what each version of cgroups says about memory.
+var memoryFiles = map[int]struct {
+	usage  string
+	limits []string
+	total  string // the prefix of the lines in memory.stat that include the groups below
+}{
+	1: {"memory.usage_in_bytes", []string{"memory.limit_in_bytes"}, "total_"},
+	2: {"memory.current", []string{"memory.max", "memory.high"}, ""},
 }
 
-var (
-	cgroup1 = cgroupFiles{"sys/fs/cgroup/memory", "memory.usage_in_bytes", []string{"memory.limit_in_bytes"}, "total_"}
-	cgroup2 = cgroupFiles{"sys/fs/cgroup", "memory.current", []string{"memory.max", "memory.high"}, ""}
-)
-
 // spareIn is spareMemory for one cgroup. Its cache of files counts as free, because it grows until it meets the limit.
-func (k *kernel) spareIn(group string, files cgroupFiles) int64 {
-	dir, limit := path.Join(files.mount, group), int64(math.MaxInt64)
+func (k *kernel) spareIn(group cgroup.Group) int64 {
+	files := memoryFiles[group.Version]
+	limit := int64(math.MaxInt64)
 	for _, name := range files.limits {
-		if n := k.numbers(path.Join(dir, name)); len(n) == 1 { // otherwise "max"
+		if n := k.numbers(path.Join(group.Dir, name)); len(n) == 1 { // otherwise "max"
 			limit = min(limit, n[0])
 		}
 	}
-	usage := k.numbers(path.Join(dir, files.usage))
+	usage := k.numbers(path.Join(group.Dir, files.usage))
 	if limit == math.MaxInt64 || len(usage) != 1 {
 		return math.MaxInt64
 	}
 
-	stat := k.text(path.Join(dir, "memory.stat"))
+	stat := k.text(path.Join(group.Dir, "memory.stat"))
 	cache := valueOf(stat, files.total+"active_file") + valueOf(stat, files.total+"inactive_file")
 	return limit - limit/100*keptFree - max(usage[0]-cache, 0)
 }
