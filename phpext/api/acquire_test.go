@@ -16,7 +16,7 @@ import (
 
 // fakeLocks lets the test decide when and how each Acquire ends.
 type fakeLocks struct {
-	KV // nil: cluster_test calls the other functions from PHP
+	kv.Store // nil: cluster_test calls the other functions from PHP
 
 	asked    chan kv.Request
 	outcome  chan error  // ends an Acquire

@@ -17,6 +17,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/kv"
 	"pogod/queue"
 )
 
@@ -77,7 +78,7 @@ type Server struct {
 	// QueueOrder names the queues that pogo_queue_status lists first; nil: none. Set it before the link listens.
 	QueueOrder func() []string
 	// KV has the locks and values. Set it before the link listens.
-	KV KV
+	KV kv.Store
 
 	//nolint:containedctx // the life of the node, for calls that have no context of their own
 	ctx     context.Context

@@ -1,30 +1,11 @@
 package api
 
 import (
-	"context"
 	"time"
 
 	"pogod/internal/link"
 	"pogod/kv"
 )
-
-// KV is what the functions need from locks and values. *kv.Client implements it, and checks all arguments.
-type KV interface {
-	Acquire(ctx context.Context, r kv.Request) (kv.Grant, error)
-	GiveBack(g kv.Grant)
-	Release(ctx context.Context, name, owner string, tie any) (kv.Answer, error)
-	ForceRelease(ctx context.Context, name string, fence uint64) (kv.Answer, error)
-	Refresh(ctx context.Context, name, owner string, ttl time.Duration) (kv.Answer, error)
-	Holder(ctx context.Context, name string) (kv.Lock, error)
-
-	Get(ctx context.Context, key string) (kv.Value, error)
-	Set(ctx context.Context, key, value string, ttl time.Duration) (kv.Answer, error)
-	Add(ctx context.Context, key, value string, ttl time.Duration) (kv.Answer, error)
-	Increment(ctx context.Context, key string, by int64, ttl time.Duration, limit *int64) (kv.Answer, error)
-	Delete(ctx context.Context, key string, expected *string) (kv.Answer, error)
-	Extend(ctx context.Context, key string, ttl time.Duration, expected *string) (kv.Answer, error)
-	Clear(ctx context.Context, prefix string) (count uint64, err error)
-}
 
 // millis converts a time without overflow. One that is out of bounds stays so, for KV to refuse.
 func millis(n int64) time.Duration {
