@@ -1,9 +1,6 @@
 package wshub
 
 import (
-	"cmp"
-	"maps"
-	"slices"
 	"sync"
 	"time"
 )
@@ -12,20 +9,24 @@ import (
 type alone struct {
 	hub *Hub
 
-	mu       sync.Mutex // guards the rest; it comes after a channel's lock
-	reported map[fact]Report
-	ending   map[fact]time.Duration // when to report it, by Clock.Boot
-	flushed  bool                   // all facts have ended, and no more are reported
+	mu      sync.Mutex // guards the rest; it comes after a channel's lock
+	facts   *Facts[fact]
+	began   map[fact]Report // of the facts that are reported
+	flushed bool            // all facts have ended, and no more are reported
 }
 
-// fact is that a user is on a channel or, without a user, that the channel is occupied.
+// fact is the Fact of a single node.
 type fact struct {
 	app           *LiveApp
 	channel, user string
 }
 
+func (f fact) User() string { return f.user }
+
 func (b *alone) Start(h *Hub) {
-	b.hub, b.reported, b.ending = h, map[fact]Report{}, map[fact]time.Duration{}
+	b.hub = h
+	b.facts = NewFacts[fact](h.cfg)
+	b.began = map[fact]Report{}
 }
 
 func (b *alone) Open(*LiveApp, string) (*Channel, Part) {
@@ -62,53 +63,48 @@ func (*alone) Close()                            {}
 
 // note records whether a fact holds now, and reports a change. The caller holds the channel's lock.
 func (b *alone) note(c *Channel, user string, holds bool) {
-	if c.app.WebhookURL == "" || c.Internal() {
+	if !c.ReportsFacts() {
 		return
 	}
 	f := fact{c.app, c.name, user}
 
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	switch _, reported := b.reported[f]; {
-	case b.flushed:
-	case holds && reported:
-		delete(b.ending, f)
-	case holds:
-		b.reported[f] = Report{Stamp: f.app.ReportFact(f.channel, f.user, true, Report{}), Own: true}
-	case !reported || b.ending[f] != 0: // nothing to end, or the end already waits
-	case c.Public() && int64(len(b.ending)) >= b.hub.cfg.MaxPendingBytes/EndingCost:
+	if b.flushed || !b.facts.Note(f, holds, c.Public()) {
+		return
+	}
+	if holds {
+		b.begin(f)
+	} else {
 		b.end(f)
-	default:
-		b.ending[f] = b.hub.cfg.Clock.Boot() + EndAfter
 	}
 }
 
 func (b *alone) EndDue(now time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	var due []fact
-	for f, at := range b.ending {
-		if at <= now {
-			due = append(due, f)
-		}
-	}
-	b.end(due...)
+	b.end(b.facts.Due(now)...)
 }
 
 func (b *alone) Flush() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.end(slices.Collect(maps.Keys(b.reported))...)
+	b.end(b.facts.All()...)
 	b.flushed = true
 }
 
-// end reports the ends of members before those of their channels. The caller holds mu.
+// begin reports that a fact holds. The caller holds mu.
+func (b *alone) begin(f fact) {
+	b.began[f] = Report{Stamp: f.app.ReportFact(f.channel, f.user, true, Report{}), Own: true}
+	b.facts.Add(f)
+}
+
+// end reports that facts have ended. The caller holds mu.
 func (b *alone) end(facts ...fact) {
-	slices.SortFunc(facts, func(a, b fact) int { return cmp.Compare(b.user, a.user) })
-	for _, f := range facts {
-		f.app.ReportFact(f.channel, f.user, false, b.reported[f])
-		delete(b.reported, f)
-		delete(b.ending, f)
+	for _, f := range MembersFirst(facts) {
+		f.app.ReportFact(f.channel, f.user, false, b.began[f])
+		delete(b.began, f)
+		b.facts.Drop(f)
 	}
 }
 

@@ -1,16 +1,6 @@
 package wshub
 
-import "time"
-
-// A fact is that a channel is occupied, or that a user is its member. The broker decides when one begins and ends. Each
-// report has a stamp, which orders it as the receiver of the webhooks does.
-
-// EndAfter delays the report that a fact has ended, so that a page reload does not count as leaving.
-const EndAfter = 3 * time.Second
-
-// EndingCost limits the ends that wait, and those that are remembered: one of each for so many bytes of
-// Config.MaxPendingBytes. Each takes about 700.
-const EndingCost = 4 << 10
+// Each report of a fact (facts.go) has a stamp, which orders it as the receiver of the webhooks does.
 
 // Stamp is the time_ms of a report's webhook, followed by 16 bits of the report's place in it. 0: unknown.
 type Stamp uint64

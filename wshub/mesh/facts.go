@@ -1,7 +1,6 @@
 package mesh
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"sync"
@@ -25,32 +24,33 @@ import (
 // decide. Feature level 1 has no stamps: there the facts of those who stood in always replace the others, which is
 // right for one cut at a time.
 
-// fact is that a user is on a channel or, without a user, that the channel is occupied.
+// fact is the wshub.Fact of a cluster.
 type fact struct {
 	app           *app
 	channel, user string
 }
+
+func (f fact) User() string { return f.user }
 
 // ledger is what this node knows of the reports of facts.
 type ledger struct {
 	mesh     *Mesh
 	informed []*peer // the peers that inform has run for; only adopt uses it
 
-	mu       sync.Mutex // guards the rest; it comes after a channel's lock and before a peer's
-	reported map[fact]bool
-	latest   map[fact]wshub.Report  // of those in reported and in ended
-	toldIn   map[fact]uint32        // of those that this node has reported: the round in which it told its peers
-	ending   map[fact]time.Duration // when to report it, by Clock.Boot
-	ended    []toldEnd              // the last ends that were reported, oldest first
-	forgot   toldEnd                // the last one that was dropped from ended
-	audited  *view                  // the last one that was audited
-	muted    bool                   // this node reports no facts: see facts.go
-	stoodIn  map[string]uint32      // the nodes that were lost while this one went on reporting: their lastPong
+	mu      sync.Mutex // guards the rest; it comes after a channel's lock and before a peer's
+	facts   *wshub.Facts[fact]
+	latest  map[fact]wshub.Report // of those that are reported, and of those in ended
+	toldIn  map[fact]uint32       // of those that this node has reported: the round in which it told its peers
+	ended   []toldEnd             // the last ends that were reported, oldest first
+	forgot  toldEnd               // the last one that was dropped from ended
+	audited *view                 // the last one that was audited
+	muted   bool                  // this node reports no facts: see facts.go
+	stoodIn map[string]uint32     // the nodes that were lost while this one went on reporting: their lastPong
 }
 
 func newLedger(m *Mesh) *ledger {
 	return &ledger{
-		mesh: m, audited: m.view.Load(), reported: map[fact]bool{}, ending: map[fact]time.Duration{},
+		mesh: m, audited: m.view.Load(), facts: wshub.NewFacts[fact](m.cfg),
 		latest: map[fact]wshub.Report{}, toldIn: map[fact]uint32{}, stoodIn: map[string]uint32{},
 	}
 }
@@ -71,30 +71,17 @@ func (f fact) atHome(v *view) bool { return f.home(v) == nil }
 
 // note records whether a fact holds now, and reports a change. The caller is the home, and holds the channel's lock.
 func (w *ledger) note(c *channel, user string, holds bool) {
-	if c.app.WebhookURL == "" || c.Internal() {
+	if !c.ReportsFacts() {
 		return
 	}
 	f := fact{c.app, c.Name(), user}
 
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	switch {
-	case w.muted:
-	case holds && w.reported[f]:
-		delete(w.ending, f)
-	case holds:
-		w.announce(f, true)
-	case !w.reported[f] || w.ending[f] != 0: // nothing to end, or the end already waits
-	case c.Public() && w.tooManyEnding():
-		w.announce(f, false)
-	default:
-		w.ending[f] = w.mesh.cfg.Clock.Boot() + wshub.EndAfter
+	mayHurry := c.Public() && w.audited == w.mesh.view.Load() // while homes move, all ends wait
+	if !w.muted && w.facts.Note(f, holds, mayHurry) {
+		w.announce(f, holds)
 	}
-}
-
-// tooManyEnding reports whether no more ends should wait. While homes move, all ends wait. The caller holds mu.
-func (w *ledger) tooManyEnding() bool {
-	return int64(len(w.ending)) >= w.mesh.cfg.MaxPendingBytes/wshub.EndingCost && w.audited == w.mesh.view.Load()
 }
 
 // noteAll notes all facts that hold for a channel.
@@ -123,16 +110,16 @@ func (w *ledger) unheard(f fact, p *peer) bool { return p.heard != 0 && w.toldIn
 func (w *ledger) set(f fact, holds bool, r wshub.Report) {
 	w.drop(f)
 	if holds {
-		w.reported[f], w.latest[f] = true, r
+		w.facts.Add(f)
+		w.latest[f] = r
 	} else if r.Stamp != 0 {
 		w.rememberEnd(f, r)
 	}
 }
 
 func (w *ledger) drop(f fact) {
-	delete(w.reported, f)
+	w.facts.Drop(f)
 	delete(w.latest, f)
-	delete(w.ending, f)
 	delete(w.toldIn, f)
 }
 
@@ -145,21 +132,17 @@ func (w *ledger) endDue(now time.Duration) {
 		return
 	}
 
-	var due []fact
-	for f, at := range w.ending {
-		if !f.atHome(v) && w.reported[f] { // no home knows of the others: see forgetFacts
-			delete(w.ending, f)
-		} else if at <= now {
-			due = append(due, f)
+	for f := range w.facts.Ending() {
+		if !f.atHome(v) && w.facts.Reported(f) { // no home knows of the others: see forgetFacts
+			w.facts.CancelEnd(f)
 		}
 	}
-	w.endAll(due)
+	w.endAll(w.facts.Due(now))
 }
 
-// endAll reports members before their channels. The caller holds mu.
+// endAll reports that facts have ended. The caller holds mu.
 func (w *ledger) endAll(facts []fact) {
-	slices.SortFunc(facts, func(a, b fact) int { return cmp.Compare(b.user, a.user) })
-	for _, f := range facts {
+	for _, f := range wshub.MembersFirst(facts) {
 		w.announce(f, false)
 	}
 }
@@ -170,7 +153,7 @@ func (w *ledger) flush() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if len(w.mesh.view.Load().lasting) == 0 && !cutOff {
-		w.endAll(slices.Collect(maps.Keys(w.reported)))
+		w.endAll(w.facts.All())
 		w.muted = true
 	}
 }
@@ -226,11 +209,11 @@ func (w *ledger) inform(p *peer) {
 // Facts that an earlier connection may have lost are always sent again.
 func (w *ledger) sendUnstamped(p *peer) {
 	all := w.stoodInFor(p.node)
-	for _, f := range w.facts() {
+	for _, f := range w.reported() {
 		p.awaitSpace()
 		w.mu.Lock()
 		home := f.home(w.audited)
-		if w.reported[f] && (all || home == nil || home.lostAt.Load() != 0 || w.unheard(f, p)) {
+		if w.facts.Reported(f) && (all || home == nil || home.lostAt.Load() != 0 || w.unheard(f, p)) {
 			p.send(f.packet(true, 0))
 		}
 		w.mu.Unlock()
@@ -239,7 +222,7 @@ func (w *ledger) sendUnstamped(p *peer) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, end := range w.ended {
-		if p.heard != 0 && end.round >= p.heard && !w.reported[end.fact] {
+		if p.heard != 0 && end.round >= p.heard && !w.facts.Reported(end.fact) {
 			p.send(end.packet(false, 0))
 		}
 	}
@@ -272,11 +255,11 @@ func (w *ledger) overrules(node string) bool {
 func (w *ledger) forgetFacts(p *peer) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for f := range w.reported {
+	for _, f := range w.facts.All() {
 		unheard := w.unheard(f, p)
 		w.drop(f)
 		if unheard {
-			w.ending[f] = w.mesh.cfg.Clock.Boot() + wshub.EndAfter
+			w.facts.EndLater(f)
 		}
 	}
 	if !w.stamped() { // the ends may have begun again meanwhile
@@ -288,7 +271,7 @@ func (w *ledger) forgetFacts(p *peer) {
 
 // audit compares the reported facts with the real state, for the channels whose home is this node.
 func (w *ledger) audit(v *view) {
-	for _, f := range w.facts() {
+	for _, f := range w.reported() {
 		if f.atHome(v) {
 			w.check(f)
 		}
@@ -310,8 +293,8 @@ func (w *ledger) check(f fact) {
 	w.note(c, f.user, c.Members()[f.user] != nil || f.user == "" && c.total() > 0)
 }
 
-func (w *ledger) facts() []fact {
+func (w *ledger) reported() []fact {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return slices.Collect(maps.Keys(w.reported))
+	return w.facts.All()
 }

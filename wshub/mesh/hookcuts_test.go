@@ -241,12 +241,13 @@ func (l *lan) atRest(truth map[fact]bool) bool {
 		w, v := m.ledger, m.view.Load()
 		w.mu.Lock()
 		defer w.mu.Unlock()
-		for f := range w.reported {
+		reported, ending := w.facts.All(), slices.Collect(w.facts.Ending())
+		for _, f := range reported {
 			if !truth[fact{channel: f.channel, user: f.user}] {
 				return true
 			}
 		}
 		unpushed := m.hub.Status().Unpushed
-		return len(w.reported) != len(truth) || len(w.ending) > 0 || unpushed > 0 || w.audited != v || len(v.homes) < 2
+		return len(reported) != len(truth) || len(ending) > 0 || unpushed > 0 || w.audited != v || len(v.homes) < 2
 	})
 }

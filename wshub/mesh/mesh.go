@@ -112,13 +112,13 @@ func New(cluster Cluster) *Mesh {
 	}
 	m.life, m.end = context.WithCancel(context.Background())
 	m.view.Store(&view{self: !m.Disposable, agreed: true, settled: true})
-	m.ledger = newLedger(m)
 	return m
 }
 
 // Start implements wshub.Broker.
 func (m *Mesh) Start(h *wshub.Hub) {
 	m.hub, m.cfg = h, h.Config()
+	m.ledger = newLedger(m)
 	for id, a := range h.Apps() {
 		m.apps[id] = &app{LiveApp: a, mesh: m, seed: hashOf(0, id)}
 	}

@@ -47,7 +47,7 @@ func (w *ledger) rememberEnd(f fact, r wshub.Report) {
 	}
 
 	w.forgot, w.ended = w.ended[0], w.ended[1:]
-	if f := w.forgot.fact; w.latest[f].Stamp == w.forgot.stamp && !w.reported[f] {
+	if f := w.forgot.fact; w.latest[f].Stamp == w.forgot.stamp && !w.facts.Reported(f) {
 		delete(w.latest, f)
 	}
 }
@@ -62,7 +62,8 @@ func (w *ledger) sendLatest(p *peer) {
 		p.awaitSpace()
 		w.mu.Lock()
 		if r, known := w.latest[f]; known {
-			p.send(f.packet(w.reported[f], max(r.Stamp, 1))) // what came without a stamp must not count as the latest
+			stamp := max(r.Stamp, 1) // what came without a stamp must not count as the latest
+			p.send(f.packet(w.facts.Reported(f), stamp))
 		}
 		w.mu.Unlock()
 	}

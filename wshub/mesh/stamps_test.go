@@ -29,7 +29,7 @@ func TestHeirLearnsWhatOnlyTheThirdNodeHeard(t *testing.T) {
 // remembers waits until a node knows of so many facts that hold.
 func (l *lan) remembers(node, facts int) {
 	l.t.Helper()
-	eventually(l.t, "the node has heard the reports", func() bool { return len(l.mesh[node].ledger.facts()) == facts })
+	eventually(l.t, "the node has heard the reports", func() bool { return len(l.mesh[node].ledger.reported()) == facts })
 }
 
 // The others report that Ada has left, and forget that over later ends. Her node must still report her when it is back.
@@ -43,7 +43,7 @@ func TestPartitionWithMoreEndsThanAreRemembered(t *testing.T) {
 		l.awaitTruth([]*tab{ada})
 
 		l.isolate()
-		gone := func() bool { l.hurry(); return len(l.mesh[0].ledger.facts())+len(l.mesh[1].ledger.facts()) == 0 }
+		gone := func() bool { l.hurry(); return len(l.mesh[0].ledger.reported())+len(l.mesh[1].ledger.reported()) == 0 }
 		eventually(t, "Ada has left", gone)
 		bob := l.openTab(0, "bob")
 		for i := range limit {
