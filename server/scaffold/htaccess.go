@@ -21,6 +21,7 @@ type conversion struct {
 	web    config.Web // with the rules so far
 	root   string     // as the configuration names it
 	tree   *htaccess.Tree
+	finder *audit.Finder // for the rules so far
 	made   []rules.Rule
 	missed []string // what has not become a rule, a line each
 }
@@ -34,6 +35,7 @@ func (p *Plan) convertHtaccess(s site) []rules.Rule {
 		c.web.Scripts = []string{config.AllScripts}
 	}
 	c.tree = htaccess.Walk(context.Background(), c.web.Root)
+	c.finder = audit.NewFinder(&c.web, c.tree)
 	for _, f := range c.tree.Files {
 		top, _, _ := strings.Cut(f.Dir[1:], "/")
 		if s.source == s.root || top == "" || isAsset(top) {
@@ -65,7 +67,7 @@ func (c *conversion) convert(name string, f *htaccess.File) {
 	for _, g := range f.Guards {
 		where := fmt.Sprintf("%s:%d", name, g.Line)
 		switch {
-		case audit.FindGap(&c.web, c.tree, g) == nil:
+		case c.finder.Gap(g) == nil:
 		case f.Err != nil:
 			c.miss("%s was not read: %v", name, f.Err)
 		case g.Unclear:
@@ -133,6 +135,7 @@ func (c *conversion) add(where string, g *htaccess.Guard) {
 	}
 	c.made = append(c.made, r)
 	c.web.Rules = append(c.web.Rules, r)
+	c.finder = audit.NewFinder(&c.web, c.tree)
 }
 
 // usersProblem says why a rule cannot have an htpasswd file, or returns "".

@@ -42,12 +42,14 @@ func Pages(ctx context.Context, w *config.Web) Report {
 
 	tree := htaccess.Walk(ctx, w.Root)
 	r.Partial = tree.Partial
+
+	finder := NewFinder(w, tree)
 	var leaks, others []Warning
 	for _, f := range tree.Files {
 		if len(f.Guards) > 0 {
 			r.Denying++
 		}
-		proven, possible := gapsOf(ctx, w, tree, f)
+		proven, possible := gapsOf(ctx, finder, w.Root, f)
 		leaks = append(leaks, proven...)
 		others = append(others, possible...)
 	}
@@ -56,13 +58,13 @@ func Pages(ctx context.Context, w *config.Web) Report {
 }
 
 // gapsOf warns of the guards of a file that have a gap. It is proven if the guard is understood and the path exists.
-func gapsOf(ctx context.Context, w *config.Web, tree *htaccess.Tree, f *htaccess.File) (proven, possible []Warning) {
-	name := filepath.Join(w.Root, f.Name())
+func gapsOf(ctx context.Context, finder *Finder, root string, f *htaccess.File) (proven, possible []Warning) {
+	name := filepath.Join(root, f.Name())
 	for _, g := range f.Guards {
 		if ctx.Err() != nil {
 			break
 		}
-		switch gap := FindGap(w, tree, g); {
+		switch gap := finder.Gap(g); {
 		case gap == nil:
 		case gap.Exists && !g.Unclear:
 			proven = append(proven, describe(name, f, g, gap))

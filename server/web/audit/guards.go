@@ -31,22 +31,36 @@ func (g *Gap) String() string {
 	return fmt.Sprintf("a file %q would be served", g.Path)
 }
 
-// FindGap returns where the rules of w fail to do what a guard of tree does, or nil.
-func FindGap(w *config.Web, tree *htaccess.Tree, g *htaccess.Guard) *Gap {
-	unrelated := func(r rules.Rule) bool { return !replaces(&r, g) }
-	set, _ := rules.New(slices.DeleteFunc(slices.Clone(w.Rules), unrelated)) // the configuration has checked them
-	h := handlerOf(w)
+// Finder finds the gaps that the rules of a configuration leave in the guards of a tree. It compiles the rules once for
+// each kind of guard, so changed rules need a new Finder.
+type Finder struct {
+	tree    *htaccess.Tree
+	handler *web.Handler
+	hosts   []string
+	rules   []rules.Rule
+	sets    map[htaccess.Kind]*rules.Set // the rules that can do the work of such a guard
+}
 
-	hosts, methods := hostsOf(w), g.Methods
+// NewFinder returns a Finder for the rules that w has now.
+func NewFinder(w *config.Web, tree *htaccess.Tree) *Finder {
+	return &Finder{
+		tree: tree, handler: handlerOf(w), hosts: hostsOf(w), rules: w.Rules, sets: map[htaccess.Kind]*rules.Set{},
+	}
+}
+
+// Gap returns where the rules fail to do what a guard does, or nil.
+func (f *Finder) Gap(g *htaccess.Guard) *Gap {
+	set := f.rulesFor(g.Kind)
+	methods := g.Methods
 	if methods == nil {
 		methods = []string{http.MethodGet, http.MethodPost}
 	}
 
-	found, invented := tree.Samples(g)
+	found, invented := f.tree.Samples(g)
 	for i, path := range slices.Concat(found, invented) {
-		for _, host := range hosts {
+		for _, host := range f.hosts {
 			for _, method := range methods {
-				kind := web.Exposed(h, set, host, method, path)
+				kind := web.Exposed(f.handler, set, host, method, path)
 				sent := kind == rules.File && g.Kind != htaccess.NoPHP && method == http.MethodGet
 				if sent || kind == rules.Script {
 					return &Gap{Path: path, Runs: !sent, Exists: i < len(found)}
@@ -55,6 +69,15 @@ func FindGap(w *config.Web, tree *htaccess.Tree, g *htaccess.Guard) *Gap {
 		}
 	}
 	return nil
+}
+
+func (f *Finder) rulesFor(kind htaccess.Kind) *rules.Set {
+	if f.sets[kind] == nil {
+		unrelated := func(r rules.Rule) bool { return !replaces(&r, kind) }
+		related := slices.DeleteFunc(slices.Clone(f.rules), unrelated)
+		f.sets[kind], _ = rules.New(related) // the configuration has checked them
+	}
+	return f.sets[kind]
 }
 
 // handlerOf returns the web server of a configuration, without its rules and without PHP.
@@ -72,9 +95,9 @@ func hostsOf(w *config.Web) []string {
 
 // replaces reports whether a rule is of a kind that can do the work of a guard. A password for the whole site, or a
 // redirect, does not make up for a denial.
-func replaces(r *rules.Rule, g *htaccess.Guard) bool {
+func replaces(r *rules.Rule, guard htaccess.Kind) bool {
 	alike := map[htaccess.Kind]bool{htaccess.Password: r.Auth != "", htaccess.Addresses: len(r.Allow) > 0}
-	return r.Deny != 0 || r.NoPHP || alike[g.Kind]
+	return r.Deny != 0 || r.NoPHP || alike[guard]
 }
 
 // Patterns returns a scope as patterns that a rule accepts, or nil.
