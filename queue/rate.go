@@ -39,10 +39,25 @@ func ParseRate(text string) (Rate, error) {
 		r.Burst = 0
 	}
 	if !r.bounded() {
-		return Rate{}, fmt.Errorf("must be whole jobs in at most 31 days, up to %d a second, "+
-			"with a burst of at most its count, but %.80q is %s", maxRateASecond, text, r)
+		return Rate{}, r.outOfBounds(text)
 	}
 	return r, nil
+}
+
+// outOfBounds names the bound that a rate breaks. text is what typed.Rate has read it from.
+func (r Rate) outOfBounds(text string) error {
+	given := fmt.Sprintf("%.80q", text)
+	if text != r.String() {
+		given += ", which is " + r.String()
+	}
+
+	switch {
+	case r.Per > maxRatePer:
+		return fmt.Errorf("must count whole jobs in at most 31 days, not %s", given)
+	case r.Burst > r.Count:
+		return fmt.Errorf("must have a burst of at most its count, %d, not %s", r.Count, given)
+	}
+	return fmt.Errorf("must be at most %d jobs a second, not %s", maxRateASecond, given)
 }
 
 func (r Rate) bounded() bool {

@@ -1,6 +1,7 @@
 package queue_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -47,6 +48,22 @@ func TestARateIsWrittenInWholeNumbers(t *testing.T) {
 		}
 		if again, err := queue.ParseRate(want); again != got || err != nil {
 			t.Errorf("%q is %#v, but %q is %#v, %v", text, got, want, again, err)
+		}
+	}
+}
+
+func TestARefusedRateNamesItsMistake(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"10/32d":         `must count whole jobs in at most 31 days, not "10/32d"`,
+		"0.01/d":         `must count whole jobs in at most 31 days, not "0.01/d", which is 1/100d`,
+		"10/s burst 20":  `must have a burst of at most its count, 10, not "10/s burst 20"`,
+		"11/ms":          `must be at most 10000 jobs a second, not "11/ms", which is 11000/s`,
+		"10/s, burst=20": `not "10/s, burst=20": end it with the word burst, a space and a whole number`,
+		"10/s burst":     `not "10/s burst": end it with the word burst, a space and a whole number`,
+	} {
+		if _, err := queue.ParseRate(text); err == nil || !strings.HasSuffix(err.Error(), want) {
+			t.Errorf("%q: %v", text, err)
 		}
 	}
 }

@@ -35,6 +35,8 @@ func Rate(text string) (Pace, error) {
 		return Pace{}, refuse(want, text, aboutComma)
 	case form == nil:
 		return Pace{}, refuse(want, text, "")
+	case strings.Contains(form[2], "burst"): // it would be taken for a part of the time
+		return Pace{}, refuse(want, text, "end it with the word burst, a space and a whole number")
 	}
 
 	count, _ := new(big.Rat).SetString(strings.ReplaceAll(form[1], "_", "")) // they are digits

@@ -55,7 +55,7 @@ func TestTypedInTheFile(t *testing.T) {
 		`queue.rate = "100/5 mins"`: `[queue] rate = "100/5m"`,
 		`queue.group_rate = 0.5`:    `[queue] group_rate = "1/2s"`,
 		`queue.rate = "10/month"`:   "months and years differ",
-		`queue.rate = "1/5w"`:       `but "1/5w" is 1/35d`,
+		`queue.rate = "1/5w"`:       `not "1/5w", which is 1/35d`,
 
 		`cluster.join = [" a:1", "[fd00::1]:1\t"]`:                  `join = ["a:1", "[fd00::1]:1"]`,
 		`cluster.join = ["a:1", "a:1 "]`:                            "each address once",
