@@ -152,7 +152,7 @@ func TestPinnedSpellings(t *testing.T) {
 func sources(t *testing.T) map[string]string {
 	source := regexp.MustCompile(`\.(go|c|h|php)$`)
 	notProduct := regexp.MustCompile(`^(\..|bin$|bench$|docs$|examples$|cluster_test$|internal/pinned$)|` +
-		`_test\.go$|testdata|/(tests|vendor|node_modules)$`)
+		`_test\.go$|testdata|^wshub/internal/pusher$|/(tests|vendor|node_modules)$`)
 	comment := regexp.MustCompile(`(^|\s)// .*|/\*[ *](?s:.*?)\*/`)
 
 	files := map[string]string{}

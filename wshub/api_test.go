@@ -16,6 +16,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/clock"
+	"pogod/wshub/internal/pusher"
 )
 
 // The examples of Pusher's own documentation.
@@ -97,23 +98,23 @@ func TestAPI(t *testing.T) {
 	t.Parallel()
 	h, api := newCaller(t, Config{MaxHTTPEventBytes: 5000})
 	a, b := connect(t, api.addr), connect(t, api.addr)
-	a.join("x", "y")
-	b.join("x")
-	a.enter("presence-x", `{"user_id":"ada"}`)
+	a.Join("x", "y")
+	b.Join("x")
+	a.Enter("presence-x", `{"user_id":"ada"}`)
 	const events, batch = "/apps/shop/events", "/apps/shop/batch_events"
 	big := strings.Repeat(`\"`, 2500)
 	api.expect(200, "{}", "POST", events, `{"name":"e","channel":"x","data":"not JSON `+big+`"}`)
-	a.expect("an event", a.next(), event{"e", "x", "not JSON " + strings.Repeat(`"`, 2500)})
-	b.next()
-	api.expect(200, "{}", "POST", events, `{"name":"e","channels":["x","y"],"data":{"a":1},"socket_id":"`+a.id+`"}`)
-	b.expect("not to a", b.next(), event{"e", "x", `{"a":1}`})
+	a.Expect("an event", a.Next(), pusher.EventOf("e", "x", "not JSON "+strings.Repeat(`"`, 2500)))
+	b.Next()
+	api.expect(200, "{}", "POST", events, `{"name":"e","channels":["x","y"],"data":{"a":1},"socket_id":"`+a.ID+`"}`)
+	b.Expect("not to a", b.Next(), pusher.EventOf("e", "x", `{"a":1}`))
 	api.expect(200, `{"channels":{"presence-x":{"subscription_count":1,"user_count":1}}}`,
 		"POST", events,
 		`{"name":"e","channels":["presence-x"],"data":"2","info":"user_count,subscription_count"}`)
-	a.expect("with info", a.next(), event{"e", "presence-x", "2"})
+	a.Expect("with info", a.Next(), pusher.EventOf("e", "presence-x", "2"))
 	api.expect(200, "{}", "POST", batch,
 		`{"batch":[{"name":"e","channel":"y","data":"3"},{"name":"f","channel":"cache-y","data":"4"}]}`)
-	a.expect("of a batch", a.next(), event{"e", "y", "3"})
+	a.Expect("of a batch", a.Next(), pusher.EventOf("e", "y", "3"))
 
 	api.expect(200, `{"channels":{"presence-x":{},"x":{},"y":{}}}`, "GET", "/apps/shop/channels", "")
 	api.expect(200, `{"channels":{"presence-x":{"user_count":1}}}`,
@@ -130,10 +131,10 @@ func TestAPI(t *testing.T) {
 	api.expect(400, "presence", "GET", "/apps/shop/channels/x/users", "")
 	api.expect(200, `{"connections":2}`, "GET", "/apps/shop/connections", "")
 
-	b.signIn(`{"id":"bob é/x"}`)
+	signIn(b, `{"id":"bob é/x"}`)
 	api.expect(200, "{}", "POST", "/apps/shop/users/nobody/terminate_connections", "{}")
 	api.expect(200, "{}", "POST", "/apps/shop/users/bob é/x/terminate_connections", "{}")
-	if code := b.closed(); code != 4009 {
+	if code := b.Closed(); code != 4009 {
 		t.Error(code)
 	}
 	if n := h.Status().Messages; n != 6 {
@@ -156,7 +157,7 @@ func TestAPI(t *testing.T) {
 	}
 	api.expect(400, "", "POST", batch, `{"batch":[{"name":"e","channel":"x","data":"1"},{"name":"e","data":"1"}]}`)
 	api.expect(400, "", "POST", batch, `{"batch":[{}`+strings.Repeat(",{}", 10)+`]}`)
-	a.expect("nothing", a.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
+	a.Expect("nothing", a.Ask(`{"event":"pusher:ping"}`), pusher.Event{Event: "pusher:pong", Data: "{}"})
 }
 
 // An SDK sends its whole request before it reads the answer.
@@ -212,7 +213,7 @@ func TestAPIRefusals(t *testing.T) {
 		}
 	}
 	c := connect(t, api.addr)
-	c.join("x")
+	c.Join("x")
 	api.expect(503, "again", "POST", events, `{"name":"e","channel":"x","data":"`+strings.Repeat("x", 2000)+`"}`)
 	api.expect(200, "{}", "POST", events, body)
 	off := &caller{t, api.addr, App{Key: "off", Secret: "s"}, api.now}

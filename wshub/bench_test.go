@@ -21,6 +21,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/wshub/internal/pusher"
 )
 
 // The clients of the benchmarks are a process of their own, this test binary started once
@@ -122,7 +124,7 @@ func subscribeAs(c io.Writer, kind, greeting string, i int) {
 		auth = testApp.sign(id + ":" + channel + ":" + data)
 	}
 	if _, err := c.Write(masked(0x81, `{"event":"pusher:subscribe","data":{"channel":"`+
-		channel+`","auth":"`+auth+`","channel_data":`+quote(data)+`}}`)); err != nil {
+		channel+`","auth":"`+auth+`","channel_data":`+pusher.Quote(data)+`}}`)); err != nil {
 		panic(err)
 	}
 }
@@ -199,7 +201,7 @@ func runDeaf(addr string, n int) {
 		go func() { // ended by the process
 			for first := true; ; first = false {
 				c, _ := handshake(addr, deaf)
-				if _, err := c.Write(masked(0x81, subscribe("bench", ""))); err != nil {
+				if _, err := c.Write(masked(0x81, pusher.Subscribe("bench", ""))); err != nil {
 					return // the hub has ended
 				}
 				if first {
@@ -336,7 +338,7 @@ func BenchmarkPublish(b *testing.B) {
 			h, addr := newHub(b, Config{})
 			if sockets > 0 {
 				c := connect(b, addr)
-				c.join("bench")
+				c.Join("bench")
 				_ = c.SetReadDeadline(time.Time{})                      // next set one
 				go func() { _, _ = io.Copy(io.Discard, c.NetConn()) }() // ended by the hub's Close
 			}

@@ -16,6 +16,7 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/certificate/certtest"
+	"pogod/wshub/internal/pusher"
 )
 
 // Another server hands over what it has accepted, and read a part of.
@@ -49,7 +50,7 @@ func TestServeConn(t *testing.T) {
 			}()
 			var all strings.Builder
 			buf := make([]byte, 4096)
-			_ = c.SetReadDeadline(time.Now().Add(patience))
+			_ = c.SetReadDeadline(time.Now().Add(pusher.Patience))
 			for !strings.Contains(all.String(), until) {
 				n, err := c.Read(buf)
 				all.Write(buf[:n])
@@ -62,7 +63,7 @@ func TestServeConn(t *testing.T) {
 		upgrade := "GET /app/key?protocol=7 HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n" +
 			"Sec-WebSocket-Version: 13\r\n" +
 			"Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"
-		early := upgrade + string(masked(0x81, subscribe("a", "")))
+		early := upgrade + string(masked(0x81, pusher.Subscribe("a", "")))
 		for _, read := range []int{10, len(upgrade), len(early)} {
 			c := talk(early, read, "subscription_succeeded")
 			talk(upgrade, 4, `"code":4100`) // of the address that ServeConn was given
@@ -88,29 +89,28 @@ func TestTLS(t *testing.T) {
 	t.Parallel()
 	secure, pool := secureHub(t)
 	h, addr := newHub(t, Config{TLS: secure})
-	open := func() *client {
+	open := func() *pusher.Client {
 		t.Helper()
 		dialer := websocket.Dialer{TLSClientConfig: &tls.Config{RootCAs: pool, ServerName: "127.0.0.1"}}
 		ws, _, err := dialer.Dial("wss://"+addr+"/app/key?protocol=7", nil)
 		must(t, err)
-		t.Cleanup(func() { ws.Close() })
-		c := &client{Conn: ws, t: t}
-		c.next()
-		c.join("a")
+		c := pusher.New(t, ws)
+		c.Next()
+		c.Join("a")
 		return c
 	}
 	a, b, deaf := open(), open(), open()
 	data := `"` + strings.Repeat("x", 100_000) + `"`
 	for range 100 {
 		must(t, publish(h, "a", data))
-		for _, c := range []*client{a, b} {
-			if e := c.next(); e.Data != data {
+		for _, c := range []*pusher.Client{a, b} {
+			if e := c.Next(); e.Data != data {
 				t.Fatalf("%.100v", e)
 			}
 		}
 	}
 	_ = a.WriteMessage(websocket.CloseMessage, websocket.FormatCloseMessage(1000, ""))
-	if code := a.closed(); code != 1000 {
+	if code := a.Closed(); code != 1000 {
 		t.Error(code)
 	}
 	b.Close()

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/internal/clock"
+	"pogod/wshub/internal/pusher"
 )
 
 // Drain closes with 4200, takes nobody new, and still hands out events; Close cuts off who
@@ -16,15 +17,15 @@ func TestDrain(t *testing.T) {
 	spy := clock.NewSpy(time.Unix(1_700_000_000, 0))
 	h, addr := newHub(t, Config{Clock: spy})
 	const n = 13
-	var clients []*client
+	var clients []*pusher.Client
 	for range n {
 		c := connect(t, addr)
-		c.join("a")
+		c.Join("a")
 		clients = append(clients, c)
 	}
 	closed := make(chan int, n)
 	for _, c := range clients {
-		go func() { closed <- c.closed() }() // ended by the close
+		go func() { closed <- c.Closed() }() // ended by the close
 	}
 	drained := make(chan struct{})
 	go func() {
@@ -32,7 +33,7 @@ func TestDrain(t *testing.T) {
 		close(drained)
 	}()
 	for range 2 { // five, five, three
-		if !spy.Await(drainStep, patience) {
+		if !spy.Await(drainStep, pusher.Patience) {
 			t.Fatal("it does not pause")
 		}
 		for range 5 {

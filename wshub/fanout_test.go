@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"pogod/internal/clock"
+	"pogod/wshub/internal/pusher"
 )
 
 // Every subscriber gets every event of its channel once, in the order of their publishing,
@@ -22,14 +23,14 @@ import (
 func TestFanOut(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{})
-	var clients []*client
+	var clients []*pusher.Client
 	for range 10 {
 		c := connect(t, addr)
-		c.join("a")
+		c.Join("a")
 		clients = append(clients, c)
 	}
 	other := connect(t, addr)
-	other.join("b")
+	other.Join("b")
 	const each, publishers = 500, 4
 	var wg sync.WaitGroup
 	for p := range publishers {
@@ -45,7 +46,7 @@ func TestFanOut(t *testing.T) {
 	for _, c := range clients {
 		var last [publishers]int
 		for range each * publishers {
-			e := c.next()
+			e := c.Next()
 			var from, n int
 			if k, err := fmt.Sscanf(e.Data, `{"from":%d,"n":%d}`, &from, &n); k != 2 ||
 				err != nil || e.Event != "e" || e.Channel != "a" {
@@ -59,7 +60,7 @@ func TestFanOut(t *testing.T) {
 	}
 	wg.Wait()
 	must(t, publish(h, "b", `"only here"`))
-	other.expect("of another channel", other.next(), event{"e", "b", `"only here"`})
+	other.Expect("of another channel", other.Next(), pusher.EventOf("e", "b", `"only here"`))
 	eventually(t, "nothing is queued", func() bool { return h.queued.Load() == 0 })
 	if s := h.Status(); s.Connections != 11 || s.Channels != 2 ||
 		s.Messages != each*publishers+publishers*(each/100)+1 || s.Slow != 0 {
@@ -74,10 +75,10 @@ func TestSubscribedAtOnce(t *testing.T) {
 	c := connect(t, addr)
 	for i := range 1000 {
 		channel := fmt.Sprint("c", i)
-		c.join(channel)
+		c.Join(channel)
 		must(t, publish(h, channel, "1"))
-		c.expect("the event", c.next(), event{"e", channel, "1"})
-		c.send(`{"event":"pusher:unsubscribe","data":{"channel":"` + channel + `"}}`)
+		c.Expect("the event", c.Next(), pusher.EventOf("e", channel, "1"))
+		c.Send(`{"event":"pusher:unsubscribe","data":{"channel":"` + channel + `"}}`)
 	}
 }
 
@@ -86,7 +87,7 @@ func TestBatches(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{})
 	c := connect(t, addr)
-	c.join("a")
+	c.Join("a")
 	var s *shard
 	var held *conn
 	for _, c := range h.allConns() {
@@ -108,7 +109,7 @@ func TestBatches(t *testing.T) {
 		t.Fatalf("%d batches", batches)
 	}
 	for i := range n {
-		if e := c.next(); !strings.HasPrefix(e.Data, fmt.Sprintf(`"%d x`, i)) {
+		if e := c.Next(); !strings.HasPrefix(e.Data, fmt.Sprintf(`"%d x`, i)) {
 			t.Fatalf("%.40v, where %d was due", e, i)
 		}
 	}
@@ -120,41 +121,41 @@ func TestExcept(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{})
 	a, b := connect(t, addr), connect(t, addr)
-	a.join("x", "y")
-	b.join("x", "y")
+	a.Join("x", "y")
+	b.Join("x", "y")
 	const n = 300
 	for i := range n {
 		m := Message{App: []byte("shop"), Channels: [][]byte{[]byte("x")}, Event: []byte("e"), Data: fmt.Append(nil, i)}
 		switch i % 3 {
 		case 1:
-			m.Except = []byte(a.id)
+			m.Except = []byte(a.ID)
 		case 2:
 			m.Except = []byte("1.1") // nobody
 		}
 		must(t, h.Publish(m))
 	}
 	for i := range n {
-		want := event{"e", "x", fmt.Sprint(i)}
+		want := pusher.EventOf("e", "x", fmt.Sprint(i))
 		if i%3 != 1 {
-			a.expect("with an exception", a.next(), want)
+			a.Expect("with an exception", a.Next(), want)
 		}
-		b.expect("without one", b.next(), want)
+		b.Expect("without one", b.Next(), want)
 	}
 	// In many channels at once.
 	must(t, h.Publish(Message{
 		App: []byte("shop"), Channels: [][]byte{[]byte("x"), []byte("y"), []byte("z")}, Event: []byte("both"),
-		Data: []byte("{}"), Except: []byte(a.id),
+		Data: []byte("{}"), Except: []byte(a.ID),
 	}))
 	var got []string
 	for range 2 {
-		got = append(got, b.next().Channel)
+		got = append(got, b.Next().Channel)
 	}
 	slices.Sort(got)
 	if !slices.Equal(got, []string{"x", "y"}) {
 		t.Error(got)
 	}
 	must(t, publish(h, "y", "9"))
-	a.expect("after it", a.next(), event{"e", "y", "9"})
+	a.Expect("after it", a.Next(), pusher.EventOf("e", "y", "9"))
 }
 
 // The checks in their order: each message has all faults from one on.
@@ -162,7 +163,7 @@ func TestPublishChecks(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{MaxEventBytes: 1000, MaxPendingBytes: 400})
 	c := connect(t, addr)
-	c.join("a")
+	c.Join("a")
 	long := func(n int) []byte { return []byte(strings.Repeat("é", n)) }
 	m := Message{
 		App: []byte("key"), Channels: [][]byte{[]byte("ok"), long(257)}, Event: long(201),
@@ -192,7 +193,7 @@ func TestPublishChecks(t *testing.T) {
 	m.Channels = [][]byte{[]byte("nobody")} // where nobody listens there is room
 	check(nil)
 	must(t, publish(h, "a", "1"))
-	c.expect("what was taken", c.next(), event{"e", "a", "1"})
+	c.Expect("what was taken", c.Next(), pusher.EventOf("e", "a", "1"))
 	if got := h.Status().Messages; got != 2 {
 		t.Error(got)
 	}
@@ -209,8 +210,8 @@ func TestSlowConsumer(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{})
 	slow, quick := connect(t, addr), connect(t, addr)
-	slow.join("a")
-	quick.join("a")
+	slow.Join("a")
+	quick.Join("a")
 	data := `"` + strings.Repeat("x", 10_000) + `"`
 	sent := 0
 	for ; h.Status().Slow == 0; sent++ {
@@ -218,12 +219,12 @@ func TestSlowConsumer(t *testing.T) {
 			t.Fatal("it was never too slow")
 		}
 		must(t, publish(h, "a", data))
-		if e := quick.next(); e.Data != data {
+		if e := quick.Next(); e.Data != data {
 			t.Fatalf("%.100v", e)
 		}
 	}
 	got := 0
-	_ = slow.SetReadDeadline(time.Now().Add(patience))
+	_ = slow.SetReadDeadline(time.Now().Add(pusher.Patience))
 	for {
 		_, _, err := slow.ReadMessage()
 		if websocket.IsCloseError(err, 4200) {
@@ -238,7 +239,7 @@ func TestSlowConsumer(t *testing.T) {
 	slow.Close()
 	eventually(t, "it is gone", func() bool { return h.Status().Connections == 1 })
 	must(t, publish(h, "a", "1"))
-	quick.expect("the other one", quick.next(), event{"e", "a", "1"})
+	quick.Expect("the other one", quick.Next(), pusher.EventOf("e", "a", "1"))
 	if h.Status().Slow != 1 {
 		t.Error(h.Status())
 	}
@@ -249,7 +250,7 @@ func TestBacklog(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{})
 	c := connect(t, addr)
-	c.join("a")
+	c.Join("a")
 	backlog := func() (n int) {
 		for _, c := range h.allConns() {
 			c.mu.Lock()
@@ -264,14 +265,14 @@ func TestBacklog(t *testing.T) {
 		eventually(t, "it is written", func() bool { return h.queued.Load() == 0 })
 	}
 	for i := range sent {
-		if e := c.next(); !strings.HasPrefix(e.Data, fmt.Sprintf(`"%d x`, i)) {
+		if e := c.Next(); !strings.HasPrefix(e.Data, fmt.Sprintf(`"%d x`, i)) {
 			t.Fatalf("%.40v, where %d was due", e, i)
 		}
 	}
 	eventually(t, "the backlog is empty", func() bool { return backlog() == 0 })
 	must(t, publish(h, "a", "1"))
-	c.expect("and then", c.next(), event{"e", "a", "1"})
-	c.expect("ping", c.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
+	c.Expect("and then", c.Next(), pusher.EventOf("e", "a", "1"))
+	c.Expect("ping", c.Ask(`{"event":"pusher:ping"}`), pusher.Event{Event: "pusher:pong", Data: "{}"})
 	if h.Status().Slow != 0 {
 		t.Error("it was closed")
 	}
@@ -281,7 +282,7 @@ func TestBacklog(t *testing.T) {
 func stalled(t *testing.T, h *Hub, addr string) {
 	t.Helper()
 	c := connect(t, addr)
-	c.join("a")
+	c.Join("a")
 	for {
 		must(t, publish(h, "a", `"`+strings.Repeat("x", 50_000)+`"`))
 		eventually(t, "it is written", func() bool { return h.queued.Load() == 0 })
@@ -328,11 +329,11 @@ func TestLongPing(t *testing.T) {
 	for range 751 {
 		spy.Advance(time.Second)
 	}
-	c.expect("the server's ping", c.next(), event{Event: "pusher:ping", Data: "{}"})
+	c.Expect("the server's ping", c.Next(), pusher.Event{Event: "pusher:ping", Data: "{}"})
 	for range 10 {
 		spy.Advance(time.Second)
 	}
-	c.expect("it is there", c.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
+	c.Expect("it is there", c.Ask(`{"event":"pusher:ping"}`), pusher.Event{Event: "pusher:pong", Data: "{}"})
 }
 
 func TestActivity(t *testing.T) {
@@ -340,7 +341,7 @@ func TestActivity(t *testing.T) {
 	spy := clock.NewSpy(time.Unix(1_700_000_000, 0))
 	h, addr := newHub(t, Config{Clock: spy, Ping: 40 * time.Second})
 	silent, lively := connect(t, addr), connect(t, addr)
-	for _, c := range []*client{silent, lively} {
+	for _, c := range []*pusher.Client{silent, lively} {
 		c.SetPingHandler(func(string) error { return nil }) // they answer no ping frame
 	}
 	advance := func(seconds int) {
@@ -349,23 +350,23 @@ func TestActivity(t *testing.T) {
 		}
 	}
 	advance(48)
-	for _, c := range []*client{silent, lively} {
-		c.expect("ping", c.ask(`{"event":"x"}`), event{
+	for _, c := range []*pusher.Client{silent, lively} {
+		c.Expect("ping", c.Ask(`{"event":"x"}`), pusher.Event{
 			Event: "pusher:error", Data: `{"code":null,"message":"the event x is not known"}`,
 		})
 	}
 	advance(51) // a quarter over the 40 s since it said something
-	for _, c := range []*client{silent, lively} {
-		c.expect("the server's ping", c.next(), event{Event: "pusher:ping", Data: "{}"})
+	for _, c := range []*pusher.Client{silent, lively} {
+		c.Expect("the server's ping", c.Next(), pusher.Event{Event: "pusher:ping", Data: "{}"})
 	}
-	lively.send(`{"event":"pusher:pong"}`)
-	lively.expect("ping", lively.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
+	lively.Send(`{"event":"pusher:pong"}`)
+	lively.Expect("ping", lively.Ask(`{"event":"pusher:ping"}`), pusher.Event{Event: "pusher:pong", Data: "{}"})
 	advance(21)
-	if code := silent.closed(); code != 4201 {
+	if code := silent.Closed(); code != 4201 {
 		t.Error(code)
 	}
-	lively.expect("the one that answered",
-		lively.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
+	lively.Expect("the one that answered",
+		lively.Ask(`{"event":"pusher:ping"}`), pusher.Event{Event: "pusher:pong", Data: "{}"})
 	if n := h.Status().Connections; n > 2 {
 		t.Error(n)
 	}
@@ -402,11 +403,11 @@ func TestChurn(t *testing.T) {
 					return
 				}
 				for j := range 5 {
-					_ = ws.WriteMessage(websocket.TextMessage, []byte(subscribe(fmt.Sprint("c", (w+i+j)%5), "")))
+					_ = ws.WriteMessage(websocket.TextMessage, []byte(pusher.Subscribe(fmt.Sprint("c", (w+i+j)%5), "")))
 				}
 				_ = ws.WriteMessage(websocket.TextMessage,
 					[]byte(`{"event":"pusher:unsubscribe","data":{"channel":"c1"}}`))
-				_ = ws.SetReadDeadline(time.Now().Add(patience))
+				_ = ws.SetReadDeadline(time.Now().Add(pusher.Patience))
 				for range 10 + i {
 					if _, _, err := ws.ReadMessage(); err != nil {
 						t.Error(err)
@@ -442,11 +443,11 @@ func TestEarlyMessages(t *testing.T) {
 	c, err := net.Dial("tcp", addr)
 	must(t, err)
 	defer c.Close()
-	_ = c.SetDeadline(time.Now().Add(patience))
+	_ = c.SetDeadline(time.Now().Add(pusher.Patience))
 	request := "GET /app/key?protocol=7 HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n" +
 		"Sec-WebSocket-Version: 13\r\n" +
 		"Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"
-	sub := masked(0x81, subscribe("a", ""))
+	sub := masked(0x81, pusher.Subscribe("a", ""))
 	_, err = c.Write(append([]byte(request), sub[:len(sub)-3]...))
 	must(t, err)
 	var all strings.Builder
@@ -472,7 +473,7 @@ func TestReset(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{})
 	c := connect(t, addr)
-	c.join("a")
+	c.Join("a")
 	raw, err := c.NetConn().(*net.TCPConn).SyscallConn()
 	must(t, err)
 	must(t, raw.Control(func(fd uintptr) {
@@ -494,7 +495,7 @@ func TestCloseStalled(t *testing.T) {
 }
 
 // narrow connects the only client of a hub. The kernel takes as little for it at once as on a real network.
-func narrow(t *testing.T, h *Hub, addr string) *client {
+func narrow(t *testing.T, h *Hub, addr string) *pusher.Client {
 	c := connect(t, addr)
 	must(t, unix.SetsockoptInt(h.allConns()[0].fd, unix.SOL_SOCKET, unix.SO_SNDBUF, 64<<10))
 	return c
@@ -505,7 +506,7 @@ func TestLargeListClosesNobody(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{})
 	const room = "presence-a"
-	info := []byte(quote(strings.Repeat("x", 5000)))
+	info := []byte(pusher.Quote(strings.Repeat("x", 5000)))
 	others := h.apps["shop"].Acquire(room)
 	others.addSubscribers(1)
 	for i := range DefaultMaxMembers - 1 {
@@ -514,25 +515,25 @@ func TestLargeListClosesNobody(t *testing.T) {
 	others.Release()
 
 	c := narrow(t, h, addr)
-	c.send(signedSubscribe(c.id, room, `{"user_id":"ada"}`))
-	c.send(subscribe("b", ""))
+	c.Send(pusher.SignedSubscribe(c.ID, room, `{"user_id":"ada"}`))
+	c.Send(pusher.Subscribe("b", ""))
 	eventually(t, "it has both", func() bool { return h.Status().Channels == 2 })
 	must(t, publish(h, room, "1"))
 	eventually(t, "it is handed out", func() bool { return h.queued.Load() == 0 })
 
-	c.next()
-	c.expect("the second answer", c.next(), succeeded("b"))
-	c.gets(room, "1")
+	c.Next()
+	c.Expect("the second answer", c.Next(), pusher.Succeeded("b"))
+	c.Gets(room, "1")
 }
 
 // A client that comes back to several busy channels gets their events on its first socket.
 func TestLargeReplaysCloseNobody(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{})
-	names, data := strings.Fields("a b c d e f g"), quote(strings.Repeat("x", 200_000))
-	first, at := connect(t, addr), map[string]recoverData{}
+	names, data := strings.Fields("a b c d e f g"), pusher.Quote(strings.Repeat("x", 200_000))
+	first, at := connect(t, addr), map[string]pusher.Position{}
 	for _, name := range names {
-		at[name] = first.recover(name, recoverData{}).recoverData
+		at[name] = first.Recover(name, pusher.Position{}).Position
 	}
 	first.Close()
 	eventually(t, "it is away", func() bool { return h.Status().Connections == 0 })
@@ -542,12 +543,12 @@ func TestLargeReplaysCloseNobody(t *testing.T) {
 
 	c := narrow(t, h, addr)
 	for _, name := range names {
-		c.send(recovering(name, at[name]))
+		c.Send(pusher.Recovering(name, at[name]))
 	}
 	eventually(t, "all are answered", func() bool { return h.Status().Channels == len(names) || h.Status().Slow > 0 })
 	for _, name := range names {
-		c.expect("the answer", c.next(), succeeded(name))
-		c.gets(name, data, data, data, data)
+		c.Expect("the answer", c.Next(), pusher.Succeeded(name))
+		c.Gets(name, data, data, data, data)
 	}
 }
 

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf8"
+
+	"pogod/wshub/internal/pusher"
 )
 
 // An event is read back as what was published, whatever bytes it has.
@@ -25,11 +27,11 @@ func TestAppendEvent(t *testing.T) {
 			t.Fatalf("a frame of %d bytes says %d", len(b), frameSize(b))
 		}
 		text := payload(b)
-		var e event
+		var e pusher.Event
 		if err := json.Unmarshal(text, &e); err != nil || !utf8.Valid(text) {
 			t.Fatalf("%.100q: %v", text, err)
 		}
-		if want := (event{"ev\"ent", "chan-nel", string([]rune(data))}); e != want {
+		if want := pusher.EventOf("ev\"ent", "chan-nel", string([]rune(data))); e != want {
 			t.Errorf("%.100q, want %.100q", e, want)
 		}
 	}

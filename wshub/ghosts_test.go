@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/fasthttp/websocket"
+
+	"pogod/wshub/internal/pusher"
 )
 
 // Users who enter, leave and vanish in one breath, in several tabs, leave no ghost: who stays sees
@@ -18,7 +20,7 @@ func TestNoGhosts(t *testing.T) {
 	h, addr := newHub(t, Config{})
 	const room, users = "presence-room", 4
 	stays := connect(t, addr)
-	stays.enter(room, `{"user_id":"stays"}`)
+	stays.Enter(room, `{"user_id":"stays"}`)
 	var all sync.WaitGroup
 	for w := range 8 {
 		all.Go(func() {
@@ -28,7 +30,7 @@ func TestNoGhosts(t *testing.T) {
 					t.Error(err)
 					return
 				}
-				_ = ws.SetReadDeadline(time.Now().Add(patience))
+				_ = ws.SetReadDeadline(time.Now().Add(pusher.Patience))
 				_, greeting, err := ws.ReadMessage()
 				if err != nil {
 					t.Error(err)
@@ -38,7 +40,8 @@ func TestNoGhosts(t *testing.T) {
 				id, _, _ = strings.Cut(id, `\"`)
 				data := fmt.Sprintf(`{"user_id":"%d"}`, w%users)
 				enter := `{"event":"pusher:subscribe","data":{"channel":"` +
-					room + `","auth":"` + testApp.sign(id+":"+room+":"+data) + `","channel_data":` + quote(data) + `}}`
+					room + `","auth":"` + testApp.sign(id+":"+room+":"+data) +
+					`","channel_data":` + pusher.Quote(data) + `}}`
 				leave := `{"event":"pusher:unsubscribe","data":{"channel":"` + room + `"}}`
 				for range i % 3 {
 					_ = ws.WriteMessage(websocket.TextMessage, []byte(enter))
@@ -56,7 +59,7 @@ func TestNoGhosts(t *testing.T) {
 	eventually(t, "they are gone", func() bool { return h.Status().Connections == 1 })
 	must(t, publish(h, room, `"end"`))
 	there := map[string]bool{}
-	for e := stays.next(); e.Event != "e"; e = stays.next() {
+	for e := stays.Next(); e.Event != "e"; e = stays.Next() {
 		var d struct {
 			ID string `json:"user_id"`
 		}
@@ -71,7 +74,7 @@ func TestNoGhosts(t *testing.T) {
 			t.Errorf("user %s is a ghost", id)
 		}
 	}
-	if left := stays.enter(room, `{"user_id":"stays"}`); len(left) != 1 {
+	if left := stays.Enter(room, `{"user_id":"stays"}`); len(left) != 1 {
 		t.Errorf("%v are there", left)
 	}
 }

@@ -1,7 +1,6 @@
 package wshub
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,33 +8,8 @@ import (
 	"time"
 
 	"pogod/internal/clock"
+	"pogod/wshub/internal/pusher"
 )
-
-// numbered is an event with the fields of recovery.
-type numbered struct {
-	event
-	recoverData
-	Recovered bool
-}
-
-func (c *client) numbered() (e numbered) {
-	c.t.Helper()
-	_ = c.SetReadDeadline(time.Now().Add(patience))
-	must(c.t, c.ReadJSON(&e))
-	e.SocketID = c.id
-	return e
-}
-
-func recovering(channel string, from recoverData) string {
-	data, _ := json.Marshal(requestData{Channel: channel, Recover: &from})
-	return `{"event":"pusher:subscribe","data":` + string(data) + `}`
-}
-
-func (c *client) recover(channel string, from recoverData) numbered {
-	c.t.Helper()
-	c.send(recovering(channel, from))
-	return c.numbered()
-}
 
 func TestRecovery(t *testing.T) {
 	t.Parallel()
@@ -55,7 +29,7 @@ func TestRecovery(t *testing.T) {
 			fake := clock.NewFake(time.Now())
 			h, addr := newHub(t, Config{Clock: fake, MaxHistoryEvents: 3, MaxHistoryBytes: 1000})
 			c := connect(t, addr)
-			at := c.recover("a", recoverData{})
+			at := c.Recover("a", pusher.Position{})
 			c.Close()
 			eventually(t, "it is away", func() bool { return h.Status().Connections == 0 })
 
@@ -67,11 +41,11 @@ func TestRecovery(t *testing.T) {
 			}
 
 			c = connect(t, addr)
-			if answer := c.recover("a", at.recoverData); answer.Recovered == slices.Contains(x.gets, "missed") {
+			if answer := c.Recover("a", at.Position); answer.Recovered == slices.Contains(x.gets, "missed") {
 				t.Errorf("%+v", answer)
 			}
 			must(t, publish(h, "a", "0"))
-			c.gets("a", append(x.gets, "0")...)
+			c.Gets("a", append(x.gets, "0")...)
 			c.Close()
 		})
 	}
@@ -81,21 +55,21 @@ func TestRecovery(t *testing.T) {
 func TestRecoveryKeepsSecrets(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{})
-	connect(t, addr).recover("a", recoverData{})
+	connect(t, addr).Recover("a", pusher.Position{})
 	must(t, publish(h, "a", `"before he came"`))
-	at := connect(t, addr).recover("a", recoverData{})
+	at := connect(t, addr).Recover("a", pusher.Position{})
 
 	for _, pass := range []string{at.Pass, strings.Replace(at.Pass, fmt.Sprint(at.Serial), "0", 1), "x"} {
 		c := connect(t, addr)
-		c.recover("a", recoverData{Epoch: at.Epoch, Pass: pass})
-		c.gets("a", "missed")
-		c.expect("nothing more", c.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
+		c.Recover("a", pusher.Position{Epoch: at.Epoch, Pass: pass})
+		c.Gets("a", "missed")
+		c.Expect("nothing more", c.Ask(`{"event":"pusher:ping"}`), pusher.Event{Event: "pusher:pong", Data: "{}"})
 	}
 
 	must(t, h.Publish(Message{[]byte("shop"), [][]byte{[]byte("a")}, []byte("e"), []byte("1"), []byte(at.SocketID)}))
 	c := connect(t, addr)
-	c.recover("a", at.recoverData)
-	if e := c.numbered(); e.Event != "pusher_internal:skipped" || e.Serial <= at.Serial {
+	c.Recover("a", at.Position)
+	if e := c.NextNumbered(); e.Event != "pusher_internal:skipped" || e.Serial <= at.Serial {
 		t.Errorf("%+v", e)
 	}
 }
@@ -106,9 +80,9 @@ func TestHistoriesShareABudget(t *testing.T) {
 	const budget = 100 << 10
 	h, addr := newHub(t, Config{MaxPendingBytes: budget})
 	c := connect(t, addr)
-	at := c.recover("quiet", recoverData{})
+	at := c.Recover("quiet", pusher.Position{})
 	for i := range 5 {
-		c.recover(fmt.Sprint(i), recoverData{})
+		c.Recover(fmt.Sprint(i), pusher.Position{})
 	}
 	c.Close()
 	eventually(t, "it is away", func() bool { return h.Status().Connections == 0 })
@@ -122,22 +96,22 @@ func TestHistoriesShareABudget(t *testing.T) {
 		t.Errorf("%d bytes", n)
 	}
 	c = connect(t, addr)
-	c.recover("quiet", at.recoverData)
-	c.gets("quiet", "1", "2")
+	c.Recover("quiet", at.Position)
+	c.Gets("quiet", "1", "2")
 }
 
 func TestRecoveryWithAGapGivesTheCachedEventOnce(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{MaxHistoryEvents: 2})
-	at := connect(t, addr).recover("cache-a", recoverData{})
+	at := connect(t, addr).Recover("cache-a", pusher.Position{})
 	for _, data := range []string{"1", "2", "3"} {
 		must(t, publish(h, "cache-a", data))
 	}
 
 	c := connect(t, addr)
-	c.recover("cache-a", at.recoverData)
+	c.Recover("cache-a", at.Position)
 	must(t, publish(h, "cache-a", "4"))
-	c.gets("cache-a", "missed", "2", "3", "4")
+	c.Gets("cache-a", "missed", "2", "3", "4")
 }
 
 func TestStrangersCannotEndRecoveryOfPrivateChannels(t *testing.T) {

@@ -12,6 +12,8 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/wshub/internal/pusher"
 )
 
 // openSockets counts the descriptors of this process that are sockets.
@@ -34,8 +36,8 @@ func TestNothingIsLeft(t *testing.T) { // alone, for it counts descriptors
 		{0x81, 0xff, 0, 0, 0, 0, 0, 1, 0, 1},
 	} {
 		c := connect(t, addr)
-		c.signIn(`{"id":"ada","user_info":{},"watchlist":["bob"]}`)
-		c.enter(fmt.Sprintf("presence-%x", last), `{"user_id":"ada"}`)
+		signIn(c, `{"id":"ada","user_info":{},"watchlist":["bob"]}`)
+		c.Enter(fmt.Sprintf("presence-%x", last), `{"user_id":"ada"}`)
 		_, err := c.NetConn().Write(last)
 		must(t, err)
 		c.Close()
@@ -91,12 +93,12 @@ func TestLeavesWhileWatchBegins(t *testing.T) {
 	carl.mu.Lock() // Ada's reader stops here, between the two
 	defer carl.mu.Unlock()
 	ada := connect(t, addr)
-	ada.signIn(`{"id":"ada","watchlist":["bob","carl"]}`)
+	signIn(ada, `{"id":"ada","watchlist":["bob","carl"]}`)
 	eventually(t, "she watches Bob", func() bool { return bob.on.Load() != 0 })
 	bob.app.addSignedIn("bob", -1)
 
 	for _, want := range []string{"online", "offline"} {
-		if e := ada.next(); !strings.Contains(e.Data, want) {
+		if e := ada.Next(); !strings.Contains(e.Data, want) {
 			t.Fatalf("%+v, want %s", e, want)
 		}
 	}
@@ -108,19 +110,14 @@ func TestVisitorMembers(t *testing.T) {
 	proxies := []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	h, addr := newHub(t, Config{MaxVisitorBytes: 1000, TrustedProxies: proxies})
 	c := dial(t, addr, "/app/key?protocol=7", http.Header{"X-Forwarded-For": {"192.0.2.1"}})
-	c.id = strings.Split(c.next().Data, `"`)[3]
+	c.ID = strings.Split(c.Next().Data, `"`)[3]
 	data := `{"user_id":"1","user_info":"` + strings.Repeat("x", 600) + `"}`
 
 	for i, want := range []string{`"count":1`, `"count":1`, `"status":429`} {
-		if e := c.ask(signedSubscribe(c.id, fmt.Sprint("presence-", i), data)); !strings.Contains(e.Data, want) {
+		if e := c.Ask(pusher.SignedSubscribe(c.ID, fmt.Sprint("presence-", i), data)); !strings.Contains(e.Data, want) {
 			t.Errorf("%.80v, want %s; %+v", e, want, h.Status())
 		}
 	}
-}
-
-func signedSubscribe(id, channel, data string) string {
-	return fmt.Sprintf(`{"event":"pusher:subscribe","data":{"channel":%s,"auth":%q,"channel_data":%s}}`,
-		quote(channel), testApp.sign(id+":"+channel+":"+data), quote(data))
 }
 
 // FuzzSocket reaches what lies behind signatures, which no fuzzer guesses, and frames in any pieces.
@@ -135,7 +132,7 @@ func FuzzSocket(f *testing.F) {
 	f.Fuzz(func(t *testing.T, user, member string, frames []byte, piece uint8) {
 		c, _ := pairedConn(t, h)
 		_ = c.signIn(requestData{Auth: testApp.sign(c.socketID() + "::user::" + user), UserData: user})
-		c.message([]byte(signedSubscribe(c.socketID(), "presence-a", member)))
+		c.message([]byte(pusher.SignedSubscribe(c.socketID(), "presence-a", member)))
 		for part := range slices.Chunk(frames, int(piece)+1) {
 			c.consume(slices.Concat(c.in, part))
 		}
@@ -212,7 +209,7 @@ func TestFirstAnswersCountForAVisitor(t *testing.T) {
 	t.Parallel()
 	const limit = 1 << 20
 	h, _ := newHub(t, Config{MaxVisitorBytes: limit, MaxEventBytes: limit})
-	must(t, publish(h, "cache-a", quote(strings.Repeat("x", 900_000))))
+	must(t, publish(h, "cache-a", pusher.Quote(strings.Repeat("x", 900_000))))
 
 	for range 20 {
 		visiting(t, h).subscribeTo("cache-a", nil, nil)

@@ -2,7 +2,6 @@ package wshub
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"net"
 	"net/http"
@@ -14,6 +13,8 @@ import (
 
 	"github.com/fasthttp/websocket"
 	"go.uber.org/goleak"
+
+	"pogod/wshub/internal/pusher"
 )
 
 func TestMain(m *testing.M) {
@@ -22,10 +23,7 @@ func TestMain(m *testing.M) {
 		goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"))
 }
 
-// patience bounds a wait of a test that fails.
-const patience = time.Minute
-
-var testApp = App{ID: "shop", Key: "key", Secret: "secret"}
+var testApp = App{ID: "shop", Key: pusher.Key, Secret: pusher.Secret}
 
 // newHub starts a hub on loopback and returns its address.
 func newHub(t testing.TB, cfg Config) (*Hub, string) {
@@ -70,132 +68,25 @@ func awaitRegistered(t testing.TB, h *Hub, socketID string) {
 	})
 }
 
-// client is a socket of a test.
-type client struct {
-	*websocket.Conn
-	t  testing.TB
-	id string
-}
-
-// event is what a client gets. Data is the text that the data is.
-type event struct {
-	Event, Channel, Data string
-}
-
-// decode insists on the protocol's types: the data of pusher:error is an object, and all other data a string.
-func (e *event) decode(text []byte) error {
-	var f struct {
-		Event, Channel string
-		Data           json.RawMessage
-	}
-	if err := json.Unmarshal(text, &f); err != nil {
-		return err
-	}
-
-	*e = event{f.Event, f.Channel, string(f.Data)}
-	if f.Event == "pusher:error" {
-		return json.Unmarshal(f.Data, new(struct{}))
-	}
-	return json.Unmarshal(f.Data, &e.Data)
-}
-
 // dial opens a socket and takes nothing from it yet.
-func dial(t testing.TB, addr, path string, header http.Header) *client {
+func dial(t testing.TB, addr, path string, header http.Header) *pusher.Client {
 	t.Helper()
 	ws, res, err := websocket.DefaultDialer.Dial("ws://"+addr+path, header)
 	if err != nil {
 		t.Fatalf("%v %+v", err, res)
 	}
-	t.Cleanup(func() { ws.Close() })
-	return &client{Conn: ws, t: t}
+	return pusher.New(t, ws)
 }
 
 // connect opens a socket that is taken.
-func connect(t testing.TB, addr string) *client {
+func connect(t testing.TB, addr string) *pusher.Client {
 	t.Helper()
 	c := dial(t, addr, "/app/key?protocol=7&client=js&version=8.4.0", nil)
-	e := c.next()
-	var d struct {
-		ID string `json:"socket_id"`
-	}
-	if err := json.Unmarshal([]byte(e.Data), &d); err != nil || e.Event != "pusher:connection_established" {
-		t.Fatalf("%+v %v", e, err)
-	}
-	c.id = d.ID
+	c.Greeted()
 	if h, ok := hubs.Load(addr); ok {
-		awaitRegistered(t, h.(*Hub), c.id)
+		awaitRegistered(t, h.(*Hub), c.ID)
 	}
 	return c
-}
-
-// next returns the next event, which must be text and JSON.
-func (c *client) next() event {
-	c.t.Helper()
-	_ = c.SetReadDeadline(time.Now().Add(patience))
-	kind, text, err := c.ReadMessage()
-	if err != nil {
-		c.t.Fatal(err)
-	}
-	var e event
-	if err := e.decode(text); err != nil || kind != websocket.TextMessage {
-		c.t.Fatalf("%d %s: %v", kind, text, err)
-	}
-	return e
-}
-
-func (c *client) send(text string) {
-	c.t.Helper()
-	if err := c.WriteMessage(websocket.TextMessage, []byte(text)); err != nil {
-		c.t.Fatal(err)
-	}
-}
-
-// ask sends and returns the answer.
-func (c *client) ask(text string) event {
-	c.t.Helper()
-	c.send(text)
-	return c.next()
-}
-
-// expect checks an answer.
-func (c *client) expect(what string, got, want event) {
-	c.t.Helper()
-	if got != want {
-		c.t.Errorf("%s: %+v, want %+v", what, got, want)
-	}
-}
-
-// closed returns the code that the socket is closed with.
-func (c *client) closed() int {
-	c.t.Helper()
-	_ = c.SetReadDeadline(time.Now().Add(patience))
-	for {
-		_, _, err := c.ReadMessage()
-		if e := (*websocket.CloseError)(nil); errors.As(err, &e) {
-			return e.Code
-		}
-		if err != nil {
-			c.t.Fatal(err)
-		}
-	}
-}
-
-func subscribe(channel, auth string) string {
-	b, _ := json.Marshal(map[string]any{
-		"event": "pusher:subscribe", "data": map[string]string{"channel": channel, "auth": auth},
-	})
-	return string(b)
-}
-
-func succeeded(channel string) event {
-	return event{"pusher_internal:subscription_succeeded", channel, "{}"}
-}
-
-func (c *client) join(channels ...string) {
-	c.t.Helper()
-	for _, name := range channels {
-		c.expect("subscribing", c.ask(subscribe(name, "")), succeeded(name))
-	}
 }
 
 // publish publishes; the event is "e".
@@ -215,7 +106,7 @@ func must(t testing.TB, err error) {
 // eventually waits until cond holds.
 func eventually(t testing.TB, what string, cond func() bool) {
 	t.Helper()
-	for deadline := time.Now().Add(patience); !cond(); time.Sleep(time.Millisecond) {
+	for deadline := time.Now().Add(pusher.Patience); !cond(); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal("not in time: " + what)
 		}
@@ -227,7 +118,7 @@ func TestGreeting(t *testing.T) {
 	_, addr := newHub(t, Config{Ping: 45 * time.Second})
 	ids := map[string]bool{}
 	for range 20 {
-		e := dial(t, addr, "/app/key?protocol=7", nil).next()
+		e := dial(t, addr, "/app/key?protocol=7", nil).Next()
 		var id1, id2 uint32
 		if n, err := fmt.Sscanf(e.Data, `{"socket_id":"%d.%d","activity_timeout":45}`, &id1, &id2); n != 2 ||
 			err != nil || e.Event != "pusher:connection_established" {
@@ -261,9 +152,9 @@ func TestRefusals(t *testing.T) {
 	refused := func(path string, header http.Header, code int) {
 		t.Helper()
 		c := dial(t, addr, path, header)
-		e := c.next()
+		e := c.Next()
 		if !strings.HasPrefix(e.Data, fmt.Sprintf(`{"code":%d,"message":"`, code)) ||
-			e.Event != "pusher:error" || c.closed() != code {
+			e.Event != "pusher:error" || c.Closed() != code {
 			t.Errorf("%s %v: %+v, want %d", path, header, e, code)
 		}
 	}
@@ -286,18 +177,18 @@ func TestRefusals(t *testing.T) {
 	}
 	for _, o := range []string{"https://example.org", "http://EXAMPLE.org:8080", "https://www.example.com"} {
 		c := dial(t, addr, "/app/strict?protocol=5", origin(o))
-		if e := c.next(); e.Event != "pusher:connection_established" {
+		if e := c.Next(); e.Event != "pusher:connection_established" {
 			t.Errorf("%s: %+v", o, e)
 		}
 		small := dial(t, addr, "/app/small?protocol=7", nil)
-		small.next()
+		small.Next()
 		refused("/app/key?protocol=7", nil, 4100) // there are two already
 		_ = small.WriteMessage(websocket.CloseMessage, nil)
 		eventually(t, "there is one", func() bool { return h.Status().Connections == 1 })
 		small = dial(t, addr, "/app/small?protocol=7", nil)
-		small.next()
+		small.Next()
 		_ = c.WriteMessage(websocket.CloseMessage, websocket.FormatCloseMessage(1000, ""))
-		if code := c.closed(); code != 1000 {
+		if code := c.Closed(); code != 1000 {
 			t.Error(code)
 		}
 		eventually(t, "there is one", func() bool { return h.Status().Connections == 1 })
@@ -348,7 +239,7 @@ func TestMessages(t *testing.T) {
 	t.Parallel()
 	_, addr := newHub(t, Config{})
 	c := connect(t, addr)
-	c.expect("ping", c.ask(`{"event":"pusher:ping","data":{}}`), event{Event: "pusher:pong", Data: "{}"})
+	c.Expect("ping", c.Ask(`{"event":"pusher:ping","data":{}}`), pusher.Event{Event: "pusher:pong", Data: "{}"})
 	for text, message := range map[string]string{
 		`x`:                            "a message must be a JSON object with an event",
 		`[]`:                           "a message must be a JSON object with an event",
@@ -363,7 +254,7 @@ func TestMessages(t *testing.T) {
 		`{"event":"pusher:subscribe","data":{"channel":[]}}`: "pusher:subscribe must have an object as its data",
 	} {
 		want, _ := json.Marshal(map[string]any{"code": nil, "message": message})
-		c.expect(text, c.ask(text), event{Event: "pusher:error", Data: string(want)})
+		c.Expect(text, c.Ask(text), pusher.Event{Event: "pusher:error", Data: string(want)})
 	}
 	// In pieces, with a ping between them.
 	c.SetPongHandler(func(data string) error {
@@ -380,13 +271,13 @@ func TestMessages(t *testing.T) {
 		_, err := raw.Write(masked(part.first, part.text))
 		must(t, err)
 	}
-	c.expect("a message in pieces", c.next(), event{Event: "pusher:pong", Data: "{}"})
+	c.Expect("a message in pieces", c.Next(), pusher.Event{Event: "pusher:pong", Data: "{}"})
 	// Byte for byte.
 	for _, b := range masked(0x81, `{"event":"pusher:ping"}`) {
 		_, err := raw.Write([]byte{b})
 		must(t, err)
 	}
-	c.expect("a message byte for byte", c.next(), event{Event: "pusher:pong", Data: "{}"})
+	c.Expect("a message byte for byte", c.Next(), pusher.Event{Event: "pusher:pong", Data: "{}"})
 }
 
 // masked is a client's frame.
@@ -437,7 +328,7 @@ func TestBrokenClients(t *testing.T) {
 		c := connect(t, addr)
 		_, err := c.NetConn().Write(x.bytes)
 		must(t, err)
-		if code := c.closed(); code != x.code {
+		if code := c.Closed(); code != x.code {
 			t.Errorf("%s: %d, want %d", name, code, x.code)
 		}
 		c.Close()
@@ -452,11 +343,12 @@ func TestSubscriptions(t *testing.T) {
 	sign := func(key, secret, text string) string {
 		return (&App{Key: key, Secret: secret}).sign(text)
 	}
-	good := sign("key", "secret", c.id+":private-a")
-	c.expect("private", c.ask(subscribe("private-a", good)), succeeded("private-a"))
-	c.join("a", "news_-=@,.;1")
-	c.expect("again", c.ask(subscribe("a", "")), succeeded("a"))
-	c.expect("data in a string", c.ask(`{"event":"pusher:subscribe","data":"{\"channel\":\"b\"}"}`), succeeded("b"))
+	good := sign("key", "secret", c.ID+":private-a")
+	c.Expect("private", c.Ask(pusher.Subscribe("private-a", good)), pusher.Succeeded("private-a"))
+	c.Join("a", "news_-=@,.;1")
+	c.Expect("again", c.Ask(pusher.Subscribe("a", "")), pusher.Succeeded("a"))
+	c.Expect("data in a string", c.Ask(`{"event":"pusher:subscribe","data":"{\"channel\":\"b\"}"}`),
+		pusher.Succeeded("b"))
 	for _, x := range []struct {
 		channel, auth, kind string
 		status              int
@@ -464,11 +356,11 @@ func TestSubscriptions(t *testing.T) {
 		{"private-b", good, "AuthError", 401}, // of another channel
 		{"private-b", "", "AuthError", 401},
 		{"private-b", "key:", "AuthError", 401},
-		{"private-b", sign("key", "other", c.id+":private-b"), "AuthError", 401},
-		{"private-b", sign("other", "secret", c.id+":private-b"), "AuthError", 401},
+		{"private-b", sign("key", "other", c.ID+":private-b"), "AuthError", 401},
+		{"private-b", sign("other", "secret", c.ID+":private-b"), "AuthError", 401},
 		{"private-b", sign("key", "secret", "1.1:private-b"), "AuthError", 401}, // of another socket
 		{"presence-a", "", "AuthError", 401},
-		{"presence-a", sign("key", "secret", c.id+":presence-a"), "ChannelError", 400}, // nobody has signed in
+		{"presence-a", sign("key", "secret", c.ID+":presence-a"), "ChannelError", 400}, // nobody has signed in
 		{"private-encrypted-a", "", "AuthError", 401},
 		{"private-cache-a", "", "AuthError", 401},
 		{"", "", "ChannelError", 400},
@@ -478,7 +370,7 @@ func TestSubscriptions(t *testing.T) {
 		{"ä", "", "ChannelError", 400},
 		{strings.Repeat("a", 257), "", "ChannelError", 400},
 	} {
-		e := c.ask(subscribe(x.channel, x.auth))
+		e := c.Ask(pusher.Subscribe(x.channel, x.auth))
 		var d struct {
 			Type, Error string
 			Status      int
@@ -493,15 +385,15 @@ func TestSubscriptions(t *testing.T) {
 		t.Errorf("%d channels, want 4", n)
 	}
 	for _, name := range []string{"a", "b", "nothing", "a"} {
-		c.send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
+		c.Send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
 	}
-	c.ask(`{"event":"pusher:ping"}`)
+	c.Ask(`{"event":"pusher:ping"}`)
 	if n := h.Status().Channels; n != 2 {
 		t.Errorf("%d channels, want 2", n)
 	}
 	must(t, publish(h, "a", "1"))
 	must(t, publish(h, "private-a", "2"))
-	c.expect("the channel that is left", c.next(), event{"e", "private-a", "2"})
+	c.Expect("the channel that is left", c.Next(), pusher.EventOf("e", "private-a", "2"))
 	c.Close()
 	eventually(t, "no channel is left", func() bool { return h.Status().Channels == 0 && h.Status().Connections == 0 })
 	for _, s := range h.shards {
@@ -518,13 +410,13 @@ func TestTooManyChannels(t *testing.T) {
 	_, addr := newHub(t, Config{})
 	c := connect(t, addr)
 	for i := range maxChannels {
-		c.join(fmt.Sprint("c", i))
+		c.Join(fmt.Sprint("c", i))
 	}
-	if e := c.ask(subscribe("more", "")); e.Event != "pusher:subscription_error" ||
+	if e := c.Ask(pusher.Subscribe("more", "")); e.Event != "pusher:subscription_error" ||
 		!strings.Contains(e.Data, `"status":429`) {
 		t.Errorf("%+v", e)
 	}
-	c.expect("one that it has", c.ask(subscribe("c7", "")), succeeded("c7"))
+	c.Expect("one that it has", c.Ask(pusher.Subscribe("c7", "")), pusher.Succeeded("c7"))
 }
 
 func TestBadApps(t *testing.T) {
@@ -538,20 +430,6 @@ func TestBadApps(t *testing.T) {
 		if h, err := New(Config{Apps: apps}); err == nil {
 			h.Close()
 			t.Errorf("%+v was taken", apps)
-		}
-	}
-}
-
-// gets expects these events of a channel next; "missed" is pusher:missed.
-func (c *client) gets(channel string, data ...string) {
-	c.t.Helper()
-	for _, d := range data {
-		want := event{"e", channel, d}
-		if d == "missed" {
-			want = event{"pusher:missed", channel, "{}"}
-		}
-		if got := c.next(); got != want {
-			c.t.Fatalf("%.100v, want %.100v", got, want)
 		}
 	}
 }

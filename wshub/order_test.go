@@ -15,16 +15,17 @@ import (
 	"golang.org/x/sys/unix"
 
 	"pogod/internal/clock"
+	"pogod/wshub/internal/pusher"
 )
 
 // hashOfNext reads n messages and returns their hash.
-func (c *client) hashOfNext(n int) uint64 {
+func hashOfNext(c *pusher.Client, n int) uint64 {
 	sum := fnv.New64()
 	for range n {
-		_ = c.SetReadDeadline(time.Now().Add(patience))
+		_ = c.SetReadDeadline(time.Now().Add(pusher.Patience))
 		_, text, err := c.ReadMessage()
 		if err != nil {
-			c.t.Error(err)
+			c.T.Error(err)
 			return 0
 		}
 		_, _ = sum.Write(text)
@@ -37,33 +38,33 @@ func TestOneOrder(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{Ping: time.Hour}) // these clients answer nothing
 	const publishers, subscribers, events = 4, 50, 100_000
-	all := make([]*client, subscribers)
+	all := make([]*pusher.Client, subscribers)
 	for i := range all {
 		all[i] = connect(t, addr)
-		all[i].join("a")
+		all[i].Join("a")
 	}
 
 	var group sync.WaitGroup
 	sums := make([]uint64, len(all))
 	for i, c := range all {
-		group.Go(func() { sums[i] = c.hashOfNext(events) })
+		group.Go(func() { sums[i] = hashOfNext(c, events) })
 	}
 
 	// Who comes in the middle sees a part of the same order, without a gap.
 	late := connect(t, addr)
 	var seen []string
 	group.Go(func() {
-		late.join("a")
-		for e := late.next(); e.Event != "end"; e = late.next() {
+		late.Join("a")
+		for e := late.Next(); e.Event != "end"; e = late.Next() {
 			seen = append(seen, e.Data)
 		}
 	})
 
 	first := connect(t, addr)
-	first.join("a")
+	first.Join("a")
 	var order []string
 	group.Go(func() {
-		for e := first.next(); e.Event != "end"; e = first.next() {
+		for e := first.Next(); e.Event != "end"; e = first.Next() {
 			order = append(order, e.Data)
 		}
 	})
@@ -108,14 +109,14 @@ func TestBudget(t *testing.T) {
 	h, addr := newHub(t, Config{MaxPendingBytes: budget, Clock: clock.NewFake(time.Now())}) // nobody times out
 	for i := range deaf {
 		c := connect(t, addr)
-		c.join("a", fmt.Sprint("own", i%50))
+		c.Join("a", fmt.Sprint("own", i%50))
 	}
 	quick := connect(t, addr)
-	quick.join("a")
+	quick.Join("a")
 	data := `"` + strings.Repeat("x", 100_000) + `"`
 	for behind := 0; behind < deaf; {
 		must(t, publish(h, "a", data))
-		if e := quick.next(); e.Data != data {
+		if e := quick.Next(); e.Data != data {
 			t.Fatalf("%.100v", e)
 		}
 		behind = 0
@@ -141,7 +142,7 @@ func TestBudget(t *testing.T) {
 		t.Error("nobody was closed")
 	}
 	must(t, publish(h, "a", "1"))
-	quick.expect("who reads", quick.next(), event{"e", "a", "1"})
+	quick.Expect("who reads", quick.Next(), pusher.EventOf("e", "a", "1"))
 	h.Close()
 	if n := h.Status().Pending; n != 0 {
 		t.Errorf("%d bytes are left", n)
@@ -155,7 +156,7 @@ func TestAskedBehindABacklog(t *testing.T) {
 	spy := clock.NewSpy(time.Unix(1_700_000_000, 0))
 	h, addr := newHub(t, Config{Clock: spy, Ping: 40 * time.Second})
 	c := connect(t, addr)
-	c.join("a")
+	c.Join("a")
 	must(t, c.NetConn().(*net.TCPConn).SetReadBuffer(64<<10)) // so that little is on its way
 	for _, one := range h.allConns() {
 		must(t, unix.SetsockoptInt(one.fd, unix.SOL_SOCKET, unix.SO_SNDBUF, 64<<10))
@@ -177,7 +178,7 @@ func TestAskedBehindABacklog(t *testing.T) {
 			sent++
 		}
 		for before := behind(); behind() == before; read++ {
-			if e := c.next(); e.Event != "e" {
+			if e := c.Next(); e.Event != "e" {
 				t.Fatalf("%.100v", e)
 			}
 		}
@@ -187,15 +188,15 @@ func TestAskedBehindABacklog(t *testing.T) {
 		t.Fatal("it was not behind at the end")
 	}
 	for ; read < sent; read++ {
-		if e := c.next(); e.Event != "e" {
+		if e := c.Next(); e.Event != "e" {
 			t.Fatalf("%.100v", e)
 		}
 	}
 	eventually(t, "nothing waits", func() bool { return behind() == 0 })
 	spy.Advance(time.Second)
-	c.expect("and now it is asked", c.next(), event{Event: "pusher:ping", Data: "{}"})
-	c.send(`{"event":"pusher:pong"}`)
-	c.expect("it is there", c.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
+	c.Expect("and now it is asked", c.Next(), pusher.Event{Event: "pusher:ping", Data: "{}"})
+	c.Send(`{"event":"pusher:pong"}`)
+	c.Expect("it is there", c.Ask(`{"event":"pusher:ping"}`), pusher.Event{Event: "pusher:pong", Data: "{}"})
 }
 
 // One address has so many sockets, subscriptions and bytes; proxies that are trusted say which.
@@ -206,40 +207,40 @@ func TestVisitors(t *testing.T) {
 		Log: slog.New(slog.NewTextHandler(&log, nil)), MaxVisitorConnections: 2, MaxVisitorSubscriptions: 3,
 		MaxVisitorBytes: 1000, TrustedProxies: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")},
 	})
-	from := func(address string) *client {
+	from := func(address string) *pusher.Client {
 		t.Helper()
 		return dial(t, addr, "/app/key?protocol=7", http.Header{"X-Forwarded-For": {"1.2.3.4, " + address}})
 	}
 	a, b := from("[2001:db8::1]:4711"), from("2001:db8::2") // of one customer
-	for _, c := range []*client{a, b} {
-		if e := c.next(); e.Event != "pusher:connection_established" {
+	for _, c := range []*pusher.Client{a, b} {
+		if e := c.Next(); e.Event != "pusher:connection_established" {
 			t.Errorf("%+v", e)
 		}
 	}
 	for range 2 {
-		if code := from("2001:db8::3").closed(); code != 4100 {
+		if code := from("2001:db8::3").Closed(); code != 4100 {
 			t.Error(code)
 		}
 	}
 	other := from("192.0.2.1:80")
-	other.next()
-	a.join("1", "2")
-	b.join("1")
-	if e := b.ask(subscribe("2", "")); e.Event != "pusher:subscription_error" ||
+	other.Next()
+	a.Join("1", "2")
+	b.Join("1")
+	if e := b.Ask(pusher.Subscribe("2", "")); e.Event != "pusher:subscription_error" ||
 		!strings.Contains(e.Data, `"status":429`) {
 		t.Errorf("%+v", e)
 	}
-	other.join("2")
-	a.send(`{"event":"pusher:unsubscribe","data":{"channel":"1"}}`)
-	a.ask(`{"event":"pusher:ping"}`)
-	b.join("2")
+	other.Join("2")
+	a.Send(`{"event":"pusher:unsubscribe","data":{"channel":"1"}}`)
+	a.Ask(`{"event":"pusher:ping"}`)
+	b.Join("2")
 	// A message in pieces that never ends.
 	_, err := other.NetConn().Write(masked(0x01, strings.Repeat("x", 1001)))
 	must(t, err)
-	if code := other.closed(); code != 4100 {
+	if code := other.Closed(); code != 4100 {
 		t.Error(code)
 	}
-	for _, c := range []*client{a, b, other} {
+	for _, c := range []*pusher.Client{a, b, other} {
 		c.Close()
 	}
 	eventually(t, "all are gone", func() bool {

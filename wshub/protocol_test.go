@@ -14,12 +14,13 @@ import (
 	"github.com/fasthttp/websocket"
 
 	"pogod/internal/clock"
+	"pogod/wshub/internal/pusher"
 )
 
 // quiet checks that nothing waits for the client.
-func (c *client) quiet() {
-	c.t.Helper()
-	c.expect("nothing else", c.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
+func quiet(c *pusher.Client) {
+	c.T.Helper()
+	c.Expect("nothing else", c.Ask(`{"event":"pusher:ping"}`), pusher.Event{Event: "pusher:pong", Data: "{}"})
 }
 
 func TestDataOfClientEventsIsEncodedOnce(t *testing.T) {
@@ -32,15 +33,15 @@ func TestDataOfClientEventsIsEncodedOnce(t *testing.T) {
 		return nil
 	}})
 	a, b := connect(t, addr), connect(t, addr)
-	for _, c := range []*client{a, b} {
-		c.ask(subscribe("private-x", app.sign(c.id+":private-x")))
+	for _, c := range []*pusher.Client{a, b} {
+		c.Ask(pusher.Subscribe("private-x", app.sign(c.ID+":private-x")))
 	}
 
 	for sent, want := range map[string]string{`{"a":1}`: `{"a":1}`, `"{\"a\":1}"`: `{"a":1}`, `""`: ``} {
-		a.send(`{"event":"client-x","channel":"private-x","data":` + sent + `}`)
-		b.expect(sent, b.next(), event{"client-x", "private-x", want})
+		a.Send(`{"event":"client-x","channel":"private-x","data":` + sent + `}`)
+		b.Expect(sent, b.Next(), pusher.EventOf("client-x", "private-x", want))
 		eventually(t, "a webhook", func() bool { return len(hooks) > 0 })
-		if hook := <-hooks; !strings.Contains(hook, `"data":`+quote(want)) {
+		if hook := <-hooks; !strings.Contains(hook, `"data":`+pusher.Quote(want)) {
 			t.Errorf("%s: %s", sent, hook)
 		}
 	}
@@ -57,10 +58,10 @@ func TestAnswerToAPingFrameKeepsASocket(t *testing.T) {
 		for range 11 {
 			spy.Advance(time.Second)
 		}
-		c.next() // it answers the frame that comes before this event, and never the event
+		c.Next() // it answers the frame that comes before this event, and never the event
 		eventually(t, "the pong is there", func() bool { return socket.seen.Load() == h.time.Load() })
 	}
-	c.quiet()
+	quiet(c)
 }
 
 func TestCloseCodesOfAClient(t *testing.T) {
@@ -76,7 +77,7 @@ func TestCloseCodesOfAClient(t *testing.T) {
 		if slices.Contains(valid, code) {
 			want = code
 		}
-		if got := c.closed(); got != want {
+		if got := c.Closed(); got != want {
 			t.Errorf("%d is answered with %d, want %d", code, got, want)
 		}
 	}
@@ -87,12 +88,12 @@ func TestProtocol5GetsAnErrorBeforeAClose(t *testing.T) {
 	_, addr := newHub(t, Config{})
 	for protocol, want := range map[int]int{5: 1, 6: 0, 7: 0} {
 		c := dial(t, addr, fmt.Sprint("/app/key?protocol=", protocol), nil)
-		c.next()
+		c.Next()
 		must(t, c.WriteMessage(websocket.BinaryMessage, nil))
 
 		for range want {
-			c.expect("the reason", c.next(),
-				event{Event: "pusher:error", Data: `{"code":4003,"message":"messages are text"}`})
+			c.Expect("the reason", c.Next(),
+				pusher.Event{Event: "pusher:error", Data: `{"code":4003,"message":"messages are text"}`})
 		}
 		if _, text, err := c.ReadMessage(); !websocket.IsCloseError(err, 4003) {
 			t.Errorf("protocol %d: %s %v", protocol, text, err)
@@ -110,23 +111,23 @@ func TestALongWatchlistIsCut(t *testing.T) {
 		}
 		data, _ := json.Marshal(map[string]any{"id": "ada", "watchlist": ids})
 		ada := connect(t, addr)
-		if e := ada.signIn(string(data)); e.Event != "pusher:signin_success" {
+		if e := signIn(ada, string(data)); e.Event != "pusher:signin_success" {
 			t.Fatalf("%d: %.100v", length, e)
 		}
 		if length > 100 {
-			e := ada.next()
+			e := ada.Next()
 			if !strings.HasPrefix(e.Data, `{"code":4302,`) || !strings.HasSuffix(e.Data, fmt.Sprint(ids[99], `"}`)) {
 				t.Errorf("%d: %+v", length, e)
 			}
 		}
-		ada.quiet()
+		quiet(ada)
 
 		for _, id := range []int{ids[0] + 100, ids[99]} {
 			other := connect(t, addr)
-			other.signIn(fmt.Sprintf(`{"id":"%d"}`, id))
-			other.quiet()
+			signIn(other, fmt.Sprintf(`{"id":"%d"}`, id))
+			quiet(other)
 		}
-		if e := ada.next(); !strings.Contains(e.Data, fmt.Sprintf(`"online","user_ids":["%d"]`, ids[99])) {
+		if e := ada.Next(); !strings.Contains(e.Data, fmt.Sprintf(`"online","user_ids":["%d"]`, ids[99])) {
 			t.Errorf("%d: %+v", length, e)
 		}
 	}
@@ -158,21 +159,22 @@ func TestRateOfSubscriptions(t *testing.T) {
 	for range paceBurst { // all that a socket may hold, at once
 		var frames []byte
 		for i := range maxChannels {
-			frames = append(frames, masked(0x81, subscribe(fmt.Sprint("c", i), ""))...)
+			frames = append(frames, masked(0x81, pusher.Subscribe(fmt.Sprint("c", i), ""))...)
 		}
 		_, err := c.NetConn().Write(frames)
 		must(t, err)
 		for i := range maxChannels {
-			c.expect("within the burst", c.next(), succeeded(fmt.Sprint("c", i)))
+			c.Expect("within the burst", c.Next(), pusher.Succeeded(fmt.Sprint("c", i)))
 		}
 	}
 
-	if e := c.ask(subscribe("c0", "")); e.Event != "pusher:subscription_error" || !strings.Contains(e.Data, "429") {
+	if e := c.Ask(pusher.Subscribe("c0", "")); e.Event != "pusher:subscription_error" ||
+		!strings.Contains(e.Data, "429") {
 		t.Errorf("%+v", e)
 	}
-	connect(t, addr).join("c0")
+	connect(t, addr).Join("c0")
 	spy.Advance(time.Second)
-	c.join(slices.Repeat([]string{"c0"}, 100)...)
+	c.Join(slices.Repeat([]string{"c0"}, 100)...)
 
 	// More sockets give a visitor no more.
 	v, allowed := h.visitors.enter(netip.MustParseAddr("192.0.2.1")), 0
@@ -190,12 +192,12 @@ func TestParametersAndInfo(t *testing.T) {
 	t.Parallel()
 	_, api := newCaller(t, Config{})
 	c := connect(t, api.addr)
-	c.join("x")
+	c.Join("x")
 	const events = "/apps/shop/events"
 	posted := func(want, body string, query ...string) {
 		t.Helper()
 		api.expect(200, want, "POST", events, body, query...)
-		c.expect(body, c.next(), event{"e", "x", `"1" & 2`})
+		c.Expect(body, c.Next(), pusher.EventOf("e", "x", `"1" & 2`))
 	}
 
 	const body = `{"name":"e","data":"\"1\" & 2",`
@@ -206,7 +208,7 @@ func TestParametersAndInfo(t *testing.T) {
 	posted(`{}`, body+`"channel":"x","socket_id":"12345678901.1"}`)
 	posted(`{"channels":{"x":{}}}`, body+`"channel":"x","info":"user_count"}`)
 	posted(`{"x":{"occupied":true,"subscription_count":1}}`, body+`"channel":"x","info":"occupied, subscription_count"}`)
-	api.expect(200, "{}", "POST", events, "", "name=e", "channel=x", "data=excluded", "socket_id="+c.id)
+	api.expect(200, "{}", "POST", events, "", "name=e", "channel=x", "data=excluded", "socket_id="+c.ID)
 	api.expect(400, "name", "POST", events, "")
 
 	// The values of a list are signed in their order, or sorted.
@@ -217,7 +219,7 @@ func TestParametersAndInfo(t *testing.T) {
 		if status, text := api.send("POST", events, auth+list+"&auth_signature="+signature, ""); status != 200 {
 			t.Fatal(status, text)
 		}
-		c.gets("x", "3")
+		c.Gets("x", "3")
 	}
 
 	api.expect(200, `{"batch":[{"subscription_count":1},{}]}`, "POST", "/apps/shop/batch_events",

@@ -8,15 +8,16 @@ import (
 	"github.com/fasthttp/websocket"
 
 	"pogod/internal/clock"
+	"pogod/wshub/internal/pusher"
 )
 
 func TestMadeUpSerialCostsOthersNothing(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{})
-	at := connect(t, addr).recover("a", recoverData{}).recoverData
+	at := connect(t, addr).Recover("a", pusher.Position{}).Position
 	at.Serial = math.MaxUint64
 	hostile := connect(t, addr)
-	answer := hostile.recover("a", at)
+	answer := hostile.Recover("a", at)
 	hostile.Close()
 	eventually(t, "it is away", func() bool { return h.Status().Connections == 1 })
 
@@ -30,7 +31,7 @@ func TestMadeUpSerialCostsOthersNothing(t *testing.T) {
 func TestCachedEventComesInOrder(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{MaxHistoryEvents: 1})
-	at := connect(t, addr).recover("cache-a", recoverData{})
+	at := connect(t, addr).Recover("cache-a", pusher.Position{})
 	must(t, publish(h, "cache-a", "1"))
 	ch := h.apps["shop"].Acquire("cache-a")
 	second := Event{Frame: appendEvent(nil, "e", "cache-a", "2"), Origin: FromClient}
@@ -38,9 +39,9 @@ func TestCachedEventComesInOrder(t *testing.T) {
 	ch.Release()
 
 	c := connect(t, addr)
-	c.recover("cache-a", at.recoverData)
-	c.gets("cache-a", "missed")
-	if a, b := c.next(), c.next(); a.Data != "1" || b.Data != "2" {
+	c.Recover("cache-a", at.Position)
+	c.Gets("cache-a", "missed")
+	if a, b := c.Next(), c.Next(); a.Data != "1" || b.Data != "2" {
 		t.Errorf("%v, then %v", a, b)
 	}
 }
@@ -49,12 +50,12 @@ func TestCachedEventComesInOrder(t *testing.T) {
 func TestReplayWithoutAnEpochNeedsRoom(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{})
-	at := connect(t, addr).recover("a", recoverData{})
+	at := connect(t, addr).Recover("a", pusher.Position{})
 	must(t, publish(h, "a", "1"))
 
 	c := connect(t, addr)
 	h.backlogBytes.Add(2 * h.cfg.MaxPendingBytes)
-	c.send(recovering("a", recoverData{Serial: at.Serial, Pass: at.Pass}))
+	c.Send(pusher.Recovering("a", pusher.Position{Serial: at.Serial, Pass: at.Pass}))
 	if _, text, err := c.ReadMessage(); !websocket.IsCloseError(err, closeOverfull) {
 		t.Errorf("%s %v", text, err)
 	}
@@ -63,11 +64,11 @@ func TestReplayWithoutAnEpochNeedsRoom(t *testing.T) {
 func TestRecoveryAfterARestartWithAnEarlierClock(t *testing.T) {
 	t.Parallel()
 	_, before := newHub(t, Config{Clock: clock.NewFake(time.Now().Add(time.Hour))})
-	at := connect(t, before).recover("a", recoverData{})
+	at := connect(t, before).Recover("a", pusher.Position{})
 
 	h, addr := newHub(t, Config{})
 	c := connect(t, addr)
-	c.recover("a", at.recoverData)
+	c.Recover("a", at.Position)
 	must(t, publish(h, "a", "1"))
-	c.gets("a", "missed", "1")
+	c.Gets("a", "missed", "1")
 }

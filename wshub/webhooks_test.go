@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"pogod/internal/clock"
+	"pogod/wshub/internal/pusher"
 )
 
 func hookedApp() App {
@@ -78,7 +79,7 @@ func (h *hooked) reports(after time.Duration, want ...string) {
 }
 
 // visit opens a socket, lets it subscribe, and closes it.
-func (h *hooked) visit(subscribe func(*client)) {
+func (h *hooked) visit(subscribe func(*pusher.Client)) {
 	c := connect(h.t, h.addr)
 	subscribe(c)
 	c.Close()
@@ -88,7 +89,7 @@ func (h *hooked) visit(subscribe func(*client)) {
 func TestWebhooksOfASingleNode(t *testing.T) {
 	t.Parallel()
 	h := newHooked(t, Config{})
-	enter := func(c *client) { c.enter("presence-a", `{"user_id":"ada"}`) }
+	enter := func(c *pusher.Client) { c.Enter("presence-a", `{"user_id":"ada"}`) }
 
 	h.visit(enter)
 	h.reports(2*time.Second, "channel_occupied", "member_added ada")
@@ -107,10 +108,10 @@ func TestWebhooksOfASingleNode(t *testing.T) {
 func TestSingleNodeKeepsBoundedFacts(t *testing.T) {
 	t.Parallel()
 	h := newHooked(t, Config{MaxPendingBytes: 2 * EndingCost})
-	h.visit(func(c *client) { c.join("a", "b") })
+	h.visit(func(c *pusher.Client) { c.Join("a", "b") })
 	h.reports(0, "channel_occupied", "channel_occupied")
-	h.visit(func(c *client) { c.join("c") })
+	h.visit(func(c *pusher.Client) { c.Join("c") })
 	h.reports(0, "channel_occupied", "channel_vacated")
-	h.visit(func(c *client) { c.enter("presence-a", `{"user_id":"ada"}`) })
+	h.visit(func(c *pusher.Client) { c.Enter("presence-a", `{"user_id":"ada"}`) })
 	h.reports(0, "channel_occupied", "member_added ada")
 }

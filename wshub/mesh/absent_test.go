@@ -39,8 +39,8 @@ func TestEventThatDiesWithItsNodeIsTold(t *testing.T) {
 				l.kill(a, b)
 				l.settle(0, 1)
 				then(l)
-				atHome.gets(a, "missed")
-				elsewhere.gets(b, "missed")
+				atHome.Gets(a, "missed")
+				elsewhere.Gets(b, "missed")
 			})
 		})
 	}
@@ -61,7 +61,7 @@ func TestLeavingWitnessTellsADeath(t *testing.T) {
 		l.hub[0].Drain(t.Context())
 		l.settle(1)
 		l.hub[0].Close()
-		c.gets(name, "missed")
+		c.Gets(name, "missed")
 	})
 }
 
@@ -96,6 +96,6 @@ func TestNodeThatStartedApartIsTold(t *testing.T) {
 		l.hub[1].Close()
 		l.start(1).Join()
 		l.heal()
-		c.gets(name, "missed")
+		c.Gets(name, "missed")
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"pogod/wshub"
+	"pogod/wshub/internal/pusher"
 )
 
 // cutChannels is how many channels a seed uses. Each has one subscriber and one event, so that no
@@ -39,7 +40,7 @@ func publishThroughCuts(t *testing.T, r *rand.Rand) {
 	for node := range l.hub {
 		c := l.client(node)
 		for i := node; i < cutChannels; i += len(l.hub) {
-			c.join(fmt.Sprint("c", i))
+			c.Join(fmt.Sprint("c", i))
 		}
 		must(t, c.SetReadDeadline(time.Time{}))
 		go got.record(c) // ends with the socket
@@ -68,7 +69,7 @@ func publishThroughCuts(t *testing.T, r *rand.Rand) {
 	l.pass(3 * sweepEvery)
 	time.Sleep(2 * time.Second)
 
-	deadline := time.Now().Add(patience)
+	deadline := time.Now().Add(pusher.Patience)
 	for i := range cutChannels {
 		name := fmt.Sprint("c", i)
 		wshub.Await(time.Until(deadline), func() bool { return got.check(name, sentAt[i]) == nil })
@@ -85,9 +86,9 @@ type arrivals struct {
 	missedAt map[string]time.Time // of the last pusher:missed
 }
 
-func (a *arrivals) record(c *client) {
+func (a *arrivals) record(c *pusher.Client) {
 	for {
-		var e event
+		var e pusher.Event
 		if c.ReadJSON(&e) != nil {
 			return
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"pogod/wshub"
+	"pogod/wshub/internal/pusher"
 )
 
 // longRounds is more than any wait that is counted in rounds.
@@ -45,11 +46,11 @@ func (l *lan) staysSettled() {
 }
 
 // delivers publishes to each channel on a node. That must be the next thing that the client gets.
-func (l *lan) delivers(node int, c *client, channels ...string) {
+func (l *lan) delivers(node int, c *pusher.Client, channels ...string) {
 	l.t.Helper()
 	for _, name := range channels {
 		must(l.t, publish(l.hub[node], name, "1"))
-		c.gets(name, "1")
+		c.Gets(name, "1")
 	}
 }
 
@@ -66,7 +67,7 @@ func TestDisposableNodeComesAndGoesUnnoticed(t *testing.T) {
 		own := l.client(2)
 		for i := range 20 {
 			name := fmt.Sprint("c", i)
-			own.join(name)
+			own.Join(name)
 			l.delivers(i%3, own, name)
 			if l.inspect(2, name, (*channel).Home) {
 				l.t.Error("it is the home of", name)
@@ -99,16 +100,16 @@ func TestDisposableNodeRefusesWhatItCannotDeliver(t *testing.T) {
 				if len(from) == 1 {
 					l.delivers(2, l.client(1, a), a)
 				} else { // it might have died
-					c.gets(b, "missed")
+					c.Gets(b, "missed")
 				}
 
 				l.mend(2, 0)
 				l.mend(2, 1)
 				l.staysSettled()
 				must(l.t, publish(l.hub[2], b, "2"))
-				own.expect("its own subscriber", own.nextBut(), event{"e", b, "2"})
+				own.Expect("its own subscriber", nextBut(own), pusher.EventOf("e", b, "2"))
 				if len(from) == 1 {
-					c.gets(b, "2")
+					c.Gets(b, "2")
 				}
 			})
 		})
@@ -120,7 +121,7 @@ func TestDeathOfADisposableNodeIsToldAndForgotten(t *testing.T) {
 		c := l.client(0, a)
 		l.kill(a)
 		l.staysSettled()
-		c.gets(a, "missed")
+		c.Gets(a, "missed")
 
 		later := l.client(0, a)
 		l.removed[2].Store(true)
@@ -159,7 +160,7 @@ func TestMoveWaitsForTheEventsOfADisposableNode(t *testing.T) {
 		must(l.t, publish(l.hub[2], b, "2"))
 
 		l.stalls[2][1].end()
-		c.gets(b, "1", "2")
+		c.Gets(b, "1", "2")
 	})
 }
 
@@ -188,7 +189,7 @@ func TestEventOfADisposableNodeIsToldAfterAPartition(t *testing.T) {
 		l.hub[2].Close()
 
 		l.mend(0, 1)
-		c.gets(a, "missed")
+		c.Gets(a, "missed")
 	})
 }
 
@@ -201,7 +202,7 @@ func TestDisposableNodesAreNoMajority(t *testing.T) {
 			l.hub[node].Close()
 			l.startDisposable(node)
 		}
-		l.client(2).enter("presence-a", `{"user_id":"ada"}`)
+		l.client(2).Enter("presence-a", `{"user_id":"ada"}`)
 		l.reports(0, "channel_occupied", "member_added ada")
 
 		l.cut(0, 1, 2)

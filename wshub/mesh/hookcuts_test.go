@@ -17,6 +17,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/wshub"
+	"pogod/wshub/internal/pusher"
 )
 
 // Users come and go while connections between nodes are stalled, cut and mended at random. When the network has
@@ -106,17 +107,17 @@ func (l *lan) hurry() {
 
 // tab is a user's socket. It waits for no answer, since a subscription waits for the channel's home.
 type tab struct {
-	*client
+	*pusher.Client
 	user  string
 	rooms map[string]bool
 	pongs atomic.Int32
 }
 
 func (l *lan) openTab(node int, user string) *tab {
-	t := &tab{client: l.client(node), user: user, rooms: map[string]bool{}}
+	t := &tab{Client: l.client(node), user: user, rooms: map[string]bool{}}
 	must(l.t, t.SetReadDeadline(time.Time{}))
 	go func() { // ends with the socket
-		for e := new(event); t.ReadJSON(e) == nil; {
+		for e := new(pusher.Event); t.ReadJSON(e) == nil; {
 			if e.Event == "pusher:pong" {
 				t.pongs.Add(1)
 			}
@@ -128,19 +129,19 @@ func (l *lan) openTab(node int, user string) *tab {
 // flush waits until the hub has read all that the tab has sent.
 func (t *tab) flush() {
 	before := t.pongs.Load()
-	t.send(`{"event":"pusher:ping","data":{}}`)
-	eventually(t.t, "a pong", func() bool { return t.pongs.Load() > before })
+	t.Send(`{"event":"pusher:ping","data":{}}`)
+	eventually(t.T, "a pong", func() bool { return t.pongs.Load() > before })
 }
 
 func (t *tab) visit(room string) {
 	data := `{"user_id":"` + t.user + `"}`
-	t.send(`{"event":"pusher:subscribe","data":{"channel":"` + room + `","auth":"` +
-		sign(t.id+":"+room+":"+data) + `","channel_data":` + quote(data) + `}}`)
+	t.Send(`{"event":"pusher:subscribe","data":{"channel":"` + room + `","auth":"` +
+		pusher.Sign(t.ID+":"+room+":"+data) + `","channel_data":` + pusher.Quote(data) + `}}`)
 	t.rooms[room] = true
 }
 
 func (t *tab) leave(room string) {
-	t.send(`{"event":"pusher:unsubscribe","data":{"channel":"` + room + `"}}`)
+	t.Send(`{"event":"pusher:unsubscribe","data":{"channel":"` + room + `"}}`)
 	delete(t.rooms, room)
 }
 
@@ -214,7 +215,7 @@ func (l *receiver) awaitTruth(tabs []*tab) map[fact][]bool {
 		})
 	}
 
-	for deadline := time.Now().Add(patience); ; l.hurry() {
+	for deadline := time.Now().Add(pusher.Patience); ; l.hurry() {
 		atRest, reports := l.atRest(truth), l.reports()
 		wrong := maps.Clone(truth)
 		for f, said := range reports {

@@ -15,6 +15,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/wshub"
+	"pogod/wshub/internal/pusher"
 )
 
 // What the hub keeps to itself.
@@ -257,10 +258,10 @@ func (l *lan) atOr(node, heir int, prefix string) string {
 	}
 }
 
-func (l *lan) client(node int, channels ...string) *client {
+func (l *lan) client(node int, channels ...string) *pusher.Client {
 	l.t.Helper()
 	c := connect(l.t, l.hub[node])
-	c.join(channels...)
+	c.Join(channels...)
 	return c
 }
 
@@ -278,25 +279,11 @@ func (l *lan) await(node int, name string, f func(*channel) bool) {
 	eventually(l.t, "a state of "+name, func() bool { return l.inspect(node, name, f) })
 }
 
-// gets expects these events of a channel next; "missed" is pusher:missed.
-func (c *client) gets(channel string, data ...string) {
-	c.t.Helper()
-	for _, d := range data {
-		want := event{"e", channel, d}
-		if d == "missed" {
-			want = event{"pusher:missed", channel, "{}"}
-		}
-		if got := c.next(); got != want {
-			c.t.Fatalf("%.100v, want %.100v", got, want)
-		}
-	}
-}
-
 // nextBut returns the next event that is not pusher:missed.
-func (c *client) nextBut() event {
-	c.t.Helper()
+func nextBut(c *pusher.Client) pusher.Event {
+	c.T.Helper()
 	for {
-		if e := c.next(); e.Event != "pusher:missed" {
+		if e := c.Next(); e.Event != "pusher:missed" {
 			return e
 		}
 	}

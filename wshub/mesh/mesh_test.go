@@ -14,13 +14,14 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/wshub"
+	"pogod/wshub/internal/pusher"
 )
 
 func TestOneOrderOnAllNodes(t *testing.T) {
 	t.Parallel()
 	bubble(t, func(t *testing.T) {
 		l := newLAN(t, wshub.Config{})
-		clients := []*client{l.client(0, "a"), l.client(1, "a"), l.client(2, "a")}
+		clients := []*pusher.Client{l.client(0, "a"), l.client(1, "a"), l.client(2, "a")}
 
 		const each = 1000
 		var publishers sync.WaitGroup
@@ -37,14 +38,14 @@ func TestOneOrderOnAllNodes(t *testing.T) {
 
 		var next [3]int
 		for range 3 * each {
-			e := clients[0].next()
+			e := clients[0].Next()
 			i := e.Data[1] - '0'
 			if want := fmt.Sprintf("[%d,%d]", i, next[i]); e.Data != want {
 				t.Fatalf("%+v, want %s", e, want)
 			}
 			next[i]++
-			clients[1].gets("a", e.Data)
-			clients[2].gets("a", e.Data)
+			clients[1].Gets("a", e.Data)
+			clients[2].Gets("a", e.Data)
 		}
 
 		for _, c := range clients {
@@ -64,10 +65,10 @@ func TestRestartsLoseNothing(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		l := newLAN(t, wshub.Config{MaxHistoryEvents: 100_000})
 		names := []string{l.at(0, "presence-"), l.at(1, "presence-"), l.at(2, "presence-")}
-		var clients []*client
+		var clients []*pusher.Client
 		for i, name := range names {
 			clients = append(clients, l.client(0))
-			clients[i].enter(name, `{"user_id":"ada"}`)
+			clients[i].Enter(name, `{"user_id":"ada"}`)
 		}
 		kept, h := l.at(1, "cache-"), l.hub[0]
 		must(t, publish(h, kept, "7"))
@@ -88,9 +89,9 @@ func TestRestartsLoseNothing(t *testing.T) {
 		close(stop)
 
 		for n := range <-sent {
-			clients[n%3].gets(names[n%3], fmt.Sprint(n))
+			clients[n%3].Gets(names[n%3], fmt.Sprint(n))
 		}
-		l.client(2, kept).gets(kept, "7")
+		l.client(2, kept).Gets(kept, "7")
 	})
 }
 
@@ -99,25 +100,25 @@ func TestLostHomeIsTold(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		l := newLAN(t, wshub.Config{})
 		lost, other := l.at(2, "a"), l.at(1, "b")
-		clients, calm := []*client{l.client(0, lost), l.client(1, lost)}, l.client(0, other)
+		clients, calm := []*pusher.Client{l.client(0, lost), l.client(1, lost)}, l.client(0, other)
 
 		l.cut(2, 0, 1)
 		for _, c := range clients {
-			c.gets(lost, "missed")
+			c.Gets(lost, "missed")
 		}
 		must(t, publish(l.hub[0], lost, "1"))
 		must(t, publish(l.hub[0], other, "2"))
 		for _, c := range clients {
-			c.gets(lost, "1")
+			c.Gets(lost, "1")
 		}
-		calm.gets(other, "2")
+		calm.Gets(other, "2")
 		l.api(0).expect(200, `{"connections":3,"unanswered":["cat"]}`, "GET", "/apps/shop/connections", "")
 
 		// What is published behind the partition has no serial here. That is told when it heals.
 		l.settle(2)
 		must(t, publish(l.hub[2], other, "3"))
 		l.heal()
-		calm.gets(other, "missed")
+		calm.Gets(other, "missed")
 	})
 }
 
@@ -133,11 +134,11 @@ func TestBridge(t *testing.T) {
 		must(t, publish(l.hub[0], name, `"lost"`))
 		l.cut(0, 2)
 		l.jam[0].Store(false)
-		c.gets(name, "missed")
+		c.Gets(name, "missed")
 
 		l.settle(1)
 		must(t, publish(l.hub[0], name, "1"))
-		c.expect("by way of the third", c.nextBut(), event{"e", name, "1"})
+		c.Expect("by way of the third", nextBut(c), pusher.EventOf("e", name, "1"))
 	})
 }
 
@@ -163,18 +164,18 @@ func TestDroppedEventsAreFetchedOrTold(t *testing.T) {
 		}
 
 		for n := range overflow(history) {
-			c.gets(name, data(n))
+			c.Gets(name, data(n))
 		}
 
 		sent := overflow(3 * history)
-		for c.next().Event != "pusher:missed" {
+		for c.Next().Event != "pusher:missed" {
 			continue
 		}
-		for c.next().Data != data(sent-history) {
+		for c.Next().Data != data(sent-history) {
 			continue
 		}
 		for n := sent - history + 1; n < sent; n++ {
-			c.gets(name, data(n))
+			c.Gets(name, data(n))
 		}
 		if home.Status().Drops < 2 || l.hub[0].Status().Gaps == 0 {
 			t.Errorf("%+v %+v", home.Status(), l.hub[0].Status())
@@ -197,16 +198,16 @@ func TestFullConnectionRefuses(t *testing.T) {
 			}
 		}
 		l.jam[0].Store(false)
-		c.gets(name, slices.Repeat([]string{data}, taken)...)
+		c.Gets(name, slices.Repeat([]string{data}, taken)...)
 	})
 }
 
-func added(channel, id string) event {
-	return event{"pusher_internal:member_added", channel, `{"user_id":"` + id + `"}`}
+func added(channel, id string) pusher.Event {
+	return pusher.EventOf("pusher_internal:member_added", channel, `{"user_id":"`+id+`"}`)
 }
 
-func removed(channel, id string) event {
-	return event{"pusher_internal:member_removed", channel, `{"user_id":"` + id + `"}`}
+func removed(channel, id string) pusher.Event {
+	return pusher.EventOf("pusher_internal:member_removed", channel, `{"user_id":"`+id+`"}`)
 }
 
 // The members of a lost node leave within 15 s, but not he who has a tab elsewhere.
@@ -218,23 +219,23 @@ func TestMembersOfALostNode(t *testing.T) {
 			bubble(t, func(t *testing.T) {
 				l := newLAN(t, wshub.Config{})
 				room, ada := l.at(home, "presence-"), l.client(0)
-				ada.enter(room, `{"user_id":"ada"}`)
-				l.client(1).enter(room, `{"user_id":"bob"}`)
-				ada.expect("the first tab", ada.next(), added(room, "bob"))
-				l.client(2).enter(room, `{"user_id":"bob"}`)
-				if ids := l.client(2).enter(room, `{"user_id":"carl"}`); len(ids) != 3 {
+				ada.Enter(room, `{"user_id":"ada"}`)
+				l.client(1).Enter(room, `{"user_id":"bob"}`)
+				ada.Expect("the first tab", ada.Next(), added(room, "bob"))
+				l.client(2).Enter(room, `{"user_id":"bob"}`)
+				if ids := l.client(2).Enter(room, `{"user_id":"carl"}`); len(ids) != 3 {
 					t.Error(ids)
 				}
-				ada.expect("not the second", ada.next(), added(room, "carl"))
+				ada.Expect("not the second", ada.Next(), added(room, "carl"))
 				l.api(1).expect(200, `"subscription_count":4,"user_count":3`, "GET", "/apps/shop/channels/"+room, "",
 					"info=user_count,subscription_count")
 
 				l.cut(2, 0, 1)
 				l.settle(0, 1)
 				l.pass(15*time.Second - silenceLimit)
-				ada.expect("who has no other tab", ada.nextBut(), removed(room, "carl"))
+				ada.Expect("who has no other tab", nextBut(ada), removed(room, "carl"))
 				l.heal()
-				ada.expect("he is back", ada.nextBut(), added(room, "carl"))
+				ada.Expect("he is back", nextBut(ada), added(room, "carl"))
 			})
 		})
 	}
@@ -246,12 +247,12 @@ func TestAllNodesSayTheSameOfAMember(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		l := newLAN(t, wshub.Config{})
 		room, second := l.at(0, "presence-"), l.client(1)
-		l.client(0).enter(room, `{"user_id":"ada","user_info":"first"}`)
-		second.enter(room, `{"user_id":"ada","user_info":"the second"}`)
+		l.client(0).Enter(room, `{"user_id":"ada","user_info":"first"}`)
+		second.Enter(room, `{"user_id":"ada","user_info":"the second"}`)
 
 		for node := range l.hub {
 			c := l.client(node)
-			e := c.ask(signedSubscribe(c.id, room, `{"user_id":"bob"}`))
+			e := c.Ask(pusher.SignedSubscribe(c.ID, room, `{"user_id":"bob"}`))
 			if !strings.Contains(e.Data, `"ada":"first"`) {
 				t.Errorf("on node %d: %s", node, e.Data)
 			}
@@ -268,16 +269,16 @@ func TestDigestsRepair(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		l := newLAN(t, wshub.Config{})
 		room, ada := l.at(1, "presence-"), l.client(0)
-		ada.enter(room, `{"user_id":"ada"}`)
+		ada.Enter(room, `{"user_id":"ada"}`)
 
 		for node, haunt := range []func(c *channel){
 			func(c *channel) { c.ChangeMember("ghost", nil, func(m *wshub.Member) { m.Listed = true }) },
 			func(c *channel) { c.setMemberOf(c.followers[0], "ghost", nil, true) },
 		} {
 			l.inspect(node, room, func(c *channel) bool { haunt(c); return true })
-			ada.expect("the drift", ada.next(), added(room, "ghost"))
+			ada.Expect("the drift", ada.Next(), added(room, "ghost"))
 			l.pass(sweepEvery)
-			ada.expect("the repair", ada.next(), removed(room, "ghost"))
+			ada.Expect("the repair", ada.Next(), removed(room, "ghost"))
 		}
 	})
 }
@@ -290,21 +291,21 @@ func TestRecoveryOnANodeThatLags(t *testing.T) {
 		name := l.at(1, "a")
 		l.client(0, name)
 		first := l.client(1)
-		at := first.recover(name, recoverData{})
+		at := first.Recover(name, pusher.Position{})
 
 		l.jam[1].Store(true)
 		must(t, publish(l.hub[1], name, "1"))
 		must(t, publish(l.hub[1], name, "2"))
-		at.Serial = first.numbered().Serial
+		at.Serial = first.NextNumbered().Serial
 		second := l.client(0)
-		second.send(recovering(name, at.recoverData))
+		second.Send(pusher.Recovering(name, at.Position))
 		l.await(0, name, func(c *channel) bool { return c.Subscribers() == 2 })
 		l.jam[1].Store(false)
 
-		if answer := second.numbered(); !answer.Recovered {
+		if answer := second.NextNumbered(); !answer.Recovered {
 			t.Fatalf("%+v", answer)
 		}
-		second.gets(name, "2")
+		second.Gets(name, "2")
 	})
 }
 
@@ -324,8 +325,8 @@ func TestPartitionThatHealsByHalvesIsTold(t *testing.T) {
 		l.mend(1, 2)
 		l.settle(1)
 		l.heal()
-		near.gets(here, "missed")
-		far.gets(there, "missed")
+		near.Gets(here, "missed")
+		far.Gets(there, "missed")
 	})
 }
 
@@ -344,7 +345,7 @@ func TestEventBeforeAPeersFirstStatusIsTold(t *testing.T) {
 	})
 	l.await(0, name, func(c *channel) bool { return len(c.held) == 0 })
 	l.heal()
-	c.gets(name, "missed")
+	c.Gets(name, "missed")
 }
 
 // A home that was cut off meets one node before the other. Ada and Bob were never parted.
@@ -354,11 +355,11 @@ func TestReturningHomeRemovesNobody(t *testing.T) {
 		l := newLAN(t, wshub.Config{})
 		room, ada := l.atOr(2, 1, "presence-"), l.client(0)
 		other := l.at(2, "a")
-		l.client(2, other).enter(room, `{"user_id":"carl"}`)
-		l.client(1).enter(room, `{"user_id":"bob"}`)
-		ada.enter(room, `{"user_id":"ada"}`)
+		l.client(2, other).Enter(room, `{"user_id":"carl"}`)
+		l.client(1).Enter(room, `{"user_id":"bob"}`)
+		ada.Enter(room, `{"user_id":"ada"}`)
 		l.cut(2, 0, 1)
-		ada.expect("who is cut off", ada.nextBut(), removed(room, "carl"))
+		ada.Expect("who is cut off", nextBut(ada), removed(room, "carl"))
 		l.settle(2)
 		l.pass(followerGrace + sweepEvery)
 
@@ -366,9 +367,9 @@ func TestReturningHomeRemovesNobody(t *testing.T) {
 		l.await(2, room, func(c *channel) bool { return c.Members()["ada"] != nil })
 		l.client(0, other) // whose snapshot is behind that of the room
 		l.heal()
-		ada.expect("he is back", ada.nextBut(), added(room, "carl"))
+		ada.Expect("he is back", nextBut(ada), added(room, "carl"))
 		must(t, publish(l.hub[0], room, "1"))
-		ada.expect("and nobody has left", ada.nextBut(), event{"e", room, "1"})
+		ada.Expect("and nobody has left", nextBut(ada), pusher.EventOf("e", room, "1"))
 	})
 }
 
@@ -386,7 +387,7 @@ func TestLatePacketOfAFormerConnection(t *testing.T) {
 
 		l.mesh[1].apps["shop"].receive(former, &packet{verb: sayUnfollow, channel: name})
 		must(t, publish(home, name, "1"))
-		c.expect("it still follows", c.nextBut(), event{"e", name, "1"})
+		c.Expect("it still follows", nextBut(c), pusher.EventOf("e", name, "1"))
 	})
 }
 
@@ -394,7 +395,8 @@ func TestHugeBroadcastEndsNoConnection(t *testing.T) {
 	t.Parallel()
 	bubble(t, func(t *testing.T) {
 		l := newLAN(t, wshub.Config{MaxPendingBytes: 1 << 20})
-		m := wshub.Message{App: []byte("shop"), Event: []byte("e"), Data: []byte(quote(strings.Repeat("x", 100_000)))}
+		long := pusher.Quote(strings.Repeat("x", 100_000))
+		m := wshub.Message{App: []byte("shop"), Event: []byte("e"), Data: []byte(long)}
 		for i := range 800 {
 			m.Channels = append(m.Channels, []byte(l.at(1, fmt.Sprint(i, "-"))))
 		}
@@ -468,10 +470,10 @@ func TestChurnOnAFullConnection(t *testing.T) {
 		l.jam[0].Store(true)
 		defer l.jam[0].Store(false)
 		for range subscriptionBurst {
-			c.send(subscribe(name, ""))
-			c.send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
+			c.Send(pusher.Subscribe(name, ""))
+			c.Send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
 		}
-		if code := c.closed(); code != closeOverfull {
+		if code := c.Closed(); code != closeOverfull {
 			t.Error(code)
 		}
 
@@ -493,10 +495,10 @@ func TestChurnWhileTheHomeCannotWrite(t *testing.T) {
 		l.jam[1].Store(true)
 		defer l.jam[1].Store(false)
 		for range 2000 {
-			c.send(subscribe(name, ""))
-			c.send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
+			c.Send(pusher.Subscribe(name, ""))
+			c.Send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
 		}
-		c.send(subscribe(last, ""))
+		c.Send(pusher.Subscribe(last, ""))
 		l.await(1, last, func(c *channel) bool { return len(c.followers) > 0 })
 
 		p := l.mesh[1].view.Load().peers[0]
@@ -514,12 +516,12 @@ func TestSnapshotFillsNoConnection(t *testing.T) {
 	l := newLAN(t, wshub.Config{MaxPendingBytes: 256 << 10})
 	large, next, other := l.at(1, "a"), l.at(1, "b"), l.at(0, "c")
 	l.client(1, large)
-	must(t, publish(l.hub[1], large, quote(strings.Repeat("x", 40_000))))
+	must(t, publish(l.hub[1], large, pusher.Quote(strings.Repeat("x", 40_000))))
 
 	l.stopWriter(1, 0)
 	c := l.client(0)
-	c.send(subscribe(large, ""))
-	c.send(subscribe(next, ""))
+	c.Send(pusher.Subscribe(large, ""))
+	c.Send(pusher.Subscribe(next, ""))
 	l.await(1, next, func(c *channel) bool { return len(c.followers) > 0 })
 
 	l.inspect(1, next, func(*channel) bool { // the writer stops here, with the first snapshot
@@ -547,7 +549,7 @@ func TestLossIsToldAfterAMove(t *testing.T) {
 		l.mend(1, 2)
 		time.Sleep(time.Second)
 		l.heal()
-		c.gets(name, "missed")
+		c.Gets(name, "missed")
 	})
 }
 
@@ -566,7 +568,7 @@ func TestLossIsToldWhileHalfHealed(t *testing.T) {
 		must(t, publish(l.hub[1], name, "1"))
 		l.settle(1)
 		l.heal()
-		c.next() // the event, or pusher:missed
+		c.Next() // the event, or pusher:missed
 	})
 }
 
@@ -590,7 +592,7 @@ func TestHealthySideIsSpared(t *testing.T) {
 		l.heal()
 		eventually(t, "the doubt is spread", holds(func() bool { return m.apartFrom == 0 }))
 		must(t, publish(l.hub[0], name, "2"))
-		c.gets(name, "1", "2")
+		c.Gets(name, "1", "2")
 	})
 }
 
@@ -600,16 +602,16 @@ func TestRecoveryInANewEpoch(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		l := newLAN(t, wshub.Config{})
 		name := l.at(2, "a")
-		stays, at := l.client(0, name), l.client(2).recover(name, recoverData{})
+		stays, at := l.client(0, name), l.client(2).Recover(name, pusher.Position{})
 		l.pass(time.Second)
 		l.cut(2, 0, 1)
-		stays.gets(name, "missed")
+		stays.Gets(name, "missed")
 		must(t, publish(l.hub[0], name, "1"))
-		stays.gets(name, "1")
+		stays.Gets(name, "1")
 
 		moved := l.client(1)
-		moved.recover(name, at.recoverData)
-		moved.gets(name, "missed", "1")
+		moved.Recover(name, at.Position)
+		moved.Gets(name, "missed", "1")
 	})
 }
 
@@ -629,6 +631,6 @@ func TestOvertakenEventIsDropped(t *testing.T) {
 		l.await(1, name, func(c *channel) bool { return c.home })
 
 		must(t, publish(l.hub[1], name, `"new"`))
-		c.expect("the first event", c.nextBut(), event{"e", name, `"new"`})
+		c.Expect("the first event", nextBut(c), pusher.EventOf("e", name, `"new"`))
 	})
 }

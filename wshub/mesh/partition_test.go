@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"pogod/wshub"
+	"pogod/wshub/internal/pusher"
 )
 
 // isolate cuts node 2 off, and waits until both sides serve.
@@ -16,18 +17,18 @@ func (l *lan) isolate() {
 }
 
 // getsBetweenGaps expects these events next, with any number of pusher:missed.
-func (c *client) getsBetweenGaps(channel string, data ...string) {
-	c.t.Helper()
+func getsBetweenGaps(c *pusher.Client, channel string, data ...string) {
+	c.T.Helper()
 	for _, d := range data {
-		c.expect("the next event", c.nextBut(), event{"e", channel, d})
+		c.Expect("the next event", nextBut(c), pusher.EventOf("e", channel, d))
 	}
 }
 
 // follows reads up to an event, and returns the position that a client has then.
-func (c *client) follows(at recoverData, data string) recoverData {
-	c.t.Helper()
+func follows(c *pusher.Client, at pusher.Position, data string) pusher.Position {
+	c.T.Helper()
 	for {
-		e := c.numbered()
+		e := c.NextNumbered()
 		if e.Epoch != "" {
 			at.Epoch = e.Epoch
 		}
@@ -45,7 +46,7 @@ func TestTheOtherSideIsReplayed(t *testing.T) {
 		l := newLAN(t, wshub.Config{})
 		type side struct {
 			node int
-			*client
+			*pusher.Client
 		}
 		sides := map[string][2]side{} // by channel; the second publishes last
 		for home := range 3 {
@@ -61,16 +62,16 @@ func TestTheOtherSideIsReplayed(t *testing.T) {
 				l.hub[from.node].Serials().Advance(l.hub[2-from.node].Serials().Now() + 1e6) // clocks differ a bit
 				l.hub[1].Serials().Advance(l.hub[0].Serials().Now())
 				must(t, publish(l.hub[from.node], name, fmt.Sprint(n)))
-				from.getsBetweenGaps(name, fmt.Sprint(n))
+				getsBetweenGaps(from.Client, name, fmt.Sprint(n))
 			}
 		}
 
 		l.heal()
 		for name, s := range sides {
-			s[0].getsBetweenGaps(name, "1", "2")
+			getsBetweenGaps(s[0].Client, name, "1", "2")
 			must(t, publish(l.hub[1], name, "3"))
-			s[0].getsBetweenGaps(name, "3")
-			s[1].getsBetweenGaps(name, "3") // 0 would be out of order
+			getsBetweenGaps(s[0].Client, name, "3")
+			getsBetweenGaps(s[1].Client, name, "3") // 0 would be out of order
 		}
 	})
 }
@@ -81,18 +82,18 @@ func TestHistoryOutlivesItsHome(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		l := newLAN(t, wshub.Config{})
 		name := l.atOr(2, 0, "a")
-		stays, at := l.client(0, name), l.client(2).recover(name, recoverData{})
+		stays, at := l.client(0, name), l.client(2).Recover(name, pusher.Position{})
 		must(t, publish(l.hub[0], name, "1"))
-		stays.gets(name, "1")
+		stays.Gets(name, "1")
 
 		l.cut(2, 0, 1)
 		l.settle(0, 1)
 		must(t, publish(l.hub[0], name, "2"))
 
 		back := l.client(1)
-		back.recover(name, at.recoverData)
-		back.gets(name, "missed")
-		back.getsBetweenGaps(name, "1", "2")
+		back.Recover(name, at.Position)
+		back.Gets(name, "missed")
+		getsBetweenGaps(back, name, "1", "2")
 	})
 }
 
@@ -103,19 +104,19 @@ func TestClientThatChangesSides(t *testing.T) {
 		l := newLAN(t, wshub.Config{})
 		name := l.at(0, "a")
 		neighbor, first := l.client(2, name), l.client(0)
-		at := first.recover(name, recoverData{}).recoverData
+		at := first.Recover(name, pusher.Position{}).Position
 
 		l.isolate()
 		must(t, publish(l.hub[0], name, "1"))
 		second := l.client(2)
-		at = first.follows(at, "1")
+		at = follows(first, at, "1")
 		l.hub[2].Serials().Advance(at.Serial) // no real client is quicker than the clocks differ
-		second.recover(name, at)
+		second.Recover(name, at)
 		must(t, publish(l.hub[0], name, "2"))
 
 		l.heal()
-		neighbor.getsBetweenGaps(name, "1", "2")
-		second.getsBetweenGaps(name, "2")
+		getsBetweenGaps(neighbor, name, "1", "2")
+		getsBetweenGaps(second, name, "2")
 	})
 }
 
@@ -143,7 +144,7 @@ func TestPausedHomeDropsWhatWaited(t *testing.T) {
 			m.pingedAt.Store(new(time.Now().Add(-2 * m.maxPause)))
 			must(t, publish(l.hub[0], name, `"old"`))
 		})
-		c.gets(name, "missed")
+		c.Gets(name, "missed")
 	})
 }
 
@@ -155,7 +156,7 @@ func TestReturningHomeWaitsForItsStandIn(t *testing.T) {
 	c := l.client(2, name)
 	l.isolate()
 	l.publishWhileTheHomeReturns(name)
-	c.getsBetweenGaps(name, "1", "2")
+	getsBetweenGaps(c, name, "1", "2")
 }
 
 // The same for a node that is stopping, whose jobs still publish.
@@ -174,7 +175,7 @@ func TestReturningHomeWaitsForALeavingPublisher(t *testing.T) {
 		return v.settled && len(v.homes) == 1
 	})
 	l.publishWhileTheHomeReturns(name)
-	c.getsBetweenGaps(name, "1", "2")
+	getsBetweenGaps(c, name, "1", "2")
 }
 
 // publishWhileTheHomeReturns has node 0 send "1" to the stand-in, node 1, and "2" to node 2, which gets it first.
@@ -207,7 +208,7 @@ func TestPausedHomeDropsWhatItHolds(t *testing.T) {
 			l.mesh[1].apps["shop"].receive(m.peers["0"], &old)
 		})
 		l.await(1, name, func(c *channel) bool { return len(c.After(0)) == 0 })
-		c.getsNoMore()
+		getsNoMore(c)
 	})
 }
 
@@ -230,7 +231,7 @@ func TestPausedHomeNumbersNothingThatItHasHeld(t *testing.T) {
 			l.inspect(1, name, func(ch *channel) bool { held = ch; return true })
 			held.move(m.view.Load())
 		})
-		c.gets(name, "missed")
+		c.Gets(name, "missed")
 	})
 }
 
@@ -243,20 +244,20 @@ func TestClientFromASideWhoseClockIsAhead(t *testing.T) {
 		l.isolate()
 		l.hub[0].Serials().Advance(l.hub[0].Serials().Now() + uint64(time.Hour.Microseconds()))
 		first := l.client(0)
-		at := first.recover(name, recoverData{}).recoverData
+		at := first.Recover(name, pusher.Position{}).Position
 		must(t, publish(l.hub[0], name, "1"))
-		at = first.follows(at, "1")
+		at = follows(first, at, "1")
 
 		early := l.client(2)
-		early.send(recovering(name, at))
-		if code := early.closed(); code != closeOverfull {
+		early.Send(pusher.Recovering(name, at))
+		if code := early.Closed(); code != closeOverfull {
 			t.Error(code)
 		}
 
 		must(t, publish(l.hub[0], name, "2"))
 		l.heal()
 		back := l.client(2)
-		back.recover(name, at)
-		back.getsBetweenGaps(name, "2")
+		back.Recover(name, at)
+		getsBetweenGaps(back, name, "2")
 	})
 }

@@ -6,27 +6,29 @@ import (
 	"time"
 
 	"pogod/wshub"
+	"pogod/wshub/internal/pusher"
 )
 
 func TestTerminateEndsMembersOnAllNodes(t *testing.T) {
 	t.Parallel()
 	bubble(t, func(t *testing.T) {
 		l := newLAN(t, wshub.Config{})
-		var tabs []*client
+		var tabs []*pusher.Client
 		for node, data := range []string{`{"user_id":7}`, `{"user_id":"7"}`, `{"user_id":7}`} {
 			tabs = append(tabs, l.client(node))
-			tabs[node].enter(l.at(node/2, "presence-"), data)
+			tabs[node].Enter(l.at(node/2, "presence-"), data)
 		}
 		room, other := l.at(0, "presence-"), l.client(1)
-		other.enter(room, `{"user_id":70}`)
+		other.Enter(room, `{"user_id":70}`)
 
 		l.api(0).expect(200, "{}", "POST", "/apps/shop/users/7/terminate_connections", "{}")
 		for node, c := range tabs {
-			if code := c.closed(); code != 4009 {
+			if code := c.Closed(); code != 4009 {
 				t.Errorf("node %d: %d", node, code)
 			}
 		}
-		other.expect("who stays", other.next(), event{"pusher_internal:member_removed", room, `{"user_id":"7"}`})
+		other.Expect("who stays", other.Next(),
+			pusher.EventOf("pusher_internal:member_removed", room, `{"user_id":"7"}`))
 	})
 }
 
@@ -47,7 +49,7 @@ func TestCacheMissIsReportedOnce(t *testing.T) {
 				crowd := func() {
 					for i := range 9 {
 						c := l.client(i%3, name)
-						c.expect("each client hears of it", c.next(), event{"pusher:cache_miss", name, "{}"})
+						c.Expect("each client hears of it", c.Next(), pusher.EventOf("pusher:cache_miss", name, "{}"))
 						c.Close()
 					}
 					l.api(0).expect(200, "connections", "GET", "/apps/shop/connections", "") // the home has heard all

@@ -15,7 +15,7 @@ func TestHeirLearnsWhatOnlyTheThirdNodeHeard(t *testing.T) {
 		l := newHooked(t)
 		room := l.atOr(0, 2, "presence-")
 		l.stopWriter(0, 2)
-		l.client(0).enter(room, `{"user_id":"ada"}`)
+		l.client(0).Enter(room, `{"user_id":"ada"}`)
 		l.reports(0, "channel_occupied", "member_added ada")
 		l.remembers(1, 2)
 
@@ -29,7 +29,9 @@ func TestHeirLearnsWhatOnlyTheThirdNodeHeard(t *testing.T) {
 // remembers waits until a node knows of so many facts that hold.
 func (l *lan) remembers(node, facts int) {
 	l.t.Helper()
-	eventually(l.t, "the node has heard the reports", func() bool { return len(l.mesh[node].ledger.reported()) == facts })
+	eventually(l.t, "the node has heard the reports", func() bool {
+		return len(l.mesh[node].ledger.reported()) == facts
+	})
 }
 
 // The others report that Ada has left, and forget that over later ends. Her node must still report her when it is back.

@@ -14,11 +14,11 @@ func TestSurveyAddsUpAllNodes(t *testing.T) {
 		l := newLAN(t, wshub.Config{})
 		for node, h := range l.hub {
 			c := connect(t, h)
-			c.join("News", fmt.Sprint("only-", node))
-			c.enter("presence-room", fmt.Sprintf(`{"user_id":"%d"}`, node/2))
+			c.Join("News", fmt.Sprint("only-", node))
+			c.Enter("presence-room", fmt.Sprintf(`{"user_id":"%d"}`, node/2))
 		}
-		connect(t, l.hub[2]).join("News", "only-2")
-		connect(t, l.hub[2]).join("only-2")
+		connect(t, l.hub[2]).Join("News", "only-2")
+		connect(t, l.hub[2]).Join("only-2")
 
 		expect := func(match string, most int, want string) {
 			t.Helper()
@@ -53,7 +53,7 @@ func TestSurveyOfManyChannels(t *testing.T) {
 		}
 		join := func(node int, names []string) {
 			for some := range slices.Chunk(names, 100) {
-				connect(t, l.hub[node]).join(some...)
+				connect(t, l.hub[node]).Join(some...)
 			}
 		}
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"pogod/wshub"
+	"pogod/wshub/internal/pusher"
 )
 
 func TestTurnsFrom(t *testing.T) {
@@ -54,14 +55,14 @@ func TestStartKeepsFirstEvents(t *testing.T) {
 
 	l.settle(0, 1, 2)
 	for _, name := range names {
-		l.client(0, name).gets(name, "1")
+		l.client(0, name).Gets(name, "1")
 	}
 }
 
 // missOne has a client miss the event "1" of a channel that is at home on node 2, and without it on node 1.
-func (l *lan) missOne() (string, recoverData) {
+func (l *lan) missOne() (string, pusher.Position) {
 	name, away := l.atOr(2, 1, "a"), l.client(2)
-	at := away.recover(name, recoverData{}).recoverData
+	at := away.Recover(name, pusher.Position{}).Position
 	away.Close()
 	eventually(l.t, "it is away", func() bool { return l.hub[2].Status().Connections == 0 })
 	must(l.t, publish(l.hub[2], name, "1"))
@@ -83,8 +84,8 @@ func TestHistoryMovesOnWithASecondStop(t *testing.T) {
 	l.settle(0)
 
 	back := l.client(0)
-	back.recover(name, at)
-	back.gets(name, "1")
+	back.Recover(name, at)
+	back.Gets(name, "1")
 }
 
 // Node 1 stops while an event waits for a channel that moves between the two others.
@@ -103,7 +104,7 @@ func TestHeldEventOutlastsAnotherNodesStop(t *testing.T) {
 		eventually(t, "node 1 leaves", homes(1))
 		return true
 	})
-	c.gets(name, "1")
+	c.Gets(name, "1")
 }
 
 // The hand-over is still on its way when the heir begins to leave.
@@ -124,8 +125,8 @@ func TestHandOverMeetsALeavingHeir(t *testing.T) {
 	})
 
 	back := l.client(0)
-	back.recover(name, at)
-	back.gets(name, "1")
+	back.Recover(name, at)
+	back.Gets(name, "1")
 }
 
 // An heir that leaves tells at once what it has held: it may say bye before it sees the channel again.
@@ -146,7 +147,7 @@ func TestLeavingHeirTellsWhatItHeld(t *testing.T) {
 		}
 		return true
 	})
-	c.gets(name, "missed")
+	c.Gets(name, "missed")
 }
 
 // agreedOnTwo reports whether a node has heard from all that only two take channels.
@@ -185,7 +186,7 @@ func TestDoubtThatOvertakesAHandOver(t *testing.T) {
 	l.stalls[2][1].end()
 	l.settle(0, 1)
 	must(t, publish(l.hub[0], name, "2"))
-	if a, b := c.next(), c.next(); a.Event != "pusher:missed" && b.Event != "pusher:missed" {
+	if a, b := c.Next(), c.Next(); a.Event != "pusher:missed" && b.Event != "pusher:missed" {
 		t.Errorf("%v and %v, and no pusher:missed", a, b)
 	}
 }
@@ -212,13 +213,13 @@ func TestOwnDoubtComesBeforeAHandOver(t *testing.T) {
 
 	l.settle(0, 1)
 	must(t, publish(l.hub[0], name, "1"))
-	c.gets(name, "missed")
+	c.Gets(name, "missed")
 }
 
 // fill stalls one direction of a connection, and publishes until it is full.
 func (l *lan) fill(from, to int) {
 	l.stopWriter(from, to)
-	name, data := l.at(to, "filler"), quote(strings.Repeat("x", 100_000))
+	name, data := l.at(to, "filler"), pusher.Quote(strings.Repeat("x", 100_000))
 	eventually(l.t, "it is full", func() bool { return errors.Is(publish(l.hub[from], name, data), wshub.ErrHubFull) })
 }
 
@@ -231,10 +232,10 @@ func TestMoveOverAFullConnection(t *testing.T) {
 		var rooms []string
 		for i := range 30 { // more than is said in one write
 			rooms = append(rooms, l.atOr(2, 1, fmt.Sprint("presence-", i, "-")))
-			ada.enter(rooms[i], `{"user_id":"ada","user_info":"`+strings.Repeat("x", 8000)+`"}`)
+			ada.Enter(rooms[i], `{"user_id":"ada","user_info":"`+strings.Repeat("x", 8000)+`"}`)
 		}
 		for _, room := range rooms {
-			bob.enter(room, `{"user_id":"bob"}`)
+			bob.Enter(room, `{"user_id":"bob"}`)
 		}
 
 		m, line := l.mesh[0], &l.stalls[0][1]
@@ -254,7 +255,7 @@ func TestMoveOverAFullConnection(t *testing.T) {
 
 		for _, room := range rooms {
 			must(t, publish(l.hub[1], room, "1"))
-			bob.gets(room, "1")
+			bob.Gets(room, "1")
 		}
 	})
 }

@@ -99,7 +99,7 @@ func TestWebhooksWaitForAReturn(t *testing.T) {
 		room := l.at(2, "presence-")
 		visit := func(node int) {
 			c := l.client(node)
-			c.enter(room, `{"user_id":"ada"}`)
+			c.Enter(room, `{"user_id":"ada"}`)
 			c.Close()
 			l.await(2, room, func(c *channel) bool { return !c.InUse() })
 		}
@@ -117,7 +117,7 @@ func TestWebhooksOutliveTheirHome(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		l := newHooked(t)
 		shared, alone := l.at(2, "presence-a"), l.at(2, "b")
-		l.client(0).enter(shared, `{"user_id":"ada"}`)
+		l.client(0).Enter(shared, `{"user_id":"ada"}`)
 		l.reports(0, "channel_occupied", "member_added ada")
 		l.restart(2)
 		l.restart(1)
@@ -138,7 +138,7 @@ func TestWebhooksOutliveTheirHome(t *testing.T) {
 
 // visited puts a user on a node's own channel, and waits until all nodes have heard of it.
 func (l hooked) visited(node int) {
-	l.client(node).enter(l.at(node, "presence-"), `{"user_id":"ada"}`)
+	l.client(node).Enter(l.at(node, "presence-"), `{"user_id":"ada"}`)
 	l.reports(0, "channel_occupied", "member_added ada")
 	l.api(node).expect(200, `"connections":1`, "GET", "/apps/shop/connections", "")
 }
@@ -204,7 +204,7 @@ func TestWebhooksOfANodeThatStartedApart(t *testing.T) {
 		l.reports(0)
 
 		tab := l.client(2)
-		tab.enter(room, `{"user_id":"ada"}`)
+		tab.Enter(room, `{"user_id":"ada"}`)
 		tab.Close()
 		l.await(2, room, func(c *channel) bool { return !c.InUse() })
 		l.reports(10 * time.Second)
@@ -236,7 +236,7 @@ func (l hooked) visitUnheard() {
 	l.t.Helper()
 	room, ada := l.at(2, "presence-"), l.client(2)
 	l.jam[2].Store(true)
-	ada.enter(room, `{"user_id":"ada"}`)
+	ada.Enter(room, `{"user_id":"ada"}`)
 	l.isolate()
 	l.jam[2].Store(false)
 	l.reports(0, "channel_occupied", "member_added ada")
@@ -261,12 +261,12 @@ func TestHeirLearnsWhatALostConnectionCarried(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		l := newHooked(t)
 		room := l.atOr(0, 2, "presence-")
-		l.client(1).enter(room, `{"user_id":"bob"}`)
+		l.client(1).Enter(room, `{"user_id":"bob"}`)
 		l.reports(0, "channel_occupied", "member_added bob")
 
 		ada := l.client(0)
 		l.jam[0].Store(true)
-		ada.enter(room, `{"user_id":"ada"}`)
+		ada.Enter(room, `{"user_id":"ada"}`)
 		l.cut(0, 2)
 		l.jam[0].Store(false)
 		l.settle(1)
@@ -291,12 +291,12 @@ func TestMadeUpChannelsKeepBoundedFacts(t *testing.T) {
 		l.reports(0)
 		c := l.client(2)
 		leave := func(name string) {
-			c.send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
+			c.Send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
 			l.await(2, name, func(c *channel) bool { return !c.InUse() })
 		}
 		visit := func(i int) {
 			name := l.at(2, fmt.Sprint("made-up-", i, "-"))
-			c.join(name)
+			c.Join(name)
 			leave(name)
 		}
 
@@ -308,7 +308,7 @@ func TestMadeUpChannelsKeepBoundedFacts(t *testing.T) {
 		l.reports(0, "channel_occupied", "channel_vacated")
 
 		room := l.at(2, "presence-")
-		c.enter(room, `{"user_id":"ada"}`)
+		c.Enter(room, `{"user_id":"ada"}`)
 		leave(room)
 		l.reports(0, "channel_occupied", "member_added ada")
 	})
@@ -319,8 +319,8 @@ func TestHeirLearnsAnEndThatALostConnectionCarried(t *testing.T) {
 	t.Parallel()
 	atEachLevel(t, bubble, func(l hooked) {
 		room, ada := l.atOr(0, 2, "presence-"), l.client(0)
-		l.client(1).enter(room, `{"user_id":"bob"}`)
-		ada.enter(room, `{"user_id":"ada"}`)
+		l.client(1).Enter(room, `{"user_id":"bob"}`)
+		ada.Enter(room, `{"user_id":"ada"}`)
 		l.reports(0, "channel_occupied", "member_added bob", "member_added ada")
 		l.api(0).expect(200, `"connections":2`, "GET", "/apps/shop/connections", "") // all have heard it
 
@@ -336,7 +336,7 @@ func TestHeirLearnsAnEndThatALostConnectionCarried(t *testing.T) {
 
 		l.cut(0, 1, 2)
 		l.settle(1, 2)
-		l.client(1).enter(room, `{"user_id":"ada"}`)
+		l.client(1).Enter(room, `{"user_id":"ada"}`)
 		l.reports(10*time.Second, "member_added ada")
 	})
 }
