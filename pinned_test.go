@@ -118,7 +118,7 @@ var spelled = []struct {
 	{
 		pinned.Offered, "json-member",
 		`^(server/admin|phpext/api|phpext/ext|wshub)/|^queue/options\.go|^server/cli/(doctor|phpreload)\.go`,
-		`(?m)(?:^\s*|[{,] ?)\\?"(\w+)\\?":|\w\["(\w+)"\] = |equals_literal\(name, "(\w+)"`,
+		`(?m)(?:^\s*|[{,] ?)\\?"(\w+)\\?":|\w\["(\w+)"\] = |(?:equals_literal\(name|readPush\(body), "(\w+)"`,
 	},
 
 	{pinned.Formats, "stored-name", `^(storage|queue|cron|kv|vault|raftfsm)/`, `(\w+) +(=) \[\]byte\(("[\w-]+")\)`},

@@ -994,7 +994,7 @@ paths:
       requestBody: {$ref: '#/components/requestBodies/Empty'}
       responses:
         '200':
-          description: Compared, whether or not the states differ.
+          description: The status is 200 also if the states differ.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Comparison'}
@@ -1229,6 +1229,7 @@ paths:
     delete:
       operationId: signOut
       summary: End the caller's session
+      description: With a token in place of a session's secret, nothing ends and signed_out is false.
       tags: [session]
       x-roles: [read, operate, admin]
       parameters:
@@ -1272,15 +1273,15 @@ paths:
     get:
       operationId: searchJobs
       summary: Search the jobs of one queue or all
-      description: Each request reads for 50 to 100 ms. Over more than 100 queues the first page may be
-        10 s old, but shows what operators have changed through this node. Ask again with next_cursor until it is null, also after an
-        empty page.
+      description: One request searches for 50 to 100 ms, so a page may be short or empty although more jobs match.
+        Send its next_cursor as cursor until it is null. If the search covers more than 100 queues, its first page
+        may be 10 s old. It still shows what operators have changed through this node.
       tags: [queues]
       x-roles: [read, operate, admin]
       parameters:
         - {name: queue, in: query, description: Only this queue., schema: {type: string, minLength: 1}}
-        - {name: state, in: query, description: 'By default failed, reserved, ready, delayed, then completed.', schema:
-            {type: string, enum: [ready, delayed, reserved, failed, completed]}}
+        - {name: state, in: query, description: 'Only jobs in this state. By default all, in the order failed, reserved,
+            ready, delayed, completed.', schema: {type: string, enum: [ready, delayed, reserved, failed, completed]}}
         - {name: id, in: query, description: The id of a job or a delivery., schema: {type: string, minLength: 1}}
         - {name: name, in: query, description: Only jobs with this name., schema: {type: string, minLength: 1}}
         - {name: unnamed, in: query, description: Only jobs without a name., schema: {type: boolean}}
@@ -1288,7 +1289,8 @@ paths:
         - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
-        - {name: reason, in: query, description: A key of /api/v1/jobs/reasons., schema: {type: string, minLength: 1}}
+        - {name: reason, in: query, description: 'Only failed jobs whose reason has this key in /api/v1/jobs/reasons.',
+           schema: {type: string, minLength: 1}}
         - {name: q, in: query, description: 'An id, or a part of the name, a tag, the payload or the reason, in any case.',
            schema: {type: string, minLength: 1}}
         - {name: limit, in: query, description: The most jobs on a page., schema:
@@ -1311,13 +1313,14 @@ paths:
     get:
       operationId: countAllJobs
       summary: Count the jobs that a search finds
-      description: Add up the counts until next_cursor is null. With only queue and state, one request is enough.
+      description: One request may count only a part. Send its next_cursor as cursor until it is null, and add up
+        the counts. Without other filters than queue and state, one request is enough.
       tags: [queues]
       x-roles: [read, operate, admin]
       parameters:
         - {name: queue, in: query, description: Only this queue., schema: {type: string, minLength: 1}}
-        - {name: state, in: query, description: 'By default failed, reserved, ready, delayed, then completed.', schema:
-            {type: string, enum: [ready, delayed, reserved, failed, completed]}}
+        - {name: state, in: query, description: 'Only jobs in this state. By default all, in the order failed, reserved,
+            ready, delayed, completed.', schema: {type: string, enum: [ready, delayed, reserved, failed, completed]}}
         - {name: id, in: query, description: The id of a job or a delivery., schema: {type: string, minLength: 1}}
         - {name: name, in: query, description: Only jobs with this name., schema: {type: string, minLength: 1}}
         - {name: unnamed, in: query, description: Only jobs without a name., schema: {type: boolean}}
@@ -1325,7 +1328,8 @@ paths:
         - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
-        - {name: reason, in: query, description: A key of /api/v1/jobs/reasons., schema: {type: string, minLength: 1}}
+        - {name: reason, in: query, description: 'Only failed jobs whose reason has this key in /api/v1/jobs/reasons.',
+           schema: {type: string, minLength: 1}}
         - {name: q, in: query, description: 'An id, or a part of the name, a tag, the payload or the reason, in any case.',
            schema: {type: string, minLength: 1}}
         - {$ref: '#/components/parameters/cursor'}
@@ -1370,6 +1374,7 @@ paths:
     post:
       operationId: retryJobs
       summary: Retry the failed jobs that match, the oldest first
+      description: The state must be failed.
       tags: [queues]
       x-roles: [operate, admin]
       parameters:
@@ -1382,7 +1387,7 @@ paths:
             example: {state: failed, queue: mail}
       responses:
         '200':
-          description: Up to 500 jobs are done. Ask again with next_cursor until it is null.
+          description: One request changes at most 500 jobs. Send its next_cursor as cursor until it is null.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ChangedJobs'}
@@ -1410,7 +1415,7 @@ paths:
             example: {state: failed, queue: mail}
       responses:
         '200':
-          description: Up to 500 jobs are done. Ask again with next_cursor until it is null.
+          description: One request changes at most 500 jobs. Send its next_cursor as cursor until it is null.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ChangedJobs'}
@@ -1425,6 +1430,7 @@ paths:
     post:
       operationId: runJobs
       summary: Make the delayed jobs that match ready
+      description: The state must be delayed.
       tags: [queues]
       x-roles: [operate, admin]
       parameters:
@@ -1437,7 +1443,7 @@ paths:
             example: {state: delayed, queue: mail}
       responses:
         '200':
-          description: Up to 500 jobs are done. Ask again with next_cursor until it is null.
+          description: One request changes at most 500 jobs. Send its next_cursor as cursor until it is null.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ChangedJobs'}
@@ -1462,7 +1468,7 @@ paths:
       requestBody: {$ref: '#/components/requestBodies/Empty'}
       responses:
         '200':
-          description: It is ready, or was already.
+          description: The job is ready now, or was ready before. A job in any other state gets 409.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Pushed'}
@@ -1477,7 +1483,8 @@ paths:
     get:
       operationId: getHistory
       summary: Get the history of all jobs, of a queue or of a name
-      description: It covers the cluster, without the runs of schedules, and may be three seconds old.
+      description: It covers the whole cluster, and may be three seconds old. It leaves out the runs of schedules
+        that have a script, a command or a worker.
       tags: [queues]
       x-roles: [read, operate, admin]
       parameters:
@@ -1495,7 +1502,7 @@ paths:
           schema: {type: string, maxLength: 256}
         - name: unnamed
           in: query
-          description: Only the jobs of queue that have no name.
+          description: Only the jobs that have no name. It needs queue, and cannot be combined with name.
           schema: {type: boolean}
         - {$ref: '#/components/parameters/pretty'}
       responses:
@@ -1513,7 +1520,7 @@ paths:
     get:
       operationId: getHistoryByName
       summary: Add up the history for each name
-      description: Jobs without a name have a row for their queue. It may be six seconds old.
+      description: Jobs without a name have a row for their queue. The answer may be six seconds old.
       tags: [queues]
       x-roles: [read, operate, admin]
       parameters:
@@ -1523,7 +1530,8 @@ paths:
           schema: {type: string, enum: [hour, day, week], default: hour}
         - name: limit
           in: query
-          description: The most rows. There are never more than 200. The rest is added to other.
+          description: How many rows to return. A number above 200 counts as 200. The member other adds up the
+            remaining rows.
           schema: {type: integer, minimum: 1, maximum: 1000, default: 200}
         - {$ref: '#/components/parameters/pretty'}
       responses:
@@ -1541,7 +1549,7 @@ paths:
     get:
       operationId: getHistoryByQueue
       summary: Add up the history for each queue
-      description: It may be six seconds old.
+      description: The answer may be six seconds old.
       tags: [queues]
       x-roles: [read, operate, admin]
       parameters:
@@ -1551,7 +1559,8 @@ paths:
           schema: {type: string, enum: [hour, day, week], default: hour}
         - name: limit
           in: query
-          description: The most rows. There are never more than 200. The rest is added to other.
+          description: How many rows to return. A number above 200 counts as 200. The member other adds up the
+            remaining rows.
           schema: {type: integer, minimum: 1, maximum: 1000, default: 200}
         - {$ref: '#/components/parameters/pretty'}
       responses:
@@ -1569,7 +1578,8 @@ paths:
     get:
       operationId: getProcessHistory
       summary: Get the processes of this node over time
-      description: It has at most 64 workers, pools and pages, sampled each second.
+      description: The node counts the processes of each worker, of each pool and of the pages every second. It
+        keeps a history for at most 64 of these.
       tags: [node]
       x-roles: [read, operate, admin]
       parameters:
@@ -1593,7 +1603,7 @@ paths:
     get:
       operationId: getOverview
       summary: Sum up jobs, queues, schedules and nodes
-      description: Two seconds old at most. It needs no leader.
+      description: The answer is at most two seconds old. It needs no leader.
       tags: [node]
       x-roles: [read, operate, admin]
       parameters:
@@ -1631,7 +1641,8 @@ paths:
     get:
       operationId: listFindings
       summary: Get the findings of pogod doctor for this node
-      description: Only the checks that write, bind, start and ask nothing.
+      description: It leaves out the checks that would write a file, open a port, start a program or ask another
+        server.
       tags: [node]
       x-roles: [read, operate, admin]
       parameters:
@@ -1650,7 +1661,9 @@ paths:
     get:
       operationId: listUpcomingSlots
       summary: Show when each schedule has slots in the next 24 hours
-      description: The schedules share 50,000 counted slots. The steps are always exact.
+      description: It says in which quarters of an hour each schedule is due, and how often in all. The node counts
+        about 50,000 slots, an equal share for each schedule. If a schedule has more, its count is too low and more
+        is true, but its quarters are still right.
       tags: [schedules]
       x-roles: [read, operate, admin]
       parameters:
@@ -1669,7 +1682,7 @@ paths:
     get:
       operationId: listApps
       summary: List the WebSocket apps of the cluster
-      description: A second old at most, and one more for each 10,000 channels.
+      description: The answer may be one second old, and one second older for each 10,000 channels.
       tags: [events]
       x-roles: [read, operate, admin]
       parameters:

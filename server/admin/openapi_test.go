@@ -100,6 +100,9 @@ func (a *openAPI) parameters(of object) (all []object) {
 	return all
 }
 
+// exampleNames fills in the names of a path.
+var exampleNames = strings.NewReplacer("{queue}", "mail", "{job}", "1-2", "{schedule}", "report", "{app}", "shop")
+
 // example makes a request from what the document says. query is added to the required parameters.
 func (a *openAPI) example(o operation, headers string, query url.Values) string {
 	query = maps.Clone(query)
@@ -118,8 +121,7 @@ func (a *openAPI) example(o operation, headers string, query url.Values) string 
 		body, _ = json.Marshal(media["example"])
 		a.validate(o, media, string(body))
 	}
-	path := strings.NewReplacer("{queue}", "mail", "{job}", "1-2", "{schedule}", "report", "{app}", "shop").Replace(o.path)
-	return request(o.method, path+"?"+query.Encode(), headers, string(body))
+	return request(o.method, exampleNames.Replace(o.path)+"?"+query.Encode(), headers, string(body))
 }
 
 func (a *openAPI) validate(o operation, media object, body string) {

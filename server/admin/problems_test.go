@@ -14,53 +14,24 @@ import (
 	"pogod/server/stranger"
 )
 
-// apiPaths are all paths below /api/v1, with the methods that they take.
-var apiPaths = map[string]string{
-	QueuesPath:                            "GET, HEAD",
-	QueuesPath + "/mail":                  "GET, HEAD, DELETE",
-	QueuesPath + "/mail/jobs":             "GET, HEAD, POST, DELETE",
-	QueuesPath + "/mail/jobs/1-2":         "GET, HEAD, DELETE",
-	QueuesPath + "/mail/jobs/count":       "GET, HEAD",
-	QueuesPath + "/mail/pause":            "POST",
-	QueuesPath + "/mail/resume":           "POST",
-	QueuesPath + "/mail/failed":           "GET, HEAD, DELETE",
-	QueuesPath + "/mail/failed/retry":     "POST",
-	QueuesPath + "/mail/failed/1-2":       "DELETE",
-	QueuesPath + "/mail/failed/1-2/retry": "POST",
-	QueuesPath + "/mail/jobs/1-2/run":     "POST",
-	JobsPath:                              "GET, HEAD",
-	JobsPath + "/count":                   "GET, HEAD",
-	JobsPath + "/reasons":                 "GET, HEAD",
-	JobsPath + "/retry":                   "POST",
-	JobsPath + "/delete":                  "POST",
-	JobsPath + "/run":                     "POST",
-	HistoryProcessesPath:                  "GET, HEAD",
-	NoticesPath:                           "GET, HEAD",
-	CertificatesPath:                      "GET, HEAD",
-	ReplacePath:                           "POST",
-	LocksPath:                             "GET, HEAD",
-	HolderPath:                            "GET, HEAD",
-	LocksPath + "/acquire":                "POST",
-	LocksPath + "/release":                "POST",
-	LocksPath + "/refresh":                "POST",
-	ForceReleasePath:                      "POST",
-	KVPath:                                "GET, HEAD",
-	valuePath:                             "GET, HEAD",
-	KVPath + "/set":                       "POST",
-	KVPath + "/add":                       "POST",
-	KVPath + "/increment":                 "POST",
-	KVPath + "/delete":                    "POST",
-	KVPath + "/extend":                    "POST",
-	KVPath + "/clear":                     "POST",
-	LinksPath:                             "POST",
-	MembersPath:                           "GET, HEAD",
-	TokensPath:                            "POST",
-	ComparePath:                           "POST",
-	TransferPath:                          "POST",
-	LeavePath:                             "POST",
-	ReloadPath:                            "POST",
-	"/api/v1/nothing":                     "",
-	"/api/v1":                             "",
+// apiPaths returns the paths below /api/v1 with the methods that the reference gives them, and two that do not exist.
+func apiPaths(t *testing.T) map[string]string {
+	t.Helper()
+	paths := map[string]string{"/api/v1/nothing": "", "/api/v1": ""}
+	for path, item := range readOpenAPI(t).at("#/paths") {
+		if !strings.HasPrefix(path, "/api/v1/") || path == SessionPath { // signing in needs no token
+			continue
+		}
+
+		var allow []string
+		for _, method := range []string{"GET", "POST", "DELETE"} {
+			if item.(object)[strings.ToLower(method)] != nil {
+				allow = append(allow, method)
+			}
+		}
+		paths[exampleNames.Replace(path)] = strings.Replace(strings.Join(allow, ", "), "GET", "GET, HEAD", 1)
+	}
+	return paths
 }
 
 // problemOf demands that an answer is a problem document, and returns its status.
@@ -93,7 +64,7 @@ func TestEveryErrorIsAProblem(t *testing.T) {
 	closed, src, _, _ := guarded(t)
 	start(t, closed)
 	big := strings.Repeat("x", maxBody+1)
-	for path, allow := range apiPaths {
+	for path, allow := range apiPaths(t) {
 		takes := strings.Split(allow, ", ")
 		for _, method := range []string{
 			"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "QUERY", "get",

@@ -35,19 +35,17 @@ func TestReferenceOfTheAPI(t *testing.T) {
 	p, s := &apiPage{openAPI: readOpenAPI(t)}, &Server{}
 	p.printf("# HTTP API\n\n%s", p.at("#/info")["description"])
 
+	byTag := p.operationsByTag(s.allRoutes())
 	for _, tag := range p.doc["tags"].([]any) {
 		name := tag.(object)["name"].(string)
 		p.printf("\n## Routes: %s\n", name)
-		for _, r := range slices.Concat(s.nodeRoutes(), s.serviceRoutes(), s.storeRoutes(), s.certificateRoutes()) {
-			item, _ := p.at("#/paths")[r.path].(object)
-			doc, ok := item[strings.ToLower(r.method)].(object)
-			if !ok {
-				t.Fatalf("the document lacks %s %s", r.method, r.path)
-			}
-			if slices.Contains(doc["tags"].([]any), any(name)) {
-				p.route(operation{r.method, r.path, doc}, item)
-			}
+		for _, o := range byTag[name] {
+			p.route(o)
 		}
+		delete(byTag, name)
+	}
+	for name, left := range byTag {
+		t.Errorf("%v would not be on the page: the document's list of tags lacks %q", left, name)
 	}
 
 	p.errors()
@@ -63,8 +61,28 @@ type apiPage struct {
 
 func (p *apiPage) printf(format string, args ...any) { fmt.Fprintf(&p.text, format, args...) }
 
-// route writes one operation. item is its path in the document.
-func (p *apiPage) route(o operation, item object) {
+// operationsByTag returns the operation of each route, in the order of the routes. Each must be described.
+func (p *apiPage) operationsByTag(routes []route) map[string][]operation {
+	byTag := map[string][]operation{}
+	for _, r := range routes {
+		item, _ := p.at("#/paths")[r.path].(object)
+		doc, _ := item[strings.ToLower(r.method)].(object)
+		o := operation{r.method, r.path, doc}
+
+		summary, _ := doc["summary"].(string)
+		tags, _ := doc["tags"].([]any)
+		if summary == "" || len(tags) != 1 {
+			p.t.Fatalf("describe %s in docs/reference/openapi.yaml, with a summary and one tag", o)
+		}
+		tag := tags[0].(string)
+		byTag[tag] = append(byTag[tag], o)
+	}
+	return byTag
+}
+
+// route writes one operation.
+func (p *apiPage) route(o operation) {
+	item := p.at("#/paths")[o.path].(object)
 	p.printf("\n### %s\n\n%s\n\n", o, strings.TrimSpace(fmt.Sprintf("%s. %s", o.doc["summary"], description(o.doc))))
 	p.printf("- Roles: %s.\n", joined(o.doc["x-roles"], ", "))
 
@@ -88,10 +106,19 @@ func (p *apiPage) route(o operation, item object) {
 	}
 
 	answers := o.doc["responses"].(object)
-	p.printf("- Answer: %s.\n", contentOf(answers["200"].(object)))
+	p.printf("- Answer: %s.%s\n", contentOf(answers["200"].(object)), remarkOn(answers["200"].(object)))
 	if statuses := errorStatuses(answers); len(statuses) > 0 {
 		p.printf("- [Errors](#errors): %s.\n", strings.Join(statuses, ", "))
 	}
+}
+
+// remarkOn returns the description of an answer after a space, unless it is one of those that only fill the place.
+func remarkOn(answer object) string {
+	text := description(answer)
+	if text == "The answer." || text == "Done." {
+		return ""
+	}
+	return " " + text
 }
 
 func errorStatuses(answers object) []string {
