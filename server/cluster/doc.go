@@ -35,7 +35,7 @@
 //	peers         4 list of peers                          whenever it has changed
 //	offer         5 credits
 //	answer        6 class, text, value, time, index, status, last, list of results
-//	refusal       7 clone (0 or 1), opening                in place of the hello, to a second holder of an id
+//	objection     7 clone (0 or 1), opening                in place of the hello, to a second holder of an id
 //	submit       16 list of (queue, count), batch, and credits or nothing
 //	open session 17 number                                 the node is that of the certificate
 //	end session  18 session
@@ -62,7 +62,7 @@
 //	class     0 no error, 1 surely not done, 2 session refused, 3 other, 4 that node cannot join,
 //	          5 time was not set back, 6 the leader has no disk space for pushes, 7 declined, 8 batch refused
 //
-// A frame above the cluster's feature level is not sent (command.Features), but for a refusal, which
+// A frame above the cluster's feature level is not sent (command.Features), but for an objection, which
 // goes only to a process that has stapled its number.
 // A request with an unknown op comes from a newer node, and is declined. Any other malformed frame
 // closes the connection, with a line in the log. So do two seconds of silence in either direction.

@@ -13,10 +13,13 @@ import (
 // How a peer connection begins. It is also where a node learns that it is removed, outdated or a clone.
 
 // meet exchanges hellos with the process that holds the other node's id, and returns its hello if both are members.
+//
+// It asks for the other side's access at three moments, and no answer holds for the next: the list of members may
+// change while it waits for the hello, and the table in that hello may change it again.
 func (c *Cluster) meet(k *conn, r *bufio.Reader) (hello, error) {
 	h, err := greet(k, r, hello{c.services.Applied(), c.ownLevel(), c.tableFor(k)}, k.dialed)
-	if r, refused := errors.AsType[refusal](err); refused {
-		c.heed(k, r)
+	if o, objected := errors.AsType[objection](err); objected {
+		c.heed(k, o)
 	}
 	if err != nil {
 		return h, c.logMalformed(k, err)
@@ -48,17 +51,19 @@ func (c *Cluster) tableFor(k *conn) []identity.Peer {
 	return slices.DeleteFunc(peers, func(p identity.Peer) bool { return p.ID != k.node && p.ID != c.cfg.Identity.Node })
 }
 
-// refusal is the answer to the hello of a second holder.
-type refusal struct {
+// objection is the answer to the hello of a second holder.
+type objection struct {
 	clone   bool   // it is the younger of the two
-	opening uint64 // the last that the refusing node knows of that id
+	opening uint64 // the last that the objecting node knows of that id
 }
 
-func (refusal) Error() string { return "it is connected to another process with this node's id" }
+func (objection) Error() string { return "it is connected to another process with this node's id" }
 
-func appendRefusal(b []byte, r refusal) []byte { return appendUint(appendBool(b, r.clone), r.opening) }
+func appendObjection(b []byte, o objection) []byte {
+	return appendUint(appendBool(b, o.clone), o.opening)
+}
 
-func (f *fields) refusal() refusal { return refusal{f.uint(1) == 1, f.uint(math.MaxUint64)} }
+func (f *fields) objection() objection { return objection{f.uint(1) == 1, f.uint(math.MaxUint64)} }
 
 // turnAway tells a second holder that has dialed why it is refused. Its own hello is not believed.
 func (c *Cluster) turnAway(k *conn, r *bufio.Reader, why error) {
@@ -67,27 +72,27 @@ func (c *Cluster) turnAway(k *conn, r *bufio.Reader, why error) {
 	}
 
 	if _, err := readFrame(r); err == nil {
-		b := appendRefusal(newFrame(opRefusal, 16), refusal{errors.Is(why, errClone), c.table.version(k.node)})
+		b := appendObjection(newFrame(opObjection, 16), objection{errors.Is(why, errClone), c.table.version(k.node)})
 		seal(b, 0)
 		_, _ = paced{k}.Write(b) // otherwise it dials again
 	}
 }
 
-// heed stops this node if a refusal shows that it must. The word of a disposable node stops nobody. Nor does that of a
-// member which is not where this node knows it: that may be a clone itself.
-func (c *Cluster) heed(k *conn, r refusal) {
+// heed stops this node if an objection shows that it must. The word of a disposable node stops nobody. Nor does that of
+// a member which is not where this node knows it: that may be a clone itself.
+func (c *Cluster) heed(k *conn, o objection) {
 	known := c.table.address(k.node)
 	switch {
 	case k.credential != "", known != "" && known != k.address:
-	case r.clone:
+	case o.clone:
 		c.table.markClone()
-	case r.opening != removed:
-		c.table.learn(identity.Peer{ID: c.cfg.Identity.Node, Version: r.opening})
+	case o.opening != removed:
+		c.table.learn(identity.Peer{ID: c.cfg.Identity.Node, Version: o.opening})
 	}
 }
 
 // greet exchanges hellos. The dialer speaks first. A hello of another version is answered too, so
-// that both sides can report what is wrong. It fails with a refusal if that is the answer.
+// that both sides can report what is wrong. It fails with an objection if that is the answer.
 func greet(k *conn, r *bufio.Reader, own hello, dialed bool) (hello, error) {
 	b := appendHello(newFrame(opHello, 1024), own)
 	seal(b, 0)
@@ -102,13 +107,13 @@ func greet(k *conn, r *bufio.Reader, own hello, dialed bool) (hello, error) {
 	switch {
 	case f.op == opHello:
 		return decodeHello(f.body)
-	case f.op == opRefusal && dialed:
+	case f.op == opObjection && dialed:
 		body := fields{b: f.body}
-		refused := body.refusal()
+		o := body.objection()
 		if err := body.done(); err != nil {
 			return hello{}, err
 		}
-		return hello{}, refused
+		return hello{}, o
 	}
 	return hello{}, fmt.Errorf("%w: op %d instead of a hello", errMalformed, f.op)
 }

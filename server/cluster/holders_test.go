@@ -182,7 +182,7 @@ func TestOfTwoHoldersThatMeetAtMostOneIsTheClone(t *testing.T) {
 func TestTheWordOfAWorkerNodeMakesNoClone(t *testing.T) {
 	t.Parallel()
 	a := found(t)
-	a.heed(&conn{node: other, credential: "pool", address: "worker:1"}, refusal{clone: true, opening: 99})
+	a.heed(&conn{node: other, credential: "pool", address: "worker:1"}, objection{clone: true, opening: 99})
 	if a.table.isOutdated() {
 		t.Error("a voter stops")
 	}
@@ -217,10 +217,10 @@ func TestAnOlderCloneDoesNotStopAConnectedMember(t *testing.T) {
 }
 
 // The same holds if that address leads to the clone of another member, which takes this node for the second holder.
-func TestARefusalFromAnotherAddressStopsNobody(t *testing.T) {
+func TestAnObjectionFromAnotherAddressStopsNobody(t *testing.T) {
 	t.Parallel()
 	a, b, _ := three(t)
-	b.heed(&conn{node: a.id, address: "elsewhere:1"}, refusal{clone: true, opening: 99})
+	b.heed(&conn{node: a.id, address: "elsewhere:1"}, objection{clone: true, opening: 99})
 	if b.table.isOutdated() {
 		t.Error("the member stops")
 	}

@@ -27,8 +27,8 @@ const objectionsWithin = 3 * pingEvery
 // lastSearchAfter bounds the pauses between the searches for an original, which double.
 const lastSearchAfter = 5 * time.Minute
 
-// proof is how a node has learned that its data directory is a copy.
-type proof struct {
+// evidence is how a node has learned that its data directory is a copy.
+type evidence struct {
 	opening uint64 // a peer knows this one, which is later than the node's own
 	clone   bool   // an older process runs with its id
 }
@@ -74,6 +74,9 @@ func (c *Cluster) awaitObjections() {
 
 // findOriginal dials the address at which this node last ran, and reports whether a node has answered. Anywhere else,
 // another holder of its id says nothing about which of the two is the clone.
+//
+// At most starts the node reaches itself. It must dial all the same: a clone has the configuration of its original, so
+// an unchanged address may lead to the other machine, and only the handshake shows which process answers.
 func (c *Cluster) findOriginal() (answered bool) {
 	if c.former == "" {
 		return true
@@ -97,17 +100,17 @@ func (c *Cluster) findOriginal() (answered bool) {
 // that of a running node. It may have forgotten its votes and the entries that it acknowledged. It takes no part from
 // then on, even after a restart.
 func (c *Cluster) watchOutdated() {
-	var p proof
+	var e evidence
 	select {
-	case p = <-c.table.older:
+	case e = <-c.table.older:
 	case <-c.ctx.Done():
 		return
 	}
 	c.closeConns()
 
 	refuse := c.cfg.Dir.RefuseClone
-	if !p.clone {
-		refuse = func() error { return c.cfg.Dir.RefuseOlder(p.opening) }
+	if !e.clone {
+		refuse = func() error { return c.cfg.Dir.RefuseOlder(e.opening) }
 	}
 	if err := refuse(); err != nil {
 		c.whyOutdated <- fmt.Errorf("%w, and could not be marked as such: %w", errOutdated, err)

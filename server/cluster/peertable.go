@@ -26,7 +26,7 @@ type peerTable struct {
 	now      func() time.Time
 	changed  chan struct{} // holds one signal: something was learned
 	gone     chan struct{} // closed when this node was removed
-	older    chan proof    // holds one value: why this node is outdated
+	older    chan evidence // holds one value: why this node is outdated
 	accepted chan struct{} // holds one signal: a peer knows this node's present opening, and no later one
 
 	mu       sync.Mutex // guards the rest
@@ -36,7 +36,7 @@ type peerTable struct {
 
 func newPeerTable(own identity.Peer) *peerTable {
 	return &peerTable{
-		self: own.ID, changed: make(chan struct{}, 1), gone: make(chan struct{}), older: make(chan proof, 1),
+		self: own.ID, changed: make(chan struct{}, 1), gone: make(chan struct{}), older: make(chan evidence, 1),
 		now: time.Now, accepted: make(chan struct{}, 1), peers: map[string]identity.Peer{own.ID: own},
 	}
 }
@@ -58,7 +58,7 @@ func (t *peerTable) learn(peers ...identity.Peer) {
 			close(t.gone)
 		case p.ID == t.self:
 			if p.Version > known.Version {
-				t.outdateLocked(proof{opening: p.Version})
+				t.outdateLocked(evidence{opening: p.Version})
 			}
 			continue
 		case t.isPast(p):
@@ -91,13 +91,13 @@ func (t *peerTable) hear(peers ...identity.Peer) {
 func (t *peerTable) markClone() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.outdateLocked(proof{clone: true})
+	t.outdateLocked(evidence{clone: true})
 }
 
-func (t *peerTable) outdateLocked(p proof) {
+func (t *peerTable) outdateLocked(e evidence) {
 	if !t.outdated {
 		t.outdated = true
-		t.older <- p
+		t.older <- e
 	}
 }
 

@@ -59,7 +59,7 @@ func TestBookTakesTheNewest(t *testing.T) {
 	}
 	select {
 	case later := <-b.older:
-		if later != (proof{opening: 9}) {
+		if later != (evidence{opening: 9}) {
 			t.Error(later)
 		}
 	default:

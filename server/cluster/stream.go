@@ -158,7 +158,10 @@ func (a nodeAddr) String() string { return string(a) }
 //
 // The end of an answer is exactly the end of the RPC. A Read returns bytes of at most one TLS
 // record, and the other side starts each RPC with a new record, so no byte of the next RPC has been
-// read. A node that was removed can start no further RPC.
+// read.
+//
+// A node that was removed can start no further RPC. dropOutsiders closes its connections too, but in the background,
+// after the peer table is on disk. Only the check in Read keeps raft from hearing the node until then.
 type raftConn struct {
 	*conn
 	inside atomic.Bool

@@ -43,7 +43,7 @@ const (
 	opPeers       op = 4
 	opOffer       op = 5
 	opAnswer      op = 6
-	opRefusal     op = 7
+	opObjection   op = 7
 	opSubmit      op = 16
 	opOpenSession op = 17
 	opEndSession  op = 18
