@@ -21,10 +21,12 @@ const (
 
 var dumpedEnvironment = regexp.MustCompile(`'APP_ENV'\s*=>\s*'([^']*)'`)
 
-// Both also match inside a DSN such as trace(...).
+// wrappers matches what stands before the inner DSN in one such as trace(...), as Settings::unwrap in the bundle does.
+const wrappers = `^(?:[\w.+-]+\(\s*)*`
+
 var (
-	ourDSN     = regexp.MustCompile(`^(?:\w+\()*` + scheme + `([^)]*)`) // the group is what follows the scheme
-	unknownDSN = regexp.MustCompile(`^(?:\w+\()*[%$]`)
+	ourDSN     = regexp.MustCompile(wrappers + scheme + `([^)]*)`) // the group is what follows the scheme
+	unknownDSN = regexp.MustCompile(wrappers + `[%$]`)
 )
 
 // queues are those of Messenger's transports.
