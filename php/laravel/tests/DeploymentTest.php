@@ -83,7 +83,7 @@ final class DeploymentTest extends TestCase
         $second->server->start();
 
         $second->link(2);
-        $this->project->await('the cluster has the notice', fn () => !str_contains($first->deploy(1), 'pogod'));
+        $this->project->await('the cluster has the signal', fn () => !str_contains($first->deploy(1), 'pogod'));
         $second->awaitPages(2);
         $first->link(3);
         $this->project->await('it has the next', fn () => !str_contains($second->deploy(2), 'pogod'));

@@ -8,9 +8,9 @@ use Pogod\Client;
 use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Messenger\Failures;
 use Pogod\Symfony\Messenger\Loop;
-use Pogod\Symfony\Messenger\RestartNotice;
+use Pogod\Symfony\Messenger\RestartSignal;
+use Pogod\Symfony\Messenger\RetryGuard;
 use Pogod\Symfony\Messenger\TransportFactory;
-use Pogod\Symfony\Messenger\Twins;
 use Symfony\Component\Messenger\Event\WorkerMessageReceivedEvent;
 
 return static function (ContainerConfigurator $container): void {
@@ -22,22 +22,22 @@ return static function (ContainerConfigurator $container): void {
         ->tag('monolog.logger', ['channel' => 'messenger']);
 
     $services->set(TransportFactory::class)
-        ->args([service(Client::class), service(Deliveries::class), service('logger')])
+        ->args([service(Client::class), service(Deliveries::class), service(RetryGuard::class)])
         ->tag('messenger.transport_factory');
 
-    $services->set(Twins::class)
+    $services->set(RetryGuard::class)
         ->args([service(Client::class), service('logger')])
         ->tag('monolog.logger', ['channel' => 'messenger']);
 
     $services->set(Failures::class)
         ->args([
             service(TransportFactory::class),
-            service(Twins::class),
+            service(RetryGuard::class),
             service('messenger.receiver_locator')->nullOnInvalid(),
         ])
         ->tag('kernel.event_subscriber');
 
-    $services->set(RestartNotice::class)
+    $services->set(RestartSignal::class)
         ->args([service_closure(Client::class), service('cache.messenger.restart_workers_signal')->nullOnInvalid()])
         ->tag('kernel.event_listener', ['event' => 'console.terminate']);
 

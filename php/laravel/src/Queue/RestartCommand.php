@@ -9,14 +9,14 @@ use Pogod\Laravel\Cache\Call;
 use Throwable;
 
 /**
- * queue:restart, which also leaves a notice in pogod. Workers read the cache only between jobs. With the notice, each
- * node follows a switched link at once, even if it has no free worker.
+ * queue:restart, which stores the restart signal in pogod too. Workers read the cache only between jobs. With the
+ * signal in pogod, each node follows a switched link at once, even if it has no free worker.
  *
  * @internal
  */
 final class RestartCommand extends LaravelCommand
 {
-    private const NOTICE = 'pogod:restart';
+    private const KEY = 'pogod:restart';
 
     /** A command of the application or of another package stays. */
     public static function replace(object $command): object
@@ -29,18 +29,18 @@ final class RestartCommand extends LaravelCommand
         $status = parent::handle();
 
         if (!$this->laravel->runningUnitTests()) {
-            $this->leaveNotice();
+            $this->storeSignal();
         }
 
         return $status;
     }
 
     /** The signal is in the cache already, so a node that is out of reach fails no deployment. */
-    private function leaveNotice(): void
+    private function storeSignal(): void
     {
         try {
             $revision = $this->cache->get('illuminate:queue:restart');
-            Call::make('store', 'kv_set', self::NOTICE, bin2hex(random_bytes(8)) . " $revision");
+            Call::make('store', 'kv_set', self::KEY, bin2hex(random_bytes(8)) . " $revision");
         } catch (Throwable $e) {
             if (Connector::drives(config('queue.default'))) {
                 $this->warn("pogod will reload PHP only when one of its workers is free: {$e->getMessage()}");

@@ -32,7 +32,7 @@ final class Delivery implements NonSendableStampInterface
     /** A failure transport has the message, and will not say when it is mended. So no failed job may stay. */
     public bool $handedOver = false;
 
-    /** False: it was a failed message, and its twin was retried first. Null: Twins has not decided yet. */
+    /** False: it was a failed message, whose other job was retried first. Null: RetryGuard has not decided yet. */
     public ?bool $isFirst = null;
 
     /** Not null: it has used up its unfinished attempts, and is not handled again. */

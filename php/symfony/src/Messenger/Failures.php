@@ -22,7 +22,7 @@ final class Failures implements EventSubscriberInterface
 {
     public function __construct(
         private readonly TransportFactory $factory,
-        private readonly Twins $twins,
+        private readonly RetryGuard $retries,
         private readonly ?ContainerInterface $receivers,
         private readonly ?ContainerInterface $failureSenders = null,
     ) {
@@ -76,7 +76,7 @@ final class Failures implements EventSubscriberInterface
             return;
         }
 
-        if (!$this->twins->claim($delivery)) {
+        if (!$this->retries->claim($delivery)) {
             $event->shouldHandle(false);
             $this->receivers->get($transport)->reject($event->getEnvelope());
         }

@@ -32,7 +32,7 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
     public function __construct(
         private readonly Queue $queue,
         private readonly Deliveries $deliveries,
-        private readonly Twins $twins,
+        private readonly RetryGuard $retries,
         private readonly SerializerInterface $serializer,
     ) {
     }
@@ -40,7 +40,7 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
     public function send(Envelope $envelope): Envelope
     {
         $from = $envelope->last(Delivery::class);
-        if ($from?->payload->record && !$this->twins->claim($from)) {
+        if ($from?->payload->record && !$this->retries->claim($from)) {
             return $envelope; // such as a "skip" in messenger:failed:retry, of a message that has run meanwhile
         }
 
@@ -84,7 +84,7 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
         }
 
         $delivery = Delivery::of($envelope);
-        if (!$this->twins->claim($delivery)) {
+        if (!$this->retries->claim($delivery)) {
             $this->ack($envelope);
 
             return [];
@@ -113,7 +113,7 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
 
             $code = $this->fail($d, $envelope);
             if ($d->handedOver) {
-                $this->twins->forget($d->queue, $d->job);
+                $this->retries->forget($d->queue, $d->job);
             }
 
             return $code;
@@ -189,7 +189,7 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
 
         if ($delivery->id === null) {
             $this->queue->delete($delivery->job);
-            $this->twins->removeOther($delivery->payload);
+            $this->retries->removeOther($delivery->payload);
         } else {
             $this->deliveries->settled($delivery->id, $delivery->retry ? $this->retry($delivery) : $end($delivery));
         }

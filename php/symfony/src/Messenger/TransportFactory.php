@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Messenger;
 
 use Pogod\Client;
-use Psr\Log\LoggerInterface;
 use Symfony\Component\Messenger\Transport\Receiver\KeepaliveReceiverInterface;
 use Symfony\Component\Messenger\Transport\Serialization\SerializerInterface;
 use Symfony\Component\Messenger\Transport\TransportFactoryInterface;
@@ -23,7 +22,7 @@ final class TransportFactory implements TransportFactoryInterface
     public function __construct(
         private readonly Client $client,
         private readonly Deliveries $deliveries,
-        private readonly LoggerInterface $logger,
+        private readonly RetryGuard $retries,
     ) {
     }
 
@@ -34,7 +33,7 @@ final class TransportFactory implements TransportFactoryInterface
         $queue = new Queue($this->client, new Settings($dsn, $options));
         $this->made[$options['transport_name'] ?? ''] = true;
 
-        return new $class($queue, $this->deliveries, new Twins($this->client, $this->logger), $serializer);
+        return new $class($queue, $this->deliveries, $this->retries, $serializer);
     }
 
     /** @param array<string, mixed> $options */

@@ -9,18 +9,18 @@ use Pogod\Client;
 use Psr\Cache\CacheItemPoolInterface;
 use RuntimeException;
 use Symfony\Component\Console\Event\ConsoleTerminateEvent;
-use Symfony\Component\Messenger\EventListener\StopWorkerOnRestartSignalListener as RestartSignal;
+use Symfony\Component\Messenger\EventListener\StopWorkerOnRestartSignalListener;
 use Throwable;
 
 /**
- * Leaves a notice in pogod after messenger:stop-workers. Workers read the cache only between messages, and by default
- * each release has its own. With the notice, each node follows a switched link at once.
+ * Stores the restart signal of messenger:stop-workers in pogod too. Workers read the cache only between messages, and
+ * by default each release has its own. With the signal in pogod, each node follows a switched link at once.
  *
  * @internal
  */
-final class RestartNotice
+final class RestartSignal
 {
-    private const NOTICE = 'pogod:restart';
+    private const KEY = 'pogod:restart';
 
     /** @param Closure(): Client $client */
     public function __construct(private readonly Closure $client, private readonly ?CacheItemPoolInterface $restarts)
@@ -35,17 +35,18 @@ final class RestartNotice
         }
 
         try {
-            $this->leave();
+            $this->store();
         } catch (Throwable $e) {
             $warning = "pogod will reload PHP only when one of its workers sees the signal: {$e->getMessage()}";
             $event->getOutput()->writeln($warning, $event->getOutput()::OUTPUT_RAW);
         }
     }
 
-    private function leave(): void
+    private function store(): void
     {
-        $revision = $this->restarts?->getItem(RestartSignal::RESTART_REQUESTED_TIMESTAMP_KEY)->get();
-        $answer = json_decode(($this->client)()->kvSet(self::NOTICE, bin2hex(random_bytes(8)) . " $revision"));
+        $item = $this->restarts?->getItem(StopWorkerOnRestartSignalListener::RESTART_REQUESTED_TIMESTAMP_KEY);
+        $revision = $item?->get();
+        $answer = json_decode(($this->client)()->kvSet(self::KEY, bin2hex(random_bytes(8)) . " $revision"));
         if (!$answer->ok) {
             throw new RuntimeException($answer->message);
         }

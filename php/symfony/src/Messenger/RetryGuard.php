@@ -18,7 +18,7 @@ use RuntimeException;
  *
  * @internal
  */
-final class Twins
+final class RetryGuard
 {
     /** How long the second may be late, in a paused queue or at a command's question. */
     private const MARK_SECONDS = 7 * 86_400.0;
@@ -30,7 +30,7 @@ final class Twins
         $this->marks = new Folder($client, 'symfony:retried');
     }
 
-    /** Says whether the job may run, and if so removes its twin. If not, the caller must remove the job. */
+    /** Says whether the job may run, and if so removes the other. If not, the caller must remove the job. */
     public function claim(Delivery $delivery): bool
     {
         return $delivery->isFirst ??= $this->decide($delivery);
@@ -79,23 +79,23 @@ final class Twins
     /**
      * The mark names the first, which is so again after a crash. In doubt a message runs twice, and is not lost.
      *
-     * @param 'record'|'copy' $twin
+     * @param 'record'|'copy' $which
      */
-    private function mark(string $copyId, string $twin): bool
+    private function mark(string $copyId, string $which): bool
     {
         try {
-            $isNew = $this->marks->call('kvAdd', $copyId, $twin, self::MARK_SECONDS)['ok'];
-            $first = $isNew ? $twin : ($this->marks->call('kvGet', $copyId)['value'] ?? $twin);
+            $isNew = $this->marks->call('kvAdd', $copyId, $which, self::MARK_SECONDS)['ok'];
+            $first = $isNew ? $which : ($this->marks->call('kvGet', $copyId)['value'] ?? $which);
         } catch (RuntimeException $e) {
             $this->logger->notice('The failed message {0} may be retried twice: {1}', [$copyId, $e->getMessage()]);
 
             return true;
         }
 
-        if ($first !== $twin) {
+        if ($first !== $which) {
             $this->logger->warning('The failed message {0} was retried another way, and is left to that.', [$copyId]);
         }
 
-        return $first === $twin;
+        return $first === $which;
     }
 }
