@@ -31,15 +31,25 @@ final class Call
      */
     public static function make(string $what, string $function, mixed ...$arguments): array
     {
-        $client = WithoutExtension::clientFor("pogo_$function");
-        $call = $client ? [$client, Str::camel($function)] : "pogo_$function";
-
-        $answer = json_decode($call(...$arguments), true, flags: JSON_THROW_ON_ERROR);
+        $answer = json_decode(self::send($function, ...$arguments), true, flags: JSON_THROW_ON_ERROR);
         if (!$answer['ok'] && $answer['code'] !== self::UNMET) {
             throw new PogodException("pogod could not $what [$arguments[0]]: {$answer['message']}", $answer['code']);
         }
 
         return $answer;
+    }
+
+    /**
+     * Returns the answer as it comes, also that of a failure.
+     *
+     * @param string $function  without "pogo_"
+     */
+    public static function send(string $function, mixed ...$arguments): string
+    {
+        $client = WithoutExtension::clientFor("pogo_$function");
+        $call = $client ? [$client, Str::camel($function)] : "pogo_$function";
+
+        return $call(...$arguments);
     }
 
     /** Brings a time to live into pogod's range. As with Redis's locks, 0 or less means for ever. */

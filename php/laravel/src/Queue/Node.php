@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Queue;
 use Generator;
 use Illuminate\Support\Arr;
 use Illuminate\Support\Str;
+use Pogod\Laravel\Cache\Call;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\WithoutExtension;
 use ReflectionMethod;
@@ -85,12 +86,11 @@ final class Node
     /** False: the node, its feature level or the extension is too old to have a store. */
     public static function setValue(string $key, string $value, int $seconds): bool
     {
-        $client = WithoutExtension::client();
-        if (!$client && !function_exists('pogo_kv_set')) {
+        if (extension_loaded('pogo') && !function_exists('pogo_kv_set')) {
             return false;
         }
 
-        $answer = $client?->kvSet($key, $value, $seconds) ?? @pogo_kv_set($key, $value, $seconds); // older nodes warn
+        $answer = @Call::send('kv_set', $key, $value, $seconds); // older nodes warn
 
         return self::expectUnlessOlder("set [$key]", $answer);
     }
