@@ -5,6 +5,7 @@ package phpext
 import (
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -28,6 +29,8 @@ func TestPinnedExtension(t *testing.T) {
 	pinned.Offered.Check(t, "php", strings.Split(strings.TrimSpace(out), "\n"))
 }
 
+// Internal classes are not offered, so "make pin" adds none of their names. Those that are listed must stay: a release
+// has offered them. If a job or a cached configuration stores the name of a new one, add its line by hand.
 func TestPinnedPackages(t *testing.T) {
 	packages, err := filepath.Abs("../php")
 	if err != nil {
@@ -35,5 +38,14 @@ func TestPinnedPackages(t *testing.T) {
 	}
 	// With php.ini, which loads the tokenizer.
 	out := run(t, exec.Command(phpConfig(t, "--php-binary"), "testdata/declared.php", packages))
-	pinned.Offered.Check(t, "php-package", strings.Split(strings.TrimSpace(out), "\n"))
+
+	listed := pinned.Offered.Names(t, "php-package")
+	var names []string
+	for line := range strings.SplitSeq(strings.TrimSpace(out), "\n") {
+		name, internal := strings.CutPrefix(line, "internal ")
+		if !internal || slices.Contains(listed, name) {
+			names = append(names, name)
+		}
+	}
+	pinned.Offered.Check(t, "php-package", names)
 }

@@ -44,6 +44,37 @@ func (l List) Check(t testing.TB, kind string, names []string) {
 	}
 }
 
+// Names returns the names of a kind that the list has.
+func (l List) Names(t testing.TB, kind string) (names []string) {
+	t.Helper()
+	text, err := readLocked(filepath.Join(root(t), string(l)))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for line := range strings.SplitSeq(text, "\n") {
+		if name, ours := strings.CutPrefix(line, kind+" "); ours {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// readLocked reads a list while no Check of another package writes it.
+func readLocked(path string) (string, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return "", err
+	}
+	defer func() { _ = f.Close() }() // it was only read
+
+	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_SH); err != nil {
+		return "", err
+	}
+	text, err := io.ReadAll(f)
+	return string(text), err
+}
+
 // root is the nearest directory above the package that has a go.mod.
 func root(t testing.TB) string {
 	t.Helper()

@@ -1,7 +1,7 @@
 <?php
 
 // Prints what the Composer packages below a directory declare for others, one name a line. It reads tokens and loads
-// nothing, so it needs no framework. The bundle's internal classes are left out.
+// nothing, so it needs no framework. The names of a class that is marked internal begin with "internal ".
 
 declare(strict_types=1);
 
@@ -103,11 +103,9 @@ foreach (glob("$argv[1]/{,*/}composer.json", GLOB_BRACE) as $manifest) {
         $files = new RecursiveIteratorIterator(new RecursiveDirectoryIterator(dirname($manifest) . "/$folder"));
         foreach (new RegexIterator($files, '/\.php$/') as $path => $_) {
             $source = file_get_contents($path);
-            if (preg_match('/^namespace Pogod.Symfony\b.*^(?: \*|\/\*\*) @internal\b/ms', $source)) {
-                continue;
-            }
+            $mark = preg_match('~^(?: \*|/\*\*) @internal\b~m', $source) ? 'internal ' : '';
             foreach (declared($source) as $name) {
-                echo "$name\n";
+                echo "$mark$name\n";
             }
         }
     }
