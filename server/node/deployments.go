@@ -35,7 +35,7 @@ type deployments struct {
 
 // renewable is the part of *hosts.Hosts that deployments needs.
 type renewable interface {
-	ReadNotice()
+	ReadRestartSignal()
 	Revised() <-chan struct{}
 	Outdated() bool
 	Renew(ctx context.Context) error
@@ -45,7 +45,7 @@ type renewable interface {
 func (d deployments) readNotices(life context.Context) {
 	ticks := time.Tick(noticeEvery)
 	for wake.Wait(life, ticks) {
-		d.hosts.ReadNotice()
+		d.hosts.ReadRestartSignal()
 	}
 }
 

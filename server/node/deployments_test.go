@@ -19,7 +19,7 @@ type brokenRelease struct {
 	tries   []time.Duration
 }
 
-func (*brokenRelease) ReadNotice()                {}
+func (*brokenRelease) ReadRestartSignal()         {}
 func (b *brokenRelease) Revised() <-chan struct{} { return b.revised }
 func (*brokenRelease) Outdated() bool             { return true }
 

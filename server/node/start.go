@@ -198,10 +198,10 @@ func (n *node) startPHP(life context.Context) (err error) {
 	n.hosts = hosts.New(hosts.Config{
 		Program: n.build.PHPHost, Web: []string{n.build.Programs.Pogod.Path, "web-host"},
 		Locate: n.build.Programs.Locate, Fork: n.cfg.PHP.Fork, Sets: all, Clock: clock.System(), Log: n.log,
-		Named:   func(lease uint64) (hosts.Named, bool) { return n.runners.Named(lease) },
-		Printed: n.queue.Printed,
-		Load:    n.loadOf,
-		Notice:  func() string { return n.kv.Peek(restartKey) },
+		Named:         func(lease uint64) (hosts.Named, bool) { return n.runners.Named(lease) },
+		Printed:       n.queue.Printed,
+		Load:          n.loadOf,
+		RestartSignal: func() string { return n.kv.Peek(restartKey) },
 		Leave: func(pid int) {
 			n.runners.Leave(pid)
 			n.tasks.Retire(pid)

@@ -47,9 +47,9 @@ type Config struct {
 	Printed func(lease uint64, text string)
 	// Leave is called with the process id of a host that gets no more work, and Left when it has exited.
 	Leave, Left func(pid int)
-	// Notice returns the last notice of a restart: a word that is new each time, a space, and a revision. It returns
+	// RestartSignal returns the last restart signal: a word that is new each time, a space, and a revision. It returns
 	// "" if there is none. It may be nil.
-	Notice func() string
+	RestartSignal func() string
 	// Load returns the load of a worker or a pool whose set has a Max.
 	Load    func(of *link.WorkerSpec) link.Load
 	Machine Machine // nil: this one

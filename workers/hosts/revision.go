@@ -16,8 +16,9 @@ import (
 // resolved paths. So the node has to learn of a restart, and it does so in two ways:
 //
 //   - Scripts report the revision that they see, such as the time of the last restart. They do it only between jobs.
-//   - The command leaves a notice, which needs no free script. The node cannot tell whether a notice was meant for its
-//     machine, and anybody who may store a value can leave one. So a notice only makes it follow a switched link.
+//   - The command stores the restart signal in pogod, which needs no free script. The node cannot tell whether it was
+//     meant for its machine, and anybody who may store a value can send it. So it only makes the node follow a
+//     switched link.
 //
 // Wishes are not counted or queued. Each makes those generations outdated that began before it, also the one that
 // stands by, and the node reloads while the serving one is outdated. So none is lost, and many cause one reload.
@@ -64,7 +65,7 @@ type revision struct {
 
 // restarts is what the node has heard of restarts. Hosts.mu guards it.
 type restarts struct {
-	notice string                  // the last one
+	signal string                  // the last one
 	heard  []heardRevision         // the last keptRevisions
 	giveUp context.CancelCauseFunc // ends the reload that Renew runs; nil: none
 }
@@ -140,25 +141,25 @@ func (h *Hosts) seenChangeLocked(seen string) {
 	}
 }
 
-// ReadNotice looks whether a command has left a new notice of a restart. Call it often.
-func (h *Hosts) ReadNotice() {
-	if h.cfg.Notice == nil {
+// ReadRestartSignal looks whether a command has stored a new restart signal. Call it often.
+func (h *Hosts) ReadRestartSignal() {
+	if h.cfg.RestartSignal == nil {
 		return
 	}
-	notice := h.cfg.Notice()
+	signal := h.cfg.RestartSignal()
 
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if notice == "" || notice == h.restarts.notice {
+	if signal == "" || signal == h.restarts.signal {
 		return
 	}
-	h.restarts.notice = notice
+	h.restarts.signal = signal
 
 	during := h.generations
 	if during == 1 {
-		during = 0 // a node that starts finds old notices, and finds them late if it has to catch up
+		during = 0 // a node that starts finds old signals, and finds them late if it has to catch up
 	}
-	_, revision, _ := strings.Cut(notice, " ")
+	_, revision, _ := strings.Cut(signal, " ")
 	h.restarts.note(revision, during)
 	h.restartedLocked()
 }

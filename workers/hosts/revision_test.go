@@ -17,8 +17,8 @@ type deployed struct {
 	gate    *gate
 	dir     string
 	pid     int // of the host that serves
-	notices int
-	notice  atomic.Value
+	signals int
+	signal  atomic.Value
 }
 
 // newDeployed serves release 1, whose script has reported that there was no restart yet.
@@ -32,11 +32,11 @@ func newDeployed(t *testing.T) *deployed {
 func startDeployed(t *testing.T) *deployed {
 	t.Helper()
 	d := &deployed{gate: newGate(t), dir: t.TempDir()}
-	d.notice.Store("")
+	d.signal.Store("")
 	d.link("1")
 	d.hostBench = newHostBench(t, "", d.gate.hold, func(c *Config) {
 		c.Sets[0].Spec.App = filepath.Join(d.dir, "current")
-		c.Notice = func() string { return d.notice.Load().(string) }
+		c.RestartSignal = func() string { return d.signal.Load().(string) }
 	})
 	d.gate.arrived()()
 	d.pid = d.ready(0)
@@ -52,14 +52,14 @@ func (d *deployed) link(release string) {
 	}
 }
 
-func (d *deployed) leaveNotice(revision string) {
-	d.notices++
-	d.notice.Store(fmt.Sprint(d.notices, " ", revision))
+func (d *deployed) storeSignal(revision string) {
+	d.signals++
+	d.signal.Store(fmt.Sprint(d.signals, " ", revision))
 }
 
 func (d *deployed) restart(revision string) {
-	d.leaveNotice(revision)
-	d.hosts.ReadNotice()
+	d.storeSignal(revision)
+	d.hosts.ReadRestartSignal()
 }
 
 func (d *deployed) sees(revision string, current bool) {
@@ -151,29 +151,29 @@ func TestRestarts(t *testing.T) {
 		"a link alone changes nothing": func(d *deployed) {
 			d.restart("a")
 			d.link("2")
-			d.hosts.ReadNotice()
+			d.hosts.ReadRestartSignal()
 			d.serves("1")
 		},
-		"a notice alone changes nothing": func(d *deployed) {
+		"a signal alone changes nothing": func(d *deployed) {
 			d.restart("a")
 			d.sees("", true)
 			d.serves("1")
 		},
-		"a notice needs no script": func(d *deployed) {
+		"a signal needs no script": func(d *deployed) {
 			d.link("2")
 			d.restart("a")
 			d.outdated(true)
 			d.takesOver(d.renew(), nothing)
 			d.serves("2")
 		},
-		"a notice and then a script cause one reload": func(d *deployed) {
+		"a signal and then a script cause one reload": func(d *deployed) {
 			d.link("2")
 			d.restart("a")
 			d.takesOver(d.renew(), func() { d.sees("a", false) })
 			d.sees("a", true)
 			d.serves("2")
 		},
-		"a script and then a notice cause one reload": func(d *deployed) {
+		"a script and then a signal cause one reload": func(d *deployed) {
 			d.link("2")
 			d.sees("a", false)
 			d.takesOver(d.renew(), func() { d.restart("a") })
@@ -182,8 +182,8 @@ func TestRestarts(t *testing.T) {
 		},
 		"a reload answers the restart just before it": func(d *deployed) {
 			d.takesOver(d.reload(d.t.Context()), nothing)
-			d.leaveNotice("a")
-			d.takesOver(d.reload(d.t.Context()), d.hosts.ReadNotice)
+			d.storeSignal("a")
+			d.takesOver(d.reload(d.t.Context()), d.hosts.ReadRestartSignal)
 			d.sees("a", true)
 		},
 		"a roll-back in the same second ends the reload": func(d *deployed) {
@@ -206,7 +206,7 @@ func TestRestarts(t *testing.T) {
 			d.serves("1")
 			d.hasReloadError(false)
 		},
-		"a notice alone ends no error": func(d *deployed) {
+		"a signal alone ends no error": func(d *deployed) {
 			d.failsToBoot()
 			d.restart("a")
 			d.hasReloadError(true)
@@ -250,7 +250,7 @@ func TestRestarts(t *testing.T) {
 			d.takesOver(d.reload(d.t.Context()), func() { d.link("1") })
 			d.sees("a", false)
 		},
-		"the notice of a node with another cache ends no reload": func(d *deployed) {
+		"the signal of a node with another cache ends no reload": func(d *deployed) {
 			d.sees("a", false)
 			d.takesOver(d.renew(), func() { d.restart("b") })
 			d.sees("a", true)
@@ -268,7 +268,7 @@ func TestRestarts(t *testing.T) {
 	}
 }
 
-func TestOldNoticeReloadsNoNodeThatStarts(t *testing.T) {
+func TestOldRestartSignalReloadsNoNodeThatStarts(t *testing.T) {
 	t.Parallel()
 	d := startDeployed(t)
 	d.restart("a")

@@ -49,7 +49,7 @@ func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
 // Prepare starts a new generation beside the old one, and waits until all its hosts are ready. It has its own HTTP
 // process if the specification of that has changed. Errors wrap ErrReload, and mean that nothing has changed.
 func (h *Hosts) Prepare(ctx context.Context, sets []Set, fork bool) (*Standby, error) {
-	h.ReadNotice() // this generation also answers a restart that has just come
+	h.ReadRestartSignal() // this generation also answers a restart that has just come
 	sizes := h.firstSizes(sets)
 
 	h.mu.Lock()
