@@ -61,7 +61,7 @@ install_all() {
 	writer cp -R --remove-destination --no-dereference "$stage/." "$target"
 
 	say "Installed pogod $("$stage/bin/pogod" version | awk 'NR == 1 { print $2 }') in $target"
-	[ -n "$destdir" ] || say "Next, in the directory of an application: pogod init"
+	[ -n "$destdir" ] || say "Next, in your application: pogod init, or with Laravel: php artisan pogod:install"
 	[[ -n $destdir || :$PATH: == *":$prefix/bin:"* ]] || warn "$prefix/bin is not in PATH"
 }
 

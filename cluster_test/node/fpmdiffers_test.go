@@ -41,25 +41,28 @@ var (
 		what: "`SERVER_NAME`, `SERVER_PORT`", fpm: "the server's", pogod: "those of the request's `Host`",
 	}
 	ownName = &difference{
-		what: "`PHP_SAPI`, `SERVER_SOFTWARE`, `FCGI_ROLE`", fpm: "name php-fpm and nginx", pogod: "do not",
+		what: "`PHP_SAPI`, `SERVER_SOFTWARE`, `FCGI_ROLE`", fpm: "name php-fpm and nginx",
+		pogod: "name FrankenPHP, or are not set",
 	}
 	moreVariables = &difference{
 		what: "Other variables of CGI and TLS", fpm: "not set", pogod: "set, often to `\"\"`",
 	}
 	fewerHeaders = &difference{
-		what: "The headers `Proxy`, `Transfer-Encoding`", fpm: "reach the page", pogod: "do not",
+		what: "The headers `Proxy`, `Transfer-Encoding`", fpm: "reach the page", pogod: "are removed",
 	}
 	headerOrder = &difference{
 		what: "The order of a request's headers", fpm: "follows the request", pogod: "is not kept",
 	}
 	pragma = &difference{
-		what: "`Pragma: no-cache` in a request", fpm: "arrives alone", pogod: "adds `Cache-Control: no-cache`",
+		what: "`Pragma: no-cache` in a request", fpm: "is passed on unchanged",
+		pogod: "also sets `Cache-Control: no-cache`",
 	}
 	oddRequests = &difference{
-		what: "Some unusual requests", fpm: "400", pogod: "are accepted",
+		what: "Some unusual requests", fpm: "are refused with 400", pogod: "are accepted",
 	}
 	ownWords = &difference{
-		what: "Error pages, reason phrases, `Server`, headers of files", fpm: "nginx's", pogod: "pogod's",
+		what: "Error pages, reason phrases, `Server`, headers of files", fpm: "are nginx's own",
+		pogod: "are pogod's own",
 	}
 	namedDirectories = &difference{
 		what: "`X-Accel-Redirect`", fpm: "to any location", pogod: "only to `[web] accel_redirect`",
@@ -71,11 +74,11 @@ var (
 		what: "A range of a file, with gzip accepted", fpm: "the whole file, compressed", pogod: "the range",
 	}
 	oneScript = &difference{
-		what: "Worker mode: scripts other than `index`", fpm: "run", pogod: "the worker answers",
+		what: "Worker mode: scripts other than `index`", fpm: "run as usual", pogod: "do not run; the worker answers",
 		workerOnly: true,
 	}
 	scriptStays = &difference{
-		what: "Worker mode: the state of the script", fpm: "ends with the request", pogod: "stays",
+		what: "Worker mode: the state of the script", fpm: "ends with the request", pogod: "stays for the next request",
 		workerOnly: true,
 	}
 )

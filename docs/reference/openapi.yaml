@@ -31,7 +31,8 @@ info:
     Changes through other nodes may appear a moment later.
 
     Locks and values need feature level 2, and answer 503 below it. They answer as their PHP functions do:
-    a condition that does not hold, such as a held lock, is the status 200 with `ok` false and the code 7.
+    a condition that does not hold, such as a held lock, is the status 200 with `ok` false and the code "condition not
+    met" (7).
     A name or a key has 1 to 1,024 bytes of UTF-8, an owner 1 to 256, and a value up to 1 MiB. A change takes
     no parameter but `pretty`.
 
@@ -1832,7 +1833,8 @@ paths:
     get:
       operationId: getLock
       summary: Say who holds a lock
-      description: It sees every change that any node has confirmed. Code 7 says that the lock is free.
+      description: It sees every change that any node has confirmed. The code "condition not met" (7) says that the lock
+        is free.
       tags: [locks]
       x-roles: [app, read, operate, admin]
       parameters:
@@ -1860,9 +1862,11 @@ paths:
     post:
       operationId: acquireLock
       summary: Take a lock
-      description: Code 7 says that it is held, perhaps by the same owner. One request waits at most 20 s, so
+      description: The code "condition not met" (7) says that it is held, perhaps by the same owner. One request waits
+        at most 20 s, so
         ask again to wait longer. While 256 requests wait at this address, a further one that would have to wait
-        gets 503 with code 0. A wait ends with code 4 when the node begins to stop. A client that closes the
+        gets 503 with "full" (0). A wait ends with "shutting down" (4) when the node begins to stop. A client that
+        closes the
         connection, or over TCP its sending side, gets no lock. After 504 the node gives the lock back.
       tags: [locks]
       x-roles: [app, operate, admin]
@@ -1892,7 +1896,7 @@ paths:
     post:
       operationId: releaseLock
       summary: Release a lock as its owner
-      description: Code 7 says that it is free, or has another owner.
+      description: The code "condition not met" (7) says that it is free, or has another owner.
       tags: [locks]
       x-roles: [app, operate, admin]
       parameters:
@@ -1920,7 +1924,8 @@ paths:
     post:
       operationId: forceReleaseLock
       summary: Release a lock, whoever holds it
-      description: The holder is not told. Code 7 says that the lock is free, or has another fence.
+      description: The holder is not told. The code "condition not met" (7) says that the lock is free, or has another
+        fence.
       tags: [locks]
       x-roles: [app, operate, admin]
       parameters:
@@ -1948,7 +1953,7 @@ paths:
     post:
       operationId: refreshLock
       summary: Give a lock a new time to live
-      description: Code 7 says that it is free, or has another owner.
+      description: The code "condition not met" (7) says that it is free, or has another owner.
       tags: [locks]
       x-roles: [app, operate, admin]
       parameters:
@@ -1994,7 +1999,8 @@ paths:
     get:
       operationId: getValue
       summary: Get a value
-      description: It sees every change that any node has confirmed. Code 7 says that the key has no value.
+      description: It sees every change that any node has confirmed. The code "condition not met" (7) says that the key
+        has no value.
         Values may be secret, so the role read is not enough.
       tags: [values]
       x-roles: [app, operate, admin]
@@ -2051,7 +2057,7 @@ paths:
     post:
       operationId: addValue
       summary: Set a value if the key has none
-      description: Code 7 says that it has one.
+      description: The code "condition not met" (7) says that it has one.
       tags: [values]
       x-roles: [app, operate, admin]
       parameters:
@@ -2080,7 +2086,8 @@ paths:
     post:
       operationId: incrementValue
       summary: Add to a counter
-      description: A key without a value counts as 0, and only such a key gets the ttl. Code 7 says that the sum
+      description: A key without a value counts as 0, and only such a key gets the ttl. The code "condition not met" (7)
+        says that the sum
         would be over the limit. 409 says that the value is no integer, or that the sum does not fit into 64
         bits.
       tags: [values]
@@ -2112,7 +2119,7 @@ paths:
     post:
       operationId: deleteValue
       summary: Delete a value
-      description: Code 7 says that the key has none, or not the expected one.
+      description: The code "condition not met" (7) says that the key has none, or not the expected one.
       tags: [values]
       x-roles: [app, operate, admin]
       parameters:
@@ -2140,7 +2147,7 @@ paths:
     post:
       operationId: extendValue
       summary: Give a value a new time to live
-      description: Code 7 says that the key has none, or not the expected one.
+      description: The code "condition not met" (7) says that the key has none, or not the expected one.
       tags: [values]
       x-roles: [app, operate, admin]
       parameters:
@@ -4173,7 +4180,7 @@ components:
       properties:
         ok: {type: boolean}
         code: {type: integer, description: '1: done; 7: the condition does not hold'}
-        message: {type: string, description: 'for code 7'}
+        message: {type: string, description: 'only with "condition not met" (7)'}
         expires_in: {type: [number, 'null'], description: 'seconds; null: never, or there is nothing'}
         clock: {type: integer, description: 'when it was decided, in milliseconds of cluster time without its jumps'}
         fence: {type: integer, description: 'the fencing number of the holder; 0: the lock was free'}
@@ -4184,7 +4191,7 @@ components:
       properties:
         ok: {type: boolean}
         code: {type: integer, description: '1: done; 7: the condition does not hold'}
-        message: {type: string, description: 'for code 7'}
+        message: {type: string, description: 'only with "condition not met" (7)'}
         expires_in: {type: [number, 'null'], description: 'seconds; null: never, or there is nothing'}
         clock: {type: integer, description: 'when it was decided, in milliseconds of cluster time without its jumps'}
         fence: {type: integer, description: 'the fencing number of the holder; 0: the lock was free'}
@@ -4201,7 +4208,7 @@ components:
       properties:
         ok: {type: boolean}
         code: {type: integer, description: '1: done; 7: the condition does not hold'}
-        message: {type: string, description: 'for code 7'}
+        message: {type: string, description: 'only with "condition not met" (7)'}
         lock: {$ref: '#/components/schemas/Lock'}
         clock: {type: integer, description: 'when it was decided, in milliseconds of cluster time without its jumps'}
     LockPage:
@@ -4235,7 +4242,7 @@ components:
       properties:
         ok: {type: boolean}
         code: {type: integer, description: '1: done; 7: the condition does not hold'}
-        message: {type: string, description: 'for code 7'}
+        message: {type: string, description: 'only with "condition not met" (7)'}
         expires_in: {type: [number, 'null'], description: 'seconds; null: never, or there is nothing'}
         clock: {type: integer, description: 'when it was decided, in milliseconds of cluster time without its jumps'}
         value: {type: string}
@@ -4245,7 +4252,7 @@ components:
       properties:
         ok: {type: boolean}
         code: {type: integer, description: '1: done; 7: the condition does not hold'}
-        message: {type: string, description: 'for code 7'}
+        message: {type: string, description: 'only with "condition not met" (7)'}
         expires_in: {type: [number, 'null'], description: 'seconds; null: never, or there is nothing'}
         clock: {type: integer, description: 'when it was decided, in milliseconds of cluster time without its jumps'}
     ValueClear:
@@ -4259,7 +4266,7 @@ components:
       properties:
         ok: {type: boolean}
         code: {type: integer, description: '1: done; 7: the condition does not hold'}
-        message: {type: string, description: 'for code 7'}
+        message: {type: string, description: 'only with "condition not met" (7)'}
         expires_in: {type: [number, 'null'], description: 'seconds; null: never, or there is nothing'}
         clock: {type: integer, description: 'when it was decided, in milliseconds of cluster time without its jumps'}
         count: {type: integer, description: 'the value of the counter'}
