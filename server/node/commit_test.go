@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -15,11 +16,14 @@ import (
 	"time"
 
 	"pogod/internal/datadir"
+	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/server/admin"
 	"pogod/server/cluster"
 	"pogod/server/cluster/identity"
 	"pogod/server/config"
-	"pogod/server/systemd"
+	"pogod/server/config/configtest"
+	"pogod/server/definitions"
 )
 
 // founder is the only member of a cluster, in this process. The test plays the reloads of other members.
@@ -50,17 +54,12 @@ func newFounder(t *testing.T, nodeKeys, tables string) *founder {
 
 // unstarted returns a node with a configuration.
 func unstarted(cfg *config.Config) *node {
-	n := &node{
-		cfg: cfg, log: slog.New(slog.DiscardHandler), logging: &logging{}, manager: &systemd.Notifier{},
-		departure: newDeparture(), hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
-		reread: func() (*config.Config, error) { return config.Load(config.Options{File: cfg.File}) },
-	}
-	n.current.Store(cfg)
-	return n
+	reread := func() (*config.Config, error) { return config.Load(config.Options{File: cfg.File}) }
+	return newNode(Build{}, cfg, reread, slog.New(slog.DiscardHandler), &logging{})
 }
 
 func (f *founder) write() *config.Config {
-	return configuration(f.t, f.home, "[admin]\nlisten = '127.0.0.1:0'\n[cluster]\nlisten = '127.0.0.1:0'\n"+
+	return configtest.Load(f.t, f.home, "[admin]\nlisten = '127.0.0.1:0'\n[cluster]\nlisten = '127.0.0.1:0'\n"+
 		"[node]\ndata_dir = 'data'\n"+f.nodeKeys+"\n"+f.tables)
 }
 
@@ -70,8 +69,29 @@ func (f *founder) up() {
 	if err := f.start(f.t.Context()); err != nil {
 		f.t.Fatal(err)
 	}
-	f.until("it has its level", func() bool { return f.Ready() == nil && f.group.FSM.Level() == f.agreedLevel() })
+	f.until("it has its level", f.hasItsLevel)
 	f.settle()
+}
+
+func (f *founder) hasItsLevel() bool {
+	return f.status.Ready() == nil && f.group.FSM.Level() == agreedLevel(f.cfg)
+}
+
+// differs reports whether the status says that the definitions in force differ from the file.
+func (f *founder) differs() bool {
+	f.t.Helper()
+	doc, err := f.status.Status(f.t.Context(), admin.StatusOptions{})
+	must(f.t, err)
+	return doc.Defined.Differ
+}
+
+// lastProposed returns what the data directory says of the last proposal.
+func (f *founder) lastProposed() (queue.Definitions, error) {
+	b, err := os.ReadFile(f.dir.File("queues.read"))
+	must(f.t, err)
+	hash, encoded, _ := bytes.Cut(b, []byte("\n"))
+	must(f.t, queue.CheckDefinitions(encoded, string(hash)))
+	return queue.DecodeDefinitions(encoded)
 }
 
 func (f *founder) down() {
@@ -90,17 +110,19 @@ func (f *founder) until(what string, done func() bool) {
 	}
 }
 
-// settle does what keepProposing would do soon.
+// settle does what the proposer of definitions would do soon.
 func (f *founder) settle() {
 	f.t.Helper()
-	f.until("its file is proposed", func() bool { return f.turns.run(f.t.Context(), f.proposeCurrent) == nil })
+	f.until("its file is proposed", func() bool {
+		return f.reloadLock.Run(f.t.Context(), f.proposals.ProposeCurrent) == nil
+	})
 }
 
 func (f *founder) reload(tables string) (notes []string) {
 	f.t.Helper()
 	f.tables = tables
 	f.write()
-	done, err := f.Reconfigure(f.t.Context(), false)
+	done, err := f.reloader.Reconfigure(f.t.Context(), false)
 	if err != nil {
 		f.t.Fatal(err)
 	}
@@ -110,10 +132,10 @@ func (f *founder) reload(tables string) (notes []string) {
 // another changes the definitions as the reload of another member does.
 func (f *founder) another(before, after string) {
 	f.t.Helper()
-	file := func(text string) queue.Definitions { return f.definitions(configuration(f.t, f.t.TempDir(), text)) }
+	file := func(text string) queue.Definitions { return f.editor.File(configtest.Load(f.t, f.t.TempDir(), text)) }
 	f.until("another member's change is made", func() bool {
 		now, base := f.group.FSM.Definitions()
-		next := f.replicated(now.Change(file(before), file(after)))
+		next := f.editor.Replicated(now.Change(file(before), file(after)))
 		encoded, hash := next.Encode()
 		return f.leader.Redefine(f.t.Context(), encoded, hash, base) == nil
 	})
@@ -151,13 +173,13 @@ func TestNeedsLeaveDeclaredQueuesAlone(t *testing.T) {
 			t.Parallel()
 			f := newFounder(t, level, "")
 			f.another("", table("mail", 9))
-			if notes := f.reload(need); len(notes) > 0 || f.definitionsDoc().Differ {
+			if notes := f.reload(need); len(notes) > 0 || f.differs() {
 				t.Errorf("it differs for a need: %q", notes)
 			}
 			f.has("with a need", "mail=9")
 			f.until("it keeps its comparison", func() bool { // the node compares at the same time
-				c := f.compare()
-				return c == f.compare()
+				c := f.differences.Compare()
+				return c == f.differences.Compare()
 			})
 
 			f.reload("[queue]\nmax_attempts = 5\n" + need)
@@ -165,7 +187,7 @@ func TestNeedsLeaveDeclaredQueuesAlone(t *testing.T) {
 			if now, _ := f.group.FSM.Definitions(); now.Queues["default"].MaxAttempts != 5 {
 				t.Errorf("a queue without a table does not follow [queue]: %+v", now.Queues["default"])
 			}
-			saved, _, err := f.loadDefinitions(proposedFile)
+			saved, err := f.lastProposed()
 			if err != nil || (saved.Queues["mail"].Origin == queue.Unmarked) != (level != "") {
 				t.Errorf("it has saved %+v: %v", saved, err)
 			}
@@ -175,7 +197,7 @@ func TestNeedsLeaveDeclaredQueuesAlone(t *testing.T) {
 			f.nodeKeys, f.tables = "", ""
 			f.up()
 			f.has("without the need", "mail=9")
-			if !f.definitionsDoc().Differ {
+			if !f.differs() {
 				t.Error("it does not say that its file lacks a declared queue")
 			}
 		})
@@ -228,15 +250,15 @@ func TestChangeWithUnknownOutcome(t *testing.T) {
 			t.Parallel()
 			f := newFounder(t, "feature_level = 1", old)
 			cut := &cutOff{Leader: f.toLeader, arrives: c.arrives}
-			_ = f.turns.run(t.Context(), func(context.Context) error { f.toLeader = cut; return nil })
-			if notes := f.reload(changed); !slices.Contains(notes, noteUnsure) {
+			_ = f.reloadLock.Run(t.Context(), func(context.Context) error { f.editor.Leader = cut; return nil })
+			if notes := f.reload(changed); !slices.Contains(notes, definitions.NoteUnsure) {
 				t.Errorf("%q", notes)
 			}
 
 			c.meanwhile(f)
 			cut.back.Store(true)
 			f.until("the node settles it by itself", func() bool {
-				_, err := os.Stat(f.dir.File(sentFile))
+				_, err := os.Stat(f.dir.File("queues.sent"))
 				return err != nil
 			})
 			f.has("with a majority", c.want)
@@ -250,7 +272,7 @@ func TestStartThatFailsDefinesNothing(t *testing.T) {
 	t.Parallel()
 	dir := short(t)
 	start := func(adminKeys, tables string) (hash string, err error) {
-		n := unstarted(configuration(t, dir, "[admin]\nlisten = '127.0.0.1:0'\n"+adminKeys+"\n"+tables))
+		n := unstarted(configtest.Load(t, dir, "[admin]\nlisten = '127.0.0.1:0'\n"+adminKeys+"\n"+tables))
 		err = n.start(t.Context())
 		defer n.stop(context.Background())
 		return n.group.FSM.DefinitionsHash(), err
@@ -260,7 +282,7 @@ func TestStartThatFailsDefinesNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	// It may not have applied its log yet.
-	if after, err := start("socket = 'no/such/s'", table("a", 2)); err == nil || after != before && after != "" {
+	if after, err := start("socket = 'no/such/s'", table("a", 2)); err == nil || (after != before && after != "") {
 		t.Errorf("the definitions are %s, and were %s: %v", after, before, err)
 	}
 }
@@ -271,11 +293,11 @@ func TestNeedGivesAnEarlyQueueItsLimitsBack(t *testing.T) {
 	const need = "[[schedule]]\nname = 's'\nat = '2077-07-07 07:07'\nqueue = 'mail'\n"
 	f := newFounder(t, "", table("mail", 1))
 	f.reload("")
-	file := f.definitions(configuration(t, t.TempDir(), need))
-	_ = f.turns.run(t.Context(), func(ctx context.Context) error {
-		early := f.offerEarly(ctx, file, false)
-		defer early.close()
-		early.create("mail")
+	next := configtest.Load(t, t.TempDir(), need)
+	file := f.editor.File(next)
+	_ = f.reloadLock.Run(t.Context(), func(ctx context.Context) error {
+		defer f.proposals.Reload(next, false).OfferEarly(ctx)()
+		f.proposals.CreateNamed(link.RolePHP, link.Status, fieldsOf("mail"))
 		return nil
 	})
 
@@ -304,7 +326,7 @@ func TestQueuesThatOnlyOtherFilesNeed(t *testing.T) {
 		f.down()
 		f.nodeKeys, f.tables = "", ""
 		f.up()
-		f.until("nothing differs", func() bool { return !f.definitionsDoc().Differ })
+		f.until("nothing differs", func() bool { return !f.differs() })
 	})
 }
 
@@ -313,10 +335,16 @@ func TestChangeThatMayStillArriveIsNotRefused(t *testing.T) {
 	t.Parallel()
 	f := newFounder(t, "", table("a", 1))
 	cut := &cutOff{Leader: f.toLeader, reads: true}
-	_ = f.turns.run(t.Context(), func(context.Context) error { f.toLeader = cut; return nil })
-	if notes := f.reload(table("a", 2)); !slices.Contains(notes, noteUnsure) {
+	_ = f.reloadLock.Run(t.Context(), func(context.Context) error { f.editor.Leader = cut; return nil })
+	if notes := f.reload(table("a", 2)); !slices.Contains(notes, definitions.NoteUnsure) {
 		t.Errorf("%q", notes)
 	}
 	cut.back.Store(true)
 	f.until("the node completes it", func() bool { return f.attempts() == "a=2" })
+}
+
+// fieldsOf returns the fields of a call that names a queue.
+func fieldsOf(name string) link.Fields {
+	frame, _ := link.Request(nil, link.Status).String(name).Frame() // it is far below the limit
+	return *link.NewFields(frame[5:])                               // after the length and the op
 }

@@ -11,7 +11,7 @@ import (
 
 const (
 	roomEvery    = time.Second     // how often a node with too many copies looks whether one is gone
-	judgedWithin = 3 * time.Second // how long a stop waits for the proof of the copies
+	judgedWithin = 3 * time.Second // how long a stop waits for the verdicts on the copies
 )
 
 // awaitRoom waits until a node that is to join has room for one more copy of the data, or ctx ends.
@@ -37,10 +37,10 @@ func (n *node) awaitRoom(ctx context.Context) error {
 }
 
 // judgeCopies has the old copies of the data judged in the background, until life ends.
-func (n *node) judgeCopies(life context.Context) {
+func (n *node) judgeCopies() {
 	n.copies = copies.New(n.dir, n.log)
 	running := copies.Node{Applied: n.group.FSM.Applied, CaughtUp: n.isCurrent, Judge: n.group.Proof.Judge}
-	n.background.Go(func() { n.copies.Run(life, running) })
+	n.background.Go(func() { n.copies.Run(n.life, running) })
 }
 
 // awaitJudged lets a node that is stopped soon after its start finish with its copies. Otherwise they would pile up.

@@ -3,10 +3,12 @@ package node
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"sync"
 	"time"
 
-	"pogod/internal/wake"
+	"pogod/internal/datadir"
+	"pogod/raftfsm/leader"
 	"pogod/server/cluster"
 	"pogod/server/cluster/identity"
 )
@@ -17,6 +19,7 @@ const departWithin = 15 * time.Second
 
 // departure is a node's exit from its cluster. The admin endpoint requests it, and stop carries it out.
 type departure struct {
+	log   *slog.Logger
 	once  sync.Once
 	asked chan struct{} // closed when the node must leave
 	force bool          // set before asked is closed
@@ -24,27 +27,22 @@ type departure struct {
 	err   error         // why it failed; set before done is closed
 }
 
-func newDeparture() departure {
-	return departure{asked: make(chan struct{}), done: make(chan struct{})}
+func newDeparture(log *slog.Logger) *departure {
+	return &departure{log: log, asked: make(chan struct{}), done: make(chan struct{})}
 }
 
-// Leave implements admin.Cluster.
-func (n *node) Leave(ctx context.Context, node string, force bool) error {
-	d := &n.departure
-	if node != "" && node != n.dir.NodeID() {
-		return changed(n.cluster.Remove(ctx, cluster.Removal{Node: node, Force: force}))
-	}
-
+// ask makes the node stop and leave, and waits for that.
+func (d *departure) ask(ctx context.Context, c *cluster.Cluster, own *leader.Leader, force bool) error {
 	// Check first, so that no work is stopped for a removal that would be declined.
 	bounded, cancel := context.WithTimeout(ctx, departWithin)
 	defer cancel()
-	if err := n.cluster.Remove(bounded, cluster.Removal{Check: true, Force: force}); err != nil {
-		return changed(err)
+	if err := c.Remove(bounded, cluster.Removal{Check: true, Force: force}); err != nil {
+		return err
 	}
 	// Hand over now, so that the new leader is known when the session must be ended.
-	if n.leader.Leading() {
-		if _, err := n.cluster.Transfer(bounded, ""); err != nil {
-			return changed(err)
+	if own.Leading() {
+		if _, err := c.Transfer(bounded, ""); err != nil {
+			return err
 		}
 	}
 
@@ -54,52 +52,47 @@ func (n *node) Leave(ctx context.Context, node string, force bool) error {
 	})
 	select {
 	case <-d.done:
-		return changed(d.err)
+		return d.err
 	case <-ctx.Done():
 		return fmt.Errorf("the node is leaving, but has not finished yet: %w", ctx.Err())
 	}
 }
 
-// depart removes a node that was asked to leave from its cluster, once its session has
-// ended.
-func (n *node) depart() {
-	d := &n.departure
-	if !wake.Closed(d.asked) {
-		n.departDisposable()
-		return
-	}
+// carryOut removes a node that was asked to leave from its cluster, once its session has ended.
+func (d *departure) carryOut(c *cluster.Cluster, dir *datadir.Dir) {
 	defer close(d.done)
 
 	ctx, cancel := context.WithTimeout(context.Background(), departWithin)
 	defer cancel()
-	if d.err = n.cluster.Remove(ctx, cluster.Removal{Force: d.force}); d.err != nil {
-		n.log.Error("the node stops but is still a member; start it again, and repeat the leave", "error", d.err)
+	d.err = c.Remove(ctx, cluster.Removal{Force: d.force})
+	if d.err != nil {
+		d.log.Error("the node stops but is still a member; start it again, and repeat the leave", "error", d.err)
 		d.err = fmt.Errorf("the node has stopped, but is still a member; start it again, and repeat the leave: %w",
 			d.err)
 		return
 	}
 
-	if d.err = identity.MarkLeft(n.dir); d.err != nil {
-		n.log.Error("the node has left its cluster", "error", d.err)
+	d.err = identity.MarkLeft(dir)
+	if d.err != nil {
+		d.log.Error("the node has left its cluster", "error", d.err)
 		return
 	}
-	n.log.Info("the node has left its cluster; its data is kept", "data", n.dir.Path)
+	d.log.Info("the node has left its cluster; its data is kept", "data", dir.Path)
 }
 
 // stopWithin is how long a disposable node tries to leave at its stop. The voters may be stopping too.
 const stopWithin = 3 * time.Second
 
-// departDisposable takes a disposable node out of its cluster at every stop.
-func (n *node) departDisposable() {
-	if n.proposer == nil || !n.isDisposable() {
-		return
-	}
-
+// leaveUnasked takes a disposable node out of its cluster, as at every stop.
+func (d *departure) leaveUnasked(c *cluster.Cluster, dir *datadir.Dir) {
 	ctx, cancel := context.WithTimeout(context.Background(), stopWithin)
 	defer cancel()
-	err := n.cluster.Remove(ctx, cluster.Removal{})
+	err := c.Remove(ctx, cluster.Removal{})
 	if err == nil {
-		err = identity.MarkLeft(n.dir)
+		err = identity.MarkLeft(dir)
 	}
-	n.warnIf(err, "this worker node has not left its cluster, which removes it after [cluster] worker_timeout")
+	if err != nil {
+		d.log.Warn("this worker node has not left its cluster, which removes it after [cluster] worker_timeout",
+			"error", err)
+	}
 }

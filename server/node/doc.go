@@ -1,15 +1,23 @@
-// Package node is a running pogod. It opens its parts from the bottom up, connects them, shows them to the admin
-// endpoint, and closes them from the top down.
+// Package node starts a pogod, connects its parts, and stops it. It opens the parts from the bottom up, and closes them
+// from the top down. What a running node does is in other packages: see docs/architecture.md.
 //
-//	serve.go        Serve, and the node with its parts; ready.go: when it is ready
-//	start.go        what is opened in which order, and who gets whom
-//	clustered.go    the additional parts of a cluster member
+// Starting:
+//
+//	serve.go        Serve, and the node with its parts
+//	start.go        what is opened in which order; preflight.go, group.go: what is checked before
+//	startas.go      whether it starts alone, as a member, or must find its cluster first (forming.go)
+//	clustered.go    the additional parts of a member; copies.go: the old data of a worker node
 //	migration.go    what it does with data of the first format; level.go: the feature level
-//	stop.go         how it shuts down; departure.go: how it leaves the cluster
-//	restart.go      what it does when its disk fails; rebuilding.go: what it shows meanwhile
-//	phphosts.go     which PHP hosts it starts; dispatch.go, websocket.go: pools, the hub
-//	reconfigure.go  reloads the configuration; supervised.go: messages to systemd
-//	deployments.go  reloads PHP when the application asks for it
-//	status.go       /status; service.go, notes.go, clock.go, disk.go, adminaccess.go: the rest
-//	                of what the admin endpoint shows and does
+//	waiting.go      what it shows while a start waits; banner.go: what it prints when it serves
+//
+// Connecting:
+//
+//	connect.go      who gets whom: definitions, reloads, the status, the admin API
+//	php.go          the link, the workers and the PHP hosts; web.go: the listeners of pages
+//	websocket.go    the hub; endpoint.go: the admin endpoint; supervisor.go: systemd
+//
+// Stopping:
+//
+//	stop.go         how it shuts down; departure.go: how it leaves its cluster
+//	restart.go      how it starts itself again, as after its disk has failed
 package node

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -14,6 +13,7 @@ import (
 	"pogod/server/cluster"
 	"pogod/server/cluster/forming"
 	"pogod/server/cluster/identity"
+	"pogod/server/config"
 )
 
 // askVotersEvery is how often a disposable node that has no leader asks whether it is still a member.
@@ -31,7 +31,7 @@ func (n *node) findCluster(ctx context.Context) error {
 	if n.misfit != "" {
 		n.log.Warn(n.misfit)
 	}
-	n.candidate, err = n.newCandidate(ctx)
+	n.candidate, err = newCandidate(ctx, n.cfg, n.dir)
 	if err != nil || as == asSingle || as == asMember {
 		return err
 	}
@@ -50,9 +50,9 @@ func (n *node) findCluster(ctx context.Context) error {
 	return n.enterCluster(ctx)
 }
 
-func (n *node) newCandidate(ctx context.Context) (c *forming.Candidate, err error) {
-	cfg := n.cfg.Cluster
-	c = &forming.Candidate{Dir: n.dir, Name: n.name(), Join: cfg.Join, Expect: cfg.BootstrapExpect}
+func newCandidate(ctx context.Context, all *config.Config, dir *datadir.Dir) (c *forming.Candidate, err error) {
+	cfg := all.Cluster
+	c = &forming.Candidate{Dir: dir, Name: nodeName(all), Join: cfg.Join, Expect: cfg.BootstrapExpect}
 	c.Address, err = forming.OwnAddress(ctx, cfg.Advertise, cfg.Join)
 	switch {
 	case err != nil:
@@ -91,8 +91,8 @@ func (n *node) isDisposable() bool {
 	return n.cfg.Cluster.Credential != "" && n.dir != nil && identity.IsDisposable(n.dir)
 }
 
-// errRemoved is why a member stops that another has removed.
-var errRemoved = fmt.Errorf("%w: it was removed by another node. To return, it must join again as a new node",
+// errRemovedByPeer is why a member stops that another has removed.
+var errRemovedByPeer = fmt.Errorf("%w: it was removed by another node. To return, it must join again as a new node",
 	identity.ErrLeft)
 
 // errOutside says that a disposable node is no member, though no peer has told it: its removal is forgotten, its
@@ -123,57 +123,9 @@ func (n *node) watchMembership(ctx context.Context, isLed func() bool, tell func
 	}
 }
 
-// openGroup may wait for another member's data file. A disposable node that was removed gets none, and gives up.
-func (n *node) openGroup(ctx context.Context, cfg raftfsm.Config) (*raftfsm.Group, error) {
-	var watching sync.WaitGroup
-	defer watching.Wait()
-	ctx, giveUp := context.WithCancelCause(ctx)
-	defer giveUp(nil)
-	defer n.rebuilt(context.WithoutCancel(ctx))
-
-	cfg.Rebuilding = func(reason error, running func() []raftfsm.Stream) {
-		n.showRebuilding(reason, running)
-		watching.Go(func() { // ended by the return
-			// The service manager may have seen this process ready already, and would take it for hung.
-			for ticks := time.Tick(time.Second); wake.Wait(ctx, ticks); {
-				n.notified(errors.Join(n.manager.Ping(), n.manager.Waiting("not ready: "+reason.Error(), waitFurther)))
-			}
-		})
-		if n.isDisposable() {
-			watching.Go(func() { n.watchMembership(ctx, func() bool { return false }, giveUp) })
-		}
-	}
-	group, err := raftfsm.Open(ctx, cfg)
-	if why := context.Cause(ctx); errors.Is(why, errOutside) {
-		err = why
-	}
-	return group, err
-}
-
-const rejoining = "this worker node restarts, to join as a new one"
-
-// rejoin starts a disposable node anew. Its jobs run elsewhere by now, so it does not wait for them.
-func (n *node) rejoin(ctx context.Context, why error) error {
-	for _, bare := range []error{datadir.ErrCloned, datadir.ErrOlder, datadir.ErrOvertaken} {
-		if errors.Is(why, bare) { // its advice is for a node that stops
-			why = bare
-			break
-		}
-	}
-	n.log.Warn(rejoining, "reason", why)
-	n.proposer.Fail(why)
-	n.abandon()
-	return n.reexec(ctx)
-}
-
 // disposeDamaged lets the next start of a disposable node join anew, if this one has failed for its log.
 func (n *node) disposeDamaged(err error) {
 	if n.isDisposable() && (errors.Is(err, raftfsm.ErrLogLost) || errors.Is(err, raftfsm.ErrLogDamaged)) {
 		n.warnIf(identity.MarkLeft(n.dir), "the damaged data was not given up")
 	}
-}
-
-// disposal is cluster.Config.Disposal.
-func (n *node) disposal() cluster.Disposal {
-	return cluster.Disposal{After: n.current.Load().Cluster.WorkerTimeout, Revoked: n.gate.revoked()}
 }

@@ -19,6 +19,7 @@ import (
 	"pogod/internal/certificate/certtest"
 	"pogod/server/admin"
 	"pogod/server/config"
+	"pogod/server/reload"
 )
 
 // guardedNode is a node whose admin endpoint a test asks over TLS.
@@ -68,7 +69,7 @@ func (g *guardedNode) write(text string) {
 func (g *guardedNode) reload(text string) (admin.Reconfigured, error) {
 	g.t.Helper()
 	g.write(text)
-	return g.Reconfigure(g.t.Context(), false)
+	return g.reloader.Reconfigure(g.t.Context(), false)
 }
 
 // answer returns the status of a GET with a token, or without one for "".
@@ -155,7 +156,7 @@ func TestARefusedReloadOnlyWithdraws(t *testing.T) {
 
 	// A misspelt table is not the removal of its tokens.
 	_, err := g.reload(strings.Replace(first, "admin.tokens", "admin.token", 1))
-	if err == nil || strings.Contains(err.Error(), noteWithdrawn) || g.answer("/status", "old") != 200 {
+	if err == nil || strings.Contains(err.Error(), reload.StaysWithdrawn) || g.answer("/status", "old") != 200 {
 		t.Fatal("a file that cannot be read has changed something:", err)
 	}
 
@@ -165,7 +166,7 @@ func TestARefusedReloadOnlyWithdraws(t *testing.T) {
 		first,
 	} {
 		_, err := g.reload(text + unfit)
-		if !errors.Is(err, admin.ErrConfig) || !strings.Contains(err.Error(), noteWithdrawn) {
+		if !errors.Is(err, admin.ErrConfig) || !strings.Contains(err.Error(), reload.StaysWithdrawn) {
 			t.Errorf("%s: %v", text, err)
 		}
 		for _, token := range []string{"old", "new", ""} {
@@ -187,7 +188,7 @@ func TestARefusedReloadOnlyWithdraws(t *testing.T) {
 	}
 }
 
-// Access ends while another reload has the turn, however many wait for it.
+// Access ends while another reload holds the lock, however many wait for it.
 func TestWithdrawingWaitsForNoReload(t *testing.T) {
 	t.Parallel()
 	tokens := []string{token("a", "read"), token("b", "read"), token("c", "read"), token("d", "read")}
@@ -196,7 +197,7 @@ func TestWithdrawingWaitsForNoReload(t *testing.T) {
 	holds, release := make(chan struct{}), make(chan struct{})
 	defer close(release)
 	g.background.Go(func() { // ended by release
-		_ = g.turns.run(t.Context(), func(context.Context) error {
+		_ = g.reloadLock.Run(t.Context(), func(context.Context) error {
 			close(holds)
 			<-release
 			return nil
@@ -205,7 +206,7 @@ func TestWithdrawingWaitsForNoReload(t *testing.T) {
 	<-holds
 
 	g.write(atLoopback + strings.Join(tokens[1:], ""))
-	g.background.Go(func() { _, _ = g.Reconfigure(t.Context(), false) }) // ended with the test
+	g.background.Go(func() { _, _ = g.reloader.Reconfigure(t.Context(), false) }) // ended with the test
 	g.until("the command has withdrawn a", func() bool { return g.answer("/status", "a") == 401 })
 
 	// The last signal finds no place for its reload.
@@ -216,32 +217,6 @@ func TestWithdrawingWaitsForNoReload(t *testing.T) {
 		g.write(atLoopback + strings.Join(tokens[i+2:], ""))
 		g.hangups <- syscall.SIGHUP
 		g.until("the signal has withdrawn "+name, func() bool { return g.answer("/status", name) == 401 })
-		g.until("its reload waits", func() bool { return int(g.turns.waiting.Load()) >= min(3+i, 4) })
-	}
-}
-
-// A reload that succeeds with an older file does not undo what a later one has withdrawn.
-func TestAnOvertakenReloadGivesNothingBack(t *testing.T) {
-	t.Parallel()
-	file := func(text string) rights {
-		c := configuration(t, t.TempDir(), text)
-		r, err := rightsOf(c, c)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return r
-	}
-	older := file(token("ada", "admin") + token("leaked", "admin") + token("new", "read"))
-	later := file(token("ada", "read") + token("new", "read") + "[cluster]\nrevoked = ['w']\n")
-
-	var g gate
-	g.grant(file(token("ada", "admin") + token("leaked", "admin")))
-	g.begin()
-	g.withdraw(older)
-	g.withdraw(later)
-	g.withdraw(older) // a third reload, which has not succeeded
-	g.grant(older)
-	if !g.inEffect.equal(later) {
-		t.Errorf("%+v", g.inEffect)
+		g.until("its reload waits", func() bool { return g.reloadLock.Runs() >= min(3+i, 4) })
 	}
 }

@@ -2,6 +2,7 @@ package node
 
 import (
 	"fmt"
+	"log/slog"
 	"os"
 	"os/user"
 	"path/filepath"
@@ -9,6 +10,7 @@ import (
 	"syscall"
 
 	"pogod/internal/link"
+	"pogod/server/config"
 )
 
 // groupID returns the id of the group that a key names, and link.Nobody for "".
@@ -28,8 +30,7 @@ func groupID(key, name string) (id int, err error) {
 }
 
 // readAppGroup returns the id of [node] group, and checks that its members can reach the node's socket.
-func (n *node) readAppGroup() (int, error) {
-	c := n.cfg.Node
+func readAppGroup(c *config.Node, log *slog.Logger) (int, error) {
 	id, err := groupID("[node] group", c.Group)
 	if err != nil || id == link.Nobody {
 		return id, err
@@ -44,12 +45,12 @@ func (n *node) readAppGroup() (int, error) {
 	if certain {
 		return id, err
 	}
-	n.log.Warn(err.Error())
+	log.Warn(err.Error())
 	return id, nil
 }
 
-// closedTo returns a directory on the way to dir whose mode keeps a group out, or "". It is not certain that the members
-// stay out if one of them may own it, or may enter by another group or an ACL.
+// closedTo returns a directory on the way to dir whose mode keeps a group out, or "". It is not certain that the
+// members stay out if one of them may own it, or may enter by another group or an ACL.
 func closedTo(group int, dir string) (closed string, certain bool) {
 	if target, err := filepath.EvalSymlinks(dir); err == nil {
 		dir = target

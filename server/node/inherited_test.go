@@ -88,13 +88,13 @@ func recovering(dir *datadir.Dir) error {
 func production(t *testing.T) (backup []byte, jobs uint64) {
 	t.Helper()
 	f := newFounder(t, "", table("mail", 9)+billing+report+tidy)
-	_, err := f.RunSchedule(t.Context(), "report")
-	must(t, errors.Join(err, f.PauseSchedule(t.Context(), "tidy")))
+	_, err := f.cron.Run(t.Context(), "report")
+	must(t, errors.Join(err, f.cron.Pause(t.Context(), "tidy")))
 	f.until("billing has fired", func() bool { return f.waiting("mail") > 0 })
 
 	for {
 		jobs = f.waiting("mail")
-		r, _, err := f.Backup()
+		r, _, err := f.service.Backup()
 		must(t, err)
 		backup, err = io.ReadAll(r)
 		must(t, errors.Join(err, r.Close()))
@@ -151,8 +151,8 @@ func TestACopyFiresOnlyTheSchedulesOfItsFile(t *testing.T) {
 				if got, runs := f.waiting("mail"), f.waiting("schedule/report"); got != jobs || runs != 1 {
 					t.Errorf("%s: %d of %d jobs wait, and %d of 1 runs", when, got, jobs, runs)
 				}
-				if f.definitionsDoc().Differ {
-					t.Errorf("%s: %s", when, f.noteDiffers())
+				if f.differs() {
+					t.Errorf("%s: %s", when, f.differences.Note())
 				}
 			}
 		})
@@ -163,9 +163,9 @@ func TestACopyFiresOnlyTheSchedulesOfItsFile(t *testing.T) {
 func TestARestoredClusterKeepsItsQueuesAndTakesSchedulesBack(t *testing.T) {
 	t.Parallel()
 	old := newFounder(t, "", table("mail", 9)+report)
-	_, err := old.RunSchedule(t.Context(), "report")
+	_, err := old.cron.Run(t.Context(), "report")
 	must(t, err)
-	r, _, err := old.Backup()
+	r, _, err := old.service.Backup()
 	must(t, err)
 	backup, err := io.ReadAll(r)
 	must(t, errors.Join(err, r.Close()))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"os"
 	"syscall"
@@ -12,6 +13,7 @@ import (
 	"pogod/internal/certificate"
 	"pogod/internal/link"
 	"pogod/server/config"
+	"pogod/server/https"
 )
 
 // A single node commits the definitions of its file as soon as it leads, and that may delete jobs. So what commonly
@@ -20,16 +22,16 @@ import (
 // addressesFree checks that no address is in use, before anything is stored. A node in a restart
 // loop must not write to its log each time. The addresses are bound later, when their servers are
 // ready.
-func (n *node) addressesFree() error {
+func addressesFree(cfg *config.Config, b *Build) error {
 	type address struct{ addr, key string }
-	keys := []address{{n.cfg.Admin.Listen, "[admin] listen"}}
-	if n.build.hasPHP() {
-		for _, l := range n.cfg.Web.Listeners() {
+	keys := []address{{cfg.Admin.Listen, "[admin] listen"}}
+	if b.hasPHP() {
+		for _, l := range cfg.Web.Listeners() {
 			keys = append(keys, address{l.Address, l.Key})
 		}
 	}
-	if len(n.cfg.Websocket.Apps) > 0 {
-		keys = append(keys, address{n.cfg.Websocket.Listen, socketsKey})
+	if len(cfg.Websocket.Apps) > 0 {
+		keys = append(keys, address{cfg.Websocket.Listen, socketsKey})
 	}
 
 	for _, k := range keys {
@@ -43,24 +45,24 @@ func (n *node) addressesFree() error {
 }
 
 // certificatesLoad checks the certificates of the pages and of the hub.
-func (n *node) certificatesLoad() error {
-	if w := n.cfg.Websocket; len(w.Apps) > 0 && w.TLS != (config.TLS{}) {
-		if _, err := certificate.Load("the WebSocket hub", w.TLS.Cert, w.TLS.Key, n.log); err != nil {
+func certificatesLoad(cfg *config.Config, b *Build, log *slog.Logger) error {
+	if w := cfg.Websocket; len(w.Apps) > 0 && w.TLS != (config.TLS{}) {
+		if _, err := certificate.Load("the WebSocket hub", w.TLS.Cert, w.TLS.Key, log); err != nil {
 			return fmt.Errorf("[websocket] tls: %w", err)
 		}
 	}
-	if !n.build.hasPHP() {
+	if !b.hasPHP() {
 		return nil
 	}
-	return webCertificate(n.cfg)
+	return https.CheckFiles(&cfg.Web)
 }
 
 // socketsOpen checks that the node can create its unix sockets.
-func (n *node) socketsOpen() error {
+func socketsOpen(cfg *config.Config, appGroup int) error {
 	for _, s := range []struct {
 		key, path string
 		group     int
-	}{{"[node] socket", n.cfg.Node.Socket, n.appGroup}, {"[admin] socket", n.cfg.Admin.Socket, link.Nobody}} {
+	}{{"[node] socket", cfg.Node.Socket, appGroup}, {"[admin] socket", cfg.Admin.Socket, link.Nobody}} {
 		ln, err := link.Open(s.path, s.group)
 		if err != nil {
 			return fmt.Errorf("%s: %w", s.key, err)

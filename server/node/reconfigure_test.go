@@ -11,41 +11,24 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"pogod/internal/command"
 	"pogod/queue"
-	"pogod/raftfsm"
-	"pogod/raftfsm/leader"
-	"pogod/server/cluster"
 	"pogod/server/config"
-	"pogod/server/systemd"
+	"pogod/server/config/configtest"
+	"pogod/server/definitions"
+	"pogod/server/processes"
 	"pogod/workers"
 	"pogod/workers/hosts"
 	"pogod/workers/tasks"
 )
 
-// configuration reads a text as a file of dir.
-func configuration(t *testing.T, dir, text string) *config.Config {
-	t.Helper()
-	path := filepath.Join(dir, "pogod.toml")
-	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	c, err := config.Load(config.Options{File: path, Env: func(string) (string, bool) { return "", false }})
-	if err != nil {
-		t.Fatalf("%v\n%s", err, text)
-	}
-	return c
-}
-
 // derived is all that a node makes of a configuration and can make anew while it runs.
 func derived(t *testing.T, c *config.Config) string {
 	t.Helper()
-	n := &node{build: Build{PHPHost: "pogod-host"}}
+	plan := &processes.Plan{HasPHP: true}
 	all, err := json.Marshal(struct {
 		Sets        []hosts.Set
 		Fork        bool
@@ -61,7 +44,7 @@ func derived(t *testing.T, c *config.Config) string {
 		HTTPS       config.HTTPS
 		Cluster     config.Cluster
 	}{
-		n.sets(c), c.PHP.Fork, n.workersOf(c), n.taskPoolsOf(c), definitions(c), c.PHP.KillGrace, c.PHP.Watch,
+		plan.Sets(c), c.PHP.Fork, plan.Workers(c), plan.TaskPools(c), definitions.Of(c), c.PHP.KillGrace, c.PHP.Watch,
 		c.Node, c.Admin.Tokens, c.Notices, c.Queue.IsParked("default"), c.Web.HTTPS, c.Cluster,
 	})
 	if err != nil {
@@ -163,8 +146,8 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 			t.Errorf("%s counts at a reload, and has no sample here", key)
 			continue
 		}
-		base := derived(t, configuration(t, dir, text("", needs[key])))
-		if derived(t, configuration(t, dir, text(key, needs[key]))) == base {
+		base := derived(t, configtest.Load(t, dir, text("", needs[key])))
+		if derived(t, configtest.Load(t, dir, text(key, needs[key]))) == base {
 			t.Errorf("%s changes nothing", key)
 		}
 	}
@@ -189,7 +172,7 @@ func TestRulesReachTheFront(t *testing.T) {
 		}
 		without := k.Table + "\n" + samples[k.Name][0]
 		with := without + k.Name + " = " + samples[k.Name][1]
-		if derived(t, configuration(t, dir, with)) == derived(t, configuration(t, dir, without)) {
+		if derived(t, configtest.Load(t, dir, with)) == derived(t, configtest.Load(t, dir, without)) {
 			t.Errorf("%s changes nothing", k.Name)
 		}
 	}
@@ -225,7 +208,7 @@ func startNode(t *testing.T, dir, text string) (n *node, rewrite func(text strin
 func startLogging(t *testing.T, dir, text string, to slog.Handler) (n *node, rewrite func(text string)) {
 	t.Helper()
 	head := fmt.Sprintf("[admin]\nlisten = \"127.0.0.1:0\"\n[node]\nsocket = %q\n", filepath.Join(dir, "s"))
-	file := configuration(t, dir, head+text).File
+	file := configtest.Load(t, dir, head+text).File
 	return startWith(t, config.Options{File: file}, to), func(text string) {
 		t.Helper()
 		if err := os.WriteFile(file, []byte(head+text), 0o600); err != nil {
@@ -243,13 +226,7 @@ func startWith(t *testing.T, o config.Options, to slog.Handler) *node {
 		t.Fatal(err)
 	}
 
-	n := &node{
-		cfg: cfg, log: slog.New(to), logging: &logging{}, manager: &systemd.Notifier{},
-		started: time.Now(),
-		hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
-		reread: func() (*config.Config, error) { return config.Load(o) },
-	}
-	n.current.Store(cfg)
+	n := newNode(Build{}, cfg, func() (*config.Config, error) { return config.Load(o) }, slog.New(to), &logging{})
 	if err := n.start(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -259,7 +236,7 @@ func startWith(t *testing.T, o config.Options, to slog.Handler) *node {
 		n.link.Close()
 		n.runners.Close()
 		n.tasks.Close()
-		if err := errors.Join(n.admin.Shutdown(context.Background()), n.dir.Close()); err != nil {
+		if err := errors.Join(n.admin.close(context.Background()), n.dir.Close()); err != nil {
 			t.Error(err)
 		}
 	})
@@ -282,7 +259,7 @@ func TestReconfiguredPushTimeout(t *testing.T) {
 	t.Parallel()
 	n, rewrite := startNode(t, short(t), "push_timeout = \"10m\"\n")
 	rewrite("push_timeout = \"100ms\"\n")
-	done, err := n.Reconfigure(t.Context(), false)
+	done, err := n.reloader.Reconfigure(t.Context(), false)
 	if err != nil || fmt.Sprint(done.Applied) != "[[node] push_timeout]" {
 		t.Fatal(done, err)
 	}
@@ -293,39 +270,4 @@ func TestReconfiguredPushTimeout(t *testing.T) {
 		!errors.Is(err, command.ErrOutcomeUnknown) {
 		t.Error(err)
 	}
-}
-
-// deadlineSpy is a leader that notes how much time a request has, and refuses it.
-type deadlineSpy struct {
-	cluster.Leader
-	left chan time.Duration
-}
-
-func (s deadlineSpy) ReadIndex(ctx context.Context) (uint64, error) {
-	deadline, _ := ctx.Deadline()
-	s.left <- time.Until(deadline)
-	return 0, errors.New("refused")
-}
-
-// The time for a reload counts from the signal, however long the node has waited for one.
-func TestLateHangupHasItsWholeTime(t *testing.T) {
-	t.Parallel()
-	cfg := configuration(t, t.TempDir(), "")
-	synctest.Test(t, func(t *testing.T) {
-		spy := deadlineSpy{left: make(chan time.Duration, 1)}
-		n := &node{
-			log: slog.New(slog.DiscardHandler), manager: &systemd.Notifier{}, hangups: make(chan os.Signal, 1),
-			leader: &leader.Leader{}, toLeader: spy, reread: func() (*config.Config, error) { return cfg, nil },
-			group: &raftfsm.Group{FSM: &raftfsm.FSM{}}, runners: &workers.Runners{}, tasks: &tasks.Dispatch{},
-		}
-		n.current.Store(cfg)
-		n.background.Go(func() { n.reloads(t.Context()) })
-		t.Cleanup(n.background.Wait)
-
-		time.Sleep(time.Hour) // of synctest's clock
-		n.hangups <- syscall.SIGHUP
-		if left := <-spy.left; left != reloadWithin {
-			t.Errorf("the reload has %s, not %s", left, reloadWithin)
-		}
-	})
 }

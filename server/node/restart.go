@@ -4,11 +4,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"os"
+	"sync/atomic"
 	"time"
 
+	"pogod/internal/datadir"
 	"pogod/raftfsm"
 	"pogod/server/admin"
+	"pogod/server/status"
 )
 
 const (
@@ -22,15 +26,7 @@ func (n *node) failure() error {
 	if !errors.Is(err, raftfsm.ErrDisk) {
 		return err
 	}
-	return n.explainWait(err)
-}
-
-// explainWait adds to a disk error what the node does about it.
-func (n *node) explainWait(err error) error {
-	if why := n.unwritable.Load(); why != nil {
-		err = fmt.Errorf("%w; the last attempt to write to it: %s", err, *why)
-	}
-	return fmt.Errorf("%w; this node accepts nothing until its disk can be written, and then restarts by itself", err)
+	return n.diskWait.explain(err)
 }
 
 // restart runs after the disk refused a write or a sync, or when raft needs a new process. The node takes no part in
@@ -39,9 +35,9 @@ func (n *node) explainWait(err error) error {
 func (n *node) restart(ctx context.Context) error {
 	n.proposer.Fail(n.failure())
 	n.log.Error(n.failure().Error())
-	n.notified(n.manager.Status("not ready: " + n.failure().Error()))
+	n.supervisor.tell("not ready: " + n.failure().Error())
 	n.group.Halt()
-	if errors.Is(n.group.Err(), raftfsm.ErrDisk) && !n.awaitRepair(ctx, n.group.Repair) {
+	if errors.Is(n.group.Err(), raftfsm.ErrDisk) && !n.diskWait.await(ctx, n.group.Repair, n.supervisor, n.log) {
 		n.abandon()
 		return nil
 	}
@@ -58,53 +54,54 @@ func (n *node) retryStart(ctx context.Context, why error) error {
 	if !errors.Is(why, raftfsm.ErrDisk) {
 		why = fmt.Errorf("%w: %w", raftfsm.ErrDisk, why)
 	}
-	n.log.Error(n.explainWait(why).Error())
-	n.notified(n.manager.Status("not ready: " + n.explainWait(why).Error()))
-	n.showUnserving(unserving{n, "waiting", func() error { return n.explainWait(why) }, func() admin.Storage {
-		return admin.Storage{Failure: n.explainWait(why).Error()}
-	}})
+
+	explained := func() error { return n.diskWait.explain(why) }
+	n.log.Error(explained().Error())
+	n.supervisor.tell("not ready: " + explained().Error())
+	n.admin.showUnserving(status.Unserving{
+		Node: n.identity(), Role: "waiting", Reason: explained,
+		Storage: func() admin.Storage { return admin.Storage{Failure: explained().Error()} },
+	})
 
 	repair := func() error { return raftfsm.Repair(n.cfg.Node.DataDir, why) }
 	if n.group != nil && n.group.Err() != nil {
 		n.group.Halt()
 		repair = n.group.Repair
 	}
-	if !n.awaitRepair(ctx, repair) {
+	if !n.diskWait.await(ctx, repair, n.supervisor, n.log) {
 		return nil
 	}
 	return n.reexec(ctx)
 }
 
-// awaitRepair waits until the disk can be written again. It returns false if the node must exit.
-func (n *node) awaitRepair(ctx context.Context, repair func() error) bool {
-	ticks := time.Tick(tryDiskEvery)
-	tried := make(chan error, 1)
-	trying := false
-	for {
-		var err error
-		select {
-		case <-ctx.Done():
-			return false
-		case <-ticks:
-			n.notified(n.manager.Ping()) // nothing else pings while a start waits
-			if !trying {
-				trying = true
-				go func() { tried <- repair() }() // ended by the disk, which may hang, or with the process
-			}
-			continue
-		case err = <-tried:
-			trying = false
-		}
+// restartToRepair ends the work of a node whose data file is marked as differing, and starts it again. Running jobs may
+// end, because the leader decides what their acks do. The node stays a member, also if it is disposable.
+func (n *node) restartToRepair(ctx context.Context) error {
+	const why = "this node's state differs from the others: it restarts, and fetches another data file"
+	n.log.Error(why)
+	n.supervisor.tell("not ready: " + why)
 
-		if err == nil {
-			n.log.Info("the disk can be written again: pogod restarts itself")
-			return true
-		}
-		why := err.Error()
-		if last := n.unwritable.Swap(&why); last == nil || *last != why {
-			n.log.Warn("the disk cannot be written yet", "error", err)
+	limited, cancel := context.WithTimeout(context.Background(), n.current.Config().Node.ShutdownTimeout)
+	defer cancel()
+	n.stopWork(limited)
+	n.closeGroup(limited)
+	return n.reexec(ctx)
+}
+
+const rejoining = "this worker node restarts, to join as a new one"
+
+// rejoin starts a disposable node anew. Its jobs run elsewhere by now, so it does not wait for them.
+func (n *node) rejoin(ctx context.Context, why error) error {
+	for _, bare := range []error{datadir.ErrCloned, datadir.ErrOlder, datadir.ErrOvertaken} {
+		if errors.Is(why, bare) { // its advice is for a node that stops
+			why = bare
+			break
 		}
 	}
+	n.log.Warn(rejoining, "reason", why)
+	n.proposer.Fail(why)
+	n.abandon()
+	return n.reexec(ctx)
 }
 
 // abandon stops everything but the group, so that no PHP host is orphaned and open calls get their answers.
@@ -113,7 +110,7 @@ func (n *node) abandon() {
 	defer cancel()
 	n.leaving.Store(true)
 	n.hosts.Drain()
-	awaitHub := n.drainHub(ctx)
+	awaitHub := n.hub.drain(ctx)
 	now, cancel := context.WithCancel(ctx)
 	cancel()
 	n.runners.Drain(now)
@@ -135,7 +132,52 @@ func (n *node) reexec(ctx context.Context) error {
 
 	err := os.Setenv(restartedEnv, "1")
 	if err == nil {
-		err = n.build.Programs.Restart(append(os.Environ(), n.manager.Environment()...))
+		err = n.build.Programs.Restart(append(os.Environ(), n.supervisor.Environment()...))
 	}
 	return fmt.Errorf("pogod could not restart itself: %w", err)
+}
+
+// diskWait is the wait of a node for its disk, after that has refused a write or a sync.
+type diskWait struct {
+	unwritable atomic.Pointer[string] // why the last write did not work
+}
+
+// explain adds to a disk error what the node does about it.
+func (w *diskWait) explain(err error) error {
+	if why := w.unwritable.Load(); why != nil {
+		err = fmt.Errorf("%w; the last attempt to write to it: %s", err, *why)
+	}
+	return fmt.Errorf("%w; this node accepts nothing until its disk can be written, and then restarts by itself", err)
+}
+
+// await waits until the disk can be written again. It returns false if the node must exit.
+func (w *diskWait) await(ctx context.Context, repair func() error, s supervisor, log *slog.Logger) bool {
+	ticks := time.Tick(tryDiskEvery)
+	tried := make(chan error, 1)
+	trying := false
+	for {
+		var err error
+		select {
+		case <-ctx.Done():
+			return false
+		case <-ticks:
+			s.ping() // nothing else pings while a start waits
+			if !trying {
+				trying = true
+				go func() { tried <- repair() }() // ended by the disk, which may hang, or with the process
+			}
+			continue
+		case err = <-tried:
+			trying = false
+		}
+
+		if err == nil {
+			log.Info("the disk can be written again: pogod restarts itself")
+			return true
+		}
+		why := err.Error()
+		if last := w.unwritable.Swap(&why); last == nil || *last != why {
+			log.Warn("the disk cannot be written yet", "error", err)
+		}
+	}
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"net"
 	"os"
 	"os/signal"
 	"sync"
@@ -16,7 +15,6 @@ import (
 	"pogod/cron"
 	"pogod/internal/datadir"
 	"pogod/internal/link"
-	"pogod/internal/wake"
 	"pogod/kv"
 	"pogod/queue"
 	"pogod/raftfsm"
@@ -27,90 +25,68 @@ import (
 	"pogod/server/cluster"
 	"pogod/server/cluster/forming"
 	"pogod/server/cluster/identity"
-	"pogod/server/compare"
 	"pogod/server/config"
 	"pogod/server/copies"
+	"pogod/server/definitions"
+	"pogod/server/history"
 	"pogod/server/programs"
+	"pogod/server/reload"
+	"pogod/server/status"
 	"pogod/server/systemd"
 	"pogod/workers"
 	"pogod/workers/hosts"
 	"pogod/workers/tasks"
-	"pogod/wshub"
-	"pogod/wshub/mesh"
 )
 
-// node is a running pogod: its parts, from the bottom up.
+// node is a running pogod: its parts, from the bottom up. A part is nil until start has opened it.
 type node struct {
-	build   Build
-	cfg     *config.Config // as at the start; keys that a reload can change are read from current
-	current atomic.Pointer[config.Config]
-	log     *slog.Logger
-	logging *logging
-	manager *systemd.Notifier
-	started time.Time
+	build      Build
+	cfg        *config.Config                 // as at the start; keys that a reload can change are read from current
+	reread     func() (*config.Config, error) // reads the configuration again
+	current    *reload.Current
+	log        *slog.Logger
+	logging    *logging
+	supervisor supervisor
+	started    time.Time
 
 	dir       *datadir.Dir
-	cluster   *cluster.Cluster // nil on a single node
-	clusterID string           // "" on a single node
-	tokens    *identity.Tokens // of cluster
+	appGroup  int    // the id of [node] group, or link.Nobody
+	misfit    string // see found.misfit
 	candidate *forming.Candidate
-	misfit    string            // see found.misfit
-	comparer  *compare.Comparer // nil on a single node
-	copies    *copies.Keeper
-	outside   chan error // holds why a disposable node is no member any more
-	space     *disk.Space
+	member    // zero on a single node
+	migration migration
+	history   *history.Keeper
 	group     *raftfsm.Group
+	copies    *copies.Keeper
+	space     *disk.Space
 	clocks    *clocks.Clocks
 	leader    *leader.Leader
 	toLeader  cluster.Leader // leader on a single node; otherwise cluster, which forwards
+	editor    *definitions.Editor
 	proposer  *proposer.Proposer
+	members   *status.Members
 	queue     *queue.Client
 	cron      *cron.Client
 	kv        *kv.Client
-	runners   *workers.Runners
-	demand    *workers.Demand
-	times     *timed
-	tasks     *tasks.Dispatch
-	hosts     *hosts.Hosts
-	link      *link.Server
-	appGroup  int // the id of [node] group, or link.Nobody
-	admin     *endpoint
-	gate      gate
-	hub       *wshub.Hub // nil without a [[websocket.app]]
-	mesh      *mesh.Mesh // nil without a hub, and on a single node
-	sockets   net.Addr   // where the hub listens
+	hub       sockets
 	web       listeners
-	php       [2]string // what runs "pogod php" for schedules
-
-	unwritable atomic.Pointer[string]   // why the last write to the failed disk did not work
-	stalled    atomic.Pointer[[]string] // workers that do nothing
-	validUntil sync.Map                 // by file, the time.Time at which its last valid certificate expires
-	unserved   unserved
-	recording  recording
-	views      views
-	noticing   noticing
-	searching  searching
+	hosts     *hosts.Hosts
+	runners   *workers.Runners
+	tasks     *tasks.Dispatch
+	owners    // see connect
+	link      *link.Server
+	admin     *endpoint
 
 	life       context.Context
 	cancel     context.CancelFunc // ends life, and with it the calls in progress
+	background sync.WaitGroup     // goroutines that end with life
 	leaving    atomic.Bool
-	departure  departure
-	migration  migration
-	background sync.WaitGroup // goroutines that end with life
-
-	reread      func() (*config.Config, error) // reads the configuration again
-	turns       turns                          // one reload at a time
-	proposals   proposals                      // guarded by the turn
-	early       atomic.Pointer[earlyQueues]    // nil unless the hosts of a new configuration are starting
-	compared    atomic.Pointer[comparison]     // the last one; nil: none yet
-	needRestart atomic.Pointer[[]string]       // changed keys that take effect at the next start; nil: none
-	reloadCount atomic.Uint64                  // reloads of PHP or the configuration that have succeeded
-	hangups     chan os.Signal                 // SIGHUP; holds one
-	rewatch     chan struct{}                  // holds one signal: which files are watched may have changed
+	departure  *departure
+	outside    chan error     // holds why a disposable node is no member any more
+	hangups    chan os.Signal // SIGHUP; holds one
+	reloadLock reload.Lock
+	diskWait   diskWait
 }
-
-// reportEvery is how often the node proposes its counts of calls that were refused before they reached the log.
-const reportEvery = time.Second
 
 // Build describes the binary.
 type Build struct {
@@ -122,26 +98,48 @@ type Build struct {
 // hasPHP says whether this node runs PHP.
 func (b *Build) hasPHP() bool { return b.PHPHost != "" }
 
+func newNode(
+	build Build, cfg *config.Config, reread func() (*config.Config, error), log *slog.Logger, settings *logging,
+) *node {
+	return &node{
+		build: build, cfg: cfg, reread: reread, current: reload.NewCurrent(cfg), started: time.Now(),
+		log: log, logging: settings, supervisor: supervisor{&systemd.Notifier{}, log},
+		admin: &endpoint{cfg: cfg, log: log}, departure: newDeparture(log),
+		outside: make(chan error, 1), hangups: make(chan os.Signal, 1),
+	}
+}
+
 // Serve runs a node until ctx ends, or until it cannot continue. reread reads its configuration
 // again, and returns both results of config.Load or config.Check.
 func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (*config.Config, error)) error {
 	log, logging := newLogger(os.Stderr, cfg.Node.LogLevel, cfg.Node.LogFormat)
-	n := &node{
-		build: build, cfg: cfg, log: log, logging: logging, started: time.Now(), reread: reread, manager: systemd.New(),
-		departure: newDeparture(), hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
-		outside: make(chan error, 1),
-	}
-	n.current.Store(cfg)
+	n := newNode(build, cfg, reread, log, logging)
+	n.supervisor.Notifier = systemd.New()
 	signal.Notify(n.hangups, syscall.SIGHUP) // a signal during the start is handled afterwards
 	defer signal.Stop(n.hangups)
 
 	if err := n.start(ctx); err != nil {
 		return n.startFailed(ctx, err)
 	}
-	n.noteEnd(nil)
+	n.saveEnd(nil)
 	banner(os.Stdout, n.build, n.cfg.Node, n.places(), stopHint(os.Stdout))
-	n.supervised(n.life)
+	n.supervise()
 
+	return n.awaitEnd(ctx)
+}
+
+// supervise keeps the service manager informed, if there is one.
+func (n *node) supervise() {
+	if !n.supervisor.Enabled() {
+		return
+	}
+	n.background.Go(func() { n.supervisor.tellStatus(n.life, n.status.Ready) }) // ended by life
+
+	go n.supervisor.pingWhileAlive(n.life, n.group) // ended by life, or with the process: its checks may hang
+}
+
+// awaitEnd waits for a reason to stop or to restart, and does that.
+func (n *node) awaitEnd(ctx context.Context) error {
 	var removed <-chan struct{} // by other members
 	var outdated <-chan error   // the peers show that the data directory is an old copy
 	var differs <-chan struct{} // its state, from that of the majority
@@ -155,39 +153,46 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 	case <-ctx.Done():
 	case <-n.departure.asked:
 	case <-removed:
-		gone = errors.Join(errRemoved, identity.MarkLeft(n.dir))
+		gone = errors.Join(errRemovedByPeer, identity.MarkLeft(n.dir))
 	case gone = <-outdated:
 	case gone = <-n.outside:
 	case <-differs:
 		return n.restartToRepair(ctx)
 	case <-n.group.Failed():
-		if err := n.group.Err(); errors.Is(err, raftfsm.ErrDisk) || errors.Is(err, raftfsm.ErrRestart) {
-			return n.restart(ctx)
-		}
-		if err := n.group.Err(); errors.Is(err, datadir.ErrOvertaken) && n.isDisposable() {
-			n.group.Halt()
-			return n.rejoin(ctx, err) // its data is kept aside
-		}
-		n.noteEnd(n.group.Err())
-		// Nothing can be closed cleanly. The process exits, and its hosts exit with it.
-		n.notified(n.manager.Status("the node cannot continue: " + n.group.Err().Error()))
-		return fmt.Errorf("the node cannot continue: %w", n.group.Err())
+		return n.groupFailed(ctx)
 	}
+
 	if gone != nil && n.isDisposable() {
 		return n.rejoin(ctx, gone)
 	}
 	if gone != nil {
-		n.noteEnd(gone)
+		n.saveEnd(gone)
 	}
-
 	n.shutDown()
 	return gone
+}
+
+// groupFailed restarts the node if that can help, and otherwise returns why it cannot continue.
+func (n *node) groupFailed(ctx context.Context) error {
+	err := n.group.Err()
+	if errors.Is(err, raftfsm.ErrDisk) || errors.Is(err, raftfsm.ErrRestart) {
+		return n.restart(ctx)
+	}
+	if errors.Is(err, datadir.ErrOvertaken) && n.isDisposable() {
+		n.group.Halt()
+		return n.rejoin(ctx, err) // its data is kept aside
+	}
+
+	// Nothing can be closed cleanly. The process exits, and its hosts exit with it.
+	n.saveEnd(err)
+	n.supervisor.tell("the node cannot continue: " + err.Error())
+	return fmt.Errorf("the node cannot continue: %w", err)
 }
 
 // startFailed cleans up after a start that failed, and returns the result of Serve.
 func (n *node) startFailed(ctx context.Context, err error) error {
 	if ctx.Err() == nil {
-		n.noteEnd(err)
+		n.saveEnd(err)
 		n.disposeDamaged(err)
 	}
 	if n.group == nil || n.group.Err() == nil {
@@ -205,34 +210,4 @@ func (n *node) startFailed(ctx context.Context, err error) error {
 		return n.retryStart(ctx, err)
 	}
 	return err
-}
-
-// shutDown stops the node. Running work has shutdown_timeout to end, or until a second signal.
-func (n *node) shutDown() {
-	within := n.current.Load().Node.ShutdownTimeout
-	limited, cancel := context.WithTimeout(context.Background(), within)
-	defer cancel()
-	leave, stop := signal.NotifyContext(limited, os.Interrupt, syscall.SIGTERM, syscall.SIGQUIT)
-	defer stop()
-
-	n.log.Info("shutting down: waiting for running jobs and requests", "within", within)
-	n.notified(n.manager.Stopping("shutting down: waiting for running jobs and requests",
-		within+refusedFor+interruptedFor+waitFurther))
-	n.stop(leave)
-}
-
-// report logs the node's problems, and replicates the counters of calls that were refused before they reached raft.
-func (n *node) report(life context.Context) {
-	ticks := time.Tick(reportEvery)
-
-	seen := watch{logged: map[string]string{}}
-	n.logExpired(&seen, time.Now())
-	for wake.Wait(life, ticks) {
-		n.logExpired(&seen, time.Now())
-		n.logConditions(&seen)
-		n.logLasting(&seen, time.Now())
-		if err := n.queue.Report(life); err != nil && life.Err() == nil {
-			n.log.Debug("counters were not reported", "error", err)
-		}
-	}
 }

@@ -1,29 +1,32 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"slices"
+	"os"
 	"time"
+
+	"github.com/hashicorp/raft"
 
 	"pogod/cron"
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
-	"pogod/internal/link"
 	"pogod/internal/wake"
 	"pogod/kv"
-	"pogod/phpext/api"
 	"pogod/queue"
 	"pogod/raftfsm"
 	"pogod/raftfsm/clocks"
+	"pogod/raftfsm/disk"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/identity"
 	"pogod/server/config"
-	"pogod/workers"
-	"pogod/workers/hosts"
-	"pogod/workers/tasks"
+	"pogod/server/definitions"
+	"pogod/server/history"
+	"pogod/server/notices"
+	"pogod/server/status"
 )
 
 // gatherFor is the longest time that a batch waits for the callers of the previous batch to call
@@ -32,58 +35,76 @@ const gatherFor = 2 * time.Millisecond
 
 // start opens the parts from the bottom up.
 func (n *node) start(ctx context.Context) (err error) {
-	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	n.life, n.cancel = life, cancel
+	n.life, n.cancel = context.WithCancel(context.WithoutCancel(ctx))
 	if n.dir, err = datadir.Open(n.cfg.Node.DataDir); err != nil {
 		return err
 	}
 	if n.dir.WasOpen {
 		n.log.Warn("the data directory was opened to others, as by chmod -R, and is closed again", "dir", n.dir.Path)
 	}
-	if err := n.addressesFree(); err != nil {
+
+	if err := addressesFree(n.cfg, &n.build); err != nil {
 		return err
 	}
-	if err := n.certificatesLoad(); err != nil {
+	if err := certificatesLoad(n.cfg, &n.build, n.log); err != nil {
 		return err
 	}
-	access, err := n.readAccess()
+	adminAccess, err := n.admin.readAccess()
 	if err != nil {
 		return err
 	}
-	if n.appGroup, err = n.readAppGroup(); err != nil {
+	if n.appGroup, err = readAppGroup(&n.cfg.Node, n.log); err != nil {
 		return err
 	}
+
 	if err := n.findCluster(ctx); err != nil {
 		return err
 	}
-	n.openHistory()
+	n.history = history.Open(n.dir, clock.System(), n.log)
 	if err := n.startGroup(ctx); err != nil {
 		return err
 	}
-	n.judgeCopies(life)
+	n.judgeCopies()
 
 	if err := n.startHub(); err != nil {
 		return err
 	}
-	if err := n.startPHP(life); err != nil {
+	if err := n.startPHP(); err != nil {
 		return err
 	}
 
-	n.loadProposals()
-	if err := n.serveAdmin(access, n, served{n, n.queue, certifying{n}}, n.clusterView()); err != nil {
+	n.proposals.Load()
+	if err := n.admin.serve(adminAccess, n.status, n.service, n.adminCluster); err != nil {
 		return err
 	}
+	n.startBackground(n.life)
+	return nil
+}
 
-	// All are ended by life.
-	n.background.Go(func() { n.keepProposing(life) })
+// startBackground starts what a node does by itself while it serves. All of it is ended by life.
+func (n *node) startBackground(life context.Context) {
+	n.background.Go(func() { n.proposals.Run(life, n.reloadLock.Try) })
 	n.background.Go(func() { n.report(life) })
 	n.background.Go(func() { paceCollector(life) })
 	n.background.Go(func() { n.kv.Run(life) })
-	n.background.Go(func() { n.watchUnserved(life) })
-	n.background.Go(func() { n.sweepBenchQueues(life) })
-	n.background.Go(func() { n.reloads(life) })
-	n.background.Go(func() { n.keepHistory(life) })
-	n.background.Go(func() { n.watchForNotices(life) })
+	n.background.Go(func() { n.status.Notes.Unserved.Run(life) })
+	n.background.Go(func() { n.benchQueues.Sweep(life) })
+	n.background.Go(func() { n.reloader.Run(life, n.supervisor.hangups(n.hangups)) })
+
+	sampled := history.Source{
+		UpToDate:  func() bool { return n.group.Err() == nil && (n.cluster == nil || n.isCurrent()) },
+		Backlogs:  n.group.FSM.Backlogs,
+		Processes: n.status.Notes.Processes.Usage,
+	}
+	n.background.Go(func() { n.history.Run(life, sampled) })
+
+	watched := notices.Node{
+		Rules:   func() *config.Notices { return &n.current.Config().Notices },
+		InTouch: n.inTouch, CatchUp: n.catchUpSoon,
+		Now: func() *time.Time { return n.status.Notes.Time.Clock().Time },
+	}
+	n.background.Go(func() { n.incidents.Run(life, watched) })
+
 	if n.build.hasPHP() {
 		n.background.Go(func() { auditPages(life, &n.cfg.Web, n.log) })
 	}
@@ -91,15 +112,28 @@ func (n *node) start(ctx context.Context) (err error) {
 		n.background.Go(func() { n.comparer.Run(life) })
 	}
 	if n.isDisposable() {
-		n.background.Go(func() { n.watchMembership(life, n.knowsLeader, func(why error) { n.outside <- why }) })
+		n.background.Go(func() { n.watchMembership(life, n.members.KnowsLeader, func(why error) { n.outside <- why }) })
 	}
-	return nil
+}
+
+// report logs the node's problems, and replicates the counters of calls that were refused before they reached raft.
+func (n *node) report(life context.Context) {
+	ticks := time.Tick(status.CheckEvery)
+
+	watch := &status.Watch{Notes: n.status.Notes, Cron: n.cron, Queues: n.queue, Log: n.log}
+	watch.Begin(time.Now())
+	for wake.Wait(life, ticks) {
+		watch.Check(life, time.Now())
+		if err := n.queue.Report(life); err != nil && life.Err() == nil {
+			n.log.Debug("counters were not reported", "error", err)
+		}
+	}
 }
 
 // startGroup starts replication, for a single node or for a member of a cluster.
 func (n *node) startGroup(ctx context.Context) (err error) {
-	group := raftfsm.Config{Dir: n.dir, Clock: clock.System(), Log: n.log, Observer: n.recording.history}
-	group.Schedules = func() map[string]string { return schedules(n.cfg) }
+	group := raftfsm.Config{Dir: n.dir, Clock: clock.System(), Log: n.log, Observer: n.history.History}
+	group.Schedules = func() map[string]string { return definitions.Schedules(n.cfg) }
 	var ttl time.Duration // of sessions; the session of a single node never expires
 	if identity.Exists(n.dir) {
 		ttl = sessionTTL
@@ -114,23 +148,28 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		}
 	}
 
-	if err := n.migrate(ctx); err != nil {
+	if err := n.migration.run(ctx, migrating{n.dir, n.cluster, n.log, n.showWaiting}); err != nil {
 		return err
 	}
-	group.Joins = group.Joins || n.cluster != nil && n.migration.standing.Load() != nil // even the founder waits
+	if n.cluster != nil && n.migration.standing.Load() != nil {
+		group.Joins = true // even the founder waits
+	}
 
 	if n.group, err = n.openGroup(ctx, group); err != nil {
 		return err
 	}
 
-	if err := n.socketsOpen(); err != nil {
+	if err := socketsOpen(n.cfg, n.appGroup); err != nil {
 		return err
 	}
 
-	n.watchSpace()
-	n.clocks = clocks.New(clocks.Config{Clock: clock.System(), Node: n.dir.NodeID(), Voters: n.voters, Log: n.log})
-	definitions := n.replicated(n.definitions(n.cfg))
-	encoded, hash := definitions.Encode()
+	n.space = watchSpace(n.life, n.dir.Path, n.cfg.Node.MinFreeBytes)
+	voters := func() []string { return votersOf(n.group.Raft) }
+	n.clocks = clocks.New(clocks.Config{Clock: clock.System(), Node: n.dir.NodeID(), Voters: voters, Log: n.log})
+
+	n.editor = &definitions.Editor{State: n.group.FSM, Alone: n.cluster == nil, Life: n.life}
+	own := n.editor.Replicated(n.editor.File(n.cfg))
+	encoded, hash := own.Encode()
 	n.leader = leader.New(leader.Config{
 		Raft: n.group.Raft, State: n.group.FSM, Clock: clock.System(), Clocks: n.clocks,
 		Definitions: encoded, Hash: hash,
@@ -142,7 +181,17 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	} else if err := n.lead(ctx); err != nil {
 		return err
 	}
+	n.editor.Leader = n.toLeader
 
+	n.startClients(ttl)
+	if n.cluster != nil {
+		n.serveCluster()
+	}
+	return nil
+}
+
+// startClients opens the node's session, and makes the clients of the state machines.
+func (n *node) startClients(ttl time.Duration) {
 	n.proposer = proposer.New(proposer.Config{
 		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.toLeader, Features: n.group.FSM.Features,
 		Clock: clock.System(), Gather: gatherFor, SessionTTL: ttl, Timeout: n.cfg.Node.PushTimeout, Log: n.log,
@@ -154,10 +203,14 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		Proposer: n.proposer, Reader: n.group.FSM, Alone: n.cluster == nil, Space: n.space.CheckSpace,
 		Clock: clock.System(), Log: n.log,
 	})
-	if n.cluster != nil {
-		n.serveCluster()
+
+	n.members = &status.Members{
+		ID: n.dir.NodeID(), Name: func() string { return nodeName(n.cfg) }, Raft: n.group.Raft, State: n.group.FSM,
+		Leading: n.leader.Leading,
 	}
-	return nil
+	if n.cluster != nil { // a nil pointer would make an interface that is not nil
+		n.members.Cluster = n.cluster
+	}
 }
 
 // lead waits until a single node is its own leader.
@@ -169,7 +222,7 @@ func (n *node) lead(ctx context.Context) error {
 		stop()
 	}()
 	err := n.leader.WaitReady(ctx)
-	if err == nil && n.group.FSM.Level() < n.agreedLevel() {
+	if err == nil && n.group.FSM.Level() < agreedLevel(n.cfg) {
 		err = n.raiseAlone(ctx)
 	}
 	if err != nil {
@@ -178,81 +231,38 @@ func (n *node) lead(ctx context.Context) error {
 	return nil
 }
 
-// startPHP starts the link, the pools, and the PHP hosts if this node runs PHP.
-func (n *node) startPHP(life context.Context) (err error) {
-	n.prepareCommandLine()
+// spaceEvery is how often the free disk space is checked.
+const spaceEvery = 250 * time.Millisecond
 
-	var all []hosts.Set
-	if n.build.hasPHP() {
-		if err := n.openWeb(); err != nil {
-			return err
+// watchSpace polls the free disk space. Nobody waits for its goroutine, which may hang with the disk.
+func watchSpace(life context.Context, path string, floor int64) *disk.Space {
+	space := disk.NewSpace(path, floor)
+	go func() { // ended by life, or with the process
+		ticks := time.Tick(spaceEvery)
+		for wake.Wait(life, ticks) {
+			space.Refresh()
 		}
-		all = n.sets(n.cfg)
-		for _, err := range []error{n.cfg.MissingPages(), n.cfg.IdleScript()} {
-			if err != nil {
-				n.log.Warn(err.Error())
-			}
-		}
-	}
-
-	n.hosts = hosts.New(hosts.Config{
-		Program: n.build.PHPHost, Web: []string{n.build.Programs.Pogod.Path, "web-host"},
-		Locate: n.build.Programs.Locate, Fork: n.cfg.PHP.Fork, Sets: all, Clock: clock.System(), Log: n.log,
-		Named:         func(lease uint64) (hosts.Named, bool) { return n.runners.Named(lease) },
-		Printed:       n.queue.Printed,
-		Load:          n.loadOf,
-		RestartSignal: func() string { return n.kv.Peek(restartKey) },
-		Leave: func(pid int) {
-			n.runners.Leave(pid)
-			n.tasks.Retire(pid)
-		},
-		Left: func(pid int) {
-			n.runners.Left(pid)
-			n.tasks.Left(pid)
-		},
-	})
-
-	n.times = newTimed(n.queue)
-	n.runners = workers.NewRunners(workers.Config{
-		Workers: n.workersOf(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: n.times,
-		Offers: n.toLeader, Processes: n.hosts, Untie: n.kv.Untie, Alone: n.cluster == nil, Settle: n.queue.SettleMany,
-		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
-	})
-	n.tasks = tasks.NewDispatch(tasks.DispatchConfig{
-		Pools: n.taskPoolsOf(n.cfg), Processes: n.hosts, KillGrace: n.cfg.PHP.KillGrace,
-		Clock: clock.System(), Log: n.log,
-	})
-
-	n.demand = workers.NewDemand(n.runners)
-	handler := api.New(life, n.queue, n.demand, n.tasks, n.hosts, func() bool { return n.Ready() == nil })
-	handler.QueueOrder = func() []string { return n.current.Load().Queue.Order }
-	handler.KV = n.kv
-	n.queue.OnFail = n.runners.LogFailure
-	if n.hub != nil {
-		handler.ServeHub(n.hub)
-	}
-	socket := link.Config{Path: n.cfg.Node.Socket, Group: n.appGroup, HTTP: n.appSocket(life)}
-	if n.link, err = socket.Listen(earlyCalls{handler, &n.early}, n.log); err != nil {
-		return err
-	}
-	n.hosts.Start()
-	return nil
+	}()
+	return space
 }
 
-// workersOf returns the workers of a configuration, with those of schedules and webhooks.
-func (n *node) workersOf(cfg *config.Config) []workers.Worker {
-	all := mapped(cfg.Workers, func(w config.Worker) workers.Worker {
-		return workers.Worker{
-			Name: w.Name, Script: n.ownScript(w.Host), Queues: w.Queues, MaxJobs: w.MaxJobs, WorkAhead: w.WorkAhead,
+// votersOf returns the ids of the members that vote.
+func votersOf(r *raft.Raft) []string {
+	f := r.GetConfiguration()
+	if f.Error() != nil {
+		return nil
+	}
+	var ids []string
+	for _, s := range f.Configuration().Servers {
+		if s.Suffrage == raft.Voter {
+			ids = append(ids, string(s.ID))
 		}
-	})
-	return slices.Concat(all, n.runWorkers(cfg), n.webhookWorkers(), n.noticeWorkers(cfg))
+	}
+	return ids
 }
 
-// ownScript is the script of a worker or a pool if this node starts it, and "" otherwise.
-func (n *node) ownScript(h config.Host) string {
-	if n.build.hasPHP() && h.Processes > 0 {
-		return h.Script
-	}
-	return ""
+// nodeName is what people call this node.
+func nodeName(cfg *config.Config) string {
+	host, _ := os.Hostname() // without a host name the node has only its id
+	return cmp.Or(cfg.Node.Name, host)
 }

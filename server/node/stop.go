@@ -4,12 +4,16 @@ import (
 	"context"
 	"errors"
 	"os"
+	"os/signal"
+	"syscall"
 	"time"
 
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/children"
 	"pogod/internal/datadir"
+	"pogod/internal/link"
+	"pogod/internal/wake"
 	"pogod/server/config"
 )
 
@@ -21,11 +25,29 @@ const (
 	answeredWithin = 5 * time.Second // for calls that were accepted before the node began to refuse
 )
 
+// shutDown stops the node. Running work has shutdown_timeout to end, or until a second signal.
+func (n *node) shutDown() {
+	within := n.current.Config().Node.ShutdownTimeout
+	limited, cancel := context.WithTimeout(context.Background(), within)
+	defer cancel()
+	leave, stop := signal.NotifyContext(limited, os.Interrupt, syscall.SIGTERM, syscall.SIGQUIT)
+	defer stop()
+
+	n.log.Info("shutting down: waiting for running jobs and requests", "within", within)
+	n.supervisor.sent(n.supervisor.Stopping("shutting down: waiting for running jobs and requests",
+		within+refusedFor+interruptedFor+waitFurther))
+	n.stop(leave)
+}
+
 // stop shuts the node down in order. It accepts no new work, waits for running work until ctx ends, releases
 // the remaining jobs, and closes the parts from the top down. The node may be only half started.
 func (n *node) stop(ctx context.Context) {
 	n.stopWork(ctx)
-	n.depart()
+	if wake.Closed(n.departure.asked) {
+		n.departure.carryOut(n.cluster, n.dir)
+	} else if n.proposer != nil && n.isDisposable() {
+		n.departure.leaveUnasked(n.cluster, n.dir)
+	}
 	n.closeGroup(ctx)
 }
 
@@ -48,7 +70,7 @@ func (n *node) drainWork(ctx context.Context) {
 			n.hosts.Hurry() // a developer is waiting, and their browser keeps idle connections open
 		}
 	}
-	awaitHub := n.drainHub(ctx)
+	awaitHub := n.hub.drain(ctx)
 
 	if n.hosts != nil { // runners and tasks are created together with hosts
 		if !n.runners.Drain(ctx) {
@@ -68,6 +90,17 @@ func (n *node) drainWork(ctx context.Context) {
 		answered, cancel := context.WithTimeout(context.WithoutCancel(ctx), answeredWithin)
 		n.link.Shutdown(answered)
 		cancel()
+	}
+}
+
+// drainTasks waits for the tasks of the pools until ctx ends. First everything that may dispatch must end,
+// except the tasks themselves. Jobs have ended already, so it waits for the hosts that serve no pool.
+func (n *node) drainTasks(ctx context.Context) {
+	n.hosts.WaitStopped(ctx, func(spec *link.HostSpec) bool {
+		return spec.Job == nil || !spec.Job.Dispatch
+	})
+	if !n.tasks.Drain(ctx) {
+		n.tasks.CancelAll()
 	}
 }
 
@@ -122,8 +155,8 @@ func (n *node) endSession(ctx context.Context) {
 	if n.link != nil {
 		n.link.Close()
 	}
-	if n.hub != nil {
-		n.hub.Close()
+	if n.hub.hub != nil {
+		n.hub.hub.Close()
 	}
 	if n.runners != nil {
 		n.runners.Close()
@@ -141,17 +174,15 @@ func (n *node) closeGroup(ctx context.Context) {
 	if n.leader != nil {
 		n.leader.Close()
 	}
-	if n.admin != nil {
-		answered, cancel := context.WithTimeout(context.WithoutCancel(ctx), answeredWithin)
-		defer cancel()
-		n.warnIf(n.admin.Shutdown(answered), "the admin endpoint did not close")
-	}
+	answered, cancel := context.WithTimeout(context.WithoutCancel(ctx), answeredWithin)
+	defer cancel()
+	n.warnIf(n.admin.close(answered), "the admin endpoint did not close")
 
 	if n.group != nil {
 		if err := n.group.Close(); err != nil {
 			n.log.Error("the data file was not closed cleanly; the log has the missing changes", "error", err)
 		}
-		n.saveHistory()
+		n.history.Save()
 	}
 	if n.cluster != nil {
 		n.warnIf(n.cluster.Close(), "the cluster port did not close")
@@ -197,9 +228,9 @@ func (n *node) interruptLate(ctx context.Context) {
 	n.hosts.Stop(end)
 }
 
-// noteEnd saves in the data directory why the node did not start or could not continue, for "pogod
+// saveEnd saves in the data directory why the node did not start or could not continue, for "pogod
 // doctor". nil means that the node serves.
-func (n *node) noteEnd(why error) {
+func (n *node) saveEnd(why error) {
 	if n.dir == nil { // another process may hold the directory
 		return
 	}

@@ -1,0 +1,75 @@
+package definitions
+
+import (
+	"maps"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/raftfsm"
+	"pogod/server/config"
+)
+
+// merged returns the definitions in force with the changes of file. A single node follows its whole file.
+func (p *Proposer) merged(now, file queue.Definitions, whole bool) queue.Definitions {
+	if whole || p.cfg.Editor.Alone {
+		return withBenchQueues(file, now.Queues)
+	}
+
+	now.Queues = maps.Clone(now.Queues)
+	for name, early := range p.early {
+		q := now.Queues[name]
+		if _, wanted := file.Queues[name]; wanted && q.Origin != queue.FromTable && q.Same(early) {
+			delete(now.Queues, name) // the file creates it properly
+		}
+	}
+	// p.early may be forgotten, and nothing else would give such a queue its limits back.
+	maps.DeleteFunc(now.Queues, func(name string, q queue.Definition) bool {
+		return q.MaxCompleted == keepAll && file.Queues[name].Origin == queue.FromNeed
+	})
+
+	last := p.last
+	if last == nil { // a reload may come before the first proposal, and is then a change of the file of the start
+		last = &p.first
+		now = p.withFirst(now, *last)
+	}
+	next := now.Change(*last, file)
+	for name, q := range next.Queues { // those that only other files need follow [queue] too
+		if _, named := file.Queues[name]; !named && q.Origin == queue.FromNeed && q.Same(now.Default) &&
+			!config.IsOwnQueue(name) { // that need has limits of its own
+			q = next.Default
+			q.Origin = queue.FromNeed
+			next.Queues[name] = q
+		}
+	}
+	return next
+}
+
+// withFirst returns the definitions in force with what the first file of this node adds.
+func (p *Proposer) withFirst(now, file queue.Definitions) queue.Definitions {
+	before := beforeFirst(now, file)
+	if p.cfg.Disposable() { // its file may be an old one, and no later reload would remove what it adds
+		before.Schedules = file.Schedules
+	}
+	return now.Change(before, file)
+}
+
+// beforeFirst returns what a file counts as having been, at a node's first proposal. A new cluster begins at feature
+// level 1, and may have left it by then. What it took from such a file lacks the settings of later levels.
+func beforeFirst(now, file queue.Definitions) queue.Definitions {
+	before, first := now.New(file), raftfsm.DefinitionsWithin(file, command.At(1))
+	if now.Default.Same(first.Default) {
+		before.Default.Limits = now.Default.Limits
+	}
+	for name, q := range before.Queues {
+		if now.Queues[name].Same(first.Queues[name]) {
+			q.Limits = now.Queues[name].Limits
+			before.Queues[name] = q
+		}
+	}
+	for name := range before.Schedules {
+		if now.Schedules[name] == first.Schedules[name] {
+			before.Schedules[name] = now.Schedules[name]
+		}
+	}
+	return before
+}

@@ -1,0 +1,117 @@
+package definitions
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+
+	"pogod/internal/datadir"
+	"pogod/queue"
+	"pogod/server/config"
+)
+
+// Files in the data directory. Each has a hash, a line feed, and encoded definitions.
+const (
+	proposedFile = "queues.read" // Proposer.last
+	baseFile     = "queues.base" // of Proposer.unsure
+	sentFile     = "queues.sent" // likewise; written after baseFile, and removed before it
+)
+
+// Load reads from the data directory what the node has proposed before its start.
+func (p *Proposer) Load() {
+	p.first = p.cfg.Editor.File(p.cfg.Current())
+	last, hash, err := p.loadDefinitions(proposedFile)
+	if err != nil {
+		p.cfg.Log.Warn("could not read this node's saved queue settings: "+
+			"it only adds the queues that the cluster does not have", "error", err)
+	}
+	if last != nil {
+		guessOrigins(last, Of(p.cfg.Current()))
+		p.last, p.stored = last, hash
+	}
+
+	// If these cannot be read, the node reports the definitions that differ.
+	base, _, _ := p.loadDefinitions(baseFile)
+	sent, _, _ := p.loadDefinitions(sentFile)
+	if base != nil && sent != nil && !p.cfg.Editor.Alone {
+		p.unsure = &change{base: *base, sent: *sent}
+	}
+}
+
+// guessOrigins marks the queues of an earlier version of file that was stored without origins. In doubt a queue was
+// only needed, because then nothing is removed.
+func guessOrigins(earlier *queue.Definitions, file queue.Definitions) {
+	for name, q := range earlier.Queues {
+		if q.Origin != queue.Unmarked {
+			continue
+		}
+		bare := earlier.Default
+		if config.IsOwnQueue(name) {
+			bare.MaxPayloadBytes = q.MaxPayloadBytes // that need raises it
+		}
+		if name == config.NoticeQueue {
+			bare.MaxCompleted = q.MaxCompleted // likewise
+		}
+
+		q.Origin = queue.FromTable
+		if q.Same(bare) && file.Queues[name].Origin != queue.FromTable {
+			q.Origin = queue.FromNeed
+		}
+		earlier.Queues[name] = q
+	}
+}
+
+// saveProposed records that the changes of a file are proposed.
+func (p *Proposer) saveProposed(file queue.Definitions) {
+	p.last, p.early = &file, nil
+	known := file.Within(p.state.Features()) // the previous version may have to read it
+	if _, hash := known.Encode(); hash != p.stored {
+		p.stored = hash
+		p.warnIf(p.saveDefinitions(proposedFile, known), "could not save this node's queue settings "+
+			"in the data directory: it may propose them again at its next start")
+	}
+}
+
+// saveUnsure records a change whose outcome is unknown.
+func (p *Proposer) saveUnsure(c *change) {
+	p.unsure = c
+	p.warnIf(errors.Join(p.saveDefinitions(baseFile, c.base), p.saveDefinitions(sentFile, c.sent)),
+		"could not save an unconfirmed change of the queues in the data directory: a restart may lose it")
+}
+
+// forgetUnsure records that nothing more is to be done about that change.
+func (p *Proposer) forgetUnsure() {
+	p.unsure = nil
+	p.warnIf(errors.Join(os.RemoveAll(p.cfg.Dir.File(sentFile)), os.RemoveAll(p.cfg.Dir.File(baseFile))),
+		"could not remove a settled change of the queues from the data directory")
+}
+
+// loadDefinitions returns what a file holds, with its hash; nil if there is no such file.
+func (p *Proposer) loadDefinitions(name string) (*queue.Definitions, string, error) {
+	b, err := os.ReadFile(p.cfg.Dir.File(name))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, "", nil
+	}
+	if err != nil {
+		return nil, "", err
+	}
+	hash, encoded, _ := bytes.Cut(b, []byte("\n"))
+	if err := queue.CheckDefinitions(encoded, string(hash)); err != nil {
+		return nil, "", fmt.Errorf("%s: %w", p.cfg.Dir.File(name), err)
+	}
+	d, err := queue.DecodeDefinitions(encoded)
+	return &d, string(hash), err
+}
+
+func (p *Proposer) saveDefinitions(name string, d queue.Definitions) error {
+	encoded, hash := d.Encode()
+	return datadir.WriteFile(p.cfg.Dir.File(name), append([]byte(hash+"\n"), encoded...))
+}
+
+func (p *Proposer) warnIf(err error, msg string) {
+	if err != nil {
+		p.cfg.Log.Warn(msg, "error", err)
+	}
+}

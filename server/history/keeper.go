@@ -1,0 +1,91 @@
+package history
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"pogod/internal/clock"
+	"pogod/internal/datadir"
+	"pogod/internal/wake"
+	"pogod/queue"
+)
+
+// A crash loses the history since the last save. A small file is saved often, and a large one seldom.
+const (
+	saveAtMostEvery  = time.Minute
+	saveAtLeastEvery = 15 * time.Minute
+	savedPerMinute   = 512 << 10 // bytes
+)
+
+// Keeper samples a running node for its History, and saves that in the data directory. The history is no reason to stop
+// a node, so its errors are only logged.
+type Keeper struct {
+	History *History
+
+	dir     *datadir.Dir
+	log     *slog.Logger
+	unsaved bool // the last save has failed, and that was logged
+}
+
+// Source is the node that a Keeper samples.
+type Source struct {
+	// UpToDate reports whether the node sees what happens to jobs. One that is cut off must not record that
+	// nothing does.
+	UpToDate  func() bool
+	Backlogs  func(buf []queue.Backlog) []queue.Backlog
+	Processes func() []Usage
+}
+
+// Open loads the history of a node. Call it before the first entry is applied.
+func Open(dir *datadir.Dir, c clock.Clock, log *slog.Logger) *Keeper {
+	h, err := Load(dir, c)
+	if err != nil {
+		log.Warn("the history of jobs was not read, and begins anew; no job is affected", "error", err)
+	}
+	return &Keeper{History: h, dir: dir, log: log}
+}
+
+// Run samples the queues and processes each second, and saves the history now and then, until life ends.
+func (k *Keeper) Run(life context.Context, from Source) {
+	h := k.History
+	h.Collect() // so that the mark gets cluster time
+	h.Mark(Start)
+
+	saved := make(chan struct{})
+	defer func() { <-saved }()
+	go func() { // ended by life; it is apart, so that a slow disk makes no hole
+		defer close(saved)
+		for pause := saveAtMostEvery; wake.Wait(life, time.After(pause)); {
+			bySize := time.Duration(k.Save()/savedPerMinute) * time.Minute
+			pause = min(max(bySize, saveAtMostEvery), saveAtLeastEvery)
+		}
+	}()
+
+	var backlogs []queue.Backlog
+	for ticks := time.Tick(time.Second); life.Err() == nil; {
+		if from.UpToDate() {
+			backlogs = from.Backlogs(backlogs[:0])
+			h.Sample(backlogs)
+		} else {
+			h.Collect()
+		}
+		h.SampleProcesses(from.Processes())
+
+		select {
+		case <-ticks:
+		case <-h.Crowded():
+		case <-life.Done():
+		}
+	}
+}
+
+// Save saves the history, and returns the size of its file. Do not call it while Run runs.
+func (k *Keeper) Save() (size int) {
+	size, err := k.History.Save(k.dir)
+	if err != nil && !k.unsaved {
+		k.log.Warn("the history of jobs was not saved; no job is affected", "error", err)
+	}
+	k.unsaved = err != nil
+	return size
+}

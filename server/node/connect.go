@@ -1,0 +1,200 @@
+package node
+
+import (
+	"context"
+	"time"
+
+	"pogod/internal/clock"
+	"pogod/queue"
+	"pogod/raftfsm"
+	"pogod/server/admin"
+	"pogod/server/bench"
+	"pogod/server/config"
+	"pogod/server/definitions"
+	"pogod/server/history"
+	"pogod/server/notices"
+	"pogod/server/processes"
+	"pogod/server/reload"
+	"pogod/server/service"
+	"pogod/server/status"
+	"pogod/vault"
+	"pogod/workers"
+)
+
+// owners do the work of a node that serves. The node only makes them, gives each what it needs, and runs them.
+type owners struct {
+	differences  *definitions.Differences
+	proposals    *definitions.Proposer
+	reloader     *reload.Reloader
+	status       *status.Document
+	reports      *status.Reports
+	incidents    *notices.Watcher
+	benchQueues  *bench.QueueKeeper
+	service      *service.Service
+	adminCluster admin.Cluster // nil on a single node
+}
+
+// connect makes the owners. All parts that they read exist by now, and no caller can reach the node yet.
+func (n *node) connect(plan *processes.Plan, times *status.Times, demand *workers.Demand) {
+	n.differences = &definitions.Differences{Editor: n.editor, Current: n.current.Config, Suspect: n.leader.Differs}
+	n.proposals = definitions.NewProposer(definitions.Config{
+		Editor: n.editor, Differences: n.differences, Current: n.current.Config, SetOwn: n.leader.SetOwn,
+		Disposable: n.isDisposable, AgreedLevel: agreedLevel(n.cfg), Dir: n.dir, Log: n.log,
+	})
+
+	n.connectReloads(plan)
+	n.connectStatus(times, demand)
+	n.connectService()
+}
+
+func (n *node) connectReloads(plan *processes.Plan) {
+	n.reloader = reload.New(reload.Config{
+		Read: n.reread, Current: n.current, Lock: &n.reloadLock, Gate: &n.admin.gate, Log: n.log,
+		HasPHP: n.build.hasPHP(), Hosts: n.hosts,
+		Pools: processes.Pools{Plan: plan, Runners: n.runners, Tasks: n.tasks},
+		Prepare: func(ctx context.Context, next *config.Config) (reload.Standby, error) {
+			return n.hosts.Prepare(ctx, plan.Sets(next), next.PHP.Fork)
+		},
+		Define: func(next *config.Config, allQueues bool) reload.Definitions {
+			return n.proposals.Reload(next, allQueues)
+		},
+		Apply: func(next *config.Config) {
+			n.logging.set(next.Node.LogLevel, next.Node.LogFormat)
+			n.proposer.SetTimeout(next.Node.PushTimeout)
+			n.space.SetFloor(next.Node.MinFreeBytes)
+		},
+		Switched: func() {
+			if n.web.keeper != nil {
+				n.web.keeper.Reloaded()
+			}
+		},
+		Reloaded: func() { n.history.History.Mark(history.Reload) },
+	})
+}
+
+func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
+	state, current := n.group.FSM, n.current.Config
+	ready := &status.Readiness{
+		Members: n.members, State: state, Session: n.proposer, Hosts: n.hosts,
+		Leaving: n.leaving.Load, Failure: n.failure,
+	}
+	certificates := &status.Certificates{Current: current}
+	if keeper := n.web.keeper; keeper != nil {
+		ready.HasCertificates = keeper.CaughtUp
+		certificates.Domains = keeper.Statuses
+	}
+	queues := &status.Queues{Client: n.queue, Readiness: ready, Current: current}
+
+	notes := &status.Notes{
+		Readiness: ready, Members: n.members, Certificates: certificates, Hub: n.hub.shown(),
+		Time:  status.Time{State: state, Report: n.clocks.Report},
+		Store: &status.Store{Stats: n.kv.Stats},
+		Disk: &status.Disk{
+			Path: n.dir.Path, Group: n.group, State: state, Space: n.space,
+			Leading: n.leader.Leading, Failure: n.failure,
+		},
+		Processes: &status.Processes{
+			HasPHP: n.build.hasPHP(), Current: current, Hosts: n.hosts, Runners: n.runners, Tasks: n.tasks.Status,
+		},
+		Unserved: &status.Unserved{
+			Demand: demand, Cluster: n.members.Cluster, State: state, Queues: queues, Readiness: ready,
+			StartedAt: n.started, Log: n.log,
+		},
+		State: state, AgreedLevel: agreedLevel(n.cfg), Misfit: n.misfit, Definitions: n.differences.Note,
+		Copies: n.copies.Note, Replaced: n.build.Programs.Replaced, Uncomputable: n.cron.Uncomputable,
+		Comparison: func() *admin.Comparison { return status.LastComparison(n.comparer) },
+	}
+
+	n.status = &status.Document{
+		Node: n.identity(), Notes: notes, Queues: queues, Times: times,
+		Current: current, RestartFor: n.current.RestartFor, Definitions: n.differences.Compare, CatchUp: n.catchUp,
+	}
+	n.reports = &status.Reports{
+		Node: n.identity(), Readiness: ready, Notes: notes,
+		Disk: notes.Disk, Processes: notes.Processes, Hub: notes.Hub,
+	}
+}
+
+// connectService makes what the admin API calls, and the watcher of incidents, which it shows.
+func (n *node) connectService() {
+	state, current, notes := n.group.FSM, n.current.Config, n.status.Notes
+	domains := service.Domains{
+		Current: current, Now: state.Now, CatchUp: n.catchUpSoon,
+		Vault: func() *vault.Client { return vault.NewClient(n.proposer, state) },
+	}
+	n.incidents = notices.NewWatcher(notices.Config{
+		Queues: n.queue, Schedules: n.cron.All, Counter: state.Counter, Leading: n.leader.Leading, Log: n.log,
+		Parked:       func(name string) bool { return current().Queue.IsParked(name) },
+		Differences:  func() []notices.Difference { return status.Differences(notes.Comparison()) },
+		Certificates: domains.Urgent,
+	})
+	n.benchQueues = &bench.QueueKeeper{
+		State: state, Edit: n.editor.Edit, Client: n.queue, Leading: n.leader.Leading,
+		Socket: n.cfg.Node.Socket, Log: n.log,
+	}
+
+	n.service = &service.Service{
+		Reloader: n.reloader, QueueKeeper: n.benchQueues, Domains: domains, Time: notes.Time,
+		QueueAPI:    service.QueueAPI{Client: n.queue, Shown: n.status.Queues, Bench: n.benchQueues},
+		ScheduleAPI: service.ScheduleAPI{Client: n.cron, Jobs: n.queue},
+		Searches:    service.Searches{Searcher: queue.NewSearcher(n.queue, state, clock.System())},
+		HubAPI:      service.HubAPI{Hub: n.hub.hub, AppIDs: appIDs(n.cfg)},
+		LockAPI:     service.LockAPI{Client: n.kv, Time: notes.Time, IsLeaving: n.leaving.Load},
+		Dashboard: &service.Dashboard{
+			Status: n.status, State: state, LastWrite: n.proposer.LastIndex, Jobs: n.queue, Cron: n.cron, KV: n.kv,
+		},
+		Peers: service.Peers{
+			Members: n.members, Time: notes.Time, Others: n.cluster,
+			OwnReport: n.reports.Own, OwnReload: n.reloader.Reload,
+		},
+		NodeAPI: service.NodeAPI{
+			Group: n.group, About: raftfsm.BackupHeader{Version: n.build.Version, Cluster: n.clusterID},
+			Leader: n.toLeader, Problems: notes, Incidents: n.incidents, Recorded: n.history.History, Current: current,
+		},
+	}
+
+	if n.cluster != nil {
+		n.adminCluster = service.Cluster{
+			Comparer: n.comparer, Port: n.cluster, Tokens: n.tokens, Known: n.members,
+			Depart: func(ctx context.Context, force bool) error {
+				return n.departure.ask(ctx, n.cluster, n.leader, force)
+			},
+		}
+	}
+}
+
+// identity is what the status says of this node, also before the data directory is open.
+func (n *node) identity() status.Identity {
+	id := status.Identity{
+		Version: n.build.Version, HasPHP: n.build.hasPHP(), DataDir: n.cfg.Node.DataDir, StartedAt: n.started,
+	}
+	if n.dir != nil {
+		id.ID, id.DataDir = n.dir.NodeID(), n.dir.Path
+	}
+	return id
+}
+
+// isCurrent reports whether the node has applied what its cluster had committed when it connected, and keeps up.
+func (n *node) isCurrent() bool { return n.proposer.IsCurrent(n.group.FSM.Applied()) }
+
+// inTouch reports whether the node is current, and does not shut down.
+func (n *node) inTouch() bool { return !n.leaving.Load() && n.isCurrent() }
+
+// catchUp waits until this node has applied every command that any node has answered.
+func (n *node) catchUp(ctx context.Context) error {
+	index, err := n.toLeader.ReadIndex(ctx)
+	if err != nil {
+		return err
+	}
+	return n.group.FSM.WaitApplied(ctx, index)
+}
+
+// catchUpWithin bounds catchUpSoon.
+const catchUpWithin = 10 * time.Second
+
+// catchUpSoon is catchUp for a caller that sets no time limit.
+func (n *node) catchUpSoon(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, catchUpWithin)
+	defer cancel()
+	return n.catchUp(ctx)
+}

@@ -1,0 +1,72 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"pogod/internal/wake"
+	"pogod/raftfsm"
+	"pogod/server/status"
+)
+
+// logStepEvery is how often a start that waits looks whether its reason has changed.
+const logStepEvery = 2 * time.Second
+
+// showWaiting tells the admin endpoint, the log and the service manager what a start waits for, until stop is called.
+func (n *node) showWaiting(ctx context.Context, role string, state func() error) (stop func()) {
+	n.admin.showUnserving(status.Unserving{Node: n.identity(), Role: role, Reason: state})
+
+	shown, end := context.WithCancel(ctx)
+	done := make(chan struct{})
+	go func() { // ended by stop
+		defer close(done)
+		last := ""
+		for ticks, open := time.Tick(logStepEvery), true; open; open = wake.Wait(shown, ticks) {
+			now := state().Error()
+			n.supervisor.tellWaiting(now)
+			if now != last {
+				n.log.Info(now)
+			}
+			last = now
+		}
+	}()
+
+	return func() {
+		end()
+		<-done
+		n.admin.endUnserving(ctx)
+	}
+}
+
+// openGroup may wait for another member's data file. A disposable node that was removed gets none, and gives up.
+func (n *node) openGroup(ctx context.Context, cfg raftfsm.Config) (*raftfsm.Group, error) {
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	ctx, giveUp := context.WithCancelCause(ctx)
+	defer giveUp(nil)
+	defer n.admin.endUnserving(ctx)
+
+	cfg.Rebuilding = func(reason error, running func() []raftfsm.Stream) {
+		n.admin.showUnserving(status.Unserving{
+			Node: n.identity(), Role: "rebuilding", Reason: func() error { return reason },
+			Storage: status.Rebuilding(reason, running),
+		})
+		watching.Go(func() { // ended by the return
+			// The service manager may have seen this process ready already, and would take it for hung.
+			for ticks := time.Tick(time.Second); wake.Wait(ctx, ticks); {
+				n.supervisor.ping()
+				n.supervisor.tellWaiting("not ready: " + reason.Error())
+			}
+		})
+		if n.isDisposable() {
+			watching.Go(func() { n.watchMembership(ctx, func() bool { return false }, giveUp) })
+		}
+	}
+	group, err := raftfsm.Open(ctx, cfg)
+	if why := context.Cause(ctx); errors.Is(why, errOutside) {
+		err = why
+	}
+	return group, err
+}

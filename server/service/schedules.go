@@ -1,0 +1,73 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"pogod/cron"
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/server/admin"
+	"pogod/server/status"
+)
+
+// ScheduleAPI implements admin.Schedules.
+type ScheduleAPI struct {
+	Client *cron.Client
+	Jobs   *queue.Client
+}
+
+// Schedules implements admin.Schedules.
+func (a ScheduleAPI) Schedules(ctx context.Context) ([]admin.Schedule, error) {
+	all, err := a.Client.All(ctx)
+	return mapped(all, status.ScheduleDoc), err
+}
+
+// History implements admin.Schedules.
+func (a ScheduleAPI) History(ctx context.Context, name string) (list []admin.RunDetail, err error) {
+	runs, in, err := a.Client.History(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, run := range runs {
+		switch job, err := a.Jobs.Job(ctx, in, run.Job.String()); {
+		case err == nil:
+			list = append(list, status.RunDetail(run, job, in))
+		case errors.Is(err, queue.ErrNoJob) || errors.Is(err, queue.ErrUnknownQueue):
+			doc := status.RunDoc(run)
+			doc.Outcome = cmp.Or(doc.Outcome, "deleted")
+			list = append(list, admin.RunDetail{Run: doc})
+		default:
+			return nil, err
+		}
+	}
+	return list, nil
+}
+
+// NextSlots implements admin.Schedules.
+func (a ScheduleAPI) NextSlots(ctx context.Context, name string, most int) ([]time.Time, error) {
+	return a.Client.Next(ctx, name, most)
+}
+
+// RunSchedule implements admin.Schedules.
+func (a ScheduleAPI) RunSchedule(ctx context.Context, name string) (command.JobID, error) {
+	return a.Client.Run(ctx, name)
+}
+
+// Backfill implements admin.Schedules.
+func (a ScheduleAPI) Backfill(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error) {
+	return a.Client.Backfill(ctx, name, from, to)
+}
+
+// PauseSchedule implements admin.Schedules.
+func (a ScheduleAPI) PauseSchedule(ctx context.Context, name string) error {
+	return a.Client.Pause(ctx, name)
+}
+
+// ResumeSchedule implements admin.Schedules.
+func (a ScheduleAPI) ResumeSchedule(ctx context.Context, name string) error {
+	return a.Client.Resume(ctx, name)
+}

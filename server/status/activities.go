@@ -1,0 +1,128 @@
+package status
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/server/admin"
+	"pogod/server/definitions"
+	"pogod/workers"
+)
+
+// workerReports returns the configured workers, followed by those that exist only while they work or wait.
+func (ps *Processes) workerReports() []admin.WorkerReport {
+	lists, others := map[string][]admin.Activity{}, map[string]bool{}
+	for _, a := range ps.Runners.Activities() {
+		lists[a.Worker] = append(lists[a.Worker], activityDoc(a))
+		others[a.Worker] = true
+	}
+	for _, set := range ps.Hosts.Status() {
+		worker := strings.TrimPrefix(set.Name, "worker/")
+		if worker != set.Name || strings.HasPrefix(worker, command.RunQueues) {
+			lists[worker] = withHosts(lists[worker], mapped(set.Hosts, processDoc))
+		}
+	}
+
+	all := ps.workers()
+	for _, w := range all {
+		delete(others, w.Name)
+	}
+	for _, name := range slices.Sorted(maps.Keys(others)) {
+		all = append(all, passingWorker(name, lists[name]))
+	}
+
+	schedules := map[string]string{}
+	for _, s := range ps.Current().Schedules {
+		schedules[definitions.RunQueue(&s)] = s.Name
+	}
+	return mapped(all, func(w admin.Worker) admin.WorkerReport {
+		list := append([]admin.Activity{}, lists[w.Name]...)
+		slices.SortFunc(list, byProcess)
+		w.Queues = append([]string{}, w.Queues...)
+		return admin.WorkerReport{
+			WorkerFields: admin.WorkerFields(w), Kind: workerKind(w.Name), Schedule: schedules[w.Name], List: list,
+		}
+	})
+}
+
+func activityDoc(a workers.Activity) admin.Activity {
+	switch d := a.Delivery; {
+	case d != nil:
+		return admin.Activity{PID: a.PID, State: "running", Job: &admin.RunningJob{
+			Queue: d.Queue, ID: d.Job.String(), Name: d.Name, Attempt: d.Attempts,
+			Since: time.UnixMilli(d.ReservedAt).UTC(),
+		}}
+	case a.Waiting:
+		return admin.Activity{PID: a.PID, State: "waiting"}
+	}
+	return admin.Activity{PID: a.PID, State: "starting"} // its script has ended, and runs again
+}
+
+// withHosts adds the hosts whose scripts have not asked for a job yet, and marks those that get no more.
+func withHosts(list []admin.Activity, hosts []admin.Process) []admin.Activity {
+	for _, h := range hosts {
+		i := slices.IndexFunc(list, func(a admin.Activity) bool { return a.PID == h.PID })
+		if i < 0 || h.PID == 0 {
+			i, list = len(list), append(list, admin.Activity{PID: h.PID, State: "starting"})
+		}
+		if h.State == "draining" {
+			list[i].State = h.State
+		}
+	}
+	return list
+}
+
+// passingWorker describes the runs of a schedule, or the callers of pogo_queue_reserve.
+func passingWorker(name string, list []admin.Activity) admin.Worker {
+	w := admin.Worker{Name: name, Queues: workers.ReservedFrom(name)}
+	for _, a := range list {
+		if a.Job == nil {
+			w.Waiting++
+			continue
+		}
+		w.Running++
+		if w.Queues == nil {
+			w.Queues = []string{a.Job.Queue}
+		}
+	}
+	return w
+}
+
+func workerKind(name string) string {
+	switch {
+	case strings.HasPrefix(name, command.RunQueues):
+		return "schedule"
+	case workers.ReservedFrom(name) != nil:
+		return "reserve"
+	case strings.Contains(name, "/"): // which no [[worker]] has in its name
+		return "node"
+	}
+	return "worker"
+}
+
+// byProcess is an order in which rows do not jump.
+func byProcess(a, b admin.Activity) int {
+	if a.PID != b.PID || a.Job == nil || b.Job == nil {
+		return cmp.Compare(a.PID, b.PID)
+	}
+	return strings.Compare(a.Job.ID, b.Job.ID)
+}
+
+// countProcesses counts a process once, however many jobs it holds.
+func countProcesses(all []admin.WorkerReport) admin.Processes {
+	total, running := map[int]bool{}, map[int]bool{}
+	for _, w := range all {
+		for _, p := range w.List {
+			id := cmp.Or(p.PID, -1-len(total))
+			total[id] = true
+			if p.Job != nil {
+				running[id] = true
+			}
+		}
+	}
+	return admin.Processes{Total: len(total), Running: len(running)}
+}

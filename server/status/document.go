@@ -1,0 +1,126 @@
+package status
+
+import (
+	"context"
+	"encoding/hex"
+	"os"
+	"strings"
+	"time"
+
+	"pogod/server/admin"
+	"pogod/server/config"
+	"pogod/server/definitions"
+)
+
+// ownWritesWithin is how long a status waits for this node to apply its own callers' writes. A node that lags must
+// still show its status.
+const ownWritesWithin = time.Second
+
+const noteLags = "this node lags: the queue statistics do not include its latest changes"
+
+// Document makes the status of a node that serves. It implements admin.Source.
+type Document struct {
+	Node   Identity
+	Notes  *Notes // and through it, the subjects that have notes
+	Queues *Queues
+	Times  *Times
+
+	Current     func() *config.Config // the configuration in effect
+	RestartFor  func() []string       // the changed keys that take effect at the next start
+	Definitions func() *definitions.Comparison
+	CatchUp     func(context.Context) error // waits until the node has applied all that any node has answered
+}
+
+// Ready implements admin.Source.
+func (d *Document) Ready() error { return d.Notes.Readiness.Ready() }
+
+// Status implements admin.Source.
+func (d *Document) Status(ctx context.Context, o admin.StatusOptions) (*admin.Status, error) {
+	if o.Consistent {
+		if err := d.CatchUp(ctx); err != nil {
+			return nil, err
+		}
+	}
+
+	n := d.Notes
+	store := n.Store.refresh(ctx) // before the notes, which speak of it
+	kept := n.Disk.Group.KeptFiles()
+	doc := &admin.Status{
+		Node: d.node(), Read: d.read(o), Notes: n.with(kept), Raft: n.Members.raftDoc(),
+		Clock: n.Time.Clock(), Defined: d.defined(), Build: admin.ReadBuild(d.Node.Version, d.Node.HasPHP),
+		KV: store, Comparison: n.Comparison(),
+	}
+
+	soon, cancel := context.WithTimeout(ctx, ownWritesWithin)
+	defer cancel()
+	all, err := d.Queues.Client.Stats(soon, "")
+	if err != nil && soon.Err() != nil && ctx.Err() == nil && !o.Consistent {
+		all, err = d.Queues.Client.Seen("")
+		doc.Notes = append(doc.Notes, noteLags)
+	}
+	if err != nil {
+		return nil, err
+	}
+	doc.Queues, doc.Unserved = d.Queues.All(all), n.Unserved.List()
+
+	if doc.Schedules, err = Schedules(n.State); err != nil {
+		return nil, err
+	}
+	doc.Workers = n.Processes.workers()
+	doc.Times = d.Times.doc()
+	doc.Pools = n.Processes.pools()
+	doc.Hub = n.Hub.doc()
+	doc.Web = n.Processes.web()
+	doc.PHP = n.Processes.php()
+
+	if doc.Storage, err = n.Disk.storage(kept); err != nil || !o.Hash {
+		return doc, err
+	}
+	sum, at, err := n.State.Hash()
+	doc.Storage.StateHash, doc.Storage.StateHashIndex = hex.EncodeToString(sum[:]), at
+	return doc, err
+}
+
+// ForDoctor returns the part of the status that doctor.Self reads. It waits for nothing, so it may be called often.
+func (d *Document) ForDoctor(queues []admin.Queue) *admin.Status {
+	n := d.Notes
+	php := n.Processes.php()
+	return &admin.Status{
+		Node: d.node(), Notes: n.Notes(), Raft: admin.Raft{Members: n.Members.List()}, Queues: queues,
+		Workers: n.Processes.workers(), Pools: n.Processes.pools(),
+		PHP:     admin.PHP{ReloadError: php.ReloadError, Hosts: php.Hosts},
+		Storage: admin.Storage{Syncs: syncsDoc(n.Disk.Group.Syncs())},
+	}
+}
+
+func (d *Document) node() admin.Node {
+	members, certificates := d.Notes.Members, d.Notes.Certificates
+	doc := admin.Node{
+		ID: d.Node.ID, Name: members.Name(), Role: strings.ToLower(members.Raft.State().String()),
+		Mode: d.Current().Node.Mode, Version: d.Node.Version,
+		StartedAt: d.Node.StartedAt, PID: os.Getpid(), DataDir: d.Node.DataDir, RestartFor: d.RestartFor(),
+		Certificates: certificates.all(), Uncertified: certificates.domainsWithoutCertificate(),
+	}
+	if members.Cluster != nil {
+		expires, _ := members.Cluster.Certificate()
+		doc.CertificateExpiresAt = &expires
+	}
+	return doc
+}
+
+// read says which node's state is shown and how old it may be. Call it before reading the state.
+func (d *Document) read(o admin.StatusOptions) admin.Read {
+	r := admin.Read{Node: d.Node.ID, Consistent: o.Consistent, AppliedIndex: d.Notes.State.Applied()}
+	if d.Notes.Members.Cluster == nil || o.Consistent {
+		r.AgeMS = new(int64(0))
+	} else if age, known := d.Notes.Readiness.Session.Age(r.AppliedIndex); known {
+		r.AgeMS = new(age.Milliseconds())
+	}
+	return r
+}
+
+// defined says whose definitions of the queues are in force.
+func (d *Document) defined() admin.Definitions {
+	c := d.Definitions()
+	return admin.Definitions{Hash: c.InForce, Own: c.Own, Differ: len(c.Tables) > 0}
+}

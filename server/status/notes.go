@@ -1,0 +1,81 @@
+package status
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"pogod/cron"
+	"pogod/internal/command"
+	"pogod/server/admin"
+)
+
+// Notes gathers the problems of a node that still serves. The node shows them in its status, and Watch logs them.
+type Notes struct {
+	Readiness    *Readiness
+	Members      *Members
+	Time         Time
+	Disk         *Disk
+	Store        *Store
+	Processes    *Processes
+	Unserved     *Unserved
+	Certificates *Certificates
+	Hub          Hub
+
+	State       State
+	AgreedLevel uint64 // up to which this node lets the feature level rise
+	Misfit      string // what [cluster] asks for that this node is not; "": nothing
+
+	Definitions  func() string            // how those in force differ from the file; "": they do not
+	Copies       func() string            // which old copies of the data are kept; "": none
+	Replaced     func() []string          // the programs on the disk that are not those that run
+	Comparison   func() *admin.Comparison // see LastComparison
+	Uncomputable func() []cron.Uncomputable
+}
+
+// Notes returns all notes.
+func (n *Notes) Notes() []string { return n.with(n.Disk.Group.KeptFiles()) }
+
+// with is Notes for a caller that has listed the kept data files.
+func (n *Notes) with(kept []string) []string {
+	locks, values := n.Store.notes()
+	all := []string{n.Disk.lowNote(), n.Disk.slowNote(), locks, values}
+	all = append(all, n.Processes.notes()...)
+	all = append(all, noteUnserved(n.Unserved.List()))
+	for _, c := range n.Certificates.fromFiles() {
+		all = append(all, noteEnds(c, time.Now()))
+	}
+
+	all = append(all, n.Definitions(), n.Hub.note(), n.noteLevel(), n.Copies(), n.noteReplaced())
+	all = append(all, comparisonNotes(n.Comparison(), n.Members.ID, kept)...)
+	all = append(all, noteUncomputable(n.Uncomputable()), n.Misfit)
+	all = append(all, n.Members.notes()...)
+
+	clock := n.Time.Clock()
+	all = slices.Concat(all, n.Certificates.domainNotes(), []string{aheadNote(clock)}, clockNotes(clock))
+	return slices.DeleteFunc(all, func(note string) bool { return note == "" })
+}
+
+// noteLevel says why newer features are off. It returns "" if none are.
+func (n *Notes) noteLevel() string {
+	level, until := n.State.Level(), "all members are up, know it, and have no lower [node] feature_level"
+	switch {
+	case level == command.MaxLevel(), n.Readiness.settledIn() != nil: // a ready node always says it
+		return ""
+	case level >= n.AgreedLevel:
+		until = "this node is restarted without [node] feature_level"
+	}
+	return fmt.Sprintf("this node's pogod knows feature level %d, but the cluster stays at %d until %s: "+
+		"newer features stay off", command.MaxLevel(), level, until)
+}
+
+// noteReplaced says that the programs on the disk are not those that run. Otherwise it returns "".
+func (n *Notes) noteReplaced() string {
+	paths := n.Replaced()
+	if len(paths) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("programs were replaced or removed on the disk (%s): "+
+		"the node keeps those that it started with. Restart it to use the new version", strings.Join(paths, ", "))
+}

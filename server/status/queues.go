@@ -1,0 +1,31 @@
+package status
+
+import (
+	"pogod/queue"
+	"pogod/server/config"
+)
+
+// Queues shows the queues, as /status and the API do.
+type Queues struct {
+	Client    QueueStats
+	Readiness *Readiness
+	Current   func() *config.Config // the configuration in effect
+}
+
+// All returns the status of each queue.
+func (q *Queues) All(all []queue.Stats) []queue.Status {
+	ready := q.Readiness.Ready() == nil
+	return mapped(all, func(s queue.Stats) queue.Status { return q.Of(&s, ready) })
+}
+
+// Of returns the status of a queue on a node that is ready, or is not. It leaves out the wait of a parked queue, so
+// that no view, metric or check takes it for a backlog.
+func (q *Queues) Of(s *queue.Stats, ready bool) queue.Status {
+	status := s.Status(ready)
+	if status.OldestPendingAt != nil && q.isParked(s.Name) {
+		status.OldestPendingAt = nil
+	}
+	return status
+}
+
+func (q *Queues) isParked(name string) bool { return q.Current().Queue.IsParked(name) }

@@ -1,0 +1,92 @@
+package status
+
+import (
+	"encoding/json"
+	"errors"
+	"time"
+
+	"pogod/server/admin"
+	"pogod/server/bench"
+	"pogod/server/cluster"
+)
+
+// Reports makes the node's report, which the dashboard shows beside those of the other members.
+type Reports struct {
+	Node      Identity
+	Readiness *Readiness
+	Notes     *Notes
+	Disk      *Disk
+	Processes *Processes
+	Hub       Hub
+}
+
+// ErrStarting is returned to a member that asks this node before all its parts have started.
+var ErrStarting = errors.New("it is starting")
+
+// Own returns the report.
+func (rs *Reports) Own() (*admin.Report, error) {
+	kept := rs.Disk.Group.KeptFiles()
+	s, err := rs.Disk.storage(kept)
+	if err != nil {
+		return nil, err
+	}
+	r := &admin.Report{
+		Version: rs.Node.Version, StartedAt: rs.Node.StartedAt, Ready: true, Notes: rs.Notes.with(kept),
+		Storage: admin.StorageReport{
+			FileBytes: s.FileBytes, LogBytes: s.LogBytes, DiskFreeBytes: s.DiskFreeBytes, MinFreeBytes: s.MinFreeBytes,
+			LowSpace: s.LowSpace, SyncMedianMS: s.Syncs.MedianMS, Slow: s.Syncs.Slow,
+		},
+		Workers: rs.Processes.workerReports(), Pools: rs.Processes.pools(), Web: rs.Processes.web(),
+		Hub:   rs.Hub.doc(),
+		Usage: bench.ReadUsage(time.Since(rs.Node.StartedAt), &s.Syncs),
+	}
+	if why := admin.WithOutput(rs.Readiness.Ready()); why != nil {
+		r.Ready, r.Reason = false, why.Error()
+	}
+
+	r.Processes = countProcesses(r.Workers)
+	cutReport(r, mostListed)
+	return r, nil
+}
+
+// Encoded implements cluster.Services.Report.
+func (rs *Reports) Encoded() ([]byte, error) {
+	if rs.Processes.stalled.Load() == nil { // the node's first check of itself shows that all its parts have started
+		return nil, ErrStarting
+	}
+	report, err := rs.Own()
+	if err != nil {
+		return nil, err
+	}
+	return encodeWithin(report, cluster.MaxReport)
+}
+
+// encodeWithin halves the lists of a report until its JSON has at most that many bytes.
+func encodeWithin(r *admin.Report, bytes int) ([]byte, error) {
+	for most := mostListed; ; most /= 2 {
+		body, err := json.Marshal(r)
+		if err != nil || len(body) <= bytes || most == 0 {
+			return body, err
+		}
+		cutReport(r, most/2)
+	}
+}
+
+// mostListed is how many processes, workers, pools and notes a report lists, of each.
+const mostListed = 1000
+
+func cutReport(r *admin.Report, most int) {
+	r.Workers = firstOf(r.Workers, most, &r.Cut)
+	r.Pools = firstOf(r.Pools, most, &r.Cut)
+	r.Notes = firstOf(r.Notes, most, &r.Cut)
+	for i := range r.Workers {
+		r.Workers[i].List = firstOf(r.Workers[i].List, most, &r.Cut)
+		most -= len(r.Workers[i].List)
+	}
+}
+
+// firstOf returns the start of a list, and sets cut if there was more.
+func firstOf[T any](list []T, most int, cut *bool) []T {
+	*cut = *cut || len(list) > most
+	return list[:min(len(list), most)]
+}

@@ -1,0 +1,51 @@
+package status
+
+import (
+	"encoding/json"
+	"reflect"
+	"strings"
+	"testing"
+
+	"pogod/server/admin"
+	"pogod/server/cluster"
+)
+
+func TestAReportIsCutToItsLimit(t *testing.T) {
+	t.Parallel()
+	busy := admin.WorkerReport{}
+	for pid := range 600 {
+		busy.List = append(busy.List, admin.Activity{PID: pid, Job: &admin.RunningJob{Name: strings.Repeat("<", 256)}})
+	}
+	body, err := encodeWithin(&admin.Report{Workers: []admin.WorkerReport{busy, busy}}, cluster.MaxReport)
+
+	var got admin.Report
+	if err != nil || len(body) > cluster.MaxReport || json.Unmarshal(body, &got) != nil {
+		t.Fatal(len(body), err)
+	}
+	if !got.Cut || len(got.Workers) != 2 || len(got.Workers[0].List) == 0 {
+		t.Errorf("cut: %v, %d workers", got.Cut, len(got.Workers))
+	}
+}
+
+func TestHostsThatStartOrDrainAreListed(t *testing.T) {
+	t.Parallel()
+	job := &admin.RunningJob{ID: "1-2"}
+	got := withHosts([]admin.Activity{{PID: 7, State: "running", Job: job}, {PID: 8, State: "waiting"}},
+		[]admin.Process{{PID: 7, State: "draining"}, {PID: 8, State: "ready"}, {PID: 9}, {}, {}})
+	want := []admin.Activity{
+		{PID: 7, State: "draining", Job: job},
+		{PID: 8, State: "waiting"},
+		{PID: 9, State: "starting"},
+		{State: "starting"},
+		{State: "starting"},
+	}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("%+v", got)
+	}
+
+	// Process 7 holds a second job.
+	n := countProcesses([]admin.WorkerReport{{List: got}, {List: got[:1]}})
+	if n != (admin.Processes{Total: 5, Running: 1}) {
+		t.Errorf("%+v", n)
+	}
+}
