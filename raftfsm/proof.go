@@ -114,8 +114,9 @@ func (p *Proof) committedEntry(index uint64) *raft.Log {
 // overtaken marks the data directory, so that no later start gives up the data either. It returns why the node stops.
 func (p *Proof) overtaken() error {
 	if err := p.dir.RefuseOvertaken(); err != nil {
-		return fmt.Errorf("%w, and the data directory could not be marked: do not start this node again: %w",
+		err = fmt.Errorf("%w, and the data directory could not be marked: do not start this node again: %w",
 			datadir.ErrOvertaken, err)
+		return &datadir.Advised{Cause: datadir.ErrOvertaken, Err: err}
 	}
 	return p.dir.Refused()
 }

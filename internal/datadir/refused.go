@@ -22,6 +22,16 @@ var ErrCloned = errors.New("another running node has the same id, so this direct
 // ErrOvertaken is returned when the other members have lost entries that this data directory has.
 var ErrOvertaken = errors.New("the other members have continued without jobs that this node has")
 
+// Advised is an error whose message tells the operator of a stopped node what to do. A node that helps itself
+// shows only the cause.
+type Advised struct {
+	Cause error // ErrOlder, ErrCloned or ErrOvertaken
+	Err   error // all that Cause says, and the advice
+}
+
+func (a *Advised) Error() string { return a.Err.Error() }
+func (a *Advised) Unwrap() error { return a.Err }
+
 // reason says why a member's directory is refused.
 type reason string
 
@@ -68,7 +78,7 @@ func TellsCopies(path string) bool {
 }
 
 // Refused returns why the directory at path must not be used in its cluster, or nil if it may be
-// used. The error wraps ErrOlder or ErrOvertaken, and says what to do. The directory need not be
+// used. The error is an Advised that wraps ErrOlder or ErrOvertaken. The directory need not be
 // locked.
 func Refused(path string) error {
 	id, err := read(path)
@@ -82,12 +92,24 @@ func Refused(path string) error {
 func (d *Dir) Refused() error { return d.id.Load().refused(d.Path) }
 
 func (id identity) refused(path string) error {
+	cause := ErrOlder
+	switch id.Refused {
+	case "":
+		return nil
+	case cloned:
+		cause = ErrCloned
+	case overtaken:
+		cause = ErrOvertaken
+	}
+	return &Advised{Cause: cause, Err: id.advice(path)}
+}
+
+// advice says why the directory at path is refused, and what to do.
+func (id identity) advice(path string) error {
 	const anew = "rejoin the node with another data directory: " +
 		"`pogod cluster token` on another node, `pogod cluster join` here"
 	const noMajority = "If no majority of the voters can start, run `pogod cluster recover` on one"
 	switch id.Refused {
-	case "":
-		return nil
 	case copied:
 		return fmt.Errorf("%w: %w. Node %s may have accepted jobs that are not in %s, so it is not started. "+
 			"If you have moved the directory here and know that it is the newest copy, "+

@@ -162,3 +162,14 @@ func TestWithoutBirthTimesNothingIsToldFromACopy(t *testing.T) {
 		}
 	}
 }
+
+func TestARefusedDirectoryGivesItsCauseWithoutTheAdvice(t *testing.T) {
+	t.Parallel()
+	causes := map[reason]error{copied: ErrOlder, seen: ErrOlder, cloned: ErrCloned, overtaken: ErrOvertaken}
+	for why, want := range causes {
+		err := identity{Refused: why}.refused("data")
+		if advised, ok := errors.AsType[*Advised](err); !ok || !errors.Is(advised.Cause, want) || !errors.Is(err, want) {
+			t.Errorf("%s: %v", why, err)
+		}
+	}
+}

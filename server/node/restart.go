@@ -92,12 +92,10 @@ const rejoining = "this worker node restarts, to join as a new one"
 
 // rejoin starts a disposable node anew. Its jobs run elsewhere by now, so it does not wait for them.
 func (n *node) rejoin(ctx context.Context, why error) error {
-	for _, bare := range []error{datadir.ErrCloned, datadir.ErrOlder, datadir.ErrOvertaken} {
-		if errors.Is(why, bare) { // its advice is for a node that stops
-			why = bare
-			break
-		}
+	if advised, ok := errors.AsType[*datadir.Advised](why); ok {
+		why = advised.Cause
 	}
+
 	n.log.Warn(rejoining, "reason", why)
 	n.proposer.Fail(why)
 	n.abandon()
