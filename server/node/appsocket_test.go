@@ -43,8 +43,8 @@ func appNode(t *testing.T) (*node, func(line, body string) (status int, doc map[
 	t.Cleanup(func() {
 		now, cancel := context.WithCancel(context.Background())
 		cancel()
-		n.hub.drain(now)()
-		n.hub.hub.Close()
+		n.sockets.drain(now)()
+		n.sockets.hub.Close()
 	})
 
 	dial := func(context.Context, string, string) (net.Conn, error) { return net.Dial("unix", n.cfg.Node.Socket) }

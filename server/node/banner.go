@@ -27,8 +27,8 @@ func (n *node) places() []place {
 		}
 	}
 	all := []place{{"pages", pages}}
-	if n.hub.hub != nil {
-		all = append(all, place{"sockets", scheme("ws", n.cfg.Websocket.TLS) + n.hub.addr.String()})
+	if n.sockets.hub != nil {
+		all = append(all, place{"sockets", scheme("ws", n.cfg.Websocket.TLS) + n.sockets.addr.String()})
 	}
 
 	status := scheme("http", n.cfg.Admin.TLS) + n.admin.tcp.Addr().String() + "/status"

@@ -86,7 +86,7 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 	queues := &status.Queues{Client: n.queue, Readiness: ready, Current: current}
 
 	notes := &status.Notes{
-		Readiness: ready, Members: n.members, Certificates: certificates, Hub: n.hub.shown(),
+		Readiness: ready, Members: n.members, Certificates: certificates, Hub: n.sockets.shown(),
 		Time:  status.Time{State: state, Report: n.clocks.Report},
 		Store: &status.Store{Stats: n.kv.Stats},
 		Disk: &status.Disk{
@@ -138,7 +138,7 @@ func (n *node) connectService() {
 		QueueAPI:    service.QueueAPI{Client: n.queue, Shown: n.status.Queues, Bench: n.benchQueues},
 		ScheduleAPI: service.ScheduleAPI{Client: n.cron, Jobs: n.queue},
 		Searches:    service.Searches{Searcher: queue.NewSearcher(n.queue, state, clock.System())},
-		HubAPI:      service.HubAPI{Hub: n.hub.hub, AppIDs: appIDs(n.cfg)},
+		HubAPI:      service.HubAPI{Hub: n.sockets.hub, AppIDs: appIDs(n.cfg)},
 		LockAPI:     service.LockAPI{Client: n.kv, Time: notes.Time, IsLeaving: n.leaving.Load},
 		Dashboard: &service.Dashboard{
 			Status: n.status, State: state, LastWrite: n.proposer.LastIndex, Jobs: n.queue, Cron: n.cron, KV: n.kv,

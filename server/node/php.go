@@ -46,8 +46,8 @@ func (n *node) startPHP() (err error) {
 	handler.QueueOrder = func() []string { return n.current.Config().Queue.Order }
 	handler.KV = n.kv
 	n.queue.OnFail = n.runners.LogFailure
-	if n.hub.hub != nil {
-		handler.ServeHub(n.hub.hub)
+	if n.sockets.hub != nil {
+		handler.ServeHub(n.sockets.hub)
 	}
 
 	overHTTP := admin.NewAppSocket(n.life, n.status, n.service, n.adminCluster, n.log)
@@ -70,8 +70,8 @@ func (n *node) plan(php [2]string) *processes.Plan {
 			return notices.Post(ctx, n.queue, &n.current.Config().Notices, payload)
 		},
 	}
-	if n.hub.hub != nil && n.cfg.Websocket.HasWebhooks() {
-		plan.PostWebhook = n.hub.hub.PostWebhook
+	if n.sockets.hub != nil && n.cfg.Websocket.HasWebhooks() {
+		plan.PostWebhook = n.sockets.hub.PostWebhook
 	}
 	return plan
 }

@@ -108,7 +108,7 @@ func (n *node) abandon() {
 	defer cancel()
 	n.leaving.Store(true)
 	n.hosts.Drain()
-	awaitHub := n.hub.drain(ctx)
+	awaitHub := n.sockets.drain(ctx)
 	now, cancel := context.WithCancel(ctx)
 	cancel()
 	n.runners.Drain(now)

@@ -68,7 +68,7 @@ type node struct {
 	queue     *queue.Client
 	cron      *cron.Client
 	kv        *kv.Client
-	hub       sockets
+	sockets   sockets
 	web       listeners
 	hosts     *hosts.Hosts
 	runners   *workers.Runners

@@ -70,7 +70,7 @@ func (n *node) drainWork(ctx context.Context) {
 			n.hosts.Hurry() // a developer is waiting, and their browser keeps idle connections open
 		}
 	}
-	awaitHub := n.hub.drain(ctx)
+	awaitHub := n.sockets.drain(ctx)
 
 	if n.hosts != nil { // runners and tasks are created together with hosts
 		if !n.runners.Drain(ctx) {
@@ -155,8 +155,8 @@ func (n *node) endSession(ctx context.Context) {
 	if n.link != nil {
 		n.link.Close()
 	}
-	if n.hub.hub != nil {
-		n.hub.hub.Close()
+	if n.sockets.hub != nil {
+		n.sockets.hub.Close()
 	}
 	if n.runners != nil {
 		n.runners.Close()

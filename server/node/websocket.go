@@ -40,28 +40,28 @@ func (n *node) startHub() error {
 		return err
 	}
 	if n.cluster != nil {
-		n.hub.mesh = mesh.New(mesh.Cluster{
+		n.sockets.mesh = mesh.New(mesh.Cluster{
 			Node: n.dir.NodeID(), Others: n.cluster.Others, Dial: n.cluster.DialHub,
 			KnowsLeader: n.members.KnowsLeader, Features: n.group.FSM.Features,
 			Lasting: n.cluster.Lasting, Disposable: n.cluster.Disposable(), ToDisposable: cluster.ToDisposable,
 		})
-		cfg.Broker = n.hub.mesh
+		cfg.Broker = n.sockets.mesh
 	}
-	if n.hub.hub, err = wshub.New(cfg); err != nil {
+	if n.sockets.hub, err = wshub.New(cfg); err != nil {
 		return err
 	}
-	if n.hub.mesh != nil {
-		n.cluster.ServeHub(n.hub.mesh.ServePeer)
-		n.hub.mesh.Join()
+	if n.sockets.mesh != nil {
+		n.cluster.ServeHub(n.sockets.mesh.ServePeer)
+		n.sockets.mesh.Join()
 	}
 
 	ln, err := bind(n.cfg.Websocket.Listen, socketsKey)
 	if err != nil {
 		return err
 	}
-	n.hub.addr = ln.Addr()
+	n.sockets.addr = ln.Addr()
 	go func() { // ended by sockets.drain, or by Close
-		if err := n.hub.hub.Serve(ln); err != nil {
+		if err := n.sockets.hub.Serve(ln); err != nil {
 			n.log.Error("the WebSocket hub has stopped accepting sockets", "error", err)
 		}
 	}()
@@ -71,7 +71,7 @@ func (n *node) startHub() error {
 		if err != nil {
 			return fmt.Errorf("[node] socket: %w", err)
 		}
-		n.hub.hub.TakeFrom(handed)
+		n.sockets.hub.TakeFrom(handed)
 	}
 	return nil
 }
