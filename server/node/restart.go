@@ -59,7 +59,7 @@ func (n *node) retryStart(ctx context.Context, why error) error {
 	n.log.Error(explained().Error())
 	n.supervisor.tell("not ready: " + explained().Error())
 	n.admin.showUnserving(status.Unserving{
-		Node: n.identity(), Role: "waiting", Reason: explained,
+		Node: n.identity, Role: "waiting", Reason: explained,
 		Storage: func() admin.Storage { return admin.Storage{Failure: explained().Error()} },
 	})
 

@@ -89,7 +89,9 @@ func (n *node) startBackground(life context.Context) {
 	n.background.Go(func() { n.kv.Run(life) })
 	n.background.Go(func() { n.status.Notes.Unserved.Run(life) })
 	n.background.Go(func() { n.benchQueues.Sweep(life) })
-	n.background.Go(func() { n.reloader.Run(life, n.supervisor.hangups(n.hangups)) })
+
+	hangups := n.supervisor.hangups(n.hangups)
+	n.background.Go(func() { n.reloader.Run(life, hangups) })
 
 	sampled := history.Source{
 		UpToDate:  func() bool { return n.group.Err() == nil && (n.cluster == nil || n.isCurrent()) },

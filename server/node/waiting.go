@@ -16,7 +16,7 @@ const logStepEvery = 2 * time.Second
 
 // showWaiting tells the admin endpoint, the log and the service manager what a start waits for, until stop is called.
 func (n *node) showWaiting(ctx context.Context, role string, state func() error) (stop func()) {
-	n.admin.showUnserving(status.Unserving{Node: n.identity(), Role: role, Reason: state})
+	n.admin.showUnserving(status.Unserving{Node: n.identity, Role: role, Reason: state})
 
 	shown, end := context.WithCancel(ctx)
 	done := make(chan struct{})
@@ -50,7 +50,7 @@ func (n *node) openGroup(ctx context.Context, cfg raftfsm.Config) (*raftfsm.Grou
 
 	cfg.Rebuilding = func(reason error, running func() []raftfsm.Stream) {
 		n.admin.showUnserving(status.Unserving{
-			Node: n.identity(), Role: "rebuilding", Reason: func() error { return reason },
+			Node: n.identity, Role: "rebuilding", Reason: func() error { return reason },
 			Storage: status.Rebuilding(reason, running),
 		})
 		watching.Go(func() { // ended by the return

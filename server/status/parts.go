@@ -82,7 +82,7 @@ type QueueStats interface {
 	Seen(name string) ([]queue.Stats, error)
 }
 
-// Identity is what does not change about a running node.
+// Identity is what does not change about a node once it serves.
 type Identity struct {
 	ID        string
 	Version   string // of pogod

@@ -10,9 +10,9 @@ import (
 
 // Unserving is the status of a node that does not serve yet. It implements admin.Source.
 type Unserving struct {
-	Node    Identity
-	Mode    string // [node] mode
-	Role    string // what it does instead, such as "migrating"
+	Node    func() Identity // a node that looks for its cluster may take a new id
+	Mode    string          // [node] mode
+	Role    string          // what it does instead, such as "migrating"
 	Reason  func() error
 	Storage func() admin.Storage // nil: nothing is known of it
 }
@@ -33,14 +33,15 @@ func (u Unserving) Status(_ context.Context, o admin.StatusOptions) (*admin.Stat
 		return nil, u.Reason()
 	}
 
+	node := u.Node()
 	doc := &admin.Status{
 		Node: admin.Node{
-			ID: u.Node.ID, Role: u.Role, Mode: u.Mode, Version: u.Node.Version,
-			StartedAt: u.Node.StartedAt, PID: os.Getpid(), DataDir: u.Node.DataDir,
+			ID: node.ID, Role: u.Role, Mode: u.Mode, Version: node.Version,
+			StartedAt: node.StartedAt, PID: os.Getpid(), DataDir: node.DataDir,
 		},
-		Read:  admin.Read{Node: u.Node.ID},
+		Read:  admin.Read{Node: node.ID},
 		Raft:  admin.Raft{State: "Shutdown"}, // raft does not run
-		Build: admin.ReadBuild(u.Node.Version, u.Node.HasPHP),
+		Build: admin.ReadBuild(node.Version, node.HasPHP),
 	}
 	if u.Storage != nil {
 		doc.Storage = u.Storage()
