@@ -17,7 +17,7 @@ type allowance struct {
 func (e *Env) allow(jobs int) *allowance { return &allowance{env: e, jobs: jobs} }
 
 // spent reports whether the command may move nothing more.
-func (a *allowance) spent() bool { return a.moved >= a.jobs || a.moved > 0 && a.env.Budget <= 0 }
+func (a *allowance) spent() bool { return a.moved >= a.jobs || (a.moved > 0 && a.env.Budget <= 0) }
 
 // take counts a job that the command moves. Check spent first.
 func (a *allowance) take(j *Job) {

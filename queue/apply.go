@@ -28,8 +28,8 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 
 // afterCommand does the work that a command has deferred to its end.
 func (s *State) afterCommand(env *Env) (err error) {
-	if len(s.notices) > 0 {
-		err = s.pushNotices(env)
+	if len(s.deadLetters) > 0 {
+		err = s.pushDeadLetters(env)
 	}
 	for _, q := range s.failedChanged {
 		err = errors.Join(err, q.loadFailedAt(env.Tx))
@@ -115,7 +115,9 @@ func (s *State) open(name string, now int64) *queueState {
 	if q == nil {
 		q = s.addQueue(name)
 	}
-	q.def, q.auto, q.declared = s.defaults, true, true
+	q.def = s.defaults
+	q.auto = true
+	q.declared = true
 	q.idleCheckAt, q.idle = now+idleCheckEvery.Milliseconds(), false
 	s.failedChanged = append(s.failedChanged, q)
 	q.relimit(now)
@@ -125,7 +127,9 @@ func (s *State) open(name string, now int64) *queueState {
 
 func (s *State) addQueue(name string) *queueState {
 	q := &queueState{id: s.queues.last + 1, name: name, dirty: true}
-	q.nextDue, q.nextExpiry, q.nextKeyEnd = math.MaxInt64, math.MaxInt64, math.MaxInt64
+	q.nextDue = math.MaxInt64
+	q.nextExpiry = math.MaxInt64
+	q.nextKeyEnd = math.MaxInt64
 	s.queues.add(q)
 	s.settingsDirty = true // the settings hold the number of queues
 	return q
@@ -143,7 +147,10 @@ func (s *State) define(env *Env, c *command.Command) (command.Result, error) {
 	}
 
 	sameDefault := s.autoCreate == d.AutoCreate && string(s.defaults.encode()) == string(d.Default.encode())
-	s.defaults, s.autoCreate, s.defHash, s.settingsDirty = d.Default, d.AutoCreate, c.Hash, true
+	s.defaults = d.Default
+	s.autoCreate = d.AutoCreate
+	s.defHash = c.Hash
+	s.settingsDirty = true
 	for _, name := range sortedKeys(d.Queues) {
 		if s.queues.byName[name] == nil {
 			s.addQueue(name)
@@ -154,7 +161,9 @@ func (s *State) define(env *Env, c *command.Command) (command.Result, error) {
 		def, declared := d.Queues[q.name]
 		switch {
 		case declared:
-			q.def, q.declared, q.auto = def, true, false
+			q.def = def
+			q.declared = true
+			q.auto = false
 		case q.auto && sameDefault:
 			continue // there may be many, and none has changed
 		case q.auto && d.AutoCreate:

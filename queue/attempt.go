@@ -31,7 +31,11 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 			err = errors.Join(err, s.failExpired(env, q, r.Job))
 			continue
 		}
-		r.queue, r.order, r.Session, r.Node, r.Worker = q, r.place(), c.Session, node, c.Worker
+		r.queue = q
+		r.order = r.place()
+		r.Session = c.Session
+		r.Node = node
+		r.Worker = c.Worker
 		s.lease(env, r.Job)
 		holder.add(r.Job)
 		env.reportStarted(r.Job)
@@ -47,7 +51,8 @@ func (q *queueState) takeReady(env *Env, n uint64) (first []record, usable uint6
 
 	err = q.scan(env.Tx, IsReady, nil, func(r record) bool {
 		a.take(r.Job)
-		if first = append(first, r); !q.expired(r.Job, env.Now) {
+		first = append(first, r)
+		if !q.expired(r.Job, env.Now) {
 			usable++
 		}
 		return wantsMore()
@@ -164,7 +169,13 @@ func (s *State) unreserve(j *Job) {
 	} else {
 		s.unwritten -= len(j.Payload)
 	}
-	j.Lease, j.Session, j.Node, j.Worker, j.ReservedAt, j.Deadline, j.Stopping = 0, 0, "", "", 0, 0, false
+	j.Lease = 0
+	j.Session = 0
+	j.Node = ""
+	j.Worker = ""
+	j.ReservedAt = 0
+	j.Deadline = 0
+	j.Stopping = false
 	j.queue.gauges.Reserved--
 	j.queue.endTurn(j)
 	j.queue.dirty = true
@@ -276,7 +287,9 @@ func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
 	}
 
 	kept := firstBytes(j.Payload, keptPayload)
-	j.Payload, j.Omitted, j.EndedAt = kept, uint64(len(j.Payload)-len(kept)), env.Now
+	j.Omitted = uint64(len(j.Payload) - len(kept))
+	j.Payload = kept
+	j.EndedAt = env.Now
 	if err := q.insert(env.Tx, j, IsCompleted, env.next()); err != nil {
 		return err
 	}

@@ -31,7 +31,7 @@ import (
 //	reserved                   seq (8)                               job, with its queue
 //	queues                     number (4)                            name, definition, gauges, counters
 //	queue-settings             "settings"                            see settingsFields
-//	queue-settings             "notices"                             see FlushNotices
+//	queue-settings             "notices"                             see FlushDeadLetters
 //
 // Times are unix milliseconds. Numbers in keys are big-endian, so that a cursor walks them in
 // order. seq is the job's number, from the state's counter. order is another value of that counter,

@@ -7,7 +7,7 @@ import (
 
 // countInGroup counts a job that waits or runs.
 func (c *census) countInGroup(r record) error {
-	if r.Group() == "" || r.State != IsReserved && !r.countsInGroup() {
+	if r.Group() == "" || (r.State != IsReserved && !r.countsInGroup()) {
 		return nil
 	}
 	counted := c.groups[r.Group()]
@@ -41,14 +41,16 @@ func (c *census) expectGroups() error {
 		if err != nil {
 			return false, err
 		}
-		count, ready, offered = count+1, ready+g.ready, offered+g.offered
+		count++
+		ready += g.ready
+		offered += g.offered
 		c.expect(groupNames, []byte(g.name), k)
 		if g.line != "" {
 			c.expect(groupLines, []byte(g.line), nil)
 		}
 
 		jobs := cmp.Or(c.groups[g.name], &group{})
-		stranded := g.line == "" && (g.empty() || g.ready > 0 && g.room(&q.limits) > 0 && q.groups.unswept == 0)
+		stranded := g.line == "" && (g.empty() || (g.ready > 0 && g.room(&q.limits) > 0 && q.groups.unswept == 0))
 		if g.ready != jobs.ready || g.reserved != jobs.reserved || g.parked != jobs.parked || stranded {
 			return false, fmt.Errorf("%w: group %q has %d ready, %d reserved and %d parked jobs, and says %+v",
 				ErrInconsistent, g.name, jobs.ready, jobs.reserved, jobs.parked, *g)

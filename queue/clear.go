@@ -48,7 +48,8 @@ func (q *queueState) clearFrom(a *allowance, state JobState, prefix []byte, boun
 		if !bytes.HasPrefix(r.key, prefix) || r.place() > bound {
 			return false
 		}
-		if more = a.spent(); !more {
+		more = a.spent()
+		if !more {
 			a.take(r.Job)
 			found = append(found, r)
 		}

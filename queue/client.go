@@ -246,7 +246,8 @@ func (c *Client) Drain() { c.draining.Store(true) }
 // ParseDeliveryID reads "<job id>:<lease>"; ok is false for anything else.
 func ParseDeliveryID(s string) (id command.JobID, lease uint64, ok bool) {
 	job, digits, _ := strings.Cut(s, ":")
-	if id, ok = command.ParseJobID(job); !ok {
+	id, ok = command.ParseJobID(job)
+	if !ok {
 		return id, 0, false
 	}
 	lease, err := strconv.ParseUint(digits, 10, 64)

@@ -104,10 +104,14 @@ func (c *Client) Groups(ctx context.Context, queue string, limit int) (largest [
 		if q == nil {
 			return Unknown(queue)
 		}
-		seen.id, seen.limits, seen.groups.count, moved = q.id, q.limits, q.groups.count, s.moved
+		seen.id = q.id
+		seen.limits = q.limits
+		seen.groups.count = q.groups.count
+		moved = s.moved
 		return nil
 	})
-	if largest = []GroupStatus{}; err != nil || seen.groups.count == 0 {
+	largest = []GroupStatus{}
+	if err != nil || seen.groups.count == 0 {
 		return largest, err
 	}
 
@@ -115,7 +119,7 @@ func (c *Client) Groups(ctx context.Context, queue string, limit int) (largest [
 	err = c.reader.View(func(tx *storage.Tx) error {
 		return seen.walk(tx, groupRecords, nil, func(k, v []byte) (bool, error) {
 			g, err := decodeGroup(k, v)
-			if err != nil || g.empty() && g.heldUntil <= now {
+			if err != nil || (g.empty() && g.heldUntil <= now) {
 				return true, err
 			}
 

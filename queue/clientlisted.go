@@ -56,7 +56,9 @@ func (c *Client) proposeListed(
 			return n, skipped, err
 		}
 
-		n, skipped, ids = n+r.Count, skipped+r.Next-r.Count, ids[r.Next:]
+		n += r.Count
+		skipped += r.Next - r.Count
+		ids = ids[r.Next:]
 		if r.Code == command.Full {
 			return n, skipped, ErrFull
 		}

@@ -173,7 +173,7 @@ func (c *Client) checkPush(queue string, payloads ...[]byte) (blamed int, err er
 // checkPayload fails for what a queue with that max_payload_bytes cannot store or deliver.
 func checkPayload(p []byte, limit uint64) error {
 	switch {
-	case uint64(len(p)) > limit && limit > 0 || len(p) > command.MaxPayload || !deliverable(p):
+	case (uint64(len(p)) > limit && limit > 0) || len(p) > command.MaxPayload || !deliverable(p):
 		return ErrPayloadTooLarge
 	case !utf8.Valid(p):
 		return ErrPayloadNotUTF8
@@ -192,7 +192,9 @@ func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions)
 
 // prepare completes a push with its options.
 func (c *Client) prepare(ctx context.Context, cmd *command.Command, o *PushOptions) error {
-	cmd.Delay, cmd.Options, cmd.Origin = uint64(o.Delay.Milliseconds()), o.Encode(), o.Origin.Encode()
+	cmd.Delay = uint64(o.Delay.Milliseconds())
+	cmd.Options = o.Encode()
+	cmd.Origin = o.Origin.Encode()
 	return c.knowLevel(ctx, o)
 }
 
@@ -220,7 +222,7 @@ func (c *Client) pushed(queue string, r command.Result, err error) (Pushed, erro
 // them. A node that is catching up sees a level that the cluster has long left.
 func (c *Client) knowLevel(ctx context.Context, o *PushOptions) error {
 	needsLevel := func(own command.Own) bool { return own.Group != "" || own.Binds() }
-	if o.Group == "" && !slices.ContainsFunc(o.Each, needsLevel) || c.Features().HasGroups() {
+	if (o.Group == "" && !slices.ContainsFunc(o.Each, needsLevel)) || c.Features().HasGroups() {
 		return nil
 	}
 

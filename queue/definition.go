@@ -28,7 +28,7 @@ type Definition struct {
 	RetainFailed       time.Duration   // how long one is kept, whole milliseconds; 0: for ever
 	MaxCompleted       uint64          // completed jobs that are kept, the newest; 0: none
 	MaxIdempotencyKeys uint64          // how many are kept at a time
-	FailedTo           string          // the queue that gets a notice of each job that fails; "": none
+	FailedTo           string          // the queue that gets a dead letter of each job that fails; "": none
 	Limits             Limits          // of how fast jobs are handed out
 	Origin             Origin          // no setting: it decides which file may change the others
 }

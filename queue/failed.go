@@ -27,8 +27,8 @@ func (s *State) fail(env *Env, q *queueState, j *Job, reason string) error {
 		}
 		env.Ended(j, Failed, startedAt)
 	}
-	if to := q.def.FailedTo; to != "" && to != q.name && !j.notice {
-		s.notices = append(s.notices, notice{to, noticeOf(q.name, j)})
+	if to := q.def.FailedTo; to != "" && to != q.name && !j.isDeadLetter {
+		s.deadLetters = append(s.deadLetters, deadLetter{to, deadLetterOf(q.name, j)})
 	}
 	return nil
 }
@@ -59,7 +59,7 @@ func (q *queueState) retry(env *Env, old record) (command.Result, error) {
 	}
 
 	q.counters.Retried++
-	j := &Job{First: old.FirstID(), Payload: old.Payload, options: old.options, notice: old.notice}
+	j := &Job{First: old.FirstID(), Payload: old.Payload, options: old.options, isDeadLetter: old.isDeadLetter}
 	j.Schedule, j.PushedBy = old.Schedule, old.PushedBy
 	err := errors.Join(q.remove(env.Tx, old), q.enter(env, j, 0))
 	return command.Result{Code: command.Accepted, Job: j.ID}, err

@@ -21,7 +21,7 @@ type Gate struct {
 func (q *queueState) gated() bool {
 	l := &q.limits
 	return l.Concurrency|l.GroupConcurrency|l.Rate.Count|l.GroupRate.Count|q.groups.unswept != 0 ||
-		q.brakes.heldUntil|q.groups.wakeAt != 0
+		q.throttle.heldUntil|q.groups.wakeAt != 0
 }
 
 func (q *queueState) gate() *Gate {
@@ -30,8 +30,8 @@ func (q *queueState) gate() *Gate {
 	behind := min(all.ready-min(all.offered, all.ready), q.gauges.Ready)
 	g := &Gate{
 		supply: q.gauges.Ready - behind, wakeAt: all.wakeAt, reserved: q.gauges.Reserved,
-		closed:      q.paused || q.brakes.heldUntil != 0 || q.serial && q.gauges.Reserved > 0,
-		concurrency: q.limits.Concurrency, rate: q.limits.Rate, pace: q.brakes.pace, moved: *q.set.moved,
+		closed:      q.paused || q.throttle.heldUntil != 0 || (q.serial && q.gauges.Reserved > 0),
+		concurrency: q.limits.Concurrency, rate: q.limits.Rate, pace: q.throttle.pace, moved: *q.set.moved,
 	}
 	if q.limits.GroupConcurrency > 0 {
 		g.behind = behind
@@ -60,7 +60,7 @@ func (g *Gate) Ready(now int64, ending uint64) uint64 {
 
 // Next returns the first cluster time at which Ready is above 0, or math.MaxInt64 if that needs a command.
 func (g *Gate) Next() int64 {
-	if g.closed || room(g.concurrency, g.reserved) == 0 || g.supply == 0 && g.wakeAt == 0 {
+	if g.closed || room(g.concurrency, g.reserved) == 0 || (g.supply == 0 && g.wakeAt == 0) {
 		return math.MaxInt64
 	}
 	next, _ := g.rate.times(g.pace)

@@ -57,7 +57,8 @@ func (g *Glance) refreshNames(t *Table) {
 	g.names = t.Names()
 	g.known = make(map[string]*glanced, len(g.names))
 	for _, name := range g.names {
-		if g.known[name] = before[name]; before[name] == nil {
+		g.known[name] = before[name]
+		if before[name] == nil {
 			g.known[name] = &glanced{}
 		}
 	}
@@ -67,7 +68,7 @@ func (g *Glance) refreshNames(t *Table) {
 func (g *Glance) read(s *State, tx *storage.Tx, names []string, some []*glanced, now int64) ([]*glanced, error) {
 	for _, name := range names {
 		q, k := s.queues.byName[name], g.known[name]
-		if q == nil || !q.declared && q.jobs() == 0 || holdsRuns(name) {
+		if q == nil || (!q.declared && q.jobs() == 0) || holdsRuns(name) {
 			continue
 		}
 

@@ -173,7 +173,7 @@ func (g *group) touch() {
 
 // countsInGroup reports whether a job that is not reserved is among the ready or parked ones of a group.
 func (j *Job) countsInGroup() bool {
-	return j.Group() != "" && (j.State == IsReady || j.State == IsDelayed && j.keptPlace != 0)
+	return j.Group() != "" && (j.State == IsReady || (j.State == IsDelayed && j.keptPlace != 0))
 }
 
 func (g *group) jobKey(readyKey []byte) []byte {

@@ -47,7 +47,8 @@ func (r *queueSet) fileGroups(env *Env) (err error) {
 // file stores a group in the line that the limits give it now, or deletes it if nothing is left of it.
 func (q *queueState) file(env *Env, g *group) error {
 	all, now := &q.groups, q.set.steady(env.Now)
-	if g.pace = q.limits.GroupRate.adopt(g.pace, now); g.heldUntil <= now {
+	g.pace = q.limits.GroupRate.adopt(g.pace, now)
+	if g.heldUntil <= now {
 		g.heldUntil = 0
 	}
 	line, offered, err := q.lineFor(env.Tx, g, now)
@@ -55,7 +56,9 @@ func (q *queueState) file(env *Env, g *group) error {
 		return err
 	}
 	all.offered += offered - g.offered
-	g.offered, g.touched, q.dirty = offered, false, true
+	g.offered = offered
+	g.touched = false
+	q.dirty = true
 	if g.reserved == 0 {
 		delete(all.open, g.name)
 	}
@@ -95,7 +98,8 @@ func (q *queueState) lineFor(tx *storage.Tx, g *group, now int64) (line string, 
 // moveTo gives a group another key in the lines, or none.
 func (q *queueState) moveTo(tx *storage.Tx, g *group, line string) (err error) {
 	was := g.line
-	if g.line = line; was == line {
+	g.line = line
+	if was == line {
 		return nil
 	}
 	if was != "" {
@@ -105,7 +109,7 @@ func (q *queueState) moveTo(tx *storage.Tx, g *group, line string) (err error) {
 		err = errors.Join(err, q.put(tx, groupLines, []byte(line), nil))
 	}
 
-	in := func(which byte) bool { return was != "" && was[0] == which || line != "" && line[0] == which }
+	in := func(which byte) bool { return (was != "" && was[0] == which) || (line != "" && line[0] == which) }
 	if in(asleep) && err == nil {
 		q.groups.wakeAt, q.groups.wakeHold, err = q.firstAsleep(tx)
 	}
@@ -137,7 +141,8 @@ func (q *queueState) firstDrop(tx *storage.Tx) (int64, error) {
 }
 
 func (q *queueState) dropGroup(tx *storage.Tx, g *group) error {
-	if q.groups.count--; q.groups.count == 0 {
+	q.groups.count--
+	if q.groups.count == 0 {
 		q.groups = groupSet{}
 		q.updateDue()
 	}
@@ -173,7 +178,7 @@ func (q *queueState) sweep(a *allowance) error {
 		k, err := q.first(a.env.Tx, groupRecords, nil, seqKey(all.unswept))
 		if err != nil || k == nil {
 			all.unswept = 0
-			q.brakesChanged()
+			q.throttleChanged()
 			return err
 		}
 

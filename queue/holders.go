@@ -38,7 +38,9 @@ func (h *holder) drop(j *Job) {
 	} else {
 		j.after.before = j.before
 	}
-	j.holder, j.before, j.after = nil, nil, nil
+	j.holder = nil
+	j.before = nil
+	j.after = nil
 }
 
 // Reserved appends the deliveries of a session to buf, oldest lease first.

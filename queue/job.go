@@ -75,7 +75,7 @@ type Job struct {
 	State JobState
 
 	stored        bool             // it is stored as reserved in the transaction
-	notice        bool             // it reports a failed job, and gets no notice of its own when it fails
+	isDeadLetter  bool             // it reports a failed job, and gets no dead letter of its own when it fails
 	options       *command.Options // nil: none. Never changed: jobs share them
 	queue         *queueState
 	holder        *holder // only for a reserved job
@@ -84,7 +84,7 @@ type Job struct {
 	order         uint64  // its place in line before it was reserved
 	keptPlace     uint64  // the place to which it returns after its delay; 0: it joins the end
 	delayedAt     uint64  // the counter when its delay began, if cluster time lagged then
-	postponed     int64   // milliseconds by which leaps have moved its stored expiry
+	expiryShift   int64   // milliseconds by which leaps have moved its stored expiry
 }
 
 var noOptions command.Options
@@ -108,7 +108,7 @@ func (j *Job) rank() byte {
 // ExpiresAt returns the time from which no attempt begins, in unix milliseconds. 0 means never.
 func (j *Job) ExpiresAt() int64 {
 	if after := j.Options().Expires; after > 0 {
-		return j.ID.Millis + after.Milliseconds() + j.postponed
+		return j.ID.Millis + after.Milliseconds() + j.expiryShift
 	}
 	return 0
 }
@@ -189,11 +189,11 @@ const (
 	jobHistory       = 20
 	jobNode          = 21
 	jobStopping      = 22
-	jobNotice        = 23
+	jobIsDeadLetter  = 23
 	jobOmitted       = 24
 	jobSchedule      = 25
 	jobDelayedAt     = 26
-	jobPostponed     = 27
+	jobExpiryShift   = 27
 	jobPushedBy      = 28
 	jobKeptPlace     = 29
 )
@@ -234,11 +234,11 @@ func (j *Job) encode() []byte {
 	b = tagged.Bytes(b, jobHistory, history)
 	b = tagged.Bytes(b, jobNode, j.Node)
 	b = tagged.Bool(b, jobStopping, j.Stopping)
-	b = tagged.Bool(b, jobNotice, j.notice)
+	b = tagged.Bool(b, jobIsDeadLetter, j.isDeadLetter)
 	b = tagged.Uint(b, jobOmitted, j.Omitted)
 	b = tagged.Bytes(b, jobSchedule, j.Schedule)
 	b = tagged.Uint(b, jobDelayedAt, j.delayedAt)
-	b = tagged.Uint(b, jobPostponed, uint64(j.postponed))
+	b = tagged.Uint(b, jobExpiryShift, uint64(j.expiryShift))
 	b = tagged.Bytes(b, jobPushedBy, j.PushedBy)
 	return tagged.Uint(b, jobKeptPlace, j.keptPlace)
 }
@@ -304,16 +304,16 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.Node = string(r.Bytes())
 		case jobStopping:
 			j.Stopping = r.Uint() == 1
-		case jobNotice:
-			j.notice = r.Uint() == 1
+		case jobIsDeadLetter:
+			j.isDeadLetter = r.Uint() == 1
 		case jobOmitted:
 			j.Omitted = r.Uint()
 		case jobSchedule:
 			j.Schedule = string(r.Bytes())
 		case jobDelayedAt:
 			j.delayedAt = r.Uint()
-		case jobPostponed:
-			j.postponed = int64(r.Uint())
+		case jobExpiryShift:
+			j.expiryShift = int64(r.Uint())
 		case jobPushedBy:
 			j.PushedBy = string(r.Bytes())
 		case jobKeptPlace:

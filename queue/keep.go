@@ -40,7 +40,7 @@ func (q *queueState) trim(env *Env, a *allowance) error {
 		q.failedAt = r.EndedAt
 		tooMany := q.def.MaxFailed > 0 && left > q.def.MaxFailed
 		left--
-		return tooMany || q.def.RetainFailed > 0 && r.EndedAt+q.def.RetainFailed.Milliseconds() <= env.Now
+		return tooMany || (q.def.RetainFailed > 0 && r.EndedAt+q.def.RetainFailed.Milliseconds() <= env.Now)
 	})
 	q.counters.Trimmed += uint64(len(gone))
 	return err
@@ -91,11 +91,13 @@ func (q *queueState) idleCheckDue() int64 {
 // It compares a counter with that of the last check, so pushes and acks write nothing extra. The
 // time of the next check is stored, because it is state and not just a lower bound.
 func (q *queueState) checkIdle(env *Env) (needless bool) {
-	empty := q.jobs() == 0 && !q.paused && q.brakesDue() == math.MaxInt64 && q.groups.count == 0
+	empty := q.jobs() == 0 && !q.paused && q.throttleDue() == math.MaxInt64 && q.groups.count == 0
 	if empty && q.idle && q.seen == q.counters.Enqueued && !q.remembers(env) {
 		return true
 	}
-	q.idle, q.seen, q.idleCheckAt = empty, q.counters.Enqueued, env.Now+idleCheckEvery.Milliseconds()
+	q.idle = empty
+	q.seen = q.counters.Enqueued
+	q.idleCheckAt = env.Now + idleCheckEvery.Milliseconds()
 	q.dirty = true
 	return false
 }
@@ -105,7 +107,7 @@ func (q *queueState) remembers(env *Env) bool {
 	if q.gauges.IdempotencyKeys > 0 {
 		return true
 	}
-	_, recovered := q.limits.Rate.times(q.brakes.pace)
+	_, recovered := q.limits.Rate.times(q.throttle.pace)
 	return env.Features.Follows(command.RateKeepsQueue) && q.set.clusterTime(recovered) > env.Now
 }
 

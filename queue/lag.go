@@ -37,7 +37,7 @@ func (s *State) BeginEntry(env *Env, lag command.Lag, term uint64, gained int64)
 		// Nobody has measured how much of the gain is time that has passed. To be never early, none of it is.
 		s.Leap(env, gained)
 	}
-	if lag == command.NoLag || l.from > 0 && term == l.term {
+	if lag == command.NoLag || (l.from > 0 && term == l.term) {
 		return
 	}
 
@@ -50,7 +50,9 @@ func (s *State) BeginEntry(env *Env, lag command.Lag, term uint64, gained int64)
 // EndEntry takes the lag of an entry, after its commands.
 func (s *State) EndEntry(lag command.Lag) {
 	if l := &s.queues.lags; l.from > 0 && lag != command.MayLag {
-		l.from, l.term, s.settingsDirty = 0, 0, true
+		l.from = 0
+		l.term = 0
+		s.settingsDirty = true
 	}
 }
 
@@ -100,13 +102,13 @@ func (q *queueState) endDelay(env *Env, j *Job) error {
 // expired reports whether no attempt of a job may begin any more.
 func (q *queueState) expired(j *Job, now int64) bool {
 	at := j.ExpiresAt()
-	return at != 0 && at-j.postponed+q.set.lags.since(j.ID.Seq) <= now
+	return at != 0 && at-j.expiryShift+q.set.lags.since(j.ID.Seq) <= now
 }
 
-// postpone stores a waiting job again, with the expiry that the leaps give it.
-func (q *queueState) postpone(env *Env, r record) error {
+// shiftExpiry stores a waiting job again, with the expiry that the leaps give it.
+func (q *queueState) shiftExpiry(env *Env, r record) error {
 	err := q.remove(env.Tx, r)
-	r.postponed = q.set.lags.since(r.ID.Seq)
+	r.expiryShift = q.set.lags.since(r.ID.Seq)
 	return errors.Join(err, q.insert(env.Tx, r.Job, r.State, r.place()))
 }
 

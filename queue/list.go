@@ -79,10 +79,12 @@ const maxListed = 8 << 20
 func (c *Client) List(
 	ctx context.Context, queue string, which Selection, after Position, limit int,
 ) (jobs []*Job, next Position, err error) {
-	size, quoted, last := 0, 0, Position{}
+	size := 0
+	quoted := 0
+	last := Position{}
 	err = c.each(ctx, queue, which, after, func(r record) bool {
 		quoted += r.quotedSize()
-		if len(jobs) == limit || size >= maxListed || len(jobs) > 0 && quoted > maxQuoted {
+		if len(jobs) == limit || size >= maxListed || (len(jobs) > 0 && quoted > maxQuoted) {
 			next = last
 			return false
 		}

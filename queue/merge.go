@@ -61,7 +61,7 @@ func (d Definitions) withoutQueues() Definitions {
 // afterNeed returns what becomes of a queue that a file needed and still needs. Only [queue] can make was and is
 // differ, and a queue without a table follows it. An unmarked queue counts as declared if it has settings of its own.
 func (d Definition) afterNeed(was, is, defaults Definition) Definition {
-	if d.Origin == FromTable || d.Origin == Unmarked && !d.Same(was) && !d.Same(defaults) {
+	if d.Origin == FromTable || (d.Origin == Unmarked && !d.Same(was) && !d.Same(defaults)) {
 		return d
 	}
 	d = d.change(was, is)
@@ -155,7 +155,7 @@ func (d Definition) Same(other Definition) bool {
 
 // bare reports whether no table seems to declare a queue of d.
 func (d Definitions) bare(q Definition) bool {
-	return q.Origin == FromNeed || q.Origin == Unmarked && q.Same(d.Default)
+	return q.Origin == FromNeed || (q.Origin == Unmarked && q.Same(d.Default))
 }
 
 func changed[T comparable](now, before, after T) T {

@@ -83,13 +83,15 @@ func (c *Client) Clear(ctx context.Context, queue string) (n uint64, err error) 
 		if err != nil {
 			return n, err
 		}
-		if n += r.Count; !r.More {
+		n += r.Count
+		if !r.More {
 			return n, nil
 		}
 
 		// Delayed jobs are being pushed as fast as they are deleted, and their order does not
 		// separate old from new. So switch to a list of ids, which is finite.
-		if cmd.From = r.Next; cmd.From == 0 && n > before[0].Gauges.Delayed {
+		cmd.From = r.Next
+		if cmd.From == 0 && n > before[0].Gauges.Delayed {
 			rest, err := c.DeleteThose(ctx, queue, Selection{State: IsDelayed}, Selection{State: IsReady})
 			return n + rest, err
 		}

@@ -144,7 +144,7 @@ func eachOption(to *[]command.Own) option {
 
 			own = command.Own{}
 			for name, value := range given {
-				if option, ok := known[name]; !ok || value != nil && !option.read(value) {
+				if option, ok := known[name]; !ok || (value != nil && !option.read(value)) {
 					return false
 				}
 			}

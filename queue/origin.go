@@ -12,8 +12,8 @@ type OriginStatus = command.OriginStatus
 // OriginStatus returns where the job came from, or nil if that is not known.
 func (j *Job) OriginStatus() *OriginStatus { return command.StatusOfOrigin(j.PushedBy) }
 
-// ParseOrigin reads what a caller says about itself: "page METHOD URI" or "command SCRIPT". That may be any bytes of any
-// length. A page loses its query string and fragment, where secrets often are. Anything else is the zero Origin.
+// ParseOrigin reads what a caller says about itself: "page METHOD URI" or "command SCRIPT". That may be any bytes of
+// any length. A page loses its query string and fragment, where secrets often are. Anything else is the zero Origin.
 func ParseOrigin(text string) command.Origin {
 	var o command.Origin
 	kind, name, _ := strings.Cut(text, " ")

@@ -47,7 +47,7 @@ func TestPinnedRecords(t *testing.T) {
 		return s, err
 	})
 
-	pinned.Record(t, "waiting-notices", (*waitingNotices).encode, decodeWaitingNotices)
+	pinned.Record(t, "waiting-notices", (*waitingDeadLetters).encode, decodeWaitingDeadLetters)
 
 	encode := func(d *Definitions) []byte {
 		b, _ := d.Encode()

@@ -26,8 +26,8 @@ func (s *State) postponeAttempt(env *Env, j *Job, c *command.Command) error {
 	q.counters.Postponed++
 	switch {
 	case c.Holds == command.HoldsQueue:
-		q.brakes.heldUntil = max(q.brakes.heldUntil, until)
-		q.brakesChanged()
+		q.throttle.heldUntil = max(q.throttle.heldUntil, until)
+		q.throttleChanged()
 	case c.Holds == command.HoldsGroup && j.group != nil:
 		j.group.heldUntil = max(j.group.heldUntil, until)
 	default:

@@ -116,8 +116,8 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 // full reports whether adding jobs, with size bytes in total, would exceed the queue's limits.
 func (q *queueState) full(jobs, size int) bool {
 	g := &q.gauges
-	return q.def.MaxMessages > 0 && g.Ready+g.Delayed+g.Reserved+uint64(jobs) > q.def.MaxMessages ||
-		q.def.MaxBytes > 0 && g.Bytes+uint64(size) > q.def.MaxBytes
+	return (q.def.MaxMessages > 0 && g.Ready+g.Delayed+g.Reserved+uint64(jobs) > q.def.MaxMessages) ||
+		(q.def.MaxBytes > 0 && g.Bytes+uint64(size) > q.def.MaxBytes)
 }
 
 // enter gives a new job its id, by one step of the counter, and stores it.

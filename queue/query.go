@@ -42,7 +42,7 @@ func (q *Query) matcher() func(*Job) bool {
 	words := newPhrase(q.Words)
 	return func(j *Job) bool {
 		return q.matches(j, j.EndedAt) && (!q.Unnamed || j.Name() == "") &&
-			(q.Group == "" || j.State == IsFailed && reasonKey(j.Reason) == q.Group) &&
+			(q.Group == "" || (j.State == IsFailed && reasonKey(j.Reason) == q.Group)) &&
 			(q.Words == "" || words.inJob(j))
 	}
 }
@@ -50,7 +50,8 @@ func (q *Query) matcher() func(*Job) bool {
 // ParseTypedID reads a job's id as people paste it: with spaces around it, or as the id of a delivery.
 func ParseTypedID(text string) (id command.JobID, ok bool) {
 	text = strings.TrimSpace(text)
-	if id, _, ok = ParseDeliveryID(text); !ok {
+	id, _, ok = ParseDeliveryID(text)
+	if !ok {
 		id, ok = command.ParseJobID(text)
 	}
 	return id, ok && id.Seq > 0

@@ -7,7 +7,7 @@ import (
 )
 
 // MaxQueues is how many queues a push or a Define may bring into being. The status of so many, with the longest
-// names, fits one answer to PHP. The job of a schedule and the notice of a failure may still create their
+// names, fits one answer to PHP. The job of a schedule and the dead letter of a failure may still create their
 // queues: the configuration bounds those.
 const MaxQueues = 20_000
 

@@ -53,7 +53,7 @@ func (q *queueState) due() int64 {
 	if q.gauges.Completed > q.def.MaxCompleted { // max_completed was lowered
 		return 0
 	}
-	return min(q.nextDue, q.nextExpiry, q.nextKeyEnd, q.trimDue(), q.idleCheckDue(), q.brakesDue())
+	return min(q.nextDue, q.nextExpiry, q.nextKeyEnd, q.trimDue(), q.idleCheckDue(), q.throttleDue())
 }
 
 // wake makes sure that a Tick comes by the time at. It lowers one of the queue's bounds.

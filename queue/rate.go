@@ -61,8 +61,8 @@ func (r Rate) outOfBounds(text string) error {
 }
 
 func (r Rate) bounded() bool {
-	return r == Rate{} || r.Count > 0 && r.Per >= time.Second && r.Per <= maxRatePer && r.Per%time.Second == 0 &&
-		r.Count <= maxRateASecond*uint64(r.Per/time.Second) && r.Burst <= r.Count
+	return r == Rate{} || (r.Count > 0 && r.Per >= time.Second && r.Per <= maxRatePer && r.Per%time.Second == 0 &&
+		r.Count <= maxRateASecond*uint64(r.Per/time.Second) && r.Burst <= r.Count)
 }
 
 // String returns what ParseRate reads, or "" for no limit.

@@ -38,7 +38,7 @@ func (s *State) StatsOf(tx *storage.Tx, names []string) ([]Stats, error) {
 	all := make([]Stats, 0, len(names))
 	for _, name := range names {
 		q := s.queues.byName[name]
-		if q == nil || !q.declared && q.jobs() == 0 || holdsRuns(name) {
+		if q == nil || (!q.declared && q.jobs() == 0) || holdsRuns(name) {
 			continue
 		}
 		st, err := q.stats(tx)
@@ -65,11 +65,17 @@ func (q *queueState) stats(tx *storage.Tx) (Stats, error) {
 
 // describe sets the statistics that can change while no job moves, but for WaitsFor.
 func (q *queueState) describe(st *Stats) {
-	st.Declared, st.Paused, st.MaxPayloadBytes = q.declared, q.paused, q.def.MaxPayloadBytes
-	st.Limits, st.Configured, st.Groups = q.limits, q.def.Limits, q.groups.count
+	st.Declared = q.declared
+	st.Paused = q.paused
+	st.MaxPayloadBytes = q.def.MaxPayloadBytes
+	st.Limits = q.limits
+	st.Configured = q.def.Limits
+	st.Groups = q.groups.count
 
-	b, at := &q.brakes, q.set.clusterTime
-	st.PausedUntil, st.HeldUntil, st.OverrideUntil = at(b.pausedUntil), at(b.heldUntil), at(b.overrideUntil)
+	b, at := &q.throttle, q.set.clusterTime
+	st.PausedUntil = at(b.pausedUntil)
+	st.HeldUntil = at(b.heldUntil)
+	st.OverrideUntil = at(b.overrideUntil)
 }
 
 // DefinitionsHash returns the hash that the last Define carried.
@@ -78,7 +84,7 @@ func (s *State) DefinitionsHash() string { return s.defHash }
 // NextDue returns when a Tick is wanted next, in unix milliseconds of cluster time:
 // a lower bound, 0 for at once, math.MaxInt64 for never.
 func (s *State) NextDue() int64 {
-	if s.orphans || len(s.notices) > 0 {
+	if s.orphans || len(s.deadLetters) > 0 {
 		return 0
 	}
 	return min(s.firstDeadline, s.queues.next())

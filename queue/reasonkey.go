@@ -77,7 +77,8 @@ func mailAddress(text string) int {
 	if !found {
 		return 0
 	}
-	if host = host[:span(host, inAddress)]; !strings.Contains(host, ".") { // Laravel writes Class@method
+	host = host[:span(host, inAddress)]
+	if !strings.Contains(host, ".") { // Laravel writes Class@method
 		return 0
 	}
 	return at + 1 + len(host)
@@ -119,5 +120,5 @@ func span(text string, is func(byte) bool) (n int) {
 
 func isAlphanumeric(c byte) bool { return isDigit(c) || isLetter(c) }
 func isDigit(c byte) bool        { return c >= '0' && c <= '9' }
-func isLetter(c byte) bool       { return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' }
-func isHex(c byte) bool          { return isDigit(c) || c >= 'a' && c <= 'f' || c >= 'A' && c <= 'F' }
+func isLetter(c byte) bool       { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') }
+func isHex(c byte) bool          { return isDigit(c) || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F') }

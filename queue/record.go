@@ -81,7 +81,8 @@ func (q *queueState) firstOfEachLane(tx *storage.Tx, f func(record)) (err error)
 		var next []byte
 		err = q.scan(tx, IsReady, from, func(r record) bool {
 			f(r)
-			if next = []byte{r.key[0] + 1}; r.Group() == "" && q.groups.ready > 0 {
+			next = []byte{r.key[0] + 1}
+			if r.Group() == "" && q.groups.ready > 0 {
 				next = []byte{r.key[0], grouped >> 56}
 			}
 			return false
@@ -102,7 +103,8 @@ func readRecord(state JobState, key, value []byte) (record, error) {
 		return record{}, err
 	}
 	r := record{j, key}
-	if j.State = state; state == IsDelayed {
+	j.State = state
+	if state == IsDelayed {
 		j.DueAt = int64(r.place())
 	}
 	return r, nil

@@ -24,11 +24,13 @@ func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.R
 		if r.place() > all.To {
 			return false
 		}
-		if all.More = a.spent(); all.More {
+		all.More = a.spent()
+		if all.More {
 			return false
 		}
 		a.take(r.Job)
-		if all.Next = r.place(); filter.matches(r.Job, env.Now) {
+		all.Next = r.place()
+		if filter.matches(r.Job, env.Now) {
 			found = append(found, r)
 		}
 		return true

@@ -91,7 +91,7 @@ func (s *State) MakeWay(env *Env, queue string, id command.JobID, options []byte
 		}
 		q := s.queues.byName[queue]
 		holder, err := q.uniqueClaim(env, o.UniqueKey)
-		if err != nil || holder.exists() && holder.job != id {
+		if err != nil || (holder.exists() && holder.job != id) {
 			return err
 		}
 

@@ -158,7 +158,7 @@ func (s *Searcher) begin(ctx context.Context, q Query, from *Cursor) (*slice, er
 // chooseQueues notes the queues that have candidates. It runs under the state's lock.
 func (sl *slice) chooseQueues(s *State) {
 	for _, q := range s.queues.all {
-		if named := sl.query.Queue; q.name != named && (named != "" || holdsRuns(q.name) && !sl.query.hasID()) {
+		if named := sl.query.Queue; q.name != named && (named != "" || (holdsRuns(q.name) && !sl.query.hasID())) {
 			continue
 		}
 
@@ -181,7 +181,9 @@ func (sl *slice) run(visit visitor) error {
 		return sl.lookUp(visit)
 	}
 
-	states, began, walked := sl.query.states(), sl.clock.Mono(), false
+	states := sl.query.states()
+	began := sl.clock.Mono()
+	walked := false
 	for _, state := range states[max(slices.Index(states, sl.at.State), 0):] {
 		if !slices.ContainsFunc(sl.queues, func(q queueInfo) bool { return *q.gauges.of(state) > 0 }) {
 			continue
@@ -214,7 +216,7 @@ func (sl *slice) step(in *queueInfo, r record, visit visitor) bool {
 	if sl.end == 0 {
 		sl.end = now + sl.lasts
 	}
-	if now >= sl.end || sl.matches(r.Job) && !visit(in, r) {
+	if now >= sl.end || (sl.matches(r.Job) && !visit(in, r)) {
 		sl.Next = &sl.at
 		return false
 	}

@@ -54,11 +54,11 @@ type State struct {
 	defHash    string
 	moved      int64 // by how much MoveLeases has moved leases since the state began, milliseconds
 
-	settingsDirty bool          // the four fields above have changed
-	failedChanged []*queueState // those that need loadFailedAt at the end of the command
-	notices       []notice      // for the jobs that the current command has failed
-	noticesStored bool          // the data file has a record of notices
-	unwritten     int           // bytes of the reserved jobs that the next Flush writes
+	settingsDirty     bool          // the four fields above have changed
+	failedChanged     []*queueState // those that need loadFailedAt at the end of the command
+	deadLetters       []deadLetter  // for the jobs that the current command has failed
+	deadLettersStored bool          // the data file has a record of dead letters
+	unwritten         int           // bytes of the reserved jobs that the next Flush writes
 
 	firstDeadline int64 // a lower bound: no lease expires earlier
 	orphans       bool  // a session ended and some of its jobs are still reserved
@@ -100,9 +100,9 @@ type queueState struct {
 	counters Counters
 	dirty    bool
 
-	limits Limits // in force: those of def, with the override
-	brakes brakes
-	groups groupSet
+	limits   Limits // in force: those of def, with the override
+	throttle throttle
+	groups   groupSet
 
 	readyNow atomic.Uint64        // how many may be reserved, for Table
 	gateNow  atomic.Pointer[Gate] // likewise; nil while nothing limits the queue
@@ -159,11 +159,19 @@ func NewState() *State {
 }
 
 func (s *State) reset() {
-	s.queues, s.reserved, s.dropped = newQueueSet(&s.moved), map[uint64]*Job{}, nil
-	s.holders, s.unwritten, s.moved, s.failedChanged = map[uint64]*holder{}, 0, 0, nil
-	s.defaults, s.autoCreate, s.defHash, s.settingsDirty = Definition{}, false, "", false
+	s.queues = newQueueSet(&s.moved)
+	s.reserved = map[uint64]*Job{}
+	s.dropped = nil
+	s.holders = map[uint64]*holder{}
+	s.unwritten = 0
+	s.moved = 0
+	s.failedChanged = nil
+	s.defaults = Definition{}
+	s.autoCreate = false
+	s.defHash = ""
+	s.settingsDirty = false
 	s.firstDeadline, s.orphans = math.MaxInt64, false
-	s.notices, s.noticesStored = nil, false
+	s.deadLetters, s.deadLettersStored = nil, false
 	s.filling = newTable()
 }
 
@@ -203,7 +211,7 @@ func (s *State) loadQueue(tx *storage.Tx, key, value []byte) error {
 	if err != nil {
 		return err
 	}
-	q.id, q.limits = binary.BigEndian.Uint32(key), q.brakes.override.over(q.def.Limits)
+	q.id, q.limits = binary.BigEndian.Uint32(key), q.throttle.override.over(q.def.Limits)
 	if err := q.loadTimes(tx); err != nil {
 		return err
 	}
@@ -228,7 +236,9 @@ func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) err
 			return fmt.Errorf("%w: a reserved job of queue %d", ErrInconsistent, id)
 		}
 
-		j.queue, j.State, j.stored = q, IsReserved, true
+		j.queue = q
+		j.State = IsReserved
+		j.stored = true
 		j.Payload = slices.Clone(j.Payload) // it outlives the transaction
 		j.ReservedAt += s.moved
 		j.Deadline += s.moved
@@ -317,7 +327,9 @@ func (s *State) settingsFields(defaults, leaps *[]byte, queues *uint64) tagged.F
 }
 
 func (s *State) encodeSettings() []byte {
-	defaults, leaps, queues := s.defaults.encode(), s.queues.lags.encodeLeaps(), uint64(len(s.queues.all))
+	defaults := s.defaults.encode()
+	leaps := s.queues.lags.encodeLeaps()
+	queues := uint64(len(s.queues.all))
 	return s.settingsFields(&defaults, &leaps, &queues).Append(nil)
 }
 
@@ -332,11 +344,11 @@ func (s *State) decodeSettings(p []byte) (queues uint64, err error) {
 }
 
 // fields has the tags of a stored queue, given its encoded parts. Append-only: statistics from 16 on.
-func (q *queueState) fields(def, brakes, groups *[]byte) tagged.Fields {
+func (q *queueState) fields(def, throttle, groups *[]byte) tagged.Fields {
 	g, c := &q.gauges, &q.counters
 	return tagged.Fields{
 		1: &q.name, 2: def, 3: &q.declared, 4: &q.auto, 5: &q.paused,
-		6: &q.idleCheckAt, 7: &q.idle, 8: &q.seen, 9: &q.serial, 10: brakes, 11: groups,
+		6: &q.idleCheckAt, 7: &q.idle, 8: &q.seen, 9: &q.serial, 10: throttle, 11: groups,
 
 		16: &g.Ready, 17: &g.Delayed, 18: &g.Reserved, 19: &g.Failed, 20: &g.Bytes,
 		21: &c.Enqueued, 22: &c.ReservedTotal, 23: &c.Acked, 24: &c.Released, 25: &c.FailedTotal,
@@ -347,16 +359,18 @@ func (q *queueState) fields(def, brakes, groups *[]byte) tagged.Fields {
 }
 
 func (q *queueState) encode() []byte {
-	def, brakes, groups := q.def.encode(), q.brakes.encode(), q.groups.fields().Append(nil)
-	return q.fields(&def, &brakes, &groups).Append(make([]byte, 0, 160))
+	def := q.def.encode()
+	throttle := q.throttle.encode()
+	groups := q.groups.fields().Append(nil)
+	return q.fields(&def, &throttle, &groups).Append(make([]byte, 0, 160))
 }
 
 func decodeQueueState(p []byte) (q *queueState, err error) {
 	q = &queueState{}
-	var def, brakes, groups []byte
-	if err := q.fields(&def, &brakes, &groups).Decode(p); err != nil {
+	var def, throttle, groups []byte
+	if err := q.fields(&def, &throttle, &groups).Decode(p); err != nil {
 		return nil, fmt.Errorf("a stored queue: %w", err)
 	}
 	q.def, err = decodeDefinition(def)
-	return q, errors.Join(err, q.brakes.decode(brakes), q.groups.fields().Decode(groups))
+	return q, errors.Join(err, q.throttle.decode(throttle), q.groups.fields().Decode(groups))
 }

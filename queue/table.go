@@ -122,11 +122,11 @@ func (q *queueState) show() {
 // mayReserve returns how many of n jobs may be reserved now, if the rate and their groups allow it.
 func (q *queueState) mayReserve(n uint64) uint64 {
 	switch {
-	case q.paused || q.serial && q.gauges.Reserved > 0:
+	case q.paused || (q.serial && q.gauges.Reserved > 0):
 		return 0
 	case q.serial:
 		return min(n, 1)
-	case q.brakes.heldUntil != 0:
+	case q.throttle.heldUntil != 0:
 		return 0
 	}
 	return min(n, room(q.limits.Concurrency, q.gauges.Reserved))

@@ -51,7 +51,9 @@ func (r *Reason) add(count uint64, oldest, newest int64) {
 	if r.Count == 0 {
 		r.Oldest, r.Newest = oldest, newest
 	}
-	r.Count, r.Oldest, r.Newest = r.Count+count, min(r.Oldest, oldest), max(r.Newest, newest)
+	r.Count += count
+	r.Oldest = min(r.Oldest, oldest)
+	r.Newest = max(r.Newest, newest)
 }
 
 // Reasons groups the failed jobs that match the Queue, Name and Unnamed of a query; it ignores the rest. The count is
@@ -125,11 +127,13 @@ func (s *Searcher) recount() error {
 	rested := s.clock.Mono() - t.worked
 	credit := min(t.credit+rested/tallyShare, tallySavings)
 	rest := min(max(time.Duration(t.kinds)*restPerKind, recountEvery), longestRest)
-	if t.limited && credit <= 0 || t.complete && now.removed == t.seen.removed && rested < rest {
+	if (t.limited && credit <= 0) || (t.complete && now.removed == t.seen.removed && rested < rest) {
 		return nil
 	}
 
-	t.seen, t.at, t.all = now, s.clock.Now(), nil
+	t.seen = now
+	t.at = s.clock.Now()
+	t.all = nil
 	took, err := s.countSlice()
 	t.worked, t.credit = s.clock.Mono(), credit-took
 	if !t.limited {
@@ -160,7 +164,8 @@ func (s *Searcher) countSlice() (took time.Duration, err error) {
 		t.complete = true
 		for _, q := range stale {
 			done, err := t.update(tx, q, over)
-			if t.complete = t.complete && done; err != nil || !done && over() {
+			t.complete = t.complete && done
+			if err != nil || (!done && over()) {
 				return err
 			}
 		}
@@ -174,7 +179,9 @@ func (s *Searcher) countSlice() (took time.Duration, err error) {
 // state's lock.
 func (t *tally) staleQueues(s *State) (stale []*queueTally) {
 	before := t.queues
-	t.queues, t.jobs, t.kinds = make(map[uint32]*queueTally, len(before)), 0, 0
+	t.queues = make(map[uint32]*queueTally, len(before))
+	t.jobs = 0
+	t.kinds = 0
 
 	for _, q := range s.queues.all {
 		if q.gauges.Failed == 0 {
@@ -184,7 +191,9 @@ func (t *tally) staleQueues(s *State) (stale []*queueTally) {
 		if qt == nil {
 			qt = &queueTally{id: q.id, name: q.name}
 		}
-		t.queues[q.id], t.jobs, t.kinds = qt, t.jobs+len(qt.jobs), t.kinds+len(qt.kinds)
+		t.queues[q.id] = qt
+		t.jobs += len(qt.jobs)
+		t.kinds += len(qt.kinds)
 
 		if qt.failedTotal != q.counters.FailedTotal || uint64(len(qt.jobs)) != q.gauges.Failed {
 			stale = append(stale, qt)
@@ -226,7 +235,7 @@ func (t *tally) update(tx *storage.Tx, q *queueTally, over func() bool) (done bo
 	}
 
 	readAll, err := t.readNew(tx, q, over)
-	if err != nil || !readAll && t.jobs < maxTallied {
+	if err != nil || (!readAll && t.jobs < maxTallied) {
 		return false, err
 	}
 
@@ -313,14 +322,16 @@ func (q *queueTally) sweep(tx *storage.Tx, gone int, over func() bool) error {
 	err := w.open(tx, q.id, Position{Place: q.swept})
 	for err == nil && next < len(q.jobs) && next-kept < gone && !over() {
 		j := q.jobs[next]
-		if next++; w.key != nil && (record{key: w.key}).place() == j.place {
+		next++
+		if w.key != nil && (record{key: w.key}).place() == j.place {
 			q.jobs[kept] = j
 			kept++
 			err = w.next()
 		}
 	}
 
-	if q.swept = 0; next < len(q.jobs) && next-kept < gone {
+	q.swept = 0
+	if next < len(q.jobs) && next-kept < gone {
 		q.swept = q.jobs[next].place
 	}
 	if next > kept {

@@ -31,7 +31,7 @@ func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 	trimmed := uint64(0)
 	err := a.share(s.queues.dueBy(env.Now), func(q *queueState, a *allowance) (done bool, err error) {
 		before := q.counters.Trimmed
-		s.endBrakes(q, env.Now)
+		s.expireThrottle(q, env.Now)
 		err = errors.Join(
 			s.expire(env, q, a), q.promote(env, a), q.trim(env, a), q.trimCompleted(a), q.forgetPushes(env, a),
 			q.tidyGroups(a))
@@ -61,8 +61,8 @@ func (s *State) EndSession(env *Env) error {
 	if err := s.freeOrphans(env, env.allow(command.MaxRecords)); err != nil {
 		return err
 	}
-	if !env.Features.Follows(command.NoticesAtOnce) {
-		return s.queues.fileGroups(env) // the notices wait for the next command: see FlushNotices
+	if !env.Features.Follows(command.DeadLettersAtOnce) {
+		return s.queues.fileGroups(env) // the dead letters wait for the next command: see FlushDeadLetters
 	}
 	return s.afterCommand(env)
 }
@@ -186,7 +186,7 @@ func (s *State) expire(env *Env, q *queueState, a *allowance) (err error) {
 		if q.expired(r.Job, env.Now) {
 			err = errors.Join(err, q.remove(env.Tx, r), s.failExpired(env, q, r.Job))
 		} else {
-			err = errors.Join(err, q.postpone(env, r))
+			err = errors.Join(err, q.shiftExpiry(env, r))
 		}
 	}
 	return err

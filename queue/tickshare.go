@@ -41,7 +41,8 @@ func (a *allowance) share(queues []*queueState, turn func(*queueState, *allowanc
 			if err != nil {
 				return err
 			}
-			if a.moved = part.moved; !done {
+			a.moved = part.moved
+			if !done {
 				again = append(again, q)
 			}
 		}

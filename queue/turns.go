@@ -15,7 +15,8 @@ import (
 // take removes the next ready jobs, until n of them have not expired or a limit is reached.
 func (q *queueState) take(env *Env, n uint64) (taken []record, usable uint64, err error) {
 	rate, now := q.limits.Rate, q.set.steady(env.Now)
-	switch n = min(n, rate.allows(q.brakes.pace, now)); {
+	n = min(n, rate.allows(q.throttle.pace, now))
+	switch {
 	case n == 0:
 	case q.groups.count > 0:
 		taken, usable, err = q.takeInTurns(env, q.mayReserve(n))
@@ -24,7 +25,7 @@ func (q *queueState) take(env *Env, n uint64) (taken []record, usable uint64, er
 	}
 
 	for i := uint64(0); i < usable && rate.Count > 0; i++ {
-		q.brakes.pace = rate.spend(q.brakes.pace, now)
+		q.throttle.pace = rate.spend(q.throttle.pace, now)
 	}
 	return taken, usable, err
 }
@@ -47,7 +48,8 @@ func (q *queueState) takeInTurns(env *Env, n uint64) (taken []record, usable uin
 			return nil, 0, err
 		}
 
-		if taken = append(taken, r); !q.expired(r.Job, env.Now) {
+		taken = append(taken, r)
+		if !q.expired(r.Job, env.Now) {
 			usable++
 			q.beginTurn(r.Job, q.set.steady(env.Now))
 		}
@@ -118,7 +120,8 @@ func (q *queueState) firstLoose(tx *storage.Tx, last byte) (first record, err er
 		from := []byte{rank}
 		rank = ranks
 		err = q.scan(tx, IsReady, from, func(r record) bool {
-			if rank = r.key[0] + 1; r.Group() == "" && r.key[0] <= last {
+			rank = r.key[0] + 1
+			if r.Group() == "" && r.key[0] <= last {
 				first = r
 			}
 			return false
@@ -133,7 +136,7 @@ func (q *queueState) nextOf(tx *storage.Tx, g *group) (next []byte, err error) {
 	prefix := seqKey(g.number)
 	for from := prefix; ; {
 		k, err := q.first(tx, groupJobs, prefix, from)
-		if err != nil || k == nil && next == nil {
+		if err != nil || (k == nil && next == nil) {
 			return nil, errors.Join(err, q.lacks("the jobs of a group"))
 		}
 		if k != nil && (next == nil || binary.BigEndian.Uint64(k[9:]) < binary.BigEndian.Uint64(next[1:])) {
@@ -167,7 +170,7 @@ func (q *queueState) endTurn(j *Job) {
 // refundRates lets another job go in place of a reserved one that has never begun.
 func (q *queueState) refundRates(j *Job) {
 	went := q.set.steady(j.ReservedAt)
-	q.brakes.pace = q.limits.Rate.refund(q.brakes.pace, went)
+	q.throttle.pace = q.limits.Rate.refund(q.throttle.pace, went)
 	if g := j.group; g != nil {
 		g.pace = q.limits.GroupRate.refund(g.pace, went)
 	}

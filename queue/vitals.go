@@ -29,7 +29,7 @@ func (c *Client) Vitals() (all []Vitals, err error) {
 		err := c.reader.Inspect(func(s *State, tx *storage.Tx) error {
 			for _, name := range names {
 				q := s.queues.byName[name]
-				if q == nil || holdsRuns(name) || !q.paused && q.gauges.Ready == 0 && q.counters.FailedTotal == 0 {
+				if q == nil || holdsRuns(name) || (!q.paused && q.gauges.Ready == 0 && q.counters.FailedTotal == 0) {
 					continue
 				}
 				heads, err := q.firstOfEachPriority(tx)

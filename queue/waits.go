@@ -25,13 +25,13 @@ func (q *queueState) firstWait(ofGroup Wait, now int64) Wait {
 	switch {
 	case q.paused:
 		return ForPause
-	case q.brakes.heldUntil != 0:
+	case q.throttle.heldUntil != 0:
 		return ForHold
 	case ofGroup != "":
 		return ofGroup
 	case room(q.limits.Concurrency, q.gauges.Reserved) == 0:
 		return ForConcurrency
-	case q.limits.Rate.allows(q.brakes.pace, q.set.steady(now)) == 0:
+	case q.limits.Rate.allows(q.throttle.pace, q.set.steady(now)) == 0:
 		return ForRate
 	}
 	return ""
@@ -83,7 +83,7 @@ func (s *State) withWaits(all []Stats, now int64) []Stats {
 // explain sets WaitsFor in jobs that were read from a queue.
 func (c *Client) explain(queue string, jobs ...*Job) error {
 	table := c.reader.Queues()
-	if len(jobs) == 0 || jobs[0].State != IsReady || table.Gate(queue) == nil && !table.Paused(queue) {
+	if len(jobs) == 0 || jobs[0].State != IsReady || (table.Gate(queue) == nil && !table.Paused(queue)) {
 		return nil
 	}
 

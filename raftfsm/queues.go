@@ -38,9 +38,9 @@ func openQueues(f *FSM) hooks {
 			if err := s.Load(tx, f.sessions.live); err != nil {
 				return err
 			}
-			return s.LoadNotices(tx, f.applied.index)
+			return s.LoadDeadLetters(tx, f.applied.index)
 		},
-		flush: func(tx *storage.Tx) error { return errors.Join(s.Flush(tx), s.FlushNotices(tx, f.applied.index)) },
+		flush: func(tx *storage.Tx) error { return errors.Join(s.Flush(tx), s.FlushDeadLetters(tx, f.applied.index)) },
 
 		endSession:  func() error { return s.EndSession(env) },
 		endSessions: func() error { return s.EndSessions(env) },

@@ -102,7 +102,7 @@ var levels = []Features{
 		},
 		PeerFrames: span(7, 7) | span(30, 31),
 
-		Rules: bits(NoticesAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept),
+		Rules: bits(DeadLettersAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept),
 	},
 }
 
@@ -127,8 +127,9 @@ const (
 	CreditsAhead Rule = 7
 	// SessionsBounded: only so many nodes without a live session are remembered.
 	SessionsBounded Rule = 8
-	// NoticesAtOnce: the end of a session pushes the notices of the jobs that it fails, instead of the next command.
-	NoticesAtOnce Rule = 9
+	// DeadLettersAtOnce: the end of a session pushes the dead letters of the jobs that it fails, instead of the next
+	// command.
+	DeadLettersAtOnce Rule = 9
 	// RateKeepsQueue: an idle queue that a push made is not removed while its last job still counts against its rate.
 	RateKeepsQueue Rule = 10
 	// RatesRefunded: the last job that has used a rate uses none of it if it is given back.

@@ -27,13 +27,14 @@ func (l *Leader) checkOwn(commands []byte) error {
 
 // appendOwn appends one of the leader's own commands.
 //
-// Before the rule NoticesAtOnce, the end of a session leaves its notices to the next command of the queues, and an
-// earlier pogod loses them if it restarts meanwhile. So such a command follows in the same entry: a Reserve of nothing.
+// Before the rule DeadLettersAtOnce, the end of a session leaves its dead letters to the next command of the queues,
+// and an earlier pogod loses them if it restarts meanwhile. So such a command follows in the same entry: a Reserve of
+// nothing.
 func (l *Leader) appendOwn(commands []byte, c *command.Command) ([]byte, error) {
 	commands, err := c.Append(commands)
 	endsSession := c.Op == command.EndSession || c.Op == command.OpenSession
 	f := l.cfg.State.Features()
-	if err != nil || !endsSession || !f.HasAtMostOnce() || f.Follows(command.NoticesAtOnce) {
+	if err != nil || !endsSession || !f.HasAtMostOnce() || f.Follows(command.DeadLettersAtOnce) {
 		return commands, err
 	}
 	return (&command.Command{Op: command.Reserve}).Append(commands)

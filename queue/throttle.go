@@ -7,8 +7,8 @@ import (
 	"pogod/internal/tagged"
 )
 
-// brakes are what slows a queue down for a time. Their times are steady, and 0 means none.
-type brakes struct {
+// throttle is what slows a queue down for a time. Its times are steady, and 0 means none.
+type throttle struct {
 	pausedUntil   int64 // a pause without an end has none
 	heldUntil     int64 // by a handler; apart from the pause, so that it cannot end an operator's
 	overrideUntil int64
@@ -16,25 +16,25 @@ type brakes struct {
 	pace          pace // of Limits.Rate
 }
 
-// fields has the tags of the brakes, given the encoded override. Append-only.
-func (b *brakes) fields(override *[]byte) tagged.Fields {
-	return tagged.Fields{1: &b.pausedUntil, 2: &b.heldUntil, 3: &b.overrideUntil, 4: override, 5: (*int64)(&b.pace)}
+// fields has the tags of the throttle, given the encoded override. Append-only.
+func (t *throttle) fields(override *[]byte) tagged.Fields {
+	return tagged.Fields{1: &t.pausedUntil, 2: &t.heldUntil, 3: &t.overrideUntil, 4: override, 5: (*int64)(&t.pace)}
 }
 
-func (b *brakes) encode() []byte {
-	if *b == (brakes{}) {
+func (t *throttle) encode() []byte {
+	if *t == (throttle{}) {
 		return nil
 	}
-	override := b.override.fields().Append(nil)
-	return b.fields(&override).Append(nil)
+	override := t.override.fields().Append(nil)
+	return t.fields(&override).Append(nil)
 }
 
-func (b *brakes) decode(p []byte) error {
+func (t *throttle) decode(p []byte) error {
 	var override []byte
-	if err := b.fields(&override).Decode(p); err != nil {
+	if err := t.fields(&override).Decode(p); err != nil {
 		return err
 	}
-	return b.override.fields().Decode(override)
+	return t.override.fields().Decode(override)
 }
 
 // steady converts cluster time to steady time, which does not jump when cluster time is set. Rates, holds and pauses
@@ -64,18 +64,18 @@ func (s *State) pause(env *Env, q *queueState, c *command.Command) (command.Resu
 		return q.pauseGroup(env, c)
 	}
 
-	q.paused, q.brakes.pausedUntil = c.Op == command.Pause, q.set.after(env, c)
+	q.paused, q.throttle.pausedUntil = c.Op == command.Pause, q.set.after(env, c)
 	if c.Op == command.Resume {
-		q.brakes.heldUntil = 0
+		q.throttle.heldUntil = 0
 	}
-	q.brakesChanged()
+	q.throttleChanged()
 	s.publish(q)
 	return command.Result{Code: command.Accepted}, nil
 }
 
 // pauseGroup sets or ends the hold of a group. A hold must have an end, or a group without jobs would stay for ever.
 func (q *queueState) pauseGroup(env *Env, c *command.Command) (command.Result, error) {
-	if len(c.Key) > command.MaxGroup || c.Op == command.Pause && c.Delay == 0 {
+	if len(c.Key) > command.MaxGroup || (c.Op == command.Pause && c.Delay == 0) {
 		return failure(command.Failure)
 	}
 	g, err := q.touchGroup(env.Tx, c.Key)
@@ -91,40 +91,41 @@ func (q *queueState) setOverride(env *Env, c *command.Command) command.Result {
 	if c.Delay > 0 && o.decode(c.Payload) != nil {
 		return command.Result{Code: command.Failure}
 	}
-	q.brakes.override, q.brakes.overrideUntil = o, q.set.after(env, c)
+	q.throttle.override, q.throttle.overrideUntil = o, q.set.after(env, c)
 	q.relimit(env.Now)
-	q.brakesChanged()
+	q.throttleChanged()
 	return command.Result{Code: command.Accepted}
 }
 
 // relimit puts the limits in force, after the definition or the override has changed.
 func (q *queueState) relimit(now int64) {
-	was, is := q.limits, q.brakes.override.over(q.def.Limits)
+	was, is := q.limits, q.throttle.override.over(q.def.Limits)
 	if was == is {
 		return
 	}
 
-	q.limits, q.brakes.pace = is, is.Rate.adopt(q.brakes.pace, q.set.steady(now))
+	q.limits, q.throttle.pace = is, is.Rate.adopt(q.throttle.pace, q.set.steady(now))
 	if q.groups.count > 0 && (was.GroupConcurrency != is.GroupConcurrency || was.GroupRate != is.GroupRate) {
 		q.groups.unswept = 1
 		q.set.relimited = append(q.set.relimited, q)
 	}
-	q.brakesChanged()
+	q.throttleChanged()
 }
 
-func (q *queueState) brakesChanged() {
+func (q *queueState) throttleChanged() {
 	q.dirty = true
 	q.show()
 	q.updateDue()
 }
 
-// brakesDue returns when a Tick must end a brake or tidy the groups.
-func (q *queueState) brakesDue() int64 {
+// throttleDue returns when a Tick must end a pause, a hold or an override, or tidy the groups.
+func (q *queueState) throttleDue() int64 {
 	if q.groups.unswept != 0 {
 		return 0
 	}
 	first := int64(math.MaxInt64)
-	for _, at := range [...]int64{q.brakes.pausedUntil, q.brakes.heldUntil, q.brakes.overrideUntil, q.groups.dropAt} {
+	t := &q.throttle
+	for _, at := range [...]int64{t.pausedUntil, t.heldUntil, t.overrideUntil, q.groups.dropAt} {
 		if at != 0 {
 			first = min(first, q.set.clusterTime(at))
 		}
@@ -132,23 +133,23 @@ func (q *queueState) brakesDue() int64 {
 	return first
 }
 
-// endBrakes ends the pause, the hold and the override if their time has come.
-func (s *State) endBrakes(q *queueState, now int64) {
-	b, before := &q.brakes, q.brakes
+// expireThrottle ends the pause, the hold and the override if their time has come.
+func (s *State) expireThrottle(q *queueState, now int64) {
+	t, before := &q.throttle, q.throttle
 	over := func(at int64) bool { return at != 0 && at <= q.set.steady(now) }
-	if over(b.pausedUntil) {
-		q.paused, b.pausedUntil = false, 0
+	if over(t.pausedUntil) {
+		q.paused, t.pausedUntil = false, 0
 		s.publish(q)
 	}
-	if over(b.heldUntil) {
-		b.heldUntil = 0
+	if over(t.heldUntil) {
+		t.heldUntil = 0
 	}
-	if over(b.overrideUntil) {
-		b.override, b.overrideUntil = override{}, 0
+	if over(t.overrideUntil) {
+		t.override, t.overrideUntil = override{}, 0
 		q.relimit(now)
 	}
 
-	if *b != before {
-		q.brakesChanged()
+	if *t != before {
+		q.throttleChanged()
 	}
 }

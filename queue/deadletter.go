@@ -5,31 +5,31 @@ import (
 	"slices"
 )
 
-// notice reports a failed job to the queue that failed_to names.
-type notice struct {
+// deadLetter reports a failed job to the queue that failed_to names.
+type deadLetter struct {
 	queue   string
 	payload []byte
 }
 
-// pushNotices pushes the notices of a command. It runs at the end of the command, because a push
+// pushDeadLetters pushes the dead letters of a command. It runs at the end of the command, because a push
 // may create a queue while a Tick walks over all queues.
 //
-// max_payload_bytes does not apply, because a notice is longer than the payload that it holds. A notice is
+// max_payload_bytes does not apply, because a dead letter is longer than the payload that it holds. A dead letter is
 // dropped if its queue is full or accepts no pushes. The failed job itself is kept anyway.
 //
-// Notices do not count against the entry's budget. An entry that fails many jobs writes twice as much
+// Dead letters do not count against the entry's budget. An entry that fails many jobs writes twice as much
 // with them, and seven times as much for payloads of control characters.
-func (s *State) pushNotices(env *Env) error {
-	notices := s.notices
-	s.notices = nil
-	for _, n := range notices {
-		switch q := s.open(n.queue, env.Now); {
+func (s *State) pushDeadLetters(env *Env) error {
+	letters := s.deadLetters
+	s.deadLetters = nil
+	for _, letter := range letters {
+		switch q := s.open(letter.queue, env.Now); {
 		case q == nil:
-		case q.full(1, len(n.payload)):
+		case q.full(1, len(letter.payload)):
 			q.counters.DroppedFull++
 			q.dirty = true
 		default:
-			if err := q.enter(env, &Job{Payload: n.payload, notice: true}, 0); err != nil {
+			if err := q.enter(env, &Job{Payload: letter.payload, isDeadLetter: true}, 0); err != nil {
 				return err
 			}
 		}
@@ -37,9 +37,9 @@ func (s *State) pushNotices(env *Env) error {
 	return nil
 }
 
-// noticeOf returns the payload of the notice of a failed job. It is part of the state, so it is
+// deadLetterOf returns the payload of the dead letter of a failed job. It is part of the state, so it is
 // written by hand: the bytes of encoding/json change between versions of Go.
-func noticeOf(queue string, j *Job) []byte {
+func deadLetterOf(queue string, j *Job) []byte {
 	b := fmt.Appendf(nil, `{"id":"%s","original_id":"%s","queue":`, j.ID, j.FirstID())
 	b = appendQuoted(b, queue)
 	b = appendQuoted(append(b, `,"reason":`...), j.Reason)
@@ -50,12 +50,13 @@ func noticeOf(queue string, j *Job) []byte {
 		}
 		b = appendQuoted(b, tag)
 	}
-	if b = append(b, ']'); j.Group() != "" {
+	b = append(b, ']')
+	if j.Group() != "" {
 		b = appendQuoted(append(b, `,"group":`...), j.Group())
 	}
 	b = append(b, `,"payload":`...)
 
-	if len(j.Payload) > maxNoticed {
+	if len(j.Payload) > maxDeadPayload {
 		return append(b, "null}"...)
 	}
 	return append(appendQuoted(b, j.Payload), '}')
@@ -64,9 +65,9 @@ func noticeOf(queue string, j *Job) []byte {
 const (
 	timeLayout = "2006-01-02T15:04:05.000Z" // RFC 3339
 
-	// maxNoticed is the largest payload that a notice holds. It is quoted twice on its way to a
+	// maxDeadPayload is the largest payload that a dead letter holds. It is quoted twice on its way to a
 	// worker, which can turn one byte into seven, and must stay under maxQuoted.
-	maxNoticed = 2 << 20
+	maxDeadPayload = 2 << 20
 )
 
 // appendQuoted appends text, which is UTF-8, as a JSON string.
