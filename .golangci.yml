@@ -38,6 +38,14 @@ linters:
           files: ["${config-path}/queue/**"]
           deny: *upward
           allow: [pogod/queue, pogod/storage, pogod/internal]
+        # What every replica applies. Its subfolders are not replicated.
+        deterministic:
+          list-mode: strict
+          files: ["${config-path}/queue/*.go", "!$test"]
+          allow:
+            [bytes$, cmp$, crypto/sha256$, encoding/binary$, encoding/hex$, errors$, fmt$, iter$, maps$, math$, slices$,
+             strconv$, strings$, sync$, sync/atomic$, time$, unicode, pogod/internal/command$, pogod/internal/cut$,
+             pogod/internal/tagged$, pogod/internal/typed$, pogod/storage$]
         cron:
           list-mode: lax
           files: ["${config-path}/cron/**"]
@@ -103,6 +111,8 @@ linters:
         - pattern: ^rand\..*
           pkg: ^math/rand(/v2)?$
           msg: no randomness here; ids, leases and jitter come from the state's counter
+        - pattern: ^sync\.(Mutex|RWMutex|Cond|WaitGroup|Once.*)$
+          msg: the queue's state machine waits for nothing; see queue/doc.go
     nolintlint:
       require-explanation: true
       require-specific: true
@@ -128,6 +138,9 @@ linters:
       # The clock rule is for the packages whose behaviour must not depend on when they run.
       - path-except: ^(queue|cron|kv|vault|storage|raftfsm)/
         linters: [forbidigo]
+      - path-except: ^queue/[^/]+\.go$
+        linters: [forbidigo]
+        text: waits for nothing
       - path: _test\.go$
         linters: [forbidigo]
       # A test that cannot close or remove a file says so where it matters.

@@ -44,7 +44,7 @@ var codes = map[string]string{
 	"server/cli":    `Exit\w+`,
 	"server/config": `DefaultFile|fileSuffix`,
 	"phpext/api":    `:int32`,
-	"wshub":         `close[A-Z]\w*|errTooOften`,
+	"wshub":         `close[A-Z]\w*|errTooOften|errWatchlist`,
 }
 
 // versions may rise.
@@ -119,7 +119,7 @@ var spelled = []struct {
 	// Members of JSON that is written or read without a struct: as text, or as the keys of a map.
 	{
 		pinned.Offered, "json-member",
-		`^(server/admin|phpext/api|phpext/ext|wshub)/|^queue/options\.go|^server/cli/(doctor|phpreload)\.go`,
+		`^(server/admin|phpext/api|phpext/ext|wshub)/|^queue/client/options\.go|^server/cli/(doctor|phpreload)\.go`,
 		`(?m)(?:^\s*|[{,] ?)\\?"(\w+)\\?":|\w\["(\w+)"\] = |(?:equals_literal\(name|readPush\(body), "(\w+)"`,
 	},
 

@@ -22,11 +22,11 @@ func (a *allowance) spent() bool { return a.moved >= a.jobs || (a.moved > 0 && a
 // take counts a job that the command moves. Check spent first.
 func (a *allowance) take(j *Job) {
 	a.moved++
-	a.env.Budget -= j.bytes() + j.indexed()*storage.PageSize
+	a.env.Budget -= j.Size() + j.indexed()*storage.PageSize
 }
 
-// bytes is the size of a job in memory and in the data file, without its fixed part.
-func (j *Job) bytes() int {
+// Size is the size of a job in memory and in the data file, without its fixed part.
+func (j *Job) Size() int {
 	n := len(j.Payload) + len(j.Output) + len(j.Reason)
 	for i := range j.History {
 		n += len(j.History[i].Reason) + len(j.History[i].Output)

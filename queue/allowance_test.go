@@ -7,6 +7,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuetest"
 )
 
 // What one entry moves is bounded in bytes, whoever moves it: a node that cannot hold a
@@ -14,13 +15,13 @@ import (
 func TestLargeJobsAreMovedInSeveralEntries(t *testing.T) {
 	t.Parallel()
 	const jobs, size = 30, 1 << 20
-	m := machineOf(t, queue.Definition{VisibilityTimeout: time.Minute, MaxAttempts: 1})
+	m := queuetest.MachineOf(t, queue.Definition{VisibilityTimeout: time.Minute, MaxAttempts: 1})
 	payload := []byte(strings.Repeat("x", size))
 	push := func(delay uint64) {
 		for range jobs {
-			m.apply(&command.Command{Op: command.Push, Queue: "q", Payload: payload, Delay: delay})
+			m.Apply(&command.Command{Op: command.Push, Queue: "q", Payload: payload, Delay: delay})
 		}
-		m.commit()
+		m.Commit()
 	}
 	// moves repeats what an entry does until it has moved all.
 	moves := func(what string, once func() (moved uint64)) {
@@ -32,62 +33,62 @@ func TestLargeJobsAreMovedInSeveralEntries(t *testing.T) {
 				t.Fatalf("%s: an entry moved %d of %d large jobs", what, n, left)
 			}
 			left -= n
-			if written := m.store.Written() + m.state.Unwritten(); written > 2*queue.EntryBudget {
+			if written := m.Store.Written() + m.State.Unwritten(); written > 2*queue.EntryBudget {
 				t.Fatalf("%s: %d bytes wait for the next commit", what, written)
 			}
-			m.commit()
+			m.Commit()
 		}
 		if want := jobs/(queue.EntryBudget/size) + 1; entries != want {
 			t.Errorf("%s: %d entries, not %d", what, entries, want)
 		}
 	}
-	tick := func() uint64 { return m.apply(&command.Command{Op: command.Tick}).Count }
-	gone := func() uint64 { return m.stats("q").Gauges.Reserved }
+	tick := func() uint64 { return m.Apply(&command.Command{Op: command.Tick}).Count }
+	gone := func() uint64 { return m.Stats("q").Gauges.Reserved }
 
 	push(50)
-	m.now += 50
+	m.Now += 50
 	moves("jobs that come due", tick)
-	session := m.openSession()
-	moves("a reservation", m.repeat(command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}))
+	session := m.OpenSession()
+	moves("a reservation", repeat(m, command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}))
 	before := gone()
-	m.endSession(session)
+	m.EndSession(session)
 	if n := before - gone(); n > queue.EntryBudget/size {
 		t.Errorf("the end of a session moved %d", n)
 	}
-	for m.state.NextDue() <= m.now {
+	for m.State.NextDue() <= m.Now {
 		if n := tick(); n == 0 || n > queue.EntryBudget/size {
 			t.Fatalf("a tick freed %d jobs of a session that ended", n)
 		}
-		m.commit()
+		m.Commit()
 	}
-	session = m.openSession()
-	moves("a reservation", m.repeat(command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}))
-	m.now += time.Hour.Milliseconds()
+	session = m.OpenSession()
+	moves("a reservation", repeat(m, command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}))
+	m.Now += time.Hour.Milliseconds()
 	moves("leases that end", tick)
-	moves("a retry of all", m.repeat(command.Command{Op: command.RetryAll, Queue: "q"}))
-	moves("a clear", m.repeat(command.Command{Op: command.Clear, Queue: "q"}))
+	moves("a retry of all", repeat(m, command.Command{Op: command.RetryAll, Queue: "q"}))
+	moves("a clear", repeat(m, command.Command{Op: command.Clear, Queue: "q"}))
 
 	push(0)
-	session = m.openSession()
-	moves("a reservation", m.repeat(command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}))
-	for _, d := range m.state.Reserved(nil, session) {
-		m.apply(settle(command.Fail, &d))
-		m.commit()
+	session = m.OpenSession()
+	moves("a reservation", repeat(m, command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}))
+	for _, d := range m.State.Reserved(nil, session) {
+		m.Apply(queuetest.Settle(command.Fail, &d))
+		m.Commit()
 	}
-	moves("a purge", m.repeat(command.Command{Op: command.PurgeFailed, Queue: "q"}))
-	m.check()
+	moves("a purge", repeat(m, command.Command{Op: command.PurgeFailed, Queue: "q"}))
+	m.Check()
 }
 
 // A command that comes behind others in its entry moves one job all the same: nobody starves.
 func TestEachCommandMovesAJob(t *testing.T) {
 	t.Parallel()
-	m := machineOf(t, queue.Definition{VisibilityTimeout: time.Minute})
-	session := m.openSession()
+	m := queuetest.MachineOf(t, queue.Definition{VisibilityTimeout: time.Minute})
+	session := m.OpenSession()
 	for range 3 {
-		m.push("q", "payload")
+		m.Push("q", "payload")
 	}
-	m.room = 0
-	if got := m.reserve("q", session, 3); len(got) != 1 {
+	m.Budget = 0
+	if got := m.Reserve("q", session, 3); len(got) != 1 {
 		t.Errorf("%d jobs were reserved", len(got))
 	}
 }
@@ -95,25 +96,25 @@ func TestEachCommandMovesAJob(t *testing.T) {
 // A clock that is set moves leases, and writes none of their jobs again.
 func TestMovedLeasesAreNotWrittenAgain(t *testing.T) {
 	t.Parallel()
-	m := machineOf(t, queue.Definition{VisibilityTimeout: time.Minute})
-	session := m.openSession()
-	m.push("q", strings.Repeat("x", 1<<20))
-	before := m.reserve("q", session, 1)[0]
-	m.commit()
+	m := queuetest.MachineOf(t, queue.Definition{VisibilityTimeout: time.Minute})
+	session := m.OpenSession()
+	m.Push("q", strings.Repeat("x", 1<<20))
+	before := m.Reserve("q", session, 1)[0]
+	m.Commit()
 	const back = -3_600_000
-	m.state.MoveLeases(back)
-	m.now += back
-	if err := m.state.Flush(m.tx()); err != nil {
+	m.State.MoveLeases(back)
+	m.Now += back
+	if err := m.State.Flush(m.Tx()); err != nil {
 		t.Fatal(err)
 	}
-	if n := m.store.Written(); n > 1000 {
+	if n := m.Store.Written(); n > 1000 {
 		t.Errorf("%d bytes were written", n)
 	}
-	m.restart()
-	after := m.state.Reserved(nil, session)[0]
+	m.Restart()
+	after := m.State.Reserved(nil, session)[0]
 	if after.ReservedAt != before.ReservedAt+back || after.Timeout != before.Timeout ||
-		m.state.NextDue() != m.now+65_000 {
-		t.Errorf("%+v was %+v, and ends at %d", after, before, m.state.NextDue())
+		m.State.NextDue() != m.Now+65_000 {
+		t.Errorf("%+v was %+v, and ends at %d", after, before, m.State.NextDue())
 	}
 }
 
@@ -122,21 +123,21 @@ func TestMovedLeasesAreNotWrittenAgain(t *testing.T) {
 func TestWhatIsDueFollowsFromTheState(t *testing.T) {
 	t.Parallel()
 	def := queue.Definition{VisibilityTimeout: time.Minute, RetainFailed: time.Second}
-	remembers, restarted := machineOf(t, def), machineOf(t, def)
+	remembers, restarted := queuetest.MachineOf(t, def), queuetest.MachineOf(t, def)
 	var counts [2]uint64
-	for i, m := range []*machine{remembers, restarted} {
-		session := m.openSession()
-		m.push("q", "a")
-		m.push("q", "b")
-		jobs := m.reserve("q", session, 2)
-		m.apply(settle(command.Fail, &jobs[0]))
-		m.setTime(-5000)
-		m.apply(settle(command.Fail, &jobs[1])) // later, at an earlier time
-		m.apply(&command.Command{Op: command.ForgetFailed, Queue: "q", Job: jobs[0].Job})
+	for i, m := range []*queuetest.Machine{remembers, restarted} {
+		session := m.OpenSession()
+		m.Push("q", "a")
+		m.Push("q", "b")
+		jobs := m.Reserve("q", session, 2)
+		m.Apply(queuetest.Settle(command.Fail, &jobs[0]))
+		m.SetTime(-5000)
+		m.Apply(queuetest.Settle(command.Fail, &jobs[1])) // later, at an earlier time
+		m.Apply(&command.Command{Op: command.ForgetFailed, Queue: "q", Job: jobs[0].Job})
 		if m == restarted {
-			m.restart()
+			m.Restart()
 		}
-		counts[i] = m.tick(m.now + 1000)
+		counts[i] = m.Tick(m.Now + 1000)
 	}
 	if counts != [2]uint64{1, 1} {
 		t.Errorf("one deleted %d failed jobs, the restarted one %d", counts[0], counts[1])
@@ -144,9 +145,9 @@ func TestWhatIsDueFollowsFromTheState(t *testing.T) {
 }
 
 // repeat returns a function that applies c, each time from where the last one ended.
-func (m *machine) repeat(c command.Command) func() uint64 {
+func repeat(m *queuetest.Machine, c command.Command) func() uint64 {
 	return func() uint64 {
-		r := m.apply(&c)
+		r := m.Apply(&c)
 		c.From, c.To = r.Next, r.To
 		return r.Count
 	}

@@ -10,7 +10,7 @@ import (
 
 // Reasons that the state machine itself gives.
 const (
-	reasonMaxAttempts = "max attempts exceeded"
+	ReasonMaxAttempts = "max attempts exceeded"
 	reasonNodeLost    = "the node that ran it was lost"
 	reasonCrashed     = "PHP ended"
 	reasonExpired     = "expired"
@@ -75,7 +75,7 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.RetryMany:
 		return s.retryMany(env, q, c)
 	case command.ForgetFailed:
-		return s.deleteIn(env.allow(1), q, c.Job, stateBits(IsFailed))
+		return s.deleteIn(env.allow(1), q, c.Job, StateBits(IsFailed))
 	case command.PurgeFailed:
 		return s.purgeFailed(env, q)
 
@@ -84,7 +84,7 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.Clear:
 		return q.clear(env, c)
 	case command.Delete: // not a completed job: the caller must learn that it is too late to cancel
-		return s.deleteIn(env.allow(1), q, c.Job, stateBits(IsReady, IsDelayed, IsReserved, IsFailed))
+		return s.deleteIn(env.allow(1), q, c.Job, StateBits(IsReady, IsDelayed, IsReserved, IsFailed))
 	case command.DeleteMany:
 		return s.deleteMany(env, q, c)
 
@@ -183,7 +183,9 @@ func (s *State) define(env *Env, c *command.Command) (command.Result, error) {
 
 // count adds the calls that a node has refused before they reached the log.
 func (q *queueState) count(c *command.Command) command.Result {
-	q.counters.addRefusals(refusals{c.TooLarge, c.Shutdown, c.Backend})
+	q.counters.DroppedPayloadTooLarge += c.TooLarge
+	q.counters.DroppedShutdown += c.Shutdown
+	q.counters.BackendErrors += c.Backend
 	q.dirty = true
 	return command.Result{Code: command.Accepted}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/cut"
 )
 
 // reserve hands the first ready jobs of a queue to a live session. Expired jobs among them fail here, because no Tick
@@ -32,7 +33,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 			continue
 		}
 		r.queue = q
-		r.order = r.place()
+		r.order = r.Place()
 		r.Session = c.Session
 		r.Node = node
 		r.Worker = c.Worker
@@ -44,12 +45,12 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 }
 
 // takeReady removes ready jobs from the front until n of them have not expired, or the entry's budget is spent.
-func (q *queueState) takeReady(env *Env, n uint64) (first []record, usable uint64, err error) {
+func (q *queueState) takeReady(env *Env, n uint64) (first []Record, usable uint64, err error) {
 	a := env.allow(int(min(q.gauges.Ready, command.MaxRecords)))
-	first = make([]record, 0, min(n, uint64(a.jobs)))
+	first = make([]Record, 0, min(n, uint64(a.jobs)))
 	wantsMore := func() bool { return usable < q.mayReserve(n) && !a.spent() }
 
-	err = q.scan(env.Tx, IsReady, nil, func(r record) bool {
+	err = q.scan(env.Tx, IsReady, nil, func(r Record) bool {
 		a.take(r.Job)
 		first = append(first, r)
 		if !q.expired(r.Job, env.Now) {
@@ -251,9 +252,9 @@ func (j *Job) charge(cause command.Cause, reason string) string {
 	case most == 0 || j.Spent() < most:
 		return ""
 	case cause == command.Asked:
-		return reasonMaxAttempts
+		return ReasonMaxAttempts
 	}
-	return cmp.Or(reason, reasonMaxAttempts)
+	return cmp.Or(reason, ReasonMaxAttempts)
 }
 
 // stopped ends a job that was deleted while it ran.
@@ -268,7 +269,7 @@ const keptPayload = 16 << 10
 // complete ends a reserved job and keeps it as completed. If the queue keeps too many, the oldest
 // is deleted. j must not be used afterwards.
 func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
-	defer j.recycle()
+	defer j.Recycle()
 	env.reportEnded(j, outcome)
 	if j.Schedule != "" {
 		env.Ended(j, outcome, j.ReservedAt)
@@ -286,7 +287,7 @@ func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
 		return err
 	}
 
-	kept := firstBytes(j.Payload, keptPayload)
+	kept := cut.First(j.Payload, keptPayload)
 	j.Omitted = uint64(len(j.Payload) - len(kept))
 	j.Payload = kept
 	j.EndedAt = env.Now

@@ -9,6 +9,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/queuetest"
 )
 
 var benchBacklog = flag.Int("backlog", 0,
@@ -31,7 +33,7 @@ func BenchmarkCycles(b *testing.B) {
 	}
 	b.Run("max_completed=1000/payload=100", func(b *testing.B) { benchmarkCycles(b, 0, 100, 1000, "") })
 
-	page := queue.ParseOrigin("page POST /orders/12/confirm").Encode()
+	page := client.ParseOrigin("page POST /orders/12/confirm").Encode()
 	b.Run("origin=page/payload=100", func(b *testing.B) { benchmarkCycles(b, 0, 100, 0, page) })
 }
 
@@ -41,33 +43,33 @@ const (
 )
 
 func benchmarkCycles(b *testing.B, backlog, payload int, completed uint64, origin string) {
-	m := newMachine(b, filepath.Join(b.TempDir(), "data"))
-	defer m.close()
-	m.now = 1_763_849_472_123
-	m.define(&queue.Definitions{Queues: map[string]queue.Definition{
+	m := queuetest.NewMachine(b, filepath.Join(b.TempDir(), "data"))
+	defer m.Close()
+	m.Now = 1_763_849_472_123
+	m.Define(&queue.Definitions{Queues: map[string]queue.Definition{
 		"mail": {MaxAttempts: 3, VisibilityTimeout: time.Minute, MaxCompleted: completed},
 	}})
-	session := m.openSession()
+	session := m.OpenSession()
 	push := command.Command{Op: command.Push, Queue: "mail", Payload: make([]byte, payload), Origin: origin}
 	reserve := command.Command{Op: command.Reserve, Queue: "mail", Session: session, Worker: "jobs", Count: benchBatch}
 	ack := command.Command{Op: command.Ack, Queue: "mail"}
 	commands := 0
-	env := m.env()
+	env := m.Env()
 	apply := func(c *command.Command) {
 		if commands++; commands%benchCommit == 0 {
-			m.commit()
-			env.Tx = m.tx()
+			m.Commit()
+			env.Tx = m.Tx()
 		}
 		env.Budget = queue.EntryBudget
-		if r, err := m.state.Apply(env, c); err != nil || r.Code != command.Accepted {
+		if r, err := m.State.Apply(env, c); err != nil || r.Code != command.Accepted {
 			b.Fatal(r, err)
 		}
 	}
 	for range backlog {
 		apply(&push)
 	}
-	m.commit()
-	env.Tx = m.tx()
+	m.Commit()
+	env.Tx = m.Tx()
 	var held []queue.Delivery
 	b.ReportAllocs()
 	b.ResetTimer()
@@ -76,16 +78,16 @@ func benchmarkCycles(b *testing.B, backlog, payload int, completed uint64, origi
 			apply(&push)
 		}
 		apply(&reserve)
-		held = m.state.Reserved(held[:0], session)
+		held = m.State.Reserved(held[:0], session)
 		for i := range held {
 			ack.Job, ack.Lease = held[i].Job, held[i].Lease
 			apply(&ack)
 		}
 	}
-	m.commit()
+	m.Commit()
 	b.StopTimer()
 	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "cycles/s")
-	if st := m.stats("mail"); st.Gauges.Ready != uint64(backlog) || st.Gauges.Reserved != 0 {
+	if st := m.Stats("mail"); st.Gauges.Ready != uint64(backlog) || st.Gauges.Reserved != 0 {
 		b.Fatalf("%+v", st)
 	}
 }
@@ -94,18 +96,18 @@ func benchmarkCycles(b *testing.B, backlog, payload int, completed uint64, origi
 func BenchmarkFlush(b *testing.B) {
 	for _, reserved := range []int{0, 1000} {
 		b.Run(fmt.Sprintf("reserved=%d", reserved), func(b *testing.B) {
-			m := newMachine(b, filepath.Join(b.TempDir(), "data"))
-			defer m.close()
-			m.define(&queue.Definitions{Queues: map[string]queue.Definition{"mail": {VisibilityTimeout: time.Minute}}})
-			session := m.openSession()
+			m := queuetest.NewMachine(b, filepath.Join(b.TempDir(), "data"))
+			defer m.Close()
+			m.Define(&queue.Definitions{Queues: map[string]queue.Definition{"mail": {VisibilityTimeout: time.Minute}}})
+			session := m.OpenSession()
 			for range reserved {
-				m.push("mail", "payload")
+				m.Push("mail", "payload")
 			}
-			m.reserve("mail", session, uint64(reserved))
-			m.commit()
+			m.Reserve("mail", session, uint64(reserved))
+			m.Commit()
 			for b.Loop() {
-				m.apply(&command.Command{Op: command.Count, Queue: "mail", Backend: 1})
-				m.commit()
+				m.Apply(&command.Command{Op: command.Count, Queue: "mail", Backend: 1})
+				m.Commit()
 			}
 		})
 	}

@@ -11,6 +11,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuejson"
+	"pogod/queue/queuetest"
 	"pogod/storage"
 )
 
@@ -29,8 +31,8 @@ func TestCommandsAreBounded(t *testing.T) {
 // It is long because each step works on the jobs that the one before has left.
 func testCommandsAreBounded(t *testing.T, restarts bool) {
 	const jobs = 2*command.MaxRecords + 500
-	m := machineOf(t, queue.Definition{VisibilityTimeout: time.Second})
-	session := m.openSession()
+	m := queuetest.MachineOf(t, queue.Definition{VisibilityTimeout: time.Second})
+	session := m.OpenSession()
 	steps := func(what string, step func() uint64, done func() bool) {
 		t.Helper()
 		for i, want := range []uint64{1000, 1000, 500} {
@@ -38,76 +40,76 @@ func testCommandsAreBounded(t *testing.T, restarts bool) {
 				t.Fatalf("%s: %d jobs at step %d, want %d", what, got, i, want)
 			}
 			if restarts {
-				m.restart()
+				m.Restart()
 			}
-			m.check()
+			m.Check()
 			if last := i == 2; done() != last {
 				t.Fatalf("%s: done at step %d: %v", what, i, !last)
 			}
 		}
 	}
-	tick := func() uint64 { return m.tick(m.now) }
-	reserve := func() uint64 { return uint64(len(m.reserve("q", session, jobs))) }
+	tick := func() uint64 { return m.Tick(m.Now) }
+	reserve := func() uint64 { return uint64(len(m.Reserve("q", session, jobs))) }
 
 	for range jobs {
-		m.apply(&command.Command{Op: command.Push, Queue: "q", Delay: 50})
+		m.Apply(&command.Command{Op: command.Push, Queue: "q", Delay: 50})
 	}
-	m.now += 50
-	steps("delayed jobs due", tick, func() bool { return m.stats("q").Gauges.Delayed == 0 })
-	steps("reserve", reserve, func() bool { return m.stats("q").Gauges.Ready == 0 })
+	m.Now += 50
+	steps("delayed jobs due", tick, func() bool { return m.Stats("q").Gauges.Delayed == 0 })
+	steps("reserve", reserve, func() bool { return m.Stats("q").Gauges.Ready == 0 })
 
 	// The end of a session frees the first, Ticks the others, wanted at once.
 	ending := func() uint64 {
-		before := m.stats("q").Counters.Released
-		if m.isLive(session) {
-			m.endSession(session)
+		before := m.Stats("q").Counters.Released
+		if m.IsLive(session) {
+			m.EndSession(session)
 			// The oldest first, on every replica.
-			if left := m.state.Reserved(nil, session); len(left) != jobs-1000 || left[0].Job.Seq <= freed(m) {
+			if left := m.State.Reserved(nil, session); len(left) != jobs-1000 || left[0].Job.Seq <= freed(m) {
 				t.Errorf("%d are left, the first is %v", len(left), left[0].Job)
-			} else if r := m.apply(settle(command.Ack, &left[0])); r.Code != command.Failure {
+			} else if r := m.Apply(queuetest.Settle(command.Ack, &left[0])); r.Code != command.Failure {
 				t.Errorf("a lease of the ended session settled: %+v", r)
 			}
-		} else if due := m.state.NextDue(); due > m.now {
+		} else if due := m.State.NextDue(); due > m.Now {
 			t.Errorf("no Tick is wanted before %d", due)
 		} else {
-			m.tick(m.now)
+			m.Tick(m.Now)
 		}
-		return m.stats("q").Counters.Released - before
+		return m.Stats("q").Counters.Released - before
 	}
-	steps("the end of a session", ending, func() bool { return m.stats("q").Gauges.Reserved == 0 })
-	m.tick(m.now)
-	if due := m.state.NextDue(); due < math.MaxInt64 {
+	steps("the end of a session", ending, func() bool { return m.Stats("q").Gauges.Reserved == 0 })
+	m.Tick(m.Now)
+	if due := m.State.NextDue(); due < math.MaxInt64 {
 		t.Errorf("nothing is left, but a Tick is wanted at %d", due)
 	}
 
-	session = m.openSession()
-	steps("reserve again", reserve, func() bool { return m.stats("q").Gauges.Ready == 0 })
-	m.now += 6000
-	steps("leases lost", tick, func() bool { return m.stats("q").Gauges.Reserved == 0 })
+	session = m.OpenSession()
+	steps("reserve again", reserve, func() bool { return m.Stats("q").Gauges.Ready == 0 })
+	m.Now += 6000
+	steps("leases lost", tick, func() bool { return m.Stats("q").Gauges.Reserved == 0 })
 
 	for range 3 {
-		for _, d := range m.reserve("q", session, jobs) {
-			m.apply(settle(command.Fail, &d))
+		for _, d := range m.Reserve("q", session, jobs) {
+			m.Apply(queuetest.Settle(command.Fail, &d))
 		}
 	}
 	steps("purge", func() uint64 {
-		r := m.apply(&command.Command{Op: command.PurgeFailed, Queue: "q"})
-		if r.More != (m.stats("q").Gauges.Failed > 0) {
+		r := m.Apply(&command.Command{Op: command.PurgeFailed, Queue: "q"})
+		if r.More != (m.Stats("q").Gauges.Failed > 0) {
 			t.Errorf("more is left: %v", r.More)
 		}
 		return r.Count
-	}, func() bool { return m.stats("q").Gauges.Failed == 0 })
+	}, func() bool { return m.Stats("q").Gauges.Failed == 0 })
 }
 
 // freed returns the greatest number of a job that the end of a session gave back: the
 // first thousand that were pushed.
-func freed(m *machine) (last uint64) {
-	probe := m.openSession()
-	for _, d := range m.reserve("q", probe, command.MaxRecords) {
+func freed(m *queuetest.Machine) (last uint64) {
+	probe := m.OpenSession()
+	for _, d := range m.Reserve("q", probe, command.MaxRecords) {
 		last = max(last, d.Job.Seq)
-		c := settle(command.Release, &d)
+		c := queuetest.Settle(command.Release, &d)
 		c.Cause = command.Unstarted
-		m.apply(c)
+		m.Apply(c)
 	}
 	return last
 }
@@ -115,33 +117,33 @@ func freed(m *machine) (last uint64) {
 // A Tick shares its bound among all that is due.
 func TestTickIsBoundedInAll(t *testing.T) {
 	t.Parallel()
-	m := machineOf(t, queue.Definition{VisibilityTimeout: time.Second})
-	session := m.openSession()
+	m := queuetest.MachineOf(t, queue.Definition{VisibilityTimeout: time.Second})
+	session := m.OpenSession()
 	for range 600 {
-		m.push("q", "")
-		m.apply(&command.Command{Op: command.Push, Queue: "q", Delay: 6000})
+		m.Push("q", "")
+		m.Apply(&command.Command{Op: command.Push, Queue: "q", Delay: 6000})
 	}
-	m.reserve("q", session, 600)
-	if n := m.tick(m.now + 6000); n != 1000 {
+	m.Reserve("q", session, 600)
+	if n := m.Tick(m.Now + 6000); n != 1000 {
 		t.Errorf("the first Tick touched %d jobs", n)
 	}
-	if n := m.tick(m.now); n != 200 || m.state.NextDue() != math.MaxInt64 {
-		t.Errorf("the second Tick touched %d jobs, the next is due at %d", n, m.state.NextDue())
+	if n := m.Tick(m.Now); n != 200 || m.State.NextDue() != math.MaxInt64 {
+		t.Errorf("the second Tick touched %d jobs, the next is due at %d", n, m.State.NextDue())
 	}
 }
 
 // What a state machine does not know it must not skip.
 func TestApplyRefuses(t *testing.T) {
 	t.Parallel()
-	m := machineOf(t, queue.Definition{})
+	m := queuetest.MachineOf(t, queue.Definition{})
 	for op, want := range map[command.Op]error{
 		0: command.ErrUnknown, command.OpenSession: command.ErrUnknown, 200: command.ErrUnknown,
 	} {
-		if _, err := m.state.Apply(m.env(), &command.Command{Op: op}); !errors.Is(err, want) {
+		if _, err := m.State.Apply(m.Env(), &command.Command{Op: op}); !errors.Is(err, want) {
 			t.Errorf("command %d: %v", op, err)
 		}
 	}
-	if _, err := m.state.Apply(m.env(), &command.Command{Op: command.Define, Definitions: []byte{0xff}}); err == nil {
+	if _, err := m.State.Apply(m.Env(), &command.Command{Op: command.Define, Definitions: []byte{0xff}}); err == nil {
 		t.Error("definitions that are none were taken over")
 	}
 }
@@ -165,13 +167,13 @@ func TestLoadRefuses(t *testing.T) {
 			return put(tx, "reserved", make([]byte, 8), []byte{0x7e, 1})
 		},
 	} {
-		m := machineOf(t, queue.Definition{})
-		m.commit()
-		if err := m.store.View(func(tx *storage.Tx) error { return queue.NewState().Load(tx, live) }); err != nil {
+		m := queuetest.MachineOf(t, queue.Definition{})
+		m.Commit()
+		if err := m.Store.View(func(tx *storage.Tx) error { return queue.NewState().Load(tx, live) }); err != nil {
 			t.Fatal(err)
 		}
-		m.ok(change(m.tx()))
-		if err := queue.NewState().Load(m.tx(), live); err == nil {
+		m.OK(change(m.Tx()))
+		if err := queue.NewState().Load(m.Tx(), live); err == nil {
 			t.Errorf("%s: loaded", name)
 		}
 	}
@@ -235,31 +237,37 @@ func FuzzDefinitions(f *testing.F) {
 // The JSON has every key of the contract, zero or not.
 func TestStatusJSON(t *testing.T) {
 	t.Parallel()
-	m := machineOf(t, queue.Definition{MaxPayloadBytes: 9})
-	empty := m.stats("q")
-	m.push("q", "x")
-	st := m.stats("q")
+	m := queuetest.MachineOf(t, queue.Definition{MaxPayloadBytes: 9})
+	empty := m.Stats("q")
+	m.Push("q", "x")
+	st := m.Stats("q")
 	const none = `{"concurrency":0,"rate":"","group_concurrency":0,"group_rate":""}`
 	const unlimited = `"postponed":0,"waits_for":"","groups":0,"limits":` + none + `,"configured_limits":` + none +
 		`,"override_until":null,"paused_until":null,"held_until":null,`
 	for _, c := range []struct {
-		status queue.Status
+		status queuejson.Status
 		want   string
 	}{
-		{empty.Status(false), `{"queue":"q","ready":false,"pending":0,"delayed":0,"reserved":0,"failed":0,` +
-			`"enqueued":0,"reserved_total":0,` +
-			`"acked":0,"released":0,"failed_total":0,"dropped_full":0,"dropped_payload_too_large":0,` +
-			`"dropped_shutdown":0,` +
-			`"backend_errors":0,"max_payload_bytes":9,"oldest_pending_at":null,` +
-			`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
-			`"idempotency_keys":0,` + unlimited + `"suspects":0}`},
-		{st.Status(true), `{"queue":"q","ready":true,"pending":1,"delayed":0,"reserved":0,"failed":0,"enqueued":1,` +
-			`"reserved_total":0,` +
-			`"acked":0,"released":0,"failed_total":0,"dropped_full":0,"dropped_payload_too_large":0,` +
-			`"dropped_shutdown":0,` +
-			`"backend_errors":0,"max_payload_bytes":9,"oldest_pending_at":"1970-01-01T00:16:40Z",` +
-			`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
-			`"idempotency_keys":0,` + unlimited + `"suspects":0}`},
+		{
+			queuejson.OfQueue(&empty, false),
+			`{"queue":"q","ready":false,"pending":0,"delayed":0,"reserved":0,"failed":0,` +
+				`"enqueued":0,"reserved_total":0,` +
+				`"acked":0,"released":0,"failed_total":0,"dropped_full":0,"dropped_payload_too_large":0,` +
+				`"dropped_shutdown":0,` +
+				`"backend_errors":0,"max_payload_bytes":9,"oldest_pending_at":null,` +
+				`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
+				`"idempotency_keys":0,` + unlimited + `"suspects":0}`,
+		},
+		{
+			queuejson.OfQueue(&st, true),
+			`{"queue":"q","ready":true,"pending":1,"delayed":0,"reserved":0,"failed":0,"enqueued":1,` +
+				`"reserved_total":0,` +
+				`"acked":0,"released":0,"failed_total":0,"dropped_full":0,"dropped_payload_too_large":0,` +
+				`"dropped_shutdown":0,` +
+				`"backend_errors":0,"max_payload_bytes":9,"oldest_pending_at":"1970-01-01T00:16:40Z",` +
+				`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
+				`"idempotency_keys":0,` + unlimited + `"suspects":0}`,
+		},
 	} {
 		if got, err := json.Marshal(c.status); err != nil || string(got) != c.want {
 			t.Errorf("%s %v\nwant %s", got, err, c.want)

@@ -14,7 +14,7 @@ func (s *State) Check(tx *storage.Tx) error {
 		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}, groups: map[string]*group{}}
 		for _, j := range s.reserved {
 			if j.queue == q {
-				if err := c.count(record{Job: j}); err != nil {
+				if err := c.count(Record{Job: j}); err != nil {
 					return err
 				}
 			}
@@ -66,17 +66,17 @@ func (c *census) countRecords() error {
 	})
 }
 
-func (c *census) count(r record) error {
+func (c *census) count(r Record) error {
 	*c.gauges.of(r.State)++
 	if r.State != IsReserved {
 		if r.placeKept() {
-			c.expect(bucketsOf[r.State].places, seqKey(r.ID.Seq), seqKey(r.place()))
+			c.expect(bucketsOf[r.State].places, seqKey(r.ID.Seq), seqKey(r.Place()))
 		}
 		for _, tag := range r.Options().Tags {
 			c.expect(tagIndex, append(tagPrefix(tag, r.State), r.key...), nil)
 		}
 	}
-	if r.State.ended() {
+	if r.State.Ended() {
 		return nil
 	}
 

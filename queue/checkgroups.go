@@ -6,7 +6,7 @@ import (
 )
 
 // countInGroup counts a job that waits or runs.
-func (c *census) countInGroup(r record) error {
+func (c *census) countInGroup(r Record) error {
 	if r.Group() == "" || (r.State != IsReserved && !r.countsInGroup()) {
 		return nil
 	}

@@ -43,9 +43,9 @@ func (q *queueState) clear(env *Env, c *command.Command) (command.Result, error)
 // clearFrom deletes the jobs of a state whose keys have a prefix, up to the place bound, and says
 // whether it left some of them.
 func (q *queueState) clearFrom(a *allowance, state JobState, prefix []byte, bound uint64) (more bool, err error) {
-	var found []record
-	err = q.scan(a.env.Tx, state, prefix, func(r record) bool {
-		if !bytes.HasPrefix(r.key, prefix) || r.place() > bound {
+	var found []Record
+	err = q.scan(a.env.Tx, state, prefix, func(r Record) bool {
+		if !bytes.HasPrefix(r.key, prefix) || r.Place() > bound {
 			return false
 		}
 		more = a.spent()
@@ -63,7 +63,7 @@ func (q *queueState) clearFrom(a *allowance, state JobState, prefix []byte, boun
 }
 
 // discard deletes a job on request.
-func (q *queueState) discard(env *Env, r record) error {
+func (q *queueState) discard(env *Env, r Record) error {
 	if r.State == IsFailed {
 		q.counters.Purged++
 	}
@@ -76,8 +76,8 @@ func (q *queueState) discard(env *Env, r record) error {
 	return q.remove(env.Tx, r)
 }
 
-// stateBits returns a set of states as a command carries it.
-func stateBits(states ...JobState) (bits uint64) {
+// StateBits returns a set of states as a command carries it.
+func StateBits(states ...JobState) (bits uint64) {
 	for _, state := range states {
 		bits |= 1 << state
 	}
@@ -105,7 +105,7 @@ func (s *State) deleteMany(env *Env, q *queueState, c *command.Command) (command
 // asked to stop, and is deleted when its attempt ends.
 func (s *State) deleteIn(a *allowance, q *queueState, id command.JobID, states uint64) (command.Result, error) {
 	r, err := s.lookUp(a.env.Tx, q, id)
-	if err != nil || r.Job == nil || states&stateBits(r.State) == 0 {
+	if err != nil || r.Job == nil || states&StateBits(r.State) == 0 {
 		return command.Result{Code: command.Accepted}, err
 	}
 	a.take(r.Job)
@@ -123,9 +123,9 @@ func (s *State) deleteIn(a *allowance, q *queueState, id command.JobID, states u
 }
 
 // lookUp is find in all states.
-func (s *State) lookUp(tx *storage.Tx, q *queueState, id command.JobID) (record, error) {
+func (s *State) lookUp(tx *storage.Tx, q *queueState, id command.JobID) (Record, error) {
 	if j := s.running(q, id); j != nil {
-		return record{Job: j}, nil
+		return Record{Job: j}, nil
 	}
 	return q.find(tx, id, recordStates...)
 }

@@ -3,6 +3,7 @@ package queue
 import (
 	"fmt"
 	"slices"
+	"time"
 )
 
 // deadLetter reports a failed job to the queue that failed_to names.
@@ -40,10 +41,11 @@ func (s *State) pushDeadLetters(env *Env) error {
 // deadLetterOf returns the payload of the dead letter of a failed job. It is part of the state, so it is
 // written by hand: the bytes of encoding/json change between versions of Go.
 func deadLetterOf(queue string, j *Job) []byte {
+	failedAt := time.UnixMilli(j.EndedAt).UTC().Format(timeLayout)
 	b := fmt.Appendf(nil, `{"id":"%s","original_id":"%s","queue":`, j.ID, j.FirstID())
 	b = appendQuoted(b, queue)
 	b = appendQuoted(append(b, `,"reason":`...), j.Reason)
-	b = fmt.Appendf(b, `,"attempts":%d,"failed_at":"%s","tags":[`, j.Attempts, utc(j.EndedAt).Format(timeLayout))
+	b = fmt.Appendf(b, `,"attempts":%d,"failed_at":"%s","tags":[`, j.Attempts, failedAt)
 	for i, tag := range j.Options().Tags {
 		if i > 0 {
 			b = append(b, ',')
@@ -66,7 +68,7 @@ const (
 	timeLayout = "2006-01-02T15:04:05.000Z" // RFC 3339
 
 	// maxDeadPayload is the largest payload that a dead letter holds. It is quoted twice on its way to a
-	// worker, which can turn one byte into seven, and must stay under maxQuoted.
+	// worker, which can turn one byte into seven, and must stay under queuejson.MaxQuoted.
 	maxDeadPayload = 2 << 20
 )
 

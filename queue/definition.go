@@ -6,6 +6,8 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -184,3 +186,5 @@ func decodeNamed[V any](list []byte, decode func([]byte) (V, error)) (map[string
 		return cmp.Or(err, malformed)
 	})
 }
+
+func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

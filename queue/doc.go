@@ -1,5 +1,13 @@
-// Package queue is the job queue: a pure, deterministic state machine over a
-// transaction (State), and the typed client of the node (Client).
+// Package queue is the state machine of the job queue. Everything in this folder must be deterministic: every replica
+// that applies the same log has the same state. So it has no clock, no randomness, no goroutine, no lock and no
+// logging. The time, the counter and the transaction come with each command (Env).
+//
+// What a node does by itself is in the folders below:
+//
+//	client     turns calls into commands, and follows the attempts that run on this node
+//	search     lists, finds and tallies jobs in this node's copy
+//	queuejson  the JSON in which queues and jobs are shown
+//	queuetest  runs the state machine for tests
 //
 // A job is in one state at a time:
 //
@@ -18,7 +26,5 @@
 // An operator may delete delayed and ready jobs (Clear, Delete), and pause a queue. Nothing is
 // reserved from a paused queue.
 //
-// State has no clock, no randomness, no goroutine and no logging. The time, the counter and the
-// transaction come with each command (Env), so every replica that applies the same log has the same
-// state. DESIGN.md gives the reasons, and buckets.go the layout.
+// apply.go lists the commands, buckets.go the layout of the data, and DESIGN.md the reasons.
 package queue

@@ -50,7 +50,7 @@ func (s *State) retryFailed(env *Env, q *queueState, c *command.Command) (comman
 
 // retry turns a failed job into a new job with the same options. The failed job stays if the queue
 // is full, or if another job has its unique key by now.
-func (q *queueState) retry(env *Env, old record) (command.Result, error) {
+func (q *queueState) retry(env *Env, old Record) (command.Result, error) {
 	if holder, err := q.uniqueClaim(env, old.Options().UniqueKey); err != nil || holder.exists() {
 		return command.Result{Code: command.Failure, Duplicate: true, Job: holder.job}, err
 	}
@@ -66,7 +66,7 @@ func (q *queueState) retry(env *Env, old record) (command.Result, error) {
 }
 
 func (s *State) purgeFailed(env *Env, q *queueState) (command.Result, error) {
-	gone, err := q.takeFirst(env.allow(command.MaxRecords), IsFailed, func(record) bool { return true })
+	gone, err := q.takeFirst(env.allow(command.MaxRecords), IsFailed, func(Record) bool { return true })
 	s.failedChanged = append(s.failedChanged, q)
 	q.counters.Purged += uint64(len(gone))
 	return command.Result{Code: command.Accepted, Count: uint64(len(gone)), More: q.gauges.Failed > 0}, err

@@ -14,6 +14,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuetest"
 )
 
 var update = flag.Bool("update", false, "write what the scripts of testdata answer into them")
@@ -66,9 +67,9 @@ func TestScripts(t *testing.T) {
 // runScript returns the script with what it answered now.
 func runScript(t *testing.T, text string) string {
 	t.Helper()
-	s := &script{machine: newMachine(t, filepath.Join(t.TempDir(), "data"))}
-	t.Cleanup(func() { _ = s.store.Close() })
-	s.now = startOfScripts
+	s := &script{Machine: queuetest.NewMachine(t, filepath.Join(t.TempDir(), "data"))}
+	t.Cleanup(func() { _ = s.Store.Close() })
+	s.Now = startOfScripts
 	var out strings.Builder
 	answering := false
 	for line := range strings.Lines(text) {
@@ -88,25 +89,25 @@ func runScript(t *testing.T, text string) string {
 		}
 		out.WriteString(line + "\n")
 	}
-	s.check()
+	s.Check()
 	return out.String()
 }
 
 const startOfScripts = 1000 // unix milliseconds
 
 type script struct {
-	*machine
+	*queuetest.Machine
 	answers strings.Builder
 }
 
 func (s *script) say(format string, args ...any) { fmt.Fprintf(&s.answers, format+"\n", args...) }
 
 func (s *script) run(line string) {
-	s.t.Helper()
+	s.T.Helper()
 	word := strings.Fields(line)
 	arg := func(i int) string {
 		if i >= len(word) {
-			s.t.Fatalf("%q needs more words", line)
+			s.T.Fatalf("%q needs more words", line)
 		}
 		return word[i]
 	}
@@ -114,20 +115,20 @@ func (s *script) run(line string) {
 	case "define":
 		s.defineWords(word[1:])
 	case "open":
-		s.say("session %d", s.openSession())
+		s.say("session %d", s.OpenSession())
 	case "end":
-		s.endSession(s.number(arg(1)))
+		s.EndSession(s.number(arg(1)))
 	case "reserve":
 		s.reserveWords(arg(1), s.number(arg(2)), s.number(arg(3)))
 	case "tick":
 		if len(word) > 1 {
-			s.now += s.duration(word[1]).Milliseconds()
+			s.Now += s.duration(word[1]).Milliseconds()
 		}
-		s.say("%d", s.machine.tick(s.now))
+		s.say("%d", s.Machine.Tick(s.Now))
 	case "commit":
-		s.commit()
+		s.Commit()
 	case "restart":
-		s.restart()
+		s.Restart()
 	case "state":
 		s.tellState()
 	default:
@@ -150,7 +151,7 @@ var scriptCauses = map[string]command.Cause{
 
 // command applies a command whose other words are KEY=VALUE, an id or a payload.
 func (s *script) command(verb, name string, words []string) {
-	s.t.Helper()
+	s.T.Helper()
 	c := &command.Command{Op: scriptOps[verb], Queue: name}
 	for _, w := range words {
 		key, value, found := strings.Cut(w, "=")
@@ -182,13 +183,13 @@ func (s *script) command(verb, name string, words []string) {
 		case key == "backend":
 			c.Backend = s.number(value)
 		default:
-			s.t.Fatalf("%s does not know %q", verb, w)
+			s.T.Fatalf("%s does not know %q", verb, w)
 		}
 	}
 	if c.Op == 0 {
-		s.t.Fatalf("there is no command %q", verb)
+		s.T.Fatalf("there is no command %q", verb)
 	}
-	r := s.apply(c)
+	r := s.Apply(c)
 	said := fmt.Sprintf("code %d", r.Code)
 	if r.Job != (command.JobID{}) {
 		said += " job " + r.Job.String()
@@ -203,8 +204,8 @@ func (s *script) command(verb, name string, words []string) {
 }
 
 func (s *script) reserveWords(name string, session, n uint64) {
-	s.t.Helper()
-	got := s.machine.reserve(name, session, n)
+	s.T.Helper()
+	got := s.Machine.Reserve(name, session, n)
 	for _, d := range got {
 		crashes := ""
 		if d.Crashes > 0 {
@@ -218,7 +219,7 @@ func (s *script) reserveWords(name string, session, n uint64) {
 }
 
 func (s *script) defineWords(words []string) {
-	s.t.Helper()
+	s.T.Helper()
 	d := &queue.Definitions{Queues: map[string]queue.Definition{}}
 	for _, w := range words {
 		if w == "auto" {
@@ -252,7 +253,7 @@ func (s *script) defineWords(words []string) {
 					def.Backoff = append(def.Backoff, s.duration(v))
 				}
 			default:
-				s.t.Fatalf("a queue has no %q", key)
+				s.T.Fatalf("a queue has no %q", key)
 			}
 		}
 		if name == "default" {
@@ -261,20 +262,20 @@ func (s *script) defineWords(words []string) {
 		}
 		d.Queues[name] = def
 	}
-	s.machine.define(d)
+	s.Machine.Define(d)
 }
 
 func (s *script) number(text string) uint64 {
-	s.t.Helper()
+	s.T.Helper()
 	n, err := strconv.ParseUint(text, 10, 64)
-	s.ok(err)
+	s.OK(err)
 	return n
 }
 
 func (s *script) duration(text string) time.Duration {
-	s.t.Helper()
+	s.T.Helper()
 	d, err := time.ParseDuration(text)
-	s.ok(err)
+	s.OK(err)
 	return d
 }
 
@@ -284,10 +285,10 @@ func since(ms int64) string {
 
 // tellState commits and tells everything that can be read.
 func (s *script) tellState() {
-	s.t.Helper()
-	s.commit()
-	all, err := s.state.StatsOf(s.tx(), s.state.Table().Names())
-	s.ok(err)
+	s.T.Helper()
+	s.Commit()
+	all, err := s.State.StatsOf(s.Tx(), s.State.Table().Names())
+	s.OK(err)
 	for _, st := range all {
 		g, c := st.Gauges, st.Counters
 		declared := ""
@@ -311,7 +312,7 @@ func (s *script) tellState() {
 		if c.Trimmed > 0 {
 			s.say("  trimmed %d", c.Trimmed)
 		}
-		for _, j := range s.failed(st.Name, 100) {
+		for _, j := range s.Failed(st.Name, 100) {
 			first := ""
 			if j.First != (command.JobID{}) {
 				first = " first " + j.First.String()
@@ -323,17 +324,17 @@ func (s *script) tellState() {
 			}
 		}
 	}
-	for session := range s.counter + 1 {
-		for _, d := range s.state.Reserved(nil, session) {
+	for session := range s.Counter + 1 {
+		for _, d := range s.State.Reserved(nil, session) {
 			s.say("session %d: %s %s attempt %d timeout %s", session, d.Queue, d.ID(), d.Attempts, d.Timeout)
 		}
 	}
-	switch due := s.state.NextDue(); due {
+	switch due := s.State.NextDue(); due {
 	case 0:
-		s.say("now %s, a tick is due", since(s.now))
+		s.say("now %s, a tick is due", since(s.Now))
 	case math.MaxInt64:
-		s.say("now %s", since(s.now))
+		s.say("now %s", since(s.Now))
 	default:
-		s.say("now %s, a tick is due at %s", since(s.now), since(due))
+		s.say("now %s, a tick is due at %s", since(s.Now), since(due))
 	}
 }

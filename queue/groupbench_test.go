@@ -8,6 +8,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuetest"
 )
 
 // BenchmarkGroups measures a reservation with its ack among many groups, on a data file that is committed as raftfsm
@@ -34,7 +35,7 @@ func BenchmarkGroups(b *testing.B) {
 const benchRound = benchCommit
 
 type groupBench struct {
-	*machine
+	*queuetest.Machine
 	session  uint64
 	random   *rand.Rand
 	served   []string // the groups that get a job in the next round of pushes
@@ -43,21 +44,22 @@ type groupBench struct {
 }
 
 func newGroupBench(b *testing.B) *groupBench {
-	m := machineOf(b, queue.Definition{VisibilityTimeout: time.Minute, Limits: queue.Limits{GroupConcurrency: 1}})
-	return &groupBench{machine: m, session: m.openSession(), random: rand.New(rand.NewPCG(1, 2))}
+	m := queuetest.MachineOf(b,
+		queue.Definition{VisibilityTimeout: time.Minute, Limits: queue.Limits{GroupConcurrency: 1}})
+	return &groupBench{Machine: m, session: m.OpenSession(), random: rand.New(rand.NewPCG(1, 2))}
 }
 
 func (g *groupBench) apply(c *command.Command) {
-	if r := g.machine.apply(c); r.Code != command.Accepted {
-		g.t.Fatalf("%+v answers %+v", c, r)
+	if r := g.Machine.Apply(c); r.Code != command.Accepted {
+		g.T.Fatalf("%+v answers %+v", c, r)
 	}
-	if g.commands++; g.commands >= benchCommit || g.store.Written()+g.state.Unwritten() >= 8<<20 {
+	if g.commands++; g.commands >= benchCommit || g.Store.Written()+g.State.Unwritten() >= 8<<20 {
 		g.commit()
 	}
 }
 
 func (g *groupBench) commit() {
-	g.machine.commit()
+	g.Machine.Commit()
 	g.commands = 0
 	g.commits++
 }
@@ -87,12 +89,12 @@ func (g *groupBench) measure(b *testing.B, runnable int) {
 		for left > 0 && len(g.served) < benchRound {
 			n := min(left, benchBatch)
 			g.apply(&command.Command{Op: command.Reserve, Queue: "q", Session: g.session, Count: uint64(n)})
-			if held = g.state.Reserved(held[:0], g.session); len(held) != n {
+			if held = g.State.Reserved(held[:0], g.session); len(held) != n {
 				b.Fatalf("%d of %d jobs were reserved", len(held), n)
 			}
 			for i := range held {
 				g.served = append(g.served, held[i].Group)
-				g.apply(settle(command.Ack, &held[i]))
+				g.apply(queuetest.Settle(command.Ack, &held[i]))
 			}
 			left -= n
 		}

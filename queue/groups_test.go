@@ -10,6 +10,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/queuetest"
 )
 
 func limitedTo(l queue.Limits) queue.Definition {
@@ -17,43 +19,43 @@ func limitedTo(l queue.Limits) queue.Definition {
 }
 
 // pushTo pushes a job to each group of queue "q".
-func (m *machine) pushTo(groups ...string) {
-	m.t.Helper()
+func pushTo(m *queuetest.Machine, groups ...string) {
+	m.T.Helper()
 	for _, group := range groups {
 		o := command.Options{Group: group}
-		m.apply(&command.Command{Op: command.Push, Queue: "q", Options: o.Encode()})
+		m.Apply(&command.Command{Op: command.Push, Queue: "q", Options: o.Encode()})
 	}
 }
 
 // gets reserves all that may be reserved, and demands jobs of these groups, in this order.
-func (m *machine) gets(session uint64, groups ...string) []queue.Delivery {
-	m.t.Helper()
+func gets(m *queuetest.Machine, session uint64, groups ...string) []queue.Delivery {
+	m.T.Helper()
 	var got []string
-	held := m.reserve("q", session, command.MaxRecords)
+	held := m.Reserve("q", session, command.MaxRecords)
 	for _, d := range held {
 		got = append(got, d.Group)
 	}
 	if !slices.Equal(got, groups) {
-		m.t.Fatalf("jobs of the groups %q were reserved, want %q", got, groups)
+		m.T.Fatalf("jobs of the groups %q were reserved, want %q", got, groups)
 	}
 	return held
 }
 
 // waits demands that nothing may be reserved, for this reason.
-func (m *machine) waits(session uint64, reason string) {
-	m.t.Helper()
-	m.gets(session)
-	if got := m.shown("q").WaitsFor; got != reason {
-		m.t.Fatalf("the queue waits for %q, want %q", got, reason)
+func waits(m *queuetest.Machine, session uint64, reason string) {
+	m.T.Helper()
+	gets(m, session)
+	if got := shown(m, "q").WaitsFor; got != reason {
+		m.T.Fatalf("the queue waits for %q, want %q", got, reason)
 	}
 }
 
 // tickAll applies the Ticks that are due at a time, and returns how many that were.
-func (m *machine) tickAll(now int64) (ticks int) {
-	m.t.Helper()
-	for m.now = now; m.state.NextDue() <= now; ticks++ {
-		if moved := m.tick(now); moved > command.MaxRecords || ticks == 100 {
-			m.t.Fatalf("Tick %d has moved %d records", ticks, moved)
+func tickAll(m *queuetest.Machine, now int64) (ticks int) {
+	m.T.Helper()
+	for m.Now = now; m.State.NextDue() <= now; ticks++ {
+		if moved := m.Tick(now); moved > command.MaxRecords || ticks == 100 {
+			m.T.Fatalf("Tick %d has moved %d records", ticks, moved)
 		}
 	}
 	return ticks
@@ -61,9 +63,9 @@ func (m *machine) tickAll(now int64) (ticks int) {
 
 func TestGroupsTakeTurns(t *testing.T) {
 	t.Parallel()
-	_, n, session := fakeClient(t, limitedTo(queue.Limits{}))
-	n.pushTo("large", "large", "large", "", "", "small")
-	n.gets(session, "", "large", "small", "", "large", "large")
+	_, n, session := queuetest.NewClient(t, limitedTo(queue.Limits{}))
+	pushTo(n.Machine, "large", "large", "large", "", "", "small")
+	gets(n.Machine, session, "", "large", "small", "", "large", "large")
 }
 
 func TestPostponingSpendsNoAttempt(t *testing.T) {
@@ -71,16 +73,16 @@ func TestPostponingSpendsNoAttempt(t *testing.T) {
 	for holds, reason := range map[command.Holds]string{
 		command.HoldsNothing: "group_concurrency", command.HoldsGroup: "group_hold", command.HoldsQueue: "hold",
 	} {
-		c, n, session := fakeClient(t, limitedTo(queue.Limits{GroupConcurrency: 1}))
-		n.pushTo("g", "g")
-		d := n.gets(session, "g")[0]
+		c, n, session := queuetest.NewClient(t, limitedTo(queue.Limits{GroupConcurrency: 1}))
+		pushTo(n.Machine, "g", "g")
+		d := gets(n.Machine, session, "g")[0]
 
 		for range 3 {
-			want(t, "postpone", c.Postpone(t.Context(), "q", d.ID(), time.Second, holds), nil)
-			n.tickAll(n.now + 999)
-			n.waits(session, reason)
-			n.tickAll(n.now + 1)
-			again := n.gets(session, "g")[0]
+			queuetest.Want(t, "postpone", c.Postpone(t.Context(), "q", d.ID(), time.Second, holds), nil)
+			tickAll(n.Machine, n.Now+999)
+			waits(n.Machine, session, reason)
+			tickAll(n.Machine, n.Now+1)
+			again := gets(n.Machine, session, "g")[0]
 			if again.Job != d.Job || again.Attempts != 1 {
 				t.Fatalf("%+v follows %+v", again, d)
 			}
@@ -91,8 +93,8 @@ func TestPostponingSpendsNoAttempt(t *testing.T) {
 		}
 
 		j, err := c.Job(t.Context(), "q", d.Job.String())
-		n.ok(err)
-		counters := n.stats("q").Counters
+		n.OK(err)
+		counters := n.Stats("q").Counters
 		if len(j.History) != 1 || j.History[0].Outcome != queue.Postponed || counters.Postponed != 3 ||
 			counters.Released != 0 {
 			t.Errorf("history %+v, counters %+v", j.History, counters)
@@ -102,26 +104,26 @@ func TestPostponingSpendsNoAttempt(t *testing.T) {
 
 func TestAPauseForATimeEndsByItself(t *testing.T) {
 	t.Parallel()
-	c, n, session := fakeClient(t, limitedTo(queue.Limits{}))
-	n.pushTo("")
-	n.ok(c.PauseFor(t.Context(), "q", time.Hour))
-	n.ok(c.PauseFor(t.Context(), "q", time.Second))
-	n.restart()
+	c, n, session := queuetest.NewClient(t, limitedTo(queue.Limits{}))
+	pushTo(n.Machine, "")
+	n.OK(c.PauseFor(t.Context(), "q", time.Hour))
+	n.OK(c.PauseFor(t.Context(), "q", time.Second))
+	n.Restart()
 
-	n.tickAll(n.now + 999)
-	n.waits(session, "pause")
-	n.tickAll(n.now + 1)
-	n.gets(session, "")
-	want(t, "another queue", c.PauseFor(t.Context(), "other", time.Second), queue.ErrUnknownQueue)
+	tickAll(n.Machine, n.Now+999)
+	waits(n.Machine, session, "pause")
+	tickAll(n.Machine, n.Now+1)
+	gets(n.Machine, session, "")
+	queuetest.Want(t, "another queue", c.PauseFor(t.Context(), "other", time.Second), queue.ErrUnknownQueue)
 }
 
 func TestAHeldGroupHoldsUpNoOther(t *testing.T) {
 	t.Parallel()
-	c, n, session := fakeClient(t, limitedTo(queue.Limits{}))
-	n.ok(c.HoldGroup(t.Context(), "q", "held", time.Hour))
-	n.pushTo("held", "held", "held", "free")
-	n.gets(session, "free")
-	n.waits(session, "group_hold")
+	c, n, session := queuetest.NewClient(t, limitedTo(queue.Limits{}))
+	n.OK(c.HoldGroup(t.Context(), "q", "held", time.Hour))
+	pushTo(n.Machine, "held", "held", "held", "free")
+	gets(n.Machine, session, "free")
+	waits(n.Machine, session, "group_hold")
 
 	type shownGroup struct {
 		Group             string
@@ -132,88 +134,88 @@ func TestAHeldGroupHoldsUpNoOther(t *testing.T) {
 	for limit := 1; limit <= 2; limit++ {
 		var got []shownGroup
 		groups, err := c.Groups(t.Context(), "q", limit)
-		n.ok(err)
-		if n.recode(groups, &got); !slices.Equal(got, all[:limit]) {
+		n.OK(err)
+		if recode(n.Machine, groups, &got); !slices.Equal(got, all[:limit]) {
 			t.Errorf("the %d largest groups are %+v", limit, got)
 		}
 	}
 
-	n.ok(c.ResumeGroup(t.Context(), "q", "held"))
-	n.gets(session, "held", "held", "held")
+	n.OK(c.ResumeGroup(t.Context(), "q", "held"))
+	gets(n.Machine, session, "held", "held", "held")
 }
 
 func TestAnOverrideOutlastsAReloadButNotItsTime(t *testing.T) {
 	t.Parallel()
-	c, n, session := fakeClient(t, limitedTo(queue.Limits{Concurrency: 5}))
-	n.pushTo("", "", "", "")
-	n.ok(c.Override(t.Context(), "q", queue.Override{Concurrency: new(uint64(1))}, time.Minute))
-	n.define(&queue.Definitions{Queues: map[string]queue.Definition{"q": limitedTo(queue.Limits{Concurrency: 3})}})
-	n.gets(session, "")
-	n.waits(session, "concurrency")
+	c, n, session := queuetest.NewClient(t, limitedTo(queue.Limits{Concurrency: 5}))
+	pushTo(n.Machine, "", "", "", "")
+	n.OK(c.Override(t.Context(), "q", queue.Override{Concurrency: new(uint64(1))}, time.Minute))
+	n.Define(&queue.Definitions{Queues: map[string]queue.Definition{"q": limitedTo(queue.Limits{Concurrency: 3})}})
+	gets(n.Machine, session, "")
+	waits(n.Machine, session, "concurrency")
 
-	n.tickAll(n.now + 60_000)
-	n.gets(session, "", "")
+	tickAll(n.Machine, n.Now+60_000)
+	gets(n.Machine, session, "", "")
 
-	n.ok(c.Override(t.Context(), "q", queue.Override{Concurrency: new(uint64)}, time.Minute))
-	n.gets(session, "")
-	n.ok(c.Override(t.Context(), "q", queue.Override{}, 0))
-	if s := n.shown("q"); s.Limits.Concurrency != 3 || s.OverrideUntil != nil {
+	n.OK(c.Override(t.Context(), "q", queue.Override{Concurrency: new(uint64)}, time.Minute))
+	gets(n.Machine, session, "")
+	n.OK(c.Override(t.Context(), "q", queue.Override{}, 0))
+	if s := shown(n.Machine, "q"); s.Limits.Concurrency != 3 || s.OverrideUntil != nil {
 		t.Errorf("after the override: %+v", s)
 	}
 }
 
 func TestAQueueTellsAHeldGroupFromOneAtItsRate(t *testing.T) {
 	t.Parallel()
-	c, n, session := fakeClient(t, limitedTo(queue.Limits{GroupRate: queue.Rate{Count: 1, Per: time.Minute}}))
-	n.pushTo("g", "g")
-	n.ok(c.HoldGroup(t.Context(), "q", "g", time.Second))
-	n.waits(session, "group_hold")
+	c, n, session := queuetest.NewClient(t, limitedTo(queue.Limits{GroupRate: queue.Rate{Count: 1, Per: time.Minute}}))
+	pushTo(n.Machine, "g", "g")
+	n.OK(c.HoldGroup(t.Context(), "q", "g", time.Second))
+	waits(n.Machine, session, "group_hold")
 
-	n.now += 1000
-	n.gets(session, "g")
-	n.ok(c.HoldGroup(t.Context(), "q", "g", time.Second))
-	n.restart()
-	n.waits(session, "group_hold")
-	n.now += 1000
-	n.waits(session, "group_rate")
+	n.Now += 1000
+	gets(n.Machine, session, "g")
+	n.OK(c.HoldGroup(t.Context(), "q", "g", time.Second))
+	n.Restart()
+	waits(n.Machine, session, "group_hold")
+	n.Now += 1000
+	waits(n.Machine, session, "group_rate")
 }
 
 func TestBadLimitsAndHoldsChangeNothing(t *testing.T) {
 	t.Parallel()
-	c, n, session := fakeClient(t, limitedTo(queue.Limits{}))
+	c, n, session := queuetest.NewClient(t, limitedTo(queue.Limits{}))
 	for _, o := range []queue.Override{
 		{Concurrency: new(uint64(queue.MaxConcurrency + 1))},
 		{Rate: &queue.Rate{Count: 1}},
 		{GroupRate: &queue.Rate{Count: 1, Per: time.Second, Burst: 2}},
 	} {
-		want(t, "override", c.Override(t.Context(), "q", o, time.Hour), queue.ErrLimits)
+		queuetest.Want(t, "override", c.Override(t.Context(), "q", o, time.Hour), queue.ErrLimits)
 	}
 	for _, name := range []string{"", strings.Repeat("g", command.MaxGroup+1)} {
-		want(t, "name", c.HoldGroup(t.Context(), "q", name, time.Hour), queue.ErrGroupName)
+		queuetest.Want(t, "name", c.HoldGroup(t.Context(), "q", name, time.Hour), client.ErrGroupName)
 	}
-	want(t, "hold", c.HoldGroup(t.Context(), "q", "g", 0), queue.ErrNoTime)
-	want(t, "pause", c.PauseFor(t.Context(), "q", -time.Second), queue.ErrNoTime)
+	queuetest.Want(t, "hold", c.HoldGroup(t.Context(), "q", "g", 0), client.ErrNoTime)
+	queuetest.Want(t, "pause", c.PauseFor(t.Context(), "q", -time.Second), client.ErrNoTime)
 
-	if s := n.shown("q"); s != (shownLimits{}) {
+	if s := shown(n.Machine, "q"); s != (shownLimits{}) {
 		t.Errorf("the queue shows %+v", s)
 	}
-	n.pushTo("g", "g")
-	n.gets(session, "g", "g")
+	pushTo(n.Machine, "g", "g")
+	gets(n.Machine, session, "g", "g")
 }
 
 func TestLimitsChangeOverManyGroupsInPortions(t *testing.T) {
 	t.Parallel()
 	const groups = 3500
-	c, n, session := fakeClient(t, limitedTo(queue.Limits{GroupRate: queue.Rate{Count: 1, Per: time.Hour}}))
+	c, n, session := queuetest.NewClient(t, limitedTo(queue.Limits{GroupRate: queue.Rate{Count: 1, Per: time.Hour}}))
 	for i := range groups {
 		name := fmt.Sprint("tenant ", i)
-		n.pushTo(name, name)
+		pushTo(n.Machine, name, name)
 	}
 	drain := func() (jobs int) {
 		for more := true; more; {
-			held := n.machine.reserve("q", session, command.MaxRecords)
+			held := n.Machine.Reserve("q", session, command.MaxRecords)
 			for i := range held {
-				n.apply(settle(command.Ack, &held[i]))
+				n.Apply(queuetest.Settle(command.Ack, &held[i]))
 			}
 			jobs, more = jobs+len(held), len(held) > 0
 		}
@@ -223,35 +225,35 @@ func TestLimitsChangeOverManyGroupsInPortions(t *testing.T) {
 		t.Fatalf("%d jobs ran, want one of each group", got)
 	}
 
-	n.ok(c.Override(t.Context(), "q", queue.Override{GroupRate: &queue.Rate{}}, time.Hour))
-	n.tick(n.now)
-	n.restart()
-	n.check()
-	if commands := 2 + n.tickAll(n.now); commands <= groups/command.MaxRecords { // the override files some too
+	n.OK(c.Override(t.Context(), "q", queue.Override{GroupRate: &queue.Rate{}}, time.Hour))
+	n.Tick(n.Now)
+	n.Restart()
+	n.Check()
+	if commands := 2 + tickAll(n.Machine, n.Now); commands <= groups/command.MaxRecords { // the override files some too
 		t.Errorf("%d commands have changed all groups", commands)
 	}
 	if got := drain(); got != groups {
 		t.Errorf("%d jobs ran without the rate, want the other one of each group", got)
 	}
-	n.check()
+	n.Check()
 }
 
 func TestAnEmptyGroupLeavesNoKey(t *testing.T) {
 	t.Parallel()
 	limits := queue.Limits{GroupConcurrency: 1, GroupRate: queue.Rate{Count: 1, Per: time.Minute}}
 	keys := func(groups ...string) int {
-		c, n, session := fakeClient(t, limitedTo(limits))
-		n.pushTo(groups...)
-		for _, d := range n.gets(session, groups...) {
-			n.commit()
-			n.apply(settle(command.Ack, &d))
-			n.ok(c.HoldGroup(t.Context(), "q", d.Group+" without jobs", time.Second))
+		c, n, session := queuetest.NewClient(t, limitedTo(limits))
+		pushTo(n.Machine, groups...)
+		for _, d := range gets(n.Machine, session, groups...) {
+			n.Commit()
+			n.Apply(queuetest.Settle(command.Ack, &d))
+			n.OK(c.HoldGroup(t.Context(), "q", d.Group+" without jobs", time.Second))
 		}
-		n.tickAll(n.now + 120_000)
-		n.commit()
-		n.close()
-		defer n.open()
-		return bytes.Count(dump(t, n.path), []byte("\n"))
+		tickAll(n.Machine, n.Now+120_000)
+		n.Commit()
+		n.Close()
+		defer n.Open()
+		return bytes.Count(dump(t, n.Path), []byte("\n"))
 	}
 	if got, want := keys("a", "b", "c"), keys(); got != want {
 		t.Errorf("the file has %d keys, and %d if there never was a group", got, want)

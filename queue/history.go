@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"pogod/internal/command"
+	"pogod/internal/cut"
 	"pogod/internal/tagged"
 )
 
@@ -63,7 +64,7 @@ func (j *Job) endAttempt(now int64, outcome Outcome, reason string) {
 	earlier := j.History[max(len(j.History)-(keptAttempts-1), 0):]
 	j.History = append(earlier, Attempt{
 		Number: j.Attempts, StartedAt: j.ReservedAt, EndedAt: now, Node: j.Node, Worker: j.Worker,
-		Outcome: outcome, Reason: firstBytes(reason, keptText), Output: lastBytes(j.Output, keptText),
+		Outcome: outcome, Reason: cut.First(reason, keptText), Output: cut.Last(j.Output, keptText),
 	})
 }
 

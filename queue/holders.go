@@ -54,8 +54,3 @@ func (s *State) Reserved(buf []Delivery, session uint64) []Delivery {
 	}
 	return buf
 }
-
-// LeaseEnd returns the cluster time from which a Tick frees the job, unless a touch gives it more.
-func (d *Delivery) LeaseEnd() int64 {
-	return d.ReservedAt + (d.Timeout + graceAfterTimeout).Milliseconds()
-}

@@ -1,12 +1,12 @@
 package queue
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"sync"
 	"time"
 
@@ -18,7 +18,7 @@ import (
 // JobState is where a job is. Numbers are append-only.
 type JobState uint8
 
-// The states, with the order in which List returns their jobs.
+// The states, with the order in which their jobs are listed.
 const (
 	IsReady     JobState = iota // the next one first
 	IsDelayed                   // the first due first
@@ -41,7 +41,9 @@ func ParseJobState(name string) (s JobState, ok bool) {
 }
 
 func (s JobState) waits() bool { return s == IsReady || s == IsDelayed }
-func (s JobState) ended() bool { return s == IsFailed || s == IsCompleted }
+
+// Ended reports whether jobs in this state will not run again.
+func (s JobState) Ended() bool { return s == IsFailed || s == IsCompleted }
 
 // Job is one job as it is stored.
 type Job struct {
@@ -61,7 +63,7 @@ type Job struct {
 	Output        string // the end of that attempt's output, if its node reported it
 	EndedAt       int64  // unix milliseconds; failed and completed jobs only
 	DueAt         int64  // unix milliseconds; delayed jobs only
-	WaitsFor      Wait   // ready jobs only; not stored, but set by the reads of Client
+	WaitsFor      Wait   // ready jobs only; not stored, but set by State.Job and State.Explain
 
 	// Only for a reserved job.
 	Lease      uint64 // new at every reservation
@@ -122,7 +124,7 @@ func byLease(a, b *Job) int { return cmp.Compare(a.Lease, b.Lease) }
 // The following methods are for reserved jobs. The job's own options override its queue's settings.
 
 func (j *Job) maxAttempts() uint64 {
-	return j.limit(j.Options().MaxAttempts, j.queue.def.MaxAttempts)
+	return j.AttemptLimit(j.queue.def.MaxAttempts)
 }
 
 func (j *Job) maxCrashes() uint64 {
@@ -246,8 +248,8 @@ func (j *Job) encode() []byte {
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
 var spareJobs = sync.Pool{New: func() any { return new(Job) }}
 
-// recycle takes back a job that nothing points to any more.
-func (j *Job) recycle() {
+// Recycle takes back a job that nothing points to any more.
+func (j *Job) Recycle() {
 	*j = Job{}
 	spareJobs.Put(j)
 }
@@ -329,34 +331,6 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 	return j, queue, nil
 }
 
-// Delivery is one reservation, as the node that holds it sees it.
-type Delivery struct {
-	Queue      string
-	Job        command.JobID
-	Name       string // of the job
-	Group      string // likewise
-	Lease      uint64
-	Worker     string
-	Payload    []byte        // must not be changed
-	Attempts   uint64        // including this one
-	ReservedAt int64         // unix milliseconds of cluster time
-	Waited     time.Duration // since then, in cluster time; set by raftfsm's FSM.Reserved
-	Timeout    time.Duration
-	Backoff    time.Duration // how long the job waits if this attempt is spent, and names no delay
-	Crashes    uint64        // charged to the job before this attempt
-	MaxCrashes uint64        // 0: unlimited
-	Stopping   bool          // somebody has deleted the job: the attempt must stop
-	Last       bool          // the job fails if this attempt is spent
-	Retried    bool          // the job was made from a failed one
-	Unfinished Unfinished
-}
-
-// ID returns the delivery's id, "<job id>:<lease>".
-func (d *Delivery) ID() string {
-	b := append(d.Job.Append(nil), ':')
-	return string(strconv.AppendUint(b, d.Lease, 10))
-}
-
 // Keys of the buckets. Numbers are big-endian so that they sort.
 
 func pairKey(a, seq uint64) []byte {
@@ -364,3 +338,18 @@ func pairKey(a, seq uint64) []byte {
 }
 
 func seqKey(seq uint64) []byte { return binary.BigEndian.AppendUint64(make([]byte, 0, 8), seq) }
+
+// Detached returns a copy that outlives the transaction and the state's lock.
+func (j *Job) Detached() *Job {
+	own := *j
+	if j.State != IsReserved { // a reserved job owns its payload, and never changes it
+		own.Payload = bytes.Clone(j.Payload)
+	}
+	return &own
+}
+
+// QueueNumber returns the number of a reserved job's queue.
+func (j *Job) QueueNumber() uint32 { return j.queue.id }
+
+// AttemptLimit returns the job's max_attempts, given that of its queue. 0 means unlimited.
+func (j *Job) AttemptLimit(ofQueue uint64) uint64 { return j.limit(j.Options().MaxAttempts, ofQueue) }

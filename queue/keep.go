@@ -36,7 +36,7 @@ func (q *queueState) trim(env *Env, a *allowance) error {
 		return nil
 	}
 	left := q.gauges.Failed
-	gone, err := q.takeFirst(a, IsFailed, func(r record) bool {
+	gone, err := q.takeFirst(a, IsFailed, func(r Record) bool {
 		q.failedAt = r.EndedAt
 		tooMany := q.def.MaxFailed > 0 && left > q.def.MaxFailed
 		left--
@@ -48,20 +48,20 @@ func (q *queueState) trim(env *Env, a *allowance) error {
 
 // trimCompleted deletes the oldest completed jobs while there are more than max_completed.
 func (q *queueState) trimCompleted(a *allowance) error {
-	var oldest []record
+	var oldest []Record
 	more := func() bool { return q.gauges.Completed-uint64(len(oldest)) > q.def.MaxCompleted && !a.spent() }
 	if !more() {
 		return nil
 	}
 
-	err := q.scan(a.env.Tx, IsCompleted, nil, func(r record) bool {
+	err := q.scan(a.env.Tx, IsCompleted, nil, func(r Record) bool {
 		a.take(r.Job)
 		oldest = append(oldest, r)
 		return more()
 	})
 	err = errors.Join(err, q.removeFirst(a.env.Tx, oldest))
 	for _, r := range oldest {
-		r.recycle()
+		r.Recycle()
 	}
 	return err
 }
@@ -73,7 +73,7 @@ func (q *queueState) loadFailedAt(tx *storage.Tx) error {
 	if q.def.RetainFailed == 0 || q.gauges.Failed == 0 {
 		return nil
 	}
-	return q.scan(tx, IsFailed, nil, func(oldest record) bool {
+	return q.scan(tx, IsFailed, nil, func(oldest Record) bool {
 		q.failedAt = oldest.EndedAt
 		return false
 	})

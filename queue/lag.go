@@ -106,10 +106,10 @@ func (q *queueState) expired(j *Job, now int64) bool {
 }
 
 // shiftExpiry stores a waiting job again, with the expiry that the leaps give it.
-func (q *queueState) shiftExpiry(env *Env, r record) error {
+func (q *queueState) shiftExpiry(env *Env, r Record) error {
 	err := q.remove(env.Tx, r)
 	r.expiryShift = q.set.lags.since(r.ID.Seq)
-	return errors.Join(err, q.insert(env.Tx, r.Job, r.State, r.place()))
+	return errors.Join(err, q.insert(env.Tx, r.Job, r.State, r.Place()))
 }
 
 func (l *lags) encodeLeaps() (b []byte) {

@@ -28,19 +28,6 @@ func room(limit, reserved uint64) uint64 {
 	return limit - min(reserved, limit)
 }
 
-// LimitsStatus is Limits in JSON. 0 and "" mean unlimited.
-type LimitsStatus struct {
-	Concurrency      uint64 `json:"concurrency"`
-	Rate             string `json:"rate"`
-	GroupConcurrency uint64 `json:"group_concurrency"`
-	GroupRate        string `json:"group_rate"`
-}
-
-// Status converts limits to their JSON form.
-func (l Limits) Status() LimitsStatus {
-	return LimitsStatus{l.Concurrency, l.Rate.String(), l.GroupConcurrency, l.GroupRate.String()}
-}
-
 // Override replaces some limits of a queue. Those that are nil stay as configured.
 type Override struct {
 	Concurrency, GroupConcurrency *uint64

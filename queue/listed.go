@@ -12,7 +12,7 @@ import (
 
 // promoteMany makes the listed jobs ready that are delayed. They get the places that they would get when due.
 func (q *queueState) promoteMany(env *Env, c *command.Command) (command.Result, error) {
-	return q.eachListed(env, c, IsDelayed, func(r record) (command.Result, error) {
+	return q.eachListed(env, c, IsDelayed, func(r Record) (command.Result, error) {
 		r.delayedAt = 0
 		err := errors.Join(q.remove(env.Tx, r), q.insert(env.Tx, r.Job, IsReady, r.placeAfterDelay(env)))
 		return command.Result{Code: command.Accepted}, err
@@ -23,13 +23,13 @@ func (q *queueState) promoteMany(env *Env, c *command.Command) (command.Result, 
 // stops and returns Full with the count so far.
 func (s *State) retryMany(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	s.failedChanged = append(s.failedChanged, q)
-	return q.eachListed(env, c, IsFailed, func(r record) (command.Result, error) { return q.retry(env, r) })
+	return q.eachListed(env, c, IsFailed, func(r Record) (command.Result, error) { return q.retry(env, r) })
 }
 
 // eachListed calls move for the listed jobs that are in a state, until it answers Full. It counts those that move
 // accepts.
 func (q *queueState) eachListed(
-	env *Env, c *command.Command, state JobState, move func(record) (command.Result, error),
+	env *Env, c *command.Command, state JobState, move func(Record) (command.Result, error),
 ) (command.Result, error) {
 	all, a := command.Result{Code: command.Accepted}, env.allow(command.MaxRecords)
 	err := tagged.Each(c.Items, func(text []byte) error {

@@ -14,7 +14,7 @@ type Observer interface {
 	Failed(queue, name string)
 }
 
-func (e *Env) observes(q *queueState) bool { return e.Observer != nil && !holdsRuns(q.name) }
+func (e *Env) observes(q *queueState) bool { return e.Observer != nil && !HoldsRuns(q.name) }
 
 func (e *Env) reportPushed(q *queueState, j *Job) {
 	if e.observes(q) {
@@ -60,7 +60,7 @@ type Backlog struct {
 // Backlogs appends the queues that have ready jobs to buf, without those of runs and of "pogod bench".
 func (s *State) Backlogs(buf []Backlog) []Backlog {
 	for _, q := range s.queues.all {
-		if q.gauges.Ready > 0 && !holdsRuns(q.name) && !IsBench(q.name) {
+		if q.gauges.Ready > 0 && !HoldsRuns(q.name) && !IsBench(q.name) {
 			buf = append(buf, Backlog{q.name, q.gauges.Ready})
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuetest"
 )
 
 // diary is an Observer that writes everything down.
@@ -24,24 +25,24 @@ func (d *diary) Ended(_, _ string, how queue.Outcome, ran int64) { d.note(how, r
 
 func TestObserver(t *testing.T) {
 	t.Parallel()
-	m := newMachine(t, filepath.Join(t.TempDir(), "data"))
-	defer m.close()
-	m.define(&queue.Definitions{Queues: map[string]queue.Definition{"mail": {VisibilityTimeout: time.Minute}}})
-	session := m.openSession()
+	m := queuetest.NewMachine(t, filepath.Join(t.TempDir(), "data"))
+	defer m.Close()
+	m.Define(&queue.Definitions{Queues: map[string]queue.Definition{"mail": {VisibilityTimeout: time.Minute}}})
+	session := m.OpenSession()
 
 	// apply applies a command some milliseconds later. It is for the job that is reserved, if there is one.
 	apply := func(after int64, c command.Command, want ...string) {
 		t.Helper()
-		m.now += after
+		m.Now += after
 		c.Queue, c.Session, c.Count = "mail", session, 1
-		for _, d := range m.state.Reserved(nil, session) {
+		for _, d := range m.State.Reserved(nil, session) {
 			c.Job, c.Lease = d.Job, d.Lease
 		}
 
 		var got diary
-		env := m.env()
+		env := m.Env()
 		env.Observer = &got
-		if _, err := m.state.Apply(env, &c); err != nil || !slices.Equal(got, want) {
+		if _, err := m.State.Apply(env, &c); err != nil || !slices.Equal(got, want) {
 			t.Fatalf("%v: %q, not %q: %v", c.Op, got, want, err)
 		}
 	}
@@ -63,8 +64,8 @@ func TestObserver(t *testing.T) {
 	apply(8, command.Command{Op: command.Ack}, "acked 8")
 
 	apply(1, push, "pushed mail Send")
-	m.apply(&command.Command{Op: command.Pause, Queue: "mail"})
-	if got := m.state.Backlogs(nil); !slices.Equal(got, []queue.Backlog{{Queue: "mail", Ready: 1}}) {
+	m.Apply(&command.Command{Op: command.Pause, Queue: "mail"})
+	if got := m.State.Backlogs(nil); !slices.Equal(got, []queue.Backlog{{Queue: "mail", Ready: 1}}) {
 		t.Error(got)
 	}
 	apply(time.Hour.Milliseconds(), command.Command{Op: command.Tick}, "failed mail Send")

@@ -12,6 +12,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuetest"
 
 	"pgregory.net/rapid"
 )
@@ -19,7 +20,7 @@ import (
 // pair drives a machine and the model with the same commands and compares them.
 type pair struct {
 	*rapid.T
-	m      *machine
+	m      *queuetest.Machine
 	model  *model
 	names  []string         // of the queues that commands go to
 	ids    []command.JobID  // of all jobs ever
@@ -83,7 +84,7 @@ func TestStateAgreesWithModel(t *testing.T) {
 			"listed2":  p.moveListed,
 			"again":    p.again,
 		}
-		if p.m.level > 1 {
+		if p.m.Level > 1 {
 			actions["groups"], actions["postpone"] = p.pushInGroups, p.postpone
 			actions["override"], actions["hold"] = p.override, p.hold
 		}
@@ -97,17 +98,17 @@ func TestStateAgreesWithModel(t *testing.T) {
 // newPair returns one with a session and without queues.
 func newPair(t *rapid.T, dir string, level uint64) *pair {
 	path := filepath.Join(dir, strconv.FormatInt(dataFiles.Add(1), 10))
-	p := &pair{T: t, m: newMachine(t, path), model: newModel(), names: pairNames}
-	p.m.now, p.m.level = 1_000_000, level
-	p.m.room = rapid.SampledFrom([]int{queue.EntryBudget, 60}).Draw(t, "room")
-	p.model.now, p.model.level, p.model.room = p.m.now, level, p.m.room
+	p := &pair{T: t, m: queuetest.NewMachine(t, path), model: newModel(), names: pairNames}
+	p.m.Now, p.m.Level = 1_000_000, level
+	p.m.Budget = rapid.SampledFrom([]int{queue.EntryBudget, 60}).Draw(t, "room")
+	p.model.now, p.model.level, p.model.room = p.m.Now, level, p.m.Budget
 	p.openSession(t)
 	return p
 }
 
 func (p *pair) close() {
-	_ = p.m.store.Close()
-	remove(p.m.path)
+	_ = p.m.Store.Close()
+	remove(p.m.Path)
 }
 
 var pairNames = []string{"a", "a", "a", "b", "b", "b", "c", "made", "a b", ""}
@@ -119,11 +120,11 @@ func (p *pair) apply(c *command.Command) command.Result { return p.applySeen(c, 
 
 // applySeen is apply with what is known of the machine before.
 func (p *pair) applySeen(c *command.Command, o observed) command.Result {
-	before := p.m.counter
-	got := p.m.apply(c)
-	o.job, o.first, o.last, o.next, o.to = got.Job, before+1, p.m.counter, got.Next, got.To
+	before := p.m.Counter
+	got := p.m.Apply(c)
+	o.job, o.first, o.last, o.next, o.to = got.Job, before+1, p.m.Counter, got.Next, got.To
 	if c.Op == command.Reserve {
-		fresh := p.m.newer(c.Session, before)
+		fresh := p.m.Newer(c.Session, before)
 		p.handed = append(p.handed, fresh...)
 		for _, d := range fresh {
 			o.leases = append(o.leases, d.Lease)
@@ -143,12 +144,12 @@ func (p *pair) applySeen(c *command.Command, o observed) command.Result {
 		p.apply(&command.Command{Op: command.Tick})
 		return got
 	}
-	if c.Op == command.Tick && p.model.nextDue() > p.m.now && p.m.state.NextDue() <= p.m.now {
+	if c.Op == command.Tick && p.model.nextDue() > p.m.Now && p.m.State.NextDue() <= p.m.Now {
 		if p.model.cutShort { // the next one finds that out
 			p.apply(c)
 			return got
 		}
-		p.Fatalf("a Tick that had nothing more to do is wanted again: due %d, now %d", p.m.state.NextDue(), p.m.now)
+		p.Fatalf("a Tick that had nothing more to do is wanted again: due %d, now %d", p.m.State.NextDue(), p.m.Now)
 	}
 	return got
 }
@@ -264,7 +265,7 @@ func (p *pair) age(t *rapid.T) {
 }
 
 func (p *pair) tick(t *rapid.T) {
-	now := p.m.now
+	now := p.m.Now
 	switch rapid.SampledFrom([]string{"same", "1", "some", "due", "due", "due", "far", "day"}).Draw(t, "time") {
 	case "1":
 		now++
@@ -279,7 +280,7 @@ func (p *pair) tick(t *rapid.T) {
 	case "day":
 		now += modelDay
 	}
-	p.m.now, p.model.now = now, now
+	p.m.Now, p.model.now = now, now
 	if rapid.IntRange(0, 5).Draw(t, "time passes only") > 0 {
 		p.apply(&command.Command{
 			Op: command.Tick, Time: rapid.SampledFrom([]int64{0, 0, now - 6000}).Draw(t, "inherited"),
@@ -290,7 +291,7 @@ func (p *pair) tick(t *rapid.T) {
 // setTime sets time, ahead or back: leases and limits move with it, and nothing else does.
 func (p *pair) setTime(t *rapid.T) {
 	millis := rapid.Int64Range(-5000, 5000).Draw(t, "set by")
-	p.m.setTime(millis)
+	p.m.SetTime(millis)
 	p.model.now += millis
 	p.model.jumped += millis
 	for _, j := range p.model.in(nil, isReserved) {
@@ -323,7 +324,7 @@ func (p *pair) onFailed(t *rapid.T) {
 
 func (p *pair) drawLimits(t *rapid.T) modelLimits {
 	var caps modelCaps
-	if p.m.level > 1 && rapid.Bool().Draw(t, "limited") {
+	if p.m.Level > 1 && rapid.Bool().Draw(t, "limited") {
 		caps = someCaps(drawer(t))
 	}
 	return modelLimits{
@@ -363,7 +364,7 @@ func (p *pair) define(d modelDefinitions) {
 	for name, l := range d.queues {
 		defs.Queues[name] = definition(l)
 	}
-	p.m.define(defs)
+	p.m.Define(defs)
 	p.model.define(d)
 }
 
@@ -397,7 +398,7 @@ func (p *pair) count(t *rapid.T) {
 }
 
 func (p *pair) openSession(*rapid.T) {
-	s := p.m.openSession()
+	s := p.m.OpenSession()
 	p.model.live[s], p.model.last = true, s
 	p.all = append(p.all, s)
 }
@@ -405,7 +406,7 @@ func (p *pair) openSession(*rapid.T) {
 func (p *pair) endSession(t *rapid.T) {
 	s := p.session(t)
 	before := len(p.model.in(nil, isReserved))
-	p.m.endSession(s)
+	p.m.EndSession(s)
 	p.model.endSession(s)
 	if n := before - len(p.model.in(nil, isReserved)); n > command.MaxRecords {
 		p.Fatalf("the end of a session touched %d jobs", n)
@@ -441,8 +442,8 @@ func (p *pair) burst(t *rapid.T) {
 
 // compare demands that everything that can be read is as the model says.
 func (p *pair) compare(t *rapid.T) {
-	p.m.check()
-	if got, want := p.m.state.NextDue(), p.model.nextDue(); got > want {
+	p.m.Check()
+	if got, want := p.m.State.NextDue(), p.model.nextDue(); got > want {
 		p.Fatalf("NextDue is %d, but something is due at %d", got, want)
 	}
 	for _, name := range []string{"a", "b", "c", "made"} {
@@ -452,7 +453,7 @@ func (p *pair) compare(t *rapid.T) {
 		p.compareReserved(s)
 	}
 	for _, name := range pairNames {
-		_, got := p.m.state.Table().Declared(name)
+		_, got := p.m.State.Table().Declared(name)
 		if want := p.model.takesPushes(name, modelValidName(name)); got != want {
 			p.Fatalf("queue %q takes pushes: %v, want %v", name, got, want)
 		}
@@ -460,9 +461,9 @@ func (p *pair) compare(t *rapid.T) {
 }
 
 func (p *pair) compareQueue(name string) {
-	_, known := p.m.state.Table().Number(name)
-	st, err := p.m.state.Stats(p.m.tx(), name)
-	p.m.ok(err)
+	_, known := p.m.State.Table().Number(name)
+	st, err := p.m.State.Stats(p.m.Tx(), name)
+	p.m.OK(err)
 	q := p.model.queue(name)
 	if known != (q != nil) {
 		p.Fatalf("queue %s is known: %v", name, known)
@@ -504,7 +505,7 @@ func (p *pair) compareQueue(name string) {
 		c.FailedTotal != g.Failed+c.Purged+c.Retried+c.Trimmed {
 		p.Fatalf("%s: %d jobs came, of %d is told what became of them: %+v %+v", name, in, out, g, c)
 	}
-	if p.m.state.Table().Paused(name) != q.paused {
+	if p.m.State.Table().Paused(name) != q.paused {
 		p.Fatalf("Table says that %s is paused: %v", name, !q.paused)
 	}
 	p.compareGate(q)
@@ -512,17 +513,17 @@ func (p *pair) compareQueue(name string) {
 }
 
 func (p *pair) commit(*rapid.T) {
-	p.m.commit()
+	p.m.Commit()
 	p.compareFiled()
 }
 
 func (p *pair) restart(*rapid.T) {
-	p.m.restart()
+	p.m.Restart()
 	p.compareFiled()
 }
 
 func (p *pair) compareReserved(session uint64) {
-	got := p.m.state.Reserved(nil, session)
+	got := p.m.State.Reserved(nil, session)
 	want := slices.DeleteFunc(p.model.in(nil, isReserved), func(j *modelJob) bool { return j.session != session })
 	if len(got) != len(want) {
 		p.Fatalf("session %d holds %d, want %d", session, len(got), len(want))
@@ -558,10 +559,10 @@ func (p *pair) drain() {
 	p.openSession(nil)
 	open := func(q *modelQueue) bool { return p.model.next(q) != nil } // an ordered group may wait for its head
 	for p.model.jobsDue() < math.MaxInt64 {
-		p.m.now = max(p.m.now, p.model.jobsDue())
-		p.model.now = p.m.now
+		p.m.Now = max(p.m.Now, p.model.jobsDue())
+		p.model.now = p.m.Now
 		if p.apply(&command.Command{Op: command.Tick}).Count == 0 {
-			p.Fatalf("nothing was done at %d, though something is due", p.m.now)
+			p.Fatalf("nothing was done at %d, though something is due", p.m.Now)
 		}
 		for _, q := range p.model.queues {
 			p.unlimit(q)

@@ -10,6 +10,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 	"pogod/queue"
+	"pogod/queue/queuetest"
 )
 
 // Among all commands, few random steps fill a group and meet its limits. Here most steps do.
@@ -153,7 +154,7 @@ func (p *pair) postpone(t *rapid.T) {
 		t.Skip("none")
 	}
 	intN := drawer(t)
-	c := settle(command.Postpone, &p.handed[max(0, len(p.handed)-1-intN(3))])
+	c := queuetest.Settle(command.Postpone, &p.handed[max(0, len(p.handed)-1-intN(3))])
 	somePostpone(c, intN)
 	p.apply(c)
 }
@@ -178,8 +179,8 @@ func (p *pair) postponeIfAny(t *rapid.T) {
 // wait lets time pass without a Tick, until a limit lets a job go or a millisecond less.
 func (p *pair) wait(t *rapid.T) {
 	if at := p.model.opensAt(p.model.queue("a")); at < math.MaxInt64 {
-		p.m.now = max(p.m.now, at-int64(drawer(t)(2)))
-		p.model.now = p.m.now
+		p.m.Now = max(p.m.Now, at-int64(drawer(t)(2)))
+		p.model.now = p.m.Now
 	}
 }
 
@@ -211,7 +212,7 @@ func (m *model) waitsOf(q *modelQueue) (reasons []string) {
 // unlimit ends all that holds jobs back.
 func (p *pair) unlimit(q *modelQueue) {
 	p.apply(&command.Command{Op: command.Resume, Queue: q.name})
-	if p.m.level < 2 {
+	if p.m.Level < 2 {
 		return
 	}
 	for _, g := range q.groups {

@@ -11,6 +11,8 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 	"pogod/queue"
+	"pogod/queue/queuetest"
+	"pogod/queue/search"
 )
 
 // withOptions gives a push some options, and now and then makes it one of many. intN draws.
@@ -77,7 +79,7 @@ func (p *pair) again(t *rapid.T) {
 		before := len(p.handed)
 		p.apply(&command.Command{Op: command.Reserve, Queue: name, Session: p.all[len(p.all)-1], Count: 1})
 		for _, d := range p.handed[before:] {
-			c := settle(command.Release, &d)
+			c := queuetest.Settle(command.Release, &d)
 			c.Cause = command.Interrupted
 			p.apply(c)
 		}
@@ -96,8 +98,8 @@ func (p *pair) compareFiled() {
 	}
 
 	for _, want := range listed {
-		got, err := p.m.client().Job(p.Context(), want.queue.name, want.id.String())
-		p.m.ok(err)
+		got, err := p.m.Client().Job(p.Context(), want.queue.name, want.id.String())
+		p.m.OK(err)
 		p.compareJob(got, want)
 	}
 }
@@ -111,10 +113,10 @@ func (p *pair) compareList(q *modelQueue, place modelPlace, tag string) []*model
 	want = want[:min(len(want), most)]
 
 	var got []*queue.Job
-	which := queue.Selection{State: queue.JobState(place), Filter: queue.Filter{Tag: tag}}
+	which := search.Selection{State: queue.JobState(place), Filter: queue.Filter{Tag: tag}}
 	for after := (queue.Position{}); len(got) < most; {
-		jobs, next, err := p.m.client().List(p.Context(), q.name, which, after, page)
-		p.m.ok(err)
+		jobs, next, err := p.m.Client().List(p.Context(), q.name, which, after, page)
+		p.m.OK(err)
 		got = append(got, jobs...)
 		if after, _ = queue.ParsePosition(next.String()); after == (queue.Position{}) {
 			break

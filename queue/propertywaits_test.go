@@ -8,19 +8,21 @@ import (
 	"time"
 
 	"pogod/queue"
+	"pogod/queue/queuejson"
+	"pogod/queue/queuetest"
 )
 
 // mayReserve is how many jobs the leader would ask for now.
-func (m *machine) mayReserve(name string) uint64 {
-	if gate := m.state.Table().Gate(name); gate != nil {
-		return gate.Ready(m.now, 0)
+func mayReserve(m *queuetest.Machine, name string) uint64 {
+	if gate := m.State.Table().Gate(name); gate != nil {
+		return gate.Ready(m.Now, 0)
 	}
-	return m.state.Table().Ready(name)
+	return m.State.Table().Ready(name)
 }
 
 // opensAt is when the leader would look at a queue again.
-func (m *machine) opensAt(name string) int64 {
-	if gate := m.state.Table().Gate(name); gate != nil {
+func opensAt(m *queuetest.Machine, name string) int64 {
+	if gate := m.State.Table().Gate(name); gate != nil {
 		return gate.Next()
 	}
 	return math.MaxInt64
@@ -55,36 +57,36 @@ func shownTime(millis int64) *time.Time {
 	return new(time.UnixMilli(millis).UTC())
 }
 
-func (m *machine) shown(name string) (s shownLimits) {
-	m.t.Helper()
-	all, err := m.client().Seen(name)
-	m.ok(err)
-	m.recode(all[0].Status(true), &s)
+func shown(m *queuetest.Machine, name string) (s shownLimits) {
+	m.T.Helper()
+	all, err := m.Client().Seen(name)
+	m.OK(err)
+	recode(m, queuejson.OfQueue(&all[0], true), &s)
 	return s
 }
 
-func (m *machine) recode(from, to any) {
-	m.t.Helper()
+func recode(m *queuetest.Machine, from, to any) {
+	m.T.Helper()
 	encoded, err := json.Marshal(from)
-	m.ok(err)
-	m.ok(json.Unmarshal(encoded, to))
+	m.OK(err)
+	m.OK(json.Unmarshal(encoded, to))
 }
 
 // compareGate compares what the leader is told.
 func (p *pair) compareGate(q *modelQueue) {
-	promised, ready, open := p.m.mayReserve(q.name), uint64(len(p.model.in(q, isReady))), p.model.next(q) != nil
-	unlimited := p.m.state.Table().Gate(q.name) == nil
+	promised, ready, open := mayReserve(p.m, q.name), uint64(len(p.model.in(q, isReady))), p.model.next(q) != nil
+	unlimited := p.m.State.Table().Gate(q.name) == nil
 	if promised > 0 != open || promised > ready || open && unlimited && promised != ready {
 		p.Fatalf("%s promises %d of %d jobs; a Reserve finds one: %v", q.name, promised, ready, open)
 	}
-	if got, want := p.m.opensAt(q.name), p.model.opensAt(q); !open && got != want {
-		p.Fatalf("at %d, %s says that it opens at %d, want %d", p.m.now, q.name, got, want)
+	if got, want := opensAt(p.m, q.name), p.model.opensAt(q); !open && got != want {
+		p.Fatalf("at %d, %s says that it opens at %d, want %d", p.m.Now, q.name, got, want)
 	}
 }
 
 // compareWaits compares what users are told.
 func (p *pair) compareWaits(q *modelQueue) {
-	got := p.m.shown(q.name)
+	got := shown(p.m, q.name)
 	if want := p.model.waitsOf(q); !slices.Contains(want, got.WaitsFor) {
 		p.Fatalf("%s waits for %q, want one of %q", q.name, got.WaitsFor, want)
 	}

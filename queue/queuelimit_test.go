@@ -6,16 +6,17 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuetest"
 )
 
 func TestQueuesAreBounded(t *testing.T) {
 	t.Parallel()
-	m := machineOf(t, queue.Definition{})
+	m := queuetest.MachineOf(t, queue.Definition{})
 	at := func(level uint64, c *command.Command) error {
-		env := m.env()
+		env := m.Env()
 		env.Features = command.At(level)
-		r, err := m.state.Apply(env, c)
-		m.ok(err)
+		r, err := m.State.Apply(env, c)
+		m.OK(err)
 		if r.Code != command.Accepted && queue.Refusal(r) == nil {
 			t.Fatalf("%+v", r)
 		}
@@ -35,19 +36,20 @@ func TestQueuesAreBounded(t *testing.T) {
 	for i := range names {
 		names[i] = strconv.Itoa(i)
 	}
-	want(t, "all but one", at(2, define(names...)), nil)
-	hash := m.state.DefinitionsHash()
-	want(t, "two more", at(2, define("a", "b")), queue.ErrTooManyQueues)
-	if _, made := m.state.Table().Number("a"); made || m.state.DefinitionsHash() != hash {
+	queuetest.Want(t, "all but one", at(2, define(names...)), nil)
+	hash := m.State.DefinitionsHash()
+	queuetest.Want(t, "two more", at(2, define("a", "b")), queue.ErrTooManyQueues)
+	if _, made := m.State.Table().Number("a"); made || m.State.DefinitionsHash() != hash {
 		t.Error("refused definitions changed something")
 	}
-	want(t, "the last", at(2, push("last")), nil)
-	want(t, "a push beyond", at(2, push("beyond")), queue.ErrTooManyQueues)
-	want(t, "many beyond", at(2, &command.Command{Op: command.PushMany, Queue: "beyond"}), queue.ErrTooManyQueues)
+	queuetest.Want(t, "the last", at(2, push("last")), nil)
+	queuetest.Want(t, "a push beyond", at(2, push("beyond")), queue.ErrTooManyQueues)
+	queuetest.Want(t, "many beyond", at(2, &command.Command{Op: command.PushMany, Queue: "beyond"}),
+		queue.ErrTooManyQueues)
 
-	want(t, "a push at level 1", at(1, push("beyond")), nil)
-	want(t, "definitions at level 1", at(1, define("a")), nil)
-	want(t, "a queue of data that has more", at(2, push("beyond")), nil)
-	want(t, "definitions that create nothing", at(2, define("a", "last")), nil)
-	want(t, "definitions that create one", at(2, define("b")), queue.ErrTooManyQueues)
+	queuetest.Want(t, "a push at level 1", at(1, push("beyond")), nil)
+	queuetest.Want(t, "definitions at level 1", at(1, define("a")), nil)
+	queuetest.Want(t, "a queue of data that has more", at(2, push("beyond")), nil)
+	queuetest.Want(t, "definitions that create nothing", at(2, define("a", "last")), nil)
+	queuetest.Want(t, "definitions that create one", at(2, define("b")), queue.ErrTooManyQueues)
 }

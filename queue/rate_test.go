@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"pogod/queue"
+	"pogod/queue/queuetest"
 )
 
 func TestARateIsReadAndWritten(t *testing.T) {
@@ -87,11 +88,11 @@ func TestALongPeriodAddsNoBurst(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]int{"3600/h": 1, "60/m": 1, "100/m burst 20": 20} {
 		rate, _ := queue.ParseRate(text)
-		m := machineOf(t, queue.Definition{Limits: queue.Limits{Rate: rate}})
+		m := queuetest.MachineOf(t, queue.Definition{Limits: queue.Limits{Rate: rate}})
 		for range 30 {
-			m.push("q", "x")
+			m.Push("q", "x")
 		}
-		if got := len(m.reserve("q", m.openSession(), 30)); got != want {
+		if got := len(m.Reserve("q", m.OpenSession(), 30)); got != want {
 			t.Errorf("%s lets %d go at once, want %d", text, got, want)
 		}
 	}

@@ -12,8 +12,8 @@ import (
 // Every job that is not reserved is a record in the bucket of its state. Only insert adds records
 // and only remove deletes them, because these two keep the gauges and indexes correct.
 
-// record is a job with its key.
-type record struct {
+// Record is a job with its key. A reserved job has no key.
+type Record struct {
 	*Job
 	key []byte
 }
@@ -28,6 +28,9 @@ var bucketsOf = [jobStates]struct{ jobs, places bucket }{
 
 // recordStates are the states that have a bucket.
 var recordStates = []JobState{IsReady, IsDelayed, IsFailed, IsCompleted}
+
+// In returns how many jobs are in a state.
+func (g *Gauges) In(state JobState) uint64 { return *g.of(state) }
 
 func (g *Gauges) of(state JobState) *uint64 {
 	switch state {
@@ -68,7 +71,8 @@ var lanePrefixes = func() (all [][]byte) {
 	return all
 }()
 
-func (r record) place() uint64 {
+// Place is the job's due time if it is delayed, and otherwise a value of the counter. A reserved job has none.
+func (r Record) Place() uint64 {
 	if len(r.key) > 16 {
 		return binary.BigEndian.Uint64(r.key[1:]) &^ grouped
 	}
@@ -76,10 +80,10 @@ func (r record) place() uint64 {
 }
 
 // firstOfEachLane calls f for the first ready job of each lane that has one.
-func (q *queueState) firstOfEachLane(tx *storage.Tx, f func(record)) (err error) {
+func (q *queueState) firstOfEachLane(tx *storage.Tx, f func(Record)) (err error) {
 	for from := []byte{0}; from != nil && err == nil; {
 		var next []byte
-		err = q.scan(tx, IsReady, from, func(r record) bool {
+		err = q.scan(tx, IsReady, from, func(r Record) bool {
 			f(r)
 			next = []byte{r.key[0] + 1}
 			if r.Group() == "" && q.groups.ready > 0 {
@@ -94,18 +98,18 @@ func (q *queueState) firstOfEachLane(tx *storage.Tx, f func(record)) (err error)
 
 // placeKept reports whether the job's place is stored separately. Most jobs keep the place that
 // their push gave them. It equals their own number, so they need no second record.
-func (r record) placeKept() bool { return r.State != IsReady || r.place() != r.ID.Seq }
+func (r Record) placeKept() bool { return r.State != IsReady || r.Place() != r.ID.Seq }
 
 // readRecord reads what a bucket holds. The payload is valid until the transaction ends.
-func readRecord(state JobState, key, value []byte) (record, error) {
+func readRecord(state JobState, key, value []byte) (Record, error) {
 	j, _, err := decodeJob(value)
 	if err != nil {
-		return record{}, err
+		return Record{}, err
 	}
-	r := record{j, key}
+	r := Record{j, key}
 	j.State = state
 	if state == IsDelayed {
-		j.DueAt = int64(r.place())
+		j.DueAt = int64(r.Place())
 	}
 	return r, nil
 }
@@ -130,7 +134,7 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 	q.dirty = true
 	q.show()
 
-	if r := (record{j, key}); r.placeKept() {
+	if r := (Record{j, key}); r.placeKept() {
 		if err := q.put(tx, bucketsOf[state].places, seqKey(j.ID.Seq), seqKey(place)); err != nil {
 			return err
 		}
@@ -144,7 +148,7 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 }
 
 // remove undoes insert.
-func (q *queueState) remove(tx *storage.Tx, r record) error {
+func (q *queueState) remove(tx *storage.Tx, r Record) error {
 	*q.gauges.of(r.State)--
 	q.dirty = true
 	q.show()
@@ -163,7 +167,7 @@ func (q *queueState) remove(tx *storage.Tx, r record) error {
 }
 
 // removeFirst removes the first jobs of a state.
-func (q *queueState) removeFirst(tx *storage.Tx, first []record) error {
+func (q *queueState) removeFirst(tx *storage.Tx, first []Record) error {
 	for _, r := range slices.Backward(first) { // backwards, because bbolt moves everything after a deleted key
 		if err := q.remove(tx, r); err != nil {
 			return err
@@ -177,7 +181,7 @@ func (q *queueState) removeFirst(tx *storage.Tx, first []record) error {
 
 // scan calls f for the jobs of a state, starting at the key from (nil: the first), until f returns
 // false. f must not insert or remove.
-func (q *queueState) scan(tx *storage.Tx, state JobState, from []byte, f func(record) (more bool)) error {
+func (q *queueState) scan(tx *storage.Tx, state JobState, from []byte, f func(Record) (more bool)) error {
 	if *q.gauges.of(state) == 0 {
 		return nil
 	}
@@ -192,8 +196,8 @@ func (q *queueState) scan(tx *storage.Tx, state JobState, from []byte, f func(re
 
 // takeFirst removes and returns the first jobs of a state. It stops at a job that is not wanted, or
 // when the command may move no more. wanted also sees the first job that stays.
-func (q *queueState) takeFirst(a *allowance, state JobState, wanted func(record) bool) (taken []record, err error) {
-	err = q.scan(a.env.Tx, state, nil, func(r record) bool {
+func (q *queueState) takeFirst(a *allowance, state JobState, wanted func(Record) bool) (taken []Record, err error) {
+	err = q.scan(a.env.Tx, state, nil, func(r Record) bool {
 		if !wanted(r) || a.spent() {
 			return false
 		}
@@ -208,17 +212,17 @@ func (q *queueState) takeFirst(a *allowance, state JobState, wanted func(record)
 }
 
 // find looks for a job in these states. The record has no Job when it is in none of them.
-func (q *queueState) find(tx *storage.Tx, id command.JobID, states ...JobState) (record, error) {
+func (q *queueState) find(tx *storage.Tx, id command.JobID, states ...JobState) (Record, error) {
 	for _, state := range states {
 		keys, err := q.keysOf(tx, state, id.Seq)
 		if err != nil {
-			return record{}, err
+			return Record{}, err
 		}
 
 		for _, key := range keys {
 			v, err := q.get(tx, bucketsOf[state].jobs, key)
 			if err != nil {
-				return record{}, err
+				return Record{}, err
 			}
 			if v == nil {
 				continue
@@ -228,7 +232,7 @@ func (q *queueState) find(tx *storage.Tx, id command.JobID, states ...JobState) 
 			}
 		}
 	}
-	return record{}, nil
+	return Record{}, nil
 }
 
 // keysOf returns the keys that a job may have in a state. An id does not include the priority or the group, so a

@@ -19,9 +19,9 @@ func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.R
 
 	filter := Filter{Tag: c.Tag, Text: c.Text, Reason: c.Reason, Age: c.MinAge()}
 	a := env.allow(command.MaxRecords)
-	var found []record
-	err := q.scan(env.Tx, IsFailed, pairKey(c.From+1, 0), func(r record) bool {
-		if r.place() > all.To {
+	var found []Record
+	err := q.scan(env.Tx, IsFailed, pairKey(c.From+1, 0), func(r Record) bool {
+		if r.Place() > all.To {
 			return false
 		}
 		all.More = a.spent()
@@ -29,8 +29,8 @@ func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.R
 			return false
 		}
 		a.take(r.Job)
-		all.Next = r.place()
-		if filter.matches(r.Job, env.Now) {
+		all.Next = r.Place()
+		if filter.Matches(r.Job, env.Now) {
 			found = append(found, r)
 		}
 		return true

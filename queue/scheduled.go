@@ -16,7 +16,8 @@ var runQueue = Definition{
 	MaxMessages: 10_000, MaxAttempts: 1, MaxCrashes: 1, VisibilityTimeout: time.Hour, MaxFailed: 100, MaxCompleted: 100,
 }
 
-func holdsRuns(queue string) bool { return strings.HasPrefix(queue, command.RunQueues) }
+// HoldsRuns reports whether a queue is that of a schedule's runs.
+func HoldsRuns(queue string) bool { return strings.HasPrefix(queue, command.RunQueues) }
 
 // Scheduled is the job of a schedule.
 type Scheduled struct {
@@ -31,7 +32,7 @@ type Scheduled struct {
 // PushScheduled answers as Apply does to a Push.
 func (s *State) PushScheduled(env *Env, job Scheduled) (r command.Result, err error) {
 	q := s.open(job.Queue, env.Now)
-	if holdsRuns(job.Queue) {
+	if HoldsRuns(job.Queue) {
 		q = s.openRuns(job.Queue)
 		q.serial = job.Serial
 		q.show()
@@ -110,7 +111,7 @@ func (s *State) MakeWay(env *Env, queue string, id command.JobID, options []byte
 // queue stays.
 func (s *State) DropRuns(env *Env, queue string) error {
 	q := s.queues.byName[queue]
-	if q == nil || !holdsRuns(queue) {
+	if q == nil || !HoldsRuns(queue) {
 		return nil
 	}
 	for _, j := range s.reserved { // the map's random order does not affect the state

@@ -11,6 +11,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 	"pogod/queue"
+	"pogod/queue/queuetest"
 )
 
 // event is one step of a log: a command, a session that begins or ends, or time that is set.
@@ -22,37 +23,37 @@ type event struct {
 	set     int64 // time, by so many milliseconds
 }
 
-func (e event) apply(m *machine) string {
-	m.now = e.now
+func (e event) apply(m *queuetest.Machine) string {
+	m.Now = e.now
 	switch {
 	case e.opened > 0:
-		m.openSession()
-		return fmt.Sprint("session ", m.counter)
+		m.OpenSession()
+		return fmt.Sprint("session ", m.Counter)
 	case e.ended > 0:
-		m.endSession(e.ended)
+		m.EndSession(e.ended)
 		return ""
 	case e.set != 0:
-		m.setTime(e.set)
+		m.SetTime(e.set)
 		return ""
 	}
-	return fmt.Sprintf("%+v", m.apply(e.command))
+	return fmt.Sprintf("%+v", m.Apply(e.command))
 }
 
 // generate makes a log of n events by driving m, so that ids and leases fit.
-func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
+func generate(m *queuetest.Machine, r *rand.Rand, n int) (log []event, answers []string) {
 	names := []string{"a", "a", "b", "b", "c", "made"}
 	var sessions []uint64
 	var handed []queue.Delivery
 	var ids []command.JobID
 	do := func(e event) {
-		e.now = m.now
+		e.now = m.Now
 		log, answers = append(log, e), append(answers, e.apply(m))
 	}
 	name := func() string { return names[r.IntN(len(names))] }
 	for len(log) < n {
 		if len(sessions) == 0 || r.IntN(200) == 0 {
 			do(event{opened: 1})
-			sessions = append(sessions, m.counter)
+			sessions = append(sessions, m.Counter)
 		}
 		session := sessions[max(0, len(sessions)-1-r.IntN(3))]
 		c := &command.Command{Queue: name()}
@@ -68,9 +69,9 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 			}
 		case k < 55:
 			c.Op, c.Session, c.Worker, c.Count = command.Reserve, session, "jobs", uint64(r.IntN(4))
-			before := m.counter
+			before := m.Counter
 			do(event{command: c})
-			for _, d := range m.newer(session, before) {
+			for _, d := range m.Newer(session, before) {
 				handed, ids = append(handed, d), append(ids, d.Job)
 			}
 			continue
@@ -86,7 +87,7 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 				c.Reason = "boom"
 			}
 			if r.IntN(6) == 0 {
-				c = settle(command.Postpone, &d)
+				c = queuetest.Settle(command.Postpone, &d)
 				somePostpone(c, r.IntN)
 			}
 		case k < 86 && r.IntN(2) == 0:
@@ -94,9 +95,9 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 		case k < 86:
 			c = someOverride(r.IntN).command(c.Queue, r.Uint64N(20_000))
 		case k < 93:
-			m.now += int64(r.IntN(1500))
+			m.Now += int64(r.IntN(1500))
 			if r.IntN(40) == 0 {
-				m.now += 24 * time.Hour.Milliseconds()
+				m.Now += 24 * time.Hour.Milliseconds()
 			}
 			c = &command.Command{Op: command.Tick}
 		case k < 97 && len(ids) > 0:
@@ -105,7 +106,7 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 		case k < 98 && r.IntN(5) == 0:
 			c.Op = command.PurgeFailed
 		case k < 98 && len(ids) > 0:
-			randomOperation(c, r, ids, m.counter)
+			randomOperation(c, r, ids, m.Counter)
 		case k < 99 && r.IntN(4) == 0:
 			do(event{ended: session})
 			continue
@@ -134,27 +135,27 @@ func TestReplicasAgree(t *testing.T) {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
-			replica := func(name string) *machine {
-				m := newMachine(t, filepath.Join(dir, name))
-				m.now = 1_000_000
-				m.room = []int{queue.EntryBudget, 500}[seed%2]
+			replica := func(name string) *queuetest.Machine {
+				m := queuetest.NewMachine(t, filepath.Join(dir, name))
+				m.Now = 1_000_000
+				m.Budget = []int{queue.EntryBudget, 500}[seed%2]
 				return m
 			}
 			// The leader of this log commits once, at the end.
 			first := replica("first")
 			log, answers := generate(first, rand.New(rand.NewPCG(uint64(seed), 1)), 3000)
-			first.commit()
-			first.check()
-			first.close()
-			want := dump(t, first.path)
+			first.Commit()
+			first.Check()
+			first.Close()
+			want := dump(t, first.Path)
 
 			r := rand.New(rand.NewPCG(uint64(seed), 2))
 			second, third := replica("second"), replica("third")
 			replay(t, second, log, answers, func() string { return pick(r, 100, "commit", 400, "restart") })
 			replay(t, third, log, answers, func() string { return pick(r, 60, "commit", 600, "crash") })
-			for _, m := range []*machine{second, third} {
-				if got := dump(t, m.path); !bytes.Equal(got, want) {
-					t.Errorf("%s differs from the first:\n%s", filepath.Base(m.path), firstDifference(got, want))
+			for _, m := range []*queuetest.Machine{second, third} {
+				if got := dump(t, m.Path); !bytes.Equal(got, want) {
+					t.Errorf("%s differs from the first:\n%s", filepath.Base(m.Path), firstDifference(got, want))
 				}
 			}
 		})
@@ -174,7 +175,7 @@ func pick(r *rand.Rand, n int, one string, k int, other string) string {
 
 // replay applies log to m, does after each event what then says, and commits and
 // closes at the end.
-func replay(t *testing.T, m *machine, log []event, answers []string, then func() string) {
+func replay(t *testing.T, m *queuetest.Machine, log []event, answers []string, then func() string) {
 	t.Helper()
 	type kept struct {
 		now      int64
@@ -184,38 +185,38 @@ func replay(t *testing.T, m *machine, log []event, answers []string, then func()
 	}
 	// What raftfsm commits together with the queue.
 	save := func(next int) (k kept) {
-		k = kept{m.now, m.counter, nil, next}
-		for s := range m.live {
+		k = kept{m.Now, m.Counter, nil, next}
+		for s := range m.Live {
 			k.sessions = append(k.sessions, s)
 		}
 		return k
 	}
-	m.commit()
+	m.Commit()
 	committed := save(0)
 	for i := 0; i < len(log); i++ {
 		if got := log[i].apply(m); got != answers[i] {
-			t.Fatalf("event %d: %s answers %s, the first %s", i, filepath.Base(m.path), got, answers[i])
+			t.Fatalf("event %d: %s answers %s, the first %s", i, filepath.Base(m.Path), got, answers[i])
 		}
 		switch then() {
 		case "commit":
-			m.commit()
+			m.Commit()
 			committed = save(i + 1)
 		case "restart":
-			m.restart()
-			m.check()
+			m.Restart()
+			m.Check()
 			committed = save(i + 1)
 		case "crash":
-			m.now, m.counter, m.live = committed.now, committed.counter, map[uint64]bool{}
+			m.Now, m.Counter, m.Live = committed.now, committed.counter, map[uint64]bool{}
 			for _, s := range committed.sessions {
-				m.live[s] = true
+				m.Live[s] = true
 			}
-			m.crash()
+			m.Crash()
 			i = committed.next - 1
 		}
 	}
-	m.commit()
-	m.check()
-	m.close()
+	m.Commit()
+	m.Check()
+	m.Close()
 }
 
 func firstDifference(got, want []byte) string {

@@ -13,6 +13,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuetest"
 )
 
 // What users are promised holds in a long random log, judged without the model. A replica that commits, restarts and
@@ -32,22 +33,22 @@ func TestLimitsKeepTheirPromises(t *testing.T) {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			t.Parallel()
 			a := &audit{
-				machine: newMachine(t, filepath.Join(t.TempDir(), "first")), limits: limits,
+				Machine: queuetest.NewMachine(t, filepath.Join(t.TempDir(), "first")), limits: limits,
 				random: rand.New(rand.NewPCG(uint64(seed), 3)),
 				starts: map[string][]int64{}, lines: map[string][]command.JobID{},
 			}
 			a.run(3000)
-			a.commit()
-			a.close()
+			a.Commit()
+			a.Close()
 			if n := len(a.starts[wholeQueue]); n < 100 {
 				t.Errorf("only %d jobs were reserved", n)
 			}
 
-			second := newMachine(t, filepath.Join(t.TempDir(), "second"))
+			second := queuetest.NewMachine(t, filepath.Join(t.TempDir(), "second"))
 			replay(t, second, a.log, a.answers, func() string {
 				return pick(a.random, 200, "restart", 400, "crash")
 			})
-			if got, want := dump(t, second.path), dump(t, a.path); !bytes.Equal(got, want) {
+			if got, want := dump(t, second.Path), dump(t, a.Path); !bytes.Equal(got, want) {
 				t.Errorf("the replicas differ:\n%s", firstDifference(got, want))
 			}
 		})
@@ -59,7 +60,7 @@ const wholeQueue = "*"
 
 // audit drives the queue "q", whose limits stay the same, and judges each reservation.
 type audit struct {
-	*machine
+	*queuetest.Machine
 	limits  queue.Limits
 	random  *rand.Rand
 	log     []event
@@ -72,12 +73,12 @@ type audit struct {
 }
 
 func (a *audit) do(e event) {
-	e.now = a.now
-	a.log, a.answers = append(a.log, e), append(a.answers, e.apply(a.machine))
+	e.now = a.Now
+	a.log, a.answers = append(a.log, e), append(a.answers, e.apply(a.Machine))
 }
 
 func (a *audit) run(events int) {
-	a.now = 1_000_000
+	a.Now = 1_000_000
 	c := &command.Command{Op: command.Define}
 	c.Definitions, c.Hash = (&queue.Definitions{Queues: map[string]queue.Definition{"q": {
 		VisibilityTimeout: time.Second, Backoff: []time.Duration{40 * time.Millisecond}, Limits: a.limits,
@@ -94,7 +95,7 @@ func (a *audit) run(events int) {
 		case k < 70:
 			a.endAttempt()
 		case k < 85:
-			a.now += int64(intN(200))
+			a.Now += int64(intN(200))
 		case k < 96:
 			a.do(event{command: &command.Command{Op: command.Tick}})
 		case k < 98:
@@ -108,12 +109,12 @@ func (a *audit) run(events int) {
 			a.newSession()
 		}
 	}
-	a.check()
+	a.Check()
 }
 
 func (a *audit) newSession() {
 	a.do(event{opened: 1})
-	a.session = a.counter
+	a.session = a.Counter
 }
 
 func (a *audit) someGroup() string {
@@ -123,16 +124,17 @@ func (a *audit) someGroup() string {
 func (a *audit) pushSome() {
 	o := command.Options{Group: a.someGroup(), Priority: oneOf(a.random.IntN, 0, 0, command.Some(9))}
 	a.do(event{command: &command.Command{Op: command.Push, Queue: "q", Options: o.Encode()}})
-	a.lines[o.Group] = append(a.lines[o.Group], command.JobID{Millis: a.now, Seq: a.counter})
+	a.lines[o.Group] = append(a.lines[o.Group], command.JobID{Millis: a.Now, Seq: a.Counter})
 }
 
 func (a *audit) endAttempt() {
-	held, intN := a.state.Reserved(nil, a.session), a.random.IntN
+	held, intN := a.State.Reserved(nil, a.session), a.random.IntN
 	if len(held) == 0 {
 		return
 	}
 	d := oneOf(intN, held...)
-	c := settle(oneOf(intN, command.Ack, command.Ack, command.Ack, command.Fail, command.Release, command.Postpone), &d)
+	op := oneOf(intN, command.Ack, command.Ack, command.Ack, command.Fail, command.Release, command.Postpone)
+	c := queuetest.Settle(op, &d)
 
 	switch c.Op {
 	case command.Release:
@@ -159,11 +161,11 @@ func (a *audit) forgetStart(d *queue.Delivery) {
 }
 
 func (a *audit) reserveSome(n uint64) {
-	promised, before := a.mayReserve("q"), a.counter
+	promised, before := mayReserve(a.Machine, "q"), a.Counter
 	a.do(event{command: &command.Command{Op: command.Reserve, Queue: "q", Session: a.session, Count: n}})
-	fresh := a.newer(a.session, before)
+	fresh := a.Newer(a.session, before)
 	if found := uint64(len(fresh)); found < min(promised, n) || found > 0 && promised == 0 {
-		a.t.Fatalf("event %d: %d jobs were promised, and a Reserve of %d finds %d", len(a.log), promised, n, found)
+		a.T.Fatalf("event %d: %d jobs were promised, and a Reserve of %d finds %d", len(a.log), promised, n, found)
 	}
 
 	for _, d := range fresh {
@@ -173,7 +175,7 @@ func (a *audit) reserveSome(n uint64) {
 		}
 		a.judge(d.Group, a.limits.GroupConcurrency, a.limits.GroupRate)
 		if head := a.lines[d.Group][0]; a.limits.GroupConcurrency == 1 && d.Job != head {
-			a.t.Fatalf("event %d: job %s of group %s runs before %s", len(a.log), d.Job, d.Group, head)
+			a.T.Fatalf("event %d: job %s of group %s runs before %s", len(a.log), d.Job, d.Group, head)
 		}
 	}
 	if len(fresh) == 0 {
@@ -183,39 +185,39 @@ func (a *audit) reserveSome(n uint64) {
 
 // reserveWhenAllowed demands that nothing is found a millisecond before the time that the gate names, and then a job.
 func (a *audit) reserveWhenAllowed() {
-	at := a.opensAt("q")
+	at := opensAt(a.Machine, "q")
 	if at == math.MaxInt64 || a.random.IntN(2) == 0 {
 		return
 	}
-	if at <= a.now {
-		a.t.Fatalf("event %d: the gate is open since %d, and nothing is found at %d", len(a.log), at, a.now)
+	if at <= a.Now {
+		a.T.Fatalf("event %d: the gate is open since %d, and nothing is found at %d", len(a.log), at, a.Now)
 	}
 
-	a.now = at - 1
-	before := a.counter
+	a.Now = at - 1
+	before := a.Counter
 	a.do(event{command: &command.Command{Op: command.Reserve, Queue: "q", Session: a.session, Count: 1}})
-	if len(a.newer(a.session, before)) > 0 {
-		a.t.Fatalf("event %d: a job is found before the gate opens", len(a.log))
+	if len(a.Newer(a.session, before)) > 0 {
+		a.T.Fatalf("event %d: a job is found before the gate opens", len(a.log))
 	}
-	if a.now = at; a.mayReserve("q") == 0 {
-		a.t.Fatalf("event %d: the gate does not open when it said", len(a.log))
+	if a.Now = at; mayReserve(a.Machine, "q") == 0 {
+		a.T.Fatalf("event %d: the gate does not open when it said", len(a.log))
 	}
 	a.reserveSome(1)
 }
 
 // judge holds one more attempt against the limits of a group or of the whole queue.
 func (a *audit) judge(group string, concurrency uint64, rate queue.Rate) {
-	leases := slices.DeleteFunc(a.state.Reserved(nil, a.session), func(d queue.Delivery) bool {
+	leases := slices.DeleteFunc(a.State.Reserved(nil, a.session), func(d queue.Delivery) bool {
 		return group != wholeQueue && d.Group != group
 	})
 	if concurrency > 0 && uint64(len(leases)) > concurrency {
-		a.t.Fatalf("event %d: %s has %d leases", len(a.log), group, len(leases))
+		a.T.Fatalf("event %d: %s has %d leases", len(a.log), group, len(leases))
 	}
 
-	now := a.now - a.jumped
+	now := a.Now - a.jumped
 	a.starts[group] = append(a.starts[group], now)
 	starts, window := a.starts[group], int(rate.Count+max(rate.Burst, 1))
 	if rate.Count > 0 && len(starts) >= window && now-starts[len(starts)-window] < rate.Per.Milliseconds() {
-		a.t.Fatalf("event %d: %s exceeds %s: %v", len(a.log), group, rate, starts[len(starts)-window:])
+		a.T.Fatalf("event %d: %s exceeds %s: %v", len(a.log), group, rate, starts[len(starts)-window:])
 	}
 }

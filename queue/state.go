@@ -374,3 +374,15 @@ func decodeQueueState(p []byte) (q *queueState, err error) {
 	q.def, err = decodeDefinition(def)
 	return q, errors.Join(err, q.throttle.decode(throttle), q.groups.fields().Decode(groups))
 }
+
+// DefinitionsHash returns the hash that the last Define carried.
+func (s *State) DefinitionsHash() string { return s.defHash }
+
+// NextDue returns when a Tick is wanted next, in unix milliseconds of cluster time:
+// a lower bound, 0 for at once, math.MaxInt64 for never.
+func (s *State) NextDue() int64 {
+	if s.orphans || len(s.deadLetters) > 0 {
+		return 0
+	}
+	return min(s.firstDeadline, s.queues.next())
+}

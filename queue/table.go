@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"iter"
 	"math"
 	"slices"
 	"sync"
@@ -78,7 +79,7 @@ func (t *Table) Declared(name string) (maxPayload uint64, ok bool) {
 	return s.maxPayload, s.autoCreate && ValidName(name)
 }
 
-// Number returns the queue's number, by which List finds its jobs; ok is false
+// Number returns the queue's number, by which a Walker finds its jobs; ok is false
 // for a queue that is not known.
 func (t *Table) Number(name string) (id uint32, ok bool) {
 	if q := t.find(name); q != nil {
@@ -90,18 +91,35 @@ func (t *Table) Number(name string) (id uint32, ok bool) {
 // Defined returns a number that rises by one with each Define. Only numbers of the same Table can be compared.
 func (t *Table) Defined() uint64 { return t.defined.Load() }
 
+// KeepsCompleted reports whether the queue keeps completed jobs. known is false if there is no such queue.
+func (t *Table) KeepsCompleted(name string) (keeps, known bool) {
+	q := t.find(name)
+	return q != nil && q.keepsCompleted, q != nil
+}
+
+// All lists the names of the queues, in no order.
+func (t *Table) All() iter.Seq[string] {
+	return func(yield func(string) bool) {
+		t.queues.Range(func(name, _ any) bool { return yield(name.(string)) })
+	}
+}
+
 // Names lists the queues by name.
-func (t *Table) Names() (names []string) {
-	t.queues.Range(func(name, _ any) bool {
-		names = append(names, name.(string))
+func (t *Table) Names() []string { return slices.Sorted(t.All()) }
+
+// Waiting lists the queues from which a job could be reserved now, in no order. It leaves out the queues of runs.
+func (t *Table) Waiting() (names []string) {
+	t.queues.Range(func(key, entry any) bool {
+		if name := key.(string); entry.(*tableEntry).ready.Load() > 0 && !HoldsRuns(name) {
+			names = append(names, name)
+		}
 		return true
 	})
-	slices.Sort(names)
 	return names
 }
 
-// Table returns a live view of the queues. It is safe for concurrent use. Load replaces it with a
-// new one.
+// Table returns the list of the queues, which follows their changes. It is safe for concurrent use. Load replaces it
+// with a new one.
 func (s *State) Table() *Table { return s.table.Load() }
 
 // show tells the Table how many may be reserved.

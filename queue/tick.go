@@ -148,7 +148,7 @@ func (q *queueState) promote(env *Env, a *allowance) (err error) {
 	if q.nextDue > env.Now {
 		return nil
 	}
-	var due []record
+	var due []Record
 	q.nextDue, err = q.walkDue(a, delayedJobs, func(k, v []byte) error {
 		r, err := readRecord(IsDelayed, k, v)
 		if err == nil {
@@ -170,7 +170,7 @@ func (s *State) expire(env *Env, q *queueState, a *allowance) (err error) {
 		return nil
 	}
 
-	var expired []record
+	var expired []Record
 	q.nextExpiry, err = q.walkDue(a, expiryIndex, func(k, v []byte) error {
 		id := command.JobID{Millis: int64(binary.BigEndian.Uint64(v)), Seq: binary.BigEndian.Uint64(k[8:])}
 		r, err := q.find(env.Tx, id, IsReady, IsDelayed)

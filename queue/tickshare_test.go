@@ -6,16 +6,17 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuetest"
 )
 
 // backlogs makes a queue for each number, with so many jobs that are due in a millisecond.
-func backlogs(t *testing.T, jobs ...int) *machine {
+func backlogs(t *testing.T, jobs ...int) *queuetest.Machine {
 	t.Helper()
-	m := machineOf(t, queue.Definition{})
-	m.define(&queue.Definitions{AutoCreate: true})
+	m := queuetest.MachineOf(t, queue.Definition{})
+	m.Define(&queue.Definitions{AutoCreate: true})
 	for i, n := range jobs {
 		for range n {
-			m.apply(&command.Command{Op: command.Push, Queue: fmt.Sprint(i), Payload: []byte("job"), Delay: 1})
+			m.Apply(&command.Command{Op: command.Push, Queue: fmt.Sprint(i), Payload: []byte("job"), Delay: 1})
 		}
 	}
 	return m
@@ -25,14 +26,14 @@ func TestABacklogDelaysNoOtherQueue(t *testing.T) {
 	t.Parallel()
 	for level, want := range map[uint64]uint64{1: 0, 2: 20} {
 		m := backlogs(t, command.MaxRecords+1, 20)
-		m.level = level
-		if moved := m.tick(m.now + 1); moved != command.MaxRecords {
+		m.Level = level
+		if moved := m.Tick(m.Now + 1); moved != command.MaxRecords {
 			t.Errorf("level %d: a Tick moved %d jobs", level, moved)
 		}
-		if got := m.stats("1").Gauges.Ready; got != want {
+		if got := m.Stats("1").Gauges.Ready; got != want {
 			t.Errorf("level %d: %d jobs behind a backlog are ready, want %d", level, got, want)
 		}
-		m.check()
+		m.Check()
 	}
 }
 
@@ -41,12 +42,12 @@ func TestNoQueueIsAlwaysLast(t *testing.T) {
 	t.Parallel()
 	const ticks = 40
 	m := backlogs(t, ticks, ticks, ticks, ticks)
-	m.room = 1
+	m.Budget = 1
 	for range ticks {
-		m.tick(m.now + 20)
+		m.Tick(m.Now + 20)
 	}
 	for i := range 4 {
-		if m.stats(fmt.Sprint(i)).Gauges.Ready == 0 {
+		if m.Stats(fmt.Sprint(i)).Gauges.Ready == 0 {
 			t.Errorf("queue %d had no turn in %d Ticks", i, ticks)
 		}
 	}
@@ -58,12 +59,12 @@ func TestSharesFollowFromTheState(t *testing.T) {
 	var ready [2]uint64
 	for i := range ready {
 		m := backlogs(t, command.MaxRecords, 1, command.MaxRecords)
-		m.apply(&command.Command{Op: command.Clear, Queue: "1"})
+		m.Apply(&command.Command{Op: command.Clear, Queue: "1"})
 		if i == 1 {
-			m.restart()
+			m.Restart()
 		}
-		m.tick(m.now + 1)
-		ready[i] = m.stats("0").Gauges.Ready
+		m.Tick(m.Now + 1)
+		ready[i] = m.Stats("0").Gauges.Ready
 	}
 	if ready[0] != ready[1] {
 		t.Errorf("one replica has promoted %d jobs of a queue, the restarted one %d", ready[0], ready[1])

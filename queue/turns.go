@@ -13,7 +13,7 @@ import (
 // Which job is next, when a queue has groups or a rate.
 
 // take removes the next ready jobs, until n of them have not expired or a limit is reached.
-func (q *queueState) take(env *Env, n uint64) (taken []record, usable uint64, err error) {
+func (q *queueState) take(env *Env, n uint64) (taken []Record, usable uint64, err error) {
 	rate, now := q.limits.Rate, q.set.steady(env.Now)
 	n = min(n, rate.allows(q.throttle.pace, now))
 	switch {
@@ -33,7 +33,7 @@ func (q *queueState) take(env *Env, n uint64) (taken []record, usable uint64, er
 // wokenAtOnce is how many sleeping groups one Reserve puts back in line, the longest due first.
 const wokenAtOnce = 256
 
-func (q *queueState) takeInTurns(env *Env, n uint64) (taken []record, usable uint64, err error) {
+func (q *queueState) takeInTurns(env *Env, n uint64) (taken []Record, usable uint64, err error) {
 	if err := q.fileDue(env.allow(wokenAtOnce), asleep, &q.groups.wakeAt); err != nil {
 		return nil, 0, err
 	}
@@ -61,11 +61,11 @@ func (q *queueState) takeInTurns(env *Env, n uint64) (taken []record, usable uin
 }
 
 // nextInTurn finds the job that goes next. The record has no Job if none may.
-func (q *queueState) nextInTurn(a *allowance) (record, error) {
+func (q *queueState) nextInTurn(a *allowance) (Record, error) {
 	tx := a.env.Tx
 	g, err := q.firstInTurn(a)
 	if err != nil || a.spent() {
-		return record{}, err
+		return Record{}, err
 	}
 
 	last := byte(ranks - 1)
@@ -82,11 +82,11 @@ func (q *queueState) nextInTurn(a *allowance) (record, error) {
 
 	key, err := q.nextOf(tx, g)
 	if err != nil {
-		return record{}, err
+		return Record{}, err
 	}
 	v, err := q.get(tx, readyJobs, key)
 	if v == nil {
-		return record{}, cmp.Or(err, q.lacks("the next job of a group"))
+		return Record{}, cmp.Or(err, q.lacks("the next job of a group"))
 	}
 	q.groups.keep(g)
 	return readRecord(IsReady, key, v)
@@ -112,14 +112,14 @@ func (q *queueState) firstInTurn(a *allowance) (*group, error) {
 }
 
 // firstLoose finds the first ready job without a group, up to a rank.
-func (q *queueState) firstLoose(tx *storage.Tx, last byte) (first record, err error) {
+func (q *queueState) firstLoose(tx *storage.Tx, last byte) (first Record, err error) {
 	if q.gauges.Ready == q.groups.ready {
 		return first, nil
 	}
 	for rank := byte(0); rank <= last && first.Job == nil && err == nil; {
 		from := []byte{rank}
 		rank = ranks
-		err = q.scan(tx, IsReady, from, func(r record) bool {
+		err = q.scan(tx, IsReady, from, func(r Record) bool {
 			rank = r.key[0] + 1
 			if r.Group() == "" && r.key[0] <= last {
 				first = r

@@ -1,8 +1,6 @@
 package queue
 
 import (
-	"slices"
-
 	"pogod/storage"
 )
 
@@ -23,27 +21,19 @@ type Head struct {
 	Place     uint64 // the state's counter when it became ready after a delay or a release; 0: it had neither
 }
 
-// Vitals lists the queues that are paused, have ready jobs, or ever had a failure, without the queues of runs.
-func (c *Client) Vitals() (all []Vitals, err error) {
-	for names := range slices.Chunk(c.reader.Queues().Names(), seenAtOnce) {
-		err := c.reader.Inspect(func(s *State, tx *storage.Tx) error {
-			for _, name := range names {
-				q := s.queues.byName[name]
-				if q == nil || holdsRuns(name) || (!q.paused && q.gauges.Ready == 0 && q.counters.FailedTotal == 0) {
-					continue
-				}
-				heads, err := q.firstOfEachPriority(tx)
-				if err != nil {
-					return err
-				}
-				waits := q.waitsFor(c.Now())
-				all = append(all, Vitals{name, q.paused, q.gauges.Ready, q.counters.FailedTotal, waits, heads})
-			}
-			return nil
-		})
+// AppendVitals appends those of these queues that are paused, have ready jobs, or ever had a failure. It leaves out the
+// queues of runs.
+func (s *State) AppendVitals(all []Vitals, tx *storage.Tx, names []string, now int64) ([]Vitals, error) {
+	for _, name := range names {
+		q := s.queues.byName[name]
+		if q == nil || HoldsRuns(name) || (!q.paused && q.gauges.Ready == 0 && q.counters.FailedTotal == 0) {
+			continue
+		}
+		heads, err := q.firstOfEachPriority(tx)
 		if err != nil {
 			return nil, err
 		}
+		all = append(all, Vitals{name, q.paused, q.gauges.Ready, q.counters.FailedTotal, q.waitsFor(now), heads})
 	}
 	return all, nil
 }
@@ -52,13 +42,13 @@ func (q *queueState) firstOfEachPriority(tx *storage.Tx) (heads []Head, err erro
 	if q.paused {
 		return nil, nil
 	}
-	err = q.firstOfEachLane(tx, func(r record) {
+	err = q.firstOfEachLane(tx, func(r Record) {
 		head := Head{NotBefore: r.ID.Millis}
 		if n := len(r.History); n > 0 {
 			head.NotBefore = r.History[n-1].EndedAt
 		}
 		if r.placeKept() {
-			head.Place = r.place()
+			head.Place = r.Place()
 		}
 		heads = append(heads, head)
 	})

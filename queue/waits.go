@@ -1,8 +1,6 @@
 package queue
 
 import (
-	"cmp"
-
 	"pogod/storage"
 )
 
@@ -71,40 +69,25 @@ func (q *queueState) jobWaitsFor(tx *storage.Tx, j *Job, now int64) (Wait, error
 	return q.firstWait(g.waitsFor(&q.limits, q.set.steady(now)), now), nil
 }
 
-func (s *State) withWaits(all []Stats, now int64) []Stats {
+// AddWaits sets WaitsFor in statistics that were just read.
+func (s *State) AddWaits(all []Stats, now int64) {
 	for i := range all {
 		if q := s.queues.byName[all[i].Name]; q != nil {
 			all[i].WaitsFor = q.waitsFor(now)
 		}
 	}
-	return all
 }
 
-// explain sets WaitsFor in jobs that were read from a queue.
-func (c *Client) explain(queue string, jobs ...*Job) error {
-	table := c.reader.Queues()
-	if len(jobs) == 0 || jobs[0].State != IsReady || (table.Gate(queue) == nil && !table.Paused(queue)) {
+// Explain sets WaitsFor in jobs that were read from a queue.
+func (s *State) Explain(tx *storage.Tx, queue string, jobs []*Job, now int64) (err error) {
+	q := s.queues.byName[queue]
+	if q == nil {
 		return nil
 	}
-
-	return c.reader.Inspect(func(s *State, tx *storage.Tx) (err error) {
-		q, now := s.queues.byName[queue], c.Now()
-		for i := 0; i < len(jobs) && q != nil && err == nil; i++ {
-			jobs[i].WaitsFor, err = q.jobWaitsFor(tx, jobs[i], now)
-		}
-		return err
-	})
-}
-
-func (c *Client) explainFound(found []Found) (err error) {
-	ready := map[string][]*Job{}
-	for _, f := range found {
-		if f.State == IsReady {
-			ready[f.Queue] = append(ready[f.Queue], f.Job)
+	for _, j := range jobs {
+		if j.WaitsFor, err = q.jobWaitsFor(tx, j, now); err != nil {
+			return err
 		}
 	}
-	for queue, jobs := range ready {
-		err = cmp.Or(err, c.explain(queue, jobs...))
-	}
-	return err
+	return nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/raftfsm"
 	"pogod/storage"
 )
@@ -78,7 +79,7 @@ func (i *inspections) Inspect(f func(*queue.State, *storage.Tx) error) error {
 func TestAStatusOfManyQueuesLetsGoOfTheLock(t *testing.T) {
 	t.Parallel()
 	reader := &inspections{FSM: withQueues(t, filepath.Join(t.TempDir(), "state.db"), 1000).fsm}
-	all, err := queue.NewClient(nil, reader).Seen("")
+	all, err := client.New(nil, reader).Seen("")
 	if err != nil || len(all) != 1000 || reader.n < 10 {
 		t.Errorf("%d queues in %d parts: %v", len(all), reader.n, err)
 	}
@@ -93,7 +94,7 @@ func TestAStatusOfManyQueuesBringsTheCommitForward(t *testing.T) {
 	}
 
 	a.leader(push("q", 1, 0))
-	if _, err := queue.NewClient(nil, a.fsm).Seen(""); err != nil {
+	if _, err := client.New(nil, a.fsm).Seen(""); err != nil {
 		t.Fatal(err)
 	}
 

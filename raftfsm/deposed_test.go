@@ -12,7 +12,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
-	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/raftfsm"
 	"pogod/raftfsm/proposer"
 )
@@ -121,7 +121,7 @@ func TestBatchesAndAnswersThatAreLost(t *testing.T) {
 		Clock: clock.System(), Timeout: 20 * time.Second, Log: slog.New(slog.DiscardHandler),
 	})
 	defer func() { _ = p.Close(t.Context()) }()
-	m := &member{queue: queue.NewClient(p, n.group.FSM)}
+	m := &member{queue: client.New(p, n.group.FSM)}
 	l := m.load(40)
 	l.more(t, 400)
 	l.end()

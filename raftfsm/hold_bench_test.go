@@ -16,6 +16,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/raftfsm"
 	"pogod/storage"
 )
@@ -195,7 +196,7 @@ func (h *holds) queues() {
 	}
 	h.time++
 	h.ticks()
-	if all, err := queue.NewClient(nil, looks{h}).Seen(""); err != nil || len(all) < 19_600 {
+	if all, err := client.New(nil, looks{h}).Seen(""); err != nil || len(all) < 19_600 {
 		h.b.Fatal(len(all), err)
 	}
 }

@@ -7,7 +7,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
-	"pogod/queue"
+	"pogod/queue/client"
 )
 
 // lagger applies entries with a lag, and restarts the state machine after each.
@@ -121,7 +121,9 @@ func TestReleasesExpiriesAndKeysMoveWithALeap(t *testing.T) {
 	}
 	reserve := command.Command{Op: command.Reserve, Session: l.session, Queue: "q", Worker: "p", Count: 1}
 	expiring := with(command.Options{Expires: time.Minute})
-	unique, once := with(command.Options{UniqueKey: "u", UniqueFor: time.Minute}), with(command.Options{IdempotencyKey: "i"})
+	unique, once := with(command.Options{
+		UniqueKey: "u", UniqueFor: time.Minute,
+	}), with(command.Options{IdempotencyKey: "i"})
 	duplicates := func(at int64, c command.Command) bool { return l.entry(at, command.NoLag, tick, c)[1].Duplicate }
 
 	l.entry(0, command.NoLag, pushDelayed(0), reserve)
@@ -136,7 +138,7 @@ func TestReleasesExpiriesAndKeysMoveWithALeap(t *testing.T) {
 	}
 	l.readyAt(leap+5000, command.NoLag)
 	expired := func() uint64 {
-		st, err := queue.NewClient(nil, l.fsm).Seen("q")
+		st, err := client.New(nil, l.fsm).Seen("q")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,6 +6,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/raftfsm/leader"
 )
 
@@ -23,7 +24,7 @@ func limited(t *testing.T, o queue.Override, jobs int) (
 	if err := n.queue.Override(t.Context(), "q", o, time.Hour); err != nil {
 		t.Fatal(err)
 	}
-	options := queue.PushOptions{Options: command.Options{Group: "g"}}
+	options := client.PushOptions{Options: command.Options{Group: "g"}}
 	if _, err := n.queue.PushMany(t.Context(), "q", make([][]byte, jobs), options); err != nil {
 		t.Fatal(err)
 	}

@@ -17,6 +17,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/datadir"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
@@ -32,7 +33,7 @@ type node struct {
 	group    *raftfsm.Group
 	leader   *leader.Leader
 	proposer *proposer.Proposer
-	queue    *queue.Client
+	queue    *client.Client
 }
 
 var definitions = queue.Definitions{
@@ -80,7 +81,7 @@ func startWithClock(t testing.TB, path string, c clock.Clock) (*node, error) {
 		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.leader, Clock: clock.System(),
 		Gather: time.Millisecond, Timeout: 10 * time.Second, Log: log,
 	})
-	n.queue = queue.NewClient(n.proposer, n.group.FSM)
+	n.queue = client.New(n.proposer, n.group.FSM)
 	<-n.proposer.Confirmed()
 	return n, nil
 }

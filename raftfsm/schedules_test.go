@@ -10,6 +10,8 @@ import (
 	"pogod/cron"
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/search"
 )
 
 // scheduled returns definitions with schedules that fire each second.
@@ -28,11 +30,11 @@ func scheduled(n int) (encoded []byte, hash string) {
 }
 
 // slotsOf reads from the jobs which slots of each schedule were fired, and how often.
-func slotsOf(t *testing.T, c *queue.Client) map[string]map[int64]int {
+func slotsOf(t *testing.T, c *client.Client) map[string]map[int64]int {
 	t.Helper()
 	all := map[string]map[int64]int{}
 	for after := (queue.Position{}); ; {
-		jobs, next, err := c.List(t.Context(), "q", queue.Selection{State: queue.IsReady}, after, 1000)
+		jobs, next, err := c.List(t.Context(), "q", search.Selection{State: queue.IsReady}, after, 1000)
 		if err != nil {
 			t.Fatal(err)
 		}

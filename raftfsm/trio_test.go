@@ -17,7 +17,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/datadir"
-	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/raftfsm"
 	"pogod/raftfsm/clocks"
 	"pogod/raftfsm/leader"
@@ -50,7 +50,7 @@ type member struct {
 	group     *raftfsm.Group
 	leader    *leader.Leader
 	proposer  *proposer.Proposer
-	queue     *queue.Client
+	queue     *client.Client
 	sent      atomic.Uint64                             // batches
 	way       atomic.Pointer[func(batch []byte) []byte] // what becomes of them on their way; nil: nothing
 	asked     int                                       // by Fetch
@@ -130,7 +130,7 @@ func (m *member) open(joins bool) {
 		Node: m.dir.NodeID(), NextOpening: m.dir.NextOpening, Submitter: m, Clock: m.clock, Gather: time.Millisecond,
 		SessionTTL: ttl, Timeout: 20 * time.Second, Log: log,
 	})
-	m.queue = queue.NewClient(m.proposer, m.group.FSM)
+	m.queue = client.New(m.proposer, m.group.FSM)
 }
 
 // shut ends a member and leaves its files.

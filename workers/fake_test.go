@@ -13,6 +13,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
 	"pogod/workers/hosts"
@@ -263,7 +264,7 @@ func (s *fakeState) owe(again func(context.Context) (bool, error)) error {
 	}
 	s.refused++
 	s.tell()
-	return &queue.OwedError{Err: command.ErrNotTaken, Again: again}
+	return &client.OwedError{Err: command.ErrNotTaken, Again: again}
 }
 
 func (s *fakeState) GiveBack(_ context.Context, d *queue.Delivery) error {

@@ -3,6 +3,7 @@ package workers
 import (
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/queue/queuejson"
 )
 
 // handful is the deliveries that answer one call of pogo_queue_reserve_many. One round of reconcile fills it.
@@ -20,7 +21,7 @@ func messageSize(d *queue.Delivery) int {
 	if len(d.Payload) <= messageOverhead {
 		return messageOverhead + worst*len(d.Payload)
 	}
-	return messageOverhead + queue.QuotedSize(d.Payload)
+	return messageOverhead + queuejson.QuotedSize(d.Payload)
 }
 
 // addToLocked begins an attempt of d for the caller of h, if that wants more and its answer has room. mu is held.

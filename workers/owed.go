@@ -13,6 +13,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/wake"
 	"pogod/queue"
+	"pogod/queue/client"
 )
 
 // When the end of an attempt cannot be committed, its job stays reserved and nobody runs it. Its time-out would
@@ -36,7 +37,7 @@ const (
 
 // owe keeps a debt whose first try has failed with err.
 func (rs *Runners) owe(d *debt, err error) {
-	owed, ok := errors.AsType[*queue.OwedError](err)
+	owed, ok := errors.AsType[*client.OwedError](err)
 	if !ok {
 		rs.jobLog(d.delivery).Error("could not release a job; its lease will expire", "error", err)
 		return

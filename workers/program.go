@@ -15,6 +15,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/workers/hosts"
 )
 
@@ -89,8 +90,8 @@ func (rs *Runners) execute(ctx context.Context, program *Program, a *attempt) (c
 func (rs *Runners) releaseFor(d *queue.Delivery, delay time.Duration, reason string) {
 	ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
 	defer cancel()
-	release := queue.Settlement{Op: command.Release, Queue: d.Queue, Delivery: d.ID(), Delay: delay, Reason: reason}
-	if rs.cfg.Settle(ctx, []queue.Settlement{release})[0] == nil {
+	release := client.Settlement{Op: command.Release, Queue: d.Queue, Delivery: d.ID(), Delay: delay, Reason: reason}
+	if rs.cfg.Settle(ctx, []client.Settlement{release})[0] == nil {
 		rs.logRelease(d, command.Asked, reason)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
 )
 
 type askedPause time.Duration
@@ -26,7 +27,7 @@ func TestAnErrorMayLengthenTheBackoff(t *testing.T) {
 	} {
 		var delay time.Duration
 		rs := &Runners{cfg: Config{Log: slog.New(slog.DiscardHandler)}}
-		rs.cfg.Settle = func(_ context.Context, all []queue.Settlement) []error {
+		rs.cfg.Settle = func(_ context.Context, all []client.Settlement) []error {
 			delay = all[0].Delay
 			return []error{nil}
 		}

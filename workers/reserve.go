@@ -31,7 +31,7 @@ type reserver struct {
 	held       map[uint64]*attempt // by lease
 	holding    holding             // those that count against the limits (held.go)
 	quietUntil time.Duration       // its script gets no warning before, by Clock.Mono
-	// Deliveries that were settled. queue.Client remembers them until the next call, so a repeated
+	// Deliveries that were settled. client.Client remembers them until the next call, so a repeated
 	// ack, release, postpone or fail gets the same answer as the first.
 	settled []queue.Delivery
 	// Its script works on jobs from a delivery until it asks again while it holds none, whatever becomes of the leases.

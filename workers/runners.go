@@ -13,6 +13,7 @@ import (
 	"pogod/internal/link"
 	"pogod/internal/wake"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
 	"pogod/workers/hosts"
@@ -45,7 +46,7 @@ type Session interface {
 	Standing(session, applied uint64) proposer.Standing
 }
 
-// Attempts tracks running attempts, and releases the jobs that a handler left unsettled. *queue.Client implements it.
+// Attempts tracks running attempts, and releases the jobs that a handler left unsettled. *client.Client implements it.
 type Attempts interface {
 	// Begin notes that an attempt starts. settling is called before each ack, release or fail of
 	// its handler is proposed.
@@ -112,7 +113,7 @@ type Config struct {
 	Ack    func(ctx context.Context, queue, delivery string) error
 	Output func(worker string, lease uint64, text string)
 	// Settle releases the job of a Program that has named a delay.
-	Settle func(ctx context.Context, all []queue.Settlement) []error
+	Settle func(ctx context.Context, all []client.Settlement) []error
 	// Untie frees the locks that are tied to a context of Handling. It returns when they are free, or when ctx ends.
 	Untie func(ctx context.Context, handling any)
 	// Alone says that the node is in no cluster.

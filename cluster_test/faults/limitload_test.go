@@ -17,6 +17,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/queue/queuejson"
 	"pogod/server/admin"
 )
 
@@ -264,7 +265,7 @@ func lostAttempts(n *harness.Node, name string, id command.JobID) (lost int) {
 	ctx, cancel := context.WithTimeout(n.T.Context(), harness.HealedFor)
 	defer cancel()
 	body, err := n.Get(ctx, fmt.Sprint(admin.QueuesPath, "/", name, "/jobs/", id))
-	var job queue.JobStatus
+	var job queuejson.JobStatus
 	if err != nil || json.Unmarshal(body, &job) != nil || len(job.History) >= kept {
 		return -1
 	}

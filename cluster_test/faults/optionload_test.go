@@ -15,6 +15,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/queue/queuejson"
 )
 
 func declareOptionQueues(n *harness.Node) {
@@ -108,10 +109,10 @@ func settling(op link.Op, d *queue.Delivery) link.Builder {
 	return link.Request(nil, op).String(d.Queue).String(d.ID())
 }
 
-func (k *optionClient) status(name string) (queue.Status, bool) {
-	var answer struct{ Queues []queue.Status }
+func (k *optionClient) status(name string) (queuejson.Status, bool) {
+	var answer struct{ Queues []queuejson.Status }
 	if !k.ask(link.Request(nil, link.Status).String(name), &answer) || len(answer.Queues) != 1 {
-		return queue.Status{}, false
+		return queuejson.Status{}, false
 	}
 	return answer.Queues[0], true
 }

@@ -8,13 +8,13 @@ import (
 	"testing"
 
 	"pogod/cluster_test/harness"
-	"pogod/queue"
+	"pogod/queue/queuejson"
 )
 
 // described returns "NAME < ORIGIN" for each job of a state that has the payload.
 func described(n *harness.Node, name, state, payload string) (all []string) {
 	n.T.Helper()
-	var page struct{ Jobs []queue.JobStatus }
+	var page struct{ Jobs []queuejson.JobStatus }
 	status, body := n.Ask("GET", "/api/v1/queues/"+name+"/jobs?state="+state, "")
 	if err := json.Unmarshal([]byte(body), &page); err != nil || status != http.StatusOK {
 		n.T.Fatalf("%d %s: %v", status, body, err)

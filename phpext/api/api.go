@@ -19,9 +19,11 @@ import (
 	"pogod/internal/link"
 	"pogod/kv"
 	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/search"
 )
 
-// Queue is what the functions need from the queues. *queue.Client implements it.
+// Queue is what the functions need from the queues. *client.Client implements it.
 type Queue interface {
 	Ack(ctx context.Context, queue, delivery string) error
 	Release(ctx context.Context, queue, delivery string, delay time.Duration) error
@@ -34,14 +36,14 @@ type Queue interface {
 	Reservable(ctx context.Context, queues []string) error
 
 	// For the functions beyond Pogo's.
-	StartPush(ctx context.Context, queue string, payload []byte, o queue.PushOptions, then func(queue.Pushed, error))
-	PushMany(ctx context.Context, queue string, payloads [][]byte, o queue.PushOptions) (queue.Pushed, error)
+	StartPush(ctx context.Context, queue string, payload []byte, o client.PushOptions, then func(client.Pushed, error))
+	PushMany(ctx context.Context, queue string, payloads [][]byte, o client.PushOptions) (client.Pushed, error)
 	Touch(ctx context.Context, queue, delivery string, run time.Duration) error
 	Postpone(ctx context.Context, queue, delivery string, delay time.Duration, holds command.Holds) error
-	SettleMany(ctx context.Context, all []queue.Settlement) []error
-	SettleAs(ctx context.Context, s queue.Settlement, payload []byte) error
+	SettleMany(ctx context.Context, all []client.Settlement) []error
+	SettleAs(ctx context.Context, s client.Settlement, payload []byte) error
 	List(
-		ctx context.Context, queue string, which queue.Selection, after queue.Position, limit int,
+		ctx context.Context, queue string, which search.Selection, after queue.Position, limit int,
 	) ([]*queue.Job, queue.Position, error)
 	Delete(ctx context.Context, queue, id string) (running bool, err error)
 	Clear(ctx context.Context, queue string) (uint64, error)
@@ -204,14 +206,14 @@ func (s *Server) push(c *link.Conn, f *link.Fields) error {
 	if err := check(f, delay); err != nil {
 		return err
 	}
-	s.startPush(c, name, payload, queue.PushOptions{Delay: delay, Origin: origin})
+	s.startPush(c, name, payload, client.PushOptions{Delay: delay, Origin: origin})
 	return nil
 }
 
 // startPush pushes one job. The goroutine that learns of the commit answers.
-func (s *Server) startPush(c *link.Conn, name string, payload []byte, o queue.PushOptions) {
+func (s *Server) startPush(c *link.Conn, name string, payload []byte, o client.PushOptions) {
 	promise := c.Promise()
-	s.queue.StartPush(s.ctx, name, payload, o, func(pushed queue.Pushed, err error) {
+	s.queue.StartPush(s.ctx, name, payload, o, func(pushed client.Pushed, err error) {
 		_ = s.answerJob(promise, pushed, err) // a promise has no errors
 	})
 }
@@ -225,7 +227,7 @@ type caller interface {
 // job that a script works on.
 func (s *Server) origin(c *link.Conn, f *link.Fields) (said command.Origin) {
 	if f.More() {
-		said = queue.ParseOrigin(f.String())
+		said = client.ParseOrigin(f.String())
 	}
 	if said.Kind == command.FromPage {
 		return said
@@ -261,7 +263,7 @@ func (s *Server) onFailedJob(c *link.Conn, op link.Op, f *link.Fields) error {
 
 	if op == link.RetryFailed {
 		job, err := s.queue.RetryFailed(s.ctx, name, id)
-		return s.answerJob(c, queue.Pushed{ID: job}, err)
+		return s.answerJob(c, client.Pushed{ID: job}, err)
 	}
 	n, err := s.queue.ForgetFailed(s.ctx, name, id)
 	return s.answerCount(c, n, err)
@@ -307,7 +309,7 @@ func (s *Server) settle(c *link.Conn, op link.Op, f *link.Fields) (err error) {
 	default:
 		err = s.queue.Fail(s.ctx, name, delivery, reason)
 	}
-	return c.Answer(int32(queue.Code(err)), nil)
+	return c.Answer(int32(client.Code(err)), nil)
 }
 
 // refusal is the JSON of every call that did not succeed.
@@ -325,10 +327,10 @@ func (s *Server) refuse(c caller, err error) error { return s.refuseAs(c, refusa
 
 // refuseAs fills a refusal from err, and answers with it.
 func (s *Server) refuseAs(c caller, r refusal, err error) error {
-	if _, is := errors.AsType[queue.OptionError](err); is {
+	if _, is := errors.AsType[client.OptionError](err); is {
 		return c.Answer(link.BadArgument, []byte(err.Error()))
 	}
-	r.Code, r.Message = int32(queue.Code(err)), err.Error()
+	r.Code, r.Message = int32(client.Code(err)), err.Error()
 	r.HeldBack = errors.Is(err, command.ErrHeldBack)
 	return s.answerOr(c, r.Code, r, refusal{})
 }
@@ -356,7 +358,7 @@ func answerJSON(c caller, code int32, v any) error {
 	return c.Answer(code, bytes.TrimSuffix(b.Bytes(), []byte{'\n'}))
 }
 
-func (s *Server) answerJob(c caller, job queue.Pushed, err error) error {
+func (s *Server) answerJob(c caller, job client.Pushed, err error) error {
 	if err != nil {
 		return s.refuse(c, err)
 	}
@@ -403,9 +405,9 @@ type failedJob struct {
 	Attempts   uint64 `json:"attempts"`
 	Output     string `json:"output"` // the end of its last attempt's output
 
-	Name   string              `json:"name"`
-	Group  string              `json:"group"`
-	Origin *queue.OriginStatus `json:"origin"`
+	Name   string                `json:"name"`
+	Group  string                `json:"group"`
+	Origin *command.OriginStatus `json:"origin"`
 }
 
 // maxLimit is the greatest limit of pogo_queue_failed and pogo_queue_list.
@@ -435,7 +437,7 @@ func (s *Server) failed(c *link.Conn, f *link.Fields) error {
 		doc.Failed = append(doc.Failed, failedJob{
 			ID: j.ID.String(), Queue: name, OriginalID: j.FirstID().String(), Payload: string(j.Payload),
 			Reason: j.Reason, FailedAt: rfc3339(time.UnixMilli(j.EndedAt)), Attempts: j.Attempts,
-			Output: j.Output, Name: j.Name(), Origin: j.OriginStatus(), Group: j.Group(),
+			Output: j.Output, Name: j.Name(), Origin: command.StatusOfOrigin(j.PushedBy), Group: j.Group(),
 		})
 	}
 	return s.answerOr(c, doc.Code, doc, none)

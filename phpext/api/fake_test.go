@@ -17,6 +17,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/workers/tasks"
 )
 
@@ -48,12 +49,12 @@ func (q *fakeQueue) note(format string, args ...any) error {
 }
 
 func (q *fakeQueue) StartPush(
-	_ context.Context, name string, payload []byte, o queue.PushOptions, then func(queue.Pushed, error),
+	_ context.Context, name string, payload []byte, o client.PushOptions, then func(client.Pushed, error),
 ) {
 	q.mu.Lock()
 	q.big = append([]byte(nil), payload...)
 	q.mu.Unlock()
-	then(queue.Pushed{ID: q.id}, q.note("push %s %d %s", name, len(payload), o.Delay))
+	then(client.Pushed{ID: q.id}, q.note("push %s %d %s", name, len(payload), o.Delay))
 }
 
 func (q *fakeQueue) Ack(_ context.Context, name, delivery string) error {

@@ -9,24 +9,27 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/queuejson"
+	"pogod/queue/search"
 )
 
 // readOptions reads $options as the extension has encoded them. A null option counts as unset, so a
 // script can pass on optional values.
-func readOptions(text []byte) (queue.PushOptions, error) {
+func readOptions(text []byte) (client.PushOptions, error) {
 	if len(text) == 0 {
-		return queue.PushOptions{}, nil
+		return client.PushOptions{}, nil
 	}
-	if len(text) > queue.MaxOptions {
-		return queue.PushOptions{}, queue.ErrLongOptions
+	if len(text) > client.MaxOptions {
+		return client.PushOptions{}, client.ErrLongOptions
 	}
 
 	var given map[string]any
 	if json.Unmarshal(text, &given) != nil {
-		return queue.PushOptions{}, queue.OptionError("options must have names, as in ['delay' => 5]")
+		return client.PushOptions{}, client.OptionError("options must have names, as in ['delay' => 5]")
 	}
 	maps.DeleteFunc(given, func(_ string, value any) bool { return value == nil })
-	return queue.ParseOptions(given)
+	return client.ParseOptions(given)
 }
 
 // pushedJobs is the JSON of pogo_queue_push_many. With id in place of ids, it is what answerJob writes.
@@ -75,7 +78,7 @@ func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {
 	pushed, err := s.queue.PushMany(s.ctx, name, payloads, o)
 	if err != nil {
 		blamed := 0
-		if e, is := errors.AsType[*queue.PayloadError](err); is {
+		if e, is := errors.AsType[*client.PayloadError](err); is {
 			blamed = e.Index
 		}
 		return s.refuseAs(c, refusal{Step: "push." + strconv.Itoa(blamed)}, err)
@@ -86,12 +89,12 @@ func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {
 
 // listedJobs is the JSON of pogo_queue_list.
 type listedJobs struct {
-	OK     bool              `json:"ok"`
-	Queue  string            `json:"queue"`
-	State  string            `json:"state"`
-	Jobs   []queue.JobStatus `json:"jobs"`
-	Cursor string            `json:"cursor"` // of the next page; "": there is none
-	Code   command.Code      `json:"code"`
+	OK     bool                  `json:"ok"`
+	Queue  string                `json:"queue"`
+	State  string                `json:"state"`
+	Jobs   []queuejson.JobStatus `json:"jobs"`
+	Cursor string                `json:"cursor"` // of the next page; "": there is none
+	Code   command.Code          `json:"code"`
 }
 
 func (s *Server) list(c *link.Conn, f *link.Fields) error {
@@ -108,14 +111,14 @@ func (s *Server) list(c *link.Conn, f *link.Fields) error {
 		return c.Answer(link.BadArgument, []byte("cursor must be empty, or the cursor of the previous page"))
 	}
 
-	jobs, next, err := s.queue.List(s.ctx, name, queue.Selection{State: state}, after, clamp(limit))
+	jobs, next, err := s.queue.List(s.ctx, name, search.Selection{State: state}, after, clamp(limit))
 	if err != nil {
 		return s.refuse(c, err)
 	}
 
-	doc := listedJobs{OK: true, Queue: name, State: stateName, Jobs: []queue.JobStatus{}, Code: command.Accepted}
+	doc := listedJobs{OK: true, Queue: name, State: stateName, Jobs: []queuejson.JobStatus{}, Code: command.Accepted}
 	for _, j := range jobs {
-		doc.Jobs = append(doc.Jobs, j.Status(name))
+		doc.Jobs = append(doc.Jobs, queuejson.OfJob(j, name))
 	}
 	if next != (queue.Position{}) {
 		doc.Cursor = next.String()
@@ -129,7 +132,7 @@ func (s *Server) delete(c *link.Conn, f *link.Fields) error {
 		return err
 	}
 	_, err := s.queue.Delete(s.ctx, name, id)
-	return c.Answer(int32(queue.Code(err)), nil)
+	return c.Answer(int32(client.Code(err)), nil)
 }
 
 // onQueue answers the functions that take nothing but a queue.

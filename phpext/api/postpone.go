@@ -7,6 +7,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/queue/client"
 )
 
 // holdsByName has the values of $hold.
@@ -38,7 +39,7 @@ func settlingCode(err error) command.Code {
 	if errors.Is(err, command.ErrHeldBack) {
 		return command.Unmet
 	}
-	return queue.Code(err)
+	return client.Code(err)
 }
 
 // pause answers pogo_queue_pause. It counts the queue itself.

@@ -4,11 +4,12 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/queue/client"
 )
 
 // settleAs answers pogo_queue_release_as and pogo_queue_fail_as.
 func (s *Server) settleAs(c *link.Conn, op link.Op, f *link.Fields) error {
-	how := queue.Settlement{Op: command.Fail, Queue: f.String(), Delivery: f.String()}
+	how := client.Settlement{Op: command.Fail, Queue: f.String(), Delivery: f.String()}
 	payload := f.Bytes()
 	how.Reason = f.String()
 	if op == link.ReleaseAs {

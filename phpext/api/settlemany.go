@@ -7,6 +7,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/queue/client"
 )
 
 // settledJobs is the JSON of pogo_queue_settle_many.
@@ -36,10 +37,10 @@ func (s *Server) settleMany(c *link.Conn, f *link.Fields) error {
 }
 
 // readSettlements fails for what the extension refuses with a ValueError.
-func readSettlements(list *link.Fields) (all []queue.Settlement, err error) {
+func readSettlements(list *link.Fields) (all []client.Settlement, err error) {
 	for list.More() {
 		op := list.Int()
-		one := queue.Settlement{Queue: list.String(), Delivery: list.String()}
+		one := client.Settlement{Queue: list.String(), Delivery: list.String()}
 		delay, reason := delayOfMillis(list.Int()), list.String()
 		switch op {
 		case int64(link.Ack):

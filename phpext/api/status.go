@@ -5,12 +5,12 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
-	"pogod/queue"
+	"pogod/queue/queuejson"
 )
 
 // briefStatus is a status without its limits and waits. Each field hides the one of that name, and is left out.
 type briefStatus struct {
-	queue.Status
+	queuejson.Status
 
 	WaitsFor         struct{} `json:"waits_for,omitzero"`
 	Limits           struct{} `json:"limits,omitzero"`
@@ -37,11 +37,11 @@ func (s *Server) status(c *link.Conn, f *link.Fields) error {
 	}
 
 	doc := struct {
-		Ready  bool           `json:"ready"`
-		Queues []queue.Status `json:"queues"`
-	}{ready, make([]queue.Status, 0, len(all))}
+		Ready  bool               `json:"ready"`
+		Queues []queuejson.Status `json:"queues"`
+	}{ready, make([]queuejson.Status, 0, len(all))}
 	for i := range all {
-		doc.Queues = append(doc.Queues, all[i].Status(ready))
+		doc.Queues = append(doc.Queues, queuejson.OfQueue(&all[i], ready))
 	}
 	if err := answerJSON(c, int32(command.Accepted), doc); !errors.Is(err, link.ErrTooLong) {
 		return err
@@ -49,7 +49,7 @@ func (s *Server) status(c *link.Conn, f *link.Fields) error {
 	return s.briefly(c, ready, doc.Queues)
 }
 
-func (s *Server) briefly(c *link.Conn, ready bool, all []queue.Status) error {
+func (s *Server) briefly(c *link.Conn, ready bool, all []queuejson.Status) error {
 	doc := struct {
 		Ready  bool          `json:"ready"`
 		Queues []briefStatus `json:"queues"`

@@ -9,6 +9,7 @@ import (
 
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/queue/queuejson"
 )
 
 // A new field of the status must leave room for the most queues, each with the longest name and a million in every
@@ -16,7 +17,7 @@ import (
 func TestStatusOfTheMostQueuesFitsAnAnswer(t *testing.T) {
 	t.Parallel()
 	st := queue.Stats{Name: strings.Repeat(`"`, queue.MaxQueueName), OldestPending: time.UnixMilli(1763849472123)}
-	one, err := json.Marshal(briefStatus{Status: st.Status(false)})
+	one, err := json.Marshal(briefStatus{Status: queuejson.OfQueue(&st, false)})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,6 +7,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
 )
 
 // gatherer lets commands wait in a proposer that sends nothing.
@@ -21,7 +22,7 @@ func (g *gatherer) Propose(_ context.Context, c *command.Command) (command.Resul
 func TestReleasesOfLargeJobsTakeSeveralBatches(t *testing.T) {
 	t.Parallel()
 	g := &gatherer{Proposer{cfg: Config{Clock: clock.System()}}}
-	client, large := queue.NewClient(g, nil), &queue.Delivery{Queue: "q", Payload: make([]byte, 1<<20)}
+	client, large := client.New(g, nil), &queue.Delivery{Queue: "q", Payload: make([]byte, 1<<20)}
 	for range 100 {
 		if err := client.GiveBack(t.Context(), large); err != nil {
 			t.Fatal(err)

@@ -11,13 +11,13 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"pogod/queue"
+	"pogod/queue/client"
 )
 
 // Application is what the PHP functions do beyond Queues. Its methods are called from many goroutines at once.
 type Application interface {
-	// PushMany is that of queue.Client.
-	PushMany(ctx context.Context, name string, payloads [][]byte, o queue.PushOptions) (queue.Pushed, error)
+	// PushMany is that of client.Client.
+	PushMany(ctx context.Context, name string, payloads [][]byte, o client.PushOptions) (client.Pushed, error)
 	// QueuesAsConfigured returns the queues of pogo_queue_status: the one with that name, or all for "".
 	QueuesAsConfigured(ctx context.Context, name string) ([]Queue, error)
 	// Publish gives an event to all its channels, or with an error to none. code is that of the WebSocket functions.

@@ -5,7 +5,8 @@ import (
 	"log/slog"
 	"strings"
 	"unicode"
-	"unicode/utf8"
+
+	"pogod/internal/cut"
 )
 
 // How many bytes the log takes of what a client has sent.
@@ -76,11 +77,7 @@ func (c *call) loggedPath() string { return plainText(string(c.http.URI().PathOr
 // plainText cuts text after limit bytes, and replaces what is not UTF-8, ends a line or commands a terminal.
 func plainText(text string, limit int) string {
 	if len(text) > limit {
-		end := limit
-		for end > limit-utf8.UTFMax && !utf8.RuneStart(text[end]) {
-			end--
-		}
-		text = text[:end] + "…"
+		text = cut.First(text, limit) + "…"
 	}
 	return strings.Map(func(r rune) rune {
 		if unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control) {

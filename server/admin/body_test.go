@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/queue"
+	"pogod/queue/client"
 )
 
 // pushing is a connection on which a push of so many bytes is under way.
@@ -139,7 +139,7 @@ type slow struct {
 	entered, release chan struct{}
 }
 
-func (q *slow) PushWith(ctx context.Context, name string, payload []byte, o queue.PushOptions) (queue.Pushed, error) {
+func (q *slow) PushWith(ctx context.Context, name string, payload []byte, o client.PushOptions) (client.Pushed, error) {
 	close(q.entered)
 	<-q.release
 	return q.queued.PushWith(ctx, name, payload, o)

@@ -12,6 +12,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/pinned"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/raftfsm/leader"
 	"pogod/server/https"
 )
@@ -46,8 +47,8 @@ func (c *complete) Job(context.Context, string, string) (*queue.Job, error) {
 	return new(sample[queue.Job](c)), c.err
 }
 
-func (c *complete) PushMany(_ context.Context, _ string, all [][]byte, _ queue.PushOptions) (queue.Pushed, error) {
-	return queue.Pushed{Count: len(all), Duplicate: c.full}, c.did("push many")
+func (c *complete) PushMany(_ context.Context, _ string, all [][]byte, _ client.PushOptions) (client.Pushed, error) {
+	return client.Pushed{Count: len(all), Duplicate: c.full}, c.did("push many")
 }
 
 func (c *complete) QueuesAsConfigured(context.Context, string) ([]Queue, error) {

@@ -3,15 +3,15 @@ package admin
 import (
 	"time"
 
-	"pogod/queue"
+	"pogod/queue/queuejson"
 )
 
 // GroupList is the answer to GET .../groups.
 type GroupList struct {
-	Queue  string              `json:"queue"`
-	At     time.Time           `json:"at"`     // when they were read
-	Total  uint64              `json:"total"`  // the queue's groups, also those that only their rate keeps
-	Groups []queue.GroupStatus `json:"groups"` // those with jobs or a hold, the largest first
+	Queue  string                  `json:"queue"`
+	At     time.Time               `json:"at"`     // when they were read
+	Total  uint64                  `json:"total"`  // the queue's groups, also those that only their rate keeps
+	Groups []queuejson.GroupStatus `json:"groups"` // those with jobs or a hold, the largest first
 }
 
 // groupsFreshFor is how long a reading serves. It costs time for every group, so it serves longer the more there are.

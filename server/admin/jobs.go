@@ -4,10 +4,11 @@ import (
 	"cmp"
 
 	"pogod/queue"
+	"pogod/queue/queuejson"
 )
 
 // ListedJob is a job with all its details.
-type ListedJob = queue.JobStatus
+type ListedJob = queuejson.JobStatus
 
 // JobPage is a page of the jobs in one state. Ready jobs are in the order of delivery, delayed jobs
 // by due time, reserved jobs the oldest first, and the others the newest first.
@@ -44,7 +45,7 @@ func (s *Server) jobs(c *call) (any, error) {
 
 	page := JobPage{Queue: c.name, State: state.String(), Jobs: make([]ListedJob, 0, len(jobs))}
 	for _, j := range jobs {
-		page.Jobs = append(page.Jobs, j.Status(c.name))
+		page.Jobs = append(page.Jobs, queuejson.OfJob(j, c.name))
 	}
 	if next != (queue.Position{}) {
 		page.NextCursor = new(next.String())
@@ -57,7 +58,7 @@ func (s *Server) job(c *call) (any, error) {
 	if err != nil {
 		return nil, refused(c.subject, err)
 	}
-	return j.Status(c.name), nil
+	return queuejson.OfJob(j, c.name), nil
 }
 
 // count says how many jobs clear would delete with the same query.

@@ -11,16 +11,17 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuejson"
 )
 
-// Limiter holds queues and their groups back. Its methods are those of queue.Client, and are called from many
+// Limiter holds queues and their groups back. Its methods are those of client.Client, and are called from many
 // goroutines at once.
 type Limiter interface {
 	PauseFor(ctx context.Context, name string, d time.Duration) error
 	HoldGroup(ctx context.Context, name, group string, d time.Duration) error
 	ResumeGroup(ctx context.Context, name, group string) error
 	Override(ctx context.Context, name string, o queue.Override, d time.Duration) error
-	Groups(ctx context.Context, name string, limit int) ([]queue.GroupStatus, error)
+	Groups(ctx context.Context, name string, limit int) ([]queuejson.GroupStatus, error)
 }
 
 // Pause is the body of a pause, and without For that of a resume.

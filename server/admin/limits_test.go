@@ -11,6 +11,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/pinned"
 	"pogod/queue"
+	"pogod/queue/queuejson"
 )
 
 func (q *queued) PauseFor(_ context.Context, name string, d time.Duration) error {
@@ -37,10 +38,10 @@ func (q *queued) Override(_ context.Context, name string, o queue.Override, d ti
 		name, orDash(o.Concurrency), orDash(o.Rate), orDash(o.GroupConcurrency), orDash(o.GroupRate), d)
 }
 
-func (q *queued) Groups(context.Context, string, int) ([]queue.GroupStatus, error) {
-	var full queue.GroupStatus
+func (q *queued) Groups(context.Context, string, int) ([]queuejson.GroupStatus, error) {
+	var full queuejson.GroupStatus
 	pinned.Fill(&full)
-	return []queue.GroupStatus{full, {Group: "small"}}, q.err
+	return []queuejson.GroupStatus{full, {Group: "small"}}, q.err
 }
 
 func toMail(method, below, body string) string {
@@ -125,9 +126,9 @@ func (crowded) Queue(_ context.Context, name string) (Queue, error) {
 	return Queue{Queue: name, Groups: 500_000}, nil
 }
 
-func (c crowded) Groups(_ context.Context, name string, limit int) ([]queue.GroupStatus, error) {
+func (c crowded) Groups(_ context.Context, name string, limit int) ([]queuejson.GroupStatus, error) {
 	c.readings.Add(1)
-	return slices.Repeat([]queue.GroupStatus{{Group: "of " + name}}, limit), nil
+	return slices.Repeat([]queuejson.GroupStatus{{Group: "of " + name}}, limit), nil
 }
 
 // It does not run in parallel, because the changes of other tests would count too.

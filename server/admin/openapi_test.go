@@ -21,6 +21,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
 )
 
 type object = map[string]any
@@ -235,7 +236,7 @@ func TestOpenAPIRoles(t *testing.T) {
 func TestOpenAPIAnswers(t *testing.T) {
 	t.Parallel()
 	a := readOpenAPI(t)
-	for _, err := range []error{nil, queue.ErrFull, command.ErrOutcomeUnknown, &queue.PayloadError{Err: queue.ErrTooMany}} {
+	for _, err := range []error{nil, queue.ErrFull, command.ErrOutcomeUnknown, &client.PayloadError{Err: client.ErrTooMany}} {
 		node := newComplete(false, err)
 		node.ready = err
 		s, headers := serveComplete(t, node, io.Discard)

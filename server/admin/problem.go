@@ -14,6 +14,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/queue/client"
 )
 
 const problemType = "application/problem+json"
@@ -73,7 +74,7 @@ func refused(subject string, err error) error {
 }
 
 func refusal(subject string, err error) *problem {
-	if _, is := errors.AsType[queue.OptionError](err); is {
+	if _, is := errors.AsType[client.OptionError](err); is {
 		return badArgument(err)
 	}
 
@@ -88,7 +89,7 @@ func refusal(subject string, err error) *problem {
 	case isAny(err, queue.ErrFull): // not 409, because it is temporary
 		status = fasthttp.StatusInsufficientStorage
 		advice = ": try again when jobs are done, or raise its max_messages or max_bytes"
-	case isAny(err, queue.ErrPayloadTooLarge, queue.ErrTooMany, command.ErrTooLarge):
+	case isAny(err, queue.ErrPayloadTooLarge, client.ErrTooMany, command.ErrTooLarge):
 		status = fasthttp.StatusRequestEntityTooLarge
 	case isAny(err, queue.ErrPayloadNotUTF8, cron.ErrRange):
 		status = fasthttp.StatusBadRequest
@@ -102,8 +103,8 @@ func refusal(subject string, err error) *problem {
 	}
 
 	detail := fmt.Sprintf("%s: %v%s", subject, err, advice)
-	p := (&problem{status: status, detail: detail}).withCode(int(queue.Code(err)), err)
-	if e, is := errors.AsType[*queue.PayloadError](err); is {
+	p := (&problem{status: status, detail: detail}).withCode(int(client.Code(err)), err)
+	if e, is := errors.AsType[*client.PayloadError](err); is {
 		p.more["index"] = e.Index
 	}
 	if errors.Is(err, command.ErrHeldBack) {
@@ -122,7 +123,7 @@ func (p *problem) withCode(code int, err error) *problem {
 func badArgument(err error) *problem {
 	code := link.BadArgument
 	if errors.Is(err, queue.ErrPayloadNotUTF8) {
-		code = int(queue.Code(err))
+		code = int(client.Code(err))
 	}
 	return (&problem{status: fasthttp.StatusBadRequest, detail: err.Error()}).withCode(code, err)
 }

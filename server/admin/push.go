@@ -15,6 +15,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
 )
 
 // MaxPush is room for the longest payload as a JSON string, and common options.
@@ -47,7 +48,7 @@ func (s *Server) push(c *call) (any, error) {
 func (s *Server) pushMany(c *call) (any, error) {
 	payloads, options, err := readJobs(c.body)
 	if errors.Is(err, errManyValues) {
-		return nil, refused(c.subject, queue.ErrTooMany)
+		return nil, refused(c.subject, client.ErrTooMany)
 	}
 	if err != nil {
 		return nil, badArgument(err)
@@ -63,14 +64,14 @@ const OriginHeader = "Pogod-Origin"
 // origin is what the caller says about itself, or else its token. No push is refused for that header.
 func (c *call) origin() command.Origin {
 	said, _ := url.PathUnescape(string(c.http.Request.Header.Peek(OriginHeader))) // "" if it is malformed
-	if o := queue.ParseOrigin(said); o.Kind != 0 {
+	if o := client.ParseOrigin(said); o.Kind != 0 {
 		return o
 	}
-	return queue.TokenOrigin(c.who.Name)
+	return client.TokenOrigin(c.who.Name)
 }
 
 // readJob reads the body of a push.
-func readJob(body []byte) ([]byte, queue.PushOptions, error) {
+func readJob(body []byte) ([]byte, client.PushOptions, error) {
 	p, err := readPush(body, "payload", `"..."`)
 	if err != nil {
 		return nil, p.options, err
@@ -85,7 +86,7 @@ func readJob(body []byte) ([]byte, queue.PushOptions, error) {
 }
 
 // readJobs reads the body of a push of several jobs.
-func readJobs(body []byte) ([][]byte, queue.PushOptions, error) {
+func readJobs(body []byte) ([][]byte, client.PushOptions, error) {
 	p, err := readPush(body, "payloads", `["..."]`)
 	if err != nil {
 		return nil, p.options, err
@@ -108,7 +109,7 @@ func readJobs(body []byte) ([][]byte, queue.PushOptions, error) {
 type pushBody struct {
 	data    json.RawMessage // the payload or the payloads
 	base64  bool
-	options queue.PushOptions
+	options client.PushOptions
 }
 
 var errManyValues = fmt.Errorf("the body has more than %d keys and values, which no push needs: "+
@@ -127,7 +128,7 @@ func readPush(body []byte, key, example string) (p pushBody, err error) {
 		return p, fmt.Errorf(`the body must be an object {%q:%s,"delay":seconds}, with any options`, key, example)
 	}
 
-	options, bytesLeft := map[string]any{}, queue.MaxOptions
+	options, bytesLeft := map[string]any{}, client.MaxOptions
 	for name, raw := range parts {
 		if hasLoneSurrogate(raw) {
 			return p, loneSurrogate(name)
@@ -142,14 +143,14 @@ func readPush(body []byte, key, example string) (p pushBody, err error) {
 			}
 		default:
 			if bytesLeft -= len(raw); bytesLeft < 0 {
-				return p, queue.ErrLongOptions
+				return p, client.ErrLongOptions
 			}
 			var value any
 			_ = json.Unmarshal(raw, &value) // a value that stays nil is refused below, with its expected type
 			options[name] = value
 		}
 	}
-	p.options, err = queue.ParseOptions(options)
+	p.options, err = client.ParseOptions(options)
 	return p, err
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"pogod/internal/typed"
 	"pogod/queue"
+	"pogod/queue/search"
 )
 
 // The parameters of a query. Each reader leaves its target as it is if the parameter is absent.
@@ -128,20 +129,20 @@ func (c *call) readFilter(f *queue.Filter, others ...string) error {
 	return nil
 }
 
-func selection(state queue.JobState, f queue.Filter) queue.Selection {
-	return queue.Selection{State: state, Filter: f, Now: time.Now()}
+func selection(state queue.JobState, f queue.Filter) search.Selection {
+	return search.Selection{State: state, Filter: f, Now: time.Now()}
 }
 
 // readSelections reads a filter and a state. Without a state it selects the waiting jobs. Delayed
 // jobs come first, so that a job that becomes due meanwhile is not missed.
-func (c *call) readSelections() ([]queue.Selection, error) {
+func (c *call) readSelections() ([]search.Selection, error) {
 	var f queue.Filter
 	var state queue.JobState
 	err := cmp.Or(c.readFilter(&f, "state"), c.readState(&state))
 	if c.http.QueryArgs().Has("state") {
-		return []queue.Selection{selection(state, f)}, err
+		return []search.Selection{selection(state, f)}, err
 	}
-	return []queue.Selection{selection(queue.IsDelayed, f), selection(queue.IsReady, f)}, err
+	return []search.Selection{selection(queue.IsDelayed, f), selection(queue.IsReady, f)}, err
 }
 
 // readRetry reads the body of a retry of many jobs.

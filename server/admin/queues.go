@@ -11,6 +11,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/search"
 )
 
 // Queues is what the endpoint needs from the queues. Its methods are called from many goroutines at
@@ -23,23 +25,23 @@ type Queues interface {
 	// Queue returns one of them, and otherwise queue.ErrUnknownQueue.
 	Queue(ctx context.Context, name string) (Queue, error)
 
-	// The rest are those of queue.Client.
+	// The rest are those of client.Client.
 
 	Job(ctx context.Context, name, id string) (*queue.Job, error)
 	List(
-		ctx context.Context, name string, which queue.Selection, after queue.Position, limit int,
+		ctx context.Context, name string, which search.Selection, after queue.Position, limit int,
 	) (jobs []*queue.Job, next queue.Position, err error)
-	Count(ctx context.Context, name string, which queue.Selection) (uint64, error)
-	FailedReasons(ctx context.Context, name string, f queue.Filter, now time.Time) ([]queue.ReasonGroup, error)
+	Count(ctx context.Context, name string, which search.Selection) (uint64, error)
+	FailedReasons(ctx context.Context, name string, f queue.Filter, now time.Time) ([]search.ReasonGroup, error)
 
-	PushWith(ctx context.Context, name string, payload []byte, o queue.PushOptions) (queue.Pushed, error)
+	PushWith(ctx context.Context, name string, payload []byte, o client.PushOptions) (client.Pushed, error)
 	RetryFailed(ctx context.Context, name, id string) (command.JobID, error)
 	RetryAll(ctx context.Context, name string, f queue.Filter) (uint64, error)
 	Pause(ctx context.Context, name string) error
 	Resume(ctx context.Context, name string) error
 
 	Delete(ctx context.Context, name, id string) (running bool, err error)
-	DeleteThose(ctx context.Context, name string, which ...queue.Selection) (uint64, error)
+	DeleteThose(ctx context.Context, name string, which ...search.Selection) (uint64, error)
 	Clear(ctx context.Context, name string) (uint64, error)
 	ForgetFailed(ctx context.Context, name, id string) (uint64, error)
 	PurgeFailed(ctx context.Context, name string) (uint64, error)
@@ -96,9 +98,9 @@ type FailedJob struct {
 	Attempts   uint64    `json:"attempts"`
 	Output     string    `json:"output"` // the end of its last attempt's output
 
-	Name   string              `json:"name"`
-	Group  string              `json:"group"`
-	Origin *queue.OriginStatus `json:"origin"`
+	Name   string                `json:"name"`
+	Group  string                `json:"group"`
+	Origin *command.OriginStatus `json:"origin"`
 }
 
 // FailedPage is a page of failed jobs, the newest first.
@@ -171,7 +173,7 @@ func (s *Server) failed(c *call) (any, error) {
 		page.Failed = append(page.Failed, FailedJob{
 			ID: j.ID.String(), Queue: c.name, OriginalID: j.FirstID().String(), Payload: string(j.Payload),
 			Reason: j.Reason, FailedAt: time.UnixMilli(j.EndedAt).UTC(), Attempts: j.Attempts, Output: j.Output,
-			Name: j.Name(), Group: j.Group(), Origin: j.OriginStatus(),
+			Name: j.Name(), Group: j.Group(), Origin: command.StatusOfOrigin(j.PushedBy),
 		})
 	}
 	if next.Place != 0 {

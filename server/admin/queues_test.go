@@ -13,6 +13,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/search"
 )
 
 // queued is a Source with queues, of which mail has jobs that have failed. It notes what
@@ -59,7 +61,7 @@ func (q *queued) failedPage(name string, f queue.Filter, before uint64, limit in
 }
 
 func (q *queued) List(
-	_ context.Context, name string, which queue.Selection, after queue.Position, limit int,
+	_ context.Context, name string, which search.Selection, after queue.Position, limit int,
 ) ([]*queue.Job, queue.Position, error) {
 	if q.err != nil {
 		return nil, queue.Position{}, q.err
@@ -103,14 +105,14 @@ func (q *queued) Delete(_ context.Context, name, id string) (bool, error) {
 	return id == "7-7", q.did("delete %s %s", name, id)
 }
 
-func (q *queued) DeleteThose(_ context.Context, name string, which ...queue.Selection) (n uint64, err error) {
+func (q *queued) DeleteThose(_ context.Context, name string, which ...search.Selection) (n uint64, err error) {
 	for _, w := range which {
 		err = q.did("delete %s %s%s", name, w.State, chosenText(w.Filter))
 	}
 	return 3, err
 }
 
-func (q *queued) Count(context.Context, string, queue.Selection) (uint64, error) { return 3, q.err }
+func (q *queued) Count(context.Context, string, search.Selection) (uint64, error) { return 3, q.err }
 
 func (q *queued) Job(_ context.Context, _, id string) (*queue.Job, error) {
 	if job, ok := command.ParseJobID(id); ok {
@@ -119,12 +121,12 @@ func (q *queued) Job(_ context.Context, _, id string) (*queue.Job, error) {
 	return nil, queue.ErrNoJob
 }
 
-func (q *queued) PushWith(_ context.Context, name string, payload []byte, o queue.PushOptions) (queue.Pushed, error) {
+func (q *queued) PushWith(_ context.Context, name string, payload []byte, o client.PushOptions) (client.Pushed, error) {
 	text := string(payload)
 	if len(text) > 100 {
 		text = strconv.Itoa(len(text)) + " bytes"
 	}
-	return queue.Pushed{ID: command.JobID{Millis: 8, Seq: 9}}, q.did("push %s %q %s", name, text, o.Delay)
+	return client.Pushed{ID: command.JobID{Millis: 8, Seq: 9}}, q.did("push %s %q %s", name, text, o.Delay)
 }
 
 func (q *queued) RetryFailed(_ context.Context, name, id string) (command.JobID, error) {
@@ -144,8 +146,8 @@ func (q *queued) PurgeFailed(_ context.Context, name string) (uint64, error) {
 
 func (q *queued) FailedReasons(
 	_ context.Context, name string, f queue.Filter, _ time.Time,
-) ([]queue.ReasonGroup, error) {
-	return []queue.ReasonGroup{
+) ([]search.ReasonGroup, error) {
+	return []search.ReasonGroup{
 		{Reason: name + chosenText(f), Count: 7, Oldest: 1000, Newest: 2000, Job: command.JobID{Millis: 5, Seq: 6}},
 	}, q.err
 }

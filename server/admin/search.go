@@ -6,18 +6,22 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuejson"
+	"pogod/queue/search"
 )
 
-// Search is the part of Service that works on the jobs of all queues. Its methods are those of queue.Searcher.
+// Search is the part of Service that works on the jobs of all queues. Its methods are those of search.Searcher.
 type Search interface {
-	SearchJobs(ctx context.Context, q queue.Query, from *queue.Cursor, limit int) ([]queue.Found, queue.Progress, error)
-	CountJobs(ctx context.Context, q queue.Query, from *queue.Cursor) (uint64, queue.Progress, error)
-	JobReasons(ctx context.Context, of queue.Query) (queue.Reasons, error)
+	SearchJobs(
+		ctx context.Context, q search.Query, from *search.Cursor, limit int,
+	) ([]search.Found, search.Progress, error)
+	CountJobs(ctx context.Context, q search.Query, from *search.Cursor) (uint64, search.Progress, error)
+	JobReasons(ctx context.Context, of search.Query) (search.Reasons, error)
 	ChangeJobs(
-		ctx context.Context, a queue.Action, q queue.Query, from *queue.Cursor,
-	) (queue.Changed, queue.Progress, error)
+		ctx context.Context, a search.Action, q search.Query, from *search.Cursor,
+	) (search.Changed, search.Progress, error)
 
-	// RunNow is that of queue.Client.
+	// RunNow is that of client.Client.
 	RunNow(ctx context.Context, queue string, ids []command.JobID) (uint64, error)
 }
 
@@ -44,7 +48,7 @@ type SearchProgress struct {
 	NextCursor *string `json:"next_cursor"` // where the search goes on; null: it is over
 }
 
-func searchProgress(p queue.Progress) SearchProgress {
+func searchProgress(p search.Progress) SearchProgress {
 	doc := SearchProgress{Scanned: p.Scanned, Total: p.Total}
 	if p.Next != nil {
 		doc.NextCursor = new(p.Next.String())
@@ -80,13 +84,13 @@ type FoundJob struct {
 	WaitsFor     queue.Wait `json:"waits_for"` // why a ready job may not start
 }
 
-func foundJob(f queue.Found) FoundJob {
-	j := f.Status(f.Queue)
+func foundJob(f search.Found) FoundJob {
+	j := queuejson.OfJob(f.Job, f.Queue)
 	return FoundJob{
 		ID: j.ID, Queue: j.Queue, State: j.State, Name: f.Name(), Tags: j.Tags, Priority: j.Priority,
 		Payload: j.Payload, PayloadBytes: j.PayloadBytes,
 		PushedAt: j.PushedAt, DueAt: j.DueAt, ReservedAt: j.ReservedAt, EndedAt: j.EndedAt,
-		Attempts: j.Attempts, MaxAttempts: f.MaxAttempts, Reason: queue.ReasonLine(j.Reason), Stopping: j.Stopping,
+		Attempts: j.Attempts, MaxAttempts: f.MaxAttempts, Reason: search.ReasonLine(j.Reason), Stopping: j.Stopping,
 		Group: j.Group, WaitsFor: j.WaitsFor,
 	}
 }

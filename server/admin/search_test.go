@@ -11,19 +11,20 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/search"
 )
 
-var someProgress = queue.Progress{
+var someProgress = search.Progress{
 	Scanned: 7, Total: 9, Until: queue.Mark{Counter: 6, Time: 5},
-	Next: &queue.Cursor{
+	Next: &search.Cursor{
 		State: queue.IsFailed, After: queue.Position{Place: 3, Seq: 4}, Until: queue.Mark{Counter: 6, Time: 5},
 	},
 }
 
 // queryText shows what a handler has made of a request.
-func queryText(q queue.Query, from *queue.Cursor) string {
+func queryText(q search.Query, from *search.Cursor) string {
 	text := fmt.Sprint(q.States)
-	for _, part := range []string{q.Queue, q.Name, q.Tag, q.Text, q.Reason, q.Group, q.Words} {
+	for _, part := range []string{q.Queue, q.Name, q.Tag, q.Text, q.Reason, q.ReasonKey, q.Words} {
 		text += "|" + part
 	}
 	return fmt.Sprint(text, " ", q.ID, " ", q.Unnamed, " ", from)
@@ -32,28 +33,28 @@ func queryText(q queue.Query, from *queue.Cursor) string {
 func (*queued) Shared() *Shared { return new(Shared) }
 
 func (q *queued) SearchJobs(
-	_ context.Context, asked queue.Query, from *queue.Cursor, limit int,
-) ([]queue.Found, queue.Progress, error) {
+	_ context.Context, asked search.Query, from *search.Cursor, limit int,
+) ([]search.Found, search.Progress, error) {
 	j := &queue.Job{Payload: fmt.Append(nil, queryText(asked, from), " ", limit), Reason: "boom\n#0 stack"}
-	return []queue.Found{{Job: j, Queue: "mail", MaxAttempts: 3}}, someProgress, q.err
+	return []search.Found{{Job: j, Queue: "mail", MaxAttempts: 3}}, someProgress, q.err
 }
 
-func (q *queued) CountJobs(context.Context, queue.Query, *queue.Cursor) (uint64, queue.Progress, error) {
+func (q *queued) CountJobs(context.Context, search.Query, *search.Cursor) (uint64, search.Progress, error) {
 	return 2, someProgress, q.err
 }
 
-func (q *queued) JobReasons(_ context.Context, of queue.Query) (queue.Reasons, error) {
+func (q *queued) JobReasons(_ context.Context, of search.Query) (search.Reasons, error) {
 	line := of.Queue + of.Name
 	if of.Unnamed {
 		line += ", unnamed"
 	}
-	return queue.Reasons{Groups: []queue.Reason{{Key: "k", Line: line, Count: 2, Newest: 1000}}}, q.err
+	return search.Reasons{Groups: []search.Reason{{Key: "k", Line: line, Count: 2, Newest: 1000}}}, q.err
 }
 
 func (q *queued) ChangeJobs(
-	_ context.Context, a queue.Action, asked queue.Query, from *queue.Cursor,
-) (queue.Changed, queue.Progress, error) {
-	return queue.Changed{Count: 2, Skipped: 1}, someProgress, q.did("change %d %s", a, queryText(asked, from))
+	_ context.Context, a search.Action, asked search.Query, from *search.Cursor,
+) (search.Changed, search.Progress, error) {
+	return search.Changed{Count: 2, Skipped: 1}, someProgress, q.did("change %d %s", a, queryText(asked, from))
 }
 
 func (q *queued) RunNow(_ context.Context, name string, ids []command.JobID) (uint64, error) {
@@ -144,8 +145,8 @@ type spread struct {
 	searches atomic.Int64
 }
 
-func (s *spread) SearchJobs(context.Context, queue.Query, *queue.Cursor, int) ([]queue.Found, queue.Progress, error) {
-	return nil, queue.Progress{Queues: s.queues, Scanned: uint64(s.searches.Add(1))}, nil
+func (s *spread) SearchJobs(context.Context, search.Query, *search.Cursor, int) ([]search.Found, search.Progress, error) {
+	return nil, search.Progress{Queues: s.queues, Scanned: uint64(s.searches.Add(1))}, nil
 }
 
 // It does not run in parallel, because the changes of other tests would count too.

@@ -8,6 +8,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/search"
 )
 
 // ChangedJobs is the answer of one request of a change of many jobs.
@@ -20,15 +21,15 @@ type ChangedJobs struct {
 
 // jobChange is a change of many jobs.
 type jobChange struct {
-	action queue.Action
+	action search.Action
 	done   string           // as in "3 jobs were retried"
 	states []queue.JobState // that it applies to; nil: all
 }
 
 var (
-	retryJobs  = jobChange{queue.RetryJobs, "retried", []queue.JobState{queue.IsFailed}}
-	deleteJobs = jobChange{queue.DeleteJobs, "deleted", nil}
-	runJobs    = jobChange{queue.RunJobs, "made ready", []queue.JobState{queue.IsDelayed}}
+	retryJobs  = jobChange{search.RetryJobs, "retried", []queue.JobState{queue.IsFailed}}
+	deleteJobs = jobChange{search.DeleteJobs, "deleted", nil}
+	runJobs    = jobChange{search.RunJobs, "made ready", []queue.JobState{queue.IsDelayed}}
 )
 
 // changeJobs returns the handler of a change.
@@ -55,7 +56,7 @@ func (s *Server) changeJobs(how jobChange) handler {
 }
 
 // read reads the body of a change, and notes its filter for the log.
-func (how jobChange) read(c *call) (asked search, err error) {
+func (how jobChange) read(c *call) (asked searchRequest, err error) {
 	if c.http.QueryArgs().Len() > 0 {
 		return asked, badRequest("this request takes its filter in the body, not in the query")
 	}
@@ -74,7 +75,7 @@ func (how jobChange) read(c *call) (asked search, err error) {
 		return asked, badRequest("state must be %s: other jobs cannot be %s", how.states[0], how.done)
 	case asked.until == nil:
 	case asked.from == nil:
-		asked.from = &queue.Cursor{State: asked.States[0], Until: *asked.until}
+		asked.from = &search.Cursor{State: asked.States[0], Until: *asked.until}
 	case asked.from.Until != *asked.until:
 		return asked, badRequest("cursor must be the next_cursor of this change, with the same until")
 	}

@@ -11,16 +11,17 @@ import (
 
 	"pogod/internal/typed"
 	"pogod/queue"
+	"pogod/queue/search"
 )
 
 // searchFilters are the parameters that select jobs.
 var searchFilters = []string{"queue", "state", "id", "name", "unnamed", "tag", "group", "text", "error", "reason", "q"}
 
-// search is what a request for jobs of all queues asks for.
-type search struct {
-	queue.Query
-	from  *queue.Cursor // nil: the beginning
-	until *queue.Mark   // nil: none was given
+// searchRequest is what a request for jobs of all queues asks for.
+type searchRequest struct {
+	search.Query
+	from  *search.Cursor // nil: the beginning
+	until *queue.Mark    // nil: none was given
 	limit uint64
 }
 
@@ -28,13 +29,13 @@ type search struct {
 const defaultFound = 50
 
 // readSearch reads filters, and the parameters in others. A misspelt or empty one is refused, as in readFilter.
-func readSearch(given url.Values, others ...string) (s search, err error) {
+func readSearch(given url.Values, others ...string) (s searchRequest, err error) {
 	if err := checkParameters(given, slices.Concat(searchFilters, others)); err != nil {
 		return s, err
 	}
 
-	s.Query = queue.Query{
-		Queue: given.Get("queue"), Group: given.Get("reason"),
+	s.Query = search.Query{
+		Queue: given.Get("queue"), ReasonKey: given.Get("reason"),
 		Filter: queue.Filter{
 			Name: given.Get("name"), Tag: given.Get("tag"), Text: given.Get("text"), Reason: given.Get("error"),
 			InGroup: given.Get("group"),
@@ -74,22 +75,22 @@ func checkParameters(given url.Values, known []string) error {
 	return nil
 }
 
-func (s *search) readState(text string) bool {
+func (s *searchRequest) readState(text string) bool {
 	state, ok := queue.ParseJobState(strings.ToLower(text))
 	s.States = []queue.JobState{state}
 	return ok
 }
 
-func (s *search) readID(text string) (ok bool) {
-	s.ID, ok = queue.ParseTypedID(text)
+func (s *searchRequest) readID(text string) (ok bool) {
+	s.ID, ok = search.ParseTypedID(text)
 	return ok
 }
 
 // earliestID is a time in 2001, in unix milliseconds. It tells an id from words such as 2026-12.
 const earliestID = 1e12
 
-func (s *search) readWords(text string) bool {
-	if id, ok := queue.ParseTypedID(text); ok && id.Millis >= earliestID && s.ID.Seq == 0 {
+func (s *searchRequest) readWords(text string) bool {
+	if id, ok := search.ParseTypedID(text); ok && id.Millis >= earliestID && s.ID.Seq == 0 {
 		s.ID = id
 		return true
 	}
@@ -97,24 +98,24 @@ func (s *search) readWords(text string) bool {
 	return s.Words != ""
 }
 
-func (s *search) readUnnamed(text string) bool {
+func (s *searchRequest) readUnnamed(text string) bool {
 	var err error
 	s.Unnamed, err = typed.Bool(text)
 	return err == nil && !(s.Unnamed && s.Name != "")
 }
 
-func (s *search) readLimit(text string) (ok bool) {
+func (s *searchRequest) readLimit(text string) (ok bool) {
 	s.limit, ok = upTo(maxPage)(text)
 	return ok
 }
 
-func (s *search) readUntil(text string) bool {
+func (s *searchRequest) readUntil(text string) bool {
 	until, ok := queue.ParseMark(text)
 	s.until = &until
 	return ok
 }
 
-func (s *search) readCursor(text string) (ok bool) {
+func (s *searchRequest) readCursor(text string) (ok bool) {
 	s.from, ok = s.ParseCursor(text)
 	return ok
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
-	"pogod/queue"
+	"pogod/queue/queuejson"
 	"pogod/raftfsm"
 	"pogod/storage"
 )
@@ -118,7 +118,7 @@ type Member struct {
 func (m *Member) Title() string { return strings.TrimSpace(m.Name + " " + m.ID) }
 
 // Queue is one queue, as in pogo_queue_status.
-type Queue = queue.Status
+type Queue = queuejson.Status
 
 // Worker is one [[worker]] of this node.
 type Worker struct {

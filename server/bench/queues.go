@@ -10,6 +10,7 @@ import (
 
 	"pogod/internal/wake"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/server/admin"
 )
 
@@ -33,7 +34,7 @@ type State interface {
 type QueueKeeper struct {
 	State   State
 	Edit    func(context.Context, func(now queue.Definitions) queue.Definitions) error // see definitions.Editor
-	Client  *queue.Client
+	Client  *client.Client
 	Leading func() bool
 	Socket  string // the node's, through which a run pushes
 	Log     *slog.Logger

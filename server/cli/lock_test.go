@@ -9,7 +9,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/kv"
-	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/server/admin"
 )
 
@@ -36,7 +36,7 @@ func withLocks(t *testing.T) (addr string, n *locked) {
 		},
 		{
 			Name: "report", Owner: "a1", Fence: 7, Since: noon.Add(-90 * time.Second), Node: "n2",
-			Life: kv.Life{Clock: 1000, Expires: 181_000}, Origin: queue.ParseOrigin("page POST /reports").Encode(),
+			Life: kv.Life{Clock: 1000, Expires: 181_000}, Origin: client.ParseOrigin("page POST /reports").Encode(),
 		},
 	}}
 	return serveOpen(t, n, nil).Addr().String(), n

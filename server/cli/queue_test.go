@@ -16,6 +16,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/search"
 	"pogod/server/admin"
 )
 
@@ -100,7 +102,7 @@ func (q *queued) failedPage(
 }
 
 func (q *queued) List(
-	_ context.Context, name string, which queue.Selection, after queue.Position, limit int,
+	_ context.Context, name string, which search.Selection, after queue.Position, limit int,
 ) ([]*queue.Job, queue.Position, error) {
 	state := which.State
 	if state == queue.IsFailed {
@@ -189,7 +191,7 @@ func (q *queued) Delete(_ context.Context, name, id string) (bool, error) {
 
 func (q *queued) Job(context.Context, string, string) (*queue.Job, error) { return nil, queue.ErrNoJob }
 
-func (q *queued) Count(ctx context.Context, name string, which queue.Selection) (n uint64, err error) {
+func (q *queued) Count(ctx context.Context, name string, which search.Selection) (n uint64, err error) {
 	groups, err := q.FailedReasons(ctx, name, which.Filter, which.Now)
 	for _, g := range groups {
 		n += g.Count
@@ -213,7 +215,7 @@ func known(name string) error {
 	return nil
 }
 
-func (q *queued) PushWith(_ context.Context, name string, payload []byte, o queue.PushOptions) (queue.Pushed, error) {
+func (q *queued) PushWith(_ context.Context, name string, payload []byte, o client.PushOptions) (client.Pushed, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if len(payload) > 100 {
@@ -221,9 +223,9 @@ func (q *queued) PushWith(_ context.Context, name string, payload []byte, o queu
 	}
 	q.calls = append(q.calls, fmt.Sprintf("push %s %q %s%s", name, payload, o.Delay, inGroup(o.Group)))
 	if name == "full" {
-		return queue.Pushed{}, queue.ErrFull
+		return client.Pushed{}, queue.ErrFull
 	}
-	return queue.Pushed{ID: command.JobID{Millis: 8, Seq: 9}}, nil
+	return client.Pushed{ID: command.JobID{Millis: 8, Seq: 9}}, nil
 }
 
 // take removes a failed job, and says whether there was one.
@@ -259,10 +261,10 @@ func (q *queued) ForgetFailed(_ context.Context, _, id string) (uint64, error) {
 }
 
 func (q *queued) PurgeFailed(ctx context.Context, name string) (uint64, error) {
-	return q.DeleteThose(ctx, name, queue.Selection{})
+	return q.DeleteThose(ctx, name, search.Selection{})
 }
 
-func (q *queued) DeleteThose(_ context.Context, _ string, which ...queue.Selection) (uint64, error) {
+func (q *queued) DeleteThose(_ context.Context, _ string, which ...search.Selection) (uint64, error) {
 	f := which[0]
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -273,7 +275,7 @@ func (q *queued) DeleteThose(_ context.Context, _ string, which ...queue.Selecti
 
 func (q *queued) FailedReasons(
 	_ context.Context, name string, f queue.Filter, _ time.Time,
-) (all []queue.ReasonGroup, err error) {
+) (all []search.ReasonGroup, err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if name != "mail" {
@@ -283,7 +285,7 @@ func (q *queued) FailedReasons(
 		switch {
 		case !strings.Contains(j.Reason, f.Reason):
 		case len(all) == 0:
-			all = append(all, queue.ReasonGroup{
+			all = append(all, search.ReasonGroup{
 				Reason: j.Reason, Count: 1, Oldest: j.EndedAt, Newest: j.EndedAt, Job: j.ID,
 			})
 		default:

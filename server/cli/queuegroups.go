@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/queue"
+	"pogod/queue/queuejson"
 	"pogod/server/admin"
 )
 
@@ -37,7 +37,7 @@ func listedGroups(w io.Writer, doc *admin.GroupList, now time.Time, p paint) {
 		return
 	}
 
-	type group = queue.GroupStatus
+	type group = queuejson.GroupStatus
 	list := columns[group]{of: doc.Groups}
 	list.add("GROUP", func(g *group) cell { return plain(g.Group) })
 	list.add(">READY", func(g *group) cell { return count(g.Pending, "") })

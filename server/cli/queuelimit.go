@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/queue"
+	"pogod/queue/queuejson"
 	"pogod/server/admin"
 )
 
@@ -95,7 +96,7 @@ func (l *limitFlags) given(cmd *cobra.Command) map[string]any {
 // limit is one limit of a queue. Its value is "" if there is none.
 type limit struct{ name, value string }
 
-func limitsOf(l queue.LimitsStatus) []limit {
+func limitsOf(l queuejson.LimitsStatus) []limit {
 	number := func(n uint64) string {
 		if n == 0 {
 			return ""

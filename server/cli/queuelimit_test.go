@@ -13,6 +13,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuejson"
 	"pogod/server/admin"
 )
 
@@ -47,11 +48,11 @@ func orNil[T any](value *T) string {
 	return fmt.Sprintf("[%v]", *value)
 }
 
-func (q *queued) Groups(_ context.Context, name string, _ int) ([]queue.GroupStatus, error) {
+func (q *queued) Groups(_ context.Context, name string, _ int) ([]queuejson.GroupStatus, error) {
 	if name != "mail" {
 		return nil, nil
 	}
-	return []queue.GroupStatus{
+	return []queuejson.GroupStatus{
 		{Group: "acme", Pending: 900, Reserved: 1, WaitsFor: queue.ForGroupConcurrency},
 		{Group: "a\x1b[2Jb", Pending: 20, HeldUntil: new(noon.Add(time.Minute)), WaitsFor: queue.ForGroupHold},
 		{Group: "small", Reserved: 1},
@@ -60,8 +61,8 @@ func (q *queued) Groups(_ context.Context, name string, _ int) ([]queue.GroupSta
 
 // limited gives a queue an override, for which it waits.
 func limited(d *admin.Queue) {
-	d.ConfiguredLimits = queue.LimitsStatus{Concurrency: 8, GroupConcurrency: 1}
-	d.Limits = queue.LimitsStatus{Rate: "10/s burst 5", GroupConcurrency: 1}
+	d.ConfiguredLimits = queuejson.LimitsStatus{Concurrency: 8, GroupConcurrency: 1}
+	d.Limits = queuejson.LimitsStatus{Rate: "10/s burst 5", GroupConcurrency: 1}
 	d.OverrideUntil, d.WaitsFor, d.Groups, d.Postponed = new(noon.Add(time.Hour)), queue.ForRate, 40, 9
 }
 

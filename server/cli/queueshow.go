@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/queue"
+	"pogod/internal/command"
 	"pogod/raftfsm/disk"
 	"pogod/server/admin"
 )
@@ -195,7 +195,7 @@ func oneJob(w io.Writer, j *admin.ListedJob, now time.Time, p paint) {
 }
 
 // originOf describes where a job came from, as in "page POST /orders". It returns "" if that is not known.
-func originOf(o *queue.OriginStatus) string {
+func originOf(o *command.OriginStatus) string {
 	switch {
 	case o == nil:
 		return ""

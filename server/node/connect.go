@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"pogod/internal/clock"
-	"pogod/queue"
+	"pogod/queue/search"
 	"pogod/raftfsm"
 	"pogod/server/admin"
 	"pogod/server/bench"
@@ -137,7 +137,7 @@ func (n *node) connectService() {
 		Reloader: n.reloader, QueueKeeper: n.benchQueues, Domains: domains, Time: notes.Time,
 		QueueAPI:    service.QueueAPI{Client: n.queue, Shown: n.status.Queues, Bench: n.benchQueues},
 		ScheduleAPI: service.ScheduleAPI{Client: n.cron, Jobs: n.queue},
-		Searches:    service.Searches{Searcher: queue.NewSearcher(n.queue, state, clock.System())},
+		Searches:    service.Searches{Searcher: search.NewSearcher(n.queue, state, clock.System())},
 		HubAPI:      service.HubAPI{Hub: n.sockets.hub, AppIDs: appIDs(n.cfg)},
 		LockAPI:     service.LockAPI{Client: n.kv, Time: notes.Time, IsLeaving: n.leaving.Load},
 		Dashboard: &service.Dashboard{

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
-	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/server/config/configtest"
 )
 
@@ -37,7 +37,7 @@ func TestAnExpiredJobIsLogged(t *testing.T) {
 	t.Parallel()
 	logged := make(failures, 100)
 	n, _ := startLogging(t, short(t), "", slog.NewTextHandler(logged, nil))
-	soon := queue.PushOptions{Options: command.Options{Expires: time.Second}}
+	soon := client.PushOptions{Options: command.Options{Expires: time.Second}}
 	if _, err := n.queue.PushWith(t.Context(), "default", []byte("x"), soon); err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/server/admin"
 	"pogod/server/cli"
 )
@@ -30,7 +30,7 @@ func newSearchedNode(t *testing.T) searchedNode {
 
 func (n searchedNode) push(name string, jobs int, payload string, options map[string]any) []string {
 	n.t.Helper()
-	o, err := queue.ParseOptions(options)
+	o, err := client.ParseOptions(options)
 	if err != nil {
 		n.t.Fatal(err)
 	}

@@ -16,7 +16,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/internal/link"
 	"pogod/kv"
-	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/raftfsm"
 	"pogod/raftfsm/clocks"
 	"pogod/raftfsm/disk"
@@ -65,7 +65,7 @@ type node struct {
 	editor    *definitions.Editor
 	proposer  *proposer.Proposer
 	members   *status.Members
-	queue     *queue.Client
+	queue     *client.Client
 	cron      *cron.Client
 	kv        *kv.Client
 	sockets   sockets

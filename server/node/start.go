@@ -15,7 +15,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/internal/wake"
 	"pogod/kv"
-	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/raftfsm"
 	"pogod/raftfsm/clocks"
 	"pogod/raftfsm/disk"
@@ -198,7 +198,7 @@ func (n *node) startClients(ttl time.Duration) {
 		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.toLeader, Features: n.group.FSM.Features,
 		Clock: clock.System(), Gather: gatherFor, SessionTTL: ttl, Timeout: n.cfg.Node.PushTimeout, Log: n.log,
 	})
-	n.queue = queue.NewClient(n.proposer, n.group.FSM)
+	n.queue = client.New(n.proposer, n.group.FSM)
 	n.queue.Now, n.queue.Features = n.group.FSM.Now, n.group.FSM.Features
 	n.cron = cron.NewClient(n.proposer, n.group.FSM)
 	n.kv = kv.NewClient(kv.Config{

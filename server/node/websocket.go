@@ -13,7 +13,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/link"
 	"pogod/internal/webhook"
-	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/server/cluster"
 	"pogod/server/config"
 	"pogod/server/status"
@@ -76,7 +76,7 @@ func (n *node) startHub() error {
 	return nil
 }
 
-func hubConfig(all *config.Config, jobs *queue.Client, log *slog.Logger) (wshub.Config, error) {
+func hubConfig(all *config.Config, jobs *client.Client, log *slog.Logger) (wshub.Config, error) {
 	w := all.Websocket
 	cfg := wshub.Config{
 		Ping: w.Ping, MaxEventBytes: w.MaxEventBytes, MaxHTTPEventBytes: w.MaxHTTPEventBytes,
@@ -93,7 +93,7 @@ func hubConfig(all *config.Config, jobs *queue.Client, log *slog.Logger) (wshub.
 
 	if w.HasWebhooks() {
 		cfg.PushWebhook = func(ctx context.Context, key string, payload []byte) error {
-			_, err := jobs.PushWith(ctx, config.WebhookQueue, payload, queue.PushOptions{Options: webhook.Options(key)})
+			_, err := jobs.PushWith(ctx, config.WebhookQueue, payload, client.PushOptions{Options: webhook.Options(key)})
 			return err
 		}
 	}

@@ -10,6 +10,8 @@ import (
 
 	"pogod/internal/webhook"
 	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/search"
 	"pogod/server/config"
 )
 
@@ -17,9 +19,9 @@ import (
 type Queues interface {
 	Vitals() ([]queue.Vitals, error)
 	Stats(ctx context.Context, name string) ([]queue.Stats, error)
-	List(ctx context.Context, name string, which queue.Selection, after queue.Position, limit int) (
+	List(ctx context.Context, name string, which search.Selection, after queue.Position, limit int) (
 		[]*queue.Job, queue.Position, error)
-	PushWith(ctx context.Context, name string, payload []byte, o queue.PushOptions) (queue.Pushed, error)
+	PushWith(ctx context.Context, name string, payload []byte, o client.PushOptions) (client.Pushed, error)
 }
 
 // entry is the payload of a job. It has neither URL nor secret, so a waiting job uses the current configuration.
@@ -80,7 +82,7 @@ func (o *outbox) list(ctx context.Context, queues Queues) error {
 	var newest uint64
 	states := []queue.JobState{queue.IsReady, queue.IsDelayed, queue.IsReserved, queue.IsFailed, queue.IsCompleted}
 	for _, state := range states {
-		which := queue.Selection{State: state}
+		which := search.Selection{State: state}
 		jobs, _, err := queues.List(ctx, config.NoticeQueue, which, queue.Position{}, maxWaiting)
 		if err != nil {
 			return err
@@ -117,7 +119,7 @@ func (o *outbox) push(ctx context.Context, queues Queues, e entry) (added bool, 
 
 	options := webhook.Options(fmt.Sprint("after ", o.counters.Enqueued))
 	options.Backoff = []time.Duration{time.Second, 2 * time.Second, 10 * time.Second, time.Minute} // people wait for it
-	pushed, err := queues.PushWith(ctx, config.NoticeQueue, encode(e), queue.PushOptions{Options: options})
+	pushed, err := queues.PushWith(ctx, config.NoticeQueue, encode(e), client.PushOptions{Options: options})
 	return err == nil && !pushed.Duplicate, err
 }
 

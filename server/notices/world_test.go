@@ -17,13 +17,14 @@ import (
 	"pogod/cron"
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/server/config"
 	"pogod/storage"
 )
 
 // world is the real state of the queues without a log, with a clock that the test moves, and a receiver.
 type world struct {
-	queue.Proposer // nil: notices need only Propose and LastIndex
+	client.Proposer // nil: notices need only Propose and LastIndex
 
 	t         testing.TB
 	now       time.Time
@@ -31,7 +32,7 @@ type world struct {
 	schedules []cron.Status
 	differing []Difference
 	domains   []Certificate
-	queues    *queue.Client
+	queues    *client.Client
 	nodes     []*Watcher // all take themselves for the leader
 
 	state   *queue.State
@@ -83,7 +84,7 @@ func newWorld(t testing.TB) *world {
 	encoded, hash := d.Encode()
 	w.apply(command.Command{Op: command.Define, Definitions: encoded, Hash: hash})
 
-	w.queues = queue.NewClient(w, w)
+	w.queues = client.New(w, w)
 	w.restart()
 	w.pass(10 * time.Second)
 	return w

@@ -9,6 +9,7 @@ import (
 	"pogod/internal/command"
 	"pogod/kv"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/raftfsm"
 	"pogod/server/admin"
 	"pogod/server/doctor"
@@ -24,14 +25,14 @@ type Dashboard struct {
 	Status    *status.Document
 	State     *raftfsm.FSM
 	LastWrite func() uint64 // the entry of the last write of this node's own callers
-	Jobs      *queue.Client
+	Jobs      *client.Client
 	Cron      *cron.Client
 	KV        *kv.Client
 
 	shared admin.Shared
 
 	mu     sync.Mutex // guards the rest
-	glance queue.Glance
+	cache  client.StatsCache
 	queues int // how many there were last time
 }
 
@@ -56,7 +57,7 @@ func (d *Dashboard) QueuesSeen(ctx context.Context) ([]admin.Queue, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	all := make([]admin.Queue, 0, d.queues)
-	err := d.Jobs.Glance(&d.glance, func(s *queue.Stats) { all = append(all, d.Status.Queues.Of(s, ready)) })
+	err := d.Jobs.Poll(&d.cache, func(s *queue.Stats) { all = append(all, d.Status.Queues.Of(s, ready)) })
 	d.queues = len(all)
 	return all, err
 }

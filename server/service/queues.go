@@ -5,19 +5,22 @@ import (
 
 	"pogod/phpext/api"
 	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/queuejson"
+	"pogod/queue/search"
 	"pogod/server/bench"
 	"pogod/server/status"
 )
 
 // QueueAPI implements admin.Queues. Most of its methods are the client's.
 type QueueAPI struct {
-	*queue.Client
+	*client.Client
 	Shown *status.Queues
 	Bench *bench.QueueKeeper
 }
 
 // Queues implements admin.Queues.
-func (a QueueAPI) Queues(ctx context.Context) ([]queue.Status, error) {
+func (a QueueAPI) Queues(ctx context.Context) ([]queuejson.Status, error) {
 	all, err := a.Stats(ctx, "")
 	if err != nil {
 		return nil, err
@@ -26,7 +29,7 @@ func (a QueueAPI) Queues(ctx context.Context) ([]queue.Status, error) {
 }
 
 // QueuesAsConfigured implements admin.Application.
-func (a QueueAPI) QueuesAsConfigured(ctx context.Context, name string) ([]queue.Status, error) {
+func (a QueueAPI) QueuesAsConfigured(ctx context.Context, name string) ([]queuejson.Status, error) {
 	all, err := a.Stats(ctx, name)
 	if err != nil {
 		return nil, err
@@ -36,13 +39,13 @@ func (a QueueAPI) QueuesAsConfigured(ctx context.Context, name string) ([]queue.
 }
 
 // Queue implements admin.Queues.
-func (a QueueAPI) Queue(ctx context.Context, name string) (queue.Status, error) {
+func (a QueueAPI) Queue(ctx context.Context, name string) (queuejson.Status, error) {
 	all, err := a.Stats(ctx, name)
 	if err != nil {
-		return queue.Status{}, err
+		return queuejson.Status{}, err
 	}
 	if g := all[0].Gauges; !all[0].Declared && g.Ready+g.Delayed+g.Reserved+g.Failed == 0 {
-		return queue.Status{}, queue.Unknown(name)
+		return queuejson.Status{}, queue.Unknown(name)
 	}
 	return a.Shown.All(all[:1])[0], nil
 }
@@ -56,28 +59,28 @@ func (a QueueAPI) Remove(ctx context.Context, name string) error {
 }
 
 // Searches implements admin.Search, but for RunNow.
-type Searches struct{ Searcher *queue.Searcher }
+type Searches struct{ Searcher *search.Searcher }
 
 // SearchJobs implements admin.Search.
 func (s Searches) SearchJobs(
-	ctx context.Context, q queue.Query, from *queue.Cursor, limit int,
-) ([]queue.Found, queue.Progress, error) {
+	ctx context.Context, q search.Query, from *search.Cursor, limit int,
+) ([]search.Found, search.Progress, error) {
 	return s.Searcher.Search(ctx, q, from, limit)
 }
 
 // CountJobs implements admin.Search.
-func (s Searches) CountJobs(ctx context.Context, q queue.Query, from *queue.Cursor) (uint64, queue.Progress, error) {
+func (s Searches) CountJobs(ctx context.Context, q search.Query, from *search.Cursor) (uint64, search.Progress, error) {
 	return s.Searcher.Count(ctx, q, from)
 }
 
 // JobReasons implements admin.Search.
-func (s Searches) JobReasons(ctx context.Context, of queue.Query) (queue.Reasons, error) {
+func (s Searches) JobReasons(ctx context.Context, of search.Query) (search.Reasons, error) {
 	return s.Searcher.Reasons(ctx, of)
 }
 
 // ChangeJobs implements admin.Search.
 func (s Searches) ChangeJobs(
-	ctx context.Context, a queue.Action, q queue.Query, from *queue.Cursor,
-) (queue.Changed, queue.Progress, error) {
+	ctx context.Context, a search.Action, q search.Query, from *search.Cursor,
+) (search.Changed, search.Progress, error) {
 	return s.Searcher.Change(ctx, a, q, from)
 }

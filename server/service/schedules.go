@@ -9,6 +9,7 @@ import (
 	"pogod/cron"
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/client"
 	"pogod/server/admin"
 	"pogod/server/status"
 )
@@ -16,7 +17,7 @@ import (
 // ScheduleAPI implements admin.Schedules.
 type ScheduleAPI struct {
 	Client *cron.Client
-	Jobs   *queue.Client
+	Jobs   *client.Client
 }
 
 // Schedules implements admin.Schedules.

@@ -76,7 +76,7 @@ type Runners interface {
 	Activities() []workers.Activity
 }
 
-// QueueStats reads the statistics of queues. *queue.Client implements it.
+// QueueStats reads the statistics of queues. *client.Client implements it.
 type QueueStats interface {
 	Stats(ctx context.Context, name string) ([]queue.Stats, error)
 	Seen(name string) ([]queue.Stats, error)

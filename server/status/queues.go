@@ -2,6 +2,7 @@ package status
 
 import (
 	"pogod/queue"
+	"pogod/queue/queuejson"
 	"pogod/server/config"
 )
 
@@ -13,15 +14,15 @@ type Queues struct {
 }
 
 // All returns the status of each queue.
-func (q *Queues) All(all []queue.Stats) []queue.Status {
+func (q *Queues) All(all []queue.Stats) []queuejson.Status {
 	ready := q.Readiness.Ready() == nil
-	return mapped(all, func(s queue.Stats) queue.Status { return q.Of(&s, ready) })
+	return mapped(all, func(s queue.Stats) queuejson.Status { return q.Of(&s, ready) })
 }
 
 // Of returns the status of a queue on a node that is ready, or is not. It leaves out the wait of a parked queue, so
 // that no view, metric or check takes it for a backlog.
-func (q *Queues) Of(s *queue.Stats, ready bool) queue.Status {
-	status := s.Status(ready)
+func (q *Queues) Of(s *queue.Stats, ready bool) queuejson.Status {
+	status := queuejson.OfQueue(s, ready)
 	if status.OldestPendingAt != nil && q.isParked(s.Name) {
 		status.OldestPendingAt = nil
 	}

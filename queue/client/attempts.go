@@ -1,0 +1,81 @@
+package client
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// Attempts follows the attempts that run on this node, and settles deliveries. A delivery may also be settled on
+// another node than its attempt's.
+type Attempts struct {
+	// OnFail is called when a handler's own call has failed its job. It is optional; set it before the first Begin.
+	OnFail func(d *queue.Delivery, reason string)
+
+	replica *Replica
+	refused *unreported
+
+	mu      sync.Mutex          // guards the rest; held for map operations only
+	running map[uint64]*attempt // by lease
+	unheard []*attempt          // ended ones, oldest first; see rememberUnheard
+}
+
+// attempt is one that runs or has run on this node.
+type attempt struct {
+	delivery *queue.Delivery
+	verdict  verdict
+	settling int    // calls of its script in progress
+	unheard  bool   // the last of them has ended before the verdict was decided
+	posted   bool   // AckAsync was called: the proposer keeps that ack until it has an outcome
+	before   func() // called before a settling call is proposed; nil: nothing
+	printed  tail   // what it printed last
+}
+
+// Begin notes that an attempt starts on this node. Every Begin needs an End. If settling is not
+// nil, it is called before each ack, release or fail of the handler is proposed.
+func (as *Attempts) Begin(d *queue.Delivery, settling func()) {
+	as.mu.Lock()
+	as.running[d.Lease] = &attempt{delivery: d, before: settling}
+	as.mu.Unlock()
+}
+
+// Settling reports whether the attempt's handler has settled, or is settling, it.
+func (as *Attempts) Settling(lease uint64) bool {
+	as.mu.Lock()
+	defer as.mu.Unlock()
+	a := as.running[lease]
+	return a != nil && (a.verdict.accepted() || a.settling > 0)
+}
+
+// Touch lets an attempt run for the duration run from now on. 0 means its whole time-out again. It
+// never shortens an attempt. Errors as with Ack; ErrNotHeld also when the job was asked to stop.
+func (as *Attempts) Touch(ctx context.Context, name, delivery string, run time.Duration) error {
+	cmd := &command.Command{Op: command.Touch, Queue: name, Delay: uint64(run.Milliseconds())}
+	if id, lease, ok := queue.ParseDeliveryID(delivery); ok {
+		cmd.Job, cmd.Lease = id, lease
+	}
+
+	r, err := as.replica.operate(ctx, cmd)
+	switch {
+	case err != nil:
+		return err
+	case r.Code != command.Accepted:
+		return queue.ErrNotHeld
+	}
+	return as.replica.AwaitOwnWrites(ctx) // this node times the attempt by its own state
+}
+
+// find returns the attempt under a lease, if it runs on this node or is remembered; otherwise nil. mu is held.
+func (as *Attempts) find(lease uint64) *attempt {
+	if a := as.running[lease]; a != nil {
+		return a
+	}
+	if i := slices.IndexFunc(as.unheard, func(a *attempt) bool { return a.delivery.Lease == lease }); i >= 0 {
+		return as.unheard[i]
+	}
+	return nil
+}

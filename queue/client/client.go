@@ -1,0 +1,39 @@
+package client
+
+import (
+	"pogod/internal/clock"
+	"pogod/internal/command"
+	"pogod/queue/search"
+)
+
+// Client has the parts of a node's access to the queues.
+type Client struct {
+	*Replica
+	*Pusher
+	*Attempts
+	*Operator
+	*Statistics
+	*search.Lister
+}
+
+// New returns a client that proposes to p, and reads from r.
+func New(p Proposer, r Reader) *Client {
+	replica := &Replica{
+		Reader:   r,
+		Now:      func() int64 { return clock.System().Now().UnixMilli() },
+		Features: func() *command.Features { return command.At(command.MaxLevel()) },
+		proposer: p,
+	}
+	refused := newUnreported()
+	lister := search.NewLister(replica)
+	statistics := &Statistics{replica: replica, refused: refused}
+
+	return &Client{
+		Replica:    replica,
+		Pusher:     &Pusher{replica: replica, refused: refused},
+		Attempts:   &Attempts{replica: replica, refused: refused, running: map[uint64]*attempt{}},
+		Operator:   &Operator{replica: replica, statistics: statistics, lister: lister},
+		Statistics: statistics,
+		Lister:     lister,
+	}
+}

@@ -1,0 +1,26 @@
+package client
+
+import (
+	"errors"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// Code maps the error of a call to the result code that PHP gets.
+func Code(err error) command.Code {
+	switch {
+	case err == nil:
+		return command.Accepted
+	case errors.Is(err, queue.ErrFull):
+		return command.Full
+	case errors.Is(err, queue.ErrPayloadTooLarge), errors.Is(err, ErrTooMany),
+		errors.Is(err, command.ErrTooLarge):
+		return command.TooLarge
+	case errors.Is(err, queue.ErrShuttingDown):
+		return command.ShuttingDown
+	case errors.Is(err, queue.ErrUnknownQueue), errors.Is(err, queue.ErrTooManyQueues):
+		return command.UnknownQueue
+	}
+	return command.Failure
+}

@@ -1,0 +1,90 @@
+package client_test
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/storage"
+)
+
+// laggard is a node that sees level 1 until it has caught up.
+type laggard struct {
+	client.Proposer // nil: a push needs only Propose and LastIndex
+	level           uint64
+	stuck           bool
+	pushed          []*command.Command
+}
+
+func (l *laggard) Propose(_ context.Context, c *command.Command) (command.Result, error) {
+	if c.Op == command.Push {
+		l.pushed = append(l.pushed, c.Within(command.At(l.level)))
+	}
+	return command.Result{Code: command.Accepted}, nil
+}
+
+func (l *laggard) WaitApplied(context.Context, uint64) error {
+	if l.stuck {
+		return context.DeadlineExceeded
+	}
+	l.level = command.MaxLevel()
+	return nil
+}
+
+func (*laggard) LastIndex() uint64                                   { return 1 }
+func (*laggard) Queues() *queue.Table                                { return queue.NewState().Table() }
+func (*laggard) Inspect(func(*queue.State, *storage.Tx) error) error { return nil }
+func (*laggard) View(func(*storage.Tx) error) error                  { return nil }
+
+func TestANodeThatLagsDropsNoGroup(t *testing.T) {
+	t.Parallel()
+	l := &laggard{level: 1, stuck: true}
+	c := client.New(l, l)
+	c.Features = func() *command.Features { return command.At(l.level) }
+	o := client.PushOptions{Options: command.Options{Group: "g"}}
+
+	if _, err := c.PushWith(t.Context(), "q", nil, o); !errors.Is(err, command.ErrNotAccepted) || len(l.pushed) > 0 {
+		t.Fatalf("%v, and %d pushes", err, len(l.pushed))
+	}
+	l.stuck = false
+	if _, err := c.PushWith(t.Context(), "q", nil, o); err != nil || string(l.pushed[0].Options) != string(o.Encode()) {
+		t.Errorf("%v, %+v", err, l.pushed)
+	}
+}
+
+func TestANodeThatLagsCatchesUpForOwnTimes(t *testing.T) {
+	t.Parallel()
+	for _, own := range []command.Own{{Delay: command.Some(0)}, {Timeout: command.MaxTime}} {
+		l := &laggard{level: 1}
+		c := client.New(l, l)
+		c.Features = func() *command.Features { return command.At(l.level) }
+
+		_, err := c.PushMany(t.Context(), "q", [][]byte{nil}, client.PushOptions{Each: []command.Own{own}})
+		if err != nil || l.level == 1 {
+			t.Errorf("%+v: %v at level %d", own, err, l.level)
+		}
+	}
+}
+
+func TestANewPayloadIsCheckedBeforeItIsProposed(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		level   uint64
+		payload []byte
+		want    error
+	}{
+		{1, []byte("x"), command.ErrHeldBack},
+		{2, []byte{0xff}, queue.ErrPayloadNotUTF8},
+		{2, make([]byte, command.MaxPayload+1), queue.ErrPayloadTooLarge},
+	} {
+		c := client.New(nil, &laggard{})
+		c.Features = func() *command.Features { return command.At(tc.level) }
+		how := client.Settlement{Op: command.Release, Queue: "q", Delivery: "1-1:2"}
+		if err := c.SettleAs(t.Context(), how, tc.payload); !errors.Is(err, tc.want) {
+			t.Errorf("%v, want %v", err, tc.want)
+		}
+	}
+}

@@ -1,0 +1,61 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// The methods of this file that propose fail with command.ErrHeldBack until the feature level has them.
+
+// ErrGroupName is returned for the name of a group that no job can have.
+var ErrGroupName = fmt.Errorf("a group's name has 1 to %d bytes", command.MaxGroup)
+
+// ErrNoTime is returned for a pause or a hold that would last no time.
+var ErrNoTime = errors.New("the time must be above 0")
+
+// PauseFor is a Pause that ends by itself. It fails with ErrNoTime, or as Pause does.
+func (o *Operator) PauseFor(ctx context.Context, name string, d time.Duration) error {
+	if d <= 0 {
+		return ErrNoTime
+	}
+	_, err := o.replica.operate(ctx, &command.Command{Op: command.Pause, Queue: name, Delay: millis(d)})
+	return err
+}
+
+// HoldGroup is PauseFor for one group, which need not have jobs yet. It also fails with ErrGroupName.
+func (o *Operator) HoldGroup(ctx context.Context, name, group string, d time.Duration) error {
+	if d <= 0 {
+		return ErrNoTime
+	}
+	return o.onGroup(ctx, &command.Command{Op: command.Pause, Queue: name, Key: group, Delay: millis(d)})
+}
+
+// ResumeGroup ends the hold of a group, whoever has set it. Errors as with HoldGroup.
+func (o *Operator) ResumeGroup(ctx context.Context, name, group string) error {
+	return o.onGroup(ctx, &command.Command{Op: command.Resume, Queue: name, Key: group})
+}
+
+func (o *Operator) onGroup(ctx context.Context, cmd *command.Command) error {
+	if cmd.Key == "" || len(cmd.Key) > command.MaxGroup {
+		return ErrGroupName
+	}
+	_, err := o.replica.operate(ctx, cmd)
+	return err
+}
+
+// Override replaces limits of a queue for a time, in place of any earlier override. With a time of 0 it only ends that
+// one. It fails with ErrLimits, or as Pause does.
+func (o *Operator) Override(ctx context.Context, name string, limits queue.Override, d time.Duration) error {
+	r, err := o.replica.operate(ctx, &command.Command{
+		Op: command.SetLimits, Queue: name, Payload: limits.Encode(), Delay: millis(d),
+	})
+	if err == nil && r.Code != command.Accepted {
+		return queue.ErrLimits
+	}
+	return err
+}

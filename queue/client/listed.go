@@ -1,0 +1,90 @@
+package client
+
+import (
+	"context"
+	"errors"
+
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+	"pogod/queue"
+)
+
+// listedAtOnce is how many jobs one command lists. They may be all over the data file, and pushes wait meanwhile.
+const listedAtOnce = 250
+
+// RunNow makes delayed jobs ready, in the order of ids. It returns how many, also with an error, and skips jobs that
+// are gone or in another state. Errors: ErrUnknownQueue, command.ErrHeldBack until the feature level has it, those of
+// Proposer.
+func (o *Operator) RunNow(ctx context.Context, name string, ids []command.JobID) (n uint64, err error) {
+	n, _, err = o.proposeListed(ctx, command.PromoteMany, name, ids)
+	return n, err
+}
+
+// RetryThese turns failed jobs into new jobs, in the order of ids. It skips jobs that are gone, or whose unique key is
+// taken. The counts are also valid with an error: the first n+skipped ids were handled. Errors: ErrUnknownQueue,
+// ErrFull, those of Proposer.
+func (o *Operator) RetryThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error) {
+	n, skipped, err = o.proposeListed(ctx, command.RetryMany, name, ids)
+	if !errors.Is(err, command.ErrHeldBack) {
+		return n, skipped, err
+	}
+
+	// The feature level lacks that command. One commit for each job is slow, but keeps their order.
+	for _, id := range ids[n+skipped:] {
+		switch _, err := o.RetryFailed(ctx, name, id.String()); {
+		case err == nil:
+			n++
+		case errors.Is(err, queue.ErrUnknownJob), errors.Is(err, queue.ErrKeyTaken):
+			skipped++
+		default:
+			return n, skipped, err
+		}
+	}
+	return n, skipped, nil
+}
+
+// proposeListed proposes a command that lists jobs, until it has handled all ids.
+func (o *Operator) proposeListed(
+	ctx context.Context, op command.Op, name string, ids []command.JobID,
+) (n, skipped uint64, err error) {
+	for len(ids) > 0 {
+		cmd := &command.Command{Op: op, Queue: name, Items: firstListed(ids)}
+		r, err := o.replica.operate(ctx, cmd)
+		if err != nil {
+			return n, skipped, err
+		}
+
+		n += r.Count
+		skipped += r.Next - r.Count
+		ids = ids[r.Next:]
+		if r.Code == command.Full {
+			return n, skipped, queue.ErrFull
+		}
+	}
+	return n, skipped, nil
+}
+
+// DeleteThese deletes the listed jobs that are in one of the states, which come from queue.StateBits. It returns how
+// many, also with an error.
+func (o *Operator) DeleteThese(
+	ctx context.Context, name string, states uint64, ids []command.JobID,
+) (n uint64, err error) {
+	for len(ids) > 0 {
+		cmd := &command.Command{Op: command.DeleteMany, Queue: name, States: states, Items: firstListed(ids)}
+		r, err := o.replica.operate(ctx, cmd)
+		if err != nil {
+			return n, err
+		}
+		n += r.Count
+		ids = ids[r.Next:]
+	}
+	return n, nil
+}
+
+// firstListed encodes as many ids as one command lists.
+func firstListed(ids []command.JobID) (items []byte) {
+	for _, id := range ids[:min(len(ids), listedAtOnce)] {
+		items = tagged.Item(items, id.String())
+	}
+	return items
+}

@@ -1,0 +1,192 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"pogod/internal/clock"
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/queue/search"
+)
+
+// Operator does what people ask of a queue: it pauses, limits, retries and deletes.
+type Operator struct {
+	replica    *Replica
+	statistics *Statistics
+	lister     *search.Lister
+}
+
+// Pause stops all reservations from the queue, on every node, until Resume. Running attempts
+// continue, and pushes are accepted. It fails with ErrUnknownQueue, or an error of Proposer.
+func (o *Operator) Pause(ctx context.Context, name string) error {
+	_, err := o.replica.operate(ctx, &command.Command{Op: command.Pause, Queue: name})
+	return err
+}
+
+// Resume ends a Pause. Errors as with Pause.
+func (o *Operator) Resume(ctx context.Context, name string) error {
+	_, err := o.replica.operate(ctx, &command.Command{Op: command.Resume, Queue: name})
+	return err
+}
+
+// Remove removes an empty queue and its counters. The queue must be undeclared, or created by a
+// push; the next push creates such a queue again. It fails with ErrUnknownQueue, ErrDeclared,
+// ErrNotEmpty, or an error of Proposer.
+func (o *Operator) Remove(ctx context.Context, name string) error {
+	r, err := o.replica.operate(ctx, &command.Command{Op: command.RemoveQueue, Queue: name})
+	switch {
+	case err != nil:
+		return err
+	case r.Count > 0:
+		return queue.ErrNotEmpty
+	case r.Code != command.Accepted:
+		return queue.ErrDeclared
+	}
+	return nil
+}
+
+// RetryFailed turns a failed job into a new job, and returns the new id. Errors: ErrUnknownQueue,
+// ErrUnknownJob, ErrKeyTaken, ErrFull, those of Proposer.
+func (o *Operator) RetryFailed(ctx context.Context, name, id string) (command.JobID, error) {
+	r, err := o.onFailed(ctx, command.RetryFailed, name, id)
+	switch {
+	case err != nil:
+		return command.JobID{}, err
+	case r.Code == command.Full:
+		return command.JobID{}, queue.ErrFull
+	case r.Duplicate:
+		return command.JobID{}, fmt.Errorf("%w: retry it when %s has ended, or forget it", queue.ErrKeyTaken, r.Job)
+	case r.Code == command.Failure:
+		return command.JobID{}, queue.ErrUnknownJob
+	}
+	return r.Job, nil
+}
+
+// ForgetFailed deletes a failed job and returns how many it deleted: 0 or 1.
+func (o *Operator) ForgetFailed(ctx context.Context, name, id string) (uint64, error) {
+	r, err := o.onFailed(ctx, command.ForgetFailed, name, id)
+	return r.Count, err
+}
+
+func (o *Operator) onFailed(ctx context.Context, op command.Op, name, id string) (command.Result, error) {
+	job, _ := command.ParseJobID(id) // an invalid id matches no job
+	largest, _ := o.replica.Queues().Declared(name)
+	moves := int(cmp.Or(largest, command.MaxPayload))
+	return o.replica.operate(ctx, &command.Command{Op: op, Queue: name, Job: job, Moves: moves})
+}
+
+// There are two ways to delete many jobs. Clear and PurgeFailed take all jobs of their states: the state machine walks
+// them in order, and no id goes through the log. DeleteThose takes a selection: this node searches, and sends the ids.
+
+// PurgeFailed deletes all failed jobs of a queue and returns how many. It deletes
+// command.MaxRecords at a time. Jobs that fail meanwhile may be deleted too.
+func (o *Operator) PurgeFailed(ctx context.Context, name string) (n uint64, err error) {
+	return o.repeat(ctx, command.Command{Op: command.PurgeFailed, Queue: name})
+}
+
+// Clear deletes the ready and delayed jobs of a queue, command.MaxRecords at a time. It returns how
+// many, also with an error. Reserved and failed jobs stay. Jobs that are pushed meanwhile may or
+// may not be deleted, and do not prolong the call. Errors as with Pause.
+func (o *Operator) Clear(ctx context.Context, name string) (n uint64, err error) {
+	before, err := o.statistics.Seen(name)
+	if err != nil || name == "" {
+		return 0, cmp.Or(err, queue.Unknown(name))
+	}
+
+	cmd := command.Command{Op: command.Clear, Queue: name}
+	for {
+		each := cmd // Propose may keep it when it fails
+		r, err := o.replica.operate(ctx, &each)
+		if err != nil {
+			return n, err
+		}
+		n += r.Count
+		if !r.More {
+			return n, nil
+		}
+
+		// Delayed jobs are being pushed as fast as they are deleted, and their order does not
+		// separate old from new. So switch to a list of ids, which is finite.
+		cmd.From = r.Next
+		if cmd.From == 0 && n > before[0].Gauges.Delayed {
+			delayed, ready := search.Selection{State: queue.IsDelayed}, search.Selection{State: queue.IsReady}
+			rest, err := o.DeleteThose(ctx, name, delayed, ready)
+			return n + rest, err
+		}
+	}
+}
+
+// RetryAll turns the failed jobs that match f into new jobs, oldest first. It returns how many,
+// also with an error. Jobs that fail again meanwhile are not retried again. It reads
+// command.MaxRecords at a time. Errors: ErrUnknownQueue, ErrFull, those of Proposer.
+func (o *Operator) RetryAll(ctx context.Context, name string, f queue.Filter) (n uint64, err error) {
+	if f.Name != "" || f.InGroup != "" {
+		return o.retryNamed(ctx, name, f)
+	}
+	cmd := command.Command{Op: command.RetryAll, Queue: name, Tag: f.Tag, Text: f.Text, Reason: f.Reason}
+	cmd.Delay = uint64(f.Age.Milliseconds())
+	return o.repeat(ctx, cmd)
+}
+
+// retryNamed is RetryAll for a filter with a name or a group, which its command does not have. This node searches,
+// and the log gets the ids.
+func (o *Operator) retryNamed(ctx context.Context, name string, f queue.Filter) (n uint64, err error) {
+	ids, err := o.lister.IDs(ctx, name, search.Selection{State: queue.IsFailed, Filter: f, Now: clock.System().Now()})
+	if err != nil {
+		return 0, err
+	}
+
+	slices.Reverse(ids)
+	n, _, err = o.RetryThese(ctx, name, ids)
+	return n, err
+}
+
+// repeat proposes a command until nothing is left for it, and returns how many jobs it affected.
+func (o *Operator) repeat(ctx context.Context, cmd command.Command) (n uint64, err error) {
+	for {
+		each := cmd // Propose may keep it when it fails
+		r, err := o.replica.operate(ctx, &each)
+		if err != nil {
+			return n, err
+		}
+		n += r.Count
+		switch {
+		case r.Code == command.Full:
+			return n, queue.ErrFull
+		case !r.More:
+			return n, nil
+		}
+		cmd.From, cmd.To = r.Next, r.To
+	}
+}
+
+// Delete deletes one job that waits or has failed. A running job is asked to stop and is not
+// retried; running is then true. It fails with ErrUnknownQueue, ErrNoJob, or an error of Proposer.
+func (o *Operator) Delete(ctx context.Context, name, id string) (running bool, err error) {
+	job, _ := command.ParseJobID(id) // an invalid id matches no job
+	r, err := o.replica.operate(ctx, &command.Command{Op: command.Delete, Queue: name, Job: job})
+	if err == nil && r.Count == 0 {
+		err = queue.ErrNoJob
+	}
+	return r.Running, err
+}
+
+// DeleteThose deletes the selected jobs as Delete does. It returns how many, also with an error.
+// Only this node searches, and the log gets the ids. A job that has left the selected states by
+// then stays. Errors as with Pause.
+func (o *Operator) DeleteThose(ctx context.Context, name string, which ...search.Selection) (n uint64, err error) {
+	var ids []command.JobID
+	var states uint64
+	for _, w := range which {
+		states |= queue.StateBits(w.State)
+		more, err := o.lister.IDs(ctx, name, w)
+		if err != nil {
+			return 0, err
+		}
+		ids = append(ids, more...)
+	}
+	return o.DeleteThese(ctx, name, states, ids)
+}

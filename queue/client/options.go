@@ -1,0 +1,215 @@
+package client
+
+import (
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"pogod/internal/command"
+)
+
+// PushOptions holds the options of a push.
+type PushOptions struct {
+	Delay  time.Duration  // until the jobs are ready
+	Each   []command.Own  // for PushMany: what each job has for itself
+	Origin command.Origin // set by whoever serves the push, never by ParseOptions
+	command.Options
+}
+
+// OptionError is returned for an option that is unknown, or has an invalid value. PHP throws
+// ValueError.
+type OptionError string
+
+func (e OptionError) Error() string { return string(e) }
+
+// MaxOptions limits the JSON of options, in bytes. Only the option each can reach it. Decoded JSON can take 50 times
+// its size.
+const MaxOptions = 256 << 10
+
+// ErrLongOptions is the answer to options that exceed MaxOptions.
+const ErrLongOptions = OptionError("options must not be over 256 KiB")
+
+// option is an option that PHP and the admin endpoint accept.
+type option struct {
+	must func() string // what it must be, for the error
+	read func(value any) (ok bool)
+}
+
+// ParseOptions reads options as encoding/json has decoded them into interfaces. It fails with an
+// OptionError.
+func ParseOptions(given map[string]any) (o PushOptions, err error) {
+	known := map[string]option{
+		"delay":           secondsOption(&o.Delay, 0),
+		"priority":        numberOption(&o.Priority, command.MaxPriority),
+		"max_attempts":    numberOption(&o.MaxAttempts, command.MaxTries),
+		"max_crashes":     numberOption(&o.MaxCrashes, command.MaxTries),
+		"backoff":         backoffOption(&o.Backoff),
+		"timeout":         secondsOption(&o.Timeout, time.Millisecond),
+		"expires":         secondsOption(&o.Expires, time.Millisecond),
+		"unique_key":      textOption(&o.UniqueKey, command.MaxKey),
+		"unique_for":      secondsOption(&o.UniqueFor, time.Millisecond),
+		"idempotency_key": textOption(&o.IdempotencyKey, command.MaxKey),
+		"tags":            tagsOption(&o.Tags),
+		"name":            textOption(&o.Name, command.MaxName),
+		"group":           textOption(&o.Group, command.MaxGroup),
+		"each":            eachOption(&o.Each),
+	}
+
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		option, ok := known[name]
+		if !ok {
+			all := strings.Join(slices.Sorted(maps.Keys(known)), ", ")
+			return o, OptionError(fmt.Sprintf("unknown option %.40q: the options are %s", name, all))
+		}
+		if !option.read(given[name]) {
+			return o, OptionError(name + " must be " + option.must())
+		}
+	}
+
+	switch {
+	case o.UniqueFor > 0 && o.UniqueKey == "":
+		return o, OptionError("unique_for needs a unique_key")
+	case o.Expires > 0 && o.Expires <= o.Delay:
+		return o, OptionError("expires must be longer than delay: both count from the push")
+	}
+
+	tooLate := func(own command.Own) bool { return o.Expires > 0 && own.Delay.Or(0) >= millis(o.Expires) }
+	if i := slices.IndexFunc(o.Each, tooLate); i >= 0 {
+		return o, OptionError(fmt.Sprintf(
+			"expires must be longer than the delay that each gives payload %d: both count from the push", i))
+	}
+	return o, nil
+}
+
+func secondsOption(to *time.Duration, least time.Duration) option {
+	must := func() string {
+		return fmt.Sprintf("a number of seconds from %g to %.0f (ten years)",
+			least.Seconds(), command.MaxTime.Seconds())
+	}
+	return option{must, func(value any) bool {
+		seconds, ok := value.(float64)
+		*to = time.Duration(math.Round(seconds*1000)) * time.Millisecond
+		return ok && seconds >= least.Seconds() && seconds <= command.MaxTime.Seconds()
+	}}
+}
+
+func numberOption(to *command.Optional, most float64) option {
+	must := func() string { return fmt.Sprintf("a whole number from 0 to %.0f", most) }
+	return option{must, func(value any) bool {
+		n, ok := value.(float64)
+		*to = command.Some(uint64(n))
+		return ok && n >= 0 && n <= most && n == math.Trunc(n)
+	}}
+}
+
+func textOption(to *string, longest int) option {
+	must := func() string { return fmt.Sprintf("a string of 1 to %d bytes", longest) }
+	return option{must, func(value any) bool {
+		*to, _ = value.(string)
+		return *to != "" && len(*to) <= longest
+	}}
+}
+
+func eachOption(to *[]command.Own) option {
+	var own command.Own
+	known := map[string]option{
+		"name":    textOption(&own.Name, command.MaxName),
+		"group":   textOption(&own.Group, command.MaxGroup),
+		"tags":    tagsOption(&own.Tags),
+		"delay":   ownDelayOption(&own.Delay),
+		"timeout": secondsOption(&own.Timeout, time.Millisecond),
+		"backoff": backoffOption(&own.Backoff),
+
+		"max_attempts": numberOption(&own.MaxAttempts, command.MaxTries),
+		"max_crashes":  numberOption(&own.MaxCrashes, command.MaxTries),
+	}
+	must := func() string {
+		var all []string
+		for _, name := range slices.Sorted(maps.Keys(known)) {
+			all = append(all, fmt.Sprintf("%s (%s)", name, known[name].must()))
+		}
+		return "a list with an entry for each payload, which may have " + strings.Join(all, ", ")
+	}
+
+	return option{must, func(value any) bool {
+		list, isList := value.([]any)
+		*to = make([]command.Own, 0, min(len(list), command.MaxRecords))
+		for _, item := range list {
+			given, ok := item.(map[string]any)
+			if empty, is := item.([]any); !ok && (!is || len(empty) > 0) { // PHP encodes an empty array as a list
+				return false
+			}
+
+			own = command.Own{}
+			for name, value := range given {
+				if option, ok := known[name]; !ok || (value != nil && !option.read(value)) {
+					return false
+				}
+			}
+			if len(*to) <= command.MaxRecords { // one too many is enough to be refused
+				*to = append(*to, own)
+			}
+		}
+		return isList
+	}}
+}
+
+// ownDelayOption tells 0 from no value, because 0 replaces a shared delay too.
+func ownDelayOption(to *command.Optional) option {
+	var delay time.Duration
+	seconds := secondsOption(&delay, 0)
+	return option{seconds.must, func(value any) bool {
+		ok := seconds.read(value)
+		*to = command.Some(millis(delay))
+		return ok
+	}}
+}
+
+func backoffOption(to *[]time.Duration) option {
+	var wait time.Duration
+	one := secondsOption(&wait, 0)
+	must := func() string { return fmt.Sprintf("%s, or up to %d in a list", one.must(), command.MaxBackoffs) }
+
+	return option{must, func(value any) bool {
+		list, isList := value.([]any)
+		if !isList {
+			list = []any{value}
+		} else if len(list) == 0 { // no wait, as in the configuration
+			list = []any{0.0}
+		}
+		for _, item := range list {
+			if !one.read(item) {
+				return false
+			}
+			*to = append(*to, wait)
+		}
+		return len(list) <= command.MaxBackoffs
+	}}
+}
+
+func tagsOption(to *[]string) option {
+	var tag string
+	one := textOption(&tag, command.MaxTag)
+	must := func() string {
+		return fmt.Sprintf("a list of up to %d tags without keys or gaps, each %s", command.MaxTags, one.must())
+	}
+
+	return option{must, func(value any) bool {
+		list, isList := value.([]any)
+		if !isList || len(list) > command.MaxTags {
+			return false
+		}
+		for _, item := range list {
+			if !one.read(item) {
+				return false
+			}
+			if !slices.Contains(*to, tag) {
+				*to = append(*to, tag)
+			}
+		}
+		return true
+	}}
+}

@@ -1,0 +1,250 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"slices"
+	"sync/atomic"
+	"time"
+	"unicode/utf8"
+
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+	"pogod/queue"
+	"pogod/queue/queuejson"
+)
+
+// Pusher pushes jobs. It makes the checks that need no log.
+type Pusher struct {
+	replica  *Replica
+	refused  *unreported
+	draining atomic.Bool
+}
+
+// Pushed is the answer to a push.
+type Pushed struct {
+	ID        command.JobID // of the first job
+	Count     int           // jobs
+	Duplicate bool          // nothing was pushed: these jobs had the key already
+}
+
+// IDs returns the ids of all jobs, in the order of their payloads.
+func (p Pushed) IDs() []string {
+	ids := make([]string, p.Count)
+	for i := range ids {
+		ids[i] = command.JobID{Millis: p.ID.Millis, Seq: p.ID.Seq + uint64(i)}.String()
+	}
+	return ids
+}
+
+// PayloadError names the payload that made PushMany push nothing.
+type PayloadError struct {
+	Index int
+	Err   error
+}
+
+func (e *PayloadError) Error() string { return fmt.Sprintf("payload %d: %v", e.Index, e.Err) }
+func (e *PayloadError) Unwrap() error { return e.Err }
+
+// maxTagged is how many tags the jobs of one PushMany may have together. bbolt splits no page
+// before a commit, so the time to add index entries grows with the square of their number.
+const maxTagged = 4000
+
+// ErrTooMany is returned when one commit cannot hold the payloads of PushMany. Code 3.
+var ErrTooMany = fmt.Errorf("one call pushes at most %d jobs, with %d MiB and %d tags in total: use several calls",
+	command.MaxRecords, command.MaxPayload>>20, maxTagged)
+
+// Push adds a job, to be ready after delay (whole milliseconds, 0 for at once), and
+// returns its id. It fails with ErrShuttingDown, ErrPayloadTooLarge,
+// ErrPayloadNotUTF8, ErrUnknownQueue, ErrTooManyQueues, ErrFull, or an error of Proposer; checked in
+// that order.
+func (p *Pusher) Push(ctx context.Context, name string, payload []byte, delay time.Duration) (command.JobID, error) {
+	pushed, err := p.PushWith(ctx, name, payload, PushOptions{Delay: delay})
+	return pushed.ID, err
+}
+
+// Drain makes pushes fail with ErrShuttingDown from now on.
+func (p *Pusher) Drain() { p.draining.Store(true) }
+
+// PushWith is Push with options.
+func (p *Pusher) PushWith(ctx context.Context, name string, payload []byte, o PushOptions) (Pushed, error) {
+	if err := p.checkOne(name, payload, &o); err != nil {
+		return Pushed{}, err
+	}
+	return p.push(ctx, &command.Command{Op: command.Push, Queue: name, Payload: payload}, &o)
+}
+
+// StartPush is PushWith for a caller that need not be woken. It copies the payload, and calls then once, which must
+// not block.
+func (p *Pusher) StartPush(ctx context.Context, name string, payload []byte, o PushOptions, then func(Pushed, error)) {
+	if err := p.checkOne(name, payload, &o); err != nil {
+		then(Pushed{}, err)
+		return
+	}
+
+	answer := func(r command.Result, err error) { then(p.pushed(name, r, err)) }
+	cmd := &command.Command{Op: command.Push, Queue: name, Payload: payload}
+	if err := p.prepare(ctx, cmd, &o); err != nil {
+		answer(command.Result{}, err)
+		return
+	}
+	p.replica.proposer.Start(ctx, cmd, answer)
+}
+
+func (p *Pusher) checkOne(name string, payload []byte, o *PushOptions) error {
+	if o.Each != nil {
+		return OptionError("each is for a push of several jobs: use name, group and tags")
+	}
+	_, err := p.checkPush(name, payload)
+	return err
+}
+
+// PushMany pushes one job for each payload, all in one commit or none. All have the same options but for o.Each, and
+// an idempotency key applies to the whole call. It fails as Push does, and wraps the error in a PayloadError if one
+// payload caused it. It also fails with ErrTooMany, and with an OptionError for a unique key or an unfit o.Each.
+func (p *Pusher) PushMany(ctx context.Context, name string, payloads [][]byte, o PushOptions) (Pushed, error) {
+	if o.UniqueKey != "" {
+		return Pushed{}, OptionError("unique_key is for one job: push each with its own, or use idempotency_key")
+	}
+	each, tags, err := o.encodeEach(len(payloads))
+	if err != nil {
+		return Pushed{}, err
+	}
+	switch blamed, err := p.checkPush(name, payloads...); {
+	case blamed >= 0:
+		return Pushed{}, &PayloadError{blamed, err}
+	case err != nil || len(payloads) == 0:
+		return Pushed{}, err
+	}
+
+	size := 0
+	for _, payload := range payloads {
+		size += len(payload)
+	}
+	if len(payloads) > command.MaxRecords || size > command.MaxPayload || tags > maxTagged {
+		p.refused.add(name, refusals{tooLarge: 1})
+		return Pushed{}, ErrTooMany
+	}
+
+	items := make([]byte, 0, size+len(payloads)*binary.MaxVarintLen32)
+	for _, payload := range payloads {
+		items = tagged.Item(items, payload)
+	}
+	return p.push(ctx, &command.Command{Op: command.PushMany, Queue: name, Items: items, Each: each}, &o)
+}
+
+// encodeEach returns Command.Each for a push of so many jobs, and how many tags they have together.
+func (o *PushOptions) encodeEach(jobs int) (list []byte, tags int, err error) {
+	if o.Each == nil || jobs > command.MaxRecords { // those are refused anyway
+		return nil, jobs * len(o.Tags), nil
+	}
+	if len(o.Each) != jobs {
+		return nil, 0, OptionError(fmt.Sprintf("each must have as many entries as there are payloads: %d", jobs))
+	}
+
+	for i := range o.Each {
+		all := o.With(&o.Each[i]).Tags
+		if len(all) > command.MaxTags {
+			return nil, 0, OptionError(fmt.Sprintf(
+				"each gives payload %d over %d tags, together with the shared ones", i, command.MaxTags))
+		}
+		own := o.Each[i]
+		own.Tags = all[len(o.Tags):] // without repeats of the shared ones, which would count as records
+		list = tagged.Item(list, own.Encode())
+		tags += len(all)
+	}
+	return list, tags, nil
+}
+
+// checkPush makes the checks that need no log. blamed is the payload that fails one, or -1.
+func (p *Pusher) checkPush(name string, payloads ...[]byte) (blamed int, err error) {
+	if p.draining.Load() {
+		p.refused.add(name, refusals{shutdown: 1})
+		return -1, queue.ErrShuttingDown
+	}
+
+	limit, declared := p.replica.Queues().Declared(name)
+	for i, payload := range payloads {
+		if err := checkPayload(payload, limit); err != nil {
+			if errors.Is(err, queue.ErrPayloadTooLarge) {
+				p.refused.add(name, refusals{tooLarge: 1})
+			}
+			return i, err
+		}
+	}
+
+	// This node may lag, for example when it has just joined. So a queue that is not declared here may
+	// exist, or have another limit. The state machine decides.
+	if !declared && !queue.ValidName(name) {
+		return -1, queue.Unknown(name)
+	}
+	return -1, nil
+}
+
+// checkPayload fails for what a queue with that max_payload_bytes cannot store or deliver.
+func checkPayload(p []byte, limit uint64) error {
+	switch {
+	case (uint64(len(p)) > limit && limit > 0) || len(p) > command.MaxPayload || !queuejson.Deliverable(p):
+		return queue.ErrPayloadTooLarge
+	case !utf8.Valid(p):
+		return queue.ErrPayloadNotUTF8
+	}
+	return nil
+}
+
+func (p *Pusher) push(ctx context.Context, cmd *command.Command, o *PushOptions) (Pushed, error) {
+	var r command.Result
+	err := p.prepare(ctx, cmd, o)
+	if err == nil {
+		r, err = p.replica.proposer.Propose(ctx, cmd)
+	}
+	return p.pushed(cmd.Queue, r, err)
+}
+
+// prepare completes a push with its options.
+func (p *Pusher) prepare(ctx context.Context, cmd *command.Command, o *PushOptions) error {
+	cmd.Delay = uint64(o.Delay.Milliseconds())
+	cmd.Options = o.Encode()
+	cmd.Origin = o.Origin.Encode()
+	return p.knowLevel(ctx, o)
+}
+
+// pushed turns what the proposer has answered into the answer to a push.
+func (p *Pusher) pushed(name string, r command.Result, err error) (Pushed, error) {
+	switch {
+	case errors.Is(err, command.ErrHeldBack): // no failure: the caller may push in a way that all nodes know
+		return Pushed{}, err
+	case err != nil:
+		p.refused.add(name, refusals{backend: 1})
+		return Pushed{}, err
+	case r.Code == command.Accepted:
+		return Pushed{r.Job, max(int(r.Count), 1), r.Duplicate}, nil
+	case r.Code == command.Full && r.KeyLimit() > 0:
+		return Pushed{}, fmt.Errorf("%w of idempotency keys: its max_idempotency_keys is %d", queue.ErrFull,
+			r.KeyLimit())
+	case r.Code == command.Full:
+		return Pushed{}, queue.ErrFull
+	case r.Code == command.TooLarge:
+		return Pushed{}, queue.ErrPayloadTooLarge
+	}
+	return Pushed{}, cmp.Or(queue.Refusal(r), queue.Unknown(name))
+}
+
+// knowLevel makes sure that a push loses its groups, or is refused for its jobs' own options, only if the cluster lacks
+// them. A node that is catching up sees a level that the cluster has long left.
+func (p *Pusher) knowLevel(ctx context.Context, o *PushOptions) error {
+	needsLevel := func(own command.Own) bool { return own.Group != "" || own.Binds() }
+	needed := o.Group != "" || slices.ContainsFunc(o.Each, needsLevel)
+	if !needed || p.replica.Features().HasGroups() {
+		return nil
+	}
+
+	err := p.replica.CatchUp(ctx)
+	if err == nil || errors.Is(err, command.ErrNotAccepted) || errors.Is(err, command.ErrClosed) {
+		return err
+	}
+	return fmt.Errorf("%w: this node has not caught up with its cluster", command.ErrNotTaken)
+}

@@ -1,0 +1,106 @@
+package client
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/storage"
+)
+
+// Proposer sends commands to the state machine. Each node has one, from raftfsm.
+type Proposer interface {
+	// Propose returns when c is committed on a quorum, fsynced and applied, with its
+	// result. Its errors are command.ErrNotAccepted, ErrOutcomeUnknown, ErrTooLarge
+	// and ErrClosed. c and what it points to must not change until then.
+	Propose(ctx context.Context, c *command.Command) (command.Result, error)
+	// ProposeAll is Propose for commands that share one log entry. Do not change its results. applied, unless nil, gets
+	// them first, even after ErrOutcomeUnknown, and before any later call gets its own. It must not block.
+	ProposeAll(ctx context.Context, all []*command.Command, applied func([]command.Result)) ([]command.Result, error)
+	// Start is Propose without the wait: it copies c, and calls then once, which must not block.
+	Start(ctx context.Context, c *command.Command, then func(command.Result, error))
+	// Post is Start without a time limit.
+	Post(c *command.Command, when command.Urgency, then func(command.Result, error))
+	// LastIndex returns the latest log entry whose outcome Propose has returned.
+	LastIndex() uint64
+}
+
+// Reader shows this node's state.
+type Reader interface {
+	// WaitApplied waits until the log entry with that index is applied on this node.
+	WaitApplied(ctx context.Context, index uint64) error
+	// Queues lists the queues without waiting for anything.
+	Queues() *queue.Table
+	// Inspect calls f with the state and the transaction it was applied to, under the state
+	// machine's lock. f must be quick, and must keep no references.
+	Inspect(f func(s *queue.State, tx *storage.Tx) error) error
+	// View calls f with a read transaction that includes everything applied so far.
+	View(f func(tx *storage.Tx) error) error
+}
+
+// Replica is this node's way to the state machine: it proposes to the log, and reads its own copy.
+type Replica struct {
+	Reader
+	// Now estimates cluster time, in unix milliseconds, for reads that say what jobs wait for. Set it before them.
+	Now func() int64
+	// Features returns those of the cluster's level. By default there are all. Set it before the first call.
+	Features func() *command.Features
+
+	proposer Proposer
+}
+
+// ClusterTime implements search.Replica.
+func (r *Replica) ClusterTime() int64 { return r.Now() }
+
+// operate proposes a command for a queue that must exist.
+func (r *Replica) operate(ctx context.Context, cmd *command.Command) (command.Result, error) {
+	result, err := r.proposer.Propose(ctx, cmd)
+	if err == nil && result.Code == command.UnknownQueue {
+		err = queue.Unknown(cmd.Queue)
+	}
+	return result, err
+}
+
+// readTimeout bounds how long a read waits for this node to apply its own writes.
+const readTimeout = 5 * time.Second
+
+// AwaitOwnWrites waits until this node has applied every write that it has confirmed to a caller.
+func (r *Replica) AwaitOwnWrites(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	return r.WaitApplied(ctx, r.proposer.LastIndex())
+}
+
+// CatchUp commits a command without effect, and waits until this node has applied it, and so all before it.
+func (r *Replica) CatchUp(ctx context.Context) error {
+	if _, err := r.proposer.Propose(ctx, &command.Command{Op: command.Count}); err != nil {
+		return err
+	}
+	return r.AwaitOwnWrites(ctx)
+}
+
+// Reservable checks that jobs may be reserved from these queues: each exists, or a push would
+// create it. It waits for this node's own writes, so a job that the caller has pushed is ready
+// here. It fails with ErrUnknownQueue and the queue's name, or when the node does not catch up.
+func (r *Replica) Reservable(ctx context.Context, queues []string) error {
+	if err := r.AwaitOwnWrites(ctx); err != nil {
+		return err
+	}
+	table := r.Queues()
+	for _, name := range queues {
+		if _, known := table.Number(name); known && !queue.HoldsRuns(name) {
+			continue
+		}
+		if _, open := table.Declared(name); !open {
+			return fmt.Errorf("%.130q: %w", name, queue.Unknown(name))
+		}
+	}
+	return nil
+}
+
+// millis rounds up, so that no short time becomes none.
+func millis(d time.Duration) uint64 {
+	return uint64((min(max(d, 0), command.MaxTime) + time.Millisecond - 1).Milliseconds())
+}

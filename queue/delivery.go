@@ -1,0 +1,68 @@
+package queue
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"pogod/internal/command"
+)
+
+// Delivery is one reservation, as the node that holds it sees it.
+type Delivery struct {
+	Queue      string
+	Job        command.JobID
+	Name       string // of the job
+	Group      string // likewise
+	Lease      uint64
+	Worker     string
+	Payload    []byte        // must not be changed
+	Attempts   uint64        // including this one
+	ReservedAt int64         // unix milliseconds of cluster time
+	Waited     time.Duration // since then, in cluster time; set by raftfsm's FSM.Reserved
+	Timeout    time.Duration
+	Backoff    time.Duration // how long the job waits if this attempt is spent, and names no delay
+	Crashes    uint64        // charged to the job before this attempt
+	MaxCrashes uint64        // 0: unlimited
+	Stopping   bool          // somebody has deleted the job: the attempt must stop
+	Last       bool          // the job fails if this attempt is spent
+	Retried    bool          // the job was made from a failed one
+	Unfinished Unfinished
+}
+
+// ID returns the delivery's id, "<job id>:<lease>".
+func (d *Delivery) ID() string {
+	b := append(d.Job.Append(nil), ':')
+	return string(strconv.AppendUint(b, d.Lease, 10))
+}
+
+// ParseDeliveryID reads "<job id>:<lease>"; ok is false for anything else.
+func ParseDeliveryID(s string) (id command.JobID, lease uint64, ok bool) {
+	job, digits, _ := strings.Cut(s, ":")
+	id, ok = command.ParseJobID(job)
+	if !ok {
+		return id, 0, false
+	}
+	lease, err := strconv.ParseUint(digits, 10, 64)
+	return id, lease, err == nil && strconv.FormatUint(lease, 10) == digits // only the canonical form
+}
+
+func (j *Job) delivery() Delivery {
+	return Delivery{
+		Queue: j.queue.name, Job: j.ID, Lease: j.Lease, Worker: j.Worker, Payload: j.Payload, Name: j.Name(),
+		Group: j.Group(), Attempts: j.Attempts, ReservedAt: j.ReservedAt, Timeout: j.timeout(),
+		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping, Unfinished: j.unfinished(),
+		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(), Retried: j.FirstID() != j.ID,
+		Backoff: time.Duration(j.backoff()) * time.Millisecond,
+	}
+}
+
+// LeaseEnd returns the cluster time from which a Tick frees the job, unless a touch gives it more.
+func (d *Delivery) LeaseEnd() int64 {
+	return d.ReservedAt + (d.Timeout + graceAfterTimeout).Milliseconds()
+}
+
+// AsOrigin returns the origin of the jobs that this attempt pushes.
+func (d *Delivery) AsOrigin() command.Origin {
+	return command.Origin{Kind: command.FromJob, Name: d.Name, Queue: d.Queue, Job: d.Job}
+}

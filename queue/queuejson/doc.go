@@ -1,0 +1,2 @@
+// Package queuejson has the JSON in which PHP and the admin endpoint show queues, groups and jobs.
+package queuejson

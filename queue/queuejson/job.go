@@ -1,0 +1,102 @@
+package queuejson
+
+import (
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// JobStatus is one job in the JSON of pogo_queue_list and of the admin endpoint. Fields that do not
+// apply are null or empty, and unset options are left out.
+type JobStatus struct {
+	ID           string     `json:"id"`
+	Queue        string     `json:"queue"`
+	Name         string     `json:"name"`
+	Group        string     `json:"group"`
+	State        string     `json:"state"`
+	WaitsFor     queue.Wait `json:"waits_for"` // why a ready job may not start
+	Payload      string     `json:"payload"`
+	PushedAt     time.Time  `json:"pushed_at"`
+	Attempts     uint64     `json:"attempts"` // so far, including a running one
+	DueAt        *time.Time `json:"due_at"`
+	ReservedAt   *time.Time `json:"reserved_at"`
+	Worker       string     `json:"worker"`        // that runs it
+	ReservedBy   string     `json:"reserved_by"`   // the id of that worker's node
+	Stopping     bool       `json:"stopping"`      // it runs, and was asked to stop
+	EndedAt      *time.Time `json:"ended_at"`      // when it failed or was completed
+	OriginalID   string     `json:"original_id"`   // the first of its chain of retries
+	PayloadBytes uint64     `json:"payload_bytes"` // a completed job may have kept fewer
+
+	Origin *command.OriginStatus `json:"origin"`
+
+	Priority    uint64     `json:"priority"`
+	Tags        []string   `json:"tags"`
+	ExpiresAt   *time.Time `json:"expires_at,omitempty"`
+	MaxAttempts *uint64    `json:"max_attempts,omitempty"`
+	MaxCrashes  *uint64    `json:"max_crashes,omitempty"`
+	Backoff     []float64  `json:"backoff,omitempty"` // seconds
+	Timeout     float64    `json:"timeout,omitempty"` // seconds
+	UniqueKey   string     `json:"unique_key,omitempty"`
+	UniqueFor   float64    `json:"unique_for,omitempty"` // seconds
+	AtMostOnce  bool       `json:"at_most_once,omitempty"`
+
+	Reason  string          `json:"reason"` // why it failed, or why an attempt last went wrong
+	Output  string          `json:"output"` // the end of what its last attempt printed
+	History []AttemptStatus `json:"history"`
+}
+
+// AttemptStatus is an Attempt in that JSON.
+type AttemptStatus struct {
+	Attempt   uint64    `json:"attempt"`
+	StartedAt time.Time `json:"started_at"`
+	EndedAt   time.Time `json:"ended_at"`
+	Node      string    `json:"node"`
+	Worker    string    `json:"worker"`
+	Outcome   string    `json:"outcome"`
+	Reason    string    `json:"reason"`
+	Output    string    `json:"output"`
+}
+
+// OfJob turns a job of a queue into its JSON.
+func OfJob(j *queue.Job, name string) JobStatus {
+	o := j.Options()
+	s := JobStatus{
+		ID: j.ID.String(), OriginalID: j.FirstID().String(), Queue: name, State: j.State.String(),
+		Name: o.Name, Group: o.Group, WaitsFor: j.WaitsFor, Origin: command.StatusOfOrigin(j.PushedBy),
+		Payload: string(j.Payload), PayloadBytes: uint64(len(j.Payload)) + j.Omitted,
+		PushedAt: utc(j.ID.Millis), DueAt: moment(j.DueAt), EndedAt: moment(j.EndedAt),
+		ReservedAt: moment(j.ReservedAt), ReservedBy: j.Node, Worker: j.Worker, Stopping: j.Stopping,
+		Attempts: j.Attempts, Reason: j.Reason, Output: j.Output, History: []AttemptStatus{},
+
+		Priority: j.Priority(), Tags: append([]string{}, o.Tags...), ExpiresAt: moment(j.ExpiresAt()),
+		MaxAttempts: number(o.MaxAttempts), MaxCrashes: number(o.MaxCrashes), Timeout: o.Timeout.Seconds(),
+		UniqueKey: o.UniqueKey, UniqueFor: o.UniqueFor.Seconds(), AtMostOnce: o.AtMostOnce,
+	}
+
+	for _, wait := range o.Backoff {
+		s.Backoff = append(s.Backoff, wait.Seconds())
+	}
+	for _, a := range j.History {
+		s.History = append(s.History, AttemptStatus{
+			a.Number, utc(a.StartedAt), utc(a.EndedAt), a.Node, a.Worker, a.Outcome.String(), a.Reason, a.Output,
+		})
+	}
+	return s
+}
+
+func utc(millis int64) time.Time { return time.UnixMilli(millis).UTC() }
+
+func moment(millis int64) *time.Time {
+	if millis == 0 {
+		return nil
+	}
+	return new(utc(millis))
+}
+
+func number(o command.Optional) *uint64 {
+	if o == 0 {
+		return nil
+	}
+	return new(o.Or(0))
+}

@@ -1,0 +1,103 @@
+package queuejson
+
+import (
+	"time"
+
+	"pogod/queue"
+)
+
+// Status is one queue in the JSON of pogo_queue_status and of the admin endpoint. Gauges count
+// jobs; counters start when the queue is created. Both cover the whole cluster, and account for
+// every job:
+//
+//	enqueued     = pending + delayed + reserved + acked + failed_total + deleted
+//	failed_total = failed + purged + retried + trimmed
+type Status struct {
+	Queue                  string     `json:"queue"`
+	Ready                  bool       `json:"ready"`    // the node is ready and the queue declared
+	Pending                uint64     `json:"pending"`  // ready jobs
+	Delayed                uint64     `json:"delayed"`  // jobs that are not due yet
+	Reserved               uint64     `json:"reserved"` // jobs in an attempt
+	Failed                 uint64     `json:"failed"`
+	Enqueued               uint64     `json:"enqueued"`       // jobs accepted
+	ReservedTotal          uint64     `json:"reserved_total"` // deliveries
+	Acked                  uint64     `json:"acked"`
+	Released               uint64     `json:"released"`
+	FailedTotal            uint64     `json:"failed_total"`
+	DroppedFull            uint64     `json:"dropped_full"`              // pushes answered 0
+	DroppedPayloadTooLarge uint64     `json:"dropped_payload_too_large"` // pushes answered 3
+	DroppedShutdown        uint64     `json:"dropped_shutdown"`          // pushes answered 4
+	BackendErrors          uint64     `json:"backend_errors"`            // calls answered 5 because of the node
+	MaxPayloadBytes        uint64     `json:"max_payload_bytes"`         // bytes; 0: no limit of the queue's own
+	OldestPendingAt        *time.Time `json:"oldest_pending_at"`         // null: none is ready
+	Paused                 bool       `json:"paused"`                    // no job is delivered; pushes are accepted
+	Deleted                uint64     `json:"deleted"`                   // jobs deleted while they waited or ran
+	Purged                 uint64     `json:"purged"`                    // failed jobs deleted
+	Retried                uint64     `json:"retried"`                   // failed jobs that were enqueued again
+	Trimmed                uint64     `json:"trimmed"`                   // deleted for max_failed or retain_failed
+	Completed              uint64     `json:"completed"`                 // jobs that are kept after they ran
+	Expired                uint64     `json:"expired"`                   // of failed_total, those that expired
+	Duplicates             uint64     `json:"duplicates"`                // pushes whose key an earlier job had
+	IdempotencyKeys        uint64     `json:"idempotency_keys"`          // that are kept
+	Postponed              uint64     `json:"postponed"`                 // deliveries that spent no attempt
+
+	WaitsFor         queue.Wait   `json:"waits_for"` // why none of its ready jobs may start
+	Groups           uint64       `json:"groups"`
+	Limits           LimitsStatus `json:"limits"`            // in force
+	ConfiguredLimits LimitsStatus `json:"configured_limits"` // without the override
+	OverrideUntil    *time.Time   `json:"override_until"`
+	PausedUntil      *time.Time   `json:"paused_until"` // null also for a pause without an end
+	HeldUntil        *time.Time   `json:"held_until"`   // a handler has held it back
+
+	formerStatus
+}
+
+// OfQueue converts the statistics of a queue to their JSON form.
+func OfQueue(st *queue.Stats, nodeReady bool) Status {
+	g, n := st.Gauges, st.Counters
+	s := Status{
+		Queue: st.Name, Ready: nodeReady && st.Declared,
+		Pending: g.Ready, Delayed: g.Delayed, Reserved: g.Reserved, Failed: g.Failed,
+		Enqueued: n.Enqueued, ReservedTotal: n.ReservedTotal, Acked: n.Acked, Released: n.Released,
+		FailedTotal: n.FailedTotal, DroppedFull: n.DroppedFull, DroppedPayloadTooLarge: n.DroppedPayloadTooLarge,
+		DroppedShutdown: n.DroppedShutdown, BackendErrors: n.BackendErrors,
+		MaxPayloadBytes: st.MaxPayloadBytes, Paused: st.Paused,
+		Deleted: n.Deleted, Purged: n.Purged, Retried: n.Retried, Trimmed: n.Trimmed,
+		Completed: g.Completed, Expired: n.Expired, Duplicates: n.Duplicates, IdempotencyKeys: g.IdempotencyKeys,
+
+		Postponed: n.Postponed, WaitsFor: st.WaitsFor, Groups: st.Groups,
+		Limits: OfLimits(st.Limits), ConfiguredLimits: OfLimits(st.Configured),
+		OverrideUntil: moment(st.OverrideUntil), PausedUntil: moment(st.PausedUntil), HeldUntil: moment(st.HeldUntil),
+	}
+	if !st.OldestPending.IsZero() {
+		s.OldestPendingAt = new(st.OldestPending.UTC())
+	}
+	return s
+}
+
+// LimitsStatus is Limits in JSON. 0 and "" mean unlimited.
+type LimitsStatus struct {
+	Concurrency      uint64 `json:"concurrency"`
+	Rate             string `json:"rate"`
+	GroupConcurrency uint64 `json:"group_concurrency"`
+	GroupRate        string `json:"group_rate"`
+}
+
+// OfLimits converts limits to their JSON form.
+func OfLimits(l queue.Limits) LimitsStatus {
+	return LimitsStatus{l.Concurrency, l.Rate.String(), l.GroupConcurrency, l.GroupRate.String()}
+}
+
+// GroupStatus is one group in JSON.
+type GroupStatus struct {
+	Group     string     `json:"group"`
+	Pending   uint64     `json:"pending"` // ready jobs; a delayed one joins when it is due
+	Reserved  uint64     `json:"reserved"`
+	HeldUntil *time.Time `json:"held_until"`
+	WaitsFor  queue.Wait `json:"waits_for"` // only a reason of the group's own
+}
+
+// OfGroup converts the statistics of a group to their JSON form.
+func OfGroup(g queue.GroupStats) GroupStatus {
+	return GroupStatus{g.Name, g.Ready, g.Reserved, moment(g.HeldUntil), g.WaitsFor}
+}

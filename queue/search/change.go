@@ -1,0 +1,119 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// Changer changes the jobs that are listed. *client.Operator implements it.
+type Changer interface {
+	RetryThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error)
+	DeleteThese(ctx context.Context, name string, states uint64, ids []command.JobID) (n uint64, err error)
+	RunNow(ctx context.Context, name string, ids []command.JobID) (n uint64, err error)
+}
+
+// Action is what Change does to jobs.
+type Action uint8
+
+// The actions.
+const (
+	RetryJobs  Action = iota // failed jobs become new jobs
+	DeleteJobs               // as with Operator.Delete, so reserved jobs are asked to stop; but also completed jobs
+	RunJobs                  // delayed jobs become ready
+)
+
+// Changed counts the jobs of one Change.
+type Changed struct {
+	Count   uint64
+	Skipped uint64 // they had left their state by then, or another job has their unique key
+}
+
+// One Change takes at most changedAtOnce jobs. It sends the commands of queuesAtOnce queues together, so that they
+// share their commits.
+const (
+	changedAtOnce = 500
+	queuesAtOnce  = 32
+)
+
+// Change applies an action to the jobs of one slice, failed jobs the oldest first. q must have exactly one state.
+// It leaves jobs that entered that state after from.Until, so the same call may be made again if its outcome is
+// unknown. The counts are also valid with an error, which may also be ErrFull or one of client.Proposer.
+func (s *Searcher) Change(ctx context.Context, a Action, q Query, from *Cursor) (c Changed, p Progress, err error) {
+	sl, err := s.begin(ctx, q, from)
+	if err != nil {
+		return c, p, err
+	}
+
+	chosen, n := map[string][]command.JobID{}, 0
+	sl.oldestFirst = true
+	err = sl.run(func(in *queue.Summary, r queue.Record) bool {
+		if n == changedAtOnce {
+			return false
+		}
+		if sl.Until.Covers(r, sl.now) {
+			chosen[in.Name] = append(chosen[in.Name], r.ID)
+			n++
+		}
+		return true
+	})
+	if err != nil {
+		return c, p, err
+	}
+
+	c, err = s.changeAll(ctx, a, q.States[0], chosen)
+	return c, sl.Progress, err
+}
+
+// changeAll changes the listed jobs of each queue. An error in one queue does not hold up the others.
+func (s *Searcher) changeAll(
+	ctx context.Context, a Action, state queue.JobState, chosen map[string][]command.JobID,
+) (all Changed, err error) {
+	queues := slices.Sorted(maps.Keys(chosen))
+	results, errs := make([]Changed, len(queues)), make([]error, len(queues))
+
+	var running sync.WaitGroup
+	underWay := make(chan struct{}, queuesAtOnce)
+	for i, name := range queues {
+		underWay <- struct{}{}
+		running.Go(func() { // ends with its proposals, at the latest with ctx
+			results[i], errs[i] = s.changeThese(ctx, a, state, name, chosen[name])
+			<-underWay
+		})
+	}
+	running.Wait()
+
+	for i, one := range results {
+		all.Count += one.Count
+		all.Skipped += one.Skipped
+		if errs[i] != nil {
+			err = cmp.Or(err, fmt.Errorf("queue %s: %w", queues[i], errs[i]))
+		}
+	}
+	return all, err
+}
+
+func (s *Searcher) changeThese(
+	ctx context.Context, a Action, state queue.JobState, name string, ids []command.JobID,
+) (one Changed, err error) {
+	switch a {
+	case RetryJobs:
+		one.Count, one.Skipped, err = s.backend.RetryThese(ctx, name, ids)
+	case DeleteJobs:
+		one.Count, err = s.backend.DeleteThese(ctx, name, queue.StateBits(state), ids)
+	case RunJobs:
+		one.Count, err = s.backend.RunNow(ctx, name, ids)
+	}
+
+	if err == nil || errors.Is(err, queue.ErrUnknownQueue) { // a queue that was removed meanwhile has none of them
+		return Changed{one.Count, uint64(len(ids)) - one.Count}, nil
+	}
+	return one, err
+}

@@ -1,0 +1,118 @@
+package search
+
+import (
+	"bytes"
+	"slices"
+	"strconv"
+	"unicode"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	"pogod/queue"
+)
+
+// phrase finds what a person has typed, in any case. It reuses its buffers, so it is not safe for concurrent use.
+type phrase struct {
+	wanted []byte // folded
+
+	escapable bool // JSON may write one of its characters as an escape
+	folded    []byte
+	unescaped []byte
+}
+
+func newPhrase(text string) *phrase {
+	p := &phrase{wanted: appendFolded(nil, []byte(text))}
+	p.escapable = slices.ContainsFunc([]byte(text), func(c byte) bool { return !isAlphanumeric(c) })
+	return p
+}
+
+func (p *phrase) inJob(j *queue.Job) bool {
+	inText := func(text string) bool { return p.in([]byte(text)) }
+	return inText(j.Name()) || slices.ContainsFunc(j.Options().Tags, inText) || p.inJSON(j.Payload) || inText(j.Reason)
+}
+
+func (p *phrase) in(text []byte) bool {
+	if len(text) == 0 {
+		return false
+	}
+	p.folded = appendFolded(p.folded[:0], text)
+	return bytes.Contains(p.folded, p.wanted)
+}
+
+// jsonDepth is how often inJSON takes escapes away. Payloads often hold JSON in a JSON string.
+const jsonDepth = 2
+
+// inJSON also finds the phrase where JSON has escaped it, such as App\Jobs in "App\\Jobs".
+func (p *phrase) inJSON(text []byte) bool {
+	for depth := 0; !p.in(text); depth++ {
+		if depth == jsonDepth || !p.escapable || bytes.IndexByte(text, '\\') < 0 {
+			return false
+		}
+		p.unescaped = appendUnescaped(p.unescaped[:0], text)
+		text = p.unescaped
+	}
+	return true
+}
+
+// appendFolded appends text in lower case.
+func appendFolded(b, text []byte) []byte {
+	for i := 0; i < len(text); {
+		c := text[i]
+		if c >= utf8.RuneSelf {
+			r, size := utf8.DecodeRune(text[i:])
+			b = utf8.AppendRune(b, unicode.ToLower(unicode.ToUpper(r))) // σ and ς have one capital
+			i += size
+			continue
+		}
+
+		if c-'A' <= 'Z'-'A' {
+			c += 'a' - 'A'
+		}
+		b = append(b, c)
+		i++
+	}
+	return b
+}
+
+// appendUnescaped appends text with JSON's escapes replaced. Unlike a decoder, it takes any text: what is no escape
+// stays. The result is never longer, so b may be the beginning of text itself.
+func appendUnescaped(b, text []byte) []byte {
+	for {
+		at := bytes.IndexByte(text, '\\')
+		if at < 0 {
+			return append(b, text...)
+		}
+		r, size := unescape(text[at:])
+		b = utf8.AppendRune(append(b, text[:at]...), r)
+		text = text[at+size:]
+	}
+}
+
+// unescape reads the escape at the beginning of text. For anything else it returns the backslash.
+func unescape(text []byte) (r rune, size int) {
+	const letters, meanings = `"\/bfnrt`, "\"\\/\b\f\n\r\t"
+	if len(text) > 1 {
+		if i := bytes.IndexByte([]byte(letters), text[1]); i >= 0 {
+			return rune(meanings[i]), 2
+		}
+	}
+
+	first, ok := codeUnit(text)
+	if !ok {
+		return '\\', 1
+	}
+	if second, ok := codeUnit(text[unitSize:]); ok && utf16.IsSurrogate(first) {
+		return utf16.DecodeRune(first, second), 2 * unitSize
+	}
+	return first, unitSize
+}
+
+const unitSize = len(`\u0000`)
+
+func codeUnit(text []byte) (unit rune, ok bool) {
+	if len(text) < unitSize || text[0] != '\\' || text[1] != 'u' {
+		return 0, false
+	}
+	n, err := strconv.ParseUint(string(text[2:unitSize]), 16, 16)
+	return rune(n), err == nil
+}

@@ -1,0 +1,90 @@
+package search
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// Query selects the jobs that match all of its fields, in one queue or in all. The zero Query matches every job.
+type Query struct {
+	Queue        string           // "": all queues, except those of schedules' runs
+	States       []queue.JobState // in the order of the search; none: searchOrder
+	ID           command.JobID    // is looked up, also among the runs
+	queue.Filter                  // but not its Age
+
+	Unnamed   bool   // it has no name
+	ReasonKey string // see Reason.Key
+	Words     string // a part of its name, a tag, its payload or its reason, in any case
+}
+
+// searchOrder begins with the states that people look for most.
+var searchOrder = []queue.JobState{queue.IsFailed, queue.IsReserved, queue.IsReady, queue.IsDelayed, queue.IsCompleted}
+
+func (q *Query) states() []queue.JobState {
+	if len(q.States) == 0 {
+		return searchOrder
+	}
+	return q.States
+}
+
+func (q *Query) hasID() bool { return q.ID != command.JobID{} }
+
+// looksIn reports whether the query searches a queue.
+func (q *Query) looksIn(name string) bool {
+	if q.Queue != "" {
+		return name == q.Queue
+	}
+	return q.hasID() || !queue.HoldsRuns(name)
+}
+
+// takesAll reports whether every job of the query's queues and states matches.
+func (q *Query) takesAll() bool {
+	return !q.hasID() && q.Filter == queue.Filter{} && !q.Unnamed && q.ReasonKey == "" && q.Words == ""
+}
+
+// matcher returns the test of a job, other than by its queue, state and id. It is not safe for concurrent use.
+func (q *Query) matcher() func(*queue.Job) bool {
+	words := newPhrase(q.Words)
+	return func(j *queue.Job) bool {
+		return q.Matches(j, j.EndedAt) && (!q.Unnamed || j.Name() == "") &&
+			(q.ReasonKey == "" || (j.State == queue.IsFailed && reasonKey(j.Reason) == q.ReasonKey)) &&
+			(q.Words == "" || words.inJob(j))
+	}
+}
+
+// ParseTypedID reads a job's id as people paste it: with spaces around it, or as the id of a delivery.
+func ParseTypedID(text string) (id command.JobID, ok bool) {
+	text = strings.TrimSpace(text)
+	id, _, ok = queue.ParseDeliveryID(text)
+	if !ok {
+		id, ok = command.ParseJobID(text)
+	}
+	return id, ok && id.Seq > 0
+}
+
+// Cursor is where a search goes on. One position is enough for all queues, because their places come from one counter.
+type Cursor struct {
+	State queue.JobState
+	After queue.Position
+	Until queue.Mark // when the search began
+}
+
+// String returns the form that clients are given.
+func (c Cursor) String() string { return fmt.Sprintf("%s.%s.%s", c.State, c.After, c.Until) }
+
+// ParseCursor reads what String returned for a query; ok is false for anything else.
+func (q *Query) ParseCursor(text string) (c *Cursor, ok bool) {
+	parts := strings.Split(text, ".")
+	if len(parts) != 3 {
+		return nil, false
+	}
+
+	state, isState := queue.ParseJobState(parts[0])
+	after, isPosition := queue.ParsePosition(parts[1])
+	until, isMark := queue.ParseMark(parts[2])
+	return &Cursor{state, after, until}, isState && isPosition && isMark && slices.Contains(q.states(), state)
+}

@@ -1,0 +1,36 @@
+package search
+
+import (
+	"cmp"
+	"context"
+
+	"pogod/queue"
+	"pogod/storage"
+)
+
+// Replica shows this node's copy of the state. *client.Client implements it.
+type Replica interface {
+	// AwaitOwnWrites waits until this node has applied every write that it has confirmed to a caller.
+	AwaitOwnWrites(ctx context.Context) error
+	// Queues lists the queues without waiting for anything.
+	Queues() *queue.Table
+	// Inspect calls f under the state machine's lock.
+	Inspect(f func(s *queue.State, tx *storage.Tx) error) error
+	// View calls f with a read transaction that includes everything applied so far.
+	View(f func(tx *storage.Tx) error) error
+	// ClusterTime estimates cluster time, in unix milliseconds.
+	ClusterTime() int64
+}
+
+// explain sets WaitsFor in jobs of one state that were read from a queue.
+func explain(r Replica, name string, jobs []*queue.Job) error {
+	if len(jobs) == 0 || jobs[0].State != queue.IsReady {
+		return nil
+	}
+	if table := r.Queues(); table.Gate(name) == nil && !table.Paused(name) {
+		return nil
+	}
+	return r.Inspect(func(s *queue.State, tx *storage.Tx) error { return s.Explain(tx, name, jobs, r.ClusterTime()) })
+}
+
+func byLease(a, b *queue.Job) int { return cmp.Compare(a.Lease, b.Lease) }

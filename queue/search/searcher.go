@@ -1,0 +1,154 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"pogod/internal/clock"
+	"pogod/internal/cut"
+	"pogod/queue"
+)
+
+// Marker shows this node's state together with its Mark.
+type Marker interface {
+	// Marked calls f under the state machine's lock. f must be quick, and must keep no references.
+	Marked(f func(s *queue.State, now queue.Mark)) error
+}
+
+// Searcher finds, counts and changes the jobs of all queues. Each call does one slice of the work, and says where the
+// next goes on. So no read transaction stays open for long, and whoever stops asking has stopped the search. Its
+// methods wait for this node's own writes. They fail with ErrUnknownQueue, or when the node does not catch up.
+type Searcher struct {
+	backend Backend
+	marker  Marker
+	clock   clock.Clock
+	tally   *tally
+}
+
+// Backend reads and changes jobs. *client.Client implements it.
+type Backend interface {
+	Replica
+	Changer
+}
+
+// NewSearcher returns a Searcher of the state that b shows.
+func NewSearcher(b Backend, m Marker, clk clock.Clock) *Searcher {
+	return &Searcher{backend: b, marker: m, clock: clk, tally: &tally{replica: b, marker: m, clock: clk}}
+}
+
+// Progress says how far a call has come.
+type Progress struct {
+	Scanned uint64     // jobs that this call has read
+	Total   uint64     // jobs in the query's queues and states
+	Queues  int        // how many queues have some of them
+	Until   queue.Mark // when the search began
+	Next    *Cursor    // nil: the search is over
+}
+
+// Found is a job with what its queue adds. Its payload is cut to 4 KiB, and the rest counts as Omitted.
+type Found struct {
+	*queue.Job
+	Queue       string
+	MaxAttempts uint64 // its own, or else its queue's; 0: unlimited
+}
+
+const foundPayload = 4 << 10
+
+// Search returns up to limit jobs, in the order of List. from is nil at the beginning. A page may be short, or empty,
+// although more follow.
+func (s *Searcher) Search(ctx context.Context, q Query, from *Cursor, limit int) (jobs []Found, p Progress, err error) {
+	sl, err := s.begin(ctx, q, from)
+	if err != nil {
+		return nil, p, err
+	}
+
+	err = sl.run(func(in *queue.Summary, r queue.Record) bool {
+		if len(jobs) == limit {
+			return false
+		}
+		j := *r.Job
+		kept := cut.First(j.Payload, foundPayload)
+		j.Omitted += uint64(len(j.Payload) - len(kept))
+		j.Payload = slices.Clone(kept)
+		j.History, j.Output = nil, ""
+		jobs = append(jobs, Found{&j, in.Name, j.AttemptLimit(in.MaxAttempts)})
+		return true
+	})
+	return jobs, sl.Progress, cmp.Or(err, s.explain(jobs))
+}
+
+// explain sets WaitsFor in the ready ones.
+func (s *Searcher) explain(found []Found) (err error) {
+	ready := map[string][]*queue.Job{}
+	for _, f := range found {
+		if f.State == queue.IsReady {
+			ready[f.Queue] = append(ready[f.Queue], f.Job)
+		}
+	}
+	for name, jobs := range ready {
+		err = cmp.Or(err, explain(s.backend, name, jobs))
+	}
+	return err
+}
+
+// Count returns how many jobs of one slice match. It leaves out those that entered their state after the first slice.
+// A query for nothing but a queue and states reads no job.
+func (s *Searcher) Count(ctx context.Context, q Query, from *Cursor) (n uint64, p Progress, err error) {
+	sl, err := s.begin(ctx, q, from)
+	if err != nil {
+		return 0, p, err
+	}
+	if from == nil && q.takesAll() {
+		sl.Scanned = sl.Total
+		return sl.Total, sl.Progress, nil
+	}
+
+	err = sl.run(func(_ *queue.Summary, r queue.Record) bool {
+		if sl.Until.Covers(r, sl.now) {
+			n++
+		}
+		return true
+	})
+	return n, sl.Progress, err
+}
+
+// Reasons groups the failed jobs that match the Queue, Name and Unnamed of a query; it ignores the rest. The count is
+// usually at most a second old, or five among thousands of queues, and shows retries and deletions at once.
+func (s *Searcher) Reasons(ctx context.Context, of Query) (Reasons, error) {
+	if err := s.await(ctx, of.Queue); err != nil {
+		return Reasons{}, err
+	}
+	return s.tally.reasons(&of)
+}
+
+// await waits for this node's own writes, and checks that a queue exists. "" stands for all queues.
+func (s *Searcher) await(ctx context.Context, name string) error {
+	if err := s.backend.AwaitOwnWrites(ctx); err != nil {
+		return err
+	}
+	if _, known := s.backend.Queues().Number(name); name != "" && !known {
+		return queue.Unknown(name)
+	}
+	return nil
+}
+
+// begin starts a slice. from is nil at the beginning of a search.
+func (s *Searcher) begin(ctx context.Context, q Query, from *Cursor) (*slice, error) {
+	if err := s.await(ctx, q.Queue); err != nil {
+		return nil, err
+	}
+
+	sl := &slice{replica: s.backend, marker: s.marker, clock: s.clock, query: q, matches: q.matcher(), lasts: sliceTime}
+	err := s.marker.Marked(func(state *queue.State, now queue.Mark) {
+		sl.at, sl.now = Cursor{State: q.states()[0], Until: now}, now.Time
+		sl.chooseQueues(state)
+	})
+	if from != nil {
+		sl.at = *from
+		sl.lasts = min(max(time.Duration(len(sl.queues))*slicePerQueue, sliceTime), longestSlice)
+	}
+	sl.Until, sl.Queues = sl.at.Until, len(sl.queues)
+	return sl, err
+}

@@ -1,0 +1,187 @@
+package search_test
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/queue/search"
+)
+
+// reasons asks until the count is complete. Enough time passes for the tally to work.
+func (n *searchNode) reasons(name, job string) search.Reasons {
+	n.T.Helper()
+	for range 1000 {
+		n.clock.Advance(time.Minute)
+		r, err := n.Reasons(context.Background(), search.Query{Queue: name, Filter: queue.Filter{Name: job}})
+		if n.OK(err); r.Complete {
+			return r
+		}
+	}
+	n.T.Fatalf("the count does not end")
+	return search.Reasons{}
+}
+
+// Each row is one group, and no two rows are.
+func TestReasonsOfPHPAreGrouped(t *testing.T) {
+	t.Parallel()
+	const sql = `Illuminate\Database\QueryException: SQLSTATE[23000]: Duplicate entry '%s' for key 'users.mail' ` +
+		`(Connection: mysql, SQL: insert into users values (%[1]s, 2026-01-02))`
+	rows := [][]string{
+		{`No query results for model [App\Models\Order] %s`, "7", "1234", "3, 4, 5", "01ARZ3NDEKTSV4RRFFQ69G5FAV"},
+		{`No query results for model [App\Models\User] %s`, "9f1c2e7a-abcd-4bef-a123-0c9d8e7f6a5b", "12"},
+		{sql, "Ada Lovelace", "bob@example.org"},
+		{"cURL error 28: timed out after %s milliseconds\n#0 %[1]s.php", "30001", "29"},
+		{"No such customer: cus_%s", "NffrFeUfNV2Hib", "9s6XKzkNRiz8i3"},
+		{`The file "%s" doesn't exist, and can't be made`, "a.pdf", "my report.doc"},
+		{"blob %s is missing", "da39a3ee5e6b4b0d", "0af3", "e5f1c"},
+		{"550 <%s>: no such user", "ada@example.org", "b.c+d@mail.example.com"},
+		{`Class "App\Jobs\One" not found%s`, ""},
+		{`Class "App\Jobs\Two" not found%s`, ""},
+		{`App\Jobs\SyncS3BucketJob has timed out.%s`, ""},
+		{`App\Jobs\CopyS3BucketJob has timed out.%s`, ""},
+		{"%s", "", "\nsecond line"},
+	}
+	n := newSearchNode(t, queue.Definition{})
+	for i, row := range rows {
+		for _, value := range row[1:] {
+			n.addFailed("x", string(rune('a'+i)), fmt.Sprintf(row[0], value))
+		}
+	}
+
+	groups := n.reasons("", "").Groups
+	for _, g := range groups {
+		got := n.found(search.Query{ReasonKey: g.Key}, 9)
+		if values := len(rows[got[0]-'a']) - 1; got != strings.Repeat(got[:1], values) || g.Count != uint64(values) {
+			t.Errorf("%+v has the jobs %q", g, got)
+		}
+	}
+	if len(groups) != len(rows) || groups[0].Line != fmt.Sprintf(rows[0][0], rows[0][4]) {
+		t.Errorf("%+v", groups)
+	}
+}
+
+func TestReasonsOfJobsWithoutAName(t *testing.T) {
+	t.Parallel()
+	n := newSearchNode(t, queue.Definition{})
+	n.add("x", queue.IsFailed, "a", "of a named job", command.Options{Name: "Mail"})
+	n.addFailed("x", "b", "of one without")
+
+	all := n.reasons("", "")
+	r, err := n.Reasons(t.Context(), search.Query{Unnamed: true})
+	if n.OK(err); len(all.Groups) != 2 || len(r.Groups) != 1 || r.Groups[0].Line != "of one without" {
+		t.Errorf("all: %+v; without a name: %+v", all, r)
+	}
+}
+
+// Jobs fail, and are trimmed, deleted and retried, also while a count goes on.
+func TestReasonsFollowTheFailedJobs(t *testing.T) {
+	t.Parallel()
+	n := newSearchNode(t, queue.Definition{MaxFailed: 9})
+	random := rand.New(rand.NewPCG(1, 2))
+	pick := func(from ...string) string { return from[random.IntN(len(from))] }
+
+	for round := range 16 {
+		for range 8 {
+			name := pick("x", "y")
+			n.add(name, queue.IsFailed, "job", pick("red", "green", "blue"), command.Options{Name: pick("A", "B")})
+			if failed := n.Failed(name, 99); random.IntN(3) == 0 {
+				op := []command.Op{command.ForgetFailed, command.RetryFailed}[random.IntN(2)]
+				n.Apply(&command.Command{Op: op, Queue: name, Job: failed[random.IntN(len(failed))].ID})
+				n.settleReady(command.Command{Op: command.Ack}, name)
+			}
+			n.Tick(n.Now)
+			_, err := n.Reasons(t.Context(), search.Query{})
+			n.OK(err)
+		}
+		if round == 10 {
+			n.Apply(&command.Command{Op: command.PurgeFailed, Queue: "x"})
+		}
+
+		name, job := pick("", "x", "y"), pick("", "A")
+		wanted := map[string]search.Reason{}
+		for _, of := range []string{"x", "y"} {
+			for _, j := range n.Failed(of, 99) {
+				if g := wanted[j.Reason]; (name == "" || name == of) && (job == "" || job == j.Name()) {
+					if g.Count == 0 || j.EndedAt < g.Oldest {
+						g.Oldest = j.EndedAt
+					}
+					g.Line, g.Count, g.Newest = j.Reason, g.Count+1, max(g.Newest, j.EndedAt)
+					wanted[j.Reason] = g
+				}
+			}
+		}
+
+		got := n.reasons(name, job).Groups
+		for _, g := range got {
+			if g.Key = ""; g != wanted[g.Line] || len(got) != len(wanted) {
+				t.Fatalf("round %d, %q %q: %+v, not %+v", round, name, job, got, wanted)
+			}
+		}
+		if len(got) == 0 && len(wanted) > 0 {
+			t.Fatalf("round %d: none of %+v", round, wanted)
+		}
+	}
+}
+
+func TestReasonsAreSharedButShowADeletionAtOnce(t *testing.T) {
+	t.Parallel()
+	n := newSearchNode(t, queue.Definition{})
+	n.clock.step = 0
+	check := func(what string, jobs uint64, views int) {
+		t.Helper()
+		r, err := n.Reasons(t.Context(), search.Query{})
+		if err != nil || r.Groups[0].Count != jobs || n.views != views {
+			t.Errorf("%s: %+v after %d views: %v", what, r, n.views, err)
+		}
+	}
+
+	first := n.addFailed("x", "job", "boom")
+	check("the first count", 1, 1)
+	n.clock.Advance(time.Hour)
+	check("no change", 1, 1)
+	n.addFailed("x", "job", "boom")
+	check("a failure", 2, 2)
+	n.addFailed("x", "job", "boom")
+	n.addFailed("x", "job", "boom")
+	check("more within a second", 2, 2)
+	n.Apply(&command.Command{Op: command.ForgetFailed, Queue: "x", Job: first})
+	check("a deletion", 3, 3)
+}
+
+func TestReasonsKeepToTheirShareOfTheTime(t *testing.T) {
+	t.Parallel()
+	n := newSearchNode(t, queue.Definition{})
+	n.reasons("", "")
+
+	// Each slice now takes more than all savings.
+	n.clock.step = 3 * time.Second
+	for range 5 {
+		n.addFailed("x", "job", "boom")
+		if r, err := n.Reasons(t.Context(), search.Query{}); err != nil || r.Complete || n.views != 1 {
+			t.Fatalf("%+v after %d views: %v", r, n.views, err)
+		}
+	}
+
+	n.clock.step = 0
+	if r := n.reasons("", ""); r.Groups[0].Count != 5 {
+		t.Errorf("%+v", r)
+	}
+}
+
+func TestReasonsBeyondTheLargestAreOther(t *testing.T) {
+	t.Parallel()
+	n := newSearchNode(t, queue.Definition{})
+	n.clock.step = 0
+	for i := range 203 {
+		n.addFailed("x", "job", strings.Repeat("x", i+1))
+	}
+	if r := n.reasons("", ""); len(r.Groups) != 200 || r.Other != 3 {
+		t.Error(len(r.Groups), r.Other)
+	}
+}

@@ -1,0 +1,146 @@
+package queue
+
+import (
+	"cmp"
+	"encoding/binary"
+	"iter"
+
+	"pogod/internal/command"
+	"pogod/storage"
+)
+
+// What a search takes from the state under its lock, so that it can go on in a read transaction without that lock.
+
+// Summary is a copy of what a search needs to know of a queue.
+type Summary struct {
+	Number      uint32
+	Name        string
+	Gauges      Gauges
+	MaxAttempts uint64
+	LastFailed  uint64 // no failed job has a later place; 0: not known
+
+	FailedTotal   uint64 // jobs that have ever failed
+	FailedRemoved uint64 // failed jobs that were deleted or retried on request
+}
+
+func (q *queueState) summary() Summary {
+	return Summary{
+		Number: q.id, Name: q.name, Gauges: q.gauges, MaxAttempts: q.def.MaxAttempts, LastFailed: q.lastFailed,
+		FailedTotal: q.counters.FailedTotal, FailedRemoved: q.counters.Purged + q.counters.Retried,
+	}
+}
+
+// Summaries lists all queues in the order of their numbers.
+func (s *State) Summaries() iter.Seq[Summary] {
+	return func(yield func(Summary) bool) {
+		for _, q := range s.queues.all {
+			if !yield(q.summary()) {
+				return
+			}
+		}
+	}
+}
+
+// StoredSummary reads a queue as a read transaction has it. It returns nil if that has no such queue.
+func StoredSummary(tx *storage.Tx, number uint32) (*Summary, error) {
+	b, err := tx.Bucket(queuesBucket)
+	if err != nil {
+		return nil, err
+	}
+	v, err := b.Get(binary.BigEndian.AppendUint32(nil, number))
+	if v == nil {
+		return nil, err
+	}
+
+	q, err := decodeQueueState(v)
+	if err != nil {
+		return nil, err
+	}
+	q.id = number
+	return new(q.summary()), nil
+}
+
+// Find looks for a job that is not reserved. The record has no Job if the queue has none with that id.
+func (m *Summary) Find(tx *storage.Tx, id command.JobID) (Record, error) {
+	q := queueState{id: m.Number, gauges: m.Gauges} // the state's own may be used only under its lock
+	return q.find(tx, id, recordStates...)
+}
+
+// ReservedJobs returns copies of the reserved jobs that are wanted, in no order.
+func (s *State) ReservedJobs(wanted func(*Job) bool) (jobs []*Job) {
+	for _, j := range s.reserved {
+		if wanted(j) {
+			jobs = append(jobs, j.Detached())
+		}
+	}
+	return jobs
+}
+
+// ReservedJob returns a copy of a reserved job, or nil.
+func (s *State) ReservedJob(id command.JobID) *Job {
+	if j := s.reserved[id.Seq]; j != nil && j.ID == id {
+		return j.Detached()
+	}
+	return nil
+}
+
+// Job returns a copy of one job, in whichever state. It fails with ErrUnknownQueue or ErrNoJob.
+func (s *State) Job(tx *storage.Tx, queue string, id command.JobID, now int64) (*Job, error) {
+	q := s.queues.byName[queue]
+	if q == nil {
+		return nil, Unknown(queue)
+	}
+	r, err := s.lookUp(tx, q, id)
+	if r.Job == nil {
+		return nil, cmp.Or(err, ErrNoJob)
+	}
+
+	j := r.Detached()
+	j.WaitsFor, err = q.jobWaitsFor(tx, j, now)
+	return j, err
+}
+
+// GroupStats holds the statistics of a group.
+type GroupStats struct {
+	Name      string
+	Ready     uint64
+	Reserved  uint64
+	HeldUntil int64 // unix milliseconds; 0: it is not held
+	WaitsFor  Wait  // only a reason of the group's own
+}
+
+// GroupReader reads the groups of one queue in a read transaction.
+type GroupReader struct {
+	queue queueState // a copy, because the state's own may be used only under its lock
+	moved int64
+}
+
+// Groups returns a reader of a queue's groups, or nil if it has none. It fails with ErrUnknownQueue.
+func (s *State) Groups(queue string) (*GroupReader, error) {
+	q := s.queues.byName[queue]
+	if q == nil {
+		return nil, Unknown(queue)
+	}
+	if q.groups.count == 0 {
+		return nil, nil
+	}
+	return &GroupReader{queue: queueState{id: q.id, limits: q.limits}, moved: s.moved}, nil
+}
+
+// Each calls f for the groups that have jobs or a hold at a cluster time, until f fails.
+func (r *GroupReader) Each(tx *storage.Tx, now int64, f func(GroupStats) error) error {
+	steady := now - r.moved
+	return r.queue.walk(tx, groupRecords, nil, func(k, v []byte) (bool, error) {
+		g, err := decodeGroup(k, v)
+		if err != nil || (g.empty() && g.heldUntil <= steady) {
+			return true, err
+		}
+
+		st := GroupStats{Name: g.name, Ready: g.ready, Reserved: g.reserved}
+		st.WaitsFor = g.waitsFor(&r.queue.limits, steady)
+		if g.heldUntil > steady {
+			st.HeldUntil = g.heldUntil + r.moved
+		}
+		return true, f(st)
+	})
+}
