@@ -29,7 +29,8 @@ GO_PHP      := scripts/env.sh --php go
 UNITS        = $$($(GO) list ./... | grep -Ev '^pogod$$|/(cluster_test|phpext/ext)(/|$$)')
 # The long tests that run a released pogod beside this one.
 UPGRADES    := ^Test(RollingUpgrade|DataFilesCrossVersions|SingleNodeUpgrade|E2EExtensionOfAnotherVersion|E2EReloadCountsRestarts)
-# The tests of cluster_test/faults that make test runs, for the guarantees of the README.
+# The tests of cluster_test/faults for the guarantees of the README. make test runs them without PHP, and test-faults
+# with it, where TestClusterFaults has all kinds of faults.
 GUARANTEES  := ^Test(Crash|CrashPHP|PowerCut|ClusterFaults|SchedulesWhileLeadersAreKilled|FixturesOpen)$$
 # The table of the ways of joining, whose many clusters need the machine for themselves.
 MEMBERS     := ^TestWaysOfJoining
@@ -122,12 +123,12 @@ test-go: ## the tests without PHP and without C
 .PHONY: test-php
 test-php: build ## the tests with PHP
 	$(GO_PHP) test -count=1 -parallel 3 -timeout 30m -skip '$(UPGRADES)' \
-		./cluster_test/node ./phpext/... ./cluster_test/phphost
-	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -run '$(GUARANTEES)' ./cluster_test/faults
+		./cluster_test/node ./phpext ./cluster_test/phphost
 
 .PHONY: test-faults
 test-faults: build setup-tests ## the other tests under faults, and the deliberate bugs; not a part of make test
 	$(GO) test -count=1 -parallel 4 -timeout 20m -skip '$(GUARANTEES)|$(UPGRADES)|$(MEMBERS)' ./cluster_test/faults
+	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -run '$(GUARANTEES)' ./cluster_test/faults
 	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -skip '$(GUARANTEES)|$(UPGRADES)' ./cluster_test/faults
 
 .PHONY: test-members
