@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
@@ -20,9 +21,9 @@ const killGrace = 7 * time.Second
 
 // bench is Runners on a real link.
 type bench struct {
-	t       *testing.T
+	t       testing.TB
 	state   *fakeState
-	clock   *spyClock
+	clock   *spyClock // nil: the system's
 	runners *Runners
 	stop    func() // closes runners
 	path    string
@@ -30,7 +31,7 @@ type bench struct {
 	closed  chan struct{} // Closed waits for it; nil: it does not
 }
 
-func newBench(t *testing.T, workers ...Worker) *bench {
+func newBench(t testing.TB, workers ...Worker) *bench {
 	t.Helper()
 	b := &bench{t: t, state: newFakeState(), clock: newSpyClock()}
 	b.start(workers)
@@ -43,10 +44,14 @@ func (b *bench) start(workers []Worker) {
 		workers = []Worker{{Name: "mail", Queues: []string{"q"}, Script: "worker.php"}}
 	}
 	log := slog.New(slog.DiscardHandler)
+	ticks := clock.System()
+	if b.clock != nil {
+		ticks = b.clock
+	}
 	s := b.state
 	b.runners = NewRunners(Config{
 		Workers: workers, Reservations: s, Session: s, Attempts: s, Offers: s, Processes: s,
-		Untie: s.Untie, Alone: b.alone, KillGrace: killGrace, Clock: b.clock, Log: log,
+		Untie: s.Untie, Alone: b.alone, KillGrace: killGrace, Clock: ticks, Log: log,
 	})
 	b.stop = sync.OnceFunc(b.runners.Close)
 	dir, err := os.MkdirTemp("", "p") // a short path, for the socket
@@ -160,7 +165,7 @@ func (k *caller) ended(lease uint64, text string) {
 }
 
 // get waits for an answer.
-func get(t *testing.T, c <-chan answer) answer {
+func get(t testing.TB, c <-chan answer) answer {
 	t.Helper()
 	select {
 	case a := <-c:

@@ -32,7 +32,7 @@ func newSpyClock() *spyClock {
 }
 
 // await waits until a timer of d was set.
-func (c *spyClock) await(t *testing.T, d time.Duration) {
+func (c *spyClock) await(t testing.TB, d time.Duration) {
 	t.Helper()
 	if !c.Await(d, patience) {
 		t.Fatalf("no timer of %s was set", d)
@@ -138,7 +138,7 @@ func (s *fakeState) applyLocked() {
 }
 
 // await waits until ok, which is called under mu.
-func (s *fakeState) await(t *testing.T, what string, ok func() bool) {
+func (s *fakeState) await(t testing.TB, what string, ok func() bool) {
 	t.Helper()
 	late := time.After(patience)
 	for {
