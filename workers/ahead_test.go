@@ -10,6 +10,8 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/workers/ahead"
+	"pogod/workers/owed"
 )
 
 // aheadBench has one runner that has done short jobs, and runs another.
@@ -45,10 +47,10 @@ func (k *caller) ackAsync(lease uint64) (ack posted) {
 func TestJobsAheadAreBounded(t *testing.T) {
 	t.Parallel()
 	b, _, _ := aheadBench(t)
-	b.wantAhead(maxAhead)
+	b.wantAhead(ahead.MaxJobs)
 	b.state.reserve(job("mail", "q", "small"))
-	b.wantAhead(maxAhead - 1)
-	b.state.reserve(job("mail", "q", strings.Repeat("x", maxAheadBytes)))
+	b.wantAhead(ahead.MaxJobs - 1)
+	b.state.reserve(job("mail", "q", strings.Repeat("x", ahead.MaxBytes)))
 	b.wantAhead(0)
 }
 
@@ -62,7 +64,7 @@ func TestJobsBehindALongOneGoBackTogether(t *testing.T) {
 		if n := len(s.seen().gaveBack); n > 0 {
 			t.Fatal(n, "went back early")
 		}
-		b.clock.Advance(maxAheadWait / 2)
+		b.clock.Advance(ahead.MaxWaitAhead / 2)
 	}
 	b.wantAhead(0)
 	s.await(t, "both go back", func() bool { return len(s.gaveBack) == 2 })
@@ -93,12 +95,12 @@ func TestNoJobAheadStartsInAQueueThatWasStopped(t *testing.T) {
 func TestOwedAcksAreBounded(t *testing.T) {
 	t.Parallel()
 	b, k, running := aheadBench(t)
-	for owed := 1; owed <= maxOwedAcks; owed++ {
+	for acks := 1; acks <= owed.MaxAcks; acks++ {
 		k.ackAsync(running.Lease)
 		b.state.settle(running.Lease) // but the node does not hear of it
 		running = b.state.reserve(job("mail", "q", "x"))
-		if a := k.call(); strings.HasSuffix(a.msg, `"ahead":true}`) != (owed < maxOwedAcks) {
-			t.Fatalf("with %d acks owed: %+v", owed, a)
+		if a := k.call(); strings.HasSuffix(a.msg, `"ahead":true}`) != (acks < owed.MaxAcks) {
+			t.Fatalf("with %d acks owed: %+v", acks, a)
 		}
 	}
 }
@@ -130,7 +132,7 @@ func TestAStopWaitsForAcksAndGivesBackWhatComesLate(t *testing.T) {
 	}
 }
 
-func TestAHandfulFitsItsCallAndItsAnswer(t *testing.T) {
+func TestAListOfDeliveriesFitsItsCallAndItsAnswer(t *testing.T) {
 	t.Parallel()
 	for payload, want := range map[string]int{"small": 3, strings.Repeat("\x00", 1<<20): 2} {
 		b := newBench(t)
@@ -161,7 +163,7 @@ func TestNoJobOvertakesThoseThatGoBack(t *testing.T) {
 	s.change(func() { s.slow = true })
 	first := s.reserve(job("mail", "q", "first"))
 	b.reconciled()
-	b.clock.Advance(maxAheadWait)
+	b.clock.Advance(ahead.MaxWaitAhead)
 	b.reconciled()
 
 	s.settle(long.Lease)

@@ -1,10 +1,9 @@
 package workers
 
 import (
-	"context"
-
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/workers/attempts"
 )
 
 // A script may stop waiting for a job, as when its signal handler throws. It then calls its call off, and ignores the
@@ -13,17 +12,17 @@ import (
 
 // calledOff is what is left to do for a call that was called off.
 type calledOff struct {
-	waited bool       // it has no answer yet
-	unseen []*attempt // what its answer brings
+	waited bool                // it has no answer yet
+	unseen []*attempts.Attempt // what its answer brings
 }
 
 // CallOff calls off the frame before this one, if that was a call of Reserve, Next or Wait.
 func (rs *Runners) CallOff(c *link.Conn) {
 	var call calledOff
 	rs.mu.Lock()
-	if res := rs.reservers[c]; res != nil && res.last.frame == c.Frames-1 {
+	if res := rs.reservers.byConn[c]; res != nil && res.last.frame == c.Frames-1 {
 		call = res.callOff()
-	} else if r := rs.runners[c]; r != nil && r.frame == c.Frames-1 {
+	} else if r := rs.loops.byConn[c]; r != nil && r.frame == c.Frames-1 {
 		call = r.callOff()
 	}
 	rs.mu.Unlock()
@@ -31,7 +30,7 @@ func (rs *Runners) CallOff(c *link.Conn) {
 	if call.waited {
 		_ = c.Answer(0, nil) // a connection that is gone needs no answer
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
+	ctx, cancel := settleContext()
 	defer cancel()
 	rs.finishAll(ctx, call.unseen, command.Unstarted, "")
 	rs.signal()
@@ -60,7 +59,7 @@ func (res *reserver) callOff() calledOff {
 func (r *runner) callOff() calledOff {
 	call := calledOff{waited: r.waiting}
 	if r.running != nil {
-		call.unseen = []*attempt{r.running}
+		call.unseen = []*attempts.Attempt{r.running}
 	}
 	r.limit.stop()
 	r.waiting, r.calledOff = false, true

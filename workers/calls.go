@@ -2,13 +2,13 @@ package workers
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"pogod/internal/children"
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/workers/attempts"
 )
 
 // The calls that runners make over the link.
@@ -19,24 +19,16 @@ func (rs *Runners) Next(c *link.Conn, worker string) error { return rs.ask(c, wo
 
 // ask serves Next and Wait. limit is nil for Next.
 func (rs *Runners) ask(c *link.Conn, worker string, limit *waitLimit, unstarted uint64) error {
-	script, known := rs.script(worker)
+	script, known := rs.roster.script(worker)
+
 	rs.mu.Lock()
-	r := rs.runners[c]
-	if !known && r == nil {
+	if !known && rs.loops.byConn[c] == nil {
 		rs.mu.Unlock()
 		rs.cfg.Log.Warn("a worker that is not in the configuration asked for jobs; add it as [[worker]]",
 			"worker", worker, "pid", c.Peer.PID)
 		return c.Answer(0, nil)
 	}
-
-	if r == nil {
-		r = &runner{conn: c, worker: worker, usual: shortJob}
-		rs.runners[c] = r
-	}
-	r.limit.stop()
-	r.limit = limit
-	r.calls++
-	r.frame, r.calledOff = c.Frames, false
+	r := rs.loops.beginCall(c, worker, limit)
 	last, keeps := r.running, r.kept != nil
 	rs.mu.Unlock()
 
@@ -44,71 +36,113 @@ func (rs *Runners) ask(c *link.Conn, worker string, limit *waitLimit, unstarted 
 		last = rs.setAside(r)
 	}
 	rs.releaseHeld(c, "the attempt that reserved it has ended")
-	if last != nil && last.delivery.Lease == unstarted {
-		rs.finishQuietly(last, command.Unstarted, "")
-	} else if last != nil {
-		rs.finishQuietly(last, command.Unsettled, "the handler in "+script+" ended without ack, release or fail")
+
+	if last != nil {
+		cause := command.Unsettled
+		if last.Delivery.Lease == unstarted {
+			cause = command.Unstarted
+		}
+		ctx, cancel := settleContext()
+		rs.finishWithin(ctx, last, cause, "the handler in "+script+" ended without ack, release or fail")
+		cancel()
 	}
 
 	rs.setFree(r)
 	return nil
 }
 
-func (rs *Runners) script(worker string) (script string, known bool) {
-	w := rs.worker(worker)
-	if w == nil || w.Script == "" {
-		return "worker " + worker, w != nil
+// setFree lets a runner, which is in Next or Wait, have its next job or wait for it.
+func (rs *Runners) setFree(r *runner) {
+	rs.mu.Lock()
+	leave := rs.loops.letWait(r)
+	next := rs.matcher.startPending(r)
+	if limit := r.limit; r.waiting && limit != nil {
+		limit.stop()
+		limit.runner = r
+		limit.timer = rs.cfg.Clock.AfterFunc(cmp.Or(limit.wait, noWaitLimit), func() { rs.endWait(limit) })
 	}
-	return w.Script, true
+	rs.mu.Unlock()
+
+	if next != nil {
+		rs.deliver(next)
+		return
+	}
+	if leave {
+		_ = r.conn.Answer(0, nil) // a runner that is gone needs no answer
+	}
+	rs.signal()
 }
 
-// worker returns the worker of that name, nil when there is none.
-func (rs *Runners) worker(name string) *Worker {
-	all := rs.workers()
-	i := slices.IndexFunc(all, func(w Worker) bool { return w.Name == name })
-	if i < 0 {
-		return nil
+// AckAsync is a runner's ack of its attempt, which has no answer. The node owes it until it is committed.
+func (rs *Runners) AckAsync(c *link.Conn, lease uint64) {
+	rs.mu.Lock()
+	a := rs.attempts.Find(lease) // nil if the node has ended the attempt, and released its job
+	taken := a != nil && runnerOf(a).conn == c && rs.attempts.MarkAcked(a)
+	if !taken {
+		rs.mu.Unlock()
+		return
 	}
-	return &all[i]
+	rs.owed.BeginAck()
+
+	when := command.AtOnce // its entry brings the next job
+	if rs.pending.Len(a.Delivery.Worker) > 0 {
+		when = command.Soon
+	}
+	rs.mu.Unlock()
+
+	rs.cfg.Attempts.AckAsync(&a.Delivery, when, func(err error) { rs.owed.EndAck(&a.Delivery, err) })
 }
 
 // Ended is called when a runner's script has ended. lease belongs to the attempt that it was running, or 0.
 func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error {
-	surplus := rs.cfg.Processes.Surplus(c.Peer.PID)
+	pid := c.Peer.PID
+	surplus := rs.cfg.Processes.Surplus(pid)
+
 	rs.mu.Lock()
-	a := rs.attempts[lease]
-	interrupted := a != nil && a.interrupted != nil
-	overLimit := a != nil && a.settled.IsZero() && strings.HasPrefix(text, "Maximum execution time") // PHP's own
-	if interrupted {
-		text = a.interrupted.reason // PHP's own text only describes the effect of the interrupt
+	a := rs.attempts.Find(lease)
+	cutShort := false
+	if a != nil {
+		text, cutShort = explainEnd(rs.attempts.State(a), text)
 	}
-	_, retired := rs.leaving[c.Peer.PID]
-	if rs.worker(worker) != nil && (!surplus || text != "") {
-		s := rs.ends[worker]
-		s.Restarts++
-		if text != "" {
-			s.LastError, s.LastErrorAt = text, rs.cfg.Clock.Now()
-		} else if retired {
-			s.Reloads++
-		}
-		rs.ends[worker] = s
+
+	_, retired := rs.loops.leaving[pid]
+	switch {
+	case rs.roster.find(worker) == nil:
+	case text != "":
+		rs.restarts.addError(worker, text, rs.cfg.Clock.Now())
+	case surplus: // the load fell, and nothing takes its place
+	case retired:
+		rs.restarts.addReload(worker)
+	default:
+		rs.restarts.add(worker)
 	}
-	r := rs.runners[c]
+
+	r := rs.loops.byConn[c]
 	if r != nil {
 		r.waiting = false
 	}
 	rs.mu.Unlock()
 
-	if interrupted || overLimit {
-		children.Kill(c.Peer.PID, lease) // before the job can run again
+	if cutShort {
+		children.Kill(pid, lease) // before the job can run again
 	}
 	reason := cmp.Or(text, "the script ended before the job was settled")
 	rs.releaseKept(r, command.Broke, reason)
 	released := a != nil && rs.finish(a, command.Broke, reason)
-	if text != "" && !released && !rs.cfg.Processes.Starting(c.Peer.PID) {
+
+	if text != "" && !released && !rs.cfg.Processes.Starting(pid) {
 		rs.cfg.Log.Warn("a worker script ended", "worker", worker, "status", status, "error", text)
 	}
 	return c.Answer(1, nil)
+}
+
+// explainEnd takes what PHP has said when a script ended during an attempt. It returns the real reason, and whether
+// the attempt was cut short, by the node or by PHP's own time limit.
+func explainEnd(state attempts.State, text string) (reason string, cutShort bool) {
+	if state.Interrupted != nil {
+		return state.Interrupted.Reason, true // PHP's text only describes the effect of the interrupt
+	}
+	return text, state.Settled.IsZero() && strings.HasPrefix(text, "Maximum execution time")
 }
 
 // Closed is called when a connection has closed. It releases the runner's job. The reason is the
@@ -116,17 +150,15 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 // concurrently, so their releases share log entries.
 func (rs *Runners) Closed(c *link.Conn) {
 	rs.releaseHeld(c, queue.ReasonAbandoned)
+
 	rs.mu.Lock()
-	r := rs.runners[c]
+	r := rs.loops.remove(c)
 	if r == nil {
 		rs.mu.Unlock()
 		return
 	}
-	delete(rs.runners, c)
-	r.limit.stop()
-	r.waiting = false
 	a := r.running
-	interrupted := a != nil && a.interrupted != nil
+	interrupted := a != nil && rs.attempts.State(a).Interrupted != nil
 	rs.mu.Unlock()
 
 	rs.loseKept(r)
@@ -134,17 +166,17 @@ func (rs *Runners) Closed(c *link.Conn) {
 	case a == nil:
 		rs.signal()
 	case interrupted:
-		children.Kill(c.Peer.PID, a.delivery.Lease)
+		children.Kill(a.PID, a.Delivery.Lease)
 		rs.finish(a, command.TimedOut, "")
 	default:
 		cause, reason := command.Interrupted, queue.ReasonWorkerLost
-		if e, ok := rs.cfg.Processes.Ended(c.Peer.PID); ok {
+		if e, ok := rs.cfg.Processes.Ended(a.PID); ok {
 			cause, reason = lostBy(e)
-			if !rs.cfg.Attempts.Settling(a.delivery.Lease) {
-				children.Kill(c.Peer.PID, a.delivery.Lease)
+			if !rs.cfg.Attempts.Settling(a.Delivery.Lease) {
+				children.Kill(a.PID, a.Delivery.Lease)
 			}
 		} else {
-			rs.cfg.Processes.Interrupt(c.Peer.PID, a.delivery.Lease) // the handler still runs, but has lost its job
+			rs.cfg.Processes.Interrupt(a.PID, a.Delivery.Lease) // the handler still runs, but has lost its job
 		}
 		rs.finish(a, cause, reason)
 	}

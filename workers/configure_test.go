@@ -50,7 +50,7 @@ func TestConfigureWorkers(t *testing.T) {
 func TestConfigureKillGrace(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
-	b.runners.Configure(b.runners.workers(), killGrace+11*time.Second)
+	b.runners.Configure(b.runners.roster.workers(), killGrace+11*time.Second)
 	b.stick(killGrace + 11*time.Second)
 }
 

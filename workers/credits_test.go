@@ -3,6 +3,8 @@ package workers
 import (
 	"testing"
 	"time"
+
+	"pogod/workers/ahead"
 )
 
 // settling is what a handler's ack does: Runners is told first, then it is applied.
@@ -63,8 +65,8 @@ func TestSlowRunnerIsNotOfferedAhead(t *testing.T) {
 	s.apply(func() {}) // look again
 	s.await(t, "the offer is taken back", func() bool { return s.free("mail") == 0 && s.credits.Applied == s.applied })
 	next := s.reserve(job("mail", "q", "3")) // it was reserved before that
-	b.clock.await(t, maxRunnerWait)
-	b.clock.Advance(maxRunnerWait)
+	b.clock.await(t, ahead.MaxWait)
+	b.clock.Advance(ahead.MaxWait)
 	s.await(t, "it is given back", func() bool { return len(s.gaveBack) == 1 && s.gaveBack[0].Lease == next.Lease })
 	last := b.deliver(k, job("mail", "q", "4"))
 	if free := b.settling(last.Lease); free != 0 {
@@ -80,13 +82,13 @@ func TestAReservationOfLongAgoIsGivenBack(t *testing.T) {
 	k := b.runner("mail")
 	call := k.next()
 	old := job("mail", "q", "old")
-	old.Waited = maxReservedAge
+	old.Waited = ahead.MaxAge
 	old = b.state.reserve(old)
 	b.state.await(t, "it is given back", func() bool {
 		return len(b.state.gaveBack) == 1 && b.state.gaveBack[0].Lease == old.Lease
 	})
 	fresh := job("mail", "q", "fresh")
-	fresh.Waited = maxReservedAge - time.Millisecond
+	fresh.Waited = ahead.MaxAge - time.Millisecond
 	fresh = b.state.reserve(fresh)
 	if got := get(t, call); got.lease != fresh.Lease {
 		t.Errorf("lease %d starts, not %d", got.lease, fresh.Lease)

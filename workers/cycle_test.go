@@ -55,7 +55,8 @@ func BenchmarkCycle(b *testing.B) {
 		node := endlessBench(b, Worker{Name: "mail", Queues: []string{"q"}})
 		k := node.runner("")
 		for b.Loop() {
-			if _, _, err := k.c.Call(link.Request(nil, link.Reserve).String("q").Int(time.Hour.Milliseconds())); err != nil {
+			call := link.Request(nil, link.Reserve).String("q").Int(time.Hour.Milliseconds())
+			if _, _, err := k.c.Call(call); err != nil {
 				b.Fatal(err)
 			}
 

@@ -9,6 +9,9 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/queue/queuejson"
+	"pogod/workers/attempts"
+	"pogod/workers/joblog"
 )
 
 // message is what the worker's closure gets, as JSON. The extension reads the first two fields and the last by their
@@ -25,23 +28,23 @@ type message struct {
 	Ahead      bool             `json:"ahead,omitempty"`
 }
 
-func (a *attempt) message() message {
-	d := &a.delivery
+func newMessage(a *attempts.Attempt) message {
+	d := &a.Delivery
 	return message{
-		d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String(), d.Retried, d.Group, d.Unfinished, a.ahead,
+		d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String(), d.Retried, d.Group, d.Unfinished, a.Ahead,
 	}
 }
 
 // encode returns the body of the answer that delivers the attempt. It fails with link.ErrTooLong.
-func (a *attempt) encode() ([]byte, error) {
-	d := &a.delivery
+func encode(a *attempts.Attempt) ([]byte, error) {
+	d := &a.Delivery
 	switch {
-	case a.runner.reserver != nil:
-		return appendJSON(nil, a.message())
+	case runnerOf(a).reserver != nil:
+		return appendJSON(nil, newMessage(a))
 	case strings.HasPrefix(d.Queue, command.RunQueues): // for the extension itself: call_for_run in phpext/ext/worker.c
 		return link.AppendDelivery(nil, d.Lease, fmt.Appendf(nil, "%s %s", d.ID(), d.Payload)), nil
 	}
-	return appendJSON(link.AppendDelivery(nil, d.Lease, nil), a.message())
+	return appendJSON(link.AppendDelivery(nil, d.Lease, nil), newMessage(a))
 }
 
 // appendJSON appends a message, or a list of them, to the body of an answer. It fails with link.ErrTooLong.
@@ -61,57 +64,104 @@ func appendJSON(body []byte, v any) ([]byte, error) {
 	return body, nil
 }
 
-// deliver hands the attempt's message to its runner and starts its time-out.
-func (rs *Runners) deliver(a *attempt) {
-	if a.runner.execute != nil {
-		rs.timeOutIn(a, a.delivery.Timeout, a.delivery.Timeout)
-		rs.wg.Go(func() { a.runner.execute(a) }) // ended with the program, by its time-out or by InterruptAll
+// deliveryList is the answer to one call of pogo_queue_reserve_many. One round of reconcile fills it.
+type deliveryList struct {
+	attempts []*attempts.Attempt // never empty
+	most     int
+	bytes    int // of their messages, at most
+}
+
+// hasRoomFor reports whether the caller wants another job, and its answer has room for this one.
+func (l *deliveryList) hasRoomFor(d *queue.Delivery) bool {
+	return len(l.attempts) < l.most && l.bytes+messageSize(d) < link.MaxFrame
+}
+
+func (l *deliveryList) add(a *attempts.Attempt) {
+	l.attempts = append(l.attempts, a)
+	l.bytes += messageSize(&a.Delivery)
+}
+
+// messageOverhead bounds what a message has beside its payload, in bytes.
+const messageOverhead = 2 << 10
+
+func messageSize(d *queue.Delivery) int {
+	const worst = 6 // bytes of JSON for one
+	if len(d.Payload) <= messageOverhead {
+		return messageOverhead + worst*len(d.Payload)
+	}
+	return messageOverhead + queuejson.QuotedSize(d.Payload)
+}
+
+// deliver hands the attempt to its runner and starts its time-out.
+func (rs *Runners) deliver(a *attempts.Attempt) {
+	r := runnerOf(a)
+	if r.execution != nil {
+		rs.attempts.StartTimeout(a)
+		rs.wg.Go(func() { // ended with the program, by its time-out or by InterruptAll
+			cause, reason := rs.programs.execute(r.execution, a)
+			rs.finish(a, cause, reason)
+		})
 		return
 	}
 
-	body, err := a.encode()
+	body, err := encode(a)
 	if err != nil {
 		rs.undeliverable(a, err)
 		return
 	}
-	if a.runner.reserver == nil && a.delivery.Timeout > 0 { // nothing can interrupt a reserver: the state frees its job
-		rs.timeOutIn(a, a.delivery.Timeout, a.delivery.Timeout)
+	if r.reserver == nil && a.Delivery.Timeout > 0 { // nothing can interrupt a reserver: the state frees its job
+		rs.attempts.StartTimeout(a)
 	}
 	rs.answer(body, a)
 }
 
+// deliverList answers a call with the list of its messages.
+func (rs *Runners) deliverList(l *deliveryList) {
+	messages := make([]message, len(l.attempts))
+	for i, a := range l.attempts {
+		messages[i] = newMessage(a)
+	}
+
+	body, err := appendJSON(nil, messages)
+	if err != nil { // only a job that is alone can be too large
+		rs.undeliverable(l.attempts[0], err)
+		return
+	}
+	rs.answer(body, l.attempts...)
+}
+
 // undeliverable ends an attempt whose message will never fit. It counts: if the job were given back, it would be
 // delivered again at once, without end.
-func (rs *Runners) undeliverable(a *attempt, err error) {
-	rs.jobLog(&a.delivery).Error("a job cannot be delivered", "error", err)
-	rs.mu.Lock()
-	a.offered = false
-	rs.mu.Unlock()
+func (rs *Runners) undeliverable(a *attempts.Attempt, err error) {
+	joblog.For(rs.cfg.Log, &a.Delivery).Error("a job cannot be delivered", "error", err)
+	rs.attempts.Charge(a)
 
-	rs.later(func() {
+	r := runnerOf(a)
+	rs.wg.Go(func() { // ended by settleTimeout
 		rs.finish(a, command.Broke, err.Error())
-		if a.runner.reserver != nil {
-			_ = a.runner.conn.Answer(1, nothing) // a connection that is gone needs no answer
+		if r.reserver != nil {
+			_ = r.conn.Answer(1, nothing) // a connection that is gone needs no answer
 			return
 		}
-		rs.setFree(a.runner)
+		rs.setFree(r)
 	})
 }
 
 // answer delivers attempts of one connection. It does not wait for the peer to read.
-func (rs *Runners) answer(body []byte, attempts ...*attempt) {
+func (rs *Runners) answer(body []byte, all ...*attempts.Attempt) {
 	write := func() {
-		if attempts[0].runner.conn.Answer(1, body) == nil {
+		err := runnerOf(all[0]).conn.Answer(1, body)
+		if err == nil {
 			return
 		}
-		for _, a := range attempts { // the runner is gone before it could start: Closed removes it
-			rs.later(func() { rs.finish(a, command.Unstarted, "") })
+		for _, a := range all { // the runner is gone before it could start: Closed removes it
+			rs.wg.Go(func() { rs.finish(a, command.Unstarted, "") }) // ended by settleTimeout
 		}
 	}
 
 	if len(body) <= link.InlineAnswer {
 		write()
 	} else {
-		rs.later(write)
+		rs.wg.Go(write) // ended when the runner reads, or its connection closes
 	}
 }

@@ -33,13 +33,13 @@ func NewDemand(rs *Runners) *Demand {
 	return &Demand{Runners: rs, wantedAt: map[string]time.Duration{}, asked: map[*link.Conn]map[string]struct{}{}}
 }
 
-// Reserve is Runners.Reserve, and notes the queues.
+// Reserve is Runners.Reserve, and records the queues.
 func (d *Demand) Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error {
-	d.note(c, queues)
+	d.record(c, queues)
 	return d.Runners.Reserve(c, queues, wait, most)
 }
 
-func (d *Demand) note(c *link.Conn, queues []string) {
+func (d *Demand) record(c *link.Conn, queues []string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.asked[c] == nil {
@@ -69,7 +69,7 @@ func (d *Demand) wantLocked(queues ...string) {
 	}
 }
 
-// Refresh notes the processes outside pogod that work or wait, and forgets old signs. Call it about once a second.
+// Refresh records the processes outside pogod that work or wait, and forgets old signs. Call it about once a second.
 func (d *Demand) Refresh() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -79,9 +79,9 @@ func (d *Demand) Refresh() {
 	// A script that is busy with a job of one queue comes back to the others that it has asked for.
 	active, connected := d.connections()
 	for c, queues := range d.asked {
-		if is, open := active[c]; !open {
+		if busy, open := active[c]; !open {
 			delete(d.asked, c)
-		} else if is {
+		} else if busy {
 			d.wantLocked(slices.Collect(maps.Keys(queues))...)
 		}
 	}
@@ -89,7 +89,7 @@ func (d *Demand) Refresh() {
 	// The processes of a worker that is new in the configuration get time to connect.
 	before := d.expected
 	d.expected = map[string]struct{}{}
-	for _, w := range d.workers() {
+	for _, w := range d.roster.workers() {
 		if w.runsHere() {
 			continue
 		}
@@ -107,22 +107,19 @@ func (rs *Runners) connections() (active map[*link.Conn]bool, connected map[stri
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	active, connected = map[*link.Conn]bool{}, map[string]bool{}
-	for c, res := range rs.reservers {
+	for c, res := range rs.reservers.byConn {
 		active[c] = res.waiting != nil || len(res.held) > 0
 	}
-	for _, r := range rs.runners {
+	for _, r := range rs.loops.byConn {
 		connected[r.worker] = true
 	}
 	return active, connected
 }
 
-// runsHere reports whether the node itself starts the worker's processes.
-func (w *Worker) runsHere() bool { return w.Script != "" || w.Program != nil }
-
 // Unwanted returns those of the queues from which this node takes no jobs.
 func (d *Demand) Unwanted(queues []string) []string {
 	own := map[string]bool{}
-	for _, w := range d.workers() {
+	for _, w := range d.roster.workers() {
 		for _, name := range w.Queues {
 			own[name] = own[name] || w.runsHere()
 		}

@@ -52,7 +52,7 @@ func TestAScriptThatPollsIsRemembered(t *testing.T) {
 	// The bench passes calls to Runners, so this one is made beside it, with the same connection.
 	active, _ := b.runners.connections()
 	for c := range active {
-		d.note(c, []string{"a"})
+		d.record(c, []string{"a"})
 	}
 	b.unwantedAfter(d, rememberFor-1, "b", "q")
 	b.unwantedAfter(d, 1, "a", "b", "q")

@@ -26,48 +26,42 @@ func (rs *Runners) Handling(c *link.Conn) context.Context {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 
-	var h *handling
-	if r := rs.runners[c]; r != nil && r.running != nil && !r.running.offered {
-		h = &r.running.handling
-	} else if res := rs.reservers[c]; res != nil && res.working {
-		h = &res.handling
-	} else {
-		return nil
+	if r := rs.loops.byConn[c]; r != nil && r.running != nil && !rs.attempts.State(r.running).Offered {
+		return r.handling.context()
 	}
+	if res := rs.reservers.byConn[c]; res != nil && res.working {
+		return res.handling.context()
+	}
+	return nil
+}
 
+// context returns the context of h, and makes it if h is empty.
+func (h *handling) context() context.Context {
 	if h.ctx == nil {
 		h.ctx, h.end = context.WithCancelCause(context.Background())
 	}
 	return h.ctx
 }
 
-// take empties h, and returns what it was. Runners.mu is held.
+// take empties h, and returns what it was.
 func (h *handling) take() (was handling) {
 	was, *h = *h, handling{}
 	return was
 }
 
-// untie frees the locks of a handler that has ended. When ctx ends, the node goes on trying without the caller.
-func (rs *Runners) untie(ctx context.Context, h handling) {
+// cancel cancels the context of a handler that has ended, and reports whether it had one.
+func (h handling) cancel() bool {
 	if h.ctx == nil {
-		return
+		return false
 	}
-	h.end(errHandled) // first, so that a call that still waits gets no lock
-	rs.cfg.Untie(ctx, h.ctx)
+	h.end(errHandled)
+	return true
 }
 
-// endWork is for a call of pogo_queue_reserve. If its script holds no unsettled job, it is done with the earlier ones.
-func (rs *Runners) endWork(c *link.Conn) {
-	var ended handling
-	rs.mu.Lock()
-	if res := rs.reservers[c]; res != nil && res.holding.jobs == 0 {
-		res.working, ended = false, res.handling.take()
-	}
-	rs.mu.Unlock()
-
-	if ended.ctx != nil {
-		ctx, cancel := context.WithTimeout(context.Background(), noWaitLimit) // the script expects its answer in time
-		defer cancel()
-		rs.untie(ctx, ended)
+// untie frees the locks of a handler that has ended. When ctx ends, the node goes on trying without the caller.
+func (h handling) untie(ctx context.Context, untie func(ctx context.Context, handling any)) {
+	mayHaveLocks := h.cancel() // first, so that a call that still waits gets no lock
+	if mayHaveLocks {
+		untie(ctx, h.ctx)
 	}
 }

@@ -2,6 +2,7 @@ package workers
 
 import (
 	"fmt"
+	"log/slog"
 	"time"
 
 	"pogod/internal/command"
@@ -30,29 +31,36 @@ func (h holding) reaches(limit holding) bool { return h.jobs >= limit.jobs || h.
 
 func (h *holding) add(jobs, bytes int) { h.jobs, h.bytes = h.jobs+jobs, h.bytes+bytes }
 
-// countHeld counts an attempt of a reserver against the limits. mu is held.
-func (rs *Runners) countHeld(a *attempt) {
-	a.counted = true
-	a.runner.reserver.holding.add(1, len(a.delivery.Payload))
-	rs.holding.add(1, len(a.delivery.Payload))
+// count counts the job of a runner against the limits of its reserver and of the node.
+func (all *reservers) count(r *runner, job holding) {
+	r.counted = job
+	r.reserver.holding.add(job.jobs, job.bytes)
+	all.holding.add(job.jobs, job.bytes)
 }
 
-// uncountHeld undoes countHeld, once. It is called as soon as the script begins to settle the job, because its next
-// call may come before reconcile has seen the result. mu is held.
-func (rs *Runners) uncountHeld(a *attempt) {
-	if a.counted {
-		a.counted = false
-		a.runner.reserver.holding.add(-1, -len(a.delivery.Payload))
-		rs.holding.add(-1, -len(a.delivery.Payload))
+// uncount undoes count, once. It is called as soon as the script begins to settle the job, because its next
+// call may come before reconcile has seen the result.
+func (all *reservers) uncount(r *runner) {
+	job := r.counted
+	if job.jobs == 0 {
+		return
 	}
+	r.counted = holding{}
+	r.reserver.holding.add(-job.jobs, -job.bytes)
+	all.holding.add(-job.jobs, -job.bytes)
 }
 
-// roomLocked is how many jobs a call of res may get, if it is not refused. mu is held.
-func (rs *Runners) roomLocked(res *reserver) int {
-	if rs.holding.reaches(maxHeldByNode) {
+// room returns how many jobs a call of res may get, if it is not refused.
+func (all *reservers) room(res *reserver) int {
+	if all.holding.reaches(maxHeldByNode) {
 		return 1
 	}
-	return min(maxHeldByConnection.jobs-res.holding.jobs, maxHeldByNode.jobs-rs.holding.jobs)
+	return min(maxHeldByConnection.jobs-res.holding.jobs, maxHeldByNode.jobs-all.holding.jobs)
+}
+
+// mayKeep reports whether a worker's script may keep another job beside those that res holds.
+func (all *reservers) mayKeep(res *reserver) bool {
+	return !res.holding.reaches(maxHeldByConnection) && !all.holding.reaches(maxHeldByNode)
 }
 
 // refusal is why a call of pogo_queue_reserve gets no job, and who hears of it.
@@ -61,25 +69,24 @@ type refusal struct {
 	warn, log bool // the script; the node's log
 }
 
-// refusalLocked returns nil if res may hold another job. mu is held.
-func (rs *Runners) refusalLocked(res *reserver) *refusal {
-	var who string
-	var held, limit holding
+// refusal returns nil if res may hold another job. now is by Clock.Mono.
+func (all *reservers) refusal(res *reserver, now time.Duration) *refusal {
+	var why string
 	switch {
 	case res.holding.reaches(maxHeldByConnection):
-		who, held, limit = "this script holds", res.holding, maxHeldByConnection
-	case res.holding.jobs > 0 && rs.holding.reaches(maxHeldByNode):
-		who, held, limit = "the scripts of this node hold", rs.holding, maxHeldByNode
+		why = "this script holds " + res.holding.against(maxHeldByConnection)
+	case res.holding.jobs > 0 && all.holding.reaches(maxHeldByNode):
+		why = "the scripts of this node hold " + all.holding.against(maxHeldByNode)
 	default:
 		return nil
 	}
+	return &refusal{why: why, warn: timeToWarn(&res.quietUntil, now), log: timeToWarn(&all.quietUntil, now)}
+}
 
-	now := rs.cfg.Clock.Mono()
-	return &refusal{
-		why: fmt.Sprintf("%s %d unsettled jobs with %d MiB, and the limit is %d jobs or %d MiB: "+
-			"ack, release or fail some to get more", who, held.jobs, held.bytes>>20, limit.jobs, limit.bytes>>20),
-		warn: timeToWarn(&res.quietUntil, now), log: timeToWarn(&rs.quietUntil, now),
-	}
+// against says what is held, and what to do at that limit.
+func (h holding) against(limit holding) string {
+	return fmt.Sprintf("%d unsettled jobs with %d MiB, and the limit is %d jobs or %d MiB: "+
+		"ack, release or fail some to get more", h.jobs, h.bytes>>20, limit.jobs, limit.bytes>>20)
 }
 
 // timeToWarn reports whether the quiet time is over, and then begins the next.
@@ -91,10 +98,10 @@ func timeToWarn(quietUntil *time.Duration, now time.Duration) bool {
 	return true
 }
 
-// refuse answers a call that is over a limit.
-func (rs *Runners) refuse(c *link.Conn, queues []string, r *refusal) error {
+// answer answers the call that is refused.
+func (r *refusal) answer(c *link.Conn, queues []string, log *slog.Logger) error {
 	if r.log {
-		rs.cfg.Log.Warn("pogo_queue_reserve is refused", "reason", r.why, "pid", c.Peer.PID, "queues", queues)
+		log.Warn("pogo_queue_reserve is refused", "reason", r.why, "pid", c.Peer.PID, "queues", queues)
 	}
 	var warning []byte
 	if r.warn {

@@ -15,12 +15,9 @@ func (b *bench) holdsLarge(k *caller, as holding) queue.Delivery {
 	d := b.holds(k)
 	b.runners.mu.Lock()
 	defer b.runners.mu.Unlock()
-	a := b.runners.attempts[d.Lease]
-	b.runners.uncountHeld(a)
-	a.delivery.Payload = make([]byte, as.bytes)
-	b.runners.countHeld(a)
-	a.runner.reserver.holding.jobs += as.jobs - 1
-	b.runners.holding.jobs += as.jobs - 1
+	r := runnerOf(b.runners.attempts.Find(d.Lease))
+	b.runners.reservers.uncount(r)
+	b.runners.reservers.count(r, as)
 	return d
 }
 
@@ -79,6 +76,6 @@ func TestNodeHoldsNoMoreThanItsLimit(t *testing.T) {
 	b.until("nothing is held", func() bool {
 		b.runners.mu.Lock()
 		defer b.runners.mu.Unlock()
-		return b.runners.holding == holding{}
+		return b.runners.reservers.holding == holding{}
 	})
 }

@@ -1,58 +1,51 @@
 package workers
 
 import (
-	"context"
 	"time"
 
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
-	"pogod/workers/hosts"
+	"pogod/workers/attempts"
 )
 
-// A worker's script that collects jobs into a batch keeps each when it asks for the next. A kept job is held like one
-// of pogo_queue_reserve, but until the script ends. It shares the blame for that end, because any job of a batch may be
-// the cause.
+// A worker's script that collects jobs, to handle them together, keeps each when it asks for the next. A kept job is
+// held like one of pogo_queue_reserve, but until the script ends. It shares the blame for that end, because any of the
+// collected jobs may be the cause.
 
 // Keep is a runner's call during an attempt. The answer is 1 if its next call will not release the job, or else 0.
 func (rs *Runners) Keep(c *link.Conn, lease uint64) error {
 	code := int32(0)
+
 	rs.mu.Lock()
-	if r := rs.runners[c]; r != nil && r.running != nil && r.running.delivery.Lease == lease && r.running.isOpen() {
+	r := rs.loops.byConn[c]
+	runs := r != nil && r.running != nil && r.running.Delivery.Lease == lease
+	if runs && rs.attempts.State(r.running).IsOpen() {
 		if r.kept == nil {
-			r.kept = &reserver{held: map[uint64]*attempt{}}
+			r.kept = newReserver()
 		}
-		if !r.kept.holding.reaches(maxHeldByConnection) && !rs.holding.reaches(maxHeldByNode) {
-			r.running.keep, code = true, 1
+		if rs.reservers.mayKeep(r.kept) {
+			r.keeps = true
+			code = 1
 		}
 	}
 	rs.mu.Unlock()
+
 	return c.Answer(code, nil)
 }
 
-// isOpen reports whether the attempt has begun, and nobody has begun to end it. Runners.mu is held.
-func (a *attempt) isOpen() bool { return !a.offered && a.settled.IsZero() && a.interrupted == nil }
-
 // setAside frees a runner of a job that it keeps. It returns the attempt that is to be ended instead, if any.
-func (rs *Runners) setAside(r *runner) *attempt {
-	var ended handling
+func (rs *Runners) setAside(r *runner) *attempts.Attempt {
 	rs.mu.Lock()
-	if a := r.running; a != nil && a.keep && a.isOpen() {
-		r.running, r.quick = nil, false
-		r.noteTime(rs.cfg.Clock.Now().Sub(a.began))
-		a.runner = &runner{conn: r.conn, worker: r.worker, running: a, reserver: r.kept}
-		r.kept.held[a.delivery.Lease] = a
-		rs.countHeld(a)
-		ended = a.handling.take()
-	}
-	last, settled := r.running, r.kept.settled
-	r.kept.settled = nil
+	handler := rs.matcher.setAside(r)
+	last := r.running
+	settled := r.kept.takeSettled()
 	rs.mu.Unlock()
 
-	ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
+	ctx, cancel := settleContext()
 	defer cancel()
-	rs.untie(ctx, ended)
-	rs.forget(settled)
+	handler.untie(ctx, rs.cfg.Untie)
+	forget(rs.cfg.Attempts, settled)
 	return last
 }
 
@@ -62,7 +55,7 @@ func (rs *Runners) releaseKept(r *runner, cause command.Cause, reason string) {
 		return
 	}
 
-	ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
+	ctx, cancel := settleContext()
 	defer cancel()
 	rs.finishHeld(ctx, r.kept, cause, reason)
 	rs.signal()
@@ -83,32 +76,42 @@ func (rs *Runners) loseKept(r *runner) {
 	rs.releaseKept(r, cause, reason)
 }
 
-// takeBack ends the attempt of a held job that has timed out, or has lost its lease.
-func (rs *Runners) takeBack(a *attempt) {
+// takeBack ends an attempt that no process will end: an offer that was not accepted, or a held job that has timed
+// out or lost its lease. If a worker's script has kept that job, the script is watched from now on.
+func (rs *Runners) takeBack(a *attempts.Attempt, cause command.Cause) {
 	rs.mu.Lock()
-	if r := rs.runners[a.runner.conn]; a.keep && r != nil && !r.watched {
-		grace := max(rs.set.Load().killGrace, hosts.MinGrace)
-		first, later := grace, max(grace, a.delivery.Timeout)
-		if a.interrupted.cause != command.TimedOut {
+	holder := runnerOf(a)
+	r := rs.loops.byConn[holder.conn]
+	kept := r != nil && r.kept != nil && r.kept == holder.reserver
+	if kept && !r.watched {
+		grace := rs.roster.killGrace()
+		first, later := grace, max(grace, a.Delivery.Timeout)
+		if cause != command.TimedOut {
 			first = later
 		}
 		rs.watchLocked(r, first, later)
 	}
 	rs.mu.Unlock()
-	rs.finish(a, a.interrupted.cause, "")
+
+	rs.finish(a, cause, "")
 }
 
-// watchLocked watches a script that still has a job in its batch which the node has taken back. If it hangs in that
-// batch, it runs no attempt that could be interrupted. So it is killed if it neither runs one nor calls between two
-// looks. The watch ends when the script rests. mu is held.
+// watchLocked watches a script that still has a job which the node has taken back. If it hangs while it handles its
+// collected jobs, it runs no attempt that could be interrupted. So it is killed if it neither runs one nor calls
+// between two looks. The watch ends when the script rests. mu is held.
 func (rs *Runners) watchLocked(r *runner, next, later time.Duration) {
-	calls, outside := r.calls, !r.waiting && r.running == nil
+	calls := r.calls
+	wasOnItsOwn := !r.waiting && r.running == nil
 	r.watched = true
+
 	rs.cfg.Clock.AfterFunc(next, func() {
 		rs.mu.Lock()
-		over := rs.runners[r.conn] != r || r.waiting && (r.limit == nil || r.limit.wait > 0)
-		hangs := !over && outside && r.calls == calls && !r.waiting && r.running == nil
-		if r.watched = false; !over && !hangs {
+		gone := rs.loops.byConn[r.conn] != r
+		rests := r.waiting && (r.limit == nil || r.limit.wait > 0)
+		hangs := !gone && wasOnItsOwn && r.calls == calls && !r.waiting && r.running == nil
+
+		r.watched = false
+		if !gone && !rests && !hangs {
 			rs.watchLocked(r, later, later)
 		}
 		rs.mu.Unlock()

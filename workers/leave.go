@@ -4,7 +4,7 @@ package workers
 // told to leave their loops now, the others at their next call. Running jobs continue.
 func (rs *Runners) Leave(pid int) {
 	rs.mu.Lock()
-	rs.leaving[pid] = struct{}{}
+	rs.loops.leaving[pid] = struct{}{}
 	rs.mu.Unlock()
 	rs.dismissWaiting()
 }
@@ -12,13 +12,7 @@ func (rs *Runners) Leave(pid int) {
 // dismissWaiting tells the waiting runners that get no more jobs to leave their loops.
 func (rs *Runners) dismissWaiting() {
 	rs.mu.Lock()
-	var waiting []*runner
-	for _, r := range rs.runners {
-		if r.waiting && rs.leavesLocked(r) {
-			r.waiting = false
-			waiting = append(waiting, r)
-		}
-	}
+	waiting := rs.loops.dismiss()
 	rs.mu.Unlock()
 
 	rs.signal()
@@ -31,15 +25,5 @@ func (rs *Runners) dismissWaiting() {
 func (rs *Runners) Left(pid int) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
-	delete(rs.leaving, pid)
-}
-
-// leavesLocked reports whether a runner gets no more jobs: the node drains, its host is leaving, its
-// worker is gone or is now a Program, or its script has run MaxJobs jobs. mu is held.
-func (rs *Runners) leavesLocked(r *runner) bool {
-	if _, ok := rs.leaving[r.conn.Peer.PID]; ok || rs.draining {
-		return true
-	}
-	worker := rs.worker(r.worker)
-	return worker == nil || worker.Program != nil || worker.MaxJobs > 0 && r.jobs >= worker.MaxJobs
+	delete(rs.loops.leaving, pid)
 }

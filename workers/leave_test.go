@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/workers/ahead"
 	"pogod/workers/hosts"
 )
 
@@ -49,8 +50,8 @@ func TestReservedForALeavingHost(t *testing.T) {
 	b.runners.Leave(os.Getpid())
 	get(t, answer)
 	d := s.reserve(job("mail", "q", "x"))
-	b.clock.await(t, maxRunnerWait)
-	b.clock.Advance(maxRunnerWait)
+	b.clock.await(t, ahead.MaxWait)
+	b.clock.Advance(ahead.MaxWait)
 	s.await(t, "it is given back", func() bool { return len(s.gaveBack) == 1 && s.gaveBack[0].Lease == d.Lease })
 }
 
@@ -126,7 +127,7 @@ func TestInterruptedAttemptThatComesBack(t *testing.T) {
 func TestGraceIsLongEnoughToComeBack(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
-	b.runners.Configure(b.runners.workers(), 0)
+	b.runners.Configure(b.runners.roster.workers(), 0)
 	b.stick(hosts.MinGrace)
 }
 

@@ -8,7 +8,9 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/raftfsm/proposer"
+	"pogod/workers/ahead"
 	"pogod/workers/hosts"
+	"pogod/workers/owed"
 )
 
 // until polls for what gives no signal.
@@ -24,11 +26,7 @@ func (b *bench) until(what string, ok func() bool) {
 // owes waits until the node has n debts.
 func (b *bench) owes(n int) {
 	b.t.Helper()
-	b.until("the number of debts", func() bool {
-		b.runners.mu.Lock()
-		defer b.runners.mu.Unlock()
-		return len(b.runners.owed) == n
-	})
+	b.until("the number of debts", func() bool { return b.runners.owed.Debts() == n })
 }
 
 // beginSettling does what the start of a handler's ack does.
@@ -69,12 +67,12 @@ func TestEveryEndIsOwedThroughAnOutage(t *testing.T) {
 			c.end(b, k, d.Lease)
 
 			for range 20 {
-				b.clock.await(t, repayEvery)
+				b.clock.await(t, owed.RepayEvery)
 				b.clock.Advance(time.Hour)
 			}
-			b.clock.await(t, repayEvery)
+			b.clock.await(t, owed.RepayEvery)
 			s.change(func() { s.outage = false })
-			b.clock.Advance(repayEvery)
+			b.clock.Advance(owed.RepayEvery)
 			b.owes(0)
 			if ends := s.seen().ends; len(ends) != 1 || ends[0].d.Lease != d.Lease || ends[0].cause != c.cause {
 				t.Errorf("%+v", ends)
@@ -85,29 +83,29 @@ func TestEveryEndIsOwedThroughAnOutage(t *testing.T) {
 
 func TestManyDebtsCostOneCallARound(t *testing.T) {
 	t.Parallel()
-	const jobs, rounds = 2*repaidAtOnce + 10, 5
+	const jobs, rounds = 2*owed.RepaidAtOnce + 10, 5
 	b := newBench(t)
 	s := b.state
 	s.apply(func() {
 		s.outage = true
 		for range jobs {
-			s.reserveLocked(queue.Delivery{Queue: "q", Worker: "mail", Waited: maxReservedAge})
+			s.reserveLocked(queue.Delivery{Queue: "q", Worker: "mail", Waited: ahead.MaxAge})
 		}
 	})
 	b.owes(jobs)
 	for range rounds {
-		b.clock.await(t, repayEvery)
+		b.clock.await(t, owed.RepayEvery)
 		b.reconciled()
-		b.clock.Advance(repayEvery)
+		b.clock.Advance(owed.RepayEvery)
 	}
-	b.clock.await(t, repayEvery)
+	b.clock.await(t, owed.RepayEvery)
 	s.change(func() {
 		if s.outage = false; s.refused != jobs+rounds {
 			t.Errorf("%d calls", s.refused)
 		}
 	})
 
-	b.clock.Advance(repayEvery)
+	b.clock.Advance(owed.RepayEvery)
 	b.owes(0)
 	if n := len(s.seen().gaveBack); n != jobs {
 		t.Errorf("%d were given back", n)
@@ -127,8 +125,8 @@ func TestDebtEndsWithItsLease(t *testing.T) {
 	b.owes(1)
 
 	s.change(func() { s.outage = false })
-	b.clock.await(t, repayEvery)
-	b.clock.Advance(repayEvery)
+	b.clock.await(t, owed.RepayEvery)
+	b.clock.Advance(owed.RepayEvery)
 	b.onlyEnd(second.Lease, command.Interrupted, "the connection that reserved it was closed")
 }
 

@@ -6,17 +6,22 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"os"
 	"os/exec"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
 
+	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/client"
+	"pogod/workers/attempts"
 	"pogod/workers/hosts"
+	"pogod/workers/joblog"
 )
 
 // Program is what a worker starts for each job: the script or the command of a schedule. Its exit
@@ -38,48 +43,84 @@ type retryLater interface {
 	RetryAfter() time.Duration
 }
 
-// freePrograms is how many more programs a worker may start. mu is held.
-func (rs *Runners) freePrograms(worker *Worker) int {
-	if worker == nil || worker.Program == nil || rs.draining {
-		return 0
-	}
-	return worker.Program.Most - rs.programs[worker.Name]
+// programs runs the Program of each worker that has one, and bounds how many run at once.
+type programs struct {
+	roster *roster
+	ack    func(ctx context.Context, queue, delivery string) error
+	settle func(ctx context.Context, all []client.Settlement) []error
+	output func(worker string, lease uint64, text string)
+	clock  clock.Clock
+	log    *slog.Logger
+
+	mu      sync.Mutex     // guards running; nothing else is called while it is held
+	running map[string]int // by worker
 }
 
-// programRunner returns a runner for one attempt, nil when no more programs may start. mu is held.
-func (rs *Runners) programRunner(name string) *runner {
-	worker := rs.worker(name)
-	if rs.freePrograms(worker) <= 0 {
+// execution is one start of a Program.
+type execution struct {
+	worker  string
+	program *Program
+	ctx     context.Context //nolint:containedctx // stop may be called before the program starts
+	stop    context.CancelFunc
+	pid     atomic.Int64 // 0 until it has started
+}
+
+// free returns how many more programs a worker may start.
+func (p *programs) free(w *Worker) int {
+	if w.Program == nil {
+		return 0
+	}
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return w.Program.Most - p.running[w.Name]
+}
+
+// claim takes a place for one more program of a worker, and returns nil if there is none. The caller must pass the
+// result to execute.
+func (p *programs) claim(worker string) *execution {
+	w := p.roster.find(worker)
+	if w == nil || w.Program == nil || p.roster.isDraining() {
 		return nil
 	}
-	rs.programs[name]++
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.running[worker] >= w.Program.Most {
+		return nil
+	}
+	p.running[worker]++
 
 	ctx, stop := context.WithCancel(context.Background())
-	return &runner{worker: name, stop: stop, execute: func(a *attempt) {
-		defer stop()
-		cause, reason := rs.execute(ctx, worker.Program, a)
+	return &execution{worker: worker, program: w.Program, ctx: ctx, stop: stop}
+}
 
-		rs.mu.Lock()
-		if rs.programs[name]--; rs.programs[name] == 0 {
-			delete(rs.programs, name)
-		}
-		rs.mu.Unlock()
-		rs.finish(a, cause, reason)
-	}}
+// vacate frees the place of a program that has ended.
+func (p *programs) vacate(e *execution) {
+	e.stop()
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.running[e.worker]--
+	if p.running[e.worker] == 0 {
+		delete(p.running, e.worker)
+	}
 }
 
 // execute runs the program of an attempt and acks the job, or says why the job must be released.
-func (rs *Runners) execute(ctx context.Context, program *Program, a *attempt) (command.Cause, string) {
-	if err := rs.call(ctx, program, a); err != nil {
-		if later, ok := errors.AsType[retryLater](err); ok && later.RetryAfter() > a.delivery.Backoff {
-			rs.releaseFor(&a.delivery, later.RetryAfter(), err.Error())
+func (p *programs) execute(e *execution, a *attempts.Attempt) (command.Cause, string) {
+	defer p.vacate(e)
+
+	if err := p.call(e, a); err != nil {
+		if later, ok := errors.AsType[retryLater](err); ok && later.RetryAfter() > a.Delivery.Backoff {
+			p.releaseFor(&a.Delivery, later.RetryAfter(), err.Error())
 		}
 		return command.Broke, err.Error()
 	}
 
-	bounded, cancel := context.WithTimeout(context.Background(), settleTimeout)
+	ctx, cancel := settleContext()
 	defer cancel()
-	if err := rs.cfg.Ack(bounded, a.delivery.Queue, a.delivery.ID()); err != nil {
+	if err := p.ack(ctx, a.Delivery.Queue, a.Delivery.ID()); err != nil {
 		// If the ack was proposed, the node owes it, and does not release the job.
 		return command.Interrupted, "it ended well, but the cluster could not be told: " + err.Error()
 	}
@@ -87,28 +128,31 @@ func (rs *Runners) execute(ctx context.Context, program *Program, a *attempt) (c
 }
 
 // releaseFor releases a job with a delay. If that is not committed, the end of the attempt repeats it.
-func (rs *Runners) releaseFor(d *queue.Delivery, delay time.Duration, reason string) {
-	ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
+func (p *programs) releaseFor(d *queue.Delivery, delay time.Duration, reason string) {
+	ctx, cancel := settleContext()
 	defer cancel()
+
 	release := client.Settlement{Op: command.Release, Queue: d.Queue, Delivery: d.ID(), Delay: delay, Reason: reason}
-	if rs.cfg.Settle(ctx, []client.Settlement{release})[0] == nil {
-		rs.logRelease(d, command.Asked, reason)
+	errs := p.settle(ctx, []client.Settlement{release})
+	if errs[0] == nil {
+		joblog.Release(p.log, d, command.Asked, reason)
 	}
 }
 
-func (rs *Runners) call(ctx context.Context, program *Program, a *attempt) error {
+func (p *programs) call(e *execution, a *attempts.Attempt) error {
+	program, d := e.program, &a.Delivery
 	if program.Func != nil {
-		return program.Func(ctx, a.delivery.Payload)
+		return program.Func(e.ctx, d.Payload)
 	}
 
-	output := &lineWriter{to: func(text string) { rs.cfg.Output(a.runner.worker, a.delivery.Lease, text) }}
-	state, err := program.run(ctx, string(a.delivery.Payload), output, &a.runner.programPID, rs.stayingRun(program, a))
+	output := &lineWriter{to: func(text string) { p.output(e.worker, d.Lease, text) }}
+	state, err := program.run(e.ctx, string(d.Payload), output, &e.pid, p.stayingRun(program, a))
 	output.pass(len(output.rest))
 
 	switch {
 	case state == nil:
 		return fmt.Errorf("it could not be started in %s: %w", program.Dir, err)
-	case !state.Success() || ctx.Err() != nil:
+	case !state.Success() || e.ctx.Err() != nil:
 		return errors.New(hosts.ExitReason(state, ""))
 	}
 	return nil
@@ -170,11 +214,13 @@ func (g *Program) run(
 	}
 	group := guard.Process.Pid
 
-	cmd.Dir, cmd.Stdout, cmd.Stderr = g.Dir, output, output
+	cmd.Dir = g.Dir
+	cmd.Stdout, cmd.Stderr = output, output
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: group}
 	cmd.Cancel = func() error { return syscall.Kill(-group, syscall.SIGTERM) }
 	cmd.WaitDelay = hosts.MinGrace
-	if err = cmd.Start(); err == nil {
+	err = cmd.Start()
+	if err == nil {
 		pid.Store(int64(cmd.Process.Pid))
 		err = cmd.Wait()
 	}

@@ -11,12 +11,42 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/client"
+	"pogod/workers/attempts"
 )
 
 type askedPause time.Duration
 
 func (askedPause) Error() string               { return "busy" }
 func (p askedPause) RetryAfter() time.Duration { return time.Duration(p) }
+
+// newPrograms has one worker, "run", whose jobs are acked without fail.
+func newPrograms(program *Program) *programs {
+	return &programs{
+		roster: newRoster(Worker{Name: "run", Program: program}), running: map[string]int{},
+		ack: func(context.Context, string, string) error { return nil }, log: slog.New(slog.DiscardHandler),
+	}
+}
+
+func TestNoMoreProgramsRunThanTheWorkerAllows(t *testing.T) {
+	t.Parallel()
+	p := newPrograms(&Program{Most: 2, Func: func(context.Context, []byte) error { return nil }})
+	worker := p.roster.find("run")
+
+	first, second := p.claim("run"), p.claim("run")
+	if first == nil || second == nil || p.free(worker) != 0 || p.claim("run") != nil || p.claim("other") != nil {
+		t.Fatalf("%v and %v run, and %d more may", first, second, p.free(worker))
+	}
+
+	p.execute(first, &attempts.Attempt{})
+	if n := p.free(worker); n != 1 {
+		t.Errorf("%d may start after the end of one", n)
+	}
+
+	p.roster.draining.Store(true)
+	if p.claim("run") != nil {
+		t.Error("a program starts while the node drains")
+	}
+}
 
 func TestAnErrorMayLengthenTheBackoff(t *testing.T) {
 	t.Parallel()
@@ -26,14 +56,15 @@ func TestAnErrorMayLengthenTheBackoff(t *testing.T) {
 		fmt.Errorf("%w", askedPause(time.Minute)): time.Minute,
 	} {
 		var delay time.Duration
-		rs := &Runners{cfg: Config{Log: slog.New(slog.DiscardHandler)}}
-		rs.cfg.Settle = func(_ context.Context, all []client.Settlement) []error {
+		program := &Program{Most: 1, Func: func(context.Context, []byte) error { return failure }}
+		p := newPrograms(program)
+		p.settle = func(_ context.Context, all []client.Settlement) []error {
 			delay = all[0].Delay
 			return []error{nil}
 		}
 
-		program := &Program{Func: func(context.Context, []byte) error { return failure }}
-		cause, reason := rs.execute(t.Context(), program, &attempt{delivery: queue.Delivery{Backoff: 10 * time.Second}})
+		a := &attempts.Attempt{Delivery: queue.Delivery{Backoff: 10 * time.Second}}
+		cause, reason := p.execute(p.claim("run"), a)
 		if delay != want || cause != command.Broke || reason != "busy" {
 			t.Errorf("%#v: a delay of %s, and then %v %q", failure, delay, cause, reason)
 		}

@@ -3,20 +3,20 @@ package workers
 import (
 	"context"
 	"log/slog"
-	"maps"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
-	"pogod/internal/link"
 	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
+	"pogod/workers/ahead"
+	"pogod/workers/attempts"
 	"pogod/workers/hosts"
+	"pogod/workers/owed"
 )
 
 // Reservations shows which jobs the state machine holds for this node.
@@ -48,12 +48,12 @@ type Session interface {
 
 // Attempts tracks running attempts, and releases the jobs that a handler left unsettled. *client.Client implements it.
 type Attempts interface {
-	// Begin notes that an attempt starts. settling is called before each ack, release or fail of
+	// Begin records that an attempt starts. settling is called before each ack, release or fail of
 	// its handler is proposed.
 	Begin(d *queue.Delivery, settling func())
 	// Settling reports whether the handler has settled, or is settling, the delivery.
 	Settling(lease uint64) bool
-	// End notes that the attempt ended, and releases the job if it was not settled. Its errors, and those of
+	// End records that the attempt ended, and releases the job if it was not settled. Its errors, and those of
 	// GiveBack, are a *queue.OwedError.
 	End(ctx context.Context, d *queue.Delivery, cause command.Cause, reason string) (released bool, err error)
 	// GiveBack releases a delivery that never started.
@@ -71,34 +71,16 @@ type Offers interface {
 
 // Processes controls the PHP hosts. *hosts.Hosts implements it.
 type Processes interface {
-	// Interrupt stops an attempt in the host with that process id.
-	Interrupt(pid int, lease uint64)
-	// TimeOut is Interrupt for an attempt whose time is over: its script may handle that first.
-	TimeOut(pid int, lease uint64)
+	attempts.Processes
+
 	// Ended waits a moment for the process to exit, and says how it exited. ok is false if it still
 	// runs or is not a host.
 	Ended(pid int) (e hosts.Exit, ok bool)
-	// Kill kills the process, and reports whether it is a host.
-	Kill(pid int, why string) bool
 	// Starting reports whether the process is a host that is not ready yet. If its script ends, the
 	// host exits too, and one log line reports both.
 	Starting(pid int) bool
 	// Surplus reports whether the process is a host that was retired because the load fell.
 	Surplus(pid int) bool
-}
-
-// Worker is one worker of the configuration: a script and its runners, or runners that run outside
-// pogod.
-type Worker struct {
-	Name   string
-	Queues []string // served in this order
-	Script string   // for messages; "" if the runners run outside pogod
-	// MaxJobs is how many jobs a script is given before it is told to end; 0: no bound.
-	MaxJobs int
-	// WorkAhead takes the disk out of the loop of its runners: see ahead.go.
-	WorkAhead bool
-	// Program is started for each job, in place of runners; nil: it has runners.
-	Program *Program
 }
 
 // Config of Runners.
@@ -125,83 +107,89 @@ type Config struct {
 	Log       *slog.Logger
 }
 
-// Runners is this node's runners and what they run.
+// Runners serves the calls of the processes that take jobs. It holds the lock under which its parts decide together,
+// and then does what may wait: it answers, proposes and interrupts.
 type Runners struct {
 	cfg Config
-	set atomic.Pointer[settings] // what Configure replaces
 
-	mu       sync.Mutex // guards the fields below; held for map operations, never during a call that waits
-	runners  map[*link.Conn]*runner
-	attempts map[uint64]*attempt     // by lease: running
-	handled  map[uint64]bool         // leases that were started, or given back (true), until the state no longer has them
-	owed     map[uint64]*debt        // by lease: ends that are not committed yet (owed.go)
-	pending  lines                   // reservations that have no runner yet
-	view     view                    // when credits were counted last
-	ends     map[string]WorkerStatus // by worker: restarts and the last error; Status adds the rest
-	slow     slowLoops
-	programs map[string]int       // by worker: programs that run
-	recent   [keptNames]endedName // names of attempts that ended, a ring
-	nextName int                  // where recent is written next
-	leaving  map[int]struct{}     // process ids of hosts that get no new jobs
-	// Connections that have asked for a delivery (reserve.go).
-	reservers  map[*link.Conn]*reserver
-	holding    holding       // what they hold together (held.go)
-	quietUntil time.Duration // no refusal is logged before, by Clock.Mono
-	returning  []string      // workers whose jobs ahead are going back (ahead.go)
-	owedAcks   int           // asynchronous acks without an outcome (ahead.go)
-	draining   bool
-	idle       chan struct{} // non-nil while Drain waits for the last attempt and its ack
+	// These guard themselves. Their methods may be called while mu is held, unless they wait.
+	roster   roster
+	attempts *attempts.Table
+	owed     *owed.Ledger
+	programs *programs
 
-	wake  chan struct{} // holds one signal: a runner came free, an attempt ended
-	owing chan struct{} // holds one signal: there is a new debt
-	quit  chan struct{}
-	wg    sync.WaitGroup
+	// mu guards the next fields, and every runner and reserver. An attempt is added to the table and removed from it
+	// only under mu, so a runner and the table always agree. It is never held during a call that waits.
+	mu        sync.Mutex
+	loops     loops
+	reservers reservers
+	pending   *ahead.Pending
+	matcher   matcher
+	restarts  restarts
+
+	wake chan struct{} // holds one signal: a runner came free, an attempt ended
+	quit chan struct{}
+	wg   sync.WaitGroup
 }
 
 // NewRunners starts to serve runners. Close stops it.
 func NewRunners(cfg Config) *Runners {
-	rs := &Runners{
-		cfg: cfg, runners: map[*link.Conn]*runner{}, reservers: map[*link.Conn]*reserver{},
-		attempts: map[uint64]*attempt{}, owed: map[uint64]*debt{},
-		handled: map[uint64]bool{}, programs: map[string]int{},
-		ends: map[string]WorkerStatus{}, slow: slowLoops{}, leaving: map[int]struct{}{},
-		wake: make(chan struct{}, 1), owing: make(chan struct{}, 1), quit: make(chan struct{}),
+	rs := &Runners{cfg: cfg, restarts: restarts{}, wake: make(chan struct{}, 1), quit: make(chan struct{})}
+	rs.roster.set(cfg.Workers, cfg.KillGrace)
+
+	rs.attempts = attempts.New(attempts.Config{
+		Queue: cfg.Attempts, Processes: cfg.Processes, Timeout: cfg.timeoutOf, KillGrace: rs.roster.killGrace,
+		OnSettling: rs.settling, TakeBack: rs.takeBack, Clock: cfg.Clock, Log: cfg.Log,
+	})
+	rs.owed = owed.New(owed.Config{Queue: cfg.Attempts, Timeout: settleTimeout, Clock: cfg.Clock, Log: cfg.Log})
+	rs.programs = &programs{
+		roster: &rs.roster, ack: cfg.Ack, settle: cfg.Settle, output: cfg.Output, clock: cfg.Clock, log: cfg.Log,
+		running: map[string]int{},
 	}
-	rs.set.Store(&settings{cfg.Workers, cfg.KillGrace})
-	rs.wg.Go(rs.run)   // ended by Close
-	rs.wg.Go(rs.repay) // ended by Close
+
+	rs.loops = newLoops(&rs.roster, cfg.Reservations)
+	rs.reservers = newReservers()
+	rs.pending = ahead.New(ahead.Config{Queues: cfg.Reservations, WorksAhead: rs.roster.worksAhead, Alone: cfg.Alone})
+	rs.matcher = matcher{
+		state: cfg.Reservations, session: cfg.Session, clock: cfg.Clock, roster: &rs.roster,
+		loops: &rs.loops, reservers: &rs.reservers, programs: rs.programs,
+		pending: rs.pending, attempts: rs.attempts, owed: rs.owed,
+	}
+
+	rs.wg.Go(rs.run) // ended by Close
 	return rs
 }
 
-// While the configuration changes, old and new hosts both have runners. So the node first
-// configures Runners and Dispatch with the old and the new entries together, then replaces the
-// hosts, and then configures only the new entries.
-
-// settings of Runners, which change together.
-type settings struct {
-	workers   []Worker
-	killGrace time.Duration
+// timeoutOf returns the time-out that the state has for a lease of this node, or 0.
+func (cfg *Config) timeoutOf(lease uint64) time.Duration {
+	reserved, _ := cfg.Reservations.Reserved(nil, cfg.Session.Session())
+	if d := findLease(reserved, lease); d != nil {
+		return d.Timeout
+	}
+	return 0
 }
 
 // Configure replaces Config.Workers and KillGrace. Runners of a worker that was removed finish
 // their attempts and get no more jobs.
+//
+// While the configuration changes, old and new hosts both have runners. So the node first configures the old and the
+// new workers together, then replaces the hosts, and then configures only the new workers.
 func (rs *Runners) Configure(workers []Worker, killGrace time.Duration) {
-	rs.set.Store(&settings{workers, killGrace})
+	rs.roster.set(workers, killGrace)
 
 	rs.mu.Lock()
-	maps.DeleteFunc(rs.ends, func(name string, _ WorkerStatus) bool { return rs.worker(name) == nil })
-	clear(rs.slow) // the scripts may be others
+	rs.restarts.keepOnly(&rs.roster)
+	clear(rs.loops.slow) // the scripts may be others
 	rs.mu.Unlock()
 
 	rs.dismissWaiting()
 }
 
-func (rs *Runners) workers() []Worker { return rs.set.Load().workers }
-
 // Close stops reconciling and waits for the work in progress. Call Drain first.
 func (rs *Runners) Close() {
 	close(rs.quit)
 	rs.wg.Wait()
+	rs.owed.Close()
 }
 
 func (rs *Runners) signal() { wake.Signal(rs.wake) }

@@ -1,6 +1,10 @@
 package workers
 
-import "time"
+import (
+	"time"
+
+	"pogod/workers/ahead"
+)
 
 // A framework's loop polls with a wait of 0, sleeps in a longer wait, does work of its own, and polls again. If that
 // work is slow, the offer that ended the sleep goes back before the poll. The job then goes to another sleeper, or
@@ -12,10 +16,10 @@ import "time"
 // which the extension exchanges an offer.
 const quickLoop = 125 * time.Millisecond
 
-// slowLoops has the names of the configured workers whose loops are slow. Runners.mu guards it.
+// slowLoops has the names of the configured workers whose loops are slow.
 type slowLoops map[string]bool
 
-// follow learns from two calls of a runner in a row, and turns the second into a sleep that is woken if need be.
+// follow learns from two calls of a runner in a row, and makes the second a sleep that is woken if need be.
 func (slow slowLoops) follow(worker string, last, next *waitLimit, now time.Duration) {
 	switch {
 	case last.offers && next.polls():
@@ -27,25 +31,20 @@ func (slow slowLoops) follow(worker string, last, next *waitLimit, now time.Dura
 	}
 }
 
-// polls reports whether the call takes only a job that is ready now.
-func (l *waitLimit) polls() bool { return l.take && l.wait == 0 }
-
 // sleepersToWake returns the sleeps of slow loops for which a job may be reserved now, or has come after their poll.
 // again is when a limit lets a job go for one of the others, or 0.
-func (rs *Runners) sleepersToWake() (calls []*waitLimit, again time.Duration) {
-	rs.mu.Lock()
-	defer rs.mu.Unlock()
-	for _, r := range rs.runners {
+func (l *loops) sleepersToWake(pending *ahead.Pending) (calls []*waitLimit, again time.Duration) {
+	for _, r := range l.byConn {
 		if !r.waiting || r.limit == nil || !r.limit.wakes {
 			continue
 		}
 
-		switch w := rs.worker(r.worker); {
+		switch w := l.roster.find(r.worker); {
 		case w == nil: // it is told to leave
-		case len(rs.pending[r.worker].jobs) > 0, rs.anyReady(w.Queues):
+		case pending.Len(r.worker) > 0, anyReady(l.state, w.Queues):
 			calls = append(calls, r.limit)
 		default:
-			again = sooner(again, opensIn(rs.cfg.Reservations, w.Queues))
+			again = sooner(again, opensIn(l.state, w.Queues))
 		}
 	}
 	return calls, again

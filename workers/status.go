@@ -3,8 +3,14 @@ package workers
 import (
 	"time"
 
+	"pogod/internal/command"
+	"pogod/internal/link"
+	"pogod/queue"
 	"pogod/workers/hosts"
+	"pogod/workers/joblog"
 )
+
+// What other parts of the node ask about the runners. Nothing here changes them.
 
 // WorkerStatus is the status of a worker.
 type WorkerStatus struct {
@@ -24,15 +30,19 @@ type WorkerStatus struct {
 func (rs *Runners) Status() []WorkerStatus {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
-	all := make([]WorkerStatus, 0, len(rs.workers()))
-	for _, worker := range rs.workers() {
+
+	workers := rs.roster.workers()
+	all := make([]WorkerStatus, 0, len(workers))
+	for _, worker := range workers {
 		if worker.Program != nil {
 			continue
 		}
-		s := rs.ends[worker.Name]
-		s.Name, s.Queues, s.Script = worker.Name, worker.Queues, worker.Script
+		s := rs.restarts[worker.Name]
+		s.Name = worker.Name
+		s.Queues = worker.Queues
+		s.Script = worker.Script
 
-		for _, r := range rs.runners {
+		for _, r := range rs.loops.byConn {
 			if r.worker != worker.Name {
 				continue
 			}
@@ -49,37 +59,105 @@ func (rs *Runners) Status() []WorkerStatus {
 	return all
 }
 
-// keptNames is how many ended attempts keep their names, for output that arrives late.
-const keptNames = 256
+// Activity is what one runner does now.
+type Activity struct {
+	Worker   string
+	PID      int             // 0: the node does the work itself, or the program has not started yet
+	Waiting  bool            // for a job
+	Delivery *queue.Delivery // of its attempt, without the payload; nil: it runs none
+}
 
-// Named returns which job runs, or recently ran, under a lease.
-func (rs *Runners) Named(lease uint64) (n hosts.Named, ok bool) {
+// Activities returns what all runners do, in no order. A process that holds several deliveries has one for each.
+func (rs *Runners) Activities() []Activity {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
-	if a := rs.attempts[lease]; a != nil {
-		n = a.named()
-		n.Unsettled = a.settled.IsZero() && a.runner.execute == nil
-		return n, true
+
+	all := make([]Activity, 0, len(rs.loops.byConn))
+	for _, a := range rs.attempts.All() {
+		all = append(all, runnerOf(a).activity())
 	}
-	for _, old := range &rs.recent {
-		if lease != 0 && old.lease == lease { // an empty slot has 0
-			return old.Named, true
+	for _, r := range rs.loops.byConn {
+		if r.running == nil {
+			all = append(all, r.activity())
 		}
 	}
-	return hosts.Named{}, false
+	for _, res := range rs.reservers.byConn {
+		if res.waiting != nil {
+			all = append(all, res.waiting.activity())
+		}
+	}
+	return all
 }
 
-func (a *attempt) named() hosts.Named {
-	return hosts.Named{Queue: a.delivery.Queue, Job: a.delivery.Job.String(), Attempt: a.delivery.Attempts}
+func (r *runner) activity() Activity {
+	one := Activity{Worker: r.worker, Waiting: r.waiting}
+	if r.execution != nil {
+		one.PID = int(r.execution.pid.Load())
+	} else {
+		one.PID = r.conn.Peer.PID
+	}
+
+	if r.running != nil {
+		one.Delivery = new(r.running.Delivery)
+		one.Delivery.Payload = nil
+	}
+	return one
 }
 
-// remember keeps the name of an attempt that ends. mu is held.
-func (rs *Runners) remember(a *attempt) {
-	rs.recent[rs.nextName] = endedName{a.delivery.Lease, a.named()}
-	rs.nextName = (rs.nextName + 1) % keptNames
+// Load returns what a worker's runners do, and how many jobs could be reserved for them now. Other workers and other
+// nodes may count the same jobs.
+//
+// A script that takes its jobs with pogo_queue_reserve is no runner, so it is neither working nor idle: nothing
+// could tell it to leave between two jobs.
+func (rs *Runners) Load(name string) (l link.Load) {
+	worker := rs.roster.find(name)
+	if worker == nil {
+		return l
+	}
+	for _, q := range worker.Queues {
+		if !rs.cfg.Reservations.Paused(q) {
+			l.Backlog += int(rs.cfg.Reservations.Ready(q))
+		}
+	}
+
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	if !rs.matcher.takesJobs() {
+		l.Backlog = 0 // no job would start here
+	}
+	for _, r := range rs.loops.byConn {
+		switch {
+		case r.worker != name:
+		case r.running != nil:
+			l.Working = append(l.Working, r.conn.Peer.PID)
+		case r.waiting:
+			l.Idle = append(l.Idle, r.conn.Peer.PID)
+		}
+	}
+	return l
 }
 
-type endedName struct {
-	lease uint64
-	hosts.Named
+// JobOf returns the job that a connection works on, as the origin of what it pushes. For a script with its own loop
+// that is the job it has reserved, until it asks for the next. ok is false if there is none, or more than one.
+func (rs *Runners) JobOf(c *link.Conn) (job command.Origin, ok bool) {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+
+	if r := rs.loops.byConn[c]; r != nil && r.running != nil {
+		return r.running.Delivery.AsOrigin(), true
+	}
+	if res := rs.reservers.byConn[c]; res != nil {
+		if d := res.onlyJob(); d != nil {
+			return d.AsOrigin(), true
+		}
+	}
+	return job, false
+}
+
+// Named returns which job runs, or recently ran, under a lease.
+func (rs *Runners) Named(lease uint64) (n hosts.Named, ok bool) { return rs.attempts.Named(lease) }
+
+// LogFailure logs that a job has failed and will not be retried.
+func (rs *Runners) LogFailure(d *queue.Delivery, reason string) {
+	joblog.Failure(rs.cfg.Log, d, reason)
 }

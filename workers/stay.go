@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"pogod/queue"
+	"pogod/workers/attempts"
 )
 
 // Some programs are meant to run for days, as Symfony's Scheduler is. Such a run must not reach its time-out, but must
@@ -50,19 +51,13 @@ type stayingRun struct {
 }
 
 // stayingRun returns nil for a program that cannot stay.
-func (rs *Runners) stayingRun(program *Program, a *attempt) *stayingRun {
+func (p *programs) stayingRun(program *Program, a *attempts.Attempt) *stayingRun {
 	if program.Stay == nil {
 		return nil
 	}
-
-	draining := func() bool {
-		rs.mu.Lock()
-		defer rs.mu.Unlock()
-		return rs.draining
-	}
 	return &stayingRun{
-		Stay: program.Stay, delivery: &a.delivery, draining: draining, now: rs.cfg.Clock.Now,
-		reloads: program.Stay.Reloads(), touched: a.began,
+		Stay: program.Stay, delivery: &a.Delivery, draining: p.roster.isDraining, now: p.clock.Now,
+		reloads: program.Stay.Reloads(), touched: a.Began,
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/workers/attempts"
 )
 
 // wait calls Wait in the background.
@@ -68,7 +69,7 @@ func TestOfferCostsNoAttemptUntilItIsAccepted(t *testing.T) {
 	}
 
 	b, k, lease := offer()
-	b.clock.Advance(offerLasts)
+	b.clock.Advance(attempts.OfferLasts)
 	b.onlyEnd(lease, command.Unstarted, "")
 	accept(k, lease, 0)
 
@@ -78,7 +79,7 @@ func TestOfferCostsNoAttemptUntilItIsAccepted(t *testing.T) {
 
 	b, k, lease = offer()
 	accept(k, lease, 1)
-	b.clock.Advance(offerLasts)
+	b.clock.Advance(attempts.OfferLasts)
 	k.ended(lease, "a fatal error")
 	b.onlyEnd(lease, command.Broke, "a fatal error")
 }
@@ -109,7 +110,7 @@ func TestASlowLoopIsWokenAndOfferedNothing(t *testing.T) {
 	sleeping := sleep()
 	s.reserve(job("mail", "q", "x"))
 	get(t, sleeping)
-	b.clock.Advance(offerLasts)
+	b.clock.Advance(attempts.OfferLasts)
 
 	wake(sleep())
 	b.clock.Advance(quickLoop)
@@ -125,7 +126,7 @@ func TestASlowLoopIsWokenForAJobThatCameLate(t *testing.T) {
 	b := newBench(t)
 	k := b.runner("mail")
 	b.runners.mu.Lock()
-	b.runners.slow["mail"] = true
+	b.runners.loops.slow["mail"] = true
 	b.runners.mu.Unlock()
 
 	get(t, k.wait(0, 1))

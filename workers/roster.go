@@ -1,0 +1,73 @@
+package workers
+
+import (
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"pogod/workers/hosts"
+)
+
+// Worker is one worker of the configuration: a script and its runners, or runners that run outside
+// pogod.
+type Worker struct {
+	Name   string
+	Queues []string // served in this order
+	Script string   // for messages; "" if the runners run outside pogod
+	// MaxJobs is how many jobs a script is given before it is told to end; 0: no bound.
+	MaxJobs int
+	// WorkAhead takes the disk out of the loop of its runners: see package ahead.
+	WorkAhead bool
+	// Program is started for each job, in place of runners; nil: it has runners.
+	Program *Program
+}
+
+// runsHere reports whether the node itself starts the worker's processes.
+func (w *Worker) runsHere() bool { return w.Script != "" || w.Program != nil }
+
+// roster says which workers the node has, and whether they still get jobs. It may be read without a lock.
+type roster struct {
+	current  atomic.Pointer[settings]
+	draining atomic.Bool // set under Runners.mu, so it does not change during a decision
+}
+
+// settings change together.
+type settings struct {
+	workers   []Worker
+	killGrace time.Duration
+}
+
+func (r *roster) set(workers []Worker, killGrace time.Duration) {
+	r.current.Store(&settings{workers, killGrace})
+}
+
+func (r *roster) workers() []Worker { return r.current.Load().workers }
+
+// killGrace returns how long a process may be stuck before it is killed.
+func (r *roster) killGrace() time.Duration { return max(r.current.Load().killGrace, hosts.MinGrace) }
+
+func (r *roster) isDraining() bool { return r.draining.Load() }
+
+// find returns the worker of that name, or nil.
+func (r *roster) find(name string) *Worker {
+	all := r.workers()
+	i := slices.IndexFunc(all, func(w Worker) bool { return w.Name == name })
+	if i < 0 {
+		return nil
+	}
+	return &all[i]
+}
+
+func (r *roster) worksAhead(name string) bool {
+	w := r.find(name)
+	return w != nil && w.WorkAhead
+}
+
+// script returns what messages call the script of a worker.
+func (r *roster) script(name string) (script string, known bool) {
+	w := r.find(name)
+	if w == nil || w.Script == "" {
+		return "worker " + name, w != nil
+	}
+	return w.Script, true
+}
