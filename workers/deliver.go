@@ -51,7 +51,7 @@ func encode(a *attempts.Attempt) ([]byte, error) {
 func appendJSON(body []byte, v any) ([]byte, error) {
 	b := bytes.NewBuffer(body)
 	e := json.NewEncoder(b)
-	e.SetEscapeHTML(false) // escaping turns one byte into six
+	e.SetEscapeHTML(false) // an escaped byte takes six
 	if err := e.Encode(v); err != nil {
 		return nil, fmt.Errorf("the message of a job: %w", err)
 	}

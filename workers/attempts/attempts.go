@@ -74,7 +74,7 @@ type Processes interface {
 	Kill(pid int, why string) bool
 }
 
-// Config of a Table. The table calls only Queue.Settling while it holds its lock.
+// Config of a Table. While the table holds its lock, it calls only Clock and Queue.Settling.
 type Config struct {
 	Queue     Queue
 	Processes Processes
