@@ -32,20 +32,20 @@ type Definition struct {
 	MaxIdempotencyKeys uint64          // how many are kept at a time
 	FailedTo           string          // the queue that gets a dead letter of each job that fails; "": none
 	Limits             Limits          // of how fast jobs are handed out
-	Origin             Origin          // no setting: it decides which file may change the others
+	Source             Source          // no setting: it decides which file may change the others
 }
 
-// Origin says why a configuration file has a queue.
-type Origin uint8
+// Source says why a configuration file has a queue.
+type Source uint8
 
-// OriginTag is the tag of Definition.Origin.
-const OriginTag = 13
+// SourceTag is the tag of Definition.Source.
+const SourceTag = 13
 
-// The origins. Numbers are stored.
+// The sources. Numbers are stored.
 const (
-	Unmarked  Origin = 0 // not known: feature level 1 stores no origin
-	FromTable Origin = 1 // a table [queue.NAME] declares it
-	FromNeed  Origin = 2 // it has no table, but a worker, a schedule or another part of the file needs it
+	Unmarked  Source = 0 // not known: feature level 1 stores no source
+	FromTable Source = 1 // a table [queue.NAME] declares it
+	FromNeed  Source = 2 // it has no table, but a worker, a schedule or another part of the file needs it
 )
 
 // Definitions holds the settings of all queues and schedules, as the log replicates them.
@@ -87,7 +87,7 @@ func (d *Definition) fields() tagged.Fields {
 		11: &d.MaxIdempotencyKeys,
 		12: &d.FailedTo,
 
-		OriginTag: (*uint8)(&d.Origin),
+		SourceTag: (*uint8)(&d.Source),
 
 		14: &l.Concurrency, 15: &l.Rate.Count, 16: &l.Rate.Per, 17: &l.Rate.Burst,
 		18: &l.GroupConcurrency, 19: &l.GroupRate.Count, 20: &l.GroupRate.Per, 21: &l.GroupRate.Burst,

@@ -386,3 +386,14 @@ func (s *State) NextDue() int64 {
 	}
 	return min(s.firstDeadline, s.queues.next())
 }
+
+// Definitions returns the current definitions of the queues, as the last Define carried them.
+func (s *State) Definitions() Definitions {
+	d := Definitions{Default: s.defaults, AutoCreate: s.autoCreate, Queues: map[string]Definition{}}
+	for _, q := range s.queues.all {
+		if q.declared && !q.auto {
+			d.Queues[q.name] = q.def
+		}
+	}
+	return d
+}

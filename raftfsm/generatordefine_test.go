@@ -68,7 +68,7 @@ func (g *generator) queueDefinition() queue.Definition {
 		RetainFailed:       g.secondsBelow(3) * 10,
 		MaxCompleted:       g.below(3) * 2,
 		MaxIdempotencyKeys: g.below(2) * 4,
-		Origin:             queue.Origin(g.below(3)),
+		Source:             queue.Source(g.below(3)),
 		Limits:             g.limits(),
 	}
 	if g.sometimes("full queues", 3) && g.crowd == noCrowd {

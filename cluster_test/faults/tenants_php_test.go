@@ -14,7 +14,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
-	"pogod/queue"
+	"pogod/queue/queuejson"
 )
 
 // TestTenantBehindBacklog lets POGOD_TENANT_JOBS jobs of one group wait on three nodes, and is skipped without. One PHP
@@ -67,7 +67,7 @@ func blockGroups(n *harness.Node, groups int) {
 	all.Wait()
 
 	k := &optionClient{Client: n.Caller(link.RolePHP, "").C}
-	var is queue.Status
+	var is queuejson.Status
 	harness.Until(n.T, func() bool {
 		is, _ = k.status(measured)
 		return int(is.Groups) > groups && int(is.Postponed) >= groups

@@ -49,7 +49,7 @@ func (k *QueueKeeper) NewBenchQueue(ctx context.Context) (admin.BenchQueue, erro
 	name := queue.BenchName(rand.Uint64())
 	err := k.Edit(ctx, func(now queue.Definitions) queue.Definitions {
 		all := map[string]queue.Definition{name: {
-			MaxMessages: MaxJobs, MaxBytes: MaxBytes, VisibilityTimeout: sweepEvery, Origin: queue.FromNeed,
+			MaxMessages: MaxJobs, MaxBytes: MaxBytes, VisibilityTimeout: sweepEvery, Source: queue.FromNeed,
 		}}
 		maps.Copy(all, now.Queues)
 		now.Queues = all

@@ -15,12 +15,12 @@ func Of(cfg *config.Config) queue.Definitions {
 	}
 	for _, q := range cfg.Queue.Declared {
 		def := definition(q)
-		def.Origin = queue.FromNeed
+		def.Source = queue.FromNeed
 		d.Queues[q.Name] = def
 	}
 	for _, name := range cfg.Queue.Order {
 		def := d.Queues[name]
-		def.Origin = queue.FromTable
+		def.Source = queue.FromTable
 		d.Queues[name] = def
 	}
 	return d

@@ -7,6 +7,7 @@ import (
 
 	"pogod/queue"
 	"pogod/server/config"
+	"pogod/server/definitions/merge"
 )
 
 // Differences finds where the definitions in force differ from this node's file. It is safe for concurrent use.
@@ -44,7 +45,7 @@ func (d *Differences) Compare() *Comparison {
 		var now queue.Definitions
 		now, c.InForce = state.Definitions()
 		file = withBenchQueues(file, now.Queues)
-		c.Tables = differingTables(now.Against(file), file)
+		c.Tables = differingTables(merge.Against(now, file), file)
 	}
 
 	d.last.Store(c)

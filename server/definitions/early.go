@@ -57,7 +57,7 @@ func (r *Reload) createEarly(ctx context.Context, name string) {
 
 // rememberEarly returns the definition that a queue has until the commit, and remembers it.
 func (p *Proposer) rememberEarly(name string, q queue.Definition) queue.Definition {
-	q.Origin = queue.FromNeed
+	q.Source = queue.FromNeed
 	if _, removed := p.state.Queues().Number(name); removed { // it may have kept jobs, and must lose none
 		q.MaxFailed = 0
 		q.RetainFailed = 0

@@ -42,18 +42,18 @@ type Editor struct {
 }
 
 // File returns the definitions of a configuration, without the settings that the feature level holds back. The queues
-// have their origins at every level.
+// have their sources at every level.
 func (e *Editor) File(cfg *config.Config) queue.Definitions {
 	f := *e.State.Features()
-	f.QueueSettings |= 1 << queue.OriginTag
+	f.QueueSettings |= 1 << queue.SourceTag
 	return raftfsm.DefinitionsWithin(Of(cfg), &f)
 }
 
-// Replicated returns d as the log may carry it. A single node has one file, so its log needs no origins.
+// Replicated returns d as the log may carry it. A single node has one file, so its log needs no sources.
 func (e *Editor) Replicated(d queue.Definitions) queue.Definitions {
 	f := *e.State.Features()
 	if e.Alone {
-		f.QueueSettings &^= 1 << queue.OriginTag
+		f.QueueSettings &^= 1 << queue.SourceTag
 	}
 	return d.Within(&f)
 }

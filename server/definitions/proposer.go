@@ -12,6 +12,7 @@ import (
 	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/server/config"
+	"pogod/server/definitions/merge"
 	"pogod/workers/hosts"
 )
 
@@ -148,7 +149,7 @@ func (p *Proposer) completeUnsure(ctx context.Context) error {
 
 	_, err := p.cfg.Editor.redefine(ctx, func(now queue.Definitions) queue.Definitions {
 		if c.seemsLost(p.state.Queues(), now) {
-			return c.sent.Rebase(c.base, now)
+			return merge.Rebase(c.sent, c.base, now)
 		}
 		return now
 	})

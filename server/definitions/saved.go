@@ -28,7 +28,7 @@ func (p *Proposer) Load() {
 			"it only adds the queues that the cluster does not have", "error", err)
 	}
 	if last != nil {
-		guessOrigins(last, Of(p.cfg.Current()))
+		guessSources(last, Of(p.cfg.Current()))
 		p.last, p.stored = last, hash
 	}
 
@@ -40,11 +40,11 @@ func (p *Proposer) Load() {
 	}
 }
 
-// guessOrigins marks the queues of an earlier version of file that was stored without origins. In doubt a queue was
+// guessSources marks the queues of an earlier version of file that was stored without sources. In doubt a queue was
 // only needed, because then nothing is removed.
-func guessOrigins(earlier *queue.Definitions, file queue.Definitions) {
+func guessSources(earlier *queue.Definitions, file queue.Definitions) {
 	for name, q := range earlier.Queues {
-		if q.Origin != queue.Unmarked {
+		if q.Source != queue.Unmarked {
 			continue
 		}
 		bare := earlier.Default
@@ -55,9 +55,9 @@ func guessOrigins(earlier *queue.Definitions, file queue.Definitions) {
 			bare.MaxCompleted = q.MaxCompleted // likewise
 		}
 
-		q.Origin = queue.FromTable
-		if q.Same(bare) && file.Queues[name].Origin != queue.FromTable {
-			q.Origin = queue.FromNeed
+		q.Source = queue.FromTable
+		if q.Same(bare) && file.Queues[name].Source != queue.FromTable {
+			q.Source = queue.FromNeed
 		}
 		earlier.Queues[name] = q
 	}

@@ -24,6 +24,7 @@ import (
 	"pogod/server/config"
 	"pogod/server/config/configtest"
 	"pogod/server/definitions"
+	"pogod/server/definitions/merge"
 )
 
 // founder is the only member of a cluster, in this process. The test plays the reloads of other members.
@@ -135,7 +136,7 @@ func (f *founder) another(before, after string) {
 	file := func(text string) queue.Definitions { return f.editor.File(configtest.Load(f.t, f.t.TempDir(), text)) }
 	f.until("another member's change is made", func() bool {
 		now, base := f.group.FSM.Definitions()
-		next := f.editor.Replicated(now.Change(file(before), file(after)))
+		next := f.editor.Replicated(merge.File(now, file(before), file(after)))
 		encoded, hash := next.Encode()
 		return f.leader.Redefine(f.t.Context(), encoded, hash, base) == nil
 	})
@@ -188,7 +189,7 @@ func TestNeedsLeaveDeclaredQueuesAlone(t *testing.T) {
 				t.Errorf("a queue without a table does not follow [queue]: %+v", now.Queues["default"])
 			}
 			saved, err := f.lastProposed()
-			if err != nil || (saved.Queues["mail"].Origin == queue.Unmarked) != (level != "") {
+			if err != nil || (saved.Queues["mail"].Source == queue.Unmarked) != (level != "") {
 				t.Errorf("it has saved %+v: %v", saved, err)
 			}
 

@@ -7,6 +7,7 @@ import (
 	"pogod/queue"
 	"pogod/raftfsm"
 	"pogod/server/config"
+	"pogod/server/definitions/merge"
 )
 
 // merged returns the definitions in force with the changes of file. A single node follows its whole file.
@@ -18,13 +19,13 @@ func (p *Proposer) merged(now, file queue.Definitions, whole bool) queue.Definit
 	now.Queues = maps.Clone(now.Queues)
 	for name, early := range p.early {
 		q := now.Queues[name]
-		if _, wanted := file.Queues[name]; wanted && q.Origin != queue.FromTable && q.Same(early) {
+		if _, wanted := file.Queues[name]; wanted && q.Source != queue.FromTable && q.Same(early) {
 			delete(now.Queues, name) // the file creates it properly
 		}
 	}
 	// p.early may be forgotten, and nothing else would give such a queue its limits back.
 	maps.DeleteFunc(now.Queues, func(name string, q queue.Definition) bool {
-		return q.MaxCompleted == keepAll && file.Queues[name].Origin == queue.FromNeed
+		return q.MaxCompleted == keepAll && file.Queues[name].Source == queue.FromNeed
 	})
 
 	last := p.last
@@ -32,12 +33,12 @@ func (p *Proposer) merged(now, file queue.Definitions, whole bool) queue.Definit
 		last = &p.first
 		now = p.withFirst(now, *last)
 	}
-	next := now.Change(*last, file)
+	next := merge.File(now, *last, file)
 	for name, q := range next.Queues { // those that only other files need follow [queue] too
-		if _, named := file.Queues[name]; !named && q.Origin == queue.FromNeed && q.Same(now.Default) &&
+		if _, named := file.Queues[name]; !named && q.Source == queue.FromNeed && q.Same(now.Default) &&
 			!config.IsOwnQueue(name) { // that need has limits of its own
 			q = next.Default
-			q.Origin = queue.FromNeed
+			q.Source = queue.FromNeed
 			next.Queues[name] = q
 		}
 	}
@@ -50,13 +51,13 @@ func (p *Proposer) withFirst(now, file queue.Definitions) queue.Definitions {
 	if p.cfg.Disposable() { // its file may be an old one, and no later reload would remove what it adds
 		before.Schedules = file.Schedules
 	}
-	return now.Change(before, file)
+	return merge.File(now, before, file)
 }
 
 // beforeFirst returns what a file counts as having been, at a node's first proposal. A new cluster begins at feature
 // level 1, and may have left it by then. What it took from such a file lacks the settings of later levels.
 func beforeFirst(now, file queue.Definitions) queue.Definitions {
-	before, first := now.New(file), raftfsm.DefinitionsWithin(file, command.At(1))
+	before, first := merge.Known(now, file), raftfsm.DefinitionsWithin(file, command.At(1))
 	if now.Default.Same(first.Default) {
 		before.Default.Limits = now.Default.Limits
 	}
