@@ -55,7 +55,8 @@ func (res *reserver) callOff() calledOff {
 	return call
 }
 
-// callOff undoes its last call. That has ended the attempt before, so one that runs came with it. Runners.mu is held.
+// callOff undoes its last call. That call has ended the previous attempt, so an attempt that runs now came with its
+// answer. Runners.mu is held.
 func (r *runner) callOff() calledOff {
 	call := calledOff{waited: r.waiting}
 	if r.running != nil {

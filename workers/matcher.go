@@ -34,11 +34,11 @@ type matcher struct {
 	attempts *attempts.Table
 	owed     *owed.Ledger
 
-	seen   observation // the last
+	seen   observation // of the last match
 	newest uint64      // the greatest lease so far
 }
 
-// observation says when the node has read its reservations.
+// observation describes the state from which the node has read its reservations.
 type observation struct {
 	session  uint64
 	applied  uint64 // the index of the last entry in that state
@@ -188,8 +188,8 @@ func (m *matcher) begin(r *runner, d *queue.Delivery) *attempts.Attempt {
 	return a
 }
 
-// end frees the runner of an attempt. It returns why the attempt has ended, and its handler. ok is false if it had
-// ended before.
+// end frees the runner of an attempt. said is the reason that the caller knows, and why is the one that counts. ended
+// is the attempt's handler. ok is false if the attempt had ended before.
 func (m *matcher) end(a *attempts.Attempt, said attempts.End) (why attempts.End, ended handling, ok bool) {
 	last, ok := m.attempts.Remove(a)
 	if !ok {

@@ -40,7 +40,8 @@ func (rs *Runners) run() {
 func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Duration) {
 	session := rs.cfg.Session.Session()
 
-	// These come first, so that a job that is reserved meanwhile is among the reservations.
+	// Find the calls that will get no job before reading the reservations. In the other order, a job that is reserved
+	// in between would look neither ready nor reserved, and its call would be answered "no job".
 	rs.mu.Lock()
 	emptyReserves := rs.reservers.callsWithoutJobs(rs.cfg.Reservations)
 	emptyWaits := rs.loops.callsWithoutJobs()
@@ -63,7 +64,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 		rs.answerNothing(r)
 	}
 
-	// These come last, so that they see the jobs that are pending now.
+	// Find the sleepers to wake after the match, because a job that it has left pending wakes them too.
 	rs.mu.Lock()
 	woken, wakeIn := rs.loops.sleepersToWake(rs.pending)
 	rs.mu.Unlock()

@@ -39,7 +39,8 @@ type reserver struct {
 	// ack, release, postpone or fail gets the same answer as the first.
 	settled []queue.Delivery
 
-	// Its script works on jobs from a delivery until it asks again while it holds none, whatever becomes of the leases.
+	// Its script counts as working from its first delivery until it asks again and holds no unsettled job. Its tied
+	// locks last as long, even if the leases end earlier.
 	working  bool
 	handling handling
 }

@@ -54,7 +54,7 @@ type Attempts interface {
 	// Settling reports whether the handler has settled, or is settling, the delivery.
 	Settling(lease uint64) bool
 	// End records that the attempt ended, and releases the job if it was not settled. Its errors, and those of
-	// GiveBack, are a *queue.OwedError.
+	// GiveBack, are a *client.OwedError.
 	End(ctx context.Context, d *queue.Delivery, cause command.Cause, reason string) (released bool, err error)
 	// GiveBack releases a delivery that never started.
 	GiveBack(ctx context.Context, d *queue.Delivery) error

@@ -19,12 +19,13 @@ const quickLoop = 125 * time.Millisecond
 // slowLoops has the names of the configured workers whose loops are slow.
 type slowLoops map[string]bool
 
-// follow learns from two calls of a runner in a row, and makes the second a sleep that is woken if need be.
+// follow learns from two calls of a runner in a row whether its loop is slow. If it is, and the second call is a
+// sleep, follow changes that call: it takes no job, but ends when there is one.
 func (slow slowLoops) follow(worker string, last, next *waitLimit, now time.Duration) {
 	switch {
-	case last.offers && next.polls():
+	case last.offers && next.polls(): // it has polled without accepting the offer
 		slow[worker] = true
-	case last.wakes && next.polls() && now-last.endedAt < quickLoop:
+	case last.wakes && next.polls() && now-last.endedAt < quickLoop: // it has come back quickly
 		delete(slow, worker)
 	case last.polls() && next.take && next.wait > 0 && slow[worker]:
 		next.take, next.wakes = false, true

@@ -26,7 +26,7 @@ type Attempt struct {
 	Ahead    bool   // its script need not wait for its ack
 	PID      int    // of its PHP process; 0 for a program
 	Stop     func() // stops its program; nil for a PHP process
-	Owner    any    // belongs to the caller, which may change it
+	Owner    any    // who runs it; the table never reads it, and the caller may change it
 
 	// Table.mu guards the rest.
 	state     State
@@ -74,7 +74,7 @@ type Processes interface {
 	Kill(pid int, why string) bool
 }
 
-// Config of a Table. While the table holds its lock, it calls only Clock and Queue.Settling.
+// Config of a Table. While the table holds its lock, it calls only Clock, Queue.Settling and the arguments of Sweep.
 type Config struct {
 	Queue     Queue
 	Processes Processes

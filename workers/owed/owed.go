@@ -33,7 +33,7 @@ const (
 	RepaidAtOnce = 256
 )
 
-// Queue proposes the ends of attempts. Its errors are a *queue.OwedError.
+// Queue proposes the ends of attempts. Its errors are a *client.OwedError.
 type Queue interface {
 	End(ctx context.Context, d *queue.Delivery, cause command.Cause, reason string) (released bool, err error)
 	GiveBack(ctx context.Context, d *queue.Delivery) error
