@@ -32,7 +32,7 @@ func (c *census) countInGroup(r Record) error {
 	return nil
 }
 
-// expectGroups compares the stored groups with their jobs and with the queue's sums, and notes their index entries.
+// expectGroups compares the stored groups with their jobs and with the queue's sums, and expects their index entries.
 func (c *census) expectGroups() error {
 	q := c.queue
 	var count, ready, offered uint64

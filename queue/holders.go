@@ -15,7 +15,7 @@ func (s *State) holder(session uint64) *holder {
 	return h
 }
 
-// add notes a reserved job, whose lease is newer than all others.
+// add appends a reserved job, whose lease is newer than all others.
 func (h *holder) add(j *Job) {
 	j.holder, j.before = h, h.last
 	if h.last == nil {

@@ -11,8 +11,8 @@ import (
 // Cluster time may lag while the clocks of a majority do not agree, and it leaps when they do. A delay or an expiry
 // that began during the lag must move with that leap, or it would end early. One that began before the lag must not.
 //
-// There may be millions of them, so a leap rewrites nothing. The state notes between which values of its counter the
-// lag lasted. When a job's stored time comes, the job is looked up in those notes, and stored again with a later time.
+// There may be millions of them, so a leap rewrites nothing. The state remembers between which values of its counter
+// the lag lasted. When the stored time of a job in such a range comes, the job is stored again with a later time.
 
 // maxLeaps is how many leaps are kept apart. Beyond that the two oldest become one, which can only make a job late.
 const maxLeaps = 64
@@ -56,7 +56,7 @@ func (s *State) EndEntry(lag command.Lag) {
 	}
 }
 
-// Leap notes that cluster time is set forward. That moves the delays and expiries which began in the present lag.
+// Leap is called when cluster time is set forward. That moves the delays and expiries which began in the present lag.
 func (s *State) Leap(env *Env, millis int64) {
 	l := &s.queues.lags
 	if millis <= 0 || !l.lasts(*env.Counter) {

@@ -66,7 +66,8 @@ func (m *Summary) Find(tx *storage.Tx, id command.JobID) (Record, error) {
 	return q.find(tx, id, recordStates...)
 }
 
-// ReservedJobs returns copies of the reserved jobs that are wanted, in no order.
+// ReservedJobs returns copies of the reserved jobs that are wanted, in no order. wanted gets the state's own
+// job, and must not keep it.
 func (s *State) ReservedJobs(wanted func(*Job) bool) (jobs []*Job) {
 	for _, j := range s.reserved {
 		if wanted(j) {

@@ -21,7 +21,7 @@ type Attempts struct {
 
 	mu      sync.Mutex          // guards the rest; held for map operations only
 	running map[uint64]*attempt // by lease
-	unheard []*attempt          // ended ones, oldest first; see rememberUnheard
+	unheard []*attempt          // ended, but their scripts lack an answer; oldest first; see rememberUnheard
 }
 
 // attempt is one that runs or has run on this node.
@@ -35,7 +35,7 @@ type attempt struct {
 	printed  tail   // what it printed last
 }
 
-// Begin notes that an attempt starts on this node. Every Begin needs an End. If settling is not
+// Begin records that an attempt starts on this node. Every Begin needs an End. If settling is not
 // nil, it is called before each ack, release or fail of the handler is proposed.
 func (as *Attempts) Begin(d *queue.Delivery, settling func()) {
 	as.mu.Lock()

@@ -20,7 +20,7 @@ type OwedError struct {
 func (e *OwedError) Error() string { return e.Err.Error() }
 func (e *OwedError) Unwrap() error { return e.Err }
 
-// End notes that the attempt has ended, and releases the job if its handler did not try to settle it. released
+// End records that the attempt has ended, and releases the job if its handler did not try to settle it. released
 // reports whether it did. If the handler tried and got no answer, End proposes the handler's verdict instead.
 // Every error is an *OwedError. A lease that was lost meanwhile is not an error.
 func (as *Attempts) End(

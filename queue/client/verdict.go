@@ -34,7 +34,7 @@ func verdictOf(cmd *command.Command, d *queue.Delivery) verdict {
 func (v *verdict) decided() bool  { return v.op != 0 && v.open == nil }
 func (v *verdict) accepted() bool { return v.decided() && v.result == command.Accepted }
 
-// decide notes a result. A node's commands are applied in order, so a later result is that of a repeat, which finds the
+// decide takes a result. A node's commands are applied in order, so a later result is that of a repeat, which finds the
 // lease gone.
 func (v *verdict) decide(r command.Result) {
 	if v.open != nil {
@@ -54,7 +54,7 @@ func (v *verdict) answer() error {
 	}
 }
 
-// proposeVerdicts proposes cmds, the open verdicts of those attempts, in one entry. Their results are noted even if
+// proposeVerdicts proposes cmds, the open verdicts of those attempts, in one entry. Their results are taken even if
 // they come after it has returned an error.
 func (as *Attempts) proposeVerdicts(ctx context.Context, attempts []*attempt, cmds []*command.Command) error {
 	_, err := as.replica.proposer.ProposeAll(ctx, cmds, func(results []command.Result) {

@@ -18,7 +18,7 @@ type Node struct {
 	Proposed []command.Command // in order, refused ones too
 	Err      error             // what Propose answers, nothing applied
 	Unknown  bool              // apply, then answer that the outcome is unknown
-	late     []func()          // see answerLate
+	late     []func()          // see AnswerLate
 	During   func()            // called while Propose waits
 	Waited   uint64            // what WaitApplied was asked for last
 	Lags     error             // what it answers
@@ -137,7 +137,7 @@ func (n *Node) Deliver(session uint64) *queue.Delivery {
 // Want fails the test when err is not want.
 func Want(t *testing.T, what string, err, want error) {
 	t.Helper()
-	if !errors.Is(err, want) || want == nil && err != nil {
+	if !errors.Is(err, want) || (want == nil && err != nil) {
 		t.Errorf("%s: %v, want %v", what, err, want)
 	}
 }

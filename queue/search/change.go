@@ -36,8 +36,8 @@ type Changed struct {
 	Skipped uint64 // they had left their state by then, or another job has their unique key
 }
 
-// One Change takes at most changedAtOnce jobs. It sends the commands of queuesAtOnce queues together, so that they
-// share their commits.
+// One Change takes at most changedAtOnce jobs, which fill two of the client's commands. It sends the commands of
+// queuesAtOnce queues together, so that they share their commits.
 const (
 	changedAtOnce = 500
 	queuesAtOnce  = 32

@@ -41,7 +41,7 @@ type slice struct {
 	end   time.Duration // on the clock; 0 until a job was read
 }
 
-// chooseQueues notes the queues that have candidates. It runs under the state's lock.
+// chooseQueues lists the queues that have candidates. It runs under the state's lock.
 func (sl *slice) chooseQueues(s *queue.State) {
 	for q := range s.Summaries() {
 		if !sl.query.looksIn(q.Name) {

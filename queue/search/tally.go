@@ -10,7 +10,7 @@ import (
 	"pogod/storage"
 )
 
-// Many dashboards ask for the reasons all day, so one tally serves them all. It notes each failed job once, and
+// Many dashboards ask for the reasons all day, so one tally serves them all. It counts each failed job once, and
 // afterwards reads only the new ones, and the keys of a queue that has lost some. Those who ask do all its work.
 
 // The limits of the tally.
@@ -36,7 +36,7 @@ type tally struct {
 
 	mu     sync.Mutex // guards the rest; held for one slice
 	queues map[uint32]*queueTally
-	jobs   int      // noted in all queues
+	jobs   int      // counted in all queues
 	kinds  int      // likewise
 	all    *Reasons // of all queues and names; nil: not grouped since the last slice
 
@@ -197,7 +197,7 @@ func (t *tally) update(tx *storage.Tx, q *queueTally, over func() bool) (done bo
 	return readAll && uint64(len(q.jobs)) <= stored.Gauges.Failed, err
 }
 
-// readNew notes the jobs that have failed after the last one noted, and reports whether it has read them all.
+// readNew counts the jobs that have failed after the last one counted, and reports whether it has read them all.
 func (t *tally) readNew(tx *storage.Tx, q *queueTally, over func() bool) (all bool, err error) {
 	var after queue.Position
 	if n := len(q.jobs); n > 0 {
