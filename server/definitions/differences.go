@@ -2,9 +2,9 @@ package definitions
 
 import (
 	"fmt"
-	"strings"
 	"sync/atomic"
 
+	"pogod/internal/lists"
 	"pogod/queue"
 	"pogod/server/config"
 	"pogod/server/definitions/merge"
@@ -52,9 +52,6 @@ func (d *Differences) Compare() *Comparison {
 	return c
 }
 
-// maxNamed is how many queues and schedules a note names.
-const maxNamed = 5
-
 // Note names the queues and schedules that differ from this node's file. It returns "" if none do.
 func (d *Differences) Note() string {
 	if !d.Suspect() {
@@ -65,14 +62,10 @@ func (d *Differences) Note() string {
 		return ""
 	}
 
-	more := ""
-	if len(names) > maxNamed {
-		names, more = names[:maxNamed], fmt.Sprintf(" and %d more", len(names)-maxNamed)
-	}
-	return fmt.Sprintf(`%s%s of the cluster differ from this node's configuration: another node's file has changed. `+
+	return fmt.Sprintf(`%s of the cluster differ from this node's configuration: another node's file has changed. `+
 		`Give this node the newer file and reload it. Or, to undo that change, `+
 		`"pogod config reload --queues" resets all queues and schedules to this node's file`,
-		strings.Join(names, ", "), more)
+		lists.Abridge(names))
 }
 
 // differingTables names the queues and schedules that differ, as a file does.

@@ -7,6 +7,7 @@ import (
 
 	"pogod/cron"
 	"pogod/internal/command"
+	"pogod/internal/lists"
 	"pogod/kv"
 	"pogod/queue"
 	"pogod/queue/client"
@@ -80,7 +81,7 @@ func (d *Dashboard) Situation() (admin.Situation, error) {
 func (d *Dashboard) Findings(ctx context.Context, queues []admin.Queue) []admin.Finding {
 	st := d.Status.ForDoctor(queues)
 	notReady := admin.WithOutput(d.Status.Ready())
-	return mapped(doctor.Self(ctx, d.Status.Current(), st, notReady), func(f doctor.Finding) admin.Finding {
+	return lists.Map(doctor.Self(ctx, d.Status.Current(), st, notReady), func(f doctor.Finding) admin.Finding {
 		return admin.Finding{Check: f.Check, Level: string(f.Level), Text: f.Text, Advice: f.Advice}
 	})
 }
@@ -91,8 +92,8 @@ func (d *Dashboard) Upcoming(
 ) ([]admin.UpcomingSlots, error) {
 	d.awaitOwnWrites(ctx)
 	all, err := d.Cron.Upcoming(cron.Window{From: from, Step: step, Steps: steps})
-	return mapped(all, func(u cron.Upcoming) admin.UpcomingSlots {
-		quarters := mapped(u.Steps, func(has bool) byte {
+	return lists.Map(all, func(u cron.Upcoming) admin.UpcomingSlots {
+		quarters := lists.Map(u.Steps, func(has bool) byte {
 			if has {
 				return '1'
 			}

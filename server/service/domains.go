@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"pogod/internal/command"
+	"pogod/internal/lists"
 	"pogod/server/config"
 	"pogod/server/https"
 	"pogod/server/notices"
@@ -36,7 +37,7 @@ func (d Domains) ReplaceCertificate(ctx context.Context, r https.Replacement) (h
 
 // Urgent returns the certificates that need a notice.
 func (d Domains) Urgent() []notices.Certificate {
-	return mapped(d.catalog().Urgent(), func(e https.Entry) notices.Certificate {
+	return lists.Map(d.catalog().Urgent(), func(e https.Entry) notices.Certificate {
 		return notices.Certificate{Domain: e.Domain, Expires: e.Expires, Failure: e.Failure}
 	})
 }

@@ -3,6 +3,7 @@ package service
 import (
 	"slices"
 
+	"pogod/internal/lists"
 	"pogod/phpext/api"
 	"pogod/server/admin"
 	"pogod/wshub"
@@ -19,7 +20,7 @@ func (h HubAPI) Publish(e admin.Event) (code int, err error) {
 	err = wshub.ErrNoApp
 	if h.Hub != nil {
 		err = h.Hub.Publish(wshub.Message{
-			App: []byte(e.App), Channels: mapped(e.Channels, func(name string) []byte { return []byte(name) }),
+			App: []byte(e.App), Channels: lists.Map(e.Channels, func(name string) []byte { return []byte(name) }),
 			Event: []byte(e.Name), Data: e.Data, Except: []byte(e.Except),
 		})
 	}
@@ -47,7 +48,7 @@ func (h HubAPI) Channels(app, match string, limit int) (_ admin.ChannelList, kno
 	}
 	s := h.Hub.Apps()[app].Survey(match, limit)
 	return admin.ChannelList{
-		Channels: mapped(s.Largest, func(c wshub.ChannelSize) admin.Channel { return admin.Channel(c) }),
+		Channels: lists.Map(s.Largest, func(c wshub.ChannelSize) admin.Channel { return admin.Channel(c) }),
 		Total:    s.Total, Estimated: s.Estimated, Unanswered: s.Unanswered,
 	}, true
 }

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"pogod/internal/lists"
 	"pogod/server/admin"
 	"pogod/server/status"
 )
@@ -38,7 +39,7 @@ func (p Peers) Nodes(ctx context.Context) []admin.NodeView {
 	for _, c := range p.Time.Clock().Nodes {
 		offsets[c.Node] = c.OffsetMS
 	}
-	all := mapped(p.Members.List(), func(m admin.Member) admin.NodeView {
+	all := lists.Map(p.Members.List(), func(m admin.Member) admin.NodeView {
 		return admin.NodeView{Member: m, ClockOffsetMS: offsets[m.ID]}
 	})
 

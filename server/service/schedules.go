@@ -8,6 +8,7 @@ import (
 
 	"pogod/cron"
 	"pogod/internal/command"
+	"pogod/internal/lists"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/server/admin"
@@ -23,7 +24,7 @@ type ScheduleAPI struct {
 // Schedules implements admin.Schedules.
 func (a ScheduleAPI) Schedules(ctx context.Context) ([]admin.Schedule, error) {
 	all, err := a.Client.All(ctx)
-	return mapped(all, status.ScheduleDoc), err
+	return lists.Map(all, status.ScheduleDoc), err
 }
 
 // History implements admin.Schedules.

@@ -77,12 +77,3 @@ func (a NodeAPI) OpenNotices() admin.NoticeList {
 	}
 	return list
 }
-
-// mapped applies f to each of a list. The result is never nil.
-func mapped[T, U any](list []T, f func(T) U) []U {
-	all := make([]U, len(list))
-	for i, x := range list {
-		all[i] = f(x)
-	}
-	return all
-}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/lists"
 	"pogod/server/admin"
 	"pogod/server/definitions"
 	"pogod/workers"
@@ -15,15 +16,15 @@ import (
 
 // workerReports returns the configured workers, followed by those that exist only while they work or wait.
 func (ps *Processes) workerReports() []admin.WorkerReport {
-	lists, others := map[string][]admin.Activity{}, map[string]bool{}
+	byWorker, others := map[string][]admin.Activity{}, map[string]bool{}
 	for _, a := range ps.Runners.Activities() {
-		lists[a.Worker] = append(lists[a.Worker], activityDoc(a))
+		byWorker[a.Worker] = append(byWorker[a.Worker], activityDoc(a))
 		others[a.Worker] = true
 	}
 	for _, set := range ps.Hosts.Status() {
 		worker := strings.TrimPrefix(set.Name, "worker/")
 		if worker != set.Name || strings.HasPrefix(worker, command.RunQueues) {
-			lists[worker] = withHosts(lists[worker], mapped(set.Hosts, processDoc))
+			byWorker[worker] = withHosts(byWorker[worker], lists.Map(set.Hosts, processDoc))
 		}
 	}
 
@@ -32,15 +33,15 @@ func (ps *Processes) workerReports() []admin.WorkerReport {
 		delete(others, w.Name)
 	}
 	for _, name := range slices.Sorted(maps.Keys(others)) {
-		all = append(all, passingWorker(name, lists[name]))
+		all = append(all, passingWorker(name, byWorker[name]))
 	}
 
 	schedules := map[string]string{}
 	for _, s := range ps.Current().Schedules {
 		schedules[definitions.RunQueue(&s)] = s.Name
 	}
-	return mapped(all, func(w admin.Worker) admin.WorkerReport {
-		list := append([]admin.Activity{}, lists[w.Name]...)
+	return lists.Map(all, func(w admin.Worker) admin.WorkerReport {
+		list := append([]admin.Activity{}, byWorker[w.Name]...)
 		slices.SortFunc(list, byProcess)
 		w.Queues = append([]string{}, w.Queues...)
 		return admin.WorkerReport{

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"pogod/internal/certificate"
+	"pogod/internal/lists"
 	"pogod/server/admin"
 	"pogod/server/config"
 	"pogod/server/https"
@@ -69,7 +70,7 @@ func (cs *Certificates) domains() []https.Status {
 }
 
 func (cs *Certificates) domainNotes() []string {
-	return mapped(cs.domains(), func(d https.Status) string { return d.Note })
+	return lists.Map(cs.domains(), func(d https.Status) string { return d.Note })
 }
 
 // all returns those from files, and those of domains.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"pogod/internal/lists"
 	"pogod/raftfsm"
 	"pogod/raftfsm/disk"
 	"pogod/server/admin"
@@ -35,7 +36,7 @@ func (d *Disk) storage(kept []string) (admin.Storage, error) {
 		LogFirstIndex: log.First, LogLastIndex: log.Last, LogBytes: log.Bytes, SnapshotIndex: log.SnapshotIndex,
 	}
 	running, sent, received := d.Group.Streams()
-	doc.Streams = mapped(running, streamDoc)
+	doc.Streams = lists.Map(running, streamDoc)
 	doc.StreamsSent, doc.StreamsReceived = sent, received
 
 	s := d.Group.ScrubStats()

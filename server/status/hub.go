@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"pogod/internal/lists"
 	"pogod/server/admin"
 	"pogod/wshub"
 )
@@ -39,5 +40,5 @@ func (h Hub) note() string {
 	}
 	return fmt.Sprintf("this node's WebSocket apps differ from other nodes' (%s): events or webhooks may be lost, "+
 		"and clients refused. Give all nodes the same [[websocket.app]], and restart the nodes that you change",
-		strings.Join(differences[:min(len(differences), maxNamed)], "; "))
+		strings.Join(lists.Named(differences), "; "))
 }

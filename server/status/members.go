@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/lists"
 	"pogod/server/admin"
 	"pogod/server/cluster"
 )
@@ -36,7 +37,7 @@ func (ms *Members) List() []admin.Member {
 	for _, m := range known {
 		head = max(head, m.Applied)
 	}
-	return mapped(known, func(m cluster.Member) admin.Member {
+	return lists.Map(known, func(m cluster.Member) admin.Member {
 		return admin.Member{
 			ID: m.ID, Name: m.Name, Address: m.Address, Voter: m.Voter, Worker: m.Worker, Leader: m.Leader,
 			Credential: m.Credential, Self: m.Self, Up: m.Up, LastHeardAt: timeOrNil(m.LastHeard),

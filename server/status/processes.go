@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"pogod/internal/lists"
 	"pogod/server/admin"
 	"pogod/server/config"
 	"pogod/server/definitions"
@@ -60,7 +61,7 @@ func (ps *Processes) workers() []admin.Worker {
 	}
 
 	stalled := ps.stalled.Load()
-	return mapped(ps.Runners.Status(), func(w workers.WorkerStatus) admin.Worker {
+	return lists.Map(ps.Runners.Status(), func(w workers.WorkerStatus) admin.Worker {
 		return admin.Worker{
 			Name: w.Name, Script: w.Script, Queues: w.Queues, Processes: counts[w.Name],
 			Waiting: w.Waiting, Running: w.Running, Restarts: int64(w.Restarts), ReloadRestarts: int64(w.Reloads),
@@ -72,7 +73,7 @@ func (ps *Processes) workers() []admin.Worker {
 	})
 }
 
-func (ps *Processes) pools() []admin.Pool { return mapped(ps.Tasks(), poolDoc) }
+func (ps *Processes) pools() []admin.Pool { return lists.Map(ps.Tasks(), poolDoc) }
 
 func (ps *Processes) php() admin.PHP {
 	doc := admin.PHP{ReloadError: ps.Hosts.ReloadError()}
@@ -89,7 +90,7 @@ func (ps *Processes) notes() (all []string) {
 		all = append(all, admin.NoteReload)
 	}
 	if stalled := ps.stalled.Load(); stalled != nil {
-		all = append(all, mapped(*stalled, noteStalled)...)
+		all = append(all, lists.Map(*stalled, noteStalled)...)
 	}
 	return all
 }
@@ -134,7 +135,7 @@ func poolDoc(p tasks.TaskPoolStatus) admin.Pool {
 
 func hostDoc(h hosts.HostStatus) admin.Host {
 	return admin.Host{
-		Name: h.Name, Processes: h.Size, Ready: h.Ready, Running: mapped(h.Hosts, processDoc),
+		Name: h.Name, Processes: h.Size, Ready: h.Ready, Running: lists.Map(h.Hosts, processDoc),
 		StartedAt: timeOrNil(h.StartedAt), Restarts: int64(h.Restarts), LastExit: h.LastExit,
 		MaxProcesses: h.Max, Wanted: h.Wanted, HeldBy: string(h.Held),
 	}

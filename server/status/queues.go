@@ -1,6 +1,7 @@
 package status
 
 import (
+	"pogod/internal/lists"
 	"pogod/queue"
 	"pogod/queue/queuejson"
 	"pogod/server/config"
@@ -16,7 +17,7 @@ type Queues struct {
 // All returns the status of each queue.
 func (q *Queues) All(all []queue.Stats) []queuejson.Status {
 	ready := q.Readiness.Ready() == nil
-	return mapped(all, func(s queue.Stats) queuejson.Status { return q.Of(&s, ready) })
+	return lists.Map(all, func(s queue.Stats) queuejson.Status { return q.Of(&s, ready) })
 }
 
 // Of returns the status of a queue on a node that is ready, or is not. It leaves out the wait of a parked queue, so

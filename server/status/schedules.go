@@ -7,6 +7,7 @@ import (
 
 	"pogod/cron"
 	"pogod/internal/command"
+	"pogod/internal/lists"
 	"pogod/queue"
 	"pogod/server/admin"
 )
@@ -15,7 +16,7 @@ import (
 func Schedules(state State) ([]admin.Schedule, error) {
 	var all []cron.Status
 	err := state.Schedules(func(s *cron.State, _ int64) { all = s.All() })
-	return mapped(all, ScheduleDoc), err
+	return lists.Map(all, ScheduleDoc), err
 }
 
 // ScheduleDoc is a schedule as the API shows it.

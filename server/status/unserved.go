@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"pogod/internal/lists"
 	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/server/cluster"
@@ -164,15 +165,8 @@ func (u *Unserved) tellUnserved(names []string) {
 		u.Log.Warn(noteUnserved(fresh))
 	}
 	if over := withoutSorted(before, names); len(over) > 0 {
-		u.Log.Info("jobs no longer wait without a worker", "queues", someNames(over))
+		u.Log.Info("jobs no longer wait without a worker", "queues", lists.Abridge(over))
 	}
-}
-
-func someNames(names []string) string {
-	if len(names) > maxNamed {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:maxNamed], ", "), len(names)-maxNamed)
-	}
-	return strings.Join(names, ", ")
 }
 
 func hasSorted(names []string, name string) bool {
@@ -194,9 +188,9 @@ func noteUnserved(names []string) string {
 	if len(names) > 1 {
 		what = "queues "
 	}
-	quoted := mapped(names[:min(len(names), maxNamed)], func(name string) string { return fmt.Sprintf("%q", name) })
+	quoted := lists.Map(lists.Named(names), func(name string) string { return fmt.Sprintf("%q", name) })
 	return fmt.Sprintf(`no worker takes the jobs of %s%s. In pogod.toml, add queues = [%s] to a [[worker]], `+
 		`or extend its list, and run "pogod config reload". If its processes run outside pogod, start them. `+
 		`If the jobs are meant to wait, use "pogod queue pause", or set parked = true for the queue`,
-		what, someNames(names), strings.Join(quoted, ", "))
+		what, lists.Abridge(names), strings.Join(quoted, ", "))
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 
+	"pogod/internal/lists"
 	"pogod/raftfsm"
 	"pogod/server/admin"
 )
@@ -20,7 +21,7 @@ type Unserving struct {
 // Rebuilding returns the Storage of a node that fetches another node's data file.
 func Rebuilding(reason error, running func() []raftfsm.Stream) func() admin.Storage {
 	return func() admin.Storage {
-		return admin.Storage{Damage: reason.Error(), Streams: mapped(running(), streamDoc)}
+		return admin.Storage{Damage: reason.Error(), Streams: lists.Map(running(), streamDoc)}
 	}
 }
 
