@@ -109,10 +109,7 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 		Node: n.identity(), Notes: notes, Queues: queues, Times: times,
 		Current: current, RestartFor: n.current.RestartFor, Definitions: n.differences.Compare, CatchUp: n.catchUp,
 	}
-	n.reports = &status.Reports{
-		Node: n.identity(), Readiness: ready, Notes: notes,
-		Disk: notes.Disk, Processes: notes.Processes, Hub: notes.Hub,
-	}
+	n.reports = &status.Reports{Node: n.identity(), Notes: notes}
 }
 
 // connectService makes what the admin API calls, and the watcher of incidents, which it shows.
@@ -124,7 +121,7 @@ func (n *node) connectService() {
 	}
 	n.incidents = notices.NewWatcher(notices.Config{
 		Queues: n.queue, Schedules: n.cron.All, Counter: state.Counter, Leading: n.leader.Leading, Log: n.log,
-		Parked:       func(name string) bool { return current().Queue.IsParked(name) },
+		Parked:       n.status.Queues.IsParked,
 		Differences:  func() []notices.Difference { return status.Differences(notes.Comparison()) },
 		Certificates: domains.Urgent,
 	})

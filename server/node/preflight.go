@@ -10,7 +10,6 @@ import (
 	"syscall"
 	"time"
 
-	"pogod/internal/certificate"
 	"pogod/internal/link"
 	"pogod/server/config"
 	"pogod/server/https"
@@ -47,8 +46,8 @@ func addressesFree(cfg *config.Config, b *Build) error {
 // certificatesLoad checks the certificates of the pages and of the hub.
 func certificatesLoad(cfg *config.Config, b *Build, log *slog.Logger) error {
 	if w := cfg.Websocket; len(w.Apps) > 0 && w.TLS != (config.TLS{}) {
-		if _, err := certificate.Load("the WebSocket hub", w.TLS.Cert, w.TLS.Key, log); err != nil {
-			return fmt.Errorf("[websocket] tls: %w", err)
+		if _, err := hubCertificate(w.TLS, log); err != nil {
+			return err
 		}
 	}
 	if !b.hasPHP() {

@@ -99,13 +99,21 @@ func hubConfig(all *config.Config, jobs *client.Client, log *slog.Logger) (wshub
 	}
 
 	if w.TLS != (config.TLS{}) {
-		cert, err := certificate.Load("the WebSocket hub", w.TLS.Cert, w.TLS.Key, log)
+		cert, err := hubCertificate(w.TLS, log)
 		if err != nil {
-			return cfg, fmt.Errorf("[websocket] tls: %w", err)
+			return cfg, err
 		}
 		cfg.TLS = &tls.Config{GetCertificate: cert.Get}
 	}
 	return cfg, nil
+}
+
+func hubCertificate(files config.TLS, log *slog.Logger) (*certificate.Certificate, error) {
+	cert, err := certificate.Load("the WebSocket hub", files.Cert, files.Key, log)
+	if err != nil {
+		return nil, fmt.Errorf("[websocket] tls: %w", err)
+	}
+	return cert, nil
 }
 
 // hubOnWeb says how the HTTP process reaches the hub: by a unix socket next to the node's own. It returns nil if the

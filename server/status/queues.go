@@ -24,10 +24,11 @@ func (q *Queues) All(all []queue.Stats) []queuejson.Status {
 // that no view, metric or check takes it for a backlog.
 func (q *Queues) Of(s *queue.Stats, ready bool) queuejson.Status {
 	status := queuejson.OfQueue(s, ready)
-	if status.OldestPendingAt != nil && q.isParked(s.Name) {
+	if status.OldestPendingAt != nil && q.IsParked(s.Name) {
 		status.OldestPendingAt = nil
 	}
 	return status
 }
 
-func (q *Queues) isParked(name string) bool { return q.Current().Queue.IsParked(name) }
+// IsParked reports whether the jobs of a queue are meant to wait.
+func (q *Queues) IsParked(name string) bool { return q.Current().Queue.IsParked(name) }

@@ -12,12 +12,8 @@ import (
 
 // Reports makes the node's report, which the dashboard shows beside those of the other members.
 type Reports struct {
-	Node      Identity
-	Readiness *Readiness
-	Notes     *Notes
-	Disk      *Disk
-	Processes *Processes
-	Hub       Hub
+	Node  Identity
+	Notes *Notes // and through it, the subjects that have notes
 }
 
 // ErrStarting is returned to a member that asks this node before all its parts have started.
@@ -25,22 +21,23 @@ var ErrStarting = errors.New("it is starting")
 
 // Own returns the report.
 func (rs *Reports) Own() (*admin.Report, error) {
-	kept := rs.Disk.Group.KeptFiles()
-	s, err := rs.Disk.storage(kept)
+	n := rs.Notes
+	kept := n.Disk.Group.KeptFiles()
+	s, err := n.Disk.storage(kept)
 	if err != nil {
 		return nil, err
 	}
 	r := &admin.Report{
-		Version: rs.Node.Version, StartedAt: rs.Node.StartedAt, Ready: true, Notes: rs.Notes.with(kept),
+		Version: rs.Node.Version, StartedAt: rs.Node.StartedAt, Ready: true, Notes: n.with(kept),
 		Storage: admin.StorageReport{
 			FileBytes: s.FileBytes, LogBytes: s.LogBytes, DiskFreeBytes: s.DiskFreeBytes, MinFreeBytes: s.MinFreeBytes,
 			LowSpace: s.LowSpace, SyncMedianMS: s.Syncs.MedianMS, Slow: s.Syncs.Slow,
 		},
-		Workers: rs.Processes.workerReports(), Pools: rs.Processes.pools(), Web: rs.Processes.web(),
-		Hub:   rs.Hub.doc(),
+		Workers: n.Processes.workerReports(), Pools: n.Processes.pools(), Web: n.Processes.web(),
+		Hub:   n.Hub.doc(),
 		Usage: bench.ReadUsage(time.Since(rs.Node.StartedAt), &s.Syncs),
 	}
-	if why := admin.WithOutput(rs.Readiness.Ready()); why != nil {
+	if why := admin.WithOutput(n.Readiness.Ready()); why != nil {
 		r.Ready, r.Reason = false, why.Error()
 	}
 
@@ -51,7 +48,8 @@ func (rs *Reports) Own() (*admin.Report, error) {
 
 // Encoded implements cluster.Services.Report.
 func (rs *Reports) Encoded() ([]byte, error) {
-	if rs.Processes.stalled.Load() == nil { // the node's first check of itself shows that all its parts have started
+	// The first check of a Watch sets stalled, and comes when all parts have started.
+	if rs.Notes.Processes.stalled.Load() == nil {
 		return nil, ErrStarting
 	}
 	report, err := rs.Own()

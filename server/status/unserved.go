@@ -78,7 +78,7 @@ func (u *Unserved) Run(life context.Context) {
 		}
 
 		waiting := slices.DeleteFunc(u.State.Queues().Waiting(), queue.IsBench)
-		waiting = slices.DeleteFunc(waiting, u.Queues.isParked)
+		waiting = slices.DeleteFunc(waiting, u.Queues.IsParked)
 		queues, certain := u.unwantedByAll(life, u.Demand.Unwanted(waiting))
 		if !certain {
 			before := u.List()

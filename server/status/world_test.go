@@ -204,7 +204,7 @@ func TestAProblemIsLoggedWhenItBeginsAndWhenItEnds(t *testing.T) {
 
 func TestAMemberGetsNoReportBeforeTheFirstCheck(t *testing.T) {
 	t.Parallel()
-	reports := &Reports{Processes: newWorld(t).notes.Processes}
+	reports := &Reports{Notes: newWorld(t).notes}
 	if _, err := reports.Encoded(); !errors.Is(err, ErrStarting) {
 		t.Error(err)
 	}
