@@ -94,8 +94,8 @@ func (p *Proposer) CreateNamed(role link.Role, op link.Op, f link.Fields) {
 	}
 }
 
-// mayNameQueues leaves out the frames of hosts and of their loops. They name workers, which often have the names of
-// their queues. So may a key.
+// mayNameQueues leaves out the calls whose fields only look like the names of queues. Hosts and their loops name
+// workers, which often have the names of their queues. The key of a lock or a value may have such a name too.
 func mayNameQueues(role link.Role, op link.Op) bool {
 	inLoop := op == link.Next || op == link.Wait || op == link.Accept || op == link.Revision || op == link.Ended
 	return role != link.RoleHost && !inLoop && !op.ForKV()

@@ -16,14 +16,15 @@ func (p *Proposer) merged(now, file queue.Definitions, whole bool) queue.Definit
 		return withBenchQueues(file, now.Queues)
 	}
 
+	// The queues that were created early make way for the definitions of the file.
 	now.Queues = maps.Clone(now.Queues)
 	for name, early := range p.early {
 		q := now.Queues[name]
 		if _, wanted := file.Queues[name]; wanted && q.Source != queue.FromTable && q.Same(early) {
-			delete(now.Queues, name) // the file creates it properly
+			delete(now.Queues, name)
 		}
 	}
-	// p.early may be forgotten, and nothing else would give such a queue its limits back.
+	// p.early is forgotten at a proposal or a restart. keepAll still marks the queues that lack their limits.
 	maps.DeleteFunc(now.Queues, func(name string, q queue.Definition) bool {
 		return q.MaxCompleted == keepAll && file.Queues[name].Source == queue.FromNeed
 	})
@@ -34,9 +35,13 @@ func (p *Proposer) merged(now, file queue.Definitions, whole bool) queue.Definit
 		now = p.withFirst(now, *last)
 	}
 	next := merge.File(now, *last, file)
-	for name, q := range next.Queues { // those that only other files need follow [queue] too
-		if _, named := file.Queues[name]; !named && q.Source == queue.FromNeed && q.Same(now.Default) &&
-			!config.IsOwnQueue(name) { // that need has limits of its own
+
+	// A queue that only the files of other nodes need has the settings of [queue], and follows their changes. pogod's
+	// own queues do not: they have limits of their own.
+	for name, q := range next.Queues {
+		_, inFile := file.Queues[name]
+		hasDefaults := q.Source == queue.FromNeed && q.Same(now.Default)
+		if !inFile && hasDefaults && !config.IsOwnQueue(name) {
 			q = next.Default
 			q.Source = queue.FromNeed
 			next.Queues[name] = q

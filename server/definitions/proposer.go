@@ -164,7 +164,7 @@ func (c *change) seemsLost(table *queue.Table, now queue.Definitions) bool {
 	if table != c.table { // the node has restarted, or has received another data file
 		return now.Equal(c.base)
 	}
-	// It takes two changes to make this one and to take it back, which looks as if it was lost.
+	// After two changes, this one may have been made and then undone by another node. It must not come back then.
 	return table.Defined()-c.defined < 2
 }
 

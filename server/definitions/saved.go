@@ -49,10 +49,10 @@ func guessSources(earlier *queue.Definitions, file queue.Definitions) {
 		}
 		bare := earlier.Default
 		if config.IsOwnQueue(name) {
-			bare.MaxPayloadBytes = q.MaxPayloadBytes // that need raises it
+			bare.MaxPayloadBytes = q.MaxPayloadBytes // pogod raises it for its own queues
 		}
 		if name == config.NoticeQueue {
-			bare.MaxCompleted = q.MaxCompleted // likewise
+			bare.MaxCompleted = q.MaxCompleted // and this for the queue of notices
 		}
 
 		q.Source = queue.FromTable

@@ -50,8 +50,12 @@ func (n *node) openCluster(group *raftfsm.Config) error {
 	if err != nil {
 		return err
 	}
-	group.Transport, group.Peers, group.HeadStart = n.cluster.Transport(), n.cluster, n.cluster.Disposable()
-	group.Joins, group.Founders = id.Joined && id.Founders == nil, id.Founders
+
+	group.Transport = n.cluster.Transport()
+	group.Peers = n.cluster
+	group.HeadStart = n.cluster.Disposable()
+	group.Joins = id.Joined && id.Founders == nil
+	group.Founders = id.Founders
 	group.Worker = id.Worker
 	return nil
 }

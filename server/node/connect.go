@@ -114,7 +114,8 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 
 // connectService makes what the admin API calls, and the watcher of incidents, which it shows.
 func (n *node) connectService() {
-	state, current, notes := n.group.FSM, n.current.Config, n.status.Notes
+	state, current := n.group.FSM, n.current.Config
+	notes := n.status.Notes
 	domains := service.Domains{
 		Current: current, Now: state.Now, CatchUp: n.catchUpSoon,
 		Vault: func() *vault.Client { return vault.NewClient(n.proposer, state) },
@@ -122,7 +123,7 @@ func (n *node) connectService() {
 	n.incidents = notices.NewWatcher(notices.Config{
 		Queues: n.queue, Schedules: n.cron.All, Counter: state.Counter, Leading: n.leader.Leading, Log: n.log,
 		Parked:       n.status.Queues.IsParked,
-		Differences:  func() []notices.Difference { return status.Differences(notes.Comparison()) },
+		Differences:  func() []notices.Difference { return status.DifferingMembers(notes.Comparison()) },
 		Certificates: domains.Urgent,
 	})
 	n.benchQueues = &bench.QueueKeeper{

@@ -4,7 +4,7 @@
 // Starting:
 //
 //	serve.go        Serve, and the node with its parts
-//	start.go        what is opened in which order; preflight.go, group.go: what is checked before
+//	start.go        what is opened in which order; preflight.go, unixgroup.go: what is checked before
 //	startas.go      whether it starts alone, as a member, or must find its cluster first (forming.go)
 //	clustered.go    the additional parts of a member; copies.go: the old data of a worker node
 //	migration.go    what it does with data of the first format; level.go: the feature level

@@ -56,8 +56,8 @@ func certificatesLoad(cfg *config.Config, b *Build, log *slog.Logger) error {
 	return https.CheckFiles(&cfg.Web)
 }
 
-// socketsOpen checks that the node can create its unix sockets.
-func socketsOpen(cfg *config.Config, appGroup int) error {
+// unixSocketsOpen checks that the node can create its unix sockets.
+func unixSocketsOpen(cfg *config.Config, appGroup int) error {
 	for _, s := range []struct {
 		key, path string
 		group     int
@@ -66,7 +66,8 @@ func socketsOpen(cfg *config.Config, appGroup int) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", s.key, err)
 		}
-		_, _ = ln.Close(), os.Remove(s.path) // it is created again when its server is ready
+		_ = ln.Close()
+		_ = os.Remove(s.path) // it is created again when its server is ready
 	}
 	return nil
 }

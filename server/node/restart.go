@@ -30,8 +30,8 @@ func (n *node) failure() error {
 }
 
 // restart runs after the disk refused a write or a sync, or when raft needs a new process. The node takes no part in
-// raft and answers 5, but can still be read. Once the disk works, the process executes itself again, because raft-wal
-// cannot be opened twice.
+// raft and refuses all writes, but can still be read. Once the disk works, the process executes itself again, because
+// raft-wal cannot be opened twice.
 func (n *node) restart(ctx context.Context) error {
 	n.proposer.Fail(n.failure())
 	n.log.Error(n.failure().Error())

@@ -133,7 +133,8 @@ func TestFailedJobsOfOneReasonAreDeleted(t *testing.T) {
 		var some admin.ChangedJobs
 		const body = `{"state":"failed","reason":%q,"until":%q,"cursor":%s}`
 		n.ask("POST", "/delete", fmt.Sprintf(body, doc.Reasons[0].Key, counted.Until, cursor), &some)
-		if deleted += some.Count; some.NextCursor == nil {
+		deleted += some.Count
+		if some.NextCursor == nil {
 			break
 		}
 		cursor, _ = json.Marshal(some.NextCursor)

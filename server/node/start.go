@@ -84,7 +84,7 @@ func (n *node) start(ctx context.Context) (err error) {
 // startBackground starts what a node does by itself while it serves. All of it is ended by life.
 func (n *node) startBackground(life context.Context) {
 	n.background.Go(func() { n.proposals.Run(life, n.reloadLock.Try) })
-	n.background.Go(func() { n.report(life) })
+	n.background.Go(func() { n.watchProblems(life) })
 	n.background.Go(func() { paceCollector(life) })
 	n.background.Go(func() { n.kv.Run(life) })
 	n.background.Go(func() { n.status.Notes.Unserved.Run(life) })
@@ -118,8 +118,9 @@ func (n *node) startBackground(life context.Context) {
 	}
 }
 
-// report logs the node's problems, and replicates the counters of calls that were refused before they reached raft.
-func (n *node) report(life context.Context) {
+// watchProblems logs the node's problems. At the same pace it replicates the counters of calls that were refused before
+// they reached raft.
+func (n *node) watchProblems(life context.Context) {
 	ticks := time.Tick(status.CheckEvery)
 
 	watch := &status.Watch{Notes: n.status.Notes, Cron: n.cron, Queues: n.queue, Log: n.log}
@@ -150,18 +151,19 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		}
 	}
 
-	if err := n.migration.run(ctx, migrating{n.dir, n.cluster, n.log, n.showWaiting}); err != nil {
+	at := migrating{dir: n.dir, cluster: n.cluster, log: n.log, showWaiting: n.showWaiting}
+	if err := n.migration.run(ctx, at); err != nil {
 		return err
 	}
 	if n.cluster != nil && n.migration.standing.Load() != nil {
-		group.Joins = true // even the founder waits
+		group.Joins = true // after a migration even the founder waits for the others
 	}
 
 	if n.group, err = n.openGroup(ctx, group); err != nil {
 		return err
 	}
 
-	if err := socketsOpen(n.cfg, n.appGroup); err != nil {
+	if err := unixSocketsOpen(n.cfg, n.appGroup); err != nil {
 		return err
 	}
 

@@ -208,7 +208,7 @@ func (n *node) handOver() {
 	}
 }
 
-// interruptLate ends jobs that outlive shutdown_timeout: their pushes answer 4 for a while,
+// interruptLate ends jobs that outlive shutdown_timeout: their pushes are refused for a while,
 // then they are interrupted and released.
 func (n *node) interruptLate(ctx context.Context) {
 	n.queue.Drain()

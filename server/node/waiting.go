@@ -23,13 +23,18 @@ func (n *node) showWaiting(ctx context.Context, role string, state func() error)
 	go func() { // ended by stop
 		defer close(done)
 		last := ""
-		for ticks, open := time.Tick(logStepEvery), true; open; open = wake.Wait(shown, ticks) {
+		ticks := time.Tick(logStepEvery)
+		for {
 			now := state().Error()
 			n.supervisor.tellWaiting(now)
 			if now != last {
 				n.log.Info(now)
 			}
 			last = now
+
+			if !wake.Wait(shown, ticks) {
+				return
+			}
 		}
 	}()
 

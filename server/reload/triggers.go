@@ -36,7 +36,7 @@ func (r *Reloader) followTriggers(life context.Context, hangups Hangups, running
 	changed, stop := r.watchFiles(life, running)
 	defer func() { stop() }()
 
-	// One reload may run and one may wait, to replace it if it hangs. Further reasons wait for a place.
+	// One reload may run and one may wait, to replace it if it hangs. Further triggers stay pending until one ends.
 	begun, ended := 0, make(chan struct{}, 2)
 	begin := func(reload func()) {
 		begun++
@@ -60,7 +60,7 @@ func (r *Reloader) followTriggers(life context.Context, hangups Hangups, running
 		select {
 		case <-hangups.Signals:
 			hungUp = true
-			r.withdrawAccess() // which must not wait for a place
+			r.withdrawAccess() // at once, even if the reload must wait
 		case file := <-files:
 			begin(func() { r.reloadOnChange(life, file) })
 		case <-ended:

@@ -33,7 +33,7 @@ func (ps *Processes) workerReports() []admin.WorkerReport {
 		delete(others, w.Name)
 	}
 	for _, name := range slices.Sorted(maps.Keys(others)) {
-		all = append(all, passingWorker(name, byWorker[name]))
+		all = append(all, transientWorker(name, byWorker[name]))
 	}
 
 	schedules := map[string]string{}
@@ -68,7 +68,8 @@ func withHosts(list []admin.Activity, hosts []admin.Process) []admin.Activity {
 	for _, h := range hosts {
 		i := slices.IndexFunc(list, func(a admin.Activity) bool { return a.PID == h.PID })
 		if i < 0 || h.PID == 0 {
-			i, list = len(list), append(list, admin.Activity{PID: h.PID, State: "starting"})
+			i = len(list)
+			list = append(list, admin.Activity{PID: h.PID, State: "starting"})
 		}
 		if h.State == "draining" {
 			list[i].State = h.State
@@ -77,8 +78,8 @@ func withHosts(list []admin.Activity, hosts []admin.Process) []admin.Activity {
 	return list
 }
 
-// passingWorker describes the runs of a schedule, or the callers of pogo_queue_reserve.
-func passingWorker(name string, list []admin.Activity) admin.Worker {
+// transientWorker describes the runs of a schedule, or the callers of pogo_queue_reserve.
+func transientWorker(name string, list []admin.Activity) admin.Worker {
 	w := admin.Worker{Name: name, Queues: workers.ReservedFrom(name)}
 	for _, a := range list {
 		if a.Job == nil {
@@ -118,7 +119,7 @@ func countProcesses(all []admin.WorkerReport) admin.Processes {
 	total, running := map[int]bool{}, map[int]bool{}
 	for _, w := range all {
 		for _, p := range w.List {
-			id := cmp.Or(p.PID, -1-len(total))
+			id := cmp.Or(p.PID, -1-len(total)) // a process without a pid gets an id of its own
 			total[id] = true
 			if p.Job != nil {
 				running[id] = true

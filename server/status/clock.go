@@ -62,10 +62,13 @@ func clockNotes(c admin.Clock) (all []string) {
 		if k.OffsetMS == nil {
 			continue
 		}
-		off, which, direction := time.Duration(*k.OffsetMS*float64(time.Millisecond)), "node "+k.Node, "ahead of"
-		if off.Abs()-time.Duration(k.ErrorMS*float64(time.Millisecond)) <= admin.ClockOff {
+		off := time.Duration(*k.OffsetMS * float64(time.Millisecond))
+		uncertain := time.Duration(k.ErrorMS * float64(time.Millisecond))
+		if off.Abs()-uncertain <= admin.ClockOff {
 			continue
 		}
+
+		which, direction := "node "+k.Node, "ahead of"
 		if k.Self {
 			which = "this node"
 		}

@@ -8,7 +8,8 @@ import (
 	"pogod/server/notices"
 )
 
-// LastComparison returns nil before the first, and on a single node, whose comparer is nil.
+// LastComparison returns the last comparison of the members' states. It returns nil before the first one, and on a
+// single node, whose comparer is nil.
 func LastComparison(c *compare.Comparer) *admin.Comparison {
 	if c == nil {
 		return nil
@@ -32,8 +33,8 @@ func comparisonNotes(c *admin.Comparison, node string, kept []string) (notes []s
 	return notes
 }
 
-// Differences returns the members whose states have differed, for notices.
-func Differences(c *admin.Comparison) (all []notices.Difference) {
+// DifferingMembers returns the members whose states have differed, for notices.
+func DifferingMembers(c *admin.Comparison) (all []notices.Difference) {
 	if c == nil {
 		return nil
 	}

@@ -46,7 +46,7 @@ func (d *Document) Status(ctx context.Context, o admin.StatusOptions) (*admin.St
 	store := n.Store.refresh(ctx) // before the notes, which speak of it
 	kept := n.Disk.Group.KeptFiles()
 	doc := &admin.Status{
-		Node: d.node(), Read: d.read(o), Notes: n.with(kept), Raft: n.Members.raftDoc(),
+		Node: d.node(), Read: d.read(o), Notes: n.withKept(kept), Raft: n.Members.raftDoc(),
 		Clock: n.Time.Clock(), Defined: d.defined(), Build: admin.ReadBuild(d.Node.Version, d.Node.HasPHP),
 		KV: store, Comparison: n.Comparison(),
 	}
@@ -73,7 +73,8 @@ func (d *Document) Status(ctx context.Context, o admin.StatusOptions) (*admin.St
 	doc.Web = n.Processes.web()
 	doc.PHP = n.Processes.php()
 
-	if doc.Storage, err = n.Disk.storage(kept); err != nil || !o.Hash {
+	doc.Storage, err = n.Disk.storage(kept)
+	if err != nil || !o.Hash {
 		return doc, err
 	}
 	sum, at, err := n.State.Hash()

@@ -35,10 +35,10 @@ type Notes struct {
 }
 
 // Notes returns all notes.
-func (n *Notes) Notes() []string { return n.with(n.Disk.Group.KeptFiles()) }
+func (n *Notes) Notes() []string { return n.withKept(n.Disk.Group.KeptFiles()) }
 
-// with is Notes for a caller that has listed the kept data files.
-func (n *Notes) with(kept []string) []string {
+// withKept is Notes for a caller that has listed the kept data files.
+func (n *Notes) withKept(kept []string) []string {
 	locks, values := n.Store.notes()
 	all := []string{n.Disk.lowNote(), n.Disk.slowNote(), locks, values}
 	all = append(all, n.Processes.notes()...)
@@ -59,11 +59,14 @@ func (n *Notes) with(kept []string) []string {
 
 // noteLevel says why newer features are off. It returns "" if none are.
 func (n *Notes) noteLevel() string {
-	level, until := n.State.Level(), "all members are up, know it, and have no lower [node] feature_level"
-	switch {
-	case level == command.MaxLevel(), n.Readiness.settledIn() != nil: // a ready node always says it
+	// A node that has not settled in may see an old level, and is not ready yet.
+	level := n.State.Level()
+	if level == command.MaxLevel() || n.Readiness.settledIn() != nil {
 		return ""
-	case level >= n.AgreedLevel:
+	}
+
+	until := "all members are up, know it, and have no lower [node] feature_level"
+	if level >= n.AgreedLevel {
 		until = "this node is restarted without [node] feature_level"
 	}
 	return fmt.Sprintf("this node's pogod knows feature level %d, but the cluster stays at %d until %s: "+

@@ -72,8 +72,8 @@ func TestCertificatesThatEnd(t *testing.T) {
 		certificate.LongestWarning - time.Hour: "the certificate of [web] tls expires at ",
 		-time.Hour:                             "the certificate of [web] tls expired at",
 	} {
-		if got := noteEnds(admin.Certificate{Of: "[web] tls", ExpiresAt: now.Add(left)}, now); !strings.HasPrefix(got,
-			want) || want == "" && got != "" {
+		got := noteEnds(admin.Certificate{Of: "[web] tls", ExpiresAt: now.Add(left)}, now)
+		if !strings.HasPrefix(got, want) || (want == "" && got != "") {
 			t.Errorf("%s left: %s", left, got)
 		}
 	}

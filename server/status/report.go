@@ -28,7 +28,7 @@ func (rs *Reports) Own() (*admin.Report, error) {
 		return nil, err
 	}
 	r := &admin.Report{
-		Version: rs.Node.Version, StartedAt: rs.Node.StartedAt, Ready: true, Notes: n.with(kept),
+		Version: rs.Node.Version, StartedAt: rs.Node.StartedAt, Ready: true, Notes: n.withKept(kept),
 		Storage: admin.StorageReport{
 			FileBytes: s.FileBytes, LogBytes: s.LogBytes, DiskFreeBytes: s.DiskFreeBytes, MinFreeBytes: s.MinFreeBytes,
 			LowSpace: s.LowSpace, SyncMedianMS: s.Syncs.MedianMS, Slow: s.Syncs.Slow,

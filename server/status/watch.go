@@ -71,27 +71,27 @@ func (w *Watch) Check(ctx context.Context, now time.Time) {
 	w.logCertificates(now)
 }
 
-// logOnce logs text when the note on a subject appears. When text becomes "", it logs the message over.
-func (w *Watch) logOnce(of, text, over string, log func(string, ...any), overArgs ...any) {
-	switch former := w.logged[of]; {
-	case text != "" && former == "":
-		log(text)
+// logOnce logs the note on a subject when it appears. When the note becomes "", it logs the message ended.
+func (w *Watch) logOnce(subject, note, ended string, log func(string, ...any), endedArgs ...any) {
+	switch former := w.logged[subject]; {
+	case note != "" && former == "":
+		log(note)
 		if w.logged == nil {
 			w.logged = map[string]string{}
 		}
-		w.logged[of] = text
-	case text == "" && former != "":
-		w.Log.Info(over, overArgs...)
-		delete(w.logged, of)
+		w.logged[subject] = note
+	case note == "" && former != "":
+		w.Log.Info(ended, endedArgs...)
+		delete(w.logged, subject)
 	}
 }
 
 // logEach is logOnce for a note that names things. It logs the note again when it names others.
-func (w *Watch) logEach(of, text, over string, log func(string, ...any)) {
-	if text != "" && text != w.logged[of] {
-		delete(w.logged, of)
+func (w *Watch) logEach(subject, note, ended string, log func(string, ...any)) {
+	if note != "" && note != w.logged[subject] {
+		delete(w.logged, subject)
 	}
-	w.logOnce(of, text, over, log)
+	w.logOnce(subject, note, ended, log)
 }
 
 // expiredEvery is how often expired jobs are counted. Counting reads all queues.
