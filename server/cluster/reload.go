@@ -3,7 +3,7 @@ package cluster
 import "context"
 
 // Reload asks another member to start new PHP hosts, and waits for the result. It fails with ErrDeclined when that node
-// cannot be reached. A change of the leader does not affect it.
+// cannot be reached or is still starting. A change of the leader does not affect it.
 func (c *Cluster) Reload(ctx context.Context, node string) error {
 	pc := c.connTo(node)
 	if pc == nil {

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"fmt"
 	"sync/atomic"
 	"time"
 
@@ -107,7 +108,7 @@ func (p *forPeers) reload(ctx context.Context) error {
 	if !p.hasPHP {
 		return admin.ErrNoPHP
 	}
-	return status.ErrStarting
+	return fmt.Errorf("%w: %w", cluster.ErrDeclined, status.ErrStarting) // nothing was changed
 }
 
 func (p *forPeers) unwanted(queues []string) (_ []string, known bool) {
