@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"pogod/internal/command"
 	"pogod/internal/datadir"
@@ -28,6 +29,8 @@ type group struct {
 	level   uint64
 	fail    error // what a change ends with instead
 	changes int
+
+	deadlines []time.Time // of the calls of ReadIndex
 }
 
 func newGroup(inForce queue.Definitions) *group {
@@ -39,7 +42,12 @@ func (g *group) Queues() *queue.Table                     { return g.table }
 func (g *group) Level() uint64                            { return g.level }
 func (g *group) Features() *command.Features              { return command.At(g.level) }
 func (*group) WaitApplied(context.Context, uint64) error  { return nil }
-func (*group) ReadIndex(context.Context) (uint64, error)  { return 0, nil }
+
+func (g *group) ReadIndex(ctx context.Context) (uint64, error) {
+	deadline, _ := ctx.Deadline()
+	g.deadlines = append(g.deadlines, deadline)
+	return 0, nil
+}
 
 func (g *group) DefinitionsHash() string {
 	_, hash := g.inForce.Encode()
@@ -162,6 +170,20 @@ func TestOnlyAChangedFileNeedsTheLeader(t *testing.T) {
 		t.Error("another file:", err)
 	}
 	m.has(1, 1)
+}
+
+func TestACommitHasAllOfItsReloadsTimeToFindTheLeader(t *testing.T) {
+	t.Parallel()
+	m := found(t, attempts(1, 1))
+	m.group.deadlines = nil
+	want := time.Now().Add(time.Hour)
+	ctx, cancel := context.WithDeadline(t.Context(), want)
+	defer cancel()
+
+	must(t, m.Reload(configtest.Load(t, t.TempDir(), attempts(2, 1)), false).Commit(ctx))
+	if got := m.group.deadlines[0]; !got.Equal(want) {
+		t.Errorf("it waits until %s, not %s", got, want)
+	}
 }
 
 func TestAnUnconfirmedChangeIsCompletedAfterARestart(t *testing.T) {
