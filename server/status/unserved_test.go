@@ -2,6 +2,7 @@ package status
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -27,6 +28,38 @@ func TestAQueueIsUnservedAfterAnUnbrokenWait(t *testing.T) {
 	} {
 		if got := s.lasting(check.found, begin.Add(check.at)); !slices.Equal(got, check.want) {
 			t.Errorf("at %s: %q, want %q", check.at, got, check.want)
+		}
+	}
+}
+
+// asked are members of which "down" does not answer, and "mailer" takes the jobs of the queue mail.
+type asked struct {
+	Cluster
+	members []cluster.Member
+}
+
+func (a asked) Members() []cluster.Member { return a.members }
+
+func (asked) Unwanted(_ context.Context, node string, queues []string) ([]string, error) {
+	if node == "down" {
+		return nil, cluster.ErrDeclined
+	}
+	return withoutSorted(queues, []string{"mail"}), nil
+}
+
+func TestAMemberThatDoesNotAnswerLeavesTheUnservedQueuesInDoubt(t *testing.T) {
+	t.Parallel()
+	now := time.Now()
+	for other, wantCertain := range map[cluster.Member]bool{
+		{ID: "down", Self: true}:                            true,
+		{ID: "down", Up: true}:                              false,
+		{ID: "down", LastHeard: now.Add(-memberBackWithin)}: true,
+	} {
+		members := []cluster.Member{other, {ID: "mailer", Up: true}}
+		u := &Unserved{Cluster: asked{members: members}, StartedAt: now.Add(-time.Hour)}
+		got, certain := u.unwantedByAll(t.Context(), []string{"mail", "sms"})
+		if !slices.Equal(got, []string{"sms"}) || certain != wantCertain {
+			t.Errorf("%+v: %q, certain: %v", other, got, certain)
 		}
 	}
 }
