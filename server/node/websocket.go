@@ -93,7 +93,8 @@ func hubConfig(all *config.Config, jobs *client.Client, log *slog.Logger) (wshub
 
 	if w.HasWebhooks() {
 		cfg.PushWebhook = func(ctx context.Context, key string, payload []byte) error {
-			_, err := jobs.PushWith(ctx, config.WebhookQueue, payload, client.PushOptions{Options: webhook.Options(key)})
+			options := client.PushOptions{Options: webhook.Options(key)}
+			_, err := jobs.PushWith(ctx, config.WebhookQueue, payload, options)
 			return err
 		}
 	}
