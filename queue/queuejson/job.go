@@ -1,6 +1,7 @@
 package queuejson
 
 import (
+	"strings"
 	"time"
 
 	"pogod/internal/command"
@@ -83,6 +84,19 @@ func OfJob(j *queue.Job, name string) JobStatus {
 		})
 	}
 	return s
+}
+
+// JobSize estimates the size of a job's JobStatus. The estimate is never too low.
+func JobSize(j *queue.Job) int {
+	const keys = 1 << 9 // of a job or an attempt, with its numbers and times
+	size := func(texts ...string) int { return keys + QuotedSize([]byte(strings.Join(texts, ""))) }
+
+	n := QuotedSize(j.Payload) + size(j.Reason, j.Output, j.Worker, j.Options().UniqueKey) + size(j.Options().Tags...)
+	n += size(j.Name(), j.Group(), j.PushedBy)
+	for _, a := range j.History {
+		n += size(a.Reason, a.Output, a.Worker)
+	}
+	return n
 }
 
 func utc(millis int64) time.Time { return time.UnixMilli(millis).UTC() }

@@ -1,11 +1,5 @@
 package queuejson
 
-import (
-	"strings"
-
-	"pogod/queue"
-)
-
 // MaxQuoted is the largest payload as a JSON string, in bytes. A message on the link has room for
 // that and for the other fields.
 const MaxQuoted = 16 << 20
@@ -28,19 +22,6 @@ func QuotedSize(payload []byte) int {
 		case c == 0xe2 && i+2 < len(payload) && payload[i+1] == 0x80 && payload[i+2]&^1 == 0xa8:
 			n += 3 // U+2028 and U+2029
 		}
-	}
-	return n
-}
-
-// JobSize estimates the size of a job's JobStatus. The estimate is never too low.
-func JobSize(j *queue.Job) int {
-	const keys = 1 << 9 // of a job or an attempt, with its numbers and times
-	size := func(texts ...string) int { return keys + QuotedSize([]byte(strings.Join(texts, ""))) }
-
-	n := QuotedSize(j.Payload) + size(j.Reason, j.Output, j.Worker, j.Options().UniqueKey) + size(j.Options().Tags...)
-	n += size(j.Name(), j.Group(), j.PushedBy)
-	for _, a := range j.History {
-		n += size(a.Reason, a.Output, a.Worker)
 	}
 	return n
 }
