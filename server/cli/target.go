@@ -78,7 +78,7 @@ func (e *endpoint) url(cmd *cobra.Command) (*target, error) {
 	case address == "" || e.of.File != "" || e.of.Data != "":
 		return e.configured(cmd)
 	}
-	if path := strings.TrimPrefix(address, "unix:"); filepath.IsAbs(path) {
+	if path := strings.TrimPrefix(address, "unix:"); filepath.IsAbs(path) || isSocket(path) {
 		return overSocket(path), nil
 	}
 
@@ -160,6 +160,11 @@ func meant(o config.Options) config.Options {
 func exists(path string) bool {
 	_, err := os.Stat(path)
 	return err == nil
+}
+
+func isSocket(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Mode().Type() == fs.ModeSocket
 }
 
 func overSocket(path string) *target {

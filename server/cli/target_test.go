@@ -53,6 +53,7 @@ func TestWhichNodeIsAsked(t *testing.T) { // not parallel: it changes the enviro
 		{home, "", []string{"--data", "."}, 0},
 		{home, "", []string{"--admin", socket}, 0},
 		{home, "", []string{"--admin", "unix:" + socket}, 0},
+		{home, "", []string{"--admin", "./pogod-admin.sock"}, 0},
 		{home, socket, nil, 0},
 		{other, "127.0.0.1:1", nil, ExitUnreachable},
 		{home, "127.0.0.1:1", []string{"--config", file}, 0},
