@@ -27,11 +27,14 @@ GO          := scripts/env.sh go
 GO_PHP      := scripts/env.sh --php go
 # The packages that need no C and start no nodes. The root is left out: its tests only read the sources.
 UNITS        = $$($(GO) list ./... | grep -Ev '^pogod$$|/(cluster_test|phpext/ext)(/|$$)')
-# The long tests that run a released pogod beside this one.
-UPGRADES    := ^Test(RollingUpgrade|DataFilesCrossVersions|SingleNodeUpgrade|E2EExtensionOfAnotherVersion|E2EReloadCountsRestarts)
-# The tests of cluster_test/faults for the guarantees of the README. make test runs them without PHP, and test-faults
-# with it, where TestClusterFaults has all kinds of faults.
-GUARANTEES  := ^Test(Crash|CrashPHP|PowerCut|ClusterFaults|SchedulesWhileLeadersAreKilled|FixturesOpen)$$
+# The tests that run a released pogod beside this one, and so must build it.
+UPGRADES    := ^Test(RollingUpgrade|DataFilesCrossVersions|SingleNodeUpgrade|TheRulesAreThoseOfTheRelease)
+UPGRADES    := $(UPGRADES)|^Test(NameAndOriginWaitForTheirLevel|E2EExtensionOfAnotherVersion|E2EReloadCountsRestarts)
+UPGRADES    := $(UPGRADES)|^Test(E2EReplacedPrograms|E2EReleasedNodeRunsTheseHosts)
+# The tests of cluster_test/faults that make test runs, for the guarantees of the README.
+GUARANTEES  := ^Test(Crash|PowerCut|ClusterRollingRestart|SchedulesWhileLeadersAreKilled|FixturesOpen)$$
+# The long runs under faults, which no other test may slow down. With PHP, TestClusterFaults has all kinds of faults.
+LONG_RUNS   := ^Test(ClusterFaults|CrashPHP)$$
 # The table of the ways of joining, whose many clusters need the machine for themselves.
 MEMBERS     := ^TestWaysOfJoining
 
@@ -111,25 +114,30 @@ test-image: ## build the container image with buildah, and run an application in
 setup-tests:
 	scripts/system.sh
 
-# Tests start programs that Go's cache of results knows nothing of, so nothing is taken from it. Those of clusters
-# mostly wait, so several run beside each other. Those under faults measure time, so no other package runs then.
+# Tests start programs that Go's cache of results knows nothing of, so nothing is taken from it. Those of nodes mostly
+# wait, so they begin first, and several run beside each other. Those under faults measure time, so no other package
+# runs then. go vet is left to make lint.
 
 .PHONY: test-go
 test-go: ## the tests without PHP and without C
-	$(GO) test -count=1 -parallel 4 -timeout 20m -skip '$(UPGRADES)' \
-		$$($(GO) list ./... | grep -Ev '/cluster_test/(faults|node)$$') ./cluster_test/node
-	$(GO) test -count=1 -parallel 4 -timeout 20m -run '$(GUARANTEES)' ./cluster_test/faults
+	$(GO) test -count=1 -vet=off -p 3 -parallel 4 -timeout 20m -skip '$(UPGRADES)' \
+		./cluster_test/node $$($(GO) list ./... | grep -Ev '/cluster_test/(controls|faults|node)$$')
+	$(GO) test -count=1 -vet=off -parallel 4 -timeout 20m -run '$(GUARANTEES)' ./cluster_test/faults
 
 .PHONY: test-php
 test-php: build ## the tests with PHP
-	$(GO_PHP) test -count=1 -parallel 3 -timeout 30m -skip '$(UPGRADES)' \
+	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 30m -skip '$(UPGRADES)' \
 		./cluster_test/node ./phpext ./cluster_test/phphost
 
 .PHONY: test-faults
 test-faults: build setup-tests ## the other tests under faults, and the deliberate bugs; not a part of make test
-	$(GO) test -count=1 -parallel 4 -timeout 20m -skip '$(GUARANTEES)|$(UPGRADES)|$(MEMBERS)' ./cluster_test/faults
-	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -run '$(GUARANTEES)' ./cluster_test/faults
-	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -skip '$(GUARANTEES)|$(UPGRADES)' ./cluster_test/faults
+	$(GO) test -count=1 ./cluster_test/controls
+	$(GO) test -count=1 -timeout 20m -run '$(LONG_RUNS)' ./cluster_test/faults
+	$(GO) test -count=1 -parallel 4 -timeout 20m -skip '$(GUARANTEES)|$(LONG_RUNS)|$(UPGRADES)|$(MEMBERS)' \
+		./cluster_test/faults
+	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -run '$(LONG_RUNS)' ./cluster_test/faults
+	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -skip '$(GUARANTEES)|$(LONG_RUNS)|$(UPGRADES)' \
+		./cluster_test/faults
 
 .PHONY: test-members
 test-members: setup-tests ## each way of joining meets restart, wipe, clone and more; not a part of make test
@@ -137,7 +145,8 @@ test-members: setup-tests ## each way of joining meets restart, wipe, clone and 
 
 .PHONY: test-upgrade
 test-upgrade: build setup-tests ## upgrades from the releases, which it builds; not a part of make test
-	$(GO) test -count=1 -parallel 4 -timeout 20m -run '$(UPGRADES)' ./cluster_test/faults
+	$(GO) test -count=1 -parallel 4 -timeout 20m -run '$(UPGRADES)' \
+		./cluster_test/faults ./cluster_test/node ./server/migrate
 	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -run '$(UPGRADES)' ./cluster_test/faults ./cluster_test/node
 
 .PHONY: test-laravel
