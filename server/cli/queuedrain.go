@@ -66,8 +66,8 @@ func (q *question) drain(ctx context.Context, name string, timeout time.Duration
 		default:
 			last = doc
 			now, label := q.now(), clean(name)
-			if brake := brakeOf(doc, now); brake != "" {
-				label += " (" + brake + ")"
+			if why := whyHeldBack(doc, now); why != "" {
+				label += " (" + why + ")"
 			}
 			line.write("%s: %d ready, %d delayed, %d reserved, after %s",
 				label, doc.Pending, doc.Delayed, doc.Reserved, now.Sub(begin).Round(time.Second))

@@ -146,8 +146,8 @@ func waitOf(w queue.Wait) string {
 	return "the limit " + clean(string(w))
 }
 
-// brakeOf says in a few words why a queue delivers no job now. It returns "" if nothing holds it back.
-func brakeOf(q *admin.Queue, now time.Time) string {
+// whyHeldBack says in a few words why a queue delivers no job now. It returns "" if nothing holds it back.
+func whyHeldBack(q *admin.Queue, now time.Time) string {
 	switch {
 	case q.Paused && q.PausedUntil != nil:
 		return "paused for " + age(*q.PausedUntil, &now)

@@ -70,7 +70,7 @@ func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
 		name += p.the(yellow, " (not ready)")
 	}
 	if q.Paused || q.HeldUntil != nil {
-		name += p.the(yellow, " ("+brakeOf(q, now)+": no job is delivered)")
+		name += p.the(yellow, " ("+whyHeldBack(q, now)+": no job is delivered)")
 	}
 	label("queue", name)
 

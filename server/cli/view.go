@@ -298,8 +298,8 @@ func queues(w io.Writer, list []admin.Queue, now time.Time, p paint) {
 		if !q.Ready {
 			name = cell{name.text + " (not ready)", yellow}
 		}
-		if brake := brakeOf(&q, now); brake != "" {
-			name = cell{name.text + " (" + brake + ")", yellow}
+		if why := whyHeldBack(&q, now); why != "" {
+			name = cell{name.text + " (" + why + ")", yellow}
 		}
 		rows = append(rows, []cell{
 			name, count(q.Pending, ""), count(q.Delayed, ""), count(q.Reserved, green),

@@ -16,7 +16,7 @@ namespace Pogod\Laravel\Queue;
 final class FailedIndex
 {
     /** The size of a page at the head of the list, where there is mostly nothing new. */
-    private const GLANCE = 5;
+    private const FIRST_PAGE = 5;
 
     /** @var array<string, string> by id, the cursor of the job's page */
     private array $cursors = [];
@@ -62,7 +62,7 @@ final class FailedIndex
     private function readNewer(): void
     {
         $newer = [];
-        foreach (Node::jobs($this->queue, 'failed', size: self::GLANCE) as $cursor => $job) {
+        foreach (Node::jobs($this->queue, 'failed', size: self::FIRST_PAGE) as $cursor => $job) {
             if (isset($this->cursors[$job['id']])) {
                 break;
             }
