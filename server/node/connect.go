@@ -75,8 +75,8 @@ func (n *node) connectReloads(plan *processes.Plan) {
 func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 	state, current := n.group.FSM, n.current.Config
 	ready := &status.Readiness{
-		Members: n.members, State: state, Session: n.proposer, Hosts: n.hosts,
-		Leaving: n.leaving.Load, Failure: n.failure,
+		Members: n.members, Session: n.proposer, Hosts: n.hosts,
+		IsCurrent: n.isCurrent, Leaving: n.leaving.Load, Failure: n.failure,
 	}
 	certificates := &status.Certificates{Current: current}
 	if keeper := n.web.keeper; keeper != nil {
@@ -97,7 +97,7 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 			HasPHP: n.build.hasPHP(), Current: current, Hosts: n.hosts, Runners: n.runners, Tasks: n.tasks.Status,
 		},
 		Unserved: &status.Unserved{
-			Demand: demand, Cluster: n.members.Cluster, State: state, Queues: queues, Readiness: ready,
+			Demand: demand, Cluster: n.members.Cluster, State: state, Queues: queues, InTouch: n.inTouch,
 			StartedAt: n.started, Log: n.log,
 		},
 		State: state, AgreedLevel: agreedLevel(n.cfg), Misfit: n.misfit, Definitions: n.differences.Note,

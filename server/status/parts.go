@@ -49,7 +49,6 @@ type Raft interface {
 // Session is the node's registration with its cluster. *proposer.Proposer implements it.
 type Session interface {
 	Session() uint64
-	IsCurrent(applied uint64) bool
 	Age(applied uint64) (age time.Duration, known bool)
 }
 

@@ -10,11 +10,12 @@ import (
 // Readiness decides whether the node serves.
 type Readiness struct {
 	Members *Members
-	State   State
 	Session Session
 	Hosts   Hosts
 	Leaving func() bool  // the node has begun to stop
 	Failure func() error // why the node cannot continue, or nil
+	// IsCurrent reports whether the node has caught up with its cluster, and keeps up.
+	IsCurrent func() bool
 	// HasCertificates reports whether the node has copied those of [web] domains. It is nil without domains.
 	HasCertificates func() bool
 }
@@ -44,12 +45,9 @@ func (r *Readiness) Ready() error {
 	return r.Hosts.NotReady()
 }
 
-// isCurrent reports whether the node has applied what its cluster had committed when it connected, and keeps up.
-func (r *Readiness) isCurrent() bool { return r.Session.IsCurrent(r.State.Applied()) }
-
 // settledIn says what a member still lacks, however it has joined. A rolling restart waits for it.
 func (r *Readiness) settledIn() error {
-	if !r.isCurrent() {
+	if !r.IsCurrent() {
 		return errors.New("the node has not heard from the leader recently, or has not caught up with its cluster yet")
 	}
 	hasItsPlace := func(m cluster.Member) bool { return m.Self && (m.Voter || m.Worker) }
@@ -58,6 +56,3 @@ func (r *Readiness) settledIn() error {
 	}
 	return nil
 }
-
-// inTouch reports whether the node sees what happens in its cluster, and does not shut down.
-func (r *Readiness) inTouch() bool { return !r.Leaving() && r.isCurrent() }

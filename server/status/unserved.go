@@ -41,7 +41,7 @@ type Unserved struct {
 	Cluster   Cluster // nil on a single node
 	State     State
 	Queues    *Queues
-	Readiness *Readiness
+	InTouch   func() bool // the node is current, and does not shut down
 	StartedAt time.Time
 	Log       *slog.Logger
 
@@ -70,7 +70,7 @@ func (u *Unserved) Run(life context.Context) {
 	var since suspects
 	for ticks := time.Tick(CheckEvery); wake.Wait(life, ticks); {
 		u.Demand.Refresh()
-		if !u.Readiness.inTouch() {
+		if !u.InTouch() {
 			continue
 		}
 		if !u.knowsDemand.Load() && u.expectFormerTakers() != nil {

@@ -61,8 +61,9 @@ func newWorld(t *testing.T) *world {
 	w.notes = &Notes{
 		Members: members, State: w, AgreedLevel: command.MaxLevel(), Unserved: &Unserved{},
 		Readiness: &Readiness{
-			Members: members, State: w, Session: w, Hosts: worldHosts{w: w}, Failure: failure,
-			Leaving: func() bool { return w.leaving }, HasCertificates: func() bool { return w.certified },
+			Members: members, Session: w, Hosts: worldHosts{w: w}, Failure: failure,
+			IsCurrent: func() bool { return w.current },
+			Leaving:   func() bool { return w.leaving }, HasCertificates: func() bool { return w.certified },
 		},
 		Time:  Time{State: w, Report: func() clocks.Report { return clocks.Report{} }},
 		Disk:  &Disk{Path: dir, Group: w, State: w, Space: disk.NewSpace(dir, 0), Leading: leading, Failure: failure},
@@ -85,7 +86,6 @@ func (w *world) Level() uint64                    { return w.level }
 func (*world) KeptFiles() []string                { return nil }
 func (w *world) Syncs() disk.SyncStanding         { return disk.SyncStanding{Slow: w.slow} }
 func (w *world) Session() uint64                  { return w.session }
-func (w *world) IsCurrent(uint64) bool            { return w.current }
 func (*world) Age(uint64) (time.Duration, bool)   { return 0, true }
 func (w *world) Status() []workers.WorkerStatus   { return w.workers }
 func (*world) Activities() []workers.Activity     { return nil }
