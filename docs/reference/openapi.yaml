@@ -3919,7 +3919,7 @@ components:
     Overview:
       type: object
       required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names,
-        locks, limits]
+        locks, limits, reloaded_at]
       properties:
         at: {type: string, format: date-time, description: 'when it was made'}
         node: {$ref: '#/components/schemas/OverviewNode'}
@@ -3943,6 +3943,7 @@ components:
         names: {type: boolean, description: 'the feature level lets jobs have names'}
         locks: {type: boolean, description: 'the feature level has locks and values'}
         limits: {type: boolean, description: 'the feature level has groups and limits'}
+        reloaded_at: {type: string, format: date-time, description: 'the last reload or start of the node that answers'}
     OverviewJobs:
       type: object
       required: [ready, delayed, reserved, failed, completed]

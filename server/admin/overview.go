@@ -24,6 +24,8 @@ type Overview struct {
 	Names     bool              `json:"names"`     // the feature level lets jobs have names
 	Locks     bool              `json:"locks"`     // the feature level has locks and values
 	Limits    bool              `json:"limits"`    // the feature level has groups and limits
+
+	ReloadedAt time.Time `json:"reloaded_at"` // the last reload or start of the node that answers
 }
 
 // OverviewNode is the node that answers.
@@ -110,7 +112,7 @@ func (s *Server) overview(c *call) (any, error) {
 
 		doc := Overview{
 			At: time.Now().UTC(), Node: here.Node, Ready: true, Notes: list(s.service.Notes()), Names: here.Names,
-			Locks: here.Locks, Limits: here.Limits,
+			Locks: here.Locks, Limits: here.Limits, ReloadedAt: s.service.JobHistory().LastReload(),
 			Unserved: list(here.Unserved[:min(len(here.Unserved), mostNamed)]),
 		}
 		if why := WithOutput(s.src.Ready()); why != nil { // all who share the view have a role

@@ -40,6 +40,7 @@ type History struct {
 	rings    [len(ranges)]ring
 	roster   *roster
 	marks    []Mark
+	markedAt int64 // when this process made the last mark, in unix milliseconds
 	hosts    map[string]*hostPeaks
 	lastTime int64         // the last cluster time that an entry had, unix milliseconds; 0: there was none
 	timedAt  time.Duration // when that was, by Boot
@@ -174,6 +175,14 @@ func (h *History) clusterTime() int64 {
 func (h *History) Mark(kind string) {
 	h.kept.Lock()
 	defer h.kept.Unlock()
-	h.marks = append(h.marks, Mark{h.clusterTime() / 1000, kind})
+	h.markedAt = h.clusterTime()
+	h.marks = append(h.marks, Mark{h.markedAt / 1000, kind})
 	h.marks = slices.Delete(h.marks, 0, max(len(h.marks)-maxMarks, 0))
+}
+
+// LastReload returns the cluster time of the last Start or Reload: this node has run its present code since then.
+func (h *History) LastReload() time.Time {
+	h.kept.Lock()
+	defer h.kept.Unlock()
+	return time.UnixMilli(h.markedAt).UTC()
 }

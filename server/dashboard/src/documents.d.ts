@@ -31,6 +31,7 @@ declare namespace Api {
 		names: boolean;
 		locks: boolean;
 		limits: boolean;
+		reloaded_at: string;
 	}
 
 	interface Doctor {
