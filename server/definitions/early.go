@@ -29,11 +29,11 @@ type earlyQueues struct {
 func (r *Reload) OfferEarly(ctx context.Context) (end func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	e := &earlyQueues{file: r.file, create: func(name string) { r.createEarly(ctx, name) }}
-	r.proposer.offered.Store(e)
+	r.submitter.offered.Store(e)
 
 	return func() {
 		cancel()
-		r.proposer.offered.Store(nil)
+		r.submitter.offered.Store(nil)
 
 		e.mu.Lock()
 		defer e.mu.Unlock()
@@ -42,37 +42,37 @@ func (r *Reload) OfferEarly(ctx context.Context) (end func()) {
 }
 
 func (r *Reload) createEarly(ctx context.Context, name string) {
-	p := r.proposer
-	err := p.cfg.Editor.Edit(ctx, func(now queue.Definitions) queue.Definitions {
-		q, wanted := p.merged(now, r.file, r.whole).Queues[name]
-		if _, open := p.state.Queues().Declared(name); open || !wanted {
+	s := r.submitter
+	err := s.cfg.Editor.Edit(ctx, func(now queue.Definitions) queue.Definitions {
+		q, wanted := s.merged(now, r.file, r.whole).Queues[name]
+		if _, open := s.state.Queues().Declared(name); open || !wanted {
 			return now
 		}
 		now.Queues = maps.Clone(now.Queues)
-		now.Queues[name] = p.rememberEarly(name, q)
+		now.Queues[name] = s.rememberEarly(name, q)
 		return now
 	})
-	p.warnIf(err, "a new queue was not created for a PHP host that starts")
+	s.warnIf(err, "a new queue was not created for a PHP host that starts")
 }
 
 // rememberEarly returns the definition that a queue has until the commit, and remembers it.
-func (p *Proposer) rememberEarly(name string, q queue.Definition) queue.Definition {
+func (s *Submitter) rememberEarly(name string, q queue.Definition) queue.Definition {
 	q.Source = queue.FromNeed
-	if _, removed := p.state.Queues().Number(name); removed { // it may have kept jobs, and must lose none
+	if _, removed := s.state.Queues().Number(name); removed { // it may have kept jobs, and must lose none
 		q.MaxFailed = 0
 		q.RetainFailed = 0
 		q.MaxCompleted = keepAll
 	}
-	if p.early == nil {
-		p.early = map[string]queue.Definition{}
+	if s.early == nil {
+		s.early = map[string]queue.Definition{}
 	}
-	p.early[name] = q
+	s.early[name] = q
 	return q
 }
 
 // CreateNamed creates the offered queues that the fields of a call from PHP name. Call it before the call is answered.
-func (p *Proposer) CreateNamed(role link.Role, op link.Op, f link.Fields) {
-	e := p.offered.Load()
+func (s *Submitter) CreateNamed(role link.Role, op link.Op, f link.Fields) {
+	e := s.offered.Load()
 	if e == nil || !mayNameQueues(role, op) {
 		return
 	}
@@ -82,7 +82,7 @@ func (p *Proposer) CreateNamed(role link.Role, op link.Op, f link.Fields) {
 		if _, inFile := e.file.Queues[string(name)]; !inFile {
 			continue
 		}
-		if _, open := p.state.Queues().Declared(string(name)); open {
+		if _, open := s.state.Queues().Declared(string(name)); open {
 			continue
 		}
 

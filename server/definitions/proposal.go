@@ -11,14 +11,14 @@ import (
 )
 
 // merged returns the definitions in force with the changes of file. A single node follows its whole file.
-func (p *Proposer) merged(now, file queue.Definitions, whole bool) queue.Definitions {
-	if whole || p.cfg.Editor.Alone {
+func (s *Submitter) merged(now, file queue.Definitions, whole bool) queue.Definitions {
+	if whole || s.cfg.Editor.Alone {
 		return withBenchQueues(file, now.Queues)
 	}
 
 	// The queues that were created early make way for the definitions of the file.
 	now.Queues = maps.Clone(now.Queues)
-	for name, early := range p.early {
+	for name, early := range s.early {
 		q := now.Queues[name]
 		if _, wanted := file.Queues[name]; wanted && q.Source != queue.FromTable && q.Same(early) {
 			delete(now.Queues, name)
@@ -29,10 +29,10 @@ func (p *Proposer) merged(now, file queue.Definitions, whole bool) queue.Definit
 		return q.MaxCompleted == keepAll && file.Queues[name].Source == queue.FromNeed
 	})
 
-	last := p.last
+	last := s.last
 	if last == nil { // a reload may come before the first proposal, and is then a change of the file of the start
-		last = &p.first
-		now = p.withFirst(now, *last)
+		last = &s.first
+		now = s.withFirst(now, *last)
 	}
 	next := merge.File(now, *last, file)
 
@@ -51,9 +51,9 @@ func (p *Proposer) merged(now, file queue.Definitions, whole bool) queue.Definit
 }
 
 // withFirst returns the definitions in force with what the first file of this node adds.
-func (p *Proposer) withFirst(now, file queue.Definitions) queue.Definitions {
+func (s *Submitter) withFirst(now, file queue.Definitions) queue.Definitions {
 	before := beforeFirst(now, file)
-	if p.cfg.Disposable() { // its file may be an old one, and no later reload would remove what it adds
+	if s.cfg.Disposable() { // its file may be an old one, and no later reload would remove what it adds
 		before.Schedules = file.Schedules
 	}
 	return merge.File(now, before, file)

@@ -14,29 +14,29 @@ import (
 
 // Files in the data directory. Each has a hash, a line feed, and encoded definitions.
 const (
-	proposedFile = "queues.read" // Proposer.last
-	baseFile     = "queues.base" // of Proposer.unsure
+	proposedFile = "queues.read" // Submitter.last
+	baseFile     = "queues.base" // of Submitter.unsure
 	sentFile     = "queues.sent" // likewise; written after baseFile, and removed before it
 )
 
 // Load reads from the data directory what the node has proposed before its start.
-func (p *Proposer) Load() {
-	p.first = p.cfg.Editor.File(p.cfg.Current())
-	last, hash, err := p.loadDefinitions(proposedFile)
+func (s *Submitter) Load() {
+	s.first = s.cfg.Editor.File(s.cfg.Current())
+	last, hash, err := s.loadDefinitions(proposedFile)
 	if err != nil {
-		p.cfg.Log.Warn("could not read this node's saved queue settings: "+
+		s.cfg.Log.Warn("could not read this node's saved queue settings: "+
 			"it only adds the queues that the cluster does not have", "error", err)
 	}
 	if last != nil {
-		guessSources(last, Of(p.cfg.Current()))
-		p.last, p.stored = last, hash
+		guessSources(last, Of(s.cfg.Current()))
+		s.last, s.stored = last, hash
 	}
 
 	// If these cannot be read, the node reports the definitions that differ.
-	base, _, _ := p.loadDefinitions(baseFile)
-	sent, _, _ := p.loadDefinitions(sentFile)
-	if base != nil && sent != nil && !p.cfg.Editor.Alone {
-		p.unsure = &change{base: *base, sent: *sent}
+	base, _, _ := s.loadDefinitions(baseFile)
+	sent, _, _ := s.loadDefinitions(sentFile)
+	if base != nil && sent != nil && !s.cfg.Editor.Alone {
+		s.unsure = &change{base: *base, sent: *sent}
 	}
 }
 
@@ -64,33 +64,33 @@ func guessSources(earlier *queue.Definitions, file queue.Definitions) {
 }
 
 // saveProposed records that the changes of a file are proposed.
-func (p *Proposer) saveProposed(file queue.Definitions) {
-	p.last, p.early = &file, nil
-	known := file.Within(p.state.Features()) // the previous version may have to read it
-	if _, hash := known.Encode(); hash != p.stored {
-		p.stored = hash
-		p.warnIf(p.saveDefinitions(proposedFile, known), "could not save this node's queue settings "+
+func (s *Submitter) saveProposed(file queue.Definitions) {
+	s.last, s.early = &file, nil
+	known := file.Within(s.state.Features()) // the previous version may have to read it
+	if _, hash := known.Encode(); hash != s.stored {
+		s.stored = hash
+		s.warnIf(s.saveDefinitions(proposedFile, known), "could not save this node's queue settings "+
 			"in the data directory: it may propose them again at its next start")
 	}
 }
 
 // saveUnsure records a change whose outcome is unknown.
-func (p *Proposer) saveUnsure(c *change) {
-	p.unsure = c
-	p.warnIf(errors.Join(p.saveDefinitions(baseFile, c.base), p.saveDefinitions(sentFile, c.sent)),
+func (s *Submitter) saveUnsure(c *change) {
+	s.unsure = c
+	s.warnIf(errors.Join(s.saveDefinitions(baseFile, c.base), s.saveDefinitions(sentFile, c.sent)),
 		"could not save an unconfirmed change of the queues in the data directory: a restart may lose it")
 }
 
 // forgetUnsure records that nothing more is to be done about that change.
-func (p *Proposer) forgetUnsure() {
-	p.unsure = nil
-	p.warnIf(errors.Join(os.RemoveAll(p.cfg.Dir.File(sentFile)), os.RemoveAll(p.cfg.Dir.File(baseFile))),
+func (s *Submitter) forgetUnsure() {
+	s.unsure = nil
+	s.warnIf(errors.Join(os.RemoveAll(s.cfg.Dir.File(sentFile)), os.RemoveAll(s.cfg.Dir.File(baseFile))),
 		"could not remove a settled change of the queues from the data directory")
 }
 
 // loadDefinitions returns what a file holds, with its hash; nil if there is no such file.
-func (p *Proposer) loadDefinitions(name string) (*queue.Definitions, string, error) {
-	b, err := os.ReadFile(p.cfg.Dir.File(name))
+func (s *Submitter) loadDefinitions(name string) (*queue.Definitions, string, error) {
+	b, err := os.ReadFile(s.cfg.Dir.File(name))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, "", nil
 	}
@@ -99,19 +99,19 @@ func (p *Proposer) loadDefinitions(name string) (*queue.Definitions, string, err
 	}
 	hash, encoded, _ := bytes.Cut(b, []byte("\n"))
 	if err := queue.CheckDefinitions(encoded, string(hash)); err != nil {
-		return nil, "", fmt.Errorf("%s: %w", p.cfg.Dir.File(name), err)
+		return nil, "", fmt.Errorf("%s: %w", s.cfg.Dir.File(name), err)
 	}
 	d, err := queue.DecodeDefinitions(encoded)
 	return &d, string(hash), err
 }
 
-func (p *Proposer) saveDefinitions(name string, d queue.Definitions) error {
+func (s *Submitter) saveDefinitions(name string, d queue.Definitions) error {
 	encoded, hash := d.Encode()
-	return datadir.WriteFile(p.cfg.Dir.File(name), append([]byte(hash+"\n"), encoded...))
+	return datadir.WriteFile(s.cfg.Dir.File(name), append([]byte(hash+"\n"), encoded...))
 }
 
-func (p *Proposer) warnIf(err error, msg string) {
+func (s *Submitter) warnIf(err error, msg string) {
 	if err != nil {
-		p.cfg.Log.Warn(msg, "error", err)
+		s.cfg.Log.Warn(msg, "error", err)
 	}
 }

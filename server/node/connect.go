@@ -24,7 +24,7 @@ import (
 // owners do the work of a node that serves. The node only makes them, gives each what it needs, and runs them.
 type owners struct {
 	differences  *definitions.Differences
-	proposals    *definitions.Proposer
+	proposals    *definitions.Submitter
 	reloader     *reload.Reloader
 	status       *status.Document
 	reports      *status.Reports
@@ -37,7 +37,7 @@ type owners struct {
 // connect makes the owners. All parts that they read exist by now, and no caller can reach the node yet.
 func (n *node) connect(plan *processes.Plan, times *status.Times, demand *workers.Demand) {
 	n.differences = &definitions.Differences{Editor: n.editor, Current: n.current.Config, Suspect: n.leader.Differs}
-	n.proposals = definitions.NewProposer(definitions.Config{
+	n.proposals = definitions.NewSubmitter(definitions.Config{
 		Editor: n.editor, Differences: n.differences, Current: n.current.Config, SetOwn: n.leader.SetOwn,
 		Disposable: n.isDisposable, AgreedLevel: agreedLevel(n.cfg), Dir: n.dir, Log: n.log,
 	})

@@ -118,7 +118,7 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 // earlyCalls creates the queues that a reload has not committed yet, before it answers a call of PHP that names one.
 type earlyCalls struct {
 	*api.Server
-	proposals *definitions.Proposer
+	proposals *definitions.Submitter
 }
 
 // Serve implements link.Handler.

@@ -38,7 +38,7 @@ func TestOneReloadAtATime(t *testing.T) {
 	}
 }
 
-// The proposer of definitions tries again at once if its last try took long, as it does while the node catches up.
+// The submitter of definitions tries again at once if its last try took long, as it does while the node catches up.
 func TestAReloadThatWaitsComesBeforeTheNextTry(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {

@@ -63,9 +63,9 @@ func (g *group) Redefine(_ context.Context, encoded []byte, _, _ string) (err er
 	return err
 }
 
-// member is a node of a group, with only its Proposer.
+// member is a node of a group, with only its Submitter.
 type member struct {
-	*Proposer
+	*Submitter
 	t       *testing.T
 	group   *group
 	dir     *datadir.Dir
@@ -96,7 +96,7 @@ func (m *member) start(text string) {
 	m.current = configtest.Load(m.t, m.t.TempDir(), text)
 	current := func() *config.Config { return m.current }
 	editor := &Editor{State: m.group, Leader: m.group, Life: m.t.Context()}
-	m.Proposer = NewProposer(Config{
+	m.Submitter = NewSubmitter(Config{
 		Editor: editor, Current: current, Dir: m.dir, Log: slog.New(slog.DiscardHandler),
 		Differences: &Differences{Editor: editor, Current: current, Suspect: func() bool { return true }},
 		SetOwn:      func([]byte, string) {}, Disposable: func() bool { return false }, AgreedLevel: command.MaxLevel(),

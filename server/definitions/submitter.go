@@ -23,7 +23,7 @@ const askEvery = time.Second
 const NoteUnsure = "the cluster has not confirmed the change of the queues and schedules: " +
 	"this node completes it when a majority is back, unless later reloads have replaced it"
 
-// Config is what a Proposer needs.
+// Config is what a Submitter needs.
 type Config struct {
 	Editor      *Editor
 	Differences *Differences
@@ -35,12 +35,12 @@ type Config struct {
 	Log         *slog.Logger
 }
 
-// Proposer brings the changes of this node's file into the definitions in force. The files of a cluster are changed one
-// after the other, and a node knows only its own. So it proposes only the queues and schedules that have changed in its
+// Submitter brings the changes of this node's file into the definitions in force. The files of a cluster are changed
+// one after the other, and a node knows only its own. So it proposes only the queues and schedules that have changed in its
 // file, and remembers what the file said at its last proposal to find them.
 //
 // The reload lock guards it. Only Run and CreateNamed may be called without that lock.
-type Proposer struct {
+type Submitter struct {
 	cfg   Config
 	state State
 
@@ -56,15 +56,15 @@ type Proposer struct {
 	offered atomic.Pointer[earlyQueues] // nil unless the hosts of a new configuration are starting
 }
 
-// NewProposer returns a Proposer. Call Load before its first proposal.
-func NewProposer(cfg Config) *Proposer { return &Proposer{cfg: cfg, state: cfg.Editor.State} }
+// NewSubmitter returns a Submitter. Call Load before its first proposal.
+func NewSubmitter(cfg Config) *Submitter { return &Submitter{cfg: cfg, state: cfg.Editor.State} }
 
 // Reload begins to change the definitions to those of next. With whole, the queues and schedules that have not changed
 // in this node's file are reset too.
-func (p *Proposer) Reload(next *config.Config, whole bool) *Reload {
-	r := &Reload{proposer: p, file: p.cfg.Editor.File(next), whole: whole}
+func (s *Submitter) Reload(next *config.Config, whole bool) *Reload {
+	r := &Reload{submitter: s, file: s.cfg.Editor.File(next), whole: whole}
 	if whole {
-		inForce, _ := p.state.Definitions()
+		inForce, _ := s.state.Definitions()
 		r.resets = differingTables(inForce, r.file)
 	}
 	return r
@@ -72,7 +72,7 @@ func (p *Proposer) Reload(next *config.Config, whole bool) *Reload {
 
 // Reload is the part of one reload that concerns the definitions. It changes nothing until Commit, but for OfferEarly.
 type Reload struct {
-	proposer *Proposer
+	submitter *Submitter
 	file     queue.Definitions
 	whole    bool
 	resets   []string
@@ -83,78 +83,78 @@ func (r *Reload) Resets() []string { return r.resets }
 
 // Note says how the definitions in force differ from the file after the reload, and is "" if they do not.
 func (r *Reload) Note() string {
-	if r.proposer.unsure != nil {
+	if r.submitter.unsure != nil {
 		return NoteUnsure
 	}
-	return r.proposer.cfg.Differences.Note()
+	return r.submitter.cfg.Differences.Note()
 }
 
 // Commit puts the changes into effect. After an error nothing has changed. A change whose outcome is unknown counts as
-// made, and Proposer.Run completes it.
+// made, and Submitter.Run completes it.
 func (r *Reload) Commit(ctx context.Context) error {
-	p := r.proposer
+	s := r.submitter
 
 	// A reload of the code alone needs no majority.
-	unchanged := !r.whole && p.last != nil && p.last.Equal(r.file)
+	unchanged := !r.whole && s.last != nil && s.last.Equal(r.file)
 	if unchanged {
-		now, _ := p.state.Definitions()
-		if p.cfg.Editor.Replicated(p.merged(now, r.file, r.whole)).Equal(now) {
+		now, _ := s.state.Definitions()
+		if s.cfg.Editor.Replicated(s.merged(now, r.file, r.whole)).Equal(now) {
 			return nil
 		}
 	}
 
-	p.setOwn(r.file)
-	err := p.propose(ctx, r.file, r.whole)
+	s.setOwn(r.file)
+	err := s.propose(ctx, r.file, r.whole)
 	if err == nil || unchanged {
 		return nil
 	}
 
-	p.setOwn(p.cfg.Editor.File(p.cfg.Current()))
+	s.setOwn(s.cfg.Editor.File(s.cfg.Current()))
 	if errors.Is(context.Cause(ctx), hosts.ErrSuperseded) {
 		err = hosts.ErrSuperseded
 	}
 	return fmt.Errorf("the queues could not be defined: %w", err)
 }
 
-func (p *Proposer) setOwn(file queue.Definitions) {
-	own := p.cfg.Editor.Replicated(file)
-	p.cfg.SetOwn(own.Encode())
+func (s *Submitter) setOwn(file queue.Definitions) {
+	own := s.cfg.Editor.Replicated(file)
+	s.cfg.SetOwn(own.Encode())
 }
 
 // propose is Commit, but always asks the leader.
-func (p *Proposer) propose(ctx context.Context, file queue.Definitions, whole bool) error {
-	if err := p.completeUnsure(ctx); err != nil {
+func (s *Submitter) propose(ctx context.Context, file queue.Definitions, whole bool) error {
+	if err := s.completeUnsure(ctx); err != nil {
 		return err
 	}
 
-	unsure, err := p.cfg.Editor.redefine(ctx, func(now queue.Definitions) queue.Definitions {
-		return p.merged(now, file, whole)
+	unsure, err := s.cfg.Editor.redefine(ctx, func(now queue.Definitions) queue.Definitions {
+		return s.merged(now, file, whole)
 	})
 	switch {
-	case unsure != nil && !p.cfg.Editor.Alone: // a single node loses an answer only when it stops
-		p.saveUnsure(unsure)
+	case unsure != nil && !s.cfg.Editor.Alone: // a single node loses an answer only when it stops
+		s.saveUnsure(unsure)
 	case err != nil:
 		return err
 	}
-	p.saveProposed(file)
+	s.saveProposed(file)
 	return nil
 }
 
 // completeUnsure repeats a change whose outcome was unknown, as far as that undoes no later one.
-func (p *Proposer) completeUnsure(ctx context.Context) error {
-	c := p.unsure
+func (s *Submitter) completeUnsure(ctx context.Context) error {
+	c := s.unsure
 	if c == nil {
 		return nil
 	}
 
-	_, err := p.cfg.Editor.redefine(ctx, func(now queue.Definitions) queue.Definitions {
-		if c.seemsLost(p.state.Queues(), now) {
+	_, err := s.cfg.Editor.redefine(ctx, func(now queue.Definitions) queue.Definitions {
+		if c.seemsLost(s.state.Queues(), now) {
 			return merge.Rebase(c.sent, c.base, now)
 		}
 		return now
 	})
 	if err == nil {
-		p.forgetUnsure()
+		s.forgetUnsure()
 	}
 	return err
 }
@@ -171,25 +171,25 @@ func (c *change) seemsLost(table *queue.Table, now queue.Definitions) bool {
 // Run proposes what has changed in the file while the node was down, until that succeeds. It does so again
 // when the feature level has risen, for the settings that were held back, and after a change whose outcome is unknown.
 // It ends with life. tryLocked calls its function with the reload lock held, or not at all.
-func (p *Proposer) Run(life context.Context, tryLocked func(context.Context, func(context.Context) error) error) {
+func (s *Submitter) Run(life context.Context, tryLocked func(context.Context, func(context.Context) error) error) {
 	var done uint64 // the level at which it has succeeded
 	for {
-		tried := p.state.Level()
+		tried := s.state.Level()
 		err := tryLocked(life, func(ctx context.Context) error {
-			level := p.state.Level()
-			if level == done && p.unsure == nil {
+			level := s.state.Level()
+			if level == done && s.unsure == nil {
 				return nil
 			}
-			err := p.ProposeCurrent(ctx)
+			err := s.ProposeCurrent(ctx)
 			if err == nil {
 				done = level
 			}
 			return err
 		})
 		if err != nil {
-			p.cfg.Log.Debug("this node's queue settings are not applied yet", "error", err)
+			s.cfg.Log.Debug("this node's queue settings are not applied yet", "error", err)
 		}
-		if !p.awaitProposal(life, tried) {
+		if !s.awaitProposal(life, tried) {
 			return
 		}
 	}
@@ -197,12 +197,12 @@ func (p *Proposer) Run(life context.Context, tryLocked func(context.Context, fun
 
 // awaitProposal waits for askEvery, or until the feature level has changed: from then on jobs have groups, and must not
 // run for long without their limits. It returns false when life has ended.
-func (p *Proposer) awaitProposal(life context.Context, level uint64) bool {
+func (s *Submitter) awaitProposal(life context.Context, level uint64) bool {
 	step := askEvery
-	if level < p.cfg.AgreedLevel {
+	if level < s.cfg.AgreedLevel {
 		step /= 100
 	}
-	for left := askEvery; left > 0 && p.state.Level() == level; left -= step {
+	for left := askEvery; left > 0 && s.state.Level() == level; left -= step {
 		if !wake.Wait(life, time.After(step)) {
 			return false
 		}
@@ -211,22 +211,22 @@ func (p *Proposer) awaitProposal(life context.Context, level uint64) bool {
 }
 
 // ProposeCurrent proposes the file that the node runs with, once.
-func (p *Proposer) ProposeCurrent(ctx context.Context) error {
+func (s *Submitter) ProposeCurrent(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, askWithin)
 	defer cancel()
 
-	file := p.cfg.Editor.File(p.cfg.Current())
-	if c := p.cfg.Differences.Compare(); p.cfg.Editor.Alone && c.InForce == c.Own {
+	file := s.cfg.Editor.File(s.cfg.Current())
+	if c := s.cfg.Differences.Compare(); s.cfg.Editor.Alone && c.InForce == c.Own {
 		// It defined them when it began to lead.
-		p.saveProposed(file)
+		s.saveProposed(file)
 		return nil
 	}
-	return p.proposeUnchanged(ctx, file)
+	return s.proposeUnchanged(ctx, file)
 }
 
 // proposeUnchanged proposes a file that no reload has changed.
-func (p *Proposer) proposeUnchanged(ctx context.Context, file queue.Definitions) error {
-	p.first = file
-	p.setOwn(file)
-	return p.propose(ctx, file, false)
+func (s *Submitter) proposeUnchanged(ctx context.Context, file queue.Definitions) error {
+	s.first = file
+	s.setOwn(file)
+	return s.propose(ctx, file, false)
 }
