@@ -82,7 +82,7 @@ func newProgram(d Deps) *program {
 		t := time.NewTicker(time.Second)
 		return t.C, t.Stop
 	}
-	return &program{Deps: d, now: time.Now, screen: terminal, exec: syscall.Exec, tick: tick}
+	return &program{Deps: d, now: time.Now, screen: isTerminal, exec: syscall.Exec, tick: tick}
 }
 
 // printf writes to standard output.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
 	"pogod/server/config"
 )
 
@@ -164,7 +165,7 @@ func settingsText(origin string, settings []config.Setting) string {
 		if s.Value == "" {
 			line = "# " + s.Key + " is not set"
 		}
-		fmt.Fprintf(&b, "%-*s # %s\n", sourceColumn, line, cmp.Or(s.Where, config.FromDefault))
+		fmt.Fprintf(&b, "%s # %s\n", terminal.Pad(line, sourceColumn), cmp.Or(s.Where, config.FromDefault))
 	}
 	return b.String()
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
 	"pogod/server/config"
 	"pogod/server/doctor"
 )
@@ -115,12 +116,12 @@ func (p *program) diagnosis(all []doctor.Finding, asJSON bool) error {
 func (p *program) findings(all []doctor.Finding) {
 	paint, width := p.colours(), 0
 	for _, f := range all {
-		width = max(width, len(f.Check))
+		width = max(width, terminal.Width(clean(f.Check)))
 	}
 	for _, f := range all {
 		colour := map[doctor.Level]style{doctor.OK: green, doctor.Warning: yellow, doctor.Problem: red}[f.Level]
-		fmt.Fprintf(p.Stdout, "%s  %-*s  %s\n", paint.the(colour, fmt.Sprintf("%-7s", f.Level)), width,
-			clean(f.Check), clean(f.Text))
+		fmt.Fprintf(p.Stdout, "%s  %s  %s\n", paint.the(colour, fmt.Sprintf("%-7s", f.Level)),
+			terminal.Pad(clean(f.Check), width), clean(f.Text))
 		if f.Advice != "" {
 			fmt.Fprintf(p.Stdout, "%*s%s\n", 7+2+width+2, "", paint.the(bold, "-> "+clean(f.Advice)))
 		}

@@ -6,8 +6,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
+
+	"pogod/internal/terminal"
 )
 
 // ErrInvalid is returned when the configuration has an unknown key, a value of the wrong type, or a
@@ -136,9 +137,9 @@ func (d *document) fault(s span, format string, args ...any) *Error {
 // final carriage return.
 func printable(s string) string {
 	return strings.Map(func(r rune) rune {
-		if r == '\t' || unicode.IsPrint(r) {
+		if r == '\t' {
 			return r
 		}
-		return '\uFFFD'
+		return terminal.Harmless(r)
 	}, strings.TrimSuffix(s, "\r"))
 }
