@@ -53,6 +53,8 @@ func TestBrowserSignsIn(t *testing.T) {
 		t.Fatalf("the link is %q", link)
 	}
 	inBrowser(t, "link", s.dashboardURL(), append(job, "--link", link)...)
+	link = regexp.MustCompile(`http\S+`).FindString(s.Run("dashboard", "--url", s.dashboardURL()+job[1]))
+	inBrowser(t, "link", s.dashboardURL(), append(job, "--link", link)...)
 
 	inBrowser(t, "roles", s.dashboardURL(), slices.Concat(
 		[]string{"--token-file", tokens["operate"], "--reader-token-file", tokens["read"]},

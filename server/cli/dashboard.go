@@ -35,7 +35,8 @@ loopback nobody needs to sign in, and the link is the plain address.
 
 On the node's machine the command needs no token. The link has the role "operate", or
 "read" if --role or your token says so. Behind a proxy or a tunnel, --url gives the
-address by which the browser reaches [admin] listen.
+address by which the browser reaches [admin] listen. If that is the address of a view,
+the link leads there.
 
 A proxy may serve the dashboard under a prefix, which it strips; the address must end in
 "/". Without TLS the proxy must keep Host.`,
@@ -50,7 +51,7 @@ A proxy may serve the dashboard under a prefix, which it strips; the address mus
 	completeFlag(cmd, "role", "read", "operate")
 
 	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		page, err := dashboardURL(base)
+		page, view, err := dashboardURL(base)
 		if err != nil {
 			return err
 		}
@@ -68,10 +69,7 @@ A proxy may serve the dashboard under a prefix, which it strips; the address mus
 			page = clean(link.Dashboard)
 		}
 
-		doc := dashboardLink{URL: page}
-		if !link.Open {
-			doc = dashboardLink{page + "#/sign-in?code=" + url.QueryEscape(link.Code), link.Role, &link.ExpiresAt}
-		}
+		doc := linkTo(page, view, &link)
 		if err := q.report(doc, "%s\n", doc.URL); err != nil || q.asJSON {
 			return err
 		}
@@ -86,16 +84,37 @@ A proxy may serve the dashboard under a prefix, which it strips; the address mus
 	return cmd
 }
 
-// dashboardURL reads --url. It returns "" for "".
-func dashboardURL(base string) (string, error) {
+// dashboardURL reads --url. view is what follows its "#/". Both are "" for "".
+func dashboardURL(base string) (page, view string, err error) {
 	if base == "" {
-		return "", nil
+		return "", "", nil
 	}
 	u, err := adminURL(strings.TrimSpace(base))
 	if err != nil {
-		return "", usage("--url must be a URL, as https://ops.example.com/pogod/, not %q", base)
+		return "", "", usage("--url must be a URL, as https://ops.example.com/pogod/, not %q", base)
 	}
-	return pageAt(*u), nil
+
+	view = strings.TrimPrefix(u.EscapedFragment(), "/")
+	if strings.HasPrefix(view, "sign-in") { // an earlier link
+		view = ""
+	}
+	return pageAt(*u), view, nil
+}
+
+// linkTo returns the link that leads to a view of a page, after it has signed in if that is needed.
+func linkTo(page, view string, link *admin.Link) dashboardLink {
+	switch {
+	case link.Open && view == "":
+		return dashboardLink{URL: page}
+	case link.Open:
+		return dashboardLink{URL: page + "#/" + view}
+	}
+
+	signIn := url.Values{"code": {link.Code}}
+	if view != "" {
+		signIn.Set("view", view)
+	}
+	return dashboardLink{page + "#/sign-in?" + signIn.Encode(), link.Role, &link.ExpiresAt}
 }
 
 // pageAt returns the URL of the dashboard at an endpoint. The page's relative addresses need the last slash.

@@ -101,6 +101,7 @@ func TestDashboardAddresses(t *testing.T) {
 		{openSocket, 0, "http://" + openAddress + "/\n", "without signing in"},
 		{socket + " --url https://ops.example/pogod", 0, "https://ops.example/pogod/#/sign-in?code=", "role operate"},
 		{socket + " --url localhost:9000/#/queues", 0, "http://localhost:9000/#/sign-in?code=", "works once"},
+		{openSocket + " --url h/#/jobs?q=a%26b", 0, "http://h/#/jobs?q=a%26b\n", "without signing in"},
 		{named + " --token " + token, 0, "http://" + named + "/#/sign-in?code=", "role read"},
 		{address + " --role operate --token " + token, 1, "", "cannot make a link for operate"},
 		{address, 1, "", "a token is needed"},

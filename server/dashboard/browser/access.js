@@ -31,12 +31,22 @@ export async function signedOut(visit, { views, secret }) {
 	await page.unrouteAll({ behavior: "ignoreErrors" });
 }
 
-/** A link signs in the first window that opens it, for longer than one load of the page, and no second window. */
+/**
+ * A link signs in the first window that opens it, for longer than one load of the page, and no second window. It leads
+ * to the view that it names, or else to the one that has just asked for a sign-in.
+ */
 export async function link(visit, { link, views: [{ view, shows }] }, anotherVisit) {
 	const { hash } = new URL(link);
+	if (!hash.includes("view=")) {
+		await visit.load(view);
+		await visit.tokenField().waitFor();
+	}
 	await visit.load(hash);
 	await visit.page.waitForURL((url) => !url.hash.includes("sign-in"));
-	await visit.settled();
+	await visit.shows(shows[0]);
+	if (!visit.page.url().includes(view.split("?")[0] + "?")) {
+		visit.fault(`the link has led to ${visit.page.url()}`);
+	}
 	await visit.open(view);
 	await visit.shows(shows[0]);
 

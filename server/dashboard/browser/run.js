@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { foreign, link, roles, signedOut } from "./access.js";
+import { back } from "./back.js";
 import { limits } from "./limits.js";
 import { locks } from "./locks.js";
 import { retry } from "./retry.js";
@@ -12,6 +13,7 @@ import { launch, Visit } from "./visit.js";
 const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 'NAME: VALUE']... [--cookie NAME=VALUE]...
 
   retry       --reason TEXT --count N
+  back        VIEW --count N
   locks       --lock NAME
   limits      --queue NAME --group NAME
   views       VIEW... [--all] [--screenshots DIRECTORY]
@@ -22,7 +24,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
 
 A VIEW is --view '#/queues' [--shows TEXT]...`;
 
-const checks = { retry, locks, limits, views, "signed-out": signedOut, link, roles, foreign };
+const checks = { retry, back, locks, limits, views, "signed-out": signedOut, link, roles, foreign };
 
 function readArguments() {
 	const one = { type: "string" };

@@ -4,6 +4,7 @@ import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from "
 import { go, to, useAddress } from "./address.js";
 import { events, loadSession, mayRead, problemOf } from "./api.js";
 import { followClock, sentence } from "./format.js";
+import { usePlace } from "./place.js";
 import { calmly, often, usePoll, useSeconds } from "./poll.js";
 import { Overlays } from "./parts/action.js";
 import { html } from "./parts/html.js";
@@ -80,7 +81,8 @@ function App() {
  * @param {{address: import("./address.js").Address, onSignOut: () => void}} props
  * @returns {Drawn}
  */
-function Shell({ address: { view, params }, onSignOut }) {
+function Shell({ address, onSignOut }) {
+	const { view, params } = address;
 	/** @type {import("./poll.js").Polled<Api.Overview>} */
 	const polled = usePoll("overview", often);
 	const { data: overview, problem } = polled;
@@ -90,7 +92,7 @@ function Shell({ address: { view, params }, onSignOut }) {
 
 	const [View, entry, ...about] = views.get(view) ?? [Unknown, "none"];
 	const key = JSON.stringify([view, about.map((name) => params[name])]);
-	const main = useFocusOnChange(key);
+	const main = usePlace(address, key);
 
 	// The overview and the cluster's view say so themselves.
 	const leaderless = overview && !problem && !overview.nodes.leader && view !== "" && view !== "cluster";
@@ -130,51 +132,6 @@ function Guarded({ children }) {
 }
 
 /**
- * A new view begins at its top, for the keyboard too. One that is returned to begins where it was left.
- * @param {string} key
- * @returns {{current: HTMLElement | null}}
- */
-function useFocusOnChange(key) {
-	const main = useRef(/** @type {HTMLElement | null} */ (null));
-	const first = useRef(true);
-
-	useLayoutEffect(() => {
-		if (!first.current && !main.current?.contains(document.activeElement)) {
-			main.current?.focus({ preventScroll: true });
-		}
-		const stop = first.current ? undefined : scrollWhenDrawn(history.state?.top ?? 0);
-		first.current = false;
-		return stop;
-	}, [key]);
-
-	return main;
-}
-
-/**
- * A view is short until its data has come, so the browser cannot find the place by itself.
- * @param {number} top
- * @returns {() => void} gives up
- */
-function scrollWhenDrawn(top) {
-	const follow = () => {
-		scrollTo(0, top);
-		if (scrollY >= top - 1) observer.disconnect();
-	};
-	const observer = new ResizeObserver(follow);
-	const giveUp = () => observer.disconnect();
-
-	observer.observe(document.body);
-	follow();
-	setTimeout(giveUp, often);
-	return giveUp;
-}
-
-/** @param {MouseEvent} event @returns {void} */
-function rememberPlace({ target }) {
-	if (target instanceof Element && target.closest("a")) history.replaceState({ top: scrollY }, "");
-}
-
-/**
  * The key / leads to the view's search field, or else to the search for jobs.
  * @returns {void}
  */
@@ -204,6 +161,5 @@ function Unknown() {
 		<${Card}><${Empty} title="No view has this address">Begin at <a href=${to("")}>the overview</a>.<//><//>`;
 }
 
-addEventListener("click", rememberPlace);
 document.body.replaceChildren();
 render(html`<${App} />`, document.body);

@@ -22,6 +22,7 @@ const dayAndTime = once(
 			hour: "2-digit",
 			minute: "2-digit",
 			second: "2-digit",
+			timeZoneName: "short",
 		}),
 );
 const timeOfDay = once(() => new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit" }));
@@ -140,7 +141,16 @@ export function relative(at) {
 }
 
 /**
- * In the browser's zone, as are the next two.
+ * The name of the browser's zone, such as CET or GMT-5.
+ * @returns {string}
+ */
+export const zone = () =>
+	dayAndTime()
+		.formatToParts()
+		.find(({ type }) => type === "timeZoneName")?.value ?? "";
+
+/**
+ * In the browser's zone, as are the next two. Only this one names it.
  * @param {number} seconds
  * @returns {string}
  */

@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { to } from "../address.js";
 import { session, signOut } from "../api.js";
 import { compact } from "../format.js";
+import { withStorage } from "../storage.js";
 import { html } from "./html.js";
 import { Icon } from "./icon.js";
 
@@ -74,15 +75,6 @@ const darkSystem = matchMedia("(prefers-color-scheme: dark)");
 function applyTheme(theme) {
 	document.documentElement.dataset.theme = theme ?? (darkSystem.matches ? "dark" : "light");
 	dispatchEvent(new Event("theme")); // plots cannot use the style sheet
-}
-
-/** @param {(storage: Storage) => string | null | void} use @returns {string | null} */
-function withStorage(use) {
-	try {
-		return use(localStorage) ?? null;
-	} catch {
-		return null; // the browser lets this page store nothing
-	}
 }
 
 const followSystem = () => applyTheme(withStorage((storage) => storage.getItem(themeKey)));

@@ -1,7 +1,7 @@
 // One plot over time, with a legend that shows the values under the pointer.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import uPlot from "uplot";
-import { clock, day, moment } from "../format.js";
+import { clock, day, moment, zone } from "../format.js";
 import { html } from "./html.js";
 
 /**
@@ -74,7 +74,7 @@ export function Plot(props) {
 	return html`<section class="card plot">
 		<header>
 			<h2>${title}</h2>
-			<div class="aside">${pointed !== null && times[pointed] && moment(times[pointed])}</div>
+			<div class="aside">${pointed !== null && times[pointed] ? moment(times[pointed]) : zone()}</div>
 		</header>
 		<div class="legend">
 			${lines.map((line) => html`

@@ -1,6 +1,7 @@
 // A search goes on in short requests, so its first results show at once, and it stops when nobody asks for more.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { get, problemOf, withQuery } from "../api.js";
+import { place, remember } from "../place.js";
 import { inUse, often, repeat, useBusy } from "../poll.js";
 import { pageSize } from "../parts/table.js";
 
@@ -75,7 +76,8 @@ export function useSearch(filter, list) {
 		const stop = repeat(async (_, forced) => {
 			const { jobs, requests, searching, cursor, problem } = latest.current;
 			const cheap = requests <= 1 && !searching && (cursor === null || jobs.length >= pageSize || !!problem);
-			if (forced || (cheap && !inUse(list.current))) await search(nothing(of), Math.max(jobs.length, pageSize));
+			const wanted = Math.max(jobs.length, place().rows ?? 0, pageSize);
+			if (forced || (cheap && !inUse(list.current))) await search(nothing(of), wanted);
 		}, often * 1.5);
 
 		return () => {
@@ -91,6 +93,7 @@ export function useSearch(filter, list) {
 		...results,
 		more() {
 			show({ ...results, searching: true, problem: undefined });
+			remember({ rows: results.jobs.length + pageSize });
 			search(latest.current, results.jobs.length + pageSize);
 		},
 		stop() {

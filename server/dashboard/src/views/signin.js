@@ -2,9 +2,28 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import { replace, to } from "../address.js";
 import { mayRead, problemOf, session, signIn } from "../api.js";
 import { sentence } from "../format.js";
+import { withStorage } from "../storage.js";
 import { html } from "../parts/html.js";
 import { Heading, Note } from "../parts/layout.js";
 import { logo } from "../parts/navigation.js";
+
+/** Holds the address that had to wait for a sign-in, because a link from the command line opens in another tab. */
+const wantedKey = `pogod wanted ${location.pathname}`;
+
+/** Milliseconds for which that address is kept. */
+const wantedFor = 10 * 60_000;
+
+/** @param {string} address @returns {void} */
+function want(address) {
+	withStorage((storage) => storage.setItem(wantedKey, `${Date.now()} ${address}`));
+}
+
+/** @returns {string} "" if no view is waited for */
+function takeWanted() {
+	const [, at, address = ""] = /^(\d+) (.*)$/.exec(withStorage((storage) => storage.getItem(wantedKey)) ?? "") ?? [];
+	withStorage((storage) => storage.removeItem(wantedKey));
+	return Date.now() - Number(at) < wantedFor ? address : "";
+}
 
 /**
  * Stands in for every view until one has signed in, so a shared address leads to its view afterwards.
@@ -20,15 +39,21 @@ export function SignIn({ address: { view, params }, onDone }) {
 		try {
 			await signIn(proof);
 			await onDone();
-			if (view === "sign-in") replace(to(""));
+
+			const wanted = takeWanted();
+			if (view === "sign-in") replace(params.view ? `#/${params.view}` : wanted || to(""));
 		} catch (thrown) {
 			setState({ busy: false, refusal: sentence(problemOf(thrown).message) });
 		}
 	}
 
 	useLayoutEffect(() => {
+		if (view !== "sign-in") want(to(view, params));
+	}, [view, params]);
+
+	useLayoutEffect(() => {
 		if (view !== "sign-in" || !params.code) return;
-		replace(to("sign-in")); // the code does not stay in the browser's history
+		replace(to("sign-in", { view: params.view })); // the code does not stay in the browser's history
 		submit({ code: params.code });
 	}, [params.code]);
 
