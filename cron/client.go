@@ -36,8 +36,6 @@ var (
 	ErrChanged = errors.New("the schedule was changed meanwhile, so the request had no effect: try again")
 	// ErrRefused is returned when the queue refuses the job of a manual run.
 	ErrRefused = errors.New("the job was not pushed")
-	// ErrRange is returned for a back-fill of too many slots.
-	ErrRange = fmt.Errorf("a back-fill has at most %d slots: ask for a part of the range", maxBackfill)
 )
 
 // Status describes a schedule for users.
@@ -58,6 +56,8 @@ type Status struct {
 
 	LastMissed   time.Time // the slot, or the first of several that were missed together
 	MissedReason string
+	Unfilled     time.Time // the first slot that Client.Missed returns; zero: there is none
+	Backfilled   bool      // all that it returned have got a job
 
 	LastEnded    Run
 	Failed       uint64    // runs
@@ -83,6 +83,10 @@ func (x *schedule) status() Status {
 		LastEnded: x.lastEnded, Failed: x.failed, FailingSince: moment(x.failingSince),
 		Last: moment(x.last.slot), FiredAt: moment(x.last.at), Job: x.last.job,
 		LastMissed: moment(x.lastMissed.slot), MissedReason: x.lastMissed.reason, Uncomputable: x.uncomputable,
+		Backfilled: x.gap.isFilled(),
+	}
+	if x.gap.has(x.gap.from) {
+		st.Unfilled = moment(x.gap.from)
 	}
 	if x.ahead && !x.paused && x.slot != Never {
 		st.Next = moment(x.slot)
@@ -190,39 +194,6 @@ func (c *Client) Run(ctx context.Context, name string) (command.JobID, error) {
 	return c.operate(ctx, name, command.Command{Op: command.RunSchedule})
 }
 
-// maxBackfill is how many slots a back-fill may have.
-const maxBackfill = 1000
-
-// Backfill is Run for each slot from one time to another, both included, whether it was fired or not. It
-// fails with ErrRange, or as Run does. In that case the error names the slot to continue from.
-func (c *Client) Backfill(ctx context.Context, name string, from, to time.Time) (jobs []command.JobID, err error) {
-	x, err := c.find(ctx, name)
-	if err != nil {
-		return nil, err
-	}
-	rule, err := x.def.rule(x.id)
-	if err != nil {
-		return nil, err
-	}
-
-	var all []int64
-	for slot := after(rule, max(from.UnixMilli()-1, 0)); slot <= to.UnixMilli(); slot = after(rule, slot) {
-		if all = append(all, slot); len(all) > maxBackfill {
-			return nil, ErrRange
-		}
-	}
-
-	for _, slot := range all {
-		job, err := c.operate(ctx, name, command.Command{Op: command.RunSchedule, From: uint64(slot)})
-		if err != nil {
-			at := moment(slot).Format(time.RFC3339)
-			return jobs, fmt.Errorf("after %d jobs, at the slot %s: %w", len(jobs), at, err)
-		}
-		jobs = append(jobs, job)
-	}
-	return jobs, nil
-}
-
 // Pause stops a schedule from pushing jobs until Resume. It fails with ErrUnknown, ErrChanged, or
 // an error of Proposer.
 func (c *Client) Pause(ctx context.Context, name string) error {
@@ -245,6 +216,9 @@ func (c *Client) operate(ctx context.Context, name string, cmd command.Command) 
 		x, err := c.find(ctx, name)
 		if err != nil {
 			return none, err
+		}
+		if fills(&cmd) && !x.gap.has(int64(cmd.From)) {
+			return none, errFilled
 		}
 		if cmd.Number = x.number; cmd.Op == command.RunSchedule {
 			cmd.Queue = x.def.Queue

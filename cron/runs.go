@@ -57,6 +57,9 @@ func (s *State) runOnce(env *Env, x *schedule, c *command.Command) (command.Resu
 		return command.Result{Code: command.Failure}, nil
 	}
 	defer s.changed(x)
+	if fills(c) {
+		return x.fill(env, int64(c.From), int64(c.To))
+	}
 	return x.push(env, cmp.Or(int64(c.From), env.Now/1000*1000))
 }
 

@@ -24,6 +24,8 @@ type Env struct {
 	Now     int64   // cluster time, unix milliseconds
 	Counter *uint64 // the state's counter
 	Queues  Queues
+
+	KeepsGaps bool // the rule GapsKept holds
 }
 
 // Queues is the queue's state within the entry that is applied. An error means that the node must stop.
@@ -67,6 +69,7 @@ type schedule struct {
 	fired, missed, skipped uint64 // slots
 	last                   firing
 	lastMissed             miss
+	gap                    gap
 
 	runs         []Run // the last keptRuns, the oldest first
 	lastEnded    Run
@@ -143,6 +146,7 @@ func (s *State) define(env *Env, id string, def Definition) (err error) {
 		return nil
 	case !x.def.sameTimes(&def):
 		s.number(env, x)
+		x.gap = gap{} // the new times have other slots
 		if x.ahead {
 			// Keep a slot that is due but not fired yet, if it also matches the new times.
 			x.beginAt(min(env.Now, x.slot-1))
@@ -165,6 +169,9 @@ func (s *State) SetBack(env *Env) {
 		if x.slot > env.Now {
 			s.number(env, x)
 			x.beginAt(env.Now)
+		}
+		if x.gap.until > env.Now { // those slots may come again
+			x.gap = gap{}
 		}
 		x.retryAt, x.failingSince = 0, min(x.failingSince, env.Now)
 		s.changed(x)
@@ -225,7 +232,7 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.Fire:
 		return s.fire(env, x, c)
 	case command.Skip:
-		return s.skip(x, c), nil
+		return s.skip(env, x, c), nil
 	case command.RunSchedule:
 		return s.runOnce(env, x, c)
 
@@ -320,13 +327,16 @@ func refusal(code command.Code, queue string) string {
 	return "queue " + queue + " refused the job"
 }
 
-func (s *State) skip(x *schedule, c *command.Command) command.Result {
+func (s *State) skip(env *Env, x *schedule, c *command.Command) command.Result {
 	if !x.isNext(c) {
 		return command.Result{Code: command.Failure}
 	}
 	if c.Count > 0 {
 		x.missed += c.Count
 		x.lastMissed = miss{x.slot, c.Reason}
+		if env.KeepsGaps {
+			x.gap = x.gap.followedBy(gap{x.slot, int64(c.To)})
+		}
 	}
 	x.inRow = false
 	x.goOn(int64(c.To))

@@ -78,7 +78,7 @@ func (x *schedule) fields(p *packed) tagged.Fields {
 		1: &p.definition, 2: &x.refused, 3: &x.lastMissed.reason, 4: &p.flags, 5: &p.runs, 6: &p.taken,
 
 		8: &x.slot, 9: &x.retryAt, 10: &x.last.slot, 11: &x.last.at, 12: &x.last.job.Millis,
-		13: &x.lastMissed.slot, 14: &x.failingSince,
+		13: &x.lastMissed.slot, 14: &x.failingSince, 15: &x.gap.from, 16: &x.gap.until,
 
 		32: &x.number, 33: &x.fired, 34: &x.missed, 35: &x.last.job.Seq, 36: &x.skipped, 37: &x.failed,
 	}

@@ -86,6 +86,7 @@ type Job struct {
 	order         uint64  // its place in line before it was reserved
 	keptPlace     uint64  // the place to which it returns after its delay; 0: it joins the end
 	delayedAt     uint64  // the counter when its delay began, if cluster time lagged then
+	delayEndedAt  int64   // unix milliseconds; 0: it had no delay, or that ended before the rule DelayEndsKept
 	expiryShift   int64   // milliseconds by which leaps have moved its stored expiry
 }
 
@@ -198,6 +199,7 @@ const (
 	jobExpiryShift   = 27
 	jobPushedBy      = 28
 	jobKeptPlace     = 29
+	jobDelayEndedAt  = 30
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -242,7 +244,8 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobDelayedAt, j.delayedAt)
 	b = tagged.Uint(b, jobExpiryShift, uint64(j.expiryShift))
 	b = tagged.Bytes(b, jobPushedBy, j.PushedBy)
-	return tagged.Uint(b, jobKeptPlace, j.keptPlace)
+	b = tagged.Uint(b, jobKeptPlace, j.keptPlace)
+	return tagged.Uint(b, jobDelayEndedAt, uint64(j.delayEndedAt))
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -314,6 +317,8 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.Schedule = string(r.Bytes())
 		case jobDelayedAt:
 			j.delayedAt = r.Uint()
+		case jobDelayEndedAt:
+			j.delayEndedAt = int64(r.Uint())
 		case jobExpiryShift:
 			j.expiryShift = int64(r.Uint())
 		case jobPushedBy:

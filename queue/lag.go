@@ -90,7 +90,7 @@ func (q *queueState) endDelay(env *Env, j *Job) error {
 	j.delayedAt = 0
 	due := j.DueAt + lags.since(began)
 	if due <= env.Now {
-		return q.insert(env.Tx, j, IsReady, j.placeAfterDelay(env))
+		return q.readyAfterDelay(env, j, due)
 	}
 
 	if lags.lasts(began) {

@@ -14,7 +14,7 @@ import (
 func (q *queueState) promoteMany(env *Env, c *command.Command) (command.Result, error) {
 	return q.eachListed(env, c, IsDelayed, func(r Record) (command.Result, error) {
 		r.delayedAt = 0
-		err := errors.Join(q.remove(env.Tx, r), q.insert(env.Tx, r.Job, IsReady, r.placeAfterDelay(env)))
+		err := errors.Join(q.remove(env.Tx, r), q.readyAfterDelay(env, r.Job, min(r.DueAt, env.Now)))
 		return command.Result{Code: command.Accepted}, err
 	})
 }

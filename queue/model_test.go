@@ -51,6 +51,7 @@ type modelJob struct {
 	place                   modelPlace
 	turn                    int   // grows with each job that becomes ready or fails
 	due                     int64 // delayed
+	delayEnded              int64
 	lease, session          uint64
 	worker                  string
 	reservedAt, deadline    int64
@@ -309,6 +310,9 @@ func (m *model) enter(q *modelQueue, payload string, o observed) *modelJob {
 
 // ready puts a job behind those that wait, unless it has kept its place.
 func (m *model) ready(j *modelJob) {
+	if j.place == isDelayed && m.level > 2 {
+		j.delayEnded = min(j.due, m.now)
+	}
 	if j.keepsPlace {
 		j.place, j.keepsPlace = isReady, false
 		return

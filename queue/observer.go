@@ -5,8 +5,9 @@ package queue
 type Observer interface {
 	// Pushed reports a new job, also one that a retry has made.
 	Pushed(queue, name string)
-	// Started reports a reservation. waited is the time since the push or the last attempt, in milliseconds. If place
-	// is not 0, the job may have been delayed meanwhile: it became ready when the state's counter reached that value.
+	// Started reports a reservation. waited is the time since Job.ReadySince, in milliseconds. Below the rule
+	// DelayEndsKept that may include a delay. So if place is not 0, the job was not ready before the state's counter
+	// reached that value.
 	Started(queue, name string, waited int64, place uint64)
 	// Ended reports the end of an attempt that ran for so many milliseconds.
 	Ended(queue, name string, how Outcome, ran int64)
@@ -28,14 +29,11 @@ func (e *Env) reportStarted(j *Job) {
 		return
 	}
 
-	since, place := j.ID.Millis, j.order
-	if n := len(j.History); n > 0 {
-		since = j.History[n-1].EndedAt
-	}
+	place := j.order
 	if place == j.ID.Seq { // it has the place that its push gave it
 		place = 0
 	}
-	e.Observer.Started(j.queue.name, j.Name(), e.Now-since, place)
+	e.Observer.Started(j.queue.name, j.Name(), e.Now-j.ReadySince(), place)
 }
 
 // reportEnded is for a job that is still reserved.

@@ -56,7 +56,7 @@ func TestObserver(t *testing.T) {
 	apply(2, reserve, "waited 2 false")
 	apply(9, command.Command{Op: command.Release, Cause: command.Asked, Delay: 1000}, "released 9")
 	apply(1000, command.Command{Op: command.Tick})
-	apply(3, reserve, "waited 1003 true")
+	apply(3, reserve, "waited 3 true")
 	apply(4, command.Command{Op: command.Fail}, "failed 4", "failed mail Send")
 
 	apply(1, command.Command{Op: command.RetryAll}, "pushed mail Send")

@@ -44,11 +44,3 @@ func (q *queueState) putBack(env *Env, j *Job, delay uint64) error {
 	j.keptPlace = j.order
 	return q.delay(env, j, delay)
 }
-
-// placeAfterDelay returns the place of a delayed job that becomes ready.
-func (j *Job) placeAfterDelay(env *Env) uint64 {
-	if j.keptPlace != 0 {
-		return j.keptPlace
-	}
-	return env.next()
-}

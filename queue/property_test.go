@@ -485,6 +485,7 @@ func (p *pair) compareQueue(name string) {
 	want := st // compareWaits has the fields that are not set here
 	want.Name, want.Declared, want.Paused = name, q.declared, q.paused
 	want.MaxPayloadBytes, want.OldestPending = q.limits.payload, time.Time{}
+	want.WaitingSince = time.Time{}
 	want.Gauges = queue.Gauges{
 		Ready: uint64(len(ready)), Delayed: uint64(len(p.model.in(q, isDelayed))),
 		Reserved: uint64(len(p.model.in(q, isReserved))), Failed: uint64(len(p.model.in(q, isFailed))), Bytes: bytes,
@@ -495,6 +496,14 @@ func (p *pair) compareQueue(name string) {
 		pushed := time.UnixMilli(j.id.Millis)
 		if i == 0 || byLane(j, ready[i-1]) != 0 && pushed.Before(want.OldestPending) {
 			want.OldestPending = pushed
+		}
+
+		since := max(j.id.Millis, j.delayEnded)
+		if n := len(j.history); n > 0 {
+			since = max(since, j.history[n-1].ended)
+		}
+		if i == 0 || (byLane(j, ready[i-1]) != 0 && since < want.WaitingSince.UnixMilli()) {
+			want.WaitingSince = time.UnixMilli(since)
 		}
 	}
 	if st != want {

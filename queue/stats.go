@@ -15,6 +15,7 @@ type Stats struct {
 	Counters        Counters
 	MaxPayloadBytes uint64
 	OldestPending   time.Time // earliest push time among the first jobs of each priority; zero: none is ready
+	WaitingSince    time.Time // since when the longest waiting of those has been ready; zero likewise
 
 	Limits     Limits // in force
 	Configured Limits // without the override
@@ -99,11 +100,18 @@ func (q *queueState) stats(tx *storage.Tx) (Stats, error) {
 
 	// Check the first job of each priority, so that a starved low priority shows up.
 	err := q.firstOfEachLane(tx, func(r Record) {
-		if pushed := time.UnixMilli(r.ID.Millis); st.OldestPending.IsZero() || pushed.Before(st.OldestPending) {
-			st.OldestPending = pushed
-		}
+		st.OldestPending = earliest(st.OldestPending, r.ID.Millis)
+		st.WaitingSince = earliest(st.WaitingSince, r.ReadySince())
 	})
 	return st, err
+}
+
+// earliest returns the earlier of two times, or the second if the first is zero.
+func earliest(known time.Time, millis int64) time.Time {
+	if at := time.UnixMilli(millis); known.IsZero() || at.Before(known) {
+		return at
+	}
+	return known
 }
 
 // describe sets the statistics that can change while no job moves, but for WaitsFor.

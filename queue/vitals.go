@@ -14,10 +14,10 @@ type Vitals struct {
 	Heads       []Head // of each priority that has ready jobs; none while the queue is paused
 }
 
-// Head is the first ready job of a priority, among those with a group or those without. A job does not store when it
-// became ready, but its place tells the order.
+// Head is the first ready job of a priority, among those with a group or those without. Below the rule DelayEndsKept
+// a job does not store when its delay ended, but its place tells the order.
 type Head struct {
-	NotBefore int64  // its push, or the end of its last attempt, in unix milliseconds
+	NotBefore int64  // as Job.ReadySince returns it
 	Place     uint64 // the state's counter when it became ready after a delay or a release; 0: it had neither
 }
 
@@ -43,10 +43,7 @@ func (q *queueState) firstOfEachPriority(tx *storage.Tx) (heads []Head, err erro
 		return nil, nil
 	}
 	err = q.firstOfEachLane(tx, func(r Record) {
-		head := Head{NotBefore: r.ID.Millis}
-		if n := len(r.History); n > 0 {
-			head.NotBefore = r.History[n-1].EndedAt
-		}
+		head := Head{NotBefore: r.ReadySince()}
 		if r.placeKept() {
 			head.Place = r.Place()
 		}

@@ -70,6 +70,7 @@ var moves = []move{
 
 	{10, "", (*generator).planSlots},
 	{4, "", (*generator).changeSchedule},
+	{2, "", (*generator).fillSlot},
 
 	{12, "", (*generator).changeLock},
 	{14, "", (*generator).changeValue},

@@ -80,3 +80,25 @@ func (g *generator) changeSchedule() []command.Command {
 	}
 	return only(c)
 }
+
+// fillSlot asks for the job of a slot that may have been missed.
+func (g *generator) fillSlot() []command.Command {
+	all := g.fsm.DueSlots(cron.Never, cron.MaxDue)
+	if len(all) == 0 {
+		return g.changeSchedule()
+	}
+
+	schedule := oneOf(g, all...)
+	slot := uint64(g.now)
+	_ = g.fsm.Schedules(func(s *cron.State, _ int64) {
+		for _, st := range s.All() {
+			if st.ID == schedule.ID && !st.Unfilled.IsZero() {
+				slot = uint64(st.Unfilled.UnixMilli())
+			}
+		}
+	})
+	return only(command.Command{
+		Op: command.RunSchedule, Number: schedule.Number, Queue: schedule.Definition.Queue,
+		From: slot, To: slot + oneOf[uint64](g, 1000, 60_000, 1<<40),
+	})
+}

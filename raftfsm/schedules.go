@@ -43,7 +43,9 @@ func openSchedules(f *FSM) hooks {
 
 // cronEnv is the environment of a schedule's command. The schedule's job is pushed in the same entry.
 func (f *FSM) cronEnv() *cron.Env {
-	return &cron.Env{Now: f.now, Counter: &f.counter, Queues: scheduleQueues{f}}
+	return &cron.Env{
+		Now: f.now, Counter: &f.counter, Queues: scheduleQueues{f}, KeepsGaps: f.env.Features.Follows(command.GapsKept),
+	}
 }
 
 // scheduleQueues implements cron.Queues.

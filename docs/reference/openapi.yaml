@@ -864,6 +864,66 @@ paths:
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/schedules/{schedule}/missed:
+    parameters:
+      - {$ref: '#/components/parameters/schedule'}
+    get:
+      operationId: listMissedSlots
+      summary: List the slots that were missed last and have no job yet
+      tags: [schedules]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MissedSlots'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/schedules/{schedule}/backfill-missed:
+    parameters:
+      - {$ref: '#/components/parameters/schedule'}
+    post:
+      operationId: backfillMissedSlots
+      summary: Push a job for each missed slot in a range
+      description: No slot gets a second job, so the request may be repeated. Missed slots before the range are given up.
+      tags: [schedules]
+      x-roles: [operate, admin]
+      parameters:
+        - name: from
+          in: query
+          description: A time or a date. Without a zone it is in the schedule's.
+          schema: {type: string}
+          required: true
+          example: '2025-01-01T00:00:00Z'
+        - name: to
+          in: query
+          description: Likewise. A date includes all of its day.
+          schema: {type: string}
+          required: true
+          example: '2025-01-02T00:00:00Z'
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Backfilled'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/schedules/{schedule}/pause:
     parameters:
       - {$ref: '#/components/parameters/schedule'}
@@ -2725,6 +2785,16 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Member'}
           description: sorted by id
+    MissedSlots:
+      type: object
+      required: [schedule, slots, more]
+      properties:
+        schedule: {type: string}
+        slots:
+          type: array
+          items: {type: string, format: date-time}
+          description: the first 1,000, in the schedule's zone
+        more: {type: boolean, description: there are later ones}
     NextSlots:
       type: object
       required: [schedule, next]
@@ -3072,7 +3142,7 @@ components:
       required: [queue, ready, pending, delayed, reserved, failed, enqueued, reserved_total, acked, released, failed_total,
         dropped_full, dropped_payload_too_large, dropped_shutdown, backend_errors, max_payload_bytes, oldest_pending_at,
         paused, deleted, purged, retried, trimmed, completed, expired, duplicates, idempotency_keys, postponed, waits_for,
-        groups, limits, configured_limits, override_until, paused_until, held_until]
+        groups, limits, configured_limits, override_until, paused_until, held_until, waiting_since]
       properties:
         queue: {type: string}
         ready: {type: boolean, description: the node is ready and the queue declared}
@@ -3093,7 +3163,11 @@ components:
         oldest_pending_at:
           type: [string, 'null']
           format: date-time
-          description: 'null: none is ready, or the queue is parked'
+          description: 'the earliest push of the jobs that are next in line; null: none is ready, or the queue is parked'
+        waiting_since:
+          type: [string, 'null']
+          format: date-time
+          description: 'since when they have been ready, which leaves out delays and earlier attempts; null likewise'
         paused: {type: boolean, description: no job is delivered; pushes are accepted}
         deleted: {type: integer, description: jobs deleted while they waited or ran}
         purged: {type: integer, description: failed jobs deleted}
@@ -3254,7 +3328,7 @@ components:
       type: object
       required: [name, cron, every, at, timezone, queue, paused, next_at, refused, fired, missed, last_slot, last_fired_at,
         last_job, late_ms, last_missed_at, missed_reason, id, jitter_ms, skipped, failed, failing_since, last_run,
-        uncomputable]
+        uncomputable, backfill_from]
       properties:
         name: {type: string}
         cron: {type: string, description: 'only one of cron, every and at is set'}
@@ -3284,6 +3358,10 @@ components:
           format: date-time
           description: 'the slot, or the first of several; null: none was'
         missed_reason: {type: string}
+        backfill_from:
+          type: [string, 'null']
+          format: date-time
+          description: 'the first missed slot that has no job yet; null: there is none'
         id: {type: string}
         jitter_ms: {type: integer, description: how long after each slot its job is due}
         skipped: {type: integer, description: 'slots without a job, for overlap or a unique key'}
@@ -3911,7 +3989,7 @@ components:
       required: [queue, since, waits_for]
       properties:
         queue: {type: string}
-        since: {type: string, format: date-time}
+        since: {type: string, format: date-time, description: 'the waiting_since of that queue'}
         waits_for:
           type: string
           description: 'why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency,
@@ -4000,7 +4078,7 @@ components:
             group_rate, or ""'
     OverviewSchedules:
       type: object
-      required: [total, paused, failing, failing_total]
+      required: [total, paused, failing, failing_total, paused_names]
       properties:
         total: {type: integer}
         paused: {type: integer}
@@ -4009,6 +4087,10 @@ components:
           items: {type: string}
           description: 'the first of those whose last run has failed'
         failing_total: {type: integer}
+        paused_names:
+          type: array
+          items: {type: string}
+          description: 'the first of those that are paused'
     Processes:
       type: object
       required: [total, running]

@@ -60,7 +60,7 @@ groups:
           summary: "No worker takes the jobs of {{ $labels.queue }}"
           next: "pogod doctor"
       - alert: PogodQueueWaits
-        expr: time() - max by (queue) (pogod_cluster_queue_oldest_pending_timestamp_seconds) > 900
+        expr: time() - max by (queue) (pogod_cluster_queue_waiting_since_timestamp_seconds) > 900
           unless on (queue) max by (queue) (pogod_cluster_queue_paused) == 1
         for: 5m
         labels: { severity: warning }

@@ -12,10 +12,10 @@ tests:
       - { series: 'pogod_data_files_kept{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_worker_stalled{job="pogod", instance="node1:8082", worker="mail"}', values: '1x2000' }
       - { series: 'pogod_cluster_queue_unserved{job="pogod", instance="node1:8082", queue="mail"}', values: '1x2000' }
-      - series: 'pogod_cluster_queue_oldest_pending_timestamp_seconds{job="pogod", instance="node1:8082", queue="mail"}'
+      - series: 'pogod_cluster_queue_waiting_since_timestamp_seconds{job="pogod", instance="node1:8082", queue="mail"}'
         values: '0x2000'
       - series:
-          'pogod_cluster_queue_oldest_pending_timestamp_seconds{job="pogod", instance="node1:8082", queue="paused"}'
+          'pogod_cluster_queue_waiting_since_timestamp_seconds{job="pogod", instance="node1:8082", queue="paused"}'
         values: '0x2000'
       - { series: 'pogod_cluster_queue_paused{job="pogod", instance="node1:8082", queue="mail"}', values: '0x2000' }
       - { series: 'pogod_cluster_queue_paused{job="pogod", instance="node1:8082", queue="paused"}', values: '1x2000' }

@@ -56,6 +56,7 @@
 //	PauseSchedule   number                 it has no slots until it is resumed
 //	ResumeSchedule  number
 //	RunSchedule     queue, number, from    one more job of a schedule, for that slot; 0: for now
+//	                to                     if set: only while that slot is missed, and this is the next
 //	Lock            key, payload, delay, number, origin, flags  payload is the owner, and number a ticket
 //	Unlock          key, payload, number, count, flags  only the holder with that ticket or fence (count), unless 0
 //	ExtendLock      key, payload, delay, flags  a new time to live; 0: for ever

@@ -106,6 +106,7 @@ var described = []Command{
 	{Op: Resume, Key: "tenant:7"},
 	{Op: Release, Payload: []byte("new")},
 	{Op: Fail, Payload: []byte("new")},
+	{Op: RunSchedule, From: 1763849520000, To: 1763849580000},
 }
 
 var allOptions = Options{

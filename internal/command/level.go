@@ -99,10 +99,13 @@ var levels = []Features{
 		Commands: map[Op]Set{
 			Compare:  0,
 			Compared: bits(tagPayload),
+
+			RunSchedule: bits(tagTo),
 		},
 		PeerFrames: span(7, 7) | span(30, 31),
 
-		Rules: bits(DeadLettersAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept),
+		Rules: bits(
+			DeadLettersAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept, DelayEndsKept, GapsKept),
 	},
 }
 
@@ -138,6 +141,10 @@ const (
 	TermsMarked Rule = 12
 	// OrdersKept: a domain's record in the vault also has its order, its former keys and requests to replace it.
 	OrdersKept Rule = 13
+	// DelayEndsKept: a job stores when its last delay ended.
+	DelayEndsKept Rule = 14
+	// GapsKept: a schedule stores which of the slots that it missed last have no job yet.
+	GapsKept Rule = 15
 )
 
 // Features is what a feature level has.

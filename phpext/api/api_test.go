@@ -192,7 +192,7 @@ const reference = `{"queue":"q","ready":true,"pending":1,"delayed":2,"reserved":
 	`"limits":{"concurrency":26,"rate":"10/s","group_concurrency":0,"group_rate":""},` +
 	`"configured_limits":{"concurrency":0,"rate":"","group_concurrency":1,"group_rate":""},` +
 	`"override_until":"2025-11-22T22:57:53Z","paused_until":"2025-11-22T22:57:54Z","held_until":null,` +
-	`"suspects":0}`
+	`"waiting_since":"2025-11-22T22:57:52.5Z","suspects":0}`
 
 func TestStatus(t *testing.T) {
 	t.Parallel()
@@ -205,7 +205,8 @@ func TestStatus(t *testing.T) {
 			Deleted: 20, Purged: 21, Retried: 22, Trimmed: 23, Postponed: 24,
 		},
 		MaxPayloadBytes: 1024, OldestPending: time.UnixMilli(1763852272123),
-		WaitsFor: "pause", Groups: 25, OverrideUntil: 1763852273000, PausedUntil: 1763852274000,
+		WaitingSince: time.UnixMilli(1763852272500),
+		WaitsFor:     "pause", Groups: 25, OverrideUntil: 1763852273000, PausedUntil: 1763852274000,
 		Limits:     queue.Limits{Concurrency: 26, Rate: queue.Rate{Count: 10, Per: time.Second}},
 		Configured: queue.Limits{GroupConcurrency: 1},
 	}

@@ -18,6 +18,7 @@ type briefStatus struct {
 	OverrideUntil    struct{} `json:"override_until,omitzero"`
 	PausedUntil      struct{} `json:"paused_until,omitzero"`
 	HeldUntil        struct{} `json:"held_until,omitzero"`
+	WaitingSince     struct{} `json:"waiting_since,omitzero"`
 }
 
 // status falls back to the brief form, in which queue.MaxQueues fit one answer.

@@ -1,6 +1,7 @@
 package queuejson
 
 import (
+	"cmp"
 	"time"
 
 	"pogod/queue"
@@ -46,8 +47,9 @@ type Status struct {
 	Limits           LimitsStatus `json:"limits"`            // in force
 	ConfiguredLimits LimitsStatus `json:"configured_limits"` // without the override
 	OverrideUntil    *time.Time   `json:"override_until"`
-	PausedUntil      *time.Time   `json:"paused_until"` // null also for a pause without an end
-	HeldUntil        *time.Time   `json:"held_until"`   // a handler has held it back
+	PausedUntil      *time.Time   `json:"paused_until"`  // null also for a pause without an end
+	HeldUntil        *time.Time   `json:"held_until"`    // a handler has held it back
+	WaitingSince     *time.Time   `json:"waiting_since"` // as oldest_pending_at, but without delays and attempts
 
 	formerStatus
 }
@@ -72,8 +74,14 @@ func OfQueue(st *queue.Stats, nodeReady bool) Status {
 	if !st.OldestPending.IsZero() {
 		s.OldestPendingAt = new(st.OldestPending.UTC())
 	}
+	if !st.WaitingSince.IsZero() {
+		s.WaitingSince = new(st.WaitingSince.UTC())
+	}
 	return s
 }
+
+// OldestWait returns since when the next job has waited, or nil. The status of an older node has only the job's push.
+func (s *Status) OldestWait() *time.Time { return cmp.Or(s.WaitingSince, s.OldestPendingAt) }
 
 // LimitsStatus is Limits in JSON. 0 and "" mean unlimited.
 type LimitsStatus struct {

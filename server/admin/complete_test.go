@@ -67,6 +67,14 @@ func (c *complete) Backfill(context.Context, string, time.Time, time.Time) ([]co
 	return sample[[]command.JobID](c), c.did("backfill")
 }
 
+func (c *complete) BackfillMissed(context.Context, string, time.Time, time.Time) ([]command.JobID, error) {
+	return sample[[]command.JobID](c), c.did("backfill missed")
+}
+
+func (c *complete) MissedSlots(context.Context, string) ([]time.Time, bool, error) {
+	return sample[[]time.Time](c), false, c.err
+}
+
 func (c *complete) RunSchedule(context.Context, string) (command.JobID, error) {
 	return command.JobID{}, c.did("run")
 }

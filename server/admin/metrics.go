@@ -128,6 +128,8 @@ var (
 	queueJobs   = gauge("cluster_queue_jobs", "Jobs in the queue, by state, in the cluster.", "queue", "state")
 	queueOldest = gauge("cluster_queue_oldest_pending_timestamp_seconds",
 		"When the job that is next in line was pushed; absent while none is ready.", "queue")
+	queueWaiting = gauge("cluster_queue_waiting_since_timestamp_seconds",
+		"When the job that is next in line became ready, after any delay; absent while none is ready.", "queue")
 	queueEnqueued  = counter("cluster_queue_enqueued", "Jobs accepted.", "queue")
 	queueDelivered = counter("cluster_queue_deliveries", "Jobs handed to a worker.", "queue")
 	queueAcked     = counter("cluster_queue_acked", "Jobs acked.", "queue")
@@ -378,6 +380,7 @@ func (s sink) queues(all []Queue) {
 		s.put(queueJobs, float64(q.Reserved), q.Queue, "reserved")
 		s.put(queueJobs, float64(q.Failed), q.Queue, "failed")
 		s.moment(queueOldest, q.OldestPendingAt, time.Millisecond, q.Queue)
+		s.moment(queueWaiting, q.OldestWait(), time.Millisecond, q.Queue)
 
 		s.put(queueEnqueued, float64(q.Enqueued), q.Queue)
 		s.put(queueDelivered, float64(q.ReservedTotal), q.Queue)

@@ -61,7 +61,7 @@ type LimitedQueue struct {
 	WaitsFor queue.Wait `json:"waits_for"`
 }
 
-// OldestWait is the queue whose next job was pushed first.
+// OldestWait is the queue whose next job has been ready for the longest time.
 type OldestWait struct {
 	Queue    string     `json:"queue"`
 	Since    time.Time  `json:"since"`
@@ -82,6 +82,7 @@ type OverviewSchedules struct {
 	Paused       int      `json:"paused"`
 	Failing      []string `json:"failing"` // the first of those whose last run has failed
 	FailingTotal int      `json:"failing_total"`
+	PausedNames  []string `json:"paused_names"` // the first of the paused ones
 }
 
 // Situation is what the overview needs of a node, beyond its queues and members.
@@ -134,7 +135,7 @@ func (o *Overview) countQueues(all []*Queue) {
 		o.Jobs.Failed += q.Failed
 		o.Jobs.Completed += q.Completed
 
-		switch since := q.OldestPendingAt; {
+		switch since := q.OldestWait(); {
 		case q.Paused:
 			if o.Queues.PausedTotal++; o.Queues.PausedTotal <= mostNamed {
 				o.Queues.Paused = append(o.Queues.Paused, q.Queue)
@@ -172,10 +173,13 @@ func (o *Overview) countNodes(all []NodeView) {
 }
 
 func (o *Overview) countSchedules(all []Schedule) {
-	o.Schedules = OverviewSchedules{Total: len(all), Failing: []string{}}
+	o.Schedules = OverviewSchedules{Total: len(all), Failing: []string{}, PausedNames: []string{}}
 	for i := range all {
 		if all[i].Paused {
 			o.Schedules.Paused++
+			if o.Schedules.Paused <= mostNamed {
+				o.Schedules.PausedNames = append(o.Schedules.PausedNames, all[i].Name)
+			}
 		}
 		if all[i].FailingSince == nil {
 			continue

@@ -132,6 +132,8 @@ func (s *Server) serviceRoutes() []route {
 		{"GET", aSchedule + "/history", readers, statusTimeout, s.history},
 		{"POST", aSchedule + "/run", operators, changeTimeout, s.runSchedule},
 		{"POST", aSchedule + "/backfill", operators, changeTimeout, s.backfill},
+		{"GET", aSchedule + "/missed", readers, statusTimeout, s.missedSlots},
+		{"POST", aSchedule + "/backfill-missed", operators, changeTimeout, s.backfillMissed},
 		{"POST", aSchedule + "/pause", operators, changeTimeout, s.pauseSchedule},
 		{"POST", aSchedule + "/resume", operators, changeTimeout, s.resumeSchedule},
 	}

@@ -2,13 +2,10 @@ package admin
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"time"
 
-	"pogod/cron/slots"
 	"pogod/internal/command"
-	"pogod/internal/typed"
 )
 
 // Schedules is what the endpoint needs from the schedules. Its methods are called from many
@@ -22,6 +19,10 @@ type Schedules interface {
 	RunSchedule(ctx context.Context, name string) (command.JobID, error)
 	// Backfill pushes a job for each slot from one time to another, and returns their ids.
 	Backfill(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error)
+	// MissedSlots returns the first slots that a schedule missed last and that have no job yet.
+	MissedSlots(ctx context.Context, name string) (first []time.Time, more bool, err error)
+	// BackfillMissed is Backfill for those slots alone. Repeating it pushes no job twice.
+	BackfillMissed(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error)
 	// History returns the last runs of a schedule, the newest first.
 	History(ctx context.Context, name string) ([]RunDetail, error)
 	// PauseSchedule stops a schedule from pushing jobs, until ResumeSchedule.
@@ -33,8 +34,8 @@ type Schedules interface {
 // SchedulesPath is where the schedules are; SchedulePath makes the paths below it.
 const SchedulesPath = "/api/v1/schedules" // GET
 
-// SchedulePath returns a path below a schedule: next or history (GET), run, backfill, pause or
-// resume (POST).
+// SchedulePath returns a path below a schedule: next, missed or history (GET), run, backfill,
+// backfill-missed, pause or resume (POST).
 func SchedulePath(name, what string) string {
 	return SchedulesPath + strings.TrimPrefix(QueuePath(name, what), QueuesPath)
 }
@@ -67,6 +68,8 @@ type Schedule struct {
 	LastRun      *Run       `json:"last_run"`      // the last finished run; null: none
 
 	Uncomputable string `json:"uncomputable"` // why this node cannot compute its slots; "": it can
+
+	BackfillFrom *time.Time `json:"backfill_from"` // the first slot of GET .../missed; null: there is none
 }
 
 // Run is one job of a schedule. Everybody who may see /status may see it.
@@ -94,12 +97,6 @@ type RunDetail struct {
 type ScheduleHistory struct {
 	Schedule string      `json:"schedule"`
 	Runs     []RunDetail `json:"runs"` // the newest first
-}
-
-// Backfilled is the answer to POST .../backfill.
-type Backfilled struct {
-	Schedule string   `json:"schedule"`
-	IDs      []string `json:"ids"` // of the jobs, in the order of their slots
 }
 
 // ScheduleList is the answer of SchedulesPath.
@@ -153,68 +150,6 @@ func (s *Server) nextSlots(c *call) (any, error) {
 func (s *Server) history(c *call) (any, error) {
 	runs, err := s.service.History(c.ctx, c.name)
 	return ScheduleHistory{c.name, list(runs)}, refused(c.subject, err)
-}
-
-func (s *Server) backfill(c *call) (any, error) {
-	from, to, err := s.backfillRange(c)
-	if err != nil {
-		return nil, err
-	}
-
-	jobs, err := s.service.Backfill(c.ctx, c.name, from, to)
-	ids := make([]string, len(jobs))
-	for i, job := range jobs {
-		ids[i] = job.String()
-	}
-	return Backfilled{c.name, ids}, refused(c.subject, err)
-}
-
-// backfillRange reads from and to. A time without a zone is in the schedule's, and to includes all of a day.
-func (s *Server) backfillRange(c *call) (from, to time.Time, err error) {
-	first, err := typed.Time(c.query("from"))
-	if err != nil {
-		return from, to, badRequest("from %v", err)
-	}
-	last, err := typed.Time(c.query("to"))
-	if err != nil {
-		return from, to, badRequest("to %v", err)
-	}
-
-	from, to = first.Time, last.Time
-	zone := time.UTC
-	if !first.HasZone || !last.HasZone {
-		if zone, err = s.scheduleZone(c); err != nil {
-			return from, to, err
-		}
-	}
-	if !first.HasZone {
-		from = slots.Instant(from, zone)
-	}
-	if !last.HasZone {
-		to = slots.Instant(to, zone)
-	}
-
-	now := time.Now()
-	if !last.HasClock && !to.After(now) {
-		if to = slots.Instant(last.Time.AddDate(0, 0, 1), zone).Add(-time.Second); to.After(now) {
-			to = now
-		}
-	}
-	if to.Before(from) || to.After(now) {
-		return from, to, badRequest("from and to must be past times, the earlier first, such as 2026-12-24T09:00:00Z")
-	}
-	return from, to, nil
-}
-
-// scheduleZone is UTC for a schedule that does not exist, or whose zone this node lacks. Backfill refuses both.
-func (s *Server) scheduleZone(c *call) (*time.Location, error) {
-	all, err := s.service.Schedules(c.ctx)
-	if i := slices.IndexFunc(all, func(x Schedule) bool { return x.Name == c.name }); i >= 0 {
-		if zone, err := time.LoadLocation(all[i].Timezone); err == nil {
-			return zone, nil
-		}
-	}
-	return time.UTC, refused(c.subject, err)
 }
 
 func (s *Server) runSchedule(c *call) (any, error) {

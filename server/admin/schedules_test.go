@@ -54,6 +54,14 @@ func (s *scheduled) Backfill(_ context.Context, name string, from, to time.Time)
 	return []command.JobID{{Millis: 8, Seq: 9}}, s.did(fmt.Sprint("backfill ", to.Sub(from)), name)
 }
 
+func (s *scheduled) MissedSlots(_ context.Context, name string) ([]time.Time, bool, error) {
+	return nil, false, s.did("missed", name)
+}
+
+func (s *scheduled) BackfillMissed(_ context.Context, name string, from, to time.Time) ([]command.JobID, error) {
+	return nil, s.did(fmt.Sprint("backfill missed ", to.Sub(from)), name)
+}
+
 func (s *scheduled) History(_ context.Context, name string) ([]RunDetail, error) {
 	return nil, s.did("history", name)
 }

@@ -61,7 +61,9 @@ func (v *viewed) QueuesSeen(context.Context) (all []Queue, _ error) {
 }
 
 func (v *viewed) Situation() (Situation, error) {
-	return Situation{Schedules: []Schedule{{Paused: true}, {Name: "report", FailingSince: new(time.Now())}, {}}}, nil
+	return Situation{Schedules: []Schedule{
+		{Name: "old", Paused: true}, {Name: "report", FailingSince: new(time.Now())}, {},
+	}}, nil
 }
 
 func (v *viewed) Nodes(context.Context) []NodeView {
@@ -82,7 +84,7 @@ func TestOverviewSumsUp(t *testing.T) {
 		`"Q19","waits_for":"rate"}],"limited_total":15}`,
 		`"oldest":{"queue":"Q01","since":"1970-01-01T00:00:01Z","waits_for":"rate"},"unserved":[],"notes":[]`,
 		`"nodes":{"total":3,"down":["0c"],"silent":["bee"],"leader":"ant"}`,
-		`"schedules":{"total":3,"paused":1,"failing":["report"],"failing_total":1}`,
+		`"schedules":{"total":3,"paused":1,"failing":["report"],"failing_total":1,"paused_names":["old"]}`,
 		`"processes":{"total":4,"running":3}`,
 	} {
 		if !strings.Contains(body, want) {

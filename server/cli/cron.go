@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"net/url"
 	"strconv"
 	"time"
 
@@ -81,6 +80,9 @@ func schedules(w io.Writer, list []admin.Schedule, now time.Time, p paint) {
 		if s.LastMissed != nil {
 			p.line(w, yellow, "%s missed %s: %s", clean(s.Name), s.LastMissed.Format(time.RFC3339),
 				clean(s.MissedReason))
+		}
+		if s.BackfillFrom != nil {
+			p.line(w, dim, `"pogod cron backfill %s --missed" runs what it has missed`, clean(s.Name))
 		}
 	}
 }
@@ -176,32 +178,5 @@ func (p *program) cronResume() *cobra.Command {
 func (p *program) pausingSchedule(cmd *cobra.Command, done string) *cobra.Command {
 	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
 		return q.change(ctx, onSchedule(posting, args[0], cmd.Name()), clean(args[0])+" is "+done)
-	})
-}
-
-func (p *program) cronBackfill() *cobra.Command {
-	var from, to string
-	cmd := &cobra.Command{
-		Use:   "backfill SCHEDULE",
-		Short: "Push a job for each past slot of a range, and print their ids",
-		Long: `backfill pushes a job for each slot from --from to --to, both included, the oldest
-first. It does not check whether a slot already had a job. A range can have at most 1000
-slots. A day or a time without a zone is in the schedule's time zone, and a day counts
-as a whole.`,
-		Example: `  pogod cron backfill report --from 2026-03-01 --to 2026-03-08
-  pogod cron backfill report --from 2026-03-01T00:00:00Z --to 2026-03-01T12:00:00Z`,
-	}
-
-	cmd.Flags().StringVar(&from, "from", "", "the `time` at which the range begins, such as 2026-03-01T00:00:00Z")
-	cmd.Flags().StringVar(&to, "to", "", "the `time` at which it ends")
-
-	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
-		query := url.Values{"from": {from}, "to": {to}}.Encode()
-		return show(ctx, q, onSchedule(posting, args[0], "backfill").with(query), func(doc *admin.Backfilled) error {
-			for _, id := range doc.IDs {
-				fmt.Fprintln(q.Stdout, clean(id))
-			}
-			return nil
-		})
 	})
 }

@@ -103,6 +103,8 @@ still has been failing for 21h: "pogod cron history still" says why
 			"backfill report --from 2020-01-01T00:00:00Z --to 2020-01-01T03:00:00+01:00",
 			0, "5-6\n5-7\n", "", "2h0m0s report",
 		},
+		{"backfill report --missed", 0, "5-8\n", "run this again for the next ones\n", "missed 2h0m0s report"},
+		{"backfill report --missed --from 2020-01-01 --to 2020-01-01", 0, "5-8\n", "", "missed 23h59m59s report"},
 		{"next report --limit 1", 0, day + "\n", "", "next report"},
 		{"next report --limit 1 --json", 0, `{"schedule":"report","next":["` + day + `"]}` + "\n", "", "next report"},
 		{"run report", 0, "5-6\n", "", "run report"},
@@ -127,4 +129,12 @@ still has been failing for 21h: "pogod cron history still" says why
 			t.Errorf("%s: %d\n%s%q %q", c.args, code, out, errs, s.call)
 		}
 	}
+}
+
+func (s *scheduled) MissedSlots(_ context.Context, name string) ([]time.Time, bool, error) {
+	return []time.Time{noon.Add(-3 * time.Hour), noon.Add(-time.Hour)}, true, s.did("missed", name)
+}
+
+func (s *scheduled) BackfillMissed(_ context.Context, name string, from, to time.Time) ([]command.JobID, error) {
+	return []command.JobID{{Millis: 5, Seq: 8}}, s.did("missed "+to.Sub(from).String(), name)
 }

@@ -75,8 +75,8 @@ func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
 	label("queue", name)
 
 	ready := fmt.Sprintf("%d ready", q.Pending)
-	if q.OldestPendingAt != nil {
-		ready += fmt.Sprintf(" (the next one since %s)", age(now, q.OldestPendingAt))
+	if q.OldestWait() != nil {
+		ready += fmt.Sprintf(" (the next one since %s)", age(now, q.OldestWait()))
 	}
 	failed := fmt.Sprintf("%d failed", q.Failed)
 	if q.Failed > 0 {

@@ -60,6 +60,7 @@ func (p *patient) standing(ctx context.Context, st *admin.Status, notReady error
 	p.warnings(check, st)
 	p.queues(ctx, st.Queues, time.Now())
 	p.webhooks(ctx, st.Queues)
+	p.all = append(p.all, ofSchedules(st.Schedules)...)
 	for _, w := range st.Workers {
 		p.failing("worker "+w.Name, w.Waiting+w.Running, w.Processes, w.LastError)
 	}
@@ -218,7 +219,12 @@ func (p *patient) queues(ctx context.Context, all []admin.Queue, now time.Time) 
 			p.warn(check, fmt.Sprintf(advice, q.Queue), "%d of its jobs have failed%s",
 				q.Failed, p.reasons(ctx, q.Queue))
 		}
-		switch waits := q.OldestPendingAt != nil && now.Sub(*q.OldestPendingAt) > longWait; {
+
+		var waited time.Duration
+		if since := q.OldestWait(); since != nil {
+			waited = now.Sub(*since)
+		}
+		switch waits := waited > longWait; {
 		case waits && q.PausedUntil != nil:
 			p.warn(check, "\"pogod queue resume "+q.Queue+"\" delivers them sooner",
 				"it is paused until %s, and %d of its jobs wait", q.PausedUntil.Format(time.RFC3339), q.Pending)
@@ -228,10 +234,10 @@ func (p *patient) queues(ctx context.Context, all []admin.Queue, now time.Time) 
 		case waits && q.WaitsFor != "":
 			p.warn(check, "more processes do not help: \"pogod queue show "+q.Queue+"\" shows its limits and holds",
 				"the next of %d jobs has waited for %s, because of its %s",
-				q.Pending, now.Sub(*q.OldestPendingAt).Round(time.Minute), q.WaitsFor)
+				q.Pending, waited.Round(time.Minute), q.WaitsFor)
 		case waits:
 			p.warn(check, "check that a [[worker]] serves this queue, and has enough processes: \"pogod php status\"",
-				"the next of %d jobs has waited for %s", q.Pending, now.Sub(*q.OldestPendingAt).Round(time.Minute))
+				"the next of %d jobs has waited for %s", q.Pending, waited.Round(time.Minute))
 		}
 
 		if len(p.all) > before {

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// A job does not store when its delay ended. But it then got its place in line from the state's counter, so it is
-// enough to remember when the counter had which value.
+// Below feature level 3, a job does not store when its delay ended. But it then got its place in line from the state's
+// counter, so it is enough to remember when the counter had which value.
 
 const (
 	maxMoments = 4096

@@ -235,7 +235,7 @@ func failing(x *cron.Status) finding {
 // missing finds missed slots. After an outage a schedule often misses some and fires the next in the same entry, so
 // no check sees it behind. again says that it has missed one since the last check.
 func missing(x *cron.Status, now time.Time, again bool) finding {
-	if x.LastMissed.IsZero() || ahead(x.LastMissed, now) {
+	if x.LastMissed.IsZero() || x.Backfilled || ahead(x.LastMissed, now) {
 		return finding{}
 	}
 	behind := again || x.LastMissed.After(x.Last)

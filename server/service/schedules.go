@@ -64,6 +64,16 @@ func (a ScheduleAPI) Backfill(ctx context.Context, name string, from, to time.Ti
 	return a.Client.Backfill(ctx, name, from, to)
 }
 
+// MissedSlots implements admin.Schedules.
+func (a ScheduleAPI) MissedSlots(ctx context.Context, name string) (first []time.Time, more bool, err error) {
+	return a.Client.Missed(ctx, name)
+}
+
+// BackfillMissed implements admin.Schedules.
+func (a ScheduleAPI) BackfillMissed(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error) {
+	return a.Client.BackfillMissed(ctx, name, from, to)
+}
+
 // PauseSchedule implements admin.Schedules.
 func (a ScheduleAPI) PauseSchedule(ctx context.Context, name string) error {
 	return a.Client.Pause(ctx, name)

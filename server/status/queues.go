@@ -25,7 +25,7 @@ func (q *Queues) All(all []queue.Stats) []queuejson.Status {
 func (q *Queues) Of(s *queue.Stats, ready bool) queuejson.Status {
 	status := queuejson.OfQueue(s, ready)
 	if status.OldestPendingAt != nil && q.IsParked(s.Name) {
-		status.OldestPendingAt = nil
+		status.OldestPendingAt, status.WaitingSince = nil, nil
 	}
 	return status
 }

@@ -29,6 +29,7 @@ func ScheduleDoc(s cron.Status) admin.Schedule {
 		LastMissed: timeOrNil(s.LastMissed), MissedReason: s.MissedReason,
 		ID: s.ID, JitterMS: s.Delay().Milliseconds(), Skipped: s.Skipped,
 		Failed: s.Failed, FailingSince: timeOrNil(s.FailingSince), Uncomputable: s.Uncomputable,
+		BackfillFrom: timeOrNil(s.Unfilled),
 	}
 
 	if s.LastEnded.Outcome != cron.Open {

@@ -26,7 +26,7 @@ declare namespace Api {
 		unserved: string[];
 		notes: string[];
 		nodes: { total: number; down: string[]; silent: string[]; leader: string };
-		schedules: { total: number; paused: number; failing: string[]; failing_total: number };
+		schedules: { total: number; paused: number; paused_names: string[]; failing: string[]; failing_total: number };
 		processes: { total: number; running: number };
 		names: boolean;
 		locks: boolean;
@@ -50,7 +50,7 @@ declare namespace Api {
 		failed: number;
 		completed: number;
 		paused: boolean;
-		oldest_pending_at: Time | null;
+		waiting_since: Time | null;
 		waits_for: string;
 		limits: Limits;
 		configured_limits: Limits;
@@ -228,6 +228,7 @@ declare namespace Api {
 		failed: number;
 		last_missed_at: Time | null;
 		missed_reason: string;
+		backfill_from: Time | null;
 		failing_since: Time | null;
 		last_run: Run | null;
 	}

@@ -63,11 +63,12 @@ export function Overlays() {
  * @param {string} [props.of] what it acts on, where a screen reader could not tell
  * @param {() => Promise<Message>} props.act
  * @param {[string, Drawn]} [props.ask] a question to be answered first, and what follows from a yes
+ * @param {string} [props.decline] the answer no
  * @param {string} [props.style]
  * @param {Drawn} [props.children] shown in place of the verb
  * @returns {Drawn}
  */
-export function Action({ verb, of, act, ask, style, children }) {
+export function Action({ verb, of, act, ask, decline = "Keep it", style, children }) {
 	const [busy, setBusy] = useState(false);
 	if (!mayOperate()) return null;
 
@@ -90,8 +91,8 @@ export function Action({ verb, of, act, ask, style, children }) {
 	const question = (close) => html`<h2 id="question">${ask?.[0]}</h2>
 		<p>${ask?.[1]}</p>
 		<div class="actions">
-			<button onClick=${close}>Keep it</button>
-			<button class="danger" onClick=${() => (close(), run())}>${verb}</button>
+			<button onClick=${close}>${decline}</button>
+			<button class=${style === "primary" ? style : "danger"} onClick=${() => (close(), run())}>${verb}</button>
 		</div>`;
 
 	return html`<button class=${style} aria-label=${of && `${verb} ${of}`} title=${children ? verb : undefined}

@@ -41,10 +41,21 @@ export function Health({ overview }) {
 		${found.length > 0 && html`<ul>${items}</ul>`}
 		${found.length > atFirst && html`<footer>
 			<button class="link" onClick=${() => setAll(!all)}>
-				${all ? "Show fewer" : `Show ${found.length - atFirst} more`}
+				${all ? "Show fewer" : more(wrong.length - atFirst, found.length - Math.max(wrong.length, atFirst))}
 			</button>
 		</footer>`}
 	</section>`;
+}
+
+/**
+ * Counts hints apart, because the verdict does not count them.
+ * @param {number} things that need attention
+ * @param {number} hints
+ * @returns {string}
+ */
+function more(things, hints) {
+	const parts = [things > 0 && `${things} more`, hints > 0 && plural(hints, "hint")];
+	return `Show ${parts.filter(Boolean).join(", and ")}`;
 }
 
 /**
@@ -106,6 +117,15 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 		};
 	}
 
+	for (const name of schedules.paused_names) {
+		yield {
+			tone: "warn",
+			href: to("schedule", { name }),
+			text: `The schedule ${name} is paused.`,
+			advice: "Its slots get no job until you resume it.",
+		};
+	}
+
 	// A notice without a subject stands for many.
 	for (const { kind, subject, text } of notices) {
 		const said = { tone: /** @type {const} */ ("warn"), text: sentence(text) };
@@ -126,7 +146,7 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 			};
 		} else if (kind === "schedule_missed") {
 			const href = to(subject ? "schedule" : "schedules", { name: subject });
-			yield { ...said, href, advice: "Run it now, if it is still needed." };
+			yield { ...said, href, advice: "Back-fill it, if that work is still needed." };
 		}
 	}
 

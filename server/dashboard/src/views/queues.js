@@ -118,7 +118,7 @@ export function QueueTable({ queues, unserved, hour, brief }) {
 		{
 			title: "Oldest wait",
 			style: "number w7 small",
-			cell: (q) => (q.oldest_pending_at ? age(q.oldest_pending_at) : html`<span class="faint">${none}</span>`),
+			cell: (q) => (q.waiting_since ? age(q.waiting_since) : html`<span class="faint">${none}</span>`),
 		},
 		!brief && { title: "Done a minute", style: "number w8 large", cell: rate },
 		!brief && {
@@ -166,7 +166,7 @@ export function OneQueue({ params, overview }) {
 	return html`${heading}
 		<div class="figures">
 			<${Figure} label="Ready" ...${jobs("ready")} note="wait for ${awaited}" />
-			<${Figure} label="Oldest wait" value=${data.oldest_pending_at ? age(data.oldest_pending_at) : none}
+			<${Figure} label="Oldest wait" value=${data.waiting_since ? age(data.waiting_since) : none}
 				note="of those" />
 			<${Figure} label="Delayed" ...${jobs("delayed")} note="are not due yet" />
 			<${Figure} label="Running" ...${jobs("reserved")} note="now" />

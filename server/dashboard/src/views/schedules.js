@@ -1,11 +1,12 @@
 import { to, toJob } from "../address.js";
 import { mayOperate, pathOf, send } from "../api.js";
-import { clock, count, duration, moment, none, plural, relative, sentence, unix } from "../format.js";
+import { clock, count, duration, moment, none, plural, relative, sentence, unix, zone } from "../format.js";
 import { calmly, often, seldom, usePoll } from "../poll.js";
 import { Action, PauseButton } from "../parts/action.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Empty, Facts, Heading, Match, matches, Missing, Note, When } from "../parts/layout.js";
 import { firstRow, Pages, pageSize, Table } from "../parts/table.js";
+import { MissedSlots } from "./backfill.js";
 import { useNodeNames } from "./cluster.js";
 import { Output, Reason } from "./job.js";
 
@@ -22,7 +23,7 @@ const outcomes = new Map([
 /** @param {Api.Schedule} schedule @returns {string} */
 function rule({ cron, every, at, timezone }) {
 	if (every) return `every ${every.replace(/(?<=[hm])0[ms]/g, "")}`;
-	return cron ? `${cron} (${timezone})` : `once, at ${at}`;
+	return cron ? `${cron} (${timezone})` : `once, at ${at} (${timezone})`;
 }
 
 /** @param {Api.Schedule} s @returns {boolean} */
@@ -70,7 +71,7 @@ function Day({ upcoming, name }) {
  * @returns {Drawn}
  */
 function Hours({ upcoming }) {
-	const times = upcoming ? [32, 64].map((i) => clock(upcoming.from + i * upcoming.step)) : [];
+	const times = upcoming ? [32, 64].map((i) => `${clock(upcoming.from + i * upcoming.step)} ${zone()}`) : [];
 	return html`<span class="hours">${["Now", ...times, "+24 h"].map((time) => html`<span>${time}</span>`)}</span>`;
 }
 
@@ -84,7 +85,7 @@ export function Schedules({ params }) {
 	const from = firstRow(params);
 	const found = (polled.data?.schedules ?? [])
 		.filter((s) => matches(s.name, params.match))
-		.sort((a, b) => Number(troubled(b)) - Number(troubled(a)));
+		.sort((a, b) => Number(troubled(b) || b.paused) - Number(troubled(a) || a.paused));
 
 	/** @param {Api.Schedule} s @returns {Drawn} */
 	const lastRun = ({ last_run: run }) => {
@@ -168,6 +169,8 @@ export function OneSchedule({ params: { name = "" } }) {
 
 	return html`${heading}
 		${(s.refused || s.uncomputable) && html`<${Note} tone="bad">${sentence(s.refused || s.uncomputable)}<//>`}
+		${s.paused && html`<${Note} tone="warn"><b>This schedule is paused.</b> Its slots get no job.<//>`}
+		<${MissedSlots} schedule=${s} />
 		<div class="job">
 			<${Card} title="Runs">
 				${!runs && html`<${Missing} of=${history} />`}

@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/admin"
+)
+
+func (p *program) cronBackfill() *cobra.Command {
+	var from, to string
+	var missed bool
+	cmd := &cobra.Command{
+		Use:   "backfill SCHEDULE",
+		Short: "Push a job for each past slot of a range, and print their ids",
+		Long: `backfill pushes a job for each slot from --from to --to, both included, the oldest
+first. It does not check whether a slot already had a job. A range can have at most 1000
+slots. A day or a time without a zone is in the schedule's time zone, and a day counts
+as a whole.
+
+--missed takes only the slots that the schedule missed last, and gives none of them a
+second job. It needs no range. With a range, it gives up the missed slots before it.`,
+		Example: `  pogod cron backfill report --missed
+  pogod cron backfill report --from 2026-03-01 --to 2026-03-08
+  pogod cron backfill report --from 2026-03-01T00:00:00Z --to 2026-03-01T12:00:00Z`,
+	}
+
+	cmd.Flags().StringVar(&from, "from", "", "the `time` at which the range begins, such as 2026-03-01T00:00:00Z")
+	cmd.Flags().StringVar(&to, "to", "", "the `time` at which it ends")
+	cmd.Flags().BoolVar(&missed, "missed", false, "only the missed slots that have no job yet")
+
+	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
+		within := url.Values{"from": {from}, "to": {to}}
+		switch {
+		case !missed:
+			return backfill(ctx, q, onSchedule(posting, args[0], "backfill"), within)
+		case cmd.Flags().Changed("from") || cmd.Flags().Changed("to"):
+			return backfill(ctx, q, onSchedule(posting, args[0], "backfill-missed"), within)
+		}
+		return backfillMissed(ctx, q, args[0])
+	})
+}
+
+func backfillMissed(ctx context.Context, q *question, schedule string) error {
+	missed, err := fetch[admin.MissedSlots](ctx, q.node, onSchedule(reading, schedule, "missed"))
+	if err != nil {
+		return err
+	}
+	if len(missed.Slots) == 0 {
+		fmt.Fprintf(q.Stderr, "%s has no missed slot without a job\n", clean(schedule))
+		return q.report(admin.Backfilled{Schedule: schedule, IDs: []string{}}, "")
+	}
+
+	first, last := missed.Slots[0], missed.Slots[len(missed.Slots)-1]
+	within := url.Values{"from": {first.Format(time.RFC3339Nano)}, "to": {last.Format(time.RFC3339Nano)}}
+	if err := backfill(ctx, q, onSchedule(posting, schedule, "backfill-missed"), within); err != nil {
+		return err
+	}
+	if missed.More {
+		fmt.Fprintln(q.Stderr, "more slots were missed: run this again for the next ones")
+	}
+	return nil
+}
+
+func backfill(ctx context.Context, q *question, c call, within url.Values) error {
+	return show(ctx, q, c.with(within.Encode()), func(doc *admin.Backfilled) error {
+		for _, id := range doc.IDs {
+			fmt.Fprintln(q.Stdout, clean(id))
+		}
+		return nil
+	})
+}

@@ -1,0 +1,45 @@
+package doctor
+
+import (
+	"fmt"
+	"time"
+
+	"pogod/server/admin"
+)
+
+// ofSchedules warns about the schedules that are paused, fail, or have missed a slot.
+func ofSchedules(all []admin.Schedule) (found []Finding) {
+	for i := range all {
+		s := &all[i]
+		text, advice := troubleOf(s)
+		if text == "" {
+			continue
+		}
+
+		if len(found) == mostNamed {
+			more := Finding{Check: "schedules", Level: Warning, Text: "more schedules need attention"}
+			more.Advice = `"pogod cron ls" shows all`
+			return append(found, more)
+		}
+		found = append(found, Finding{Check: "schedule " + s.Name, Level: Warning, Text: text, Advice: advice})
+	}
+	return found
+}
+
+// troubleOf returns "" for a schedule that works.
+func troubleOf(s *admin.Schedule) (text, advice string) {
+	switch {
+	case s.Paused:
+		return "it is paused, so its slots get no job", `"pogod cron resume ` + s.Name + `" fires it again`
+	case s.FailingSince != nil:
+		return "it has been failing since " + s.FailingSince.Format(time.RFC3339),
+			`"pogod cron history ` + s.Name + `" says why`
+	case s.BackfillFrom != nil && isBehind(s):
+		return fmt.Sprintf("it has missed its slot of %s: %s", s.BackfillFrom.Format(time.RFC3339), s.MissedReason),
+			`if that work is still needed, run "pogod cron backfill ` + s.Name + ` --missed"`
+	}
+	return "", ""
+}
+
+// isBehind is false once a later slot has fired. Most schedules then have made up for the missed ones.
+func isBehind(s *admin.Schedule) bool { return s.LastSlot == nil || s.LastSlot.Before(*s.BackfillFrom) }
