@@ -36,8 +36,8 @@ type Config struct {
 }
 
 // Submitter brings the changes of this node's file into the definitions in force. The files of a cluster are changed
-// one after the other, and a node knows only its own. So it proposes only the queues and schedules that have changed in its
-// file, and remembers what the file said at its last proposal to find them.
+// one after the other, and a node knows only its own. So it proposes only the queues and schedules that have changed in
+// its file, and remembers what the file said at its last proposal to find them.
 //
 // The reload lock guards it. Only Run and CreateNamed may be called without that lock.
 type Submitter struct {
