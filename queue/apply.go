@@ -74,6 +74,10 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 		return s.retryAll(env, q, c)
 	case command.RetryMany:
 		return s.retryMany(env, q, c)
+	case command.Rerun:
+		return q.rerun(env, c)
+	case command.Correct:
+		return s.correct(env, q, c)
 	case command.ForgetFailed:
 		return s.deleteIn(env.allow(1), q, c.Job, StateBits(IsFailed))
 	case command.PurgeFailed:

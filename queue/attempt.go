@@ -197,7 +197,7 @@ func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, rea
 	case j.Stopping && cause == command.Unstarted: // delete it like a waiting job
 		s.unreserve(j)
 		q.counters.Deleted++
-		return q.leave(env, j)
+		return errors.Join(q.leave(env, j), q.trails(env.Tx).drop(j))
 	case j.Stopping:
 		return s.stopped(env, j)
 	}
@@ -263,7 +263,7 @@ func (s *State) stopped(env *Env, j *Job) error {
 	return s.complete(env, j, Stopped)
 }
 
-// keptPayload is how much of its payload a completed job keeps, in bytes. It never runs again.
+// keptPayload is how much of its payload a completed job keeps, in bytes. Only with all of it can it run again.
 const keptPayload = 16 << 10
 
 // complete ends a reserved job and keeps it as completed. If the queue keeps too many, the oldest
@@ -278,7 +278,7 @@ func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
 	q := j.queue
 	if q.def.MaxCompleted == 0 {
 		s.unreserve(j)
-		return q.leave(env, j)
+		return errors.Join(q.leave(env, j), q.trails(env.Tx).drop(j))
 	}
 
 	j.endAttempt(env.Now, outcome, "")

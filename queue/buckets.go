@@ -25,6 +25,8 @@ import (
 //	groups                     number (8)                            group
 //	group-jobs                 number (8), a ready job's key         nothing
 //	group-lines                see grouplines.go                     nothing
+//	trails                     seq of the first job (8)              trail
+//	earlier-ids                seq of a later, replaced job (8)      seq of the first job (8)
 //
 // All queues share these, at the top of the file:
 //
@@ -57,6 +59,8 @@ const (
 	groupRecords
 	groupJobs
 	groupLines
+	trailRecords
+	earlierIDs
 )
 
 var bucketNames = [...]string{
@@ -65,6 +69,7 @@ var bucketNames = [...]string{
 	tagIndex: "tags", expiryIndex: "expiry",
 	uniqueKeys: "unique", idempotencyKeys: "idempotency", idempotencyEnds: "idempotency-ends",
 	groupNames: "group-names", groupRecords: "groups", groupJobs: "group-jobs", groupLines: "group-lines",
+	trailRecords: "trails", earlierIDs: "earlier-ids",
 }
 
 // open returns the bucket of the queue with that number.

@@ -68,6 +68,9 @@ func (c *census) countRecords() error {
 
 func (c *census) count(r Record) error {
 	*c.gauges.of(r.State)++
+	if err := c.countTrail(r.Job); err != nil {
+		return err
+	}
 	if r.State != IsReserved {
 		if r.placeKept() {
 			c.expect(bucketsOf[r.State].places, seqKey(r.ID.Seq), seqKey(r.Place()))
@@ -94,6 +97,29 @@ func (c *census) count(r Record) error {
 	return err
 }
 
+// countTrail expects the trail of a job, if it has one, and the ids that lead to it.
+func (c *census) countTrail(j *Job) error {
+	if j.trailWeight == 0 {
+		return nil
+	}
+	t, err := c.queue.trails(c.tx).of(j)
+	if err != nil {
+		return err
+	}
+	if t.First != j.First || t.Newest != j.ID || t.weight() != j.trailWeight {
+		return fmt.Errorf("%w: job %s has a trail that does not fit it, of job %s", ErrInconsistent, j.ID, t.Newest)
+	}
+
+	c.gauges.Trails++
+	c.expect(trailRecords, seqKey(t.First.Seq), t.encode())
+	for _, e := range t.Earlier {
+		if e.ID != t.First {
+			c.expect(earlierIDs, seqKey(e.ID.Seq), seqKey(t.First.Seq))
+		}
+	}
+	return nil
+}
+
 func (c *census) compare() error {
 	if c.gauges != c.queue.gauges {
 		return fmt.Errorf("%w: it holds %+v and says %+v", ErrInconsistent, c.gauges, c.queue.gauges)
@@ -101,7 +127,7 @@ func (c *census) compare() error {
 
 	for _, in := range []bucket{
 		waitingPlaces, failedPlaces, completedPlaces, tagIndex, expiryIndex, uniqueKeys, idempotencyKeys,
-		groupNames, groupJobs, groupLines,
+		groupNames, groupJobs, groupLines, trailRecords, earlierIDs,
 	} {
 		err := c.queue.walk(c.tx, in, nil, func(k, v []byte) (bool, error) {
 			entry := indexEntry{in, string(k)}

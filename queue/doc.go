@@ -21,7 +21,8 @@
 //	                                              ▼
 //	                         ready ◄── retry ── failed ── forget, purge ──► gone
 //
-// A job that waits fails when it expires. The newest completed jobs are kept.
+// A job that waits fails when it expires. The newest completed jobs are kept, and can be retried too. A retry makes a
+// new job, and the ids of the jobs before it lead there (trail.go).
 //
 // An operator may delete delayed and ready jobs (Clear, Delete), and pause a queue. Nothing is
 // reserved from a paused queue.

@@ -1,10 +1,6 @@
 package queue
 
-import (
-	"errors"
-
-	"pogod/internal/typed"
-)
+import "errors"
 
 // The errors of calls that concern queues. The state machine answers with a command.Result, and package client turns
 // that into one of these.
@@ -19,15 +15,24 @@ var (
 	ErrShuttingDown = errors.New("the queue is shutting down on this node")
 	// ErrPayloadNotUTF8 is returned for a payload that is not UTF-8. Code 5.
 	ErrPayloadNotUTF8 = errors.New("payload is not UTF-8: base64-encode it")
-	// ErrUnknownQueue is returned for a queue that is not declared, and wrapped for an invalid name. Code 6.
-	ErrUnknownQueue = errors.New("the queue is not declared: add it to [queue] or turn auto_create on")
+	// ErrUnknownQueue is returned for a queue that is not declared. Table.Unknown adds advice to it. Code 6.
+	ErrUnknownQueue = errors.New("the queue is not declared")
 	// ErrNotHeld is returned when a delivery's lease is not the job's current lease. The job was
 	// settled, went to another worker after its time-out, or never existed. Code 5.
 	ErrNotHeld = errors.New("this delivery is not held: " +
 		"it was settled already, its lease was lost, or the id is not a delivery id")
 	// ErrUnknownJob is returned for a failed job that does not exist. Code 5.
 	ErrUnknownJob = errors.New("there is no failed job with this id")
-	// ErrKeyTaken is returned for the retry of a failed job whose unique key another job has. Code 5.
+	// ErrNotCompleted is returned when a job that is to run again is not among the completed jobs.
+	ErrNotCompleted = errors.New("there is no completed or stopped job with this id")
+	// ErrNotEnded is returned when a job that is to be corrected is not among the failed or completed jobs.
+	ErrNotEnded = errors.New("there is no failed, completed or stopped job with this id")
+	// ErrPayloadCut is returned when a completed job is to run again, and has only a part of its payload.
+	ErrPayloadCut = errors.New("it cannot run again, because only the first 16 KiB of its payload were kept: " +
+		"push it anew, or retry it with a corrected payload")
+	// ErrPayloadOfRun is returned for the correction of a job in a queue of runs.
+	ErrPayloadOfRun = errors.New("only its schedule writes the payload of a run: change the schedule, and run it")
+	// ErrKeyTaken is returned for the retry of a job whose unique key another job has. Code 5.
 	ErrKeyTaken = errors.New("another job has its unique key")
 	// ErrDeclared is returned for the removal of a queue that the configuration declares.
 	ErrDeclared = errors.New("the queue is declared: take it out of the configuration of all nodes, and reload them")
@@ -37,22 +42,3 @@ var (
 	ErrNoJob = errors.New("there is no job with this id: " +
 		"it is done or deleted, it was retried with another id, or it never existed")
 )
-
-// ErrInvalidName is returned for a name that no queue can have. It comes with ErrUnknownQueue, whose code it shares.
-var ErrInvalidName = errors.New("the queue's name is invalid")
-
-// Unknown returns the error for a name that no queue has. It matches ErrUnknownQueue. If no queue
-// could have that name, the error says why, and does not advise declaring it.
-func Unknown(name string) error {
-	if why := typed.CheckName(name); why != nil {
-		return nameError{why}
-	}
-	return ErrUnknownQueue
-}
-
-// nameError is ErrInvalidName with its cause.
-type nameError struct{ why error }
-
-func (e nameError) Error() string { return ErrInvalidName.Error() + ": it " + e.why.Error() }
-
-func (nameError) Unwrap() []error { return []error{ErrInvalidName, ErrUnknownQueue} }

@@ -38,36 +38,10 @@ func (s *State) failExpired(env *Env, q *queueState, j *Job) error {
 	return s.fail(env, q, j, reasonExpired)
 }
 
-// retryFailed turns a failed job into a new job.
-func (s *State) retryFailed(env *Env, q *queueState, c *command.Command) (command.Result, error) {
-	old, err := q.find(env.Tx, c.Job, IsFailed)
-	if err != nil || old.Job == nil {
-		return command.Result{Code: command.Failure}, err
-	}
-	s.failedChanged = append(s.failedChanged, q)
-	return q.retry(env, old)
-}
-
-// retry turns a failed job into a new job with the same options. The failed job stays if the queue
-// is full, or if another job has its unique key by now.
-func (q *queueState) retry(env *Env, old Record) (command.Result, error) {
-	if holder, err := q.uniqueClaim(env, old.Options().UniqueKey); err != nil || holder.exists() {
-		return command.Result{Code: command.Failure, Duplicate: true, Job: holder.job}, err
-	}
-	if q.full(1, len(old.Payload)) {
-		return failure(command.Full)
-	}
-
-	q.counters.Retried++
-	j := &Job{First: old.FirstID(), Payload: old.Payload, options: old.options, isDeadLetter: old.isDeadLetter}
-	j.Schedule, j.PushedBy = old.Schedule, old.PushedBy
-	err := errors.Join(q.remove(env.Tx, old), q.enter(env, j, 0))
-	return command.Result{Code: command.Accepted, Job: j.ID}, err
-}
-
 func (s *State) purgeFailed(env *Env, q *queueState) (command.Result, error) {
 	gone, err := q.takeFirst(env.allow(command.MaxRecords), IsFailed, func(Record) bool { return true })
 	s.failedChanged = append(s.failedChanged, q)
 	q.counters.Purged += uint64(len(gone))
+	err = errors.Join(err, q.trails(env.Tx).dropAll(gone))
 	return command.Result{Code: command.Accepted, Count: uint64(len(gone)), More: q.gauges.Failed > 0}, err
 }

@@ -42,7 +42,7 @@ func ParseJobState(name string) (s JobState, ok bool) {
 
 func (s JobState) waits() bool { return s == IsReady || s == IsDelayed }
 
-// Ended reports whether jobs in this state will not run again.
+// Ended reports whether jobs in this state will not run again under their ids.
 func (s JobState) Ended() bool { return s == IsFailed || s == IsCompleted }
 
 // Job is one job as it is stored.
@@ -64,6 +64,7 @@ type Job struct {
 	EndedAt       int64  // unix milliseconds; failed and completed jobs only
 	DueAt         int64  // unix milliseconds; delayed jobs only
 	WaitsFor      Wait   // ready jobs only; not stored, but set by State.Job and State.Explain
+	Stopped       bool   // a completed job that was deleted while it ran; not stored, but read from its History
 
 	// Only for a reserved job.
 	Lease      uint64 // new at every reservation
@@ -87,6 +88,7 @@ type Job struct {
 	keptPlace     uint64  // the place to which it returns after its delay; 0: it joins the end
 	delayedAt     uint64  // the counter when its delay began, if cluster time lagged then
 	expiryShift   int64   // milliseconds by which leaps have moved its stored expiry
+	trailWeight   uint64  // see Trail.weight; 0: it has no trail
 }
 
 var noOptions command.Options
@@ -198,6 +200,7 @@ const (
 	jobExpiryShift   = 27
 	jobPushedBy      = 28
 	jobKeptPlace     = 29
+	jobTrailWeight   = 31
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -242,7 +245,8 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobDelayedAt, j.delayedAt)
 	b = tagged.Uint(b, jobExpiryShift, uint64(j.expiryShift))
 	b = tagged.Bytes(b, jobPushedBy, j.PushedBy)
-	return tagged.Uint(b, jobKeptPlace, j.keptPlace)
+	b = tagged.Uint(b, jobKeptPlace, j.keptPlace)
+	return tagged.Uint(b, jobTrailWeight, j.trailWeight)
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -320,6 +324,8 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.PushedBy = string(r.Bytes())
 		case jobKeptPlace:
 			j.keptPlace = r.Uint()
+		case jobTrailWeight:
+			j.trailWeight = r.Uint()
 		default:
 			r.Unknown(tag)
 		}

@@ -61,6 +61,9 @@ type modelJob struct {
 	stopping, notice        bool
 	hasKey                  bool // its unique key
 	keepsPlace              bool // delayed: its turn stays
+
+	replaced  []*modelJob // all that retries have replaced with it, from level 3 on
+	corrected bool        // its successor got another payload
 }
 
 func (j *modelJob) spent() uint64 { return j.attempts - j.interruptions }
@@ -219,6 +222,8 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 	switch c.Op {
 	case command.RetryFailed:
 		return m.retry(q, c, o)
+	case command.Rerun, command.Correct:
+		return m.runAgain(q, c, o)
 	case command.ForgetFailed:
 		if j := m.failed(q, c.Job); j != nil {
 			m.drop(j)
@@ -601,9 +606,14 @@ func (m *model) retry(q *modelQueue, c *command.Command, o observed) command.Res
 
 func (m *model) fresh(old *modelJob, o observed) *modelJob {
 	m.drop(old)
-	old.queue.counters[retried]++
+	if old.place == isFailed {
+		old.queue.counters[retried]++
+	}
 	j := m.enter(old.queue, old.payload, o)
 	j.first, j.notice, j.origin = old.first, old.notice, old.origin
+	if m.level > 2 {
+		j.replaced = append(old.replaced, old)
+	}
 	m.give(j, old.options)
 	m.joins(j)
 	return j

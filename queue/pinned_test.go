@@ -38,6 +38,7 @@ func TestPinnedRecords(t *testing.T) {
 	t.Parallel()
 	pinned.Record(t, "job", (*wholeJob).encode, decodeWholeJob)
 	pinned.Record(t, "queue", (*queueState).encode, decodeQueueState)
+	pinned.Record(t, "trail", (*Trail).encode, decodeTrail)
 	pinned.Record(t, "group", (*group).encode, func(b []byte) (*group, error) { return decodeGroup(seqKey(1), b) })
 
 	pinned.Record(t, "queue-settings", (*State).encodeSettings, func(b []byte) (*State, error) {
@@ -87,7 +88,7 @@ func TestPinnedPlaces(t *testing.T) {
 	var buckets []string
 	for name, b := range map[string]bucket{
 		"tags": tagIndex, "expiry": expiryIndex, "unique keys": uniqueKeys, "idempotency keys": idempotencyKeys,
-		"ends of idempotency keys": idempotencyEnds,
+		"ends of idempotency keys": idempotencyEnds, "trails": trailRecords, "ids of replaced jobs": earlierIDs,
 	} {
 		buckets = append(buckets, fmt.Sprintf("%q has %s", bucketNames[b], name))
 	}

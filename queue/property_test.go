@@ -88,6 +88,9 @@ func TestStateAgreesWithModel(t *testing.T) {
 			actions["groups"], actions["postpone"] = p.pushInGroups, p.postpone
 			actions["override"], actions["hold"] = p.override, p.hold
 		}
+		if p.m.Level > 2 {
+			actions["rerun"], actions["chain"] = p.runAgain, p.chain
+		}
 		for range 3 { // rapid's 30 steps are few for a job that fails twice
 			rt.Repeat(actions)
 		}
@@ -489,6 +492,7 @@ func (p *pair) compareQueue(name string) {
 		Ready: uint64(len(ready)), Delayed: uint64(len(p.model.in(q, isDelayed))),
 		Reserved: uint64(len(p.model.in(q, isReserved))), Failed: uint64(len(p.model.in(q, isFailed))), Bytes: bytes,
 		Completed: uint64(len(p.model.in(q, isCompleted))), IdempotencyKeys: uint64(len(q.pushes)),
+		Trails: p.model.trails(q),
 	}
 	slices.SortStableFunc(ready, byLane)
 	for i, j := range ready {

@@ -101,6 +101,7 @@ func (p *pair) compareFiled() {
 		got, err := p.m.Client().Job(p.Context(), want.queue.name, want.id.String())
 		p.m.OK(err)
 		p.compareJob(got, want)
+		p.compareTrail(want)
 	}
 }
 

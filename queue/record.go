@@ -111,6 +111,9 @@ func readRecord(state JobState, key, value []byte) (Record, error) {
 	if state == IsDelayed {
 		j.DueAt = int64(r.Place())
 	}
+	if n := len(j.History); state == IsCompleted && n > 0 {
+		j.Stopped = j.History[n-1].Outcome == Stopped
+	}
 	return r, nil
 }
 

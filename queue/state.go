@@ -71,6 +71,7 @@ type State struct {
 type Gauges struct {
 	Ready, Delayed, Reserved, Failed, Completed uint64
 	IdempotencyKeys                             uint64
+	Trails                                      uint64 // jobs that have one
 	Bytes                                       uint64 // payload bytes of ready, delayed and reserved jobs
 }
 
@@ -355,6 +356,7 @@ func (q *queueState) fields(def, throttle, groups *[]byte) tagged.Fields {
 		26: &c.DroppedFull, 27: &c.DroppedPayloadTooLarge, 28: &c.DroppedShutdown, 29: &c.BackendErrors,
 		30: &c.Deleted, 31: &c.Purged, 32: &c.Retried, 33: &c.Trimmed,
 		34: &g.Completed, 35: &g.IdempotencyKeys, 36: &c.Expired, 37: &c.Duplicates, 38: &c.Postponed,
+		39: &g.Trails,
 	}
 }
 

@@ -222,9 +222,9 @@ func (g *generator) learn(a answered) {
 		if node := slices.Index(nodeNames[:], a.Node); node >= 0 {
 			g.sessions[node] = a.result.Session
 		}
-	case command.Push, command.PushMany, command.RetryFailed:
+	case command.Push, command.PushMany, command.RetryFailed, command.Rerun, command.Correct:
 		g.jobs = append(g.jobs, knownJob{a.Queue, a.result.Job})
-	case command.Fail, command.Release, command.Postpone:
+	case command.Ack, command.Fail, command.Release, command.Postpone:
 		g.jobs = append(g.jobs, knownJob{a.Queue, a.Job})
 	case command.Lock:
 		g.fence = a.result.Count

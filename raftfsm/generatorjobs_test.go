@@ -143,7 +143,19 @@ func (g *generator) settle() []command.Command {
 	if c.Op == command.Fail && g.oneIn(4) {
 		return []command.Command{c, {Op: oneOf(g, command.RetryFailed, command.ForgetFailed), Queue: d.Queue, Job: d.Job}}
 	}
+	if (c.Op == command.Ack || c.Op == command.Fail) && g.oneIn(3) {
+		return []command.Command{c, g.runAgain(knownJob{d.Queue, d.Job})}
+	}
 	return only(c)
+}
+
+// runAgain is for a job that may have ended.
+func (g *generator) runAgain(job knownJob) command.Command {
+	c := command.Command{Op: oneOf(g, command.Rerun, command.Correct), Queue: job.queue, Job: job.id}
+	if c.Op == command.Correct {
+		c.Payload = g.payload()
+	}
+	return c
 }
 
 // settlement does not name its delivery yet.
@@ -172,6 +184,9 @@ func (g *generator) settlement() command.Command {
 // changeJobs is an operator's command for one job, or for a list of jobs.
 func (g *generator) changeJobs() []command.Command {
 	job := g.recentJob()
+	if g.oneIn(6) {
+		return only(g.runAgain(job))
+	}
 	if g.oneIn(2) {
 		op := oneOf(g, command.Delete, command.RetryFailed, command.RetryFailed, command.ForgetFailed)
 		return only(command.Command{Op: op, Queue: job.queue, Job: job.id})

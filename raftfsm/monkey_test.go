@@ -53,7 +53,7 @@ var (
 		command.Fail, command.RetryFailed, command.ForgetFailed,
 		command.PurgeFailed, command.Count, command.Pause, command.Resume, command.Clear, command.Delete,
 		command.RetryAll, command.PauseSchedule, command.ResumeSchedule,
-		command.RunSchedule,
+		command.RunSchedule, command.Rerun, command.Correct,
 	}
 )
 
@@ -112,8 +112,10 @@ func (m *monkey) act(kind, a, b, c byte) {
 		cmd.Job, cmd.Lease, cmd.Cause, cmd.Delay = job, lease, command.Cause(c%7), pick(someTimes, c/7)
 	case command.Fail:
 		cmd.Job, cmd.Lease, cmd.Reason = job, lease, "it failed"
-	case command.RetryFailed, command.ForgetFailed, command.Delete:
+	case command.RetryFailed, command.ForgetFailed, command.Delete, command.Rerun:
 		cmd.Job = job
+	case command.Correct:
+		cmd.Job, cmd.Payload = job, make([]byte, c)
 	case command.Count:
 		cmd.Backend = math.MaxUint64
 	case command.PauseSchedule, command.ResumeSchedule:

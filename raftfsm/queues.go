@@ -15,7 +15,7 @@ var queues = machine{
 		command.Push, command.PushMany, command.Reserve, command.Touch, command.Ack, command.Release, command.Fail,
 		command.RetryFailed, command.RetryAll, command.ForgetFailed, command.PurgeFailed, command.Clear, command.Delete,
 		command.DeleteMany, command.Count, command.Pause, command.Resume, command.RemoveQueue,
-		command.PromoteMany, command.RetryMany, command.Postpone, command.SetLimits,
+		command.PromoteMany, command.RetryMany, command.Postpone, command.SetLimits, command.Rerun, command.Correct,
 	},
 	pushes: []command.Op{command.Push, command.PushMany},
 	open:   openQueues,

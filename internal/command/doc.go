@@ -51,6 +51,8 @@
 //	DeleteMany      queue, items, states   deletes the listed jobs that are in one of the states
 //	RetryAll        queue, reason, tag, text, delay, from, to  reads up to 1,000 failed jobs; answers where to resume
 //	RetryMany       queue, items           retries the listed jobs that are failed
+//	Rerun           queue, job             retries a completed job whose payload was kept whole
+//	Correct         queue, job, payload    retries a failed or completed job with that payload
 //	PromoteMany     queue, items           makes the listed jobs ready that are delayed
 //	RemoveQueue     queue                  only if it has no jobs and no configuration declares it
 //	PauseSchedule   number                 it has no slots until it is resumed

@@ -31,7 +31,7 @@ var opNames = map[Op]string{
 	RunSchedule: "RunSchedule", PromoteMany: "PromoteMany", RetryMany: "RetryMany",
 	Lock: "Lock", Unlock: "Unlock", ExtendLock: "ExtendLock", SetValue: "SetValue", Increment: "Increment",
 	DeleteValue: "DeleteValue", ExtendValue: "ExtendValue", ClearValues: "ClearValues", Read: "Read",
-	Postpone: "Postpone", SetLimits: "SetLimits", SetSecret: "SetSecret",
+	Postpone: "Postpone", SetLimits: "SetLimits", SetSecret: "SetSecret", Rerun: "Rerun", Correct: "Correct",
 }
 
 // full holds each command with all its fields set.
@@ -96,6 +96,8 @@ var full = []Command{
 	{Op: SetSecret, Key: "turn", Payload: []byte{2, 1}, Number: 7},
 	{Op: Compare},
 	{Op: Compared, Payload: []byte(`{"entry":7}`)},
+	{Op: Rerun, Queue: "mail", Job: JobID{1763849472123, 57}},
+	{Op: Correct, Queue: "mail", Job: JobID{1763849472123, 57}, Payload: []byte("new")},
 }
 
 // described holds the commands with the fields that they got later.

@@ -99,10 +99,13 @@ var levels = []Features{
 		Commands: map[Op]Set{
 			Compare:  0,
 			Compared: bits(tagPayload),
+
+			Rerun:   bits(tagQueue, tagMillis, tagSeq),
+			Correct: bits(tagQueue, tagMillis, tagSeq, tagPayload),
 		},
 		PeerFrames: span(7, 7) | span(30, 31),
 
-		Rules: bits(DeadLettersAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept),
+		Rules: bits(DeadLettersAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept, TrailsKept),
 	},
 }
 
@@ -138,6 +141,8 @@ const (
 	TermsMarked Rule = 12
 	// OrdersKept: a domain's record in the vault also has its order, its former keys and requests to replace it.
 	OrdersKept Rule = 13
+	// TrailsKept: a retry adds the job that it replaces to a trail, which goes with the new job.
+	TrailsKept Rule = 16
 )
 
 // Features is what a feature level has.

@@ -63,6 +63,9 @@ const (
 	SetLimits Op = 48
 
 	SetSecret Op = 49
+
+	Rerun   Op = 50
+	Correct Op = 51
 )
 
 // names of the commands, for people.
@@ -94,6 +97,8 @@ var names = map[Op]string{
 	DeleteMany:   "delete many",
 	PromoteMany:  "run now",
 	RetryMany:    "retry many",
+	Rerun:        "run again",
+	Correct:      "retry with a corrected payload",
 	RemoveQueue:  "remove the queue",
 	Postpone:     "postpone",
 	SetLimits:    "override the limits",

@@ -25,9 +25,9 @@ const (
 // Result is what the state machine answers to one command.
 type Result struct {
 	Code      Code
-	Duplicate bool   // Push, PushMany, RetryFailed: nothing was added; Job is the job that has the key
+	Duplicate bool   // a push, a retry of one job: nothing was added; Job is the job that has the key
 	Running   bool   // Delete: the job runs, and was asked to stop
-	Job       JobID  // Push, RetryFailed: the new job; PushMany: the first, and the others have the next numbers
+	Job       JobID  // Push, a retry of one job: the new job; PushMany: the first, and the next numbers follow
 	Session   uint64 // OpenSession: the session's id
 	Count     uint64 // the jobs that the command concerned
 	More      bool   // PurgeFailed, Clear, RetryAll: there was more than one entry may move, call again

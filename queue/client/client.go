@@ -12,6 +12,7 @@ type Client struct {
 	*Pusher
 	*Attempts
 	*Operator
+	*Retrier
 	*Statistics
 	*search.Lister
 }
@@ -26,13 +27,15 @@ func New(p Proposer, r Reader) *Client {
 	}
 	refused := newUnreported()
 	lister := search.NewLister(replica)
+	retrier := &Retrier{replica: replica}
 	statistics := &Statistics{replica: replica, refused: refused}
 
 	return &Client{
 		Replica:    replica,
 		Pusher:     &Pusher{replica: replica, refused: refused},
 		Attempts:   &Attempts{replica: replica, refused: refused, running: map[uint64]*attempt{}},
-		Operator:   &Operator{replica: replica, statistics: statistics, lister: lister},
+		Operator:   &Operator{replica: replica, statistics: statistics, lister: lister, retrier: retrier},
+		Retrier:    retrier,
 		Statistics: statistics,
 		Lister:     lister,
 	}

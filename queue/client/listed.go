@@ -16,7 +16,7 @@ const listedAtOnce = 250
 // are gone or in another state. Errors: ErrUnknownQueue, command.ErrHeldBack until the feature level has it, those of
 // Proposer.
 func (o *Operator) RunNow(ctx context.Context, name string, ids []command.JobID) (n uint64, err error) {
-	n, _, err = o.proposeListed(ctx, command.PromoteMany, name, ids)
+	n, _, err = o.proposeListed(ctx, command.Command{Op: command.PromoteMany, Queue: name}, ids)
 	return n, err
 }
 
@@ -24,14 +24,14 @@ func (o *Operator) RunNow(ctx context.Context, name string, ids []command.JobID)
 // taken. The counts are also valid with an error: the first n+skipped ids were handled. Errors: ErrUnknownQueue,
 // ErrFull, those of Proposer.
 func (o *Operator) RetryThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error) {
-	n, skipped, err = o.proposeListed(ctx, command.RetryMany, name, ids)
+	n, skipped, err = o.proposeListed(ctx, command.Command{Op: command.RetryMany, Queue: name}, ids)
 	if !errors.Is(err, command.ErrHeldBack) {
 		return n, skipped, err
 	}
 
 	// The feature level lacks that command. One commit for each job is slow, but keeps their order.
 	for _, id := range ids[n+skipped:] {
-		switch _, err := o.RetryFailed(ctx, name, id.String()); {
+		switch _, err := o.retrier.RetryFailed(ctx, name, id.String()); {
 		case err == nil:
 			n++
 		case errors.Is(err, queue.ErrUnknownJob), errors.Is(err, queue.ErrKeyTaken):
@@ -45,11 +45,12 @@ func (o *Operator) RetryThese(ctx context.Context, name string, ids []command.Jo
 
 // proposeListed proposes a command that lists jobs, until it has handled all ids.
 func (o *Operator) proposeListed(
-	ctx context.Context, op command.Op, name string, ids []command.JobID,
+	ctx context.Context, cmd command.Command, ids []command.JobID,
 ) (n, skipped uint64, err error) {
 	for len(ids) > 0 {
-		cmd := &command.Command{Op: op, Queue: name, Items: firstListed(ids)}
-		r, err := o.replica.operate(ctx, cmd)
+		each := cmd // Propose may keep it when it fails
+		each.Items = firstListed(ids)
+		r, err := o.replica.operate(ctx, &each)
 		if err != nil {
 			return n, skipped, err
 		}
@@ -69,16 +70,8 @@ func (o *Operator) proposeListed(
 func (o *Operator) DeleteThese(
 	ctx context.Context, name string, states uint64, ids []command.JobID,
 ) (n uint64, err error) {
-	for len(ids) > 0 {
-		cmd := &command.Command{Op: command.DeleteMany, Queue: name, States: states, Items: firstListed(ids)}
-		r, err := o.replica.operate(ctx, cmd)
-		if err != nil {
-			return n, err
-		}
-		n += r.Count
-		ids = ids[r.Next:]
-	}
-	return n, nil
+	n, _, err = o.proposeListed(ctx, command.Command{Op: command.DeleteMany, Queue: name, States: states}, ids)
+	return n, err
 }
 
 // firstListed encodes as many ids as one command lists.

@@ -3,7 +3,6 @@ package client
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	"pogod/internal/clock"
@@ -17,6 +16,7 @@ type Operator struct {
 	replica    *Replica
 	statistics *Statistics
 	lister     *search.Lister
+	retrier    *Retrier
 }
 
 // Pause stops all reservations from the queue, on every node, until Resume. Running attempts
@@ -48,34 +48,10 @@ func (o *Operator) Remove(ctx context.Context, name string) error {
 	return nil
 }
 
-// RetryFailed turns a failed job into a new job, and returns the new id. Errors: ErrUnknownQueue,
-// ErrUnknownJob, ErrKeyTaken, ErrFull, those of Proposer.
-func (o *Operator) RetryFailed(ctx context.Context, name, id string) (command.JobID, error) {
-	r, err := o.onFailed(ctx, command.RetryFailed, name, id)
-	switch {
-	case err != nil:
-		return command.JobID{}, err
-	case r.Code == command.Full:
-		return command.JobID{}, queue.ErrFull
-	case r.Duplicate:
-		return command.JobID{}, fmt.Errorf("%w: retry it when %s has ended, or forget it", queue.ErrKeyTaken, r.Job)
-	case r.Code == command.Failure:
-		return command.JobID{}, queue.ErrUnknownJob
-	}
-	return r.Job, nil
-}
-
 // ForgetFailed deletes a failed job and returns how many it deleted: 0 or 1.
 func (o *Operator) ForgetFailed(ctx context.Context, name, id string) (uint64, error) {
-	r, err := o.onFailed(ctx, command.ForgetFailed, name, id)
+	r, err := o.replica.operate(ctx, o.replica.onJob(command.ForgetFailed, name, id))
 	return r.Count, err
-}
-
-func (o *Operator) onFailed(ctx context.Context, op command.Op, name, id string) (command.Result, error) {
-	job, _ := command.ParseJobID(id) // an invalid id matches no job
-	largest, _ := o.replica.Queues().Declared(name)
-	moves := int(cmp.Or(largest, command.MaxPayload))
-	return o.replica.operate(ctx, &command.Command{Op: op, Queue: name, Job: job, Moves: moves})
 }
 
 // There are two ways to delete many jobs. Clear and PurgeFailed take all jobs of their states: the state machine walks
@@ -96,27 +72,20 @@ func (o *Operator) Clear(ctx context.Context, name string) (n uint64, err error)
 		return 0, cmp.Or(err, queue.Unknown(name))
 	}
 
-	cmd := command.Command{Op: command.Clear, Queue: name}
-	for {
-		each := cmd // Propose may keep it when it fails
-		r, err := o.replica.operate(ctx, &each)
-		if err != nil {
-			return n, err
-		}
-		n += r.Count
-		if !r.More {
-			return n, nil
-		}
-
-		// Delayed jobs are being pushed as fast as they are deleted, and their order does not
-		// separate old from new. So switch to a list of ids, which is finite.
-		cmd.From = r.Next
-		if cmd.From == 0 && n > before[0].Gauges.Delayed {
-			delayed, ready := search.Selection{State: queue.IsDelayed}, search.Selection{State: queue.IsReady}
-			rest, err := o.DeleteThose(ctx, name, delayed, ready)
-			return n + rest, err
-		}
+	// Delayed jobs may be pushed as fast as they are deleted, and their order does not
+	// separate old from new. Then switch to a list of ids, which is finite.
+	outrun := false
+	n, err = o.repeatWhile(ctx, command.Command{Op: command.Clear, Queue: name}, func(next, deleted uint64) bool {
+		outrun = next == 0 && deleted > before[0].Gauges.Delayed
+		return !outrun
+	})
+	if !outrun {
+		return n, err
 	}
+
+	delayed, ready := search.Selection{State: queue.IsDelayed}, search.Selection{State: queue.IsReady}
+	rest, err := o.DeleteThose(ctx, name, delayed, ready)
+	return n + rest, err
 }
 
 // RetryAll turns the failed jobs that match f into new jobs, oldest first. It returns how many,
@@ -146,6 +115,13 @@ func (o *Operator) retryNamed(ctx context.Context, name string, f queue.Filter) 
 
 // repeat proposes a command until nothing is left for it, and returns how many jobs it affected.
 func (o *Operator) repeat(ctx context.Context, cmd command.Command) (n uint64, err error) {
+	return o.repeatWhile(ctx, cmd, func(_, _ uint64) bool { return true })
+}
+
+// repeatWhile is repeat that asks goOn before each further command, with its From and the jobs affected so far.
+func (o *Operator) repeatWhile(
+	ctx context.Context, cmd command.Command, goOn func(from, affected uint64) bool,
+) (n uint64, err error) {
 	for {
 		each := cmd // Propose may keep it when it fails
 		r, err := o.replica.operate(ctx, &each)
@@ -156,7 +132,7 @@ func (o *Operator) repeat(ctx context.Context, cmd command.Command) (n uint64, e
 		switch {
 		case r.Code == command.Full:
 			return n, queue.ErrFull
-		case !r.More:
+		case !r.More || !goOn(r.Next, n):
 			return n, nil
 		}
 		cmd.From, cmd.To = r.Next, r.To

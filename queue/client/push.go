@@ -230,7 +230,7 @@ func (p *Pusher) pushed(name string, r command.Result, err error) (Pushed, error
 	case r.Code == command.TooLarge:
 		return Pushed{}, queue.ErrPayloadTooLarge
 	}
-	return Pushed{}, cmp.Or(queue.Refusal(r), queue.Unknown(name))
+	return Pushed{}, cmp.Or(queue.Refusal(r), p.replica.Queues().Undeclared(name))
 }
 
 // knowLevel makes sure that a push loses its groups, or is refused for its jobs' own options, only if the cluster lacks

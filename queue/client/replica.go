@@ -58,7 +58,7 @@ func (r *Replica) ClusterTime() int64 { return r.Now() }
 func (r *Replica) operate(ctx context.Context, cmd *command.Command) (command.Result, error) {
 	result, err := r.proposer.Propose(ctx, cmd)
 	if err == nil && result.Code == command.UnknownQueue {
-		err = queue.Unknown(cmd.Queue)
+		err = r.Queues().Unknown(cmd.Queue)
 	}
 	return result, err
 }
@@ -94,7 +94,7 @@ func (r *Replica) Reservable(ctx context.Context, queues []string) error {
 			continue
 		}
 		if _, open := table.Declared(name); !open {
-			return fmt.Errorf("%.130q: %w", name, queue.Unknown(name))
+			return fmt.Errorf("%.130q: %w", name, table.Undeclared(name))
 		}
 	}
 	return nil

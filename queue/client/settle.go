@@ -137,7 +137,7 @@ func (as *Attempts) settle(ctx context.Context, delivery string, asked *command.
 func (as *Attempts) beginSettling(delivery string, asked *command.Command) (*attempt, *command.Command, error) {
 	keepsCompleted, known := as.replica.Queues().KeepsCompleted(asked.Queue)
 	if !known {
-		return nil, nil, queue.Unknown(asked.Queue)
+		return nil, nil, as.replica.Queues().Unknown(asked.Queue)
 	}
 	id, lease, ok := queue.ParseDeliveryID(delivery)
 	if !ok {

@@ -25,6 +25,7 @@ type JobStatus struct {
 	Worker       string     `json:"worker"`        // that runs it
 	ReservedBy   string     `json:"reserved_by"`   // the id of that worker's node
 	Stopping     bool       `json:"stopping"`      // it runs, and was asked to stop
+	Stopped      bool       `json:"stopped"`       // its state is completed, but it was deleted while it ran
 	EndedAt      *time.Time `json:"ended_at"`      // when it failed or was completed
 	OriginalID   string     `json:"original_id"`   // the first of its chain of retries
 	PayloadBytes uint64     `json:"payload_bytes"` // a completed job may have kept fewer
@@ -68,7 +69,7 @@ func OfJob(j *queue.Job, name string) JobStatus {
 		Payload: string(j.Payload), PayloadBytes: uint64(len(j.Payload)) + j.Omitted,
 		PushedAt: utc(j.ID.Millis), DueAt: moment(j.DueAt), EndedAt: moment(j.EndedAt),
 		ReservedAt: moment(j.ReservedAt), ReservedBy: j.Node, Worker: j.Worker, Stopping: j.Stopping,
-		Attempts: j.Attempts, Reason: j.Reason, Output: j.Output, History: []AttemptStatus{},
+		Attempts: j.Attempts, Reason: j.Reason, Output: j.Output, History: ofAttempts(j.History), Stopped: j.Stopped,
 
 		Priority: j.Priority(), Tags: append([]string{}, o.Tags...), ExpiresAt: moment(j.ExpiresAt()),
 		MaxAttempts: number(o.MaxAttempts), MaxCrashes: number(o.MaxCrashes), Timeout: o.Timeout.Seconds(),
@@ -78,12 +79,17 @@ func OfJob(j *queue.Job, name string) JobStatus {
 	for _, wait := range o.Backoff {
 		s.Backoff = append(s.Backoff, wait.Seconds())
 	}
-	for _, a := range j.History {
-		s.History = append(s.History, AttemptStatus{
+	return s
+}
+
+func ofAttempts(history []queue.Attempt) []AttemptStatus {
+	all := make([]AttemptStatus, 0, len(history))
+	for _, a := range history {
+		all = append(all, AttemptStatus{
 			a.Number, utc(a.StartedAt), utc(a.EndedAt), a.Node, a.Worker, a.Outcome.String(), a.Reason, a.Output,
 		})
 	}
-	return s
+	return all
 }
 
 // JobSize estimates the size of a job's JobStatus. The estimate is never too low.

@@ -1,0 +1,86 @@
+package queue
+
+import (
+	"errors"
+
+	"pogod/internal/command"
+)
+
+// Commands that replace a failed or completed job with a new one. Each takes only the exact id, and removes that job.
+// So a command that is repeated finds nothing, and never makes a second job.
+
+// retryFailed turns a failed job into a new job.
+func (s *State) retryFailed(env *Env, q *queueState, c *command.Command) (command.Result, error) {
+	old, err := q.find(env.Tx, c.Job, IsFailed)
+	if err != nil || old.Job == nil {
+		return command.Result{Code: command.Failure}, err
+	}
+	s.failedChanged = append(s.failedChanged, q)
+	return q.retry(env, old)
+}
+
+// rerun turns a completed job into a new job. It answers Unmet if the payload was not kept whole.
+func (q *queueState) rerun(env *Env, c *command.Command) (command.Result, error) {
+	old, err := q.find(env.Tx, c.Job, IsCompleted)
+	if err != nil || old.Job == nil {
+		return command.Result{Code: command.Failure}, err
+	}
+	if old.Omitted > 0 {
+		return failure(command.Unmet)
+	}
+	return q.retry(env, old)
+}
+
+// correct turns a failed or completed job into a new job with the command's payload. It answers Unmet in a queue of
+// runs, into which nothing but the schedule may write.
+func (s *State) correct(env *Env, q *queueState, c *command.Command) (command.Result, error) {
+	old, err := q.find(env.Tx, c.Job, IsFailed, IsCompleted)
+	switch most := q.def.MaxPayloadBytes; {
+	case err != nil || old.Job == nil:
+		return command.Result{Code: command.Failure}, err
+	case HoldsRuns(q.name):
+		return failure(command.Unmet)
+	case most > 0 && uint64(len(c.Payload)) > most:
+		return failure(command.TooLarge)
+	}
+
+	s.failedChanged = append(s.failedChanged, q)
+	earlier := old.asEarlier()
+	earlier.Corrected = true
+	return q.replace(env, old, earlier, c.Payload)
+}
+
+// retry is replace with the same payload.
+func (q *queueState) retry(env *Env, old Record) (command.Result, error) {
+	return q.replace(env, old, old.asEarlier(), old.Payload)
+}
+
+// replace turns a job that has ended into a new job with the same options, and notes it as earlier in their trail. The
+// old job stays if the queue is full, or if another job has its unique key by now.
+func (q *queueState) replace(env *Env, old Record, earlier EarlierJob, payload []byte) (command.Result, error) {
+	if holder, err := q.uniqueClaim(env, old.Options().UniqueKey); err != nil || holder.exists() {
+		return command.Result{Code: command.Failure, Duplicate: true, Job: holder.job}, err
+	}
+	if q.full(1, len(payload)) {
+		return failure(command.Full)
+	}
+
+	if old.State == IsFailed {
+		q.counters.Retried++
+	}
+	j := &Job{First: old.FirstID(), Payload: payload, options: old.options, isDeadLetter: old.isDeadLetter}
+	j.Schedule, j.PushedBy = old.Schedule, old.PushedBy
+	if !env.Features.Follows(command.TrailsKept) {
+		err := errors.Join(q.remove(env.Tx, old), q.enter(env, j, 0))
+		return command.Result{Code: command.Accepted, Job: j.ID}, err
+	}
+
+	trail, err := q.trails(env.Tx).extend(old.Job, earlier)
+	if err != nil {
+		return command.Result{}, err
+	}
+	j.trailWeight = trail.weight()
+	err = errors.Join(q.remove(env.Tx, old), q.enter(env, j, 0))
+	trail.Newest = j.ID
+	return command.Result{Code: command.Accepted, Job: j.ID}, errors.Join(err, q.trails(env.Tx).store(trail))
+}
