@@ -68,19 +68,19 @@ func TestAnIdleQueueStaysWhileItHoldsJobsBack(t *testing.T) {
 
 	for name, c := range map[string]struct {
 		limits queue.Limits
-		brake  command.Command
+		pause  command.Command
 	}{
 		"its rate":            {limits: queue.Limits{Rate: weekly}},
 		"the rate of a group": {limits: queue.Limits{GroupRate: weekly}},
-		"a pause":             {brake: command.Command{Op: command.Pause, Queue: "q", Delay: week}},
-		"the hold of a group": {brake: command.Command{Op: command.Pause, Queue: "q", Key: "g", Delay: week}},
+		"a pause":             {pause: command.Command{Op: command.Pause, Queue: "q", Delay: week}},
+		"the hold of a group": {pause: command.Command{Op: command.Pause, Queue: "q", Key: "g", Delay: week}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			after := func(days int) *idleQueue {
 				q := newIdleQueue(t, command.MaxLevel(), c.limits)
-				if c.brake.Op != 0 {
-					q.leader(c.brake)
+				if c.pause.Op != 0 {
+					q.leader(c.pause)
 				}
 				q.rest(days)
 				return q

@@ -42,11 +42,11 @@ func levelOfRelease(t *testing.T, commit string) int {
 	if commit == harness.FirstRelease {
 		return firstLevel
 	}
-	i := slices.IndexFunc(origins, func(o origin) bool { return o.commit == commit })
+	i := slices.IndexFunc(oldReleases, func(r oldRelease) bool { return r.commit == commit })
 	if i < 0 {
-		t.Fatalf("add the release %s to origins", commit)
+		t.Fatalf("add the release %s to oldReleases", commit)
 	}
-	return origins[i].level
+	return oldReleases[i].level
 }
 
 // askOverTCP is for the first release, which has no admin socket. Later ones are asked over theirs.

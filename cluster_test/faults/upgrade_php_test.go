@@ -12,10 +12,10 @@ import (
 // own version.
 func TestRollingUpgradePHP(t *testing.T) {
 	t.Parallel()
-	fromEachOrigin(t, testRollingUpgradePHP)
+	fromEachRelease(t, testRollingUpgradePHP)
 }
 
-func testRollingUpgradePHP(t *testing.T, from origin) {
+func testRollingUpgradePHP(t *testing.T, from oldRelease) {
 	var records []string
 	u := newUpgrade(t, from, phpBin(t), func(n *harness.Node) { records = append(records, runPHP(n)) })
 	u.startLoads(harness.LoadSpec{Consumers: 60, PHP: 50, Plain: true})

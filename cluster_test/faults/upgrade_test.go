@@ -16,17 +16,17 @@ const (
 	limitsLevel = 2 // it adds groups and limits, and locks and values
 )
 
-// origin is a release that can be replaced one node at a time.
-type origin struct {
+// oldRelease is a release that can be replaced one node at a time.
+type oldRelease struct {
 	commit string
 	level  int // the highest that it knows
 }
 
-var origins = []origin{{harness.ThirdRelease, limitsLevel}, {harness.SecondRelease, firstLevel}}
+var oldReleases = []oldRelease{{harness.ThirdRelease, limitsLevel}, {harness.SecondRelease, firstLevel}}
 
-// fromEachOrigin runs a test for each.
-func fromEachOrigin(t *testing.T, test func(*testing.T, origin)) {
-	for _, from := range origins {
+// fromEachRelease runs a test for each.
+func fromEachRelease(t *testing.T, test func(*testing.T, oldRelease)) {
+	for _, from := range oldReleases {
 		t.Run(from.commit, func(t *testing.T) {
 			t.Parallel()
 			test(t, from)
@@ -34,9 +34,9 @@ func fromEachOrigin(t *testing.T, test func(*testing.T, origin)) {
 	}
 }
 
-func (o origin) pogod(t *testing.T) string {
+func (r oldRelease) pogod(t *testing.T) string {
 	t.Helper()
-	return filepath.Join(harness.Released(t, o.commit), "pogod")
+	return filepath.Join(harness.Released(t, r.commit), "pogod")
 }
 
 // holdLevel returns the variable that keeps a cluster at a level, if one member has it.
@@ -49,7 +49,7 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 func TestRollingUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	fromEachOrigin(t, func(t *testing.T, from origin) {
+	fromEachRelease(t, func(t *testing.T, from oldRelease) {
 		u := newUpgrade(t, from, harness.Build(t, ""), func(*harness.Node) {})
 		u.startLoads(harness.LoadSpec{Consumers: 60, Late: 4})
 		u.roll()
@@ -61,7 +61,7 @@ func TestRollingUpgrade(t *testing.T) {
 // upgrade is a cluster that begins with a release, and its loads.
 type upgrade struct {
 	*harness.Cluster
-	from             origin
+	from             oldRelease
 	release, current string // the paths of the two pogods
 
 	jobs     *harness.Loader
@@ -78,7 +78,7 @@ type upgrade struct {
 }
 
 // newUpgrade starts three nodes of the release. prepare is as for NewCluster.
-func newUpgrade(t *testing.T, from origin, current string, prepare func(*harness.Node)) *upgrade {
+func newUpgrade(t *testing.T, from oldRelease, current string, prepare func(*harness.Node)) *upgrade {
 	t.Helper()
 	u := &upgrade{from: from, release: from.pogod(t), current: current}
 	u.Cluster = harness.NewCluster(t, u.release, func(n *harness.Node) {
@@ -275,7 +275,7 @@ func (u *upgrade) releaseIsRefused() {
 }
 
 // refusesTheRelease starts the release on the data of a stopped node whose level has risen.
-func refusesTheRelease(n *harness.Node, from origin) {
+func refusesTheRelease(n *harness.Node, from oldRelease) {
 	n.T.Helper()
 	counted := []string{"/lock", "/node.json"} // a member counts its start there, before it opens the data
 	current, before := n.Bin, harness.Contents(n.T, n.Dir, counted...)

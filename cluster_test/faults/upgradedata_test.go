@@ -18,10 +18,10 @@ import (
 func TestDataFilesCrossVersions(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	fromEachOrigin(t, testDataFilesCrossVersions)
+	fromEachRelease(t, testDataFilesCrossVersions)
 }
 
-func testDataFilesCrossVersions(t *testing.T, from origin) {
+func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
 	u := newUpgrade(t, from, harness.Build(t, ""), func(*harness.Node) {})
 	current, old := u.Nodes[0], u.Nodes[1]
 	stock(old, "old")
@@ -114,10 +114,10 @@ func firstEntry(n *harness.Node) uint64 {
 func TestSingleNodeUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	fromEachOrigin(t, testSingleNodeUpgrade)
+	fromEachRelease(t, testSingleNodeUpgrade)
 }
 
-func testSingleNodeUpgrade(t *testing.T, from origin) {
+func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 	release, current := from.pogod(t), harness.Build(t, "")
 	n := harness.NewNode(t, release, "")
 	n.PHP = eachSecond()

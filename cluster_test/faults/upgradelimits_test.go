@@ -9,8 +9,8 @@ import (
 )
 
 // limitSections declares the queues of limitLoad with the keys that the release accepts, though it may ignore them.
-func (o origin) limitSections() (text string) {
-	if o.level >= limitsLevel {
+func (r oldRelease) limitSections() (text string) {
+	if r.level >= limitsLevel {
 		return limitSections()
 	}
 	for _, q := range limitQueues {
