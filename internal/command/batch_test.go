@@ -20,7 +20,8 @@ func ofNode(t testing.TB) (b []byte) {
 func TestCheckBatchRefusesEveryFlippedBit(t *testing.T) {
 	t.Parallel()
 	good := AppendBatch(nil, Batch{Session: 300, Number: 2, Watermark: 1, Commands: ofNode(t)})
-	if b, err := CheckBatch(good); err != nil || !At(MaxLevel()).Allow(b.Commands) || b.Session != 300 || b.Number != 2 {
+	b, err := CheckBatch(good)
+	if err != nil || !At(MaxLevel()).Allow(b.Commands) || b.Session != 300 || b.Number != 2 {
 		t.Fatalf("%+v, %v", b, err)
 	}
 	for i := range good {

@@ -53,14 +53,6 @@ func (s *Server) jobs(c *call) (any, error) {
 	return page, nil
 }
 
-func (s *Server) job(c *call) (any, error) {
-	j, err := s.service.Job(c.ctx, c.name, c.id)
-	if err != nil {
-		return nil, refused(c.subject, err)
-	}
-	return queuejson.OfJob(j, c.name), nil
-}
-
 // count says how many jobs clear would delete with the same query.
 func (s *Server) count(c *call) (any, error) {
 	which, err := c.readSelections()
@@ -96,7 +88,7 @@ func (s *Server) clear(c *call) (any, error) {
 
 func (s *Server) deleteJob(c *call) (any, error) {
 	running, err := s.service.Delete(c.ctx, c.name, c.id)
-	return Removed{c.name, 1, running}, refused(c.subject, err)
+	return Removed{c.name, 1, running}, s.trailAPI().refusedChange(c, err)
 }
 
 func (s *Server) retryAll(c *call) (any, error) {

@@ -19,6 +19,7 @@ import (
 // once. Their errors come from package queue and its Proposer.
 type Queues interface {
 	Limiter
+	Trails
 
 	// Queues lists the queues that are declared or hold a job, sorted by name.
 	Queues(ctx context.Context) ([]Queue, error)
@@ -35,7 +36,6 @@ type Queues interface {
 	FailedReasons(ctx context.Context, name string, f queue.Filter, now time.Time) ([]search.ReasonGroup, error)
 
 	PushWith(ctx context.Context, name string, payload []byte, o client.PushOptions) (client.Pushed, error)
-	RetryFailed(ctx context.Context, name, id string) (command.JobID, error)
 	RetryAll(ctx context.Context, name string, f queue.Filter) (uint64, error)
 	Pause(ctx context.Context, name string) error
 	Resume(ctx context.Context, name string) error
@@ -57,6 +57,8 @@ const QueuesPath = "/api/v1/queues" // GET
 //	QueuePath(name, "jobs", "batch")       POST
 //	QueuePath(name, "jobs", "count")       GET
 //	QueuePath(name, "jobs", id)            GET, DELETE
+//	QueuePath(name, "jobs", id, "rerun")   POST
+//	QueuePath(name, "jobs", id, "correct") POST
 //	QueuePath(name, "pause")               POST
 //	QueuePath(name, "resume")              POST
 //	QueuePath(name, "limits")              POST, DELETE
@@ -197,17 +199,12 @@ func (s *Server) reasons(c *call) (any, error) {
 	return doc, refused(c.subject, err)
 }
 
-func (s *Server) retry(c *call) (any, error) {
-	job, err := s.service.RetryFailed(c.ctx, c.name, c.id)
-	return Pushed{Queue: c.name, ID: job.String()}, refused(c.subject, err)
-}
-
 func (s *Server) forget(c *call) (any, error) {
 	n, err := s.service.ForgetFailed(c.ctx, c.name, c.id)
 	if err == nil && n == 0 {
 		err = queue.ErrUnknownJob
 	}
-	return Removed{Queue: c.name, Count: n}, refused(c.subject, err)
+	return Removed{Queue: c.name, Count: n}, s.trailAPI().refusedChange(c, err)
 }
 
 func (s *Server) purge(c *call) (any, error) {

@@ -121,6 +121,22 @@ func (q *queued) Job(_ context.Context, _, id string) (*queue.Job, error) {
 	return nil, queue.ErrNoJob
 }
 
+func (q *queued) Follow(ctx context.Context, name, id string) (*queue.Job, *queue.Trail, error) {
+	if id == "0-0" {
+		return nil, nil, queue.ErrNoJob
+	}
+	j, err := q.Job(ctx, name, id)
+	return j, &queue.Trail{}, err
+}
+
+func (q *queued) Rerun(_ context.Context, name, id string) (command.JobID, error) {
+	return command.JobID{Millis: 8, Seq: 9}, q.did("rerun %s %s", name, id)
+}
+
+func (q *queued) Correct(_ context.Context, name, id string, _ []byte) (command.JobID, error) {
+	return command.JobID{Millis: 8, Seq: 9}, q.did("correct %s %s", name, id)
+}
+
 func (q *queued) PushWith(_ context.Context, name string, payload []byte, o client.PushOptions) (client.Pushed, error) {
 	text := string(payload)
 	if len(text) > 100 {
@@ -489,7 +505,7 @@ func TestQueuesFail(t *testing.T) {
 		code     int
 		want     string
 	}{
-		{queue.ErrUnknownQueue, change, 404, "the queue is not declared: add it to [queue]"},
+		{queue.ErrUnknownQueue, change, 404, "the queue is not declared"},
 		{queue.ErrUnknownJob, change[1:2], 404, "queue mail, job 1-2: there is no failed job with this id"},
 		{queue.ErrNoJob, change[8:], 404, "queue mail, job 1-2: there is no job with this id"},
 		{queue.ErrKeyTaken, change[1:2], 409, "queue mail, job 1-2: another job has its unique key"},

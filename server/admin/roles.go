@@ -14,7 +14,7 @@ type Role int
 const (
 	RoleRead    Role = iota + 1 // read everything, including payloads
 	RoleOperate                 // change queues, reload PHP
-	RoleAdmin                   // change the members of the cluster
+	RoleAdmin                   // change the members of the cluster, correct payloads
 	RoleApp                     // what the PHP functions do, and nothing else
 )
 
@@ -60,6 +60,7 @@ const (
 
 // A route adds these to its roles, where they apply.
 const (
+	longBody  roles = 1 << 5 // beside withBody: the body may be as long as that of a push
 	firstHand roles = 1 << 6 // not for a role that an application has passed on
 	withBody  roles = 1 << 7 // the change reads c.body, of at most maxBody; all others refuse a body
 )

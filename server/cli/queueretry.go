@@ -12,18 +12,25 @@ import (
 func (p *program) queueRetry() *cobra.Command {
 	var all, dry bool
 	var which jobFilter
+	var payloadFile onceFlag
 	cmd := &cobra.Command{
 		Use:   "retry QUEUE ID",
 		Short: "Retry failed jobs as new jobs",
 		Long: `retry replaces a failed job with a new job, and prints the new id. The new job is ready
 at once, and has all its attempts again. A job stays failed while another job has its
-unique key.
+unique key. The old id leads to the new job in "pogod queue show" and "pogod queue search".
+retry itself takes only the newest id, so the job does not run twice if you repeat it.
+
+--payload-file gives the new job a corrected payload: all bytes of the file, including a
+final newline. They must be UTF-8. That needs the role admin, and also works for a
+completed or stopped job.
 
 --all retries all jobs that have failed so far, the oldest first, and prints how many.
 Jobs that fail again meanwhile are not retried twice. --name, --tag, --group, --text,
 --error and --before filter the jobs. If the queue becomes full, retry stops, and you can
 run it again later.`,
 		Example: `  pogod queue retry mail 1763849472123-57
+  pogod queue retry mail 1763849472123-57 --payload-file corrected.json
   pogod queue retry mail --all
   pogod queue retry mail --all --error 'timed out' --before 1h --dry-run`,
 	}
@@ -35,18 +42,23 @@ run it again later.`,
 			return q.dryRunOn(ctx, args[0], which, "retried")
 		case all:
 			return q.retryAll(ctx, args[0], which)
+		case payloadFile != "":
+			return q.correct(ctx, args[0], args[1], string(payloadFile))
 		}
 		return q.newJob(ctx, onQueue(posting, args[0], "failed", args[1], "retry"))
 	})
 
 	cmd.Flags().BoolVar(&all, "all", false, "retry all failed jobs of the queue; give no ID")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and retry none")
+	cmd.Flags().Var(&payloadFile, "payload-file", "retry with the payload in this `file`; -: standard input")
 	which.flags(cmd)
 	cmd.Flags().Lookup("error").Value = retryErrorFlag{&which.reason}
 	needAll(cmd, "name", "tag", "group", "text", "error", "before")
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		switch chosen := which != (jobFilter{}) || cmd.Flags().Changed("before") || dry; {
+		case all && payloadFile != "":
+			return usage("--payload-file is for one job: give its ID, and leave out --all")
 		case all:
 			return takes("retry QUEUE --all", queueArg)(cmd, args)
 		case chosen:

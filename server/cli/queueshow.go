@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/command"
+	"pogod/queue/queuejson"
 	"pogod/raftfsm/disk"
 	"pogod/server/admin"
 )
@@ -25,6 +26,8 @@ was created. "pogod queue ls" lists the names of the queues.
 
 With the id of a job, it prints that job's name, origin, state, options, payload and
 last ten attempts. A completed job can be shown while it is among the newest max_completed.
+With the id of a job that was retried, it prints the newest job, and the jobs and attempts
+before it.
 
 The counters of --json add up: enqueued = pending + delayed + reserved + acked +
 failed_total + deleted, and failed_total = failed + purged + retried + trimmed. In a queue
@@ -138,16 +141,28 @@ func limitLines(label func(name, text string), q *admin.Queue, now time.Time) {
 }
 
 func (q *question) showJob(ctx context.Context, name, id string) error {
-	return show(ctx, q, onQueue(reading, name, "jobs", id).expecting("id", id), func(job *admin.ListedJob) error {
+	c := onQueue(reading, name, "jobs", id).expecting("id", anyValue)
+	return show(ctx, q, c, func(job *admin.JobWithTrail) error {
 		named := q.nodeNames(ctx)
 		job.ReservedBy = named(job.ReservedBy)
-		for i, a := range job.History {
-			job.History[i].Node = named(a.Node)
+		nameNodes(job.History, named)
+		for _, earlier := range job.Trail {
+			nameNodes(earlier.History, named)
 		}
 
-		oneJob(q.Stdout, job, q.now(), q.colours())
+		if job.ID != id {
+			q.colours().line(q.Stdout, yellow, "%s was retried: this is its newest job", clean(id))
+		}
+		oneJob(q.Stdout, &job.ListedJob, q.now(), q.colours())
+		earlierJobs(q.Stdout, job, q.now(), q.colours())
 		return nil
 	})
+}
+
+func nameNodes(attempts []queuejson.AttemptStatus, named func(id string) string) {
+	for i, a := range attempts {
+		attempts[i].Node = named(a.Node)
+	}
 }
 
 // oneJob prints a job for people.
@@ -166,7 +181,7 @@ func oneJob(w io.Writer, j *admin.ListedJob, now time.Time, p paint) {
 	if j.OriginalID != j.ID {
 		label("retry of", j.OriginalID)
 	}
-	label("state", strings.TrimSuffix(j.State+", "+stateTime(j, now), ", "))
+	label("state", stateOf(j, now))
 	if j.WaitsFor != "" {
 		label("waits", "for "+waitOf(j.WaitsFor))
 	}
@@ -183,14 +198,20 @@ func oneJob(w io.Writer, j *admin.ListedJob, now time.Time, p paint) {
 
 	var rows [][]cell
 	for _, a := range j.History {
-		rows = append(rows, []cell{
-			count(a.Attempt, ""), plain(age(now, &a.StartedAt) + " ago"), plain(a.EndedAt.Sub(a.StartedAt).String()),
-			plain(a.Node), plain(a.Worker), plain(a.Outcome), excerpt(a.Reason, 50), excerpt(lastLine(a.Output), 40),
-		})
+		rows = append(rows, attemptRow(&a, now))
 	}
 	if len(rows) > 0 {
 		fmt.Fprintln(w)
-		table(w, p, []string{">ATTEMPT", ">STARTED", ">TOOK", "NODE", "WORKER", "OUTCOME", "REASON", "LAST LINE"}, rows)
+		table(w, p, attemptColumns, rows)
+	}
+}
+
+var attemptColumns = []string{">ATTEMPT", ">STARTED", ">TOOK", "NODE", "WORKER", "OUTCOME", "REASON", "LAST LINE"}
+
+func attemptRow(a *queuejson.AttemptStatus, now time.Time) []cell {
+	return []cell{
+		count(a.Attempt, ""), plain(age(now, &a.StartedAt) + " ago"), plain(a.EndedAt.Sub(a.StartedAt).String()),
+		plain(a.Node), plain(a.Worker), plain(a.Outcome), excerpt(a.Reason, 50), excerpt(lastLine(a.Output), 40),
 	}
 }
 
@@ -207,6 +228,19 @@ func originOf(o *command.OriginStatus) string {
 	return fmt.Sprintf("job %s of queue %s (%s)", o.ID, o.Queue, o.Name)
 }
 
+// wasStopped reads the history, because an older node does not send the member "stopped".
+func wasStopped(j *admin.ListedJob) bool {
+	return j.EndedAt != nil && len(j.History) > 0 && j.History[len(j.History)-1].Outcome == "stopped"
+}
+
+// stateOf describes a job's state, with its time.
+func stateOf(j *admin.ListedJob, now time.Time) string {
+	if wasStopped(j) {
+		return stateTime(j, now) + ": it was deleted while it ran, and did not finish"
+	}
+	return strings.TrimSuffix(j.State+", "+stateTime(j, now), ", ")
+}
+
 // stateTime describes when a job entered its state, or when it is due. It returns "" for a ready job.
 func stateTime(j *admin.ListedJob, now time.Time) string {
 	switch {
@@ -216,7 +250,7 @@ func stateTime(j *admin.ListedJob, now time.Time) string {
 		return age(now, j.ReservedAt) + " ago, asked to stop"
 	case j.ReservedAt != nil:
 		return age(now, j.ReservedAt) + " ago, by " + clean(j.Worker)
-	case j.EndedAt != nil && len(j.History) > 0 && j.History[len(j.History)-1].Outcome == "stopped":
+	case wasStopped(j):
 		return "stopped " + age(now, j.EndedAt) + " ago"
 	case j.EndedAt != nil:
 		return age(now, j.EndedAt) + " ago"

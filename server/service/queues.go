@@ -45,7 +45,7 @@ func (a QueueAPI) Queue(ctx context.Context, name string) (queuejson.Status, err
 		return queuejson.Status{}, err
 	}
 	if g := all[0].Gauges; !all[0].Declared && g.Ready+g.Delayed+g.Reserved+g.Failed == 0 {
-		return queuejson.Status{}, queue.Unknown(name)
+		return queuejson.Status{}, a.Replica.Queues().Unknown(name)
 	}
 	return a.Shown.All(all[:1])[0], nil
 }

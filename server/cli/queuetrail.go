@@ -1,0 +1,99 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/admin"
+)
+
+// What the commands do with the trail of a job: they run it again, correct it, and print what came before.
+
+const rerunArg = "the id of a completed or stopped job"
+
+func (p *program) queueRerun() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "rerun QUEUE ID",
+		Short: "Run a completed or stopped job again",
+		Long: `rerun replaces a completed or stopped job with a new job, and prints the new id. The job
+does all its work again. The old id then leads to the new job.
+
+A completed job keeps only the first 16 KiB of its payload. If it had more, it can run
+again only with "pogod queue retry --payload-file". A job stays as it is while another job
+has its unique key, or the queue is full.
+
+rerun takes only the newest id of a job. So if you repeat the command, the job does not
+run twice.`,
+		Example: `  pogod queue rerun mail 1763849472123-57`,
+	}
+
+	return p.asking(cmd, []string{queueArg, rerunArg}, func(ctx context.Context, q *question, args []string) error {
+		return q.newJob(ctx, onQueue(posting, args[0], "jobs", args[1], "rerun"))
+	})
+}
+
+// correct retries a job with the payload in a file. "-" is standard input.
+func (q *question) correct(ctx context.Context, name, id, file string) error {
+	payload, err := q.readPayload(ctx, file)
+	if err != nil {
+		return err
+	}
+
+	c := onQueue(posting, name, "jobs", id, "correct")
+	if c.body, err = pushBody(payload, map[string]any{}); err != nil {
+		return err
+	}
+	return q.newJob(ctx, c)
+}
+
+// readPayload reads one byte more than any push takes, at most.
+func (q *question) readPayload(ctx context.Context, file string) ([]byte, error) {
+	read := func(r io.Reader) ([]byte, error) { return io.ReadAll(io.LimitReader(r, admin.MaxPush+1)) }
+	if file == "-" {
+		return q.input(ctx, read)
+	}
+
+	f, err := os.Open(file)
+	if err != nil {
+		return nil, fmt.Errorf("--payload-file: %w", err)
+	}
+	defer func() { _ = f.Close() }() // it was only read
+	return read(f)
+}
+
+// earlierJobs prints the trail of a job for people, if it has one.
+func earlierJobs(w io.Writer, j *admin.JobWithTrail, now time.Time, p paint) {
+	if len(j.Trail) == 0 {
+		return
+	}
+
+	var jobs, attempts [][]cell
+	for _, e := range j.Trail {
+		then := "retried"
+		if e.Corrected {
+			then = "retried with a corrected payload"
+		}
+		jobs = append(jobs, []cell{
+			plain(e.ID), plain(age(now, &e.EndedAt) + " ago"), plain(e.Outcome), count(e.Attempts, ""), plain(then),
+			excerpt(e.Reason, 50),
+		})
+		for _, a := range e.History {
+			attempts = append(attempts, append([]cell{plain(e.ID)}, attemptRow(&a, now)...))
+		}
+	}
+
+	fmt.Fprintln(w)
+	table(w, p, []string{"EARLIER JOB", ">ENDED", "OUTCOME", ">ATTEMPTS", "THEN", "REASON"}, jobs)
+	if j.TrailOmitted > 0 {
+		p.line(w, dim, "%s before these: not kept", counted(j.TrailOmitted, "job"))
+	}
+	if len(attempts) > 0 {
+		fmt.Fprintln(w)
+		table(w, p, append([]string{"EARLIER JOB"}, attemptColumns...), attempts)
+	}
+}

@@ -1,0 +1,130 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/queuetest"
+	"pogod/server/admin"
+)
+
+// trailNode is a node with a real state machine behind the calls for single jobs.
+type trailNode struct {
+	source
+	*client.Retrier
+	t       *testing.T
+	machine *queuetest.Node
+	client  *client.Client
+	session uint64
+	address string
+}
+
+func newTrailNode(t *testing.T) *trailNode {
+	c, machine, session := queuetest.NewClient(t, queue.Definition{MaxCompleted: 5, MaxPayloadBytes: 20_000})
+	machine.Now = noon.UnixMilli()
+	n := &trailNode{Retrier: c.Retrier, t: t, machine: machine, client: c, session: session}
+	n.address = serveOpen(t, n, nil).Addr().String()
+	return n
+}
+
+func (n *trailNode) Delete(ctx context.Context, name, id string) (bool, error) {
+	return n.client.Delete(ctx, name, id)
+}
+
+func (n *trailNode) ForgetFailed(ctx context.Context, name, id string) (uint64, error) {
+	return n.client.ForgetFailed(ctx, name, id)
+}
+
+// end runs the next job and settles it. meanwhile is a command that is given while it runs.
+func (n *trailNode) end(how command.Op, meanwhile ...string) {
+	d := n.machine.Reserve("q", n.session, 1)[0]
+	if meanwhile != nil {
+		n.does("", meanwhile...)
+	}
+	settle := queuetest.Settle(how, &d)
+	if how == command.Fail {
+		settle.Reason = "no \x1b[31maddress"
+	}
+	n.machine.Apply(settle)
+}
+
+func (n *trailNode) run(stdin string, args ...string) (code int, out, errs string) {
+	return run(Deps{Stdin: strings.NewReader(stdin)}, append([]string{"queue", "--admin", n.address}, args...)...)
+}
+
+func (n *trailNode) does(stdin string, args ...string) string {
+	n.t.Helper()
+	code, out, errs := n.run(stdin, args...)
+	if code != 0 {
+		n.t.Fatalf("%q: %d %s", args, code, errs)
+	}
+	return strings.TrimSpace(out)
+}
+
+func (n *trailNode) refuses(says string, args ...string) {
+	n.t.Helper()
+	if code, _, errs := n.run("\xff", args...); code == 0 || !strings.Contains(errs, says) {
+		n.t.Errorf("%q: %d %s", args, code, errs)
+	}
+}
+
+func TestFollowingAJobThroughItsRetries(t *testing.T) {
+	t.Parallel()
+	const corrected = "\ufeff\x00<é>\r\n"
+	n := newTrailNode(t)
+	first := n.machine.Push("q", "payload").String()
+	n.end(command.Fail)
+	n.refuses("no completed or stopped job with this id: it is failed", "rerun", "q", first)
+
+	second := n.does("", "retry", "q", first)
+	n.end(command.Release, "delete", "q", second)
+	if out := n.does("", "show", "q", second); strings.Contains(out, "completed") || !strings.Contains(out, "stopped") {
+		t.Errorf("a stopped job is shown as\n%s", out)
+	}
+
+	third := n.does("", "rerun", "q", second)
+	n.end(command.Fail)
+	last := n.does(corrected, "retry", "q", third, "--payload-file", "-")
+	n.end(command.Ack)
+
+	var job admin.JobWithTrail
+	err := json.Unmarshal([]byte(n.does("", "show", "q", second, "--json")), &job)
+	if err != nil || job.ID != last || job.Payload != corrected || !job.PayloadCorrected || job.Stopped {
+		t.Errorf("%s leads to %+v, %v", second, job, err)
+	}
+	golden(t, "queue-trail.txt", n.does("", "show", "q", first)+"\n")
+
+	for _, verb := range []string{"retry", "rerun", "delete", "forget"} {
+		n.refuses("404: queue q, job "+third+": it was retried, and is now job "+last+" (completed)", verb, "q", third)
+	}
+}
+
+func TestRetryWithAPayloadFile(t *testing.T) {
+	t.Parallel()
+	n := newTrailNode(t)
+	id := n.machine.Push("q", strings.Repeat("x", 17_000)).String()
+	n.end(command.Ack)
+	file := func(size int) string {
+		path := filepath.Join(t.TempDir(), "payload")
+		n.machine.OK(os.WriteFile(path, make([]byte, size), 0o600))
+		return path
+	}
+
+	n.refuses("409: queue q, job "+id+": it cannot run again, because only the first 16 KiB", "rerun", "q", id)
+	n.refuses("413", "retry", "q", id, "--payload-file", file(20_001))
+	n.refuses("not UTF-8", "retry", "q", id, "--payload-file", "-")
+	n.refuses("no such file", "retry", "q", id, "--payload-file", file(0)+".missing")
+	n.refuses("is for one job", "retry", "q", "--all", "--payload-file", "-")
+
+	n.does("", "retry", "q", id, "--payload-file", file(20_000))
+	if bytes := n.machine.Stats("q").Gauges.Bytes; bytes != 20_000 {
+		t.Errorf("the queue holds %d bytes", bytes)
+	}
+}
