@@ -1,4 +1,4 @@
-// One job: what it was given, where it came from, and each attempt.
+// One job: what it was given, where it came from, and each attempt, also those under its earlier ids.
 import { useMemo, useState } from "preact/hooks";
 import { replace, to, toJob } from "../address.js";
 import { pathOf } from "../api.js";
@@ -6,11 +6,11 @@ import { age, bytes, duration, moment, plural, span, stateNames, unix, withExcep
 import { mostAttempts, parse } from "../payload.js";
 import { often, seldom, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
-import { Badge, Card, Empty, Facts, Heading, Missing, Name, Tags, Text, When } from "../parts/layout.js";
+import { Card, Empty, Facts, Heading, Missing, Name, Note, Tags, Text, When } from "../parts/layout.js";
 import { Tree } from "../parts/tree.js";
 import { causeOf } from "../parts/waits.js";
 import { useNodeNames } from "./cluster.js";
-import { JobActions, stateTones } from "./jobactions.js";
+import { JobActions, RunAgain, StateBadge } from "./jobactions.js";
 
 /** A larger job is not fetched every few seconds. */
 const largePayload = 64 << 10;
@@ -22,12 +22,13 @@ export function Job({ params: { queue = "", id = "" } }) {
 	const polled = usePoll(pathOf("queues", queue, "jobs", id), large ? seldom * 4 : often);
 	const nameOf = useNodeNames();
 	const { data: job, problem } = polled;
+	const kept = useMemo(() => new Blob([job?.payload ?? ""]).size, [job?.payload]);
 	if (job && job.payload.length > largePayload && !large) setLarge(true);
 
 	if (!job || problem?.status === 404) {
 		const gone = html`<${Card}>
 			<${Empty} title="This job is no longer here">
-				It was deleted, retried as a new job, or completed and not kept.
+				It was deleted, or completed and not kept.
 				See <a href=${to("jobs", { queue })}>the other jobs of ${queue}</a>.
 			<//>
 		<//>`;
@@ -36,24 +37,27 @@ export function Job({ params: { queue = "", id = "" } }) {
 	}
 
 	const siblings = to("jobs", { queue, state: job.state });
-	const above = [`${stateNames[job.state]} in ${queue}`, siblings];
-	const badge = html`<${Badge} tone=${stateTones[job.state]}>
-		${job.stopping ? "Stopping" : stateNames[job.state]}
-	<//>`;
+	const above = [job.stopped ? `Jobs of ${queue}` : `${stateNames[job.state]} in ${queue}`, siblings];
+	const badge = html`<${StateBadge} job=${job} />`;
+	const whole = kept >= job.payload_bytes;
 	const shownAt = location.hash;
 	/** @param {string | undefined} successor @returns {void} */
 	const onGone = (successor) => {
 		if (location.hash === shownAt) replace(successor ?? siblings); // the answer may come after one has gone on
 	};
 
-	return html`<${Heading} title=${job.name || `Job ${id}`} above=${above} badge=${badge}>
+	return html`<${Heading} title=${job.name || `Job ${job.id}`} above=${above} badge=${badge}>
 			<${JobActions} job=${job} onGone=${onGone} />
+			${job.state === "completed" && whole && html`<${RunAgain} job=${job} onGone=${onGone} />`}
 		<//>
+		${job.id !== id && html`<${Note} tone="calm">
+			Job <code>${id}</code> was retried. This is its newest job, <code>${job.id}</code>.
+		<//>`}
 		<div class="job">
 			<${Card} title="Time line"><${TimeLine} job=${job} nameOf=${nameOf} /><//>
 			<div class="stack">
 				<${Card} title="Details"><${Details} job=${job} /><//>
-				<${Payload} job=${job} />
+				<${Payload} job=${job} kept=${kept} />
 			</div>
 		</div>`;
 }
@@ -63,6 +67,7 @@ function Details({ job }) {
 	return html`<${Facts} rows=${[
 		["Id", html`<code>${job.id}</code>`],
 		["Retry of", job.original_id !== job.id && html`<code>${job.original_id}</code>`],
+		["Payload", job.payload_corrected && "corrected by an admin"],
 		["Name", job.name && html`<a href=${to("name", { name: job.name })}><${Name} name=${job.name} /></a>`],
 		["Queue", html`<a href=${to("queue", { name: job.queue })}>${job.queue}</a>`],
 		["Group", job.group && html`
@@ -79,16 +84,16 @@ function Details({ job }) {
 	]} />`;
 }
 
-/** @param {{job: Api.Job}} props @returns {Drawn} */
-function Payload({ job: { payload, payload_bytes: size } }) {
+/** @param {{job: Api.Job, kept: number}} props kept is in bytes @returns {Drawn} */
+function Payload({ job: { payload, payload_bytes: size }, kept }) {
 	const [raw, setRaw] = useState(false);
 	const value = useMemo(() => parse(payload), [payload]);
-	const kept = useMemo(() => new Blob([payload]).size, [payload]);
 
 	const aside = html`${kept < size ? `the first ${bytes(kept)} of ${bytes(size)}` : bytes(size)}
 		<button class="link" onClick=${() => setRaw(!raw)}>${raw ? "Show as a tree" : "Show as text"}</button>`;
 
 	return html`<${Card} title="Payload" aside=${aside}>
+		${kept < size && html`<${Note} tone="calm">The rest was not kept, so this job cannot run again as it is.<//>`}
 		${raw
 			? html`<${Text} label="Payload">${payload}<//>`
 			: html`<div class="tree"><${Tree} value=${value} /></div>`}
@@ -123,7 +128,7 @@ const outcomes = new Map([
 
 /** @param {{job: Api.Job, nameOf: (id: string) => string}} props @returns {Drawn} */
 function TimeLine({ job, nameOf }) {
-	const { history, state } = job;
+	const { history, state, trail = [] } = job; // an older node sends no trail
 	const last = history.at(-1);
 	const dropped = (history[0]?.attempt ?? 1) - 1;
 	// The job has more of its last attempt's texts than its history has.
@@ -139,7 +144,12 @@ function TimeLine({ job, nameOf }) {
 	});
 
 	return html`<ol class="timeline">
-		<${Event} title="Pushed" at=${job.pushed_at}><p class="muted"><${Origin} origin=${job.origin} /></p><//>
+		${job.trail_omitted > 0 && html`<${Event} title="${plural(job.trail_omitted, "earlier job")}, not kept" />`}
+		${trail.map((earlier, i) => html`
+			<${Beginning} key=${earlier.id} job=${job} of=${earlier} before=${trail[i - 1]} />
+			<${EarlierAttempts} of=${earlier} nameOf=${nameOf} />
+		`)}
+		<${Beginning} job=${job} of=${job} before=${trail.at(-1)} />
 		${dropped > 0 && html`<${Event} title="${plural(dropped, "earlier attempt")}, not kept" />`}
 		${attempts}
 		${state === "ready" && html`<${Event} title="Waits for ${causeOf(job.waits_for)}" tone="accent" />`}
@@ -155,6 +165,42 @@ function TimeLine({ job, nameOf }) {
 			${!ownReason && html`<${Reason} text=${job.reason} open />`}
 		<//>`}
 	</ol>`;
+}
+
+/**
+ * How one job of a trail began.
+ * @param {{job: Api.Job, of: {id: string, pushed_at: string}, before?: Api.EarlierJob}} props
+ * job is the newest of the trail, and before the one that was replaced
+ * @returns {Drawn}
+ */
+function Beginning({ job, of: { id, pushed_at: at }, before }) {
+	const as = html`as job <code>${id}</code> `;
+	if (id === job.original_id) {
+		return html`<${Event} title="Pushed" at=${at}>
+			<p class="muted">${id !== job.id && as}<${Origin} origin=${job.origin} /></p>
+		<//>`;
+	}
+
+	const how = !before || before.outcome === "failed" ? "Retried" : "Run again";
+	return html`<${Event} title=${before?.corrected ? `${how} with a corrected payload` : how} at=${at} tone="accent">
+		<p class="muted">${as}</p>
+	<//>`;
+}
+
+/** @param {{of: Api.EarlierJob, nameOf: (id: string) => string}} props @returns {Drawn} */
+function EarlierAttempts({ of: earlier, nameOf }) {
+	const { history, reason } = earlier;
+	const dropped = history[0] ? history[0].attempt - 1 : earlier.attempts;
+	const saidAlready = history.at(-1)?.reason.startsWith(reason);
+
+	return html`${dropped > 0 && html`<${Event} title="${plural(dropped, "attempt")}, not kept" />`}
+		${history.map((attempt, i) => html`
+			<${Attempt} key=${i} nameOf=${nameOf} open=${false} attempt=${attempt}
+				after=${history[i - 1]?.ended_at ?? (dropped ? undefined : earlier.pushed_at)} />
+		`)}
+		${earlier.outcome === "failed" && html`<${Event} title="Given up" at=${earlier.ended_at} tone="bad">
+			${!saidAlready && html`<${Reason} text=${reason} />`}
+		<//>`}`;
 }
 
 /**

@@ -1,12 +1,40 @@
 // What can be done with one job.
 import { toJob } from "../address.js";
 import { pathOf, send } from "../api.js";
+import { stateNames } from "../format.js";
 import { Action } from "../parts/action.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
+import { Badge } from "../parts/layout.js";
 
 /** @type {Record<Api.State, import("../parts/layout.js").Tone>} */
 export const stateTones = { ready: "calm", delayed: "calm", reserved: "accent", failed: "bad", completed: "good" };
+
+/**
+ * A stopped job is among the completed ones, but has not done its work.
+ * @param {{job: Api.Found}} props
+ * @returns {Drawn}
+ */
+export function StateBadge({ job: { state, stopping, stopped } }) {
+	if (stopping || stopped) return html`<${Badge} tone="warn">${stopped ? "Stopped" : "Stopping"}<//>`;
+	return html`<${Badge} tone=${stateTones[state]}>${stateNames[state]}<//>`;
+}
+
+/**
+ * @param {{job: Api.Job, onGone: (successor: string) => void}} props job is completed, with all of its payload
+ * @returns {Drawn}
+ */
+export function RunAgain({ job: { id, queue, stopped }, onGone }) {
+	const act = async () => {
+		onGone(toJob(await send("POST", pathOf("queues", queue, "jobs", id, "rerun"))));
+		return { text: "It runs again, as a new job." };
+	};
+
+	const effect = stopped
+		? "It starts from the beginning, and repeats what it did before it was stopped."
+		: "It has succeeded, and will do all its work a second time.";
+	return html`<${Action} verb="Run again" act=${act} ask=${[`Run job ${id} again?`, effect, "Cancel"]} />`;
+}
 
 /**
  * @param {{job: Api.Found, inRow?: boolean, onGone?: (successor?: string) => void}} props
