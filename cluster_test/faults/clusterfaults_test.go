@@ -19,7 +19,7 @@ const pushRate = 300
 // or pushed twice, none repeated without a fault that justifies it, and in the end all
 // nodes have the same state. The calls for locks and counters must be linearizable. Queues and groups must keep
 // their limits and their order, and spend no attempt on that. The nodes compare their states all the time, and must
-// find no difference.
+// find no difference. A job that is retried again and again must stay one job.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
 // are reloaded, and members get twins, too. There is a worker node then, and all nodes serve sockets, and pages over

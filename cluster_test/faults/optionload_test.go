@@ -19,7 +19,7 @@ import (
 )
 
 func declareOptionQueues(n *harness.Node) {
-	for _, name := range []string{harness.QueueUnique, harness.QueueRanked} {
+	for _, name := range []string{harness.QueueUnique, harness.QueueRanked, harness.QueueTrail} {
 		n.PHP += "\n[queue." + name + "]\nmax_attempts = 0\nmax_failed = 10\nvisibility_timeout = \"20s\"\n"
 	}
 }
@@ -33,6 +33,7 @@ type optionLoad struct {
 	c       *harness.Cluster
 	stop    context.CancelFunc
 	clients sync.WaitGroup
+	trail   *trailLoad
 
 	mu         sync.Mutex            // guards the rest
 	unique     map[uint64]*uniqueJob // by number
@@ -49,6 +50,7 @@ type uniqueJob struct {
 func startOptionLoad(c *harness.Cluster, seed uint64) *optionLoad {
 	ctx, stop := context.WithCancel(c.T.Context())
 	l := &optionLoad{c: c, stop: stop, unique: map[uint64]*uniqueJob{}}
+	l.trail = &trailLoad{options: l, successors: map[command.JobID]command.JobID{}}
 	start := func(clients int, rest time.Duration, turn func(*optionClient)) {
 		for i := range clients {
 			r := rand.New(rand.NewPCG(seed, uint64(rest)+uint64(i)))
@@ -63,6 +65,7 @@ func startOptionLoad(c *harness.Cluster, seed uint64) *optionLoad {
 	start(uniquePushers, 2*time.Second, func(k *optionClient) { l.pushUnique(k) })
 	start(3, 200*time.Millisecond, l.workUnique)
 	start(1, 500*time.Millisecond, l.round)
+	start(2, 300*time.Millisecond, l.trail.turn)
 	return l
 }
 
@@ -222,6 +225,13 @@ func (l *optionLoad) finish() []harness.Violation {
 		return fmt.Sprint(harness.UniqueStuck, ": no new job gets it, or jobs with options are left")
 	})
 
+	harness.Until(l.c.T, func() (settled bool) {
+		l.visit(r, func(k *optionClient) { settled = l.trail.settled(k) })
+		return settled
+	}, func() string {
+		return fmt.Sprint(harness.TrailWrong, ": the queue does not hold one job, or an id does not lead to it")
+	})
+
 	numbers := slices.Sorted(maps.Keys(l.unique))
 	for i, n := range numbers {
 		switch j := l.unique[n]; {
@@ -261,7 +271,7 @@ func TestControlOptions(t *testing.T) {
 	t.Parallel()
 	bugs := map[string]harness.Kind{
 		"unique-freed-early": harness.UniqueTwice, "starving-priority": harness.Overtaken,
-		"expired-delivered": harness.ExpiredRan,
+		"expired-delivered": harness.ExpiredRan, "retry-follows-trail": harness.TrailWrong,
 	}
 	for bug, want := range bugs {
 		t.Run(bug, func(t *testing.T) {
