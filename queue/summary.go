@@ -89,7 +89,7 @@ func (s *State) ReservedJob(id command.JobID) *Job {
 func (s *State) Job(tx *storage.Tx, queue string, id command.JobID, now int64) (*Job, error) {
 	q := s.queues.byName[queue]
 	if q == nil {
-		return nil, Unknown(queue)
+		return nil, s.Table().Unknown(queue)
 	}
 	r, err := s.lookUp(tx, q, id)
 	if r.Job == nil {
@@ -120,7 +120,7 @@ type GroupReader struct {
 func (s *State) Groups(queue string) (*GroupReader, error) {
 	q := s.queues.byName[queue]
 	if q == nil {
-		return nil, Unknown(queue)
+		return nil, s.Table().Unknown(queue)
 	}
 	if q.groups.count == 0 {
 		return nil, nil

@@ -28,6 +28,7 @@ const (
 	hashKind     Kind = "states differ"        // of two nodes at the same entry
 	UniqueTwice  Kind = "unique key twice"     // two jobs had it at one time
 	UniqueStuck  Kind = "unique key stuck"     // its job never ran, or it is not free when all have
+	TrailWrong   Kind = "trail wrong"          // a job was replaced twice, or its ids do not lead to the newest
 	Overtaken    Kind = "priority overtaken"   // a job was handed out while one of a higher priority waited
 	ExpiredRan   Kind = "expired job ran"      // handed out after its time
 	SlotTwice    Kind = "slot fired twice"     // a schedule pushed two jobs for it
@@ -64,7 +65,7 @@ const (
 // kinds in the order of the report.
 var kinds = []Kind{
 	LostJob, inventedJob, PushedTwice, Repeated, heldTwice, Stale, Early, refused, failedWrong, attemptsKind, dropped,
-	Protocol, statusKind, hashKind, UniqueTwice, UniqueStuck, Overtaken, ExpiredRan, SlotTwice, SlotLost,
+	Protocol, statusKind, hashKind, UniqueTwice, UniqueStuck, TrailWrong, Overtaken, ExpiredRan, SlotTwice, SlotLost,
 	stalled, stranded, refusedChanged, needChanged, NotLinearizable, TwoHolders, FenceFell, LockStuck, Miscounted,
 	TooManyLeases, TooFast, OutOfOrder, AttemptSpent, attemptUnseen, PageFailed, OlderServed, OrderedEarly, EventWrong,
 	OriginalDisplaced, TwinAdmitted, TwinGotData,

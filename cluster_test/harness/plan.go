@@ -227,6 +227,7 @@ func failReason(n int64) string { return "the handler of " + strconv.FormatInt(n
 const (
 	QueueUnique = "unique"
 	QueueRanked = "ranked"
+	QueueTrail  = "trail"
 )
 
 // The queues of limitLoad.

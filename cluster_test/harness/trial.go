@@ -335,7 +335,7 @@ func (c *counts) check(n *Node) {
 func (r *Report) compare(queues map[string]QueueStatus) {
 	for name, q := range queues {
 		if strings.HasPrefix(name, command.RunQueues) || slices.Contains([]string{ // not in the record
-			QueueUnique, QueueRanked, Scheduled, QueueProbed, QueueBallast, QueueGuarded,
+			QueueUnique, QueueRanked, QueueTrail, Scheduled, QueueProbed, QueueBallast, QueueGuarded,
 			QueueCapped, QueuePaced, QueueOrdered,
 		}, name) {
 			continue

@@ -506,7 +506,8 @@ paths:
       - {$ref: '#/components/parameters/job'}
     get:
       operationId: getJob
-      summary: Get one job in any state
+      summary: Get one job in any state, with its trail
+      description: For the id of a job that was retried, the answer is the newest job, with its own id.
       tags: [queues]
       x-roles: [read, operate, admin]
       parameters:
@@ -541,6 +542,69 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/jobs/{job}/rerun:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
+    post:
+      operationId: rerunJob
+      summary: Run a completed or stopped job again, as a new job
+      description: It gets 409 if the payload was not kept whole, or another job has its unique key. An id that
+        was retried gets 404 with newest_id, so a repeated request makes no second job. It needs feature level 3.
+      tags: [queues]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done. The answer has the id of the new job.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Pushed'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/jobs/{job}/correct:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
+    post:
+      operationId: correctJob
+      summary: Retry a failed, completed or stopped job with a corrected payload
+      description: The new job keeps the options. An id that was retried gets 404 with newest_id. It needs feature
+        level 3, and cannot be done through an application.
+      tags: [queues]
+      x-roles: [admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Correction'}
+            example: {payload: '{"to":"ada@example.org"}'}
+      responses:
+        '200':
+          description: Done. The answer has the id of the new job.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Pushed'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/queues/{queue}/failed:
     parameters:
@@ -2491,6 +2555,28 @@ components:
         data: {type: string, description: 'JSON, of at most [websocket] max_event_bytes.'}
         except: {type: string, description: The id of a socket that does not get it.}
         base64: {type: boolean, default: false, description: The data is in base64.}
+    Correction:
+      type: object
+      required: [payload]
+      additionalProperties: false
+      properties:
+        payload: {type: string}
+        base64: {type: boolean, description: 'the payload is in base64; decoded, it must be UTF-8'}
+    EarlierJob:
+      type: object
+      required: [id, pushed_at, ended_at, outcome, reason, attempts, corrected, history]
+      properties:
+        id: {type: string}
+        pushed_at: {type: string, format: date-time}
+        ended_at: {type: string, format: date-time}
+        outcome: {type: string, description: 'failed, acked or stopped'}
+        reason: {type: string, description: the first 256 bytes of why it failed}
+        attempts: {type: integer, description: also those that history lacks}
+        corrected: {type: boolean, description: the job that replaced it got a corrected payload}
+        history:
+          type: array
+          description: a trail keeps its last 20 attempts
+          items: {$ref: '#/components/schemas/Attempt'}
     FailedJob:
       type: object
       required: [id, queue, original_id, payload, reason, failed_at, attempts, output, name, group, origin]
@@ -2609,7 +2695,7 @@ components:
       type: object
       required: [id, queue, state, payload, pushed_at, attempts, due_at, reserved_at, worker, reserved_by, stopping,
         ended_at, original_id, payload_bytes, priority, tags, reason, output, history, name, origin,
-        group, waits_for]
+        group, waits_for, stopped]
       properties:
         id: {type: string}
         queue: {type: string}
@@ -2622,6 +2708,7 @@ components:
         worker: {type: string, description: that runs it}
         reserved_by: {type: string, description: the id of that worker's node}
         stopping: {type: boolean, description: 'it runs, and was asked to stop'}
+        stopped: {type: boolean, description: 'its state is completed, but it was deleted while it ran'}
         ended_at:
           type: [string, 'null']
           format: date-time
@@ -2663,6 +2750,13 @@ components:
           type: string
           description: 'why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency,
             group_rate, or ""'
+        trail:
+          type: array
+          description: The last 100 jobs that retries have replaced, oldest first. Lists leave out this member and the
+            next two.
+          items: {$ref: '#/components/schemas/EarlierJob'}
+        trail_omitted: {type: integer, description: 'jobs before those, which are no longer kept'}
+        payload_corrected: {type: boolean, description: one of the retries had a corrected payload}
     JobPage:
       type: object
       required: [queue, state, jobs, next_cursor]
@@ -2912,6 +3006,7 @@ components:
         count: {type: integer, description: How many jobs or values were changed before the error.}
         skipped: {type: integer, description: Only from a change below /api/v1/jobs.}
         until: {type: string, description: 'Likewise: send it when you try again.'}
+        newest_id: {type: string, description: 'The job that has replaced the one that a change has named.'}
         index: {type: integer, description: 'The payload that was refused, from 0.'}
         ready: {const: false, description: Only from /readyz.}
         reason: {type: string, description: Only from /readyz.}
@@ -3644,7 +3739,7 @@ components:
     FoundJob:
       type: object
       required: [id, queue, state, name, tags, priority, payload, payload_bytes, pushed_at, due_at, reserved_at,
-        ended_at, attempts, max_attempts, reason, stopping, group, waits_for]
+        ended_at, attempts, max_attempts, reason, stopping, group, waits_for, stopped, original_id]
       properties:
         id: {type: string}
         queue: {type: string}
@@ -3662,6 +3757,8 @@ components:
         max_attempts: {type: integer, description: 'its own, or else that of its queue; 0: unlimited'}
         reason: {type: string, description: 'the first line, up to 512 bytes'}
         stopping: {type: boolean}
+        stopped: {type: boolean, description: 'its state is completed, but it was deleted while it ran'}
+        original_id: {type: string, description: the first of its chain of retries}
         group: {type: string, description: '"": it has none'}
         waits_for:
           type: string

@@ -202,7 +202,8 @@ function pogo_queue_failed(string $queue, int $limit = 100): string {}
  * Makes a new job of a failed one.
  *
  * The job keeps its options and origin, and its times and attempts start again. Its `original_id` names the first job
- * in a chain of retries. While another job has its unique key, it stays failed.
+ * in a chain of retries. While another job has its unique key, it stays failed. Only the newest id of a chain is
+ * retried, so a repeated call makes no second job.
  *
  * @return string JSON: `{"ok":true,"id":"...","code":1}`, or `{"ok":false,"code":0|2|5|6,"message":"..."}`
  */
@@ -350,7 +351,7 @@ function pogo_queue_touch(string $queue, string $deliveryId, int $seconds = 0): 
  *   "name":"SendMail","origin":{"kind":"page","name":"POST /orders","queue":"","id":""},
  *   "payload":"{}","payload_bytes":2,"priority":4,"tags":[],"attempts":1,"reason":"","output":"",
  *   "pushed_at":"2025-11-22T22:11:12.123Z","due_at":null,"ended_at":"2025-11-22T22:11:12.158Z",
- *   "reserved_at":null,"reserved_by":"","worker":"","stopping":false,"group":"","waits_for":"",
+ *   "reserved_at":null,"reserved_by":"","worker":"","stopping":false,"stopped":false,"group":"","waits_for":"",
  *   "history":[{"attempt":1,"node":"35a4e79e394b70a3","worker":"default","outcome":"acked",
  *     "started_at":"2025-11-22T22:11:12.123Z","ended_at":"2025-11-22T22:11:12.158Z",
  *     "reason":"","output":""}]}]}

@@ -95,7 +95,7 @@ func (l *Lister) each(
 	}
 	number, known := l.replica.Queues().Number(name)
 	if !known {
-		return queue.Unknown(name)
+		return l.replica.Queues().Unknown(name)
 	}
 
 	var late error

@@ -63,6 +63,9 @@ func (s *Searcher) Search(ctx context.Context, q Query, from *Cursor, limit int)
 	if err != nil {
 		return nil, p, err
 	}
+	if err := sl.followTrail(); err != nil {
+		return nil, p, err
+	}
 
 	err = sl.run(func(in *queue.Summary, r queue.Record) bool {
 		if len(jobs) == limit {
@@ -129,7 +132,7 @@ func (s *Searcher) await(ctx context.Context, name string) error {
 		return err
 	}
 	if _, known := s.backend.Queues().Number(name); name != "" && !known {
-		return queue.Unknown(name)
+		return s.backend.Queues().Unknown(name)
 	}
 	return nil
 }

@@ -82,10 +82,10 @@ func (s *Server) readBody(c *call, limit int) (err error) {
 	return unreadable(err)
 }
 
-// bodyLimit returns how long the body of a request may be. Only routine changes may be long, and only if their
+// bodyLimit returns how long the body of a request may be. Only some routes take a long one, and only if the
 // headers give no reason to refuse them.
 func (c *call) bodyLimit(refusal error) int {
-	if refusal != nil || !c.route.isRoutine() || !c.route.roles.has(c.who.Role) ||
+	if refusal != nil || !c.route.takesLongBody() || !c.route.roles.has(c.who.Role) ||
 		checkCrossSite(&c.http.Request.Header) != nil {
 		return maxBody
 	}

@@ -47,6 +47,10 @@ func (c *complete) Job(context.Context, string, string) (*queue.Job, error) {
 	return new(sample[queue.Job](c)), c.err
 }
 
+func (c *complete) Follow(context.Context, string, string) (*queue.Job, *queue.Trail, error) {
+	return new(sample[queue.Job](c)), new(sample[queue.Trail](c)), c.err
+}
+
 func (c *complete) PushMany(_ context.Context, _ string, all [][]byte, _ client.PushOptions) (client.Pushed, error) {
 	return client.Pushed{Count: len(all), Duplicate: c.full}, c.did("push many")
 }

@@ -55,6 +55,7 @@ func TestWhoReachesEachRoute(t *testing.T) {
 	ofPage := func(method, path string) bool { return reads(method, path) || path == SessionPath }
 	ofOperator := func(method, path string) bool {
 		ofAdmin := strings.HasPrefix(path, "/api/v1/cluster/") || path == LinksPath || path == ReplacePath
+		ofAdmin = ofAdmin || strings.HasSuffix(path, "/correct")
 		return reads(method, path) || !ofAdmin
 	}
 	ofApplication := func(method, path string) bool {

@@ -80,9 +80,11 @@ func refusal(subject string, err error) *problem {
 
 	status, advice := fasthttp.StatusServiceUnavailable, ""
 	switch {
-	case isAny(err, queue.ErrUnknownQueue, queue.ErrUnknownJob, queue.ErrNoJob, cron.ErrUnknown):
+	case isAny(err, queue.ErrUnknownQueue, queue.ErrUnknownJob, queue.ErrNoJob, cron.ErrUnknown),
+		isAny(err, queue.ErrNotCompleted, queue.ErrNotEnded):
 		status = fasthttp.StatusNotFound
-	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused):
+	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused),
+		isAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun):
 		status = fasthttp.StatusConflict
 	case errors.Is(err, queue.ErrTooManyQueues):
 		status = fasthttp.StatusInsufficientStorage

@@ -58,6 +58,9 @@ func (r *route) isRoutine() bool {
 	return r != nil && r.method == "POST" && (slices.Contains(routine, r.path) || r.storeBodyLimit() > 0)
 }
 
+// takesLongBody is false for nil.
+func (r *route) takesLongBody() bool { return r.isRoutine() || (r != nil && r.roles&longBody != 0) }
+
 // readsBody says whether a change has a body. All others refuse one.
 func (r *route) readsBody() bool { return r.isRoutine() || r.roles&withBody != 0 }
 
@@ -115,15 +118,20 @@ func (s *Server) serviceRoutes() []route {
 		{"DELETE", aQueue + "/jobs", operators | app, changeTimeout, s.clear},
 		{"POST", aQueue + "/jobs/batch", operators | app, changeTimeout, s.pushMany},
 		{"GET", aQueue + "/jobs/count", readers, changeTimeout, s.count},
-		{"GET", aQueue + "/jobs/{job}", readers, statusTimeout, s.job},
+		{"GET", aQueue + "/jobs/{job}", readers, statusTimeout, s.trailAPI().job},
 		{"DELETE", aQueue + "/jobs/{job}", operators | app, changeTimeout, s.deleteJob},
+		{"POST", aQueue + "/jobs/{job}/rerun", operators, changeTimeout, s.trailAPI().rerun},
+		{
+			"POST", aQueue + "/jobs/{job}/correct", admins | firstHand | withBody | longBody, changeTimeout,
+			s.trailAPI().correct,
+		},
 
 		{"GET", aQueue + "/failed", readers | app, statusTimeout, s.failed},
 		{"DELETE", aQueue + "/failed", operators | app, changeTimeout, s.purge},
 		{"GET", aQueue + "/failed/reasons", readers, statusTimeout, s.reasons},
 		{"POST", aQueue + "/failed/retry", operators | withBody, changeTimeout, s.retryAll},
 		{"DELETE", aQueue + "/failed/{job}", operators | app, changeTimeout, s.forget},
-		{"POST", aQueue + "/failed/{job}/retry", operators | app, changeTimeout, s.retry},
+		{"POST", aQueue + "/failed/{job}/retry", operators | app, changeTimeout, s.trailAPI().retry},
 
 		{"POST", anApp + "/events", operators | app, changeTimeout, s.publish},
 

@@ -76,6 +76,8 @@ type FoundJob struct {
 	DueAt        *time.Time `json:"due_at"`
 	ReservedAt   *time.Time `json:"reserved_at"`
 	EndedAt      *time.Time `json:"ended_at"`
+	Stopped      bool       `json:"stopped"`
+	OriginalID   string     `json:"original_id"`
 	Attempts     uint64     `json:"attempts"`
 	MaxAttempts  uint64     `json:"max_attempts"` // its own, or else its queue's; 0: unlimited
 	Reason       string     `json:"reason"`       // the first line
@@ -91,7 +93,7 @@ func foundJob(f search.Found) FoundJob {
 		Payload: j.Payload, PayloadBytes: j.PayloadBytes,
 		PushedAt: j.PushedAt, DueAt: j.DueAt, ReservedAt: j.ReservedAt, EndedAt: j.EndedAt,
 		Attempts: j.Attempts, MaxAttempts: f.MaxAttempts, Reason: search.ReasonLine(j.Reason), Stopping: j.Stopping,
-		Group: j.Group, WaitsFor: j.WaitsFor,
+		Group: j.Group, WaitsFor: j.WaitsFor, Stopped: j.Stopped, OriginalID: j.OriginalID,
 	}
 }
 

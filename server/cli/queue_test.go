@@ -189,7 +189,9 @@ func (q *queued) Delete(_ context.Context, name, id string) (bool, error) {
 	return id == "1-2", known(name)
 }
 
-func (q *queued) Job(context.Context, string, string) (*queue.Job, error) { return nil, queue.ErrNoJob }
+func (q *queued) Follow(context.Context, string, string) (*queue.Job, *queue.Trail, error) {
+	return nil, nil, queue.ErrNoJob
+}
 
 func (q *queued) Count(ctx context.Context, name string, which search.Selection) (n uint64, err error) {
 	groups, err := q.FailedReasons(ctx, name, which.Filter, which.Now)
@@ -377,7 +379,7 @@ func TestQueueTables(t *testing.T) {
 		{"show", "nowhere"}, {"peek", "nowhere"}, {"failed", "nowhere"}, {"retry", "nowhere", "--all"},
 	} {
 		code, out, errs := run(Deps{}, append(append([]string{"queue"}, args...), "--admin", addr)...)
-		want := "answers 404: queue nowhere: the queue is not declared: add it to [queue] or turn auto_create on\n"
+		want := "answers 404: queue nowhere: the queue is not declared\n"
 		if code != ExitFailed || out != "" || !strings.HasSuffix(errs, want) {
 			t.Errorf("%v: %d %q %q", args, code, out, errs)
 		}

@@ -32,7 +32,7 @@ func TestQueueOperate(t *testing.T) {
 			"pause nowhere",
 			screens{},
 			"", 1, "",
-			"answers 404: queue nowhere: the queue is not declared: add it to [queue] or turn auto_create on\n",
+			"answers 404: queue nowhere: the queue is not declared\n",
 			"pause nowhere",
 		},
 		{
@@ -49,7 +49,7 @@ func TestQueueOperate(t *testing.T) {
 		{"clear mail --yes", screens{true, true}, "", 0, "15 jobs deleted\n", "", "clear mail"},
 		{"clear mail --dry-run", screens{true, true}, "", 0, "15 jobs would be deleted: 12 ready, 3 delayed\n", "", ""},
 		{"clear mail --dry-run --json", screens{}, "", 0, `{"queue":"mail","count":15,"dry_run":true}` + "\n", "", ""},
-		{"clear nowhere --dry-run", screens{}, "", 1, "", "add it to [queue] or turn auto_create on\n", ""},
+		{"clear nowhere --dry-run", screens{}, "", 1, "", "the queue is not declared\n", ""},
 		{"delete mail 5-6", screens{}, "", 0, "1 job deleted\n", "", "delete mail 5-6"},
 		{"delete mail 1-2", screens{}, "", 0, "1 job asked to stop\n", "", "delete mail 1-2"},
 		{"delete mail", screens{}, "", 2, "", `takes a queue and the id of a job, ` +
@@ -117,7 +117,7 @@ func TestQueueDrain(t *testing.T) {
 			"\"pogod queue resume mail\" delivers its 4 jobs, " +
 			"\"pogod queue clear mail\" deletes those that wait\n"},
 		{"paused and empty", "mail", []uint64{0}, true, false, 0, "mail is empty", ""},
-		{"unknown", "nowhere", []uint64{0}, false, false, 1, "", "add it to [queue] or turn auto_create on\n"},
+		{"unknown", "nowhere", []uint64{0}, false, false, 1, "", "the queue is not declared\n"},
 		{"no time", "mail --timeout -1s", []uint64{0}, false, false, 2, "", "--timeout must not be negative\n"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -20,8 +20,8 @@ func (p *program) queueSearch() *cobra.Command {
 		Use:   "search [TEXT]",
 		Short: "Find jobs in all queues, or in one",
 		Long: `search lists the jobs that have TEXT in their name, tags, payload or reason, in any
-case. If TEXT is an id, it finds that job. Failed jobs come first, then reserved, ready,
-delayed and completed ones.
+case. If TEXT is an id, it finds that job, or its newest retry. Failed jobs come first,
+then reserved, ready, delayed and completed ones.
 
 It reads jobs until it has found --limit of them. If you interrupt it, it lists those
 that it has found so far.
@@ -102,7 +102,7 @@ func foundJobs(w io.Writer, found *admin.FoundJobs, now time.Time, p paint) {
 	list := columns[job]{of: found.Jobs}
 	list.add("JOB", func(j *job) cell { return plain(j.ID) })
 	list.add("QUEUE", func(j *job) cell { return plain(j.Queue) })
-	list.add("STATE", func(j *job) cell { return plain(j.State) })
+	list.add("STATE", func(j *job) cell { return plain(admin.StateWord(j.State, j.Stopped)) })
 	list.addText("NAME", nameWidth, func(j *job) string { return j.Name })
 	list.addText("GROUP", groupWidth, func(j *job) string { return j.Group })
 	list.add(">PUSHED", func(j *job) cell { return plain(age(now, &j.PushedAt) + " ago") })

@@ -10,6 +10,7 @@ use Illuminate\Cache\RateLimiter;
 use Illuminate\Console\Events\CommandStarting;
 use Illuminate\Console\Scheduling\CacheSchedulingMutex;
 use Illuminate\Queue\Console\RestartCommand as StockRestartCommand;
+use Illuminate\Queue\Console\RetryCommand as StockRetryCommand;
 use Illuminate\Queue\Events\QueuePaused;
 use Illuminate\Queue\Events\QueueResumed;
 use Illuminate\Queue\QueueManager;
@@ -22,6 +23,7 @@ use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\FailedJobs;
 use Pogod\Laravel\Queue\Pauses;
 use Pogod\Laravel\Queue\RestartCommand;
+use Pogod\Laravel\Queue\RetryCommand;
 use Pogod\Laravel\Queue\Settings;
 
 /**
@@ -74,6 +76,7 @@ final class PogodServiceProvider extends ServiceProvider
         });
 
         $this->app->extend(StockRestartCommand::class, RestartCommand::replace(...));
+        $this->app->extend(StockRetryCommand::class, RetryCommand::replace(...));
         $this->app->extend('queue.failer', function ($stock) {
             $connection = config('queue.default');
 

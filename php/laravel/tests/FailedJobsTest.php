@@ -5,6 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use App\Step;
+use Illuminate\Queue\Events\JobRetryRequested;
+use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Tests\Support\TestCase;
@@ -37,6 +39,39 @@ final class FailedJobsTest extends TestCase
         $this->failNext();
         $this->artisan('queue:flush');
         $this->assertSame([], $this->jobs('failed'));
+    }
+
+    public function testRetryStaysOnTheTrailOfTheJob(): void
+    {
+        $first = Queue::push(new Step('job'));
+        for ($retry = 0; $retry < 2; $retry++) {
+            $this->failNext();
+            $this->artisan('queue:retry all');
+        }
+
+        $this->assertSame([$first], array_column($this->jobs('ready'), 'original_id'));
+        $this->assertSame([], $this->jobs('failed'));
+        $this->assertSame(1, Queue::pop()->attempts());
+    }
+
+    public function testRetryPushesWhatAListenerHasChanged(): void
+    {
+        Queue::push(new Step('job'));
+        $this->failNext();
+        app('events')->listen(fn (JobRetryRequested $event) => $event->job->queue = 'other');
+        Artisan::call('queue:retry', ['id' => ['all']]);
+
+        $this->assertSame([0, 1, []], [Queue::size(), Queue::size('other'), $this->jobs('failed')]);
+    }
+
+    public function testRetryMakesNoSecondJobIfAnotherWasFirst(): void
+    {
+        $id = Queue::push(new Step('job'));
+        $this->failNext();
+        app('events')->listen(fn (JobRetryRequested $event) => pogo_queue_retry_failed('default', $id));
+        Artisan::call('queue:retry', ['id' => ['all']]);
+
+        $this->assertSame(1, Queue::size());
     }
 
     public function testRetriesMoreThanOnePage(): void

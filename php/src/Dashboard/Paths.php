@@ -29,7 +29,7 @@ final class Paths
         'POST' => [
             'jobs/retry', 'jobs/delete', 'jobs/run',
             'queues/NAME/pause', 'queues/NAME/resume', 'queues/NAME/jobs/ID/run', 'queues/NAME/failed/ID/retry',
-            'queues/NAME/limits',
+            'queues/NAME/jobs/ID/rerun', 'queues/NAME/limits',
             'schedules/NAME/run', 'schedules/NAME/pause', 'schedules/NAME/resume',
             'locks/force-release',
         ],

@@ -6,12 +6,14 @@ import { foreign, link, roles, signedOut } from "./access.js";
 import { limits } from "./limits.js";
 import { locks } from "./locks.js";
 import { retry } from "./retry.js";
+import { trail } from "./trail.js";
 import { views } from "./views.js";
 import { launch, Visit } from "./visit.js";
 
 const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 'NAME: VALUE']... [--cookie NAME=VALUE]...
 
   retry       --reason TEXT --count N
+  trail       --job ID
   locks       --lock NAME
   limits      --queue NAME --group NAME
   views       VIEW... [--all] [--screenshots DIRECTORY]
@@ -22,7 +24,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
 
 A VIEW is --view '#/queues' [--shows TEXT]...`;
 
-const checks = { retry, locks, limits, views, "signed-out": signedOut, link, roles, foreign };
+const checks = { retry, trail, locks, limits, views, "signed-out": signedOut, link, roles, foreign };
 
 function readArguments() {
 	const one = { type: "string" };
@@ -37,6 +39,7 @@ function readArguments() {
 			cookie: many,
 			reason: one,
 			count: one,
+			job: one,
 			lock: one,
 			queue: one,
 			group: one,
@@ -103,7 +106,7 @@ const options = readArguments();
 if (
 	!options.check ||
 	!options.url ||
-	(![retry, locks, limits, foreign].includes(options.check) && options.views.length === 0)
+	(![retry, trail, locks, limits, foreign].includes(options.check) && options.views.length === 0)
 ) {
 	console.error(usage);
 	process.exit(2);

@@ -105,6 +105,8 @@ declare namespace Api {
 		max_attempts?: number;
 		reason: string;
 		stopping: boolean;
+		stopped: boolean;
+		original_id: string;
 	}
 
 	interface Origin {
@@ -115,7 +117,6 @@ declare namespace Api {
 	}
 
 	interface Job extends Found {
-		original_id: string;
 		origin: Origin | null;
 		worker: string;
 		reserved_by: string;
@@ -125,6 +126,20 @@ declare namespace Api {
 		unique_key?: string;
 		at_most_once?: boolean;
 		output: string;
+		history: Attempt[];
+		trail: EarlierJob[];
+		trail_omitted: number;
+		payload_corrected: boolean;
+	}
+
+	interface EarlierJob {
+		id: string;
+		pushed_at: Time;
+		ended_at: Time;
+		outcome: string;
+		reason: string;
+		attempts: number;
+		corrected: boolean;
 		history: Attempt[];
 	}
 

@@ -24,6 +24,10 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     /** An index begins anew when it has seen this many jobs more than twice as many as its queue has. */
     private const MOST_GONE = 1000;
 
+    // How the node refuses a retry. Both have the same code.
+    private const GONE = 'there is no failed job';
+    private const KEY_TAKEN = 'another job has its unique key';
+
     /** @var array<string, FailedIndex> by queue */
     private array $indexes = [];
 
@@ -67,6 +71,30 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
         }
 
         return $this->isPogods((string) $id) ? null : $this->others->find($id);
+    }
+
+    /**
+     * Has the node retry the job that find() has just returned. False: nothing was done, and a copy is to be pushed.
+     *
+     * @internal
+     */
+    public function retryInPlace(object $record): bool
+    {
+        // A node that does not list `stopped` keeps no trails. A listener of JobRetryRequested may change the record.
+        $job = current($this->found);
+        if (!isset($job['stopped']) || (array) $record !== (array) $this->record($job)) {
+            return false;
+        }
+
+        $answer = WithoutExtension::client()?->retryFailed($job['queue'], $job['id'])
+            ?? pogo_queue_retry_failed($job['queue'], $job['id']);
+        $refusal = json_decode($answer, true)['message'] ?? '';
+        if (str_contains($refusal, self::KEY_TAKEN)) {
+            return false; // a copy has no unique key
+        }
+
+        // If it is gone, somebody else has retried or deleted it meanwhile.
+        return str_contains($refusal, self::GONE) || Node::expect("retry job {$job['id']}", $answer)['ok'];
     }
 
     public function forget($id): bool

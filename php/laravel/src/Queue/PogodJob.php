@@ -91,7 +91,7 @@ class PogodJob extends Job implements JobContract
         return $until && $this->isRetried() ? $this->deadline ??= Retry::deadline($this) : $until;
     }
 
-    /** True if the node has made this job of a failed one. queue:retry pushes a new job instead. */
+    /** True if the node has made this job of one that had ended. */
     public function isRetried(): bool
     {
         return $this->delivery['retried'] ?? false;

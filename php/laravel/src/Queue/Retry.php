@@ -12,8 +12,8 @@ use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\Crypt;
 
 /**
- * Makes up for what queue:retry does, if the node has retried a job: from the dashboard, or by `pogod queue retry`.
- * The node cannot change a payload, and knows nothing of Laravel's table.
+ * Makes up for what Laravel's own queue:retry does, if the node has retried a job or run it again.
+ * The node does not read a payload, and knows nothing of Laravel's table.
  *
  * @internal
  */

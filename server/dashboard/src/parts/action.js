@@ -62,7 +62,7 @@ export function Overlays() {
  * @param {string} props.verb
  * @param {string} [props.of] what it acts on, where a screen reader could not tell
  * @param {() => Promise<Message>} props.act
- * @param {[string, Drawn]} [props.ask] a question to be answered first, and what follows from a yes
+ * @param {[string, Drawn, string?]} [props.ask] a question to answer first, what follows from a yes, and the no
  * @param {string} [props.style]
  * @param {Drawn} [props.children] shown in place of the verb
  * @returns {Drawn}
@@ -90,7 +90,7 @@ export function Action({ verb, of, act, ask, style, children }) {
 	const question = (close) => html`<h2 id="question">${ask?.[0]}</h2>
 		<p>${ask?.[1]}</p>
 		<div class="actions">
-			<button onClick=${close}>Keep it</button>
+			<button onClick=${close}>${ask?.[2] ?? "Keep it"}</button>
 			<button class="danger" onClick=${() => (close(), run())}>${verb}</button>
 		</div>`;
 

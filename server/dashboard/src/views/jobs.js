@@ -13,7 +13,7 @@ import { Table } from "../parts/table.js";
 import { causeOf } from "../parts/waits.js";
 import { BulkButtons } from "./bulk.js";
 import { HoldButton } from "./groups.js";
-import { JobActions, stateTones } from "./jobactions.js";
+import { JobActions, StateBadge } from "./jobactions.js";
 import { countsOf, QueueBadge } from "./queues.js";
 import { useSearch } from "./search.js";
 
@@ -197,8 +197,8 @@ function About({ job, withState }) {
 
 	return html`<div class="with-badge">
 			<a class="row" href=${toJob(job)}>${job.name ? html`<${Name} name=${job.name} />` : job.id}</a>
-			${withState && html`<${Badge} tone=${stateTones[job.state]}>${stateNames[job.state]}<//>`}
-			${job.stopping && html`<${Badge} tone="warn">Stopping<//>`}
+			${(withState || job.stopping || job.stopped) && html`<${StateBadge} job=${job} />`}
+			${job.original_id !== job.id && html`<${Badge}>Retried<//>`}
 		</div>
 		${line && html`<p class="arguments">${line}</p>`}
 		${(job.group || waits) && html`<p class="grouped muted">
