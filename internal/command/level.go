@@ -100,12 +100,16 @@ var levels = []Features{
 			Compare:  0,
 			Compared: bits(tagPayload),
 
+			Rerun:   bits(tagQueue, tagMillis, tagSeq),
+			Correct: bits(tagQueue, tagMillis, tagSeq, tagPayload),
+
 			RunSchedule: bits(tagTo),
 		},
 		PeerFrames: span(7, 7) | span(30, 31),
 
 		Rules: bits(
-			DeadLettersAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept, DelayEndsKept, GapsKept),
+			DeadLettersAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept, DelayEndsKept, GapsKept,
+			TrailsKept),
 	},
 }
 
@@ -145,6 +149,8 @@ const (
 	DelayEndsKept Rule = 14
 	// GapsKept: a schedule stores which of the slots that it missed last have no job yet.
 	GapsKept Rule = 15
+	// TrailsKept: a retry adds the job that it replaces to a trail, which goes with the new job.
+	TrailsKept Rule = 16
 )
 
 // Features is what a feature level has.

@@ -69,7 +69,7 @@ func OfQueue(st *queue.Stats, nodeReady bool) Status {
 
 		Postponed: n.Postponed, WaitsFor: st.WaitsFor, Groups: st.Groups,
 		Limits: OfLimits(st.Limits), ConfiguredLimits: OfLimits(st.Configured),
-		OverrideUntil: moment(st.OverrideUntil), PausedUntil: moment(st.PausedUntil), HeldUntil: moment(st.HeldUntil),
+		OverrideUntil: Moment(st.OverrideUntil), PausedUntil: Moment(st.PausedUntil), HeldUntil: Moment(st.HeldUntil),
 	}
 	if !st.OldestPending.IsZero() {
 		s.OldestPendingAt = new(st.OldestPending.UTC())
@@ -107,5 +107,5 @@ type GroupStatus struct {
 
 // OfGroup converts the statistics of a group to their JSON form.
 func OfGroup(g queue.GroupStats) GroupStatus {
-	return GroupStatus{g.Name, g.Ready, g.Reserved, moment(g.HeldUntil), g.WaitsFor}
+	return GroupStatus{g.Name, g.Ready, g.Reserved, Moment(g.HeldUntil), g.WaitsFor}
 }

@@ -12,10 +12,3 @@ func timeOrNil(t time.Time) *time.Time {
 	}
 	return &t
 }
-
-func moment(millis int64) *time.Time {
-	if millis == 0 {
-		return nil
-	}
-	return new(time.UnixMilli(millis).UTC())
-}

@@ -9,6 +9,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/lists"
 	"pogod/queue"
+	"pogod/queue/queuejson"
 	"pogod/server/admin"
 )
 
@@ -47,8 +48,8 @@ func ScheduleDoc(s cron.Status) admin.Schedule {
 // RunDoc is a run as the API shows it.
 func RunDoc(r cron.Run) admin.Run {
 	return admin.Run{
-		Slot: moment(r.Slot), Job: r.Job.String(), Outcome: r.Outcome.String(),
-		StartedAt: moment(r.StartedAt), EndedAt: moment(r.EndedAt), DurationMS: r.Duration().Milliseconds(),
+		Slot: queuejson.Moment(r.Slot), Job: r.Job.String(), Outcome: r.Outcome.String(),
+		StartedAt: queuejson.Moment(r.StartedAt), EndedAt: queuejson.Moment(r.EndedAt), DurationMS: r.Duration().Milliseconds(),
 	}
 }
 
@@ -68,7 +69,7 @@ func RunDetail(r cron.Run, j *queue.Job, in string) admin.RunDetail {
 		doc.Outcome = "waiting"
 	default: // or it has ended since r was read
 		doc.Outcome = "running"
-		doc.StartedAt = moment(j.ReservedAt)
+		doc.StartedAt = queuejson.Moment(j.ReservedAt)
 		doc.Node = cmp.Or(j.Node, doc.Node)
 	}
 	return doc

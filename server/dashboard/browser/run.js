@@ -7,6 +7,7 @@ import { back } from "./back.js";
 import { limits } from "./limits.js";
 import { locks } from "./locks.js";
 import { retry } from "./retry.js";
+import { trail } from "./trail.js";
 import { views } from "./views.js";
 import { launch, Visit } from "./visit.js";
 
@@ -14,6 +15,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
 
   retry       --reason TEXT --count N
   back        VIEW --count N
+  trail       --job ID
   locks       --lock NAME
   limits      --queue NAME --group NAME
   views       VIEW... [--all] [--screenshots DIRECTORY]
@@ -24,7 +26,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
 
 A VIEW is --view '#/queues' [--shows TEXT]...`;
 
-const checks = { retry, back, locks, limits, views, "signed-out": signedOut, link, roles, foreign };
+const checks = { retry, back, trail, locks, limits, views, "signed-out": signedOut, link, roles, foreign };
 
 function readArguments() {
 	const one = { type: "string" };
@@ -39,6 +41,7 @@ function readArguments() {
 			cookie: many,
 			reason: one,
 			count: one,
+			job: one,
 			lock: one,
 			queue: one,
 			group: one,
@@ -105,7 +108,7 @@ const options = readArguments();
 if (
 	!options.check ||
 	!options.url ||
-	(![retry, locks, limits, foreign].includes(options.check) && options.views.length === 0)
+	(![retry, trail, locks, limits, foreign].includes(options.check) && options.views.length === 0)
 ) {
 	console.error(usage);
 	process.exit(2);

@@ -21,8 +21,8 @@ export function MissedSlots({ schedule: { name, backfill_from, missed_reason } }
 		const { ids } = await send("POST", withQuery(pathOf("schedules", name, "backfill-missed"), { from, to }));
 		return { text: `Pushed ${plural(ids.length, "job")} of ${name}.` };
 	};
-	const ask = [`Back-fill ${slots} of ${name}?`, `Each slot ${when} gets a job, the oldest first.`];
-	const button = html`<${Action} verb="Back-fill ${slots}" act=${act} ask=${ask} decline="Cancel" style="primary" />`;
+	const ask = [`Back-fill ${slots} of ${name}?`, `Each slot ${when} gets a job, the oldest first.`, "Cancel"];
+	const button = html`<${Action} verb="Back-fill ${slots}" act=${act} ask=${ask} style="primary" />`;
 
 	return html`<${Card} title="Missed slots" aside=${mayOperate() && button}>
 		<p class="inside">
