@@ -1,18 +1,20 @@
 package search
 
 import (
-	"cmp"
 	"context"
-	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/reason"
 )
 
-// ReasonGroup is a group of failed jobs whose reasons differ only in numbers.
+// ReasonGroup is a Reason of one queue.
 type ReasonGroup struct {
+	Key    string        // for Filter.ReasonKey
+	Label  string        // what their reasons share
 	Reason string        // the first line of the newest job's reason
 	Count  uint64        // jobs
 	Oldest int64         // when the first of them failed, unix milliseconds
@@ -20,55 +22,40 @@ type ReasonGroup struct {
 	Job    command.JobID // the newest
 }
 
-// maxGroups limits the answer of FailedReasons. All further jobs form one group with the reason "".
-const maxGroups = 200
-
-// FailedReasons groups the failed jobs of a queue that match a Filter, the largest group first. Errors as with Failed.
+// FailedReasons groups the failed jobs of a queue that match a Filter, the largest group first. The jobs beyond
+// maxGroups come last, as one group without a key. Errors as with Failed.
 func (l *Lister) FailedReasons(ctx context.Context, name string, f queue.Filter, now time.Time) ([]ReasonGroup, error) {
-	groups := map[string]*ReasonGroup{}
-	err := l.each(ctx, name, Selection{queue.IsFailed, f, now}, queue.Position{}, func(j queue.Record) bool {
-		line, _, _ := strings.Cut(j.Reason, "\n")
-		key := withoutNumbers(line)
-		g := groups[key]
-		if g == nil && len(groups) >= maxGroups {
-			key, line = "", ""
-			g = groups[key]
-		}
-
-		if g == nil { // the newest is the first
-			g = &ReasonGroup{Reason: line, Newest: j.EndedAt, Job: j.ID}
-			groups[key] = g
-		}
-		g.Count++
-		g.Oldest = j.EndedAt
+	groups := grouping{}
+	err := l.each(ctx, name, Selection{queue.IsFailed, f, now}, queue.Position{}, func(r queue.Record) bool {
+		groups.addJob(r)
 		return true
 	})
 	if err != nil {
 		return nil, err
 	}
 
-	all := make([]ReasonGroup, 0, len(groups))
-	for _, g := range groups {
-		all = append(all, *g)
+	largest, other := groups.largest()
+	if other.Count > 0 {
+		largest = append(largest, &other)
 	}
-	slices.SortFunc(all, func(a, b ReasonGroup) int {
-		return cmp.Or(cmp.Compare(b.Count, a.Count), cmp.Compare(a.Reason, b.Reason))
-	})
+
+	all := make([]ReasonGroup, 0, len(largest))
+	for _, g := range largest {
+		line := l.wholeLine(ctx, name, g)
+		all = append(all, ReasonGroup{g.Key, g.shape.Label(), line, g.Count, g.Oldest, g.Newest, g.job})
+	}
 	return all, nil
 }
 
-// withoutNumbers replaces each number with 0, so that texts which differ only in ids or times become equal.
-func withoutNumbers(text string) string {
-	var b strings.Builder
-	inNumber := false
-	for _, r := range text {
-		digit := r >= '0' && r <= '9'
-		if !digit {
-			b.WriteRune(r)
-		} else if !inNumber {
-			b.WriteByte('0')
-		}
-		inNumber = digit
+// wholeLine returns the Line of a group as its job has it, or as it was cut if that job is gone.
+func (l *Lister) wholeLine(ctx context.Context, name string, g *alike) string {
+	if len(g.Line) < reason.MaxLine-utf8.UTFMax {
+		return g.Line
 	}
-	return b.String()
+	j, err := l.Job(ctx, name, g.job.String())
+	if err != nil {
+		return g.Line
+	}
+	line, _, _ := strings.Cut(j.Reason, "\n")
+	return line
 }

@@ -2,6 +2,7 @@ package search
 
 import (
 	"bytes"
+	"regexp"
 	"slices"
 	"strconv"
 	"unicode"
@@ -13,22 +14,39 @@ import (
 
 // phrase finds what a person has typed, in any case. It reuses its buffers, so it is not safe for concurrent use.
 type phrase struct {
-	wanted []byte // folded
+	wanted  []byte   // folded
+	printed *printed // nil: the phrase is no "key: value"
 
+	exact     bool // it is one with a number, so it does not find a longer number
 	escapable bool // JSON may write one of its characters as an escape
 	folded    []byte
 	unescaped []byte
 }
 
 func newPhrase(text string) *phrase {
-	p := &phrase{wanted: appendFolded(nil, []byte(text))}
-	p.escapable = slices.ContainsFunc([]byte(text), func(c byte) bool { return !isAlphanumeric(c) })
-	return p
+	return &phrase{
+		wanted: appendFolded(nil, []byte(text)), printed: newPrinted(text),
+		exact: endsInNumber.MatchString(text), escapable: !alphanumeric.MatchString(text),
+	}
 }
+
+var (
+	endsInNumber = regexp.MustCompile(`: \d+$`)
+	alphanumeric = regexp.MustCompile(`^[a-zA-Z0-9]*$`)
+)
 
 func (p *phrase) inJob(j *queue.Job) bool {
 	inText := func(text string) bool { return p.in([]byte(text)) }
-	return inText(j.Name()) || slices.ContainsFunc(j.Options().Tags, inText) || p.inJSON(j.Payload) || inText(j.Reason)
+	return inText(j.Name()) || inText(j.Group()) || slices.ContainsFunc(j.Options().Tags, inText) ||
+		p.inJSON(j.Payload) || inText(j.Reason) || p.inPrint(j.Payload)
+}
+
+func (p *phrase) inPrint(payload []byte) bool {
+	if p.printed == nil {
+		return false
+	}
+	p.folded = appendFolded(p.folded[:0], payload)
+	return p.printed.in(payload, p.folded)
 }
 
 func (p *phrase) in(text []byte) bool {
@@ -36,7 +54,14 @@ func (p *phrase) in(text []byte) bool {
 		return false
 	}
 	p.folded = appendFolded(p.folded[:0], text)
-	return bytes.Contains(p.folded, p.wanted)
+
+	for rest := p.folded; ; {
+		_, after, found := bytes.Cut(rest, p.wanted)
+		if !found || !p.exact || !continuesNumber(p.wanted, after) {
+			return found
+		}
+		rest = after
+	}
 }
 
 // jsonDepth is how often inJSON takes escapes away. Payloads often hold JSON in a JSON string.

@@ -16,9 +16,8 @@ type Query struct {
 	ID           command.JobID    // is looked up, also among the runs
 	queue.Filter                  // but not its Age
 
-	Unnamed   bool   // it has no name
-	ReasonKey string // see Reason.Key
-	Words     string // a part of its name, a tag, its payload or its reason, in any case
+	Unnamed bool   // it has no name
+	Words   string // a part of its name, group, tag, payload or reason, in any case; or "key: value" of its payload
 }
 
 // searchOrder begins with the states that people look for most.
@@ -43,16 +42,14 @@ func (q *Query) looksIn(name string) bool {
 
 // takesAll reports whether every job of the query's queues and states matches.
 func (q *Query) takesAll() bool {
-	return !q.hasID() && q.Filter == queue.Filter{} && !q.Unnamed && q.ReasonKey == "" && q.Words == ""
+	return !q.hasID() && q.Filter == queue.Filter{} && !q.Unnamed && q.Words == ""
 }
 
 // matcher returns the test of a job, other than by its queue, state and id. It is not safe for concurrent use.
 func (q *Query) matcher() func(*queue.Job) bool {
 	words := newPhrase(q.Words)
 	return func(j *queue.Job) bool {
-		return q.Matches(j, j.EndedAt) && (!q.Unnamed || j.Name() == "") &&
-			(q.ReasonKey == "" || (j.State == queue.IsFailed && reasonKey(j.Reason) == q.ReasonKey)) &&
-			(q.Words == "" || words.inJob(j))
+		return q.Matches(j, j.EndedAt) && (!q.Unnamed || j.Name() == "") && (q.Words == "" || words.inJob(j))
 	}
 }
 

@@ -2,6 +2,7 @@ package search
 
 import (
 	"cmp"
+	"iter"
 	"maps"
 	"slices"
 
@@ -28,10 +29,38 @@ type talliedJob struct {
 
 type kindKey struct{ name, reason string } // zero: beyond maxKinds
 
-// kind is the jobs of a queue that have one name and one key.
+// kind is the jobs of a queue that have one name and one key. Its shape also covers jobs that are gone.
 type kind struct {
-	Reason
+	alike
 	name string
+}
+
+// within yields each kind with those of its jobs that failed at the times of a filter.
+func (q *queueTally) within(f *queue.Filter) iter.Seq2[*kind, *alike] {
+	if f.Since == 0 && f.Before == 0 {
+		return func(yield func(*kind, *alike) bool) {
+			for _, k := range q.kinds {
+				if !yield(k, &k.alike) {
+					return
+				}
+			}
+		}
+	}
+
+	parts := map[*kind]*alike{}
+	for _, j := range q.jobs {
+		if !f.MatchesTime(j.endedAt, j.endedAt) {
+			continue
+		}
+		part := parts[j.kind]
+		if part == nil {
+			part = new(j.kind.alike)
+			part.Count = 0
+			parts[j.kind] = part
+		}
+		part.add(1, j.endedAt, j.endedAt)
+	}
+	return maps.All(parts)
 }
 
 // sweep forgets up to gone jobs that the queue no longer has. It reads only keys, and stops at the last of them. Most

@@ -1,9 +1,7 @@
 package search
 
 import (
-	"cmp"
-	"maps"
-	"slices"
+	"context"
 	"time"
 
 	"pogod/queue"
@@ -17,10 +15,11 @@ type Reasons struct {
 	Complete bool      // false: the count goes on with the next call
 }
 
-// Reason is a group of failed jobs whose reasons differ only in numbers, ids and quoted values.
+// Reason is a group of failed jobs whose reasons are alike, as package reason defines it.
 type Reason struct {
-	Key            string // for Query.ReasonKey
-	Line           string // the first line of the reason that was read last
+	Key            string // for Filter.ReasonKey
+	Label          string // what their reasons share: see reason.Shape
+	Line           string // the first line of a recent one
 	Count          uint64
 	Oldest, Newest int64 // when they failed, unix milliseconds
 }
@@ -34,51 +33,73 @@ func (r *Reason) add(count uint64, oldest, newest int64) {
 	r.Newest = max(r.Newest, newest)
 }
 
-// groups adds up the kinds of a queue and a name.
-func (t *tally) groups(of *Query) (r Reasons) {
-	anyName := of.Name == "" && !of.Unnamed
-	everything := of.Queue == "" && anyName
+// Reasons groups the failed jobs that match a query, whatever its States.
+//
+// Queues, names, times and keys are answered from a tally. That is usually at most a second old, or five among
+// thousands of queues, and shows retries and deletions at once. For other filters, the call reads all failed jobs.
+func (s *Searcher) Reasons(ctx context.Context, of Query) (Reasons, error) {
+	if !of.isTallied() {
+		return s.readReasons(ctx, of)
+	}
+	if err := s.await(ctx, of.Queue); err != nil {
+		return Reasons{}, err
+	}
+	return s.tally.reasons(&of)
+}
+
+// readReasons groups the jobs of a whole search. It reads them in slices too, so no transaction stays open.
+func (s *Searcher) readReasons(ctx context.Context, of Query) (Reasons, error) {
+	of.States = []queue.JobState{queue.IsFailed}
+	groups, began := grouping{}, s.clock.Now()
+
+	for from := (*Cursor)(nil); ctx.Err() == nil; {
+		p, err := s.eachCounted(ctx, of, from, func(_ string, j queue.Record) { groups.addJob(j) })
+		if err != nil {
+			return Reasons{}, err
+		}
+
+		from = p.Next
+		if from == nil {
+			r := groups.reasons()
+			r.At, r.Complete = began, true
+			return r, nil
+		}
+	}
+	return Reasons{}, ctx.Err()
+}
+
+// groups adds up the kinds that a query selects.
+func (t *tally) groups(of *Query) Reasons {
+	everything := of.Queue == "" && of.takesAll()
 	if everything && t.all != nil {
 		return *t.all
 	}
 
-	byKey := map[string]*Reason{}
+	groups := grouping{}
 	for _, q := range t.queues {
-		if q.name != of.Queue && (of.Queue != "" || queue.HoldsRuns(q.name)) {
+		if !of.looksIn(q.name) {
 			continue
 		}
-		for _, k := range q.kinds {
-			if anyName || k.name == of.Name {
-				k.addTo(byKey)
+		for k, jobs := range q.within(&of.Filter) {
+			if of.selectsKind(k) {
+				groups.add(jobs)
 			}
 		}
 	}
 
-	largestFirst := func(a, b *Reason) int { return cmp.Or(cmp.Compare(b.Count, a.Count), cmp.Compare(a.Key, b.Key)) }
-	for _, g := range slices.SortedFunc(maps.Values(byKey), largestFirst) {
-		if g.Key == "" || len(r.Groups) == maxGroups {
-			r.Other += g.Count
-		} else {
-			r.Groups = append(r.Groups, *g)
-		}
-	}
-
+	r := groups.reasons()
 	if everything {
 		t.all = new(r)
 	}
 	return r
 }
 
-func (k *kind) addTo(byKey map[string]*Reason) {
-	g := byKey[k.Key]
-	if g == nil {
-		byKey[k.Key] = new(k.Reason)
-		return
-	}
+// isTallied reports whether the tally knows all that a query asks of a job.
+func (q *Query) isTallied() bool {
+	known := queue.Filter{Name: q.Name, NamePart: q.NamePart, ReasonKey: q.ReasonKey, Since: q.Since, Before: q.Before}
+	return q.Filter == known && !q.hasID() && q.Words == ""
+}
 
-	// A tie goes by the text, so that the line does not depend on the order of a map.
-	if cmp.Or(cmp.Compare(k.Newest, g.Newest), cmp.Compare(k.Line, g.Line)) > 0 {
-		g.Line = k.Line
-	}
-	g.add(k.Count, k.Oldest, k.Newest)
+func (q *Query) selectsKind(k *kind) bool {
+	return q.MatchesName(k.name) && (!q.Unnamed || k.name == "") && (q.ReasonKey == "" || k.Key == q.ReasonKey)
 }

@@ -105,22 +105,8 @@ func (s *Searcher) Count(ctx context.Context, q Query, from *Cursor) (n uint64, 
 		return sl.Total, sl.Progress, nil
 	}
 
-	err = sl.run(func(_ *queue.Summary, r queue.Record) bool {
-		if sl.Until.Covers(r, sl.now) {
-			n++
-		}
-		return true
-	})
+	err = sl.runCovered(func(string, queue.Record) { n++ })
 	return n, sl.Progress, err
-}
-
-// Reasons groups the failed jobs that match the Queue, Name and Unnamed of a query; it ignores the rest. The count is
-// usually at most a second old, or five among thousands of queues, and shows retries and deletions at once.
-func (s *Searcher) Reasons(ctx context.Context, of Query) (Reasons, error) {
-	if err := s.await(ctx, of.Queue); err != nil {
-		return Reasons{}, err
-	}
-	return s.tally.reasons(&of)
 }
 
 // await waits for this node's own writes, and checks that a queue exists. "" stands for all queues.

@@ -1,7 +1,6 @@
 package search
 
 import (
-	"strings"
 	"sync"
 	"time"
 
@@ -214,8 +213,9 @@ func (t *tally) readNew(tx *storage.Tx, q *queueTally, over func() bool) (all bo
 			return false, err
 		}
 
-		k := t.kindOf(q, r.Job)
-		k.add(1, r.EndedAt, r.EndedAt)
+		one := alikeOf(r)
+		k := t.kindOf(q, kindKey{r.Name(), one.Key})
+		k.join(&one)
 		q.jobs = append(q.jobs, talliedJob{r.Place(), r.EndedAt, k})
 		t.jobs++
 		r.Recycle()
@@ -223,8 +223,7 @@ func (t *tally) readNew(tx *storage.Tx, q *queueTally, over func() bool) (all bo
 	return err == nil, err
 }
 
-func (t *tally) kindOf(q *queueTally, j *queue.Job) *kind {
-	key := kindKey{j.Name(), reasonKey(j.Reason)}
+func (t *tally) kindOf(q *queueTally, key kindKey) *kind {
 	if q.kinds[key] == nil && t.kinds >= maxKinds {
 		key = kindKey{}
 	}
@@ -234,10 +233,9 @@ func (t *tally) kindOf(q *queueTally, j *queue.Job) *kind {
 		if q.kinds == nil {
 			q.kinds = map[kindKey]*kind{}
 		}
-		k = &kind{Reason{Key: key.reason}, key.name}
+		k = &kind{alike{Reason: Reason{Key: key.reason}}, key.name}
 		q.kinds[key] = k
 		t.kinds++
 	}
-	k.Line = strings.Clone(ReasonLine(j.Reason)) // not the stack trace behind it
 	return k
 }

@@ -2,7 +2,6 @@ package search_test
 
 import (
 	"context"
-	"fmt"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -25,45 +24,6 @@ func (n *searchNode) reasons(name, job string) search.Reasons {
 	}
 	n.T.Fatalf("the count does not end")
 	return search.Reasons{}
-}
-
-// Each row is one group, and no two rows are.
-func TestReasonsOfPHPAreGrouped(t *testing.T) {
-	t.Parallel()
-	const sql = `Illuminate\Database\QueryException: SQLSTATE[23000]: Duplicate entry '%s' for key 'users.mail' ` +
-		`(Connection: mysql, SQL: insert into users values (%[1]s, 2026-01-02))`
-	rows := [][]string{
-		{`No query results for model [App\Models\Order] %s`, "7", "1234", "3, 4, 5", "01ARZ3NDEKTSV4RRFFQ69G5FAV"},
-		{`No query results for model [App\Models\User] %s`, "9f1c2e7a-abcd-4bef-a123-0c9d8e7f6a5b", "12"},
-		{sql, "Ada Lovelace", "bob@example.org"},
-		{"cURL error 28: timed out after %s milliseconds\n#0 %[1]s.php", "30001", "29"},
-		{"No such customer: cus_%s", "NffrFeUfNV2Hib", "9s6XKzkNRiz8i3"},
-		{`The file "%s" doesn't exist, and can't be made`, "a.pdf", "my report.doc"},
-		{"blob %s is missing", "da39a3ee5e6b4b0d", "0af3", "e5f1c"},
-		{"550 <%s>: no such user", "ada@example.org", "b.c+d@mail.example.com"},
-		{`Class "App\Jobs\One" not found%s`, ""},
-		{`Class "App\Jobs\Two" not found%s`, ""},
-		{`App\Jobs\SyncS3BucketJob has timed out.%s`, ""},
-		{`App\Jobs\CopyS3BucketJob has timed out.%s`, ""},
-		{"%s", "", "\nsecond line"},
-	}
-	n := newSearchNode(t, queue.Definition{})
-	for i, row := range rows {
-		for _, value := range row[1:] {
-			n.addFailed("x", string(rune('a'+i)), fmt.Sprintf(row[0], value))
-		}
-	}
-
-	groups := n.reasons("", "").Groups
-	for _, g := range groups {
-		got := n.found(search.Query{ReasonKey: g.Key}, 9)
-		if values := len(rows[got[0]-'a']) - 1; got != strings.Repeat(got[:1], values) || g.Count != uint64(values) {
-			t.Errorf("%+v has the jobs %q", g, got)
-		}
-	}
-	if len(groups) != len(rows) || groups[0].Line != fmt.Sprintf(rows[0][0], rows[0][4]) {
-		t.Errorf("%+v", groups)
-	}
 }
 
 func TestReasonsOfJobsWithoutAName(t *testing.T) {
@@ -112,6 +72,7 @@ func TestReasonsFollowTheFailedJobs(t *testing.T) {
 						g.Oldest = j.EndedAt
 					}
 					g.Line, g.Count, g.Newest = j.Reason, g.Count+1, max(g.Newest, j.EndedAt)
+					g.Label = j.Reason
 					wanted[j.Reason] = g
 				}
 			}

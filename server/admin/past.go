@@ -2,7 +2,6 @@ package admin
 
 import (
 	"errors"
-	"strings"
 	"time"
 
 	"pogod/internal/typed"
@@ -17,7 +16,7 @@ const aPastTime = `"` + SinceReload + `", a duration such as 2h, or a time such 
 // readPast reads a point in the past: SinceReload, how long ago it was, or a time, by default in UTC.
 func (s *Server) readPast(text string) (time.Time, error) {
 	switch {
-	case strings.EqualFold(strings.TrimSpace(text), SinceReload):
+	case isReload(text):
 		return s.service.JobHistory().LastReload(), nil
 	case typed.LooksLikeTime(text):
 		at, err := typed.Time(text)

@@ -3,9 +3,9 @@ package admin
 import (
 	"cmp"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"math"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -65,13 +65,6 @@ func (c *call) readState(to *queue.JobState) error {
 
 const aCursor = "the next_cursor of a page, which is null on the last page"
 
-// textOf returns the text field of a filter that has this name, or nil.
-func textOf(f *queue.Filter, name string) *string {
-	return map[string]*string{
-		"name": &f.Name, "tag": &f.Tag, "group": &f.InGroup, "text": &f.Text, "error": &f.Reason,
-	}[name]
-}
-
 // readBefore reads "before", the minimum age of jobs: seconds, a duration, or a past time, by default in UTC.
 func readBefore(text string) (time.Duration, error) {
 	const form = "before must be a number of seconds from 0 to %d (ten years), a duration such as 7d, or a past time"
@@ -99,34 +92,21 @@ func ageOf(text string) (time.Duration, error) {
 	return time.Since(at.In(time.UTC)), err
 }
 
-// readFilter reads a filter for jobs. The query may also have the parameters in others. A misspelt or empty
-// filter is refused, because ignoring it would select all jobs, even for a request that deletes them.
-func (c *call) readFilter(f *queue.Filter, others ...string) error {
-	args := c.http.QueryArgs()
-	if args.Len() > 0 {
+// readFilter reads a filter for the jobs of one queue. The query may also have the parameters in others.
+func (s *Server) readFilter(c *call, f *queue.Filter, others ...string) (err error) {
+	if args := c.http.QueryArgs(); args.Len() > 0 {
 		c.record("filter", args.String())
 	}
 
-	for key, value := range args.All() {
-		var err error
-		switch name := string(key); {
-		case slices.Contains(others, name):
-		case name != "before" && textOf(f, name) == nil:
-			known := append([]string{"name", "tag", "group", "text", "error", "before"}, others...)
-			err = fmt.Errorf("unknown parameter %.40q: the parameters are %s", name, strings.Join(known, ", "))
-		case len(value) == 0 || len(args.PeekMulti(name)) > 1:
-			err = fmt.Errorf("%s must not be empty, and must be given only once", name)
-		case name == "before":
-			f.Age, err = readBefore(string(value))
-		default:
-			*textOf(f, name) = string(value)
-		}
-
-		if err != nil {
-			return badRequest("%v", err)
-		}
+	given := c.parameters()
+	for _, name := range others {
+		given.Del(name) // their readers say what they allow
 	}
-	return nil
+	if err := checkParameters(given, slices.Concat(jobFilters, others)); err != nil {
+		return err
+	}
+	*f, err = s.filterOf(given)
+	return err
 }
 
 func selection(state queue.JobState, f queue.Filter) search.Selection {
@@ -135,10 +115,10 @@ func selection(state queue.JobState, f queue.Filter) search.Selection {
 
 // readSelections reads a filter and a state. Without a state it selects the waiting jobs. Delayed
 // jobs come first, so that a job that becomes due meanwhile is not missed.
-func (c *call) readSelections() ([]search.Selection, error) {
+func (s *Server) readSelections(c *call) ([]search.Selection, error) {
 	var f queue.Filter
 	var state queue.JobState
-	err := cmp.Or(c.readFilter(&f, "state"), c.readState(&state))
+	err := cmp.Or(s.readFilter(c, &f, "state"), c.readState(&state))
 	if c.http.QueryArgs().Has("state") {
 		return []search.Selection{selection(state, f)}, err
 	}
@@ -146,28 +126,35 @@ func (c *call) readSelections() ([]search.Selection, error) {
 }
 
 // readRetry reads the body of a retry of many jobs.
-func readRetry(body []byte) (f queue.Filter, err error) {
-	const form = `the body must be empty or an object {"name":"...","tag":"...","group":"...","text":"...",` +
-		`"error":"...","before":seconds}, where each member is optional`
-	var parts map[string]json.RawMessage
-	if len(body) > 0 && (json.Unmarshal(body, &parts) != nil || parts == nil) {
-		return f, errors.New(form)
+func (s *Server) readRetry(body []byte) (f queue.Filter, err error) {
+	form := "the body must be empty or an object with any of the members " + strings.Join(jobFilters, ", ")
+	if len(body) == 0 {
+		return f, nil
+	}
+	members, ok := membersOf(body)
+	if !ok {
+		return f, badRequest("%s", form)
 	}
 
-	for key, raw := range parts {
-		switch text := textOf(&f, key); {
-		case key == "before":
-			var quoted string
-			_ = json.Unmarshal(raw, &quoted) // a number leaves it empty
-			if f.Age, err = readBefore(cmp.Or(quoted, string(raw))); err != nil {
-				return f, err
-			}
-		case isFormerNoFilter(key, raw):
-		case text == nil:
-			return f, fmt.Errorf("unknown member %q: %s", key, form)
-		case json.Unmarshal(raw, text) != nil || *text == "":
-			return f, fmt.Errorf("%s must be a string that is not empty", key)
+	given := url.Values{}
+	for _, m := range members {
+		var text string
+		isText := json.Unmarshal(m.value, &text) == nil && text != ""
+		switch {
+		case isFormerNoFilter(m.name, m.value):
+			continue
+		case !slices.Contains(jobFilters, m.name):
+			return f, badRequest("unknown member %.40q: %s", m.name, form)
+		case m.name == "before":
+			text = cmp.Or(text, string(m.value)) // a number
+		case !isText:
+			return f, badRequest("%s must be a string that is not empty", m.name)
 		}
+		given.Add(m.name, text)
 	}
-	return f, nil
+
+	if err := checkParameters(given, jobFilters); err != nil {
+		return f, err
+	}
+	return s.filterOf(given)
 }

@@ -12,16 +12,15 @@ func TestBeforeAsTyped(t *testing.T) {
 	for body, want := range map[string]time.Duration{
 		`1.5`: 1500 * time.Millisecond, `"7d"`: 168 * time.Hour, `"1h 30m"`: 90 * time.Minute,
 	} {
-		if f, err := readRetry([]byte(`{"before":` + body + `}`)); err != nil || f.Age != want {
+		if f, err := new(Server).readRetry([]byte(`{"before":` + body + `}`)); err != nil || f.Age != want {
 			t.Errorf("%s: %v, %v", body, f.Age, err)
 		}
 	}
 
 	day := time.Now().UTC().AddDate(0, 0, -3).Truncate(24 * time.Hour)
-	least := time.Since(day) - time.Millisecond
-	f, err := readRetry([]byte(`{"before":` + strconv.Quote(day.Format(time.DateOnly)) + `}`))
-	if err != nil || f.Age < least || f.Age > time.Since(day)+time.Millisecond {
-		t.Errorf("%v: %v, %v", day, f.Age, err)
+	f, err := new(Server).readRetry([]byte(`{"before":` + strconv.Quote(day.Format(time.DateOnly)) + `}`))
+	if err != nil || f.Age != 0 || f.Before != day.UnixMilli() {
+		t.Errorf("%v: %v, %v", day, f, err)
 	}
 
 	for text, cause := range map[string]string{

@@ -1,12 +1,14 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"time"
 
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/queuejson"
+	"pogod/queue/reason"
 	"pogod/queue/search"
 )
 
@@ -16,6 +18,7 @@ type Search interface {
 		ctx context.Context, q search.Query, from *search.Cursor, limit int,
 	) ([]search.Found, search.Progress, error)
 	CountJobs(ctx context.Context, q search.Query, from *search.Cursor) (uint64, search.Progress, error)
+	JobContents(ctx context.Context, q search.Query, from *search.Cursor) (search.Contents, search.Progress, error)
 	JobReasons(ctx context.Context, of search.Query) (search.Reasons, error)
 	ChangeJobs(
 		ctx context.Context, a search.Action, q search.Query, from *search.Cursor,
@@ -32,7 +35,7 @@ func (s *Server) searchRoutes() []route {
 	return []route{
 		{"GET", JobsPath, readers, statusTimeout, s.searchJobs},
 		{"GET", JobsPath + "/count", readers, statusTimeout, s.countJobs},
-		{"GET", JobsPath + "/reasons", readers, statusTimeout, s.jobReasons},
+		{"GET", JobsPath + "/reasons", readers, changeTimeout, s.jobReasons},
 
 		{"POST", JobsPath + "/retry", operators | withBody, changeTimeout, s.changeJobs(retryJobs)},
 		{"POST", JobsPath + "/delete", operators | withBody, changeTimeout, s.changeJobs(deleteJobs)},
@@ -90,7 +93,7 @@ func foundJob(f search.Found) FoundJob {
 		ID: j.ID, Queue: j.Queue, State: j.State, Name: f.Name(), Tags: j.Tags, Priority: j.Priority,
 		Payload: j.Payload, PayloadBytes: j.PayloadBytes,
 		PushedAt: j.PushedAt, DueAt: j.DueAt, ReservedAt: j.ReservedAt, EndedAt: j.EndedAt,
-		Attempts: j.Attempts, MaxAttempts: f.MaxAttempts, Reason: search.ReasonLine(j.Reason), Stopping: j.Stopping,
+		Attempts: j.Attempts, MaxAttempts: f.MaxAttempts, Reason: reason.Line(j.Reason), Stopping: j.Stopping,
 		Group: j.Group, WaitsFor: j.WaitsFor,
 	}
 }
@@ -100,6 +103,37 @@ type CountedJobs struct {
 	Count uint64 `json:"count"` // of this request alone
 	SearchProgress
 	Until string `json:"until"` // the moment that is counted, for a change of these jobs
+	Period
+	Contents *JobContents `json:"contents,omitempty"` // if they were asked for
+}
+
+// JobContents says what the jobs are that one request has counted. Each list has the most frequent texts.
+type JobContents struct {
+	Reasons  []JobShare `json:"reasons"`  // the groups of failed jobs, with ‹…› for every value
+	Messages []JobShare `json:"messages"` // the first lines of their reasons
+	Names    []JobShare `json:"names"`
+	Queues   []JobShare `json:"queues"`
+}
+
+// JobShare is how many jobs have a text.
+type JobShare struct {
+	Text  string `json:"text"`
+	Count uint64 `json:"count"`
+}
+
+// mostShares limits each list of JobContents.
+const mostShares = 50
+
+// ContentsOf returns the document, with up to most texts in each list.
+func ContentsOf(c *search.Contents, most int) *JobContents {
+	largest := func(of search.Shares) []JobShare {
+		all := []JobShare{}
+		for _, share := range of.Largest(most) {
+			all = append(all, JobShare(share))
+		}
+		return all
+	}
+	return &JobContents{largest(c.Reasons), largest(c.Messages), largest(c.Names), largest(c.Queues)}
 }
 
 // JobReasons is the answer to GET .../jobs/reasons.
@@ -110,13 +144,14 @@ type JobReasons struct {
 	Complete bool        `json:"complete"` // false: the next request counts on
 }
 
-// JobReason is a group of failed jobs whose reasons differ only in numbers, ids and quoted values.
+// JobReason is a group of failed jobs whose reasons are alike, as package reason defines it.
 type JobReason struct {
 	Key      string    `json:"key"`    // for the filter "reason"
 	Reason   string    `json:"reason"` // the first line of a recent one
 	Count    uint64    `json:"count"`
 	OldestAt time.Time `json:"oldest_at"`
 	NewestAt time.Time `json:"newest_at"`
+	Label    string    `json:"label"` // what the reasons share, with ‹…› where they differ
 }
 
 // searched names a queue, or all, in an error.
@@ -136,7 +171,7 @@ const (
 
 func (s *Server) searchJobs(c *call) (any, error) {
 	given := c.parameters()
-	asked, err := readSearch(given, "limit", "cursor")
+	asked, err := s.readSearch(given, "limit", "cursor")
 	if err != nil {
 		return nil, err
 	}
@@ -163,30 +198,40 @@ func (s *Server) searchJobs(c *call) (any, error) {
 }
 
 func (s *Server) countJobs(c *call) (any, error) {
-	asked, err := readSearch(c.parameters(), "cursor")
-	if err != nil {
+	given := c.parameters()
+	asked, err := s.readSearch(given, "cursor", "contents")
+	if err := cmp.Or(err, checkPinned(given)); err != nil {
 		return nil, err
 	}
 
-	n, progress, err := s.service.CountJobs(c.ctx, asked.Query, asked.from)
-	return CountedJobs{n, searchProgress(progress), progress.Until.String()}, refused(searched(asked.Queue), err)
+	doc := CountedJobs{Period: periodOf(&asked.Filter)}
+	var progress search.Progress
+	if asked.contents {
+		var found search.Contents
+		found, progress, err = s.service.JobContents(c.ctx, asked.Query, asked.from)
+		doc.Count, doc.Contents = found.Count, ContentsOf(&found, mostShares)
+	} else {
+		doc.Count, progress, err = s.service.CountJobs(c.ctx, asked.Query, asked.from)
+	}
+
+	doc.SearchProgress, doc.Until = searchProgress(progress), progress.Until.String()
+	return doc, refused(searched(asked.Queue), err)
 }
 
 func (s *Server) jobReasons(c *call) (any, error) {
-	given := c.parameters()
-	if err := checkParameters(given, []string{"queue", "name", "unnamed"}); err != nil {
-		return nil, err
-	}
-	asked, err := readSearch(given)
+	asked, err := s.readSearch(c.parameters())
 	if err != nil {
 		return nil, err
+	}
+	if len(asked.States) > 0 && asked.States[0] != queue.IsFailed {
+		return nil, badRequest("state must be failed: only failed jobs are grouped by reason")
 	}
 
 	r, err := s.service.JobReasons(c.ctx, asked.Query)
 	doc := JobReasons{make([]JobReason, 0, len(r.Groups)), r.Other, r.At.UTC(), r.Complete}
 	for _, g := range r.Groups {
 		oldest, newest := time.UnixMilli(g.Oldest).UTC(), time.UnixMilli(g.Newest).UTC()
-		doc.Reasons = append(doc.Reasons, JobReason{g.Key, g.Line, g.Count, oldest, newest})
+		doc.Reasons = append(doc.Reasons, JobReason{g.Key, g.Line, g.Count, oldest, newest, g.Label})
 	}
 	return doc, refused(searched(asked.Queue), err)
 }

@@ -43,6 +43,10 @@ func (q *queued) CountJobs(context.Context, search.Query, *search.Cursor) (uint6
 	return 2, someProgress, q.err
 }
 
+func (q *queued) JobContents(context.Context, search.Query, *search.Cursor) (search.Contents, search.Progress, error) {
+	return search.Contents{Count: 3, Names: search.Shares{"a": 1, "b": 2}}, someProgress, q.err
+}
+
 func (q *queued) JobReasons(_ context.Context, of search.Query) (search.Reasons, error) {
 	line := of.Queue + of.Name
 	if of.Unnamed {
@@ -75,7 +79,8 @@ func TestSearchRequests(t *testing.T) {
 		want, call string // a part of the answer; what was done
 	}{
 		{find(""), 200, `"max_attempts":3,"reason":"boom","stopping":false,"group":"","waits_for":""}],` + progress, ""},
-		{find("?queue=a&name=b&tag=c&text=d&error=e&reason=f&q=+g+h+&state=Failed"), 200, `"[failed]|a|b|c|d|e|f|g h `, ""},
+		{find("?queue=a&name=b&tag=c&text=d&error=e&q=+g+h+&state=Failed"), 200, `"[failed]|a|b|c|d|e||g h `, ""},
+		{find("?reason=2hcd0xq7tfn5s"), 200, `|2hcd0xq7tfn5s|`, ""},
 		{find("?q=+1763849472123-57:60+"), 200, "| 1763849472123-57 false", ""},
 		{find("?id=1-2&unnamed=1&limit=9&cursor=ready.3-4.5-6"), 200, "| 1-2 true ready.3-4.5-6 9", ""},
 		{find("?q=2026-12"), 200, "|2026-12 0-0 ", ""},
@@ -88,7 +93,16 @@ func TestSearchRequests(t *testing.T) {
 		{find("/count?q=a"), 200, `{"count":2,` + progress + `,"until":"5-6"}`, ""},
 		{find("/reasons?queue=a&name=b"), 200, `{"reasons":[{"key":"k","reason":"ab","count":2,`, ""},
 		{find("/reasons?queue=a&unnamed=1"), 200, `"reason":"a, unnamed"`, ""},
-		{find("/reasons?tag=a"), 400, "unknown parameter", ""},
+		{find("/reasons?tags=a"), 400, "unknown parameter", ""},
+		{find("/reasons?state=ready"), 400, "state must be failed", ""},
+		{find("/count?contents=1"), 200, `"names":[{"text":"b","count":2},{"text":"a","count":1}]`, ""},
+		{find("/count?since=2025-03-01+12:00%2B01"), 200, `"since":"2025-03-01T11:00:00Z"`, ""},
+		{find("/count?since=1h&cursor=ready.3-4.5-6"), 400, "since must be a time beside", ""},
+		{find("?since=yesterday"), 400, "since must be", ""},
+		{find("?since=1970-01-01"), 400, "after 1970", ""},
+		{find("?before=1970-01-01"), 400, "before must be", ""},
+		{find("?reason=timeout"), 400, "reason must be a key", ""},
+		{find("?name_contains=a&unnamed=1"), 400, "unnamed must be", ""},
 
 		{
 			post("/retry", `{"state":"failed","name":"a","until":"1-2","cursor":null}`), 200,
@@ -102,6 +116,10 @@ func TestSearchRequests(t *testing.T) {
 		{post("/delete?queue=mail", `{"state":"ready"}`), 400, "in the body", ""},
 		{post("/delete", `{"state":"ready","until":"1-2","cursor":"ready.3-4.5-6"}`), 400, "the same until", ""},
 		{post("/delete", ""), 400, "must be an object", ""},
+		{post("/delete", `{"state":"ready","tag":"a","tag":"b"}`), 400, "only once", ""},
+		{post("/delete", `{"state":"ready","before":"60","until":"1-2"}`), 400, "before must be a time beside", ""},
+		{request("POST", QueuePath("a", "failed", "retry"), asJSON, `{"tag":"a","tag":"b"}`), 400, "only once", ""},
+		{request("DELETE", QueuePath("a", "jobs", "1-2")+"?state=failed", asJSON, ""), 400, "takes no filter", ""},
 	} {
 		node.calls = nil
 		r, body := send(t, s, c.request)

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -17,6 +18,7 @@ type ChangedJobs struct {
 	Skipped uint64 `json:"skipped"` // they had left their state, or another job has their unique key
 	SearchProgress
 	Until string `json:"until"` // later jobs stay
+	Period
 }
 
 // jobChange is a change of many jobs.
@@ -35,7 +37,7 @@ var (
 // changeJobs returns the handler of a change.
 func (s *Server) changeJobs(how jobChange) handler {
 	return func(c *call) (any, error) {
-		asked, err := how.read(c)
+		asked, err := s.readChange(c, how)
 		if err != nil {
 			return nil, err
 		}
@@ -44,7 +46,8 @@ func (s *Server) changeJobs(how jobChange) handler {
 		c.record("count", n.Count, "skipped", n.Skipped)
 		switch {
 		case err == nil:
-			return ChangedJobs{n.Count, n.Skipped, searchProgress(progress), progress.Until.String()}, nil
+			until := progress.Until.String()
+			return ChangedJobs{n.Count, n.Skipped, searchProgress(progress), until, periodOf(&asked.Filter)}, nil
 		case progress.Until == queue.Mark{}: // it has not come to a change
 			return nil, refused(searched(asked.Queue), err)
 		}
@@ -55,8 +58,8 @@ func (s *Server) changeJobs(how jobChange) handler {
 	}
 }
 
-// read reads the body of a change, and notes its filter for the log.
-func (how jobChange) read(c *call) (asked searchRequest, err error) {
+// readChange reads the body of a change, and notes its filter for the log.
+func (s *Server) readChange(c *call, how jobChange) (asked searchRequest, err error) {
 	if c.http.QueryArgs().Len() > 0 {
 		return asked, badRequest("this request takes its filter in the body, not in the query")
 	}
@@ -64,7 +67,8 @@ func (how jobChange) read(c *call) (asked searchRequest, err error) {
 	if err != nil {
 		return asked, err
 	}
-	if asked, err = readSearch(given, "until", "cursor"); err != nil {
+	asked, err = s.readSearch(given, "until", "cursor")
+	if err := cmp.Or(err, checkPinned(given)); err != nil {
 		return asked, err
 	}
 

@@ -6,16 +6,16 @@ import (
 	"maps"
 	"net/url"
 	"slices"
-	"strconv"
 	"strings"
+	"time"
 
 	"pogod/internal/typed"
 	"pogod/queue"
 	"pogod/queue/search"
 )
 
-// searchFilters are the parameters that select jobs.
-var searchFilters = []string{"queue", "state", "id", "name", "unnamed", "tag", "group", "text", "error", "reason", "q"}
+// searchFilters are the parameters that select jobs among all queues.
+var searchFilters = slices.Concat([]string{"queue", "state", "id", "unnamed", "q"}, jobFilters)
 
 // searchRequest is what a request for jobs of all queues asks for.
 type searchRequest struct {
@@ -23,26 +23,34 @@ type searchRequest struct {
 	from  *search.Cursor // nil: the beginning
 	until *queue.Mark    // nil: none was given
 	limit uint64
+
+	contents bool // a count also says what the jobs are
 }
 
 // defaultFound is how many jobs a search returns by default.
 const defaultFound = 50
 
-// readSearch reads filters, and the parameters in others. A misspelt or empty one is refused, as in readFilter.
-func readSearch(given url.Values, others ...string) (s searchRequest, err error) {
+// readSearch reads filters, and the parameters in others.
+func (s *Server) readSearch(given url.Values, others ...string) (asked searchRequest, err error) {
 	if err := checkParameters(given, slices.Concat(searchFilters, others)); err != nil {
-		return s, err
+		return asked, err
+	}
+	f, err := s.filterOf(given)
+	if err != nil {
+		return asked, err
+	}
+	if given.Has("before") && f.Before == 0 { // a search has many requests, so it knows only times
+		f.Before = time.Now().Add(-f.Age).UnixMilli()
+		f.Age = 0
 	}
 
-	s.Query = search.Query{
-		Queue: given.Get("queue"), ReasonKey: given.Get("reason"),
-		Filter: queue.Filter{
-			Name: given.Get("name"), Tag: given.Get("tag"), Text: given.Get("text"), Reason: given.Get("error"),
-			InGroup: given.Get("group"),
-		},
-	}
-	s.limit = defaultFound
+	asked = searchRequest{Query: search.Query{Queue: given.Get("queue"), Filter: f}, limit: defaultFound}
+	err = asked.read(given)
+	return asked, err
+}
 
+// read reads what is not in a queue.Filter.
+func (s *searchRequest) read(given url.Values) error {
 	// In this order: q gives way to id, and a cursor must fit the state.
 	for _, p := range []struct {
 		name, allowed string
@@ -51,16 +59,17 @@ func readSearch(given url.Values, others ...string) (s searchRequest, err error)
 		{"state", "ready, delayed, reserved, failed or completed", s.readState},
 		{"id", "the id of a job, such as 1763849472123-57", s.readID},
 		{"q", "more than spaces", s.readWords},
-		{"unnamed", "1 or 0, and not 1 beside name", s.readUnnamed},
+		{"unnamed", "1 or 0, and not 1 beside a name", s.readUnnamed},
 		{"limit", fmt.Sprintf("a number from 1 to %d", maxPage), s.readLimit},
+		{"contents", "1 or 0", s.readContents},
 		{"until", "the until of an answer of " + JobsPath + "/count", s.readUntil},
 		{"cursor", aCursor, s.readCursor},
 	} {
 		if given.Has(p.name) && !p.read(given.Get(p.name)) {
-			return s, badRequest("%s must be %s", p.name, p.allowed)
+			return badRequest("%s must be %s", p.name, p.allowed)
 		}
 	}
-	return s, nil
+	return nil
 }
 
 func checkParameters(given url.Values, known []string) error {
@@ -101,7 +110,13 @@ func (s *searchRequest) readWords(text string) bool {
 func (s *searchRequest) readUnnamed(text string) bool {
 	var err error
 	s.Unnamed, err = typed.Bool(text)
-	return err == nil && !(s.Unnamed && s.Name != "")
+	return err == nil && !(s.Unnamed && s.Name+s.NamePart != "")
+}
+
+func (s *searchRequest) readContents(text string) bool {
+	var err error
+	s.contents, err = typed.Bool(text)
+	return err == nil
 }
 
 func (s *searchRequest) readLimit(text string) (ok bool) {
@@ -132,23 +147,23 @@ func (c *call) parameters() url.Values {
 // members returns the body of a call, an object of strings, as parameters.
 func (c *call) members() (url.Values, error) {
 	const form = `the body must be an object of strings, such as {"state":"failed","queue":"mail"}`
-	var parts map[string]any
-	if json.Unmarshal(c.body, &parts) != nil || parts == nil {
+	members, ok := membersOf(c.body)
+	if !ok {
 		return nil, badRequest(form)
 	}
 
 	all := url.Values{}
-	for name, value := range parts {
-		switch value := value.(type) {
-		case string:
-			all.Set(name, value)
-		default:
-			if flag, is := value.(bool); is && name == "unnamed" {
-				all.Set(name, strconv.FormatBool(flag))
-			} else if value != nil || name != "cursor" { // a loop may begin with the null that ends it
-				return nil, badRequest("%.40q is no string: %s", name, form)
-			}
+	for _, m := range members {
+		var text string
+		switch raw := string(m.value); {
+		case m.name == "cursor" && raw == "null": // a loop may begin with the null that ends it
+			continue
+		case m.name == "unnamed" && (raw == "true" || raw == "false"):
+			text = raw
+		case raw == "null" || json.Unmarshal(m.value, &text) != nil:
+			return nil, badRequest("%.40q is no string: %s", m.name, form)
 		}
+		all.Add(m.name, text)
 	}
 	return all, nil
 }

@@ -1,0 +1,172 @@
+package search
+
+import (
+	"bytes"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// A list of jobs prints a payload as "order: 1234, user: User 7", which is in no payload. People search for what they
+// see, so this file prints payloads in the same way. The dashboard does it in payload.js.
+
+// printed finds members of a payload, at any depth, by the way in which a list prints them.
+type printed struct {
+	terms []term // all must be found
+}
+
+// term is one "key: value". Both are folded.
+type term struct {
+	key, value string
+	hint       []byte // a word that the payload must contain, which saves most from being parsed
+}
+
+var (
+	termForm = regexp.MustCompile(`^([^:,{}\[\]"]{1,128}):\s*(\S.*)$`)
+	wordForm = regexp.MustCompile(`[a-z0-9]+`)
+
+	// unfinished is the end of a text that is cut before a value.
+	unfinished = regexp.MustCompile(`(, [^:,]+:)?[, ]*$`)
+)
+
+// newPrinted returns nil if the text does not have that form.
+func newPrinted(text string) *printed {
+	text = string(appendFolded(nil, []byte(text)))
+	if at := strings.IndexAny(text, "…•"); at >= 0 { // a list has left the rest out, or hidden it
+		text = unfinished.ReplaceAllString(text[:at], "")
+	}
+
+	p := &printed{}
+	for _, part := range splitTerms(text) {
+		form := termForm.FindStringSubmatch(strings.TrimSpace(part))
+		if form == nil {
+			return nil
+		}
+		p.terms = append(p.terms, term{form[1], form[2], hintOf(form[1] + " " + form[2])})
+	}
+	return p
+}
+
+// splitTerms cuts a text at each comma outside of brackets that is followed by a term.
+func splitTerms(text string) (parts []string) {
+	depth, from := 0, 0
+	for i := range len(text) {
+		switch text[i] {
+		case '{', '[':
+			depth++
+		case '}', ']':
+			depth--
+		case ',':
+			if depth == 0 && termForm.MatchString(text[i+1:]) {
+				parts = append(parts, text[from:i])
+				from = i + 1
+			}
+		}
+	}
+	return append(parts, text[from:])
+}
+
+// hintOf returns the last word of a term that every form of a payload writes as it is printed.
+func hintOf(text string) []byte {
+	for _, word := range slices.Backward(wordForm.FindAllString(text, -1)) {
+		if word != "true" && word != "false" && word != "null" {
+			return []byte(word)
+		}
+	}
+	return nil
+}
+
+// in tests a payload. folded is the same in lower case.
+func (p *printed) in(payload, folded []byte) bool {
+	if slices.ContainsFunc(p.terms, func(t term) bool { return !bytes.Contains(folded, t.hint) }) {
+		return false
+	}
+
+	whole := &datum{text: string(payload), isString: true}
+	return !slices.ContainsFunc(p.terms, func(t term) bool { return !t.within(whole, 0) })
+}
+
+// within reports whether a datum has the member, or one of its members has.
+func (t *term) within(d *datum, depth int) bool {
+	if depth > deepest {
+		return false
+	}
+	return slices.ContainsFunc(d.opened().members, func(m member) bool {
+		return (string(appendFolded(nil, []byte(m.key))) == t.key && t.describes(m.datum, depth)) ||
+			t.within(m.datum, depth+1)
+	})
+}
+
+// describes reports whether the term's value is how a datum begins in print, or is its id or one of its elements.
+func (t *term) describes(d *datum, depth int) bool {
+	out := printer{room: len(t.value) + utf8Slack}
+	out.datum(d)
+	rest, begins := bytes.CutPrefix(appendFolded(nil, out.text), []byte(t.value))
+	if begins && !continuesNumber([]byte(t.value), rest) {
+		return true
+	}
+
+	if depth > deepest {
+		return false
+	}
+	if _, id := d.model(); id != nil {
+		return t.describes(id, depth+1)
+	}
+	return d.isList && slices.ContainsFunc(d.members, func(m member) bool { return t.describes(m.datum, depth+1) })
+}
+
+// utf8Slack is printed beyond the length of a value: for what follows it, and for letters that fold to shorter ones.
+const utf8Slack = 64
+
+// continuesNumber reports whether text ends in a number that goes on in rest. Order 1234 is not order 12345.
+func continuesNumber(text, rest []byte) bool {
+	return len(text) > 0 && len(rest) > 0 && isDigit(text[len(text)-1]) && isDigit(rest[0])
+}
+
+func isDigit(c byte) bool { return c >= '0' && c <= '9' }
+
+// printer prints the beginning of a datum.
+type printer struct {
+	text []byte
+	room int
+}
+
+func (p *printer) write(text string) {
+	p.text = append(p.text, text[:min(len(text), p.room-len(p.text))]...)
+}
+
+func (p *printer) datum(d *datum) {
+	lastPart := func(class string) string { return class[strings.LastIndexByte(class, '\\')+1:] }
+
+	model, id := d.opened().model()
+	switch {
+	case id != nil:
+		p.write(lastPart(model) + " ")
+		p.datum(id)
+	case d.isList:
+		p.members("[", d.members, "]")
+	case !d.isObject:
+		p.write(d.text)
+	case d.text != "":
+		p.write(lastPart(d.text))
+	default:
+		p.members("{", d.members, "}")
+	}
+}
+
+func (p *printer) members(opening string, members []member, closing string) {
+	p.write(opening)
+	for i, m := range members {
+		if len(p.text) == p.room {
+			return
+		}
+		if i > 0 {
+			p.write(", ")
+		}
+		if strings.Trim(m.key, "0123456789") != "" {
+			p.write(m.key + ": ")
+		}
+		p.datum(m.datum)
+	}
+	p.write(closing)
+}
