@@ -18,8 +18,8 @@ keeps running jobs and failed jobs (purge deletes failed jobs). Jobs that are pu
 meanwhile may or may not be deleted. On a terminal it asks for confirmation, unless you
 give --yes.
 
---name, --tag, --group, --text, --error and --before filter the jobs. --state selects the
-jobs of one state instead. Reserved jobs are asked to stop, as with delete.`,
+The flags filter the jobs. --state selects the jobs of one state instead. Reserved jobs
+are asked to stop, as with delete.`,
 		Example: `  pogod queue clear mail --dry-run
   pogod queue clear mail
   pogod queue clear mail --tag newsletter:42 --state delayed
@@ -31,19 +31,29 @@ jobs of one state instead. Reserved jobs are asked to stop, as with delete.`,
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "only count the jobs, and delete none")
 
 	return p.choosing(cmd, &which, func(ctx context.Context, q *question, args []string) error {
-		query := which.query().Encode()
 		switch {
-		case dry && query == "":
+		case which.needsSearch() && which.state == "reserved":
+			return q.changeMany(ctx, args, which, stoppingJobs, consent{yes, dry})
+		case which.needsSearch():
+			return q.changeMany(ctx, args, which, deletingJobs, consent{yes, dry})
+		case dry && len(which.query()) == 0:
 			return q.wouldClear(ctx, args[0])
 		case dry:
 			return q.dryRunOn(ctx, args[0], which, "deleted")
-		case !yes && q.screen(q.Stderr):
+		}
+
+		if err := q.checkFiltersCount(ctx, args[0], which.query()); err != nil {
+			return err
+		}
+		if !yes && q.screen(q.Stderr) {
+			began := q.now()
 			if err := q.confirmClear(ctx, args[0], which); err != nil {
 				return err
 			}
+			which.before = which.before.after(q.now().Sub(began))
 		}
 
-		c := onQueue(deleting, args[0], "jobs").with(query)
+		c := onQueue(deleting, args[0], "jobs").with(which.query().Encode())
 		c.progress = q.countdown(ctx, args[0], "jobs left", which.among)
 		if which.state == "reserved" {
 			return q.removed(ctx, c, "job", "asked to stop")
@@ -78,6 +88,7 @@ func (q *question) confirmClear(ctx context.Context, name string, which jobFilte
 			return err
 		}
 		what = fmt.Sprintf("%d of %s", n, jobs(which.among(d), which.kind(), "in queue "+clean(name)))
+		what += described(which.query())
 	}
 	return q.confirm(ctx, "delete "+what+"?", "nothing was deleted")
 }

@@ -19,14 +19,18 @@ job's last output.
 
 Each page says how to get the next one. The next page continues after the last job
 shown, even if jobs fail or are retried meanwhile. Pages are smaller when jobs are
-large.`,
+large.
+
+--all-queues lists the failed jobs of all queues, in the form of "queue search".`,
 		Example: `  pogod queue failed mail
   pogod queue failed mail --limit 1000
   pogod queue failed mail --error 'timed out' --before 1h
+  pogod queue failed --all-queues --since reload
   pogod queue failed mail --json | jq '.failed[0]'`,
 	}
 
-	return paging(p, cmd, &jobFilter{}, "failed", failedJobs)
+	var which jobFilter
+	return which.orAllQueues(paging(p, cmd, &which, "failed", failedJobs))
 }
 
 // failedJobs prints a page for people.

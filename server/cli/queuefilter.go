@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net/url"
 	"strconv"
 	"strings"
@@ -19,8 +20,12 @@ import (
 type jobFilter struct {
 	state                   onceFlag // only some commands have this flag
 	name, tag, text, reason onceFlag
-	group                   onceFlag
+	group, namePart, key    onceFlag
+	since                   onceFlag // as the node takes it
 	before                  beforeFlag
+
+	words     onceFlag // only some commands have these two
+	allQueues bool
 }
 
 // onceFlag is a flag that must not be empty or repeated. Otherwise an empty variable in a script would
@@ -38,10 +43,35 @@ func (o *onceFlag) Set(text string) error {
 	return nil
 }
 
-// beforeFlag is an age, or else an instant. A time without a zone is in that of this machine.
+// sinceFlag is "reload", an age or a time. A time without a zone is in that of this machine.
+type sinceFlag struct{ *onceFlag }
+
+func (s sinceFlag) Type() string { return "time" }
+
+func (s sinceFlag) Set(text string) error {
+	var past beforeFlag
+	switch err := past.Set(text); {
+	case err != nil:
+		return err
+	case past.at.IsZero() && !past.reload:
+		return s.onceFlag.Set(past.age.String())
+	}
+	return s.onceFlag.Set(past.String())
+}
+
+// beforeFlag is an age, an instant, or the last reload. A time without a zone is in that of this machine.
 type beforeFlag struct {
-	age time.Duration
-	at  time.Time
+	age    time.Duration
+	at     time.Time
+	reload bool
+}
+
+// after returns the filter that chooses the same jobs when some time has passed.
+func (b beforeFlag) after(passed time.Duration) beforeFlag {
+	if b.age > 0 {
+		b.age += passed
+	}
+	return b
 }
 
 func (b *beforeFlag) Type() string { return "time" }
@@ -50,6 +80,8 @@ func (b *beforeFlag) Type() string { return "time" }
 // that the user takes to confirm does not move it.
 func (b *beforeFlag) String() string {
 	switch {
+	case b.reload:
+		return admin.SinceReload
 	case !b.at.IsZero():
 		return b.at.UTC().Format(time.RFC3339Nano)
 	case b.age > 0:
@@ -59,6 +91,10 @@ func (b *beforeFlag) String() string {
 }
 
 func (b *beforeFlag) Set(text string) error {
+	if strings.EqualFold(text, admin.SinceReload) {
+		*b = beforeFlag{reload: true}
+		return nil
+	}
 	if !typed.LooksLikeTime(text) {
 		age, err := typed.Duration(text)
 		if *b = (beforeFlag{age: age}); age < 0 {
@@ -76,11 +112,21 @@ func (b *beforeFlag) Set(text string) error {
 
 func (c *jobFilter) flags(cmd *cobra.Command) {
 	c.contentFlags(cmd)
-	cmd.Flags().Var(&c.before, "before", "only jobs that ended (else were pushed) by this `time`: an age or a date")
+	c.timeFlags(cmd)
+	cmd.Flags().Var(&c.key, "reason", "only failed jobs of the group that has this `key` in \"queue reasons\"")
+}
+
+func (c *jobFilter) timeFlags(cmd *cobra.Command) {
+	const forms = " this `time`: an age, a date, or reload"
+	cmd.Flags().Var(sinceFlag{&c.since}, "since", "only jobs that ended (else were pushed) since"+forms)
+	cmd.Flags().Var(&c.before, "before", "only jobs that ended (else were pushed) by"+forms)
+	completeFlag(cmd, "since", admin.SinceReload)
+	completeFlag(cmd, "before", admin.SinceReload)
 }
 
 func (c *jobFilter) contentFlags(cmd *cobra.Command) {
 	cmd.Flags().Var(&c.name, "name", "only jobs with this `name`")
+	cmd.Flags().Var(&c.namePart, "name-contains", "only jobs whose name contains this `text`, in any case")
 	cmd.Flags().Var(&c.tag, "tag", "only jobs with this `tag`")
 	cmd.Flags().Var(&c.group, "group", "only jobs of this `group`")
 	cmd.Flags().Var(&c.text, "text", "only jobs whose payload contains this exact `text`")
@@ -111,6 +157,7 @@ func (c *jobFilter) query() url.Values {
 	q := url.Values{}
 	flags := map[string]onceFlag{
 		"state": c.state, "name": c.name, "tag": c.tag, "group": c.group, "text": c.text, "error": c.reason,
+		"name_contains": c.namePart, "reason": c.key, "since": c.since, "q": c.words,
 	}
 	for name, value := range flags {
 		if value != "" {
@@ -163,15 +210,26 @@ func pageFlags(cmd *cobra.Command) (limit *int, cursor *string) {
 		cmd.Flags().String("cursor", "", "where to continue, as printed below the previous page")
 }
 
-// paging makes cmd a command that prints one page of a queue's list, "jobs" or "failed".
+// paging makes cmd a command that prints one page of a queue's list, "jobs" or "failed". The list "failed"
+// may also be that of all queues.
 func paging[T any](p *program, cmd *cobra.Command, which *jobFilter, list string, view printer[T]) *cobra.Command {
 	limit, cursor := pageFlags(cmd)
 	return p.choosing(cmd, which, func(ctx context.Context, q *question, args []string) error {
 		query := which.query()
-		query.Set("limit", strconv.Itoa(*limit))
+		filter := maps.Clone(query)
 		if cmd.Flags().Changed("cursor") {
 			query.Set("cursor", *cursor)
 		}
+		if which.allQueues {
+			query.Set("state", list)
+			return q.printSearch(ctx, query, *limit)
+		}
+
+		filter.Del("state") // every release knows it here
+		if err := q.checkFiltersCount(ctx, args[0], filter); err != nil {
+			return err
+		}
+		query.Set("limit", strconv.Itoa(*limit))
 
 		// It may take long: a filter can make the node read all jobs.
 		return render(ctx, q, onQueue(reading, args[0], list).with(query.Encode()).within(changeTimeout), view)

@@ -14,37 +14,55 @@ func (p *program) queuePurge() *cobra.Command {
 		Use:   "purge QUEUE",
 		Short: "Delete failed jobs of a queue",
 		Long: `purge permanently deletes all failed jobs of a queue, and prints how many. It keeps all
-other jobs. --name, --tag, --group, --text, --error and --before filter the jobs. On a
-terminal it asks for confirmation, unless you give --yes.`,
+other jobs. The flags filter the jobs. On a terminal it asks for confirmation, unless you
+give --yes.
+
+--reason takes a group of "queue reasons", and shows what it contains. --all-queues takes
+the failed jobs of all queues. Without a terminal, that needs --yes.`,
 		Example: `  pogod queue purge mail
   pogod queue purge mail --error 'order was deleted' --before 24h
+  pogod queue purge --all-queues --reason 2hcd0xq7tfn5s --dry-run
   pogod queue purge mail --yes`,
 	}
 
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "only count the jobs, and delete none")
+	which.searchFlag(cmd)
 
-	return p.choosing(cmd, &which, func(ctx context.Context, q *question, args []string) error {
-		query := which.query().Encode()
-
-		which.state = "failed" // not in the query, because the path implies it
-		if dry {
+	return which.orAllQueues(p.choosing(cmd, &which, func(ctx context.Context, q *question, args []string) error {
+		which.state = "failed"
+		switch {
+		case which.needsSearch():
+			return q.changeMany(ctx, args, which, deletingJobs, consent{yes, dry})
+		case dry:
 			return q.dryRunOn(ctx, args[0], which, "deleted")
 		}
 
+		sent := which
+		sent.state = "" // the path implies it
+		if err := q.checkFiltersCount(ctx, args[0], sent.query()); err != nil {
+			return err
+		}
 		if !yes && q.screen(q.Stderr) {
-			n, err := q.countChosen(ctx, args[0], which)
-			if err != nil {
+			began := q.now()
+			if err := q.confirmPurge(ctx, args[0], which); err != nil {
 				return err
 			}
-			what := fmt.Sprintf("delete the failed jobs of queue %s, %d now?", clean(args[0]), n)
-			if err := q.confirm(ctx, what, "nothing was deleted"); err != nil {
-				return err
-			}
+			sent.before = which.before.after(q.now().Sub(began))
 		}
 
-		c := onQueue(deleting, args[0], "failed").with(query)
+		c := onQueue(deleting, args[0], "failed").with(sent.query().Encode())
 		c.progress = q.countdown(ctx, args[0], "failed jobs left", which.among)
 		return q.removed(ctx, c, "failed job", "deleted")
-	})
+	}))
+}
+
+// confirmPurge asks the user whether to delete the chosen jobs. It returns an error unless the answer is yes.
+func (q *question) confirmPurge(ctx context.Context, name string, which jobFilter) error {
+	n, err := q.countChosen(ctx, name, which)
+	if err != nil {
+		return err
+	}
+	what := fmt.Sprintf("delete the failed jobs of queue %s%s, %d now?", clean(name), described(which.query()), n)
+	return q.confirm(ctx, what, "nothing was deleted")
 }

@@ -1,32 +1,45 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"io"
+	"net/url"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/wake"
+	"pogod/queue/reason"
 	"pogod/server/admin"
 )
+
+// reasonWidth is how much of a reason a list of groups shows: all, because a status may stand at its end.
+const reasonWidth = 2 * reason.MaxLine
 
 func (p *program) queueReasons() *cobra.Command {
 	var which jobFilter
 	cmd := &cobra.Command{
 		Use:   "reasons QUEUE",
-		Short: "Count the failed jobs of a queue by reason",
-		Long: `reasons groups the failed jobs of a queue by the first line of their reason, the most
-frequent first. Reasons that differ only in numbers form one group. Each group shows its
-newest reason and job. To select a group's jobs in failed, retry or purge, pass a part
-of the reason to --error.`,
+		Short: "Count the failed jobs of a queue, or of all, by reason",
+		Long: `reasons groups failed jobs by the first line of their reason, the most frequent first.
+Reasons form one group if they differ only in numbers, ids, addresses, times, quoted
+values or SQL. Statuses and error codes keep them apart. ` + reason.Varies + ` stands for what differs.
+
+To select a group's jobs in failed, retry or purge, pass its KEY to --reason. With
+--dry-run, retry and purge show the group's messages, names and queues.`,
 		Example: `  pogod queue reasons mail
+  pogod queue reasons --all-queues --since reload
   pogod queue reasons mail --before 24h --json | jq '.reasons[0]'`,
 	}
 
-	return p.choosing(cmd, &which, func(ctx context.Context, q *question, args []string) error {
+	return which.orAllQueues(p.choosing(cmd, &which, func(ctx context.Context, q *question, args []string) error {
+		if which.allQueues {
+			return q.allReasons(ctx, which.query())
+		}
 		query := which.query().Encode()
 		return render(ctx, q, onQueue(reading, args[0], "failed", "reasons").with(query), reasons)
-	})
+	}))
 }
 
 func reasons(w io.Writer, doc *admin.FailedReasons, now time.Time, p paint) {
@@ -35,10 +48,54 @@ func reasons(w io.Writer, doc *admin.FailedReasons, now time.Time, p paint) {
 		return
 	}
 
-	var rows [][]cell
-	for _, r := range doc.Reasons {
-		oldest, newest := plain(age(now, &r.OldestAt)+" ago"), plain(age(now, &r.NewestAt)+" ago")
-		rows = append(rows, []cell{count(r.Count, red), oldest, newest, plain(r.NewestID), excerpt(r.Reason, 100)})
+	type group = admin.FailedReason
+	list := columns[group]{of: doc.Reasons}
+	list.add(">JOBS", func(r *group) cell { return count(r.Count, red) })
+	list.add(">FIRST", func(r *group) cell { return plain(age(now, &r.OldestAt) + " ago") })
+	list.add(">LAST", func(r *group) cell { return plain(age(now, &r.NewestAt) + " ago") })
+	list.addText("NEWEST", nameWidth, func(r *group) string { return r.NewestID })
+	list.addText("KEY", nameWidth, func(r *group) string { return r.Key })
+	list.add("REASON", func(r *group) cell { return excerpt(cmp.Or(r.Label, r.Reason), reasonWidth) })
+	table(w, p, list.header, list.rows)
+}
+
+// allReasons prints the groups of all queues. A node counts only while it is asked, so it may ask many times.
+func (q *question) allReasons(ctx context.Context, filter url.Values) error {
+	doc, err := q.countReasons(ctx, filter)
+	if err != nil {
+		return err
 	}
-	table(w, p, []string{">JOBS", ">FIRST", ">LAST", "NEWEST", "REASON"}, rows)
+	if q.asJSON {
+		return q.print(doc)
+	}
+
+	var shown admin.FailedReasons
+	for _, r := range doc.Reasons {
+		shown.Reasons = append(shown.Reasons, admin.FailedReason{
+			Key: r.Key, Label: r.Label, Reason: r.Reason, Count: r.Count, OldestAt: r.OldestAt, NewestAt: r.NewestAt,
+		})
+	}
+	reasons(q.Stdout, &shown, q.now(), q.colours())
+	if doc.Other > 0 {
+		q.colours().line(q.Stdout, dim, "and %s with rarer reasons", counted(doc.Other, "job"))
+	}
+	if !doc.Complete {
+		q.colours().line(q.Stdout, dim, "the node has not counted all failed jobs yet")
+	}
+	return nil
+}
+
+// countReasons asks until the count is complete, or until it has gone on for askTimeout.
+func (q *question) countReasons(ctx context.Context, filter url.Values) (admin.JobReasons, error) {
+	const pause = 20 * time.Millisecond
+	c := reading(admin.JobsPath+"/reasons").with(filter.Encode()).within(changeTimeout).expecting("reasons", anyValue)
+	for began := time.Now(); ; {
+		doc, err := fetch[admin.JobReasons](ctx, q.node, c)
+		if err != nil || doc.Complete || time.Since(began) > askTimeout {
+			return doc, err
+		}
+		if !wake.Wait(ctx, time.After(pause)) {
+			return doc, ctx.Err()
+		}
+	}
 }

@@ -19,9 +19,10 @@ func (p *program) queueSearch() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "search [TEXT]",
 		Short: "Find jobs in all queues, or in one",
-		Long: `search lists the jobs that have TEXT in their name, tags, payload or reason, in any
-case. If TEXT is an id, it finds that job. Failed jobs come first, then reserved, ready,
-delayed and completed ones.
+		Long: `search lists the jobs that have TEXT in their name, group, tags, payload or reason,
+in any case. If TEXT is an id, it finds that job. 'order: 1234' finds a member of a payload
+in JSON or in PHP's serialized form, at any depth. Failed jobs come first, then reserved,
+ready, delayed and completed ones.
 
 It reads jobs until it has found --limit of them. If you interrupt it, it lists those
 that it has found so far.
@@ -31,12 +32,13 @@ exact. Ids and whole tags are looked up, and anything else is read job by job. T
 of a schedule with a queue of its own are found only by id or queue.`,
 		Example: `  pogod queue search ada@example.org
   pogod queue search 1763849472123-57
+  pogod queue search 'order: 1234' --since 2h
   pogod queue search 'timed out' --queue mail --state failed
   pogod queue search --name 'App\Jobs\SendInvoice' --json | jq -r '.jobs[].id'`,
 	}
 
 	which.stateFlag(cmd)
-	which.contentFlags(cmd)
+	which.flags(cmd)
 	cmd.Flags().Var(&name, "queue", "only jobs of this `queue`")
 	limit, cursor := pageFlags(cmd)
 
@@ -51,16 +53,7 @@ of a schedule with a queue of its own are found only by id or queue.`,
 		if cmd.Flags().Changed("cursor") {
 			query.Set("cursor", *cursor)
 		}
-
-		found, err := q.search(ctx, query, *limit)
-		switch {
-		case err != nil && found.NextCursor == nil:
-			return err
-		case q.asJSON:
-			return cmp.Or(q.print(found), err)
-		}
-		foundJobs(q.Stdout, &found, q.now(), q.colours())
-		return err
+		return q.printSearch(ctx, query, *limit)
 	})
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
@@ -70,6 +63,19 @@ of a schedule with a queue of its own are found only by id or queue.`,
 		return takes("search 'timed out'", "one text")(cmd, args)
 	}
 	return cmd
+}
+
+// printSearch prints up to limit jobs. After an error it prints those that it has found before.
+func (q *question) printSearch(ctx context.Context, query url.Values, limit int) error {
+	found, err := q.search(ctx, query, limit)
+	switch {
+	case err != nil && found.NextCursor == nil:
+		return err
+	case q.asJSON:
+		return cmp.Or(q.print(found), err)
+	}
+	foundJobs(q.Stdout, &found, q.now(), q.colours())
+	return err
 }
 
 // search asks until it has limit jobs, or there are no more. With an error it returns what it has found before.
@@ -106,6 +112,12 @@ func foundJobs(w io.Writer, found *admin.FoundJobs, now time.Time, p paint) {
 	list.addText("NAME", nameWidth, func(j *job) string { return j.Name })
 	list.addText("GROUP", groupWidth, func(j *job) string { return j.Group })
 	list.add(">PUSHED", func(j *job) cell { return plain(age(now, &j.PushedAt) + " ago") })
+	list.addText(">ENDED", nameWidth, func(j *job) string {
+		if j.EndedAt == nil {
+			return ""
+		}
+		return age(now, j.EndedAt) + " ago"
+	})
 	list.addText("REASON", 50, func(j *job) string { return j.Reason })
 	list.add("PAYLOAD", func(j *job) cell { return excerpt(j.Payload, 50) })
 

@@ -1,0 +1,77 @@
+package node
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"time"
+
+	"pogod/server/admin"
+	"pogod/server/history"
+)
+
+// fail pushes jobs that expire at once, and waits until so many have failed in all queues.
+func (n searchedNode) fail(name string, jobs int, payload string, options map[string]any, inAll uint64) {
+	n.t.Helper()
+	options["expires"] = 0.001
+	n.push(name, jobs, payload, options)
+
+	var counted admin.CountedJobs
+	for deadline := time.Now().Add(time.Minute); counted.Count != inAll; time.Sleep(10 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			n.t.Fatalf("%d jobs have failed, not %d", counted.Count, inAll)
+		}
+		n.ask("GET", "/count?state=failed", "", &counted)
+	}
+}
+
+// reloadAfterTheFailures marks a reload that is later than every failure so far.
+func (n searchedNode) reloadAfterTheFailures() {
+	n.t.Helper()
+	for deadline := time.Now().Add(time.Minute); ; time.Sleep(2 * time.Millisecond) {
+		n.history.History.Mark(history.Reload)
+		if strings.Contains(n.command("failed --all-queues --since reload"), "no job found") {
+			return
+		}
+		if time.Now().After(deadline) {
+			n.t.Fatal("jobs have failed since every reload")
+		}
+	}
+}
+
+func TestCommandsTakeFailedJobsOfAllQueues(t *testing.T) {
+	t.Parallel()
+	n := newSearchedNode(t)
+	n.fail("mail", 3, `{"order":12345}`, map[string]any{"name": `App\SendInvoice`}, 3)
+	n.reloadAfterTheFailures()
+
+	n.fail("mail", 1, `{"order":1234}`, map[string]any{"name": `App\SendInvoice`, "group": "acme"}, 4)
+	n.fail("sms", 2, `{"order":7}`, map[string]any{"name": `App\SendCode`}, 6)
+
+	var ofAll admin.JobReasons
+	var ofOne admin.FailedReasons
+	_ = json.Unmarshal([]byte(n.command("reasons --all-queues --json")), &ofAll)
+	_ = json.Unmarshal([]byte(n.command("reasons mail --since reload --json")), &ofOne)
+	if len(ofAll.Reasons) != 1 || len(ofOne.Reasons) != 1 || ofAll.Reasons[0].Key != ofOne.Reasons[0].Key ||
+		ofAll.Reasons[0].Count != 6 || ofOne.Reasons[0].Count != 1 {
+		t.Fatalf("%+v\n%+v", ofAll, ofOne)
+	}
+	key := ofAll.Reasons[0].Key
+
+	n.command("reasons --all-queues --since reload", "KEY", key+"  expired")
+	n.command("search ACM", `{"order":1234}`)
+	n.command("purge mail --search order:1234 --dry-run", "1 failed job would be deleted")
+	n.command("purge --all-queues --name-contains invoice --dry-run", "4 failed jobs would be deleted")
+	n.command("purge --all-queues --before reload --dry-run --json", `"count":3,`, `"before":"`)
+	n.command("purge --all-queues --dry-run --reason "+key, "6  expired", `4  App\SendInvoice`, "2  sms")
+	n.command("purge sms --reason "+key, "2  expired", "2 failed jobs deleted")
+	n.command("retry --all-queues --since reload", "1 failed job retried")
+	n.command("purge mail --before reload", "3 failed jobs deleted")
+
+	n.push("later", 2, "x", map[string]any{"delay": 3600.0, "name": "Old"})
+	n.push("later", 1, "x", map[string]any{"name": "Older"})
+	n.push("later", 501, "x", map[string]any{"delay": 3600.0, "name": "New"})
+	n.command("clear later --name-contains old --since 1h", "3 jobs deleted")
+	n.command("run later --all --before 1h", "0 delayed jobs made ready")
+	n.command("run later --all --since 1h", "501 delayed jobs made ready")
+}
