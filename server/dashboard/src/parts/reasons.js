@@ -9,7 +9,7 @@ import { Card, Empty, Missing, When } from "./layout.js";
 import { Table } from "./table.js";
 
 /**
- * @param {Params | undefined} of a queue or a name; undefined asks nothing
+ * @param {Params | undefined} of a queue, a name or a time; undefined asks nothing
  * @returns {import("../poll.js").Polled<Api.Reasons>}
  */
 export function useReasons(of) {
@@ -33,9 +33,9 @@ export function Reasons({ polled, filter, most = 6 }) {
 	const columns = [
 		{
 			title: "Reason",
-			cell: ({ key, reason }) => html`<a class="row two-lines" title=${headline(reason)}
+			cell: ({ key, label }) => html`<a class="row two-lines whole" title=${headline(label)}
 					href=${to("jobs", { state: "failed", ...filter, reason: key })}>
-				${headline(reason) || "No reason was given"}
+				${headline(label) || "No reason was given"}
 			</a>`,
 		},
 		{ title: "Latest", style: "number w8 medium muted", cell: (r) => html`<${When} at=${r.newest_at} />` },

@@ -5,6 +5,8 @@ import { plural, sentence } from "../format.js";
 import { openDialog } from "../parts/action.js";
 import { html } from "../parts/html.js";
 import { Facts, Note } from "../parts/layout.js";
+import { addContents, Contained, noContents, sharedReason } from "./contents.js";
+import { describe } from "./jobfilter.js";
 
 /** @typedef {{path: string, verb: string, doing: string, done: string, effect: string, danger?: boolean}} Deed */
 
@@ -54,15 +56,15 @@ const deeds = new Map([
 ]);
 
 /**
- * @param {{filter: Record<string, string>, described: [string, Drawn][]}} props
+ * @param {{filter: Record<string, string>, reason: string}} props reason: the label of the filter's group
  * @returns {Drawn}
  */
-export function BulkButtons({ filter, described }) {
+export function BulkButtons({ filter, reason }) {
 	if (!mayOperate()) return null;
 
 	return deeds.get(filter.state)?.map((deed) => {
 		const open = () => openDialog((close) => html`
-			<${Bulk} deed=${deed} filter=${filter} described=${described} close=${close} />
+			<${Bulk} deed=${deed} filter=${filter} reason=${reason} close=${close} />
 		`);
 		return html`<button key=${deed.verb} class=${deed.danger ? "" : "primary"} onClick=${open}>
 			${deed === run ? "Run all now…" : `${deed.verb} all…`}
@@ -75,6 +77,8 @@ export function BulkButtons({ filter, described }) {
  * @property {"counting" | "asking" | "acting" | "ended"} phase
  * @property {number} matched
  * @property {string} until keeps the action from jobs that came after the count
+ * @property {Record<string, string>} filter with the times that the count has used, so that "1h" does not move
+ * @property {import("./contents.js").Contents} contents
  * @property {number} share of the count, from 0 to 1
  * @property {number} done
  * @property {number} skipped
@@ -83,25 +87,31 @@ export function BulkButtons({ filter, described }) {
  */
 
 /**
- * @param {Params} filter
+ * @param {Record<string, string>} filter
  * @returns {{progress: Progress, act: (deed: Deed) => Promise<void>, halt: () => void}}
  */
 function useBulk(filter) {
-	const [progress, setProgress] = useState(
-		/** @type {Progress} */ ({ phase: "counting", matched: 0, until: "", share: 0, done: 0, skipped: 0 }),
-	);
+	const nothing = { matched: 0, until: "", contents: noContents(), share: 0, done: 0, skipped: 0 };
+	const [progress, setProgress] = useState(/** @type {Progress} */ ({ phase: "counting", filter, ...nothing }));
 	const halted = useRef(false);
 
 	/** @returns {Promise<void>} */
 	async function countAll() {
+		// Without further filters the node knows the count at once, even of millions.
+		const contents = Object.keys(filter).some((key) => key !== "queue" && key !== "state") ? 1 : "";
+
 		let p = progress;
 		try {
 			for (let cursor = /** @type {string | null} */ (""), scanned = 0; cursor !== null && !halted.current;) {
 				/** @type {Api.Counted} */
-				const step = await get(withQuery("jobs/count", { ...filter, cursor }));
+				const step = await get(withQuery("jobs/count", { ...p.filter, contents, cursor }));
 				[cursor, scanned] = [step.next_cursor, scanned + step.scanned];
+				if (step.contents) addContents(p.contents, step.contents);
+
+				const { since, before } = step;
 				p = {
 					...p,
+					filter: { ...p.filter, ...(since && { since }), ...(before && { before }) },
 					matched: p.matched + step.count,
 					until: p.until || (step.until ?? ""),
 					share: scanned / (step.total || 1),
@@ -123,8 +133,10 @@ function useBulk(filter) {
 		try {
 			while (cursor !== null && !halted.current) {
 				setProgress(p);
+				/** @type {Params} */
+				const body = { ...p.filter, until: p.until, ...(cursor && { cursor }) };
 				/** @type {Api.Counted} */
-				const step = await send("POST", deed.path, { ...filter, until: p.until, ...(cursor && { cursor }) });
+				const step = await send("POST", deed.path, body);
 				cursor = step.next_cursor;
 				p = { ...p, done: p.done + step.count, skipped: p.skipped + (step.skipped ?? 0) };
 			}
@@ -147,14 +159,18 @@ function useBulk(filter) {
 }
 
 /**
- * @param {{deed: Deed, filter: Params, described: [string, Drawn][], close: () => void}} props
+ * @param {{deed: Deed, filter: Record<string, string>, reason: string, close: () => void}} props
  * @returns {Drawn}
  */
-function Bulk({ deed, filter, described, close }) {
+function Bulk({ deed, filter, reason, close }) {
 	const { progress, act, halt } = useBulk(filter);
 	const { phase, matched, done, skipped, stopped, problem } = progress;
 	const jobs = plural(matched, "job");
 	const asks = phase === "asking" && matched > 0;
+
+	// It names the very filter that is sent.
+	const sent = { ...progress.filter, queue: filter.queue ?? "all queues" };
+	const described = describe(sent, sharedReason(progress.contents) || reason);
 
 	// The first button is always harmless, and takes the focus back when the other one goes.
 	const first = useRef(/** @type {HTMLElement | null} */ (null));
@@ -177,7 +193,10 @@ function Bulk({ deed, filter, described, close }) {
 	}[phase];
 
 	return html`<h2 id="question" aria-live="polite">${title}</h2>
-		<${Facts} rows=${described} />
+		<${Facts} rows=${described.map(({ label, value }) => [label, html`<bdi>${value}</bdi>`])} />
+		${asks && progress.contents.queues.size > 0 && html`
+			<${Contained} contents=${progress.contents} total=${matched} ofGroup=${!!filter.reason} />
+		`}
 		<p>${text}</p>
 		${phase === "counting" && html`<progress aria-label="Counted" value=${progress.share}></progress>`}
 		${phase === "acting" && html`<progress aria-label=${deed.done} value=${(done + skipped) / matched}></progress>`}

@@ -14,41 +14,41 @@ import { causeOf } from "../parts/waits.js";
 import { BulkButtons } from "./bulk.js";
 import { HoldButton } from "./groups.js";
 import { JobActions, stateTones } from "./jobactions.js";
+import { describe, isTallied } from "./jobfilter.js";
+import { PeriodChoice } from "./period.js";
 import { countsOf, QueueBadge } from "./queues.js";
 import { useSearch } from "./search.js";
 
 /** The parameters that one can type a value for. */
-const fields = { q: "Anywhere", id: "Id", name: "Name", tag: "Tag", group: "Group", text: "Payload", error: "Error" };
-const labels = { ...fields, q: "Search", queue: "Queue", reason: "Reason", unnamed: "Name" };
+const fields = {
+	q: "Anywhere",
+	id: "Id",
+	name_contains: "Name",
+	name: "Whole name",
+	tag: "Tag",
+	group: "Group",
+	text: "Payload",
+	error: "Error",
+};
 
 /** @param {ViewProps} props @returns {Drawn} */
-export function Jobs({ params, overview }) {
-	const filter = Object.fromEntries(
-		Object.entries(params).filter(([key, value]) => value && (key === "state" || Object.hasOwn(labels, key))),
-	);
-	const { queue, state, reason, name, unnamed, group } = filter;
+export function Jobs({ params: filter, overview }) {
+	// Understood has checked the address, so each parameter is a filter.
+	const { queue, state, reason, group } = filter;
 	const narrowed = Object.keys(filter).filter((key) => key !== "queue" && key !== "state");
 
 	/** @type {import("../poll.js").Polled<Api.Queue>} */
 	const { data: ofQueue } = usePoll(queue ? pathOf("queues", queue) : "", often);
 	const counts = queue ? ofQueue?.queue === queue && countsOf(ofQueue) : overview.jobs;
-	const byReason = state === "failed" && narrowed.every((key) => key === "name" || key === "unnamed");
-	const reasons = useReasons(byReason || reason ? { queue, name, unnamed } : undefined);
+	const byReason = state === "failed" && !reason && isTallied(filter);
+	const ofGroup = isTallied(filter) ? { ...filter, state: "" } : { queue, reason };
+	const reasons = useReasons(byReason || reason ? ofGroup : undefined);
 
 	const list = useRef(/** @type {Element | null} */ (null));
 	const results = useSearch(filter, list);
 
-	const reasonText = reasons.data?.reasons.find(({ key }) => key === reason)?.reason ?? results.jobs[0]?.reason ?? "";
-	/** @type {Record<string, string>} */
-	const shown = { ...filter, reason: headline(reasonText) || "as chosen", unnamed: "none" };
-	const chips = Object.entries(labels)
-		.filter(([key]) => filter[key])
-		.map(([key, label]) => ({ key, label, value: shown[key] }));
-	const described = [
-		["State", stateNames[/** @type {Api.State} */ (state)]],
-		["Queue", !queue && "all"],
-		...chips.map(({ label, value }) => [label, value]),
-	];
+	const reasonLabel = headline(reasons.data?.reasons.find(({ key }) => key === reason)?.label ?? "");
+	const chips = describe(filter, reasonLabel).filter(({ key }) => key !== "state");
 
 	const badge = queue && ofQueue && html`<${QueueBadge} queue=${ofQueue} unserved=${overview.unserved} />`;
 	const tabCounts = narrowed.length === 0 && counts;
@@ -56,9 +56,10 @@ export function Jobs({ params, overview }) {
 
 	return html`<${Heading} title="Jobs" above=${queue && [queue, to("queue", { name: queue })]} badge=${badge}>
 			${queue && group && overview.limits && html`<${HoldButton} queue=${queue} group=${group} held=${held} />`}
-			<${BulkButtons} filter=${filter} described=${described} />
+			<${BulkButtons} filter=${filter} reason=${reasonLabel} />
 		<//>
 		<${SearchForm} queue=${queue} />
+		<${PeriodChoice} filter=${filter} reloadedAt=${overview.reloaded_at} />
 		${chips.length > 0 && html`<div class="chips">
 			${chips.map(({ key, label, value }) => html`<a class="chip" href=${here({ [key]: "" })} title=${value}>
 				<span class="unseen">Remove the filter </span>
@@ -105,7 +106,7 @@ function SearchForm({ queue = "" }) {
 
 	return html`<form class="search" role="search" onSubmit=${onSubmit}>
 		<input type="search" name="words" aria-label="Search jobs"
-			placeholder="Search by id, name, tag, payload or error" />
+			placeholder="Id, name, tag, error, or order: 1234" />
 		<select name="field" aria-label="Where to search">
 			${Object.entries(fields).map(([key, label]) => html`<option value=${key}>${label}</option>`)}
 		</select>
