@@ -160,10 +160,12 @@ func (c *context) isStatus(number, next string) bool {
 		return false
 	case has(answerWords, c.word):
 		return (len(number) == 3 && number[0] <= '5') || c.word == "returned"
+	case statuses[number] && next != "" && next[0] >= 'A' && next[0] <= 'Z': // as in 402 Payment Required
+		return true
 	case c.sign == '#' || c.sign == '$' || c.sign == ']': // Laravel names a model as in [App\Order] 404
 		return false
 	case c.inList:
-		return statuses[number] && c.sign != ',' && (c.sign != 0 || next != "")
+		return statuses[number] && c.sign != ','
 	}
 
 	// After a colon or a bracket, something new begins: "Could not charge the customer: 402".

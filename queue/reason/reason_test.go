@@ -25,6 +25,8 @@ var samples = []sample{
 	{"Could not charge the customer: CODE", list("402", "503"), nil},
 	{"Payment of order #VALUE failed (CODE)", list("402", "429"), ids},
 	{"The webhook for user VALUE failed with CODE", list("404", "410"), ids},
+	{"POST https://a.test/orders/VALUE CODE", list("402", "503"), ids},
+	{"[payments] CODE Failure for order VALUE, CODE Failure", list("402", "503"), ids},
 	{"Upstream gave HTTPCODE", list("404", "410"), nil},
 
 	// Guzzle, and Laravel's client.
