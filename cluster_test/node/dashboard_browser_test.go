@@ -125,6 +125,8 @@ func TestBrowserViews(t *testing.T) {
 		view("#/jobs", group, name, queue, reason),
 		view("#/jobs?"+query("queue", queue, "state", "failed", "name", name, "tag", tag, "q", payload[:20]), name),
 		view("#/jobs?state=delayed", name),
+		view("#/jobs?state=failed&since=reload", reason, "Failed since"),
+		view("#/jobs?"+query("state", "failed", markup("filter"), "x"), markup("filter"), "not understood"),
 		view("#/jobs?"+query("q", markup("nothing"))),
 		view("#/job?"+query("queue", queue, "id", failed), name, queue, tag, markup("key"), payload, reason, output),
 		view("#/job?"+query("queue", queue, "id", completed), output),

@@ -116,7 +116,7 @@ func testFailedJobsInPages(t *testing.T, n *harness.Node, worker *harness.Caller
 		n.Done("push", harness.QueueNow, text)
 		worker.FailNext(text, "because of "+text)
 	}
-	if out := n.Done("reasons", harness.QueueNow); !strings.Contains(out, "because of job 4") ||
+	if out := n.Done("reasons", harness.QueueNow); !strings.Contains(out, "because of job ‹…›") ||
 		strings.Count(out, "\n") != 1 {
 		t.Errorf("they failed for one reason: %s", out)
 	}
@@ -132,7 +132,7 @@ func testFailedJobsInPages(t *testing.T, n *harness.Node, worker *harness.Caller
 		t.Error(got)
 	}
 	if out := n.Done("failed", harness.QueueNow, "--limit", "4"); strings.Count(out, "\n") != 5 ||
-		!strings.Contains(out, ids[0]) || !strings.Contains(out, "because of job 4") {
+		!strings.Contains(out, ids[0]) || !strings.Contains(out, "because of job ‹…›") {
 		t.Error(out)
 	}
 	return ids

@@ -370,6 +370,9 @@ paths:
         - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/name_contains'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/since'}
         - {$ref: '#/components/parameters/before'}
         - {$ref: '#/components/parameters/pretty'}
       responses:
@@ -424,6 +427,9 @@ paths:
         - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/name_contains'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/since'}
         - {$ref: '#/components/parameters/before'}
         - {$ref: '#/components/parameters/pretty'}
       requestBody: {$ref: '#/components/requestBodies/Empty'}
@@ -486,6 +492,9 @@ paths:
         - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/name_contains'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/since'}
         - {$ref: '#/components/parameters/before'}
         - {$ref: '#/components/parameters/pretty'}
       responses:
@@ -558,6 +567,9 @@ paths:
         - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/name_contains'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/since'}
         - {$ref: '#/components/parameters/before'}
         - {$ref: '#/components/parameters/pretty'}
       responses:
@@ -583,6 +595,9 @@ paths:
         - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/name_contains'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/since'}
         - {$ref: '#/components/parameters/before'}
         - {$ref: '#/components/parameters/pretty'}
       requestBody: {$ref: '#/components/requestBodies/Empty'}
@@ -613,6 +628,9 @@ paths:
         - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/name_contains'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/since'}
         - {$ref: '#/components/parameters/before'}
         - {$ref: '#/components/parameters/pretty'}
       responses:
@@ -1290,10 +1308,11 @@ paths:
         - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
-        - {name: reason, in: query, description: 'Only failed jobs whose reason has this key in /api/v1/jobs/reasons.',
-           schema: {type: string, minLength: 1}}
-        - {name: q, in: query, description: 'An id, or a part of the name, a tag, the payload or the reason, in any case.',
-           schema: {type: string, minLength: 1}}
+        - {$ref: '#/components/parameters/name_contains'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/since'}
+        - {$ref: '#/components/parameters/before'}
+        - {$ref: '#/components/parameters/q'}
         - {name: limit, in: query, description: The most jobs on a page., schema:
             {type: integer, minimum: 1, maximum: 1000, default: 50}}
         - {$ref: '#/components/parameters/cursor'}
@@ -1315,7 +1334,8 @@ paths:
       operationId: countAllJobs
       summary: Count the jobs that a search finds
       description: One request may count only a part. Send its next_cursor as cursor until it is null, and add up
-        the counts. Without other filters than queue and state, one request is enough.
+        the counts. Beside cursor, since and before must be those of the first answer. Without other filters than queue
+        and state, one request is enough.
       tags: [queues]
       x-roles: [read, operate, admin]
       parameters:
@@ -1329,10 +1349,12 @@ paths:
         - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
-        - {name: reason, in: query, description: 'Only failed jobs whose reason has this key in /api/v1/jobs/reasons.',
-           schema: {type: string, minLength: 1}}
-        - {name: q, in: query, description: 'An id, or a part of the name, a tag, the payload or the reason, in any case.',
-           schema: {type: string, minLength: 1}}
+        - {$ref: '#/components/parameters/name_contains'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/since'}
+        - {$ref: '#/components/parameters/before'}
+        - {$ref: '#/components/parameters/q'}
+        - {name: contents, in: query, description: Also say what the jobs are., schema: {type: boolean}}
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/pretty'}
       responses:
@@ -1351,13 +1373,25 @@ paths:
     get:
       operationId: listAllReasons
       summary: Count the failed jobs of one queue or all by their reasons
-      description: Reasons that differ only in numbers, ids, mail addresses, quoted values or SQL form one group.
+      description: Reasons that differ only in numbers, ids, addresses, times, quoted values or SQL form one group.
+        Statuses and error codes keep them apart. With id, tag, group, text, error or q, the request reads all failed jobs.
       tags: [queues]
       x-roles: [read, operate, admin]
       parameters:
         - {name: queue, in: query, description: Only this queue., schema: {type: string, minLength: 1}}
         - {name: name, in: query, description: Only jobs with this name., schema: {type: string, minLength: 1}}
         - {name: unnamed, in: query, description: Only jobs without a name., schema: {type: boolean}}
+        - {name: state, in: query, description: It changes nothing., schema: {type: string, enum: [failed]}}
+        - {name: id, in: query, description: The id of a job or a delivery., schema: {type: string, minLength: 1}}
+        - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/group'}
+        - {$ref: '#/components/parameters/text'}
+        - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/name_contains'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/since'}
+        - {$ref: '#/components/parameters/before'}
+        - {$ref: '#/components/parameters/q'}
         - {$ref: '#/components/parameters/pretty'}
       responses:
         '200':
@@ -2272,10 +2306,32 @@ components:
       in: query
       description: Only jobs whose reason contains this.
       schema: {type: string, minLength: 1}
+    name_contains:
+      name: name_contains
+      in: query
+      description: Only jobs whose name contains this, in any case.
+      schema: {type: string, minLength: 1}
+    reason:
+      name: reason
+      in: query
+      description: Only failed jobs of the group that has this key in a list of reasons.
+      schema: {type: string, minLength: 1}
+    q:
+      name: q
+      in: query
+      description: 'An id, a member of the payload such as "order: 1234", or a part of the name, the group, a tag, the
+        payload or the reason, in any case.'
+      schema: {type: string, minLength: 1}
+    since:
+      name: since
+      in: query
+      description: 'Only jobs that ended, or else were pushed, since then: reload, a duration such as 2h, or a time, by
+        default in UTC.'
+      schema: {type: string, minLength: 1}
     before:
       name: before
       in: query
-      description: 'Only jobs older than this: seconds, a duration such as 7d, or a past time, by default in UTC.'
+      description: 'Only jobs older than this: seconds, a duration such as 7d, reload, or a past time, by default in UTC.'
       schema: {type: string, minLength: 1}
   requestBodies:
     Empty:
@@ -2525,7 +2581,7 @@ components:
         next_cursor: {type: [string, 'null'], description: 'of the next page; null: there is none'}
     FailedReason:
       type: object
-      required: [reason, count, oldest_at, newest_at, newest_id]
+      required: [reason, count, oldest_at, newest_at, newest_id, key, label]
       properties:
         reason:
           type: string
@@ -2534,6 +2590,8 @@ components:
         oldest_at: {type: string, format: date-time}
         newest_at: {type: string, format: date-time}
         newest_id: {type: string}
+        key: {type: string, description: 'for the filter reason; "": all remaining jobs'}
+        label: {type: string, description: 'what the reasons share, with ‹…› where they differ'}
     FailedReasons:
       type: object
       required: [queue, reasons]
@@ -3206,6 +3264,9 @@ components:
         group: {type: string, minLength: 1}
         text: {type: string, minLength: 1, description: A part of the payload.}
         error: {type: string, description: A part of the reason.}
+        name_contains: {type: string, minLength: 1}
+        reason: {type: string, minLength: 1, description: The key of a group of reasons.}
+        since: {type: string, minLength: 1, description: As the parameter since.}
         before: {type: [number, string], description: As the parameter before.}
     Run:
       type: object
@@ -3632,6 +3693,8 @@ components:
         total: {type: integer, description: jobs in the queues and states that are searched}
         next_cursor: {type: [string, 'null'], description: 'null: the search is over'}
         until: {type: string}
+        since: {type: string, format: date-time, description: 'that filter as a time, for the next requests'}
+        before: {type: string, format: date-time, description: likewise}
     CountedJobs:
       type: object
       required: [count, scanned, total, next_cursor, until]
@@ -3641,6 +3704,34 @@ components:
         total: {type: integer, description: jobs in the queues and states that are searched}
         next_cursor: {type: [string, 'null'], description: 'null: the search is over'}
         until: {type: string, description: 'the moment that is counted, for a change of these jobs'}
+        since: {type: string, format: date-time, description: 'that filter as a time, for the next requests'}
+        before: {type: string, format: date-time, description: likewise}
+        contents: {$ref: '#/components/schemas/JobContents'}
+    JobContents:
+      type: object
+      description: What the jobs of one request are. Each list has the 50 most frequent of the first 1,000 texts.
+      required: [reasons, messages, names, queues]
+      properties:
+        reasons:
+          type: array
+          items: {$ref: '#/components/schemas/JobShare'}
+          description: the groups of failed jobs, with ‹…› for every value
+        messages:
+          type: array
+          items: {$ref: '#/components/schemas/JobShare'}
+          description: the first lines of their reasons
+        names:
+          type: array
+          items: {$ref: '#/components/schemas/JobShare'}
+        queues:
+          type: array
+          items: {$ref: '#/components/schemas/JobShare'}
+    JobShare:
+      type: object
+      required: [text, count]
+      properties:
+        text: {type: string}
+        count: {type: integer}
     FoundJob:
       type: object
       required: [id, queue, state, name, tags, priority, payload, payload_bytes, pushed_at, due_at, reserved_at,
@@ -3692,6 +3783,9 @@ components:
         text: {type: string, minLength: 1}
         error: {type: string, minLength: 1}
         reason: {type: string, minLength: 1}
+        name_contains: {type: string, minLength: 1}
+        since: {type: string, minLength: 1, description: 'Beside until or cursor, it must be a time.'}
+        before: {type: string, minLength: 1, description: Likewise.}
         q: {type: string, minLength: 1}
         unnamed: {type: [string, boolean]}
         until:
@@ -3701,10 +3795,11 @@ components:
         cursor: {type: [string, 'null'], description: The next_cursor of the previous answer.}
     JobReason:
       type: object
-      required: [key, reason, count, oldest_at, newest_at]
+      required: [key, reason, count, oldest_at, newest_at, label]
       properties:
         key: {type: string, description: for the filter reason}
         reason: {type: string, description: the first line of a recent one}
+        label: {type: string, description: 'what the reasons share, with ‹…› where they differ'}
         count: {type: integer}
         oldest_at: {type: string, format: date-time}
         newest_at: {type: string, format: date-time}

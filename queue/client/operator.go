@@ -123,17 +123,16 @@ func (o *Operator) Clear(ctx context.Context, name string) (n uint64, err error)
 // also with an error. Jobs that fail again meanwhile are not retried again. It reads
 // command.MaxRecords at a time. Errors: ErrUnknownQueue, ErrFull, those of Proposer.
 func (o *Operator) RetryAll(ctx context.Context, name string, f queue.Filter) (n uint64, err error) {
-	if f.Name != "" || f.InGroup != "" {
-		return o.retryNamed(ctx, name, f)
+	if !f.FitsTheLog() {
+		return o.retryListed(ctx, name, f)
 	}
 	cmd := command.Command{Op: command.RetryAll, Queue: name, Tag: f.Tag, Text: f.Text, Reason: f.Reason}
 	cmd.Delay = uint64(f.Age.Milliseconds())
 	return o.repeat(ctx, cmd)
 }
 
-// retryNamed is RetryAll for a filter with a name or a group, which its command does not have. This node searches,
-// and the log gets the ids.
-func (o *Operator) retryNamed(ctx context.Context, name string, f queue.Filter) (n uint64, err error) {
+// retryListed is RetryAll for a filter that its command cannot carry. This node searches, and the log gets the ids.
+func (o *Operator) retryListed(ctx context.Context, name string, f queue.Filter) (n uint64, err error) {
 	ids, err := o.lister.IDs(ctx, name, search.Selection{State: queue.IsFailed, Filter: f, Now: clock.System().Now()})
 	if err != nil {
 		return 0, err

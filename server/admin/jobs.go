@@ -32,7 +32,7 @@ type Retry struct {
 func (s *Server) jobs(c *call) (any, error) {
 	limit, state, after := uint64(defaultPage), queue.IsReady, queue.Position{}
 	var f queue.Filter
-	err := cmp.Or(c.readFilter(&f, "state", "limit", "cursor"), c.readLimit(&limit), c.readState(&state),
+	err := cmp.Or(s.readFilter(c, &f, "state", "limit", "cursor"), c.readLimit(&limit), c.readState(&state),
 		readOnce(c, "cursor", aCursor, &after, queue.ParsePosition))
 	if err != nil {
 		return nil, err
@@ -63,7 +63,7 @@ func (s *Server) job(c *call) (any, error) {
 
 // count says how many jobs clear would delete with the same query.
 func (s *Server) count(c *call) (any, error) {
-	which, err := c.readSelections()
+	which, err := s.readSelections(c)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func (s *Server) count(c *call) (any, error) {
 }
 
 func (s *Server) clear(c *call) (any, error) {
-	which, err := c.readSelections()
+	which, err := s.readSelections(c)
 	if err != nil {
 		return nil, err
 	}
@@ -103,9 +103,9 @@ func (s *Server) retryAll(c *call) (any, error) {
 	if c.http.QueryArgs().Len() > 0 {
 		return nil, badRequest("a retry takes its filter in the body, not in the query")
 	}
-	filter, err := readRetry(c.body)
+	filter, err := s.readRetry(c.body)
 	if err != nil {
-		return nil, badRequest("%v", err)
+		return nil, err
 	}
 	if filter != (queue.Filter{}) {
 		c.record("filter", string(c.body))

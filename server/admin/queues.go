@@ -116,13 +116,15 @@ type FailedReasons struct {
 	Reasons []FailedReason `json:"reasons"` // the most frequent first
 }
 
-// FailedReason is a group of failed jobs whose reasons differ only in numbers.
+// FailedReason is a group of failed jobs whose reasons are alike, as package reason defines it.
 type FailedReason struct {
 	Reason   string    `json:"reason"` // the first line of the newest; "": all remaining jobs
 	Count    uint64    `json:"count"`
 	OldestAt time.Time `json:"oldest_at"`
 	NewestAt time.Time `json:"newest_at"`
 	NewestID string    `json:"newest_id"`
+	Key      string    `json:"key"`   // for the filter "reason"; "": all remaining jobs
+	Label    string    `json:"label"` // what the reasons share, with ‹…› where they differ
 }
 
 // Pushed is the answer to a push and to a retry.
@@ -157,7 +159,7 @@ func (s *Server) removeQueue(c *call) (any, error) {
 func (s *Server) failed(c *call) (any, error) {
 	limit, after := uint64(defaultPage), queue.Position{}
 	var f queue.Filter
-	err := cmp.Or(c.readFilter(&f, "limit", "cursor"), c.readLimit(&limit),
+	err := cmp.Or(s.readFilter(c, &f, "limit", "cursor"), c.readLimit(&limit),
 		readOnce(c, "cursor", aCursor, &after.Place, upTo(1<<63)))
 	if err != nil {
 		return nil, err
@@ -184,7 +186,7 @@ func (s *Server) failed(c *call) (any, error) {
 
 func (s *Server) reasons(c *call) (any, error) {
 	var f queue.Filter
-	if err := c.readFilter(&f); err != nil {
+	if err := s.readFilter(c, &f); err != nil {
 		return nil, err
 	}
 
@@ -192,7 +194,8 @@ func (s *Server) reasons(c *call) (any, error) {
 	doc := FailedReasons{Queue: c.name, Reasons: make([]FailedReason, 0, len(groups))}
 	for _, g := range groups {
 		oldest, newest := time.UnixMilli(g.Oldest).UTC(), time.UnixMilli(g.Newest).UTC()
-		doc.Reasons = append(doc.Reasons, FailedReason{g.Reason, g.Count, oldest, newest, g.Job.String()})
+		doc.Reasons = append(doc.Reasons,
+			FailedReason{g.Reason, g.Count, oldest, newest, g.Job.String(), g.Key, g.Label})
 	}
 	return doc, refused(c.subject, err)
 }
@@ -212,7 +215,7 @@ func (s *Server) forget(c *call) (any, error) {
 
 func (s *Server) purge(c *call) (any, error) {
 	var f queue.Filter
-	err := c.readFilter(&f)
+	err := s.readFilter(c, &f)
 	if err != nil {
 		return nil, err
 	}

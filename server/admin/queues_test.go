@@ -231,7 +231,8 @@ func TestQueues(t *testing.T) {
 			"before must be a number of seconds from 0 to", "",
 		},
 		{"reasons", get(QueuesPath + "/mail/failed/reasons"), 200, `{"queue":"mail","reasons":[{"reason":"mail",` +
-			`"count":7,"oldest_at":"1970-01-01T00:00:01Z","newest_at":"1970-01-01T00:00:02Z","newest_id":"5-6"}]}`, ""},
+			`"count":7,"oldest_at":"1970-01-01T00:00:01Z","newest_at":"1970-01-01T00:00:02Z","newest_id":"5-6",` +
+			`"key":"","label":""}]}`, ""},
 		{
 			"purge some", request("DELETE", QueuesPath+"/mail/failed?error=x", asJSON, ""), 200,
 			`{"queue":"mail","count":3}`, `delete mail failed of "x" after 0s`,
@@ -383,7 +384,7 @@ func TestQueues(t *testing.T) {
 		},
 		{
 			"retry other", request("POST", failedPath+"/retry", asJSON, `{"reason":"a"}`), 400,
-			`unknown member \"reason\"`, "",
+			`reason must be a key`, "",
 		},
 		{
 			"retry null", request("POST", failedPath+"/retry", asJSON, `null`), 400,

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"net/url"
 	"slices"
@@ -198,7 +199,7 @@ func (s *Server) dispatch(c *call) error {
 
 func (s *Server) run(c *call, r *route) error {
 	if r.method != "GET" {
-		err := checkCrossSite(&c.http.Request.Header)
+		err := cmp.Or(checkCrossSite(&c.http.Request.Header), c.checkNoStrayFilter())
 		if err == nil && !r.readsBody() {
 			err = checkNoBody(c.body)
 		}

@@ -16,8 +16,8 @@ func (p *program) queue() *cobra.Command {
 node. A change applies to the whole cluster. A command shows that node's state, which
 includes every change that the node has confirmed.
 
-The filter --before takes an age, such as 7d, or a past local time, such as
-'2026-03-01 14:30'.`,
+The filters --since and --before take an age, such as 7d, a past local time, such as
+'2026-03-01 14:30', or "reload": the last reload or start of the node that you ask.`,
 		Example: `  pogod queue ls
   pogod queue push mail '{"to":"ada@example.org"}'
   pogod queue failed mail

@@ -471,8 +471,8 @@ func TestQueueRetry(t *testing.T) {
 		"mail":                    `takes a queue and the id of a failed job, as in "pogod queue retry QUEUE ID"`,
 		"mail 1-2 --all":          `takes a queue, as in "pogod queue retry QUEUE --all"`,
 		"--all":                   `takes a queue, as in "pogod queue retry QUEUE --all"`,
-		"mail --error x":          "--error, --before and --dry-run need --all: add it, and give no ID",
-		"mail 1-2 --before 1h":    "--error, --before and --dry-run need --all: add it, and give no ID",
+		"mail --error x":          "filters and --dry-run need --all: add it, and give no ID",
+		"mail 1-2 --before 1h":    "filters and --dry-run need --all: add it, and give no ID",
 		"mail --all --before -1h": "--before must not be negative",
 	} {
 		code, _, errs := run(Deps{}, append([]string{"queue", "retry"}, strings.Fields(args)...)...)

@@ -10,7 +10,7 @@ import (
 )
 
 func (p *program) queueRetry() *cobra.Command {
-	var all, dry bool
+	var all, dry, yes bool
 	var which jobFilter
 	cmd := &cobra.Command{
 		Use:   "retry QUEUE ID",
@@ -20,17 +20,22 @@ at once, and has all its attempts again. A job stays failed while another job ha
 unique key.
 
 --all retries all jobs that have failed so far, the oldest first, and prints how many.
-Jobs that fail again meanwhile are not retried twice. --name, --tag, --group, --text,
---error and --before filter the jobs. If the queue becomes full, retry stops, and you can
-run it again later.`,
+Jobs that fail again meanwhile are not retried twice. The flags filter the jobs. If the
+queue becomes full, retry stops, and you can run it again later.
+
+--all-queues takes the failed jobs of all queues. With it, or with --reason, --since,
+--search or --name-contains, retry on a terminal shows the jobs and asks first.`,
 		Example: `  pogod queue retry mail 1763849472123-57
   pogod queue retry mail --all
-  pogod queue retry mail --all --error 'timed out' --before 1h --dry-run`,
+  pogod queue retry mail --all --error 'timed out' --before 1h --dry-run
+  pogod queue retry --all-queues --since reload`,
 	}
 
 	p.asking(cmd, []string{queueArg, jobArg}, func(ctx context.Context, q *question, args []string) error {
 		which.state = "failed"
 		switch {
+		case which.needsSearch():
+			return q.changeMany(ctx, args, which, retryingJobs, consent{yes, dry})
 		case all && dry:
 			return q.dryRunOn(ctx, args[0], which, "retried")
 		case all:
@@ -41,21 +46,22 @@ run it again later.`,
 
 	cmd.Flags().BoolVar(&all, "all", false, "retry all failed jobs of the queue; give no ID")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and retry none")
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	which.flags(cmd)
+	which.searchFlag(cmd)
 	cmd.Flags().Lookup("error").Value = retryErrorFlag{&which.reason}
-	needAll(cmd, "name", "tag", "group", "text", "error", "before")
+	needAll(cmd, "name", "tag", "group", "text", "error", "before", "since", "reason", "name-contains", "search")
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		switch chosen := which != (jobFilter{}) || cmd.Flags().Changed("before") || dry; {
 		case all:
 			return takes("retry QUEUE --all", queueArg)(cmd, args)
 		case chosen:
-			return usage("--name, --tag, --group, --text, --error, --before and --dry-run need --all: " +
-				"add it, and give no ID")
+			return usage("filters and --dry-run need --all: add it, and give no ID")
 		}
 		return takes(cmd.Use, queueArg, jobArg)(cmd, args)
 	}
-	return cmd
+	return which.orAllQueues(cmd)
 }
 
 // retryAll retries failed jobs of a queue, all in one request.

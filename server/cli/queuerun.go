@@ -19,8 +19,8 @@ func (p *program) queueRun() *cobra.Command {
 		Long: `run ends the delay of a job, or its wait for the next attempt. The job keeps its id, and
 goes behind the ready jobs of its priority.
 
---all does that for all jobs that are delayed now, and prints how many. --name, --tag,
---group, --text and --error filter the jobs.`,
+--all does that for all jobs that are delayed now, and prints how many. The flags filter
+the jobs.`,
 		Example: `  pogod queue run mail 1763849472123-57
   pogod queue run mail --all --error 'timed out'`,
 	}
@@ -39,14 +39,15 @@ goes behind the ready jobs of its priority.
 	cmd.Flags().BoolVar(&all, "all", false, "run all delayed jobs of the queue; give no ID")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and change none")
 	which.contentFlags(cmd)
-	needAll(cmd, "name", "tag", "group", "text", "error")
+	which.timeFlags(cmd)
+	needAll(cmd, "name", "name-contains", "tag", "group", "text", "error", "since", "before")
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case all:
 			return takes("run QUEUE --all", queueArg)(cmd, args)
 		case which != (jobFilter{}) || dry:
-			return usage("--name, --tag, --group, --text, --error and --dry-run need --all: add it, and give no ID")
+			return usage("filters and --dry-run need --all: add it, and give no ID")
 		}
 		return takes(cmd.Use, queueArg, delayedJobArg)(cmd, args)
 	}
@@ -80,6 +81,7 @@ func (q *question) runAll(ctx context.Context, name string, which jobFilter) err
 			progress.end()
 			return q.report(done, "%s\n", jobs(done.Count, which.kind(), "made ready"))
 		}
+		some.Pin(filter)
 		filter["cursor"] = *some.NextCursor
 		progress.write("%s: %d made ready", clean(name), done.Count)
 	}

@@ -249,7 +249,7 @@ func (p *patient) reasons(ctx context.Context, queue string) (list string) {
 	}
 
 	for _, r := range doc.Reasons[:min(len(doc.Reasons), mostReasons)] {
-		list += fmt.Sprintf("; %d for: %.200s", r.Count, cmp.Or(r.Reason, "other reasons, or none"))
+		list += fmt.Sprintf("; %d for: %.200s", r.Count, cmp.Or(r.Label, r.Reason, "other reasons, or none"))
 	}
 	return list
 }

@@ -18,6 +18,10 @@ export async function retry(visit, { reason, count }) {
 	await choose(page, page.getByRole("button", { name: "Retry all…" }));
 	const confirm = dialog.getByRole("button", { name: `Retry ${jobs}`, exact: true, disabled: false });
 	await confirm.waitFor();
+	await dialog
+		.getByRole("listitem")
+		.filter({ hasText: `${count} ${reason}` })
+		.waitFor(); // what the group contains
 	await visit.checkMarkup();
 	await choose(page, confirm);
 

@@ -20,6 +20,7 @@ import { Overview } from "./views/overview.js";
 import { OneQueue, Queues } from "./views/queues.js";
 import { OneSchedule, Schedules } from "./views/schedules.js";
 import { SignIn } from "./views/signin.js";
+import { Understood } from "./views/understood.js";
 import { Workers } from "./views/workers.js";
 
 /**
@@ -95,7 +96,9 @@ function Shell({ address: { view, params }, onSignOut }) {
 	// The overview and the cluster's view say so themselves.
 	const leaderless = overview && !problem && !overview.nodes.leader && view !== "" && view !== "cluster";
 	const content = overview
-		? html`<${Guarded} key=${key}><${View} params=${params} overview=${overview} /><//>`
+		? html`<${Guarded} key=${key}>
+			<${Understood} address=${{ view, params }}><${View} params=${params} overview=${overview} /><//>
+		<//>`
 		: html`<${Missing} of=${polled} />`;
 
 	return html`<button class="skip" onClick=${() => main.current?.focus()}>Skip to the content</button>

@@ -152,10 +152,14 @@ declare namespace Api {
 		count: number;
 		skipped?: number;
 		until?: string;
+		since?: Time;
+		before?: Time;
+		contents?: Contents;
 	}
+	type Contents = Record<"reasons" | "messages" | "names" | "queues", { text: string; count: number }[]>;
 
 	interface Reasons {
-		reasons: { key: string; reason: string; count: number; newest_at: Time }[];
+		reasons: { key: string; label: string; count: number; newest_at: Time }[];
 		other: number;
 		complete: boolean;
 	}

@@ -171,7 +171,7 @@ export function headline(reason) {
 	return reason
 		.split("\n", 1)[0]
 		.replace(/^Laravel: /, "")
-		.replace(/ in \/\S*\/(?=[^/\s]+:\d+$)/, " in ");
+		.replace(/ in \/\S*\/(?=[^/\s]+:(?:\d+|‹…›)$)/, " in ");
 }
 
 /**
