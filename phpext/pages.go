@@ -135,16 +135,20 @@ func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathIn
 	if err == nil {
 		p.setVariables(r, script, pathInfo)
 		p.ends.Begins()
+		ext.OpenOutcome()
 		err = frankenphp.ServeHTTP(w, fr)
+		relay.Describe(w, ext.Outcome())
 	}
 
 	var answered frankenphp.ErrRejected
 	switch {
 	case errors.As(err, &answered):
 		p.log.Warn("a request was refused", "path", r.URL.Path, "error", err)
+		relay.Describe(w, relay.Outcome{Error: err.Error()})
 		return nil
 	case err != nil:
 		p.log.Warn("a page could not be run", "script", script, "error", err)
+		relay.Describe(w, relay.Outcome{Error: err.Error()})
 		http.Error(w, "500 internal server error", http.StatusInternalServerError)
 		return nil
 	}

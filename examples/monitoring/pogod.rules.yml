@@ -74,6 +74,13 @@ groups:
         annotations:
           summary: "{{ $value | humanize }} jobs of {{ $labels.queue }} failed within ten minutes"
           next: "pogod queue failed {{ $labels.queue }}"
+      - alert: PogodPagesFail
+        expr: sum(increase(pogod_web_failures_total[5m])) >= 10
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value | humanize }} pages failed within five minutes"
+          next: "pogod pages"
       - alert: PogodPushesRefused
         expr: max by (queue, reason) (increase(pogod_cluster_queue_dropped_total[10m])) > 0
         for: 1m

@@ -25,6 +25,7 @@ tests:
         values: '7x2000'
       - series: 'pogod_cluster_queue_dropped_total{job="pogod", instance="node1:8082", queue="mail", reason="full"}'
         values: '0+1x2000'
+      - { series: 'pogod_web_failures_total{job="pogod", instance="node1:8082"}', values: '0+10x2000' }
       - { series: 'pogod_disk_failed{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_disk_low_space{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_disk_slow{job="pogod", instance="node1:8082"}', values: '1x2000' }
@@ -98,6 +99,11 @@ tests:
         eval_time: 3h
         exp_samples:
           - labels: 'ALERTS{alertname="PogodJobsFail", alertstate="firing", severity="warning", queue="mail"}'
+            value: 1
+      - expr: ALERTS{alertname="PogodPagesFail", alertstate="firing"}
+        eval_time: 3h
+        exp_samples:
+          - labels: 'ALERTS{alertname="PogodPagesFail", alertstate="firing", severity="warning"}'
             value: 1
       - expr: ALERTS{alertname="PogodPushesRefused", alertstate="firing"}
         eval_time: 3h

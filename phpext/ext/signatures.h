@@ -55,6 +55,11 @@ FUNCTION(pogo_worker_keep, _IS_BOOL, 0, )
 FUNCTION(pogo_worker_revision, _IS_BOOL, 1, STRING(revision))
 FUNCTION(pogo_worker_on_signal, IS_VOID, 1, CALLABLE(handler))
 
+/* Pages: outcome.c */
+FUNCTION(pogo_page_route, IS_VOID, 1, STRING(route))
+FUNCTION(pogo_page_error, IS_VOID, 1, STRING(message))
+FUNCTION(pogo_page_ignore, IS_VOID, 0, )
+
 /* WebSocket: websocket.c */
 FUNCTION(pogo_websocket_publish, IS_LONG, 4, STRING(appId) STRING(channel) STRING(event) STRING(data))
 FUNCTION(pogo_websocket_broadcast_multi, IS_LONG, 4, STRING(appId) STRING(channels) STRING(event) STRING(data))

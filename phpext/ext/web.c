@@ -9,6 +9,7 @@
 #include "echo.h"
 #include "interrupt.h"
 #include "limit.h"
+#include "outcome.h"
 #include "page.h"
 #include "reason.h"
 #include "reserve.h"
@@ -142,6 +143,7 @@ void pogo_web_minit(void) {
   pogo_replace("ob_flush", ob_flush_in_host, &php_ob_flush);
   pogo_replace("ob_end_flush", ob_end_flush_in_host, &php_ob_end_flush);
   pogo_variables_minit();
+  pogo_outcome_minit();
   pogo_status_minit();
 }
 

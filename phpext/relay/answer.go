@@ -24,6 +24,8 @@ type answer struct {
 	said   bool // the head is in buf, or was sent
 	err    error
 
+	outcome Outcome
+
 	// FrankenPHP passes on a flush() after fastcgi_finish_request(), when the session ends the answer or has ended it.
 	ending sync.Mutex // held by FlushError and end; guards ended
 	ended  bool
@@ -45,7 +47,7 @@ func (a *answer) WriteHeader(status int) {
 	buf, err := appendAnswer(a.buf, op, Answer{status, a.header})
 	if err != nil {
 		buf, _ = appendAnswer(a.buf, Head, Answer{http.StatusInternalServerError, nil}) // it fits
-		op = Head
+		op, status = Head, http.StatusInternalServerError
 	}
 
 	a.buf = buf
@@ -53,7 +55,7 @@ func (a *answer) WriteHeader(status int) {
 		a.send()
 		return
 	}
-	a.said = true
+	a.said, a.outcome.Status = true, status
 }
 
 // Write implements http.ResponseWriter.
@@ -98,7 +100,7 @@ func (a *answer) end() {
 
 	a.WriteHeader(http.StatusOK)
 	a.closePiece()
-	a.buf = AppendEmpty(a.buf, End)
+	a.buf = appendOutcome(a.buf, End, &a.outcome)
 	a.forget()
 }
 

@@ -25,12 +25,15 @@
 // PHP to front:
 //
 //	Hello    generation, pid begins a connection (pid if the node asks); a front uses only the newest generation
-//	Free                     the last script has ended: a request can come
+//	Free     [outcome]       the last script has ended: a request can come
 //	Info     status, header  an informational answer, such as 103
 //	Head     status, header  the answer begins
 //	Piece    bytes           of its body
-//	End                      the answer is complete
+//	End      outcome         the answer is complete
 //	Leaving                  the process wants to exit
+//
+// An outcome is the status, flags, the route and the error of a page. If the client has gone, End may be left out, so
+// Free has the outcome. Older fronts ignore these bytes, and older processes send none.
 //
 // Requests are counted on each connection, from 1. In heads, integers are uvarints, and a string is
 // its length and its bytes. A body in a file is sent as a descriptor, with the first byte of the

@@ -213,7 +213,9 @@ func TestAnswer(t *testing.T) {
 		if op, frame, err = s.in.Next(); err != nil {
 			t.Fatal(err)
 		}
-		got += len(frame)
+		if op == Piece {
+			got += len(frame)
+		}
 	}
 	if got != sendAt {
 		t.Errorf("%d bytes", got)

@@ -201,21 +201,24 @@ func (s *session) run(r *running) {
 
 	w.end()
 	if ended == nil {
-		w.buf = s.free(w.buf)
+		w.buf = s.free(w.buf, w)
 	}
 	w.write() // this fails only if the front is gone; still wait for the script
 	s.out = w.buf
 	if ended != nil {
 		s.wait(ended)
-		_, _ = s.conn.Write(s.free(s.out[:0])) // likewise
+		_, _ = s.conn.Write(s.free(s.out[:0], w)) // likewise
 	}
 }
 
 // free appends Free, and before it Leaving if the process wants to leave: then no more requests come.
-func (s *session) free(b []byte) []byte {
+func (s *session) free(b []byte, w *answer) []byte {
 	if wake.Closed(s.leave) && !s.announced {
 		b = AppendEmpty(b, Leaving)
 		s.announced = true
+	}
+	if wake.Closed(w.gone) { // End may have been dropped
+		return appendOutcome(b, Free, &w.outcome)
 	}
 	return AppendEmpty(b, Free)
 }

@@ -21,6 +21,7 @@ func (c *complete) JobHistory() *history.History {
 		h.Sample(nil)
 		h.SampleProcesses([]history.Usage{{Host: "pages", Processes: 4, Busy: 1}})
 		h.Mark(history.Reload)
+		countPages(h)
 	}
 	return h
 }

@@ -8,6 +8,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 	"github.com/prometheus/common/expfmt"
 	"github.com/valyala/fasthttp"
+
+	"pogod/server/traffic"
 )
 
 // maxQueueSeries is how many queues have their own series, the first by name. Pushes can create any
@@ -31,7 +33,11 @@ func (s *Server) metrics(c *call) (any, error) {
 		return nil, err
 	}
 
-	if err := encode(c.http, &collector{status: st, ready: s.src.Ready() == nil}); err != nil {
+	node := &collector{status: st, ready: s.src.Ready() == nil}
+	if s.service != nil {
+		node.pages = s.service.JobHistory().Pages.Totals()
+	}
+	if err := encode(c.http, node); err != nil {
 		return nil, fail(fasthttp.StatusInternalServerError, "the metrics cannot be encoded: %v", err)
 	}
 
@@ -62,6 +68,7 @@ func encode(to io.Writer, node *collector) error {
 type collector struct {
 	status *Status
 	ready  bool
+	pages  traffic.Totals
 }
 
 // metric describes one family: its name after "pogod_", its help, and its labels.
@@ -209,6 +216,7 @@ var (
 		"Processes for pages on this node that can answer requests (ready), or are answering one (busy).", "state")
 	webWaiting  = gauge("web_waiting_requests", "Requests for pages that wait for a process.")
 	webRequests = counter("web_requests", "Requests that PHP has answered or is answering, without static files.")
+	webFailures = counter("web_failures", "Pages that got a 5xx, or that a crash or a fatal error cut off.")
 	webRestarts = counter("web_worker_restarts", "Exits of the script that answers pages in worker mode, "+
 		"on this node: normal, by a fatal error, or during its start.", "cause")
 	hostReady = gauge("php_host_ready_processes", "PHP processes that are ready for work.", "host")
@@ -255,6 +263,7 @@ func (c *collector) Collect(to chan<- prometheus.Metric) {
 	out.schedules(st.Schedules)
 	out.store(st.KV)
 	out.php(st)
+	out.pages(c.pages)
 	out.storage(&st.Storage)
 	out.former(st)
 
@@ -472,6 +481,9 @@ func (s sink) web(w Web) {
 	s.put(webProcesses, float64(w.Busy), "busy")
 	s.put(webWaiting, float64(w.Waiting))
 	s.put(webRequests, float64(w.Requests))
+	if w.Failures != nil {
+		s.put(webFailures, float64(*w.Failures))
+	}
 	if w.Script != "" {
 		s.put(webRestarts, float64(w.Restarts), "itself")
 		s.put(webRestarts, float64(w.Crashes), "crash")

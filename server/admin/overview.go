@@ -2,9 +2,11 @@ package admin
 
 import (
 	"cmp"
+	"sync"
 	"time"
 
 	"pogod/queue"
+	"pogod/server/traffic"
 )
 
 // Overview is the answer of OverviewPath. Its size does not depend on the number of queues and schedules.
@@ -26,6 +28,8 @@ type Overview struct {
 	Limits    bool              `json:"limits"`    // the feature level has groups and limits
 
 	ReloadedAt time.Time `json:"reloaded_at"` // the last reload or start of the node that answers
+
+	Pages traffic.RecentPages `json:"pages"`
 }
 
 // OverviewNode is the node that answers.
@@ -104,7 +108,11 @@ func (s *Server) overview(c *call) (any, error) {
 	}
 
 	return s.show(c, view{version: queues.reading, build: func() (any, time.Duration, error) {
+		var pages traffic.RecentPages
+		var asking sync.WaitGroup // so that a member that hangs is waited for only once
+		asking.Go(func() { pages = s.service.PagesWithin(c.ctx, RecentPagesWithin) })
 		nodes, err := s.seenNodes(c.ctx)
+		asking.Wait()
 		if err != nil {
 			return nil, 0, err
 		}
@@ -113,7 +121,7 @@ func (s *Server) overview(c *call) (any, error) {
 		doc := Overview{
 			At: time.Now().UTC(), Node: here.Node, Ready: true, Notes: list(s.service.Notes()), Names: here.Names,
 			Locks: here.Locks, Limits: here.Limits, ReloadedAt: s.service.JobHistory().LastReload(),
-			Unserved: list(here.Unserved[:min(len(here.Unserved), mostNamed)]),
+			Unserved: list(here.Unserved[:min(len(here.Unserved), mostNamed)]), Pages: pages,
 		}
 		if why := WithOutput(s.src.Ready()); why != nil { // all who share the view have a role
 			doc.Ready, doc.Reason = false, why.Error()

@@ -18,10 +18,11 @@ import (
 )
 
 func (p *program) history() *cobra.Command {
-	var queue, name string
+	var queue, name, route string
+	var ofPages bool
 	cmd := &cobra.Command{
 		Use:   "history",
-		Short: "Plot the jobs of the last hour, day or week",
+		Short: "Plot the jobs or pages of the last hour, day or week",
 		Long: `history plots how many jobs were pushed, done, failed and released, how many waited,
 and how long they waited and ran. It covers the whole cluster, without the runs of
 schedules. A dot means that the node has no record of that time. Only the 200 busiest
@@ -33,18 +34,30 @@ off by half. Times above 3.5 hours share a bucket.
 Each node records the whole cluster by itself, outside the log, in at most 64 MiB. It
 marks its own starts and reloads. It saves the file "history" in its data directory at a
 stop, and every 1 to 15 minutes, depending on its size. A plot has a hole for what the
-node has missed. The file is not in backups, and a damaged one is replaced.`,
+node has missed. The file is not in backups, and a damaged one is replaced.
+
+--pages plots the pages instead. Each node records only its own, in the file
+"history-pages", so those of a node that does not answer are missing.`,
 		Example: `  pogod history
   pogod history --queue mail --range day
+  pogod history --pages --route '/orders/{order}'
   pogod history --name 'App\Jobs\SendMail' --json | jq '.failed | add'`,
 	}
 	cmd.Flags().StringVar(&queue, "queue", "", "only the jobs of this `queue`")
 	cmd.Flags().StringVar(&name, "name", "", "only the jobs with this `name`, in all queues")
+	cmd.Flags().BoolVar(&ofPages, "pages", false, "plot pages instead of jobs")
+	cmd.Flags().StringVar(&route, "route", "", "only the pages of this `route`; it implies --pages")
 	within := rangeFlag(cmd)
 
 	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		query := url.Values{"range": {within.String()}}
 		switch {
+		case (ofPages || route != "") && queue+name != "":
+			return usage("--queue and --name select jobs, so they do not go with --pages or --route")
+		case ofPages || route != "":
+			query.Set("route", route)
+			asked := reading(admin.HistoryPagesPath).with(query.Encode()).expecting("step", anyValue)
+			return render(ctx, q, asked, pagePlots)
 		case queue != "" && name != "":
 			return usage("give --queue or --name, not both: a name is counted over all queues")
 		case queue != "":
@@ -117,38 +130,54 @@ func plots(w io.Writer, doc *history.Plot, _ time.Time, p paint) {
 		return
 	}
 
-	// One character stands for several steps.
-	steps := max((len(doc.Pushed)+plotWidth-1)/plotWidth, 1)
-	var rows [][]cell
-	counts := func(what string, values []*uint64, s style) {
-		all := condense(values, steps, func(a, b uint64) uint64 { return a + b })
-		var sum uint64
-		for _, n := range all {
-			sum += *cmp.Or(n, new(uint64))
-		}
-		rows = append(rows, []cell{plain(what), count(sum, s), plain(bars(all))})
-	}
-	times := func(what string, values []*float64) {
-		all := condense(values, steps, larger)
-		rows = append(rows, []cell{plain(what), seconds(highest(all)), plain(bars(all))})
-	}
-
-	counts("pushed", doc.Pushed, "")
-	counts("done", doc.Done, "")
-	counts("failed", doc.Failed, red)
-	counts("released", doc.Released, yellow)
+	rows := newPlotRows(len(doc.Pushed))
+	rows.counts("pushed", doc.Pushed, "")
+	rows.counts("done", doc.Done, "")
+	rows.counts("failed", doc.Failed, red)
+	rows.counts("released", doc.Released, yellow)
 	if slices.ContainsFunc(doc.Postponed, func(n *uint64) bool { return n != nil && *n > 0 }) {
-		counts("postponed", doc.Postponed, "")
+		rows.counts("postponed", doc.Postponed, "")
 	}
-	if waiting := condense(doc.Waiting, steps, larger); highest(waiting) != nil {
-		rows = append(rows, []cell{plain("most waiting"), count(*highest(waiting), ""), plain(bars(waiting))})
+	if waiting := condense(doc.Waiting, rows.steps, larger); highest(waiting) != nil {
+		rows.add("most waiting", count(*highest(waiting), ""), bars(waiting))
 	}
-	times("worst wait p95", doc.WaitP95)
-	times("worst run p95", doc.RunP95)
+	rows.times("worst wait p95", doc.WaitP95)
+	rows.times("worst run p95", doc.RunP95)
+	rows.print(w, p, doc.From, doc.Step)
+}
 
-	from := time.Unix(doc.From, 0)
-	each := age(from.Add(time.Duration(doc.Step*int64(steps))*time.Second), &from)
-	table(w, p, []string{"", ">", fmt.Sprintf("since %s, %s a character", from.UTC().Format(time.RFC3339), each)}, rows)
+// plotRows are plots of one line each.
+type plotRows struct {
+	steps int // that one character stands for
+	rows  [][]cell
+}
+
+func newPlotRows(steps int) *plotRows { return &plotRows{steps: max((steps+plotWidth-1)/plotWidth, 1)} }
+
+func (r *plotRows) add(what string, figure cell, plot string) {
+	r.rows = append(r.rows, []cell{plain(what), figure, plain(plot)})
+}
+
+func (r *plotRows) counts(what string, values []*uint64, s style) {
+	all := condense(values, r.steps, func(a, b uint64) uint64 { return a + b })
+	var sum uint64
+	for _, n := range all {
+		sum += *cmp.Or(n, new(uint64))
+	}
+	r.add(what, count(sum, s), bars(all))
+}
+
+func (r *plotRows) times(what string, values []*float64) {
+	all := condense(values, r.steps, larger)
+	r.add(what, seconds(highest(all)), bars(all))
+}
+
+// print takes the beginning of the first step and the length of a step, in seconds.
+func (r *plotRows) print(w io.Writer, p paint, first, step int64) {
+	from := time.Unix(first, 0)
+	each := age(from.Add(time.Duration(step*int64(r.steps))*time.Second), &from)
+	scale := fmt.Sprintf("since %s, %s a character", from.UTC().Format(time.RFC3339), each)
+	table(w, p, []string{"", ">", scale}, r.rows)
 }
 
 func larger[N uint64 | float64](a, b N) N { return max(a, b) }

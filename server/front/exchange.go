@@ -15,6 +15,7 @@ type exchange struct {
 	number  uint64        // of the request on its connection
 	changed chan struct{} // holds one signal: more has come
 	body    *spool
+	visit   visit
 
 	mu    sync.Mutex // guards the rest
 	hints []relay.Answer
@@ -66,6 +67,7 @@ func (x *exchange) receive(op relay.Op, frame []byte) error {
 		x.hints = append(x.hints, a)
 	case op == relay.Head && x.head == nil:
 		x.head = &a
+		x.visit.answered(&a)
 	case op == relay.End && x.head != nil:
 		x.state = whole
 	default:

@@ -27,6 +27,7 @@ import (
 
 	"pogod/internal/link"
 	"pogod/phpext/relay"
+	"pogod/server/traffic"
 )
 
 // patience bounds a wait in a test that fails.
@@ -131,6 +132,8 @@ func (scripts) ServePage(w http.ResponseWriter, r *http.Request, script, info st
 		mark(q.Get("mark"), "gone")
 	case "hints":
 		sendHints(w, number("status"))
+	case "late":
+		failLate(w, r)
 	case "endless":
 		_, _ = io.WriteString(w, "done")
 		return endless
@@ -263,6 +266,7 @@ type fakeNode struct {
 	ready   chan *link.Conn
 	lines   chan string
 	figures chan link.PageFigures
+	tallies chan traffic.Tally
 }
 
 func startNode(t testing.TB) *fakeNode {
@@ -274,6 +278,7 @@ func startNode(t testing.TB) *fakeNode {
 	n := &fakeNode{
 		path: filepath.Join(dir, "s"), ready: make(chan *link.Conn, 4),
 		lines: make(chan string, 1000), figures: make(chan link.PageFigures, 1000),
+		tallies: make(chan traffic.Tally, 1000),
 	}
 	srv, err := link.Listen(n.path, n, slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -301,6 +306,10 @@ func (n *fakeNode) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 			return err
 		}
 		n.figures <- now
+	case link.Tally:
+		tally, err := traffic.DecodeTally(f.Bytes())
+		n.tallies <- tally
+		return err
 	default:
 		return fmt.Errorf("operation %d", op)
 	}

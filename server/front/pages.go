@@ -12,6 +12,7 @@ import (
 
 	"pogod/internal/link"
 	"pogod/phpext/relay"
+	"pogod/server/traffic"
 	"pogod/server/web"
 )
 
@@ -25,7 +26,9 @@ type Pages struct {
 	store    *store
 	visitors visitors
 	requests atomic.Uint64
+	counter  traffic.Counter
 
+	index        string     // the script that answers every path that names no other
 	accel        *web.Accel // nil: X-Accel-Redirect is passed on
 	visitorBytes int64      // as link.WebSpec.MaxVisitorBytes
 }
@@ -47,6 +50,7 @@ func (p *Pages) figures() link.PageFigures {
 	all := len(p.pool.processes)
 	return link.PageFigures{
 		Requests: p.requests.Load(), Busy: all - len(p.pool.idle), Waiting: p.pool.waiting.Len(), Ready: all,
+		Failures: p.counter.Failed(),
 	}
 }
 
@@ -64,7 +68,9 @@ func (p *Pages) run(w http.ResponseWriter, r *http.Request, script, pathInfo str
 	v := p.enter(r)
 	defer p.leave(v)
 	b, err := v.receive(w, r)
+	counted := p.visit(r, script)
 	if err != nil {
+		counted.refused(err, p.pool)
 		p.refuse(w, r, err)
 		return nil
 	}
@@ -74,8 +80,9 @@ func (p *Pages) run(w http.ResponseWriter, r *http.Request, script, pathInfo str
 		Request: p.forScript(r), Script: script, PathInfo: pathInfo, Body: b.bytes, File: b.file, Size: b.size,
 		Prefix: web.Prefix(r),
 	}
-	c, x, err := p.ask(r.Context(), page, &v.store)
+	c, x, err := p.ask(r.Context(), page, &v.store, &counted)
 	if err != nil {
+		counted.unserved(err, p.pool)
 		p.refuse(w, r, err)
 		return nil
 	}
@@ -91,13 +98,14 @@ func (p *Pages) run(w http.ResponseWriter, r *http.Request, script, pathInfo str
 
 // ask gives the request to a process. If the process exits before it has the whole request, nothing
 // has run, and another process gets it.
-func (p *Pages) ask(ctx context.Context, page *relay.Page, space *store) (*process, *exchange, error) {
+func (p *Pages) ask(ctx context.Context, page *relay.Page, space *store, counted *visit) (*process, *exchange, error) {
 	for {
 		c, err := p.pool.take(ctx)
 		if err != nil {
 			return nil, nil, err
 		}
 		x := newExchange(space)
+		x.visit = *counted
 		err = c.send(page, x)
 		if err == nil {
 			return c, x, nil

@@ -1,6 +1,7 @@
 package front
 
 import (
+	"errors"
 	"net"
 	"sync"
 	"sync/atomic"
@@ -55,6 +56,7 @@ func (c *process) send(page *relay.Page, x *exchange) error {
 	if len(frame) > 0 {
 		_, err = c.conn.Write(frame)
 	}
+	x.visit.delivered = err == nil
 
 	if cap(c.out) > 2*bodyMemory {
 		c.out = nil
@@ -71,10 +73,11 @@ func (c *process) abort(x *exchange) {
 
 // run reads until the connection ends.
 func (c *process) run() {
-	leaving := false
+	leaving, closedHere := false, false
 	for {
 		op, frame, err := c.in.Next()
 		if err != nil {
+			closedHere = errors.Is(err, net.ErrClosed)
 			break
 		}
 
@@ -104,12 +107,22 @@ func (c *process) run() {
 		if err != nil {
 			break
 		}
+		if x != nil && (op == relay.End || op == relay.Free) {
+			x.visit.ended(frame, c.generation)
+		}
 	}
 
 	_ = c.conn.Close() // a request that was not yet sent fails, and goes to another
 	c.pool.lost(c)
 	if x := c.current.Load(); x != nil {
 		x.lose()
+		c.writing.Lock() // send has returned, because the connection is closed
+		defer c.writing.Unlock()
+		if closedHere {
+			x.visit.ended(nil, c.generation)
+		} else {
+			x.visit.crashed(c.generation)
+		}
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"path"
 	"sync"
 	"syscall"
 
@@ -62,6 +63,7 @@ func Run(ctx context.Context, spec link.HostSpec, ln net.Listener, log *slog.Log
 
 	pages := NewPages(spec.Web.Pages, spec.Web.Temp, log)
 	pages.accel, pages.visitorBytes = web.NewAccel(spec.Web.AccelRedirect, log), spec.Web.MaxVisitorBytes
+	pages.index = path.Clean("/" + spec.Web.Index)
 	c := newControl(node, log, newSite(spec.Web, set, pages))
 	life, end := context.WithCancelCause(ctx)
 	defer end(nil)
@@ -112,12 +114,14 @@ func (c *control) serve(life context.Context, ln net.Listener, cert certificate.
 	writing.Go(func() { c.write(stop) })
 	defer func() {
 		pages.Close()
+		c.sendTallies(pages)
 		close(stop)
 		writing.Wait()
 	}()
 
 	quiet := make(chan struct{})
 	reporting.Go(func() { c.report(pages, quiet) })
+	reporting.Go(func() { c.tally(pages, quiet) })
 	defer reporting.Wait()
 	defer close(quiet)
 

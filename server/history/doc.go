@@ -1,5 +1,6 @@
 // Package history records how many jobs were pushed, done, failed and released, and how long they waited and ran: in
 // total, by queue and by name. It also samples the processes of this node, for up to 64 hosts (processes.go).
+// And it keeps the figures of this node's pages (pages.go), which package traffic describes.
 //
 // It is outside Raft. Every node applies every entry, so each records the whole cluster by itself:
 //

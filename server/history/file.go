@@ -90,19 +90,7 @@ func decodeList[T any, P record[T]](list []byte) (all []T, err error) {
 // Save replaces the file in a data directory, all at once, and returns its size. Only one call may run at a time.
 func (h *History) Save(dir *datadir.Dir) (size int, err error) {
 	top, steps := h.snapshot()
-	err = datadir.WriteFrom(dir.File(historyFile), func(file io.Writer) error {
-		w := bufio.NewWriterSize(file, 64<<10) // it keeps the first error for Flush
-		size, _ = w.Write(append([]byte(fileMagic), fileVersion))
-
-		var b []byte
-		write := func(fields tagged.Fields) {
-			b = fields.Append(append(b[:0], make([]byte, 8)...))
-			binary.BigEndian.PutUint32(b, uint32(len(b)-8))
-			binary.BigEndian.PutUint32(b[4:], crc32.Checksum(b[8:], castagnoli))
-			n, _ := w.Write(b)
-			size += n
-		}
-
+	return writeFile(dir.File(historyFile), fileMagic, func(write func(tagged.Fields)) {
 		write(top.fields())
 		for _, s := range steps {
 			write(s.fields())
@@ -110,6 +98,23 @@ func (h *History) Save(dir *datadir.Dir) (size int, err error) {
 		for _, s := range h.storedHosts() {
 			write(s.fields())
 		}
+	})
+}
+
+// writeFile replaces a file by the records that all writes, and returns its size.
+func writeFile(path, magic string, all func(write func(tagged.Fields))) (size int, err error) {
+	err = datadir.WriteFrom(path, func(file io.Writer) error {
+		w := bufio.NewWriterSize(file, 64<<10) // it keeps the first error for Flush
+		size, _ = w.Write(append([]byte(magic), fileVersion))
+
+		var b []byte
+		all(func(fields tagged.Fields) {
+			b = fields.Append(append(b[:0], make([]byte, 8)...))
+			binary.BigEndian.PutUint32(b, uint32(len(b)-8))
+			binary.BigEndian.PutUint32(b[4:], crc32.Checksum(b[8:], castagnoli))
+			n, _ := w.Write(b)
+			size += n
+		})
 		return w.Flush()
 	})
 	return size, err
@@ -145,35 +150,50 @@ func (h *History) snapshot() (top head, steps []*step) {
 
 // Load reads what Save wrote. Without a file it returns an empty history. It does so with any error too.
 func Load(dir *datadir.Dir, c clock.Clock) (*History, error) {
-	file, err := os.Open(dir.File(historyFile))
-	if errors.Is(err, os.ErrNotExist) {
-		return New(c), nil
-	}
-	if err != nil {
-		return New(c), err
-	}
-	defer func() { _ = file.Close() }() // nothing is written
-
 	h := New(c)
-	err = h.read(bufio.NewReader(file))
-	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, tagged.ErrMalformed) {
-		err = ErrDamaged
-	}
-	if err != nil {
-		return New(c), fmt.Errorf("read %s: %w", file.Name(), err)
+	if err := readFile(dir.File(historyFile), h.read); err != nil {
+		return New(c), err
 	}
 	return h, nil
 }
 
-func (h *History) read(r io.Reader) error {
-	begin := make([]byte, len(fileMagic)+1)
+// readFile lets read read a file, if there is one.
+func readFile(path string, read func(io.Reader) error) error {
+	file, err := os.Open(path)
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	defer func() { _ = file.Close() }() // nothing is written
+
+	err = read(bufio.NewReader(file))
+	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, tagged.ErrMalformed) {
+		err = ErrDamaged
+	}
+	if err != nil {
+		return fmt.Errorf("read %s: %w", path, err)
+	}
+	return nil
+}
+
+func readBeginning(r io.Reader, magic string) error {
+	begin := make([]byte, len(magic)+1)
 	switch _, err := io.ReadFull(r, begin); {
 	case err != nil:
 		return err
-	case string(begin[:len(fileMagic)]) != fileMagic || begin[len(fileMagic)] == 0:
+	case string(begin[:len(magic)]) != magic || begin[len(magic)] == 0:
 		return ErrDamaged
-	case begin[len(fileMagic)] > fileVersion:
+	case begin[len(magic)] > fileVersion:
 		return ErrNewer
+	}
+	return nil
+}
+
+func (h *History) read(r io.Reader) error {
+	if err := readBeginning(r, fileMagic); err != nil {
+		return err
 	}
 
 	var top head

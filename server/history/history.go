@@ -32,6 +32,8 @@ const (
 type History struct {
 	recorder
 
+	Pages *Pages // of this node
+
 	clock   clock.Clock
 	answers answers
 
@@ -52,6 +54,7 @@ type History struct {
 func New(c clock.Clock) *History {
 	h := &History{clock: c, roster: &roster{}, hosts: map[string]*hostPeaks{}, promoted: c.Boot(), faded: c.Boot()}
 	h.crowded, h.answers.all = make(chan struct{}, 1), map[any]*answer{}
+	h.Pages = newPages(h)
 	h.places = [kinds]places{newPlaces(ofQueue), newPlaces(ofName)}
 	for i := range h.rings {
 		h.rings[i] = ring{in: Range(i), steps: make([]*step, ranges[i].steps)}
@@ -170,6 +173,16 @@ func (h *History) clusterTime() int64 {
 	}
 	return h.lastTime + (h.clock.Boot() - h.timedAt).Milliseconds()
 }
+
+// present returns cluster time.
+func (h *History) present() time.Time {
+	h.kept.Lock()
+	defer h.kept.Unlock()
+	return time.UnixMilli(h.clusterTime())
+}
+
+// Marks returns the marks within a range.
+func (h *History) Marks(r Range) []Mark { return h.view(r).marks }
 
 // Mark notes that a Start or a Reload happens now.
 func (h *History) Mark(kind string) {

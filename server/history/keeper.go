@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"time"
@@ -43,6 +44,9 @@ func Open(dir *datadir.Dir, c clock.Clock, log *slog.Logger) *Keeper {
 	if err != nil {
 		log.Warn("the history of jobs was not read, and begins anew; no job is affected", "error", err)
 	}
+	if err := h.LoadPages(dir); err != nil {
+		log.Warn("the history of pages was not read, and begins anew", "error", err)
+	}
 	return &Keeper{History: h, dir: dir, log: log}
 }
 
@@ -71,6 +75,7 @@ func (k *Keeper) Run(life context.Context, from Source) {
 			h.Collect()
 		}
 		h.SampleProcesses(from.Processes())
+		h.Pages.Sample()
 
 		select {
 		case <-ticks:
@@ -80,12 +85,14 @@ func (k *Keeper) Run(life context.Context, from Source) {
 	}
 }
 
-// Save saves the history, and returns the size of its file. Do not call it while Run runs.
+// Save saves the history, and returns the size of its files. Do not call it while Run runs.
 func (k *Keeper) Save() (size int) {
-	size, err := k.History.Save(k.dir)
+	ofJobs, jobsErr := k.History.Save(k.dir)
+	ofPages, pagesErr := k.History.Pages.Save(k.dir)
+	err := cmp.Or(jobsErr, pagesErr)
 	if err != nil && !k.unsaved {
 		k.log.Warn("the history of jobs was not saved; no job is affected", "error", err)
 	}
 	k.unsaved = err != nil
-	return size
+	return ofJobs + ofPages
 }

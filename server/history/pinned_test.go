@@ -24,6 +24,8 @@ func TestPinned(t *testing.T) {
 	pinRecord[moment](t, "history-moment")
 	pinRecord[step](t, "history-step")
 	pinRecord[storedHost](t, "history-host")
+	pinRecord[pagesHead](t, "history-pages-head")
+	pinRecord[storedPageStep](t, "history-pages-step")
 
 	// Figures have no tags, so a sample stands for their order and their buckets.
 	f := figures{pushed: 1, done: 2, failed: 3, released: 4, waiting: 5}

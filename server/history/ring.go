@@ -36,6 +36,9 @@ var ranges = [...]struct {
 // String returns the name used in a query.
 func (r Range) String() string { return ranges[r].name }
 
+// Seconds returns the length of a range.
+func (r Range) Seconds() int64 { return ranges[r].step * ranges[r].steps }
+
 // ParseRange reads what String returned, in any case. It also takes a range's length, such as "24h".
 func ParseRange(text string) (Range, error) {
 	length, _ := typed.Duration(text) // 0 for a name

@@ -1,10 +1,12 @@
-// Package notices tells a webhook when an incident begins, and when it is over: a long wait, a run of failures, a
-// schedule that fails or is missed, a node whose state differs, or a certificate that cannot be had.
+// Package notices tells a webhook when an incident begins, and when it is over: a long wait, a run of failed jobs or
+// pages, a schedule that fails or is missed, a node whose state differs, or a certificate that cannot be had.
 //
 // # Once for the cluster
 //
-// Every node watches its own copy of the state (rules.go), so a new leader knows the recent past. Only the leader
-// pushes. Each notice is a job of the queue pogod-notices, and its payload also has the ledger: all that is open after
+// Every node watches its own copy of the state (rules.go), and asks all members about their pages. So a new leader
+// knows the recent past. Only the leader pushes.
+//
+// Each notice is a job of the queue pogod-notices, and its payload also has the ledger: all that is open after
 // it. So one push both tells of a change and records it, and the newest job says what is open, whether it waits, has
 // failed or has completed. The queue keeps completed jobs by number, not by age, so an incident may last for months.
 //

@@ -20,6 +20,7 @@ const (
 	StateDiffers   Kind = "state_differs"
 
 	CertificateFailed Kind = "certificate_failed"
+	PageFailures      Kind = "page_failures"
 )
 
 // The states of a notice.
@@ -35,7 +36,7 @@ const maxNamed = 5
 // topic is what an incident is about. One incident at a time has it.
 type topic struct {
 	Kind    Kind   `json:"kind"`
-	Subject string `json:"subject"` // a queue, a schedule, a node or a domain; "": the summary of its kind
+	Subject string `json:"subject"` // a queue, a schedule, a node, a domain or "pages"; "": the summary of its kind
 }
 
 type incident struct {
@@ -148,6 +149,9 @@ var titles = map[Kind]struct{ one, more string }{
 }
 
 func (t topic) title() string {
+	if t.Kind == PageFailures {
+		return "the run of failed pages"
+	}
 	if t.Subject == "" {
 		return titles[t.Kind].more
 	}

@@ -78,6 +78,8 @@ func (t topic) link(dashboard string) string {
 	view, name := "", url.QueryEscape(t.Subject)
 	switch {
 	case t.Subject == "", t.Kind == StateDiffers, t.Kind == CertificateFailed:
+	case t.Kind == PageFailures:
+		view = "pages"
 	case t.Kind == Wait:
 		view = "jobs?queue=" + name + "&state=ready"
 	case t.Kind == Failures:

@@ -9,6 +9,7 @@ import (
 	"pogod/cron"
 	"pogod/queue"
 	"pogod/server/config"
+	"pogod/server/traffic"
 )
 
 // sight is the state of the cluster at one check.
@@ -21,6 +22,7 @@ type sight struct {
 
 	differences  []Difference
 	certificates []Certificate
+	pages        traffic.RecentPages
 }
 
 // finding is a sign of trouble at one check.
@@ -124,6 +126,7 @@ func (m *memory) find(s *sight, rules *config.Notices) (found []finding) {
 	for _, c := range s.certificates {
 		add(uncertified(c, s.now))
 	}
+	add(failingPages(&s.pages, s.now, rules))
 
 	slices.SortStableFunc(found, func(a, b finding) int { return a.since.Compare(b.since) })
 	return found

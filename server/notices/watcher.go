@@ -9,6 +9,7 @@ import (
 
 	"pogod/cron"
 	"pogod/server/config"
+	"pogod/server/traffic"
 )
 
 // Config is what a Watcher needs from its node.
@@ -22,6 +23,7 @@ type Config struct {
 
 	Differences  func() []Difference
 	Certificates func() []Certificate
+	Pages        func(ctx context.Context, last time.Duration) traffic.RecentPages // of the whole cluster
 }
 
 // Watcher finds incidents on one node. Only Open is safe for concurrent use.
@@ -72,6 +74,9 @@ func (w *Watcher) Check(ctx context.Context, rules *config.Notices, now time.Tim
 
 	s := &sight{now: now, counter: w.cfg.Counter(), parked: w.cfg.Parked, differences: w.cfg.Differences()}
 	s.certificates = w.cfg.Certificates()
+	if rules.PageFailures > 0 {
+		s.pages = w.cfg.Pages(ctx, rules.FailuresWithin)
+	}
 	if s.queues, err = w.cfg.Queues.Vitals(); err != nil {
 		return err
 	}

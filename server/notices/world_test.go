@@ -19,6 +19,7 @@ import (
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/server/config"
+	"pogod/server/traffic"
 	"pogod/storage"
 )
 
@@ -32,6 +33,7 @@ type world struct {
 	schedules []cron.Status
 	differing []Difference
 	domains   []Certificate
+	pages     traffic.RecentPages
 	queues    *client.Client
 	nodes     []*Watcher // all take themselves for the leader
 
@@ -98,6 +100,7 @@ func (w *world) restart() {
 		Parked: func(name string) bool { return name == "parked" }, Log: slog.New(slog.DiscardHandler),
 		Differences:  func() []Difference { return w.differing },
 		Certificates: func() []Certificate { return w.domains },
+		Pages:        func(context.Context, time.Duration) traffic.RecentPages { return w.pages },
 	}
 	w.nodes = []*Watcher{NewWatcher(cfg), NewWatcher(cfg)}
 }

@@ -1,0 +1,8 @@
+<?php
+
+declare(strict_types=1);
+
+require __DIR__ . '/page.php';
+
+while (frankenphp_handle_request(page(...))) {
+}

@@ -1,0 +1,71 @@
+package traffic
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"pogod/internal/tagged"
+)
+
+const (
+	maxErrors        = 100
+	maxErrorsOfRoute = 5    // so that one busy route does not hide the errors of the others
+	maxMessage       = 1000 // bytes
+)
+
+// Error is a page that has failed.
+type Error struct {
+	At   time.Time `json:"at"`
+	Node string    `json:"node"` // its name; only a Survey sets it
+	Route
+	Status  int    `json:"status"`  // below 500 if the answer had begun before the page broke off
+	Message string `json:"message"` // "": the page gave no reason
+}
+
+// Errors are the latest errors, the oldest first.
+type Errors []Error
+
+// Add adds an error that is newer than the others.
+func (all *Errors) Add(e Error) {
+	oldest, same := 0, 0
+	for i := range slices.Backward(*all) {
+		if (*all)[i].Route == e.Route {
+			oldest = i
+			same++
+		}
+	}
+
+	switch {
+	case same >= maxErrorsOfRoute:
+		*all = slices.Delete(*all, oldest, oldest+1)
+	case len(*all) >= maxErrors:
+		*all = slices.Delete(*all, 0, 1)
+	}
+	e.Route, e.Message = e.clone(), strings.Clone(e.Message)
+	*all = append(*all, e)
+}
+
+// Pack returns the stored form.
+func (all Errors) Pack() string {
+	var b []byte
+	for _, e := range all {
+		b = appendNumbers(e.append(b), uint64(e.At.UnixMilli()), uint64(e.Status))
+		b = tagged.Item(b, e.Message)
+	}
+	return string(b)
+}
+
+// UnpackErrors reads what Pack wrote. It fails with tagged.ErrMalformed.
+func UnpackErrors(packed string) (all Errors, err error) {
+	r := reader{rest: packed}
+	for r.rest != "" {
+		all.Add(Error{
+			Route: r.route(), At: time.UnixMilli(int64(r.number())).UTC(), Status: int(r.number()), Message: r.text(),
+		})
+	}
+	if r.err != nil {
+		return nil, r.err
+	}
+	return all, nil
+}
