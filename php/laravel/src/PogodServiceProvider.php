@@ -9,6 +9,7 @@ use Illuminate\Cache\Console\PruneStaleTagsCommand;
 use Illuminate\Cache\RateLimiter;
 use Illuminate\Console\Events\CommandStarting;
 use Illuminate\Console\Scheduling\CacheSchedulingMutex;
+use Illuminate\Contracts\Debug\ExceptionHandler;
 use Illuminate\Queue\Console\RestartCommand as StockRestartCommand;
 use Illuminate\Queue\Events\QueuePaused;
 use Illuminate\Queue\Events\QueueResumed;
@@ -26,7 +27,7 @@ use Pogod\Laravel\Queue\Settings;
 
 /**
  * Adds the queue connection, the broadcaster and the cache stores, which change nothing until the application chooses
- * them, and the dashboard.
+ * them, the dashboard, and the routes of pages.
  */
 final class PogodServiceProvider extends ServiceProvider
 {
@@ -38,6 +39,11 @@ final class PogodServiceProvider extends ServiceProvider
         $this->registerBroadcaster();
         $this->registerCache();
         SqliteTransactions::register($this->app['events']);
+
+        if (Pages::areCounted()) {
+            Pages::listen($this->app['events']);
+            $this->callAfterResolving(ExceptionHandler::class, Pages::watch(...));
+        }
     }
 
     public function boot(): void

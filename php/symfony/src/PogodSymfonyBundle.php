@@ -39,6 +39,7 @@ final class PogodSymfonyBundle extends AbstractBundle
     public function loadExtension(array $config, ContainerConfigurator $container, ContainerBuilder $builder): void
     {
         $container->services()->set(Client::class)->arg('$directory', '%kernel.project_dir%');
+        $container->import('../config/pages.php');
 
         if ($config['dashboard']['enabled']) {
             $builder->setParameter('pogod.dashboard.path', $config['dashboard']['path']);

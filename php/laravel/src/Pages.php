@@ -1,0 +1,69 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel;
+
+use Illuminate\Contracts\Events\Dispatcher;
+use Illuminate\Foundation\Http\Events\RequestHandled;
+use Illuminate\Routing\Events\RouteMatched;
+use Illuminate\Routing\Route;
+use Pogod\Laravel\Dashboard\Controller;
+use Pogod\Laravel\Queue\ExceptionText;
+use Throwable;
+
+/**
+ * Tells pogod the route of each page, and the exception that Laravel has turned into an error page.
+ *
+ * @internal
+ */
+final class Pages
+{
+    public static function areCounted(): bool
+    {
+        return PHP_SAPI === 'frankenphp' && function_exists('pogo_page_route');
+    }
+
+    public static function listen(Dispatcher $events): void
+    {
+        // The route is named early, because a fatal error may come before the response.
+        $events->listen(RouteMatched::class, static fn (RouteMatched $event) => self::name($event->route));
+        $events->listen(RequestHandled::class, self::handled(...));
+    }
+
+    /** Only some responses know their exception: not one that a middleware has replaced, for example. */
+    public static function watch(object $exceptionHandler): void
+    {
+        if (method_exists($exceptionHandler, 'reportable')) {
+            $exceptionHandler->reportable(static fn (Throwable $e) => self::blame($e));
+        }
+    }
+
+    private static function handled(RequestHandled $event): void
+    {
+        // The page may have dispatched other requests meanwhile.
+        $route = $event->request->route();
+        if ($route instanceof Route) {
+            self::name($route);
+        }
+
+        $thrown = $event->response->exception ?? null;
+        if ($thrown instanceof Throwable) {
+            self::blame($thrown);
+        }
+    }
+
+    private static function name(Route $route): void
+    {
+        if (str_starts_with($route->getActionName(), Controller::class . '@')) {
+            pogo_page_ignore(); // an open dashboard asks every second
+        } else {
+            pogo_page_route($route->getDomain() . '/' . ltrim($route->uri(), '/'));
+        }
+    }
+
+    private static function blame(Throwable $e): void
+    {
+        pogo_page_error(ExceptionText::headline($e));
+    }
+}
