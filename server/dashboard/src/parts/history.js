@@ -53,12 +53,16 @@ export function firstStep(series, end) {
 	return Math.max(Math.min(series.findIndex((n) => n !== null) - 1, end - fewestSteps), 0);
 }
 
-/** @param {Api.History} history @returns {{times: number[]} & Record<Api.Measure, Api.Series>} */
-function prepare(history) {
-	const { from, step, pushed } = history;
-	const begun = now() - (from + (pushed.length - 1) * step);
-	const end = pushed.length - Number(begun < 30); // so short a part of a step gives a wild rate
-	const first = firstStep(pushed, end);
+/**
+ * The steps of a history that are drawn, and how to cut a series to them.
+ * @param {{from: number, step: number}} history
+ * @param {Api.Series} known it is null where nothing was recorded
+ * @returns {{times: number[]} & Record<"cut" | "perMinute", (series: Api.Series) => Api.Series>}
+ */
+export function drawnSteps({ from, step }, known) {
+	const begun = now() - (from + (known.length - 1) * step);
+	const end = known.length - Number(begun < 30); // so short a part of a step gives a wild rate
+	const first = firstStep(known, end);
 
 	/** @param {Api.Series | null} series @returns {Api.Series} */
 	const cut = (series) => (series ?? []).slice(first, end);
@@ -67,9 +71,15 @@ function prepare(history) {
 		return n === null ? n : (n * 60) / (i === series.length - 1 ? Math.min(begun, step) : step);
 	}));
 
+	return { times: cut(known).map((_, i) => from + (first + i) * step), cut, perMinute };
+}
+
+/** @param {Api.History} history @returns {{times: number[]} & Record<Api.Measure, Api.Series>} */
+function prepare(history) {
+	const { times, cut, perMinute } = drawnSteps(history, history.pushed);
 	return {
-		times: cut(pushed).map((_, i) => from + (first + i) * step),
-		pushed: perMinute(pushed),
+		times,
+		pushed: perMinute(history.pushed),
 		done: perMinute(history.done),
 		failed: perMinute(history.failed),
 		postponed: perMinute(history.postponed),

@@ -6,6 +6,7 @@ import { html } from "../parts/html.js";
 import { Card, Figure, Heading, Missing } from "../parts/layout.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
 import { Health } from "./health.js";
+import { RecentPages } from "./pages.js";
 import { NoQueues, QueueTable } from "./queues.js";
 
 /** @param {ViewProps} props @returns {Drawn} */
@@ -38,6 +39,7 @@ export function Overview({ params, overview }) {
 			<${Figure} label="Failed" value=${count(jobs.failed)} tone=${jobs.failed ? "bad" : undefined}
 				note="${amount(lastMinute(hour, "failed"))} more a minute" href=${to("jobs", { state: "failed" })} />
 		</div>
+		<${RecentPages} pages=${overview.pages} />
 		<${CountPlots} history=${history} />
 		<div class="halves">
 			<${Reasons} polled=${reasons} />
