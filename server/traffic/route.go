@@ -70,12 +70,24 @@ func withoutQuery(route string) string {
 
 // oneLine returns at most n bytes of valid UTF-8, without control characters.
 func oneLine(text string, n int) string {
+	if len(text) <= n && isPlain(text) { // as nearly every route is
+		return text
+	}
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) {
 			return ' '
 		}
 		return r
 	}, cut.FirstValid(text, n))
+}
+
+func isPlain(text string) bool {
+	for i := range len(text) {
+		if text[i] < ' ' || text[i] > '~' {
+			return false
+		}
+	}
+	return true
 }
 
 const (
