@@ -58,6 +58,9 @@ pogo_worker_sleep(float $seconds): bool
 pogo_worker_keep(): bool
 pogo_worker_revision(string $revision): bool
 pogo_worker_on_signal(callable $handler): void
+pogo_page_route(string $route): void
+pogo_page_error(string $message): void
+pogo_page_ignore(): void
 pogo_websocket_publish(string $appId, string $channel, string $event, string $data): int
 pogo_websocket_broadcast_multi(string $appId, string $channels, string $event, string $data): int
 pogo_websocket_publish_with(string $appId, array $channels, string $event, string $data, array $options): int

@@ -52,6 +52,8 @@ func TestViewsGoOnWhileNodesFail(t *testing.T) {
 	shows(bee, admin.OverviewPath, `"down":[],"silent":[]`, `"processes":{"total":2,"running":2}`, `"names":true`)
 	shows(bee, admin.AppsPath, `{"apps":[{"id":"shop","connections":0,"channels":0,`, `"unanswered":[]}`)
 	shows(bee, admin.UpcomingPath, `"step":900,"schedules":[{"name":"nap",`)
+	shows(bee, admin.PagesPath+"?since=reload", `{"node":"ant","since":`, `{"node":"cat","since":`, `"missing":[]`)
+	shows(bee, admin.HistoryPagesPath, `0],"failed":[`, `"missing":[]`)
 
 	// A change through the socket ends the views of the port. The status waits until the node has applied it.
 	follower := c.Nodes[(c.Leader()+1)%3]
@@ -69,6 +71,7 @@ func TestViewsGoOnWhileNodesFail(t *testing.T) {
 	shows(ant, admin.NodesPath, `"error":"it cannot be reached","report":null`)
 	shows(ant, admin.DoctorPath, `"text":"member cat `, `"advice":"start it, or look at the network between them"`)
 	shows(ant, admin.AppsPath+"/shop/channels", `"unanswered":["cat"]`)
+	shows(ant, admin.PagesPath, `"missing":[{"node":"cat","reason":"it cannot be reached"}]`)
 
 	bee.Kill()
 	shows(ant, admin.OverviewPath, `"ready":false,"reason":"no leader is known`, `"leader":""`, `"paused_total":1`)
@@ -79,6 +82,9 @@ func TestViewsGoOnWhileNodesFail(t *testing.T) {
 	}
 }
 
+// pagesLevel is the feature level at which nodes tell each other of their pages.
+const pagesLevel = 3
+
 // viewsAt checks the views of a node of this version, in a cluster that may have older ones.
 func viewsAt(n *harness.Node, level int) {
 	if level == firstLevel {
@@ -86,6 +92,11 @@ func viewsAt(n *harness.Node, level int) {
 		shows(n, admin.OverviewPath, `"down":[]`, `"names":false`)
 	} else {
 		shows(n, admin.OverviewPath, `"down":[],"silent":[]`, `"names":true`)
+	}
+	if level < pagesLevel {
+		shows(n, admin.PagesPath, `"reason":"nodes tell each other of their pages only once`)
+	} else {
+		shows(n, admin.PagesPath, `"missing":[]`)
 	}
 	shows(n, admin.AppsPath+"/shop/channels", `"subscribers":`, `"unanswered":[]`)
 }

@@ -1600,6 +1600,64 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/history/pages:
+    get:
+      operationId: getPageHistory
+      summary: Get the pages of the cluster over time
+      description: The node asks all members, and needs no leader. The answer is at most two seconds old.
+      tags: [node]
+      x-roles: [read, operate, admin]
+      parameters:
+        - name: range
+          in: query
+          description: An hour has 360 steps, a day 144 and a week 168.
+          schema: {type: string, enum: [hour, day, week], default: hour}
+        - name: route
+          in: query
+          description: Only this route, with any method.
+          schema: {type: string, maxLength: 200}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PageHistory'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/pages:
+    get:
+      operationId: getPages
+      summary: List the pages of the cluster by route, with their latest errors
+      description: The node asks all members, and needs no leader. The answer is at most two seconds old. A page has
+        failed if its status is 5xx, or if a crash or a fatal error has cut it off.
+      tags: [node]
+      x-roles: [read, operate, admin]
+      parameters:
+        - name: since
+          in: query
+          description: '"reload" selects exactly the pages of the code that each node runs now. A duration such as 2h,
+            or a time, is rounded down to a step of the history, which keeps a week.'
+          schema: {type: string, default: 1h}
+        - name: route
+          in: query
+          description: Only this route, with any method.
+          schema: {type: string, maxLength: 200}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PageList'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/overview:
     get:
       operationId: getOverview
@@ -3546,6 +3604,9 @@ components:
         busy: {type: integer, description: processes that answer a request}
         waiting: {type: integer, description: requests that wait for a process}
         requests: {type: integer, description: that PHP answers or has answered}
+        failures:
+          type: integer
+          description: pages that got a 5xx, or were cut off; absent from an older node, and in a node built without PHP
         restarts: {type: integer, description: 'of the worker, which ended by itself or by exit'}
         crashes:
           type: integer
@@ -3919,7 +3980,7 @@ components:
     Overview:
       type: object
       required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names,
-        locks, limits, reloaded_at]
+        locks, limits, reloaded_at, pages]
       properties:
         at: {type: string, format: date-time, description: 'when it was made'}
         node: {$ref: '#/components/schemas/OverviewNode'}
@@ -3944,6 +4005,130 @@ components:
         locks: {type: boolean, description: 'the feature level has locks and values'}
         limits: {type: boolean, description: 'the feature level has groups and limits'}
         reloaded_at: {type: string, format: date-time, description: 'the last reload or start of the node that answers'}
+        pages: {$ref: '#/components/schemas/RecentPages'}
+    Route:
+      type: object
+      required: [method, route, guessed]
+      properties:
+        method: {type: string, description: 'a standard one, or OTHER'}
+        route: {type: string, description: 'such as /orders/{order}'}
+        guessed: {type: boolean, description: 'from the path, because the page has named no route'}
+    PageSums:
+      type: object
+      required: [requests, failed, p50, p95]
+      properties:
+        requests: {type: integer}
+        failed: {type: integer}
+        p50: {type: [number, 'null'], description: 'seconds; null: there was no page'}
+        p95: {type: [number, 'null'], description: 'seconds; null: there was no page'}
+    RouteSums:
+      type: object
+      required: [method, route, guessed, requests, failed, p50, p95]
+      properties:
+        method: {type: string, description: 'a standard one, or OTHER'}
+        route: {type: string, description: 'such as /orders/{order}'}
+        guessed: {type: boolean, description: 'from the path, because the page has named no route'}
+        requests: {type: integer}
+        failed: {type: integer}
+        p50: {type: [number, 'null'], description: 'seconds; null: there was no page'}
+        p95: {type: [number, 'null'], description: 'seconds; null: there was no page'}
+    NodeSums:
+      type: object
+      required: [node, since, requests, failed, p50, p95]
+      properties:
+        node: {type: string}
+        since: {type: string, format: date-time}
+        requests: {type: integer}
+        failed: {type: integer}
+        p50: {type: [number, 'null'], description: 'seconds; null: there was no page'}
+        p95: {type: [number, 'null'], description: 'seconds; null: there was no page'}
+    MissingNode:
+      type: object
+      required: [node, reason]
+      properties:
+        node: {type: string}
+        reason: {type: string}
+    PageError:
+      type: object
+      required: [at, node, method, route, guessed, status, message]
+      properties:
+        at: {type: string, format: date-time}
+        node: {type: string}
+        method: {type: string, description: 'a standard one, or OTHER'}
+        route: {type: string, description: 'such as /orders/{order}'}
+        guessed: {type: boolean, description: 'from the path, because the page has named no route'}
+        status: {type: integer, description: 'below 500 if the answer had begun before the page broke off'}
+        message: {type: string, description: 'empty: the page gave no reason'}
+    PageList:
+      type: object
+      required: [since, total, routes, other, errors, nodes, missing]
+      properties:
+        since: {type: string, format: date-time, description: 'where the figures begin; the earliest of the nodes'}
+        total: {$ref: '#/components/schemas/PageSums'}
+        routes:
+          type: array
+          items: {$ref: '#/components/schemas/RouteSums'}
+          description: 'those with most failures first, and then the busiest; at most 250'
+        other:
+          oneOf: [{$ref: '#/components/schemas/PageSums'}, {type: 'null'}]
+          description: 'all that has no row; null: there is nothing'
+        errors:
+          type: array
+          items: {$ref: '#/components/schemas/PageError'}
+          description: 'the latest first; at most 100, and 5 of a route'
+        nodes:
+          type: array
+          items: {$ref: '#/components/schemas/NodeSums'}
+        missing:
+          type: array
+          items: {$ref: '#/components/schemas/MissingNode'}
+          description: 'the members whose pages are not counted here'
+    RecentPages:
+      type: object
+      required: [seconds, requests, failed, p50, p95, failed_since_reload, failing, worst, missing]
+      properties:
+        seconds: {type: integer, description: 'how far the sums look back'}
+        requests: {type: integer}
+        failed: {type: integer}
+        p50: {type: [number, 'null'], description: 'seconds; null: there was no page'}
+        p95: {type: [number, 'null'], description: 'seconds; null: there was no page'}
+        failed_since_reload: {type: integer, description: 'since the last reload of each node, however long ago'}
+        failing: {type: integer, description: 'the failed pages that are in both counts'}
+        worst:
+          oneOf: [{$ref: '#/components/schemas/Route'}, {type: 'null'}]
+          description: 'it has most of those; null: none is known'
+        missing:
+          type: array
+          items: {$ref: '#/components/schemas/MissingNode'}
+          description: 'the members whose pages are not counted here'
+    PageHistory:
+      type: object
+      required: [from, step, requests, failed, p50, p95, missing, marks]
+      properties:
+        from: {type: integer, description: 'the beginning of the first step, unix seconds'}
+        step: {type: integer, description: seconds}
+        requests:
+          type: array
+          items: {type: [integer, 'null']}
+          description: 'null: no node that has answered ran then'
+        failed:
+          type: array
+          items: {type: [integer, 'null']}
+        p50:
+          type: array
+          items: {type: [number, 'null']}
+          description: 'seconds; null: there was no page'
+        p95:
+          type: array
+          items: {type: [number, 'null']}
+        missing:
+          type: array
+          items: {$ref: '#/components/schemas/MissingNode'}
+          description: 'the members whose pages are not counted here'
+        marks:
+          type: array
+          items: {$ref: '#/components/schemas/Mark'}
+          description: 'of the node that answers'
     OverviewJobs:
       type: object
       required: [ready, delayed, reserved, failed, completed]
@@ -4117,7 +4302,9 @@ components:
       type: object
       required: [kind, subject, since, text]
       properties:
-        kind: {type: string, enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed]}
+        kind:
+          type: string
+          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures]
         subject: {type: string, description: 'a queue or a schedule; empty: the summary of those beyond five'}
         since: {type: string, format: date-time}
         text: {type: string, description: plain text}

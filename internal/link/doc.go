@@ -117,6 +117,7 @@
 //	Sync          number                     asks for Synced
 //	Access        lines                      requests of pages, an AccessLine each
 //	Pages         figures                    statistics of the page processes: PageFigures
+//	Tally         tally                      pages by route (server/traffic), if WebSpec.Tallies asks for them
 //
 // The three pushes may end with one more field, the origin: "page METHOD URI" or "command SCRIPT".
 // Unless it is a page, the node prefers the job that the connection works on.

@@ -61,6 +61,7 @@ const (
 	Pages   Op = 84
 	Down    Op = 85
 	Root    Op = 86
+	Tally   Op = 87
 
 	Publish     Op = 96
 	Broadcast   Op = 97

@@ -4,6 +4,7 @@ package link
 // that process only. The worker's counters are 0 in classic mode.
 type PageFigures struct {
 	Requests uint64 `json:"requests"`          // that PHP is answering or has answered
+	Failures uint64 `json:"failures"`          // pages that got a 5xx, or were cut off
 	Busy     int    `json:"busy"`              // processes that are answering a request
 	Waiting  int    `json:"waiting"`           // requests that wait for a process
 	Ready    int    `json:"ready"`             // processes that can answer one; a worker script must have asked for one

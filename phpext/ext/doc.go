@@ -25,6 +25,7 @@
 //	2   locate.c      which node a PHP talks to
 //	2   limit.c       max_execution_time
 //	2   variables.c   what a page reads of its request and its environment
+//	2   outcome.c     a page's route and error, for the figures of pages
 //	2   apcu.c        a host that is killed keeps no lock of APCu
 //	2   opcache.c     opcache is emptied although scripts run forever
 //	1   interrupt.c   how an attempt is interrupted, and never the wrong one; the timer of the time limit

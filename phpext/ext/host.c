@@ -11,6 +11,7 @@
 #include "interrupt.h"
 #include "limit.h"
 #include "opcache.h"
+#include "outcome.h"
 #include "page.h"
 #include "process.h"
 #include "web.h"
@@ -54,6 +55,7 @@ static zif_handler frankenphp_finish; /* FrankenPHP's own fastcgi_finish_request
 static ZEND_NAMED_FUNCTION(finish_request_in_host) {
   if (!POGO_G(worker).active) {
     pogo_echo_end();
+    pogo_outcome_close();
     frankenphp_finish(INTERNAL_FUNCTION_PARAM_PASSTHRU);
     return;
   }

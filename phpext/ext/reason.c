@@ -67,7 +67,7 @@ static zend_string *one_line(zend_string *text) {
 
 /* Extracts the outermost exception from PHP's text for an uncaught one. That text lists the causes first,
  * each with its trace. */
-static zend_string *outermost(const char *text) {
+zend_string *pogo_outermost(const char *text) {
   static const char next[] = "{main}\n\nNext ";
   for (const char *at; (at = strstr(text, next));) {
     text = at + strlen(next);
@@ -85,7 +85,7 @@ static zend_string *why(pogo_worker *w) {
   }
 
   if (error && !strncmp(error, ZEND_STRL("Uncaught "))) {
-    return outermost(error + strlen("Uncaught "));
+    return pogo_outermost(error + strlen("Uncaught "));
   }
   if (error) {
     const char *file = PG(last_error_file) ? ZSTR_VAL(PG(last_error_file)) : "?";

@@ -9,6 +9,7 @@ import (
 	"github.com/prometheus/common/model"
 
 	"pogod/internal/pinned"
+	"pogod/server/traffic"
 )
 
 func TestPinnedRoutes(t *testing.T) {
@@ -28,7 +29,8 @@ func TestPinnedMetrics(t *testing.T) {
 	var status Status
 	pinned.Fill(&status)
 	var text strings.Builder
-	if err := encode(&text, &collector{status: &status, ready: true}); err != nil {
+	pages := traffic.Totals{{Method: pinned.Sample, Pattern: pinned.Sample}: {}}
+	if err := encode(&text, &collector{status: &status, ready: true, pages: pages}); err != nil {
 		t.Fatal(err)
 	}
 	parser := expfmt.NewTextParser(model.UTF8Validation)

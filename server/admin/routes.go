@@ -64,7 +64,7 @@ func (r *route) readsBody() bool { return r.isRoutine() || r.roles&withBody != 0
 // allRoutes returns the routes in the order in which they are tried.
 func (s *Server) allRoutes() []route {
 	served := slices.Concat(s.serviceRoutes(), s.searchRoutes(), s.historyRoutes(), s.viewRoutes(), s.noticeRoutes(),
-		s.storeRoutes(), s.certificateRoutes())
+		pageViews{s}.routes(), s.storeRoutes(), s.certificateRoutes())
 	if s.service == nil {
 		for i := range served {
 			served[i].handler = s.notServing

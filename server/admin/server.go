@@ -40,6 +40,7 @@ type Service interface {
 	Application
 	Search
 	Recorded
+	Pages
 	Views
 	Notices
 	Certificates

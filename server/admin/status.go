@@ -216,6 +216,8 @@ type Web struct {
 
 	MaxProcesses     int `json:"max_processes"`     // it grows to so many under load; Processes is the least
 	CurrentProcesses int `json:"current_processes"` // that are ready now
+
+	Failures *uint64 `json:"failures,omitempty"` // pages that got a 5xx, or were cut off; nil from an older node
 }
 
 // PHP is this node's PHP.

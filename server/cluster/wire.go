@@ -62,6 +62,7 @@ const (
 
 	opCompare op = 30
 	opDigest  op = 31
+	opPages   op = 32
 )
 
 // errMalformed is returned when bytes are not what this file writes.

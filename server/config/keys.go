@@ -325,6 +325,8 @@ func (n *Notices) keys() []key {
 		row("queue_waits", queueWaits(&n.QueueWaits), Live, `Another wait for some queues, as { reports = "1h" }.`),
 		row("failures", integer(&n.Failures, 10, upToMillion), Live,
 			"This many failed jobs of one queue within failures_within cause a notice. 0 turns this off."),
+		row("page_failures", integer(&n.PageFailures, 10, upToMillion), Live,
+			"This many failed pages in the cluster within failures_within cause a notice. 0 turns this off."),
 		row("failures_within", duration(&n.FailuresWithin, 5*time.Minute, lasting(time.Second, time.Hour)), Live,
 			"The time in which failures are counted."),
 		row("over_after", duration(&n.OverAfter, 2*time.Minute, lasting(100*time.Millisecond, 24*time.Hour)), Live,

@@ -15,6 +15,7 @@ type Notices struct {
 	Wait           time.Duration
 	QueueWaits     map[string]time.Duration
 	Failures       int
+	PageFailures   int
 	FailuresWithin time.Duration
 	OverAfter      time.Duration
 	DashboardURL   string // "": notices have no link

@@ -43,6 +43,7 @@ func (p *patient) running(ctx context.Context) bool {
 
 	_, notReady := p.Get(ctx, p.cfg.Admin, "/readyz")
 	p.standing(ctx, &st, notReady)
+	p.failedPages(ctx)
 	p.starting = st.Node.IsStarting()
 	return true
 }

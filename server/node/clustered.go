@@ -75,7 +75,7 @@ func (n *node) serveCluster() {
 		Level: n.group.FSM.Level, Raise: n.leader.Raise,
 		LeaderChanged: n.proposer.Nudge, SendState: n.group.SendState, Reaches: n.group.Reaches,
 		Measured: n.clocks.Measured, LowSpace: n.space.LowSpace, Reload: n.forPeers.reload,
-		Unwanted: n.forPeers.unwanted, Report: n.forPeers.report,
+		Unwanted: n.forPeers.unwanted, Report: n.forPeers.report, Pages: n.history.History.Pages.AnswerPeer,
 		Compare: n.comparer.Request, Digest: n.comparer.Progress,
 	})
 }

@@ -68,7 +68,10 @@ func (n *node) connectReloads(plan *processes.Plan) {
 				n.web.keeper.Reloaded()
 			}
 		},
-		Reloaded: func() { n.history.History.Mark(history.Reload) },
+		Reloaded: func() {
+			n.history.History.Pages.Reloaded(n.hosts.Generation())
+			n.history.History.Mark(history.Reload)
+		},
 	})
 }
 
@@ -120,11 +123,13 @@ func (n *node) connectService() {
 		Current: current, Now: state.Now, CatchUp: n.catchUpSoon,
 		Vault: func() *vault.Client { return vault.NewClient(n.proposer, state) },
 	}
+	pages := &service.PageSurveys{Members: n.members.List, Own: n.history.History.Pages, Others: n.cluster}
 	n.incidents = notices.NewWatcher(notices.Config{
 		Queues: n.queue, Schedules: n.cron.All, Counter: state.Counter, Leading: n.leader.Leading, Log: n.log,
 		Parked:       n.status.Queues.IsParked,
 		Differences:  func() []notices.Difference { return status.DifferingMembers(notes.Comparison()) },
 		Certificates: domains.Urgent,
+		Pages:        pages.PagesWithin,
 	})
 	n.benchQueues = &bench.QueueKeeper{
 		State: state, Edit: n.editor.Edit, Client: n.queue, Leading: n.leader.Leading,
@@ -132,7 +137,7 @@ func (n *node) connectService() {
 	}
 
 	n.service = &service.Service{
-		Reloader: n.reloader, QueueKeeper: n.benchQueues, Domains: domains, Time: notes.Time,
+		Reloader: n.reloader, QueueKeeper: n.benchQueues, Domains: domains, Time: notes.Time, PageSurveys: pages,
 		QueueAPI:    service.QueueAPI{Client: n.queue, Shown: n.status.Queues, Bench: n.benchQueues},
 		ScheduleAPI: service.ScheduleAPI{Client: n.cron, Jobs: n.queue},
 		Searches:    service.Searches{Searcher: search.NewSearcher(n.queue, state, clock.System())},
@@ -140,6 +145,7 @@ func (n *node) connectService() {
 		LockAPI:     service.LockAPI{Client: n.kv, Time: notes.Time, IsLeaving: n.leaving.Load},
 		Dashboard: &service.Dashboard{
 			Status: n.status, State: state, LastWrite: n.proposer.LastIndex, Jobs: n.queue, Cron: n.cron, KV: n.kv,
+			Pages: pages,
 		},
 		Peers: service.Peers{
 			Members: n.members, Time: notes.Time, Others: n.cluster,

@@ -87,6 +87,7 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 		Locate: n.build.Programs.Locate, Fork: n.cfg.PHP.Fork, Sets: sets, Clock: clock.System(), Log: n.log,
 		Named:         func(lease uint64) (hosts.Named, bool) { return n.runners.Named(lease) },
 		Printed:       n.queue.Printed,
+		Tally:         n.history.History.Pages.Add,
 		RestartSignal: func() string { return n.kv.Peek(reload.RestartKey) },
 		Load: func(w *link.WorkerSpec) link.Load {
 			if w.Dispatch {

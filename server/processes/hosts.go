@@ -78,6 +78,7 @@ func (p *Plan) frontSpec(cfg *config.Config) *link.WebSpec {
 	s := cfg.Web.Spec()
 	s.Pages = PagesSocket(cfg)
 	s.Hub = p.Hub
+	s.Tallies = true
 	s.AccessLog = accessLog(cfg.Web)
 	s.Development = cfg.Node.Mode == config.ModeDevelopment
 	s.TrustedProxies, s.ForwardedPrefix = cfg.Web.Proxies(), cfg.Web.ForwardedPrefix

@@ -29,6 +29,7 @@ type Dashboard struct {
 	Jobs      *client.Client
 	Cron      *cron.Client
 	KV        *kv.Client
+	Pages     *PageSurveys
 
 	shared admin.Shared
 
@@ -81,7 +82,9 @@ func (d *Dashboard) Situation() (admin.Situation, error) {
 func (d *Dashboard) Findings(ctx context.Context, queues []admin.Queue) []admin.Finding {
 	st := d.Status.ForDoctor(queues)
 	notReady := admin.WithOutput(d.Status.Ready())
-	return lists.Map(doctor.Self(ctx, d.Status.Current(), st, notReady), func(f doctor.Finding) admin.Finding {
+	found := doctor.Self(ctx, d.Status.Current(), st, notReady)
+	found = append(found, doctor.FailedPages(new(d.Pages.PagesWithin(ctx, admin.RecentPagesWithin)))...)
+	return lists.Map(found, func(f doctor.Finding) admin.Finding {
 		return admin.Finding{Check: f.Check, Level: string(f.Level), Text: f.Text, Advice: f.Advice}
 	})
 }

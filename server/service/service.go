@@ -3,7 +3,7 @@
 //
 //	service.go    Service, which joins all of them into an admin.Service
 //	queues.go     queues; schedules.go: schedules; hub.go: WebSocket apps; locks.go: locks and values
-//	domains.go    the certificates of [web] domains
+//	domains.go    the certificates of [web] domains; pages.go: the members' pages
 //	dashboard.go  what only the dashboard reads; members.go: the members' reports
 //	cluster.go    Cluster, which is the admin.Cluster of a member
 //
@@ -36,6 +36,7 @@ type Service struct {
 	Domains
 	*Dashboard
 	Peers
+	*PageSurveys
 	NodeAPI
 	*reload.Reloader
 	*bench.QueueKeeper

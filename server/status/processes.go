@@ -44,7 +44,7 @@ func (ps *Processes) web() admin.Web {
 		Mode: mode, Script: w.Worker, Processes: w.Processes, Ready: p.Ready, Busy: p.Busy, Waiting: p.Waiting,
 		Requests: p.Requests, Restarts: p.Restarts, Crashes: p.Crashes, FailedStarts: p.Failed,
 		LastError: p.LastError, LastErrorAt: timeOrNil(p.LastErrorAt),
-		MaxProcesses: w.Most(), CurrentProcesses: p.Ready,
+		MaxProcesses: w.Most(), CurrentProcesses: p.Ready, Failures: &p.Failures,
 	}
 }
 

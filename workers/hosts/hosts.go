@@ -45,6 +45,8 @@ type Config struct {
 	Named func(lease uint64) (Named, bool)
 	// Printed receives what the attempt with a lease printed, to be kept with its job.
 	Printed func(lease uint64, text string)
+	// Tally receives what the HTTP process has counted of its pages.
+	Tally func(encoded []byte) error
 	// Leave is called with the process id of a host that gets no more work, and Left when it has exited.
 	Leave, Left func(pid int)
 	// RestartSignal returns the last restart signal: a word that is new each time, a space, and a revision. It returns
@@ -197,6 +199,13 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 			return err
 		}
 		return h.access(lines)
+
+	case link.Tally:
+		tally := f.Bytes()
+		if err := f.Done(); err != nil {
+			return err
+		}
+		return h.cfg.Tally(tally)
 
 	case link.Root:
 		generation := f.Int()

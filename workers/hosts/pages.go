@@ -12,6 +12,7 @@ import (
 // counters are 0 in classic mode.
 type PageStatus struct {
 	Requests    uint64 // that PHP is answering or has answered
+	Failures    uint64 // pages that got a 5xx, or were cut off
 	Busy        int    // hosts that are answering a request, including draining ones
 	Waiting     int    // requests that wait for a host
 	Ready       int    // hosts that new requests go to
@@ -37,6 +38,7 @@ func (h *Hosts) pages(c *link.Conn, text []byte) error {
 	defer h.mu.Unlock()
 	s, before := &h.served, x.pages
 	s.Requests += f.Requests - before.Requests
+	s.Failures += f.Failures - before.Failures
 	s.Restarts += f.Restarts - before.Restarts
 	s.Crashes += f.Crashes - before.Crashes
 	s.Failed += f.Failed - before.Failed
@@ -61,6 +63,13 @@ func (h *Hosts) Pages() PageStatus {
 		}
 	}
 	return s
+}
+
+// Generation returns the number of the generation that gets the work.
+func (h *Hosts) Generation() uint64 {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.current.code.generation
 }
 
 // lastPageWithin is how long a replaced host may keep running its page, in addition to finish_timeout.

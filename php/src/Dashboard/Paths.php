@@ -19,6 +19,7 @@ final class Paths
         'GET' => [
             'session', 'overview', 'nodes', 'doctor', 'notices',
             'history', 'history/names', 'history/queues', 'history/processes',
+            'pages', 'history/pages',
             'jobs', 'jobs/count', 'jobs/reasons',
             'queues', 'queues/NAME', 'queues/NAME/jobs', 'queues/NAME/jobs/count', 'queues/NAME/jobs/ID',
             'queues/NAME/failed', 'queues/NAME/failed/reasons', 'queues/NAME/groups',

@@ -17,6 +17,7 @@ import { Jobs } from "./views/jobs.js";
 import { Locks } from "./views/locks.js";
 import { Names, OneName } from "./views/names.js";
 import { Overview } from "./views/overview.js";
+import { Pages } from "./views/pages.js";
 import { OneQueue, Queues } from "./views/queues.js";
 import { OneSchedule, Schedules } from "./views/schedules.js";
 import { SignIn } from "./views/signin.js";
@@ -29,6 +30,7 @@ import { Workers } from "./views/workers.js";
  */
 const views = new Map([
 	["", [Overview, ""]],
+	["pages", [Pages, "pages", "route"]],
 	["queues", [Queues, "queues"]],
 	["queue", [OneQueue, "queues", "name"]],
 	["jobs", [Jobs, "jobs"]],

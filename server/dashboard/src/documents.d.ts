@@ -32,7 +32,47 @@ declare namespace Api {
 		locks: boolean;
 		limits: boolean;
 		reloaded_at: string;
+		pages: RecentPages;
 	}
+
+	interface Route {
+		method: string;
+		route: string;
+		guessed: boolean;
+	}
+
+	interface PageSums {
+		requests: number;
+		failed: number;
+		p50: number | null;
+		p95: number | null;
+	}
+
+	interface RecentPages extends PageSums {
+		seconds: number;
+		failed_since_reload: number;
+		failing: number;
+		worst: Route | null;
+		missing: { node: string; reason: string }[];
+	}
+
+	interface PageError extends Route {
+		at: Time;
+		node: string;
+		status: number;
+		message: string;
+	}
+
+	interface Pages extends Pick<RecentPages, "missing"> {
+		since: Time;
+		total: PageSums;
+		routes: (Route & PageSums)[];
+		other: PageSums | null;
+		errors: PageError[];
+		nodes: (PageSums & { node: string; since: Time })[];
+	}
+
+	interface PageHistory extends Pick<History, "from" | "step" | "marks">, Record<keyof PageSums, Series> {}
 
 	interface Doctor {
 		findings: { check: string; level: "ok" | "warning" | "problem"; text: string; advice: string }[];
@@ -299,7 +339,7 @@ declare namespace Api {
 		};
 		workers: Worker[];
 		pools: (Sized & { name: string; running: number; queued: number; done: number; failed: number })[];
-		web: Sized & { mode: string; busy: number; waiting: number; requests: number; crashes: number };
+		web: Sized & { mode: string; busy: number; waiting: number; requests: number; failures?: number };
 		hub: { connections: number } | null;
 	}
 

@@ -6,6 +6,7 @@ namespace Pogod\Symfony\Dashboard;
 
 use Closure;
 use Pogod\Dashboard\Refusal;
+use Pogod\Symfony\Pages\Listener;
 use Symfony\Component\EventDispatcher\EventSubscriberInterface;
 use Symfony\Component\HttpFoundation\Request;
 use Symfony\Component\HttpKernel\Event\RequestEvent;
@@ -55,6 +56,7 @@ final class Routes implements EventSubscriberInterface
             self::lead($request, self::PAGE, 'page');
         } elseif ($reads && $path[0] === 'assets') {
             // The files are the same for everybody, so they need neither a session nor the firewall.
+            Listener::ignore();
             $event->setResponse(($this->controller)()->asset($request, array_slice($path, 1)));
         } elseif (array_slice($path, 0, 2) === ['api', 'v1']) {
             self::lead($request, self::API, 'api');
@@ -87,6 +89,7 @@ final class Routes implements EventSubscriberInterface
 
     private static function lead(Request $request, string $route, string $method): void
     {
+        Listener::ignore(); // an open dashboard asks every second
         $controller = Controller::class . "::$method";
         $request->attributes->add(['_route' => $route, '_route_params' => [], '_controller' => $controller]);
     }

@@ -3,6 +3,7 @@ import { html } from "./html.js";
 /** Outlines on a grid of 16. */
 const outlines = {
 	overview: "M1.5 8.5h3l2-5.5 3 10 2-4.5h3",
+	pages: "M2 3h12v10H2zM2 6h12M4.25 4.5h.01",
 	queues: "M2.5 4h11M2.5 8h8M2.5 12h5",
 	jobs: "M2.5 3.5h11v9h-11zM5.5 8l2 2 3-4",
 	names: "M2.5 2.5h5l6 6-5 5-6-6zM5.5 5.5h.01",

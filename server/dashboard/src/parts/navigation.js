@@ -22,6 +22,7 @@ export function Navigation({ entry, overview, away, onSignOut }) {
 	/** @type {[string, string, number?, string?][]} a view, its title, and how many things are wrong there, and how */
 	const entries = [
 		["", "Overview"],
+		["pages", "Pages", overview?.pages.failing, "failed lately"],
 		["queues", "Queues"],
 		["jobs", "Jobs", overview?.jobs.failed, "failed"],
 		["names", "Names"],

@@ -6,6 +6,7 @@ import { seldom, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
 import { causeOf } from "../parts/waits.js";
+import { ofPages } from "./pages.js";
 
 /** @typedef {{tone: "bad" | "warn" | "calm", text: string, advice?: string, href?: string}} Finding */
 
@@ -56,7 +57,7 @@ export function Health({ overview }) {
 function findings(overview, notices, checks) {
 	const all = [...ofCluster(overview), ...ofWork(overview, notices), ...ofDoctor(overview.notes, checks)];
 	const order = ["bad", "warn", "calm"];
-	return all.sort((a, b) => order.indexOf(a.tone) - order.indexOf(b.tone));
+	return [...ofPages(overview.pages), ...all].sort((a, b) => order.indexOf(a.tone) - order.indexOf(b.tone));
 }
 
 /** @param {Api.Overview} overview @returns {Generator<Finding>} */
@@ -161,7 +162,7 @@ const saidAbove = /^(?:member .* cannot be reached|process \d+ is not ready|no w
 function* ofDoctor(notes, checks) {
 	for (const { check, level, text, advice } of checks) {
 		// The notes come from the overview, which is fresher.
-		if (level === "ok" || /^queues?\b/.test(check)) continue;
+		if (level === "ok" || /^queues?\b/.test(check) || check === "failed pages") continue;
 		if (saidAbove.test(text) || advice === "do what the line says") continue;
 
 		if (check === "node") {

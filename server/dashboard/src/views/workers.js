@@ -115,7 +115,7 @@ const boundsOf = (sized) => (scales(sized) ? `${sized.processes} to ${sized.max_
 /** @param {Api.Sized} sized @returns {number} */
 const sizeOf = (sized) => (scales(sized) ? sized.current_processes : sized.processes);
 
-/** @typedef {Api.Report["pools"][0]} Other */
+/** @typedef {Omit<Api.Report["pools"][0], "failed"> & {failed: number | null}} Other */
 
 /**
  * The processes that run no jobs.
@@ -129,7 +129,7 @@ function Others({ report: { web, pools } }) {
 		running: web.busy,
 		queued: web.waiting,
 		done: web.requests,
-		failed: web.crashes,
+		failed: web.failures ?? null,
 	};
 	const rows = [...(web.mode ? [pages] : []), ...pools.map((pool) => ({ ...pool, name: `Pool ${pool.name}` }))];
 
@@ -140,7 +140,11 @@ function Others({ report: { web, pools } }) {
 		rows.some(scales) && { title: "Processes", style: "number w7 small", cell: boundsOf },
 		{ title: "Waiting", style: "number w6", cell: (row) => count(row.queued) },
 		{ title: "Served", style: "number w8 small", cell: (row) => count(row.done) },
-		{ title: "Failed", style: "number w6 small", cell: (row) => count(row.failed) },
+		{
+			title: "Failed",
+			style: "number w6 small",
+			cell: ({ failed }) => (failed === null ? none : count(failed)), // an older node does not count them
+		},
 	];
 
 	return rows.length > 0 && html`<${Card}>
