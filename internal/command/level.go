@@ -105,7 +105,7 @@ var levels = []Features{
 
 			RunSchedule: bits(tagTo),
 		},
-		PeerFrames: span(7, 7) | span(30, 31),
+		PeerFrames: span(7, 7) | span(30, 32),
 
 		Rules: bits(
 			DeadLettersAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept, DelayEndsKept, GapsKept,

@@ -41,6 +41,8 @@ queue becomes full, retry stops, and you can run it again later.
 	p.asking(cmd, []string{queueArg, jobArg}, func(ctx context.Context, q *question, args []string) error {
 		which.state = "failed"
 		switch {
+		case which.needsSearch() && payloadFile != "":
+			return usage("--payload-file is for one job: give its queue and ID, and no filter")
 		case which.needsSearch():
 			return q.changeMany(ctx, args, which, retryingJobs, consent{yes, dry})
 		case all && dry:
