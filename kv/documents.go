@@ -115,12 +115,13 @@ type LockStatus struct {
 	Node      string                `json:"node"`
 	Tied      bool                  `json:"tied"`
 	Origin    *command.OriginStatus `json:"origin"`
+	Holder    HolderState           `json:"holder,omitempty"` // only in the list of the HTTP API
 }
 
 // Status returns l in JSON.
 func (l *Lock) Status() LockStatus {
 	return LockStatus{
 		Name: l.Name, Owner: l.Owner, Fence: l.Fence, Since: l.Since.UTC(), ExpiresIn: l.seconds(), Node: l.Node,
-		Tied: l.Tied, Origin: command.StatusOfOrigin(l.Origin),
+		Tied: l.Tied, Origin: command.StatusOfOrigin(l.Origin), Holder: l.Holder,
 	}
 }

@@ -31,7 +31,18 @@ type Lock struct {
 	Node        string    // through which it was taken
 	Origin      string    // what took it, see command.DecodeOrigin
 	Tied        bool
+	Holder      HolderState // not stored: set by whoever has asked Node; otherwise ""
 }
+
+// HolderState says whether the page, attempt, task or process that took a lock still runs.
+type HolderState string
+
+// The states of a holder.
+const (
+	HolderRunning HolderState = "running"
+	HolderEnded   HolderState = "ended"
+	HolderUnknown HolderState = "unknown"
+)
 
 // Value is what a key has.
 type Value struct {

@@ -6,6 +6,8 @@
 //	host.go       the host's life: start, control connection, drain
 //	jobs.go       the script of a worker or a pool: one long request, started again when it ends
 //	output.go     what jobs print, by attempt, to the node
+//	questions.go  tells the node what the script does now
+//	slow.go       logs the stack of a slow page or task
 //	pages.go      pages, for package relay
 //	webworker.go  the script that answers pages in worker mode: how it starts and ends
 //

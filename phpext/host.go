@@ -159,6 +159,14 @@ func (h *host) receive(node *link.Client) {
 			return
 		}
 
+		if op == link.AskStack || op == link.AskLocking {
+			if err := answerQuestion(node, op, f); err != nil {
+				h.log.Error("the node sent an invalid question: exiting", "error", err)
+				return
+			}
+			continue
+		}
+
 		var number int64
 		if op == link.Interrupt || op == link.TimeOut || op == link.Synced {
 			number = f.Int()

@@ -51,6 +51,7 @@ func (h *host) job(ctx context.Context) error {
 		return err
 	}
 
+	h.watchTasks()
 	h.gate.Open()
 	select {
 	case err := <-ended:

@@ -20,7 +20,8 @@
 //	programs   the scripts and commands of schedules, one process for each job
 //
 // The matcher pairs the two sides, and Runners does what it has decided. DESIGN.md explains the locks.
+// Inspector shows what an attempt does now.
 //
 // Package hosts starts and replaces the PHP processes, package tasks serves pogo_dispatch, and package joblog writes
-// the log's lines about an attempt.
+// the log's lines about an attempt. Package takers finds out whether the holder of a lock still runs.
 package workers

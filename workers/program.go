@@ -63,6 +63,7 @@ type execution struct {
 	ctx     context.Context //nolint:containedctx // stop may be called before the program starts
 	stop    context.CancelFunc
 	pid     atomic.Int64 // 0 until it has started
+	stays   atomic.Bool  // it has asked whether it may stay
 }
 
 // free returns how many more programs a worker may start.
@@ -146,7 +147,7 @@ func (p *programs) call(e *execution, a *attempts.Attempt) error {
 	}
 
 	output := &lineWriter{to: func(text string) { p.output(e.worker, d.Lease, text) }}
-	state, err := program.run(e.ctx, string(d.Payload), output, &e.pid, p.stayingRun(program, a))
+	state, err := program.run(e.ctx, string(d.Payload), output, &e.pid, p.stayingRun(e, a))
 	output.pass(len(output.rest))
 
 	switch {

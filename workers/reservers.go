@@ -41,8 +41,9 @@ type reserver struct {
 
 	// Its script counts as working from its first delivery until it asks again and holds no unsettled job. Its tied
 	// locks last as long, even if the leases end earlier.
-	working  bool
-	handling handling
+	working    bool
+	firstLease uint64 // of the delivery with which that work began
+	handling   handling
 }
 
 // reservePrefix begins the worker names under which reservers are offered to the leader. No [[worker]] has a
@@ -191,6 +192,9 @@ func (res *reserver) endCall(r *runner) bool {
 func (res *reserver) took(r *runner) {
 	res.endCall(r)
 	res.last.brought = append(res.last.brought, r.running.Delivery.Lease)
+	if !res.working {
+		res.firstLease = r.running.Delivery.Lease
+	}
 	res.working = true
 }
 

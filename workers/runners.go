@@ -98,6 +98,9 @@ type Config struct {
 	Settle func(ctx context.Context, all []client.Settlement) []error
 	// Untie frees the locks that are tied to a context of Handling. It returns when they are free, or when ctx ends.
 	Untie func(ctx context.Context, handling any)
+	// SlowAfter returns how long an attempt may run before OnSlow is called for it, or 0. Both may be nil.
+	SlowAfter func() time.Duration
+	OnSlow    func(lease uint64, after time.Duration)
 	// Alone says that the node is in no cluster.
 	Alone bool
 	// KillGrace is how long after its interrupt an attempt may be stuck before its PHP
@@ -140,6 +143,7 @@ func NewRunners(cfg Config) *Runners {
 	rs.attempts = attempts.New(attempts.Config{
 		Queue: cfg.Attempts, Processes: cfg.Processes, Timeout: cfg.timeoutOf, KillGrace: rs.roster.killGrace,
 		OnSettling: rs.settling, TakeBack: rs.takeBack, Clock: cfg.Clock, Log: cfg.Log,
+		SlowAfter: cfg.SlowAfter, OnSlow: cfg.OnSlow,
 	})
 	rs.owed = owed.New(owed.Config{Queue: cfg.Attempts, Timeout: settleTimeout, Clock: cfg.Clock, Log: cfg.Log})
 	rs.programs = &programs{

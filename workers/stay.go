@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -45,19 +46,21 @@ type stayingRun struct {
 	delivery *queue.Delivery
 	draining func() bool
 	now      func() time.Time
+	asked    *atomic.Bool // is set at its first question
 
 	reloads uint64 // before its program was started
 	touched time.Time
 }
 
 // stayingRun returns nil for a program that cannot stay.
-func (p *programs) stayingRun(program *Program, a *attempts.Attempt) *stayingRun {
+func (p *programs) stayingRun(e *execution, a *attempts.Attempt) *stayingRun {
+	program := e.program
 	if program.Stay == nil {
 		return nil
 	}
 	return &stayingRun{
 		Stay: program.Stay, delivery: &a.Delivery, draining: p.roster.isDraining, now: p.clock.Now,
-		reloads: program.Stay.Reloads(), touched: a.Began,
+		reloads: program.Stay.Reloads(), touched: a.Began, asked: &e.stays,
 	}
 }
 
@@ -92,6 +95,7 @@ func (r *stayingRun) serve(ctx context.Context, socket io.ReadWriter) {
 		if len(questions.Bytes()) > 0 {
 			continue
 		}
+		r.asked.Store(true)
 		if _, err := fmt.Fprintln(socket, r.answer(ctx)); err != nil {
 			return
 		}

@@ -28,6 +28,7 @@ func (w *stayWorld) run() *stayingRun {
 		return w.touchErr
 	}
 	return &stayingRun{
+		asked: new(atomic.Bool),
 		Stay: &Stay{
 			Reloads: func() uint64 { return w.reloads },
 			Brief:   func(context.Context) bool { return w.brief },

@@ -18,7 +18,7 @@ var (
 )
 
 // Client is one connection to a node, for tools and tests. It carries one call at a time and is not
-// safe for concurrent use, except for Close.
+// safe for concurrent use, except for Send and Close.
 type Client struct {
 	nc  net.Conn
 	r   *bufio.Reader

@@ -102,6 +102,8 @@
 //	                                         have more time to notice
 //	Hurry                                    do not wait for idle clients
 //	Synced        number                     the node has all that the host sent before that Sync
+//	AskStack      number, lease              asks for a StackReply; lease 0: of a script that is in no attempt
+//	AskLocking    number                     asks when the running page first asked for a lock, in ns since the boot
 //	Down          why                        to the process that speaks HTTP: no PHP process can
 //	                                         answer pages, so refuse them; "": one can again
 //	Root          path, generation              likewise: the files are there from now on, and PHP
@@ -115,6 +117,7 @@
 //	                                         what comes next is Begin
 //	Output        worker, lease, bytes       what an attempt printed (lease 0: outside one)
 //	Sync          number                     asks for Synced
+//	Reply         number, JSON               to the question with that number
 //	Access        lines                      requests of pages, an AccessLine each
 //	Pages         figures                    statistics of the page processes: PageFigures
 //

@@ -54,6 +54,10 @@ const (
 	Ready     Op = 48
 	Output    Op = 49
 
+	AskStack   Op = 39
+	AskLocking Op = 40
+	Reply      Op = 50
+
 	Reserve Op = 80
 	Sync    Op = 81
 	Synced  Op = 82

@@ -1,5 +1,7 @@
 package link
 
+import "time"
+
 // HostSpec is the configuration of a PHP host. The process runs pages, or one script for the jobs of a worker or the
 // tasks of a pool. The node passes it as JSON, to a parent or in the environment variable HostSpecEnv.
 type HostSpec struct {
@@ -9,6 +11,8 @@ type HostSpec struct {
 	Job    *WorkerSpec `json:"job,omitempty"`   // nil: it runs no script by itself
 	Pages  *PagesSpec  `json:"pages,omitempty"` // nil: it runs no pages
 	Web    *WebSpec    `json:"web,omitempty"`   // nil: it is not the HTTP process, which runs no PHP
+
+	Slow time.Duration `json:"slow,omitempty"` // a page or a task that takes longer logs its stack; 0: none does
 }
 
 // WorkerSpec is the script of a worker or a pool.

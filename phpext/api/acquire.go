@@ -30,6 +30,9 @@ func (s *Server) acquire(c *link.Conn, f *link.Fields) error {
 		return err
 	}
 	endAcquire(c, errAbandoned) // the last one has its answer, unless the client breaks the protocol
+	if s.Taker != nil {
+		r.Origin.Taker = s.Taker(c, r.Origin.Kind)
+	}
 
 	caller := s.ctx
 	if tied {

@@ -81,6 +81,8 @@ type Server struct {
 	QueueOrder func() []string
 	// KV has the locks and values. Set it before the link listens.
 	KV kv.Store
+	// Taker describes who asks for a lock; nil: locks do not keep that. Set it before the link listens.
+	Taker func(c *link.Conn, origin command.OriginKind) string
 
 	//nolint:containedctx // the life of the node, for calls that have no context of their own
 	ctx     context.Context

@@ -13,6 +13,7 @@
 #include "opcache.h"
 #include "page.h"
 #include "process.h"
+#include "stack.h"
 #include "web.h"
 #include "worker.h"
 
@@ -43,6 +44,7 @@ static ZEND_NAMED_FUNCTION(handle_request_in_host) {
   if (POGO_G(worker).active) {
     pogo_worker_handle_request(INTERNAL_FUNCTION_PARAM_PASSTHRU);
   } else {
+    pogo_locking_ends();
     pogo_web_handle_request(frankenphp_handler, INTERNAL_FUNCTION_PARAM_PASSTHRU);
   }
 }
@@ -177,6 +179,7 @@ void pogo_host_rinit(void) {
   pogo_children_rinit();
   pogo_opcache_rinit();
   pogo_interrupt_rinit();
+  pogo_stack_rinit();
   pogo_time_limit(pogo_time_limit_now());
   if (SG(request_info).content_length != POGO_JOB_REQUEST) {
     return;
@@ -220,5 +223,6 @@ void pogo_host_minit(void) {
 
   pogo_limit_minit();
   pogo_interrupt_minit();
+  pogo_stack_minit();
 }
 #endif

@@ -53,6 +53,7 @@ static struct {
   zend_long *limit_shown; /* the seconds that PHP names in its error */
 
   uint64_t lease;     /* of the running attempt; 0: none */
+  int64_t began;      /* when it began, a time of pogo_now_ms */
   uint64_t early;     /* the newest lease whose kill arrived while it was not running */
   bool acked;         /* the running attempt was acked */
   bool by_limit;      /* the last interrupt came from the time limit */
@@ -268,6 +269,7 @@ void pogo_attempt_begin(uint64_t lease) {
 
   pthread_mutex_lock(&s.mu);
   s.lease = lease;
+  s.began = pogo_now_ms();
   s.acked = false;
   if (s.early == lease) {
     interrupt(pogo_now_ms());
@@ -304,6 +306,14 @@ bool pogo_attempt_acked(void) {
 uint64_t pogo_attempt_lease(void) {
   pthread_mutex_lock(&s.mu);
   uint64_t lease = s.lease;
+  pthread_mutex_unlock(&s.mu);
+  return lease;
+}
+
+uint64_t pogo_attempt_age(int64_t *milliseconds) {
+  pthread_mutex_lock(&s.mu);
+  uint64_t lease = s.lease;
+  *milliseconds = pogo_now_ms() - s.began;
   pthread_mutex_unlock(&s.mu);
   return lease;
 }

@@ -29,6 +29,7 @@ void pogo_script_stopping(void);           /* only tells the handler */
 void pogo_script_kill(void);               /* whatever runs */
 bool pogo_attempt_acked(void);             /* whether the running attempt was acked */
 uint64_t pogo_attempt_lease(void);         /* of the attempt that runs, or 0 */
+uint64_t pogo_attempt_age(int64_t *milliseconds); /* the same, and how long it has run */
 #else /* on the command line nobody interrupts: the process is the attempt, and PHP keeps its time */
 #include "base.h"
 

@@ -7,6 +7,7 @@
 #include "answer.h"
 #include "link.h"
 #include "origin.h"
+#include "process.h"
 
 #define MAX_WAIT 86400 /* seconds */
 
@@ -110,6 +111,7 @@ ZEND_FUNCTION(pogo_lock_acquire) {
     RETURN_THROWS();
   }
 
+  pogo_locking_begins();
   pogo_origin from;
   pogo_request r = POGO_REQUEST(POGO_LOCK_ACQUIRE, pogo_text(name), pogo_text(owner), pogo_millis(seconds),
                                 pogo_millis(options.wait), pogo_int(options.tied));

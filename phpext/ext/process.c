@@ -12,6 +12,7 @@
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/un.h>
+#include <time.h>
 #include <unistd.h>
 
 /* ---- the node ---- */
@@ -56,6 +57,21 @@ static char end_reason[1024];
 const char *pogo_end_reason(void) { return end_reason; }
 
 void pogo_keep_end_reason(const char *text) { strlcpy(end_reason, text, sizeof end_reason); }
+
+/* ---- the locks of a page ---- */
+
+static int64_t locking_since;
+
+void pogo_locking_begins(void) {
+  struct timespec now;
+  if (!pogo_locking_since() && clock_gettime(CLOCK_BOOTTIME, &now) == 0) {
+    __atomic_store_n(&locking_since, (int64_t)now.tv_sec * 1000000000 + now.tv_nsec, __ATOMIC_RELEASE);
+  }
+}
+
+void pogo_locking_ends(void) { __atomic_store_n(&locking_since, 0, __ATOMIC_RELEASE); }
+
+int64_t pogo_locking_since(void) { return __atomic_load_n(&locking_since, __ATOMIC_ACQUIRE); }
 
 /* ---- the parent ---- */
 

@@ -157,4 +157,7 @@ void pogo_request_end(void) {
     pogo_link_close(&POGO_G(link));
   }
   pogo_link_trim(&POGO_G(link));
+  if (!POGO_G(serving)) { /* a page worker may go on with its page until it asks for the next */
+    pogo_locking_ends();
+  }
 }

@@ -39,6 +39,10 @@ func (p *program) lockLs() *cobra.Command {
 each it shows how long it has been held, when it expires, and the page, job or command
 that took it. A tied lock is freed when the handler of its job has ended.
 
+HOLDER says whether that page, job or command is still running, or has ended without
+releasing the lock. It is unknown if the holder's node does not answer, for a lock taken
+over HTTP, and for a page of a php-fpm process that still runs.
+
 Each page says how to get the next one. --json has the owners in full.`,
 		Example: `  pogod lock ls
   pogod lock ls invoice: --limit 1000
@@ -82,6 +86,7 @@ func heldLocks(w io.Writer, page *admin.LockPage, named func(node string) string
 		}
 		return plain("no")
 	})
+	list.add("HOLDER", func(l *lock) cell { return holderCell(l.Holder) })
 	list.add("NODE", func(l *lock) cell { return plain(dash(named(l.Node))) })
 	list.add("TAKEN BY", func(l *lock) cell { return excerpt(originOf(l.Origin), 100) })
 
@@ -93,6 +98,17 @@ func heldLocks(w io.Writer, page *admin.LockPage, named func(node string) string
 	} else if len(page.Locks) == 0 {
 		p.line(w, dim, "no lock")
 	}
+}
+
+// holderCell says whether a holder still runs. An older node does not tell.
+func holderCell(state kv.HolderState) cell {
+	switch state {
+	case kv.HolderRunning:
+		return plain(string(state))
+	case kv.HolderEnded:
+		return cell{string(state), yellow}
+	}
+	return cell{string(kv.HolderUnknown), dim}
 }
 
 // expiry says when a lock expires, such as "in 3m".
@@ -125,6 +141,7 @@ to somebody else meanwhile. --json prints the lock as it was held.`,
 		if err != nil {
 			return err
 		}
+		l.Holder = holderState(ctx, q, l)
 		name, holder := clean(l.Name), describeHolder(l, q.nodeNames(ctx)(l.Node), q.now())
 
 		if !yes && q.screen(q.Stderr) {
@@ -150,6 +167,16 @@ func (q *question) holder(ctx context.Context, name string) (*kv.LockStatus, err
 	return doc.Lock, err
 }
 
+// holderState says whether the holder of a lock still runs. Only the list has that.
+func holderState(ctx context.Context, q *question, l *kv.LockStatus) kv.HolderState {
+	query := url.Values{"prefix": {l.Name}, "limit": {"1"}}
+	page, err := fetch[admin.LockPage](ctx, q.node, reading(admin.LocksPath).with(query.Encode()))
+	if err != nil || len(page.Locks) == 0 || page.Locks[0].Fence != l.Fence {
+		return kv.HolderUnknown
+	}
+	return page.Locks[0].Holder
+}
+
 // forceRelease frees a lock if it still has that holder.
 func (q *question) forceRelease(ctx context.Context, l *kv.LockStatus) error {
 	c := posting(admin.ForceReleasePath).expecting("clock", anyValue)
@@ -167,6 +194,12 @@ func describeHolder(l *kv.LockStatus, node string, now time.Time) string {
 	text := fmt.Sprintf("for %s by owner %s on node %s", age(now, &l.Since), l.Owner, dash(node))
 	if l.Origin != nil {
 		text += ", from " + originOf(l.Origin)
+	}
+	switch l.Holder {
+	case kv.HolderRunning:
+		text += ", which still runs"
+	case kv.HolderEnded:
+		text += ", which has ended"
 	}
 	return clean(text)
 }

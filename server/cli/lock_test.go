@@ -33,6 +33,7 @@ func withLocks(t *testing.T) (addr string, n *locked) {
 		{
 			Name: "invoice:7", Owner: strings.Repeat("x", 40), Fence: 6, Since: noon.Add(-3 * time.Hour), Node: "n1",
 			Tied: true, Origin: command.Origin{Kind: command.FromCommand, Name: "artisan\x1b"}.Encode(),
+			Holder: kv.HolderEnded,
 		},
 		{
 			Name: "report", Owner: "a1", Fence: 7, Since: noon.Add(-90 * time.Second), Node: "n2",

@@ -47,6 +47,14 @@ var (
 	upToYear      = lasting(0, year)
 )
 
+// aSlowLimit has a lower bound, because an idle process wakes once within that time.
+var aSlowLimit = must("0s, or 100ms to 24h", func(d time.Duration) error {
+	if d != 0 && (d < 100*time.Millisecond || d > 24*time.Hour) {
+		return fmt.Errorf("must be 0s, or 100ms to 24h, not %s", short(d))
+	}
+	return nil
+})
+
 // isWord reports whether a text is printable, and has no space and none of the forbidden characters.
 func isWord(text, forbidden string) bool {
 	return printable(text) == text && !strings.ContainsAny(text, forbidden+" \t")

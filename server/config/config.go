@@ -89,6 +89,8 @@ type PHP struct {
 	ExtensionDir string            // "": PHP's own
 	KillGrace    time.Duration
 	IdleTimeout  time.Duration
+	SlowPage     time.Duration // 0: off
+	SlowJob      time.Duration // likewise
 	Fork         bool
 	Watch        bool
 }

@@ -25,6 +25,7 @@ func (p *Plan) Sets(cfg *config.Config) []hosts.Set {
 	web, pages := host, host
 	web.Name, pages.Name = "web", "pages"
 	web.Web = p.frontSpec(cfg)
+	pages.Slow = cfg.PHP.SlowPage
 	pages.Pages = &link.PagesSpec{
 		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker,
 		FinishSeconds: cfg.Web.FinishTimeout.Seconds(), Env: cfg.Web.Env,
@@ -45,6 +46,9 @@ func (p *Plan) Sets(cfg *config.Config) []hosts.Set {
 		}
 		spec := host
 		spec.Name, spec.Job = name, &w
+		if w.Dispatch { // the node itself logs slow jobs
+			spec.Slow = cfg.PHP.SlowJob
+		}
 		all = append(all, hosts.Set{
 			Spec: spec, Size: size, Parent: jobsParent, Ini: jobIni, Max: most, IdleFor: cfg.PHP.IdleTimeout,
 		})

@@ -14,6 +14,7 @@ type LockAPI struct {
 	Client    *kv.Client
 	Time      status.Time
 	IsLeaving func() bool
+	Holders   Inquiries
 }
 
 // Store implements admin.Locks.
@@ -29,6 +30,8 @@ func (a LockAPI) HeldLocks(
 	if page, next, err = a.Client.Locks(ctx, prefix, from, limit); err != nil {
 		return nil, "", now, err
 	}
+	a.Holders.judgeHolders(ctx, page)
+	page = a.withoutReleased(ctx, page)
 
 	// The state has the time of its last entry, which may be long ago on an idle node.
 	now = time.Now()

@@ -38,6 +38,7 @@ type Attempt struct {
 	timeout  clock.Timer // interrupts it
 	stuck    clock.Timer // after an interrupt: kills its process if it has not ended
 	withdraw clock.Timer // takes an offer back
+	slow     clock.Timer // reports that it is slow
 }
 
 // State says how far an attempt has come.
@@ -90,6 +91,10 @@ type Config struct {
 	// job that has timed out.
 	TakeBack func(a *Attempt, cause command.Cause)
 
+	// SlowAfter returns how long an attempt may run before OnSlow is called for it, or 0. Both may be nil.
+	SlowAfter func() time.Duration
+	OnSlow    func(lease uint64, after time.Duration)
+
 	Clock clock.Clock
 	Log   *slog.Logger
 }
@@ -109,8 +114,16 @@ func New(cfg Config) *Table { return &Table{cfg: cfg, running: map[uint64]*Attem
 
 // Add begins an attempt.
 func (t *Table) Add(a *Attempt) {
+	var after time.Duration
+	if t.cfg.SlowAfter != nil {
+		after = t.cfg.SlowAfter()
+	}
+
 	t.mu.Lock()
 	t.running[a.Delivery.Lease] = a
+	if after > 0 {
+		a.slow = t.cfg.Clock.AfterFunc(after, func() { t.cfg.OnSlow(a.Delivery.Lease, after) })
+	}
 	t.mu.Unlock()
 
 	t.cfg.Queue.Begin(&a.Delivery, func() { t.cfg.OnSettling(a) })
@@ -197,7 +210,7 @@ func (s State) Outcome(said End) End {
 func (t *Table) removeLocked(a *Attempt) {
 	a.ended = true
 	delete(t.running, a.Delivery.Lease)
-	for _, timer := range []clock.Timer{a.timeout, a.stuck, a.withdraw} {
+	for _, timer := range []clock.Timer{a.timeout, a.stuck, a.withdraw, a.slow} {
 		if timer != nil {
 			timer.Stop()
 		}

@@ -52,6 +52,7 @@ type host struct {
 	exit       *Exit         // nil until then
 	banner     string        // what Go's runtime printed of a fatal signal
 	lastLine   string        // the last line that it printed
+	questions  questions     // guards itself
 }
 
 func (x *host) state() string {

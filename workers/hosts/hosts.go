@@ -191,6 +191,9 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		}
 		return c.Send(link.Request(nil, link.Synced).Int(number))
 
+	case link.Reply:
+		return Asker{h}.reply(c, f)
+
 	case link.Access:
 		lines := f.String()
 		if err := f.Done(); err != nil {

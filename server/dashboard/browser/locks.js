@@ -41,5 +41,5 @@ export async function locks(visit, { lock: name }) {
 	await choose(page, release);
 	await dialog.getByText("the heir").waitFor();
 	await choose(page, confirm);
-	await visit.shows("No lock has a name that begins so");
+	await visit.shows("No lock name begins with that");
 }

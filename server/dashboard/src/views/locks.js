@@ -5,7 +5,7 @@ import { age, bytes, compact, count, moment, now, percent, span, unix } from "..
 import { often, usePoll } from "../poll.js";
 import { Action } from "../parts/action.js";
 import { html } from "../parts/html.js";
-import { Card, Empty, Figure, Heading, Match, Missing, Name, Note } from "../parts/layout.js";
+import { Badge, Card, Empty, Figure, Heading, Match, Missing, Name, Note } from "../parts/layout.js";
 import { pageSize, Table } from "../parts/table.js";
 import { useNodeNames } from "./cluster.js";
 
@@ -44,16 +44,16 @@ function Figures() {
 	const most = `of at most ${compact(capacity.keys)}`;
 
 	return html`${spaces.map(({ name, share }) => share >= nearlyFull && html`<${Note} tone="warn">
-			<b>The space for ${name} is ${percent(share)} full.</b> Nothing is evicted: what does not fit is refused.
+			<b>The space for ${name} is ${percent(share)} full.</b> When it is full, new ones are refused.
 		<//>`)}
 		<div class="figures">
 			<${Figure} label="Locks held" value=${count(locks.keys)} note=${most} />
-			<${Figure} label="Waiters" value=${count(waiters)} note="on this node" />
+			<${Figure} label="Waiting for a lock" value=${count(waiters)} note="calls on this node" />
 			<${Figure} label="Locks taken" value=${count(totals.acquired)}
 				note="so far; ${compact(totals.forced)} freed by force" />
 			<${Figure} label="Values" value=${count(values.keys)} note=${most} />
-			${spaces.map(({ name, share, note }) => html`<${Figure} label="Used by ${name}" value=${percent(share)}
-				note=${note} tone=${share >= nearlyFull ? "warn" : undefined} />`)}
+			${spaces.map(({ name, share, note }) => html`<${Figure} label="Space used by ${name}"
+				value=${percent(share)} note=${note} tone=${share >= nearlyFull ? "warn" : undefined} />`)}
 		</div>`;
 }
 
@@ -71,8 +71,9 @@ function List({ prefix, from }) {
 		{
 			title: "Holder",
 			style: "holder",
-			cell: ({ origin, node, owner }) => html`<${Holder} origin=${origin} />
-				<p class="muted" title="Owner ${owner}">on <bdi>${nameOf(node)}</bdi> as <bdi>${owner}</bdi></p>`,
+			cell: ({ name, origin, node, owner, holder }) => html`<${Holder} origin=${origin} />
+				<p class="muted" title="Owner ${owner}">on <bdi>${nameOf(node)}</bdi>, owner <bdi>${owner}</bdi></p>
+				<${HolderState} state=${holder} name=${name} />`,
 		},
 		titled("Held for", "w7", ({ since }) => html`
 			<time datetime=${since} title="Since ${moment(unix(since))}">${age(since)}</time>
@@ -110,10 +111,10 @@ function titled(title, style, cell) {
 
 /** @param {{prefix?: string, paged: boolean}} props @returns {Drawn} */
 function NoLocks({ prefix, paged }) {
-	if (paged) return html`<${Empty} title="No lock on this page">Those that were here have ended.<//>`;
+	if (paged) return html`<${Empty} title="No lock on this page">They were released, or have expired.<//>`;
 	if (prefix) {
-		return html`<${Empty} title="No lock has a name that begins so">
-			Capitals count, and Laravel's names begin with the prefix of its cache.
+		return html`<${Empty} title="No lock name begins with that">
+			Upper and lower case differ, and Laravel's names begin with the prefix of its cache.
 			See <a href=${here({ prefix: "" })}>all locks</a>.
 		<//>`;
 	}
@@ -124,9 +125,11 @@ function NoLocks({ prefix, paged }) {
 	<//>`;
 }
 
+const uniqueJob = "laravel_unique_job:";
+
 /** What Laravel puts between the prefix of its cache and the rest of a name, and what such a lock is for. */
 const laravelMarks = [
-	["laravel_unique_job:", "Unique job"],
+	[uniqueJob, "Unique job"],
 	["laravel-queue-overlap:", "Job without overlapping"],
 	["framework/schedule-", "Scheduled task"],
 ];
@@ -167,17 +170,40 @@ function Holder({ origin }) {
 	</div>`;
 }
 
+/** @type {Record<string, {text: string, tone: import("../parts/layout.js").Tone, hint: string}>} */
+const holderStates = {
+	running: { text: "Still runs", tone: "good", hint: "What took this lock has not ended." },
+	ended: {
+		text: "Has ended",
+		tone: "warn",
+		hint: "It did not release the lock. That may be intended, as for a unique job that waits.",
+	},
+	unknown: {
+		text: "Not known if it runs",
+		tone: "calm",
+		hint: "Its node does not answer, or cannot see it: it is a page of php-fpm, or took the lock over HTTP.",
+	},
+};
+
+/** @param {{state?: string, name: string}} props @returns {Drawn} */
+function HolderState({ state = "unknown", name }) {
+	const { text, tone, hint } = holderStates[state] ?? holderStates.unknown;
+	const intended = state === "ended" && name.includes(uniqueJob); // the job releases it, not what has pushed the job
+	return html`<p class="holder-state" title=${hint}><${Badge} tone=${intended ? "calm" : tone}>${text}<//></p>`;
+}
+
 /** @param {{lock: Api.Lock, at: Api.Time}} props at: from when the lock's expires_in counts @returns {Drawn} */
 function Expiry({ lock: { expires_in: left, tied }, at }) {
 	const end = unix(at) + (left ?? 0);
 	const when = end - now() < 1 ? "now" : `in ${span(end - now())}`;
 
-	return html`${left === null ? "never" : html`<span title=${moment(end)}>${when}</span>`}
-		${tied && html`<p class="muted">ends with attempt</p>`}`;
+	return html`${left !== null && html`<span title=${moment(end)}>${when}</span>`}
+		${left === null && (tied ? "with its job" : "never")}
+		${left !== null && tied && html`<p class="muted">or with its job</p>`}`;
 }
 
 /** @param {{lock: Api.Lock}} props @returns {Drawn} */
-function Release({ lock: { name, owner, fence } }) {
+function Release({ lock: { name, owner, fence, holder } }) {
 	// The lock may change hands while the question is open. The fence keeps the next holder from losing it.
 	const act = async () => {
 		/** @type {{ok: boolean, fence: number}} */
@@ -187,7 +213,8 @@ function Release({ lock: { name, owner, fence } }) {
 		return { text: "The lock has changed hands, and was not released. Look at its new holder.", bad: true };
 	};
 
-	const risk = html`<b><bdi>${breakable(name)}</bdi></b> is held by <bdi>${owner}</bdi>, who is neither stopped nor
-		told. Another can take the lock at once, so the work that it guards may run twice at the same time.`;
+	const risk = html`<b><bdi>${breakable(name)}</bdi></b> is held by <bdi>${owner}</bdi>.
+		${" "}${holder === "ended" ? "What took it has ended." : "The holder is not stopped, and is not told."}
+		${" "}Others can take the lock at once, so the work that it guards may run twice at the same time.`;
 	return html`<${Action} verb="Release" of=${name} style="small" act=${act} ask=${["Release this lock?", risk]} />`;
 }

@@ -50,7 +50,7 @@ function OfNode({ node }) {
 			${steady.map((worker) => html`<${Worker} key=${worker.name} worker=${worker} />`)}
 		</div>
 		<${Others} report=${report} />
-		${passing.length > 0 && html`<${Card} title="Runs of schedules, and processes from outside">
+		${passing.length > 0 && html`<${Card} title="Runs of schedules, and workers that pogod has not started">
 			<${Processes} label="Other processes" list=${passing} />
 		<//>`}
 	`;
@@ -59,7 +59,7 @@ function OfNode({ node }) {
 const stateWords = new Map([
 	["waiting", "Free"],
 	["starting", "Starting"],
-	["draining", "Finishing"],
+	["draining", "Stopping"],
 	["running", "Busy"],
 ]);
 
@@ -79,7 +79,13 @@ function Processes({ label, list }) {
 					${job.attempt > 1 && html`<${Badge} tone="warn">Attempt ${job.attempt}<//>`}
 				</div>`,
 		},
-		{ title: "For", style: "number w6", cell: ({ job }) => job && age(job.since) },
+		{ title: "Running", style: "number w6", cell: ({ job }) => job && age(job.since) },
+		{
+			title: "Stack",
+			style: "buttons to-stack",
+			cell: ({ job }) => job && html`<a aria-label="Stack of job ${job.id}"
+				href=${to("job", { queue: job.queue, id: job.id, stack: "1" })}>Stack</a>`,
+		},
 	];
 
 	/** @param {Api.Process} process @returns {string} one may hold several jobs, or have no pid yet */

@@ -1,0 +1,30 @@
+package node
+
+import (
+	"pogod/server/service"
+	"pogod/workers"
+	"pogod/workers/hosts"
+	"pogod/workers/takers"
+	"pogod/workers/tasks"
+)
+
+// What shows the work of this node's PHP. These have no state of their own, and need makeWorkers.
+
+func (n *node) inspector() workers.Inspector {
+	return workers.Inspector{Runners: n.runners, Hosts: hosts.Asker{Hosts: n.hosts}, Printed: n.queue.OutputSoFar}
+}
+
+func (n *node) takers() takers.Local {
+	return takers.Local{
+		Jobs: n.inspector(), Tasks: tasks.Inspector{Tasks: n.tasks}, Hosts: hosts.Asker{Hosts: n.hosts},
+		Machine: takers.ThisMachine(),
+	}
+}
+
+func (n *node) inquiries() service.Inquiries {
+	in := service.Inquiries{Members: n.members, Attempts: n.inspector(), Judge: n.takers().Judge}
+	if n.cluster != nil {
+		in.Inquire = n.cluster.Inquire
+	}
+	return in
+}
