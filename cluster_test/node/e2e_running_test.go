@@ -54,8 +54,7 @@ func hangsIn(t *testing.T, n *harness.Node, queue, id, function string) (doc adm
 	harness.Until(t, func() bool {
 		doc = stackOf(n, queue, id)
 		inPHP := slices.IndexFunc(doc.Frames, func(f link.StackFrame) bool { return f.File != "" })
-		return inPHP >= 0 && !doc.Approximate &&
-			doc.Frames[0].Function == function && doc.Frames[inPHP].Place() == place
+		return inPHP >= 0 && doc.Frames[0].Function == function && doc.Frames[inPHP].Place() == place
 	}, func() string { return fmt.Sprintf("it is not in %s at %s: %+v", function, place, doc) })
 	return doc
 }
@@ -161,8 +160,9 @@ func TestE2EStackDisturbsNothing(t *testing.T) {
 			t.Errorf("%s: the job went wrong: %s", jit, s.log(t))
 		}
 
-		if jit == "tracing" {
-			hangsIn(t, s.Node, "hangs", s.Done("push", "hangs", "loop"), "Hang->loop")
+		doc := hangsIn(t, s.Node, "hangs", s.Done("push", "hangs", "loop"), "Hang->loop")
+		if jit == "function" && !doc.Approximate {
+			t.Errorf("a line that is only likely is not marked: %+v", doc)
 		}
 		s.Kill()
 	}

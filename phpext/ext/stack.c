@@ -1,6 +1,6 @@
 //go:build php
 
-/* The PHP stack of a host's script. Neither way of taking it sends a signal, so no sleep and no system call ends early.
+/* The PHP stack of a host's script. Taking it sends no signal, so no sleep and no system call ends early.
  *
  * A script that waits in a function is read from outside. It may go on at any moment and free what is being read, so
  * every byte is copied through a pipe: for a stale pointer the kernel returns an error. Containers often forbid
@@ -20,11 +20,14 @@
 #include <unistd.h>
 
 #define MAX_STEPS (4 * POGO_STACK_DEPTH) /* some frames are not shown, and stale ones may form a circle */
+#define MAX_OPERATIONS 2000              /* that are searched for a loop */
+#define BUSY_MS 5                        /* of processor time, after which a script counts as computing */
 
 static struct {
   pthread_mutex_t mu; /* guards all of it */
 
   /* Of the thread that runs scripts. They are NULL before its first request. */
+  clockid_t processor; /* its processor time */
   zend_execute_data **top;
   zend_atomic_bool *vm_interrupt;
   const zend_ini_entry *jit; /* also NULL without opcache */
@@ -86,13 +89,15 @@ static bool name_function(pogo_frame *to, const zend_function *f) {
   return true;
 }
 
+static bool is_inside(const zend_op_array *code, const zend_op *at) {
+  uintptr_t offset = (uintptr_t)at - (uintptr_t)code->opcodes;
+  return offset < code->last * sizeof *at && offset % sizeof *at == 0;
+}
+
 /* A frame that has not stored its position yet, or handles an exception, is shown at its function's first line. */
 static bool name_place(pogo_frame *to, const zend_op_array *code, const zend_op *at) {
-  uintptr_t offset = (uintptr_t)at - (uintptr_t)code->opcodes;
-  bool inside = offset < code->last * sizeof *at && offset % sizeof *at == 0;
-
   to->line = code->line_start;
-  if (inside && !peek(&to->line, &at->lineno, sizeof to->line)) {
+  if (is_inside(code, at) && !peek(&to->line, &at->lineno, sizeof to->line)) {
     return false;
   }
   return peek_string(to->file, sizeof to->file, code->filename);
@@ -173,7 +178,38 @@ static bool survives_interrupt(void) {
   return is_off_or_tracing(jit.value) && (!jit.modified || is_off_or_tracing(jit.orig_value));
 }
 
-/* ---- the two ways ---- */
+static int64_t processor_ms(void) {
+  struct timespec t = {0};
+  clock_gettime(s.processor, &t);
+  return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
+}
+
+static bool jumps_back(const zend_op *op, const zend_op *address) {
+  if (op->opcode == ZEND_JMP) {
+    return OP_JMP_ADDR(address, op->op1) <= address;
+  }
+  return (op->opcode == ZEND_JMPZ || op->opcode == ZEND_JMPNZ) && OP_JMP_ADDR(address, op->op2) <= address;
+}
+
+/* The line of the first loop that ends after the stored position of the innermost frame, or 0. */
+static uint32_t line_of_next_loop(void) {
+  zend_execute_data call, *top;
+  zend_op_array code;
+  if (!peek(&top, s.top, sizeof top) || !peek(&call, top, sizeof call) || !peek(&code, call.func, sizeof code) ||
+      code.type != ZEND_USER_FUNCTION) {
+    return 0;
+  }
+
+  uint32_t first = is_inside(&code, call.opline) ? (uint32_t)(call.opline - code.opcodes) : 0;
+  for (uint32_t i = first; i < code.last && i - first < MAX_OPERATIONS; i++) {
+    zend_op op;
+    if (!peek(&op, code.opcodes + i, sizeof op)) return 0;
+    if (jumps_back(&op, code.opcodes + i)) return op.lineno;
+  }
+  return 0;
+}
+
+/* ---- on another thread ---- */
 
 /* Takes mu and opens the pipe, or does neither. */
 static bool begin(void) {
@@ -189,6 +225,12 @@ static void end(void) {
   close(s.pipe[0]);
   close(s.pipe[1]);
   pthread_mutex_unlock(&s.mu);
+}
+
+static void let_it_run(void) {
+  pthread_mutex_unlock(&s.mu);
+  nanosleep(&(struct timespec){.tv_nsec = 1000000}, NULL);
+  pthread_mutex_lock(&s.mu);
 }
 
 bool pogo_stack_read(pogo_stack *to) {
@@ -211,15 +253,31 @@ bool pogo_stack_ask(pogo_stack *to, int within_ms) {
     zend_atomic_bool_store_ex(s.vm_interrupt, true); /* if it stays set, it does nothing later */
   }
   for (int64_t until = pogo_now_ms() + within_ms; s.wanted && pogo_now_ms() < until;) {
-    pthread_mutex_unlock(&s.mu);
-    nanosleep(&(struct timespec){.tv_nsec = 1000000}, NULL);
-    pthread_mutex_lock(&s.mu);
+    let_it_run();
   }
 
   s.wanted = NULL;
   bool whole = s.whole;
   end();
   return whole;
+}
+
+uint32_t pogo_stack_loop(int within_ms) {
+  if (!begin()) {
+    return 0;
+  }
+
+  int64_t busy = processor_ms() + BUSY_MS, until = survives_interrupt() ? 0 : pogo_now_ms() + within_ms;
+  uint32_t line = 0;
+  while (pogo_now_ms() < until) {
+    if (processor_ms() >= busy) {
+      line = line_of_next_loop();
+      break;
+    }
+    let_it_run();
+  }
+  end();
+  return line;
 }
 
 /* ---- on PHP's thread ---- */
@@ -255,6 +313,7 @@ void pogo_stack_rinit(void) {
 
   pthread_mutex_lock(&s.mu);
   s.top = &EG(current_execute_data);
+  pthread_getcpuclockid(pthread_self(), &s.processor);
   s.vm_interrupt = &EG(vm_interrupt);
   s.jit = zend_hash_str_find_ptr(EG(ini_directives), ZEND_STRL("opcache.jit"));
   pthread_mutex_unlock(&s.mu);

@@ -46,13 +46,27 @@ func Stack() link.Stack {
 		s, still := readTwice()
 		s.Approximate = !still || runsPHP(s)
 		if still {
-			return s
+			return atItsLoop(s)
 		}
 		if len(s.Frames) > len(best.Frames) {
 			best = s
 		}
 	}
 	return best
+}
+
+// atItsLoop moves the innermost frame to the next loop, if the script computes and its stack stays the same. The JIT
+// stores no position in a loop that calls nothing.
+func atItsLoop(s link.Stack) link.Stack {
+	if !runsPHP(s) {
+		return s
+	}
+
+	line := C.pogo_stack_loop(C.int(answersWithin.Milliseconds()))
+	if after, ok := read(); ok && line != 0 && slices.Equal(after.Frames, s.Frames) {
+		s.Frames[0].Line = int(line)
+	}
+	return s
 }
 
 // runsPHP reports whether the innermost function is written in PHP.
