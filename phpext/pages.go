@@ -31,6 +31,7 @@ type pages struct {
 	worker *webWorker // nil: each request runs the script that it names
 	usual  usualVariables
 	ends   *ext.PageEnds
+	slow   *slowPages
 	log    *slog.Logger
 
 	messages *slog.Logger // PHP's
@@ -50,6 +51,7 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 	}
 	p := &pages{root: spec.Root, index: path.Clean("/" + spec.Index), ends: ends, log: h.log}
 	p.messages = slog.New(pageMessages)
+	p.slow = h.watchPages()
 
 	h.gate.Open() // a page worker asks FrankenPHP for work, not the node
 	var options []frankenphp.Option
@@ -135,7 +137,9 @@ func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathIn
 	if err == nil {
 		p.setVariables(r, script, pathInfo)
 		p.ends.Begins()
+		p.slow.begin(r)
 		err = frankenphp.ServeHTTP(w, fr)
+		p.slow.end()
 	}
 
 	var answered frankenphp.ErrRejected

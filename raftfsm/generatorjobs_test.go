@@ -33,6 +33,7 @@ func (g *generator) payload() []byte {
 
 func (g *generator) origin() string {
 	job := command.Origin{Kind: command.FromJob, Name: "n", Queue: "a", Job: command.JobID{Millis: 5, Seq: 6}}
+	job.Taker = "t"
 	return oneOf(g, "", job.Encode())
 }
 

@@ -99,7 +99,7 @@ func TestBrowserViews(t *testing.T) {
 	s.awaitJobs(t, queue, "failed", 3)
 	s.awaitJobs(t, queue, "completed", 1)
 
-	s.pushPlan(t, queue, named, plan{"run_on": true, "lock": "shop:laravel-queue-overlap:" + script("lock")})
+	runs := s.pushPlan(t, queue, named, plan{"run_on": true, "lock": "shop:laravel-queue-overlap:" + script("lock")})
 	s.awaitJobs(t, queue, "reserved", 1)
 	s.pushPlan(t, queue, plan{"name": name, "delay": 3600}, plan{})
 	s.pushPlan(t, long, plan{}, plan{"text": payload})
@@ -128,14 +128,15 @@ func TestBrowserViews(t *testing.T) {
 		view("#/jobs?"+query("q", markup("nothing"))),
 		view("#/job?"+query("queue", queue, "id", failed), name, queue, tag, markup("key"), payload, reason, output),
 		view("#/job?"+query("queue", queue, "id", completed), output),
+		view("#/job?"+query("queue", queue, "id", runs, "stack", "1"), "Output so far", "frankenphp_handle_request"),
 		view("#/names", name, long),
 		view("#/name?"+query("name", name), name),
 		view("#/name?"+query("queue", queue), "Unnamed in "+queue),
 		view("#/schedules", schedule, long),
 		view("#/schedule?"+query("name", schedule), schedule, queue),
-		view("#/locks", script("lock"), name, node, "Job without overlapping", "never", "ends with attempt",
+		view("#/locks", script("lock"), name, node, "Job without overlapping", "with its job", "Still runs",
 			long+long, script("owner"), "in 2 h"),
-		view("#/locks?"+query("prefix", markup("nothing")), "No lock has"),
+		view("#/locks?"+query("prefix", markup("nothing")), "No lock name"),
 		view("#/workers", worker, name, "2 to 5 processes", "Least 2", "Most 5"),
 		view("#/channels", long),
 		view("#/cluster", node),

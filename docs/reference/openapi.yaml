@@ -500,6 +500,52 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/jobs/{job}/output:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
+    get:
+      operationId: getJobOutput
+      summary: Get what a running job has printed so far
+      description: Any node asks the one that runs the job. If there is nothing to show, `unavailable` says why.
+      tags: [queues]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JobOutput'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/jobs/{job}/stack:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
+    get:
+      operationId: getJobStack
+      summary: Get the PHP stack of a running job
+      description: Any node asks the one that runs the job. If there is nothing to show, `unavailable` says why.
+      tags: [queues]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JobStack'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/queues/{queue}/jobs/{job}:
     parameters:
       - {$ref: '#/components/parameters/queue'}
@@ -2663,6 +2709,41 @@ components:
           type: string
           description: 'why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency,
             group_rate, or ""'
+    JobOutput:
+      type: object
+      required: [queue, id, running, attempt, node, at, unavailable, output]
+      properties:
+        queue: {type: string}
+        id: {type: string}
+        running: {type: boolean, description: the job is reserved}
+        attempt: {type: integer, description: 'so far, including a running one'}
+        node: {type: string, description: 'id of the node that runs it; otherwise ""'}
+        at: {type: string, format: date-time}
+        unavailable: {type: string, description: 'why there is nothing to show; otherwise ""'}
+        output: {type: string, description: the last 8 KiB that this attempt has printed}
+    JobStack:
+      type: object
+      required: [queue, id, running, attempt, node, at, unavailable, frames, cut, approximate]
+      properties:
+        queue: {type: string}
+        id: {type: string}
+        running: {type: boolean, description: the job is reserved}
+        attempt: {type: integer, description: 'so far, including a running one'}
+        node: {type: string, description: 'id of the node that runs it; otherwise ""'}
+        at: {type: string, format: date-time}
+        unavailable: {type: string, description: 'why there is nothing to show; otherwise ""'}
+        frames:
+          type: array
+          description: at most 64, the innermost first
+          items:
+            type: object
+            required: [function, file, line]
+            properties:
+              function: {type: string, description: 'with its class, without arguments; {main} outside of functions'}
+              file: {type: string, description: '"": the function is not written in PHP'}
+              line: {type: integer, description: 'that the function is at; 0 without a file'}
+        cut: {type: boolean, description: 'there are more frames, further out'}
+        approximate: {type: boolean, description: the job may be further on than the first frame says}
     JobPage:
       type: object
       required: [queue, state, jobs, next_cursor]
@@ -4157,6 +4238,9 @@ components:
         expires_in: {type: [number, 'null'], description: 'seconds; null: never'}
         node: {type: string, description: 'id of the node through which it was taken'}
         tied: {type: boolean, description: 'it is freed when the handler of its job has ended'}
+        holder:
+          type: string
+          description: 'only in the list: whether what took it is running, has ended, or is unknown'
         origin:
           type: [object, 'null']
           description: 'what has taken it; null: not known'

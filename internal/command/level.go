@@ -100,7 +100,7 @@ var levels = []Features{
 			Compare:  0,
 			Compared: bits(tagPayload),
 		},
-		PeerFrames: span(7, 7) | span(30, 31),
+		PeerFrames: span(7, 7) | span(30, 31) | span(34, 34),
 
 		Rules: bits(DeadLettersAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept),
 	},

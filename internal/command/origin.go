@@ -38,6 +38,7 @@ type Origin struct {
 	Name  string // at most MaxName bytes
 	Queue string // FromJob only, like Job
 	Job   JobID
+	Taker string // only of a lock: tells its node whether the holder still runs; see package workers/takers
 }
 
 // maxOrigin is the longest encoded origin, in bytes.
@@ -50,7 +51,8 @@ func (o Origin) Encode() string {
 	b = tagged.Bytes(b, 2, o.Name)
 	b = tagged.Bytes(b, 3, o.Queue)
 	b = tagged.Uint(b, 4, uint64(o.Job.Millis))
-	return string(tagged.Uint(b, 5, o.Job.Seq))
+	b = tagged.Uint(b, 5, o.Job.Seq)
+	return string(tagged.Bytes(b, 6, o.Taker))
 }
 
 // DecodeOrigin reads what Encode returned. It skips the fields of a later version, so those need no feature level. ok
@@ -69,6 +71,8 @@ func DecodeOrigin(encoded string) (o Origin, ok bool) {
 			o.Job.Millis = int64(r.Uint())
 		case 5:
 			o.Job.Seq = r.Uint()
+		case 6:
+			o.Taker = string(r.Bytes())
 		}
 	}
 	return o, r.Err() == nil && o.Kind.String() != ""

@@ -11,7 +11,7 @@ import (
 
 func TestAnOriginOfALaterVersionIsNoError(t *testing.T) {
 	t.Parallel()
-	want := Origin{Kind: FromJob, Name: "n", Queue: "q", Job: JobID{1, 2}}
+	want := Origin{Kind: FromJob, Name: "n", Queue: "q", Job: JobID{1, 2}, Taker: "t"}
 	if got, ok := DecodeOrigin(string(tagged.Bytes([]byte(want.Encode()), 40, "later"))); !ok || got != want {
 		t.Errorf("%+v, %v", got, ok)
 	}

@@ -116,6 +116,8 @@ func (s *Server) serviceRoutes() []route {
 		{"POST", aQueue + "/jobs/batch", operators | app, changeTimeout, s.pushMany},
 		{"GET", aQueue + "/jobs/count", readers, changeTimeout, s.count},
 		{"GET", aQueue + "/jobs/{job}", readers, statusTimeout, s.job},
+		{"GET", aQueue + "/jobs/{job}/output", readers, changeTimeout, glimpses{s}.output},
+		{"GET", aQueue + "/jobs/{job}/stack", readers, changeTimeout, glimpses{s}.stack},
 		{"DELETE", aQueue + "/jobs/{job}", operators | app, changeTimeout, s.deleteJob},
 
 		{"GET", aQueue + "/failed", readers | app, statusTimeout, s.failed},

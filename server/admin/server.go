@@ -44,6 +44,7 @@ type Service interface {
 	Notices
 	Certificates
 	Locks
+	Running
 	Bench
 
 	// Notes describes what is wrong although the node is ready.

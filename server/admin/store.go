@@ -15,7 +15,7 @@ import (
 type Locks interface {
 	// Store returns the node's locks and values.
 	Store() Store
-	// HeldLocks is kv.Client's Locks. The times to live count from now, which is cluster time.
+	// HeldLocks is kv.Client's Locks, with each Holder. The times to live count from now, which is cluster time.
 	HeldLocks(ctx context.Context, prefix, from string, limit int) (_ []kv.Lock, next string, now time.Time, _ error)
 	// Leaving reports whether the node has begun to stop. It does not block.
 	Leaving() bool

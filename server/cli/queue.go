@@ -26,7 +26,7 @@ The filter --before takes an age, such as 7d, or a past local time, such as
 
 	return group(cmd, p.queueLs(), p.queueShow(), p.queuePeek(), p.queueFailed(), p.queueReasons(), p.queueSearch(),
 		p.queuePush(), p.queueRetry(), p.queueRun(), p.queuePause(), p.queueResume(), p.queueDrain(),
-		p.queueGroups(), p.queueLimit(),
+		queueStack(p), queueOutput(p), p.queueGroups(), p.queueLimit(),
 		p.queueForget(), p.queuePurge(), p.queueClear(), p.queueDelete(), p.queueRemove())
 }
 

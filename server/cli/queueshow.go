@@ -146,6 +146,7 @@ func (q *question) showJob(ctx context.Context, name, id string) error {
 		}
 
 		oneJob(q.Stdout, job, q.now(), q.colours())
+		printSoFar(ctx, q, job)
 		return nil
 	})
 }

@@ -99,6 +99,8 @@ type Services struct {
 	Unwanted func(queues []string) (unwanted []string, known bool)
 	// Report returns what this node says about itself, in at most MaxReport bytes.
 	Report func() ([]byte, error)
+	// Inquire answers a question about what this node's PHP does now.
+	Inquire func(ctx context.Context, question []byte) ([]byte, error)
 	// Compare has this node, which leads, compare the members' states. It does not wait.
 	Compare func(after uint64, trusted string)
 	// Digest says how far this node is with hashing its state at an entry. It does not wait.

@@ -288,6 +288,9 @@ func (c *Cluster) beginRequest(pc *peerConn, f frame, body *fields) func() (answ
 		return c.beginUnwanted(body)
 	case opReport:
 		return c.answerReport
+	case opInquire:
+		question := body.bytes()
+		return func() (answer, error) { return c.answerInquiry(question) }
 	case opCompare:
 		after, trusted := body.comparison()
 		return func() (answer, error) { return c.compareHere(after, trusted) }

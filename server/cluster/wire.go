@@ -62,6 +62,8 @@ const (
 
 	opCompare op = 30
 	opDigest  op = 31
+
+	opInquire op = 34
 )
 
 // errMalformed is returned when bytes are not what this file writes.

@@ -75,7 +75,7 @@ func (n *node) serveCluster() {
 		Level: n.group.FSM.Level, Raise: n.leader.Raise,
 		LeaderChanged: n.proposer.Nudge, SendState: n.group.SendState, Reaches: n.group.Reaches,
 		Measured: n.clocks.Measured, LowSpace: n.space.LowSpace, Reload: n.forPeers.reload,
-		Unwanted: n.forPeers.unwanted, Report: n.forPeers.report,
+		Unwanted: n.forPeers.unwanted, Report: n.forPeers.report, Inquire: n.forPeers.inquire,
 		Compare: n.comparer.Request, Digest: n.comparer.Progress,
 	})
 }
@@ -116,6 +116,13 @@ func (p *forPeers) unwanted(queues []string) (_ []string, known bool) {
 		return o.status.Notes.Unserved.Unwanted(queues)
 	}
 	return nil, false
+}
+
+func (p *forPeers) inquire(ctx context.Context, question []byte) ([]byte, error) {
+	if o := p.owners.Load(); o != nil {
+		return o.service.AnswerInquiry(ctx, question)
+	}
+	return nil, status.ErrStarting
 }
 
 func (p *forPeers) report() ([]byte, error) {

@@ -137,7 +137,8 @@ func (n *node) connectService() {
 		ScheduleAPI: service.ScheduleAPI{Client: n.cron, Jobs: n.queue},
 		Searches:    service.Searches{Searcher: search.NewSearcher(n.queue, state, clock.System())},
 		HubAPI:      service.HubAPI{Hub: n.sockets.hub, AppIDs: appIDs(n.cfg)},
-		LockAPI:     service.LockAPI{Client: n.kv, Time: notes.Time, IsLeaving: n.leaving.Load},
+		LockAPI:     service.LockAPI{Client: n.kv, Time: notes.Time, IsLeaving: n.leaving.Load, Holders: n.inquiries()},
+		Inquiries:   n.inquiries(),
 		Dashboard: &service.Dashboard{
 			Status: n.status, State: state, LastWrite: n.proposer.LastIndex, Jobs: n.queue, Cron: n.cron, KV: n.kv,
 		},

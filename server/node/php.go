@@ -5,6 +5,7 @@ import (
 	"context"
 	"log/slog"
 	"os"
+	"time"
 
 	"pogod/internal/clock"
 	"pogod/internal/link"
@@ -45,6 +46,7 @@ func (n *node) startPHP() (err error) {
 	handler := api.New(n.life, n.queue, demand, n.tasks, n.hosts, func() bool { return n.status.Ready() == nil })
 	handler.QueueOrder = func() []string { return n.current.Config().Queue.Order }
 	handler.KV = n.kv
+	handler.Taker = n.takers().Describe
 	n.queue.OnFail = n.runners.LogFailure
 	if n.sockets.hub != nil {
 		handler.ServeHub(n.sockets.hub)
@@ -108,6 +110,8 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 		Workers: plan.Workers(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: attempts,
 		Offers: n.toLeader, Processes: n.hosts, Untie: n.kv.Untie, Alone: n.cluster == nil, Settle: n.queue.SettleMany,
 		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
+		SlowAfter: func() time.Duration { return n.current.Config().PHP.SlowJob },
+		OnSlow:    func(lease uint64, after time.Duration) { n.inspector().LogSlow(lease, after) },
 	})
 	n.tasks = tasks.NewDispatch(tasks.DispatchConfig{
 		Pools: plan.TaskPools(n.cfg), Processes: n.hosts, KillGrace: n.cfg.PHP.KillGrace,

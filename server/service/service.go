@@ -5,6 +5,7 @@
 //	queues.go     queues; schedules.go: schedules; hub.go: WebSocket apps; locks.go: locks and values
 //	domains.go    the certificates of [web] domains
 //	dashboard.go  what only the dashboard reads; members.go: the members' reports
+//	inquiries.go  what a running job does now, on any member; holders.go: whether the holder of a lock still runs
 //	cluster.go    Cluster, which is the admin.Cluster of a member
 //
 // Set the exported fields of a type before its first use. From then on it is safe for concurrent use.
@@ -33,6 +34,7 @@ type Service struct {
 	Searches
 	HubAPI
 	LockAPI
+	Inquiries
 	Domains
 	*Dashboard
 	Peers

@@ -21,6 +21,7 @@ final class Paths
             'history', 'history/names', 'history/queues', 'history/processes',
             'jobs', 'jobs/count', 'jobs/reasons',
             'queues', 'queues/NAME', 'queues/NAME/jobs', 'queues/NAME/jobs/count', 'queues/NAME/jobs/ID',
+            'queues/NAME/jobs/ID/output', 'queues/NAME/jobs/ID/stack',
             'queues/NAME/failed', 'queues/NAME/failed/reasons', 'queues/NAME/groups',
             'schedules', 'schedules/upcoming', 'schedules/NAME/next', 'schedules/NAME/history',
             'locks', 'kv',

@@ -238,6 +238,26 @@ declare namespace Api {
 		schedules: { name: string; count: number; more: boolean; quarters: string }[];
 	}
 
+	interface JobOutput {
+		running: boolean;
+		unavailable: string;
+		output: string;
+	}
+
+	interface Frame {
+		function: string;
+		file: string;
+		line: number;
+	}
+
+	interface JobStack {
+		at: Time;
+		unavailable: string;
+		frames: Frame[];
+		cut: boolean;
+		approximate: boolean;
+	}
+
 	interface Lock {
 		name: string;
 		owner: string;
@@ -247,6 +267,7 @@ declare namespace Api {
 		node: string;
 		tied: boolean;
 		origin: Origin | null;
+		holder?: "running" | "ended" | "unknown";
 	}
 
 	interface Locks {

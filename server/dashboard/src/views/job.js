@@ -11,12 +11,13 @@ import { Tree } from "../parts/tree.js";
 import { causeOf } from "../parts/waits.js";
 import { useNodeNames } from "./cluster.js";
 import { JobActions, stateTones } from "./jobactions.js";
+import { Running } from "./running.js";
 
 /** A larger job is not fetched every few seconds. */
 const largePayload = 64 << 10;
 
 /** @param {ViewProps} props @returns {Drawn} */
-export function Job({ params: { queue = "", id = "" } }) {
+export function Job({ params: { queue = "", id = "", stack } }) {
 	const [large, setLarge] = useState(false);
 	/** @type {import("../poll.js").Polled<Api.Job>} */
 	const polled = usePoll(pathOf("queues", queue, "jobs", id), large ? seldom * 4 : often);
@@ -49,6 +50,7 @@ export function Job({ params: { queue = "", id = "" } }) {
 	return html`<${Heading} title=${job.name || `Job ${id}`} above=${above} badge=${badge}>
 			<${JobActions} job=${job} onGone=${onGone} />
 		<//>
+		${job.state === "reserved" && html`<${Running} key="${id} ${job.reserved_at}" job=${job} take=${!!stack} />`}
 		<div class="job">
 			<${Card} title="Time line"><${TimeLine} job=${job} nameOf=${nameOf} /><//>
 			<div class="stack">
