@@ -154,6 +154,7 @@ func (q *question) showJob(ctx context.Context, name, id string) error {
 			q.colours().line(q.Stdout, yellow, "%s was retried: this is its newest job", clean(id))
 		}
 		oneJob(q.Stdout, &job.ListedJob, q.now(), q.colours())
+		printSoFar(ctx, q, &job.ListedJob)
 		earlierJobs(q.Stdout, job, q.now(), q.colours())
 		return nil
 	})

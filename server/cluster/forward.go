@@ -291,6 +291,9 @@ func (c *Cluster) beginRequest(pc *peerConn, f frame, body *fields) func() (answ
 	case opPages:
 		question := body.bytes()
 		return func() (answer, error) { return c.answerPages(question) }
+	case opInquire:
+		question := body.bytes()
+		return func() (answer, error) { return c.answerInquiry(question) }
 	case opCompare:
 		after, trusted := body.comparison()
 		return func() (answer, error) { return c.compareHere(after, trusted) }

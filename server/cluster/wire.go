@@ -63,6 +63,7 @@ const (
 	opCompare op = 30
 	opDigest  op = 31
 	opPages   op = 32
+	opInquire op = 33
 )
 
 // errMalformed is returned when bytes are not what this file writes.

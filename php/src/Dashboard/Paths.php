@@ -22,6 +22,7 @@ final class Paths
             'pages', 'history/pages',
             'jobs', 'jobs/count', 'jobs/reasons',
             'queues', 'queues/NAME', 'queues/NAME/jobs', 'queues/NAME/jobs/count', 'queues/NAME/jobs/ID',
+            'queues/NAME/jobs/ID/output', 'queues/NAME/jobs/ID/stack',
             'queues/NAME/failed', 'queues/NAME/failed/reasons', 'queues/NAME/groups',
             'schedules', 'schedules/upcoming', 'schedules/NAME/next', 'schedules/NAME/history',
             'schedules/NAME/missed',
