@@ -114,7 +114,7 @@ func (p *forPeers) reload(ctx context.Context) error {
 
 func (p *forPeers) unwanted(queues []string) (_ []string, known bool) {
 	if o := p.owners.Load(); o != nil {
-		return o.status.Notes.Unserved.Unwanted(queues)
+		return o.status.Subjects.Unserved.Unwanted(queues)
 	}
 	return nil, false
 }

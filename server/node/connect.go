@@ -88,7 +88,7 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 	}
 	queues := &status.Queues{Client: n.queue, Readiness: ready, Current: current}
 
-	notes := &status.Notes{
+	subjects := &status.Subjects{
 		Readiness: ready, Members: n.members, Certificates: certificates, Hub: n.sockets.shown(),
 		Time:  status.Time{State: state, Report: n.clocks.Report},
 		Store: &status.Store{Stats: n.kv.Stats},
@@ -103,22 +103,24 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 			Demand: demand, Cluster: n.members.Cluster, State: state, Queues: queues, InTouch: n.inTouch,
 			StartedAt: n.started, Log: n.log,
 		},
-		State: state, AgreedLevel: agreedLevel(n.cfg), Misfit: n.misfit, Definitions: n.differences.Note,
+		State: state, Comparison: func() *admin.Comparison { return status.LastComparison(n.comparer) },
+	}
+	notes := &status.Notes{
+		Subjects: subjects, AgreedLevel: agreedLevel(n.cfg), Misfit: n.misfit, Definitions: n.differences.Note,
 		Copies: n.copies.Note, Replaced: n.build.Programs.Replaced, Uncomputable: n.cron.Uncomputable,
-		Comparison: func() *admin.Comparison { return status.LastComparison(n.comparer) },
 	}
 
 	n.status = &status.Document{
-		Node: n.identity(), Notes: notes, Queues: queues, Times: times,
+		Node: n.identity(), Subjects: subjects, Notes: notes, Queues: queues, Times: times,
 		Current: current, RestartFor: n.current.RestartFor, Definitions: n.differences.Compare, CatchUp: n.catchUp,
 	}
-	n.reports = &status.Reports{Node: n.identity(), Notes: notes}
+	n.reports = &status.Reports{Node: n.identity(), Subjects: subjects, Notes: notes}
 }
 
 // connectService makes what the admin API calls, and the watcher of incidents, which it shows.
 func (n *node) connectService() {
 	state, current := n.group.FSM, n.current.Config
-	notes := n.status.Notes
+	subjects := n.status.Subjects
 	domains := service.Domains{
 		Current: current, Now: state.Now, CatchUp: n.catchUpSoon,
 		Vault: func() *vault.Client { return vault.NewClient(n.proposer, state) },
@@ -127,7 +129,7 @@ func (n *node) connectService() {
 	n.incidents = notices.NewWatcher(notices.Config{
 		Queues: n.queue, Schedules: n.cron.All, Counter: state.Counter, Leading: n.leader.Leading, Log: n.log,
 		Parked:       n.status.Queues.IsParked,
-		Differences:  func() []notices.Difference { return status.DifferingMembers(notes.Comparison()) },
+		Differences:  func() []notices.Difference { return status.DifferingMembers(subjects.Comparison()) },
 		Certificates: domains.Urgent,
 		Pages:        pages.PagesWithin,
 	})
@@ -137,24 +139,27 @@ func (n *node) connectService() {
 	}
 
 	n.service = &service.Service{
-		Reloader: n.reloader, QueueKeeper: n.benchQueues, Domains: domains, Time: notes.Time, PageSurveys: pages,
+		Reloader: n.reloader, QueueKeeper: n.benchQueues, Domains: domains, Time: subjects.Time, PageSurveys: pages,
 		QueueAPI:    service.QueueAPI{Client: n.queue, Shown: n.status.Queues, Bench: n.benchQueues},
 		ScheduleAPI: service.ScheduleAPI{Client: n.cron, Jobs: n.queue},
 		Searches:    service.Searches{Searcher: search.NewSearcher(n.queue, state, clock.System())},
 		HubAPI:      service.HubAPI{Hub: n.sockets.hub, AppIDs: appIDs(n.cfg)},
-		LockAPI:     service.LockAPI{Client: n.kv, Time: notes.Time, IsLeaving: n.leaving.Load, Holders: n.inquiries()},
-		Inquiries:   n.inquiries(),
+		LockAPI: service.LockAPI{
+			Client: n.kv, Time: subjects.Time, IsLeaving: n.leaving.Load, Holders: n.inquiries(),
+		},
+		Inquiries: n.inquiries(),
 		Dashboard: &service.Dashboard{
 			Status: n.status, State: state, LastWrite: n.proposer.LastIndex, Jobs: n.queue, Cron: n.cron, KV: n.kv,
 			Pages: pages,
 		},
 		Peers: service.Peers{
-			Members: n.members, Time: notes.Time, Others: n.cluster,
+			Members: n.members, Time: subjects.Time, Others: n.cluster,
 			OwnReport: n.reports.Own, OwnReload: n.reloader.Reload,
 		},
 		NodeAPI: service.NodeAPI{
 			Group: n.group, About: raftfsm.BackupHeader{Version: n.build.Version, Cluster: n.clusterID},
-			Leader: n.toLeader, Problems: notes, Incidents: n.incidents, Recorded: n.history.History, Current: current,
+			Leader: n.toLeader, Problems: n.status.Notes, Incidents: n.incidents, Recorded: n.history.History,
+			Current: current,
 		},
 	}
 

@@ -87,7 +87,7 @@ func (n *node) startBackground(life context.Context) {
 	n.background.Go(func() { n.watchProblems(life) })
 	n.background.Go(func() { paceCollector(life) })
 	n.background.Go(func() { n.kv.Run(life) })
-	n.background.Go(func() { n.status.Notes.Unserved.Run(life) })
+	n.background.Go(func() { n.status.Subjects.Unserved.Run(life) })
 	n.background.Go(func() { n.benchQueues.Sweep(life) })
 
 	hangups := n.supervisor.hangups(n.hangups)
@@ -96,14 +96,14 @@ func (n *node) startBackground(life context.Context) {
 	sampled := history.Source{
 		UpToDate:  func() bool { return n.group.Err() == nil && (n.cluster == nil || n.isCurrent()) },
 		Backlogs:  n.group.FSM.Backlogs,
-		Processes: n.status.Notes.Processes.Usage,
+		Processes: n.status.Subjects.Processes.Usage,
 	}
 	n.background.Go(func() { n.history.Run(life, sampled) })
 
 	watched := notices.Node{
 		Rules:   func() *config.Notices { return &n.current.Config().Notices },
 		InTouch: n.inTouch, CatchUp: n.catchUpSoon,
-		Now: func() *time.Time { return n.status.Notes.Time.Clock().Time },
+		Now: func() *time.Time { return n.status.Subjects.Time.Clock().Time },
 	}
 	n.background.Go(func() { n.incidents.Run(life, watched) })
 
@@ -123,7 +123,9 @@ func (n *node) startBackground(life context.Context) {
 func (n *node) watchProblems(life context.Context) {
 	ticks := time.Tick(status.CheckEvery)
 
-	watch := &status.Watch{Notes: n.status.Notes, Cron: n.cron, Queues: n.queue, Log: n.log}
+	watch := &status.Watch{
+		Subjects: n.status.Subjects, Notes: n.status.Notes, Cron: n.cron, Queues: n.queue, Log: n.log,
+	}
 	watch.Begin(time.Now())
 	for wake.Wait(life, ticks) {
 		watch.Check(life, time.Now())

@@ -20,10 +20,11 @@ const noteLags = "this node lags: the queue statistics do not include its latest
 
 // Document makes the status of a node that serves. It implements admin.Source.
 type Document struct {
-	Node   Identity
-	Notes  *Notes // and through it, the subjects that have notes
-	Queues *Queues
-	Times  *Times
+	Node     Identity
+	Subjects *Subjects
+	Notes    *Notes
+	Queues   *Queues
+	Times    *Times
 
 	Current     func() *config.Config // the configuration in effect
 	RestartFor  func() []string       // the changed keys that take effect at the next start
@@ -32,7 +33,7 @@ type Document struct {
 }
 
 // Ready implements admin.Source.
-func (d *Document) Ready() error { return d.Notes.Readiness.Ready() }
+func (d *Document) Ready() error { return d.Subjects.Readiness.Ready() }
 
 // Status implements admin.Source.
 func (d *Document) Status(ctx context.Context, o admin.StatusOptions) (*admin.Status, error) {
@@ -42,11 +43,11 @@ func (d *Document) Status(ctx context.Context, o admin.StatusOptions) (*admin.St
 		}
 	}
 
-	n := d.Notes
+	n := d.Subjects
 	store := n.Store.refresh(ctx) // before the notes, which speak of it
 	kept := n.Disk.Group.KeptFiles()
 	doc := &admin.Status{
-		Node: d.node(), Read: d.read(o), Notes: n.withKept(kept), Raft: n.Members.raftDoc(),
+		Node: d.node(), Read: d.read(o), Notes: d.Notes.withKept(kept), Raft: n.Members.raftDoc(),
 		Clock: n.Time.Clock(), Defined: d.defined(), Build: admin.ReadBuild(d.Node.Version, d.Node.HasPHP),
 		KV: store, Comparison: n.Comparison(),
 	}
@@ -84,10 +85,10 @@ func (d *Document) Status(ctx context.Context, o admin.StatusOptions) (*admin.St
 
 // ForDoctor returns the part of the status that doctor.Self reads. It waits for nothing, so it may be called often.
 func (d *Document) ForDoctor(queues []admin.Queue) *admin.Status {
-	n := d.Notes
+	n := d.Subjects
 	php := n.Processes.php()
 	return &admin.Status{
-		Node: d.node(), Notes: n.Notes(), Raft: admin.Raft{Members: n.Members.List()}, Queues: queues,
+		Node: d.node(), Notes: d.Notes.Notes(), Raft: admin.Raft{Members: n.Members.List()}, Queues: queues,
 		Workers: n.Processes.workers(), Pools: n.Processes.pools(),
 		PHP:     admin.PHP{ReloadError: php.ReloadError, Hosts: php.Hosts},
 		Storage: admin.Storage{Syncs: syncsDoc(n.Disk.Group.Syncs())},
@@ -95,7 +96,7 @@ func (d *Document) ForDoctor(queues []admin.Queue) *admin.Status {
 }
 
 func (d *Document) node() admin.Node {
-	members, certificates := d.Notes.Members, d.Notes.Certificates
+	members, certificates := d.Subjects.Members, d.Subjects.Certificates
 	doc := admin.Node{
 		ID: d.Node.ID, Name: members.Name(), Role: strings.ToLower(members.Raft.State().String()),
 		Mode: d.Current().Node.Mode, Version: d.Node.Version,
@@ -111,10 +112,10 @@ func (d *Document) node() admin.Node {
 
 // read says which node's state is shown and how old it may be. Call it before reading the state.
 func (d *Document) read(o admin.StatusOptions) admin.Read {
-	r := admin.Read{Node: d.Node.ID, Consistent: o.Consistent, AppliedIndex: d.Notes.State.Applied()}
-	if d.Notes.Members.Cluster == nil || o.Consistent {
+	r := admin.Read{Node: d.Node.ID, Consistent: o.Consistent, AppliedIndex: d.Subjects.State.Applied()}
+	if d.Subjects.Members.Cluster == nil || o.Consistent {
 		r.AgeMS = new(int64(0))
-	} else if age, known := d.Notes.Readiness.Session.Age(r.AppliedIndex); known {
+	} else if age, known := d.Subjects.Readiness.Session.Age(r.AppliedIndex); known {
 		r.AgeMS = new(age.Milliseconds())
 	}
 	return r

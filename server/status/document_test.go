@@ -49,7 +49,7 @@ func laggingDocument(t *testing.T) *Document {
 
 	current := notes.Processes.Current
 	return &Document{
-		Notes: notes, Times: NewTimes(nil), Current: current,
+		Subjects: notes.Subjects, Notes: notes, Times: NewTimes(nil), Current: current,
 		Queues:      &Queues{Client: laggingQueues{}, Readiness: notes.Readiness, Current: current},
 		RestartFor:  func() []string { return nil },
 		Definitions: func() *definitions.Comparison { return &definitions.Comparison{} },

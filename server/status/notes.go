@@ -8,29 +8,18 @@ import (
 
 	"pogod/cron"
 	"pogod/internal/command"
-	"pogod/server/admin"
 )
 
 // Notes gathers the problems of a node that still serves. The node shows them in its status, and Watch logs them.
 type Notes struct {
-	Readiness    *Readiness
-	Members      *Members
-	Time         Time
-	Disk         *Disk
-	Store        *Store
-	Processes    *Processes
-	Unserved     *Unserved
-	Certificates *Certificates
-	Hub          Hub
+	*Subjects
 
-	State       State
 	AgreedLevel uint64 // up to which this node lets the feature level rise
 	Misfit      string // what [cluster] asks for that this node is not; "": nothing
 
-	Definitions  func() string            // how those in force differ from the file; "": they do not
-	Copies       func() string            // which old copies of the data are kept; "": none
-	Replaced     func() []string          // the programs on the disk that are not those that run
-	Comparison   func() *admin.Comparison // see LastComparison
+	Definitions  func() string   // how those in force differ from the file; "": they do not
+	Copies       func() string   // which old copies of the data are kept; "": none
+	Replaced     func() []string // the programs on the disk that are not those that run
 	Uncomputable func() []cron.Uncomputable
 }
 

@@ -12,8 +12,9 @@ import (
 
 // Reports makes the node's report, which the dashboard shows beside those of the other members.
 type Reports struct {
-	Node  Identity
-	Notes *Notes // and through it, the subjects that have notes
+	Node     Identity
+	Subjects *Subjects
+	Notes    *Notes
 }
 
 // ErrStarting is returned to a member that asks this node before all its parts have started.
@@ -21,14 +22,14 @@ var ErrStarting = errors.New("it is starting")
 
 // Own returns the report.
 func (rs *Reports) Own() (*admin.Report, error) {
-	n := rs.Notes
+	n := rs.Subjects
 	kept := n.Disk.Group.KeptFiles()
 	s, err := n.Disk.storage(kept)
 	if err != nil {
 		return nil, err
 	}
 	r := &admin.Report{
-		Version: rs.Node.Version, StartedAt: rs.Node.StartedAt, Ready: true, Notes: n.withKept(kept),
+		Version: rs.Node.Version, StartedAt: rs.Node.StartedAt, Ready: true, Notes: rs.Notes.withKept(kept),
 		Storage: admin.StorageReport{
 			FileBytes: s.FileBytes, LogBytes: s.LogBytes, DiskFreeBytes: s.DiskFreeBytes, MinFreeBytes: s.MinFreeBytes,
 			LowSpace: s.LowSpace, SyncMedianMS: s.Syncs.MedianMS, Slow: s.Syncs.Slow,
@@ -49,7 +50,7 @@ func (rs *Reports) Own() (*admin.Report, error) {
 // Encoded implements cluster.Services.Report.
 func (rs *Reports) Encoded() ([]byte, error) {
 	// The first check of a Watch sets stalled, and comes when all parts have started.
-	if rs.Notes.Processes.stalled.Load() == nil {
+	if rs.Subjects.Processes.stalled.Load() == nil {
 		return nil, ErrStarting
 	}
 	report, err := rs.Own()

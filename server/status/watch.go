@@ -31,10 +31,11 @@ type Cron interface {
 
 // Watch logs each problem of a node once when it begins, and once when it ends. Only one goroutine may use it.
 type Watch struct {
-	Notes  *Notes
-	Cron   Cron
-	Queues QueueStats
-	Log    *slog.Logger
+	Subjects *Subjects
+	Notes    *Notes
+	Cron     Cron
+	Queues   QueueStats
+	Log      *slog.Logger
 
 	leaderless time.Time            // since when no leader is known; zero: one is
 	stalled    map[string]time.Time // since when a worker has no process that works or waits
@@ -111,7 +112,7 @@ func (w *Watch) logExpired(now time.Time) {
 	w.expired, w.counted = map[string]uint64{}, now
 	for _, q := range all {
 		w.expired[q.Name] = q.Counters.Expired
-		if before != nil && q.Counters.Expired > before[q.Name] && w.Notes.Members.Leading() {
+		if before != nil && q.Counters.Expired > before[q.Name] && w.Subjects.Members.Leading() {
 			w.Log.Warn("jobs have failed",
 				"queue", q.Name, "count", q.Counters.Expired-before[q.Name], "reason", "expired")
 		}
@@ -137,8 +138,8 @@ func (w *Watch) logSchedules(now time.Time) {
 
 // logStore logs changes in the notes on locks and values.
 func (w *Watch) logStore(ctx context.Context) {
-	w.Notes.Store.refresh(ctx)
-	locks, values := w.Notes.Store.notes()
+	w.Subjects.Store.refresh(ctx)
+	locks, values := w.Subjects.Store.notes()
 	w.logOnce("locks", locks, "there is room for locks again", w.Log.Warn)
 	w.logOnce("values", values, "there is room for values again", w.Log.Warn)
 }
@@ -151,7 +152,7 @@ const domainChecks = 8
 func (w *Watch) logDomains() {
 	before := w.domains
 	w.domains = map[string]int{}
-	for _, note := range w.Notes.Certificates.domainNotes() {
+	for _, note := range w.Subjects.Certificates.domainNotes() {
 		w.domains[note] = before[note] + 1
 		if note != "" && w.domains[note] == domainChecks {
 			w.Log.Warn(note)
@@ -161,7 +162,7 @@ func (w *Watch) logDomains() {
 
 // logLeaderless logs an election that takes long.
 func (w *Watch) logLeaderless(now time.Time) {
-	members, text := w.Notes.Members, ""
+	members, text := w.Subjects.Members, ""
 	switch {
 	case members.Cluster == nil || members.KnowsLeader():
 		w.leaderless = time.Time{}
@@ -175,8 +176,8 @@ func (w *Watch) logLeaderless(now time.Time) {
 
 // logStalled finds the workers that do nothing, for the status too.
 func (w *Watch) logStalled(now time.Time) {
-	down := w.stalledWorkers(w.Notes.Processes.workers(), now)
-	w.Notes.Processes.stalled.Store(&down)
+	down := w.stalledWorkers(w.Subjects.Processes.workers(), now)
+	w.Subjects.Processes.stalled.Store(&down)
 
 	for of := range w.logged {
 		if name, ok := strings.CutPrefix(of, "worker "); ok && !slices.Contains(down, name) {
@@ -210,7 +211,7 @@ func (w *Watch) logCertificates(now time.Time) {
 		return
 	}
 	w.certified = now
-	for _, c := range w.Notes.Certificates.fromFiles() {
+	for _, c := range w.Subjects.Certificates.fromFiles() {
 		w.logOnce(c.Of, noteEnds(c, now), "the certificate of "+c.Of+" was renewed", w.Log.Warn)
 	}
 }

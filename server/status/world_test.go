@@ -58,8 +58,8 @@ func newWorld(t *testing.T) *world {
 	failure := func() error { return w.failure }
 
 	members := &Members{ID: "a", Cluster: worldCluster{w: w}, Raft: worldRaft{w: w}, State: w, Leading: leading}
-	w.notes = &Notes{
-		Members: members, State: w, AgreedLevel: command.MaxLevel(), Unserved: &Unserved{},
+	subjects := &Subjects{
+		Members: members, State: w, Unserved: &Unserved{},
 		Readiness: &Readiness{
 			Members: members, Session: w, Hosts: worldHosts{w: w}, Failure: failure,
 			IsCurrent: func() bool { return w.current },
@@ -71,10 +71,13 @@ func newWorld(t *testing.T) *world {
 
 		Processes:    &Processes{Current: current, Hosts: worldHosts{w: w}, Runners: w},
 		Certificates: &Certificates{Current: current},
+		Comparison:   func() *admin.Comparison { return nil },
+	}
+	w.notes = &Notes{
+		Subjects: subjects, AgreedLevel: command.MaxLevel(),
 		Definitions:  func() string { return w.differs },
 		Copies:       func() string { return "" },
 		Replaced:     func() []string { return nil },
-		Comparison:   func() *admin.Comparison { return nil },
 		Uncomputable: w.Uncomputable,
 	}
 	return w
@@ -173,7 +176,9 @@ func TestAProblemIsLoggedWhenItBeginsAndWhenItEnds(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	var log strings.Builder
-	watch := &Watch{Notes: w.notes, Cron: w, Queues: w, Log: slog.New(slog.NewTextHandler(&log, nil))}
+	watch := &Watch{
+		Subjects: w.notes.Subjects, Notes: w.notes, Cron: w, Queues: w, Log: slog.New(slog.NewTextHandler(&log, nil)),
+	}
 	now := time.Unix(1000, 0)
 
 	for _, step := range []struct {
@@ -204,7 +209,8 @@ func TestAProblemIsLoggedWhenItBeginsAndWhenItEnds(t *testing.T) {
 
 func TestAMemberGetsNoReportBeforeTheFirstCheck(t *testing.T) {
 	t.Parallel()
-	reports := &Reports{Notes: newWorld(t).notes}
+	notes := newWorld(t).notes
+	reports := &Reports{Subjects: notes.Subjects, Notes: notes}
 	if _, err := reports.Encoded(); !errors.Is(err, ErrStarting) {
 		t.Error(err)
 	}

@@ -1,0 +1,19 @@
+package status
+
+import "pogod/server/admin"
+
+// Subjects are what the status, the notes and the reports speak of. Each looks after its own part of them.
+type Subjects struct {
+	Readiness    *Readiness
+	Members      *Members
+	Time         Time
+	Disk         *Disk
+	Store        *Store
+	Processes    *Processes
+	Unserved     *Unserved
+	Certificates *Certificates
+	Hub          Hub
+	State        State
+
+	Comparison func() *admin.Comparison // see LastComparison
+}
