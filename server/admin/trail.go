@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 	"unicode/utf8"
 
 	"pogod/internal/command"
@@ -82,8 +83,9 @@ func (a trailAPI) refusedChange(c *call, err error) error {
 	switch j, _, unknown := a.trails.Follow(c.ctx, c.name, c.id); {
 	case unknown != nil:
 	case j.ID.String() != c.id:
-		p.detail = fmt.Sprintf("%s: it was retried, and is now job %s (%s): nothing was changed, "+
-			"because a change needs the newest id", c.subject, j.ID, StateWord(j.State.String(), j.Stopped))
+		missing, _, _ := strings.Cut(err.Error(), ": ") // programs look for these words
+		p.detail = fmt.Sprintf("%s: %s: it was retried, and is now job %s (%s): nothing was changed, "+
+			"because a change needs the newest id", c.subject, missing, j.ID, StateWord(j.State.String(), j.Stopped))
 		p.more["newest_id"] = j.ID.String()
 	case !errors.Is(err, queue.ErrNoJob): // that one has its own explanation
 		p.detail += ": it is " + StateWord(j.State.String(), j.Stopped)

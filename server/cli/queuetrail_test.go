@@ -102,7 +102,7 @@ func TestFollowingAJobThroughItsRetries(t *testing.T) {
 	golden(t, "queue-trail.txt", n.does("", "show", "q", first)+"\n")
 
 	for _, verb := range []string{"retry", "rerun", "delete", "forget"} {
-		n.refuses("404: queue q, job "+third+": it was retried, and is now job "+last+" (completed)", verb, "q", third)
+		n.refuses("with this id: it was retried, and is now job "+last+" (completed)", verb, "q", third)
 	}
 }
 
