@@ -38,13 +38,22 @@ func TestDemoShop(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = visitors.Wait() }) // the test's context has ended it
 
-	for _, schedule := range []string{"import-catalogue", "exchange-rates"} {
+	for _, schedule := range []string{"import-catalogue", "exchange-rates", "reconcile"} {
 		s.Run("cron", "run", schedule)
 	}
 	for _, queue := range []string{"payments", "mail", "default", "images"} {
 		s.awaitJobs(t, queue, "completed", 1)
 	}
 	s.awaitJobs(t, "schedule/exchange-rates", "failed", 1)
+	s.awaitJobs(t, "bank", "reserved", 1)
+	harness.Eventually(t, "a job waits for the bank", func() bool {
+		stack, _ := s.cli(t, "queue", "stack", "bank", s.firstIDs(t, "bank", "reserved")[0])
+		return strings.Contains(stack, "Services::statement")
+	})
+	s.raw(t, "POST /coupons/SPRING HTTP/1.0\r\nContent-Length: 0\r\n\r\n")
+	harness.Eventually(t, "the coupon's page has failed", func() bool {
+		return strings.Contains(s.Run("pages"), "discount(): Return value must be of type int")
+	})
 	if _, body := s.Ask(http.MethodGet, "/api/v1/apps/shop/channels", ""); !strings.Contains(body, "presence-support") {
 		t.Errorf("the channels are %s", body)
 	}

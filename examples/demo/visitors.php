@@ -30,6 +30,7 @@ for ($order = time() % 100_000, $visit = 0;; $visit++) {
         Chance::percent(35) => '/orders/' . ++$order,
         Chance::percent(70) => '/products/' . Chance::product()['sku'],
         Chance::percent(55) => '/carts',
+        Chance::percent(50) => '/coupons/' . Chance::oneOf(['WELCOME', 'SPRING', 'SPRING']),
         Chance::percent(85) => '/register',
         default => '/exports',
     };

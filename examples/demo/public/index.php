@@ -8,6 +8,7 @@ use Shop\Chance;
 use Shop\Lock;
 use Shop\Mail;
 use Shop\Queue;
+use Shop\Services;
 
 require __DIR__ . '/../autoload.php';
 
@@ -19,6 +20,13 @@ if ($_SERVER['REQUEST_METHOD'] !== 'POST') {
 [, $page, $id] = explode('/', (string) parse_url($_SERVER['REQUEST_URI'], PHP_URL_PATH)) + ['', '', ''];
 $customer = Chance::customer();
 $product = Chance::product();
+
+// A framework's package does this by itself.
+$routes = ['orders' => '/orders/{order}', 'products' => '/products/{sku}', 'coupons' => '/coupons/{code}'];
+if (isset($routes[$page])) {
+    pogo_page_route($routes[$page]);
+}
+Chance::work($page === 'orders' ? 60 : 12);
 
 switch ($page) {
     case 'orders':
@@ -44,6 +52,9 @@ switch ($page) {
     case 'products':
         pogo_kv_increment("views:{$product['sku']}", 1, 3600);
         Queue::push('search', 'IndexProduct', ['product' => $product], ['tags' => ["product:{$product['sku']}"]]);
+        break;
+    case 'coupons':
+        echo Services::discount($id), " % off\n";
         break;
     case 'exports':
         Queue::push('exports', 'ExportOrders', ['format' => Chance::oneOf(['csv', 'xlsx']), 'until' => date('Y-m-d')]);

@@ -105,6 +105,13 @@ final class Jobs
         }
     }
 
+    private function reconcileAccount(string $account): void
+    {
+        Lock::forThisAttempt("account:$account");
+        echo "Asking the bank for the statement of $account\n";
+        echo Services::statement();
+    }
+
     private function exportOrders(string $format, string $until): void
     {
         Chance::work(1500);

@@ -62,6 +62,21 @@ final class Services
         }
     }
 
+    /** It has a bug: one of the coupons is not a whole number. */
+    public static function discount(string $coupon): int
+    {
+        return ['WELCOME' => 10, 'SPRING' => 12.5][$coupon] ?? 0;
+    }
+
+    /** The bank accepts the connection, and then says nothing for ten minutes. */
+    public static function statement(): string
+    {
+        $sockets = stream_socket_pair(STREAM_PF_UNIX, STREAM_SOCK_STREAM, 0);
+        stream_set_timeout($sockets[0], 600);
+
+        return fgets($sockets[0]) ?: throw new RuntimeException('The bank has sent no statement');
+    }
+
     public static function exchangeRates(): never
     {
         Chance::work(700);
