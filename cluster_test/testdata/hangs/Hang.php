@@ -52,6 +52,7 @@ final class Hang
     private function loop(): void
     {
         $n = 0;
+        // phpcs:ignore Squiz -- on one line, so that every moment of the loop has the same line
         while (true) { $n = ($n + 1) % 7; } // Hang->loop
     }
 

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { foreign, link, roles, signedOut } from "./access.js";
 import { back } from "./back.js";
+import { figures } from "./figures.js";
 import { limits } from "./limits.js";
 import { locks } from "./locks.js";
 import { retry } from "./retry.js";
@@ -16,6 +17,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   retry       --reason TEXT --count N
   back        VIEW --count N
   trail       --job ID
+  figures     VIEW
   locks       --lock NAME
   limits      --queue NAME --group NAME
   views       VIEW... [--all] [--screenshots DIRECTORY]
@@ -26,7 +28,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
 
 A VIEW is --view '#/queues' [--shows TEXT]...`;
 
-const checks = { retry, back, trail, locks, limits, views, "signed-out": signedOut, link, roles, foreign };
+const checks = { retry, back, trail, figures, locks, limits, views, "signed-out": signedOut, link, roles, foreign };
 
 function readArguments() {
 	const one = { type: "string" };
