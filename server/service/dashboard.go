@@ -43,7 +43,7 @@ func (d *Dashboard) Shared() *admin.Shared { return &d.shared }
 
 // awaitOwnWrites waits a moment at most, and not at all without a leader.
 func (d *Dashboard) awaitOwnWrites(ctx context.Context) {
-	if !d.Status.Notes.Members.KnowsLeader() {
+	if !d.Status.Subjects.Members.KnowsLeader() {
 		return
 	}
 	soon, cancel := context.WithTimeout(ctx, viewWaitsFor)
@@ -69,10 +69,10 @@ func (d *Dashboard) Situation() (admin.Situation, error) {
 	schedules, err := status.Schedules(d.State)
 	return admin.Situation{
 		Node: admin.OverviewNode{
-			ID: d.Status.Node.ID, Name: d.Status.Notes.Members.Name(), Mode: d.Status.Current().Node.Mode,
+			ID: d.Status.Node.ID, Name: d.Status.Subjects.Members.Name(), Mode: d.Status.Current().Node.Mode,
 			Version: d.Status.Node.Version,
 		},
-		Unserved: d.Status.Notes.Unserved.List(), Schedules: schedules,
+		Unserved: d.Status.Subjects.Unserved.List(), Schedules: schedules,
 		Names: d.State.Features().Follows(command.JobsDescribed), Locks: d.KV.Available() == nil,
 		Limits: d.State.Features().Commands[command.SetLimits] != 0,
 	}, err

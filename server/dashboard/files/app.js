@@ -1,9 +1,9 @@
 var sl,Re,$a,Dd,Bn,da,ga,_a,mr,Zs,ys,ba,$r,pr,hr,qd,tl={},nl=[],Fd=/acit|ex(?:s|g|n|p|$)|rph|grid|ows|mnc|ntw|ine[ch]|zoo|^ord|itera/i,ll=Array.isArray;function Cn(e,t){for(var n in t)e[n]=t[n];return e}
 function gr(e){e&&e.parentNode&&e.parentNode.removeChild(e)}function _r(e,t,n){var o,s,l,r={};for(l in t)l=="key"?o=t[l]:l=="ref"?s=t[l]:r[l]=t[l];if(arguments.length>2&&(r.children=arguments.length>3?
 sl.call(arguments,2):n),typeof e=="function"&&e.defaultProps!=null)for(l in e.defaultProps)r[l]===void 0&&(r[l]=e.defaultProps[l]);return Xs(e,r,o,s,null)}function Xs(e,t,n,o,s){var l={type:e,props:t,
-key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:void 0,__v:s??++$a,__i:-1,__u:0};return s==null&&Re.vnode!=null&&Re.vnode(l),l}function rl(e){return e.children}function el(e,t){this.props=e,this.context=t}function ao(e,t){if(t==null)return e.__?ao(e.__,e.__i+1):null;for(var n;t<e.__k.length;t++)if((n=e.__k[t])!=null&&n.__e!=null)
-return n.__e;return typeof e.type=="function"?ao(e):null}function jd(e){if(e.__P&&e.__d){var t=e.__v,n=t.__e,o=[],s=[],l=Cn({},t);l.__v=t.__v+1,Re.vnode&&Re.vnode(l),br(e.__P,l,t,e.__n,e.__P.namespaceURI,
-32&t.__u?[n]:null,o,n??ao(t),!!(32&t.__u),s),l.__v=t.__v,l.__.__k[l.__i]=l,xa(o,l,s),t.__e=t.__=null,l.__e!=n&&wa(l)}}function wa(e){if((e=e.__)!=null&&e.__c!=null)return e.__e=e.__c.base=null,e.__k.some(
+key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:void 0,__v:s??++$a,__i:-1,__u:0};return s==null&&Re.vnode!=null&&Re.vnode(l),l}function rl(e){return e.children}function el(e,t){this.props=e,this.context=t}function co(e,t){if(t==null)return e.__?co(e.__,e.__i+1):null;for(var n;t<e.__k.length;t++)if((n=e.__k[t])!=null&&n.__e!=null)
+return n.__e;return typeof e.type=="function"?co(e):null}function jd(e){if(e.__P&&e.__d){var t=e.__v,n=t.__e,o=[],s=[],l=Cn({},t);l.__v=t.__v+1,Re.vnode&&Re.vnode(l),br(e.__P,l,t,e.__n,e.__P.namespaceURI,
+32&t.__u?[n]:null,o,n??co(t),!!(32&t.__u),s),l.__v=t.__v,l.__.__k[l.__i]=l,xa(o,l,s),t.__e=t.__=null,l.__e!=n&&wa(l)}}function wa(e){if((e=e.__)!=null&&e.__c!=null)return e.__e=e.__c.base=null,e.__k.some(
 function(t){if(t!=null&&t.__e!=null)return e.__e=e.__c.base=t.__e}),wa(e)}function ma(e){(!e.__d&&(e.__d=!0)&&Bn.push(e)&&!ol.__r++||da!=Re.debounceRendering)&&((da=Re.debounceRendering)||ga)(ol)}function ol(){
 try{for(var e,t=1;Bn.length;)Bn.length>t&&Bn.sort(_a),e=Bn.shift(),t=Bn.length,jd(e)}finally{Bn.length=ol.__r=0}}function ya(e,t,n,o,s,l,r,i,u,f,h){var g,m,_,y,S,A,O=o&&o.__k||nl,v=t.length;for(u=Hd(n,
 t,O,u,v),g=0;g<v;g++)(_=n.__k[g])!=null&&(m=_.__i!=-1&&O[_.__i]||tl,_.__i=g,A=br(e,_,m,s,l,r,i,u,f,h),y=_.__e,_.ref&&m.ref!=_.ref&&(m.ref&&wr(m.ref,null,_),h.push(_.ref,_.__c||y,_)),S==null&&y!=null&&
@@ -11,8 +11,8 @@ t,O,u,v),g=0;g<v;g++)(_=n.__k[g])!=null&&(m=_.__i!=-1&&O[_.__i]||tl,_.__i=g,A=br
 __k=new Array(s),l=0;l<s;l++)(r=t[l])!=null&&typeof r!="boolean"&&typeof r!="function"?(typeof r=="string"||typeof r=="number"||typeof r=="bigint"||r.constructor==String?r=e.__k[l]=Xs(null,r,null,null,
 null):ll(r)?r=e.__k[l]=Xs(rl,{children:r},null,null,null):r.constructor===void 0&&r.__b>0?r=e.__k[l]=Xs(r.type,r.props,r.key,r.ref?r.ref:null,r.__v):e.__k[l]=r,u=l+m,r.__=e,r.__b=e.__b+1,i=null,(f=r.__i=
 Id(r,n,u,g))!=-1&&(g--,(i=n[f])&&(i.__u|=2)),i==null||i.__v==null?(f==-1&&(s>h?m--:s<h&&m++),typeof r.type!="function"&&(r.__u|=4)):f!=u&&(f==u-1?m--:f==u+1?m++:(f>u?m--:m++,r.__u|=4))):e.__k[l]=null;
-if(g)for(l=0;l<h;l++)(i=n[l])!=null&&(2&i.__u)==0&&(i.__e==o&&(o=ao(i)),Ta(i,i));return o}function va(e,t,n){var o,s;if(typeof e.type=="function"){for(o=e.__k,s=0;o&&s<o.length;s++)o[s]&&(o[s].__=e,t=
-va(o[s],t,n));return t}e.__e!=t&&(t&&e.type&&!t.parentNode&&(t=ao(e)),t=n.insertBefore(e.__e,t||null));do t=t&&t.nextSibling;while(t!=null&&t.nodeType==8);return t}function Id(e,t,n,o){var s,l,r,i=e.key,u=e.type,f=t[n],h=f!=null&&(2&f.__u)==0;if(f===null&&i==null||h&&i==f.key&&u==f.type)return n;if(o>(h?1:0)){for(s=n-1,l=n+1;s>=0||l<t.length;)if((f=t[r=s>=0?s--:
+if(g)for(l=0;l<h;l++)(i=n[l])!=null&&(2&i.__u)==0&&(i.__e==o&&(o=co(i)),Ta(i,i));return o}function va(e,t,n){var o,s;if(typeof e.type=="function"){for(o=e.__k,s=0;o&&s<o.length;s++)o[s]&&(o[s].__=e,t=
+va(o[s],t,n));return t}e.__e!=t&&(t&&e.type&&!t.parentNode&&(t=co(e)),t=n.insertBefore(e.__e,t||null));do t=t&&t.nextSibling;while(t!=null&&t.nodeType==8);return t}function Id(e,t,n,o){var s,l,r,i=e.key,u=e.type,f=t[n],h=f!=null&&(2&f.__u)==0;if(f===null&&i==null||h&&i==f.key&&u==f.type)return n;if(o>(h?1:0)){for(s=n-1,l=n+1;s>=0||l<t.length;)if((f=t[r=s>=0?s--:
 l++])!=null&&(2&f.__u)==0&&i==f.key&&u==f.type)return r}return-1}function pa(e,t,n){t[0]=="-"?e.setProperty(t,n??""):e[t]=n==null?"":typeof n!="number"||Fd.test(t)?n:n+"px"}function Ys(e,t,n,o,s){var l,
 r;e:if(t=="style")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="string"&&(e.style.cssText=o=""),o)for(t in o)n&&t in n||pa(e.style,t,"");if(n)for(t in n)o&&n[t]==o[t]||pa(e.style,t,n[t])}else if(t[0]==
 "o"&&t[1]=="n")l=t!=(t=t.replace(ba,"$1")),r=t.toLowerCase(),t=r in e||t=="onFocusOut"||t=="onFocusIn"?r.slice(2):t.slice(2),e.l||(e.l={}),e.l[t+l]=n,n?o?n[ys]=o[ys]:(n[ys]=$r,e.addEventListener(t,l?hr:
@@ -24,7 +24,7 @@ P=z.prototype&&z.prototype.render,T=(h=z.contextType)&&o[h.__c],G=h?T?T.props.va
 sub(m),m.state||(m.state={}),m.__n=o,_=m.__d=!0,m.__h=[],m._sb=[]),P&&m.__s==null&&(m.__s=m.state),P&&z.getDerivedStateFromProps!=null&&(m.__s==m.state&&(m.__s=Cn({},m.__s)),Cn(m.__s,z.getDerivedStateFromProps(
 v,m.__s))),y=m.props,S=m.state,m.__v=t,_)P&&z.getDerivedStateFromProps==null&&m.componentWillMount!=null&&m.componentWillMount(),P&&m.componentDidMount!=null&&m.__h.push(m.componentDidMount);else{if(P&&
 z.getDerivedStateFromProps==null&&v!==y&&m.componentWillReceiveProps!=null&&m.componentWillReceiveProps(v,G),t.__v==n.__v||!m.__e&&m.shouldComponentUpdate!=null&&m.shouldComponentUpdate(v,m.__s,G)===!1){
-t.__v!=n.__v&&(m.props=v,m.state=m.__s,m.__d=!1),t.__e=n.__e,t.__k=n.__k,t.__k.some(function(C){C&&(C.__=t)}),nl.push.apply(m.__h,m._sb),m._sb=[],m.__h.length&&r.push(m),i=ao(n);break e}m.componentWillUpdate!=
+t.__v!=n.__v&&(m.props=v,m.state=m.__s,m.__d=!1),t.__e=n.__e,t.__k=n.__k,t.__k.some(function(C){C&&(C.__=t)}),nl.push.apply(m.__h,m._sb),m._sb=[],m.__h.length&&r.push(m),i=co(n);break e}m.componentWillUpdate!=
 null&&m.componentWillUpdate(v,m.__s,G),P&&m.componentDidUpdate!=null&&m.__h.push(function(){m.componentDidUpdate(y,S,A)})}if(m.context=G,m.props=v,m.__P=e,m.__e=!1,N=Re.__r,ee=0,P)m.state=m.__s,m.__d=
 !1,N&&N(t),h=m.render(m.props,m.state,m.context),nl.push.apply(m.__h,m._sb),m._sb=[];else do m.__d=!1,N&&N(t),h=m.render(m.props,m.state,m.context),m.state=m.__s;while(m.__d&&++ee<25);m.state=m.__s,m.
 getChildContext!=null&&(o=Cn(Cn({},o),m.getChildContext())),P&&!_&&m.getSnapshotBeforeUpdate!=null&&(A=m.getSnapshotBeforeUpdate(y,S)),K=h!=null&&h.type===rl&&h.key==null?Sa(h.props.children):h,i=ya(e,
@@ -38,7 +38,7 @@ if(e==null){if(v==null)return document.createTextNode(O);e=document.createElemen
 O.defaultValue!=null?null:l&&sl.call(e.childNodes),!i&&l!=null)for(A={},f=0;f<e.attributes.length;f++)A[(_=e.attributes[f]).name]=_.value;for(f in A)_=A[f],f=="dangerouslySetInnerHTML"?g=_:f=="childre\
 n"||f in O||f=="value"&&"defaultValue"in O||f=="checked"&&"defaultChecked"in O||Ys(e,f,null,_,s);for(f in O)_=O[f],f=="children"?m=_:f=="dangerouslySetInnerHTML"?h=_:f=="value"?y=_:f=="checked"?S=_:i&&
 typeof _!="function"||A[f]===_||Ys(e,f,_,A[f],s);if(h)i||g&&(h.__html==g.__html||h.__html==e.innerHTML)||(e.innerHTML=h.__html),t.__k=[];else if(g&&(e.innerHTML=""),ya(t.type=="template"?e.content:e,ll(
-m)?m:[m],t,n,o,v=="foreignObject"?"http://www.w3.org/1999/xhtml":s,l,r,l?l[0]:n.__k&&ao(n,0),i,u),l!=null)for(f=l.length;f--;)gr(l[f]);i&&v!="textarea"||(f="value",v=="progress"&&y==null?e.removeAttribute(
+m)?m:[m],t,n,o,v=="foreignObject"?"http://www.w3.org/1999/xhtml":s,l,r,l?l[0]:n.__k&&co(n,0),i,u),l!=null)for(f=l.length;f--;)gr(l[f]);i&&v!="textarea"||(f="value",v=="progress"&&y==null?e.removeAttribute(
 "value"):y!=null&&(y!==e[f]||v=="progress"&&!y||v=="option"&&y!=A[f])&&Ys(e,f,y,A[f],s),f="checked",S!=null&&S!=e[f]&&Ys(e,f,S,A[f],s))}return e}function wr(e,t,n){try{if(typeof e=="function"){var o=typeof e.
 __u=="function";o&&e.__u(),o&&t==null||(e.__u=e(t))}else e.current=t}catch(s){Re.__e(s,n)}}function Ta(e,t,n){var o,s;if(Re.unmount&&Re.unmount(e),(o=e.ref)&&(o.current&&o.current!=e.__e||wr(o,null,t)),
 (o=e.__c)!=null){if(o.componentWillUnmount)try{o.componentWillUnmount()}catch(l){Re.__e(l,t)}o.base=o.__P=o.__n=null}if(o=e.__k)for(s=0;s<o.length;s++)o[s]&&Ta(o[s],t,n||typeof e.type!="function");n||
@@ -48,30 +48,30 @@ children=null}sl=nl.slice,Re={__e:function(e,t,n,o){for(var s,l,r;t=t.__;)if((s=
 null&&(s.componentDidCatch(e,o||{}),r=s.__d),r)return s.__E=s}catch(i){e=i}throw e}},$a=0,Dd=function(e){return e!=null&&e.constructor===void 0},el.prototype.setState=function(e,t){var n;n=this.__s!=null&&
 this.__s!=this.state?this.__s:this.__s=Cn({},this.state),typeof e=="function"&&(e=e(Cn({},n),this.props)),e&&Cn(n,e),e!=null&&this.__v&&(t&&this._sb.push(t),ma(this))},el.prototype.forceUpdate=function(e){
 this.__v&&(this.__e=!0,e&&this.__h.push(e),ma(this))},el.prototype.render=rl,Bn=[],ga=typeof Promise=="function"?Promise.prototype.then.bind(Promise.resolve()):setTimeout,_a=function(e,t){return e.__v.
-__b-t.__v.__b},ol.__r=0,mr=Math.random().toString(8),Zs="__d"+mr,ys="__a"+mr,ba=/(PointerCapture)$|Capture$/i,$r=0,pr=ha(!1),hr=ha(!0),qd=0;var co,Je,yr,Pa,al=0,Da=[],et=Re,Ca=et.__b,Ea=et.__r,Aa=et.diffed,Oa=et.__c,Na=et.unmount,Ra=et.__;function vs(e,t){et.__h&&et.__h(Je,e,al||t),al=0;var n=Je.__H||(Je.__H={__:[],__h:[]});return e>=n.__.
-length&&n.__.push({}),n.__[e]}function J(e){return al=1,zd(Fa,e)}function zd(e,t,n){var o=vs(co++,2);if(o.t=e,!o.__c&&(o.__=[n?n(t):Fa(void 0,t),function(i){var u=o.__N?o.__N[0]:o.__[0],f=o.t(u,i);u!==
+__b-t.__v.__b},ol.__r=0,mr=Math.random().toString(8),Zs="__d"+mr,ys="__a"+mr,ba=/(PointerCapture)$|Capture$/i,$r=0,pr=ha(!1),hr=ha(!0),qd=0;var uo,Je,yr,Pa,al=0,Da=[],et=Re,Ca=et.__b,Ea=et.__r,Aa=et.diffed,Oa=et.__c,Na=et.unmount,Ra=et.__;function vs(e,t){et.__h&&et.__h(Je,e,al||t),al=0;var n=Je.__H||(Je.__H={__:[],__h:[]});return e>=n.__.
+length&&n.__.push({}),n.__[e]}function J(e){return al=1,zd(Fa,e)}function zd(e,t,n){var o=vs(uo++,2);if(o.t=e,!o.__c&&(o.__=[n?n(t):Fa(void 0,t),function(i){var u=o.__N?o.__N[0]:o.__[0],f=o.t(u,i);u!==
 f&&(o.__N=[f,o.__[1]],o.__c.setState({}))}],o.__c=Je,!Je.__f)){var s=function(i,u,f){if(!o.__c.__H)return!0;var h=!1,g=o.__c.props!==i;if(o.__c.__H.__.some(function(_){if(_.__N){h=!0;var y=_.__[0];_.__=
 _.__N,_.__N=void 0,y!==_.__[0]&&(g=!0)}}),l){var m=l.call(this,i,u,f);return h?m||g:m}return!h||g};Je.__f=!0;var l=Je.shouldComponentUpdate,r=Je.componentWillUpdate;Je.componentWillUpdate=function(i,u,f){
-if(this.__e){var h=l;l=void 0,s(i,u,f),l=h}r&&r.call(this,i,u,f)},Je.shouldComponentUpdate=s}return o.__N||o.__}function kt(e,t){var n=vs(co++,3);!et.__s&&kr(n.__H,t)&&(n.__=e,n.u=t,Je.__H.__h.push(n))}
-function Le(e,t){var n=vs(co++,4);!et.__s&&kr(n.__H,t)&&(n.__=e,n.u=t,Je.__h.push(n))}function de(e){return al=5,Et(function(){return{current:e}},[])}function Et(e,t){var n=vs(co++,7);return kr(n.__H,t)&&(n.__=e(),n.__H=t,n.__h=e),n.__}function qa(e){var t=vs(co++,10),n=J();return t.__=e,Je.componentDidCatch||(Je.componentDidCatch=function(o,s){t.__&&t.__(o,s),n[1](o)}),[n[0],function(){n[1](void 0)}]}function Vd(){for(var e;e=Da.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(il),t.__h.some(vr),t.__h=[]}catch(n){t.__h=[],et.__e(n,e.__v)}}}et.__b=function(e){Je=null,Ca&&Ca(e)},et.__=function(e,t){
-e&&t.__k&&t.__k.__m&&(e.__m=t.__k.__m),Ra&&Ra(e,t)},et.__r=function(e){Ea&&Ea(e),co=0;var t=(Je=e.__c).__H;t&&(yr===Je?(t.__h=[],Je.__h=[],t.__.some(function(n){n.__N&&(n.__=n.__N),n.u=n.__N=void 0})):
-(t.__h.some(il),t.__h.some(vr),t.__h=[],co=0)),yr=Je},et.diffed=function(e){Aa&&Aa(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&(Da.push(t)!==1&&Pa===et.requestAnimationFrame||((Pa=et.requestAnimationFrame)||
+if(this.__e){var h=l;l=void 0,s(i,u,f),l=h}r&&r.call(this,i,u,f)},Je.shouldComponentUpdate=s}return o.__N||o.__}function kt(e,t){var n=vs(uo++,3);!et.__s&&kr(n.__H,t)&&(n.__=e,n.u=t,Je.__H.__h.push(n))}
+function Le(e,t){var n=vs(uo++,4);!et.__s&&kr(n.__H,t)&&(n.__=e,n.u=t,Je.__h.push(n))}function de(e){return al=5,Et(function(){return{current:e}},[])}function Et(e,t){var n=vs(uo++,7);return kr(n.__H,t)&&(n.__=e(),n.__H=t,n.__h=e),n.__}function qa(e){var t=vs(uo++,10),n=J();return t.__=e,Je.componentDidCatch||(Je.componentDidCatch=function(o,s){t.__&&t.__(o,s),n[1](o)}),[n[0],function(){n[1](void 0)}]}function Vd(){for(var e;e=Da.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(il),t.__h.some(vr),t.__h=[]}catch(n){t.__h=[],et.__e(n,e.__v)}}}et.__b=function(e){Je=null,Ca&&Ca(e)},et.__=function(e,t){
+e&&t.__k&&t.__k.__m&&(e.__m=t.__k.__m),Ra&&Ra(e,t)},et.__r=function(e){Ea&&Ea(e),uo=0;var t=(Je=e.__c).__H;t&&(yr===Je?(t.__h=[],Je.__h=[],t.__.some(function(n){n.__N&&(n.__=n.__N),n.u=n.__N=void 0})):
+(t.__h.some(il),t.__h.some(vr),t.__h=[],uo=0)),yr=Je},et.diffed=function(e){Aa&&Aa(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&(Da.push(t)!==1&&Pa===et.requestAnimationFrame||((Pa=et.requestAnimationFrame)||
 Ud)(Vd)),t.__H.__.some(function(n){n.u&&(n.__H=n.u,n.u=void 0)})),yr=Je=null},et.__c=function(e,t){t.some(function(n){try{n.__h.some(il),n.__h=n.__h.filter(function(o){return!o.__||vr(o)})}catch(o){t.
 some(function(s){s.__h&&(s.__h=[])}),t=[],et.__e(o,n.__v)}}),Oa&&Oa(e,t)},et.unmount=function(e){Na&&Na(e);var t,n=e.__c;n&&n.__H&&(n.__H.__.some(function(o){try{il(o)}catch(s){t=s}}),n.__H=void 0,t&&
 et.__e(t,n.__v))};var La=typeof requestAnimationFrame=="function";function Ud(e){var t,n=function(){clearTimeout(o),La&&cancelAnimationFrame(t),setTimeout(e)},o=setTimeout(n,35);La&&(t=requestAnimationFrame(
 n))}function il(e){var t=Je,n=e.__c;typeof n=="function"&&(e.__c=void 0,n()),Je=t}function vr(e){var t=Je;e.__c=e.__(),Je=t}function kr(e,t){return!e||e.length!==t.length||t.some(function(n,o){return n!==
-e[o]})}function Fa(e,t){return typeof t=="function"?t(e):t}var ja=new URL("../../api/v1/",import.meta.url),xr=`pogod ${ja.pathname}`,Gd=1e4,fo=new EventTarget,He={name:"",role:"",session:!1,tokens:!1},uo=class extends Error{constructor(t,n,o=0){super(n),this.
-status=t,this.count=o}};function tt(e){return e instanceof uo?e:new uo(0,String(e))}function ul(){return He.role==="read"||nt()}function nt(){return He.role==="operate"||He.role==="admin"}function ge(e,t){
+e[o]})}function Fa(e,t){return typeof t=="function"?t(e):t}var ja=new URL("../../api/v1/",import.meta.url),xr=`pogod ${ja.pathname}`,Gd=1e4,mo=new EventTarget,He={name:"",role:"",session:!1,tokens:!1},fo=class extends Error{constructor(t,n,o=0){super(n),this.
+status=t,this.count=o}};function tt(e){return e instanceof fo?e:new fo(0,String(e))}function ul(){return He.role==="read"||nt()}function nt(){return He.role==="operate"||He.role==="admin"}function ge(e,t){
 let o=Object.entries(t).filter(([,s])=>s!==void 0&&s!=="").map(([s,l])=>`${s}=${encodeURIComponent(String(l))}`).join("&");return o?`${e}?${o}`:e}function me(...e){return e.map(encodeURIComponent).join(
 "/")}function kn(e,t){let n=AbortSignal.timeout(Gd);return Sr("GET",e,{signal:t?AbortSignal.any([t,n]):n})}async function De(e,t,n){let o={body:n&&JSON.stringify(n)};try{return await Sr(e,t,o)}catch(s){
-if(tt(s).status!==419)throw s;return await Pr(),Sr(e,t,o)}}function zo(){fo.dispatchEvent(new Event("change"))}async function Sr(e,t,n){if(/\/\.\.?(?:[/?]|$)/.test(t))throw new uo(400,'A browser canno\
+if(tt(s).status!==419)throw s;return await Pr(),Sr(e,t,o)}}function zo(){mo.dispatchEvent(new Event("change"))}async function Sr(e,t,n){if(/\/\.\.?(?:[/?]|$)/.test(t))throw new fo(400,'A browser canno\
 t ask for the names "." and "..".');let o=new Headers({Accept:"application/json"}),s=Tr();s&&o.set("Authorization",`Bearer ${s}`),e!=="GET"&&(o.set("Content-Type","application/json"),He.csrf_token&&o.
-set("X-CSRF-TOKEN",He.csrf_token));let l;try{l=await fetch(new URL(t,ja),{...n,method:e,headers:o})}catch{let u=e==="GET"?"":" The change may have been made: look before you try again.";throw new uo(0,
-`The node does not answer.${u}`)}let r=await l.json().catch(()=>{});if(l.ok&&(r!==void 0||l.status===204))return r;[401,403].includes(l.status)&&t!=="session"&&fo.dispatchEvent(new Event("refused"));let i=r?.
-detail??r?.message??`The answer (${l.status}) is not one of pogod's.`;throw new uo(l.status,i,r?.count)}var cl="";function Tr(){try{return localStorage.getItem(xr)??cl}catch{return cl}}function Mr(e){
+set("X-CSRF-TOKEN",He.csrf_token));let l;try{l=await fetch(new URL(t,ja),{...n,method:e,headers:o})}catch{let u=e==="GET"?"":" The change may have been made: look before you try again.";throw new fo(0,
+`The node does not answer.${u}`)}let r=await l.json().catch(()=>{});if(l.ok&&(r!==void 0||l.status===204))return r;[401,403].includes(l.status)&&t!=="session"&&mo.dispatchEvent(new Event("refused"));let i=r?.
+detail??r?.message??`The answer (${l.status}) is not one of pogod's.`;throw new fo(l.status,i,r?.count)}var cl="";function Tr(){try{return localStorage.getItem(xr)??cl}catch{return cl}}function Mr(e){
 cl="";try{e?localStorage.setItem(xr,e):localStorage.removeItem(xr)}catch{cl=e}}async function Pr(){let e=Tr();try{He=await kn("session")}catch(t){if(tt(t).status!==401||!e)throw t;Tr()===e&&Mr(""),He=
 await kn("session")}return He}async function Ha(e){let t=await De("POST","session",e);Mr(t.secret)}async function Ia(){try{await De("DELETE","session")}finally{Mr("")}}function E(e,t={}){return ge(`#/${e}`,t)}function At({queue:e,id:t}){return E("job",{queue:e,id:t})}function Cr(){let[,e="",t=""]=/^#\/([^?]*)\??(.*)$/.exec(location.hash)??[];return{view:e,params:Object.
-fromEntries(new URLSearchParams(t))}}function ye(e){let{view:t,params:n}=Cr();return E(t,{...n,...e})}function Vo(e){location.hash=e}function mo(e){location.replace(e)}function Wa(){let[e,t]=J(Cr);return kt(
+fromEntries(new URLSearchParams(t))}}function ye(e){let{view:t,params:n}=Cr();return E(t,{...n,...e})}function Vo(e){location.hash=e}function po(e){location.replace(e)}function Wa(){let[e,t]=J(Cr);return kt(
 ()=>{let n=()=>t(Cr());return addEventListener("hashchange",n),n(),()=>removeEventListener("hashchange",n)},[]),e}function ks(e){let t;return()=>t??=e()}var Jd=ks(()=>new Intl.NumberFormat("en")),Qd=ks(()=>new Intl.NumberFormat("en",{notation:"compact",maximumSignificantDigits:3})),Ba=ks(()=>new Intl.DateTimeFormat(
 "en-GB",{day:"numeric",month:"short",hour:"2-digit",minute:"2-digit",second:"2-digit",timeZoneName:"short"})),Kd=ks(()=>new Intl.DateTimeFormat("en-GB",{hour:"2-digit",minute:"2-digit"})),Yd=ks(()=>new Intl.
 DateTimeFormat("en-GB",{weekday:"short",day:"numeric"})),Ce="\u2013",D=e=>Jd().format(e),En=e=>Qd().format(e);function gt(e){return e===null?Ce:e>0&&e<.01?"<0.01":e>=100?D(Math.round(e)):String(Number(
@@ -89,7 +89,7 @@ r),s=setTimeout(l,Zd);function l(){Ar=!1,clearTimeout(s),o.disconnect(),n.abort(
 t);u?.focus({preventScroll:!0}),scrollY>=e-1&&(u||!t)&&l()}Ar=!0;for(let i of["wheel","pointerdown","keydown"])addEventListener(i,l,{signal:n.signal,passive:!0});return o.observe(document.body),l}function tm({
 target:e}){let t=e instanceof Element?e.closest("a"):null;t&&ml({top:scrollY,link:t.closest("main")?t.hash:void 0})}function nm(){clearTimeout(Or),Ar||(Or=setTimeout(()=>ml({top:scrollY,link:void 0}),
 Xd))}history.scrollRestoration="manual";addEventListener("click",tm);addEventListener("scroll",nm,{passive:!0});addEventListener("popstate",()=>clearTimeout(Or));var Ee=2e3,Ie=5e3,ot=15e3;function Nr(e,t){let n=new AbortController,o=0;async function s(i){clearTimeout(o),n.abort();let{signal:u}=n=new AbortController;(i||!document.hidden)&&await e(u,i),u.aborted||
-(o=setTimeout(s,t,!1))}let l=()=>s(!0),r=()=>document.hidden||s(!1);return fo.addEventListener("change",l),document.addEventListener("visibilitychange",r),s(!0),()=>{clearTimeout(o),n.abort(),fo.removeEventListener(
+(o=setTimeout(s,t,!1))}let l=()=>s(!0),r=()=>document.hidden||s(!1);return mo.addEventListener("change",l),document.addEventListener("visibilitychange",r),s(!0),()=>{clearTimeout(o),n.abort(),mo.removeEventListener(
 "change",l),document.removeEventListener("visibilitychange",r)}}var om=0;function Rr(e){Le(()=>{let t=n=>document.querySelector("main")?.setAttribute("aria-busy",String((om+=n)>0));return t(Number(e)),
 ()=>t(-Number(e))},[e])}function U(e,t){let[n,o]=J({});return Rr(e!==""&&n.path!==e),Le(()=>{if(e)return Nr(async s=>{try{let l=await kn(e,s);s.aborted||o({path:e,data:l})}catch(l){if(s.aborted)return;
 let r=tt(l);o(i=>({path:e,data:i.path===e?i.data:void 0,problem:r}))}},t)},[e,t]),e?n:{}}function Ja(){let[,e]=J(0);Le(()=>{let t=setInterval(()=>document.hidden||e(n=>n+1),1e3);return()=>clearInterval(
@@ -104,7 +104,7 @@ o=n[h][g],l===1?o==="<"?(f(),u=[u],l=3):r+=o:l===4?r==="--"&&o===">"?(l=1,r=""):
 6.5 1.5V4M9.5 1.5V4M6.5 12v2.5M9.5 12v2.5M1.5 6.5H4M1.5 9.5H4M12 6.5h2.5M12 9.5h2.5",channels:"M8 8h.01M5.5 5.5a3.5 3.5 0 000 5M10.5 5.5a3.5 3.5 0 010 5M3.4 3.4a6.5 6.5 0 000 9.2M12.6 3.4a6.5 6.5 0 01\
 0 9.2",cluster:"M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11zM5 4.75h.01M5 11.25h.01",good:"M8 2a6 6 0 100 12A6 6 0 008 2zM5.5 8.2l1.8 1.8 3.2-3.8",warn:"M8 2.2l6.3 11H1.7zM8 6.5v3M8 11.4h.01",bad:"M8 2a6 6 \
 0 100 12A6 6 0 008 2zM8 5v3.5M8 10.8h.01",calm:"M8 2a6 6 0 100 12A6 6 0 008 2zM8 7.5V11M8 5.2h.01",close:"M4.5 4.5l7 7M11.5 4.5l-7 7",delete:"M3 4.5h10M6.5 4.5v-2h3v2M4.5 4.5l.5 9h6l.5-9",theme:"M8 2a\
-6 6 0 100 12A6 6 0 008 2zM8 2v12M8 6l3-3M8 9.5l5-5M8 13l5.8-5.8"};function Dt({name:e}){return a`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d=${sm[e]} /></svg>`}var pl=()=>{},Za=()=>{};function po(e){Za({content:e})}function Lr(e){pl(e)}function Xa(){let[e,t]=J(void 0),[n,o]=J(void 0),s=de(null);[pl,Za]=[t,o],kt(()=>{let i=e&&!e.bad?setTimeout(t,8e3,void 0):0;
+6 6 0 100 12A6 6 0 008 2zM8 2v12M8 6l3-3M8 9.5l5-5M8 13l5.8-5.8"};function Dt({name:e}){return a`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d=${sm[e]} /></svg>`}var pl=()=>{},Za=()=>{};function ho(e){Za({content:e})}function Lr(e){pl(e)}function Xa(){let[e,t]=J(void 0),[n,o]=J(void 0),s=de(null);[pl,Za]=[t,o],kt(()=>{let i=e&&!e.bad?setTimeout(t,8e3,void 0):0;
 return()=>clearTimeout(i)},[e]);let l=()=>s.current?.close();return Le(()=>(n&&s.current?.showModal(),addEventListener("hashchange",l),()=>removeEventListener("hashchange",l)),[n]),a`<dialog ref=${s} aria-labelledby="question" onClose=${()=>s.
 current?.open||o(void 0)}>${n?.content(l)}</dialog>
 		<div class="messages" role="status">
@@ -122,7 +122,7 @@ current?.open||o(void 0)}>${n?.content(l)}</dialog>
 			<button onClick=${h}>${o?.[2]??"Keep it"}</button>
 			<button class=${s==="primary"?s:"danger"} onClick=${()=>(h(),u())}>${e}</button>
 		</div>`;return a`<button class=${s} aria-label=${t&&`${e} ${t}`} title=${l?e:void 0}
-			aria-disabled=${r} onClick=${o?()=>po(f):u}>
+			aria-disabled=${r} onClick=${o?()=>ho(f):u}>
 		${l??e}
 	</button>`}function Ms({kind:e,name:t,paused:n,style:o}){return a`<${_t} verb=${n?"Resume":"Pause"} of=${t} act=${async()=>(await De("POST",me(e,t,n?"resume":"pause")),{text:n?`Resumed ${t}.`:`Paused\
  ${t}. What runs now will finish.`})} style=${o} />`}function ce({title:e,above:t,badge:n,children:o}){return kt(()=>{document.title=`${e} \xB7 ${He.application?.name??"pogod"}`},[e]),a`<header class="heading">
@@ -147,8 +147,8 @@ function hl({label:e,children:t}){return a`<pre tabindex="0" role="group" aria-l
 			<a href=${ye({[n]:s,from:""})} aria-current=${s===o}>${l}</a>
 		`)}
 	</div>`}function qt({label:e,param:t="match",value:n=""}){let[o,s]=J(n),l=de(0);kt(()=>s(i=>i.trim()===n?i:n),[n]),kt(()=>()=>clearTimeout(l.current),[]);function r({currentTarget:{value:i}}){s(i),clearTimeout(
-l.current),l.current=setTimeout(()=>mo(ye({[t]:i.trim(),from:""})),150)}return a`<input type="search" aria-label=${e} placeholder=${e} value=${o} onInput=${r} />`}function Go(e,t=""){return e.toLowerCase().
-includes(t.toLowerCase())}function ho(e){try{return e(localStorage)??null}catch{return null}}var qr=new URL("icon.svg",import.meta.url).href;function tc({entry:e,overview:t,away:n,onSignOut:o}){let s=de(null);Le(()=>{let h=s.current?.querySelector("[aria-current]");s.current?.scrollTo((h?.offsetLeft??
+l.current),l.current=setTimeout(()=>po(ye({[t]:i.trim(),from:""})),150)}return a`<input type="search" aria-label=${e} placeholder=${e} value=${o} onInput=${r} />`}function Go(e,t=""){return e.toLowerCase().
+includes(t.toLowerCase())}function $o(e){try{return e(localStorage)??null}catch{return null}}var qr=new URL("icon.svg",import.meta.url).href;function tc({entry:e,overview:t,away:n,onSignOut:o}){let s=de(null);Le(()=>{let h=s.current?.querySelector("[aria-current]");s.current?.scrollTo((h?.offsetLeft??
 0)-100,0)},[e]);let l=[["","Overview"],["pages","Pages",t?.pages.failing,"failed lately"],["queues","Queues"],["jobs","Jobs",t?.jobs.failed,"failed"],["names","Names"],["batches","Batches"],["schedule\
 s","Schedules",t?.schedules.failing_total,"failing"],["locks","Locks"],["workers","Workers"],["channels","Channels"],["cluster","Cluster",t?.nodes.down.length,"down"]],{application:r}=He,i=l.filter(([
 h])=>h!=="batches"||He.batches),u=He.name==="anyone"?t?.node.mode:He.name,f=()=>Ia().then(o,o);return a`<nav class="navigation" aria-label="Views">
@@ -179,7 +179,7 @@ h])=>h!=="batches"||He.batches),u=He.name==="anyone"?t?.node.mode:He.name,f=()=>
 			<${lm} />
 		</div>
 	</nav>`}var Dr="pogod theme",Fr=matchMedia("(prefers-color-scheme: dark)");function nc(e){document.documentElement.dataset.theme=e??(Fr.matches?"dark":"light"),dispatchEvent(new Event("theme"))}var oc=()=>nc(
-ho(e=>e.getItem(Dr)));Fr.addEventListener("change",oc);oc();function lm(){let[,e]=J(""),t=document.documentElement.dataset.theme==="dark"?"light":"dark";function n(){let o=t==="dark"===Fr.matches;ho(s=>o?
+$o(e=>e.getItem(Dr)));Fr.addEventListener("change",oc);oc();function lm(){let[,e]=J(""),t=document.documentElement.dataset.theme==="dark"?"light":"dark";function n(){let o=t==="dark"===Fr.matches;$o(s=>o?
 s.removeItem(Dr):s.setItem(Dr,t)),nc(t),e(t)}return a`<button class="plain" aria-label="Use ${t} colours" title="Use ${t} colours" onClick=${n}>
 		<${Dt} name="theme" />
 	</button>`}function Qe({label:e,columns:t,rows:n,id:o,order:s}){let l=t.filter(g=>g!==!1),r=de(null),i=de(new Map),u=g=>i.current.get(o(g))??i.current.size,f=Uo(r.current)?[...n].sort((g,m)=>u(g)-u(m)):n;i.current=
@@ -296,14 +296,14 @@ t);return{kind:o.every(([s],l)=>s===String(l))?"list":"object",text:"",members:o
 test(t))throw new SyntaxError("no length");return Number(t)}#o(t){let n=this.#l(this.#t.indexOf(t.charCodeAt(0),this.#e)-this.#e);return this.#e++,n}#s(t){if(this.#l(t.length)!==t)throw new SyntaxError(
 `no ${t}`)}#l(t){if(t<0||this.#e+t>this.#t.length)throw new SyntaxError("cut off");return fm.decode(this.#t.subarray(this.#e,this.#e+=t))}};var cc="passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd|otp|pin|cv[cv])(?![a-z])|secret|token|credential|authorization|cookie|signature|(?:api|access|private)[-_ ]?key|card[-_ ]?number",dm=new RegExp(cc,
 "i"),mm=new RegExp(`(?:${cc})[\\w-]{0,32}\\\\*["']?\\s?[=:;]|\\bBearer (?=\\S{16})|://[^/:@\\s]{0,128}:(?=[^/@\\s]{1,256}@)`,"i"),$l="\u2022\u2022\u2022\u2022\u2022\u2022",Wr=e=>dm.test(e);function gl(e){
-let t=mm.exec(e);return t?e.slice(0,t.index+t[0].length)+$l:e}function Cs(e){return pm(e)??ac(e)??{kind:"string",text:e}}function go(e){return e.kind==="string"?Cs(e.text):e}function pm(e){if(!/^\s*[[{]/.
+let t=mm.exec(e);return t?e.slice(0,t.index+t[0].length)+$l:e}function Cs(e){return pm(e)??ac(e)??{kind:"string",text:e}}function _o(e){return e.kind==="string"?Cs(e.text):e}function pm(e){if(!/^\s*[[{]/.
 test(e))return;function t(n,o,s){return typeof o=="string"?{kind:"string",text:o}:typeof o!="object"||o===null?{kind:"literal",text:s?.source??String(o)}:{kind:Array.isArray(o)?"list":"object",text:"",
-members:Object.entries(o)}}try{return JSON.parse(e,t)}catch{return}}function $o(e,t){return e?.members?.find(([n])=>n===t)?.[1]}function Qo({payload:e,attempts:t,max_attempts:n=0}){let o=/^\{"uuid":.{0,1000}?,"maxTries":(\d+),/.
+members:Object.entries(o)}}try{return JSON.parse(e,t)}catch{return}}function go(e,t){return e?.members?.find(([n])=>n===t)?.[1]}function Qo({payload:e,attempts:t,max_attempts:n=0}){let o=/^\{"uuid":.{0,1000}?,"maxTries":(\d+),/.
 exec(e)?.[1];return n===Number(o)+1&&t<n?n-1:n}var hm=new RegExp("^(?:job|connection|queue|delay|afterCommit|middleware|chain\\w+|batchId|messageGroup|deduplicator|tries|timeout|backoff)$"),uc='{"mess\
-enger":1,';function $m(e){let t=/^"(?:php|body)":"(?:[^"\\]|\\.)*"/.exec(e.slice(uc.length))?.[0],n=Cs(`{${t??""}}`),[o,s]=[$o(n,"php"),$o(n,"body")];return(o?$o(go(o),"message"):s&&go(s))??{kind:"str\
-ing",text:""}}function fc(e){let t=e.startsWith(uc)?$m(e):Cs(e);if(!t.members)return gl(t.text.slice(0,400)).slice(0,200);let n=$o($o(t,"data"),"command"),s=(n?(go(n).members??[]).filter(([l])=>!hm.test(
-l)):t.members).filter(([,l])=>l.text!=="null");return dc(s,0).slice(0,200)}function dc(e,t){return e.slice(0,8).map(([o,s])=>Wr(o)?`${o}: ${$l}`:/^\d+$/.test(o)?Ir(go(s),t):`${o}: ${Ir(go(s),t)}`).join(
-", ")+(e.length>8?", \u2026":"")}function Ir(e,t){let n=r=>r.slice(r.lastIndexOf("\\")+1);if(!e.members)return gl(e.text.slice(0,400)).slice(0,80);let[o,s]=[$o(e,"class"),$o(e,"id")];if(e.text.endsWith(
+enger":1,';function $m(e){let t=/^"(?:php|body)":"(?:[^"\\]|\\.)*"/.exec(e.slice(uc.length))?.[0],n=Cs(`{${t??""}}`),[o,s]=[go(n,"php"),go(n,"body")];return(o?go(_o(o),"message"):s&&_o(s))??{kind:"str\
+ing",text:""}}function fc(e){let t=e.startsWith(uc)?$m(e):Cs(e);if(!t.members)return gl(t.text.slice(0,400)).slice(0,200);let n=go(go(t,"data"),"command"),s=(n?(_o(n).members??[]).filter(([l])=>!hm.test(
+l)):t.members).filter(([,l])=>l.text!=="null");return dc(s,0).slice(0,200)}function dc(e,t){return e.slice(0,8).map(([o,s])=>Wr(o)?`${o}: ${$l}`:/^\d+$/.test(o)?Ir(_o(s),t):`${o}: ${Ir(_o(s),t)}`).join(
+", ")+(e.length>8?", \u2026":"")}function Ir(e,t){let n=r=>r.slice(r.lastIndexOf("\\")+1);if(!e.members)return gl(e.text.slice(0,400)).slice(0,80);let[o,s]=[go(e,"class"),go(e,"id")];if(e.text.endsWith(
 "\\ModelIdentifier")&&o&&s)return`${n(o.text)} ${Ir(s,t)}`;if(e.text)return n(e.text);let l=t<2?dc(e.members,t+1):"\u2026";return e.kind==="list"?`[${l}]`:`{${l}}`}var mc=100,gm=600;function Br({value:e,depth:t=0}){let[n,o]=J(mc),{members:s}=e;if(!s)return a`<${pc} value=${e} />`;let l=t<4&&s.length<=24,r=e.text.endsWith("\\Messenger\\Envelope")?"stamps":void 0,
 i=()=>o(n+10*mc);return a`<ul>
 		${s.slice(0,n).map(([u,f])=>a`
@@ -313,7 +313,7 @@ i=()=>o(n+10*mc);return a`<ul>
 			<button class="link" onClick=${i}>${D(s.length-n)} more</button>
 		</li>`}
 		${s.length===0&&a`<li class="muted">empty</li>`}
-	</ul>`}function _m({name:e,value:t,depth:n,open:o}){let s=Et(()=>go(t),[t]),[l,r]=J(o&&(n<2||(s.members?.length??0)<=8)),[i,u]=J(!1),f=a`<bdi class="name">${e}</bdi>`;if(Wr(e)&&!i&&s.text!=="null")return a`<li>
+	</ul>`}function _m({name:e,value:t,depth:n,open:o}){let s=Et(()=>_o(t),[t]),[l,r]=J(o&&(n<2||(s.members?.length??0)<=8)),[i,u]=J(!1),f=a`<bdi class="name">${e}</bdi>`;if(Wr(e)&&!i&&s.text!=="null")return a`<li>
 			${f} ${$l} <button class="link" aria-label="Show ${e}" onClick=${()=>u(!0)}>Show</button>
 		</li>`;if(!s.members)return a`<li>${f} <${pc} value=${s} revealed=${i} /></li>`;let h=Y(s.members.length,s.kind==="list"?"item":"key");return s.members.length===0?a`<li>${f} <span class="muted">${s.
 text||"empty"}</span></li>`:a`<li>
@@ -375,7 +375,7 @@ if(i&&i.payload.length>Sm&&!o&&s(!0),!i||u?.status===404){let A=a`<${W}>
 			<//>
 		<//>`;return a`<${ce} title="Job ${t}" above=${["Jobs",E("jobs")]} />
 			${u?.status===404?A:a`<${re} of=${l} />`}`}let h=E("jobs",{queue:e,state:i.state}),g=[i.stopped?`Jobs of ${e}`:`${An[i.state]} in ${e}`,h],m=a`<${bl} job=${i} />`,_=f>=i.payload_bytes,y=location.hash,
-S=A=>{location.hash===y&&mo(A??h)};return a`<${ce} title=${i.name||`Job ${i.id}`} above=${g} badge=${m}>
+S=A=>{location.hash===y&&po(A??h)};return a`<${ce} title=${i.name||`Job ${i.id}`} above=${g} badge=${m}>
 			<${wl} job=${i} onGone=${S} />
 			${i.state==="completed"&&_&&a`<${$c} job=${i} onGone=${S} />`}
 		<//>
@@ -486,7 +486,7 @@ on was given",[s,l]=n?["Messages",e.messages]:["Reasons",e.reasons];return a`<di
 		<ul>
 			${s.map(([r,i])=>a`<li><b>${D(i)}</b> <bdi>${o(r)}</bdi></li>`)}
 			${l>0&&a`<li class="muted"><b>${D(l)}</b> <span>more</span></li>`}
-		</ul>`}function Os({label:e,of:t,style:n,...o}){return nt()?a`<button class=${n} aria-label="${e} ${t}" onClick=${()=>po(l=>a`<${Lm} ...${o} close=${l} />`)}>${e}</button>`:null}function Lm({title:e,verb:t,act:n,
+		</ul>`}function Os({label:e,of:t,style:n,...o}){return nt()?a`<button class=${n} aria-label="${e} ${t}" onClick=${()=>ho(l=>a`<${Lm} ...${o} close=${l} />`)}>${e}</button>`:null}function Lm({title:e,verb:t,act:n,
 children:o,close:s}){let[l,r]=J(!1),[i,u]=J("");async function f(h){if(h.preventDefault(),l)return;let g=h.target,m=Object.fromEntries([...new FormData(g)].map(([_,y])=>[_,String(y).trim()]));r(!0);try{
 Lr({text:await n(m)}),g.isConnected&&s()}catch(_){let y=pe(tt(_).message);g.isConnected?u(y):Lr({text:y,bad:!0})}r(!1),zo()}return a`<form onSubmit=${f}>
 		<h2 id="question">${e}</h2>
@@ -502,7 +502,7 @@ Lr({text:await n(m)}),g.isConnected&&s()}catch(_){let y=pe(tt(_).message);g.isCo
 		</select>
 	<//>`}function yl(e){return e?{failed:"Failed",completed:"Ended"}[e]??"Pushed":"Ended or pushed"}var Tc=e=>/^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)$/.test(e)&&!isNaN(xe(e));function Mc(e){return e.trim().
 toLowerCase()==="reload"?"this reload":Tc(e)?Xe(xe(e)):/^\d{4}[-/]/.test(e)?/(?:Z|UTC|GMT|:\d\d\s*[+-][\d:]+)$/i.test(e)?e:`${e} UTC`:/^[\d.]+$/.test(e)?`${e} s ago`:`${e} ago`}var qm=[["","Any time"],
-["reload","Since this reload"],["1h","1 hour"],["24h","24 hours"]];function Pc({filter:e,reloadedAt:t}){let{since:n="",before:o,state:s}=e,l=`This node last reloaded or started on ${Xe(xe(t))}`,r=()=>po(
+["reload","Since this reload"],["1h","1 hour"],["24h","24 hours"]];function Pc({filter:e,reloadedAt:t}){let{since:n="",before:o,state:s}=e,l=`This node last reloaded or started on ${Xe(xe(t))}`,r=()=>ho(
 i=>a`<${Fm} filter=${e} close=${i} />`);return a`<div class="period">
 		<div class="choice" role="group" aria-label="${yl(s)} when">
 			${qm.map(([i,u])=>a`<a href=${ye({since:i,before:""})}
@@ -528,7 +528,7 @@ since",before:"before"},Ec={...Object.fromEntries(Object.keys(Cc).map(e=>[e,null
 let s=e[n];if(n==="since"||n==="before")return{key:n,label:`${yl(e.state)} ${o}`,value:Mc(s)};let l=An[s];return{key:n,label:o,value:{state:l,unnamed:"none",reason:t||`group ${s}`}[n]??s}})}function Gr(e){
 let t=["state","queue","name","name_contains","unnamed","reason","since","before"];return Object.keys(e).every(n=>t.includes(n))}var jm={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",effect:"Each becomes a new job in its queue."},Ac={path:"jobs/run",verb:"Run",doing:"Making ready",done:"Made ready",effect:"Thei\
 r delay ends now."},kl={path:"jobs/delete",verb:"Delete",doing:"Deleting",done:"Deleted",effect:"This cannot be undone.",danger:!0},Hm={...kl,verb:"Stop",doing:"Stopping",done:"Stopped",effect:"They a\
-re interrupted, and not tried again."},Im=new Map([["failed",[jm,kl]],["delayed",[Ac,kl]],["ready",[kl]],["reserved",[Hm]]]);function Oc({filter:e,reason:t}){return nt()?Im.get(e.state)?.map(n=>{let o=()=>po(
+re interrupted, and not tried again."},Im=new Map([["failed",[jm,kl]],["delayed",[Ac,kl]],["ready",[kl]],["reserved",[Hm]]]);function Oc({filter:e,reason:t}){return nt()?Im.get(e.state)?.map(n=>{let o=()=>ho(
 s=>a`
 			<${Bm} deed=${n} filter=${e} reason=${t} close=${s} />
 		`);return a`<button key=${n.verb} class=${n.danger?"":"primary"} onClick=${o}>
@@ -579,14 +579,14 @@ a`<${Os} label="Hold…" of="the group ${t}" style=${o} verb="Hold" act=${async 
 			title=${a`Hold the group <bdi>${t}</bdi>`}>
 		<p>What runs now will finish. Its other jobs wait, and spend no attempt. The rest of ${e} goes on.</p>
 		<${Ns} />
-	<//>`}var Vm="uplot",Um="u-hz",Gm="u-vt",Jm="u-title",Qm="u-wrap",Km="u-under",Ym="u-over",Zm="u-axis",wo="u-off",Xm="u-select",ep="u-cursor-x",tp="u-cursor-y",np="u-cursor-pt",op="u-legend",sp="u-live",lp="\
+	<//>`}var Vm="uplot",Um="u-hz",Gm="u-vt",Jm="u-title",Qm="u-wrap",Km="u-under",Ym="u-over",Zm="u-axis",yo="u-off",Xm="u-select",ep="u-cursor-x",tp="u-cursor-y",np="u-cursor-pt",op="u-legend",sp="u-live",lp="\
 u-inline",rp="u-series",ip="u-marker",Lc="u-label",ap="u-value",Ls="width",Ds="height";var Dc="bottom",Yo="left",Kr="right",mi="#000",qc=mi+"0",Yr="mousemove",Fc="mousedown",Zr="mouseup",jc="mouseenter",Hc="mouseleave",Ic="dblclick",cp="resize",up="scroll",Wc="change",Pl="dppxchange",pi="\
 --",ss=typeof window<"u",oi=ss?document:null,Xo=ss?window:null,fp=ss?navigator:null,ve,xl;function si(){let e=devicePixelRatio;ve!=e&&(ve=e,xl&&ri(Wc,xl,si),xl=matchMedia(`(min-resolution: ${ve-.001}d\
-ppx) and (max-resolution: ${ve+.001}dppx)`),yo(Wc,xl,si),Xo.dispatchEvent(new CustomEvent(Pl)))}function zt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function li(e,t){let n=e.classList;
+ppx) and (max-resolution: ${ve+.001}dppx)`),vo(Wc,xl,si),Xo.dispatchEvent(new CustomEvent(Pl)))}function zt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function li(e,t){let n=e.classList;
 n.contains(t)&&n.remove(t)}function ze(e,t,n){e.style[t]=n+"px"}function mn(e,t,n,o){let s=oi.createElement(e);return t!=null&&zt(s,t),n?.insertBefore(s,o),s}function Xt(e,t){return mn("div",e,t)}var Bc=new WeakMap;
-function xn(e,t,n,o,s){let l="translate("+t+"px,"+n+"px)",r=Bc.get(e);l!=r&&(e.style.transform=l,Bc.set(e,l),t<0||n<0||t>o||n>s?zt(e,wo):li(e,wo))}var zc=new WeakMap;function Vc(e,t,n){let o=t+n,s=zc.
+function xn(e,t,n,o,s){let l="translate("+t+"px,"+n+"px)",r=Bc.get(e);l!=r&&(e.style.transform=l,Bc.set(e,l),t<0||n<0||t>o||n>s?zt(e,yo):li(e,yo))}var zc=new WeakMap;function Vc(e,t,n){let o=t+n,s=zc.
 get(e);o!=s&&(zc.set(e,o),e.style.background=t,e.style.borderColor=n)}var Uc=new WeakMap;function Gc(e,t,n,o){let s=t+""+n,l=Uc.get(e);s!=l&&(Uc.set(e,s),e.style.height=n+"px",e.style.width=t+"px",e.style.
-marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var hi={passive:!0},dp={...hi,capture:!0};function yo(e,t,n,o){t.addEventListener(e,n,o?dp:hi)}function ri(e,t,n,o){t.removeEventListener(e,n,
+marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var hi={passive:!0},dp={...hi,capture:!0};function vo(e,t,n,o){t.addEventListener(e,n,o?dp:hi)}function ri(e,t,n,o){t.removeEventListener(e,n,
 hi)}ss&&si();function pn(e,t,n,o){let s;n=n||0,o=o||t.length-1;let l=o<=2147483647;for(;o-n>1;)s=l?n+o>>1:Vt((n+o)/2),t[s]<e?n=s:o=s;return e-t[n]<=t[o]-e?n:o}function yu(e){return(n,o,s)=>{let l=-1,r=-1;
 for(let i=o;i<=s;i++)if(e(n[i])){l=i;break}for(let i=s;i>=o;i--)if(e(n[i])){r=i;break}return[l,r]}}var vu=e=>e!=null,ku=e=>e!=null&&e>0,Al=yu(vu),mp=yu(ku);function pp(e,t,n,o=0,s=!1){let l=s?mp:Al,r=s?
 ku:vu;[t,n]=l(e,t,n);let i=e[t],u=e[t];if(t>-1)if(o==1)i=e[t],u=e[n];else if(o==-1)i=e[n],u=e[t];else for(let f=t;f<=n;f++){let h=e[f];r(h)&&(h<i?i=h:h>u&&(u=h))}return[i??Ae,u??-Ae]}function Ol(e,t,n,o){
@@ -598,9 +598,9 @@ ut(t)),A=Nn(S),O=ut(A-y);(_<1e-24||O>10)&&(_=0,(e==0||t==0)&&(_=1e-24,g==2&&f!=A
 f&&(g==1||g==3&&N<=f||g==2&&N>=f)?f:Ae,K=Ot(i,N<ee&&e>=ee?ee:hn(ee,N)),ne=v*(_==0?t==0?.1:1:r),z=Oe(Nl(t+ne,T/10),24),C=t<=h&&(m==1||m==3&&z>=h||m==2&&z<=h)?h:-Ae,oe=hn(u,z>C&&t<=C?C:Ot(C,z));return K==
 oe&&K==0&&(oe=100),[K,oe]}var gp=new Intl.NumberFormat(ss?fp.language:"en-US"),_i=e=>gp.format(e),Ut=Math,Ml=Ut.PI,ut=Ut.abs,Vt=Ut.floor,ct=Ut.round,en=Ut.ceil,hn=Ut.min,Ot=Ut.max,es=Ut.pow,Kc=Ut.sign,
 Nn=Ut.log10,xu=Ut.log2,_p=(e,t=1)=>Ut.sinh(e)*t,Xr=(e,t=1)=>Ut.asinh(e/t),Ae=1/0;function Yc(e){return(Nn((e^e>>31)-(e>>31))|0)+1}function ii(e,t,n){return hn(Ot(e,t),n)}function Su(e){return typeof e==
-"function"}function ue(e){return Su(e)?e:()=>e}var bp=()=>{},Tu=e=>e,Mu=(e,t)=>t,wp=e=>null,Zc=e=>!0,Xc=(e,t)=>e==t,yp=/\.\d*?(?=9{6,}|0{6,})/gm,vo=e=>{if(Eu(e)||Yn.has(e))return e;let t=`${e}`,n=t.match(
-yp);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,l]=t.split("e");return+`${vo(s)}e${l}`}return Oe(e,o)};function _o(e,t){return vo(Oe(vo(e/t))*t)}function Nl(e,t){return vo(en(
-vo(e/t))*t)}function Pu(e,t){return vo(Vt(vo(e/t))*t)}function Oe(e,t=0){if(Eu(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return ct(o)/n}var Yn=new Map;function Cu(e){return((""+e).split(".")[1]||
+"function"}function ue(e){return Su(e)?e:()=>e}var bp=()=>{},Tu=e=>e,Mu=(e,t)=>t,wp=e=>null,Zc=e=>!0,Xc=(e,t)=>e==t,yp=/\.\d*?(?=9{6,}|0{6,})/gm,ko=e=>{if(Eu(e)||Yn.has(e))return e;let t=`${e}`,n=t.match(
+yp);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,l]=t.split("e");return+`${ko(s)}e${l}`}return Oe(e,o)};function bo(e,t){return ko(Oe(ko(e/t))*t)}function Nl(e,t){return ko(en(
+ko(e/t))*t)}function Pu(e,t){return ko(Vt(ko(e/t))*t)}function Oe(e,t=0){if(Eu(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return ct(o)/n}var Yn=new Map;function Cu(e){return((""+e).split(".")[1]||
 "").length}function Hs(e,t,n,o){let s=[],l=o.map(Cu);for(let r=t;r<n;r++){let i=ut(r),u=Oe(es(e,r),i);for(let f=0;f<o.length;f++){let h=e==10?+`${o[f]}e${r}`:o[f]*u,g=(r>=0?0:i)+(r>=l[f]?0:l[f]),m=e==
 10?h:Oe(h,g);s.push(m),Yn.set(m,g)}}return s}var js={},bi=[],ts=[null,null],Kn=Array.isArray,Eu=Number.isInteger,vp=e=>e===void 0;function eu(e){return typeof e=="string"}function Rl(e){let t=!1;if(e!=
 null){let n=e.constructor;t=n==null||n==Object}return t}function kp(e){return e!=null&&typeof e=="object"}var xp=Object.getPrototypeOf(Uint8Array),Au="__proto__";function ns(e,t=Rl){let n;if(Kn(e)){let o=e.
@@ -620,7 +620,7 @@ getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>Rs(e.getHours()),H:e=>e.getHours(),
 getHours()>=12?"p":"a",mm:e=>Rs(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>Rs(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>qp(e.getMilliseconds())};function wi(e,t){t=t||Dp;let n=[],o=/\{([a-z]+)\}|[^{]+/gi,
 s;for(;s=o.exec(e);)n.push(s[0][0]=="{"?Fp[s[1]]:s[0]);return l=>{let r="";for(let i=0;i<n.length;i++)r+=typeof n[i]=="string"?n[i]:n[i](l,t);return r}}var jp=new Intl.DateTimeFormat().resolvedOptions().
 timeZone;function Hp(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==jp?n=e:(n=new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),
-n}var Lu=e=>e%1==0,El=[1,2,2.5,5],Ip=Hs(10,-32,0,El),Du=Hs(10,0,32,El),Wp=Du.filter(Lu),bo=Ip.concat(Du),yi=`
+n}var Lu=e=>e%1==0,El=[1,2,2.5,5],Ip=Hs(10,-32,0,El),Du=Hs(10,0,32,El),Wp=Du.filter(Lu),wo=Ip.concat(Du),yi=`
 `,qu="{YYYY}",tu=yi+qu,Fu="{M}/{D}",qs=yi+Fu,Sl=qs+"/{YY}",ju="{aa}",Bp="{h}:{mm}",Zo=Bp+ju,nu=yi+Zo,ou=":{ss}",Se=null;function Hu(e){let t=e*1e3,n=t*60,o=n*60,s=o*24,l=s*30,r=s*365,u=(e==1?Hs(10,0,3,
 El).filter(Lu):Hs(10,-3,0,El)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,l,l*2,l*3,l*4,l*6,r,r*2,r*5,r*10,r*25,r*50,r*100]),
 f=[[r,qu,Se,Se,Se,Se,Se,Se,1],[s*28,"{MMM}",tu,Se,Se,Se,Se,Se,1],[s,Fu,tu,Se,Se,Se,Se,Se,1],[o,"{h}"+ju,Sl,Se,qs,Se,Se,Se,1],[n,Zo,Sl,Se,qs,Se,Se,Se,1],[t,ou,Sl+" "+Zo,Se,qs+" "+Zo,Se,nu,Se,1],[e,ou+"\
@@ -642,7 +642,7 @@ stroke:"rgba(0,0,0,0.07)",width:2},vi=lt({},Iu,{filter:Mu}),Wu=lt({},vi,{size:10
 ans-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color Emoji"',zu="bold "+ki,Vu=1.5,au={show:!0,scale:"x",stroke:mi,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:zu,
 side:2,grid:vi,ticks:Wu,border:Bu,font:ki,lineGap:Vu,rotate:0},ih="Value",ah="Time",cu={show:!0,scale:"x",auto:!1,sorted:1,min:Ae,max:-Ae,idxs:[]};function ch(e,t,n,o,s){return t.map(l=>l==null?"":_i(
 l))}function uh(e,t,n,o,s,l,r){let i=[],u=Yn.get(s)||0;n=r?n:Oe(Nl(n,s),u);for(let f=n;f<=o;f=Oe(f+s,u))i.push(Object.is(f,-0)?0:f);return i}function ai(e,t,n,o,s,l,r){let i=[],u=e.scales[e.axes[t].scale].
-log,f=u==10?Nn:xu,h=Vt(f(n));s=es(u,h),u==10&&(s=bo[pn(s,bo)]);let g=n,m=s*u;u==10&&(m=bo[pn(m,bo)]);do i.push(g),g=g+s,u==10&&!Yn.has(g)&&(g=Oe(g,Yn.get(s))),g>=m&&(s=g,m=s*u,u==10&&(m=bo[pn(m,bo)]));while(g<=
+log,f=u==10?Nn:xu,h=Vt(f(n));s=es(u,h),u==10&&(s=wo[pn(s,wo)]);let g=n,m=s*u;u==10&&(m=wo[pn(m,wo)]);do i.push(g),g=g+s,u==10&&!Yn.has(g)&&(g=Oe(g,Yn.get(s))),g>=m&&(s=g,m=s*u,u==10&&(m=wo[pn(m,wo)]));while(g<=
 o);return i}function fh(e,t,n,o,s,l,r){let u=e.scales[e.axes[t].scale].asinh,f=o>u?ai(e,t,Ot(u,n),o,s):[u],h=o>=0&&n<=0?[0]:[];return(n<-u?ai(e,t,Ot(u,-o),-n,s):[u]).reverse().map(m=>-m).concat(h,f)}var Uu=/./,
 dh=/[12357]/,mh=/[125]/,uu=/1/,ci=(e,t,n,o)=>e.map((s,l)=>t==4&&s==0||l%o==0&&n.test(s.toExponential()[s<0?1:0])?s:null);function ph(e,t,n,o,s){let l=e.axes[n],r=l.scale,i=e.scales[r],u=e.valToPos,f=l.
 _space,h=u(10,r),g=u(9,r)-h>=f?Uu:u(7,r)-h>=f?dh:u(5,r)-h>=f?mh:uu;if(g==uu){let m=ut(u(1,r)-h);if(m<f)return ci(t.slice().reverse(),i.distr,g,en(f/m)).reverse()}return ci(t,i.distr,g,1)}function hh(e,t,n,o,s){
@@ -652,59 +652,59 @@ scale:"y",stroke:mi,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,lab
 auto:!0,sorted:0,min:Ae,max:-Ae},Gu=(e,t,n,o,s)=>s,mu={show:!0,auto:!0,sorted:0,gaps:Gu,alpha:1,facets:[lt({},du,{scale:"x"}),lt({},du,{scale:"y"})]},pu={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,
 gaps:Gu,alpha:1,points:{show:_h,filter:null},values:null,min:Ae,max:-Ae,idxs:[],path:null,clip:null};function bh(e,t,n,o,s){return n/10}var Ju={time:!0,auto:!0,distr:1,log:10,asinh:1,min:null,max:null,
 dir:1,ori:0},wh=lt({},Ju,{time:!1,ori:1}),hu={};function Qu(e,t){let n=hu[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},unsub(o){n.plots=n.plots.filter(s=>s!=o)},pub(o,s,l,r,i,u,f){for(let h=0;h<
-n.plots.length;h++)n.plots[h]!=s&&n.plots[h].pub(o,s,l,r,i,u,f)}},e!=null&&(hu[e]=n)),n}var os=1,ui=2;function ko(e,t,n){let o=e.mode,s=e.series[t],l=o==2?e._data[t]:e._data,r=e.scales,i=e.bbox,u=l[0],
+n.plots.length;h++)n.plots[h]!=s&&n.plots[h].pub(o,s,l,r,i,u,f)}},e!=null&&(hu[e]=n)),n}var os=1,ui=2;function xo(e,t,n){let o=e.mode,s=e.series[t],l=o==2?e._data[t]:e._data,r=e.scales,i=e.bbox,u=l[0],
 f=o==2?l[1]:l[t],h=o==2?r[s.facets[0].scale]:r[e.series[0].scale],g=o==2?r[s.facets[1].scale]:r[s.scale],m=i.left,_=i.top,y=i.width,S=i.height,A=e.valToPosH,O=e.valToPosV;return h.ori==0?n(s,u,f,h,g,A,
 O,m,_,y,S,Dl,ls,Fl,Yu,Xu):n(s,u,f,h,g,O,A,_,m,S,y,ql,rs,Ti,Zu,ef)}function xi(e,t){let n=0,o=0,s=be(e.bands,bi);for(let l=0;l<s.length;l++){let r=s[l];r.series[0]==t?n=r.dir:r.series[1]==t&&(r.dir==1?
 o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function yh(e,t,n,o,s){let l=e.mode,r=e.series[t],i=l==2?r.facets[1].scale:r.scale,u=e.scales[i];return s==-1?u.min:s==1?u.max:u.distr==3?u.dir==1?u.min:u.
-max:0}function Rn(e,t,n,o,s,l){return ko(e,t,(r,i,u,f,h,g,m,_,y,S,A)=>{let O=r.pxRound,v=f.dir*(f.ori==0?1:-1),P=f.ori==0?ls:rs,T,G;v==1?(T=n,G=o):(T=o,G=n);let N=O(g(i[T],f,S,_)),ee=O(m(u[T],h,A,y)),
+max:0}function Rn(e,t,n,o,s,l){return xo(e,t,(r,i,u,f,h,g,m,_,y,S,A)=>{let O=r.pxRound,v=f.dir*(f.ori==0?1:-1),P=f.ori==0?ls:rs,T,G;v==1?(T=n,G=o):(T=o,G=n);let N=O(g(i[T],f,S,_)),ee=O(m(u[T],h,A,y)),
 K=O(g(i[G],f,S,_)),ne=O(m(l==1?h.max:h.min,h,A,y)),z=new Path2D(s);return P(z,K,ne),P(z,N,ne),P(z,N,ee),z})}function Ll(e,t,n,o,s,l){let r=null;if(e.length>0){r=new Path2D;let i=t==0?Fl:Ti,u=n;for(let g=0;g<
 e.length;g++){let m=e[g];if(m[1]>m[0]){let _=m[0]-u;_>0&&i(r,u,o,_,o+l),u=m[1]}}let f=n+s-u,h=10;f>0&&i(r,u,o-h/2,f,o+l+h)}return r}function vh(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}
 function Si(e,t,n,o,s,l,r){let i=[],u=e.length;for(let f=s==1?n:o;f>=n&&f<=o;f+=s)if(t[f]===null){let g=f,m=f;if(s==1)for(;++f<=o&&t[f]===null;)m=f;else for(;--f>=n&&t[f]===null;)m=f;let _=l(e[g]),y=m==
-g?_:l(e[m]),S=g-s;_=r<=0&&S>=0&&S<u?l(e[S]):_;let O=m+s;y=r>=0&&O>=0&&O<u?l(e[O]):y,y>=_&&i.push([_,y])}return i}function $u(e){return e==0?Tu:e==1?ct:t=>_o(t,e)}function Ku(e){let t=e==0?Dl:ql,n=e==0?
+g?_:l(e[m]),S=g-s;_=r<=0&&S>=0&&S<u?l(e[S]):_;let O=m+s;y=r>=0&&O>=0&&O<u?l(e[O]):y,y>=_&&i.push([_,y])}return i}function $u(e){return e==0?Tu:e==1?ct:t=>bo(t,e)}function Ku(e){let t=e==0?Dl:ql,n=e==0?
 (s,l,r,i,u,f)=>{s.arcTo(l,r,i,u,f)}:(s,l,r,i,u,f)=>{s.arcTo(r,l,u,i,f)},o=e==0?(s,l,r,i,u)=>{s.rect(l,r,i,u)}:(s,l,r,i,u)=>{s.rect(r,l,u,i)};return(s,l,r,i,u,f=0,h=0)=>{f==0&&h==0?o(s,l,r,i,u):(f=hn(f,
 i/2,u/2),h=hn(h,i/2,u/2),t(s,l+f,r),n(s,l+i,r,l+i,r+u,f),n(s,l+i,r+u,l,r+u,h),n(s,l,r+u,l,r,h),n(s,l,r,l+i,r,f),s.closePath())}}var Dl=(e,t,n)=>{e.moveTo(t,n)},ql=(e,t,n)=>{e.moveTo(n,t)},ls=(e,t,n)=>{
 e.lineTo(t,n)},rs=(e,t,n)=>{e.lineTo(n,t)},Fl=Ku(0),Ti=Ku(1),Yu=(e,t,n,o,s,l)=>{e.arc(t,n,o,s,l)},Zu=(e,t,n,o,s,l)=>{e.arc(n,t,o,s,l)},Xu=(e,t,n,o,s,l,r)=>{e.bezierCurveTo(t,n,o,s,l,r)},ef=(e,t,n,o,s,l,r)=>{
-e.bezierCurveTo(n,t,s,o,r,l)};function tf(e){return(t,n,o,s,l)=>ko(t,n,(r,i,u,f,h,g,m,_,y,S,A)=>{let{pxRound:O,points:v}=r,P,T;f.ori==0?(P=Dl,T=Yu):(P=ql,T=Zu);let G=Oe(v.width*ve,3),N=(v.size-v.width)/
+e.bezierCurveTo(n,t,s,o,r,l)};function tf(e){return(t,n,o,s,l)=>xo(t,n,(r,i,u,f,h,g,m,_,y,S,A)=>{let{pxRound:O,points:v}=r,P,T;f.ori==0?(P=Dl,T=Yu):(P=ql,T=Zu);let G=Oe(v.width*ve,3),N=(v.size-v.width)/
 2*ve,ee=Oe(N*2,3),K=new Path2D,ne=new Path2D,{left:z,top:C,width:oe,height:j}=t.bbox;Fl(ne,z-ee,C-ee,oe+ee*2,j+ee*2);let Z=V=>{if(u[V]!=null){let fe=O(g(i[V],f,S,_)),B=O(m(u[V],h,A,y));P(K,fe+N,B),T(K,
 fe,B,N,0,Ml*2)}};if(l)l.forEach(Z);else for(let V=o;V<=s;V++)Z(V);return{stroke:G>0?K:null,fill:K,clip:ne,flags:os|ui}})}function nf(e){return(t,n,o,s,l,r)=>{o!=s&&(l!=o&&r!=o&&e(t,n,o),l!=s&&r!=s&&e(
-t,n,s),e(t,n,r))}}var kh=nf(ls),xh=nf(rs);function of(e){let t=be(e?.alignGaps,0);return(n,o,s,l)=>ko(n,o,(r,i,u,f,h,g,m,_,y,S,A)=>{[s,l]=Al(u,s,l);let O=r.pxRound,v=j=>O(g(j,f,S,_)),P=j=>O(m(j,h,A,y)),
+t,n,s),e(t,n,r))}}var kh=nf(ls),xh=nf(rs);function of(e){let t=be(e?.alignGaps,0);return(n,o,s,l)=>xo(n,o,(r,i,u,f,h,g,m,_,y,S,A)=>{[s,l]=Al(u,s,l);let O=r.pxRound,v=j=>O(g(j,f,S,_)),P=j=>O(m(j,h,A,y)),
 T,G;f.ori==0?(T=ls,G=kh):(T=rs,G=xh);let N=f.dir*(f.ori==0?1:-1),ee={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:os},K=ee.stroke,ne=!1;if(l-s>=S*4){let j=H=>n.posToVal(H,f.key,!0),
 Z=null,V=null,fe,B,Nt,Ve=v(i[N==1?s:l]),he=v(i[s]),Te=v(i[l]),le=j(N==1?he+1:Te-1);for(let H=N==1?s:l;H>=s&&H<=l;H+=N){let rt=i[H],Ue=(N==1?rt<le:rt>le)?Ve:v(rt),ke=u[H];Ue==Ve?ke!=null?(B=ke,Z==null?
 (T(K,Ue,P(B)),fe=Z=V=B):B<Z?Z=B:B>V&&(V=B)):ke===null&&(ne=!0):(Z!=null&&G(K,Ve,P(Z),P(V),P(fe),P(B)),ke!=null?(B=ke,T(K,Ue,P(B)),Z=V=fe=B):(Z=V=null,ke===null&&(ne=!0)),Ve=Ue,le=j(Ve+N))}Z!=null&&Z!=
 V&&Nt!=Ve&&G(K,Ve,P(Z),P(V),P(fe),P(B))}else for(let j=N==1?s:l;j>=s&&j<=l;j+=N){let Z=u[j];Z===null?ne=!0:Z!=null&&T(K,v(i[j]),P(Z))}let[C,oe]=xi(n,o);if(r.fill!=null||C!=0){let j=ee.fill=new Path2D(
 K),Z=r.fillTo(n,o,r.min,r.max,C),V=P(Z),fe=v(i[s]),B=v(i[l]);N==-1&&([B,fe]=[fe,B]),T(j,B,V),T(j,fe,V)}if(!r.spanGaps){let j=[];ne&&j.push(...Si(i,u,s,l,N,v,t)),ee.gaps=j=r.gaps(n,o,s,l,j),ee.clip=Ll(
-j,f.ori,_,y,S,A)}return oe!=0&&(ee.band=oe==2?[Rn(n,o,s,l,K,-1),Rn(n,o,s,l,K,1)]:Rn(n,o,s,l,K,oe)),ee})}function Sh(e){let t=be(e.align,1),n=be(e.ascDesc,!1),o=be(e.alignGaps,0),s=be(e.extend,!1);return(l,r,i,u)=>ko(
+j,f.ori,_,y,S,A)}return oe!=0&&(ee.band=oe==2?[Rn(n,o,s,l,K,-1),Rn(n,o,s,l,K,1)]:Rn(n,o,s,l,K,oe)),ee})}function Sh(e){let t=be(e.align,1),n=be(e.ascDesc,!1),o=be(e.alignGaps,0),s=be(e.extend,!1);return(l,r,i,u)=>xo(
 l,r,(f,h,g,m,_,y,S,A,O,v,P)=>{[i,u]=Al(g,i,u);let T=f.pxRound,{left:G,width:N}=l.bbox,ee=he=>T(y(he,m,v,A)),K=he=>T(S(he,_,P,O)),ne=m.ori==0?ls:rs,z={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,
 flags:os},C=z.stroke,oe=m.dir*(m.ori==0?1:-1),j=K(g[oe==1?i:u]),Z=ee(h[oe==1?i:u]),V=Z,fe=Z;s&&t==-1&&(fe=G,ne(C,fe,j)),ne(C,Z,j);for(let he=oe==1?i:u;he>=i&&he<=u;he+=oe){let Te=g[he];if(Te==null)continue;
 let le=ee(h[he]),H=K(Te);t==1?ne(C,le,j):ne(C,V,H),ne(C,le,H),j=H,V=le}let B=V;s&&t==1&&(B=G+N,ne(C,B,j));let[Nt,Ve]=xi(l,r);if(f.fill!=null||Nt!=0){let he=z.fill=new Path2D(C),Te=f.fillTo(l,r,f.min,f.
 max,Nt),le=K(Te);ne(he,B,le),ne(he,fe,le)}if(!f.spanGaps){let he=[];he.push(...Si(h,g,i,u,oe,ee,o));let Te=f.width*ve/2,le=n||t==1?Te:-Te,H=n||t==-1?-Te:Te;he.forEach(rt=>{rt[0]+=le,rt[1]+=H}),z.gaps=
 he=f.gaps(l,r,i,u,he),z.clip=Ll(he,m.ori,A,O,v,P)}return Ve!=0&&(z.band=Ve==2?[Rn(l,r,i,u,C,-1),Rn(l,r,i,u,C,1)]:Rn(l,r,i,u,C,Ve)),z})}function gu(e,t,n,o,s,l,r=Ae){if(e.length>1){let i=null;for(let u=0,
 f=1/0;u<e.length;u++)if(t[u]!==void 0){if(i!=null){let h=ut(e[u]-e[i]);h<f&&(f=h,r=ut(n(e[u],o,s,l)-n(e[i],o,s,l)))}i=u}}return r}function Th(e){e=e||js;let t=be(e.size,[.6,Ae,1]),n=e.align||0,o=e.gap||
-0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let l=ue(s),r=1-t[0],i=be(t[1],Ae),u=be(t[2],1),f=be(e.disp,js),h=be(e.each,_=>{}),{fill:g,stroke:m}=f;return(_,y,S,A)=>ko(_,y,(O,v,P,T,G,N,ee,K,ne,z,C)=>{
-let oe=O.pxRound,j=n,Z=o*ve,V=i*ve,fe=u*ve,B,Nt;T.ori==0?[B,Nt]=l(_,y):[Nt,B]=l(_,y);let Ve=T.dir*(T.ori==0?1:-1),he=T.ori==0?Fl:Ti,Te=T.ori==0?h:(q,Ne,it,Po,eo,gn,to)=>{h(q,Ne,it,eo,Po,to,gn)},le=be(
+0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let l=ue(s),r=1-t[0],i=be(t[1],Ae),u=be(t[2],1),f=be(e.disp,js),h=be(e.each,_=>{}),{fill:g,stroke:m}=f;return(_,y,S,A)=>xo(_,y,(O,v,P,T,G,N,ee,K,ne,z,C)=>{
+let oe=O.pxRound,j=n,Z=o*ve,V=i*ve,fe=u*ve,B,Nt;T.ori==0?[B,Nt]=l(_,y):[Nt,B]=l(_,y);let Ve=T.dir*(T.ori==0?1:-1),he=T.ori==0?Fl:Ti,Te=T.ori==0?h:(q,Ne,it,Po,to,gn,no)=>{h(q,Ne,it,to,Po,no,gn)},le=be(
 _.bands,bi).find(q=>q.series[0]==y),H=le!=null?le.dir:0,rt=O.fillTo(_,y,O.min,O.max,H),St=oe(ee(rt,G,C,ne)),Ue,ke,tn,Ft=z,Ke=oe(O.width*ve),$n=!1,Tn=null,Gt=null,qn=null,So=null;g!=null&&(Ke==0||m!=null)&&
 ($n=!0,Tn=g.values(_,y,S,A),Gt=new Map,new Set(Tn).forEach(q=>{q!=null&&Gt.set(q,new Path2D)}),Ke>0&&(qn=m.values(_,y,S,A),So=new Map,new Set(qn).forEach(q=>{q!=null&&So.set(q,new Path2D)})));let{x0:To,
 size:ms}=f;if(To!=null&&ms!=null){j=1,v=To.values(_,y,S,A),To.unit==2&&(v=v.map(it=>_.posToVal(K+it*z,T.key,!0)));let q=ms.values(_,y,S,A);ms.unit==2?ke=q[0]*z:ke=N(q[0],T,z,K)-N(0,T,z,K),Ft=gu(v,P,N,
-T,z,K,Ft),tn=Ft-ke+Z}else Ft=gu(v,P,N,T,z,K,Ft),tn=Ft*r+Z,ke=Ft-tn;tn<1&&(tn=0),Ke>=ke/2&&(Ke=0),tn<5&&(oe=Tu);let Is=tn>0,Zn=Ft-tn-(Is?Ke:0);ke=oe(ii(Zn,fe,V)),Ue=(j==0?ke/2:j==Ve?0:ke)-j*Ve*((j==0?Z/
+T,z,K,Ft),tn=Ft-ke+Z}else Ft=gu(v,P,N,T,z,K,Ft),tn=Ft*r+Z,ke=Ft-tn;tn<1&&(tn=0),Ke>=ke/2&&(Ke=0),tn<5&&(oe=Tu);let Is=tn>0,Xn=Ft-tn-(Is?Ke:0);ke=oe(ii(Xn,fe,V)),Ue=(j==0?ke/2:j==Ve?0:ke)-j*Ve*((j==0?Z/
 2:0)+(Is?Ke/2:0));let Tt={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Mo=$n?null:new Path2D,Mn=null;if(le!=null)Mn=_.data[le.series[1]];else{let{y0:q,y1:Ne}=f;q!=null&&Ne!=null&&(P=Ne.
-values(_,y,S,A),Mn=q.values(_,y,S,A))}let Xn=B*ke,te=Nt*ke;for(let q=Ve==1?S:A;q>=S&&q<=A;q+=Ve){let Ne=P[q];if(Ne==null)continue;if(Mn!=null){let Rt=Mn[q]??0;if(Ne-Rt==0)continue;St=ee(Rt,G,C,ne)}let it=T.
-distr!=2||f!=null?v[q]:q,Po=N(it,T,z,K),eo=ee(be(Ne,rt),G,C,ne),gn=oe(Po-Ue),to=oe(Ot(eo,St)),jt=oe(hn(eo,St)),Jt=to-jt;if(Ne!=null){let Rt=Ne<0?te:Xn,nn=Ne<0?Xn:te;$n?(Ke>0&&qn[q]!=null&&he(So.get(qn[q]),
+values(_,y,S,A),Mn=q.values(_,y,S,A))}let eo=B*ke,te=Nt*ke;for(let q=Ve==1?S:A;q>=S&&q<=A;q+=Ve){let Ne=P[q];if(Ne==null)continue;if(Mn!=null){let Rt=Mn[q]??0;if(Ne-Rt==0)continue;St=ee(Rt,G,C,ne)}let it=T.
+distr!=2||f!=null?v[q]:q,Po=N(it,T,z,K),to=ee(be(Ne,rt),G,C,ne),gn=oe(Po-Ue),no=oe(Ot(to,St)),jt=oe(hn(to,St)),Jt=no-jt;if(Ne!=null){let Rt=Ne<0?te:eo,nn=Ne<0?eo:te;$n?(Ke>0&&qn[q]!=null&&he(So.get(qn[q]),
 gn,jt+Vt(Ke/2),ke,Ot(0,Jt-Ke),Rt,nn),Tn[q]!=null&&he(Gt.get(Tn[q]),gn,jt+Vt(Ke/2),ke,Ot(0,Jt-Ke),Rt,nn)):he(Mo,gn,jt+Vt(Ke/2),ke,Ot(0,Jt-Ke),Rt,nn),Te(_,y,q,gn-Ke/2,jt,ke+Ke,Jt)}}return Ke>0?Tt.stroke=
-$n?So:Mo:$n||(Tt._fill=O.width==0?O._fill:O._stroke??O._fill,Tt.width=0),Tt.fill=$n?Gt:Mo,Tt})}function Mh(e,t){let n=be(t?.alignGaps,0);return(o,s,l,r)=>ko(o,s,(i,u,f,h,g,m,_,y,S,A,O)=>{[l,r]=Al(f,l,
+$n?So:Mo:$n||(Tt._fill=O.width==0?O._fill:O._stroke??O._fill,Tt.width=0),Tt.fill=$n?Gt:Mo,Tt})}function Mh(e,t){let n=be(t?.alignGaps,0);return(o,s,l,r)=>xo(o,s,(i,u,f,h,g,m,_,y,S,A,O)=>{[l,r]=Al(f,l,
 r);let v=i.pxRound,P=B=>v(m(B,h,A,y)),T=B=>v(_(B,g,O,S)),G,N,ee;h.ori==0?(G=Dl,ee=ls,N=Xu):(G=ql,ee=rs,N=ef);let K=h.dir*(h.ori==0?1:-1),ne=P(u[K==1?l:r]),z=ne,C=[],oe=[];for(let B=K==1?l:r;B>=l&&B<=r;B+=
 K)if(f[B]!=null){let Ve=u[B],he=P(Ve);C.push(z=he),oe.push(T(f[B]))}let j={stroke:e(C,oe,G,ee,N,v),fill:null,clip:null,band:null,gaps:null,flags:os},Z=j.stroke,[V,fe]=xi(o,s);if(i.fill!=null||V!=0){let B=j.
 fill=new Path2D(Z),Nt=i.fillTo(o,s,i.min,i.max,V),Ve=T(Nt);ee(B,z,Ve),ee(B,ne,Ve)}if(!i.spanGaps){let B=[];B.push(...Si(u,f,l,r,K,P,n)),j.gaps=B=i.gaps(o,s,l,r,B),j.clip=Ll(B,h.ori,y,S,A,O)}return fe!=
 0&&(j.band=fe==2?[Rn(o,s,l,r,Z,-1),Rn(o,s,l,r,Z,1)]:Rn(o,s,l,r,Z,fe)),j})}function Ph(e){return Mh(Ch,e)}function Ch(e,t,n,o,s,l){let r=e.length;if(r<2)return null;let i=new Path2D;if(n(i,e[0],t[0]),r==
 2)o(i,e[1],t[1]);else{let u=Array(r),f=Array(r-1),h=Array(r-1),g=Array(r-1);for(let m=0;m<r-1;m++)h[m]=t[m+1]-t[m],g[m]=e[m+1]-e[m],f[m]=h[m]/g[m];u[0]=f[0];for(let m=1;m<r-1;m++)f[m]===0||f[m-1]===0||
 f[m-1]>0!=f[m]>0?u[m]=0:(u[m]=3*(g[m-1]+g[m])/((2*g[m]+g[m-1])/f[m-1]+(g[m]+2*g[m-1])/f[m]),isFinite(u[m])||(u[m]=0));u[r-1]=f[r-2];for(let m=0;m<r-1;m++)s(i,e[m]+g[m]/3,t[m]+u[m]*g[m]/3,e[m+1]-g[m]/3,
-t[m+1]-u[m+1]*g[m]/3,e[m+1],t[m+1])}return i}var fi=new Set;function _u(){for(let e of fi)e.syncRect(!0)}ss&&(yo(cp,Xo,_u),yo(up,Xo,_u,!0),yo(Pl,Xo,()=>{bt.pxRatio=ve}));var Eh=of(),Ah=tf();function bu(e,t,n,o){
+t[m+1]-u[m+1]*g[m]/3,e[m+1],t[m+1])}return i}var fi=new Set;function _u(){for(let e of fi)e.syncRect(!0)}ss&&(vo(cp,Xo,_u),vo(up,Xo,_u,!0),vo(Pl,Xo,()=>{bt.pxRatio=ve}));var Eh=of(),Ah=tf();function bu(e,t,n,o){
 return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((l,r)=>di(l,r,t,n))}function Oh(e,t){return e.map((n,o)=>o==0?{}:lt({},t,n))}function di(e,t,n,o){return lt({},t==0?n:o,e)}function sf(e,t,n){
 return t==null?ts:[t,n]}var Nh=sf;function Rh(e,t,n){return t==null?ts:Cl(t,n,gi,!0)}function lf(e,t,n,o){return t==null?ts:Ol(t,n,e.scales[o].log,!1)}var Lh=lf;function rf(e,t,n,o){return t==null?ts:
 $i(t,n,e.scales[o].log,!1)}var Dh=rf;function qh(e,t,n,o,s){let l=Ot(Yc(e),Yc(t)),r=t-e,i=pn(s/o*r,n);do{let u=n[i],f=o*u/r;if(f>=s&&l+(u<5?Yn.get(u):0)<=17)return[u,f]}while(++i<n.length);return[0,0]}
 function wu(e){let t,n;return e=e.replace(/(\d+)px/,(o,s)=>(t=ct((n=+s)*ve))+"px"),[e,t,n]}function Fh(e){e.show&&[e.font,e.labelFont].forEach(t=>{let n=Oe(t[2]*ve,1);t[0]=t[0].replace(/[0-9.]+px/,n+"\
 px"),t[1]=n})}function bt(e,t,n){let o={mode:be(e.mode,1)},s=o.mode;function l(c,d,p,$){let b=d.valToPct(c);return $+p*(d.dir==-1?1-b:b)}function r(c,d,p,$){let b=d.valToPct(c);return $+p*(d.dir==-1?b:
 1-b)}function i(c,d,p,$){return d.ori==0?l(c,d,p,$):r(c,d,p,$)}o.valToPosH=l,o.valToPosV=r;let u=!1;o.status=0;let f=o.root=Xt(Vm);if(e.id!=null&&(f.id=e.id),zt(f,e.class),e.title){let c=Xt(Jm,f);c.textContent=
-e.title}let h=mn("canvas"),g=o.ctx=h.getContext("2d"),m=Xt(Qm,f);yo("click",m,c=>{c.target===y&&(qe!=jo||Ge!=Ho)&&yt.click(o,c)},!0);let _=o.under=Xt(Km,m);m.appendChild(h);let y=o.over=Xt(Ym,m);e=ns(
+e.title}let h=mn("canvas"),g=o.ctx=h.getContext("2d"),m=Xt(Qm,f);vo("click",m,c=>{c.target===y&&(qe!=jo||Ge!=Ho)&&yt.click(o,c)},!0);let _=o.under=Xt(Km,m);m.appendChild(h);let y=o.over=Xt(Ym,m);e=ns(
 e);let S=+be(e.pxAlign,1),A=$u(S);(e.plugins||[]).forEach(c=>{c.opts&&(e=c.opts(o,e)||e)});let O=e.ms||.001,v=o.series=s==1?bu(e.series||[],cu,pu,!1):Oh(e.series||[null],mu),P=o.axes=bu(e.axes||[],au,
 fu,!0),T=o.scales={},G=o.bands=e.bands||[];G.forEach(c=>{c.fill=ue(c.fill||null),c.dir=be(c.dir,-1)});let N=s==2?v[1].facets[0].scale:v[0].scale,ee={axes:yd,series:$d},K=(e.drawOrder||["axes","series"]).
 map(c=>ee[c]);function ne(c){let d=c.distr==3?p=>Nn(p>0?p:c.clamp(o,p,c.min,c.max,c.key)):c.distr==4?p=>Xr(p,c.asinh):c.distr==100?p=>c.fwd(p):p=>p;return p=>{let $=d(p),{_min:b,_max:w}=c,k=w-b;return($-
@@ -716,36 +716,36 @@ z("x"),z("y"),s==1&&v.forEach(c=>{z(c.scale)}),P.forEach(c=>{z(c.scale)});for(le
 le=o.legend=lt({},eh,e.legend),H=o.cursor=lt({},rh,{drag:{y:s==2}},e.cursor),rt=le.show,St=H.show,Ue=le.markers;le.idxs=Te,Ue.width=ue(Ue.width),Ue.dash=ue(Ue.dash),Ue.stroke=ue(Ue.stroke),Ue.fill=ue(
 Ue.fill);let ke,tn,Ft,Ke=[],$n=[],Tn,Gt=!1,qn={};if(le.live){let c=v[1]?v[1].values:null;Gt=c!=null,Tn=Gt?c(o,1,0):{_:0};for(let d in Tn)qn[d]=pi}if(rt)if(ke=mn("table",op,f),Ft=mn("tbody",null,ke),le.
 mount(o,ke),Gt){tn=mn("thead",null,ke,Ft);let c=mn("tr",null,tn);mn("th",null,c);for(var So in Tn)mn("th",Lc,c).textContent=So}else zt(ke,lp),le.live&&zt(ke,sp);let To={show:!0},ms={show:!1};function Is(c,d){
-if(d==0&&(Gt||!le.live||s==2))return ts;let p=[],$=mn("tr",rp,Ft,Ft.childNodes[d]);zt($,c.class),c.show||zt($,wo);let b=mn("th",null,$);if(Ue.show){let x=Xt(ip,b);if(d>0){let M=Ue.width(o,d);M&&(x.style.
+if(d==0&&(Gt||!le.live||s==2))return ts;let p=[],$=mn("tr",rp,Ft,Ft.childNodes[d]);zt($,c.class),c.show||zt($,yo);let b=mn("th",null,$);if(Ue.show){let x=Xt(ip,b);if(d>0){let M=Ue.width(o,d);M&&(x.style.
 border=M+"px "+Ue.dash(o,d)+" "+Ue.stroke(o,d)),x.style.background=Ue.fill(o,d)}}let w=Xt(Lc,b);c.label instanceof HTMLElement?w.appendChild(c.label):w.textContent=c.label,d>0&&(Ue.show||(w.style.color=
-c.width>0?Ue.stroke(o,d):Ue.fill(o,d)),Tt("click",b,x=>{if(H._lock)return;oo(x);let M=v.indexOf(c);if((x.ctrlKey||x.metaKey)!=le.isolate){let R=v.some((L,F)=>F>0&&F!=M&&L.show);v.forEach((L,F)=>{F>0&&
-bn(F,R?F==M?To:ms:To,!0,st.setSeries)})}else bn(M,{show:!c.show},!0,st.setSeries)},!1),Eo&&Tt(jc,b,x=>{H._lock||(oo(x),bn(v.indexOf(c),Wo,!0,st.setSeries))},!1));for(var k in Tn){let x=mn("td",ap,$);x.
-textContent="--",p.push(x)}return[$,p]}let Zn=new Map;function Tt(c,d,p,$=!0){let b=Zn.get(d)||{},w=H.bind[c](o,d,p,$);w&&(yo(c,d,b[c]=w),Zn.set(d,b))}function Mo(c,d,p){let $=Zn.get(d)||{};for(let b in $)
-(c==null||b==c)&&(ri(b,d,$[b]),delete $[b]);c==null&&Zn.delete(d)}let Mn=0,Xn=0,te=0,q=0,Ne=0,it=0,Po=Ne,eo=it,gn=te,to=q,jt=0,Jt=0,Rt=0,nn=0;o.bbox={};let zl=!1,Ws=!1,Co=!1,no=!1,Bs=!1,Qt=!1;function Vl(c,d,p){
-(p||c!=o.width||d!=o.height)&&Di(c,d),Lo(!1),Co=!0,Ws=!0,Do()}function Di(c,d){o.width=Mn=te=c,o.height=Xn=q=d,Ne=it=0,cd(),ud();let p=o.bbox;jt=p.left=_o(Ne*ve,.5),Jt=p.top=_o(it*ve,.5),Rt=p.width=_o(
-te*ve,.5),nn=p.height=_o(q*ve,.5)}let rd=3;function id(){let c=!1,d=0;for(;!c;){d++;let p=bd(d),$=wd(d);c=d==rd||p&&$,c||(Di(o.width,o.height),Ws=!0)}}function ad({width:c,height:d}){Vl(c,d)}o.setSize=
+c.width>0?Ue.stroke(o,d):Ue.fill(o,d)),Tt("click",b,x=>{if(H._lock)return;so(x);let M=v.indexOf(c);if((x.ctrlKey||x.metaKey)!=le.isolate){let R=v.some((L,F)=>F>0&&F!=M&&L.show);v.forEach((L,F)=>{F>0&&
+bn(F,R?F==M?To:ms:To,!0,st.setSeries)})}else bn(M,{show:!c.show},!0,st.setSeries)},!1),Eo&&Tt(jc,b,x=>{H._lock||(so(x),bn(v.indexOf(c),Wo,!0,st.setSeries))},!1));for(var k in Tn){let x=mn("td",ap,$);x.
+textContent="--",p.push(x)}return[$,p]}let Xn=new Map;function Tt(c,d,p,$=!0){let b=Xn.get(d)||{},w=H.bind[c](o,d,p,$);w&&(vo(c,d,b[c]=w),Xn.set(d,b))}function Mo(c,d,p){let $=Xn.get(d)||{};for(let b in $)
+(c==null||b==c)&&(ri(b,d,$[b]),delete $[b]);c==null&&Xn.delete(d)}let Mn=0,eo=0,te=0,q=0,Ne=0,it=0,Po=Ne,to=it,gn=te,no=q,jt=0,Jt=0,Rt=0,nn=0;o.bbox={};let zl=!1,Ws=!1,Co=!1,oo=!1,Bs=!1,Qt=!1;function Vl(c,d,p){
+(p||c!=o.width||d!=o.height)&&Di(c,d),Lo(!1),Co=!0,Ws=!0,Do()}function Di(c,d){o.width=Mn=te=c,o.height=eo=q=d,Ne=it=0,cd(),ud();let p=o.bbox;jt=p.left=bo(Ne*ve,.5),Jt=p.top=bo(it*ve,.5),Rt=p.width=bo(
+te*ve,.5),nn=p.height=bo(q*ve,.5)}let rd=3;function id(){let c=!1,d=0;for(;!c;){d++;let p=bd(d),$=wd(d);c=d==rd||p&&$,c||(Di(o.width,o.height),Ws=!0)}}function ad({width:c,height:d}){Vl(c,d)}o.setSize=
 ad;function cd(){let c=!1,d=!1,p=!1,$=!1;P.forEach((b,w)=>{if(b.show&&b._show){let{side:k,_size:x}=b,M=k%2,R=b.label!=null?b.labelSize:0,L=x+R;L>0&&(M?(te-=L,k==3?(Ne+=L,$=!0):p=!0):(q-=L,k==0?(it+=L,
-c=!0):d=!0))}}),so[0]=c,so[1]=p,so[2]=d,so[3]=$,te-=Fn[1]+Fn[3],Ne+=Fn[3],q-=Fn[2]+Fn[0],it+=Fn[0]}function ud(){let c=Ne+te,d=it+q,p=Ne,$=it;function b(w,k){switch(w){case 1:return c+=k,c-k;case 2:return d+=
+c=!0):d=!0))}}),lo[0]=c,lo[1]=p,lo[2]=d,lo[3]=$,te-=Fn[1]+Fn[3],Ne+=Fn[3],q-=Fn[2]+Fn[0],it+=Fn[0]}function ud(){let c=Ne+te,d=it+q,p=Ne,$=it;function b(w,k){switch(w){case 1:return c+=k,c-k;case 2:return d+=
 k,d-k;case 3:return p-=k,p+k;case 0:return $-=k,$+k}}P.forEach((w,k)=>{if(w.show&&w._show){let x=w.side;w._pos=b(x,w._size),w.label!=null&&(w._lpos=b(x,w.labelSize))}})}if(H.dataIdx==null){let c=H.hover,
 d=c.skip=new Set(c.skip??[]);d.add(void 0);let p=c.prox=ue(c.prox),$=c.bias??=0;H.dataIdx=(b,w,k,x)=>{if(w==0)return k;let M=k,R=p(b,w,k,x)??Ae,L=R>=0&&R<Ae,F=C.ori==0?te:q,X=H.left,we=t[0],$e=t[w];if(d.
 has($e[k])){M=null;let ie=null,Q=null,I;if($==0||$==-1)for(I=k;ie==null&&I-- >0;)d.has($e[I])||(ie=I);if($==0||$==1)for(I=k;Q==null&&I++<$e.length;)d.has($e[I])||(Q=I);if(ie!=null||Q!=null)if(L){let je=ie==
 null?-1/0:j(we[ie],C,F,0),Ye=Q==null?1/0:j(we[Q],C,F,0),$t=X-je,Me=Ye-X;$t<=Me?$t<=R&&(M=ie):Me<=R&&(M=Q)}else M=Q==null?ie:ie==null?Q:k-ie<=Q-k?ie:Q}else L&&ut(X-j(we[k],C,F,0))>R&&(M=null);return M}}
-let oo=c=>{H.event=c};H.idxs=Te,H._lock=!1;let vt=H.points;vt.show=ue(vt.show),vt.size=ue(vt.size),vt.stroke=ue(vt.stroke),vt.width=ue(vt.width),vt.fill=ue(vt.fill);let _n=o.focus=lt({},e.focus||{alpha:.3},
+let so=c=>{H.event=c};H.idxs=Te,H._lock=!1;let vt=H.points;vt.show=ue(vt.show),vt.size=ue(vt.size),vt.stroke=ue(vt.stroke),vt.width=ue(vt.width),vt.fill=ue(vt.fill);let _n=o.focus=lt({},e.focus||{alpha:.3},
 H.focus),Eo=_n.prox>=0,Ao=Eo&&vt.one,Kt=[],Oo=[],No=[];function qi(c,d){let p=vt.show(o,d);if(p instanceof HTMLElement)return zt(p,np),zt(p,c.class),xn(p,-10,-10,te,q),y.insertBefore(p,Kt[d]),p}function Fi(c,d){
 if(s==1||d>0){let p=s==1&&T[c.scale].time,$=c.value;c.value=p?eu($)?iu(fe,ru($,B)):$||he:$||$h,c.label=c.label||(p?ah:ih)}if(Ao||d>0){c.width=c.width==null?1:c.width,c.paths=c.paths||Eh||wp,c.fillTo=ue(
 c.fillTo||yh),c.pxAlign=+be(c.pxAlign,S),c.pxRound=$u(c.pxAlign),c.stroke=ue(c.stroke||null),c.fill=ue(c.fill||null),c._stroke=c._fill=c._paths=c._focus=null;let p=gh(Ot(1,c.width),1),$=c.points=lt({},
 {size:p,width:Ot(1,p*.2),stroke:c.stroke,space:p*2,paths:Ah,_stroke:null,_fill:null},c.points);$.show=ue($.show),$.filter=ue($.filter),$.fill=ue($.fill),$.stroke=ue($.stroke),$.paths=ue($.paths),$.pxAlign=
 c.pxAlign}if(rt){let p=Is(c,d);Ke.splice(d,0,p[0]),$n.splice(d,0,p[1]),le.values.push(null)}if(St){Te.splice(d,0,null);let p=null;Ao?d==0&&(p=qi(c,d)):d>0&&(p=qi(c,d)),Kt.splice(d,0,p),Oo.splice(d,0,0),
 No.splice(d,0,0)}ht("addSeries",d)}function fd(c,d){d=d??v.length,c=s==1?di(c,d,cu,pu):di(c,d,{},mu),v.splice(d,0,c),Fi(v[d],d)}o.addSeries=fd;function dd(c){if(v.splice(c,1),rt){le.values.splice(c,1),
-$n.splice(c,1);let d=Ke.splice(c,1)[0];Mo(null,d.firstChild),d.remove()}St&&(Te.splice(c,1),Kt.splice(c,1)[0].remove(),Oo.splice(c,1),No.splice(c,1)),ht("delSeries",c)}o.delSeries=dd;let so=[!1,!1,!1,
+$n.splice(c,1);let d=Ke.splice(c,1)[0];Mo(null,d.firstChild),d.remove()}St&&(Te.splice(c,1),Kt.splice(c,1)[0].remove(),Oo.splice(c,1),No.splice(c,1)),ht("delSeries",c)}o.delSeries=dd;let lo=[!1,!1,!1,
 !1];function md(c,d){if(c._show=c.show,c.show){let p=c.side%2,$=T[c.scale];$==null&&(c.scale=p?v[1].scale:N,$=T[c.scale]);let b=$.time;c.size=ue(c.size),c.space=ue(c.space),c.rotate=ue(c.rotate),Kn(c.
-incrs)&&c.incrs.forEach(k=>{!Yn.has(k)&&Yn.set(k,Cu(k))}),c.incrs=ue(c.incrs||($.distr==2?Wp:b?O==1?zp:Gp:bo)),c.splits=ue(c.splits||(b&&$.distr==1?Nt:$.distr==3?ai:$.distr==4?fh:uh)),c.stroke=ue(c.stroke),
+incrs)&&c.incrs.forEach(k=>{!Yn.has(k)&&Yn.set(k,Cu(k))}),c.incrs=ue(c.incrs||($.distr==2?Wp:b?O==1?zp:Gp:wo)),c.splits=ue(c.splits||(b&&$.distr==1?Nt:$.distr==3?ai:$.distr==4?fh:uh)),c.stroke=ue(c.stroke),
 c.grid.stroke=ue(c.grid.stroke),c.ticks.stroke=ue(c.ticks.stroke),c.border.stroke=ue(c.border.stroke);let w=c.values;c.values=Kn(w)&&!Kn(w[0])?ue(w):b?Kn(w)?lu(fe,su(w,B)):eu(w)?Kp(fe,w):w||Ve:w||ch,c.
 filter=ue(c.filter||($.distr>=3&&$.log==10?ph:$.distr==3&&$.log==2?hh:Mu)),c.font=wu(c.font),c.labelFont=wu(c.labelFont),c._size=c.size(o,null,d,0),c._space=c._rotate=c._incrs=c._found=c._splits=c._values=
-null,c._size>0&&(so[d]=!0,c._el=Xt(Zm,m))}}function ps(c,d,p,$){let[b,w,k,x]=p,M=d%2,R=0;return M==0&&(x||w)&&(R=d==0&&!b||d==2&&!k?ct(au.size/3):0),M==1&&(b||k)&&(R=d==1&&!w||d==3&&!x?ct(fu.size/2):0),
-R}let ji=o.padding=(e.padding||[ps,ps,ps,ps]).map(c=>ue(be(c,ps))),Fn=o._padding=ji.map((c,d)=>c(o,d,so,0)),wt,ft=null,dt=null,zs=s==1?v[0].idxs:null,on=null,hs=!1;function Hi(c,d){if(t=c??[],o.data=o.
+null,c._size>0&&(lo[d]=!0,c._el=Xt(Zm,m))}}function ps(c,d,p,$){let[b,w,k,x]=p,M=d%2,R=0;return M==0&&(x||w)&&(R=d==0&&!b||d==2&&!k?ct(au.size/3):0),M==1&&(b||k)&&(R=d==1&&!w||d==3&&!x?ct(fu.size/2):0),
+R}let ji=o.padding=(e.padding||[ps,ps,ps,ps]).map(c=>ue(be(c,ps))),Fn=o._padding=ji.map((c,d)=>c(o,d,lo,0)),wt,ft=null,dt=null,zs=s==1?v[0].idxs:null,on=null,hs=!1;function Hi(c,d){if(t=c??[],o.data=o.
 _data=t,s==2){wt=0;for(let p=1;p<v.length;p++)wt+=t[p][0].length}else{t.length==0&&(o.data=o._data=t=[[]]),on=t[0],wt=on.length;let p=t;if(oe==2){p=t.slice();let $=p[0]=Array(wt);for(let b=0;b<wt;b++)
-$[b]=b}o._data=t=p}if(Lo(!0),ht("setData"),oe==2&&(Co=!0),d!==!1){let p=C;p.auto(o,hs)?Ul():Hn(N,p.min,p.max),no=no||H.left>=0,Qt=!0,Do()}}o.setData=Hi;function Ul(){hs=!0;let c,d;s==1&&(wt>0?(ft=zs[0]=
+$[b]=b}o._data=t=p}if(Lo(!0),ht("setData"),oe==2&&(Co=!0),d!==!1){let p=C;p.auto(o,hs)?Ul():Hn(N,p.min,p.max),oo=oo||H.left>=0,Qt=!0,Do()}}o.setData=Hi;function Ul(){hs=!0;let c,d;s==1&&(wt>0?(ft=zs[0]=
 0,dt=zs[1]=wt-1,c=t[0][ft],d=t[0][dt],oe==2?(c=ft,d=dt):c==d&&(oe==3?[c,d]=Ol(c,c,C.log,!1):oe==4?[c,d]=$i(c,c,C.log,!1):C.time?d=c+ct(86400/O):[c,d]=Cl(c,d,gi,!0))):(ft=zs[0]=c=null,dt=zs[1]=d=null)),
 Hn(N,c,d)}let Vs,Ro,Gl,Jl,Ql,Kl,Yl,Zl,Xl,Lt;function Ii(c,d,p,$,b,w){c??=qc,p??=bi,$??="butt",b??=qc,w??="round",c!=Vs&&(g.strokeStyle=Vs=c),b!=Ro&&(g.fillStyle=Ro=b),d!=Gl&&(g.lineWidth=Gl=d),w!=Ql&&
 (g.lineJoin=Ql=w),$!=Kl&&(g.lineCap=Kl=$),p!=Jl&&g.setLineDash(Jl=p)}function Wi(c,d,p,$){d!=Ro&&(g.fillStyle=Ro=d),c!=Yl&&(g.font=Yl=c),p!=Zl&&(g.textAlign=Zl=p),$!=Xl&&(g.textBaseline=Xl=$)}function er(c,d,p,$,b=0){
@@ -758,7 +758,7 @@ facets,x=w.scale,M=k.scale,[R,L]=t[b],F=c[x],X=c[M];F!=null&&er(F,V[x],w,R,w.sor
 null||w.min==null)){let k=b.range(o,b.min==Ae?null:b.min,b.max==-Ae?null:b.max,$);b.min=k[0],b.max=k[1]}}}for(let $ in c){let b=c[$];if(b.from!=null){let w=c[b.from];if(w.min==null)b.min=b.max=null;else{
 let k=b.range(o,w.min,w.max,$);b.min=k[0],b.max=k[1]}}}let d={},p=!1;for(let $ in c){let b=c[$],w=T[$];if(w.min!=b.min||w.max!=b.max){w.min=b.min,w.max=b.max;let k=w.distr;w._min=k==3?Nn(w.min):k==4?Xr(
 w.min,w.asinh):k==100?w.fwd(w.min):w.min,w._max=k==3?Nn(w.max):k==4?Xr(w.max,w.asinh):k==100?w.fwd(w.max):w.max,d[$]=p=!0}}if(p){v.forEach(($,b)=>{s==2?b>0&&d.y&&($._paths=null):d[$.scale]&&($._paths=
-null)});for(let $ in d)Co=!0,ht("setScale",$);St&&H.left>=0&&(no=Qt=!0)}for(let $ in V)V[$]=null}function hd(c){let d=ii(ft-1,0,wt-1),p=ii(dt+1,0,wt-1);for(;c[d]==null&&d>0;)d--;for(;c[p]==null&&p<wt-
+null)});for(let $ in d)Co=!0,ht("setScale",$);St&&H.left>=0&&(oo=Qt=!0)}for(let $ in V)V[$]=null}function hd(c){let d=ii(ft-1,0,wt-1),p=ii(dt+1,0,wt-1);for(;c[d]==null&&d>0;)d--;for(;c[p]==null&&p<wt-
 1;)p++;return[d,p]}function $d(){if(wt>0){let c=v.some(d=>d._focus)&&Lt!=_n.alpha;c&&(g.globalAlpha=Lt=_n.alpha),v.forEach((d,p)=>{if(p>0&&d.show&&(zi(p,!1),zi(p,!0),d._paths==null)){let $=Lt;Lt!=d.alpha&&
 (g.globalAlpha=Lt=d.alpha);let b=s==2?[0,t[p][0].length-1]:hd(t[p]);d._paths=d.paths(o,p,b[0],b[1]),Lt!=$&&(g.globalAlpha=Lt=$)}}),v.forEach((d,p)=>{if(p>0&&d.show){let $=Lt;Lt!=d.alpha&&(g.globalAlpha=
 Lt=d.alpha),d._paths!=null&&Vi(p,!1);{let b=d._paths!=null?d._paths.gaps:null,w=d.points.show(o,p,ft,dt,b),k=d.points.filter(o,p,w,b);(w||k)&&(d.points._paths=d.points.paths(o,p,ft,dt,k),Vi(p,!0))}Lt!=
@@ -774,68 +774,68 @@ let L=k%2/2;S==1&&g.translate(L,L),Ii(x,k,M,R,x),g.beginPath();let F,X,we,$e,ie=
 F,X),g.lineTo(we,$e));g.stroke(),S==1&&g.translate(-L,-L)}function bd(c){let d=!0;return P.forEach((p,$)=>{if(!p.show)return;let b=T[p.scale];if(b.min==null){p._show&&(d=!1,p._show=!1,Lo(!1));return}else
 p._show||(d=!1,p._show=!0,Lo(!1));let w=p.side,k=w%2,{min:x,max:M}=b,[R,L]=_d($,x,M,k==0?te:q);if(L==0)return;let F=b.distr==2,X=p._splits=p.splits(o,$,x,M,R,L,F),we=b.distr==2?X.map(I=>on[I]):X,$e=b.
 distr==2?on[X[1]]-on[X[0]]:R,ie=p._values=p.values(o,p.filter(o,we,$,L,$e),$,L,$e);p._rotate=w==2?p.rotate(o,ie,$,L):0;let Q=p._size;p._size=en(p.size(o,ie,$,c)),Q!=null&&p._size!=Q&&(d=!1)}),d}function wd(c){
-let d=!0;return ji.forEach((p,$)=>{let b=p(o,$,so,c);b!=Fn[$]&&(d=!1),Fn[$]=b}),d}function yd(){for(let c=0;c<P.length;c++){let d=P[c];if(!d.show||!d._show)continue;let p=d.side,$=p%2,b,w,k=d.stroke(o,
+let d=!0;return ji.forEach((p,$)=>{let b=p(o,$,lo,c);b!=Fn[$]&&(d=!1),Fn[$]=b}),d}function yd(){for(let c=0;c<P.length;c++){let d=P[c];if(!d.show||!d._show)continue;let p=d.side,$=p%2,b,w,k=d.stroke(o,
 c),x=p==0||p==3?-1:1,[M,R]=d._found;if(d.label!=null){let Pt=d.labelGap*x,Wt=ct((d._lpos+Pt)*ve);Wi(d.labelFont[0],k,"center",p==2?"top":Dc),g.save(),$==1?(b=w=0,g.translate(Wt,ct(Jt+nn/2)),g.rotate((p==
-3?-Ml:Ml)/2)):(b=ct(jt+Rt/2),w=Wt);let io=Su(d.label)?d.label(o,c,M,R):d.label;g.fillText(io,b,w),g.restore()}if(R==0)continue;let L=T[d.scale],F=$==0?Rt:nn,X=$==0?jt:Jt,we=d._splits,$e=L.distr==2?we.
+3?-Ml:Ml)/2)):(b=ct(jt+Rt/2),w=Wt);let ao=Su(d.label)?d.label(o,c,M,R):d.label;g.fillText(ao,b,w),g.restore()}if(R==0)continue;let L=T[d.scale],F=$==0?Rt:nn,X=$==0?jt:Jt,we=d._splits,$e=L.distr==2?we.
 map(Pt=>on[Pt]):we,ie=L.distr==2?on[we[1]]-on[we[0]]:M,Q=d.ticks,I=d.border,je=Q.show?Q.size:0,Ye=ct(je*ve),$t=ct((d.alignTo==2?d._size-je-d.gap:d.gap)*ve),Me=d._rotate*-Ml/180,Ze=A(d._pos*ve),Ht=(Ye+
 $t)*x,Mt=Ze+Ht;w=$==0?Mt:0,b=$==1?Mt:0;let Yt=d.font[0],sn=d.align==1?Yo:d.align==2?Kr:Me>0?Yo:Me<0?Kr:$==0?"center":p==3?Kr:Yo,yn=Me||$==1?"middle":p==2?"top":Dc;Wi(Yt,k,sn,yn);let It=d.font[1]*d.lineGap,
-Zt=we.map(Pt=>A(i(Pt,L,F,X))),ln=d._values;for(let Pt=0;Pt<ln.length;Pt++){let Wt=ln[Pt];if(Wt!=null){$==0?b=Zt[Pt]:w=Zt[Pt],Wt=""+Wt;let io=Wt.indexOf(`
-`)==-1?[Wt]:Wt.split(/\n/gm);for(let Ct=0;Ct<io.length;Ct++){let fa=io[Ct];Me?(g.save(),g.translate(b,w+Ct*It),g.rotate(Me),g.fillText(fa,0,0),g.restore()):g.fillText(fa,b,w+Ct*It)}}}Q.show&&nr(Zt,Q.filter(
+Zt=we.map(Pt=>A(i(Pt,L,F,X))),ln=d._values;for(let Pt=0;Pt<ln.length;Pt++){let Wt=ln[Pt];if(Wt!=null){$==0?b=Zt[Pt]:w=Zt[Pt],Wt=""+Wt;let ao=Wt.indexOf(`
+`)==-1?[Wt]:Wt.split(/\n/gm);for(let Ct=0;Ct<ao.length;Ct++){let fa=ao[Ct];Me?(g.save(),g.translate(b,w+Ct*It),g.rotate(Me),g.fillText(fa,0,0),g.restore()):g.fillText(fa,b,w+Ct*It)}}}Q.show&&nr(Zt,Q.filter(
 o,$e,c,R,ie),$,p,Ze,Ye,Oe(Q.width*ve,3),Q.stroke(o,c),Q.dash,Q.cap);let vn=d.grid;vn.show&&nr(Zt,vn.filter(o,$e,c,R,ie),$,$==0?2:1,$==0?Jt:jt,$==0?nn:Rt,Oe(vn.width*ve,3),vn.stroke(o,c),vn.dash,vn.cap),
 I.show&&nr([Ze],[1],$==0?1:0,$==0?1:2,$==1?Jt:jt,$==1?nn:Rt,Oe(I.width*ve,3),I.stroke(o,c),I.dash,I.cap)}ht("drawAxes")}function Lo(c){v.forEach((d,p)=>{p>0&&(d._paths=null,c&&(s==1?(d.min=null,d.max=
 null):d.facets.forEach($=>{$.min=null,$.max=null})))})}let Js=!1,or=!1,$s=[];function vd(){or=!1;for(let c=0;c<$s.length;c++)ht(...$s[c]);$s.length=0}function Do(){Js||(Ep(Gi),Js=!0)}function kd(c,d=!1){
 Js=!0,or=d,c(o),Gi(),d&&$s.length>0&&queueMicrotask(vd)}o.batch=kd;function Gi(){if(zl&&(pd(),zl=!1),Co&&(id(),Co=!1),Ws){if(ze(_,Yo,Ne),ze(_,"top",it),ze(_,Ls,te),ze(_,Ds,q),ze(y,Yo,Ne),ze(y,"top",it),
-ze(y,Ls,te),ze(y,Ds,q),ze(m,Ls,Mn),ze(m,Ds,Xn),h.width=ct(Mn*ve),h.height=ct(Xn*ve),P.forEach(({_el:c,_show:d,_size:p,_pos:$,side:b})=>{if(c!=null)if(d){let w=b===3||b===0?p:0,k=b%2==1;ze(c,k?"left":"\
-top",$-w),ze(c,k?"width":"height",p),ze(c,k?"top":"left",k?it:Ne),ze(c,k?"height":"width",k?q:te),li(c,wo)}else zt(c,wo)}),Vs=Ro=Gl=Ql=Kl=Yl=Zl=Xl=Jl=null,Lt=1,bs(!0),Ne!=Po||it!=eo||te!=gn||q!=to){Lo(
-!1);let c=te/gn,d=q/to;if(St&&!no&&H.left>=0){H.left*=c,H.top*=d,qo&&xn(qo,ct(H.left),0,te,q),Fo&&xn(Fo,0,ct(H.top),te,q);for(let p=0;p<Kt.length;p++){let $=Kt[p];$!=null&&(Oo[p]*=c,No[p]*=d,xn($,en(Oo[p]),
-en(No[p]),te,q))}}if(Fe.show&&!Bs&&Fe.left>=0&&Fe.width>0){Fe.left*=c,Fe.width*=c,Fe.top*=d,Fe.height*=d;for(let p in cr)ze(Io,p,Fe[p])}Po=Ne,eo=it,gn=te,to=q}ht("setSize"),Ws=!1}Mn>0&&Xn>0&&(g.clearRect(
-0,0,h.width,h.height),ht("drawClear"),K.forEach(c=>c()),ht("draw")),Fe.show&&Bs&&(Qs(Fe),Bs=!1),St&&no&&(ro(null,!0,!1),no=!1),le.show&&le.live&&Qt&&(ir(),Qt=!1),u||(u=!0,o.status=1,ht("ready")),hs=!1,
+ze(y,Ls,te),ze(y,Ds,q),ze(m,Ls,Mn),ze(m,Ds,eo),h.width=ct(Mn*ve),h.height=ct(eo*ve),P.forEach(({_el:c,_show:d,_size:p,_pos:$,side:b})=>{if(c!=null)if(d){let w=b===3||b===0?p:0,k=b%2==1;ze(c,k?"left":"\
+top",$-w),ze(c,k?"width":"height",p),ze(c,k?"top":"left",k?it:Ne),ze(c,k?"height":"width",k?q:te),li(c,yo)}else zt(c,yo)}),Vs=Ro=Gl=Ql=Kl=Yl=Zl=Xl=Jl=null,Lt=1,bs(!0),Ne!=Po||it!=to||te!=gn||q!=no){Lo(
+!1);let c=te/gn,d=q/no;if(St&&!oo&&H.left>=0){H.left*=c,H.top*=d,qo&&xn(qo,ct(H.left),0,te,q),Fo&&xn(Fo,0,ct(H.top),te,q);for(let p=0;p<Kt.length;p++){let $=Kt[p];$!=null&&(Oo[p]*=c,No[p]*=d,xn($,en(Oo[p]),
+en(No[p]),te,q))}}if(Fe.show&&!Bs&&Fe.left>=0&&Fe.width>0){Fe.left*=c,Fe.width*=c,Fe.top*=d,Fe.height*=d;for(let p in cr)ze(Io,p,Fe[p])}Po=Ne,to=it,gn=te,no=q}ht("setSize"),Ws=!1}Mn>0&&eo>0&&(g.clearRect(
+0,0,h.width,h.height),ht("drawClear"),K.forEach(c=>c()),ht("draw")),Fe.show&&Bs&&(Qs(Fe),Bs=!1),St&&oo&&(io(null,!0,!1),oo=!1),le.show&&le.live&&Qt&&(ir(),Qt=!1),u||(u=!0,o.status=1,ht("ready")),hs=!1,
 Js=!1}o.redraw=(c,d)=>{Co=d||!1,c!==!1?Hn(N,C.min,C.max):Do()};function sr(c,d){let p=T[c];if(p.from==null){if(wt==0){let $=p.range(o,d.min,d.max,c);d.min=$[0],d.max=$[1]}if(d.min>d.max){let $=d.min;d.
 min=d.max,d.max=$}if(wt>1&&d.min!=null&&d.max!=null&&d.max-d.min<1e-16)return;c==N&&p.distr==2&&wt>0&&(d.min=pn(d.min,t[0]),d.max=pn(d.max,t[0]),d.min==d.max&&d.max++),V[c]=d,zl=!0,Do()}}o.setScale=sr;
 let lr,rr,qo,Fo,Ji,Qi,jo,Ho,Ki,Yi,qe,Ge,jn=!1,yt=H.drag,mt=yt.x,pt=yt.y;St&&(H.x&&(lr=Xt(ep,y)),H.y&&(rr=Xt(tp,y)),C.ori==0?(qo=lr,Fo=rr):(qo=rr,Fo=lr),qe=H.left,Ge=H.top);let Fe=o.select=lt({show:!0,
 over:!0,left:0,width:0,top:0,height:0},e.select),Io=Fe.show?Xt(Xm,Fe.over?y:_):null;function Qs(c,d){if(Fe.show){for(let p in c)Fe[p]=c[p],p in cr&&ze(Io,p,c[p]);d!==!1&&ht("setSelect")}}o.setSelect=Qs;
-function xd(c){if(v[c].show)rt&&li(Ke[c],wo);else if(rt&&zt(Ke[c],wo),St){let p=Ao?Kt[0]:Kt[c];p!=null&&xn(p,-10,-10,te,q)}}function Hn(c,d,p){sr(c,{min:d,max:p})}function bn(c,d,p,$){d.focus!=null&&Cd(
+function xd(c){if(v[c].show)rt&&li(Ke[c],yo);else if(rt&&zt(Ke[c],yo),St){let p=Ao?Kt[0]:Kt[c];p!=null&&xn(p,-10,-10,te,q)}}function Hn(c,d,p){sr(c,{min:d,max:p})}function bn(c,d,p,$){d.focus!=null&&Cd(
 c),d.show!=null&&v.forEach((b,w)=>{w>0&&(c==w||c==null)&&(b.show=d.show,xd(w),s==2?(Hn(b.facets[0].scale,null,null),Hn(b.facets[1].scale,null,null)):Hn(b.scale,null,null),Do())}),p!==!1&&ht("setSeries",
 c,d),$&&ws("setSeries",o,c,d)}o.setSeries=bn;function Sd(c,d){lt(G[c],d)}function Td(c,d){c.fill=ue(c.fill||null),c.dir=be(c.dir,-1),d=d??G.length,G.splice(d,0,c)}function Md(c){c==null?G.length=0:G.splice(
-c,1)}o.addBand=Td,o.setBand=Sd,o.delBand=Md;function Pd(c,d){v[c].alpha=d,St&&Kt[c]!=null&&(Kt[c].style.opacity=d),rt&&Ke[c]&&(Ke[c].style.opacity=d)}let Pn,In,lo,Wo={focus:!0};function Cd(c){if(c!=lo){
-let d=c==null,p=_n.alpha!=1;v.forEach(($,b)=>{if(s==1||b>0){let w=d||b==0||b==c;$._focus=d?null:w,p&&Pd(b,w?1:_n.alpha)}}),lo=c,p&&Do()}}rt&&Eo&&Tt(Hc,ke,c=>{H._lock||(oo(c),lo!=null&&bn(null,Wo,!0,st.
+c,1)}o.addBand=Td,o.setBand=Sd,o.delBand=Md;function Pd(c,d){v[c].alpha=d,St&&Kt[c]!=null&&(Kt[c].style.opacity=d),rt&&Ke[c]&&(Ke[c].style.opacity=d)}let Pn,In,ro,Wo={focus:!0};function Cd(c){if(c!=ro){
+let d=c==null,p=_n.alpha!=1;v.forEach(($,b)=>{if(s==1||b>0){let w=d||b==0||b==c;$._focus=d?null:w,p&&Pd(b,w?1:_n.alpha)}}),ro=c,p&&Do()}}rt&&Eo&&Tt(Hc,ke,c=>{H._lock||(so(c),ro!=null&&bn(null,Wo,!0,st.
 setSeries))});function wn(c,d,p){let $=T[d];p&&(c=c/ve-($.ori==1?it:Ne));let b=te;$.ori==1&&(b=q,c=b-c),$.dir==-1&&(c=b-c);let w=$._min,k=$._max,x=c/b,M=w+(k-w)*x,R=$.distr;return R==3?es(10,M):R==4?_p(
 M,$.asinh):R==100?$.bwd(M):M}function Ed(c,d){let p=wn(c,N,d);return pn(p,t[0],ft,dt)}o.valToIdx=c=>pn(c,t[0]),o.posToIdx=Ed,o.posToVal=wn,o.valToPos=(c,d,p)=>T[d].ori==0?l(c,T[d],p?Rt:te,p?jt:0):r(c,
-T[d],p?nn:q,p?Jt:0),o.setCursor=(c,d,p)=>{qe=c.left,Ge=c.top,ro(null,d,p)};function Zi(c,d){ze(Io,Yo,Fe.left=c),ze(Io,Ls,Fe.width=d)}function Xi(c,d){ze(Io,"top",Fe.top=c),ze(Io,Ds,Fe.height=d)}let gs=C.
+T[d],p?nn:q,p?Jt:0),o.setCursor=(c,d,p)=>{qe=c.left,Ge=c.top,io(null,d,p)};function Zi(c,d){ze(Io,Yo,Fe.left=c),ze(Io,Ls,Fe.width=d)}function Xi(c,d){ze(Io,"top",Fe.top=c),ze(Io,Ds,Fe.height=d)}let gs=C.
 ori==0?Zi:Xi,_s=C.ori==1?Zi:Xi;function Ad(){if(rt&&le.live)for(let c=s==2?1:0;c<v.length;c++){if(c==0&&Gt)continue;let d=le.values[c],p=0;for(let $ in d)$n[c][p++].firstChild.nodeValue=d[$]}}function ir(c,d){
 if(c!=null&&(c.idxs?c.idxs.forEach((p,$)=>{Te[$]=p}):vp(c.idx)||Te.fill(c.idx),le.idx=Te[0]),rt&&le.live){for(let p=0;p<v.length;p++)(p>0||s==1&&!Gt)&&Od(p,Te[p]);Ad()}Qt=!1,d!==!1&&ht("setLegend")}o.
-setLegend=ir;function Od(c,d){let p=v[c],$=c==0&&oe==2?on:t[c],b;Gt?b=p.values(o,c,d)??qn:(b=p.value(o,d==null?null:$[d],c,d),b=b==null?qn:{_:b}),le.values[c]=b}function ro(c,d,p){Ki=qe,Yi=Ge,[qe,Ge]=
+setLegend=ir;function Od(c,d){let p=v[c],$=c==0&&oe==2?on:t[c],b;Gt?b=p.values(o,c,d)??qn:(b=p.value(o,d==null?null:$[d],c,d),b=b==null?qn:{_:b}),le.values[c]=b}function io(c,d,p){Ki=qe,Yi=Ge,[qe,Ge]=
 H.move(o,qe,Ge),H.left=qe,H.top=Ge,St&&(qo&&xn(qo,ct(qe),0,te,q),Fo&&xn(Fo,0,ct(Ge),te,q));let $,b=ft>dt;Pn=Ae,In=null;let w=C.ori==0?te:q,k=C.ori==1?te:q;if(qe<0||wt==0||b){$=H.idx=null;for(let x=0;x<
 v.length;x++){let M=Kt[x];M!=null&&xn(M,-10,-10,te,q)}Eo&&bn(null,Wo,!0,c==null&&st.setSeries),le.live&&(Te.fill($),Qt=!0)}else{let x,M,R;s==1&&(x=C.ori==0?qe:Ge,M=wn(x,N),$=H.idx=pn(M,t[0],ft,dt),R=j(
 t[0][$],C,w,0));let L=-10,F=-10,X=0,we=0,$e=!0,ie="",Q="";for(let I=s==2?1:0;I<v.length;I++){let je=v[I],Ye=Te[I],$t=Ye==null?null:s==1?t[I][Ye]:t[I][1][Ye],Me=H.dataIdx(o,I,$,M),Ze=Me==null?null:s==1?
 t[I][Me]:t[I][1][Me];if(Qt=Qt||Ze!=$t||Me!=Ye,Te[I]=Me,I>0&&je.show){let Ht=Me==null?-10:Me==$?R:j(s==1?t[0][Me]:t[I][0][Me],C,w,0),Mt=Ze==null?-10:Z(Ze,s==1?T[je.scale]:T[je.facets[1].scale],k,0);if(Eo&&
 Ze!=null){let Yt=C.ori==1?qe:Ge,sn=ut(_n.dist(o,I,Me,Mt,Yt));if(sn<Pn){let yn=_n.bias;if(yn!=0){let It=wn(Yt,je.scale),Zt=Ze>=0?1:-1,ln=It>=0?1:-1;ln==Zt&&(ln==1?yn==1?Ze>=It:Ze<=It:yn==1?Ze<=It:Ze>=It)&&
-(Pn=sn,In=I)}else Pn=sn,In=I}}if(Qt||Ao){let Yt,sn;C.ori==0?(Yt=Ht,sn=Mt):(Yt=Mt,sn=Ht);let yn,It,Zt,ln,vn,Pt,Wt=!0,io=vt.bbox;if(io!=null){Wt=!1;let Ct=io(o,I);Zt=Ct.left,ln=Ct.top,yn=Ct.width,It=Ct.
+(Pn=sn,In=I)}else Pn=sn,In=I}}if(Qt||Ao){let Yt,sn;C.ori==0?(Yt=Ht,sn=Mt):(Yt=Mt,sn=Ht);let yn,It,Zt,ln,vn,Pt,Wt=!0,ao=vt.bbox;if(ao!=null){Wt=!1;let Ct=ao(o,I);Zt=Ct.left,ln=Ct.top,yn=Ct.width,It=Ct.
 height}else Zt=Yt,ln=sn,yn=It=vt.size(o,I);if(Pt=vt.fill(o,I),vn=vt.stroke(o,I),Ao)I==In&&Pn<=_n.prox&&(L=Zt,F=ln,X=yn,we=It,$e=Wt,ie=Pt,Q=vn);else{let Ct=Kt[I];Ct!=null&&(Oo[I]=Zt,No[I]=ln,Gc(Ct,yn,It,
-Wt),Vc(Ct,Pt,vn),xn(Ct,en(Zt),en(ln),te,q))}}}}if(Ao){let I=_n.prox,je=lo==null?Pn<=I:Pn>I||In!=lo;if(Qt||je){let Ye=Kt[0];Ye!=null&&(Oo[0]=L,No[0]=F,Gc(Ye,X,we,$e),Vc(Ye,ie,Q),xn(Ye,en(L),en(F),te,q))}}}
+Wt),Vc(Ct,Pt,vn),xn(Ct,en(Zt),en(ln),te,q))}}}}if(Ao){let I=_n.prox,je=ro==null?Pn<=I:Pn>I||In!=ro;if(Qt||je){let Ye=Kt[0];Ye!=null&&(Oo[0]=L,No[0]=F,Gc(Ye,X,we,$e),Vc(Ye,ie,Q),xn(Ye,en(L),en(F),te,q))}}}
 if(Fe.show&&jn)if(c!=null){let[x,M]=st.scales,[R,L]=st.match,[F,X]=c.cursor.sync.scales,we=c.cursor.drag;if(mt=we._x,pt=we._y,mt||pt){let{left:$e,top:ie,width:Q,height:I}=c.select,je=c.scales[F].ori,Ye=c.
 posToVal,$t,Me,Ze,Ht,Mt,Yt=x!=null&&R(x,F),sn=M!=null&&L(M,X);Yt&&mt?(je==0?($t=$e,Me=Q):($t=ie,Me=I),Ze=T[x],Ht=j(Ye($t,F),Ze,w,0),Mt=j(Ye($t+Me,F),Ze,w,0),gs(hn(Ht,Mt),ut(Mt-Ht))):gs(0,w),sn&&pt?(je==
 1?($t=$e,Me=Q):($t=ie,Me=I),Ze=T[M],Ht=Z(Ye($t,X),Ze,k,0),Mt=Z(Ye($t+Me,X),Ze,k,0),_s(hn(Ht,Mt),ut(Mt-Ht))):_s(0,k)}else ur()}else{let x=ut(Ki-Ji),M=ut(Yi-Qi);if(C.ori==1){let X=x;x=M,M=X}mt=yt.x&&x>=
 yt.dist,pt=yt.y&&M>=yt.dist;let R=yt.uni;R!=null?mt&&pt&&(mt=x>=R,pt=M>=R,!mt&&!pt&&(M>x?pt=!0:mt=!0)):yt.x&&yt.y&&(mt||pt)&&(mt=pt=!0);let L,F;mt&&(C.ori==0?(L=jo,F=qe):(L=Ho,F=Ge),gs(hn(L,F),ut(F-L)),
 pt||_s(0,k)),pt&&(C.ori==1?(L=jo,F=qe):(L=Ho,F=Ge),_s(hn(L,F),ut(F-L)),mt||gs(0,w)),!mt&&!pt&&(gs(0,0),_s(0,0))}if(yt._x=mt,yt._y=pt,c==null){if(p){if(ua!=null){let[x,M]=st.scales;st.values[0]=x!=null?
-wn(C.ori==0?qe:Ge,x):null,st.values[1]=M!=null?wn(C.ori==1?qe:Ge,M):null}ws(Yr,o,qe,Ge,te,q,$)}if(Eo){let x=p&&st.setSeries,M=_n.prox;lo==null?Pn<=M&&bn(In,Wo,!0,x):Pn>M?bn(null,Wo,!0,x):In!=lo&&bn(In,
+wn(C.ori==0?qe:Ge,x):null,st.values[1]=M!=null?wn(C.ori==1?qe:Ge,M):null}ws(Yr,o,qe,Ge,te,q,$)}if(Eo){let x=p&&st.setSeries,M=_n.prox;ro==null?Pn<=M&&bn(In,Wo,!0,x):Pn>M?bn(null,Wo,!0,x):In!=ro&&bn(In,
 Wo,!0,x)}}Qt&&(le.idx=$,ir()),d!==!1&&ht("setCursor")}let Wn=null;Object.defineProperty(o,"rect",{get(){return Wn==null&&bs(!1),Wn}});function bs(c=!1){c?Wn=null:(Wn=y.getBoundingClientRect(),ht("sync\
-Rect",Wn))}function ea(c,d,p,$,b,w,k){H._lock||jn&&c!=null&&c.movementX==0&&c.movementY==0||(ar(c,d,p,$,b,w,k,!1,c!=null),c!=null?ro(null,!0,!0):ro(d,!0,!1))}function ar(c,d,p,$,b,w,k,x,M){if(Wn==null&&
-bs(!1),oo(c),c!=null)p=c.clientX-Wn.left,$=c.clientY-Wn.top;else{if(p<0||$<0){qe=-10,Ge=-10;return}let[R,L]=st.scales,F=d.cursor.sync,[X,we]=F.values,[$e,ie]=F.scales,[Q,I]=st.match,je=d.axes[0].side%
+Rect",Wn))}function ea(c,d,p,$,b,w,k){H._lock||jn&&c!=null&&c.movementX==0&&c.movementY==0||(ar(c,d,p,$,b,w,k,!1,c!=null),c!=null?io(null,!0,!0):io(d,!0,!1))}function ar(c,d,p,$,b,w,k,x,M){if(Wn==null&&
+bs(!1),so(c),c!=null)p=c.clientX-Wn.left,$=c.clientY-Wn.top;else{if(p<0||$<0){qe=-10,Ge=-10;return}let[R,L]=st.scales,F=d.cursor.sync,[X,we]=F.values,[$e,ie]=F.scales,[Q,I]=st.match,je=d.axes[0].side%
 2==1,Ye=C.ori==0?te:q,$t=C.ori==1?te:q,Me=je?w:b,Ze=je?b:w,Ht=je?$:p,Mt=je?p:$;if($e!=null?p=Q(R,$e)?i(X,T[R],Ye,0):-10:p=Ye*(Ht/Me),ie!=null?$=I(L,ie)?i(we,T[L],$t,0):-10:$=$t*(Mt/Ze),C.ori==1){let Yt=p;
-p=$,$=Yt}}M&&(d==null||d.cursor.event.type==Yr)&&((p<=1||p>=te-1)&&(p=_o(p,te)),($<=1||$>=q-1)&&($=_o($,q))),x?(Ji=p,Qi=$,[jo,Ho]=H.move(o,p,$)):(qe=p,Ge=$)}let cr={width:0,height:0,left:0,top:0};function ur(){
+p=$,$=Yt}}M&&(d==null||d.cursor.event.type==Yr)&&((p<=1||p>=te-1)&&(p=bo(p,te)),($<=1||$>=q-1)&&($=bo($,q))),x?(Ji=p,Qi=$,[jo,Ho]=H.move(o,p,$)):(qe=p,Ge=$)}let cr={width:0,height:0,left:0,top:0};function ur(){
 Qs(cr,!1)}let ta,na,oa,sa;function la(c,d,p,$,b,w,k){jn=!0,mt=pt=yt._x=yt._y=!1,ar(c,d,p,$,b,w,k,!0,!1),c!=null&&(Tt(Zr,oi,ra,!1),ws(Fc,o,jo,Ho,te,q,null));let{left:x,top:M,width:R,height:L}=Fe;ta=x,na=
 M,oa=R,sa=L}function ra(c,d,p,$,b,w,k){jn=yt._x=yt._y=!1,ar(c,d,p,$,b,w,k,!1,!0);let{left:x,top:M,width:R,height:L}=Fe,F=R>0||L>0,X=ta!=x||na!=M||oa!=R||sa!=L;if(F&&X&&Qs(Fe),yt.setScale&&F&&X){let we=x,
 $e=R,ie=M,Q=L;if(C.ori==1&&(we=M,$e=L,ie=x,Q=R),mt&&Hn(N,wn(we,N),wn(we+$e,N)),pt)for(let I in T){let je=T[I];I!=N&&je.from==null&&je.min!=Ae&&Hn(I,wn(ie+Q,I),wn(ie,I))}ur()}else H.lock&&(H._lock=!H._lock,
-ro(d,!0,c!=null));c!=null&&(Mo(Zr,oi),ws(Zr,o,qe,Ge,te,q,null))}function Nd(c,d,p,$,b,w,k){if(H._lock)return;oo(c);let x=jn;if(jn){let M=!0,R=!0,L=10,F,X;C.ori==0?(F=mt,X=pt):(F=pt,X=mt),F&&X&&(M=qe<=
-L||qe>=te-L,R=Ge<=L||Ge>=q-L),F&&M&&(qe=qe<jo?0:te),X&&R&&(Ge=Ge<Ho?0:q),ro(null,!0,!0),jn=!1}qe=-10,Ge=-10,Te.fill(null),ro(null,!0,!0),x&&(jn=x)}function ia(c,d,p,$,b,w,k){H._lock||(oo(c),Ul(),ur(),
-c!=null&&ws(Ic,o,qe,Ge,te,q,null))}function aa(){P.forEach(Fh),Vl(o.width,o.height,!0)}yo(Pl,Xo,aa);let Bo={};Bo.mousedown=la,Bo.mousemove=ea,Bo.mouseup=ra,Bo.dblclick=ia,Bo.setSeries=(c,d,p,$)=>{let b=st.
-match[2];p=b(o,d,p),p!=-1&&bn(p,$,!0,!1)},St&&(Tt(Fc,y,la),Tt(Yr,y,ea),Tt(jc,y,c=>{oo(c),bs(!1)}),Tt(Hc,y,Nd),Tt(Ic,y,ia),fi.add(o),o.syncRect=bs);let Ks=o.hooks=e.hooks||{};function ht(c,d,p){or?$s.push(
+io(d,!0,c!=null));c!=null&&(Mo(Zr,oi),ws(Zr,o,qe,Ge,te,q,null))}function Nd(c,d,p,$,b,w,k){if(H._lock)return;so(c);let x=jn;if(jn){let M=!0,R=!0,L=10,F,X;C.ori==0?(F=mt,X=pt):(F=pt,X=mt),F&&X&&(M=qe<=
+L||qe>=te-L,R=Ge<=L||Ge>=q-L),F&&M&&(qe=qe<jo?0:te),X&&R&&(Ge=Ge<Ho?0:q),io(null,!0,!0),jn=!1}qe=-10,Ge=-10,Te.fill(null),io(null,!0,!0),x&&(jn=x)}function ia(c,d,p,$,b,w,k){H._lock||(so(c),Ul(),ur(),
+c!=null&&ws(Ic,o,qe,Ge,te,q,null))}function aa(){P.forEach(Fh),Vl(o.width,o.height,!0)}vo(Pl,Xo,aa);let Bo={};Bo.mousedown=la,Bo.mousemove=ea,Bo.mouseup=ra,Bo.dblclick=ia,Bo.setSeries=(c,d,p,$)=>{let b=st.
+match[2];p=b(o,d,p),p!=-1&&bn(p,$,!0,!1)},St&&(Tt(Fc,y,la),Tt(Yr,y,ea),Tt(jc,y,c=>{so(c),bs(!1)}),Tt(Hc,y,Nd),Tt(Ic,y,ia),fi.add(o),o.syncRect=bs);let Ks=o.hooks=e.hooks||{};function ht(c,d,p){or?$s.push(
 [c,d,p]):c in Ks&&Ks[c].forEach($=>{$.call(null,o,d,p)})}(e.plugins||[]).forEach(c=>{for(let d in c.hooks)Ks[d]=(Ks[d]||[]).concat(c.hooks[d])});let ca=(c,d,p)=>p,st=lt({key:null,setSeries:!1,filters:{
 pub:Zc,sub:Zc},scales:[N,v[1]?v[1].scale:null],match:[Xc,Xc,ca],values:[null,null]},H.sync);st.match.length==2&&st.match.push(ca),H.sync=st;let ua=st.key,fr=Qu(ua);function ws(c,d,p,$,b,w,k){st.filters.
-pub(c,d,p,$,b,w,k)&&fr.pub(c,d,p,$,b,w,k)}fr.sub(o);function Rd(c,d,p,$,b,w,k){st.filters.sub(c,d,p,$,b,w,k)&&Bo[c](null,d,p,$,b,w,k)}o.pub=Rd;function Ld(){fr.unsub(o),fi.delete(o),Zn.clear(),ri(Pl,Xo,
-aa),f.remove(),ke?.remove(),ht("destroy")}o.destroy=Ld;function dr(){ht("init",e,t),Hi(t||e.data,!1),V[N]?sr(N,V[N]):Ul(),Bs=Fe.show&&(Fe.width>0||Fe.height>0),no=Qt=!0,Vl(e.width,e.height)}return v.forEach(
-Fi),P.forEach(md),n?n instanceof HTMLElement?(n.appendChild(f),dr()):n(o,dr):dr(),o}bt.assign=lt;bt.fmtNum=_i;bt.rangeNum=Cl;bt.rangeLog=Ol;bt.rangeAsinh=$i;bt.orient=ko;bt.pxRatio=ve;bt.join=Cp;bt.fmtDate=
+pub(c,d,p,$,b,w,k)&&fr.pub(c,d,p,$,b,w,k)}fr.sub(o);function Rd(c,d,p,$,b,w,k){st.filters.sub(c,d,p,$,b,w,k)&&Bo[c](null,d,p,$,b,w,k)}o.pub=Rd;function Ld(){fr.unsub(o),fi.delete(o),Xn.clear(),ri(Pl,Xo,
+aa),f.remove(),ke?.remove(),ht("destroy")}o.destroy=Ld;function dr(){ht("init",e,t),Hi(t||e.data,!1),V[N]?sr(N,V[N]):Ul(),Bs=Fe.show&&(Fe.width>0||Fe.height>0),oo=Qt=!0,Vl(e.width,e.height)}return v.forEach(
+Fi),P.forEach(md),n?n instanceof HTMLElement?(n.appendChild(f),dr()):n(o,dr):dr(),o}bt.assign=lt;bt.fmtNum=_i;bt.rangeNum=Cl;bt.rangeLog=Ol;bt.rangeAsinh=$i;bt.orient=xo;bt.pxRatio=ve;bt.join=Cp;bt.fmtDate=
 wi,bt.tzDate=Hp;bt.sync=Qu;{bt.addGap=vh,bt.clipGaps=Ll;let e=bt.paths={points:tf};e.linear=of,e.stepped=Sh,e.bars=Th,e.spline=Ph}var af=150,is=[.001,.01,.1,1,10,60,600,3600,21600,86400,604800],as=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function Sn(e){let{title:t,times:n,lines:o,format:s,log:l}=e,
 r=de(null),i=de(void 0),u=de(e),[f,h]=J(null);u.current=e,Le(()=>{let m=r.current,_=new bt({...jh(()=>u.current,h),width:m.clientWidth,height:af},[[]],m);i.current=_;let y=new ResizeObserver(()=>_.setSize(
 {width:m.clientWidth,height:af})),S=()=>_.redraw(!1,!0);return y.observe(m),addEventListener("theme",S),document.fonts.ready.then(S),()=>{y.disconnect(),removeEventListener("theme",S),_.destroy()}},[]),
@@ -1345,9 +1345,9 @@ attempts>1&&`at attempt ${e.attempts}`];return a`<li class="event-${l}">
 		</header>
 		${e.outcome!=="ok"&&a`<${As} text=${e.reason||e.cut_off} open=${n} />`}
 		<${zr} text=${e.output} open=${n} />
-	</li>`}var Li=`pogod wanted ${location.pathname}`,w$=10*6e4;function y$(e){ho(t=>t.setItem(Li,`${Date.now()} ${e}`))}function v$(){let[,e,t=""]=/^(\d+) (.*)$/.exec(ho(n=>n.getItem(Li))??"")??[];return ho(n=>n.
+	</li>`}var Li=`pogod wanted ${location.pathname}`,w$=10*6e4;function y$(e){$o(t=>t.setItem(Li,`${Date.now()} ${e}`))}function v$(){let[,e,t=""]=/^(\d+) (.*)$/.exec($o(n=>n.getItem(Li))??"")??[];return $o(n=>n.
 removeItem(Li)),Date.now()-Number(e)<w$?t:""}function Xf({address:{view:e,params:t},onDone:n}){let[o,s]=J({busy:!1,refusal:""});async function l(i){s({busy:!0,refusal:""});try{await Ha(i),await n();let u=v$();
-e==="sign-in"&&mo(t.view?`#/${t.view}`:u||E(""))}catch(u){s({busy:!1,refusal:pe(tt(u).message)})}}Le(()=>{e!=="sign-in"&&y$(E(e,t))},[e,t]),Le(()=>{e!=="sign-in"||!t.code||(mo(E("sign-in",{view:t.view})),
+e==="sign-in"&&po(t.view?`#/${t.view}`:u||E(""))}catch(u){s({busy:!1,refusal:pe(tt(u).message)})}}Le(()=>{e!=="sign-in"&&y$(E(e,t))},[e,t]),Le(()=>{e!=="sign-in"||!t.code||(po(E("sign-in",{view:t.view})),
 l({code:t.code}))},[t.code]);function r(i){i.preventDefault();let u=new FormData(i.target).get("token");o.busy||l({token:String(u).trim()})}return a`<main class="alone" aria-busy=${o.busy}>
 		<img src=${qr} alt="" width="36" height="36" />
 		<${ce} title="Sign in to pogod" />
@@ -1366,11 +1366,11 @@ l({code:t.code}))},[t.code]);function r(i){i.preventDefault();let u=new FormData
 			For a lasting way in, make a token with <code>pogod admin token</code>.
 		</p>`}
 		${ul()&&!o.busy&&a`<p><a href=${E("")}>Go on as ${He.name}</a></p>`}
-	</main>`}var xo=(...e)=>Object.fromEntries(e.map(t=>[t,null]));function k$({view:e,params:t}){return new Map([["jobs",Ec],["queues",xo("match","order","from")],["names",xo("match","order","from","range")],["na\
-me",xo(t.name?"name":"queue","range")],["batches",xo("match","from")],["schedules",xo("match","from")],["locks",xo("prefix","from")],["channels",xo("app","match")]]).get(e)}function x$(e){let t=k$(e);
-if(!t)return;let n=new URLSearchParams(/\?(.*)$/.exec(location.hash)?.[1]);for(let[o,s]of Object.entries(e.params)){if(!Object.hasOwn(t,o))return{name:o,why:`is none of ${Object.keys(t).join(", ")}`};
-if(n.getAll(o).length>1)return{name:o,why:"is given more than once"};if(s==="")return{name:o,why:"is empty"};let l=t[o];if(l&&!l.includes(s))return{name:o,why:`must be ${l.join(" or ")}`}}}function ed({
-address:e,children:t}){let n=x$(e);return n?a`<${ce} title="Not understood" />
+	</main>`}var Zn=(...e)=>Object.fromEntries(e.map(t=>[t,null]));function k$({view:e,params:t}){return new Map([["pages",Zn("since","route","match","order","from")],["jobs",Ec],["queues",Zn("match","order","from")],
+["names",Zn("match","order","from","range")],["name",Zn(t.name?"name":"queue","range")],["batches",Zn("match","from")],["schedules",Zn("match","from")],["locks",Zn("prefix","from")],["channels",Zn("ap\
+p","match")]]).get(e)}function x$(e){let t=k$(e);if(!t)return;let n=new URLSearchParams(/\?(.*)$/.exec(location.hash)?.[1]);for(let[o,s]of Object.entries(e.params)){if(!Object.hasOwn(t,o))return{name:o,
+why:`is none of ${Object.keys(t).join(", ")}`};if(n.getAll(o).length>1)return{name:o,why:"is given more than once"};if(s==="")return{name:o,why:"is empty"};let l=t[o];if(l&&!l.includes(s))return{name:o,
+why:`must be ${l.join(" or ")}`}}}function ed({address:e,children:t}){let n=x$(e);return n?a`<${ce} title="Not understood" />
 		<${W}><${se} title="This address has a filter that is not understood">
 			<code><bdi>${n.name}</bdi></code> ${n.why}. Mend the address,${" "}
 			<a href=${ye({[n.name]:""})}>leave this filter out</a>, or${" "}
@@ -1434,7 +1434,7 @@ ber w8 small",cell:l=>D(l.done)},{title:"Failed",style:"number w6 small",cell:({
 	<//>`}var A$=new Map([["",[Bf,""]],["pages",[Nf,"pages","route"]],["queues",[gf,"queues"]],["queue",[bf,"queues","name"]],["jobs",[yf,"jobs"]],["job",[wc,"jobs","queue","id"]],["names",[Ef,"names"]],["name",
 [Af,"names","name","queue"]],["batches",[lc,"batches"]],["schedules",[Yf,"schedules"]],["schedule",[Zf,"schedules","name"]],["locks",[xf,"locks"]],["workers",[od,"workers"]],["channels",[rc,"channels"]],
 ["cluster",[ic,"cluster"]]]);function O$(){let e=Wa(),[t,n]=J({}),o=de(!1);async function s(){if(!o.current){o.current=!0;try{n({data:await Pr()})}catch(l){let r=tt(l);n(i=>({data:[401,403].includes(r.
-status)?void 0:i.data,problem:r})),setTimeout(s,Ie)}o.current=!1}}return Le(()=>{s(),fo.addEventListener("refused",s),addEventListener("storage",s)},[]),t.data?!ul()||e.view==="sign-in"?a`<${Xf} address=${e} onDone=${s} />`:
+status)?void 0:i.data,problem:r})),setTimeout(s,Ie)}o.current=!1}}return Le(()=>{s(),mo.addEventListener("refused",s),addEventListener("storage",s)},[]),t.data?!ul()||e.view==="sign-in"?a`<${Xf} address=${e} onDone=${s} />`:
 a`<${N$} address=${e} onSignOut=${s} />`:a`<main class="alone" aria-busy=${!t.problem}><${re} of=${t} /></main>`}function N$({address:e,onSignOut:t}){let{view:n,params:o}=e,s=U("overview",Ee),{data:l,
 problem:r}=s;Le(()=>l&&za(l.at),[l]),Ja(),L$();let[i,u,...f]=A$.get(n)??[D$,"none"],h=JSON.stringify([n,f.map(y=>o[y])]),g=Ga(e,h),m=l&&!r&&!l.nodes.leader&&n!==""&&n!=="cluster",_=l?a`<${R$} key=${h}>
 			<${ed} address=${{view:n,params:o}}><${i} params=${o} overview=${l} /><//>

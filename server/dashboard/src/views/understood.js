@@ -16,6 +16,7 @@ const anyText = (...names) => Object.fromEntries(names.map((name) => [name, null
  */
 function knownIn({ view, params }) {
 	return new Map([
+		["pages", anyText("since", "route", "match", "order", "from")],
 		["jobs", jobFilters],
 		["queues", anyText("match", "order", "from")],
 		["names", anyText("match", "order", "from", "range")],
