@@ -12,6 +12,7 @@ type context struct {
 	inList     bool // a value came last
 	inCodes    bool // a code came last
 	inSQLState bool // PDO has named a SQLSTATE, and the code of its driver is still to come
+	inModel    bool // Laravel names a model, and its id is still to come
 }
 
 func set(words string) map[string]bool {
@@ -41,7 +42,7 @@ var (
 	units = set("ns us ms msec s sec secs second seconds millisecond milliseconds min mins minute minutes " +
 		"h hour hours day days byte bytes B kB KB KiB MB MiB GB GiB")
 	// notPlurals end in s, but a number before them counts nothing.
-	notPlurals = set("is was has does as this status errors responses")
+	notPlurals = set("is was has does as this errors responses")
 
 	// statuses are the errors of HTTP and SMTP that are in use.
 	statuses = set("400 401 402 403 404 405 406 407 408 409 410 411 412 413 414 415 416 417 418 419 421 422 423 " +
@@ -70,6 +71,7 @@ func (c *context) afterWord(word string) {
 	c.sign = 0
 	c.inList, c.inCodes = false, false
 	c.inSQLState = c.inSQLState || word == "SQLSTATE"
+	c.inModel = c.inModel || word == "model"
 }
 
 func (c *context) afterSign(sign byte) {
@@ -86,8 +88,11 @@ func (c *context) afterCode() { *c = context{inCodes: true, inSQLState: c.word =
 
 // namesCode reports whether a word such as "errno" or "statusCode" has just been read.
 func (c *context) namesCode() bool {
-	if c.sign != 0 && strings.IndexByte(":=#([-", c.sign) < 0 {
+	if c.sign != 0 && strings.IndexByte(":=#([-_", c.sign) < 0 {
 		return false
+	}
+	if strings.EqualFold(c.former, "code") && c.joinsWord() { // as in "code PAY-1001"
+		return true
 	}
 	if strings.EqualFold(c.word, "code") {
 		return !has(otherCodes, c.former)
@@ -98,16 +103,42 @@ func (c *context) namesCode() bool {
 	return has(codeWords, c.word) || strings.HasSuffix(c.word, "Status")
 }
 
-// quotesCode reports whether a quoted text begins with a code, or is one such as "card_declined".
-func (c *context) quotesCode(text string) bool {
-	if text == "" || !isAlphanumeric(text[0]) {
-		return false
-	}
-	return c.codeAt(text) > 0 || (c.namesCode() && isName(text))
+// joinsWord reports whether what comes next is a part of the last word, as in INV-404.
+func (c *context) joinsWord() bool {
+	return c.word != "" && !c.spaced && strings.IndexByte("-_.", c.sign) >= 0
 }
 
-// longestCode is the most digits of an error code. A longer number is an id.
-const longestCode = 5
+// quotesCode reports whether a quoted text has a code, or is one such as "card_declined".
+func (c *context) quotesCode(text string) bool {
+	begins := text != "" && isAlphanumeric(text[0]) && c.codeAt(text) > 0
+	return begins || (c.namesCode() && isName(text)) || holdsCode(text)
+}
+
+// holdsCode reports whether a quoted text is a message with a code. Most quoted texts are values, so only a word before
+// the number, or a phrase after it, makes it one.
+func holdsCode(text string) bool {
+	var c context
+	for rest := text[:min(len(text), MaxLine)]; rest != ""; {
+		n := span(rest, isAlphanumeric)
+		isNamed := c.namesCode() || has(answerWords, c.word) || isCapitalized(nextWord(rest[n:]))
+
+		switch {
+		case n > 0 && isNamed && c.codeAt(rest) > 0:
+			return true
+		case isDigit(rest[0]):
+			c.afterValue()
+		case n > 0:
+			c.afterWord(rest[:n])
+		case rest[0] != '"' && rest[0] != '\'':
+			c.afterSign(rest[0])
+		}
+		rest = rest[max(n, 1):]
+	}
+	return false
+}
+
+// longestCode is the most digits of an error code, which are those of 32 bits. A longer number is an id.
+const longestCode = 10
 
 // codeAt returns the length of the code at the beginning of text, or 0.
 func (c *context) codeAt(text string) int {
@@ -153,16 +184,15 @@ func (c *context) mixedCode(word string) int {
 
 // isStatus decides on a number that no word calls a code. next is the word after it.
 func (c *context) isStatus(number, next string) bool {
-	counts := strings.HasSuffix(next, "s") && next == strings.ToLower(next) && !notPlurals[next]
-	inPath := c.sign == '/' || (c.sign != 0 && c.word != "" && !c.spaced && c.sign != '(' && c.sign != '[')
+	isMember := (c.sign == ':' || c.sign == '=') && !c.spaced && has(idWords, c.word) // as in order=404
 	switch {
-	case counts || inPath:
+	case isPlural(next) || isMember || c.sign == '/' || c.joinsWord():
 		return false
 	case has(answerWords, c.word):
-		return (len(number) == 3 && number[0] <= '5') || c.word == "returned"
-	case statuses[number] && next != "" && next[0] >= 'A' && next[0] <= 'Z': // as in 402 Payment Required
+		return (len(number) == 3 && number[0] <= '5') || (c.word == "returned" && len(number) <= longestResult)
+	case statuses[number] && isCapitalized(next): // as in 402 Payment Required
 		return true
-	case c.sign == '#' || c.sign == '$' || c.sign == ']': // Laravel names a model as in [App\Order] 404
+	case c.sign == '#' || c.sign == '$' || (c.sign == ']' && c.inModel): // as in model [App\Order] 404
 		return false
 	case c.inList:
 		return statuses[number] && c.sign != ','
@@ -172,6 +202,17 @@ func (c *context) isStatus(number, next string) bool {
 	isID := has(idWords, c.word) && (c.sign == 0 || has(idMembers, c.word))
 	return statuses[number] && !isID
 }
+
+// longestResult is the most digits of a number that is a code only because something has returned it.
+const longestResult = 5
+
+// isPlural reports whether a number before a word counts something.
+func isPlural(word string) bool {
+	isSingular := strings.HasSuffix(word, "ss") || strings.HasSuffix(word, "us") || notPlurals[word]
+	return strings.HasSuffix(word, "s") && word == strings.ToLower(word) && !isSingular
+}
+
+func isCapitalized(word string) bool { return word != "" && word[0] >= 'A' && word[0] <= 'Z' }
 
 // idMembers name an id also before a sign, as in "order_id: 404".
 var idMembers = set("id ids php line port")

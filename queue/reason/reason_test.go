@@ -28,6 +28,21 @@ var samples = []sample{
 	{"POST https://a.test/orders/VALUE CODE", list("402", "503"), ids},
 	{"[payments] CODE Failure for order VALUE, CODE Failure", list("402", "503"), ids},
 	{"Upstream gave HTTPCODE", list("404", "410"), nil},
+	{"It failed: order=VALUE response=CODE", list("402", "503"), ids},
+	{`It said {"user":VALUE,"result":CODE}`, list("402", "503"), ids},
+	{"Stripe返回CODE", list("402", "503"), nil},
+	{"[Stripe] CODE while charging order VALUE", list("402", "503"), ids},
+	{"The gateway answered CODE access denied", list("401", "403"), nil},
+
+	// Codes that are long, have a prefix, or stand in a quoted text.
+	{"Order VALUE was not sent, code CODE", list("131026", "131047", "2147024894"), ids},
+	{"It ended with ERR_CODE for cart_VALUE", list("1001", "1002"), ids},
+	{"Refused with code PAY-CODE for INV-VALUE", list("1001", "1002"), ids},
+	{`It said {"message":"Order VALUE failed with status code CODE"}`, list("402", "503"), ids},
+	{`Uncaught exception with message 'HTTP CODE' for "VALUE"`, list("402", "503"), list("Room 404", "a 500 b")},
+	{`The body was '{"error":{"status":"CODE"}}'`, list("402", "503"), nil},
+	{`It threw "No charge: CODE Oops"`, list("402", "503"), nil},
+	{`The worker said "the gateway answered CODE"`, list("402", "503"), nil},
 
 	// Guzzle, and Laravel's client.
 	{
@@ -46,7 +61,7 @@ var samples = []sample{
 		"Illuminate\\Http\\Client\\RequestException: HTTP request returned status code CODE:\n{\"at\":VALUE}",
 		list("402", "503", "301"), ids,
 	},
-	{`The API said {"error":{"status":CODE,"request":"VALUE","order_id":VALUE}}`, list("402", "503", "12"), ids},
+	{`The API said {"error":{"status":CODE,"request_id":"VALUE","order_id":VALUE}}`, list("402", "503", "12"), ids},
 	{`It said {"code": "CODE", "text": "VALUE"}`, list("card_declined", "expired_card", "17"), list("a", "b c")},
 
 	// Symfony.
