@@ -25,7 +25,7 @@ var errFilled = errors.New("the slot is not missed any more")
 // gap is a row of missed slots that have no job yet, in unix milliseconds. Below the rule GapsKept it is zero.
 type gap struct {
 	from  int64 // the first of them
-	until int64 // the slot after the last
+	until int64 // after the last; no later than the slot that follows it
 }
 
 func (g gap) has(slot int64) bool { return g.from <= slot && slot < g.until }
@@ -39,6 +39,9 @@ func (g gap) followedBy(next gap) gap {
 	}
 	return next
 }
+
+// upTo returns the gap without the slots after a time.
+func (g gap) upTo(millis int64) gap { return gap{min(g.from, millis+1), min(g.until, millis+1)} }
 
 // fill pushes the job of a missed slot, unless it has one by now. Missed slots before it are given up.
 func (x *schedule) fill(env *Env, slot, next int64) (command.Result, error) {

@@ -85,7 +85,7 @@ func (p *Planner) planOne(d *Due, now int64, full string, most int) (steps []Ste
 			if passed++; passed >= maxMissed { // for example, cluster time was set ahead by a year
 				next = max(next, d.taken.next(rule, now-d.Definition.latest()-1))
 			}
-			if last := len(steps) - 1; last >= 0 && steps[last].Command.Count > 0 {
+			if last := len(steps) - 1; last >= 0 && d.extends(&steps[last].Command, slot) {
 				steps[last].Command.Count++
 				steps[last].Command.To = uint64(next)
 				break
@@ -95,6 +95,11 @@ func (p *Planner) planOne(d *Due, now int64, full string, most int) (steps []Ste
 		slot = next
 	}
 	return steps
+}
+
+// extends reports whether a missed slot is in one row with those that a command skips.
+func (d *Due) extends(c *command.Command, slot int64) bool {
+	return c.Count > 0 && d.taken.firstAfter(int64(c.From)) > slot
 }
 
 const reasonLate = "the cluster was down or had no leader"

@@ -44,14 +44,15 @@ func newWorld(t *testing.T) *world {
 var start = time.Date(2026, 5, 1, 12, 0, 0, 500_000_000, time.UTC)
 
 func (w *world) env() *cron.Env {
-	return &cron.Env{Now: w.now, Counter: &w.counter, Queues: pushes(func(payload []byte) (command.Result, error) {
+	queues := pushes(func(payload []byte) (command.Result, error) {
 		if w.full {
 			return command.Result{Code: command.Full}, nil
 		}
 		w.pushed++
 		w.jobs[string(payload)] = append(w.jobs[string(payload)], w.pushed)
 		return command.Result{Code: command.Accepted, Job: command.JobID{Millis: w.now, Seq: uint64(w.pushed)}}, nil
-	})}
+	})
+	return &cron.Env{Now: w.now, Counter: &w.counter, Queues: queues, KeepsGaps: true}
 }
 
 // pushes stands for queues whose jobs end at once. raftfsm tests schedules with the real ones.

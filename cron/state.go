@@ -170,9 +170,7 @@ func (s *State) SetBack(env *Env) {
 			s.number(env, x)
 			x.beginAt(env.Now)
 		}
-		if x.gap.until > env.Now { // those slots may come again
-			x.gap = gap{}
-		}
+		x.gap = x.gap.upTo(env.Now) // later slots will come again
 		x.retryAt, x.failingSince = 0, min(x.failingSince, env.Now)
 		s.changed(x)
 	}
@@ -335,7 +333,8 @@ func (s *State) skip(env *Env, x *schedule, c *command.Command) command.Result {
 		x.missed += c.Count
 		x.lastMissed = miss{x.slot, c.Reason}
 		if env.KeepsGaps {
-			x.gap = x.gap.followedBy(gap{x.slot, int64(c.To)})
+			// The command also passes over the slots that were taken while time was ahead.
+			x.gap = x.gap.followedBy(gap{x.slot, min(int64(c.To), x.taken.firstAfter(x.slot))})
 		}
 	}
 	x.inRow = false

@@ -30,6 +30,14 @@ func (s spans) past(millis int64) int {
 // after returns a copy of the spans that have not ended by a time.
 func (s spans) after(millis int64) spans { return slices.Clone(s[s.past(millis):]) }
 
+// firstAfter returns the beginning of the first span after a time, or Never.
+func (s spans) firstAfter(millis int64) int64 {
+	if i := slices.IndexFunc(s, func(taken span) bool { return taken.from > millis }); i >= 0 {
+		return s[i].from
+	}
+	return Never
+}
+
 // take adds the next slot to those that were taken.
 func (x *schedule) take() {
 	past := x.taken.past(x.slot)
