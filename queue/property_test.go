@@ -496,19 +496,24 @@ func (p *pair) compareQueue(name string) {
 		Trails: p.model.trails(q),
 	}
 	slices.SortStableFunc(ready, byLane)
+	inFront := false // only jobs that have returned to their places are ahead in the lane
 	for i, j := range ready {
 		pushed := time.UnixMilli(j.id.Millis)
 		if i == 0 || byLane(j, ready[i-1]) != 0 && pushed.Before(want.OldestPending) {
 			want.OldestPending = pushed
 		}
 
-		since := max(j.id.Millis, j.delayEnded)
+		since, returned := max(j.id.Millis, j.delayEnded), false
 		if n := len(j.history); n > 0 {
-			since = max(since, j.history[n-1].ended)
+			last := j.history[n-1]
+			since = max(since, last.ended)
+			returned = last.outcome == "postponed" || last.outcome == "interrupted" || j.options.Group != ""
 		}
-		if i == 0 || (byLane(j, ready[i-1]) != 0 && since < want.WaitingSince.UnixMilli()) {
+		inFront = inFront || i == 0 || byLane(j, ready[i-1]) != 0
+		if i == 0 || (inFront && since < want.WaitingSince.UnixMilli()) {
 			want.WaitingSince = time.UnixMilli(since)
 		}
+		inFront = inFront && returned
 	}
 	if st != want {
 		p.Fatalf("stats are %+v, want %+v", st, want)

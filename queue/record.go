@@ -79,23 +79,6 @@ func (r Record) Place() uint64 {
 	return binary.BigEndian.Uint64(r.key)
 }
 
-// firstOfEachLane calls f for the first ready job of each lane that has one.
-func (q *queueState) firstOfEachLane(tx *storage.Tx, f func(Record)) (err error) {
-	for from := []byte{0}; from != nil && err == nil; {
-		var next []byte
-		err = q.scan(tx, IsReady, from, func(r Record) bool {
-			f(r)
-			next = []byte{r.key[0] + 1}
-			if r.Group() == "" && q.groups.ready > 0 {
-				next = []byte{r.key[0], grouped >> 56}
-			}
-			return false
-		})
-		from = next
-	}
-	return err
-}
-
 // placeKept reports whether the job's place is stored separately. Most jobs keep the place that
 // their push gave them. It equals their own number, so they need no second record.
 func (r Record) placeKept() bool { return r.State != IsReady || r.Place() != r.ID.Seq }

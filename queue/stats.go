@@ -15,7 +15,7 @@ type Stats struct {
 	Counters        Counters
 	MaxPayloadBytes uint64
 	OldestPending   time.Time // earliest push time among the first jobs of each priority; zero: none is ready
-	WaitingSince    time.Time // since when the longest waiting of those has been ready; zero likewise
+	WaitingSince    time.Time // since when the job that has waited longest has been ready; zero likewise
 
 	Limits     Limits // in force
 	Configured Limits // without the override
@@ -99,8 +99,10 @@ func (q *queueState) stats(tx *storage.Tx) (Stats, error) {
 	q.describe(&st)
 
 	// Check the first job of each priority, so that a starved low priority shows up.
-	err := q.firstOfEachLane(tx, func(r Record) {
-		st.OldestPending = earliest(st.OldestPending, r.ID.Millis)
+	err := q.frontOfEachLane(tx, func(r Record, ahead int) {
+		if ahead == 0 {
+			st.OldestPending = earliest(st.OldestPending, r.ID.Millis)
+		}
 		st.WaitingSince = earliest(st.WaitingSince, r.ReadySince())
 	})
 	return st, err

@@ -14,8 +14,8 @@ type Vitals struct {
 	Heads       []Head // of each priority that has ready jobs; none while the queue is paused
 }
 
-// Head is the first ready job of a priority, among those with a group or those without. Below the rule DelayEndsKept
-// a job does not store when its delay ended, but its place tells the order.
+// Head is a ready job at the front of a priority, among those with a group or those without. Below the rule
+// DelayEndsKept a job does not store when its delay ended, but its place tells the order.
 type Head struct {
 	NotBefore int64  // as Job.ReadySince returns it
 	Place     uint64 // the state's counter when it became ready after a delay or a release; 0: it had neither
@@ -42,7 +42,7 @@ func (q *queueState) firstOfEachPriority(tx *storage.Tx) (heads []Head, err erro
 	if q.paused {
 		return nil, nil
 	}
-	err = q.firstOfEachLane(tx, func(r Record) {
+	err = q.frontOfEachLane(tx, func(r Record, _ int) {
 		head := Head{NotBefore: r.ReadySince()}
 		if r.placeKept() {
 			head.Place = r.Place()
