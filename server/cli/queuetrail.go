@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -42,6 +43,9 @@ func (q *question) correct(ctx context.Context, name, id, file string) error {
 	payload, err := q.readPayload(ctx, file)
 	if err != nil {
 		return err
+	}
+	if len(payload) == 0 { // as after a pipe that has failed; the job would lose its only payload
+		return errors.New("--payload-file is empty, so the job was left as it is")
 	}
 
 	c := onQueue(posting, name, "jobs", id, "correct")

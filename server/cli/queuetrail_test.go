@@ -120,6 +120,7 @@ func TestRetryWithAPayloadFile(t *testing.T) {
 	n.refuses("409: queue q, job "+id+": it cannot run again, because only the first 16 KiB", "rerun", "q", id)
 	n.refuses("413", "retry", "q", id, "--payload-file", file(20_001))
 	n.refuses("not UTF-8", "retry", "q", id, "--payload-file", "-")
+	n.refuses("is empty", "retry", "q", id, "--payload-file", file(0))
 	n.refuses("no such file", "retry", "q", id, "--payload-file", file(0)+".missing")
 	n.refuses("is for one job", "retry", "q", "--all", "--payload-file", "-")
 
