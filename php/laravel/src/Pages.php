@@ -4,12 +4,15 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel;
 
+use Closure;
 use Illuminate\Contracts\Events\Dispatcher;
 use Illuminate\Foundation\Http\Events\RequestHandled;
 use Illuminate\Routing\Events\RouteMatched;
 use Illuminate\Routing\Route;
+use Illuminate\Routing\RouteCollectionInterface;
 use Pogod\Laravel\Dashboard\Controller;
 use Pogod\Laravel\Queue\ExceptionText;
+use ReflectionFunction;
 use Throwable;
 
 /**
@@ -57,9 +60,19 @@ final class Pages
     {
         if (str_starts_with($route->getActionName(), Controller::class . '@')) {
             pogo_page_ignore(); // an open dashboard asks every second
-        } else {
+        } elseif (!self::isMadeFromPath($route)) {
             pogo_page_route($route->getDomain() . '/' . ltrim($route->uri(), '/'));
         }
+    }
+
+    /** To answer OPTIONS, Laravel makes a route of the visitor's path. That must not become a label of metrics. */
+    private static function isMadeFromPath(Route $route): bool
+    {
+        $action = $route->getAction('uses');
+
+        return $route->methods() === ['OPTIONS']
+            && $action instanceof Closure
+            && (new ReflectionFunction($action))->getClosureThis() instanceof RouteCollectionInterface;
     }
 
     private static function blame(Throwable $e): void

@@ -56,13 +56,19 @@ final class PagesTest extends DashboardTestCase
         $ask = fn (string $path): int => $visitor->ask('GET', $path, ['Accept: application/json']);
         $this->assertSame([404, 200, 500, 503, 200, 500, 404], array_map($ask, $paths));
 
+        // Laravel answers this with a route that it makes from the path.
+        $this->assertSame(200, $visitor->ask('OPTIONS', '/orders/a-token'));
+
         $pages = $this->project->await('the pages are counted', function (): ?array {
             $pages = json_decode($this->server->run('pogod pages --json'), true);
 
-            return $pages['total']['requests'] >= 6 ? $pages : null;
+            return $pages['total']['requests'] >= 7 ? $pages : null;
         });
         $this->assertEquals(
-            ['/orders/{order}/{tab?}' => 2, '/closed' => 1, '/outer' => 1, '/own' => 1, '(not found)' => 1],
+            [
+                '/orders/{order}/{tab?}' => 2, '/closed' => 1, '/outer' => 1, '/own' => 1, '(not found)' => 1,
+                '/orders/*' => 1,
+            ],
             array_column($pages['routes'], 'requests', 'route'),
         );
 
