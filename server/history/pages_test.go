@@ -90,6 +90,25 @@ func TestSinceReloadGoesByGeneration(t *testing.T) {
 	requireList(t, n.History, sinceReload, "0 errors")
 }
 
+// The watcher of notices asks every few seconds.
+func TestQuestionsDoNotKeepANewRouteOut(t *testing.T) {
+	t.Parallel()
+	n := newPagesNode()
+	for i := range traffic.MaxNamed {
+		n.pages(t, 1, fmt.Sprint("/steady/", i), 200, 15)
+	}
+
+	var recent traffic.RecentPages
+	for range 3 {
+		n.pages(t, 1, "/new", 500, 1)
+		recent = survey(t, n.History, traffic.Question{Form: traffic.InBrief, Seconds: 300}).Recent(300)
+	}
+	if recent.Worst == nil || recent.Worst.Pattern != "/new" {
+		t.Errorf("%+v", recent)
+	}
+	requireList(t, n.History, traffic.Question{Form: traffic.SinceReload, Pattern: "/new"}, "/new 3/3, 3 errors")
+}
+
 func TestPagesOverTimeAndARestart(t *testing.T) {
 	t.Parallel()
 	n, dir := newPagesNode(), openDir(t)

@@ -96,7 +96,8 @@ func Brief(recent, sinceReload *Table) *Answer {
 	a.Failing = min(sum.other.Failed, a.FailedSinceReload)
 
 	var failing Table
-	for _, r := range recent.trim() {
+	placed, _ := recent.rank()
+	for _, r := range placed {
 		if current := sinceReload.rows[r.Route]; current != nil && min(r.Failed, current.Failed) > 0 {
 			n := min(r.Failed, current.Failed)
 			*failing.of(r.Route) = Figures{Requests: n, Failed: n}

@@ -95,15 +95,16 @@ func (s Survey) List() *PageList {
 
 	total := all.Total()
 	doc.Total = total.sums()
-	for _, r := range all.trim() {
+	rows, other := all.shown()
+	for _, r := range rows {
 		doc.Routes = append(doc.Routes, RouteSums{r.Route, r.sums()})
 	}
 	slices.SortStableFunc(doc.Routes, func(a, b RouteSums) int {
 		return cmp.Or(cmp.Compare(b.Failed, a.Failed), cmp.Compare(b.Requests, a.Requests),
 			strings.Compare(a.Pattern, b.Pattern), strings.Compare(a.Method, b.Method))
 	})
-	if all.other.Requests > 0 {
-		doc.Other = new(all.other.sums())
+	if other.Requests > 0 {
+		doc.Other = new(other.sums())
 	}
 
 	doc.Errors = append(doc.Errors, answered.latestErrors()...)
@@ -151,7 +152,7 @@ func (s Survey) Recent(seconds int64) RecentPages {
 		doc.Failing += a.Failing
 		failing.Merge(a.FailingRoutes, "")
 	}
-	if worst := failing.trim(); len(worst) > 0 {
+	if worst, _ := failing.rank(); len(worst) > 0 {
 		doc.Worst = &worst[0].Route
 	}
 

@@ -2,6 +2,7 @@ package traffic
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -39,9 +40,7 @@ func (t *Table) of(route Route) *Figures {
 	if t.rows == nil {
 		t.rows = map[Route]*row{}
 	}
-	if t.guessed >= 2*maxGuessed || len(t.rows)-t.guessed >= 2*MaxNamed {
-		t.trim()
-	}
+	t.makeRoom(route)
 
 	route = route.clone()
 	r := &row{Route: route, number: t.added}
@@ -58,28 +57,60 @@ func (r Route) clone() Route {
 	return Route{strings.Clone(r.Method), strings.Clone(r.Pattern), r.Guessed}
 }
 
-// trim moves the least busy routes to "other", and returns the rest, the busiest first. Among equals, older ones stay.
-func (t *Table) trim() (kept []*row) {
-	all := make([]*row, 0, len(t.rows))
-	for _, r := range t.rows {
-		all = append(all, r)
-	}
-	slices.SortFunc(all, func(a, b *row) int { return cmp.Or(cmp.Compare(b.weight(), a.weight()), a.number-b.number) })
+// rank returns the routes that have a place, the busiest first, and the rest. Among equals, older ones get the places.
+func (t *Table) rank() (placed, rest []*row) {
+	all := slices.SortedFunc(maps.Values(t.rows), func(a, b *row) int {
+		return cmp.Or(cmp.Compare(b.weight(), a.weight()), a.number-b.number)
+	})
 
-	kept, t.guessed = all[:0], 0
+	guessed := 0
 	for _, r := range all {
 		switch {
-		case r.Guessed && t.guessed < maxGuessed:
-			t.guessed++
-			kept = append(kept, r)
-		case !r.Guessed && len(kept)-t.guessed < MaxNamed:
-			kept = append(kept, r)
+		case r.Guessed && guessed < maxGuessed:
+			guessed++
+			placed = append(placed, r)
+		case !r.Guessed && len(placed)-guessed < MaxNamed:
+			placed = append(placed, r)
 		default:
-			t.other.Merge(&r.Figures)
-			delete(t.rows, r.Route)
+			rest = append(rest, r)
 		}
 	}
-	return kept
+	return placed, rest
+}
+
+// makeRoom moves the routes without a place to "other", if the table is full for a newcomer. Guessed routes come and
+// go all the time, so they cost no named one the pages that it has gathered.
+func (t *Table) makeRoom(newcomer Route) {
+	full := len(t.rows)-t.guessed >= 2*MaxNamed
+	if newcomer.Guessed {
+		full = t.guessed >= 2*maxGuessed
+	}
+	if !full {
+		return
+	}
+
+	_, rest := t.rank()
+	for _, r := range rest {
+		if r.Guessed != newcomer.Guessed {
+			continue
+		}
+		t.other.Merge(&r.Figures)
+		delete(t.rows, r.Route)
+		if r.Guessed {
+			t.guessed--
+		}
+	}
+}
+
+// shown returns the routes that have a place, the busiest first, and the figures of all other pages. It changes
+// nothing: if each question made newcomers begin anew, they would never get a place.
+func (t *Table) shown() (placed []*row, other Figures) {
+	placed, rest := t.rank()
+	other = t.other
+	for _, r := range rest {
+		other.Merge(&r.Figures)
+	}
+	return placed, other
 }
 
 // Total returns the figures of all pages.
@@ -94,10 +125,10 @@ func (t *Table) Total() Figures {
 // Packed is the stored form of a Table: the figures of "other", and then each route with its figures.
 type Packed string
 
-// Pack trims the table, and returns its stored form.
+// Pack returns the stored form. It has only the routes that have a place.
 func (t *Table) Pack() Packed {
-	rows := t.trim()
-	b := t.other.append(nil)
+	rows, other := t.shown()
+	b := other.append(nil)
 	for _, r := range rows {
 		b = r.Figures.append(r.Route.append(b))
 	}

@@ -151,6 +151,24 @@ func TestAScriptThatNamesEachAddressIsBounded(t *testing.T) {
 	}
 }
 
+func TestAScannerCostsANewRouteNoPages(t *testing.T) {
+	t.Parallel()
+	var c Counter
+	for i := range 2 * MaxNamed {
+		c.Count(&Page{Named: word(i / 2), Status: 200}, 1, 0)
+	}
+	for i := range 3 * 2 * maxGuessed {
+		if i%(2*maxGuessed) == 0 {
+			c.Count(&Page{Named: "/new", Status: 200}, 1, 0)
+		}
+		c.Count(&Page{Path: "/" + word(i), Status: 200}, 1, 0)
+	}
+
+	if first := (Survey{replyOf(t, "", taken(t, &c))}).List().Routes[0]; first.Pattern != "/new" {
+		t.Errorf("the busiest route is %+v", first)
+	}
+}
+
 func TestQuantilesOfSeveralNodes(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(1, 2))
