@@ -22,6 +22,7 @@ type Pages struct {
 	errors  traffic.Errors
 	totals  traffic.Totals // since the node started
 	counted bool           // it has ever had a page
+	changes uint64         // how many tallies and reloads there were
 
 	reloaded generationPages // of the last reload's generation, and of those that replace a lost parent
 	newest   generationPages // its hosts answer a moment before their reload is over
@@ -64,6 +65,7 @@ func (p *Pages) Add(encoded []byte) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.counted = true
+	p.changes++
 	p.totals.Merge(t.Table)
 	p.moveTo(now)
 	for r := range p.rings {
@@ -91,6 +93,7 @@ func (p *Pages) Reloaded(generation uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
+	p.changes++
 	p.reloaded = generationPages{number: generation}
 	if p.newest.number >= generation {
 		p.reloaded.add(p.newest.table.Pack(), p.newest.errors)
@@ -149,13 +152,32 @@ func (p *Pages) Answer(q traffic.Question) *traffic.Answer {
 	return a
 }
 
-// AnswerPeer is Answer for a question and an answer that are encoded.
+// AnswerPeer is Answer for a question and an answer that are encoded. The answer must not be changed.
 func (p *Pages) AnswerPeer(question []byte) ([]byte, error) {
 	q, err := traffic.DecodeQuestion(question)
 	if err != nil {
 		return nil, err
 	}
-	return p.Answer(q).Encode(), nil
+
+	encode := func() []byte { return p.Answer(q).Encode() }
+	if q.Form != traffic.InBrief {
+		return encode(), nil
+	}
+	return p.history.answers.find(p.briefKey(q), p.history.clock.Boot(), time.Second, encode).json(), nil
+}
+
+// briefKey has all that an answer to InBrief depends on. Every member asks for one every few seconds, and it adds up
+// each route of each step. So they share it.
+type briefKey struct {
+	seconds, now int64
+	changes      uint64
+}
+
+func (p *Pages) briefKey(q traffic.Question) briefKey {
+	now := p.history.present().Unix()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return briefKey{q.Seconds, now, p.changes}
 }
 
 func (p *Pages) sinceReload(pattern string) (*traffic.Table, traffic.Errors) {

@@ -109,6 +109,27 @@ func TestQuestionsDoNotKeepANewRouteOut(t *testing.T) {
 	requireList(t, n.History, traffic.Question{Form: traffic.SinceReload, Pattern: "/new"}, "/new 3/3, 3 errors")
 }
 
+func TestMembersShareABriefAnswerUntilItChanges(t *testing.T) {
+	t.Parallel()
+	n := newPagesNode()
+	q := traffic.Question{Form: traffic.InBrief, Seconds: 300}
+	n.pages(t, 1, "/a", 500, 1)
+
+	first, _ := n.Pages.AnswerPeer(q.Encode())
+	if second, _ := n.Pages.AnswerPeer(q.Encode()); &first[0] != &second[0] {
+		t.Error("the steps were added up twice")
+	}
+
+	n.pages(t, 1, "/a", 500, 1)
+	if recent := survey(t, n.History, q).Recent(q.Seconds); recent.Failing != 2 {
+		t.Errorf("after a tally: %+v", recent)
+	}
+	n.Pages.Reloaded(2)
+	if recent := survey(t, n.History, q).Recent(q.Seconds); recent.Failing != 0 {
+		t.Errorf("after a reload: %+v", recent)
+	}
+}
+
 func TestPagesOverTimeAndARestart(t *testing.T) {
 	t.Parallel()
 	n, dir := newPagesNode(), openDir(t)
