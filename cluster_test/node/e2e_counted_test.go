@@ -52,18 +52,21 @@ func testPagesAreCounted(t *testing.T, s *site) {
 	for _, path := range []string{
 		"/static.txt", "/?do=ignore", "/?route=/thrown&do=throw", "/orders/7?token=1", "/?route=/half&do=halfway",
 		"/?route=/memory&do=memory", "/?route=/after&do=afterwards", "/?route=/handled&do=handled",
+		"/?route=/user&do=give-up",
 	} {
 		if answer := s.raw(t, "GET "+path+" HTTP/1.0\r\n\r\n"); strings.Contains(answer, "handled") {
 			t.Errorf("the visitor got %s", answer)
 		}
 	}
 
-	routes, list := s.countedPages(t, "reload", 6)
-	want := []string{"/after 0/1", "/half 1/1", "/handled 1/1", "/memory 1/1", "/orders/* 0/1", "/thrown 1/1"}
+	routes, list := s.countedPages(t, "reload", 7)
+	want := []string{
+		"/after 0/1", "/half 1/1", "/handled 1/1", "/memory 1/1", "/orders/* 0/1", "/thrown 1/1", "/user 1/1",
+	}
 	requireEqual(t, "the routes", routes, want)
 	for route, begins := range map[string]string{
 		"/thrown": "500 LogicException: <b>no</b> database in /", "/half": "200 LogicException: ",
-		"/memory": "500 Allowed memory size", "/handled": "503 a handled exception",
+		"/memory": "500 Allowed memory size", "/handled": "503 a handled exception", "/user": "200 given up in /",
 	} {
 		if !slices.ContainsFunc(list.Errors, func(e traffic.Error) bool {
 			text := fmt.Sprint(e.Status, " ", e.Message)
@@ -75,7 +78,7 @@ func testPagesAreCounted(t *testing.T, s *site) {
 
 	harness.Eventually(t, "doctor tells of the failed pages", func() bool {
 		out, _ := exec.CommandContext(t.Context(), s.Bin, "doctor", "--config", s.config()).CombinedOutput()
-		return strings.Contains(string(out), "4 of 6 pages have failed")
+		return strings.Contains(string(out), "5 of 7 pages have failed")
 	})
 	if _, status := s.Ask(http.MethodGet, "/status", ""); strings.Contains(status, "database") {
 		t.Errorf("the status has a message: %s", status)
@@ -85,7 +88,7 @@ func testPagesAreCounted(t *testing.T, s *site) {
 	s.page(t, "/?route=/old&do=throw")
 	s.Run("php", "reload")
 	s.page(t, "/?route=/new&do=throw")
-	s.countedPages(t, "1h", 8)
+	s.countedPages(t, "1h", 9)
 	routes, _ = s.countedPages(t, "reload", 1)
 	requireEqual(t, "the routes since the reload", routes, []string{"/new 1/1"})
 }

@@ -10,8 +10,6 @@
 #include "page.h"
 #include "reason.h"
 
-#include <Zend/zend_observer.h>
-
 pogo_outcome_of_page pogo_page_outcome;
 static bool is_open;
 
@@ -42,17 +40,15 @@ static void keep_error(const zend_string *text) {
   pogo_page_outcome.error_len = keep(pogo_page_outcome.error, sizeof pogo_page_outcome.error, text);
 }
 
-static void on_error(int type, zend_string *file, uint32_t line, zend_string *message) {
-  bool fatal = type & (E_ERROR | E_PARSE | E_CORE_ERROR | E_COMPILE_ERROR);
-  bool may_be_handled = type & E_USER_ERROR;
-  if (!(fatal || may_be_handled) || !may_write() || pogo_page_outcome.broken) {
+void pogo_outcome_fatal(const char *file, unsigned line, const char *message) {
+  if (!may_write() || pogo_page_outcome.broken) {
     return; /* the first fatal error is the cause of those that follow */
   }
-  pogo_page_outcome.broken = fatal;
+  pogo_page_outcome.broken = true;
 
   /* The trace is left out, because it shows arguments. */
-  if (!strncmp(ZSTR_VAL(message), ZEND_STRL("Uncaught "))) {
-    zend_string *thrown = pogo_outermost(ZSTR_VAL(message) + strlen("Uncaught "));
+  if (!strncmp(message, ZEND_STRL("Uncaught "))) {
+    zend_string *thrown = pogo_outermost(message + strlen("Uncaught "));
     keep_error(thrown);
     zend_string_release(thrown);
     return;
@@ -60,11 +56,9 @@ static void on_error(int type, zend_string *file, uint32_t line, zend_string *me
 
   /* This allocates nothing, because the error may be that no memory is left. */
   char *text = pogo_page_outcome.error;
-  snprintf(text, sizeof pogo_page_outcome.error, "%s in %s:%u", ZSTR_VAL(message), file ? ZSTR_VAL(file) : "?", line);
+  snprintf(text, sizeof pogo_page_outcome.error, "%s in %s:%u", message, file, line);
   pogo_page_outcome.error_len = (int)strlen(text);
 }
-
-void pogo_outcome_minit(void) { zend_observer_error_register(on_error); }
 
 /* ---- the functions ---- */
 

@@ -20,6 +20,7 @@ void pogo_outcome_open(void);
 /* Before a script completes its answer, and keeps running. */
 void pogo_outcome_close(void);
 
-void pogo_outcome_minit(void);
+/* An error ends the script. */
+void pogo_outcome_fatal(const char *file, unsigned line, const char *message);
 
 #endif

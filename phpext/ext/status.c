@@ -7,7 +7,6 @@
 
 #include "status.h"
 
-#include <Zend/zend_observer.h>
 #include <syslog.h>
 
 #define INVALID 0 /* a status that no answer can have */
@@ -112,16 +111,13 @@ static int on_send_headers(sapi_headers_struct *headers) {
 }
 
 /* After a fatal error, PHP says 500 only when it displays no errors, and 200 otherwise. */
-static void on_error(int type, zend_string *file, uint32_t line, zend_string *message) {
-  bool fatal = type & (E_ERROR | E_PARSE | E_CORE_ERROR | E_COMPILE_ERROR);
+void pogo_status_fatal(void) {
   bool in_page = SG(sapi_started) && !POGO_G(worker).active;
-  if (fatal && in_page && !SG(headers_sent) && SG(sapi_headers).http_response_code == 200) {
+  if (in_page && !SG(headers_sent) && SG(sapi_headers).http_response_code == 200) {
     sapi_header_op(SAPI_HEADER_DELETE, &(sapi_header_line){.line = "Status", .line_len = strlen("Status")});
     sapi_header_op(SAPI_HEADER_SET_STATUS, (void *)(zend_intptr_t)500);
   }
 }
-
-void pogo_status_minit(void) { zend_observer_error_register(on_error); }
 
 void pogo_status_rinit(void) {
   if (sapi_module.send_headers != on_send_headers) {

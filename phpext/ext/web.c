@@ -7,6 +7,7 @@
 #include "base.h"
 
 #include "echo.h"
+#include "fatal.h"
 #include "interrupt.h"
 #include "limit.h"
 #include "outcome.h"
@@ -131,6 +132,11 @@ void pogo_web_handle_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETER
 
 /* ---- becoming part of PHP ---- */
 
+static void on_fatal(zend_string *file, uint32_t line, zend_string *message) {
+  pogo_outcome_fatal(file ? ZSTR_VAL(file) : "?", line, ZSTR_VAL(message));
+  pogo_status_fatal();
+}
+
 void pogo_web_minit(void) {
   zend_module_entry *filter = module("filter");
   has_filter = filter != NULL;
@@ -143,8 +149,7 @@ void pogo_web_minit(void) {
   pogo_replace("ob_flush", ob_flush_in_host, &php_ob_flush);
   pogo_replace("ob_end_flush", ob_end_flush_in_host, &php_ob_end_flush);
   pogo_variables_minit();
-  pogo_outcome_minit();
-  pogo_status_minit();
+  pogo_fatal_minit(on_fatal);
 }
 
 void pogo_web_rinit(void) {

@@ -23,11 +23,19 @@ function page(): void
             flush();
             refuse('hunter2');
             // no break
+        case 'give-up':
+            echo 'half';
+            flush();
+            @trigger_error('given up', E_USER_ERROR);
+            break;
         case 'memory':
             echo str_repeat('x', 1 << 30);
             break;
         case 'handled':
             pogo_page_error('a handled exception');
+            set_error_handler(static fn (): bool => true);
+            trigger_error('not fatal', E_USER_ERROR);
+            restore_error_handler();
             http_response_code(503);
             break;
         case 'afterwards':
