@@ -25,6 +25,10 @@ type tally struct {
 // Count counts a page that a generation of PHP hosts has answered, or should have. 0 is the current generation.
 func (c *Counter) Count(p *Page, generation uint64, took time.Duration) {
 	route, failed := p.route(), p.failed()
+	var message string
+	if failed {
+		message = messageOf(p.Error)
+	}
 
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -32,7 +36,7 @@ func (c *Counter) Count(p *Page, generation uint64, took time.Duration) {
 	t.table.of(route).add(took, failed)
 	if failed {
 		c.failed++
-		t.errors.Add(Error{At: time.Now(), Route: route, Status: p.Status, Message: oneLine(p.Error, maxMessage)})
+		t.errors.Add(Error{At: time.Now(), Route: route, Status: p.Status, Message: message})
 	}
 }
 

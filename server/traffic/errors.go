@@ -1,6 +1,7 @@
 package traffic
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -21,6 +22,18 @@ type Error struct {
 	Route
 	Status  int    `json:"status"`  // below 500 if the answer had begun before the page broke off
 	Message string `json:"message"` // "": the page gave no reason
+}
+
+// traceBegins matches the beginning of a stack trace of PHP, with or without its heading.
+var traceBegins = regexp.MustCompile(`(?:^|\s)(?:Stack trace:\s+#0 |#0 (?:/|phar:|\[internal function]))`)
+
+// messageOf returns what is kept of a page's error. Scripts often put a whole exception into a message, and its trace
+// shows arguments.
+func messageOf(text string) string {
+	if at := traceBegins.FindStringIndex(text); at != nil {
+		text = text[:at[0]]
+	}
+	return oneLine(text, maxMessage)
 }
 
 // Errors are the latest errors, the oldest first.

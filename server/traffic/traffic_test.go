@@ -230,6 +230,24 @@ func TestTheErrorsOfABusyRouteHideNoOthers(t *testing.T) {
 	}
 }
 
+func TestAMessageHasNoTrace(t *testing.T) {
+	t.Parallel()
+	const trace = "#0 /app/db.php(8): connect('hunter2')\n#1 {main}"
+	for text, want := range map[string]string{
+		"Exception: no in /app/db.php:2\nStack trace:\n" + trace: "Exception: no in /app/db.php:2",
+		"failed: " + trace: "failed:",
+		trace:              "",
+		"failed\n#0 [internal function]: connect('hunter2')": "failed",
+		"Argument #0 is wrong\nin two lines":                 "Argument #0 is wrong in two lines",
+	} {
+		var c Counter
+		c.Count(&Page{Status: 500, Error: text}, 1, 0)
+		if got := taken(t, &c).Errors[0].Message; got != want {
+			t.Errorf("%q became %q", text, got)
+		}
+	}
+}
+
 func TestTheWorstRouteIsThatOfTheCluster(t *testing.T) {
 	t.Parallel()
 	var survey Survey
