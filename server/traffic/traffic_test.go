@@ -151,6 +151,24 @@ func TestAScriptThatNamesEachAddressIsBounded(t *testing.T) {
 	}
 }
 
+func TestAScannerCostsANewRouteNoPages(t *testing.T) {
+	t.Parallel()
+	var c Counter
+	for i := range 2 * MaxNamed {
+		c.Count(&Page{Named: word(i / 2), Status: 200}, 1, 0)
+	}
+	for i := range 3 * 2 * maxGuessed {
+		if i%(2*maxGuessed) == 0 {
+			c.Count(&Page{Named: "/new", Status: 200}, 1, 0)
+		}
+		c.Count(&Page{Path: "/" + word(i), Status: 200}, 1, 0)
+	}
+
+	if first := (Survey{replyOf(t, "", taken(t, &c))}).List().Routes[0]; first.Pattern != "/new" {
+		t.Errorf("the busiest route is %+v", first)
+	}
+}
+
 func TestQuantilesOfSeveralNodes(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(1, 2))
@@ -209,6 +227,24 @@ func TestTheErrorsOfABusyRouteHideNoOthers(t *testing.T) {
 	}
 	if c.Failed() != 501 || len(list.Nodes) != 1 || !slices.Equal(list.Missing, []MissingNode{{"bee", "down"}}) {
 		t.Errorf("%d failed, %+v", c.Failed(), list)
+	}
+}
+
+func TestAMessageHasNoTrace(t *testing.T) {
+	t.Parallel()
+	const trace = "#0 /app/db.php(8): connect('hunter2')\n#1 {main}"
+	for text, want := range map[string]string{
+		"Exception: no in /app/db.php:2\nStack trace:\n" + trace: "Exception: no in /app/db.php:2",
+		"failed: " + trace: "failed:",
+		trace:              "",
+		"failed\n#0 [internal function]: connect('hunter2')": "failed",
+		"Argument #0 is wrong\nin two lines":                 "Argument #0 is wrong in two lines",
+	} {
+		var c Counter
+		c.Count(&Page{Status: 500, Error: text}, 1, 0)
+		if got := taken(t, &c).Errors[0].Message; got != want {
+			t.Errorf("%q became %q", text, got)
+		}
 	}
 }
 
