@@ -6,6 +6,7 @@ package reason
 
 import (
 	"hash/fnv"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,9 +22,25 @@ const Varies = "‹…›"
 
 // Line returns the beginning of a reason's first line.
 func Line(reason string) string {
-	line, _, _ := strings.Cut(cut.First(reason, MaxLine), "\n")
-	return line
+	line, body := firstLine(reason)
+	if body != "" {
+		line += " " + strings.Join(strings.Fields(body), " ")
+	}
+	return cut.First(line, MaxLine)
 }
+
+// firstLine also returns the beginning of a JSON body that the line announces, as Guzzle's and Laravel's do.
+func firstLine(reason string) (line, body string) {
+	line, rest, _ := strings.Cut(reason, "\n")
+	line = strings.TrimSuffix(line, "\r")
+	if strings.HasSuffix(line, ":") && strings.HasPrefix(rest, "{") {
+		body, _, _ = strings.Cut(cut.First(rest, MaxLine), "\nStack trace:")
+	}
+	return line, body
+}
+
+// codeInBody finds a member that is an error's code. The rest of a body is taken for values.
+var codeInBody = regexp.MustCompile(`(?i)"(?:error|(?:error_?|decline_)?code)": *(?:"([\w.-]{1,60})"|(\d{1,10})\b)`)
 
 // Key is the same for reasons that are alike.
 func Key(reason string) string { return ShapeOf(reason).Key() }
@@ -51,8 +68,16 @@ type value struct {
 
 // ShapeOf returns the shape of one reason. It refers to the reason's memory: see Clone.
 func ShapeOf(reason string) Shape {
-	line, _, _ := strings.Cut(reason, "\n")
-	return split(strings.TrimSuffix(line, "\r"))
+	line, body := firstLine(reason)
+	s := split(line)
+	if body == "" {
+		return s
+	}
+
+	for _, code := range codeInBody.FindAllStringSubmatch(body, -1) {
+		s.words += " " + code[1] + code[2]
+	}
+	return s
 }
 
 // Key names the group of the reasons.
