@@ -48,7 +48,7 @@ func (o operator) fillAll() string {
 func everyMinute(t *testing.T) operator {
 	w := newWorld(t)
 	w.define(map[string]cron.Definition{
-		"a": {Every: time.Minute, Queue: "q", Payload: cron.Slot, CatchUp: cron.CatchUpNone},
+		"a": {Every: time.Minute, Queue: "q", Payload: cron.Slot, CatchUp: cron.CatchUpLast},
 	})
 	w.lead()
 	return operator{w}

@@ -332,7 +332,7 @@ func (s *State) skip(env *Env, x *schedule, c *command.Command) command.Result {
 	if c.Count > 0 {
 		x.missed += c.Count
 		x.lastMissed = miss{x.slot, c.Reason}
-		if env.KeepsGaps {
+		if env.KeepsGaps && x.def.CatchUp != CatchUpNone { // else a late job is of no use, or does harm
 			// The command also passes over the slots that were taken while time was ahead.
 			x.gap = x.gap.followedBy(gap{x.slot, min(int64(c.To), x.taken.firstAfter(x.slot))})
 		}

@@ -50,7 +50,11 @@ func (d *direct) fill(from, to int64) int {
 
 // afterOutage has fired the slot 5, and missed those before it.
 func afterOutage(t *testing.T, level uint64) *direct {
-	r := newRunnerAt(t, level, cron.Definition{Overlap: cron.OverlapAllow, CatchUp: cron.CatchUpNone})
+	return afterOutageOf(t, level, cron.CatchUpLast)
+}
+
+func afterOutageOf(t *testing.T, level uint64, catchUp cron.CatchUp) *direct {
+	r := newRunnerAt(t, level, cron.Definition{Overlap: cron.OverlapAllow, CatchUp: catchUp})
 	for _, s := range new(cron.Planner).Plan(r.fsm.DueSlots(5*60_000, 1), 5*60_000, "the disk is full") {
 		r.at(5*60_000, s.Command)
 	}
@@ -101,6 +105,15 @@ func TestMissedSlotsAreForgottenWithTheirTimes(t *testing.T) {
 func TestMissedSlotsAreNotKeptBelowLevel3(t *testing.T) {
 	t.Parallel()
 	if d := afterOutage(t, 2); d.missed() != "" || d.fill(0, 5) != 0 || d.status().Missed != 4 {
+		t.Errorf("%+v", d.status())
+	}
+}
+
+// Laravel's scheduler reads the clock, so a back-fill would run the tasks of the present minute again.
+func TestNoBackfillIsOfferedWithoutCatchingUp(t *testing.T) {
+	t.Parallel()
+	d := afterOutageOf(t, command.MaxLevel(), cron.CatchUpNone)
+	if d.missed() != "" || d.fill(0, 5) != 0 || d.status().Missed != 4 {
 		t.Errorf("%+v", d.status())
 	}
 }

@@ -87,6 +87,7 @@ type OverviewSchedules struct {
 	Failing      []string `json:"failing"` // the first of those whose last run has failed
 	FailingTotal int      `json:"failing_total"`
 	PausedNames  []string `json:"paused_names"` // the first of the paused ones
+	Missed       []string `json:"missed"`       // the first of those with missed slots that can be back-filled
 }
 
 // Situation is what the overview needs of a node, beyond its queues and members.
@@ -181,13 +182,16 @@ func (o *Overview) countNodes(all []NodeView) {
 }
 
 func (o *Overview) countSchedules(all []Schedule) {
-	o.Schedules = OverviewSchedules{Total: len(all), Failing: []string{}, PausedNames: []string{}}
+	o.Schedules = OverviewSchedules{Total: len(all), Failing: []string{}, PausedNames: []string{}, Missed: []string{}}
 	for i := range all {
 		if all[i].Paused {
 			o.Schedules.Paused++
 			if o.Schedules.Paused <= mostNamed {
 				o.Schedules.PausedNames = append(o.Schedules.PausedNames, all[i].Name)
 			}
+		}
+		if all[i].BackfillFrom != nil && len(o.Schedules.Missed) < mostNamed {
+			o.Schedules.Missed = append(o.Schedules.Missed, all[i].Name)
 		}
 		if all[i].FailingSince == nil {
 			continue

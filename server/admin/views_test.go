@@ -62,7 +62,9 @@ func (v *viewed) QueuesSeen(context.Context) (all []Queue, _ error) {
 
 func (v *viewed) Situation() (Situation, error) {
 	return Situation{Schedules: []Schedule{
-		{Name: "old", Paused: true}, {Name: "report", FailingSince: new(time.Now())}, {},
+		{Name: "old", Paused: true},
+		{Name: "report", FailingSince: new(time.Now())},
+		{Name: "late", BackfillFrom: new(time.Now())},
 	}}, nil
 }
 
@@ -84,7 +86,8 @@ func TestOverviewSumsUp(t *testing.T) {
 		`"Q19","waits_for":"rate"}],"limited_total":15}`,
 		`"oldest":{"queue":"Q01","since":"1970-01-01T00:00:01Z","waits_for":"rate"},"unserved":[],"notes":[]`,
 		`"nodes":{"total":3,"down":["0c"],"silent":["bee"],"leader":"ant"}`,
-		`"schedules":{"total":3,"paused":1,"failing":["report"],"failing_total":1,"paused_names":["old"]}`,
+		`"schedules":{"total":3,"paused":1,"failing":["report"],"failing_total":1,` +
+			`"paused_names":["old"],"missed":["late"]}`,
 		`"processes":{"total":4,"running":3}`,
 	} {
 		if !strings.Contains(body, want) {

@@ -26,7 +26,14 @@ declare namespace Api {
 		unserved: string[];
 		notes: string[];
 		nodes: { total: number; down: string[]; silent: string[]; leader: string };
-		schedules: { total: number; paused: number; paused_names: string[]; failing: string[]; failing_total: number };
+		schedules: {
+			total: number;
+			paused: number;
+			paused_names: string[];
+			failing: string[];
+			failing_total: number;
+			missed: string[];
+		};
 		processes: { total: number; running: number };
 		names: boolean;
 		locks: boolean;

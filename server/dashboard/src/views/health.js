@@ -147,7 +147,9 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 			};
 		} else if (kind === "schedule_missed") {
 			const href = to(subject ? "schedule" : "schedules", { name: subject });
-			yield { ...said, href, advice: "Back-fill it, if that work is still needed." };
+			const canFill = subject ? schedules.missed.includes(subject) : schedules.missed.length > 0;
+			const advice = canFill ? "Back-fill it, if that work is still needed." : "It goes on with its next slot.";
+			yield { ...said, href, advice };
 		}
 	}
 
