@@ -2553,8 +2553,8 @@ components:
     since:
       name: since
       in: query
-      description: 'Only jobs that ended, or else were pushed, since then: reload, a duration such as 2h, or a time, by
-        default in UTC.'
+      description: 'Only jobs that ended, or else were pushed, since then: reload, previous-reload, a duration such as
+        2h, or a time, by default in UTC.'
       schema: {type: string, minLength: 1}
     before:
       name: before
@@ -4536,7 +4536,7 @@ components:
             group_rate, or ""'
     OverviewSchedules:
       type: object
-      required: [total, paused, failing, failing_total, paused_names]
+      required: [total, paused, failing, failing_total, paused_names, missed]
       properties:
         total: {type: integer}
         paused: {type: integer}
@@ -4549,6 +4549,10 @@ components:
           type: array
           items: {type: string}
           description: 'the first of those that are paused'
+        missed:
+          type: array
+          items: {type: string}
+          description: 'the first of those with missed slots that can be back-filled'
     Processes:
       type: object
       required: [total, running]

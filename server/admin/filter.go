@@ -57,7 +57,7 @@ func (s *Server) readInstant(text string) (int64, error) {
 
 // readUpperBound reads "before". An age stays an age, and a time stays a time.
 func (s *Server) readUpperBound(text string, f *queue.Filter) (err error) {
-	if isReload(text) {
+	if ReloadWord(text) != "" {
 		f.Before, err = s.readInstant(text)
 		return err
 	}
@@ -70,8 +70,6 @@ func (s *Server) readUpperBound(text string, f *queue.Filter) (err error) {
 	f.Before, err = s.readInstant(text)
 	return err
 }
-
-func isReload(text string) bool { return strings.EqualFold(strings.TrimSpace(text), SinceReload) }
 
 // Period is the times of a filter as the node has understood them. A count and the change after it use the same
 // Period, so that "1h" does not move while somebody decides.

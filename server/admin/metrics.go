@@ -136,7 +136,7 @@ var (
 	queueOldest = gauge("cluster_queue_oldest_pending_timestamp_seconds",
 		"When the job that is next in line was pushed; absent while none is ready.", "queue")
 	queueWaiting = gauge("cluster_queue_waiting_since_timestamp_seconds",
-		"When the job that is next in line became ready, after any delay; absent while none is ready.", "queue")
+		"When the job that has waited longest became ready, after any delay; absent while none is ready.", "queue")
 	queueEnqueued  = counter("cluster_queue_enqueued", "Jobs accepted.", "queue")
 	queueDelivered = counter("cluster_queue_deliveries", "Jobs handed to a worker.", "queue")
 	queueAcked     = counter("cluster_queue_acked", "Jobs acked.", "queue")

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"strings"
 	"time"
 
 	"pogod/server/history"
@@ -45,7 +44,9 @@ func (s pageViews) routes() []route {
 
 func (s pageViews) list(c *call) (any, error) {
 	q := traffic.Question{Form: traffic.ByRoute, Seconds: history.Hour.Seconds()}
-	if err := cmp.Or(readOnce(c, "since", aPastTime, &q, s.questionSince), readPattern(c, &q)); err != nil {
+	err := cmp.Or(checkParameters(c.parameters(), []string{"since", "route"}),
+		readOnce(c, "since", aPastTime, &q, s.questionSince), readPattern(c, &q))
+	if err != nil {
 		return nil, err
 	}
 	return s.survey(c, q, func(all traffic.Survey) any { return all.List() })
@@ -53,7 +54,7 @@ func (s pageViews) list(c *call) (any, error) {
 
 // questionSince reads the parameter since. A reload is no time here, because each node has its own.
 func (s pageViews) questionSince(text string) (q traffic.Question, ok bool) {
-	if strings.EqualFold(strings.TrimSpace(text), SinceReload) {
+	if ReloadWord(text) == SinceReload {
 		return traffic.Question{Form: traffic.SinceReload}, true
 	}
 
@@ -65,7 +66,8 @@ func (s pageViews) questionSince(text string) (q traffic.Question, ok bool) {
 func (s pageViews) plot(c *call) (any, error) {
 	var r history.Range
 	q := traffic.Question{Form: traffic.ByStep}
-	if err := cmp.Or(c.readRange(&r), readPattern(c, &q)); err != nil {
+	err := cmp.Or(checkParameters(c.parameters(), []string{"range", "route"}), c.readRange(&r), readPattern(c, &q))
+	if err != nil {
 		return nil, err
 	}
 

@@ -55,7 +55,7 @@ node has missed. The file is not in backups, and a damaged one is replaced.
 		case (ofPages || route != "") && queue+name != "":
 			return usage("--queue and --name select jobs, so they do not go with --pages or --route")
 		case ofPages || route != "":
-			query.Set("route", route)
+			setRoute(query, route)
 			asked := reading(admin.HistoryPagesPath).with(query.Encode()).expecting("step", anyValue)
 			return render(ctx, q, asked, pagePlots)
 		case queue != "" && name != "":

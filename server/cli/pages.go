@@ -1,10 +1,12 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"net/url"
+	"regexp"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -15,7 +17,7 @@ import (
 
 // pagesCommand is "pogod pages".
 type pagesCommand struct {
-	since, route string
+	since, route onceFlag
 	limit        int
 }
 
@@ -35,17 +37,28 @@ plots the pages over time.`,
   pogod pages --route '/orders/{order}' --since 24h
   pogod pages --json | jq '.routes[] | select(.failed > 0)'`,
 	}
-	cmd.Flags().StringVar(&c.since, "since", "1h", `count from this `+"`time`"+`: "reload", a duration or a time`)
-	cmd.Flags().StringVar(&c.route, "route", "", "only this `route`, without its method")
+	cmd.Flags().Var(sinceFlag{&c.since}, "since", `count from this time: "reload", an age or a local time (default 1h)`)
+	cmd.Flags().Var(&c.route, "route", "only this `route`, with any method")
 	cmd.Flags().IntVar(&c.limit, "limit", 20, "print at most this `number` of routes, and of errors; --json has all")
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		if c.limit < 1 {
 			return usage("--limit must be at least 1")
 		}
-		query := url.Values{"since": {c.since}, "route": {c.route}}
+		query := url.Values{"since": {cmp.Or(string(c.since), "1h")}}
+		setRoute(query, string(c.route))
 		return render(ctx, q, reading(admin.PagesPath).with(query.Encode()).expecting("total", anyValue), c.print)
 	})
+}
+
+// asPrinted matches a route that was copied from a table, with its method and its mark.
+var asPrinted = regexp.MustCompile(`^(?:[A-Z]+ )?(.*?)(?: ~)?$`)
+
+// setRoute adds a route to a query, unless it is "".
+func setRoute(query url.Values, route string) {
+	if route != "" {
+		query.Set("route", asPrinted.ReplaceAllString(route, "$1"))
+	}
 }
 
 func (c *pagesCommand) print(w io.Writer, doc *traffic.PageList, now time.Time, p paint) {

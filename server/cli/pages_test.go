@@ -30,6 +30,13 @@ func TestPages(t *testing.T) {
 	h.Pages.Reloaded(2)
 	address := serveOpen(t, recorded{history: h}, nil).Addr().String()
 
+	for _, copied := range []string{"GET /old/* ~", "/old/*"} {
+		_, out, errs := run(Deps{}, "pages", "--route", copied, "--admin", address)
+		if !strings.Contains(out, "GET /old") {
+			t.Errorf("%s: %s%s", copied, out, errs)
+		}
+	}
+
 	for args, wants := range map[string][]string{
 		"pages": {
 			"the pages of node bee are missing: it is down", "POST /pay\uFFFD 1 1 12ms 12ms GET /old/* ~ 1 0 <1ms <1ms",
@@ -39,7 +46,8 @@ func TestPages(t *testing.T) {
 		"pages --limit 1":             {"--limit hides 1 route"},
 		"pages --route /none":         {"no page since"},
 		"pages --json":                {`"total":{"requests":2,"failed":1,`},
-		"pages --since soon":          {"since must be"},
+		"pages --since soon":          {"--since must be"},
+		"pages --route=":              {"must not be empty"},
 		"pages --limit 0":             {"at least 1"},
 		"history --pages":             {"node bee are missing", "requests 2 ·", "failed 1 ·", "worst p95"},
 		"history --route /old/*":      {"requests 1 ·", "failed 0 ·"},

@@ -17,7 +17,8 @@ node. A change applies to the whole cluster. A command shows that node's state, 
 includes every change that the node has confirmed.
 
 The filters --since and --before take an age, such as 7d, a past local time, such as
-'2026-03-01 14:30', or "reload": the last reload or start of the node that you ask.`,
+'2026-03-01 14:30', or "reload": the last reload or start of the node that you ask.
+"previous-reload" is the one before that.`,
 		Example: `  pogod queue ls
   pogod queue push mail '{"to":"ada@example.org"}'
   pogod queue failed mail

@@ -53,17 +53,17 @@ func (s sinceFlag) Set(text string) error {
 	switch err := past.Set(text); {
 	case err != nil:
 		return err
-	case past.at.IsZero() && !past.reload:
+	case past.at.IsZero() && past.reload == "":
 		return s.onceFlag.Set(past.age.String())
 	}
 	return s.onceFlag.Set(past.String())
 }
 
-// beforeFlag is an age, an instant, or the last reload. A time without a zone is in that of this machine.
+// beforeFlag is an age, an instant, or a reload. A time without a zone is in that of this machine.
 type beforeFlag struct {
 	age    time.Duration
 	at     time.Time
-	reload bool
+	reload string // an admin.ReloadWord
 }
 
 // after returns the filter that chooses the same jobs when some time has passed.
@@ -80,8 +80,8 @@ func (b *beforeFlag) Type() string { return "time" }
 // that the user takes to confirm does not move it.
 func (b *beforeFlag) String() string {
 	switch {
-	case b.reload:
-		return admin.SinceReload
+	case b.reload != "":
+		return b.reload
 	case !b.at.IsZero():
 		return b.at.UTC().Format(time.RFC3339Nano)
 	case b.age > 0:
@@ -91,8 +91,8 @@ func (b *beforeFlag) String() string {
 }
 
 func (b *beforeFlag) Set(text string) error {
-	if strings.EqualFold(text, admin.SinceReload) {
-		*b = beforeFlag{reload: true}
+	if word := admin.ReloadWord(text); word != "" {
+		*b = beforeFlag{reload: word}
 		return nil
 	}
 	if !typed.LooksLikeTime(text) {
@@ -120,8 +120,8 @@ func (c *jobFilter) timeFlags(cmd *cobra.Command) {
 	const forms = " this `time`: an age, a date, or reload"
 	cmd.Flags().Var(sinceFlag{&c.since}, "since", "only jobs that ended (else were pushed) since"+forms)
 	cmd.Flags().Var(&c.before, "before", "only jobs that ended (else were pushed) by"+forms)
-	completeFlag(cmd, "since", admin.SinceReload)
-	completeFlag(cmd, "before", admin.SinceReload)
+	completeFlag(cmd, "since", admin.SinceReload, admin.SincePreviousReload)
+	completeFlag(cmd, "before", admin.SinceReload, admin.SincePreviousReload)
 }
 
 func (c *jobFilter) contentFlags(cmd *cobra.Command) {

@@ -46,7 +46,7 @@ func (c *jobFilter) searchFlag(cmd *cobra.Command) {
 // needsSearch reports whether a change goes through changeMany. Other filters keep to the requests of one queue, which
 // older nodes and the role app have too.
 func (c *jobFilter) needsSearch() bool {
-	return c.allQueues || c.words != "" || c.key != "" || c.namePart != "" || c.since != "" || c.before.reload
+	return c.allQueues || c.words != "" || c.key != "" || c.namePart != "" || c.since != "" || c.before.reload != ""
 }
 
 // searchQuery is query for the jobs of the queue in args, or of all queues.

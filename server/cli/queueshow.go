@@ -53,7 +53,12 @@ its outcome is one of these:
 		if len(args) == 2 {
 			return q.showJob(ctx, args[0], args[1])
 		}
-		return render(ctx, q, onQueue(reading, args[0]), oneQueue)
+
+		err := render(ctx, q, onQueue(reading, args[0]), oneQueue)
+		if _, isID := command.ParseJobID(args[0]); isID && err != nil {
+			err = fmt.Errorf("%w\nif that is the id of a job, \"pogod queue search %s\" finds its queue", err, args[0])
+		}
+		return err
 	})
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {

@@ -38,16 +38,17 @@ type History struct {
 	answers answers
 
 	// kept guards the rest. Whoever needs recorder.mu too takes kept first.
-	kept     sync.Mutex
-	rings    [len(ranges)]ring
-	roster   *roster
-	marks    []Mark
-	markedAt int64 // when this process made the last mark, in unix milliseconds
-	hosts    map[string]*hostPeaks
-	lastTime int64         // the last cluster time that an entry had, unix milliseconds; 0: there was none
-	timedAt  time.Duration // when that was, by Boot
-	promoted time.Duration // likewise
-	faded    time.Duration
+	kept         sync.Mutex
+	rings        [len(ranges)]ring
+	roster       *roster
+	marks        []Mark
+	markedAt     int64 // when this process made the last mark, in unix milliseconds
+	markedBefore int64 // and the one before it; 0: there was none
+	hosts        map[string]*hostPeaks
+	lastTime     int64         // the last cluster time that an entry had, unix milliseconds; 0: there was none
+	timedAt      time.Duration // when that was, by Boot
+	promoted     time.Duration // likewise
+	faded        time.Duration
 }
 
 // New returns an empty history.
@@ -188,6 +189,7 @@ func (h *History) Marks(r Range) []Mark { return h.view(r).marks }
 func (h *History) Mark(kind string) {
 	h.kept.Lock()
 	defer h.kept.Unlock()
+	h.markedBefore = h.markedAt
 	h.markedAt = h.clusterTime()
 	h.marks = append(h.marks, Mark{h.markedAt / 1000, kind})
 	h.marks = slices.Delete(h.marks, 0, max(len(h.marks)-maxMarks, 0))
@@ -198,4 +200,17 @@ func (h *History) LastReload() time.Time {
 	h.kept.Lock()
 	defer h.kept.Unlock()
 	return time.UnixMilli(h.markedAt).UTC()
+}
+
+// PreviousReload returns the Start or Reload before LastReload. It is known to a second if it was before this start.
+func (h *History) PreviousReload() (at time.Time, known bool) {
+	h.kept.Lock()
+	defer h.kept.Unlock()
+	switch {
+	case h.markedBefore != 0:
+		return time.UnixMilli(h.markedBefore).UTC(), true
+	case len(h.marks) > 1:
+		return time.Unix(h.marks[len(h.marks)-2].At, 0).UTC(), true
+	}
+	return time.Time{}, false
 }

@@ -32,7 +32,7 @@ export function RunAgain({ job: { id, queue, stopped }, onGone }) {
 
 	const effect = stopped
 		? "It starts from the beginning, and repeats what it did before it was stopped."
-		: "It has succeeded, and will do all its work a second time.";
+		: "It has succeeded, and will do all its work a second time. It also counts again for a batch or a chain.";
 	return html`<${Action} verb="Run again" act=${act} ask=${[`Run job ${id} again?`, effect, "Cancel"]} />`;
 }
 

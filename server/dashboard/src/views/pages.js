@@ -67,7 +67,7 @@ export function RecentPages({ pages }) {
  * @param {Api.RecentPages} pages
  * @returns {Generator<import("./health.js").Finding>}
  */
-export function* ofPages({ seconds, requests, failed, failing, failed_since_reload: sinceReload, worst }) {
+export function* ofPages({ seconds, requests, failed, failing, failed_since_reload: sinceReload, worst, missing }) {
 	const href = to("pages", { since: "reload" });
 	const lately = `in the last ${seconds / 60} minutes`;
 
@@ -85,6 +85,11 @@ export function* ofPages({ seconds, requests, failed, failing, failed_since_relo
 	} else if (failed > 0) {
 		const text = `${plural(failed, "page")} failed ${lately}.`;
 		yield { tone: "calm", href: to("pages"), text, advice: "None has since the last reload." };
+	}
+
+	if (missing.length > 0) {
+		const text = `The pages of ${plural(missing.length, "node")} are not counted here.`;
+		yield { tone: "calm", href: to("pages"), text, advice: sentence(missing[0].reason) };
 	}
 }
 

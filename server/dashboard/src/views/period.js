@@ -25,6 +25,7 @@ const isInstant = (text) => /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)$/.test(
  */
 export function timeText(text) {
 	if (text.trim().toLowerCase() === "reload") return "this reload";
+	if (text.trim().toLowerCase() === "previous-reload") return "the reload before this one";
 	if (isInstant(text)) return moment(unix(text));
 	if (/^\d{4}[-/]/.test(text)) return /(?:Z|UTC|GMT|:\d\d\s*[+-][\d:]+)$/i.test(text) ? text : `${text} UTC`;
 	return /^[\d.]+$/.test(text) ? `${text} s ago` : `${text} ago`;
@@ -52,6 +53,7 @@ export function PeriodChoice({ filter, reloadedAt }) {
 				title=${key === "reload" ? reloaded : undefined} aria-current=${key === since && !before}>${name}</a>`)}
 		</div>
 		<button class="link" onClick=${open}>Other times…</button>
+		${since === "reload" && html`<a href=${here({ since: "previous-reload" })}>Since the reload before</a>`}
 	</div>`;
 }
 
