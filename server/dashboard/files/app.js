@@ -382,7 +382,9 @@ S=A=>{location.hash===y&&po(A??h)};return a`<${ce} title=${i.name||`Job ${i.id}`
 		${i.id!==t&&a`<${ae} tone="calm">
 			Job <code>${t}</code> was retried. This is its newest job, <code>${i.id}</code>.
 		<//>`}
-		${i.state==="reserved"&&a`<${gc} key="${i.id} ${i.reserved_at}" job=${i} take=${!!n} />`}
+		${i.state==="reserved"&&a`
+			<${gc} key="${i.id} ${i.reserved_at}" job=${i} take=${!!n} />
+		`}
 		<div class="job">
 			<${W} title="Time line"><${Em} job=${i} nameOf=${r} /><//>
 			<div class="stack">

@@ -54,7 +54,9 @@ export function Job({ params: { queue = "", id = "", stack } }) {
 		${job.id !== id && html`<${Note} tone="calm">
 			Job <code>${id}</code> was retried. This is its newest job, <code>${job.id}</code>.
 		<//>`}
-		${job.state === "reserved" && html`<${Running} key="${job.id} ${job.reserved_at}" job=${job} take=${!!stack} />`}
+		${job.state === "reserved" && html`
+			<${Running} key="${job.id} ${job.reserved_at}" job=${job} take=${!!stack} />
+		`}
 		<div class="job">
 			<${Card} title="Time line"><${TimeLine} job=${job} nameOf=${nameOf} /><//>
 			<div class="stack">
