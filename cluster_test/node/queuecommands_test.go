@@ -132,7 +132,7 @@ func testFailedJobsInPages(t *testing.T, n *harness.Node, worker *harness.Caller
 		t.Error(got)
 	}
 	if out := n.Done("failed", harness.QueueNow, "--limit", "4"); strings.Count(out, "\n") != 5 ||
-		!strings.Contains(out, ids[0]) || !strings.Contains(out, "because of job ‹…›") {
+		!strings.Contains(out, ids[0]) || !strings.Contains(out, "because of job 4") {
 		t.Error(out)
 	}
 	return ids
