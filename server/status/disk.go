@@ -61,7 +61,7 @@ func (d *Disk) lowNote() string {
 		return ""
 	}
 	if d.Leading() {
-		return err.Error() + `: pushes are refused as "failed" (5) until there is more space`
+		return err.Error() + ": pushes are refused as failed (5) until there is more space"
 	}
 	return err.Error() + ": if this node were the leader, pushes would be refused"
 }
