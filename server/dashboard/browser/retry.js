@@ -20,7 +20,8 @@ export async function retry(visit, { reason, count }) {
 	await confirm.waitFor();
 	await dialog
 		.getByRole("listitem")
-		.filter({ hasText: `${count} ${reason}` })
+		.filter({ hasText: reason })
+		.filter({ hasText: new RegExp(`^\\s*${count} `) })
 		.waitFor(); // what the group contains
 	await visit.checkMarkup();
 	await choose(page, confirm);
