@@ -73,9 +73,9 @@ func (s *Submitter) Reload(next *config.Config, whole bool) *Reload {
 // Reload is the part of one reload that concerns the definitions. It changes nothing until Commit, but for OfferEarly.
 type Reload struct {
 	submitter *Submitter
-	file     queue.Definitions
-	whole    bool
-	resets   []string
+	file      queue.Definitions
+	whole     bool
+	resets    []string
 }
 
 // Resets names the tables that the reload changes although the file may not have changed.
