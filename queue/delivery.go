@@ -62,6 +62,14 @@ func (d *Delivery) LeaseEnd() int64 {
 	return d.ReservedAt + (d.Timeout + graceAfterTimeout).Milliseconds()
 }
 
+// Release returns the command with which its node releases the job.
+func (d *Delivery) Release(cause command.Cause, reason string) *command.Command {
+	return &command.Command{
+		Op: command.Release, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Cause: cause, Reason: reason,
+		Moves: len(d.Payload),
+	}
+}
+
 // AsOrigin returns the origin of the jobs that this attempt pushes.
 func (d *Delivery) AsOrigin() command.Origin {
 	return command.Origin{Kind: command.FromJob, Name: d.Name, Queue: d.Queue, Job: d.Job}

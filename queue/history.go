@@ -84,6 +84,10 @@ const (
 	ReasonWorkerLost = "the worker's connection was lost"
 )
 
+// ReasonInDoubt is the reason of an interruption whose job may have run, or may only have waited in its node. The
+// Laravel package knows it by the words before the colon.
+const ReasonInDoubt = "in doubt: the job may or may not have run, because its node lost power or its disk"
+
 // Unfinished tells of the attempts that a handler did not settle, since the last one that it did.
 type Unfinished struct {
 	Attempts int    `json:"attempts"` // at most keptAttempts

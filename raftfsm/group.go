@@ -60,6 +60,8 @@ type Config struct {
 	// Schedules returns those of this node's configuration, encoded, by id. A restored or recovered data file keeps no
 	// others. If it is nil, all are kept.
 	Schedules func() map[string]string
+	// Appending is called before entries are written to the log. It may be nil.
+	Appending func(first, last uint64)
 
 	logDisk  types.VFS     // for tests; nil: the log's directory
 	diskLook time.Duration // for tests; 0: the constant diskLook
@@ -161,6 +163,7 @@ func (g *Group) open(ctx context.Context) error {
 	if g.log, err = wal.OpenOn(files, g.cfg.Dir.File(logDir), limit, logger); err != nil {
 		return err
 	}
+	g.log.Appending = g.cfg.Appending
 
 	after := g.snaps.end()
 	if err := errors.Join(g.log.Belongs(g.cfg.Dir), g.snaps.swap()); err != nil {

@@ -14,6 +14,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/workers/progress"
 )
 
 // killGrace of the benches.
@@ -21,14 +22,15 @@ const killGrace = 7 * time.Second
 
 // bench is Runners on a real link.
 type bench struct {
-	t       testing.TB
-	state   *fakeState
-	clock   *spyClock // nil: the system's
-	runners *Runners
-	stop    func() // closes runners
-	path    string
-	alone   bool
-	closed  chan struct{} // Closed waits for it; nil: it does not
+	t        testing.TB
+	state    *fakeState
+	clock    *spyClock // nil: the system's
+	runners  *Runners
+	stop     func() // closes runners
+	path     string
+	alone    bool
+	progress *progress.Record
+	closed   chan struct{} // Closed waits for it; nil: it does not
 }
 
 func newBench(t testing.TB, workers ...Worker) *bench {
@@ -51,7 +53,7 @@ func (b *bench) start(workers []Worker) {
 	s := b.state
 	b.runners = NewRunners(Config{
 		Workers: workers, Reservations: s, Session: s, Attempts: s, Offers: s, Processes: s,
-		Untie: s.Untie, Alone: b.alone, KillGrace: killGrace, Clock: ticks, Log: log,
+		Untie: s.Untie, Alone: b.alone, Progress: b.progress, KillGrace: killGrace, Clock: ticks, Log: log,
 	})
 	b.stop = sync.OnceFunc(b.runners.Close)
 	dir, err := os.MkdirTemp("", "p") // a short path, for the socket

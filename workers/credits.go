@@ -1,9 +1,11 @@
 package workers
 
 import (
+	"slices"
 	"time"
 
 	"pogod/raftfsm/leader"
+	"pogod/workers/ahead"
 	"pogod/workers/attempts"
 )
 
@@ -55,4 +57,13 @@ func (m *matcher) credits(now time.Time) leader.Credits {
 	}
 
 	return leader.Credits{Session: m.seen.session, Applied: m.seen.applied, Newest: m.newest, Workers: all}
+}
+
+// lapsesIn returns when to count again, so that a node which has become idle withdraws its wish for jobs ahead. It
+// returns 0 if there is no such wish.
+func lapsesIn(c *leader.Credits) time.Duration {
+	if slices.ContainsFunc(c.Workers, func(w leader.Worker) bool { return w.Ahead > 0 }) {
+		return ahead.IdleAfter
+	}
+	return 0
 }

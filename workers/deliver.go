@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"log/slog"
 	"strings"
 
 	"pogod/internal/command"
@@ -12,6 +13,7 @@ import (
 	"pogod/queue/queuejson"
 	"pogod/workers/attempts"
 	"pogod/workers/joblog"
+	"pogod/workers/progress"
 )
 
 // message is what the worker's closure gets, as JSON. The extension reads the first two fields and the last by their
@@ -135,10 +137,18 @@ func (rs *Runners) deliverList(l *deliveryList) {
 func (rs *Runners) undeliverable(a *attempts.Attempt, err error) {
 	joblog.For(rs.cfg.Log, &a.Delivery).Error("a job cannot be delivered", "error", err)
 	rs.attempts.Charge(a)
+	rs.withhold([]*attempts.Attempt{a}, command.Broke, err.Error())
+}
 
-	r := runnerOf(a)
+// withhold ends attempts of one connection that were not delivered. Its call goes on without them.
+func (rs *Runners) withhold(all []*attempts.Attempt, cause command.Cause, reason string) {
+	r := runnerOf(all[0])
 	rs.wg.Go(func() { // ended by settleTimeout
-		rs.finish(a, command.Broke, err.Error())
+		ctx, cancel := settleContext()
+		defer cancel()
+		rs.finishAll(ctx, all, cause, reason)
+		rs.signal()
+
 		if r.reserver != nil {
 			_ = r.conn.Answer(1, nothing) // a connection that is gone needs no answer
 			return
@@ -149,6 +159,14 @@ func (rs *Runners) undeliverable(a *attempts.Attempt, err error) {
 
 // answer delivers attempts of one connection. It does not wait for the peer to read.
 func (rs *Runners) answer(body []byte, all ...*attempts.Attempt) {
+	for _, a := range all {
+		begins := !rs.attempts.State(a).Offered // an offer begins when it is accepted
+		if begins && !recordBegun(rs.cfg.Progress, rs.cfg.Log, a) {
+			rs.withhold(all, command.Unstarted, "")
+			return
+		}
+	}
+
 	write := func() {
 		err := runnerOf(all[0]).conn.Answer(1, body)
 		if err == nil {
@@ -164,4 +182,14 @@ func (rs *Runners) answer(body []byte, all ...*attempts.Attempt) {
 	} else {
 		rs.wg.Go(write) // ended when the runner reads, or its connection closes
 	}
+}
+
+// recordBegun reports whether the attempt may begin. If the record lacked it, its job would be given back after a kill,
+// and run again although it has only one try.
+func recordBegun(record *progress.Record, log *slog.Logger, a *attempts.Attempt) bool {
+	err := record.Begun(a.Delivery.Lease)
+	if err != nil {
+		joblog.For(log, &a.Delivery).Error("a job cannot begin", "error", err)
+	}
+	return err == nil
 }

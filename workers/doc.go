@@ -22,6 +22,8 @@
 // The matcher pairs the two sides, and Runners does what it has decided. DESIGN.md explains the locks.
 // Inspector shows what an attempt does now.
 //
+// Package progress records on a single node which of them have begun, for the start after a kill.
+//
 // Package hosts starts and replaces the PHP processes, package tasks serves pogo_dispatch, and package joblog writes
 // the log's lines about an attempt. Package takers finds out whether the holder of a lock still runs.
 package workers

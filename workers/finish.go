@@ -52,6 +52,9 @@ func (rs *Runners) finishWithin(
 		return false
 	}
 
+	if why.Cause == command.Unstarted {
+		rs.cfg.Progress.Unstarted(a.Delivery.Lease)
+	}
 	handler.untie(ctx, rs.cfg.Untie) // first, so that the job's next attempt finds its locks free
 	return rs.owed.End(ctx, &a.Delivery, why.Cause, why.Reason)
 }

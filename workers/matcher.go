@@ -203,6 +203,7 @@ func (m *matcher) end(a *attempts.Attempt, said attempts.End) (why attempts.End,
 		r.jobs--
 	} else {
 		r.pace.Record(now.Sub(a.Began))
+		r.freeSince = now
 	}
 
 	if r.reserver != nil {
@@ -227,7 +228,7 @@ func (m *matcher) setAside(r *runner) handling {
 	a.Owner = holder
 	m.reservers.hold(holder)
 
-	r.quick = false
-	r.pace.Record(m.clock.Now().Sub(a.Began))
+	r.quick, r.freeSince = false, m.clock.Now()
+	r.pace.Record(r.freeSince.Sub(a.Began))
 	return r.vacate()
 }

@@ -22,6 +22,7 @@ import (
 	"pogod/workers/attempts"
 	"pogod/workers/hosts"
 	"pogod/workers/joblog"
+	"pogod/workers/progress"
 )
 
 // Program is what a worker starts for each job: the script or the command of a schedule. Its exit
@@ -51,6 +52,8 @@ type programs struct {
 	output func(worker string, lease uint64, text string)
 	clock  clock.Clock
 	log    *slog.Logger
+
+	progress *progress.Record
 
 	mu      sync.Mutex     // guards running; nothing else is called while it is held
 	running map[string]int // by worker
@@ -112,6 +115,9 @@ func (p *programs) vacate(e *execution) {
 func (p *programs) execute(e *execution, a *attempts.Attempt) (command.Cause, string) {
 	defer p.vacate(e)
 
+	if !recordBegun(p.progress, p.log, a) {
+		return command.Unstarted, ""
+	}
 	if err := p.call(e, a); err != nil {
 		if later, ok := errors.AsType[retryLater](err); ok && later.RetryAfter() > a.Delivery.Backoff {
 			p.releaseFor(&a.Delivery, later.RetryAfter(), err.Error())

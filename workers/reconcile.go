@@ -49,6 +49,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 
 	reserved, applied := rs.cfg.Reservations.Reserved(buf, session)
 	seen := observation{session, applied, rs.cfg.Session.Standing(session, applied)}
+	rs.cfg.Progress.Follow(session, func(lease uint64) bool { return findLease(reserved, lease) != nil })
 	now := rs.cfg.Clock.Now()
 
 	rs.mu.Lock()
@@ -72,7 +73,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	for _, limit := range append(emptyWaits, woken...) {
 		rs.endWait(limit)
 	}
-	return reserved, sooner(todo.again, wakeIn)
+	return reserved, sooner(sooner(todo.again, wakeIn), lapsesIn(&credits))
 }
 
 // carryOut does what the matcher has decided. Whatever is proposed gets a goroutine, which ends by settleTimeout, so

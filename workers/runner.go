@@ -25,6 +25,7 @@ type runner struct {
 	calledOff bool   // its script no longer waits for that one (calloff.go)
 	jobs      int    // attempts that it began
 	pace      ahead.Pace
+	freeSince time.Time // when its last attempt ended
 
 	quick      bool      // its last handler came back to Next right after it had settled
 	almostFree bool      // it is quick and its handler is settling, so it counts as free
@@ -60,7 +61,8 @@ func (r *runner) countsAsFree(now time.Time) bool {
 // needsAhead returns how many jobs the runner is likely to start soon.
 func (r *runner) needsAhead(now time.Time) int {
 	justBegan := r.running != nil && now.Sub(r.running.Began) < ahead.Horizon
-	if r.wantsJob() || justBegan {
+	justEnded := r.wantsJob() && now.Sub(r.freeSince) < ahead.IdleAfter
+	if justBegan || justEnded {
 		return r.pace.Needs()
 	}
 	return 0

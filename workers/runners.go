@@ -17,6 +17,7 @@ import (
 	"pogod/workers/attempts"
 	"pogod/workers/hosts"
 	"pogod/workers/owed"
+	"pogod/workers/progress"
 )
 
 // Reservations shows which jobs the state machine holds for this node.
@@ -103,6 +104,8 @@ type Config struct {
 	OnSlow    func(lease uint64, after time.Duration)
 	// Alone says that the node is in no cluster.
 	Alone bool
+	// Progress is told which jobs begin. It is nil in a cluster.
+	Progress *progress.Record
 	// KillGrace is how long after its interrupt an attempt may be stuck before its PHP
 	// host is killed.
 	KillGrace time.Duration
@@ -148,7 +151,7 @@ func NewRunners(cfg Config) *Runners {
 	rs.owed = owed.New(owed.Config{Queue: cfg.Attempts, Timeout: settleTimeout, Clock: cfg.Clock, Log: cfg.Log})
 	rs.programs = &programs{
 		roster: &rs.roster, ack: cfg.Ack, settle: cfg.Settle, output: cfg.Output, clock: cfg.Clock, log: cfg.Log,
-		running: map[string]int{},
+		progress: cfg.Progress, running: map[string]int{},
 	}
 
 	rs.loops = newLoops(&rs.roster, cfg.Reservations)

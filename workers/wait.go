@@ -3,6 +3,7 @@ package workers
 import (
 	"time"
 
+	"pogod/internal/command"
 	"pogod/internal/link"
 )
 
@@ -32,10 +33,14 @@ func (rs *Runners) Accept(c *link.Conn, lease uint64) error {
 	}
 	rs.mu.Unlock()
 
-	if accepted {
-		return c.Answer(1, nil)
+	switch {
+	case !accepted:
+		return c.Answer(0, nil)
+	case !recordBegun(rs.cfg.Progress, rs.cfg.Log, a):
+		rs.finish(a, command.Unstarted, "")
+		return c.Answer(0, nil)
 	}
-	return c.Answer(0, nil)
+	return c.Answer(1, nil)
 }
 
 // endWait answers a call of Wait without a job, unless it has its answer. A job that is reserved for it meanwhile

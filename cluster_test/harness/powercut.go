@@ -108,14 +108,22 @@ func (d *Disk) CutUnder(n *Node, l *Loader, r *rand.Rand) error {
 		d.cut()
 		return nil
 	}
-	if err := n.Freeze(); err != nil {
+	if err := d.CutFrozen(n); err != nil {
 		return err
 	}
-	d.cut()
 	if err := n.Cmd.Process.Signal(unix.SIGCONT); err != nil && !errors.Is(err, os.ErrProcessDone) {
 		return err
 	}
 	Pause(context.Background(), time.Duration(r.IntN(100))*time.Millisecond)
+	return nil
+}
+
+// CutFrozen stops a node between system calls, and cuts the power.
+func (d *Disk) CutFrozen(n *Node) error {
+	if err := n.Freeze(); err != nil {
+		return err
+	}
+	d.cut()
 	return nil
 }
 

@@ -47,21 +47,15 @@ func (as *Attempts) End(
 		return as.settleFor(ctx, a)
 	}
 
-	cmd := releaseOf(d, cause)
-	cmd.Reason, cmd.Output = CutReason(reason), output
+	cmd := d.Release(cause, CutReason(reason))
+	cmd.Output = output
 	return as.release(ctx, cmd)
 }
 
 // GiveBack releases a delivery that never started. Every error is an *OwedError.
 func (as *Attempts) GiveBack(ctx context.Context, d *queue.Delivery) error {
-	_, err := as.release(ctx, releaseOf(d, command.Unstarted))
+	_, err := as.release(ctx, d.Release(command.Unstarted, ""))
 	return err
-}
-
-func releaseOf(d *queue.Delivery, cause command.Cause) *command.Command {
-	return &command.Command{
-		Op: command.Release, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Cause: cause, Moves: len(d.Payload),
-	}
 }
 
 // release proposes the node's own release of a job.

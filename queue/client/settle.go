@@ -150,6 +150,7 @@ func (as *Attempts) beginSettling(delivery string, asked *command.Command) (*att
 	if a == nil || a.delivery.Queue != asked.Queue || a.delivery.Job != id {
 		a = &attempt{} // the attempt runs on another node, has ended, or the id is wrong
 	}
+	acksHere := a.verdict.op == 0 && asked.Op == command.Ack && a.delivery != nil
 	if a.verdict.op == 0 {
 		a.adopt(asked, keepsCompleted)
 	}
@@ -159,6 +160,9 @@ func (as *Attempts) beginSettling(delivery string, asked *command.Command) (*att
 	}
 	as.mu.Unlock()
 
+	if acksHere && as.OnAck != nil {
+		as.OnAck(lease)
+	}
 	switch {
 	case v.op != asked.Op:
 		return nil, nil, queue.ErrNotHeld

@@ -3,6 +3,8 @@ package leader
 import (
 	"maps"
 	"testing"
+
+	"pogod/internal/command"
 )
 
 func (b *bench) offerAhead(session uint64, free, ahead int) {
@@ -66,5 +68,20 @@ func TestLaterQueuesKeepTheirShareOfManyJobs(t *testing.T) {
 		if later != 20 {
 			t.Errorf("%+v: %d of 160 jobs", w, later)
 		}
+	}
+}
+
+func TestAnotherNodeGetsJobsAheadOnlyWithItsOwnBatch(t *testing.T) {
+	t.Parallel()
+	b := leading(t)
+	b.offerAhead(8, 1, 10)
+	b.Submit(nil, pushes("q", 50))
+	if got := b.entry().share(); !maps.Equal(got, map[uint64]int{8: 1}) {
+		t.Error("while it is silent:", got)
+	}
+
+	b.Submit(command.AppendBatch(nil, command.Batch{Session: 8, Number: 1}), pushes("q", 50))
+	if got := b.entry().share(); !maps.Equal(got, map[uint64]int{8: 10}) {
+		t.Error("with its batch:", got)
 	}
 }

@@ -51,8 +51,8 @@ type grant struct {
 func (t *supply) left() int { return t.pushed + t.ready }
 
 // assign appends Reserves to commands, for the jobs that are ready and those that the entry itself pushes. batch is
-// the entry's, or nil. mu is held.
-func (l *Leader) assign(commands, batch []byte, pushes []proposer.QueueCount) extra {
+// the entry's, or nil, and sender is its session. mu is held.
+func (l *Leader) assign(commands, batch []byte, sender uint64, pushes []proposer.QueueCount) extra {
 	x := extra{commands: commands}
 	if l.soft.assignment.opensIn = time.Hour; !l.unbroken() {
 		return x
@@ -62,7 +62,7 @@ func (l *Leader) assign(commands, batch []byte, pushes []proposer.QueueCount) ex
 	l.findCandidates(batch, pushes)
 	soft.dealAll()
 	if batch != nil || len(soft.assignment.grants) > 0 { // reserving ahead is worth no entry of its own
-		soft.dealAhead()
+		soft.dealAhead(sender)
 	}
 	if len(soft.assignment.grants) == 0 {
 		return x
@@ -109,11 +109,16 @@ func (soft *softState) dealAll() {
 
 // dealAhead hands out what the free processes of all nodes have left. A job of a queue with limits needs a free
 // process. While one waits, its workers get nothing ahead from any queue, or none of their processes would come free.
-func (soft *softState) dealAhead() {
+//
+// Another node gets jobs ahead only with its own batch. Its credits outlast it, and if it has died, each of those jobs
+// would spend an attempt.
+func (soft *softState) dealAhead(sender uint64) {
 	for i := range soft.assignment.candidates {
 		s := &soft.assignment.candidates[i]
-		if s.free = s.ahead; s.free > 0 && slices.ContainsFunc(s.worker.queues, func(q *supply) bool { return q.queued }) {
-			s.free = 0
+		alive := s.session.own || s.session.id == sender
+		s.free = 0
+		if s.ahead > 0 && alive && !slices.ContainsFunc(s.worker.queues, func(q *supply) bool { return q.queued }) {
+			s.free = s.ahead
 		}
 		s.forLater = s.free
 	}

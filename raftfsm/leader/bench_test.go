@@ -144,7 +144,7 @@ func BenchmarkAssign(b *testing.B) {
 				defer l.mu.Unlock()
 				b.ReportAllocs()
 				for b.Loop() {
-					x := l.assign(l.commands[:0], nil, nil)
+					x := l.assign(l.commands[:0], nil, 0, nil)
 					for i := range x.proposals {
 						x.proposals[i].resolve(0, 0)
 					}

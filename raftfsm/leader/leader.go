@@ -65,6 +65,7 @@ type Config struct {
 	Hash        string        // of Definitions
 	CheckSpace  func() error  // returns why the disk has no space for pushes, or nil; may be nil
 	Stuck       func(error)   // asks for a new process when a transfer of leadership hangs; may be nil
+	Settlements Settlements   // only for a single node; may be nil
 	Log         *slog.Logger
 }
 
@@ -193,7 +194,7 @@ func (l *Leader) Submit(batch []byte, pushes []proposer.QueueCount) func() (*raf
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	x := l.assign(l.commands[:0], batch, pushes)
+	x := l.assign(l.commands[:0], batch, session, pushes)
 	l.hear(session)
 	return l.giveToRaft(batch, x)
 }
@@ -462,6 +463,9 @@ func (l *Leader) takeOver() error {
 	// raft takes entries in the order of the calls, and no later entry has a Reserve.
 	floor := l.cfg.State.Applied()
 	if err := l.defineOwn(); err != nil {
+		return err
+	}
+	if err := l.settleLeftovers(); err != nil {
 		return err
 	}
 

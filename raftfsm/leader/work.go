@@ -53,7 +53,7 @@ func (l *Leader) work() time.Duration {
 	}
 
 	commands, pushes, added := appendSlots(commands, l.stillValid(slots))
-	x := l.assign(commands, nil, pushes)
+	x := l.assign(commands, nil, 0, pushes)
 	wait = min(wait, l.soft.assignment.opensIn)
 	x.skip = ticks + added
 	if len(x.commands) == 0 {

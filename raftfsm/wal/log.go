@@ -64,6 +64,8 @@ type Log struct {
 	// SnapshotEnd returns the entry after which an empty log must begin. It is set before raft
 	// runs. If it is nil, the log may begin anywhere.
 	SnapshotEnd func() uint64
+	// Appending is called before entries are written. It is set before raft runs, and may be nil.
+	Appending func(first, last uint64)
 
 	cutting sync.Mutex // held during a cut, across its fsync; only a read that has failed waits for it
 
@@ -164,7 +166,13 @@ func (s *Log) StoreLogs(logs []*raft.Log) error {
 	if err := s.follows(logs); err != nil {
 		return err
 	}
-	if err := s.write("append to the log", func() error { return s.WAL.StoreLogs(sealed(logs)) }); err != nil {
+	err = s.write("append to the log", func() error {
+		if s.Appending != nil && len(logs) > 0 {
+			s.Appending(logs[0].Index, logs[len(logs)-1].Index)
+		}
+		return s.WAL.StoreLogs(sealed(logs))
+	})
+	if err != nil {
 		return err
 	}
 

@@ -198,7 +198,7 @@ type Worker struct {
 	Host
 	Queues    []string
 	MaxJobs   int
-	WorkAhead bool
+	WorkAhead Switch
 }
 
 // Pool is one [[pool]]: a PHP script that serves pogo_dispatch.

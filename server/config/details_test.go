@@ -107,7 +107,8 @@ var details = map[string]string{
 	"[[worker]] work_ahead": "While jobs take under 10 ms, the node reserves those of the next 25 ms, up to 256. " +
 		"What has not started within 50 ms goes back uncounted, so priorities, pausing and deleting are at most " +
 		"that late. Queues with limits are never reserved ahead. While one has jobs waiting, neither are its " +
-		"worker's other queues. Jobs reserved ahead count as running, in the dashboard's times and for clear.",
+		"worker's other queues. Jobs reserved ahead count as running, in the dashboard's times and for clear. " +
+		"A process that has had no job for 250 ms gets none ahead. A cluster of one member counts as a cluster.",
 	"[[worker]] max_processes": "The number grows when work that may run has waited for 50 ms and no process is " +
 		"free: by four, then at most doubling. Jobs that wait for a limit do not count, and each node decides " +
 		"alone. It does not grow if under a tenth of the memory of the machine or its cgroup would stay free, or " +

@@ -80,6 +80,8 @@ func (f field) shown() any {
 	switch v := f.get().(type) {
 	case int:
 		return int64(v)
+	case Switch:
+		return v.shown()
 	case time.Duration:
 		return short(v)
 	case []time.Duration:

@@ -186,9 +186,9 @@ func (w *Worker) keys() []key {
 			within("at least one, each once"), Live, "The queues that it takes jobs from, the most urgent first."),
 		row("max_jobs", integer(&w.MaxJobs, 0, upToMillion), Live,
 			"The script is restarted after this many jobs. 0 means never."),
-		row("work_ahead", boolean(&w.WorkAhead, false), Live,
-			"Short jobs do not wait for the disk. If the node dies, more jobs are delivered again, "+
-				"and Laravel fails those that have one try."))
+		row("work_ahead", switched(&w.WorkAhead, Off), Live,
+			`Short jobs do not wait for the disk. "auto" is true on a single node, and false in a cluster. `+
+				"After a power cut, or if a node of a cluster dies, more jobs spend an attempt."))
 }
 
 func (p *Pool) keys() []key {

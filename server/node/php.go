@@ -47,7 +47,7 @@ func (n *node) startPHP() (err error) {
 	handler.QueueOrder = func() []string { return n.current.Config().Queue.Order }
 	handler.KV = n.kv
 	handler.Taker = n.takers().Describe
-	n.queue.OnFail = n.runners.LogFailure
+	n.queue.OnFail, n.queue.OnAck = n.runners.LogFailure, n.progress.Done
 	if n.sockets.hub != nil {
 		handler.ServeHub(n.sockets.hub)
 	}
@@ -65,7 +65,7 @@ func (n *node) startPHP() (err error) {
 // plan returns what turns a configuration into this node's processes. php runs "pogod php".
 func (n *node) plan(php [2]string) *processes.Plan {
 	plan := &processes.Plan{
-		HasPHP: n.build.hasPHP(), PHP: php, Launcher: n.build.Programs.Launcher,
+		Alone: n.cluster == nil, HasPHP: n.build.hasPHP(), PHP: php, Launcher: n.build.Programs.Launcher,
 		Web: n.web.files[0], Pages: n.web.files[1], Hub: hubOnWeb(n.cfg, &n.build),
 		Reloads: n.current.Reloads, Schedule: n.cron.ByID, Paused: n.group.FSM.Paused, Touch: n.queue.Touch,
 		PostNotice: func(ctx context.Context, payload []byte) error {
@@ -111,6 +111,7 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 		Workers: plan.Workers(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: attempts,
 		Offers: n.toLeader, Processes: n.hosts, Untie: n.kv.Untie, Alone: n.cluster == nil, Settle: n.queue.SettleMany,
 		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
+		Progress:  n.progress,
 		SlowAfter: func() time.Duration { return n.current.Config().PHP.SlowJob },
 		OnSlow:    func(lease uint64, after time.Duration) { n.inspector().LogSlow(lease, after) },
 	})

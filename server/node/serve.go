@@ -35,6 +35,7 @@ import (
 	"pogod/server/systemd"
 	"pogod/workers"
 	"pogod/workers/hosts"
+	"pogod/workers/progress"
 	"pogod/workers/tasks"
 )
 
@@ -72,6 +73,7 @@ type node struct {
 	web       listeners
 	hosts     *hosts.Hosts
 	runners   *workers.Runners
+	progress  *progress.Record // nil in a cluster
 	tasks     *tasks.Dispatch
 	owners    // see connect
 	link      *link.Server

@@ -27,6 +27,7 @@ import (
 	"pogod/server/history"
 	"pogod/server/notices"
 	"pogod/server/status"
+	"pogod/workers/progress"
 )
 
 // gatherFor is the longest time that a batch waits for the callers of the previous batch to call
@@ -161,6 +162,14 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		group.Joins = true // after a migration even the founder waits for the others
 	}
 
+	var settlements leader.Settlements
+	if n.cluster == nil {
+		if n.progress, err = progress.Open(n.dir.File(progress.File), progress.Boot(), n.log); err != nil {
+			return fmt.Errorf("%w: %w", raftfsm.ErrDisk, err)
+		}
+		group.Appending, settlements = n.progress.Appending, n.progress.Settlements
+	}
+
 	if n.group, err = n.openGroup(ctx, group); err != nil {
 		return err
 	}
@@ -178,7 +187,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	encoded, hash := own.Encode()
 	n.leader = leader.New(leader.Config{
 		Raft: n.group.Raft, State: n.group.FSM, Clock: clock.System(), Clocks: n.clocks,
-		Definitions: encoded, Hash: hash,
+		Definitions: encoded, Hash: hash, Settlements: settlements,
 		Node: n.dir.NodeID(), SessionTTL: ttl, CheckSpace: n.space.CheckSpace, Stuck: n.group.AskRestart, Log: n.log,
 	})
 	n.toLeader = n.leader

@@ -187,6 +187,7 @@ func (n *node) closeGroup(ctx context.Context) {
 	if n.cluster != nil {
 		n.warnIf(n.cluster.Close(), "the cluster port did not close")
 	}
+	n.progress.Close()
 	if n.dir != nil {
 		_ = n.dir.Close() // the lock ends with the process at the latest
 	}

@@ -16,6 +16,7 @@ import (
 
 // Plan holds what a node adds to a configuration to describe its processes. It does not change while the node runs.
 type Plan struct {
+	Alone    bool // the node is in no cluster
 	HasPHP   bool
 	PHP      [2]string // what runs "pogod php" for schedules
 	Launcher string    // the installed php that is connected to the node; "": none
@@ -38,7 +39,8 @@ func (p *Plan) Workers(cfg *config.Config) []workers.Worker {
 	var all []workers.Worker
 	for _, w := range cfg.Workers {
 		all = append(all, workers.Worker{
-			Name: w.Name, Script: p.ownScript(w.Host), Queues: w.Queues, MaxJobs: w.MaxJobs, WorkAhead: w.WorkAhead,
+			Name: w.Name, Script: p.ownScript(w.Host), Queues: w.Queues, MaxJobs: w.MaxJobs,
+			WorkAhead: w.WorkAhead == config.On || (w.WorkAhead == config.Auto && p.Alone),
 		})
 	}
 	all = append(all, p.runWorkers(cfg)...)

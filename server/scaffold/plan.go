@@ -223,6 +223,9 @@ type jobs struct {
 	note   string // for the user, when these are written
 }
 
+// workAhead is a line of each [[worker]] that is written.
+const workAhead = `work_ahead = "auto" # short jobs do not wait for the disk while the node runs alone`
+
 func plainJobs() jobs {
 	return jobs{script: firstWorker, tables: `
 [queue]
@@ -231,5 +234,5 @@ auto_create = true
 [[worker]]
 script = "` + workerScript + `"
 queues = ["default"]
-`}
+` + workAhead + "\n"}
 }

@@ -87,7 +87,7 @@ max_payload_bytes = 15_000_000 # a mail has its attachments in it
 script = "` + workerScript + `"
 queues = ` + config.TOML(q.served) + ` # of Messenger's transports, the most urgent first
 memory_limit = "-1" # as on the command line
-`
+` + workAhead + "\n"
 
 	switch {
 	case len(q.served) > 0:

@@ -18,6 +18,8 @@ const (
 	// Horizon is how long the jobs that are reserved ahead should last: some commits of a slow disk.
 	Horizon = 25 * time.Millisecond
 
+	// IdleAfter is how long a process may wait for a job and still need some ahead.
+	IdleAfter = 250 * time.Millisecond
 	// MaxJobs is the most jobs that a worker reserves ahead.
 	MaxJobs = 256
 	// MaxBytes is the size of their payloads from which it asks for no more.

@@ -140,7 +140,8 @@ final class InstallTest extends TestCase
             PHP);
         // The defaults, the environment, and what the worker has.
         $cases = [
-            'bare' => [[], [], '"{shop}", "default"] memory_limit = -1 processes = 1 env = { QUEUE_TRIES = "0" }'],
+            'bare' => [[], [], '"{shop}", "default"] memory_limit = -1 work_ahead = "auto" processes = 1 '
+                . 'env = { QUEUE_TRIES = "0" }'],
             'slow' => [[], ['connection' => 'slow', 'queue' => []], '["failures", "reports"]'],
             'older' => [['maxProcesses' => 1], ['processes' => 10], 'max_processes = 10 '],
             'newer' => [['processes' => 8], ['maxProcesses' => 1], 'processes = 1 env'],
@@ -216,6 +217,7 @@ final class InstallTest extends TestCase
             script = "queue-worker.php"
             queues = ["failures", "mail", "default"]
             memory_limit = -1
+            work_ahead = "auto"
             processes = 2
             max_processes = 10
             max_jobs = 500

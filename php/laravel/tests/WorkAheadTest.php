@@ -16,7 +16,7 @@ final class WorkAheadTest extends TestCase
 {
     public function testEachJobRunsOnceThroughAStop(): void
     {
-        $this->serve(workers: 1, tomlChanges: ["[[worker]]\n" => "[[worker]]\nwork_ahead = true\n"]);
+        $this->serve(workers: 1);
         $step = fn (string $name, string $plan = 'succeed') => new Step($name, $plan, tries: 1);
         $names = array_map(fn (int $i) => "job $i", range(1, 3000));
         [$first, $second, $third] = array_chunk(array_map($step, $names), 1000);

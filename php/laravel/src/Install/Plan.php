@@ -44,6 +44,7 @@ final class Plan
             'script' => 'queue-worker.php',
             'queues' => array_values(array_unique(['failures', ...$queues])),
             'memory_limit' => -1, // as on the command line; hosts have the 128M of pages
+            'work_ahead' => 'auto',
         ] + $keys);
     }
 

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\MaxAttemptsExceededException;
 use Illuminate\Queue\TimeoutExceededException;
+use Pogod\Laravel\InDoubtException;
 use Throwable;
 
 /**
@@ -43,6 +44,11 @@ final class Reason
         return str_starts_with($reason, 'timed out');
     }
 
+    public static function isInDoubt(string $reason): bool
+    {
+        return str_starts_with($reason, 'in doubt:');
+    }
+
     /** The column `exception` of a failed job. If the node has failed it, the node's reason is the second line. */
     public static function toText(string $reason, PogodJob $job): string
     {
@@ -58,8 +64,10 @@ final class Reason
     /** What failed() gets for an attempt that the node has ended: the exception of queue:work. */
     public static function toException(string $reason, PogodJob $job): MaxAttemptsExceededException
     {
-        return self::isTimeOut($reason)
-            ? TimeoutExceededException::forJob($job)
-            : MaxAttemptsExceededException::forJob($job);
+        return match (true) {
+            self::isTimeOut($reason) => TimeoutExceededException::forJob($job),
+            self::isInDoubt($reason) => InDoubtException::forJob($job),
+            default => MaxAttemptsExceededException::forJob($job),
+        };
     }
 }

@@ -246,12 +246,12 @@ final class Worker extends LaravelWorker
         parent::markJobAsFailedIfAlreadyExceedsMaxAttempts($connectionName, $job, $maxTries);
     }
 
-    /** A job that was stuck at the time-out of its last try could not be failed then. */
+    /** A job that was stuck at the time-out of its last try could not be failed then. Nor could one in doubt. */
     protected function maxAttemptsExceededException($job)
     {
         $previous = $job->previousAttempt();
 
-        return $previous && $previous['outcome'] === 'timed_out'
+        return $previous && ($previous['outcome'] === 'timed_out' || Reason::isInDoubt($previous['reason']))
             ? Reason::toException($previous['reason'], $job)
             : parent::maxAttemptsExceededException($job);
     }

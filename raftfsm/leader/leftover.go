@@ -1,0 +1,62 @@
+package leader
+
+import (
+	"fmt"
+
+	"pogod/internal/command"
+	"pogod/internal/wake"
+	"pogod/queue"
+)
+
+// A single node that was killed may know what has become of the jobs that it had reserved. They are settled before it
+// leads: a Tick would free those whose leases have ended meanwhile, and the node's next session would free all.
+
+// Settlements returns the commands that settle the jobs of a session that an earlier process of this node has left.
+type Settlements func(session uint64, reserved []queue.Delivery) []*command.Command
+
+// One entry settles at most so many jobs, and stops after so many bytes of payloads that it moves.
+const (
+	leftoverJobs  = 512
+	leftoverBytes = 4 << 20
+)
+
+// settleLeftovers does nothing once this process has led: the node's session is then its own. If it fails, it can be
+// repeated, because each command names its lease.
+func (l *Leader) settleLeftovers() error {
+	if l.cfg.Settlements == nil || wake.Closed(l.ready) {
+		return nil
+	}
+
+	for session, node := range l.cfg.State.Sessions() {
+		reserved, _ := l.cfg.State.Reserved(nil, session)
+		if node != l.cfg.Node || len(reserved) == 0 {
+			continue
+		}
+		if err := l.commandAll(l.cfg.Settlements(session, reserved)); err != nil {
+			return fmt.Errorf("settle the jobs of the node's last process: %w", err)
+		}
+	}
+	return nil
+}
+
+// commandAll proposes commands in as few entries as it may, and waits for each.
+func (l *Leader) commandAll(all []*command.Command) (err error) {
+	for len(all) > 0 {
+		var entry []byte
+		for jobs, moved := 0, 0; len(all) > 0 && jobs < leftoverJobs && moved < leftoverBytes; jobs++ {
+			if entry, err = l.appendOwn(entry, all[0]); err != nil {
+				return err
+			}
+			moved += all[0].Moves
+			all = all[1:]
+		}
+
+		l.mu.Lock()
+		wait := l.giveToRaft(nil, extra{commands: entry})
+		l.mu.Unlock()
+		if _, err := wait(); err != nil {
+			return err
+		}
+	}
+	return nil
+}

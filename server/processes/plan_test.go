@@ -1,0 +1,20 @@
+package processes
+
+import (
+	"testing"
+
+	"pogod/server/config"
+)
+
+func TestAutoWorksAheadOnlyOnASingleNode(t *testing.T) {
+	t.Parallel()
+	for setting, want := range map[config.Switch][2]bool{
+		config.Off: {false, false}, config.On: {true, true}, config.Auto: {true, false},
+	} {
+		cfg := &config.Config{Workers: []config.Worker{{WorkAhead: setting}}}
+		alone, member := (&Plan{Alone: true}).Workers(cfg)[0], (&Plan{}).Workers(cfg)[0]
+		if got := [2]bool{alone.WorkAhead, member.WorkAhead}; got != want {
+			t.Errorf("setting %d: alone and in a cluster %v, want %v", setting, got, want)
+		}
+	}
+}

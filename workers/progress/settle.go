@@ -1,0 +1,47 @@
+package progress
+
+import (
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// Settlements returns the commands that settle the jobs which an earlier process of the node has left reserved. A job
+// that ran gets none: the end of its session interrupts it. Call it after the first entry of this process is in the log.
+func (r *Record) Settlements(session uint64, reserved []queue.Delivery) []*command.Command {
+	r.mu.Lock()
+	stages := r.found
+	known := stages != nil && r.head.session == session
+	r.mu.Unlock()
+
+	if !known {
+		r.log.Warn("the node has lost its record of which jobs had begun, as in a power cut: "+
+			"each job that it had reserved spends an attempt", "jobs", len(reserved), "reason", queue.ReasonInDoubt)
+		return inDoubt(reserved)
+	}
+
+	var all []*command.Command
+	count := map[stage]int{}
+	for i := range reserved {
+		d := &reserved[i]
+		count[stages[d.Lease]]++
+		switch stages[d.Lease] {
+		case waiting:
+			all = append(all, d.Release(command.Unstarted, ""))
+		case done:
+			all = append(all, &command.Command{Op: command.Ack, Queue: d.Queue, Job: d.Job, Lease: d.Lease})
+		case begun:
+		}
+	}
+
+	r.log.Info("settling the jobs that the node had reserved when its last process ended",
+		"acked", count[done], "given_back", count[waiting], "interrupted", count[begun])
+	return all
+}
+
+func inDoubt(reserved []queue.Delivery) []*command.Command {
+	all := make([]*command.Command, len(reserved))
+	for i := range reserved {
+		all[i] = reserved[i].Release(command.Interrupted, queue.ReasonInDoubt)
+	}
+	return all
+}
