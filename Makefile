@@ -37,6 +37,11 @@ GUARANTEES  := ^Test(Crash|PowerCut|ClusterRollingRestart|SchedulesWhileLeadersA
 LONG_RUNS   := ^Test(ClusterFaults|CrashPHP)$$
 # The table of the ways of joining, whose many clusters need the machine for themselves.
 MEMBERS     := ^TestWaysOfJoining
+# Packages whose tests have no deadline, not even goleak's, so they pass however little processor time they get.
+UNTIMED     := cron cron/slots internal/command queue queue/queuejson queue/reason storage vault \
+	server/config server/htaccess server/migrate server/scaffold server/traffic
+# The other packages for the race detector. docs has no goroutine, and no code of the product.
+TIMED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,docs $(UNTIMED)))
 
 .PHONY: help
 help: ## list the targets
@@ -172,10 +177,28 @@ test-dashboard: build setup-tests ## the dashboard in Chromium; not a part of ma
 	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m ./cluster_test/node -run '^Test(Browser|Demo)' \
 		-dashboard -screenshots "$(abspath $(SCREENSHOTS))"
 
-# -short leaves out no test here. Two simulations take fewer seeds than in test-go.
-.PHONY: test-race
-test-race: ## the packages without C under the race detector
-	CGO_ENABLED=1 $(GO) test -race -short -timeout 30m $(UNITS)
+# -short leaves out no test here. Two simulations take fewer seeds than in test-go. The one test of upgrades among these
+# packages has a deadline and starts no goroutine, so it is left to test-upgrade.
+RACE := CGO_ENABLED=1 $(GO) test -race -short -vet=off -timeout 30m -skip '$(UPGRADES)'
+
+.PHONY: test-race test-race-timed test-race-untimed compile-race
+test-race: test-race-timed test-race-untimed ## the packages without C under the race detector
+
+# raftfsm takes longest, so it begins first.
+test-race-timed:
+	$(RACE) pogod/raftfsm $(TIMED)
+
+test-race-untimed:
+	$(RACE) $(addprefix ./,$(UNTIMED))
+
+# This fills Go's cache with the packages and their tests. It links nothing, because Go would not keep that.
+compile-race:
+	CGO_ENABLED=1 $(GO) list -race -test -export $(TIMED) >/dev/null
+
+# What .ci/run does in the background. Nothing here may have a deadline, install a package or write to bin/.
+.PHONY: untimed
+untimed:
+	scripts/stages.sh compile-race lint vet-peers test-race-untimed
 
 .PHONY: test-asan
 test-asan: ## the tests of the C extension under AddressSanitizer
@@ -221,6 +244,10 @@ fixtures: ## save data of a released commit, which every later one must open (RE
 .PHONY: fuzz
 fuzz: ## every fuzz target for 30 s each (FUZZTIME=30s)
 	scripts/fuzz.sh $(FUZZTIME)
+
+.PHONY: setup-lint
+setup-lint:
+	scripts/linters.sh
 
 .PHONY: lint
 lint: ## check Go code, with and without PHP, PHP code, JavaScript and shell scripts

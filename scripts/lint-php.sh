@@ -5,8 +5,6 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
 . scripts/progress.sh
-# shellcheck source=scripts/apt.sh
-. scripts/apt.sh
 
 last_exempt=187a82e
 
@@ -16,9 +14,6 @@ new_files() {
 		git -c core.quotePath=false ls-files --others --exclude-standard -- "$@"
 }
 
-if ! command -v phpcs >/dev/null && offered php-codesniffer; then
-	need "lint" php-codesniffer
-fi
 if command -v phpcs >/dev/null; then
 	new_files '*.php' | xargs -r -d '\n' phpcs -s --standard=tools/phpcs/Pogod
 else

@@ -3,12 +3,8 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/.."
-# shellcheck source=scripts/progress.sh
-. scripts/progress.sh
-# shellcheck source=scripts/apt.sh
-. scripts/apt.sh
 
-command -v shellcheck >/dev/null || need "lint" shellcheck
+"$here/linters.sh"
 shellcheck --external-sources --source-path=SCRIPTDIR/.. scripts/*.sh .ci/run packaging/deb/{postinst,prerm,postrm} \
 	packaging/testdata/*.sh packaging/container/pogod-health
 "$here/lint-php.sh"
