@@ -20,13 +20,16 @@ const MaxLine = 512
 // Varies stands in a label for a value that differs among the reasons.
 const Varies = "‹…›"
 
-// Line returns the beginning of a reason's first line.
-func Line(reason string) string {
+// Line returns the beginning of WholeLine.
+func Line(reason string) string { return cut.First(WholeLine(reason), MaxLine) }
+
+// WholeLine returns a reason's first line, followed by the beginning of a JSON body that it announces.
+func WholeLine(reason string) string {
 	line, body := firstLine(reason)
 	if body != "" {
 		line += " " + strings.Join(strings.Fields(body), " ")
 	}
-	return cut.First(line, MaxLine)
+	return line
 }
 
 // firstLine also returns the beginning of a JSON body that the line announces, as Guzzle's and Laravel's do.

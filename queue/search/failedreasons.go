@@ -2,7 +2,6 @@ package search
 
 import (
 	"context"
-	"strings"
 	"time"
 	"unicode/utf8"
 
@@ -56,6 +55,5 @@ func (l *Lister) wholeLine(ctx context.Context, name string, g *alike) string {
 	if err != nil {
 		return g.Line
 	}
-	line, _, _ := strings.Cut(j.Reason, "\n")
-	return line
+	return reason.WholeLine(j.Reason)
 }

@@ -3,11 +3,13 @@ package search_test
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	"pogod/queue"
 	"pogod/queue/queuetest"
+	"pogod/queue/reason"
 	"pogod/queue/search"
 )
 
@@ -55,5 +57,21 @@ func TestFailedByReason(t *testing.T) {
 	}
 	if _, err := c.FailedReasons(t.Context(), "none", queue.Filter{}, later); !errors.Is(err, queue.ErrUnknownQueue) {
 		t.Error(err)
+	}
+}
+
+func TestALongReasonOfAGroupKeepsTheBodyThatItAnnounces(t *testing.T) {
+	t.Parallel()
+	c, n, session := queuetest.NewClient(t, queue.Definition{})
+	n.Push("q", "x")
+	d := n.Machine.Reserve("q", session, 1)[0]
+
+	line := strings.Repeat("x", reason.MaxLine) + " returned status code 402:"
+	text := line + "\n{\n  \"code\": \"card_declined\"\n}\nStack trace:\n#0 {main}"
+	queuetest.Want(t, "fail", c.Fail(t.Context(), "q", d.ID(), text), nil)
+
+	all, err := c.FailedReasons(t.Context(), "q", queue.Filter{}, time.Now())
+	if err != nil || len(all) != 1 || all[0].Reason != line+` { "code": "card_declined" }` {
+		t.Errorf("%+v %v", all, err)
 	}
 }
