@@ -75,7 +75,7 @@ type change struct {
 func (e *Editor) redefine(
 	ctx context.Context, edit func(now queue.Definitions) queue.Definitions,
 ) (unsure *change, err error) {
-	if err := e.catchUp(ctx); err != nil {
+	if err := cluster.CatchUp(ctx, e.State, e.Leader); err != nil {
 		return nil, err
 	}
 
@@ -98,7 +98,7 @@ func (e *Editor) redefine(
 			return nil, err
 		}
 
-		behind := e.catchUp(sending)
+		behind := cluster.CatchUp(sending, e.State, e.Leader)
 		switch {
 		case err == nil:
 			return nil, nil
@@ -112,13 +112,4 @@ func (e *Editor) redefine(
 			return nil, err
 		}
 	}
-}
-
-// catchUp waits until this node has applied every command that any node has answered.
-func (e *Editor) catchUp(ctx context.Context) error {
-	index, err := e.Leader.ReadIndex(ctx)
-	if err != nil {
-		return err
-	}
-	return e.State.WaitApplied(ctx, index)
 }
