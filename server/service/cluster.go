@@ -57,8 +57,16 @@ func (c Cluster) Leave(ctx context.Context, node string, force bool) error {
 // declined translates cluster.ErrDeclined to admin.ErrDeclined.
 func declined(err error) error {
 	if errors.Is(err, cluster.ErrDeclined) {
-		_, reason, _ := strings.Cut(err.Error(), cluster.ErrDeclined.Error()+": ") // it may come from another node
-		return fmt.Errorf("%w: %s", admin.ErrDeclined, reason)
+		return fmt.Errorf("%w: %s", admin.ErrDeclined, reasonOf(err))
 	}
 	return err
+}
+
+// reasonOf returns the text of an error. Of a cluster.ErrDeclined it returns only the reason.
+func reasonOf(err error) string {
+	if !errors.Is(err, cluster.ErrDeclined) {
+		return err.Error()
+	}
+	_, reason, _ := strings.Cut(err.Error(), cluster.ErrDeclined.Error()+": ") // it may come from another node
+	return reason
 }

@@ -5,13 +5,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	"pogod/internal/link"
 	"pogod/kv"
 	"pogod/queue"
-	"pogod/server/admin"
 	"pogod/server/status"
 )
 
@@ -122,7 +120,7 @@ func (in Inquiries) askOther(ctx context.Context, node string, q inquiry) (found
 	case errors.Is(err, context.DeadlineExceeded):
 		return found, errors.New("it is too slow, or cannot be reached")
 	case err != nil:
-		return found, errors.New(strings.TrimPrefix(declined(err).Error(), admin.ErrDeclined.Error()+": "))
+		return found, errors.New(reasonOf(err))
 	}
 	return found, json.Unmarshal(text, &found)
 }

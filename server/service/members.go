@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"strings"
 	"sync"
 	"time"
 
@@ -48,7 +47,7 @@ func (p Peers) Nodes(ctx context.Context) []admin.NodeView {
 		asking.Go(func() { // one for each member; ended by reportWithin
 			var err error
 			if all[i].Report, err = p.reportOf(ctx, &all[i].Member); err != nil {
-				all[i].Error = strings.TrimPrefix(declined(err).Error(), admin.ErrDeclined.Error()+": ")
+				all[i].Error = reasonOf(err)
 			}
 		})
 	}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"sync"
 	"time"
 
@@ -39,7 +38,7 @@ func (p *PageSurveys) SurveyPages(ctx context.Context, q traffic.Question) traff
 			survey[i].Node = cmp.Or(m.Name, m.ID)
 			answer, err := p.ask(ctx, &m, q)
 			if err != nil {
-				survey[i].Why = strings.TrimPrefix(declined(err).Error(), admin.ErrDeclined.Error()+": ")
+				survey[i].Why = reasonOf(err)
 				return
 			}
 			survey[i].Answer = answer
