@@ -1,0 +1,70 @@
+package hosts
+
+import (
+	"context"
+	"slices"
+
+	"pogod/internal/link"
+	"pogod/internal/wake"
+)
+
+// Drain tells all hosts to accept no new work and to exit when they are idle. They are not restarted. The
+// hosts for pages are an exception: they keep running until the HTTP process has exited.
+func (h *Hosts) Drain() {
+	h.mu.Lock()
+	h.stopping = true
+	h.failLocked(h.next, "the node is shutting down")
+	leaving := h.drainLocked()
+	h.announceLocked()
+	h.mu.Unlock()
+	h.dismiss(link.Drain, leaving)
+}
+
+// drainLocked closes the places that are no longer needed, and returns the hosts to dismiss. mu is held.
+func (h *Hosts) drainLocked() (leaving []*host) {
+	serving := slices.ContainsFunc(h.places, func(p *place) bool { return p.set.Spec.Web != nil && p.host != nil })
+	for _, p := range slices.Clone(h.places) {
+		if serving && p.set.Spec.Pages != nil {
+			continue
+		}
+		h.closeLocked(p)
+		if x := p.host; x != nil && !x.drained { // retiring hosts must also learn that no host replaces them
+			x.leaving, x.drained = true, true
+			leaving = append(leaving, x)
+		}
+	}
+	return leaving
+}
+
+// Hurry tells the draining hosts not to wait for idle client connections. Hosts that are not ready
+// yet have none. Call Drain first.
+func (h *Hosts) Hurry() {
+	h.mu.Lock()
+	all := h.runningLocked()
+	h.mu.Unlock()
+	h.dismiss(link.Hurry, all)
+}
+
+func (h *Hosts) runningLocked() (all []*host) {
+	for _, p := range h.places {
+		if p.host != nil {
+			all = append(all, p.host)
+		}
+	}
+	return all
+}
+
+// Stop drains, waits until the hosts have exited or ctx ends, and kills what is left.
+func (h *Hosts) Stop(ctx context.Context) {
+	h.Drain()
+	if wake.Wait(ctx, h.over) {
+		return
+	}
+
+	h.mu.Lock()
+	for _, x := range h.runningLocked() {
+		x.killLocked("")
+	}
+	h.mu.Unlock()
+	<-h.over
+}
