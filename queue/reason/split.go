@@ -183,9 +183,9 @@ func (s *splitter) hostWithDigits(host string) {
 		s.keep(n)
 		host = host[n:]
 
-		if n = numeral(host); n > 0 {
-			s.value(n)
-			host = host[n:]
+		if digits := numeral(host); digits > 0 {
+			s.value(digits)
+			host = host[digits:]
 		}
 	}
 }

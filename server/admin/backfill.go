@@ -64,7 +64,8 @@ func (s *Server) backfillRange(c *call) (from, to time.Time, err error) {
 	from, to = first.Time, last.Time
 	zone := time.UTC
 	if !first.HasZone || !last.HasZone {
-		if zone, err = s.scheduleZone(c); err != nil {
+		zone, err = s.scheduleZone(c)
+		if err != nil {
 			return from, to, err
 		}
 	}
@@ -77,7 +78,8 @@ func (s *Server) backfillRange(c *call) (from, to time.Time, err error) {
 
 	now := time.Now()
 	if !last.HasClock && !to.After(now) {
-		if to = slots.Instant(last.Time.AddDate(0, 0, 1), zone).Add(-time.Second); to.After(now) {
+		to = slots.Instant(last.Time.AddDate(0, 0, 1), zone).Add(-time.Second)
+		if to.After(now) {
 			to = now
 		}
 	}
