@@ -2,9 +2,9 @@ package node
 
 import (
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"pogod/server/admin"
 	"pogod/server/history"
@@ -16,27 +16,20 @@ func (n searchedNode) fail(name string, jobs int, payload string, options map[st
 	options["expires"] = 0.001
 	n.push(name, jobs, payload, options)
 
-	var counted admin.CountedJobs
-	for deadline := time.Now().Add(time.Minute); counted.Count != inAll; time.Sleep(10 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			n.t.Fatalf("%d jobs have failed, not %d", counted.Count, inAll)
-		}
+	until(n.t, fmt.Sprint(inAll, " jobs have failed"), func() bool {
+		var counted admin.CountedJobs
 		n.ask("GET", "/count?state=failed", "", &counted)
-	}
+		return counted.Count == inAll
+	})
 }
 
 // reloadAfterTheFailures marks a reload that is later than every failure so far.
 func (n searchedNode) reloadAfterTheFailures() {
 	n.t.Helper()
-	for deadline := time.Now().Add(time.Minute); ; time.Sleep(2 * time.Millisecond) {
+	until(n.t, "no job has failed since the last reload", func() bool {
 		n.history.History.Mark(history.Reload)
-		if strings.Contains(n.command("failed --all-queues --since reload"), "no job found") {
-			return
-		}
-		if time.Now().After(deadline) {
-			n.t.Fatal("jobs have failed since every reload")
-		}
-	}
+		return strings.Contains(n.command("failed --all-queues --since reload"), "no job found")
+	})
 }
 
 func TestCommandsTakeFailedJobsOfAllQueues(t *testing.T) {
