@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -99,7 +100,11 @@ func TestBrowserViews(t *testing.T) {
 	s.awaitJobs(t, queue, "failed", 3)
 	s.awaitJobs(t, queue, "completed", 1)
 
-	runs := s.pushPlan(t, queue, named, plan{"run_on": true, "lock": "shop:laravel-queue-overlap:" + script("lock")})
+	frame := filepath.Join(t.TempDir(), markup("frame")+".php")
+	if err := os.WriteFile(frame, []byte("<?php sleep(3600);"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	runs := s.pushPlan(t, queue, named, plan{"include": frame, "lock": "shop:laravel-queue-overlap:" + script("lock")})
 	s.awaitJobs(t, queue, "reserved", 1)
 	s.pushPlan(t, queue, plan{"name": name, "delay": 3600}, plan{})
 	s.pushPlan(t, long, plan{}, plan{"text": payload})
@@ -130,7 +135,8 @@ func TestBrowserViews(t *testing.T) {
 		view("#/jobs?"+query("q", markup("nothing"))),
 		view("#/job?"+query("queue", queue, "id", failed), name, queue, tag, markup("key"), payload, reason, output),
 		view("#/job?"+query("queue", queue, "id", completed), output),
-		view("#/job?"+query("queue", queue, "id", runs, "stack", "1"), "Output so far", "frankenphp_handle_request"),
+		view("#/job?"+query("queue", queue, "id", runs, "stack", "1"), "Output so far", "frankenphp_handle_request",
+			markup("frame")+".php:1", markup("frame")+".php, line 1"),
 		view("#/names", name, long),
 		view("#/name?"+query("name", name), name),
 		view("#/name?"+query("queue", queue), "Unnamed in "+queue),

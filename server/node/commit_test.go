@@ -13,7 +13,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"pogod/internal/datadir"
 	"pogod/internal/link"
@@ -104,11 +103,7 @@ func (f *founder) down() {
 
 func (f *founder) until(what string, done func() bool) {
 	f.t.Helper()
-	for late := time.Now().Add(time.Minute); !done(); time.Sleep(5 * time.Millisecond) {
-		if time.Now().After(late) {
-			f.t.Fatal("not in time:", what)
-		}
-	}
+	until(f.t, what, done)
 }
 
 // settle does what the proposer of definitions would do soon.

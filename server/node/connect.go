@@ -9,6 +9,7 @@ import (
 	"pogod/raftfsm"
 	"pogod/server/admin"
 	"pogod/server/bench"
+	"pogod/server/cluster"
 	"pogod/server/config"
 	"pogod/server/definitions"
 	"pogod/server/history"
@@ -192,11 +193,7 @@ func (n *node) inTouch() bool { return !n.leaving.Load() && n.isCurrent() }
 
 // catchUp waits until this node has applied every command that any node has answered.
 func (n *node) catchUp(ctx context.Context) error {
-	index, err := n.toLeader.ReadIndex(ctx)
-	if err != nil {
-		return err
-	}
-	return n.group.FSM.WaitApplied(ctx, index)
+	return cluster.CatchUp(ctx, n.group.FSM, n.toLeader)
 }
 
 // catchUpWithin bounds catchUpSoon.

@@ -1,7 +1,10 @@
 // Package hosts starts the PHP hosts, restarts them when they exit, and replaces them in a reload. It
 // does the same for the HTTP process. What a host works on is the business of packages workers and tasks.
 //
-//	hosts.go       the sets of hosts, their control connections, and the shutdown
+//	hosts.go       the sets of hosts, and the loop that starts what is due
+//	control.go     what hosts and the node tell each other on the control connections
+//	bypid.go       what others ask about one host, or do to it
+//	shutdown.go    how all hosts are drained and stopped
 //	host.go        one process, from its start to its exit
 //	generation.go  hosts that were started together, and when one is started again
 //	standby.go     a reload: a new generation stands by, and takes over

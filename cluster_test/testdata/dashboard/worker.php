@@ -1,7 +1,7 @@
 <?php
 
 // Does what a job's payload says: prints "print", takes "lock" for its attempt, and then fails with "fail", throws
-// "throw", is postponed while it holds what "postpone" names, runs on, or is done.
+// "throw", is postponed while it holds what "postpone" names, runs on, runs the file "include", or is done.
 
 declare(strict_types=1);
 
@@ -17,6 +17,7 @@ $handle = static function (string $message): void {
         isset($plan['throw']) => throw new RuntimeException($plan['throw']),
         isset($plan['postpone']) => pogo_queue_postpone($job['queue'], $job['id'], 3600, $plan['postpone']),
         isset($plan['run_on']) => sleep(3600),
+        isset($plan['include']) => require $plan['include'],
         default => pogo_queue_ack($job['queue'], $job['id']),
     };
 };
