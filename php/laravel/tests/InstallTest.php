@@ -121,7 +121,8 @@ final class InstallTest extends TestCase
 
         $said = $this->install('--horizon');
 
-        preg_match_all('/-1\nprocesses = (\d+)\n(?:max_processes = (\d+))?/', $this->project->read('pogod.toml'), $all);
+        $toml = $this->project->read('pogod.toml');
+        preg_match_all('/"auto"\nprocesses = (\d+)\n(?:max_processes = (\d+))?/', $toml, $all);
         $this->assertSame([array_column($cases, 1), array_column($cases, 2)], [$all[1], $all[2]]);
         preg_match_all('/worker (\w+) does not balance/', $said, $warned);
         $this->assertSame(['auto', 'simple', 'tight', 'each'], $warned[1]);
