@@ -86,7 +86,7 @@ const (
 
 // ReasonInDoubt is the reason of an interruption whose job may have run, or may only have waited in its node. The
 // Laravel package knows it by the words before the colon.
-const ReasonInDoubt = "in doubt: the job may or may not have run, because its node lost power or its disk"
+const ReasonInDoubt = "in doubt: the job may or may not have run, because its node ended without a record"
 
 // Unfinished tells of the attempts that a handler did not settle, since the last one that it did.
 type Unfinished struct {

@@ -9,11 +9,14 @@ type Observer interface {
 	// DelayEndsKept that may include a delay. So if place is not 0, the job was not ready before the state's counter
 	// reached that value.
 	Started(queue, name string, waited int64, place uint64)
-	// Ended reports the end of an attempt that ran for so many milliseconds.
+	// Ended reports the end of an attempt that ran for so many milliseconds, or UnknownTime.
 	Ended(queue, name string, how Outcome, ran int64)
 	// Failed reports that a job has become a failed job, by an attempt or because it expired.
 	Failed(queue, name string)
 }
+
+// UnknownTime is for an attempt that a node has acked only at its next start. Its time would include the outage.
+const UnknownTime = -1
 
 func (e *Env) observes(q *queueState) bool { return e.Observer != nil && !HoldsRuns(q.name) }
 
@@ -38,9 +41,15 @@ func (e *Env) reportStarted(j *Job) {
 
 // reportEnded is for a job that is still reserved.
 func (e *Env) reportEnded(j *Job, how Outcome) {
-	if e.observes(j.queue) {
-		e.Observer.Ended(j.queue.name, j.Name(), how, e.Now-j.ReservedAt)
+	if !e.observes(j.queue) {
+		return
 	}
+
+	ran := e.Now - j.ReservedAt
+	if how == Acked && e.ByLeader {
+		ran = UnknownTime
+	}
+	e.Observer.Ended(j.queue.name, j.Name(), how, ran)
 }
 
 func (e *Env) reportFailed(q *queueState, j *Job) {

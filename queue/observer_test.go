@@ -28,7 +28,7 @@ func TestObserver(t *testing.T) {
 	m := queuetest.NewMachine(t, filepath.Join(t.TempDir(), "data"))
 	defer m.Close()
 	m.Define(&queue.Definitions{Queues: map[string]queue.Definition{"mail": {VisibilityTimeout: time.Minute}}})
-	session := m.OpenSession()
+	session, byLeader := m.OpenSession(), false
 
 	// apply applies a command some milliseconds later. It is for the job that is reserved, if there is one.
 	apply := func(after int64, c command.Command, want ...string) {
@@ -41,7 +41,7 @@ func TestObserver(t *testing.T) {
 
 		var got diary
 		env := m.Env()
-		env.Observer = &got
+		env.Observer, env.ByLeader = &got, byLeader
 		if _, err := m.State.Apply(env, &c); err != nil || !slices.Equal(got, want) {
 			t.Fatalf("%v: %q, not %q: %v", c.Op, got, want, err)
 		}
@@ -62,6 +62,12 @@ func TestObserver(t *testing.T) {
 	apply(1, command.Command{Op: command.RetryAll}, "pushed mail Send")
 	apply(6, reserve, "waited 6 false")
 	apply(8, command.Command{Op: command.Ack}, "acked 8")
+
+	apply(1, push, "pushed mail Send")
+	apply(6, reserve, "waited 6 false")
+	byLeader = true
+	apply(9000, command.Command{Op: command.Ack}, "acked -1")
+	byLeader = false
 
 	apply(1, push, "pushed mail Send")
 	m.Apply(&command.Command{Op: command.Pause, Queue: "mail"})

@@ -31,6 +31,7 @@ type Env struct {
 	Ended func(j *Job, how Outcome, startedAt int64)
 
 	Observer Observer // nil: none
+	ByLeader bool     // the command is in no batch; only Observer may depend on that
 }
 
 // next advances the counter. A place in a queue or in the list of failed jobs also needs a new

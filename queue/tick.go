@@ -17,7 +17,7 @@ import (
 func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 	a := env.allow(command.MaxRecords)
 	if s.orphans {
-		if err := s.freeOrphans(env, a); err != nil {
+		if err := s.freeOrphans(env, a, reasonNodeLost); err != nil {
 			return command.Result{}, err
 		}
 	}
@@ -58,7 +58,7 @@ func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 // EndSession frees the jobs of a session that ended, as many as one command may move; the
 // next Ticks free the rest.
 func (s *State) EndSession(env *Env) error {
-	if err := s.freeOrphans(env, env.allow(command.MaxRecords)); err != nil {
+	if err := s.freeOrphans(env, env.allow(command.MaxRecords), reasonNodeLost); err != nil {
 		return err
 	}
 	if !env.Features.Follows(command.DeadLettersAtOnce) {
@@ -68,17 +68,17 @@ func (s *State) EndSession(env *Env) error {
 }
 
 // EndSessions frees the jobs of all sessions that are not live, with no limit on their number. Use
-// it only on a state that nothing else changes meanwhile.
+// it only on a state that nothing else changes meanwhile, such as a backup. It does not say which of them ran.
 func (s *State) EndSessions(env *Env) error {
 	env.Budget = math.MaxInt
-	if err := s.freeOrphans(env, env.allow(math.MaxInt)); err != nil {
+	if err := s.freeOrphans(env, env.allow(math.MaxInt), ReasonInDoubt); err != nil {
 		return err
 	}
 	return s.afterCommand(env) // at every level, because no replica has to do the same
 }
 
 // freeOrphans releases jobs whose session is not live, in the order of their numbers.
-func (s *State) freeOrphans(env *Env, a *allowance) error {
+func (s *State) freeOrphans(env *Env, a *allowance, reason string) error {
 	var orphans []*Job
 	for session, h := range s.holders {
 		if env.Live(session) {
@@ -101,7 +101,7 @@ func (s *State) freeOrphans(env *Env, a *allowance) error {
 		}
 		a.take(j)
 		j.Output = "" // only the lost node had it
-		if err := s.release(env, j, command.Interrupted, 0, reasonNodeLost); err != nil {
+		if err := s.release(env, j, command.Interrupted, 0, reason); err != nil {
 			return err
 		}
 	}

@@ -60,6 +60,11 @@ func (g *Group) Repair() error {
 	if !g.log.Pending.Idle() || !g.FSM.disk.Idle() { // the hanging write could race with ours
 		return errHangs
 	}
+	for _, writes := range g.cfg.OtherWrites {
+		if !writes.Idle() {
+			return errHangs
+		}
+	}
 	return repair(g.cfg.Dir.Path, g.Err(), g.log.Limit(), g.log.Err() != nil)
 }
 

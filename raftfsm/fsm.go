@@ -231,7 +231,9 @@ func (f *FSM) applyCommands(tx *storage.Tx, l *raft.Log, o *Outcome) error {
 			return err
 		}
 	}
+	f.env.ByLeader = true
 	o.Leader, err = f.applyAll(e.Commands, nil)
+	f.env.ByLeader = false
 	return err
 }
 

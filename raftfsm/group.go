@@ -62,6 +62,8 @@ type Config struct {
 	Schedules func() map[string]string
 	// Appending is called before entries are written to the log. It may be nil.
 	Appending func(first, last uint64)
+	// OtherWrites are those of further files in Dir, by name. The node stops if one of them hangs.
+	OtherWrites map[string]*disk.Pending
 
 	logDisk  types.VFS     // for tests; nil: the log's directory
 	diskLook time.Duration // for tests; 0: the constant diskLook

@@ -26,6 +26,11 @@ func (g *Group) watchDisk() {
 		case g.FSM.disk.Hangs():
 			what = stateFile
 		}
+		for name, writes := range g.cfg.OtherWrites {
+			if writes.Hangs() {
+				what = name
+			}
+		}
 		if what != "" {
 			g.log.Fail(fmt.Errorf("%w: a write to %s has not returned for %s: "+
 				"check that the disk, or the storage behind it, still responds, and read the kernel's log",

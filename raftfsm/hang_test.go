@@ -16,6 +16,9 @@ func TestADiskThatHangs(t *testing.T) {
 			h.disk.Syncs(func() error { <-over; return nil })
 			_ = h.group.Raft.Apply(entryOf(0), time.Second) // nobody waits for it
 		},
+		"other": func(h *host, over <-chan struct{}) {
+			go h.group.cfg.OtherWrites["other"].Do(func() error { <-over; return nil }) //nolint:errcheck // never fails
+		},
 		"state.db": func(h *host, over <-chan struct{}) { // as a commit does
 			begun := make(chan struct{})
 			go func() { // ended by over

@@ -17,6 +17,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/datadir"
+	"pogod/raftfsm/disk"
 	"pogod/raftfsm/wal/waltest"
 )
 
@@ -89,6 +90,7 @@ func (h *host) open(joins bool) {
 		Dir: h.dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler),
 		Transport: h.wire.transport(), Joins: joins, Worker: h.worker, Peers: h.peers, HeadStart: h.peers != nil,
 		LogBytes: h.lan.logBytes, logDisk: h.disk, diskLook: h.lan.diskLook,
+		OtherWrites: map[string]*disk.Pending{"other": {}},
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -19,7 +19,9 @@ func recordingBench(t *testing.T) (b *bench, wouldGoBack func(lease uint64) bool
 	t.Helper()
 	path := filepath.Join(t.TempDir(), progress.File)
 	open := func(path string) *progress.Record {
-		record, err := progress.Open(path, "boot", slog.New(slog.DiscardHandler))
+		record, err := progress.Open(progress.Config{
+			Path: path, Cache: progress.CacheID{1}, Clock: newSpyClock(), Log: slog.New(slog.DiscardHandler),
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -34,7 +36,7 @@ func recordingBench(t *testing.T) (b *bench, wouldGoBack func(lease uint64) bool
 		if err := os.WriteFile(path+"-copy", content, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		all := open(path+"-copy").Settlements(b.state.Session(), []queue.Delivery{{Lease: lease}})
+		all := open(path+"-copy").Leftovers(b.state.Session(), []queue.Delivery{{Lease: lease}})
 		return len(all) == 1 && all[0].Cause == command.Unstarted
 	}
 }

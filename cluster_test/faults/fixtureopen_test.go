@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"pogod/cluster_test/harness"
+	"pogod/queue"
 	"pogod/internal/link"
 )
 
@@ -122,9 +123,17 @@ func (o *opening) members() {
 	o.Whole()
 }
 
+// interruption returns the reason of the jobs that were reserved. No release has left a record of which had begun.
+func (o *opening) interruption() string {
+	if o.name == "members" || o.name == "restored" { // a cluster ends the session, or the release has
+		return lostNodeReason
+	}
+	return queue.ReasonInDoubt
+}
+
 // check compares every node with the account, and then uses the last one.
 func (o *opening) check() {
-	want := o.afterRestart(o.T)
+	want := o.afterRestart(o.T, o.interruption())
 	for i, n := range o.Nodes {
 		harness.Eventually(o.T, "no job is reserved", func() bool {
 			doc, err := n.Document(o.T.Context(), "?consistent=1")

@@ -17,7 +17,7 @@ const lostNodeReason = "the node that ran it was lost"
 // afterRestart returns the lists that a node must show when it has opened a fixture. They are those
 // of the account, with two changes: a suspect is an ordinary job, and a reserved job was interrupted.
 // Both are ready, in the place that they had in line.
-func (a *account) afterRestart(t *testing.T) listings {
+func (a *account) afterRestart(t *testing.T, reason string) listings {
 	t.Helper()
 	want := listings{}
 	for path, items := range a.Lists {
@@ -34,7 +34,7 @@ func (a *account) afterRestart(t *testing.T) listings {
 		name := q.text("queue")
 		ready, reserved, suspects := jobsPath(name, "ready"), jobsPath(name, "reserved"), jobsPath(name, "suspect")
 		for _, job := range want[reserved] {
-			interrupt(t, job)
+			interrupt(t, job, reason)
 			q["reserved"], q["pending"] = q.number("reserved")-1, q.number("pending")+1
 			q["released"] = q.number("released") + 1
 		}
@@ -52,7 +52,7 @@ func (a *account) afterRestart(t *testing.T) listings {
 }
 
 // interrupt ends the attempt of a reserved job. Its number of attempts stays.
-func interrupt(t *testing.T, job fields) {
+func interrupt(t *testing.T, job fields, reason string) {
 	t.Helper()
 	began, err := time.Parse(time.RFC3339, job.text("reserved_at"))
 	if err != nil {
@@ -63,10 +63,10 @@ func interrupt(t *testing.T, job fields) {
 		job["history"] = append(slices.Clone(history), map[string]any{
 			"attempt": job["attempts"], "started_at": job["reserved_at"], "ended_at": laterThan(began),
 			"node": job["reserved_by"], "worker": job["worker"],
-			"outcome": "interrupted", "reason": lostNodeReason, "output": "",
+			"outcome": "interrupted", "reason": reason, "output": "",
 		})
 	}
-	job["reason"], job["output"] = lostNodeReason, ""
+	job["reason"], job["output"] = reason, ""
 	replaceTold(job, fields{"reserved_at": nil, "reserved_by": "", "worker": ""})
 }
 

@@ -166,8 +166,6 @@ func (o *oneTry) failed() (byReason map[string]int, payloads map[string]bool) {
 
 func (o *oneTry) kill() { _ = o.Cmd.Process.Kill(); <-o.Exited }
 
-const nodeLost = "the node that ran it was lost"
-
 // TestCrashFailsOnlyRunningJobs goes on until a start has both acked jobs and given some back.
 func TestCrashFailsOnlyRunningJobs(t *testing.T) {
 	harness.NotTwice(t)
@@ -183,8 +181,22 @@ func TestCrashFailsOnlyRunningJobs(t *testing.T) {
 	}
 
 	failed, twice := o.finish()
-	if lost := failed[nodeLost]; twice > 0 || len(failed) != 1 || lost < rounds || lost > rounds*oneTryProcesses {
+	if lost := failed[lostNodeReason]; twice > 0 || len(failed) != 1 || lost < rounds || lost > rounds*oneTryProcesses {
 		t.Errorf("after %d kills, %d jobs have run twice, and these have failed: %v", rounds, twice, failed)
+	}
+}
+
+func TestCrashWithAnOldRecordLeavesJobsInDoubt(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	o := newOneTry(t, "", "")
+	path := filepath.Join(o.Dir, progress.File)
+	var old []byte
+	o.round(func() { old, _ = os.ReadFile(path) }, o.kill)
+	harness.WriteFile(t, path, old)
+
+	if failed, twice := o.finish(); twice > 0 || len(failed) != 1 || failed[queue.ReasonInDoubt] == 0 {
+		t.Errorf("%d jobs have run twice, and these have failed: %v", twice, failed)
 	}
 }
 

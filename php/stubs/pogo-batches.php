@@ -11,8 +11,9 @@ declare(strict_types=1);
  *
  * It returns *accepted* (1) at once for the delivery of the running attempt, if that has `"ahead":true` and the script
  * has not tried to settle any job since. The node then owes the ack, even if the script crashes, and commits it before
- * whatever the script changes next. If the node dies first, or has lost the job, that is delivered again. A status or a
- * list may show the job as reserved for some milliseconds more.
+ * whatever the script changes next. A single node that is killed first commits it at its next start. After a power cut,
+ * or if a node of a cluster dies or has lost the job, that is delivered again. A status or a list may show the job as
+ * reserved for some milliseconds more.
  *
  * In every other case it is `pogo_queue_ack`. So it is for a queue with limits or holds, for a job from
  * `pogo_queue_reserve`, and while the node owes 1,024 acks.

@@ -15,7 +15,7 @@ import (
 type Attempts struct {
 	// OnFail is called when a handler's own call has failed its job. It is optional; set it before the first Begin.
 	OnFail func(d *queue.Delivery, reason string)
-	// OnAck is called before the ack of an attempt on this node is proposed. It is optional too.
+	// OnAck is called for the ack of an attempt on this node, while that is not committed. It is optional too.
 	OnAck func(lease uint64)
 
 	replica *Replica

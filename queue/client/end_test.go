@@ -87,3 +87,18 @@ func TestARepeatAfterTheNodesIsAnsweredAsIt(t *testing.T) {
 	queuetest.Want(t, "the same call", c.Ack(t.Context(), "q", d.ID()), nil)
 	queuetest.Want(t, "another call", c.Release(t.Context(), "q", d.ID(), 0), queue.ErrNotHeld)
 }
+
+func TestAnAckIsReportedBeforeItIsCommitted(t *testing.T) {
+	t.Parallel()
+	c, n, session := queuetest.NewClient(t, queue.Definition{})
+	reported := make(chan uint64)
+	c.OnAck = func(lease uint64) { reported <- lease } // it hangs until the call has its answer
+	d := n.Deliver(session)
+	c.Begin(d, nil)
+
+	n.Err = command.ErrNotTaken
+	queuetest.Want(t, "the ack", c.Ack(t.Context(), "q", d.ID()), n.Err)
+	if lease := <-reported; lease != d.Lease {
+		t.Error(lease)
+	}
+}

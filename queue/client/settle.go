@@ -50,6 +50,8 @@ func (as *Attempts) AckAsync(d *queue.Delivery, when command.Urgency, done func(
 		return
 	}
 
+	as.reportAcks([]*command.Command{cmd})
+
 	as.mu.Lock()
 	a.posted = true
 	as.mu.Unlock()
@@ -150,7 +152,6 @@ func (as *Attempts) beginSettling(delivery string, asked *command.Command) (*att
 	if a == nil || a.delivery.Queue != asked.Queue || a.delivery.Job != id {
 		a = &attempt{} // the attempt runs on another node, has ended, or the id is wrong
 	}
-	acksHere := a.verdict.op == 0 && asked.Op == command.Ack && a.delivery != nil
 	if a.verdict.op == 0 {
 		a.adopt(asked, keepsCompleted)
 	}
@@ -160,9 +161,6 @@ func (as *Attempts) beginSettling(delivery string, asked *command.Command) (*att
 	}
 	as.mu.Unlock()
 
-	if acksHere && as.OnAck != nil {
-		as.OnAck(lease)
-	}
 	switch {
 	case v.op != asked.Op:
 		return nil, nil, queue.ErrNotHeld

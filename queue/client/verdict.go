@@ -57,6 +57,10 @@ func (v *verdict) answer() error {
 // proposeVerdicts proposes cmds, the open verdicts of those attempts, in one entry. Their results are taken even if
 // they come after it has returned an error.
 func (as *Attempts) proposeVerdicts(ctx context.Context, attempts []*attempt, cmds []*command.Command) error {
+	if as.OnAck != nil {
+		go as.reportAcks(cmds) // ended by the disk; the caller must get its answer even if that hangs
+	}
+
 	_, err := as.replica.proposer.ProposeAll(ctx, cmds, func(results []command.Result) {
 		as.mu.Lock()
 		defer as.mu.Unlock()
@@ -65,6 +69,23 @@ func (as *Attempts) proposeVerdicts(ctx context.Context, attempts []*attempt, cm
 		}
 	})
 	return err
+}
+
+// reportAcks calls OnAck for the acks among the verdicts.
+func (as *Attempts) reportAcks(cmds []*command.Command) {
+	for _, cmd := range cmds {
+		if cmd.Op == command.Ack && as.OnAck != nil && as.isOpenHere(cmd) {
+			as.OnAck(cmd.Lease)
+		}
+	}
+}
+
+// isOpenHere reports whether a command is the open verdict of an attempt that runs on this node.
+func (as *Attempts) isOpenHere(cmd *command.Command) bool {
+	as.mu.Lock()
+	defer as.mu.Unlock()
+	a := as.running[cmd.Lease]
+	return a != nil && a.verdict.open == cmd
 }
 
 // reportFailure calls OnFail, once, if an accepted verdict has failed its job.

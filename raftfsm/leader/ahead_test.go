@@ -14,17 +14,27 @@ func (b *bench) offerAhead(session uint64, free, ahead int) {
 func TestFreeProcessesComeBeforeJobsAhead(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.offerAhead(7, 0, 10)
+	b.offerAhead(7, 0, 30)
 	b.offerAhead(8, 2, 0)
-	b.Submit(nil, pushes("q", 3))
-	if got := b.entry().share(); !maps.Equal(got, map[uint64]int{7: 1, 8: 2}) {
+	b.Submit(nil, pushes("q", 20))
+	if got := b.entry().share(); !maps.Equal(got, map[uint64]int{7: 18, 8: 2}) {
 		t.Error(got)
 	}
 
 	b.Submit(nil, pushes("q", 50))
-	if got := b.entry().share(); !maps.Equal(got, map[uint64]int{7: 9}) {
+	if got := b.entry().share(); !maps.Equal(got, map[uint64]int{7: 12}) {
 		t.Error(got)
 	}
+}
+
+func TestAFewJobsAreNotReservedAhead(t *testing.T) {
+	t.Parallel()
+	b := leading(t)
+	b.offerAhead(7, 1, 30)
+	b.Submit(nil, pushes("q", leastBacklog))
+	want(t, b.entry(), map[string]uint64{"p/q": 1})
+	b.Submit(nil, pushes("q", leastBacklog))
+	want(t, b.entry(), map[string]uint64{"p/q": leastBacklog})
 }
 
 func TestJobsAheadGetNoEntryOfTheirOwn(t *testing.T) {

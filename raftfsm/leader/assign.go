@@ -107,8 +107,7 @@ func (soft *softState) dealAll() {
 	}
 }
 
-// dealAhead hands out what the free processes of all nodes have left. A job of a queue with limits needs a free
-// process. While one waits, its workers get nothing ahead from any queue, or none of their processes would come free.
+// dealAhead hands out what the free processes of all nodes have left.
 //
 // Another node gets jobs ahead only with its own batch. Its credits outlast it, and if it has died, each of those jobs
 // would spend an attempt.
@@ -117,12 +116,29 @@ func (soft *softState) dealAhead(sender uint64) {
 		s := &soft.assignment.candidates[i]
 		alive := s.session.own || s.session.id == sender
 		s.free = 0
-		if s.ahead > 0 && alive && !slices.ContainsFunc(s.worker.queues, func(q *supply) bool { return q.queued }) {
+		if s.ahead > 0 && alive && s.worker.hasBacklog() {
 			s.free = s.ahead
 		}
 		s.forLater = s.free
 	}
 	soft.dealAll()
+}
+
+// leastBacklog is how many jobs must wait before any is reserved ahead. Fewer are done soon enough, and then in exactly
+// the order of their queues and priorities.
+const leastBacklog = 16
+
+// hasBacklog reports whether jobs should be reserved ahead for a worker. A job of a queue with limits needs a free
+// process. While one waits, its workers get nothing ahead from any queue, or none of their processes would come free.
+func (p *worker) hasBacklog() bool {
+	waiting := 0
+	for _, q := range p.queues {
+		if q.queued {
+			return false
+		}
+		waiting += q.left()
+	}
+	return waiting >= leastBacklog
 }
 
 // findCandidates begins an assignment: it finds the workers with free processes, and counts their jobs. mu is held.

@@ -65,7 +65,7 @@ type Config struct {
 	Hash        string        // of Definitions
 	CheckSpace  func() error  // returns why the disk has no space for pushes, or nil; may be nil
 	Stuck       func(error)   // asks for a new process when a transfer of leadership hangs; may be nil
-	Settlements Settlements   // only for a single node; may be nil
+	Leftovers   Leftovers     // only for a single node; may be nil
 	Log         *slog.Logger
 }
 

@@ -11,8 +11,8 @@ import (
 // A single node that was killed may know what has become of the jobs that it had reserved. They are settled before it
 // leads: a Tick would free those whose leases have ended meanwhile, and the node's next session would free all.
 
-// Settlements returns the commands that settle the jobs of a session that an earlier process of this node has left.
-type Settlements func(session uint64, reserved []queue.Delivery) []*command.Command
+// Leftovers returns the commands that settle the jobs of a session that an earlier process of this node has left.
+type Leftovers func(session uint64, reserved []queue.Delivery) []*command.Command
 
 // One entry settles at most so many jobs, and stops after so many bytes of payloads that it moves.
 const (
@@ -23,7 +23,7 @@ const (
 // settleLeftovers does nothing once this process has led: the node's session is then its own. If it fails, it can be
 // repeated, because each command names its lease.
 func (l *Leader) settleLeftovers() error {
-	if l.cfg.Settlements == nil || wake.Closed(l.ready) {
+	if l.cfg.Leftovers == nil || wake.Closed(l.ready) {
 		return nil
 	}
 
@@ -32,7 +32,7 @@ func (l *Leader) settleLeftovers() error {
 		if node != l.cfg.Node || len(reserved) == 0 {
 			continue
 		}
-		if err := l.commandAll(l.cfg.Settlements(session, reserved)); err != nil {
+		if err := l.commandAll(l.cfg.Leftovers(session, reserved)); err != nil {
 			return fmt.Errorf("settle the jobs of the node's last process: %w", err)
 		}
 	}

@@ -15,7 +15,7 @@ func TestLeftoversAreSettledBeforeItLeadsAndNeverAgain(t *testing.T) {
 		b.state.held = map[uint64][]queue.Delivery{7: {large, {Queue: "q", Lease: 2}}, 8: {large}}
 		b.state.due = begin // a Tick would free them
 	})
-	b.cfg.Settlements = func(_ uint64, reserved []queue.Delivery) (all []*command.Command) {
+	b.cfg.Leftovers = func(_ uint64, reserved []queue.Delivery) (all []*command.Command) {
 		for i := range reserved {
 			all = append(all, reserved[i].Release(command.Unstarted, ""))
 		}

@@ -108,7 +108,8 @@ var details = map[string]string{
 		"What has not started within 50 ms goes back uncounted, so priorities, pausing and deleting are at most " +
 		"that late. Queues with limits are never reserved ahead. While one has jobs waiting, neither are its " +
 		"worker's other queues. Jobs reserved ahead count as running, in the dashboard's times and for clear. " +
-		"A process that has had no job for 250 ms gets none ahead. A cluster of one member counts as a cluster.",
+		"Nothing is reserved ahead for an idle process, or while fewer than 16 jobs wait. " +
+		"A cluster of one member counts as a cluster.",
 	"[[worker]] max_processes": "The number grows when work that may run has waited for 50 ms and no process is " +
 		"free: by four, then at most doubling. Jobs that wait for a limit do not count, and each node decides " +
 		"alone. It does not grow if under a tenth of the memory of the machine or its cgroup would stay free, or " +

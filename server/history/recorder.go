@@ -142,7 +142,7 @@ func (r *recorder) Ended(queueName, name string, how queue.Outcome, ran int64) {
 		n.postponed++
 		return
 	}
-	if how != queue.Interrupted { // its time includes how long the node was gone
+	if how != queue.Interrupted && ran != queue.UnknownTime { // its time includes how long the node was gone
 		q.run.add(ran)
 		n.run.add(ran)
 	}

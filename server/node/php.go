@@ -47,7 +47,10 @@ func (n *node) startPHP() (err error) {
 	handler.QueueOrder = func() []string { return n.current.Config().Queue.Order }
 	handler.KV = n.kv
 	handler.Taker = n.takers().Describe
-	n.queue.OnFail, n.queue.OnAck = n.runners.LogFailure, n.progress.Done
+	n.queue.OnFail = n.runners.LogFailure
+	if n.progress != nil {
+		n.queue.OnAck = n.progress.Done
+	}
 	if n.sockets.hub != nil {
 		handler.ServeHub(n.sockets.hub)
 	}

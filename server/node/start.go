@@ -162,12 +162,16 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		group.Joins = true // after a migration even the founder waits for the others
 	}
 
-	var settlements leader.Settlements
+	var leftovers leader.Leftovers
 	if n.cluster == nil {
-		if n.progress, err = progress.Open(n.dir.File(progress.File), progress.Boot(), n.log); err != nil {
+		n.progress, err = progress.Open(progress.Config{
+			Path: n.dir.File(progress.File), Cache: progress.CacheOf(n.dir.Path), Clock: clock.System(), Log: n.log,
+		})
+		if err != nil {
 			return fmt.Errorf("%w: %w", raftfsm.ErrDisk, err)
 		}
-		group.Appending, settlements = n.progress.Appending, n.progress.Settlements
+		group.Appending, leftovers = n.progress.Appending, n.progress.Leftovers
+		group.OtherWrites = map[string]*disk.Pending{progress.File: &n.progress.Writes}
 	}
 
 	if n.group, err = n.openGroup(ctx, group); err != nil {
@@ -187,7 +191,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	encoded, hash := own.Encode()
 	n.leader = leader.New(leader.Config{
 		Raft: n.group.Raft, State: n.group.FSM, Clock: clock.System(), Clocks: n.clocks,
-		Definitions: encoded, Hash: hash, Settlements: settlements,
+		Definitions: encoded, Hash: hash, Leftovers: leftovers,
 		Node: n.dir.NodeID(), SessionTTL: ttl, CheckSpace: n.space.CheckSpace, Stuck: n.group.AskRestart, Log: n.log,
 	})
 	n.toLeader = n.leader

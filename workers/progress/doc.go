@@ -8,9 +8,10 @@
 // hold an older version, in which a job that has run has not begun. So a record says nothing unless all this holds:
 //
 //   - It is whole.
-//   - It is of this boot of the machine.
+//   - It is of this boot of the machine, and the disk was not attached anew.
 //   - It is of that session.
-//   - It knew of the log's last entry. This finds a disk that was lost and came back while the machine ran on.
+//   - It knew of the log's last entry. This finds a file system that has failed and was mounted again, and the time of
+//     an earlier release. It misses only a page that the kernel wrote back between that entry and the failure.
 //
 // A cluster ends the session of a dead node before the node is back, so its members keep no record.
 package progress

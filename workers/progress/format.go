@@ -9,11 +9,10 @@ import (
 
 // The file has a head and then slots. Each is written by one call, and none crosses a page.
 //
-//	head   version 1 | zeros 7 | boot 36 | session 8 | entry 8 | CRC32C 4
+//	head   version 8 | cache 32 | session 8 | entry 8 | zeros 4 | CRC32C 4
 //	slot   lease 8 | stage 1 | zeros 3 | CRC32C 4, or only zeros if it was never used
 const (
 	version  = 1
-	bootSize = 36
 	headSize = 64
 	slotSize = 16
 
@@ -32,7 +31,7 @@ const (
 
 // head says what the slots are about.
 type head struct {
-	boot    [bootSize]byte
+	cache   CacheID
 	session uint64 // 0: the slots say nothing
 	entry   uint64 // the last that was given to the log
 }
@@ -49,9 +48,10 @@ func isSealed(b []byte) bool {
 // encode uses the memory of buf.
 func (h *head) encode(buf []byte) []byte {
 	b := binary.LittleEndian.AppendUint64(buf[:0], version)
-	b = append(b, h.boot[:]...)
+	b = append(b, h.cache[:]...)
 	b = binary.LittleEndian.AppendUint64(b, h.session)
-	return seal(binary.LittleEndian.AppendUint64(b, h.entry))
+	b = binary.LittleEndian.AppendUint64(b, h.entry)
+	return seal(append(b, 0, 0, 0, 0))
 }
 
 // encodeSlot uses the memory of buf.
@@ -65,9 +65,9 @@ func decode(file []byte) (h head, stages map[uint64]stage, ok bool) {
 	if len(file) < leastSize || len(file)%slotSize != 0 || file[0] != version || !isSealed(file[:headSize]) {
 		return head{}, nil, false
 	}
-	h.boot = [bootSize]byte(file[8:])
-	h.session = binary.LittleEndian.Uint64(file[8+bootSize:])
-	h.entry = binary.LittleEndian.Uint64(file[16+bootSize:])
+	h.cache = CacheID(file[8:])
+	h.session = binary.LittleEndian.Uint64(file[40:])
+	h.entry = binary.LittleEndian.Uint64(file[48:])
 
 	stages = map[uint64]stage{}
 	var unused [slotSize]byte

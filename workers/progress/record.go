@@ -6,27 +6,50 @@ import (
 	"log/slog"
 	"os"
 	"sync"
+	"time"
+
+	"pogod/internal/clock"
+	"pogod/raftfsm/disk"
 )
 
 // File is the name of the record in a data directory.
 const File = "progress"
 
-// Record is the file of one node. A nil Record keeps nothing.
+// rewriteEvery is how often a file that could not be written is made anew.
+const rewriteEvery = time.Second
+
+// Config of a Record.
+type Config struct {
+	Path  string
+	Cache CacheID
+	Clock clock.Clock
+	Log   *slog.Logger
+}
+
+// Record is the file of one node. Follow, Begun, Unstarted and Close do nothing on a nil Record.
 //
 // Its methods write to the page cache, so they wait only for a disk that hangs.
 type Record struct {
-	path string
-	log  *slog.Logger
+	// Writes lets the node find out that the disk hangs.
+	Writes disk.Pending
 
-	mu      sync.Mutex // guards the rest; held during a write, so that a slot is not used again before that
-	file    *os.File   // nil once the record is given up
-	head    head
-	found   map[uint64]stage // what the last process has left; nil once a new session has begun
-	slots   map[uint64]slot  // by lease
-	free    []int64          // the places of slots whose leases have ended
-	end     int64            // of the slots that were ever used
-	buf     [headSize]byte
-	checked bool // head.entry was compared with the log
+	cfg Config
+
+	mu        sync.Mutex    // guards the rest; held during a write, so that a slot is not used again before that
+	file      *os.File      // nil while there is none
+	rewriteAt time.Duration // by Clock.Mono; 0 unless a write has failed
+	head      head
+	buf       [headSize]byte
+
+	// What the last process has left. head.session says whether it is trusted, and for which session.
+	left    map[uint64]stage
+	checked bool // against the log
+
+	// This process's own session.
+	session uint64          // 0: it has none yet
+	slots   map[uint64]slot // by lease
+	free    []int64         // the places of slots whose leases have ended
+	end     int64           // of the slots that were ever used
 }
 
 // slot is what the file says of a lease, and where.
@@ -35,32 +58,22 @@ type slot struct {
 	stage stage
 }
 
-// Boot returns the id of this boot of the machine, or "" if that is not known.
-func Boot() string {
-	id, _ := os.ReadFile("/proc/sys/kernel/random/boot_id") // without it, no record is trusted
-	return string(id)
-}
-
 // Open reads what the last process has left in the file, and goes on with it. It fails only if a file is there that
 // can neither be written nor removed: a later start might trust it.
-func Open(path, boot string, log *slog.Logger) (*Record, error) {
-	r := &Record{path: path, log: log, slots: map[uint64]slot{}, end: headSize}
-	copy(r.head.boot[:], boot)
-
-	content, _ := os.ReadFile(path) // one that cannot be read says nothing
-	if h, stages, whole := decode(content); whole && boot != "" && h.boot == r.head.boot {
-		r.head, r.found = h, stages
+func Open(cfg Config) (*Record, error) {
+	r := &Record{cfg: cfg, head: head{cache: cfg.Cache}, slots: map[uint64]slot{}, end: headSize}
+	if cfg.Cache == (CacheID{}) {
+		cfg.Log.Warn("the node cannot read " + bootFile + ": after a kill, the jobs that it has reserved are in doubt")
 	}
 
-	var err error
-	r.file, err = os.OpenFile(path, os.O_CREATE|os.O_WRONLY, 0o600)
-	if err != nil {
-		return r, r.giveUp(err)
+	content, _ := os.ReadFile(cfg.Path) // one that cannot be read says nothing
+	if h, stages, whole := decode(content); whole && cfg.Cache != (CacheID{}) && h.cache == cfg.Cache {
+		r.head, r.left = h, stages
 	}
-	return r, nil
+	return r, r.do(r.open)
 }
 
-// Close leaves the file as it is.
+// Close leaves the file as it is. No job begins afterwards.
 func (r *Record) Close() {
 	if r == nil {
 		return
@@ -68,7 +81,7 @@ func (r *Record) Close() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.file != nil {
-		_ = r.file.Close() // nothing was to be synced, and later writes fail
+		_ = r.file.Close() // nothing was to be synced
 	}
 }
 
@@ -78,7 +91,7 @@ func (r *Record) Appending(first, last uint64) {
 	defer r.mu.Unlock()
 
 	if !r.checked && r.head.entry+1 < first { // the log went on without this file
-		r.head.session, r.found = 0, nil
+		r.head.session = 0
 	}
 	r.checked = true
 
@@ -95,8 +108,11 @@ func (r *Record) Follow(session uint64, reserved func(lease uint64) bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
-	if session != r.head.session || r.found != nil {
-		r.beginSession(session)
+	isNew := session != r.session
+	if isNew { // the old one has ended
+		r.session, r.head.session = session, session
+		r.left, r.slots = nil, map[uint64]slot{}
+		r.free, r.end = nil, headSize
 	}
 	for lease, s := range r.slots {
 		if !reserved(lease) {
@@ -104,20 +120,9 @@ func (r *Record) Follow(session uint64, reserved func(lease uint64) bool) {
 			r.free = append(r.free, s.at)
 		}
 	}
-}
 
-// beginSession empties the file. The old session has ended by now. mu is held.
-func (r *Record) beginSession(session uint64) {
-	r.head.session, r.found = session, nil
-	clear(r.slots)
-	r.free, r.end = nil, headSize
-
-	content := make([]byte, leastSize)
-	r.head.encode(content)
-	if r.write(content, 0) == nil && r.file != nil {
-		if err := r.file.Truncate(leastSize); err != nil {
-			_ = r.giveUp(err) // the slots that remain are of leases that have ended
-		}
+	if isNew || (r.file == nil && r.cfg.Clock.Mono() >= r.rewriteAt) {
+		_ = r.do(r.rewrite) // the next mark finds out
 	}
 }
 
@@ -170,26 +175,67 @@ func (r *Record) write(b []byte, at int64) error {
 	if r.file == nil {
 		return nil
 	}
-	if _, err := r.file.WriteAt(b, at); err != nil {
-		return r.giveUp(err)
+	return r.do(func() error {
+		_, err := r.file.WriteAt(b, at)
+		return err
+	})
+}
+
+// open opens the file, unless it is open. mu is held.
+func (r *Record) open() (err error) {
+	if r.file == nil {
+		r.file, err = os.OpenFile(r.cfg.Path, os.O_CREATE|os.O_WRONLY, 0o600)
+	}
+	return err
+}
+
+// rewrite writes the whole file. The head comes last, so that a half of it says nothing. mu is held.
+func (r *Record) rewrite() error {
+	if err := r.open(); err != nil {
+		return err
+	}
+
+	content := make([]byte, max(r.end, leastSize))
+	for lease, s := range r.slots {
+		encodeSlot(content[s.at:], lease, s.stage)
+	}
+	if _, err := r.file.WriteAt(content, 0); err != nil {
+		return err
+	}
+	if err := r.file.Truncate(int64(len(content))); err != nil {
+		return err
+	}
+	if _, err := r.file.WriteAt(r.head.encode(r.buf[:]), 0); err != nil {
+		return err
+	}
+
+	if r.rewriteAt != 0 {
+		r.cfg.Log.Info("the node records again which jobs have begun")
+		r.rewriteAt = 0
 	}
 	return nil
 }
 
-// giveUp removes a file that cannot be kept up to date, and fails if it is still there. mu is held.
-func (r *Record) giveUp(why error) error {
-	if errors.Is(why, os.ErrClosed) { // the node has stopped, and another may have the file
-		return why
-	}
-	if err := os.Remove(r.path); err != nil && !errors.Is(err, os.ErrNotExist) {
-		return fmt.Errorf("write the record of which jobs have begun: %w", errors.Join(why, err))
-	}
+// do changes the file. If that fails, the file is out of date, so do removes it. It fails only if that is still there.
+// mu is held.
+func (r *Record) do(change func() error) error {
+	return r.Writes.Do(func() error {
+		why := change()
+		if why == nil || errors.Is(why, os.ErrClosed) { // after Close, another process may have the file
+			return why
+		}
+		if err := os.Remove(r.cfg.Path); err != nil && !errors.Is(err, os.ErrNotExist) {
+			return fmt.Errorf("write the record of which jobs have begun: %w", errors.Join(why, err))
+		}
 
-	r.log.Warn("the node cannot record which jobs have begun: until it restarts, a kill leaves them in doubt",
-		"error", why)
-	if r.file != nil {
-		_ = r.file.Close() // it is removed
-		r.file = nil
-	}
-	return nil
+		if r.rewriteAt == 0 {
+			r.cfg.Log.Warn("the node cannot record which jobs have begun: until it can, a kill leaves them in doubt",
+				"error", why)
+		}
+		if r.file != nil {
+			_ = r.file.Close() // it is removed
+		}
+		r.file, r.rewriteAt = nil, r.cfg.Clock.Mono()+rewriteEvery
+		return nil
+	})
 }

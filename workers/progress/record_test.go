@@ -7,34 +7,37 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+	"time"
 
 	"pgregory.net/rapid"
 
+	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/queue"
 )
 
-const thisBoot = "4f1c7a52-0b1e-4c57-9d0e-6a3f5b8c2d11\n"
+var thisBoot = CacheID{1}
 
 // node plays the processes of one node.
 type node struct {
 	*Record
 	t     rapid.TB
 	path  string
+	clock *clock.Fake
 	entry uint64 // the last of its log
 }
 
 func newNode(t rapid.TB, dir string) *node {
-	n := &node{t: t, path: filepath.Join(dir, File)}
+	n := &node{t: t, path: filepath.Join(dir, File), clock: clock.NewFake(time.Unix(1e9, 0))}
 	n.start(thisBoot)
 	n.Follow(7, func(uint64) bool { return true })
 	return n
 }
 
 // start begins a process, which writes an entry when it is elected.
-func (n *node) start(boot string) {
+func (n *node) start(cache CacheID) {
 	n.Close()
-	record, err := Open(n.path, boot, slog.New(slog.DiscardHandler))
+	record, err := Open(Config{Path: n.path, Cache: cache, Clock: n.clock, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		n.t.Fatal(err)
 	}
@@ -56,7 +59,7 @@ func (n *node) fates(session uint64, leases ...uint64) map[uint64]string {
 		reserved = append(reserved, queue.Delivery{Queue: "q", Lease: lease})
 	}
 
-	for _, c := range n.Settlements(session, reserved) {
+	for _, c := range n.Leftovers(session, reserved) {
 		switch {
 		case c.Op == command.Ack:
 			fates[c.Lease] = "acked"
@@ -67,6 +70,12 @@ func (n *node) fates(session uint64, leases ...uint64) map[uint64]string {
 		}
 	}
 	return fates
+}
+
+// breakFile lets the next write fail.
+func (n *node) breakFile() {
+	n.Close()
+	n.file, _ = os.Open(n.path)
 }
 
 func (n *node) read() []byte {
@@ -116,7 +125,13 @@ func TestAStartSettlesAsTheJobsStood(t *testing.T) {
 			"begin":     step("interrupted", func(lease uint64) { _ = n.Begun(lease) }),
 			"take back": step("given back", n.Unstarted),
 			"ack":       step("acked", n.Done),
-			"commit":    step("", func(uint64) { n.append() }),
+			"a write fails, and the file is made anew": func(*rapid.T) {
+				n.breakFile()
+				n.append()
+				n.clock.Advance(rewriteEvery)
+				n.Follow(7, func(uint64) bool { return true })
+			},
+			"commit": step("", func(uint64) { n.append() }),
 		})
 
 		for range rapid.IntRange(1, 3).Draw(t, "starts") { // all but the last are killed before they settle
@@ -140,9 +155,9 @@ func TestARecordThatMayBeWrongSaysNothing(t *testing.T) {
 	}
 
 	for name, restart := range map[string]func(*node){
-		"another boot":    func(n *node) { n.start("0" + thisBoot[1:]) },
-		"an unknown boot": func(n *node) { n.start("") },
-		"a torn head":     flip(headSize - 6),
+		"another boot":    func(n *node) { n.start(CacheID{2}) },
+		"an unknown boot": func(n *node) { n.start(CacheID{}) },
+		"a torn head":     flip(49),
 		"a torn slot":     flip(headSize + 8),
 		"cut short":       func(n *node) { n.put(n.read()[:headSize]); n.start(thisBoot) },
 		"empty":           func(n *node) { n.put(nil); n.start(thisBoot) },
@@ -155,9 +170,7 @@ func TestARecordThatMayBeWrongSaysNothing(t *testing.T) {
 			n.start(thisBoot)
 		},
 		"not written": func(n *node) {
-			readOnly, _ := os.Open(n.path)
-			n.Close()
-			n.file = readOnly
+			n.breakFile()
 			if err := n.Begun(2); err != nil {
 				n.t.Error("a job may not begin, although the record is gone:", err)
 			}
@@ -180,10 +193,9 @@ func TestARecordThatMayBeWrongSaysNothing(t *testing.T) {
 func TestNoJobBeginsWhileAWrongRecordStays(t *testing.T) {
 	t.Parallel()
 	n := newNode(t, t.TempDir())
-	readOnly, _ := os.Open(n.path)
-	n.Close()
+	n.breakFile()
 	defer n.Close()
-	n.file, n.Record.path = readOnly, filepath.Dir(n.path) // which is not empty, so it cannot be removed
+	n.cfg.Path = filepath.Dir(n.path) // which is not empty, so it cannot be removed
 	if n.Begun(1) == nil {
 		t.Error("it may begin")
 	}

@@ -5,16 +5,15 @@ import (
 	"pogod/queue"
 )
 
-// Settlements returns the commands that settle the jobs which an earlier process of the node has left reserved. A job
-// that ran gets none: the end of its session interrupts it. Call it after the first entry of this process is in the log.
-func (r *Record) Settlements(session uint64, reserved []queue.Delivery) []*command.Command {
+// Leftovers returns the commands that settle the jobs which an earlier process of the node has left reserved. A job that
+// ran gets none: the end of its session interrupts it. Call it once this process has written an entry, and before Follow.
+func (r *Record) Leftovers(session uint64, reserved []queue.Delivery) []*command.Command {
 	r.mu.Lock()
-	stages := r.found
-	known := stages != nil && r.head.session == session
+	stages, known := r.left, r.head.session == session
 	r.mu.Unlock()
 
 	if !known {
-		r.log.Warn("the node has lost its record of which jobs had begun, as in a power cut: "+
+		r.cfg.Log.Warn("the node has no record of which jobs had begun, as after a power cut: "+
 			"each job that it had reserved spends an attempt", "jobs", len(reserved), "reason", queue.ReasonInDoubt)
 		return inDoubt(reserved)
 	}
@@ -33,7 +32,7 @@ func (r *Record) Settlements(session uint64, reserved []queue.Delivery) []*comma
 		}
 	}
 
-	r.log.Info("settling the jobs that the node had reserved when its last process ended",
+	r.cfg.Log.Info("settling the jobs that the node had reserved when its last process ended",
 		"acked", count[done], "given_back", count[waiting], "interrupted", count[begun])
 	return all
 }

@@ -7,7 +7,7 @@ namespace Pogod\Laravel;
 use Illuminate\Queue\MaxAttemptsExceededException;
 
 /**
- * What failed() gets for a job whose last try was cut off by a power cut, before or after it ran.
+ * What failed() gets for a job whose last try was cut off, as by a power cut, before or after it ran.
  *
  * The message names no job, so that the dashboard shows all of them as one reason.
  */
@@ -15,7 +15,7 @@ final class InDoubtException extends MaxAttemptsExceededException
 {
     public static function forJob(mixed $job): static
     {
-        $e = new self('The job may or may not have run, because its node lost power or its disk.');
+        $e = new self('The job may or may not have run, because its node ended without a record.');
         $e->job = $job;
 
         return $e;
