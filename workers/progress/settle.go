@@ -5,8 +5,9 @@ import (
 	"pogod/queue"
 )
 
-// Leftovers returns the commands that settle the jobs which an earlier process of the node has left reserved. A job that
-// ran gets none: the end of its session interrupts it. Call it once this process has written an entry, and before Follow.
+// Leftovers returns the commands that settle the jobs which an earlier process of the node has left reserved. A job
+// that ran gets none: the end of its session interrupts it. Call it once this process has written an entry, and before
+// Follow.
 func (r *Record) Leftovers(session uint64, reserved []queue.Delivery) []*command.Command {
 	r.mu.Lock()
 	stages, known := r.left, r.head.session == session
