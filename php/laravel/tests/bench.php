@@ -17,7 +17,9 @@ use Pogod\Laravel\Tests\Support\Disk;
 require __DIR__ . '/bootstrap.php';
 
 const WARM_SECONDS = 1;
-const SECONDS = 2;
+
+/** The backlog has so many jobs for each second, unless --backlog says otherwise. */
+const JOBS_A_SECOND = 9000;
 
 /** With fewer jobs left at the end, a worker may have been idle. */
 const SPARE_JOBS = 1000;
@@ -25,7 +27,8 @@ const SPARE_JOBS = 1000;
 /** A way that runs out of jobs is measured again. From then on, all ways get twice as many. */
 function measure(Way $way, Options $options, string $disk): array
 {
-    static $jobs = 25_000;
+    static $jobs;
+    $jobs ??= $options->backlog ?? JOBS_A_SECOND * (WARM_SECONDS + $options->seconds);
 
     while (true) {
         $deployment = new Deployment($way, $options, $disk);
@@ -33,7 +36,7 @@ function measure(Way $way, Options $options, string $disk): array
             $deployment->start($jobs);
             $deployment->project->await('the work begins', fn () => Queue::size() < $jobs);
             sleep(WARM_SECONDS);
-            $result = observe($deployment);
+            $result = observe($deployment, $options->seconds);
             throw_if($errors = $deployment->project->read('storage/logs/laravel.log'), $errors);
         } finally {
             $deployment->close();
@@ -47,7 +50,7 @@ function measure(Way $way, Options $options, string $disk): array
 }
 
 /** Asks the server nothing between the beginning and the end. Null: there were too few jobs. */
-function observe(Deployment $deployment): ?array
+function observe(Deployment $deployment, int $seconds): ?array
 {
     [$servers, $php] = [$deployment->servers(), $deployment->php()];
     $read = fn () => [
@@ -58,7 +61,7 @@ function observe(Deployment $deployment): ?array
     ];
 
     $before = $read();
-    sleep(SECONDS);
+    sleep($seconds);
     $after = $read();
     if ($after['jobs'] < SPARE_JOBS) {
         return null;
@@ -78,7 +81,7 @@ function describe(Options $options): void
 {
     printf("Laravel %s, PHP %s, %d cores for all processes\n", Application::VERSION, PHP_VERSION, exec('nproc'));
     printf('workers: %d, nodes: %d, delay of a sync: %s', $options->workers, $options->nodes, $options->sync ?? 'none');
-    printf("; %d s are measured, after %d s of warming up\n", SECONDS, WARM_SECONDS);
+    printf("; %d s are measured, after %d s of warming up\n", $options->seconds, WARM_SECONDS);
 
     foreach ($options->ways as $way) {
         $pogod = escapeshellarg($options->checkout($way) . '/bin/pogod');

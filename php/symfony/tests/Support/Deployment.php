@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Tests\Support;
 
+use Pogod\Laravel\Tests\Support\Bench\Processes;
 use Pogod\Laravel\Tests\Support\Bench\Way;
 use Pogod\Tests\Server;
 use Redis;
@@ -11,13 +12,15 @@ use Redis;
 /** A fresh application with the server of one way of the benchmark. Nothing is handled before work(). */
 final class Deployment
 {
-    private const WORKERS = 4; // as in ../bench/pogod.toml
-
     public readonly Project $project;
     private ?Redis $redis = null;
     private string $dsn = 'pogod://default';
+    private int $server;
 
-    public function __construct(Way $way)
+    /** @var list<int> process ids of messenger:consume */
+    private array $consumers = [];
+
+    public function __construct(Way $way, private readonly int $workers)
     {
         $this->project = Project::installed('bench');
         $this->project->run('sync --file-system .');
@@ -63,12 +66,22 @@ final class Deployment
             return;
         }
 
-        foreach (range(1, self::WORKERS) as $i) {
+        foreach (range(1, $this->workers) as $i) {
             $env = ['MESSENGER_TRANSPORT_DSN' => "$this->dsn&consumer=worker$i"];
-            $this->project->start('pogod php bin/console messenger:consume async', $env);
+            $this->consumers[] = $this->project->start('pogod php bin/console messenger:consume async', $env)->getPid();
         }
         $consumers = fn () => $this->redis->xInfo('CONSUMERS', 'messages', 'symfony');
-        $this->project->await('all work', fn () => count($consumers()) === self::WORKERS);
+        $this->project->await('all work', fn () => count($consumers()) === $this->workers);
+    }
+
+    public function server(): Processes
+    {
+        return new Processes([$this->server]);
+    }
+
+    public function php(): Processes
+    {
+        return new Processes([...$this->consumers, ...Processes::below($this->consumers ?: [$this->server])]);
     }
 
     /** The messages that are not handled yet. */
@@ -85,14 +98,15 @@ final class Deployment
     public function close(): void
     {
         $this->project->close();
-        $this->project->run('rm -rf .pogod appendonlydir');
+        $this->project->run('rm -rf .pogod appendonlydir dump.rdb');
     }
 
     private function startRedis(Way $way): void
     {
         $socket = "{$this->project->dir}/redis.sock";
         $sync = $way === Way::RedisAlways ? '--appendonly yes --appendfsync always' : '';
-        $this->project->start("redis-server --port 0 $sync --unixsocket " . escapeshellarg($socket));
+        $command = "redis-server --port 0 $sync --unixsocket " . escapeshellarg($socket);
+        $this->server = $this->project->start($command)->getPid();
         $this->project->await('Redis listens', fn () => @stream_socket_client("unix://$socket"));
 
         $this->dsn = "redis://$socket?stream=messages";
@@ -103,11 +117,14 @@ final class Deployment
     private function startNode(Way $way): void
     {
         $this->project->write('.env.local', "MESSENGER_TRANSPORT_DSN=$this->dsn\n");
-        if ($way === Way::WorkAhead) {
-            $this->project->replace('pogod.toml', 'work_ahead = false', 'work_ahead = true');
-        }
+        $this->project->run('rm pogod.toml queue-worker.php && pogod init');
 
-        (new Server($this->project))->start()->connect();
+        // The file asks for this change on a server. Both sides get as many processes.
+        $this->project->replace('pogod.toml', 'mode = "development"', 'mode = "production"');
+        $toml = Way::setWorkerKey($this->project->read('pogod.toml'), 'processes', "$this->workers");
+        $this->project->write('pogod.toml', $way->configure($toml));
+
+        $this->server = (new Server($this->project))->start()->connect()->process->getPid();
         throw_unless(json_decode($answer = pogo_queue_pause('default'))->ok, $answer);
     }
 }

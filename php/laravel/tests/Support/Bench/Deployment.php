@@ -83,9 +83,7 @@ final class Deployment
 
         $this->project->replace('pogod.toml', 'cron = "* * * * *"', 'at = "2099-01-01 00:00"');
         $this->project->replace('pogod.toml', "processes = 4\noverlap", "processes = 0\noverlap");
-        if ($this->way === Way::WorkAhead) {
-            $this->project->replace('pogod.toml', 'processes = 4', "work_ahead = true\nprocesses = 4");
-        }
+        $this->project->write('pogod.toml', $this->way->configure($this->project->read('pogod.toml')));
     }
 
     private function startRedis(): void
@@ -126,16 +124,16 @@ final class Deployment
     private function configure(int $node): string
     {
         $share = $this->way->usesScript() ? (int) ceil(($this->options->workers - $node) / $this->options->nodes) : 0;
-        $this->project->write($file = "node$node.toml", $this->project->read('pogod.toml'));
-        $this->project->replace($file, 'processes = 4', "processes = $share");
+        $file = "node$node.toml";
+        $this->project->write($file, Way::setWorkerKey($this->project->read('pogod.toml'), 'processes', "$share"));
 
         return $file;
     }
 
     private function push(int $jobs): void
     {
-        foreach (array_chunk(array_fill(0, $jobs, new Nothing()), 1000) as $chunk) {
-            Queue::bulk($chunk);
+        for ($left = $jobs; $left > 0; $left -= 1000) {
+            Queue::bulk(array_fill(0, min($left, 1000), new Nothing()));
         }
     }
 

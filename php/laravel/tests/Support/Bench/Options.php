@@ -6,21 +6,45 @@ namespace Pogod\Laravel\Tests\Support\Bench;
 
 use InvalidArgumentException;
 
-/** The command line of bench.php. */
+/** The command line of bench.php, Laravel's and Symfony's. */
 final class Options
 {
     public const USAGE = <<<'TEXT'
         Usage: scripts/test-laravel.sh bench [ROUNDS [WORKERS]] [OPTIONS]    5 rounds and 4 workers by default
 
-          --ways LIST   some of script,ahead,work,redis-always,redis
-          --other DIR   a built checkout of another commit, as one more way with the plain worker script
+          --ways LIST   some of installed,ahead,script,work,redis-always,redis; all but "ahead" by default
+          --seconds N   how long each way is measured in a round; 2 by default
+          --backlog N   the jobs that wait at the start; it is doubled if they run out
+          --other DIR   a built checkout of another commit, as one more way
           --nodes 3     a cluster on this machine, with the workers spread over it; pogod's ways only
           --sync 5ms    delay each sync of the servers by this time; needs root and FUSE
 
         TEXT;
 
+    public const USAGE_OF_SYMFONY = <<<'TEXT'
+        Usage: scripts/test-symfony.sh bench [ROUNDS [WORKERS]] [OPTIONS]    5 rounds and 4 workers by default
+
+          --ways LIST   some of installed,ahead,script,redis-always,redis; all but "ahead" by default
+          --seconds N   how long each way is measured in a round; 2 by default
+          --backlog N   the messages that wait at the start; it is doubled if they run out
+
+        It needs redis-server and php-redis.
+
+        TEXT;
+
+    private const DEFAULTS = [
+        '--ways' => null,
+        '--seconds' => '2',
+        '--backlog' => null,
+        '--other' => null,
+        '--nodes' => '1',
+        '--sync' => null,
+    ];
+
     public readonly int $rounds;
     public readonly int $workers;
+    public readonly int $seconds;
+    public readonly ?int $backlog;
     public readonly int $nodes;
     public readonly ?string $other;
     public readonly ?string $sync;
@@ -28,12 +52,16 @@ final class Options
     /** @var list<Way> */
     public readonly array $ways;
 
-    /** @throws InvalidArgumentException */
-    public function __construct(array $arguments)
+    /**
+     * @param list<string> $without the options and ways that this benchmark does not have
+     *
+     * @throws InvalidArgumentException
+     */
+    public function __construct(array $arguments, private readonly array $without = [])
     {
-        [$numbers, $named] = [[], ['--ways' => null, '--other' => null, '--nodes' => '1', '--sync' => null]];
+        [$numbers, $named] = [[], self::DEFAULTS];
         while (($argument = array_shift($arguments)) !== null) {
-            if (array_key_exists($argument, $named)) {
+            if (array_key_exists($argument, $named) && !in_array($argument, $without, true)) {
                 self::check($arguments !== [], "$argument needs a value.");
                 $named[$argument] = array_shift($arguments);
             } else {
@@ -47,6 +75,8 @@ final class Options
         self::check($other === null || is_executable("$other/bin/pogod"), "$other has no bin/pogod.");
 
         [$this->rounds, $this->workers] = $numbers + [5, 4];
+        $this->seconds = self::number('--seconds', $named['--seconds']);
+        $this->backlog = $named['--backlog'] === null ? null : self::number('--backlog', $named['--backlog']);
         $this->nodes = (int) $nodes;
         $this->other = $other === null ? null : realpath($other);
         $this->ways = $this->chooseWays($ways);
@@ -63,12 +93,20 @@ final class Options
         $ways = collect(Way::cases())
             ->reject(fn (Way $way) => $way === Way::Other && $this->other === null)
             ->reject(fn (Way $way) => $way->usesRedis() && $this->nodes > 1)
+            ->reject(fn (Way $way) => in_array($way->value, $this->without, true))
             ->keyBy(fn (Way $way) => $way->value);
 
-        $names = $list === null ? $ways->keys()->all() : explode(',', $list);
+        $names = $list === null ? $ways->except(Way::WorkAhead->value)->keys()->all() : explode(',', $list);
         self::check($ways->has($names), 'With these options, the ways are ' . $ways->keys()->join(',') . '.');
 
         return $ways->only([...$names, Way::Other->value])->values()->all();
+    }
+
+    private static function number(string $option, string $value): int
+    {
+        self::check(ctype_digit($value) && $value > 0, "$option needs a whole number above 0.");
+
+        return (int) $value;
     }
 
     private static function check(bool $condition, string $message): void

@@ -7,9 +7,10 @@ namespace Pogod\Laravel\Tests\Support\Bench;
 /** A server and a kind of worker. The value is its name in --ways. */
 enum Way: string
 {
-    case Script = 'script';
+    case Installed = 'installed';
     case Other = 'other';
     case WorkAhead = 'ahead';
+    case Script = 'script';
     case QueueWork = 'work';
     case RedisAlways = 'redis-always';
     case Redis = 'redis';
@@ -17,9 +18,10 @@ enum Way: string
     public function title(): string
     {
         return match ($this) {
-            self::Script => 'pogod, script',
-            self::Other => 'other pogod, script',
-            self::WorkAhead => 'pogod, script, work_ahead',
+            self::Installed => 'pogod, as installed',
+            self::Other => 'other pogod, as installed',
+            self::WorkAhead => 'pogod, work_ahead on',
+            self::Script => 'pogod, work_ahead off',
             self::QueueWork => 'pogod, queue:work',
             self::RedisAlways => 'Redis, always',
             self::Redis => 'Redis, default',
@@ -34,5 +36,31 @@ enum Way: string
     public function usesScript(): bool
     {
         return !$this->usesRedis() && $this !== self::QueueWork;
+    }
+
+    /** Takes the pogod.toml that an installer has written, with one worker, and returns that of this way. */
+    public function configure(string $toml): string
+    {
+        $ahead = match ($this) {
+            self::WorkAhead => 'true',
+            self::Script => 'false',
+            default => null,
+        };
+
+        return $ahead === null ? $toml : self::setWorkerKey($toml, 'work_ahead', $ahead);
+    }
+
+    /** Sets a key of the only [[worker]], whether the installer has written it or not. */
+    public static function setWorkerKey(string $toml, string $key, string $value): string
+    {
+        $changed = preg_replace_callback(
+            '/^\[\[worker]].*\n((?:[^[\n].*\n|\n)*)/m',
+            fn (array $table) => "[[worker]]\n$key = $value\n" . preg_replace("/^$key *=.*\n/m", '', $table[1]),
+            $toml,
+            count: $workers,
+        );
+        throw_if($workers !== 1, "pogod.toml has $workers workers, and not one.");
+
+        return $changed;
     }
 }
