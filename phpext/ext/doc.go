@@ -31,6 +31,7 @@
 //	1   interrupt.c   how an attempt is interrupted, and never the wrong one; the timer of the time limit
 //	1   process.c     what a host's process has: its node, its gate, its parent
 //	1   reason.c      why a worker script ended
+//	1   printed.c     a job that has printed nothing is not flushed
 //	1   fatal.c       which errors end a script
 //	1   stack.c       the PHP stack of a script, for another thread
 //	1   page.c        whether a page runs

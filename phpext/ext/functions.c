@@ -10,6 +10,7 @@
 #include "interrupt.h"
 #include "link.h"
 #include "origin.h"
+#include "printed.h"
 
 #define MAX_REASON ((size_t)64 << 10) /* the node keeps 8 KiB of it */
 
@@ -23,7 +24,7 @@ static zend_long call_settle(pogo_request *r) {
   /* The node keeps an attempt's output with the job, so it must have it before the job is settled.
    * Output buffers stay as they are. */
   if (r->op != POGO_DELETE && pogo_in_worker()) {
-    sapi_flush();
+    pogo_printed_flush();
   }
   if (r->op != POGO_DELETE && r->op != POGO_TOUCH) {
     pogo_forget(&POGO_G(worker).unsettled);
@@ -119,7 +120,7 @@ ZEND_FUNCTION(pogo_queue_ack_async) {
   pogo_worker *w = &POGO_G(worker);
   if (may_ack_async(queue, id)) {
     pogo_forget(&w->unsettled);
-    sapi_flush(); /* as in call_settle */
+    pogo_printed_flush(); /* as in call_settle */
     if (pogo_send(&POGO_G(link), &POGO_REQUEST(POGO_ACK_ASYNC, pogo_int((int64_t)w->lease)), POGO_WAIT_PLAIN)) {
       pogo_attempt_ack();
       RETURN_LONG(1);

@@ -5,6 +5,7 @@
 
 #include "answer.h"
 #include "link.h"
+#include "printed.h"
 
 #define MAX_NAME ((size_t)1 << 10)    /* no queue or delivery has a name as long */
 #define MAX_REASON ((size_t)12 << 10) /* the node keeps 8 KiB of it, and POGO_MAX_MANY of these fit a frame */
@@ -107,7 +108,7 @@ ZEND_FUNCTION(pogo_queue_settle_many) {
   smart_str fields = {0};
   if (take_entries(&fields, entries)) {
     if (pogo_in_worker()) { /* its attempt may be among them, and keeps its output */
-      sapi_flush();
+      pogo_printed_flush();
       pogo_forget(&POGO_G(worker).unsettled);
     }
     pogo_call_json(return_value, &POGO_REQUEST(POGO_SETTLE_MANY, pogo_text(fields.s)));

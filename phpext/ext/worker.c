@@ -13,6 +13,7 @@
 #include "interrupt.h"
 #include "limit.h"
 #include "link.h"
+#include "printed.h"
 #include "process.h"
 #include "reason.h"
 #include "worker.h"
@@ -50,7 +51,7 @@ static void watch_stop_signal(int number) {
  * the next. False: an output callback threw. */
 static bool end_attempt(pogo_worker *w) {
   php_output_end_all();
-  sapi_flush();
+  pogo_printed_flush();
   if (EG(exception)) {
     return false;
   }
@@ -385,7 +386,7 @@ void pogo_worker_rshutdown(void) {
     return;
   }
   if (w->pid == getpid()) {
-    sapi_flush();
+    pogo_printed_flush();
     pogo_attempt_end();
     report_end(w);
   }
