@@ -206,7 +206,9 @@ function pogo_queue_failed(string $queue, int $limit = 100): string {}
  * in a chain of retries. While another job has its unique key, it stays failed. Only the newest id of a chain is
  * retried, so a repeated call makes no second job.
  *
- * @return string JSON: `{"ok":true,"id":"...","code":1}`, or `{"ok":false,"code":0|2|5|6,"message":"..."}`
+ * @return string JSON: `{"ok":true,"id":"...","code":1}`, or `{"ok":false,"code":0|2|5|6,"message":"..."}`. With
+ *     *failed* (5), `"gone":true` says that there is no such failed job, and `"key_taken":true` that another job has
+ *     its unique key. In both cases nothing was done.
  */
 function pogo_queue_retry_failed(string $queue, string $failedId): string {}
 

@@ -265,7 +265,11 @@ func (s *Server) onFailedJob(c *link.Conn, op link.Op, f *link.Fields) error {
 
 	if op == link.RetryFailed {
 		job, err := s.queue.RetryFailed(s.ctx, name, id)
-		return s.answerJob(c, client.Pushed{ID: job}, err)
+		if err != nil {
+			why := refusal{Gone: errors.Is(err, queue.ErrUnknownJob), KeyTaken: errors.Is(err, queue.ErrKeyTaken)}
+			return s.refuseAs(c, why, err)
+		}
+		return s.answerJob(c, client.Pushed{ID: job}, nil)
 	}
 	n, err := s.queue.ForgetFailed(s.ctx, name, id)
 	return s.answerCount(c, n, err)
@@ -323,6 +327,10 @@ type refusal struct {
 	Failed  []failedJob `json:"failed,omitzero"` // empty for pogo_queue_failed: applications read it unchecked
 
 	HeldBack bool `json:"held_back,omitzero"` // the feature level is too low, so nothing was done
+
+	// Why a retry has done nothing. Both have the code of an unknown outcome.
+	Gone     bool `json:"gone,omitzero"`      // there is no such failed job
+	KeyTaken bool `json:"key_taken,omitzero"` // another job has its unique key
 }
 
 func (s *Server) refuse(c caller, err error) error { return s.refuseAs(c, refusal{}, err) }

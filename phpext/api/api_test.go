@@ -27,6 +27,7 @@ var outcomes = []struct {
 	{queue.ErrShuttingDown, 4},
 	{queue.ErrNotHeld, 5},
 	{queue.ErrUnknownJob, 5},
+	{errKeyTaken, 5},
 	{queue.ErrPayloadNotUTF8, 5},
 	{command.ErrNotAccepted, 5},
 	{command.ErrOutcomeUnknown, 5},
@@ -37,6 +38,11 @@ var outcomes = []struct {
 }
 
 func request(op link.Op, name string) link.Builder { return link.Request(nil, op).String(name) }
+
+var (
+	errKeyTaken = fmt.Errorf("%w: retry it when 1-3 has ended", queue.ErrKeyTaken)
+	retryMarks  = map[error]string{queue.ErrUnknownJob: "gone", errKeyTaken: "key_taken"}
+)
 
 func TestCodesOfCallsThatAnswerJSON(t *testing.T) {
 	t.Parallel()
@@ -66,6 +72,9 @@ func TestCodesOfCallsThatAnswerJSON(t *testing.T) {
 				want = fmt.Sprintf(`{"ok":false,"code":%d,"message":%q}`, o.code, o.err.Error())
 				if name == "failed" {
 					want = strings.TrimSuffix(want, "}") + `,"failed":[]}`
+				}
+				if mark := retryMarks[o.err]; name == "retry" && mark != "" {
+					want = strings.TrimSuffix(want, "}") + fmt.Sprintf(",%q:true}", mark)
 				}
 			}
 			if code != o.code || body != want {

@@ -224,6 +224,9 @@ final class ClientTest extends TestCase
     private function changes(string $queue): array
     {
         [$retried, $forgotten] = $this->failJobs($queue, 4);
+        $keptOut = json_decode(pogo_queue_push_with($queue, 'fails', ['unique_key' => 'u']))->id;
+        pogo_queue_fail($queue, json_decode(pogo_queue_reserve([$queue]))->id, 'it broke');
+        pogo_queue_push_with($queue, 'has the key', ['unique_key' => 'u']);
         $waiting = json_decode(pogo_queue_push($queue, 'waits'))->id;
 
         $calls = [
@@ -243,6 +246,7 @@ final class ClientTest extends TestCase
             ['pushMany', $queue, array_fill(0, 1001, 'a')],
             ['pushMany', "$queue-small", ['a']],
             ['retryFailed', $queue, $retried],
+            ['retryFailed', $queue, $keptOut],
             ['forgetFailed', $queue, $forgotten],
             ['delete', $queue, $waiting],
         ];

@@ -74,6 +74,19 @@ final class FailedJobsTest extends TestCase
         $this->assertSame(1, Queue::size());
     }
 
+    public function testRetryPushesACopyIfAnotherJobHasTheUniqueKey(): void
+    {
+        Queue::push(new Step('job'));
+        $payload = $this->jobs('ready')[0]['payload'];
+        Queue::clear('default');
+        pogo_queue_push_with('default', $payload, ['unique_key' => 'k']);
+        $this->failNext();
+        pogo_queue_push_with('default', $payload, ['unique_key' => 'k']);
+        Artisan::call('queue:retry', ['id' => ['all']]);
+
+        $this->assertSame([2, []], [Queue::size(), $this->jobs('failed')]);
+    }
+
     public function testRetriesMoreThanOnePage(): void
     {
         Queue::bulk(array_fill(0, 120, new Step('job')));

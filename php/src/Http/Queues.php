@@ -109,7 +109,7 @@ final class Queues
             $path = self::path($queue, 'failed/' . self::id($id) . '/retry');
 
             return self::only($this->api->request('POST', $path, 'id'), 'id');
-        });
+        }, marks: [404 => 'gone', 409 => 'key_taken']);
     }
 
     public function forgetFailed(string $queue, string $id): string
@@ -178,8 +178,9 @@ final class Queues
     /**
      * @param Closure(): array $call    returns the members of the answer
      * @param array            $ifNotOk more members of a refusal
+     * @param string[]         $marks   by HTTP status, the member that tells a refusal from others with the code FAILED
      */
-    private function answer(Closure $call, array $ifNotOk = []): string
+    private function answer(Closure $call, array $ifNotOk = [], array $marks = []): string
     {
         $this->api->error = null;
         try {
@@ -187,6 +188,9 @@ final class Queues
         } catch (Refused | Unsent | Lost $e) {
             $answer = $this->api->failure($e) + $ifNotOk;
             $answer += $e instanceof Refused && $e->heldBack ? ['held_back' => true] : [];
+            if ($e instanceof Refused && $e->getCode() === self::FAILED && isset($marks[$e->status])) {
+                $answer[$marks[$e->status]] = true;
+            }
         }
 
         return json_encode($answer, self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);

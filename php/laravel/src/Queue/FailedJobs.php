@@ -24,10 +24,6 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     /** An index begins anew when it has seen this many jobs more than twice as many as its queue has. */
     private const MOST_GONE = 1000;
 
-    // How the node refuses a retry. Both have the same code.
-    private const GONE = 'there is no failed job';
-    private const KEY_TAKEN = 'another job has its unique key';
-
     /** @var array<string, FailedIndex> by queue */
     private array $indexes = [];
 
@@ -88,13 +84,13 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
 
         $answer = WithoutExtension::client()?->retryFailed($job['queue'], $job['id'])
             ?? pogo_queue_retry_failed($job['queue'], $job['id']);
-        $refusal = json_decode($answer, true)['message'] ?? '';
-        if (str_contains($refusal, self::KEY_TAKEN)) {
+        $said = json_decode($answer, true);
+        if (isset($said['key_taken'])) {
             return false; // a copy has no unique key
         }
 
         // If it is gone, somebody else has retried or deleted it meanwhile.
-        return str_contains($refusal, self::GONE) || Node::expect("retry job {$job['id']}", $answer)['ok'];
+        return isset($said['gone']) || Node::expect("retry job {$job['id']}", $answer)['ok'];
     }
 
     public function forget($id): bool
