@@ -68,8 +68,12 @@ final class CleanSlate
 
     private function restoreConfig(): void
     {
+        if ($this->config === null) {
+            return;
+        }
+
         $now = $this->app['config']->all();
-        if ($this->config === null || $now === $this->config) {
+        if ($now === $this->config) {
             return;
         }
 

@@ -38,17 +38,20 @@ class PogodJob extends Job implements JobContract
     /** Once it is set, only fail() changes what becomes of the job. */
     private ?Postponement $postponement = null;
 
-    private array $decoded;
-
     /** What retryUntil() has found for a job that the node has retried. */
     private mixed $deadline = null;
 
     /**
      * @param array{id: ?string, job: string, queue: string, payload: string, attempts: int, retried?: bool,
      *     group?: string} $delivery
+     * @param array<string, mixed>|null $decoded its payload, if the caller has decoded that already
      */
-    public function __construct(Container $container, string $connectionName, private readonly array $delivery)
-    {
+    public function __construct(
+        Container $container,
+        string $connectionName,
+        private readonly array $delivery,
+        private ?array $decoded = null,
+    ) {
         $this->container = $container;
         $this->connectionName = $connectionName;
         $this->queue = $delivery['queue'];

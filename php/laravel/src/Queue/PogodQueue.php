@@ -104,7 +104,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
         $delivery['payload'] = LateFailure::unmarked($delivery['payload']);
         $payload = json_decode($delivery['payload'], true);
-        $job = new PogodJob($this->container, $this->connectionName, $delivery);
+        $job = new PogodJob($this->container, $this->connectionName, $delivery, is_array($payload) ? $payload : null);
 
         if (FailureNotice::is($payload)) {
             return tap(FailureNotice::jobOf($job, $payload), fn (?PogodJob $noticed) => $noticed ?? $job->delete());
