@@ -3,6 +3,7 @@
 /* The ground floor: the module's globals, and what files of any floor call. */
 #include "base.h"
 
+#include <pthread.h>
 #include <time.h>
 
 ZEND_DECLARE_MODULE_GLOBALS(pogo)
@@ -12,6 +13,19 @@ int64_t pogo_now_ms(void) {
   clock_gettime(CLOCK_MONOTONIC, &t);
   return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
 }
+
+static pid_t pid;
+
+static void note_pid(void) { __atomic_store_n(&pid, getpid(), __ATOMIC_RELAXED); }
+static void watch_forks_for_pid(void) { pthread_atfork(NULL, NULL, note_pid); }
+
+void pogo_pid_rinit(void) {
+  static pthread_once_t once = PTHREAD_ONCE_INIT;
+  pthread_once(&once, watch_forks_for_pid);
+  note_pid();
+}
+
+pid_t pogo_pid(void) { return __atomic_load_n(&pid, __ATOMIC_RELAXED); }
 
 void pogo_replace(const char *name, zif_handler handler, zif_handler *previous) {
   zend_internal_function *f = zend_hash_str_find_ptr(CG(function_table), name, strlen(name));

@@ -96,9 +96,14 @@ ZEND_END_MODULE_GLOBALS(pogo)
 ZEND_EXTERN_MODULE_GLOBALS(pogo)
 #define POGO_G(v) ZEND_MODULE_GLOBALS_ACCESSOR(pogo, v)
 
+/* getpid without a system call, of which each job would make four. A fork renews it, and so must each
+ * request: hosts are made with _Fork, which runs no handlers. */
+pid_t pogo_pid(void);
+void pogo_pid_rinit(void);
+
 /* Whether this thread, in this process, runs a worker script. */
 static inline bool pogo_in_worker(void) {
-  return POGO_G(worker).active && POGO_G(worker).pid == getpid();
+  return POGO_G(worker).active && POGO_G(worker).pid == pogo_pid();
 }
 
 /* Releases a string, if there is one. */

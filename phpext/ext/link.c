@@ -426,7 +426,7 @@ bool pogo_link_usable(pogo_link *l) {
   if (l->fd < 0) {
     return false;
   }
-  if (l->pid == getpid() && l->role == (pogo_in_worker() ? POGO_ROLE_WORKER : POGO_ROLE_PHP) && same_node(l)) {
+  if (l->pid == pogo_pid() && l->role == (pogo_in_worker() ? POGO_ROLE_WORKER : POGO_ROLE_PHP) && same_node(l)) {
     char c;
     ssize_t n;
     do {
