@@ -19,7 +19,7 @@ require __DIR__ . '/bootstrap.php';
 const WARM_SECONDS = 1;
 
 /** The backlog has so many jobs for each second, unless --backlog says otherwise. */
-const JOBS_A_SECOND = 9000;
+const JOBS_A_SECOND = 11_000;
 
 /** With fewer jobs left at the end, a worker may have been idle. */
 const SPARE_JOBS = 1000;
