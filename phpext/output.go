@@ -135,6 +135,7 @@ func (o *output) Write(p []byte) (int, error) {
 	lease := ext.Lease()
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	ext.Printed()
 	if lease != o.lease {
 		o.flush()
 		o.lease = lease
@@ -164,6 +165,7 @@ func (o *output) Flush() {
 	o.flush()
 	sent := o.sent
 	o.sent = false
+	ext.Flushed()
 	o.mu.Unlock()
 	if sent && !ext.Acked() {
 		o.sync()
