@@ -7,6 +7,8 @@
 // The servers are "fpm", "bare", which has one process, and pogod's "classic" and "worker". Another
 // build of pogod is named after its mode: "classic=/tmp/before/pogod". "classic+rules" and
 // "worker+rules" have the twenty rules of rules.toml.
+//
+// Each line ends with what a request costs each program of the server: processor time and task switches.
 package main
 
 import (
@@ -33,11 +35,13 @@ func run() error {
 	var (
 		as          = flag.String("as", "", `"bare" or "load": the role in which the program starts itself`)
 		pogod       = flag.String("pogod", "bin/pogod", "the program to compare")
+		fpmRoot     = flag.String("fpm", "/", "where nginx and php-fpm are installed, or what scripts/fpm.sh prints")
 		app         = flag.String("app", "bench/web/app", "the application")
 		servers     = flag.String("servers", "fpm,classic,worker", "comma-separated; ratios are relative to the first")
 		pages       = flag.String("pages", "hello,rows=150&name=somebody,work=5", "queries for index.php, with commas")
 		rounds      = flag.Int("rounds", 5, "rounds")
 		lasting     = flag.Duration("for", 4*time.Second, "how long each server is loaded in a round")
+		settle      = flag.Duration("settle", 10*time.Second, "the wait after the start, while a front expects another")
 		processes   = flag.Int("processes", 4, "PHP processes")
 		connections = flag.Int("connections", 16, "keep-alive connections")
 		encoding    = flag.String("encoding", "", `Accept-Encoding, such as "gzip"; without it nothing is compressed`)
@@ -57,16 +61,17 @@ func run() error {
 		return load(*addr, *path, *encoding, *connections, *lasting)
 	}
 	b := bench{
-		pogod: *pogod, app: root, encoding: *encoding,
-		processes: *processes, connections: *connections, lasting: *lasting,
+		pogod: *pogod, fpmRoot: *fpmRoot, app: root, encoding: *encoding,
+		processes: *processes, connections: *connections, lasting: *lasting, settle: *settle,
 	}
 	return b.compare(strings.Split(*servers, ","), strings.Split(*pages, ","), *rounds)
 }
 
 type bench struct {
-	pogod, app, encoding   string
+	pogod, fpmRoot         string
+	app, encoding          string
 	processes, connections int
-	lasting                time.Duration
+	lasting, settle        time.Duration
 
 	running []*exec.Cmd // the processes of the servers
 	homes   []string    // their temporary directories
@@ -76,24 +81,39 @@ type bench struct {
 func (b *bench) compare(names, pages []string, rounds int) error {
 	defer b.stop()
 	var addrs []string
+	var programs [][]*exec.Cmd
 	for _, name := range names {
+		others := len(b.running)
 		addr, err := b.start(name)
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
 		addrs = append(addrs, addr)
+		programs = append(programs, b.running[others:])
 	}
+
+	time.Sleep(b.settle)
 
 	for _, page := range pages {
 		rates, last := make([][]float64, len(names)), make([]result, len(names))
+		used, requests := make([]costs, len(names)), make([]int, len(names))
 		for round := range rounds + 1 { // the first warms up
 			for i := range names {
 				which := (i + round) % len(names) // the order rotates
+				if round <= 1 {
+					used[which], requests[which] = costs{}, 0
+				}
+
+				used[which].addAll(programs[which], -1)
 				r, err := b.ask(addrs[which], "/index.php?"+page)
 				if err != nil {
 					return fmt.Errorf("%s: %w", names[which], err)
 				}
-				if last[which] = r; round > 0 {
+				used[which].addAll(programs[which], 1)
+
+				last[which] = r
+				requests[which] += r.Requests
+				if round > 0 {
 					rates[which] = append(rates[which], float64(r.Requests)/r.Took.Seconds())
 				}
 			}
@@ -104,9 +124,9 @@ func (b *bench) compare(names, pages []string, rounds int) error {
 			for round := range ratios {
 				ratios[round] = rates[i][round] / rates[0][round]
 			}
-			fmt.Printf("page=%q server=%s processes=%d bytes=%d rate=%s ratio=%s p50=%s p99=%s\n",
+			fmt.Printf("page=%q server=%s processes=%d bytes=%d rate=%s ratio=%s p50=%s p99=%s %s\n",
 				page, name, b.processes, last[i].Bytes, spread(rates[i], 0), spread(ratios, 3),
-				last[i].P50.Round(time.Microsecond), last[i].P99.Round(time.Microsecond))
+				last[i].P50.Round(time.Microsecond), last[i].P99.Round(time.Microsecond), used[i].each(requests[i]))
 		}
 	}
 	return nil

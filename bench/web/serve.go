@@ -47,7 +47,7 @@ func (b *bench) start(name string) (addr string, err error) {
 
 	for _, cmd := range commands {
 		cmd.Stderr = os.Stderr
-		cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "TMPDIR=" + home} // each $_SERVER has a copy
+		cmd.Env = append(cmd.Env, "PATH="+os.Getenv("PATH"), "TMPDIR="+home) // each $_SERVER has a copy
 		// The leader of a group cannot begin a session, as php-fpm would: Linux may share the
 		// processors between sessions.
 		cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM, Setpgid: true}
@@ -116,9 +116,9 @@ func (b *bench) own(pogod, home, addr, name string) ([]*exec.Cmd, error) {
 
 // fpm is nginx in front of php-fpm, over a unix socket, as their packages set it up.
 func (b *bench) fpm(home, addr string) ([]*exec.Cmd, error) {
-	found, err := filepath.Glob("/usr/sbin/php-fpm*")
+	found, err := filepath.Glob(filepath.Join(b.fpmRoot, "usr/sbin/php-fpm*"))
 	if err != nil || len(found) == 0 {
-		return nil, fmt.Errorf("there is no php-fpm: apt install nginx-light php-fpm, or leave fpm out of -servers")
+		return nil, fmt.Errorf("there is no php-fpm: give -fpm what scripts/fpm.sh prints, or leave it out")
 	}
 
 	socket, fpm, nginx := home+"/fpm.sock", home+"/fpm.conf", home+"/nginx.conf"
@@ -143,26 +143,35 @@ events {}
 http {
 	access_log off;
 	gzip on;
+	client_body_temp_path %[1]s/body;
+	fastcgi_temp_path %[1]s/fastcgi;
+	proxy_temp_path %[1]s/proxy;
+	scgi_temp_path %[1]s/scgi;
+	uwsgi_temp_path %[1]s/uwsgi;
 	keepalive_requests 1000000000;
 	upstream php { server unix:%[2]s; }
 	server {
 		listen %[3]s;
 		root %[4]s/public;
 		location / {
-			include /etc/nginx/fastcgi_params;
+			include %[5]s;
 			fastcgi_param SCRIPT_FILENAME $document_root/index.php;
 			fastcgi_pass php;
 		}
 	}
 }
-`, home, socket, addr, b.app)
+`, home, socket, addr, b.app, filepath.Join(b.fpmRoot, "etc/nginx/fastcgi_params"))
 
 	if err := cmp.Or(os.WriteFile(fpm, fpmText, 0o600), os.WriteFile(nginx, nginxText, 0o600)); err != nil {
 		return nil, err
 	}
-	return []*exec.Cmd{
-		exec.Command(found[len(found)-1], "-R", "-F", "-y", fpm), exec.Command("/usr/sbin/nginx", "-c", nginx),
-	}, nil
+
+	// It gets the php.ini and the extensions that pogod's hosts have.
+	program := found[len(found)-1]
+	ini := filepath.Join("/etc/php", strings.TrimPrefix(filepath.Base(program), "php-fpm"), "embed")
+	php := exec.Command(program, "-R", "-F", "-y", fpm, "-c", ini)
+	php.Env = []string{"PHP_INI_SCAN_DIR=" + filepath.Join(ini, "conf.d")}
+	return []*exec.Cmd{php, exec.Command(filepath.Join(b.fpmRoot, "usr/sbin/nginx"), "-e", "stderr", "-c", nginx)}, nil
 }
 
 // serve is the bare library: the page through FrankenPHP and net/http, as its documentation
