@@ -8,7 +8,8 @@
 //	output.go     what jobs print, by attempt, to the node
 //	questions.go  tells the node what the script does now
 //	slow.go       logs the stack of a slow page or task
-//	pages.go      pages, for package relay
+//	pages.go      pages, from package relay
+//	inbox.go      leaves a page where PHP's thread finds it
 //	webworker.go  the script that answers pages in worker mode: how it starts and ends
 //
 // This package has the build tag php. Package api, which implements the functions, and packages

@@ -24,17 +24,21 @@ import (
 // overdueGrace is how long a script may keep running after it was interrupted for exceeding finish_timeout.
 const overdueGrace = 5 * time.Second
 
-// pages runs the scripts of pages: a relay.Handler.
+// pages runs the scripts of pages: an ext.Pages.
 type pages struct {
 	root   string
 	index  string
 	worker *webWorker // nil: each request runs the script that it names
 	usual  usualVariables
-	ends   *ext.PageEnds
 	slow   *slowPages
 	log    *slog.Logger
 
 	messages *slog.Logger // PHP's
+
+	server  *relay.Server
+	begun   chan struct{} // closed when the node has said Begin
+	inbox   *inbox
+	current *relay.Exchange // of the page that runs
 }
 
 // pages answers requests from the listener that it shares with other hosts.
@@ -45,13 +49,14 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 		return errors.New("requests for pages need a unix socket")
 	}
 
-	ends, err := ext.NewPageEnds()
-	if err != nil {
-		return err
-	}
-	p := &pages{root: spec.Root, index: path.Clean("/" + spec.Index), ends: ends, log: h.log}
+	p := &pages{root: spec.Root, index: path.Clean("/" + spec.Index), log: h.log, begun: make(chan struct{})}
 	p.messages = slog.New(pageMessages)
 	p.slow = h.watchPages()
+
+	cfg := relay.Config{
+		Generation: spec.Generation, TellsPID: spec.TellsPID, Log: h.log,
+		FinishTimeout: time.Duration(spec.FinishSeconds * float64(time.Second)), Overdue: p.overdue,
+	}
 
 	h.gate.Open() // a page worker asks FrankenPHP for work, not the node
 	var options []frankenphp.Option
@@ -62,9 +67,11 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 			return err
 		}
 		ext.UsePageWorker()
+		cfg.WaitTimeout = startWithin
 		options = p.worker.options(h.spec.App)
 		changed, failed = p.worker.changed, p.worker.down
 	}
+	ext.TakePages(p)
 	if err := startPHP(h.log, options...); err != nil {
 		if p.worker != nil && p.worker.hasFailed() {
 			h.out.send(p.worker.figures())
@@ -77,18 +84,17 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 		return err
 	}
 
-	served := make(chan error, 1)
-	go func() { // ended by Retire or Drain, or with the process
-		served <- relay.Serve(shared, relay.Config{
-			Handler: p, Generation: spec.Generation, TellsPID: spec.TellsPID, Log: h.log,
-			FinishTimeout: time.Duration(spec.FinishSeconds * float64(time.Second)), Overdue: p.overdue,
-		}, h.leave)
-	}()
+	server, err := relay.NewServer(shared, cfg, h.leave)
+	if err != nil {
+		return err
+	}
+	p.server = server
+	close(p.begun)
 
 	for {
 		select {
-		case err := <-served:
-			return err
+		case <-server.Done():
+			return server.Err()
 		case <-changed:
 			h.out.send(p.worker.figures())
 		case <-failed: // the node starts another process, after a pause if needed
@@ -114,49 +120,80 @@ func (p *pages) overdue(ended <-chan struct{}) {
 	})
 }
 
-// ServePage implements relay.Handler: it answers the request with a script, or with the worker
-// as if it were that script.
-func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathInfo string) (ended <-chan struct{}) {
-	opts, err := p.options(script)
+// TakeFirst implements ext.Pages.
+func (p *pages) TakeFirst(thread int) {
+	if p.inbox == nil {
+		p.inbox = newInbox(thread)
+	}
+	go func() { // ended by a request, or with the process
+		<-p.begun
+		p.Take()
+	}()
+}
+
+// Take implements ext.Pages. If the server has ended, PHP gets nothing and waits until the process exits.
+func (p *pages) Take() {
+	for {
+		x := p.server.Next()
+		if x == nil || p.start(x) {
+			return
+		}
+	}
+}
+
+// start gives a request to its script, or to the worker as if it were that script. If no script can run, it answers.
+func (p *pages) start(x *relay.Exchange) (started bool) {
+	opts, err := p.options(x.Script)
 	if err != nil { // a name with bytes over 127 that has .php elsewhere than only at its end
-		http.Error(w, "404 not found", http.StatusNotFound)
-		return nil
+		http.Error(x, "404 not found", http.StatusNotFound)
+		x.Free(relay.Outcome{})
+		return false
 	}
 
+	r := x.Request
 	run := *r
 	query, _, _ := strings.Cut(r.URL.RawQuery, "#") // a fragment is no part of the query
-	run.URL = &url.URL{Path: script + pathInfo, RawQuery: query}
+	run.URL = &url.URL{Path: x.Script + x.PathInfo, RawQuery: query}
 	run.Header = passed(r.Header)
-	w.Header()["Server"] = noValue       // else FrankenPHP names itself
-	w.Header()["Content-Type"] = noValue // else Go guesses one for a page that sends none
-	fr, err := frankenphp.NewRequestWithContext(&run, append(opts,
+	x.Header()["Content-Type"] = noValue // else Go guesses one for a page that sends none
+
+	p.current = x
+	p.setVariables(r, x.Script, x.PathInfo)
+	p.slow.begin(r)
+	err = p.inbox.put(x, &run, append(opts,
 		frankenphp.WithRequestResolvedDocumentRoot(p.root),
 		frankenphp.WithOriginalRequest(r),
 		frankenphp.WithRequestLogger(p.messages),
-	)...)
-	if err == nil {
-		p.setVariables(r, script, pathInfo)
-		p.ends.Begins()
-		ext.OpenOutcome()
-		p.slow.begin(r)
-		err = frankenphp.ServeHTTP(w, fr)
+	))
+	if err != nil {
 		p.slow.end()
-		relay.Describe(w, ext.Outcome())
+		p.refuse(x, err)
 	}
+	return err == nil
+}
 
+// refuse ends a request that FrankenPHP has not taken.
+func (p *pages) refuse(x *relay.Exchange, err error) {
 	var answered frankenphp.ErrRejected
-	switch {
-	case errors.As(err, &answered):
-		p.log.Warn("a request was refused", "path", r.URL.Path, "error", err)
-		relay.Describe(w, relay.Outcome{Error: err.Error()})
-		return nil
-	case err != nil:
-		p.log.Warn("a page could not be run", "script", script, "error", err)
-		relay.Describe(w, relay.Outcome{Error: err.Error()})
-		http.Error(w, "500 internal server error", http.StatusInternalServerError)
-		return nil
+	if errors.As(err, &answered) {
+		p.log.Warn("a request was refused", "path", x.Request.URL.Path, "error", err)
+	} else {
+		p.log.Warn("a page could not be run", "script", x.Script, "error", err)
+		http.Error(x, "500 internal server error", http.StatusInternalServerError)
 	}
-	return p.ends.Wait()
+	x.Free(relay.Outcome{Error: err.Error()})
+}
+
+// Answered implements ext.Pages.
+func (p *pages) Answered() {
+	p.slow.end()
+	p.current.End(ext.Outcome())
+}
+
+// Ended implements ext.Pages.
+func (p *pages) Ended() {
+	p.slow.end()
+	p.current.Free(ext.Outcome())
 }
 
 // pageMessages passes what PHP logs for pages (warnings, error_log) to the node's log, with its level.

@@ -26,7 +26,7 @@ import (
 // request by the path of their script, which could be the request of a job thread.
 const webWorkerName = "m#pages"
 
-// startWithin is how long a request waits for a script that starts again, before it is
+// startWithin is how long a request waits for a script that starts again or is stuck, before it is
 // answered with 503. A start has as long as a request.
 const startWithin = 30 * time.Second
 
@@ -58,7 +58,6 @@ func (w *webWorker) options(app string) []frankenphp.Option {
 	return []frankenphp.Option{
 		frankenphp.WithNumThreads(2), // it wants one beside the worker's, and makes none
 		frankenphp.WithMetrics(w),
-		frankenphp.WithMaxWaitTime(startWithin),
 		frankenphp.WithWorkers(webWorkerName, w.script, 1,
 			frankenphp.WithWorkerMaxThreads(1),
 			frankenphp.WithWorkerEnv(map[string]string{"APP_BASE_PATH": app}),

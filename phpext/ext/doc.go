@@ -10,6 +10,7 @@
 //	8   signatures.h  a row for each function
 //	8   host.c        what is different inside a PHP host
 //	7   web.c         pages
+//	7   turn.c        PHP's thread takes its pages itself
 //	7   loop.c        pogo_worker_wait and the other functions for the loop of a framework
 //	6   worker.c      frankenphp_handle_request, attempts, the end of a script
 //	6   functions.c   the functions of section Queue

@@ -97,35 +97,6 @@ func (g *Gate) Open() {
 	_, _ = g.begin.Write([]byte{0})
 }
 
-// PageEnds reports the end of a page whose script kept running after its answer. One page runs at a
-// time.
-type PageEnds struct{ ends, end *os.File }
-
-// NewPageEnds creates the pipe on which the extension reports that.
-func NewPageEnds() (*PageEnds, error) {
-	ends, end, err := os.Pipe()
-	if err != nil {
-		return nil, err
-	}
-	return &PageEnds{ends, end}, nil
-}
-
-// Begins notes that a page begins.
-func (p *PageEnds) Begins() { C.pogo_page_begins() }
-
-// Wait returns a channel that is closed when the page has ended, or nil when it has already.
-func (p *PageEnds) Wait() <-chan struct{} {
-	if !C.pogo_page_runs(C.int(p.end.Fd())) {
-		return nil
-	}
-	ended := make(chan struct{})
-	go func() { // ended by the page
-		_, _ = p.ends.Read(make([]byte, 1)) // both ends are this process's own
-		close(ended)
-	}()
-	return ended
-}
-
 // StopScript interrupts whatever runs.
 func StopScript() { C.pogo_script_kill() }
 

@@ -7,9 +7,6 @@ import "C"
 
 import "pogod/phpext/relay"
 
-// OpenOutcome lets the next page describe itself.
-func OpenOutcome() { C.pogo_outcome_open() }
-
 // Outcome returns what a page has said about itself. Call it once its answer is complete.
 func Outcome() relay.Outcome {
 	o := &C.pogo_page_outcome

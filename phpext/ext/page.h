@@ -8,12 +8,12 @@
  * no negative length but -1 through. */
 #define POGO_JOB_REQUEST (-0x706f676fL)
 
-/* Notes that a page begins; reports whether it runs, and if so, `end` gets a byte at its end. */
+/* Notes that a page begins, and that it ends. */
 void pogo_page_begins(void);
-bool pogo_page_runs(int end);
 void pogo_page_ends(void);
 /* Before PHP's thread starts: says that one script answers all pages. */
 void pogo_use_page_worker(void);
+bool pogo_has_page_worker(void);
 /* Whether this thread is inside the request of a page. */
 bool pogo_in_page(void);
 

@@ -1,9 +1,8 @@
 package relay
 
 import (
-	"net"
+	"io"
 	"net/http"
-	"sync"
 
 	"pogod/internal/wake"
 )
@@ -15,7 +14,7 @@ const sendAt = 32 << 10
 // bytes, and at its end. Output for a client that has gone is dropped without an error, because the
 // script may want to continue.
 type answer struct {
-	conn   *net.UnixConn
+	conn   io.Writer
 	gone   <-chan struct{} // closed when the client has gone
 	header http.Header
 	buf    []byte
@@ -25,10 +24,7 @@ type answer struct {
 	err    error
 
 	outcome Outcome
-
-	// FrankenPHP passes on a flush() after fastcgi_finish_request(), when the session ends the answer or has ended it.
-	ending sync.Mutex // held by FlushError and end; guards ended
-	ended  bool
+	ended   bool
 }
 
 // Header implements http.ResponseWriter.
@@ -78,9 +74,7 @@ func (a *answer) Write(p []byte) (n int, err error) {
 
 // FlushError sends what was written. It is for http.ResponseController.
 func (a *answer) FlushError() error {
-	a.ending.Lock()
-	defer a.ending.Unlock()
-	if a.ended {
+	if a.ended { // FrankenPHP passes on a flush() after fastcgi_finish_request()
 		return nil
 	}
 
@@ -92,13 +86,12 @@ func (a *answer) FlushError() error {
 // Flush implements http.Flusher.
 func (a *answer) Flush() { _ = a.FlushError() }
 
-// end ends the answer.
-func (a *answer) end() {
-	a.ending.Lock()
-	defer a.ending.Unlock()
-	a.ended = true
-
+// end ends the answer, and sends nothing.
+func (a *answer) end(o Outcome) {
 	a.WriteHeader(http.StatusOK)
+	o.Status = a.outcome.Status
+	a.outcome, a.ended = o, true
+
 	a.closePiece()
 	a.buf = appendOutcome(a.buf, End, &a.outcome)
 	a.forget()

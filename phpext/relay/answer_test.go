@@ -10,7 +10,7 @@ func TestFlushAfterTheEndSendsNothing(t *testing.T) {
 	t.Parallel()
 	gone := make(chan struct{})
 	a := &answer{gone: gone}
-	a.end()
+	a.end(Outcome{})
 	unsent := bytes.Clone(a.buf)
 
 	close(gone) // so that a flush would drop it, and need no connection

@@ -1,5 +1,5 @@
 // Package relay is the protocol between the HTTP process (server/front) and the PHP processes.
-// Serve implements the PHP side. DESIGN.md explains the design.
+// Server implements the PHP side. DESIGN.md explains the design.
 //
 // # Connections
 //

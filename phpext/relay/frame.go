@@ -83,22 +83,25 @@ const (
 
 // Reader reads the frames of a connection.
 type Reader struct {
-	conn     *net.UnixConn
+	read     func([]byte) (int, error)
 	buf      []byte
 	from, to int        // the bytes of buf that were read and not yet returned
-	oob      []byte     // nil: descriptors are not accepted
 	files    []*os.File // that came, in their order
 }
 
 // NewReader makes the reader of conn.
 func NewReader(conn *net.UnixConn) *Reader {
-	return &Reader{conn: conn, buf: make([]byte, readBuffer)}
+	return &Reader{read: conn.Read, buf: make([]byte, readBuffer)}
 }
 
 // newFileReader makes a reader that accepts descriptors, too.
-func newFileReader(conn *net.UnixConn) *Reader {
-	r := NewReader(conn)
-	r.oob = make([]byte, unix.CmsgSpace(4))
+func newFileReader(from socket) *Reader {
+	r, oob := &Reader{buf: make([]byte, readBuffer)}, make([]byte, unix.CmsgSpace(4))
+	r.read = func(p []byte) (int, error) {
+		n, oobn, err := from.receive(p, oob)
+		r.files = append(r.files, handover.Files(oob[:oobn])...)
+		return n, err
+	}
 	return r
 }
 
@@ -163,15 +166,6 @@ func (r *Reader) grow(n int) {
 		return
 	}
 	r.from, r.to = 0, copy(r.buf, have)
-}
-
-func (r *Reader) read(p []byte) (int, error) {
-	if r.oob == nil {
-		return r.conn.Read(p)
-	}
-	n, oobn, _, _, err := r.conn.ReadMsgUnix(p, r.oob)
-	r.files = append(r.files, handover.Files(r.oob[:oobn])...)
-	return max(n, 0), err // -1 with an error
 }
 
 // file takes the descriptor that came first.

@@ -3,7 +3,6 @@ package relay
 import (
 	"encoding/binary"
 	"fmt"
-	"net/http"
 
 	"pogod/internal/tagged"
 )
@@ -22,14 +21,6 @@ const (
 	isBroken = 1 << iota
 	isIgnored
 )
-
-// Describe sets the outcome of the page that w answers, except its status. Call it in Handler.ServePage.
-func Describe(w http.ResponseWriter, o Outcome) {
-	if a, ok := w.(*answer); ok {
-		o.Status = a.outcome.Status
-		a.outcome = o
-	}
-}
 
 func appendOutcome(b []byte, op Op, o *Outcome) []byte {
 	var flags byte

@@ -15,6 +15,7 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"go.uber.org/goleak"
@@ -25,36 +26,51 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 const within = 20 * time.Second
 
-// handler is a Handler.
-type handler func(w http.ResponseWriter, r *http.Request) (ended <-chan struct{})
+// script answers a request, and says whether it goes on afterwards: then ended is closed at its end.
+type script func(w http.ResponseWriter, r *http.Request) (ended <-chan struct{})
 
-func (h handler) ServePage(w http.ResponseWriter, r *http.Request, _, _ string) <-chan struct{} {
-	return h(w, r)
-}
-
-// served is a Serve that runs, and a front that it has accepted.
+// served is a Server, and a front that has connected to it.
 type served struct {
 	t     *testing.T
 	path  string
 	front *net.UnixConn
 	in    *Reader
 	leave chan struct{}
-	left  chan error
+	*Server
 }
 
-func serve(t *testing.T, cfg Config) *served {
+// serve answers all requests with a script.
+func serve(t *testing.T, cfg Config, run script) *served {
+	t.Helper()
+	s := listen(t, cfg)
+	go func() { // ended by leave
+		for x := s.Next(); x != nil; x = s.Next() {
+			if ended := run(x, x.Request); ended != nil {
+				x.End(Outcome{})
+				<-ended
+			}
+			x.Free(Outcome{})
+		}
+	}()
+	return s
+}
+
+// listen leaves it to the test to call Next.
+func listen(t *testing.T, cfg Config) *served {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "relay") // that of t is too long for a socket
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &served{t: t, path: filepath.Join(dir, "s"), leave: make(chan struct{}), left: make(chan error, 1)}
+	s := &served{t: t, path: filepath.Join(dir, "s"), leave: make(chan struct{})}
 	ln, err := net.ListenUnix("unix", &net.UnixAddr{Name: s.path, Net: "unix"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	cfg.Log = slog.New(slog.DiscardHandler)
-	go func() { s.left <- Serve(ln, cfg, s.leave) }() // ended by leave
+	if s.Server, err = NewServer(ln, cfg, s.leave); err != nil {
+		t.Fatal(err)
+	}
 	s.connect()
 	t.Cleanup(func() {
 		_ = s.front.Close()
@@ -104,8 +120,8 @@ func (s *served) hear(want ...any) {
 func (s *served) isLeft() {
 	s.t.Helper()
 	select {
-	case err := <-s.left:
-		if err != nil {
+	case <-s.Done():
+		if err := s.Err(); err != nil {
 			s.t.Error(err)
 		}
 	case <-time.After(within):
@@ -122,7 +138,7 @@ func hello(w http.ResponseWriter, _ *http.Request) <-chan struct{} {
 // crossed its word.
 func TestLeaveCrossed(t *testing.T) {
 	t.Parallel()
-	s := serve(t, Config{Handler: handler(hello)})
+	s := serve(t, Config{}, hello)
 	s.hear(Hello, Free)
 	s.ask("/")
 	s.hear(Head, "hello", End, Free)
@@ -131,8 +147,8 @@ func TestLeaveCrossed(t *testing.T) {
 	s.ask("/") // the front had not read it
 	s.hear(Head, "hello", End, Free)
 	select {
-	case err := <-s.left:
-		t.Fatalf("it has left while the front could ask: %v", err)
+	case <-s.Done():
+		t.Fatal("it has left while the front could ask:", s.Err())
 	case <-time.After(50 * time.Millisecond):
 	}
 	_ = s.front.CloseWrite()
@@ -144,11 +160,11 @@ func TestLeaveCrossed(t *testing.T) {
 func TestLeaveBusy(t *testing.T) {
 	t.Parallel()
 	began, end := make(chan struct{}), make(chan struct{})
-	s := serve(t, Config{Handler: handler(func(http.ResponseWriter, *http.Request) <-chan struct{} {
+	s := serve(t, Config{}, func(http.ResponseWriter, *http.Request) <-chan struct{} {
 		close(began)
 		<-end
 		return nil
-	})})
+	})
 	s.hear(Hello, Free)
 	s.ask("/")
 	<-began
@@ -158,7 +174,7 @@ func TestLeaveBusy(t *testing.T) {
 	_ = s.front.CloseWrite()
 	s.isLeft()
 
-	s = serve(t, Config{Handler: handler(hello)})
+	s = serve(t, Config{}, hello)
 	s.hear(Hello, Free)
 	_ = s.front.Close()
 	time.Sleep(20 * time.Millisecond) // it accepts again, or is about to: both are right
@@ -169,7 +185,7 @@ func TestLeaveBusy(t *testing.T) {
 // A process serves the next front when one has ended.
 func TestNextFront(t *testing.T) {
 	t.Parallel()
-	s := serve(t, Config{Handler: handler(hello)})
+	s := serve(t, Config{}, hello)
 	for range 3 {
 		s.hear(Hello, Free)
 		s.ask("/")
@@ -191,16 +207,14 @@ func TestAnswer(t *testing.T) {
 	next := make(chan struct{})
 	overdue := make(chan struct{})
 	ended := make(chan struct{})
-	s := serve(t, Config{
-		FinishTimeout: 10 * time.Millisecond, Overdue: func(<-chan struct{}) { close(overdue) },
-		Handler: handler(func(w http.ResponseWriter, _ *http.Request) <-chan struct{} {
-			_, _ = io.WriteString(w, "a")
-			_, _ = io.WriteString(w, "b")
-			_ = http.NewResponseController(w).Flush()
-			<-next
-			_, _ = io.WriteString(w, strings.Repeat("c", sendAt))
-			return ended
-		}),
+	cfg := Config{FinishTimeout: 10 * time.Millisecond, Overdue: func(<-chan struct{}) { close(overdue) }}
+	s := serve(t, cfg, func(w http.ResponseWriter, _ *http.Request) <-chan struct{} {
+		_, _ = io.WriteString(w, "a")
+		_, _ = io.WriteString(w, "b")
+		_ = http.NewResponseController(w).Flush()
+		<-next
+		_, _ = io.WriteString(w, strings.Repeat("c", sendAt))
+		return ended
 	})
 	s.hear(Hello, Free)
 	s.ask("/")
@@ -232,14 +246,16 @@ func TestAnswer(t *testing.T) {
 func TestAbort(t *testing.T) {
 	t.Parallel()
 	gone := make(chan struct{}, 1)
-	s := serve(t, Config{Handler: handler(func(w http.ResponseWriter, r *http.Request) <-chan struct{} {
+	s := serve(t, Config{}, func(w http.ResponseWriter, r *http.Request) <-chan struct{} {
 		if r.URL.Path == "/" {
 			return hello(w, r)
 		}
-		<-r.Context().Done()
+		for r.Context().Err() == nil { // only a question finds it out
+			time.Sleep(lookEvery)
+		}
 		gone <- struct{}{}
 		return nil
-	})})
+	})
 	s.hear(Hello, Free)
 	s.ask("/")
 	s.hear(Head, "hello", End, Free)
@@ -260,8 +276,58 @@ func TestAbort(t *testing.T) {
 	s.isLeft()
 }
 
+// A script that does not ask for its request loses it after a while, and its process can still leave.
+func TestScriptThatDoesNotAsk(t *testing.T) {
+	t.Parallel()
+	s := listen(t, Config{WaitTimeout: 30 * time.Millisecond})
+	s.ask("/")
+	s.Next().Free(Outcome{})
+	s.hear(Hello, Free, Head, End, Free)
+
+	s.ask("/")
+	_, frame, _ := s.in.Next()
+	if head, err := ParseAnswer(frame); head.Status != http.StatusServiceUnavailable {
+		t.Fatal(head, err)
+	}
+	s.hear(Piece, End, Free)
+
+	close(s.leave)
+	s.hear(Leaving)
+	_ = s.front.CloseWrite()
+	s.isLeft()
+}
+
+// The time for finishing is each script's own, and a script is reported once.
+func TestFinishing(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		var f finishing
+		var reported []<-chan struct{}
+		report := func(ended <-chan struct{}) { reported = append(reported, ended) }
+		look := func(after, wantNext time.Duration, wantReports int) {
+			t.Helper()
+			<-time.After(after)
+			next := f.look(&Config{FinishTimeout: time.Minute, Overdue: report})
+			if next != wantNext || len(reported) != wantReports {
+				t.Fatalf("it looks again in %v, after %d reports", next, len(reported))
+			}
+		}
+
+		f.begin()
+		look(50*time.Second, 10*time.Second, 0)
+		f.end()
+		f.begin()
+		look(10*time.Second, 50*time.Second, 0)
+		look(50*time.Second, time.Minute, 1)
+		look(time.Minute, time.Minute, 1)
+		f.end()
+		<-reported[0]
+		look(time.Hour, time.Minute, 1)
+	})
+}
+
 // pair is a connection with both ends here.
-func pair(t *testing.T) (a, b *net.UnixConn) {
+func pair(t *testing.T) (*net.UnixConn, socket) {
 	t.Helper()
 	fds, err := unix.Socketpair(unix.AF_UNIX, unix.SOCK_STREAM|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, 0)
 	if err != nil {
@@ -278,7 +344,12 @@ func pair(t *testing.T) (a, b *net.UnixConn) {
 		ends[i] = c.(*net.UnixConn)
 		t.Cleanup(func() { _ = c.Close() })
 	}
-	return ends[0], ends[1]
+	b, err := detach(ends[1])
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(b.close)
+	return ends[0], b
 }
 
 // A request is the same on the other side.

@@ -75,7 +75,7 @@ func TestWebHost(t *testing.T) {
 	}
 	leave, left := make(chan struct{}), make(chan error, 1)
 	go func() { // ended by leave
-		left <- relay.Serve(pages, relay.Config{Handler: script{}, Log: slog.New(slog.DiscardHandler)}, leave)
+		left <- front.ServeScripts(pages, script{}, relay.Config{Log: slog.New(slog.DiscardHandler)}, leave)
 	}()
 
 	ln, err := net.Listen("tcp", "127.0.0.1:0")

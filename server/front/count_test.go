@@ -18,9 +18,9 @@ import (
 // failLate is a script that fails once its client has gone.
 func failLate(w http.ResponseWriter, r *http.Request) {
 	mark(r.URL.Query().Get("mark"), "runs")
-	<-r.Context().Done()
+	awaitGone(r, within)
 	w.WriteHeader(http.StatusInternalServerError)
-	relay.Describe(w, relay.Outcome{Route: "/late/{id}", Error: "too late"})
+	w.(*described).outcome = relay.Outcome{Route: "/late/{id}", Error: "too late"}
 }
 
 // counted waits until the node has so many pages, and returns the routes and the errors, sorted.
@@ -59,16 +59,20 @@ func TestEachPageIsCountedOnce(t *testing.T) {
 
 	runs := filepath.Join(t.TempDir(), "runs")
 	ctx, leave := context.WithCancel(t.Context())
-	go func() { // ended by the script, or with the test
-		for marks(runs) == 0 && ctx.Err() == nil {
-			time.Sleep(5 * time.Millisecond)
+	defer leave()
+	answered := make(chan bool, 1)
+	go func() { // ended by leave
+		late, _ := http.NewRequestWithContext(ctx, "GET", r.url+"/late?mark="+runs, nil)
+		answer, err := c.Do(late)
+		if err == nil {
+			_ = answer.Body.Close()
 		}
-		leave()
+		answered <- err == nil
 	}()
-	late, _ := http.NewRequestWithContext(ctx, "GET", r.url+"/late?mark="+runs, nil)
-	if answer, err := c.Do(late); err == nil {
-		_ = answer.Body.Close()
-		t.Fatal("the client was to leave, but got", answer.Status)
+	waitFor(t, "the script runs", func() bool { return marks(runs) > 0 })
+	leave()
+	if <-answered {
+		t.Fatal("the client was to leave, but got an answer")
 	}
 	get(t, c, r.url+"/crash")
 

@@ -44,8 +44,8 @@ func TestNewestGenerationAlone(t *testing.T) {
 			t.Fatal(err)
 		}
 		serving.Go(func() {
-			cfg := relay.Config{Handler: number(generation), Generation: generation, Log: discard()}
-			if err := relay.Serve(ln.(*net.UnixListener), cfg, leave); err != nil {
+			cfg := relay.Config{Generation: generation, Log: discard()}
+			if err := ServeScripts(ln.(*net.UnixListener), number(generation), cfg, leave); err != nil {
 				t.Error(err)
 			}
 		})

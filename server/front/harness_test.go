@@ -18,6 +18,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -62,17 +63,17 @@ func beProcess() error {
 		close(leave)
 	}()
 	fmt.Println("ready")
-	cfg := relay.Config{Handler: scripts{}, Log: slog.Default(), FinishTimeout: time.Second, Overdue: overdue}
+	cfg := relay.Config{Log: slog.Default(), FinishTimeout: time.Second, Overdue: overdue}
 	cfg.TellsPID = true
-	return relay.Serve(ln.(*net.UnixListener), cfg, leave)
+	return ServeScripts(ln.(*net.UnixListener), scripts{}, cfg, leave)
 }
 
-// endless is the end of a script that has none.
-var endless = make(chan struct{})
+// isEndless says that the script of this process has no end.
+var isEndless atomic.Bool
 
 // overdue ends the process of an endless script. Others are late because the machine is busy.
-func overdue(ended <-chan struct{}) {
-	if ended == endless {
+func overdue(<-chan struct{}) {
+	if isEndless.Load() {
 		os.Exit(9)
 	}
 }
@@ -124,10 +125,7 @@ func (scripts) ServePage(w http.ResponseWriter, r *http.Request, script, info st
 		for i := 0; r.Context().Err() == nil; i++ {
 			_, _ = fmt.Fprintf(w, "data: %d\n\n", i)
 			flush()
-			select {
-			case <-r.Context().Done():
-			case <-time.After(time.Duration(number("ms")) * time.Millisecond):
-			}
+			awaitGone(r, time.Duration(number("ms"))*time.Millisecond)
 		}
 		mark(q.Get("mark"), "gone")
 	case "hints":
@@ -136,7 +134,8 @@ func (scripts) ServePage(w http.ResponseWriter, r *http.Request, script, info st
 		failLate(w, r)
 	case "endless":
 		_, _ = io.WriteString(w, "done")
-		return endless
+		isEndless.Store(true)
+		return make(chan struct{})
 	case "finish":
 		_, _ = io.WriteString(w, "done")
 		done := make(chan struct{})

@@ -1,0 +1,107 @@
+//go:build php
+
+/* PHP's thread reads each request and writes its answer itself, as it does with jobs. To hand a
+ * request from Go's thread to PHP's and back would cost more than a short page.
+ *
+ * FrankenPHP v1.12.7 has no hook for that. So the linker sends five of its calls from C into Go
+ * through this file (--wrap, in turn.go). Each of them still takes place. */
+#ifdef POGO_STATIC
+#include "base.h"
+
+#include "outcome.h"
+#include "page.h"
+#include "turn.h"
+
+/* turn.go */
+void go_page_take(void);
+void go_page_take_first(uintptr_t thread);
+void go_page_answered(void);
+void go_page_ended(void);
+
+static bool takes_pages;
+static bool has_asked; /* for a page that has not ended yet */
+static bool has_page;  /* that page has come */
+static bool is_warm;   /* FrankenPHP does nothing more before it looks for a page */
+
+void pogo_take_pages(void) { takes_pages = true; }
+
+/* FrankenPHP finishes the start of a thread or a worker script on its way to the first page. So the
+ * thread must not wait for that one here. */
+static void ask(uintptr_t thread) {
+  if (has_asked) {
+    return;
+  }
+  has_asked = true;
+  if (is_warm) {
+    go_page_take();
+  } else {
+    go_page_take_first(thread);
+  }
+}
+
+static void begin(void) {
+  has_page = is_warm = true;
+  pogo_page_begins();
+  pogo_outcome_open();
+}
+
+static void end(void) {
+  if (has_page) {
+    has_page = has_asked = false;
+    go_page_ended();
+  }
+}
+
+/* ---- a script ---- */
+
+char *__real_go_frankenphp_before_script_execution(uintptr_t thread);
+void __real_go_frankenphp_after_script_execution(uintptr_t thread, int status);
+
+char *__wrap_go_frankenphp_before_script_execution(uintptr_t thread) {
+  if (!takes_pages || pogo_has_page_worker()) {
+    return __real_go_frankenphp_before_script_execution(thread);
+  }
+
+  ask(thread);
+  char *script = __real_go_frankenphp_before_script_execution(thread);
+  if (script) begin();
+  return script;
+}
+
+void __wrap_go_frankenphp_after_script_execution(uintptr_t thread, int status) {
+  __real_go_frankenphp_after_script_execution(thread, status);
+  end();
+  if (pogo_has_page_worker()) is_warm = false;
+}
+
+/* ---- a request of a worker script ---- */
+
+typedef struct {
+  bool has_come;
+  void *parameters;
+} request;
+
+request __real_go_frankenphp_worker_handle_request_start(uintptr_t thread);
+void __real_go_frankenphp_finish_worker_request(uintptr_t thread, zval *result);
+
+request __wrap_go_frankenphp_worker_handle_request_start(uintptr_t thread) {
+  ask(thread);
+  request r = __real_go_frankenphp_worker_handle_request_start(thread);
+  if (r.has_come) begin();
+  return r;
+}
+
+void __wrap_go_frankenphp_finish_worker_request(uintptr_t thread, zval *result) {
+  __real_go_frankenphp_finish_worker_request(thread, result);
+  end();
+}
+
+/* ---- fastcgi_finish_request ---- */
+
+void __real_go_frankenphp_finish_php_request(uintptr_t thread);
+
+void __wrap_go_frankenphp_finish_php_request(uintptr_t thread) {
+  __real_go_frankenphp_finish_php_request(thread);
+  if (has_page) go_page_answered();
+}
+#endif

@@ -1,0 +1,44 @@
+//go:build php
+
+package ext
+
+// #cgo LDFLAGS: -Wl,--wrap=go_frankenphp_before_script_execution
+// #cgo LDFLAGS: -Wl,--wrap=go_frankenphp_after_script_execution
+// #cgo LDFLAGS: -Wl,--wrap=go_frankenphp_worker_handle_request_start
+// #cgo LDFLAGS: -Wl,--wrap=go_frankenphp_finish_worker_request
+// #cgo LDFLAGS: -Wl,--wrap=go_frankenphp_finish_php_request
+// #include <stdint.h>
+// #include "turn.h"
+import "C"
+
+// Pages gives PHP its pages, one at a time. All methods are called on PHP's thread.
+type Pages interface {
+	// Take waits for a request, and leaves it where FrankenPHP looks for one.
+	Take()
+	// TakeFirst lets another goroutine do that, for a thread of FrankenPHP or a worker script that is still starting.
+	TakeFirst(thread int)
+	// Answered says that the answer is complete, and its script keeps running.
+	Answered()
+	// Ended says that the page has ended.
+	Ended()
+}
+
+var pages Pages
+
+// TakePages makes PHP get its pages from p. Call it before PHP starts.
+func TakePages(p Pages) {
+	pages = p
+	C.pogo_take_pages()
+}
+
+//export go_page_take
+func go_page_take() { pages.Take() }
+
+//export go_page_take_first
+func go_page_take_first(thread C.uintptr_t) { pages.TakeFirst(int(thread)) }
+
+//export go_page_answered
+func go_page_answered() { pages.Answered() }
+
+//export go_page_ended
+func go_page_ended() { pages.Ended() }

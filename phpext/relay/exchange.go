@@ -1,0 +1,111 @@
+package relay
+
+import (
+	"context"
+	"net/http"
+	"sync"
+	"time"
+)
+
+// Exchange is a request, and the http.ResponseWriter of its answer.
+//
+// The request's context has the server's IP address, without a port, in http.LocalAddrContextKey. It ends when the
+// client has gone, but only a call of its Done or Err finds that out, because nobody else reads while a script runs.
+type Exchange struct {
+	*Page
+	answer
+	server *Server
+	client client
+}
+
+// begin makes the exchange of a request. turn is held.
+func (s *Server) begin(page *Page) *Exchange {
+	front := s.front
+	ctx, gone := context.WithCancel(front.arrivedAt(page.local))
+	x := &Exchange{
+		Page: page, server: s,
+		answer: answer{conn: front.to, gone: ctx.Done(), buf: front.out, header: http.Header{}},
+		client: client{Context: ctx, gone: gone, front: front, looked: front.read},
+	}
+	page.Request = page.Request.WithContext(&x.client)
+	return x
+}
+
+// End completes the answer of a script that keeps running. The status of o is ignored. Only its first call counts.
+func (x *Exchange) End(o Outcome) {
+	if x.ended {
+		return
+	}
+	x.end(o)
+	x.write() // this fails only if the front is gone
+	x.server.finishing.begin()
+}
+
+// Free says that the script has ended. It completes the answer with o, unless End has. Nothing of the exchange may be
+// used afterwards.
+func (x *Exchange) Free(o Outcome) {
+	if !x.ended {
+		x.end(o)
+	}
+	x.server.finishing.end()
+
+	var outcome *Outcome
+	if x.client.forget() { // End may have been dropped
+		outcome = &x.outcome
+	}
+	x.server.front.free(x.buf, outcome)
+
+	_ = x.Request.Body.Close() // it was only read
+	x.server.turn.Unlock()
+}
+
+// lookEvery is how often at most a script's connection is read for an Abort. A short page so needs no system call.
+const lookEvery = time.Millisecond
+
+// client is the context of a request.
+type client struct {
+	context.Context
+	gone context.CancelFunc
+
+	mu     sync.Mutex // guards the rest
+	front  *session   // nil: the script has ended
+	looked time.Time
+}
+
+// Done implements context.Context.
+func (c *client) Done() <-chan struct{} {
+	c.look()
+	return c.Context.Done()
+}
+
+// Err implements context.Context.
+func (c *client) Err() error {
+	c.look()
+	return c.Context.Err()
+}
+
+func (c *client) look() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.front == nil {
+		return
+	}
+
+	if time.Since(c.looked) >= lookEvery {
+		c.front.look()
+		c.looked = time.Now()
+	}
+	if c.front.gone {
+		c.gone()
+	}
+}
+
+// forget ends the context, and reports whether it had ended before.
+func (c *client) forget() (wasGone bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	wasGone = c.Context.Err() != nil
+	c.front = nil
+	c.gone()
+	return wasGone
+}
