@@ -261,9 +261,9 @@ vet-peers: ## see that the comparison with NATS and centrifuge, bench/peers, sti
 	$(GO) -C bench/peers vet ./...
 
 .PHONY: bench-web
-bench-web: build ## pages in both modes beside nginx with php-fpm, which must be installed, interleaved (ROUNDS=5)
+bench-web: build ## pages in both modes beside nginx with php-fpm, interleaved (ROUNDS=5)
 	$(GO_PHP) build -o bin/webbench ./bench/web
-	bin/webbench -rounds $(ROUNDS) 2>/dev/null
+	root=$$(scripts/fpm.sh); bin/webbench -fpm "$$root" -rounds $(ROUNDS) 2>/dev/null
 
 .PHONY: bench-rules
 bench-rules: build ## what twenty rules cost a page, in both modes, interleaved (ROUNDS=5)

@@ -89,8 +89,9 @@ void pogo_end_parent(const char *why) {
 
 /* While a thread goes in and out of Go, the runtime's monitor wakes every 20 us. For a short page
  * that is more often than all other threads together. This timer slack, in nanoseconds, lets it
- * sleep longer. Threads inherit it, so PHP's thread resets it. */
-#define MONITOR_SLACK 500000
+ * sleep longer. Go's timers may then be that late, and its other goroutines may wait twice as long
+ * for PHP's thread. Threads inherit it, so PHP's thread resets it. */
+#define MONITOR_SLACK 10000000
 
 static int usual_slack; /* 0: it was left alone */
 
