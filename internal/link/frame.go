@@ -1,10 +1,12 @@
 package link
 
 import (
+	"bufio"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 )
 
 // Version of the protocol, sent in Hello. It stays as it is: see "Versions" in doc.go.
@@ -220,6 +222,23 @@ func readFrame(r io.Reader, buf []byte) (Op, []byte, error) {
 	var head [5]byte
 	body, err := readMessage(r, head[:], buf)
 	return Op(head[4]), body, err
+}
+
+// bufferedFrame waits for the next frame, and takes it without a copy if it has arrived in one piece. Its body is valid
+// until r is read again. Otherwise it takes nothing, and readFrame gets the frame or the error.
+func bufferedFrame(r *bufio.Reader) (op Op, body []byte, found bool) {
+	head, err := r.Peek(4)
+	if err != nil {
+		return 0, nil, false
+	}
+	length := int64(binary.LittleEndian.Uint32(head))
+	if length == 0 || 4+length > int64(r.Buffered()) {
+		return 0, nil, false
+	}
+
+	frame, _ := r.Peek(4 + int(length)) // these bytes are buffered
+	_, _ = r.Discard(len(frame))
+	return Op(frame[4]), slices.Clip(frame[5:]), true
 }
 
 // readMessage reads a frame or an answer: it fills head, which begins with the length, and returns the rest.

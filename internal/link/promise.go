@@ -1,9 +1,6 @@
 package link
 
-import (
-	"bytes"
-	"syscall"
-)
+import "bytes"
 
 // Promise is the answer to a call, which another goroutine gives after Serve has returned. So one goroutine answers all
 // calls of a batch, and theirs need not wake up. The connection serves nothing more, and does not end, until then.
@@ -12,12 +9,17 @@ type Promise struct{ c *Conn }
 // Promise is for Serve, in place of an answer. Its Answer must follow within a limited time.
 func (c *Conn) Promise() Promise {
 	c.promised.Add(1)
+	c.promises.Add(1)
+	c.owes.Store(true)
 	return Promise{c}
 }
 
 // Answer sends an answer of at most InlineAnswer bytes. It never waits for the peer, and never fails.
 func (p Promise) Answer(code int32, body []byte) error {
 	c := p.c
+	c.owes.Store(false)
+	c.promises.Add(-1)
+
 	if !c.wmu.TryLock() { // the writer of the last answer has not returned yet
 		go func(body []byte) { // ended as the one below
 			defer c.promised.Done()
@@ -27,7 +29,7 @@ func (p Promise) Answer(code int32, body []byte) error {
 	}
 
 	c.out, c.sent = appendAnswer(c.out[:0], code, body), 0
-	_ = c.raw.Control(c.sendNow) // after an error, the write below fails too
+	_ = c.raw.Control(c.sender) // after an error, the write below fails too
 	if c.sent == len(c.out) {
 		p.kept()
 		return nil
@@ -46,7 +48,7 @@ func (p Promise) kept() {
 
 // sendNow writes as much of out as the socket takes at once. wmu is held.
 func (c *Conn) sendNow(fd uintptr) {
-	if n, err := syscall.Write(int(fd), c.out); err == nil {
+	if n, err := sendAtOnce(fd, c.out); err == nil {
 		c.sent = n
 	}
 }

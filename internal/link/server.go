@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -62,7 +63,12 @@ type Conn struct {
 	out  []byte
 	sent int // bytes of out, see sendNow
 
+	sender func(fd uintptr) // sendNow, allocated once
+	fields Fields           // of the frame that is being served
+
 	promised sync.WaitGroup // at most one Promise
+	owes     atomic.Bool    // nothing of its answer was sent yet
+	promises *atomic.Int64  // of the whole server
 }
 
 // InlineAnswer is the largest answer that needs no goroutine of its own: it fits the socket's buffer,
@@ -107,7 +113,8 @@ type Server struct {
 	log *slog.Logger
 	ln  *net.UnixListener
 
-	guests *guests
+	guests   *guests
+	promises atomic.Int64 // that are not answered
 
 	mu    sync.Mutex // guards conns and end
 	conns map[*Conn]struct{}
@@ -254,8 +261,9 @@ func (s *Server) begin(nc *net.UnixConn) {
 		_ = nc.Close()
 		return
 	}
-	c := &Conn{nc: nc, Peer: Peer{PID: int(cred.Pid), Guest: s.guests.is(cred)}}
+	c := &Conn{nc: nc, promises: &s.promises, Peer: Peer{PID: int(cred.Pid), Guest: s.guests.is(cred)}}
 	c.raw, _ = nc.SyscallConn() // it has just worked for Credentials
+	c.sender = c.sendNow
 
 	leave, refusal := s.enter(c, cred)
 	if leave == nil {
@@ -285,7 +293,7 @@ const helloWithin = 10 * time.Second
 
 // serve serves a connection in the protocol that it begins with. With a refusal, it only answers that.
 func (s *Server) serve(c *Conn, refusal error) {
-	r := bufio.NewReaderSize(c.nc, 32<<10)
+	r := bufio.NewReaderSize(newReader(c), 32<<10)
 	_ = c.nc.SetReadDeadline(time.Now().Add(helloWithin))
 	if _, err := r.Peek(4); err != nil { // it only looked whether the node runs, or stayed silent
 		return
@@ -330,7 +338,12 @@ func (s *Server) serveFrames(c *Conn, r *bufio.Reader) {
 
 // serveFrame reads and serves one frame. It returns the buffer for the next one, and false to end the connection.
 func (s *Server) serveFrame(c *Conn, r *bufio.Reader, buf []byte) (next []byte, ok bool) {
-	op, body, err := readFrame(r, buf)
+	op, body, found := bufferedFrame(r)
+	var err error
+	if !found {
+		op, body, err = readFrame(r, buf)
+		buf = body
+	}
 	c.promised.Wait()
 	if err != nil {
 		if errors.Is(err, ErrFrame) || errors.Is(err, ErrTooLong) {
@@ -338,15 +351,18 @@ func (s *Server) serveFrame(c *Conn, r *bufio.Reader, buf []byte) (next []byte, 
 		}
 		return nil, false
 	}
-	if cap(body) <= 1<<20 { // a larger one is for this frame only
-		next = body
+	if cap(buf) <= 1<<20 { // a larger one is for this frame only
+		next = buf
 	}
 
 	if c.version == firstVersion {
 		body = fromFirstVersion(op, body)
 	}
 	c.Frames++
-	if err := s.h.Serve(c, op, NewFields(body)); err != nil {
+	c.fields = Fields{b: body}
+	err = s.h.Serve(c, op, &c.fields)
+	c.fields = Fields{} // it would keep a large frame in memory
+	if err != nil {
 		s.warn(c, "link: closed a connection", "op", op, "error", err)
 		return nil, false
 	}

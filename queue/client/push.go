@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 	"unicode/utf8"
@@ -77,6 +78,9 @@ func (p *Pusher) PushWith(ctx context.Context, name string, payload []byte, o Pu
 	return p.push(ctx, &command.Command{Op: command.Push, Queue: name, Payload: payload}, &o)
 }
 
+// startedPushes has commands for StartPush to use again, because one is larger than most payloads.
+var startedPushes = sync.Pool{New: func() any { return new(command.Command) }}
+
 // StartPush is PushWith for a caller that need not be woken. It copies the payload, and calls then once, which must
 // not block.
 func (p *Pusher) StartPush(ctx context.Context, name string, payload []byte, o PushOptions, then func(Pushed, error)) {
@@ -86,7 +90,13 @@ func (p *Pusher) StartPush(ctx context.Context, name string, payload []byte, o P
 	}
 
 	answer := func(r command.Result, err error) { then(p.pushed(name, r, err)) }
-	cmd := &command.Command{Op: command.Push, Queue: name, Payload: payload}
+	cmd := startedPushes.Get().(*command.Command)
+	*cmd = command.Command{Op: command.Push, Queue: name, Payload: payload}
+	defer func() {
+		*cmd = command.Command{} // it would keep the payload in memory
+		startedPushes.Put(cmd)
+	}()
+
 	if err := p.prepare(ctx, cmd, &o); err != nil {
 		answer(command.Result{}, err)
 		return
