@@ -44,6 +44,13 @@ func (k *call) answer(results []command.Result, err error) {
 	}
 }
 
+func answerAll(calls []*call, results []command.Result) {
+	for _, k := range calls {
+		k.answer(results[:k.commands], nil)
+		results = results[k.commands:]
+	}
+}
+
 func failAll(calls []*call, err error) {
 	for _, k := range calls {
 		k.answer(nil, err)

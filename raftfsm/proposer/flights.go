@@ -30,6 +30,7 @@ type flight struct {
 // run opens the session, and numbers and starts one batch after the other.
 func (p *Proposer) run() {
 	defer close(p.done)
+	defer p.answering.Wait()
 	for {
 		p.mu.Lock()
 		for !p.quit && !p.canGoOn() {
@@ -67,7 +68,7 @@ func (p *Proposer) canGoOn() bool {
 	return p.session == 0 || !p.blocked && (p.anyDue() || p.keepAliveDue && !p.closing)
 }
 
-// gather waits until the callers that were just answered call again, or Gather has passed. mu is
+// gather waits until the callers that were just answered call again, or its patience ends. mu is
 // held, and is released while it waits.
 func (p *Proposer) gather() {
 	target, before := p.target, len(p.waiting)
@@ -79,10 +80,15 @@ func (p *Proposer) gather() {
 		return
 	}
 
-	over, t := p.alarm(min(max(2*p.took, leastGather), p.cfg.Gather))
+	longest := p.patience.next(target, p.took)
+	over, t := p.alarm(longest)
 	defer t.Stop()
 	for !*over && !p.quit && len(p.waiting) < target {
 		p.cond.Wait()
+	}
+
+	if len(p.waiting) < target {
+		p.patience.missed(longest)
 	}
 	if len(p.waiting) == before {
 		p.skipGather = gatherAgain
@@ -208,6 +214,7 @@ func (p *Proposer) submit(f *flight) func() (*raftfsm.Outcome, error) {
 func (p *Proposer) send(f *flight) {
 	for {
 		o, err := p.submit(f)()
+		p.answering.Wait() // calls get their results in order
 		if p.conclude(f, o, err) {
 			return
 		}
@@ -352,17 +359,18 @@ func (p *Proposer) finish(f *flight, results []command.Result, err error) {
 
 	took := p.cfg.Clock.Now().Sub(f.started)
 	p.mu.Lock()
-	p.target = min(len(p.waiting)+f.callers, mostGathered)
+	callers := len(p.waiting) + f.callers
+	p.target = min(callers, mostGathered)
 	p.took += (took - p.took) / 8
 	p.mu.Unlock()
 
-	if err != nil {
+	switch {
+	case err != nil:
 		failAll(f.calls, err)
-	} else {
-		for _, k := range f.calls {
-			k.answer(results[:k.commands], nil)
-			results = results[k.commands:]
-		}
+	case callers > mostGathered: // the next batch need not wait for these answers
+		p.answering.Go(func() { answerAll(f.calls, results) }) // ends by itself, because no answer blocks
+	default:
+		answerAll(f.calls, results)
 	}
 
 	p.mu.Lock()

@@ -68,7 +68,7 @@ const (
 // A batch waits for the callers that the last one answered, so that they share its sync. Otherwise callers that push in
 // a loop would split into two halves that take turns. It waits for twice the time that a batch takes, and at least
 // leastGather. If nobody came, the next gatherAgain batches do not wait. Beyond mostGathered calls, halves are faster:
-// one is read while the other is synced.
+// one is answered and read while the other is synced.
 const (
 	leastGather  = 60 * time.Microsecond
 	gatherAgain  = 16
@@ -84,7 +84,7 @@ type Config struct {
 	Log         *slog.Logger
 	Features    func() *command.Features // of the cluster; other commands are refused; nil: no limit
 
-	Gather     time.Duration // the longest wait for more calls, see leastGather; 0: none
+	Gather     time.Duration // the longest wait for a few more calls, see leastGather and patience; 0: none
 	SessionTTL time.Duration // the leader ends a session that is silent this long; 0: never (a single node)
 	Timeout    time.Duration // after which a call is withdrawn, or its outcome is unknown: push_timeout
 }
@@ -102,6 +102,7 @@ type Proposer struct {
 	number       uint64        // of the last batch
 	target       int           // calls that the next batch waits for, see gather
 	skipGather   int           // how many batches will not wait for them
+	patience     patience      // how long the others wait
 	took         time.Duration // moving average of the time that a batch takes
 	blocked      bool          // there was no leader: wait for retryPause
 	noSpace      error         // why the leader refused pushes at noSpaceAt
@@ -113,7 +114,9 @@ type Proposer struct {
 	quit         bool  // give up
 	failure      error // why this node refuses all calls
 
-	opening uint64 // only run uses it: an opening whose outcome is unknown; 0: none
+	// Only run uses these.
+	opening   uint64         // an opening whose outcome is unknown; 0: none
+	answering sync.WaitGroup // at most one goroutine, which answers the calls of the last batch
 
 	timeout   atomic.Int64 // nanoseconds; Config.Timeout, or the last SetTimeout
 	standing  standing
@@ -127,6 +130,7 @@ type Proposer struct {
 func New(cfg Config) *Proposer {
 	p := &Proposer{cfg: cfg, done: make(chan struct{}), confirmed: make(chan struct{}, 1)}
 	p.cond = sync.NewCond(&p.mu)
+	p.patience.usual = cfg.Gather
 	p.SetTimeout(cfg.Timeout)
 	p.standing.clock, p.standing.ttl, p.standing.checked = cfg.Clock, cfg.SessionTTL, cfg.Clock.Boot()
 	go p.run() // ended by Close
