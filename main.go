@@ -7,6 +7,7 @@ import (
 	"context"
 	"os"
 
+	"pogod/internal/slack"
 	"pogod/server/cli"
 	"pogod/server/config"
 	"pogod/server/front"
@@ -35,6 +36,7 @@ func main() {
 					return err
 				}
 			}
+			slack.Widen()
 			return node.Serve(ctx, node.Build{Version: version, PHPHost: own.Host.Path, Programs: own}, c, again)
 		},
 		WebHost: front.Command,

@@ -17,6 +17,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/internal/slack"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/workers/attempts"
@@ -210,7 +211,7 @@ func (g *Program) run(
 	if _, err := guard.StdinPipe(); err != nil { // open until Wait
 		return nil, err
 	}
-	if err := guard.Start(); err != nil {
+	if err := slack.Usual(guard.Start); err != nil {
 		return nil, err
 	}
 	group := guard.Process.Pid
@@ -220,7 +221,7 @@ func (g *Program) run(
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: group}
 	cmd.Cancel = func() error { return syscall.Kill(-group, syscall.SIGTERM) }
 	cmd.WaitDelay = hosts.MinGrace
-	err = cmd.Start()
+	err = slack.Usual(cmd.Start)
 	if err == nil {
 		pid.Store(int64(cmd.Process.Pid))
 		err = cmd.Wait()

@@ -18,6 +18,8 @@ import (
 	"syscall"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/internal/slack"
 )
 
 // File is one program, or the extension.
@@ -147,7 +149,8 @@ func (s *Set) Restart(env []string) error {
 			return fmt.Errorf("pass on %s: %w", f.Path, err)
 		}
 	}
-	return syscall.Exec(s.Locate(s.Pogod.Path), os.Args, append(env, inheritEnv+"="+string(text)))
+	env = append(env, inheritEnv+"="+string(text))
+	return slack.Usual(func() error { return syscall.Exec(s.Locate(s.Pogod.Path), os.Args, env) })
 }
 
 // Inherited returns the set of the process that this one has replaced, if Restart started it. Call it before any child

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/internal/slack"
 )
 
 // starter starts all processes from one long-lived thread, because the kernel kills a process when
@@ -63,7 +65,7 @@ func (s *starter) start(command, env []string, output *os.File, files []*os.File
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
 	cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = output, output, files
 	started := make(chan error)
-	s.orders <- func() { started <- cmd.Start() }
+	s.orders <- func() { started <- slack.Usual(cmd.Start) }
 	err := <-started
 	return cmd.Process, err
 }
