@@ -30,7 +30,7 @@ import (
 	"pogod/workers/progress"
 )
 
-// gatherFor is the longest time that a batch waits for the callers of the previous batch to call
+// gatherFor is the longest time that a batch waits for a few callers of the previous batch to call
 // again. It applies on a disk that syncs slowly.
 const gatherFor = 2 * time.Millisecond
 
