@@ -2,6 +2,7 @@ package relay
 
 import (
 	"fmt"
+	"io"
 	"log/slog"
 	"net"
 	"net/http"
@@ -26,8 +27,9 @@ type Config struct {
 	Log         *slog.Logger
 }
 
-// looksPerWait is how often within Config.WaitTimeout a server looks for a request that waits.
-const looksPerWait = 30
+// standInEvery is how often at least a server with a WaitTimeout looks whether its script asks for requests. Two looks
+// must take well under a second, which is how long a front that stops waits for a process.
+const standInEvery = 250 * time.Millisecond
 
 // Server takes requests from the fronts that connect to a listener, which other processes may serve too. It hands
 // nothing from one goroutine to another: the caller of Next reads the request, and writes its answer.
@@ -42,7 +44,8 @@ type Server struct {
 
 	finishing finishing
 
-	turn sync.Mutex // held from Next until the Free of its exchange
+	turn  sync.Mutex // held from Next until the Free of its exchange
+	asked bool       // Next was called since standIn last had the turn
 
 	mu    sync.Mutex // front changes only while both this and turn are held
 	front *session   // nil: there is none
@@ -71,6 +74,7 @@ func (s *Server) Err() error { return s.err }
 // process that accepts a front counts as free. The exchange before must have been freed.
 func (s *Server) Next() *Exchange {
 	s.turn.Lock()
+	s.asked = true
 	for !wake.Closed(s.done) {
 		if s.front == nil {
 			s.accept()
@@ -100,6 +104,11 @@ func (s *Server) accept() {
 	if err == nil {
 		to, err = detach(conn)
 	}
+	s.greet(to, err)
+}
+
+// greet begins the session with a front that was accepted, or ends the server with the error of that. turn is held.
+func (s *Server) greet(to socket, err error) {
 	if err != nil {
 		s.end(fmt.Errorf("accept requests for pages: %w", err))
 		return
@@ -130,7 +139,7 @@ func (s *Server) end(err error) {
 func (s *Server) watch() {
 	var look <-chan time.Time
 	if s.cfg.WaitTimeout > 0 {
-		look = time.Tick(s.cfg.WaitTimeout / looksPerWait)
+		look = time.Tick(min(s.cfg.WaitTimeout, standInEvery))
 	}
 
 	var overdue <-chan time.Time
@@ -165,15 +174,17 @@ func (s *Server) announce() {
 }
 
 // standIn acts for a script that neither answers a request nor asks for one, because it starts or is stuck. It refuses
-// a request that has waited too long, and lets the process leave.
+// a request that has waited too long, accepts the next front, and lets the process leave.
 func (s *Server) standIn() {
 	if !s.turn.TryLock() {
 		return
 	}
+	stalled := !s.asked // for a whole look; a script that only pauses must not take a request from a free process
+	s.asked = false
 
 	if s.front != nil {
 		waited, ended := s.front.waiting()
-		if waited >= s.cfg.WaitTimeout {
+		if waited > s.cfg.WaitTimeout {
 			s.refuse(s.begin(s.front.next()))
 			return
 		}
@@ -181,15 +192,24 @@ func (s *Server) standIn() {
 			s.drop()
 		}
 	}
-	if s.front == nil && wake.Closed(s.leave) {
+
+	switch {
+	case s.front != nil:
+	case wake.Closed(s.leave):
 		s.end(nil)
+	case stalled:
+		to, err := acceptNow(s.ln)
+		if !isRetried(err) { // else no front waits, or another process has got it
+			s.greet(to, err)
+		}
 	}
 	s.turn.Unlock()
 }
 
 func (s *Server) refuse(x *Exchange) {
-	const why = "the worker script did not ask for the request in time"
+	const why = "maximum request handling time exceeded" // FrankenPHP's words, which clients and alerts may match
 	s.cfg.Log.Warn("a request was refused", "path", x.Request.URL.Path, "error", why)
-	http.Error(x, "503 "+why, http.StatusServiceUnavailable)
+	x.WriteHeader(http.StatusServiceUnavailable)
+	_, _ = io.WriteString(x, why) // its client may have gone
 	x.Free(Outcome{Error: why})
 }
