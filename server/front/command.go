@@ -8,12 +8,9 @@ import (
 	"net"
 	"os"
 	"runtime"
-	"syscall"
-	"time"
-
-	"golang.org/x/sys/unix"
 
 	"pogod/internal/link"
+	"pogod/internal/slack"
 )
 
 // Command is the hidden command that a node starts as its HTTP server. It passes requests for pages
@@ -38,21 +35,11 @@ func Command(ctx context.Context) error {
 	}
 	_ = f.Close() // FileListener has its own descriptor
 
-	calmMonitor()
+	slack.Widen() // else Go's monitor thread takes the processor from PHP every 20 us while requests come
 
 	// The live heap is small, so Go would collect garbage every few hundred requests. This ballast
 	// makes that rarer, and costs no memory because it is never touched.
 	defer runtime.KeepAlive(make([]byte, 16<<20))
 	log := slog.New(slog.NewJSONHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
 	return Run(ctx, spec, ln, log)
-}
-
-// timerSlack is how late a timer of the front may fire.
-const timerSlack = time.Millisecond
-
-// calmMonitor lets Go's monitor thread sleep longer. It would wake every 20 us while requests come, and take the
-// processor from PHP each time. The front starts no program that could inherit this.
-func calmMonitor() {
-	// It fails in a program that has C in it, which only costs speed.
-	_, _, _ = syscall.AllThreadsSyscall(unix.SYS_PRCTL, unix.PR_SET_TIMERSLACK, uintptr(timerSlack), 0)
 }
