@@ -33,6 +33,8 @@ type oneTry struct {
 	rand   *rand.Rand
 	pushed int
 
+	inCluster bool
+
 	mu   sync.Mutex
 	runs map[string]int // by payload
 }
@@ -71,7 +73,7 @@ func (o *oneTry) work(during func(jobs int)) (wait func()) {
 				}
 				var d harness.Delivery
 				lease, message, _ := link.ParseDelivery(body)
-				if err := json.Unmarshal(message, &d); err != nil || !d.Ahead {
+				if err := json.Unmarshal(message, &d); err != nil || d.Ahead == o.inCluster {
 					o.T.Errorf("%v: %s", err, message)
 				}
 				if d.Attempts > 1 {
@@ -85,7 +87,11 @@ func (o *oneTry) work(during func(jobs int)) (wait func()) {
 				number := jobs
 				o.mu.Unlock()
 				during(number)
-				_ = c.Send(link.Request(nil, link.AckAsync).Int(int64(lease))) // the next call finds out
+				if d.Ahead {
+					_ = c.Send(link.Request(nil, link.AckAsync).Int(int64(lease))) // the next call finds out
+				} else {
+					_, _, _ = c.Call(link.Request(nil, link.Ack).String(d.Queue).String(d.ID)) // likewise
+				}
 			}
 		})
 	}
@@ -183,6 +189,24 @@ func TestCrashFailsOnlyRunningJobs(t *testing.T) {
 	failed, twice := o.finish()
 	if lost := failed[lostNodeReason]; twice > 0 || len(failed) != 1 || lost < rounds || lost > rounds*oneTryProcesses {
 		t.Errorf("after %d kills, %d jobs have run twice, and these have failed: %v", rounds, twice, failed)
+	}
+}
+
+func TestCrashBeforeClusterInitFailsOnlyRunningJobs(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	o := newOneTry(t, "", "")
+	o.PHP += fmt.Sprintf("[cluster]\nlisten = %q\n", harness.FreeAddress(t))
+	o.round(func() {}, o.kill)
+	o.Run("cluster", "init")
+	o.inCluster = true
+
+	failed, twice := o.finish()
+	if lost := failed[lostNodeReason]; twice > 0 || len(failed) != 1 || lost > oneTryProcesses {
+		t.Errorf("%d jobs have run twice, and these have failed: %v", twice, failed)
+	}
+	if _, err := os.Stat(filepath.Join(o.Dir, progress.File)); err == nil {
+		t.Error("a member keeps a record")
 	}
 }
 

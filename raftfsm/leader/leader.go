@@ -65,7 +65,7 @@ type Config struct {
 	Hash        string        // of Definitions
 	CheckSpace  func() error  // returns why the disk has no space for pushes, or nil; may be nil
 	Stuck       func(error)   // asks for a new process when a transfer of leadership hangs; may be nil
-	Leftovers   Leftovers     // only for a single node; may be nil
+	Leftovers   Leftovers     // only for a node that is the only voter; may be nil
 	Log         *slog.Logger
 }
 
@@ -218,6 +218,9 @@ func (l *Leader) check(batch []byte) (session uint64, err error) {
 
 // OpenSession implements proposer.Submitter.
 func (l *Leader) OpenSession(node string, number uint64) (uint64, error) {
+	if l.mayHaveLeftovers() {
+		return 0, errLeftovers
+	}
 	r, err := l.command(&command.Command{Op: command.OpenSession, Node: node, Number: number})
 	switch {
 	case err != nil:

@@ -6,6 +6,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/wake"
 	"pogod/queue"
+	"pogod/raftfsm/proposer"
 )
 
 // A single node that was killed may know what has become of the jobs that it had reserved. They are settled before it
@@ -20,10 +21,15 @@ const (
 	leftoverBytes = 4 << 20
 )
 
-// settleLeftovers does nothing once this process has led: the node's session is then its own. If it fails, it can be
-// repeated, because each command names its lease.
+// errLeftovers is returned for a session that is opened too early.
+var errLeftovers = fmt.Errorf("%w: the node first settles the jobs of its last process", proposer.ErrNotSent)
+
+// mayHaveLeftovers is false once this process has led: the node's session is then its own.
+func (l *Leader) mayHaveLeftovers() bool { return l.cfg.Leftovers != nil && !wake.Closed(l.ready) }
+
+// settleLeftovers can be repeated after an error, because each command names its lease.
 func (l *Leader) settleLeftovers() error {
-	if l.cfg.Leftovers == nil || wake.Closed(l.ready) {
+	if !l.mayHaveLeftovers() {
 		return nil
 	}
 

@@ -27,7 +27,6 @@ import (
 	"pogod/server/history"
 	"pogod/server/notices"
 	"pogod/server/status"
-	"pogod/workers/progress"
 )
 
 // gatherFor is the longest time that a batch waits for a few callers of the previous batch to call
@@ -162,18 +161,10 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		group.Joins = true // after a migration even the founder waits for the others
 	}
 
-	var leftovers leader.Leftovers
-	if n.cluster == nil {
-		n.progress, err = progress.Open(progress.Config{
-			Path: n.dir.File(progress.File), Cache: progress.CacheOf(n.dir.Path), Clock: clock.System(), Log: n.log,
-		})
-		if err != nil {
-			return fmt.Errorf("%w: %w", raftfsm.ErrDisk, err)
-		}
-		group.Appending, leftovers = n.progress.Appending, n.progress.Leftovers
-		group.OtherWrites = map[string]*disk.Pending{progress.File: &n.progress.Writes}
+	record, err := n.openProgress(&group)
+	if err != nil {
+		return err
 	}
-
 	if n.group, err = n.openGroup(ctx, group); err != nil {
 		return err
 	}
@@ -191,7 +182,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	encoded, hash := own.Encode()
 	n.leader = leader.New(leader.Config{
 		Raft: n.group.Raft, State: n.group.FSM, Clock: clock.System(), Clocks: n.clocks,
-		Definitions: encoded, Hash: hash, Leftovers: leftovers,
+		Definitions: encoded, Hash: hash, Leftovers: n.leftovers(record),
 		Node: n.dir.NodeID(), SessionTTL: ttl, CheckSpace: n.space.CheckSpace, Stuck: n.group.AskRestart, Log: n.log,
 	})
 	n.toLeader = n.leader

@@ -85,6 +85,19 @@ func (r *Record) Close() {
 	}
 }
 
+// Remove deletes the file, for a node that keeps no record from now on. Leftovers still knows what it said.
+func (r *Record) Remove() error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.file == nil {
+		return nil
+	}
+
+	_ = r.file.Close() // it is removed
+	r.file = nil
+	return os.Remove(r.cfg.Path)
+}
+
 // Appending must be called before these entries are written to the log.
 func (r *Record) Appending(first, last uint64) {
 	r.mu.Lock()
