@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"pogod/cluster_test/harness"
-	"pogod/queue"
 	"pogod/internal/link"
+	"pogod/queue"
 )
 
 // TestFixturesOpen opens what each release has stored. The node must say all that the released
