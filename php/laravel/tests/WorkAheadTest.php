@@ -33,6 +33,8 @@ final class WorkAheadTest extends TestCase
         $this->assertSame(0, $this->server->process->stop(60));
         $this->assertSame([], Ledger::of('caught'), 'The stop came after the backlog.');
         $this->server->start()->connect();
+        // The queue is empty for a moment when a job of the chain has deleted itself, before the next is pushed.
+        $this->project->await('the chain has ended', fn () => Ledger::of('caught'));
         $this->awaitEmptyQueues();
 
         $this->assertEquals(array_fill_keys($names, ['succeed']) + [
