@@ -184,9 +184,9 @@ RACE := CGO_ENABLED=1 $(GO) test -race -short -vet=off -timeout 30m -skip '$(UPG
 .PHONY: test-race test-race-timed test-race-untimed compile-race
 test-race: test-race-timed test-race-untimed ## the packages without C under the race detector
 
-# raftfsm takes longest, so it begins first.
+# raftfsm takes longest, so it begins first. Many tests wait, so more packages run at once than there are cores.
 test-race-timed:
-	$(RACE) pogod/raftfsm $(TIMED)
+	$(RACE) -p 3 pogod/raftfsm $(TIMED)
 
 test-race-untimed:
 	$(RACE) $(addprefix ./,$(UNTIMED))
