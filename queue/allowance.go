@@ -22,7 +22,7 @@ func (a *allowance) spent() bool { return a.moved >= a.jobs || (a.moved > 0 && a
 // take counts a job that the command moves. Check spent first.
 func (a *allowance) take(j *Job) {
 	a.moved++
-	a.env.Budget -= j.Size() + j.indexed()*storage.PageSize + int(j.trailWeight)
+	a.env.Budget -= j.Size() + j.indexed()*storage.PageSize + int(j.trailWeight) + j.Kept.weight()
 }
 
 // Size is the size of a job in memory and in the data file, without its fixed part.

@@ -66,8 +66,13 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	}
 
 	switch c.Op {
-	case command.Ack, command.Release, command.Fail, command.Touch, command.Postpone:
+	case command.Ack, command.Release, command.Fail, command.Touch, command.Postpone, command.Sleep, command.WaitFor:
 		return s.settle(env, q, c)
+	case command.KeepStep:
+		return s.keepStep(env, q, c)
+	case command.Signal:
+		return s.signal(env, q, c)
+
 	case command.RetryFailed:
 		return s.retryFailed(env, q, c)
 	case command.RetryAll:
@@ -112,14 +117,15 @@ func (s *State) open(name string, now int64) *queueState {
 	if q != nil && q.declared {
 		return q
 	}
-	if !s.autoCreate || !ValidName(name) {
+	def, accepts := s.definitionForPush(name)
+	if !accepts {
 		return nil
 	}
 
 	if q == nil {
 		q = s.addQueue(name)
 	}
-	q.def = s.defaults
+	q.def = *def
 	q.auto = true
 	q.declared = true
 	q.idleCheckAt, q.idle = now+idleCheckEvery.Milliseconds(), false
@@ -127,6 +133,14 @@ func (s *State) open(name string, now int64) *queueState {
 	q.relimit(now)
 	s.publish(q)
 	return q
+}
+
+// definitionForPush returns the definition that a queue has, or that a push would give it.
+func (s *State) definitionForPush(name string) (def *Definition, accepts bool) {
+	if q := s.queues.byName[name]; q != nil && q.declared {
+		return &q.def, true
+	}
+	return &s.defaults, s.autoCreate && ValidName(name)
 }
 
 func (s *State) addQueue(name string) *queueState {

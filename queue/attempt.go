@@ -92,11 +92,19 @@ func (s *State) running(q *queueState, id command.JobID) *Job {
 	return nil
 }
 
-// settle applies a command that names a lease. It changes nothing if that is not the job's current
-// lease, or if the lease's session has ended.
-func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Result, error) {
+// held returns the job whose current lease a command names. It is nil if that lease is not, or if its session has ended.
+func (s *State) held(env *Env, q *queueState, c *command.Command) *Job {
 	j := s.running(q, c.Job)
 	if j == nil || j.Lease != c.Lease || !env.Live(j.Session) {
+		return nil
+	}
+	return j
+}
+
+// settle applies a command that names a lease. It changes nothing unless that is held.
+func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Result, error) {
+	j := s.held(env, q, c)
+	if j == nil {
 		return failure(command.Failure)
 	}
 	if c.Op == command.Touch {
@@ -114,12 +122,14 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 	case c.Op == command.Ack: // even if the job was asked to stop: its work is done
 		q.counters.Acked++
 		err = s.complete(env, j, Acked)
-	case c.Op == command.Postpone:
-		err = s.postponeAttempt(env, j, c)
 	case c.Op == command.Release:
 		err = s.release(env, j, c.Cause, c.Delay, c.Reason)
 	case j.Stopping:
 		err = s.stopped(env, j)
+	case c.Op == command.Postpone:
+		err = s.postponeAttempt(env, j, c)
+	case c.Op == command.Sleep || c.Op == command.WaitFor:
+		err = s.suspend(env, j, c)
 	default:
 		env.reportEnded(j, Failed)
 		j.endAttempt(env.Now, Failed, c.Reason)
@@ -197,7 +207,7 @@ func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, rea
 	case j.Stopping && cause == command.Unstarted: // delete it like a waiting job
 		s.unreserve(j)
 		q.counters.Deleted++
-		return errors.Join(q.leave(env, j), q.trails(env.Tx).drop(j))
+		return errors.Join(q.leave(env, j), q.erase(env.Tx, j))
 	case j.Stopping:
 		return s.stopped(env, j)
 	}
@@ -227,6 +237,12 @@ func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, rea
 	if cause != command.Asked {
 		delay = j.backoff()
 	}
+	return q.requeue(env, j, delay)
+}
+
+// requeue lets a job that was reserved wait again, at once or after a delay. Only in an ordered group does it keep its
+// place.
+func (q *queueState) requeue(env *Env, j *Job, delay uint64) error {
 	if j.Group() != "" && q.limits.ordered() {
 		return q.putBack(env, j, delay)
 	}
@@ -278,7 +294,7 @@ func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
 	q := j.queue
 	if q.def.MaxCompleted == 0 {
 		s.unreserve(j)
-		return errors.Join(q.leave(env, j), q.trails(env.Tx).drop(j))
+		return errors.Join(q.leave(env, j), q.erase(env.Tx, j))
 	}
 
 	j.endAttempt(env.Now, outcome, "")

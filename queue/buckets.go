@@ -27,6 +27,7 @@ import (
 //	group-lines                see grouplines.go                     nothing
 //	trails                     seq of the first job (8)              trail
 //	earlier-ids                seq of a later, replaced job (8)      seq of the first job (8)
+//	steps                      seq of first job (8), kind (1), name  step
 //
 // All queues share these, at the top of the file:
 //
@@ -61,6 +62,7 @@ const (
 	groupLines
 	trailRecords
 	earlierIDs
+	stepRecords
 )
 
 var bucketNames = [...]string{
@@ -69,7 +71,7 @@ var bucketNames = [...]string{
 	tagIndex: "tags", expiryIndex: "expiry",
 	uniqueKeys: "unique", idempotencyKeys: "idempotency", idempotencyEnds: "idempotency-ends",
 	groupNames: "group-names", groupRecords: "groups", groupJobs: "group-jobs", groupLines: "group-lines",
-	trailRecords: "trails", earlierIDs: "earlier-ids",
+	trailRecords: "trails", earlierIDs: "earlier-ids", stepRecords: "steps",
 }
 
 // open returns the bucket of the queue with that number.

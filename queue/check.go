@@ -68,7 +68,7 @@ func (c *census) countRecords() error {
 
 func (c *census) count(r Record) error {
 	*c.gauges.of(r.State)++
-	if err := c.countTrail(r.Job); err != nil {
+	if err := errors.Join(c.countTrail(r.Job), c.countSteps(r.Job)); err != nil {
 		return err
 	}
 	if r.State != IsReserved {
@@ -86,7 +86,7 @@ func (c *census) count(r Record) error {
 	if err := c.countInGroup(r); err != nil {
 		return err
 	}
-	c.gauges.Bytes += uint64(len(r.Payload))
+	c.gauges.Bytes += r.bytes()
 	if key := r.expiryKey(); key != nil {
 		c.expect(expiryIndex, key, seqKey(uint64(r.ID.Millis)))
 	}
@@ -120,6 +120,28 @@ func (c *census) countTrail(j *Job) error {
 	return nil
 }
 
+// countSteps expects the steps of a job, and that it awaits only one that has not ended.
+func (c *census) countSteps(j *Job) error {
+	steps := c.queue.steps(c.tx, j)
+	all, err := steps.all()
+	if err != nil {
+		return err
+	}
+
+	var totals StepTotals
+	awaitsWell := j.Awaits == StepKey{}
+	for _, step := range all {
+		totals = totals.with(nil, &step)
+		awaitsWell = awaitsWell || (step.StepKey == j.Awaits && !step.Ended() && j.State == IsDelayed)
+		c.expect(stepRecords, steps.key(step.StepKey), step.encode())
+	}
+	if totals != j.Kept || !awaitsWell {
+		return fmt.Errorf("%w: job %s has the steps %+v, says %+v, and awaits %+v",
+			ErrInconsistent, j.ID, totals, j.Kept, j.Awaits)
+	}
+	return nil
+}
+
 func (c *census) compare() error {
 	if c.gauges != c.queue.gauges {
 		return fmt.Errorf("%w: it holds %+v and says %+v", ErrInconsistent, c.gauges, c.queue.gauges)
@@ -127,7 +149,7 @@ func (c *census) compare() error {
 
 	for _, in := range []bucket{
 		waitingPlaces, failedPlaces, completedPlaces, tagIndex, expiryIndex, uniqueKeys, idempotencyKeys,
-		groupNames, groupJobs, groupLines, trailRecords, earlierIDs,
+		groupNames, groupJobs, groupLines, trailRecords, earlierIDs, stepRecords,
 	} {
 		err := c.queue.walk(c.tx, in, nil, func(k, v []byte) (bool, error) {
 			entry := indexEntry{in, string(k)}

@@ -73,7 +73,7 @@ func (q *queueState) discard(env *Env, r Record) error {
 			return err
 		}
 	}
-	return errors.Join(q.remove(env.Tx, r), q.trails(env.Tx).drop(r.Job))
+	return errors.Join(q.remove(env.Tx, r), q.erase(env.Tx, r.Job))
 }
 
 // StateBits returns a set of states as a command carries it.

@@ -24,6 +24,8 @@
 // A job that waits fails when it expires. The newest completed jobs are kept, and can be retried too. A retry makes a
 // new job, and the ids of the jobs before it lead there (trail.go).
 //
+// A job may keep the results of its steps (step.go). While it sleeps, or waits for a signal, it is delayed.
+//
 // An operator may delete delayed and ready jobs (Clear, Delete), and pause a queue. Nothing is
 // reserved from a paused queue.
 //

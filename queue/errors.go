@@ -38,6 +38,12 @@ var (
 	ErrDeclared = errors.New("the queue is declared: take it out of the configuration of all nodes, and reload them")
 	// ErrNotEmpty is returned for the removal of a queue that has jobs.
 	ErrNotEmpty = errors.New("the queue has jobs: clear deletes the waiting jobs, and purge deletes the failed jobs")
+	// ErrStepLimit is returned for a step or a signal that its job has no room for. Code 3.
+	ErrStepLimit = errors.New("a job keeps at most 1,000 steps, sleeps and signals, with 1 MiB in total")
+	// ErrNoReceiver is returned for a signal to a job that will not run again. Code 5.
+	ErrNoReceiver = errors.New("there is no such job, or it is done or deleted")
+	// ErrSignalLate is returned for a signal after the time-out of the wait for it. Code 7.
+	ErrSignalLate = errors.New("it comes too late: the job's wait for it has timed out")
 	// ErrNoJob is returned for a job that does not exist.
 	ErrNoJob = errors.New("there is no job with this id: " +
 		"it is done or deleted, it was retried with another id, or it never existed")

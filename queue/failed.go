@@ -42,6 +42,6 @@ func (s *State) purgeFailed(env *Env, q *queueState) (command.Result, error) {
 	gone, err := q.takeFirst(env.allow(command.MaxRecords), IsFailed, func(Record) bool { return true })
 	s.failedChanged = append(s.failedChanged, q)
 	q.counters.Purged += uint64(len(gone))
-	err = errors.Join(err, q.trails(env.Tx).dropAll(gone))
+	err = errors.Join(err, q.eraseAll(env.Tx, gone))
 	return command.Result{Code: command.Accepted, Count: uint64(len(gone)), More: q.gauges.Failed > 0}, err
 }

@@ -66,6 +66,10 @@ type Job struct {
 	WaitsFor      Wait   // ready jobs only; not stored, but set by State.Job and State.Explain
 	Stopped       bool   // a completed job that was deleted while it ran; not stored, but read from its History
 
+	Kept   StepTotals // of its steps, which are stored beside it
+	Awaits StepKey    // the sleep or the signal for which it is delayed; zero: none
+	Steps  []Step     // in their order; not stored with the job, but set by State.Follow
+
 	// Only for a reserved job.
 	Lease      uint64 // new at every reservation
 	Session    uint64 // the session that holds it
@@ -120,6 +124,9 @@ func (j *Job) ExpiresAt() int64 {
 
 // FirstID returns the id of the first job of its chain of retries.
 func (j *Job) FirstID() command.JobID { return cmp.Or(j.First, j.ID) }
+
+// bytes is what the job counts against its queue's max_bytes, while it waits or runs.
+func (j *Job) bytes() uint64 { return uint64(len(j.Payload)) + j.Kept.Bytes }
 
 func bySeq(a, b *Job) int   { return cmp.Compare(a.ID.Seq, b.ID.Seq) }
 func byLease(a, b *Job) int { return cmp.Compare(a.Lease, b.Lease) }
@@ -203,6 +210,10 @@ const (
 	jobKeptPlace     = 29
 	jobDelayEndedAt  = 30
 	jobTrailWeight   = 31
+	jobStepCount     = 32
+	jobStepBytes     = 33
+	jobAwaitsKind    = 34
+	jobAwaitsName    = 35
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -249,7 +260,12 @@ func (j *Job) encode() []byte {
 	b = tagged.Bytes(b, jobPushedBy, j.PushedBy)
 	b = tagged.Uint(b, jobKeptPlace, j.keptPlace)
 	b = tagged.Uint(b, jobDelayEndedAt, uint64(j.delayEndedAt))
-	return tagged.Uint(b, jobTrailWeight, j.trailWeight)
+	b = tagged.Uint(b, jobTrailWeight, j.trailWeight)
+
+	b = tagged.Uint(b, jobStepCount, j.Kept.Count)
+	b = tagged.Uint(b, jobStepBytes, j.Kept.Bytes)
+	b = tagged.Uint(b, jobAwaitsKind, uint64(j.Awaits.Kind))
+	return tagged.Bytes(b, jobAwaitsName, j.Awaits.Name)
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -331,6 +347,15 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.keptPlace = r.Uint()
 		case jobTrailWeight:
 			j.trailWeight = r.Uint()
+
+		case jobStepCount:
+			j.Kept.Count = r.Uint()
+		case jobStepBytes:
+			j.Kept.Bytes = r.Uint()
+		case jobAwaitsKind:
+			j.Awaits.Kind = StepKind(r.Uint())
+		case jobAwaitsName:
+			j.Awaits.Name = string(r.Bytes())
 		default:
 			r.Unknown(tag)
 		}

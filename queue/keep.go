@@ -43,7 +43,7 @@ func (q *queueState) trim(env *Env, a *allowance) error {
 		return tooMany || (q.def.RetainFailed > 0 && r.EndedAt+q.def.RetainFailed.Milliseconds() <= env.Now)
 	})
 	q.counters.Trimmed += uint64(len(gone))
-	return errors.Join(err, q.trails(env.Tx).dropAll(gone))
+	return errors.Join(err, q.eraseAll(env.Tx, gone))
 }
 
 // trimCompleted deletes the oldest completed jobs while there are more than max_completed.
@@ -59,7 +59,7 @@ func (q *queueState) trimCompleted(a *allowance) error {
 		oldest = append(oldest, r)
 		return more()
 	})
-	err = errors.Join(err, q.removeFirst(a.env.Tx, oldest), q.trails(a.env.Tx).dropAll(oldest))
+	err = errors.Join(err, q.removeFirst(a.env.Tx, oldest), q.eraseAll(a.env.Tx, oldest))
 	for _, r := range oldest {
 		r.Recycle()
 	}

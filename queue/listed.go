@@ -1,8 +1,6 @@
 package queue
 
 import (
-	"errors"
-
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 )
@@ -13,9 +11,7 @@ import (
 // promoteMany makes the listed jobs ready that are delayed. They get the places that they would get when due.
 func (q *queueState) promoteMany(env *Env, c *command.Command) (command.Result, error) {
 	return q.eachListed(env, c, IsDelayed, func(r Record) (command.Result, error) {
-		r.delayedAt = 0
-		err := errors.Join(q.remove(env.Tx, r), q.readyAfterDelay(env, r.Job, min(r.DueAt, env.Now)))
-		return command.Result{Code: command.Accepted}, err
+		return command.Result{Code: command.Accepted}, q.endDelayNow(env, r)
 	})
 }
 
@@ -23,7 +19,9 @@ func (q *queueState) promoteMany(env *Env, c *command.Command) (command.Result, 
 // stops and returns Full with the count so far.
 func (s *State) retryMany(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	s.failedChanged = append(s.failedChanged, q)
-	return q.eachListed(env, c, IsFailed, func(r Record) (command.Result, error) { return q.retry(env, r) })
+	return q.eachListed(env, c, IsFailed, func(r Record) (command.Result, error) {
+		return q.replace(env, r, retryOf(r, c))
+	})
 }
 
 // eachListed calls move for the listed jobs that are in a state, until it answers Full. It counts those that move

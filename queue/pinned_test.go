@@ -39,6 +39,7 @@ func TestPinnedRecords(t *testing.T) {
 	pinned.Record(t, "job", (*wholeJob).encode, decodeWholeJob)
 	pinned.Record(t, "queue", (*queueState).encode, decodeQueueState)
 	pinned.Record(t, "trail", (*Trail).encode, decodeTrail)
+	pinned.Record(t, "step", (*Step).encode, func(b []byte) (*Step, error) { return decodeStep(StepKey{}, b) })
 	pinned.Record(t, "group", (*group).encode, func(b []byte) (*group, error) { return decodeGroup(seqKey(1), b) })
 
 	pinned.Record(t, "queue-settings", (*State).encodeSettings, func(b []byte) (*State, error) {
@@ -89,6 +90,7 @@ func TestPinnedPlaces(t *testing.T) {
 	for name, b := range map[string]bucket{
 		"tags": tagIndex, "expiry": expiryIndex, "unique keys": uniqueKeys, "idempotency keys": idempotencyKeys,
 		"ends of idempotency keys": idempotencyEnds, "trails": trailRecords, "ids of replaced jobs": earlierIDs,
+		"steps": stepRecords,
 	} {
 		buckets = append(buckets, fmt.Sprintf("%q has %s", bucketNames[b], name))
 	}
@@ -98,6 +100,7 @@ func TestPinnedPlaces(t *testing.T) {
 
 	j := &Job{ID: command.JobID{Millis: 1, Seq: 2}, options: &command.Options{Expires: 3 * time.Millisecond}}
 	keys := []string{fmt.Sprintf("expiry [%x]", j.expiryKey()), fmt.Sprintf("number [%x]", seqKey(2))}
+	keys = append(keys, fmt.Sprintf("step [%x]", steps{job: j}.key(StepKey{SleepStep, "x"})))
 	for _, state := range recordStates {
 		in := bucketsOf[state]
 		buckets = append(buckets, fmt.Sprintf("%q has %s jobs", bucketNames[in.jobs], state),
@@ -114,4 +117,5 @@ func TestPinnedWords(t *testing.T) {
 	t.Parallel()
 	pinned.Offered.Check(t, "job-state", stateNames[:])
 	pinned.Offered.Check(t, "attempt-outcome", slices.Collect(maps.Values(outcomeNames)))
+	pinned.Offered.Check(t, "step-kind", slices.Collect(maps.Values(stepKindNames)))
 }

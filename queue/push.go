@@ -8,15 +8,25 @@ import (
 )
 
 func (s *State) pushMany(env *Env, c *command.Command) (command.Result, error) {
+	payloads, err := payloadsOf(c)
+	if err != nil || len(payloads) == 0 {
+		return command.Result{Code: command.Failure}, err
+	}
+	return s.push(env, c, payloads...)
+}
+
+// payloadsOf returns those of a Push or a PushMany.
+func payloadsOf(c *command.Command) ([][]byte, error) {
+	if c.Op == command.Push {
+		return [][]byte{c.Payload}, nil
+	}
+
 	payloads := make([][]byte, 0, c.Jobs())
 	err := tagged.Each(c.Items, func(payload []byte) error {
 		payloads = append(payloads, payload)
 		return nil
 	})
-	if err != nil || len(payloads) == 0 {
-		return command.Result{Code: command.Failure}, err
-	}
-	return s.push(env, c, payloads...)
+	return payloads, err
 }
 
 // push creates one job for each payload, or no job at all. The jobs get consecutive numbers, so the
@@ -35,12 +45,17 @@ func (s *State) push(env *Env, c *command.Command, payloads ...[]byte) (command.
 	switch {
 	case err != nil:
 		return command.Result{}, err
-	case o.UniqueKey != "" && c.Op == command.PushMany: // only one job may hold a unique key
+	case sharesUniqueKey(c, o):
 		return failure(command.Failure)
 	case o.IdempotencyKey != "":
 		return q.admitOnce(env, c, o, payloads)
 	}
 	return q.admit(env, c, &Job{options: o}, payloads)
+}
+
+// sharesUniqueKey reports whether a push would give several jobs a unique key, which only one may hold.
+func sharesUniqueKey(c *command.Command, o *command.Options) bool {
+	return o.UniqueKey != "" && c.Op == command.PushMany
 }
 
 // admitOnce is admit for a push with an idempotency key.
@@ -52,9 +67,9 @@ func (q *queueState) admitOnce(
 	if first, err := q.readClaim(env.Tx, idempotencyKeys, key); err != nil || first.exists() {
 		return q.duplicate(first), err
 	}
-	if most := q.def.MaxIdempotencyKeys; most > 0 && q.gauges.IdempotencyKeys >= most {
+	if q.fullOfKeys() {
 		q.counters.DroppedFull++
-		return command.Result{Code: command.Full, Count: most}, nil
+		return command.Result{Code: command.Full, Count: q.def.MaxIdempotencyKeys}, nil
 	}
 
 	r, err := q.admit(env, c, &Job{options: o}, payloads)
@@ -83,15 +98,11 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 		}
 	}
 
-	size := 0
-	for _, p := range payloads {
-		if most := q.def.MaxPayloadBytes; most > 0 && uint64(len(p)) > most { // the node knew another limit
-			q.counters.DroppedPayloadTooLarge++
-			return failure(command.TooLarge)
-		}
-		size += len(p)
-	}
-	if q.full(len(payloads), size) {
+	switch q.takes(payloads) {
+	case command.TooLarge: // the node knew another limit
+		q.counters.DroppedPayloadTooLarge++
+		return failure(command.TooLarge)
+	case command.Full:
 		q.counters.DroppedFull++
 		return failure(command.Full)
 	}
@@ -113,6 +124,28 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 	return r, nil
 }
 
+// takes answers Accepted if the queue's limits allow new jobs with these payloads, and otherwise TooLarge or Full.
+func (q *queueState) takes(payloads [][]byte) command.Code {
+	size := 0
+	for _, p := range payloads {
+		if most := q.def.MaxPayloadBytes; most > 0 && uint64(len(p)) > most {
+			return command.TooLarge
+		}
+		size += len(p)
+	}
+
+	if q.full(len(payloads), size) {
+		return command.Full
+	}
+	return command.Accepted
+}
+
+// fullOfKeys reports whether the queue may keep no further idempotency key.
+func (q *queueState) fullOfKeys() bool {
+	most := q.def.MaxIdempotencyKeys
+	return most > 0 && q.gauges.IdempotencyKeys >= most
+}
+
 // full reports whether adding jobs, with size bytes in total, would exceed the queue's limits.
 func (q *queueState) full(jobs, size int) bool {
 	g := &q.gauges
@@ -125,7 +158,7 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 	j.ID = command.JobID{Millis: env.Now, Seq: env.next()}
 	q.counters.Enqueued++
 	env.reportPushed(q, j)
-	q.gauges.Bytes += uint64(len(j.Payload))
+	q.gauges.Bytes += j.bytes()
 	if err := q.claimUnique(env.Tx, j); err != nil {
 		return err
 	}
@@ -138,7 +171,7 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 
 // leave frees the bytes and the unique key of a job that will not run again.
 func (q *queueState) leave(env *Env, j *Job) error {
-	q.gauges.Bytes -= uint64(len(j.Payload))
+	q.gauges.Bytes -= j.bytes()
 	return q.freeUnique(env.Tx, j)
 }
 

@@ -2,6 +2,7 @@ package queue
 
 import (
 	"bytes"
+	"errors"
 
 	"pogod/internal/command"
 	"pogod/storage"
@@ -63,8 +64,17 @@ func (j *Job) mayHaveReturned() bool {
 	return last == Postponed || last == Interrupted || j.Group() != ""
 }
 
-// readyAfterDelay stores a delayed job as ready.
+// endDelayNow makes a delayed job ready, whenever it is due.
+func (q *queueState) endDelayNow(env *Env, r Record) error {
+	r.delayedAt = 0
+	return errors.Join(q.remove(env.Tx, r), q.readyAfterDelay(env, r.Job, min(r.DueAt, env.Now)))
+}
+
+// readyAfterDelay stores a delayed job as ready. That ends its sleep, or its wait for a signal.
 func (q *queueState) readyAfterDelay(env *Env, j *Job, endedAt int64) error {
+	if err := q.steps(env.Tx, j).endAwaited(env.Now); err != nil {
+		return err
+	}
 	if env.Features.Follows(command.DelayEndsKept) {
 		j.delayEndedAt = endedAt
 	}

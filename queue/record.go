@@ -3,6 +3,7 @@ package queue
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"slices"
 
 	"pogod/internal/command"
@@ -105,6 +106,7 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 	j.State = state
 	if state != IsDelayed {
 		j.keptPlace = 0
+		j.Awaits = StepKey{}
 	}
 	key := recordKey(state, j.rank(), place, j.ID.Seq)
 	if state == IsReady && j.Group() != "" {
@@ -150,6 +152,27 @@ func (q *queueState) remove(tx *storage.Tx, r Record) error {
 		}
 	}
 	return q.delete(tx, bucketsOf[r.State].jobs, r.key)
+}
+
+// update stores a job again, after a change that no key and no index depends on.
+func (q *queueState) update(tx *storage.Tx, r Record) error {
+	tx.Scattered(1)
+	return q.put(tx, bucketsOf[r.State].jobs, bytes.Clone(r.key), r.encode())
+}
+
+// erase deletes what is stored beside a job that is gone for good.
+func (q *queueState) erase(tx *storage.Tx, j *Job) error {
+	return errors.Join(q.trails(tx).drop(j), q.steps(tx, j).dropAll())
+}
+
+// eraseAll is erase for several jobs.
+func (q *queueState) eraseAll(tx *storage.Tx, gone []Record) error {
+	for _, r := range gone {
+		if err := q.erase(tx, r.Job); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // removeFirst removes the first jobs of a state.

@@ -16,7 +16,7 @@ func (s *State) retryFailed(env *Env, q *queueState, c *command.Command) (comman
 		return command.Result{Code: command.Failure}, err
 	}
 	s.failedChanged = append(s.failedChanged, q)
-	return q.retry(env, old)
+	return q.replace(env, old, retryOf(old, c))
 }
 
 // rerun turns a completed job into a new job. It answers Unmet if the payload was not kept whole.
@@ -28,7 +28,7 @@ func (q *queueState) rerun(env *Env, c *command.Command) (command.Result, error)
 	if old.Omitted > 0 {
 		return failure(command.Unmet)
 	}
-	return q.retry(env, old)
+	return q.replace(env, old, retryOf(old, c))
 }
 
 // correct turns a failed or completed job into a new job with the command's payload. It answers Unmet in a queue of
@@ -45,37 +45,52 @@ func (s *State) correct(env *Env, q *queueState, c *command.Command) (command.Re
 	}
 
 	s.failedChanged = append(s.failedChanged, q)
-	earlier := old.asEarlier()
-	earlier.Corrected = true
-	return q.replace(env, old, earlier, c.Payload)
+	how := retryOf(old, c)
+	how.payload = c.Payload
+	how.earlier.Corrected = true
+	return q.replace(env, old, how)
 }
 
-// retry is replace with the same payload.
-func (q *queueState) retry(env *Env, old Record) (command.Result, error) {
-	return q.replace(env, old, old.asEarlier(), old.Payload)
+// retry says how a job is replaced.
+type retry struct {
+	payload   []byte
+	earlier   EarlierJob // what the trail keeps of the old job
+	fromStart bool       // the new job has only the signals of the old one, and none of its other steps
 }
 
-// replace turns a job that has ended into a new job with the same options, and notes it as earlier in their trail. The
-// old job stays if the queue is full, or if another job has its unique key by now.
-func (q *queueState) replace(env *Env, old Record, earlier EarlierJob, payload []byte) (command.Result, error) {
+// retryOf returns the retry that a command asks for. A completed job has no step left to do, so it starts again.
+func retryOf(old Record, c *command.Command) retry {
+	return retry{payload: old.Payload, earlier: old.asEarlier(), fromStart: c.FromStart || old.State == IsCompleted}
+}
+
+// replace turns a job that has ended into a new job with the same options and steps, and notes it as earlier in their
+// trail. The old job stays if the queue is full, or if another job has its unique key by now.
+func (q *queueState) replace(env *Env, old Record, how retry) (command.Result, error) {
 	if holder, err := q.uniqueClaim(env, old.Options().UniqueKey); err != nil || holder.exists() {
 		return command.Result{Code: command.Failure, Duplicate: true, Job: holder.job}, err
 	}
-	if q.full(1, len(payload)) {
+	if q.full(1, len(how.payload)+int(old.Kept.Bytes)) {
 		return failure(command.Full)
 	}
 
 	if old.State == IsFailed {
 		q.counters.Retried++
 	}
-	j := &Job{First: old.FirstID(), Payload: payload, options: old.options, isDeadLetter: old.isDeadLetter}
+	j := &Job{First: old.FirstID(), Payload: how.payload, options: old.options, isDeadLetter: old.isDeadLetter}
 	j.Schedule, j.PushedBy = old.Schedule, old.PushedBy
+	j.Kept = old.Kept
+	if how.fromStart {
+		if err := q.steps(env.Tx, j).dropAllButSignals(); err != nil {
+			return command.Result{}, err
+		}
+	}
+
 	if !env.Features.Follows(command.TrailsKept) {
 		err := errors.Join(q.remove(env.Tx, old), q.enter(env, j, 0))
 		return command.Result{Code: command.Accepted, Job: j.ID}, err
 	}
 
-	trail, err := q.trails(env.Tx).extend(old.Job, earlier)
+	trail, err := q.trails(env.Tx).extend(old.Job, how.earlier)
 	if err != nil {
 		return command.Result{}, err
 	}

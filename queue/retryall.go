@@ -41,7 +41,7 @@ func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.R
 
 	s.failedChanged = append(s.failedChanged, q)
 	for _, r := range found {
-		one, err := q.retry(env, r)
+		one, err := q.replace(env, r, retryOf(r, c))
 		if err != nil || one.Code == command.Full {
 			return command.Result{Code: command.Full, Count: all.Count}, err
 		}

@@ -73,7 +73,7 @@ type Gauges struct {
 	Ready, Delayed, Reserved, Failed, Completed uint64
 	IdempotencyKeys                             uint64
 	Trails                                      uint64 // jobs that have one
-	Bytes                                       uint64 // payload bytes of ready, delayed and reserved jobs
+	Bytes                                       uint64 // of the payloads and steps of ready, delayed and reserved jobs
 }
 
 // Counters of a queue since it was made; they survive restarts.

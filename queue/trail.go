@@ -169,16 +169,6 @@ func (ts trails) drop(j *Job) error {
 	return errors.Join(ts.unindex(t.Earlier), ts.queue.delete(ts.tx, trailRecords, seqKey(t.First.Seq)))
 }
 
-// dropAll is drop for several jobs.
-func (ts trails) dropAll(gone []Record) error {
-	for _, r := range gone {
-		if err := ts.drop(r.Job); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 func (ts trails) unindex(jobs []EarlierJob) error {
 	ts.tx.Scattered(len(jobs))
 	for _, e := range jobs {
@@ -189,8 +179,8 @@ func (ts trails) unindex(jobs []EarlierJob) error {
 	return nil
 }
 
-// Follow returns a copy of the job with an id, or of the newest job that has replaced it, and its trail. It fails as
-// Job does.
+// Follow returns a copy of the job with an id, or of the newest job that has replaced it, with its steps and its trail.
+// It fails as Job does.
 func (s *State) Follow(tx *storage.Tx, queue string, id command.JobID, now int64) (*Job, *Trail, error) {
 	q := s.queues.byName[queue]
 	if q == nil {
@@ -202,6 +192,10 @@ func (s *State) Follow(tx *storage.Tx, queue string, id command.JobID, now int64
 		return nil, nil, err
 	}
 	j, err := s.Job(tx, queue, newest, now)
+	if err != nil {
+		return nil, nil, err
+	}
+	j.Steps, err = q.steps(tx, j).all()
 	if err != nil {
 		return nil, nil, err
 	}

@@ -2917,7 +2917,7 @@ components:
       type: object
       required: [id, queue, state, payload, pushed_at, attempts, due_at, reserved_at, worker, reserved_by, stopping,
         ended_at, original_id, payload_bytes, priority, tags, reason, output, history, name, origin,
-        group, waits_for, stopped]
+        group, waits_for, stopped, step_count, awaits]
       properties:
         id: {type: string}
         queue: {type: string}
@@ -2972,6 +2972,14 @@ components:
           type: string
           description: 'why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency,
             group_rate, or ""'
+        step_count: {type: integer, description: 'how many steps, sleeps and signals it keeps'}
+        awaits:
+          type: [object, 'null']
+          description: the sleep or the signal for which it is delayed, at most until due_at
+          required: [kind, name]
+          properties:
+            kind: {type: string, description: sleep or signal}
+            name: {type: string}
         trail:
           type: array
           description: The last 100 jobs that retries have replaced, oldest first. Lists leave out this member and the

@@ -72,7 +72,8 @@ func TestTheLargestBatch(t *testing.T) {
 func TestCheckBatchAllocatesNothing(t *testing.T) {
 	var plain []byte
 	for _, c := range full {
-		if c.Options = nil; c.Op >= Push { // options are checked by decoding them
+		c.Options, c.Pushes = nil, nil // these are checked by decoding them
+		if c.Op >= Push {
 			plain = append(plain, encode(t, &c)...)
 		}
 	}

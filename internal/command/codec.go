@@ -44,6 +44,9 @@ const (
 	tagKey         = 32
 	tagFlags       = 33
 	tagHolds       = 34
+	tagStep        = 35
+	tagPushes      = 36
+	tagFromStart   = 37
 )
 
 // tagsOf returns the tags of well-formed fields.
@@ -59,7 +62,9 @@ func tagsOf(fields []byte) (m Set) {
 // with ErrMalformed for a command that Decode would refuse: in the log, such a command would stop
 // every node. After a failure b is unchanged.
 func (c *Command) Append(b []byte) ([]byte, error) {
-	err := cmp.Or(checkOptions(c.Options), checkItems(c.Items), checkOrigin(len(c.Origin)), checkEach(c.Each))
+	err := cmp.Or(
+		checkOptions(c.Options), checkItems(c.Items), checkOrigin(len(c.Origin)), checkEach(c.Each),
+		checkPushes(c.Pushes))
 	if err != nil {
 		return b, err
 	}
@@ -103,6 +108,9 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Bytes(b, tagKey, c.Key)
 	b = tagged.Uint(b, tagFlags, uint64(c.Flags))
 	b = tagged.Uint(b, tagHolds, uint64(c.Holds))
+	b = tagged.Bytes(b, tagStep, c.Step)
+	b = tagged.Bytes(b, tagPushes, c.Pushes)
+	b = tagged.Bool(b, tagFromStart, c.FromStart)
 
 	may := &known[c.Op]
 	if may.name == "" || tagsOf(b[at:])&^may.fields != 0 || c.Job.Millis < 0 ||
@@ -169,6 +177,8 @@ func (o Op) admits(tag uint64, r *tagged.Reader) error {
 		return checkOrigin(len(r.Bytes()))
 	case tag == tagEach:
 		return checkEach(r.Bytes())
+	case tag == tagPushes:
+		return checkPushes(r.Bytes())
 	case texts&(1<<tag) != 0:
 		r.Bytes() // sets r's error if the field is a number
 	case r.Uint() > greatest[tag]:
@@ -179,7 +189,7 @@ func (o Op) admits(tag uint64, r *tagged.Reader) error {
 
 // texts are the tags of the fields that are bytes; the others are numbers.
 var texts = bits(tagQueue, tagPayload, tagReason, tagNode, tagWorker, tagHash, tagDefinitions, tagOutput,
-	tagTag, tagText, tagKey)
+	tagTag, tagText, tagKey, tagStep)
 
 // greatest is the greatest value of a number, by its tag.
 var greatest = func() (most [64]uint64) {
@@ -188,6 +198,7 @@ var greatest = func() (most [64]uint64) {
 	}
 	most[tagMillis], most[tagTime], most[tagDelay] = math.MaxInt64, math.MaxInt64, math.MaxInt64
 	most[tagCause], most[tagFlags], most[tagHolds] = uint64(lastCause), uint64(allFlags), uint64(HoldsQueue)
+	most[tagFromStart] = 1
 	return most
 }()
 
@@ -262,6 +273,13 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Flags = Flags(r.Uint())
 	case tagHolds:
 		c.Holds = Holds(r.Uint())
+
+	case tagStep:
+		c.Step = string(r.Bytes())
+	case tagPushes:
+		c.Pushes = r.Bytes()
+	case tagFromStart:
+		c.FromStart = r.Uint() == 1
 	}
 }
 

@@ -94,7 +94,10 @@ type Command struct {
 	Text        string // RetryAll: a part of their payloads
 	Origin      string // Origin.Encode
 	Each        []byte // PushMany: a tagged list with Own.Encode for each job; see OptionsOfEach
-	Key         string // of a lock or a value; ClearValues: their prefix; Pause, Resume: a group
+	Key         string // of a lock or a value; ClearValues: their prefix; Pause, Resume: a group; Signal: a unique key
+	Step        string // the name of a step, a sleep or a signal
+	Pushes      []byte // KeepStep: encoded commands, see DecodePushes. Aliases the entry, too
+	FromStart   bool   // a retry forgets the steps of its job
 	Flags       Flags
 	Holds       Holds
 
@@ -106,7 +109,7 @@ type Command struct {
 // RunFor is how long a Touch lets the attempt run from now on; 0 means its whole time-out.
 func (c *Command) RunFor() time.Duration { return c.delayUpTo(MaxTime) }
 
-// Lasts is how long a Postpone, a Pause or a SetLimits has its effect, in milliseconds.
+// Lasts is how long a Postpone, Sleep, WaitFor, Pause or SetLimits has its effect, in milliseconds.
 func (c *Command) Lasts() int64 { return c.delayUpTo(MaxTime).Milliseconds() }
 
 // MinAge is how long ago a job must have failed for a RetryAll to take it.

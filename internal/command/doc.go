@@ -38,7 +38,11 @@
 //	Ack             queue, job, lease, output
 //	Release         queue, job, lease, delay, reason, cause, output, payload (a new one)
 //	Fail            queue, job, lease, reason, output, payload (a new one)
-//	RetryFailed     queue, job
+//	KeepStep        queue, job, lease, step, payload, pushes  keeps a result, with all of the pushes or not at all
+//	Sleep           queue, job, lease, step, delay, output  a Postpone that is kept as a step
+//	WaitFor         queue, job, lease, step, delay, output  likewise, but a signal of that name ends it
+//	Signal          queue, job or key, step, payload, origin  key is the job's unique key
+//	RetryFailed     queue, job, from start
 //	ForgetFailed    queue, job
 //	PurgeFailed     queue                  answers whether more is left
 //	Count           queue, three counters  of what never reached the log
@@ -50,9 +54,9 @@
 //	Delete          queue, job             a running job is asked to stop
 //	DeleteMany      queue, items, states   deletes the listed jobs that are in one of the states
 //	RetryAll        queue, reason, tag, text, delay, from, to  reads up to 1,000 failed jobs; answers where to resume
-//	RetryMany       queue, items           retries the listed jobs that are failed
+//	RetryMany       queue, items, from start  retries the listed jobs that are failed
 //	Rerun           queue, job             retries a completed job whose payload was kept whole
-//	Correct         queue, job, payload    retries a failed or completed job with that payload
+//	Correct         queue, job, payload, from start  retries a failed or completed job with that payload
 //	PromoteMany     queue, items           makes the listed jobs ready that are delayed
 //	RemoveQueue     queue                  only if it has no jobs and no configuration declares it
 //	PauseSchedule   number                 it has no slots until it is resumed

@@ -8,7 +8,8 @@ func Ending(batch []byte, queue string) (n uint64) {
 	for rest := b.Commands; err == nil && len(rest) > 0; {
 		op := Op(rest[0])
 		var fields []byte
-		if fields, rest, err = cut(rest[1:]); op != Ack && op != Release && op != Fail && op != Postpone {
+		fields, rest, err = cut(rest[1:])
+		if !op.Settles() {
 			continue
 		}
 

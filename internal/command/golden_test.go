@@ -32,6 +32,7 @@ var opNames = map[Op]string{
 	Lock: "Lock", Unlock: "Unlock", ExtendLock: "ExtendLock", SetValue: "SetValue", Increment: "Increment",
 	DeleteValue: "DeleteValue", ExtendValue: "ExtendValue", ClearValues: "ClearValues", Read: "Read",
 	Postpone: "Postpone", SetLimits: "SetLimits", SetSecret: "SetSecret", Rerun: "Rerun", Correct: "Correct",
+	KeepStep: "KeepStep", Sleep: "Sleep", WaitFor: "WaitFor", Signal: "Signal",
 }
 
 // full holds each command with all its fields set.
@@ -98,6 +99,16 @@ var full = []Command{
 	{Op: Compared, Payload: []byte(`{"entry":7}`)},
 	{Op: Rerun, Queue: "mail", Job: JobID{1763849472123, 57}},
 	{Op: Correct, Queue: "mail", Job: JobID{1763849472123, 57}, Payload: []byte("new")},
+	{
+		Op: KeepStep, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Step: "charge", Payload: []byte("7"),
+		Pushes: []byte("\x10\x06\x03\x01q\x0b\x01p"),
+	},
+	{Op: Sleep, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Step: "nap", Delay: 5000, Output: "z"},
+	{Op: WaitFor, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Step: "paid", Delay: 5000, Output: "z"},
+	{
+		Op: Signal, Queue: "mail", Job: JobID{1763849472123, 57}, Key: "order:7", Step: "paid", Payload: []byte("7"),
+		Origin: Origin{Kind: FromPage, Name: "GET /"}.Encode(),
+	},
 }
 
 // described holds the commands with the fields that they got later.
@@ -109,6 +120,9 @@ var described = []Command{
 	{Op: Release, Payload: []byte("new")},
 	{Op: Fail, Payload: []byte("new")},
 	{Op: RunSchedule, From: 1763849520000, To: 1763849580000},
+	{Op: RetryFailed, FromStart: true},
+	{Op: RetryMany, FromStart: true},
+	{Op: Correct, FromStart: true},
 }
 
 var allOptions = Options{
@@ -262,6 +276,7 @@ func clearField(c *Command, tag uint64) {
 		tagOutput:  "Output", tagFrom: "From", tagTo: "To", tagTime: "Time",
 		tagOptions: "Options", tagItems: "Items", tagStates: "States", tagTag: "Tag", tagText: "Text",
 		tagOrigin: "Origin", tagEach: "Each", tagKey: "Key", tagFlags: "Flags", tagHolds: "Holds",
+		tagStep: "Step", tagPushes: "Pushes", tagFromStart: "FromStart",
 	}
 	switch tag {
 	case tagMillis:

@@ -101,9 +101,17 @@ var levels = []Features{
 			Compared: bits(tagPayload),
 
 			Rerun:   bits(tagQueue, tagMillis, tagSeq),
-			Correct: bits(tagQueue, tagMillis, tagSeq, tagPayload),
+			Correct: bits(tagQueue, tagMillis, tagSeq, tagPayload, tagFromStart),
 
 			RunSchedule: bits(tagTo),
+
+			KeepStep: bits(tagQueue, tagMillis, tagSeq, tagLease, tagStep, tagPayload, tagPushes),
+			Sleep:    bits(tagQueue, tagMillis, tagSeq, tagLease, tagStep, tagDelay, tagOutput),
+			WaitFor:  bits(tagQueue, tagMillis, tagSeq, tagLease, tagStep, tagDelay, tagOutput),
+			Signal:   bits(tagQueue, tagMillis, tagSeq, tagKey, tagStep, tagPayload, tagOrigin),
+
+			RetryFailed: bits(tagFromStart),
+			RetryMany:   bits(tagFromStart),
 		},
 		PeerFrames: span(7, 7) | span(30, 33),
 
@@ -230,6 +238,12 @@ func (f *Features) ComparesStates() bool {
 	return ok
 }
 
+// HasSteps reports whether jobs may keep steps, sleep, and get signals.
+func (f *Features) HasSteps() bool {
+	_, ok := f.Commands[KeepStep]
+	return ok
+}
+
 // ReplacesPayloads reports whether Release and Fail may give their job another payload.
 func (f *Features) ReplacesPayloads() bool { return f.Commands[Release].Has(tagPayload) }
 
@@ -245,12 +259,24 @@ func (f *Features) Allow(commands []byte) bool {
 
 		r := tagged.Read(fields)
 		for tag := range r.Tags() {
-			if !may.Has(tag) || tag == tagCause && !f.Causes.Has(r.Uint()) ||
-				tag == tagOptions && tagsOf(r.Bytes())&^f.Options != 0 {
+			if !may.Has(tag) || !f.allowsValue(tag, &r) {
 				return false
 			}
 		}
 		commands = rest
+	}
+	return true
+}
+
+// allowsValue looks into r's current field, if its values belong to feature levels.
+func (f *Features) allowsValue(tag uint64, r *tagged.Reader) bool {
+	switch tag {
+	case tagCause:
+		return f.Causes.Has(r.Uint())
+	case tagOptions:
+		return tagsOf(r.Bytes())&^f.Options == 0
+	case tagPushes:
+		return f.Allow(r.Bytes())
 	}
 	return true
 }

@@ -66,6 +66,11 @@ const (
 
 	Rerun   Op = 50
 	Correct Op = 51
+
+	KeepStep Op = 52
+	Sleep    Op = 53
+	WaitFor  Op = 54
+	Signal   Op = 55
 )
 
 // names of the commands, for people.
@@ -103,6 +108,11 @@ var names = map[Op]string{
 	Postpone:     "postpone",
 	SetLimits:    "override the limits",
 
+	KeepStep: "keep a step",
+	Sleep:    "sleep",
+	WaitFor:  "wait for a signal",
+	Signal:   "signal",
+
 	Fire:           "fire a schedule",
 	Skip:           "skip a slot",
 	PauseSchedule:  "pause a schedule",
@@ -137,3 +147,8 @@ var known = func() (rows [256]knownOp) {
 
 // NamesQueue reports whether the command has the field Queue.
 func (o Op) NamesQueue() bool { return known[o].fields.Has(tagQueue) }
+
+// Settles reports whether the command ends the attempt whose lease it names.
+func (o Op) Settles() bool {
+	return o == Ack || o == Release || o == Fail || o == Postpone || o == Sleep || o == WaitFor
+}

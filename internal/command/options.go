@@ -158,6 +158,9 @@ func checkOptions(p []byte) error {
 
 // Records estimates the work that a command causes: it counts its jobs, their tags, and each 4 KiB that it moves.
 func (c *Command) Records() int {
+	if len(c.Pushes) > 0 {
+		return 1 + recordsOf(c.Pushes)
+	}
 	if len(c.Options) > 0 || len(c.Each) > 0 {
 		if o, err := DecodeOptions(c.Options); err == nil {
 			own, _ := decodeEach(c.Each) // Append refuses a list that is malformed

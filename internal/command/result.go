@@ -25,7 +25,7 @@ const (
 // Result is what the state machine answers to one command.
 type Result struct {
 	Code      Code
-	Duplicate bool   // a push, a retry of one job: nothing was added; Job is the job that has the key
+	Duplicate bool   // nothing was added. A push, a retry of one job: Job is the job that has the key
 	Running   bool   // Delete: the job runs, and was asked to stop
 	Job       JobID  // Push, a retry of one job: the new job; PushMany: the first, and the next numbers follow
 	Session   uint64 // OpenSession: the session's id
@@ -35,7 +35,7 @@ type Result struct {
 	To        uint64 // RetryAll: To for the next call
 }
 
-// Three rare answers have no field of their own. Each uses a field that its command does not need.
+// These rare answers have no field of their own. Each uses a field that its command does not need.
 
 // KeyLimit returns the queue's max_idempotency_keys if that limit made a push return Full, and otherwise 0.
 func (r Result) KeyLimit() uint64 { return r.Count }
@@ -45,6 +45,12 @@ func (r Result) TrimmedJobs() uint64 { return r.Next }
 
 // RemovedQueues is how many idle queues a Tick has removed.
 func (r Result) RemovedQueues() uint64 { return r.To }
+
+// RefusedPush returns which of its pushes has made a KeepStep fail, and the answer to that push. ok is false if no push
+// is the reason.
+func (r Result) RefusedPush() (index int, answer Result, ok bool) {
+	return int(r.Next) - 1, Result{Code: r.Code, Count: r.Count}, r.Next > 0
+}
 
 // AppendResult appends the length and the encoded result to b.
 func AppendResult(b []byte, r Result) []byte {

@@ -146,6 +146,17 @@
 //	KVExtend          key, ttl, [expected]
 //	KVClear           prefix
 //
+// # Steps
+//
+// Each answer is a code and JSON, or BadArgument. Times are in ms.
+//
+//	Steps          queue, delivery
+//	KeepStep       queue, delivery, name, result, pushes   a field of fields, three for each push, as PushMany has them
+//	Sleep          queue, delivery, name, time
+//	WaitFor        queue, delivery, name, time
+//	Signal         queue, job id, unique key, name, value, [origin]   either the id or the key is ""
+//	RestartFailed  queue, failed id
+//
 // # Calls that are given up
 //
 // A script may stop waiting for an answer: its signal handler throws, its time is over, or the node is late. Its jobs,

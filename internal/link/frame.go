@@ -103,6 +103,13 @@ const (
 	KVDelete    Op = 148
 	KVExtend    Op = 149
 	KVClear     Op = 150
+
+	Steps         Op = 160
+	KeepStep      Op = 161
+	Sleep         Op = 162
+	WaitFor       Op = 163
+	Signal        Op = 164
+	RestartFailed Op = 165
 )
 
 // ForKV reports whether the operation is one of locks and values.

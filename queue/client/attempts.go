@@ -53,14 +53,18 @@ func (as *Attempts) Settling(lease uint64) bool {
 	return a != nil && (a.verdict.accepted() || a.settling > 0)
 }
 
+// hasVerdict reports whether the handler of an attempt on this node has asked to settle it, whatever came of that.
+func (as *Attempts) hasVerdict(lease uint64) bool {
+	as.mu.Lock()
+	defer as.mu.Unlock()
+	a := as.find(lease)
+	return a != nil && a.verdict.op != 0
+}
+
 // Touch lets an attempt run for the duration run from now on. 0 means its whole time-out again. It
 // never shortens an attempt. Errors as with Ack; ErrNotHeld also when the job was asked to stop.
 func (as *Attempts) Touch(ctx context.Context, name, delivery string, run time.Duration) error {
-	cmd := &command.Command{Op: command.Touch, Queue: name, Delay: uint64(run.Milliseconds())}
-	if id, lease, ok := queue.ParseDeliveryID(delivery); ok {
-		cmd.Job, cmd.Lease = id, lease
-	}
-
+	cmd := onLease(&command.Command{Op: command.Touch, Queue: name, Delay: uint64(run.Milliseconds())}, delivery)
 	r, err := as.replica.operate(ctx, cmd)
 	switch {
 	case err != nil:

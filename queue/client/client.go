@@ -13,6 +13,7 @@ type Client struct {
 	*Attempts
 	*Operator
 	*Retrier
+	*Stepper
 	*Statistics
 	*search.Lister
 }
@@ -29,11 +30,14 @@ func New(p Proposer, r Reader) *Client {
 	lister := search.NewLister(replica)
 	retrier := &Retrier{replica: replica}
 	statistics := &Statistics{replica: replica, refused: refused}
+	pusher := &Pusher{replica: replica, refused: refused}
+	attempts := &Attempts{replica: replica, refused: refused, running: map[uint64]*attempt{}}
 
 	return &Client{
 		Replica:    replica,
-		Pusher:     &Pusher{replica: replica, refused: refused},
-		Attempts:   &Attempts{replica: replica, refused: refused, running: map[uint64]*attempt{}},
+		Pusher:     pusher,
+		Attempts:   attempts,
+		Stepper:    &Stepper{replica: replica, pusher: pusher, attempts: attempts},
 		Operator:   &Operator{replica: replica, statistics: statistics, lister: lister, retrier: retrier},
 		Retrier:    retrier,
 		Statistics: statistics,

@@ -15,12 +15,14 @@ func Code(err error) command.Code {
 	case errors.Is(err, queue.ErrFull):
 		return command.Full
 	case errors.Is(err, queue.ErrPayloadTooLarge), errors.Is(err, ErrTooMany),
-		errors.Is(err, command.ErrTooLarge):
+		errors.Is(err, command.ErrTooLarge), errors.Is(err, queue.ErrStepLimit), errors.Is(err, ErrStepPushesTooMany):
 		return command.TooLarge
 	case errors.Is(err, queue.ErrShuttingDown):
 		return command.ShuttingDown
 	case errors.Is(err, queue.ErrUnknownQueue), errors.Is(err, queue.ErrTooManyQueues):
 		return command.UnknownQueue
+	case errors.Is(err, queue.ErrSignalLate):
+		return command.Unmet
 	}
 	return command.Failure
 }

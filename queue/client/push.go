@@ -116,18 +116,27 @@ func (p *Pusher) checkOne(name string, payload []byte, o *PushOptions) error {
 // an idempotency key applies to the whole call. It fails as Push does, and wraps the error in a PayloadError if one
 // payload caused it. It also fails with ErrTooMany, and with an OptionError for a unique key or an unfit o.Each.
 func (p *Pusher) PushMany(ctx context.Context, name string, payloads [][]byte, o PushOptions) (Pushed, error) {
+	cmd, err := p.commandForMany(name, payloads, &o)
+	if cmd == nil {
+		return Pushed{}, err
+	}
+	return p.push(ctx, cmd, &o)
+}
+
+// commandForMany checks a push of several jobs. It returns no command for an error, and for no payloads.
+func (p *Pusher) commandForMany(name string, payloads [][]byte, o *PushOptions) (*command.Command, error) {
 	if o.UniqueKey != "" {
-		return Pushed{}, OptionError("unique_key is for one job: push each with its own, or use idempotency_key")
+		return nil, OptionError("unique_key is for one job: push each with its own, or use idempotency_key")
 	}
 	each, tags, err := o.encodeEach(len(payloads))
 	if err != nil {
-		return Pushed{}, err
+		return nil, err
 	}
 	switch blamed, err := p.checkPush(name, payloads...); {
 	case blamed >= 0:
-		return Pushed{}, &PayloadError{blamed, err}
+		return nil, &PayloadError{blamed, err}
 	case err != nil || len(payloads) == 0:
-		return Pushed{}, err
+		return nil, err
 	}
 
 	size := 0
@@ -136,14 +145,14 @@ func (p *Pusher) PushMany(ctx context.Context, name string, payloads [][]byte, o
 	}
 	if len(payloads) > command.MaxRecords || size > command.MaxPayload || tags > maxTagged {
 		p.refused.add(name, refusals{tooLarge: 1})
-		return Pushed{}, ErrTooMany
+		return nil, ErrTooMany
 	}
 
 	items := make([]byte, 0, size+len(payloads)*binary.MaxVarintLen32)
 	for _, payload := range payloads {
 		items = tagged.Item(items, payload)
 	}
-	return p.push(ctx, &command.Command{Op: command.PushMany, Queue: name, Items: items, Each: each}, &o)
+	return &command.Command{Op: command.PushMany, Queue: name, Items: items, Each: each}, nil
 }
 
 // encodeEach returns Command.Each for a push of so many jobs, and how many tags they have together.

@@ -3,6 +3,7 @@ package client
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 
 	"pogod/internal/command"
@@ -33,6 +34,18 @@ func (r *Retrier) Follow(ctx context.Context, name, id string) (j *queue.Job, t 
 // ErrUnknownJob, ErrKeyTaken, ErrFull, those of Proposer.
 func (r *Retrier) RetryFailed(ctx context.Context, name, id string) (command.JobID, error) {
 	return r.replace(ctx, r.replica.onJob(command.RetryFailed, name, id), refusedAs{missing: queue.ErrUnknownJob})
+}
+
+// Restart is RetryFailed for a job that is to do all its steps again. It keeps its signals.
+func (r *Retrier) Restart(ctx context.Context, name, id string) (command.JobID, error) {
+	cmd := r.replica.onJob(command.RetryFailed, name, id)
+	switch err := r.replica.needSteps(ctx); {
+	case err == nil:
+		cmd.FromStart = true
+	case !errors.Is(err, command.ErrHeldBack): // below that level, every retry is from the start
+		return command.JobID{}, err
+	}
+	return r.replace(ctx, cmd, refusedAs{missing: queue.ErrUnknownJob})
 }
 
 // Rerun turns a completed job, also a stopped one, into a new job, and returns the new id. Errors: ErrUnknownQueue,

@@ -50,7 +50,9 @@ func (as *Attempts) AckAsync(d *queue.Delivery, when command.Urgency, done func(
 		return
 	}
 
-	as.reportAcks([]*command.Command{cmd})
+	if as.OnAck != nil {
+		as.reportAcks([]*command.Command{cmd})
+	}
 
 	as.mu.Lock()
 	a.posted = true
@@ -124,7 +126,7 @@ func (as *Attempts) SettleAs(ctx context.Context, s Settlement, payload []byte) 
 	return as.settle(ctx, s.Delivery, cmd)
 }
 
-// settle proposes an Ack, Release, Fail or Postpone.
+// settle proposes a command that settles a delivery.
 func (as *Attempts) settle(ctx context.Context, delivery string, asked *command.Command) error {
 	a, cmd, err := as.beginSettling(delivery, asked)
 	if a == nil {

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"slices"
 
 	"pogod/internal/command"
 	"pogod/queue"
@@ -57,7 +58,7 @@ func (v *verdict) answer() error {
 // proposeVerdicts proposes cmds, the open verdicts of those attempts, in one entry. Their results are taken even if
 // they come after it has returned an error.
 func (as *Attempts) proposeVerdicts(ctx context.Context, attempts []*attempt, cmds []*command.Command) error {
-	if as.OnAck != nil {
+	if as.OnAck != nil && slices.ContainsFunc(cmds, isAck) {
 		go as.reportAcks(cmds) // ended by the disk; the caller must get its answer even if that hangs
 	}
 
@@ -71,10 +72,12 @@ func (as *Attempts) proposeVerdicts(ctx context.Context, attempts []*attempt, cm
 	return err
 }
 
-// reportAcks calls OnAck for the acks among the verdicts.
+func isAck(cmd *command.Command) bool { return cmd.Op == command.Ack }
+
+// reportAcks calls OnAck, which is set, for the acks among the verdicts.
 func (as *Attempts) reportAcks(cmds []*command.Command) {
 	for _, cmd := range cmds {
-		if cmd.Op == command.Ack && as.OnAck != nil && as.isOpenHere(cmd) {
+		if isAck(cmd) && as.isOpenHere(cmd) {
 			as.OnAck(cmd.Lease)
 		}
 	}

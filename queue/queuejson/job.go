@@ -32,6 +32,9 @@ type JobStatus struct {
 
 	Origin *command.OriginStatus `json:"origin"`
 
+	StepCount uint64   `json:"step_count"` // with its sleeps and signals
+	Awaits    *Awaited `json:"awaits"`     // why a delayed job is delayed, if that is a sleep or a signal
+
 	Priority    uint64     `json:"priority"`
 	Tags        []string   `json:"tags"`
 	ExpiresAt   *time.Time `json:"expires_at,omitempty"`
@@ -70,6 +73,7 @@ func OfJob(j *queue.Job, name string) JobStatus {
 		PushedAt: utc(j.ID.Millis), DueAt: Moment(j.DueAt), EndedAt: Moment(j.EndedAt),
 		ReservedAt: Moment(j.ReservedAt), ReservedBy: j.Node, Worker: j.Worker, Stopping: j.Stopping,
 		Attempts: j.Attempts, Reason: j.Reason, Output: j.Output, History: ofAttempts(j.History), Stopped: j.Stopped,
+		StepCount: j.Kept.Count, Awaits: awaitedBy(j),
 
 		Priority: j.Priority(), Tags: append([]string{}, o.Tags...), ExpiresAt: Moment(j.ExpiresAt()),
 		MaxAttempts: number(o.MaxAttempts), MaxCrashes: number(o.MaxCrashes), Timeout: o.Timeout.Seconds(),
@@ -98,7 +102,7 @@ func JobSize(j *queue.Job) int {
 	size := func(texts ...string) int { return keys + QuotedSize([]byte(strings.Join(texts, ""))) }
 
 	n := QuotedSize(j.Payload) + size(j.Reason, j.Output, j.Worker, j.Options().UniqueKey) + size(j.Options().Tags...)
-	n += size(j.Name(), j.Group(), j.PushedBy)
+	n += size(j.Name(), j.Group(), j.PushedBy, j.Awaits.Name)
 	for _, a := range j.History {
 		n += size(a.Reason, a.Output, a.Worker)
 	}

@@ -144,13 +144,16 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 			c = c.Within(features)
 		}
 		size := 96 + len(c.Payload) + len(c.Options) + len(c.Items) + len(c.Origin) + len(c.Each) + len(c.Key)
-		if k.enc, err = c.Append(slices.Grow(k.enc, size)); err != nil {
+		if k.enc, err = c.Append(slices.Grow(k.enc, size+len(c.Pushes))); err != nil {
 			return err
 		}
 
 		k.records += c.Records()
 		if raftfsm.Pushes(c.Op) {
 			k.push, k.ready = c.Queue, c.ReadyJobs()
+		}
+		if push := c.FirstPush(); push != nil { // the leader finds the jobs of the others after the entry
+			k.push, k.ready = push.Queue, push.ReadyJobs()
 		}
 	}
 

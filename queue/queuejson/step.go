@@ -1,0 +1,71 @@
+package queuejson
+
+import (
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// Awaited is the sleep or the signal for which a job is delayed. The job's due_at says until when.
+type Awaited struct {
+	Kind string `json:"kind"` // sleep or signal
+	Name string `json:"name"`
+}
+
+func awaitedBy(j *queue.Job) *Awaited {
+	if j.Awaits.Name == "" {
+		return nil
+	}
+	return &Awaited{j.Awaits.Kind.String(), j.Awaits.Name}
+}
+
+// StepStatus is a queue.Step in JSON.
+type StepStatus struct {
+	Kind      string     `json:"kind"` // step, sleep or signal
+	Name      string     `json:"name"`
+	Attempt   uint64     `json:"attempt"`    // 0: a signal that came before any wait
+	StartedAt *time.Time `json:"started_at"` // of a sleep or a wait
+	Until     *time.Time `json:"until"`      // its planned end; null also for a wait without a time-out
+	EndedAt   *time.Time `json:"ended_at"`   // null: it has not ended
+	TimedOut  bool       `json:"timed_out"`
+	Result    *string    `json:"result"` // JSON in a string, so that no reader changes its numbers
+
+	SentBy      *command.OriginStatus `json:"sent_by"` // of a signal
+	Pushed      []PushedJob           `json:"pushed"`  // the first few
+	PushedCount uint64                `json:"pushed_count"`
+}
+
+// PushedJob is a queue.PushedJob in JSON.
+type PushedJob struct {
+	Queue string `json:"queue"`
+	ID    string `json:"id"`
+}
+
+// OfSteps turns the steps of a job into their JSON.
+func OfSteps(steps []queue.Step) []StepStatus {
+	all := make([]StepStatus, len(steps))
+	for i := range steps {
+		all[i] = ofStep(&steps[i])
+	}
+	return all
+}
+
+func ofStep(step *queue.Step) StepStatus {
+	s := StepStatus{
+		Kind: step.Kind.String(), Name: step.Name, Attempt: step.Attempt,
+		StartedAt: Moment(step.StartedAt), EndedAt: Moment(step.EndedAt), TimedOut: step.TimedOut(),
+		SentBy: command.StatusOfOrigin(step.SentBy), Pushed: []PushedJob{}, PushedCount: step.PushedCount,
+	}
+	if step.StartedAt != 0 && step.Lasts < queue.Forever {
+		s.Until = Moment(step.StartedAt + step.Lasts.Milliseconds())
+	}
+	if step.Result != "" {
+		s.Result = &step.Result
+	}
+
+	for _, job := range step.Pushed {
+		s.Pushed = append(s.Pushed, PushedJob{job.Queue, job.ID.String()})
+	}
+	return s
+}

@@ -1,0 +1,108 @@
+package queue
+
+import "pogod/internal/command"
+
+// rehearsal finds out whether the queues would accept several pushes, one after the other, and changes nothing. A
+// transaction cannot take back a part of its changes.
+//
+// It errs only on the safe side: two of the pushes that have the same key both count.
+type rehearsal struct {
+	state   *State
+	env     *Env
+	copies  map[string]*queueState // by name: only the definitions, and the gauges after the pushes so far
+	created int                    // queues that those pushes would create
+}
+
+// rehearse answers Accepted, or else for the first push that would be refused, as Result.RefusedPush reads it.
+func rehearse(s *State, env *Env, pushes []command.Command) (command.Result, error) {
+	r := rehearsal{state: s, env: env, copies: map[string]*queueState{}}
+	for i := range pushes {
+		answer, err := r.push(&pushes[i])
+		if err != nil || answer.Code != command.Accepted {
+			answer.Next = uint64(i + 1)
+			return answer, err
+		}
+	}
+	return command.Result{Code: command.Accepted}, nil
+}
+
+// push makes the checks of State.push.
+func (r *rehearsal) push(c *command.Command) (command.Result, error) {
+	q, refusal := r.open(c.Queue)
+	if q == nil {
+		return refusal, nil
+	}
+
+	payloads, err := payloadsOf(c)
+	if err != nil {
+		return command.Result{}, err
+	}
+	o, err := command.DecodeOptions(c.Options)
+	if err != nil {
+		return command.Result{}, err
+	}
+	if _, fits := c.OptionsOfEach(o); !fits || len(payloads) == 0 || sharesUniqueKey(c, o) {
+		return failure(command.Failure)
+	}
+
+	earlier, holder, err := r.claims(c.Queue, o)
+	if err != nil || earlier.exists() {
+		return command.Result{Code: command.Accepted}, err
+	}
+	if o.IdempotencyKey != "" {
+		if q.fullOfKeys() {
+			return command.Result{Code: command.Full, Count: q.def.MaxIdempotencyKeys}, nil
+		}
+		q.gauges.IdempotencyKeys++
+	}
+	if holder.exists() {
+		return command.Result{Code: command.Accepted}, nil
+	}
+
+	code := q.takes(payloads)
+	q.gauges.Ready += uint64(len(payloads))
+	for _, p := range payloads {
+		q.gauges.Bytes += uint64(len(p))
+	}
+	return command.Result{Code: code}, nil
+}
+
+// open returns the copy of the queue that a push goes to, or nil and the answer to that push.
+func (r *rehearsal) open(name string) (*queueState, command.Result) {
+	if q := r.copies[name]; q != nil {
+		return q, command.Result{}
+	}
+
+	s := r.state
+	def, accepts := s.definitionForPush(name)
+	if !accepts {
+		return nil, command.Result{Code: command.UnknownQueue}
+	}
+
+	q := &queueState{def: *def}
+	if known := s.queues.byName[name]; known != nil {
+		q.gauges = known.gauges
+	} else {
+		r.created++
+	}
+	if s.exceeds(r.env, r.created) {
+		return nil, tooManyQueues
+	}
+	r.copies[name] = q
+	return q, command.Result{}
+}
+
+// claims returns the jobs that have the idempotency key and the unique key of a push.
+func (r *rehearsal) claims(name string, o *command.Options) (earlier, holder claim, err error) {
+	q := r.state.queues.byName[name]
+	if q == nil {
+		return claim{}, claim{}, nil
+	}
+
+	earlier, err = q.readClaim(r.env.Tx, idempotencyKeys, o.IdempotencyKey)
+	if err != nil {
+		return claim{}, claim{}, err
+	}
+	holder, err = q.uniqueClaim(r.env, o.UniqueKey)
+	return earlier, holder, err
+}

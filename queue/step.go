@@ -1,0 +1,171 @@
+package queue
+
+import (
+	"fmt"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+	"pogod/storage"
+)
+
+// A handler runs from its top at each attempt, and skips the steps that its job has kept.
+
+// What a job keeps.
+const (
+	MaxSteps     = 1000    // with its sleeps and signals
+	MaxStepBytes = 1 << 20 // of all of them together
+	MaxStepName  = 256     // bytes
+	keptPushed   = 20      // the first jobs that a step has pushed; the others are only counted
+)
+
+// Forever is the time-out of a wait that has none.
+const Forever = command.MaxTime
+
+// StepKind says what a step is. Numbers are append-only.
+type StepKind uint8
+
+// The kinds. Each has its own names, so that no signal can stand in for a handler's work.
+const (
+	WorkStep   StepKind = 1 // a result of the handler
+	SleepStep  StepKind = 2
+	SignalStep StepKind = 3 // a signal, the wait for it, or both
+)
+
+var stepKindNames = map[StepKind]string{WorkStep: "step", SleepStep: "sleep", SignalStep: "signal"}
+
+// String returns the name used in JSON.
+func (k StepKind) String() string { return stepKindNames[k] }
+
+// StepKey names a step among those of its job.
+type StepKey struct {
+	Kind StepKind
+	Name string
+}
+
+// StepKeyOf returns the step that a KeepStep, Sleep, WaitFor or Signal is about.
+func StepKeyOf(c *command.Command) StepKey {
+	switch c.Op {
+	case command.KeepStep:
+		return StepKey{WorkStep, c.Step}
+	case command.Sleep:
+		return StepKey{SleepStep, c.Step}
+	}
+	return StepKey{SignalStep, c.Step}
+}
+
+func (k StepKey) valid() bool { return k.Name != "" && len(k.Name) <= MaxStepName }
+
+// Step is one thing that a job has done, or that has happened to it. Times are unix milliseconds.
+type Step struct {
+	StepKey
+	Attempt uint64 // that has kept it, or begun to wait; 0: a signal that came before any wait
+	EndedAt int64  // 0: a sleep or a wait that goes on, or whose job has expired meanwhile
+	Result  string // JSON: of the work, or the signal's value. "": no signal has come
+
+	StartedAt int64         // only of a sleep or a wait
+	Lasts     time.Duration // likewise: at most
+
+	SentBy string // the origin of a signal, as command.Origin encodes it
+
+	Pushed      []PushedJob // the first few
+	PushedCount uint64
+
+	order uint64 // a value of the counter
+}
+
+// PushedJob is a job that a step has pushed, or the earlier job that had its key.
+type PushedJob struct {
+	Queue string
+	ID    command.JobID
+}
+
+// Ended reports whether a handler goes past the step.
+func (s *Step) Ended() bool { return s.EndedAt != 0 }
+
+// TimedOut reports whether a wait has ended without its signal.
+func (s *Step) TimedOut() bool { return s.Kind == SignalStep && s.Ended() && s.Result == "" }
+
+func (s *Step) isSignal() bool { return s.Kind == SignalStep && s.Result != "" }
+
+// idBytes is what the id of a pushed job counts.
+const idBytes = 16
+
+// size is what the step counts against MaxStepBytes. It does not change when a sleep ends or a wait times out.
+func (s *Step) size() uint64 {
+	n := len(s.Name) + len(s.Result) + len(s.SentBy)
+	for _, job := range s.Pushed {
+		n += len(job.Queue) + idBytes
+	}
+	return uint64(n)
+}
+
+// StepTotals is how much a job keeps. It is in the job's record, so no command has to read all steps.
+type StepTotals struct {
+	Count, Bytes uint64
+}
+
+// with returns the totals after a step has been added. It replaces old, unless that is nil.
+func (t StepTotals) with(old, step *Step) StepTotals {
+	if old != nil {
+		t = t.without(old)
+	}
+	return StepTotals{t.Count + 1, t.Bytes + step.size()}
+}
+
+func (t StepTotals) without(step *Step) StepTotals {
+	return StepTotals{t.Count - 1, t.Bytes - step.size()}
+}
+
+func (t StepTotals) withinLimits() bool { return t.Count <= MaxSteps && t.Bytes <= MaxStepBytes }
+
+// weight is what it costs of an entry's budget to change or delete the steps.
+func (t StepTotals) weight() int {
+	const record = 64 // a step's key, times and numbers
+	if t.Count == 0 {
+		return 0
+	}
+	return storage.PageSize + int(t.Bytes+t.Count*record)
+}
+
+// fields has the tags of a stored step, given its encoded jobs. Its kind and name are in its key. Append-only.
+func (s *Step) fields(pushed *[]byte) tagged.Fields {
+	return tagged.Fields{
+		1: &s.order, 2: &s.Attempt, 3: &s.EndedAt, 4: &s.Result, 5: &s.StartedAt, 6: &s.Lasts, 7: &s.SentBy,
+		8: pushed, 9: &s.PushedCount,
+	}
+}
+
+// fields has the tags of a pushed job. Append-only.
+func (j *PushedJob) fields() tagged.Fields {
+	return tagged.Fields{1: &j.Queue, 2: &j.ID.Millis, 3: &j.ID.Seq}
+}
+
+func (s *Step) encode() []byte {
+	var pushed []byte
+	for _, job := range s.Pushed {
+		pushed = tagged.Item(pushed, job.fields().Append(nil))
+	}
+	return s.fields(&pushed).Append(make([]byte, 0, 48+len(s.Result)+len(s.SentBy)+len(pushed)+storage.SealSize))
+}
+
+func decodeStep(key StepKey, p []byte) (*Step, error) {
+	s := &Step{StepKey: key}
+	var pushed []byte
+	err := s.fields(&pushed).Decode(p)
+	if err == nil {
+		err = tagged.Each(pushed, s.decodePushed)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("a stored step: %w", err)
+	}
+	return s, nil
+}
+
+// decodePushed adds an encoded job to those that the step has pushed.
+func (s *Step) decodePushed(item []byte) error {
+	var job PushedJob
+	err := job.fields().Decode(item)
+	s.Pushed = append(s.Pushed, job)
+	return err
+}

@@ -1,0 +1,123 @@
+package queue
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+
+	"pogod/storage"
+)
+
+// steps are those of one job, in a transaction. Each is a record of its own, so the last costs no more than the first.
+// They are stored under the number of the first job of a chain of retries, so a retry moves none of them.
+//
+// The methods that change steps keep Job.Kept correct. Their caller stores the job.
+type steps struct {
+	queue *queueState
+	tx    *storage.Tx
+	job   *Job
+}
+
+func (q *queueState) steps(tx *storage.Tx, j *Job) steps { return steps{q, tx, j} }
+
+func (ss steps) prefix() []byte { return seqKey(ss.job.FirstID().Seq) }
+
+func (ss steps) key(k StepKey) []byte { return append(append(ss.prefix(), byte(k.Kind)), k.Name...) }
+
+// find returns a step, or nil.
+func (ss steps) find(k StepKey) (*Step, error) {
+	if ss.job.Kept.Count == 0 {
+		return nil, nil
+	}
+	v, err := ss.queue.get(ss.tx, stepRecords, ss.key(k))
+	if v == nil {
+		return nil, err
+	}
+	return decodeStep(k, v)
+}
+
+// all returns the steps in the order in which they began.
+func (ss steps) all() (all []Step, err error) {
+	if ss.job.Kept.Count == 0 {
+		return nil, nil
+	}
+
+	prefix := ss.prefix()
+	err = ss.queue.walk(ss.tx, stepRecords, prefix, func(k, v []byte) (bool, error) {
+		k, ours := bytes.CutPrefix(k, prefix)
+		if !ours {
+			return false, nil
+		}
+		step, err := decodeStep(StepKey{StepKind(k[0]), string(k[1:])}, v)
+		if err == nil {
+			all = append(all, *step)
+		}
+		return true, err
+	})
+
+	slices.SortFunc(all, func(a, b Step) int { return cmp.Compare(a.order, b.order) })
+	return all, err
+}
+
+// haveRoomFor reports whether a step may be added, or replace old.
+func (ss steps) haveRoomFor(old, step *Step) bool { return ss.job.Kept.with(old, step).withinLimits() }
+
+// put adds a step, or replaces old with it. A full queue does not refuse it: the job was accepted, and must go on to
+// make room.
+func (ss steps) put(old, step *Step) error {
+	j := ss.job
+	before := j.Kept
+	j.Kept = before.with(old, step)
+	if !j.State.Ended() {
+		ss.queue.gauges.Bytes = ss.queue.gauges.Bytes - before.Bytes + j.Kept.Bytes
+		ss.queue.dirty = true
+	}
+
+	ss.tx.Scattered(1)
+	return ss.queue.put(ss.tx, stepRecords, ss.key(step.StepKey), step.encode())
+}
+
+// endAwaited ends the sleep or the wait of a delayed job, if it has one. A wait has timed out then.
+func (ss steps) endAwaited(now int64) error {
+	if ss.job.Awaits == (StepKey{}) {
+		return nil
+	}
+	old, err := ss.find(ss.job.Awaits)
+	if old == nil {
+		return cmp.Or(err, fmt.Errorf("%w: job %s has lost the step that it awaits", ErrInconsistent, ss.job.ID))
+	}
+
+	ended := *old
+	ended.EndedAt = now
+	return ss.put(old, &ended)
+}
+
+// dropAll deletes the steps of a job that does not count against its queue's bytes.
+func (ss steps) dropAll() error {
+	return ss.drop(func(*Step) bool { return true })
+}
+
+// dropAllButSignals is dropAll for a job that starts again. Nobody would send its signals a second time.
+func (ss steps) dropAllButSignals() error {
+	return ss.drop(func(s *Step) bool { return !s.isSignal() })
+}
+
+func (ss steps) drop(goes func(*Step) bool) error {
+	all, err := ss.all()
+	if err != nil || len(all) == 0 {
+		return err
+	}
+
+	ss.tx.Scattered(ss.job.Kept.weight() / storage.PageSize)
+	for i := range all {
+		if !goes(&all[i]) {
+			continue
+		}
+		ss.job.Kept = ss.job.Kept.without(&all[i])
+		if err := ss.queue.delete(ss.tx, stepRecords, ss.key(all[i].StepKey)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
