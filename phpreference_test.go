@@ -40,6 +40,7 @@ func TestReferenceOfPHP(t *testing.T) {
 	for _, section := range [][2]string{
 		{"Functions", "pogo"},
 		{"Functions for many short jobs", "pogo-batches"},
+		{"Functions for steps", "pogo-steps"},
 		{"Functions for frameworks", "pogo-frameworks"},
 		{"Functions for pages", "pogo-pages"},
 		{"Functions for locks and values", "pogo-locks"},

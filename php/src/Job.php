@@ -5,6 +5,9 @@ declare(strict_types=1);
 namespace Pogod;
 
 use ArrayObject;
+use DateInterval;
+use DateTimeInterface;
+use Pogod\Steps\NodeJournal;
 use ValueError;
 
 /** One delivery of a job, as a worker's handler gets it. */
@@ -13,7 +16,7 @@ final readonly class Job
     private const UNAVAILABLE = 2;
     private const NOT_YET = 7;
 
-    /** @var ArrayObject<string, true> what changes, although the job does not */
+    /** @var ArrayObject<string, mixed> what changes, although the job does not */
     private ArrayObject $marks;
 
     /**
@@ -73,9 +76,46 @@ final readonly class Job
             : $code;
     }
 
-    /** Whether postpone() was called. */
+    /** Whether postpone() was called, or sleep() or waitFor() has ended the attempt. */
     public function isPostponed(): bool
     {
-        return isset($this->marks['postponed']);
+        return isset($this->marks['postponed']) || ($this->marks['steps'] ?? null)?->suspension() !== null;
+    }
+
+    /**
+     * Calls $work unless an earlier attempt has finished this step, and returns its result. See Steps::step().
+     *
+     * @param callable(): mixed $work
+     */
+    public function step(string $name, callable $work): mixed
+    {
+        return $this->steps()->step($name, $work);
+    }
+
+    /** Lets the job go on after a time, without a process. See Steps::sleep(). */
+    public function sleep(string $name, DateTimeInterface|DateInterval|int|float $until): void
+    {
+        $this->steps()->sleep($name, $until);
+    }
+
+    /** Returns the value of a signal once that has come, or null after the time-out. See Steps::waitFor(). */
+    public function waitFor(string $name, DateTimeInterface|DateInterval|int|float|null $timeout = null): mixed
+    {
+        return $this->steps()->waitFor($name, $timeout);
+    }
+
+    /** The steps of this delivery, for code that needs nothing else of it. */
+    public function steps(): Steps
+    {
+        return $this->marks['steps'] ??= new Steps(new NodeJournal($this->queue, $this->id));
+    }
+
+    /** A copy for a unit test, such as within Fake::run(). */
+    public function withSteps(Steps $steps): self
+    {
+        $job = new self($this->id, $this->queue, $this->payload, $this->attempts, $this->job, $this->group);
+        $job->marks['steps'] = $steps;
+
+        return $job;
     }
 }

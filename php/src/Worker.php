@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod;
 
+use Pogod\Steps\Suspended;
+
 /** The loop of a worker script. */
 final class Worker
 {
@@ -19,6 +21,8 @@ final class Worker
      * A handler may settle its job itself, with pogo_queue_release or pogo_queue_fail and the job's queue and id;
      * the ack after it changes nothing then. To try later without spending an attempt: `return $job->postpone(30);`
      *
+     * A handler that sleeps or waits leaves by the exception Suspended, which ends only that attempt.
+     *
      * In a worker with `work_ahead`, the next job does not wait until the ack is on disk.
      *
      * @param callable(Job): mixed $handler what it returns is not used
@@ -28,7 +32,15 @@ final class Worker
         $ack = function_exists('pogo_queue_ack_async') ? pogo_queue_ack_async(...) : pogo_queue_ack(...);
         $one = static function (string $message) use ($handler, $ack): void {
             $job = Job::fromMessage($message);
-            $handler($job);
+            try {
+                $handler($job);
+            } catch (Suspended $e) {
+                if ($e->isLost) {
+                    trigger_error("job {$job->job} of queue {$job->queue} stops at {$e->getMessage()}", E_USER_WARNING);
+                }
+
+                return;
+            }
             if ($job->isPostponed()) { // on an older node, an ack would replace a call that got no quorum
                 return;
             }

@@ -50,6 +50,7 @@ type Queue interface {
 	Pause(ctx context.Context, queue string) error
 	PauseFor(ctx context.Context, queue string, d time.Duration) error
 	Resume(ctx context.Context, queue string) error
+	Restart(ctx context.Context, queue, id string) (command.JobID, error)
 }
 
 // Runners hands jobs to the processes that ask for them. *workers.Runners implements it.
@@ -81,6 +82,8 @@ type Server struct {
 	QueueOrder func() []string
 	// KV has the locks and values. Set it before the link listens.
 	KV kv.Store
+	// Steps keeps the steps of jobs. Set it before the link listens.
+	Steps Steps
 	// Taker describes who asks for a lock; nil: locks do not keep that. Set it before the link listens.
 	Taker func(c *link.Conn, origin command.OriginKind) string
 
@@ -154,6 +157,9 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	case link.Ended:
 		return s.ended(c, f)
 
+	case link.Steps, link.KeepStep, link.Sleep, link.WaitFor, link.Signal:
+		return stepCall{s, c}.serve(op, f)
+
 	case link.Status:
 		return s.status(c, f)
 	case link.List:
@@ -162,7 +168,7 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.failed(c, f)
 	case link.Delete:
 		return s.delete(c, f)
-	case link.RetryFailed, link.ForgetFailed:
+	case link.RetryFailed, link.RestartFailed, link.ForgetFailed:
 		return s.onFailedJob(c, op, f)
 	case link.PurgeFailed, link.Clear, link.Resume:
 		return s.onQueue(c, op, f)
@@ -263,16 +269,21 @@ func (s *Server) onFailedJob(c *link.Conn, op link.Op, f *link.Fields) error {
 		return err
 	}
 
-	if op == link.RetryFailed {
-		job, err := s.queue.RetryFailed(s.ctx, name, id)
-		if err != nil {
-			why := refusal{Gone: errors.Is(err, queue.ErrUnknownJob), KeyTaken: errors.Is(err, queue.ErrKeyTaken)}
-			return s.refuseAs(c, why, err)
-		}
-		return s.answerJob(c, client.Pushed{ID: job}, nil)
+	if op == link.ForgetFailed {
+		n, err := s.queue.ForgetFailed(s.ctx, name, id)
+		return s.answerCount(c, n, err)
 	}
-	n, err := s.queue.ForgetFailed(s.ctx, name, id)
-	return s.answerCount(c, n, err)
+
+	retry := s.queue.RetryFailed
+	if op == link.RestartFailed {
+		retry = s.queue.Restart
+	}
+	job, err := retry(s.ctx, name, id)
+	if err != nil {
+		why := refusal{Gone: errors.Is(err, queue.ErrUnknownJob), KeyTaken: errors.Is(err, queue.ErrKeyTaken)}
+		return s.refuseAs(c, why, err)
+	}
+	return s.answerJob(c, client.Pushed{ID: job}, nil)
 }
 
 // seconds returns -1 for a delay that is out of bounds, which check refuses.
@@ -328,9 +339,10 @@ type refusal struct {
 
 	HeldBack bool `json:"held_back,omitzero"` // the feature level is too low, so nothing was done
 
-	// Why a retry has done nothing. Both have the code of an unknown outcome.
-	Gone     bool `json:"gone,omitzero"`      // there is no such failed job
-	KeyTaken bool `json:"key_taken,omitzero"` // another job has its unique key
+	// Why a call has done nothing. These have the code of an unknown outcome.
+	Gone     bool `json:"gone,omitzero"`      // there is no such job to retry, or to signal
+	KeyTaken bool `json:"key_taken,omitzero"` // another job has the unique key of the one to retry
+	NotHeld  bool `json:"not_held,omitzero"`  // the delivery of a step has lost its job
 }
 
 func (s *Server) refuse(c caller, err error) error { return s.refuseAs(c, refusal{}, err) }

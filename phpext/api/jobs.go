@@ -60,12 +60,7 @@ func (s *Server) pushWith(c *link.Conn, f *link.Fields) error {
 func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {
 	name, list, options := f.String(), link.NewFields(f.Bytes()), f.Bytes()
 	origin := s.origin(c, f)
-	var payloads [][]byte
-	for list.More() {
-		if p := list.Bytes(); len(payloads) <= command.MaxRecords { // one too many is enough to be refused
-			payloads = append(payloads, p)
-		}
-	}
+	payloads := readPayloads(list)
 	if err := errors.Join(f.Done(), list.Done()); err != nil {
 		return err
 	}
@@ -85,6 +80,15 @@ func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {
 	}
 	doc := pushedJobs{OK: true, IDs: pushed.IDs(), Duplicate: pushed.Duplicate, Code: command.Accepted}
 	return s.accept(c, doc)
+}
+
+func readPayloads(list *link.Fields) (payloads [][]byte) {
+	for list.More() {
+		if p := list.Bytes(); len(payloads) <= command.MaxRecords { // one too many is enough to be refused
+			payloads = append(payloads, p)
+		}
+	}
+	return payloads
 }
 
 // listedJobs is the JSON of pogo_queue_list.

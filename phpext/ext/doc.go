@@ -17,11 +17,14 @@
 //	6   locks.c       the functions of section Locks and values
 //	6   reserve.c     pogo_queue_reserve, and the end of what a request holds
 //	6   settle.c      pogo_queue_settle_many
+//	6   steps.c       the functions for steps, sleeps and signals
 //	5   dispatch.c    the functions of section Dispatch, the results of a pool's processes
 //	5   websocket.c   the functions of section WebSocket
 //	5   answer.c      the node's JSON, or the refusal that the extension gives in its place
 //	5   origin.c      where a job or a lock comes from
 //	4   call.c        one blocking call to the node
+//	4   arguments.c   checks arguments, and turns lists into fields
+//	4   collect.c     pushes that wait for their step
 //	3   link.c        the node's socket: connection, frames, waiting, calling off
 //	2   locate.c      which node a PHP talks to
 //	2   limit.c       max_execution_time

@@ -5,7 +5,9 @@
 #include "base.h"
 
 #include "answer.h"
+#include "arguments.h"
 #include "call.h"
+#include "collect.h"
 #include "dispatch.h"
 #include "interrupt.h"
 #include "link.h"
@@ -42,15 +44,6 @@ static bool is_attempt(const zend_string *id) {
   return lease && pogo_in_worker() && ZEND_STRTOUL(lease + 1, NULL, 10) == POGO_G(worker).lease;
 }
 
-/* Throws for a time that is out of bounds, or NAN. */
-static bool bad_delay(uint32_t argument, double seconds) {
-  if (seconds >= 0 && seconds <= POGO_MAX_DELAY) {
-    return false;
-  }
-  zend_argument_value_error(argument, "must be between 0 and " ZEND_LONG_FMT " seconds (ten years)", POGO_MAX_DELAY);
-  return true;
-}
-
 /* ---- the functions ---- */
 
 ZEND_FUNCTION(pogo_queue_push) {
@@ -62,8 +55,12 @@ ZEND_FUNCTION(pogo_queue_push) {
     Z_PARAM_OPTIONAL
     Z_PARAM_LONG(delay)
   ZEND_PARSE_PARAMETERS_END();
-  if (bad_delay(3, (double)delay)) {
+  if (pogo_bad_delay(3, (double)delay)) {
     RETURN_THROWS();
+  }
+  if (pogo_collecting()) {
+    pogo_collect_delayed(return_value, queue, payload, delay);
+    return;
   }
 
   pogo_origin from;
@@ -139,7 +136,7 @@ static void on_delivery(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
     Z_PARAM_OPTIONAL
     Z_PARAM_LONG(delay)
   ZEND_PARSE_PARAMETERS_END();
-  if (bad_delay(3, (double)delay)) {
+  if (pogo_bad_delay(3, (double)delay)) {
     RETURN_THROWS();
   }
 
@@ -160,7 +157,7 @@ ZEND_FUNCTION(pogo_queue_postpone) {
     Z_PARAM_DOUBLE(seconds)
     Z_PARAM_STR(hold)
   ZEND_PARSE_PARAMETERS_END();
-  if (bad_delay(3, seconds)) {
+  if (pogo_bad_delay(3, seconds)) {
     RETURN_THROWS();
   }
   if (ZSTR_LEN(hold) && !zend_string_equals_literal(hold, "group") && !zend_string_equals_literal(hold, "queue")) {
@@ -203,7 +200,7 @@ ZEND_FUNCTION(pogo_queue_release_as) {
     Z_PARAM_DOUBLE(seconds)
     Z_PARAM_STR(reason)
   ZEND_PARSE_PARAMETERS_END();
-  if (bad_new_payload(payload) || bad_delay(4, seconds)) {
+  if (bad_new_payload(payload) || pogo_bad_delay(4, seconds)) {
     RETURN_THROWS();
   }
 
@@ -250,6 +247,13 @@ ZEND_FUNCTION(pogo_queue) {
   ZEND_PARSE_PARAMETERS_START(1, 1)
     Z_PARAM_STR(data)
   ZEND_PARSE_PARAMETERS_END();
+  if (pogo_collecting()) {
+    zend_string *queue = zend_string_init(ZEND_STRL("default"), false);
+    pogo_collect_one(return_value, queue, data, NULL);
+    zend_string_release(queue);
+    zval_ptr_dtor(return_value);
+    RETURN_LONG(1);
+  }
 
   pogo_answer a;
   pogo_origin from;
@@ -281,6 +285,7 @@ static void on_failed(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
 }
 
 ZEND_FUNCTION(pogo_queue_retry_failed) { on_failed(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RETRY_FAILED); }
+ZEND_FUNCTION(pogo_queue_restart_failed) { on_failed(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RESTART_FAILED); }
 ZEND_FUNCTION(pogo_queue_forget_failed) { on_failed(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_FORGET_FAILED); }
 
 static void on_queue(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
@@ -303,7 +308,7 @@ ZEND_FUNCTION(pogo_queue_pause) {
     Z_PARAM_OPTIONAL
     Z_PARAM_DOUBLE(seconds)
   ZEND_PARSE_PARAMETERS_END();
-  if (bad_delay(2, seconds)) {
+  if (pogo_bad_delay(2, seconds)) {
     RETURN_THROWS();
   }
 
@@ -337,26 +342,11 @@ ZEND_FUNCTION(pogo_queue_push_with) {
     Z_PARAM_ARRAY(options)
   ZEND_PARSE_PARAMETERS_END();
 
-  call_with(return_value, POGO_PUSH_WITH, queue, payload, options);
-}
-
-/* Writes each payload as a field. It stops once the call is sure to be refused as too long, because
- * the copy counts against PHP's memory limit. False: an exception. */
-static bool take_payloads(smart_str *fields, HashTable *payloads) {
-  zval *v;
-  ZEND_HASH_FOREACH_VAL(payloads, v) {
-    ZVAL_DEREF(v);
-    if (Z_TYPE_P(v) != IS_STRING) {
-      zend_argument_type_error(2, "must be an array of strings, %s given", zend_zval_value_name(v));
-      return false;
-    }
-    if (smart_str_get_len(fields) < POGO_MAX_FRAME) {
-      uint32_t len = (uint32_t)MIN(Z_STRLEN_P(v), POGO_MAX_FRAME - smart_str_get_len(fields));
-      smart_str_appendl(fields, (const char *)&len, sizeof len);
-      smart_str_appendl(fields, Z_STRVAL_P(v), len);
-    }
-  } ZEND_HASH_FOREACH_END();
-  return true;
+  if (pogo_collecting()) {
+    pogo_collect_one(return_value, queue, payload, options);
+  } else {
+    call_with(return_value, POGO_PUSH_WITH, queue, payload, options);
+  }
 }
 
 ZEND_FUNCTION(pogo_queue_push_many) {
@@ -371,7 +361,12 @@ ZEND_FUNCTION(pogo_queue_push_many) {
   ZEND_PARSE_PARAMETERS_END();
 
   smart_str fields = {0};
-  if (take_payloads(&fields, payloads)) {
+  zval *wrong = pogo_append_strings(&fields, payloads);
+  if (wrong) {
+    zend_argument_type_error(2, "must be an array of strings, %s given", zend_zval_value_name(wrong));
+  } else if (pogo_collecting()) {
+    pogo_collect_many(return_value, queue, payloads, options);
+  } else {
     call_with(return_value, POGO_PUSH_MANY, queue, fields.s, options);
   }
   smart_str_free(&fields);

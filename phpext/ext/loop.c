@@ -156,7 +156,10 @@ static bool tell(pogo_worker *w, const char *signal) {
   ZVAL_UNDEF(&result);
 
   zend_fiber_switch_block();
+  bool bypassed = POGO_G(collection).bypassed;
+  POGO_G(collection).bypassed = true; /* its pushes are not those of the step that it interrupts */
   call_user_function(NULL, NULL, &handler, &result, 1, &argument);
+  POGO_G(collection).bypassed = bypassed;
   zend_fiber_switch_unblock();
 
   bool yes = Z_TYPE(result) == IS_TRUE;

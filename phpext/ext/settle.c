@@ -4,6 +4,7 @@
 #include "base.h"
 
 #include "answer.h"
+#include "arguments.h"
 #include "link.h"
 #include "printed.h"
 
@@ -15,21 +16,9 @@ static const struct {
   enum pogo_op op;
 } verbs[] = {{"ack", POGO_ACK}, {"release", POGO_RELEASE}, {"postpone", POGO_POSTPONE}, {"fail", POGO_FAIL}};
 
-/* The value under a key. Null counts as missing, and gives NULL. */
-static zval *member(HashTable *entry, const char *key) {
-  zval *v = zend_hash_str_find_deref(entry, key, strlen(key));
-  return v && Z_TYPE_P(v) != IS_NULL ? v : NULL;
-}
-
-static void append(smart_str *fields, pogo_field f) {
-  uint32_t len = (uint32_t)f.len;
-  smart_str_appendl(fields, (const char *)&len, sizeof len);
-  smart_str_appendl(fields, f.p ? f.p : (const char *)&f.number, len);
-}
-
 /* Writes the fields of one entry, or returns what it lacks. */
 static const char *take_entry(smart_str *fields, HashTable *entry) {
-  zval *queue = member(entry, "queue"), *id = member(entry, "id");
+  zval *queue = pogo_member(entry, "queue"), *id = pogo_member(entry, "id");
   if (!queue || !id || Z_TYPE_P(queue) != IS_STRING || Z_TYPE_P(id) != IS_STRING) {
     return "the strings \"queue\" and \"id\"";
   }
@@ -38,7 +27,7 @@ static const char *take_entry(smart_str *fields, HashTable *entry) {
   zval *value = NULL;
   int given = 0;
   for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++) {
-    zval *v = member(entry, verbs[i].key);
+    zval *v = pogo_member(entry, verbs[i].key);
     if (v) {
       op = verbs[i].op;
       value = v;
@@ -62,15 +51,15 @@ static const char *take_entry(smart_str *fields, HashTable *entry) {
       return "a number of seconds, from 0 to ten years, as \"release\" or \"postpone\"";
     }
   }
-  if (member(entry, "hold") || member(entry, "delay")) { /* ignored, they would surprise */
+  if (pogo_member(entry, "hold") || pogo_member(entry, "delay")) { /* ignored, they would surprise */
     return "no \"hold\" and no \"delay\": the seconds are the value of \"release\" or \"postpone\"";
   }
 
-  append(fields, pogo_int(op));
-  append(fields, pogo_cut(Z_STR_P(queue), MAX_NAME));
-  append(fields, pogo_cut(Z_STR_P(id), MAX_NAME));
-  append(fields, pogo_millis(seconds));
-  append(fields, pogo_cut(op == POGO_FAIL ? Z_STR_P(value) : NULL, MAX_REASON));
+  pogo_append(fields, pogo_int(op));
+  pogo_append(fields, pogo_cut(Z_STR_P(queue), MAX_NAME));
+  pogo_append(fields, pogo_cut(Z_STR_P(id), MAX_NAME));
+  pogo_append(fields, pogo_millis(seconds));
+  pogo_append(fields, pogo_cut(op == POGO_FAIL ? Z_STR_P(value) : NULL, MAX_REASON));
   return NULL;
 }
 

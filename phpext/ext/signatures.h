@@ -48,6 +48,20 @@ FUNCTION(pogo_queue_clear, IS_STRING, 1, STRING(queue))
 FUNCTION(pogo_queue_pause, IS_STRING, 1, STRING(queue) OPTIONAL(IS_DOUBLE, seconds, "0.0"))
 FUNCTION(pogo_queue_resume, IS_STRING, 1, STRING(queue))
 
+/* Steps: steps.c, collect.c and functions.c */
+FUNCTION(pogo_queue_steps, IS_STRING, 2, STRING(queue) STRING(deliveryId))
+FUNCTION(pogo_queue_step, IS_STRING, 3,
+         STRING(queue) STRING(deliveryId) STRING(name) OPTIONAL(IS_STRING, result, "'null'")
+         OPTIONAL(IS_ARRAY, pushes, "[]"))
+FUNCTION(pogo_queue_collect, IS_ARRAY, 1, CALLABLE(work))
+FUNCTION(pogo_queue_uncollected, IS_MIXED, 1, CALLABLE(work))
+FUNCTION(pogo_queue_sleep, IS_STRING, 4, STRING(queue) STRING(deliveryId) STRING(name) FLOAT(seconds))
+FUNCTION(pogo_queue_wait_for, IS_STRING, 3, STRING(queue) STRING(deliveryId) STRING(name) NULLABLE(IS_DOUBLE, timeout))
+FUNCTION(pogo_queue_signal, IS_STRING, 3, STRING(queue) STRING(jobId) STRING(name) OPTIONAL(IS_STRING, value, "'true'"))
+FUNCTION(pogo_queue_signal_key, IS_STRING, 3,
+         STRING(queue) STRING(uniqueKey) STRING(name) OPTIONAL(IS_STRING, value, "'true'"))
+FUNCTION(pogo_queue_restart_failed, IS_STRING, 2, STRING(queue) STRING(failedId))
+
 /* The loop of a worker script: loop.c */
 FUNCTION(pogo_worker_wait, IS_STRING, 1, FLOAT(seconds))
 FUNCTION(pogo_worker_sleep, _IS_BOOL, 1, FLOAT(seconds))

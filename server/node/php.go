@@ -46,6 +46,7 @@ func (n *node) startPHP() (err error) {
 	handler := api.New(n.life, n.queue, demand, n.tasks, n.hosts, func() bool { return n.status.Ready() == nil })
 	handler.QueueOrder = func() []string { return n.current.Config().Queue.Order }
 	handler.KV = n.kv
+	handler.Steps = n.queue
 	handler.Taker = n.takers().Describe
 	n.queue.OnFail = n.runners.LogFailure
 	if n.progress != nil {

@@ -1,0 +1,81 @@
+//go:build php
+
+package node_test
+
+import (
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"pogod/cluster_test/harness"
+)
+
+func TestE2ESteps(t *testing.T) {
+	t.Parallel()
+	s := startSite(t, "[queue.orders]\n[queue.mail]\n[queue.default]\n[queue.small]\nmax_messages = 1\n"+
+		"[queue.receipts]\n[queue.package]\nmax_attempts = 1\nbackoff = []\n"+worker(t, "package", "steps.php", 1))
+
+	t.Run("the functions", func(t *testing.T) {
+		extension := filepath.Join(filepath.Dir(pogod(t)), "pogo.so")
+		if code, out, errs := ran(t, s.plainPHP(t, extension, "cli/steps.php")); code != 0 || out != "ok" {
+			t.Errorf("%d %s%s", code, out, errs)
+		}
+	})
+
+	t.Run("a crash within a step", func(t *testing.T) {
+		job := s.push(t, "package", "crash")
+		harness.Eventually(t, "the job waits for its signal", func() bool {
+			list := s.call(t, "pogo_queue_list", "package", "delayed").text(t)
+			return strings.Contains(list, `"awaits":{"kind":"signal","name":"delivered"}`)
+		})
+		s.call(t, "pogo_queue_signal", "package", job, "delivered", `{"by":"post"}`)
+		s.await(t, "package", job, `delivered {"by":"post"}`, 1)
+		harness.Eventually(t, "the job is acked", func() bool { return s.queue(t, "package").Acked == 1 })
+
+		for what, want := range map[string]int{"charge": 1, "receipt": 2, "harm": 0} {
+			if got := len(s.notes(t, "package", job, what)); got != want {
+				t.Errorf("%s ran %d times, want %d", what, got, want)
+			}
+		}
+		if got := s.queue(t, "receipts").Enqueued; got != 1 {
+			t.Errorf("%d receipts were pushed", got)
+		}
+		if log := s.log(t); regexp.MustCompile(`without settling|stops at`).MatchString(log) {
+			t.Error(log)
+		}
+	})
+
+	t.Run("the limit", func(t *testing.T) {
+		job := s.push(t, "package", "endless")
+		harness.Eventually(t, "the job fails", func() bool { return s.queue(t, "package").Failed == 1 })
+		if got := s.failedList(t, "package")[0].Reason; !strings.Contains(got, `step "step 1001": a job keeps at most`) {
+			t.Error(got)
+		}
+		if len(s.notes(t, "package", job, "one too many")) > 0 {
+			t.Error("a step ran that could not be kept")
+		}
+	})
+}
+
+func TestE2EStepsNeedTheirFeatureLevel(t *testing.T) {
+	t.Parallel()
+	s := startSite(t, "[queue.package]\nmax_attempts = 1\n"+worker(t, "package", "steps.php", 1), "feature_level = 2")
+
+	job := s.push(t, "package", "plain")
+	harness.Eventually(t, "the job fails", func() bool { return s.queue(t, "package").Failed == 1 })
+	want := `step "charge": steps, sleeps and signals need feature level 3`
+	if got := s.failedList(t, "package")[0].Reason; !strings.Contains(got, want) {
+		t.Error(got)
+	}
+	if len(s.notes(t, "package", job, "charge")) > 0 {
+		t.Error("a step ran that could not be kept")
+	}
+
+	if got := s.call(t, "pogo_queue_signal", "package", job, "x").text(t); !strings.Contains(got, `"held_back":true`) {
+		t.Error(got)
+	}
+	if got := s.call(t, "pogo_queue_restart_failed", "package", job).text(t); !strings.Contains(got, `"ok":true`) {
+		t.Error(got)
+	}
+}

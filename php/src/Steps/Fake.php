@@ -1,0 +1,144 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Steps;
+
+use LogicException;
+use Pogod\Steps;
+
+/**
+ * Stands for pogod in a unit test of one job. It keeps the job's steps, and lets the test end a sleep or send a signal.
+ *
+ *     $fake = new Fake();
+ *     $fake->run(fn (Steps $steps) => fulfil($steps, $order));  // up to the first sleep or wait
+ *     $fake->signal('delivered');                               // runs the handler again
+ *     $fake->skip('before-review');
+ *
+ * Jobs that a step pushes are pushed as they would be outside a step.
+ */
+final class Fake implements Journal
+{
+    /** @var array<string, string> */
+    private array $results = [];
+
+    /** @var array<string, string> */
+    private array $signals = [];
+
+    /** @var array<string, true> the sleeps and the waits whose time is over */
+    private array $skipped = [];
+
+    /** @var array{name: string, seconds: ?float}|null */
+    private ?array $awaited = null;
+
+    /** @var (callable(Steps): mixed)|null */
+    private mixed $handler = null;
+
+    private bool $finished = false;
+
+    /**
+     * Makes one attempt. It ends when the handler returns, sleeps or waits. An exception of the handler goes on, and
+     * the next run() is the retry.
+     *
+     * @param callable(Steps): mixed $handler
+     */
+    public function run(callable $handler): self
+    {
+        $this->handler = $handler;
+        $this->awaited = null;
+        $this->finished = false;
+
+        $steps = new Steps($this);
+        try {
+            $handler($steps);
+        } catch (Suspended) {
+            // The test reads that from awaits().
+        }
+        $this->finished = $steps->suspension() === null;
+
+        return $this;
+    }
+
+    /** Sends a signal, also before the first run(). A job that waits for it goes on. */
+    public function signal(string $name, mixed $value = true): self
+    {
+        if (isset($this->skipped[$name])) {
+            throw new LogicException("signal \"$name\" comes too late: the job's wait for it has timed out");
+        }
+        $this->signals[$name] ??= Value::encode($value ?? true);
+
+        return $this->wake($name);
+    }
+
+    /** Ends a sleep, or lets a wait time out, also before the first run(). Without a name: the present one. */
+    public function skip(?string $name = null): self
+    {
+        $name ??= $this->awaits() ?? throw new LogicException('the job neither sleeps nor waits');
+        if (!isset($this->signals[$name])) {
+            $this->skipped[$name] = true;
+        }
+
+        return $this->wake($name);
+    }
+
+    /** The name of the sleep or the signal at which the job has stopped, or null. */
+    public function awaits(): ?string
+    {
+        return $this->awaited['name'] ?? null;
+    }
+
+    /** For how many seconds it would stop there. Null also for a wait without a time-out. */
+    public function seconds(): ?float
+    {
+        return $this->awaited['seconds'] ?? null;
+    }
+
+    /** Whether the last attempt has reached the end of the handler. */
+    public function isFinished(): bool
+    {
+        return $this->finished;
+    }
+
+    /** @return array<string, mixed> the results of the finished steps, by their names */
+    public function results(): array
+    {
+        return array_map(Value::decode(...), $this->results);
+    }
+
+    /** @internal */
+    public function step(string $name, callable $work): string
+    {
+        return $this->results[$name] ??= $work();
+    }
+
+    /** @internal */
+    public function sleep(string $name, float $seconds): void
+    {
+        $this->stopUnlessSkipped($name, $seconds);
+    }
+
+    /** @internal */
+    public function waitFor(string $name, ?float $timeout): ?string
+    {
+        if (!isset($this->signals[$name])) {
+            $this->stopUnlessSkipped($name, $timeout);
+        }
+
+        return $this->signals[$name] ?? null;
+    }
+
+    private function stopUnlessSkipped(string $name, ?float $seconds): void
+    {
+        if (isset($this->skipped[$name])) {
+            return;
+        }
+
+        $this->awaited = ['name' => $name, 'seconds' => $seconds];
+        throw new Suspended("\"$name\": the job goes on later");
+    }
+
+    private function wake(string $name): self
+    {
+        return $this->awaits() === $name ? $this->run($this->handler) : $this;
+    }
+}

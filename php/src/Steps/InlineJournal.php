@@ -1,0 +1,34 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Steps;
+
+/**
+ * For a job that runs at once, without a queue. Steps simply run. No time passes, as none does for a delay there.
+ *
+ * @internal
+ */
+final class InlineJournal implements Journal
+{
+    public function step(string $name, callable $work): string
+    {
+        return $work();
+    }
+
+    public function sleep(string $name, float $seconds): void
+    {
+    }
+
+    /** Without a time-out the handler expects that the signal has come, so it must not go on. */
+    public function waitFor(string $name, ?float $timeout): ?string
+    {
+        if ($timeout === null) {
+            throw new StepException(
+                "signal \"$name\": a job that runs without a queue can get no signal. In a test, fake its steps.",
+            );
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,26 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Steps;
+
+/**
+ * Where the steps of a job are kept. Results and values are JSON. Each method may throw Suspended or StepException.
+ *
+ * @internal
+ */
+interface Journal
+{
+    /**
+     * Returns the result that is kept, or else calls $work and keeps what that returns.
+     *
+     * @param callable(): string $work
+     */
+    public function step(string $name, callable $work): string;
+
+    /** Returns only if the sleep is over. */
+    public function sleep(string $name, float $seconds): void;
+
+    /** Returns only if the wait is over: with the value of the signal, or null after the time-out. */
+    public function waitFor(string $name, ?float $timeout): ?string;
+}

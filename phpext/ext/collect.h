@@ -1,0 +1,14 @@
+/* While pogo_queue_collect runs, the functions that push add their arguments to its list, and send nothing. */
+#ifndef POGO_COLLECT_H
+#define POGO_COLLECT_H
+
+#include "base.h"
+
+static inline bool pogo_collecting(void) { return POGO_G(collection).pushes && !POGO_G(collection).bypassed; }
+
+/* Each adds a push, and gives the JSON that its function returns. options may be NULL. */
+void pogo_collect_one(zval *return_value, zend_string *queue, zend_string *payload, zval *options);
+void pogo_collect_delayed(zval *return_value, zend_string *queue, zend_string *payload, zend_long seconds);
+void pogo_collect_many(zval *return_value, zend_string *queue, HashTable *payloads, zval *options);
+
+#endif
