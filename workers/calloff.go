@@ -30,10 +30,7 @@ func (rs *Runners) CallOff(c *link.Conn) {
 	if call.waited {
 		_ = c.Answer(0, nil) // a connection that is gone needs no answer
 	}
-	ctx, cancel := settleContext()
-	defer cancel()
-	rs.finishAll(ctx, call.unseen, command.Unstarted, "")
-	rs.signal()
+	rs.finishUnseen(call.unseen, command.Unstarted, "")
 }
 
 // reserveCall is a connection's last call of Reserve.

@@ -144,17 +144,21 @@ func (rs *Runners) undeliverable(a *attempts.Attempt, err error) {
 func (rs *Runners) withhold(all []*attempts.Attempt, cause command.Cause, reason string) {
 	r := runnerOf(all[0])
 	rs.wg.Go(func() { // ended by settleTimeout
-		ctx, cancel := settleContext()
-		defer cancel()
-		rs.finishAll(ctx, all, cause, reason)
-		rs.signal()
-
+		rs.finishUnseen(all, cause, reason)
 		if r.reserver != nil {
 			_ = r.conn.Answer(1, nothing) // a connection that is gone needs no answer
 			return
 		}
 		rs.setFree(r)
 	})
+}
+
+// finishUnseen ends attempts that no script has seen, and waits until they are released.
+func (rs *Runners) finishUnseen(all []*attempts.Attempt, cause command.Cause, reason string) {
+	ctx, cancel := settleContext()
+	defer cancel()
+	rs.finishAll(ctx, all, cause, reason)
+	rs.signal()
 }
 
 // answer delivers attempts of one connection. It does not wait for the peer to read.

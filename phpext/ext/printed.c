@@ -10,7 +10,8 @@
 
 static bool flushed;
 
-void pogo_printed_note(bool unflushed) { __atomic_store_n(&flushed, !unflushed, __ATOMIC_RELEASE); }
+void pogo_printed_some(void) { __atomic_store_n(&flushed, false, __ATOMIC_RELEASE); }
+void pogo_printed_none(void) { __atomic_store_n(&flushed, true, __ATOMIC_RELEASE); }
 
 void pogo_printed_flush(void) {
   if (!__atomic_load_n(&flushed, __ATOMIC_ACQUIRE)) {

@@ -6,7 +6,7 @@ package ext
 import "C"
 
 // Printed notes that the worker script has output, which the extension must flush before it settles a job.
-func Printed() { C.pogo_printed_note(true) }
+func Printed() { C.pogo_printed_some() }
 
 // Flushed notes that it has none. The extension then does not flush until the next call of Printed.
-func Flushed() { C.pogo_printed_note(false) }
+func Flushed() { C.pogo_printed_none() }

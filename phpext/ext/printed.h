@@ -8,7 +8,8 @@
 /* sapi_flush, unless the host has nothing to flush. */
 void pogo_printed_flush(void);
 /* The host says from any thread whether it has something. Until it has said so, it may have. */
-void pogo_printed_note(bool unflushed);
+void pogo_printed_some(void);
+void pogo_printed_none(void);
 #else
 #include "base.h"
 

@@ -6,17 +6,17 @@ import (
 	"os"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/internal/clock"
 )
 
 // CacheID changes when the page cache of a directory was lost: at a boot, and when its disk is attached anew. Zeros
 // mean that this cannot be told.
 type CacheID [sha256.Size]byte
 
-const bootFile = "/proc/sys/kernel/random/boot_id"
-
 // CacheOf returns the id for a directory. It leaves out the mount, which is a new one at each start of a container.
 func CacheOf(dir string) CacheID {
-	boot, err := os.ReadFile(bootFile)
+	boot, err := clock.BootID()
 	if err != nil {
 		return CacheID{}
 	}

@@ -63,7 +63,7 @@ type slot struct {
 func Open(cfg Config) (*Record, error) {
 	r := &Record{cfg: cfg, head: head{cache: cfg.Cache}, slots: map[uint64]slot{}, end: headSize}
 	if cfg.Cache == (CacheID{}) {
-		cfg.Log.Warn("the node cannot read " + bootFile + ": after a kill, the jobs that it has reserved are in doubt")
+		cfg.Log.Warn("the node cannot read the machine's boot id: after a kill, the jobs that it has reserved are in doubt")
 	}
 
 	content, _ := os.ReadFile(cfg.Path) // one that cannot be read says nothing
@@ -92,10 +92,19 @@ func (r *Record) Remove() error {
 	if r.file == nil {
 		return nil
 	}
+	return r.remove()
+}
 
-	_ = r.file.Close() // it is removed
-	r.file = nil
-	return os.Remove(r.cfg.Path)
+// remove deletes the file, and then closes it. mu is held.
+func (r *Record) remove() error {
+	if err := os.Remove(r.cfg.Path); err != nil && !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
+	if r.file != nil {
+		_ = r.file.Close() // it is removed
+		r.file = nil
+	}
+	return nil
 }
 
 // Appending must be called before these entries are written to the log.
@@ -237,7 +246,7 @@ func (r *Record) do(change func() error) error {
 		if why == nil || errors.Is(why, os.ErrClosed) { // after Close, another process may have the file
 			return why
 		}
-		if err := os.Remove(r.cfg.Path); err != nil && !errors.Is(err, os.ErrNotExist) {
+		if err := r.remove(); err != nil {
 			return fmt.Errorf("write the record of which jobs have begun: %w", errors.Join(why, err))
 		}
 
@@ -245,10 +254,7 @@ func (r *Record) do(change func() error) error {
 			r.cfg.Log.Warn("the node cannot record which jobs have begun: until it can, a kill leaves them in doubt",
 				"error", why)
 		}
-		if r.file != nil {
-			_ = r.file.Close() // it is removed
-		}
-		r.file, r.rewriteAt = nil, r.cfg.Clock.Mono()+rewriteEvery
+		r.rewriteAt = r.cfg.Clock.Mono() + rewriteEvery
 		return nil
 	})
 }

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"pogod/internal/clock"
 	"pogod/kv"
 )
 
@@ -23,7 +24,7 @@ type Machine struct {
 
 // ThisMachine returns the machine as this process sees it.
 func ThisMachine() Machine {
-	boot, noBoot := os.ReadFile("/proc/sys/kernel/random/boot_id")
+	boot, noBoot := clock.BootID()
 	processes, noProcesses := os.Readlink("/proc/self/ns/pid")
 	self, _ := os.Readlink("/proc/self") // another number: this /proc is that of another namespace
 	if noBoot != nil || noProcesses != nil || self != strconv.Itoa(os.Getpid()) {
