@@ -10,6 +10,7 @@ for ((i = 0; i < rounds; i++)); do
 	"$binary" -test.run '^$' -test.bench '^BenchmarkDisk$' -test.benchtime 1000x
 	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPPush$' -test.benchtime 16000x
 	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPCycle$' -test.benchtime 16000x
+	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPSteps$' -test.benchtime 10x
 	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPLock$' -test.benchtime 8000x
 	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPLockHandOver$' -test.benchtime 1000x
 	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPDispatch$' -test.benchtime 30000x

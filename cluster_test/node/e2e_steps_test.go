@@ -47,10 +47,15 @@ func TestE2ESteps(t *testing.T) {
 	})
 
 	t.Run("the limit", func(t *testing.T) {
+		before := s.applied(t)
 		job := s.push(t, "package", "endless")
 		harness.Eventually(t, "the job fails", func() bool { return s.queue(t, "package").Failed == 1 })
-		if got := s.failedList(t, "package")[0].Reason; !strings.Contains(got, `step "step 1001": a job keeps at most`) {
+		want := `step "step 1001": a job keeps at most`
+		if got := s.failedList(t, "package")[0].Reason; !strings.Contains(got, want) {
 			t.Error(got)
+		}
+		if entries := s.applied(t) - before; entries > 1200 { // the node has some entries of its own
+			t.Errorf("1,000 steps took %d entries", entries)
 		}
 		if len(s.notes(t, "package", job, "one too many")) > 0 {
 			t.Error("a step ran that could not be kept")
