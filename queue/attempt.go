@@ -92,7 +92,8 @@ func (s *State) running(q *queueState, id command.JobID) *Job {
 	return nil
 }
 
-// held returns the job whose current lease a command names. It is nil if that lease is not, or if its session has ended.
+// held returns the job whose lease a command names. It is nil if the job has another lease by now, or if the lease's
+// session has ended.
 func (s *State) held(env *Env, q *queueState, c *command.Command) *Job {
 	j := s.running(q, c.Job)
 	if j == nil || j.Lease != c.Lease || !env.Live(j.Session) {

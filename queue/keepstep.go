@@ -65,7 +65,7 @@ func (s *State) pushFor(env *Env, parent *Job, step *Step, pushes []command.Comm
 			return err
 		}
 		if r.Code != command.Accepted {
-			return fmt.Errorf("%w: queue %s refuses the push of a step that it has agreed to", ErrInconsistent, push.Queue)
+			return fmt.Errorf("%w: queue %s refuses a push that it has agreed to", ErrInconsistent, push.Queue)
 		}
 
 		jobs := min(push.Jobs(), len(unnamed))

@@ -62,7 +62,7 @@ function pogo_queue_step(
  * `$work` throws, they are dropped.
  *
  * Meanwhile each function that pushes answers *accepted* (1) with `"collected":true`, and with "" for an id. Only the
- * handler of `pogo_worker_on_signal` and `pogo_queue_uncollected` push as usual.
+ * handler of `pogo_worker_on_signal`, `pogo_queue_uncollected` and other processes push as usual.
  *
  * @param callable(): mixed $work what it returns is not used
  *

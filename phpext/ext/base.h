@@ -88,6 +88,7 @@ typedef struct {
 /* The pushes that pogo_queue_collect holds back; request memory. */
 typedef struct {
   HashTable *pushes; /* NULL: it does not run */
+  pid_t pid;         /* the process that collects; nobody would keep the pushes of one that it forks */
   bool bypassed;     /* pushes go to the node nevertheless */
 } pogo_collection;
 

@@ -62,7 +62,7 @@ static void call(zend_fcall_info *fci, zend_fcall_info_cache *fcc, zval *result)
     if (result && !Z_ISUNDEF(returned)) ZVAL_COPY_DEREF(result, &returned);
     zval_ptr_dtor(&returned); /* its destructor may push too */
   } zend_catch {
-    POGO_G(collection) = (pogo_collection){0};
+    pogo_collect_end();
     zend_bailout();
   } zend_end_try();
 }
@@ -79,9 +79,9 @@ ZEND_FUNCTION(pogo_queue_collect) {
   }
 
   HashTable *pushes = zend_new_array(0);
-  POGO_G(collection) = (pogo_collection){.pushes = pushes};
+  POGO_G(collection) = (pogo_collection){.pushes = pushes, .pid = pogo_pid()};
   call(&fci, &fcc, NULL);
-  POGO_G(collection) = (pogo_collection){0};
+  pogo_collect_end();
   RETURN_ARR(pushes);
 }
 

@@ -4,7 +4,13 @@
 
 #include "base.h"
 
-static inline bool pogo_collecting(void) { return POGO_G(collection).pushes && !POGO_G(collection).bypassed; }
+static inline bool pogo_collecting(void) {
+  const pogo_collection *c = &POGO_G(collection);
+  return c->pushes && !c->bypassed && c->pid == pogo_pid();
+}
+
+/* Ends the collection, if there is one. A request begins with that, because the last may have died in a fiber. */
+static inline void pogo_collect_end(void) { POGO_G(collection) = (pogo_collection){0}; }
 
 /* Each adds a push, and gives the JSON that its function returns. options may be NULL. */
 void pogo_collect_one(zval *return_value, zend_string *queue, zend_string *payload, zval *options);

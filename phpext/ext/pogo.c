@@ -3,6 +3,7 @@
 /* The module: its settings, its life, its section of phpinfo(). */
 #include "base.h"
 
+#include "collect.h"
 #include "dispatch.h"
 #include "host.h"
 #include "link.h"
@@ -78,6 +79,7 @@ static PHP_MSHUTDOWN_FUNCTION(pogo) {
 
 static PHP_RINIT_FUNCTION(pogo) {
   pogo_pid_rinit();
+  pogo_collect_end();
   POGO_G(worker) = (pogo_worker){0};
   POGO_G(tasks) = (pogo_tasks){0};
   POGO_G(project_socket)[0] = 0;

@@ -108,14 +108,29 @@ func (p *Pusher) checkOne(name string, payload []byte, o *PushOptions) error {
 	if o.Each != nil {
 		return OptionError("each is for a push of several jobs: use name, group and tags")
 	}
+	if err := p.checkOpen(name); err != nil {
+		return err
+	}
 	_, err := p.checkPush(name, payload)
 	return err
+}
+
+// checkOpen fails once the node has drained.
+func (p *Pusher) checkOpen(name string) error {
+	if !p.draining.Load() {
+		return nil
+	}
+	p.refused.add(name, refusals{shutdown: 1})
+	return queue.ErrShuttingDown
 }
 
 // PushMany pushes one job for each payload, all in one commit or none. All have the same options but for o.Each, and
 // an idempotency key applies to the whole call. It fails as Push does, and wraps the error in a PayloadError if one
 // payload caused it. It also fails with ErrTooMany, and with an OptionError for a unique key or an unfit o.Each.
 func (p *Pusher) PushMany(ctx context.Context, name string, payloads [][]byte, o PushOptions) (Pushed, error) {
+	if err := p.checkOpen(name); err != nil {
+		return Pushed{}, err
+	}
 	cmd, err := p.commandForMany(name, payloads, &o)
 	if cmd == nil {
 		return Pushed{}, err
@@ -180,11 +195,6 @@ func (o *PushOptions) encodeEach(jobs int) (list []byte, tags int, err error) {
 
 // checkPush makes the checks that need no log. blamed is the payload that fails one, or -1.
 func (p *Pusher) checkPush(name string, payloads ...[]byte) (blamed int, err error) {
-	if p.draining.Load() {
-		p.refused.add(name, refusals{shutdown: 1})
-		return -1, queue.ErrShuttingDown
-	}
-
 	limit, declared := p.replica.Queues().Declared(name)
 	for i, payload := range payloads {
 		if err := checkPayload(payload, limit); err != nil {

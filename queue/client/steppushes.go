@@ -28,7 +28,8 @@ type stepPushes struct {
 	queues  []string // of each push
 }
 
-// gather checks and encodes the pushes of a step. It fails as PushWith and PushMany do.
+// gather checks and encodes the pushes of a step. It fails as PushWith and PushMany do. But a node that has drained
+// takes them, as it takes an ack: the work is done, and would be done again.
 func (p *Pusher) gather(ctx context.Context, pushes []StepPush) (*stepPushes, error) {
 	all := &stepPushes{pusher: p}
 	jobs, tags := 0, 0
@@ -60,7 +61,7 @@ func (p *Pusher) gather(ctx context.Context, pushes []StepPush) (*stepPushes, er
 func (p *Pusher) commandForStep(ctx context.Context, push *StepPush) (cmd *command.Command, err error) {
 	if len(push.Payloads) == 1 && push.Options.Each == nil {
 		cmd = &command.Command{Op: command.Push, Queue: push.Queue, Payload: push.Payloads[0]}
-		err = p.checkOne(push.Queue, cmd.Payload, &push.Options)
+		_, err = p.checkPush(push.Queue, cmd.Payload)
 	} else {
 		cmd, err = p.commandForMany(push.Queue, push.Payloads, &push.Options)
 	}
