@@ -151,7 +151,7 @@ func (q *Queue) keys() []key {
 		row("max_messages", integer(&q.MaxMessages, 0, anyCount), Live,
 			"How many ready, delayed and reserved jobs the queue holds. 0 means no limit."),
 		row("max_bytes", integer(&q.MaxBytes, 0, anyCount), Live,
-			"The total payload size of the ready, delayed and reserved jobs. 0 means no limit."),
+			"The total size of the payloads and steps of the ready, delayed and reserved jobs. 0 means no limit."),
 		row("parked", boolean(&q.Parked, false), Live,
 			"Its jobs are meant to wait: this node reports neither their wait nor a missing worker."),
 		row("concurrency", integer(&q.Concurrency, 0, upToMillion), Live,
