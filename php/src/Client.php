@@ -26,8 +26,8 @@ use ValueError;
  * | the answer is late, cut off or not a node's, such as a proxy's 502, 503 or 504 | 5 | `the outcome is unknown` |
  *
  * publish() returns *hub unavailable* (6) in these cases, or *data too large* (4) for an event that is too large. The
- * client follows no redirect, and ignores `HTTP_PROXY`. With a pogo.so that is too old for locks and values, or for a
- * pause with a time, those use HTTP.
+ * client follows no redirect, and ignores `HTTP_PROXY`. With a pogo.so that is too old for locks and values, for a
+ * pause with a time, or for steps, those use HTTP.
  */
 final class Client
 {
@@ -61,7 +61,7 @@ final class Client
 
         $loaded = extension_loaded('pogo');
         $locks = $loaded && function_exists('pogo_lock_acquire');
-        $this->api = $locks && function_exists('pogo_queue_postpone') ? null : new Api(
+        $this->api = $locks && function_exists('pogo_queue_signal') ? null : new Api(
             self::setting($url, 'POGOD_URL'),
             $tokenFile && !$token ? null : self::setting($token, 'POGOD_TOKEN'),
             self::setting($tokenFile, 'POGOD_TOKEN_FILE'),
@@ -125,6 +125,30 @@ final class Client
     public function retryFailed(string $queue, string $failedId): string
     {
         return $this->queues?->retryFailed($queue, $failedId) ?? \pogo_queue_retry_failed($queue, $failedId);
+    }
+
+    /** Stands for `pogo_queue_restart_failed`. */
+    public function restartFailed(string $queue, string $failedId): string
+    {
+        return function_exists('pogo_queue_restart_failed')
+            ? \pogo_queue_restart_failed($queue, $failedId)
+            : (new Queues($this->api))->retryFailed($queue, $failedId, 'restart');
+    }
+
+    /** Stands for `pogo_queue_signal`. */
+    public function signal(string $queue, string $jobId, string $name, string $value = 'true'): string
+    {
+        return function_exists('pogo_queue_signal')
+            ? \pogo_queue_signal($queue, $jobId, $name, $value)
+            : (new Queues($this->api))->signal($queue, $jobId, $name, $value);
+    }
+
+    /** Stands for `pogo_queue_signal_key`. */
+    public function signalKey(string $queue, string $uniqueKey, string $name, string $value = 'true'): string
+    {
+        return function_exists('pogo_queue_signal_key')
+            ? \pogo_queue_signal_key($queue, $uniqueKey, $name, $value)
+            : (new Queues($this->api))->signalKey($queue, $uniqueKey, $name, $value);
     }
 
     /** Stands for `pogo_queue_forget_failed`. */

@@ -24,14 +24,29 @@ func (o *Operator) RunNow(ctx context.Context, name string, ids []command.JobID)
 // taken. The counts are also valid with an error: the first n+skipped ids were handled. Errors: ErrUnknownQueue,
 // ErrFull, those of Proposer.
 func (o *Operator) RetryThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error) {
-	n, skipped, err = o.proposeListed(ctx, command.Command{Op: command.RetryMany, Queue: name}, ids)
+	return o.retryThese(ctx, command.Command{Op: command.RetryMany, Queue: name}, ids)
+}
+
+// RestartThese is RetryThese for jobs that are to do all their steps again. They keep their signals.
+func (o *Operator) RestartThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error) {
+	cmd := command.Command{Op: command.RetryMany, Queue: name}
+	if err := o.replica.setFromStart(ctx, &cmd); err != nil {
+		return 0, 0, err
+	}
+	return o.retryThese(ctx, cmd, ids)
+}
+
+func (o *Operator) retryThese(
+	ctx context.Context, cmd command.Command, ids []command.JobID,
+) (n, skipped uint64, err error) {
+	n, skipped, err = o.proposeListed(ctx, cmd, ids)
 	if !errors.Is(err, command.ErrHeldBack) {
 		return n, skipped, err
 	}
 
 	// The feature level lacks that command. One commit for each job is slow, but keeps their order.
 	for _, id := range ids[n+skipped:] {
-		switch _, err := o.retrier.RetryFailed(ctx, name, id.String()); {
+		switch _, err := o.retrier.RetryFailed(ctx, cmd.Queue, id.String()); {
 		case err == nil:
 			n++
 		case errors.Is(err, queue.ErrUnknownJob), errors.Is(err, queue.ErrKeyTaken):

@@ -39,10 +39,7 @@ func (r *Retrier) RetryFailed(ctx context.Context, name, id string) (command.Job
 // Restart is RetryFailed for a job that is to do all its steps again. It keeps its signals.
 func (r *Retrier) Restart(ctx context.Context, name, id string) (command.JobID, error) {
 	cmd := r.replica.onJob(command.RetryFailed, name, id)
-	switch err := r.replica.needSteps(ctx); {
-	case err == nil:
-		cmd.FromStart = true
-	case !errors.Is(err, command.ErrHeldBack): // below that level, every retry is from the start
+	if err := r.replica.setFromStart(ctx, cmd); err != nil {
 		return command.JobID{}, err
 	}
 	return r.replace(ctx, cmd, refusedAs{missing: queue.ErrUnknownJob})
@@ -59,11 +56,23 @@ func (r *Retrier) Rerun(ctx context.Context, name, id string) (command.JobID, er
 // ErrPayloadTooLarge, ErrPayloadNotUTF8, ErrUnknownQueue, ErrNotEnded, ErrPayloadOfRun, ErrKeyTaken, ErrFull,
 // command.ErrHeldBack, those of Proposer.
 func (r *Retrier) Correct(ctx context.Context, name, id string, payload []byte) (command.JobID, error) {
+	return r.correct(ctx, r.replica.onJob(command.Correct, name, id), payload)
+}
+
+// CorrectFromStart is Correct for a job that is to do all its steps again. It keeps its signals.
+func (r *Retrier) CorrectFromStart(ctx context.Context, name, id string, payload []byte) (command.JobID, error) {
+	cmd := r.replica.onJob(command.Correct, name, id)
+	if err := r.replica.setFromStart(ctx, cmd); err != nil {
+		return command.JobID{}, err
+	}
+	return r.correct(ctx, cmd, payload)
+}
+
+func (r *Retrier) correct(ctx context.Context, cmd *command.Command, payload []byte) (command.JobID, error) {
 	if err := checkPayload(payload, 0); err != nil { // the state machine checks the queue's own limit
 		return command.JobID{}, err
 	}
 
-	cmd := r.replica.onJob(command.Correct, name, id)
 	cmd.Payload = payload
 	return r.replace(ctx, cmd, refusedAs{missing: queue.ErrNotEnded, unmet: queue.ErrPayloadOfRun})
 }
@@ -89,6 +98,17 @@ func (r *Retrier) replace(ctx context.Context, cmd *command.Command, as refusedA
 		err = as.missing
 	}
 	return command.JobID{}, err
+}
+
+// setFromStart makes a retry drop the steps of its jobs. Below the level of steps every retry is from the start, and a
+// command that said so would be held back.
+func (r *Replica) setFromStart(ctx context.Context, retry *command.Command) error {
+	err := r.needSteps(ctx)
+	if errors.Is(err, ErrNoSteps) {
+		return nil
+	}
+	retry.FromStart = true
+	return err
 }
 
 // onJob returns a command for one stored job, which may be as large as its queue allows.

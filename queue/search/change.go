@@ -16,6 +16,7 @@ import (
 // Changer changes the jobs that are listed. *client.Operator implements it.
 type Changer interface {
 	RetryThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error)
+	RestartThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error)
 	DeleteThese(ctx context.Context, name string, states uint64, ids []command.JobID) (n uint64, err error)
 	RunNow(ctx context.Context, name string, ids []command.JobID) (n uint64, err error)
 }
@@ -25,9 +26,10 @@ type Action uint8
 
 // The actions.
 const (
-	RetryJobs  Action = iota // failed jobs become new jobs
-	DeleteJobs               // as with Operator.Delete, so reserved jobs are asked to stop; but also completed jobs
-	RunJobs                  // delayed jobs become ready
+	RetryJobs   Action = iota // failed jobs become new jobs
+	DeleteJobs                // as with Operator.Delete, so reserved jobs are asked to stop; but also completed jobs
+	RunJobs                   // delayed jobs become ready
+	RestartJobs               // RetryJobs, from the start
 )
 
 // Changed counts the jobs of one Change.
@@ -106,6 +108,8 @@ func (s *Searcher) changeThese(
 	switch a {
 	case RetryJobs:
 		one.Count, one.Skipped, err = s.backend.RetryThese(ctx, name, ids)
+	case RestartJobs:
+		one.Count, one.Skipped, err = s.backend.RestartThese(ctx, name, ids)
 	case DeleteJobs:
 		one.Count, err = s.backend.DeleteThese(ctx, name, queue.StateBits(state), ids)
 	case RunJobs:

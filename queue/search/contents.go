@@ -17,6 +17,8 @@ type Contents struct {
 	Messages Shares // the first lines of their reasons
 	Names    Shares // "": none
 	Queues   Shares
+
+	Sleeping, AwaitingSignal uint64 // delayed jobs that are between their steps
 }
 
 // Share is how many jobs have a text.
@@ -59,6 +61,13 @@ func (s *Searcher) Contents(ctx context.Context, q Query, from *Cursor) (Content
 		if j.State == queue.IsFailed {
 			c.Reasons.Add(reason.ShapeOf(j.Reason).Pattern(), 1)
 			c.Messages.Add(reason.Line(j.Reason), 1)
+		}
+
+		switch j.Awaits.Kind {
+		case queue.SleepStep:
+			c.Sleeping++
+		case queue.SignalStep:
+			c.AwaitingSignal++
 		}
 	})
 	return c, p, err

@@ -81,17 +81,17 @@ func refusal(subject string, err error) *problem {
 	status, advice := fasthttp.StatusServiceUnavailable, ""
 	switch {
 	case isAny(err, queue.ErrUnknownQueue, queue.ErrUnknownJob, queue.ErrNoJob, cron.ErrUnknown),
-		isAny(err, queue.ErrNotCompleted, queue.ErrNotEnded):
+		isAny(err, queue.ErrNotCompleted, queue.ErrNotEnded, queue.ErrNoReceiver):
 		status = fasthttp.StatusNotFound
 	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused),
-		isAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun):
+		isAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate):
 		status = fasthttp.StatusConflict
 	case errors.Is(err, queue.ErrTooManyQueues):
 		status = fasthttp.StatusInsufficientStorage
 	case isAny(err, queue.ErrFull): // not 409, because it is temporary
 		status = fasthttp.StatusInsufficientStorage
 		advice = ": try again when jobs are done, or raise its max_messages or max_bytes"
-	case isAny(err, queue.ErrPayloadTooLarge, client.ErrTooMany, command.ErrTooLarge):
+	case isAny(err, queue.ErrPayloadTooLarge, client.ErrTooMany, command.ErrTooLarge, queue.ErrStepLimit):
 		status = fasthttp.StatusRequestEntityTooLarge
 	case isAny(err, queue.ErrPayloadNotUTF8, cron.ErrRange):
 		status = fasthttp.StatusBadRequest

@@ -76,12 +76,7 @@ func readJob(body []byte) ([]byte, client.PushOptions, error) {
 	if err != nil {
 		return nil, p.options, err
 	}
-
-	var text *string
-	if json.Unmarshal(p.data, &text) != nil || text == nil {
-		return nil, p.options, errors.New("payload is required, and must be a string: encode other values as JSON first")
-	}
-	payload, err := decoded("payload", *text, p.base64)
+	payload, err := p.payload()
 	return payload, p.options, err
 }
 
@@ -112,6 +107,15 @@ type pushBody struct {
 	options client.PushOptions
 }
 
+// payload reads the data of a single job.
+func (p pushBody) payload() ([]byte, error) {
+	var text *string
+	if json.Unmarshal(p.data, &text) != nil || text == nil {
+		return nil, errors.New("payload is required, and must be a string: encode other values as JSON first")
+	}
+	return decoded("payload", *text, p.base64)
+}
+
 var errManyValues = fmt.Errorf("the body has more than %d keys and values, which no push needs: "+
 	"send the job's data as one string in payload", maxValues)
 
@@ -127,7 +131,11 @@ func readPush(body []byte, key, example string) (p pushBody, err error) {
 	if json.Unmarshal(body, &parts) != nil || parts == nil {
 		return p, fmt.Errorf(`the body must be an object {%q:%s,"delay":seconds}, with any options`, key, example)
 	}
+	return pushOf(parts, key)
+}
 
+// pushOf reads the members of a body whose data is in the member key.
+func pushOf(parts map[string]json.RawMessage, key string) (p pushBody, err error) {
 	options, bytesLeft := map[string]any{}, client.MaxOptions
 	for name, raw := range parts {
 		if hasLoneSurrogate(raw) {

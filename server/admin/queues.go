@@ -20,6 +20,7 @@ import (
 type Queues interface {
 	Limiter
 	Trails
+	Signals
 
 	// Queues lists the queues that are declared or hold a job, sorted by name.
 	Queues(ctx context.Context) ([]Queue, error)
@@ -53,21 +54,23 @@ const QueuesPath = "/api/v1/queues" // GET
 
 // QueuePath returns the path of a queue (GET, DELETE) and of what is below it:
 //
-//	QueuePath(name, "jobs")                GET, POST, DELETE
-//	QueuePath(name, "jobs", "batch")       POST
-//	QueuePath(name, "jobs", "count")       GET
-//	QueuePath(name, "jobs", id)            GET, DELETE
-//	QueuePath(name, "jobs", id, "rerun")   POST
-//	QueuePath(name, "jobs", id, "correct") POST
-//	QueuePath(name, "pause")               POST
-//	QueuePath(name, "resume")              POST
-//	QueuePath(name, "limits")              POST, DELETE
-//	QueuePath(name, "groups")              GET
-//	QueuePath(name, "failed")              GET, DELETE
-//	QueuePath(name, "failed", "reasons")   GET
-//	QueuePath(name, "failed", "retry")     POST
-//	QueuePath(name, "failed", id)          DELETE
-//	QueuePath(name, "failed", id, "retry") POST
+//	QueuePath(name, "jobs")                  GET, POST, DELETE
+//	QueuePath(name, "jobs", "batch")         POST
+//	QueuePath(name, "jobs", "count")         GET
+//	QueuePath(name, "jobs", id)              GET, DELETE
+//	QueuePath(name, "jobs", id, "rerun")     POST
+//	QueuePath(name, "jobs", id, "correct")   POST
+//	QueuePath(name, "pause")                 POST
+//	QueuePath(name, "resume")                POST
+//	QueuePath(name, "limits")                POST, DELETE
+//	QueuePath(name, "groups")                GET
+//	QueuePath(name, "failed")                GET, DELETE
+//	QueuePath(name, "failed", "reasons")     GET
+//	QueuePath(name, "failed", "retry")       POST
+//	QueuePath(name, "failed", id)            DELETE
+//	QueuePath(name, "failed", id, "retry")   POST
+//	QueuePath(name, "failed", id, "restart") POST
+//	QueuePath(name, "signals")               POST
 func QueuePath(name string, below ...string) string {
 	path := QueuesPath
 	for _, part := range append([]string{name}, below...) {

@@ -52,7 +52,7 @@ const (
 
 // routine are the changes that an application makes all day, beside those of locks and values. Their bodies may
 // be long.
-var routine = []string{aQueue + "/jobs", aQueue + "/jobs/batch", anApp + "/events"}
+var routine = []string{aQueue + "/jobs", aQueue + "/jobs/batch", aQueue + "/signals", anApp + "/events"}
 
 // isRoutine is false for nil.
 func (r *route) isRoutine() bool {
@@ -135,6 +135,9 @@ func (s *Server) serviceRoutes() []route {
 		{"POST", aQueue + "/failed/retry", operators | withBody, changeTimeout, s.retryAll},
 		{"DELETE", aQueue + "/failed/{job}", operators | app, changeTimeout, s.forget},
 		{"POST", aQueue + "/failed/{job}/retry", operators | app, changeTimeout, s.trailAPI().retry},
+		{"POST", aQueue + "/failed/{job}/restart", operators | app, changeTimeout, s.trailAPI().restart},
+
+		{"POST", aQueue + "/signals", operators | app, changeTimeout, signalAPI{s.service}.send},
 
 		{"POST", anApp + "/events", operators | app, changeTimeout, s.publish},
 

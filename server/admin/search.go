@@ -87,6 +87,9 @@ type FoundJob struct {
 	Stopping     bool       `json:"stopping"`
 	Group        string     `json:"group"`
 	WaitsFor     queue.Wait `json:"waits_for"` // why a ready job may not start
+
+	StepCount uint64             `json:"step_count"`
+	Awaits    *queuejson.Awaited `json:"awaits"`
 }
 
 func foundJob(f search.Found) FoundJob {
@@ -97,6 +100,7 @@ func foundJob(f search.Found) FoundJob {
 		PushedAt: j.PushedAt, DueAt: j.DueAt, ReservedAt: j.ReservedAt, EndedAt: j.EndedAt,
 		Attempts: j.Attempts, MaxAttempts: f.MaxAttempts, Reason: reason.Line(j.Reason), Stopping: j.Stopping,
 		Group: j.Group, WaitsFor: j.WaitsFor, Stopped: j.Stopped, OriginalID: j.OriginalID,
+		StepCount: j.StepCount, Awaits: j.Awaits,
 	}
 }
 
@@ -115,6 +119,9 @@ type JobContents struct {
 	Messages []JobShare `json:"messages"` // the first lines of their reasons
 	Names    []JobShare `json:"names"`
 	Queues   []JobShare `json:"queues"`
+
+	Sleeping       uint64 `json:"sleeping"`        // delayed jobs that sleep between their steps
+	AwaitingSignal uint64 `json:"awaiting_signal"` // delayed jobs that wait for a signal
 }
 
 // JobShare is how many jobs have a text.
@@ -135,7 +142,10 @@ func ContentsOf(c *search.Contents, most int) *JobContents {
 		}
 		return all
 	}
-	return &JobContents{largest(c.Reasons), largest(c.Messages), largest(c.Names), largest(c.Queues)}
+	return &JobContents{
+		Reasons: largest(c.Reasons), Messages: largest(c.Messages), Names: largest(c.Names), Queues: largest(c.Queues),
+		Sleeping: c.Sleeping, AwaitingSignal: c.AwaitingSignal,
+	}
 }
 
 // JobReasons is the answer to GET .../jobs/reasons.

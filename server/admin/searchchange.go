@@ -23,15 +23,16 @@ type ChangedJobs struct {
 
 // jobChange is a change of many jobs.
 type jobChange struct {
-	action search.Action
-	done   string           // as in "3 jobs were retried"
-	states []queue.JobState // that it applies to; nil: all
+	action  search.Action
+	done    string           // as in "3 jobs were retried"
+	states  []queue.JobState // that it applies to; nil: all
+	options []string         // members of its body that are no filters
 }
 
 var (
-	retryJobs  = jobChange{search.RetryJobs, "retried", []queue.JobState{queue.IsFailed}}
-	deleteJobs = jobChange{search.DeleteJobs, "deleted", nil}
-	runJobs    = jobChange{search.RunJobs, "made ready", []queue.JobState{queue.IsDelayed}}
+	retryJobs  = jobChange{search.RetryJobs, "retried", []queue.JobState{queue.IsFailed}, []string{fromStart}}
+	deleteJobs = jobChange{search.DeleteJobs, "deleted", nil, nil}
+	runJobs    = jobChange{search.RunJobs, "made ready", []queue.JobState{queue.IsDelayed}, nil}
 )
 
 // changeJobs returns the handler of a change.
@@ -42,7 +43,13 @@ func (s *Server) changeJobs(how jobChange) handler {
 			return nil, err
 		}
 
-		n, progress, err := s.service.ChangeJobs(c.ctx, how.action, asked.Query, asked.from)
+		action := how.action
+		if asked.fromStart {
+			c.record(fromStart, true)
+			action = search.RestartJobs
+		}
+
+		n, progress, err := s.service.ChangeJobs(c.ctx, action, asked.Query, asked.from)
 		c.record("count", n.Count, "skipped", n.Skipped)
 		switch {
 		case err == nil:
@@ -67,7 +74,7 @@ func (s *Server) readChange(c *call, how jobChange) (asked searchRequest, err er
 	if err != nil {
 		return asked, err
 	}
-	asked, err = s.readSearch(given, "until", "cursor")
+	asked, err = s.readSearch(given, append([]string{"until", "cursor"}, how.options...)...)
 	if err := cmp.Or(err, checkPinned(given)); err != nil {
 		return asked, err
 	}
@@ -86,6 +93,7 @@ func (s *Server) readChange(c *call, how jobChange) (asked searchRequest, err er
 
 	given.Del("until")
 	given.Del("cursor")
+	given.Del(fromStart)
 	c.record("filter", given.Encode())
 	return asked, nil
 }

@@ -24,7 +24,8 @@ type searchRequest struct {
 	until *queue.Mark    // nil: none was given
 	limit uint64
 
-	contents bool // a count also says what the jobs are
+	contents  bool // a count also says what the jobs are
+	fromStart bool // a retry drops the steps of the jobs
 }
 
 // defaultFound is how many jobs a search returns by default.
@@ -62,6 +63,7 @@ func (s *searchRequest) read(given url.Values) error {
 		{"unnamed", "1 or 0, and not 1 beside a name", s.readUnnamed},
 		{"limit", fmt.Sprintf("a number from 1 to %d", maxPage), s.readLimit},
 		{"contents", "1 or 0", s.readContents},
+		{fromStart, "true or false", s.readFromStart},
 		{"until", "the until of an answer of " + JobsPath + "/count", s.readUntil},
 		{"cursor", aCursor, s.readCursor},
 	} {
@@ -119,6 +121,12 @@ func (s *searchRequest) readContents(text string) bool {
 	return err == nil
 }
 
+func (s *searchRequest) readFromStart(text string) bool {
+	var err error
+	s.fromStart, err = typed.Bool(text)
+	return err == nil
+}
+
 func (s *searchRequest) readLimit(text string) (ok bool) {
 	s.limit, ok = upTo(maxPage)(text)
 	return ok
@@ -158,7 +166,7 @@ func (c *call) members() (url.Values, error) {
 		switch raw := string(m.value); {
 		case m.name == "cursor" && raw == "null": // a loop may begin with the null that ends it
 			continue
-		case m.name == "unnamed" && (raw == "true" || raw == "false"):
+		case (m.name == "unnamed" || m.name == fromStart) && (raw == "true" || raw == "false"):
 			text = raw
 		case raw == "null" || json.Unmarshal(m.value, &text) != nil:
 			return nil, badRequest("%.40q is no string: %s", m.name, form)

@@ -17,8 +17,10 @@ import (
 type Trails interface {
 	Follow(ctx context.Context, name, id string) (*queue.Job, *queue.Trail, error)
 	RetryFailed(ctx context.Context, name, id string) (command.JobID, error)
+	Restart(ctx context.Context, name, id string) (command.JobID, error)
 	Rerun(ctx context.Context, name, id string) (command.JobID, error)
 	Correct(ctx context.Context, name, id string, payload []byte) (command.JobID, error)
+	CorrectFromStart(ctx context.Context, name, id string, payload []byte) (command.JobID, error)
 }
 
 // JobWithTrail is the answer to a GET of one job. Its id is not the one that was asked for if that job was retried.
@@ -27,6 +29,8 @@ type JobWithTrail struct {
 	Trail            []queuejson.EarlierJob `json:"trail"`             // the jobs that it has replaced, oldest first
 	TrailOmitted     uint64                 `json:"trail_omitted"`     // jobs before those, which are no longer kept
 	PayloadCorrected bool                   `json:"payload_corrected"` // by one of the retries
+
+	Steps []queuejson.StepStatus `json:"steps"` // with its sleeps and signals, in the order in which they began
 }
 
 // trailAPI has the handlers that read or replace one job.
@@ -39,11 +43,19 @@ func (a trailAPI) job(c *call) (any, error) {
 	if err != nil {
 		return nil, refused(c.subject, err)
 	}
-	return JobWithTrail{queuejson.OfJob(j, c.name), queuejson.OfTrail(trail), trail.Omitted, trail.Corrected}, nil
+	return JobWithTrail{
+		ListedJob: queuejson.OfJob(j, c.name), Steps: queuejson.OfSteps(j.Steps),
+		Trail: queuejson.OfTrail(trail), TrailOmitted: trail.Omitted, PayloadCorrected: trail.Corrected,
+	}, nil
 }
 
 func (a trailAPI) retry(c *call) (any, error) {
 	job, err := a.trails.RetryFailed(c.ctx, c.name, c.id)
+	return a.replaced(c, job, err)
+}
+
+func (a trailAPI) restart(c *call) (any, error) {
+	job, err := a.trails.Restart(c.ctx, c.name, c.id)
 	return a.replaced(c, job, err)
 }
 
@@ -53,13 +65,19 @@ func (a trailAPI) rerun(c *call) (any, error) {
 }
 
 func (a trailAPI) correct(c *call) (any, error) {
-	payload, err := readCorrection(c.body)
+	asked, err := readCorrection(c.body)
 	if err != nil {
 		return nil, badArgument(err)
 	}
 
-	c.record("payload_bytes", len(payload)) // never the payload, which may be secret
-	job, err := a.trails.Correct(c.ctx, c.name, c.id, payload)
+	c.record("payload_bytes", len(asked.payload)) // never the payload, which may be secret
+	correct := a.trails.Correct
+	if asked.fromStart {
+		c.record(fromStart, true)
+		correct = a.trails.CorrectFromStart
+	}
+
+	job, err := correct(c.ctx, c.name, c.id, asked.payload)
 	return a.replaced(c, job, err)
 }
 
@@ -101,24 +119,41 @@ func StateWord(state string, stopped bool) string {
 	return state
 }
 
+// fromStart is the member of a body with which a retry drops the steps that its jobs have kept.
+const fromStart = "from_start"
+
+// correction is the body of a corrected retry.
+type correction struct {
+	payload   []byte
+	fromStart bool
+}
+
 // readCorrection reads a body with a payload in the form of a push, and no options.
-func readCorrection(body []byte) ([]byte, error) {
+func readCorrection(body []byte) (asked correction, err error) {
 	if !utf8.Valid(body) { // the decoder would replace the invalid bytes
-		return nil, queue.ErrPayloadNotUTF8
+		return asked, queue.ErrPayloadNotUTF8
 	}
 
-	errForm := errors.New(`the body must be {"payload":"..."}, with "base64":true if it is encoded so: ` +
-		"the job keeps its options")
+	errForm := errors.New(`the body must be {"payload":"..."}, with "base64":true if it is encoded so, ` +
+		`and may have "from_start":true: the job keeps its options`)
 	var members map[string]json.RawMessage
 	if hasMoreValues(body, maxValues) || json.Unmarshal(body, &members) != nil {
-		return nil, errForm
+		return asked, errForm
 	}
+	if raw, given := members[fromStart]; given && json.Unmarshal(raw, &asked.fromStart) != nil {
+		return asked, errors.New("from_start must be true or false")
+	}
+
+	delete(members, fromStart)
 	for name := range members {
 		if name != "payload" && name != "base64" {
-			return nil, errForm
+			return asked, errForm
 		}
 	}
 
-	payload, _, err := readJob(body)
-	return payload, err
+	push, err := pushOf(members, "payload")
+	if err == nil {
+		asked.payload, err = push.payload()
+	}
+	return asked, err
 }

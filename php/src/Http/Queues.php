@@ -20,6 +20,9 @@ final class Queues
     private const FAILED = 5;
     private const UNKNOWN_QUEUE = 6;
 
+    /** No job has this id. */
+    private const NO_JOB = '0-0';
+
     private const LONGEST_NAME = 128;
     private const MOST_SECONDS = 10 * 365 * 86400;
 
@@ -103,13 +106,27 @@ final class Queues
         }, ['failed' => []]);
     }
 
-    public function retryFailed(string $queue, string $id): string
+    /** @param 'retry'|'restart' $action */
+    public function retryFailed(string $queue, string $id, string $action = 'retry'): string
     {
-        return $this->answer(function () use ($queue, $id): array {
-            $path = self::path($queue, 'failed/' . self::id($id) . '/retry');
+        return $this->answer(function () use ($queue, $id, $action): array {
+            $path = self::path($queue, 'failed/' . self::id($id) . "/$action");
 
             return self::only($this->api->request('POST', $path, 'id'), 'id');
         }, marks: [404 => 'gone', 409 => 'key_taken']);
+    }
+
+    public function signal(string $queue, string $id, string $name, string $value): string
+    {
+        return $this->sendSignal($queue, ['job' => $id === '' ? '' : self::id($id)], $name, $value);
+    }
+
+    public function signalKey(string $queue, string $key, string $name, string $value): string
+    {
+        // A body cannot carry a key that is not UTF-8, and no job has one.
+        return self::isUtf8($key)
+            ? $this->sendSignal($queue, ['unique_key' => $key], $name, $value)
+            : $this->signal($queue, self::NO_JOB, $name, $value);
     }
 
     public function forgetFailed(string $queue, string $id): string
@@ -173,6 +190,25 @@ final class Queues
 
             return ['count' => 1];
         });
+    }
+
+    /**
+     * The node checks the name and the value. It refuses an empty name in the same words as one that is not UTF-8.
+     *
+     * @param array<string, string> $receiver the member that names the job
+     */
+    private function sendSignal(string $queue, array $receiver, string $name, string $value): string
+    {
+        $members = $receiver + ['name' => self::isUtf8($name) ? $name : ''];
+
+        return $this->answer(function () use ($queue, $members, $value): array {
+            $body = self::body($members, [$value], fn (array $encoded) => ['value' => $encoded[0]]);
+            $sent = $this->api->request('POST', self::path($queue, 'signals'), 'woken', $body);
+
+            return ['code' => self::ACCEPTED]
+                + self::only($sent, 'id', 'woken')
+                + array_filter(self::only($sent, 'duplicate'));
+        }, marks: [404 => 'gone']);
     }
 
     /**
@@ -245,10 +281,15 @@ final class Queues
             : throw new Refused("the queue's name is invalid: it $rule", self::UNKNOWN_QUEUE);
     }
 
-    /** Anything but an id could name another route. No job has the id 0-0. */
+    /** Anything but an id could name another route. */
     private static function id(string $id): string
     {
-        return preg_match('/^\d{1,20}-\d{1,20}$/D', $id) ? $id : '0-0';
+        return preg_match('/^\d{1,20}-\d{1,20}$/D', $id) ? $id : self::NO_JOB;
+    }
+
+    private static function isUtf8(string $text): bool
+    {
+        return preg_match('//u', $text) === 1;
     }
 
     private static function query(array $values): string
