@@ -607,6 +607,7 @@ paths:
       summary: Run a completed or stopped job again, as a new job
       description: It gets 409 if the payload was not kept whole, or another job has its unique key. An id that
         was retried gets 404 with newest_id, so a repeated request makes no second job. It needs feature level 3.
+        The new job does all its steps again, and keeps only its signals.
       tags: [queues]
       x-roles: [operate, admin]
       parameters:
@@ -816,6 +817,7 @@ paths:
     post:
       operationId: retryFailed
       summary: Retry one failed job as a new job
+      description: A job with steps keeps them, and goes on at the step that failed.
       tags: [queues]
       x-roles: [app, operate, admin]
       parameters:
@@ -834,6 +836,67 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/failed/{job}/restart:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
+    post:
+      operationId: restartFailed
+      summary: Retry one failed job from the start
+      description: The new job does all its steps, sleeps and waits again. It keeps only its signals.
+      tags: [queues]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Pushed'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/signals:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    post:
+      operationId: signalJob
+      summary: Send a signal to a job, and wake the job if it waits for it
+      description: The first signal of a name counts, so the request may be repeated. It gets 404 if the job is done or
+        deleted, 409 with code 7 after the wait has timed out, and 413 if the job would keep more than 1,000 steps or
+        1 MiB. It needs feature level 3.
+      tags: [queues]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Signal'}
+            example: {unique_key: 'order:1234', name: paid, value: {amount: 1250}}
+      responses:
+        '200':
+          description: The job has the signal.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Signalled'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/apps/{app}/events:
     parameters:
@@ -1635,7 +1698,7 @@ paths:
     post:
       operationId: runJobs
       summary: Make the delayed jobs that match ready
-      description: The state must be delayed.
+      description: The state must be delayed. Their sleeps end early, and their waits for signals time out.
       tags: [queues]
       x-roles: [operate, admin]
       parameters:
@@ -1666,6 +1729,7 @@ paths:
     post:
       operationId: runJob
       summary: Make a delayed job ready now
+      description: That ends its sleep early, or lets its wait for a signal time out.
       tags: [queues]
       x-roles: [operate, admin]
       parameters:
@@ -2782,6 +2846,7 @@ components:
       properties:
         payload: {type: string}
         base64: {type: boolean, description: 'the payload is in base64; decoded, it must be UTF-8'}
+        from_start: {type: boolean, description: 'a failed job does its steps again, as a completed one always does'}
     EarlierJob:
       type: object
       required: [id, pushed_at, ended_at, outcome, reason, attempts, corrected, history]
@@ -2975,7 +3040,8 @@ components:
         step_count: {type: integer, description: 'how many steps, sleeps and signals it keeps'}
         awaits:
           type: [object, 'null']
-          description: the sleep or the signal for which it is delayed, at most until due_at
+          description: the sleep or the signal for which it is delayed, at most until due_at. A wait without a
+            time-out is due in ten years.
           required: [kind, name]
           properties:
             kind: {type: string, description: sleep or signal}
@@ -2983,10 +3049,14 @@ components:
         trail:
           type: array
           description: The last 100 jobs that retries have replaced, oldest first. Lists leave out this member and the
-            next two.
+            next three.
           items: {$ref: '#/components/schemas/EarlierJob'}
         trail_omitted: {type: integer, description: 'jobs before those, which are no longer kept'}
         payload_corrected: {type: boolean, description: one of the retries had a corrected payload}
+        steps:
+          type: array
+          description: its steps, sleeps and signals, in the order in which they began
+          items: {$ref: '#/components/schemas/Step'}
     JobOutput:
       type: object
       required: [queue, id, running, attempt, node, at, unavailable, output]
@@ -3822,6 +3892,59 @@ components:
         php: {$ref: '#/components/schemas/PHP'}
         storage: {$ref: '#/components/schemas/Storage'}
         build: {$ref: '#/components/schemas/Build'}
+    Signal:
+      type: object
+      description: It has either job or unique_key.
+      required: [name]
+      additionalProperties: false
+      properties:
+        job: {type: string, description: 'its id, or that of a job which it has replaced'}
+        unique_key: {type: string, description: a failed job has none}
+        name: {type: string, minLength: 1, description: at most 256 bytes}
+        value: {description: 'any JSON; true if it is null or left out'}
+        base64: {type: boolean, description: value is a string with the JSON in base64}
+    Signalled:
+      type: object
+      required: [queue, id, woken, duplicate]
+      properties:
+        queue: {type: string}
+        id: {type: string, description: of the job that has the signal}
+        woken: {type: boolean, description: the job was waiting for it}
+        duplicate: {type: boolean, description: 'the job had a signal of that name, and keeps that one'}
+    Step:
+      type: object
+      required: [kind, name, attempt, started_at, until, ended_at, timed_out, result, sent_by, pushed, pushed_count]
+      properties:
+        kind: {type: string, description: 'step, sleep or signal; a signal includes the wait for it'}
+        name: {type: string}
+        attempt: {type: integer, description: '0: a signal that came before any wait'}
+        started_at: {type: [string, 'null'], format: date-time, description: of a sleep or a wait}
+        until:
+          type: [string, 'null']
+          format: date-time
+          description: its planned end; null also for a wait without a time-out
+        ended_at: {type: [string, 'null'], format: date-time, description: 'null: it has not ended'}
+        timed_out: {type: boolean}
+        result: {type: [string, 'null'], description: 'JSON in a string: the result, or the value of the signal'}
+        sent_by:
+          type: [object, 'null']
+          description: who has sent a signal, in the form of a job's origin
+          required: [kind, name, queue, id]
+          properties:
+            kind: {type: string}
+            name: {type: string}
+            queue: {type: string}
+            id: {type: string}
+        pushed:
+          type: array
+          description: the first 20 jobs that the step has pushed
+          items:
+            type: object
+            required: [queue, id]
+            properties:
+              queue: {type: string}
+              id: {type: string}
+        pushed_count: {type: integer}
     Storage:
       type: object
       required: [file_bytes, free_bytes_in_file, log_first_index, log_last_index, log_bytes, snapshot_index, disk_free_bytes,
@@ -4033,8 +4156,10 @@ components:
     JobContents:
       type: object
       description: What the jobs of one request are. Each list has the 50 most frequent of the first 1,000 texts.
-      required: [reasons, messages, names, queues]
+      required: [reasons, messages, names, queues, sleeping, awaiting_signal]
       properties:
+        sleeping: {type: integer, description: delayed jobs that sleep between their steps}
+        awaiting_signal: {type: integer, description: delayed jobs that wait for a signal}
         reasons:
           type: array
           items: {$ref: '#/components/schemas/JobShare'}
@@ -4058,7 +4183,7 @@ components:
     FoundJob:
       type: object
       required: [id, queue, state, name, tags, priority, payload, payload_bytes, pushed_at, due_at, reserved_at,
-        ended_at, attempts, max_attempts, reason, stopping, group, waits_for, stopped, original_id]
+        ended_at, attempts, max_attempts, reason, stopping, group, waits_for, stopped, original_id, step_count, awaits]
       properties:
         id: {type: string}
         queue: {type: string}
@@ -4083,6 +4208,8 @@ components:
           type: string
           description: 'why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency,
             group_rate, or ""'
+        step_count: {type: integer}
+        awaits: {$ref: '#/components/schemas/Job/properties/awaits'}
     FoundJobs:
       type: object
       required: [jobs, scanned, total, next_cursor]
@@ -4113,6 +4240,7 @@ components:
         before: {type: string, minLength: 1, description: Likewise.}
         q: {type: string, minLength: 1}
         unnamed: {type: [string, boolean]}
+        from_start: {type: [string, boolean], description: 'Only for a retry: the jobs do their steps again.'}
         until:
           type: string
           description: From an answer of /api/v1/jobs/count; by default now. Jobs that entered their state later

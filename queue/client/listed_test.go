@@ -73,3 +73,21 @@ func TestRetryTheseAtEachLevel(t *testing.T) {
 		}
 	}
 }
+
+func TestARestartIsAPlainRetryBelowTheLevelOfSteps(t *testing.T) {
+	t.Parallel()
+	for level := uint64(1); level <= command.MaxLevel(); level++ {
+		_, n, session := queuetest.NewClient(t, queue.Definition{})
+		n.Level = level
+		features := command.At(level)
+		c := client.New(levelledNode{n}, n)
+		c.Features = func() *command.Features { return features }
+		d := n.Deliver(session)
+		n.Apply(queuetest.Settle(command.Fail, d))
+
+		retried, _, err := c.RestartThese(t.Context(), "q", []command.JobID{n.Failed("q", 1)[0].ID})
+		if last := n.Proposed[len(n.Proposed)-1]; err != nil || retried != 1 || last.FromStart != features.HasSteps() {
+			t.Errorf("level %d: %d retried by %+v: %v", level, retried, last, err)
+		}
+	}
+}

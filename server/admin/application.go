@@ -11,6 +11,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
+	"pogod/internal/jsontext"
 	"pogod/queue/client"
 )
 
@@ -95,7 +96,7 @@ func readEvent(body []byte) (e Event, err error) {
 	case !utf8.Valid(body) || !json.Valid(body) || d.Decode(&doc) != nil,
 		doc.Channels == nil || slices.Contains(doc.Channels, nil) || doc.Event == nil || doc.Data == nil:
 		return e, errors.New(form)
-	case hasLoneSurrogate(body):
+	case jsontext.HasLoneSurrogate(body):
 		return e, loneSurrogate("the body")
 	case len(doc.Channels) > maxChannels:
 		return e, tooMany

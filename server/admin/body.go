@@ -12,8 +12,8 @@ import (
 	"pogod/internal/textfile"
 )
 
-// maxLongBody bounds the body of a push or an event. It has room for the largest call on the link in base64.
-// A longer body is refused unread, and its connection is closed.
+// maxLongBody bounds the body of a push, a signal or an event. It has room for the largest call on the link in
+// base64. A longer body is refused unread, and its connection is closed.
 const maxLongBody = 24 << 20
 
 // maxBodies bounds the total size of the long bodies (over maxBody each) that the node holds at

@@ -21,8 +21,8 @@
 // printed needs a role (output.go). With Access.Open and no token, clients on the same
 // machine may do everything. After ten wrong tokens within a minute from one address, the
 // answers to further wrong ones are delayed. A right token never waits. Every request for a change
-// is logged; the pushes, events, locks and values of "app" only for debugging. An application may
-// ask for one of its users, with at most the role "operate" (passon.go).
+// is logged; the pushes, signals, events, locks and values of "app" only for debugging. An application
+// may ask for one of its users, with at most the role "operate" (passon.go).
 //
 // Any web page can make a browser send a request to loopback. By rebinding its name to 127.0.0.1,
 // it could also read the answer. So a listener on loopback answers 403 if the Host is not localhost or
@@ -33,9 +33,9 @@
 // # Bounds
 //
 // Reading a request may take 10 s, writing an answer 10 s, a Status 5 s, and a reload or change 2
-// min. A connection may be idle for 60 s. Headers may have 8 KiB, a body 4 KiB, the body of a push
-// or an event 24 MiB, and all long bodies together 64 MiB. There may be 1,024 connections, 512 of them
-// from one address. Beyond these limits a request is refused or its connection is closed; nothing
+// min. A connection may be idle for 60 s. Headers may have 8 KiB, a body 4 KiB, the body of a push,
+// a signal or an event 24 MiB, and all long bodies together 64 MiB. There may be 1,024 connections, 512
+// of them from one address. Beyond these limits a request is refused or its connection is closed; nothing
 // waits in a queue. A request with both Content-Length and Transfer-Encoding is refused.
 //
 // A request waits for a lock for at most 20 s, and 256 may do so at once. They stop when the node begins to.

@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"bytes"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -9,11 +8,10 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
-	"unicode"
-	"unicode/utf16"
 	"unicode/utf8"
 
 	"pogod/internal/command"
+	"pogod/internal/jsontext"
 	"pogod/queue"
 	"pogod/queue/client"
 )
@@ -138,7 +136,7 @@ func readPush(body []byte, key, example string) (p pushBody, err error) {
 func pushOf(parts map[string]json.RawMessage, key string) (p pushBody, err error) {
 	options, bytesLeft := map[string]any{}, client.MaxOptions
 	for name, raw := range parts {
-		if hasLoneSurrogate(raw) {
+		if jsontext.HasLoneSurrogate(raw) {
 			return p, loneSurrogate(name)
 		}
 
@@ -193,36 +191,4 @@ func hasMoreValues(text []byte, limit int) bool {
 		}
 	}
 	return limit < 0
-}
-
-// hasLoneSurrogate reports whether valid JSON has an escape for only half of a surrogate pair. The
-// decoder would replace it with another character.
-func hasLoneSurrogate(raw []byte) bool {
-	for i := 0; i < len(raw); i++ {
-		if raw[i] != '\\' {
-			continue
-		}
-		i++ // what is escaped
-		if raw[i] != 'u' {
-			continue
-		}
-
-		first := unit(raw[i+1:])
-		i += 4
-		if !utf16.IsSurrogate(first) {
-			continue
-		}
-		if !bytes.HasPrefix(raw[i+1:], []byte(`\u`)) ||
-			utf16.DecodeRune(first, unit(raw[i+3:])) == unicode.ReplacementChar {
-			return true
-		}
-		i += 6
-	}
-	return false
-}
-
-// unit reads four hexadecimal digits.
-func unit(digits []byte) rune {
-	n, _ := strconv.ParseUint(string(digits[:4]), 16, 16) // they are digits, in a valid string
-	return rune(n)
 }

@@ -137,7 +137,7 @@ func (s *Server) serviceRoutes() []route {
 		{"POST", aQueue + "/failed/{job}/retry", operators | app, changeTimeout, s.trailAPI().retry},
 		{"POST", aQueue + "/failed/{job}/restart", operators | app, changeTimeout, s.trailAPI().restart},
 
-		{"POST", aQueue + "/signals", operators | app, changeTimeout, signalAPI{s.service}.send},
+		{"POST", aQueue + "/signals", operators | app, changeTimeout, signalAPI{s.service, s.nameOf}.send},
 
 		{"POST", anApp + "/events", operators | app, changeTimeout, s.publish},
 

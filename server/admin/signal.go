@@ -7,6 +7,8 @@ import (
 	"errors"
 	"unicode/utf8"
 
+	"pogod/internal/command"
+	"pogod/internal/jsontext"
 	"pogod/queue/client"
 )
 
@@ -33,7 +35,10 @@ type Signalled struct {
 }
 
 // signalAPI has the handler of signals.
-type signalAPI struct{ signals Signals }
+type signalAPI struct {
+	signals Signals
+	nameOf  func(*call) string // who has made a call
+}
 
 func (a signalAPI) send(c *call) (any, error) {
 	signal, err := readSignal(c.body)
@@ -41,6 +46,9 @@ func (a signalAPI) send(c *call) (any, error) {
 		return nil, badArgument(err)
 	}
 	signal.Origin = c.origin()
+	if signal.Origin.Kind == command.FromAPI { // a signal is often a decision, so name the user of a socket
+		signal.Origin = client.TokenOrigin(a.nameOf(c))
+	}
 
 	c.record("signal", signal.Name, "value_bytes", len(signal.Value)) // never the value, which may be secret
 	sent, err := a.signals.Signal(c.ctx, c.name, signal)
@@ -63,7 +71,7 @@ func readSignal(body []byte) (client.Signal, error) {
 	if !utf8.Valid(body) || !json.Valid(body) || d.Decode(&doc) != nil {
 		return client.Signal{}, errSignalForm
 	}
-	if hasLoneSurrogate(body) {
+	if jsontext.HasLoneSurrogate(body) {
 		return client.Signal{}, loneSurrogate("the body")
 	}
 

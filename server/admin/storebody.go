@@ -11,6 +11,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"pogod/internal/jsontext"
 	"pogod/kv"
 )
 
@@ -115,7 +116,7 @@ func readObject(body []byte, members []member) error {
 		switch raw, given := parts[m.name]; {
 		case !given && m.required:
 			return fmt.Errorf("%s is required, and must be %s", m.name, m.form)
-		case hasLoneSurrogate(raw):
+		case jsontext.HasLoneSurrogate(raw):
 			return loneSurrogate(m.name)
 		case given && !m.read(raw):
 			return fmt.Errorf("%s must be %s", m.name, m.form)
