@@ -20,7 +20,7 @@ type listed func(ctx context.Context, t *target, args []string) []string
 // offered says what is offered for each kind of argument.
 var offered = map[string][]listed{
 	queueArg: {queueNames}, scheduleArg: {scheduleNames}, jobArg: {failedIDs}, anyJobArg: {readyIDs, failedIDs},
-	lockArg: {lockNames}, runningJobArg: {reservedIDs},
+	lockArg: {lockNames}, runningJobArg: {reservedIDs}, receiverArg: {awaitingIDs}, signalArg: {awaitedSignals},
 }
 
 // completes offers the node's names and ids as completions. what names the command's arguments.

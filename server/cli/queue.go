@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -27,7 +28,7 @@ The filters --since and --before take an age, such as 7d, a past local time, suc
 
 	return group(cmd, p.queueLs(), p.queueShow(), p.queuePeek(), p.queueFailed(), p.queueReasons(), p.queueSearch(),
 		p.queuePush(), p.queueRetry(), p.queueRerun(), p.queueRun(), p.queuePause(), p.queueResume(), p.queueDrain(),
-		queueStack(p), queueOutput(p), p.queueGroups(), p.queueLimit(),
+		queueSignal(p), queueStack(p), queueOutput(p), p.queueGroups(), p.queueLimit(),
 		p.queueForget(), p.queuePurge(), p.queueClear(), p.queueDelete(), p.queueRemove())
 }
 
@@ -68,12 +69,19 @@ func (p *program) queueDelete() *cobra.Command {
 		Use:   "delete QUEUE ID",
 		Short: "Delete a job, or stop a running one",
 		Long: `delete permanently deletes one ready, delayed or failed job. A running job is asked to
-stop: PHP is interrupted as at a time-out, and the job is not tried again.`,
+stop: PHP is interrupted as at a time-out, and the job is not tried again.
+
+A job that sleeps or waits for a signal is delayed. If you delete it, its remaining steps
+never run, and nothing undoes those that it has done.`,
 		Example: `  pogod queue delete mail 1763849472123-57`,
 	}
 
 	return p.asking(cmd, []string{queueArg, anyJobArg}, func(ctx context.Context, q *question, args []string) error {
-		return q.removed(ctx, onQueue(deleting, args[0], "jobs", args[1]), "job", "deleted")
+		done := "deleted"
+		if j := q.glanceAt(ctx, args[0], args[1]); j.Awaits != nil {
+			done += fmt.Sprintf(": its steps after %s will not run", awaited(j.Awaits))
+		}
+		return q.removed(ctx, onQueue(deleting, args[0], "jobs", args[1]), "job", done)
 	})
 }
 

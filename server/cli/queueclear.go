@@ -18,6 +18,9 @@ keeps running jobs and failed jobs (purge deletes failed jobs). Jobs that are pu
 meanwhile may or may not be deleted. On a terminal it asks for confirmation, unless you
 give --yes.
 
+Jobs that sleep or wait for a signal are delayed, so clear deletes them too, and their
+remaining steps never run. --state ready keeps them.
+
 The flags filter the jobs. --state selects the jobs of one state instead. Reserved jobs
 are asked to stop, as with delete.`,
 		Example: `  pogod queue clear mail --dry-run
@@ -36,6 +39,14 @@ are asked to stop, as with delete.`,
 			return q.changeMany(ctx, args, which, stoppingJobs, consent{yes, dry})
 		case which.needsSearch():
 			return q.changeMany(ctx, args, which, deletingJobs, consent{yes, dry})
+		}
+
+		asks := !yes && q.screen(q.Stderr)
+		if dry || asks {
+			q.noteHalfDone(ctx, args[0], which)
+		}
+
+		switch {
 		case dry && len(which.query()) == 0:
 			return q.wouldClear(ctx, args[0])
 		case dry:
@@ -45,7 +56,7 @@ are asked to stop, as with delete.`,
 		if err := q.checkFiltersCount(ctx, args[0], which.query()); err != nil {
 			return err
 		}
-		if !yes && q.screen(q.Stderr) {
+		if asks {
 			began := q.now()
 			if err := q.confirmClear(ctx, args[0], which); err != nil {
 				return err

@@ -21,7 +21,10 @@ func (p *program) queueDrain() *cobra.Command {
 		Long: `drain waits until a queue has no ready, delayed or reserved job in the whole cluster.
 Failed jobs do not count. It changes nothing, so first stop whatever pushes to the
 queue. With --timeout it fails if the queue is not empty in time. It also fails for a
-queue that has jobs and is paused without an end, which would never become empty.`,
+queue that has jobs and is paused without an end, which would never become empty.
+
+Jobs that sleep or wait for a signal are delayed, so drain waits for them, perhaps for
+days. It says at first how many there are. A deployment need not wait for them.`,
 		Example: `  pogod queue drain mail
   pogod queue drain mail --timeout 10m && pogod queue pause mail`,
 	}
@@ -64,6 +67,11 @@ func (q *question) drain(ctx context.Context, name string, timeout time.Duration
 			return fmt.Errorf(`queue %s is paused and will not become empty: "pogod queue resume %[1]s" `+
 				`delivers its %d jobs, "pogod queue clear %[1]s" deletes those that wait`, clean(name), left(doc))
 		default:
+			if last == nil && doc.Delayed > 0 {
+				counting, cancel := context.WithTimeout(ctx, askTimeout)
+				q.noteHalfDone(counting, name, jobFilter{})
+				cancel()
+			}
 			last = doc
 			now, label := q.now(), clean(name)
 			if why := whyHeldBack(doc, now); why != "" {

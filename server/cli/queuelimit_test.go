@@ -170,7 +170,7 @@ func TestWhatAQueueWaitsFor(t *testing.T) {
 	page.Jobs[0].WaitsFor = queue.ForGroupRate
 	listedJobs(&b, &page, noon, false)
 	fmt.Fprintln(&b)
-	oneJob(&b, &page.Jobs[0], noon, false)
+	oneJob(&b, &admin.JobWithTrail{ListedJob: page.Jobs[0]}, noon, false)
 
 	golden(t, "queue_waits.txt", b.String())
 }

@@ -29,12 +29,16 @@ type manyJobs struct {
 }
 
 // deed is what manyJobs does to them.
-type deed struct{ verb, done, path string }
+type deed struct {
+	verb, done, path string
+	option           string // a member of the body that is true; "": none
+}
 
 var (
-	retryingJobs = deed{"retry", "retried", admin.JobsPath + "/retry"}
-	deletingJobs = deed{"delete", "deleted", admin.JobsPath + "/delete"}
-	stoppingJobs = deed{"stop", "asked to stop", admin.JobsPath + "/delete"}
+	retryingJobs   = deed{"retry", "retried", admin.JobsPath + "/retry", ""}
+	restartingJobs = deed{"repeat all steps of", "retried from the start", admin.JobsPath + "/retry", "from_start"}
+	deletingJobs   = deed{"delete", "deleted", admin.JobsPath + "/delete", ""}
+	stoppingJobs   = deed{"stop", "asked to stop", admin.JobsPath + "/delete", ""}
 )
 
 // consent is the flags --yes and --dry-run.
@@ -53,13 +57,20 @@ type changedMany struct {
 // sharesShown is how many texts of each kind a command shows.
 const sharesShown = 10
 
-// changeMany does a deed to the jobs that a filter chooses in the queue of args, or in all.
-func (q *question) changeMany(ctx context.Context, args []string, which jobFilter, d deed, given consent) error {
-	m := &manyJobs{question: q, deed: d, consent: given, which: which, filter: map[string]string{}}
+// manyJobs returns the jobs that a filter chooses in the queue of args, or in all. They are not counted yet.
+func (q *question) manyJobs(args []string, which jobFilter) *manyJobs {
+	m := &manyJobs{question: q, which: which, filter: map[string]string{}}
 	for key, values := range which.searchQuery(args) {
 		m.filter[key] = values[0]
 	}
 	m.queue = m.filter["queue"]
+	return m
+}
+
+// changeMany does a deed to the jobs that a filter chooses in the queue of args, or in all.
+func (q *question) changeMany(ctx context.Context, args []string, which jobFilter, d deed, given consent) error {
+	m := q.manyJobs(args, which)
+	m.deed, m.consent = d, given
 
 	asks := !m.yes && !m.dry && q.screen(q.Stderr)
 	if which.allQueues && d == deletingJobs && !m.yes && !m.dry && !asks {
@@ -148,6 +159,8 @@ func (m *manyJobs) add(some *admin.CountedJobs) {
 	}
 
 	m.found.Count += some.Count
+	m.found.Sleeping += some.Contents.Sleeping
+	m.found.AwaitingSignal += some.Contents.AwaitingSignal
 	add(m.found.Reasons, some.Contents.Reasons)
 	add(m.found.Messages, some.Contents.Messages)
 	add(m.found.Names, some.Contents.Names)
@@ -166,6 +179,9 @@ func (m *manyJobs) change(ctx context.Context, doc *changedMany) error {
 		for cursor := new(""); cursor != nil; {
 			body := m.request(state, *cursor)
 			body["until"] = m.until[state]
+			if m.option != "" {
+				body[m.option] = "true"
+			}
 			c := posting(m.path).expecting("until", anyValue)
 			c.body, _ = json.Marshal(body) // strings: it cannot fail
 			some, err := fetch[admin.ChangedJobs](ctx, m.node, c)
@@ -206,7 +222,7 @@ func (m *manyJobs) contents() string {
 	}
 	m.printShares(&b, "NAME", m.found.Names)
 	m.printShares(&b, "QUEUE", m.found.Queues)
-	return b.String()
+	return b.String() + halfDone(&m.found)
 }
 
 func (m *manyJobs) printShares(w io.Writer, title string, shares search.Shares) {

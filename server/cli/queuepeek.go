@@ -23,7 +23,8 @@ nothing, and names the limit, hold or pause that a job waits for. Payloads are c
 line. --json shows them in full.
 
 --state lists other jobs: delayed (the next due first), reserved (the oldest first),
-failed or completed (the newest first).
+failed or completed (the newest first). Among the delayed jobs are those that sleep or wait
+for a signal, with what they await.
 
 Each page says how to get the next one. Pages are smaller when jobs are large.`,
 		Example: `  pogod queue peek mail
@@ -58,6 +59,7 @@ func listedJobs(w io.Writer, page *admin.JobPage, now time.Time, p paint) {
 		list.add(">PRIORITY", func(j *job) cell { return count(j.Priority, "") })
 	}
 	list.addText("WAITS FOR", nameWidth, func(j *job) string { return string(j.WaitsFor) })
+	list.addText("AWAITS", nameWidth, func(j *job) string { return awaited(j.Awaits) })
 	list.addText("TAGS", 40, func(j *job) string { return strings.Join(j.Tags, ",") })
 	list.add("PAYLOAD", func(j *job) cell { return excerpt(j.Payload, 80) })
 

@@ -134,15 +134,19 @@ func pushBody(payload []byte, body map[string]any) ([]byte, error) {
 		return nil, errors.New("the payload is not UTF-8: encode it, with base64 for example")
 	}
 
-	var b bytes.Buffer
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false) // escapes could make the body too long
 	body["payload"] = string(payload)
-	if err := e.Encode(body); err != nil {
-		return nil, err
-	}
-	if b.Len() > admin.MaxPush {
+	encoded, err := unescapedJSON(body)
+	if len(encoded) > admin.MaxPush {
 		return nil, errors.New("the payload is over 16 MiB as a JSON string: no queue accepts it")
 	}
-	return b.Bytes(), nil
+	return encoded, err
+}
+
+// unescapedJSON encodes without the escapes for HTML, which would count against the node's limits.
+func unescapedJSON(v any) ([]byte, error) {
+	var b bytes.Buffer
+	e := json.NewEncoder(&b)
+	e.SetEscapeHTML(false)
+	err := e.Encode(v)
+	return bytes.TrimSpace(b.Bytes()), err
 }

@@ -10,7 +10,7 @@ import (
 )
 
 func (p *program) queueRetry() *cobra.Command {
-	var all, dry, yes bool
+	var all, dry, yes, fromStart bool
 	var which jobFilter
 	var payloadFile onceFlag
 	cmd := &cobra.Command{
@@ -21,18 +21,23 @@ at once, and has all its attempts again. A job stays failed while another job ha
 unique key. The old id leads to the new job in "pogod queue show" and "pogod queue search".
 retry itself takes only the newest id, so the job does not run twice if you repeat it.
 
+A job with steps keeps their results, and goes on at the step that failed. With
+--from-start it does all its steps, sleeps and waits again, and keeps only its signals.
+
 --payload-file gives the new job a corrected payload: all bytes of the file, including a
 final newline. They must be UTF-8. That needs the role admin, and also works for a
-completed or stopped job.
+completed or stopped job, which always does its steps again.
 
 --all retries all jobs that have failed so far, the oldest first, and prints how many.
 Jobs that fail again meanwhile are not retried twice. The flags filter the jobs. If the
 queue becomes full, retry stops, and you can run it again later.
 
 --all-queues takes the failed jobs of all queues. With it, or with --reason, --since,
---search or --name-contains, retry on a terminal shows the jobs and asks first.`,
+--search, --name-contains or --all --from-start, retry on a terminal shows the jobs and
+asks first.`,
 		Example: `  pogod queue retry mail 1763849472123-57
   pogod queue retry mail 1763849472123-57 --payload-file corrected.json
+  pogod queue retry orders 1763849472123-58 --from-start
   pogod queue retry mail --all
   pogod queue retry mail --all --error 'timed out' --before 1h --dry-run
   pogod queue retry --all-queues --since reload`,
@@ -43,6 +48,10 @@ queue becomes full, retry stops, and you can run it again later.
 		switch {
 		case which.needsSearch() && payloadFile != "":
 			return usage("--payload-file is for one job: give its queue and ID, and no filter")
+		case fromStart && (all || which.needsSearch()):
+			return orWithoutRestart(q.node, q.changeMany(ctx, args, which, restartingJobs, consent{yes, dry}))
+		case fromStart:
+			return orWithoutRestart(q.node, q.restart(ctx, args[0], args[1], string(payloadFile)))
 		case which.needsSearch():
 			return q.changeMany(ctx, args, which, retryingJobs, consent{yes, dry})
 		case all && dry:
@@ -50,7 +59,7 @@ queue becomes full, retry stops, and you can run it again later.
 		case all:
 			return q.retryAll(ctx, args[0], which)
 		case payloadFile != "":
-			return q.correct(ctx, args[0], args[1], string(payloadFile))
+			return q.correct(ctx, args[0], args[1], string(payloadFile), map[string]any{})
 		}
 		return q.newJob(ctx, onQueue(posting, args[0], "failed", args[1], "retry"))
 	})
@@ -58,6 +67,7 @@ queue becomes full, retry stops, and you can run it again later.
 	cmd.Flags().BoolVar(&all, "all", false, "retry all failed jobs of the queue; give no ID")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and retry none")
 	cmd.Flags().Var(&payloadFile, "payload-file", "retry with the payload in this `file`; -: standard input")
+	cmd.Flags().BoolVar(&fromStart, "from-start", false, "do the steps again that the jobs have done")
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	which.flags(cmd)
 	which.searchFlag(cmd)
@@ -76,6 +86,18 @@ queue becomes full, retry stops, and you can run it again later.
 		return takes(cmd.Use, queueArg, jobArg)(cmd, args)
 	}
 	return which.orAllQueues(cmd)
+}
+
+// restart retries one job from the start, with a corrected payload if there is a file.
+func (q *question) restart(ctx context.Context, name, id, payloadFile string) error {
+	if payloadFile != "" {
+		return q.correct(ctx, name, id, payloadFile, map[string]any{"from_start": true})
+	}
+	return q.newJob(ctx, onQueue(posting, name, "failed", id, "restart"))
+}
+
+func orWithoutRestart(node *target, err error) error {
+	return orBeforeSteps(node, err, "leave out --from-start, because there every retry is from the start")
 }
 
 // retryAll retries failed jobs of a queue, all in one request.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -11,7 +12,7 @@ import (
 )
 
 func (p *program) queueRun() *cobra.Command {
-	var all, dry bool
+	var all, dry, yes bool
 	var which jobFilter
 	cmd := &cobra.Command{
 		Use:   "run QUEUE ID",
@@ -20,24 +21,27 @@ func (p *program) queueRun() *cobra.Command {
 goes behind the ready jobs of its priority.
 
 --all does that for all jobs that are delayed now, and prints how many. The flags filter
-the jobs.`,
+the jobs.
+
+A job that sleeps or waits for a signal is delayed too. run ends its sleep early, or lets
+its wait time out: the job goes on without the signal, and refuses it from then on. For
+such jobs run asks first on a terminal, unless you give --yes. To wake a job with its
+signal, use "pogod queue signal".`,
 		Example: `  pogod queue run mail 1763849472123-57
   pogod queue run mail --all --error 'timed out'`,
 	}
 
 	p.asking(cmd, []string{queueArg, delayedJobArg}, func(ctx context.Context, q *question, args []string) error {
 		which.state = "delayed"
-		switch {
-		case all && dry:
-			return q.dryRunOn(ctx, args[0], which, "made ready")
-		case all:
-			return q.runAll(ctx, args[0], which)
+		if all {
+			return q.runAll(ctx, args[0], which, consent{yes, dry})
 		}
-		return q.change(ctx, onQueue(posting, args[0], "jobs", args[1], "run"), clean(args[1])+" is ready")
+		return q.runOne(ctx, args[0], args[1], consent{yes: yes})
 	})
 
 	cmd.Flags().BoolVar(&all, "all", false, "run all delayed jobs of the queue; give no ID")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and change none")
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	which.contentFlags(cmd)
 	which.timeFlags(cmd)
 	needAll(cmd, "name", "name-contains", "tag", "group", "text", "error", "since", "before")
@@ -56,13 +60,66 @@ the jobs.`,
 
 const delayedJobArg = "the id of a delayed job"
 
-// runAll makes the chosen jobs of a queue ready, in as many requests as the node needs.
-func (q *question) runAll(ctx context.Context, name string, which jobFilter) error {
-	filter := map[string]string{"queue": name}
-	for key, values := range which.query() {
-		filter[key] = values[0]
+// runOne makes one job ready.
+func (q *question) runOne(ctx context.Context, name, id string, given consent) error {
+	var effect string
+	switch j := q.glanceAt(ctx, name, id); {
+	case awaitsSignal(j.Awaits):
+		effect = "this lets the wait for " + awaited(j.Awaits) + " time out: the job goes on without it"
+	case j.Awaits != nil:
+		effect = "this ends " + awaited(j.Awaits) + " early"
 	}
 
+	if err := q.warnOfRun(ctx, effect, given); err != nil {
+		return err
+	}
+	return q.change(ctx, onQueue(posting, name, "jobs", id, "run"), clean(id)+" is ready")
+}
+
+// runAll makes the chosen jobs of a queue ready.
+func (q *question) runAll(ctx context.Context, name string, which jobFilter, given consent) error {
+	m, err := q.countSuspended(ctx, name, which)
+	if err != nil {
+		return err
+	}
+
+	var effects []string
+	if n := m.found.Sleeping; n > 0 {
+		effects = append(effects, "ends "+counted(n, "sleep")+" early")
+	}
+	if n := m.found.AwaitingSignal; n > 0 {
+		effects = append(effects, "lets "+counted(n, "wait")+" for a signal time out")
+	}
+	if len(effects) > 0 {
+		if err := q.warnOfRun(ctx, "this "+strings.Join(effects, ", and "), given); err != nil {
+			return err
+		}
+	}
+	if given.dry {
+		return q.dryRunOn(ctx, name, which, "made ready")
+	}
+
+	if until := m.until["delayed"]; until != "" { // so a job that began to wait after the count stays
+		m.filter["until"] = until
+	}
+	return q.runChosen(ctx, name, which, m.filter)
+}
+
+// warnOfRun says what a run does to sleeps and waits, if anything, and asks on a terminal. That cannot be undone.
+func (q *question) warnOfRun(ctx context.Context, effect string, given consent) error {
+	if effect == "" {
+		return nil
+	}
+
+	fmt.Fprintln(q.Stderr, effect)
+	if given.yes || given.dry || !q.screen(q.Stderr) {
+		return nil
+	}
+	return q.confirm(ctx, "go on?", "nothing was changed")
+}
+
+// runChosen makes the jobs of a filter ready, in as many requests as the node needs.
+func (q *question) runChosen(ctx context.Context, name string, which jobFilter, filter map[string]string) error {
 	progress := q.newLine()
 	defer progress.end()
 	done := admin.Removed{Queue: name}

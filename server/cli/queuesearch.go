@@ -118,6 +118,7 @@ func foundJobs(w io.Writer, found *admin.FoundJobs, now time.Time, p paint) {
 		}
 		return age(now, j.EndedAt) + " ago"
 	})
+	list.addText("AWAITS", nameWidth, func(j *job) string { return awaited(j.Awaits) })
 	list.addText("REASON", 50, func(j *job) string { return j.Reason })
 	list.add("PAYLOAD", func(j *job) cell { return excerpt(j.Payload, 50) })
 

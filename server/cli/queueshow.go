@@ -29,6 +29,10 @@ last ten attempts. A completed job can be shown while it is among the newest max
 With the id of a job that was retried, it prints the newest job, and the jobs and attempts
 before it.
 
+A job with steps has a time line in place of the list of attempts. It also has the steps
+with their results and the jobs that they pushed, the sleeps, and the signals with their
+senders. Results are cut to one line. --json shows them in full.
+
 The counters of --json add up: enqueued = pending + delayed + reserved + acked +
 failed_total + deleted, and failed_total = failed + purged + retried + trimmed. In a queue
 that is older than the last three, they cover only the time since the upgrade.
@@ -41,8 +45,8 @@ its outcome is one of these:
 - timed_out: it ran past its time-out.
 - crashed: it ended its PHP process.
 - interrupted: it lost its node, or its script on the command line. It is not counted.
-- postponed: its handler put it back. It is not counted, and only the last of several is
-  listed.
+- postponed: its handler put it back, or began a sleep or a wait. It is not counted, and
+  only the last of several is listed.
 - stopped: the job was deleted while it ran.`,
 		Example: `  pogod queue show mail
   pogod queue show mail --json | jq .pending
@@ -158,7 +162,7 @@ func (q *question) showJob(ctx context.Context, name, id string) error {
 		if job.ID != id {
 			q.colours().line(q.Stdout, yellow, "%s was retried: this is its newest job", clean(id))
 		}
-		oneJob(q.Stdout, &job.ListedJob, q.now(), q.colours())
+		oneJob(q.Stdout, job, q.now(), q.colours())
 		printSoFar(ctx, q, &job.ListedJob)
 		earlierJobs(q.Stdout, job, q.now(), q.colours())
 		return nil
@@ -172,7 +176,8 @@ func nameNodes(attempts []queuejson.AttemptStatus, named func(id string) string)
 }
 
 // oneJob prints a job for people.
-func oneJob(w io.Writer, j *admin.ListedJob, now time.Time, p paint) {
+func oneJob(w io.Writer, job *admin.JobWithTrail, now time.Time, p paint) {
+	j := &job.ListedJob
 	label := func(name, text string) { // nothing for an empty text
 		for line := range strings.Lines(text) {
 			labels(w, p, 8)(name, clean(strings.TrimSuffix(line, "\n")))
@@ -191,6 +196,8 @@ func oneJob(w io.Writer, j *admin.ListedJob, now time.Time, p paint) {
 	if j.WaitsFor != "" {
 		label("waits", "for "+waitOf(j.WaitsFor))
 	}
+	label("waits", suspension(j, now))
+	label("a retry", whereRetryGoesOn(job))
 	label("node", j.ReservedBy)
 	label("pushed", fmt.Sprintf("%s ago, at %s", age(now, &j.PushedAt), j.PushedAt.Format(time.RFC3339)))
 	label("options", optionsOf(j))
@@ -201,6 +208,11 @@ func oneJob(w io.Writer, j *admin.ListedJob, now time.Time, p paint) {
 	}
 	label("reason", j.Reason)
 	label("output", j.Output)
+
+	if len(job.Steps) > 0 {
+		printTimeLine(w, job, now, p)
+		return
+	}
 
 	var rows [][]cell
 	for _, a := range j.History {
@@ -250,6 +262,8 @@ func stateOf(j *admin.ListedJob, now time.Time) string {
 // stateTime describes when a job entered its state, or when it is due. It returns "" for a ready job.
 func stateTime(j *admin.ListedJob, now time.Time) string {
 	switch {
+	case waitsForever(j):
+		return "no time-out"
 	case j.DueAt != nil:
 		return "in " + age(*j.DueAt, &now)
 	case j.ReservedAt != nil && j.Stopping:

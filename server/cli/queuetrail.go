@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/queue"
 	"pogod/server/admin"
 )
 
@@ -22,7 +23,8 @@ func (p *program) queueRerun() *cobra.Command {
 		Use:   "rerun QUEUE ID",
 		Short: "Run a completed or stopped job again",
 		Long: `rerun replaces a completed or stopped job with a new job, and prints the new id. The job
-does all its work again. The old id then leads to the new job.
+does all its work again, also its steps and sleeps. It keeps only its signals. The old id
+then leads to the new job.
 
 A completed job keeps only the first 16 KiB of its payload. If it had more, it can run
 again only with "pogod queue retry --payload-file". A job stays as it is while another job
@@ -34,13 +36,25 @@ run twice.`,
 	}
 
 	return p.asking(cmd, []string{queueArg, rerunArg}, func(ctx context.Context, q *question, args []string) error {
-		return q.newJob(ctx, onQueue(posting, args[0], "jobs", args[1], "rerun"))
+		return q.replaceJob(ctx, args[0], args[1], onQueue(posting, args[0], "jobs", args[1], "rerun"))
 	})
 }
 
-// correct retries a job with the payload in a file. "-" is standard input.
-func (q *question) correct(ctx context.Context, name, id, file string) error {
-	payload, err := q.readPayload(ctx, file)
+// replaceJob is newJob for a call that may replace a completed job. Such a job loses its steps, unlike a failed one.
+func (q *question) replaceJob(ctx context.Context, name, id string, c call) error {
+	old := q.glanceAt(ctx, name, id)
+	if err := q.newJob(ctx, c); err != nil {
+		return err
+	}
+	if old.State == queue.IsCompleted.String() && old.StepCount > 0 {
+		fmt.Fprintln(q.Stderr, "the new job does all its steps and sleeps again, and keeps only its signals")
+	}
+	return nil
+}
+
+// correct retries a job with the payload in a file. "-" is standard input. body has the other members of the request.
+func (q *question) correct(ctx context.Context, name, id, file string, body map[string]any) error {
+	payload, err := q.readPayload(ctx, "--payload-file", file)
 	if err != nil {
 		return err
 	}
@@ -49,14 +63,14 @@ func (q *question) correct(ctx context.Context, name, id, file string) error {
 	}
 
 	c := onQueue(posting, name, "jobs", id, "correct")
-	if c.body, err = pushBody(payload, map[string]any{}); err != nil {
+	if c.body, err = pushBody(payload, body); err != nil {
 		return err
 	}
-	return q.newJob(ctx, c)
+	return q.replaceJob(ctx, name, id, c)
 }
 
-// readPayload reads one byte more than any push takes, at most.
-func (q *question) readPayload(ctx context.Context, file string) ([]byte, error) {
+// readPayload reads one byte more than any push takes, at most. flag has named the file.
+func (q *question) readPayload(ctx context.Context, flag, file string) ([]byte, error) {
 	read := func(r io.Reader) ([]byte, error) { return io.ReadAll(io.LimitReader(r, admin.MaxPush+1)) }
 	if file == "-" {
 		return q.input(ctx, read)
@@ -64,7 +78,7 @@ func (q *question) readPayload(ctx context.Context, file string) ([]byte, error)
 
 	f, err := os.Open(file)
 	if err != nil {
-		return nil, fmt.Errorf("--payload-file: %w", err)
+		return nil, fmt.Errorf("%s: %w", flag, err)
 	}
 	defer func() { _ = f.Close() }() // it was only read
 	return read(f)
@@ -96,7 +110,7 @@ func earlierJobs(w io.Writer, j *admin.JobWithTrail, now time.Time, p paint) {
 	if j.TrailOmitted > 0 {
 		p.line(w, dim, "%s before these: not kept", counted(j.TrailOmitted, "job"))
 	}
-	if len(attempts) > 0 {
+	if len(attempts) > 0 && len(j.Steps) == 0 { // otherwise the time line has them
 		fmt.Fprintln(w)
 		table(w, p, append([]string{"EARLIER JOB"}, attemptColumns...), attempts)
 	}

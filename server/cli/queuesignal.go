@@ -1,0 +1,189 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/command"
+	"pogod/internal/textfile"
+	"pogod/queue"
+	"pogod/server/admin"
+)
+
+const (
+	receiverArg = "the id of the job"
+	signalArg   = "the name of a signal"
+	valueArg    = "a value"
+)
+
+// signalFlags are the flags of "queue signal".
+type signalFlags struct{ uniqueKey, valueFile onceFlag }
+
+func queueSignal(p *program) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "signal QUEUE ID NAME [VALUE]",
+		Short: "Send a signal to a job",
+		Long: `signal wakes the job that waits for the signal NAME. A job that does not wait for it yet
+keeps it, also a failed job. The id of a job that was retried reaches the new job.
+--unique-key names the job in place of ID, unless it has failed.
+
+VALUE is what the job's wait returns: by default true, and also for null. If it is not
+JSON, it is sent as a string. So 42 is a number, and '"42"' and paid are strings. A value
+that begins with a brace, a bracket or a quote must be JSON. If VALUE is -, it is read from
+standard input. Put -- before a value that begins with a dash. A job keeps at most 1 MiB of
+results and values.
+
+The first signal of a name counts. A later one changes nothing and is no error, so you
+can repeat the command. signal fails if the job is done or deleted, or if its wait for
+that signal has timed out.`,
+		Example: `  pogod queue signal orders 1763849472123-57 delivered
+  pogod queue signal orders --unique-key order:1234 paid '{"amount":1250}'
+  pogod queue signal orders 1763849472123-57 approved --value-file answer.json`,
+	}
+
+	var flags signalFlags
+	p.asking(cmd, []string{queueArg, receiverArg, signalArg}, flags.send)
+	cmd.Flags().Var(&flags.uniqueKey, "unique-key", "send it to the job with this `key`; give no ID")
+	cmd.Flags().Var(&flags.valueFile, "value-file", "send the value in this `file`; -: standard input")
+	completeFlag(cmd, "unique-key")
+	cmd.Args = flags.checkArgs
+
+	complete := cmd.ValidArgsFunction
+	cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+		if flags.uniqueKey != "" && len(args) > 0 {
+			return cobra.NoFileCompletions(cmd, args, typed)
+		}
+		return complete(cmd, args, typed)
+	}
+	return cmd
+}
+
+func (f *signalFlags) checkArgs(cmd *cobra.Command, args []string) error {
+	form, what := cmd.Use, []string{queueArg, receiverArg, signalArg}
+	if f.uniqueKey != "" {
+		form, what = "signal QUEUE --unique-key KEY NAME [VALUE]", []string{queueArg, signalArg}
+	}
+	if len(args) <= len(what) {
+		return takes(form, what...)(cmd, args)
+	}
+
+	if f.valueFile != "" {
+		return usage("--value-file takes the place of VALUE: leave out one of them")
+	}
+	return takes(form, append(what, valueArg)...)(cmd, args)
+}
+
+func (f *signalFlags) send(ctx context.Context, q *question, args []string) (err error) {
+	name, rest := args[0], args[1:]
+	signal := admin.Signal{UniqueKey: string(f.uniqueKey)}
+	if signal.UniqueKey == "" {
+		signal.Job, rest = rest[0], rest[1:]
+	}
+	signal.Name = rest[0]
+
+	// The first signal counts, so one that was meant otherwise must not be sent.
+	if f.uniqueKey != "" && looksLikeJobID(signal.Name) {
+		return usage("--unique-key takes the place of ID: leave out one of them")
+	}
+	if !utf8.ValidString(signal.Name) || !utf8.ValidString(signal.UniqueKey) {
+		return usage("the name and the key must be UTF-8")
+	}
+	signal.Value, err = f.value(ctx, q, rest[1:])
+	if err != nil {
+		return err
+	}
+
+	c := onQueue(posting, name, "signals")
+	c.body, err = unescapedJSON(signal)
+	if err != nil {
+		return err
+	}
+	err = show(ctx, q, c, func(sent *admin.Signalled) error { return q.printf("%s\n", signalled(sent, signal.Name)) })
+	return orBeforeSteps(q.node, err, "upgrade it")
+}
+
+func looksLikeJobID(text string) bool {
+	const earliest = 1e12 // a time in 2001, which tells an id from a name such as 2026-12
+	id, ok := command.ParseJobID(text)
+	return ok && id.Millis >= earliest
+}
+
+// value returns the JSON of the value, from what is left of the arguments or from a file. It is nil if none is given.
+func (f *signalFlags) value(ctx context.Context, q *question, args []string) (json.RawMessage, error) {
+	file := string(f.valueFile)
+	switch {
+	case slices.Equal(args, []string{"-"}):
+		file = "-"
+	case len(args) > 0:
+		value, err := typedValue(args[0])
+		if err != nil {
+			return nil, usage("%v", err)
+		}
+		return value, nil
+	case file == "":
+		return nil, nil
+	}
+
+	read, err := q.readPayload(ctx, "--value-file", file)
+	if err != nil {
+		return nil, err
+	}
+	return typedValue(strings.TrimRight(strings.TrimPrefix(string(read), textfile.Mark), "\r\n"))
+}
+
+// typedValue turns what people type into JSON.
+func typedValue(text string) (json.RawMessage, error) {
+	trimmed := strings.TrimSpace(text)
+	switch lower := strings.ToLower(trimmed); {
+	case trimmed == "": // as after a pipe that has failed
+		return nil, errors.New(`the value is empty: leave it out to send true, or give '""' for an empty string`)
+	case len(text) > admin.MaxPush: // it was not read to its end
+		return nil, fmt.Errorf("the value is too long: %w", queue.ErrStepLimit)
+	case !utf8.ValidString(text):
+		return nil, errors.New("the value is not UTF-8: encode it, with base64 for example")
+	case lower == "true" || lower == "false": // as a string, "False" would be true in PHP
+		return []byte(lower), nil
+	case json.Valid([]byte(trimmed)):
+		return []byte(trimmed), nil
+	case strings.ContainsAny(trimmed[:1], `{["`):
+		return nil, errors.New(`the value begins like JSON, but is not: put it in single quotes, as in '{"paid":true}'`)
+	}
+	return unescapedJSON(text)
+}
+
+// signalled says what a signal has done.
+func signalled(sent *admin.Signalled, name string) string {
+	switch {
+	case sent.Duplicate:
+		return fmt.Sprintf("%s already has the signal %s, and keeps the first value", clean(sent.ID), quotedName(name))
+	case sent.Woken:
+		return fmt.Sprintf("%s has the signal %s, and is ready", clean(sent.ID), quotedName(name))
+	}
+	return fmt.Sprintf("%s keeps the signal %s: it does not wait for it now", clean(sent.ID), quotedName(name))
+}
+
+// awaitingIDs offers the jobs that wait for a signal, among the delayed jobs that are due first.
+func awaitingIDs(ctx context.Context, t *target, args []string) (ids []string) {
+	doc, _ := fetch[admin.JobPage](ctx, t, onQueue(reading, args[0], "jobs").with("state=delayed&limit=200"))
+	for _, j := range doc.Jobs {
+		if awaitsSignal(j.Awaits) {
+			ids = append(ids, j.ID)
+		}
+	}
+	return ids
+}
+
+func awaitedSignals(ctx context.Context, t *target, args []string) []string {
+	j, _ := fetch[admin.ListedJob](ctx, t, reading(admin.QueuePath(args[0], "jobs", args[1])))
+	if !awaitsSignal(j.Awaits) {
+		return nil
+	}
+	return []string{j.Awaits.Name}
+}
