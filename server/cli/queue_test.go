@@ -628,7 +628,7 @@ func TestQueueHelp(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{
 		"", "ls", "show", "peek", "failed", "reasons", "push", "retry", "forget", "purge", "pause", "resume", "clear",
-		"delete", "remove", "drain", "search", "run", "limit", "groups",
+		"delete", "remove", "drain", "search", "run", "limit", "groups", "signal",
 	} {
 		code, out, errs := run(Deps{}, append(strings.Fields("queue "+name), "--help")...)
 		if code != 0 || errs != "" || !strings.Contains(out, "Examples:\n") {
