@@ -4209,7 +4209,13 @@ components:
           description: 'why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency,
             group_rate, or ""'
         step_count: {type: integer}
-        awaits: {$ref: '#/components/schemas/Job/properties/awaits'}
+        awaits:
+          type: [object, 'null']
+          description: the sleep or the signal for which it is delayed
+          required: [kind, name]
+          properties:
+            kind: {type: string, description: sleep or signal}
+            name: {type: string}
     FoundJobs:
       type: object
       required: [jobs, scanned, total, next_cursor]
