@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"pogod/internal/command"
+	"pogod/internal/jsontext"
 	"pogod/queue"
 	"pogod/storage"
 )
@@ -220,6 +221,8 @@ func checkResult(result []byte) error {
 		return queue.ErrStepLimit
 	case !utf8.Valid(result) || !json.Valid(result):
 		return OptionError("its value must be JSON")
+	case jsontext.HasLoneSurrogate(result) || jsontext.Depth(result) > 512: // every attempt would throw
+		return OptionError(`its value must be JSON that PHP can decode: at most 512 levels, and no lone \ud800`)
 	}
 	return nil
 }
