@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"bytes"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -9,11 +8,10 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
-	"unicode"
-	"unicode/utf16"
 	"unicode/utf8"
 
 	"pogod/internal/command"
+	"pogod/internal/jsontext"
 	"pogod/queue"
 	"pogod/queue/client"
 )
@@ -76,12 +74,7 @@ func readJob(body []byte) ([]byte, client.PushOptions, error) {
 	if err != nil {
 		return nil, p.options, err
 	}
-
-	var text *string
-	if json.Unmarshal(p.data, &text) != nil || text == nil {
-		return nil, p.options, errors.New("payload is required, and must be a string: encode other values as JSON first")
-	}
-	payload, err := decoded("payload", *text, p.base64)
+	payload, err := p.payload()
 	return payload, p.options, err
 }
 
@@ -112,6 +105,15 @@ type pushBody struct {
 	options client.PushOptions
 }
 
+// payload reads the data of a single job.
+func (p pushBody) payload() ([]byte, error) {
+	var text *string
+	if json.Unmarshal(p.data, &text) != nil || text == nil {
+		return nil, errors.New("payload is required, and must be a string: encode other values as JSON first")
+	}
+	return decoded("payload", *text, p.base64)
+}
+
 var errManyValues = fmt.Errorf("the body has more than %d keys and values, which no push needs: "+
 	"send the job's data as one string in payload", maxValues)
 
@@ -127,10 +129,14 @@ func readPush(body []byte, key, example string) (p pushBody, err error) {
 	if json.Unmarshal(body, &parts) != nil || parts == nil {
 		return p, fmt.Errorf(`the body must be an object {%q:%s,"delay":seconds}, with any options`, key, example)
 	}
+	return pushOf(parts, key)
+}
 
+// pushOf reads the members of a body whose data is in the member key.
+func pushOf(parts map[string]json.RawMessage, key string) (p pushBody, err error) {
 	options, bytesLeft := map[string]any{}, client.MaxOptions
 	for name, raw := range parts {
-		if hasLoneSurrogate(raw) {
+		if jsontext.HasLoneSurrogate(raw) {
 			return p, loneSurrogate(name)
 		}
 
@@ -185,36 +191,4 @@ func hasMoreValues(text []byte, limit int) bool {
 		}
 	}
 	return limit < 0
-}
-
-// hasLoneSurrogate reports whether valid JSON has an escape for only half of a surrogate pair. The
-// decoder would replace it with another character.
-func hasLoneSurrogate(raw []byte) bool {
-	for i := 0; i < len(raw); i++ {
-		if raw[i] != '\\' {
-			continue
-		}
-		i++ // what is escaped
-		if raw[i] != 'u' {
-			continue
-		}
-
-		first := unit(raw[i+1:])
-		i += 4
-		if !utf16.IsSurrogate(first) {
-			continue
-		}
-		if !bytes.HasPrefix(raw[i+1:], []byte(`\u`)) ||
-			utf16.DecodeRune(first, unit(raw[i+3:])) == unicode.ReplacementChar {
-			return true
-		}
-		i += 6
-	}
-	return false
-}
-
-// unit reads four hexadecimal digits.
-func unit(digits []byte) rune {
-	n, _ := strconv.ParseUint(string(digits[:4]), 16, 16) // they are digits, in a valid string
-	return rune(n)
 }
