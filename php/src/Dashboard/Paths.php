@@ -32,7 +32,7 @@ final class Paths
         'POST' => [
             'jobs/retry', 'jobs/delete', 'jobs/run',
             'queues/NAME/pause', 'queues/NAME/resume', 'queues/NAME/jobs/ID/run', 'queues/NAME/failed/ID/retry',
-            'queues/NAME/jobs/ID/rerun', 'queues/NAME/limits',
+            'queues/NAME/jobs/ID/rerun', 'queues/NAME/failed/ID/restart', 'queues/NAME/signals', 'queues/NAME/limits',
             'schedules/NAME/run', 'schedules/NAME/pause', 'schedules/NAME/resume', 'schedules/NAME/backfill-missed',
             'locks/force-release',
         ],

@@ -2,7 +2,7 @@
 
 import { eventually } from "./visit.js";
 
-const action = /^(retry|delete|run|pause|resume|release|hold|limit|end)\b/i;
+const action = /^(retry|delete|run|pause|resume|release|hold|limit|end|send|signal)\b/i;
 
 /** Without signing in, and with a wrong token, every view asks for a token. No answer holds the secret. */
 export async function signedOut(visit, { views, secret }) {

@@ -8,6 +8,7 @@ import { figures } from "./figures.js";
 import { limits } from "./limits.js";
 import { locks } from "./locks.js";
 import { retry } from "./retry.js";
+import { steps } from "./steps.js";
 import { trail } from "./trail.js";
 import { views } from "./views.js";
 import { launch, Visit } from "./visit.js";
@@ -17,6 +18,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   retry       --reason TEXT --count N
   back        VIEW --count N
   trail       --job ID
+  steps       VIEW VIEW VIEW VIEW
   figures     VIEW
   locks       --lock NAME
   limits      --queue NAME --group NAME
@@ -28,7 +30,20 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
 
 A VIEW is --view '#/queues' [--shows TEXT]...`;
 
-const checks = { retry, back, trail, figures, locks, limits, views, "signed-out": signedOut, link, roles, foreign };
+const checks = {
+	retry,
+	back,
+	trail,
+	steps,
+	figures,
+	locks,
+	limits,
+	views,
+	"signed-out": signedOut,
+	link,
+	roles,
+	foreign,
+};
 
 function readArguments() {
 	const one = { type: "string" };

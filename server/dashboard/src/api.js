@@ -73,11 +73,11 @@ export function get(path, signal) {
  * @template T
  * @param {string} method
  * @param {string} path
- * @param {object} [body]
+ * @param {object | string} [body] a string is JSON already
  * @returns {Promise<T>}
  */
 export async function send(method, path, body) {
-	const init = { body: body && JSON.stringify(body) };
+	const init = { body: typeof body === "object" ? JSON.stringify(body) : body };
 	try {
 		return await request(method, path, init);
 	} catch (thrown) {

@@ -154,6 +154,27 @@ declare namespace Api {
 		stopping: boolean;
 		stopped: boolean;
 		original_id: string;
+		// An older node sends neither.
+		step_count?: number;
+		awaits?: Awaited | null;
+	}
+
+	interface Awaited {
+		kind: "sleep" | "signal";
+		name: string;
+	}
+
+	interface JobStep {
+		kind: "step" | "sleep" | "signal";
+		name: string;
+		started_at: Time | null;
+		until: Time | null;
+		ended_at: Time | null;
+		timed_out: boolean;
+		result: string | null;
+		sent_by: Origin | null;
+		pushed: { queue: string; id: string }[];
+		pushed_count: number;
 	}
 
 	interface Origin {
@@ -177,6 +198,7 @@ declare namespace Api {
 		trail: EarlierJob[];
 		trail_omitted: number;
 		payload_corrected: boolean;
+		steps?: JobStep[];
 	}
 
 	interface EarlierJob {

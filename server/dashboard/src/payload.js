@@ -42,6 +42,15 @@ export function parse(text) {
 }
 
 /**
+ * Reads any JSON, also a single string or number.
+ * @param {string} text
+ * @returns {Value}
+ */
+export function parseJSON(text) {
+	return fromJSON(`[${text}]`)?.members?.[0]?.[1] ?? { kind: "string", text };
+}
+
+/**
  * Opens a string that holds one of those forms, as Laravel's command does.
  * @param {Value} value
  * @returns {Value}

@@ -10,7 +10,8 @@ import { Note } from "./layout.js";
  * @typedef {object} FormProps
  * @property {Drawn} title
  * @property {string} verb
- * @property {(values: Record<string, string>) => Promise<string>} act gets the fields by name, and says what it did
+ * @property {(values: Record<string, string>) => Promise<string | import("./action.js").Message>} act
+ * gets the fields by name, and says what it did
  * @property {Drawn} children the fields
  */
 
@@ -44,7 +45,8 @@ function Form({ title, verb, act, children, close }) {
 		const values = Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value).trim()]));
 		setBusy(true);
 		try {
-			say({ text: await act(values) });
+			const done = await act(values);
+			say(typeof done === "string" ? { text: done } : done);
 			if (form.isConnected) close(); // or another dialog may be open by now
 		} catch (thrown) {
 			const text = sentence(problemOf(thrown).message);

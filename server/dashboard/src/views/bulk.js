@@ -8,7 +8,16 @@ import { Facts, Note } from "../parts/layout.js";
 import { addContents, Contained, noContents, sharedReason } from "./contents.js";
 import { describe } from "./jobfilter.js";
 
-/** @typedef {{path: string, verb: string, doing: string, done: string, effect: string, danger?: boolean}} Deed */
+/**
+ * @typedef {object} Deed
+ * @property {string} path
+ * @property {string} verb
+ * @property {string} doing
+ * @property {string} done
+ * @property {string} effect
+ * @property {boolean} [danger]
+ * @property {Params} [options] what its request has beside the filter
+ */
 
 /** @type {Deed} */
 const retry = {
@@ -16,7 +25,14 @@ const retry = {
 	verb: "Retry",
 	doing: "Retrying",
 	done: "Retried",
-	effect: "Each becomes a new job in its queue.",
+	effect: "Each becomes a new job in its queue. One with steps goes on from its failed step.",
+};
+
+/** @type {Deed} */
+const restart = {
+	...retry,
+	effect: "Each becomes a new job in its queue. One with steps repeats them all, and pushes their jobs again.",
+	options: { from_start: "true" },
 };
 
 /** @type {Deed} */
@@ -25,7 +41,7 @@ const run = {
 	verb: "Run",
 	doing: "Making ready",
 	done: "Made ready",
-	effect: "Their delay ends now.",
+	effect: "Their delay ends now. That ends a sleep too, and a wait for a signal times out.",
 };
 
 /** @type {Deed} */
@@ -134,7 +150,7 @@ function useBulk(filter) {
 			while (cursor !== null && !halted.current) {
 				setProgress(p);
 				/** @type {Params} */
-				const body = { ...p.filter, until: p.until, ...(cursor && { cursor }) };
+				const body = { ...p.filter, ...deed.options, until: p.until, ...(cursor && { cursor }) };
 				/** @type {Api.Counted} */
 				const step = await send("POST", deed.path, body);
 				cursor = step.next_cursor;
@@ -162,7 +178,8 @@ function useBulk(filter) {
  * @param {{deed: Deed, filter: Record<string, string>, reason: string, close: () => void}} props
  * @returns {Drawn}
  */
-function Bulk({ deed, filter, reason, close }) {
+function Bulk({ deed: offered, filter, reason, close }) {
+	const [deed, setDeed] = useState(offered);
 	const { progress, act, halt } = useBulk(filter);
 	const { phase, matched, done, skipped, stopped, problem } = progress;
 	const jobs = plural(matched, "job");
@@ -198,6 +215,11 @@ function Bulk({ deed, filter, reason, close }) {
 			<${Contained} contents=${progress.contents} total=${matched} ofGroup=${!!filter.reason} />
 		`}
 		<p>${text}</p>
+		${asks && offered === retry && html`<label class="option">
+			<input type="checkbox" checked=${deed === restart}
+				onChange=${() => setDeed(deed === retry ? restart : retry)} />
+			<span>Retry jobs with steps from the start</span>
+		</label>`}
 		${phase === "counting" && html`<progress aria-label="Counted" value=${progress.share}></progress>`}
 		${phase === "acting" && html`<progress aria-label=${deed.done} value=${(done + skipped) / matched}></progress>`}
 		${problem && html`<${Note} tone="bad">${sentence(problem.message)}<//>`}

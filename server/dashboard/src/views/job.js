@@ -1,10 +1,12 @@
-// One job: what it was given, where it came from, and each attempt, also those under its earlier ids.
+// One job: what it was given, where it came from, its steps, and each attempt, also those under its earlier ids.
 import { useMemo, useState } from "preact/hooks";
-import { replace, to, toJob } from "../address.js";
+import { replace, to } from "../address.js";
 import { pathOf } from "../api.js";
-import { age, bytes, duration, moment, plural, span, stateNames, unix, withException } from "../format.js";
+import { age, bytes, duration, plural, span, stateNames, unix, withException } from "../format.js";
 import { mostAttempts, parse } from "../payload.js";
-import { often, seldom, usePoll } from "../poll.js";
+import { calmly, often, seldom, usePoll } from "../poll.js";
+import { inGaps } from "../steps.js";
+import { Event, Origin } from "../parts/event.js";
 import { html } from "../parts/html.js";
 import { Card, Empty, Facts, Heading, Missing, Name, Note, Tags, Text, When } from "../parts/layout.js";
 import { Tree } from "../parts/tree.js";
@@ -12,19 +14,32 @@ import { causeOf } from "../parts/waits.js";
 import { useNodeNames } from "./cluster.js";
 import { JobActions, RunAgain, StateBadge } from "./jobactions.js";
 import { Running } from "./running.js";
+import { Awaits, Steps, Until } from "./steps.js";
 
 /** A larger job is not fetched every few seconds. */
 const largePayload = 64 << 10;
+const largeSteps = 256 << 10;
+
+/** About the bytes of a step in an answer, without its result. */
+const stepBytes = 256;
+
+/** @param {Api.Job} job @returns {number} milliseconds until it is fetched again */
+function pauseFor({ payload, state, steps = [] }) {
+	if (payload.length > largePayload) return seldom * 4;
+	const size = steps.reduce((sum, step) => sum + stepBytes + (step.result?.length ?? 0), 0);
+	if (size <= largeSteps) return often;
+	return state === "ready" || state === "reserved" ? calmly : seldom;
+}
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function Job({ params: { queue = "", id = "", stack } }) {
-	const [large, setLarge] = useState(false);
+	const [pause, setPause] = useState(often);
 	/** @type {import("../poll.js").Polled<Api.Job>} */
-	const polled = usePoll(pathOf("queues", queue, "jobs", id), large ? seldom * 4 : often);
+	const polled = usePoll(pathOf("queues", queue, "jobs", id), pause);
 	const nameOf = useNodeNames();
 	const { data: job, problem } = polled;
 	const kept = useMemo(() => new Blob([job?.payload ?? ""]).size, [job?.payload]);
-	if (job && job.payload.length > largePayload && !large) setLarge(true);
+	if (job && pauseFor(job) !== pause) setPause(pauseFor(job));
 
 	if (!job || problem?.status === 404) {
 		const gone = html`<${Card}>
@@ -54,6 +69,7 @@ export function Job({ params: { queue = "", id = "", stack } }) {
 		${job.id !== id && html`<${Note} tone="calm">
 			Job <code>${id}</code> was retried. This is its newest job, <code>${job.id}</code>.
 		<//>`}
+		${job.awaits && html`<${Note} tone="calm"><${Awaits} awaits=${job.awaits} /> <${Until} job=${job} />.<//>`}
 		${job.state === "reserved" && html`
 			<${Running} key="${job.id} ${job.reserved_at}" job=${job} take=${!!stack} />
 		`}
@@ -104,18 +120,6 @@ function Payload({ job: { payload, payload_bytes: size }, kept }) {
 	<//>`;
 }
 
-/** @param {{origin: Api.Job["origin"]}} props @returns {Drawn} */
-function Origin({ origin }) {
-	if (!origin) return null;
-
-	const { kind, name } = origin;
-	if (kind === "job") {
-		return html`by the job <a href=${toJob(origin)}>${name ? html`<${Name} name=${name} />` : origin.id}</a>`;
-	}
-	if (kind === "schedule") return html`by the schedule <a href=${to("schedule", { name })}>${name}</a>`;
-	return html`${kind === "api" ? "through the API, by" : `by the ${kind}`} <code>${name}</code>`;
-}
-
 /** @type {Map<string, [string, import("../parts/layout.js").Tone]>} */
 const outcomes = new Map([
 	["acked", ["succeeded", "good"]],
@@ -130,45 +134,95 @@ const outcomes = new Map([
 	["stopped", ["was stopped", "warn"]],
 ]);
 
+/**
+ * @typedef {[number, Drawn]} Entry of a time line, with the unix time up to which steps stand before it
+ * @typedef {{nameOf: (id: string) => string, steps: Api.JobStep[]}} Context
+ */
+
+/** The times of entries that no step precedes, and of those that say how the job is now. */
+const [noTime, present] = [-Infinity, Infinity];
+
 /** @param {{job: Api.Job, nameOf: (id: string) => string}} props @returns {Drawn} */
 function TimeLine({ job, nameOf }) {
-	const { history, state, trail = [] } = job; // an older node sends no trail
+	const { trail = [], steps = [], awaits } = job; // an older node sends no trail, and no steps
+	const context = { nameOf, steps };
+
+	/** @param {{id: string, pushed_at: string}} of @param {Api.EarlierJob} [before] @returns {Entry} */
+	const beginning = (of, before) => [
+		of.id === job.original_id ? noTime : unix(of.pushed_at),
+		html`<${Beginning} key=${of.id} job=${job} of=${of} before=${before} />`,
+	];
+
+	const entries = [
+		...notKept(job.trail_omitted, "earlier job"),
+		...trail.flatMap((earlier, i) => [beginning(earlier, trail[i - 1]), ...earlierEntries(earlier, context)]),
+		beginning(job, trail.at(-1)),
+		...ownEntries(job, context),
+	];
+	const past = steps.filter(({ kind, name }) => kind !== awaits?.kind || name !== awaits.name);
+	const gaps = inGaps(past, entries.map(([time]) => time));
+
+	// A run of steps keeps what is unfolded in it while entries come and go around it.
+	return html`<ol class="timeline">
+		${gaps.flatMap((run, i) => [
+			run[0] && html`<${Steps} key="${run[0].kind} ${run[0].name}" steps=${run} />`,
+			entries[i]?.[1],
+		])}
+	</ol>`;
+}
+
+/** @param {number} n @param {string} what @returns {Entry[]} */
+function notKept(n, what) {
+	return n > 0 ? [[noTime, html`<${Event} title="${plural(n, what)}, not kept" />`]] : [];
+}
+
+/** @param {Api.Job} job @param {Context} context @returns {Entry[]} its attempts, and how it is now */
+function ownEntries(job, context) {
+	const { history, state, ended_at: ended } = job;
 	const last = history.at(-1);
 	const dropped = (history[0]?.attempt ?? 1) - 1;
 	// The job has more of its last attempt's texts than its history has.
 	const ownReason = !!last?.reason && job.reason.startsWith(last.reason.slice(0, 200));
 
-	const attempts = history.map((attempt, i) => {
+	const entries = notKept(dropped, "earlier attempt");
+	for (const [i, attempt] of history.entries()) {
 		const after = history[i - 1]?.ended_at ?? (dropped ? undefined : job.pushed_at);
 		const fullest = attempt === last
 			? { ...attempt, reason: ownReason ? job.reason : attempt.reason, output: job.output || attempt.output }
 			: attempt;
-		return html`<${Attempt} key=${i} nameOf=${nameOf} open=${attempt === last} after=${after}
-			attempt=${fullest} />`;
-	});
+		entries.push([unix(attempt.ended_at), html`
+			<${Attempt} key="${job.id} ${i}" ...${context} open=${attempt === last} after=${after} attempt=${fullest} />
+		`]);
+	}
 
-	return html`<ol class="timeline">
-		${job.trail_omitted > 0 && html`<${Event} title="${plural(job.trail_omitted, "earlier job")}, not kept" />`}
-		${trail.map((earlier, i) => html`
-			<${Beginning} key=${earlier.id} job=${job} of=${earlier} before=${trail[i - 1]} />
-			<${EarlierAttempts} of=${earlier} nameOf=${nameOf} />
-		`)}
-		<${Beginning} job=${job} of=${job} before=${trail.at(-1)} />
-		${dropped > 0 && html`<${Event} title="${plural(dropped, "earlier attempt")}, not kept" />`}
-		${attempts}
-		${state === "ready" && html`<${Event} title="Waits for ${causeOf(job.waits_for)}" tone="accent" />`}
-		${state === "delayed" && html`<${Event} title="Due" at=${job.due_at} tone="accent" />`}
-		${state === "reserved" && html`
-			<${Event} title="Attempt ${job.attempts} is running" at=${job.reserved_at} tone="accent">
-				<p class="muted">
-					for ${age(job.reserved_at ?? job.pushed_at)}, in ${job.worker} on ${nameOf(job.reserved_by)}
-				</p>
-			<//>
-		`}
-		${state === "failed" && html`<${Event} title="Given up" at=${job.ended_at} tone="bad">
+	if (state === "failed" && ended) {
+		entries.push([unix(ended), html`<${Event} title="Given up" at=${ended} tone="bad">
 			${!ownReason && html`<${Reason} text=${job.reason} open />`}
-		<//>`}
-	</ol>`;
+		<//>`]);
+	}
+	return [...entries, [present, html`<${Present} job=${job} nameOf=${context.nameOf} />`]];
+}
+
+/** @param {{job: Api.Job, nameOf: (id: string) => string}} props @returns {Drawn} */
+function Present({ job, nameOf }) {
+	const { state, awaits } = job;
+	if (awaits) {
+		const since = job.steps?.find(({ kind, name }) => kind === awaits.kind && name === awaits.name)?.started_at;
+		const title = html`<span class="muted"><${Awaits} awaits=${awaits} /></span>`;
+		return html`<${Event} title=${title} at=${since} tone="accent">
+			<p class="muted"><${Until} job=${job} /></p>
+		<//>`;
+	}
+
+	if (state === "ready") return html`<${Event} title="Waits for ${causeOf(job.waits_for)}" tone="accent" />`;
+	if (state === "delayed") return html`<${Event} title="Due" at=${job.due_at} tone="accent" />`;
+	return state === "reserved" && html`
+		<${Event} title="Attempt ${job.attempts} is running" at=${job.reserved_at} tone="accent">
+			<p class="muted">
+				for ${age(job.reserved_at ?? job.pushed_at)}, in ${job.worker} on ${nameOf(job.reserved_by)}
+			</p>
+		<//>
+	`;
 }
 
 /**
@@ -191,49 +245,47 @@ function Beginning({ job, of: { id, pushed_at: at }, before }) {
 	<//>`;
 }
 
-/** @param {{of: Api.EarlierJob, nameOf: (id: string) => string}} props @returns {Drawn} */
-function EarlierAttempts({ of: earlier, nameOf }) {
+/** @param {Api.EarlierJob} earlier @param {Context} context @returns {Entry[]} */
+function earlierEntries(earlier, context) {
 	const { history, reason } = earlier;
 	const dropped = history[0] ? history[0].attempt - 1 : earlier.attempts;
 	const saidAlready = history.at(-1)?.reason.startsWith(reason);
 
-	return html`${dropped > 0 && html`<${Event} title="${plural(dropped, "attempt")}, not kept" />`}
-		${history.map((attempt, i) => html`
-			<${Attempt} key=${i} nameOf=${nameOf} open=${false} attempt=${attempt}
+	const entries = notKept(dropped, "attempt");
+	for (const [i, attempt] of history.entries()) {
+		entries.push([unix(attempt.ended_at), html`
+			<${Attempt} key="${earlier.id} ${i}" ...${context} open=${false} attempt=${attempt}
 				after=${history[i - 1]?.ended_at ?? (dropped ? undefined : earlier.pushed_at)} />
-		`)}
-		${earlier.outcome === "failed" && html`<${Event} title="Given up" at=${earlier.ended_at} tone="bad">
+		`]);
+	}
+
+	if (earlier.outcome === "failed") {
+		entries.push([unix(earlier.ended_at), html`<${Event} title="Given up" at=${earlier.ended_at} tone="bad">
 			${!saidAlready && html`<${Reason} text=${reason} />`}
-		<//>`}`;
+		<//>`]);
+	}
+	return entries;
 }
 
 /**
- * @param {{title: string, at?: string | null, tone?: string, children?: Drawn}} props
+ * Among steps an attempt stands at its end, after those that it has finished.
+ * @param {{attempt: Api.Attempt, after?: string, open: boolean} & Context} props
  * @returns {Drawn}
  */
-function Event({ title, at, tone = "calm", children }) {
-	return html`<li class="event-${tone}">
-		<header>
-			<h3>${title}</h3>
-			${at && html`<span class="muted">${moment(unix(at))} · <${When} at=${at} /></span>`}
-		</header>
-		${children}
-	</li>`;
-}
-
-/**
- * @param {{attempt: Api.Attempt, after?: string, open: boolean, nameOf: (id: string) => string}} props
- * @returns {Drawn}
- */
-function Attempt({ attempt: a, after, open, nameOf }) {
+function Attempt({ attempt: a, after, open, nameOf, steps }) {
 	const thrown = a.outcome === "released" ? withException(a.output) : undefined;
 	const { reason, output } = thrown?.reason ? thrown : a;
 	const [ended, tone] = outcomes.get(thrown?.reason ? "error" : a.outcome) ?? [a.outcome, "calm"];
-	const waited = after ? unix(a.started_at) - unix(after) : 0;
 	const ran = duration(unix(a.ended_at) - unix(a.started_at));
 	const free = a.outcome === "postponed" && ", and does not count";
 
-	return html`<${Event} title="Attempt ${a.attempt} ${ended}" at=${a.started_at} tone=${tone}>
+	const begun = free && steps.find((step) => step.started_at === a.ended_at);
+	const how = begun ? (begun.kind === "sleep" ? "went to sleep" : "began to wait") : ended;
+	// Of attempts that were postponed one after another only the last is kept. The time before it is no wait then.
+	const waited = after && !steps.some((step) => step.started_at) ? unix(a.started_at) - unix(after) : 0;
+
+	return html`<${Event} title="Attempt ${a.attempt} ${how}" at=${steps.length ? a.ended_at : a.started_at}
+			tone=${tone}>
 		<p class="muted">
 			${waited >= 1 && `began ${span(waited)} later, `}ran ${ran} in ${a.worker} on ${nameOf(a.node)}${free}
 		</p>

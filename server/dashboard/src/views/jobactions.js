@@ -6,6 +6,7 @@ import { Action } from "../parts/action.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
 import { Badge } from "../parts/layout.js";
+import { beforeRunning, hasProgress, RetryButton, SignalButton, takesSignals } from "./stepactions.js";
 
 /** @type {Record<Api.State, import("../parts/layout.js").Tone>} */
 export const stateTones = { ready: "calm", delayed: "calm", reserved: "accent", failed: "bad", completed: "good" };
@@ -24,7 +25,8 @@ export function StateBadge({ job: { state, stopping, stopped } }) {
  * @param {{job: Api.Job, onGone: (successor: string) => void}} props job is completed, with all of its payload
  * @returns {Drawn}
  */
-export function RunAgain({ job: { id, queue, stopped }, onGone }) {
+export function RunAgain({ job, onGone }) {
+	const { id, queue, stopped } = job;
 	const act = async () => {
 		onGone(toJob(await send("POST", pathOf("queues", queue, "jobs", id, "rerun"))));
 		return { text: "It runs again, as a new job." };
@@ -33,7 +35,8 @@ export function RunAgain({ job: { id, queue, stopped }, onGone }) {
 	const effect = stopped
 		? "It starts from the beginning, and repeats what it did before it was stopped."
 		: "It has succeeded, and will do all its work a second time. It also counts again for a batch or a chain.";
-	return html`<${Action} verb="Run again" act=${act} ask=${[`Run job ${id} again?`, effect, "Cancel"]} />`;
+	const steps = hasProgress(job) ? " All its steps run again, and push their jobs again. It keeps its signals." : "";
+	return html`<${Action} verb="Run again" act=${act} ask=${[`Run job ${id} again?`, effect + steps, "Cancel"]} />`;
 }
 
 /**
@@ -41,10 +44,11 @@ export function RunAgain({ job: { id, queue, stopped }, onGone }) {
  * successor is the address of the job that a retry has made
  * @returns {Drawn}
  */
-export function JobActions({ job: { id, queue, state, stopping }, inRow, onGone }) {
-	const retry = async () => {
+export function JobActions({ job, inRow, onGone }) {
+	const { id, queue, state, stopping, awaits } = job;
+	const retry = async (route = "retry") => {
 		/** @type {{queue: string, id: string}} */
-		const made = await send("POST", pathOf("queues", queue, "failed", id, "retry"));
+		const made = await send("POST", pathOf("queues", queue, "failed", id, route));
 		onGone?.(toJob(made));
 		return { text: "Retried as a new job.", href: onGone ? undefined : toJob(made) };
 	};
@@ -66,8 +70,19 @@ export function JobActions({ job: { id, queue, state, stopping }, inRow, onGone 
 	const verb = state === "reserved" ? "Stop" : "Delete";
 	const effect = state === "reserved" ? "It is interrupted, and not tried again." : "This cannot be undone.";
 
-	return html`${state === "failed" && html`<${Action} verb="Retry" of=${of} style=${style} act=${retry} />`}
-		${state === "delayed" && html`<${Action} verb="Run now" of=${of} style=${style} act=${run} />`}
+	const retryButton = hasProgress(job)
+		? html`<${RetryButton} job=${job} style=${style} retry=${retry} />`
+		: html`<${Action} verb="Retry" of=${of} style=${style} act=${retry} />`;
+
+	// A row has room for one button. For a job that waits, that is the signal.
+	const waits = awaits?.kind === "signal";
+	const runs = state === "delayed" && !(waits && inRow);
+
+	return html`${state === "failed" && retryButton}
+		${waits && html`<${SignalButton} job=${job} label=${inRow ? "Signal…" : "Send a signal…"} style=${style} />`}
+		${runs && html`<${Action} verb="Run now" of=${of} style=${waits ? "" : style} act=${run}
+			ask=${awaits ? beforeRunning(awaits) : undefined} />`}
+		${!waits && !inRow && takesSignals(job) && html`<${SignalButton} job=${job} label="Send a signal…" />`}
 		${state !== "completed" && !stopping && html`
 			<${Action} verb=${verb} of=${of} style=${inRow ? "plain" : ""} act=${remove}
 					ask=${[`${verb} job ${id}?`, effect]}>

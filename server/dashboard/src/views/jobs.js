@@ -5,6 +5,7 @@ import { mayOperate, pathOf, problemOf, withQuery } from "../api.js";
 import { count, headline, plural, sentence, stateNames } from "../format.js";
 import { mostAttempts, summary } from "../payload.js";
 import { often, seldom, usePoll } from "../poll.js";
+import { waitsForever } from "../steps.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
 import { Badge, Card, Empty, Heading, Name, Note, When } from "../parts/layout.js";
@@ -18,6 +19,7 @@ import { describe, isTallied } from "./jobfilter.js";
 import { PeriodChoice } from "./period.js";
 import { countsOf, QueueBadge } from "./queues.js";
 import { useSearch } from "./search.js";
+import { Awaits } from "./steps.js";
 
 /** The parameters that one can type a value for. */
 const fields = {
@@ -150,7 +152,9 @@ function Results({ results, state = "", narrowed }) {
 		{
 			title: timeTitles.get(state) ?? "When",
 			style: "number w7 muted",
-			cell: (job) => html`<${When} at=${job.ended_at ?? job.reserved_at ?? job.due_at ?? job.pushed_at} />`,
+			cell: (job) => waitsForever(job)
+				? "no time-out"
+				: html`<${When} at=${job.ended_at ?? job.reserved_at ?? job.due_at ?? job.pushed_at} />`,
 		},
 		mayOperate() && state !== "completed" && {
 			title: "Actions",
@@ -202,6 +206,7 @@ function About({ job, withState }) {
 			${job.original_id !== job.id && html`<${Badge}>Retried<//>`}
 		</div>
 		${line && html`<p class="arguments">${line}</p>`}
+		${job.awaits && html`<p class="muted"><${Awaits} awaits=${job.awaits} /></p>`}
 		${(job.group || waits) && html`<p class="grouped muted">
 			${job.group && html`<a class="tag" href=${here({ queue: job.queue, group: job.group })} title=${job.group}>
 				<span class="muted">Group </span><bdi>${job.group}</bdi>
@@ -217,7 +222,7 @@ const whenEmpty = new Map([
 	["ready", ["No job is waiting", "Each job has found a free process."]],
 	[
 		"delayed",
-		["No job is delayed", "Jobs that were pushed with a delay, or wait for their next attempt, show here."],
+		["No job is delayed", "Jobs show here while they wait for their time, their next attempt or a signal."],
 	],
 	["reserved", ["No job is running", "This list follows the workers, and fills when they have work."]],
 	["failed", ["No failed jobs", "A job that has used up its attempts is kept here, until you retry or delete it."]],

@@ -1,0 +1,32 @@
+<?php
+
+// A job with steps. Its payload has a "name" for its first step and its signal. It may ask for "more" steps and a
+// large result, or to "fail" after them.
+
+declare(strict_types=1);
+
+spl_autoload_register(static function (string $class): void { // what composer.json declares
+    require dirname(__DIR__, 3) . '/php/src/' . str_replace('\\', '/', substr($class, strlen('Pogod\\'))) . '.php';
+});
+
+Pogod\Worker::run(function (Pogod\Job $job): void {
+    $plan = json_decode($job->payload, true, 512, JSON_THROW_ON_ERROR);
+    $job->step("{$plan['name']}first", fn () => [$plan['name'] => $plan['name'], 'password' => 'not for all eyes']);
+    $job->step('receipts', function (): string {
+        pogo_queue_push_many('receipts', array_fill(0, 22, '{}'));
+
+        return 'sent';
+    });
+
+    for ($n = 1; $n <= ($plan['more'] ?? 0); $n++) {
+        $job->step("page $n", fn () => $n === 1 ? str_repeat('x', 1_000_000) : $n);
+    }
+    if (isset($plan['fail'])) {
+        pogo_queue_fail($job->queue, $job->id, $plan['fail']);
+
+        return;
+    }
+
+    $job->waitFor($plan['name']);
+    $job->sleep('nap', 3600);
+});

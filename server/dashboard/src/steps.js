@@ -1,0 +1,61 @@
+// What follows from the steps, sleeps and signals of a job.
+import { count, unix } from "./format.js";
+
+/** In seconds. A wait without a time-out is due after so long. */
+const forever = 10 * 365 * 86_400;
+
+/**
+ * Whether a job waits for a signal without a time-out. Its due_at means nothing to a reader then.
+ * @param {Pick<Api.Found, "awaits" | "due_at" | "pushed_at">} job
+ * @returns {boolean}
+ */
+export function waitsForever({ awaits, due_at: due, pushed_at: pushed }) {
+	return awaits?.kind === "signal" && !!due && unix(due) - unix(pushed) >= forever;
+}
+
+/**
+ * What a retry skips, and a retry from the start does again. A signal is kept by both.
+ * @param {Api.JobStep[]} steps
+ * @returns {Api.JobStep[]}
+ */
+export function finished(steps) {
+	return steps.filter((step) => step.ended_at && (step.kind !== "signal" || step.timed_out));
+}
+
+/**
+ * The first few names, for a sentence.
+ * @param {Api.JobStep[]} steps
+ * @returns {string}
+ */
+export function namesOf(steps) {
+	const most = 5;
+	const names = steps.slice(0, most).map(({ name }) => `“${name}”`);
+	if (steps.length > most) names.push(`${count(steps.length - most)} more`);
+	return new Intl.ListFormat("en-GB").format(names);
+}
+
+/**
+ * A step stands on the time line where it has ended.
+ * @param {Api.JobStep} step
+ * @returns {string}
+ */
+export const timeOf = (step) => step.ended_at ?? step.started_at ?? "";
+
+/**
+ * Shares steps out among the gaps of a time line.
+ * @param {Api.JobStep[]} steps
+ * @param {number[]} times of the other entries, in unix seconds
+ * @returns {Api.JobStep[][]} the steps before each entry, and then those after the last
+ */
+export function inGaps(steps, times) {
+	/** @type {Api.JobStep[][]} */
+	const gaps = Array.from({ length: times.length + 1 }, () => []);
+
+	for (const step of steps.toSorted((a, b) => unix(timeOf(a)) - unix(timeOf(b)))) {
+		// Within one millisecond, a step ends before its attempt does, and a sleep or a wait begins after that.
+		const at = unix(timeOf(step));
+		const next = times.findIndex((time) => (step.ended_at ? time >= at : time > at));
+		gaps[next < 0 ? times.length : next].push(step);
+	}
+	return gaps;
+}

@@ -1,0 +1,112 @@
+// What can be done with a job that has steps: send it a signal, and choose where its retry begins.
+import { pathOf, Problem, send } from "../api.js";
+import { finished, namesOf } from "../steps.js";
+import { Field, FormButton } from "../parts/form.js";
+import { html } from "../parts/html.js";
+
+/**
+ * Any job that will still run may come to a wait. A node that counts no steps knows no signals.
+ * @param {Api.Found} job
+ * @returns {boolean}
+ */
+export function takesSignals({ state, stopping, step_count: steps }) {
+	return steps !== undefined && state !== "completed" && !stopping;
+}
+
+/**
+ * @param {{job: Api.Found, label: string, style?: string}} props
+ * @returns {Drawn}
+ */
+export function SignalButton({ job: { id, queue, awaits }, label, style }) {
+	const awaited = awaits?.kind === "signal" ? awaits.name : "";
+
+	/** @param {Record<string, string>} values @returns {Promise<string>} */
+	async function act({ name: typed, value }) {
+		// A form drops line breaks and outer spaces, which the awaited name may have.
+		const name = typed === awaited.replace(/[\r\n]/g, "").trim() ? awaited : typed;
+		/** @type {{woken: boolean, duplicate: boolean}} */
+		const answer = await send("POST", pathOf("queues", queue, "signals"), signalBody(id, name, value));
+
+		if (answer.duplicate) return `The job has the signal “${name}” already, and keeps its first value.`;
+		if (answer.woken) return `The signal “${name}” has woken the job.`;
+		return `The job does not wait for “${name}” now. It keeps the signal until it does.`;
+	}
+
+	return html`<${FormButton} label=${label} of="to job ${id}" style=${style} title="Signal job ${id}"
+			verb="Send" act=${act}>
+		<${Field} label="Name">
+			<input name="name" required defaultValue=${awaited} autocomplete="off" autocapitalize="off" />
+		<//>
+		<${Field} label="Value as JSON (optional)">
+			<textarea name="value" rows="3" placeholder="true" spellcheck=${false} autocapitalize="off"></textarea>
+		<//>
+		<p class="muted">The first signal of a name counts. It cannot be taken back.</p>
+	<//>`;
+}
+
+/**
+ * The value goes as it was typed, because JavaScript would round a large number.
+ * @param {string} job
+ * @param {string} name
+ * @param {string} value
+ * @returns {string}
+ */
+function signalBody(job, name, value) {
+	const json = value || "true";
+	try {
+		JSON.parse(json);
+	} catch {
+		throw new Problem(400, 'The value is not JSON. Write it like 42, "a text" or {"by": "post"}.');
+	}
+	return `{"job":${JSON.stringify(job)},"name":${JSON.stringify(name)},"value":${json}}`;
+}
+
+/**
+ * Whether a retry from the start would differ from a plain one. A job in a list has only the number of its steps.
+ * @param {Api.Found & Pick<Api.Job, "steps">} job
+ * @returns {boolean}
+ */
+export function hasProgress({ steps, step_count: all = 0 }) {
+	return (steps ? finished(steps).length : all) > 0;
+}
+
+/**
+ * @param {object} props
+ * @param {Api.Found & Pick<Api.Job, "steps">} props.job
+ * @param {(route: string) => Promise<import("../parts/action.js").Message>} props.retry
+ * @param {string} props.style
+ * @returns {Drawn}
+ */
+export function RetryButton({ job: { id, steps }, retry, style }) {
+	const done = steps ? html`<bdi>${namesOf(finished(steps))}</bdi>` : "all that it has finished";
+
+	return html`<${FormButton} label="Retry…" of="job ${id}" style=${style} title="Retry job ${id}?" verb="Retry"
+			act=${(/** @type {Record<string, string>} */ values) => retry(values.route)}>
+		<div class="options" role="radiogroup" aria-label="Where it begins">
+			<label class="option">
+				<input type="radio" name="route" value="retry" defaultChecked />
+				<b>From the failed step</b>
+				<span class="muted">It skips ${done}. The step that failed runs again, and then the rest.</span>
+			</label>
+			<label class="option">
+				<input type="radio" name="route" value="restart" />
+				<b>From the start</b>
+				<span class="muted">
+					It repeats ${done}. Jobs that a step has pushed are pushed again. Only signals are kept.
+				</span>
+			</label>
+		</div>
+	<//>`;
+}
+
+/**
+ * The question before a sleep or a wait is ended.
+ * @param {Api.Awaited} awaits
+ * @returns {[string, string, string]}
+ */
+export function beforeRunning({ kind, name }) {
+	if (kind === "sleep") return ["End the sleep now?", `The sleep “${name}” ends, and the job goes on.`, "Cancel"];
+
+	const effect = `The wait for “${name}” times out. The job goes on without that signal, and refuses it if it comes.`;
+	return ["Time the wait out now?", effect, "Cancel"];
+}
