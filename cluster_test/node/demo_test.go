@@ -44,6 +44,7 @@ func TestDemoShop(t *testing.T) {
 	for _, queue := range []string{"payments", "mail", "default", "images"} {
 		s.awaitJobs(t, queue, "completed", 1)
 	}
+	shipInDemo(t, s)
 	s.awaitJobs(t, "schedule/exchange-rates", "failed", 1)
 	s.awaitJobs(t, "bank", "reserved", 1)
 	harness.Eventually(t, "a job waits for the bank", func() bool {

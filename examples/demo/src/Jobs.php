@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Shop;
 
+use Pogod\Job;
+
 /**
  * A method for each type of job. Its parameters are the members of the job's data.
  *
@@ -11,14 +13,18 @@ namespace Shop;
  */
 final class Jobs
 {
-    public static function handle(string $payload): void
+    private function __construct(private readonly Job $job)
     {
-        $job = json_decode($payload, true, 512, JSON_THROW_ON_ERROR);
+    }
+
+    public static function handle(Job $delivery): void
+    {
+        $job = json_decode($delivery->payload, true, 512, JSON_THROW_ON_ERROR);
         if (isset($job['data']['command'])) {
             unserialize($job['data']['command'], ['allowed_classes' => [Mail::class]])->send();
             return;
         }
-        (new self())->{lcfirst($job['type'])}(...$job['data']);
+        (new self($delivery))->{lcfirst($job['type'])}(...$job['data']);
     }
 
     /**
@@ -42,6 +48,42 @@ final class Jobs
             'body' => ['event' => 'order.paid', 'order' => $order],
         ], ['group' => $receiver] + $tags);
         pogo_websocket_publish('shop', 'private-orders', 'paid', json_encode(['order' => $order['id']]));
+
+        if ($order['id'] % 3 === 0) { // the other customers fetch their orders
+            Queue::push('shipping', 'ShipOrder', ['order' => $order['id'], 'customer' => $order['customer']], $tags);
+        }
+    }
+
+    /**
+     * A job with steps. It runs from its top after each sleep, signal or retry, and skips what it has finished.
+     *
+     * @param array{id: int, name: string, email: string} $customer
+     */
+    private function shipOrder(int $order, array $customer): void
+    {
+        $job = $this->job;
+        $parcel = $job->step('pack', fn () => Services::pack());
+        $tracking = $job->step('buy-label', fn () => Services::label($order));
+        $job->step('hand-over', function () use ($job, $customer, $parcel, $tracking): void {
+            Queue::mail(new Mail('OrderShipped', $customer, ['tracking' => $tracking] + $parcel));
+            if (Chance::percent(85)) { // the other parcels are lost, unless you send the signal yourself
+                Queue::push('default', 'ReportDelivery', ['shipment' => $job->job], ['delay' => mt_rand(5, 45)]);
+            }
+        });
+
+        if ($job->waitFor('delivered', timeout: 20 * 60)) {
+            $job->sleep('before-review', 90);
+            $job->step('review', fn () => Queue::mail(new Mail('AskForReview', $customer, ['order' => $order])));
+        } else {
+            $job->step('apologise', fn () => Queue::mail(new Mail('ParcelLost', $customer, ['order' => $order])));
+        }
+    }
+
+    /** Stands in for the carrier's webhook. */
+    private function reportDelivery(string $shipment): void
+    {
+        $proof = ['left_with' => Chance::oneOf(['the customer', 'a neighbour', 'a parcel shop'])];
+        echo pogo_queue_signal('shipping', $shipment, 'delivered', json_encode($proof)), "\n";
     }
 
     private function renderInvoice(int $order, string $charge): void

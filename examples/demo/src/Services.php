@@ -37,6 +37,25 @@ final class Services
         return 'ch_' . bin2hex(random_bytes(8));
     }
 
+    /** @return array{box: string, grams: int} */
+    public static function pack(): array
+    {
+        Chance::work(150);
+
+        return ['box' => Chance::oneOf(['S', 'M', 'L']), 'grams' => mt_rand(300, 4000)];
+    }
+
+    /** @throws DomainException for some orders, and then a retry may be luckier */
+    public static function label(int $order): string
+    {
+        Chance::work(200);
+        if ($order % 4 === 0 && Chance::percent(60)) {
+            throw new DomainException('The carrier sold no label: it does not know the address');
+        }
+
+        return 'PT' . mt_rand(100_000_000, 999_999_999);
+    }
+
     /**
      * The warehouse is away for two minutes in ten.
      *
