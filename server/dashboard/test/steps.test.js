@@ -13,12 +13,7 @@ test("steps stand where they have ended", () => {
 		step("step", "work", 10),
 		step("sleep", "cut off", 0, { started_at: at(20) }),
 	];
-	assert.deepEqual(inGaps(steps, [-Infinity, 10, 20]).map(names), [
-		[],
-		["work"],
-		["early"],
-		["cut off", "awaited"],
-	]);
+	assert.deepEqual(inGaps(steps, [-Infinity, 10, 20]).map(names), [[], ["work"], ["early"], ["cut off", "awaited"]]);
 });
 
 test("a retry from the start repeats all that has ended, except signals", () => {
