@@ -5,7 +5,8 @@
 
 declare(strict_types=1);
 
-spl_autoload_register(static function (string $class): void { // what composer.json declares
+// What composer.json declares.
+spl_autoload_register(static function (string $class): void {
     require dirname(__DIR__, 3) . '/php/src/' . str_replace('\\', '/', substr($class, strlen('Pogod\\'))) . '.php';
 });
 
