@@ -89,6 +89,8 @@ answers(['code' => 3], $step(json_encode(str_repeat('x', 1 << 20))));
 answers(['code' => 3], $step(json_encode(str_repeat('x', (1 << 20) - 10))));
 answers(['code' => 3], $step('1', ...array_fill(0, 1001, $good)));
 refused(ValueError::class, 'must be JSON', fn () => $step('{'));
+refused(ValueError::class, 'PHP can decode', fn () => $step('"\ud83d"'));
+refused(ValueError::class, 'PHP can decode', fn () => $step(str_repeat('[', 513) . str_repeat(']', 513)));
 refused(ValueError::class, 'unknown option', fn () => $step('1', $good + ['options' => ['nope' => 1]]));
 refused(ValueError::class, 'not UTF-8', fn () => $step('1', ['payload' => "\xff"] + $good));
 refused(ValueError::class, 'entry 1 must have no keys but', fn () => $step('1', $good, $good + ['delay' => 5]));
