@@ -11,7 +11,7 @@ use Pogod\Http\Api;
  * How a PHP without pogo.so reaches pogod.
  *
  * Composer installs this package alone from its path, so it cannot require pogod/pogod, which has the client. With the
- * extension it calls the native functions, and only the dashboard needs HTTP.
+ * extension it calls the native functions, and only the dashboard needs HTTP. Steps are in pogod/pogod too.
  *
  * services.pogod has the client's url, token, token_file, authority and timeout, and config:cache keeps them. Files
  * are relative to the application.
@@ -78,7 +78,8 @@ final class WithoutExtension
         );
     }
 
-    private static function loadClient(): void
+    /** Lets PHP find the classes of pogod/pogod: the client, and those of steps. */
+    public static function loadClient(): void
     {
         if (class_exists(Client::class)) {
             return;

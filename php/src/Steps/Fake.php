@@ -62,7 +62,7 @@ final class Fake implements Journal
     /** Sends a signal, also before the first run(). A job that waits for it goes on. */
     public function signal(string $name, mixed $value = true): self
     {
-        if (isset($this->skipped[$name])) {
+        if ($this->hasSkipped($name)) {
             throw new LogicException("signal \"$name\" comes too late: the job's wait for it has timed out");
         }
         $this->signals[$name] ??= Value::encode($value ?? true);
@@ -91,6 +91,12 @@ final class Fake implements Journal
     public function seconds(): ?float
     {
         return $this->awaited['seconds'] ?? null;
+    }
+
+    /** Whether that sleep or wait was skipped. */
+    public function hasSkipped(string $name): bool
+    {
+        return isset($this->skipped[$name]);
     }
 
     /** Whether the last attempt has reached the end of the handler. */

@@ -9,6 +9,7 @@ use Illuminate\Cache\Lock;
 use Illuminate\Contracts\Cache\LockTimeoutException;
 use Illuminate\Support\Sleep;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Steps\ChildLocks;
 
 /** A lock of Cache::lock(). A call that pogod cannot answer throws PogodException. */
 final class PogodLock extends Lock
@@ -116,6 +117,7 @@ final class PogodLock extends Lock
     {
         $arguments = [$this->key, Names::owner($this->owner), Call::seconds($this->seconds)];
         $options = ['wait' => $wait, 'tied' => str_starts_with($this->name, self::TIED)];
+        ChildLocks::noteAhead($this->name, $this->key, Names::owner($this->owner));
 
         try {
             $answer = Call::make('take the lock', 'lock_acquire', ...[...$arguments, $options]);

@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Queue;
 use Illuminate\Support\Collection;
 use Illuminate\Support\LazyCollection;
 use Pogod\Laravel\PogodException;
+use RuntimeException;
 use Throwable;
 
 /**
@@ -14,7 +15,7 @@ use Throwable;
  *
  * A Bulk keeps the jobs from running meanwhile, and also if nobody is left to take them back. An older pogod has none.
  *
- * @phpstan-type Push array{payload: string, options: array<string, mixed>, lock: DispatchLock}
+ * @phpstan-type Push array{payload: string, options: array<string, mixed>, lock: DispatchLock, key: ?string}
  *
  * @internal
  */
@@ -110,18 +111,25 @@ final class BulkPush
 
         $payloads = array_column($pushes, 'payload');
         $payloads = $this->bulk ? array_map($this->bulk->mark(...), $payloads) : $payloads;
-        $answer = Node::pushMany($this->queue, $payloads, $options);
+        $key = reset($pushes)['key'];
+        $answer = $key === null
+            ? Node::pushMany($this->queue, $payloads, $options)
+            : Node::push($this->queue, $payloads[0], ['unique_key' => $key] + $all[0]);
         if ($answer === null) {
             return false;
         }
 
         try {
-            $this->ids += array_combine(array_keys($pushes), Node::expect("push to [$this->queue]", $answer)['ids']);
+            $pushed = Node::expect("push to [$this->queue]", $answer);
         } catch (PogodException $e) {
             $this->ids += $e->mayHaveTakenPlace() ? array_fill_keys(array_keys($pushes), null) : [];
 
             throw $e;
         }
+        if (isset($pushed['duplicate'])) { // a batch would wait for that job for ever
+            throw new RuntimeException("No job of the bulk was queued: [$this->queue] has a job with the key [$key].");
+        }
+        $this->ids += array_combine(array_keys($pushes), $pushed['ids'] ?? [$pushed['id']]);
 
         return true;
     }

@@ -11,6 +11,7 @@ use Illuminate\Contracts\Container\Container;
 use Illuminate\Contracts\Queue\ShouldBeUnique;
 use Illuminate\Events\CallQueuedListener;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Steps\ChildLocks;
 use Throwable;
 
 /**
@@ -64,6 +65,14 @@ final class DispatchLock
         }
 
         return $result;
+    }
+
+    /** Within a step the job is pushed later, or never. */
+    public function noteForStep(): void
+    {
+        if ($this->holdsUniqueLock()) {
+            ChildLocks::noteHeldBy($this->job);
+        }
     }
 
     /** Leaves the lock to its job. */

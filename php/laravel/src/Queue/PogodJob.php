@@ -11,9 +11,18 @@ use Illuminate\Contracts\Queue\Job as JobContract;
 use Illuminate\Queue\Jobs\Job;
 use Illuminate\Queue\ManuallyFailedException;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Steps\Attempt;
+use Pogod\Laravel\Steps\ChildLocks;
+use Pogod\Laravel\Steps\Stepped;
+use Pogod\Laravel\WithoutExtension;
 use Throwable;
 
-/** One delivery of a job. It is settled once: acked, released, postponed or failed. */
+/**
+ * One delivery of a job. It is settled once: acked, released, postponed or failed.
+ *
+ * A job with steps is acked or released only when it has returned. So it can still keep a step, and never needs a copy,
+ * which would not have its steps.
+ */
 class PogodJob extends Job implements JobContract
 {
     /** How many more deliveries a job gets for a failed() that did not come back. */
@@ -37,6 +46,14 @@ class PogodJob extends Job implements JobContract
 
     /** Once it is set, only fail() changes what becomes of the job. */
     private ?Postponement $postponement = null;
+
+    /** Set when a job with steps begins. */
+    private ?Attempt $attempt = null;
+
+    private ?ChildLocks $childLocks = null;
+
+    /** The delay with which a job with steps has released itself. */
+    private ?int $releaseAfter = null;
 
     /** What retryUntil() has found for a job that the node has retried. */
     private mixed $deadline = null;
@@ -112,6 +129,16 @@ class PogodJob extends Job implements JobContract
         return $this->lease !== null && pogo_queue_touch($this->queue, $this->lease, $seconds) === Node::ACCEPTED;
     }
 
+    /**
+     * Null unless a job with steps runs.
+     *
+     * @internal
+     */
+    public function attempt(): ?Attempt
+    {
+        return $this->firing ? $this->attempt : null;
+    }
+
     public function fire(): void
     {
         if ($this->postponement) { // by a listener of JobProcessing
@@ -120,15 +147,18 @@ class PogodJob extends Job implements JobContract
 
         $this->running = $this->firing = true;
         try {
+            $this->beginSteps();
             parent::fire();
         } catch (Throwable $e) {
-            throw_if(!$this->postponement, $e);
-            report($e); // the worker would count it against tries and maxExceptions
+            $this->handleException($e);
         } finally {
             $this->firing = false;
         }
         $this->running = false;
 
+        if ($this->attempt && $this->endSteps($this->attempt)) {
+            return;
+        }
         if ($this->postponement && !$this->putBack()) {
             $this->leave(pogo_queue_release(...), $this->postponement->wholeSeconds());
         }
@@ -138,7 +168,7 @@ class PogodJob extends Job implements JobContract
     {
         parent::delete();
 
-        if ($this->postponement) {
+        if ($this->postponement || ($this->attempt() && !$this->hasFailed())) {
             return;
         }
         if (!$this->hasFailed()) {
@@ -155,11 +185,13 @@ class PogodJob extends Job implements JobContract
             return;
         }
 
-        $seconds = max(0, $this->secondsUntil($delay));
+        $seconds = $this->releaseAfter ?? max(0, $this->secondsUntil($delay));
         $isGone = $this->isDeletedOrReleased();
         parent::release($delay);
 
-        if ($isGone) {
+        if ($this->attempt && ($this->firing || $isGone)) {
+            $this->releaseAfter = $seconds;
+        } elseif ($isGone) {
             Node::expect("release job {$this->getJobId()}", $this->pushCopy($this->attempts(), $seconds));
         } else {
             $this->leave(pogo_queue_release(...), $seconds);
@@ -169,6 +201,10 @@ class PogodJob extends Job implements JobContract
     /** The node is told last. So if PHP ends before failed() has returned, the job or its notice comes again. */
     public function fail($e = null): void
     {
+        if ($this->attempt?->hasLeft()) { // as by a handler that catches Throwable
+            return;
+        }
+
         $this->postponement = null;
         $cause = $e ?? new ManuallyFailedException();
         $isRecorded = rescue(fn () => LateFailure::isRecorded($this), false, report: false);
@@ -188,7 +224,8 @@ class PogodJob extends Job implements JobContract
 
         $this->failing = true;
         try {
-            parent::fail($e);
+            rescue(fn () => Stepped::isIn($this->payload()) ? $this->childLocks()->freeAll() : null, report: false);
+            $this->attempt ? $this->attempt->aside(fn () => parent::fail($e)) : parent::fail($e);
         } finally {
             $tellNode();
         }
@@ -205,7 +242,8 @@ class PogodJob extends Job implements JobContract
     public function postpone(DateTimeInterface|DateInterval|int|float $seconds = 0, string $hold = ''): bool
     {
         $postponement = new Postponement($seconds, $hold);
-        if ($this->lease === null || $this->hasFailed()) {
+        $hasOutcome = $this->hasFailed() || (!$this->postponement && $this->isDeletedOrReleased());
+        if ($this->lease === null || $hasOutcome) {
             return false;
         }
 
@@ -233,6 +271,69 @@ class PogodJob extends Job implements JobContract
         }
 
         return null;
+    }
+
+    private function beginSteps(): void
+    {
+        if ($this->lease !== null && Stepped::isIn($this->payload())) {
+            WithoutExtension::loadClient();
+            $this->attempt = new Attempt($this, $this->lease, $this->childLocks());
+        }
+    }
+
+    /** Returns only if the worker is not to count the exception against tries and maxExceptions. */
+    private function handleException(Throwable $e): void
+    {
+        if ($this->attempt?->absorbs($e)) {
+            return;
+        }
+        if ($this->postponement) {
+            report($e);
+
+            return;
+        }
+
+        if ($this->releaseAfter !== null && !$this->hasFailed()) {
+            $this->released = $this->deleted = false; // the worker fails the job, or releases it with that delay
+        } elseif ($this->attempt && $this->isDeleted()) {
+            $this->settle(pogo_queue_ack(...));
+        }
+
+        throw $e;
+    }
+
+    /** Tells the node what a job with steps has asked for. False: the job is still to be put back. */
+    private function endSteps(Attempt $attempt): bool
+    {
+        if (!$this->postponement) {
+            if ($this->releaseAfter !== null) {
+                $this->settle(pogo_queue_release(...), $this->releaseAfter);
+            } elseif ($this->isDeleted()) {
+                $this->delete();
+            }
+
+            return true;
+        }
+
+        $this->settling = true;
+        try {
+            $isSettled = $attempt->suspend();
+        } catch (Throwable $e) {
+            $this->postponement = null;
+            $this->released = $this->deleted = false;
+
+            throw $e;
+        } finally {
+            $this->settling = false;
+        }
+        $this->lease = $isSettled ? null : $this->lease;
+
+        return $isSettled;
+    }
+
+    private function childLocks(): ChildLocks
+    {
+        return $this->childLocks ??= new ChildLocks($this->uuid() ?? $this->getJobId());
     }
 
     /** Where pogod cannot postpone, a copy takes the job's place. False: the queue has not taken the copy. */

@@ -11,6 +11,8 @@ use Illuminate\Contracts\Queue\ClearableQueue;
 use Illuminate\Contracts\Queue\Queue as QueueContract;
 use Illuminate\Queue\Queue;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Steps\FailedJob;
+use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\WithoutExtension;
 use Throwable;
 use UnitEnum;
@@ -45,8 +47,16 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         $lock = new DispatchLock($this->container, $job);
 
         try {
+            $lock->noteForStep();
             $payload = $this->createPayload($job, $this->getQueue($queue), $data, $delay);
-            $push = fn () => $this->pushRaw($payload, $queue, ['delay' => $this->delayInSeconds($delay)]);
+            $push = function () use ($payload, $queue, $delay, $lock): string {
+                $answer = $this->send($payload, $queue, ['delay' => $this->delayInSeconds($delay)]);
+                if (isset($answer['duplicate'])) { // another job has its signalKey()
+                    $lock->free();
+                }
+
+                return $answer['id'];
+            };
 
             return $this->enqueueUsing($job, $payload, $queue, $delay, fn () => DispatchLock::handOver([$lock], $push));
         } catch (Throwable $e) {
@@ -63,10 +73,25 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
      */
     public function pushRaw($payload, $queue = null, array $options = []): string
     {
-        $queue = $this->getQueue($queue);
-        $options += Options::of($payload);
+        FailedJob::refuseCopy($this->getQueue($queue), $payload);
 
-        return Node::expect("push to [$queue]", Node::push($queue, $payload, $options))['id'];
+        return $this->send($payload, $queue, $options)['id'];
+    }
+
+    /**
+     * Is pushRaw(), also for the copy of a job whose steps are to run again.
+     *
+     * @param array<string, mixed> $options
+     * @return array<string, mixed> the node's answer
+     *
+     * @internal
+     */
+    public function send(string $payload, mixed $queue, array $options = []): array
+    {
+        $queue = $this->getQueue($queue);
+        $options += Options::of($payload) + array_filter(['unique_key' => Key::in($payload)]);
+
+        return Node::expect("push to [$queue]", Node::push($queue, $payload, $options));
     }
 
     public function pop($queue = null): ?PogodJob
@@ -166,7 +191,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         return method_exists($this, 'resolveQueue') ? $this->resolveQueue($name) : $name; // Queue::forward()
     }
 
-    /** Tags and the group go into the payload, so that a job keeps them through queue:retry. */
+    /** Tags, the group and the key go into the payload, so that a job keeps them through queue:retry. */
     protected function createObjectPayload($job, $queue): array
     {
         $payload = parent::createObjectPayload($job, $queue);
@@ -177,7 +202,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             $payload[Group::KEY] = $group;
         }
 
-        return $payload + array_filter(['tags' => Tags::of($job)]);
+        return $payload + array_filter(['tags' => Tags::of($job), Key::MEMBER => Key::of($job)]);
     }
 
     private function reserve(string $queue): ?PogodJob

@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Queue;
 use Generator;
 use Illuminate\Queue\Attributes\Delay;
 use Illuminate\Support\Collection;
+use Pogod\Laravel\Steps\Key;
 use Throwable;
 
 /** The part of PogodQueue that pushes many jobs in few commits. Batches use it. */
@@ -48,8 +49,9 @@ trait PushesInBulk
             : $job->delay ?? null;
         $payload = $this->createPayload($job, $queue, $data, $delay);
         $options = ['delay' => $this->delayInSeconds($delay)] + Options::of($payload);
+        $key = Key::in($payload);
 
-        return compact('job', 'queue', 'payload', 'delay', 'options');
+        return compact('job', 'queue', 'payload', 'delay', 'options', 'key');
     }
 
     /** The events get their arguments by name, because versions of Laravel want different ones. */
@@ -86,7 +88,7 @@ trait PushesInBulk
         foreach ($pushes as $i => $push) {
             $own = Options::own($push['options'], $shared);
             $needs = [
-                1,
+                $push['key'] === null ? 1 : self::JOBS_IN_COMMIT, // only a single push takes a unique key
                 count($push['options']['tags']),
                 strlen($push['payload']),
                 strlen(json_encode($own)) + 1,

@@ -5,6 +5,11 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\Console\RetryCommand as LaravelCommand;
+use Pogod\Laravel\Steps\FailedJob;
+use Pogod\Laravel\Steps\Stepped;
+use RuntimeException;
+use stdClass;
+use Symfony\Component\Console\Input\InputOption;
 
 /**
  * queue:retry, which lets the node retry a job that it keeps. So the old id leads to the new job, and earlier attempts
@@ -14,18 +19,55 @@ use Illuminate\Queue\Console\RetryCommand as LaravelCommand;
  */
 final class RetryCommand extends LaravelCommand
 {
+    /** @var array<string, FailedIndex> by queue */
+    private array $indexes = [];
+
+    public function __construct()
+    {
+        parent::__construct();
+        $this->addOption('from-start', null, InputOption::VALUE_NONE, 'Let jobs do their finished steps again');
+    }
+
     /** A command of the application or of another package stays. */
     public static function replace(object $command): object
     {
         return $command::class === LaravelCommand::class ? new self() : $command;
     }
 
-    /** @param \stdClass $job */
+    /** @param stdClass $job */
     protected function retryJob(mixed $job): void
     {
+        if (Connector::drives($job->connection) && Stepped::isIn(json_decode($job->payload, true))) {
+            $this->retryWithSteps($job);
+
+            return;
+        }
+
         $failer = $this->laravel['queue.failer'];
         if (!$failer instanceof FailedJobs || !$failer->retryInPlace($job)) {
             parent::retryJob($job);
+        }
+    }
+
+    /** pogod has the job also if the record is from Laravel's table. An exception leaves the record where it is. */
+    private function retryWithSteps(stdClass $record): void
+    {
+        $id = $this->laravel['queue.failer'] instanceof FailedJobs ? $record->id : json_decode($record->payload)->uuid;
+        $index = $this->indexes[$record->queue] ??= new FailedIndex($record->queue);
+        $failed = FailedJob::find($index, $record->queue, (string) $id);
+
+        if ($failed?->has($record->payload)) {
+            $this->option('from-start') ? $failed->restart() : $failed->retry();
+        } elseif ($this->option('from-start')) {
+            $payload = $this->refreshRetryUntil($this->resetAttempts($record->payload));
+            $this->laravel['queue']->connection($record->connection)->send($payload, $record->queue);
+        } elseif ($failed) {
+            parent::retryJob($record); // the connection refuses the copy if the job has kept something
+        } else {
+            throw new RuntimeException(
+                "pogod does not have job $id among the failed jobs of [$record->queue], so its steps are unknown. "
+                    . 'To do all of them again, add --from-start.',
+            );
         }
     }
 }

@@ -1,0 +1,47 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Steps;
+
+use Illuminate\Bus\Dispatcher;
+use Illuminate\Queue\NullQueue;
+use UnitEnum;
+
+/**
+ * Finds where a job would go. It lets Laravel dispatch the job to a queue that only takes notes, because each version
+ * has more ways to choose: properties, attributes, routes and the job's own queue().
+ *
+ * @internal
+ */
+final class Destination extends NullQueue
+{
+    public string|UnitEnum|null $connection = null;
+
+    public string|UnitEnum|null $queue = null;
+
+    public static function of(object $job): self
+    {
+        $destination = new self();
+        $bus = new Dispatcher(app(), static function (string|UnitEnum|null $connection) use ($destination): self {
+            $destination->connection = $connection;
+
+            return $destination;
+        });
+        $bus->dispatchToQueue($job);
+
+        return $destination;
+    }
+
+    public function push(mixed $job, mixed $data = '', mixed $queue = null): mixed
+    {
+        $this->queue = $queue;
+
+        return null;
+    }
+
+    public function later(mixed $delay, mixed $job, mixed $data = '', mixed $queue = null): mixed
+    {
+        return $this->push($job, $data, $queue);
+    }
+}

@@ -1,0 +1,104 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Steps;
+
+use DateInterval;
+use DateTimeInterface;
+use Illuminate\Broadcasting\PendingBroadcast;
+use Illuminate\Foundation\Bus\PendingDispatch;
+use Illuminate\Queue\Jobs\FakeJob;
+use Illuminate\Queue\Jobs\SyncJob;
+use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Laravel\Queue\Postponement;
+use Pogod\Laravel\WithoutExtension;
+use Pogod\Steps;
+use Pogod\Steps\InlineJournal;
+use Pogod\Steps\StepException;
+use WeakMap;
+
+/**
+ * The steps as a job or a listener sees them. They are kept outside that object, which may be serialized.
+ *
+ * @internal
+ */
+final class Handler
+{
+    /** @var WeakMap<object, Steps>|null of jobs that run without pogod */
+    private static ?WeakMap $local = null;
+
+    private function __construct(private readonly Steps $steps)
+    {
+    }
+
+    /** @throws StepException on a connection that cannot keep steps */
+    public static function of(object $handler): self
+    {
+        WithoutExtension::loadClient();
+        $job = $handler->job;
+
+        return new self(match (true) {
+            isset(self::$local[$job ?? $handler]) => self::$local[$job ?? $handler],
+            $job instanceof PogodJob => self::kept($handler, $job),
+
+            // One payload is one run. Without one, nothing tells a second call of handle() from the first.
+            $job instanceof SyncJob && $job->uuid() !== null => self::give($handler, self::inline()),
+            $job === null, $job instanceof SyncJob, $job instanceof FakeJob => self::inline(),
+
+            default => throw new StepException(
+                $handler::class . " has steps, which the connection [{$job->getConnectionName()}] cannot keep: "
+                    . 'dispatch it to a connection of pogod.',
+            ),
+        });
+    }
+
+    public static function give(object $handler, Steps $steps): Steps
+    {
+        self::$local ??= new WeakMap();
+
+        return self::$local[$handler->job ?? $handler] = $steps;
+    }
+
+    /** @param callable(): mixed $work */
+    public function step(string $name, callable $work): mixed
+    {
+        return $this->steps->step($name, static function () use ($work): mixed {
+            $result = $work();
+
+            // These do their work in their destructor, as this function returns.
+            return $result instanceof PendingDispatch || $result instanceof PendingBroadcast ? null : $result;
+        });
+    }
+
+    public function sleep(string $name, DateTimeInterface|DateInterval|int|float $until): void
+    {
+        $this->steps->sleep($name, self::seconds($until));
+    }
+
+    public function waitFor(string $name, DateTimeInterface|DateInterval|int|float|null $timeout): mixed
+    {
+        return $this->steps->waitFor($name, $timeout === null ? null : self::seconds($timeout));
+    }
+
+    /** Steps in failed() simply run. Laravel 10 does not even tell that method of its job. */
+    private static function kept(object $handler, PogodJob $job): Steps
+    {
+        if (!Stepped::isIn($job->payload())) {
+            throw new StepException($handler::class . " has steps, so {$job->resolveName()} must use HasSteps too.");
+        }
+
+        return $job->attempt()?->steps() ?? self::inline();
+    }
+
+    private static function inline(): Steps
+    {
+        return new Steps(new InlineJournal());
+    }
+
+    /** By Carbon's clock, which a test may have set. */
+    private static function seconds(DateTimeInterface|DateInterval|int|float $time): int|float
+    {
+        return is_object($time) ? Postponement::secondsOf($time) : $time;
+    }
+}

@@ -1,0 +1,98 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Steps;
+
+use BackedEnum;
+use Closure;
+use LogicException;
+use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Queue\Node;
+use Pogod\Laravel\Queue\PogodQueue;
+use Pogod\Laravel\SignalRefused;
+use Pogod\Laravel\StepsFake;
+use Pogod\Laravel\WithoutExtension;
+use Pogod\Steps\Value;
+use UnitEnum;
+
+/**
+ * A signal on its way to a job. Each way to send it returns false if the job has one of that name already.
+ *
+ * @internal
+ */
+final class Signal
+{
+    private const TOO_LATE = 7;
+
+    /** The value, as JSON. */
+    private readonly string $value;
+
+    public function __construct(private readonly string $name, mixed $value)
+    {
+        WithoutExtension::loadClient();
+        $this->value = Value::encode($value ?? true);
+    }
+
+    public function sendToTwinOf(object $job): bool
+    {
+        $key = Key::of($job) ?? throw new LogicException(
+            $job::class . ' cannot be found for a signal: give it a method signalKey(), or use Steps::signalJob().',
+        );
+        $destination = Destination::of($job);
+
+        return $this->sendToKey($key, $destination->queue, $destination->connection);
+    }
+
+    public function sendToKey(string $key, string|UnitEnum|null $queue, string|UnitEnum|null $connection): bool
+    {
+        return $this->send($key, $queue, $connection, fn (string $queue): string =>
+            WithoutExtension::clientFor('pogo_queue_signal_key')?->signalKey($queue, $key, $this->name, $this->value)
+                ?? pogo_queue_signal_key($queue, $key, $this->name, $this->value));
+    }
+
+    public function sendToId(string $id, string|UnitEnum|null $queue, ?string $connection): bool
+    {
+        return $this->send($id, $queue, $connection, fn (string $queue): string =>
+            WithoutExtension::clientFor('pogo_queue_signal')?->signal($queue, $id, $this->name, $this->value)
+                ?? pogo_queue_signal($queue, $id, $this->name, $this->value));
+    }
+
+    /** @param Closure(string): string $call gets the queue's name */
+    private function send(
+        string $receiver,
+        string|UnitEnum|null $queue,
+        string|UnitEnum|null $connection,
+        Closure $call,
+    ): bool {
+        if (app()->bound(StepsFake::class)) {
+            return app(StepsFake::class)->receive($receiver, $this->name, Value::decode($this->value));
+        }
+
+        $queue = $this->connection($connection)->getQueue($queue);
+        $answer = $call($queue);
+        $said = json_decode($answer, true);
+        $what = "signal [$this->name] to job [$receiver] of [$queue]";
+
+        // A queue is made by its first push, so one that is unknown has no such job.
+        if (isset($said['gone']) || $said['code'] === PogodException::UNKNOWN_QUEUE) {
+            throw new SignalRefused("Could not send the $what: there is no such job, or it has ended.");
+        }
+        if ($said['code'] === self::TOO_LATE) {
+            throw new SignalRefused("Could not send the $what: its wait has timed out.", isTooLate: true);
+        }
+
+        return !isset(Node::expect("send the $what", $answer)['duplicate']);
+    }
+
+    private function connection(string|UnitEnum|null $name): PogodQueue
+    {
+        $name = $name instanceof BackedEnum ? (string) $name->value : $name->name ?? $name;
+        $connection = app('queue')->connection($name);
+
+        return $connection instanceof PogodQueue ? $connection : throw new LogicException(
+            "The signal [$this->name] needs a queue connection of pogod, not " . class_basename($connection)
+                . '. In a test, call Pogod\Laravel\Steps::fake().',
+        );
+    }
+}

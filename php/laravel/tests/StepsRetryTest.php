@@ -1,0 +1,80 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use App\Journey;
+use App\Ledger;
+use Illuminate\Queue\Events\JobFailed;
+use Illuminate\Queue\Events\JobRetryRequested;
+use Illuminate\Queue\Failed\FileFailedJobProvider;
+use Illuminate\Support\Facades\Artisan;
+use Illuminate\Support\Facades\Event;
+use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\TestWith;
+use Pogod\Laravel\Tests\Support\StepsTestCase;
+
+/** No way to retry a job does its finished steps again, unless it is asked to. */
+final class StepsRetryTest extends StepsTestCase
+{
+    #[TestWith([true])]
+    #[TestWith([false])]
+    public function testRetryKeepsTheSteps(bool $isDefault): void
+    {
+        $this->failOnce($isDefault);
+
+        $this->retry('all');
+        $this->assertSame(['charge'], Ledger::of('steps'));
+        $this->retry('all --from-start');
+        $this->assertSame(['charge', 'charge'], Ledger::of('steps'));
+        $this->assertSame([3, 1, 1], [
+            count(Ledger::of('failed')),
+            count($this->jobs('failed')),
+            count(app('queue.failer')->all()),
+        ]);
+    }
+
+    public function testRetryIsRefusedWhereOnlyACopyIsPossible(): void
+    {
+        $this->failOnce(isDefault: false);
+        $refusal = fn () => $this->thrownBy(fn () => Artisan::call('queue:retry all'))->getMessage();
+
+        $other = Queue::push(new Journey(key: 1));
+        $this->assertStringContainsString('key', $refusal());
+        pogo_queue_delete('default', $other);
+
+        $copy = fn () => Queue::pushRaw($this->jobs('failed')[0]['payload']); // as a package's own command does
+        $this->assertStringContainsString('would do its finished steps again', $this->thrownBy($copy)->getMessage());
+
+        Event::listen(fn (JobRetryRequested $event) => $event->job->payload = json_encode($event->payload() + [1]));
+        $this->assertStringContainsString('would do its finished steps again', $refusal());
+
+        pogo_queue_purge_failed('default');
+        $this->assertStringContainsString('its steps are unknown', $refusal());
+        $this->assertSame([0, 1], [Queue::size(), count(app('queue.failer')->all())]);
+
+        $this->retry('all --from-start');
+        $this->assertSame(['charge', 'charge'], Ledger::of('steps'));
+    }
+
+    private function failOnce(bool $isDefault): void
+    {
+        $this->serve(workers: 0);
+        if (!$isDefault) {
+            $failer = new FileFailedJobProvider(storage_path('failed.json'));
+            app()->instance('queue.failer', $failer);
+            app()->extend('queue.failer', fn () => $failer);
+            Queue::failing(fn (JobFailed $e) => $failer->log('pogod', 'default', $e->job->getRawBody(), $e->exception));
+        }
+
+        dispatch(new Journey(static fn (Journey $job) => [$job->note('charge'), $job->fail()], key: 1));
+        $this->work();
+    }
+
+    private function retry(string $arguments): void
+    {
+        Artisan::call("queue:retry $arguments");
+        $this->work();
+    }
+}
