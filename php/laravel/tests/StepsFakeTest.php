@@ -85,7 +85,8 @@ final class StepsFakeTest extends StepsTestCase
         ], Ledger::all());
 
         FulfilOrder::dispatch(7);
-        $this->assertSame(['delivered', 3], [$steps->of(FulfilOrder::class, 7)->awaits(), count(Ledger::of('charged'))]);
+        $this->assertSame('delivered', $steps->of(FulfilOrder::class, 7)->awaits());
+        $this->assertCount(3, Ledger::of('charged'));
     }
 
     #[TestWith([Queue::class, 'assertPushed'])]

@@ -280,7 +280,8 @@ final class StepsTest extends StepsTestCase
         dispatch(new UniqueJourney(key: 1));
 
         $batch = Bus::batch([new Step('a'), new UniqueJourney(key: 2), new UniqueJourney(key: 1), new Step('b')]);
-        $this->assertStringContainsString('[App\UniqueJourney:1]', $this->thrownBy($batch->dispatch(...))->getMessage());
+        $refusal = $this->thrownBy($batch->dispatch(...));
+        $this->assertStringContainsString('[App\UniqueJourney:1]', $refusal->getMessage());
         $this->assertSame([$id], array_column($this->jobs('ready'), 'id'));
 
         dispatch(new UniqueJourney(key: 2)); // the job that was dropped has not kept the lock
