@@ -20,7 +20,7 @@ use Pogod\Laravel\Tests\Support\StepsTestCase;
 use Pogod\Tests\Server;
 
 /** Steps in processes that end. */
-final class StepsShowTest extends StepsTestCase
+final class StepsProcessesTest extends StepsTestCase
 {
     /** The first receipt stops its worker in the middle of the step, when it has been dispatched. */
     private const ROUTES = <<<'PHP'
@@ -118,16 +118,15 @@ final class StepsShowTest extends StepsTestCase
     public function testTimeOutInAStepPushesOnlyWhatItsListenersDispatch(int $workers): void
     {
         $this->serve($workers);
-        dispatch(new Journey(static function (Journey $job) use ($workers): void {
+        dispatch(new Journey(static function (): void {
             app('events')->listen(JobTimedOut::class, static fn () => Queue::pushOn('mourners', new Step('late')));
-            $job->step('hang', static function () use ($job, $workers): void {
-                dispatch(new Step('child'))->onQueue('children');
-                $workers > 0 ? $job->job->touch(1) : pcntl_alarm(1);
-                while (true) {
-                    usleep(20_000);
-                }
-            });
-        }, tries: 1));
+        }));
+        dispatch(new Journey(static fn (Journey $job) => $job->step('hang', static function (): void {
+            dispatch(new Step('child'))->onQueue('children');
+            while (true) {
+                usleep(20_000);
+            }
+        }), tries: 1, timeout: 2));
         if ($workers === 0) {
             $this->project->start('pogod php artisan queue:work', $this->server->env);
         }
