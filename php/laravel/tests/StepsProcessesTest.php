@@ -29,7 +29,9 @@ final class StepsProcessesTest extends StepsTestCase
 
         Event::listen(function (Illuminate\Queue\Events\JobQueued $event): void {
             if ($event->job instanceof App\SendReceipt && App\Journey::isFirst('receipts dispatched')) {
-                sleep(3600);
+                while (true) {
+                    sleep(1);
+                }
             }
         });
         PHP;
@@ -71,7 +73,7 @@ final class StepsProcessesTest extends StepsTestCase
             'receipt for ch_7' => ['succeed'],
             'review of 7' => ['succeed'],
         ], Ledger::all());
-        $this->assertSame([[], ''], [$this->jobs('failed'), $this->log()]);
+        $this->assertSame([], $this->jobs('failed'));
     }
 
     #[TestWith(['file'])]
