@@ -163,10 +163,14 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 		return err
 	}
 
-	if delay > 0 {
-		return q.delay(env, j, delay)
+	switch {
+	case delay == 0:
+		return q.insert(env.Tx, j, IsReady, j.ID.Seq)
+	case q.set.lags.from > 0 && env.Features.Follows(command.IDsConsecutive):
+		j.delayedAt = j.ID.Seq // a further step of the counter would leave a gap among the ids of a push
+		return q.delayUntil(env, j, dueAfter(env, delay))
 	}
-	return q.insert(env.Tx, j, IsReady, j.ID.Seq)
+	return q.delay(env, j, delay)
 }
 
 // leave frees the bytes and the unique key of a job that will not run again.
@@ -179,8 +183,10 @@ func (q *queueState) delay(env *Env, j *Job, millis uint64) error {
 	if q.set.lags.from > 0 {
 		j.delayedAt = env.next()
 	}
-	return q.delayUntil(env, j, env.Now+int64(min(millis, math.MaxInt64/2)))
+	return q.delayUntil(env, j, dueAfter(env, millis))
 }
+
+func dueAfter(env *Env, millis uint64) int64 { return env.Now + int64(min(millis, math.MaxInt64/2)) }
 
 func (q *queueState) delayUntil(env *Env, j *Job, due int64) error {
 	q.wake(&q.nextDue, due)

@@ -117,7 +117,7 @@ var levels = []Features{
 
 		Rules: bits(
 			DeadLettersAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept, DelayEndsKept, GapsKept,
-			TrailsKept),
+			TrailsKept, IDsConsecutive),
 	},
 }
 
@@ -159,6 +159,8 @@ const (
 	GapsKept Rule = 15
 	// TrailsKept: a retry adds the job that it replaces to a trail, which goes with the new job.
 	TrailsKept Rule = 16
+	// IDsConsecutive: the delayed jobs of one push get consecutive numbers also while cluster time lags.
+	IDsConsecutive Rule = 17
 )
 
 // Features is what a feature level has.
