@@ -25,10 +25,14 @@ var update = flag.Bool("update", false, "write what the scripts of testdata answ
 //	define [auto] [QUEUE:KEY=VALUE,...]...   attempts, crashes, failed, retain=1h, messages, bytes, payload,
 //	                                         timeout, backoff=1s+5s
 //	open                                     a session; end SESSION
-//	push QUEUE PAYLOAD [delay=5s] [at_most_once=1]
+//	push QUEUE PAYLOAD [delay=5s] [at_most_once=1] [unique=KEY]
 //	reserve QUEUE SESSION N
 //	ack|fail|release QUEUE DELIVERY [delay=5s] [cause=unsettled] [reason=it_threw] [output=half_way]
-//	retry|forget QUEUE ID, purge QUEUE
+//	step QUEUE DELIVERY name=charge value=7 [push=QUEUE]...
+//	sleep|wait QUEUE DELIVERY name=nap delay=5s
+//	signal QUEUE ID|key=KEY name=paid value=7
+//	steps QUEUE ID                           those of that job
+//	retry|forget QUEUE ID [from_start=1], purge QUEUE
 //	pause|resume|remove QUEUE
 //	clear QUEUE [from=3]
 //	delete QUEUE ID
@@ -131,6 +135,8 @@ func (s *script) run(line string) {
 		s.Restart()
 	case "state":
 		s.tellState()
+	case "steps":
+		s.tellSteps(arg(1), arg(2))
 	default:
 		s.command(word[0], arg(1), word[2:])
 	}
@@ -141,6 +147,7 @@ var scriptOps = map[string]command.Op{
 	"retry": command.RetryFailed, "forget": command.ForgetFailed, "purge": command.PurgeFailed, "count": command.Count,
 	"pause": command.Pause, "resume": command.Resume, "clear": command.Clear, "delete": command.Delete,
 	"retry_all": command.RetryAll, "remove": command.RemoveQueue,
+	"step": command.KeepStep, "sleep": command.Sleep, "wait": command.WaitFor, "signal": command.Signal,
 }
 
 var scriptCauses = map[string]command.Cause{
@@ -183,7 +190,7 @@ func (s *script) command(verb, name string, words []string) {
 		case key == "backend":
 			c.Backend = s.number(value)
 		default:
-			s.T.Fatalf("%s does not know %q", verb, w)
+			s.stepWord(c, key, value)
 		}
 	}
 	if c.Op == 0 {
@@ -197,10 +204,65 @@ func (s *script) command(verb, name string, words []string) {
 	if r.Count > 0 {
 		said += fmt.Sprintf(" count %d", r.Count)
 	}
+	if r.Duplicate {
+		said += " duplicate"
+	}
+	if index, _, refused := r.RefusedPush(); refused && c.Op == command.KeepStep {
+		said += fmt.Sprintf(" for push %d", index+1)
+	}
 	if r.To > 0 {
 		said += fmt.Sprintf(" from %d to %d", r.Next, r.To)
 	}
 	s.say("%s", said)
+}
+
+// stepWord sets a field that only the stories of steps use.
+func (s *script) stepWord(c *command.Command, key, value string) {
+	s.T.Helper()
+	switch key {
+	case "name":
+		c.Step = value
+	case "value":
+		c.Payload = []byte(value)
+	case "key":
+		c.Key = value
+	case "unique":
+		c.Options = (&command.Options{UniqueKey: value}).Encode()
+	case "from_start":
+		c.FromStart = true
+	case "push":
+		pushes, err := (&command.Command{Op: command.Push, Queue: value, Payload: []byte("child")}).Append(c.Pushes)
+		s.OK(err)
+		c.Pushes = pushes
+	default:
+		s.T.Fatalf("no command knows %q", key)
+	}
+}
+
+func (s *script) tellSteps(name, id string) {
+	s.T.Helper()
+	job, _ := command.ParseJobID(id)
+	j, _, err := s.State.Follow(s.Tx(), name, job, s.Now)
+	s.OK(err)
+
+	s.say("%s is %s", j.ID, j.State)
+	for _, step := range j.Steps {
+		said := fmt.Sprintf("  %s %s", step.Kind, step.Name)
+		switch {
+		case !step.Ended():
+			said += " goes on, at most until " + since(step.StartedAt+step.Lasts.Milliseconds())
+		case step.TimedOut():
+			said += " timed out at " + since(step.EndedAt)
+		case step.Result == "":
+			said += " ended at " + since(step.EndedAt)
+		default:
+			said += " is " + step.Result
+		}
+		for _, pushed := range step.Pushed {
+			said += fmt.Sprintf(", pushed %s %s", pushed.Queue, pushed.ID)
+		}
+		s.say("%s", said)
+	}
 }
 
 func (s *script) reserveWords(name string, session, n uint64) {

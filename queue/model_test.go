@@ -65,6 +65,9 @@ type modelJob struct {
 
 	replaced  []*modelJob // all that retries have replaced with it, from level 3 on
 	corrected bool        // its successor got another payload
+
+	steps  modelSteps
+	awaits *modelStep // delayed: its sleep or its wait
 }
 
 func (j *modelJob) spent() uint64 { return j.attempts - j.interruptions }
@@ -225,6 +228,10 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 		return m.retry(q, c, o)
 	case command.Rerun, command.Correct:
 		return m.runAgain(q, c, o)
+	case command.KeepStep:
+		return m.keepStep(q, c, o)
+	case command.Signal:
+		return m.signal(q, c)
 	case command.ForgetFailed:
 		if j := m.failed(q, c.Job); j != nil {
 			m.drop(j)
@@ -260,11 +267,9 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 		m.remove(q)
 		return command.Result{Code: command.Accepted}
 	}
-	for _, j := range m.in(q, isReserved) {
-		if j.id == c.Job && j.lease == c.Lease && m.live[j.session] && (c.Op != command.Touch || !j.stopping) {
-			m.settle(j, c)
-			return command.Result{Code: command.Accepted}
-		}
+	if j := m.holding(q, c); j != nil && (c.Op != command.Touch || !j.stopping) {
+		m.settle(j, c)
+		return command.Result{Code: command.Accepted}
 	}
 	return command.Result{Code: command.Failure}
 }
@@ -273,7 +278,7 @@ func (m *model) load(q *modelQueue) (jobs, bytes uint64) {
 	for _, j := range m.jobs {
 		if j.queue == q && j.place < isFailed {
 			jobs++
-			bytes += uint64(len(j.payload))
+			bytes += uint64(len(j.payload) + j.steps.bytes())
 		}
 	}
 	return jobs, bytes
@@ -313,8 +318,11 @@ func (m *model) enter(q *modelQueue, payload string, o observed) *modelJob {
 	return j
 }
 
-// ready puts a job behind those that wait, unless it has kept its place.
+// ready puts a job behind those that wait, unless it has kept its place. That ends its sleep or its wait.
 func (m *model) ready(j *modelJob) {
+	if j.awaits != nil {
+		j.awaits.ended, j.awaits = m.now, nil
+	}
 	if j.place == isDelayed && m.level > 2 {
 		j.delayEnded = min(j.due, m.now)
 	}
@@ -369,6 +377,10 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 		j.output = c.Output
 		m.toBack(j.group())
 		m.postpone(j, c)
+	case command.Sleep, command.WaitFor:
+		j.output = c.Output
+		m.toBack(j.group())
+		m.suspend(j, c)
 	case command.Ack:
 		j.output = c.Output
 		m.toBack(j.group())
@@ -392,6 +404,7 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 func (m *model) fail(j *modelJob, reason string) {
 	m.turn++
 	j.place, j.turn, j.reason, j.endedAt = isFailed, m.turn, reason, m.now
+	j.awaits = nil
 	j.queue.counters[failedTotal]++
 	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice {
 		j.failedTo = to
@@ -602,19 +615,20 @@ func (m *model) retry(q *modelQueue, c *command.Command, o observed) command.Res
 	if other := m.holder(q, old.options.UniqueKey); other != nil {
 		return command.Result{Code: command.Failure, Duplicate: true, Job: other.id}
 	}
-	if m.isFull(q, old.payload) {
+	if m.refusesRetry(old, c) {
 		return command.Result{Code: command.Full}
 	}
-	return command.Result{Code: command.Accepted, Job: m.fresh(old, o).id}
+	return command.Result{Code: command.Accepted, Job: m.fresh(old, c, o).id}
 }
 
-func (m *model) fresh(old *modelJob, o observed) *modelJob {
+func (m *model) fresh(old *modelJob, retry *command.Command, o observed) *modelJob {
 	m.drop(old)
 	if old.place == isFailed {
 		old.queue.counters[retried]++
 	}
 	j := m.enter(old.queue, old.payload, o)
 	j.first, j.notice, j.origin = old.first, old.notice, old.origin
+	j.steps = old.stepsAfter(retry)
 	if m.level > 2 {
 		j.replaced = append(old.replaced, old)
 	}

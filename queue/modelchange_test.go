@@ -112,10 +112,10 @@ func (m *model) retryAll(q *modelQueue, c *command.Command, o observed) command.
 		if m.holder(q, j.options.UniqueKey) != nil {
 			continue
 		}
-		if m.isFull(q, j.payload) {
+		if m.refusesRetry(j, c) {
 			return command.Result{Code: command.Full, Count: r.Count}
 		}
-		m.fresh(j, observed{job: command.JobID{Seq: o.first + r.Count}})
+		m.fresh(j, c, observed{job: command.JobID{Seq: o.first + r.Count}})
 		r.Count++
 	}
 	return r

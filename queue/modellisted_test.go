@@ -25,11 +25,11 @@ func (m *model) moveListed(q *modelQueue, c *command.Command, o observed) comman
 			m.ready(jobs[i])
 			r.Count++
 		case m.holder(q, jobs[i].options.UniqueKey) != nil:
-		case m.isFull(q, jobs[i].payload):
+		case m.refusesRetry(jobs[i], c):
 			r.Code = command.Full
 			return r
 		default:
-			m.fresh(jobs[i], observed{job: command.JobID{Seq: o.first + r.Count}})
+			m.fresh(jobs[i], c, observed{job: command.JobID{Seq: o.first + r.Count}})
 			r.Count++
 		}
 		r.Next++
@@ -48,6 +48,7 @@ func placeOfListed(op command.Op) modelPlace {
 func (p *pair) moveListed(t *rapid.T) {
 	c := &command.Command{Queue: p.name(t)}
 	c.Op = rapid.SampledFrom([]command.Op{command.PromoteMany, command.RetryMany}).Draw(t, "verb")
+	c.FromStart = c.Op == command.RetryMany && p.fromStart(t)
 	fitting := p.model.in(nil, placeOfListed(c.Op))
 
 	for range min(len(p.ids), 4) {

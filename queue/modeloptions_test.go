@@ -58,14 +58,15 @@ func (j *modelJob) limits() modelLimits {
 	return l
 }
 
-// weight is its texts, and a page for each tag, for a unique key and for an expiry, and its trail.
+// weight is its texts, and a page for each tag, for a unique key and for an expiry, and its trail and steps.
 func (j *modelJob) weight() int {
 	n := len(j.payload) + len(j.output) + len(j.reason)
 	for _, a := range j.history {
 		n += len(a.reason) + len(a.output)
 	}
+	n += j.trailWeight() + j.steps.weight()
 	o := &j.options
-	return n + j.trailWeight() + 4096*(len(o.Tags)+min(len(o.UniqueKey), 1)+min(int(o.Expires), 1)+min(len(o.Group), 1))
+	return n + 4096*(len(o.Tags)+min(len(o.UniqueKey), 1)+min(int(o.Expires), 1)+min(len(o.Group), 1))
 }
 
 func itemsOf(c *command.Command) (items []string) {

@@ -33,11 +33,11 @@ func (m *model) runAgain(q *modelQueue, c *command.Command, o observed) command.
 		return command.Result{Code: command.TooLarge}
 	case other != nil:
 		return command.Result{Code: command.Failure, Duplicate: true, Job: other.id}
-	case m.isFull(q, old.payload):
+	case m.refusesRetry(&old, c):
 		return command.Result{Code: command.Full}
 	}
 	*ended[i] = old
-	return command.Result{Code: command.Accepted, Job: m.fresh(ended[i], o).id}
+	return command.Result{Code: command.Accepted, Job: m.fresh(ended[i], c, o).id}
 }
 
 func (m *model) trails(q *modelQueue) (n uint64) {
@@ -102,6 +102,7 @@ func (p *pair) runAgain(t *rapid.T) {
 	c.Op = rapid.SampledFrom([]command.Op{command.Rerun, command.Correct}).Draw(t, "verb")
 	if c.Op == command.Correct {
 		c.Payload = []byte(rapid.SampledFrom([]string{"", "y", "a corrected payload"}).Draw(t, "payload"))
+		c.FromStart = p.fromStart(t)
 	}
 	p.apply(c)
 }

@@ -2,6 +2,7 @@ package queue_test
 
 import (
 	"fmt"
+	"maps"
 	"math"
 	"path/filepath"
 	"slices"
@@ -90,6 +91,7 @@ func TestStateAgreesWithModel(t *testing.T) {
 		}
 		if p.m.Level > 2 {
 			actions["rerun"], actions["chain"] = p.runAgain, p.chain
+			maps.Copy(actions, p.stepActions())
 		}
 		for range 3 { // rapid's 30 steps are few for a job that fails twice
 			rt.Repeat(actions)
@@ -311,6 +313,7 @@ func (p *pair) onFailed(t *rapid.T) {
 	c.Op = rapid.SampledFrom([]command.Op{
 		command.RetryFailed, command.RetryFailed, command.ForgetFailed, command.PurgeFailed,
 	}).Draw(t, "verb")
+	c.FromStart = c.Op == command.RetryFailed && p.fromStart(t)
 	if c.Op != command.PurgeFailed {
 		if failed := p.model.in(nil, isFailed); len(failed) > 0 && rapid.IntRange(0, 4).Draw(t, "any id") > 0 {
 			j := rapid.SampledFrom(failed).Draw(t, "failed")
@@ -454,6 +457,11 @@ func (p *pair) compare(t *rapid.T) {
 	}
 	for _, s := range p.all[max(0, len(p.all)-6):] {
 		p.compareReserved(s)
+	}
+	for _, j := range p.model.jobs {
+		if len(j.steps) > 0 {
+			p.compareSteps(j)
+		}
 	}
 	for _, name := range pairNames {
 		_, got := p.m.State.Table().Declared(name)

@@ -102,6 +102,7 @@ func (p *pair) compareFiled() {
 		p.m.OK(err)
 		p.compareJob(got, want)
 		p.compareTrail(want)
+		p.compareSteps(want)
 	}
 }
 

@@ -71,6 +71,9 @@ func FuzzBatch(f *testing.F) {
 func FuzzCheckBatch(f *testing.F) {
 	f.Add(AppendBatch(nil, Batch{Session: 300, Number: 2, Watermark: 1, Commands: ofNode(f)}))
 	f.Add(AppendBatch(nil, Batch{Commands: []byte{200, 0}}))
+	for _, c := range badPushes(f) {
+		f.Add(AppendBatch(nil, Batch{Commands: stepWith(c.pushes)}))
+	}
 	f.Fuzz(func(t *testing.T, p []byte) {
 		if len(p) < sumSize {
 			return
@@ -95,6 +98,9 @@ func FuzzCommand(f *testing.F) {
 		f.Add(encode(f, &c))
 		f.Add(encode(f, &Command{Op: c.Op}))
 	}
+	for _, c := range badPushes(f) {
+		f.Add(stepWith(c.pushes))
+	}
 	f.Fuzz(func(t *testing.T, p []byte) {
 		var c, again Command
 		rest, err := c.Decode(p)
@@ -103,6 +109,9 @@ func FuzzCommand(f *testing.F) {
 		}
 		if len(rest) >= len(p) || !bytes.HasSuffix(p, rest) {
 			t.Fatalf("%x: %x is left", p, rest)
+		}
+		if _, err := DecodePushes(c.Pushes); err != nil {
+			t.Fatalf("%x was decoded, and its pushes cannot be: %v", p, err)
 		}
 		encoded, err := c.Append(nil)
 		if err != nil {

@@ -39,12 +39,14 @@ func TestDecodeRefuses(t *testing.T) {
 		"a field twice": {
 			command(PurgeFailed, tagged.Bytes(tagged.Bytes(nil, tagQueue, "a"), tagQueue, "b")), ErrMalformed,
 		},
-		"a number for bytes": {command(Push, tagged.Uint(nil, tagQueue, 1)), ErrMalformed},
-		"bytes for a number": {command(Push, tagged.Bytes(nil, tagDelay, "1")), ErrMalformed},
-		"a later cause":      {command(Release, tagged.Uint(nil, tagCause, uint64(lastCause)+1)), ErrMalformed},
-		"a negative time":    {command(Ack, tagged.Uint(nil, tagMillis, 1<<63)), ErrMalformed},
-		"a negative delay":   {command(Push, tagged.Uint(nil, tagDelay, 1<<63)), ErrMalformed},
-		"a time before 1970": {command(SetTime, tagged.Uint(nil, tagTime, 1<<63)), ErrMalformed},
+		"a number for bytes":  {command(Push, tagged.Uint(nil, tagQueue, 1)), ErrMalformed},
+		"bytes for a number":  {command(Push, tagged.Bytes(nil, tagDelay, "1")), ErrMalformed},
+		"a later cause":       {command(Release, tagged.Uint(nil, tagCause, uint64(lastCause)+1)), ErrMalformed},
+		"a negative time":     {command(Ack, tagged.Uint(nil, tagMillis, 1<<63)), ErrMalformed},
+		"a negative delay":    {command(Push, tagged.Uint(nil, tagDelay, 1<<63)), ErrMalformed},
+		"a flag of 2":         {command(RetryFailed, tagged.Uint(nil, tagFromStart, 2)), ErrMalformed},
+		"a number for pushes": {command(KeepStep, tagged.Uint(nil, tagPushes, 1)), ErrMalformed},
+		"a time before 1970":  {command(SetTime, tagged.Uint(nil, tagTime, 1<<63)), ErrMalformed},
 	} {
 		var got Command
 		if _, err := got.Decode(c.bytes); !errors.Is(err, c.want) {
@@ -73,7 +75,7 @@ func TestAppendRefusesWhatDecodeRefuses(t *testing.T) {
 		}
 	}
 	for op := range fieldsOf {
-		for tag := range uint64(32) {
+		for tag := range uint64(64) {
 			c := Command{Op: op}
 			if setField(&c, tag); reflect.DeepEqual(c, Command{Op: op}) {
 				continue

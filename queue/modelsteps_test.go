@@ -1,0 +1,260 @@
+package queue_test
+
+import (
+	"slices"
+	"strings"
+
+	"pogod/internal/command"
+)
+
+// The model of steps, sleeps and signals. A job has them in a list, and their totals are worked out when somebody
+// looks.
+
+const (
+	modelMostSteps = 1000
+	modelMostBytes = 1 << 20
+	modelListed    = 20 // of the jobs that a step has pushed
+	modelForever   = 10 * 365 * modelDay
+)
+
+var modelKinds = map[command.Op]string{
+	command.KeepStep: "step", command.Sleep: "sleep", command.WaitFor: "signal", command.Signal: "signal",
+}
+
+type modelStep struct {
+	kind, name            string
+	attempt               uint64
+	started, lasts, ended int64
+	result, sentBy        string
+	pushed                []modelPushed // all of them
+}
+
+type modelPushed struct {
+	Queue string
+	ID    command.JobID
+}
+
+func stepOf(c *command.Command) *modelStep { return &modelStep{kind: modelKinds[c.Op], name: c.Step} }
+
+func (s *modelStep) hasValidName() bool { return s.name != "" && len(s.name) <= 256 }
+
+func (s *modelStep) listed() []modelPushed { return s.pushed[:min(len(s.pushed), modelListed)] }
+
+func (s *modelStep) isLike(other *modelStep) bool {
+	return s.kind == other.kind && s.name == other.name
+}
+
+// modelSteps are those of one job, in the order in which they began.
+type modelSteps []*modelStep
+
+func (all modelSteps) bytes() (n int) {
+	for _, s := range all {
+		n += len(s.name) + len(s.result) + len(s.sentBy)
+		for _, job := range s.listed() {
+			n += len(job.Queue) + 16
+		}
+	}
+	return n
+}
+
+func (all modelSteps) weight() int {
+	return min(len(all), 1)*4096 + all.bytes() + 64*len(all)
+}
+
+// like returns the step of the same kind and name, or nil.
+func (all modelSteps) like(s *modelStep) *modelStep {
+	if i := slices.IndexFunc(all, s.isLike); i >= 0 {
+		return all[i]
+	}
+	return nil
+}
+
+// with returns the list with s at its end, and without an earlier step like it.
+func (all modelSteps) with(s *modelStep) modelSteps {
+	return append(slices.DeleteFunc(slices.Clone(all), s.isLike), s)
+}
+
+func (all modelSteps) fit() bool { return len(all) <= modelMostSteps && all.bytes() <= modelMostBytes }
+
+// stepsAfter returns the steps that a retry passes on.
+func (j *modelJob) stepsAfter(retry *command.Command) modelSteps {
+	if !retry.FromStart && j.place == isFailed {
+		return j.steps
+	}
+	isNoSignal := func(s *modelStep) bool { return s.kind != "signal" || s.result == "" }
+	return slices.DeleteFunc(slices.Clone(j.steps), isNoSignal)
+}
+
+// refusesRetry reports whether a queue has no room for the job that a retry would make.
+func (m *model) refusesRetry(old *modelJob, retry *command.Command) bool {
+	return m.isFull(old.queue, old.payload+strings.Repeat(" ", old.stepsAfter(retry).bytes()))
+}
+
+// holding returns the job whose lease a command names, or nil.
+func (m *model) holding(q *modelQueue, c *command.Command) *modelJob {
+	for _, j := range m.in(q, isReserved) {
+		if j.id == c.Job && j.lease == c.Lease && m.live[j.session] {
+			return j
+		}
+	}
+	return nil
+}
+
+func (m *model) keepStep(q *modelQueue, c *command.Command, o observed) command.Result {
+	j, step := m.holding(q, c), stepOf(c)
+	switch {
+	case j == nil || j.stopping || !step.hasValidName():
+		return command.Result{Code: command.Failure}
+	case j.steps.like(step) != nil:
+		return command.Result{Code: command.Accepted, Duplicate: true}
+	}
+
+	step.attempt, step.ended = j.attempts, m.now
+	step.result = string(c.Payload)
+	pushes, _ := command.DecodePushes(c.Pushes)
+	for _, push := range pushes {
+		step.pushed = append(step.pushed, slices.Repeat([]modelPushed{{Queue: push.Queue}}, push.Jobs())...)
+	}
+	if !j.steps.with(step).fit() {
+		return command.Result{Code: command.TooLarge}
+	}
+	if r := m.copied().tryPushes(pushes); r.Code != command.Accepted {
+		return r
+	}
+
+	step.pushed = m.pushFor(j, pushes, o.first+1) // the step itself has the first number
+	j.steps = j.steps.with(step)
+	return command.Result{Code: command.Accepted}
+}
+
+// pushFor makes the pushes of a step, and returns the job that stands for each payload. next is the first new number.
+func (m *model) pushFor(parent *modelJob, pushes []command.Command, next uint64) (all []modelPushed) {
+	origin := command.Origin{Kind: command.FromJob, Name: parent.options.Name, Queue: parent.queue.name, Job: parent.id}
+	for _, push := range pushes {
+		push.Origin = origin.Encode()
+		r := m.push(&push, observed{job: command.JobID{Seq: next}})
+		if r.Code != command.Accepted {
+			panic("the model refuses a push that it has tried")
+		}
+		if !r.Duplicate {
+			next += uint64(push.Jobs())
+		}
+
+		for n := range uint64(push.Jobs()) {
+			id := r.Job
+			id.Seq += min(n, max(r.Count, 1)-1)
+			all = append(all, modelPushed{push.Queue, id})
+		}
+	}
+	return all
+}
+
+// copied returns a model on which pushes can be tried.
+func (m *model) copied() *model {
+	c := *m
+	c.queues, c.jobs = nil, nil
+	for _, q := range m.queues {
+		own := *q
+		own.pushes, own.groups = slices.Clone(q.pushes), nil
+		c.queues = append(c.queues, &own)
+	}
+	for _, j := range m.jobs {
+		own := *j
+		own.queue = c.queue(j.queue.name)
+		c.jobs = append(c.jobs, &own)
+	}
+	c.relimited = nil
+	return &c
+}
+
+// tryPushes answers for the first push that is refused. Two of them with the same key both need room.
+func (m *model) tryPushes(pushes []command.Command) command.Result {
+	for i, push := range pushes {
+		q := m.open(push.Queue)
+		if q == nil {
+			return command.Result{Code: command.UnknownQueue, Next: uint64(i + 1)}
+		}
+		if options, _ := command.DecodeOptions(push.Options); modelEach(&push, *options, push.Jobs()) == nil {
+			return command.Result{Code: command.Failure, Next: uint64(i + 1)}
+		}
+
+		jobs, keys := len(m.jobs), len(q.pushes)
+		r := m.push(&push, observed{job: command.JobID{Seq: m.last + 1}})
+		if r.Code != command.Accepted {
+			r.Next = uint64(i + 1)
+			return r
+		}
+		for _, j := range m.jobs[jobs:] {
+			j.hasKey = false
+		}
+		if len(q.pushes) > keys {
+			q.pushes[keys].key = ""
+		}
+	}
+	return command.Result{Code: command.Accepted}
+}
+
+// suspend is a Sleep or a WaitFor. If there is nothing to wait for, or no room for the step, it is a mere postponement.
+func (m *model) suspend(j *modelJob, c *command.Command) {
+	step := stepOf(c)
+	step.attempt, step.started = j.attempts, m.now
+	step.lasts = int64(min(max(c.Delay, 1), modelForever))
+
+	m.postpone(j, &command.Command{})
+	old := j.steps.like(step)
+	if j.place != isReady || (old != nil && old.ended != 0) || !step.hasValidName() || !j.steps.with(step).fit() {
+		return
+	}
+	j.steps, j.awaits = j.steps.with(step), step
+	j.place, j.due = isDelayed, m.now+step.lasts
+	j.keepsPlace = j.ordered()
+}
+
+// receiver returns the job that a signal is for, or nil.
+func (m *model) receiver(q *modelQueue, c *command.Command) *modelJob {
+	hadID := func(j *modelJob) bool { return j.id == c.Job }
+	for _, j := range m.jobs {
+		byKey := c.Key != "" && j.options.UniqueKey == c.Key && j.hasKey && j.place < isFailed
+		byID := c.Key == "" && (hadID(j) || slices.ContainsFunc(j.replaced, hadID))
+		if j.queue == q && (byKey || byID) {
+			return j
+		}
+	}
+	return nil
+}
+
+func (m *model) signal(q *modelQueue, c *command.Command) command.Result {
+	j, signal := m.receiver(q, c), stepOf(c)
+	if j == nil || !signal.hasValidName() || len(c.Payload) == 0 {
+		return command.Result{Code: command.Failure}
+	}
+
+	wait := j.steps.like(signal)
+	switch {
+	case wait != nil && wait.result != "":
+		return command.Result{Code: command.Accepted, Duplicate: true, Job: j.id}
+	case wait != nil && wait.ended != 0:
+		return command.Result{Code: command.Unmet}
+	case j.place == isCompleted || j.stopping:
+		return command.Result{Code: command.Failure}
+	case wait != nil:
+		*signal = *wait
+	}
+
+	signal.result, signal.sentBy = string(c.Payload), c.Origin
+	signal.ended = m.now
+	switch {
+	case !j.steps.with(signal).fit():
+		return command.Result{Code: command.TooLarge}
+	case wait == nil:
+		j.steps = j.steps.with(signal)
+	default:
+		*wait = *signal
+	}
+
+	if wait == nil || j.awaits != wait {
+		return command.Result{Code: command.Accepted, Job: j.id}
+	}
+	m.ready(j)
+	return command.Result{Code: command.Accepted, Job: j.id, Count: 1}
+}

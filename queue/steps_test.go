@@ -1,0 +1,162 @@
+package queue_test
+
+import (
+	"bytes"
+	"strconv"
+	"testing"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/queue/queuetest"
+)
+
+// stepWith returns a KeepStep for a delivery.
+func stepWith(m *queuetest.Machine, d *queue.Delivery, name string, pushes ...command.Command) *command.Command {
+	m.T.Helper()
+	c := queuetest.Settle(command.KeepStep, d)
+	c.Step, c.Payload = name, []byte("1")
+	for _, push := range pushes {
+		var err error
+		c.Pushes, err = push.Append(c.Pushes)
+		m.OK(err)
+	}
+	return c
+}
+
+// contents returns all that the machine has stored, and its counter.
+func contents(m *queuetest.Machine) string {
+	m.T.Helper()
+	m.Commit()
+	m.Close()
+	defer m.Load()
+	defer m.Open()
+	return string(dump(m.T, m.Path)) + strconv.FormatUint(m.Counter, 10)
+}
+
+func TestARefusedStepChangesNoByte(t *testing.T) {
+	t.Parallel()
+	_, n, session := queuetest.NewClient(t, queue.Definition{})
+	n.Define(&queue.Definitions{AutoCreate: true, Queues: map[string]queue.Definition{
+		"q": {}, "small": {MaxMessages: 2, MaxPayloadBytes: 1, MaxIdempotencyKeys: 1},
+	}})
+	d := n.Deliver(session)
+	before := contents(n.Machine)
+
+	keyed := func(op command.Op, o command.Options) command.Command {
+		return command.Command{Op: op, Queue: "small", Options: o.Encode()}
+	}
+	good := []command.Command{
+		{Op: command.Push, Queue: "new"}, keyed(command.Push, command.Options{UniqueKey: "u", IdempotencyKey: "i"}),
+	}
+	large := command.Command{Op: command.Push, Queue: "small", Payload: []byte("xx")}
+	for name, c := range map[string]struct {
+		last command.Command
+		want command.Code
+	}{
+		"a full queue":     {command.Command{Op: command.PushMany, Queue: "small", Items: []byte{0, 0}}, command.Full},
+		"too many keys":    {keyed(command.Push, command.Options{IdempotencyKey: "j"}), command.Full},
+		"a large payload":  {large, command.TooLarge},
+		"an invalid name":  {command.Command{Op: command.Push, Queue: "a b"}, command.UnknownQueue},
+		"a push of no job": {command.Command{Op: command.PushMany, Queue: "q"}, command.Failure},
+	} {
+		index, answer, refused := n.Apply(stepWith(n.Machine, d, "s", good[0], good[1], c.last)).RefusedPush()
+		if !refused || index != 2 || answer.Code != c.want {
+			t.Errorf("%s: push %d is answered with %+v", name, index, answer)
+		}
+		if contents(n.Machine) != before {
+			t.Fatalf("%s: the refused step has changed something", name)
+		}
+	}
+}
+
+func TestAStepCreatesNoQueueBeyondTheLimit(t *testing.T) {
+	t.Parallel()
+	_, n, session := queuetest.NewClient(t, queue.Definition{})
+	d := n.Deliver(session)
+	defs := &queue.Definitions{AutoCreate: true, Queues: map[string]queue.Definition{"q": {}}}
+	for i := range queue.MaxQueues - 2 {
+		defs.Queues[strconv.Itoa(i)] = queue.Definition{}
+	}
+	n.Define(defs)
+	to := func(name string) command.Command { return command.Command{Op: command.Push, Queue: name} }
+
+	index, answer, _ := n.Apply(stepWith(n.Machine, d, "s", to("last"), to("q"), to("beyond"))).RefusedPush()
+	if _, made := n.State.Table().Number("last"); made || index != 2 || queue.Refusal(answer) == nil {
+		t.Errorf("push %d is answered with %+v; the first has made its queue: %v", index, answer, made)
+	}
+	if r := n.Apply(stepWith(n.Machine, d, "s", to("last"), to("q"), to("last"))); r.Code != command.Accepted {
+		t.Errorf("two pushes to the last queue that fits: %+v", r)
+	}
+}
+
+// A full queue refuses no result, so the steps of a job may have more bytes than its queue allows.
+func TestARetryFromTheStartNeedsNoRoomForTheStepsThatItDrops(t *testing.T) {
+	t.Parallel()
+	c, n, session := queuetest.NewClient(t, queue.Definition{MaxBytes: 100})
+	d := n.Deliver(session)
+	step := stepWith(n.Machine, d, "s")
+	step.Payload = make([]byte, 100)
+	n.Apply(step)
+	n.Apply(queuetest.Settle(command.Fail, d))
+
+	_, err := c.RetryFailed(t.Context(), "q", d.Job.String())
+	queuetest.Want(t, "with its steps", err, queue.ErrFull)
+	_, err = c.Restart(t.Context(), "q", d.Job.String())
+	queuetest.Want(t, "from the start", err, nil)
+}
+
+// heavyJobs is how many jobs with the most bytes of steps one entry moves. withHeavySteps makes more.
+const heavyJobs = queue.EntryBudget / queue.MaxStepBytes
+
+// withHeavySteps returns running jobs whose steps are more than one entry moves.
+func withHeavySteps(n *queuetest.Node, session uint64) (all []*queue.Delivery) {
+	for range heavyJobs + 2 {
+		d := n.Deliver(session)
+		step := stepWith(n.Machine, d, "s")
+		step.Payload = bytes.Repeat([]byte("1"), queue.MaxStepBytes-100)
+		n.Apply(step)
+		all = append(all, d)
+	}
+	return all
+}
+
+func TestStepsCountAgainstTheWorkOfAnEntry(t *testing.T) {
+	t.Parallel()
+	_, n, session := queuetest.NewClient(t, queue.Definition{})
+	all := withHeavySteps(n, session)
+	twice := func(what string, c *command.Command) {
+		t.Helper()
+		if first, second := n.Apply(c).Count, n.Apply(c).Count; first != heavyJobs || second != 2 {
+			t.Fatalf("%s moves %d jobs, and then %d", what, first, second)
+		}
+	}
+	failAll := func() {
+		for _, d := range n.State.Reserved(nil, session) {
+			n.Apply(queuetest.Settle(command.Fail, &d))
+		}
+	}
+
+	for _, d := range all {
+		sleep := queuetest.Settle(command.Sleep, d)
+		sleep.Step, sleep.Delay = "nap", 1
+		n.Apply(sleep)
+	}
+	n.Now++
+	twice("the end of sleeps", &command.Command{Op: command.Tick})
+	twice("a reservation", &command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: 99})
+	failAll()
+	twice("a retry", &command.Command{Op: command.RetryAll, Queue: "q"})
+	twice("a clear", &command.Command{Op: command.Clear, Queue: "q"})
+
+	withHeavySteps(n, session)
+	failAll()
+	twice("a purge", &command.Command{Op: command.PurgeFailed, Queue: "q"})
+
+	withHeavySteps(n, session)
+	failAll()
+	n.Define(&queue.Definitions{Queues: map[string]queue.Definition{"q": {RetainFailed: time.Millisecond}}})
+	n.Now++
+	twice("a trim", &command.Command{Op: command.Tick})
+	n.Check()
+}
