@@ -63,6 +63,8 @@ var moves = []move{
 	{8, "", (*generator).pushMany},
 	{32, "", (*generator).reserve},
 	{32, "", (*generator).settle},
+	{16, "steps", (*generator).handle},
+	{5, "steps", (*generator).signal},
 	{12, "", (*generator).changeJobs},
 	{8, "operator", (*generator).changeQueue},
 	{6, "pauses", (*generator).pause},
@@ -225,7 +227,7 @@ func (g *generator) learn(a answered) {
 		}
 	case command.Push, command.PushMany, command.RetryFailed, command.Rerun, command.Correct:
 		g.jobs = append(g.jobs, knownJob{a.Queue, a.result.Job})
-	case command.Ack, command.Fail, command.Release, command.Postpone:
+	case command.Ack, command.Fail, command.Release, command.Postpone, command.Sleep, command.WaitFor:
 		g.jobs = append(g.jobs, knownJob{a.Queue, a.Job})
 	case command.Lock:
 		g.fence = a.result.Count

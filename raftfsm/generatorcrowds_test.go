@@ -16,6 +16,8 @@ func (g *generator) gatherCrowd() {
 		g.gatherJobs()
 	case largeJobs:
 		g.gatherLargeJobs()
+	case manySteps:
+		g.gatherSteps()
 	case manyLocks:
 		g.gatherLocks()
 	case manyNodes:

@@ -126,10 +126,7 @@ func (g *generator) reserve() []command.Command {
 }
 
 func (g *generator) settle() []command.Command {
-	var held []queue.Delivery
-	for _, session := range g.sessions {
-		held, _ = g.fsm.Reserved(held, session)
-	}
+	held := g.held()
 	if len(held) == 0 {
 		return nil
 	}
@@ -154,7 +151,7 @@ func (g *generator) settle() []command.Command {
 func (g *generator) runAgain(job knownJob) command.Command {
 	c := command.Command{Op: oneOf(g, command.Rerun, command.Correct), Queue: job.queue, Job: job.id}
 	if c.Op == command.Correct {
-		c.Payload = g.payload()
+		c.Payload, c.FromStart = g.payload(), g.oneIn(2)
 	}
 	return c
 }

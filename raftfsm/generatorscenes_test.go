@@ -15,6 +15,7 @@ var scenes = []func(g *generator){
 	(*generator).giveBack,
 	(*generator).useQueueOnce,
 	(*generator).overtakeRun,
+	(*generator).signalByKey,
 }
 
 func (g *generator) restoreBackup() {

@@ -15,6 +15,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/internal/tagged"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/raftfsm"
@@ -35,6 +36,8 @@ func BenchmarkLongestHold(b *testing.B) {
 		{"failed=100000", (*holds).failed},
 		{"running=3000", (*holds).running},
 		{"free=2GiB", (*holds).free},
+		{"jobs=1000/steps=1000", func(h *holds) { h.steps(queue.MaxSteps-1, 1) }},
+		{"jobs=1000/stepMiB=1", func(h *holds) { h.steps(1, queue.MaxStepBytes-100) }},
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			for b.Loop() {
@@ -257,6 +260,69 @@ func (h *holds) free() {
 		h.b.Fatal(err)
 	}
 	h.b.ReportMetric(float64(st.FreeBytes>>20), "free-MiB")
+}
+
+// steps ends a thousand jobs with so many steps of a size, in each way that deletes the steps or wakes the jobs.
+func (h *holds) steps(count, size int) {
+	endAll := func(what string, end command.Command) (ids []string) {
+		var all []command.Command
+		for _, d := range h.withSteps(count, size) {
+			end.Queue, end.Job = d.Queue, d.Job
+			end.Lease = d.Lease
+			all, ids = append(all, end), append(ids, d.Job.String())
+		}
+		h.batch(what, all...)
+		return ids
+	}
+	repeat := func(what string, c command.Command) {
+		for r := (command.Result{More: true}); r.More; c.From = r.Next {
+			r = h.batch(what, c)[0]
+		}
+	}
+
+	endAll("sleep", command.Command{Op: command.Sleep, Step: "nap", Delay: 1})
+	h.time++
+	h.ticks()
+	repeat("clear", command.Command{Op: command.Clear, Queue: "q"})
+
+	endAll("fail", command.Command{Op: command.Fail})
+	repeat("purge", command.Command{Op: command.PurgeFailed, Queue: "q"})
+
+	for left := endAll("fail", command.Command{Op: command.Fail}); len(left) > 0; {
+		retry := command.Command{Op: command.RetryMany, Queue: "q", FromStart: true}
+		for _, id := range left {
+			retry.Items = tagged.Item(retry.Items, id)
+		}
+		left = left[h.batch("restart", retry)[0].Next:]
+	}
+	repeat("clear", command.Command{Op: command.Clear, Queue: "q"})
+
+	endAll("ack", command.Command{Op: command.Ack})
+	h.ticks()
+	repeat("clear", command.Command{Op: command.Clear, Queue: "q"})
+
+	endAll("fail", command.Command{Op: command.Fail})
+	h.define(queue.Definition{VisibilityTimeout: time.Hour, MaxFailed: 1})
+	h.ticks()
+}
+
+// withSteps returns a thousand running jobs that have kept their steps.
+func (h *holds) withSteps(count, size int) []queue.Delivery {
+	h.batch("push", times(1000, push("q", 256, 0))...)
+	h.leader(command.Command{Op: command.Reserve, Queue: "q", Session: h.session, Count: 1000})
+	held, _ := h.Reserved(nil, h.session)
+
+	for _, d := range held {
+		all := times(count, command.Command{
+			Op: command.KeepStep, Queue: "q", Job: d.Job, Lease: d.Lease, Payload: make([]byte, size),
+		})
+		for i := range all {
+			all[i].Step = fmt.Sprint(i)
+		}
+		h.batch("step", all...)
+	}
+	h.of("commit", h.commit)
+	return held
 }
 
 func (h *holds) commit() {

@@ -31,13 +31,18 @@ const (
 	manyLocks
 	manyNodes
 	manyQueues
+	manySteps
 )
 
 // A crowd makes entries slow, so its runs are short.
-var entriesWith = map[crowd]int{noCrowd: 120, manyJobs: 16, largeJobs: 8, manyLocks: 16, manyNodes: 10, manyQueues: 2}
+var entriesWith = map[crowd]int{
+	noCrowd: 120, manyJobs: 16, largeJobs: 8, manyLocks: 16, manyNodes: 10, manyQueues: 2, manySteps: 8,
+}
 
 // crowdOfRound repeats after twinRounds. The rounds that it lacks have no crowd.
-var crowdOfRound = map[uint64]crowd{5: manyJobs, 7: manyLocks, 9: manyNodes, 11: largeJobs, 13: manyQueues}
+var crowdOfRound = map[uint64]crowd{
+	5: manyJobs, 7: manyLocks, 9: manyNodes, 11: largeJobs, 13: manyQueues, 15: manySteps,
+}
 
 const mostMoves = 6 // of one entry
 
