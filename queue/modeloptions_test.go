@@ -264,15 +264,23 @@ func (m *model) stops(j *modelJob) bool {
 	return true
 }
 
+// complete leaves it to a Tick to delete a job with steps if the entry has no room left.
 func (m *model) complete(j *modelJob, outcome string) {
-	if j.queue.limits.completed == 0 {
+	mayGo := func(j *modelJob) bool { return len(j.steps) == 0 || m.rationed.room > 0 }
+	if j.queue.limits.completed == 0 && mayGo(j) {
+		m.rationed.room -= j.steps.weight()
 		m.drop(j)
 		return
 	}
 	m.note(j, outcome, "")
 	m.turn++
 	j.place, j.turn, j.endedAt, j.stopping = isCompleted, m.turn, m.now, false
-	m.trimCompleted(j.queue, &ration{jobs: 1})
+
+	if completed := m.in(j.queue, isCompleted); mayGo(completed[len(completed)-1]) {
+		one := &ration{jobs: 1, room: m.rationed.room}
+		m.trimCompleted(j.queue, one)
+		m.rationed.room = one.room
+	}
 }
 
 func (m *model) trimCompleted(q *modelQueue, r *ration) {

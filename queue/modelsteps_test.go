@@ -58,7 +58,7 @@ func (all modelSteps) bytes() (n int) {
 }
 
 func (all modelSteps) weight() int {
-	return min(len(all), 1)*4096 + all.bytes() + 64*len(all)
+	return min(len(all), 1)*4096 + all.bytes() + 512*len(all)
 }
 
 // like returns the step of the same kind and name, or nil.

@@ -29,15 +29,17 @@ func TestStepsAgreeWithModel(t *testing.T) {
 		actions := map[string]func(*rapid.T){
 			"": p.compare, "with": p.pushWith, "groups": p.pushInGroups, "settle": p.settle, "postpone": p.postpone,
 			"handle2": p.handle, "handle3": p.handle, "handle4": p.handle, "signal2": p.signal, "signal3": p.signal,
-			"tick": p.tick, "tick2": p.tick, "set": p.setTime, "define": p.defineForSteps, "fill": p.fill,
+			"tick": p.tick, "tick2": p.tick, "set": p.setTime, "define": p.defineForSteps,
 			"retry": p.onFailed, "retryAll": p.retryAll, "rerun": p.runAgain, "listed": p.moveListed,
 			"delete": p.delete, "many": p.deleteMany, "clear": p.clear, "remove": p.remove,
 			"session": p.replaceSession, "commit": p.commit, "restart": p.restart,
 		}
 		maps.Copy(actions, p.stepActions())
-		for range 2 {
-			rt.Repeat(actions)
+		rt.Repeat(actions)
+		if drawer(rt)(16) == 15 { // it is slow
+			p.fill(rt)
 		}
+		rt.Repeat(actions)
 		p.drain()
 	})
 }
@@ -174,9 +176,7 @@ func (p *pair) handle(t *rapid.T) {
 
 	d := p.handed[before]
 	for range intN(4) {
-		if intN(4) == 3 {
-			p.signalTo(t, &command.Command{Queue: name, Job: d.Job})
-		}
+		p.meanwhile(t, d)
 		p.onSteps(t, command.KeepStep, &d)
 	}
 
@@ -188,6 +188,23 @@ func (p *pair) handle(t *rapid.T) {
 	p.apply(&command.Command{Op: op, Queue: name, Job: d.Job, Lease: d.Lease})
 	if op == command.Fail && intN(2) == 0 {
 		p.apply(&command.Command{Op: command.RetryFailed, Queue: name, Job: d.Job, FromStart: p.fromStart(t)})
+	}
+}
+
+// meanwhile is what may happen between two steps of an attempt.
+func (p *pair) meanwhile(t *rapid.T, d queue.Delivery) {
+	switch drawer(t)(24) {
+	case 0, 1, 3, 4:
+		p.signalTo(t, &command.Command{Queue: d.Queue, Job: d.Job})
+	case 2: // an earlier attempt still runs
+		d.Lease--
+		p.onSteps(t, command.KeepStep, &d)
+	case 8:
+		p.apply(&command.Command{Op: command.Delete, Queue: d.Queue, Job: d.Job})
+	case 9: // the job is stored as it runs, and must be stored again
+		p.m.Commit()
+		p.onSteps(t, command.KeepStep, &d)
+		p.m.Restart()
 	}
 }
 
@@ -245,11 +262,12 @@ func (p *pair) signalTo(t *rapid.T, c *command.Command) {
 
 // fill takes a running job to one of its limits or just short of it, and then asks for more.
 func (p *pair) fill(t *rapid.T) {
+	p.apply(&command.Command{Op: command.Push, Queue: "a"})
+	p.apply(&command.Command{Op: command.Reserve, Queue: "a", Session: p.all[len(p.all)-1], Count: 1})
 	intN, held := drawer(t), p.model.in(nil, isReserved)
-	if len(held) == 0 || p.bursts > 0 || intN(3) < 2 {
-		t.Skip("none")
+	if len(held) == 0 {
+		return
 	}
-	p.bursts++
 
 	j := oneOf(intN, held...)
 	d := &queue.Delivery{Queue: j.queue.name, Job: j.id, Lease: j.lease}

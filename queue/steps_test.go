@@ -160,3 +160,65 @@ func TestStepsCountAgainstTheWorkOfAnEntry(t *testing.T) {
 	twice("a trim", &command.Command{Op: command.Tick})
 	n.Check()
 }
+
+func TestAnEntryOfAcksLeavesToATickTheStepsThatItCannotAfford(t *testing.T) {
+	t.Parallel()
+	for _, kept := range []uint64{0, 1} {
+		_, n, session := queuetest.NewClient(t, queue.Definition{MaxCompleted: kept})
+		all := withHeavySteps(n, session)
+		entry := n.Env()
+		for _, d := range all {
+			_, err := n.State.Apply(entry, queuetest.Settle(command.Ack, d))
+			n.OK(err)
+		}
+
+		if st := n.Stats("q"); st.Gauges.Completed != 2 || st.Gauges.Bytes != 0 || n.State.NextDue() > n.Now {
+			t.Errorf("max_completed %d: %+v; a Tick is due at %d", kept, st.Gauges, n.State.NextDue())
+		}
+		n.Restart()
+		n.Tick(n.Now)
+		if completed := n.Stats("q").Gauges.Completed; completed != kept {
+			t.Errorf("%d completed jobs are left, want %d", completed, kept)
+		}
+		n.Check()
+	}
+}
+
+func TestAJobKeepsExactlyWhatItsLimitsSay(t *testing.T) {
+	t.Parallel()
+	_, n, session := queuetest.NewClient(t, queue.Definition{})
+	keep := func(d *queue.Delivery, name string, size int, want command.Code) {
+		t.Helper()
+		step := stepWith(n.Machine, d, name)
+		step.Payload = make([]byte, size)
+		if got := n.Apply(step).Code; got != want {
+			t.Fatalf("step %s with %d bytes: code %d, want %d", name, size, got, want)
+		}
+	}
+
+	large := n.Deliver(session)
+	keep(large, "s", 1<<20, command.TooLarge) // its name counts too
+	keep(large, "s", 1<<20-1, command.Accepted)
+	keep(large, "t", 0, command.TooLarge)
+
+	long := n.Deliver(session)
+	for i := range 1000 {
+		keep(long, strconv.Itoa(i), 1, command.Accepted)
+	}
+	keep(long, "s", 1, command.TooLarge)
+}
+
+// Otherwise a thousand such jobs that wake at once would share one commit, which writes a GiB.
+func TestTheEndOfASleepCountsTheLargeStepsThatAreWrittenWithIt(t *testing.T) {
+	t.Parallel()
+	_, n, session := queuetest.NewClient(t, queue.Definition{})
+	sleep := queuetest.Settle(command.Sleep, withHeavySteps(n, session)[0])
+	sleep.Step, sleep.Delay = "nap", 1
+	n.Apply(sleep)
+	n.Commit()
+
+	n.Tick(n.Now + 1)
+	if written := n.Store.Written(); written < queue.MaxStepBytes {
+		t.Errorf("only %d bytes count towards the next commit", written)
+	}
+}

@@ -128,9 +128,9 @@ func (g *generator) signalByKey() {
 }
 
 // gatherSteps takes one job past the limit of steps, and others past that of their bytes. Together they weigh more
-// than one entry moves. Then all of them end their attempts in one entry.
+// than one entry moves. Then they end their attempts in one entry, most with an ack.
 func (g *generator) gatherSteps() {
-	const jobs = 12
+	const jobs = 14
 	if !g.fsm.Features().HasSteps() {
 		return
 	}
@@ -154,7 +154,10 @@ func (g *generator) gatherSteps() {
 			steps = append(steps, c)
 		}
 
-		end := oneOf(g, command.Command{Op: command.Ack}, g.settlement(), g.suspend())
+		end := command.Command{Op: command.Ack}
+		if i < 3 {
+			end = oneOf(g, end, g.settlement(), g.suspend())
+		}
 		end.Queue, end.Job = d.Queue, d.Job
 		end.Lease = d.Lease
 		ends = append(ends, end)

@@ -272,6 +272,7 @@ func (h *holds) steps(count, size int) {
 			all, ids = append(all, end), append(ids, d.Job.String())
 		}
 		h.batch(what, all...)
+		h.of(what+"-commit", h.commit)
 		return ids
 	}
 	repeat := func(what string, c command.Command) {
