@@ -25,6 +25,10 @@ func (a *allowance) take(j *Job) {
 	a.env.Budget -= j.Size() + j.indexed()*storage.PageSize + int(j.trailWeight) + j.Kept.weight()
 }
 
+// affordsStepsOf reports whether an entry may still delete the steps of a job that has completed. An entry may have a
+// thousand acks. The jobs that it cannot afford stay as completed, until a Tick trims them.
+func (e *Env) affordsStepsOf(j *Job) bool { return j.Kept.Count == 0 || e.Budget > 0 }
+
 // Size is the size of a job in memory and in the data file, without its fixed part.
 func (j *Job) Size() int {
 	n := len(j.Payload) + len(j.Output) + len(j.Reason)

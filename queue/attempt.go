@@ -292,7 +292,8 @@ func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
 	}
 
 	q := j.queue
-	if q.def.MaxCompleted == 0 {
+	if q.def.MaxCompleted == 0 && env.affordsStepsOf(j) {
+		env.Budget -= j.Kept.weight()
 		s.unreserve(j)
 		return errors.Join(q.leave(env, j), q.erase(env.Tx, j))
 	}
@@ -310,5 +311,5 @@ func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
 	if err := q.insert(env.Tx, j, IsCompleted, env.next()); err != nil {
 		return err
 	}
-	return q.trimCompleted(env.allow(1))
+	return q.trimOldestCompleted(env)
 }

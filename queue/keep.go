@@ -66,6 +66,23 @@ func (q *queueState) trimCompleted(a *allowance) error {
 	return err
 }
 
+// trimOldestCompleted is trimCompleted for one job, unless the entry cannot afford its steps.
+func (q *queueState) trimOldestCompleted(env *Env) (err error) {
+	affordable := true
+	if env.Budget <= 0 {
+		err = q.scan(env.Tx, IsCompleted, nil, func(oldest Record) bool {
+			affordable = env.affordsStepsOf(oldest.Job)
+			return false
+		})
+	}
+
+	if err != nil || !affordable {
+		q.updateDue()
+		return err
+	}
+	return q.trimCompleted(env.allow(1))
+}
+
 // loadFailedAt reads when the oldest failed job failed. Call it after failed jobs were removed or retain_failed
 // changed.
 func (q *queueState) loadFailedAt(tx *storage.Tx) error {

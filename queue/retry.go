@@ -63,14 +63,31 @@ func retryOf(old Record, c *command.Command) retry {
 	return retry{payload: old.Payload, earlier: old.asEarlier(), fromStart: c.FromStart || old.State == IsCompleted}
 }
 
+// fullFor reports whether the queue has no room for the new job. Steps that the retry drops need none.
+func (q *queueState) fullFor(env *Env, old *Job, how retry) (bool, error) {
+	full := q.full(1, len(how.payload)+int(old.Kept.Bytes))
+	if !full || !how.fromStart {
+		return full, nil
+	}
+
+	size := len(how.payload)
+	all, err := q.steps(env.Tx, old).all()
+	for i := range all {
+		if all[i].isSignal() {
+			size += int(all[i].size())
+		}
+	}
+	return q.full(1, size), err
+}
+
 // replace turns a job that has ended into a new job with the same options and steps, and notes it as earlier in their
 // trail. The old job stays if the queue is full, or if another job has its unique key by now.
 func (q *queueState) replace(env *Env, old Record, how retry) (command.Result, error) {
 	if holder, err := q.uniqueClaim(env, old.Options().UniqueKey); err != nil || holder.exists() {
 		return command.Result{Code: command.Failure, Duplicate: true, Job: holder.job}, err
 	}
-	if q.full(1, len(how.payload)+int(old.Kept.Bytes)) {
-		return failure(command.Full)
+	if full, err := q.fullFor(env, old.Job, how); err != nil || full {
+		return command.Result{Code: command.Full}, err
 	}
 
 	if old.State == IsFailed {

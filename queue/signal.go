@@ -85,7 +85,7 @@ func (s *State) receiver(tx *storage.Tx, q *queueState, c *command.Command) (Rec
 	return s.lookUp(tx, q, id)
 }
 
-// ReceiverSize returns the Size of the job that a Signal would reach now. ok is false if there is none.
+// ReceiverSize returns the bytes that a Signal would rewrite now. ok is false if it would reach no job.
 func (s *State) ReceiverSize(tx *storage.Tx, c *command.Command) (size int, ok bool, err error) {
 	q := s.queues.byName[c.Queue]
 	if q == nil {
@@ -95,5 +95,5 @@ func (s *State) ReceiverSize(tx *storage.Tx, c *command.Command) (size int, ok b
 	if r.Job == nil {
 		return 0, false, err
 	}
-	return r.Size(), true, nil
+	return r.Size() + r.Kept.beside(), true, nil
 }

@@ -121,12 +121,16 @@ func (t StepTotals) withinLimits() bool { return t.Count <= MaxSteps && t.Bytes 
 
 // weight is what it costs of an entry's budget to change or delete the steps.
 func (t StepTotals) weight() int {
-	const record = 64 // a step's key, times and numbers
+	const record = 512 // deleting a step takes as long as moving so many bytes
 	if t.Count == 0 {
 		return 0
 	}
 	return storage.PageSize + int(t.Bytes+t.Count*record)
 }
+
+// beside estimates the bytes that a commit writes again with a changed step. A page holds up to four steps, however
+// large they are.
+func (t StepTotals) beside() int { return int(min(t.Bytes, 4*t.Bytes/max(t.Count, 1))) }
 
 // fields has the tags of a stored step, given its encoded jobs. Its kind and name are in its key. Append-only.
 func (s *Step) fields(pushed *[]byte) tagged.Fields {

@@ -74,7 +74,7 @@ func (ss steps) put(old, step *Step) error {
 		ss.queue.dirty = true
 	}
 
-	ss.tx.Scattered(1)
+	ss.tx.Scattered(1 + before.beside()/storage.PageSize)
 	return ss.queue.put(ss.tx, stepRecords, ss.key(step.StepKey), step.encode())
 }
 
