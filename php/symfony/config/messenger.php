@@ -11,6 +11,7 @@ use Pogod\Symfony\Messenger\Loop;
 use Pogod\Symfony\Messenger\RestartSignal;
 use Pogod\Symfony\Messenger\RetryGuard;
 use Pogod\Symfony\Messenger\TransportFactory;
+use Pogod\Symfony\Steps\FailedJobs;
 use Symfony\Component\Messenger\Event\WorkerMessageReceivedEvent;
 
 return static function (ContainerConfigurator $container): void {
@@ -33,6 +34,7 @@ return static function (ContainerConfigurator $container): void {
         ->args([
             service(TransportFactory::class),
             service(RetryGuard::class),
+            service(FailedJobs::class),
             service('messenger.receiver_locator')->nullOnInvalid(),
         ])
         ->tag('kernel.event_subscriber');

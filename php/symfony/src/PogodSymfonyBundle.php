@@ -8,6 +8,7 @@ use Pogod\Client;
 use Pogod\Symfony\Lock\StoresPass;
 use Pogod\Symfony\Messenger\TransportsPass;
 use Pogod\Symfony\RateLimiter\LocksPass;
+use Pogod\Symfony\Steps\BusesPass;
 use Symfony\Component\Config\Definition\Configurator\DefinitionConfigurator;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
 use Symfony\Component\DependencyInjection\Loader\Configurator\ContainerConfigurator;
@@ -24,6 +25,7 @@ final class PogodSymfonyBundle extends AbstractBundle
     public function build(ContainerBuilder $container): void
     {
         $container->addCompilerPass(new TransportsPass());
+        $container->addCompilerPass(new BusesPass(), priority: 1);
         $container->addCompilerPass(new StoresPass());
         $container->addCompilerPass(new LocksPass());
     }
@@ -48,6 +50,7 @@ final class PogodSymfonyBundle extends AbstractBundle
         }
         if (class_exists(Envelope::class)) {
             $container->import('../config/messenger.php');
+            $container->import('../config/steps.php');
         }
         if (class_exists(RateLimiterFactory::class)) {
             $container->import('../config/rate_limiter.php');

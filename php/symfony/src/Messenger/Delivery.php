@@ -38,6 +38,12 @@ final class Delivery implements NonSendableStampInterface
     /** Not null: it has used up its unfinished attempts, and is not handled again. */
     public ?string $givenUp = null;
 
+    /** A handler has asked for a step, a sleep or a signal in this attempt. */
+    public bool $usesSteps = false;
+
+    /** The envelope was sent again, as by a "skip" in messenger:failed:retry. */
+    public bool $isSentAgain = false;
+
     /** @param string|null $id null for a job that was only listed */
     public function __construct(
         public readonly string $queue,

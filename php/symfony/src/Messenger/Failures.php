@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Symfony\Steps\FailedJobs;
 use Psr\Container\ContainerInterface;
 use Symfony\Component\EventDispatcher\EventSubscriberInterface;
 use Symfony\Component\Messenger\Event\WorkerMessageFailedEvent;
@@ -23,6 +24,7 @@ final class Failures implements EventSubscriberInterface
     public function __construct(
         private readonly TransportFactory $factory,
         private readonly RetryGuard $retries,
+        private readonly FailedJobs $failedJobs,
         private readonly ?ContainerInterface $receivers,
         private readonly ?ContainerInterface $failureSenders = null,
     ) {
@@ -63,7 +65,13 @@ final class Failures implements EventSubscriberInterface
     public function noteHandOver(WorkerMessageFailedEvent $event): void
     {
         [$delivery, $from] = [$event->getEnvelope()->last(Delivery::class), $event->getReceiverName()];
-        if ($delivery && !$event->willRetry() && $this->failureSenders?->has($from)) {
+        if (!$delivery || $event->willRetry() || !$this->failureSenders?->has($from)) {
+            return;
+        }
+
+        if ($stamp = $this->failedJobs->stampFor($event->getEnvelope(), $delivery)) {
+            $event->addStamps($stamp);
+        } else {
             $delivery->handedOver = !$this->isOnPogod($this->failureSenders->get($from));
         }
     }

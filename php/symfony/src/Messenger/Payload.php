@@ -14,7 +14,10 @@ use Symfony\Component\Messenger\Exception\TransportException;
  * without its slashes. The dashboard can show that as a tree, and hide the secrets in it. Any other payload is a body.
  *
  * A message in a failure transport on pogod is two jobs, which name each other by queue and id: the failed one has
- * `copy`, and the copy has `record`.
+ * `copy`, and the copy has `record`. If the failed one has steps, the copy has `resumes` in place of `record`.
+ *
+ * `handled` names the handlers that were done when the job went to sleep. It and `resumes` stand for stamps, which not
+ * every serializer keeps.
  *
  * @internal
  */
@@ -26,11 +29,15 @@ final class Payload
      * @param array{body: string, headers?: array<string, mixed>} $encoded as a serializer has it
      * @param array{string, string}|null                          $copy
      * @param array{string, string}|null                          $record
+     * @param array{string, string}|null                          $resumes
+     * @param list<string>                                        $handled
      */
     public function __construct(
         public readonly array $encoded,
         public readonly ?array $copy = null,
         public readonly ?array $record = null,
+        public readonly ?array $resumes = null,
+        public readonly array $handled = [],
     ) {
     }
 
@@ -51,6 +58,8 @@ final class Payload
             ['body' => $body, 'headers' => $fields['headers'] ?? []],
             $fields['copy'] ?? null,
             $fields['record'] ?? null,
+            $fields['resumes'] ?? null,
+            $fields['handled'] ?? [],
         );
     }
 
@@ -63,6 +72,7 @@ final class Payload
             default => ['body' => $body],
         };
         $more = ['headers' => $this->encoded['headers'] ?? null, 'copy' => $this->copy, 'record' => $this->record];
+        $more += ['resumes' => $this->resumes, 'handled' => $this->handled];
 
         try {
             $flags = JSON_THROW_ON_ERROR | JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE;

@@ -9,6 +9,7 @@ use Pogod\Client;
 use Pogod\Symfony\Stamp\GroupStamp;
 use Pogod\Symfony\Stamp\PriorityStamp;
 use Pogod\Symfony\Stamp\TagsStamp;
+use Pogod\Symfony\Stamp\UniqueKeyStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
 use Symfony\Component\Messenger\Stamp\DelayStamp;
@@ -47,8 +48,8 @@ final class Queue
         return min(max(0, ($envelope->last(DelayStamp::class)?->getDelay() ?? 0) / 1000), self::TEN_YEARS);
     }
 
-    /** Returns the id of the job. */
-    public function push(Envelope $envelope, Payload $payload): string
+    /** @return array{id: string, duplicate?: bool} the id is empty within a step, which pushes the job later */
+    public function push(Envelope $envelope, Payload $payload): array
     {
         $class = get_debug_type($envelope->getMessage());
         $tags = array_merge(...array_column($envelope->all(TagsStamp::class), 'tags'));
@@ -59,8 +60,7 @@ final class Queue
             'group' => $envelope->last(GroupStamp::class)?->group,
             'tags' => array_values(array_unique($tags)) ?: null,
             'timeout' => $this->settings->timeout,
-            // One copy, even if a worker dies before it has failed the job.
-            'unique_key' => $payload->record ? "failed:{$payload->record[1]}" : null,
+            'unique_key' => $this->keyOf($envelope, $payload),
             // Messenger decides when a message has failed.
             'max_attempts' => 0,
             'max_crashes' => 0,
@@ -72,7 +72,7 @@ final class Queue
         try {
             $given = array_filter($options, static fn (mixed $value): bool => $value !== null && $value !== '');
 
-            return $this->expect('push to', $this->client->push($this->name, $payload->text(), $given))['id'];
+            return $this->expect('push to', $this->client->push($this->name, $payload->text(), $given));
         } catch (ValueError $e) {
             throw $this->refusal('push to', $e->getMessage(), self::FAILED);
         }
@@ -136,6 +136,22 @@ final class Queue
         }
 
         return $this->client->delete($this->name, $id) === self::ACCEPTED;
+    }
+
+    private function keyOf(Envelope $envelope, Payload $payload): ?string
+    {
+        // One copy, even if a worker dies before it has failed the job.
+        if ($payload->record) {
+            return "failed:{$payload->record[1]}";
+        }
+
+        // The job that it came from has the key until it ends, and several failed messages may have had one key.
+        $from = $envelope->last(Delivery::class);
+        if (($from?->queue === $this->name && !$from->settled) || $envelope->last(SentToFailureTransportStamp::class)) {
+            return null;
+        }
+
+        return $envelope->last(UniqueKeyStamp::class)?->key;
     }
 
     /** @return array<string, mixed> */

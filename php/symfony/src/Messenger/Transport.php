@@ -4,9 +4,12 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Symfony\Stamp\DuplicateStamp;
+use Pogod\Symfony\Steps\FailedJobStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\MessageDecodingFailedException;
 use Symfony\Component\Messenger\Exception\TransportException;
+use Symfony\Component\Messenger\Stamp\HandledStamp;
 use Symfony\Component\Messenger\Stamp\RedeliveryStamp;
 use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
 use Symfony\Component\Messenger\Stamp\TransportMessageIdStamp;
@@ -53,7 +56,7 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
         } elseif ($isFailing && $retries === 0 && $envelope->last(SentToFailureTransportStamp::class)) {
             $id = $this->pushCopy($envelope, $from);
         } else {
-            $id = $this->queue->push($envelope, new Payload($this->serializer->encode($envelope)));
+            return $this->push($envelope, $from);
         }
 
         return $envelope->with(new TransportMessageIdStamp($id));
@@ -105,6 +108,13 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
 
     public function reject(Envelope $envelope): void
     {
+        // A command has deleted the copy of a message with steps, so its failed job goes too.
+        $delivery = Delivery::of($envelope);
+        $failed = $envelope->last(FailedJobStamp::class);
+        if ($failed && $delivery->reason === null && !$delivery->isSentAgain && !$delivery->settled) {
+            $this->retries->forget($failed->queue, $failed->job);
+        }
+
         $this->settle($envelope, function (Delivery $d) use ($envelope): int {
             // A command has deleted or skipped it in a failure transport that it cannot list. That is no new failure.
             if ($d->reason === null && $envelope->last(SentToFailureTransportStamp::class)) {
@@ -156,19 +166,50 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
     private function decode(string $job, string $text, ?string $deliveryId = null): Envelope
     {
         $payload = Payload::read($text);
+        $stamps = array_map(static fn (string $name): HandledStamp => new HandledStamp(null, $name), $payload->handled);
+        if ($payload->resumes) {
+            $stamps[] = new FailedJobStamp(...$payload->resumes);
+        }
 
         return $this->serializer->decode($payload->encoded)
+            ->with(...$stamps)
             ->withoutAll(TransportMessageIdStamp::class)
             ->with(new Delivery($this->queue->name, $job, $payload, $deliveryId), new TransportMessageIdStamp($job));
+    }
+
+    /** @param array{string, string}|null $record the failed job of a copy */
+    private function encode(Envelope $envelope, ?array $record = null): Payload
+    {
+        $failed = $envelope->last(FailedJobStamp::class);
+        $encoded = $this->serializer->encode($envelope->withoutAll(FailedJobStamp::class));
+
+        return $failed
+            ? new Payload($encoded, resumes: [$failed->queue, $failed->job])
+            : new Payload($encoded, record: $record);
+    }
+
+    private function push(Envelope $envelope, ?Delivery $from): Envelope
+    {
+        $pushed = $this->queue->push($envelope, $this->encode($envelope));
+        if ($from) {
+            $from->isSentAgain = true;
+        }
+
+        if ($pushed['id'] === '') {
+            return $envelope->withoutAll(TransportMessageIdStamp::class);
+        }
+        $envelope = $envelope->with(new TransportMessageIdStamp($pushed['id']));
+
+        return ($pushed['duplicate'] ?? false) ? $envelope->with(new DuplicateStamp()) : $envelope;
     }
 
     /** If this failure transport has no room for the copy, the failed job alone keeps the message. */
     private function pushCopy(Envelope $envelope, Delivery $from): string
     {
-        $payload = new Payload($this->serializer->encode($envelope), record: [$from->queue, $from->job]);
+        $payload = $this->encode($envelope, [$from->queue, $from->job]);
         $from->handedOver = false;
         try {
-            $from->copy = [$this->queue->name, $this->queue->push($envelope, $payload)];
+            $from->copy = [$this->queue->name, $this->queue->push($envelope, $payload)['id']];
         } catch (TransportException $e) {
             if (!in_array($e->getCode(), [Queue::FULL, Queue::TOO_LARGE, Queue::UNKNOWN], true)) {
                 throw $e;
@@ -198,7 +239,7 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
 
     private function retry(Delivery $d): int
     {
-        $payload = new Payload($this->serializer->encode($d->retry));
+        $payload = $this->encode($d->retry);
         $code = pogo_queue_release_as($d->queue, $d->id, $payload->text(), Queue::delayOf($d->retry), $d->reason);
 
         if ($code === Queue::NOT_YET) {
@@ -228,8 +269,10 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
     private function fail(Delivery $d, Envelope $envelope): int
     {
         $reason = $d->reason ?? 'rejected by the application';
+        $resumed = $envelope->last(FailedJobStamp::class);
+        $kept = $envelope->withoutAll(FailedJobStamp::class)->with(new RedeliveryStamp(0));
         try {
-            $text = (new Payload($this->serializer->encode($envelope->with(new RedeliveryStamp(0))), $d->copy))->text();
+            $text = (new Payload($this->serializer->encode($kept), $d->copy, resumes: $d->payload->resumes))->text();
         } catch (Throwable) { // the handler has put something into its message that cannot be serialized
             return pogo_queue_fail($d->queue, $d->id, $reason);
         }
@@ -238,7 +281,7 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
         if ($code !== Queue::NOT_YET && $code !== Queue::TOO_LARGE) {
             return $code;
         }
-        $d->handedOver = $d->handedOver || $d->copy !== null; // the job cannot name its copy
+        $d->handedOver = $d->handedOver || ($d->copy !== null && !$resumed); // the job cannot name its copy
 
         return pogo_queue_fail($d->queue, $d->id, $reason);
     }

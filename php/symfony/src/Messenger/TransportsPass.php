@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Symfony\Signals;
 use Symfony\Component\DependencyInjection\Compiler\CompilerPassInterface;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
 use Symfony\Component\DependencyInjection\Reference;
@@ -30,6 +31,7 @@ final class TransportsPass implements CompilerPassInterface
 
         if ($container->hasDefinition(Loop::class)) {
             $container->getDefinition(Loop::class)->replaceArgument(0, $transports);
+            $container->getDefinition(Signals::class)->replaceArgument(0, $transports);
         }
         if ($container->hasDefinition(self::FAILURE_LISTENER)) {
             $senders = $container->getDefinition(self::FAILURE_LISTENER)->getArgument(0);

@@ -1,0 +1,31 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Symfony\Component\DependencyInjection\Loader\Configurator;
+
+use Pogod\Client;
+use Pogod\Symfony\Messenger\Deliveries;
+use Pogod\Symfony\Signals;
+use Pogod\Symfony\Steps;
+use Pogod\Symfony\Steps\DispatchMiddleware;
+use Pogod\Symfony\Steps\FailedJobs;
+use Pogod\Symfony\Steps\JobMiddleware;
+use Pogod\Symfony\Steps\Running;
+
+return static function (ContainerConfigurator $container): void {
+    $services = $container->services();
+
+    // These are public, so that a test finds them also if nothing else uses them.
+    $services->set(Steps::class)->public()->args([service(Running::class)]);
+    $services->set(Signals::class)->public()
+        ->args([abstract_arg('the transports'), service(Client::class), service(Running::class)]);
+
+    $services->set(Running::class);
+    $services->set(DispatchMiddleware::class)->args([service(Running::class)]);
+    $services->set(JobMiddleware::class)->args([service(Deliveries::class), service(FailedJobs::class)]);
+
+    $services->set(FailedJobs::class)
+        ->args([service_closure(Client::class), tagged_iterator('pogod.handlers_locator'), service('logger')])
+        ->tag('monolog.logger', ['channel' => 'messenger']);
+};

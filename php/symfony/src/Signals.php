@@ -1,0 +1,89 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony;
+
+use JsonException;
+use Pogod\Client;
+use Pogod\Steps\Value;
+use Pogod\Symfony\Messenger\Queue;
+use Pogod\Symfony\Messenger\Settings;
+use Pogod\Symfony\Steps\Running;
+use Symfony\Component\Messenger\Exception\InvalidArgumentException;
+use Symfony\Component\Messenger\Exception\TransportException;
+use ValueError;
+
+/** Sends signals to the handlers that call Steps::waitFor(). Any PHP can, also without the extension. */
+final class Signals
+{
+    /**
+     * @param array<string, array{string, array<string, mixed>}> $transports the DSN and options of each, by name
+     *
+     * @internal
+     */
+    public function __construct(
+        private readonly array $transports,
+        private readonly Client $client,
+        private readonly Running $running,
+    ) {
+    }
+
+    /**
+     * @param string $transport Messenger's name for it, such as "async"
+     * @param string $id        from the TransportMessageIdStamp; it also reaches the job after a failure and a retry
+     *
+     * @throws TransportException if pogod does not answer, or the job is at a limit; the call may be repeated
+     * @throws JsonException      for a value that is not fit for JSON
+     * @throws ValueError         for an empty id, or a bad name
+     */
+    public function toJob(string $transport, string $id, string $name, mixed $value = true): SignalOutcome
+    {
+        return $this->running->faked?->signal($name, $value)
+            ?? self::outcome($name, $this->client->signal($this->queue($transport), $id, $name, Value::encode($value)));
+    }
+
+    /** Is toJob() for the message that was dispatched with a UniqueKeyStamp. */
+    public function toKey(string $transport, string $key, string $name, mixed $value = true): SignalOutcome
+    {
+        if ($faked = $this->running->faked) {
+            return $faked->mayHaveKey($key) ? $faked->signal($name, $value) : SignalOutcome::NoJob;
+        }
+
+        $answer = $this->client->signalKey($this->queue($transport), $key, $name, Value::encode($value));
+
+        return self::outcome($name, $answer);
+    }
+
+    private function queue(string $transport): string
+    {
+        [$dsn, $options] = $this->transports[$transport] ?? throw new InvalidArgumentException(
+            "Messenger has no transport \"$transport\", only " . implode(', ', array_keys($this->transports)) . '.',
+        );
+
+        $dsn = Settings::unwrap($dsn);
+        if (!str_starts_with($dsn, Settings::SCHEME)) {
+            throw new InvalidArgumentException(
+                "The transport \"$transport\" is not on pogod, so it takes no signals. In a test, fake the steps.",
+            );
+        }
+
+        return (new Settings($dsn, $options))->queue;
+    }
+
+    private static function outcome(string $name, string $json): SignalOutcome
+    {
+        $answer = json_decode($json, true, flags: JSON_THROW_ON_ERROR);
+
+        return match (true) {
+            $answer['duplicate'] ?? false => SignalOutcome::Duplicate,
+            $answer['ok'] => SignalOutcome::Accepted,
+            isset($answer['gone']), $answer['code'] === Queue::UNKNOWN => SignalOutcome::NoJob,
+            $answer['code'] === Queue::NOT_YET && !isset($answer['held_back']) => SignalOutcome::TooLate,
+            default => throw new TransportException(
+                "pogod could not take the signal \"$name\": {$answer['message']}",
+                $answer['code'],
+            ),
+        };
+    }
+}

@@ -1,0 +1,152 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Steps;
+
+use DateInterval;
+use DateTimeInterface;
+use Generator;
+use LogicException;
+use Pogod\Steps;
+use Pogod\Steps\Suspended;
+use Symfony\Component\Messenger\Exception\UnrecoverableMessageHandlingException;
+use Symfony\Component\Messenger\Handler\HandlerDescriptor;
+use Symfony\Component\Messenger\Stamp\HandledStamp;
+use Symfony\Component\Messenger\Stamp\NonSendableStampInterface;
+use Throwable;
+
+/**
+ * One attempt of a job whose steps are kept. The handlers of its message share them, and it notes which one does what.
+ *
+ * @internal
+ */
+final class Attempt implements NonSendableStampInterface
+{
+    public bool $isInStep = false;
+
+    /** The bus has the middleware doctrine_transaction. */
+    public bool $isInTransaction = false;
+
+    /** @var list<HandledStamp> once the handlers have left the job unfinished: those that are not to run again */
+    public array $handled = [];
+
+    private bool $hasBatchHandler = false;
+    private string $handler = '';
+
+    /** @var array<string, string> the handler of each name */
+    private array $owners = [];
+
+    /** @var array<string, true> the handlers that a suspension was thrown at, whatever they have made of it */
+    private array $interrupted = [];
+
+    public function __construct(private readonly Steps $steps)
+    {
+    }
+
+    public function step(string $name, callable $work): mixed
+    {
+        if ($this->isInTransaction) {
+            throw new UnrecoverableMessageHandlingException(
+                "step \"$name\": doctrine_transaction could roll it back after it is kept. Handle the message on a bus "
+                . 'without that middleware, and call wrapInTransaction() within the step.',
+            );
+        }
+
+        return $this->pass($name, fn (): mixed => $this->steps->step($name, function () use ($work): mixed {
+            $this->isInStep = true;
+            try {
+                return $work();
+            } finally {
+                $this->isInStep = false;
+            }
+        }));
+    }
+
+    public function sleep(string $name, DateTimeInterface|DateInterval|int|float $until): void
+    {
+        $this->pass($name, fn () => $this->steps->sleep($name, $until));
+    }
+
+    public function waitFor(string $name, DateTimeInterface|DateInterval|int|float|null $timeout): mixed
+    {
+        return $this->pass($name, fn (): mixed => $this->steps->waitFor($name, $timeout));
+    }
+
+    /**
+     * Gives Messenger one handler after the other, and so learns which one runs.
+     *
+     * @param list<HandlerDescriptor> $handlers
+     *
+     * @return Generator<HandlerDescriptor>
+     */
+    public function follow(array $handlers): Generator
+    {
+        foreach ($handlers as $handler) {
+            $this->hasBatchHandler = $this->hasBatchHandler || $handler->getBatchHandler() !== null;
+        }
+        foreach ($handlers as $handler) {
+            $this->handler = $handler->getName();
+
+            yield $handler;
+        }
+    }
+
+    public function usesSteps(): bool
+    {
+        return $this->owners !== [];
+    }
+
+    public function suspension(): ?Suspended
+    {
+        return $this->steps->suspension();
+    }
+
+    /**
+     * Leaves out what only tells of the suspension. An attempt that has lost its job has no say at all.
+     *
+     * @param array<Throwable> $thrown by handler
+     *
+     * @return array<Throwable>
+     */
+    public function failuresAmong(array $thrown): array
+    {
+        return $this->suspension()?->isLost ? [] : array_diff_key($thrown, $this->interrupted);
+    }
+
+    /**
+     * A handler with steps runs at each attempt. If it were skipped, another could take one of its names and results.
+     *
+     * @param list<HandledStamp> $stamps
+     */
+    public function noteHandled(array $stamps): void
+    {
+        $hasNoSteps = fn (HandledStamp $stamp): bool => !in_array($stamp->getHandlerName(), $this->owners, true)
+            && !isset($this->interrupted[$stamp->getHandlerName()]);
+
+        $this->handled = array_values(array_filter($stamps, $hasNoSteps));
+    }
+
+    private function pass(string $name, callable $ask): mixed
+    {
+        if ($this->hasBatchHandler) {
+            throw new UnrecoverableMessageHandlingException(
+                "\"$name\": a message with a batch handler can have no steps, because a batch belongs to many jobs.",
+            );
+        }
+
+        $this->owners[$name] ??= $this->handler;
+        if ($this->owners[$name] !== $this->handler) {
+            throw new LogicException("the name \"$name\" is used by {$this->owners[$name]} and by $this->handler: "
+                . 'the handlers of a message need different names');
+        }
+
+        try {
+            return $ask();
+        } catch (Suspended $e) {
+            $this->interrupted[$this->handler] = true;
+
+            throw $e;
+        }
+    }
+}

@@ -1,0 +1,49 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Steps;
+
+use Symfony\Component\DependencyInjection\Compiler\CompilerPassInterface;
+use Symfony\Component\DependencyInjection\ContainerBuilder;
+use Symfony\Component\DependencyInjection\Reference;
+
+/**
+ * Adds what steps need to each bus. It runs before Messenger's own pass, which reads the lists of middleware.
+ *
+ * @internal
+ */
+final class BusesPass implements CompilerPassInterface
+{
+    public function process(ContainerBuilder $container): void
+    {
+        foreach (array_keys($container->findTaggedServiceIds('messenger.bus')) as $bus) {
+            if ($container->hasParameter("$bus.middleware")) {
+                self::addMiddleware($container, $bus);
+                $container->register("$bus.pogod.handlers_locator", HandlersLocator::class)
+                    ->setDecoratedService("$bus.messenger.handlers_locator")
+                    ->setArguments([new Reference('.inner')])
+                    ->addTag('pogod.handlers_locator');
+            }
+        }
+    }
+
+    private static function addMiddleware(ContainerBuilder $container, string $bus): void
+    {
+        $list = array_values($container->getParameter("$bus.middleware"));
+        $places = array_flip(str_replace('messenger.middleware.', '', array_column($list, 'id')));
+
+        $container->register("$bus.pogod.handlers_middleware", HandlersMiddleware::class)
+            ->setArguments([new Reference(Running::class), isset($places['doctrine_transaction'])]);
+
+        // Without Messenger's own, the last middleware is what calls the handlers.
+        $handlers = $places['handle_message'] ?? max(0, count($list) - 1);
+        array_splice($list, $handlers, 0, [['id' => "$bus.pogod.handlers_middleware"]]);
+
+        // Not at the very front, because a message gets its default stamps there.
+        $front = min($places['dispatch_after_current_bus'] ?? 0, $handlers);
+        array_splice($list, $front, 0, [['id' => DispatchMiddleware::class], ['id' => JobMiddleware::class]]);
+
+        $container->setParameter("$bus.middleware", $list);
+    }
+}

@@ -1,0 +1,119 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Steps;
+
+use Closure;
+use Pogod\Client;
+use Pogod\Symfony\Messenger\Delivery;
+use Pogod\Symfony\Steps;
+use Psr\Log\LoggerInterface;
+use ReflectionFunction;
+use ReflectionObject;
+use Symfony\Component\Messenger\Envelope;
+use Symfony\Component\Messenger\Exception\TransportException;
+use Symfony\Component\Messenger\Handler\HandlerDescriptor;
+use Symfony\Component\Messenger\Handler\HandlersLocatorInterface;
+use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
+use Throwable;
+
+/**
+ * A failure transport gets a copy of a message, but the steps stay with the failed job. So such a copy is never
+ * handled. It names that job, and its retry is a retry of the job.
+ *
+ * @internal
+ */
+final class FailedJobs
+{
+    /**
+     * @param Closure(): Client                  $client   every bus has this service, also one that never meets pogod
+     * @param iterable<HandlersLocatorInterface> $locators one for each bus
+     */
+    public function __construct(
+        private readonly Closure $client,
+        private readonly iterable $locators,
+        private readonly LoggerInterface $logger,
+    ) {
+    }
+
+    /** Whether the delivery is of the message's own job, and not of a copy. Only that may have steps. */
+    public static function isOriginal(Envelope $envelope, Delivery $delivery): bool
+    {
+        return $delivery->id !== null
+            && $delivery->payload->record === null
+            && !$envelope->last(FailedJobStamp::class)
+            && !$envelope->last(SentToFailureTransportStamp::class);
+    }
+
+    /** For a message that has failed for good. Null: it has nothing to do with steps, and its copy can run. */
+    public function stampFor(Envelope $envelope, Delivery $delivery): ?FailedJobStamp
+    {
+        if (!self::isOriginal($envelope, $delivery)) {
+            return null;
+        }
+
+        // It may have failed before its first step, or by a crash, of which this process knows nothing.
+        return $delivery->usesSteps || $this->hasHandlerWithSteps($envelope) || self::hasKeptAny($delivery)
+            ? new FailedJobStamp($delivery->queue, $delivery->job)
+            : null;
+    }
+
+    /** @throws TransportException if the job is not retried */
+    public function retry(FailedJobStamp $failed): void
+    {
+        $answer = json_decode(($this->client)()->retryFailed($failed->queue, $failed->job), true);
+        if (!$answer['ok']) {
+            $why = isset($answer['gone'])
+                ? 'it was retried already, or was removed. To do all steps again, dispatch the message anew.'
+                : $answer['message'];
+
+            throw new TransportException(
+                "The steps of this message are with the failed job $failed->job of \"$failed->queue\", but $why",
+                $answer['code'],
+            );
+        }
+
+        $this->logger->notice('The message goes on from its failed step, as job {job} of "{queue}".', [
+            'job' => $answer['id'],
+            'queue' => $failed->queue,
+        ]);
+    }
+
+    private function hasHandlerWithSteps(Envelope $envelope): bool
+    {
+        try {
+            foreach ($this->locators as $locator) {
+                foreach ($locator->getHandlers($envelope->withoutAll(Attempt::class)) as $handler) {
+                    if (self::takesSteps($handler)) {
+                        return true;
+                    }
+                }
+            }
+        } catch (Throwable) {
+            // A handler that cannot be made may be why the message has failed.
+        }
+
+        return false;
+    }
+
+    private static function takesSteps(HandlerDescriptor $handler): bool
+    {
+        $service = (new ReflectionFunction($handler->getHandler()))->getClosureThis();
+        $parameters = $service ? (new ReflectionObject($service))->getConstructor()?->getParameters() : null;
+        foreach ($parameters ?? [] as $parameter) {
+            if (ltrim((string) $parameter->getType(), '?') === Steps::class) {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private static function hasKeptAny(Delivery $delivery): bool
+    {
+        // Without the @, an older node causes a warning.
+        return function_exists('pogo_queue_steps')
+            && (json_decode(@pogo_queue_steps($delivery->queue, $delivery->id), true)['steps'] ?? []) !== [];
+    }
+}

@@ -1,0 +1,94 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Steps;
+
+use LogicException;
+use Pogod\Steps;
+use Pogod\Steps\Fake;
+use Pogod\Symfony\SignalOutcome;
+use Pogod\Symfony\Stamp\UniqueKeyStamp;
+use Symfony\Component\Messenger\Envelope;
+use Symfony\Component\Messenger\MessageBusInterface;
+use Symfony\Component\Messenger\Stamp\DeduplicateStamp;
+use Symfony\Component\Messenger\Stamp\HandledStamp;
+use Symfony\Component\Messenger\Stamp\TransportNamesStamp;
+
+/**
+ * The job of Steps::fake(), as the bus and the service Signals see it.
+ *
+ * @internal
+ */
+final class FakeJob
+{
+    private ?Envelope $envelope = null;
+    private int $attempts = 0;
+
+    /** @var list<HandledStamp> */
+    private array $handled = [];
+
+    /** @var array<string, true> */
+    private array $signals = [];
+
+    public function __construct(public readonly Fake $fake, private readonly Running $running)
+    {
+    }
+
+    public function call(callable $handle): void
+    {
+        $this->run(fn (Attempt $attempt): mixed => $this->running->within($attempt, $handle));
+    }
+
+    public function dispatch(MessageBusInterface $bus, Envelope $envelope): void
+    {
+        $this->envelope = $envelope;
+
+        // Each attempt dispatches the message again, and the lock of the first would drop the others.
+        $envelope = $envelope->withoutAll(DeduplicateStamp::class)->with(new TransportNamesStamp([]));
+
+        $this->run(function (Attempt $attempt) use ($bus, $envelope): void {
+            try {
+                $bus->dispatch($envelope->with($attempt, ...$this->handled));
+            } finally {
+                $this->handled = $attempt->handled ?: $this->handled;
+            }
+        });
+    }
+
+    /** A test that calls the handler itself has given no key, so any will do. */
+    public function mayHaveKey(string $key): bool
+    {
+        return $this->envelope === null || $this->envelope->last(UniqueKeyStamp::class)?->key === $key;
+    }
+
+    public function signal(string $name, mixed $value): SignalOutcome
+    {
+        if ($this->fake->isFinished()) {
+            return SignalOutcome::NoJob;
+        }
+        if (isset($this->signals[$name])) {
+            return SignalOutcome::Duplicate;
+        }
+
+        $before = $this->attempts;
+        try {
+            $this->fake->signal($name, $value);
+        } catch (LogicException $e) {
+            return $this->attempts === $before ? SignalOutcome::TooLate : throw $e; // else it is the handler's
+        }
+        $this->signals[$name] = true;
+
+        return SignalOutcome::Accepted;
+    }
+
+    /** @param callable(Attempt): mixed $handle */
+    private function run(callable $handle): void
+    {
+        $this->running->faked = $this;
+        $this->fake->run(function (Steps $steps) use ($handle): void {
+            $this->attempts++;
+            $handle(new Attempt($steps));
+        });
+    }
+}

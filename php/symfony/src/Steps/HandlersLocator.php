@@ -1,0 +1,27 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Steps;
+
+use Symfony\Component\Messenger\Envelope;
+use Symfony\Component\Messenger\Handler\HandlersLocatorInterface;
+
+/**
+ * Tells an attempt which handler runs. Messenger has no event for that.
+ *
+ * @internal
+ */
+final class HandlersLocator implements HandlersLocatorInterface
+{
+    public function __construct(private readonly HandlersLocatorInterface $inner)
+    {
+    }
+
+    public function getHandlers(Envelope $envelope): iterable
+    {
+        $handlers = $this->inner->getHandlers($envelope);
+
+        return $envelope->last(Attempt::class)?->follow(iterator_to_array($handlers, false)) ?? $handlers;
+    }
+}

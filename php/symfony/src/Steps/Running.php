@@ -1,0 +1,56 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Steps;
+
+use Pogod\Steps;
+use Pogod\Steps\Fake;
+use Pogod\Steps\InlineJournal;
+
+/**
+ * The steps of the messages whose handlers run. Nothing stays of a message after its handlers, so this needs no reset.
+ *
+ * @internal
+ */
+final class Running
+{
+    /** The job that a test has last run. */
+    public ?FakeJob $faked = null;
+
+    /** @var list<Attempt|Steps> the last is that of the innermost dispatch */
+    private array $stack = [];
+
+    public function steps(): Attempt|Steps
+    {
+        return end($this->stack) ?: new Steps(new InlineJournal());
+    }
+
+    /** Calls $handle with these steps, and returns its result. */
+    public function within(Attempt|Steps $steps, callable $handle): mixed
+    {
+        $this->stack[] = $steps;
+        try {
+            return $handle();
+        } finally {
+            array_pop($this->stack);
+        }
+    }
+
+    /** Whether the work of a step runs whose result will be kept. */
+    public function isInStep(): bool
+    {
+        foreach ($this->stack as $steps) {
+            if ($steps instanceof Attempt && $steps->isInStep) {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    public function fakeJob(Fake $fake): FakeJob
+    {
+        return $this->faked?->fake === $fake ? $this->faked : new FakeJob($fake, $this);
+    }
+}
