@@ -25,7 +25,7 @@ use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
 use Symfony\Component\Messenger\Stamp\StampInterface;
 use Symfony\Component\Messenger\Stamp\TransportNamesStamp;
 
-/** Writes events into the ledger, without times, ids, and the stamp by which each transport knows its delivery. */
+/** Writes events into the ledger, without times, ids, and the stamps by which a transport knows its delivery. */
 final class Recorder
 {
     public static function describe(Envelope $envelope): string
@@ -35,7 +35,7 @@ final class Recorder
             $name = self::shorten($class);
             $stamps[$name] = "$name(" . implode(',', array_map(self::detail(...), $all)) . ')';
         }
-        unset($stamps['Delivery'], $stamps['DoctrineReceived']);
+        unset($stamps['Delivery'], $stamps['Attempt'], $stamps['DoctrineReceived']);
         ksort($stamps);
         $message = $envelope->getMessage();
 
