@@ -42,7 +42,8 @@
 // The others are reserved and settled in batches. They meet all the checks above, and two more:
 //
 //   - An async ack counts as accepted, unless its node was killed, failed or lost its session while it owed the ack. It
-//     owes it for at most push_timeout, and only until it accepts a later call of the same connection.
+//     owes it for at most push_timeout, and only until it accepts a later call of the same connection. A single
+//     node's kill excuses only the acks after a connection's last delivery, which the node may not have heard.
 //   - An attempt that no consumer saw needs such a fault, of any node, while the job waited. A graceful stop is none.
 //
 // # Locks and counters

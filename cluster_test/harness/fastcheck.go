@@ -55,11 +55,24 @@ func (h *History) noteOwed(c *connSeen, call *settleCall) {
 		call.owedUntil = call.endAt + PushTimeout.Microseconds()
 		c.owed = append(c.owed, call)
 	case 1:
-		for _, owed := range c.owed {
-			owed.owedUntil = min(owed.owedUntil, call.endAt)
-		}
-		c.owed = nil
+		c.endOwing(call.endAt)
 	}
+}
+
+// noteHeard takes a delivery as proof that its node has heard the acks before it. A single node has them on record
+// then, and acks them after a kill. It trusts no record after a power cut.
+func (h *History) noteHeard(c *connSeen, at int64) {
+	if h.nodes == 0 && !h.dying {
+		c.endOwing(at)
+	}
+}
+
+// endOwing notes that no fault after that time may lose the connection's async acks so far.
+func (c *connSeen) endOwing(at int64) {
+	for _, owed := range c.owed {
+		owed.owedUntil = min(owed.owedUntil, at)
+	}
+	c.owed = nil
 }
 
 // endOwed judges an async ack. It counts as accepted, unless the job came again and its node had a cause to lose it.

@@ -83,6 +83,18 @@ func TestCheckerOfTheFastWay(t *testing.T) {
 		})
 	}
 
+	t.Run("a single node", func(t *testing.T) {
+		heard := "dial 0 9 0 0\n" + push(queueAhead, 2) + owed + acked(15, 9, queueAhead, 2, 1, codeOwed)
+		killed := line(evCut, 20, "0 1 0 0")
+
+		newHistory(allRules).want(t, heard+killed+acked(70_000, 8, queueAhead, 2, 2, 1), nil, nil)
+		newHistory(allRules).want(t, heard+killed+again, nil, []Kind{Repeated})
+
+		withoutPower := newHistory(allRules)
+		withoutPower.dying = true
+		withoutPower.want(t, heard+killed+again, nil, nil)
+	})
+
 	t.Run("counts", func(t *testing.T) {
 		// Lease 15 exists before the first of these starts, which proves enough only for the fifth.
 		record := batch(1, 1) + "got 5000 7 3 now 10-3 15 1 0\n"

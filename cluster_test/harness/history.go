@@ -215,6 +215,7 @@ func (h *History) Add(e Event) {
 	case EvGot:
 		e.Node = c.node
 		h.got(c, e)
+		h.noteHeard(c, e.At)
 	case evLeft:
 		if a := h.attempt(e.Job, e.Lease); a != nil {
 			a.left = h.seq
