@@ -102,6 +102,8 @@ func newBesieged(t *testing.T) *siege {
 
 		declareOptionQueues(n)
 		declareLimitQueues(n)
+		declareStepQueues(n)
+		declareStepWorker(n, s.pages.app)
 		n.FastWay, n.NoScripts, n.Settings = true, true, fmt.Sprintf("name = 'n%d'\n", i)
 		n.Cluster = foundingKeys(c.LAN) + "worker_timeout = '30s'\ncompare_every = '3s'\n"
 		n.PHP += s.pages.settings() + hubApp + eachSecond() + "\n[queue." + harness.QueueBallast + "]\nmax_failed = 1\n" +

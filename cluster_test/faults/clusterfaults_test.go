@@ -19,7 +19,8 @@ const pushRate = 300
 // or pushed twice, none repeated without a fault that justifies it, and in the end all
 // nodes have the same state. The calls for locks and counters must be linearizable. Queues and groups must keep
 // their limits and their order, and spend no attempt on that. The nodes compare their states all the time, and must
-// find no difference. A job that is retried again and again must stay one job.
+// find no difference. A job that is retried again and again must stay one job. Jobs with steps must do each
+// of them, push each child once, and get the signals that were accepted.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
 // are reloaded, and members get twins, too. There is a worker node then, and all nodes serve sockets, and pages over
@@ -36,8 +37,10 @@ func TestClusterFaults(t *testing.T) {
 	}
 
 	s, kinds := &siege{}, strikeKinds
+	stepQueues := []string{harness.QueueSteps}
 	if names != "" {
 		s, kinds = newBesieged(t), strikeKindsOf(t, names)
+		stepQueues = append(stepQueues, harness.QueueStepsPHP)
 		s.pages.start()
 		s.hub = startHubLoad(s.c, seed, lightHub)
 		s.hub.calm.Store(false)
@@ -45,11 +48,13 @@ func TestClusterFaults(t *testing.T) {
 		s.c = harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 			declareOptionQueues(n)
 			declareLimitQueues(n)
+			declareStepQueues(n)
 			n.FastWay = true
 		})
 	}
 
 	s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
+	s.stepped = startStepLoad(s.c, seed, stepPace, stepQueues)
 	comparisons := startCompareLoad(s.c)
 	r, err := s.besiege(seed, newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds), pushRate)
 	comparisons.finish()
@@ -78,6 +83,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	if s.limits != nil {
 		s.limits.requireEnough(time.Since(begin))
 	}
+	if s.stepped != nil {
+		s.stepped.requireEnough(time.Since(begin))
+	}
 
 	c.Whole()
 	if line, err := s.l.Ask("stop", nil); err != nil || line != "stopped" {
@@ -89,6 +97,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	}
 	if s.limits != nil {
 		found = append(found, s.limits.finish()...)
+	}
+	if s.stepped != nil {
+		found = append(found, s.stepped.finish()...)
 	}
 	if s.reloads != nil {
 		c.Nodes[0].Run("cron", "pause", harness.RunsOften)

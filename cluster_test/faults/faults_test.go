@@ -116,6 +116,7 @@ type siege struct {
 	reloads *reloads              // of the nodes' files; nil: they were not made for that
 	keys    *keyLoad              // nil: there is no load of locks and counters
 	limits  *limitLoad            // nil: there is no load of queues with limits
+	stepped *stepLoad             // nil: there is no load of jobs with steps
 	pages   *pageLoad             // nil: the nodes serve none
 	hub     *hubLoad              // nil: the siege has no load of events
 	found   []harness.Violation   // by the faults themselves

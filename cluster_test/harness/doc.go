@@ -57,4 +57,11 @@
 // [CheckLimits] judges what consumers saw, and reads nothing that a limit keeps. Ids and leases are steps of one
 // counter, and an id has the cluster time of its push. So they say what came first and how much time lay between, and
 // no fault excuses anything. A lease counts only for as long as an accepted call proves that it existed.
+//
+// # Steps
+//
+// [CheckSteps] judges a record that handlers in Go and in PHP, and the senders of signals, append to. A step's result
+// is the lease that ran it, and its child carries that result. So every result names its attempt, and the ids of the
+// children say how much cluster time a sleep or a wait took. No fault excuses anything. A step may run any number of
+// times until it is kept. A signal whose outcome is unknown may have arrived or not.
 package harness

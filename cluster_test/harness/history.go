@@ -48,7 +48,18 @@ const (
 	TooManyLeases Kind = "more leases than allowed"     // of a queue or a group, at one value of the counter
 	TooFast       Kind = "more deliveries than allowed" // by the rate of a queue or a group
 	OutOfOrder    Kind = "group out of order"           // a job came after a later one of its ordered group
-	AttemptSpent  Kind = "attempt spent by waiting"     // or by postponing
+	AttemptSpent  Kind = "attempt spent by waiting"     // or by postponing, or by a sleep
+
+	StepRanAgain Kind = "kept step ran again"         // in a later attempt
+	StepChanged  Kind = "step changed its result"     // or has one that no attempt has made
+	StepStale    Kind = "step kept for a stale lease" // its job had been delivered again before
+	ChildTwice   Kind = "child pushed twice"          // one step made two jobs
+	ChildLost    Kind = "child never pushed"          // though its step is kept
+	ChildOrphan  Kind = "child without its step"      // pushed by a run of the step that was not kept
+	SignalLost   Kind = "accepted signal lost"        // its job got another value, or none
+	SignalGot    Kind = "refused signal received"     // or one that nobody sent
+	WokeEarly    Kind = "sleep ended early"           // or a wait timed out early
+	NeverEnded   Kind = "job did not end"             // one with steps, when the faults were over
 
 	PageFailed   Kind = "page not served"            // over HTTPS, by a node that ran and had its disk
 	OlderServed  Kind = "older certificate served"   // than the same node had served before
@@ -68,7 +79,8 @@ var kinds = []Kind{
 	Protocol, statusKind, hashKind, UniqueTwice, UniqueStuck, TrailWrong, Overtaken, ExpiredRan, SlotTwice, SlotLost,
 	stalled, stranded, refusedChanged, needChanged, NotLinearizable, TwoHolders, FenceFell, LockStuck, Miscounted,
 	TooManyLeases, TooFast, OutOfOrder, AttemptSpent, attemptUnseen, PageFailed, OlderServed, OrderedEarly, EventWrong,
-	OriginalDisplaced, TwinAdmitted, TwinGotData,
+	OriginalDisplaced, TwinAdmitted, TwinGotData, StepRanAgain, StepChanged, StepStale, ChildTwice, ChildLost,
+	ChildOrphan, SignalLost, SignalGot, WokeEarly, NeverEnded,
 }
 
 // Violation is one thing that should not have happened.

@@ -237,6 +237,13 @@ const (
 	QueueOrdered = "ordered"
 )
 
+// The queues of stepLoad and keptSteps.
+const (
+	QueueSteps    = "steps"
+	QueueStepsPHP = "steps-php" // a worker on Pogod\Job runs its jobs
+	QueueChildren = "children"  // the jobs that steps push
+)
+
 // The queues and schedules that outages, streams and reloads work with.
 const (
 	QueueBallast  = "ballast"  // its jobs only make the log grow
