@@ -36,18 +36,19 @@ func backup(n *harness.Node, file string) (doc saved) {
 }
 
 // TestBackupAndRestore saves a follower under load, and begins a new cluster of three with
-// that: jobs of every state are there, on all nodes, and go on. So are locks and values.
+// that: jobs of every state are there, on all nodes, and go on. So are locks and values, and
+// steps, sleeps and signals.
 // POGOD_BACKUP_JOBS says how many jobs there are, 2,000 without.
 func TestBackupAndRestore(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "b")
 	jobs := harness.EnvInt(t, "POGOD_BACKUP_JOBS", 2000)
-	old := harness.NewCluster(t, harness.Build(t, ""), nil)
+	old := harness.NewCluster(t, harness.Build(t, ""), declareStepQueues)
 	leads := old.Leader()
 	lead, follower := old.Nodes[leads], old.Nodes[(leads+1)%3]
 
-	keys := keepKeys(follower)
+	keys, steps := keepKeys(follower), keepSteps(follower)
 	worker := lead.Caller(link.RoleWorker, harness.WorkerExt)
 	lead.Done("push", harness.QueueLater, "to fail")
 	worker.FailNext("to fail", "it broke")
@@ -72,6 +73,7 @@ func TestBackupAndRestore(t *testing.T) {
 
 	began := time.Now()
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
+		declareStepQueues(n)
 		if n.Addr != old.Nodes[0].Addr {
 			return
 		}
@@ -95,7 +97,9 @@ func TestBackupAndRestore(t *testing.T) {
 			t.Errorf("node %d joined without a stream: %+v %v", i, st, err)
 		}
 		keys.areOn(n)
+		steps.areOn(n)
 	}
+	steps.endOn(c.Nodes[0])
 	testRestoredClusterWorks(t, c, running)
 }
 

@@ -23,7 +23,10 @@ const shortLog = "POGOD_SEEDED_LOG_BYTES=262144"
 // newShortLog is NewCluster of nodes with a short log, and perhaps a bug.
 func newShortLog(t *testing.T, env ...string) *harness.Cluster {
 	t.Helper()
-	return harness.NewCluster(t, harness.Build(t, "seeded"), func(n *harness.Node) { n.Env = append(env, shortLog) })
+	return harness.NewCluster(t, harness.Build(t, "seeded"), func(n *harness.Node) {
+		declareStepQueues(n)
+		n.Env = append(env, shortLog)
+	})
 }
 
 // outgrow pushes until the log of the node that leads begins behind the entry.
@@ -92,12 +95,12 @@ func requireSameState(c *harness.Cluster) {
 }
 
 // TestFollowerWipedUnderLoad takes a follower's data away while jobs are pushed and worked
-// off. It comes back as a new node, from a stream, which also brings locks and values.
+// off. It comes back as a new node, from a stream, which also brings locks, values, steps, sleeps and signals.
 func TestFollowerWipedUnderLoad(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
 	c := newShortLog(t)
-	keys := keepKeys(c.Nodes[0])
+	keys, steps := keepKeys(c.Nodes[0]), keepSteps(c.Nodes[0])
 	l := c.StartLoad(harness.LoadSpec{
 		Seed: harness.NewSeed(t), Producers: harness.Producers, Consumers: harness.Consumers, Late: harness.Lates,
 		Outstanding: harness.Outstanding, Rate: pushRate,
@@ -126,10 +129,12 @@ func TestFollowerWipedUnderLoad(t *testing.T) {
 			t.Errorf("it came back without a stream: %+v %v", doc, err)
 		}
 		keys.areOn(c.Nodes[i])
+		steps.areOn(c.Nodes[i])
 		if err := l.Tell(fmt.Sprint("heal ", round)); err != nil {
 			t.Fatal(err)
 		}
 	}
+	steps.endOn(c.Nodes[0])
 	r, err := c.Judge(l, nil)
 	r.Consistent(t, err)
 }

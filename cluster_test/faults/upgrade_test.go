@@ -14,6 +14,7 @@ import (
 const (
 	firstLevel  = 1
 	limitsLevel = 2 // it adds groups and limits, and locks and values
+	stepsLevel  = 3
 )
 
 // oldRelease is a release that can be replaced one node at a time.
@@ -45,7 +46,8 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 // TestRollingUpgrade replaces three nodes of a release by this version, one at a time,
 // under the load of jobs, schedules and sockets. One goes back before the level rises. No call
 // may fail and nothing may be lost. Locks, values, groups and limits are under load from the level
-// that has them. Below it, the first two are refused, and the others ignored. At the end the release is refused.
+// that has them. Below it, the first two are refused, and the others ignored. Steps are refused until the level has
+// risen, and then a job that the release has pushed does them. At the end the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
@@ -68,6 +70,7 @@ type upgrade struct {
 	options  *optionLoad
 	hub      *hubLoad
 	compares *compareLoad
+	steps    *keptSteps
 	begin    time.Time // of the slots that are judged
 	restarts int
 
@@ -84,6 +87,7 @@ func newUpgrade(t *testing.T, from oldRelease, current string, prepare func(*har
 	u.Cluster = harness.NewCluster(t, u.release, func(n *harness.Node) {
 		prepare(n)
 		declareOptionQueues(n)
+		declareStepQueues(n)
 		n.PHP += from.limitSections() + eachSecond() + hubApp
 	})
 	for _, n := range u.Nodes {
@@ -117,6 +121,7 @@ func (u *upgrade) startLimitsAndKeys(lasts time.Duration) {
 // roll takes the cluster through the upgrade. Each version leads in each mixture.
 func (u *upgrade) roll() {
 	level := u.from.level
+	u.steps = pushForSteps(u.Nodes[0])
 	u.replace(0, u.current)
 	u.worksUnder(level, 1, 0)
 	u.replace(1, u.current)
@@ -139,10 +144,13 @@ func (u *upgrade) roll() {
 	}
 	viewsAt(u.Nodes[0], currentLevel)
 
+	u.steps.beginOn(u.Nodes[1])
 	for _, n := range u.Nodes {
 		u.kept.areOn(n)
 		hasNoEarlyKeys(n)
+		u.steps.areOn(n)
 	}
+	u.steps.endOn(u.Nodes[2])
 }
 
 // replace stops a node under load, and starts that pogod on its data.
@@ -181,6 +189,9 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 			if n.Bin == u.current && level < limitsLevel {
 				refusesKeys(n)
 				ignoresGroups(n)
+			}
+			if n.Bin == u.current && level < stepsLevel {
+				u.steps.areRefusedOn(n)
 			}
 			if u.kept != nil {
 				u.kept.areOn(n)
