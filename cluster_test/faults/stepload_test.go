@@ -23,6 +23,8 @@ import (
 const (
 	stepPace      = time.Second / 3 // between two jobs
 	jobsPerMinute = 100             // must end while faults strike
+	stepConsumers = 12              // on each node, and as many for children: enough for slow commits
+	phpOneIn      = 5               // of the jobs, if there are PHP workers
 	forgetOneIn   = 15              // of the answers
 	stallTimeout  = time.Second     // of a job that stalls
 	signalName    = "paid"
@@ -93,7 +95,7 @@ func declareStepWorker(n *harness.Node, app string) {
 		"queues = [%[1]q]\nprocesses = 2\nenv = { RECORD = %q }\n", harness.QueueStepsPHP, stepRecord(n.T))
 }
 
-// startStepLoad pushes a job after each pace, to those queues in turn.
+// startStepLoad pushes a job after each pace. queues has QueueSteps, and QueueStepsPHP if that has workers.
 func startStepLoad(c *harness.Cluster, seed uint64, pace time.Duration, queues []string) *stepLoad {
 	reaches(c.Nodes[0], currentLevel)
 	record, err := os.OpenFile(stepRecord(c.T), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
@@ -113,7 +115,7 @@ func startStepLoad(c *harness.Cluster, seed uint64, pace time.Duration, queues [
 	// All of these are ended by finish.
 	l.pushes.Go(func() { l.produce(pushing, rand.New(rand.NewPCG(seed, 3)), pace) })
 	for _, n := range c.Nodes {
-		for range 4 {
+		for range stepConsumers {
 			l.clients.Go(func() { l.stayWith(n, harness.LookPause, l.work) })
 			l.clients.Go(func() { l.stayWith(n, harness.LookPause, l.takeChild) })
 		}
@@ -170,13 +172,19 @@ func (l *stepLoad) produce(ctx context.Context, r *rand.Rand, pace time.Duration
 			job.StallsAt = 1 + r.IntN(harness.StepsOfJob)
 		}
 
-		name := l.queues[number%len(l.queues)]
-		l.pushes.Go(func() { l.push(name, job, plan) }) // ended by its answer
+		l.pushes.Go(func() { l.push(job, plan) }) // ended by its answer
 	}
 }
 
-func (l *stepLoad) push(name string, job stepJob, plan signalPlan) {
-	cue := make(chan struct{})
+func (l *stepLoad) queueOf(job int) string {
+	if job%phpOneIn == 0 && slices.Contains(l.queues, harness.QueueStepsPHP) {
+		return harness.QueueStepsPHP
+	}
+	return harness.QueueSteps
+}
+
+func (l *stepLoad) push(job stepJob, plan signalPlan) {
+	name, cue := l.queueOf(job.Number), make(chan struct{})
 	if plan.cue == 0 {
 		close(cue)
 	} else {
@@ -281,14 +289,14 @@ func (l *stepLoad) judge() *harness.StepFindings {
 	}
 
 	f := harness.CheckSteps(record)
-	for turn, name := range l.queues {
+	for _, name := range l.queues {
 		ended := map[int]bool{}
 		for _, e := range record {
-			if e.What == harness.JobDone && e.Job%len(l.queues) == turn {
+			if e.What == harness.JobDone && l.queueOf(e.Job) == name {
 				ended[e.Job] = true
 			}
 		}
-		f.Signs[harness.SignEnded+" in "+name] = len(ended)
+		f.Signs[harness.SignEnded+" in queue "+name] = len(ended)
 	}
 
 	l.mu.Lock()

@@ -4,7 +4,8 @@
 
 declare(strict_types=1);
 
-spl_autoload_register(static function (string $class): void { // what composer.json declares
+// This is what composer.json declares.
+spl_autoload_register(static function (string $class): void {
     require dirname(__DIR__, 4) . '/php/src/' . str_replace('\\', '/', substr($class, strlen('Pogod\\'))) . '.php';
 });
 
