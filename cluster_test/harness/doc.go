@@ -42,7 +42,8 @@
 // The others are reserved and settled in batches. They meet all the checks above, and two more:
 //
 //   - An async ack counts as accepted, unless its node was killed, failed or lost its session while it owed the ack. It
-//     owes it for at most push_timeout, and only until it accepts a later call of the same connection.
+//     owes it for at most push_timeout, and only until it accepts a later call of the same connection. A single
+//     node's kill excuses only the acks after a connection's last delivery, which the node may not have heard.
 //   - An attempt that no consumer saw needs such a fault, of any node, while the job waited. A graceful stop is none.
 //
 // # Locks and counters
@@ -56,4 +57,11 @@
 // [CheckLimits] judges what consumers saw, and reads nothing that a limit keeps. Ids and leases are steps of one
 // counter, and an id has the cluster time of its push. So they say what came first and how much time lay between, and
 // no fault excuses anything. A lease counts only for as long as an accepted call proves that it existed.
+//
+// # Steps
+//
+// [CheckSteps] judges a record that handlers in Go and in PHP, and the senders of signals, append to. A step's result
+// is the lease that ran it, and its child carries that result. So every result names its attempt, and the ids of the
+// children say how much cluster time a sleep or a wait took. No fault excuses anything. A step may run any number of
+// times until it is kept. A signal whose outcome is unknown may have arrived or not.
 package harness
