@@ -19,6 +19,7 @@ import (
 //	tags                       length, tag, state (1), job's key     nothing
 //	expiry                     expiry (8), seq (8)                   time of the push (8)
 //	unique                     the key                               job id, end of unique_for
+//	failed-keys                length, the key, inverted job's key   job id
 //	idempotency                the key                               first job id, count
 //	idempotency-ends           end (8), the key                      nothing
 //	group-names                the name                              number (8)
@@ -63,6 +64,7 @@ const (
 	trailRecords
 	earlierIDs
 	stepRecords
+	failedKeys
 )
 
 var bucketNames = [...]string{
@@ -71,7 +73,7 @@ var bucketNames = [...]string{
 	tagIndex: "tags", expiryIndex: "expiry",
 	uniqueKeys: "unique", idempotencyKeys: "idempotency", idempotencyEnds: "idempotency-ends",
 	groupNames: "group-names", groupRecords: "groups", groupJobs: "group-jobs", groupLines: "group-lines",
-	trailRecords: "trails", earlierIDs: "earlier-ids", stepRecords: "steps",
+	trailRecords: "trails", earlierIDs: "earlier-ids", stepRecords: "steps", failedKeys: "failed-keys",
 }
 
 // open returns the bucket of the queue with that number.

@@ -79,6 +79,9 @@ func (c *census) count(r Record) error {
 			c.expect(tagIndex, append(tagPrefix(tag, r.State), r.key...), nil)
 		}
 	}
+	if r.keyListed {
+		c.expect(failedKeys, r.failedKey(r.key), claim{job: r.ID}.encode())
+	}
 	if r.State.Ended() {
 		return nil
 	}
@@ -149,7 +152,7 @@ func (c *census) compare() error {
 
 	for _, in := range []bucket{
 		waitingPlaces, failedPlaces, completedPlaces, tagIndex, expiryIndex, uniqueKeys, idempotencyKeys,
-		groupNames, groupJobs, groupLines, trailRecords, earlierIDs, stepRecords,
+		groupNames, groupJobs, groupLines, trailRecords, earlierIDs, stepRecords, failedKeys,
 	} {
 		err := c.queue.walk(c.tx, in, nil, func(k, v []byte) (bool, error) {
 			entry := indexEntry{in, string(k)}

@@ -23,6 +23,15 @@ func (j *Job) expiryKey() []byte {
 	return pairKey(uint64(j.ExpiresAt()), j.ID.Seq)
 }
 
+// failedKey is a failed job's key in the index of their unique keys, given its own. The last that has failed is first.
+func (j *Job) failedKey(own []byte) []byte {
+	key := tagged.Item(nil, j.Options().UniqueKey)
+	for _, b := range own {
+		key = append(key, ^b)
+	}
+	return key
+}
+
 // index adds a job with options to the indexes. key is the job's key in its state.
 func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 	tx.Scattered(j.indexed())
@@ -35,6 +44,9 @@ func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 		}
 	}
 
+	if j.keyListed {
+		return q.put(tx, failedKeys, j.failedKey(key), claim{job: j.ID}.encode())
+	}
 	if key := j.expiryKey(); key != nil {
 		q.wake(&q.nextExpiry, j.ExpiresAt())
 		return q.put(tx, expiryIndex, key, seqKey(uint64(j.ID.Millis)))
@@ -54,6 +66,9 @@ func (q *queueState) unindex(tx *storage.Tx, j *Job, key []byte) error {
 		}
 	}
 
+	if j.keyListed {
+		return q.delete(tx, failedKeys, j.failedKey(key))
+	}
 	if key := j.expiryKey(); key != nil {
 		return q.delete(tx, expiryIndex, key)
 	}

@@ -82,6 +82,7 @@ type Job struct {
 	State JobState
 
 	stored        bool             // it is stored as reserved in the transaction
+	keyListed     bool             // it has failed, and is in the bucket failedKeys
 	isDeadLetter  bool             // it reports a failed job, and gets no dead letter of its own when it fails
 	options       *command.Options // nil: none. Never changed: jobs share them
 	queue         *queueState
@@ -214,6 +215,7 @@ const (
 	jobStepBytes     = 33
 	jobAwaitsKind    = 34
 	jobAwaitsName    = 35
+	jobKeyListed     = 36
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -265,7 +267,8 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobStepCount, j.Kept.Count)
 	b = tagged.Uint(b, jobStepBytes, j.Kept.Bytes)
 	b = tagged.Uint(b, jobAwaitsKind, uint64(j.Awaits.Kind))
-	return tagged.Bytes(b, jobAwaitsName, j.Awaits.Name)
+	b = tagged.Bytes(b, jobAwaitsName, j.Awaits.Name)
+	return tagged.Bool(b, jobKeyListed, j.keyListed)
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -356,6 +359,8 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.Awaits.Kind = StepKind(r.Uint())
 		case jobAwaitsName:
 			j.Awaits.Name = string(r.Bytes())
+		case jobKeyListed:
+			j.keyListed = r.Uint() == 1
 		default:
 			r.Unknown(tag)
 		}

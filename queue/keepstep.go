@@ -31,7 +31,7 @@ func (s *State) keepStep(env *Env, q *queueState, c *command.Command) (command.R
 	if !steps.haveRoomFor(nil, step) {
 		return failure(command.TooLarge)
 	}
-	if r, err := rehearse(s, env, pushes); err != nil || r.Code != command.Accepted {
+	if r, err := rehearse(s, env, j.ID, pushes); err != nil || r.Code != command.Accepted {
 		return r, err
 	}
 
@@ -60,7 +60,7 @@ func (s *State) pushFor(env *Env, parent *Job, step *Step, pushes []command.Comm
 	for i := range pushes {
 		push := &pushes[i]
 		push.Origin = pushedBy
-		r, err := s.apply(env, push)
+		r, err := s.pushChild(env, parent, push)
 		if err != nil {
 			return err
 		}
@@ -72,8 +72,31 @@ func (s *State) pushFor(env *Env, parent *Job, step *Step, pushes []command.Comm
 		last := max(r.Count, 1) - 1 // the earlier push with an idempotency key may have had fewer jobs
 		for n := range uint64(jobs) {
 			unnamed[n].ID = command.JobID{Millis: r.Job.Millis, Seq: r.Job.Seq + min(n, last)}
+			unnamed[n].Duplicate = r.Duplicate
 		}
 		unnamed = unnamed[jobs:]
 	}
 	return nil
+}
+
+// pushChild applies one push of a step. A job that has its parent's unique key goes on for the parent, and takes the
+// key over. Otherwise it would be dropped as a duplicate of a job that is about to end.
+func (s *State) pushChild(env *Env, parent *Job, push *command.Command) (command.Result, error) {
+	q, key := parent.queue, parent.Options().UniqueKey
+	if key == "" || push.Queue != q.name {
+		return s.apply(env, push)
+	}
+
+	o, err := command.DecodeOptions(push.Options)
+	if err != nil {
+		return command.Result{}, err
+	}
+	earlier, err := q.readClaim(env.Tx, idempotencyKeys, o.IdempotencyKey)
+	if err == nil && o.UniqueKey == key && !earlier.exists() {
+		err = q.freeUnique(env.Tx, parent)
+	}
+	if err != nil {
+		return command.Result{}, err
+	}
+	return s.apply(env, push)
 }

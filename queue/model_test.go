@@ -60,8 +60,9 @@ type modelJob struct {
 	history                 []modelAttempt
 	failedTo                string // where its notice goes
 	stopping, notice        bool
-	hasKey                  bool // its unique key
-	keepsPlace              bool // delayed: its turn stays
+	hasKey                  bool   // its unique key
+	failedLevel             uint64 // the feature level at which it failed
+	keepsPlace              bool   // delayed: its turn stays
 
 	replaced  []*modelJob // all that retries have replaced with it, from level 3 on
 	corrected bool        // its successor got another payload
@@ -404,7 +405,7 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 func (m *model) fail(j *modelJob, reason string) {
 	m.turn++
 	j.place, j.turn, j.reason, j.endedAt = isFailed, m.turn, reason, m.now
-	j.awaits = nil
+	j.awaits, j.failedLevel = nil, m.level
 	j.queue.counters[failedTotal]++
 	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice {
 		j.failedTo = to

@@ -30,8 +30,9 @@ type modelStep struct {
 }
 
 type modelPushed struct {
-	Queue string
-	ID    command.JobID
+	Queue     string
+	ID        command.JobID
+	Duplicate bool
 }
 
 func stepOf(c *command.Command) *modelStep { return &modelStep{kind: modelKinds[c.Op], name: c.Step} }
@@ -118,7 +119,9 @@ func (m *model) keepStep(q *modelQueue, c *command.Command, o observed) command.
 	if !j.steps.with(step).fit() {
 		return command.Result{Code: command.TooLarge}
 	}
-	if r := m.copied().tryPushes(pushes); r.Code != command.Accepted {
+	trial := m.copied()
+	trial.holding(trial.queue(q.name), c).hasKey = false
+	if r := trial.tryPushes(pushes); r.Code != command.Accepted {
 		return r
 	}
 
@@ -132,7 +135,16 @@ func (m *model) pushFor(parent *modelJob, pushes []command.Command, next uint64)
 	origin := command.Origin{Kind: command.FromJob, Name: parent.options.Name, Queue: parent.queue.name, Job: parent.id}
 	for _, push := range pushes {
 		push.Origin = origin.Encode()
+
+		// A child may take the key of its parent.
+		hadKey, jobs := parent.hasKey, len(m.jobs)
+		parent.hasKey = false
 		r := m.push(&push, observed{job: command.JobID{Seq: next}})
+		isHeir := func(j *modelJob) bool {
+			return j.queue == parent.queue && j.options.UniqueKey == parent.options.UniqueKey
+		}
+		parent.hasKey = hadKey && !slices.ContainsFunc(m.jobs[jobs:], isHeir)
+
 		if r.Code != command.Accepted {
 			panic("the model refuses a push that it has tried")
 		}
@@ -143,7 +155,7 @@ func (m *model) pushFor(parent *modelJob, pushes []command.Command, next uint64)
 		for n := range uint64(push.Jobs()) {
 			id := r.Job
 			id.Seq += min(n, max(r.Count, 1)-1)
-			all = append(all, modelPushed{push.Queue, id})
+			all = append(all, modelPushed{push.Queue, id, r.Duplicate})
 		}
 	}
 	return all
@@ -220,7 +232,14 @@ func (m *model) receiver(q *modelQueue, c *command.Command) *modelJob {
 			return j
 		}
 	}
-	return nil
+
+	var last *modelJob
+	for _, j := range m.in(q, isFailed) {
+		if c.Key != "" && j.options.UniqueKey == c.Key && j.failedLevel > 2 && (last == nil || j.turn > last.turn) {
+			last = j
+		}
+	}
+	return last
 }
 
 func (m *model) signal(q *modelQueue, c *command.Command) command.Result {

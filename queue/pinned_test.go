@@ -90,7 +90,7 @@ func TestPinnedPlaces(t *testing.T) {
 	for name, b := range map[string]bucket{
 		"tags": tagIndex, "expiry": expiryIndex, "unique keys": uniqueKeys, "idempotency keys": idempotencyKeys,
 		"ends of idempotency keys": idempotencyEnds, "trails": trailRecords, "ids of replaced jobs": earlierIDs,
-		"steps": stepRecords,
+		"steps": stepRecords, "unique keys of failed jobs": failedKeys,
 	} {
 		buckets = append(buckets, fmt.Sprintf("%q has %s", bucketNames[b], name))
 	}
@@ -101,6 +101,8 @@ func TestPinnedPlaces(t *testing.T) {
 	j := &Job{ID: command.JobID{Millis: 1, Seq: 2}, options: &command.Options{Expires: 3 * time.Millisecond}}
 	keys := []string{fmt.Sprintf("expiry [%x]", j.expiryKey()), fmt.Sprintf("number [%x]", seqKey(2))}
 	keys = append(keys, fmt.Sprintf("step [%x]", steps{job: j}.key(StepKey{SleepStep, "x"})))
+	keyed := &Job{options: &command.Options{UniqueKey: "x"}}
+	keys = append(keys, fmt.Sprintf("unique key of failed job [%x]", keyed.failedKey(pairKey(1, 2))))
 	for _, state := range recordStates {
 		in := bucketsOf[state]
 		buckets = append(buckets, fmt.Sprintf("%q has %s jobs", bucketNames[in.jobs], state),

@@ -9,13 +9,14 @@ import "pogod/internal/command"
 type rehearsal struct {
 	state   *State
 	env     *Env
+	parent  command.JobID          // of the pushes; its unique key is no obstacle to them
 	copies  map[string]*queueState // by name: only the definitions, and the gauges after the pushes so far
 	created int                    // queues that those pushes would create
 }
 
 // rehearse answers Accepted, or else for the first push that would be refused, as Result.RefusedPush reads it.
-func rehearse(s *State, env *Env, pushes []command.Command) (command.Result, error) {
-	r := rehearsal{state: s, env: env, copies: map[string]*queueState{}}
+func rehearse(s *State, env *Env, parent command.JobID, pushes []command.Command) (command.Result, error) {
+	r := rehearsal{state: s, env: env, parent: parent, copies: map[string]*queueState{}}
 	for i := range pushes {
 		answer, err := r.push(&pushes[i])
 		if err != nil || answer.Code != command.Accepted {
@@ -55,7 +56,7 @@ func (r *rehearsal) push(c *command.Command) (command.Result, error) {
 		}
 		q.gauges.IdempotencyKeys++
 	}
-	if holder.exists() {
+	if holder.exists() && holder.job != r.parent {
 		return command.Result{Code: command.Accepted}, nil
 	}
 

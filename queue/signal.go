@@ -67,11 +67,11 @@ func (s *State) storeSignalled(env *Env, q *queueState, r Record, signal StepKey
 	return answer, q.endDelayNow(env, r)
 }
 
-// receiver finds the job of a Signal: the last that has taken its unique key, also after unique_for, or else the job
-// with its id, or the newest that has replaced that one.
+// receiver finds the job of a Signal: by its unique key, or else the job with its id, or the newest that has replaced
+// that one.
 func (s *State) receiver(tx *storage.Tx, q *queueState, c *command.Command) (Record, error) {
 	if c.Key != "" {
-		holder, err := q.readClaim(tx, uniqueKeys, c.Key)
+		holder, err := q.lastWithKey(tx, c.Key)
 		if err != nil || !holder.exists() {
 			return Record{}, err
 		}

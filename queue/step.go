@@ -74,10 +74,11 @@ type Step struct {
 	order uint64 // a value of the counter
 }
 
-// PushedJob is a job that a step has pushed, or the earlier job that had its key.
+// PushedJob is a job that a step has pushed.
 type PushedJob struct {
-	Queue string
-	ID    command.JobID
+	Queue     string
+	ID        command.JobID
+	Duplicate bool // nothing was pushed: this earlier job had the key
 }
 
 // Ended reports whether a handler goes past the step.
@@ -142,7 +143,7 @@ func (s *Step) fields(pushed *[]byte) tagged.Fields {
 
 // fields has the tags of a pushed job. Append-only.
 func (j *PushedJob) fields() tagged.Fields {
-	return tagged.Fields{1: &j.Queue, 2: &j.ID.Millis, 3: &j.ID.Seq}
+	return tagged.Fields{1: &j.Queue, 2: &j.ID.Millis, 3: &j.ID.Seq, 4: &j.Duplicate}
 }
 
 func (s *Step) encode() []byte {

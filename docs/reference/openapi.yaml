@@ -3899,9 +3899,9 @@ components:
       additionalProperties: false
       properties:
         job: {type: string, description: 'its id, or that of a job which it has replaced'}
-        unique_key: {type: string, description: a failed job has none}
+        unique_key: {type: string, description: 'of the job that has it, or else of the last failed job that had it'}
         name: {type: string, minLength: 1, description: at most 256 bytes}
-        value: {description: 'any JSON; true if it is null or left out'}
+        value: {type: [object, array, string, number, boolean, 'null'], description: 'true if it is null or left out'}
         base64: {type: boolean, description: value is a string with the JSON in base64}
     Signalled:
       type: object
@@ -3944,6 +3944,7 @@ components:
             properties:
               queue: {type: string}
               id: {type: string}
+              duplicate: {type: boolean, description: 'nothing was pushed: this earlier job had the key'}
         pushed_count: {type: integer}
     Storage:
       type: object

@@ -117,7 +117,7 @@ var levels = []Features{
 
 		Rules: bits(
 			DeadLettersAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept, DelayEndsKept, GapsKept,
-			TrailsKept, IDsConsecutive),
+			TrailsKept, IDsConsecutive, FailedKeysListed),
 	},
 }
 
@@ -161,6 +161,8 @@ const (
 	TrailsKept Rule = 16
 	// IDsConsecutive: the delayed jobs of one push get consecutive numbers also while cluster time lags.
 	IDsConsecutive Rule = 17
+	// FailedKeysListed: a failed job can be found by the unique key that it had, so that signals reach it.
+	FailedKeysListed Rule = 18
 )
 
 // Features is what a feature level has.

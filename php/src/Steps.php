@@ -70,7 +70,7 @@ final class Steps
      */
     public function sleep(string $name, DateTimeInterface|DateInterval|int|float $until): void
     {
-        $seconds = self::seconds($until);
+        $seconds = self::seconds($name, $until);
         $this->pass($name, fn () => $this->journal->sleep($name, $seconds));
     }
 
@@ -83,7 +83,7 @@ final class Steps
      */
     public function waitFor(string $name, DateTimeInterface|DateInterval|int|float|null $timeout = null): mixed
     {
-        $seconds = $timeout === null ? null : self::seconds($timeout);
+        $seconds = $timeout === null ? null : self::seconds($name, $timeout);
 
         return Value::decode($this->pass($name, fn (): ?string => $this->journal->waitFor($name, $seconds)) ?? 'null');
     }
@@ -125,22 +125,23 @@ final class Steps
             throw new LogicException("\"$name\" is within the step \"$this->running\": put it before or after that");
         }
         if (isset($this->passed[$name])) {
-            throw new LogicException("the name \"$name\" is used twice in one job: in a loop, add the item's id to it");
+            throw new LogicException("the name \"$name\" is used twice in one job: in a loop, add the item's id to it. "
+                . 'A job can wait for each signal only once.');
         }
     }
 
-    private static function seconds(DateTimeInterface|DateInterval|int|float $until): float
+    private static function seconds(string $name, DateTimeInterface|DateInterval|int|float $until): float
     {
         $now = new DateTimeImmutable();
         $until = $until instanceof DateInterval ? $now->add($until) : $until;
         $seconds = $until instanceof DateTimeInterface
-            ? max(0.0, (float) $until->format('U.u') - (float) $now->format('U.u'))
+            ? (float) $until->format('U.u') - (float) $now->format('U.u')
             : (float) $until;
 
-        if (!($seconds >= 0 && $seconds <= self::MAX_SECONDS)) {
-            throw new ValueError('a job sleeps or waits for 0 to ' . self::MAX_SECONDS . ' seconds (ten years)');
+        if (!($seconds <= self::MAX_SECONDS)) {
+            throw new ValueError("\"$name\": a job sleeps or waits for at most ten years");
         }
 
-        return $seconds;
+        return max(0.0, $seconds);
     }
 }

@@ -37,6 +37,7 @@ function pogo_queue_steps(string $queue, string $deliveryId): string
  * If the job has that step already, the call returns the earlier result with `"duplicate":true`, and pushes nothing.
  *
  * A full queue does not refuse the result. But if a queue refuses one of the jobs, the call has the code of that push.
+ * A job that is pushed with its parent's `unique_key` takes that key over.
  * A step pushes at most 1,000 jobs, with 14 MiB and 4,000 tags in total.
  *
  * @param string $result JSON
@@ -130,8 +131,8 @@ function pogo_queue_signal(string $queue, string $jobId, string $name, string $v
 }
 
 /**
- * Is `pogo_queue_signal` for the job that was last pushed with a `unique_key`, also after its `unique_for`. A job that
- * has failed has given up its key, until it is retried.
+ * Is `pogo_queue_signal` for the job that was last pushed with a `unique_key`, also after its `unique_for`. If no job
+ * has the key, it is for the last failed job that had it.
  *
  * @return string JSON, as `pogo_queue_signal` returns it
  *

@@ -38,8 +38,9 @@ type StepStatus struct {
 
 // PushedJob is a queue.PushedJob in JSON.
 type PushedJob struct {
-	Queue string `json:"queue"`
-	ID    string `json:"id"`
+	Queue     string `json:"queue"`
+	ID        string `json:"id"`
+	Duplicate bool   `json:"duplicate,omitempty"` // nothing was pushed: this earlier job had the key
 }
 
 // OfSteps turns the steps of a job into their JSON.
@@ -65,7 +66,7 @@ func ofStep(step *queue.Step) StepStatus {
 	}
 
 	for _, job := range step.Pushed {
-		s.Pushed = append(s.Pushed, PushedJob{job.Queue, job.ID.String()})
+		s.Pushed = append(s.Pushed, PushedJob{job.Queue, job.ID.String(), job.Duplicate})
 	}
 	return s
 }

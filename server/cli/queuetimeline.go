@@ -133,7 +133,11 @@ func resultOf(s *queuejson.StepStatus) string {
 // pushedBy has a line for each of the first jobs that a step has pushed.
 func pushedBy(s *queuejson.StepStatus) (lines []string) {
 	for _, job := range s.Pushed[:min(len(s.Pushed), pushedShown)] {
-		lines = append(lines, fmt.Sprintf("pushed %s to queue %s", job.ID, job.Queue))
+		line := fmt.Sprintf("pushed %s to queue %s", job.ID, job.Queue)
+		if job.Duplicate {
+			line = fmt.Sprintf("pushed no job to queue %s, because %s had its key", job.Queue, job.ID)
+		}
+		lines = append(lines, line)
 	}
 	if shown := uint64(len(lines)); s.PushedCount > shown {
 		lines = append(lines, "pushed "+counted(s.PushedCount-shown, "more job"))

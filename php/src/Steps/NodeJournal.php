@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
+use Throwable;
+
 /**
  * The steps of one delivery, as pogod keeps them.
  *
@@ -40,9 +42,15 @@ final class NodeJournal implements Journal
         }
 
         $result = '';
-        $pushes = \pogo_queue_collect(static function () use ($work, &$result): void {
-            $result = $work();
-        });
+        try {
+            $pushes = \pogo_queue_collect(static function () use ($work, &$result): void {
+                $result = $work();
+            });
+        } catch (Throwable $e) {
+            error_log("$what has thrown " . $e::class . ', and is not finished'); // for the attempt's output
+
+            throw $e;
+        }
 
         $answer = self::ask(fn () => \pogo_queue_step($this->queue, $this->delivery, $name, $result, $pushes));
         self::expect($what, $answer);

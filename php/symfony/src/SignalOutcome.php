@@ -16,6 +16,6 @@ enum SignalOutcome
     /** The job's wait for it has timed out. */
     case TooLate;
 
-    /** No job has the id or the key: it was not dispatched yet, or has ended. A failed job has no key. */
+    /** No job has the id or the key: it was not dispatched yet, or is done. */
     case NoJob;
 }

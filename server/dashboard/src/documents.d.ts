@@ -173,7 +173,7 @@ declare namespace Api {
 		timed_out: boolean;
 		result: string | null;
 		sent_by: Origin | null;
-		pushed: { queue: string; id: string }[];
+		pushed: { queue: string; id: string; duplicate?: boolean }[];
 		pushed_count: number;
 	}
 

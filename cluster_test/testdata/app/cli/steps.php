@@ -126,6 +126,7 @@ answers(['suspended' => false, 'result' => null], pogo_queue_wait_for('orders', 
 // A retry keeps all of it, and a restart only the signals.
 $all = kept($job);
 same(1, pogo_queue_fail('orders', $job->id));
+answers(['id' => $id, 'duplicate' => true], pogo_queue_signal_key('orders', 'order:1', 'paid'));
 answers(['ok' => true], pogo_queue_retry_failed('orders', $id));
 $job = take('orders');
 same($all, kept($job));
@@ -136,7 +137,14 @@ answers(['ok' => true], pogo_queue_restart_failed('orders', $job->job));
 $job = take('orders');
 same(['early' => 'true', 'paid' => '[5]', 'to the old id' => 'true'], kept($job));
 
+// A job that goes on for this one takes its key.
+$heir = ['queue' => 'orders', 'payload' => 'heir', 'options' => ['unique_key' => 'order:1']];
+answers(['ok' => true], pogo_queue_step('orders', $job->id, 'go on', 'null', [$heir, $heir]));
+$pushed = json_decode(pogo_queue_steps('orders', $job->id), true)['steps'][3]['pushed'];
+same([['heir'], [null, true]], [payloads('orders'), array_map(fn ($job) => $job['duplicate'] ?? null, $pushed)]);
+
 same(1, pogo_queue_ack('orders', $job->id));
+answers(['id' => $pushed[0]['id']], pogo_queue_signal_key('orders', 'order:1', 'paid'));
 answers(['code' => 5, 'gone' => true], pogo_queue_signal('orders', $id, 'after the end'));
 
 echo 'ok';

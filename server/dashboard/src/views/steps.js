@@ -121,6 +121,7 @@ function Pushed({ step: { pushed, pushed_count: all } }) {
 		<span>Pushed </span>
 		${pushed.map((job) => html`<a class="tag" href=${toJob(job)}>
 			<bdi>${job.queue}</bdi> <span class="muted">${job.id}</span>
+			${job.duplicate && html`<span> had the key, so no job was pushed</span>`}
 		</a>`)}
 		${all > pushed.length && html`<span> and ${count(all - pushed.length)} more</span>`}
 	</p>`;
