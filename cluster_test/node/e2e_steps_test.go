@@ -14,12 +14,21 @@ import (
 func TestE2ESteps(t *testing.T) {
 	t.Parallel()
 	s := startSite(t, "[queue.orders]\n[queue.mail]\n[queue.default]\n[queue.small]\nmax_messages = 1\n"+
-		"[queue.receipts]\n[queue.package]\nmax_attempts = 1\nbackoff = []\n"+worker(t, "package", "steps.php", 1))
+		"[queue.last]\n[queue.receipts]\n[queue.package]\nmax_attempts = 1\nbackoff = []\n"+
+		worker(t, "package", "steps.php", 1))
 
 	t.Run("the functions", func(t *testing.T) {
 		extension := filepath.Join(filepath.Dir(pogod(t)), "pogo.so")
 		if code, out, errs := ran(t, s.plainPHP(t, extension, "cli/steps.php")); code != 0 || out != "ok" {
 			t.Errorf("%d %s%s", code, out, errs)
+		}
+	})
+
+	t.Run("a fatal error ends every collection", func(t *testing.T) {
+		extension := filepath.Join(filepath.Dir(pogod(t)), "pogo.so")
+		_, out, errs := ran(t, s.plainPHP(t, extension, "cli/collect-fatal.php"))
+		if !strings.HasSuffix(out, "pushed pushed") {
+			t.Errorf("%s%s", out, errs)
 		}
 	})
 

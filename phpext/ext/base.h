@@ -85,18 +85,11 @@ typedef struct {
   pid_t pid;          /* the process that owns them */
 } pogo_tasks;
 
-/* The pushes that pogo_queue_collect holds back; request memory. */
-typedef struct {
-  HashTable *pushes; /* NULL: it does not run */
-  pid_t pid;         /* the process that collects; nobody would keep the pushes of one that it forks */
-  bool bypassed;     /* pushes go to the node nevertheless */
-} pogo_collection;
-
 ZEND_BEGIN_MODULE_GLOBALS(pogo)
   pogo_link link;
   pogo_worker worker;
   pogo_tasks tasks;
-  pogo_collection collection;
+  HashTable *collections; /* by fiber, see collect.c; request memory; NULL: none */
   bool serving; /* a page worker is inside a request, including its start-up */
   char project_socket[MAXPATHLEN + 16]; /* in the last directory .pogod that this request found; "": none */
 ZEND_END_MODULE_GLOBALS(pogo)

@@ -4,13 +4,13 @@
 
 #include "base.h"
 
-static inline bool pogo_collecting(void) {
-  const pogo_collection *c = &POGO_G(collection);
-  return c->pushes && !c->bypassed && c->pid == pogo_pid();
-}
+bool pogo_collecting(void);
 
-/* Ends the collection, if there is one. A request begins with that, because the last may have died in a fiber. */
-static inline void pogo_collect_end(void) { POGO_G(collection) = (pogo_collection){0}; }
+/* Calls a function whose pushes go to the node, whatever it interrupts. It copies what that returns to result. */
+void pogo_call_uncollected(zend_fcall_info *fci, zend_fcall_info_cache *fcc, zval *result);
+
+/* The last request may have died while a fiber was collecting. */
+static inline void pogo_collect_rinit(void) { POGO_G(collections) = NULL; }
 
 /* Each adds a push, and gives the JSON that its function returns. options may be NULL. */
 void pogo_collect_one(zval *return_value, zend_string *queue, zend_string *payload, zval *options);

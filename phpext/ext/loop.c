@@ -5,6 +5,7 @@
 #include "base.h"
 
 #include "call.h"
+#include "collect.h"
 #include "interrupt.h"
 #include "link.h"
 #include "loop.h"
@@ -156,10 +157,8 @@ static bool tell(pogo_worker *w, const char *signal) {
   ZVAL_UNDEF(&result);
 
   zend_fiber_switch_block();
-  bool bypassed = POGO_G(collection).bypassed;
-  POGO_G(collection).bypassed = true; /* its pushes are not those of the step that it interrupts */
-  call_user_function(NULL, NULL, &handler, &result, 1, &argument);
-  POGO_G(collection).bypassed = bypassed;
+  zend_fcall_info fci = {.size = sizeof fci, .function_name = handler, .params = &argument, .param_count = 1};
+  pogo_call_uncollected(&fci, NULL, &result); /* its pushes are not those of the step that it interrupts */
   zend_fiber_switch_unblock();
 
   bool yes = Z_TYPE(result) == IS_TRUE;

@@ -79,7 +79,7 @@ static PHP_MSHUTDOWN_FUNCTION(pogo) {
 
 static PHP_RINIT_FUNCTION(pogo) {
   pogo_pid_rinit();
-  pogo_collect_end();
+  pogo_collect_rinit();
   POGO_G(worker) = (pogo_worker){0};
   POGO_G(tasks) = (pogo_tasks){0};
   POGO_G(project_socket)[0] = 0;

@@ -79,6 +79,27 @@ refused(LogicException::class, 'no', fn () => pogo_queue_collect(function (): vo
 }));
 answers(['ok' => true, 'collected' => null], pogo_queue_push('small', 'fills it'));
 
+// A fiber that is suspended within a collection takes no pushes of other code, which nobody might keep.
+$collect = fn (string $payload): array => array_column(pogo_queue_collect(function () use ($payload): void {
+    Fiber::suspend();
+    (new Fiber(fn () => pogo_queue_push('mail', $payload)))->start();
+}), 'payload');
+[$first, $second, $abandoned] = [new Fiber($collect), new Fiber($collect), new Fiber($collect)];
+$first->start('first');
+answers(['ok' => true, 'collected' => null], pogo_queue_push('mail', 'of other code'));
+$second->start('second');
+$abandoned->start('abandoned');
+$aside = new Fiber(fn () => pogo_queue_uncollected(fn () => Fiber::suspend()));
+
+$pushes = pogo_queue_collect(function () use ($first, $second, $aside, &$abandoned): void {
+    $abandoned = null;
+    $aside->start();
+    $first->resume();
+    $second->resume();
+    pogo_queue_push('mail', 'third');
+});
+same([['first'], ['second'], ['third']], [$first->getReturn(), $second->getReturn(), array_column($pushes, 'payload')]);
+
 // A refusal names the step, and changes nothing.
 $step = fn (string $result, array ...$pushes): string => pogo_queue_step('orders', $job->id, 'two', $result, $pushes);
 $good = ['queue' => 'default', 'payload' => 'never'];
