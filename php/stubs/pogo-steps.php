@@ -63,13 +63,14 @@ function pogo_queue_step(
  * `$work` throws, they are dropped.
  *
  * Meanwhile each function that pushes answers *accepted* (1) with `"collected":true`, and with "" for an id. Only the
- * handler of `pogo_worker_on_signal`, `pogo_queue_uncollected` and other processes push as usual.
+ * handler of `pogo_worker_on_signal`, `pogo_queue_uncollected` and other processes push as usual. So does all code
+ * while `$work` has suspended its fiber.
  *
  * @param callable(): mixed $work what it returns is not used
  *
  * @return list<array{queue: string, payload?: string, payloads?: list<string>, options?: array<string, mixed>}>
  *
- * @throws Error within another call of this function
+ * @throws Error within another call of this function in the same fiber
  */
 function pogo_queue_collect(callable $work): array
 {
