@@ -58,6 +58,17 @@ final class StepsRetryTest extends StepsTestCase
         $this->assertSame(['charge', 'charge'], Ledger::of('steps'));
     }
 
+    public function testCopyThatIsDroppedForItsKeyLeavesTheRecord(): void
+    {
+        $this->failOnce(isDefault: false);
+        pogo_queue_purge_failed('default');
+        Queue::push(new Journey(key: 1));
+
+        $refusal = $this->thrownBy(fn () => Artisan::call('queue:retry all --from-start'));
+        $this->assertStringContainsString('[App\Journey:1]', $refusal->getMessage());
+        $this->assertCount(1, app('queue.failer')->all());
+    }
+
     private function failOnce(bool $isDefault): void
     {
         $this->serve(workers: 0);

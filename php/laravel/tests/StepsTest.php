@@ -15,8 +15,10 @@ use App\Tracker;
 use App\UniqueJourney;
 use App\UniqueStep;
 use App\Welcome;
+use Closure;
 use Illuminate\Notifications\SendQueuedNotifications;
 use Illuminate\Queue\Events\JobExceptionOccurred;
+use Illuminate\Queue\Events\JobProcessing;
 use Illuminate\Queue\Middleware\ThrottlesExceptions;
 use Illuminate\Support\Carbon;
 use Illuminate\Support\Facades\Bus;
@@ -24,7 +26,9 @@ use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use LogicException;
+use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Queue\Node;
+use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\SignalRefused;
 use Pogod\Laravel\Steps;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
@@ -189,6 +193,84 @@ final class StepsTest extends StepsTestCase
 
         $this->assertSame([4, 4, 0], [count(Ledger::of('steps')), count(Ledger::of('failed')), Queue::size()]);
         $this->assertEqualsCanonicalizing($ids, array_column($this->jobs('failed'), 'id'));
+    }
+
+    /** Laravel calls a job that a listener has released, and records one that fails after it was put back. */
+    public function testListenersDoNotPartAJobFromItsSteps(): void
+    {
+        $this->serve(workers: 0);
+        $id = Queue::push(new Journey(static function (Journey $job): void {
+            $job->note('charge');
+            $job->sleep('nap', 0);
+            $job->job->postpone(3600);
+        }, tries: 2));
+        $this->work();
+
+        $release = fn (JobProcessing $event) => $event->job->attempts() === 1 ? $event->job->release() : null;
+        Queue::before($release);
+        Queue::before($release);
+        $this->work();
+        $this->assertSame([['charge'], [$id]], [Ledger::of('steps'), array_column($this->jobs('ready'), 'id')]);
+
+        Queue::after(fn () => throw new RuntimeException('broke'));
+        $this->work();
+        $this->assertSame([[$id], 1], [array_column($this->jobs('delayed'), 'id'), Queue::size()]);
+        $this->assertSame([], $this->jobs('failed'));
+    }
+
+    public function testPostponingWithoutANodeMakesNoCopy(): void
+    {
+        $this->serve(workers: 0);
+        Queue::push(new Journey(tries: 2));
+        $job = new class (app(), 'pogod', json_decode(pogo_queue_reserve(['default']), true)) extends PogodJob {
+            public Closure $beforeCopy;
+
+            public function attempts(): int
+            {
+                ($this->beforeCopy)();
+
+                return parent::attempts();
+            }
+        };
+        $job->beforeCopy = fn () => $this->server->start()->connect(); // the node is back in time to take one
+
+        $this->server->kill();
+        $this->assertFalse($job->postpone());
+    }
+
+    #[TestWith(['pogod'])]
+    #[TestWith(['file'])]
+    public function testLostAttemptKeepsNoLockFromTheNext(string $store): void
+    {
+        $this->serve(workers: 0);
+        config(['cache.default' => $store]);
+        dispatch(new Journey(static fn (Journey $job) => $job->step('lose', static function () use ($job): void {
+            pogo_queue_postpone('default', (fn () => $this->lease)->call($job->job), 3600);
+            try {
+                dispatch(new UniqueStep('child'));
+            } finally {
+                // The next attempt comes to the same line while this one is still in its step.
+                $job->job->attempt()->aside(static function (): void {
+                    dispatch(new UniqueStep('child'));
+                });
+            }
+        })));
+        $this->work();
+
+        $this->assertSame([2, []], [Queue::size(), $this->jobs('failed')]);
+    }
+
+    public function testChildThatIsDroppedForItsKeyKeepsNoLock(): void
+    {
+        $this->serve(workers: 0);
+        dispatch(new UniqueJourney(key: 1, uniqueId: 'a'))->delay(3600);
+        dispatch(new Journey(static function (Journey $job): void {
+            $job->step('child', static fn () => dispatch(new UniqueJourney(key: 1, uniqueId: 'b')));
+        }));
+        $this->work();
+
+        dispatch(new UniqueJourney(key: 2, uniqueId: 'b'));
+        $this->assertSame(2, Queue::size());
     }
 
     public function testStepInATransactionIsRefusedBeforeItsWork(): void

@@ -144,6 +144,9 @@ class PogodJob extends Job implements JobContract
         if ($this->postponement) { // by a listener of JobProcessing
             return;
         }
+        if ($this->lease === null && $this->hasSteps()) { // a listener has released it, and its steps are out of reach
+            return;
+        }
 
         $this->running = $this->firing = true;
         try {
@@ -191,6 +194,8 @@ class PogodJob extends Job implements JobContract
 
         if ($this->attempt && ($this->firing || $isGone)) {
             $this->releaseAfter = $seconds;
+        } elseif ($isGone && $this->hasSteps()) {
+            report_if($this->isDeleted(), "Job {$this->getJobId()} has steps and has ended, so it cannot be released.");
         } elseif ($isGone) {
             Node::expect("release job {$this->getJobId()}", $this->pushCopy($this->attempts(), $seconds));
         } else {
@@ -210,7 +215,8 @@ class PogodJob extends Job implements JobContract
         $isRecorded = rescue(fn () => LateFailure::isRecorded($this), false, report: false);
 
         // A job that is done, or that a listener has deleted before its start, has not failed: nobody is to retry it.
-        if ($this->leftEarly && !$isRecorded && ($this->running || !$this->isDeleted())) {
+        // A late record is a copy, whose retry would do all steps again.
+        if ($this->leftEarly && !$isRecorded && ($this->running || !$this->isDeleted()) && !$this->hasSteps()) {
             $this->leftEarly = false;
             rescue(fn () => $this->recordLate($cause));
         }
@@ -224,7 +230,7 @@ class PogodJob extends Job implements JobContract
 
         $this->failing = true;
         try {
-            rescue(fn () => Stepped::isIn($this->payload()) ? $this->childLocks()->freeAll() : null, report: false);
+            rescue(fn () => $this->hasSteps() ? $this->childLocks()->freeAll() : null, report: false);
             $this->attempt ? $this->attempt->aside(fn () => parent::fail($e)) : parent::fail($e);
         } finally {
             $tellNode();
@@ -271,6 +277,12 @@ class PogodJob extends Job implements JobContract
         }
 
         return null;
+    }
+
+    /** False also if its class cannot be loaded. Such a job must still be settled. */
+    private function hasSteps(): bool
+    {
+        return rescue(fn () => Stepped::isIn($this->payload()), false, report: false);
     }
 
     private function beginSteps(): void
@@ -336,7 +348,7 @@ class PogodJob extends Job implements JobContract
         return $this->childLocks ??= new ChildLocks($this->uuid() ?? $this->getJobId());
     }
 
-    /** Where pogod cannot postpone, a copy takes the job's place. False: the queue has not taken the copy. */
+    /** Where pogod cannot postpone, a copy takes the job's place. False: it has steps, or the copy was refused. */
     private function putBack(): bool
     {
         $code = $this->postponement->send($this->queue, $this->lease);
@@ -346,6 +358,9 @@ class PogodJob extends Job implements JobContract
             return true;
         }
 
+        if ($this->hasSteps()) {
+            return false;
+        }
         if (!json_decode($this->pushCopy($this->attempts() - 1, $this->postponement->wholeSeconds()))->ok) {
             return false;
         }

@@ -51,7 +51,9 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             $payload = $this->createPayload($job, $this->getQueue($queue), $data, $delay);
             $push = function () use ($payload, $queue, $delay, $lock): string {
                 $answer = $this->send($payload, $queue, ['delay' => $this->delayInSeconds($delay)]);
-                if (isset($answer['duplicate'])) { // another job has its signalKey()
+
+                // Another job has its signalKey(). Within a step that is not known, and a lock is freed in doubt.
+                if (isset($answer['duplicate']) || (isset($answer['collected']) && Key::in($payload) !== null)) {
                     $lock->free();
                 }
 

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\Console\RetryCommand as LaravelCommand;
 use Pogod\Laravel\Steps\FailedJob;
+use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
 use RuntimeException;
 use stdClass;
@@ -59,15 +60,27 @@ final class RetryCommand extends LaravelCommand
         if ($failed?->has($record->payload)) {
             $this->option('from-start') ? $failed->restart() : $failed->retry();
         } elseif ($this->option('from-start')) {
-            $payload = $this->refreshRetryUntil($this->resetAttempts($record->payload));
-            $this->laravel['queue']->connection($record->connection)->send($payload, $record->queue);
+            $this->pushCopy($record);
         } elseif ($failed) {
-            parent::retryJob($record); // the connection refuses the copy if the job has kept something
+            FailedJob::refuseCopy($record->queue, $record->payload);
+            $this->pushCopy($record);
         } else {
             throw new RuntimeException(
                 "pogod does not have job $id among the failed jobs of [$record->queue], so its steps are unknown. "
                     . 'To do all of them again, add --from-start.',
             );
+        }
+    }
+
+    private function pushCopy(stdClass $record): void
+    {
+        $payload = $this->refreshRetryUntil($this->resetAttempts($record->payload));
+        $answer = $this->laravel['queue']->connection($record->connection)->send($payload, $record->queue);
+
+        if (isset($answer['duplicate'])) {
+            $key = Key::in($payload);
+
+            throw new RuntimeException("Job $record->id is not retried: job {$answer['id']} has its key [$key].");
         }
     }
 }

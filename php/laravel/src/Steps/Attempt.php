@@ -36,8 +36,11 @@ final class Attempt implements Journal
     /** Code runs that is no part of the handler, such as failed(). */
     private bool $isAside = false;
 
-    public function __construct(private readonly PogodJob $job, string $lease, private readonly ChildLocks $locks)
-    {
+    public function __construct(
+        private readonly PogodJob $job,
+        private readonly string $lease,
+        private readonly ChildLocks $locks,
+    ) {
         $this->node = new NodeJournal($job->getQueue(), $lease);
         $this->steps = new Steps($this);
         Boundary::addToBus(new Boundary());
@@ -58,7 +61,11 @@ final class Attempt implements Journal
 
             self::refuseTransaction($name);
 
-            return $this->locks->around(fn () => $this->node->step($name, fn () => $this->work($name, $work)));
+            return $this->locks->around(
+                fn () => $this->node->step($name, fn () => $this->work($name, $work)),
+                // Only a new journal asks the node again.
+                fence: fn () => (new NodeJournal($this->job->getQueue(), $this->lease))->hasEnded('step', $name),
+            );
         });
     }
 

@@ -39,6 +39,9 @@ final class ChildLocks
 
     private bool $isRead = false;
 
+    /** Throws if the attempt has lost its job. Null before its first step. */
+    private ?Closure $fence = null;
+
     /** @param string $uuid the job's, which a retry keeps */
     public function __construct(string $uuid)
     {
@@ -76,9 +79,13 @@ final class ChildLocks
         self::with(null, $code);
     }
 
-    /** @param Closure(): string $step does a step's work, and keeps its result */
-    public function around(Closure $step): string
+    /**
+     * @param Closure(): string $step  does a step's work, and keeps its result
+     * @param Closure(): mixed  $fence throws if the attempt has lost its job
+     */
+    public function around(Closure $step, Closure $fence): string
     {
+        $this->fence = $fence;
         $this->freeAll();
 
         try {
@@ -117,6 +124,9 @@ final class ChildLocks
         $this->notes[] = $note;
 
         Call::make('note the lock of a step', 'kv_set', $key, json_encode($note), self::REMEMBER_FOR);
+
+        // The next attempt may have read the notes already. It would find the lock taken, and drop its job.
+        ($this->fence)();
     }
 
     private function forget(): void
