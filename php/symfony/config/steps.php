@@ -26,6 +26,11 @@ return static function (ContainerConfigurator $container): void {
     $services->set(JobMiddleware::class)->args([service(Deliveries::class), service(FailedJobs::class)]);
 
     $services->set(FailedJobs::class)
-        ->args([service_closure(Client::class), tagged_iterator('pogod.handlers_locator'), service('logger')])
+        ->args([
+            service_closure(Client::class),
+            tagged_iterator('pogod.handlers_locator'),
+            service('logger'),
+            service('messenger.retry_strategy_locator')->nullOnInvalid(),
+        ])
         ->tag('monolog.logger', ['channel' => 'messenger']);
 };

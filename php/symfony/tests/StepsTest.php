@@ -171,6 +171,33 @@ final class StepsTest extends TestCase
         $this->assertSame([[], []], [$this->jobs('failed'), $this->jobs('ready', 'failed')]);
     }
 
+    public function testWorkerOfTheFailureTransportGivesUp(): void
+    {
+        $this->serve();
+        $this->evaluate('$send(new Indirect("a", after: ["throw"]));');
+
+        // It has three retries, so it handles any other message four times.
+        for ($round = 0; $round < 5; $round++) {
+            $this->awaitJobs(1, 'failed');
+            $said = $this->console('messenger:consume failed --limit=1 --sleep=0.05 -vv');
+        }
+
+        $this->assertStringContainsString('pogod queue retry default ' . $this->awaitJobs(1, 'failed')[0]['id'], $said);
+        $this->assertSame([[], []], [$this->jobs('ready', 'failed'), $this->jobs('delayed', 'failed')]);
+        $this->assertSame(['step a'], $this->project->ledger('step'));
+        $this->assertCount(10, $this->project->ledger('begin after'));
+    }
+
+    public function testCrashAfterTheCopyMakesNoSecond(): void
+    {
+        $this->serve();
+        $this->project->write('var/crash-after-copy', '');
+        $this->evaluate('$send(new Indirect("a", after: ["throw"]));');
+
+        $this->awaitJobs(1, 'failed');
+        $this->assertCount(1, $this->jobs('ready', 'failed'));
+    }
+
     public function testSkippedCopyStillGoesOnFromItsStep(): void
     {
         if (!Project::hasSymfony7()) {
@@ -287,6 +314,33 @@ final class StepsTest extends TestCase
         pogo_queue_signal('default', $job, 'go');
         $this->awaitJobs(1, 'completed');
         $this->assertTrue($isFree('waits'));
+    }
+
+    public function testHandlersWithoutStepsAreMadeOnlyToBeCalled(): void
+    {
+        $this->project->close();
+        $this->project = Project::installed();
+        $this->project->write('src/Early.php', <<<'PHP'
+            <?php namespace App;
+            #[\Symfony\Component\Messenger\Attribute\AsMessageHandler(priority: 1)]
+            class Early { public function __invoke(\ArrayObject $message): void { Ledger::note('early'); } }
+            PHP);
+        $this->project->write('src/Late.php', <<<'PHP'
+            <?php namespace App;
+            #[\Symfony\Component\Messenger\Attribute\AsMessageHandler]
+            class Late {
+                public function __construct() { Ledger::act('late', ['crash']); }
+                public function __invoke(\ArrayObject $message): void {}
+            }
+            PHP);
+        $this->project->run('rm -r var/cache');
+        $this->serve();
+        $this->project->evaluate('$bus->dispatch(new \ArrayObject(),
+            [new \Symfony\Component\Messenger\Stamp\TransportNamesStamp("hasty")]);');
+
+        $this->awaitJobs(1, 'failed', 'hasty');
+        $this->assertSame(['early', 'begin late', 'early', 'begin late'], $this->project->ledger());
+        $this->assertCount(1, $this->jobs('ready', 'failed'));
     }
 
     public function testTestsNeedNoNode(): void

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Messenger;
 
 use Pogod\Symfony\Steps\FailedJobs;
+use Pogod\Symfony\Steps\FailureCountStamp;
 use Psr\Container\ContainerInterface;
 use Symfony\Component\EventDispatcher\EventSubscriberInterface;
 use Symfony\Component\Messenger\Event\WorkerMessageFailedEvent;
@@ -70,7 +71,8 @@ final class Failures implements EventSubscriberInterface
         }
 
         if ($stamp = $this->failedJobs->stampFor($event->getEnvelope(), $delivery)) {
-            $event->addStamps($stamp);
+            $before = $event->getEnvelope()->last(FailureCountStamp::class)?->count ?? 0;
+            $event->addStamps($stamp, new FailureCountStamp($before + 1));
         } else {
             $delivery->handedOver = !$this->isOnPogod($this->failureSenders->get($from));
         }

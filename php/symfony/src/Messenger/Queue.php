@@ -141,12 +141,15 @@ final class Queue
     private function keyOf(Envelope $envelope, Payload $payload): ?string
     {
         // One copy, even if a worker dies before it has failed the job.
+        $from = $envelope->last(Delivery::class);
         if ($payload->record) {
             return "failed:{$payload->record[1]}";
         }
+        if ($from && $payload->resumes === [$from->queue, $from->job]) {
+            return "failed:$from->job";
+        }
 
         // The job that it came from has the key until it ends, and several failed messages may have had one key.
-        $from = $envelope->last(Delivery::class);
         if (($from?->queue === $this->name && !$from->settled) || $envelope->last(SentToFailureTransportStamp::class)) {
             return null;
         }

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Steps;
 
+use Closure;
 use DateInterval;
 use DateTimeInterface;
 use Generator;
@@ -31,7 +32,9 @@ final class Attempt implements NonSendableStampInterface
     /** @var list<HandledStamp> once the handlers have left the job unfinished: those that are not to run again */
     public array $handled = [];
 
-    private bool $hasBatchHandler = false;
+    /** @var (Closure(): iterable<HandlerDescriptor>)|null lists the handlers, until the first step has checked them */
+    private ?Closure $unchecked = null;
+
     private string $handler = '';
 
     /** @var array<string, string> the handler of each name */
@@ -74,18 +77,16 @@ final class Attempt implements NonSendableStampInterface
     }
 
     /**
-     * Gives Messenger one handler after the other, and so learns which one runs.
+     * Gives Messenger one handler after the other, and so learns which one runs. None is made before its turn.
      *
-     * @param list<HandlerDescriptor> $handlers
+     * @param Closure(): iterable<HandlerDescriptor> $handlers
      *
      * @return Generator<HandlerDescriptor>
      */
-    public function follow(array $handlers): Generator
+    public function follow(Closure $handlers): Generator
     {
-        foreach ($handlers as $handler) {
-            $this->hasBatchHandler = $this->hasBatchHandler || $handler->getBatchHandler() !== null;
-        }
-        foreach ($handlers as $handler) {
+        $this->unchecked = $handlers;
+        foreach ($handlers() as $handler) {
             $this->handler = $handler->getName();
 
             yield $handler;
@@ -129,11 +130,7 @@ final class Attempt implements NonSendableStampInterface
 
     private function pass(string $name, callable $ask): mixed
     {
-        if ($this->hasBatchHandler) {
-            throw new UnrecoverableMessageHandlingException(
-                "\"$name\": a message with a batch handler can have no steps, because a batch belongs to many jobs.",
-            );
-        }
+        $this->refuseBatchHandler($name);
 
         $this->owners[$name] ??= $this->handler;
         if ($this->owners[$name] !== $this->handler) {
@@ -148,5 +145,18 @@ final class Attempt implements NonSendableStampInterface
 
             throw $e;
         }
+    }
+
+    private function refuseBatchHandler(string $name): void
+    {
+        foreach ($this->unchecked?->__invoke() ?? [] as $handler) {
+            if ($handler->getBatchHandler() !== null) {
+                throw new UnrecoverableMessageHandlingException(
+                    "\"$name\": a message with a batch handler can have no steps: a batch belongs to many jobs.",
+                );
+            }
+        }
+
+        $this->unchecked = null;
     }
 }

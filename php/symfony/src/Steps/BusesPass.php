@@ -17,15 +17,30 @@ final class BusesPass implements CompilerPassInterface
 {
     public function process(ContainerBuilder $container): void
     {
+        // FailedJobs makes the handlers of a failed message to look at them, which may be what has ended PHP.
+        $tags = self::hasHandlerWithSteps($container) ? ['pogod.handlers_locator' => [[]]] : [];
+
         foreach (array_keys($container->findTaggedServiceIds('messenger.bus')) as $bus) {
             if ($container->hasParameter("$bus.middleware")) {
                 self::addMiddleware($container, $bus);
                 $container->register("$bus.pogod.handlers_locator", HandlersLocator::class)
                     ->setDecoratedService("$bus.messenger.handlers_locator")
                     ->setArguments([new Reference('.inner')])
-                    ->addTag('pogod.handlers_locator');
+                    ->setTags($tags);
             }
         }
+    }
+
+    private static function hasHandlerWithSteps(ContainerBuilder $container): bool
+    {
+        foreach (array_keys($container->findTaggedServiceIds('messenger.message_handler')) as $id) {
+            $class = $container->getReflectionClass($container->getDefinition($id)->getClass(), false);
+            if ($class && FailedJobs::takesSteps($class)) {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private static function addMiddleware(ContainerBuilder $container, string $bus): void

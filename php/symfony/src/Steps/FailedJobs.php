@@ -8,13 +8,16 @@ use Closure;
 use Pogod\Client;
 use Pogod\Symfony\Messenger\Delivery;
 use Pogod\Symfony\Steps;
+use Psr\Container\ContainerInterface;
 use Psr\Log\LoggerInterface;
+use ReflectionClass;
 use ReflectionFunction;
-use ReflectionObject;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
-use Symfony\Component\Messenger\Handler\HandlerDescriptor;
+use Symfony\Component\Messenger\Exception\UnrecoverableMessageHandlingException;
 use Symfony\Component\Messenger\Handler\HandlersLocatorInterface;
+use Symfony\Component\Messenger\Stamp\ReceivedStamp;
+use Symfony\Component\Messenger\Stamp\RedeliveryStamp;
 use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
 use Throwable;
 
@@ -27,14 +30,28 @@ use Throwable;
 final class FailedJobs
 {
     /**
-     * @param Closure(): Client                  $client   every bus has this service, also one that never meets pogod
-     * @param iterable<HandlersLocatorInterface> $locators one for each bus
+     * @param Closure(): Client                  $client     every bus has this service, also one that never meets pogod
+     * @param iterable<HandlersLocatorInterface> $locators   one for each bus, or none if no handler takes Steps
+     * @param ContainerInterface|null            $strategies for retries, by transport
      */
     public function __construct(
         private readonly Closure $client,
         private readonly iterable $locators,
         private readonly LoggerInterface $logger,
+        private readonly ?ContainerInterface $strategies,
     ) {
+    }
+
+    /** @param ReflectionClass<object> $handler */
+    public static function takesSteps(ReflectionClass $handler): bool
+    {
+        foreach ($handler->getConstructor()?->getParameters() ?? [] as $parameter) {
+            if (ltrim((string) $parameter->getType(), '?') === Steps::class) {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /** Whether the delivery is of the message's own job, and not of a copy. Only that may have steps. */
@@ -59,9 +76,16 @@ final class FailedJobs
             : null;
     }
 
-    /** @throws TransportException if the job is not retried */
-    public function retry(FailedJobStamp $failed): void
+    /** @throws TransportException|UnrecoverableMessageHandlingException if the job is not retried */
+    public function retry(Envelope $copy, FailedJobStamp $failed): void
     {
+        if (!$this->hasRetryLeft($copy)) {
+            throw new UnrecoverableMessageHandlingException(
+                'This message has used up the retries of the failure transport. To go on from its failed step, run '
+                . "\"pogod queue retry $failed->queue $failed->job\".",
+            );
+        }
+
         $answer = json_decode(($this->client)()->retryFailed($failed->queue, $failed->job), true);
         if (!$answer['ok']) {
             $why = isset($answer['gone'])
@@ -80,31 +104,36 @@ final class FailedJobs
         ]);
     }
 
+    /**
+     * Each failure of the job makes a new copy, whose retries begin at 0. So without this count, a worker of the
+     * failure transport would retry the job for ever.
+     */
+    private function hasRetryLeft(Envelope $copy): bool
+    {
+        $failures = $copy->last(FailureCountStamp::class)?->count ?? 1;
+        $transport = $copy->last(ReceivedStamp::class)?->getTransportName() ?? '';
+        if ($failures === 1) {
+            return true;
+        }
+
+        // The first failure was not in the failure transport, and the second was no retry there.
+        return $this->strategies?->has($transport)
+            && $this->strategies->get($transport)->isRetryable($copy->with(new RedeliveryStamp($failures - 2)));
+    }
+
     private function hasHandlerWithSteps(Envelope $envelope): bool
     {
         try {
             foreach ($this->locators as $locator) {
                 foreach ($locator->getHandlers($envelope->withoutAll(Attempt::class)) as $handler) {
-                    if (self::takesSteps($handler)) {
+                    $service = (new ReflectionFunction($handler->getHandler()))->getClosureThis();
+                    if ($service && self::takesSteps(new ReflectionClass($service))) {
                         return true;
                     }
                 }
             }
         } catch (Throwable) {
             // A handler that cannot be made may be why the message has failed.
-        }
-
-        return false;
-    }
-
-    private static function takesSteps(HandlerDescriptor $handler): bool
-    {
-        $service = (new ReflectionFunction($handler->getHandler()))->getClosureThis();
-        $parameters = $service ? (new ReflectionObject($service))->getConstructor()?->getParameters() : null;
-        foreach ($parameters ?? [] as $parameter) {
-            if (ltrim((string) $parameter->getType(), '?') === Steps::class) {
-                return true;
-            }
         }
 
         return false;

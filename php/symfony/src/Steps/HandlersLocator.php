@@ -20,8 +20,8 @@ final class HandlersLocator implements HandlersLocatorInterface
 
     public function getHandlers(Envelope $envelope): iterable
     {
-        $handlers = $this->inner->getHandlers($envelope);
+        $handlers = fn (): iterable => $this->inner->getHandlers($envelope);
 
-        return $envelope->last(Attempt::class)?->follow(iterator_to_array($handlers, false)) ?? $handlers;
+        return $envelope->last(Attempt::class)?->follow($handlers) ?? $handlers();
     }
 }

@@ -36,7 +36,7 @@ final class JobMiddleware implements MiddlewareInterface
             return $stack->next()->handle($envelope, $stack);
         }
         if ($failed = $envelope->last(FailedJobStamp::class)) {
-            $this->failedJobs->retry($failed);
+            $this->failedJobs->retry($envelope, $failed);
 
             return $envelope->with(new SuspendedStamp());
         }

@@ -33,6 +33,16 @@ final class Witness implements MiddlewareInterface
         Ledger::note('saw a failure');
     }
 
+    /** Runs when the failure transport has the message, and its job is not failed yet. */
+    #[AsEventListener(priority: -101)]
+    public function crashAfterCopy(WorkerMessageFailedEvent $event): void
+    {
+        $order = __DIR__ . '/../var/crash-after-copy';
+        if (!$event->willRetry() && is_file($order) && unlink($order)) {
+            posix_kill(getmypid(), 9);
+        }
+    }
+
     #[AsEventListener]
     public function onHandled(WorkerMessageHandledEvent $event): void
     {
