@@ -9,7 +9,9 @@ use Pogod\Symfony\Lock\StoresPass;
 use Pogod\Symfony\Messenger\TransportsPass;
 use Pogod\Symfony\RateLimiter\LocksPass;
 use Pogod\Symfony\Steps\BusesPass;
+use Pogod\Symfony\Steps\UnusedPass;
 use Symfony\Component\Config\Definition\Configurator\DefinitionConfigurator;
+use Symfony\Component\DependencyInjection\Compiler\PassConfig;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
 use Symfony\Component\DependencyInjection\Loader\Configurator\ContainerConfigurator;
 use Symfony\Component\HttpKernel\Bundle\AbstractBundle;
@@ -26,6 +28,7 @@ final class PogodSymfonyBundle extends AbstractBundle
     {
         $container->addCompilerPass(new TransportsPass());
         $container->addCompilerPass(new BusesPass(), priority: 1);
+        $container->addCompilerPass(new UnusedPass(), PassConfig::TYPE_BEFORE_REMOVING);
         $container->addCompilerPass(new StoresPass());
         $container->addCompilerPass(new LocksPass());
     }

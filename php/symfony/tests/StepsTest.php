@@ -341,6 +341,12 @@ final class StepsTest extends TestCase
         $this->awaitJobs(1, 'failed', 'hasty');
         $this->assertSame(['early', 'begin late', 'early', 'begin late'], $this->project->ledger());
         $this->assertCount(1, $this->jobs('ready', 'failed'));
+
+        // No service is given Steps, so the buses have nothing for them.
+        $this->assertStringContainsString('only if their service is injected', $this->project->evaluate('
+            try { $container->get(\Pogod\Symfony\Steps::class)->step("a", fn () => "it ran"); }
+            catch (\LogicException $e) { return $e->getMessage(); }'));
+        $this->assertSame('', $this->project->run('grep -rl "new .*JobMiddleware" var/cache || true'));
     }
 
     public function testTestsNeedNoNode(): void

@@ -13,6 +13,7 @@ use Illuminate\Queue\Queue;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\FailedJob;
 use Pogod\Laravel\Steps\Key;
+use Pogod\Laravel\Steps\Stepped;
 use Pogod\Laravel\WithoutExtension;
 use Throwable;
 use UnitEnum;
@@ -49,16 +50,10 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         try {
             $lock->noteForStep();
             $payload = $this->createPayload($job, $this->getQueue($queue), $data, $delay);
-            $push = function () use ($payload, $queue, $delay, $lock): string {
-                $answer = $this->send($payload, $queue, ['delay' => $this->delayInSeconds($delay)]);
-
-                // Another job has its signalKey(). Within a step that is not known, and a lock is freed in doubt.
-                if (isset($answer['duplicate']) || (isset($answer['collected']) && Key::in($payload) !== null)) {
-                    $lock->free();
-                }
-
-                return $answer['id'];
-            };
+            $options = fn (): array => ['delay' => $this->delayInSeconds($delay)];
+            $push = is_object($job) && Stepped::is(Stepped::classOf($job))
+                ? fn (): string => $this->pushWithSteps($payload, $queue, $options(), $lock)
+                : fn (): string => $this->pushRaw($payload, $queue, $options());
 
             return $this->enqueueUsing($job, $payload, $queue, $delay, fn () => DispatchLock::handOver([$lock], $push));
         } catch (Throwable $e) {
@@ -205,6 +200,19 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         }
 
         return $payload + array_filter(['tags' => Tags::of($job), Key::MEMBER => Key::of($job)]);
+    }
+
+    /** @param array<string, mixed> $options */
+    private function pushWithSteps(string $payload, mixed $queue, array $options, DispatchLock $lock): string
+    {
+        $answer = $this->send($payload, $queue, $options);
+
+        // Another job has its signalKey(). Within a step that is not known, and a lock is freed in doubt.
+        if (isset($answer['duplicate']) || (isset($answer['collected']) && Key::in($payload) !== null)) {
+            $lock->free();
+        }
+
+        return $answer['id'];
     }
 
     private function reserve(string $queue): ?PogodJob

@@ -166,15 +166,17 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
     private function decode(string $job, string $text, ?string $deliveryId = null): Envelope
     {
         $payload = Payload::read($text);
-        $stamps = array_map(static fn (string $name): HandledStamp => new HandledStamp(null, $name), $payload->handled);
+        $stamps = [new Delivery($this->queue->name, $job, $payload, $deliveryId), new TransportMessageIdStamp($job)];
+        foreach ($payload->handled as $name) {
+            $stamps[] = new HandledStamp(null, $name);
+        }
         if ($payload->resumes) {
             $stamps[] = new FailedJobStamp(...$payload->resumes);
         }
 
         return $this->serializer->decode($payload->encoded)
-            ->with(...$stamps)
             ->withoutAll(TransportMessageIdStamp::class)
-            ->with(new Delivery($this->queue->name, $job, $payload, $deliveryId), new TransportMessageIdStamp($job));
+            ->with(...$stamps);
     }
 
     /** @param array{string, string}|null $record the failed job of a copy */

@@ -20,8 +20,7 @@ final class HandlersLocator implements HandlersLocatorInterface
 
     public function getHandlers(Envelope $envelope): iterable
     {
-        $handlers = fn (): iterable => $this->inner->getHandlers($envelope);
-
-        return $envelope->last(Attempt::class)?->follow($handlers) ?? $handlers();
+        return $envelope->last(Attempt::class)?->follow(fn (): iterable => $this->inner->getHandlers($envelope))
+            ?? $this->inner->getHandlers($envelope);
     }
 }

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Steps;
 
+use LogicException;
 use Pogod\Steps;
 use Pogod\Steps\Fake;
 use Pogod\Steps\InlineJournal;
@@ -21,8 +22,17 @@ final class Running
     /** @var list<Attempt|Steps> the last is that of the innermost dispatch */
     private array $stack = [];
 
+    /** @param bool $isOnBuses false if the buses lack the middleware that tells of their messages */
+    public function __construct(private readonly bool $isOnBuses = true)
+    {
+    }
+
     public function steps(): Attempt|Steps
     {
+        if (!$this->stack && !$this->isOnBuses) {
+            throw new LogicException('Steps are kept only if their service is injected, not taken from the container.');
+        }
+
         return end($this->stack) ?: new Steps(new InlineJournal());
     }
 
