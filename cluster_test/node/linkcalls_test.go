@@ -23,7 +23,7 @@ func serves(n *harness.Node, op link.Op, fields uint8) bool {
 	n.T.Helper()
 	call := link.Request(nil, op)
 	for range fields {
-		if op == link.SettleMany { // its list has five fields for each entry
+		if op == link.SettleMany || op == link.KeepStep { // their lists have several fields for each entry
 			call = call.Bytes(nil)
 		} else {
 			call = call.Int(4)

@@ -32,7 +32,7 @@ func queueSignal(p *program) *cobra.Command {
 		Short: "Send a signal to a job",
 		Long: `signal wakes the job that waits for the signal NAME. A job that does not wait for it yet
 keeps it, also a failed job. The id of a job that was retried reaches the new job.
---unique-key names the job in place of ID, unless it has failed.
+--unique-key takes the place of ID: the job that has the key, or the last that failed with it.
 
 VALUE is what the job's wait returns: by default true, and also for null. If it is not
 JSON, it is sent as a string. So 42 is a number, and '"42"' and paid are strings. A value
