@@ -104,7 +104,7 @@ func testSignatures(t *testing.T, s *site) {
 		"pogo_queue_collect(callable $work): array",
 		"pogo_queue_uncollected(callable $work): mixed",
 		"pogo_queue_sleep(string $queue, string $deliveryId, string $name, float $seconds): string",
-		"pogo_queue_wait_for(string $queue, string $deliveryId, string $name, ?float $timeout = NULL): string",
+		"pogo_queue_wait_for(string $queue, string $deliveryId, string $name, ?float $timeout = null): string",
 		"pogo_queue_signal(string $queue, string $jobId, string $name, string $value = 'true'): string",
 		"pogo_queue_signal_key(string $queue, string $uniqueKey, string $name, string $value = 'true'): string",
 		"pogo_queue_restart_failed(string $queue, string $failedId): string",
