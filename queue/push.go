@@ -163,14 +163,10 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 		return err
 	}
 
-	switch {
-	case delay == 0:
+	if delay == 0 {
 		return q.insert(env.Tx, j, IsReady, j.ID.Seq)
-	case q.set.lags.from > 0 && env.Features.Follows(command.IDsConsecutive):
-		j.delayedAt = j.ID.Seq // a further step of the counter would leave a gap among the ids of a push
-		return q.delayUntil(env, j, dueAfter(env, delay))
 	}
-	return q.delay(env, j, delay)
+	return q.delayNew(env, j, delay)
 }
 
 // leave frees the bytes and the unique key of a job that will not run again.
@@ -183,6 +179,16 @@ func (q *queueState) delay(env *Env, j *Job, millis uint64) error {
 	if q.set.lags.from > 0 {
 		j.delayedAt = env.next()
 	}
+	return q.delayUntil(env, j, dueAfter(env, millis))
+}
+
+// delayNew is delay for a job that has just got its id. A further step of the counter would leave a gap among the ids
+// of its push.
+func (q *queueState) delayNew(env *Env, j *Job, millis uint64) error {
+	if q.set.lags.from == 0 || !env.Features.Follows(command.IDsConsecutive) {
+		return q.delay(env, j, millis)
+	}
+	j.delayedAt = j.ID.Seq
 	return q.delayUntil(env, j, dueAfter(env, millis))
 }
 

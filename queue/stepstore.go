@@ -87,6 +87,9 @@ func (ss steps) endAwaited(now int64) error {
 	if old == nil {
 		return cmp.Or(err, fmt.Errorf("%w: job %s has lost the step that it awaits", ErrInconsistent, ss.job.ID))
 	}
+	if old.Ended() { // by its signal
+		return nil
+	}
 
 	ended := *old
 	ended.EndedAt = now

@@ -263,15 +263,15 @@ func (p *Pusher) pushed(name string, r command.Result, err error) (Pushed, error
 }
 
 // knowLevel makes sure that a push loses its groups, or is refused for its jobs' own options, only if the cluster lacks
-// them. A node that is catching up sees a level that the cluster has long left.
+// them.
 func (p *Pusher) knowLevel(ctx context.Context, o *PushOptions) error {
 	needsLevel := func(own command.Own) bool { return own.Group != "" || own.Binds() }
 	needed := o.Group != "" || slices.ContainsFunc(o.Each, needsLevel)
-	if !needed || p.replica.Features().HasGroups() {
+	if !needed {
 		return nil
 	}
 
-	err := p.replica.CatchUp(ctx)
+	err := p.replica.need(ctx, (*command.Features).HasGroups, nil) // the proposer drops or refuses what a level lacks
 	if err == nil || errors.Is(err, command.ErrNotAccepted) || errors.Is(err, command.ErrClosed) {
 		return err
 	}

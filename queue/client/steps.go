@@ -26,21 +26,13 @@ type Stepper struct {
 // ErrNoSteps is the command.ErrHeldBack of steps, sleeps and signals.
 var ErrNoSteps = fmt.Errorf("steps, sleeps and signals need feature level 3: %w", command.ErrHeldBack)
 
-// StepError names the step that was refused.
-type StepError struct {
-	queue.StepKey
-	Err error
-}
-
-func (e *StepError) Error() string { return fmt.Sprintf("%s %q: %v", e.Kind, e.Name, e.Err) }
-func (e *StepError) Unwrap() error { return e.Err }
-
-// named wraps an error of a command in a StepError.
+// named makes an error name the step of its command.
 func named(cmd *command.Command, err error) error {
 	if err == nil {
 		return nil
 	}
-	return &StepError{queue.StepKeyOf(cmd), err}
+	step := queue.StepKeyOf(cmd)
+	return fmt.Errorf("%s %q: %w", step.Kind, step.Name, err)
 }
 
 // Steps returns the steps of a delivery's job, as they were at least when it was reserved. Errors: ErrUnknownQueue,
@@ -192,21 +184,6 @@ func onLease(cmd *command.Command, delivery string) *command.Command {
 	return cmd
 }
 
-// needSteps fails with ErrNoSteps if the cluster's feature level lacks steps. A node that is catching up sees a level
-// that the cluster has long left.
-func (r *Replica) needSteps(ctx context.Context) error {
-	if r.Features().HasSteps() {
-		return nil
-	}
-	if err := r.CatchUp(ctx); err != nil {
-		return err
-	}
-	if !r.Features().HasSteps() {
-		return ErrNoSteps
-	}
-	return nil
-}
-
 func checkStepName(name string) error {
 	if name == "" || len(name) > queue.MaxStepName || !utf8.ValidString(name) {
 		return OptionError(fmt.Sprintf("the name must be 1 to %d bytes of UTF-8", queue.MaxStepName))
@@ -225,4 +202,9 @@ func checkResult(result []byte) error {
 		return OptionError(`its value must be JSON that PHP can decode: at most 512 levels, and no lone \ud800`)
 	}
 	return nil
+}
+
+// needSteps fails with ErrNoSteps if the cluster's feature level lacks steps.
+func (r *Replica) needSteps(ctx context.Context) error {
+	return r.need(ctx, (*command.Features).HasSteps, ErrNoSteps)
 }

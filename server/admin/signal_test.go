@@ -75,7 +75,7 @@ func TestRefusalsOfASignal(t *testing.T) {
 		{client.ErrNoSteps, 503, `"held_back":true`},
 		{client.OptionError("no name"), 400, "no name"},
 	} {
-		s, headers := serveComplete(t, newComplete(false, &client.StepError{Err: c.err}), &journal{})
+		s, headers := serveComplete(t, newComplete(false, fmt.Errorf("signal: %w", c.err)), &journal{})
 		got := expect(t, s, c.status, "POST", signalsPath, headers[RoleApp], `{"job":"1-2","name":"n"}`)
 		if !strings.Contains(got, c.says) || !strings.Contains(got, `"outcome":"nothing"`) {
 			t.Errorf("%v: %s", c.err, got)
