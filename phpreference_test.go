@@ -41,6 +41,7 @@ func TestReferenceOfPHP(t *testing.T) {
 		{"Functions", "pogo"},
 		{"Functions for many short jobs", "pogo-batches"},
 		{"Functions for steps", "pogo-steps"},
+		{"Functions for outboxes", "pogo-outbox"},
 		{"Functions for frameworks", "pogo-frameworks"},
 		{"Functions for pages", "pogo-pages"},
 		{"Functions for locks and values", "pogo-locks"},

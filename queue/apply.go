@@ -19,6 +19,10 @@ const (
 // Apply applies one command. An error means that the node must stop. A caller's mistake is always a
 // result, never an error.
 func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
+	if c.Outbox != "" {
+		return applyToOutbox(s, env, c)
+	}
+
 	r, err := s.apply(env, c)
 	if err != nil {
 		return r, err
@@ -57,6 +61,8 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 		return s.tick(env, c.Time)
 	case command.Define:
 		return s.define(env, c)
+	case command.SweepOutbox, command.ForgetReceipts, command.RemoveOutbox: // it names no outbox
+		return failure(command.Failure)
 	}
 
 	// All other commands are for a queue that exists.

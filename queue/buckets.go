@@ -36,6 +36,10 @@ import (
 //	queues                     number (4)                            name, definition, gauges, counters
 //	queue-settings             "settings"                            see settingsFields
 //	queue-settings             "notices"                             see FlushDeadLetters
+//	queue-settings             "outboxes"                            the round, and how many outboxes there are
+//	outboxes                   the name                              outbox
+//	receipts                   the key of a row                      the answer to its push
+//	receipt-lines              length, outbox, place (8)             time of the push, the key of the row
 //
 // Times are unix milliseconds. Numbers in keys are big-endian, so that a cursor walks them in
 // order. seq is the job's number, from the state's counter. order is another value of that counter,

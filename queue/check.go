@@ -23,7 +23,7 @@ func (s *State) Check(tx *storage.Tx) error {
 			return fmt.Errorf("queue %s: %w", q.name, err)
 		}
 	}
-	return nil
+	return Outboxes{tx}.check()
 }
 
 // census is the gauges and indexes that a queue should have, computed from its jobs.

@@ -44,6 +44,12 @@ var (
 	ErrNoReceiver = errors.New("there is no such job, or it is done or deleted")
 	// ErrSignalLate is returned for a signal after the time-out of the wait for it. Code 7.
 	ErrSignalLate = errors.New("it comes too late: the job's wait for it has timed out")
+	// ErrLookAgain is returned for the push of a row that may be gone, or that must wait for an earlier row. Code 7.
+	ErrLookAgain = errors.New("a new round has begun, or an earlier row of its group waits: read the rows again")
+	// ErrOutboxLimit is returned beyond MaxOutboxes or MaxReceipts. Code 5.
+	ErrOutboxLimit = errors.New("there is no room for another outbox or receipt")
+	// ErrNoOutbox is returned for the removal of an outbox that does not exist.
+	ErrNoOutbox = errors.New("there is no outbox with this name")
 	// ErrNoJob is returned for a job that does not exist.
 	ErrNoJob = errors.New("there is no job with this id: " +
 		"it is done or deleted, it was retried with another id, or it never existed")

@@ -18,9 +18,10 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 need "the tests" curl ca-certificates git openssl chromium
 DISTRIBUTION=$(scripts/framework.sh laravel "${LARAVEL_SUITE:-trixie}")
+DATABASES=$(scripts/databases.sh)
 SCRATCH=$(mktemp -d)
 trap 'rm -rf "$SCRATCH"' EXIT
-export DISTRIBUTION SCRATCH POGOD_SOCKET=$SCRATCH/pogod.sock PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH
+export DISTRIBUTION DATABASES SCRATCH POGOD_SOCKET=$SCRATCH/pogod.sock PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH
 unset POGOD_URL POGOD_TOKEN POGOD_TOKEN_FILE POGOD_ADMIN_CA
 
 php=(pogod php -d "include_path=$DISTRIBUTION/share/php")

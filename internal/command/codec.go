@@ -47,6 +47,8 @@ const (
 	tagStep        = 35
 	tagPushes      = 36
 	tagFromStart   = 37
+	tagOutbox      = 38
+	tagAfter       = 39
 )
 
 // tagsOf returns the tags of well-formed fields.
@@ -111,6 +113,8 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Bytes(b, tagStep, c.Step)
 	b = tagged.Bytes(b, tagPushes, c.Pushes)
 	b = tagged.Bool(b, tagFromStart, c.FromStart)
+	b = tagged.Bytes(b, tagOutbox, c.Outbox)
+	b = tagged.Bytes(b, tagAfter, c.After)
 
 	may := &known[c.Op]
 	if may.name == "" || tagsOf(b[at:])&^may.fields != 0 || c.Job.Millis < 0 ||
@@ -189,7 +193,7 @@ func (o Op) admits(tag uint64, r *tagged.Reader) error {
 
 // texts are the tags of the fields that are bytes; the others are numbers.
 var texts = bits(tagQueue, tagPayload, tagReason, tagNode, tagWorker, tagHash, tagDefinitions, tagOutput,
-	tagTag, tagText, tagKey, tagStep)
+	tagTag, tagText, tagKey, tagStep, tagOutbox, tagAfter)
 
 // greatest is the greatest value of a number, by its tag.
 var greatest = func() (most [64]uint64) {
@@ -280,6 +284,10 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Pushes = r.Bytes()
 	case tagFromStart:
 		c.FromStart = r.Uint() == 1
+	case tagOutbox:
+		c.Outbox = string(r.Bytes())
+	case tagAfter:
+		c.After = string(r.Bytes())
 	}
 }
 

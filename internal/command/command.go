@@ -97,6 +97,8 @@ type Command struct {
 	Key         string // of a lock or a value; ClearValues: their prefix; Pause, Resume: a group; Signal: a unique key
 	Step        string // the name of a step, a sleep or a signal
 	Pushes      []byte // KeepStep: encoded commands, see DecodePushes. Aliases the entry, too
+	Outbox      string // its name. A Push that has one also has the Key of its row, and the round as Number
+	After       string // Push: the key of a row that must have been pushed
 	FromStart   bool   // a retry forgets the steps of its job
 	Flags       Flags
 	Holds       Holds

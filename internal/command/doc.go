@@ -33,6 +33,7 @@
 //	Compare                                each node hashes its state as it is after this entry
 //	Compared        payload                what that has shown, which is stored as it is
 //	Push            queue, payload, delay, options, origin
+//	                outbox, key, number, after  if set: once for that key, in that round, and after that other key
 //	PushMany        queue, items, delay, options, origin, each  all of the payloads, or none
 //	Touch           queue, job, lease, delay  the attempt may run this long from now on; 0: its whole time-out
 //	Ack             queue, job, lease, output
@@ -42,6 +43,9 @@
 //	Sleep           queue, job, lease, step, delay, output  a Postpone that is kept as a step
 //	WaitFor         queue, job, lease, step, delay, output  likewise, but a signal of that name ends it
 //	Signal          queue, job or key, step, payload, origin  key is the job's unique key
+//	SweepOutbox     outbox, worker, payload  that sweeper has the outbox for a while; payload is its report
+//	ForgetReceipts  outbox, to             those up to that place, and a new round begins
+//	RemoveOutbox    outbox                 with its receipts; answers whether more is left
 //	RetryFailed     queue, job, from start
 //	ForgetFailed    queue, job
 //	PurgeFailed     queue                  answers whether more is left

@@ -112,6 +112,11 @@ var levels = []Features{
 
 			RetryFailed: bits(tagFromStart),
 			RetryMany:   bits(tagFromStart),
+
+			Push:           bits(tagOutbox, tagKey, tagAfter, tagNumber),
+			SweepOutbox:    bits(tagOutbox, tagWorker, tagPayload),
+			ForgetReceipts: bits(tagOutbox, tagTo),
+			RemoveOutbox:   bits(tagOutbox),
 		},
 		PeerFrames: span(7, 7) | span(30, 33),
 
@@ -247,6 +252,9 @@ func (f *Features) HasSteps() bool {
 	_, ok := f.Commands[KeepStep]
 	return ok
 }
+
+// HasOutboxes reports whether a push may come from an outbox, and leave a receipt.
+func (f *Features) HasOutboxes() bool { return f.Commands[Push].Has(tagOutbox) }
 
 // ReplacesPayloads reports whether Release and Fail may give their job another payload.
 func (f *Features) ReplacesPayloads() bool { return f.Commands[Release].Has(tagPayload) }

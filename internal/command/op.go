@@ -71,6 +71,10 @@ const (
 	Sleep    Op = 53
 	WaitFor  Op = 54
 	Signal   Op = 55
+
+	SweepOutbox    Op = 56
+	ForgetReceipts Op = 57
+	RemoveOutbox   Op = 58
 )
 
 // names of the commands, for people.
@@ -112,6 +116,10 @@ var names = map[Op]string{
 	Sleep:    "sleep",
 	WaitFor:  "wait for a signal",
 	Signal:   "signal",
+
+	SweepOutbox:    "sweep an outbox",
+	ForgetReceipts: "forget receipts",
+	RemoveOutbox:   "remove an outbox",
 
 	Fire:           "fire a schedule",
 	Skip:           "skip a slot",

@@ -40,6 +40,9 @@ type Result struct {
 // KeyLimit returns the queue's max_idempotency_keys if that limit made a push return Full, and otherwise 0.
 func (r Result) KeyLimit() uint64 { return r.Count }
 
+// OutboxLimit returns the limit of outboxes or of receipts if one of them made a command return Full, and otherwise 0.
+func (r Result) OutboxLimit() uint64 { return r.To }
+
 // TrimmedJobs is how many failed jobs a Tick has deleted, because their queues keep them no longer.
 func (r Result) TrimmedJobs() uint64 { return r.Next }
 

@@ -58,3 +58,20 @@ func unit(digits []byte) rune {
 	n, _ := strconv.ParseUint(string(digits[:4]), 16, 16) // they are digits, in a valid string
 	return rune(n)
 }
+
+// HasMoreValues reports whether JSON has more than limit keys and values inside it. It counts the signs
+// that come before them, and allocates nothing.
+func HasMoreValues(text []byte, limit int) bool {
+	quoted := false
+	for i := 0; i < len(text) && limit >= 0; i++ {
+		switch c := text[i]; {
+		case c == '"':
+			quoted = !quoted
+		case quoted && c == '\\':
+			i++ // what is escaped
+		case !quoted && (c == '{' || c == '[' || c == ',' || c == ':'):
+			limit--
+		}
+	}
+	return limit < 0
+}

@@ -157,6 +157,13 @@
 //	Signal         queue, job id, unique key, name, value, [origin]   either the id or the key is ""
 //	RestartFailed  queue, failed id
 //
+// # Outboxes
+//
+// Each answer is a code and JSON, or BadArgument. The arguments are JSON, which package queue/outbox reads.
+//
+//	PushEach  arguments, [origin]
+//	Outbox    call, arguments, [origin]
+//
 // # Calls that are given up
 //
 // A script may stop waiting for an answer: its signal handler throws, its time is over, or the node is late. Its jobs,

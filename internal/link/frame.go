@@ -110,6 +110,9 @@ const (
 	WaitFor       Op = 163
 	Signal        Op = 164
 	RestartFailed Op = 165
+
+	PushEach Op = 166
+	Outbox   Op = 167
 )
 
 // ForKV reports whether the operation is one of locks and values.

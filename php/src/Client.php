@@ -5,9 +5,13 @@ declare(strict_types=1);
 namespace Pogod;
 
 use Pogod\Http\Api;
+use Pogod\Http\Documents;
 use Pogod\Http\Events;
 use Pogod\Http\Queues;
 use Pogod\Http\Store;
+use Pogod\Pushes\Block;
+use Pogod\Pushes\NodeSender;
+use Pogod\Pushes\Push;
 use SensitiveParameter;
 use ValueError;
 
@@ -27,7 +31,7 @@ use ValueError;
  *
  * publish() returns *hub unavailable* (6) in these cases, or *data too large* (4) for an event that is too large. The
  * client follows no redirect, and ignores `HTTP_PROXY`. With a pogo.so that is too old for locks and values, for a
- * pause with a time, or for steps, those use HTTP.
+ * pause with a time, for steps or for pushEach(), those use HTTP.
  */
 final class Client
 {
@@ -35,6 +39,7 @@ final class Client
     private readonly ?Queues $queues;
     private readonly ?Events $events;
     private readonly ?Store $store;
+    private ?NodeSender $sender = null;
 
     /**
      * The arguments count only for calls over HTTP. For one that is null or empty, its variable is read.
@@ -61,7 +66,7 @@ final class Client
 
         $loaded = extension_loaded('pogo');
         $locks = $loaded && function_exists('pogo_lock_acquire');
-        $this->api = $locks && function_exists('pogo_queue_signal') ? null : new Api(
+        $this->api = $locks && function_exists('pogo_outbox') ? null : new Api(
             self::setting($url, 'POGOD_URL'),
             $tokenFile && !$token ? null : self::setting($token, 'POGOD_TOKEN'),
             self::setting($tokenFile, 'POGOD_TOKEN_FILE'),
@@ -87,7 +92,60 @@ final class Client
      */
     public function push(string $queue, string $payload, array $options = []): string
     {
-        return $this->queues?->push($queue, $payload, $options) ?? \pogo_queue_push_with($queue, $payload, $options);
+        if (!Block::isOpen()) {
+            return $this->pushNow($queue, $payload, $options);
+        }
+
+        $this->sender ??= new NodeSender(
+            $this->pushEachNow(...),
+            fn (Push $push): string => $this->pushNow($push->queue, $push->payload, $push->options),
+        );
+        Block::hold($this->sender, new Push($queue, $payload, $options));
+
+        return '{"ok":true,"id":"","collected":true,"code":1}';
+    }
+
+    /**
+     * Calls `$work`, and returns its result. Meanwhile push() only holds its jobs, and answers with "" for an id. They
+     * are pushed at the end, also if `$work` throws, in one commit for each 1,000 jobs or 4 MiB.
+     *
+     * That covers every Client in this fiber, and the jobs of Laravel and Symfony, but not the native functions.
+     *
+     * @template T
+     *
+     * @param callable(): T $work
+     *
+     * @return T
+     *
+     * @throws PushesFailed if some pushes were not accepted
+     */
+    public function together(callable $work): mixed
+    {
+        return Block::run($work);
+    }
+
+    /**
+     * Stands for `pogo_queue_push_each`.
+     *
+     * @param list<array{queue: string, payload: string, options?: array<string, mixed>}> $pushes
+     */
+    public function pushEach(array $pushes): string
+    {
+        Block::flush();
+
+        return $this->pushEachNow($pushes);
+    }
+
+    /**
+     * Stands for `pogo_outbox`.
+     *
+     * @param array<string, mixed> $arguments
+     */
+    public function outbox(string $call, array $arguments): string
+    {
+        return function_exists('pogo_outbox')
+            ? \pogo_outbox($call, $arguments)
+            : (new Documents($this->api))->outbox($call, $arguments);
     }
 
     /**
@@ -98,6 +156,8 @@ final class Client
      */
     public function pushMany(string $queue, array $payloads, array $options = []): string
     {
+        Block::flush();
+
         return $this->queues?->pushMany($queue, $payloads, $options)
             ?? \pogo_queue_push_many($queue, $payloads, $options);
     }
@@ -146,6 +206,8 @@ final class Client
     /** Stands for `pogo_queue_signal_key`. */
     public function signalKey(string $queue, string $uniqueKey, string $name, string $value = 'true'): string
     {
+        Block::flush();
+
         return function_exists('pogo_queue_signal_key')
             ? \pogo_queue_signal_key($queue, $uniqueKey, $name, $value)
             : (new Queues($this->api))->signalKey($queue, $uniqueKey, $name, $value);
@@ -291,6 +353,20 @@ final class Client
     public function kvClear(string $prefix = ''): string
     {
         return $this->store?->clear($prefix) ?? \pogo_kv_clear($prefix);
+    }
+
+    /** @param array<string, mixed> $options */
+    private function pushNow(string $queue, string $payload, array $options): string
+    {
+        return $this->queues?->push($queue, $payload, $options) ?? \pogo_queue_push_with($queue, $payload, $options);
+    }
+
+    /** @param list<array<string, mixed>> $pushes */
+    private function pushEachNow(array $pushes): string
+    {
+        return function_exists('pogo_queue_push_each')
+            ? \pogo_queue_push_each($pushes)
+            : (new Documents($this->api))->pushEach($pushes);
     }
 
     /** Some readers of .env fill only the arrays. */

@@ -25,6 +25,23 @@ function pogo_queue_ack_async(string $queue, string $deliveryId): int
 }
 
 /**
+ * Makes up to 1,000 pushes, to any queues, in one commit and in their order. One that is refused does not hold back the
+ * others. Together they may have 15 MiB and 4,000 tags; more gives *payload too large* (3).
+ *
+ * @param list<array{queue: string, payload: string, options?: array<string, mixed>}> $pushes each as for
+ *     `pogo_queue_push_with`
+ *
+ * @return string JSON: `{"ok":true,"code":1,"results":[{"ok":true,"id":"...","code":1}]}`, with the answer to each
+ *     push. One with a wrong option has *failed* (5) and `"invalid":true`. If a push is not *accepted* (1), `ok` is
+ *     false, and `code` and `message` are about the first such push. Without `results`, they are about all.
+ *
+ * @throws ValueError for a wrong entry, or a payload that is not UTF-8; nothing is pushed then
+ */
+function pogo_queue_push_each(array $pushes): string
+{
+}
+
+/**
  * Is `pogo_queue_reserve` for up to `$max` jobs. It returns as soon as there is one, with those that are ready then.
  *
  * The time-out of each job runs from this call, so it must allow for the whole batch. A call gets no more than the

@@ -76,6 +76,11 @@ function pogo_queue_collect(callable $work): array
 {
 }
 
+/** Tells whether `pogo_queue_collect` would get a push that is made now. */
+function pogo_queue_collecting(): bool
+{
+}
+
 /**
  * Calls `$work`, and returns its result. Its pushes are sent at once, also within `pogo_queue_collect`.
  *

@@ -20,6 +20,7 @@ import (
 	"pogod/kv"
 	"pogod/queue"
 	"pogod/queue/client"
+	"pogod/queue/outbox"
 	"pogod/queue/search"
 )
 
@@ -84,6 +85,8 @@ type Server struct {
 	KV kv.Store
 	// Steps keeps the steps of jobs. Set it before the link listens.
 	Steps Steps
+	// Outbox answers pogo_outbox and pogo_queue_push_each. Set it before the link listens.
+	Outbox *outbox.API
 	// Taker describes who asks for a lock; nil: locks do not keep that. Set it before the link listens.
 	Taker func(c *link.Conn, origin command.OriginKind) string
 
@@ -159,6 +162,10 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 
 	case link.Steps, link.KeepStep, link.Sleep, link.WaitFor, link.Signal:
 		return stepCall{s, c}.serve(op, f)
+	case link.PushEach:
+		return outboxCall{s, c}.pushEach(f)
+	case link.Outbox:
+		return outboxCall{s, c}.answer(f)
 
 	case link.Status:
 		return s.status(c, f)

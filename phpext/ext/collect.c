@@ -8,6 +8,9 @@
 
 #include <Zend/zend_fibers.h>
 
+/* The answer to one push that was collected. */
+#define COLLECTED "{\"ok\":true,\"id\":\"\",\"collected\":true,\"code\":1}"
+
 /* A collection belongs to the fiber that began it, and covers the fibers that this one resumes. While its fiber is
  * suspended, other code runs, and its step may never be kept. So it must not take the pushes of that code. */
 typedef struct {
@@ -72,7 +75,7 @@ void pogo_collect_one(zval *return_value, zend_string *queue, zend_string *paylo
   zval own;
   ZVAL_STR_COPY(&own, payload);
   add(queue, "payload", &own, options);
-  RETURN_STRING("{\"ok\":true,\"id\":\"\",\"collected\":true,\"code\":1}");
+  RETURN_STRING(COLLECTED);
 }
 
 void pogo_collect_delayed(zval *return_value, zend_string *queue, zend_string *payload, zend_long seconds) {
@@ -97,6 +100,23 @@ void pogo_collect_many(zval *return_value, zend_string *queue, HashTable *payloa
 
   add(queue, "payloads", &own, options);
   smart_str_appends(&answer, "],\"collected\":true,\"code\":1}");
+  RETURN_STR(smart_str_extract(&answer));
+}
+
+void pogo_collect_each(zval *return_value, HashTable *pushes) {
+  zval *push;
+  smart_str answer = {0};
+  const char *separator = "";
+  smart_str_appends(&answer, "{\"ok\":true,\"code\":1,\"results\":[");
+  ZEND_HASH_FOREACH_VAL(pushes, push) {
+    smart_str_append_printf(&answer, "%s%s", separator, COLLECTED);
+    separator = ",";
+    ZVAL_DEREF(push);
+    Z_TRY_ADDREF_P(push);
+    zend_hash_next_index_insert_new(current_pushes(), push);
+  } ZEND_HASH_FOREACH_END();
+
+  smart_str_appends(&answer, "],\"collected\":true}");
   RETURN_STR(smart_str_extract(&answer));
 }
 
@@ -143,6 +163,11 @@ ZEND_FUNCTION(pogo_queue_collect) {
   HashTable *pushes = zend_new_array(0);
   call(&fci, &fcc, pushes, NULL);
   RETURN_ARR(pushes);
+}
+
+ZEND_FUNCTION(pogo_queue_collecting) {
+  ZEND_PARSE_PARAMETERS_NONE();
+  RETURN_BOOL(pogo_collecting());
 }
 
 ZEND_FUNCTION(pogo_queue_uncollected) {

@@ -16,5 +16,6 @@ static inline void pogo_collect_rinit(void) { POGO_G(collections) = NULL; }
 void pogo_collect_one(zval *return_value, zend_string *queue, zend_string *payload, zval *options);
 void pogo_collect_delayed(zval *return_value, zend_string *queue, zend_string *payload, zend_long seconds);
 void pogo_collect_many(zval *return_value, zend_string *queue, HashTable *payloads, zval *options);
+void pogo_collect_each(zval *return_value, HashTable *pushes);
 
 #endif

@@ -18,6 +18,7 @@
 //	6   reserve.c     pogo_queue_reserve, and the end of what a request holds
 //	6   settle.c      pogo_queue_settle_many
 //	6   steps.c       the functions for steps, sleeps and signals
+//	6   outbox.c      pogo_queue_push_each and pogo_outbox
 //	5   dispatch.c    the functions of section Dispatch, the results of a pool's processes
 //	5   websocket.c   the functions of section WebSocket
 //	5   answer.c      the node's JSON, or the refusal that the extension gives in its place

@@ -71,6 +71,8 @@ enum pogo_op {
   POGO_WAIT_FOR = 163,
   POGO_SIGNAL = 164,
   POGO_RESTART_FAILED = 165,
+  POGO_PUSH_EACH = 166,
+  POGO_OUTBOX = 167,
 };
 
 enum pogo_role { POGO_ROLE_PHP = 1, POGO_ROLE_WORKER = 2 };

@@ -54,6 +54,7 @@ FUNCTION(pogo_queue_step, IS_STRING, 3,
          STRING(queue) STRING(deliveryId) STRING(name) OPTIONAL(IS_STRING, result, "'null'")
          OPTIONAL(IS_ARRAY, pushes, "[]"))
 FUNCTION(pogo_queue_collect, IS_ARRAY, 1, CALLABLE(work))
+FUNCTION(pogo_queue_collecting, _IS_BOOL, 0, )
 FUNCTION(pogo_queue_uncollected, IS_MIXED, 1, CALLABLE(work))
 FUNCTION(pogo_queue_sleep, IS_STRING, 4, STRING(queue) STRING(deliveryId) STRING(name) FLOAT(seconds))
 FUNCTION(pogo_queue_wait_for, IS_STRING, 3, STRING(queue) STRING(deliveryId) STRING(name) NULLABLE(IS_DOUBLE, timeout))
@@ -61,6 +62,10 @@ FUNCTION(pogo_queue_signal, IS_STRING, 3, STRING(queue) STRING(jobId) STRING(nam
 FUNCTION(pogo_queue_signal_key, IS_STRING, 3,
          STRING(queue) STRING(uniqueKey) STRING(name) OPTIONAL(IS_STRING, value, "'true'"))
 FUNCTION(pogo_queue_restart_failed, IS_STRING, 2, STRING(queue) STRING(failedId))
+
+/* Pushes in company: outbox.c */
+FUNCTION(pogo_queue_push_each, IS_STRING, 1, ARRAY(pushes))
+FUNCTION(pogo_outbox, IS_STRING, 2, STRING(call) ARRAY(arguments))
 
 /* The loop of a worker script: loop.c */
 FUNCTION(pogo_worker_wait, IS_STRING, 1, FLOAT(seconds))

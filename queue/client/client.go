@@ -16,6 +16,8 @@ type Client struct {
 	*Stepper
 	*Statistics
 	*search.Lister
+
+	Outboxes *Outboxes
 }
 
 // New returns a client that proposes to p, and reads from r.
@@ -42,5 +44,6 @@ func New(p Proposer, r Reader) *Client {
 		Retrier:    retrier,
 		Statistics: statistics,
 		Lister:     lister,
+		Outboxes:   &Outboxes{replica: replica, pusher: pusher},
 	}
 }

@@ -21,7 +21,7 @@ func Code(err error) command.Code {
 		return command.ShuttingDown
 	case errors.Is(err, queue.ErrUnknownQueue), errors.Is(err, queue.ErrTooManyQueues):
 		return command.UnknownQueue
-	case errors.Is(err, queue.ErrSignalLate):
+	case errors.Is(err, queue.ErrSignalLate), errors.Is(err, queue.ErrLookAgain):
 		return command.Unmet
 	}
 	return command.Failure

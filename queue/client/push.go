@@ -104,9 +104,11 @@ func (p *Pusher) StartPush(ctx context.Context, name string, payload []byte, o P
 	p.replica.proposer.Start(ctx, cmd, answer)
 }
 
+const errEachForOne = OptionError("each is for a push of several jobs: use name, group and tags")
+
 func (p *Pusher) checkOne(name string, payload []byte, o *PushOptions) error {
 	if o.Each != nil {
-		return OptionError("each is for a push of several jobs: use name, group and tags")
+		return errEachForOne
 	}
 	if err := p.checkOpen(name); err != nil {
 		return err
@@ -251,6 +253,10 @@ func (p *Pusher) pushed(name string, r command.Result, err error) (Pushed, error
 		return Pushed{}, err
 	case r.Code == command.Accepted:
 		return Pushed{r.Job, max(int(r.Count), 1), r.Duplicate}, nil
+	case r.Code == command.Unmet:
+		return Pushed{}, queue.ErrLookAgain
+	case r.Code == command.Full && r.OutboxLimit() > 0:
+		return Pushed{}, outboxLimit(r)
 	case r.Code == command.Full && r.KeyLimit() > 0:
 		return Pushed{}, fmt.Errorf("%w of idempotency keys: its max_idempotency_keys is %d", queue.ErrFull,
 			r.KeyLimit())

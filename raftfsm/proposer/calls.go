@@ -131,7 +131,7 @@ const (
 	sweepEvery = 25 * time.Millisecond
 )
 
-// encode puts commands into a call. At most one of them may push.
+// encode puts commands into a call.
 func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 	var features *command.Features // read once, for the level may rise meanwhile
 	if p.cfg.Features != nil {
@@ -150,10 +150,10 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 
 		k.records += c.Records()
 		if raftfsm.Pushes(c.Op) {
-			k.push, k.ready = c.Queue, c.ReadyJobs()
+			k.notePush(c)
 		}
-		if push := c.FirstPush(); push != nil { // the leader finds the jobs of the others after the entry
-			k.push, k.ready = push.Queue, push.ReadyJobs()
+		if push := c.FirstPush(); push != nil {
+			k.notePush(push)
 		}
 	}
 
@@ -164,6 +164,14 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 		return command.ErrHeldBack
 	}
 	return nil
+}
+
+// notePush counts the ready jobs of the first queue that a call pushes to. The leader finds the others after the entry.
+func (k *call) notePush(c *command.Command) {
+	k.push = cmp.Or(k.push, c.Queue)
+	if c.Queue == k.push {
+		k.ready += c.ReadyJobs()
+	}
 }
 
 // enqueue adds a call to those that wait for the next batch, or returns why it is refused.

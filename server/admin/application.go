@@ -86,7 +86,7 @@ func readEvent(body []byte) (e Event, err error) {
 		`and may have "except" and "base64"`
 	var doc eventBody
 	tooMany := fmt.Errorf("an event may have at most %d channels: use several requests", maxChannels)
-	if hasMoreValues(body, maxChannels+10) { // five members
+	if jsontext.HasMoreValues(body, maxChannels+10) { // five members
 		return e, tooMany
 	}
 

@@ -122,7 +122,7 @@ func readPush(body []byte, key, example string) (p pushBody, err error) {
 	if !utf8.Valid(body) { // the decoder would replace the invalid bytes
 		return p, queue.ErrPayloadNotUTF8
 	}
-	if hasMoreValues(body, maxValues) {
+	if jsontext.HasMoreValues(body, maxValues) {
 		return p, errManyValues
 	}
 	var parts map[string]json.RawMessage
@@ -174,21 +174,4 @@ func decoded(name, text string, inBase64 bool) ([]byte, error) {
 		return nil, fmt.Errorf("%s is not base64: %w", name, err)
 	}
 	return b, nil
-}
-
-// hasMoreValues reports whether JSON has more than limit keys and values inside it. It counts the signs
-// that come before them, and allocates nothing.
-func hasMoreValues(text []byte, limit int) bool {
-	quoted := false
-	for i := 0; i < len(text) && limit >= 0; i++ {
-		switch c := text[i]; {
-		case c == '"':
-			quoted = !quoted
-		case quoted && c == '\\':
-			i++ // what is escaped
-		case !quoted && (c == '{' || c == '[' || c == ',' || c == ':'):
-			limit--
-		}
-	}
-	return limit < 0
 }

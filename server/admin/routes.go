@@ -50,13 +50,16 @@ const (
 	anApp     = "/api/v1/apps/{app}"
 )
 
-// routine are the changes that an application makes all day, beside those of locks and values. Their bodies may
-// be long.
-var routine = []string{aQueue + "/jobs", aQueue + "/jobs/batch", aQueue + "/signals", anApp + "/events"}
+// routine are the changes that an application makes all day, beside those of locks, values and outboxes. Their
+// bodies may be long.
+var routine = []string{aQueue + "/jobs", aQueue + "/jobs/batch", aQueue + "/signals", anApp + "/events", pushEachPath}
 
 // isRoutine is false for nil.
 func (r *route) isRoutine() bool {
-	return r != nil && r.method == "POST" && (slices.Contains(routine, r.path) || r.storeBodyLimit() > 0)
+	if r == nil || r.method != "POST" {
+		return false
+	}
+	return slices.Contains(routine, r.path) || strings.HasPrefix(r.path, outboxCallsPath) || r.storeBodyLimit() > 0
 }
 
 // takesLongBody is false for nil.
@@ -68,7 +71,7 @@ func (r *route) readsBody() bool { return r.isRoutine() || r.roles&withBody != 0
 // allRoutes returns the routes in the order in which they are tried.
 func (s *Server) allRoutes() []route {
 	served := slices.Concat(s.serviceRoutes(), s.searchRoutes(), s.historyRoutes(), s.viewRoutes(), s.noticeRoutes(),
-		pageViews{s}.routes(), s.storeRoutes(), s.certificateRoutes())
+		pageViews{s}.routes(), s.storeRoutes(), s.certificateRoutes(), outboxCalls{s.service}.routes())
 	if s.service == nil {
 		for i := range served {
 			served[i].handler = s.notServing

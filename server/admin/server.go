@@ -47,6 +47,7 @@ type Service interface {
 	Locks
 	Running
 	Bench
+	OutboxCalls
 
 	// Notes describes what is wrong although the node is ready.
 	Notes() []string

@@ -103,7 +103,8 @@ func (c *call) readMembers(members ...member) error {
 func readObject(body []byte, members []member) error {
 	const mostValues = 100 // so that decoding takes little memory
 	var parts map[string]json.RawMessage
-	if !utf8.Valid(body) || hasMoreValues(body, mostValues) || json.Unmarshal(body, &parts) != nil || parts == nil {
+	isReadable := utf8.Valid(body) && !jsontext.HasMoreValues(body, mostValues)
+	if !isReadable || json.Unmarshal(body, &parts) != nil || parts == nil {
 		return errors.New(formOf(members))
 	}
 

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"pogod/internal/command"
+	"pogod/internal/jsontext"
 	"pogod/queue"
 	"pogod/queue/queuejson"
 )
@@ -137,7 +138,7 @@ func readCorrection(body []byte) (asked correction, err error) {
 	errForm := errors.New(`the body must be {"payload":"..."}, with "base64":true if it is encoded so, ` +
 		`and may have "from_start":true: the job keeps its options`)
 	var members map[string]json.RawMessage
-	if hasMoreValues(body, maxValues) || json.Unmarshal(body, &members) != nil {
+	if jsontext.HasMoreValues(body, maxValues) || json.Unmarshal(body, &members) != nil {
 		return asked, errForm
 	}
 	if raw, given := members[fromStart]; given && json.Unmarshal(raw, &asked.fromStart) != nil {

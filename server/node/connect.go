@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"pogod/internal/clock"
+	"pogod/queue/outbox"
 	"pogod/queue/search"
 	"pogod/raftfsm"
 	"pogod/server/admin"
@@ -141,6 +142,7 @@ func (n *node) connectService() {
 
 	n.service = &service.Service{
 		Reloader: n.reloader, QueueKeeper: n.benchQueues, Domains: domains, Time: subjects.Time, PageSurveys: pages,
+		API:         outbox.New(n.queue),
 		QueueAPI:    service.QueueAPI{Client: n.queue, Shown: n.status.Queues, Bench: n.benchQueues},
 		ScheduleAPI: service.ScheduleAPI{Client: n.cron, Jobs: n.queue},
 		Searches:    service.Searches{Searcher: search.NewSearcher(n.queue, state, clock.System())},

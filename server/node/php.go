@@ -10,6 +10,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/link"
 	"pogod/phpext/api"
+	"pogod/queue/outbox"
 	"pogod/server/admin"
 	"pogod/server/config"
 	"pogod/server/definitions"
@@ -47,6 +48,7 @@ func (n *node) startPHP() (err error) {
 	handler.QueueOrder = func() []string { return n.current.Config().Queue.Order }
 	handler.KV = n.kv
 	handler.Steps = n.queue
+	handler.Outbox = outbox.New(n.queue)
 	handler.Taker = n.takers().Describe
 	n.queue.OnFail = n.runners.LogFailure
 	if n.progress != nil {

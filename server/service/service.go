@@ -15,6 +15,7 @@ import (
 	"context"
 	"io"
 
+	"pogod/queue/outbox"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
 	"pogod/server/admin"
@@ -42,6 +43,7 @@ type Service struct {
 	NodeAPI
 	*reload.Reloader
 	*bench.QueueKeeper
+	*outbox.API
 	status.Time
 }
 

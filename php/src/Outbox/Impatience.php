@@ -1,0 +1,54 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Outbox;
+
+use Closure;
+use Pogod\Pushes\Answer;
+
+/**
+ * Spares the application a node that takes long to fail, such as one without a quorum. Its rows are safe without it.
+ *
+ * @internal
+ */
+final class Impatience
+{
+    private const LONG_SECONDS = 1;
+
+    private readonly Pause $rest;
+    private string $failure = '';
+
+    /** @param Closure(string, array<string, mixed>): string $call stands for pogo_outbox */
+    public function __construct(private readonly Closure $call)
+    {
+        $this->rest = new Pause();
+    }
+
+    /**
+     * After a call that has failed slowly, it gives the same answer for three times as long, and asks nobody.
+     *
+     * @param array<string, mixed> $arguments
+     */
+    public function call(string $call, array $arguments): string
+    {
+        if (!$this->rest->isOver()) {
+            return $this->failure;
+        }
+
+        $began = Pause::clock();
+        $json = ($this->call)($call, $arguments);
+        $took = Pause::clock() - $began;
+        if ($took < self::LONG_SECONDS) {
+            return $json;
+        }
+
+        $said = json_decode($json, true, flags: JSON_THROW_ON_ERROR);
+        if (!isset($said['results']) && !Answer::of($said)->isDecided()) {
+            $this->failure = $json;
+            $this->rest->begin(3 * $took);
+        }
+
+        return $json;
+    }
+}

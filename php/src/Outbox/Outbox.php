@@ -1,0 +1,134 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Outbox;
+
+use Closure;
+use Pogod\Client;
+use Pogod\Pushes\Answer;
+use Pogod\Pushes\Block;
+use Pogod\Pushes\Portion;
+use Pogod\Pushes\Push;
+use Throwable;
+
+/**
+ * The outbox of one database connection. The packages for Laravel and Symfony give it their pushes, and tell it of the
+ * end of each transaction. DESIGN.md gives the reasons.
+ *
+ * @internal
+ */
+final class Outbox
+{
+    public readonly Table $table;
+    public readonly Sweeper $sweeper;
+
+    private readonly Node $node;
+    private readonly Complaints $complaints;
+    private readonly DirectSender $direct;
+
+    /** Of the rows that were written since the last transaction ended. */
+    private ?Keys $keys = null;
+
+    /** @param Closure(Throwable): void $log gets the errors that no caller gets */
+    public function __construct(private readonly Database $database, private readonly Client $client, Closure $log)
+    {
+        $this->table = new Table($database);
+        $this->complaints = new Complaints($log);
+        $this->node = new Node((new Impatience($client->outbox(...)))->call(...), $database);
+        $this->direct = new DirectSender($database, $this->node, $this->complaints);
+        $this->sweeper = new Sweeper($database, new Node($client->outbox(...), $database), $this->complaints);
+    }
+
+    /**
+     * Makes a push in the way that fits: as a row of the open transaction, with the running step, with the open Block,
+     * or at once. The answer has no id unless the job exists.
+     *
+     * @throws Throwable as write() does
+     */
+    public function push(Push $push): Answer
+    {
+        if ($this->database->inTransaction()) {
+            return $this->write([$push]);
+        }
+        if (Block::isInStep()) {
+            $json = $this->client->push($push->queue, $push->payload, $push->options);
+
+            return Answer::of(json_decode($json, true, flags: JSON_THROW_ON_ERROR));
+        }
+        if (Block::isOpen()) {
+            Block::hold($this->direct, $push);
+
+            return Answer::later();
+        }
+
+        return $this->direct->send([$push])[0];
+    }
+
+    /**
+     * Makes pushes rows of the open transaction. If it is known that one can never be made, it writes nothing, and
+     * returns that refusal.
+     *
+     * @param list<Push> $pushes
+     *
+     * @throws Throwable what the database throws
+     */
+    public function write(array $pushes): Answer
+    {
+        $refusal = $this->refusalOf($pushes);
+        if ($refusal) {
+            return $refusal;
+        }
+
+        $this->keys ??= new Keys();
+        $rows = [];
+        foreach ($pushes as $push) {
+            $rows[$this->keys->next()] = $push;
+        }
+        $this->table->insert($rows);
+
+        return Answer::later();
+    }
+
+    /**
+     * Pushes the rows of the transaction that has ended, and does not throw. It reads them back, because only the
+     * database knows which of them a savepoint or an error has taken away. Without this call, the sweeper pushes them.
+     */
+    public function committed(): void
+    {
+        $keys = $this->keys;
+        $this->keys = null;
+        if ($keys === null) {
+            return;
+        }
+
+        try {
+            Block::flush();
+            (new Relay($this->table, $this->node, $keys->span()->dueAt(0)))->run();
+        } catch (Throwable $e) {
+            $this->complaints->add($e);
+        }
+    }
+
+    /** Call it when the whole transaction is rolled back. */
+    public function rolledBack(): void
+    {
+        $this->keys = null;
+    }
+
+    /** @param list<Push> $pushes */
+    private function refusalOf(array $pushes): ?Answer
+    {
+        for ($checked = 0; $checked < count($pushes);) {
+            foreach ($this->node->check(array_slice($pushes, $checked, Portion::MOST_JOBS)) as $answer) {
+                $refusal = $answer->isDecided() ? $answer : Table::faultOf($pushes[$checked]);
+                if ($refusal && !$refusal->isAccepted()) {
+                    return $refusal;
+                }
+                $checked++;
+            }
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,51 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Outbox;
+
+/**
+ * Lets the node forget the receipts whose rows are surely gone.
+ *
+ * @internal
+ */
+final class Receipts
+{
+    /** A push outside a transaction has so many seconds to become a row, after its answer was lost. */
+    public const KEPT = 300;
+
+    /** Each forgetting makes some pushers read their rows again. So less than a full page waits for so many seconds. */
+    private const SECONDS_BETWEEN = 30;
+
+    private readonly Pause $pause;
+
+    /** @param float $kept the seconds for which a receipt is kept at least */
+    public function __construct(
+        private readonly Table $table,
+        private readonly Node $node,
+        private readonly float $kept = self::KEPT,
+    ) {
+        $this->pause = new Pause();
+    }
+
+    /**
+     * Forgets the oldest. False: no more are due.
+     *
+     * @throws NodeAway
+     */
+    public function step(): bool
+    {
+        $old = $this->node->receipts($this->kept);
+        $mayWait = !$old['more'] && !$this->pause->isOver();
+        if ($old['keys'] === [] || $mayWait) {
+            return false;
+        }
+
+        // A row with a receipt has been pushed. The read spares SQLite a lock if there is none.
+        $this->table->delete($this->table->existing($old['keys']));
+        $this->node->forget($old['up_to']);
+        $this->pause->begin(min($this->kept, self::SECONDS_BETWEEN));
+
+        return $old['more'];
+    }
+}

@@ -1,0 +1,66 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Outbox;
+
+/**
+ * Some rows of the table, as a condition of SQL.
+ *
+ * @internal
+ */
+final class Span
+{
+    /** @param list<int|string> $values for the question marks */
+    private function __construct(public readonly string $sql, public readonly array $values)
+    {
+    }
+
+    public static function all(): self
+    {
+        return new self('1 = 1', []);
+    }
+
+    public static function between(string $first, string $last): self
+    {
+        return new self('id BETWEEN ? AND ?', [$first, $last]);
+    }
+
+    /** The rows that their own process is not about to push. Its clock may be ahead, so that is no upper bound. */
+    public static function leftBehind(float $now): self
+    {
+        return new self('id NOT BETWEEN ? AND ?', [Keys::at($now - 1), Keys::at($now + 1)]);
+    }
+
+    public function after(string $key): self
+    {
+        return $this->and('id > ?', [$key]);
+    }
+
+    public function dueAt(int $milliseconds): self
+    {
+        return $this->and('retry_at <= ?', [$milliseconds]);
+    }
+
+    /** @param list<string> $hashes of queues, see Row::hashOf() */
+    public function withoutQueues(array $hashes): self
+    {
+        return $hashes === [] ? $this : $this->and('queue_hash NOT IN ' . self::marks($hashes), $hashes);
+    }
+
+    /**
+     * @param non-empty-list<mixed> $values
+     *
+     * @return string such as "(?, ?)"
+     */
+    public static function marks(array $values): string
+    {
+        return '(' . str_repeat('?, ', count($values) - 1) . '?)';
+    }
+
+    /** @param list<int|string> $values */
+    private function and(string $sql, array $values): self
+    {
+        return new self("$this->sql AND $sql", [...$this->values, ...$values]);
+    }
+}

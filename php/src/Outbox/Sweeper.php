@@ -1,0 +1,184 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Outbox;
+
+use Closure;
+use LogicException;
+use Throwable;
+
+/**
+ * Pushes the rows that were left behind, lets receipts go, and tells the node what waits.
+ *
+ * Every node may run one. The node leases the outbox to one of them, but only to save work: two at once do no harm.
+ *
+ * @internal
+ */
+final class Sweeper
+{
+    // In seconds. A lease lasts for 5.
+    private const BETWEEN_SWEEPS = 1;
+    private const BETWEEN_REPORTS = 1.5;
+    private const LONGEST_SWEEP = 1;
+    private const STAND_IN_AFTER = 8;
+
+    private readonly Table $table;
+    private readonly Receipts $receipts;
+    private readonly Pause $untilReport;
+    private readonly Pause $untilCount;
+    private readonly Pause $untilStandIn;
+
+    private ?Summary $summary = null;
+
+    /** The pass that the last sweep had no time to finish. */
+    private ?Relay $pass = null;
+
+    /** @param float $receiptsKept seconds, see Receipts */
+    public function __construct(
+        private readonly Database $database,
+        private readonly Node $node,
+        private readonly Complaints $complaints,
+        float $receiptsKept = Receipts::KEPT,
+    ) {
+        $this->table = new Table($database);
+        $this->receipts = new Receipts($this->table, $node, $receiptsKept);
+        $this->untilReport = new Pause();
+        $this->untilCount = new Pause();
+        $this->untilStandIn = new Pause();
+    }
+
+    /**
+     * The loop of a process that does nothing else.
+     *
+     * @param list<self>           $sweepers
+     * @param Closure(float): bool $sleep    waits for so many seconds; false: the loop is to end
+     */
+    public static function loop(array $sweepers, Closure $sleep): void
+    {
+        for ($isBehind = true; $sleep($isBehind ? 0.0 : self::BETWEEN_SWEEPS);) {
+            $isBehind = in_array(true, array_map(static fn (self $one): bool => $one->sweep(), $sweepers), true);
+        }
+    }
+
+    /** Sweeps for up to a second, unless another sweeper has the outbox, and does not throw. True: more is left. */
+    public function sweep(): bool
+    {
+        $pass = $this->pass;
+        $this->pass = null;
+
+        try {
+            return !$this->database->inTransaction() && $this->lease() && $this->work($pass);
+        } catch (Throwable $e) {
+            $this->complaints->add($e);
+
+            return false;
+        }
+    }
+
+    /** For a worker between two jobs: sweeps if nobody has done so for a while. It does not throw. */
+    public function standIn(): void
+    {
+        if (!$this->untilStandIn->isOver()) {
+            return;
+        }
+        $this->untilStandIn->begin(self::BETWEEN_SWEEPS);
+
+        try {
+            $isNeglected = ($this->sweptAgo() ?? INF) > self::STAND_IN_AFTER;
+        } catch (NodeAway) {
+            return;
+        }
+        if ($isNeglected) {
+            $this->sweep();
+            $this->pass = null;
+        }
+    }
+
+    /**
+     * For a command: tries each row now, whoever has the outbox.
+     *
+     * @throws Throwable NodeAway, or what the database throws
+     */
+    public function sweepAll(): void
+    {
+        if ($this->database->inTransaction()) {
+            throw new LogicException('An outbox cannot be swept within a transaction.');
+        }
+
+        while ($this->receipts->step()) {
+        }
+        (new Relay($this->table, $this->node, Span::all()))->run();
+        $this->node->sweep(self::name(), $this->table->summary());
+    }
+
+    /**
+     * The seconds since any sweeper has reported, or null if none has.
+     *
+     * @throws NodeAway
+     */
+    public function sweptAgo(): ?float
+    {
+        return $this->node->look()['swept_ago'];
+    }
+
+    private static function name(): string
+    {
+        return substr(rawurlencode((string) gethostname()), 0, 200) . ':' . getmypid();
+    }
+
+    /** Takes or renews the lease, with a report. False: another sweeper has it. */
+    private function lease(): bool
+    {
+        $holder = $this->node->look()['sweeper'];
+        if ($holder !== '' && $holder !== self::name()) {
+            return false;
+        }
+        if ($holder !== '' && !$this->untilReport->isOver()) {
+            return true;
+        }
+
+        $this->untilReport->begin(self::BETWEEN_REPORTS);
+
+        return $this->node->sweep(self::name(), $this->summary());
+    }
+
+    /** Counting reads the whole table, so it gets at most a tenth of the time. */
+    private function summary(): Summary
+    {
+        if ($this->summary === null || $this->untilCount->isOver()) {
+            $began = Pause::clock();
+            $this->summary = $this->table->summary();
+            $this->untilCount->begin(9 * (Pause::clock() - $began));
+        }
+
+        return $this->summary;
+    }
+
+    /** Receipts come first, because at their limit no row is pushed. True: more is to be done. */
+    private function work(?Relay $pass): bool
+    {
+        $moreReceipts = self::repeat($this->receipts->step(...));
+
+        $pass ??= new Relay($this->table, $this->node, Span::leftBehind(microtime(true))->dueAt(Row::now()));
+        $moreRows = self::repeat($pass->step(...));
+        $this->pass = $moreRows ? $pass : null;
+
+        return $moreReceipts || $moreRows;
+    }
+
+    /**
+     * Repeats a step for half of a sweep's time. True: it has more to do.
+     *
+     * @param Closure(): bool $step
+     */
+    private static function repeat(Closure $step): bool
+    {
+        $time = Pause::of(self::LONGEST_SWEEP / 2);
+        do {
+            $more = $step();
+        } while ($more && !$time->isOver());
+
+        return $more;
+    }
+}

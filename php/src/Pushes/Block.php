@@ -1,0 +1,228 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Pushes;
+
+use Fiber;
+use Pogod\FailedPush;
+use Pogod\PushesFailed;
+use Throwable;
+use WeakReference;
+
+/**
+ * Holds the pushes of a call of together(), and sends them in few commits.
+ *
+ * A block belongs to its fiber and its process. Nobody else would wait for its end, so their pushes go at once.
+ *
+ * @internal
+ */
+final class Block
+{
+    /** @var array<int, WeakReference<self>> the innermost block of each fiber; weak, so that exit() destroys it */
+    private static array $open = [];
+
+    private static bool $endsAtShutdown = false;
+
+    private readonly int|false $pid;
+    private bool $holds = true;
+
+    /** @var list<array{Sender, non-empty-list<Push>}> the pushes that wait, in runs of one sender */
+    private array $runs = [];
+
+    private int $heldJobs = 0;
+    private int $heldBytes = 0;
+
+    private int $sent = 0;
+    private int $failed = 0;
+
+    /** @var list<FailedPush> */
+    private array $failures = [];
+
+    /** The first that Push::$then has thrown. */
+    private ?Throwable $error = null;
+
+    private function __construct()
+    {
+        $this->pid = getmypid();
+    }
+
+    public function __destruct()
+    {
+        $this->endUnseen();
+    }
+
+    /**
+     * @template T
+     *
+     * @param callable(): T $work
+     *
+     * @return T
+     *
+     * @throws PushesFailed
+     */
+    public static function run(callable $work): mixed
+    {
+        self::flush();
+        self::endAtShutdown();
+
+        $fiber = self::fiber();
+        $outer = self::$open[$fiber] ?? null;
+        $block = new self();
+        self::$open[$fiber] = WeakReference::create($block);
+
+        try {
+            return $work();
+        } finally {
+            unset(self::$open[$fiber]);
+            if ($outer) {
+                self::$open[$fiber] = $outer;
+            }
+            $block->end();
+        }
+    }
+
+    /** Whether hold() may be called. A step holds its pushes itself, and keeps them with its result. */
+    public static function isOpen(): bool
+    {
+        return self::current()?->holds && !self::isInStep();
+    }
+
+    public static function isInStep(): bool
+    {
+        return function_exists('pogo_queue_collecting') && \pogo_queue_collecting();
+    }
+
+    public static function hold(Sender $sender, Push $push): void
+    {
+        $block = self::current();
+        $last = count($block->runs) - 1;
+        if ($last >= 0 && $block->runs[$last][0] === $sender) {
+            $block->runs[$last][1][] = $push;
+        } else {
+            $block->runs[] = [$sender, [$push]];
+        }
+
+        $block->heldJobs++;
+        $block->heldBytes += strlen($push->payload);
+        if ($block->heldJobs >= Portion::MOST_JOBS || $block->heldBytes >= Portion::MOST_BYTES) {
+            $block->send();
+        }
+    }
+
+    /** Sends what is held, for a call that must not overtake it. A failure is still thrown at the block's end. */
+    public static function flush(): void
+    {
+        self::current()?->send();
+    }
+
+    /** Sends what is held, and holds nothing more. It is for a script that may be killed before its block ends. */
+    public static function stopHolding(): void
+    {
+        $block = self::current();
+        if ($block) {
+            $block->holds = false;
+            $block->send();
+        }
+    }
+
+    private static function current(): ?self
+    {
+        $block = self::$open === [] ? null : (self::$open[self::fiber()] ?? null)?->get();
+
+        return $block && $block->pid === getmypid() ? $block : null;
+    }
+
+    private static function fiber(): int
+    {
+        $fiber = Fiber::getCurrent();
+
+        return $fiber ? spl_object_id($fiber) : 0;
+    }
+
+    /** A fatal error runs neither finally nor a destructor. */
+    private static function endAtShutdown(): void
+    {
+        if (self::$endsAtShutdown) {
+            return;
+        }
+
+        self::$endsAtShutdown = true;
+        register_shutdown_function(static function (): void {
+            foreach (self::$open as $block) {
+                $block->get()?->endUnseen();
+            }
+        });
+    }
+
+    /** Ends a block whose caller is gone. */
+    private function endUnseen(): void
+    {
+        try {
+            $this->end();
+        } catch (Throwable $e) {
+            error_log($e->getMessage());
+        }
+    }
+
+    private function end(): void
+    {
+        $this->holds = false;
+        if ($this->pid !== getmypid()) {
+            return;
+        }
+        $this->send();
+
+        $error = $this->failed > 0 ? new PushesFailed($this->failures, $this->failed, $this->sent) : $this->error;
+        $this->failed = 0;
+        $this->error = null;
+        if ($error) {
+            throw $error;
+        }
+    }
+
+    private function send(): void
+    {
+        $runs = $this->runs;
+        $this->runs = [];
+        $this->heldJobs = 0;
+        $this->heldBytes = 0;
+
+        // All are sent first, because what takes an answer may push again.
+        $answers = array_map(static fn (array $run): array => self::sendRun(...$run), $runs);
+        foreach ($runs as $i => [, $pushes]) {
+            array_map($this->take(...), $pushes, $answers[$i]);
+        }
+    }
+
+    /**
+     * A step that has begun meanwhile must not get these pushes.
+     *
+     * @param non-empty-list<Push> $pushes
+     *
+     * @return non-empty-list<Answer>
+     */
+    private static function sendRun(Sender $sender, array $pushes): array
+    {
+        $send = static fn (): array => $sender->send($pushes);
+
+        return self::isInStep() ? \pogo_queue_uncollected($send) : $send();
+    }
+
+    private function take(Push $push, Answer $answer): void
+    {
+        if (!$answer->isAccepted()) {
+            $this->failed++;
+            if ($this->failed <= PushesFailed::MOST_LISTED) {
+                $this->failures[] = FailedPush::of($this->sent, $push, $answer);
+            }
+        }
+        $this->sent++;
+
+        try {
+            $push->then?->__invoke($answer);
+        } catch (Throwable $e) {
+            $this->error ??= $e;
+        }
+    }
+}

@@ -1,0 +1,22 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Pushes;
+
+/**
+ * Makes the pushes that a Block has held.
+ *
+ * @internal
+ */
+interface Sender
+{
+    /**
+     * Makes pushes in their order, and does not throw.
+     *
+     * @param non-empty-list<Push> $pushes
+     *
+     * @return non-empty-list<Answer> one for each push
+     */
+    public function send(array $pushes): array;
+}

@@ -1,0 +1,165 @@
+// Package outbox reads and answers the JSON of pogo_outbox, and of pogo_queue_push_each, which its push extends.
+// The link and the HTTP API carry the same documents. php/stubs/pogo-outbox.php describes them.
+package outbox
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"unicode/utf8"
+
+	"pogod/internal/command"
+	"pogod/internal/jsontext"
+	"pogod/queue/client"
+)
+
+// API answers the calls. Its errors are those of package client, and an OptionError for a body that it cannot read.
+type API struct{ client *client.Client }
+
+// New returns the API of a node's client.
+func New(c *client.Client) *API { return &API{c} }
+
+// Results is the answer to several pushes. If one of them was refused, Code and Message are about the first such one.
+type Results struct {
+	OK      bool         `json:"ok"`
+	Code    command.Code `json:"code"`
+	Message string       `json:"message,omitzero"`
+	Results []Result     `json:"results"` // in the order of the pushes
+}
+
+// Result is the answer to one of several pushes.
+type Result struct {
+	OK        bool         `json:"ok"`
+	ID        string       `json:"id,omitzero"`
+	Duplicate bool         `json:"duplicate,omitzero"`
+	Code      command.Code `json:"code"`
+	Message   string       `json:"message,omitzero"`
+	Invalid   bool         `json:"invalid,omitzero"` // an option is wrong, so no repeat can help
+}
+
+// push is an entry of "pushes".
+type push struct {
+	Queue   *string `json:"queue"`
+	Payload *string `json:"payload"`
+	Options any     `json:"options"`
+}
+
+// AnswerPushEach answers pogo_queue_push_each.
+func (a *API) AnswerPushEach(ctx context.Context, body []byte, origin command.Origin) (*Results, error) {
+	var args struct {
+		Pushes []push `json:"pushes"`
+	}
+	if err := decode(body, &args); err != nil {
+		return nil, err
+	}
+
+	list, err := readPushes(args.Pushes, origin)
+	if err != nil {
+		return nil, err
+	}
+	return list.answer(a.client.PushEach(ctx, list.valid))
+}
+
+// maxValues bounds the keys and values of a body. Decoded, each takes many times its bytes.
+const maxValues = 200 * command.MaxRecords
+
+func decode(body []byte, into any) error {
+	if jsontext.HasMoreValues(body, maxValues) {
+		return client.ErrTooMany
+	}
+
+	d := json.NewDecoder(bytes.NewReader(body))
+	d.DisallowUnknownFields()
+	err := d.Decode(into)
+	wrongType, isWrongType := errors.AsType[*json.UnmarshalTypeError](err)
+	switch {
+	case isWrongType:
+		return client.OptionError(fmt.Sprintf("%q cannot be a JSON %.20s", wrongType.Field, wrongType.Value))
+	case err != nil:
+		return client.OptionError(fmt.Sprintf("the arguments cannot be read: %.200s", err))
+	case len(bytes.TrimSpace(body[d.InputOffset():])) > 0:
+		return client.OptionError("the arguments must be one JSON object")
+	case !utf8.Valid(body) || jsontext.HasLoneSurrogate(body): // the decoder has replaced those
+		return client.OptionError(`the arguments must be UTF-8, without a lone \ud800`)
+	}
+	return nil
+}
+
+// pushList has the pushes of a call. One with a wrong option must not hold back the others.
+type pushList struct {
+	outcomes []client.Outcome // of all; so far only the errors of wrong options
+	valid    []client.OnePush
+	places   []int // of the valid ones among all
+}
+
+func readPushes(all []push, origin command.Origin) (*pushList, error) {
+	if len(all) > command.MaxRecords {
+		return nil, client.ErrTooMany
+	}
+
+	list := &pushList{outcomes: make([]client.Outcome, len(all))}
+	for i, p := range all {
+		if p.Queue == nil || p.Payload == nil {
+			return nil, client.OptionError(fmt.Sprintf(`push %d must have the strings "queue" and "payload"`, i))
+		}
+
+		options, err := readOptions(p.Options)
+		if err != nil {
+			list.outcomes[i].Err = err
+			continue
+		}
+		options.Origin = origin
+		list.valid = append(list.valid, client.OnePush{Queue: *p.Queue, Payload: []byte(*p.Payload), Options: options})
+		list.places = append(list.places, i)
+	}
+	return list, nil
+}
+
+// readOptions takes a null option for one that is not given.
+func readOptions(value any) (client.PushOptions, error) {
+	given, isObject := value.(map[string]any)
+	items, isList := value.([]any)
+	isEmpty := value == nil || (isList && len(items) == 0) // PHP encodes an empty array as a list
+	if !isObject && !isEmpty {
+		return client.PushOptions{}, client.OptionError("options must have names, as in ['delay' => 5]")
+	}
+
+	maps.DeleteFunc(given, func(_ string, value any) bool { return value == nil })
+	return client.ParseOptions(given)
+}
+
+// answer takes the outcomes of the valid pushes, or the error of them all.
+func (l *pushList) answer(outcomes []client.Outcome, err error) (*Results, error) {
+	if err != nil {
+		return nil, err
+	}
+	for i, place := range l.places {
+		l.outcomes[place] = outcomes[i]
+	}
+
+	doc := &Results{OK: true, Code: command.Accepted, Results: make([]Result, len(l.outcomes))}
+	for i, outcome := range l.outcomes {
+		r := resultOf(outcome)
+		doc.Results[i] = r
+		if doc.OK && !r.OK {
+			doc.OK = false
+			doc.Code, doc.Message = r.Code, fmt.Sprintf("push %d: %s", i, r.Message)
+		}
+	}
+	return doc, nil
+}
+
+func resultOf(o client.Outcome) Result {
+	r := Result{OK: o.Err == nil, Duplicate: o.Duplicate, Code: client.Code(o.Err)}
+	if o.Count > 0 {
+		r.ID = o.ID.String()
+	}
+	if o.Err != nil {
+		r.Message = o.Err.Error()
+		_, r.Invalid = errors.AsType[client.OptionError](o.Err)
+	}
+	return r
+}

@@ -1,0 +1,185 @@
+package queue
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+	"pogod/storage"
+)
+
+// Outboxes are the outboxes and their receipts in a transaction. Nothing of them is in memory.
+type Outboxes struct{ Tx *storage.Tx }
+
+var (
+	outboxesBucket     = []byte("outboxes")
+	receiptsBucket     = []byte("receipts")
+	receiptLinesBucket = []byte("receipt-lines")
+	outboxSettingsKey  = []byte("outboxes")
+)
+
+// outboxSettings is what all outboxes share. Two names may stand for one table, so they share the round too.
+type outboxSettings struct {
+	round    uint64 // how often receipts were forgotten
+	outboxes uint64
+}
+
+func (s *outboxSettings) fields() tagged.Fields { return tagged.Fields{1: &s.round, 2: &s.outboxes} }
+
+// Round returns the number that the push of a row must have.
+func (bs Outboxes) Round() (uint64, error) {
+	s, err := bs.settings()
+	return s.round, err
+}
+
+// Find returns an outbox. One that does not exist has only its name.
+func (bs Outboxes) Find(name string) (box Outbox, exists bool, err error) {
+	box.Name = name
+	v, err := bs.get(outboxesBucket, []byte(name))
+	if v == nil {
+		return box, false, err
+	}
+	err = box.fields().Decode(v)
+	return box, true, err
+}
+
+// All returns the outboxes by name.
+func (bs Outboxes) All() (all []Outbox, err error) {
+	err = bs.Tx.Each(outboxesBucket, func(name, v []byte) error {
+		box := Outbox{Name: string(name)}
+		err := box.fields().Decode(v)
+		all = append(all, box)
+		return err
+	})
+	return all, err
+}
+
+// OldReceipts returns the oldest receipts of an outbox, at most MaxRecords, up to the first that is younger than age.
+func (bs Outboxes) OldReceipts(name string, now int64, age time.Duration) ([]Receipt, error) {
+	return bs.oldest(name, func(r Receipt) bool { return apart(r.At, now) >= age })
+}
+
+// oldest returns the oldest receipts of an outbox, at most MaxRecords, up to the first that is not wanted.
+func (bs Outboxes) oldest(name string, wanted func(Receipt) bool) (all []Receipt, err error) {
+	lines, err := bs.Tx.Bucket(receiptLinesBucket)
+	if err != nil {
+		return nil, err
+	}
+
+	prefix, c := tagged.Item(nil, name), lines.Cursor()
+	k, v, err := c.Seek(prefix)
+	for ; err == nil && bytes.HasPrefix(k, prefix) && len(all) < command.MaxRecords; k, v, err = c.Next() {
+		r := Receipt{Place: binary.BigEndian.Uint64(k[len(prefix):])}
+		if err := r.fields().Decode(v); err != nil || !wanted(r) {
+			return all, err
+		}
+		all = append(all, r)
+	}
+	return all, err
+}
+
+// fields has the tags of a receipt in its line. Append-only.
+func (r *Receipt) fields() tagged.Fields { return tagged.Fields{1: &r.At, 2: &r.Key} }
+
+// answerFields has the tags of what a receipt keeps of its push's answer. Append-only.
+func answerFields(r *command.Result) tagged.Fields {
+	return tagged.Fields{1: &r.Job.Millis, 2: &r.Job.Seq, 3: &r.Duplicate}
+}
+
+func lineKey(outbox string, r Receipt) []byte {
+	return binary.BigEndian.AppendUint64(tagged.Item(nil, outbox), r.Place)
+}
+
+// receipt returns the answer to the push of a row.
+func (bs Outboxes) receipt(key string) (answer command.Result, found bool, err error) {
+	v, err := bs.get(receiptsBucket, []byte(key))
+	if v == nil {
+		return answer, false, err
+	}
+	answer.Code = command.Accepted
+	err = answerFields(&answer).Decode(v)
+	return answer, true, err
+}
+
+func (bs Outboxes) addReceipt(outbox string, r Receipt, answer command.Result) error {
+	return errors.Join(
+		bs.Tx.Put(receiptsBucket, []byte(r.Key), answerFields(&answer).Append(nil)),
+		bs.Tx.Put(receiptLinesBucket, lineKey(outbox, r), r.fields().Append(nil)))
+}
+
+func (bs Outboxes) deleteReceipts(outbox string, all []Receipt) (err error) {
+	bs.Tx.Scattered(1 + len(all)/10) // keys begin with a time, so neighbours in a line mostly share a page
+	for _, r := range all {
+		err = errors.Join(err, bs.drop(receiptsBucket, []byte(r.Key)), bs.drop(receiptLinesBucket, lineKey(outbox, r)))
+	}
+	return err
+}
+
+func (bs Outboxes) settings() (s outboxSettings, err error) {
+	v, err := bs.get(settingsBucket, outboxSettingsKey)
+	if err == nil {
+		err = s.fields().Decode(v)
+	}
+	return s, err
+}
+
+func (bs Outboxes) putSettings(s outboxSettings) error {
+	if s == (outboxSettings{}) {
+		return bs.drop(settingsBucket, outboxSettingsKey)
+	}
+	return bs.Tx.Put(settingsBucket, outboxSettingsKey, s.fields().Append(nil))
+}
+
+func (bs Outboxes) put(box *Outbox) error {
+	return bs.Tx.Put(outboxesBucket, []byte(box.Name), box.fields().Append(nil))
+}
+
+func (bs Outboxes) delete(name string) error { return bs.drop(outboxesBucket, []byte(name)) }
+
+func (bs Outboxes) get(bucket, key []byte) ([]byte, error) {
+	b, err := bs.Tx.Bucket(bucket)
+	if err != nil {
+		return nil, err
+	}
+	return b.Get(key)
+}
+
+func (bs Outboxes) drop(bucket, key []byte) error {
+	b, err := bs.Tx.Bucket(bucket)
+	if err != nil {
+		return err
+	}
+	return b.Delete(key)
+}
+
+// check compares the counts of outboxes and receipts with what is stored. It reads everything.
+func (bs Outboxes) check() error {
+	var counted, stored, lined uint64
+	all, errAll := bs.All()
+	for i := range all {
+		counted += all[i].Receipts
+	}
+
+	shared, errShared := bs.settings()
+	errStored := bs.Tx.Each(receiptsBucket, func(_, _ []byte) error {
+		stored++
+		return nil
+	})
+	errLined := bs.Tx.Each(receiptLinesBucket, func(_, _ []byte) error {
+		lined++
+		return nil
+	})
+	if err := errors.Join(errAll, errShared, errStored, errLined); err != nil {
+		return err
+	}
+
+	if shared.outboxes != uint64(len(all)) || stored != counted || lined != counted {
+		return fmt.Errorf("%w: %d of %d outboxes count %d receipts, %d are stored, and %d are in lines",
+			ErrInconsistent, len(all), shared.outboxes, counted, stored, lined)
+	}
+	return nil
+}
