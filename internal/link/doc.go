@@ -159,10 +159,10 @@
 //
 // # Outboxes
 //
-// Each answer is a code and JSON, or BadArgument. The arguments are JSON, which package queue/outbox reads.
+// Each answer is a code and JSON, or BadArgument.
 //
-//	PushEach  arguments, [origin]
-//	Outbox    call, arguments, [origin]
+//	PushEach  pushes, [origin]            as KeepStep has them, each with one payload
+//	Outbox    call, arguments, [origin]   the arguments are JSON, which package queue/outbox reads
 //
 // # Calls that are given up
 //

@@ -125,7 +125,7 @@ final class Client
     }
 
     /**
-     * Stands for `pogo_queue_push_each`.
+     * Stands for `pogo_queue_push_each`. Over HTTP, a payload that is not UTF-8 is a wrong entry.
      *
      * @param list<array{queue: string, payload: string, options?: array<string, mixed>}> $pushes
      */

@@ -35,7 +35,7 @@ function pogo_queue_ack_async(string $queue, string $deliveryId): int
  *     push. One with a wrong option has *failed* (5) and `"invalid":true`. If a push is not *accepted* (1), `ok` is
  *     false, and `code` and `message` are about the first such push. Without `results`, they are about all.
  *
- * @throws ValueError for a wrong entry, or a payload that is not UTF-8; nothing is pushed then
+ * @throws ValueError for a wrong entry; nothing is pushed then
  */
 function pogo_queue_push_each(array $pushes): string
 {

@@ -1,9 +1,7 @@
 package api
 
 import (
-	"encoding/json"
 	"errors"
-	"maps"
 	"strconv"
 
 	"pogod/internal/command"
@@ -13,24 +11,6 @@ import (
 	"pogod/queue/queuejson"
 	"pogod/queue/search"
 )
-
-// readOptions reads $options as the extension has encoded them. A null option counts as unset, so a
-// script can pass on optional values.
-func readOptions(text []byte) (client.PushOptions, error) {
-	if len(text) == 0 {
-		return client.PushOptions{}, nil
-	}
-	if len(text) > client.MaxOptions {
-		return client.PushOptions{}, client.ErrLongOptions
-	}
-
-	var given map[string]any
-	if json.Unmarshal(text, &given) != nil {
-		return client.PushOptions{}, client.OptionError("options must have names, as in ['delay' => 5]")
-	}
-	maps.DeleteFunc(given, func(_ string, value any) bool { return value == nil })
-	return client.ParseOptions(given)
-}
 
 // pushedJobs is the JSON of pogo_queue_push_many. With id in place of ids, it is what answerJob writes.
 type pushedJobs struct {
@@ -47,7 +27,7 @@ func (s *Server) pushWith(c *link.Conn, f *link.Fields) error {
 	if err := f.Done(); err != nil {
 		return err
 	}
-	o, err := readOptions(options)
+	o, err := client.ReadOptions(options)
 	if err != nil {
 		return s.refuse(c, err)
 	}
@@ -64,7 +44,7 @@ func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {
 	if err := errors.Join(f.Done(), list.Done()); err != nil {
 		return err
 	}
-	o, err := readOptions(options)
+	o, err := client.ReadOptions(options)
 	if err != nil {
 		return s.refuse(c, err)
 	}

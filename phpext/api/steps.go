@@ -121,7 +121,7 @@ func readPushes(f *link.Fields) (all []client.StepPush, err error) {
 			return nil, err
 		}
 
-		push.Options, err = readOptions(f.Bytes())
+		push.Options, err = client.ReadOptions(f.Bytes())
 		if err != nil {
 			return nil, fmt.Errorf("push %d: %w", len(all), err)
 		}

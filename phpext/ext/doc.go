@@ -12,13 +12,14 @@
 //	7   web.c         pages
 //	7   turn.c        PHP's thread takes its pages itself
 //	7   loop.c        pogo_worker_wait and the other functions for the loop of a framework
+//	7   steps.c       the functions for steps, sleeps and signals
 //	6   worker.c      frankenphp_handle_request, attempts, the end of a script
 //	6   functions.c   the functions of section Queue
 //	6   locks.c       the functions of section Locks and values
 //	6   reserve.c     pogo_queue_reserve, and the end of what a request holds
 //	6   settle.c      pogo_queue_settle_many
-//	6   steps.c       the functions for steps, sleeps and signals
-//	6   outbox.c      pogo_queue_push_each and pogo_outbox
+//	6   outbox.c      pogo_outbox
+//	6   pushes.c      lists of pushes, and pogo_queue_push_each
 //	5   dispatch.c    the functions of section Dispatch, the results of a pool's processes
 //	5   websocket.c   the functions of section WebSocket
 //	5   answer.c      the node's JSON, or the refusal that the extension gives in its place

@@ -63,7 +63,7 @@ FUNCTION(pogo_queue_signal_key, IS_STRING, 3,
          STRING(queue) STRING(uniqueKey) STRING(name) OPTIONAL(IS_STRING, value, "'true'"))
 FUNCTION(pogo_queue_restart_failed, IS_STRING, 2, STRING(queue) STRING(failedId))
 
-/* Pushes in company: outbox.c */
+/* Several pushes in a commit: pushes.c and outbox.c */
 FUNCTION(pogo_queue_push_each, IS_STRING, 1, ARRAY(pushes))
 FUNCTION(pogo_outbox, IS_STRING, 2, STRING(call) ARRAY(arguments))
 

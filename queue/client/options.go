@@ -1,6 +1,7 @@
 package client
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"math"
@@ -38,33 +39,52 @@ type option struct {
 	read func(value any) (ok bool)
 }
 
+// ReadOptions is ParseOptions for $options as PHP has encoded them. A null option counts as unset, so a script can pass
+// on optional values.
+func ReadOptions(text []byte) (PushOptions, error) {
+	if len(text) == 0 || string(text) == "[]" { // PHP encodes an empty array as a list
+		return PushOptions{}, nil
+	}
+	if len(text) > MaxOptions {
+		return PushOptions{}, ErrLongOptions
+	}
+
+	var given map[string]any
+	if json.Unmarshal(text, &given) != nil {
+		return PushOptions{}, OptionError("options must have names, as in ['delay' => 5]")
+	}
+	maps.DeleteFunc(given, func(_ string, value any) bool { return value == nil })
+	return ParseOptions(given)
+}
+
+// knownOptions makes the option of each name. Most pushes have few, so the others are never made.
+var knownOptions = map[string]func(o *PushOptions) option{
+	"delay":           func(o *PushOptions) option { return secondsOption(&o.Delay, 0) },
+	"priority":        func(o *PushOptions) option { return numberOption(&o.Priority, command.MaxPriority) },
+	"max_attempts":    func(o *PushOptions) option { return numberOption(&o.MaxAttempts, command.MaxTries) },
+	"max_crashes":     func(o *PushOptions) option { return numberOption(&o.MaxCrashes, command.MaxTries) },
+	"backoff":         func(o *PushOptions) option { return backoffOption(&o.Backoff) },
+	"timeout":         func(o *PushOptions) option { return secondsOption(&o.Timeout, time.Millisecond) },
+	"expires":         func(o *PushOptions) option { return secondsOption(&o.Expires, time.Millisecond) },
+	"unique_key":      func(o *PushOptions) option { return textOption(&o.UniqueKey, command.MaxKey) },
+	"unique_for":      func(o *PushOptions) option { return secondsOption(&o.UniqueFor, time.Millisecond) },
+	"idempotency_key": func(o *PushOptions) option { return textOption(&o.IdempotencyKey, command.MaxKey) },
+	"tags":            func(o *PushOptions) option { return tagsOption(&o.Tags) },
+	"name":            func(o *PushOptions) option { return textOption(&o.Name, command.MaxName) },
+	"group":           func(o *PushOptions) option { return textOption(&o.Group, command.MaxGroup) },
+	"each":            func(o *PushOptions) option { return eachOption(&o.Each) },
+}
+
 // ParseOptions reads options as encoding/json has decoded them into interfaces. It fails with an
 // OptionError.
 func ParseOptions(given map[string]any) (o PushOptions, err error) {
-	known := map[string]option{
-		"delay":           secondsOption(&o.Delay, 0),
-		"priority":        numberOption(&o.Priority, command.MaxPriority),
-		"max_attempts":    numberOption(&o.MaxAttempts, command.MaxTries),
-		"max_crashes":     numberOption(&o.MaxCrashes, command.MaxTries),
-		"backoff":         backoffOption(&o.Backoff),
-		"timeout":         secondsOption(&o.Timeout, time.Millisecond),
-		"expires":         secondsOption(&o.Expires, time.Millisecond),
-		"unique_key":      textOption(&o.UniqueKey, command.MaxKey),
-		"unique_for":      secondsOption(&o.UniqueFor, time.Millisecond),
-		"idempotency_key": textOption(&o.IdempotencyKey, command.MaxKey),
-		"tags":            tagsOption(&o.Tags),
-		"name":            textOption(&o.Name, command.MaxName),
-		"group":           textOption(&o.Group, command.MaxGroup),
-		"each":            eachOption(&o.Each),
-	}
-
 	for _, name := range slices.Sorted(maps.Keys(given)) {
-		option, ok := known[name]
+		newOption, ok := knownOptions[name]
 		if !ok {
-			all := strings.Join(slices.Sorted(maps.Keys(known)), ", ")
+			all := strings.Join(slices.Sorted(maps.Keys(knownOptions)), ", ")
 			return o, OptionError(fmt.Sprintf("unknown option %.40q: the options are %s", name, all))
 		}
-		if !option.read(given[name]) {
+		if option := newOption(&o); !option.read(given[name]) {
 			return o, OptionError(name + " must be " + option.must())
 		}
 	}

@@ -1,5 +1,5 @@
 // Package outbox reads and answers the JSON of pogo_outbox, and of pogo_queue_push_each, which its push extends.
-// The link and the HTTP API carry the same documents. php/stubs/pogo-outbox.php describes them.
+// The link and the HTTP API share it. php/stubs/pogo-outbox.php describes the documents.
 package outbox
 
 import (
@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"unicode/utf8"
 
 	"pogod/internal/command"
@@ -42,12 +41,19 @@ type Result struct {
 
 // push is an entry of "pushes".
 type push struct {
-	Queue   *string `json:"queue"`
-	Payload *string `json:"payload"`
-	Options any     `json:"options"`
+	Queue   *string         `json:"queue"`
+	Payload *string         `json:"payload"`
+	Options json.RawMessage `json:"options"`
 }
 
-// AnswerPushEach answers pogo_queue_push_each.
+// Push is a push whose options are still to be read.
+type Push struct {
+	Queue   string
+	Payload []byte
+	Options []byte // JSON
+}
+
+// AnswerPushEach is AnswerPushes for a body of JSON.
 func (a *API) AnswerPushEach(ctx context.Context, body []byte, origin command.Origin) (*Results, error) {
 	var args struct {
 		Pushes []push `json:"pushes"`
@@ -57,6 +63,15 @@ func (a *API) AnswerPushEach(ctx context.Context, body []byte, origin command.Or
 	}
 
 	list, err := readPushes(args.Pushes, origin)
+	if err != nil {
+		return nil, err
+	}
+	return list.answer(a.client.PushEach(ctx, list.valid))
+}
+
+// AnswerPushes answers pogo_queue_push_each.
+func (a *API) AnswerPushes(ctx context.Context, pushes []Push, origin command.Origin) (*Results, error) {
+	list, err := listOf(pushes, origin)
 	if err != nil {
 		return nil, err
 	}
@@ -95,40 +110,38 @@ type pushList struct {
 	places   []int // of the valid ones among all
 }
 
-func readPushes(all []push, origin command.Origin) (*pushList, error) {
+func readPushes(entries []push, origin command.Origin) (*pushList, error) {
+	all := make([]Push, len(entries))
+	for i, p := range entries {
+		if p.Queue == nil || p.Payload == nil {
+			return nil, client.OptionError(fmt.Sprintf(`push %d must have the strings "queue" and "payload"`, i))
+		}
+		all[i] = Push{*p.Queue, []byte(*p.Payload), p.Options}
+	}
+	return listOf(all, origin)
+}
+
+func listOf(all []Push, origin command.Origin) (*pushList, error) {
 	if len(all) > command.MaxRecords {
 		return nil, client.ErrTooMany
 	}
 
-	list := &pushList{outcomes: make([]client.Outcome, len(all))}
+	list := &pushList{outcomes: make([]client.Outcome, len(all)), valid: make([]client.OnePush, 0, len(all))}
+	var options client.PushOptions
+	var wrong error
 	for i, p := range all {
-		if p.Queue == nil || p.Payload == nil {
-			return nil, client.OptionError(fmt.Sprintf(`push %d must have the strings "queue" and "payload"`, i))
+		if i == 0 || !bytes.Equal(p.Options, all[i-1].Options) { // the jobs of a loop mostly have the same
+			options, wrong = client.ReadOptions(p.Options)
+			options.Origin = origin
 		}
 
-		options, err := readOptions(p.Options)
-		if err != nil {
-			list.outcomes[i].Err = err
-			continue
+		list.outcomes[i].Err = wrong
+		if wrong == nil {
+			list.valid = append(list.valid, client.OnePush{Queue: p.Queue, Payload: p.Payload, Options: options})
+			list.places = append(list.places, i)
 		}
-		options.Origin = origin
-		list.valid = append(list.valid, client.OnePush{Queue: *p.Queue, Payload: []byte(*p.Payload), Options: options})
-		list.places = append(list.places, i)
 	}
 	return list, nil
-}
-
-// readOptions takes a null option for one that is not given.
-func readOptions(value any) (client.PushOptions, error) {
-	given, isObject := value.(map[string]any)
-	items, isList := value.([]any)
-	isEmpty := value == nil || (isList && len(items) == 0) // PHP encodes an empty array as a list
-	if !isObject && !isEmpty {
-		return client.PushOptions{}, client.OptionError("options must have names, as in ['delay' => 5]")
-	}
-
-	maps.DeleteFunc(given, func(_ string, value any) bool { return value == nil })
-	return client.ParseOptions(given)
 }
 
 // answer takes the outcomes of the valid pushes, or the error of them all.

@@ -70,7 +70,9 @@ func (n *Node) ProposeAll(
 		return nil, command.ErrOutcomeUnknown
 	}
 	n.AnswerLate()
-	applied(results)
+	if applied != nil {
+		applied(results)
+	}
 	return results, nil
 }
 
