@@ -35,6 +35,8 @@ use ValueError;
  */
 final class Client
 {
+    private static ?NodeSender $nativeSender = null;
+
     private readonly ?Api $api;
     private readonly ?Queues $queues;
     private readonly ?Events $events;
@@ -96,11 +98,7 @@ final class Client
             return $this->pushNow($queue, $payload, $options);
         }
 
-        $this->sender ??= new NodeSender(
-            $this->pushEachNow(...),
-            fn (Push $push): string => $this->pushNow($push->queue, $push->payload, $push->options),
-        );
-        Block::hold($this->sender, new Push($queue, $payload, $options));
+        Block::hold($this->sender(), new Push($queue, $payload, $options));
 
         return '{"ok":true,"id":"","collected":true,"code":1}';
     }
@@ -353,6 +351,19 @@ final class Client
     public function kvClear(string $prefix = ''): string
     {
         return $this->store?->clear($prefix) ?? \pogo_kv_clear($prefix);
+    }
+
+    /** Pushes share a commit only if they have the same sender. With pogo.so, all clients have the same node. */
+    private function sender(): NodeSender
+    {
+        return $this->api === null ? self::$nativeSender ??= $this->newSender() : $this->sender ??= $this->newSender();
+    }
+
+    private function newSender(): NodeSender
+    {
+        $pushOne = fn (Push $push): string => $this->pushNow($push->queue, $push->payload, $push->options);
+
+        return new NodeSender($this->pushEachNow(...), $pushOne);
     }
 
     /** @param array<string, mixed> $options */

@@ -51,6 +51,12 @@ final class DatabaseServer
         return array_combine(self::KINDS, array_chunk(self::KINDS, 1));
     }
 
+    /** For PHPUnit: the kinds that have several writers at once. */
+    public static function servers(): array
+    {
+        return array_slice(self::kinds(), 1);
+    }
+
     /** Returns the name of an empty database. For SQLite that is its file. */
     public function create(): string
     {
@@ -69,7 +75,7 @@ final class DatabaseServer
     {
         return match ($this->kind) {
             'sqlite' => "sqlite:$database",
-            'mysql' => "mysql:unix_socket={$this->socket()};dbname=$database;user=$this->user",
+            'mysql' => "mysql:unix_socket={$this->socket()};dbname=$database;charset=utf8mb4;user=$this->user",
             'pgsql' => "pgsql:host=$this->dir;dbname=" . ($database ?: 'postgres') . ";user=$this->user",
         };
     }

@@ -23,6 +23,9 @@ interface Database
     /** The table's name as SQL has it. */
     public function table(): string;
 
+    /** True also for MariaDB. */
+    public function isMySql(): bool;
+
     /** It must not open a connection to find that out. */
     public function inTransaction(): bool;
 

@@ -112,7 +112,7 @@ final class Table
     public function delete(array $keys): void
     {
         foreach (array_chunk($keys, self::KEYS_IN_STATEMENT) as $some) {
-            $this->database->execute("DELETE FROM {$this->database->table()} WHERE id IN " . Span::marks($some), $some);
+            $this->database->execute($this->deletionOf($some), $some);
         }
     }
 
@@ -146,6 +146,27 @@ final class Table
                 . "WHERE refusal IS NOT NULL ORDER BY id LIMIT $most",
             [],
         ));
+    }
+
+    /**
+     * For a list of keys, InnoDB also locks rows beside them, and waits for the transactions that have written those.
+     * A join locks only the rows that it finds. ASCII compares with a column of any collation.
+     *
+     * @param non-empty-list<string> $keys
+     */
+    private function deletionOf(array $keys): string
+    {
+        $table = $this->database->table();
+        if (count($keys) === 1) {
+            return "DELETE FROM $table WHERE id = ?";
+        }
+        if (!$this->database->isMySql()) {
+            return "DELETE FROM $table WHERE id IN " . Span::marks($keys);
+        }
+
+        $list = implode(' UNION ALL ', array_fill(0, count($keys), 'SELECT CONVERT(? USING ascii) AS id'));
+
+        return "DELETE t FROM ($list) k STRAIGHT_JOIN $table t FORCE INDEX (PRIMARY) ON t.id = k.id";
     }
 
     /** @param non-empty-list<list<int|string>> $rows */

@@ -24,10 +24,10 @@ final class PdoDatabase implements Database
 
     public function createTable(): void
     {
-        $text = $this->pdo->getAttribute(PDO::ATTR_DRIVER_NAME) === 'mysql' ? 'longtext' : 'text';
+        [$text, $collation] = $this->isMySql() ? ['longtext', 'collate utf8mb4_danish_ci'] : ['text', ''];
         $this->pdo->exec("create table {$this->table()} (id varchar(42) primary key, queue_hash varchar(16) not null, "
             . "push $text not null, bytes integer not null, created_at bigint not null, "
-            . 'retry_at bigint not null default 0, refusal text)');
+            . "retry_at bigint not null default 0, refusal text) $collation");
     }
 
     /** Calls $act once, when the next statement that begins so has run. */
@@ -44,6 +44,11 @@ final class PdoDatabase implements Database
     public function table(): string
     {
         return self::TABLE;
+    }
+
+    public function isMySql(): bool
+    {
+        return $this->pdo->getAttribute(PDO::ATTR_DRIVER_NAME) === 'mysql';
     }
 
     public function inTransaction(): bool
