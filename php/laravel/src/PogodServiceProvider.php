@@ -12,6 +12,8 @@ use Illuminate\Console\Scheduling\CacheSchedulingMutex;
 use Illuminate\Contracts\Debug\ExceptionHandler;
 use Illuminate\Queue\Console\RestartCommand as StockRestartCommand;
 use Illuminate\Queue\Console\RetryCommand as StockRetryCommand;
+use Illuminate\Queue\Events\JobTimedOut;
+use Illuminate\Queue\Events\Looping;
 use Illuminate\Queue\Events\QueuePaused;
 use Illuminate\Queue\Events\QueueResumed;
 use Illuminate\Queue\QueueManager;
@@ -20,7 +22,9 @@ use Pogod\Laravel\Cache\SchedulingMutex;
 use Pogod\Laravel\Cache\Stores;
 use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Install\InstallCommand;
+use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Queue\Connector;
+use Pogod\Laravel\Queue\Detour;
 use Pogod\Laravel\Queue\FailedJobs;
 use Pogod\Laravel\Queue\Pauses;
 use Pogod\Laravel\Queue\RestartCommand;
@@ -54,6 +58,10 @@ final class PogodServiceProvider extends ServiceProvider
         $this->app['events']->listen(QueuePaused::class, [Pauses::class, 'paused']);
         $this->app['events']->listen(QueueResumed::class, [Pauses::class, 'resumed']);
         $this->app['events']->listen(CommandStarting::class, $this->checkWorker(...));
+        $this->app['events']->listen(JobTimedOut::class, static fn () => Detour::close());
+        if (Outboxes::areConfigured()) {
+            $this->app['events']->listen(Looping::class, static fn () => app(Outboxes::class)->standIn());
+        }
 
         if (!$this->app->routesAreCached()) {
             Routes::register($this->app['router']);
@@ -75,7 +83,9 @@ final class PogodServiceProvider extends ServiceProvider
             'driver' => 'pogod',
             'queue' => 'default',
             'worker' => Settings::given(),
+            'outbox' => env(Outboxes::VARIABLE),
         ]);
+        $this->app->instance(Outboxes::class, new Outboxes());
 
         $this->callAfterResolving('queue', function (QueueManager $queues) {
             $queues->addConnector('pogod', fn () => new Connector());

@@ -63,7 +63,8 @@ final class WithoutExtension
         );
     }
 
-    private static function newClient(): Client
+    /** It uses the extension where it can. */
+    public static function newClient(): Client
     {
         self::loadClient();
         $config = config('services.pogod');
@@ -99,6 +100,18 @@ final class WithoutExtension
                 require $file;
             }
         });
+    }
+
+    /** Loads a class that an older pogod/pogod lacks. */
+    public static function require(string $class): void
+    {
+        self::loadClient();
+        if (!class_exists($class)) {
+            throw new PogodException(
+                'The package pogod/laravel is newer than pogod/pogod: upgrade that too.',
+                PogodException::UNAVAILABLE,
+            );
+        }
     }
 
     /** Pages and commands have different working directories. */

@@ -7,8 +7,10 @@ namespace Pogod\Laravel\Queue;
 use Closure;
 use Illuminate\Bus\DebounceLock;
 use Illuminate\Bus\UniqueLock;
+use Illuminate\Cache\DatabaseStore;
 use Illuminate\Contracts\Container\Container;
 use Illuminate\Contracts\Queue\ShouldBeUnique;
+use Illuminate\Database\Connection;
 use Illuminate\Events\CallQueuedListener;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\ChildLocks;
@@ -23,6 +25,7 @@ use Throwable;
 final class DispatchLock
 {
     private bool $pending = true;
+    private bool $freesInDoubt = false;
 
     public function __construct(private readonly Container $container, private readonly mixed $job)
     {
@@ -34,7 +37,7 @@ final class DispatchLock
      */
     public function __destruct()
     {
-        if (!empty($this->job->uniqueLockOwner) || !empty($this->job->debounceOwner)) {
+        if ($this->freesInDoubt || !empty($this->job->uniqueLockOwner) || !empty($this->job->debounceOwner)) {
             $this->free();
         }
     }
@@ -73,6 +76,29 @@ final class DispatchLock
         if ($this->holdsUniqueLock()) {
             ChildLocks::noteHeldBy($this->job);
         }
+    }
+
+    /** Frees the lock of a push that is dropped, also where Laravel has noted no owner. */
+    public function freeIfDropped(): void
+    {
+        $this->freesInDoubt = true;
+    }
+
+    /** False if there is no lock, or if it is a row of that connection. After a rollback that row is another job's. */
+    public function outlivesRollbackOf(Connection $connection): bool
+    {
+        if (!empty($this->job->debounceOwner)) {
+            return true;
+        }
+        if (!$this->holdsUniqueLock()) {
+            return false;
+        }
+
+        $cache = method_exists($this->job, 'uniqueVia') ? $this->job->uniqueVia() : null;
+        $store = ($cache ?? $this->container->make('cache.store'))->getStore();
+
+        return !$store instanceof DatabaseStore
+            || (fn () => $this->lockConnection ?? $this->connection)->call($store) !== $connection;
     }
 
     /** Leaves the lock to its job. */

@@ -43,13 +43,17 @@ final class Node
         return $answer;
     }
 
-    /** Answers as pogo_queue_push_with. */
+    /** Answers as pogo_queue_push_with, also within together(). */
     public static function push(string $queue, string $payload, array $options): string
     {
+        Held::flush();
         $client = WithoutExtension::client();
 
-        return self::evenIfOlder($options, fn (array $options) => $client?->push($queue, $payload, $options)
-            ?? pogo_queue_push_with($queue, $payload, $options));
+        return self::evenIfOlder($options, fn (array $options) => match (true) {
+            $client === null => pogo_queue_push_with($queue, $payload, $options),
+            Held::isOpen() => $client->pushNow($queue, $payload, $options),
+            default => $client->push($queue, $payload, $options),
+        });
     }
 
     /**
@@ -58,6 +62,7 @@ final class Node
      */
     public static function pushMany(string $queue, array $payloads, array $options): ?string
     {
+        Held::flush();
         $client = WithoutExtension::client();
         $push = fn (array $options): string => $client?->pushMany($queue, $payloads, $options)
             ?? pogo_queue_push_many($queue, $payloads, $options);
@@ -104,6 +109,7 @@ final class Node
     /** @return list<array> the figures of one queue, or of all */
     public static function status(?string $queue = null): array
     {
+        Held::flush();
         $client = WithoutExtension::client();
         $queues = json_decode($client?->status($queue) ?? pogo_queue_status($queue), true)['queues'];
 

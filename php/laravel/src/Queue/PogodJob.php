@@ -10,6 +10,7 @@ use Illuminate\Container\Container;
 use Illuminate\Contracts\Queue\Job as JobContract;
 use Illuminate\Queue\Jobs\Job;
 use Illuminate\Queue\ManuallyFailedException;
+use Illuminate\Queue\TimeoutExceededException;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\Attempt;
 use Pogod\Laravel\Steps\ChildLocks;
@@ -208,6 +209,10 @@ class PogodJob extends Job implements JobContract
     {
         if ($this->attempt?->hasLeft()) { // as by a handler that catches Throwable
             return;
+        }
+
+        if ($e instanceof TimeoutExceededException) { // queue:work calls this in the middle of the job
+            Detour::close();
         }
 
         $this->postponement = null;

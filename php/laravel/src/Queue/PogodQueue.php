@@ -23,6 +23,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 {
     use InspectsJobs;
     use PushesInBulk;
+    use TakesDetours;
 
     /** Seconds that queue:work gets after a job's time-out to fail the job, before the node takes it back. */
     private const TIME_TO_FAIL = 10;
@@ -50,6 +51,10 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         try {
             $lock->noteForStep();
             $payload = $this->createPayload($job, $this->getQueue($queue), $data, $delay);
+            if (Detour::isNeeded()) {
+                return $this->pushByDetour($job, $payload, $this->getQueue($queue), $delay, $lock);
+            }
+
             $options = fn (): array => ['delay' => $this->delayInSeconds($delay)];
             $push = is_object($job) && Stepped::is(Stepped::classOf($job))
                 ? fn (): string => $this->pushWithSteps($payload, $queue, $options(), $lock)
@@ -64,6 +69,8 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     }
 
     /**
+     * Pushes at once, past an outbox and together(): queue:retry forgets its job when this returns.
+     *
      * @param array $options those of pogo_queue_push_with; they go before what the payload says
      *
      * @return string pogod's id of the job

@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Queue;
 use Generator;
 use Illuminate\Queue\Attributes\Delay;
 use Illuminate\Support\Collection;
+use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Steps\Key;
 use Throwable;
 
@@ -27,8 +28,14 @@ trait PushesInBulk
 
         try {
             $queue = $this->getQueue($queue);
-            [$afterCommit, $now] = $jobs
-                ->map(fn ($job, int $i) => ['lock' => $locks[$i]] + $this->preparePush($job, $data, $queue))
+            $pushes = $jobs->map(fn ($job, int $i) => ['lock' => $locks[$i]] + $this->preparePush($job, $data, $queue));
+            if (Outboxes::areConfigured()) {
+                $this->bulkByDetour($queue, $pushes);
+
+                return;
+            }
+
+            [$afterCommit, $now] = $pushes
                 ->partition(fn (array $push) => $hasDatabase && $this->shouldDispatchAfterCommit($push['job']));
 
             $this->pushAll($queue, $now);

@@ -186,6 +186,7 @@ final class Worker extends LaravelWorker
         }
 
         rescue(fn () => $this->slate->rollBackTransactions($job));
+        Detour::close();
         rescue(function () use ($job): void {
             [$connection, $e] = [$this->connection, $this->timeoutExceededException($job)];
             $this->markJobAsFailedIfWillExceedMaxAttempts($connection, $job, (int) $this->options->maxTries, $e);

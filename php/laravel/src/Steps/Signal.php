@@ -8,6 +8,7 @@ use BackedEnum;
 use Closure;
 use LogicException;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Queue\Held;
 use Pogod\Laravel\Queue\Node;
 use Pogod\Laravel\Queue\PogodQueue;
 use Pogod\Laravel\SignalRefused;
@@ -70,6 +71,7 @@ final class Signal
         }
 
         $queue = $this->connection($connection)->getQueue($queue);
+        Held::flush();
         $answer = $call($queue);
         $said = json_decode($answer, true);
         $what = "signal [$this->name] to job [$receiver] of [$queue]";

@@ -1,0 +1,126 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Outbox;
+
+use Illuminate\Database\DatabaseTransactionRecord;
+use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Queue\Dispatch;
+use Pogod\Laravel\Queue\DispatchLock;
+use Pogod\Laravel\WithoutExtension;
+use Pogod\Outbox\Outbox;
+use Pogod\Pushes\Push;
+use RuntimeException;
+
+/**
+ * A database connection that has an outbox. It follows its transactions, and the locks of their jobs.
+ *
+ * @internal
+ */
+final class Covered
+{
+    public readonly Outbox $outbox;
+
+    /** Stands first among the nested transactions that Laravel has seen commit. So its callback runs before theirs. */
+    private readonly DatabaseTransactionRecord $hook;
+
+    /** @var array<int, list<DispatchLock>> by the level of the transaction whose rollback would take their rows */
+    private array $locks = [];
+
+    public function __construct(public readonly LaravelDatabase $database)
+    {
+        $this->outbox = new Outbox($database, WithoutExtension::newClient(), report(...));
+        $this->hook = new DatabaseTransactionRecord($database->connectionName, 1);
+        $this->hook->addCallback($this->committed(...));
+    }
+
+    /**
+     * Makes jobs rows of the open transaction.
+     *
+     * @param non-empty-list<Dispatch> $dispatches to one queue
+     *
+     * @throws PogodException if one of them can never be pushed
+     */
+    public function write(array $dispatches): void
+    {
+        self::refuseTwins($dispatches);
+        $this->awaitCommit();
+
+        $answer = $this->outbox->write(array_map(static fn (Dispatch $one): Push => $one->push(), $dispatches));
+        if (!$answer->isAccepted()) {
+            throw $dispatches[0]->refusal($answer);
+        }
+
+        $connection = $this->database->connection();
+        foreach ($dispatches as $dispatch) {
+            if ($dispatch->key !== null) { // another job may have the key, and then none would free the lock
+                $dispatch->lock->free();
+            } elseif ($dispatch->lock->outlivesRollbackOf($connection)) {
+                $dispatch->lock->freeIfDropped(); // by exit()
+                $this->locks[$connection->transactionLevel()][] = $dispatch->lock;
+            } else {
+                $dispatch->lock->keep();
+            }
+        }
+    }
+
+    /** The transactions above a level have ended without a commit. */
+    public function rolledBackTo(int $level): void
+    {
+        foreach ($this->takeLocksAbove($level) as $lock) {
+            $lock->free();
+        }
+        if ($level === 0 || !$this->database->inTransaction()) {
+            $this->outbox->rolledBack();
+        }
+    }
+
+    /** A nested transaction has left its rows to the one around it. */
+    public function committedTo(int $level): void
+    {
+        foreach ($this->takeLocksAbove($level) as $lock) {
+            $this->locks[$level][] = $lock;
+        }
+    }
+
+    private function committed(): void
+    {
+        foreach ($this->takeLocksAbove(-1) as $lock) {
+            $lock->keep();
+        }
+        $this->outbox->committed();
+    }
+
+    private function awaitCommit(): void
+    {
+        $records = app('db.transactions')->getCommittedTransactions();
+        if (!$records->containsStrict($this->hook)) {
+            $this->rolledBackTo(0); // if events are faked, nothing else has told of it
+            $records->prepend($this->hook);
+        }
+    }
+
+    /** @return list<DispatchLock> */
+    private function takeLocksAbove(int $level): array
+    {
+        $taken = array_filter($this->locks, static fn (int $own): bool => $own > $level, ARRAY_FILTER_USE_KEY);
+        $this->locks = array_diff_key($this->locks, $taken);
+
+        return array_merge(...$taken);
+    }
+
+    /**
+     * The node would drop the second, and a batch would wait for it for ever.
+     *
+     * @param non-empty-list<Dispatch> $dispatches
+     */
+    private static function refuseTwins(array $dispatches): void
+    {
+        foreach (array_count_values(array_filter(array_column($dispatches, 'key'))) as $key => $count) {
+            if ($count > 1) {
+                throw new RuntimeException("No job of the bulk was queued: it has $count jobs with the key [$key].");
+            }
+        }
+    }
+}

@@ -1,0 +1,103 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Outbox;
+
+use Illuminate\Database\Connection;
+use Illuminate\Support\ConfigurationUrlParser;
+use Illuminate\Support\Str;
+use InvalidArgumentException;
+use Pogod\Outbox\Database;
+
+/**
+ * A connection of config/database.php. It is looked up for each call, so it follows DB::purge() and a tenant's switch.
+ *
+ * @internal
+ */
+final class LaravelDatabase implements Database
+{
+    private const DRIVERS = ['sqlite', 'mysql', 'mariadb', 'pgsql'];
+
+    /** @throws InvalidArgumentException if the connection cannot have an outbox */
+    public function __construct(public readonly string $connectionName)
+    {
+        $known = array_keys((array) config('database.connections'));
+        if (!in_array($connectionName, $known, true)) {
+            throw new InvalidArgumentException(
+                "pogod's outbox (POGOD_OUTBOX) names [$connectionName], which is no connection of config/database.php. "
+                    . 'That has: ' . implode(', ', $known) . '.',
+            );
+        }
+
+        $driver = $this->settings()['driver'] ?? null;
+        if ($driver !== null && !in_array($driver, self::DRIVERS, true)) {
+            throw new InvalidArgumentException(
+                "pogod's outbox (POGOD_OUTBOX) needs SQLite, MySQL, MariaDB or PostgreSQL, but the connection "
+                    . "[$connectionName] has the driver $driver.",
+            );
+        }
+    }
+
+    public function connection(): Connection
+    {
+        return app('db')->connection($this->connectionName);
+    }
+
+    /** False for the connection of tenants while none is chosen. */
+    public function isChosen(): bool
+    {
+        return filled($this->settings()['database'] ?? null);
+    }
+
+    /** Tenants may also differ by their schema or prefix. A file loses the directory of its release. */
+    public function name(): string
+    {
+        $connection = $this->connection();
+        $settings = $this->settings();
+
+        // DB::reconnect() takes the database from the configuration, and leaves the connection its old name.
+        $isRenamed = $connection->getDatabaseName() !== $connection->getConfig('database');
+        $database = (string) (($isRenamed ? null : $settings['database'] ?? null) ?? $connection->getDatabaseName());
+        $schema = implode(',', (array) ($settings['search_path'] ?? $settings['schema'] ?? []));
+
+        return implode('/', array_filter([
+            $this->connectionName,
+            str_starts_with($database, base_path() . '/') ? Str::after($database, base_path() . '/') : $database,
+            $schema === 'public' ? '' : $schema,
+            $connection->getTablePrefix(),
+        ], filled(...)));
+    }
+
+    public function table(): string
+    {
+        return $this->connection()->getQueryGrammar()->wrapTable(self::TABLE);
+    }
+
+    public function inTransaction(): bool
+    {
+        return isset(OpenTransactions::now()[$this->connectionName]);
+    }
+
+    public function select(string $sql, array $values): array
+    {
+        $rows = $this->connection()->select($sql, $values, useReadPdo: false);
+
+        return array_map(static fn (mixed $row): array => array_change_key_case((array) $row), $rows);
+    }
+
+    public function execute(string $sql, array $values): void
+    {
+        $this->connection()->statement($sql, $values);
+    }
+
+    /** @return array<string, mixed> those for writes */
+    private function settings(): array
+    {
+        $settings = config('database.connections')[$this->connectionName] ?? [];
+        $settings = (new ConfigurationUrlParser())->parseConfiguration($settings);
+        $write = $settings['write'] ?? [];
+
+        return ($write[0] ?? $write) + $settings;
+    }
+}

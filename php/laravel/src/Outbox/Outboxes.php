@@ -1,0 +1,106 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Outbox;
+
+use Illuminate\Database\Events\ConnectionEvent;
+use Illuminate\Database\Events\TransactionBeginning;
+use Illuminate\Database\Events\TransactionCommitted;
+use Illuminate\Database\Events\TransactionRolledBack;
+use InvalidArgumentException;
+use Pogod\Laravel\WithoutExtension;
+use Pogod\Outbox\Outbox;
+use Pogod\Outbox\Sweeper;
+
+/**
+ * The database connections that the setting names. One instance serves all requests of a process, also with Octane.
+ *
+ * @internal
+ */
+final class Outboxes
+{
+    public const VARIABLE = 'POGOD_OUTBOX';
+    public const SETTING = 'queue.connections.pogod.outbox';
+
+    /** @var array<string, Covered> all that were used, by their connection */
+    private array $used = [];
+
+    public static function areConfigured(): bool
+    {
+        return (bool) config(self::SETTING);
+    }
+
+    /** @return list<string> the connections of a list, or of a text with commas */
+    public static function namesIn(mixed $setting): array
+    {
+        $names = is_array($setting) ? $setting : explode(',', $setting === true ? 'true' : (string) ($setting ?: ''));
+
+        return array_values(array_unique(array_filter(array_map(trim(...), $names), filled(...))));
+    }
+
+    /**
+     * @return array<string, Covered> by their connection
+     *
+     * @throws InvalidArgumentException if one of them cannot have an outbox
+     */
+    public function all(): array
+    {
+        $all = [];
+        foreach (self::namesIn(config(self::SETTING)) as $name) {
+            $all[$name] = $this->used[$name] ??= $this->cover($name);
+        }
+
+        return $all;
+    }
+
+    /** @return array<string, Covered> without the connection of tenants while none is chosen */
+    public function chosen(): array
+    {
+        return array_filter($this->all(), static fn (Covered $covered): bool => $covered->database->isChosen());
+    }
+
+    /** @return list<Sweeper> */
+    public function sweepers(): array
+    {
+        return array_map(static fn (Covered $one): Sweeper => $one->outbox->sweeper, array_values($this->chosen()));
+    }
+
+    /** For a worker between two jobs. A wrong setting stops no worker: each dispatch tells of it. */
+    public function standIn(): void
+    {
+        foreach (rescue($this->sweepers(...), [], report: false) as $sweeper) {
+            $sweeper->standIn();
+        }
+    }
+
+    /** Ends the open transactions that have an outbox. */
+    public function rollBack(): void
+    {
+        foreach (array_intersect_key($this->all(), OpenTransactions::now()) as $covered) {
+            $covered->database->connection()->rollBack(0);
+        }
+    }
+
+    private function cover(string $name): Covered
+    {
+        WithoutExtension::require(Outbox::class);
+        $covered = new Covered(new LaravelDatabase($name));
+
+        $events = [TransactionBeginning::class, TransactionCommitted::class, TransactionRolledBack::class];
+        app('events')->listen($events, static function (ConnectionEvent $event) use ($name, $covered): void {
+            if ($event->connection->getNameWithReadWriteType() !== $name) {
+                return;
+            }
+
+            $level = $event->connection->transactionLevel();
+            match (true) {
+                $event instanceof TransactionCommitted => $covered->committedTo($level),
+                $event instanceof TransactionRolledBack => $covered->rolledBackTo($level),
+                default => $covered->rolledBackTo($level - 1), // a failed commit or a lost connection has no event
+            };
+        });
+
+        return $covered;
+    }
+}

@@ -1,0 +1,61 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+use Illuminate\Queue\Events\JobQueued;
+use Illuminate\Support\Collection;
+
+/** The part of PogodQueue that hands jobs to a Detour. */
+trait TakesDetours
+{
+    private function pushByDetour(mixed $job, string $payload, string $queue, mixed $delay, DispatchLock $lock): string
+    {
+        $options = ['delay' => $this->delayInSeconds($delay)] + Options::of($payload);
+        $dispatch = $this->dispatchOf(compact('job', 'queue', 'payload', 'delay', 'options', 'lock'));
+
+        return (new Detour($this->timingOf($job)))->push($dispatch);
+    }
+
+    /** @param Collection<int, array<string, mixed>> $pushes as bulk() has prepared them */
+    private function bulkByDetour(string $queue, Collection $pushes): void
+    {
+        $timingOf = fn (array $push): Timing => $this->timingOf($push['job']);
+        $byTiming = $pushes->groupBy(fn (array $push): string => Detour::effective($timingOf($push))->name);
+
+        foreach ($byTiming as $some) {
+            $dispatches = $some->map($this->dispatchOf(...))->all();
+            (new Detour($timingOf($some[0])))->pushAll($dispatches, fn () => $this->pushAll($queue, $some));
+        }
+    }
+
+    private function timingOf(mixed $job): Timing
+    {
+        return match (true) {
+            (bool) $this->shouldDispatchAfterCommit($job) => Timing::AfterCommit,
+            is_object($job) && ($job->afterCommit ?? null) === false => Timing::BeforeCommit,
+            default => Timing::Unsaid,
+        };
+    }
+
+    /** @param array<string, mixed> $push */
+    private function dispatchOf(array $push): Dispatch
+    {
+        ['job' => $job, 'queue' => $queue, 'payload' => $payload, 'delay' => $delay] = $push;
+        $isLaravel10 = !property_exists(JobQueued::class, 'queue');
+
+        return new Dispatch(
+            $queue,
+            $payload,
+            $push['options'],
+            $push['lock'],
+            queueing: fn () => $isLaravel10
+                ? $this->raiseJobQueueingEvent($job, $payload)
+                : $this->raiseJobQueueingEvent($queue, $job, $payload, $delay),
+            queued: fn (string $id) => $isLaravel10
+                ? $this->raiseJobQueuedEvent($id, $job, $payload)
+                : $this->raiseJobQueuedEvent($queue, $id, $job, $payload, $delay),
+        );
+    }
+}

@@ -1,0 +1,116 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests\Support;
+
+use Illuminate\Support\Facades\DB;
+use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Tests\DatabaseServer;
+use Pogod\Tests\Server;
+
+/** The tests of a class share a node without workers. Each has an application of its own, and its own default queue. */
+abstract class OutboxTestCase extends TestCase
+{
+    private static Project $home;
+    private static Server $node;
+
+    protected string $queue;
+
+    public static function setUpBeforeClass(): void
+    {
+        self::$home = Project::installed();
+        self::$home->replace('pogod.toml', 'processes = 4', 'processes = 0');
+        self::$home->write('pogod.toml', self::$home->read('pogod.toml')
+            . "\n[queue.small]\nmax_payload_bytes = 100\n\n[queue.single]\nmax_messages = 1\n");
+        self::$node = (new Server(self::$home))->start()->connect();
+    }
+
+    public static function tearDownAfterClass(): void
+    {
+        self::$home->close();
+    }
+
+    protected function setUp(): void
+    {
+        $this->server = self::$node;
+        $this->project = Project::installed();
+        $this->project->boot();
+        config(['queue.connections.pogod.queue' => $this->queue = uniqid('q')]);
+    }
+
+    /** @return array<string, mixed> the settings of a connection to a new database */
+    public static function newDatabase(string $kind): array
+    {
+        $server = DatabaseServer::of($kind);
+
+        return ['driver' => $kind, 'database' => $server->create(), 'username' => $server->user] + match ($kind) {
+            'sqlite' => [],
+            'mysql' => ['unix_socket' => $server->socket(), 'charset' => 'utf8mb4'],
+            'pgsql' => ['host' => $server->dir],
+        };
+    }
+
+    public static function migrate(string $connection): void
+    {
+        DB::usingConnection($connection, (require __DIR__ . '/../../stubs/outbox-migration.php')->up(...));
+    }
+
+    /** Gives the default connection an outbox. It is named as its kind. */
+    protected function cover(string $kind = 'sqlite'): void
+    {
+        if ($kind !== 'sqlite') {
+            config(["database.connections.$kind" => ['prefix' => 'shop_'] + self::newDatabase($kind)]);
+        }
+        self::migrate($kind);
+        config(['database.default' => $kind, Outboxes::SETTING => $kind]);
+    }
+
+    protected function rows(?string $connection = null): int
+    {
+        return DB::connection($connection)->table('pogod_outbox')->count();
+    }
+
+    /** @return list<string> the names of the steps that the node has, in their order, without a flush of a block */
+    protected function pushed(string $state = 'ready', ?string $queue = null): array
+    {
+        $jobs = json_decode(pogo_queue_list($queue ?? $this->queue, $state, 50), true)['jobs'] ?? [];
+        $nameOf = fn (array $job): string => unserialize(json_decode($job['payload'])->data->command)->name;
+
+        return array_map($nameOf, $jobs);
+    }
+
+    /** The command line of a PHP without pogo.so, or with it, that runs code in the application. */
+    protected function script(string $php, string $code): string
+    {
+        $this->project->write('script.php', '<?php require "vendor/autoload.php"; $app = require "bootstrap/app.php";'
+            . '$app->make(Illuminate\Contracts\Console\Kernel::class)->bootstrap();'
+            . 'use App\Step, Illuminate\Support\Facades\DB, Illuminate\Support\Facades\Queue, Pogod\Laravel\Pogod;'
+            . "config(['queue.connections.pogod.queue' => '$this->queue']); $code");
+
+        return "$php script.php";
+    }
+
+    /** Runs code in another process, which finds no node. */
+    protected function withoutNode(string $code): string
+    {
+        $env = ['POGOD_SOCKET' => "{$this->project->dir}/none.sock", Outboxes::VARIABLE => 'sqlite'];
+
+        return $this->project->run($this->script('pogod php', $code), $env);
+    }
+
+    protected function sweep(): void
+    {
+        foreach (app(Outboxes::class)->sweepers() as $sweeper) {
+            $sweeper->sweepAll();
+        }
+    }
+
+    protected function work(): void
+    {
+        while ($job = Queue::pop()) {
+            $job->fire();
+        }
+    }
+}
