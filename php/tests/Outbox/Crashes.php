@@ -21,8 +21,6 @@ final class Crashes
     /** @var array<string, Shop> */
     public readonly array $shops;
 
-    private int $forgotten = 0;
-
     public function __construct(private readonly Directory $project)
     {
         $kinds = DatabaseServer::KINDS;
@@ -39,8 +37,8 @@ final class Crashes
 
         foreach ($this->compare('with the outbox') as $kind => $found) {
             Assert::assertSame(['lost' => 0, 'twice' => 0, 'stray' => 0], array_slice($found, 1), $kind);
+            Assert::assertGreaterThan(0, $this->shops[$kind]->forgettings, "No receipt of $kind has gone.");
         }
-        Assert::assertGreaterThan(0, $this->forgotten, 'The run has let no receipt go.');
         Assert::assertDoesNotMatchRegularExpression('/pogod could not/i', $this->project->read('errors'));
     }
 
@@ -90,7 +88,7 @@ final class Crashes
         $before = array_map(fn (Shop $shop) => $shop->count('orders'), $this->shops);
         foreach ($this->shops as $kind => $shop) {
             $this->project->await("$kind has $more more orders", function () use ($shop, $before, $more): bool {
-                $this->forgotten += array_sum(array_map(fn (Shop $one) => $one->forgetReceipts(), $this->shops));
+                array_map(fn (Shop $one) => $one->forgetReceipts(), $this->shops);
 
                 return $shop->count('orders') >= $before[$shop->kind] + $more;
             });

@@ -18,12 +18,19 @@ final class Shop
     public readonly DatabaseServer $server;
     public readonly string $database;
 
+    /** As the package names it. */
+    public string $outbox;
+
+    /** How often forgetReceipts() has found some. */
+    public int $forgettings = 0;
+
     private ?PdoDatabase $connection = null;
 
     public function __construct(public readonly string $kind)
     {
         $this->server = DatabaseServer::of($kind);
         $this->database = $this->server->create();
+        $this->outbox = "$kind/$this->database";
         $this->connection()->pdo->exec('create table orders (name varchar(32) primary key)');
     }
 
@@ -39,18 +46,16 @@ final class Shop
         return (int) $this->connection()->select("select count(*) as n from $table", [])[0]['n'];
     }
 
-    /** Lets receipts go as early as it can, where a sweeper waits for minutes. Returns whether there were any. */
-    public function forgetReceipts(): bool
+    /** Lets receipts go as early as it can, where a sweeper waits for minutes. */
+    public function forgetReceipts(): void
     {
         $node = new Node((new Client())->outbox(...), $this->connection());
         try {
-            $had = $node->receipts(0)['keys'] !== [];
+            $found = $node->receipts(0)['keys'] !== [];
             (new Receipts(new Table($this->connection()), $node, 0))->step();
+            $this->forgettings += (int) $found;
         } catch (NodeAway | PDOException) {
-            return false;
         }
-
-        return $had;
     }
 
     /** @return array{orders: int, lost: int, twice: int, stray: int} stray jobs have no order */
@@ -83,8 +88,6 @@ final class Shop
 
     private function connection(): PdoDatabase
     {
-        $name = "$this->kind/" . basename($this->database);
-
-        return $this->connection ??= new PdoDatabase($this->server->dsn($this->database), $name);
+        return $this->connection ??= new PdoDatabase($this->server->dsn($this->database), $this->outbox);
     }
 }

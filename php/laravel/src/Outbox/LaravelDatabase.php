@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Outbox;
 
 use Illuminate\Database\Connection;
+use Illuminate\Database\MySqlConnection;
 use Illuminate\Support\ConfigurationUrlParser;
 use Illuminate\Support\Str;
 use InvalidArgumentException;
@@ -72,6 +73,11 @@ final class LaravelDatabase implements Database
     public function table(): string
     {
         return $this->connection()->getQueryGrammar()->wrapTable(self::TABLE);
+    }
+
+    public function isMySql(): bool
+    {
+        return $this->connection() instanceof MySqlConnection;
     }
 
     public function inTransaction(): bool
