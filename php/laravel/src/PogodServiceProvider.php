@@ -22,6 +22,7 @@ use Pogod\Laravel\Cache\SchedulingMutex;
 use Pogod\Laravel\Cache\Stores;
 use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Install\InstallCommand;
+use Pogod\Laravel\Outbox\OutboxCommand;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\Detour;
@@ -54,7 +55,7 @@ final class PogodServiceProvider extends ServiceProvider
 
     public function boot(): void
     {
-        $this->commands(InstallCommand::class);
+        $this->commands(InstallCommand::class, OutboxCommand::class);
         $this->app['events']->listen(QueuePaused::class, [Pauses::class, 'paused']);
         $this->app['events']->listen(QueueResumed::class, [Pauses::class, 'resumed']);
         $this->app['events']->listen(CommandStarting::class, $this->checkWorker(...));

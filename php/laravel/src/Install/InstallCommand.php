@@ -11,6 +11,7 @@ use Illuminate\Support\Str;
 use InvalidArgumentException;
 use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Dashboard\Visitor;
+use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\SqliteTransactions;
 
@@ -22,6 +23,7 @@ final class InstallCommand extends Command
         {--reverb : Take over the applications of Reverb}
         {--octane : Serve the pages with the worker of Octane}
         {--cache= : What pogod takes over of the cache: locks, all, or keep for nothing}
+        {--outbox= : Keep the jobs of a transaction in that transaction: of this connection, or of the default one}
         {--force : Replace files that are there}';
 
     protected $description = 'Set this application up for pogod';
@@ -34,7 +36,7 @@ final class InstallCommand extends Command
             return self::FAILURE;
         }
 
-        return $this->asksOnlyForCache() ? $this->installCache() : $this->installAll();
+        return $this->asksOnlyForParts() ? $this->installParts() : $this->installAll();
     }
 
     private function installAll(): int
@@ -48,6 +50,7 @@ final class InstallCommand extends Command
             $this->planScripts($plan);
             $this->planSqlite($plan);
             $this->planDashboard($plan);
+            $this->planOutbox($plan);
             $files = $this->filesOf($plan);
             $env = $this->envOf($plan);
             $ignored = $this->ignoring('/.pogod', '/storage/*.key');
@@ -59,6 +62,7 @@ final class InstallCommand extends Command
             File::replace(base_path($name), $content, isset($plan->secrets[$name]) ? 0o640 : 0o644);
             $this->components->twoColumnDetail($name, 'written');
         }
+        $this->write($plan->migrations);
         $env->save();
         $ignored->save();
 
@@ -73,20 +77,30 @@ final class InstallCommand extends Command
         return self::SUCCESS;
     }
 
-    /** Leaves all files but .env alone: by now pogod.toml has the application's own settings. */
-    private function installCache(): int
+    /** Replaces no file, and only adds to pogod.toml: by now that has the application's own settings. */
+    private function installParts(): int
     {
         $plan = new Plan();
+        $plan->toml = File::exists(base_path('pogod.toml')) ? File::get(base_path('pogod.toml')) : '';
         try {
-            $this->planCache($plan);
+            if ($this->option('cache') !== null) {
+                $this->planCache($plan);
+            }
+            if ($this->asksForOutbox()) {
+                $this->planOutbox($plan);
+            }
+            $files = $this->additionsOf($plan);
             $env = $this->envOf($plan);
         } catch (InvalidArgumentException $e) {
             return $this->refuse($e);
         }
 
-        if ($plan->env === []) {
-            $plan->notes[] = 'The cache store stays ' . config('cache.default') . '. Nothing was changed.';
+        if ($plan->env === [] && $files === []) {
+            $plan->notes[] = $this->asksForOutbox()
+                ? 'The outbox is set up already. Nothing was changed.'
+                : 'The cache store stays ' . config('cache.default') . '. Nothing was changed.';
         } else {
+            $this->write($files);
             $env->save();
             $plan->todo[] = 'Run `pogod php reload` on each node.';
         }
@@ -95,11 +109,27 @@ final class InstallCommand extends Command
         return self::SUCCESS;
     }
 
-    private function asksOnlyForCache(): bool
+    private function asksOnlyForParts(): bool
     {
         $others = array_filter(array_map($this->option(...), ['horizon', 'reverb', 'octane', 'force']));
 
-        return $this->option('cache') !== null && $others === [] && $this->wasInstalled();
+        return ($this->option('cache') !== null || $this->asksForOutbox()) && $others === [] && $this->wasInstalled();
+    }
+
+    /** The option may have no value. */
+    private function asksForOutbox(): bool
+    {
+        return $this->input->hasParameterOption('--outbox', onlyParams: true) && $this->option('outbox') !== false;
+    }
+
+    /** @param array<string, string> $files contents by path; a file that is there keeps its owner and its mode */
+    private function write(array $files): void
+    {
+        foreach ($files as $path => $content) {
+            File::ensureDirectoryExists(dirname($path));
+            File::put($path, $content);
+            $this->components->twoColumnDetail(Str::after($path, base_path() . '/'), 'written');
+        }
     }
 
     /** Either sign may be missing: .env is not in version control, and queue:work needs no script. */
@@ -169,6 +199,23 @@ final class InstallCommand extends Command
             $this->wasInstalled() => CacheStore::leave($plan),
             default => CacheStore::offer($plan),
         };
+    }
+
+    private function planOutbox(Plan $plan): void
+    {
+        $default = (string) config('database.default');
+        $question = "Add an outbox to $default, so that a job exists exactly when its transaction has committed?";
+
+        if ($this->asksForOutbox()) {
+            $names = is_string($this->option('outbox')) ? Outboxes::namesIn($this->option('outbox')) : [];
+            Outbox::add($plan, $names ?: Outboxes::namesIn(config(Outboxes::SETTING)) ?: [$default]);
+        } elseif (Outboxes::areConfigured()) {
+            Outbox::add($plan, []);
+        } elseif (Outbox::isPossible()) {
+            $this->agrees($question)
+                ? Outbox::add($plan, [$default])
+                : $plan->notes[] = 'To commit jobs with your transactions, run pogod:install --outbox.';
+        }
     }
 
     private function planBroadcasting(Plan $plan): void
@@ -259,6 +306,9 @@ final class InstallCommand extends Command
             'queue-worker.php' => Plan::stub('queue-worker.php'),
             'scheduler-worker.php' => Plan::stub('scheduler-worker.php'),
         ] + $plan->secrets;
+        foreach ($plan->scripts as $name) {
+            $files[$name] = Plan::stub($name);
+        }
 
         foreach ($files as $name => $content) {
             $path = base_path($name);
@@ -268,6 +318,23 @@ final class InstallCommand extends Command
                     . 'rename it, and copy them into the new one afterwards.',
                 );
             }
+        }
+
+        return $files;
+    }
+
+    /** @return array<string, string> contents by path */
+    private function additionsOf(Plan $plan): array
+    {
+        $files = $plan->migrations;
+        foreach ($plan->scripts as $name) {
+            $files += File::exists(base_path($name)) ? [] : [base_path($name) => Plan::stub($name)];
+        }
+
+        $toml = base_path('pogod.toml');
+        if (File::exists($toml) && File::get($toml) !== $plan->toml) {
+            throw_unless(File::isWritable($toml), InvalidArgumentException::class, 'You may not write to pogod.toml.');
+            $files[$toml] = $plan->toml;
         }
 
         return $files;

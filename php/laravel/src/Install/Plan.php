@@ -20,6 +20,12 @@ final class Plan
     /** @var array<string, string> secrets, by the file in which pogod reads each */
     public array $secrets = [];
 
+    /** @var list<string> stubs that go beside pogod.toml */
+    public array $scripts = [];
+
+    /** @var array<string, string> migrations, by their path */
+    public array $migrations = [];
+
     /** @var list<string> the reasons for changes that nobody asked for */
     public array $notes = [];
 
@@ -46,6 +52,13 @@ final class Plan
             'memory_limit' => -1, // as on the command line; hosts have the 128M of pages
             'work_ahead' => 'auto',
         ] + $keys);
+    }
+
+    /** It takes no job. With the default of `queues`, pogod would count "default" as served. */
+    public function addSweeper(string $name, string $script): void
+    {
+        $keys = ['name' => $name, 'script' => $script, 'processes' => 1, 'queues' => ['pogod-outbox']];
+        $this->addTable('[[worker]]', $keys);
     }
 
     /** @param array<string, string> $env */

@@ -18,19 +18,31 @@ final class OpenTransactions
     {
         $records = app()->bound('db.transactions') ? app('db.transactions')->callbackApplicableTransactions() : [];
 
+        // Laravel keeps the record of a transaction whose commit has failed, or whose connection was purged.
         $open = [];
         foreach ($records as $record) {
-            // Laravel keeps the record of a transaction whose commit has failed, or whose connection was purged.
-            foreach (app('db')->getConnections() as $name => $connection) {
-                if ($connection->getName() === $record->connection && $connection->transactionLevel() >= $record->level) {
-                    if ($record->level === 1) {
-                        unset($open[$name]);
-                    }
-                    $open[$name] = $record;
-                }
+            $name = self::connectionOf($record);
+            if ($name === null) {
+                continue;
             }
+            if ($record->level === 1) {
+                unset($open[$name]);
+            }
+            $open[$name] = $record;
         }
 
         return $open;
+    }
+
+    /** Null if the transaction has ended. A record does not tell "mysql" from "mysql::write", which has its own. */
+    private static function connectionOf(DatabaseTransactionRecord $record): ?string
+    {
+        foreach (app('db')->getConnections() as $name => $connection) {
+            if ($connection->getName() === $record->connection && $connection->transactionLevel() >= $record->level) {
+                return (string) $name;
+            }
+        }
+
+        return null;
     }
 }

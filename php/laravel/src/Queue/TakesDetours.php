@@ -4,8 +4,11 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Illuminate\Bus\BatchRepository;
+use Illuminate\Bus\DatabaseBatchRepository;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Support\Collection;
+use Pogod\Laravel\Outbox\OpenTransactions;
 
 /** The part of PogodQueue that hands jobs to a Detour. */
 trait TakesDetours
@@ -28,6 +31,24 @@ trait TakesDetours
             $dispatches = $some->map($this->dispatchOf(...))->all();
             (new Detour($timingOf($some[0])))->pushAll($dispatches, fn () => $this->pushAll($queue, $some));
         }
+    }
+
+    /**
+     * Only the node can refuse a bulk for a signalKey() that is taken, and a batch would wait for that job for ever. So
+     * such a bulk passes the outbox, unless the application has a transaction open or the node is away.
+     *
+     * @param Collection<int, array<string, mixed>> $pushes
+     */
+    private function asksNodeForKeys(string $queue, Collection $pushes): bool
+    {
+        if ($pushes->whereNotNull('key')->isEmpty()) {
+            return false;
+        }
+
+        $isBatch = isset($pushes[0]['job']->batchId) && app(BatchRepository::class) instanceof DatabaseBatchRepository;
+        $transactions = array_sum(array_column(OpenTransactions::now(), 'level'));
+
+        return $transactions <= ($isBatch ? 1 : 0) && rescue(fn () => (bool) Node::status($queue), false, false);
     }
 
     private function timingOf(mixed $job): Timing

@@ -7,7 +7,6 @@ namespace Pogod\Laravel\Tests\Support;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Outbox\Outboxes;
-use Pogod\Tests\DatabaseServer;
 use Pogod\Tests\Server;
 
 /** The tests of a class share a node without workers. Each has an application of its own, and its own default queue. */
@@ -40,30 +39,13 @@ abstract class OutboxTestCase extends TestCase
         config(['queue.connections.pogod.queue' => $this->queue = uniqid('q')]);
     }
 
-    /** @return array<string, mixed> the settings of a connection to a new database */
-    public static function newDatabase(string $kind): array
-    {
-        $server = DatabaseServer::of($kind);
-
-        return ['driver' => $kind, 'database' => $server->create(), 'username' => $server->user] + match ($kind) {
-            'sqlite' => [],
-            'mysql' => ['unix_socket' => $server->socket(), 'charset' => 'utf8mb4'],
-            'pgsql' => ['host' => $server->dir],
-        };
-    }
-
-    public static function migrate(string $connection): void
-    {
-        DB::usingConnection($connection, (require __DIR__ . '/../../stubs/outbox-migration.php')->up(...));
-    }
-
     /** Gives the default connection an outbox. It is named as its kind. */
     protected function cover(string $kind = 'sqlite'): void
     {
         if ($kind !== 'sqlite') {
-            config(["database.connections.$kind" => ['prefix' => 'shop_'] + self::newDatabase($kind)]);
+            config(["database.connections.$kind" => ['prefix' => 'shop_'] + Databases::create($kind)]);
         }
-        self::migrate($kind);
+        Databases::migrate($kind);
         config(['database.default' => $kind, Outboxes::SETTING => $kind]);
     }
 
@@ -93,11 +75,11 @@ abstract class OutboxTestCase extends TestCase
     }
 
     /** Runs code in another process, which finds no node. */
-    protected function withoutNode(string $code): string
+    protected function withoutNode(string $php, string $code): string
     {
         $env = ['POGOD_SOCKET' => "{$this->project->dir}/none.sock", Outboxes::VARIABLE => 'sqlite'];
 
-        return $this->project->run($this->script('pogod php', $code), $env);
+        return $this->project->run($this->script($php, $code), $env);
     }
 
     protected function sweep(): void
