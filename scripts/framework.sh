@@ -5,6 +5,7 @@
 #   scripts/framework.sh laravel sid      the newest, which wants a newer PHP than Debian 12 has
 #   scripts/framework.sh symfony          Debian 13: Symfony 6.4
 #   scripts/framework.sh symfony forky    Debian 14: Symfony 7.4
+#   scripts/framework.sh dbal bookworm    Debian 12: Doctrine DBAL 3
 #
 # They are plain PHP, so they run with the PHP of another suite. Nothing is installed on the machine.
 set -euo pipefail
@@ -20,12 +21,15 @@ laravel) wanted=(php-laravel-framework php-guzzlehttp-guzzle phpunit composer) ;
 symfony)
 	wanted=(php-symfony-{framework-bundle,security-bundle,runtime,console,dotenv,yaml,process,expression-language}
 		php-symfony-{messenger,doctrine-messenger,redis-messenger,scheduler,lock,rate-limiter,mailer,validator}
-		php-symfony-{serializer,property-access,property-info} php-dragonmantank-cron-expression)
+		php-symfony-{serializer,property-access,property-info} php-dragonmantank-cron-expression
+		php-symfony-{doctrine-bridge,notifier} php-doctrine-orm)
 	[ "$suite" = trixie ] || wanted+=(php-symfony-polyfill-php{83,84}) # Debian's own PHP does not need them
 	;;
-*) die "name a framework: laravel or symfony" ;;
+dbal) wanted=(php-doctrine-dbal) ;;
+*) die "name a framework: laravel, symfony or dbal" ;;
 esac
-dir=$(cache_dir)/$framework-$suite
+list=$(cksum <<<"${wanted[*]}") # another list gets another directory
+dir=$(cache_dir)/$framework-$suite-${list%% *}
 
 unpack() {
 	local work=$dir.new packages deb bare=(-o Dir::State::status=/dev/null)
@@ -42,11 +46,15 @@ unpack() {
 	for deb in "$work"/*.deb; do
 		dpkg-deb --extract "$deb" "$work/root"
 	done
+	mkdir -p "$work/root/usr/bin"
 
 	# Debian's autoloaders name each other by the path at which they would be installed.
-	grep -rlZF /usr/share/php "$work"/root/usr/{bin,share/php} | xargs -0 sed -i "s|/usr/share/php|$dir/share/php|g"
+	{ grep -rlZF /usr/share/php "$work"/root/usr/{bin,share/php} || true; } |
+		xargs -0r sed -i "s|/usr/share/php|$dir/share/php|g"
 	# From version 11 on Laravel has default settings, and looks for them where Debian has not put them.
 	[ "$framework" != laravel ] || ln -s php/Illuminate/config "$work/root/usr/share/config"
+	# From Debian 14 on this library of Doctrine's ORM has constants with types, which PHP 8.2 cannot parse.
+	find "$work/root" -path '*/Doctrine/Instantiator/Instantiator.php' -exec sed -i 's/ const string / const /' {} +
 
 	mv "$work/root/usr" "$dir"
 	rm -rf "$work"

@@ -14,9 +14,10 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 need "the tests" curl ca-certificates git
 DISTRIBUTION=$(scripts/framework.sh laravel) # it has PHPUnit and Composer
 DATABASES=$(scripts/databases.sh)
+DBAL3=$(scripts/framework.sh dbal bookworm)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-export DISTRIBUTION DATABASES PATH=$PWD/php/symfony/tests/bin:$PWD/bin:$PATH
+export DISTRIBUTION DATABASES DBAL3 PATH=$PWD/php/symfony/tests/bin:$PWD/bin:$PATH
 unset POGOD_URL POGOD_TOKEN POGOD_TOKEN_FILE POGOD_ADMIN_CA APP_ENV APP_DEBUG
 
 # php_with SUITE ARGUMENT... runs PHP, whose applications get the Symfony of that suite.

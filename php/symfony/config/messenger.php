@@ -11,6 +11,8 @@ use Pogod\Symfony\Messenger\Loop;
 use Pogod\Symfony\Messenger\RestartSignal;
 use Pogod\Symfony\Messenger\RetryGuard;
 use Pogod\Symfony\Messenger\TransportFactory;
+use Pogod\Symfony\Outbox\OutboxCommand;
+use Pogod\Symfony\Outbox\Stores;
 use Pogod\Symfony\Steps\FailedJobs;
 use Symfony\Component\Messenger\Event\WorkerMessageReceivedEvent;
 
@@ -23,8 +25,15 @@ return static function (ContainerConfigurator $container): void {
         ->tag('monolog.logger', ['channel' => 'messenger']);
 
     $services->set(TransportFactory::class)
-        ->args([service(Client::class), service(Deliveries::class), service(RetryGuard::class)])
+        ->args([
+            service(Client::class),
+            service(Deliveries::class),
+            service(RetryGuard::class),
+            service(Stores::class)->nullOnInvalid(),
+        ])
         ->tag('messenger.transport_factory');
+
+    $services->set(OutboxCommand::class)->args([service(Stores::class)->nullOnInvalid()])->tag('console.command');
 
     $services->set(RetryGuard::class)
         ->args([service(Client::class), service('logger')])

@@ -7,6 +7,7 @@ namespace Pogod\Symfony;
 use Pogod\Client;
 use Pogod\Symfony\Lock\StoresPass;
 use Pogod\Symfony\Messenger\TransportsPass;
+use Pogod\Symfony\Outbox\OutboxesPass;
 use Pogod\Symfony\RateLimiter\LocksPass;
 use Pogod\Symfony\Steps\BusesPass;
 use Pogod\Symfony\Steps\UnusedPass;
@@ -31,6 +32,7 @@ final class PogodSymfonyBundle extends AbstractBundle
         $container->addCompilerPass(new UnusedPass(), PassConfig::TYPE_BEFORE_REMOVING);
         $container->addCompilerPass(new StoresPass());
         $container->addCompilerPass(new LocksPass());
+        $container->addCompilerPass(new OutboxesPass(), priority: 64);
     }
 
     public function configure(DefinitionConfigurator $definition): void
@@ -38,6 +40,11 @@ final class PogodSymfonyBundle extends AbstractBundle
         $dashboard = $definition->rootNode()->children()->arrayNode('dashboard')->canBeDisabled()->children();
         $dashboard->scalarNode('path')->defaultValue('/pogod')->cannotBeEmpty();
         $dashboard->scalarNode('host')->defaultNull();
+
+        $outbox = $definition->rootNode()->children()->arrayNode('outbox')->performNoDeepMerging();
+        $outbox->info('The connections of Doctrine whose transactions cover a dispatch.')->example('default');
+        $outbox->beforeNormalization()->always(OutboxesPass::namesIn(...));
+        $outbox->scalarPrototype()->cannotBeEmpty();
     }
 
     /** @param array<string, mixed> $config */
@@ -54,6 +61,10 @@ final class PogodSymfonyBundle extends AbstractBundle
         if (class_exists(Envelope::class)) {
             $container->import('../config/messenger.php');
             $container->import('../config/steps.php');
+        }
+        if ($config['outbox'] !== []) {
+            $builder->setParameter(OutboxesPass::PARAMETER, array_unique($config['outbox']));
+            $container->import('../config/outbox.php');
         }
         if (class_exists(RateLimiterFactory::class)) {
             $container->import('../config/rate_limiter.php');

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Pushes\Block;
 use Psr\Cache\CacheItemPoolInterface;
 use Symfony\Component\EventDispatcher\EventDispatcherInterface;
 use Symfony\Component\Messenger\Event\WorkerRunningEvent;
@@ -111,11 +112,13 @@ final class Loop
         }
     }
 
-    /** A time-out ends the script. */
+    /** A time-out ends the script, so a block of together() would never send what it holds. */
     private function hear(string $signal): void
     {
         if ($signal === 'stop') {
             $this->worker?->stop();
+        } else {
+            Block::stopHolding();
         }
     }
 }

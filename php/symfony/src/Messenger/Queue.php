@@ -4,9 +4,14 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Exception;
 use Generator;
 use Pogod\Client;
+use Pogod\Pushes\Block;
+use Pogod\Pushes\Push;
+use Pogod\Symfony\Outbox\Stores;
 use Pogod\Symfony\Stamp\GroupStamp;
+use Pogod\Symfony\Stamp\OutboxStamp;
 use Pogod\Symfony\Stamp\PriorityStamp;
 use Pogod\Symfony\Stamp\TagsStamp;
 use Pogod\Symfony\Stamp\UniqueKeyStamp;
@@ -14,6 +19,7 @@ use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
 use Symfony\Component\Messenger\Stamp\DelayStamp;
 use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
+use Throwable;
 use ValueError;
 
 /**
@@ -37,8 +43,11 @@ final class Queue
 
     public readonly string $name;
 
-    public function __construct(private readonly Client $client, public readonly Settings $settings)
-    {
+    public function __construct(
+        private readonly Client $client,
+        public readonly Settings $settings,
+        private readonly ?Stores $outboxes = null,
+    ) {
         $this->name = $settings->queue;
     }
 
@@ -48,34 +57,35 @@ final class Queue
         return min(max(0, ($envelope->last(DelayStamp::class)?->getDelay() ?? 0) / 1000), self::TEN_YEARS);
     }
 
-    /** @return array{id: string, duplicate?: bool} the id is empty within a step, which pushes the job later */
+    /**
+     * Sends a message of the application. The id is empty if a step, a block or an outbox pushes the job later.
+     *
+     * @return array{id: string, duplicate?: bool, outbox?: OutboxStamp}
+     */
+    public function send(Envelope $envelope, Payload $payload): array
+    {
+        $push = $this->pushOf($envelope, $payload);
+
+        return $this->outboxes ? $this->pushToOutbox($push) : $this->pushToClient($push);
+    }
+
+    /**
+     * For a retry or a failed message, which needs the node's own answer. No block and no outbox holds it.
+     *
+     * @return array{id: string, duplicate?: bool}
+     */
     public function push(Envelope $envelope, Payload $payload): array
     {
-        $class = get_debug_type($envelope->getMessage());
-        $tags = array_merge(...array_column($envelope->all(TagsStamp::class), 'tags'));
-        $options = [
-            'name' => strlen($class) <= self::NAME_BYTES ? $class : null,
-            'delay' => self::delayOf($envelope) ?: null,
-            'priority' => $envelope->last(PriorityStamp::class)?->priority,
-            'group' => $envelope->last(GroupStamp::class)?->group,
-            'tags' => array_values(array_unique($tags)) ?: null,
-            'timeout' => $this->settings->timeout,
-            'unique_key' => $this->keyOf($envelope, $payload),
-            // Messenger decides when a message has failed.
-            'max_attempts' => 0,
-            'max_crashes' => 0,
-        ];
-        if ($envelope->last(SentToFailureTransportStamp::class)) {
-            unset($options['priority'], $options['group']); // "skip" in messenger:failed:retry must reach the end
+        $push = $this->pushOf($envelope, $payload);
+        if (!Block::isOpen()) {
+            return $this->pushToClient($push);
         }
 
-        try {
-            $given = array_filter($options, static fn (mixed $value): bool => $value !== null && $value !== '');
+        return Block::run(function () use ($push): array {
+            Block::stopHolding();
 
-            return $this->expect('push to', $this->client->push($this->name, $payload->text(), $given));
-        } catch (ValueError $e) {
-            throw $this->refusal('push to', $e->getMessage(), self::FAILED);
-        }
+            return $this->pushToClient($push);
+        });
     }
 
     public function countReady(): int
@@ -138,6 +148,61 @@ final class Queue
         return $this->client->delete($this->name, $id) === self::ACCEPTED;
     }
 
+    private function pushOf(Envelope $envelope, Payload $payload): Push
+    {
+        $class = get_debug_type($envelope->getMessage());
+        $tags = array_merge(...array_column($envelope->all(TagsStamp::class), 'tags'));
+        $options = [
+            'name' => strlen($class) <= self::NAME_BYTES ? $class : null,
+            'delay' => self::delayOf($envelope) ?: null,
+            'priority' => $envelope->last(PriorityStamp::class)?->priority,
+            'group' => $envelope->last(GroupStamp::class)?->group,
+            'tags' => array_values(array_unique($tags)) ?: null,
+            'timeout' => $this->settings->timeout,
+            'unique_key' => $this->keyOf($envelope, $payload),
+            // Messenger decides when a message has failed.
+            'max_attempts' => 0,
+            'max_crashes' => 0,
+        ];
+        if ($envelope->last(SentToFailureTransportStamp::class)) {
+            unset($options['priority'], $options['group']); // "skip" in messenger:failed:retry must reach the end
+        }
+
+        $given = array_filter($options, static fn (mixed $value): bool => $value !== null && $value !== '');
+
+        return new Push($this->name, $payload->text(), $given);
+    }
+
+    /** @return array{id: string, duplicate?: bool} */
+    private function pushToClient(Push $push): array
+    {
+        try {
+            return $this->expect('push to', $this->client->push($push->queue, $push->payload, $push->options));
+        } catch (ValueError $e) {
+            throw $this->refusal('push to', $e->getMessage(), self::FAILED);
+        }
+    }
+
+    /** @return array{id: string, duplicate?: bool, outbox?: OutboxStamp} */
+    private function pushToOutbox(Push $push): array
+    {
+        $store = $this->outboxes->current();
+        $isHeld = !$store->database->inTransaction() && (Block::isOpen() || Block::isInStep());
+        try {
+            $answer = $store->outbox->push($push);
+        } catch (Exception|ValueError $e) {
+            throw $this->refusal('push to', $e->getMessage(), self::FAILED, $e);
+        }
+
+        if (!$answer->isAccepted()) {
+            throw $this->refusal('push to', $answer->message, $answer->code);
+        }
+
+        return $answer->id === '' && !$isHeld
+            ? ['id' => '', 'outbox' => new OutboxStamp($store->name)]
+            : ['id' => $answer->id, 'duplicate' => $answer->isDuplicate];
+    }
+
     private function keyOf(Envelope $envelope, Payload $payload): ?string
     {
         // One copy, even if a worker dies before it has failed the job.
@@ -168,8 +233,8 @@ final class Queue
         return $answer;
     }
 
-    private function refusal(string $verb, string $why, int $code): TransportException
+    private function refusal(string $verb, string $why, int $code, ?Throwable $cause = null): TransportException
     {
-        return new TransportException("pogod could not $verb \"$this->name\": $why", $code);
+        return new TransportException("pogod could not $verb \"$this->name\": $why", $code, $cause);
     }
 }

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Messenger;
 
 use Pogod\Symfony\Stamp\DuplicateStamp;
+use Pogod\Symfony\Stamp\OutboxStamp;
 use Pogod\Symfony\Steps\FailedJobStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\MessageDecodingFailedException;
@@ -192,13 +193,20 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
 
     private function push(Envelope $envelope, ?Delivery $from): Envelope
     {
-        $pushed = $this->queue->push($envelope, $this->encode($envelope));
+        // A message that has failed is removed from its queue next, so no rollback may take this push back.
+        $hasFailed = ($from?->reason !== null && !$from->settled)
+            || $envelope->last(SentToFailureTransportStamp::class);
+        $payload = $this->encode($envelope);
+        $pushed = $hasFailed ? $this->queue->push($envelope, $payload) : $this->queue->send($envelope, $payload);
         if ($from) {
             $from->isSentAgain = true;
         }
 
+        $envelope = $envelope->withoutAll(OutboxStamp::class);
         if ($pushed['id'] === '') {
-            return $envelope->withoutAll(TransportMessageIdStamp::class);
+            $envelope = $envelope->withoutAll(TransportMessageIdStamp::class);
+
+            return isset($pushed['outbox']) ? $envelope->with($pushed['outbox']) : $envelope;
         }
         $envelope = $envelope->with(new TransportMessageIdStamp($pushed['id']));
 

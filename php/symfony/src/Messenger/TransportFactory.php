@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Messenger;
 
 use Pogod\Client;
+use Pogod\Symfony\Outbox\Stores;
 use Symfony\Component\Messenger\Transport\Receiver\KeepaliveReceiverInterface;
 use Symfony\Component\Messenger\Transport\Serialization\SerializerInterface;
 use Symfony\Component\Messenger\Transport\TransportFactoryInterface;
@@ -23,6 +24,7 @@ final class TransportFactory implements TransportFactoryInterface
         private readonly Client $client,
         private readonly Deliveries $deliveries,
         private readonly RetryGuard $retries,
+        private readonly ?Stores $outboxes = null,
     ) {
     }
 
@@ -30,7 +32,7 @@ final class TransportFactory implements TransportFactoryInterface
     public function createTransport(string $dsn, array $options, SerializerInterface $serializer): Transport
     {
         $class = interface_exists(KeepaliveReceiverInterface::class) ? KeepaliveTransport::class : Transport::class;
-        $queue = new Queue($this->client, new Settings($dsn, $options));
+        $queue = new Queue($this->client, new Settings($dsn, $options), $this->outboxes);
         $this->made[$options['transport_name'] ?? ''] = true;
 
         return new $class($queue, $this->deliveries, $this->retries, $serializer);

@@ -2,6 +2,7 @@
 
 set_include_path(getenv('SYMFONY') . '/share/php');
 
-foreach (glob(get_include_path() . '/{Cron,Symfony/*/*,Symfony/*/*/Bridge/*}/autoload.php', GLOB_BRACE) as $loader) {
+$libraries = 'Cron,Doctrine/ORM,Symfony/*/*,Symfony/*/*/Bridge/*';
+foreach (glob(get_include_path() . "/{{$libraries}}/autoload.php", GLOB_BRACE) as $loader) {
     require_once $loader;
 }

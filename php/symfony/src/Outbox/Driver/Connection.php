@@ -1,0 +1,34 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Outbox\Driver;
+
+use Doctrine\DBAL;
+use Doctrine\DBAL\Driver\Middleware\AbstractConnectionMiddleware;
+use Pogod\Symfony\Outbox\Commits;
+
+/**
+ * A connection of DBAL 4 that tells of its commits. If one throws, the sweeper finds out whether it has happened.
+ *
+ * @internal
+ */
+final class Connection extends AbstractConnectionMiddleware
+{
+    public function __construct(private readonly DBAL\Driver\Connection $inner, private readonly Commits $commits)
+    {
+        parent::__construct($inner);
+    }
+
+    public function commit(): void
+    {
+        parent::commit();
+        $this->commits->committed($this->inner);
+    }
+
+    public function rollBack(): void
+    {
+        $this->commits->rolledBack();
+        parent::rollBack();
+    }
+}

@@ -1,0 +1,155 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Outbox;
+
+use Exception;
+use InvalidArgumentException;
+use Pogod\Outbox\Database;
+use Symfony\Component\Console\Attribute\AsCommand;
+use Symfony\Component\Console\Command\Command;
+use Symfony\Component\Console\Input\InputArgument;
+use Symfony\Component\Console\Input\InputInterface;
+use Symfony\Component\Console\Input\InputOption;
+use Symfony\Component\Console\Output\ConsoleOutputInterface;
+use Symfony\Component\Console\Output\OutputInterface;
+
+/**
+ * Shows the outboxes, after the changes that its options ask for. An error in one outbox does not hide the others.
+ *
+ * @internal
+ */
+#[AsCommand('pogod:outbox', 'Shows the messages that wait in the outbox')]
+final class OutboxCommand extends Command
+{
+    private OutputInterface $remarks;
+    private int $status;
+
+    public function __construct(private readonly ?Stores $stores)
+    {
+        parent::__construct();
+    }
+
+    protected function configure(): void
+    {
+        $this->addArgument('connection', InputArgument::OPTIONAL, 'Only the outbox of this connection');
+        $this->addOption('json', null, InputOption::VALUE_NONE, 'Print JSON');
+        $this->addOption('setup', null, InputOption::VALUE_NONE, 'Create the table, unless it exists');
+        $this->addOption('sweep', null, InputOption::VALUE_NONE, 'Try to push every row now');
+        $this->addOption(
+            'delete',
+            null,
+            InputOption::VALUE_REQUIRED | InputOption::VALUE_IS_ARRAY,
+            'Delete the row with this id, so that its message is never sent',
+        );
+    }
+
+    protected function execute(InputInterface $input, OutputInterface $output): int
+    {
+        $this->remarks = $output instanceof ConsoleOutputInterface ? $output->getErrorOutput() : $output;
+        $this->status = self::SUCCESS;
+
+        $stores = $this->attempt(fn (): array => $this->open($input->getArgument('connection'))) ?? [];
+        if ($input->getOption('setup')) {
+            $this->each($stores, $this->setUp(...));
+        }
+        if ($input->getOption('delete') && $this->status === self::SUCCESS) {
+            $this->attempt(fn () => $this->delete($stores, array_map(trim(...), $input->getOption('delete'))));
+        }
+        if ($input->getOption('sweep') && $this->status === self::SUCCESS) {
+            $this->each($stores, static fn (Store $store) => $store->outbox->sweeper->sweepAll());
+        }
+
+        $reports = $this->each($stores, Report::of(...));
+        $lines = $input->getOption('json')
+            ? [json_encode(['outboxes' => $reports], JSON_INVALID_UTF8_SUBSTITUTE | JSON_UNESCAPED_SLASHES)]
+            : array_merge(...array_map(static fn (Report $report): array => $report->lines(), $reports));
+        $output->writeln(array_map(self::plain(...), $lines), OutputInterface::OUTPUT_RAW);
+
+        return $this->status;
+    }
+
+    /** @return list<Store> */
+    private function open(?string $connection): array
+    {
+        if ($this->stores === null) {
+            throw new InvalidArgumentException('There is no outbox. Set pogod.outbox to the name of a connection of '
+                . 'Doctrine, such as "default", in config/packages/pogod.yaml.');
+        }
+
+        $stores = $connection === null ? $this->stores->all : [$this->stores->named($connection)];
+        foreach ($stores as $store) {
+            $store->takeOver();
+        }
+
+        return $stores;
+    }
+
+    private function setUp(Store $store): void
+    {
+        if (Schema::create($store->database->primary())) {
+            $this->remark('Created the table ' . Database::TABLE . " of \"$store->name\".");
+        }
+    }
+
+    /**
+     * If one id is wrong, it deletes nothing.
+     *
+     * @param list<Store>  $stores
+     * @param list<string> $ids
+     */
+    private function delete(array $stores, array $ids): void
+    {
+        $wellFormed = array_values(preg_grep('/^[\d-]+$/D', $ids));
+        $found = array_map(static fn (Store $store): array => $store->outbox->table->existing($wellFormed), $stores);
+        $missing = array_diff($ids, ...$found);
+        if ($missing !== []) {
+            throw new InvalidArgumentException('No row has the id ' . implode(', ', $missing) . '. None was deleted.');
+        }
+
+        foreach ($stores as $i => $store) {
+            $store->outbox->table->delete($found[$i]);
+            array_map(fn (string $id) => $this->remark("Deleted the row $id."), $found[$i]);
+        }
+    }
+
+    /**
+     * @template T
+     *
+     * @param list<Store>        $stores
+     * @param callable(Store): T $work
+     *
+     * @return list<T> without those that have failed
+     */
+    private function each(array $stores, callable $work): array
+    {
+        $results = array_map(fn (Store $store): mixed => $this->attempt(static fn () => $work($store)), $stores);
+
+        return array_values(array_filter($results));
+    }
+
+    /** Returns null after an error, which it prints. */
+    private function attempt(callable $work): mixed
+    {
+        try {
+            return $work();
+        } catch (Exception $e) {
+            $this->remark($e->getMessage());
+            $this->status = self::FAILURE;
+
+            return null;
+        }
+    }
+
+    private function remark(string $text): void
+    {
+        $this->remarks->writeln(self::plain($text), OutputInterface::OUTPUT_RAW);
+    }
+
+    /** Without what a terminal would obey. */
+    private static function plain(string $text): string
+    {
+        return preg_replace('/[\x00-\x1f\x7f]|\xc2[\x80-\x9f]/', ' ', $text);
+    }
+}

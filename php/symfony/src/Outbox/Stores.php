@@ -1,0 +1,42 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Outbox;
+
+use InvalidArgumentException;
+
+/**
+ * The outboxes of the application, in the order of the setting.
+ *
+ * @internal
+ */
+final class Stores
+{
+    /** @param non-empty-list<Store> $all */
+    public function __construct(public readonly array $all)
+    {
+    }
+
+    /** The one for a dispatch: the first that is in a transaction, or else the first. */
+    public function current(): Store
+    {
+        foreach ($this->all as $store) {
+            if ($store->database->inTransaction()) {
+                return $store;
+            }
+        }
+
+        return $this->all[0];
+    }
+
+    /** @throws InvalidArgumentException */
+    public function named(string $name): Store
+    {
+        $byName = array_column($this->all, null, 'name');
+
+        return $byName[$name] ?? throw new InvalidArgumentException(
+            "The connection \"$name\" has no outbox. pogod.outbox names: " . implode(', ', array_keys($byName)) . '.',
+        );
+    }
+}

@@ -1,0 +1,46 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony;
+
+use LogicException;
+use Pogod\Symfony\Outbox\Sweeping;
+use Symfony\Component\HttpKernel\KernelInterface;
+use Symfony\Component\Runtime\RunnerInterface;
+use Throwable;
+
+/**
+ * What the script of the [[worker]] "outbox" returns to Symfony's runtime. It pushes the rows that were left behind in
+ * the outboxes, and takes no job.
+ */
+final class Sweeper implements RunnerInterface
+{
+    public function __construct(private readonly KernelInterface $kernel)
+    {
+    }
+
+    public function run(): int
+    {
+        try {
+            $this->boot()->run();
+        } catch (Throwable $e) {
+            set_exception_handler(null); // Symfony's would print a web page, and the node would not learn the reason
+
+            throw $e;
+        }
+
+        return 0;
+    }
+
+    private function boot(): Sweeping
+    {
+        $this->kernel->boot();
+        $container = $this->kernel->getContainer();
+
+        return $container->has(Sweeping::class) ? $container->get(Sweeping::class) : throw new LogicException(
+            'There is no outbox to sweep. Set pogod.outbox in config/packages/pogod.yaml, '
+                . 'or take this worker out of pogod.toml.',
+        );
+    }
+}

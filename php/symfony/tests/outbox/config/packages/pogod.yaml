@@ -1,0 +1,2 @@
+pogod:
+    outbox: [default, second]
