@@ -14,8 +14,14 @@ import (
 	"pogod/server/scaffold"
 )
 
+type initOptions struct {
+	dryRun bool
+	outbox *string // the connection of Doctrine; nil: no outbox is asked for
+}
+
 func (p *program) init() *cobra.Command {
-	var dryRun bool
+	var o initOptions
+	var connection string
 	cmd := &cobra.Command{
 		Use:   "init [DIR]",
 		Short: "Prepare a directory for pogod, and say the next command",
@@ -29,12 +35,16 @@ Laravel's files come from "artisan pogod:install", and init lists the steps to i
 each case .gitignore gets a line for the data directory, .pogod. A directory that has a
 pogod.toml gets only that line.
 
+With --outbox, a dispatch in Symfony becomes part of Doctrine's transaction. It writes the
+setting and a script, and adds the worker "outbox" to pogod.toml, also to one that exists.
+
 WordPress, MediaWiki and DokuWiki get their recipe, and no worker. What .htaccess files
 deny becomes rules in the new pogod.toml, and init lists the lines that it leaves out.
 
 If a default port is in use, as by this machine's node, init chooses a free one.`,
 		Example: `  pogod init && pogod serve
-  pogod init ~/shop --dry-run`,
+  pogod init ~/shop --dry-run
+  pogod init --outbox=orders`,
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 1 || len(args) == 1 && args[0] == "" {
@@ -42,16 +52,21 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 			}
 			return nil
 		},
-		RunE: func(_ *cobra.Command, args []string) error {
-			return p.prepare(append(args, ".")[0], dryRun)
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("outbox") {
+				o.outbox = &connection
+			}
+			return p.prepare(append(args, ".")[0], o)
 		},
 	}
 
-	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "say what would be written, and change nothing")
+	cmd.Flags().BoolVar(&o.dryRun, "dry-run", false, "say what would be written, and change nothing")
+	cmd.Flags().StringVar(&connection, "outbox", "", "in Symfony, add an outbox to this `connection` of Doctrine")
+	cmd.Flags().Lookup("outbox").NoOptDefVal = "default"
 	return cmd
 }
 
-func (p *program) prepare(given string, dryRun bool) error {
+func (p *program) prepare(given string, o initOptions) error {
 	dir, err := filepath.Abs(given)
 	if err != nil {
 		return err
@@ -66,11 +81,16 @@ func (p *program) prepare(given string, dryRun bool) error {
 	if err != nil {
 		return err
 	}
+	if o.outbox == nil {
+		plan.OfferOutbox()
+	} else if err := plan.AddOutbox(*o.outbox); err != nil {
+		return err
+	}
 	next := nextSteps(plan, c, ports)
 
 	fmt.Fprintf(p.Stdout, "%s is %s.\n", clean(dir), plan.Kind)
 	for _, change := range plan.Changes {
-		if !dryRun {
+		if !o.dryRun {
 			if err := change.Write(dir); err != nil {
 				return fmt.Errorf(`%w: fix that, and run "pogod init" again`, err)
 			}
@@ -81,14 +101,17 @@ func (p *program) prepare(given string, dryRun bool) error {
 	switch {
 	case len(plan.Changes) == 0:
 		fmt.Fprintln(p.Stdout, "There is nothing to write.")
-	case dryRun:
+	case o.dryRun:
 		fmt.Fprintln(p.Stdout, "This was a dry run: nothing was written.")
 		next = []string{"pogod init"}
 		if given != "." {
 			next[0] += " " + shellWord(dir)
 		}
+		if o.outbox != nil {
+			next[0] += " --outbox=" + *o.outbox
+		}
 	}
-	if given != "." && (!dryRun || len(plan.Changes) == 0) {
+	if given != "." && (!o.dryRun || len(plan.Changes) == 0) {
 		next = append([]string{"cd " + shellWord(dir)}, next...)
 	}
 

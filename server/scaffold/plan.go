@@ -1,5 +1,5 @@
 // Package scaffold works out what a directory lacks to be served by pogod, and writes it. It only
-// adds: new files and links, and a line at the end of .gitignore.
+// adds: new files and links, and lines at the end of .gitignore and pogod.toml.
 package scaffold
 
 import (

@@ -1,0 +1,131 @@
+package scaffold
+
+import (
+	_ "embed"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+
+	"pogod/server/config"
+)
+
+const (
+	outboxScript   = "outbox-worker.php"
+	doctrineBundle = "doctrine/doctrine-bundle"
+)
+
+//go:embed files/outbox-worker.php
+var outboxWorker string
+
+var (
+	connectionName = regexp.MustCompile(`^[\w.]+$`)
+	outboxSetting  = regexp.MustCompile(`(?m)^[^#\n]*\boutbox\b`)
+	outboxName     = regexp.MustCompile(`(?m)^[^#\n]*\bname\s*=\s*["']outbox["']`)
+	inlineWorkers  = regexp.MustCompile(`(?m)^\s*worker\s*=\s*\[`)
+)
+
+const sweeperTable = `
+[[worker]]
+name = "outbox" # takes no job: it pushes the messages that were left behind in the outbox
+script = "` + outboxScript + `"
+processes = 1
+`
+
+// OfferOutbox adds a note for a Symfony application that could have an outbox, and has none.
+func (p *Plan) OfferOutbox() {
+	if p.UsesBundle && p.requires(doctrineBundle) && !p.Has(outboxScript) {
+		p.Notes = append(p.Notes, `A dispatch is not part of Doctrine's transaction. To make it so, run `+
+			`"pogod init --outbox".`)
+	}
+}
+
+// AddOutbox plans the outbox of a Symfony application, for a connection of Doctrine: the setting, and the sweeper with
+// its script. What exists stays as it is.
+func (p *Plan) AddOutbox(connection string) error {
+	if err := p.checkOutbox(connection); err != nil {
+		return err
+	}
+
+	// The configuration stays the last change.
+	var configuration *Change
+	if i := slices.IndexFunc(p.Changes, func(c Change) bool { return c.Path == config.DefaultFile }); i >= 0 {
+		configuration = &Change{Path: config.DefaultFile, Text: p.Changes[i].Text + sweeperTable}
+		p.Changes = slices.Delete(p.Changes, i, i+1)
+	} else {
+		configuration = p.sweeperForOldFile()
+	}
+
+	p.setOutbox(connection)
+	p.create(outboxScript, strings.ReplaceAll(outboxWorker, usualKernel, p.kernelClass()))
+	if configuration != nil {
+		p.Changes = append(p.Changes, *configuration)
+	}
+
+	table := "php bin/console pogod:outbox --setup"
+	if p.requires("doctrine/doctrine-migrations-bundle") && p.requires("doctrine/orm") {
+		table = "php bin/console doctrine:migrations:diff && php bin/console doctrine:migrations:migrate"
+	}
+	p.Notes = append(p.Notes, "Create the outbox's table before the next dispatch:\n  "+table+
+		"\nA node that runs starts the sweeper after \"pogod config reload\".")
+	return nil
+}
+
+func (p *Plan) checkOutbox(connection string) error {
+	switch {
+	case p.Kind == Laravel:
+		return errors.New(`--outbox is for Symfony: in Laravel, "artisan pogod:install" offers the outbox`)
+	case p.Kind == Empty: // as after "--outbox orders", which names a directory
+		return fmt.Errorf("--outbox needs an application in %q: to name a connection, write --outbox=NAME", p.Dir)
+	case !p.UsesBundle:
+		return errors.New("--outbox needs Symfony 6.4 or later, with symfony/messenger and symfony/runtime")
+	case !p.requires(doctrineBundle):
+		return errors.New(`--outbox needs Doctrine: run "composer require ` + doctrineBundle + `" first`)
+	case !p.requires("pogod/pogod"): // without the bundle, Symfony would refuse the setting
+		return errors.New(`--outbox needs the package pogod/pogod: "pogod init" says how to install it`)
+	case !connectionName.MatchString(connection):
+		return fmt.Errorf(`--outbox takes the name of one connection of Doctrine, such as "default", not %q`, connection)
+	}
+	return nil
+}
+
+func (p *Plan) requires(name string) bool {
+	_, ok := p.packages()[name]
+	return ok
+}
+
+// setOutbox plans a file with the setting, unless one of pogod's files has it.
+func (p *Plan) setOutbox(connection string) {
+	for _, pattern := range []string{packagesDir + "/*", packagesDir + "/*/*"} {
+		files, _ := fs.Glob(os.DirFS(p.Dir), pattern) // the patterns are right
+		for _, file := range files {
+			if strings.Contains(file, "pogod") && outboxSetting.MatchString(textOf(p.Dir, file)) {
+				p.Notes = append(p.Notes, file+" names the outbox's connection already, and stays as it is.")
+				return
+			}
+		}
+	}
+
+	file := packagesDir + "/pogod.yaml"
+	if p.Has(file) {
+		file = packagesDir + "/pogod_outbox.yaml"
+	}
+	p.create(file, "pogod:\n    outbox: '"+connection+"' # a dispatch is part of this connection's transaction\n")
+}
+
+// sweeperForOldFile returns the addition to a pogod.toml that exists, or nil.
+func (p *Plan) sweeperForOldFile() *Change {
+	old := p.read(config.DefaultFile)
+	switch {
+	case outboxName.MatchString(old):
+		return nil
+	case inlineWorkers.MatchString(old):
+		p.Notes = append(p.Notes, "Add to the workers in "+config.DefaultFile+
+			`: {name = "outbox", script = "`+outboxScript+`", processes = 1}`)
+		return nil
+	}
+	return &Change{Path: config.DefaultFile, Text: sweeperTable, Append: true}
+}
