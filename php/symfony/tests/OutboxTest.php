@@ -117,8 +117,9 @@ final class OutboxTest extends TestCase
         $stamps = $this->evaluate(<<<'PHP'
             $shop->migrate();
             $row = $db->transactional(function () use ($shop) {
+                $options = [new GroupStamp('g'), new PriorityStamp(7), new TagsStamp(['t'])];
                 $shop->send('later', new DelayStamp(3_600_000));
-                $shop->send('first', new UniqueKeyStamp('k'), new GroupStamp('g'), new PriorityStamp(7), new TagsStamp(['t']));
+                $shop->send('first', new UniqueKeyStamp('k'), ...$options);
                 $shop->mailer->send((new Symfony\Component\Mime\Email())->from('a@b.test')->to('c@d.test')->text('Hi'));
                 $shop->texter->send(new Symfony\Component\Notifier\Message\SmsMessage('+1', 'Hi'));
 
@@ -199,7 +200,8 @@ final class OutboxTest extends TestCase
         ]);
         $this->console('default --setup');
 
-        $this->assertSame(['a'], $this->evaluate('$db->transactional(fn () => $shop->send("a")); return $shop->pushed();'));
+        $this->evaluate('$db->transactional(fn () => $shop->send("a"));');
+        $this->assertSame(['a'], $this->pushed());
         $this->assertSame('default/' . basename($primary['path']), $this->report()['outbox']);
     }
 
@@ -298,6 +300,48 @@ final class OutboxTest extends TestCase
             PHP));
     }
 
+    public function testTogetherWithoutAnOutbox(): void
+    {
+        $this->assertSame([[], 0, 2], Project::installed()->evaluate(<<<'PHP'
+            $count = $transports->get('failed')->getMessageCount(...);
+            $inside = (new Pogod\Client())->together(function () use ($bus, $count) {
+                $stamps = [new Symfony\Component\Messenger\Stamp\TransportNamesStamp('failed')];
+                $envelope = $bus->dispatch(new App\Task('a'), $stamps);
+                $bus->dispatch(new App\Task('b'), $stamps);
+
+                return [$envelope->all(Symfony\Component\Messenger\Stamp\TransportMessageIdStamp::class), $count()];
+            });
+
+            return [...$inside, $count()];
+            PHP));
+    }
+
+    public function testWrongSettings(): void
+    {
+        $this->use(['driver' => 'pdo_sqlsrv', 'serverVersion' => '15']);
+        $this->assertStringContainsString('needs SQLite, MySQL, MariaDB or PostgreSQL', $this->console('default', 1));
+
+        $project = Project::installed('outbox');
+        $project->write('config/packages/pogod.yaml', 'pogod: {outbox: defualt}');
+        $said = $project->run('rm -r var/cache && ! pogod php bin/console about 2>&1');
+        $this->assertStringContainsString('"defualt", but doctrine.dbal has only: default, second, plain.', $said);
+    }
+
+    public function testConsumerStandsInForTheSweeper(): void
+    {
+        $this->use($database = Databases::create('sqlite'));
+        $away = ['POGOD_SOCKET' => self::$project->dir . '/nobody.sock'] + $this->env;
+        self::$project->evaluate(self::PRELUDE . '$shop->migrate(); $shop->send("left");', $away);
+        (new PDO("sqlite:$database[path]"))->exec("UPDATE pogod_outbox SET id = '0' || substr(id, 2)"); // long ago
+
+        $this->env['PROFILER'] = '1';
+        $consumer = self::$project->start('pogod php bin/console messenger:consume small', $this->env);
+        self::$project->await('it has swept', fn () => self::$project->ledger('statements forgotten'));
+        $consumer->stop(0);
+
+        $this->assertSame(['left'], $this->pushed());
+    }
+
     public function testHandlersInAWorker(): void
     {
         $this->evaluate(<<<'PHP'
@@ -321,7 +365,8 @@ final class OutboxTest extends TestCase
         $this->assertContains('hang', $this->pushed());
 
         self::$project->write('var/mended', '');
-        self::$project->await('it has ended', fn () => $this->jobs('completed', 'hasty') || $this->jobs('failed', 'hasty'));
+        $hasEnded = fn () => $this->jobs('completed', 'hasty') || $this->jobs('failed', 'hasty');
+        self::$project->await('it has ended', $hasEnded);
     }
 
     private function use(array $database): void

@@ -21,6 +21,7 @@ use Symfony\Component\DependencyInjection\Reference;
  * Stands for DoctrineBundle, which Debian lacks, with the same names of services and tags.
  *
  * The connections are "default", "second" and "plain". DATABASE_DEFAULT and so on have DBAL's parameters as JSON.
+ * With PROFILER their statements are kept, as in debug mode.
  */
 #[Exclude]
 final class Databases implements CompilerPassInterface
@@ -46,12 +47,10 @@ final class Databases implements CompilerPassInterface
         $container->register('messenger.middleware.doctrine_transaction', DoctrineTransactionMiddleware::class)
             ->setAbstract(true)->addArgument(new Reference('doctrine'));
 
-        if ($container->getParameter('kernel.debug')) {
-            $container->register('doctrine.debug_data_holder', Debug\DebugDataHolder::class)->setPublic(true);
-            $container->register('doctrine.dbal.debug_middleware', Debug\Middleware::class)
-                ->setArguments([new Reference('doctrine.debug_data_holder'), null])
-                ->addTag('doctrine.middleware', ['priority' => 10]);
-        }
+        $container->register('doctrine.debug_data_holder', Queries::class);
+        $container->register('doctrine.dbal.debug_middleware', Debug\Middleware::class)
+            ->setArguments([new Reference('doctrine.debug_data_holder'), null])
+            ->addTag('doctrine.middleware', ['priority' => 10]);
 
         $container->addCompilerPass(new self());
         $container->addCompilerPass(new RegisterEventListenersAndSubscribersPass(
@@ -66,6 +65,10 @@ final class Databases implements CompilerPassInterface
         $file = dirname(__DIR__) . "/var/$name.sqlite";
         $params = json_decode($_SERVER['DATABASE_' . strtoupper($name)] ?? 'null', true);
         $params ??= ['driver' => 'pdo_sqlite', 'path' => $file];
+
+        if (!isset($_SERVER['PROFILER'])) {
+            $middlewares = array_filter($middlewares, fn (object $one) => !$one instanceof Debug\Middleware);
+        }
 
         $configuration = (new Configuration())->setMiddlewares($middlewares);
         $configuration->setAutoCommit($params['auto_commit'] ?? true);
