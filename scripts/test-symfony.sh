@@ -4,6 +4,7 @@
 #   scripts/test-symfony.sh --filter Transport      arguments are PHPUnit's
 #   SYMFONY_SUITES=forky scripts/test-symfony.sh    with the Symfony of these Debian suites, see framework.sh
 #   scripts/test-symfony.sh bench 5                 five rounds with the last suite; needs redis-server and php-redis
+#   scripts/test-symfony.sh bench-outbox 5          the same for the outbox and together()
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
@@ -30,8 +31,8 @@ php_with() {
 }
 
 read -ra suites <<<"${SYMFONY_SUITES:-trixie forky}"
-if [ "${1:-}" = bench ]; then
-	php_with "${suites[-1]}" php/symfony/tests/bench.php "${@:2}"
+if [[ ${1:-} =~ ^bench(-outbox)?$ ]]; then
+	php_with "${suites[-1]}" "php/symfony/tests/$1.php" "${@:2}"
 	exit
 fi
 

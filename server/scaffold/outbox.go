@@ -87,7 +87,7 @@ func (p *Plan) checkOutbox(connection string) error {
 	case !p.requires("pogod/pogod"): // without the bundle, Symfony would refuse the setting
 		return errors.New(`--outbox needs the package pogod/pogod: "pogod init" says how to install it`)
 	case !connectionName.MatchString(connection):
-		return fmt.Errorf(`--outbox takes the name of one connection of Doctrine, such as "default", not %q`, connection)
+		return fmt.Errorf(`--outbox takes one connection of Doctrine, such as "default", not %q`, connection)
 	}
 	return nil
 }

@@ -67,7 +67,8 @@ func TestOutboxIsAddedOnce(t *testing.T) {
 		{settings, "pogod: {dashboard: false} # no outbox", `second "pogod:\n    outbox: 'orders'`},
 		{settings, "pogod:\n  outbox: [a, b]", `second ""`},
 		{
-			"composer.lock", `{"packages": [{"name": "doctrine/orm"}, {"name": "doctrine/doctrine-migrations-bundle"}]}`,
+			"composer.lock",
+			`{"packages": [{"name": "doctrine/orm"}, {"name": "doctrine/doctrine-migrations-bundle"}]}`,
 			"doctrine:migrations:diff",
 		},
 	} {

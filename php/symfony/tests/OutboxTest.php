@@ -258,7 +258,8 @@ final class OutboxTest extends TestCase
         (new PDO("sqlite:$database[path]"))->exec("UPDATE pogod_outbox SET refusal = '<info>a</info>\e[2Jb'");
         $this->assertMatchesRegularExpression("~$row[id]  \d+ s old  <info>a</info> \[2Jb~", $this->console('default'));
 
-        $this->assertStringContainsString('None was deleted', $this->console("default --delete=$row[id] --delete=7", 1));
+        $said = $this->console("default --delete=$row[id] --delete=7", 1);
+        $this->assertStringContainsString('None was deleted', $said);
         $this->assertStringContainsString('Waiting  0', $this->console("default --delete=$row[id]"));
         $this->assertStringContainsString('names: default, second.', $this->console('plain', 1));
     }

@@ -45,6 +45,11 @@ final class DbalDatabase implements Database
         return self::TABLE;
     }
 
+    public function isMySql(): bool
+    {
+        return $this->primary()->getDatabasePlatform() instanceof AbstractMySQLPlatform;
+    }
+
     /** Without auto-commit, DBAL begins a transaction as soon as it connects. */
     public function inTransaction(): bool
     {

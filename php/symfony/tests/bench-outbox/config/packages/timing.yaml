@@ -1,0 +1,6 @@
+framework:
+    messenger:
+        transports:
+            redis: '%env(REDIS_DSN)%'
+        routing:
+            App\Ping: async
