@@ -4,6 +4,7 @@
 #   scripts/test-symfony.sh --filter Transport      arguments are PHPUnit's
 #   SYMFONY_SUITES=forky scripts/test-symfony.sh    with the Symfony of these Debian suites, see framework.sh
 #   scripts/test-symfony.sh bench 5                 five rounds with the last suite; needs redis-server and php-redis
+#   scripts/test-symfony.sh bench-outbox 5          the same for the outbox and together()
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
@@ -14,9 +15,10 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 need "the tests" curl ca-certificates git
 DISTRIBUTION=$(scripts/framework.sh laravel) # it has PHPUnit and Composer
 DATABASES=$(scripts/databases.sh)
+DBAL3=$(scripts/framework.sh dbal bookworm)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-export DISTRIBUTION DATABASES PATH=$PWD/php/symfony/tests/bin:$PWD/bin:$PATH
+export DISTRIBUTION DATABASES DBAL3 PATH=$PWD/php/symfony/tests/bin:$PWD/bin:$PATH
 unset POGOD_URL POGOD_TOKEN POGOD_TOKEN_FILE POGOD_ADMIN_CA APP_ENV APP_DEBUG
 
 # php_with SUITE ARGUMENT... runs PHP, whose applications get the Symfony of that suite.
@@ -29,8 +31,8 @@ php_with() {
 }
 
 read -ra suites <<<"${SYMFONY_SUITES:-trixie forky}"
-if [ "${1:-}" = bench ]; then
-	php_with "${suites[-1]}" php/symfony/tests/bench.php "${@:2}"
+if [[ ${1:-} =~ ^bench(-outbox)?$ ]]; then
+	php_with "${suites[-1]}" "php/symfony/tests/$1.php" "${@:2}"
 	exit
 fi
 
