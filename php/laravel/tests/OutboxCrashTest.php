@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
-use Pogod\Laravel\Tests\Support\OutboxTestCase;
+use Pogod\Laravel\Tests\Support\Databases;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Tests\Outbox\Crashes;
@@ -23,7 +23,7 @@ final class OutboxCrashTest extends TestCase
         $this->project->replace('pogod.toml', 'processes = 4', 'processes = 0');
         $this->crashes = new Crashes($this->project);
 
-        $settingsOf = fn (Shop $shop): array => OutboxTestCase::settingsOf($shop->server, $shop->database);
+        $settingsOf = fn (Shop $shop): array => Databases::settingsOf($shop->server, $shop->database);
         $config = ['default' => 'sqlite', 'connections' => array_map($settingsOf, $this->crashes->shops)];
         $this->project->write('config/database.php', '<?php return ' . var_export($config, true) . ';');
     }
@@ -32,7 +32,7 @@ final class OutboxCrashTest extends TestCase
     {
         $this->project->run('pogod php artisan pogod:install --outbox=sqlite,mysql,pgsql');
         $this->project->boot();
-        array_map(OutboxTestCase::migrate(...), array_keys($this->crashes->shops));
+        array_map(Databases::migrate(...), array_keys($this->crashes->shops));
 
         $this->crashes->assertExactlyOneJob((new Server($this->project))->start()->connect(), self::WRITER);
     }

@@ -15,7 +15,13 @@ final class Databases
     {
         $server = DatabaseServer::of($kind);
 
-        return ['driver' => $kind, 'database' => $server->create(), 'username' => $server->user] + match ($kind) {
+        return self::settingsOf($server, $server->create());
+    }
+
+    /** @return array<string, mixed> */
+    public static function settingsOf(DatabaseServer $server, string $name): array
+    {
+        return ['driver' => $server->kind, 'database' => $name, 'username' => $server->user] + match ($server->kind) {
             'sqlite' => [],
             'mysql' => ['unix_socket' => $server->socket(), 'charset' => 'utf8mb4'],
             'pgsql' => ['host' => $server->dir],

@@ -13,9 +13,14 @@ final class Databases
     public static function create(string $kind): array
     {
         $server = DatabaseServer::of($kind);
-        $name = $server->create();
 
-        return ['driver' => "pdo_$kind", 'user' => $server->user] + match ($kind) {
+        return self::parametersOf($server, $server->create());
+    }
+
+    /** @return array<string, mixed> */
+    public static function parametersOf(DatabaseServer $server, string $name): array
+    {
+        return ['driver' => "pdo_$server->kind", 'user' => $server->user] + match ($server->kind) {
             'sqlite' => ['path' => $name],
             'mysql' => ['unix_socket' => $server->socket(), 'dbname' => $name],
             'pgsql' => ['host' => $server->dir, 'dbname' => $name],
