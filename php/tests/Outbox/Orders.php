@@ -23,31 +23,37 @@ final class Orders
     public function writeUntilStopped(): void
     {
         while (!file_exists('stop')) {
+            [$told, $tell] = stream_socket_pair(STREAM_PF_UNIX, STREAM_SOCK_STREAM, 0);
             $child = pcntl_fork();
             if ($child === 0) {
-                $this->writeUntilKilled();
+                $this->writeUntilKilled($tell);
             }
 
-            usleep(random_int(1_000, 120_000));
+            // Its first transaction loads the classes, which may take long on a busy machine.
+            fclose($tell);
+            fread($told, 1);
+            usleep(random_int(0, 40_000));
             posix_kill($child, SIGKILL);
             pcntl_waitpid($child, $status);
             file_put_contents('kills', '.', FILE_APPEND);
         }
     }
 
-    private function writeUntilKilled(): never
+    /** @param resource $tell gets a byte after each transaction */
+    private function writeUntilKilled(mixed $tell): never
     {
-        pcntl_alarm(10); // its parent may be killed first
-
+        $parent = posix_getppid();
         try {
-            while (true) {
+            while (posix_getppid() === $parent) {
                 $this->attempt($this->write(...));
+                fwrite($tell, '.');
             }
         } catch (Throwable $e) { // the database is away, or the node without an outbox
-            file_put_contents('errors', $e::class . ': ' . strtok($e->getMessage(), "\n") . "\n", FILE_APPEND);
+            $line = $e::class . ': ' . strtok($e->getMessage(), "\n") . "\n";
+            file_put_contents('errors', $line, FILE_APPEND);
+            fwrite(STDERR, $line);
         }
 
-        sleep(10);
         exit(1);
     }
 
