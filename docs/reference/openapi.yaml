@@ -21,7 +21,7 @@ info:
     POST and DELETE need `Content-Type: application/json`, also without a body. On loopback and on the
     sockets, `Host` must be localhost or a loopback address. Unless the address is open, a proxy may send
     its own name for the dashboard and with a token or a session. HEAD works like GET. A body may have 4 KiB,
-    that for a lock 16 KiB, that for a value just over 6 MiB, and that of a push or an event 24 MiB.
+    that for a lock or a sweep 16 KiB, that for a value just over 6 MiB, and that of pushes or an event 24 MiB.
     Later versions may add members to any answer.
     `?pretty` indents a JSON answer. At `[admin] listen`, one of 12 KiB or more is compressed if the client
     accepts gzip. The `Sec-Fetch-Site` of a change must be `same-origin` or `none`. Without that header its
@@ -40,8 +40,8 @@ info:
     and they cannot block those with one: another closes the oldest from the address that has the most.
     After ten wrong tokens in a minute from one address (or IPv6 /64), more wrong ones are answered a
     second late and not logged. A valid token never waits. The log has an info line for each request
-    for a change, with who asked, and never a token. Pushes, events, locks and values of the role app are
-    debug lines.
+    for a change, with who asked, and never a token. Pushes, events, locks, values and outbox calls of the
+    role app are debug lines. So are the outbox calls check, look, sweep and receipts of operators.
 
     At `[node] socket`, other users than the node's and root may have 1,024 connections together, or a
     quarter of the limit of open files if that is less. Eight of their native calls over 1 MiB are
@@ -59,6 +59,7 @@ tags:
   - {name: schedules}
   - {name: locks}
   - {name: values}
+  - {name: outboxes}
   - {name: certificates}
   - {name: cluster}
   - {name: session}
@@ -2525,6 +2526,247 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/pushes:
+    post:
+      operationId: pushEach
+      summary: Push jobs to any queues in one commit
+      description: A push that is refused does not hold back the others. The status is 200 then too, and `results`
+        has its code.
+      tags: [queues]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PushEach'}
+            example: {pushes: [{queue: mail, payload: a}, {queue: sms, payload: b, options: {delay: 5}}]}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PushResults'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/outboxes:
+    get:
+      operationId: listOutboxes
+      summary: List the outboxes, with what their sweepers have reported
+      description: It has all of them, which are at most 10,000. With many, it may be up to 5 seconds old.
+      tags: [outboxes]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OutboxList'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/outboxes/remove:
+    post:
+      operationId: removeOutbox
+      summary: Forget an outbox and its receipts
+      description: The status is 409 if it has had a sweep or a push in the last 15 seconds. A row that was pushed and
+        is still in its table would be pushed again.
+      tags: [outboxes]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OutboxRemoval'}
+            example: {name: default/shop}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RemovedOutbox'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/outbox/check:
+    post:
+      operationId: checkOutboxPushes
+      summary: Say which pushes can never be made
+      description: It pushes nothing. The routes below /api/v1/outbox are the calls of `pogo_outbox`, for the packages
+        of Laravel and Symfony. Each may be repeated, and all but this one need feature level 3.
+      tags: [outboxes]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PushEach'}
+            example: {pushes: [{queue: mail, payload: a}]}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PushResults'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/outbox/look:
+    post:
+      operationId: lookAtOutbox
+      summary: Get the round, and who sweeps an outbox
+      description: Look before you read the rows.
+      tags: [outboxes]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OutboxLook'}
+            example: {outbox: default/shop}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OutboxLooked'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/outbox/push:
+    post:
+      operationId: pushOutboxRows
+      summary: Push rows of an outbox, each once
+      description: A key with a receipt gets the answer to its first push. The code "condition not met" (7) asks you to
+        look and to read the rows again.
+      tags: [outboxes]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OutboxPush'}
+            example: {outbox: default/shop, round: 0, keys: [k1], pushes: [{queue: mail, payload: a}]}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PushResults'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/outbox/sweep:
+    post:
+      operationId: sweepOutbox
+      summary: Report on an outbox, and lease it for 5 seconds
+      tags: [outboxes]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OutboxSweep'}
+            example: {outbox: default/shop, sweeper: 'web1:71', waiting: 2, refused: 0, oldest: 1.5, refusal: ''}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OutboxSwept'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/outbox/receipts:
+    post:
+      operationId: listOldReceipts
+      summary: List the oldest 1,000 receipts of an outbox
+      tags: [outboxes]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OutboxReceiptsQuery'}
+            example: {outbox: default/shop, older_than: 300}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OutboxReceipts'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/outbox/forget:
+    post:
+      operationId: forgetReceipts
+      summary: Forget receipts whose rows are gone
+      description: This begins a new round.
+      tags: [outboxes]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OutboxForget'}
+            example: {outbox: default/shop, up_to: 57}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OutboxForgotten'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
 components:
   securitySchemes:
     token: {type: http, scheme: bearer}
@@ -2640,7 +2882,7 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
     NotFound:
-      description: There is no such queue, job, schedule or app.
+      description: There is no such queue, job, schedule, app or outbox.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2673,7 +2915,7 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
     Full:
-      description: The queue is full, there are too many queues, or the locks or the values are at their limit.
+      description: The queue is full, there are too many queues or outboxes, or the locks or the values are at their limit.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -4474,7 +4716,7 @@ components:
     Overview:
       type: object
       required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names,
-        locks, limits, reloaded_at, pages]
+        locks, limits, reloaded_at, pages, outboxes]
       properties:
         at: {type: string, format: date-time, description: 'when it was made'}
         node: {$ref: '#/components/schemas/OverviewNode'}
@@ -4500,6 +4742,7 @@ components:
         limits: {type: boolean, description: 'the feature level has groups and limits'}
         reloaded_at: {type: string, format: date-time, description: 'the last reload or start of the node that answers'}
         pages: {$ref: '#/components/schemas/RecentPages'}
+        outboxes: {$ref: '#/components/schemas/OutboxList', description: 'the first ten of them'}
     Route:
       type: object
       required: [method, route, guessed]
@@ -4806,10 +5049,169 @@ components:
       properties:
         kind:
           type: string
-          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures]
-        subject: {type: string, description: 'a queue or a schedule; empty: the summary of those beyond five'}
+          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures,
+            outbox_trouble]
+        subject: {type: string, description: 'such as a queue or an outbox; empty: the summary of those beyond five'}
         since: {type: string, format: date-time}
         text: {type: string, description: plain text}
+    OnePush:
+      type: object
+      required: [queue, payload]
+      properties:
+        queue: {type: string}
+        payload: {type: string, description: UTF-8. It is delivered as it is.}
+        options: {$ref: '#/components/schemas/PushOptions'}
+    PushEach:
+      type: object
+      required: [pushes]
+      properties:
+        pushes:
+          type: array
+          maxItems: 1000
+          items: {$ref: '#/components/schemas/OnePush'}
+          description: Together they may have 15 MiB and 4,000 tags.
+    PushResults:
+      type: object
+      required: [ok, code, results]
+      properties:
+        ok: {type: boolean, description: All pushes are accepted.}
+        code: {type: integer, description: 'The result code of the first push that is refused, or 1.'}
+        message: {type: string, description: About that push.}
+        results:
+          type: array
+          items: {$ref: '#/components/schemas/PushResult'}
+          description: In the order of the pushes.
+    PushResult:
+      type: object
+      required: [ok, code]
+      properties:
+        ok: {type: boolean}
+        code: {type: integer}
+        id: {type: string}
+        duplicate: {type: boolean}
+        message: {type: string}
+        invalid: {type: boolean, description: 'An option is wrong, so no repeat can help.'}
+    OutboxList:
+      type: object
+      required: [outboxes, total, troubled, now]
+      properties:
+        outboxes:
+          type: array
+          items: {$ref: '#/components/schemas/Outbox'}
+          description: Those with trouble first, then by name.
+        total: {type: integer}
+        troubled: {type: integer}
+        now: {type: string, format: date-time, description: 'Cluster time, from which the ages count.'}
+    Outbox:
+      type: object
+      required: [name, waiting, refused, refusal, oldest_age, sweeper, swept_ago, stale, receipts, trouble, problem,
+        advice]
+      properties:
+        name: {type: string}
+        waiting: {type: integer, description: Rows at the last sweep.}
+        refused: {type: integer, description: Those of them whose last push was refused.}
+        refusal: {type: string, description: Why one of them was refused.}
+        oldest_age:
+          type: [number, 'null']
+          description: Seconds. It goes on growing after the last sweep. It is null if no row waits, and if a stale
+            report had only rows that were being pushed.
+        sweeper: {type: string, description: Who has reported last. Empty if nobody has.}
+        swept_ago: {type: [number, 'null'], description: 'Seconds; null: never.'}
+        stale: {type: boolean, description: 'It has had no sweep for 15 seconds, so it may have other rows by now.'}
+        receipts: {type: integer}
+        trouble:
+          type: string
+          description: Empty, `piled_up` (the oldest row has waited for longer than `[notices] outbox_wait`), or
+            `unswept` (it is in use, and has had no sweep for three minutes).
+        problem: {type: string, description: The trouble in words.}
+        advice: {type: string}
+    OutboxRemoval:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 256}
+    RemovedOutbox:
+      type: object
+      required: [name, receipts]
+      properties:
+        name: {type: string}
+        receipts: {type: integer, description: How many went with it.}
+    OutboxLook:
+      type: object
+      required: [outbox]
+      properties:
+        outbox: {type: string, minLength: 1, maxLength: 256}
+    OutboxLooked:
+      type: object
+      required: [ok, code, round, sweeper, swept_ago]
+      properties:
+        ok: {const: true}
+        code: {const: 1}
+        round: {type: integer}
+        sweeper: {type: string, description: Who has the lease. Empty if nobody has.}
+        swept_ago: {type: [number, 'null'], description: 'Seconds; null: never.'}
+    OutboxPush:
+      type: object
+      required: [outbox, round, keys, pushes]
+      properties:
+        outbox: {type: string, minLength: 1, maxLength: 256}
+        round: {type: integer, minimum: 0, description: From before the rows were read.}
+        keys:
+          type: array
+          items: {type: string, minLength: 1, maxLength: 256}
+          description: One for each push. A key must be unique among all outboxes.
+        pushes:
+          type: array
+          maxItems: 1000
+          items: {$ref: '#/components/schemas/OnePush'}
+          description: Together they may have 15 MiB and 4,000 tags.
+    OutboxSweep:
+      type: object
+      required: [outbox, sweeper]
+      properties:
+        outbox: {type: string, minLength: 1, maxLength: 256}
+        sweeper: {type: string, minLength: 1, maxLength: 256}
+        waiting: {type: integer, minimum: 0}
+        refused: {type: integer, minimum: 0}
+        oldest: {type: number, description: 'The age of the oldest row, in seconds.'}
+        refusal: {type: string, description: 'Why a row was refused. The first 1,000 bytes are kept.'}
+    OutboxSwept:
+      type: object
+      required: [ok, code, leased]
+      properties:
+        ok: {const: true}
+        code: {const: 1}
+        leased: {type: boolean, description: 'false: another sweeper has the outbox, and the report was dropped.'}
+    OutboxReceiptsQuery:
+      type: object
+      required: [outbox]
+      properties:
+        outbox: {type: string, minLength: 1, maxLength: 256}
+        older_than: {type: number, description: Seconds.}
+    OutboxReceipts:
+      type: object
+      required: [ok, code, keys, up_to, more]
+      properties:
+        ok: {const: true}
+        code: {const: 1}
+        keys:
+          type: array
+          items: {type: string}
+        up_to: {type: integer, description: Send it to forget these receipts.}
+        more: {type: boolean, description: The page is full.}
+    OutboxForget:
+      type: object
+      required: [outbox, up_to]
+      properties:
+        outbox: {type: string, minLength: 1, maxLength: 256}
+        up_to: {type: integer, minimum: 0}
+    OutboxForgotten:
+      type: object
+      required: [ok, code, count]
+      properties:
+        ok: {const: true}
+        code: {const: 1}
+        count: {type: integer}
     KVSize:
       type: object
       required: [keys, bytes]

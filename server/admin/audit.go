@@ -28,7 +28,8 @@ func (c *call) record(keysAndValues ...any) {
 // audit logs a request for a change, and its outcome. What an application does all day is only for debugging.
 func (s *Server) audit(c *call) {
 	ctx, level := c.http, slog.LevelInfo
-	if c.who.Role == RoleApp && c.route.isRoutine() {
+	polls := c.route.pollsOutbox() && c.route.roles.has(c.who.Role)
+	if polls || (c.who.Role == RoleApp && c.route.isRoutine()) {
 		level = slog.LevelDebug
 	}
 	if ctx.IsGet() || ctx.IsHead() || !s.log.Enabled(s.ctx, level) {

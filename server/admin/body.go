@@ -89,7 +89,7 @@ func (c *call) bodyLimit(refusal error) int {
 		checkCrossSite(&c.http.Request.Header) != nil {
 		return maxBody
 	}
-	return cmp.Or(c.route.storeBodyLimit(), maxLongBody)
+	return cmp.Or(c.route.storeBodyLimit(), c.route.outboxBodyLimit(), maxLongBody)
 }
 
 // checkNoBody checks the body of a change that expects none.

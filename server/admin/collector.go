@@ -5,6 +5,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"pogod/server/outboxes"
 	"pogod/server/traffic"
 )
 
@@ -17,6 +18,8 @@ type collector struct {
 	status *Status
 	ready  bool
 	pages  traffic.Totals
+
+	outboxes outboxes.List
 }
 
 // Describe implements prometheus.Collector. It describes nothing, because the metrics depend on the status.
@@ -35,6 +38,7 @@ func (c *collector) Collect(to chan<- prometheus.Metric) {
 	}
 	out.schedules(st.Schedules)
 	out.store(st.KV)
+	out.outboxes(c.outboxes)
 	out.php(st)
 	out.pages(c.pages)
 	out.storage(&st.Storage)

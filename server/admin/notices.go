@@ -20,7 +20,7 @@ type NoticeList struct {
 // Notice is an incident that is not over.
 type Notice struct {
 	Kind    string    `json:"kind"`
-	Subject string    `json:"subject"` // a queue, a schedule or a node; "": the summary of further ones
+	Subject string    `json:"subject"` // a queue, a schedule, a node or an outbox; "": the summary of further ones
 	Since   time.Time `json:"since"`
 	Text    string    `json:"text"` // plain
 }

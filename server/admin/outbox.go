@@ -2,6 +2,7 @@ package admin
 
 import (
 	"context"
+	"strings"
 
 	"pogod/internal/command"
 	"pogod/queue/outbox"
@@ -12,6 +13,33 @@ const (
 	pushEachPath    = "/api/v1/pushes"
 	outboxCallsPath = "/api/v1/outbox/" // and the name of a call
 )
+
+// maxSweepBody has room for the longest texts of a report, with each byte escaped as six.
+const maxSweepBody = 16 << 10
+
+// outboxBodyLimit returns how long the body of a call of an outbox may be. It is 0 for any other route.
+func (r *route) outboxBodyLimit() int {
+	name, isCall := strings.CutPrefix(r.path, outboxCallsPath)
+	switch {
+	case !isCall:
+		return 0
+	case name == "check" || name == "push":
+		return maxLongBody
+	case name == "sweep":
+		return maxSweepBody
+	}
+	return maxBody
+}
+
+// pollsOutbox reports whether a call of an outbox changes no job and no receipt. A sweeper makes several each second,
+// also with the token of an operator. It is false for nil.
+func (r *route) pollsOutbox() bool {
+	if r == nil {
+		return false
+	}
+	name, isCall := strings.CutPrefix(r.path, outboxCallsPath)
+	return isCall && name != "push" && name != "forget"
+}
 
 // OutboxCalls is the part of Service that answers for pogo_outbox and pogo_queue_push_each. Its methods are those of
 // outbox.API.

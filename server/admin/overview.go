@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"pogod/queue"
+	"pogod/server/outboxes"
 	"pogod/server/traffic"
 )
 
@@ -29,7 +30,8 @@ type Overview struct {
 
 	ReloadedAt time.Time `json:"reloaded_at"` // the last reload or start of the node that answers
 
-	Pages traffic.RecentPages `json:"pages"`
+	Pages    traffic.RecentPages `json:"pages"`
+	Outboxes outboxes.List       `json:"outboxes"` // the first of them
 }
 
 // OverviewNode is the node that answers.
@@ -124,6 +126,7 @@ func (s *Server) overview(c *call) (any, error) {
 			At: time.Now().UTC(), Node: here.Node, Ready: true, Notes: list(s.service.Notes()), Names: here.Names,
 			Locks: here.Locks, Limits: here.Limits, ReloadedAt: s.service.JobHistory().LastReload(),
 			Unserved: list(here.Unserved[:min(len(here.Unserved), mostNamed)]), Pages: pages,
+			Outboxes: s.service.LastOutboxes().First(mostNamed),
 		}
 		if why := WithOutput(s.src.Ready()); why != nil { // all who share the view have a role
 			doc.Ready, doc.Reason = false, why.Error()

@@ -30,7 +30,9 @@ func TestPinnedMetrics(t *testing.T) {
 	pinned.Fill(&status)
 	var text strings.Builder
 	pages := traffic.Totals{{Method: pinned.Sample, Pattern: pinned.Sample}: {}}
-	if err := encode(&text, &collector{status: &status, ready: true, pages: pages}); err != nil {
+	node := &collector{status: &status, ready: true, pages: pages}
+	pinned.Fill(&node.outboxes)
+	if err := encode(&text, node); err != nil {
 		t.Fatal(err)
 	}
 	parser := expfmt.NewTextParser(model.UTF8Validation)

@@ -15,6 +15,7 @@ import (
 	"pogod/internal/link"
 	"pogod/queue"
 	"pogod/queue/client"
+	"pogod/server/outboxes"
 )
 
 const problemType = "application/problem+json"
@@ -81,12 +82,12 @@ func refusal(subject string, err error) *problem {
 	status, advice := fasthttp.StatusServiceUnavailable, ""
 	switch {
 	case isAny(err, queue.ErrUnknownQueue, queue.ErrUnknownJob, queue.ErrNoJob, cron.ErrUnknown),
-		isAny(err, queue.ErrNotCompleted, queue.ErrNotEnded, queue.ErrNoReceiver):
+		isAny(err, queue.ErrNotCompleted, queue.ErrNotEnded, queue.ErrNoReceiver, queue.ErrNoOutbox):
 		status = fasthttp.StatusNotFound
 	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused),
-		isAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate):
+		isAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate, outboxes.ErrInUse):
 		status = fasthttp.StatusConflict
-	case errors.Is(err, queue.ErrTooManyQueues):
+	case isAny(err, queue.ErrTooManyQueues, queue.ErrOutboxLimit):
 		status = fasthttp.StatusInsufficientStorage
 	case isAny(err, queue.ErrFull): // not 409, because it is temporary
 		status = fasthttp.StatusInsufficientStorage

@@ -26,6 +26,8 @@ func TestRoutesOfApp(t *testing.T) {
 		"GET /locks", "GET /locks/holder", "POST /locks/acquire", "POST /locks/release", "POST /locks/force-release",
 		"POST /locks/refresh", "GET /kv/value", "POST /kv/set", "POST /kv/add", "POST /kv/increment", "POST /kv/delete",
 		"POST /kv/extend", "POST /kv/clear",
+		"POST /pushes", "POST /outbox/check", "POST /outbox/look", "POST /outbox/push", "POST /outbox/sweep",
+		"POST /outbox/receipts", "POST /outbox/forget",
 	}
 	var s Server
 	var got []string

@@ -59,7 +59,7 @@ func (r *route) isRoutine() bool {
 	if r == nil || r.method != "POST" {
 		return false
 	}
-	return slices.Contains(routine, r.path) || strings.HasPrefix(r.path, outboxCallsPath) || r.storeBodyLimit() > 0
+	return slices.Contains(routine, r.path) || r.outboxBodyLimit() > 0 || r.storeBodyLimit() > 0
 }
 
 // takesLongBody is false for nil.
@@ -71,7 +71,8 @@ func (r *route) readsBody() bool { return r.isRoutine() || r.roles&withBody != 0
 // allRoutes returns the routes in the order in which they are tried.
 func (s *Server) allRoutes() []route {
 	served := slices.Concat(s.serviceRoutes(), s.searchRoutes(), s.historyRoutes(), s.viewRoutes(), s.noticeRoutes(),
-		pageViews{s}.routes(), s.storeRoutes(), s.certificateRoutes(), outboxCalls{s.service}.routes())
+		pageViews{s}.routes(), s.storeRoutes(), s.certificateRoutes(), outboxCalls{s.service}.routes(),
+		outboxAPI{s.service}.routes())
 	if s.service == nil {
 		for i := range served {
 			served[i].handler = s.notServing

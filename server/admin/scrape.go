@@ -29,6 +29,7 @@ func (s *Server) metrics(c *call) (any, error) {
 	node := &collector{status: st, ready: s.src.Ready() == nil}
 	if s.service != nil {
 		node.pages = s.service.JobHistory().Pages.Totals()
+		node.outboxes = s.service.LastOutboxes()
 	}
 	if err := encode(c.http, node); err != nil {
 		return nil, fail(fasthttp.StatusInternalServerError, "the metrics cannot be encoded: %v", err)

@@ -48,6 +48,7 @@ type Service interface {
 	Running
 	Bench
 	OutboxCalls
+	Outboxes
 
 	// Notes describes what is wrong although the node is ready.
 	Notes() []string

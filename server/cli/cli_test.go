@@ -122,6 +122,7 @@ func TestHelp(t *testing.T) {
 		"cluster_moved":   {"cluster", "moved", "-h"}, "ws": {"ws"}, "ws_channels": {"ws", "channels", "-h"},
 		"ws_publish": {"ws", "publish", "-h"}, "ws_top": {"ws", "top", "-h"}, "dashboard": {"dashboard", "-h"},
 		"lock": {"lock"}, "lock_ls": {"lock", "ls", "-h"}, "lock_release": {"lock", "release", "-h"},
+		"outbox": {"outbox"}, "outbox_ls": {"outbox", "ls", "-h"}, "outbox_remove": {"outbox", "remove", "-h"},
 		"certificate_replace": {"certificate", "replace", "-h"},
 	} {
 		code, out, errs := run(Deps{}, args...)

@@ -21,6 +21,7 @@ type listed func(ctx context.Context, t *target, args []string) []string
 var offered = map[string][]listed{
 	queueArg: {queueNames}, scheduleArg: {scheduleNames}, jobArg: {failedIDs}, anyJobArg: {readyIDs, failedIDs},
 	lockArg: {lockNames}, runningJobArg: {reservedIDs}, receiverArg: {awaitingIDs}, signalArg: {awaitedSignals},
+	outboxArg: {outboxNames},
 }
 
 // completes offers the node's names and ids as completions. what names the command's arguments.

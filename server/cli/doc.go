@@ -8,6 +8,7 @@
 //	pogod names      shows the figures of each kind of job
 //	pogod cron       shows, runs and pauses schedules
 //	pogod lock       shows and releases locks
+//	pogod outbox     shows and removes the outboxes of applications
 //	pogod ws         asks the WebSocket hub
 //	pogod cluster    makes a cluster, and changes its members
 //	pogod backup     saves the jobs of a running node

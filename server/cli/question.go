@@ -20,6 +20,7 @@ const (
 	queueArg    = "a queue"
 	scheduleArg = "a schedule"
 	lockArg     = "the name of a lock"
+	outboxArg   = "the name of an outbox"
 	jobArg      = "the id of a failed job"
 	anyJobArg   = "the id of a job"
 	payloadArg  = "a payload"

@@ -83,6 +83,7 @@ func TestWrong(t *testing.T) {
 
 var defaultNotices = Notices{
 	Wait: 5 * time.Minute, Failures: 10, PageFailures: 10, FailuresWithin: 5 * time.Minute, OverAfter: 2 * time.Minute,
+	OutboxWait: time.Minute,
 }
 
 func TestWithoutFile(t *testing.T) {

@@ -152,6 +152,8 @@ var details = map[string]string{
 		"nodes the same. The JSON has id, kind, subject, state (open or over), since, link, and a text that Slack " +
 		"and Mattermost show. Beyond five of a kind, one notice with an empty subject stands for the rest. Up to " +
 		"200 notices wait, for three days.",
+	"[notices] outbox_wait": "The status and the dashboard use it too. An outbox that is in use while nobody " +
+		"sweeps it causes a notice after three minutes, also with 0s.",
 	"[notices] secret": "The header Pogod-Signature is sha256= and the HMAC-SHA256 of the body, in hexadecimal.",
 
 	"[websocket] listen": "pogod ws uses it, and GET /up there answers 200.",

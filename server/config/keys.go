@@ -327,6 +327,8 @@ func (n *Notices) keys() []key {
 		row("wait", duration(&n.Wait, 5*time.Minute, aWait), Live,
 			"A job that has been ready for longer than this causes a notice. 0s turns this off."),
 		row("queue_waits", queueWaits(&n.QueueWaits), Live, `Another wait for some queues, as { reports = "1h" }.`),
+		row("outbox_wait", duration(&n.OutboxWait, time.Minute, aWait), Live,
+			"A row that has waited in an outbox for longer than this causes a notice. 0s turns this off."),
 		row("failures", integer(&n.Failures, 10, upToMillion), Live,
 			"This many failed jobs of one queue within failures_within cause a notice. 0 turns this off."),
 		row("page_failures", integer(&n.PageFailures, 10, upToMillion), Live,

@@ -14,6 +14,7 @@ type Notices struct {
 	Secret         string // "": nothing is signed
 	Wait           time.Duration
 	QueueWaits     map[string]time.Duration
+	OutboxWait     time.Duration // 0: for ever
 	Failures       int
 	PageFailures   int
 	FailuresWithin time.Duration

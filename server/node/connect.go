@@ -15,6 +15,7 @@ import (
 	"pogod/server/definitions"
 	"pogod/server/history"
 	"pogod/server/notices"
+	"pogod/server/outboxes"
 	"pogod/server/processes"
 	"pogod/server/reload"
 	"pogod/server/service"
@@ -31,6 +32,7 @@ type owners struct {
 	status       *status.Document
 	reports      *status.Reports
 	incidents    *notices.Watcher
+	outboxes     *outboxes.Watcher
 	benchQueues  *bench.QueueKeeper
 	service      *service.Service
 	adminCluster admin.Cluster // nil on a single node
@@ -43,6 +45,12 @@ func (n *node) connect(plan *processes.Plan, times *status.Times, demand *worker
 		Editor: n.editor, Differences: n.differences, Current: n.current.Config, SetOwn: n.leader.SetOwn,
 		Disposable: n.isDisposable, AgreedLevel: agreedLevel(n.cfg), Dir: n.dir, Log: n.log,
 	})
+
+	n.outboxes = &outboxes.Watcher{
+		Store: n.queue.Outboxes, InTouch: n.inTouch, CatchUp: n.queue.CatchUp,
+		Limit:       func() time.Duration { return n.current.Config().Notices.OutboxWait },
+		ClusterTime: n.group.FSM.Now, OwnTime: time.Now,
+	}
 
 	n.connectReloads(plan)
 	n.connectStatus(times, demand)
@@ -91,7 +99,7 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 	queues := &status.Queues{Client: n.queue, Readiness: ready, Current: current}
 
 	subjects := &status.Subjects{
-		Readiness: ready, Members: n.members, Certificates: certificates, Hub: n.sockets.shown(),
+		Readiness: ready, Members: n.members, Certificates: certificates, Hub: n.sockets.shown(), Outboxes: n.outboxes,
 		Time:  status.Time{State: state, Report: n.clocks.Report},
 		Store: &status.Store{Stats: n.kv.Stats},
 		Disk: &status.Disk{
@@ -134,6 +142,7 @@ func (n *node) connectService() {
 		Differences:  func() []notices.Difference { return status.DifferingMembers(subjects.Comparison()) },
 		Certificates: domains.Urgent,
 		Pages:        pages.PagesWithin,
+		Outboxes:     n.outboxes.Last,
 	})
 	n.benchQueues = &bench.QueueKeeper{
 		State: state, Edit: n.editor.Edit, Client: n.queue, Leading: n.leader.Leading,
@@ -142,7 +151,7 @@ func (n *node) connectService() {
 
 	n.service = &service.Service{
 		Reloader: n.reloader, QueueKeeper: n.benchQueues, Domains: domains, Time: subjects.Time, PageSurveys: pages,
-		API:         outbox.New(n.queue),
+		OutboxAPI:   service.OutboxAPI{API: outbox.New(n.queue), Watcher: n.outboxes},
 		QueueAPI:    service.QueueAPI{Client: n.queue, Shown: n.status.Queues, Bench: n.benchQueues},
 		ScheduleAPI: service.ScheduleAPI{Client: n.cron, Jobs: n.queue},
 		Searches:    service.Searches{Searcher: search.NewSearcher(n.queue, state, clock.System())},

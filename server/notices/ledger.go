@@ -21,6 +21,7 @@ const (
 
 	CertificateFailed Kind = "certificate_failed"
 	PageFailures      Kind = "page_failures"
+	OutboxTrouble     Kind = "outbox_trouble"
 )
 
 // The states of a notice.
@@ -36,7 +37,7 @@ const maxNamed = 5
 // topic is what an incident is about. One incident at a time has it.
 type topic struct {
 	Kind    Kind   `json:"kind"`
-	Subject string `json:"subject"` // a queue, a schedule, a node, a domain or "pages"; "": the summary of its kind
+	Subject string `json:"subject"` // a queue, a schedule, a node, a domain, an outbox or "pages"; "": a summary
 }
 
 type incident struct {
@@ -146,6 +147,7 @@ var titles = map[Kind]struct{ one, more string }{
 	StateDiffers:   {"the differing state of node ", "differing states of more nodes"},
 
 	CertificateFailed: {"the trouble with the certificate of ", "troubles with more certificates"},
+	OutboxTrouble:     {"the trouble with outbox ", "troubles with more outboxes"},
 }
 
 func (t topic) title() string {

@@ -27,11 +27,11 @@ func Post(ctx context.Context, queues Queues, rules *config.Notices, payload []b
 	if err != nil {
 		return err
 	}
-	box, err := readOutbox(ctx, queues, nil)
+	queued, err := readNoticeQueue(ctx, queues, nil)
 	if err != nil {
 		return err
 	}
-	if box.overtakes(e.Notice) {
+	if queued.overtakes(e.Notice) {
 		return errOvertakes
 	}
 	return send(ctx, rules, e.Notice)
@@ -77,7 +77,7 @@ func (t topic) link(dashboard string) string {
 
 	view, name := "", url.QueryEscape(t.Subject)
 	switch {
-	case t.Subject == "", t.Kind == StateDiffers, t.Kind == CertificateFailed:
+	case t.Subject == "", t.Kind == StateDiffers, t.Kind == CertificateFailed, t.Kind == OutboxTrouble:
 	case t.Kind == PageFailures:
 		view = "pages"
 	case t.Kind == Wait:

@@ -9,6 +9,7 @@ import (
 	"pogod/cron"
 	"pogod/queue"
 	"pogod/server/config"
+	"pogod/server/outboxes"
 	"pogod/server/traffic"
 )
 
@@ -23,6 +24,7 @@ type sight struct {
 	differences  []Difference
 	certificates []Certificate
 	pages        traffic.RecentPages
+	outboxes     []outboxes.Outbox
 }
 
 // finding is a sign of trouble at one check.
@@ -125,6 +127,9 @@ func (m *memory) find(s *sight, rules *config.Notices) (found []finding) {
 	}
 	for _, c := range s.certificates {
 		add(uncertified(c, s.now))
+	}
+	for i := range s.outboxes {
+		add(troubled(&s.outboxes[i], s.now))
 	}
 	add(failingPages(&s.pages, s.now, rules))
 

@@ -9,6 +9,7 @@ import (
 
 	"pogod/cron"
 	"pogod/server/config"
+	"pogod/server/outboxes"
 	"pogod/server/traffic"
 )
 
@@ -24,6 +25,7 @@ type Config struct {
 	Differences  func() []Difference
 	Certificates func() []Certificate
 	Pages        func(ctx context.Context, last time.Duration) traffic.RecentPages // of the whole cluster
+	Outboxes     func() outboxes.List
 }
 
 // Watcher finds incidents on one node. Only Open is safe for concurrent use.
@@ -31,8 +33,8 @@ type Watcher struct {
 	cfg    Config
 	open   atomic.Pointer[[]Notice]
 	memory memory
-	box    *outbox              // as it was read last
-	own    ledger               // stands in for the outbox while there is no webhook
+	queued *noticeQueue         // as it was read last
+	own    ledger               // stands in for the queue while there is no webhook
 	lasted map[string]time.Time // by the id of an incident: the last check at which it had reason to last
 }
 
@@ -66,14 +68,15 @@ func (w *Watcher) Check(ctx context.Context, rules *config.Notices, now time.Tim
 	// The ledger comes first. The state that is read after it is then no older than the state that led to it.
 	told := w.own
 	if rules.WebhookURL != "" {
-		if w.box, err = readOutbox(ctx, w.cfg.Queues, w.box); err != nil {
+		if w.queued, err = readNoticeQueue(ctx, w.cfg.Queues, w.queued); err != nil {
 			return err
 		}
-		told = w.box.ledger
+		told = w.queued.ledger
 	}
 
 	s := &sight{now: now, counter: w.cfg.Counter(), parked: w.cfg.Parked, differences: w.cfg.Differences()}
 	s.certificates = w.cfg.Certificates()
+	s.outboxes = w.cfg.Outboxes().Outboxes
 	if rules.PageFailures > 0 {
 		s.pages = w.cfg.Pages(ctx, rules.FailuresWithin)
 	}
@@ -136,13 +139,13 @@ func (w *Watcher) show(found []finding) {
 
 // push pushes notices in their order. It stops if another node has pushed one, because the rest may be wrong then.
 func (w *Watcher) push(ctx context.Context, due []entry) error {
-	box := *w.box
+	queued := *w.queued
 	for _, e := range due {
-		if added, err := box.push(ctx, w.cfg.Queues, e); !added {
+		if added, err := queued.push(ctx, w.cfg.Queues, e); !added {
 			return err
 		}
-		box.counters.Enqueued++
-		box.gauges.Ready++
+		queued.counters.Enqueued++
+		queued.gauges.Ready++
 		w.cfg.Log.Info("notice: "+e.Notice.Text, "kind", e.Notice.Kind, "state", e.Notice.State, "id", e.Notice.ID)
 	}
 	return nil

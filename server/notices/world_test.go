@@ -19,6 +19,7 @@ import (
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/server/config"
+	"pogod/server/outboxes"
 	"pogod/server/traffic"
 	"pogod/storage"
 )
@@ -34,6 +35,7 @@ type world struct {
 	differing []Difference
 	domains   []Certificate
 	pages     traffic.RecentPages
+	outboxes  []outboxes.Outbox
 	queues    *client.Client
 	nodes     []*Watcher // all take themselves for the leader
 
@@ -101,6 +103,7 @@ func (w *world) restart() {
 		Differences:  func() []Difference { return w.differing },
 		Certificates: func() []Certificate { return w.domains },
 		Pages:        func(context.Context, time.Duration) traffic.RecentPages { return w.pages },
+		Outboxes:     func() outboxes.List { return outboxes.List{Outboxes: w.outboxes} },
 	}
 	w.nodes = []*Watcher{NewWatcher(cfg), NewWatcher(cfg)}
 }

@@ -3,7 +3,7 @@
 //
 //	service.go    Service, which joins all of them into an admin.Service
 //	queues.go     queues; schedules.go: schedules; hub.go: WebSocket apps; locks.go: locks and values
-//	domains.go    the certificates of [web] domains; pages.go: the members' pages
+//	domains.go    the certificates of [web] domains; pages.go: the members' pages; outboxes.go: outboxes
 //	dashboard.go  what only the dashboard reads; members.go: the members' reports
 //	inquiries.go  what a running job does now, on any member; holders.go: whether the holder of a lock still runs
 //	cluster.go    Cluster, which is the admin.Cluster of a member
@@ -15,7 +15,6 @@ import (
 	"context"
 	"io"
 
-	"pogod/queue/outbox"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
 	"pogod/server/admin"
@@ -35,6 +34,7 @@ type Service struct {
 	Searches
 	HubAPI
 	LockAPI
+	OutboxAPI
 	Inquiries
 	Domains
 	*Dashboard
@@ -43,7 +43,6 @@ type Service struct {
 	NodeAPI
 	*reload.Reloader
 	*bench.QueueKeeper
-	*outbox.API
 	status.Time
 }
 

@@ -11,7 +11,7 @@
 //
 // Each of the other files looks after one subject, with its part of the status and its notes: members.go, clock.go,
 // disk.go, store.go (locks and values), certificates.go, processes.go, queues.go, unserved.go, schedules.go, hub.go,
-// comparison.go and times.go. subjects.go lists them, and parts.go declares what they need of the node.
+// outboxes.go, comparison.go and times.go. subjects.go lists them, and parts.go declares what they need of the node.
 //
 // Set the exported fields of a type before its first use. From then on it is safe for concurrent use, except for Watch.
 package status

@@ -31,7 +31,7 @@ func (n *Notes) withKept(kept []string) []string {
 	locks, values := n.Store.notes()
 	all := []string{n.Disk.lowNote(), n.Disk.slowNote(), locks, values}
 	all = append(all, n.Processes.notes()...)
-	all = append(all, noteUnserved(n.Unserved.List()))
+	all = append(all, noteUnserved(n.Unserved.List()), noteOutboxes(n.Outboxes.Last()))
 	for _, c := range n.Certificates.fromFiles() {
 		all = append(all, noteEnds(c, time.Now()))
 	}

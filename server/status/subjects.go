@@ -9,6 +9,7 @@ type Subjects struct {
 	Time         Time
 	Disk         *Disk
 	Store        *Store
+	Outboxes     Outboxes
 	Processes    *Processes
 	Unserved     *Unserved
 	Certificates *Certificates

@@ -65,6 +65,7 @@ func (w *Watch) Check(ctx context.Context, now time.Time) {
 	w.logOnce("syncs", n.Disk.slowNote(), "the disk is no longer slow", w.Log.Warn)
 	w.logOnce("programs", n.noteReplaced(), "the programs on the disk are those that run again", w.Log.Warn)
 	w.logStore(ctx)
+	w.logOutboxes(ctx)
 	w.logDomains()
 
 	w.logLeaderless(now)
@@ -142,6 +143,12 @@ func (w *Watch) logStore(ctx context.Context) {
 	locks, values := w.Subjects.Store.notes()
 	w.logOnce("locks", locks, "there is room for locks again", w.Log.Warn)
 	w.logOnce("values", values, "there is room for values again", w.Log.Warn)
+}
+
+// logOutboxes logs changes in the note on outboxes. It is also what keeps them watched.
+func (w *Watch) logOutboxes(ctx context.Context) {
+	refreshOutboxes(ctx, w.Subjects.Outboxes)
+	w.logOnce("outboxes", noteOutboxes(w.Subjects.Outboxes.Last()), "no outbox has trouble any more", w.Log.Warn)
 }
 
 // domainChecks is at how many checks in a row a note on a domain must stand to be logged. A new cluster needs a moment

@@ -44,6 +44,7 @@ type world struct {
 	differs     string
 	level       uint64
 	workers     []workers.WorkerStatus
+	outboxes    worldOutboxes
 
 	notes *Notes
 }
@@ -59,7 +60,7 @@ func newWorld(t *testing.T) *world {
 
 	members := &Members{ID: "a", Cluster: worldCluster{w: w}, Raft: worldRaft{w: w}, State: w, Leading: leading}
 	subjects := &Subjects{
-		Members: members, State: w, Unserved: &Unserved{},
+		Members: members, State: w, Unserved: &Unserved{}, Outboxes: &w.outboxes,
 		Readiness: &Readiness{
 			Members: members, Session: w, Hosts: worldHosts{w: w}, Failure: failure,
 			IsCurrent: func() bool { return w.current },
@@ -190,6 +191,8 @@ func TestAProblemIsLoggedWhenItBeginsAndWhenItEnds(t *testing.T) {
 		{func() { w.differs = "a differs" }, "a differs"},
 		{func() { w.differs = "b differs" }, "b differs"},
 		{func() { w.differs = "" }, "the queues match"},
+		{func() { w.outboxes.now.Troubled = 2 }, `WARN msg="2 outboxes have trouble`},
+		{func() { w.outboxes.now.Troubled = 0 }, "no outbox has trouble any more"},
 		{func() { w.leader = "" }, `ERROR msg="no leader is known`},
 		{func() { w.leader = "b" }, "a leader is known again"},
 		{func() { w.workers = []workers.WorkerStatus{{Name: "mail", Script: "m.php"}} }, "worker mail does nothing"},

@@ -40,6 +40,27 @@ declare namespace Api {
 		limits: boolean;
 		reloaded_at: string;
 		pages: RecentPages;
+		outboxes?: Outboxes;
+	}
+
+	interface Outboxes {
+		outboxes: Outbox[];
+		total: number;
+	}
+
+	interface Outbox {
+		name: string;
+		waiting: number;
+		refused: number;
+		refusal: string;
+		oldest_age: number | null;
+		sweeper: string;
+		swept_ago: number | null;
+		stale: boolean;
+		receipts: number;
+		trouble: string;
+		problem: string;
+		advice: string;
 	}
 
 	interface Route {

@@ -6,6 +6,7 @@ import { seldom, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
 import { causeOf } from "../parts/waits.js";
+import { ofOutboxes } from "./outboxes.js";
 import { ofPages } from "./pages.js";
 
 /** @typedef {{tone: "bad" | "warn" | "calm", text: string, advice?: string, href?: string}} Finding */
@@ -66,7 +67,12 @@ function more(things, hints) {
  * @returns {Finding[]} the worst first
  */
 function findings(overview, notices, checks) {
-	const all = [...ofCluster(overview), ...ofWork(overview, notices), ...ofDoctor(overview.notes, checks)];
+	const all = [
+		...ofCluster(overview),
+		...ofOutboxes(overview.outboxes),
+		...ofWork(overview, notices),
+		...ofDoctor(overview.notes, checks),
+	];
 	const order = ["bad", "warn", "calm"];
 	return [...ofPages(overview.pages), ...all].sort((a, b) => order.indexOf(a.tone) - order.indexOf(b.tone));
 }
@@ -178,7 +184,7 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 }
 
 /** What doctor and the notes say for a terminal, and the findings above with a link. */
-const saidAbove = /^(?:member .* cannot be reached|process \d+ is not ready|no worker )/;
+const saidAbove = /^(?:member .* cannot be reached|process \d+ is not ready|no worker |\w+ outbox(?:es)? ha)/;
 
 /** @param {string[]} notes @param {Api.Doctor["findings"]} checks @returns {Generator<Finding>} */
 function* ofDoctor(notes, checks) {

@@ -6,6 +6,7 @@ import { html } from "../parts/html.js";
 import { Card, Figure, Heading, Missing } from "../parts/layout.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
 import { Health } from "./health.js";
+import { Outboxes } from "./outboxes.js";
 import { RecentPages } from "./pages.js";
 import { NoQueues, QueueTable } from "./queues.js";
 
@@ -40,6 +41,7 @@ export function Overview({ params, overview }) {
 				note="${amount(lastMinute(hour, "failed"))} more a minute" href=${to("jobs", { state: "failed" })} />
 		</div>
 		<${RecentPages} pages=${overview.pages} />
+		<${Outboxes} list=${overview.outboxes} />
 		<${CountPlots} history=${history} />
 		<div class="halves">
 			<${Reasons} polled=${reasons} />

@@ -38,8 +38,8 @@ var (
 	errMoving  = errors.New("the queue " + config.NoticeQueue + " changed while it was read")
 )
 
-// outbox is the queue of notices at one moment.
-type outbox struct {
+// noticeQueue is the queue of notices at one moment.
+type noticeQueue struct {
 	gauges   queue.Gauges
 	counters queue.Counters
 	ledger   ledger   // of the newest job
@@ -54,8 +54,8 @@ type posted struct {
 // readTries is how often the queue is read before one gives up for now.
 const readTries = 5
 
-// readOutbox returns the queue of notices, or last if it has not changed.
-func readOutbox(ctx context.Context, queues Queues, last *outbox) (*outbox, error) {
+// readNoticeQueue returns the queue of notices, or last if it has not changed.
+func readNoticeQueue(ctx context.Context, queues Queues, last *noticeQueue) (*noticeQueue, error) {
 	// A job may change its state between two lists. Every such move shows in the figures.
 	for range readTries {
 		stats, err := queues.Stats(ctx, config.NoticeQueue)
@@ -66,7 +66,7 @@ func readOutbox(ctx context.Context, queues Queues, last *outbox) (*outbox, erro
 			return last, nil
 		}
 
-		last = &outbox{gauges: stats[0].Gauges, counters: stats[0].Counters}
+		last = &noticeQueue{gauges: stats[0].Gauges, counters: stats[0].Counters}
 		if err := last.list(ctx, queues); err != nil {
 			return nil, err
 		}
@@ -74,8 +74,8 @@ func readOutbox(ctx context.Context, queues Queues, last *outbox) (*outbox, erro
 	return nil, errMoving
 }
 
-func (o *outbox) list(ctx context.Context, queues Queues) error {
-	if o.counters.Enqueued == 0 {
+func (q *noticeQueue) list(ctx context.Context, queues Queues) error {
+	if q.counters.Enqueued == 0 {
 		return nil
 	}
 
@@ -94,10 +94,10 @@ func (o *outbox) list(ctx context.Context, queues Queues) error {
 			}
 			order := job.FirstID().Seq // a failed notice that is retried does not become the newest
 			if order > newest {
-				newest, o.ledger = order, e.Ledger
+				newest, q.ledger = order, e.Ledger
 			}
 			if state != queue.IsFailed && state != queue.IsCompleted {
-				o.waiting = append(o.waiting, posted{e.Notice, order})
+				q.waiting = append(q.waiting, posted{e.Notice, order})
 			}
 		}
 	}
@@ -111,25 +111,25 @@ func decode(payload []byte) (e entry, err error) {
 	return e, nil
 }
 
-// push adds a notice, unless another was added since the outbox was read. Then added is false.
-func (o *outbox) push(ctx context.Context, queues Queues, e entry) (added bool, err error) {
-	if o.gauges.Ready+o.gauges.Delayed+o.gauges.Reserved >= maxWaiting {
+// push adds a notice, unless another was added since the queue was read. Then added is false.
+func (q *noticeQueue) push(ctx context.Context, queues Queues, e entry) (added bool, err error) {
+	if q.gauges.Ready+q.gauges.Delayed+q.gauges.Reserved >= maxWaiting {
 		return false, errBacklog
 	}
 
-	options := webhook.Options(fmt.Sprint("after ", o.counters.Enqueued))
+	options := webhook.Options(fmt.Sprint("after ", q.counters.Enqueued))
 	options.Backoff = []time.Duration{time.Second, 2 * time.Second, 10 * time.Second, time.Minute} // people wait for it
 	pushed, err := queues.PushWith(ctx, config.NoticeQueue, encode(e), client.PushOptions{Options: options})
 	return err == nil && !pushed.Duplicate, err
 }
 
 // overtakes reports whether an earlier notice with the same topic has not been posted yet.
-func (o *outbox) overtakes(n Notice) bool {
-	for _, own := range o.waiting {
+func (q *noticeQueue) overtakes(n Notice) bool {
+	for _, own := range q.waiting {
 		if own.ID != n.ID || own.State != n.State {
 			continue
 		}
-		for _, other := range o.waiting {
+		for _, other := range q.waiting {
 			if other.topic == n.topic && other.order < own.order {
 				return true
 			}
