@@ -2915,7 +2915,8 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
     Full:
-      description: The queue is full, there are too many queues or outboxes, or the locks or the values are at their limit.
+      description: The queue is full, there are too many queues or outboxes, or the locks or the values are at their
+        limit.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}

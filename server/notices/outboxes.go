@@ -45,9 +45,10 @@ func lastReport(o *outboxes.Outbox) string {
 		return "It was never swept."
 	}
 
-	text := "It has " + counted(o.Waiting, "row")
+	rows := counted(o.Waiting, "row")
+	text := "It has " + rows
 	if o.Stale {
-		text = fmt.Sprintf("At its last sweep, %s ago, it had %s", lasting(ageOf(o.SweptAgo)), counted(o.Waiting, "row"))
+		text = fmt.Sprintf("At its last sweep, %s ago, it had %s", lasting(ageOf(o.SweptAgo)), rows)
 	}
 	if o.OldestAge != nil {
 		text += ", and the oldest has waited for " + lasting(ageOf(o.OldestAge))

@@ -111,8 +111,8 @@ func (w *Watcher) Remove(ctx context.Context, name string) (receipts uint64, err
 
 	isRecent := func(at int64) bool { return max(s.Now-at, at-s.Now) < staleAfter.Milliseconds() }
 	if isRecent(s.SweptAt) || isRecent(s.PushedAt) {
-		return 0, fmt.Errorf("%w: switch it off in the application, and wait until it has had no sweep and no push for %s",
-			ErrInUse, staleAfter)
+		return 0, fmt.Errorf("%w: switch it off in the application, "+
+			"and wait until it has had no sweep and no push for %s", ErrInUse, staleAfter)
 	}
 
 	defer w.removed.Add(1)

@@ -306,7 +306,8 @@ func TestManyOutboxes(t *testing.T) {
 	l, err := w.watcher.List(t.Context())
 	w.ok(err)
 	first := l.First(2)
-	if len(l.Outboxes) != 401 || first.Total != 401 || first.Outboxes[0].Name != shop || first.Outboxes[1].Name != "a000" {
+	if len(l.Outboxes) != 401 || first.Total != 401 ||
+		first.Outboxes[0].Name != shop || first.Outboxes[1].Name != "a000" {
 		t.Errorf("%+v", first)
 	}
 

@@ -1219,8 +1219,8 @@ dium"),m("Run p95","run_p95","small")],p=e.match?"No job has had such a name":`N
 		${n>t.length&&a`<footer>
 			<span>${N(t.length)} of ${N(n)}. <code>pogod outbox ls</code> lists all.</span>
 		</footer>`}
-	<//>`}function W$({outbox:e}){let{name:t,waiting:n,refused:o,refusal:s,oldest_age:r,swept_ago:l,stale:i,receipts:u,trouble:f}=e,m=[[i?"Last seen waiting":"Waiting",l===null?ke:N(n)],["Refused",l===null?
-ke:N(o)],["Oldest row",r===null?ke:rt(r)],["Receipts",N(u)]];return a`<li>
+	<//>`}function W$({outbox:e}){let{name:t,waiting:n,refused:o,refusal:s,oldest_age:r,swept_ago:l,stale:i,receipts:u,trouble:f}=e,m=[[i?"Were waiting":"Waiting",l===null?ke:N(n)],["Refused",l===null?ke:
+N(o)],["Oldest row",r===null?ke:rt(r)],["Receipts",N(u)]];return a`<li>
 		<div>
 			<div class="name">
 				<bdi>${t}</bdi>

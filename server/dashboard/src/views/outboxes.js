@@ -22,7 +22,7 @@ export function Outboxes({ list }) {
 function Outbox({ outbox }) {
 	const { name, waiting, refused, refusal, oldest_age: oldest, swept_ago: ago, stale, receipts, trouble } = outbox;
 	const figures = [
-		[stale ? "Last seen waiting" : "Waiting", ago === null ? none : count(waiting)],
+		[stale ? "Were waiting" : "Waiting", ago === null ? none : count(waiting)],
 		["Refused", ago === null ? none : count(refused)],
 		["Oldest row", oldest === null ? none : span(oldest)],
 		["Receipts", count(receipts)],
