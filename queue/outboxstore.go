@@ -58,6 +58,25 @@ func (bs Outboxes) All() (all []Outbox, err error) {
 	return all, err
 }
 
+// Page returns at most so many outboxes by name, from a name on.
+func (bs Outboxes) Page(from string, most int) (page []Outbox, err error) {
+	b, err := bs.Tx.Bucket(outboxesBucket)
+	if err != nil {
+		return nil, err
+	}
+
+	c := b.Cursor()
+	name, v, err := c.Seek([]byte(from))
+	for ; err == nil && name != nil && len(page) < most; name, v, err = c.Next() {
+		box := Outbox{Name: string(name)}
+		if err := box.fields().Decode(v); err != nil {
+			return nil, err
+		}
+		page = append(page, box)
+	}
+	return page, err
+}
+
 // OldReceipts returns the oldest receipts of an outbox, at most MaxRecords, up to the first that is younger than age.
 func (bs Outboxes) OldReceipts(name string, now int64, age time.Duration) ([]Receipt, error) {
 	return bs.oldest(name, func(r Receipt) bool { return apart(r.At, now) >= age })

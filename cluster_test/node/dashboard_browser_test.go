@@ -121,8 +121,13 @@ func TestBrowserViews(t *testing.T) {
 	subscribeToMarkup(t, s, long)
 	s.holdLock(t, plan{"name": long + long, "owner": script("owner") + long, "ttl": 3 * 3600})
 
+	s.Ask(http.MethodPost, "/api/v1/outbox/sweep", asJSON(t, plan{
+		"outbox": script("outbox") + long, "sweeper": script("sweeper"), "waiting": 3, "refused": 1,
+		"refusal": script("refusal") + long,
+	}))
+
 	args := slices.Concat(
-		view("#/", reason),
+		view("#/", reason, script("outbox"), script("sweeper"), script("refusal")),
 		view("#/queues", queue, long, "Concurrency limit"),
 		view("#/queue?"+query("name", queue), queue, reason),
 		view("#/queue?"+query("name", limited), group, long, "Held for", "100/m burst 20", "Reached"),

@@ -168,12 +168,22 @@ func (o *Outboxes) All(ctx context.Context) (all []queue.Outbox, err error) {
 	if err := o.replica.AwaitOwnWrites(ctx); err != nil {
 		return nil, err
 	}
-	err = o.replica.Inspect(func(_ *queue.State, tx *storage.Tx) error {
-		all, err = queue.Outboxes{Tx: tx}.All()
-		return err
-	})
-	return all, err
+
+	for from := ""; ; from = all[len(all)-1].Name + "\x00" {
+		var page []queue.Outbox
+		err = o.replica.Inspect(func(_ *queue.State, tx *storage.Tx) error {
+			page, err = queue.Outboxes{Tx: tx}.Page(from, outboxesPerLock)
+			return err
+		})
+		all = append(all, page...)
+		if err != nil || len(page) < outboxesPerLock {
+			return all, err
+		}
+	}
 }
+
+// outboxesPerLock is how many outboxes All reads before it lets the node apply entries again.
+const outboxesPerLock = 200
 
 func (o *Outboxes) read(ctx context.Context, name string, f func(queue.Outboxes) error) error {
 	if err := o.admit(ctx, name); err != nil {
