@@ -11,7 +11,6 @@ use Illuminate\Contracts\Queue\Job as JobContract;
 use Illuminate\Queue\Jobs\Job;
 use Illuminate\Queue\ManuallyFailedException;
 use Illuminate\Queue\TimeoutExceededException;
-use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\Attempt;
 use Pogod\Laravel\Steps\ChildLocks;
 use Pogod\Laravel\Steps\Stepped;
@@ -29,12 +28,9 @@ class PogodJob extends Job implements JobContract
     /** How many more deliveries a job gets for a failed() that did not come back. */
     private const CALLS_OF_FAILED = 10;
 
-    /** The delivery's id, until it is settled. */
-    private ?string $lease;
+    private readonly Lease $lease;
 
     private bool $failing = false;
-
-    private bool $settling = false;
 
     /** True from the job's start until it returns. It stays so if the job throws. */
     private bool $running = false;
@@ -73,7 +69,7 @@ class PogodJob extends Job implements JobContract
         $this->container = $container;
         $this->connectionName = $connectionName;
         $this->queue = $delivery['queue'];
-        $this->lease = $delivery['id'];
+        $this->lease = new Lease($this->queue, $delivery['job'], $delivery['id']);
     }
 
     /** The id that `pogod queue show` takes. */
@@ -121,13 +117,13 @@ class PogodJob extends Job implements JobContract
     /** True while the job only waits for the node to take its outcome. */
     public function isSettling(): bool
     {
-        return $this->settling;
+        return $this->lease->isSettling();
     }
 
     /** Lets the attempt run for so many seconds from now on. False: the job was cancelled, or is another's. */
     public function touch(int $seconds): bool
     {
-        return $this->lease !== null && pogo_queue_touch($this->queue, $this->lease, $seconds) === Node::ACCEPTED;
+        return $this->lease->touch($seconds);
     }
 
     /**
@@ -145,8 +141,8 @@ class PogodJob extends Job implements JobContract
         if ($this->postponement) { // by a listener of JobProcessing
             return;
         }
-        if ($this->lease === null && $this->hasSteps()) { // a listener has released it, and its steps are out of reach
-            return;
+        if ($this->lease->hasEnded() && $this->hasSteps()) {
+            return; // a listener has released it, and its steps are out of reach
         }
 
         $this->running = $this->firing = true;
@@ -178,7 +174,7 @@ class PogodJob extends Job implements JobContract
         if (!$this->hasFailed()) {
             $this->leave(function_exists('pogo_queue_ack_async') ? pogo_queue_ack_async(...) : pogo_queue_ack(...));
         } elseif (!$this->failing) {
-            $this->settle(pogo_queue_fail(...), Reason::of(null));
+            $this->lease->settle(pogo_queue_fail(...), Reason::of(null));
         }
     }
 
@@ -223,12 +219,12 @@ class PogodJob extends Job implements JobContract
         // A late record is a copy, whose retry would do all steps again.
         if ($this->leftEarly && !$isRecorded && ($this->running || !$this->isDeleted()) && !$this->hasSteps()) {
             $this->leftEarly = false;
-            rescue(fn () => $this->recordLate($cause));
+            rescue(fn () => LateFailure::record($this, $cause));
         }
 
         $tellNode = fn () => $isRecorded
-            ? $this->settle(pogo_queue_ack(...))
-            : $this->settle(pogo_queue_fail(...), Reason::of($cause));
+            ? $this->lease->settle(pogo_queue_ack(...))
+            : $this->lease->settle(pogo_queue_fail(...), Reason::of($cause));
         if ($this->keepsComingBack()) {
             $tellNode();
         }
@@ -254,7 +250,7 @@ class PogodJob extends Job implements JobContract
     {
         $postponement = new Postponement($seconds, $hold);
         $hasOutcome = $this->hasFailed() || (!$this->postponement && $this->isDeletedOrReleased());
-        if ($this->lease === null || $hasOutcome) {
+        if ($this->lease->hasEnded() || $hasOutcome) {
             return false;
         }
 
@@ -292,9 +288,9 @@ class PogodJob extends Job implements JobContract
 
     private function beginSteps(): void
     {
-        if ($this->lease !== null && Stepped::isIn($this->payload())) {
+        if (!$this->lease->hasEnded() && Stepped::isIn($this->payload())) {
             WithoutExtension::loadClient();
-            $this->attempt = new Attempt($this, $this->lease, $this->childLocks());
+            $this->attempt = new Attempt($this, $this->lease->id(), $this->childLocks());
         }
     }
 
@@ -313,7 +309,7 @@ class PogodJob extends Job implements JobContract
         if ($this->releaseAfter !== null && !$this->hasFailed()) {
             $this->released = $this->deleted = false; // the worker fails the job, or releases it with that delay
         } elseif ($this->attempt && $this->isDeleted()) {
-            $this->settle(pogo_queue_ack(...));
+            $this->lease->settle(pogo_queue_ack(...));
         }
 
         throw $e;
@@ -324,7 +320,7 @@ class PogodJob extends Job implements JobContract
     {
         if (!$this->postponement) {
             if ($this->releaseAfter !== null) {
-                $this->settle(pogo_queue_release(...), $this->releaseAfter);
+                $this->lease->settle(pogo_queue_release(...), $this->releaseAfter);
             } elseif ($this->isDeleted()) {
                 $this->delete();
             }
@@ -332,20 +328,14 @@ class PogodJob extends Job implements JobContract
             return true;
         }
 
-        $this->settling = true;
         try {
-            $isSettled = $attempt->suspend();
+            return $this->lease->suspend($attempt->suspend(...));
         } catch (Throwable $e) {
             $this->postponement = null;
             $this->released = $this->deleted = false;
 
             throw $e;
-        } finally {
-            $this->settling = false;
         }
-        $this->lease = $isSettled ? null : $this->lease;
-
-        return $isSettled;
     }
 
     private function childLocks(): ChildLocks
@@ -356,7 +346,7 @@ class PogodJob extends Job implements JobContract
     /** Where pogod cannot postpone, a copy takes the job's place. False: it has steps, or the copy was refused. */
     private function putBack(): bool
     {
-        $code = $this->postponement->send($this->queue, $this->lease);
+        $code = $this->postponement->send($this->queue, $this->lease->id());
         if ($code !== null) {
             $this->leave(fn () => $code);
 
@@ -382,56 +372,16 @@ class PogodJob extends Job implements JobContract
         return Node::push($this->queue, $copy, ['delay' => $delay, 'group' => $this->group()] + Options::of($copy));
     }
 
-    /** If the queue is full, or the node is gone, the record goes where those of other connections are. */
-    private function recordLate(Throwable $e): void
-    {
-        $failer = $this->container->make('queue.failer');
-
-        try {
-            LateFailure::record($this, Reason::of($e));
-        } catch (PogodException $refusal) {
-            report($refusal);
-            if ($failer instanceof FailedJobs) {
-                $failer->logWithOthers($this, $e);
-            }
-        }
-    }
-
     /** Settles a job that may yet throw or call fail(). */
     private function leave(callable $call, mixed ...$arguments): void
     {
-        $this->leftEarly = $this->leftEarly || $this->lease !== null;
-        $this->settle($call, ...$arguments);
+        $this->leftEarly = $this->leftEarly || !$this->lease->hasEnded();
+        $this->lease->settle($call, ...$arguments);
     }
 
     /** True for a job that is delivered again and again only to be failed: its failed() may be what ends PHP. */
     private function keepsComingBack(): bool
     {
         return $this->getResolvedJob() === null && $this->attempts() > (int) $this->maxTries() + self::CALLS_OF_FAILED;
-    }
-
-    /** A refusal is reported and not thrown: Laravel would take it for an error of the job. */
-    private function settle(callable $call, mixed ...$arguments): void
-    {
-        if ($this->lease === null) {
-            return;
-        }
-
-        $this->settling = true;
-        try {
-            $code = $call($this->queue, $this->lease, ...$arguments);
-        } finally {
-            $this->settling = false;
-        }
-        $this->lease = null;
-
-        if ($code !== Node::ACCEPTED) {
-            report(new PogodException(
-                "pogod did not take the outcome of job {$this->getJobId()} of [$this->queue], code $code: "
-                . 'its time was up, its node was lost, or the cluster did not answer in time. '
-                . 'The outcome may still take effect, or the job may be delivered again.',
-                $code,
-            ));
-        }
     }
 }
