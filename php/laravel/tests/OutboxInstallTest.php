@@ -32,6 +32,8 @@ final class OutboxInstallTest extends TestCase
         $this->project = Project::installed();
         $this->project->replace('config/database.php', "'connections' => [", "'connections' => ['second' => "
             . "['driver' => 'sqlite', 'database' => storage_path('second.sqlite')], ");
+        $this->project->replace('config/database.php', "'default' => 'sqlite'", "'migrations' => 'migrations', "
+            . "'default' => 'sqlite'");
         $this->project->write('storage/second.sqlite', '');
         $this->project->replace('pogod.toml', 'name = "default"', 'name = "outbox"');
         $before = $this->project->read('pogod.toml');

@@ -26,6 +26,7 @@ use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use Illuminate\Support\Facades\Schema;
 use PHPUnit\Framework\Attributes\TestWith;
+use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
 use RuntimeException;
 
@@ -147,6 +148,12 @@ final class OutboxJobsTest extends OutboxTestCase
         }, attempts: 2);
 
         $this->assertSame(['attempt 2'], $this->pushed());
+
+        $attempt = 1;
+        $this->thrownBy(fn () => DB::transaction(fn () => dispatch(new UniqueStep('lost', uniqueId: 2)) && null));
+        app(Outboxes::class)->standIn();
+        dispatch(new UniqueStep('next job', uniqueId: 2));
+        $this->assertSame(['attempt 2', 'next job'], $this->pushed());
     }
 
     public function testRolledBackDebounceSparesTheEarlierJob(): void

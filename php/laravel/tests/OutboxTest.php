@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use App\Step;
+use Illuminate\Database\Events\TransactionBeginning;
 use Illuminate\Foundation\Testing\DatabaseTransactionsManager;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
@@ -110,6 +111,21 @@ final class OutboxTest extends OutboxTestCase
         $this->assertSame([0, ['outside', 'inside']], [$this->rows(), $this->pushed()]);
     }
 
+    public function testRequestsOfOctaneShareOneOutbox(): void
+    {
+        $this->cover();
+        $base = app();
+        array_map($base->make(...), ['db', 'db.transactions', 'queue']);
+
+        foreach (['first', 'second'] as $request) {
+            $base::setInstance(clone $base);
+            DB::transaction(fn () => Queue::push(new Step($request)));
+            $listeners[] = count(Event::getListeners(TransactionBeginning::class));
+        }
+
+        $this->assertSame([['first', 'second'], $listeners[0]], [$this->pushed(), $listeners[1]]);
+    }
+
     public function testBeforeCommitAndRawPushesPassTheOutbox(): void
     {
         $this->cover();
@@ -178,7 +194,8 @@ final class OutboxTest extends OutboxTestCase
                 dispatch(new Step($switch));
                 $this->assertSame([1, 0], [$this->rows('tenant'), $this->rows()]);
             });
-            $this->assertSame("tenant/{$settings['database']}", app(Outboxes::class)->all()['tenant']->database->name());
+            $name = app(Outboxes::class)->all()['tenant']->database->name();
+            $this->assertSame("tenant/{$settings['database']}", $name);
         }
 
         $this->assertSame(['purge', 'reconnect'], $this->pushed());
@@ -187,7 +204,8 @@ final class OutboxTest extends OutboxTestCase
     public function testRowsAreReadFromThePrimary(): void
     {
         $primary = Databases::create('sqlite');
-        config(['database.connections.sqlite' => ['read' => Databases::create('sqlite'), 'write' => $primary] + $primary]);
+        $sides = ['read' => Databases::create('sqlite'), 'write' => $primary];
+        config(['database.connections.sqlite' => $sides + $primary]);
         DB::purge();
         $this->cover();
 

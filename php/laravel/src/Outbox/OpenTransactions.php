@@ -13,7 +13,7 @@ use Illuminate\Database\DatabaseTransactionRecord;
  */
 final class OpenTransactions
 {
-    /** @return array<string, DatabaseTransactionRecord> the innermost of each connection, in the order of their begin */
+    /** @return array<string, DatabaseTransactionRecord> the innermost of each connection, as they have begun */
     public static function now(): array
     {
         $records = app()->bound('db.transactions') ? app('db.transactions')->callbackApplicableTransactions() : [];

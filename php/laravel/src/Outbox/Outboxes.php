@@ -69,8 +69,11 @@ final class Outboxes
     /** For a worker between two jobs. A wrong setting stops no worker: each dispatch tells of it. */
     public function standIn(): void
     {
-        foreach (rescue($this->sweepers(...), [], report: false) as $sweeper) {
-            $sweeper->standIn();
+        foreach (rescue($this->chosen(...), [], report: false) as $covered) {
+            if (!$covered->database->inTransaction()) {
+                $covered->rolledBackTo(0); // the last job's commit may have failed, and its retry needs the locks
+            }
+            $covered->outbox->sweeper->standIn();
         }
     }
 
