@@ -20,6 +20,7 @@ use Illuminate\Mail\SendQueuedMailable;
 use Illuminate\Notifications\SendQueuedNotifications;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Events\JobQueueing;
+use Illuminate\Queue\Jobs\SyncJob;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
@@ -164,7 +165,9 @@ final class OutboxJobsTest extends OutboxTestCase
         DB::beginTransaction();
         dispatch(new DebouncedStep('undone'))->delay(0);
         DB::rollBack();
-        $this->work();
+        foreach ($this->jobs('ready', $this->queue) as $job) {
+            (new SyncJob(app(), $job['payload'], 'pogod', $this->queue))->fire();
+        }
 
         $this->assertSame(['earlier' => ['succeed']], Ledger::all());
     }

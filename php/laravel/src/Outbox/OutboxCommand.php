@@ -17,13 +17,18 @@ final class OutboxCommand extends Command
 {
     private const MOST_LISTED = 100;
 
-    protected $signature = 'pogod:outbox
+    private const SIGNATURE = 'pogod:outbox
         {--database= : The connection, if several have an outbox}
         {--sweep : Try to push all rows now}
         {--delete=* : Delete the row with this id, so that its job never runs}
         {--json : Print JSON}';
 
-    protected $description = "Show the jobs that wait in pogod's outbox";
+    public function __construct()
+    {
+        $this->signature = self::SIGNATURE;
+        $this->description = "Show the jobs that wait in pogod's outbox";
+        parent::__construct();
+    }
 
     public function handle(Outboxes $outboxes): int
     {
