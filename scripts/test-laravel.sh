@@ -6,6 +6,7 @@
 #   scripts/test-laravel.sh bench 5                 five rounds; needs redis-server and php-redis
 #   scripts/test-laravel.sh bench 5 --nodes 3       --help lists the options
 #   scripts/test-laravel.sh bench-locks 5           needs mariadb-server and php-mysql too
+#   scripts/test-laravel.sh bench-outbox 5          the outbox and together(); needs Redis too
 #
 # PUSHER_SDK may name the src/ directory of pusher/pusher-php-server, which Debian does not have.
 # OCTANE may name the directory of laravel/octane, which it does not have either.
@@ -25,7 +26,7 @@ export DISTRIBUTION DATABASES SCRATCH POGOD_SOCKET=$SCRATCH/pogod.sock PATH=$PWD
 unset POGOD_URL POGOD_TOKEN POGOD_TOKEN_FILE POGOD_ADMIN_CA
 
 php=(pogod php -d "include_path=$DISTRIBUTION/share/php")
-if [ "${1:-}" = bench ] || [ "${1:-}" = bench-locks ]; then
+if [[ ${1:-} =~ ^bench(-locks|-outbox)?$ ]]; then
 	"${php[@]}" "php/laravel/tests/$1.php" "${@:2}"
 else
 	"${php[@]}" "$DISTRIBUTION/bin/phpunit" --configuration php/laravel/phpunit.xml "$@"

@@ -355,8 +355,14 @@ final class Client
         return $this->store?->clear($prefix) ?? \pogo_kv_clear($prefix);
     }
 
-    /** @param array<string, mixed> $options */
-    private function pushNow(string $queue, string $payload, array $options): string
+    /**
+     * Is push(), but together() does not hold it.
+     *
+     * @param array<string, mixed> $options
+     *
+     * @internal
+     */
+    public function pushNow(string $queue, string $payload, array $options): string
     {
         return $this->queues?->push($queue, $payload, $options) ?? \pogo_queue_push_with($queue, $payload, $options);
     }
