@@ -20,12 +20,14 @@ use Illuminate\Mail\SendQueuedMailable;
 use Illuminate\Notifications\SendQueuedNotifications;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Events\JobQueueing;
+use Illuminate\Queue\Jobs\SyncJob;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use Illuminate\Support\Facades\Schema;
 use PHPUnit\Framework\Attributes\TestWith;
+use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
 use RuntimeException;
 
@@ -147,6 +149,12 @@ final class OutboxJobsTest extends OutboxTestCase
         }, attempts: 2);
 
         $this->assertSame(['attempt 2'], $this->pushed());
+
+        $attempt = 1;
+        $this->thrownBy(fn () => DB::transaction(fn () => dispatch(new UniqueStep('lost', uniqueId: 2)) && null));
+        app(Outboxes::class)->standIn();
+        dispatch(new UniqueStep('next job', uniqueId: 2));
+        $this->assertSame(['attempt 2', 'next job'], $this->pushed());
     }
 
     public function testRolledBackDebounceSparesTheEarlierJob(): void
@@ -157,7 +165,9 @@ final class OutboxJobsTest extends OutboxTestCase
         DB::beginTransaction();
         dispatch(new DebouncedStep('undone'))->delay(0);
         DB::rollBack();
-        $this->work();
+        foreach ($this->jobs('ready', $this->queue) as $job) {
+            (new SyncJob(app(), $job['payload'], 'pogod', $this->queue))->fire();
+        }
 
         $this->assertSame(['earlier' => ['succeed']], Ledger::all());
     }
