@@ -57,12 +57,15 @@ pogo_queue_steps(string $queue, string $deliveryId): string
 pogo_queue_step(string $queue, string $deliveryId, string $name, string $result = 'null', array $pushes = array (
 )): string
 pogo_queue_collect(callable $work): array
+pogo_queue_collecting(): bool
 pogo_queue_uncollected(callable $work): mixed
 pogo_queue_sleep(string $queue, string $deliveryId, string $name, float $seconds): string
 pogo_queue_wait_for(string $queue, string $deliveryId, string $name, ?float $timeout = NULL): string
 pogo_queue_signal(string $queue, string $jobId, string $name, string $value = 'true'): string
 pogo_queue_signal_key(string $queue, string $uniqueKey, string $name, string $value = 'true'): string
 pogo_queue_restart_failed(string $queue, string $failedId): string
+pogo_queue_push_each(array $pushes): string
+pogo_outbox(string $call, array $arguments): string
 pogo_worker_wait(float $seconds): string
 pogo_worker_sleep(float $seconds): bool
 pogo_worker_keep(): bool

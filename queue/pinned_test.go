@@ -10,6 +10,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/pinned"
+	"pogod/internal/tagged"
 	"pogod/storage"
 )
 
@@ -61,6 +62,25 @@ func TestPinnedRecords(t *testing.T) {
 	})
 }
 
+// pinFields pins a record that is a list of tagged fields.
+func pinFields[T any](t *testing.T, name string, fields func(*T) tagged.Fields) {
+	t.Helper()
+	encode := func(record *T) []byte { return fields(record).Append(nil) }
+	pinned.Record(t, name, encode, func(b []byte) (*T, error) {
+		record := new(T)
+		return record, fields(record).Decode(b)
+	})
+}
+
+func TestPinnedOutboxes(t *testing.T) {
+	t.Parallel()
+	pinFields(t, "outbox", (*Outbox).fields)
+	pinFields(t, "outbox-settings", (*outboxSettings).fields)
+	pinFields(t, "outbox-report", (*OutboxReport).fields)
+	pinFields(t, "receipt", (*Receipt).fields)
+	pinFields(t, "receipt-answer", answerFields)
+}
+
 func TestPinnedClaim(t *testing.T) {
 	t.Parallel()
 	store, err := storage.Open(filepath.Join(t.TempDir(), "state.db"))
@@ -101,6 +121,7 @@ func TestPinnedPlaces(t *testing.T) {
 	j := &Job{ID: command.JobID{Millis: 1, Seq: 2}, options: &command.Options{Expires: 3 * time.Millisecond}}
 	keys := []string{fmt.Sprintf("expiry [%x]", j.expiryKey()), fmt.Sprintf("number [%x]", seqKey(2))}
 	keys = append(keys, fmt.Sprintf("step [%x]", steps{job: j}.key(StepKey{SleepStep, "x"})))
+	keys = append(keys, fmt.Sprintf("receipt in its line [%x]", lineKey("x", Receipt{Place: 2})))
 	keyed := &Job{options: &command.Options{UniqueKey: "x"}}
 	keys = append(keys, fmt.Sprintf("unique key of failed job [%x]", keyed.failedKey(pairKey(1, 2))))
 	for _, state := range recordStates {

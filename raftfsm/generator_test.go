@@ -65,6 +65,8 @@ var moves = []move{
 	{32, "", (*generator).settle},
 	{16, "steps", (*generator).handle},
 	{5, "steps", (*generator).signal},
+	{8, "outboxes", (*generator).pushRows},
+	{5, "outboxes", (*generator).tendOutbox},
 	{12, "", (*generator).changeJobs},
 	{8, "operator", (*generator).changeQueue},
 	{6, "pauses", (*generator).pause},

@@ -16,6 +16,7 @@ var scenes = []func(g *generator){
 	(*generator).useQueueOnce,
 	(*generator).overtakeRun,
 	(*generator).signalByKey,
+	(*generator).outliveReceipts,
 }
 
 func (g *generator) restoreBackup() {

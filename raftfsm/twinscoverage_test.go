@@ -27,6 +27,7 @@ var notReplicated = map[command.Rule]string{
 var countsItsWork = []command.Op{
 	command.Tick, command.Reserve, command.Clear, command.Delete, command.DeleteMany, command.ForgetFailed,
 	command.PurgeFailed, command.RetryAll, command.RetryMany, command.PromoteMany, command.ClearValues,
+	command.ForgetReceipts, command.RemoveOutbox,
 }
 
 // generated is the log of a seed, and the files that it leads to.

@@ -33,6 +33,7 @@ var opNames = map[Op]string{
 	DeleteValue: "DeleteValue", ExtendValue: "ExtendValue", ClearValues: "ClearValues", Read: "Read",
 	Postpone: "Postpone", SetLimits: "SetLimits", SetSecret: "SetSecret", Rerun: "Rerun", Correct: "Correct",
 	KeepStep: "KeepStep", Sleep: "Sleep", WaitFor: "WaitFor", Signal: "Signal",
+	SweepOutbox: "SweepOutbox", ForgetReceipts: "ForgetReceipts", RemoveOutbox: "RemoveOutbox",
 }
 
 // full holds each command with all its fields set.
@@ -109,6 +110,9 @@ var full = []Command{
 		Op: Signal, Queue: "mail", Job: JobID{1763849472123, 57}, Key: "order:7", Step: "paid", Payload: []byte("7"),
 		Origin: Origin{Kind: FromPage, Name: "GET /"}.Encode(),
 	},
+	{Op: SweepOutbox, Outbox: "shop", Worker: "web-1:77", Payload: []byte{2, 1}},
+	{Op: ForgetReceipts, Outbox: "shop", To: math.MaxUint64},
+	{Op: RemoveOutbox, Outbox: "shop"},
 }
 
 // described holds the commands with the fields that they got later.
@@ -124,6 +128,12 @@ var described = []Command{
 	{Op: RetryMany, FromStart: true},
 	{Op: Correct, FromStart: true},
 }
+
+// rowPush is a push with the fields that it got for outboxes.
+var rowPush = Command{Op: Push, Outbox: "shop", Key: "row-2", After: "row-1", Number: 7}
+
+// samples have each field of each command.
+var samples = slices.Concat(full, described, []Command{rowPush})
 
 var allOptions = Options{
 	Priority: Some(9), MaxAttempts: Some(0), MaxCrashes: Some(2), Backoff: []time.Duration{0, time.Minute},
@@ -151,6 +161,7 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 	for _, c := range described {
 		add(opNames[c.Op]+" described", encode(t, &c))
 	}
+	add("Push of a row", encode(t, &rowPush))
 	for cause := Asked; cause <= lastCause; cause++ {
 		add(fmt.Sprintf("Release cause %d", cause), encode(t, &Command{Op: Release, Cause: cause}))
 	}
@@ -242,7 +253,7 @@ func spaced(b []byte) string {
 func TestGoldenCoversEverything(t *testing.T) {
 	t.Parallel()
 	seen := map[Op]uint64{}
-	for _, c := range slices.Concat(full, described) {
+	for _, c := range samples {
 		seen[c.Op] |= fieldsIn(t, &c)
 	}
 	for op, may := range fieldsOf {
@@ -276,7 +287,7 @@ func clearField(c *Command, tag uint64) {
 		tagOutput:  "Output", tagFrom: "From", tagTo: "To", tagTime: "Time",
 		tagOptions: "Options", tagItems: "Items", tagStates: "States", tagTag: "Tag", tagText: "Text",
 		tagOrigin: "Origin", tagEach: "Each", tagKey: "Key", tagFlags: "Flags", tagHolds: "Holds",
-		tagStep: "Step", tagPushes: "Pushes", tagFromStart: "FromStart",
+		tagStep: "Step", tagPushes: "Pushes", tagFromStart: "FromStart", tagOutbox: "Outbox", tagAfter: "After",
 	}
 	switch tag {
 	case tagMillis:
@@ -292,7 +303,7 @@ func clearField(c *Command, tag uint64) {
 
 func TestRoundTrip(t *testing.T) {
 	t.Parallel()
-	for _, want := range slices.Concat(full, described) {
+	for _, want := range samples {
 		for _, want := range []Command{want, {Op: want.Op}} {
 			b := append(encode(t, &want), "what follows"...)
 			var got Command

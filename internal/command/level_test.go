@@ -73,6 +73,23 @@ func TestALevelHoldsBackWhatItLacks(t *testing.T) {
 	}
 }
 
+// A row whose push lost its key on the way to an older member would be pushed twice.
+func TestOutboxesNeedLevel3(t *testing.T) {
+	t.Parallel()
+	all := []Command{rowPush, {Op: SweepOutbox}, {Op: ForgetReceipts}, {Op: RemoveOutbox}}
+	for level := uint64(1); level <= MaxLevel(); level++ {
+		f, want := At(level), level >= 3
+		if f.HasOutboxes() != want {
+			t.Errorf("level %d has outboxes: %v", level, !want)
+		}
+		for _, c := range all {
+			if f.Allow(encode(t, c.Within(f))) != want {
+				t.Errorf("level %d allows %s: %v", level, opNames[c.Op], !want)
+			}
+		}
+	}
+}
+
 func TestALevelHasAllOfTheLowerOnes(t *testing.T) {
 	t.Parallel()
 	all := accumulate([]Features{

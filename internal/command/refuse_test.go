@@ -30,7 +30,8 @@ func TestDecodeRefuses(t *testing.T) {
 		"an endless length":  {append([]byte{byte(Tick)}, bytes.Repeat([]byte{0xff}, 11)...), ErrMalformed},
 		"field 19":           {command(Push, tagged.Uint(nil, 19, 1)), ErrUnknown},
 		"field 31":           {command(Push, tagged.Uint(nil, 31, 1)), ErrUnknown},
-		"field 32":           {command(Push, tagged.Uint(nil, 32, 1)), ErrUnknown},
+		"field 63":           {command(Push, tagged.Uint(nil, 63, 1)), ErrUnknown},
+		"field 33":           {command(Push, tagged.Uint(nil, 33, 1)), ErrUnknown},
 		"field 0":            {command(Push, tagged.Uint(nil, 0, 1)), ErrUnknown},
 		"a field of another": {command(Tick, tagged.Bytes(nil, tagQueue, "mail")), ErrUnknown},
 		"fields backward": {
@@ -46,6 +47,9 @@ func TestDecodeRefuses(t *testing.T) {
 		"a negative delay":    {command(Push, tagged.Uint(nil, tagDelay, 1<<63)), ErrMalformed},
 		"a flag of 2":         {command(RetryFailed, tagged.Uint(nil, tagFromStart, 2)), ErrMalformed},
 		"a number for pushes": {command(KeepStep, tagged.Uint(nil, tagPushes, 1)), ErrMalformed},
+		"a numeric outbox":    {command(Push, tagged.Uint(nil, tagOutbox, 1)), ErrMalformed},
+		"a number for after":  {command(Push, tagged.Uint(nil, tagAfter, 1)), ErrMalformed},
+		"many of an outbox":   {command(PushMany, tagged.Bytes(nil, tagOutbox, "shop")), ErrUnknown},
 		"a time before 1970":  {command(SetTime, tagged.Uint(nil, tagTime, 1<<63)), ErrMalformed},
 	} {
 		var got Command
@@ -90,7 +94,7 @@ func TestAppendRefusesWhatDecodeRefuses(t *testing.T) {
 
 // setField sets the field with that tag to something.
 func setField(c *Command, tag uint64) {
-	for _, f := range full {
+	for _, f := range samples {
 		before := f
 		if clearField(&f, tag); reflect.DeepEqual(f, before) {
 			continue
