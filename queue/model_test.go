@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"time"
 
 	"pogod/internal/command"
 )
@@ -130,6 +129,8 @@ type model struct {
 	rationed  *ration       // that of the current command
 	jumped    int64         // the sum of the jumps of time
 	relimited []*modelQueue // those whose limits of groups the command has changed
+
+	outboxes modelOutboxes
 }
 
 // observed is what only the machine can choose: ids and leases. The model demands
@@ -210,6 +211,9 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 	m.ration()
 	defer m.fileChanged()
 	defer m.pushNotices(o)
+	if c.Outbox != "" {
+		return m.outboxes.apply(m, c, o)
+	}
 	switch c.Op {
 	case command.Push, command.PushMany:
 		return m.push(c, o)
@@ -496,107 +500,6 @@ func (m *model) freeOrphans(r *ration) {
 		j.output = ""
 		m.release(j, command.Interrupted, 0, "the node that ran it was lost")
 	}
-}
-
-func (m *model) tick(inherited int64) command.Result {
-	r := m.ration()
-	m.freeOrphans(r)
-	late := slices.DeleteFunc(m.in(nil, isReserved), func(j *modelJob) bool { return j.deadline > m.now })
-	slices.SortFunc(late, func(a, b *modelJob) int {
-		return cmp.Or(cmp.Compare(a.deadline, b.deadline), cmp.Compare(a.id.Seq, b.id.Seq))
-	})
-	for _, j := range late {
-		if !r.take(j) {
-			break
-		}
-		j.output = ""
-		if j.reservedAt <= inherited {
-			m.release(j, command.Interrupted, 0, "the node that ran it was lost")
-			continue
-		}
-		m.release(j, command.TimedOut, 0, modelTimeoutReason(j.deadline-j.reservedAt-5000))
-	}
-	answer := command.Result{Code: command.Accepted}
-	m.takeTurns(r, &answer)
-	answer.Count, m.cutShort = uint64(r.moved), r.spent()
-	return answer
-}
-
-const modelDay = 24 * 60 * 60 * 1000
-
-// keeps reports whether a failed job, of which all older ones are gone, stays.
-func (m *model) keeps(j *modelJob) bool {
-	l := j.queue.limits
-	return (l.failed == 0 || uint64(len(m.in(j.queue, isFailed))) <= l.failed) &&
-		(l.retain == 0 || j.endedAt+l.retain > m.now)
-}
-
-// looks removes a queue that was empty for a day, and reports whether it did.
-func (m *model) looks(q *modelQueue) bool {
-	jobs := len(m.in(q, isReady)) + len(m.in(q, isDelayed)) + len(m.in(q, isReserved)) + len(m.in(q, isFailed))
-	empty := jobs == 0 && !q.paused && q.timesDue() == math.MaxInt64 && len(q.existing()) == 0
-	paced := m.level > 2 && q.pace.recoveredAt(q.inForce().rate) > m.now
-	if empty && q.idle && !paced && len(q.pushes) == 0 && q.seen == q.counters[enqueued] {
-		m.remove(q)
-		return true
-	}
-	q.idle, q.seen, q.checkIdle = empty, q.counters[enqueued], m.now+modelDay
-	return false
-}
-
-func (m *model) remove(q *modelQueue) {
-	m.queues = slices.DeleteFunc(m.queues, func(o *modelQueue) bool { return o == q })
-	m.jobs = slices.DeleteFunc(m.jobs, func(j *modelJob) bool { return j.queue == q })
-}
-
-func modelTimeoutReason(ms int64) string {
-	return "timed out after " + (time.Duration(ms) * time.Millisecond).String()
-}
-
-// jobsDue is when something happens to a job by itself, but to a failed one.
-func (m *model) jobsDue() int64 {
-	if len(m.orphans()) > 0 {
-		return m.now
-	}
-	due := int64(math.MaxInt64)
-	for _, j := range m.jobs {
-		switch j.place {
-		case isReady:
-			due = min(due, j.expiry())
-		case isDelayed:
-			due = min(due, j.due, j.expiry())
-		case isReserved:
-			due = min(due, j.deadline)
-		}
-	}
-	return due
-}
-
-// nextDue is when the next thing happens by itself.
-func (m *model) nextDue() int64 {
-	due := m.jobsDue()
-	for _, q := range m.queues {
-		if failed := m.in(q, isFailed); len(failed) > 0 {
-			oldest := failed[len(failed)-1]
-			if !m.keeps(oldest) {
-				return m.now
-			}
-			if q.limits.retain > 0 {
-				due = min(due, oldest.endedAt+q.limits.retain)
-			}
-		}
-		if uint64(len(m.in(q, isCompleted))) > q.limits.completed {
-			return m.now
-		}
-		for _, p := range q.pushes {
-			due = min(due, p.end)
-		}
-		if q.auto {
-			due = min(due, q.checkIdle)
-		}
-		due = min(due, q.timesDue())
-	}
-	return due
 }
 
 func (m *model) failed(q *modelQueue, id command.JobID) *modelJob {

@@ -92,6 +92,7 @@ func TestStateAgreesWithModel(t *testing.T) {
 		if p.m.Level > 2 {
 			actions["rerun"], actions["chain"] = p.runAgain, p.chain
 			maps.Copy(actions, p.stepActions())
+			actions["rows"], actions["outbox"] = p.pushRows, p.tendOutbox
 		}
 		for range 3 { // rapid's 30 steps are few for a job that fails twice
 			rt.Repeat(actions)
@@ -295,7 +296,10 @@ func (p *pair) tick(t *rapid.T) {
 
 // setTime sets time, ahead or back: leases and limits move with it, and nothing else does.
 func (p *pair) setTime(t *rapid.T) {
-	millis := rapid.Int64Range(-5000, 5000).Draw(t, "set by")
+	p.setTimeBy(rapid.Int64Range(-5000, 5000).Draw(t, "set by"))
+}
+
+func (p *pair) setTimeBy(millis int64) {
 	p.m.SetTime(millis)
 	p.model.now += millis
 	p.model.jumped += millis
@@ -449,6 +453,7 @@ func (p *pair) burst(t *rapid.T) {
 // compare demands that everything that can be read is as the model says.
 func (p *pair) compare(t *rapid.T) {
 	p.m.Check()
+	p.compareOutboxes()
 	if got, want := p.m.State.NextDue(), p.model.nextDue(); got > want {
 		p.Fatalf("NextDue is %d, but something is due at %d", got, want)
 	}

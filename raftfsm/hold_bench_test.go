@@ -3,6 +3,7 @@ package raftfsm_test
 import (
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -38,6 +39,7 @@ func BenchmarkLongestHold(b *testing.B) {
 		{"free=2GiB", (*holds).free},
 		{"jobs=1000/steps=1000", func(h *holds) { h.steps(queue.MaxSteps-1, 1) }},
 		{"jobs=1000/stepMiB=1", func(h *holds) { h.steps(1, queue.MaxStepBytes-100) }},
+		{"receipts=300000", (*holds).receipts},
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			for b.Loop() {
@@ -324,6 +326,36 @@ func (h *holds) withSteps(count, size int) []queue.Delivery {
 	}
 	h.of("commit", h.commit)
 	return held
+}
+
+// receipts measures calls of a thousand pushes, with and without an outbox, and forgets a thousand receipts at a time.
+func (h *holds) receipts() {
+	var places []uint64 // each is above the receipts of the calls before
+	pushRows := func() {
+		rows := times(command.MaxRecords, push("q", 256, 0))
+		for i := range rows {
+			rows[i].Outbox, rows[i].Key = "shop", fmt.Sprintf("%016d-%016x-%08d", len(places), rand.Uint64(), 1)
+		}
+		places = append(places, h.batch("rows", rows...)[0].Job.Seq)
+		h.of("rows-commit", h.commit)
+	}
+	for range 300 {
+		pushRows()
+	}
+	h.forget()
+
+	for range 20 {
+		h.batch("pushes", times(command.MaxRecords, push("q", 256, 0))...)
+		h.of("pushes-commit", h.commit)
+		pushRows()
+	}
+	for _, place := range places[1:21] {
+		r := h.batch("forget", command.Command{Op: command.ForgetReceipts, Outbox: "shop", To: place})[0]
+		if r.Count != command.MaxRecords {
+			h.b.Fatalf("%+v", r)
+		}
+		h.of("forget-commit", h.commit)
+	}
 }
 
 func (h *holds) commit() {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"pogod/internal/command"
+	"pogod/internal/tagged"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/storage"
@@ -242,4 +243,11 @@ func MachineOf(t testing.TB, def queue.Definition) *Machine {
 	m.Now = 1_000_000
 	m.Define(&queue.Definitions{Queues: map[string]queue.Definition{"q": def}})
 	return m
+}
+
+// ClaimReceipts makes an outbox count so many receipts that it does not have. Millions would take too long to push.
+func (m *Machine) ClaimReceipts(outbox string, count uint64) {
+	m.T.Helper()
+	const tagReceipts = 2
+	m.OK(m.Tx().Put([]byte("outboxes"), []byte(outbox), tagged.Uint(nil, tagReceipts, count)))
 }

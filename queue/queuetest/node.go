@@ -53,6 +53,10 @@ func (n *Node) Propose(_ context.Context, c *command.Command) (command.Result, e
 func (n *Node) ProposeAll(
 	ctx context.Context, all []*command.Command, applied func([]command.Result),
 ) ([]command.Result, error) {
+	if applied == nil {
+		applied = func([]command.Result) {}
+	}
+
 	var err error
 	unknown := n.Unknown
 	n.Unknown = false

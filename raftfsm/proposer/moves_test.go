@@ -2,6 +2,7 @@ package proposer
 
 import (
 	"context"
+	"errors"
 	"testing"
 
 	"pogod/internal/clock"
@@ -32,5 +33,24 @@ func TestReleasesOfLargeJobsTakeSeveralBatches(t *testing.T) {
 	g.take()
 	if taken := 100 - len(g.waiting); taken != queue.EntryBudget>>20 {
 		t.Errorf("one batch moves %d MiB", taken)
+	}
+}
+
+// A command that forgets receipts has a few bytes, and deletes as many records as the largest push writes.
+func TestForgettingReceiptsTakesSeveralBatches(t *testing.T) {
+	t.Parallel()
+	g := &gatherer{Proposer{cfg: Config{Clock: clock.System()}}}
+	outboxes := client.New(g, nil).Outboxes
+	for range 50 {
+		_, errForget := outboxes.Forget(t.Context(), "shop", 7)
+		_, errRemove := outboxes.Remove(t.Context(), "shop")
+		if err := errors.Join(errForget, errRemove); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	g.take()
+	if taken := 100 - len(g.waiting); (taken-1)*command.MaxRecords >= batchRecords {
+		t.Errorf("one batch forgets %d pages of receipts", taken)
 	}
 }

@@ -69,6 +69,61 @@ func TestPushesThatAreDelayedMakeNothingReady(t *testing.T) {
 	}
 }
 
+// proposeAll starts a call with several commands, and returns where its error comes.
+func (b *proposerBench) proposeAll(all ...*command.Command) <-chan proposed {
+	c := make(chan proposed, 1)
+	go func() { // ended by the answer
+		_, err := b.ProposeAll(b.t.Context(), all, nil)
+		c <- proposed{err: err}
+	}()
+	return c
+}
+
+func TestACallWithSeveralPushesNamesItsFirstQueue(t *testing.T) {
+	t.Parallel()
+	b := newProposerBench(t)
+	now := &command.Command{Op: command.Push, Queue: "q"}
+	later := &command.Command{Op: command.Push, Queue: "q", Delay: 1}
+	other, row := &command.Command{Op: command.Push, Queue: "r"}, rowOf("q")
+	for want, all := range map[string][]*command.Command{
+		"[{q 3}]": {now, other, later, row, now, other},
+		"[{q 0}]": {later, other},
+		"[{r 1}]": {{Op: command.PurgeFailed, Queue: "q"}, other, now},
+	} {
+		answer := b.proposeAll(all...)
+		x := b.batch()
+		if got := fmt.Sprint(x.pushes); got != want {
+			t.Errorf("%s, want %s", got, want)
+		}
+		x.applied()
+		b.want(answer, nil)
+	}
+}
+
+func rowOf(queue string) *command.Command {
+	return &command.Command{Op: command.Push, Queue: queue, Outbox: "shop", Key: "row"}
+}
+
+// Rows can wait in their table. To forget receipts gives space back, and a report tells the operator what waits.
+func TestALeaderWithoutRoomRefusesRowsAndServesTheirSweeper(t *testing.T) {
+	t.Parallel()
+	b := newProposerBench(t)
+	refused := b.proposeAll(rowOf("q"), rowOf("r"))
+	b.batch().answer(nil, proposer.ErrNoSpace)
+	b.want(refused, command.ErrNotAccepted)
+	b.want(b.proposeAll(rowOf("r")), proposer.ErrNoSpace)
+
+	for _, op := range []command.Op{command.SweepOutbox, command.ForgetReceipts, command.RemoveOutbox} {
+		answer := b.proposeAll(&command.Command{Op: op, Outbox: "shop"})
+		x := b.batch()
+		if len(x.pushes) > 0 {
+			t.Errorf("command %d counts as a push: %v", op, x.pushes)
+		}
+		x.applied()
+		b.want(answer, nil)
+	}
+}
+
 // Pushes that a leader without room refuses are answered so, and the rest of their batch
 // goes on. A batch that may be in a log already does not name its pushes.
 func TestPushesThatTheLeaderHasNoRoomFor(t *testing.T) {
