@@ -103,6 +103,7 @@ func newBesieged(t *testing.T) *siege {
 		declareOptionQueues(n)
 		declareLimitQueues(n)
 		declareStepQueues(n)
+		declareOutboxQueue(n)
 		declareStepWorker(n, s.pages.app)
 		n.FastWay, n.NoScripts, n.Settings = true, true, fmt.Sprintf("name = 'n%d'\n", i)
 		n.Cluster = foundingKeys(c.LAN) + "worker_timeout = '30s'\ncompare_every = '3s'\n"

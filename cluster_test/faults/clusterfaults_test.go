@@ -20,7 +20,7 @@ const pushRate = 300
 // nodes have the same state. The calls for locks and counters must be linearizable. Queues and groups must keep
 // their limits and their order, and spend no attempt on that. The nodes compare their states all the time, and must
 // find no difference. A job that is retried again and again must stay one job. Jobs with steps must do each
-// of them, push each child once, and get the signals that were accepted.
+// of them, push each child once, and get the signals that were accepted. Each row of an outbox must become one job.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
 // are reloaded, and members get twins, too. There is a worker node then, and all nodes serve sockets, and pages over
@@ -49,12 +49,14 @@ func TestClusterFaults(t *testing.T) {
 			declareOptionQueues(n)
 			declareLimitQueues(n)
 			declareStepQueues(n)
+			declareOutboxQueue(n)
 			n.FastWay = true
 		})
 	}
 
 	s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
 	s.stepped = startStepLoad(s.c, seed, stepPace, stepQueues)
+	s.rows = startOutboxLoad(s.c, seed, transactionPace)
 	comparisons := startCompareLoad(s.c)
 	r, err := s.besiege(seed, newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds), pushRate)
 	comparisons.finish()
@@ -100,6 +102,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	}
 	if s.stepped != nil {
 		found = append(found, s.stepped.finish()...)
+	}
+	if s.rows != nil {
+		found = append(found, s.rows.finish()...)
 	}
 	if s.reloads != nil {
 		c.Nodes[0].Run("cron", "pause", harness.RunsOften)

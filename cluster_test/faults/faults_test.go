@@ -117,6 +117,7 @@ type siege struct {
 	keys    *keyLoad              // nil: there is no load of locks and counters
 	limits  *limitLoad            // nil: there is no load of queues with limits
 	stepped *stepLoad             // nil: there is no load of jobs with steps
+	rows    *outboxLoad           // nil: there is no load of an outbox
 	pages   *pageLoad             // nil: the nodes serve none
 	hub     *hubLoad              // nil: the siege has no load of events
 	found   []harness.Violation   // by the faults themselves

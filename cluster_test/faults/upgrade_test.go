@@ -47,7 +47,8 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 // under the load of jobs, schedules and sockets. One goes back before the level rises. No call
 // may fail and nothing may be lost. Locks, values, groups and limits are under load from the level
 // that has them. Below it, the first two are refused, and the others ignored. Steps are refused until the level has
-// risen, and then a job that the release has pushed does them. At the end the release is refused.
+// risen, and then a job that the release has pushed does them. Outboxes wait for that level too.
+// At the end the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
@@ -151,6 +152,7 @@ func (u *upgrade) roll() {
 		u.steps.areOn(n)
 	}
 	u.steps.endOn(u.Nodes[2])
+	pushesRowsOnce(u.Cluster)
 }
 
 // replace stops a node under load, and starts that pogod on its data.
@@ -192,6 +194,7 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 			}
 			if n.Bin == u.current && level < stepsLevel {
 				u.steps.areRefusedOn(n)
+				refusesOutboxes(n)
 			}
 			if u.kept != nil {
 				u.kept.areOn(n)

@@ -58,13 +58,14 @@ func (l *load) startFastWay(conn int, producers, consumers *sync.WaitGroup) {
 
 // produceMany pushes to a queue of the fast way until stop. It waits for its node.
 func (l *load) produceMany(conn, node int, queue string, r *rand.Rand) {
+	calls := conn // so that the producers begin with different ones
 	for l.pushing.Err() == nil {
 		c := l.dial(l.pushing, conn, node, 0, link.RoleTool, "load")
 		if c == nil {
 			return
 		}
-		for connected := true; connected && l.manyDue(queue); {
-			connected = l.pushMany(c, queue, r)
+		for connected := true; connected && l.manyDue(queue); calls++ {
+			connected = l.pushMany(c, queue, manyPushers[calls%len(manyPushers)], r)
 		}
 		c.Close()
 	}
@@ -100,24 +101,49 @@ func fastPlan(r *rand.Rand) Plan {
 	return planAck
 }
 
+// manyPusher is a call that pushes several jobs.
+type manyPusher struct {
+	name    string
+	request func(queue string, payloads []string) link.Builder
+}
+
+var manyPushers = []manyPusher{{"push-many", pushManyRequest}, {"push-each", pushEachRequest}}
+
+func pushManyRequest(queue string, payloads []string) link.Builder {
+	return link.Request(nil, link.PushMany).String(queue).Bytes(appendFields(nil, payloads...)).String("")
+}
+
+func pushEachRequest(queue string, payloads []string) link.Builder {
+	var pushes []map[string]string
+	for _, p := range payloads {
+		pushes = append(pushes, map[string]string{"queue": queue, "payload": p})
+	}
+	arguments, _ := json.Marshal(map[string]any{"pushes": pushes}) // of strings
+	return link.Request(nil, link.PushEach).Bytes(arguments)
+}
+
 // pushMany makes one call, which the record has as a push for each job; false means that the connection was lost.
-func (l *load) pushMany(c *client, queue string, r *rand.Rand) bool {
+func (l *load) pushMany(c *client, queue string, by manyPusher, r *rand.Rand) bool {
 	l.mu.Lock()
 	first := l.number + 1
 	l.number += fastPush
 	l.mu.Unlock()
 	l.addFastBacklog(queue, fastPush)
 
-	var payloads []byte
+	var payloads []string
 	for i := range int64(fastPush) {
 		plan := fastPlan(r)
-		payloads = appendFields(payloads, payload(first+i, plan, r.IntN(10)))
+		payloads = append(payloads, payload(first+i, plan, r.IntN(10)))
 		l.rec.add(Event{What: evPush, Conn: c.conn, N: first + i, Queue: queue, Plan: plan})
 	}
-	code, body, ok := l.call(c, "push-many", link.Request(nil, link.PushMany).String(queue).Bytes(payloads).String(""))
+	code, body, ok := l.call(c, by.name, by.request(queue, payloads))
 
 	var answer struct {
-		IDs     []string
+		IDs     []string // of push-many
+		Results []struct {
+			Code int
+			ID   string
+		} // of push-each
 		Message string
 	}
 	_ = json.Unmarshal(body, &answer) // the checker finds an accepted push without its id
@@ -130,6 +156,9 @@ func (l *load) pushMany(c *client, queue string, r *rand.Rand) bool {
 		if i < len(answer.IDs) {
 			e.Job = word(answer.IDs[i])
 		}
+		if i < len(answer.Results) {
+			e.Code, e.Job = answer.Results[i].Code, word(answer.Results[i].ID)
+		}
 		last = l.rec.answer(e)
 	}
 	l.rec.wait(last)
@@ -138,7 +167,7 @@ func (l *load) pushMany(c *client, queue string, r *rand.Rand) bool {
 		l.addFastBacklog(queue, -fastPush)
 	}
 	if !ok {
-		l.noteLoss(c, "push-many")
+		l.noteLoss(c, by.name)
 	}
 	return ok
 }

@@ -61,6 +61,9 @@ const (
 	WokeEarly    Kind = "sleep ended early"           // or a wait timed out early
 	NeverEnded   Kind = "job did not end"             // one with steps, when the faults were over
 
+	RowTwice Kind = "row pushed twice" // one row of an outbox made two jobs
+	RowLost  Kind = "row never pushed" // or its job never came
+
 	PageFailed   Kind = "page not served"            // over HTTPS, by a node that ran and had its disk
 	OlderServed  Kind = "older certificate served"   // than the same node had served before
 	OrderedEarly Kind = "certificate ordered early"  // while the last one was not due

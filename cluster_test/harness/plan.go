@@ -244,6 +244,9 @@ const (
 	QueueChildren = "children"  // the jobs that steps push
 )
 
+// QueueRows gets the rows of outboxLoad.
+const QueueRows = "rows"
+
 // The queues and schedules that outages, streams and reloads work with.
 const (
 	QueueBallast  = "ballast"  // its jobs only make the log grow

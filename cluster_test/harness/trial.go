@@ -336,7 +336,7 @@ func (r *Report) compare(queues map[string]QueueStatus) {
 	for name, q := range queues {
 		if strings.HasPrefix(name, command.RunQueues) || slices.Contains([]string{ // not in the record
 			QueueUnique, QueueRanked, QueueTrail, Scheduled, QueueProbed, QueueBallast, QueueGuarded,
-			QueueCapped, QueuePaced, QueueOrdered, QueueSteps, QueueStepsPHP, QueueChildren,
+			QueueCapped, QueuePaced, QueueOrdered, QueueSteps, QueueStepsPHP, QueueChildren, QueueRows,
 		}, name) {
 			continue
 		}
