@@ -83,7 +83,7 @@ var kinds = []Kind{
 	stalled, stranded, refusedChanged, needChanged, NotLinearizable, TwoHolders, FenceFell, LockStuck, Miscounted,
 	TooManyLeases, TooFast, OutOfOrder, AttemptSpent, attemptUnseen, PageFailed, OlderServed, OrderedEarly, EventWrong,
 	OriginalDisplaced, TwinAdmitted, TwinGotData, StepRanAgain, StepChanged, StepStale, ChildTwice, ChildLost,
-	ChildOrphan, SignalLost, SignalGot, WokeEarly, NeverEnded,
+	ChildOrphan, SignalLost, SignalGot, WokeEarly, NeverEnded, RowTwice, RowLost,
 }
 
 // Violation is one thing that should not have happened.

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -38,12 +39,13 @@ type busyShop struct {
 }
 
 // At 1,000 transactions a second nothing is refused, and receipts and the data file stop growing. With
-// POGOD_OUTBOX_HOUR=1 that goes on for an hour of cluster time. Otherwise receipts are kept for 3 seconds, not for 300.
+// POGOD_OUTBOX_MINUTES=60 that goes on for an hour of cluster time; it needs at least 11 minutes. Without the variable
+// it takes 20 seconds, and receipts are kept for 3 seconds, not for 300.
 func TestABusyOutboxFillsNoLimit(t *testing.T) {
 	t.Parallel()
 	seconds, kept := int64(20), int64(3)
-	if os.Getenv("POGOD_OUTBOX_HOUR") != "" {
-		seconds, kept = 3600, 300
+	if minutes, err := strconv.ParseInt(os.Getenv("POGOD_OUTBOX_MINUTES"), 10, 64); err == nil {
+		seconds, kept = 60*minutes, 300
 	}
 	s := &busyShop{
 		caller: newCaller(t, defaultQueue), random: rand.New(rand.NewPCG(1, 1)), rows: map[string]int64{}, kept: kept,
