@@ -159,13 +159,13 @@ func (l *load) pushMany(c *client, queue string, by manyPusher, r *rand.Rand) bo
 		if i < len(answer.Results) {
 			e.Code, e.Job = answer.Results[i].Code, word(answer.Results[i].ID)
 		}
+		if e.Code != 1 {
+			l.addFastBacklog(queue, -1)
+		}
 		last = l.rec.answer(e)
 	}
 	l.rec.wait(last)
 
-	if code != 1 {
-		l.addFastBacklog(queue, -fastPush)
-	}
 	if !ok {
 		l.noteLoss(c, by.name)
 	}
