@@ -61,6 +61,9 @@ const (
 	WokeEarly    Kind = "sleep ended early"           // or a wait timed out early
 	NeverEnded   Kind = "job did not end"             // one with steps, when the faults were over
 
+	RowTwice Kind = "row pushed twice" // one row of an outbox made two jobs
+	RowLost  Kind = "row never pushed" // or its job never came
+
 	PageFailed   Kind = "page not served"            // over HTTPS, by a node that ran and had its disk
 	OlderServed  Kind = "older certificate served"   // than the same node had served before
 	OrderedEarly Kind = "certificate ordered early"  // while the last one was not due
@@ -80,7 +83,7 @@ var kinds = []Kind{
 	stalled, stranded, refusedChanged, needChanged, NotLinearizable, TwoHolders, FenceFell, LockStuck, Miscounted,
 	TooManyLeases, TooFast, OutOfOrder, AttemptSpent, attemptUnseen, PageFailed, OlderServed, OrderedEarly, EventWrong,
 	OriginalDisplaced, TwinAdmitted, TwinGotData, StepRanAgain, StepChanged, StepStale, ChildTwice, ChildLost,
-	ChildOrphan, SignalLost, SignalGot, WokeEarly, NeverEnded,
+	ChildOrphan, SignalLost, SignalGot, WokeEarly, NeverEnded, RowTwice, RowLost,
 }
 
 // Violation is one thing that should not have happened.
