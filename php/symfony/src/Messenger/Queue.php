@@ -190,7 +190,7 @@ final class Queue
         $isHeld = !$store->database->inTransaction() && (Block::isOpen() || Block::isInStep());
         try {
             $answer = $store->outbox->push($push);
-        } catch (Exception|ValueError $e) {
+        } catch (Exception | ValueError $e) {
             throw $this->refusal('push to', $e->getMessage(), self::FAILED, $e);
         }
 
