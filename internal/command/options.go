@@ -158,6 +158,16 @@ func checkOptions(p []byte) error {
 
 // Records estimates the work that a command causes: it counts its jobs, their tags, and each 4 KiB that it moves.
 func (c *Command) Records() int {
+	if c.Op == Push && c.Outbox != "" {
+		return c.ownRecords() + receiptRecords
+	}
+	return c.ownRecords()
+}
+
+// receiptRecords is what a push from an outbox writes beside its job: a receipt, its place in a line, and their count.
+const receiptRecords = 3
+
+func (c *Command) ownRecords() int {
 	if len(c.Pushes) > 0 {
 		return 1 + recordsOf(c.Pushes)
 	}

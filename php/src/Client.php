@@ -366,14 +366,8 @@ final class Client
         return new NodeSender($this->pushEachNow(...), $pushOne);
     }
 
-    /**
-     * Is push(), but together() does not hold it.
-     *
-     * @param array<string, mixed> $options
-     *
-     * @internal
-     */
-    public function pushNow(string $queue, string $payload, array $options): string
+    /** @param array<string, mixed> $options */
+    private function pushNow(string $queue, string $payload, array $options): string
     {
         return $this->queues?->push($queue, $payload, $options) ?? \pogo_queue_push_with($queue, $payload, $options);
     }

@@ -4,9 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod;
 
-use Pogod\Pushes\Answer;
-use Pogod\Pushes\Push;
-
 /** A push within together() that was not accepted. After *failed* (5), its job may exist all the same. */
 final class FailedPush
 {
@@ -23,11 +20,5 @@ final class FailedPush
         public readonly int $code,
         public readonly string $message,
     ) {
-    }
-
-    /** @internal */
-    public static function of(int $index, Push $push, Answer $answer): self
-    {
-        return new self($index, $push->queue, $push->payload, $push->options, $answer->code, $answer->message);
     }
 }

@@ -116,6 +116,24 @@ final class Block
         self::current()?->send();
     }
 
+    /**
+     * Calls `$work`, whose pushes go at once, after those that are held. It is for a caller that needs their answers.
+     *
+     * @template T
+     *
+     * @param callable(): T $work
+     *
+     * @return T
+     */
+    public static function bypass(callable $work): mixed
+    {
+        return !self::isOpen() ? $work() : self::run(static function () use ($work): mixed {
+            self::stopHolding();
+
+            return $work();
+        });
+    }
+
     /** Sends what is held, and holds nothing more. It is for a script that may be killed before its block ends. */
     public static function stopHolding(): void
     {
@@ -214,7 +232,14 @@ final class Block
         if (!$answer->isAccepted()) {
             $this->failed++;
             if ($this->failed <= PushesFailed::MOST_LISTED) {
-                $this->failures[] = FailedPush::of($this->sent, $push, $answer);
+                $this->failures[] = new FailedPush(
+                    $this->sent,
+                    $push->queue,
+                    $push->payload,
+                    $push->options,
+                    $answer->code,
+                    $answer->message,
+                );
             }
         }
         $this->sent++;

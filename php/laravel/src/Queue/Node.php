@@ -10,6 +10,7 @@ use Illuminate\Support\Str;
 use Pogod\Laravel\Cache\Call;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\WithoutExtension;
+use Pogod\Pushes\Block;
 use ReflectionMethod;
 use ValueError;
 
@@ -46,14 +47,13 @@ final class Node
     /** Answers as pogo_queue_push_with, also within together(). */
     public static function push(string $queue, string $payload, array $options): string
     {
-        Held::flush();
         $client = WithoutExtension::client();
+        $push = fn (array $options): string => $client?->push($queue, $payload, $options)
+            ?? pogo_queue_push_with($queue, $payload, $options);
 
-        return self::evenIfOlder($options, fn (array $options) => match (true) {
-            $client === null => pogo_queue_push_with($queue, $payload, $options),
-            Held::isOpen() => $client->pushNow($queue, $payload, $options),
-            default => $client->push($queue, $payload, $options),
-        });
+        return Held::isOpen()
+            ? Block::bypass(fn (): string => self::evenIfOlder($options, $push))
+            : self::evenIfOlder($options, $push);
     }
 
     /**

@@ -105,13 +105,14 @@ final class Options
     {
         $batch = is_string($job['data']['batchId'] ?? null) ? Tags::ofBatch($job['data']['batchId']) : '';
 
-        return collect([$job['displayName'] ?? '', $batch, ...array_values((array) ($job['tags'] ?? []))])
-            ->filter(fn ($tag) => is_scalar($tag) && (string) $tag !== '')
-            ->map(fn ($tag) => mb_strcut((string) $tag, 0, self::LONGEST_TAG))
-            ->uniqueStrict()
-            ->take(Tags::MOST)
-            ->values()
-            ->all();
+        $tags = [];
+        foreach ([$job['displayName'] ?? '', $batch, ...array_values((array) ($job['tags'] ?? []))] as $tag) {
+            if (is_scalar($tag) && (string) $tag !== '') {
+                $tags[] = mb_strcut((string) $tag, 0, self::LONGEST_TAG);
+            }
+        }
+
+        return array_slice(array_unique($tags), 0, Tags::MOST);
     }
 
     /** After the last try there is no wait, for the job only comes back to be failed. */

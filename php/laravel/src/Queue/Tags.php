@@ -13,6 +13,7 @@ use Illuminate\Support\Arr;
 use Illuminate\Support\Collection;
 use ReflectionClass;
 use Stringable;
+use Traversable;
 
 /**
  * Finds the tags of a job: what its tags() says, or else the models in its properties, as App\Models\User:1.
@@ -28,7 +29,7 @@ final class Tags
     public static function of(object $job): array
     {
         $own = self::hasTags($job) ? $job->tags() : [];
-        $own = is_iterable($own) ? Collection::make($own)->all() : Arr::wrap($own);
+        $own = $own instanceof Traversable ? Collection::make($own)->all() : Arr::wrap($own);
 
         return $own ?: match (true) {
             $job instanceof CallQueuedListener => self::ofListener($job),

@@ -76,16 +76,7 @@ final class Queue
      */
     public function push(Envelope $envelope, Payload $payload): array
     {
-        $push = $this->pushOf($envelope, $payload);
-        if (!Block::isOpen()) {
-            return $this->pushToClient($push);
-        }
-
-        return Block::run(function () use ($push): array {
-            Block::stopHolding();
-
-            return $this->pushToClient($push);
-        });
+        return Block::bypass(fn (): array => $this->pushToClient($this->pushOf($envelope, $payload)));
     }
 
     public function countReady(): int
