@@ -32,8 +32,9 @@ function pogo_queue_ack_async(string $queue, string $deliveryId): int
  *     `pogo_queue_push_with`
  *
  * @return string JSON: `{"ok":true,"code":1,"results":[{"ok":true,"id":"...","code":1}]}`, with the answer to each
- *     push. One with a wrong option has *failed* (5) and `"invalid":true`. If a push is not *accepted* (1), `ok` is
- *     false, and `code` and `message` are about the first such push. Without `results`, they are about all.
+ *     push. One with a wrong option, or a payload that is not UTF-8, has *failed* (5) and `"invalid":true`. If a push
+ *     is not *accepted* (1), `ok` is false, and `code` and `message` are about the first such push. Without `results`,
+ *     they are about all.
  *
  * @throws ValueError for a wrong entry; nothing is pushed then
  */

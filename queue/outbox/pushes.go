@@ -12,6 +12,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/jsontext"
+	"pogod/queue"
 	"pogod/queue/client"
 )
 
@@ -36,7 +37,7 @@ type Result struct {
 	Duplicate bool         `json:"duplicate,omitzero"`
 	Code      command.Code `json:"code"`
 	Message   string       `json:"message,omitzero"`
-	Invalid   bool         `json:"invalid,omitzero"` // an option is wrong, so no repeat can help
+	Invalid   bool         `json:"invalid,omitzero"` // an option or the payload is wrong, so no repeat can help
 }
 
 // push is an entry of "pushes".
@@ -172,7 +173,8 @@ func resultOf(o client.Outcome) Result {
 	}
 	if o.Err != nil {
 		r.Message = o.Err.Error()
-		_, r.Invalid = errors.AsType[client.OptionError](o.Err)
+		_, isWrongOption := errors.AsType[client.OptionError](o.Err)
+		r.Invalid = isWrongOption || errors.Is(o.Err, queue.ErrPayloadNotUTF8)
 	}
 	return r
 }

@@ -33,6 +33,7 @@ const sweeperTable = `
 name = "outbox" # takes no job: it pushes the messages that were left behind in the outbox
 script = "` + outboxScript + `"
 processes = 1
+queues = ["pogod-outbox"]
 `
 
 // OfferOutbox adds a note for a Symfony application that could have an outbox, and has none.

@@ -45,7 +45,9 @@ final class Table
             return new Answer(Answer::TOO_LARGE, 'the payload is over 15 MiB');
         }
 
-        return Portion::sizeOf($push) === null ? Portion::unsendable() : null;
+        return json_encode($push->entry()) === false
+            ? Answer::invalid('the payload is not UTF-8, or an option cannot be sent as JSON')
+            : null;
     }
 
     /** @param array<string, Push> $pushes by their keys */

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Pushes;
 
 use Closure;
+use ValueError;
 
 /**
  * As many pushes as one call takes.
@@ -15,59 +16,56 @@ final class Portion
 {
     public const MOST_JOBS = 1000;
 
-    /** As JSON. A larger push goes alone. */
+    /** Of payloads. A larger push goes alone. */
     public const MOST_BYTES = 4 << 20;
 
     private const MOST_TAGS = 4000;
 
-    /** No option is nested deeper. */
-    private const DEPTH = 8;
-
     /**
-     * Makes one call for the first of the pushes.
+     * Makes one commit for the first of the pushes.
      *
      * @param non-empty-list<Push>                                  $pushes
-     * @param Closure(non-empty-list<array<string, mixed>>): string $call   answers as pogo_queue_push_each
+     * @param Closure(non-empty-list<array<string, mixed>>): string $call   answers and throws as pogo_queue_push_each
      *
-     * @return non-empty-list<Answer> for as many pushes as the call took
+     * @return non-empty-list<Answer> for as many pushes as it took
      */
     public static function send(array $pushes, Closure $call): array
     {
         $entries = self::entries($pushes);
-        if ($entries === []) {
-            return [self::unsendable()];
-        }
-
         while (true) {
-            $said = json_decode($call($entries), true, flags: JSON_THROW_ON_ERROR);
+            $said = self::ask($call, $entries);
             if (isset($said['results'])) {
                 return array_map(Answer::of(...), $said['results']);
             }
-            if ($said['code'] !== Answer::TOO_LARGE || count($entries) === 1) {
-                return array_fill(0, count($entries), Answer::of($said));
+
+            $answer = Answer::of($said);
+            if (!$answer->blamesPush() || count($entries) === 1) {
+                return array_fill(0, count($entries), $answer);
             }
 
-            $entries = array_slice($entries, 0, intdiv(count($entries), 2)); // a proxy takes less than the node
+            // One of them is not UTF-8, or they are too large as JSON or for a proxy. Nothing was pushed.
+            $entries = array_slice($entries, 0, intdiv(count($entries), 2));
         }
     }
 
-    /** The bytes of a push in a call. Null: no call can carry it. */
-    public static function sizeOf(Push $push): ?int
+    /**
+     * @param non-empty-list<array<string, mixed>> $entries
+     *
+     * @return array<string, mixed>
+     */
+    private static function ask(Closure $call, array $entries): array
     {
-        $json = json_encode($push->entry(), JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE, self::DEPTH);
-
-        return $json === false ? null : strlen($json);
-    }
-
-    public static function unsendable(): Answer
-    {
-        return Answer::invalid('the payload is not UTF-8, or an option cannot be sent as JSON');
+        try {
+            return json_decode($call($entries), true, flags: JSON_THROW_ON_ERROR);
+        } catch (ValueError $e) {
+            return ['code' => Answer::FAILED, 'message' => $e->getMessage(), 'invalid' => true];
+        }
     }
 
     /**
-     * @param list<Push> $pushes
+     * @param non-empty-list<Push> $pushes
      *
-     * @return list<array<string, mixed>> up to a limit, or to the first push that cannot be sent
+     * @return non-empty-list<array<string, mixed>>
      */
     private static function entries(array $pushes): array
     {
@@ -75,12 +73,7 @@ final class Portion
         $bytes = 0;
         $tags = 0;
         foreach (array_slice($pushes, 0, self::MOST_JOBS) as $push) {
-            $size = self::sizeOf($push);
-            if ($size === null) {
-                break;
-            }
-
-            $bytes += $size;
+            $bytes += strlen($push->payload);
             $tags += count((array) ($push->options['tags'] ?? []));
             $isOver = $bytes > self::MOST_BYTES || $tags > self::MOST_TAGS;
             if ($isOver && $entries !== []) {

@@ -8,6 +8,7 @@ use Illuminate\Database\Events\ConnectionEvent;
 use Illuminate\Database\Events\TransactionBeginning;
 use Illuminate\Database\Events\TransactionCommitted;
 use Illuminate\Database\Events\TransactionRolledBack;
+use Illuminate\Support\Facades\Config;
 use InvalidArgumentException;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Outbox\Outbox;
@@ -28,7 +29,7 @@ final class Outboxes
 
     public static function areConfigured(): bool
     {
-        return (bool) config(self::SETTING);
+        return (bool) self::setting();
     }
 
     /** @return list<string> the connections of a list, or of a text with commas */
@@ -47,7 +48,7 @@ final class Outboxes
     public function all(): array
     {
         $all = [];
-        foreach (self::namesIn(config(self::SETTING)) as $name) {
+        foreach (self::namesIn(self::setting()) as $name) {
             $all[$name] = $this->used[$name] ??= $this->cover($name);
         }
 
@@ -83,6 +84,12 @@ final class Outboxes
         foreach (array_intersect_key($this->all(), OpenTransactions::now()) as $covered) {
             $covered->database->connection()->rollBack(0);
         }
+    }
+
+    /** Each dispatch asks, and a key with dots takes three times as long. */
+    private static function setting(): mixed
+    {
+        return Config::get('queue')['connections']['pogod']['outbox'] ?? null;
     }
 
     private function cover(string $name): Covered

@@ -27,11 +27,12 @@ final class Detour
 
     private static ?Pause $quiet = null;
 
-    private readonly Outboxes $outboxes;
+    /** @var array<string, Covered> by their connection */
+    private readonly array $outboxes;
 
     public function __construct(private readonly Timing $timing)
     {
-        $this->outboxes = app(Outboxes::class);
+        $this->outboxes = Outboxes::areConfigured() ? app(Outboxes::class)->all() : [];
     }
 
     public static function isNeeded(): bool
@@ -43,10 +44,11 @@ final class Detour
     public static function effective(Timing $timing): Timing
     {
         $open = OpenTransactions::now();
+        $isCovered = array_intersect_key($open, app(Outboxes::class)->all()) !== [];
 
         return match (true) {
             $open === [] => Timing::Unsaid,
-            $timing === Timing::Unsaid && self::haveOutbox($open) => Timing::AfterCommit,
+            $timing === Timing::Unsaid && $isCovered => Timing::AfterCommit,
             default => $timing,
         };
     }
@@ -97,12 +99,13 @@ final class Detour
      */
     private function whenDue(array $dispatches, Closure $push): ?string
     {
-        if ($this->timing === Timing::BeforeCommit) {
+        $waitsForNone = $this->timing === Timing::Unsaid && $this->outboxes === [];
+        if ($waitsForNone || $this->timing === Timing::BeforeCommit) {
             return $push(null);
         }
 
         $open = OpenTransactions::now();
-        if (self::haveOutbox($open)) {
+        if (array_intersect_key($open, $this->outboxes) !== []) {
             return $this->afterOthers($dispatches, $push);
         }
         if ($open === [] || $this->timing === Timing::Unsaid) {
@@ -127,7 +130,7 @@ final class Detour
             return $push(null);
         }
 
-        $first = $this->outboxes->all()[array_key_first($open)] ?? null;
+        $first = $this->outboxes[array_key_first($open)] ?? null;
         if ($first && count($open) === 1) {
             return $push($first);
         }
@@ -161,7 +164,7 @@ final class Detour
     /** The outbox for jobs that belong to no transaction. A step keeps such jobs itself. */
     private function outboxOutside(): ?Covered
     {
-        $first = array_values($this->outboxes->all())[0] ?? null;
+        $first = array_values($this->outboxes)[0] ?? null;
 
         return $first && !$first->database->inTransaction() && !Block::isInStep() ? $first : null;
     }
@@ -175,12 +178,6 @@ final class Detour
         }
 
         return '';
-    }
-
-    /** @param array<string, mixed> $open by their connection */
-    private static function haveOutbox(array $open): bool
-    {
-        return array_intersect_key($open, app(Outboxes::class)->all()) !== [];
     }
 
     private static function warn(): void
