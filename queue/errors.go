@@ -46,6 +46,8 @@ var (
 	ErrSignalLate = errors.New("it comes too late: the job's wait for it has timed out")
 	// ErrLookAgain is returned for the push of a row that may be gone, or that must wait for an earlier row. Code 7.
 	ErrLookAgain = errors.New("a new round has begun, or an earlier row of its group waits: read the rows again")
+	// ErrNeverFits is returned for the row of an outbox that even an empty queue has no room for. Code 3.
+	ErrNeverFits = errors.New("the payload is over the queue's max_bytes")
 	// ErrOutboxLimit is returned beyond MaxOutboxes or MaxReceipts. Code 5.
 	ErrOutboxLimit = errors.New("there is no room for another outbox or receipt")
 	// ErrNoOutbox is returned for the removal of an outbox that does not exist.

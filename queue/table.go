@@ -20,6 +20,7 @@ type Table struct {
 type tableSettings struct {
 	autoCreate bool
 	maxPayload uint64
+	maxBytes   uint64
 }
 
 // tableEntry is replaced when a queue changes. Only ready and gate change in place.
@@ -29,6 +30,7 @@ type tableEntry struct {
 	paused         bool
 	keepsCompleted bool
 	maxPayload     uint64
+	maxBytes       uint64
 	ready          *atomic.Uint64        // the queue's own
 	gate           *atomic.Pointer[Gate] // likewise
 }
@@ -77,6 +79,15 @@ func (t *Table) Declared(name string) (maxPayload uint64, ok bool) {
 		return q.maxPayload, q.declared
 	}
 	return s.maxPayload, s.autoCreate && ValidName(name)
+}
+
+// CanHold reports whether the queue's max_bytes has room for a payload of that size, once the queue is empty.
+func (t *Table) CanHold(name string, size int) bool {
+	most := t.settings.Load().maxBytes
+	if q := t.find(name); q != nil && q.declared {
+		most = q.maxBytes
+	}
+	return most == 0 || uint64(size) <= most
 }
 
 // Number returns the queue's number, by which a Walker finds its jobs; ok is false
@@ -153,12 +164,13 @@ func (q *queueState) mayReserve(n uint64) uint64 {
 // publish puts a queue into the table, after it was made, defined, paused or resumed.
 func (s *State) publish(q *queueState) {
 	entry := &tableEntry{
-		q.id, q.declared, q.paused, q.def.MaxCompleted > 0, q.def.MaxPayloadBytes, &q.readyNow, &q.gateNow,
+		q.id, q.declared, q.paused, q.def.MaxCompleted > 0, q.def.MaxPayloadBytes, q.def.MaxBytes,
+		&q.readyNow, &q.gateNow,
 	}
 	s.filling.queues.Store(q.name, entry)
 }
 
 func (s *State) publishSettings() {
 	s.filling.defined.Add(1)
-	s.filling.settings.Store(&tableSettings{s.autoCreate, s.defaults.MaxPayloadBytes})
+	s.filling.settings.Store(&tableSettings{s.autoCreate, s.defaults.MaxPayloadBytes, s.defaults.MaxBytes})
 }

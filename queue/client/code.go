@@ -14,7 +14,7 @@ func Code(err error) command.Code {
 		return command.Accepted
 	case errors.Is(err, queue.ErrFull):
 		return command.Full
-	case errors.Is(err, queue.ErrPayloadTooLarge), errors.Is(err, ErrTooMany),
+	case errors.Is(err, queue.ErrPayloadTooLarge), errors.Is(err, queue.ErrNeverFits), errors.Is(err, ErrTooMany),
 		errors.Is(err, command.ErrTooLarge), errors.Is(err, queue.ErrStepLimit), errors.Is(err, ErrStepPushesTooMany):
 		return command.TooLarge
 	case errors.Is(err, queue.ErrShuttingDown):

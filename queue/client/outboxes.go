@@ -1,7 +1,9 @@
 package client
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -58,7 +60,9 @@ func (o *Outboxes) Check(ctx context.Context, pushes []OnePush) []Outcome {
 		switch {
 		case push.Options.Each != nil:
 			err = errEachForOne
-		case err != nil || isDeclared(push.Queue):
+		case err != nil:
+		case isDeclared(push.Queue):
+			err = o.checkFit(push)
 		case isCaughtUp() && !isDeclared(push.Queue): // a node that lags cannot know
 			err = o.replica.Queues().Undeclared(push.Queue)
 		}
@@ -67,8 +71,16 @@ func (o *Outboxes) Check(ctx context.Context, pushes []OnePush) []Outcome {
 	return outcomes
 }
 
+// checkFit fails for a row that would wait for room for ever, and hold up the rows behind it.
+func (o *Outboxes) checkFit(row *OnePush) error {
+	if o.replica.Queues().CanHold(row.Queue, len(row.Payload)) {
+		return nil
+	}
+	return queue.ErrNeverFits
+}
+
 // Push is Pusher.PushEach for rows that were read after a Look. A row that was pushed before gets the same answer.
-// An outcome may also be ErrLookAgain or ErrOutboxLimit.
+// An outcome may also be ErrLookAgain, ErrNeverFits or ErrOutboxLimit.
 func (o *Outboxes) Push(ctx context.Context, name string, round uint64, rows []OnePush) ([]Outcome, error) {
 	for i := range rows {
 		if err := checkKey("the key of a row", rows[i].Row); err != nil {
@@ -90,6 +102,12 @@ func (o *Outboxes) Push(ctx context.Context, name string, round uint64, rows []O
 			last[g] = row.Row
 		}
 	})
+
+	for i := range outcomes {
+		if errors.Is(outcomes[i].Err, queue.ErrFull) {
+			outcomes[i].Err = cmp.Or(o.checkFit(&rows[i]), outcomes[i].Err)
+		}
+	}
 	shareRefusals(rows, outcomes)
 	return outcomes, err
 }

@@ -162,6 +162,24 @@ func TestWhatARefusedRowMeansForItsGroup(t *testing.T) {
 	}
 }
 
+// Such a row would hold up the later ones for ever, if it waited for room.
+func TestARowOverTheBytesOfItsWholeQueueIsTooLarge(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, queue.Definition{MaxBytes: 4})
+	rows := []client.OnePush{rowIn("g", "12345"), rowIn("g", "1234")}
+
+	checked := s.Check(t.Context(), rows)
+	pushed := s.push(0, rows...)
+	for _, err := range []error{checked[0].Err, pushed[0].Err} {
+		if client.Code(err) != command.TooLarge || !strings.Contains(err.Error(), "max_bytes") {
+			t.Errorf("code %d: %v", client.Code(err), err)
+		}
+	}
+
+	wantOutcomes(t, []client.Outcome{checked[1], pushed[1]}, nil, queue.ErrLookAgain)
+	wantOutcomes(t, s.push(0, rows[1], rowIn("g", "full")), nil, queue.ErrFull)
+}
+
 func TestCheckBlamesOnlyWhatCanNeverBePushed(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, queue.Definition{MaxPayloadBytes: 4, MaxMessages: 1})
