@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Tests;
 
 use DomainException;
 use Fiber;
+use JsonSerializable;
 use PHPUnit\Framework\Attributes\TestWith;
 use PHPUnit\Framework\TestCase;
 use Pogod\Client;
@@ -79,6 +80,34 @@ final class TogetherClientTest extends TestCase
 
         $this->assertSame(['first', 'last'], $this->payloads());
         $this->assertNotSame('', json_decode($client->push($this->queue, 'at once'))->id);
+    }
+
+    public function testAnExceptionWhileItSendsHidesNoLoss(): void
+    {
+        $client = new Client();
+        $name = new class () implements JsonSerializable {
+            public function jsonSerialize(): never
+            {
+                throw new DomainException('as the handler of a signal may throw');
+            }
+        };
+
+        try {
+            $client->together(function () use ($client, $name): void {
+                $client->push($this->queue, 'held');
+                $client->push($this->queue, 'held too', ['name' => $name]);
+                try {
+                    $client->pushMany($this->queue, ['not reached']);
+                } catch (DomainException) {
+                    $client->push($this->queue, 'last');
+                }
+            });
+            $this->fail('Nothing was thrown.');
+        } catch (PushesFailed $e) {
+            $this->assertSame(['held' => 5, 'held too' => 5], array_column($e->failures, 'code', 'payload'));
+        }
+
+        $this->assertSame(['last'], $this->payloads());
     }
 
     public function testItListsOnlySoManyFailures(): void

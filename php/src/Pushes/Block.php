@@ -189,8 +189,16 @@ final class Block
         if ($this->pid !== getmypid()) {
             return;
         }
-        $this->send();
 
+        try {
+            $this->send();
+        } finally {
+            $this->throwFailures();
+        }
+    }
+
+    private function throwFailures(): void
+    {
         $error = $this->failed > 0 ? new PushesFailed($this->failures, $this->failed, $this->sent) : $this->error;
         $this->failed = 0;
         $this->error = null;
@@ -207,9 +215,17 @@ final class Block
         $this->heldBytes = 0;
 
         // All are sent first, because what takes an answer may push again.
-        $answers = array_map(static fn (array $run): array => self::sendRun(...$run), $runs);
-        foreach ($runs as $i => [, $pushes]) {
-            array_map($this->take(...), $pushes, $answers[$i]);
+        $answers = [];
+        try {
+            foreach ($runs as $run) {
+                $answers[] = self::sendRun(...$run);
+            }
+        } finally {
+            // The handler of a signal may throw anywhere. Whoever catches that does not know of the held pushes.
+            $unknown = new Answer(Answer::FAILED, 'an exception came while it was sent: the outcome is unknown');
+            foreach ($runs as $i => [, $pushes]) {
+                array_map($this->take(...), $pushes, $answers[$i] ?? array_fill(0, count($pushes), $unknown));
+            }
         }
     }
 

@@ -12,7 +12,7 @@ namespace Pogod\Pushes;
 interface Sender
 {
     /**
-     * Makes pushes in their order, and does not throw.
+     * Makes pushes in their order. A refusal or a node that is away is an answer, not an exception.
      *
      * @param non-empty-list<Push> $pushes
      *
