@@ -35,6 +35,9 @@ use ValueError;
  */
 final class Client
 {
+    /** A transaction may be waiting, and a request should have time left when its node is silent. */
+    private const LONGEST_OUTBOX_CALL = 10.0;
+
     private static ?NodeSender $nativeSender = null;
 
     private readonly ?Api $api;
@@ -60,7 +63,7 @@ final class Client
         ?string $tokenFile = null,
         ?string $authority = null,
         ?string $directory = null,
-        float $timeout = 30.0,
+        private readonly float $timeout = 30.0,
     ) {
         if (!($timeout > 0 && $timeout <= 86400)) {
             throw new ValueError('the timeout must be above 0 seconds, and at most a day');
@@ -135,14 +138,14 @@ final class Client
     }
 
     /**
-     * Stands for `pogo_outbox`.
+     * Stands for `pogo_outbox`. With pogo.so, it waits for the client's `$timeout`, but at most 10 seconds.
      *
      * @param array<string, mixed> $arguments
      */
     public function outbox(string $call, array $arguments): string
     {
         return function_exists('pogo_outbox')
-            ? \pogo_outbox($call, $arguments)
+            ? \pogo_outbox($call, $arguments, min($this->timeout, self::LONGEST_OUTBOX_CALL))
             : (new Documents($this->api))->outbox($call, $arguments);
     }
 

@@ -66,6 +66,17 @@ final class Server
         return json_decode($this->run('pogod cluster members --json'), true)['members'];
     }
 
+    /** Calls $work while the node's process is stopped. It may answer for a moment longer. */
+    public function whileFrozen(callable $work): void
+    {
+        $this->process->signal(SIGSTOP);
+        try {
+            $work();
+        } finally {
+            $this->process->signal(SIGCONT);
+        }
+    }
+
     public function kill(): void
     {
         $this->process->signal(9);

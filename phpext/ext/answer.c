@@ -26,20 +26,16 @@ int pogo_code_of(pogo_outcome o) {
   }
 }
 
-void pogo_call_json(zval *return_value, pogo_request *r) { pogo_await_json(return_value, r, POGO_WAIT_PLAIN); }
-
-void pogo_await_json(zval *return_value, pogo_request *r, enum pogo_wait how) {
-  pogo_link *l = &POGO_G(link);
-  pogo_answer a;
-  pogo_outcome o = pogo_call(l, r, how, &a);
+static void return_json(zval *return_value, const pogo_request *r, pogo_outcome o, const pogo_answer *a) {
+  const pogo_link *l = &POGO_G(link);
   char message[sizeof l->error + 64];
   switch (o) {
     case POGO_ANSWERED:
-      if (a.code == POGO_CODE_BAD_ARGUMENT) {
-        zend_value_error("%s(): %s", get_active_function_name(), a.body);
+      if (a->code == POGO_CODE_BAD_ARGUMENT) {
+        zend_value_error("%s(): %s", get_active_function_name(), a->body);
         RETURN_THROWS();
       }
-      RETURN_STRINGL(a.body, a.len);
+      RETURN_STRINGL(a->body, a->len);
     case POGO_LOST:
       snprintf(message, sizeof message, "%s: the outcome is unknown", l->error);
       break;
@@ -54,4 +50,16 @@ void pogo_await_json(zval *return_value, pogo_request *r, enum pogo_wait how) {
       snprintf(message, sizeof message, "%s", l->error);
   }
   fail_json(return_value, r->op, pogo_code_of(o), message);
+}
+
+void pogo_call_json(zval *return_value, pogo_request *r) { pogo_await_json(return_value, r, POGO_WAIT_PLAIN); }
+
+void pogo_await_json(zval *return_value, pogo_request *r, enum pogo_wait how) {
+  pogo_answer a;
+  return_json(return_value, r, pogo_call(&POGO_G(link), r, how, &a), &a);
+}
+
+void pogo_call_json_until(zval *return_value, pogo_request *r, int64_t until) {
+  pogo_answer a;
+  return_json(return_value, r, pogo_call_until(&POGO_G(link), r, POGO_WAIT_PLAIN, until, &a), &a);
 }

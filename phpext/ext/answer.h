@@ -13,5 +13,7 @@ int pogo_code_of(pogo_outcome o);
 void pogo_call_json(zval *return_value, pogo_request *r);
 /* The same for a call that may wait in another way. */
 void pogo_await_json(zval *return_value, pogo_request *r, enum pogo_wait how);
+/* The same, but it gives up at a time of pogo_now_ms. */
+void pogo_call_json_until(zval *return_value, pogo_request *r, int64_t until);
 
 #endif

@@ -65,7 +65,7 @@ FUNCTION(pogo_queue_restart_failed, IS_STRING, 2, STRING(queue) STRING(failedId)
 
 /* Several pushes in a commit: pushes.c and outbox.c */
 FUNCTION(pogo_queue_push_each, IS_STRING, 1, ARRAY(pushes))
-FUNCTION(pogo_outbox, IS_STRING, 2, STRING(call) ARRAY(arguments))
+FUNCTION(pogo_outbox, IS_STRING, 2, STRING(call) ARRAY(arguments) OPTIONAL(IS_DOUBLE, timeout, "10.0"))
 
 /* The loop of a worker script: loop.c */
 FUNCTION(pogo_worker_wait, IS_STRING, 1, FLOAT(seconds))

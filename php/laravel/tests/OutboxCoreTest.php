@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use Closure;
+use PDO;
 use PDOException;
 use PHPUnit\Framework\Attributes\DataProviderExternal;
 use PHPUnit\Framework\TestCase;
@@ -17,8 +18,10 @@ use Pogod\Outbox\NodeAway;
 use Pogod\Outbox\Outbox;
 use Pogod\Outbox\Receipts;
 use Pogod\Outbox\Relay;
+use Pogod\Outbox\Row;
 use Pogod\Outbox\Span;
 use Pogod\Outbox\Summary;
+use Pogod\Outbox\Sweeper;
 use Pogod\Pushes\Answer;
 use Pogod\Pushes\Push;
 use Pogod\Tests\DatabaseServer;
@@ -74,6 +77,23 @@ final class OutboxCoreTest extends TestCase
         $this->commit();
 
         $this->assertSame([], $this->payloads());
+    }
+
+    public function testASweeperReadsOnlyWhatIsCommittedWhateverItsConnectionWould(): void
+    {
+        $this->open('mysql');
+        $this->leaveBehind('committed');
+        $other = $this->connect();
+        $other->pdo->setAttribute(PDO::ATTR_EMULATE_PREPARES, false);
+        $other->pdo->exec('set session transaction isolation level read uncommitted');
+        $other->pdo->exec('set innodb_lock_wait_timeout = 1');
+
+        $this->db->pdo->beginTransaction();
+        $this->leaveBehind('rolled back');
+        $this->outboxOf($other)->sweeper->sweep();
+        $this->db->pdo->rollBack();
+
+        $this->assertSame(['committed'], $this->payloads());
     }
 
     #[DataProviderExternal(DatabaseServer::class, 'kinds')]
@@ -204,6 +224,27 @@ final class OutboxCoreTest extends TestCase
         $this->assertSame(['within', 'outside', 'together'], $this->payloads());
     }
 
+    public function testANodeThatIsSilentHoldsUpNoTransaction(): void
+    {
+        $this->open();
+        $client = new Client(timeout: 0.05);
+        $outbox = new Outbox($this->db, $client, $this->log(...));
+
+        self::$node->whileFrozen(function () use ($client, $outbox): void {
+            $isSilent = fn (): bool => !json_decode($client->outbox('look', ['outbox' => 'any']))->ok;
+            self::$directory->await('the node is silent', $isSilent);
+
+            $this->db->pdo->beginTransaction();
+            $outbox->push(new Push($this->queue, 'within'));
+            $this->db->pdo->commit();
+            $outbox->committed();
+            $outbox->push(new Push($this->queue, 'outside'));
+        });
+        $this->outbox->sweeper->sweepAll();
+
+        $this->assertSame(['within', 'outside'], $this->payloads());
+    }
+
     public function testWhatCanNeverBePushedIsRefusedAtOnce(): void
     {
         $this->open();
@@ -302,6 +343,63 @@ final class OutboxCoreTest extends TestCase
         // Unless this process has stalled until the lease ran out.
         $isLeased = $this->node()->sweep('another', new Summary(0, 0, 0, ''));
         $this->assertSame($isLeased, $this->node()->look()['sweeper'] === 'another');
+    }
+
+    public function testARefusedRowIsTriedAgainAfterTheClockWasSetBack(): void
+    {
+        $this->open();
+        $this->leaveBehind('in a year', 'in a minute');
+        [[$far, $near]] = $this->outbox->table->page(Span::all());
+        $this->outbox->table->refuse($far, 'too large', Row::now() + 365 * 86_400_000);
+        $this->outbox->table->refuse($near, 'too large', Row::now() + 60_000);
+
+        $this->outbox->sweeper->sweep();
+
+        $this->assertSame(['in a year'], $this->payloads());
+    }
+
+    public function testAWorkerThatStandsInGetsPastRowsThatTakeAllItsTime(): void
+    {
+        $this->open();
+        $this->insert(new Push("$this->queue x", 'no such queue'), new Push($this->queue, 'behind it'));
+        $this->db->pdo->exec("update pogod_outbox set refusal = 'no such queue' where push like '%no such%'");
+        $slowRead = function () use (&$slowRead): void {
+            usleep(500_000);
+            $this->db->after('SELECT id, CASE', $slowRead);
+        };
+        $this->db->after('SELECT id, CASE', $slowRead);
+
+        $this->outbox->sweeper->standIn();
+        $this->assertSame([], $this->payloads());
+
+        self::$directory->await('the next row is pushed', function (): bool {
+            $this->outbox->sweeper->standIn();
+
+            return $this->payloads() === ['behind it'];
+        });
+    }
+
+    public function testASweeperThatKeepsFailingLeavesTheOutboxToOthers(): void
+    {
+        $this->open();
+        $this->leaveBehind('a');
+        $this->db->pdo->exec('pragma query_only = 1'); // as a primary that has become a replica
+        $calls = 0;
+        $node = new Node(function (string $call, array $arguments) use (&$calls): string {
+            $calls++;
+
+            return pogo_outbox($call, $arguments);
+        }, $this->db);
+        $sweeper = new Sweeper($this->db, $node, new Complaints($this->log(...)));
+
+        $isActive = [];
+        while (count($isActive) < 6) {
+            $calls = 0;
+            $sweeper->sweep();
+            $isActive[] = $calls > 0;
+        }
+
+        $this->assertSame([true, true, true, true, true, false], $isActive);
     }
 
     private function open(string $kind = 'sqlite'): void

@@ -104,7 +104,7 @@ final class Outbox
 
         try {
             Block::flush();
-            (new Relay($this->table, $this->node, $keys->span()->dueAt(0)))->run();
+            (new Relay($this->table, $this->node, $keys->span()))->run();
         } catch (Throwable $e) {
             $this->complaints->add($e);
         }

@@ -20,9 +20,6 @@ final class Relay
     /** How often the same rows are read again, because the node asks for that. */
     private const MOST_REPEATS = 5;
 
-    /** After so many milliseconds, a push that was refused for its own sake is tried again. A limit may have risen. */
-    private const RETRY_AFTER = 60_000;
-
     /** The same for the whole pass, so that rows with the same delay stay in their order. */
     private readonly int $now;
 
@@ -144,7 +141,7 @@ final class Relay
         if ($answer->isAccepted()) {
             $this->takes[$hash] ??= true;
         } elseif ($answer->blamesPush()) {
-            $this->table->refuse($row, $why(), $this->now + self::RETRY_AFTER);
+            $this->table->refuse($row, $why(), $this->now + Row::RETRY_AFTER);
         } elseif ($answer->blamesQueue() && ($this->takes[$hash] ?? true)) {
             $this->takes[$hash] = false;
             $this->table->refuse($row, $why(), 0);

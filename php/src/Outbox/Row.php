@@ -13,6 +13,9 @@ use Pogod\Pushes\Push;
  */
 final class Row
 {
+    /** After so many milliseconds, a push that was refused for its own sake is tried again. A limit may have risen. */
+    public const RETRY_AFTER = 60_000;
+
     /**
      * @param Push|null   $push    null: the column cannot be read
      * @param string|null $refusal why its last push was refused

@@ -11,9 +11,15 @@ namespace Pogod\Outbox;
  */
 final class Span
 {
-    /** @param list<int|string> $values for the question marks */
-    private function __construct(public readonly string $sql, public readonly array $values)
-    {
+    /**
+     * @param list<int|string> $values   for the question marks
+     * @param bool             $hasEnded all its rows are of transactions that have ended
+     */
+    private function __construct(
+        public readonly string $sql,
+        public readonly array $values,
+        public readonly bool $hasEnded = false,
+    ) {
     }
 
     public static function all(): self
@@ -21,9 +27,10 @@ final class Span
         return new self('1 = 1', []);
     }
 
+    /** The rows of this process's last transaction. */
     public static function between(string $first, string $last): self
     {
-        return new self('id BETWEEN ? AND ?', [$first, $last]);
+        return new self('id BETWEEN ? AND ?', [$first, $last], hasEnded: true);
     }
 
     /** The rows that their own process is not about to push. Its clock may be ahead, so that is no upper bound. */
@@ -37,9 +44,10 @@ final class Span
         return $this->and('id > ?', [$key]);
     }
 
+    /** Without the rows that are to be tried again soon. A time further on comes from a clock that was ahead. */
     public function dueAt(int $milliseconds): self
     {
-        return $this->and('retry_at <= ?', [$milliseconds]);
+        return $this->and('retry_at NOT BETWEEN ? AND ?', [$milliseconds + 1, $milliseconds + 2 * Row::RETRY_AFTER]);
     }
 
     /** @param list<string> $hashes of queues, see Row::hashOf() */
@@ -61,6 +69,6 @@ final class Span
     /** @param list<int|string> $values */
     private function and(string $sql, array $values): self
     {
-        return new self("$this->sql AND $sql", [...$this->values, ...$values]);
+        return new self("$this->sql AND $sql", [...$this->values, ...$values], $this->hasEnded);
     }
 }

@@ -22,14 +22,22 @@ final class Sweeper
     private const BETWEEN_REPORTS = 1.5;
     private const LONGEST_SWEEP = 1;
     private const STAND_IN_AFTER = 8;
+    private const STANDS_BACK_FOR = 10;
+
+    /** After so many failed sweeps in a row, the fault may be in this process's connection or node. */
+    private const MOST_FAILURES = 5;
 
     private readonly Table $table;
     private readonly Receipts $receipts;
     private readonly Pause $untilReport;
     private readonly Pause $untilCount;
     private readonly Pause $untilStandIn;
+    private readonly Pause $untilReturn;
 
     private ?Summary $summary = null;
+
+    /** How many sweeps in a row have got the lease, and then failed. */
+    private int $failures = 0;
 
     /** The pass that the last sweep had no time to finish. */
     private ?Relay $pass = null;
@@ -46,6 +54,7 @@ final class Sweeper
         $this->untilReport = new Pause();
         $this->untilCount = new Pause();
         $this->untilStandIn = new Pause();
+        $this->untilReturn = new Pause();
     }
 
     /**
@@ -64,19 +73,37 @@ final class Sweeper
     /** Sweeps for up to a second, unless another sweeper has the outbox, and does not throw. True: more is left. */
     public function sweep(): bool
     {
-        $pass = $this->pass;
-        $this->pass = null;
-
-        try {
-            return !$this->database->inTransaction() && $this->lease() && $this->work($pass);
-        } catch (Throwable $e) {
-            $this->complaints->add($e);
-
+        if (!$this->untilReturn->isOver()) {
             return false;
         }
+
+        $pass = $this->pass;
+        $this->pass = null;
+        $failures = $this->failures;
+        $this->failures = 0;
+
+        $isLeased = false;
+        try {
+            $isLeased = !$this->database->inTransaction() && $this->lease();
+
+            return $isLeased && $this->work($pass);
+        } catch (Throwable $e) {
+            $this->complaints->add($e);
+            $this->failures = $isLeased ? $failures + 1 : 0;
+        }
+
+        // Otherwise it would keep the lease from those who can sweep.
+        if ($this->failures >= self::MOST_FAILURES) {
+            $this->untilReturn->begin(self::STANDS_BACK_FOR);
+        }
+
+        return false;
     }
 
-    /** For a worker between two jobs: sweeps if nobody has done so for a while. It does not throw. */
+    /**
+     * For a worker between two jobs: sweeps if nobody has done so for a while, and does not throw. It finishes its
+     * pass, because new ones might each spend all their time on the same refused rows.
+     */
     public function standIn(): void
     {
         if (!$this->untilStandIn->isOver()) {
@@ -85,13 +112,12 @@ final class Sweeper
         $this->untilStandIn->begin(self::BETWEEN_SWEEPS);
 
         try {
-            $isNeglected = ($this->sweptAgo() ?? INF) > self::STAND_IN_AFTER;
+            $isNeeded = $this->pass !== null || ($this->sweptAgo() ?? INF) > self::STAND_IN_AFTER;
         } catch (NodeAway) {
             return;
         }
-        if ($isNeglected) {
+        if ($isNeeded) {
             $this->sweep();
-            $this->pass = null;
         }
     }
 

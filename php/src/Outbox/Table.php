@@ -80,6 +80,11 @@ final class Table
      */
     public function page(Span $span): array
     {
+        // The application's connection may read uncommitted rows. This holds for the next statement only.
+        if (!$span->hasEnded && $this->database->isMySql()) {
+            $this->database->execute('SET TRANSACTION ISOLATION LEVEL REPEATABLE READ', []);
+        }
+
         $short = 'CASE WHEN bytes <= ' . self::SHORT_PUSH . ' THEN push END AS push';
         $found = $this->database->select(
             "SELECT id, $short, bytes, created_at, retry_at, refusal FROM {$this->database->table()} "
