@@ -30,11 +30,12 @@ declare(strict_types=1);
  *
  * @param 'check'|'look'|'push'|'sweep'|'receipts'|'forget' $call
  * @param array<string, mixed> $arguments
+ * @param float $timeout seconds; after that, a node that is silent counts as away, with code 2 or 5
  *
  * @return string JSON: `{"ok":true,"code":1,...}`, or `{"ok":false,"code":2|3|5,"message":"..."}`
  *
  * @throws ValueError for another call, or wrong arguments
  */
-function pogo_outbox(string $call, array $arguments): string
+function pogo_outbox(string $call, array $arguments, float $timeout = 10.0): string
 {
 }
