@@ -358,6 +358,14 @@ final class OutboxTest extends TestCase
         $this->assertCount(1, $this->jobs('ready', 'failed'));
     }
 
+    public function testRollbackAroundAStepLeavesItsMessages(): void
+    {
+        $this->evaluate('$bus->dispatch(new Checkout("around"));');
+
+        self::$project->await('the handler has ended', fn () => in_array('end', $this->pushed(), true));
+        $this->assertSame(['by_step', 'end'], $this->pushed());
+    }
+
     public function testHandlerThatTimesOutSendsItsBlock(): void
     {
         $this->evaluate('$bus->dispatch(new Checkout("hang"), [new TransportNamesStamp("hasty")]);');

@@ -9,6 +9,7 @@ use Generator;
 use Pogod\Client;
 use Pogod\Pushes\Block;
 use Pogod\Pushes\Push;
+use Pogod\Symfony\Outbox\Store;
 use Pogod\Symfony\Outbox\Stores;
 use Pogod\Symfony\Stamp\GroupStamp;
 use Pogod\Symfony\Stamp\OutboxStamp;
@@ -65,8 +66,9 @@ final class Queue
     public function send(Envelope $envelope, Payload $payload): array
     {
         $push = $this->pushOf($envelope, $payload);
+        $store = $this->outboxes?->current();
 
-        return $this->outboxes ? $this->pushToOutbox($push) : $this->pushToClient($push);
+        return $store ? $this->pushToOutbox($store, $push) : $this->pushToClient($push);
     }
 
     /**
@@ -175,10 +177,9 @@ final class Queue
     }
 
     /** @return array{id: string, duplicate?: bool, outbox?: OutboxStamp} */
-    private function pushToOutbox(Push $push): array
+    private function pushToOutbox(Store $store, Push $push): array
     {
-        $store = $this->outboxes->current();
-        $isHeld = !$store->database->inTransaction() && (Block::isOpen() || Block::isInStep());
+        $isHeld = Block::isOpen() && !$store->database->inTransaction();
         try {
             $answer = $store->outbox->push($push);
         } catch (Exception | ValueError $e) {

@@ -6,9 +6,10 @@ namespace Pogod\Symfony\Outbox;
 
 use Doctrine\DBAL\Driver\Connection;
 use Pogod\Outbox\Outbox;
+use Pogod\Pushes\Block;
 
 /**
- * Tells an outbox of the ends of its connection's transactions. DBAL's driver sees only the outermost of them.
+ * Tells an outbox of its connection's transactions. DBAL's driver sees only the outermost of them.
  *
  * @internal
  */
@@ -18,6 +19,17 @@ final class Commits
     public ?Outbox $outbox = null;
 
     private ?Connection $finishing = null;
+    private bool $hasBegunInStep = false;
+
+    public function begun(): void
+    {
+        $this->hasBegunInStep = Block::isInStep();
+    }
+
+    public function hasBegunInStep(): bool
+    {
+        return $this->hasBegunInStep;
+    }
 
     public function committed(Connection $connection): void
     {

@@ -23,7 +23,7 @@ final class Store
     public function __construct(
         public readonly string $name,
         private readonly Connection $connection,
-        Commits $commits,
+        private readonly Commits $commits,
         Client $client,
         LoggerInterface $logger,
     ) {
@@ -35,6 +35,14 @@ final class Store
         $this->database = new DbalDatabase($name, $connection, $commits);
         $this->outbox = new Outbox($this->database, $client, $log);
         $commits->outbox = $this->outbox;
+    }
+
+    /** Whether the application has begun a transaction within a step. Without auto-commit, DBAL begins them all. */
+    public function hasTransactionOfStep(): bool
+    {
+        return $this->connection->isAutoCommit()
+            && $this->database->inTransaction()
+            && $this->commits->hasBegunInStep();
     }
 
     /** For a process that runs none of the application's work. Without auto-commit, it could never sweep. */

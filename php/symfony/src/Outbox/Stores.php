@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Outbox;
 
 use InvalidArgumentException;
+use Pogod\Pushes\Block;
 
 /**
  * The outboxes of the application, in the order of the setting.
@@ -18,16 +19,21 @@ final class Stores
     {
     }
 
-    /** The one for a dispatch: the first that is in a transaction, or else the first. */
-    public function current(): Store
+    /**
+     * The one for a dispatch: the first that is in a transaction, or else the first. Null: a step keeps the message.
+     *
+     * A transaction around a step does not count. After its rollback, no attempt would dispatch the message again.
+     */
+    public function current(): ?Store
     {
+        $isInStep = Block::isInStep();
         foreach ($this->all as $store) {
-            if ($store->database->inTransaction()) {
+            if ($isInStep ? $store->hasTransactionOfStep() : $store->database->inTransaction()) {
                 return $store;
             }
         }
 
-        return $this->all[0];
+        return $isInStep ? null : $this->all[0];
     }
 
     /** @throws InvalidArgumentException */

@@ -20,6 +20,12 @@ final class Connection extends AbstractConnectionMiddleware
         parent::__construct($inner);
     }
 
+    public function beginTransaction(): void
+    {
+        $this->commits->begun();
+        parent::beginTransaction();
+    }
+
     public function commit(): void
     {
         parent::commit();

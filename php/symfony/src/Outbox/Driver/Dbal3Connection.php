@@ -20,6 +20,13 @@ final class Dbal3Connection extends AbstractConnectionMiddleware
         parent::__construct($inner);
     }
 
+    public function beginTransaction(): bool
+    {
+        $this->commits->begun();
+
+        return parent::beginTransaction();
+    }
+
     public function commit(): bool
     {
         $isCommitted = parent::commit();

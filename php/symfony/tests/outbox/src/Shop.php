@@ -99,6 +99,7 @@ final class Shop
             'after' => $this->send('after', new DispatchAfterCurrentBusStamp()),
             'rollback' => $this->sendAndFail(),
             'step' => $this->sendInStep(),
+            'around' => $this->rollBackAroundStep(),
             'hang' => $this->pogod->together($this->sendAndHang(...)),
         };
     }
@@ -116,6 +117,14 @@ final class Shop
             $this->send('by_step');
             $this->db->transactional(fn () => $this->send('by_outbox'));
         });
+    }
+
+    private function rollBackAroundStep(): void
+    {
+        $this->db->beginTransaction();
+        $this->steps->step('send', fn () => $this->send('by_step') && null);
+        $this->db->rollBack();
+        $this->send('end');
     }
 
     private function sendAndHang(): void
