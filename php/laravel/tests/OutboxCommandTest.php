@@ -26,7 +26,7 @@ final class OutboxCommandTest extends OutboxTestCase
 
         [$report] = json_decode($this->command('--json'), true)['outboxes'];
         $this->assertSame([$kind, 2, 1], [$report['connection'], $report['waiting'], $report['refused']]);
-        $this->assertGreaterThanOrEqual(3720, $report['oldest_seconds']);
+        $this->assertGreaterThanOrEqual(3720, $report['oldest']);
 
         $id = $report['refused_rows'][0]['id'];
         $this->assertMatchesRegularExpression(

@@ -104,20 +104,20 @@ final class OutboxCommand extends Command
 
         return [
             'connection' => $covered->database->connectionName,
-            'name' => $covered->database->name(),
+            'outbox' => $covered->database->name(),
             'waiting' => $summary->waiting,
-            'oldest_seconds' => $summary->waiting > 0 ? $summary->oldest : null,
+            'oldest' => $summary->oldest,
             ...$sweeps,
             'refused' => $summary->refused,
             'refused_rows' => array_map(static fn (Row $row): array => [
                 'id' => $row->key,
-                'age_seconds' => max(0, Row::now() - $row->createdAt) / 1000,
+                'age' => max(0, Row::now() - $row->createdAt) / 1000,
                 'reason' => $row->refusal,
             ], $refused),
         ];
     }
 
-    /** @return array{swept_seconds_ago: ?float, node_error: ?string} */
+    /** @return array{swept_ago: ?float, node_error: ?string} */
     private function sweeps(Covered $covered): array
     {
         try {
@@ -125,30 +125,30 @@ final class OutboxCommand extends Command
                 $covered->outbox->sweeper->sweepAll();
             }
 
-            return ['swept_seconds_ago' => $covered->outbox->sweeper->sweptAgo(), 'node_error' => null];
+            return ['swept_ago' => $covered->outbox->sweeper->sweptAgo(), 'node_error' => null];
         } catch (NodeAway $e) {
-            return ['swept_seconds_ago' => null, 'node_error' => $e->why];
+            return ['swept_ago' => null, 'node_error' => $e->why];
         }
     }
 
     /** @param array<string, mixed> $report */
     private function show(array $report): void
     {
-        $oldest = $report['waiting'] > 0 ? ', the oldest for ' . self::span($report['oldest_seconds']) : '';
+        $oldest = $report['waiting'] > 0 ? ', the oldest for ' . self::span($report['oldest']) : '';
         $swept = match (true) {
             $report['node_error'] !== null => "unknown: {$report['node_error']}",
-            $report['swept_seconds_ago'] === null => 'never',
-            default => self::span($report['swept_seconds_ago']) . ' ago',
+            $report['swept_ago'] === null => 'never',
+            default => self::span($report['swept_ago']) . ' ago',
         };
 
         $lines = [
-            "Outbox {$report['name']}",
+            "Outbox {$report['outbox']}",
             "  waiting  {$report['waiting']}$oldest",
             "  swept    $swept",
             "  refused  {$report['refused']}",
         ];
         foreach ($report['refused_rows'] as $row) {
-            $lines[] = "    {$row['id']}  " . self::span($row['age_seconds']) . "  {$row['reason']}";
+            $lines[] = "    {$row['id']}  " . self::span($row['age']) . "  {$row['reason']}";
         }
         if ($report['refused'] > count($report['refused_rows'])) {
             $lines[] = '    and ' . ($report['refused'] - count($report['refused_rows'])) . ' more';
