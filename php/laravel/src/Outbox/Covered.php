@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Outbox;
 
 use Illuminate\Database\DatabaseTransactionRecord;
+use PDOException;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Dispatch;
 use Pogod\Laravel\Queue\DispatchLock;
@@ -33,6 +34,7 @@ final class Covered
         $this->outbox = new Outbox($database, WithoutExtension::newClient(), report(...));
         $this->hook = new DatabaseTransactionRecord($database->connectionName, 1);
         $this->hook->addCallback($this->committed(...));
+        register_shutdown_function($this->shutDown(...));
     }
 
     /**
@@ -57,7 +59,7 @@ final class Covered
             if ($dispatch->key !== null) { // another job may have the key, and then none would free the lock
                 $dispatch->lock->free();
             } elseif ($dispatch->lock->outlivesRollbackOf($connection)) {
-                $dispatch->lock->freeIfDropped(); // by exit()
+                $dispatch->lock->freeInDoubt(); // by exit()
                 $this->locks[$connection->transactionLevel()][] = $dispatch->lock;
             } else {
                 $dispatch->lock->keep();
@@ -76,9 +78,35 @@ final class Covered
         }
     }
 
-    /** A nested transaction has left its rows to the one around it. */
+    /** A failed commit and a lost connection have no event. Call this before another process needs the locks. */
+    public function catchUp(): void
+    {
+        if (!$this->database->inTransaction()) {
+            $this->rolledBackTo(0);
+        }
+    }
+
+    /** After an error that the application has caught, PostgreSQL rolls back, but calls the commit a success. */
+    public function committing(): void
+    {
+        $connection = $this->database->connection();
+        if ($this->locks === [] || $connection->getDriverName() !== 'pgsql') {
+            return;
+        }
+
+        try {
+            $connection->getPdo()->exec('SELECT 1');
+        } catch (PDOException) {
+            $this->rolledBackTo(0);
+        }
+    }
+
+    /** A nested transaction leaves its rows to the one around it. */
     public function committedTo(int $level): void
     {
+        if ($level === 0) {
+            $this->committed(); // if another connection has used up the hook
+        }
         foreach ($this->takeLocksAbove($level) as $lock) {
             $this->locks[$level][] = $lock;
         }
@@ -86,10 +114,23 @@ final class Covered
 
     private function committed(): void
     {
+        // Laravel also runs the hook when another connection of the same name commits, such as "mysql::write".
+        if (!OpenTransactions::isOutside($this->database->connection()->transactionLevel())) {
+            return;
+        }
+
         foreach ($this->takeLocksAbove(-1) as $lock) {
             $lock->keep();
         }
         $this->outbox->committed();
+    }
+
+    /** A fatal error runs no destructor. */
+    private function shutDown(): void
+    {
+        if (in_array(error_get_last()['type'] ?? null, [E_ERROR, E_COMPILE_ERROR], true)) {
+            $this->rolledBackTo(0);
+        }
     }
 
     private function awaitCommit(): void

@@ -34,6 +34,22 @@ final class OpenTransactions
         return $open;
     }
 
+    /** The transaction around a nested one whose commit runs the callbacks. */
+    public static function outermost(DatabaseTransactionRecord $record): DatabaseTransactionRecord
+    {
+        while ($record->parent && !self::isOutside($record->level - 1)) {
+            $record = $record->parent;
+        }
+
+        return $record;
+    }
+
+    /** Whether a connection at this level has none of these transactions. */
+    public static function isOutside(int $level): bool
+    {
+        return $level === 0 || app('db.transactions')->afterCommitCallbacksShouldBeExecuted($level);
+    }
+
     /** Null if the transaction has ended. A record does not tell "mysql" from "mysql::write", which has its own. */
     private static function connectionOf(DatabaseTransactionRecord $record): ?string
     {

@@ -7,11 +7,15 @@ namespace Pogod\Laravel\Outbox;
 use Illuminate\Database\Events\ConnectionEvent;
 use Illuminate\Database\Events\TransactionBeginning;
 use Illuminate\Database\Events\TransactionCommitted;
+use Illuminate\Database\Events\TransactionCommitting;
 use Illuminate\Database\Events\TransactionRolledBack;
+use Illuminate\Foundation\Http\Events\RequestHandled;
 use Illuminate\Support\Facades\Config;
+use Illuminate\Support\Facades\Log;
 use InvalidArgumentException;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Outbox\Outbox;
+use Pogod\Outbox\Pause;
 use Pogod\Outbox\Sweeper;
 
 /**
@@ -24,8 +28,12 @@ final class Outboxes
     public const VARIABLE = 'POGOD_OUTBOX';
     public const SETTING = 'queue.connections.pogod.outbox';
 
+    private const SECONDS_BETWEEN_WARNINGS = 60;
+
     /** @var array<string, Covered> all that were used, by their connection */
     private array $used = [];
+
+    private ?Pause $quiet = null;
 
     public static function areConfigured(): bool
     {
@@ -71,18 +79,31 @@ final class Outboxes
     public function standIn(): void
     {
         foreach (rescue($this->chosen(...), [], report: false) as $covered) {
-            if (!$covered->database->inTransaction()) {
-                $covered->rolledBackTo(0); // the last job's commit may have failed, and its retry needs the locks
-            }
+            $covered->catchUp();
             $covered->outbox->sweeper->standIn();
         }
     }
 
-    /** Ends the open transactions that have an outbox. */
+    /** Ends the open transactions that have an outbox, and frees the locks of their jobs. */
     public function rollBack(): void
     {
-        foreach (array_intersect_key($this->all(), OpenTransactions::now()) as $covered) {
-            $covered->database->connection()->rollBack(0);
+        $all = $this->all();
+        foreach (array_intersect_key(OpenTransactions::now(), $all) as $name => $record) {
+            $all[$name]->database->connection()->rollBack(OpenTransactions::outermost($record)->level - 1);
+        }
+        foreach ($all as $covered) {
+            $covered->catchUp();
+        }
+    }
+
+    public function warnOfUnprotectedJob(): void
+    {
+        if ($this->quiet?->isOver() ?? true) {
+            $this->quiet = Pause::of(self::SECONDS_BETWEEN_WARNINGS);
+            Log::warning(
+                "A job was pushed without the protection of pogod's outbox, because it had to wait for a transaction "
+                    . 'on another connection. Begin the transaction with the outbox first, and commit it last.',
+            );
         }
     }
 
@@ -97,19 +118,26 @@ final class Outboxes
         WithoutExtension::require(Outbox::class);
         $covered = new Covered(new LaravelDatabase($name));
 
-        $events = [TransactionBeginning::class, TransactionCommitted::class, TransactionRolledBack::class];
+        $events = [
+            TransactionBeginning::class,
+            TransactionCommitting::class,
+            TransactionCommitted::class,
+            TransactionRolledBack::class,
+        ];
         app('events')->listen($events, static function (ConnectionEvent $event) use ($name, $covered): void {
-            if ($event->connection->getNameWithReadWriteType() !== $name) {
+            if ($event->connection !== (app('db')->getConnections()[$name] ?? null)) {
                 return;
             }
 
             $level = $event->connection->transactionLevel();
             match (true) {
+                $event instanceof TransactionCommitting => $covered->committing(),
                 $event instanceof TransactionCommitted => $covered->committedTo($level),
                 $event instanceof TransactionRolledBack => $covered->rolledBackTo($level),
                 default => $covered->rolledBackTo($level - 1), // a failed commit or a lost connection has no event
             };
         });
+        app('events')->listen(RequestHandled::class, static fn () => $covered->catchUp()); // for Octane
 
         return $covered;
     }

@@ -5,11 +5,11 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Closure;
-use Illuminate\Support\Facades\Log;
+use Illuminate\Database\DatabaseTransactionRecord;
 use Pogod\Laravel\Outbox\Covered;
+use Pogod\Laravel\Outbox\OnRollback;
 use Pogod\Laravel\Outbox\OpenTransactions;
 use Pogod\Laravel\Outbox\Outboxes;
-use Pogod\Outbox\Pause;
 use Pogod\Pushes\Answer;
 use Pogod\Pushes\Block;
 
@@ -23,10 +23,6 @@ use Pogod\Pushes\Block;
  */
 final class Detour
 {
-    private const SECONDS_BETWEEN_WARNINGS = 60;
-
-    private static ?Pause $quiet = null;
-
     /** @var array<string, Covered> by their connection */
     private readonly array $outboxes;
 
@@ -112,9 +108,26 @@ final class Detour
             return $push(null);
         }
 
-        app('db.transactions')->addCallback(static fn () => $push(null));
+        self::afterCommit($dispatches, static fn () => $push(null));
 
         return null;
+    }
+
+    /**
+     * Waits as Laravel does. Its newer versions free the locks at a rollback.
+     *
+     * @param list<Dispatch> $dispatches
+     */
+    private static function afterCommit(array $dispatches, Closure $push): void
+    {
+        $transactions = app('db.transactions');
+        if (method_exists($transactions, 'addCallbackForRollback')) {
+            foreach ($dispatches as $dispatch) {
+                $transactions->addCallbackForRollback($dispatch->lock->free(...));
+            }
+        }
+
+        $transactions->addCallback($push);
     }
 
     /**
@@ -125,7 +138,7 @@ final class Detour
     {
         $open = OpenTransactions::now();
         if ($open === []) {
-            self::warn();
+            app(Outboxes::class)->warnOfUnprotectedJob();
 
             return $push(null);
         }
@@ -135,18 +148,43 @@ final class Detour
             return $push($first);
         }
 
-        foreach ($dispatches as $dispatch) {
-            $dispatch->lock->freeIfDropped();
-        }
-        end($open)->addCallback(fn () => $this->afterOthers($dispatches, $push));
+        self::afterLast($open, $dispatches, fn () => $this->afterOthers($dispatches, $push));
 
         return null;
+    }
+
+    /**
+     * Goes on when the transaction that began last has committed. A rollback of any of them drops the jobs.
+     *
+     * @param non-empty-array<DatabaseTransactionRecord> $open
+     * @param list<Dispatch>                             $dispatches
+     */
+    private static function afterLast(array $open, array $dispatches, Closure $goOn): void
+    {
+        $locks = array_column($dispatches, 'lock');
+        array_walk($locks, static fn (DispatchLock $lock) => $lock->freeInDoubt());
+
+        $drop = static function () use ($locks, &$goOn): void {
+            $goOn = null;
+            array_walk($locks, static fn (DispatchLock $lock) => $lock->free());
+        };
+        foreach ($open as $record) {
+            $record->addCallback(new OnRollback($drop));
+        }
+
+        // The callbacks of a nested transaction would run before those of earlier dispatches.
+        OpenTransactions::outermost(end($open))->addCallback(static function () use (&$goOn): void {
+            $goOn?->__invoke();
+        });
     }
 
     private function pushOutside(Dispatch $dispatch): string
     {
         $push = $dispatch->push();
         $outbox = $this->outboxOutside()?->outbox;
+        if ($outbox) {
+            $dispatch->lock->freeInDoubt(); // it fails only if neither the node nor the table has taken the job
+        }
 
         if (Held::isOpen()) {
             $outbox ? $outbox->push($push) : Held::add($push);
@@ -164,9 +202,13 @@ final class Detour
     /** The outbox for jobs that belong to no transaction. A step keeps such jobs itself. */
     private function outboxOutside(): ?Covered
     {
-        $first = array_values($this->outboxes)[0] ?? null;
+        foreach ($this->outboxes as $covered) {
+            if ($covered->database->isChosen()) {
+                return $covered->database->inTransaction() || Block::isInStep() ? null : $covered;
+            }
+        }
 
-        return $first && !$first->database->inTransaction() && !Block::isInStep() ? $first : null;
+        return null;
     }
 
     /** @param non-empty-list<Dispatch> $dispatches */
@@ -178,16 +220,5 @@ final class Detour
         }
 
         return '';
-    }
-
-    private static function warn(): void
-    {
-        if (self::$quiet?->isOver() ?? true) {
-            self::$quiet = Pause::of(self::SECONDS_BETWEEN_WARNINGS);
-            Log::warning(
-                "A job was pushed without the protection of pogod's outbox, because it had to wait for a transaction "
-                    . 'on another connection. Begin the transaction with the outbox first, and commit it last.',
-            );
-        }
     }
 }

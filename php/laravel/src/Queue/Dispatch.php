@@ -48,7 +48,7 @@ final class Dispatch
     {
         if (!$answer->isAccepted()) {
             $mayBeStored = !$answer->isInvalid && $this->refusal($answer)->mayHaveTakenPlace();
-            $mayBeStored ? $this->lock->keep() : $this->lock->free();
+            $mayBeStored ? $this->lock->doubt() : $this->lock->free();
 
             return;
         }

@@ -78,10 +78,16 @@ final class DispatchLock
         }
     }
 
-    /** Frees the lock of a push that is dropped, also where Laravel has noted no owner. */
-    public function freeIfDropped(): void
+    /** Frees the lock if the push is dropped, also where Laravel has noted no owner, or if its outcome is unknown. */
+    public function freeInDoubt(): void
     {
         $this->freesInDoubt = true;
+    }
+
+    /** The push has failed, but its job may be stored. */
+    public function doubt(): void
+    {
+        $this->freesInDoubt ? $this->free() : $this->keep();
     }
 
     /** False if there is no lock, or if it is a row of that connection. After a rollback that row is another job's. */

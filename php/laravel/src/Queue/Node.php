@@ -110,6 +110,19 @@ final class Node
     public static function status(?string $queue = null): array
     {
         Held::flush();
+
+        return self::figures($queue);
+    }
+
+    /** It leaves held jobs alone. Within a transaction, they could not become rows if the node is away. */
+    public static function answers(string $queue): bool
+    {
+        return rescue(fn (): bool => (bool) self::figures($queue), false, report: false);
+    }
+
+    /** @return list<array> */
+    private static function figures(?string $queue): array
+    {
         $client = WithoutExtension::client();
         $queues = json_decode($client?->status($queue) ?? pogo_queue_status($queue), true)['queues'];
 

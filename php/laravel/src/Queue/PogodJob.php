@@ -11,6 +11,7 @@ use Illuminate\Contracts\Queue\Job as JobContract;
 use Illuminate\Queue\Jobs\Job;
 use Illuminate\Queue\ManuallyFailedException;
 use Illuminate\Queue\TimeoutExceededException;
+use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Steps\Attempt;
 use Pogod\Laravel\Steps\ChildLocks;
 use Pogod\Laravel\Steps\Stepped;
@@ -311,6 +312,9 @@ class PogodJob extends Job implements JobContract
         } elseif ($this->attempt && $this->isDeleted()) {
             $this->lease->settle(pogo_queue_ack(...));
         }
+
+        // A transaction that the job has left open would swallow what failed() and the listeners dispatch.
+        rescue(app(Outboxes::class)->rollBack(...));
 
         throw $e;
     }

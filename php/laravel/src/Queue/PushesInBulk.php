@@ -29,7 +29,7 @@ trait PushesInBulk
         try {
             $queue = $this->getQueue($queue);
             $pushes = $jobs->map(fn ($job, int $i) => ['lock' => $locks[$i]] + $this->preparePush($job, $data, $queue));
-            if (Outboxes::areConfigured() && !$this->asksNodeForKeys($queue, $pushes)) {
+            if (Outboxes::areConfigured() && !$this->passesOutbox($queue, $pushes)) {
                 $this->bulkByDetour($queue, $pushes);
 
                 return;

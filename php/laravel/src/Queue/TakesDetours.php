@@ -9,6 +9,8 @@ use Illuminate\Bus\DatabaseBatchRepository;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Support\Collection;
 use Pogod\Laravel\Outbox\OpenTransactions;
+use Pogod\Laravel\WithoutExtension;
+use Pogod\Pushes\Block;
 
 /** The part of PogodQueue that hands jobs to a Detour. */
 trait TakesDetours
@@ -34,21 +36,22 @@ trait TakesDetours
     }
 
     /**
-     * Only the node can refuse a bulk for a signalKey() that is taken, and a batch would wait for that job for ever. So
-     * such a bulk passes the outbox, unless the application has a transaction open or the node is away.
+     * Unless the application has a transaction open, two bulks do not become rows. That of a step is pushed with its
+     * result. And only the node can refuse a signalKey() that is taken, for which a batch would wait for ever.
      *
      * @param Collection<int, array<string, mixed>> $pushes
      */
-    private function asksNodeForKeys(string $queue, Collection $pushes): bool
+    private function passesOutbox(string $queue, Collection $pushes): bool
     {
-        if ($pushes->whereNotNull('key')->isEmpty()) {
+        $isBatch = isset($pushes[0]['job']->batchId) && app(BatchRepository::class) instanceof DatabaseBatchRepository;
+        $transactions = array_sum(array_column(OpenTransactions::now(), 'level'));
+        if ($transactions > ($isBatch ? 1 : 0)) {
             return false;
         }
 
-        $isBatch = isset($pushes[0]['job']->batchId) && app(BatchRepository::class) instanceof DatabaseBatchRepository;
-        $transactions = array_sum(array_column(OpenTransactions::now(), 'level'));
+        WithoutExtension::require(Block::class);
 
-        return $transactions <= ($isBatch ? 1 : 0) && rescue(fn () => (bool) Node::status($queue), false, false);
+        return Block::isInStep() || ($pushes->whereNotNull('key')->isNotEmpty() && Node::answers($queue));
     }
 
     private function timingOf(mixed $job): Timing
