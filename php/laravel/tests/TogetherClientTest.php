@@ -99,7 +99,10 @@ final class TogetherClientTest extends TestCase
         $client = new Client();
         $fiber = new Fiber(fn () => $client->together(function () use ($client): void {
             $client->push($this->queue, 'held');
-            $step = pogo_queue_collect(fn () => $client->together(fn () => $client->push($this->queue, 'of a step')));
+            $step = pogo_queue_collect(fn () => $client->together(function () use ($client): void {
+                $client->push($this->queue, 'of a step');
+                $client->signalKey($this->queue, 'nobody', 'sends what is held');
+            }));
             $this->assertSame(['of a step'], array_column($step, 'payload'));
             $client->push($this->queue, 'held too');
             Fiber::suspend();

@@ -87,6 +87,16 @@ final class TogetherTest extends OutboxTestCase
         $this->assertSame(['1', '2', '3', '4', 'journey'], $this->pushed());
     }
 
+    public function testBlockWithinTransactionLeavesTheOuterOneAloneWhileTheNodeIsAway(): void
+    {
+        $this->cover();
+
+        $this->withoutNode('pogod php', 'Pogod::together(function () { dispatch(new Step("held"));'
+            . 'DB::transaction(fn () => Pogod::together(fn () => Queue::push(new Step("row")))); });');
+
+        $this->assertSame(2, $this->rows());
+    }
+
     public function testOverHttpRawPushStillGetsItsId(): void
     {
         $code = 'Pogod::together(function () { echo Queue::push(new Step("a")), "|", Queue::pushRaw("raw");'

@@ -42,7 +42,8 @@ final class Block
     /** The first that Push::$then has thrown. */
     private ?Throwable $error = null;
 
-    private function __construct()
+    /** @param self|null $outer it sends its pushes only when they would be overtaken */
+    private function __construct(private readonly ?self $outer)
     {
         $this->pid = getmypid();
     }
@@ -63,12 +64,11 @@ final class Block
      */
     public static function run(callable $work): mixed
     {
-        self::flush();
         self::endAtShutdown();
 
         $fiber = self::fiber();
         $outer = self::$open[$fiber] ?? null;
-        $block = new self();
+        $block = new self(self::current());
         self::$open[$fiber] = WeakReference::create($block);
 
         try {
@@ -96,6 +96,8 @@ final class Block
     public static function hold(Sender $sender, Push $push): void
     {
         $block = self::current();
+        $block->outer?->sendWithOuter();
+
         $last = count($block->runs) - 1;
         if ($last >= 0 && $block->runs[$last][0] === $sender) {
             $block->runs[$last][1][] = $push;
@@ -113,7 +115,7 @@ final class Block
     /** Sends what is held, for a call that must not overtake it. A failure is still thrown at the block's end. */
     public static function flush(): void
     {
-        self::current()?->send();
+        self::current()?->sendWithOuter();
     }
 
     /**
@@ -140,7 +142,7 @@ final class Block
         $block = self::current();
         if ($block) {
             $block->holds = false;
-            $block->send();
+            $block->sendWithOuter();
         }
     }
 
@@ -171,6 +173,12 @@ final class Block
                 $block->get()?->endUnseen();
             }
         });
+    }
+
+    private function sendWithOuter(): void
+    {
+        $this->outer?->sendWithOuter();
+        $this->send();
     }
 
     /** Ends a block whose caller is gone. */
