@@ -48,7 +48,7 @@ func refusesOutboxes(n *harness.Node) {
 		}
 	}
 
-	ids := twoJobsOf(n, link.Request(nil, link.PushEach).String(asJSON(map[string]any{"pushes": twoPushes})))
+	ids := twoJobsOf(n, harness.PushEachRequest(harness.QueueRanked, []string{"in company", "in company"}))
 	if ids[0] == ids[1] {
 		n.T.Errorf("two pushes have made the jobs %q", ids)
 	}

@@ -107,19 +107,19 @@ type manyPusher struct {
 	request func(queue string, payloads []string) link.Builder
 }
 
-var manyPushers = []manyPusher{{"push-many", pushManyRequest}, {"push-each", pushEachRequest}}
+var manyPushers = []manyPusher{{"push-many", pushManyRequest}, {"push-each", PushEachRequest}}
 
 func pushManyRequest(queue string, payloads []string) link.Builder {
 	return link.Request(nil, link.PushMany).String(queue).Bytes(appendFields(nil, payloads...)).String("")
 }
 
-func pushEachRequest(queue string, payloads []string) link.Builder {
-	var pushes []map[string]string
+// PushEachRequest is the call of pogo_queue_push_each for payloads without options.
+func PushEachRequest(queue string, payloads []string) link.Builder {
+	var pushes []byte
 	for _, p := range payloads {
-		pushes = append(pushes, map[string]string{"queue": queue, "payload": p})
+		pushes = appendFields(pushes, queue, string(appendFields(nil, p)), "")
 	}
-	arguments, _ := json.Marshal(map[string]any{"pushes": pushes}) // of strings
-	return link.Request(nil, link.PushEach).Bytes(arguments)
+	return link.Request(nil, link.PushEach).Bytes(pushes)
 }
 
 // pushMany makes one call, which the record has as a push for each job; false means that the connection was lost.

@@ -23,7 +23,8 @@ func serves(n *harness.Node, op link.Op, fields uint8) bool {
 	n.T.Helper()
 	call := link.Request(nil, op)
 	for range fields {
-		if op == link.SettleMany || op == link.KeepStep { // their lists have several fields for each entry
+		// Their lists have several fields for each entry.
+		if op == link.SettleMany || op == link.KeepStep || op == link.PushEach {
 			call = call.Bytes(nil)
 		} else {
 			call = call.Int(4)

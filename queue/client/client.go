@@ -44,6 +44,6 @@ func New(p Proposer, r Reader) *Client {
 		Retrier:    retrier,
 		Statistics: statistics,
 		Lister:     lister,
-		Outboxes:   &Outboxes{replica: replica, pusher: pusher},
+		Outboxes:   &Outboxes{IsCutOff: func() bool { return false }, replica: replica, pusher: pusher},
 	}
 }

@@ -18,12 +18,18 @@ import (
 // with ErrNoOutboxes until the feature level has them, with an OptionError for a bad name or key, and with the errors
 // of Proposer. After any error, the same call may be made again.
 type Outboxes struct {
+	// IsCutOff reports whether the node has long been without its cluster. Set it before the first call.
+	IsCutOff func() bool
+
 	replica *Replica
 	pusher  *Pusher
 }
 
 // ErrNoOutboxes is the command.ErrHeldBack of outboxes.
 var ErrNoOutboxes = fmt.Errorf("an outbox needs feature level 3: %w", command.ErrHeldBack)
+
+// ErrCutOff spares a pusher the wait for a quorum. Its rows are safe, and each waiting request would hold a process.
+var ErrCutOff = fmt.Errorf("%w: this node has no contact with a majority of its cluster", command.ErrNotAccepted)
 
 // Sight is an outbox as this node has it.
 type Sight struct {
@@ -32,8 +38,12 @@ type Sight struct {
 	Now   int64  // cluster time, unix milliseconds
 }
 
-// Look needs no commit. A node that lags gives an earlier round, which Push refuses.
+// Look needs no commit. A node that lags gives an earlier round, which Push refuses. It also fails with ErrCutOff.
 func (o *Outboxes) Look(ctx context.Context, name string) (s Sight, err error) {
+	if o.IsCutOff() {
+		return s, ErrCutOff
+	}
+
 	err = o.read(ctx, name, func(store queue.Outboxes) (err error) {
 		s.Round, err = store.Round()
 		if err == nil {
@@ -47,7 +57,7 @@ func (o *Outboxes) Look(ctx context.Context, name string) (s Sight, err error) {
 
 // Check pushes nothing. An outcome has an error if the push can never be made, as far as this node can know.
 func (o *Outboxes) Check(ctx context.Context, pushes []OnePush) []Outcome {
-	isCaughtUp := sync.OnceValue(func() bool { return o.replica.CatchUp(ctx) == nil })
+	isCaughtUp := sync.OnceValue(func() bool { return !o.IsCutOff() && o.replica.CatchUp(ctx) == nil })
 	isDeclared := func(name string) bool {
 		_, declared := o.replica.Queues().Declared(name)
 		return declared

@@ -339,3 +339,15 @@ func TestALimitOfOutboxesSaysWhatToDo(t *testing.T) {
 	s.n.ClaimReceipts("shop", queue.MaxReceipts)
 	says(s.push(0, rowsOf("a")...)[0].Err, "5000000: start the outbox's sweeper")
 }
+
+func TestANodeThatIsCutOffLetsNoPusherWait(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, queue.Definition{})
+	s.IsCutOff = func() bool { return true }
+
+	queuetest.Want(t, "a look", failureOf(s.Look(t.Context(), "shop")), client.ErrCutOff)
+	wantOutcomes(t, s.Check(t.Context(), []client.OnePush{{Queue: "nowhere"}}), nil)
+	if len(s.n.Proposed) != 0 {
+		t.Errorf("it has proposed %+v", s.n.Proposed)
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"pogod/queue/outbox"
 	"pogod/queue/search"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 	"pogod/server/admin"
 	"pogod/server/bench"
 	"pogod/server/cluster"
@@ -198,6 +199,11 @@ func (n *node) identity() status.Identity {
 
 // isCurrent reports whether the node has applied what its cluster had committed when it connected, and keeps up.
 func (n *node) isCurrent() bool { return n.proposer.IsCurrent(n.group.FSM.Applied()) }
+
+// isCutOff reports whether no leader has confirmed the node's session for its whole time to live.
+func (n *node) isCutOff() bool {
+	return n.proposer.Standing(n.proposer.Session(), n.group.FSM.Applied()) == proposer.Overdue
+}
 
 // inTouch reports whether the node is current, and does not shut down.
 func (n *node) inTouch() bool { return !n.leaving.Load() && n.isCurrent() }

@@ -208,6 +208,7 @@ func (n *node) startClients(ttl time.Duration) {
 	})
 	n.queue = client.New(n.proposer, n.group.FSM)
 	n.queue.Now, n.queue.Features = n.group.FSM.Now, n.group.FSM.Features
+	n.queue.Outboxes.IsCutOff = n.isCutOff
 	n.cron = cron.NewClient(n.proposer, n.group.FSM)
 	n.kv = kv.NewClient(kv.Config{
 		Proposer: n.proposer, Reader: n.group.FSM, Alone: n.cluster == nil, Space: n.space.CheckSpace,

@@ -61,6 +61,8 @@ final class PogodServiceProvider extends ServiceProvider
         $this->app['events']->listen(CommandStarting::class, $this->checkWorker(...));
         $this->app['events']->listen(JobTimedOut::class, static fn () => Detour::close());
         if (Outboxes::areConfigured()) {
+            // Otherwise Octane may give each request a new one, of which the connections know nothing.
+            $this->app->make('db.transactions');
             $this->app['events']->listen(Looping::class, static fn () => app(Outboxes::class)->standIn());
         }
 

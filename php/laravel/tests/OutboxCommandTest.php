@@ -30,7 +30,7 @@ final class OutboxCommandTest extends OutboxTestCase
 
         $id = $report['refused_rows'][0]['id'];
         $this->assertMatchesRegularExpression(
-            "/waiting +2, the oldest for 1h \dm\n +swept +never\n +refused +1\n +$id .*App.Step to \"single\": /",
+            "/waiting +2, the oldest for 6\d min\n +swept +never\n +refused +1\n +$id .*App.Step to \"single\": /",
             $this->command(''),
         );
 
@@ -64,7 +64,7 @@ final class OutboxCommandTest extends OutboxTestCase
         $this->assertStringContainsString('These have one: sqlite.', $this->command('--database=other', 1));
 
         Schema::drop('pogod_outbox');
-        $this->assertStringContainsString('no such table: pogod_outbox', $this->command('', 1));
+        $this->assertStringContainsString('no table pogod_outbox. Run `php artisan migrate`', $this->command('', 1));
     }
 
     private function command(string $options, int $status = 0): string

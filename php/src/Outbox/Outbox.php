@@ -31,7 +31,7 @@ final class Outbox
     private ?Keys $keys = null;
 
     /** @param Closure(Throwable): void $log gets the errors that no caller gets */
-    public function __construct(private readonly Database $database, private readonly Client $client, Closure $log)
+    public function __construct(public readonly Database $database, Client $client, Closure $log)
     {
         $this->table = new Table($database);
         $this->complaints = new Complaints($log);
@@ -41,8 +41,8 @@ final class Outbox
     }
 
     /**
-     * Makes a push in the way that fits: as a row of the open transaction, with the running step, with the open Block,
-     * or at once. The answer has no id unless the job exists.
+     * Makes a push in the way that fits: as a row of the open transaction, with the open Block, or at once. The answer
+     * has no id unless the job exists. A push that a step is to keep must not come here.
      *
      * @throws Throwable as write() does
      */
@@ -50,11 +50,6 @@ final class Outbox
     {
         if ($this->database->inTransaction()) {
             return $this->write([$push]);
-        }
-        if (Block::isInStep()) {
-            $json = $this->client->push($push->queue, $push->payload, $push->options);
-
-            return Answer::of(json_decode($json, true, flags: JSON_THROW_ON_ERROR));
         }
         if (Block::isOpen()) {
             Block::hold($this->direct, $push);

@@ -239,7 +239,7 @@ final class OutboxTest extends TestCase
         $this->assertNotEmpty($report['node_error']);
 
         unset($this->env['POGOD_SOCKET']);
-        $this->assertMatchesRegularExpression('/Waiting  0\n  Swept    \d+ s ago/', $this->console('default --sweep'));
+        $this->assertMatchesRegularExpression('/waiting  0\n  swept    \d+ s ago/', $this->console('default --sweep'));
         $this->assertSame(['inside', 'outside'], $this->pushed());
     }
 
@@ -256,11 +256,11 @@ final class OutboxTest extends TestCase
         $this->assertStringStartsWith('App\Parcel to "small": ', $row['reason']);
 
         (new PDO("sqlite:$database[path]"))->exec("UPDATE pogod_outbox SET refusal = '<info>a</info>\e[2Jb'");
-        $this->assertMatchesRegularExpression("~$row[id]  \d+ s old  <info>a</info> \[2Jb~", $this->console('default'));
+        $this->assertMatchesRegularExpression("~$row[id]  \d+ s old  <info>a</info>\?\[2Jb~", $this->console('default'));
 
         $said = $this->console("default --delete=$row[id] --delete=7", 1);
         $this->assertStringContainsString('None was deleted', $said);
-        $this->assertStringContainsString('Waiting  0', $this->console("default --delete=$row[id]"));
+        $this->assertStringContainsString('waiting  0', $this->console("default --delete=$row[id]"));
         $this->assertStringContainsString('names: default, second.', $this->console('plain', 1));
     }
 

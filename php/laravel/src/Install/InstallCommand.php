@@ -102,7 +102,7 @@ final class InstallCommand extends Command
         } else {
             $this->write($files);
             $env->save();
-            $plan->todo[] = 'Run `pogod php reload` on each node.';
+            $plan->todo[] = 'Run `pogod ' . ($this->asksForOutbox() ? 'config' : 'php') . ' reload` on each node.';
         }
         $this->tell($plan);
 

@@ -18,6 +18,9 @@ use Pogod\Outbox\Table;
  */
 final class Outbox
 {
+    /** The date of the migration. Any other one may dispatch a job. */
+    private const FIRST = '0000_01_01_000000';
+
     public const SCRIPT = 'outbox-worker.php';
 
     /** False if the default connection cannot have one. */
@@ -85,7 +88,7 @@ final class Outbox
         }
 
         $stub = Plan::stub('outbox-migration.php');
-        $plan->migrations[$directory . '/' . date('Y_m_d_His') . $ending] = $isDefault
+        $plan->migrations["$directory/" . self::FIRST . $ending] = $isDefault
             ? $stub
             : str_replace("Migration\n{\n", "Migration\n{\n    protected \$connection = '$name';\n\n", $stub);
         $plan->todo[] = "Run `php artisan migrate` now: a dispatch in a transaction of $name needs the table.";

@@ -4,11 +4,14 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Outbox;
 
+use Closure;
 use Illuminate\Database\Connection;
 use Illuminate\Database\MySqlConnection;
+use Illuminate\Database\QueryException;
 use Illuminate\Support\ConfigurationUrlParser;
 use Illuminate\Support\Str;
 use InvalidArgumentException;
+use PDOException;
 use Pogod\Outbox\Database;
 
 /**
@@ -19,6 +22,9 @@ use Pogod\Outbox\Database;
 final class LaravelDatabase implements Database
 {
     private const DRIVERS = ['sqlite', 'mysql', 'mariadb', 'pgsql'];
+
+    /** The codes of MySQL and PostgreSQL. SQLite has none for it. */
+    private const NO_SUCH_TABLE = ['42S02', '42P01'];
 
     /** @throws InvalidArgumentException if the connection cannot have an outbox */
     public function __construct(public readonly string $connectionName)
@@ -87,14 +93,38 @@ final class LaravelDatabase implements Database
 
     public function select(string $sql, array $values): array
     {
-        $rows = $this->connection()->select($sql, $values, useReadPdo: false);
+        $rows = $this->run(fn (): array => $this->connection()->select($sql, $values, useReadPdo: false));
 
         return array_map(static fn (mixed $row): array => array_change_key_case((array) $row), $rows);
     }
 
     public function execute(string $sql, array $values): void
     {
-        $this->connection()->statement($sql, $values);
+        $this->run(fn (): bool => $this->connection()->statement($sql, $values));
+    }
+
+    /**
+     * @template T
+     *
+     * @param Closure(): T $statement
+     *
+     * @return T
+     */
+    private function run(Closure $statement): mixed
+    {
+        try {
+            return $statement();
+        } catch (QueryException $e) {
+            $cause = $e->getPrevious();
+            $lacksTable = in_array($e->getCode(), self::NO_SUCH_TABLE, true)
+                || str_contains((string) $cause?->getMessage(), 'no such table');
+            throw_unless($lacksTable, $e);
+        }
+
+        throw new PDOException(
+            "The connection [$this->connectionName] has no table " . self::TABLE . '. Run `php artisan migrate`.',
+            previous: $cause,
+        );
     }
 
     /** @return array<string, mixed> those for writes */

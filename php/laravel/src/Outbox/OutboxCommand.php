@@ -4,24 +4,24 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Outbox;
 
-use Carbon\CarbonInterval;
 use Illuminate\Console\Command;
 use InvalidArgumentException;
 use PDOException;
+use Pogod\Laravel\WithoutExtension;
 use Pogod\Outbox\NodeAway;
-use Pogod\Outbox\Row;
+use Pogod\Outbox\Report;
 use Symfony\Component\Console\Output\OutputInterface;
 
 /** @internal */
 final class OutboxCommand extends Command
 {
-    private const MOST_LISTED = 100;
-
     private const SIGNATURE = 'pogod:outbox
         {--database= : The connection, if several have an outbox}
         {--sweep : Try to push all rows now}
         {--delete=* : Delete the row with this id, so that its job never runs}
         {--json : Print JSON}';
+
+    private int $status;
 
     public function __construct()
     {
@@ -32,6 +32,7 @@ final class OutboxCommand extends Command
 
     public function handle(Outboxes $outboxes): int
     {
+        $this->status = self::SUCCESS;
         try {
             $chosen = $this->choose($outboxes);
             $this->delete($chosen, $this->option('delete'));
@@ -46,12 +47,11 @@ final class OutboxCommand extends Command
             $flags = JSON_PRETTY_PRINT | JSON_UNESCAPED_SLASHES | JSON_INVALID_UTF8_SUBSTITUTE;
             $this->output->writeln(json_encode(['outboxes' => $reports], $flags), OutputInterface::OUTPUT_RAW);
         } else {
-            array_map($this->show(...), $reports);
+            $lines = array_map(static fn (Report $report): array => $report->lines(), $reports);
+            $this->output->writeln(array_merge(...$lines), OutputInterface::OUTPUT_RAW);
         }
 
-        $isUnswept = $this->option('sweep') && array_filter(array_column($reports, 'node_error')) !== [];
-
-        return $isUnswept || count($reports) < count($chosen) ? self::FAILURE : self::SUCCESS;
+        return $this->status;
     }
 
     /** @return array<string, Covered> */
@@ -88,90 +88,36 @@ final class OutboxCommand extends Command
         }
     }
 
-    /** @return array<string, mixed>|null null if the table cannot be read */
-    private function visit(Covered $covered): ?array
+    /** Null if the table cannot be read. */
+    private function visit(Covered $covered): ?Report
     {
-        $table = $covered->outbox->table;
+        $name = $covered->database->connectionName;
         try {
-            $sweeps = $this->sweeps($covered);
-            $summary = $table->summary();
-            $refused = $table->refused(self::MOST_LISTED);
+            if ($this->option('sweep')) {
+                $this->sweep($covered);
+            }
+
+            return Report::of($name, $covered->outbox);
         } catch (PDOException $e) {
-            $this->complain("The outbox of [{$covered->database->connectionName}] cannot be read: {$e->getMessage()}");
+            $this->complain("The outbox of [$name] cannot be read: {$e->getMessage()}");
 
             return null;
         }
-
-        return [
-            'connection' => $covered->database->connectionName,
-            'outbox' => $covered->database->name(),
-            'waiting' => $summary->waiting,
-            'oldest' => $summary->oldest,
-            ...$sweeps,
-            'refused' => $summary->refused,
-            'refused_rows' => array_map(static fn (Row $row): array => [
-                'id' => $row->key,
-                'age' => max(0, Row::now() - $row->createdAt) / 1000,
-                'reason' => $row->refusal,
-            ], $refused),
-        ];
     }
 
-    /** @return array{swept_ago: ?float, node_error: ?string} */
-    private function sweeps(Covered $covered): array
+    private function sweep(Covered $covered): void
     {
         try {
-            if ($this->option('sweep')) {
-                $covered->outbox->sweeper->sweepAll();
-            }
-
-            return ['swept_ago' => $covered->outbox->sweeper->sweptAgo(), 'node_error' => null];
+            $covered->outbox->sweeper->sweepAll();
         } catch (NodeAway $e) {
-            return ['swept_ago' => null, 'node_error' => $e->why];
+            $this->complain($e->getMessage());
         }
-    }
-
-    /** @param array<string, mixed> $report */
-    private function show(array $report): void
-    {
-        $oldest = $report['waiting'] > 0 ? ', the oldest for ' . self::span($report['oldest']) : '';
-        $swept = match (true) {
-            $report['node_error'] !== null => "unknown: {$report['node_error']}",
-            $report['swept_ago'] === null => 'never',
-            default => self::span($report['swept_ago']) . ' ago',
-        };
-
-        $lines = [
-            "Outbox {$report['outbox']}",
-            "  waiting  {$report['waiting']}$oldest",
-            "  swept    $swept",
-            "  refused  {$report['refused']}",
-        ];
-        foreach ($report['refused_rows'] as $row) {
-            $lines[] = "    {$row['id']}  " . self::span($row['age']) . "  {$row['reason']}";
-        }
-        if ($report['refused'] > count($report['refused_rows'])) {
-            $lines[] = '    and ' . ($report['refused'] - count($report['refused_rows'])) . ' more';
-        }
-
-        $this->output->writeln(array_map(self::text(...), $lines), OutputInterface::OUTPUT_RAW);
     }
 
     private function complain(string $message): void
     {
-        $this->output->getErrorStyle()->writeln(self::text($message), OutputInterface::OUTPUT_RAW);
-    }
-
-    private static function span(float $seconds): string
-    {
-        return $seconds < 60
-            ? (int) $seconds . 's'
-            : CarbonInterval::seconds((int) $seconds)->cascade()->locale('en')->forHumans(short: true, parts: 2);
-    }
-
-    /** A terminal would obey control characters. */
-    private static function text(string $line): string
-    {
-        return preg_replace('/\p{C}/u', '?', mb_scrub($line, 'UTF-8'));
+        WithoutExtension::require(Report::class);
+        $this->status = self::FAILURE;
+        $this->output->getErrorStyle()->writeln(Report::plain($message), OutputInterface::OUTPUT_RAW);
     }
 }

@@ -27,13 +27,28 @@ final class LateFailure
     /** Seconds for which a released job's next failure looks for the record of this one. */
     private const REMEMBER_FOR = 7 * 24 * 3600;
 
+    /** @throws PogodException if the queue does not take the copy */
+    public static function record(PogodJob $job, string $reason): void
+    {
+        $payload = trim($job->getRawBody());
+        $copy = self::mark($reason) . substr($payload, 1, -1) . self::END;
+        $options = ['priority' => self::PRIORITY, 'group' => $job->group()] + Options::of($payload);
+        $answer = Node::push($job->getQueue(), $copy, $options);
+
+        Node::expect("record the failure of job {$job->getJobId()}", $answer);
+
+        if ($job->isReleased()) {
+            Cache::getStore()->put(self::KEY . ":{$job->uuid()}", true, self::REMEMBER_FOR);
+        }
+    }
+
     /** If the queue is full, or the node is gone, the record goes where those of other connections are. */
-    public static function record(PogodJob $job, Throwable $e): void
+    public static function recordAnywhere(PogodJob $job, Throwable $e): void
     {
         $failer = $job->getContainer()->make('queue.failer');
 
         try {
-            self::pushCopy($job, Reason::of($e));
+            self::record($job, Reason::of($e));
         } catch (PogodException $refusal) {
             report($refusal);
             if ($failer instanceof FailedJobs) {
@@ -100,21 +115,6 @@ final class LateFailure
         }
 
         return '{' . substr($payload, strlen(self::mark($reason)), -strlen(self::END)) . '}';
-    }
-
-    /** @throws PogodException if the queue does not take the copy */
-    private static function pushCopy(PogodJob $job, string $reason): void
-    {
-        $payload = trim($job->getRawBody());
-        $copy = self::mark($reason) . substr($payload, 1, -1) . self::END;
-        $options = ['priority' => self::PRIORITY, 'group' => $job->group()] + Options::of($payload);
-        $answer = Node::push($job->getQueue(), $copy, $options);
-
-        Node::expect("record the failure of job {$job->getJobId()}", $answer);
-
-        if ($job->isReleased()) {
-            Cache::getStore()->put(self::KEY . ":{$job->uuid()}", true, self::REMEMBER_FOR);
-        }
     }
 
     private static function reasonIn(string $payload): ?string

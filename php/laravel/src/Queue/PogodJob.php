@@ -220,7 +220,7 @@ class PogodJob extends Job implements JobContract
         // A late record is a copy, whose retry would do all steps again.
         if ($this->leftEarly && !$isRecorded && ($this->running || !$this->isDeleted()) && !$this->hasSteps()) {
             $this->leftEarly = false;
-            rescue(fn () => LateFailure::record($this, $cause));
+            rescue(fn () => LateFailure::recordAnywhere($this, $cause));
         }
 
         $tellNode = fn () => $isRecorded

@@ -12,7 +12,11 @@ use Pogod\Laravel\Outbox\OpenTransactions;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Pushes\Block;
 
-/** The part of PogodQueue that hands jobs to a Detour. */
+/**
+ * The part of PogodQueue that hands jobs to a Detour.
+ *
+ * @internal
+ */
 trait TakesDetours
 {
     private function pushByDetour(mixed $job, string $payload, string $queue, mixed $delay, DispatchLock $lock): string

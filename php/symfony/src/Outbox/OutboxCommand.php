@@ -7,6 +7,7 @@ namespace Pogod\Symfony\Outbox;
 use Exception;
 use InvalidArgumentException;
 use Pogod\Outbox\Database;
+use Pogod\Outbox\Report;
 use Symfony\Component\Console\Attribute\AsCommand;
 use Symfony\Component\Console\Command\Command;
 use Symfony\Component\Console\Input\InputArgument;
@@ -61,11 +62,11 @@ final class OutboxCommand extends Command
             $this->each($stores, static fn (Store $store) => $store->outbox->sweeper->sweepAll());
         }
 
-        $reports = $this->each($stores, Report::of(...));
+        $reports = $this->each($stores, static fn (Store $store): Report => Report::of($store->name, $store->outbox));
         $lines = $input->getOption('json')
             ? [json_encode(['outboxes' => $reports], JSON_INVALID_UTF8_SUBSTITUTE | JSON_UNESCAPED_SLASHES)]
             : array_merge(...array_map(static fn (Report $report): array => $report->lines(), $reports));
-        $output->writeln(array_map(self::plain(...), $lines), OutputInterface::OUTPUT_RAW);
+        $output->writeln($lines, OutputInterface::OUTPUT_RAW);
 
         return $this->status;
     }
@@ -144,12 +145,6 @@ final class OutboxCommand extends Command
 
     private function remark(string $text): void
     {
-        $this->remarks->writeln(self::plain($text), OutputInterface::OUTPUT_RAW);
-    }
-
-    /** Without what a terminal would obey. */
-    private static function plain(string $text): string
-    {
-        return preg_replace('/[\x00-\x1f\x7f]|\xc2[\x80-\x9f]/', ' ', $text);
+        $this->remarks->writeln(Report::plain($text), OutputInterface::OUTPUT_RAW);
     }
 }

@@ -2,15 +2,12 @@
 
 declare(strict_types=1);
 
-namespace Pogod\Symfony\Outbox;
+namespace Pogod\Outbox;
 
 use JsonSerializable;
-use Pogod\Outbox\NodeAway;
-use Pogod\Outbox\Row;
-use Pogod\Outbox\Summary;
 
 /**
- * What pogod:outbox says of one outbox. Times are seconds.
+ * What the packages' command pogod:outbox says of one outbox. Times are seconds.
  *
  * @internal
  */
@@ -25,18 +22,20 @@ final class Report implements JsonSerializable
 
     /** @param list<Row> $refused */
     private function __construct(
-        private readonly Store $store,
+        private readonly string $connection,
+        private readonly string $name,
         private readonly Summary $summary,
         private readonly array $refused,
     ) {
     }
 
-    public static function of(Store $store): self
+    public static function of(string $connection, Outbox $outbox): self
     {
-        $table = $store->outbox->table;
-        $report = new self($store, $table->summary(), $table->refused(self::MOST_LISTED));
+        $table = $outbox->table;
+        $name = $outbox->database->name();
+        $report = new self($connection, $name, $table->summary(), $table->refused(self::MOST_LISTED));
         try {
-            $report->sweptAgo = $store->outbox->sweeper->sweptAgo();
+            $report->sweptAgo = $outbox->sweeper->sweptAgo();
         } catch (NodeAway $away) {
             $report->nodeError = $away->why;
         }
@@ -50,8 +49,8 @@ final class Report implements JsonSerializable
         $row = static fn (Row $row): array => ['id' => $row->key, 'age' => self::age($row), 'reason' => $row->refusal];
 
         return [
-            'connection' => $this->store->name,
-            'outbox' => $this->store->database->name(),
+            'connection' => $this->connection,
+            'outbox' => $this->name,
             'waiting' => $this->summary->waiting,
             'oldest' => $this->summary->oldest,
             'swept_ago' => $this->sweptAgo,
@@ -67,10 +66,10 @@ final class Report implements JsonSerializable
         $summary = $this->summary;
         $oldest = $summary->waiting > 0 ? ', the oldest for ' . self::span($summary->oldest) : '';
         $lines = [
-            "Outbox {$this->store->database->name()}",
-            "  Waiting  $summary->waiting$oldest",
-            "  Swept    {$this->swept()}",
-            "  Refused  $summary->refused",
+            "Outbox $this->name",
+            "  waiting  $summary->waiting$oldest",
+            "  swept    {$this->swept()}",
+            "  refused  $summary->refused",
         ];
 
         foreach ($this->refused as $row) {
@@ -80,7 +79,13 @@ final class Report implements JsonSerializable
             $lines[] = '    and ' . ($summary->refused - self::MOST_LISTED) . ' more';
         }
 
-        return $lines;
+        return array_map(self::plain(...), $lines);
+    }
+
+    /** Replaces what a terminal would obey. */
+    public static function plain(string $text): string
+    {
+        return preg_replace('/\p{C}/u', '?', $text) ?? preg_replace('/[^ -~]/', '?', $text);
     }
 
     private function swept(): string
