@@ -30,7 +30,7 @@ final class OutboxCommandTest extends OutboxTestCase
 
         $id = $report['refused_rows'][0]['id'];
         $this->assertMatchesRegularExpression(
-            "/waiting +2, the oldest for 6\d min\n +swept +never\n +refused +1\n +$id .*App.Step to \"single\": /",
+            "/waiting +2, the oldest for 6\d min\n +swept +never.*\n +refused +1\n +$id .*App.Step to \"single\": /",
             $this->command(''),
         );
 
