@@ -25,20 +25,21 @@ unpack() {
 		dpkg-deb --extract "$deb" "$work/root"
 	done
 	rm -rf "$work"/root/usr/lib/postgresql/*/lib/bitcode # only for the JIT, and the tests copy this tree
+	depends '^lib' "${servers[@]}" | grep -v '^libllvm' >"$work/root/libraries"
 
 	mv "$work/root" "$dir"
 	rm -rf "$work"
 }
 
-offered postgresql || die "the tests need the distribution's MariaDB and PostgreSQL"
-mapfile -t servers < <(echo mariadb-server-core && depends '^postgresql-[0-9]+$' postgresql)
-mapfile -t libraries < <(depends '^lib' "${servers[@]}" | grep -v '^libllvm')
-need "MariaDB and PostgreSQL" tzdata "${libraries[@]}"
-
 mkdir -p "$(cache_dir)"
 hold_lock "$dir.lock" "MariaDB and PostgreSQL"
 if [ ! -d "$dir" ]; then
+	offered postgresql || die "the tests need the distribution's MariaDB and PostgreSQL"
+	mapfile -t servers < <(echo mariadb-server-core && depends '^postgresql-[0-9]+$' postgresql)
 	begin "MariaDB and PostgreSQL" unpack
 	finish
 fi
+
+mapfile -t libraries <"$dir/libraries"
+need "MariaDB and PostgreSQL" tzdata "${libraries[@]}"
 printf '%s\n' "$dir"

@@ -38,7 +38,7 @@ final class OutboxCommandTest extends OutboxTestCase
         $this->assertMatchesRegularExpression('/waiting +1,/', $this->command("--delete=$id --database=$kind"));
 
         Queue::connection()->clear('single');
-        $this->assertMatchesRegularExpression('/waiting +0\n +swept +\d+s ago/', $this->command('--sweep'));
+        $this->assertMatchesRegularExpression('/waiting +0\n +swept +\d+ s ago/', $this->command('--sweep'));
         $this->assertSame(['c'], $this->pushed(queue: 'single'));
     }
 

@@ -256,7 +256,8 @@ final class OutboxTest extends TestCase
         $this->assertStringStartsWith('App\Parcel to "small": ', $row['reason']);
 
         (new PDO("sqlite:$database[path]"))->exec("UPDATE pogod_outbox SET refusal = '<info>a</info>\e[2Jb'");
-        $this->assertMatchesRegularExpression("~$row[id]  \d+ s old  <info>a</info>\?\[2Jb~", $this->console('default'));
+        $line = "~$row[id]  \d+ s old  <info>a</info>\?\[2Jb~";
+        $this->assertMatchesRegularExpression($line, $this->console('default'));
 
         $said = $this->console("default --delete=$row[id] --delete=7", 1);
         $this->assertStringContainsString('None was deleted', $said);

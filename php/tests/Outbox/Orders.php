@@ -29,24 +29,29 @@ final class Orders
                 $this->writeUntilKilled($tell);
             }
 
-            // Its first transaction loads the classes, which may take long on a busy machine.
+            // Its first transaction may take long on a busy machine.
             fclose($tell);
-            fread($told, 1);
+            $classes = explode(' ', trim((string) fgets($told)));
             usleep(random_int(0, 40_000));
             posix_kill($child, SIGKILL);
             pcntl_waitpid($child, $status);
             file_put_contents('kills', '.', FILE_APPEND);
+
+            array_map(class_exists(...), array_filter($classes)); // so that the next child need not load them
         }
     }
 
-    /** @param resource $tell gets a byte after each transaction */
+    /** @param resource $tell gets a line with the classes that the first transaction has loaded */
     private function writeUntilKilled(mixed $tell): never
     {
         $parent = posix_getppid();
+        $known = get_declared_classes();
         try {
+            $this->attempt($this->write(...));
+            fwrite($tell, implode(' ', preg_grep('/^[\w\\\\]+$/', array_diff(get_declared_classes(), $known))) . "\n");
+
             while (posix_getppid() === $parent) {
                 $this->attempt($this->write(...));
-                fwrite($tell, '.');
             }
         } catch (Throwable $e) { // the database is away, or the node without an outbox
             $line = $e::class . ': ' . strtok($e->getMessage(), "\n") . "\n";
