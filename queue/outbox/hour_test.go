@@ -55,7 +55,11 @@ func TestABusyOutboxFillsNoLimit(t *testing.T) {
 	early := s.run(seconds / 2)
 	late := s.run(seconds / 2)
 	t.Logf("the first half has reached %+v, and the second %+v", early, late)
-	if most := uint64(kept+2) * transactionsPerSecond; max(early.receipts, late.receipts) > most {
+
+	// Beside those that are kept: a second's new ones, less than a page that waits, and rows that were pushed late.
+	const pushedLate = 10 * transactionsPerSecond / diesOneIn
+	most := uint64(kept+1)*transactionsPerSecond + command.MaxRecords + pushedLate
+	if max(early.receipts, late.receipts) > most {
 		t.Errorf("there were more than %d receipts", most)
 	}
 	if late.written > early.written+early.written/10 { // pages do not fill evenly
