@@ -200,8 +200,12 @@ func (n *node) identity() status.Identity {
 // isCurrent reports whether the node has applied what its cluster had committed when it connected, and keeps up.
 func (n *node) isCurrent() bool { return n.proposer.IsCurrent(n.group.FSM.Applied()) }
 
-// isCutOff reports whether no leader has confirmed the node's session for its whole time to live.
+// isCutOff reports whether no leader has confirmed the node's session for its whole time to live. A node that has
+// just started gets that time to open one, and a single node is its own majority.
 func (n *node) isCutOff() bool {
+	if n.cluster == nil || time.Since(n.started) < sessionTTL {
+		return false
+	}
 	return n.proposer.Standing(n.proposer.Session(), n.group.FSM.Applied()) == proposer.Overdue
 }
 
