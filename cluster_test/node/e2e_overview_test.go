@@ -15,6 +15,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/server/admin"
+	"pogod/server/outboxes"
 	"pogod/server/traffic"
 )
 
@@ -70,6 +71,7 @@ type details struct {
 	queues              admin.QueueList
 	schedules           admin.ScheduleList
 	recent, sinceReload traffic.PageList
+	outboxes            outboxes.List
 }
 
 // figures computes the overview's figures anew.
@@ -106,6 +108,8 @@ func (d *details) figures() map[string]any {
 		add("processes.running", uint64(w.Running))
 	}
 	add("nodes.total", uint64(len(d.status.Raft.Members)))
+	add("outboxes.total", uint64(d.outboxes.Total))
+	add("outboxes.troubled", uint64(d.outboxes.Troubled))
 	add("pages.seconds", 300)
 	add("pages.requests", d.recent.Total.Requests)
 	add("pages.failed", d.recent.Total.Failed)
@@ -151,6 +155,7 @@ func (s *site) detailsByAPI(t *testing.T) *details {
 		decoded[admin.ScheduleList](t, get(admin.SchedulesPath)),
 		decoded[traffic.PageList](t, get("/api/v1/pages?since=5m")),
 		decoded[traffic.PageList](t, get("/api/v1/pages?since=reload")),
+		decoded[outboxes.List](t, get(admin.OutboxesPath)),
 	}
 }
 
@@ -161,6 +166,7 @@ func (s *site) detailsByCommands(t *testing.T) *details {
 		decoded[admin.ScheduleList](t, run("cron ls")),
 		decoded[traffic.PageList](t, run("pages --since 5m")),
 		decoded[traffic.PageList](t, run("pages --since reload")),
+		decoded[outboxes.List](t, run("outbox ls")),
 	}
 }
 

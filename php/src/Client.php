@@ -97,7 +97,7 @@ final class Client
      */
     public function push(string $queue, string $payload, array $options = []): string
     {
-        if (!Block::isOpen()) {
+        if (!self::hasHadBlocks() || !Block::isOpen()) {
             return $this->pushNow($queue, $payload, $options);
         }
 
@@ -132,7 +132,7 @@ final class Client
      */
     public function pushEach(array $pushes): string
     {
-        Block::flush();
+        self::flush();
 
         return $this->pushEachNow($pushes);
     }
@@ -157,7 +157,7 @@ final class Client
      */
     public function pushMany(string $queue, array $payloads, array $options = []): string
     {
-        Block::flush();
+        self::flush();
 
         return $this->queues?->pushMany($queue, $payloads, $options)
             ?? \pogo_queue_push_many($queue, $payloads, $options);
@@ -207,7 +207,7 @@ final class Client
     /** Stands for `pogo_queue_signal_key`. */
     public function signalKey(string $queue, string $uniqueKey, string $name, string $value = 'true'): string
     {
-        Block::flush();
+        self::flush();
 
         return function_exists('pogo_queue_signal_key')
             ? \pogo_queue_signal_key($queue, $uniqueKey, $name, $value)
@@ -354,6 +354,19 @@ final class Client
     public function kvClear(string $prefix = ''): string
     {
         return $this->store?->clear($prefix) ?? \pogo_kv_clear($prefix);
+    }
+
+    /** Without together() no further class is needed. A script may have required this file without an autoloader. */
+    private static function hasHadBlocks(): bool
+    {
+        return class_exists(Block::class, false);
+    }
+
+    private static function flush(): void
+    {
+        if (self::hasHadBlocks()) {
+            Block::flush();
+        }
     }
 
     /** Pushes share a commit only if they have the same sender. With pogo.so, all clients have the same node. */
