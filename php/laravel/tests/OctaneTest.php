@@ -36,9 +36,10 @@ final class OctaneTest extends TestCase
         $this->assertStringContainsString('--octane', $piped->mustRun()->getOutput());
         $this->assertStringNotContainsString(self::WORKER, $this->project->read('pogod.toml'));
 
-        $typed = new Process($command, $this->project->dir, input: "yes\n", timeout: 120);
+        $typed = new Process($command, $this->project->dir, input: "yes\nyes\n", timeout: 120); // Octane, outbox
         $this->assertStringContainsString('Serve the pages', $typed->setPty(true)->mustRun()->getOutput());
         $this->assertStringContainsString(self::WORKER, $toml = $this->project->read('pogod.toml'));
+        $this->assertStringContainsString('outbox-worker.php', $toml);
 
         $this->install();
         $this->assertSame($toml, $this->project->read('pogod.toml'));
