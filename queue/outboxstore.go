@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"math"
 	"time"
 
 	"pogod/internal/command"
@@ -48,15 +49,7 @@ func (bs Outboxes) Find(name string) (box Outbox, exists bool, err error) {
 }
 
 // All returns the outboxes by name.
-func (bs Outboxes) All() (all []Outbox, err error) {
-	err = bs.Tx.Each(outboxesBucket, func(name, v []byte) error {
-		box := Outbox{Name: string(name)}
-		err := box.fields().Decode(v)
-		all = append(all, box)
-		return err
-	})
-	return all, err
-}
+func (bs Outboxes) All() ([]Outbox, error) { return bs.Page("", math.MaxInt) }
 
 // Page returns at most so many outboxes by name, from a name on.
 func (bs Outboxes) Page(from string, most int) (page []Outbox, err error) {
