@@ -20,12 +20,18 @@ link() {
 	CGO_ENABLED=0 "$here/env.sh" "${@:3}" go build -buildvcs=false -ldflags "$ldflags" -o "bin/$1" "$2"
 }
 
+# The releases name a version of Raft that is not approved, so they are built with these.
+raft=github.com/hashicorp/raft@v1.7.3
+raft_metrics=github.com/hashicorp/go-metrics@v0.5.4
+
 # build DIRECTORY unpacks the commit there, and builds it.
 build() {
 	rm -rf "$1"
 	mkdir -p "$1/bin"
 	git archive "$commit" | tar -x -C "$1"
+	cat go.sum >>"$1/go.sum"
 	cd "$1"
+	"$here/env.sh" go mod edit -require "$raft" -require "$raft_metrics"
 
 	begin "pogod of $version" link pogod .
 	if [ "$php" = yes ]; then
@@ -51,7 +57,7 @@ git cat-file -e "$commit:phpext/pogod-host" 2>/dev/null || php=no
 version=${commit:0:7}
 ldflags="-X main.version=$version"
 cache=$(cache_dir)
-release=$cache/release-$version-$("$here/env.sh" go env GOVERSION)
+release=$cache/release-$version-$("$here/env.sh" go env GOVERSION)-raft${raft##*@v}
 if [ "$php" = yes ]; then
 	config=$("$here/php-config.sh")
 	ldflags+=" -X main.phpBinary=$("$config" --php-binary)"
