@@ -124,6 +124,9 @@ var levels = []Features{
 			DeadLettersAtOnce, RateKeepsQueue, RatesRefunded, TermsMarked, OrdersKept, DelayEndsKept, GapsKept,
 			TrailsKept, IDsConsecutive, FailedKeysListed),
 	},
+	{
+		Rules: bits(OutboxesIndependent),
+	},
 }
 
 // Rule is a change of what a state machine does with the same command. Numbers are append-only.
@@ -168,6 +171,8 @@ const (
 	IDsConsecutive Rule = 17
 	// FailedKeysListed: a failed job can be found by the unique key that it had, so that signals reach it.
 	FailedKeysListed Rule = 18
+	// OutboxesIndependent: a pusher need not read its rows again only because receipts of other rows were forgotten.
+	OutboxesIndependent Rule = 19
 )
 
 // Features is what a feature level has.
