@@ -25,10 +25,11 @@ var (
 
 // comparing is what an FSM knows of comparisons. FSM.mu guards asked, and all writes.
 type comparing struct {
-	asked    bool // the entry that is being applied has a Compare
-	hashing  atomic.Pointer[hashing]
-	result   atomic.Pointer[[]byte]
-	loadedAt atomic.Uint64
+	asked   bool // the entry that is being applied has a Compare
+	hashing atomic.Pointer[hashing]
+	result  atomic.Pointer[[]byte]
+
+	compared func(result []byte) error // is told of each result that is applied; set before raft runs, and may be nil
 }
 
 // hashing is the digest of the state at one entry.
@@ -60,10 +61,6 @@ func (f *FSM) Digest(entry uint64) (Digest, error) {
 
 // Comparison returns the payload of the last Compared, or nil, without waiting for the lock. Do not change it.
 func (f *FSM) Comparison() []byte { return *f.comparing.result.Load() }
-
-// LoadedAt returns the entry at which the data file ended when it was opened or received. What a comparison has found
-// up to that entry may have been found in another file.
-func (f *FSM) LoadedAt() uint64 { return f.comparing.loadedAt.Load() }
 
 // beginDigest commits, and has a view of that commit hashed while later entries are applied. mu is held.
 func (f *FSM) beginDigest() error {
@@ -106,14 +103,18 @@ func (c *comparing) drop() {
 	}
 }
 
-// load begins with a data file that ends at that entry, and holds that result.
-func (c *comparing) load(result []byte, entry uint64) {
+// load begins with a data file that holds that result.
+func (c *comparing) load(result []byte) {
 	c.drop()
-	c.loadedAt.Store(entry) // first: the result in this file is not about this file
 	c.result.Store(new(bytes.Clone(result)))
 }
 
 func (c *comparing) store(tx *storage.Tx, result []byte) error {
+	if c.compared != nil {
+		if err := c.compared(result); err != nil {
+			return err
+		}
+	}
 	c.result.Store(new(bytes.Clone(result)))
 	return tx.Put(metaBucket, keyComparison, bytes.Clone(result))
 }

@@ -85,11 +85,11 @@ func TestAResultOutlastsARestartButNoRestore(t *testing.T) {
 	t.Parallel()
 	r := withMail(t, nil)
 	r.enter(command.Command{Op: command.Compared, Payload: []byte("result")})
-	if string(r.Comparison()) != "result" || r.LoadedAt() != 0 {
-		t.Errorf("%q, loaded at %d", r.Comparison(), r.LoadedAt())
+	if string(r.Comparison()) != "result" {
+		t.Errorf("%q", r.Comparison())
 	}
-	if r.restart(); string(r.Comparison()) != "result" || r.LoadedAt() != r.Applied() {
-		t.Errorf("after a restart: %q, loaded at %d", r.Comparison(), r.LoadedAt())
+	if r.restart(); string(r.Comparison()) != "result" {
+		t.Errorf("after a restart: %q", r.Comparison())
 	}
 
 	r.must(r.Close())

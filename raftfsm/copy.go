@@ -16,7 +16,8 @@ import (
 // Copy describes a copy of the data that no node runs with, by the last entry that matters in it.
 type Copy struct {
 	extent
-	empty bool
+	empty      bool
+	comparison []byte // the last result in its data file; nil: none
 
 	entry *raft.Log // the last one; nil: only the data file has it
 
@@ -83,6 +84,7 @@ func (c *Copy) read(tx *storage.Tx) error {
 	m := readMeta(tx)
 	c.extent = extent{position{m.number(keyApplied), m.number(keyTerm)}, m.history()}
 	c.time = int64(m.number(keyNow))
+	c.comparison = bytes.Clone(m.bytes(keyComparison))
 	if m.number(keyConfIdx) == c.index {
 		c.configuration = bytes.Clone(m.bytes(keyConf))
 	}
@@ -107,6 +109,9 @@ func (c *Copy) Index() uint64 { return c.index }
 
 // IsEmpty reports whether the node had received nothing yet.
 func (c *Copy) IsEmpty() bool { return c.empty }
+
+// Comparison returns the last result of the comparisons that its data file has, or nil.
+func (c *Copy) Comparison() []byte { return c.comparison }
 
 // Judge says whether c has all that other has.
 func (c *Copy) Judge(other *Copy) Verdict {

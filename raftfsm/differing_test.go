@@ -3,6 +3,8 @@ package raftfsm
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -12,8 +14,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/hashicorp/raft"
 
 	"pogod/internal/clock"
+	"pogod/internal/command"
 	"pogod/internal/datadir"
 )
 
@@ -21,6 +27,7 @@ import (
 type offering struct {
 	file   []byte
 	nodes  []string
+	tries  int // after the first
 	giveUp func()
 	taken  string
 }
@@ -32,7 +39,9 @@ func (o *offering) Fetch(_ context.Context, take func(string, io.Reader) error) 
 			return nil
 		}
 	}
-	o.giveUp()
+	if o.tries--; o.tries < 0 {
+		o.giveUp()
+	}
 	return err
 }
 
@@ -41,12 +50,17 @@ type marked struct {
 	t      *testing.T
 	dir    *datadir.Dir
 	file   []byte
-	reason error // that the last start gave for its wait
+	entry  uint64 // of the comparison
+	reason error  // that the last start gave for its wait
+	tries  int    // of the next start, after its first
+	clock  clock.Clock
+
+	replays bool // a start applies the log, and with it the result if the file ends before that
 }
 
 // newMarked has a file that ends so many entries before the comparison. The node "sound" has agreed there.
 func newMarked(t *testing.T, before uint64) *marked {
-	m := &marked{t: t}
+	m := &marked{t: t, clock: clock.System()}
 	var err error
 	m.dir, err = datadir.Open(t.TempDir())
 	m.must(err)
@@ -58,10 +72,40 @@ func newMarked(t *testing.T, before uint64) *marked {
 	m.must(g.Raft.Barrier(0).Error())
 	var file bytes.Buffer
 	m.must(g.SendState("other", &file))
-	m.must(g.MarkDiffering(g.FSM.Applied()+before, []string{"sound"}))
+	m.entry = g.FSM.Applied() + before
+	m.must(compared(g, Finding{DiffersAt: m.entry, Sound: []string{"sound"}}))
+	if err := g.SendState("other", io.Discard); !errors.Is(err, errDiffers) || !g.Soundness.IsMarked() {
+		t.Error("a marked node sends its file:", err)
+	}
+	if err := g.Snapshot(); !errors.Is(err, raft.ErrNothingNewToSnapshot) {
+		t.Error("a marked node shortens its log:", err)
+	}
 	m.must(g.Close())
 	m.file = file.Bytes()
 	return m
+}
+
+// compared applies a result that findInJSON reads.
+func compared(g *Group, f Finding) error {
+	result, err1 := json.Marshal(f)
+	commands, err2 := (&command.Command{Op: command.Compared, Payload: result}).Append(nil)
+	return errors.Join(err1, err2, g.Raft.Apply(command.AppendEntry(nil, command.Entry{Commands: commands}), 0).Error())
+}
+
+func findInJSON(result []byte) (f Finding) {
+	_ = json.Unmarshal(result, &f) // there may be none yet
+	return f
+}
+
+// withHeader changes the header of the file that is offered.
+func (m *marked) withHeader(change func(h *stateHeader)) {
+	r := bytes.NewReader(m.file)
+	h, err := readStateHeader(r)
+	m.must(err)
+	change(h)
+	head, err := json.Marshal(h)
+	m.must(err)
+	m.file = slices.Concat(binary.LittleEndian.AppendUint32(nil, uint32(len(head))), head, m.file[len(m.file)-r.Len():])
 }
 
 func (m *marked) must(err error) {
@@ -72,7 +116,7 @@ func (m *marked) must(err error) {
 }
 
 func (m *marked) config(peers Peers) Config {
-	return Config{Dir: m.dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler), Peers: peers}
+	return Config{Dir: m.dir, Clock: m.clock, Log: slog.New(slog.DiscardHandler), Peers: peers, Find: findInJSON}
 }
 
 // start offers the file under these names; with none, it tries only once. It returns the name that was taken, and why
@@ -80,7 +124,7 @@ func (m *marked) config(peers Peers) Config {
 func (m *marked) start(nodes ...string) (taken string, err error) {
 	ctx, cancel := context.WithCancel(m.t.Context())
 	defer cancel()
-	peers := &offering{file: m.file, nodes: nodes, giveUp: cancel}
+	peers := &offering{file: m.file, nodes: nodes, tries: m.tries, giveUp: cancel}
 	cfg := m.config(peers)
 	cfg.Rebuilding = func(reason error, _ func() []Stream) {
 		m.reason = reason
@@ -93,6 +137,10 @@ func (m *marked) start(nodes ...string) (taken string, err error) {
 	if err != nil {
 		return peers.taken, err
 	}
+	if m.replays {
+		<-g.Raft.LeaderCh()
+		m.must(g.Raft.Barrier(0).Error())
+	}
 	var file bytes.Buffer
 	m.must(g.SendState("other", &file))
 	m.file = file.Bytes()
@@ -102,6 +150,7 @@ func (m *marked) start(nodes ...string) (taken string, err error) {
 func TestADifferingFileIsKeptAndReplaced(t *testing.T) {
 	t.Parallel()
 	m := newMarked(t, 0)
+	m.replays = true
 	old, err := os.ReadFile(m.dir.File(stateFile))
 	m.must(err)
 
@@ -178,5 +227,72 @@ func TestARepairedNodeMayRepairOthers(t *testing.T) {
 	second.file = first.file
 	if taken, err := second.start("repaired"); taken != "repaired" || err != nil {
 		t.Error(taken, err)
+	}
+}
+
+// hurried is a clock on which the pauses of a repair pass at once.
+type hurried struct {
+	clock.Clock
+	pauses chan time.Duration
+}
+
+func (h hurried) AfterFunc(d time.Duration, f func()) clock.Timer {
+	if d < minRebuildPause || len(h.pauses) == cap(h.pauses) {
+		return h.Clock.AfterFunc(d, f)
+	}
+	h.pauses <- d
+	return h.Clock.AfterFunc(0, f)
+}
+
+func TestAFileThatIsSentInVainIsFetchedLessAndLessOften(t *testing.T) {
+	t.Parallel()
+	m, pauses := newMarked(t, 0), make(chan time.Duration, 6)
+	m.clock, m.tries = hurried{m.clock, pauses}, cap(pauses)
+	if taken, err := m.start("odd"); taken != "" || !errors.Is(err, context.Canceled) {
+		t.Fatal(taken, err)
+	}
+	for _, seconds := range []time.Duration{1, 2, 4, 8, 15, 15} {
+		if got := <-pauses; got != seconds*time.Second {
+			t.Errorf("a pause of %s, not of %d s", got, seconds)
+		}
+	}
+}
+
+func TestARepairIsCalledOffIfTheSoundFileWasReplaced(t *testing.T) {
+	t.Parallel()
+	m := newMarked(t, 0)
+	m.withHeader(func(h *stateHeader) { h.ReceivedAt = h.Meta.Index })
+	if taken, err := m.start("sound"); taken != "" || !strings.Contains(fmt.Sprint(err), "not known to be right") {
+		t.Fatal(taken, err)
+	}
+
+	m.clock, m.tries = hurried{m.clock, make(chan time.Duration, hopelessTries-1)}, hopelessTries
+	if taken, err := m.start("sound"); taken != "" || err != nil || len(keptIn(m.dir.Path)) > 0 {
+		t.Error(taken, err, keptIn(m.dir.Path))
+	}
+}
+
+// Release 0.4 gives the file its second name before it fetches another, and leaves the mark afterwards.
+func TestARepairOfAnEarlierReleaseIsFinished(t *testing.T) {
+	t.Parallel()
+	for _, replaced := range []bool{false, true} {
+		m := newMarked(t, 0)
+		old, err := os.ReadFile(m.dir.File(stateFile))
+		m.must(err)
+		d := differing{Log: m.dir.LogID(), Entry: m.entry, Sound: []string{"sound"}, Folder: "differed-1", Replaced: replaced}
+		m.must(errors.Join(d.write(m.dir), os.Mkdir(m.dir.File(d.Folder), 0o700)))
+		kept := filepath.Join(m.dir.File(d.Folder), stateFile)
+		if replaced {
+			m.must(os.WriteFile(kept, old, 0o600))
+		} else {
+			m.must(os.Link(m.dir.File(stateFile), kept))
+		}
+
+		if taken, err := m.start("sound"); (taken == "") != replaced || err != nil {
+			t.Error(replaced, taken, err)
+		}
+		if got, err := os.ReadFile(kept); !bytes.Equal(got, old) || len(keptIn(m.dir.Path)) != 1 {
+			t.Error(replaced, err, keptIn(m.dir.Path))
+		}
 	}
 }

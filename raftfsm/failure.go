@@ -53,6 +53,20 @@ func (g *Group) Halt() {
 	go func() { _ = over.Error() }()
 }
 
+// CloseUnlessFailed is Close for a process that exits or is replaced next. It does not wait once the log has failed,
+// because raft may then never end.
+func (g *Group) CloseUnlessFailed() error {
+	closed := make(chan error, 1)
+	go func() { closed <- g.Close() }() // ended by raft, or with the process
+
+	select {
+	case err := <-closed:
+		return err
+	case <-g.log.Failed():
+		return g.log.Err()
+	}
+}
+
 // Repair checks that the disk can be written again, and rewrites what may be only in the page cache: after a failed
 // sync the kernel marks pages clean that never reached the disk. Call it on a halted group, before the process is
 // replaced. It fails as long as the disk does.

@@ -90,6 +90,7 @@ type FSM struct {
 	holdSnapshots func() bool                     // reports that no snapshot may be taken now
 	lastSnapshot  func() *marker                  // returns the current snapshot
 	damaged       func(err error)                 // the data file is damaged
+	keepOld       func() error                    // a received file is about to replace the data file
 	observing     observing
 
 	failed    chan struct{} // closed with err set

@@ -52,6 +52,8 @@ type Config struct {
 	// Rebuilding is called during Open when a data file is fetched from Peers, with the reason and a function that
 	// reports the progress. It may be nil.
 	Rebuilding func(reason error, running func() []Stream)
+	// Find reads what a result of the comparisons says about this node. It may be nil.
+	Find func(result []byte) Finding
 	// LogBytes is how much the log may grow before the next snapshot. The same amount is kept
 	// before a snapshot, for members that were away. 0 means 64 MiB.
 	LogBytes int64
@@ -85,12 +87,13 @@ type Group struct {
 	Raft  *raft.Raft
 	Proof *Proof
 
+	Soundness *Soundness
+
 	cfg     Config
 	log     *wal.Log
 	snaps   *snapshotStore
 	streams *streams
 	scrub   scrub
-	agreed  atomic.Uint64 // see stateHeader.Agreed
 	quit    chan struct{}
 	loops   sync.WaitGroup // snapshotLoop, scrubLoop and watchDisk
 }
@@ -166,6 +169,8 @@ func (g *Group) open(ctx context.Context) error {
 		return err
 	}
 	g.log.Appending = g.cfg.Appending
+	g.Soundness = newSoundness(g.cfg, g.log, g.snaps)
+	g.snaps.soundness = g.Soundness
 
 	after := g.snaps.end()
 	if err := errors.Join(g.log.Belongs(g.cfg.Dir), g.snaps.swap()); err != nil {
@@ -242,7 +247,11 @@ func (g *Group) openState() error {
 	}
 
 	g.snaps.fsm, g.snaps.log, g.log.SnapshotEnd = g.FSM, g.log, g.snaps.end
-	g.FSM.holdSnapshots, g.FSM.lastSnapshot, g.FSM.damaged = g.streams.holding, g.snaps.marker, g.noteDamage
+	g.FSM.holdSnapshots = func() bool { return g.streams.holding() || g.Soundness.IsMarked() }
+	g.FSM.lastSnapshot, g.FSM.damaged, g.FSM.keepOld = g.snaps.marker, g.noteDamage, g.snaps.keepOld
+	g.FSM.comparing.compared = func(result []byte) error {
+		return g.FSM.disk.Do(func() error { return g.Soundness.compared(result) })
+	}
 	g.FSM.observing = observing{g.cfg.Observer, g.cfg.Dir.LogID()}
 	g.FSM.reportLoaded(f.last)
 	return nil
@@ -288,12 +297,12 @@ func (g *Group) start() (err error) {
 		const soon = 50 * time.Millisecond
 		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout, c.CommitTimeout = soon, soon, soon, soon
 	} else if m, ok := peers.(transport.Member); ok {
-		t := transport.Wrap(streamed{m, g.streams, g.FSM.Applied}, transport.Config{
-			Clock: g.cfg.Clock, Term: g.log.Term, AfterSnapshot: g.snaps.afterSnapshot, Screen: g.Proof.screen,
+		t := transport.Wrap(streamed{unelectable{m, g.Soundness}, g.streams, g.FSM.Applied}, transport.Config{
+			Clock: g.cfg.Clock, Term: g.log.Term, AfterSnapshot: g.snaps.afterSnapshot, Screen: g.screen,
 			Members: func() []raft.Server { return membersOf(running.Load()) },
 			Leads: func(term uint64) bool {
 				r := running.Load() // nil: it has only just started
-				return g.log.Term() == term && (r == nil || r.State() == raft.Leader)
+				return g.log.Term() == term && !g.Soundness.resigned.Load() && (r == nil || r.State() == raft.Leader)
 			},
 		})
 		defer func() {
@@ -331,6 +340,14 @@ func (g *Group) start() (err error) {
 	}
 	running.Store(g.Raft)
 	return nil
+}
+
+// screen is transport.Config.Screen.
+func (g *Group) screen(request any) (again uint64, err error) {
+	if err := g.Soundness.screen(request); err != nil {
+		return 0, err
+	}
+	return g.Proof.screen(request)
 }
 
 // membersOf returns raft's latest configuration, without waiting. It is empty while raft has not started.

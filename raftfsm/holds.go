@@ -2,6 +2,7 @@ package raftfsm
 
 import (
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -20,10 +21,26 @@ type logHold struct {
 	lag   uint64 // in entries, when until was set
 }
 
+// unusedFor is how long a node remembers that a member has made no use of its file. It is far longer than any pause
+// between two transfers.
+const unusedFor = 5 * maxBackoff
+
+// holdFor keeps the log for a member that was sent a whole file, unless it has made no use of the one before. A member
+// that fetches a file does not say whether it has taken it, and may ask again and again. mu is held.
+func (s *streams) holdFor(peer string) {
+	now := s.clock.Now()
+	maps.DeleteFunc(s.unused, func(_ string, at time.Time) bool { return now.Sub(at) > unusedFor })
+	if _, again := s.unused[peer]; !again {
+		s.held[peer] = logHold{now.Add(heldFor), math.MaxUint64}
+	}
+	s.unused[peer] = now
+}
+
 // follows notes that a member gets entries from the log, and how many applied ones it still lacks.
 func (s *streams) follows(peer string, lag uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	delete(s.unused, peer)
 	if h, held := s.held[peer]; lag == 0 {
 		delete(s.held, peer)
 	} else if held && lag < h.lag-h.lag/10 {

@@ -48,3 +48,27 @@ func TestTheLogIsKeptWhileAReceiverCatchesUp(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLogIsNotKeptForAMemberThatMakesNoUseOfTheFile(t *testing.T) {
+	t.Parallel()
+	s := newStreams(clock.NewFake(time.UnixMilli(0)), slog.New(slog.DiscardHandler))
+	for _, c := range []struct {
+		name   string
+		before func()
+		held   bool
+	}{
+		{"it fetches the file", func() {}, true},
+		{"it fetches it again", func() {}, false},
+		{"it has taken entries since", func() { s.follows("m", 0) }, true},
+		{"it refuses raft's file", func() { s.follows("m", 0); s.took("m", false) }, false},
+		{"it accepts raft's file", func() { s.took("m", true) }, true},
+	} {
+		file := &stream{peer: "m", sending: true}
+		s.begin(file)
+		c.before()
+		s.end(file, nil)
+		if s.holding() != c.held {
+			t.Errorf("%s: the log is kept: %t", c.name, !c.held)
+		}
+	}
+}

@@ -175,7 +175,7 @@ func (p *Proof) mayRebuild(path string) error {
 		"which may be the only copy of some jobs, and rejoin the node with another data directory", l.Index, p.dir.Path)
 }
 
-// screen is transport.Config.Screen.
+// screen is the Proof's part of transport.Config.Screen.
 func (p *Proof) screen(request any) (again uint64, err error) {
 	committed := p.committed() // before the term, which is then at least that of this entry
 	switch r := request.(type) {

@@ -85,6 +85,9 @@ func (s *snapshotStore) begin(
 		Version: raft.SnapshotVersionMax, ID: "1-1-received", Index: 1, Term: 1, Configuration: one,
 		ConfigurationIndex: 1,
 	}
+	if err := s.keepOld(); err != nil {
+		return err
+	}
 	s.mu.Lock()
 	s.cur = nil // it belongs to another history
 	s.mu.Unlock()

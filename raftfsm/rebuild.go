@@ -28,20 +28,33 @@ type Peers interface {
 //	length 4, little-endian | header, JSON | a copy as storage writes it
 type stateHeader struct {
 	Meta raft.SnapshotMeta `json:"meta"`
-	// Agreed is the entry of the last comparison after which the sender is known to have had the right state.
-	Agreed uint64 `json:"agreed,omitempty"`
+
+	// The Pedigree of the file on its sender.
+	Agreed     uint64 `json:"agreed,omitempty"`
+	ReceivedAt uint64 `json:"received_at,omitempty"`
 }
 
+const maxStateHeader = 1 << 20
+
+// The pause before the members are asked again. It doubles each time that one has sent a file in vain.
 const (
-	maxStateHeader = 1 << 20
-	rebuildPause   = time.Second // before another member is asked
+	minRebuildPause = time.Second
+	maxRebuildPause = 15 * time.Second
 )
 
 // errNotYet is returned for a data file that this node cannot continue from.
 var errNotYet = errors.New("its data file does not reach this node's log yet")
 
+// sentInVain is the error of a data file that a member has begun to send, and that this node has not taken.
+type sentInVain struct{ error }
+
+func (e sentInVain) Unwrap() error { return e.error }
+
 // SendState writes this node's data file for another node, whose own file cannot be used.
 func (g *Group) SendState(node string, w io.Writer) error {
+	if g.Soundness.IsMarked() {
+		return errDiffers
+	}
 	c, meta, err := g.copyApplied()
 	if err != nil {
 		return err
@@ -53,7 +66,8 @@ func (g *Group) SendState(node string, w io.Writer) error {
 	}
 
 	g.streams.to(out.t, node)
-	b, err := json.Marshal(stateHeader{*meta, g.agreed.Load()})
+	pedigree := g.Soundness.Pedigree() // after the copy began: it must not be that of a file which was replaced before
+	b, err := json.Marshal(stateHeader{Meta: *meta, Agreed: pedigree.AgreedAt, ReceivedAt: pedigree.ReceivedAt})
 	if err != nil {
 		return err
 	}
@@ -80,11 +94,16 @@ func (g *Group) rebuild(ctx context.Context, reason error, fetch func() error) e
 		})
 	}
 
-	for last := ""; ; {
+	last, pause := "", minRebuildPause
+	for {
 		err := fetch()
 		if err == nil {
 			break
 		}
+		if errors.Is(err, errNoSoundFile) {
+			return err
+		}
+
 		waiting.last.Store(&err)
 		if ctx.Err() != nil {
 			return fmt.Errorf("%w; no other node supplied a replacement: %w", reason, errors.Join(ctx.Err(), err))
@@ -93,7 +112,12 @@ func (g *Group) rebuild(ctx context.Context, reason error, fetch func() error) e
 			last = err.Error()
 			g.cfg.Log.Warn("no data file from another node yet", "reason", err)
 		}
-		clock.Sleep(g.cfg.Clock, rebuildPause, ctx.Done())
+
+		if _, sent := errors.AsType[sentInVain](err); !sent {
+			pause = minRebuildPause
+		}
+		clock.Sleep(g.cfg.Clock, pause, ctx.Done())
+		pause = min(2*pause, maxRebuildPause)
 	}
 
 	if err := os.Remove(g.cfg.Dir.File(damagedFile)); err != nil && !errors.Is(err, os.ErrNotExist) {
@@ -138,18 +162,27 @@ func (g *Group) headStart(ctx context.Context) {
 
 // fetch takes the data file of the first member whose header passes check, and from which this node can continue.
 func (g *Group) fetch(ctx context.Context, check func(node string, h *stateHeader) error) error {
+	if g.snaps.received() != "" { // the last try has failed only at the swap
+		return g.snaps.swap()
+	}
+
 	return g.cfg.Peers.Fetch(ctx, func(node string, r io.Reader) error {
 		h, err := readStateHeader(r)
 		if err != nil {
 			return err
 		}
-		if err := check(node, h); err != nil {
-			return err
+
+		err = check(node, h)
+		if err == nil {
+			err = g.reaches(&h.Meta)
 		}
-		if err := g.reaches(&h.Meta); err != nil {
-			return err
+		if err == nil {
+			err = g.swapIn(node, h, r)
 		}
-		return g.swapIn(node, &h.Meta, r)
+		if err != nil {
+			return sentInVain{err}
+		}
+		return nil
 	})
 }
 
@@ -157,8 +190,8 @@ func (g *Group) fetch(ctx context.Context, check func(node string, h *stateHeade
 func anyFile(string, *stateHeader) error { return nil }
 
 // swapIn stores the copy that follows a header, and makes it the data file.
-func (g *Group) swapIn(node string, meta *raft.SnapshotMeta, r io.Reader) error {
-	m := marker{Meta: *meta, Received: receivedName()}
+func (g *Group) swapIn(node string, h *stateHeader, r io.Reader) error {
+	m := marker{Meta: h.Meta, Received: receivedName(), Pedigree: Pedigree{AgreedAt: h.Agreed}, fetched: true}
 	m.Meta.ID += "-received"
 	in, err := g.streams.receive(g.snaps.path(m.Received))
 	if err != nil {
@@ -166,8 +199,8 @@ func (g *Group) swapIn(node string, meta *raft.SnapshotMeta, r io.Reader) error 
 	}
 
 	g.streams.setPeer(in.t, node)
-	n, err := io.Copy(in, io.LimitReader(r, meta.Size))
-	if err == nil && n != meta.Size {
+	n, err := io.Copy(in, io.LimitReader(r, h.Meta.Size))
+	if err == nil && n != h.Meta.Size {
 		err = io.ErrUnexpectedEOF
 	}
 	if err == nil {
@@ -182,15 +215,12 @@ func (g *Group) swapIn(node string, meta *raft.SnapshotMeta, r io.Reader) error 
 // reaches checks that this node can continue from another node's data file. The file must end after this node's log, or
 // at an entry that the log has with the same term. Later entries of the log stay, because other nodes may rely on them.
 func (g *Group) reaches(meta *raft.SnapshotMeta) error {
-	first, last, err := g.log.Indexes()
-	if err != nil {
+	if err := g.checkNoGap(meta); err != nil {
 		return err
 	}
-	if end := g.snaps.end(); meta.Index < end {
-		return fmt.Errorf("%w: it ends at entry %d, and the last snapshot here at %d", errNotYet, meta.Index, end)
-	}
-	if meta.Index > last {
-		return nil
+	first, last, err := g.log.Indexes()
+	if err != nil || meta.Index > last {
+		return err
 	}
 
 	if meta.Index >= first {
@@ -203,6 +233,18 @@ func (g *Group) reaches(meta *raft.SnapshotMeta) error {
 		}
 	}
 	return fmt.Errorf("%w: it ends at entry %d, and the log at %d", errNotYet, meta.Index, last)
+}
+
+// checkNoGap fails for a data file that ends before this node's snapshot, unless the log has all entries in between.
+func (g *Group) checkNoGap(meta *raft.SnapshotMeta) error {
+	m := g.snaps.marker()
+	if m == nil || meta.Index >= m.Meta.Index {
+		return nil
+	}
+	if g.log.TermOf(meta.Index) != 0 && g.log.TermOf(m.Meta.Index) == m.Meta.Term {
+		return nil
+	}
+	return fmt.Errorf("%w: it ends at entry %d, and the last snapshot here at %d", errNotYet, meta.Index, m.Meta.Index)
 }
 
 func readStateHeader(r io.Reader) (*stateHeader, error) {

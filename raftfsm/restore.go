@@ -22,6 +22,7 @@ type contents struct {
 	epoch              []byte
 	configuration      raft.Configuration
 	configurationIndex uint64 // 0: none
+	comparison         []byte // the last result; nil: none
 }
 
 // viewer is a store, or a copy.
@@ -33,6 +34,7 @@ func holds(v viewer) (c contents, err error) {
 	err = v.View(func(tx *storage.Tx) error {
 		m := readMeta(tx)
 		c.index, c.term, c.epoch = m.number(keyApplied), m.number(keyTerm), bytes.Clone(m.bytes(keyEpoch))
+		c.comparison = bytes.Clone(m.bytes(keyComparison))
 		if index, conf := m.number(keyConfIdx), m.bytes(keyConf); len(conf) > 0 {
 			c.configuration, c.configurationIndex = raft.DecodeConfiguration(conf), index // copies
 		}
@@ -119,6 +121,11 @@ func (f *FSM) swap(path string) error {
 	}
 	if err := f.store.Rollback(); err != nil {
 		return fmt.Errorf("drop the open transaction: %w", err)
+	}
+	if f.keepOld != nil {
+		if err := f.keepOld(); err != nil {
+			return err
+		}
 	}
 	if err := replace(path, f.store.Path()); err != nil {
 		return fmt.Errorf("swap in the received data file: %w", err)

@@ -371,7 +371,7 @@ func TestWhatAStartFinds(t *testing.T) {
 // log holds: behind its end, or at an entry that is the same.
 func TestTheFileThatIsFetchedReachesTheLog(t *testing.T) {
 	t.Parallel()
-	g := &Group{snaps: &snapshotStore{cur: &marker{Meta: raft.SnapshotMeta{Index: 12}}}}
+	g := &Group{snaps: &snapshotStore{cur: &marker{Meta: raft.SnapshotMeta{Index: 12, Term: 1}}}}
 	g.log = logIn(t, t.TempDir())
 	defer func() { _ = g.log.Close() }()
 	for i := uint64(10); i <= 20; i++ {
@@ -391,12 +391,18 @@ func TestTheFileThatIsFetchedReachesTheLog(t *testing.T) {
 		{13, 1, true},
 		{20, 3, false},
 		{17, 1, false}, // an entry that another leader had there
-		{11, 1, false},
+		{11, 1, true},  // below the snapshot, and the log has the entries from there
+		{11, 2, false},
 		{9, 1, false}, // below the snapshot, and below the log
 	} {
 		if err := g.reaches(&raft.SnapshotMeta{Index: c.index, Term: c.term}); (err == nil) != c.want ||
 			err != nil && !errors.Is(err, errNotYet) {
 			t.Errorf("entry %d of term %d: %v", c.index, c.term, err)
 		}
+	}
+
+	g.snaps.cur.Meta = raft.SnapshotMeta{Index: 30, Term: 2} // received, and the log is not emptied yet
+	if err := g.reaches(&raft.SnapshotMeta{Index: 20, Term: 2}); !errors.Is(err, errNotYet) {
+		t.Error("the entries 21 to 30 would be lost:", err)
 	}
 }

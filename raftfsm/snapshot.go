@@ -36,6 +36,12 @@ type marker struct {
 	FSMIndex uint64 `json:"fsm_index"`
 	// Received names the file that came from another node, until it is swapped in.
 	Received string `json:"received,omitempty"`
+	// KeptIn names the folder to which the old data file moves at that swap. If it is "", the old file is dropped.
+	KeptIn string `json:"kept_in,omitempty"`
+	// Pedigree is that of the last received file. Later markers carry it on.
+	Pedigree Pedigree `json:"pedigree,omitzero"`
+
+	fetched bool // the file has come before raft runs, so it may end before the last snapshot
 }
 
 // snapshotStore implements raft.SnapshotStore with one marker, and the data file behind it.
@@ -46,6 +52,7 @@ type snapshotStore struct {
 	streams *streams
 
 	mayInstall func(path string) error // fails if a received file must not replace the data; may be nil
+	soundness  *Soundness              // nil: the node does not run
 
 	mu  sync.Mutex // guards cur; held across the marker's fsync, only by raft's snapshot and main goroutines
 	cur *marker
@@ -76,6 +83,25 @@ func (s *snapshotStore) marker() *marker {
 	return s.cur
 }
 
+func (s *snapshotStore) pedigree() Pedigree {
+	if m := s.marker(); m != nil {
+		return m.Pedigree
+	}
+	return Pedigree{}
+}
+
+// keepOld moves the data file aside, if a received one that asks for that is about to replace it.
+func (s *snapshotStore) keepOld() error {
+	m := s.marker()
+	if s.received() == "" || m.KeptIn == "" {
+		return nil
+	}
+	if err := keepDataFile(s.dir, m.KeptIn); err != nil {
+		return fmt.Errorf("keep the old data file: %w", err)
+	}
+	return nil
+}
+
 // received returns the path of a received file that is not swapped in yet, "" for none.
 func (s *snapshotStore) received() string {
 	m := s.marker()
@@ -92,6 +118,9 @@ func (s *snapshotStore) received() string {
 // swap renames a received file to the data file, if a crash came before Restore did that. It also
 // removes partly received files.
 func (s *snapshotStore) swap() error {
+	if err := s.keepOld(); err != nil {
+		return err
+	}
 	if path := s.received(); path != "" {
 		if err := replace(path, s.path(stateFile)); err != nil {
 			return fmt.Errorf("swap in the received data file: %w", err)
@@ -145,6 +174,9 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 		}
 		return &meta, &receivedFile{f}, nil
 	}
+	if s.soundness != nil && s.soundness.IsMarked() {
+		return nil, nil, errDiffers
+	}
 
 	c, meta, err := s.copy()
 	if err != nil {
@@ -185,17 +217,20 @@ func (s *snapshotStore) copy() (*storage.Copy, *raft.SnapshotMeta, error) {
 }
 
 func (s *snapshotStore) publish(m *marker) error {
-	b, err := json.Marshal(m)
-	if err != nil {
-		return err
-	}
-
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	// raft may choose the index of a snapshot, and then install a received one that replaces the
 	// state. The late marker of the first snapshot would move the node back.
-	if s.cur != nil && m.Meta.Index < s.cur.Meta.Index {
+	if s.cur != nil && m.Meta.Index < s.cur.Meta.Index && !m.fetched {
 		return fmt.Errorf("%w: %d, and %d", ErrStaleSnapshot, m.Meta.Index, s.cur.Meta.Index)
+	}
+	if s.cur != nil && m.Received == "" {
+		m.Pedigree = s.cur.Pedigree
+	}
+
+	b, err := json.Marshal(m)
+	if err != nil {
+		return err
 	}
 	if err := datadir.WriteFile(s.path(snapshotFile), append(b, '\n')); err != nil {
 		return fmt.Errorf("write the snapshot's marker: %w", err)
@@ -325,6 +360,11 @@ func (s *snapshotStore) take(in *incoming, m *marker) error {
 
 	if s.mayInstall != nil {
 		if err := s.mayInstall(s.path(m.Received)); err != nil {
+			return err
+		}
+	}
+	if s.soundness != nil {
+		if err := s.soundness.admit(m, h.comparison); err != nil {
 			return err
 		}
 	}

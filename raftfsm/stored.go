@@ -92,7 +92,7 @@ func (f *FSM) load() error {
 	f.level.Store(max(m.number(keyLevel), 1)) // no level is stored until it is first raised
 	f.history = m.history()
 	epoch := m.bytes(keyEpoch)
-	f.comparing.load(m.bytes(keyComparison), f.applied.index)
+	f.comparing.load(m.bytes(keyComparison))
 	if m.err != nil {
 		return m.err
 	}

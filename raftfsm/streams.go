@@ -6,7 +6,6 @@ import (
 	"io"
 	"log/slog"
 	"maps"
-	"math"
 	"net"
 	"path/filepath"
 	"slices"
@@ -46,9 +45,10 @@ type streams struct {
 
 	mu       sync.Mutex // guards the rest
 	active   []*stream
-	held     map[string]logHold // the log is kept for members that got a whole file
-	backoff  map[string]backoff // members that did not accept the last file
-	sent     uint64             // whole streams, since the start
+	held     map[string]logHold   // the log is kept for members that got a whole file
+	unused   map[string]time.Time // when a member got a file, if it has taken no entry since
+	backoff  map[string]backoff   // members that did not accept the last file
+	sent     uint64               // whole streams, since the start
 	received uint64
 }
 
@@ -62,7 +62,9 @@ type stream struct {
 }
 
 func newStreams(c clock.Clock, log *slog.Logger) *streams {
-	return &streams{clock: c, log: log, held: map[string]logHold{}, backoff: map[string]backoff{}}
+	return &streams{
+		clock: c, log: log, held: map[string]logHold{}, unused: map[string]time.Time{}, backoff: map[string]backoff{},
+	}
 }
 
 // backoff is the pause for a member that did not accept the data file. Its disk may be full, and the file may be large.
@@ -98,10 +100,12 @@ func (s *streams) took(peer string, ok bool) {
 	defer s.mu.Unlock()
 	if ok {
 		delete(s.backoff, peer)
+		delete(s.unused, peer)
 		return
 	}
 
 	now := s.clock.Now()
+	s.unused[peer] = now
 	maps.DeleteFunc(s.backoff, func(_ string, v backoff) bool { return now.Sub(v.failed) > forgetBackoff })
 	v := s.backoff[peer]
 	v.failed = now
@@ -135,11 +139,14 @@ func (s *streams) end(t *stream, err error) {
 		return
 	}
 	s.active = slices.Delete(s.active, i, i+1)
+	if t.sending {
+		delete(s.held, t.peer) // it had no use for the entries after an earlier file
+	}
 	switch { // a node that got only part of a file needs a whole file again, not entries
 	case err == nil && t.sending:
 		s.sent++
 		if t.peer != "" {
-			s.held[t.peer] = logHold{s.clock.Now().Add(heldFor), math.MaxUint64}
+			s.holdFor(t.peer)
 		}
 	case err == nil:
 		s.received++

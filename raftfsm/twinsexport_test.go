@@ -59,6 +59,6 @@ func (f *FSM) WriteBackup(w io.Writer) error {
 func (f *FSM) Rebase() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.comparing.load(nil, 0) // rebase deletes the result only from the file, which its caller closes
+	f.comparing.load(nil) // rebase deletes the result only from the file, which its caller closes
 	return f.rebase()
 }

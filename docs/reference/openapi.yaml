@@ -4045,7 +4045,8 @@ components:
         advice: {type: string, description: what to do about it}
     ComparedMember:
       type: object
-      required: [id, name, version, verdict, entry, hash, parts, differed_at, voter, agreed_entry, kept_files]
+      required: [id, name, version, verdict, entry, hash, parts, differed_at, voter, agreed_entry, kept_files,
+        received_entry, replaced]
       properties:
         id: {type: string}
         name: {type: string}
@@ -4067,6 +4068,12 @@ components:
         voter: {type: boolean}
         agreed_entry: {type: integer, description: 'at which it last agreed; 0: it never has'}
         kept_files: {type: integer, description: data files that it kept from repairs when it last took part}
+        received_entry:
+          type: integer
+          description: 'at which it last got the data file of another node; 0: it never has'
+        replaced:
+          type: boolean
+          description: it got such a file while the states were undecided, so the next request to trust it is declined
     Scrub:
       type: object
       required: [running, runs, bytes, last_end_at]

@@ -8,9 +8,13 @@ func (h *heartbeats) passes(rpc raft.RPC) bool {
 		return true
 	}
 	again, err := h.screen(rpc.Command)
-	a, isAppend := rpc.Command.(*raft.AppendEntriesRequest)
-	if !isAppend || (again == 0 && err == nil) {
+	if again == 0 && err == nil {
 		return true
+	}
+	a, isAppend := rpc.Command.(*raft.AppendEntriesRequest)
+	if !isAppend {
+		rpc.Respond(nil, err)
+		return false
 	}
 
 	// The leader goes back to the entry after LastLog. What it has counted for a commit stays counted.

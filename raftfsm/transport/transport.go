@@ -27,8 +27,8 @@ type Config struct {
 
 	// AfterSnapshot returns an append without the part that only this node's snapshot holds.
 	AfterSnapshot func(*raft.AppendEntriesRequest) *raft.AppendEntriesRequest
-	// Screen sees each request but a heartbeat before raft does. It may refuse an append with an error, or with the
-	// index of an earlier entry, from which the leader then sends its log again. It may be nil.
+	// Screen sees each request but a heartbeat before raft does. It may refuse any with an error, and an append also
+	// with the index of an earlier entry, from which the leader then sends its log again. It may be nil.
 	Screen func(request any) (again uint64, err error)
 }
 

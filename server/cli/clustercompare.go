@@ -27,21 +27,26 @@ node reads at most 64 MiB a second. The cluster also compares by itself: at [clu
 compare_every, after an upgrade, and when a voter returns that has missed a comparison.
 All of that needs feature level 3.
 
-A node that differs from a majority of the voters repairs itself. It lets its running jobs
-and pages end, restarts, and fetches the data file of a node that is known to be right. It
+A node that differs from a majority of the voters repairs itself. It stops leading, lets its
+running jobs and pages end, restarts, and fetches a data file that is known to be right. It
 does not serve meanwhile. The difference is reported until a later comparison shows that it
-is over. To call a repair off, stop the node and delete state.db.differs in its directory.
+is over.
 
 Without such a majority nothing is replaced, even if one forms later: its members may only
 have copied each other. Look at the jobs on each node, and name the right one with --trust.
 All that differ from it then repair themselves at once, so the cluster accepts nothing
-until a majority is back.
+until a majority is back. A node that falls far behind gets the leader's data file, and with
+it the leader's state. If you name such a node, compare says so once, and decides nothing.
+
+A repair waits while the nodes with the right state are down. If they cannot return, call it
+off: stop the node, delete state.db.differs in its directory, and start it again.
 
 The old data file may have accepted jobs that the cluster lacks, above all if its node has
-led. So the node keeps it in a folder "differed-..." of its data directory, until you delete
-that. With three of them, the next repair waits for you. To look for jobs, move the folder
-elsewhere and serve it alone, from an empty directory so that no worker starts. What recover
-says about the other members does not apply here: leave them running.
+led. So a node whose file is replaced while states differ keeps it in a folder "differed-..."
+of its data directory, until you delete that. With three of them, the node waits for you
+before it takes another file. To look for jobs, move the folder elsewhere and serve it alone,
+from an empty directory so that no worker starts. What recover says about the other members
+does not apply here: leave them running.
 
   pogod cluster recover --data FOLDER --yes
   cd "$(mktemp -d)"

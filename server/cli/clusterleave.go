@@ -28,11 +28,15 @@ With NODE, the id of a dead node, leave removes that node instead. If the node c
 back, it learns that it was removed, and exits.
 
 leave is always refused for the last voter, and for any voter unless a majority of the
-remaining ones is up. Without --force it is also refused in two cases:
+remaining ones is up. Without --force it is also refused in three cases:
 
 - NODE is up. Ask that node itself, or its running jobs lose their attempt.
 - A voter removes itself while another is down, and one more failure would then stop the
   cluster. Remove the dead voter first.
+- The nodes' states differ, and no other voter is known to have the right one.
+
+A node that repairs its state can leave until it restarts. While it fetches a data file,
+run leave with its id on another node.
 
 One of three voters that are all up may leave without --force, although the other two
 then cannot survive a failure. On a terminal, leave asks for confirmation.`,
@@ -60,7 +64,7 @@ then cannot survive a failure. On a terminal, leave asks for confirmation.`,
 	})
 
 	cmd.Args = oneNode
-	cmd.Flags().BoolVar(&force, "force", false, "even if NODE is up, or a dead voter leaves no failure to spare")
+	cmd.Flags().BoolVar(&force, "force", false, "also in the three cases above")
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	return cmd
 }

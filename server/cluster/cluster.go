@@ -73,7 +73,7 @@ type Config struct {
 	Log      *slog.Logger
 }
 
-// Services handle the cluster's messages. All except SendState must be set.
+// Services handle the cluster's messages. All except SendState and Differs must be set.
 type Services struct {
 	Raft    Raft
 	Leader  Leader
@@ -107,6 +107,8 @@ type Services struct {
 	Compare func(after uint64, trusted string)
 	// Digest says how far this node is with hashing its state at an entry. It does not wait.
 	Digest func(entry uint64) []byte
+	// Differs reports whether a member's state was last found to differ, so that another should lead. It does not wait.
+	Differs func(node string) bool
 }
 
 // Cluster is this node's port to the others. It implements proposer.Submitter.

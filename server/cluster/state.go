@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -28,10 +29,31 @@ func (c *Cluster) Fetch(ctx context.Context, take func(node string, r io.Reader)
 			return nil
 		}
 		if !errors.Is(one, errSelf) {
+			c.askIfRemoved(p)
 			err = fmt.Errorf("%w; at %s: %w", err, p.Address, one)
 		}
 	}
 	return err
+}
+
+// askIfRemoved learns from a member's hello whether this node was removed, because it would then wait for a data file
+// for ever. It announces the lowest feature level, so that the level does not rise for a node that does not serve.
+func (c *Cluster) askIfRemoved(p identity.Peer) {
+	k, err := c.dial(p.Address, p.ID, identity.ProtoPeer, dialFor)
+	if err != nil {
+		return
+	}
+	defer func() { _ = k.Close() }()
+
+	h, err := greet(k, bufio.NewReader(paced{k}), hello{level: 1}, true)
+	if err != nil || k.credential != "" {
+		return
+	}
+	for _, known := range h.table {
+		if known.ID == c.cfg.Identity.Node && known.Version == removed {
+			c.table.learn(known)
+		}
+	}
 }
 
 // othersAndSeeds returns the known nodes but this one and the addresses of [cluster] join, the likeliest first.

@@ -122,7 +122,7 @@ func (c *Cluster) yield(servers []raft.Server) {
 }
 
 // successor chooses the next leader: the node with that id if it can lead. For "" it takes the voter that is up and has
-// applied the most, and prefers voters with free disk space.
+// applied the most. See isBetterSuccessor.
 func (c *Cluster) successor(node string, servers []raft.Server) (string, error) {
 	own, now := c.services.Applied(), c.cfg.Clock.Now()
 	c.mu.Lock()
@@ -142,8 +142,7 @@ func (c *Cluster) successor(node string, servers []raft.Server) (string, error) 
 			stuck = id
 			continue
 		}
-		b := c.peers[best]
-		if best == "" || b.lowSpace && !p.lowSpace || b.lowSpace == p.lowSpace && p.applied > b.applied {
+		if best == "" || c.isBetterSuccessor(p, c.peers[best]) {
 			best = id
 		}
 	}
@@ -162,4 +161,15 @@ func (c *Cluster) successor(node string, servers []raft.Server) (string, error) 
 		return "", declined("node %s has no vote, so it cannot lead", node)
 	}
 	return "", declined("node %s is down or lags behind the log, so it cannot lead now", node)
+}
+
+// isBetterSuccessor prefers a voter whose state is not known to differ, and then one with free disk space. mu is held.
+func (c *Cluster) isBetterSuccessor(p, other *peer) bool {
+	if differs := c.services.Differs; differs != nil && differs(p.id) != differs(other.id) {
+		return differs(other.id)
+	}
+	if p.lowSpace != other.lowSpace {
+		return other.lowSpace
+	}
+	return p.applied > other.applied
 }

@@ -18,7 +18,6 @@ import (
 type State interface {
 	Digest(entry uint64) (raftfsm.Digest, error)
 	Comparison() []byte
-	LoadedAt() uint64
 	Level() uint64
 	Now() int64
 }
@@ -39,11 +38,10 @@ type Peers interface {
 	Digest(ctx context.Context, node string, entry uint64) ([]byte, error)
 }
 
-// File is the part of *raftfsm.Group that looks after the data file.
-type File interface {
-	MarkDiffering(entry uint64, sound []string) error
-	NoteAgreed(entry uint64)
-	KeptFiles() []string
+// Soundness is the part of *raftfsm.Soundness that a Comparer needs.
+type Soundness interface {
+	IsMarked() bool
+	Pedigree() raftfsm.Pedigree
 }
 
 // Peer is a member of the cluster, as this node sees it now.
@@ -61,20 +59,20 @@ type Config struct {
 	Peers   Peers
 	Members func() []Peer        // sorted by id, with this node
 	Every   func() time.Duration // the time between two comparisons
-	File    File
 	Log     *slog.Logger
+
+	Soundness Soundness
+	KeptFiles func() []string // the data files that this node has kept
 }
 
 // Comparer is one node's part in comparing states.
 type Comparer struct {
 	cfg     Config
 	request atomic.Pointer[request] // the latest that has come to this node; those who ask repeat theirs
-	differs chan struct{}
-	stopped chan struct{} // closed when Run has returned
+	stopped chan struct{}           // closed when Run has returned
 
-	due      due    // only Run uses it
-	logged   string // the problem that the log has told of; likewise
-	unmarked uint64 // the entry of the result for which the mark has failed; likewise
+	due    due    // only Run uses it
+	logged string // the problem that the log has told of; likewise
 
 	mu      sync.Mutex // guards the rest
 	stored  []byte
@@ -86,10 +84,7 @@ const lookEvery = 250 * time.Millisecond
 
 // New returns a Comparer, which does nothing by itself until Run.
 func New(cfg Config) *Comparer {
-	return &Comparer{
-		cfg: cfg, due: due{file: cfg.File, level: cfg.State.Level()},
-		differs: make(chan struct{}), stopped: make(chan struct{}),
-	}
+	return &Comparer{cfg: cfg, due: due{keptFiles: cfg.KeptFiles, level: cfg.State.Level()}, stopped: make(chan struct{})}
 }
 
 // Last returns what the comparisons have shown, as far as this node has applied the log. It is nil before the first.
@@ -98,29 +93,17 @@ func (c *Comparer) Last() *Result {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if stored := c.cfg.State.Comparison(); !bytes.Equal(stored, c.stored) {
-		c.stored, c.decoded = stored, &Result{}
-		if json.Unmarshal(stored, c.decoded) != nil {
-			c.decoded = nil // the next comparison replaces it
-		}
+		c.stored, c.decoded = stored, decode(stored)
 	}
 	return c.decoded
 }
 
-// Differs is closed when this node's state differs from the majority's, and its data file is marked. The node must
-// then stop, and start again.
-func (c *Comparer) Differs() <-chan struct{} { return c.differs }
-
-// Run compares when that is due or requested, and acts on the results. It returns when ctx ends, or Differs is closed.
+// Run compares when that is due or requested, and logs what is found. It returns when ctx ends.
 func (c *Comparer) Run(ctx context.Context) {
 	defer close(c.stopped)
 	for ticks := time.Tick(lookEvery); wake.Wait(ctx, ticks); {
 		last := c.Last()
 		c.logProblem(last)
-		c.cfg.File.NoteAgreed(last.member(c.cfg.Node).AgreedEntry)
-		if c.markIfDiffering(last) {
-			close(c.differs)
-			return
-		}
 		if err := c.compareIfDue(ctx, last); err != nil && ctx.Err() == nil {
 			c.cfg.Log.Debug("the states were not compared", "error", err)
 		}
@@ -137,30 +120,6 @@ func (c *Comparer) logProblem(last *Result) {
 		c.cfg.Log.Error(what+": "+advice, "entry", last.Entry)
 		c.logged = what
 	}
-}
-
-// markIfDiffering reports whether it has marked the data file. A file that was loaded after the comparison may be
-// another one, so it waits for the next.
-func (c *Comparer) markIfDiffering(last *Result) bool {
-	own := last.member(c.cfg.Node)
-	if own.Verdict != Differs || own.Entry <= c.cfg.State.LoadedAt() {
-		return false
-	}
-
-	var sound []string
-	for _, m := range last.Members {
-		if m.AgreedEntry >= own.Entry && !m.IsOpen() {
-			sound = append(sound, m.ID)
-		}
-	}
-	if err := c.cfg.File.MarkDiffering(own.Entry, sound); err != nil {
-		if c.unmarked != own.Entry {
-			c.cfg.Log.Error("this node cannot mark its data file to be replaced, and keeps trying", "error", err)
-		}
-		c.unmarked = own.Entry
-		return false
-	}
-	return true
 }
 
 func (c *Comparer) compareIfDue(ctx context.Context, last *Result) error {

@@ -40,7 +40,7 @@ func TestTheOddMemberRepairsItselfOnce(t *testing.T) {
 		if got := w.repairing(); got != "bw" || !slices.Equal(w.members["b"].marked, []string{"a", "c"}) {
 			w.t.Errorf("%q repair themselves, and b fetches from %q", got, w.members["b"].marked)
 		}
-		if a, b := w.members["a"].agreed, w.members["b"].agreed; a != r.Entry || b != 0 {
+		if a, b := w.members["a"].Pedigree().AgreedAt, w.members["b"].Pedigree().AgreedAt; a != r.Entry || b != 0 {
 			w.t.Errorf("a has agreed at %d, and b at %d", a, b)
 		}
 
@@ -156,10 +156,75 @@ func TestCopiesDecideNothing(t *testing.T) {
 			w.t.Error(what)
 		}
 		w.start("c", "1")
-		w.shows("b", "", Undecided, Undecided, Undecided, Undecided)
+		w.start("a", "1") // its repair is called off
+		r := w.shows("b", "", Differs, Agrees, Differs, Differs)
+		if !r.IsOnlySoundVoter("b") || r.IsOnlySoundVoter("a") {
+			w.t.Error(r.soundVoters())
+		}
 
-		w.change(func() { w.members["b"].state = state("x") })
-		w.shows("b", "", Agrees, Agrees, Agrees, Agrees)
+		for _, id := range []string{"a", "c", "w"} {
+			w.copyFile("b", id)
+			w.start(id, "1")
+		}
+		if w.shows("b", "", Agrees, Agrees, Agrees, Agrees).IsOnlySoundVoter("b") {
+			w.t.Error("after the repair")
+		}
+	})
+}
+
+// threeStates begins with a difference that only the operator can decide.
+func (w *world) threeStates() {
+	w.change(func() { w.members["b"].state, w.members["c"].state = state("y"), state("z") })
+	w.shows("a", "", Undecided, Undecided, Undecided, Undecided)
+}
+
+func TestANodeWithAnotherFileIsNoLongerTheTrustedOne(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.threeStates()
+		w.shows("a", "c", Differs, Differs, Agrees, Differs)
+		w.copyFile("a", "c")
+		w.start("a", "1")
+		w.start("b", "1")
+		w.shows("a", "", Undecided, Undecided, Undecided, Differs)
+	})
+}
+
+func TestTheOperatorIsToldOnceThatTheNamedFileWasReplaced(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.threeStates()
+		w.copyFile("a", "c")
+		w.shows("a", "", Undecided, Undecided, Undecided, Undecided)
+
+		r := w.shows("a", "c", Undecided, Undecided, Undecided, Undecided)
+		if _, advice := r.Problem(); !strings.Contains(advice, "node name-c was not trusted") {
+			w.t.Error(advice)
+		}
+		w.shows("a", "c", Agrees, Differs, Agrees, Agrees)
+	})
+}
+
+// Each would wait for the other's file.
+func TestAStateThatIsBeingReplacedCannotBeTrusted(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.threeStates()
+		w.shows("a", "a", Agrees, Differs, Differs, Agrees)
+		w.shows("a", "b", Unchecked, Differs, Differs, Unchecked)
+		if got := w.repairing(); got != "bc" {
+			w.t.Errorf("%q repair themselves", got)
+		}
+	})
+}
+
+func TestOnlyTheResultThatFindsADifferenceBeginsARepair(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.change(func() { w.members["b"].state = state("y") })
+		w.shows("a", "", Agrees, Differs, Agrees, Agrees)
+		w.shows("a", "", Agrees, Differs, Agrees, Agrees)
+
+		stored := w.members["a"].Comparison()
+		if b, c := Find(stored, "b"), Find(stored, "c"); b.DiffersAt != 0 || !b.Disputed || !c.Open || c.Disputed {
+			w.t.Errorf("%+v, %+v", b, c)
+		}
 	})
 }
 

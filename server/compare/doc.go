@@ -6,9 +6,10 @@
 //     commit while it applies later entries (raftfsm/compare.go).
 //  2. The leader asks each member for its digest (gather.go). Digests do not travel in batches, because a member that
 //     differs may not agree on whose session is live.
-//  3. The state of more than half of the voters is right (judge.go). The leader writes the Result to the log, so it
+//  3. The state of more than half of the voters is right (right.go). The leader writes the Result to the log, so it
 //     outlasts a leader, and every node can tell of it.
-//  4. A member that differs stops, keeps its data file aside, and fetches another (raftfsm/differing.go).
+//  4. Each member reads its own part of that result (finding.go). One that differs stops, fetches another data file,
+//     and keeps its own aside. raftfsm/DESIGN.md describes that repair.
 //
 // A difference that no majority decides stays undecided until the operator does, or all voters agree.
 //

@@ -19,7 +19,7 @@ const (
 
 // due decides when the states are compared.
 type due struct {
-	file       File
+	keptFiles  func() []string
 	level      uint64    // the cluster's at the last look
 	doubtSince time.Time // zero: there is no reason to compare
 	counted    time.Time // when the kept files were last counted
@@ -62,7 +62,7 @@ func (d *due) hasLostKeptFiles(s *sight) bool {
 	}
 	if time.Since(d.counted) >= min(countKeptEvery, s.pause()) {
 		d.counted = time.Now()
-		d.keepsNone = len(d.file.KeptFiles()) == 0
+		d.keepsNone = len(d.keptFiles()) == 0
 	}
 	return d.keepsNone
 }

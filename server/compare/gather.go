@@ -26,7 +26,8 @@ type progress struct {
 	Hashing bool           `json:"hashing"` // it has, and works on the digest
 	Digest  raftfsm.Digest `json:"digest"`  // null without one
 
-	KeptFiles int `json:"kept_files"`
+	KeptFiles int               `json:"kept_files"`
+	Pedigree  *raftfsm.Pedigree `json:"pedigree"` // of its data file; release 0.4 gives none
 }
 
 // Progress returns how far this node is with hashing its state at an entry, for Peers.Digest on the leader.
@@ -37,7 +38,13 @@ func (c *Comparer) Progress(entry uint64) []byte {
 		Behind: errors.Is(err, raftfsm.ErrNotApplied), Hashing: errors.Is(err, raftfsm.ErrHashing),
 	}
 	if !p.Behind && !p.Hashing { // the leader uses only the last answer
-		p.KeptFiles = len(c.cfg.File.KeptFiles())
+		p.KeptFiles = len(c.cfg.KeptFiles())
+		p.Pedigree = new(c.cfg.Soundness.Pedigree())
+
+		// A state that is being replaced must not become the right one: all others would wait for it.
+		if c.cfg.Soundness.IsMarked() || p.Pedigree.ReceivedAt >= entry {
+			p.Digest = nil
+		}
 	}
 
 	body, _ := json.Marshal(p) // it has only plain values

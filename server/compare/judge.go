@@ -30,7 +30,7 @@ func (t *testimony) hash() string {
 
 // judge fills in what the members' digests show. before is the result until now, or nil.
 func (r *Result) judge(all []testimony, before *Result) {
-	right := rightDigest(all, before, r.Trusted)
+	right := (&court{all: all, before: before, open: before.openEntry()}).rightDigest(r.Trusted)
 	var given []raftfsm.Digest
 	for _, t := range all {
 		if t.Digest != nil {
@@ -42,6 +42,7 @@ func (r *Result) judge(all []testimony, before *Result) {
 	for _, t := range all {
 		m := before.member(t.ID)
 		m.learn(t)
+		m.Replaced = right == nil && before.wasReplaced(t)
 		switch {
 		case t.Digest == nil, right == nil && len(disputed) == 0:
 			m.leaveOut(right != nil)
@@ -73,6 +74,9 @@ func (m *Member) learn(t testimony) {
 	if t.Version != "" {
 		m.Version, m.KeptFiles = t.Version, t.KeptFiles
 	}
+	if t.Pedigree != nil {
+		m.ReceivedEntry = t.Pedigree.ReceivedAt
+	}
 }
 
 // find notes a verdict of the comparison r.
@@ -94,35 +98,6 @@ func (m *Member) leaveOut(decided bool) {
 	}
 	m.Verdict, m.Parts = Unchecked, []string{}
 	m.Entry, m.Hash = 0, ""
-}
-
-// rightDigest returns that of more than half of the voters, or else that of the trusted voter, or else nil.
-//
-// Data files are copied between members, so an odd state could multiply until it has the majority. While a difference
-// is open, a majority therefore counts only if it is all voters, or has one that agreed when the difference was found.
-func rightDigest(all []testimony, before *Result, trusted string) (right raftfsm.Digest) {
-	voters := slices.DeleteFunc(slices.Clone(all), func(t testimony) bool { return !t.Voter })
-	open := before.openEntry()
-	for _, t := range voters {
-		if t.Digest == nil {
-			continue
-		}
-
-		alike := 0
-		for _, other := range voters {
-			if maps.Equal(other.Digest, t.Digest) {
-				alike++
-			}
-		}
-		witness := before.member(t.ID).AgreedEntry >= open
-		if alike == len(voters) || (witness && alike > len(voters)/2) {
-			return t.Digest
-		}
-		if t.ID == trusted {
-			right = t.Digest
-		}
-	}
-	return right
 }
 
 // partsThatDiffer returns, sorted, those that are not the same in all digests.

@@ -62,7 +62,7 @@ func (c *Comparer) Compare(ctx context.Context, trusted string) (*Result, error)
 		case <-ticks:
 		case <-ctx.Done():
 			ended = fmt.Errorf("the comparison has not ended yet: %w", ctx.Err())
-		case <-c.stopped: // perhaps because of this very result
+		case <-c.stopped: // perhaps to repair itself, because of this very result
 			ended = errors.New("the node stops before the comparison has ended: ask another")
 		}
 		if last := c.Last(); q.isAnswered(last) {

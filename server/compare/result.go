@@ -2,6 +2,7 @@ package compare
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -35,6 +36,18 @@ type Member struct {
 	Voter       bool   `json:"voter"`
 	AgreedEntry uint64 `json:"agreed_entry"` // at which it last agreed; 0: it never has
 	KeptFiles   int    `json:"kept_files"`   // data files that it kept from repairs when it last took part
+
+	ReceivedEntry uint64 `json:"received_entry"` // at which it last got the data file of another node; 0: it never has
+	Replaced      bool   `json:"replaced"`       // it got one while the states were undecided, and nobody was told yet
+}
+
+// decode returns nil for what is no result. The next comparison replaces that.
+func decode(stored []byte) *Result {
+	r := &Result{}
+	if json.Unmarshal(stored, r) != nil {
+		return nil
+	}
+	return r
 }
 
 // Verdict says how a member's state compares with the others.
@@ -88,10 +101,15 @@ func (r *Result) openEntry() (entry uint64) {
 // Problem says which states differ, and what to do. Both are "" if none is known to.
 func (r *Result) Problem() (what, advice string) {
 	if undecided := r.With(Undecided); len(undecided) > 0 {
-		return fmt.Sprintf("the states of %s differ in %s, and no majority has decided which is right",
-				r.titles(undecided), parts(undecided)),
-			`no node repairs itself until you decide. Start the voters that are down, see which has the right jobs, ` +
-				`and run "pogod cluster compare --trust ID"`
+		what = fmt.Sprintf("the states of %s differ in %s, and no majority has decided which is right",
+			r.titles(undecided), parts(undecided))
+		if trusted := r.member(r.Trusted); trusted.Replaced {
+			return what, fmt.Sprintf(`node %s was not trusted, because it fell behind and got the data file of `+
+				`another node. It keeps its own in a folder "differed-...". Look at the jobs on each node again, `+
+				`and repeat "pogod cluster compare --trust ID"`, r.Title(trusted))
+		}
+		return what, `no node repairs itself until you decide. Start the voters that are down, see which has the ` +
+			`right jobs, and run "pogod cluster compare --trust ID"`
 	}
 	if odd := r.With(Differs); len(odd) > 0 {
 		return fmt.Sprintf("the state of %s differs from the others in %s", r.titles(odd), parts(odd)),

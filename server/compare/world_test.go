@@ -10,7 +10,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"pogod/internal/wake"
 	"pogod/raftfsm"
 )
 
@@ -36,11 +35,10 @@ type member struct {
 	voter, down, behind bool
 	state               raftfsm.Digest
 	hashTakes           time.Duration
-	loadedAt            uint64
-	hashed              uint64    // the entry of its digest
-	hashedAt            time.Time // when that is ready
-	marked              []string  // the sound nodes of its mark; nil: it has none
-	agreed              uint64
+	pedigree            raftfsm.Pedigree // as its data file came
+	hashed              uint64           // the entry of its digest
+	hashedAt            time.Time        // when that is ready
+	marked              []string         // the sound nodes of its mark; nil: it has none
 	kept                []string
 	stop                func()
 }
@@ -72,10 +70,11 @@ func (w *world) start(id, version string) {
 	m.stop()
 	c := New(Config{
 		Node: id, Version: version, State: m, Leader: m, Peers: peers{w}, Members: w.peers,
-		Every: func() time.Duration { return every }, File: m, Log: slog.New(slog.DiscardHandler),
+		Every: func() time.Duration { return every }, Log: slog.New(slog.DiscardHandler),
+		Soundness: m, KeptFiles: m.KeptFiles,
 	})
 	w.change(func() {
-		m.Comparer, m.loadedAt = c, w.entry
+		m.Comparer = c
 		m.down, m.hashed, m.marked = false, 0, nil
 	})
 
@@ -85,6 +84,14 @@ func (w *world) start(id, version string) {
 		cancel()
 		<-c.stopped
 	}
+}
+
+// copyFile gives a member the data file of another, as raft does.
+func (w *world) copyFile(from, to string) {
+	w.change(func() {
+		w.members[to].state = w.members[from].state
+		w.members[to].pedigree = raftfsm.Pedigree{ReceivedAt: w.entry}
+	})
 }
 
 func (w *world) change(f func()) {
@@ -128,25 +135,26 @@ func (w *world) shows(asker, trusted string, want ...Verdict) *Result {
 	return r
 }
 
-// repairing returns the members that have marked their data files and asked for a restart.
+// repairing returns the members that have marked their data files.
 func (w *world) repairing() (ids string) {
-	<-time.After(2 * lookEvery)
-	synctest.Wait()
 	for _, id := range w.ids {
-		if m := w.members[id]; m.marked != nil && wake.Closed(m.Differs()) {
+		if w.members[id].IsMarked() {
 			ids += id
 		}
 	}
 	return ids
 }
 
-func (m *member) MarkDiffering(_ uint64, sound []string) error {
-	m.w.change(func() { m.marked = append([]string{}, sound...) })
-	return nil
+func (m *member) Pedigree() raftfsm.Pedigree {
+	p := locked(m.w, &m.pedigree)
+	if agreed := Find(m.Comparison(), m.id).AgreedAt; agreed > p.ReceivedAt {
+		p.AgreedAt = agreed
+	}
+	return p
 }
 
-func (m *member) NoteAgreed(entry uint64) { m.w.change(func() { m.agreed = entry }) }
-func (m *member) KeptFiles() []string     { return locked(m.w, &m.kept) }
+func (m *member) IsMarked() bool      { return locked(m.w, &m.marked) != nil }
+func (m *member) KeptFiles() []string { return locked(m.w, &m.kept) }
 
 func (m *member) Digest(entry uint64) (raftfsm.Digest, error) {
 	m.w.mu.Lock()
@@ -169,7 +177,6 @@ func locked[T any](w *world, value *T) T {
 }
 
 func (m *member) Comparison() []byte { return locked(m.w, &m.w.result) }
-func (m *member) LoadedAt() uint64   { return locked(m.w, &m.loadedAt) }
 func (m *member) Level() uint64      { return locked(m.w, &m.w.level) }
 func (m *member) Now() int64         { return time.Now().UnixMilli() }
 func (m *member) Leading() bool      { return locked(m.w, &m.w.leader) == m.id }
@@ -190,6 +197,11 @@ func (m *member) Compared(result []byte) error {
 	m.w.change(func() {
 		m.w.entry++
 		m.w.result = result
+		for id, other := range m.w.members {
+			if found := Find(result, id); found.DiffersAt > 0 {
+				other.marked = found.Sound
+			}
+		}
 	})
 	return nil
 }

@@ -3,7 +3,8 @@
 // A worker node with a credential joins as a new node after each stop, and moves its old data to left-ID. Such a copy
 // is deleted on proof that nothing is lost with it; raftfsm.Proof says what a proof is. Of the copies for which no
 // proof is possible, and against which nothing speaks, the newest is kept. Any other copy is kept until an operator
-// moves or deletes it. All that are kept are reported. A node with more than MaxKept copies does not join.
+// moves or deletes it, and so is one whose state differed from another member's. All that are kept are reported. A node
+// with more than MaxKept copies does not join.
 package copies
 
 import (
@@ -22,6 +23,7 @@ import (
 	"pogod/internal/wake"
 	"pogod/raftfsm"
 	"pogod/server/cluster/identity"
+	"pogod/server/compare"
 )
 
 // MaxKept is how many copies a running node may have beside its own data.
@@ -171,13 +173,18 @@ func (k *Keeper) readAll() (all []folder) {
 		if isKept(path) {
 			continue
 		}
-		c := folder{path: path}
+		c, node := folder{path: path}, ""
 		err := within(path, func(dir *datadir.Dir) (err error) {
+			node = dir.NodeID()
 			c.Copy, err = raftfsm.ReadCopy(dir)
 			return err
 		})
 		if err != nil {
 			k.log.Warn("an old copy of the data cannot be read, and is kept", "copy", path, "error", err)
+			continue
+		}
+		if compare.Find(c.Comparison(), node).Disputed { // a proof is about its entries, and not about its state
+			k.keep(path)
 			continue
 		}
 		all = append(all, c)

@@ -201,3 +201,22 @@ func TestRoomIsMadeWithoutMarks(t *testing.T) {
 		t.Error("it keeps", got)
 	}
 }
+
+func TestACopyWhoseStateDifferedIsKept(t *testing.T) {
+	t.Parallel()
+	k, cluster := New(openDir(t, t.TempDir()), quiet), openDir(t, t.TempDir())
+	g := lead(t, cluster)
+	result := fmt.Appendf(nil, `{"entry":2,"members":[{"id":%q,"verdict":"undecided","entry":2}]}`, cluster.NodeID())
+	compared, err := (&command.Command{Op: command.Compared, Payload: result}).Append(nil)
+	must(t, err)
+	must(t, g.Raft.Apply(command.AppendEntry(nil, command.Entry{Commands: compared}), 0).Error())
+	must(t, g.Close())
+	path := leave(t, k, "odd", cluster)
+
+	g = lead(t, cluster)
+	k.Run(t.Context(), Node{g.FSM.Applied, func() bool { return true }, g.Proof.Judge})
+	must(t, g.Close())
+	if got := identity.Copies(k.dir); !slices.Equal(got, []string{path}) {
+		t.Error("it keeps", got)
+	}
+}

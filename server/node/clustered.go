@@ -54,6 +54,7 @@ func (n *node) openCluster(group *raftfsm.Config) error {
 
 	group.Transport = n.cluster.Transport()
 	group.Peers = n.cluster
+	group.Find = func(result []byte) raftfsm.Finding { return compare.Find(result, n.dir.NodeID()) }
 	group.HeadStart = n.cluster.Disposable()
 	group.Joins = id.Joined && id.Founders == nil
 	group.Founders = id.Founders
@@ -78,6 +79,7 @@ func (n *node) serveCluster() {
 		Unwanted: n.forPeers.unwanted, Report: n.forPeers.report, Pages: n.history.History.Pages.AnswerPeer,
 		Inquire: n.forPeers.inquire,
 		Compare: n.comparer.Request, Digest: n.comparer.Progress,
+		Differs: func(node string) bool { return n.comparer.Last().HasOddState(node) },
 	})
 }
 
@@ -85,7 +87,7 @@ func (n *node) serveCluster() {
 func (n *node) newComparer() *compare.Comparer {
 	return compare.New(compare.Config{
 		Node: n.dir.NodeID(), Version: n.build.Version, State: n.group.FSM, Leader: n.leader, Peers: n.cluster,
-		File: n.group, Log: n.log,
+		Soundness: n.group.Soundness, KeptFiles: n.group.KeptFiles, Log: n.log,
 		Every: func() time.Duration { return n.current.Config().Cluster.CompareEvery },
 		Members: func() (all []compare.Peer) {
 			for _, m := range n.cluster.Members() {

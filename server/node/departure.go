@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"pogod/internal/datadir"
+	"pogod/internal/wake"
 	"pogod/raftfsm/leader"
 	"pogod/server/cluster"
 	"pogod/server/cluster/identity"
@@ -31,8 +32,16 @@ func newDeparture(log *slog.Logger) *departure {
 	return &departure{log: log, asked: make(chan struct{}), done: make(chan struct{})}
 }
 
+// errTooLate answers a leave that the node will not carry out.
+var errTooLate = fmt.Errorf("%w: the node is stopping or restarting, and is still a member. Repeat the leave when it "+
+	"serves again, or remove it by its id on another node", cluster.ErrDeclined)
+
 // ask makes the node stop and leave, and waits for that.
 func (d *departure) ask(ctx context.Context, c *cluster.Cluster, own *leader.Leader, force bool) error {
+	if wake.Closed(d.done) {
+		return d.err
+	}
+
 	// Check first, so that no work is stopped for a removal that would be declined.
 	bounded, cancel := context.WithTimeout(ctx, departWithin)
 	defer cancel()
@@ -47,6 +56,7 @@ func (d *departure) ask(ctx context.Context, c *cluster.Cluster, own *leader.Lea
 	}
 
 	d.once.Do(func() {
+		d.log.Info("this node was asked to leave its cluster")
 		d.force = force
 		close(d.asked)
 	})
@@ -56,6 +66,24 @@ func (d *departure) ask(ctx context.Context, c *cluster.Cluster, own *leader.Lea
 	case <-ctx.Done():
 		return fmt.Errorf("the node is leaving, but has not finished yet: %w", ctx.Err())
 	}
+}
+
+// decide reports whether the node was asked to leave. If not, it is too late from now on.
+func (d *departure) decide() (leaves bool) {
+	d.once.Do(d.answerTooLate)
+	return wake.Closed(d.asked)
+}
+
+// decline is for a node that ends without carryOut.
+func (d *departure) decline() {
+	if d.decide() {
+		d.answerTooLate()
+	}
+}
+
+func (d *departure) answerTooLate() {
+	d.err = errTooLate
+	close(d.done)
 }
 
 // carryOut removes a node that was asked to leave from its cluster, once its session has ended.

@@ -19,5 +19,5 @@
 // Stopping:
 //
 //	stop.go         how it shuts down; departure.go: how it leaves its cluster
-//	restart.go      how it starts itself again, as after its disk has failed
+//	restart.go      how it starts itself again, as after its disk has failed; repair.go: when its state differs
 package node

@@ -74,20 +74,6 @@ func (n *node) retryStart(ctx context.Context, why error) error {
 	return n.reexec(ctx)
 }
 
-// restartToRepair ends the work of a node whose data file is marked as differing, and starts it again. Running jobs may
-// end, because the leader decides what their acks do. The node stays a member, also if it is disposable.
-func (n *node) restartToRepair(ctx context.Context) error {
-	const why = "this node's state differs from the others: it restarts, and fetches another data file"
-	n.log.Error(why)
-	n.supervisor.tell("not ready: " + why)
-
-	limited, cancel := context.WithTimeout(context.Background(), n.current.Config().Node.ShutdownTimeout)
-	defer cancel()
-	n.stopWork(limited)
-	n.closeGroup(limited)
-	return n.reexec(ctx)
-}
-
 const rejoining = "this worker node restarts, to join as a new one"
 
 // rejoin starts a disposable node anew. Its jobs run elsewhere by now, so it does not wait for them.

@@ -144,10 +144,10 @@ func (n *node) supervise() {
 func (n *node) awaitEnd(ctx context.Context) error {
 	var removed <-chan struct{} // by other members
 	var outdated <-chan error   // the peers show that the data directory is an old copy
-	var differs <-chan struct{} // its state, from that of the majority
+	var differs <-chan struct{} // its state, from the right one
 	if n.cluster != nil {
 		removed, outdated = n.cluster.Removed(), n.cluster.Outdated()
-		differs = n.comparer.Differs()
+		differs = n.group.Soundness.Differs()
 	}
 
 	var gone error
@@ -161,10 +161,12 @@ func (n *node) awaitEnd(ctx context.Context) error {
 	case <-differs:
 		return n.restartToRepair(ctx)
 	case <-n.group.Failed():
+		n.departure.decline()
 		return n.groupFailed(ctx)
 	}
 
 	if gone != nil && n.isDisposable() {
+		n.departure.decline()
 		return n.rejoin(ctx, gone)
 	}
 	if gone != nil {

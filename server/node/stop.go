@@ -13,7 +13,6 @@ import (
 	"pogod/internal/children"
 	"pogod/internal/datadir"
 	"pogod/internal/link"
-	"pogod/internal/wake"
 	"pogod/server/config"
 )
 
@@ -43,7 +42,7 @@ func (n *node) shutDown() {
 // the remaining jobs, and closes the parts from the top down. The node may be only half started.
 func (n *node) stop(ctx context.Context) {
 	n.stopWork(ctx)
-	if wake.Closed(n.departure.asked) {
+	if n.departure.decide() {
 		n.departure.carryOut(n.cluster, n.dir)
 	} else if n.proposer != nil && n.isDisposable() {
 		n.departure.leaveUnasked(n.cluster, n.dir)
@@ -179,7 +178,7 @@ func (n *node) closeGroup(ctx context.Context) {
 	n.warnIf(n.admin.close(answered), "the admin endpoint did not close")
 
 	if n.group != nil {
-		if err := n.group.Close(); err != nil {
+		if err := n.group.CloseUnlessFailed(); err != nil {
 			n.log.Error("the data file was not closed cleanly; the log has the missing changes", "error", err)
 		}
 		n.history.Save()

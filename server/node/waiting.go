@@ -8,6 +8,7 @@ import (
 
 	"pogod/internal/wake"
 	"pogod/raftfsm"
+	"pogod/server/cluster/identity"
 	"pogod/server/status"
 )
 
@@ -45,7 +46,7 @@ func (n *node) showWaiting(ctx context.Context, role string, state func() error)
 	}
 }
 
-// openGroup may wait for another member's data file. A disposable node that was removed gets none, and gives up.
+// openGroup may wait for another member's data file. A node that was removed gets none, and gives up.
 func (n *node) openGroup(ctx context.Context, cfg raftfsm.Config) (*raftfsm.Group, error) {
 	var watching sync.WaitGroup
 	defer watching.Wait()
@@ -67,10 +68,16 @@ func (n *node) openGroup(ctx context.Context, cfg raftfsm.Config) (*raftfsm.Grou
 		})
 		if n.isDisposable() {
 			watching.Go(func() { n.watchMembership(ctx, func() bool { return false }, giveUp) })
+			return
 		}
+		watching.Go(func() { // ended by the return
+			if wake.Wait(ctx, n.cluster.Removed()) {
+				giveUp(errors.Join(errRemovedByPeer, identity.MarkLeft(n.dir)))
+			}
+		})
 	}
 	group, err := raftfsm.Open(ctx, cfg)
-	if why := context.Cause(ctx); errors.Is(why, errOutside) {
+	if why := context.Cause(ctx); err != nil && errors.Is(why, identity.ErrLeft) {
 		err = why
 	}
 	return group, err

@@ -1,0 +1,109 @@
+package compare
+
+import (
+	"maps"
+	"slices"
+
+	"pogod/raftfsm"
+)
+
+// court decides which state is right.
+//
+// Data files are copied between members, so an odd state could multiply until it has the majority. While a difference
+// is open, it therefore matters who is a witness: a member whose present data file had the right state when the
+// difference was found.
+type court struct {
+	all    []testimony
+	before *Result // nil: there was no comparison yet
+	open   uint64  // the entry at which the open difference was found; 0: there is none
+}
+
+// rightDigest returns nil if nothing decides. trusted is the id of the voter that the operator names, or "".
+func (c *court) rightDigest(trusted string) raftfsm.Digest {
+	if right := c.ofMajority(); right != nil {
+		return right
+	}
+	if trusted != "" {
+		return c.ofVoter(trusted)
+	}
+	return c.trustedEarlier()
+}
+
+// ofMajority returns the digest of all voters, or else that of more than half of them, if one of those is a witness.
+func (c *court) ofMajority() raftfsm.Digest {
+	voters := slices.DeleteFunc(slices.Clone(c.all), func(t testimony) bool { return !t.Voter })
+	for _, t := range voters {
+		if t.Digest == nil {
+			continue
+		}
+
+		alike := 0
+		for _, other := range voters {
+			if maps.Equal(other.Digest, t.Digest) {
+				alike++
+			}
+		}
+		if alike == len(voters) || (c.isWitness(t) && alike > len(voters)/2) {
+			return t.Digest
+		}
+	}
+	return nil
+}
+
+// ofVoter returns the digest of a voter, unless the operator may have looked at another file there.
+func (c *court) ofVoter(id string) raftfsm.Digest {
+	for _, t := range c.all {
+		if t.ID == id && t.Voter && !c.before.wasReplaced(t) {
+			return t.Digest
+		}
+	}
+	return nil
+}
+
+// trustedEarlier returns the digest of the witnesses, if the operator has decided the open difference and they still
+// agree. So that decision holds until the repair is over.
+func (c *court) trustedEarlier() (right raftfsm.Digest) {
+	if !c.before.restsOnTrust() {
+		return nil
+	}
+
+	for _, t := range c.all {
+		if t.Digest == nil || !c.isWitness(t) {
+			continue
+		}
+		if right != nil && !maps.Equal(right, t.Digest) {
+			return nil
+		}
+		right = t.Digest
+	}
+	return right
+}
+
+func (c *court) isWitness(t testimony) bool {
+	if t.Pedigree == nil {
+		return c.before.member(t.ID).AgreedEntry >= c.open
+	}
+	return t.Pedigree.AgreedAt >= c.open
+}
+
+// restsOnTrust reports whether a difference is open in which no majority of the voters has had the right state.
+func (r *Result) restsOnTrust() bool {
+	if len(r.With(Differs)) == 0 {
+		return false
+	}
+	voters := slices.DeleteFunc(slices.Clone(r.Members), func(m Member) bool { return !m.Voter })
+	return len(r.soundVoters()) <= len(voters)/2
+}
+
+// wasReplaced reports whether a member has got another node's data file while the states were undecided. That counts
+// until the operator has once named the member, and was told.
+func (r *Result) wasReplaced(t testimony) bool {
+	if len(r.With(Undecided)) == 0 {
+		return false
+	}
+	m := r.member(t.ID)
+	if t.Pedigree != nil && t.Pedigree.ReceivedAt > m.ReceivedEntry {
+		return true
+	}
+	return m.Replaced && r.Trusted != t.ID
+}

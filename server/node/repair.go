@@ -1,0 +1,51 @@
+package node
+
+import (
+	"context"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// resignWithin is how long a leader whose state differs tries to hand over to one sound voter.
+const resignWithin = time.Second
+
+// restartToRepair ends the work of a node whose data file is marked as differing, and starts it again. Running jobs may
+// end, because the leader decides what their acks do. The node stays a member, also if it is disposable, unless it is
+// asked to leave meanwhile.
+func (n *node) restartToRepair(ctx context.Context) error {
+	const why = "this node's state differs from the others: it restarts, and fetches another data file"
+	n.log.Error(why)
+	n.supervisor.tell("not ready: " + why)
+	n.resign()
+
+	limited, cancel := context.WithTimeout(context.Background(), n.current.Config().Node.ShutdownTimeout)
+	defer cancel()
+	n.stopWork(limited)
+
+	if n.departure.decide() {
+		n.departure.carryOut(n.cluster, n.dir)
+		n.closeGroup(limited)
+		return nil
+	}
+	n.closeGroup(limited)
+	return n.reexec(ctx)
+}
+
+// resign ends the leadership of a node whose state differs, because a leader answers from its own state. If no sound
+// voter can take over, the cluster has no leader until one can.
+func (n *node) resign() {
+	defer n.group.Soundness.Resign()
+	for _, voter := range n.group.Soundness.SoundVoters() {
+		if n.group.Raft.State() != raft.Leader {
+			return
+		}
+
+		ctx, cancel := context.WithTimeout(context.Background(), resignWithin)
+		_, err := n.cluster.Transfer(ctx, voter)
+		cancel()
+		if err != nil {
+			n.log.Info("leadership was not handed over", "node", voter, "reason", err)
+		}
+	}
+}
