@@ -37,7 +37,8 @@ GUARANTEES  := ^Test(Crash|PowerCut|ClusterRollingRestart|SchedulesWhileLeadersA
 LONG_RUNS   := ^Test(ClusterFaults|CrashPHP)$$
 # The large tables, whose many clusters need the machine for themselves. Each has a target that runs all its cells.
 MEMBERS     := ^TestWaysOfJoining
-TABLES      := $(MEMBERS)
+REPAIRS     := ^TestRepairs$$
+TABLES      := $(MEMBERS)|$(REPAIRS)
 # Packages whose tests have no deadline, not even goleak's, so they pass however little processor time they get.
 UNTIMED     := cron cron/slots internal/command queue queue/queuejson queue/reason storage vault \
 	server/config server/htaccess server/migrate server/scaffold server/traffic
@@ -148,6 +149,10 @@ test-faults: build setup-tests ## the other tests under faults, and the delibera
 .PHONY: test-members
 test-members: setup-tests ## each way of joining meets restart, wipe, clone and more; not a part of make test
 	POGOD_CELLS=all $(GO) test -count=1 -timeout 20m -run '$(MEMBERS)' ./cluster_test/faults
+
+.PHONY: test-repairs
+test-repairs: setup-tests ## each stage of a repair meets a restart, a kill, a full disk, a lagging node and a leave
+	POGOD_CELLS=all $(GO) test -count=1 -timeout 20m -run '$(REPAIRS)' ./cluster_test/faults
 
 # Without -v, a run that passes would not show its seed and its cells.
 .PHONY: test-samples

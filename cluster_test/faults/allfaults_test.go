@@ -32,6 +32,7 @@ var allStrikeKinds = append(slices.Clone(strikeKinds),
 	strikeKind{harness.FaultReload, 5, 0, 0},
 	strikeKind{harness.FaultClone, 2, 0, 0},
 	strikeKind{harness.FaultNamesake, 2, 0, 24 * time.Second}, // some for longer than a wiped voter waits for its name
+	strikeKind{harness.FaultDiffer, 4, 0, 8 * time.Second},    // how long a node is down that is killed during the repair
 )
 
 // strikeKindsOf returns the kinds that POGOD_FAULTS names: "all", or some, with commas between them.
@@ -51,11 +52,11 @@ func strikeKindsOf(t *testing.T, names string) (kinds []strikeKind) {
 }
 
 // lonely reports whether nothing else may be wrong beside a fault: what a node has lost it
-// must get from the two others. Streams, outages and twins bring their own faults.
+// must get from the two others. Streams, outages, twins and differences bring their own faults.
 func lonely(kind string) bool {
 	return slices.Contains([]string{
 		harness.FaultWipe, harness.FaultFlip, harness.FaultStream, harness.FaultOutage,
-		harness.FaultClone, harness.FaultNamesake,
+		harness.FaultClone, harness.FaultNamesake, harness.FaultDiffer,
 	}, kind)
 }
 
@@ -79,7 +80,7 @@ func newFrail(
 func makeFrail(n *harness.Node, env ...string) *harness.FaultyDisk {
 	n.Env = append([]string{
 		harness.SkewEnv + "=" + n.SkewFile(), slowReadsEnv + "=" + slowReadsFile(n), ledgerEnv + "=" + ledgerFile(n),
-		lossesEnv + "=" + lossesFile(n), "POGOD_SEEDED_LOG_BYTES=4194304",
+		lossesEnv + "=" + lossesFile(n), repairsEnv + "=" + n.Home, "POGOD_SEEDED_LOG_BYTES=4194304",
 	}, env...)
 	return onFaultyDisk(n)
 }

@@ -19,11 +19,11 @@ const pushRate = 300
 // or pushed twice, none repeated without a fault that justifies it, and in the end all
 // nodes have the same state. The calls for locks and counters must be linearizable. Queues and groups must keep
 // their limits and their order, and spend no attempt on that. The nodes compare their states all the time, and must
-// find no difference. A job that is retried again and again must stay one job. Jobs with steps must do each
+// find no difference but those that the test makes. A job that is retried again and again must stay one job. Jobs with steps must do each
 // of them, push each child once, and get the signals that were accepted. Each row of an outbox must become one job.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
-// are reloaded, and members get twins, too. There is a worker node then, and all nodes serve sockets, and pages over
+// are reloaded, members get twins, and states differ, too. There is a worker node then, and all nodes serve sockets, and pages over
 // HTTPS. That needs the build with PHP, where it is the default. POGOD_FAULTS can also name kinds of faults.
 // POGOD_CLUSTER_SECONDS says how long the run takes.
 func TestClusterFaults(t *testing.T) {
@@ -57,9 +57,9 @@ func TestClusterFaults(t *testing.T) {
 	s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
 	s.stepped = startStepLoad(s.c, seed, stepPace, stepQueues)
 	s.rows = startOutboxLoad(s.c, seed, transactionPace)
-	comparisons := startCompareLoad(s.c)
+	s.comparisons = startCompareLoad(s.c)
 	r, err := s.besiege(seed, newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds), pushRate)
-	comparisons.finish()
+	s.comparisons.finish()
 	r.Consistent(t, err)
 	r.RequireFastWay(t)
 	t.Logf("seed %d, %s of faults, %d pushes/s\n\n%s", seed, total, pushRate, r.Markdown())

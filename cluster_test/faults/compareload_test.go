@@ -3,9 +3,11 @@ package faults_test
 import (
 	"context"
 	"encoding/json"
+	"math"
 	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"pogod/cluster_test/harness"
@@ -13,13 +15,17 @@ import (
 
 const comparePath = "/api/v1/cluster/compare"
 
-// compareLoad asks the nodes in turn to compare their states. They may refuse or fail, but never find a difference.
+// compareLoad asks the nodes in turn to compare their states. They may refuse or fail, but find no difference that
+// the test has not made.
 type compareLoad struct {
 	c       *harness.Cluster
 	stop    context.CancelFunc
 	running sync.WaitGroup
 
 	asked, answered, whole int // whole: all members agreed
+
+	allowed  atomic.Int64 // how many comparisons may have found a difference
+	repaired int          // states that were made to differ
 }
 
 func startCompareLoad(c *harness.Cluster) *compareLoad {
@@ -59,21 +65,31 @@ func (l *compareLoad) ask(ctx context.Context, n *harness.Node) {
 	if verdicts(&found)["agrees"] == len(found.Members) {
 		l.whole++
 	}
-	if found.Differences > 0 {
+	if int64(found.Differences) > l.allowed.Load() {
 		l.c.T.Errorf("the nodes have found that their states differ: %+v", found)
 		l.stop()
 	}
 }
 
-// finish needs a cluster that is whole. Its last comparison must show that all agree, and always have.
+// expectDifferences allows any, until expectNoMore.
+func (l *compareLoad) expectDifferences() { l.allowed.Store(math.MaxInt64) }
+
+// expectNoMore takes how many comparisons have found a difference so far, and how many states were just repaired.
+func (l *compareLoad) expectNoMore(differences, repaired int) {
+	l.allowed.Store(int64(differences))
+	l.repaired += repaired
+}
+
+// finish needs a cluster that is whole. Its last comparison must show that all agree, and that there was no false alarm.
 func (l *compareLoad) finish() {
 	l.c.T.Helper()
 	l.stop()
 	l.running.Wait()
-	if found := requireAllAgree(l.c.Nodes[0]); found.Differences > 0 {
-		l.c.T.Errorf("%d comparisons have found a difference", found.Differences)
+	if found := requireAllAgree(l.c.Nodes[0]); int64(found.Differences) > l.allowed.Load() {
+		l.c.T.Errorf("%d comparisons have found a difference, not %d", found.Differences, l.allowed.Load())
 	}
-	l.c.T.Logf("comparisons: %d asked for, %d answered, %d with all members", l.asked, l.answered, l.whole)
+	l.c.T.Logf("comparisons: %d asked for, %d answered, %d with all members; %d states were made to differ",
+		l.asked, l.answered, l.whole, l.repaired)
 }
 
 // requireAllAgree has the states compared, again if a member takes no part.

@@ -125,6 +125,8 @@ type siege struct {
 	number  int
 	struck  int       // the node that the last fault has struck
 	since   time.Time // when
+
+	comparisons *compareLoad // nil: no state is made to differ
 }
 
 // run does what is planned, and returns when every fault is over. It fails at once, with
@@ -286,7 +288,7 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 func (s *siege) steps(kind string) func(context.Context, *ongoing) error {
 	return map[string]func(context.Context, *ongoing) error{
 		harness.FaultStream: s.stream, harness.FaultOutage: s.outage, harness.FaultReload: s.reload,
-		harness.FaultClone: s.clone, harness.FaultNamesake: s.namesake,
+		harness.FaultClone: s.clone, harness.FaultNamesake: s.namesake, harness.FaultDiffer: s.makeDiffer,
 	}[kind]
 }
 

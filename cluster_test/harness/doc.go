@@ -26,6 +26,7 @@
 //     settling refused. This excuses nothing on the other two nodes, if they can do without it.
 //   - A node that wakes up may still start the job that it was about to start.
 //   - A node whose disk has failed answers 5, and its connections end.
+//   - A node that repairs itself counts as unheard, and its connections end.
 //   - A wiped node returns as a new one. Its deliveries may be settled until its old session ends.
 //   - In other cases, code 5 for a settling call is excused only if the call took all of push_timeout, or if
 //     another kind of call came first.

@@ -45,7 +45,7 @@ func (h *History) checkAccepts() {
 func canServe(active []Event, a, b int) bool {
 	return !slices.ContainsFunc(active, func(e Event) bool {
 		switch e.fault {
-		case FaultLoss, FaultStream, FaultOutage, FaultReload, FaultClock, FaultClone, FaultNamesake:
+		case FaultLoss, FaultStream, FaultOutage, FaultReload, FaultClock, FaultClone, FaultNamesake, FaultDiffer:
 			return false // what they stop has its own fault
 		case FaultSlow, FaultReads, FaultDisk, FaultFull: // the third node may lead
 			return true

@@ -31,6 +31,9 @@ const (
 
 	FaultClone    = "clone"    // a copy of its disk boots beside it; the pause for the copy is recorded too
 	FaultNamesake = "namesake" // an empty node with its name waits while it restarts, which is recorded too
+
+	FaultDiffer = "differ" // its state is made to differ, and perhaps another's; the repairs are recorded too
+	FaultRepair = "repair" // it may restart by itself, to fetch a data file; over when it is ready again
 )
 
 // parseWays is the reverse of FormatWays; nil for what names a node.
@@ -198,7 +201,7 @@ func silentNodes(active []Event, nodes, workers int) []bool {
 		}
 		var node int
 		if n, _ := fmt.Sscan(e.Where, &node); n == 1 && slices.Contains([]string{
-			FaultKill, FaultPause, FaultStop, FaultDisk, FaultFull, FaultWipe, FaultFlip, FaultStream,
+			FaultKill, FaultPause, FaultStop, FaultDisk, FaultFull, FaultWipe, FaultFlip, FaultStream, FaultRepair,
 		}, e.fault) {
 			down[node] = true
 		}

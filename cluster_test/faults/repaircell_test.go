@@ -1,0 +1,177 @@
+package faults_test
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"pogod/cluster_test/harness"
+	"pogod/internal/link"
+)
+
+// repairLogBytes is the size of the logs in a repair's cluster, so that a node soon lags behind them.
+const repairLogBytes = 256 << 10
+
+// repair is a cluster whose first one or two nodes differ, and have not been compared yet.
+type repair struct {
+	*harness.Cluster
+	odd     []*harness.Node
+	subject *harness.Node       // the first odd one, which leads
+	disk    *harness.FaultyDisk // of the subject
+	sound   *harness.Node       // the last node
+}
+
+var rightPayloads = []string{"before", "odd", "after"}
+
+func newRepair(t *testing.T, odd int) *repair {
+	r := &repair{}
+	r.Cluster = newOddCluster(t, odd, func(n *harness.Node) {
+		n.Env = append(n.Env, repairsEnv+"="+n.Home, fmt.Sprint("POGOD_SEEDED_LOG_BYTES=", repairLogBytes))
+		n.Settings += "push_timeout = '3s'\n"
+		n.PHP = "[queue." + harness.QueueBallast + "]\nmax_failed = 1\n"
+		if r.disk == nil {
+			r.disk = onFaultyDisk(n)
+		}
+	})
+	r.odd = slices.Clone(r.Nodes[:odd])
+	r.subject, r.sound = r.Nodes[0], r.Nodes[voters-1]
+
+	makeLeader(r.Cluster, 0)
+	requireAllAgree(r.sound)
+	for _, payload := range rightPayloads {
+		r.sound.Insist("queue", "push", harness.QueueNow, payload, "--unique-key", payload)
+	}
+	return r
+}
+
+// decide has the states compared, until the odd nodes are told.
+func (r *repair) decide() {
+	args := []string{"cluster", "compare"}
+	var said string
+	harness.Until(r.T, func() bool {
+		if len(r.odd) > 1 || strings.Contains(said, "no majority has decided") { // a busy node gives no digest
+			args = []string{"cluster", "compare", "--trust", "n2"}
+		}
+		said, _ = r.sound.Try(args...)
+		return strings.Contains(said, "differs from the others") && !strings.Contains(said, "nothing is known")
+	}, func() string { return said })
+}
+
+// holdAt lets the repair go up to a stage. A second odd node waits before it resigns, unless the subject has restarted
+// by then.
+func (r *repair) holdAt(stage string) {
+	hold(r.subject, stage)
+	for _, other := range r.odd[1:] {
+		if stage == "told" || stage == "draining" {
+			hold(other, "told")
+		}
+	}
+
+	r.decide()
+	harness.Eventually(r.T, "the repair has reached its stage", func() bool {
+		_, err := os.Stat(filepath.Join(r.subject.Home, "held"))
+		return err == nil
+	})
+}
+
+func hold(n *harness.Node, stage string) {
+	harness.WriteFile(n.T, filepath.Join(n.Home, "hold-"+stage), nil)
+}
+
+func (r *repair) release() {
+	for _, n := range r.odd {
+		release(n)
+	}
+}
+
+func release(n *harness.Node) {
+	for _, stage := range repairStages {
+		if err := os.RemoveAll(filepath.Join(n.Home, "hold-"+stage)); err != nil {
+			n.T.Fatal(err)
+		}
+	}
+}
+
+// outgrowLogs writes several times what the logs keep, for as long as a node that serves accepts that. A log keeps at
+// least 16 entries.
+func (r *repair) outgrowLogs() {
+	const pushes = 64
+	ballast := strings.Repeat("x", repairLogBytes/8)
+	for _, n := range r.Nodes {
+		if !servesSoon(n) {
+			continue
+		}
+		k := n.Caller(link.RolePHP, "")
+		defer k.C.Close()
+		for range pushes {
+			push := link.Request(nil, link.PushWith).String(harness.QueueBallast).String(ballast)
+			if code, _, err := k.C.Call(push.String(harness.ExpiresAtOnce)); err != nil || code != 1 {
+				break
+			}
+		}
+		return
+	}
+}
+
+// servesSoon reports whether a node is ready within the time of an election.
+func servesSoon(n *harness.Node) bool {
+	if n.Cmd == nil {
+		return false
+	}
+	readyOr(n.T.Context(), n, 3*time.Second, func() bool { return false })
+	_, err := n.Get(n.T.Context(), "/readyz")
+	return err == nil
+}
+
+// askToLeave has a held node leave, and then releases all. The command must succeed.
+func (r *repair) askToLeave(n *harness.Node) {
+	ctx, left := context.WithCancel(r.T.Context())
+	var said string
+	var err error
+	go func() { // ended by the command
+		defer left()
+		said, err = n.Try("cluster", "leave", "--yes")
+	}()
+
+	n.Logged(r.T, "this node was asked to leave")
+	release(n)
+	<-ctx.Done()
+	if err != nil {
+		r.T.Fatalf("pogod cluster leave: %v\n%s", err, said)
+	}
+	if err := n.Ended(); err != nil {
+		r.T.Error("the node did not end well:", err)
+	}
+	r.release()
+}
+
+// requireEnded checks that the repair ends without another word of the operator.
+func (r *repair) requireEnded() {
+	r.T.Helper()
+	for _, n := range r.odd {
+		own := dataFileOf(n) // is the payload that only this node has
+		if !slices.Contains(r.Nodes, n) {
+			if !fileHas(dataFileOf(n), own) {
+				r.T.Error("the node that has left has lost its state")
+			}
+			continue
+		}
+		harness.Eventually(r.T, "the odd node has a copy of its state", func() bool { return keeps(n, own) && !isMarked(n) })
+	}
+
+	r.Whole()
+	if found := requireAllAgree(r.sound); found.Problem != "" {
+		r.T.Error(found.Problem)
+	}
+	for _, n := range r.Nodes {
+		if got := payloadsOn(n); !slices.Equal(got, rightPayloads) {
+			r.T.Errorf("the node at %s has %q", n.Addr, got)
+		}
+	}
+	r.sound.Insist("queue", "push", harness.QueueLater, "it serves")
+}

@@ -1,0 +1,132 @@
+package faults_test
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"pogod/cluster_test/harness"
+)
+
+func TestAnUndecidedStateIsKeptWhenRaftReplacesIt(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	r := newRepair(t, 1)
+	behind := r.subject
+	r.sound.Kill()
+	if said, _ := behind.Try("cluster", "compare"); !strings.Contains(said, "no majority has decided") {
+		t.Fatal(said)
+	}
+	r.sound.Up()
+
+	makeLeader(r.Cluster, 2)
+	behind.Kill()
+	r.outgrowLogs()
+	behind.Up()
+	if !keeps(behind, dataFileOf(behind)) || !slices.Equal(payloadsOn(behind), rightPayloads) {
+		t.Fatalf("the node keeps %q, and has %q", keptFolders(behind), payloadsOn(behind))
+	}
+}
+
+func TestARepairThatWaitsForSpaceHoldsNoLogAndEndsWithItsMember(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	r := newRepair(t, 1)
+	id := r.subject.ID()
+	r.disk.Strike(harness.DiskFault{Files: "received-", Write: syscall.ENOSPC})
+	r.decide()
+	r.subject.Logged(t, "no data file from another node yet", syscall.ENOSPC.Error())
+
+	for _, n := range r.Nodes[1:] {
+		last := lastEntry(n)
+		harness.Eventually(t, "a sound node has shortened its log", func() bool {
+			r.outgrowLogs()
+			return statusOf(n).Storage.LogFirst > last
+		})
+	}
+
+	r.sound.Insist("cluster", "leave", id, "--yes")
+	if err := r.subject.Ended(); err == nil || !strings.Contains(r.subject.LastLine(), "removed by another node") {
+		t.Error(err, r.subject.LastLine())
+	}
+	if !fileHas(dataFileOf(r.subject), dataFileOf(r.subject)) {
+		t.Error("the removed node has lost its state")
+	}
+}
+
+func TestANodeThatCannotMarkItsFileStopsServing(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	r := newRepair(t, 1)
+	r.disk.Strike(harness.DiskFault{Files: "state.db.differs", Write: syscall.ENOSPC})
+	r.decide()
+	r.subject.Logged(t, "mark the data file", syscall.ENOSPC.Error())
+	r.disk.Heal()
+	r.requireEnded()
+}
+
+func TestOddNodesDoNotLeadAndTheTrustedOneCannotLeave(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	r := newRepair(t, 2)
+	hold(r.odd[0], "draining")
+	hold(r.odd[1], "draining")
+	r.decide()
+	for _, n := range r.odd {
+		harness.Eventually(t, "the node drains", func() bool {
+			_, err := os.Stat(n.Home + "/held")
+			return err == nil
+		})
+	}
+	if said := r.sound.Refused("cluster", "leave", "--yes"); !strings.Contains(said, "the only voter") {
+		t.Error(said)
+	}
+
+	r.sound.Kill()
+	term := statusOf(r.subject).Raft.Term
+	for _, n := range r.odd {
+		harness.Eventually(t, "the node misses its leader", func() bool { return statusOf(n).Raft.State == "Candidate" })
+	}
+	harness.Pause(t.Context(), 3*time.Second) // for several elections
+	if now := statusOf(r.subject).Raft.Term; now != term {
+		t.Errorf("the odd nodes have gone from term %d to %d", term, now)
+	}
+
+	r.sound.Start()
+	r.release()
+	r.requireEnded()
+}
+
+func TestTheOperatorCallsARepairOff(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	r := newRepair(t, 2)
+	r.holdAt("told")
+	r.sound.Kill()
+	r.release()
+
+	for _, n := range r.odd {
+		n.Logged(t, "no data file from another node yet")
+		n.Stop()
+		if err := os.Remove(dataFileOf(n) + ".differs"); err != nil {
+			t.Fatal(err)
+		}
+		n.Start()
+	}
+	for _, n := range r.odd {
+		n.Serving()
+	}
+
+	// The first decision no longer counts.
+	if said, _ := r.odd[1].Try("cluster", "compare", "--trust", "n1"); !strings.Contains(said, "node n0 differs") {
+		t.Fatal(said)
+	}
+	awaitRepair(r.odd[0])
+	r.odd[0].Serving()
+	if got := payloadsOn(r.odd[0]); !slices.Contains(got, dataFileOf(r.odd[1])) {
+		t.Errorf("the repaired node has %q", got)
+	}
+}
