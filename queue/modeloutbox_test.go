@@ -11,6 +11,15 @@ type modelOutboxes struct {
 	round    uint64
 	boxes    []*modelOutbox
 	receipts []modelReceipt // of all outboxes, the oldest first
+
+	history   []modelRound // all rounds after the first
+	knownFrom uint64       // a push with an earlier round is refused
+}
+
+// modelRound is how a round began.
+type modelRound struct {
+	at   int64
+	keys []string
 }
 
 type modelOutbox struct {
@@ -29,6 +38,7 @@ const (
 	modelLongestKey    = 256
 	modelLongestReport = 2000
 	modelSweeperLease  = 5000
+	modelRemembered    = 60_000
 )
 
 func (all *modelOutboxes) apply(m *model, c *command.Command, o observed) command.Result {
@@ -40,9 +50,9 @@ func (all *modelOutboxes) apply(m *model, c *command.Command, o observed) comman
 	case command.SweepOutbox:
 		return all.sweep(c, m.now)
 	case command.ForgetReceipts:
-		return all.forget(c.Outbox, c.To)
+		return all.forget(m, c.Outbox, c.To)
 	case command.RemoveOutbox:
-		return all.remove(c.Outbox, o)
+		return all.remove(m, c.Outbox, o)
 	}
 	return all.push(m, c, o)
 }
@@ -54,7 +64,10 @@ func (all *modelOutboxes) push(m *model, c *command.Command, o observed) command
 	if first := all.receipt(c.Key); first != nil {
 		return first.answer
 	}
-	if c.Number != all.round || (c.After != "" && all.receipt(c.After) == nil) {
+	if c.Number < all.knownFrom || c.Number > all.round || all.forgottenAfter(c.Key, c.Number) {
+		return command.Result{Code: command.Unmet}
+	}
+	if c.After != "" && all.receipt(c.After) == nil && !all.forgottenAfter(c.After, c.Number) {
 		return command.Result{Code: command.Unmet}
 	}
 
@@ -64,6 +77,10 @@ func (all *modelOutboxes) push(m *model, c *command.Command, o observed) command
 		all.receipts = append(all.receipts, modelReceipt{c.Outbox, c.Key, m.now, o.first, o.last, answer})
 	}
 	return answer
+}
+
+func (all *modelOutboxes) forgottenAfter(key string, round uint64) bool {
+	return slices.ContainsFunc(all.history[round:], func(r modelRound) bool { return slices.Contains(r.keys, key) })
 }
 
 func (all *modelOutboxes) sweep(c *command.Command, now int64) command.Result {
@@ -86,27 +103,46 @@ func (box *modelOutbox) isLeased(now int64) bool {
 }
 
 // forget is right for the place of a receipt, and for the counter between two commands.
-func (all *modelOutboxes) forget(name string, upTo uint64) command.Result {
-	answer := command.Result{Code: command.Accepted}
+func (all *modelOutboxes) forget(m *model, name string, upTo uint64) command.Result {
+	var keys []string
 	all.receipts = slices.DeleteFunc(all.receipts, func(r modelReceipt) bool {
-		goes := r.outbox == name && r.first <= upTo && answer.Count < 1000
+		goes := r.outbox == name && r.first <= upTo && len(keys) < 1000
 		if goes {
-			answer.Count++
+			keys = append(keys, r.key)
 		}
 		return goes
 	})
-	if answer.Count > 0 {
-		all.round++
+	if len(keys) > 0 {
+		all.beginRound(m, keys)
 	}
-	return answer
+	return command.Result{Code: command.Accepted, Count: uint64(len(keys))}
 }
 
-func (all *modelOutboxes) remove(name string, o observed) command.Result {
+// beginRound also gives up old rounds, until that has been more than a thousand keys. Below level 4 it gives up all.
+func (all *modelOutboxes) beginRound(m *model, keys []string) {
+	all.round++
+	all.history = append(all.history, modelRound{m.now, keys})
+	if m.level < 4 {
+		all.knownFrom = all.round
+		return
+	}
+
+	givenUp := 0
+	for _, r := range all.history[all.knownFrom:] {
+		if givenUp > 1000 || (r.at > m.now-modelRemembered && r.at < m.now+modelRemembered) {
+			break
+		}
+		givenUp += len(r.keys)
+		all.knownFrom++
+	}
+}
+
+func (all *modelOutboxes) remove(m *model, name string, o observed) command.Result {
 	if all.find(name) == nil {
 		return command.Result{Code: command.Failure}
 	}
 
-	answer := all.forget(name, o.last)
+	answer := all.forget(m, name, o.last)
 	answer.More = len(all.receiptsOf(name)) > 0
 	if !answer.More {
 		all.boxes = slices.DeleteFunc(all.boxes, func(box *modelOutbox) bool { return box.name == name })

@@ -88,17 +88,23 @@ func (oc *outboxCommand) push() (command.Result, error) {
 	return r, oc.state.afterCommand(oc.env)
 }
 
-// isInTurn reports whether no receipt was forgotten since the pusher read its row, and the row before it was pushed.
+// isInTurn reports whether the row has surely lost no receipt since it was read, and the row before it was pushed.
 func (oc *outboxCommand) isInTurn() (bool, error) {
-	if oc.Number != oc.shared.round {
-		return false, nil
+	mayBeGone, err := oc.rounds().mayBeGone(oc.Key, oc.Number)
+	if err != nil || mayBeGone {
+		return false, err
 	}
 	if oc.After == "" {
 		return true, nil
 	}
-	_, found, err := oc.store.receipt(oc.After)
-	return found, err
+
+	if _, found, err := oc.store.receipt(oc.After); err != nil || found {
+		return found, err
+	}
+	return oc.rounds().forgottenAfter(oc.After, oc.Number)
 }
+
+func (oc *outboxCommand) rounds() rounds { return rounds{oc.store, &oc.shared} }
 
 // sweep keeps a sweeper's report, and renews its lease. It answers Unmet while another sweeper has the outbox.
 func (oc *outboxCommand) sweep() (command.Result, error) {
@@ -124,10 +130,25 @@ func (oc *outboxCommand) forget(upTo uint64) (command.Result, error) {
 		return command.Result{Code: command.Accepted}, err
 	}
 
-	oc.shared.round++
+	if err := oc.beginRound(old); err != nil {
+		return command.Result{}, err
+	}
 	oc.box.Receipts -= uint64(len(old))
 	err = errors.Join(oc.store.deleteReceipts(oc.Outbox, old), oc.store.putSettings(oc.shared), oc.save())
 	return command.Result{Code: command.Accepted, Count: uint64(len(old))}, err
+}
+
+// beginRound is for receipts that go. It does not store the settings.
+func (oc *outboxCommand) beginRound(gone []Receipt) error {
+	oc.shared.round++
+	if !oc.env.Features.Follows(command.OutboxesIndependent) {
+		return nil
+	}
+
+	if err := oc.rounds().remember(oc.env.Now, gone); err != nil {
+		return err
+	}
+	return oc.rounds().trim(oc.env.Now)
 }
 
 // remove forgets receipts, and the outbox once it has none.

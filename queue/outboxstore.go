@@ -27,11 +27,17 @@ var (
 type outboxSettings struct {
 	round    uint64 // how often receipts were forgotten
 	outboxes uint64
+
+	rememberedRounds uint64 // the last ones, up to round
+	rememberedKeys   uint64 // of those rounds; a key counts for each round that has it
 }
 
-func (s *outboxSettings) fields() tagged.Fields { return tagged.Fields{1: &s.round, 2: &s.outboxes} }
+// fields has the tags of the stored record. Append-only.
+func (s *outboxSettings) fields() tagged.Fields {
+	return tagged.Fields{1: &s.round, 2: &s.outboxes, 3: &s.rememberedRounds, 4: &s.rememberedKeys}
+}
 
-// Round returns the number that the push of a row must have.
+// Round returns the number for the pushes of rows that are read from now on.
 func (bs Outboxes) Round() (uint64, error) {
 	s, err := bs.settings()
 	return s.round, err
@@ -124,12 +130,16 @@ func (bs Outboxes) addReceipt(outbox string, r Receipt, answer command.Result) e
 }
 
 func (bs Outboxes) deleteReceipts(outbox string, all []Receipt) (err error) {
-	bs.Tx.Scattered(1 + len(all)/10) // keys begin with a time, so neighbours in a line mostly share a page
+	bs.Tx.Scattered(pagesOfKeys(len(all)))
 	for _, r := range all {
 		err = errors.Join(err, bs.drop(receiptsBucket, []byte(r.Key)), bs.drop(receiptLinesBucket, lineKey(outbox, r)))
 	}
 	return err
 }
+
+// pagesOfKeys estimates on how many pages the keys of neighbours in a line are. They begin with a time, so most of them
+// share a page.
+func pagesOfKeys(keys int) int { return 1 + keys/10 }
 
 func (bs Outboxes) settings() (s outboxSettings, err error) {
 	v, err := bs.get(settingsBucket, outboxSettingsKey)
@@ -168,7 +178,7 @@ func (bs Outboxes) drop(bucket, key []byte) error {
 	return b.Delete(key)
 }
 
-// check compares the counts of outboxes and receipts with what is stored. It reads everything.
+// check compares the counts of outboxes, receipts and rounds with what is stored. It reads everything.
 func (bs Outboxes) check() error {
 	var counted, stored, lined uint64
 	all, errAll := bs.All()
@@ -193,5 +203,5 @@ func (bs Outboxes) check() error {
 		return fmt.Errorf("%w: %d of %d outboxes count %d receipts, %d are stored, and %d are in lines",
 			ErrInconsistent, len(all), shared.outboxes, counted, stored, lined)
 	}
-	return nil
+	return rounds{bs, &shared}.check()
 }

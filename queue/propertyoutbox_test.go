@@ -18,7 +18,7 @@ func TestOutboxesAgreeWithModel(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	rapid.Check(t, func(rt *rapid.T) {
-		p := newPair(rt, dir, command.MaxLevel())
+		p := newPair(rt, dir, rapid.Uint64Range(3, command.MaxLevel()).Draw(rt, "level"))
 		defer p.close()
 		p.names = []string{"a", "a", "a", "a", "b", "b", "made", "a b"}
 		p.redefine(rt)
@@ -26,6 +26,7 @@ func TestOutboxesAgreeWithModel(t *testing.T) {
 		actions := map[string]func(*rapid.T){
 			"": p.compare, "rows": p.pushRows, "rows2": p.pushRows, "rows3": p.pushRows, "crowd": p.crowdOfRows,
 			"outbox": p.tendOutbox, "outbox2": p.tendOutbox, "lease": p.contendForOutbox,
+			"stall": p.stallPusher, "rise": p.riseToLastLevel,
 			"with": p.pushWith, "reserve": p.reserve, "settle": p.settle, "clear": p.clear, "remove": p.remove,
 			"define": p.redefine, "tick": p.tick, "set": p.setTime, "restart": p.restart,
 		}
@@ -51,7 +52,7 @@ func someRowKey(intN func(int) int) string {
 // pushRows pushes a few rows, mostly in the present round. Some have been pushed before, with other contents.
 func (p *pair) pushRows(t *rapid.T) {
 	intN, now := drawer(t), p.model.outboxes.round
-	outbox, round := oneOf(intN, someOutboxes...), oneOf(intN, now, now, now, now, now, now-1, now+1, 0)
+	outbox, round := oneOf(intN, someOutboxes...), oneOf(intN, now, now, now, now, now, now-1, now-2, now+1, 0)
 	last := ""
 	for range 1 + intN(4) {
 		c := &command.Command{
@@ -72,6 +73,37 @@ func (p *pair) pushRows(t *rapid.T) {
 		p.apply(c)
 		last = c.Key
 	}
+}
+
+// stallPusher lets a pusher read rows, and push them some rounds later. Meanwhile others push some of them, also under
+// another name, and time is set to about where rounds are no longer remembered.
+func (p *pair) stallPusher(t *rapid.T) {
+	intN, readIn := drawer(t), p.model.outboxes.round
+	push := func(key, after string, round uint64) {
+		p.apply(&command.Command{
+			Op: command.Push, Queue: "a", Outbox: oneOf(intN, "o", "oo"), Key: key, After: after, Number: round,
+		})
+	}
+
+	keys := []string{someRowKey(intN), someRowKey(intN), someRowKey(intN)}
+	for range 1 + intN(3) {
+		push(oneOf(intN, keys[0], keys[1], "of another table"), "", p.model.outboxes.round)
+		for _, outbox := range []string{"o", "oo"} {
+			p.apply(&command.Command{Op: command.ForgetReceipts, Outbox: outbox, To: math.MaxUint64})
+		}
+		p.setTimeBy(oneOf[int64](intN, 0, 0, 1, modelRemembered-1, modelRemembered, -modelRemembered))
+	}
+
+	last := ""
+	for _, key := range keys {
+		push(key, last, readIn)
+		last = key
+	}
+}
+
+func (p *pair) riseToLastLevel(*rapid.T) {
+	p.m.Level = command.MaxLevel()
+	p.model.level = p.m.Level
 }
 
 // crowdOfRows leaves more receipts than one command forgets. They share a unique key, so that there are few jobs.

@@ -22,8 +22,9 @@ declare(strict_types=1);
  * `pushes` and `results` are those of `pogo_queue_push_each`, but `pogo_queue_collect` does not get them. Names and
  * keys have 1 to 256 bytes, and a key must be unique among all outboxes. Every call may be repeated.
  *
- * **Look before you read the rows, and forget a receipt only once its row is gone.** A push with an earlier round gets
- * code 7: look and read again. No row is pushed behind one of its group that the queue has refused in the same call.
+ * **Look before you read the rows, and forget a receipt only once its row is gone.** A row whose receipt may have gone
+ * since its round gets code 7: look and read again. No row is pushed behind one of its group that the queue has refused
+ * in the same call.
  *
  * There are at most 10,000 outboxes, each with 5,000,000 receipts. Beyond that, a push gets *failed* (5). While not all
  * nodes are upgraded, all calls but `check` get *failed* (5) with `"held_back":true`.

@@ -38,7 +38,7 @@ type Sight struct {
 	Now   int64  // cluster time, unix milliseconds
 }
 
-// Look needs no commit. A node that lags gives an earlier round, which Push refuses. It also fails with ErrCutOff.
+// Look needs no commit. A node that lags gives an earlier round, which is safe. It also fails with ErrCutOff.
 func (o *Outboxes) Look(ctx context.Context, name string) (s Sight, err error) {
 	if o.IsCutOff() {
 		return s, ErrCutOff

@@ -110,7 +110,7 @@ func TestARowIsPushedOnceAfterALostAnswer(t *testing.T) {
 }
 
 // That is a pusher that has stalled, or one whose node lags.
-func TestARowOfAnEarlierRoundMustBeReadAgain(t *testing.T) {
+func TestARowWhoseReceiptHasGoneMustBeReadAgain(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, queue.Definition{})
 	round := s.look().Round
@@ -122,11 +122,10 @@ func TestARowOfAnEarlierRoundMustBeReadAgain(t *testing.T) {
 	}
 
 	got := s.push(round, rowsOf("gone", "kept", "new")...)
-	wantOutcomes(t, got, queue.ErrLookAgain, nil, queue.ErrLookAgain)
+	wantOutcomes(t, got, queue.ErrLookAgain, nil, nil)
 	if got[1] != kept[0] || client.Code(got[0].Err) != command.Unmet {
 		t.Errorf("%+v", got)
 	}
-	wantOutcomes(t, s.push(s.look().Round, rowsOf("new")...), nil)
 	wantReady(t, s.n, "q", "gone", "kept", "new")
 }
 

@@ -34,21 +34,26 @@ type busyShop struct {
 	session uint64
 	rows    map[string]int64 // when each was written, by its key
 
-	kept       int64 // seconds, as Receipts::KEPT
+	slowness   int64 // each of the shop's seconds takes so many of cluster time
+	kept       int64 // seconds of cluster time, as Receipts::KEPT
 	pauseUntil int64 // less than a page of receipts waits until then
 }
 
 // At 1,000 transactions a second nothing is refused, and receipts and the data file stop growing. With
 // POGOD_OUTBOX_MINUTES=60 that goes on for an hour of cluster time; it needs at least 11 minutes. Without the variable
-// it takes 20 seconds, and receipts are kept for 3 seconds, not for 300.
+// it takes 24 seconds, and receipts are kept for 3 seconds, not for 300. Cluster time then runs so fast that rounds are
+// remembered for 3 seconds too.
 func TestABusyOutboxFillsNoLimit(t *testing.T) {
 	t.Parallel()
-	seconds, kept := int64(20), int64(3)
+	seconds, kept := int64(24), int64(3)
+	slowness := int64(queue.RoundsRemembered.Seconds()) / kept
 	if minutes, err := strconv.ParseInt(os.Getenv("POGOD_OUTBOX_MINUTES"), 10, 64); err == nil {
 		seconds, kept = 60*minutes, 300
+		slowness = 1
 	}
 	s := &busyShop{
-		caller: newCaller(t, defaultQueue), random: rand.New(rand.NewPCG(1, 1)), rows: map[string]int64{}, kept: kept,
+		caller: newCaller(t, defaultQueue), random: rand.New(rand.NewPCG(1, 1)), rows: map[string]int64{},
+		slowness: slowness, kept: kept * slowness,
 	}
 	s.session = s.OpenSession()
 
@@ -86,7 +91,7 @@ type peaks struct {
 func (s *busyShop) run(seconds int64) (most peaks) {
 	for range seconds {
 		for i := range transactionsPerSecond {
-			s.Now++
+			s.Now += s.slowness
 			s.transact()
 			if i%100 == 0 {
 				s.work()

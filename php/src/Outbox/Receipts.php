@@ -14,7 +14,7 @@ final class Receipts
     /** A push outside a transaction has so many seconds to become a row, after its answer was lost. */
     public const KEPT = 300;
 
-    /** Each forgetting makes some pushers read their rows again. So less than a full page waits for so many seconds. */
+    /** Each forgetting costs a commit, and begins a round. So less than a full page waits for so many seconds. */
     private const SECONDS_BETWEEN = 30;
 
     private readonly Pause $pause;
