@@ -36,10 +36,12 @@ import (
 //	queues                     number (4)                            name, definition, gauges, counters
 //	queue-settings             "settings"                            see settingsFields
 //	queue-settings             "notices"                             see FlushDeadLetters
-//	queue-settings             "outboxes"                            the round, and how many outboxes there are
+//	queue-settings             "outboxes"                            see outboxSettings
 //	outboxes                   the name                              outbox
 //	receipts                   the key of a row                      the answer to its push
 //	receipt-lines              length, outbox, place (8)             time of the push, the key of the row
+//	rounds                     remembered round (8), key of a row    when that round began
+//	forgotten-keys             the key of a row                      the last of those rounds that has it (8)
 //
 // Times are unix milliseconds. Numbers in keys are big-endian, so that a cursor walks them in
 // order. seq is the job's number, from the state's counter. order is another value of that counter,

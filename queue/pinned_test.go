@@ -79,6 +79,7 @@ func TestPinnedOutboxes(t *testing.T) {
 	pinFields(t, "outbox-report", (*OutboxReport).fields)
 	pinFields(t, "receipt", (*Receipt).fields)
 	pinFields(t, "receipt-answer", answerFields)
+	pinFields(t, "outbox-round", (*roundRecord).fields)
 }
 
 func TestPinnedClaim(t *testing.T) {
@@ -122,6 +123,7 @@ func TestPinnedPlaces(t *testing.T) {
 	keys := []string{fmt.Sprintf("expiry [%x]", j.expiryKey()), fmt.Sprintf("number [%x]", seqKey(2))}
 	keys = append(keys, fmt.Sprintf("step [%x]", steps{job: j}.key(StepKey{SleepStep, "x"})))
 	keys = append(keys, fmt.Sprintf("receipt in its line [%x]", lineKey("x", Receipt{Place: 2})))
+	keys = append(keys, fmt.Sprintf("key of a row in its round [%x]", roundKey(2, "x")))
 	keyed := &Job{options: &command.Options{UniqueKey: "x"}}
 	keys = append(keys, fmt.Sprintf("unique key of failed job [%x]", keyed.failedKey(pairKey(1, 2))))
 	for _, state := range recordStates {
