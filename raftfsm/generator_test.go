@@ -101,6 +101,9 @@ func (g *generator) playEntry(e plannedEntry) {
 	if g.sometimes("scenes", 20) {
 		oneOf(g, scenes...)(g)
 	}
+	if e.staging != nil {
+		e.staging.playIfPossible(g)
+	}
 
 	g.draw(e.seed + 1)
 	g.passTime()

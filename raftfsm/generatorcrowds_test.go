@@ -3,6 +3,7 @@ package raftfsm_test
 import (
 	"bytes"
 	"fmt"
+	"time"
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
@@ -24,6 +25,10 @@ func (g *generator) gatherCrowd() {
 		g.gatherNodes()
 	case manyQueues:
 		g.gatherQueues()
+	case manyLeftovers:
+		leaveJobsOver(g)
+		leaveValuesOver(g)
+		leaveReceiptsOver(g)
 	}
 }
 
@@ -95,4 +100,56 @@ func (g *generator) gatherQueues() {
 		d.Queues[fmt.Sprint(i)] = queue.Definition{}
 	}
 	g.enter(command.NoLag, 0, g.defineWithin(d))
+}
+
+// leaveJobsOver has one job more than a command moves: when their session ends, when they are retried after they have
+// expired, and when they are cleared.
+func leaveJobsOver(g *generator) {
+	s := newStage(g, queue.Definition{})
+	push := pushWith(command.Options{Expires: time.Second})
+	many := command.Command{Op: command.PushMany, Queue: stageQueue, Options: push.Options}
+	many.Items = bytes.Repeat(tagged.Item(nil, "j"), command.MaxRecords)
+	session := g.sessions[1]
+	reserve := command.Command{Op: command.Reserve, Queue: stageQueue, Session: session, Count: command.MaxRecords}
+	s.playAll(push, many, reserve, reserve)
+	s.play(command.Command{Op: command.EndSession, Session: session})
+
+	g.now += time.Second.Milliseconds()
+	g.tickWhileDue()
+	for range 2 {
+		s.onQueue(command.Command{Op: command.RetryAll})
+	}
+	s.onQueue(command.Command{Op: command.Clear})
+	s.play(g.open(nodeNames[1]))
+}
+
+func leaveValuesOver(g *generator) {
+	s := newStage(g, queue.Definition{})
+	var values []command.Command
+	for i := range 600 {
+		values = append(values, command.Command{Op: command.SetValue, Key: fmt.Sprint("k", i)})
+	}
+	s.playAll(values...)
+	s.play(command.Command{Op: command.ClearValues})
+}
+
+// leaveReceiptsOver removes an outbox. Its rows share a unique key, so that there are few jobs. The second command
+// comes when the round of the first is no longer remembered.
+func leaveReceiptsOver(g *generator) {
+	s := newStage(g, queue.Definition{})
+	if !g.fsm.Features().HasOutboxes() {
+		return
+	}
+
+	var rows []command.Command
+	for i := range command.MaxRecords + 1 {
+		row := pushWith(command.Options{UniqueKey: s.key})
+		row.Outbox, row.Key = "o", fmt.Sprint(i)
+		rows = append(rows, row)
+	}
+	s.playAll(rows...)
+	for range 2 {
+		s.play(command.Command{Op: command.RemoveOutbox, Outbox: "o"})
+		g.now += queue.RoundsRemembered.Milliseconds()
+	}
 }

@@ -19,6 +19,7 @@ var (
 	declaredQueues  = []string{"a", "b", "c"}
 	pushedQueues    = []string{"a", "b", "c", "d"} // only a push makes d
 	generatedQueues = []string{"a", "b", "c", "d", onceQueue, command.RunQueues + "s0", command.RunQueues + "s1"}
+	comparedQueues  = append([]string{stageQueue}, generatedQueues...)
 )
 
 func (g *generator) define() []command.Command {

@@ -22,8 +22,7 @@ func (g *generator) nameOr(usual ...string) string {
 
 func (g *generator) outbox() string { return g.nameOr("o", "o", "oo") }
 
-// round is that of the replica, or now and then an earlier one.
-func (g *generator) round() (round uint64) {
+func (g *generator) presentRound() (round uint64) {
 	err := g.fsm.Inspect(func(_ *queue.State, tx *storage.Tx) (err error) {
 		round, err = queue.Outboxes{Tx: tx}.Round()
 		return err
@@ -31,6 +30,12 @@ func (g *generator) round() (round uint64) {
 	if err != nil {
 		panic(fmt.Sprint("the generator cannot read the round: ", err))
 	}
+	return round
+}
+
+// round is that of the replica, or now and then another one.
+func (g *generator) round() uint64 {
+	round := g.presentRound()
 	if g.oneIn(8) {
 		return g.below(round + 2)
 	}

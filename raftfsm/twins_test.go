@@ -16,9 +16,10 @@ import (
 //
 //	twinsplan_test.go      what a seed stands for, and how a failure is shrunk
 //	generator*_test.go     turn a plan into entries; add a new command, field, option, setting or rule there
+//	twinsmeetings_test.go  rare meetings of features, and how each is told from the state
 //	twinsreplicas_test.go  the replicas, and what happens to each
 //	twinscompare_test.go   what must be equal
-//	twinscoverage_test.go  fails for anything in the table of levels that the fixed seeds do not use
+//	twinscoverage_test.go  fails for a meeting, or anything in the table of levels, that the fixed seeds lack
 
 // Of the fixed seeds, each round has one for each level, and one in which the level rises.
 const (

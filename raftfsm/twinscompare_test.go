@@ -128,7 +128,7 @@ func (r *replica) sights() []sight {
 	}
 	r.must(f.Schedules(func(s *cron.State, _ int64) { all = append(all, sight{"the status of schedules", s.All()}) }))
 
-	for _, name := range generatedQueues {
+	for _, name := range comparedQueues {
 		all = append(all, r.sightsOfQueue(name)...)
 	}
 	return append(all, r.sightsOfLocks()...)

@@ -12,7 +12,7 @@ import (
 )
 
 // A random test finds only what it generates. So the logs of the twins' fixed seeds are checked against the table of
-// levels.
+// levels, and against the list of meetings.
 
 // notInTheLog are the lists of command.Features that no entry carries.
 var notInTheLog = []string{"PeerFrames", "HubPackets", "HubFields"}
@@ -40,16 +40,27 @@ type generated struct {
 func generate(t testing.TB, p plan) generated {
 	r := newReplica(t, "only")
 	defer r.close()
+	return generateOn(r, p, r.take)
+}
 
+// generateAndWatch also reports the moments of the log.
+func generateAndWatch(t testing.TB, p plan, see func(*moment)) generated {
+	r := newReplica(t, "watched")
+	defer r.close()
+	w := witness{replica: r, see: see, applied: map[uint64]uint64{}}
+	return generateOn(r, p, w.take)
+}
+
+func generateOn(r *replica, p plan, take func(*step) *difference) generated {
 	var files []fileSum
 	log, found := p.play(r.fsm, func(s *step) *difference {
 		if s.restores {
 			files = append(files, r.hash())
 		}
-		return r.take(s)
+		return take(s)
 	})
 	if found != nil {
-		t.Fatalf("seed %d: %s", p.seed, found)
+		r.t.Fatalf("seed %d: %s", p.seed, found)
 	}
 	return generated{log, append(files, r.hash())}
 }
@@ -57,10 +68,12 @@ func generate(t testing.TB, p plan) generated {
 // It is not parallel, because it takes rules out of the table of levels.
 func TestTwinsMeetAllThatLevelsHave(t *testing.T) {
 	var runs []generated
+	reached := met{}
 	for seed := range seedsOf(twinRounds) {
-		runs = append(runs, generate(t, newPlan(seed)))
+		runs = append(runs, generateAndWatch(t, newPlan(seed), reached.see))
 	}
 
+	reached.check(t)
 	for level := uint64(1); level <= command.MaxLevel(); level++ {
 		checkUse(t, level, usedAt(level, runs))
 	}

@@ -17,8 +17,9 @@ type plan struct {
 }
 
 type plannedEntry struct {
-	seed  uint64
-	moves []uint64
+	seed    uint64
+	moves   []uint64
+	staging *staging // comes before the entry; mostly nil
 }
 
 // crowd is what a run has so much of that it meets a limit: of the state, or of the work of one entry.
@@ -32,16 +33,18 @@ const (
 	manyNodes
 	manyQueues
 	manySteps
+	manyLeftovers
 )
 
 // A crowd makes entries slow, so its runs are short.
 var entriesWith = map[crowd]int{
 	noCrowd: 120, manyJobs: 16, largeJobs: 8, manyLocks: 16, manyNodes: 10, manyQueues: 2, manySteps: 8,
+	manyLeftovers: 4,
 }
 
 // crowdOfRound repeats after twinRounds. The rounds that it lacks have no crowd.
 var crowdOfRound = map[uint64]crowd{
-	5: manyJobs, 7: manyLocks, 9: manyNodes, 11: largeJobs, 13: manyQueues, 15: manySteps,
+	5: manyJobs, 7: manyLocks, 9: manyNodes, 11: largeJobs, 12: manyLeftovers, 13: manyQueues, 15: manySteps,
 }
 
 const mostMoves = 6 // of one entry
@@ -58,7 +61,20 @@ func newPlan(seed uint64) plan {
 		}
 		p.entries = append(p.entries, e)
 	}
+	if p.crowd == noCrowd {
+		p.addStagings(round)
+	}
 	return p
+}
+
+// stagingsRepeatAfter is in rounds. So the fixed seeds try each staging several times at each level.
+const stagingsRepeatAfter = 3
+
+// addStagings spreads a round's share of the stagings over the entries.
+func (p plan) addStagings(round uint64) {
+	for i := int(round % stagingsRepeatAfter); i < len(stagings); i += stagingsRepeatAfter {
+		p.entries[i*len(p.entries)/len(stagings)].staging = &stagings[i]
+	}
 }
 
 // shrink leaves out entries, and then moves, wherever the plan still fails without them. Its last call of fails that

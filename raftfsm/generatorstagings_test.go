@@ -1,0 +1,242 @@
+package raftfsm_test
+
+import (
+	"time"
+
+	"pogod/cron"
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+	"pogod/queue"
+)
+
+// staging leads to meetings (twinsmeetings_test.go), and on to what follows them. Unlike a scene it is not left to
+// chance: each plan has its share of the stagings.
+type staging struct {
+	level uint64 // the lowest that has its commands
+	play  func(g *generator)
+}
+
+var stagings = []staging{
+	{1, stageRetryIntoFullQueue},
+	{1, stageSlotOverPayloadLimit},
+	{2, stageReplacementWithoutKey},
+	{3, stageKeyHandedOver},
+	{3, stageExpiryDuring(command.Sleep)},
+	{3, stageExpiryDuring(command.WaitFor)},
+	{3, stageSleeperDeleted},
+	{3, stageJobThatStops},
+	{3, stageLateSignal},
+	{3, stageSignalAlongTrail},
+	{3, stageKeyUsedAgain},
+	{3, stageRetryOverMaxBytes(command.RetryFailed)},
+	{3, stageRetryOverMaxBytes(command.RetryMany)},
+	{3, stageRetryOverMaxBytes(command.RetryAll)},
+	{3, stageStepWithoutRoomForKeys},
+	{3, stageLongPayload},
+	{3, stageStalledPusher},
+	{1, stageRise}, // the last, because a run that rises has the highest level afterwards
+}
+
+func (st *staging) playIfPossible(g *generator) {
+	if g.fsm.Level() >= st.level {
+		st.play(g)
+	}
+}
+
+func stageRetryIntoFullQueue(g *generator) {
+	s := newStage(g, queue.Definition{MaxMessages: 1})
+	for range 2 {
+		s.inAttempt(s.start(pushWith(command.Options{})), command.Command{Op: command.Fail})
+	}
+	s.onQueue(command.Command{Op: command.RetryAll})
+}
+
+func stageSlotOverPayloadLimit(g *generator) {
+	s := newStage(g, queue.Definition{MaxPayloadBytes: 1})
+	defer s.schedule(cron.Definition{})()
+	s.fire()
+}
+
+// stageReplacementWithoutKey lets another job take the key of a run, after unique_for and before the next slot.
+func stageReplacementWithoutKey(g *generator) {
+	s := newStage(g, queue.Definition{})
+	brief := command.Options{UniqueKey: s.key, UniqueFor: time.Second}
+	defer s.schedule(cron.Definition{Overlap: cron.OverlapReplace, Options: string(brief.Encode())})()
+	s.fire()
+	s.reserve()
+
+	s.tickAfter(brief.UniqueFor)
+	s.play(pushWith(command.Options{UniqueKey: s.key}))
+	s.fire()
+}
+
+// stageKeyHandedOver then ends the parent, which must not free the key.
+func stageKeyHandedOver(g *generator) {
+	s := newStage(g, queue.Definition{MaxCompleted: g.below(2)})
+	push := pushWith(command.Options{UniqueKey: s.key})
+	parent := s.start(push)
+	s.inAttempt(parent, stepThatPushes(push))
+
+	s.inAttempt(parent, command.Command{Op: oneOf(g, command.Ack, command.Fail, command.Release)})
+	s.play(push)
+	s.onQueue(approval(s.key))
+}
+
+// stageExpiryDuring then retries the job, which finds a step that has never ended.
+func stageExpiryDuring(op command.Op) func(*generator) {
+	return func(g *generator) {
+		s := newStage(g, queue.Definition{FailedTo: oneOf(g, "", "a")})
+		job := s.start(pushWith(command.Options{Expires: 2 * time.Second, Group: g.group()}))
+		s.inAttempt(job, suspension(op, time.Minute))
+		s.tickAfter(oneOf(g, 2*time.Second, time.Minute))
+
+		job = s.onJob(job, command.Command{Op: command.RetryFailed}).Job
+		s.reserve()
+		s.inAttempt(job, suspension(op, time.Second))
+	}
+}
+
+// stageSleeperDeleted then reserves the job that has waited behind the sleeper.
+func stageSleeperDeleted(g *generator) {
+	s := newStage(g, queue.Definition{Limits: queue.Limits{GroupConcurrency: 1}})
+	push := pushWith(command.Options{Group: s.key})
+	sleeper := s.start(push)
+	s.play(push)
+	s.inAttempt(sleeper, suspension(command.Sleep, time.Minute))
+
+	s.onJob(sleeper, command.Command{Op: command.Delete})
+	s.reserve()
+}
+
+func stageJobThatStops(g *generator) {
+	s := newStage(g, queue.Definition{MaxCompleted: g.below(2)})
+	job := s.start(pushWith(command.Options{}))
+	s.onJob(job, command.Command{Op: command.Delete})
+
+	s.onJob(job, approval(""))
+	s.inAttempt(job, stepThatPushes(pushWith(command.Options{})))
+	s.inAttempt(job, suspension(oneOf(g, command.Sleep, command.WaitFor), time.Second))
+}
+
+func stageLateSignal(g *generator) {
+	s := newStage(g, queue.Definition{})
+	job := s.start(pushWith(command.Options{}))
+	s.inAttempt(job, suspension(command.WaitFor, time.Second))
+	s.tickAfter(time.Second)
+	s.onJob(job, approval(""))
+}
+
+func stageSignalAlongTrail(g *generator) {
+	s := newStage(g, queue.Definition{})
+	first := s.failWithStep(command.Options{}, 1)
+	second := s.onJob(first, command.Command{Op: command.RetryFailed}).Job
+	s.reserve()
+	s.inAttempt(second, command.Command{Op: command.Fail})
+	s.onJob(second, command.Command{Op: command.RetryFailed, FromStart: g.oneIn(2)})
+
+	s.onJob(second, approval(""))
+}
+
+// stageKeyUsedAgain repeats a signal by key after its job has ended, while an earlier job with that key is failed.
+func stageKeyUsedAgain(g *generator) {
+	s := newStage(g, queue.Definition{MaxCompleted: 2})
+	keyed := command.Options{UniqueKey: s.key}
+	failed := s.failWithStep(keyed, 1)
+	later := s.start(pushWith(keyed))
+	s.onQueue(approval(s.key))
+	s.inAttempt(later, command.Command{Op: command.Ack})
+
+	s.onQueue(approval(s.key))
+	s.onJob(failed, command.Command{Op: command.RetryFailed})
+	s.onQueue(approval(s.key))
+}
+
+// stageRetryOverMaxBytes has a small failed job behind the large one. What is still failed afterwards starts again
+// without its steps.
+func stageRetryOverMaxBytes(op command.Op) func(*generator) {
+	return func(g *generator) {
+		const most = 100
+		s := newStage(g, queue.Definition{MaxBytes: most})
+		large := s.failWithStep(command.Options{}, most+1)
+		small := s.failWithStep(command.Options{}, 1)
+
+		both := tagged.Item(tagged.Item(nil, large.String()), small.String())
+		retry := command.Command{Op: op}
+		if op == command.RetryFailed {
+			retry.Job = large
+		}
+		if op == command.RetryMany {
+			retry.Items = both
+		}
+		s.onQueue(retry)
+		s.onQueue(command.Command{Op: command.RetryMany, Items: both, FromStart: true})
+		s.reserve()
+	}
+}
+
+func stageStepWithoutRoomForKeys(g *generator) {
+	s := newStage(g, queue.Definition{MaxIdempotencyKeys: 1})
+	job := s.start(pushWith(command.Options{}))
+	s.inAttempt(job, stepThatPushes(
+		pushWith(command.Options{IdempotencyKey: s.key + "a"}), pushWith(command.Options{IdempotencyKey: s.key + "b"})))
+}
+
+// stageLongPayload completes a job whose payload is too long to be kept, and tries to run it again.
+func stageLongPayload(g *generator) {
+	const long = 17 << 10
+	s := newStage(g, queue.Definition{MaxCompleted: 1, MaxPayloadBytes: long})
+	job := s.start(command.Command{Op: command.Push, Queue: stageQueue, Payload: make([]byte, long)})
+	s.inAttempt(job, command.Command{Op: command.Ack})
+
+	s.onJob(job, command.Command{Op: command.Rerun})
+	s.onJob(job, command.Command{Op: command.Correct, Payload: make([]byte, long+1)})
+	s.onJob(job, command.Command{Op: command.Correct, Payload: []byte("short")})
+}
+
+func stageStalledPusher(g *generator) {
+	s := newStage(g, queue.Definition{})
+	readIn := g.presentRound()
+	s.beginRound("gone")
+	s.pushRow("gone", readIn)
+	s.pushRow("in time", readIn)
+
+	g.now += queue.RoundsRemembered.Milliseconds()
+	s.beginRound("other")
+	s.pushRow("too late", readIn)
+}
+
+// stageRise stores steps, failed keys and receipts at level 3, and uses them at level 4. A later job takes the failed
+// job's key before the rise, after it, or never.
+func stageRise(g *generator) {
+	if g.level != 0 || g.fsm.Level() > 3 {
+		return
+	}
+	g.enter(command.NoLag, 0, only(command.Command{Op: command.SetLevel, Number: 3}))
+
+	s := newStage(g, queue.Definition{MaxCompleted: g.below(2)})
+	keyed := command.Options{UniqueKey: s.key}
+	failed := s.failWithStep(keyed, 1)
+	waiting := s.start(pushWith(command.Options{}))
+	s.inAttempt(waiting, suspension(command.WaitFor, time.Minute))
+
+	keyUsedAt := oneOf[uint64](g, 0, 3, 4)
+	useKey := func() {
+		if g.fsm.Level() == keyUsedAt {
+			s.inAttempt(s.start(pushWith(keyed)), command.Command{Op: command.Ack})
+		}
+	}
+	useKey()
+	readIn := g.presentRound()
+	s.pushRow("kept", readIn)
+	s.beginRound("gone")
+	s.onQueue(command.Command{Op: command.Clear, From: g.fsm.Counter()}) // only the jobs of the rows, which are ready
+
+	s.play(command.Command{Op: command.SetLevel, Number: 4})
+	useKey()
+	s.onQueue(approval(s.key))
+	s.onJob(waiting, approval(""))
+	s.onJob(failed, command.Command{Op: command.RetryFailed})
+	s.beginRound("other")
+	s.pushRow("kept", readIn)
+	s.pushRow("gone", readIn)
+}
