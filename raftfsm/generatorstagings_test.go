@@ -129,10 +129,10 @@ func stageLateSignal(g *generator) {
 func stageSignalAlongTrail(g *generator) {
 	s := newStage(g, queue.Definition{})
 	first := s.failWithStep(command.Options{}, 1)
-	second := s.onJob(first, command.Command{Op: command.RetryFailed}).Job
+	second := s.onJob(first, command.Command{Op: command.RetryFailed, FromStart: g.oneIn(2)}).Job
 	s.reserve()
 	s.inAttempt(second, command.Command{Op: command.Fail})
-	s.onJob(second, command.Command{Op: command.RetryFailed, FromStart: g.oneIn(2)})
+	s.onQueue(command.Command{Op: command.RetryMany, Items: tagged.Item(nil, second.String()), FromStart: true})
 
 	s.onJob(second, approval(""))
 }

@@ -128,7 +128,8 @@ func (g *generator) signalByKey() {
 }
 
 // gatherSteps takes one job past the limit of steps, and others past that of their bytes. Together they weigh more
-// than one entry moves. Then they end their attempts in one entry, most with an ack.
+// than one entry moves. Then they end their attempts in one entry, most with an ack. The last one is deleted
+// and given back, when the entry has spent its budget.
 func (g *generator) gatherSteps() {
 	const jobs = 14
 	if !g.fsm.Features().HasSteps() {
@@ -157,6 +158,10 @@ func (g *generator) gatherSteps() {
 		end := command.Command{Op: command.Ack}
 		if i < 3 {
 			end = oneOf(g, end, g.settlement(), g.suspend())
+		}
+		if i == jobs-1 {
+			ends = append(ends, command.Command{Op: command.Delete, Queue: d.Queue, Job: d.Job})
+			end = command.Command{Op: command.Release, Cause: command.Unstarted}
 		}
 		end.Queue, end.Job = d.Queue, d.Job
 		end.Lease = d.Lease
