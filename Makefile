@@ -35,8 +35,9 @@ UPGRADES    := $(UPGRADES)|^Test(E2EReplacedPrograms|E2EReleasedNodeRunsTheseHos
 GUARANTEES  := ^Test(Crash|PowerCut|ClusterRollingRestart|SchedulesWhileLeadersAreKilled|FixturesOpen)$$
 # The long runs under faults, which no other test may slow down. With PHP, TestClusterFaults has all kinds of faults.
 LONG_RUNS   := ^Test(ClusterFaults|CrashPHP)$$
-# The table of the ways of joining, whose many clusters need the machine for themselves.
+# The large tables, whose many clusters need the machine for themselves. Each has a target that runs all its cells.
 MEMBERS     := ^TestWaysOfJoining
+TABLES      := $(MEMBERS)
 # Packages whose tests have no deadline, not even goleak's, so they pass however little processor time they get.
 UNTIMED     := cron cron/slots internal/command queue queue/queuejson queue/reason storage vault \
 	server/config server/htaccess server/migrate server/scaffold server/traffic
@@ -138,7 +139,7 @@ test-php: build ## the tests with PHP
 test-faults: build setup-tests ## the other tests under faults, and the deliberate bugs; not a part of make test
 	$(GO) test -count=1 ./cluster_test/controls
 	$(GO) test -count=1 -timeout 20m -run '$(LONG_RUNS)' ./cluster_test/faults
-	$(GO) test -count=1 -parallel 4 -timeout 20m -skip '$(GUARANTEES)|$(LONG_RUNS)|$(UPGRADES)|$(MEMBERS)' \
+	$(GO) test -count=1 -parallel 4 -timeout 20m -skip '$(GUARANTEES)|$(LONG_RUNS)|$(UPGRADES)|$(TABLES)' \
 		./cluster_test/faults
 	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -run '$(LONG_RUNS)' ./cluster_test/faults
 	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -skip '$(GUARANTEES)|$(LONG_RUNS)|$(UPGRADES)' \
@@ -146,7 +147,12 @@ test-faults: build setup-tests ## the other tests under faults, and the delibera
 
 .PHONY: test-members
 test-members: setup-tests ## each way of joining meets restart, wipe, clone and more; not a part of make test
-	$(GO) test -count=1 -timeout 20m -run '$(MEMBERS)' ./cluster_test/faults
+	POGOD_CELLS=all $(GO) test -count=1 -timeout 20m -run '$(MEMBERS)' ./cluster_test/faults
+
+# Without -v, a run that passes would not show its seed and its cells.
+.PHONY: test-samples
+test-samples: setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n repeats the choice)
+	$(GO) test -count=1 -timeout 20m -v -run '$(TABLES)' ./cluster_test/faults
 
 .PHONY: test-upgrade
 test-upgrade: build setup-tests ## upgrades from the releases, which it builds; not a part of make test

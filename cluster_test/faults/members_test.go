@@ -49,14 +49,19 @@ var memberEvents = []struct {
 const cellsAtOnce = 10
 
 // TestWaysOfJoining crosses each way of joining with each event, and asks the same four questions of each cell.
+// It runs a sample of the cells, and make test-members runs all.
 func TestWaysOfJoining(t *testing.T) {
 	harness.NotTwice(t)
+	sample := harness.NewSample(t, len(memberEvents), len(ways))
 	var cells sync.WaitGroup
 	defer cells.Wait()
 
 	running := make(chan struct{}, cellsAtOnce) // unlike t.Parallel, it keeps the order
-	for _, event := range memberEvents {
-		for _, w := range ways {
+	for row, event := range memberEvents {
+		for column, w := range ways {
+			if !sample.Has(row, column) {
+				continue
+			}
 			running <- struct{}{}
 			cells.Go(func() { // ended with its cell
 				defer func() { <-running }()
