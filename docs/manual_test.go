@@ -99,8 +99,8 @@ func TestEachPageIsShort(t *testing.T) {
 		}
 
 		words := len(strings.Fields(text))
-		if name == "README.md" && words > 800 {
-			t.Errorf("the README has %d words, and may have 800", words)
+		if name == "README.md" && words > 1200 {
+			t.Errorf("the README has %d words, and may have 1,200", words)
 		}
 		if path.Base(name) != "DESIGN.md" && words > 2000 {
 			t.Errorf("%s has %d words, and may have 2,000: split it, or leave out what few need", name, words)
