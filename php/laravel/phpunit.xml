@@ -7,4 +7,7 @@
             <directory>tests</directory>
         </testsuite>
     </testsuites>
+    <extensions>
+        <bootstrap class="Pogod\Tests\Cleaner"/>
+    </extensions>
 </phpunit>

@@ -32,7 +32,7 @@ final class DatabaseServer
         mkdir($this->dir = sys_get_temp_dir() . '/pogod-' . uniqid($kind));
         register_shutdown_function($this->remove(...));
         $this->user = $kind === 'pgsql' ? 'postgres' : 'root';
-        $this->logs = new Directory();
+        $this->logs = (new Directory())->keep();
 
         if ($kind === 'pgsql') {
             $this->installPostgres();

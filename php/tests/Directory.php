@@ -7,20 +7,43 @@ namespace Pogod\Tests;
 use RuntimeException;
 use Symfony\Component\Process\Process;
 
-/** A directory of a test, and the processes that run in it. */
+/** A directory of a test, and the processes that run in it. Cleaner removes it after the test. */
 class Directory
 {
     /** Where the application and its processes write their logs. */
     protected const LOGS = '.';
 
+    /** @var array<string, self> by their roots */
+    private static array $temporary = [];
+
     public string $dir;
+
+    /** What was made for it. A test may point $dir elsewhere. */
+    private readonly string $root;
 
     /** @var list<Process> */
     private array $processes = [];
 
     public function __construct()
     {
-        mkdir($this->dir = getenv('SCRATCH') . '/' . uniqid());
+        $this->root = getenv('SCRATCH') . '/' . uniqid();
+        $this->dir = $this->root;
+        mkdir($this->root);
+        self::$temporary[$this->root] = $this;
+    }
+
+    /** @return array<string, self> those that are neither kept nor removed, the oldest first */
+    public static function temporary(): array
+    {
+        return self::$temporary;
+    }
+
+    /** Lets it outlive the test and its class, for later tests. */
+    public function keep(): static
+    {
+        unset(self::$temporary[$this->root]);
+
+        return $this;
     }
 
     public function read(string $file): string
@@ -77,6 +100,14 @@ class Directory
         foreach (array_reverse($this->processes) as $process) {
             $process->stop(0);
         }
+    }
+
+    /** The children of a killed node may still write a file. What is left then goes with all of SCRATCH. */
+    public function remove(): void
+    {
+        $this->close();
+        unset(self::$temporary[$this->root]);
+        (new Process(['rm', '-rf', '--one-file-system', $this->root], timeout: null))->run();
     }
 
     public function copy(): static

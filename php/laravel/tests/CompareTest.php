@@ -30,7 +30,7 @@ final class CompareTest extends TestCase
     public static function tearDownAfterClass(): void
     {
         foreach (self::$sides as [$project]) {
-            $project->close();
+            $project->remove();
         }
     }
 
@@ -104,7 +104,7 @@ final class CompareTest extends TestCase
 
     private static function application(): Project
     {
-        $project = Project::installed();
+        $project = Project::installed()->keep();
         $project->run('cp -r ' . escapeshellarg(__DIR__ . '/compare') . ' app/Compare');
         $project->replace('config/app.php', 'App\Provider', 'App\Compare\Provider');
         $project->run('mv app/Compare/artisan artisan');

@@ -18,7 +18,7 @@ final class Project extends Directory
     public static function skeleton(): self
     {
         static $template;
-        $template ??= tap(new self(), function (self $project) {
+        $template ??= tap((new self())->keep(), function (self $project) {
             $project->run('composer create-project laravel/laravel shop');
             $project->dir .= '/shop';
         });
@@ -30,7 +30,7 @@ final class Project extends Directory
     public static function withPackage(): self
     {
         static $template;
-        $template ??= tap(self::skeleton(), function (self $project) {
+        $template ??= tap(self::skeleton()->keep(), function (self $project) {
             $project->run('composer config repositories.pogod path ' . escapeshellarg(dirname(__DIR__, 2)));
             $project->run('composer require pogod/laravel:@dev');
 
@@ -46,7 +46,7 @@ final class Project extends Directory
     public static function installed(): self
     {
         static $template;
-        $template ??= tap(self::withPackage(), function (self $project) {
+        $template ??= tap(self::withPackage()->keep(), function (self $project) {
             $project->run('pogod php artisan pogod:install');
             $project->replace('pogod.toml', 'cron = "* * * * *"', 'at = "2099-01-01 00:00"');
             $project->replace('pogod.toml', "processes = 4\noverlap", "processes = 1\noverlap");

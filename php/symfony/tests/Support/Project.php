@@ -18,10 +18,13 @@ final class Project extends Directory
     {
         static $template;
         if ($template === null) {
-            $template = new self();
+            $repository = new Repository();
+            $repository->files->keep();
+
+            $template = (new self())->keep();
             $template->run('composer create-project symfony/skeleton shop');
             $template->dir .= '/shop';
-            $template->run('composer config repositories.pogod vcs ' . escapeshellarg((new Repository())->url()));
+            $template->run('composer config repositories.pogod vcs ' . escapeshellarg($repository->url()));
             $template->run('composer require pogod/pogod:@dev');
             $template->run('rm -rf vendor/pogod/pogod/.git vendor/pogod/pogod/php/*/tests');
         }
@@ -38,7 +41,7 @@ final class Project extends Directory
         static $templates = [];
         $template = &$templates[implode(',', $folders)];
         if ($template === null) {
-            $template = self::withPackage();
+            $template = self::withPackage()->keep();
             $script = dirname(__DIR__, 4) . '/server/scaffold/files/messenger-worker.php';
             $template->write('queue-worker.php', file_get_contents($script));
 
