@@ -14,14 +14,11 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
 
 	"golang.org/x/sys/unix"
-
-	"pogod/cluster_test/controls"
 )
 
 // Bounds of waits. They are generous: what is waited for is signalled, or asked for
@@ -32,63 +29,6 @@ const (
 	EndWithin   = 60 * time.Second
 	PollPause   = 5 * time.Millisecond
 )
-
-// builds are the binaries that this process has built, by variant.
-var builds struct {
-	mu   sync.Mutex // held while one is built
-	dir  string
-	path map[string]string
-}
-
-// buildRoot makes builds.dir if it is not there. The caller holds builds.mu.
-func buildRoot() error {
-	if builds.dir != "" {
-		return nil
-	}
-	dir, err := os.MkdirTemp("", "pogod-build") // outlives the test: the next one uses it
-	builds.dir, builds.path = dir, map[string]string{}
-	return err
-}
-
-// BuildDir makes a directory for what is built once. It is removed after the last test.
-func BuildDir(name string) (string, error) {
-	builds.mu.Lock()
-	defer builds.mu.Unlock()
-	if err := buildRoot(); err != nil {
-		return "", err
-	}
-	return os.MkdirTemp(builds.dir, name)
-}
-
-// Build returns the path of a node without PHP. The variant "seeded" has the patches of package controls; "" has none.
-func Build(t *testing.T, variant string) string {
-	t.Helper()
-	builds.mu.Lock()
-	defer builds.mu.Unlock()
-	if path := builds.path[variant]; path != "" {
-		return path
-	}
-	if err := buildRoot(); err != nil {
-		t.Fatal(err)
-	}
-	path := filepath.Join(builds.dir, "pogod"+variant)
-	if variant == "seeded" {
-		if err := controls.Build(t.Context(), path); err != nil {
-			t.Fatal(err)
-		}
-		builds.path[variant] = path
-		return path
-	}
-
-	// what make build has compiled is used
-	cmd := exec.CommandContext(t.Context(), "go", "build", "-tags", "netgo,osusergo", "-o", path, "pogod")
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("build the node: %v\n%s", err, out)
-	}
-	builds.path[variant] = path
-	return path
-}
 
 // Node is a data directory and the process that serves it, if one runs.
 type Node struct {
