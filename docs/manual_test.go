@@ -55,6 +55,11 @@ func anchors(text string) (names []string) {
 func TestLinksLeadSomewhere(t *testing.T) {
 	all := documents(t)
 	link, code := regexp.MustCompile(`\]\(([^)\s]+)\)`), regexp.MustCompile("`[^`\n]*`")
+	headings := map[string][]string{}
+	for name, text := range all {
+		headings[name] = anchors(text)
+	}
+
 	for name, text := range all {
 		for _, m := range link.FindAllStringSubmatch(code.ReplaceAllString(prose(text), "code"), -1) {
 			if strings.Contains(m[1], "://") {
@@ -68,7 +73,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 			}
 			if _, err := fs.Stat(repository, target); err != nil {
 				t.Errorf("%s: %s leads to no file", name, m[1])
-			} else if anchor != "" && !slices.Contains(anchors(all[target]), anchor) {
+			} else if anchor != "" && !slices.Contains(headings[target], anchor) {
 				t.Errorf("%s: %s leads to no heading", name, m[1])
 			}
 		}
