@@ -39,10 +39,13 @@ LONG_RUNS   := ^Test(ClusterFaults|CrashPHP)$$
 MEMBERS     := ^TestWaysOfJoining
 TABLES      := $(MEMBERS)
 # Packages whose tests have no deadline, not even goleak's, so they pass however little processor time they get.
-UNTIMED     := cron cron/slots internal/command queue queue/queuejson queue/reason storage vault \
-	server/config server/htaccess server/migrate server/scaffold server/traffic
-# The other packages for the race detector. docs has no goroutine, and no code of the product.
-TIMED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,docs $(UNTIMED)))
+UNTIMED     := cron storage vault server/migrate server/traffic
+# Slow packages in which neither the code nor a test starts a goroutine. The race detector sees them only in the tests
+# of the packages that use them.
+SEQUENTIAL  := docs cron/slots internal/command queue queue/queuejson queue/reason \
+	server/config server/htaccess server/scaffold
+# The other packages for the race detector.
+TIMED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,$(SEQUENTIAL) $(UNTIMED)))
 
 .PHONY: help
 help: ## list the targets
@@ -137,28 +140,29 @@ test-php: build ## the tests with PHP
 
 .PHONY: test-faults
 test-faults: build setup-tests ## the other tests under faults, and the deliberate bugs; not a part of make test
-	$(GO) test -count=1 ./cluster_test/controls
-	$(GO) test -count=1 -timeout 20m -run '$(LONG_RUNS)' ./cluster_test/faults
-	$(GO) test -count=1 -parallel 4 -timeout 20m -skip '$(GUARANTEES)|$(LONG_RUNS)|$(UPGRADES)|$(TABLES)' \
+	$(GO) test -count=1 -vet=off ./cluster_test/controls
+	$(GO) test -count=1 -vet=off -timeout 20m -run '$(LONG_RUNS)' ./cluster_test/faults
+	$(GO) test -count=1 -vet=off -parallel 4 -timeout 20m -skip '$(GUARANTEES)|$(LONG_RUNS)|$(UPGRADES)|$(TABLES)' \
 		./cluster_test/faults
-	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -run '$(LONG_RUNS)' ./cluster_test/faults
-	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -skip '$(GUARANTEES)|$(LONG_RUNS)|$(UPGRADES)' \
+	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m -run '$(LONG_RUNS)' ./cluster_test/faults
+	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m -skip '$(GUARANTEES)|$(LONG_RUNS)|$(UPGRADES)' \
 		./cluster_test/faults
 
 .PHONY: test-members
 test-members: setup-tests ## each way of joining meets restart, wipe, clone and more; not a part of make test
-	POGOD_CELLS=all $(GO) test -count=1 -timeout 20m -run '$(MEMBERS)' ./cluster_test/faults
+	POGOD_CELLS=all $(GO) test -count=1 -vet=off -timeout 20m -run '$(MEMBERS)' ./cluster_test/faults
 
 # Without -v, a run that passes would not show its seed and its cells.
 .PHONY: test-samples
 test-samples: setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n repeats the choice)
-	$(GO) test -count=1 -timeout 20m -v -run '$(TABLES)' ./cluster_test/faults
+	$(GO) test -count=1 -vet=off -timeout 20m -v -run '$(TABLES)' ./cluster_test/faults
 
 .PHONY: test-upgrade
 test-upgrade: build setup-tests ## upgrades from the releases, which it builds; not a part of make test
-	$(GO) test -count=1 -parallel 4 -timeout 20m -run '$(UPGRADES)' \
+	$(GO) test -count=1 -vet=off -parallel 4 -timeout 20m -run '$(UPGRADES)' \
 		./cluster_test/faults ./cluster_test/node ./server/migrate
-	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -run '$(UPGRADES)' ./cluster_test/faults ./cluster_test/node
+	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m -run '$(UPGRADES)' \
+		./cluster_test/faults ./cluster_test/node
 
 .PHONY: test-laravel
 test-laravel: build ## the Laravel package, with Debian 13's Laravel; not a part of make test (LARAVEL_SUITE=sid)
@@ -170,22 +174,26 @@ test-symfony: build ## the Symfony bundle, with Debian's Symfony 6.4 and 7.4; no
 
 .PHONY: test-pages
 test-pages: build ## the same requests to nginx with php-fpm and to pogod in both modes; not a part of make test
-	root=$$(scripts/fpm.sh); $(GO_PHP) test -count=1 -timeout 10m ./cluster_test/node -run '^TestFPM' -fpm "$$root"
+	root=$$(scripts/fpm.sh); \
+		$(GO_PHP) test -count=1 -vet=off -timeout 10m ./cluster_test/node -run '^TestFPM' -fpm "$$root"
 
 .PHONY: test-https
 test-https: build setup-tests ## automatic certificates from pebble; not a part of make test (needs root)
-	$(GO_PHP) test -count=1 -timeout 10m ./cluster_test/node -run '^TestDomains' -pebble
+	$(GO_PHP) test -count=1 -vet=off -timeout 10m ./cluster_test/node -run '^TestDomains' -pebble
 
 .PHONY: test-dashboard
 test-dashboard: build setup-tests ## the dashboard in Chromium; not a part of make test (SCREENSHOTS=directory)
 	scripts/dashboard.sh install
 	node --test server/dashboard/test/*.test.js
-	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m ./cluster_test/node -run '^Test(Browser|Demo)' \
+	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m ./cluster_test/node -run '^Test(Browser|Demo)' \
 		-dashboard -screenshots "$(abspath $(SCREENSHOTS))"
 
-# -short leaves out no test here. Two simulations take fewer seeds than in test-go. The one test of upgrades among these
-# packages has a deadline and starts no goroutine, so it is left to test-upgrade.
-RACE := CGO_ENABLED=1 $(GO) test -race -short -vet=off -timeout 30m -skip '$(UPGRADES)'
+# The race detector's reports need no data for a debugger, and Go compiles faster without it.
+RACE_BUILD := -race -gcflags=all=-dwarf=false
+
+# -short leaves out no test here. The twin replicas take fewer seeds than in test-go. The one test of upgrades among
+# these packages has a deadline and starts no goroutine, so it is left to test-upgrade.
+RACE := CGO_ENABLED=1 $(GO) test $(RACE_BUILD) -short -vet=off -timeout 30m -skip '$(UPGRADES)'
 
 .PHONY: test-race test-race-timed test-race-untimed compile-race
 test-race: test-race-timed test-race-untimed ## the packages without C under the race detector
@@ -199,7 +207,7 @@ test-race-untimed:
 
 # This fills Go's cache with the packages and their tests. It links nothing, because Go would not keep that.
 compile-race:
-	CGO_ENABLED=1 $(GO) list -race -test -export $(TIMED) >/dev/null
+	CGO_ENABLED=1 $(GO) list $(RACE_BUILD) -test -export $(TIMED) >/dev/null
 
 # What .ci/run does in the background. Nothing here may have a deadline, install a package or write to bin/.
 .PHONY: untimed

@@ -6,6 +6,8 @@
 #
 # The build tags are set here, so that what is compiled for one command serves the others. Without --php there is no C,
 # unless CGO_ENABLED=1 is given. Go and PHP are found, or installed, by go.sh and php-config.sh.
+#
+# POGOD_COMPILER_GOGC is GOGC for Go's compiler and linker alone, and not for tests or nodes.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/progress.sh
@@ -49,6 +51,7 @@ fi
 [ $# -gt 0 ] || die "usage: scripts/env.sh [--php] COMMAND..."
 PATH=$("$here/go.sh"):$PATH
 GOFLAGS="$(go env GOFLAGS) -tags=$tags"
+[ -z "${POGOD_COMPILER_GOGC:-}" ] || GOFLAGS+=$(printf " '-toolexec=env GOGC=%s'" "$POGOD_COMPILER_GOGC")
 CGO_ENABLED=${CGO_ENABLED:-0}
 RAPID_SEED=${RAPID_SEED:-1} # the property tests have the same cases in each run; 0 asks for new ones
 export PATH GOFLAGS CGO_ENABLED RAPID_SEED

@@ -6,10 +6,13 @@
 #
 # What such a stage prints, and whether it fails, is shown at its second place. It has only the seconds that were waited
 # for it there. One stage at a time can begin early.
+#
+# A target that has been a stage is not made again for a later stage that needs it.
 set -euo pipefail
 
 names=()
 seconds=()
+made=() # options of make
 result=passed
 early_stage='' early_pid='' early_log=''
 
@@ -61,10 +64,11 @@ for stage in "$@"; do
 	if [ "$stage" = "$early_stage" ]; then
 		await_early || status=$?
 	else
-		"${MAKE:-make}" --no-print-directory "$stage" || status=$?
+		"${MAKE:-make}" --no-print-directory "${made[@]}" "$stage" || status=$?
 	fi
 
 	names+=("$stage")
+	made+=("--assume-old=$stage")
 	seconds+=($((SECONDS - start)))
 	if [ "$status" -ne 0 ]; then
 		result="FAILED in $stage"
