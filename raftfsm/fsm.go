@@ -179,6 +179,9 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	if err != nil {
 		return err
 	}
+	if f.Features().Follows(command.LargeValuesApart) {
+		tx.StoreLargeApart()
+	}
 	if f.commitTimer == nil {
 		f.commitTimer = f.clock.AfterFunc(commitDelay, f.flush)
 	}

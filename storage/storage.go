@@ -178,6 +178,8 @@ type Tx struct {
 	tx      *bolt.Tx
 	written int // bytes of values
 	opened  int // buckets
+
+	largeApart bool // see StoreLargeApart
 }
 
 // PageSize is the least that a commit writes for each changed place in the file.
@@ -314,10 +316,10 @@ func (t *Tx) WalkUntil(f func(path [][]byte, key, value []byte) error) error {
 
 func walk(path [][]byte, b *bolt.Bucket, f func(path [][]byte, key, value []byte) error) error {
 	return b.ForEach(func(k, v []byte) error {
-		if v == nil {
+		if v == nil && !holdsValue(b.Bucket(k), k) {
 			return walk(append(slices.Clip(path), k), b.Bucket(k), f)
 		}
-		value, err := open(k, v)
+		value, err := valueOf(b, k, v)
 		if err != nil {
 			return err
 		}
@@ -342,7 +344,14 @@ func (b *Bucket) GrowsAtEnd() {
 // keeps it until the commit. Leave SealSize bytes of spare capacity to avoid a copy.
 func (b *Bucket) Put(key, value []byte) error {
 	b.tx.written += len(value)
-	if err := b.b.Put(key, seal(key, value)); err != nil {
+
+	var err error
+	if b.tx.largeApart && len(value) > largeValue {
+		err = putApart(b.b, key, value)
+	} else {
+		err = putInLeaf(b.b, key, value)
+	}
+	if err != nil {
 		return fmt.Errorf("put: %w", err)
 	}
 	return nil
@@ -354,16 +363,12 @@ func (b *Bucket) Get(key []byte) ([]byte, error) {
 	if b == nil {
 		return nil, nil
 	}
-	v := b.b.Get(key)
-	if v == nil {
-		return nil, nil
-	}
-	return open(key, v)
+	return valueOf(b.b, key, b.b.Get(key))
 }
 
 // Delete removes key, if it is there.
 func (b *Bucket) Delete(key []byte) error {
-	if err := b.b.Delete(key); err != nil {
+	if err := deleteValue(b.b, key); err != nil {
 		return fmt.Errorf("delete: %w", err)
 	}
 	return nil
@@ -394,7 +399,7 @@ func (c *Cursor) Seek(key []byte) (k, value []byte, err error) {
 	if c.c == nil {
 		return nil, nil, nil
 	}
-	return opened(c.c.Seek(key))
+	return c.opened(c.c.Seek(key))
 }
 
 // Next moves to the next key.
@@ -402,7 +407,7 @@ func (c *Cursor) Next() (key, value []byte, err error) {
 	if c.c == nil {
 		return nil, nil, nil
 	}
-	return opened(c.c.Next())
+	return c.opened(c.c.Next())
 }
 
 // Prev moves to the previous key. Use it only in a view; see Last.
@@ -413,7 +418,7 @@ func (c *Cursor) move(step func(*bolt.Cursor) (key, sealed []byte)) (key, value 
 	if c.c == nil {
 		return nil, nil, nil
 	}
-	return opened(step(c.c))
+	return c.opened(step(c.c))
 }
 
 // SealSize is the size of the checksum that is added to a value, in bytes.
@@ -426,12 +431,20 @@ func seal(key, value []byte) []byte {
 	return binary.LittleEndian.AppendUint32(value, sum)
 }
 
-func opened(key, sealed []byte) (k, value []byte, err error) {
+func (c *Cursor) opened(key, sealed []byte) (k, value []byte, err error) {
 	if key == nil {
 		return nil, nil, nil
 	}
-	value, err = open(key, sealed)
+	value, err = valueOf(c.c.Bucket(), key, sealed)
 	return key, value, err
+}
+
+// valueOf returns the value of a key, given what its leaf has.
+func valueOf(b *bolt.Bucket, key, sealed []byte) ([]byte, error) {
+	if sealed == nil {
+		return getApart(b, key)
+	}
+	return open(key, sealed)
 }
 
 func open(key, sealed []byte) ([]byte, error) {

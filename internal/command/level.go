@@ -125,7 +125,7 @@ var levels = []Features{
 			TrailsKept, IDsConsecutive, FailedKeysListed),
 	},
 	{
-		Rules: bits(OutboxesIndependent),
+		Rules: bits(OutboxesIndependent, LargeValuesApart),
 	},
 }
 
@@ -173,6 +173,8 @@ const (
 	FailedKeysListed Rule = 18
 	// OutboxesIndependent: a pusher need not read its rows again only because receipts of other rows were forgotten.
 	OutboxesIndependent Rule = 19
+	// LargeValuesApart: the data file stores a large value apart from its neighbours.
+	LargeValuesApart Rule = 20
 )
 
 // Features is what a feature level has.

@@ -72,6 +72,9 @@ func (m *Machine) Tx() *storage.Tx {
 	m.T.Helper()
 	tx, err := m.Store.Tx()
 	m.OK(err)
+	if command.At(m.Level).Follows(command.LargeValuesApart) {
+		tx.StoreLargeApart()
+	}
 	return tx
 }
 
