@@ -46,13 +46,7 @@ func Read(path string, limit int) ([]byte, error) {
 // Decode returns text as UTF-8 without a byte order mark, with \n as its line end, and without blank
 // lines at its end. Bytes that are not text in UTF-8 or UTF-16 come back unchanged.
 func Decode(data []byte) ([]byte, error) {
-	var err error
-	switch {
-	case bytes.HasPrefix(data, []byte("\xFF\xFE")):
-		data, err = fromUTF16(data, binary.LittleEndian)
-	case bytes.HasPrefix(data, []byte("\xFE\xFF")):
-		data, err = fromUTF16(data, binary.BigEndian)
-	}
+	data, err := toUTF8(data)
 	if err != nil || isWide(data) {
 		return nil, ErrEncoding
 	}
@@ -67,6 +61,23 @@ func Decode(data []byte) ([]byte, error) {
 	last := len(bytes.TrimRight(data, " \t\n"))
 	if end := bytes.IndexByte(data[last:], '\n'); end >= 0 {
 		data = data[:last+end+1]
+	}
+	return data, nil
+}
+
+// Unmark is Decode for data in which every other byte counts. It changes only what begins with a byte order mark.
+func Unmark(data []byte) ([]byte, error) {
+	data, err := toUTF8(data)
+	return bytes.TrimPrefix(data, []byte(Mark)), err
+}
+
+// toUTF8 converts data that has the byte order mark of UTF-16.
+func toUTF8(data []byte) ([]byte, error) {
+	switch {
+	case bytes.HasPrefix(data, []byte("\xFF\xFE")):
+		return fromUTF16(data, binary.LittleEndian)
+	case bytes.HasPrefix(data, []byte("\xFE\xFF")):
+		return fromUTF16(data, binary.BigEndian)
 	}
 	return data, nil
 }

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"strings"
 	"time"
@@ -24,8 +23,8 @@ func (p *program) queuePush() *cobra.Command {
 		Short: "Push a job, and print its id",
 		Long: `push adds a job, and prints its id once the job is durable. In a cluster that means that
 a majority of the nodes have it. The payload must be UTF-8. If PAYLOAD is -, all of
-standard input is pushed unchanged, including a final newline. Put -- before a payload
-that begins with a dash.
+standard input is pushed, including a final newline. JSON loses a byte order mark, and
+UTF-16 with such a mark is converted. Put -- before a payload that begins with a dash.
 
 If the node answers 504, or does not answer, the job may have been accepted. Check the
 queue before you push it again, or use --idempotency-key. If another job has the key,
@@ -47,15 +46,13 @@ nothing is pushed, and push prints the id of that job.`,
 		payload := []byte(args[1])
 		if args[1] == "-" {
 			var err error
-			payload, err = q.input(ctx, func(r io.Reader) ([]byte, error) {
-				return io.ReadAll(io.LimitReader(r, admin.MaxPush+1))
-			})
+			payload, err = q.readPayload(ctx, "PAYLOAD", "-")
 			if err != nil {
 				return err
 			}
 		}
 
-		sent, err := pushBody(payload, options.given(cmd))
+		sent, err := pushBody(q.asPayload(payload), options.given(cmd))
 		if err != nil {
 			return err
 		}

@@ -25,8 +25,9 @@ A job with steps keeps their results, and goes on at the step that failed. With
 --from-start it does all its steps, sleeps and waits again, and keeps only its signals.
 
 --payload-file gives the new job a corrected payload: all bytes of the file, including a
-final newline. They must be UTF-8. That needs the role admin, and also works for a
-completed or stopped job, which always does its steps again.
+final newline. They must be UTF-8, or UTF-16 with a byte order mark. JSON loses such a
+mark. That needs the role admin, and also works for a completed or stopped job, which
+always does its steps again.
 
 --all retries all jobs that have failed so far, the oldest first, and prints how many.
 Jobs that fail again meanwhile are not retried twice. The flags filter the jobs. If the

@@ -32,7 +32,7 @@ func queueSignal(p *program) *cobra.Command {
 		Short: "Send a signal to a job",
 		Long: `signal wakes the job that waits for the signal NAME. A job that does not wait for it yet
 keeps it, also a failed job. The id of a job that was retried reaches the new job.
---unique-key takes the place of ID: the job that has the key, or the last that failed with it.
+--unique-key takes the place of ID: the last job that has had the key, also if it has failed.
 
 VALUE is what the job's wait returns: by default true, and also for null. If it is not
 JSON, it is sent as a string. So 42 is a number, and '"42"' and paid are strings. A value
@@ -122,7 +122,7 @@ func (f *signalFlags) value(ctx context.Context, q *question, args []string) (js
 	case slices.Equal(args, []string{"-"}):
 		file = "-"
 	case len(args) > 0:
-		value, err := typedValue(args[0])
+		value, err := typedValue(strings.TrimPrefix(args[0], textfile.Mark)) // "$(cat FILE)" keeps the mark
 		if err != nil {
 			return nil, usage("%v", err)
 		}
@@ -135,7 +135,7 @@ func (f *signalFlags) value(ctx context.Context, q *question, args []string) (js
 	if err != nil {
 		return nil, err
 	}
-	return typedValue(strings.TrimRight(strings.TrimPrefix(string(read), textfile.Mark), "\r\n"))
+	return typedValue(strings.TrimRight(string(unmarked(read)), "\r\n"))
 }
 
 // typedValue turns what people type into JSON.

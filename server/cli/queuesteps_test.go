@@ -167,6 +167,7 @@ func TestTheValueOfASignal(t *testing.T) {
 	n := newStepNode(t)
 	file := filepath.Join(t.TempDir(), "value")
 	n.machine.OK(os.WriteFile(file, []byte("\ufeff{\r\n \"a\": 1.0\r\n}\r\n"), 0o600))
+	n.machine.OK(os.WriteFile(file+"-16", []byte("\xff\xfe7\x00\r\x00\n\x00"), 0o600))
 
 	for _, c := range []struct {
 		args []string
@@ -182,6 +183,8 @@ func TestTheValueOfASignal(t *testing.T) {
 		{[]string{"-"}, `"piped"`},
 		{[]string{"--value-file", "-"}, `"piped"`},
 		{[]string{"--value-file", file}, `{"a":1.0}`},
+		{[]string{"--value-file", file + "-16"}, "7"},
+		{[]string{"\ufeff[1]"}, "[1]"},
 	} {
 		id := n.machine.Push("q", "payload").String()
 		n.commands.does("piped\n", append([]string{"signal", "q", id, "s"}, c.args...)...)

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -58,6 +57,7 @@ func (q *question) correct(ctx context.Context, name, id, file string, body map[
 	if err != nil {
 		return err
 	}
+	payload = q.asPayload(payload)
 	if len(payload) == 0 { // as after a pipe that has failed; the job would lose its only payload
 		return errors.New("--payload-file is empty, so the job was left as it is")
 	}
@@ -67,21 +67,6 @@ func (q *question) correct(ctx context.Context, name, id, file string, body map[
 		return err
 	}
 	return q.replaceJob(ctx, name, id, c)
-}
-
-// readPayload reads one byte more than any push takes, at most. flag has named the file.
-func (q *question) readPayload(ctx context.Context, flag, file string) ([]byte, error) {
-	read := func(r io.Reader) ([]byte, error) { return io.ReadAll(io.LimitReader(r, admin.MaxPush+1)) }
-	if file == "-" {
-		return q.input(ctx, read)
-	}
-
-	f, err := os.Open(file)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", flag, err)
-	}
-	defer func() { _ = f.Close() }() // it was only read
-	return read(f)
 }
 
 // earlierJobs prints the trail of a job for people, if it has one.

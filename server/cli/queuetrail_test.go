@@ -34,6 +34,12 @@ func newTrailNode(t *testing.T) *trailNode {
 	return n
 }
 
+func (n *trailNode) PushWith(
+	ctx context.Context, name string, payload []byte, o client.PushOptions,
+) (client.Pushed, error) {
+	return n.client.PushWith(ctx, name, payload, o)
+}
+
 func (n *trailNode) Delete(ctx context.Context, name, id string) (bool, error) {
 	return n.client.Delete(ctx, name, id)
 }
@@ -103,6 +109,44 @@ func TestFollowingAJobThroughItsRetries(t *testing.T) {
 
 	for _, verb := range []string{"retry", "rerun", "delete", "forget"} {
 		n.refuses("with this id: it was retried, and is now job "+last+" (completed)", verb, "q", third)
+	}
+}
+
+func TestAPayloadThatWasCutIsNotConverted(t *testing.T) {
+	t.Parallel()
+	cut := []byte("\ufeff" + strings.Repeat("1", admin.MaxPush-2))
+	if got := unmarked(cut); len(got) != len(cut) {
+		t.Errorf("%d bytes have become %d, which a push takes", len(cut), len(got))
+	}
+}
+
+func TestAPayloadMeansTheSameHoweverItWasSaved(t *testing.T) {
+	t.Parallel()
+	n := newTrailNode(t)
+	for _, c := range []struct {
+		saved, want string
+		warns       bool
+	}{
+		{"\ufeff{\"a\":1}\r\n", "{\"a\":1}\r\n", false},
+		{"\xff\xfe[\x00]\x00\r\x00\n\x00", "[]\r\n", false},
+		{"\xfe\xff\x00\xe9", "é", false},
+		{"a\r\n\n", "a\r\n\n", false},
+		{"\ufeffa;b\r\n", "\ufeffa;b\r\n", true},
+	} {
+		failed := n.machine.Push("q", "broken").String()
+		n.end(command.Fail)
+		for _, args := range [][]string{{"retry", "q", failed, "--payload-file", "-"}, {"push", "q", "-"}} {
+			code, _, errs := n.run(c.saved, args...)
+			if code != 0 || strings.Contains(errs, "byte order mark") != c.warns {
+				t.Fatalf("%s of %q: %d %s", args[0], c.saved, code, errs)
+			}
+
+			d := n.machine.Reserve("q", n.session, 1)[0]
+			if string(d.Payload) != c.want {
+				t.Errorf("%s of %q: the payload is %q", args[0], c.saved, d.Payload)
+			}
+			n.machine.Apply(queuetest.Settle(command.Ack, &d))
+		}
 	}
 }
 
