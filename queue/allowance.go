@@ -1,6 +1,9 @@
 package queue
 
-import "pogod/storage"
+import (
+	"pogod/internal/command"
+	"pogod/storage"
+)
 
 // EntryBudget is how many bytes of stored jobs the commands of one log entry may move. A command stops after the job
 // that exceeds it, and leaves the rest to later entries; each command moves at least one job. So a thousand large jobs
@@ -22,12 +25,23 @@ func (a *allowance) spent() bool { return a.moved >= a.jobs || (a.moved > 0 && a
 // take counts a job that the command moves. Check spent first.
 func (a *allowance) take(j *Job) {
 	a.moved++
-	a.env.Budget -= j.Size() + j.indexed()*storage.PageSize + int(j.trailWeight) + j.Kept.weight()
+	a.env.Budget -= j.Size() + j.indexed()*storage.PageSize + j.attached()
 }
 
-// affordsStepsOf reports whether an entry may still delete the steps of a job that has completed. An entry may have a
-// thousand acks. The jobs that it cannot afford stay as completed, until a Tick trims them.
-func (e *Env) affordsStepsOf(j *Job) bool { return j.Kept.Count == 0 || e.Budget > 0 }
+// affordsErasing reports whether an entry may still delete what is stored beside a job that has ended. An entry may
+// have a thousand acks. The jobs that it cannot afford stay as completed, until a Tick trims them.
+func (e *Env) affordsErasing(j *Job) bool { return e.Budget > 0 || e.costOfErasing(j) == 0 }
+
+// costOfErasing is what that takes of the entry's budget.
+func (e *Env) costOfErasing(j *Job) int {
+	if e.Features.Follows(command.ErasingBudgeted) {
+		return j.attached()
+	}
+	return j.Kept.weight()
+}
+
+// attached is what it costs of an entry's budget to change or delete a job's steps and its trail.
+func (j *Job) attached() int { return j.Kept.weight() + int(j.trailWeight) }
 
 // Size is the size of a job in memory and in the data file, without its fixed part.
 func (j *Job) Size() int {

@@ -205,10 +205,8 @@ func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, rea
 	}
 
 	switch {
-	case j.Stopping && cause == command.Unstarted: // delete it like a waiting job
-		s.unreserve(j)
-		q.counters.Deleted++
-		return errors.Join(q.leave(env, j), q.erase(env.Tx, j))
+	case j.Stopping && cause == command.Unstarted:
+		return s.deleteUnstarted(env, j)
 	case j.Stopping:
 		return s.stopped(env, j)
 	}
@@ -274,6 +272,22 @@ func (j *Job) charge(cause command.Cause, reason string) string {
 	return cmp.Or(reason, ReasonMaxAttempts)
 }
 
+// deleteUnstarted deletes a job that is given back like one that waits. If the entry cannot afford that, the job ends
+// as if its attempt had begun.
+func (s *State) deleteUnstarted(env *Env, j *Job) error {
+	if env.Features.Follows(command.ErasingBudgeted) {
+		if !env.affordsErasing(j) {
+			return s.stopped(env, j)
+		}
+		env.Budget -= env.costOfErasing(j)
+	}
+
+	q := j.queue
+	s.unreserve(j)
+	q.counters.Deleted++
+	return errors.Join(q.leave(env, j), q.erase(env.Tx, j))
+}
+
 // stopped ends a job that was deleted while it ran.
 func (s *State) stopped(env *Env, j *Job) error {
 	j.queue.counters.Deleted++
@@ -293,8 +307,8 @@ func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
 	}
 
 	q := j.queue
-	if q.def.MaxCompleted == 0 && env.affordsStepsOf(j) {
-		env.Budget -= j.Kept.weight()
+	if q.def.MaxCompleted == 0 && env.affordsErasing(j) {
+		env.Budget -= env.costOfErasing(j)
 		s.unreserve(j)
 		return errors.Join(q.leave(env, j), q.erase(env.Tx, j))
 	}

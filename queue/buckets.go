@@ -20,6 +20,7 @@ import (
 //	expiry                     expiry (8), seq (8)                   time of the push (8)
 //	unique                     the key                               job id, end of unique_for
 //	failed-keys                length, the key, inverted job's key   job id
+//	last-holders               the key                               id of a failed job
 //	idempotency                the key                               first job id, count
 //	idempotency-ends           end (8), the key                      nothing
 //	group-names                the name                              number (8)
@@ -69,6 +70,7 @@ const (
 	earlierIDs
 	stepRecords
 	failedKeys
+	lastHolders
 )
 
 var bucketNames = [...]string{
@@ -78,6 +80,7 @@ var bucketNames = [...]string{
 	uniqueKeys: "unique", idempotencyKeys: "idempotency", idempotencyEnds: "idempotency-ends",
 	groupNames: "group-names", groupRecords: "groups", groupJobs: "group-jobs", groupLines: "group-lines",
 	trailRecords: "trails", earlierIDs: "earlier-ids", stepRecords: "steps", failedKeys: "failed-keys",
+	lastHolders: "last-holders",
 }
 
 // open returns the bucket of the queue with that number.

@@ -82,6 +82,9 @@ func (c *census) count(r Record) error {
 	if r.keyListed {
 		c.expect(failedKeys, r.failedKey(r.key), claim{job: r.ID}.encode())
 	}
+	if r.failedWithKey {
+		return c.countFailedHolder(r.Job)
+	}
 	if r.State.Ended() {
 		return nil
 	}
@@ -98,6 +101,17 @@ func (c *census) count(r Record) error {
 		c.expect(uniqueKeys, []byte(r.Options().UniqueKey), holder.encode())
 	}
 	return err
+}
+
+// countFailedHolder allows a key to lead to a failed job, unless another job has that key.
+func (c *census) countFailedHolder(j *Job) error {
+	key := j.Options().UniqueKey
+	holder, errHolder := c.queue.readClaim(c.tx, uniqueKeys, key)
+	last, errLast := c.queue.readClaim(c.tx, lastHolders, key)
+	if last.job == j.ID && j.State == IsFailed && !holder.exists() {
+		c.expect(lastHolders, []byte(key), last.encode())
+	}
+	return errors.Join(errHolder, errLast)
 }
 
 // countTrail expects the trail of a job, if it has one, and the ids that lead to it.
@@ -152,7 +166,7 @@ func (c *census) compare() error {
 
 	for _, in := range []bucket{
 		waitingPlaces, failedPlaces, completedPlaces, tagIndex, expiryIndex, uniqueKeys, idempotencyKeys,
-		groupNames, groupJobs, groupLines, trailRecords, earlierIDs, stepRecords, failedKeys,
+		groupNames, groupJobs, groupLines, trailRecords, earlierIDs, stepRecords, failedKeys, lastHolders,
 	} {
 		err := c.queue.walk(c.tx, in, nil, func(k, v []byte) (bool, error) {
 			entry := indexEntry{in, string(k)}

@@ -27,6 +27,7 @@ type Delivery struct {
 	Stopping   bool          // somebody has deleted the job: the attempt must stop
 	Last       bool          // the job fails if this attempt is spent
 	Retried    bool          // the job was made from a failed one
+	Attached   int           // what deleting its steps and its trail costs of EntryBudget
 	Unfinished Unfinished
 }
 
@@ -53,7 +54,7 @@ func (j *Job) delivery() Delivery {
 		Group: j.Group(), Attempts: j.Attempts, ReservedAt: j.ReservedAt, Timeout: j.timeout(),
 		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping, Unfinished: j.unfinished(),
 		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(), Retried: j.FirstID() != j.ID,
-		Backoff: time.Duration(j.backoff()) * time.Millisecond,
+		Backoff: time.Duration(j.backoff()) * time.Millisecond, Attached: j.attached(),
 	}
 }
 
@@ -64,10 +65,14 @@ func (d *Delivery) LeaseEnd() int64 {
 
 // Release returns the command with which its node releases the job.
 func (d *Delivery) Release(cause command.Cause, reason string) *command.Command {
-	return &command.Command{
+	c := &command.Command{
 		Op: command.Release, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Cause: cause, Reason: reason,
 		Moves: len(d.Payload),
 	}
+	if cause == command.Unstarted { // the job may have been deleted meanwhile, and is erased then
+		c.Moves += d.Attached
+	}
+	return c
 }
 
 // AsOrigin returns the origin of the jobs that this attempt pushes.

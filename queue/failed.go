@@ -9,7 +9,9 @@ import (
 // fail stores a job as failed. The caller has already removed it from its previous state.
 func (s *State) fail(env *Env, q *queueState, j *Job, reason string) error {
 	j.Reason, j.EndedAt = reason, env.Now
-	j.keyListed = j.Options().UniqueKey != "" && env.Features.Follows(command.FailedKeysListed)
+	if err := q.failedHolders(env.Tx).add(j, env.Features); err != nil {
+		return err
+	}
 	if err := errors.Join(q.leave(env, j), q.insert(env.Tx, j, IsFailed, env.next())); err != nil {
 		return err
 	}

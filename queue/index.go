@@ -66,6 +66,9 @@ func (q *queueState) unindex(tx *storage.Tx, j *Job, key []byte) error {
 		}
 	}
 
+	if j.failedWithKey {
+		return q.failedHolders(tx).remove(j)
+	}
 	if j.keyListed {
 		return q.delete(tx, failedKeys, j.failedKey(key))
 	}

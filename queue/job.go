@@ -83,6 +83,7 @@ type Job struct {
 
 	stored        bool             // it is stored as reserved in the transaction
 	keyListed     bool             // it has failed, and is in the bucket failedKeys
+	failedWithKey bool             // it has failed, and is in the bucket lastHolders until a later job takes its key
 	isDeadLetter  bool             // it reports a failed job, and gets no dead letter of its own when it fails
 	options       *command.Options // nil: none. Never changed: jobs share them
 	queue         *queueState
@@ -216,6 +217,7 @@ const (
 	jobAwaitsKind    = 34
 	jobAwaitsName    = 35
 	jobKeyListed     = 36
+	jobFailedWithKey = 37
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -268,7 +270,8 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobStepBytes, j.Kept.Bytes)
 	b = tagged.Uint(b, jobAwaitsKind, uint64(j.Awaits.Kind))
 	b = tagged.Bytes(b, jobAwaitsName, j.Awaits.Name)
-	return tagged.Bool(b, jobKeyListed, j.keyListed)
+	b = tagged.Bool(b, jobKeyListed, j.keyListed)
+	return tagged.Bool(b, jobFailedWithKey, j.failedWithKey)
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -361,6 +364,8 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.Awaits.Name = string(r.Bytes())
 		case jobKeyListed:
 			j.keyListed = r.Uint() == 1
+		case jobFailedWithKey:
+			j.failedWithKey = r.Uint() == 1
 		default:
 			r.Unknown(tag)
 		}

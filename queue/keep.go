@@ -66,12 +66,12 @@ func (q *queueState) trimCompleted(a *allowance) error {
 	return err
 }
 
-// trimOldestCompleted is trimCompleted for one job, unless the entry cannot afford its steps.
+// trimOldestCompleted is trimCompleted for one job, unless the entry cannot afford its steps and its trail.
 func (q *queueState) trimOldestCompleted(env *Env) (err error) {
 	affordable := true
 	if env.Budget <= 0 {
 		err = q.scan(env.Tx, IsCompleted, nil, func(oldest Record) bool {
-			affordable = env.affordsStepsOf(oldest.Job)
+			affordable = env.affordsErasing(oldest.Job)
 			return false
 		})
 	}

@@ -55,20 +55,13 @@ func (q *queueState) readClaim(tx *storage.Tx, in bucket, key string) (c claim, 
 	return c, r.Err()
 }
 
-// lastWithKey returns the job that has last taken a unique key, also after unique_for. If that job has ended, it
-// returns the last failed job that had the key.
-func (q *queueState) lastWithKey(tx *storage.Tx, key string) (claim, error) {
+// lastWithKey returns the job that has last taken a unique key, also after unique_for, and also if it has failed.
+func (q *queueState) lastWithKey(tx *storage.Tx, key string, f *command.Features) (claim, error) {
 	holder, err := q.readClaim(tx, uniqueKeys, key)
-	if err != nil || holder.exists() || q.gauges.Failed == 0 {
+	if err != nil || holder.exists() {
 		return holder, err
 	}
-
-	prefix := tagged.Item(nil, key)
-	listed, err := q.first(tx, failedKeys, prefix, prefix)
-	if err != nil {
-		return claim{}, err
-	}
-	return q.readClaim(tx, failedKeys, string(listed))
+	return q.failedHolders(tx).find(key, f)
 }
 
 // uniqueClaim returns which job has a unique key now. unique_for needs no Tick: the next push finds

@@ -60,6 +60,7 @@ type modelJob struct {
 	failedTo                string // where its notice goes
 	stopping, notice        bool
 	hasKey                  bool   // its unique key
+	lastWithKey             bool   // no later job has had that key
 	failedLevel             uint64 // the feature level at which it failed
 	keepsPlace              bool   // delayed: its turn stays
 
@@ -425,7 +426,10 @@ func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason st
 			g.pace.refund(j.queue.inForce().groupRate, j.reservedAt)
 		}
 	}
-	if j.stopping && cause == command.Unstarted {
+	if j.stopping && cause == command.Unstarted && (m.level < 4 || m.mayErase(j)) {
+		if m.level > 3 {
+			m.rationed.room -= m.erasing(j)
+		}
 		j.queue.counters[deleted]++
 		m.drop(j)
 		return

@@ -193,6 +193,7 @@ func (m *model) give(j *modelJob, options command.Options) {
 	for _, other := range m.jobs {
 		if other.queue == j.queue && other.options.UniqueKey == options.UniqueKey {
 			other.hasKey = other == j
+			other.lastWithKey = other == j
 		}
 	}
 }
@@ -264,11 +265,20 @@ func (m *model) stops(j *modelJob) bool {
 	return true
 }
 
-// complete leaves it to a Tick to delete a job with steps if the entry has no room left.
+// erasing is the room that it takes to delete a job that has ended.
+func (m *model) erasing(j *modelJob) int {
+	if m.level < 4 {
+		return j.steps.weight()
+	}
+	return j.steps.weight() + j.trailWeight()
+}
+
+func (m *model) mayErase(j *modelJob) bool { return m.erasing(j) == 0 || m.rationed.room > 0 }
+
+// complete leaves it to a Tick to delete a job with steps or a trail if the entry has no room left.
 func (m *model) complete(j *modelJob, outcome string) {
-	mayGo := func(j *modelJob) bool { return len(j.steps) == 0 || m.rationed.room > 0 }
-	if j.queue.limits.completed == 0 && mayGo(j) {
-		m.rationed.room -= j.steps.weight()
+	if j.queue.limits.completed == 0 && m.mayErase(j) {
+		m.rationed.room -= m.erasing(j)
 		m.drop(j)
 		return
 	}
@@ -276,7 +286,7 @@ func (m *model) complete(j *modelJob, outcome string) {
 	m.turn++
 	j.place, j.turn, j.endedAt, j.stopping = isCompleted, m.turn, m.now, false
 
-	if completed := m.in(j.queue, isCompleted); mayGo(completed[len(completed)-1]) {
+	if completed := m.in(j.queue, isCompleted); m.mayErase(completed[len(completed)-1]) {
 		one := &ration{jobs: 1, room: m.rationed.room}
 		m.trimCompleted(j.queue, one)
 		m.rationed.room = one.room

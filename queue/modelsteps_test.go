@@ -88,7 +88,16 @@ func (j *modelJob) stepsAfter(retry *command.Command) modelSteps {
 
 // refusesRetry reports whether a queue has no room for the job that a retry would make.
 func (m *model) refusesRetry(old *modelJob, retry *command.Command) bool {
-	return m.isFull(old.queue, old.payload+strings.Repeat(" ", old.stepsAfter(retry).bytes()))
+	payload := len(old.payload)
+	if retry.Op == command.Correct {
+		payload = len(retry.Payload)
+	}
+
+	needs := payload + old.stepsAfter(retry).bytes()
+	if m.level > 3 && (old.place == isFailed || uint64(needs) > old.queue.limits.bytes) {
+		needs = max(min(needs, 1), payload-len(old.payload))
+	}
+	return m.isFull(old.queue, strings.Repeat(" ", needs))
 }
 
 // holding returns the job whose lease a command names, or nil.
@@ -235,7 +244,8 @@ func (m *model) receiver(q *modelQueue, c *command.Command) *modelJob {
 
 	var last *modelJob
 	for _, j := range m.in(q, isFailed) {
-		if c.Key != "" && j.options.UniqueKey == c.Key && j.failedLevel > 2 && (last == nil || j.turn > last.turn) {
+		found := (m.level == 3 && j.failedLevel == 3) || (j.failedLevel > 3 && j.lastWithKey)
+		if c.Key != "" && j.options.UniqueKey == c.Key && found && (last == nil || j.turn > last.turn) {
 			last = j
 		}
 	}

@@ -33,7 +33,7 @@ func (m *model) runAgain(q *modelQueue, c *command.Command, o observed) command.
 		return command.Result{Code: command.TooLarge}
 	case other != nil:
 		return command.Result{Code: command.Failure, Duplicate: true, Job: other.id}
-	case m.refusesRetry(&old, c):
+	case m.refusesRetry(ended[i], c):
 		return command.Result{Code: command.Full}
 	}
 	*ended[i] = old

@@ -110,7 +110,7 @@ func TestPinnedPlaces(t *testing.T) {
 	for name, b := range map[string]bucket{
 		"tags": tagIndex, "expiry": expiryIndex, "unique keys": uniqueKeys, "idempotency keys": idempotencyKeys,
 		"ends of idempotency keys": idempotencyEnds, "trails": trailRecords, "ids of replaced jobs": earlierIDs,
-		"steps": stepRecords, "unique keys of failed jobs": failedKeys,
+		"steps": stepRecords, "unique keys of failed jobs": failedKeys, "failed jobs that had a key last": lastHolders,
 	} {
 		buckets = append(buckets, fmt.Sprintf("%q has %s", bucketNames[b], name))
 	}

@@ -568,6 +568,7 @@ func (p *pair) compareReserved(session uint64) {
 			Crashes: j.crashes, MaxCrashes: j.limits().crashes, Stopping: j.stopping,
 			Name: j.options.Name, Group: j.options.Group, Retried: j.first != j.id,
 			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts, Unfinished: j.unfinished(),
+			Attached: j.steps.weight() + j.trailWeight(),
 		}
 		backoff := j.limits().backoff
 		if nth := min(j.spent()+j.crashes, uint64(len(backoff))); nth > 0 {

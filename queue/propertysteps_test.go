@@ -21,7 +21,7 @@ func TestStepsAgreeWithModel(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	rapid.Check(t, func(rt *rapid.T) {
-		p := newPair(rt, dir, command.MaxLevel())
+		p := newPair(rt, dir, oneOf(drawer(rt), command.MaxLevel(), command.MaxLevel(), 3))
 		defer p.close()
 		p.names = []string{"a", "a", "a", "b"}
 		p.defineForSteps(rt)
@@ -38,6 +38,9 @@ func TestStepsAgreeWithModel(t *testing.T) {
 		rt.Repeat(actions)
 		if drawer(rt)(16) == 15 { // it is slow
 			p.fill(rt)
+		}
+		if drawer(rt)(2) == 0 { // with what level 3 has stored
+			p.m.Level, p.model.level = command.MaxLevel(), command.MaxLevel()
 		}
 		rt.Repeat(actions)
 		p.drain()

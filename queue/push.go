@@ -162,6 +162,9 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 	if err := q.claimUnique(env.Tx, j); err != nil {
 		return err
 	}
+	if err := q.failedHolders(env.Tx).supersede(j, env.Features); err != nil {
+		return err
+	}
 
 	if delay == 0 {
 		return q.insert(env.Tx, j, IsReady, j.ID.Seq)

@@ -63,21 +63,39 @@ func retryOf(old Record, c *command.Command) retry {
 	return retry{payload: old.Payload, earlier: old.asEarlier(), fromStart: c.FromStart || old.State == IsCompleted}
 }
 
-// fullFor reports whether the queue has no room for the new job. Steps that the retry drops need none.
+// fullFor reports whether the queue has no room for the new job.
+//
+// A failed job was accepted, and must go on. If it needed room for all its bytes, it might wait for ever, and so would
+// the jobs behind it in a retry of many. So it needs only a queue that is not full yet, and room for what a correction
+// adds. The same holds for a completed job that would not fit into the empty queue.
 func (q *queueState) fullFor(env *Env, old *Job, how retry) (bool, error) {
-	full := q.full(1, len(how.payload)+int(old.Kept.Bytes))
-	if !full || !how.fromStart {
-		return full, nil
+	if !q.full(1, len(how.payload)+int(old.Kept.Bytes)) {
+		return false, nil
 	}
 
-	size := len(how.payload)
-	all, err := q.steps(env.Tx, old).all()
+	size, err := how.bytes(q.steps(env.Tx, old))
+	mayOverfill := old.State == IsFailed || uint64(size) > q.def.MaxBytes
+	if mayOverfill && env.Features.Follows(command.RetriesOverfill) {
+		added := len(how.payload) - len(old.Payload) - int(old.Omitted)
+		size = max(added, min(size, 1))
+	}
+	return q.full(1, size), err
+}
+
+// bytes is what the new job counts against max_bytes, given the steps of the old one.
+func (r retry) bytes(old steps) (int, error) {
+	size := len(r.payload)
+	if !r.fromStart {
+		return size + int(old.job.Kept.Bytes), nil
+	}
+
+	all, err := old.all()
 	for i := range all {
 		if all[i].isSignal() {
 			size += int(all[i].size())
 		}
 	}
-	return q.full(1, size), err
+	return size, err
 }
 
 // replace turns a job that has ended into a new job with the same options and steps, and notes it as earlier in their

@@ -13,7 +13,7 @@ import (
 // takes signals.
 func (s *State) signal(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	key := StepKeyOf(c)
-	r, err := s.receiver(env.Tx, q, c)
+	r, err := s.receiver(env.Tx, q, c, env.Features)
 	if err != nil || r.Job == nil || !key.valid() || len(c.Payload) == 0 {
 		return command.Result{Code: command.Failure}, err
 	}
@@ -69,9 +69,9 @@ func (s *State) storeSignalled(env *Env, q *queueState, r Record, signal StepKey
 
 // receiver finds the job of a Signal: by its unique key, or else the job with its id, or the newest that has replaced
 // that one.
-func (s *State) receiver(tx *storage.Tx, q *queueState, c *command.Command) (Record, error) {
+func (s *State) receiver(tx *storage.Tx, q *queueState, c *command.Command, f *command.Features) (Record, error) {
 	if c.Key != "" {
-		holder, err := q.lastWithKey(tx, c.Key)
+		holder, err := q.lastWithKey(tx, c.Key, f)
 		if err != nil || !holder.exists() {
 			return Record{}, err
 		}
@@ -83,17 +83,4 @@ func (s *State) receiver(tx *storage.Tx, q *queueState, c *command.Command) (Rec
 		return Record{}, err
 	}
 	return s.lookUp(tx, q, id)
-}
-
-// ReceiverSize returns the bytes that a Signal would rewrite now. ok is false if it would reach no job.
-func (s *State) ReceiverSize(tx *storage.Tx, c *command.Command) (size int, ok bool, err error) {
-	q := s.queues.byName[c.Queue]
-	if q == nil {
-		return 0, false, nil
-	}
-	r, err := s.receiver(tx, q, c)
-	if r.Job == nil {
-		return 0, false, err
-	}
-	return r.Size() + r.Kept.beside(), true, nil
 }

@@ -90,10 +90,12 @@ func TestAStepCreatesNoQueueBeyondTheLimit(t *testing.T) {
 	}
 }
 
-// A full queue refuses no result, so the steps of a job may have more bytes than its queue allows.
+// A full queue refuses no result, so the steps of a job may have more bytes than its queue allows. At level 3 a retry
+// needs room for them.
 func TestARetryFromTheStartNeedsNoRoomForTheStepsThatItDrops(t *testing.T) {
 	t.Parallel()
 	c, n, session := queuetest.NewClient(t, queue.Definition{MaxBytes: 100})
+	n.Level = 3
 	d := n.Deliver(session)
 	step := stepWith(n.Machine, d, "s")
 	step.Payload = make([]byte, 100)
@@ -181,6 +183,52 @@ func TestAnEntryOfAcksLeavesToATickTheStepsThatItCannotAfford(t *testing.T) {
 			t.Errorf("%d completed jobs are left, want %d", completed, kept)
 		}
 		n.Check()
+	}
+}
+
+func TestAnEntryLeavesToATickTheDeletedJobsThatAreGivenBack(t *testing.T) {
+	t.Parallel()
+	for level, left := range map[uint64]uint64{3: 0, 4: 2} {
+		_, n, session := queuetest.NewClient(t, queue.Definition{})
+		n.Level = level
+		all := withHeavySteps(n, session)
+		entry := n.Env()
+		for _, d := range all {
+			n.Apply(&command.Command{Op: command.Delete, Queue: "q", Job: d.Job})
+			_, err := n.State.Apply(entry, d.Release(command.Unstarted, ""))
+			n.OK(err)
+		}
+
+		if st := n.Stats("q"); st.Gauges != (queue.Gauges{Completed: left}) || st.Counters.Deleted != heavyJobs+2 {
+			t.Errorf("level %d: %+v", level, st)
+		}
+		n.Tick(n.Now)
+		if gauges := n.Stats("q").Gauges; gauges != (queue.Gauges{}) {
+			t.Errorf("level %d, after a Tick: %+v", level, gauges)
+		}
+		n.Check()
+	}
+}
+
+func TestAnEntryOfAcksLeavesToATickTheTrailsThatItCannotAfford(t *testing.T) {
+	t.Parallel()
+	for level, left := range map[uint64]uint64{3: 0, 4: 1} {
+		_, n, session := queuetest.NewClient(t, queue.Definition{})
+		n.Level = level
+		d := n.Deliver(session)
+		n.Apply(queuetest.Settle(command.Fail, d))
+		n.Apply(&command.Command{Op: command.RetryFailed, Queue: "q", Job: d.Job})
+		retried := n.Reserve("q", session, 1)[0]
+
+		n.Budget = 0
+		n.Apply(queuetest.Settle(command.Ack, &retried))
+		if gauges := n.Stats("q").Gauges; gauges != (queue.Gauges{Completed: left, Trails: left}) {
+			t.Errorf("level %d: %+v", level, gauges)
+		}
+		n.Tick(n.Now)
+		if gauges := n.Stats("q").Gauges; gauges != (queue.Gauges{}) {
+			t.Errorf("level %d, after a Tick: %+v", level, gauges)
+		}
 	}
 }
 

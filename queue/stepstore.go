@@ -98,15 +98,35 @@ func (ss steps) endAwaited(now int64) error {
 
 // dropAll deletes the steps of a job that does not count against its queue's bytes.
 func (ss steps) dropAll() error {
-	return ss.drop(func(*Step) bool { return true })
+	count := int(ss.job.Kept.Count)
+	if count == 0 {
+		return nil
+	}
+
+	prefix, keys := ss.prefix(), make([][]byte, 0, count)
+	err := ss.queue.walk(ss.tx, stepRecords, prefix, func(k, _ []byte) (bool, error) {
+		if !bytes.HasPrefix(k, prefix) {
+			return false, nil
+		}
+		keys = append(keys, k)
+		return len(keys) < count, nil // to find the next key, a cursor would walk over all emptied pages
+	})
+	if err != nil {
+		return err
+	}
+
+	ss.tx.Scattered(ss.job.Kept.weight() / storage.PageSize)
+	ss.job.Kept = StepTotals{}
+	for _, key := range slices.Backward(keys) { // backwards, because bbolt moves everything after a deleted key
+		if err := ss.queue.delete(ss.tx, stepRecords, key); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // dropAllButSignals is dropAll for a job that starts again. Nobody would send its signals a second time.
 func (ss steps) dropAllButSignals() error {
-	return ss.drop(func(s *Step) bool { return !s.isSignal() })
-}
-
-func (ss steps) drop(goes func(*Step) bool) error {
 	all, err := ss.all()
 	if err != nil || len(all) == 0 {
 		return err
@@ -114,7 +134,7 @@ func (ss steps) drop(goes func(*Step) bool) error {
 
 	ss.tx.Scattered(ss.job.Kept.weight() / storage.PageSize)
 	for i := range all {
-		if !goes(&all[i]) {
+		if all[i].isSignal() {
 			continue
 		}
 		ss.job.Kept = ss.job.Kept.without(&all[i])

@@ -4142,7 +4142,7 @@ components:
       additionalProperties: false
       properties:
         job: {type: string, description: 'its id, or that of a job which it has replaced'}
-        unique_key: {type: string, description: 'of the job that has it, or else of the last failed job that had it'}
+        unique_key: {type: string, description: 'of the last job that has had it, also if that has failed'}
         name: {type: string, minLength: 1, description: at most 256 bytes}
         value: {type: [object, array, string, number, boolean, 'null'], description: 'true if it is null or left out'}
         base64: {type: boolean, description: value is a string with the JSON in base64}

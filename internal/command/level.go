@@ -125,7 +125,7 @@ var levels = []Features{
 			TrailsKept, IDsConsecutive, FailedKeysListed),
 	},
 	{
-		Rules: bits(OutboxesIndependent, LargeValuesApart),
+		Rules: bits(OutboxesIndependent, LargeValuesApart, KeyLeadsToLastJob, RetriesOverfill, ErasingBudgeted),
 	},
 }
 
@@ -175,6 +175,12 @@ const (
 	OutboxesIndependent Rule = 19
 	// LargeValuesApart: the data file stores a large value apart from its neighbours.
 	LargeValuesApart Rule = 20
+	// KeyLeadsToLastJob: a signal by key reaches a failed job only while no later job has had that key.
+	KeyLeadsToLastJob Rule = 21
+	// RetriesOverfill: a failed job, and one that is larger than max_bytes, may enter a queue that is not full yet.
+	RetriesOverfill Rule = 22
+	// ErasingBudgeted: deleting a trail, or the steps of a job that is given back, counts against the entry's budget.
+	ErasingBudgeted Rule = 23
 )
 
 // Features is what a feature level has.

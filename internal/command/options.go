@@ -169,7 +169,7 @@ const receiptRecords = 3
 
 func (c *Command) ownRecords() int {
 	if len(c.Pushes) > 0 {
-		return 1 + recordsOf(c.Pushes)
+		return 1 + recordsOf(c.Pushes) + c.Moves>>12
 	}
 	if len(c.Options) > 0 || len(c.Each) > 0 {
 		if o, err := DecodeOptions(c.Options); err == nil {

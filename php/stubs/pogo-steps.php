@@ -137,8 +137,8 @@ function pogo_queue_signal(string $queue, string $jobId, string $name, string $v
 }
 
 /**
- * Is `pogo_queue_signal` for the job that was last pushed with a `unique_key`, also after its `unique_for`. If no job
- * has the key, it is for the last failed job that had it.
+ * Is `pogo_queue_signal` for the job that was last pushed with a `unique_key`, also after its `unique_for`. That job
+ * may have failed, but no earlier one with the key gets the signal.
  *
  * @return string JSON, as `pogo_queue_signal` returns it
  *

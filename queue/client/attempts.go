@@ -65,6 +65,13 @@ func (as *Attempts) hasVerdict(lease uint64) bool {
 // never shortens an attempt. Errors as with Ack; ErrNotHeld also when the job was asked to stop.
 func (as *Attempts) Touch(ctx context.Context, name, delivery string, run time.Duration) error {
 	cmd := onLease(&command.Command{Op: command.Touch, Queue: name, Delay: uint64(run.Milliseconds())}, delivery)
+
+	as.mu.Lock()
+	if a := as.running[cmd.Lease]; a != nil { // the next commit stores the job again
+		cmd.Moves = len(a.delivery.Payload)
+	}
+	as.mu.Unlock()
+
 	r, err := as.replica.operate(ctx, cmd)
 	switch {
 	case err != nil:

@@ -50,7 +50,7 @@ func (o *Operator) Remove(ctx context.Context, name string) error {
 
 // ForgetFailed deletes a failed job and returns how many it deleted: 0 or 1.
 func (o *Operator) ForgetFailed(ctx context.Context, name, id string) (uint64, error) {
-	r, err := o.replica.operate(ctx, o.replica.onJob(command.ForgetFailed, name, id))
+	r, err := o.replica.operateOnJob(ctx, o.replica.onJob(command.ForgetFailed, name, id))
 	return r.Count, err
 }
 
@@ -142,7 +142,7 @@ func (o *Operator) repeatWhile(
 // retried; running is then true. It fails with ErrUnknownQueue, ErrNoJob, or an error of Proposer.
 func (o *Operator) Delete(ctx context.Context, name, id string) (running bool, err error) {
 	job, _ := command.ParseJobID(id) // an invalid id matches no job
-	r, err := o.replica.operate(ctx, &command.Command{Op: command.Delete, Queue: name, Job: job})
+	r, err := o.replica.operateOnJob(ctx, &command.Command{Op: command.Delete, Queue: name, Job: job})
 	if err == nil && r.Count == 0 {
 		err = queue.ErrNoJob
 	}

@@ -63,6 +63,26 @@ func (r *Replica) operate(ctx context.Context, cmd *command.Command) (command.Re
 	return result, err
 }
 
+// weigh sets what a command for one job moves, if this node's copy has that job.
+func (r *Replica) weigh(cmd *command.Command) error {
+	features := r.Features()
+	return r.Inspect(func(state *queue.State, tx *storage.Tx) error {
+		size, known, err := state.Moves(tx, cmd, features)
+		if known {
+			cmd.Moves = size
+		}
+		return err
+	})
+}
+
+// operateOnJob is operate for a command that rewrites or deletes one job.
+func (r *Replica) operateOnJob(ctx context.Context, cmd *command.Command) (command.Result, error) {
+	if err := r.weigh(cmd); err != nil {
+		return command.Result{}, err
+	}
+	return r.operate(ctx, cmd)
+}
+
 // readTimeout bounds how long a read waits for this node to apply its own writes.
 const readTimeout = 5 * time.Second
 

@@ -81,7 +81,7 @@ func (r *Retrier) correct(ctx context.Context, cmd *command.Command, payload []b
 type refusedAs struct{ missing, unmet error }
 
 func (r *Retrier) replace(ctx context.Context, cmd *command.Command, as refusedAs) (command.JobID, error) {
-	result, err := r.replica.operate(ctx, cmd)
+	result, err := r.replica.operateOnJob(ctx, cmd)
 	switch {
 	case err != nil:
 	case result.Code == command.Accepted:

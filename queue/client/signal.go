@@ -8,7 +8,6 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
-	"pogod/storage"
 )
 
 // Signal is a message to one job. It has either Job or UniqueKey.
@@ -60,14 +59,7 @@ func (s *Stepper) signal(ctx context.Context, cmd *command.Command) (command.Res
 	}
 
 	// With the largest payload of its queue as the estimate, few signals would share a commit.
-	err := s.replica.Inspect(func(state *queue.State, tx *storage.Tx) error {
-		size, known, err := state.ReceiverSize(tx, cmd)
-		if known {
-			cmd.Moves = size
-		}
-		return err
-	})
-	if err != nil {
+	if err := s.replica.weigh(cmd); err != nil {
 		return command.Result{}, err
 	}
 

@@ -82,6 +82,10 @@ func (s *Stepper) keepStep(ctx context.Context, cmd *command.Command, pushes []S
 		return nil, err
 	}
 
+	if err := s.replica.weigh(cmd); err != nil {
+		return nil, err
+	}
+
 	cmd.Pushes = batch.encoded
 	r, err := s.replica.proposer.Propose(ctx, cmd)
 	if err != nil {
@@ -123,10 +127,14 @@ func (s *Stepper) suspend(ctx context.Context, delivery string, cmd *command.Com
 
 	// The command ends the attempt in any case. So whatever lets the handler go on is found out before.
 	ended, err := s.awaitable(ctx, onLease(cmd, delivery))
-	if ended == nil && err == nil {
-		err = s.attempts.settle(ctx, delivery, cmd)
+	if ended != nil || err != nil {
+		return ended, named(cmd, err)
 	}
-	return ended, named(cmd, err)
+
+	if err := s.replica.weigh(cmd); err != nil {
+		return nil, named(cmd, err)
+	}
+	return nil, named(cmd, s.attempts.settle(ctx, delivery, cmd))
 }
 
 // awaitable is State.Awaitable. A call that repeats an earlier one must get the answer of that one.

@@ -1,0 +1,34 @@
+package queue
+
+import (
+	"pogod/internal/command"
+	"pogod/storage"
+)
+
+// A command for one job is never cut short, and an entry has hundreds of commands. So the node that proposes one first
+// finds out what it may move, and fills its batches by that.
+
+// Moves returns the most bytes that a command for one job would rewrite or delete now, in the measure of EntryBudget.
+// ok is false if the command would reach no job.
+func (s *State) Moves(tx *storage.Tx, c *command.Command, f *command.Features) (size int, ok bool, err error) {
+	q := s.queues.byName[c.Queue]
+	if q == nil {
+		return 0, false, nil
+	}
+
+	var r Record
+	if c.Op == command.Signal {
+		r, err = s.receiver(tx, q, c, f)
+	} else {
+		r, err = s.lookUp(tx, q, c.Job)
+	}
+	if r.Job == nil {
+		return 0, false, err
+	}
+
+	switch c.Op {
+	case command.KeepStep, command.Sleep, command.WaitFor, command.Signal: // a step may share a page with all others
+		return r.Size() + int(r.Kept.Bytes), true, nil
+	}
+	return r.Size() + r.attached(), true, nil
+}
