@@ -21,6 +21,8 @@ var notInTheLog = []string{"PeerFrames", "HubPackets", "HubFields"}
 var notReplicated = map[command.Rule]string{
 	command.CreditsAhead: "credits go from a node to the leader, and never into the log",
 	command.OrdersKept:   "it says what a node puts into a value of the vault, which no replica looks into",
+
+	command.LargeValuesApart: "it says where the data file puts a value, which no reader and no hash sees",
 }
 
 // countsItsWork are the commands that are accepted also when they find nothing to do. Their result has a Count.
