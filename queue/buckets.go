@@ -19,7 +19,7 @@ import (
 //	tags                       length, tag, state (1), job's key     nothing
 //	expiry                     expiry (8), seq (8)                   time of the push (8)
 //	unique                     the key                               job id, end of unique_for
-//	failed-keys                length, the key, inverted job's key   job id
+//	failed-keys                length, the key, inverted job's key   job id, or nothing
 //	last-holders               the key                               id of a failed job
 //	idempotency                the key                               first job id, count
 //	idempotency-ends           end (8), the key                      nothing

@@ -80,7 +80,7 @@ func (c *census) count(r Record) error {
 		}
 	}
 	if r.keyListed {
-		c.expect(failedKeys, r.failedKey(r.key), claim{job: r.ID}.encode())
+		return c.countListed(r)
 	}
 	if r.failedWithKey {
 		return c.countFailedHolder(r.Job)
@@ -101,6 +101,18 @@ func (c *census) count(r Record) error {
 		c.expect(uniqueKeys, []byte(r.Options().UniqueKey), holder.encode())
 	}
 	return err
+}
+
+// countListed expects a failed job's entry in failedKeys. That of the last job with a key may have been emptied.
+func (c *census) countListed(r Record) error {
+	entry, want := r.failedKey(r.key), claim{job: r.ID}.encode()
+	first, errFirst := c.queue.failedHolders(c.tx).firstListed(r.Options().UniqueKey)
+	stored, errStored := c.queue.get(c.tx, failedKeys, entry)
+	if string(first) == string(entry) && len(stored) == 0 {
+		want = nil
+	}
+	c.expect(failedKeys, entry, want)
+	return errors.Join(errFirst, errStored)
 }
 
 // countFailedHolder allows a key to lead to a failed job, unless another job has that key.

@@ -73,7 +73,12 @@ func (q *queueState) discard(env *Env, r Record) error {
 			return err
 		}
 	}
-	return errors.Join(q.remove(env.Tx, r), q.erase(env.Tx, r.Job))
+
+	err := errors.Join(q.remove(env.Tx, r), q.erase(env.Tx, r.Job))
+	if err == nil && r.keyListed {
+		return q.failedHolders(env.Tx).discarded(r, env.Features)
+	}
+	return err
 }
 
 // StateBits returns a set of states as a command carries it.

@@ -1,6 +1,8 @@
 package queue
 
 import (
+	"bytes"
+
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 	"pogod/storage"
@@ -11,6 +13,9 @@ import (
 //
 // The next job that takes the key ends that for good. Otherwise a signal for that job, repeated after its end, would
 // reach the failed one too.
+//
+// Feature level 3 lists all failed jobs in failedKeys instead, and does not note that a later job has had the key. Its
+// newest job with a key counts as the last holder, until level 4 sees another.
 type failedHolders struct {
 	queue *queueState
 	tx    *storage.Tx
@@ -19,20 +24,47 @@ type failedHolders struct {
 func (q *queueState) failedHolders(tx *storage.Tx) failedHolders { return failedHolders{q, tx} }
 
 // find returns the failed job that a key leads to.
-func (h failedHolders) find(key string, f *command.Features) (claim, error) {
+func (h failedHolders) find(key string) (claim, error) {
 	if h.queue.gauges.Failed == 0 {
 		return claim{}, nil
 	}
-	if f.Follows(command.KeyLeadsToLastJob) { // the bucket failedKeys does not say whether a later job has had the key
-		return h.queue.readClaim(h.tx, lastHolders, key)
+	if last, err := h.queue.readClaim(h.tx, lastHolders, key); err != nil || last.exists() {
+		return last, err
 	}
 
-	prefix := tagged.Item(nil, key)
-	listed, err := h.queue.first(h.tx, failedKeys, prefix, prefix)
+	listed, err := h.firstListed(key)
 	if err != nil {
 		return claim{}, err
 	}
 	return h.queue.readClaim(h.tx, failedKeys, string(listed))
+}
+
+// firstListed returns the entry in failedKeys of the job that has failed last with a key, or nil.
+func (h failedHolders) firstListed(key string) ([]byte, error) {
+	prefix := tagged.Item(nil, key)
+	return h.queue.first(h.tx, failedKeys, prefix, prefix)
+}
+
+// closeList makes a key lead to none of the jobs in failedKeys. Only the first entry is read, so it empties that one.
+func (h failedHolders) closeList(key string, f *command.Features) error {
+	if h.queue.gauges.Failed == 0 || !f.Follows(command.KeyLeadsToLastJob) {
+		return nil
+	}
+	listed, err := h.firstListed(key)
+	if listed == nil {
+		return err
+	}
+	return h.queue.put(h.tx, failedKeys, bytes.Clone(listed), nil)
+}
+
+// discarded is for a job that was deleted from failedKeys. If it was the first, the next has had the key before it.
+func (h failedHolders) discarded(r Record, f *command.Features) error {
+	key := r.Options().UniqueKey
+	next, err := h.firstListed(key)
+	if err != nil || bytes.Compare(next, r.failedKey(r.key)) < 0 {
+		return err
+	}
+	return h.closeList(key, f)
 }
 
 // add is for a job that fails, and has not given up its key yet.

@@ -126,24 +126,49 @@ func TestAJobThatHasLostItsKeyDoesNotGetItBackByFailing(t *testing.T) {
 	}
 }
 
-func TestWhatLevel3HasListedLeadsNowhereAtLevel4(t *testing.T) {
+func TestAJobThatHasFailedAtLevel3IsFoundUntilLevel4SeesALaterOne(t *testing.T) {
 	t.Parallel()
-	k := newOneKey(t)
-	k.Level = 3
-	old := k.run(command.Fail)
-	k.run(command.Ack)
-	if got := k.reached(); got != old {
-		t.Errorf("at level 3 the signal reaches %s, want %s", got, old)
+	var none command.JobID
+	for name, then := range map[string]func(k oneKey, older, newer command.JobID) (want command.JobID){
+		"nothing happens": func(_ oneKey, _, newer command.JobID) command.JobID { return newer },
+		"a later job completes": func(k oneKey, _, _ command.JobID) command.JobID {
+			k.run(command.Ack)
+			return none
+		},
+		"a later job of level 3 completes": func(k oneKey, _, _ command.JobID) command.JobID {
+			k.Level = 3
+			k.push(command.Options{})
+			k.Level = 4
+			k.Apply(queuetest.Settle(command.Ack, k.next()))
+			return none
+		},
+		"a later job fails, and is forgotten": func(k oneKey, _, _ command.JobID) command.JobID {
+			k.on(command.ForgetFailed, k.run(command.Fail))
+			return none
+		},
+		"the newer is forgotten": func(k oneKey, _, newer command.JobID) command.JobID {
+			k.on(command.ForgetFailed, newer)
+			return none
+		},
+		"the older is forgotten": func(k oneKey, older, newer command.JobID) command.JobID {
+			k.on(command.ForgetFailed, older)
+			return newer
+		},
+		"the newer is retried, and completes": func(k oneKey, _, newer command.JobID) command.JobID {
+			k.on(command.RetryFailed, newer)
+			k.Apply(queuetest.Settle(command.Ack, k.next()))
+			return none
+		},
+	} {
+		k := newOneKey(t)
+		k.Level = 3
+		older, newer := k.run(command.Fail), k.run(command.Fail)
+		k.Level = 4
+		want := then(k, older, newer)
+		k.Restart()
+		if got := k.reached(); got != want {
+			t.Errorf("%s: the signal reaches %s, want %s", name, got, want)
+		}
+		k.Check()
 	}
-
-	k.Level = 4
-	if got := k.reached(); got != (command.JobID{}) {
-		t.Errorf("at level 4 the signal reaches %s", got)
-	}
-	k.Check()
-
-	if retried := k.on(command.RetryFailed, old); k.reached() != retried {
-		t.Errorf("the signal does not reach %s, the retry", retried)
-	}
-	k.Check()
 }

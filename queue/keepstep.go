@@ -93,7 +93,7 @@ func (s *State) pushChild(env *Env, parent *Job, push *command.Command) (command
 	}
 	earlier, err := q.readClaim(env.Tx, idempotencyKeys, o.IdempotencyKey)
 	if err == nil && o.UniqueKey == key && !earlier.exists() {
-		err = q.freeUnique(env.Tx, parent)
+		err = q.freeUnique(env, parent)
 	}
 	if err != nil {
 		return command.Result{}, err

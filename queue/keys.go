@@ -56,12 +56,12 @@ func (q *queueState) readClaim(tx *storage.Tx, in bucket, key string) (c claim, 
 }
 
 // lastWithKey returns the job that has last taken a unique key, also after unique_for, and also if it has failed.
-func (q *queueState) lastWithKey(tx *storage.Tx, key string, f *command.Features) (claim, error) {
+func (q *queueState) lastWithKey(tx *storage.Tx, key string) (claim, error) {
 	holder, err := q.readClaim(tx, uniqueKeys, key)
 	if err != nil || holder.exists() {
 		return holder, err
 	}
-	return q.failedHolders(tx).find(key, f)
+	return q.failedHolders(tx).find(key)
 }
 
 // uniqueClaim returns which job has a unique key now. unique_for needs no Tick: the next push finds
@@ -88,8 +88,8 @@ func (q *queueState) claimUnique(tx *storage.Tx, j *Job) error {
 }
 
 // freeUnique frees a job's unique key, unless another job has taken it after unique_for.
-func (q *queueState) freeUnique(tx *storage.Tx, j *Job) error {
-	key := j.Options().UniqueKey
+func (q *queueState) freeUnique(env *Env, j *Job) error {
+	tx, key := env.Tx, j.Options().UniqueKey
 	if key == "" {
 		return nil
 	}
@@ -97,7 +97,7 @@ func (q *queueState) freeUnique(tx *storage.Tx, j *Job) error {
 	if err != nil || c.job != j.ID {
 		return err
 	}
-	return q.delete(tx, uniqueKeys, []byte(key))
+	return errors.Join(q.delete(tx, uniqueKeys, []byte(key)), q.failedHolders(tx).closeList(key, env.Features))
 }
 
 // rememberPush keeps the answer to a push under its idempotency key.

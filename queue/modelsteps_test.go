@@ -231,6 +231,16 @@ func (m *model) suspend(j *modelJob, c *command.Command) {
 	j.keepsPlace = j.ordered()
 }
 
+// rise goes to the last level. Level 3 does not know who has had a key last, so its newest failed job counts as that.
+func (m *model) rise() {
+	for _, j := range m.jobs {
+		if m.level == 3 && j.place == isFailed {
+			j.lastWithKey = m.receiver(j.queue, &command.Command{Key: j.options.UniqueKey}) == j
+		}
+	}
+	m.level = command.MaxLevel()
+}
+
 // receiver returns the job that a signal is for, or nil.
 func (m *model) receiver(q *modelQueue, c *command.Command) *modelJob {
 	hadID := func(j *modelJob) bool { return j.id == c.Job }
@@ -244,7 +254,7 @@ func (m *model) receiver(q *modelQueue, c *command.Command) *modelJob {
 
 	var last *modelJob
 	for _, j := range m.in(q, isFailed) {
-		found := (m.level == 3 && j.failedLevel == 3) || (j.failedLevel > 3 && j.lastWithKey)
+		found := (m.level == 3 && j.failedLevel == 3) || (m.level > 3 && j.failedLevel > 2 && j.lastWithKey)
 		if c.Key != "" && j.options.UniqueKey == c.Key && found && (last == nil || j.turn > last.turn) {
 			last = j
 		}

@@ -10,7 +10,7 @@ import (
 
 // Moves returns the most bytes that a command for one job would rewrite or delete now, in the measure of EntryBudget.
 // ok is false if the command would reach no job.
-func (s *State) Moves(tx *storage.Tx, c *command.Command, f *command.Features) (size int, ok bool, err error) {
+func (s *State) Moves(tx *storage.Tx, c *command.Command) (size int, ok bool, err error) {
 	q := s.queues.byName[c.Queue]
 	if q == nil {
 		return 0, false, nil
@@ -18,7 +18,7 @@ func (s *State) Moves(tx *storage.Tx, c *command.Command, f *command.Features) (
 
 	var r Record
 	if c.Op == command.Signal {
-		r, err = s.receiver(tx, q, c, f)
+		r, err = s.receiver(tx, q, c)
 	} else {
 		r, err = s.lookUp(tx, q, c.Job)
 	}

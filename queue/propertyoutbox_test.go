@@ -103,7 +103,7 @@ func (p *pair) stallPusher(t *rapid.T) {
 
 func (p *pair) riseToLastLevel(*rapid.T) {
 	p.m.Level = command.MaxLevel()
-	p.model.level = p.m.Level
+	p.model.rise()
 }
 
 // crowdOfRows leaves more receipts than one command forgets. They share a unique key, so that there are few jobs.

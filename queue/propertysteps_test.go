@@ -40,7 +40,7 @@ func TestStepsAgreeWithModel(t *testing.T) {
 			p.fill(rt)
 		}
 		if drawer(rt)(2) == 0 { // with what level 3 has stored
-			p.m.Level, p.model.level = command.MaxLevel(), command.MaxLevel()
+			p.riseToLastLevel(rt)
 		}
 		rt.Repeat(actions)
 		p.drain()

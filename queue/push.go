@@ -175,7 +175,7 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 // leave frees the bytes and the unique key of a job that will not run again.
 func (q *queueState) leave(env *Env, j *Job) error {
 	q.gauges.Bytes -= j.bytes()
-	return q.freeUnique(env.Tx, j)
+	return q.freeUnique(env, j)
 }
 
 func (q *queueState) delay(env *Env, j *Job, millis uint64) error {

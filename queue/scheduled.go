@@ -97,7 +97,7 @@ func (s *State) MakeWay(env *Env, queue string, id command.JobID, options []byte
 		}
 
 		if j := s.running(q, id); j != nil {
-			if err := q.freeUnique(env.Tx, j); err != nil {
+			if err := q.freeUnique(env, j); err != nil {
 				return err
 			}
 		}

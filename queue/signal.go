@@ -13,7 +13,7 @@ import (
 // takes signals.
 func (s *State) signal(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	key := StepKeyOf(c)
-	r, err := s.receiver(env.Tx, q, c, env.Features)
+	r, err := s.receiver(env.Tx, q, c)
 	if err != nil || r.Job == nil || !key.valid() || len(c.Payload) == 0 {
 		return command.Result{Code: command.Failure}, err
 	}
@@ -69,9 +69,9 @@ func (s *State) storeSignalled(env *Env, q *queueState, r Record, signal StepKey
 
 // receiver finds the job of a Signal: by its unique key, or else the job with its id, or the newest that has replaced
 // that one.
-func (s *State) receiver(tx *storage.Tx, q *queueState, c *command.Command, f *command.Features) (Record, error) {
+func (s *State) receiver(tx *storage.Tx, q *queueState, c *command.Command) (Record, error) {
 	if c.Key != "" {
-		holder, err := q.lastWithKey(tx, c.Key, f)
+		holder, err := q.lastWithKey(tx, c.Key)
 		if err != nil || !holder.exists() {
 			return Record{}, err
 		}

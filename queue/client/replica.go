@@ -65,9 +65,8 @@ func (r *Replica) operate(ctx context.Context, cmd *command.Command) (command.Re
 
 // weigh sets what a command for one job moves, if this node's copy has that job.
 func (r *Replica) weigh(cmd *command.Command) error {
-	features := r.Features()
 	return r.Inspect(func(state *queue.State, tx *storage.Tx) error {
-		size, known, err := state.Moves(tx, cmd, features)
+		size, known, err := state.Moves(tx, cmd)
 		if known {
 			cmd.Moves = size
 		}
