@@ -83,7 +83,7 @@ func (v stepVisit) sleeper() queuejson.JobStatus {
 // keepSteps leaves the two jobs.
 func keepSteps(n *harness.Node) *keptSteps {
 	n.T.Helper()
-	reaches(n, currentLevel)
+	hasAtLeast(n, stepsLevel)
 	k := pushForSteps(n)
 	k.beginOn(n)
 	return k

@@ -57,7 +57,7 @@ type outboxLoad struct {
 
 // startOutboxLoad commits a transaction after each pace.
 func startOutboxLoad(c *harness.Cluster, seed uint64, pace time.Duration) *outboxLoad {
-	reaches(c.Nodes[0], currentLevel)
+	hasAtLeast(c.Nodes[0], stepsLevel)
 	l := &outboxLoad{c: c, judge: newRowJudge()}
 	var writing context.Context
 	l.ctx, l.stop = context.WithCancel(c.T.Context())

@@ -97,7 +97,7 @@ func declareStepWorker(n *harness.Node, app string) {
 
 // startStepLoad pushes a job after each pace. queues has QueueSteps, and QueueStepsPHP if that has workers.
 func startStepLoad(c *harness.Cluster, seed uint64, pace time.Duration, queues []string) *stepLoad {
-	reaches(c.Nodes[0], currentLevel)
+	hasAtLeast(c.Nodes[0], stepsLevel)
 	record, err := os.OpenFile(stepRecord(c.T), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
 	if err != nil {
 		c.T.Fatal(err)

@@ -14,7 +14,7 @@ import (
 const (
 	firstLevel  = 1
 	limitsLevel = 2 // it adds groups and limits, and locks and values
-	stepsLevel  = 3
+	stepsLevel  = 3 // it adds steps, trails and outboxes
 )
 
 // oldRelease is a release that can be replaced one node at a time.
@@ -23,7 +23,9 @@ type oldRelease struct {
 	level  int // the highest that it knows
 }
 
-var oldReleases = []oldRelease{{harness.ThirdRelease, limitsLevel}, {harness.SecondRelease, firstLevel}}
+var oldReleases = []oldRelease{
+	{harness.FourthRelease, stepsLevel}, {harness.ThirdRelease, limitsLevel}, {harness.SecondRelease, firstLevel},
+}
 
 // fromEachRelease runs a test for each.
 func fromEachRelease(t *testing.T, test func(*testing.T, oldRelease)) {
@@ -46,9 +48,9 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 // TestRollingUpgrade replaces three nodes of a release by this version, one at a time,
 // under the load of jobs, schedules and sockets. One goes back before the level rises. No call
 // may fail and nothing may be lost. Locks, values, groups and limits are under load from the level
-// that has them. Below it, the first two are refused, and the others ignored. Steps are refused until the level has
-// risen, and then a job that the release has pushed does them. Outboxes wait for that level too.
-// At the end the release is refused.
+// that has them. Below it, the first two are refused, and the others ignored. Steps and outboxes are under load if
+// the release has them. Otherwise they are refused until the level has risen, and then a job that the release has
+// pushed does its steps. At the end the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
@@ -71,7 +73,6 @@ type upgrade struct {
 	options  *optionLoad
 	hub      *hubLoad
 	compares *compareLoad
-	steps    *keptSteps
 	begin    time.Time // of the slots that are judged
 	restarts int
 
@@ -79,6 +80,11 @@ type upgrade struct {
 	limits *limitLoad
 	keys   *keyLoad
 	kept   *keptKeys
+
+	// A release with stepsLevel has the two loads, and any other has the job that waits for that level.
+	stepped *stepLoad
+	rows    *outboxLoad
+	steps   *keptSteps
 }
 
 // newUpgrade starts three nodes of the release. prepare is as for NewCluster.
@@ -89,6 +95,9 @@ func newUpgrade(t *testing.T, from oldRelease, current string, prepare func(*har
 		prepare(n)
 		declareOptionQueues(n)
 		declareStepQueues(n)
+		if from.level >= stepsLevel {
+			declareOutboxQueue(n)
+		}
 		n.PHP += from.limitSections() + eachSecond() + hubApp
 	})
 	for _, n := range u.Nodes {
@@ -109,6 +118,12 @@ func (u *upgrade) startLoads(spec harness.LoadSpec) {
 	if u.from.level >= limitsLevel {
 		u.startLimitsAndKeys(5 * time.Second)
 	}
+	if u.from.level >= stepsLevel {
+		u.stepped = startStepLoad(u.Cluster, spec.Seed, stepPace/2, []string{harness.QueueSteps})
+		u.rows = startOutboxLoad(u.Cluster, spec.Seed, transactionPace)
+	} else {
+		u.steps = pushForSteps(u.Nodes[0])
+	}
 }
 
 // startLimitsAndKeys starts the loads that need limitsLevel. They will run for at least so long.
@@ -122,7 +137,6 @@ func (u *upgrade) startLimitsAndKeys(lasts time.Duration) {
 // roll takes the cluster through the upgrade. Each version leads in each mixture.
 func (u *upgrade) roll() {
 	level := u.from.level
-	u.steps = pushForSteps(u.Nodes[0])
 	u.replace(0, u.current)
 	u.worksUnder(level, 1, 0)
 	u.replace(1, u.current)
@@ -145,10 +159,19 @@ func (u *upgrade) roll() {
 	}
 	viewsAt(u.Nodes[0], currentLevel)
 
-	u.steps.beginOn(u.Nodes[1])
 	for _, n := range u.Nodes {
 		u.kept.areOn(n)
 		hasNoEarlyKeys(n)
+	}
+	if level < stepsLevel {
+		u.beginStepsAndOutboxes()
+	}
+}
+
+// beginStepsAndOutboxes uses what was refused before the level rose.
+func (u *upgrade) beginStepsAndOutboxes() {
+	u.steps.beginOn(u.Nodes[1])
+	for _, n := range u.Nodes {
 		u.steps.areOn(n)
 	}
 	u.steps.endOn(u.Nodes[2])
@@ -214,10 +237,16 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 // reaches waits until a node has that feature level, and not a higher one.
 func reaches(n *harness.Node, level int) {
 	n.T.Helper()
-	harness.Eventually(n.T, fmt.Sprint("the level rises to ", level), func() bool { return levelOf(n) >= level })
+	hasAtLeast(n, level)
 	if got := levelOf(n); got != level {
 		n.T.Fatalf("the level has risen to %d, and should stay at %d", got, level)
 	}
+}
+
+// hasAtLeast waits until a node has that feature level, or a higher one.
+func hasAtLeast(n *harness.Node, level int) {
+	n.T.Helper()
+	harness.Eventually(n.T, fmt.Sprint("the level rises to ", level), func() bool { return levelOf(n) >= level })
 }
 
 // String names the version of each node.
@@ -254,6 +283,9 @@ func (u *upgrade) judge(extra func(*harness.History) error) {
 	u.hub.judge()
 
 	found := slices.Concat(u.options.finish(), u.limits.finish(), u.keys.finish(), finishSchedules(u.Cluster, u.begin))
+	if u.from.level >= stepsLevel {
+		found = slices.Concat(found, u.stepped.finish(), u.rows.finish())
+	}
 	if u.options.duplicates == 0 || u.options.rounds == 0 {
 		t.Error("the load of options was too thin")
 	}

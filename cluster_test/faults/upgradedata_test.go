@@ -37,11 +37,18 @@ func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
 	if from.level >= limitsLevel {
 		keys = keepKeys(current)
 	}
+	var steps *keptSteps
+	if from.level >= stepsLevel {
+		steps = keepSteps(current)
+	}
 	hasAll := func(n *harness.Node) {
 		t.Helper()
 		hasStocked(n, want)
 		if keys != nil {
 			keys.areOn(n)
+		}
+		if steps != nil {
+			steps.areOn(n)
 		}
 	}
 
@@ -58,6 +65,7 @@ func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
 
 	restored := harness.NewNode(t, u.release, "")
 	restored.PHP = eachSecond()
+	declareStepQueues(restored)
 	if err := restored.Configure(); err != nil {
 		t.Fatal(err)
 	}
@@ -110,7 +118,7 @@ func firstEntry(n *harness.Node) uint64 {
 }
 
 // TestSingleNodeUpgrade upgrades a node that holds its level, uses it, kills it, and takes it
-// back to the release. Then it is upgraded for good. All jobs stay, and each slot fires once.
+// back to the release. Then it is upgraded for good. All jobs stay, with their steps, and each slot fires once.
 func TestSingleNodeUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
@@ -121,10 +129,16 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 	release, current := from.pogod(t), harness.Build(t, "")
 	n := harness.NewNode(t, release, "")
 	n.PHP = eachSecond()
+	declareStepQueues(n)
 	n.Up()
 	begin := time.Now()
 	reaches(n, from.level)
 	stock(n, "first")
+
+	var steps *keptSteps
+	if from.level >= stepsLevel {
+		steps = keepSteps(n)
+	}
 
 	var keys *keptKeys
 	replace := func(end func(), bin string, level int, env ...string) {
@@ -138,6 +152,9 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 		hasStocked(n, before)
 		if keys != nil {
 			keys.areOn(n)
+		}
+		if steps != nil {
+			steps.areOn(n)
 		}
 	}
 

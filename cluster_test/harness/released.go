@@ -12,6 +12,7 @@ const (
 	FirstRelease  = "a1fcf60"
 	SecondRelease = "187a82e"
 	ThirdRelease  = "cb473ce"
+	FourthRelease = "e662735"
 )
 
 // noHistory is the exit status of scripts/release.sh where the checkout lacks the commit.

@@ -66,7 +66,7 @@ func startPHP(t *testing.T, cmd *exec.Cmd) {
 func TestE2EExtensionOfAnotherVersion(t *testing.T) {
 	t.Parallel()
 	today, second := filepath.Dir(pogod(t)), harness.Released(t, harness.SecondRelease)
-	third := harness.Released(t, harness.ThirdRelease)
+	third, fourth := harness.Released(t, harness.ThirdRelease), harness.Released(t, harness.FourthRelease)
 	for name, c := range map[string]struct {
 		extension string
 		nodes     []string
@@ -75,7 +75,8 @@ func TestE2EExtensionOfAnotherVersion(t *testing.T) {
 		harness.FirstRelease:  {firstExtension(t), []string{today, today}, 18},
 		harness.SecondRelease: {filepath.Join(second, "pogo.so"), []string{second, today}, 26},
 		harness.ThirdRelease:  {filepath.Join(third, "pogo.so"), []string{third, today}, 26},
-		"today":               {filepath.Join(today, "pogo.so"), []string{second, third, today}, 26},
+		harness.FourthRelease: {filepath.Join(fourth, "pogo.so"), []string{fourth, today}, 26},
+		"today":               {filepath.Join(today, "pogo.so"), []string{second, third, fourth, today}, 26},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
