@@ -48,6 +48,14 @@ type account struct {
 	Store       map[string]fields   `json:"store,omitempty"`       // the answers about locks and values, by path
 	Fence       float64             `json:"fence,omitempty"`       // the highest that a lock has had
 	Certificate string              `json:"certificate,omitempty"` // the SHA-256 of the one in the vault
+
+	// From stepsLevel on.
+	Details    map[string]fields `json:"details,omitempty"`    // the steps and trails of jobs, by path
+	Addressees []addressee       `json:"addressees,omitempty"` // jobs that wait for a signal, or have failed
+	Outboxes   []fields          `json:"outboxes,omitempty"`   // with the keys of their receipts
+	Rows       []pushedRow       `json:"rows,omitempty"`
+	Missed     []string          `json:"missed,omitempty"`     // slots; the first has got its job since
+	Comparison fields            `json:"comparison,omitempty"` // the last one that the third member knows of
 }
 
 // takenKey is a push with a unique or idempotency key, which must not make another job.

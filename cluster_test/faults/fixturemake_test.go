@@ -172,6 +172,9 @@ func (m *fixtureMaker) members(network *harness.LAN) {
 	c.Whole()
 
 	s.past()
+	if s.level >= stepsLevel {
+		s.compared(members[2].Node)
+	}
 	members[2].Kill()
 	s.present()
 	s.push("made", lastPayload, 0)
@@ -240,6 +243,10 @@ func (s *story) ask() {
 	s.Lists = s.everything()
 	if s.level >= limitsLevel {
 		s.Store = storeAnswers(s.Node)
+	}
+	if s.level >= stepsLevel {
+		s.Details = detailsOf(s.Node, s.Lists)
+		s.Outboxes = outboxAnswers(s.Node)
 	}
 }
 

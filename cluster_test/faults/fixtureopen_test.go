@@ -25,7 +25,9 @@ func TestFixturesOpen(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, commit := range []string{harness.FirstRelease, harness.SecondRelease, harness.ThirdRelease} {
+	for _, commit := range []string{
+		harness.FirstRelease, harness.SecondRelease, harness.ThirdRelease, harness.FourthRelease,
+	} {
 		if !slices.Contains(releases, filepath.Join(fixturesDir, commit)) {
 			t.Errorf("the fixtures of %s are missing", commit)
 		}
@@ -60,8 +62,12 @@ type opening struct {
 	dir, name string
 }
 
+// files leaves out a single node's record of which jobs have begun. That counts only until its machine boots again, so
+// the result would depend on where and when the fixture was made.
 func (o *opening) files(name string) fixtureFiles {
-	return unpack(o.T, filepath.Join(o.dir, name+".tar.gz"))
+	files := unpack(o.T, filepath.Join(o.dir, name+".tar.gz"))
+	delete(files, "progress")
+	return files
 }
 
 // newNode adds a node whose clock says that the fixture was made a minute ago. So nothing in the
@@ -117,24 +123,27 @@ func (o *opening) members() {
 		n.Run("cluster", "moved")
 	}
 
-	for _, n := range slices.Backward(o.Nodes) {
-		serveWith(n, o.Config)
-	}
+	serveWith(o.Nodes[2], o.Config)
+	o.hasComparison(o.Nodes[2])
+	serveWith(o.Nodes[1], o.Config)
+	serveWith(o.Nodes[0], o.Config)
 	o.Whole()
 }
 
-// interruption returns the reason of the jobs that were reserved. No release has left a record of which had begun.
+// interruption returns the reason of the jobs that were reserved. No record says which had begun.
 func (o *opening) interruption() string {
-	if o.name == "members" || o.name == "restored" { // a cluster ends the session, or the release has
+	restoredAsLost := o.name == "restored" && levelOfRelease(o.T, filepath.Base(o.dir)) < stepsLevel // before 0.4
+	if o.name == "members" || restoredAsLost {                                                       // a cluster ends the session, or the release has
 		return lostNodeReason
 	}
 	return queue.ReasonInDoubt
 }
 
-// check compares every node with the account, and then uses the last one.
+// check compares every node with the account, and then uses the last one. The level has risen by then.
 func (o *opening) check() {
 	want := o.afterRestart(o.T, o.interruption())
 	for i, n := range o.Nodes {
+		reaches(n, currentLevel)
 		harness.Eventually(o.T, "no job is reserved", func() bool {
 			doc, err := n.Document(o.T.Context(), "?consistent=1")
 			return err == nil && !slices.ContainsFunc(doc.Queues, func(q harness.QueueStatus) bool {
@@ -145,6 +154,8 @@ func (o *opening) check() {
 			o.T.Errorf("node %d: %s", i+1, difference)
 		}
 		o.hasStore(n)
+		o.hasDetails(n)
+		o.hasOutboxes(n)
 	}
 	o.equalHashes()
 	if o.T.Failed() {
@@ -154,8 +165,13 @@ func (o *opening) check() {
 	n := o.Nodes[len(o.Nodes)-1]
 	o.filtersFind(n, want)
 	o.keysRefuse(n)
+	o.rowsStayOneJob(n)
+	o.comparesAgain(n)
 	now, later := o.queuesByTime(want)
 	o.deliver(n, want, now, "ready")
+	o.signalsArrive(n, want)
+	o.trailsGoOn(n, want)
+	o.backfillGoesOn(n)
 	o.passDelay()
 
 	// The new job also wakes the leader, whose timers know nothing of the clocks that were set.
@@ -280,7 +296,8 @@ func (o *opening) inTurn(want listings, queue, state string) []fields {
 	})
 }
 
-// deliver takes the jobs of these queues that were in a state, and acks them. They must come in their turn.
+// deliver takes the jobs of these queues that were in a state, and acks them. They must come in their turn, and
+// with their steps.
 func (o *opening) deliver(n *harness.Node, want listings, queues []fields, state string) {
 	worker := n.Caller(link.RoleTool, "test")
 	take := func(job fields, attempt int) *harness.Delivery {
@@ -311,7 +328,9 @@ func (o *opening) deliver(n *harness.Node, want listings, queues []fields, state
 		for _, job := range o.inTurn(want, name, state) {
 			attempt, last := int(job.number("attempts"))+1, o.LastAttempts[job.text("id")]
 			if last == 0 {
-				settle(ackFrame(take(job, attempt)))
+				d := take(job, attempt)
+				o.resumes(n, d)
+				settle(ackFrame(d))
 				continue
 			}
 

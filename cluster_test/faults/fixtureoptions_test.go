@@ -109,6 +109,9 @@ func (s *story) schedules() {
 		}
 		return true
 	})
+	if s.level >= stepsLevel {
+		harness.Eventually(s.T, "three slots are missed", func() bool { return len(missedSlots(s.Node)) >= 3 })
+	}
 	api(s.Node, "POST", "schedules/ticks/pause", "")
 	api(s.Node, "POST", "schedules/refused/pause", "")
 }

@@ -34,7 +34,10 @@ func (a *account) afterRestart(t *testing.T, reason string) listings {
 		name := q.text("queue")
 		ready, reserved, suspects := jobsPath(name, "ready"), jobsPath(name, "reserved"), jobsPath(name, "suspect")
 		for _, job := range want[reserved] {
-			interrupt(t, job, reason)
+			began := interrupt(t, job, reason)
+			if q["waiting_since"] == nil { // or else another job has waited for longer
+				replaceTold(q, fields{"waiting_since": laterThan(began)})
+			}
 			q["reserved"], q["pending"] = q.number("reserved")-1, q.number("pending")+1
 			q["released"] = q.number("released") + 1
 		}
@@ -51,8 +54,8 @@ func (a *account) afterRestart(t *testing.T, reason string) listings {
 	return want
 }
 
-// interrupt ends the attempt of a reserved job. Its number of attempts stays.
-func interrupt(t *testing.T, job fields, reason string) {
+// interrupt ends the attempt of a reserved job, and returns when that began. Its number of attempts stays.
+func interrupt(t *testing.T, job fields, reason string) time.Time {
 	t.Helper()
 	began, err := time.Parse(time.RFC3339, job.text("reserved_at"))
 	if err != nil {
@@ -68,6 +71,7 @@ func interrupt(t *testing.T, job fields, reason string) {
 	}
 	job["reason"], job["output"] = reason, ""
 	replaceTold(job, fields{"reserved_at": nil, "reserved_by": "", "worker": ""})
+	return began
 }
 
 // replaceTold changes those of the fields that the release has listed.

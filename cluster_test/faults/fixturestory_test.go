@@ -221,6 +221,12 @@ func (s *story) present() {
 		s.strictSchedules()
 		s.locksAndValues()
 	}
+	if s.level >= stepsLevel {
+		s.steps()
+		s.trails()
+		s.outboxes()
+		s.halfFilled()
+	}
 }
 
 func (s *story) otherQueues() {
@@ -264,6 +270,9 @@ func (s *story) letGo() {
 	s.await("tries", "reserved", 0)
 	if s.level >= limitsLevel {
 		harness.Eventually(s.T, "the tied lock is free", func() bool { return !isHeld(s.Node, lockPath+tiedLock) })
+	}
+	if s.level >= stepsLevel {
+		s.await(runningSteps, "reserved", 0)
 	}
 }
 

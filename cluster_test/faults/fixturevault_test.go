@@ -46,6 +46,13 @@ func (s *story) certify(commit string) {
 	s.Space, s.Addr = lan.Hosts[0], lan.Addrs[0]+":8083"
 	s.begin(fmt.Sprintf("domains = [%q]\n%s[php]\napp = %q\n", storyDomain, ca.Settings(), app))
 	ca.AwaitPage(0, storyDomain)
+	first := certificateIn(s.Node, filepath.Join(s.Dir, "https"))
+	if s.level >= stepsLevel { // the record then also has a request, and a former key
+		s.Run("certificate", "replace", storyDomain)
+		harness.Eventually(t, "the node has the new certificate", func() bool {
+			return certificateIn(s.Node, filepath.Join(s.Dir, "https")) != first
+		})
+	}
 	s.Stop()
 	s.Bin, s.Space, s.Addr = bin, space, addr
 
