@@ -104,6 +104,7 @@ func newBesieged(t *testing.T) *siege {
 		declareLimitQueues(n)
 		declareStepQueues(n)
 		declareOutboxQueue(n)
+		declareBackfills(n)
 		declareStepWorker(n, s.pages.app)
 		n.FastWay, n.NoScripts, n.Settings = true, true, fmt.Sprintf("name = 'n%d'\n", i)
 		n.Cluster = foundingKeys(c.LAN) + "worker_timeout = '30s'\ncompare_every = '3s'\n"

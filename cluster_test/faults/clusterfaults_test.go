@@ -50,6 +50,7 @@ func TestClusterFaults(t *testing.T) {
 			declareLimitQueues(n)
 			declareStepQueues(n)
 			declareOutboxQueue(n)
+			declareBackfills(n)
 			n.FastWay = true
 		})
 	}
@@ -57,6 +58,7 @@ func TestClusterFaults(t *testing.T) {
 	s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
 	s.stepped = startStepLoad(s.c, seed, stepPace, stepQueues)
 	s.rows = startOutboxLoad(s.c, seed, transactionPace)
+	s.fills = startBackfillLoad(s.c)
 	comparisons := startCompareLoad(s.c)
 	r, err := s.besiege(seed, newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds), pushRate)
 	comparisons.finish()
@@ -93,7 +95,7 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	if line, err := s.l.Ask("stop", nil); err != nil || line != "stopped" {
 		c.T.Fatal(line, err)
 	}
-	found := append(options.finish(), s.found...)
+	found := slices.Concat(options.finish(), s.fills.finish(), s.found)
 	if s.keys != nil {
 		found = append(found, s.keys.finish()...)
 	}

@@ -118,6 +118,7 @@ type siege struct {
 	limits  *limitLoad            // nil: there is no load of queues with limits
 	stepped *stepLoad             // nil: there is no load of jobs with steps
 	rows    *outboxLoad           // nil: there is no load of an outbox
+	fills   *backfillLoad         // nil: there is no load of back-fills
 	pages   *pageLoad             // nil: the nodes serve none
 	hub     *hubLoad              // nil: the siege has no load of events
 	found   []harness.Violation   // by the faults themselves

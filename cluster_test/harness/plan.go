@@ -247,6 +247,9 @@ const (
 // QueueRows gets the rows of outboxLoad.
 const QueueRows = "rows"
 
+// QueuesBackfilled begins the names of the schedules that are back-filled, and of their queues.
+const QueuesBackfilled = "backfilled-"
+
 // The queues and schedules that outages, streams and reloads work with.
 const (
 	QueueBallast  = "ballast"  // its jobs only make the log grow

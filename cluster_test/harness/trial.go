@@ -334,7 +334,10 @@ func (c *counts) check(n *Node) {
 // compare compares the counters at the end with what the load knows.
 func (r *Report) compare(queues map[string]QueueStatus) {
 	for name, q := range queues {
-		if strings.HasPrefix(name, command.RunQueues) || slices.Contains([]string{ // not in the record
+		if strings.HasPrefix(name, command.RunQueues) || strings.HasPrefix(name, QueuesBackfilled) {
+			continue // not in the record
+		}
+		if slices.Contains([]string{ // nor are these
 			QueueUnique, QueueRanked, QueueTrail, Scheduled, QueueProbed, QueueBallast, QueueGuarded,
 			QueueCapped, QueuePaced, QueueOrdered, QueueSteps, QueueStepsPHP, QueueChildren, QueueRows,
 		}, name) {
