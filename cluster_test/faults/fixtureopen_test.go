@@ -17,7 +17,7 @@ import (
 )
 
 // TestFixturesOpen opens what each release has stored. The node must say all that the released
-// node said, and the jobs must run.
+// node said, and the jobs must run. POGOD_SEEDED_BUG gives the nodes a deliberate bug.
 func TestFixturesOpen(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
@@ -74,7 +74,7 @@ func (o *opening) files(name string) fixtureFiles {
 // fixture has come due or expired, however old it is. Certificates use the real clock: a member renews an expired one.
 func (o *opening) newNode() *harness.Node {
 	n := harness.NewNode(o.T, harness.Build(o.T, "seeded"), "")
-	n.Env = []string{harness.SkewEnv + "=" + n.SkewFile()}
+	n.Env = []string{harness.SkewEnv + "=" + n.SkewFile(), bugEnv + "=" + os.Getenv(bugEnv)}
 	n.Skew(time.Until(o.At.Add(time.Minute)))
 	o.Nodes = append(o.Nodes, n)
 	return n
