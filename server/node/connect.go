@@ -154,7 +154,7 @@ func (n *node) connectService() {
 		Reloader: n.reloader, QueueKeeper: n.benchQueues, Domains: domains, Time: subjects.Time, PageSurveys: pages,
 		OutboxAPI:   service.OutboxAPI{API: outbox.New(n.queue), Watcher: n.outboxes},
 		QueueAPI:    service.QueueAPI{Client: n.queue, Shown: n.status.Queues, Bench: n.benchQueues},
-		ScheduleAPI: service.ScheduleAPI{Client: n.cron, Jobs: n.queue},
+		ScheduleAPI: service.ScheduleAPI{Client: n.cron, Jobs: n.queue, CatchUp: n.catchUpSoon},
 		Searches:    service.Searches{Searcher: search.NewSearcher(n.queue, state, clock.System())},
 		HubAPI:      service.HubAPI{Hub: n.sockets.hub, AppIDs: appIDs(n.cfg)},
 		LockAPI: service.LockAPI{

@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"errors"
 	"time"
 
@@ -19,6 +20,9 @@ import (
 type ScheduleAPI struct {
 	Client *cron.Client
 	Jobs   *client.Client
+
+	// CatchUp waits until the node has the leader's state. A node that lags does not know which slots were missed.
+	CatchUp func(context.Context) error
 }
 
 // Schedules implements admin.Schedules.
@@ -61,16 +65,28 @@ func (a ScheduleAPI) RunSchedule(ctx context.Context, name string) (command.JobI
 
 // Backfill implements admin.Schedules.
 func (a ScheduleAPI) Backfill(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error) {
+	if err := a.CatchUp(ctx); err != nil {
+		return nil, fmt.Errorf("%w: %w", command.ErrNotAccepted, err)
+	}
 	return a.Client.Backfill(ctx, name, from, to)
 }
 
+// missedWithin is how long MissedSlots waits for the leader's state.
+const missedWithin = 2 * time.Second
+
 // MissedSlots implements admin.Schedules.
 func (a ScheduleAPI) MissedSlots(ctx context.Context, name string) (first []time.Time, more bool, err error) {
+	soon, cancel := context.WithTimeout(ctx, missedWithin)
+	defer cancel()
+	_ = a.CatchUp(soon) // without a leader, the node answers from its own state, as for any read
 	return a.Client.Missed(ctx, name)
 }
 
 // BackfillMissed implements admin.Schedules.
 func (a ScheduleAPI) BackfillMissed(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error) {
+	if err := a.CatchUp(ctx); err != nil {
+		return nil, fmt.Errorf("%w: %w", command.ErrNotAccepted, err)
+	}
 	return a.Client.BackfillMissed(ctx, name, from, to)
 }
 
