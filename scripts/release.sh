@@ -65,13 +65,15 @@ if [ "$php" = yes ]; then
 	release+=-php$("$config" --version)-$("$config" --includes | sha256sum | cut -c 1-8)
 fi
 
+# Go's cache knows a package by its path. So both builds of a release are made in one place, and share most packages.
+work=$cache/release-$version.new
 if [ ! -d "$release" ]; then
 	mkdir -p "$cache"
-	hold_lock "$release.lock" "the release $version"
+	hold_lock "$work.lock" "the release $version"
 fi
 if [ ! -d "$release" ]; then
 	say "Building the release $version (once; it is kept in $cache)"
-	build "$release.new"
-	mv "$release.new" "$release"
+	build "$work"
+	mv "$work" "$release"
 fi
 printf '%s\n' "$release/bin"
