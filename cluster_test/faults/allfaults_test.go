@@ -31,8 +31,8 @@ var allStrikeKinds = append(slices.Clone(strikeKinds),
 	strikeKind{harness.FaultOutage, 1, 19 * time.Second, 24 * time.Second},
 	strikeKind{harness.FaultReload, 5, 0, 0},
 	strikeKind{harness.FaultClone, 2, 0, 0},
-	strikeKind{harness.FaultNamesake, 2, 0, 24 * time.Second}, // some for longer than a wiped voter waits for its name
-	strikeKind{harness.FaultDiffer, 4, 0, 8 * time.Second},    // how long a node is down that is killed during the repair
+	strikeKind{harness.FaultNamesake, 2, 0, 24 * time.Second},              // some for longer than a wiped voter waits for its name
+	strikeKind{harness.FaultDiffer, 3, 15 * time.Second, 15 * time.Second}, // as long as it needs: about that
 )
 
 // strikeKindsOf returns the kinds that POGOD_FAULTS names: "all", or some, with commas between them.

@@ -60,7 +60,11 @@ func TestClusterFaults(t *testing.T) {
 	s.rows = startOutboxLoad(s.c, seed, transactionPace)
 	s.fills = startBackfillLoad(s.c)
 	s.comparisons = startCompareLoad(s.c)
-	r, err := s.besiege(seed, newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds), pushRate)
+	plan := newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds)
+	if names == "all" { // also a short run has a repair
+		plan = append(plan, strike{at: total, kind: harness.FaultDiffer, leader: true, pick: int(seed % (1 << 30))})
+	}
+	r, err := s.besiege(seed, plan, pushRate)
 	s.comparisons.finish()
 	r.Consistent(t, err)
 	r.RequireFastWay(t)

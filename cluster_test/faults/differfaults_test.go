@@ -119,7 +119,7 @@ func (d *difference) disturb(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	harness.Pause(ctx, d.fault.lasts)
+	harness.Pause(ctx, time.Duration(d.fault.pick/16%5000)*time.Millisecond)
 	d.c.Nodes[victim].Start()
 	d.c.Nodes[victim].Serving()
 	return d.heal(killed)
