@@ -252,3 +252,15 @@ func TestMembersOfOneNameAreCalledByTheirIDs(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestAWorkerNodeAloneDoesNotUpholdTheOperatorsWord(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.threeStates()
+		w.shows("a", "a", Agrees, Differs, Differs, Agrees)
+		w.change(func() { w.members["a"].down, w.leader = true, "b" })
+		w.members["a"].stop()
+		w.start("b", "1") // both repairs are called off
+		w.start("c", "1")
+		w.shows("b", "", Unchecked, Undecided, Undecided, Undecided)
+	})
+}

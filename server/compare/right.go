@@ -61,20 +61,20 @@ func (c *court) ofVoter(id string) raftfsm.Digest {
 }
 
 // trustedEarlier returns the digest of the witnesses, if the operator has decided the open difference and they still
-// agree. So that decision holds until the repair is over.
-func (c *court) trustedEarlier() (right raftfsm.Digest) {
-	if !c.before.restsOnTrust() {
+// agree. So that decision holds until the repair is over. One of them must vote: a worker node may be unable to send its
+// file, and the repairs would then begin again and again.
+func (c *court) trustedEarlier() raftfsm.Digest {
+	witnesses := slices.DeleteFunc(slices.Clone(c.all), func(t testimony) bool {
+		return t.Digest == nil || !c.isWitness(t)
+	})
+	voter := slices.IndexFunc(witnesses, func(t testimony) bool { return t.Voter })
+	if voter < 0 || !c.before.restsOnTrust() {
 		return nil
 	}
 
-	for _, t := range c.all {
-		if t.Digest == nil || !c.isWitness(t) {
-			continue
-		}
-		if right != nil && !maps.Equal(right, t.Digest) {
-			return nil
-		}
-		right = t.Digest
+	right := witnesses[voter].Digest
+	if slices.ContainsFunc(witnesses, func(t testimony) bool { return !maps.Equal(t.Digest, right) }) {
+		return nil
 	}
 	return right
 }
