@@ -181,10 +181,15 @@ func (r *Report) fastRows() (rows [][2]string) {
 	return rows
 }
 
-// RequireFastWay fails the test unless each part of the fast way was used.
+// UsedFastWay reports whether each part of the fast way was used.
+func (r *Report) UsedFastWay() bool {
+	return min(r.use.asyncAcks, r.use.reservedAhead, r.use.batches) > 0
+}
+
+// RequireFastWay fails the test unless UsedFastWay.
 func (r *Report) RequireFastWay(t *testing.T) {
 	t.Helper()
-	if min(r.use.asyncAcks, r.use.reservedAhead, r.use.batches) == 0 {
+	if !r.UsedFastWay() {
 		t.Fatalf("the fast way was not used: %+v", r.use)
 	}
 }
