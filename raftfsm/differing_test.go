@@ -296,3 +296,25 @@ func TestARepairOfAnEarlierReleaseIsFinished(t *testing.T) {
 		}
 	}
 }
+
+func TestAFailedSwapIsFinishedBeforeAnotherFileIsTaken(t *testing.T) {
+	t.Parallel()
+	m := newMarked(t, 0)
+	old, err := os.ReadFile(m.dir.File(stateFile))
+	m.must(err)
+	d := differing{Log: m.dir.LogID(), Entry: m.entry, Sound: []string{"a", "b"}, Folder: "differed-1"}
+	m.must(d.write(m.dir))
+
+	m.must(os.WriteFile(m.dir.File(d.Folder), nil, 0o600)) // so the folder cannot be made
+	if taken, err := m.start("a", "b"); taken != "" || err == nil {
+		t.Fatal(taken, err)
+	}
+
+	m.must(os.Remove(m.dir.File(d.Folder)))
+	if taken, err := m.start("a", "b"); taken != "" || err != nil {
+		t.Fatal(taken, err)
+	}
+	if got, err := os.ReadFile(filepath.Join(m.dir.File(d.Folder), stateFile)); !bytes.Equal(got, old) {
+		t.Error("the kept file is not the old one:", err)
+	}
+}

@@ -162,11 +162,11 @@ func (g *Group) headStart(ctx context.Context) {
 
 // fetch takes the data file of the first member whose header passes check, and from which this node can continue.
 func (g *Group) fetch(ctx context.Context, check func(node string, h *stateHeader) error) error {
-	if g.snaps.received() != "" { // the last try has failed only at the swap
-		return g.snaps.swap()
-	}
-
 	return g.cfg.Peers.Fetch(ctx, func(node string, r io.Reader) error {
+		if g.snaps.received() != "" { // an earlier file has failed only at the swap, and its marker says what to keep
+			return g.snaps.swap()
+		}
+
 		h, err := readStateHeader(r)
 		if err != nil {
 			return err

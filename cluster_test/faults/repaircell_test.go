@@ -1,12 +1,12 @@
 package faults_test
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -73,10 +73,7 @@ func (r *repair) holdAt(stage string) {
 	}
 
 	r.decide()
-	harness.Eventually(r.T, "the repair has reached its stage", func() bool {
-		_, err := os.Stat(filepath.Join(r.subject.Home, "held"))
-		return err == nil
-	})
+	awaitHeld(r.subject)
 }
 
 func hold(n *harness.Node, stage string) {
@@ -128,26 +125,24 @@ func servesSoon(n *harness.Node) bool {
 	return err == nil
 }
 
-// askToLeave has a held node leave, and then releases all. The command must succeed.
-func (r *repair) askToLeave(n *harness.Node) {
-	ctx, left := context.WithCancel(r.T.Context())
-	var said string
-	var err error
-	go func() { // ended by the command
-		defer left()
-		said, err = n.Try("cluster", "leave", "--yes")
-	}()
+// askToLeave asks the subject while it is held. It releases it after meanwhile, and returns what the command says.
+func (r *repair) askToLeave(meanwhile func()) (said string, err error) {
+	var asking sync.WaitGroup
+	asking.Go(func() { said, err = r.subject.Try("cluster", "leave", "--yes") }) // ended by the command
 
-	n.Logged(r.T, "this node was asked to leave")
-	release(n)
-	<-ctx.Done()
-	if err != nil {
-		r.T.Fatalf("pogod cluster leave: %v\n%s", err, said)
-	}
-	if err := n.Ended(); err != nil {
-		r.T.Error("the node did not end well:", err)
-	}
-	r.release()
+	r.subject.Logged(r.T, "this node was asked to leave")
+	meanwhile()
+	release(r.subject)
+	asking.Wait()
+	return said, err
+}
+
+// awaitHeld waits until a node has reached the stage at which it is held.
+func awaitHeld(n *harness.Node) {
+	harness.Eventually(n.T, "the repair has reached its stage", func() bool {
+		_, err := os.Stat(filepath.Join(n.Home, "held"))
+		return err == nil
+	})
 }
 
 // requireEnded checks that the repair ends without another word of the operator.

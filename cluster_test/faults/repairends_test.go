@@ -76,10 +76,7 @@ func TestOddNodesDoNotLeadAndTheTrustedOneCannotLeave(t *testing.T) {
 	hold(r.odd[1], "draining")
 	r.decide()
 	for _, n := range r.odd {
-		harness.Eventually(t, "the node drains", func() bool {
-			_, err := os.Stat(n.Home + "/held")
-			return err == nil
-		})
+		awaitHeld(n)
 	}
 	if said := r.sound.Refused("cluster", "leave", "--yes"); !strings.Contains(said, "the only voter") {
 		t.Error(said)
@@ -97,6 +94,30 @@ func TestOddNodesDoNotLeadAndTheTrustedOneCannotLeave(t *testing.T) {
 
 	r.sound.Start()
 	r.release()
+	r.requireEnded()
+}
+
+// The other odd node restarts after the leave was checked, so the remaining voters would have no majority.
+func TestARepairGoesOnAfterALeaveThatFails(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	r := newRepair(t, 2)
+	other := r.odd[1]
+	r.holdAt("draining")
+	awaitHeld(other)
+
+	said, err := r.askToLeave(func() {
+		other.Kill()
+		harness.Eventually(t, "the sound node misses the other", func() bool {
+			return slices.ContainsFunc(statusOf(r.sound).Raft.Members, func(m harness.Member) bool { return !m.Up })
+		})
+	})
+	if err == nil || !strings.Contains(said, "goes on with its repair") {
+		t.Error(err, said)
+	}
+
+	r.release()
+	other.Start()
 	r.requireEnded()
 }
 

@@ -121,6 +121,12 @@ func (r *repair) leave() {
 		return
 	}
 
-	r.askToLeave(r.subject)
+	if said, err := r.askToLeave(func() {}); err != nil {
+		r.T.Fatalf("pogod cluster leave: %v\n%s", err, said)
+	}
+	if err := r.subject.Ended(); err != nil {
+		r.T.Error("the node did not end well:", err)
+	}
+	r.release()
 	r.Nodes = r.Nodes[1:]
 }

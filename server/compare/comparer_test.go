@@ -152,7 +152,7 @@ func TestCopiesDecideNothing(t *testing.T) {
 		w.change(func() { w.members["c"].down = true })
 		w.members["a"].stop()
 		w.change(func() { w.leader = "b" })
-		if what, _ := w.shows("b", "b", Differs, Agrees, Unchecked, Differs).Problem(); strings.Contains(what, "decided") {
+		if what, _ := w.shows("b", "b", Differs, Agrees, Differs, Differs).Problem(); strings.Contains(what, "decided") {
 			w.t.Error(what)
 		}
 		w.start("c", "1")
@@ -262,5 +262,22 @@ func TestAWorkerNodeAloneDoesNotUpholdTheOperatorsWord(t *testing.T) {
 		w.start("b", "1") // both repairs are called off
 		w.start("c", "1")
 		w.shows("b", "", Unchecked, Undecided, Undecided, Undecided)
+	})
+}
+
+func TestTheOperatorsWordOutlastsAMissingDigest(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.change(func() { w.members["b"].state, w.members["c"].down = state("y"), true })
+		w.shows("a", "", Undecided, Undecided, Unchecked, Undecided)
+		w.change(func() { w.members["b"].behind, w.members["w"].behind = true, true })
+		w.shows("a", "a", Agrees, Differs, Unchecked, Unchecked) // w had the same state
+
+		w.change(func() { w.members["b"].behind, w.members["w"].behind = false, false })
+		w.start("c", "1")
+		w.copyFile("b", "c")
+		w.shows("a", "", Agrees, Differs, Differs, Agrees)
+		if got := w.repairing(); got != "bc" {
+			w.t.Errorf("%q repair themselves", got)
+		}
 	})
 }

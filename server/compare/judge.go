@@ -44,6 +44,8 @@ func (r *Result) judge(all []testimony, before *Result) {
 		m.learn(t)
 		m.Replaced = right == nil && before.wasReplaced(t)
 		switch {
+		case t.Digest == nil && right != nil && before.wasUnlike(m, r.Trusted):
+			m.Verdict = Differs // at its earlier entry, so its repair waits until it is compared again
 		case t.Digest == nil, right == nil && len(disputed) == 0:
 			m.leaveOut(right != nil)
 		case right == nil:
@@ -65,6 +67,16 @@ func (r *Result) judge(all []testimony, before *Result) {
 	if r.Missing() == "" {
 		r.CompleteAt = new(r.At)
 	}
+}
+
+// wasUnlike reports whether an undecided member may have another state than the one that the operator has named. The
+// difference must then stay open, or that member's state could multiply and outvote the named one.
+func (r *Result) wasUnlike(m Member, trusted string) bool {
+	if m.Verdict != Undecided || trusted == "" {
+		return false
+	}
+	named := r.member(trusted)
+	return named.Entry != m.Entry || named.Hash != m.Hash
 }
 
 // learn takes over what a member says about itself.

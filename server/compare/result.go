@@ -105,7 +105,7 @@ func (r *Result) Problem() (what, advice string) {
 			r.titles(undecided), parts(undecided))
 		if trusted := r.member(r.Trusted); trusted.Replaced {
 			return what, fmt.Sprintf(`node %s was not trusted, because it fell behind and got the data file of `+
-				`another node. It keeps its own in a folder "differed-...". Look at the jobs on each node again, `+
+				`another node. Its own may be in a folder "differed-...". Look at the jobs on each node again, `+
 				`and repeat "pogod cluster compare --trust ID"`, r.Title(trusted))
 		}
 		return what, `no node repairs itself until you decide. Start the voters that are down, see which has the ` +

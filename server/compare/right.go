@@ -60,15 +60,15 @@ func (c *court) ofVoter(id string) raftfsm.Digest {
 	return nil
 }
 
-// trustedEarlier returns the digest of the witnesses, if the operator has decided the open difference and they still
-// agree. So that decision holds until the repair is over. One of them must vote: a worker node may be unable to send its
-// file, and the repairs would then begin again and again.
+// trustedEarlier returns the digest of the witnesses, if they still agree and are too few for a majority, as after
+// the operator's decision. So that holds until the repair is over. One of them must vote: a worker node may be unable
+// to send its file, and the repairs would then begin again and again.
 func (c *court) trustedEarlier() raftfsm.Digest {
 	witnesses := slices.DeleteFunc(slices.Clone(c.all), func(t testimony) bool {
 		return t.Digest == nil || !c.isWitness(t)
 	})
 	voter := slices.IndexFunc(witnesses, func(t testimony) bool { return t.Voter })
-	if voter < 0 || !c.before.restsOnTrust() {
+	if voter < 0 || !c.before.lacksSoundMajority() {
 		return nil
 	}
 
@@ -86,8 +86,8 @@ func (c *court) isWitness(t testimony) bool {
 	return t.Pedigree.AgreedAt >= c.open
 }
 
-// restsOnTrust reports whether a difference is open in which no majority of the voters has had the right state.
-func (r *Result) restsOnTrust() bool {
+// lacksSoundMajority reports whether a difference is open in which no majority of the voters has had the right state.
+func (r *Result) lacksSoundMajority() bool {
 	if len(r.With(Differs)) == 0 {
 		return false
 	}

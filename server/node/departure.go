@@ -86,26 +86,27 @@ func (d *departure) answerTooLate() {
 	close(d.done)
 }
 
-// carryOut removes a node that was asked to leave from its cluster, once its session has ended.
-func (d *departure) carryOut(c *cluster.Cluster, dir *datadir.Dir) {
+// carryOut removes a node that was asked to leave from its cluster, once its session has ended. If that fails, the
+// answer begins with otherwise, which says what becomes of the node.
+func (d *departure) carryOut(c *cluster.Cluster, dir *datadir.Dir, otherwise string) (left bool) {
 	defer close(d.done)
 
 	ctx, cancel := context.WithTimeout(context.Background(), departWithin)
 	defer cancel()
 	d.err = c.Remove(ctx, cluster.Removal{Force: d.force})
 	if d.err != nil {
-		d.log.Error("the node stops but is still a member; start it again, and repeat the leave", "error", d.err)
-		d.err = fmt.Errorf("the node has stopped, but is still a member; start it again, and repeat the leave: %w",
-			d.err)
-		return
+		d.log.Error(otherwise, "error", d.err)
+		d.err = fmt.Errorf("%s: %w", otherwise, d.err)
+		return false
 	}
 
 	d.err = identity.MarkLeft(dir)
 	if d.err != nil {
 		d.log.Error("the node has left its cluster", "error", d.err)
-		return
+		return true
 	}
 	d.log.Info("the node has left its cluster; its data is kept", "data", dir.Path)
+	return true
 }
 
 // stopWithin is how long a disposable node tries to leave at its stop. The voters may be stopping too.

@@ -12,7 +12,7 @@ const resignWithin = time.Second
 
 // restartToRepair ends the work of a node whose data file is marked as differing, and starts it again. Running jobs may
 // end, because the leader decides what their acks do. The node stays a member, also if it is disposable, unless it is
-// asked to leave meanwhile.
+// asked to leave meanwhile, and can.
 func (n *node) restartToRepair(ctx context.Context) error {
 	const why = "this node's state differs from the others: it restarts, and fetches another data file"
 	n.log.Error(why)
@@ -23,12 +23,12 @@ func (n *node) restartToRepair(ctx context.Context) error {
 	defer cancel()
 	n.stopWork(limited)
 
-	if n.departure.decide() {
-		n.departure.carryOut(n.cluster, n.dir)
-		n.closeGroup(limited)
+	const stays = "the node is still a member, and goes on with its repair; repeat the leave when that is over"
+	left := n.departure.decide() && n.departure.carryOut(n.cluster, n.dir, stays)
+	n.closeGroup(limited)
+	if left {
 		return nil
 	}
-	n.closeGroup(limited)
 	return n.reexec(ctx)
 }
 

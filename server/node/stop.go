@@ -43,7 +43,8 @@ func (n *node) shutDown() {
 func (n *node) stop(ctx context.Context) {
 	n.stopWork(ctx)
 	if n.departure.decide() {
-		n.departure.carryOut(n.cluster, n.dir)
+		n.departure.carryOut(n.cluster, n.dir,
+			"the node has stopped, but is still a member; start it again, and repeat the leave")
 	} else if n.proposer != nil && n.isDisposable() {
 		n.departure.leaveUnasked(n.cluster, n.dir)
 	}

@@ -3,8 +3,8 @@ package service
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"errors"
+	"fmt"
 	"time"
 
 	"pogod/cron"
