@@ -33,7 +33,7 @@ func TestClusterFaults(t *testing.T) {
 	if os.Getenv("POGOD_SEED") != "" {
 		seed = harness.NewSeed(t)
 	} else if os.Getenv("POGOD_BIN") != "" {
-		seed, names = 2, cmp.Or(names, "all")
+		seed, names = 195, cmp.Or(names, "all") // its short plan has a kill, partitions, and faults of disks and clocks
 	}
 
 	s, kinds := &siege{}, strikeKinds

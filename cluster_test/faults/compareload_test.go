@@ -78,6 +78,9 @@ func (l *compareLoad) expectDifferences() { l.allowed.Store(math.MaxInt64) }
 func (l *compareLoad) expectNoMore(differences, repaired int) {
 	l.allowed.Store(int64(differences))
 	l.repaired += repaired
+	for _, n := range l.c.Nodes {
+		n.Differences = differences
+	}
 }
 
 // finish needs a cluster that is whole. Its last comparison must show that all agree, and that there was no false alarm.

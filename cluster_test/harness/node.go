@@ -50,6 +50,8 @@ type Node struct {
 	Exited    chan struct{} // closed when the process has ended
 	Err       error         // of its end; read after exited
 
+	Differences int // how many comparisons may have found one, because the test has made states differ
+
 	wrong     []string // what status said that cannot be
 	Snapshot  uint64   // index of the last one that status showed
 	snapshots int      // how often there was a new one

@@ -121,7 +121,7 @@ func (n *Node) status() (map[string]QueueStatus, error) {
 	if doc.Raft.Committed > doc.Raft.Applied {
 		n.disagree("the file holds entry %d, and %d is applied", doc.Raft.Committed, doc.Raft.Applied)
 	}
-	if doc.Comparison.Differences > 0 { // a node that has repaired itself would show nothing else
+	if doc.Comparison.Differences > n.Differences { // a node that has repaired itself would show nothing else
 		n.disagree("the nodes have found that their states differ: %+v", doc.Comparison)
 	}
 	if doc.Storage.Snapshot < n.Snapshot {
