@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/textfile"
 	"pogod/queue"
 	"pogod/server/admin"
 )
@@ -60,6 +61,9 @@ func (q *question) correct(ctx context.Context, name, id, file string, body map[
 	payload = q.asPayload(payload)
 	if len(payload) == 0 { // as after a pipe that has failed; the job would lose its only payload
 		return errors.New("--payload-file is empty, so the job was left as it is")
+	}
+	if textfile.IsWide(payload) {
+		return fmt.Errorf("--payload-file %w", textfile.ErrEncoding)
 	}
 
 	c := onQueue(posting, name, "jobs", id, "correct")

@@ -150,6 +150,17 @@ func TestAPayloadMeansTheSameHoweverItWasSaved(t *testing.T) {
 	}
 }
 
+func TestACorrectionInUTF16WithoutAMarkIsRefused(t *testing.T) {
+	t.Parallel()
+	n := newTrailNode(t)
+	failed := n.machine.Push("q", "broken").String()
+	n.end(command.Fail)
+	if code, _, errs := n.run("[\x00]\x00", "retry", "q", failed, "--payload-file", "-"); code == 0 ||
+		!strings.Contains(errs, "save it as UTF-8") {
+		t.Error(code, errs)
+	}
+}
+
 func TestRetryWithAPayloadFile(t *testing.T) {
 	t.Parallel()
 	n := newTrailNode(t)
