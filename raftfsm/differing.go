@@ -54,8 +54,7 @@ func (g *Group) replaceDiffering(ctx context.Context) (replaced bool, err error)
 	g.Soundness.mark.Store(&d)
 	defer g.Soundness.mark.Store(nil)
 	reason := fmt.Errorf("this node's state differed from that of the others at entry %d, so it fetches another data "+
-		"file, and then keeps its own in %s. If no node with the right state can return, stop this one and delete %s",
-		d.Entry, g.cfg.Dir.File(d.Folder), path)
+		"file, and then keeps its own in %s", d.Entry, g.cfg.Dir.File(d.Folder))
 	search := &soundSearch{group: g, mark: &d}
 	err = g.rebuild(ctx, reason, func() error { return search.try(ctx) })
 
@@ -96,6 +95,10 @@ func (s *soundSearch) try(ctx context.Context) error {
 		}
 		return err
 	})
+	if _, sent := errors.AsType[sentInVain](err); err != nil && !sent {
+		err = fmt.Errorf("%w. If no node with the right state can return, stop this one and delete %s",
+			err, s.group.cfg.Dir.File(differsFile))
+	}
 	if err == nil || len(silent) > 0 {
 		s.hopeless = 0
 		return err

@@ -31,6 +31,33 @@ func TestAnUndecidedStateIsKeptWhenRaftReplacesIt(t *testing.T) {
 	}
 }
 
+func TestAStateThatWasNeverComparedIsKeptAfterTheDifference(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	r := newRepair(t, 2)
+	harness.Eventually(t, "the node has the jobs", func() bool { return slices.Equal(payloadsOn(r.sound), rightPayloads) })
+	r.sound.Stop()
+	harness.Eventually(t, "the operator has decided", func() bool {
+		said, _ := r.subject.Try("cluster", "compare", "--trust", "n0")
+		return strings.Contains(said, "node n1 differs")
+	})
+	awaitRepair(r.odd[1])
+	harness.Eventually(t, "the difference is over", func() bool {
+		_, _ = r.subject.Try("cluster", "compare") // it fails, because a voter is down
+		return statusOf(r.subject).Comparison.Problem == ""
+	})
+
+	last := lastEntry(r.subject)
+	harness.Eventually(t, "both logs have lost what the node lacks", func() bool {
+		r.outgrowLogs()
+		return min(statusOf(r.odd[0]).Storage.LogFirst, statusOf(r.odd[1]).Storage.LogFirst) > last
+	})
+	r.sound.Up()
+	if !keeps(r.sound, "before") || keeps(r.sound, dataFileOf(r.subject)) {
+		t.Errorf("the node keeps %q", keptFolders(r.sound))
+	}
+}
+
 func TestARepairThatWaitsForSpaceHoldsNoLogAndEndsWithItsMember(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()

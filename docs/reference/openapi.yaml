@@ -4046,7 +4046,7 @@ components:
     ComparedMember:
       type: object
       required: [id, name, version, verdict, entry, hash, parts, differed_at, voter, agreed_entry, kept_files,
-        received_entry, replaced]
+        received_entry, replaced, unconfirmed]
       properties:
         id: {type: string}
         name: {type: string}
@@ -4074,6 +4074,9 @@ components:
         replaced:
           type: boolean
           description: it got such a file while the states were undecided, so the next request to trust it is declined
+        unconfirmed:
+          type: boolean
+          description: it has not agreed since a difference was found, so it keeps its data file if it gets another
     Scrub:
       type: object
       required: [running, runs, bytes, last_end_at]

@@ -37,20 +37,26 @@ have copied each other. Look at the jobs on each node, and name the right one wi
 All that differ from it then repair themselves at once, so the cluster accepts nothing
 until a majority is back. A node that falls far behind gets the leader's data file, and with
 it the leader's state. If you name such a node, compare says so once, and decides nothing.
+--trust never overrules a majority.
 
 A repair waits while the nodes with the right state are down. If they cannot return, call it
-off: stop the node, delete state.db.differs in its directory, and start it again.
+off: stop the node, delete state.db.differs in its directory, and start it again. Then name
+the right one of the remaining nodes with --trust.
 
 The old data file may have accepted jobs that the cluster lacks, above all if its node has
 led. So a node whose file is replaced while states differ keeps it in a folder "differed-..."
 of its data directory, until you delete that. With three of them, the node waits for you
 before it takes another file. To look for jobs, move the folder elsewhere and serve it alone,
 from an empty directory so that no worker starts. What recover says about the other members
-does not apply here: leave them running.
+and the lost log does not apply here: leave the members running.
 
   pogod cluster recover --data FOLDER --yes
   cd "$(mktemp -d)"
-  POGOD_ADMIN_LISTEN=127.0.0.1:0 POGOD_WEB_LISTEN=127.0.0.1:0 pogod serve --data FOLDER &
+  export POGOD_MODE=production POGOD_ADMIN_LISTEN=127.0.0.1:0 POGOD_WEB_LISTEN=127.0.0.1:0
+  pogod serve --data FOLDER
+
+Then list its jobs in another terminal, and end it with Ctrl-C when you are done:
+
   pogod queue peek QUEUE --data FOLDER --limit 1000 --json
 
 Check every queue, also with --state delayed and --state failed. Push what is missing to the

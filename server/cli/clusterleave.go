@@ -33,7 +33,7 @@ remaining ones is up. Without --force it is also refused in three cases:
 - NODE is up. Ask that node itself, or its running jobs lose their attempt.
 - A voter removes itself while another is down, and one more failure would then stop the
   cluster. Remove the dead voter first.
-- Nodes repair their states, and no other voter is known to have the right one.
+- The nodes' states differ, and the voter may be the only one with the right state.
 
 A node that repairs its state can leave until it restarts. While it fetches a data file,
 run leave with its id on another node.

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"pogod/raftfsm"
 )
 
 func TestComparesAfterAnUpgradeAndAtTheInterval(t *testing.T) {
@@ -158,7 +160,7 @@ func TestCopiesDecideNothing(t *testing.T) {
 		w.start("c", "1")
 		w.start("a", "1") // its repair is called off
 		r := w.shows("b", "", Differs, Agrees, Differs, Differs)
-		if !r.IsOnlySoundVoter("b") || r.IsOnlySoundVoter("a") {
+		if !strings.Contains(r.WhyNeeded("b"), "the only voter") || r.WhyNeeded("a") != "" {
 			w.t.Error(r.soundVoters())
 		}
 
@@ -166,7 +168,7 @@ func TestCopiesDecideNothing(t *testing.T) {
 			w.copyFile("b", id)
 			w.start(id, "1")
 		}
-		if w.shows("b", "", Agrees, Agrees, Agrees, Agrees).IsOnlySoundVoter("b") {
+		if w.shows("b", "", Agrees, Agrees, Agrees, Agrees).WhyNeeded("b") != "" {
 			w.t.Error("after the repair")
 		}
 	})
@@ -278,6 +280,35 @@ func TestTheOperatorsWordOutlastsAMissingDigest(t *testing.T) {
 		w.shows("a", "", Agrees, Differs, Differs, Agrees)
 		if got := w.repairing(); got != "bc" {
 			w.t.Errorf("%q repair themselves", got)
+		}
+	})
+}
+
+func TestNoUndecidedVoterMayLeave(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.threeStates()
+		if r := w.members["a"].Last(); !strings.Contains(r.WhyNeeded("b"), "--trust") || r.WhyNeeded("w") != "" {
+			w.t.Error(r.WhyNeeded("b"), r.WhyNeeded("w"))
+		}
+	})
+}
+
+func TestAMemberThatMissedADifferenceIsUnconfirmedUntilItAgrees(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.change(func() { w.members["b"].state, w.members["c"].down, w.members["w"].down = state("y"), true, true })
+		w.shows("a", "a", Agrees, Differs, Unchecked, Unchecked)
+		w.copyFile("a", "b")
+		w.start("b", "1")
+		w.shows("a", "", Agrees, Agrees, Unchecked, Unchecked)
+		found := func(id string) raftfsm.Finding { return Find(w.members["a"].Comparison(), id) }
+		if c := found("c"); c.Open || !c.Unconfirmed || found("b").Unconfirmed {
+			w.t.Errorf("%+v", c)
+		}
+
+		w.start("w", "1")
+		w.comparesWithin(10*time.Minute, 1)
+		if found("w").Unconfirmed {
+			w.t.Error("after it has agreed")
 		}
 	})
 }

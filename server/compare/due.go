@@ -111,14 +111,14 @@ func (s *sight) isOld() bool {
 }
 
 // leavesDoubt reports whether a comparison could show more than the last one: the cluster has a new level, or a member
-// is up that has not agreed, and votes or has differed.
+// is up that has not agreed, and votes, has differed or has missed a difference.
 func (s *sight) leavesDoubt() bool {
 	if s.last == nil || s.last.Level != s.level {
 		return true
 	}
 	return slices.ContainsFunc(s.members, func(p Peer) bool {
 		m := s.last.member(p.ID)
-		return p.Up && m.Verdict != Agrees && (p.Voter || m.DifferedAt != nil)
+		return p.Up && m.Verdict != Agrees && (p.Voter || m.DifferedAt != nil || m.Unconfirmed)
 	})
 }
 

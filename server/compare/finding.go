@@ -10,9 +10,8 @@ import (
 func Find(stored []byte, node string) raftfsm.Finding {
 	r := decode(stored)
 	own := r.member(node)
-	found := raftfsm.Finding{Open: r.openEntry() > 0, Disputed: own.IsOpen(), AgreedAt: own.AgreedEntry}
-	if own.DifferedAt != nil {
-		found.DifferedAt = *own.DifferedAt
+	found := raftfsm.Finding{
+		Open: r.openEntry() > 0, Disputed: own.IsOpen(), Unconfirmed: own.Unconfirmed, AgreedAt: own.AgreedEntry,
 	}
 
 	// A verdict of an earlier comparison starts no repair: the operator may have called that one off.
@@ -26,9 +25,16 @@ func Find(stored []byte, node string) raftfsm.Finding {
 // HasOddState reports whether a member was found to differ from the right state, and not yet to agree again.
 func (r *Result) HasOddState(node string) bool { return r.member(node).Verdict == Differs }
 
-// IsOnlySoundVoter reports whether members wait for their repair, and no other voter is known to have the right state.
-func (r *Result) IsOnlySoundVoter(node string) bool {
-	return len(r.With(Differs)) > 0 && slices.Equal(r.soundVoters(), []string{node})
+// WhyNeeded says why a member must not leave while the states differ, and what to do. It returns "" if it may.
+func (r *Result) WhyNeeded(node string) string {
+	if m := r.member(node); m.Voter && m.Verdict == Undecided {
+		return `the states of the nodes differ, and this one may be right. Decide with "pogod cluster compare --trust ID"`
+	}
+	if len(r.With(Differs)) > 0 && slices.Equal(r.soundVoters(), []string{node}) {
+		return `it is the only voter that is known to have the right state, and the others need that for their ` +
+			`repair. Wait until "pogod cluster compare" shows that they agree`
+	}
+	return ""
 }
 
 // soundVoters returns the ids of those that have agreed since the open difference was found.

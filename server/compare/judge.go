@@ -55,6 +55,7 @@ func (r *Result) judge(all []testimony, before *Result) {
 		default:
 			m.find(r, t, Differs, partsThatDiffer(t.Digest, right))
 		}
+		m.Unconfirmed = m.Verdict != Agrees && (m.Unconfirmed || len(disputed) > 0)
 		r.Members = append(r.Members, m)
 	}
 

@@ -39,6 +39,7 @@ type Member struct {
 
 	ReceivedEntry uint64 `json:"received_entry"` // at which it last got the data file of another node; 0: it never has
 	Replaced      bool   `json:"replaced"`       // it got one while the states were undecided, and nobody was told yet
+	Unconfirmed   bool   `json:"unconfirmed"`    // it has not agreed since a difference was found
 }
 
 // decode returns nil for what is no result. The next comparison replaces that.

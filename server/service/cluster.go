@@ -49,9 +49,8 @@ func (c Cluster) Transfer(ctx context.Context, node string) (string, error) {
 
 // Leave implements admin.Cluster.
 func (c Cluster) Leave(ctx context.Context, node string, force bool) error {
-	if leaving := cmp.Or(node, c.Known.ID); !force && c.Last().IsOnlySoundVoter(leaving) {
-		return fmt.Errorf(`%w: it is the only voter that is known to have the right state, and the others need that `+
-			`for their repair. Wait until "pogod cluster compare" shows that they agree, or use --force`, admin.ErrDeclined)
+	if why := c.Last().WhyNeeded(cmp.Or(node, c.Known.ID)); why != "" && !force {
+		return fmt.Errorf("%w: %s, or use --force", admin.ErrDeclined, why)
 	}
 
 	if node == "" || node == c.Known.ID {
