@@ -162,9 +162,10 @@ test-repairs: setup-tests ## each stage of a repair meets a restart, a kill, a f
 test-samples: setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n repeats the choice)
 	$(GO) test -count=1 -vet=off -timeout 20m -v -run '$(TABLES)' ./cluster_test/faults
 
+# A rolling upgrade keeps a core busy. More than two at once slow each other down, so that all take longer.
 .PHONY: test-upgrade
 test-upgrade: build setup-tests ## upgrades from the releases, which it builds; not a part of make test
-	$(GO) test -count=1 -vet=off -parallel 4 -timeout 20m -run '$(UPGRADES)' \
+	$(GO) test -count=1 -vet=off -parallel 2 -timeout 20m -run '$(UPGRADES)' \
 		./cluster_test/faults ./cluster_test/node ./server/migrate
 	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m -run '$(UPGRADES)' \
 		./cluster_test/faults ./cluster_test/node
