@@ -87,21 +87,24 @@ func (s *soundSearch) try(ctx context.Context) error {
 		return err
 	}
 
-	silent := slices.Clone(s.mark.Sound)
+	silent, found := slices.Clone(s.mark.Sound), false
 	err := s.group.fetch(ctx, func(node string, h *stateHeader) error {
 		err := s.check(node, h)
-		if err != nil {
+		if err == nil {
+			found = true
+		} else {
 			silent = slices.DeleteFunc(silent, func(id string) bool { return id == node })
 		}
 		return err
 	})
-	if _, sent := errors.AsType[sentInVain](err); err != nil && !sent {
-		err = fmt.Errorf("%w. If no node with the right state can return, stop this one and delete %s",
-			err, s.group.cfg.Dir.File(differsFile))
-	}
-	if err == nil || len(silent) > 0 {
+	if err == nil || found || s.group.snaps.received() != "" { // a sound file exists
 		s.hopeless = 0
 		return err
+	}
+	if len(silent) > 0 {
+		s.hopeless = 0
+		return fmt.Errorf("%w. If no node with the right state can return, stop this one and delete %s",
+			err, s.group.cfg.Dir.File(differsFile))
 	}
 
 	s.hopeless++

@@ -1,6 +1,7 @@
 package raftfsm
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"encoding/json"
@@ -163,20 +164,14 @@ func (g *Group) headStart(ctx context.Context) {
 // fetch takes the data file of the first member whose header passes check, and from which this node can continue.
 func (g *Group) fetch(ctx context.Context, check func(node string, h *stateHeader) error) error {
 	return g.cfg.Peers.Fetch(ctx, func(node string, r io.Reader) error {
-		if g.snaps.received() != "" { // an earlier file has failed only at the swap, and its marker says what to keep
-			return g.snaps.swap()
-		}
-
 		h, err := readStateHeader(r)
 		if err != nil {
 			return err
 		}
 
-		err = check(node, h)
-		if err == nil {
-			err = g.reaches(&h.Meta)
-		}
-		if err == nil {
+		if g.snaps.received() != "" { // an earlier file has failed only at the swap, and its marker says what to keep
+			err = g.snaps.swap()
+		} else if err = cmp.Or(check(node, h), g.reaches(&h.Meta)); err == nil {
 			err = g.swapIn(node, h, r)
 		}
 		if err != nil {

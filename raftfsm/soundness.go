@@ -20,10 +20,10 @@ import (
 
 // Finding is what a result of the comparisons says about one node. Package server/compare reads it from the result.
 type Finding struct {
-	Open        bool   // a difference is not over, whoever has a part in it
-	Disputed    bool   // this node has a part in it
-	Unconfirmed bool   // this node has not agreed since a difference was found, even if that is over
-	AgreedAt    uint64 // the entry at which it last had the right state; 0: never
+	Open      bool   // a difference is not over, whoever has a part in it
+	Disputed  bool   // this node has a part in it
+	DoubtedAt uint64 // the last entry of a difference, if this node has not agreed since; 0: none
+	AgreedAt  uint64 // the entry at which it last had the right state; 0: never
 
 	// These are set only in the result that has found the node to differ from the right state.
 	DiffersAt uint64   // the entry
@@ -139,7 +139,7 @@ func (s *Soundness) admit(m *marker, result []byte) error {
 // mustKeep reports whether the present file may have a state that no other has. newer is what the received file says,
 // and last is the end of the log.
 func (s *Soundness) mustKeep(newer Finding, last uint64) bool {
-	doubted, fsm := newer.Open || newer.Unconfirmed, s.snaps.fsm
+	doubted, fsm := newer.Open || newer.DoubtedAt > s.snaps.pedigree().ReceivedAt, s.snaps.fsm
 	if fsm == nil { // the file is damaged, or the node is new
 		return doubted && max(last, s.snaps.end()) > 0
 	}

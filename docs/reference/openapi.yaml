@@ -4046,7 +4046,7 @@ components:
     ComparedMember:
       type: object
       required: [id, name, version, verdict, entry, hash, parts, differed_at, voter, agreed_entry, kept_files,
-        received_entry, replaced, unconfirmed]
+        received_entry, replaced, doubted_entry]
       properties:
         id: {type: string}
         name: {type: string}
@@ -4056,7 +4056,7 @@ components:
           description: '"agrees" with a majority of the voters, "differs" from one, "undecided" if states differ and no
             majority has decided, or "unchecked" if it, or too many others, took no part'
         entry: {type: integer, description: 'at which that was found; 0: unchecked'}
-        hash: {type: string, description: 'of its state there, shortened; "": unchecked'}
+        hash: {type: string, description: 'of its state there, shortened; "": it gave none'}
         parts:
           type: array
           items: {type: string}
@@ -4074,9 +4074,13 @@ components:
         replaced:
           type: boolean
           description: it got such a file while the states were undecided, so the next request to trust it is declined
-        unconfirmed:
-          type: boolean
-          description: it has not agreed since a difference was found, so it keeps its data file if it gets another
+        doubted_entry:
+          type: integer
+          description: 'the last entry of a difference, if it has not agreed since; 0: none'
+        unlike:
+          type: array
+          items: {type: string}
+          description: 'only while it is undecided: the ids of the voters that had another state'
     Scrub:
       type: object
       required: [running, runs, bytes, last_end_at]

@@ -37,7 +37,7 @@ have copied each other. Look at the jobs on each node, and name the right one wi
 All that differ from it then repair themselves at once, so the cluster accepts nothing
 until a majority is back. A node that falls far behind gets the leader's data file, and with
 it the leader's state. If you name such a node, compare says so once, and decides nothing.
---trust never overrules a majority.
+--trust overrules a majority only if that has formed while the states were undecided.
 
 A repair waits while the nodes with the right state are down. If they cannot return, call it
 off: stop the node, delete state.db.differs in its directory, and start it again. Then name

@@ -273,6 +273,9 @@ func TestTheOperatorsWordOutlastsAMissingDigest(t *testing.T) {
 		w.shows("a", "", Undecided, Undecided, Unchecked, Undecided)
 		w.change(func() { w.members["b"].behind, w.members["w"].behind = true, true })
 		w.shows("a", "a", Agrees, Differs, Unchecked, Unchecked) // w had the same state
+		if got := w.repairing(); got != "b" {
+			w.t.Errorf("%q repair themselves", got)
+		}
 
 		w.change(func() { w.members["b"].behind, w.members["w"].behind = false, false })
 		w.start("c", "1")
@@ -293,7 +296,7 @@ func TestNoUndecidedVoterMayLeave(t *testing.T) {
 	})
 }
 
-func TestAMemberThatMissedADifferenceIsUnconfirmedUntilItAgrees(t *testing.T) {
+func TestAMemberThatMissedADifferenceIsDoubtedUntilItAgrees(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.change(func() { w.members["b"].state, w.members["c"].down, w.members["w"].down = state("y"), true, true })
 		w.shows("a", "a", Agrees, Differs, Unchecked, Unchecked)
@@ -301,14 +304,40 @@ func TestAMemberThatMissedADifferenceIsUnconfirmedUntilItAgrees(t *testing.T) {
 		w.start("b", "1")
 		w.shows("a", "", Agrees, Agrees, Unchecked, Unchecked)
 		found := func(id string) raftfsm.Finding { return Find(w.members["a"].Comparison(), id) }
-		if c := found("c"); c.Open || !c.Unconfirmed || found("b").Unconfirmed {
+		if c := found("c"); c.Open || c.DoubtedAt == 0 || found("b").DoubtedAt > 0 {
 			w.t.Errorf("%+v", c)
 		}
 
 		w.start("w", "1")
 		w.comparesWithin(10*time.Minute, 1)
-		if found("w").Unconfirmed {
+		if found("w").DoubtedAt > 0 {
 			w.t.Error("after it has agreed")
+		}
+	})
+}
+
+func TestAnAbsentMemberWithTheNamedStateIsNoAlarm(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.threeStates()
+		w.change(func() { w.members["w"].down = true })
+		w.shows("a", "", Undecided, Undecided, Undecided, Undecided)
+		w.shows("a", "a", Agrees, Differs, Differs, Unchecked)
+	})
+}
+
+func TestTheStateThatWasNamedFirstIsKeptAfterACallOff(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.change(func() { w.members["b"].state, w.members["c"].down, w.members["w"].down = state("y"), true, true })
+		w.copyFile("b", "c")
+		w.shows("a", "a", Agrees, Differs, Unchecked, Unchecked)
+
+		w.members["a"].stop()
+		w.change(func() { w.members["a"].down, w.leader = true, "b" })
+		w.start("b", "1")
+		w.start("c", "1")
+		w.shows("b", "b", Unchecked, Agrees, Agrees, Unchecked)
+		if a := Find(w.members["b"].Comparison(), "a"); a.Open || a.DoubtedAt == 0 {
+			w.t.Errorf("%+v", a)
 		}
 	})
 }

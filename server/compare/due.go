@@ -118,7 +118,7 @@ func (s *sight) leavesDoubt() bool {
 	}
 	return slices.ContainsFunc(s.members, func(p Peer) bool {
 		m := s.last.member(p.ID)
-		return p.Up && m.Verdict != Agrees && (p.Voter || m.DifferedAt != nil || m.Unconfirmed)
+		return p.Up && m.Verdict != Agrees && (p.Voter || m.DifferedAt != nil || m.DoubtedEntry > 0)
 	})
 }
 

@@ -11,7 +11,7 @@ func Find(stored []byte, node string) raftfsm.Finding {
 	r := decode(stored)
 	own := r.member(node)
 	found := raftfsm.Finding{
-		Open: r.openEntry() > 0, Disputed: own.IsOpen(), Unconfirmed: own.Unconfirmed, AgreedAt: own.AgreedEntry,
+		Open: r.openEntry() > 0, Disputed: own.IsOpen(), DoubtedAt: own.DoubtedEntry, AgreedAt: own.AgreedEntry,
 	}
 
 	// A verdict of an earlier comparison starts no repair: the operator may have called that one off.
@@ -27,7 +27,7 @@ func (r *Result) HasOddState(node string) bool { return r.member(node).Verdict =
 
 // WhyNeeded says why a member must not leave while the states differ, and what to do. It returns "" if it may.
 func (r *Result) WhyNeeded(node string) string {
-	if m := r.member(node); m.Voter && m.Verdict == Undecided {
+	if r.member(node).Voter && len(r.With(Undecided)) > 0 {
 		return `the states of the nodes differ, and this one may be right. Decide with "pogod cluster compare --trust ID"`
 	}
 	if len(r.With(Differs)) > 0 && slices.Equal(r.soundVoters(), []string{node}) {

@@ -44,18 +44,24 @@ func (r *Result) judge(all []testimony, before *Result) {
 		m.learn(t)
 		m.Replaced = right == nil && before.wasReplaced(t)
 		switch {
-		case t.Digest == nil && right != nil && before.wasUnlike(m, r.Trusted):
-			m.Verdict = Differs // at its earlier entry, so its repair waits until it is compared again
+		case t.Digest == nil && right != nil && m.wasUnlike(all, right):
+			m.find(r, t, Differs, m.Parts) // or else its state could multiply, and outvote the right one
 		case t.Digest == nil, right == nil && len(disputed) == 0:
 			m.leaveOut(right != nil)
 		case right == nil:
 			m.find(r, t, Undecided, disputed)
+			m.Unlike = votersUnlike(all, t.Digest)
 		case maps.Equal(t.Digest, right):
 			m.find(r, t, Agrees, []string{})
 		default:
 			m.find(r, t, Differs, partsThatDiffer(t.Digest, right))
 		}
-		m.Unconfirmed = m.Verdict != Agrees && (m.Unconfirmed || len(disputed) > 0)
+
+		if m.Verdict == Agrees {
+			m.DoubtedEntry = 0
+		} else if len(disputed) > 0 || before.openEntry() > 0 {
+			m.DoubtedEntry = r.Entry
+		}
 		r.Members = append(r.Members, m)
 	}
 
@@ -70,14 +76,21 @@ func (r *Result) judge(all []testimony, before *Result) {
 	}
 }
 
-// wasUnlike reports whether an undecided member may have another state than the one that the operator has named. The
-// difference must then stay open, or that member's state could multiply and outvote the named one.
-func (r *Result) wasUnlike(m Member, trusted string) bool {
-	if m.Verdict != Undecided || trusted == "" {
-		return false
+// votersUnlike returns the ids of the voters that have given another digest than this one.
+func votersUnlike(all []testimony, digest raftfsm.Digest) (ids []string) {
+	for _, t := range all {
+		if t.Voter && t.Digest != nil && !maps.Equal(t.Digest, digest) {
+			ids = append(ids, t.ID)
+		}
 	}
-	named := r.member(trusted)
-	return named.Entry != m.Entry || named.Hash != m.Hash
+	return ids
+}
+
+// wasUnlike reports whether an undecided member has differed from a voter that has this digest now.
+func (m *Member) wasUnlike(all []testimony, digest raftfsm.Digest) bool {
+	return slices.ContainsFunc(all, func(t testimony) bool {
+		return slices.Contains(m.Unlike, t.ID) && maps.Equal(t.Digest, digest)
+	})
 }
 
 // learn takes over what a member says about itself.
@@ -96,6 +109,7 @@ func (m *Member) learn(t testimony) {
 func (m *Member) find(r *Result, t testimony, v Verdict, parts []string) {
 	m.Verdict, m.Parts = v, parts
 	m.Entry, m.Hash = r.Entry, t.hash()
+	m.Unlike = nil
 	if v == Agrees {
 		m.AgreedEntry = r.Entry
 	} else {
@@ -111,6 +125,7 @@ func (m *Member) leaveOut(decided bool) {
 	}
 	m.Verdict, m.Parts = Unchecked, []string{}
 	m.Entry, m.Hash = 0, ""
+	m.Unlike = nil
 }
 
 // partsThatDiffer returns, sorted, those that are not the same in all digests.

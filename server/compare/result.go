@@ -29,7 +29,7 @@ type Member struct {
 	Version    string     `json:"version"` // of its pogod when it last took part; "": it never has
 	Verdict    Verdict    `json:"verdict"`
 	Entry      uint64     `json:"entry"`       // at which that was found; 0 for Unchecked
-	Hash       string     `json:"hash"`        // of its state there, shortened; "" for Unchecked
+	Hash       string     `json:"hash"`        // of its state there, shortened; "" if it gave none
 	Parts      []string   `json:"parts"`       // the buckets of the data file that differ
 	DifferedAt *time.Time `json:"differed_at"` // when it last differed, also if it is repaired; null: never
 
@@ -39,7 +39,9 @@ type Member struct {
 
 	ReceivedEntry uint64 `json:"received_entry"` // at which it last got the data file of another node; 0: it never has
 	Replaced      bool   `json:"replaced"`       // it got one while the states were undecided, and nobody was told yet
-	Unconfirmed   bool   `json:"unconfirmed"`    // it has not agreed since a difference was found
+	DoubtedEntry  uint64 `json:"doubted_entry"`  // the last one of a difference, if it has not agreed since; 0: none
+
+	Unlike []string `json:"unlike,omitempty"` // while it is undecided: the voters that had another state at Entry
 }
 
 // decode returns nil for what is no result. The next comparison replaces that.
