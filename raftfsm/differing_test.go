@@ -279,7 +279,8 @@ func TestARepairOfAnEarlierReleaseIsFinished(t *testing.T) {
 		m := newMarked(t, 0)
 		old, err := os.ReadFile(m.dir.File(stateFile))
 		m.must(err)
-		d := differing{Log: m.dir.LogID(), Entry: m.entry, Sound: []string{"sound"}, Folder: "differed-1", Replaced: replaced}
+		d := differing{Log: m.dir.LogID(), Entry: m.entry, Sound: []string{"sound"}, Folder: "differed-1"}
+		d.Replaced = replaced
 		m.must(errors.Join(d.write(m.dir), os.Mkdir(m.dir.File(d.Folder), 0o700)))
 		kept := filepath.Join(m.dir.File(d.Folder), stateFile)
 		if replaced {

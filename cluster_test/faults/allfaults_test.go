@@ -31,7 +31,8 @@ var allStrikeKinds = append(slices.Clone(strikeKinds),
 	strikeKind{harness.FaultOutage, 1, 19 * time.Second, 24 * time.Second},
 	strikeKind{harness.FaultReload, 5, 0, 0},
 	strikeKind{harness.FaultClone, 2, 0, 0},
-	strikeKind{harness.FaultNamesake, 2, 0, 24 * time.Second},              // some for longer than a wiped voter waits for its name
+	strikeKind{harness.FaultNamesake, 2, 0, 24 * time.Second}, // some for longer than a wiped voter waits for its name
+
 	strikeKind{harness.FaultDiffer, 3, 15 * time.Second, 15 * time.Second}, // as long as it needs: about that
 )
 

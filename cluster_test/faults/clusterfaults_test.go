@@ -19,13 +19,14 @@ const pushRate = 300
 // or pushed twice, none repeated without a fault that justifies it, and in the end all
 // nodes have the same state. The calls for locks and counters must be linearizable. Queues and groups must keep
 // their limits and their order, and spend no attempt on that. The nodes compare their states all the time, and must
-// find no difference but those that the test makes. A job that is retried again and again must stay one job. Jobs with steps must do each
-// of them, push each child once, and get the signals that were accepted. Each row of an outbox must become one job.
+// find no difference but those that the test makes. A job that is retried again and again must stay one job. Jobs with
+// steps must do each of them, push each child once, and get the signals that were accepted. Each row of an outbox must
+// become one job.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
-// are reloaded, members get twins, and states differ, too. There is a worker node then, and all nodes serve sockets, and pages over
-// HTTPS. That needs the build with PHP, where it is the default. POGOD_FAULTS can also name kinds of faults.
-// POGOD_CLUSTER_SECONDS says how long the run takes.
+// are reloaded, members get twins, and states differ, too. There is a worker node then, and all nodes serve sockets,
+// and pages over HTTPS. That needs the build with PHP, where it is the default. POGOD_FAULTS can also name kinds of
+// faults. POGOD_CLUSTER_SECONDS says how long the run takes.
 func TestClusterFaults(t *testing.T) {
 	t.Parallel()
 	total := time.Duration(harness.EnvInt(t, "POGOD_CLUSTER_SECONDS", 35)) * time.Second

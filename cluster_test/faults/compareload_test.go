@@ -83,7 +83,7 @@ func (l *compareLoad) expectNoMore(differences, repaired int) {
 	}
 }
 
-// finish needs a cluster that is whole. Its last comparison must show that all agree, and that there was no false alarm.
+// finish needs a cluster that is whole. Its last comparison must show that all agree, with no false alarm so far.
 func (l *compareLoad) finish() {
 	l.c.T.Helper()
 	l.stop()

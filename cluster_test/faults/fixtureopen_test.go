@@ -133,7 +133,8 @@ func (o *opening) members() {
 // interruption returns the reason of the jobs that were reserved. No record says which had begun.
 func (o *opening) interruption() string {
 	restoredAsLost := o.name == "restored" && levelOfRelease(o.T, filepath.Base(o.dir)) < stepsLevel // before 0.4
-	if o.name == "members" || restoredAsLost {                                                       // a cluster ends the session, or the release has
+
+	if o.name == "members" || restoredAsLost { // a cluster ends the session, or the release has
 		return lostNodeReason
 	}
 	return queue.ReasonInDoubt

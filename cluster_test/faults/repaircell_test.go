@@ -156,7 +156,7 @@ func (r *repair) requireEnded() {
 			}
 			continue
 		}
-		harness.Eventually(r.T, "the odd node has a copy of its state", func() bool { return keeps(n, own) && !isMarked(n) })
+		harness.Eventually(r.T, "the node has a copy of its state", func() bool { return keeps(n, own) && !isMarked(n) })
 	}
 
 	r.Whole()

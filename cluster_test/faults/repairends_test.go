@@ -35,7 +35,7 @@ func TestAStateThatWasNeverComparedIsKeptAfterTheDifference(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
 	r := newRepair(t, 2)
-	harness.Eventually(t, "the node has the jobs", func() bool { return slices.Equal(payloadsOn(r.sound), rightPayloads) })
+	harness.Eventually(t, "it has the jobs", func() bool { return slices.Equal(payloadsOn(r.sound), rightPayloads) })
 	r.sound.Stop()
 	harness.Eventually(t, "the operator has decided", func() bool {
 		said, _ := r.subject.Try("cluster", "compare", "--trust", "n0")

@@ -33,7 +33,7 @@
 //	Compare                                each node hashes its state as it is after this entry
 //	Compared        payload                what that has shown, which is stored as it is
 //	Push            queue, payload, delay, options, origin
-//	                outbox, key, number, after  if set: once for that key, as read in that round, and after that other key
+//	                outbox, key, number, after  if set: once for that key, read in that round, after that other key
 //	PushMany        queue, items, delay, options, origin, each  all of the payloads, or none
 //	Touch           queue, job, lease, delay  the attempt may run this long from now on; 0: its whole time-out
 //	Ack             queue, job, lease, output
