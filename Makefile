@@ -162,8 +162,9 @@ test-repairs: setup-tests ## each stage of a repair meets a restart, a kill, a f
 test-samples: setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n repeats the choice)
 	$(GO) test -count=1 -vet=off -timeout 20m -v -run '$(TABLES)' ./cluster_test/faults
 
-# A rolling upgrade keeps a core busy. More than two at once slow each other down, so that all take longer.
+# A rolling upgrade keeps a core busy, so only two run at once. With an empty POGOD_CELLS, only a sample of them runs.
 .PHONY: test-upgrade
+test-upgrade: export POGOD_CELLS ?= all
 test-upgrade: build setup-tests ## upgrades from the releases, which it builds; not a part of make test
 	$(GO) test -count=1 -vet=off -parallel 2 -timeout 20m -run '$(UPGRADES)' \
 		./cluster_test/faults ./cluster_test/node ./server/migrate
@@ -197,9 +198,9 @@ test-dashboard: build setup-tests ## the dashboard in Chromium; not a part of ma
 # The race detector's reports need no data for a debugger, and Go compiles faster without it.
 RACE_BUILD := -race -gcflags=all=-dwarf=false
 
-# -short leaves out no test here. The twin replicas take fewer seeds than in test-go. The one test of upgrades among
+# The twin replicas apply their logs on one goroutine, so they are left to test-go. The one test of upgrades among
 # these packages has a deadline and starts no goroutine, so it is left to test-upgrade.
-RACE := CGO_ENABLED=1 $(GO) test $(RACE_BUILD) -short -vet=off -timeout 30m -skip '$(UPGRADES)'
+RACE := CGO_ENABLED=1 $(GO) test $(RACE_BUILD) -short -vet=off -timeout 30m -skip '$(UPGRADES)|^TestTwins|GeneratedLog'
 
 .PHONY: test-race test-race-timed test-race-untimed compile-race
 test-race: test-race-timed test-race-untimed ## the packages without C under the race detector

@@ -12,7 +12,7 @@ import (
 // own version.
 func TestRollingUpgradePHP(t *testing.T) {
 	t.Parallel()
-	fromEachRelease(t, testRollingUpgradePHP)
+	fromEachRelease(t, harness.OneOf(t, oldReleases), testRollingUpgradePHP)
 }
 
 func testRollingUpgradePHP(t *testing.T, from oldRelease) {

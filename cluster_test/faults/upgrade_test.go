@@ -28,8 +28,8 @@ var oldReleases = []oldRelease{
 }
 
 // fromEachRelease runs a test for each.
-func fromEachRelease(t *testing.T, test func(*testing.T, oldRelease)) {
-	for _, from := range oldReleases {
+func fromEachRelease(t *testing.T, releases []oldRelease, test func(*testing.T, oldRelease)) {
+	for _, from := range releases {
 		t.Run(from.commit, func(t *testing.T) {
 			t.Parallel()
 			test(t, from)
@@ -54,7 +54,8 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 func TestRollingUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	fromEachRelease(t, func(t *testing.T, from oldRelease) {
+	releases := slices.Concat(oldReleases[:1], harness.OneOf(t, oldReleases[1:])) // the newest is in every sample
+	fromEachRelease(t, releases, func(t *testing.T, from oldRelease) {
 		u := newUpgrade(t, from, harness.Build(t, ""), func(*harness.Node) {})
 		u.startLoads(harness.LoadSpec{Consumers: 60, Late: 4})
 		u.roll()

@@ -18,7 +18,7 @@ import (
 func TestDataFilesCrossVersions(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	fromEachRelease(t, testDataFilesCrossVersions)
+	fromEachRelease(t, oldReleases, testDataFilesCrossVersions)
 }
 
 func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
@@ -122,7 +122,7 @@ func firstEntry(n *harness.Node) uint64 {
 func TestSingleNodeUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	fromEachRelease(t, testSingleNodeUpgrade)
+	fromEachRelease(t, oldReleases, testSingleNodeUpgrade)
 }
 
 func testSingleNodeUpgrade(t *testing.T, from oldRelease) {

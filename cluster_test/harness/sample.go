@@ -17,11 +17,7 @@ type Sample struct {
 // cells if POGOD_CELLS is "all". It also has all if -run names subtests, so that a cell that is asked for always runs.
 func NewSample(t *testing.T, rows, columns int) Sample {
 	t.Helper()
-	asked := os.Getenv("POGOD_CELLS")
-	if asked != "" && asked != "all" {
-		t.Fatalf("POGOD_CELLS must be all or empty, not %q", asked)
-	}
-	if asked == "all" || strings.Contains(flag.Lookup("test.run").Value.String(), "/") {
+	if runsAllCells(t) {
 		return Sample{}
 	}
 
@@ -29,6 +25,24 @@ func NewSample(t *testing.T, rows, columns int) Sample {
 	t.Logf("this seed chooses %d of %d cells; POGOD_CELLS=all runs all, and -run %s/ROW/COLUMN runs one",
 		len(s.cells), rows*columns, t.Name())
 	return s
+}
+
+// OneOf is the sample of a list: one of its items, or all of them as for NewSample.
+func OneOf[T any](t *testing.T, items []T) []T {
+	t.Helper()
+	if runsAllCells(t) {
+		return items
+	}
+	return []T{items[NewSeed(t)%uint64(len(items))]}
+}
+
+func runsAllCells(t *testing.T) bool {
+	t.Helper()
+	asked := os.Getenv("POGOD_CELLS")
+	if asked != "" && asked != "all" {
+		t.Fatalf("POGOD_CELLS must be all or empty, not %q", asked)
+	}
+	return asked == "all" || strings.Contains(flag.Lookup("test.run").Value.String(), "/")
 }
 
 // Has reports whether a cell runs. Rows and columns count from 0.
