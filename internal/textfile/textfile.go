@@ -47,7 +47,7 @@ func Read(path string, limit int) ([]byte, error) {
 // lines at its end. Bytes that are not text in UTF-8 or UTF-16 come back unchanged.
 func Decode(data []byte) ([]byte, error) {
 	data, err := toUTF8(data)
-	if err != nil || IsWide(data) {
+	if err != nil || isWide(data) {
 		return nil, ErrEncoding
 	}
 
@@ -96,7 +96,7 @@ func fromUTF16(data []byte, order binary.ByteOrder) ([]byte, error) {
 	return text, nil
 }
 
-// IsWide reports whether data has as many zero bytes as Latin letters have in UTF-16 or UTF-32.
-func IsWide(data []byte) bool {
+// isWide reports whether data has as many zero bytes as Latin letters have in UTF-16 or UTF-32.
+func isWide(data []byte) bool {
 	return len(data) >= 4 && 3*bytes.Count(data, []byte{0}) > len(data)
 }

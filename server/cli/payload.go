@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -49,4 +50,11 @@ func (q *question) asPayload(read []byte) []byte {
 
 	fmt.Fprintln(q.Stderr, "the payload is not JSON, so it keeps the byte order mark that it begins with")
 	return read
+}
+
+// isWideJSON reports whether a payload is JSON that was saved as UTF-16 or UTF-32 without a byte order mark. Other
+// payloads may have zero bytes on purpose.
+func isWideJSON(payload []byte) bool {
+	_, err := textfile.Decode(payload)
+	return errors.Is(err, textfile.ErrEncoding) && json.Valid(bytes.ReplaceAll(payload, []byte{0}, nil))
 }

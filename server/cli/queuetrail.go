@@ -62,7 +62,7 @@ func (q *question) correct(ctx context.Context, name, id, file string, body map[
 	if len(payload) == 0 { // as after a pipe that has failed; the job would lose its only payload
 		return errors.New("--payload-file is empty, so the job was left as it is")
 	}
-	if textfile.IsWide(payload) {
+	if isWideJSON(payload) {
 		return fmt.Errorf("--payload-file %w", textfile.ErrEncoding)
 	}
 
