@@ -87,7 +87,7 @@ func (d *departure) answerTooLate() {
 }
 
 // carryOut removes a node that was asked to leave from its cluster, once its session has ended. If that fails, the
-// answer begins with otherwise, which says what becomes of the node.
+// answer ends with otherwise, which says what becomes of the node.
 func (d *departure) carryOut(c *cluster.Cluster, dir *datadir.Dir, otherwise string) (left bool) {
 	defer close(d.done)
 
@@ -96,7 +96,7 @@ func (d *departure) carryOut(c *cluster.Cluster, dir *datadir.Dir, otherwise str
 	d.err = c.Remove(ctx, cluster.Removal{Force: d.force})
 	if d.err != nil {
 		d.log.Error(otherwise, "error", d.err)
-		d.err = fmt.Errorf("%s: %w", otherwise, d.err)
+		d.err = fmt.Errorf("%w; %s", d.err, otherwise)
 		return false
 	}
 
