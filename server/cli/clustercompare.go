@@ -55,7 +55,7 @@ and the lost log does not apply here: leave the members running.
   export POGOD_MODE=production POGOD_ADMIN_LISTEN=127.0.0.1:0 POGOD_WEB_LISTEN=127.0.0.1:0
   pogod serve --data FOLDER
 
-Then list its jobs in another terminal, and end it with Ctrl-C when you are done:
+List its jobs in another terminal. When you are done, stop that node with Ctrl-C.
 
   pogod queue peek QUEUE --data FOLDER --limit 1000 --json
 
