@@ -35,8 +35,8 @@ func (d *differing) write(dir *datadir.Dir) error {
 
 // replaceDiffering replaces the data file if it is marked. It waits until ctx ends. After a crash at any point, the
 // next start does the rest.
-func (g *Group) replaceDiffering(ctx context.Context) (replaced bool, err error) {
-	path := g.cfg.Dir.File(differsFile)
+func (f *fetcher) replaceDiffering(ctx context.Context) (replaced bool, err error) {
+	path := f.cfg.Dir.File(differsFile)
 	mark, err := os.ReadFile(path)
 	if errors.Is(err, os.ErrNotExist) {
 		return false, nil
@@ -46,20 +46,20 @@ func (g *Group) replaceDiffering(ctx context.Context) (replaced bool, err error)
 
 	// Without a mark that can be read, the next comparison finds the difference again.
 	var d differing
-	counts := json.Unmarshal(mark, &d) == nil && d.Log == g.cfg.Dir.LogID() && g.cfg.Peers != nil
-	if !counts || d.Replaced || d.Entry <= g.snaps.pedigree().ReceivedAt {
+	counts := json.Unmarshal(mark, &d) == nil && d.Log == f.cfg.Dir.LogID() && f.cfg.Peers != nil
+	if !counts || d.Replaced || d.Entry <= f.snaps.pedigree().ReceivedAt {
 		return false, os.Remove(path)
 	}
 
-	g.Soundness.mark.Store(&d)
-	defer g.Soundness.mark.Store(nil)
+	f.soundness.mark.Store(&d)
+	defer f.soundness.mark.Store(nil)
 	reason := fmt.Errorf("this node's state differed from that of the others at entry %d, so it fetches another data "+
-		"file, and then keeps its own in %s", d.Entry, g.cfg.Dir.File(d.Folder))
-	search := &soundSearch{group: g, mark: &d}
-	err = g.rebuild(ctx, reason, func() error { return search.try(ctx) })
+		"file, and then keeps its own in %s", d.Entry, f.cfg.Dir.File(d.Folder))
+	search := &soundSearch{fetcher: f, mark: &d}
+	err = f.rebuild(ctx, reason, func() error { return search.try(ctx) })
 
 	if errors.Is(err, errNoSoundFile) {
-		g.cfg.Log.Error("the repair is called off, and this node goes on with its own data file", "reason", err)
+		f.cfg.Log.Error("the repair is called off, and this node goes on with its own data file", "reason", err)
 		return false, os.Remove(path)
 	}
 	if err != nil {
@@ -76,19 +76,19 @@ const hopelessTries = 4
 
 // soundSearch looks for a data file that is known to be right.
 type soundSearch struct {
-	group    *Group
+	fetcher  *fetcher
 	mark     *differing
 	hopeless int // tries in a row at which every sound voter has offered a useless file
 }
 
 // try asks each member once.
 func (s *soundSearch) try(ctx context.Context) error {
-	if err := checkRoomToKeep(s.group.cfg.Dir.Path, s.mark.Folder); err != nil {
+	if err := checkRoomToKeep(s.fetcher.cfg.Dir.Path, s.mark.Folder); err != nil {
 		return err
 	}
 
 	silent, found := slices.Clone(s.mark.Sound), false
-	err := s.group.fetch(ctx, func(node string, h *stateHeader) error {
+	err := s.fetcher.fetch(ctx, func(node string, h *stateHeader) error {
 		err := s.check(node, h)
 		if err == nil {
 			found = true
@@ -97,14 +97,14 @@ func (s *soundSearch) try(ctx context.Context) error {
 		}
 		return err
 	})
-	if err == nil || found || s.group.snaps.received() != "" { // a sound file exists
+	if err == nil || found || s.fetcher.snaps.received() != "" { // a sound file exists
 		s.hopeless = 0
 		return err
 	}
 	if len(silent) > 0 {
 		s.hopeless = 0
 		return fmt.Errorf("%w. If no node with the right state can return, stop this one and delete %s",
-			err, s.group.cfg.Dir.File(differsFile))
+			err, s.fetcher.cfg.Dir.File(differsFile))
 	}
 
 	s.hopeless++
@@ -128,5 +128,5 @@ func (s *soundSearch) check(node string, h *stateHeader) error {
 	case h.Meta.Index < entry:
 		return fmt.Errorf("its data file ends at entry %d, before the comparison", h.Meta.Index)
 	}
-	return s.group.checkNoGap(&h.Meta)
+	return s.fetcher.checkNoGap(&h.Meta)
 }

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"pogod/internal/clock"
+	"pogod/raftfsm/wal"
 
 	"github.com/hashicorp/raft"
 )
@@ -79,18 +80,27 @@ func (g *Group) SendState(node string, w io.Writer) error {
 	return err
 }
 
+// fetcher gets a data file from another member, before raft runs.
+type fetcher struct {
+	cfg       Config
+	log       *wal.Log
+	snaps     *snapshotStore
+	streams   *streams
+	soundness *Soundness
+}
+
 // rebuild replaces this node's unusable data file with that of another member. The log is intact,
 // so the node keeps its id and its votes. It must fetch the file itself: raft is not running yet,
 // and the leader would never send a file to a node that has the entries.
 //
 // It takes a file that ends after the node's log, or at an entry that the log shares. It cannot wait for a newer
 // one, because no file advances without a quorum.
-func (g *Group) rebuild(ctx context.Context, reason error, fetch func() error) error {
-	g.cfg.Log.Error("this node does not serve until it has fetched the data file of another node", "reason", reason)
+func (f *fetcher) rebuild(ctx context.Context, reason error, fetch func() error) error {
+	f.cfg.Log.Error("this node does not serve until it has fetched the data file of another node", "reason", reason)
 	waiting := &waitError{reason: reason}
-	if g.cfg.Rebuilding != nil {
-		g.cfg.Rebuilding(waiting, func() []Stream {
-			running, _, _ := g.streams.all()
+	if f.cfg.Rebuilding != nil {
+		f.cfg.Rebuilding(waiting, func() []Stream {
+			running, _, _ := f.streams.all()
 			return running
 		})
 	}
@@ -111,20 +121,20 @@ func (g *Group) rebuild(ctx context.Context, reason error, fetch func() error) e
 		}
 		if last != err.Error() {
 			last = err.Error()
-			g.cfg.Log.Warn("no data file from another node yet", "reason", err)
+			f.cfg.Log.Warn("no data file from another node yet", "reason", err)
 		}
 
 		if _, sent := errors.AsType[sentInVain](err); !sent {
 			pause = minRebuildPause
 		}
-		clock.Sleep(g.cfg.Clock, pause, ctx.Done())
+		clock.Sleep(f.cfg.Clock, pause, ctx.Done())
 		pause = min(2*pause, maxRebuildPause)
 	}
 
-	if err := os.Remove(g.cfg.Dir.File(damagedFile)); err != nil && !errors.Is(err, os.ErrNotExist) {
+	if err := os.Remove(f.cfg.Dir.File(damagedFile)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	g.cfg.Log.Info("this node's data file was replaced with a copy from another node")
+	f.cfg.Log.Info("this node's data file was replaced with a copy from another node")
 	return nil
 }
 
@@ -148,31 +158,31 @@ const headStartWithin = 10 * time.Second
 
 // headStart fetches the first data file of a new node. While the leader's log is whole, raft would send all of it, with
 // a sync for every 64 entries. Under load that takes minutes.
-func (g *Group) headStart(ctx context.Context) {
-	_, last, err := g.log.Indexes()
-	if !g.cfg.HeadStart || err != nil || last > 0 || g.snaps.marker() != nil {
+func (f *fetcher) headStart(ctx context.Context) {
+	_, last, err := f.log.Indexes()
+	if !f.cfg.HeadStart || err != nil || last > 0 || f.snaps.marker() != nil {
 		return
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, headStartWithin)
 	defer cancel()
-	if err := g.fetch(ctx, anyFile); err != nil {
-		g.cfg.Log.Info("this node begins without a data file, and gets its data from the leader", "reason", err)
+	if err := f.fetch(ctx, anyFile); err != nil {
+		f.cfg.Log.Info("this node begins without a data file, and gets its data from the leader", "reason", err)
 	}
 }
 
 // fetch takes the data file of the first member whose header passes check, and from which this node can continue.
-func (g *Group) fetch(ctx context.Context, check func(node string, h *stateHeader) error) error {
-	return g.cfg.Peers.Fetch(ctx, func(node string, r io.Reader) error {
+func (f *fetcher) fetch(ctx context.Context, check func(node string, h *stateHeader) error) error {
+	return f.cfg.Peers.Fetch(ctx, func(node string, r io.Reader) error {
 		h, err := readStateHeader(r)
 		if err != nil {
 			return err
 		}
 
-		if g.snaps.received() != "" { // an earlier file has failed only at the swap, and its marker says what to keep
-			err = g.snaps.swap()
-		} else if err = cmp.Or(check(node, h), g.reaches(&h.Meta)); err == nil {
-			err = g.swapIn(node, h, r)
+		if f.snaps.received() != "" { // an earlier file has failed only at the swap, and its marker says what to keep
+			err = f.snaps.swap()
+		} else if err = cmp.Or(check(node, h), f.reaches(&h.Meta)); err == nil {
+			err = f.swapIn(node, h, r)
 		}
 		if err != nil {
 			return sentInVain{err}
@@ -185,42 +195,42 @@ func (g *Group) fetch(ctx context.Context, check func(node string, h *stateHeade
 func anyFile(string, *stateHeader) error { return nil }
 
 // swapIn stores the copy that follows a header, and makes it the data file.
-func (g *Group) swapIn(node string, h *stateHeader, r io.Reader) error {
+func (f *fetcher) swapIn(node string, h *stateHeader, r io.Reader) error {
 	m := marker{Meta: h.Meta, Received: receivedName(), Pedigree: Pedigree{AgreedAt: h.Agreed}, fetched: true}
 	m.Meta.ID += "-received"
-	in, err := g.streams.receive(g.snaps.path(m.Received))
+	in, err := f.streams.receive(f.snaps.path(m.Received))
 	if err != nil {
 		return err
 	}
 
-	g.streams.setPeer(in.t, node)
+	f.streams.setPeer(in.t, node)
 	n, err := io.Copy(in, io.LimitReader(r, h.Meta.Size))
 	if err == nil && n != h.Meta.Size {
 		err = io.ErrUnexpectedEOF
 	}
 	if err == nil {
-		err = g.snaps.take(in, &m)
+		err = f.snaps.take(in, &m)
 	}
 	if err != nil {
 		return errors.Join(err, in.drop(err))
 	}
-	return g.snaps.swap()
+	return f.snaps.swap()
 }
 
 // reaches checks that this node can continue from another node's data file. The file must end after this node's log, or
 // at an entry that the log has with the same term. Later entries of the log stay, because other nodes may rely on them.
-func (g *Group) reaches(meta *raft.SnapshotMeta) error {
-	if err := g.checkNoGap(meta); err != nil {
+func (f *fetcher) reaches(meta *raft.SnapshotMeta) error {
+	if err := f.checkNoGap(meta); err != nil {
 		return err
 	}
-	first, last, err := g.log.Indexes()
+	first, last, err := f.log.Indexes()
 	if err != nil || meta.Index > last {
 		return err
 	}
 
 	if meta.Index >= first {
 		var l raft.Log
-		if err := g.log.GetLog(meta.Index, &l); err != nil {
+		if err := f.log.GetLog(meta.Index, &l); err != nil {
 			return err
 		}
 		if l.Term == meta.Term {
@@ -231,12 +241,12 @@ func (g *Group) reaches(meta *raft.SnapshotMeta) error {
 }
 
 // checkNoGap fails for a data file that ends before this node's snapshot, unless the log has all entries in between.
-func (g *Group) checkNoGap(meta *raft.SnapshotMeta) error {
-	m := g.snaps.marker()
+func (f *fetcher) checkNoGap(meta *raft.SnapshotMeta) error {
+	m := f.snaps.marker()
 	if m == nil || meta.Index >= m.Meta.Index {
 		return nil
 	}
-	if g.log.TermOf(meta.Index) != 0 && g.log.TermOf(m.Meta.Index) == m.Meta.Term {
+	if f.log.TermOf(meta.Index) != 0 && f.log.TermOf(m.Meta.Index) == m.Meta.Term {
 		return nil
 	}
 	return fmt.Errorf("%w: it ends at entry %d, and the last snapshot here at %d", errNotYet, meta.Index, m.Meta.Index)

@@ -371,7 +371,7 @@ func TestWhatAStartFinds(t *testing.T) {
 // log holds: behind its end, or at an entry that is the same.
 func TestTheFileThatIsFetchedReachesTheLog(t *testing.T) {
 	t.Parallel()
-	g := &Group{snaps: &snapshotStore{cur: &marker{Meta: raft.SnapshotMeta{Index: 12, Term: 1}}}}
+	g := &fetcher{snaps: &snapshotStore{cur: &marker{Meta: raft.SnapshotMeta{Index: 12, Term: 1}}}}
 	g.log = logIn(t, t.TempDir())
 	defer func() { _ = g.log.Close() }()
 	for i := uint64(10); i <= 20; i++ {
