@@ -47,7 +47,7 @@ func (h failedHolders) firstListed(key string) ([]byte, error) {
 
 // closeList makes a key lead to none of the jobs in failedKeys. Only the first entry is read, so it empties that one.
 func (h failedHolders) closeList(key string, f *command.Features) error {
-	if h.queue.gauges.Failed == 0 || !f.Follows(command.KeyLeadsToLastJob) {
+	if !h.mayBeSuperseded(f) {
 		return nil
 	}
 	listed, err := h.firstListed(key)
@@ -96,8 +96,13 @@ func (h failedHolders) remove(j *Job) error {
 // supersede is for a new job, which takes its unique key.
 func (h failedHolders) supersede(j *Job, f *command.Features) error {
 	key := j.Options().UniqueKey
-	if key == "" || h.queue.gauges.Failed == 0 || !f.Follows(command.KeyLeadsToLastJob) {
+	if key == "" || !h.mayBeSuperseded(f) {
 		return nil
 	}
 	return h.queue.delete(h.tx, lastHolders, []byte(key))
+}
+
+// mayBeSuperseded reports whether the queue has failed jobs, and the rule holds that takes their keys away.
+func (h failedHolders) mayBeSuperseded(f *command.Features) bool {
+	return h.queue.gauges.Failed > 0 && f.Follows(command.KeyLeadsToLastJob)
 }

@@ -78,7 +78,10 @@ func (rs rounds) lastWith(key string) (uint64, error) {
 
 // remember keeps the round that has just begun, because these receipts have gone.
 func (rs rounds) remember(now int64, gone []Receipt) (err error) {
-	tx, round, record := rs.store.Tx, rs.shared.round, roundRecord{beganAt: now}
+	tx := rs.store.Tx
+	round := rs.shared.round
+	record := roundRecord{beganAt: now}
+
 	tx.Scattered(pagesOfKeys(len(gone)))
 	for _, r := range gone {
 		err = errors.Join(err,
@@ -171,7 +174,9 @@ func (rs rounds) check() error {
 
 // checkedIndex returns what the bucket of forgotten keys must hold. It fails unless the rounds agree with their counts.
 func (rs rounds) checkedIndex() (map[string]string, error) {
-	index, stored, keys := map[string]string{}, map[uint64]bool{}, uint64(0)
+	index := map[string]string{}
+	stored := map[uint64]bool{}
+	var keys uint64
 	err := rs.store.Tx.Each(roundsBucket, func(k, _ []byte) error {
 		round := binary.BigEndian.Uint64(k)
 		if round <= rs.oldestKnown() || round > rs.shared.round {

@@ -167,9 +167,12 @@ func (c *Command) Records() int {
 // receiptRecords is what a push from an outbox writes beside its job: a receipt, its place in a line, and their count.
 const receiptRecords = 3
 
+// movedPerRecord is how many moved bytes count as one record: a page of the data file.
+const movedPerRecord = 4 << 10
+
 func (c *Command) ownRecords() int {
 	if len(c.Pushes) > 0 {
-		return 1 + recordsOf(c.Pushes) + c.Moves>>12
+		return 1 + recordsOf(c.Pushes) + c.Moves/movedPerRecord
 	}
 	if len(c.Options) > 0 || len(c.Each) > 0 {
 		if o, err := DecodeOptions(c.Options); err == nil {
@@ -181,5 +184,5 @@ func (c *Command) ownRecords() int {
 			return n
 		}
 	}
-	return c.Jobs() + c.Moves>>12
+	return c.Jobs() + c.Moves/movedPerRecord
 }

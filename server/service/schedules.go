@@ -65,10 +65,18 @@ func (a ScheduleAPI) RunSchedule(ctx context.Context, name string) (command.JobI
 
 // Backfill implements admin.Schedules.
 func (a ScheduleAPI) Backfill(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error) {
-	if err := a.CatchUp(ctx); err != nil {
-		return nil, fmt.Errorf("%w: %w", command.ErrNotAccepted, err)
+	if err := a.catchUpToPlan(ctx); err != nil {
+		return nil, err
 	}
 	return a.Client.Backfill(ctx, name, from, to)
+}
+
+// catchUpToPlan refuses a back-fill that would be planned from an old state.
+func (a ScheduleAPI) catchUpToPlan(ctx context.Context) error {
+	if err := a.CatchUp(ctx); err != nil {
+		return fmt.Errorf("%w: %w", command.ErrNotAccepted, err)
+	}
+	return nil
 }
 
 // missedWithin is how long MissedSlots waits for the leader's state.
@@ -84,8 +92,8 @@ func (a ScheduleAPI) MissedSlots(ctx context.Context, name string) (first []time
 
 // BackfillMissed implements admin.Schedules.
 func (a ScheduleAPI) BackfillMissed(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error) {
-	if err := a.CatchUp(ctx); err != nil {
-		return nil, fmt.Errorf("%w: %w", command.ErrNotAccepted, err)
+	if err := a.catchUpToPlan(ctx); err != nil {
+		return nil, err
 	}
 	return a.Client.BackfillMissed(ctx, name, from, to)
 }
