@@ -162,14 +162,15 @@ test-repairs: setup-tests ## each stage of a repair meets a restart, a kill, a f
 test-samples: setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n repeats the choice)
 	$(GO) test -count=1 -vet=off -timeout 20m -v -run '$(TABLES)' ./cluster_test/faults
 
-# A rolling upgrade keeps a core busy, so only two run at once. With an empty POGOD_CELLS, only a sample of them runs.
+# A rolling upgrade keeps a core busy, so only two run at once, and only one with PHP.
+# With an empty POGOD_CELLS, only a sample of them runs.
 .PHONY: test-upgrade
 test-upgrade: export POGOD_CELLS ?= all
 test-upgrade: build setup-tests ## upgrades from the releases, which it builds; not a part of make test
 	$(GO) test -count=1 -vet=off -parallel 2 -timeout 20m -run '$(UPGRADES)' \
 		./cluster_test/faults ./cluster_test/node ./server/migrate
-	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m -run '$(UPGRADES)' \
-		./cluster_test/faults ./cluster_test/node
+	$(GO_PHP) test -count=1 -vet=off -parallel 1 -timeout 20m -run '$(UPGRADES)' ./cluster_test/faults
+	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m -run '$(UPGRADES)' ./cluster_test/node
 
 .PHONY: test-laravel
 test-laravel: build ## the Laravel package, with Debian 13's Laravel; not a part of make test (LARAVEL_SUITE=sid)
