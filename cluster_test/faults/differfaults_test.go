@@ -55,7 +55,7 @@ func (s *siege) makeDiffer(ctx context.Context, o *ongoing) error {
 	if err := d.disturb(ctx); err != nil {
 		return err
 	}
-	d.await("the difference is over", d.isOver)
+	d.awaitEnd()
 
 	s.c.Whole()
 	s.comparisons.expectNoMore(requireAllAgree(s.c.Nodes[d.sound]).Differences, len(d.odd))
@@ -96,6 +96,33 @@ func (d *difference) await(what string, done func() bool) {
 		}
 		return done()
 	})
+}
+
+// filesPerRepair is how many data files an odd node may need: the one that it fetches, one more if a kill cuts that
+// off, and one from a leader whose log has moved on meanwhile.
+const filesPerRepair = 3
+
+// awaitEnd gives each transfer of a data file its own time, because the files grow with the length of the run.
+func (d *difference) awaitEnd() {
+	began := time.Now()
+	seen := map[string]bool{}
+	for over := false; !over; {
+		before := len(seen)
+		d.await("the difference is over, or another transfer begins", func() bool {
+			for _, i := range d.odd {
+				for _, path := range incomingFiles(d.c.Nodes[i]) {
+					seen[path] = true
+				}
+			}
+			over = d.isOver()
+			return over || len(seen) > before
+		})
+		if len(seen) > filesPerRepair*len(d.odd) {
+			d.c.T.Fatalf("the repair does not end: the nodes %v have begun to receive %d files", d.odd, len(seen))
+		}
+	}
+	d.c.T.Logf("fault %d: the nodes %v were repaired in %s, with %d transfers",
+		d.fault.number, d.odd, time.Since(began).Round(time.Second), len(seen))
 }
 
 // found returns what the sound node knows, or nothing if it does not answer.
@@ -158,6 +185,11 @@ func isMarked(n *harness.Node) bool {
 }
 
 func hasBegunRepair(n *harness.Node) bool { return isMarked(n) || len(keptFolders(n)) > 0 }
+
+func incomingFiles(n *harness.Node) []string {
+	files, _ := filepath.Glob(filepath.Join(n.Dir, "received-*.db")) // the pattern is valid
+	return files
+}
 
 func keptFolders(n *harness.Node) []string {
 	folders, _ := filepath.Glob(filepath.Join(n.Dir, "differed-*")) // the pattern is valid

@@ -31,6 +31,32 @@ func TestAnUndecidedStateIsKeptWhenRaftReplacesIt(t *testing.T) {
 	}
 }
 
+// Only the sender of a file keeps its log for the receiver.
+func TestARepairEndsIfTheLeadersLogOutrunsTheFetchedFile(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	r := newRepair(t, 1)
+	r.holdAt("fetching")
+
+	other := 1
+	if statusOf(r.subject).Storage.Streams[0].Node == r.Nodes[other].ID() {
+		other = 2
+	}
+	sound := &repair{Cluster: &harness.Cluster{T: t, Nodes: r.Nodes[1:]}}
+	makeLeader(sound.Cluster, other-1)
+	last := lastEntry(r.Nodes[other])
+	harness.Eventually(t, "the leader's log begins after the fetched file", func() bool {
+		sound.outgrowLogs()
+		return statusOf(r.Nodes[other]).Storage.LogFirst > last
+	})
+
+	r.release()
+	r.requireEnded()
+	if files := statusOf(r.subject).Storage.Received; files != 2 {
+		t.Errorf("the node has received %d files, and not one from each of the others", files)
+	}
+}
+
 func TestAStateThatWasNeverComparedIsKeptAfterTheDifference(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
