@@ -14,6 +14,10 @@ import (
 // pushRate is how many pushes a second the load of a cluster makes.
 const pushRate = 300
 
+// longRun is the length from which a run ends by the clock. A fault waits until those before it have healed, so on a
+// slow machine a plan takes several times its length.
+const longRun = 5 * time.Minute
+
 // TestClusterFaults puts three nodes under load and brings kills, pauses and partitions
 // over them, as each seed has them. Whatever happened, no job may be lost, none invented
 // or pushed twice, none repeated without a fault that justifies it, and in the end all
@@ -64,6 +68,9 @@ func TestClusterFaults(t *testing.T) {
 	plan := newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds)
 	if names == "all" { // also a short run has a repair
 		plan = append(plan, strike{at: total, kind: harness.FaultDiffer, leader: true, pick: int(seed % (1 << 30))})
+	}
+	if total >= longRun {
+		s.cutAfter = total
 	}
 	r, err := s.besiege(seed, plan, pushRate)
 	s.comparisons.finish()

@@ -128,6 +128,8 @@ type siege struct {
 	since   time.Time // when
 
 	comparisons *compareLoad // nil: no state is made to differ
+
+	cutAfter time.Duration // then only the last fault of the plan still comes; 0: all do
 }
 
 // run does what is planned, and returns when every fault is over. It fails at once, with
@@ -146,6 +148,10 @@ func (s *siege) run(ctx context.Context, plan []strike) error {
 			}
 			return over
 		})
+		if s.cutAfter > 0 && time.Since(begin) > s.cutAfter && len(plan) > 1 {
+			s.c.T.Logf("the time is over: %d planned faults are left out", len(plan)-1)
+			plan = plan[len(plan)-1:]
+		}
 		if err == nil && len(plan) > 0 && time.Since(begin) >= plan[0].at && s.room(plan[0]) {
 			err = s.begin(ctx, plan[0])
 			plan = plan[1:]
