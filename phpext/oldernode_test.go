@@ -29,7 +29,7 @@ func TestCallsThatTheNodeLacks(t *testing.T) {
 		echo pogo_queue_pause('q'), "\n", pogo_queue_release('q', 'd'), "\n", pogo_queue_reserve(['q'], 3600), "\n";
 		echo pogo_queue_ack('q', 'd');`))
 
-	want := strings.ReplaceAll(`[pogo_queue_pause(): WHY] {"ok":false,"code":2,"message":"WHY"}
+	want := strings.ReplaceAll(`[pogo_queue_pause(): WHY] {"ok":false,"code":2,"message":"WHY","node_older":true}
 [pogo_queue_release(): WHY] 2
 [pogo_queue_reserve(): WHY] null
 1`, "WHY", "the node is older than this pogo extension, and does not know this call or one of its arguments: "+

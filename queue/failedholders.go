@@ -76,7 +76,7 @@ func (h failedHolders) add(j *Job, f *command.Features) error {
 	}
 
 	holder, err := h.queue.readClaim(h.tx, uniqueKeys, key)
-	if err != nil || holder.job != j.ID { // a later job has taken it after unique_for, or as the child of a step
+	if err != nil || holder.job != j.ID { // a later job has taken it after unique_for, or as its successor
 		return err
 	}
 	j.failedWithKey = true

@@ -57,6 +57,7 @@ func (s *Step) listPushes(pushes []command.Command) {
 func (s *State) pushFor(env *Env, parent *Job, step *Step, pushes []command.Command) error {
 	origin := command.Origin{Kind: command.FromJob, Name: parent.Name(), Queue: parent.queue.name, Job: parent.ID}
 	pushedBy, unnamed := origin.Encode(), step.Pushed
+	place := 0
 	for i := range pushes {
 		push := &pushes[i]
 		push.Origin = pushedBy
@@ -67,6 +68,11 @@ func (s *State) pushFor(env *Env, parent *Job, step *Step, pushes []command.Comm
 		if r.Code != command.Accepted {
 			return fmt.Errorf("%w: queue %s refuses a push that it has agreed to", ErrInconsistent, push.Queue)
 		}
+
+		if r.Duplicate && env.Features.Follows(command.DuplicatesMarked) {
+			step.markDuplicates(place, push.Jobs())
+		}
+		place += push.Jobs()
 
 		jobs := min(push.Jobs(), len(unnamed))
 		last := max(r.Count, 1) - 1 // the earlier push with an idempotency key may have had fewer jobs

@@ -130,12 +130,14 @@ func (m *model) admit(q *modelQueue, c *command.Command, options command.Options
 		payloads = []string{string(c.Payload)}
 	}
 
+	predecessor := options.TakesKeyFrom
+	options.TakesKeyFrom = command.JobID{}
 	each := modelEach(c, options, len(payloads))
 	large := func(p string) bool { return q.limits.payload > 0 && uint64(len(p)) > q.limits.payload }
 	switch other := m.holder(q, options.UniqueKey); {
 	case each == nil:
 		return command.Result{Code: command.Failure}
-	case other != nil:
+	case other != nil && other.id != predecessor:
 		q.counters[duplicates]++
 		return command.Result{Code: command.Accepted, Duplicate: true, Job: other.id}
 	case slices.ContainsFunc(payloads, large):

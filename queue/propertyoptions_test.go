@@ -61,7 +61,15 @@ func (p *pair) pushWith(t *rapid.T) {
 		Op: command.Push, Queue: p.name(t), Payload: []byte("x"), Delay: oneOf[uint64](intN, 0, 0, 50),
 	}
 	withOptions(c, intN)
-	p.apply(c)
+	first := p.apply(c)
+
+	// The answer names the job that has the key. The second successor finds it gone from there.
+	if o, _ := command.DecodeOptions(c.Options); o.UniqueKey != "" && intN(3) == 0 {
+		o.TakesKeyFrom = first.Job
+		c.Options = o.Encode()
+		p.apply(c)
+		p.apply(c)
+	}
 }
 
 func (p *pair) deleteMany(t *rapid.T) {

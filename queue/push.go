@@ -88,12 +88,18 @@ func (q *queueState) duplicate(of claim) command.Result {
 // admit stores the jobs of a push, unless their unique key is taken or they exceed a limit. They
 // get the options and the schedule of base, and the origin and their own options from c.
 func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][]byte) (command.Result, error) {
+	predecessor := base.Options().TakesKeyFrom
+	if base.Options().IsSuccessor() {
+		base.options.TakesKeyFrom = command.JobID{} // it belongs to the push; the job does not keep it
+	}
+
 	each, ok := c.OptionsOfEach(base.Options())
 	if !ok {
 		return failure(command.Failure)
 	}
 	if o := base.options; o != nil {
-		if holder, err := q.uniqueClaim(env, o.UniqueKey); err != nil || holder.exists() {
+		holder, err := q.uniqueClaim(env, o.UniqueKey)
+		if err != nil || (holder.exists() && holder.job != predecessor) {
 			return q.duplicate(holder), err
 		}
 	}

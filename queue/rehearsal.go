@@ -5,7 +5,7 @@ import "pogod/internal/command"
 // rehearsal finds out whether the queues would accept several pushes, one after the other, and changes nothing. A
 // transaction cannot take back a part of its changes.
 //
-// It errs only on the safe side: two of the pushes that have the same key both count.
+// It errs only on the safe side: two of the pushes that have the same key both count, and so does every successor.
 type rehearsal struct {
 	state   *State
 	env     *Env
@@ -56,7 +56,7 @@ func (r *rehearsal) push(c *command.Command) (command.Result, error) {
 		}
 		q.gauges.IdempotencyKeys++
 	}
-	if holder.exists() && holder.job != r.parent {
+	if holder.exists() && holder.job != r.parent && !o.IsSuccessor() {
 		return command.Result{Code: command.Accepted}, nil
 	}
 

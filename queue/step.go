@@ -71,7 +71,8 @@ type Step struct {
 	Pushed      []PushedJob // the first few
 	PushedCount uint64
 
-	order uint64 // a value of the counter
+	order      uint64 // a value of the counter
+	duplicates string // a bit for each of its jobs, up to the last duplicate; the lowest bit of a byte comes first
 }
 
 // PushedJob is a job that a step has pushed.
@@ -88,6 +89,29 @@ func (s *Step) Ended() bool { return s.EndedAt != 0 }
 func (s *Step) TimedOut() bool { return s.Kind == SignalStep && s.Ended() && s.Result == "" }
 
 func (s *Step) isSignal() bool { return s.Kind == SignalStep && s.Result != "" }
+
+// Duplicates returns the places, among all jobs of the step, of those for which nothing was pushed. Before the rule
+// DuplicatesMarked, only those in Pushed are known.
+func (s *Step) Duplicates() (places []int) {
+	for i := range max(len(s.Pushed), 8*len(s.duplicates)) {
+		listed := i < len(s.Pushed) && s.Pushed[i].Duplicate
+		marked := i/8 < len(s.duplicates) && s.duplicates[i/8]&(1<<(i%8)) != 0
+		if listed || marked {
+			places = append(places, i)
+		}
+	}
+	return places
+}
+
+// markDuplicates marks so many jobs from a place on. They must come after those that are marked.
+func (s *Step) markDuplicates(first, jobs int) {
+	marks := make([]byte, (first+jobs+7)/8)
+	copy(marks, s.duplicates)
+	for i := first; i < first+jobs; i++ {
+		marks[i/8] |= 1 << (i % 8)
+	}
+	s.duplicates = string(marks)
+}
 
 // idBytes is what the id of a pushed job counts.
 const idBytes = 16
@@ -137,7 +161,7 @@ func (t StepTotals) beside() int { return int(min(t.Bytes, 4*t.Bytes/max(t.Count
 func (s *Step) fields(pushed *[]byte) tagged.Fields {
 	return tagged.Fields{
 		1: &s.order, 2: &s.Attempt, 3: &s.EndedAt, 4: &s.Result, 5: &s.StartedAt, 6: &s.Lasts, 7: &s.SentBy,
-		8: pushed, 9: &s.PushedCount,
+		8: pushed, 9: &s.PushedCount, 10: &s.duplicates,
 	}
 }
 

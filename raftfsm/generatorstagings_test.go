@@ -34,6 +34,7 @@ var stagings = []staging{
 	{3, stageStepWithoutRoomForKeys},
 	{3, stageLongPayload},
 	{3, stageStalledPusher},
+	{4, stageSuccessor},
 	{1, stageRise}, // the last, because a run that rises has the highest level afterwards
 }
 
@@ -79,6 +80,18 @@ func stageKeyHandedOver(g *generator) {
 
 	s.inAttempt(parent, command.Command{Op: oneOf(g, command.Ack, command.Fail, command.Release)})
 	s.play(push)
+	s.onQueue(approval(s.key))
+}
+
+// stageSuccessor then lets a step of the predecessor push a duplicate, and ends the predecessor.
+func stageSuccessor(g *generator) {
+	s := newStage(g, queue.Definition{})
+	first := s.start(pushWith(command.Options{UniqueKey: s.key}))
+	successor := pushWith(command.Options{UniqueKey: s.key, TakesKeyFrom: first})
+	s.play(successor)
+	s.inAttempt(first, stepThatPushes(successor))
+
+	s.inAttempt(first, command.Command{Op: oneOf(g, command.Ack, command.Fail, command.Release)})
 	s.onQueue(approval(s.key))
 }
 

@@ -25,6 +25,7 @@ type meeting struct {
 
 var meetings = []meeting{
 	{"a step hands its job's unique key over", 3, 0, stepHandsKeyOver},
+	{"a push takes the unique key from a job that runs", 4, 0, pushTakesKey},
 	{"a step's pushes find no room for their idempotency keys", 3, 0, stepFindsNoRoomForKeys},
 	{"a job expires during a sleep", 3, 0, expiresDuring(queue.SleepStep)},
 	{"a job expires during a wait", 3, 0, expiresDuring(queue.SignalStep)},
@@ -117,6 +118,15 @@ func stepHandsKeyOver(m *moment) bool {
 	return m.after.hasJob(func(j *seenJob) bool {
 		return m.before.jobs[j.ID] == nil && j.hasKey(parent.queue, parent.Options().UniqueKey)
 	})
+}
+
+func pushTakesKey(m *moment) bool {
+	o, err := command.DecodeOptions(m.Options)
+	if err != nil || m.Op != command.Push || m.result.Code != command.Accepted || m.result.Duplicate {
+		return false
+	}
+	predecessor := m.before.jobs[o.TakesKeyFrom]
+	return predecessor != nil && predecessor.State == queue.IsReserved
 }
 
 // Only the limit of keys is in the Count of a full queue's answer.

@@ -45,6 +45,7 @@ type optionLoad struct {
 type uniqueJob struct {
 	made      int    // pushes that were told that they made it
 	lastLease uint64 // 0: it never ran
+	succeeded bool   // a push was allowed to take its key
 }
 
 func startOptionLoad(c *harness.Cluster, seed uint64) *optionLoad {
@@ -135,8 +136,10 @@ func (l *optionLoad) note(id command.JobID, f func(*uniqueJob)) {
 	f(l.unique[id.Seq])
 }
 
-func (l *optionLoad) pushUnique(k *optionClient) (id command.JobID, ok bool) {
-	id, duplicate, ok := k.push(harness.QueueUnique, `{"unique_key":"the one","tags":["t"]}`)
+func (l *optionLoad) pushUnique(k *optionClient) (id command.JobID, ok bool) { return l.pushKey(k, "") }
+
+func (l *optionLoad) pushKey(k *optionClient, moreOptions string) (id command.JobID, ok bool) {
+	id, duplicate, ok := k.push(harness.QueueUnique, `{"unique_key":"the one","tags":["t"]`+moreOptions+"}")
 	if ok {
 		l.note(id, func(j *uniqueJob) {
 			if duplicate {
@@ -150,18 +153,33 @@ func (l *optionLoad) pushUnique(k *optionClient) (id command.JobID, ok bool) {
 }
 
 // workUnique pushes the key in the middle of an attempt. If the attempt can be settled afterwards,
-// its job had the key all the time.
+// its job had the key all the time, unless it has got a successor.
 func (l *optionLoad) workUnique(k *optionClient) {
 	d, ok := l.reserveUnique(k)
 	if !ok {
 		return
 	}
+	if k.IntN(8) == 0 {
+		l.pushSuccessor(k, d.Job)
+	}
 	holder, pushed := l.pushUnique(k)
+	l.note(d.Job, func(j *uniqueJob) { pushed = pushed && !j.succeeded })
 	ends := []link.Builder{
 		settling(link.Ack, &d), settling(link.Fail, &d).String(""), settling(link.Release, &d).Int(0),
 	}
 	if k.ask(ends[k.IntN(len(ends))], nil) && pushed && holder != d.Job {
 		l.violate(harness.UniqueTwice, "job %s had the key while %s ran", holder, d.ID())
+	}
+}
+
+// pushSuccessor pushes twice, as after a lost answer. The check of all jobs then finds a successor that has lost its
+// key to the second push.
+func (l *optionLoad) pushSuccessor(k *optionClient, job command.JobID) {
+	l.note(job, func(j *uniqueJob) { j.succeeded = true })
+	for range 2 {
+		if id, ok := l.pushKey(k, fmt.Sprintf(`,"takes_key_from":"%s"`, job)); ok && id == job {
+			l.violate(harness.UniqueStuck, "job %s has kept its key from its successor", job)
+		}
 	}
 }
 
@@ -239,7 +257,7 @@ func (l *optionLoad) finish() []harness.Violation {
 			l.violate(harness.UniqueStuck, "job %d never ran", n)
 		case j.made > 1:
 			l.violate(harness.UniqueTwice, "%d pushes made job %d", j.made, n)
-		case i+1 < len(numbers) && j.lastLease > numbers[i+1]:
+		case i+1 < len(numbers) && j.lastLease > numbers[i+1] && !j.succeeded:
 			l.violate(harness.UniqueTwice, "job %d ran after job %d was pushed", n, numbers[i+1])
 		}
 	}

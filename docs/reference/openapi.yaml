@@ -3599,6 +3599,7 @@ components:
         ready: {const: false, description: Only from /readyz.}
         reason: {type: string, description: Only from /readyz.}
         held_back: {type: boolean, description: 'the cluster''s feature level does not have this yet'}
+        not_accepted: {type: boolean, description: 'the change, or the rest of a partial one, has certainly not happened'}
     Process:
       type: object
       required: [pid, state]
@@ -3712,6 +3713,9 @@ components:
           minimum: 0.001
           maximum: 315360000
           description: How long unique_key holds.
+        takes_key_from:
+          type: string
+          description: The id of a job. If that has the unique_key, the new job takes it over. It needs feature level 4.
         idempotency_key:
           type: string
           minLength: 1
@@ -4203,6 +4207,10 @@ components:
               id: {type: string}
               duplicate: {type: boolean, description: 'nothing was pushed: this earlier job had the key'}
         pushed_count: {type: integer}
+        duplicates:
+          type: array
+          items: {type: integer}
+          description: The places, counted from 0, of the step's jobs that were dropped because an earlier job had the key.
     Storage:
       type: object
       required: [file_bytes, free_bytes_in_file, log_first_index, log_last_index, log_bytes, snapshot_index, disk_free_bytes,

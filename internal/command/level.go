@@ -125,7 +125,10 @@ var levels = []Features{
 			TrailsKept, IDsConsecutive, FailedKeysListed),
 	},
 	{
-		Rules: bits(OutboxesIndependent, LargeValuesApart, KeyLeadsToLastJob, RetriesOverfill, ErasingBudgeted),
+		Options: bits(optionTakesKeyFrom),
+		Rules: bits(
+			OutboxesIndependent, LargeValuesApart, KeyLeadsToLastJob, RetriesOverfill, ErasingBudgeted,
+			DuplicatesMarked),
 	},
 }
 
@@ -181,6 +184,8 @@ const (
 	RetriesOverfill Rule = 22
 	// ErasingBudgeted: deleting a trail, or the steps of a job that is given back, counts against the entry's budget.
 	ErasingBudgeted Rule = 23
+	// DuplicatesMarked: a step stores for all of its jobs, and not only the first few, whether they were duplicates.
+	DuplicatesMarked Rule = 24
 )
 
 // Features is what a feature level has.
@@ -253,6 +258,9 @@ func (f *Features) HasGroups() bool { return f.Options.Has(optionGroup) }
 
 // HasAtMostOnce reports whether a job may fail at an interruption.
 func (f *Features) HasAtMostOnce() bool { return f.Options.Has(optionAtMostOnce) }
+
+// HasSuccessors reports whether a push may take its unique key from another job.
+func (f *Features) HasSuccessors() bool { return f.Options.Has(optionTakesKeyFrom) }
 
 // ComparesStates reports whether the members can compare their states.
 func (f *Features) ComparesStates() bool {

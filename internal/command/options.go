@@ -37,6 +37,8 @@ type Options struct {
 	AtMostOnce     bool   // an attempt that has begun is the last, unless its handler postpones the job
 	Name           string // the kind of job, such as its class
 	Group          string // groups take turns, and may have limits
+
+	TakesKeyFrom JobID // if this job has the unique key, it loses that to the new one
 }
 
 // The tags of the options that feature level 1 lacks.
@@ -44,6 +46,8 @@ const (
 	optionAtMostOnce = 11
 	optionName       = 12
 	optionGroup      = 13
+
+	optionTakesKeyFrom = 14
 )
 
 // Optional is a number that may be absent, for fields where 0 is a valid value. Its zero value means absent.
@@ -74,8 +78,15 @@ func (o *Options) Encode() []byte {
 	b = tagged.Bytes(b, 10, encodeTags(o.Tags))
 	b = tagged.Bool(b, optionAtMostOnce, o.AtMostOnce)
 	b = tagged.Bytes(b, optionName, o.Name)
-	return tagged.Bytes(b, optionGroup, o.Group)
+	b = tagged.Bytes(b, optionGroup, o.Group)
+	if o.IsSuccessor() {
+		b = tagged.Bytes(b, optionTakesKeyFrom, o.TakesKeyFrom.String())
+	}
+	return b
 }
+
+// IsSuccessor reports whether the job may take its unique key from another.
+func (o *Options) IsSuccessor() bool { return o.TakesKeyFrom != JobID{} }
 
 // DecodeOptions reads what Encode returned. It fails with ErrUnknown, or with ErrMalformed, also
 // for values out of bounds.
@@ -111,6 +122,12 @@ func DecodeOptions(p []byte) (*Options, error) {
 			o.Name = string(r.Bytes())
 		case optionGroup:
 			o.Group = string(r.Bytes())
+		case optionTakesKeyFrom:
+			id, ok := ParseJobID(string(r.Bytes()))
+			if !ok {
+				return nil, fmt.Errorf("%w: the job whose key is to be taken", ErrMalformed)
+			}
+			o.TakesKeyFrom = id
 		default:
 			return nil, fmt.Errorf("%w: option %d", ErrUnknown, tag)
 		}

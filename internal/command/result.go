@@ -136,3 +136,9 @@ const (
 	AtOnce Urgency = iota
 	Soon           // with the next batch, or after a few milliseconds
 )
+
+// IsNotAccepted reports whether an answer gets "not_accepted": the command of its call is in no log. A call of several
+// commands may have had earlier ones. ErrHeldBack says the same, and has a field of its own.
+func IsNotAccepted(err error) bool {
+	return errors.Is(err, ErrNotAccepted) && !errors.Is(err, ErrHeldBack)
+}

@@ -55,6 +55,14 @@
  * A call that an older node does not know is not sent. It raises the warning "the node is older than this pogo
  * extension", and returns what it would return without a node.
  * Only a node that speaks version 1 of the link refuses a newer extension altogether.
+ *
+ * The message of a refusal is for people. A program reads its code, and these keys:
+ *
+ * | Key | Meaning |
+ * |---|---|
+ * | `"node_older":true` | the node does not know the call, so nothing was done |
+ * | `"held_back":true` | not all nodes are upgraded yet, so nothing was done |
+ * | `"not_accepted":true` | the change has certainly not happened; a call that clears may have done a part |
  */
 
 /**
@@ -288,6 +296,7 @@ function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
  * | `expires` | counts from the push, so it must be longer than `delay` | never |
  * | `unique_key` | a string of up to 256 bytes | |
  * | `unique_for` | counts from the push | until the job has ended |
+ * | `takes_key_from` | the id of a job. If that has the `unique_key`, the new job takes it over. | |
  * | `idempotency_key` | a string of up to 256 bytes | |
  * | `tags` | a list of up to 16 strings of up to 128 bytes | |
  * | `name` | the kind of job, such as its class, in up to 256 bytes | |
@@ -299,7 +308,7 @@ function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
  * @param array{delay?: ?float, priority?: ?int<0, 9>, max_attempts?: ?int, max_crashes?: ?int,
  *     backoff?: float|list<float>|null, timeout?: ?float, expires?: ?float, unique_key?: ?string,
  *     unique_for?: ?float, idempotency_key?: ?string, tags?: ?list<string>, name?: ?string,
- *     group?: ?string} $options
+ *     group?: ?string, takes_key_from?: ?string} $options
  *
  * @return string JSON as of `pogo_queue_push`, with `"duplicate":true` and the earlier job's id when that has the key
  *

@@ -344,7 +344,8 @@ type refusal struct {
 	Message string      `json:"message"`
 	Failed  []failedJob `json:"failed,omitzero"` // empty for pogo_queue_failed: applications read it unchecked
 
-	HeldBack bool `json:"held_back,omitzero"` // the feature level is too low, so nothing was done
+	HeldBack    bool `json:"held_back,omitzero"`    // the feature level is too low, so nothing was done
+	NotAccepted bool `json:"not_accepted,omitzero"` // see command.IsNotAccepted
 
 	// Why a call has done nothing. These have the code of an unknown outcome.
 	Gone     bool `json:"gone,omitzero"`      // there is no such job to retry, or to signal
@@ -361,6 +362,7 @@ func (s *Server) refuseAs(c caller, r refusal, err error) error {
 	}
 	r.Code, r.Message = int32(client.Code(err)), err.Error()
 	r.HeldBack = errors.Is(err, command.ErrHeldBack)
+	r.NotAccepted = command.IsNotAccepted(err)
 	return s.answerOr(c, r.Code, r, refusal{})
 }
 

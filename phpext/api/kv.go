@@ -15,7 +15,7 @@ func millis(n int64) time.Duration {
 // answerKV answers a call that has ended with err. doc is its JSON for the codes 1 and 7.
 func (s *Server) answerKV(c *link.Conn, doc any, err error) error {
 	if !kv.Decided(err) {
-		doc = kv.OutcomeOf(err)
+		doc = kv.RefusalOf(err)
 	}
 	return s.answerOr(c, int32(kv.Code(err)), doc, refusal{})
 }

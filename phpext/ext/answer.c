@@ -14,6 +14,9 @@ static void fail_json(zval *return_value, enum pogo_op op, int code, const char 
   ZVAL_STRING(&text, message);
   php_json_encode(&s, &text, POGO_JSON_TEXT);
   zval_ptr_dtor(&text);
+  if (!strcmp(message, POGO_NODE_IS_OLDER)) {
+    smart_str_appends(&s, ",\"node_older\":true");
+  }
   smart_str_appends(&s, op == POGO_FAILED ? ",\"failed\":[]}" : "}");
   RETVAL_STR(smart_str_extract(&s));
 }

@@ -14,8 +14,6 @@ static int64_t limit_of(enum pogo_wait how) { return how == POGO_WAIT_DEAF ? pog
 /* Whether the node would close the connection for this request. It warns then, because many functions return only a
  * code. An optional field that the node does not read is taken out of the request. */
 static bool too_new(pogo_link *l, pogo_request *r) {
-  static const char why[] = "the node is older than this pogo extension, and does not know this call or one of its "
-                            "arguments: upgrade pogod, and restart it";
   if (r->last_optional && r->n == l->serves[r->op]) {
     r->last_optional = false;
     r->n--;
@@ -24,8 +22,8 @@ static bool too_new(pogo_link *l, pogo_request *r) {
     return false;
   }
 
-  php_error_docref(NULL, E_WARNING, "%s", why); /* first, because an error handler may use the link */
-  snprintf(l->error, sizeof l->error, "%s", why);
+  php_error_docref(NULL, E_WARNING, "%s", POGO_NODE_IS_OLDER); /* first, because an error handler may use the link */
+  snprintf(l->error, sizeof l->error, "%s", POGO_NODE_IS_OLDER);
   l->stopped = true; /* asking again does not help */
   return true;
 }

@@ -6,6 +6,11 @@
 
 #include "link.h"
 
+/* The link's error after a call that the node does not know. */
+#define POGO_NODE_IS_OLDER                                                                                             \
+  "the node is older than this pogo extension, and does not know this call or one of its arguments: upgrade pogod, "   \
+  "and restart it"
+
 /* Sends r and waits for its answer, over the thread's connection or a new one. */
 pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a);
 /* The same, but it gives up at a time of pogo_now_ms; 0: never. */

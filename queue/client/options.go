@@ -68,6 +68,7 @@ var knownOptions = map[string]func(o *PushOptions) option{
 	"expires":         func(o *PushOptions) option { return secondsOption(&o.Expires, time.Millisecond) },
 	"unique_key":      func(o *PushOptions) option { return textOption(&o.UniqueKey, command.MaxKey) },
 	"unique_for":      func(o *PushOptions) option { return secondsOption(&o.UniqueFor, time.Millisecond) },
+	"takes_key_from":  func(o *PushOptions) option { return jobOption(&o.TakesKeyFrom) },
 	"idempotency_key": func(o *PushOptions) option { return textOption(&o.IdempotencyKey, command.MaxKey) },
 	"tags":            func(o *PushOptions) option { return tagsOption(&o.Tags) },
 	"name":            func(o *PushOptions) option { return textOption(&o.Name, command.MaxName) },
@@ -92,6 +93,8 @@ func ParseOptions(given map[string]any) (o PushOptions, err error) {
 	switch {
 	case o.UniqueFor > 0 && o.UniqueKey == "":
 		return o, OptionError("unique_for needs a unique_key")
+	case o.IsSuccessor() && o.UniqueKey == "":
+		return o, OptionError("takes_key_from needs a unique_key")
 	case o.Expires > 0 && o.Expires <= o.Delay:
 		return o, OptionError("expires must be longer than delay: both count from the push")
 	}
@@ -130,6 +133,15 @@ func textOption(to *string, longest int) option {
 	return option{must, func(value any) bool {
 		*to, _ = value.(string)
 		return *to != "" && len(*to) <= longest
+	}}
+}
+
+func jobOption(to *command.JobID) option {
+	must := func() string { return "the id of a job, such as 1763849472123-57" }
+	return option{must, func(value any) (ok bool) {
+		text, _ := value.(string)
+		*to, ok = command.ParseJobID(text)
+		return ok
 	}}
 }
 

@@ -71,6 +71,8 @@ func (o *Outboxes) Check(ctx context.Context, pushes []OnePush) []Outcome {
 		case push.Options.Each != nil:
 			err = errEachForOne
 		case err != nil:
+		case push.Options.IsSuccessor() && isCaughtUp() && !o.replica.Features().HasSuccessors():
+			err = ErrNoSuccessors
 		case isDeclared(push.Queue):
 			err = o.checkFit(push)
 		case isCaughtUp() && !isDeclared(push.Queue): // a node that lags cannot know

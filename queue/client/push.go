@@ -268,16 +268,19 @@ func (p *Pusher) pushed(name string, r command.Result, err error) (Pushed, error
 	return Pushed{}, cmp.Or(queue.Refusal(r), p.replica.Queues().Undeclared(name))
 }
 
-// knowLevel makes sure that a push loses its groups, or is refused for its jobs' own options, only if the cluster lacks
-// them.
-func (p *Pusher) knowLevel(ctx context.Context, o *PushOptions) error {
+// ErrNoSuccessors is the command.ErrHeldBack of the option takes_key_from.
+var ErrNoSuccessors = fmt.Errorf("takes_key_from needs feature level 4: %w", command.ErrHeldBack)
+
+// knowLevel makes sure that a push loses its groups, or is refused for its options, only if the cluster lacks them.
+func (p *Pusher) knowLevel(ctx context.Context, o *PushOptions) (err error) {
 	needsLevel := func(own command.Own) bool { return own.Group != "" || own.Binds() }
-	needed := o.Group != "" || slices.ContainsFunc(o.Each, needsLevel)
-	if !needed {
-		return nil
+	switch {
+	case o.IsSuccessor():
+		err = p.replica.need(ctx, (*command.Features).HasSuccessors, ErrNoSuccessors)
+	case o.Group != "" || slices.ContainsFunc(o.Each, needsLevel):
+		err = p.replica.need(ctx, (*command.Features).HasGroups, nil) // the proposer drops or refuses what a level lacks
 	}
 
-	err := p.replica.need(ctx, (*command.Features).HasGroups, nil) // the proposer drops or refuses what a level lacks
 	if err == nil || errors.Is(err, command.ErrNotAccepted) || errors.Is(err, command.ErrClosed) {
 		return err
 	}

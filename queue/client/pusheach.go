@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"errors"
 
 	"pogod/internal/command"
 )
@@ -45,7 +46,12 @@ func (p *Pusher) pushEach(
 		}
 
 		cmd := &command.Command{Op: command.Push, Queue: push.Queue, Payload: push.Payload}
-		if err := p.prepare(ctx, cmd, &push.Options); err != nil {
+		err := p.prepare(ctx, cmd, &push.Options)
+		if errors.Is(err, ErrNoSuccessors) {
+			outcomes[i].Err = err
+			continue
+		}
+		if err != nil {
 			return nil, err
 		}
 		complete(push, cmd)

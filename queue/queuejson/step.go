@@ -34,6 +34,7 @@ type StepStatus struct {
 	SentBy      *command.OriginStatus `json:"sent_by"` // of a signal
 	Pushed      []PushedJob           `json:"pushed"`  // the first few
 	PushedCount uint64                `json:"pushed_count"`
+	Duplicates  []int                 `json:"duplicates,omitempty"` // see queue.Step.Duplicates
 }
 
 // PushedJob is a queue.PushedJob in JSON.
@@ -57,6 +58,7 @@ func ofStep(step *queue.Step) StepStatus {
 		Kind: step.Kind.String(), Name: step.Name, Attempt: step.Attempt,
 		StartedAt: Moment(step.StartedAt), EndedAt: Moment(step.EndedAt), TimedOut: step.TimedOut(),
 		SentBy: command.StatusOfOrigin(step.SentBy), Pushed: []PushedJob{}, PushedCount: step.PushedCount,
+		Duplicates: step.Duplicates(),
 	}
 	if step.StartedAt != 0 && step.Lasts < queue.Forever {
 		s.Until = Moment(step.StartedAt + step.Lasts.Milliseconds())

@@ -110,15 +110,18 @@ func refusal(subject string, err error) *problem {
 	if e, is := errors.AsType[*client.PayloadError](err); is {
 		p.more["index"] = e.Index
 	}
-	if errors.Is(err, command.ErrHeldBack) {
-		p.more["held_back"] = true
-	}
 	return p
 }
 
 // withCode adds the result code and the message that a PHP function has for err.
 func (p *problem) withCode(code int, err error) *problem {
 	p.more = map[string]any{"code": code, "message": err.Error()}
+	if errors.Is(err, command.ErrHeldBack) {
+		p.more["held_back"] = true
+	}
+	if command.IsNotAccepted(err) {
+		p.more["not_accepted"] = true
+	}
 	return p
 }
 
