@@ -67,6 +67,9 @@ func phpDeclarationsAsMarkdown(source string) string {
 	prefix := ""
 	for _, match := range phpDeclaration.FindAllStringSubmatch(source, -1) {
 		comment, signature, function, class := match[1], match[2], match[3], match[4]
+		if strings.Contains(comment, "@internal") {
+			continue
+		}
 		if class != "" {
 			prefix = class + "::"
 			fmt.Fprintf(&page, "## Pogod\\%s\n\n", class)

@@ -52,5 +52,5 @@ cp -r php/symfony/{src,config} "$work/pogod/php/symfony/"
 pack pogod .
 
 cp -r php/laravel/{src,stubs} "$work/laravel/"
-cp -r php/src "$work/laravel/client" # where Pogod\Laravel\WithoutExtension looks for it
+cp -r php/src "$work/laravel/client" # where Pogod\Laravel\SharedCode looks for it
 pack laravel php/laravel

@@ -5,10 +5,7 @@ declare(strict_types=1);
 namespace Pogod;
 
 use Pogod\Http\Api;
-use Pogod\Http\Documents;
-use Pogod\Http\Events;
-use Pogod\Http\Queues;
-use Pogod\Http\Store;
+use Pogod\Node\Node;
 use Pogod\Pushes\Block;
 use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\Push;
@@ -38,13 +35,7 @@ final class Client
     /** A transaction may be waiting, and a request should have time left when its node is silent. */
     private const LONGEST_OUTBOX_CALL = 10.0;
 
-    private static ?NodeSender $nativeSender = null;
-
-    private readonly ?Api $api;
-    private readonly ?Queues $queues;
-    private readonly ?Events $events;
-    private readonly ?Store $store;
-    private ?NodeSender $sender = null;
+    private readonly Node $node;
 
     /**
      * The arguments count only for calls over HTTP. For one that is null or empty, its variable is read.
@@ -69,25 +60,23 @@ final class Client
             throw new ValueError('the timeout must be above 0 seconds, and at most a day');
         }
 
-        $loaded = extension_loaded('pogo');
-        $locks = $loaded && function_exists('pogo_lock_acquire');
-        $this->api = $locks && function_exists('pogo_outbox') ? null : new Api(
+        // A script may have required this file without an autoloader.
+        class_exists(Node::class) || require_once __DIR__ . '/autoload.php';
+
+        $this->node = new Node(static fn (): Api => new Api(
             self::setting($url, 'POGOD_URL'),
             $tokenFile && !$token ? null : self::setting($token, 'POGOD_TOKEN'),
             self::setting($tokenFile, 'POGOD_TOKEN_FILE'),
             self::setting($authority, 'POGOD_ADMIN_CA'),
             $directory,
             $timeout,
-        );
-        $this->queues = $loaded ? null : new Queues($this->api);
-        $this->events = $loaded ? null : new Events($this->api);
-        $this->store = $locks ? null : new Store($this->api);
+        ));
     }
 
     /** Why the last call over HTTP failed, or null. status(), delete() and publish() have no message of their own. */
     public function lastError(): ?string
     {
-        return $this->api?->error;
+        return $this->node->lastError();
     }
 
     /**
@@ -97,11 +86,11 @@ final class Client
      */
     public function push(string $queue, string $payload, array $options = []): string
     {
-        if (!self::hasHadBlocks() || !Block::isOpen()) {
-            return $this->pushNow($queue, $payload, $options);
+        if (!Block::isOpen()) {
+            return $this->node->call('queue_push_with', $queue, $payload, $options);
         }
 
-        Block::hold($this->sender(), new Push($queue, $payload, $options));
+        Block::hold(NodeSender::of($this->node), new Push($queue, $payload, $options));
 
         return '{"ok":true,"id":"","collected":true,"code":1}';
     }
@@ -132,9 +121,9 @@ final class Client
      */
     public function pushEach(array $pushes): string
     {
-        self::flush();
+        Block::flush();
 
-        return $this->pushEachNow($pushes);
+        return $this->node->call('queue_push_each', $pushes);
     }
 
     /**
@@ -144,9 +133,7 @@ final class Client
      */
     public function outbox(string $call, array $arguments): string
     {
-        return function_exists('pogo_outbox')
-            ? \pogo_outbox($call, $arguments, min($this->timeout, self::LONGEST_OUTBOX_CALL))
-            : (new Documents($this->api))->outbox($call, $arguments);
+        return $this->node->call('outbox', $call, $arguments, min($this->timeout, self::LONGEST_OUTBOX_CALL));
     }
 
     /**
@@ -157,104 +144,91 @@ final class Client
      */
     public function pushMany(string $queue, array $payloads, array $options = []): string
     {
-        self::flush();
+        Block::flush();
 
-        return $this->queues?->pushMany($queue, $payloads, $options)
-            ?? \pogo_queue_push_many($queue, $payloads, $options);
+        return $this->node->call('queue_push_many', $queue, $payloads, $options);
     }
 
     /** Stands for `pogo_queue_status`. */
     public function status(?string $queue = null): string
     {
-        return $this->queues?->status($queue) ?? \pogo_queue_status($queue);
+        return $this->node->call('queue_status', $queue);
     }
 
     /** Stands for `pogo_queue_list`. */
     public function list(string $queue, string $state, int $limit = 100, string $cursor = ''): string
     {
-        return $this->queues?->list($queue, $state, $limit, $cursor)
-            ?? \pogo_queue_list($queue, $state, $limit, $cursor);
+        return $this->node->call('queue_list', $queue, $state, $limit, $cursor);
     }
 
     /** Stands for `pogo_queue_failed`. */
     public function failed(string $queue, int $limit = 100): string
     {
-        return $this->queues?->failed($queue, $limit) ?? \pogo_queue_failed($queue, $limit);
+        return $this->node->call('queue_failed', $queue, $limit);
     }
 
     /** Stands for `pogo_queue_retry_failed`. */
     public function retryFailed(string $queue, string $failedId): string
     {
-        return $this->queues?->retryFailed($queue, $failedId) ?? \pogo_queue_retry_failed($queue, $failedId);
+        return $this->node->call('queue_retry_failed', $queue, $failedId);
     }
 
     /** Stands for `pogo_queue_restart_failed`. */
     public function restartFailed(string $queue, string $failedId): string
     {
-        return function_exists('pogo_queue_restart_failed')
-            ? \pogo_queue_restart_failed($queue, $failedId)
-            : (new Queues($this->api))->retryFailed($queue, $failedId, 'restart');
+        return $this->node->call('queue_restart_failed', $queue, $failedId);
     }
 
     /** Stands for `pogo_queue_signal`. */
     public function signal(string $queue, string $jobId, string $name, string $value = 'true'): string
     {
-        return function_exists('pogo_queue_signal')
-            ? \pogo_queue_signal($queue, $jobId, $name, $value)
-            : (new Queues($this->api))->signal($queue, $jobId, $name, $value);
+        return $this->node->call('queue_signal', $queue, $jobId, $name, $value);
     }
 
     /** Stands for `pogo_queue_signal_key`. */
     public function signalKey(string $queue, string $uniqueKey, string $name, string $value = 'true'): string
     {
-        self::flush();
+        Block::flush();
 
-        return function_exists('pogo_queue_signal_key')
-            ? \pogo_queue_signal_key($queue, $uniqueKey, $name, $value)
-            : (new Queues($this->api))->signalKey($queue, $uniqueKey, $name, $value);
+        return $this->node->call('queue_signal_key', $queue, $uniqueKey, $name, $value);
     }
 
     /** Stands for `pogo_queue_forget_failed`. */
     public function forgetFailed(string $queue, string $failedId): string
     {
-        return $this->queues?->forgetFailed($queue, $failedId) ?? \pogo_queue_forget_failed($queue, $failedId);
+        return $this->node->call('queue_forget_failed', $queue, $failedId);
     }
 
     /** Stands for `pogo_queue_purge_failed`. */
     public function purgeFailed(string $queue): string
     {
-        return $this->queues?->empty($queue, 'failed') ?? \pogo_queue_purge_failed($queue);
+        return $this->node->call('queue_purge_failed', $queue);
     }
 
     /** Stands for `pogo_queue_delete`. */
     public function delete(string $queue, string $jobId): int
     {
-        return $this->queues?->delete($queue, $jobId) ?? \pogo_queue_delete($queue, $jobId);
+        return $this->node->call('queue_delete', $queue, $jobId);
     }
 
     /** Stands for `pogo_queue_clear`. */
     public function clear(string $queue): string
     {
-        return $this->queues?->empty($queue, 'jobs') ?? \pogo_queue_clear($queue);
+        return $this->node->call('queue_clear', $queue);
     }
 
     /** Stands for `pogo_queue_pause`. */
     public function pause(string $queue, float $seconds = 0.0): string
     {
-        if ($seconds === 0.0) {
-            return $this->queues?->switch($queue, 'pause') ?? \pogo_queue_pause($queue);
-        }
-
-        // The second argument is as old as pogo_queue_postpone.
-        return function_exists('pogo_queue_postpone')
-            ? \pogo_queue_pause($queue, $seconds)
-            : (new Queues($this->api))->pauseFor($queue, $seconds);
+        return $seconds === 0.0
+            ? $this->node->call('queue_pause', $queue)
+            : $this->node->call('queue_pause', $queue, $seconds);
     }
 
     /** Stands for `pogo_queue_resume`. */
     public function resume(string $queue): string
     {
-        return $this->queues?->switch($queue, 'resume') ?? \pogo_queue_resume($queue);
+        return $this->node->call('queue_resume', $queue);
     }
 
     /**
@@ -267,8 +241,7 @@ final class Client
      */
     public function publish(string $appId, array $channels, string $event, string $data, array $options = []): int
     {
-        return $this->events?->publish($appId, $channels, $event, $data, $options)
-            ?? \pogo_websocket_publish_with($appId, $channels, $event, $data, $options);
+        return $this->node->call('websocket_publish_with', $appId, $channels, $event, $data, $options);
     }
 
     /**
@@ -279,121 +252,79 @@ final class Client
      */
     public function lockAcquire(string $name, string $owner, float $seconds = 0.0, array $options = []): string
     {
-        return $this->store?->acquire($name, $owner, $seconds, $options)
-            ?? \pogo_lock_acquire($name, $owner, $seconds, $options);
+        return $this->node->call('lock_acquire', $name, $owner, $seconds, $options);
     }
 
     /** Stands for `pogo_lock_release`. */
     public function lockRelease(string $name, string $owner): string
     {
-        return $this->store?->change('locks/release', ['name' => $name, 'owner' => $owner])
-            ?? \pogo_lock_release($name, $owner);
+        return $this->node->call('lock_release', $name, $owner);
     }
 
     /** Stands for `pogo_lock_force_release`. */
     public function lockForceRelease(string $name): string
     {
-        return $this->store?->change('locks/force-release', ['name' => $name]) ?? \pogo_lock_force_release($name);
+        return $this->node->call('lock_force_release', $name);
     }
 
     /** Stands for `pogo_lock_refresh`. */
     public function lockRefresh(string $name, string $owner, float $seconds): string
     {
-        return $this->store?->change('locks/refresh', ['name' => $name, 'owner' => $owner, 'ttl' => $seconds])
-            ?? \pogo_lock_refresh($name, $owner, $seconds);
+        return $this->node->call('lock_refresh', $name, $owner, $seconds);
     }
 
     /** Stands for `pogo_lock_get`. */
     public function lockGet(string $name): string
     {
-        return $this->store?->read('locks/holder', ['name' => $name]) ?? \pogo_lock_get($name);
+        return $this->node->call('lock_get', $name);
     }
 
     /** Stands for `pogo_kv_get`. */
     public function kvGet(string $key): string
     {
-        return $this->store?->read('kv/value', ['key' => $key]) ?? \pogo_kv_get($key);
+        return $this->node->call('kv_get', $key);
     }
 
     /** Stands for `pogo_kv_set`. */
     public function kvSet(string $key, string $value, float $seconds = 0.0): string
     {
-        return $this->store?->change('kv/set', ['key' => $key, 'value' => $value, 'ttl' => $seconds])
-            ?? \pogo_kv_set($key, $value, $seconds);
+        return $this->node->call('kv_set', $key, $value, $seconds);
     }
 
     /** Stands for `pogo_kv_add`. */
     public function kvAdd(string $key, string $value, float $seconds = 0.0): string
     {
-        return $this->store?->change('kv/add', ['key' => $key, 'value' => $value, 'ttl' => $seconds])
-            ?? \pogo_kv_add($key, $value, $seconds);
+        return $this->node->call('kv_add', $key, $value, $seconds);
     }
 
     /** Stands for `pogo_kv_increment`. */
     public function kvIncrement(string $key, int $by = 1, float $seconds = 0.0, ?int $limit = null): string
     {
-        return $this->store?->change('kv/increment', ['key' => $key, 'by' => $by, 'ttl' => $seconds, 'limit' => $limit])
-            ?? \pogo_kv_increment($key, $by, $seconds, $limit);
+        return $this->node->call('kv_increment', $key, $by, $seconds, $limit);
     }
 
     /** Stands for `pogo_kv_delete`. */
     public function kvDelete(string $key, ?string $expected = null): string
     {
-        return $this->store?->change('kv/delete', ['key' => $key, 'expected' => $expected])
-            ?? \pogo_kv_delete($key, $expected);
+        return $this->node->call('kv_delete', $key, $expected);
     }
 
     /** Stands for `pogo_kv_extend`. */
     public function kvExtend(string $key, float $seconds, ?string $expected = null): string
     {
-        return $this->store?->change('kv/extend', ['key' => $key, 'ttl' => $seconds, 'expected' => $expected])
-            ?? \pogo_kv_extend($key, $seconds, $expected);
+        return $this->node->call('kv_extend', $key, $seconds, $expected);
     }
 
     /** Stands for `pogo_kv_clear`. */
     public function kvClear(string $prefix = ''): string
     {
-        return $this->store?->clear($prefix) ?? \pogo_kv_clear($prefix);
+        return $this->node->call('kv_clear', $prefix);
     }
 
-    /** Without together() no further class is needed. A script may have required this file without an autoloader. */
-    private static function hasHadBlocks(): bool
+    /** @internal */
+    public function node(): Node
     {
-        return class_exists(Block::class, false);
-    }
-
-    private static function flush(): void
-    {
-        if (self::hasHadBlocks()) {
-            Block::flush();
-        }
-    }
-
-    /** Pushes share a commit only if they have the same sender. With pogo.so, all clients have the same node. */
-    private function sender(): NodeSender
-    {
-        return $this->api === null ? self::$nativeSender ??= $this->newSender() : $this->sender ??= $this->newSender();
-    }
-
-    private function newSender(): NodeSender
-    {
-        $pushOne = fn (Push $push): string => $this->pushNow($push->queue, $push->payload, $push->options);
-
-        return new NodeSender($this->pushEachNow(...), $pushOne);
-    }
-
-    /** @param array<string, mixed> $options */
-    private function pushNow(string $queue, string $payload, array $options): string
-    {
-        return $this->queues?->push($queue, $payload, $options) ?? \pogo_queue_push_with($queue, $payload, $options);
-    }
-
-    /** @param list<array<string, mixed>> $pushes */
-    private function pushEachNow(array $pushes): string
-    {
-        return function_exists('pogo_queue_push_each')
-            ? \pogo_queue_push_each($pushes)
-            : (new Documents($this->api))->pushEach($pushes);
+        return $this->node;
     }
 
     /** Some readers of .env fill only the arrays. */

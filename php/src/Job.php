@@ -7,15 +7,13 @@ namespace Pogod;
 use ArrayObject;
 use DateInterval;
 use DateTimeInterface;
+use Pogod\Node\Lease;
 use Pogod\Steps\NodeJournal;
 use ValueError;
 
 /** One delivery of a job, as a worker's handler gets it. */
 final readonly class Job
 {
-    private const UNAVAILABLE = 2;
-    private const NOT_YET = 7;
-
     /** @var ArrayObject<string, mixed> what changes, although the job does not */
     private ArrayObject $marks;
 
@@ -35,6 +33,9 @@ final readonly class Job
         public string $job,
         public string $group = '',
     ) {
+        // A script may have required this file without an autoloader.
+        class_exists(Lease::class) || require_once __DIR__ . '/autoload.php';
+
         $this->marks = new ArrayObject();
     }
 
@@ -65,15 +66,9 @@ final readonly class Job
     public function postpone(float $seconds = 0.0, string $hold = ''): int
     {
         $this->marks['postponed'] = true;
+        $lease = new Lease($this->queue, $this->id);
 
-        // Without the @, an older node causes a warning.
-        $code = function_exists('pogo_queue_postpone')
-            ? @\pogo_queue_postpone($this->queue, $this->id, $seconds, $hold)
-            : self::NOT_YET;
-
-        return $code === self::NOT_YET || $code === self::UNAVAILABLE
-            ? \pogo_queue_release($this->queue, $this->id, (int) ceil($seconds))
-            : $code;
+        return $lease->postpone($seconds, $hold) ?? $lease->release((int) ceil($seconds));
     }
 
     /** Whether postpone() was called, or sleep() or waitFor() has ended the attempt. */
@@ -107,7 +102,7 @@ final readonly class Job
     /** The steps of this delivery, for code that needs nothing else of it. */
     public function steps(): Steps
     {
-        return $this->marks['steps'] ??= new Steps(new NodeJournal($this->queue, $this->id));
+        return $this->marks['steps'] ??= new Steps(new NodeJournal(new Lease($this->queue, $this->id)));
     }
 
     /** A copy for a unit test, such as within Fake::run(). */

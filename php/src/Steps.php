@@ -9,10 +9,13 @@ use DateTimeImmutable;
 use DateTimeInterface;
 use JsonException;
 use LogicException;
+use Pogod\Node\Code;
 use Pogod\Steps\Journal;
 use Pogod\Steps\StepException;
 use Pogod\Steps\Suspended;
 use Pogod\Steps\Value;
+use Pogod\Transactions\Watch;
+use Throwable;
 use ValueError;
 
 /**
@@ -32,6 +35,11 @@ final class Steps
 
     private ?Suspended $suspended = null;
 
+    /** Why the last step, whose work was done, can never be kept. */
+    private ?Throwable $unkeepable = null;
+
+    private ?Watch $transactions = null;
+
     /** @internal */
     public function __construct(private readonly Journal $journal)
     {
@@ -45,20 +53,28 @@ final class Steps
      *
      * @return mixed what $work has returned, as json_decode() gives it back: objects become arrays
      *
-     * @throws StepException if the result cannot be kept
+     * @throws StepException if the result cannot be kept; if no attempt could keep it, the job fails at once
      */
     public function step(string $name, callable $work): mixed
     {
-        $encoded = static function () use ($name, $work): string {
-            $result = $work();
-            try {
-                return Value::encode($result);
-            } catch (JsonException $e) {
-                throw new StepException("step \"$name\": its result is not fit for JSON: {$e->getMessage()}", 0, $e);
-            }
+        $isDone = false;
+        $encoded = function () use ($name, $work, &$isDone): string {
+            $result = $this->perform($name, $work);
+            $isDone = true;
+
+            return $result;
         };
 
-        return Value::decode($this->pass($name, fn (): string => $this->journal->step($name, $encoded)));
+        try {
+            return Value::decode($this->pass('step', $name, fn (): string => $this->journal->step($name, $encoded)));
+        } catch (StepException | ValueError $e) {
+            $isForGood = $e instanceof ValueError || in_array($e->getCode(), [Code::TOO_LARGE, Code::UNKNOWN_QUEUE]);
+            if ($isDone && $isForGood) {
+                $this->unkeepable = $e;
+            }
+
+            throw $e;
+        }
     }
 
     /**
@@ -71,7 +87,7 @@ final class Steps
     public function sleep(string $name, DateTimeInterface|DateInterval|int|float $until): void
     {
         $seconds = self::seconds($name, $until);
-        $this->pass($name, fn () => $this->journal->sleep($name, $seconds));
+        $this->pass('sleep', $name, fn () => $this->journal->sleep($name, $seconds));
     }
 
     /**
@@ -84,8 +100,19 @@ final class Steps
     public function waitFor(string $name, DateTimeInterface|DateInterval|int|float|null $timeout = null): mixed
     {
         $seconds = $timeout === null ? null : self::seconds($name, $timeout);
+        $value = $this->pass('signal', $name, fn (): ?string => $this->journal->waitFor($name, $seconds));
 
-        return Value::decode($this->pass($name, fn (): ?string => $this->journal->waitFor($name, $seconds)) ?? 'null');
+        return Value::decode($value ?? 'null');
+    }
+
+    /**
+     * The steps that the job has finished, in this attempt or an earlier one.
+     *
+     * @return array<string, mixed> their results by their names, in the order in which they were finished
+     */
+    public function finished(): array
+    {
+        return $this->journal->results();
     }
 
     /** Why the attempt is over, even if its handler has caught that. Null: it is not, and has to settle its job. */
@@ -94,13 +121,55 @@ final class Steps
         return $this->suspended;
     }
 
-    /** @param callable(): ?string $ask */
-    private function pass(string $name, callable $ask): ?string
+    /** Whether an exception comes from a step that can never be kept. A retry would only repeat its effects. */
+    public function forbidsRetry(Throwable $e): bool
+    {
+        return $e === $this->unkeepable || ($e->getPrevious() && $this->forbidsRetry($e->getPrevious()));
+    }
+
+    /** @internal */
+    public function refuseWithin(?Watch $transactions): self
+    {
+        $this->transactions = $transactions;
+
+        return $this;
+    }
+
+    /** Does the work of a step, and returns its result as JSON. No transaction outlasts it. */
+    private function perform(string $name, callable $work): string
+    {
+        try {
+            $result = $work();
+        } finally {
+            $open = $this->transactions?->rollBack();
+        }
+
+        if ($open) {
+            throw $this->unkeepable = new LogicException(
+                "step \"$name\" left a transaction open on [$open[0]]: rolled back. Commit it inside the step.",
+            );
+        }
+
+        try {
+            return Value::encode($result);
+        } catch (JsonException $e) {
+            $why = "step \"$name\": its result is not fit for JSON: {$e->getMessage()}";
+
+            throw $this->unkeepable = new StepException($why, 0, $e);
+        }
+    }
+
+    /**
+     * @param 'step'|'sleep'|'signal' $kind
+     * @param callable(): ?string     $ask
+     */
+    private function pass(string $kind, string $name, callable $ask): ?string
     {
         $this->check($name);
 
         $this->running = $name;
         try {
+            $this->refuseTransaction($kind, $name);
             $answer = $ask();
         } catch (Suspended $e) {
             throw $this->suspended = $e;
@@ -111,6 +180,17 @@ final class Steps
         $this->passed[$name] = true; // only now, so that a handler may try a step again that has thrown
 
         return $answer;
+    }
+
+    /** A rollback would undo the writes of a step that is kept. A sleep or a wait would never reach the commit. */
+    private function refuseTransaction(string $kind, string $name): void
+    {
+        $open = $this->transactions?->open();
+        if ($open && !$this->journal->hasEnded($kind, $name)) {
+            throw new LogicException(
+                "$kind \"$name\" is within a transaction on [$open[0]]: begin and commit that inside a step",
+            );
+        }
     }
 
     private function check(string $name): void

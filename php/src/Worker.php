@@ -4,7 +4,10 @@ declare(strict_types=1);
 
 namespace Pogod;
 
+use Pogod\Node\Code;
+use Pogod\Node\Lease;
 use Pogod\Steps\Suspended;
+use Throwable;
 
 /** The loop of a worker script. */
 final class Worker
@@ -21,7 +24,8 @@ final class Worker
      * A handler may settle its job itself, with pogo_queue_release or pogo_queue_fail and the job's queue and id;
      * the ack after it changes nothing then. To try later without spending an attempt: `return $job->postpone(30);`
      *
-     * A handler that sleeps or waits leaves by the exception Suspended, which ends only that attempt.
+     * A handler that sleeps or waits leaves by the exception Suspended, which ends only that attempt. A step whose
+     * result can never be kept fails its job at once.
      *
      * In a worker with `work_ahead`, the next job does not wait until the ack is on disk.
      *
@@ -29,9 +33,9 @@ final class Worker
      */
     public static function run(callable $handler): void
     {
-        $ack = function_exists('pogo_queue_ack_async') ? pogo_queue_ack_async(...) : pogo_queue_ack(...);
-        $one = static function (string $message) use ($handler, $ack): void {
+        $one = static function (string $message) use ($handler): void {
             $job = Job::fromMessage($message);
+            $lease = new Lease($job->queue, $job->id);
             try {
                 $handler($job);
             } catch (Suspended $e) {
@@ -40,13 +44,19 @@ final class Worker
                 }
 
                 return;
+            } catch (Throwable $e) {
+                if ($job->steps()->forbidsRetry($e)) {
+                    $lease->fail($e::class . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}");
+                }
+
+                throw $e;
             }
             if ($job->isPostponed()) { // on an older node, an ack would replace a call that got no quorum
                 return;
             }
 
-            $code = $ack($job->queue, $job->id);
-            if ($code !== 1 && $code !== 5) { // 5: it was settled already, or its time was up
+            $code = $lease->ackSoon();
+            if ($code !== Code::ACCEPTED && $code !== Code::FAILED) { // failed: it was settled, or its time was up
                 $name = "job {$job->job} of queue {$job->queue}";
                 trigger_error("$name was done, but its ack was answered {$code}: it will run again", E_USER_WARNING);
             }

@@ -25,6 +25,8 @@ trait HasSteps
      * Calls $work, unless the job has finished this step before. Jobs that it dispatches are pushed with its result,
      * once. If the attempt ends before the result is kept, the next one calls $work again.
      *
+     * In failed() it never calls $work. It returns the result that is kept, or throws Pogod\Steps\NotFinished.
+     *
      * @param callable(): mixed $work
      *
      * @return mixed what $work has returned, as json_decode() gives it back; null for what dispatch() returns
@@ -32,6 +34,16 @@ trait HasSteps
     public function step(string $name, callable $work): mixed
     {
         return Handler::of($this)->step($name, $work);
+    }
+
+    /**
+     * The steps that the job has finished so far. It works in failed() too.
+     *
+     * @return array<string, mixed> their results by their names, in the order in which they were finished
+     */
+    public function finishedSteps(): array
+    {
+        return Handler::of($this)->finished();
     }
 
     /**

@@ -12,6 +12,7 @@ use Illuminate\Routing\Route;
 use Illuminate\Routing\RouteCollectionInterface;
 use Pogod\Laravel\Dashboard\Controller;
 use Pogod\Laravel\Queue\ExceptionText;
+use Pogod\Node\Page;
 use ReflectionFunction;
 use Throwable;
 
@@ -24,7 +25,7 @@ final class Pages
 {
     public static function areCounted(): bool
     {
-        return PHP_SAPI === 'frankenphp' && function_exists('pogo_page_route');
+        return Page::isCounted();
     }
 
     public static function listen(Dispatcher $events): void
@@ -59,9 +60,9 @@ final class Pages
     private static function name(Route $route): void
     {
         if (str_starts_with($route->getActionName(), Controller::class . '@')) {
-            pogo_page_ignore(); // an open dashboard asks every second
+            Page::ignore(); // an open dashboard asks every second
         } elseif (!self::isMadeFromPath($route)) {
-            pogo_page_route($route->getDomain() . '/' . ltrim($route->uri(), '/'));
+            Page::route($route->getDomain() . '/' . ltrim($route->uri(), '/'));
         }
     }
 
@@ -77,6 +78,6 @@ final class Pages
 
     private static function blame(Throwable $e): void
     {
-        pogo_page_error(ExceptionText::headline($e));
+        Page::error(ExceptionText::headline($e));
     }
 }

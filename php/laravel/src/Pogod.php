@@ -23,8 +23,6 @@ final class Pogod
      */
     public static function together(callable $work): mixed
     {
-        WithoutExtension::require(Block::class);
-
         return Block::run($work);
     }
 }

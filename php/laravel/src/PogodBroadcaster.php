@@ -4,11 +4,12 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel;
 
-use Illuminate\Broadcasting\BroadcastException;
 use Illuminate\Broadcasting\Broadcasters\Broadcaster;
 use Illuminate\Broadcasting\Broadcasters\UsePusherChannelConventions;
+use Illuminate\Broadcasting\BroadcastException;
 use Illuminate\Http\Request;
 use Illuminate\Support\Arr;
+use Pogod\Node\HubCode;
 use SensitiveParameter;
 use Symfony\Component\HttpKernel\Exception\AccessDeniedHttpException;
 
@@ -17,17 +18,15 @@ final class PogodBroadcaster extends Broadcaster
 {
     use UsePusherChannelConventions;
 
-    private const UNREACHABLE = 6;
-
     /** By the code of pogo_websocket_publish_with. */
     private const REFUSALS = [
-        1 => 'no [[websocket.app]] has the id that REVERB_APP_ID names',
-        2 => 'the name of a channel is too long',
-        3 => 'its name is too long',
-        4 => 'its data is over [websocket] max_event_bytes',
-        self::UNREACHABLE => 'no node is reachable',
-        8 => 'too many events wait for sockets',
-        9 => 'too many events wait for sockets',
+        HubCode::NO_APP => 'no [[websocket.app]] has the id that REVERB_APP_ID names',
+        HubCode::CHANNEL_TOO_LONG => 'the name of a channel is too long',
+        HubCode::EVENT_TOO_LONG => 'its name is too long',
+        HubCode::TOO_LARGE => 'its data is over [websocket] max_event_bytes',
+        HubCode::UNAVAILABLE => 'no node is reachable',
+        HubCode::HUB_FULL => 'too many events wait for sockets',
+        HubCode::SHARD_FULL => 'too many events wait for sockets',
     ];
 
     public function __construct(
@@ -46,11 +45,10 @@ final class PogodBroadcaster extends Broadcaster
 
         $options = array_filter(['except' => Arr::pull($payload, 'socket')]);
         $data = json_encode($payload, JSON_THROW_ON_ERROR);
-        $client = WithoutExtension::client();
-        $code = $client?->publish($this->appId, $channels, $event, $data, $options)
-            ?? pogo_websocket_publish_with($this->appId, $channels, $event, $data, $options);
-        if ($code !== 0) {
-            $why = $code === self::UNREACHABLE ? $client?->lastError() : null;
+        $node = WithoutExtension::node();
+        $code = $node->call('websocket_publish_with', $this->appId, $channels, $event, $data, $options);
+        if ($code !== HubCode::PUBLISHED) {
+            $why = $code === HubCode::UNAVAILABLE ? $node->lastError() : null;
             $why ??= self::REFUSALS[$code] ?? "code $code";
 
             throw new BroadcastException("pogod did not publish $event: $why.", $code);

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel;
 
+use Pogod\Node\Answer;
+use Pogod\Node\Extension;
 use RuntimeException;
 
 /** pogod has refused a call, or could not be asked. getCode() is one of the constants. */
@@ -20,13 +22,15 @@ final class PogodException extends RuntimeException
     /** False if the call has certainly changed nothing. A node that is short of disk space also answers FAILED. */
     public function mayHaveTakenPlace(): bool
     {
-        return $this->getCode() === self::FAILED && !str_contains($this->getMessage(), '[node] min_free_bytes');
+        SharedCode::load();
+
+        return Answer::behind($this)->mayHaveTakenPlace();
     }
 
     /** Jobs are taken only through the extension. */
     public static function unlessExtensionIsLoaded(): void
     {
-        if (!function_exists('pogo_queue_push_with')) {
+        if (!Extension::has('queue_push_with')) {
             throw new self(
                 'This PHP cannot take jobs from pogod, because it has no pogo.so. Leave them to the workers of '
                     . '`pogod serve`, or run `pogod php artisan queue:work` on the machine of a node.',

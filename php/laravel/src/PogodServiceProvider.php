@@ -16,6 +16,8 @@ use Illuminate\Queue\Events\JobTimedOut;
 use Illuminate\Queue\Events\Looping;
 use Illuminate\Queue\Events\QueuePaused;
 use Illuminate\Queue\Events\QueueResumed;
+use Illuminate\Queue\Events\QueuesPaused;
+use Illuminate\Queue\Events\QueuesResumed;
 use Illuminate\Queue\QueueManager;
 use Illuminate\Support\ServiceProvider;
 use Pogod\Laravel\Cache\SchedulingMutex;
@@ -26,11 +28,14 @@ use Pogod\Laravel\Outbox\OutboxCommand;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\Detour;
+use Pogod\Laravel\Queue\DroppedJob;
 use Pogod\Laravel\Queue\FailedJobs;
+use Pogod\Laravel\Queue\PauseOfAll;
 use Pogod\Laravel\Queue\Pauses;
 use Pogod\Laravel\Queue\RestartCommand;
 use Pogod\Laravel\Queue\RetryCommand;
 use Pogod\Laravel\Queue\Settings;
+use Pogod\Pushes\Dropped;
 
 /**
  * Adds the queue connection, the broadcaster and the cache stores, which change nothing until the application chooses
@@ -40,6 +45,8 @@ final class PogodServiceProvider extends ServiceProvider
 {
     public function register(): void
     {
+        SharedCode::load();
+
         $this->setDefaults('services.pogod', WithoutExtension::settings());
         $this->setDefaults('services.pogod.dashboard', Routes::DEFAULTS);
         $this->registerQueue();
@@ -58,6 +65,8 @@ final class PogodServiceProvider extends ServiceProvider
         $this->commands(InstallCommand::class, OutboxCommand::class);
         $this->app['events']->listen(QueuePaused::class, [Pauses::class, 'paused']);
         $this->app['events']->listen(QueueResumed::class, [Pauses::class, 'resumed']);
+        $this->app['events']->listen(QueuesPaused::class, [PauseOfAll::class, 'begin']);
+        $this->app['events']->listen(QueuesResumed::class, [PauseOfAll::class, 'end']);
         $this->app['events']->listen(CommandStarting::class, $this->checkWorker(...));
         $this->app['events']->listen(JobTimedOut::class, static fn () => Detour::close());
         if (Outboxes::areConfigured()) {
@@ -89,6 +98,7 @@ final class PogodServiceProvider extends ServiceProvider
             'outbox' => env(Outboxes::VARIABLE),
         ]);
         $this->app->instance(Outboxes::class, new Outboxes());
+        Dropped::$listener = static fn (mixed ...$dropped) => DroppedJob::handle(...$dropped);
 
         $this->callAfterResolving('queue', function (QueueManager $queues) {
             $queues->addConnector('pogod', fn () => new Connector());

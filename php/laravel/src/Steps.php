@@ -48,8 +48,6 @@ final class Steps
     /** Until the test ends, signals stay in this process, and jobs on the sync driver stop at sleeps and waits. */
     public static function fake(): StepsFake
     {
-        WithoutExtension::loadClient();
-
         return app()->instance(StepsFake::class, new StepsFake());
     }
 }

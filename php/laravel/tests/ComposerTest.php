@@ -89,9 +89,9 @@ final class ComposerTest extends TestCase
         $this->assertSame(array_values($newestFirst), json_decode($project->read('shown.json'), true)['versions']);
     }
 
-    #[TestWith([['php/laravel'], 'cannot talk'])]
-    #[TestWith([['php/laravel', 'php'], 'accepted'])]
-    public function testCopiedPaths(array $paths, string $withoutExtension): void
+    #[TestWith([['php/laravel']])]
+    #[TestWith([['php/laravel', 'php']])]
+    public function testCopiedPaths(array $paths): void
     {
         $repository = fn (string $path) =>
             ['type' => 'path', 'url' => dirname(__DIR__, 3) . "/$path", 'options' => ['symlink' => false]];
@@ -99,7 +99,10 @@ final class ComposerTest extends TestCase
         $this->require($packages, array_map($repository, $paths));
 
         $this->assertStringContainsString('accepted', $this->pushWith('pogod php'));
-        $this->assertStringContainsString($withoutExtension, $this->pushWith(PlainPhp::command()));
+
+        // The application is deployed without the checkout.
+        $this->project->replace('vendor/composer/installed.json', dirname(__DIR__, 3) . '/php', '/nowhere');
+        $this->assertStringContainsString('accepted', $this->pushWith(PlainPhp::command()));
     }
 
     private function require(string $packages, array $repositories): void

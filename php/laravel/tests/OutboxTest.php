@@ -264,10 +264,10 @@ final class OutboxTest extends OutboxTestCase
         $this->assertSame([0, [...$names, ...$names, ...$names]], [$this->rows(), $this->pushed()]);
     }
 
-    public function testApplicationWithoutOutboxLoadsNoSharedClass(): void
+    public function testApplicationWithoutOutboxLoadsNoneOfItsClasses(): void
     {
         $code = 'DB::transaction(fn () => Queue::push(new Step("a"))); Queue::bulk([new Step("b")]); Queue::size();'
-            . 'echo json_encode(preg_grep("/^Pogod.(?!Laravel)/", get_declared_classes()));';
+            . 'echo json_encode(preg_grep("/^Pogod.(Outbox|Steps|Http)/", get_declared_classes()));';
 
         $this->assertSame('[]', $this->project->run($this->script('pogod php', $code)));
     }

@@ -105,6 +105,25 @@ final class QueueTest extends TestCase
         $this->assertSame([[], 1], [Ledger::of('job'), Queue::size('new')]);
     }
 
+    public function testPauseOfAllReachesTheNodeAndLeavesOtherPauses(): void
+    {
+        method_exists(QueueManager::class, 'pauseAll') || $this->markTestSkipped('This Laravel cannot pause all.');
+        $names = ['alone', 'default', 'later', 'operator', 'resumed'];
+        array_map(fn (string $queue) => Queue::pushOn($queue, new Step('job')), $names);
+        $paused = fn () => array_values(array_filter($names, fn (string $queue) => Node::status($queue)[0]['paused']));
+        $this->server->run('pogod queue pause operator');
+        Queue::pause('pogod', 'alone');
+        Queue::pause('pogod', 'resumed');
+
+        $this->artisan('queue:pause --all');
+        Queue::pause('pogod', 'later');
+        Queue::resume('pogod', 'resumed');
+        $this->assertSame($names, $paused());
+
+        $this->artisan('queue:resume --all');
+        $this->assertSame(['alone', 'later', 'operator'], $paused());
+    }
+
     public function testPauseWithAnEndReplacesOnlyLaravelsOwn(): void
     {
         method_exists(QueueManager::class, 'pauseFor') || $this->markTestSkipped('This Laravel pauses no queues.');

@@ -108,7 +108,7 @@ final class StepsTest extends StepsTestCase
         dispatch((new Journey(static function (Journey $job): void {
             $job->step('lose', static function () use ($job): void {
                 dispatch(new UniqueStep('child'));
-                pogo_queue_postpone('default', (fn () => $this->lease->id())->call($job->job), 3600);
+                pogo_queue_postpone('default', (fn () => $this->hold->lease()->id)->call($job->job), 3600);
             });
             Ledger::add('went', 'on');
         }, tries: 1))->chain([new Step('next')]));
@@ -245,7 +245,7 @@ final class StepsTest extends StepsTestCase
         $this->serve(workers: 0);
         config(['cache.default' => $store]);
         dispatch(new Journey(static fn (Journey $job) => $job->step('lose', static function () use ($job): void {
-            pogo_queue_postpone('default', (fn () => $this->lease->id())->call($job->job), 3600);
+            pogo_queue_postpone('default', (fn () => $this->hold->lease()->id)->call($job->job), 3600);
             try {
                 dispatch(new UniqueStep('child'));
             } finally {

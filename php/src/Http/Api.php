@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Http;
 
+use Pogod\Node\Code;
 use SensitiveParameter;
 use SensitiveParameterValue;
 use ValueError;
@@ -15,14 +16,13 @@ use ValueError;
  */
 final class Api
 {
-    private const UNAVAILABLE = 2;
-    private const TOO_LARGE = 3;
-    private const FAILED = 5;
-
     /** Why the last request failed; null if it did not. */
     public ?string $error = null;
 
     private readonly SensitiveParameterValue $token;
+
+    /** More lines for the head of each request. */
+    private string $headers = '';
 
     /** Pogod\Client describes the parameters. They are checked at each request, so that a mistake is a refusal. */
     public function __construct(
@@ -34,6 +34,15 @@ final class Api
         private readonly float $timeout,
     ) {
         $this->token = new SensitiveParameterValue($token);
+    }
+
+    /** A copy that may read what the application's dashboard may. */
+    public function asReader(): self
+    {
+        $copy = clone $this;
+        $copy->headers = "Pogod-Role: read\r\n";
+
+        return $copy;
     }
 
     /**
@@ -63,17 +72,18 @@ final class Api
     /**
      * Returns what a native function answers for a failure, and keeps its message as the last error.
      *
-     * @return array{ok: false, code: int, message: string}
+     * @return array{ok: false, code: int, message: string, held_back?: true, not_accepted?: true}
      */
     public function failure(Refused|Unsent|Lost $e): array
     {
         $code = match ($e::class) {
             Refused::class => $e->getCode(),
-            Unsent::class => $e->getCode() === 413 ? self::TOO_LARGE : self::UNAVAILABLE,
-            Lost::class => self::FAILED,
+            Unsent::class => $e->getCode() === 413 ? Code::TOO_LARGE : Code::UNAVAILABLE,
+            Lost::class => Code::FAILED,
         };
 
-        return ['ok' => false, 'code' => $code, 'message' => $this->error ??= $e->getMessage()];
+        return ['ok' => false, 'code' => $code, 'message' => $this->error ??= $e->getMessage()]
+            + ($e instanceof Refused ? $e->marks() : []);
     }
 
     /** @throws Unsent */
@@ -100,7 +110,7 @@ final class Api
         string $headers = '',
         int $atLeast = 0,
     ): array {
-        $request = "$method $address->prefix$target HTTP/1.1\r\n$headers"
+        $request = "$method $address->prefix$target HTTP/1.1\r\n$this->headers$headers"
             . "Host: $address->host\r\nConnection: close\r\nAccept-Encoding: identity\r\n{$this->authorization()}"
             . "Content-Type: application/json\r\nContent-Length: " . strlen($body) . "\r\n\r\n$body";
 
@@ -161,10 +171,11 @@ final class Api
 
         if ($detail !== null && is_int($answer['code'] ?? null) && is_string($answer['message'] ?? null)) {
             [$index, $heldBack] = [(int) ($answer['index'] ?? 0), isset($answer['held_back'])];
+            $notAccepted = isset($answer['not_accepted']);
 
             throw $answer['code'] < 0
                 ? new ValueError($answer['message'])
-                : new Refused($answer['message'], $answer['code'], $status, $index, $heldBack);
+                : new Refused($answer['message'], $answer['code'], $status, $index, $heldBack, $notAccepted);
         }
 
         // A proxy also says 502, 503 or 504 if it has passed the request on, and got no answer.

@@ -48,9 +48,7 @@ final class Documents
         try {
             return $this->api->document('POST', $path, 'code', self::body($arguments), 0);
         } catch (Refused | Unsent | Lost $e) {
-            $heldBack = $e instanceof Refused && $e->heldBack ? ['held_back' => true] : [];
-
-            return json_encode($this->api->failure($e) + $heldBack, self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
+            return json_encode($this->api->failure($e), self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
         }
     }
 

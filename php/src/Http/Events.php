@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Http;
 
+use Pogod\Node\HubCode;
 use TypeError;
 use ValueError;
 
@@ -14,11 +15,6 @@ use ValueError;
  */
 final class Events
 {
-    private const PUBLISHED = 0;
-    private const NO_APP = 1;
-    private const TOO_LARGE = 4;
-    private const FAILED = 6;
-
     // Longer arguments are cut. Each is still more than any node accepts, so it refuses them in its own order.
     private const MOST_NAME = 64 << 10;
     private const MOST_DATA = 9 << 20;
@@ -33,7 +29,7 @@ final class Events
         if ($app === '') {
             $this->api->error = 'the id of the app is empty';
 
-            return self::NO_APP;
+            return HubCode::NO_APP;
         }
 
         $body = json_encode([
@@ -48,10 +44,10 @@ final class Events
         } catch (Refused $e) {
             return $e->getCode();
         } catch (Unsent | Lost $e) {
-            return $e->getCode() === 413 ? self::TOO_LARGE : self::FAILED;
+            return $e->getCode() === 413 ? HubCode::TOO_LARGE : HubCode::UNAVAILABLE;
         }
 
-        return self::PUBLISHED;
+        return HubCode::PUBLISHED;
     }
 
     private static function check(array $channels, array $options): void

@@ -6,6 +6,7 @@ namespace Pogod\Http;
 
 use Closure;
 use JsonException;
+use Pogod\Node\Code;
 use TypeError;
 use ValueError;
 
@@ -16,10 +17,6 @@ use ValueError;
  */
 final class Queues
 {
-    private const ACCEPTED = 1;
-    private const FAILED = 5;
-    private const UNKNOWN_QUEUE = 6;
-
     /** No job has this id. */
     private const NO_JOB = '0-0';
 
@@ -61,7 +58,7 @@ final class Queues
                 $step = "push.$e->index";
 
                 return ['ok' => false, 'code' => $e->getCode(), 'step' => $step, 'message' => $e->getMessage()]
-                    + ($e->heldBack ? ['held_back' => true] : []);
+                    + $e->marks();
             }
 
             return self::only($pushed, 'ids', 'duplicate');
@@ -136,7 +133,7 @@ final class Queues
             try {
                 return self::only($this->api->request('DELETE', $path, 'count'), 'count');
             } catch (Refused $e) {
-                $e->status === 404 && $e->getCode() === self::FAILED || throw $e;
+                $e->status === 404 && $e->getCode() === Code::FAILED || throw $e;
                 $this->api->error = null;
 
                 return ['count' => 0];
@@ -149,7 +146,7 @@ final class Queues
         if ($queue === '' || $id === '') {
             $this->api->error = 'the queue and the id must not be empty';
 
-            return self::FAILED;
+            return Code::FAILED;
         }
         $call = fn () => $this->api->request('DELETE', self::path($queue, 'jobs/' . self::id($id)), 'count');
 
@@ -205,7 +202,7 @@ final class Queues
             $body = self::body($members, [$value], fn (array $encoded) => ['value' => $encoded[0]]);
             $sent = $this->api->request('POST', self::path($queue, 'signals'), 'woken', $body);
 
-            return ['code' => self::ACCEPTED]
+            return ['code' => Code::ACCEPTED]
                 + self::only($sent, 'id', 'woken')
                 + array_filter(self::only($sent, 'duplicate'));
         }, marks: [404 => 'gone']);
@@ -220,11 +217,10 @@ final class Queues
     {
         $this->api->error = null;
         try {
-            $answer = array_replace(['ok' => true], $call()) + ['code' => self::ACCEPTED];
+            $answer = array_replace(['ok' => true], $call()) + ['code' => Code::ACCEPTED];
         } catch (Refused | Unsent | Lost $e) {
             $answer = $this->api->failure($e) + $ifNotOk;
-            $answer += $e instanceof Refused && $e->heldBack ? ['held_back' => true] : [];
-            if ($e instanceof Refused && $e->getCode() === self::FAILED && isset($marks[$e->status])) {
+            if ($e instanceof Refused && $e->getCode() === Code::FAILED && isset($marks[$e->status])) {
                 $answer[$marks[$e->status]] = true;
             }
         }
@@ -278,7 +274,7 @@ final class Queues
 
         return $rule === null
             ? 'queues/' . Api::segment($queue) . "/$rest"
-            : throw new Refused("the queue's name is invalid: it $rule", self::UNKNOWN_QUEUE);
+            : throw new Refused("the queue's name is invalid: it $rule", Code::UNKNOWN_QUEUE);
     }
 
     /** Anything but an id could name another route. */

@@ -14,8 +14,9 @@ use RuntimeException;
 final class Refused extends RuntimeException
 {
     /**
-     * @param int  $index    of the payload to blame
-     * @param bool $heldBack the feature level is too low
+     * @param int  $index       of the payload to blame
+     * @param bool $heldBack    the feature level is too low
+     * @param bool $notAccepted the change has certainly not happened
      */
     public function __construct(
         string $message,
@@ -23,7 +24,14 @@ final class Refused extends RuntimeException
         public readonly int $status = 400,
         public readonly int $index = 0,
         public readonly bool $heldBack = false,
+        private readonly bool $notAccepted = false,
     ) {
         parent::__construct($message, $code);
+    }
+
+    /** @return array<string, true> the further members of the native function's answer */
+    public function marks(): array
+    {
+        return array_filter(['held_back' => $this->heldBack, 'not_accepted' => $this->notAccepted]);
     }
 }

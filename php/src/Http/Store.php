@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Http;
 
+use Pogod\Node\Code;
 use ValueError;
 
 /**
@@ -13,10 +14,6 @@ use ValueError;
  */
 final class Store
 {
-    private const TOO_LARGE = 3;
-    private const FAILED = 5;
-    private const UNMET = 7;
-
     private const MOST_SECONDS = 10 * 365 * 86400;
     private const MOST_WAIT = 86400;
 
@@ -58,7 +55,7 @@ final class Store
             $wait = min($left, self::WAIT_OF_REQUEST);
             $answer = $this->call('POST', 'locks/acquire', $members + ['wait' => $wait], $wait);
             $left = min($left - $wait, $end - hrtime(true) / 1e9);
-        } while ($left > 0 && json_decode($answer)->code === self::UNMET);
+        } while ($left > 0 && json_decode($answer)->code === Code::UNMET);
 
         return $answer;
     }
@@ -115,13 +112,13 @@ final class Store
             $bytes = strlen($text);
 
             if ($bytes === 0 && !$mayBeEmpty) {
-                throw new Refused("invalid: the $what is empty", self::FAILED);
+                throw new Refused("invalid: the $what is empty", Code::FAILED);
             }
             if ($bytes > $most) {
-                throw new Refused("too long: the $what has $bytes bytes, and may have $most", self::TOO_LARGE);
+                throw new Refused("too long: the $what has $bytes bytes, and may have $most", Code::TOO_LARGE);
             }
             if (preg_match('//u', $text) !== 1) {
-                throw new Refused("invalid: the $what is not UTF-8: base64-encode it", self::FAILED);
+                throw new Refused("invalid: the $what is not UTF-8: base64-encode it", Code::FAILED);
             }
         }
     }

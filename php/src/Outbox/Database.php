@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Outbox;
 
+use PDO;
+
 /**
  * The application's own connection to SQLite, MySQL, MariaDB or PostgreSQL.
  *
@@ -25,6 +27,9 @@ interface Database
 
     /** True also for MariaDB. */
     public function isMySql(): bool;
+
+    /** That of the primary. Null if the connection is not open, or is not made with PDO. */
+    public function pdo(): ?PDO;
 
     /** It must not open a connection to find that out. */
     public function inTransaction(): bool;

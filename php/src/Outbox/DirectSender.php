@@ -4,7 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Outbox;
 
-use Pogod\Pushes\Answer;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
 use Pogod\Pushes\Push;
 use Pogod\Pushes\Sender;
 use Throwable;
@@ -65,7 +66,7 @@ final class DirectSender implements Sender
 
             $repeats = $decided === [] ? $repeats + 1 : 0;
             foreach (array_diff_key($answers, $decided) as $answer) {
-                if ($answer->code !== Answer::LOOK_AGAIN || $repeats > self::MOST_REPEATS) {
+                if ($answer->code !== Code::UNMET || $repeats > self::MOST_REPEATS) {
                     throw new NodeAway($answer->message, $answer->code);
                 }
             }
@@ -80,7 +81,7 @@ final class DirectSender implements Sender
      */
     private function store(array $pushes, NodeAway $away): array
     {
-        $faults = array_filter(array_map(Table::faultOf(...), $pushes));
+        $faults = array_filter(array_map((new Table($this->database))->faultOf(...), $pushes));
         $storable = array_diff_key($pushes, $faults);
 
         return $faults + array_fill_keys(array_keys($storable), $this->insert($storable, $away));
@@ -91,7 +92,7 @@ final class DirectSender implements Sender
     {
         // These pushes were held from before the transaction, so its rollback must not take them along.
         if ($this->database->inTransaction()) {
-            return new Answer(Answer::FAILED, "$away->why, and the outbox is within another transaction");
+            return new Answer(Code::FAILED, "$away->why, and the outbox is within another transaction");
         }
 
         try {
@@ -99,7 +100,7 @@ final class DirectSender implements Sender
         } catch (Throwable $e) {
             $this->complaints->add($e);
 
-            return new Answer(Answer::FAILED, "$away->why, and the outbox's table cannot be written: " . $e::class);
+            return new Answer(Code::FAILED, "$away->why, and the outbox's table cannot be written: " . $e::class);
         }
         $this->complaints->add($away);
 

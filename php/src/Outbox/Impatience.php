@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Outbox;
 
 use Closure;
-use Pogod\Pushes\Answer;
+use Pogod\Node\Answer;
 
 /**
  * Spares the application a node that takes long to fail, such as one without a quorum. Its rows are safe without it.
@@ -43,8 +43,8 @@ final class Impatience
             return $json;
         }
 
-        $said = json_decode($json, true, flags: JSON_THROW_ON_ERROR);
-        if (!isset($said['results']) && !Answer::of($said)->isDecided()) {
+        $answer = Answer::decode($json);
+        if (!$answer->says('results') && !$answer->isDecided()) {
             $this->failure = $json;
             $this->rest->begin(3 * $took);
         }

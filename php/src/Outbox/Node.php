@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Outbox;
 
 use Closure;
-use Pogod\Pushes\Answer;
+use Pogod\Node\Answer;
 use Pogod\Pushes\Portion;
 use Pogod\Pushes\Push;
 
@@ -90,10 +90,9 @@ final class Node
      */
     private function expect(string $call, array $arguments): array
     {
-        $json = $this->call($call, ['outbox' => $this->name()] + $arguments);
-        $said = json_decode($json, true, flags: JSON_THROW_ON_ERROR);
+        $answer = Answer::decode($this->call($call, ['outbox' => $this->name()] + $arguments));
 
-        return $said['ok'] ? $said : throw new NodeAway($said['message'], $said['code']);
+        return $answer->isAccepted() ? $answer->fields : throw new NodeAway($answer->message, $answer->code);
     }
 
     /** @param array<string, mixed> $arguments */

@@ -5,9 +5,11 @@ declare(strict_types=1);
 namespace Pogod\Outbox;
 
 use Closure;
+use InvalidArgumentException;
 use Pogod\Client;
-use Pogod\Pushes\Answer;
+use Pogod\Node\Answer;
 use Pogod\Pushes\Block;
+use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Portion;
 use Pogod\Pushes\Push;
 use Throwable;
@@ -41,6 +43,35 @@ final class Outbox
     }
 
     /**
+     * Deletes rows, so that their jobs never run.
+     *
+     * @param array<self>  $outboxes
+     * @param list<string> $ids      as an operator has typed them
+     *
+     * @return list<string> the ids
+     *
+     * @throws InvalidArgumentException if an id is wrong; nothing is deleted then
+     */
+    public static function deleteRows(array $outboxes, array $ids): array
+    {
+        $ids = array_values(array_unique(array_map(trim(...), $ids)));
+        $wellFormed = array_values(preg_grep('/^[\d-]+$/D', $ids));
+        $found = array_map(static fn (self $one): array => $one->table->rows($wellFormed), $outboxes);
+
+        $missing = implode(', ', array_diff($ids, array_column(array_merge(...array_values($found)), 'key')));
+        if ($missing !== '') {
+            throw new InvalidArgumentException("No row has the id $missing. Nothing was deleted.");
+        }
+
+        foreach ($found as $i => $rows) {
+            $outboxes[$i]->table->delete(array_column($rows, 'key'));
+            array_map(Dropped::asDeletedRow(...), array_filter(array_column($rows, 'push')));
+        }
+
+        return $ids;
+    }
+
+    /**
      * Makes a push in the way that fits: as a row of the open transaction, with the open Block, or at once. The answer
      * has no id unless the job exists. A push that a step is to keep must not come here.
      *
@@ -57,7 +88,7 @@ final class Outbox
             return Answer::later();
         }
 
-        return $this->direct->send([$push])[0];
+        return $this->direct->send([$push->succeeding()])[0];
     }
 
     /**
@@ -70,6 +101,7 @@ final class Outbox
      */
     public function write(array $pushes): Answer
     {
+        $pushes = array_map(static fn (Push $push): Push => $push->succeeding(), $pushes);
         $refusal = $this->refusalOf($pushes);
         if ($refusal) {
             return $refusal;
@@ -116,8 +148,9 @@ final class Outbox
     {
         for ($checked = 0; $checked < count($pushes);) {
             foreach ($this->node->check(array_slice($pushes, $checked, Portion::MOST_JOBS)) as $answer) {
-                $refusal = $answer->isDecided() ? $answer : Table::faultOf($pushes[$checked]);
-                if ($refusal && !$refusal->isAccepted()) {
+                $isRefused = $answer->isDecided() && !$answer->isAccepted();
+                $refusal = $isRefused ? $answer : $this->table->faultOf($pushes[$checked]);
+                if ($refusal) {
                     return $refusal;
                 }
                 $checked++;

@@ -4,7 +4,9 @@ declare(strict_types=1);
 
 namespace Pogod\Outbox;
 
-use Pogod\Pushes\Answer;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
+use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Push;
 
 /**
@@ -61,7 +63,7 @@ final class Relay
 
         $this->repeats = $isDecided || $this->cursor !== $before ? 0 : $this->repeats + 1;
         if ($this->repeats > self::MOST_REPEATS) {
-            throw new NodeAway('the node asks for the same rows again and again', Answer::LOOK_AGAIN);
+            throw new NodeAway('the node asks for the same rows again and again', Code::UNMET);
         }
 
         return $more || !$isDecided || count($answers) < count($rows);
@@ -115,12 +117,17 @@ final class Relay
     private function record(array $rows, array $answers): bool
     {
         $pushed = array_filter($rows, static fn (int $i): bool => $answers[$i]->isAccepted(), ARRAY_FILTER_USE_KEY);
+        foreach ($pushed as $i => $row) {
+            if ($answers[$i]->isDuplicate) { // before its row goes, so that a crash cannot hide it
+                Dropped::asDuplicate($row->push, $answers[$i]->id);
+            }
+        }
         $this->table->delete(array_column($pushed, 'key'));
 
         $isDecided = true;
         foreach ($rows as $i => $row) {
             $answer = $answers[$i];
-            if (!$answer->isDecided() && $answer->code !== Answer::LOOK_AGAIN) {
+            if (!$answer->isDecided() && $answer->code !== Code::UNMET) {
                 throw new NodeAway($answer->message, $answer->code);
             }
 

@@ -67,11 +67,6 @@ final class Row
     /** The push as it is to be made at a time: a delay counts from the dispatch. */
     public function pushAt(int $now): Push
     {
-        $options = $this->push->options;
-        if (is_int($options['delay'] ?? null) || is_float($options['delay'] ?? null)) {
-            $options['delay'] = max(0, $options['delay'] - max(0, $now - $this->createdAt) / 1000);
-        }
-
-        return new Push($this->push->queue, $this->push->payload, $options);
+        return $this->push->after(($now - $this->createdAt) / 1000);
     }
 }

@@ -84,7 +84,9 @@ final class Sweeper
 
         $isLeased = false;
         try {
-            $isLeased = !$this->database->inTransaction() && $this->lease();
+            // The framework may not know of a transaction, whose rows this connection would read.
+            $isOpen = $this->database->inTransaction() || $this->database->pdo()?->inTransaction();
+            $isLeased = !$isOpen && $this->lease();
 
             return $isLeased && $this->work($pass);
         } catch (Throwable $e) {

@@ -4,7 +4,11 @@ declare(strict_types=1);
 
 namespace Pogod\Outbox;
 
-use Pogod\Pushes\Answer;
+use Exception;
+use JsonException;
+use PDO;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
 use Pogod\Pushes\Portion;
 use Pogod\Pushes\Push;
 
@@ -30,24 +34,33 @@ final class Table
 
     private const KEYS_IN_STATEMENT = 500;
     private const ROWS_IN_INSERT = 100;
-    private const BYTES_IN_INSERT = 512 << 10;
     private const LONGEST_PAYLOAD = 15 << 20;
     private const LONGEST_REFUSAL = 1000;
+
+    /** Of the pushes in one statement. Even quoted, they fit a max_allowed_packet of 1 MiB. A longer one goes alone. */
+    private const BYTES_IN_INSERT = 480 << 10;
+
+    /** The bytes of a statement beside its one push, at most. */
+    private const AROUND_PUSH = 1024;
 
     public function __construct(private readonly Database $database)
     {
     }
 
-    /** Why no node would take a push, whatever its queues are. Null if one might. */
-    public static function faultOf(Push $push): ?Answer
+    /** Why a push can be no row, or why no node would take it. Null if it may be written. */
+    public function faultOf(Push $push): ?Answer
     {
         if (strlen($push->payload) > self::LONGEST_PAYLOAD) {
-            return new Answer(Answer::TOO_LARGE, 'the payload is over 15 MiB');
+            return new Answer(Code::TOO_LARGE, 'the payload is over 15 MiB');
         }
 
-        return json_encode($push->entry()) === false
-            ? Answer::invalid('the payload is not UTF-8, or an option cannot be sent as JSON')
-            : null;
+        try {
+            $json = self::encode($push);
+        } catch (JsonException) {
+            return Answer::invalid('the payload is not UTF-8, or an option cannot be sent as JSON');
+        }
+
+        return strlen($json) > self::BYTES_IN_INSERT ? $this->faultOfSize($json) : null;
     }
 
     /** @param array<string, Push> $pushes by their keys */
@@ -57,15 +70,16 @@ final class Table
         $rows = [];
         $bytes = 0;
         foreach ($pushes as $key => $push) {
-            $json = json_encode($push->entry(), JSON_UNESCAPED_SLASHES | JSON_THROW_ON_ERROR);
-            $rows[] = [$key, Row::hashOf($push->queue), $json, strlen($json), $now];
-            $bytes += strlen($json);
-
-            if (count($rows) === self::ROWS_IN_INSERT || $bytes >= self::BYTES_IN_INSERT) {
+            $json = self::encode($push);
+            $isFull = count($rows) === self::ROWS_IN_INSERT || $bytes + strlen($json) > self::BYTES_IN_INSERT;
+            if ($isFull && $rows !== []) {
                 $this->insertRows($rows);
                 $rows = [];
                 $bytes = 0;
             }
+
+            $rows[] = [$key, Row::hashOf($push->queue), $json, strlen($json), $now];
+            $bytes += strlen($json);
         }
 
         if ($rows !== []) {
@@ -115,6 +129,16 @@ final class Table
         return array_column($this->selectByKeys('id', $keys), 'id');
     }
 
+    /**
+     * @param list<string> $keys
+     *
+     * @return list<Row> those that exist
+     */
+    public function rows(array $keys): array
+    {
+        return array_map(Row::of(...), $this->selectByKeys('id, push, created_at, retry_at, refusal', $keys));
+    }
+
     /** @param list<string> $keys */
     public function delete(array $keys): void
     {
@@ -155,6 +179,32 @@ final class Table
         ));
     }
 
+    /** @throws JsonException */
+    private static function encode(Push $push): string
+    {
+        return json_encode($push->entry(), JSON_UNESCAPED_SLASHES | JSON_THROW_ON_ERROR);
+    }
+
+    /** MySQL closes the connection at a statement that is too long, and the transaction is gone with it. */
+    private function faultOfSize(string $json): ?Answer
+    {
+        try {
+            $limit = $this->database->isMySql()
+                ? $this->database->select('SELECT @@max_allowed_packet AS bytes', [])[0]['bytes']
+                : INF;
+        } catch (Exception $e) {
+            return new Answer(Code::FAILED, "the outbox's database cannot be read: " . $e::class);
+        }
+
+        $pdo = $this->database->pdo();
+        $isQuoted = $limit !== INF && $pdo?->getAttribute(PDO::ATTR_EMULATE_PREPARES);
+        $bytes = strlen($isQuoted ? $pdo->quote($json) : $json) + self::AROUND_PUSH;
+
+        return $bytes > $limit
+            ? new Answer(Code::TOO_LARGE, "its row needs $bytes bytes, and the database's max_allowed_packet is $limit")
+            : null;
+    }
+
     /**
      * For a list of keys, InnoDB also locks rows beside them, and waits for the transactions that have written those.
      * A join locks only the rows that it finds. ASCII compares with a column of any collation.
@@ -179,11 +229,13 @@ final class Table
     /** @param non-empty-list<list<int|string>> $rows */
     private function insertRows(array $rows): void
     {
+        $lastId = new LastInsertId($this->database);
         $this->database->execute(
             "INSERT INTO {$this->database->table()} (id, queue_hash, push, bytes, created_at) VALUES "
                 . implode(', ', array_map(Span::marks(...), $rows)),
             array_merge(...$rows),
         );
+        $lastId->restore();
     }
 
     /**

@@ -6,6 +6,9 @@ namespace Pogod\Pushes;
 
 use Fiber;
 use Pogod\FailedPush;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
+use Pogod\Node\Collector;
 use Pogod\PushesFailed;
 use Throwable;
 use WeakReference;
@@ -27,7 +30,7 @@ final class Block
     private readonly int|false $pid;
     private bool $holds = true;
 
-    /** @var list<array{Sender, non-empty-list<Push>}> the pushes that wait, in runs of one sender */
+    /** @var list<array{Sender, list<Push>, list<int>}> the pushes that wait and since when, in runs of one sender */
     private array $runs = [];
 
     private int $heldJobs = 0;
@@ -85,12 +88,7 @@ final class Block
     /** Whether hold() may be called. A step holds its pushes itself, and keeps them with its result. */
     public static function isOpen(): bool
     {
-        return self::current()?->holds && !self::isInStep();
-    }
-
-    public static function isInStep(): bool
-    {
-        return function_exists('pogo_queue_collecting') && \pogo_queue_collecting();
+        return self::current()?->holds && !Collector::isActive();
     }
 
     public static function hold(Sender $sender, Push $push): void
@@ -98,12 +96,12 @@ final class Block
         $block = self::current();
         $block->outer?->sendWithOuter();
 
-        $last = count($block->runs) - 1;
-        if ($last >= 0 && $block->runs[$last][0] === $sender) {
-            $block->runs[$last][1][] = $push;
-        } else {
-            $block->runs[] = [$sender, [$push]];
+        if ($block->runs === [] || end($block->runs)[0] !== $sender) {
+            $block->runs[] = [$sender, [], []];
         }
+        $last = array_key_last($block->runs);
+        $block->runs[$last][1][] = $push->succeeding();
+        $block->runs[$last][2][] = hrtime(true);
 
         $block->heldJobs++;
         $block->heldBytes += strlen($push->payload);
@@ -116,24 +114,6 @@ final class Block
     public static function flush(): void
     {
         self::current()?->sendWithOuter();
-    }
-
-    /**
-     * Calls `$work`, whose pushes go at once, after those that are held. It is for a caller that needs their answers.
-     *
-     * @template T
-     *
-     * @param callable(): T $work
-     *
-     * @return T
-     */
-    public static function bypass(callable $work): mixed
-    {
-        return !self::isOpen() ? $work() : self::run(static function () use ($work): mixed {
-            self::stopHolding();
-
-            return $work();
-        });
     }
 
     /** Sends what is held, and holds nothing more. It is for a script that may be killed before its block ends. */
@@ -230,7 +210,7 @@ final class Block
             }
         } finally {
             // The handler of a signal may throw anywhere. Whoever catches that does not know of the held pushes.
-            $unknown = new Answer(Answer::FAILED, 'an exception came while it was sent: the outcome is unknown');
+            $unknown = new Answer(Code::FAILED, 'an exception came while it was sent: the outcome is unknown');
             foreach ($runs as $i => [, $pushes]) {
                 array_map($this->take(...), $pushes, $answers[$i] ?? array_fill(0, count($pushes), $unknown));
             }
@@ -241,14 +221,16 @@ final class Block
      * A step that has begun meanwhile must not get these pushes.
      *
      * @param non-empty-list<Push> $pushes
+     * @param non-empty-list<int>  $heldSince
      *
      * @return non-empty-list<Answer>
      */
-    private static function sendRun(Sender $sender, array $pushes): array
+    private static function sendRun(Sender $sender, array $pushes, array $heldSince): array
     {
-        $send = static fn (): array => $sender->send($pushes);
+        $now = hrtime(true);
+        $due = static fn (Push $push, int $since): Push => $push->after(($now - $since) / 1e9);
 
-        return self::isInStep() ? \pogo_queue_uncollected($send) : $send();
+        return Collector::bypass(static fn (): array => $sender->send(array_map($due, $pushes, $heldSince)));
     }
 
     private function take(Push $push, Answer $answer): void
@@ -267,6 +249,10 @@ final class Block
             }
         }
         $this->sent++;
+
+        if ($answer->isDuplicate) {
+            Dropped::asDuplicate($push, $answer->id);
+        }
 
         try {
             $push->then?->__invoke($answer);

@@ -5,7 +5,10 @@ declare(strict_types=1);
 namespace Pogod\Pushes;
 
 use Closure;
-use ValueError;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
+use Pogod\Node\Collector;
+use Pogod\Node\Node;
 
 /**
  * Sends pushes straight to the node, in few commits.
@@ -14,6 +17,9 @@ use ValueError;
  */
 final class NodeSender implements Sender
 {
+    /** @var array{Node, self}|null */
+    private static ?array $last = null;
+
     /**
      * @param Closure(list<array<string, mixed>>): string $pushEach stands for pogo_queue_push_each
      * @param Closure(Push): string                       $pushOne  stands for pogo_queue_push_with
@@ -22,13 +28,41 @@ final class NodeSender implements Sender
     {
     }
 
+    /** Pushes that follow each other share a commit only if they have the same sender. */
+    public static function of(Node $node): self
+    {
+        if (self::$last === null || !self::$last[0]->isSameAs($node)) {
+            self::$last = [$node, new self(
+                static fn (array $entries): string => $node->call('queue_push_each', $entries),
+                static fn (Push $push): string => $node->push($push->queue, $push->payload, $push->options),
+            )];
+        }
+
+        return self::$last[1];
+    }
+
+    /**
+     * Pushes one job past together(), after those that it holds, and answers as pogo_queue_push_with.
+     *
+     * @param array<string, mixed> $options
+     */
+    public static function pushNow(Node $node, string $queue, string $payload, array $options): string
+    {
+        if (!Collector::isActive()) {
+            Block::flush();
+            $options = Succession::complete($queue, $options);
+        }
+
+        return $node->push($queue, $payload, $options);
+    }
+
     public function send(array $pushes): array
     {
         $answers = [];
         while (count($answers) < count($pushes)) {
             $rest = array_slice($pushes, count($answers));
             $some = @Portion::send($rest, $this->pushEach); // an older node warns
-            if ($some[0]->code === Answer::UNAVAILABLE) {
+            if ($some[0]->code === Code::UNAVAILABLE) {
                 return [...$answers, ...$this->sendOneByOne($rest)];
             }
             array_push($answers, ...$some);
@@ -49,7 +83,7 @@ final class NodeSender implements Sender
         $answers = [];
         $last = null;
         foreach ($pushes as $push) {
-            $last = $last?->code === Answer::UNAVAILABLE ? $last : $this->sendOne($push);
+            $last = $last?->code === Code::UNAVAILABLE ? $last : $this->sendOne($push);
             $answers[] = $last;
         }
 
@@ -58,10 +92,6 @@ final class NodeSender implements Sender
 
     private function sendOne(Push $push): Answer
     {
-        try {
-            return Answer::of(json_decode(($this->pushOne)($push), true, flags: JSON_THROW_ON_ERROR));
-        } catch (ValueError $e) {
-            return Answer::invalid($e->getMessage());
-        }
+        return Answer::to(fn (): string => ($this->pushOne)($push));
     }
 }

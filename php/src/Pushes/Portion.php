@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Pushes;
 
 use Closure;
-use ValueError;
+use Pogod\Node\Answer;
 
 /**
  * As many pushes as one call takes.
@@ -33,32 +33,16 @@ final class Portion
     {
         $entries = self::entries($pushes);
         while (true) {
-            $said = self::ask($call, $entries);
-            if (isset($said['results'])) {
-                return array_map(Answer::of(...), $said['results']);
+            $answer = Answer::to(static fn (): string => $call($entries));
+            if ($answer->says('results')) {
+                return $answer->results();
             }
-
-            $answer = Answer::of($said);
             if (!$answer->blamesPush() || count($entries) === 1) {
                 return array_fill(0, count($entries), $answer);
             }
 
             // One of them is not UTF-8, or they are too large as JSON or for a proxy. Nothing was pushed.
             $entries = array_slice($entries, 0, intdiv(count($entries), 2));
-        }
-    }
-
-    /**
-     * @param non-empty-list<array<string, mixed>> $entries
-     *
-     * @return array<string, mixed>
-     */
-    private static function ask(Closure $call, array $entries): array
-    {
-        try {
-            return json_decode($call($entries), true, flags: JSON_THROW_ON_ERROR);
-        } catch (ValueError $e) {
-            return ['code' => Answer::FAILED, 'message' => $e->getMessage(), 'invalid' => true];
         }
     }
 

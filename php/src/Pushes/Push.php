@@ -5,6 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Pushes;
 
 use Closure;
+use Pogod\Node\Answer;
+use Pogod\Node\Delay;
 
 /**
  * The arguments of a push that is not made at once.
@@ -25,6 +27,18 @@ final class Push
     ) {
     }
 
+    /** The same push when it has waited for so many seconds. */
+    public function after(float $seconds): self
+    {
+        return $this->with(Delay::shorten($this->options, $seconds));
+    }
+
+    /** The same push, which takes its key over if it is the successor of the running job. */
+    public function succeeding(): self
+    {
+        return $this->with(Succession::complete($this->queue, $this->options));
+    }
+
     /** @return array{queue: string, payload: string, options: array<string, mixed>} as pogo_queue_push_each takes it */
     public function entry(): array
     {
@@ -37,5 +51,11 @@ final class Push
         $name = $this->options['name'] ?? null;
 
         return (is_string($name) ? $name : 'a job') . " to \"$this->queue\"";
+    }
+
+    /** @param array<string, mixed> $options */
+    private function with(array $options): self
+    {
+        return $options === $this->options ? $this : new self($this->queue, $this->payload, $options, $this->then);
     }
 }

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Pushes;
 
+use Pogod\Node\Answer;
+
 /**
  * Makes the pushes that a Block has held.
  *

@@ -133,6 +133,15 @@ final class Fake implements Journal
         return $this->signals[$name] ?? null;
     }
 
+    /** @internal */
+    public function hasEnded(string $kind, string $name): bool
+    {
+        return match ($kind) {
+            'step' => isset($this->results[$name]),
+            default => false, // a test that skips ahead must learn of a transaction too
+        };
+    }
+
     private function stopUnlessSkipped(string $name, ?float $seconds): void
     {
         if (isset($this->skipped[$name])) {

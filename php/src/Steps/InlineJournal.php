@@ -11,9 +11,12 @@ namespace Pogod\Steps;
  */
 final class InlineJournal implements Journal
 {
+    /** @var array<string, string> */
+    private array $results = [];
+
     public function step(string $name, callable $work): string
     {
-        return $work();
+        return $this->results[$name] = $work();
     }
 
     public function sleep(string $name, float $seconds): void
@@ -30,5 +33,15 @@ final class InlineJournal implements Journal
         }
 
         return null;
+    }
+
+    public function hasEnded(string $kind, string $name): bool
+    {
+        return false;
+    }
+
+    public function results(): array
+    {
+        return array_map(Value::decode(...), $this->results);
     }
 }

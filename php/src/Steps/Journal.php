@@ -23,4 +23,10 @@ interface Journal
 
     /** Returns only if the wait is over: with the value of the signal, or null after the time-out. */
     public function waitFor(string $name, ?float $timeout): ?string;
+
+    /** @param 'step'|'sleep'|'signal' $kind */
+    public function hasEnded(string $kind, string $name): bool;
+
+    /** @return array<string, mixed> the decoded results of the finished steps, by their names */
+    public function results(): array;
 }

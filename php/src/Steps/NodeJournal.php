@@ -4,6 +4,13 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
+use Closure;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
+use Pogod\Node\Collector;
+use Pogod\Node\Lease;
+use Pogod\Pushes\Dropped;
+use Pogod\Pushes\Push;
 use Throwable;
 
 /**
@@ -13,37 +20,27 @@ use Throwable;
  */
 final class NodeJournal implements Journal
 {
-    private const UNAVAILABLE = 2;
-    private const TOO_LARGE = 3;
-    private const FAILED = 5;
+    private readonly Kept $kept;
 
-    /** Seconds for which a call is repeated while the cluster does not answer. Work that is done is worth that wait. */
-    private const PATIENCE = 60;
-
-    /** @var array<string, ?string>|null the results of what has ended, by kind and name; null: not read yet */
-    private ?array $ended = null;
-
-    /** How many more steps the job may keep, as far as this attempt knows. */
-    private int $room = 0;
-
-    public function __construct(private readonly string $queue, private readonly string $delivery)
+    public function __construct(private readonly Lease $lease)
     {
+        $this->kept = new Kept($lease->steps(...));
     }
 
     public function step(string $name, callable $work): string
     {
         // Whatever would refuse the step is found out before its work is done.
         $what = "step \"$name\"";
-        if ($this->hasEnded('step', $name)) {
-            return $this->ended["step $name"];
+        if ($this->kept->has('step', $name)) {
+            return $this->kept->result('step', $name);
         }
-        if ($this->room <= 0) {
-            throw new StepException("$what: a job keeps at most 1,000 steps, sleeps and signals", self::TOO_LARGE);
+        if (!$this->kept->hasRoom()) {
+            throw new StepException("$what: a job keeps at most 1,000 steps, sleeps and signals", Code::TOO_LARGE);
         }
 
         $result = '';
         try {
-            $pushes = \pogo_queue_collect(static function () use ($work, &$result): void {
+            $collector = Collector::of(static function () use ($work, &$result): void {
                 $result = $work();
             });
         } catch (Throwable $e) {
@@ -52,123 +49,64 @@ final class NodeJournal implements Journal
             throw $e;
         }
 
-        $answer = self::ask(fn () => \pogo_queue_step($this->queue, $this->delivery, $name, $result, $pushes));
-        self::expect($what, $answer);
-        $this->room--;
+        $answer = Call::patiently(fn (): Answer => $this->lease->keepStep($name, $result, $collector->pushes()));
+        $this->kept->add($name, Call::expect($what, $answer)['result']);
+        $this->tellOfDuplicates($name, $collector->keyed());
 
-        return $answer['result'];
+        return $this->kept->result('step', $name);
     }
 
     public function sleep(string $name, float $seconds): void
     {
-        if (!$this->hasEnded('sleep', $name)) {
-            $call = fn (): string => \pogo_queue_sleep($this->queue, $this->delivery, $name, $seconds);
-            self::suspend("sleep \"$name\"", $call);
-        }
+        $this->suspend('sleep', $name, fn (): Answer => $this->lease->sleep($name, $seconds));
     }
 
     public function waitFor(string $name, ?float $timeout): ?string
     {
-        if ($this->hasEnded('signal', $name)) {
-            return $this->ended["signal $name"];
-        }
-
-        $call = fn (): string => \pogo_queue_wait_for($this->queue, $this->delivery, $name, $timeout);
-
-        return self::suspend("signal \"$name\"", $call);
+        return $this->suspend('signal', $name, fn (): Answer => $this->lease->waitFor($name, $timeout));
     }
 
-    /**
-     * Whether the job was past a step when this attempt first asked.
-     *
-     * @param 'step'|'sleep'|'signal' $kind
-     */
     public function hasEnded(string $kind, string $name): bool
     {
-        $this->ended ??= $this->read("$kind \"$name\"");
-
-        return array_key_exists("$kind $name", $this->ended);
+        return $this->kept->has($kind, $name);
     }
 
-    /** @return array<string, ?string> */
-    private function read(string $what): array
+    public function results(): array
     {
-        if (!function_exists('pogo_queue_steps')) {
-            throw new StepException("$what: this pogo.so is too old for steps: upgrade it", self::UNAVAILABLE);
-        }
-        $answer = self::ask(fn () => @\pogo_queue_steps($this->queue, $this->delivery)); // an older node warns
-        self::expect($what, $answer);
-
-        $ended = [];
-        foreach ($answer['steps'] as $step) {
-            if ($step['ended_at'] !== null) {
-                $ended["{$step['kind']} {$step['name']}"] = $step['result'];
-            }
-        }
-        $this->room = $answer['max_steps'] - count($answer['steps']);
-
-        return $ended;
+        return $this->kept->results();
     }
 
-    /** @param callable(): string $call */
-    private static function suspend(string $what, callable $call): ?string
+    /** @param array<int, array<string, mixed>> $keyed see Collector */
+    private function tellOfDuplicates(string $name, array $keyed): void
     {
-        $answer = self::ask($call);
-        if (self::isOpen($answer)) { // the node goes on trying, and takes no other outcome of this attempt
-            throw new Suspended("$what: {$answer['message']}", isLost: true);
-        }
+        try {
+            $places = $keyed === [] ? [] : (new Kept($this->lease->steps(...)))->duplicatesOf($name);
+        } catch (StepException | Suspended $e) { // the step is kept all the same
+            error_log("it is not known whether all jobs of a step had their keys: {$e->getMessage()}");
 
-        self::expect($what, $answer);
-        if ($answer['suspended']) {
-            throw new Suspended("$what: the job goes on later");
-        }
-
-        return $answer['result'];
-    }
-
-    /**
-     * Makes a call, and repeats it while that may help.
-     *
-     * @param callable(): string $call
-     *
-     * @return array<string, mixed>
-     */
-    private static function ask(callable $call): array
-    {
-        $end = hrtime(true) + self::PATIENCE * 1e9;
-        while (true) {
-            $answer = json_decode($call(), true, flags: JSON_THROW_ON_ERROR);
-            if (!self::isOpen($answer) || hrtime(true) > $end) {
-                return $answer;
-            }
-            usleep(200_000);
-        }
-    }
-
-    /** @param array<string, mixed> $answer */
-    private static function isOpen(array $answer): bool
-    {
-        return match ($answer['code']) {
-            self::UNAVAILABLE => !str_contains($answer['message'], 'the node is older'),
-            self::FAILED => !isset($answer['not_held']) && !isset($answer['held_back']),
-            default => false,
-        };
-    }
-
-    /** @param array<string, mixed> $answer */
-    private static function expect(string $what, array $answer): void
-    {
-        if ($answer['ok']) {
             return;
         }
 
-        // Most messages of the node name the step already.
-        $message = preg_match('/^(step|sleep|signal) "/', $answer['message'])
-            ? $answer['message']
-            : "$what: {$answer['message']}";
+        foreach (array_intersect_key($keyed, array_flip($places)) as $push) {
+            Dropped::asDuplicate(new Push($push['queue'], $push['payload'], $push['options']));
+        }
+    }
 
-        throw isset($answer['not_held'])
-            ? new Suspended($message, isLost: true)
-            : new StepException($message, $answer['code']);
+    /** @param Closure(): Answer $call */
+    private function suspend(string $kind, string $name, Closure $call): ?string
+    {
+        if ($this->kept->has($kind, $name)) {
+            return $this->kept->result($kind, $name);
+        }
+
+        $what = "$kind \"$name\"";
+        $answer = Call::patiently($call);
+        if ($answer->isWorthRepeating()) { // the node goes on trying, and takes no other outcome of this attempt
+            throw new Suspended("$what: $answer->message", isLost: true);
+        }
+
+        $said = Call::expect($what, $answer);
+
+        return $said['suspended'] ? throw new Suspended("$what: the job goes on later") : $said['result'];
     }
 }

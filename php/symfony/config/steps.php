@@ -10,8 +10,10 @@ use Pogod\Symfony\Signals;
 use Pogod\Symfony\Steps;
 use Pogod\Symfony\Steps\DispatchMiddleware;
 use Pogod\Symfony\Steps\FailedJobs;
+use Pogod\Symfony\Steps\FailureListener;
 use Pogod\Symfony\Steps\JobMiddleware;
 use Pogod\Symfony\Steps\Running;
+use Pogod\Transactions\Connections;
 
 return static function (ContainerConfigurator $container): void {
     $services = $container->services();
@@ -21,7 +23,10 @@ return static function (ContainerConfigurator $container): void {
     $services->set(Signals::class)->public()
         ->args([abstract_arg('the transports'), service(Client::class), service(Running::class)]);
 
-    $services->set(Running::class);
+    $services->set(Running::class)->args([true, service(Connections::class)->nullOnInvalid()]);
+    $services->set(FailureListener::class)
+        ->args([service(Running::class), param('kernel.project_dir')])
+        ->tag('kernel.event_subscriber');
     $services->set(DispatchMiddleware::class)->args([service(Running::class)]);
     $services->set(JobMiddleware::class)->args([service(Deliveries::class), service(FailedJobs::class)]);
 

@@ -5,12 +5,15 @@ declare(strict_types=1);
 namespace Pogod\Symfony;
 
 use Pogod\Client;
+use Pogod\Pushes\Dropped;
+use Pogod\Pushes\Push;
 use Pogod\Symfony\Lock\StoresPass;
 use Pogod\Symfony\Messenger\TransportsPass;
 use Pogod\Symfony\Outbox\OutboxesPass;
 use Pogod\Symfony\RateLimiter\LocksPass;
 use Pogod\Symfony\Steps\BusesPass;
 use Pogod\Symfony\Steps\UnusedPass;
+use Pogod\Symfony\Transactions\ConnectionsPass;
 use Symfony\Component\Config\Definition\Configurator\DefinitionConfigurator;
 use Symfony\Component\DependencyInjection\Compiler\PassConfig;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
@@ -33,6 +36,12 @@ final class PogodSymfonyBundle extends AbstractBundle
         $container->addCompilerPass(new StoresPass());
         $container->addCompilerPass(new LocksPass());
         $container->addCompilerPass(new OutboxesPass(), priority: 64);
+        $container->addCompilerPass(new ConnectionsPass(), priority: 64);
+    }
+
+    public function boot(): void
+    {
+        Dropped::$listener = fn (Push $push, string $line) => $this->container->get('pogod.logger')->warning($line);
     }
 
     public function configure(DefinitionConfigurator $definition): void
@@ -51,6 +60,7 @@ final class PogodSymfonyBundle extends AbstractBundle
     public function loadExtension(array $config, ContainerConfigurator $container, ContainerBuilder $builder): void
     {
         $container->services()->set(Client::class)->arg('$directory', '%kernel.project_dir%');
+        $container->services()->alias('pogod.logger', 'logger')->public();
         $container->import('../config/pages.php');
 
         if ($config['dashboard']['enabled']) {

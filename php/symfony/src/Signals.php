@@ -6,8 +6,8 @@ namespace Pogod\Symfony;
 
 use JsonException;
 use Pogod\Client;
+use Pogod\Node\Answer;
 use Pogod\Steps\Value;
-use Pogod\Symfony\Messenger\Queue;
 use Pogod\Symfony\Messenger\Settings;
 use Pogod\Symfony\Steps\Running;
 use Symfony\Component\Messenger\Exception\InvalidArgumentException;
@@ -73,17 +73,14 @@ final class Signals
 
     private static function outcome(string $name, string $json): SignalOutcome
     {
-        $answer = json_decode($json, true, flags: JSON_THROW_ON_ERROR);
+        $answer = Answer::decode($json);
 
         return match (true) {
-            $answer['duplicate'] ?? false => SignalOutcome::Duplicate,
-            $answer['ok'] => SignalOutcome::Accepted,
-            isset($answer['gone']), $answer['code'] === Queue::UNKNOWN => SignalOutcome::NoJob,
-            $answer['code'] === Queue::NOT_YET && !isset($answer['held_back']) => SignalOutcome::TooLate,
-            default => throw new TransportException(
-                "pogod could not take the signal \"$name\": {$answer['message']}",
-                $answer['code'],
-            ),
+            $answer->isDuplicate => SignalOutcome::Duplicate,
+            $answer->isAccepted() => SignalOutcome::Accepted,
+            $answer->lacksJob() => SignalOutcome::NoJob,
+            $answer->isTooLate() => SignalOutcome::TooLate,
+            default => throw $answer->toException("take the signal \"$name\"", TransportException::class),
         };
     }
 }

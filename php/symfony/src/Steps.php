@@ -28,6 +28,9 @@ final class Steps
      * Calls $work, unless the job has finished this step before. Messages that it sends to pogod are pushed with its
      * result, once. If the attempt ends before the result is kept, the next one calls $work again.
      *
+     * In a listener of WorkerMessageFailedEvent it never calls $work. It returns the result that is kept, or throws
+     * Pogod\Steps\NotFinished.
+     *
      * @param callable(): mixed $work
      *
      * @return mixed what $work has returned, as json_decode() gives it back: objects become arrays
@@ -35,6 +38,16 @@ final class Steps
     public function step(string $name, callable $work): mixed
     {
         return $this->running->steps()->step($name, $work);
+    }
+
+    /**
+     * The steps that the job has finished so far. It works in a listener of WorkerMessageFailedEvent too.
+     *
+     * @return array<string, mixed> their results by their names, in the order in which they were finished
+     */
+    public function finished(): array
+    {
+        return $this->running->steps()->finished();
     }
 
     /**

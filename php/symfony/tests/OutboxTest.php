@@ -260,7 +260,7 @@ final class OutboxTest extends TestCase
         $this->assertMatchesRegularExpression($line, $this->console('default'));
 
         $said = $this->console("default --delete=$row[id] --delete=7", 1);
-        $this->assertStringContainsString('None was deleted', $said);
+        $this->assertStringContainsString('Nothing was deleted', $said);
         $this->assertStringContainsString('waiting  0', $this->console("default --delete=$row[id]"));
         $this->assertStringContainsString('names: default, second.', $this->console('plain', 1));
     }
@@ -359,12 +359,12 @@ final class OutboxTest extends TestCase
         $this->assertCount(1, $this->jobs('ready', 'failed'));
     }
 
-    public function testRollbackAroundAStepLeavesItsMessages(): void
+    public function testStepWithinATransactionSendsNothing(): void
     {
         $this->evaluate('$bus->dispatch(new Checkout("around"));');
 
         self::$project->await('the handler has ended', fn () => in_array('end', $this->pushed(), true));
-        $this->assertSame(['by_step', 'end'], $this->pushed());
+        $this->assertSame(['end'], $this->pushed());
     }
 
     public function testHandlerThatTimesOutSendsItsBlock(): void

@@ -145,9 +145,10 @@ final class WorkerTest extends TestCase
             pogo_queue_resume("hasty");');
 
         // Others have reserved tokens first. No call shows a job's deadline, so this reads what the node is asked.
-        [$wait, $asked, $code] = $this->project->evaluate('namespace Pogod\Symfony\Messenger;
+        [$wait, $asked, $code] = $this->project->evaluate('namespace Pogod\Node;
             function pogo_queue_touch($queue, $id, $seconds) {
                 $GLOBALS["touch"] = [$seconds, \pogo_queue_touch($queue, $id, $seconds)];
+                return $GLOBALS["touch"][1];
             }
             $transports->get("slow")->send(new \Symfony\Component\Messenger\Envelope(new \App\Task("c")));
             while (!$transports->get("slow")->get()) usleep(10_000);

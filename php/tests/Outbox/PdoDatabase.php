@@ -46,6 +46,11 @@ final class PdoDatabase implements Database
         return self::TABLE;
     }
 
+    public function pdo(): PDO
+    {
+        return $this->pdo;
+    }
+
     public function isMySql(): bool
     {
         return $this->pdo->getAttribute(PDO::ATTR_DRIVER_NAME) === 'mysql';

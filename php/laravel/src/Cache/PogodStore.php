@@ -6,11 +6,9 @@ namespace Pogod\Laravel\Cache;
 
 use Illuminate\Cache\RetrievesMultipleKeys;
 use Illuminate\Cache\TaggableStore;
-use Pogod\Http\Lost;
-use Pogod\Http\Refused;
-use Pogod\Http\Unsent;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\WithoutExtension;
+use Pogod\Node\Http;
 
 /**
  * The cache store "pogod": values and locks in pogod. It answers as Laravel's store for Redis does, so a number comes
@@ -111,23 +109,16 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
     /** Frees the locks of this prefix. Only HTTP can list them. */
     public function flushLocks(): bool
     {
-        $api = WithoutExtension::api(self::LIST_TIMEOUT);
-        $query = ['prefix' => $this->names->folder, 'cursor' => ''];
+        $http = new Http(WithoutExtension::api(self::LIST_TIMEOUT));
+        $cursor = '';
 
         do {
-            try {
-                $page = $api->request('GET', 'locks?' . http_build_query($query, '', '&'), 'locks');
-            } catch (Refused | Unsent | Lost $e) {
-                ['message' => $message, 'code' => $code] = $api->failure($e);
-
-                throw new PogodException("pogod could not list the locks: $message", $code, $e);
-            }
-
+            $page = $http->locks($this->names->folder, $cursor)->expect('list the locks', PogodException::class);
             foreach ($page['locks'] as $lock) {
                 Call::make('release the lock', 'lock_force_release', $lock['name']);
             }
-            $query['cursor'] = $page['cursor'];
-        } while ($query['cursor'] !== '');
+            $cursor = $page['cursor'];
+        } while ($cursor !== '');
 
         return true;
     }

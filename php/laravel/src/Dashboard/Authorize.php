@@ -22,7 +22,6 @@ final class Authorize
     /** Leaves the Visitor in the request's attributes. */
     public function handle(Request $request, Closure $next): Response
     {
-        Relay::loadShared();
         $visitor = Visitor::admit($request);
         $request->attributes->set(Visitor::class, $visitor);
 

@@ -22,7 +22,6 @@ final class InBackground
 {
     public function handle(Request $request, Closure $next): Response
     {
-        Relay::loadShared();
         $request->headers->set('Accept', 'application/json');
         $request->headers->set('X-Requested-With', 'XMLHttpRequest'); // Laravel then keeps the previous URL
 

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Dashboard;
 
 use Closure;
 use Pogod\Dashboard\Relay as Shared;
+use Pogod\Laravel\SharedCode;
 use Pogod\Laravel\WithoutExtension;
 use Symfony\Component\HttpFoundation\Response;
 
@@ -18,13 +19,12 @@ final class Relay
 {
     public function __construct(private readonly Visitor $visitor)
     {
-        self::loadShared();
     }
 
     /** Pogod\Dashboard comes with the client, which Composer does not know if this package is installed alone. */
     public static function loadShared(): void
     {
-        WithoutExtension::api(1); // finds the client, and connects to nothing
+        SharedCode::load();
     }
 
     /** @param Closure(Shared): Response $question */

@@ -8,8 +8,6 @@ use Illuminate\Support\Facades\File;
 use InvalidArgumentException;
 use Pogod\Laravel\Outbox\LaravelDatabase;
 use Pogod\Laravel\Outbox\Outboxes;
-use Pogod\Laravel\WithoutExtension;
-use Pogod\Outbox\Table;
 
 /**
  * Plans what an outbox needs: the setting, a migration for each connection, and the sweeper.
@@ -57,8 +55,6 @@ final class Outbox
     /** @throws InvalidArgumentException if the connection cannot have an outbox */
     private static function database(string $name): LaravelDatabase
     {
-        WithoutExtension::require(Table::class);
-
         return new LaravelDatabase($name);
     }
 

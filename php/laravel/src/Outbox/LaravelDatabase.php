@@ -11,7 +11,9 @@ use Illuminate\Database\QueryException;
 use Illuminate\Support\ConfigurationUrlParser;
 use Illuminate\Support\Str;
 use InvalidArgumentException;
+use PDO;
 use PDOException;
+use Pogod\Laravel\Connections;
 use Pogod\Outbox\Database;
 
 /**
@@ -86,9 +88,22 @@ final class LaravelDatabase implements Database
         return $this->connection() instanceof MySqlConnection;
     }
 
+    public function pdo(): ?PDO
+    {
+        $pdo = $this->connection()->getRawPdo();
+
+        return $pdo instanceof PDO ? $pdo : null;
+    }
+
     public function inTransaction(): bool
     {
         return isset(OpenTransactions::now()[$this->connectionName]);
+    }
+
+    /** Whether a row that is written now would be committed at once. */
+    public function commitsAtOnce(): bool
+    {
+        return !$this->inTransaction() && !Connections::hasUncounted($this->connection());
     }
 
     public function select(string $sql, array $values): array

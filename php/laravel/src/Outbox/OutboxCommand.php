@@ -7,8 +7,8 @@ namespace Pogod\Laravel\Outbox;
 use Illuminate\Console\Command;
 use InvalidArgumentException;
 use PDOException;
-use Pogod\Laravel\WithoutExtension;
 use Pogod\Outbox\NodeAway;
+use Pogod\Outbox\Outbox;
 use Pogod\Outbox\Report;
 use Symfony\Component\Console\Output\OutputInterface;
 
@@ -35,7 +35,7 @@ final class OutboxCommand extends Command
         $this->status = self::SUCCESS;
         try {
             $chosen = $this->choose($outboxes);
-            $this->delete($chosen, $this->option('delete'));
+            Outbox::deleteRows(array_column($chosen, 'outbox'), array_map(strval(...), $this->option('delete')));
         } catch (InvalidArgumentException | PDOException $e) {
             $this->complain($e->getMessage());
 
@@ -70,24 +70,6 @@ final class OutboxCommand extends Command
         );
     }
 
-    /**
-     * @param array<string, Covered> $chosen
-     * @param list<string>           $ids
-     */
-    private function delete(array $chosen, array $ids): void
-    {
-        $ids = array_map(strval(...), $ids);
-        $found = array_map(static fn (Covered $one): array => $one->outbox->table->existing($ids), $chosen);
-        $missing = array_diff($ids, ...array_values($found));
-        if ($missing !== []) {
-            throw new InvalidArgumentException('No row has the id ' . reset($missing) . '. Nothing was deleted.');
-        }
-
-        foreach ($found as $name => $keys) {
-            $chosen[$name]->outbox->table->delete($keys);
-        }
-    }
-
     /** Null if the table cannot be read. */
     private function visit(Covered $covered): ?Report
     {
@@ -116,7 +98,6 @@ final class OutboxCommand extends Command
 
     private function complain(string $message): void
     {
-        WithoutExtension::require(Report::class);
         $this->status = self::FAILURE;
         $this->output->getErrorStyle()->writeln(Report::plain($message), OutputInterface::OUTPUT_RAW);
     }

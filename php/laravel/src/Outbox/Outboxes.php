@@ -13,8 +13,6 @@ use Illuminate\Foundation\Http\Events\RequestHandled;
 use Illuminate\Support\Facades\Config;
 use Illuminate\Support\Facades\Log;
 use InvalidArgumentException;
-use Pogod\Laravel\WithoutExtension;
-use Pogod\Outbox\Outbox;
 use Pogod\Outbox\Pause;
 use Pogod\Outbox\Sweeper;
 
@@ -115,7 +113,6 @@ final class Outboxes
 
     private function cover(string $name): Covered
     {
-        WithoutExtension::require(Outbox::class);
         $covered = new Covered(new LaravelDatabase($name));
 
         $events = [

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Outbox;
 
 use Pogod\Laravel\Console;
 use Pogod\Laravel\Queue\RestartSignal;
+use Pogod\Node\Script;
 use Pogod\Outbox\Sweeper;
 
 /**
@@ -26,11 +27,10 @@ final class SweeperWorker
         // A wrong setting must not keep the node from being ready, or from reloading.
         $sweepers = rescue($app[Outboxes::class]->sweepers(...), []);
 
-        // In a reload the first call returns when the new workers take over.
-        if (pogo_worker_sleep(0)) {
+        if (Script::sleep(0)) {
             $last = $restart->check();
             $sleep = static fn (float $seconds): bool =>
-                pogo_worker_sleep($seconds) && $restart->check() === $last && !$restart->outdated;
+                Script::sleep($seconds) && $restart->check() === $last && !$restart->outdated;
 
             $sweepers === [] ? self::idle($sleep) : Sweeper::loop($sweepers, $sleep);
         }

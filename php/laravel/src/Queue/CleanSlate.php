@@ -7,7 +7,8 @@ namespace Pogod\Laravel\Queue;
 use Closure;
 use Illuminate\Auth\SessionGuard;
 use Illuminate\Foundation\Application;
-use LogicException;
+use Pogod\Laravel\Connections;
+use Pogod\Transactions\Watch;
 
 /**
  * Ends a job as queue:work does, and besides rolls back its open transactions and forgets its user.
@@ -22,11 +23,15 @@ final class CleanSlate
     /** @var array<string, mixed>|null the configuration at boot, if QUEUE_RESTORE_CONFIG asks to restore it */
     private readonly ?array $config;
 
+    /** All that are begun after the boot, also by the listeners of a job. */
+    private readonly Watch $transactions;
+
     /** @param Closure|null $resetScope what queue:work resets: scoped instances, facades, the context of the log */
     public function __construct(private readonly Application $app, private readonly ?Closure $resetScope)
     {
         $restores = filter_var(Settings::get('restore_config'), FILTER_VALIDATE_BOOL);
         $this->config = $restores ? $app['config']->all() : null;
+        $this->transactions = Connections::watch();
     }
 
     public function restoreAfter(PogodJob $job): void
@@ -41,12 +46,7 @@ final class CleanSlate
     /** An open transaction would swallow the writes of all later jobs, and their pushes after commit. */
     public function rollBackTransactions(PogodJob $job): void
     {
-        foreach ($this->app['db']->getConnections() as $name => $connection) {
-            if ($connection->transactionLevel() > 0) {
-                $connection->rollBack(0);
-                report(new LogicException("{$job->resolveName()} left a transaction open on [$name]: rolled back."));
-            }
-        }
+        Connections::rollBackAfter($job, $this->transactions);
     }
 
     /** The guards themselves stay where they can, for singletons hold them and providers have set them up. */

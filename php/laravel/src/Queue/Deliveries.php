@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Support\Facades\Queue;
+use Pogod\Node\Script;
 
 /**
  * Stands for the connection in the loop of a worker script. The node chooses the next job and offers it. Until the
@@ -60,7 +61,7 @@ final class Deliveries
             $this->makeWay();
         }
 
-        $goOn = $this->asked ? pogo_worker_wait($seconds) !== 'false' : pogo_worker_sleep($seconds);
+        $goOn = $this->asked ? Script::awaitOffer($seconds) : Script::sleep($seconds);
         $this->ended = !$goOn;
     }
 
@@ -72,11 +73,11 @@ final class Deliveries
 
     private function ask(): ?PogodJob
     {
-        while ($delivery = json_decode(pogo_worker_wait(0), true)) {
+        while ($delivery = Script::offer()) {
             if ($job = $this->connection->jobOf($delivery)) {
                 return $job;
             }
-            frankenphp_handle_request(static fn () => null); // it is settled already
+            Script::start(); // it is settled already
         }
 
         return null;
@@ -89,7 +90,7 @@ final class Deliveries
         }
 
         [$this->running, $this->offer] = [$this->offer, null];
-        frankenphp_handle_request(static fn () => null); // the attempt lasts until the next wait
+        Script::start();
 
         return $this->running;
     }
@@ -103,7 +104,7 @@ final class Deliveries
         [$job, $this->offer] = [$this->offer, null];
         $this->asked = (bool) rescue(fn () => $job?->postpone(self::POSTPONE_FOR, $this->holdFor($job)));
 
-        pogo_worker_sleep(0.25); // or the whole queue would go round at full speed
+        Script::sleep(0.25); // or the whole queue would go round at full speed
     }
 
     /** A notice waits in another queue than the one that its job names. */

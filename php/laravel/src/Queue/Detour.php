@@ -10,8 +10,11 @@ use Pogod\Laravel\Outbox\Covered;
 use Pogod\Laravel\Outbox\OnRollback;
 use Pogod\Laravel\Outbox\OpenTransactions;
 use Pogod\Laravel\Outbox\Outboxes;
-use Pogod\Pushes\Answer;
+use Pogod\Laravel\WithoutExtension;
+use Pogod\Node\Answer;
+use Pogod\Node\Collector;
 use Pogod\Pushes\Block;
+use Pogod\Pushes\NodeSender;
 
 /**
  * Decides when and how jobs are pushed, if the application has an outbox or is within together().
@@ -33,7 +36,7 @@ final class Detour
 
     public static function isNeeded(): bool
     {
-        return Outboxes::areConfigured() || Held::isOpen();
+        return Outboxes::areConfigured() || Block::isOpen();
     }
 
     /** What a timing comes to now. The jobs of a bulk that fare alike go together, and keep their order. */
@@ -53,7 +56,7 @@ final class Detour
     public static function close(): void
     {
         rescue(app(Outboxes::class)->rollBack(...));
-        Held::stop();
+        Block::stopHolding();
     }
 
     /** Returns the job's id, which is empty if the job does not exist yet. */
@@ -186,15 +189,18 @@ final class Detour
             $dispatch->lock->freeInDoubt(); // it fails only if neither the node nor the table has taken the job
         }
 
-        if (Held::isOpen()) {
-            $outbox ? $outbox->push($push) : Held::add($push);
+        if (Block::isOpen()) {
+            $outbox ? $outbox->push($push) : Block::hold(NodeSender::of(WithoutExtension::node()), $push);
 
             return '';
         }
 
         $answer = $outbox?->push($push)
-            ?? Answer::of(json_decode(Node::push($push->queue, $push->payload, $push->options), true));
+            ?? Answer::decode(Node::push($push->queue, $push->payload, $push->options));
         $dispatch->settle($answer);
+        if ($answer->isDuplicate) {
+            DroppedJob::atDispatch($push, $answer->id);
+        }
 
         return $answer->isAccepted() ? $answer->id : throw $dispatch->refusal($answer);
     }
@@ -204,7 +210,7 @@ final class Detour
     {
         foreach ($this->outboxes as $covered) {
             if ($covered->database->isChosen()) {
-                return $covered->database->inTransaction() || Block::isInStep() ? null : $covered;
+                return $covered->database->commitsAtOnce() && !Collector::isActive() ? $covered : null;
             }
         }
 

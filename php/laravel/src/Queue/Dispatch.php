@@ -7,7 +7,7 @@ namespace Pogod\Laravel\Queue;
 use Closure;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\Key;
-use Pogod\Pushes\Answer;
+use Pogod\Node\Answer;
 use Pogod\Pushes\Push;
 
 /**
@@ -47,8 +47,7 @@ final class Dispatch
     public function settle(Answer $answer): void
     {
         if (!$answer->isAccepted()) {
-            $mayBeStored = !$answer->isInvalid && $this->refusal($answer)->mayHaveTakenPlace();
-            $mayBeStored ? $this->lock->doubt() : $this->lock->free();
+            $answer->mayHaveTakenPlace() ? $this->lock->doubt() : $this->lock->free();
 
             return;
         }
@@ -61,6 +60,6 @@ final class Dispatch
 
     public function refusal(Answer $answer): PogodException
     {
-        return new PogodException("pogod could not push to [$this->queue]: $answer->message", $answer->code);
+        return $answer->toException("push to [$this->queue]", PogodException::class);
     }
 }

@@ -10,6 +10,7 @@ use Illuminate\Queue\Failed\CountableFailedJobProvider;
 use Illuminate\Queue\Failed\FailedJobProviderInterface;
 use Illuminate\Queue\Failed\PrunableFailedJobProvider;
 use Illuminate\Support\Carbon;
+use Pogod\Laravel\PogodException;
 use Pogod\Laravel\WithoutExtension;
 use Throwable;
 
@@ -82,15 +83,13 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
             return false;
         }
 
-        $answer = WithoutExtension::client()?->retryFailed($job['queue'], $job['id'])
-            ?? pogo_queue_retry_failed($job['queue'], $job['id']);
-        $said = json_decode($answer, true);
-        if (isset($said['key_taken'])) {
+        $answer = WithoutExtension::node()->ask('queue_retry_failed', $job['queue'], $job['id']);
+        if ($answer->says('key_taken')) {
             return false; // a copy has no unique key
         }
 
         // If it is gone, somebody else has retried or deleted it meanwhile.
-        return isset($said['gone']) || Node::expect("retry job {$job['id']}", $answer)['ok'];
+        return $answer->says('gone') || $answer->expect("retry job {$job['id']}", PogodException::class)['ok'];
     }
 
     public function forget($id): bool
@@ -209,10 +208,9 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
 
     private function remove(array $job): bool
     {
-        $answer = WithoutExtension::client()?->forgetFailed($job['queue'], $job['id'])
-            ?? pogo_queue_forget_failed($job['queue'], $job['id']);
+        $answer = WithoutExtension::node()->ask('queue_forget_failed', $job['queue'], $job['id']);
 
-        return Node::expect("forget job {$job['id']}", $answer)['count'] > 0;
+        return $answer->expect("forget job {$job['id']}", PogodException::class)['count'] > 0;
     }
 
     /** queue:failed counts on the order of the fields. */

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Support\Arr;
+use Pogod\Node\Node as SharedNode;
 
 /**
  * Turns what a Laravel payload says into the options of a push. They let the node act for a job whose PHP is gone.
@@ -14,7 +15,7 @@ use Illuminate\Support\Arr;
 final class Options
 {
     /** The options that an older node may drop. */
-    public const DESCRIBING = ['name', 'group', 'tags'];
+    public const DESCRIBING = SharedNode::DESCRIBING;
 
     /** Where the node is not told the tries, the worker counts them: the queue's limit must not come first. */
     private const DEFAULTS = ['max_attempts' => 0];

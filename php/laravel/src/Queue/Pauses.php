@@ -31,10 +31,22 @@ final class Pauses
 
     public function resumed(QueuePaused|QueueResumed $event): void
     {
-        if (Connector::drives($event->connection)) {
-            $this->unlessUnknown(fn () => Queue::connection($event->connection)->resume($event->queue));
-            Cache::store()->forget($this->key($event));
+        if (!Connector::drives($event->connection)) {
+            return;
         }
+
+        $connection = Queue::connection($event->connection);
+        if (!(new PauseOfAll())->takesOver($connection->getQueue($event->queue))) {
+            $this->unlessUnknown(fn () => $connection->resume($event->queue));
+        }
+        Cache::store()->forget($this->key($event));
+    }
+
+    /** Whether queue:pause has paused this queue without an end, on any connection of pogod. */
+    public static function isPausedAlone(string $queue): bool
+    {
+        return collect(config('queue.connections'))->where('driver', 'pogod')->keys()
+            ->contains(fn (string $connection): bool => Cache::store()->has("pogod:paused:$connection:$queue"));
     }
 
     /** A command that fails must not leave the queue half paused, by Laravel's mark alone. */

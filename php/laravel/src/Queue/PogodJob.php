@@ -4,18 +4,30 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Closure;
 use DateInterval;
 use DateTimeInterface;
 use Illuminate\Container\Container;
 use Illuminate\Contracts\Queue\Job as JobContract;
+use Illuminate\Queue\CallQueuedHandler;
 use Illuminate\Queue\Jobs\Job;
 use Illuminate\Queue\ManuallyFailedException;
 use Illuminate\Queue\TimeoutExceededException;
+use Pogod\Laravel\Connections;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Steps\Attempt;
+use Pogod\Laravel\Steps\ChildBatches;
 use Pogod\Laravel\Steps\ChildLocks;
+use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
 use Pogod\Laravel\WithoutExtension;
+use Pogod\Node\Answer;
+use Pogod\Node\Http;
+use Pogod\Node\Lease;
+use Pogod\Pushes\Succession;
+use Pogod\Steps\ClosedJournal;
+use Pogod\Steps\Kept;
+use Pogod\Transactions\Watch;
 use Throwable;
 
 /**
@@ -29,7 +41,9 @@ class PogodJob extends Job implements JobContract
     /** How many more deliveries a job gets for a failed() that did not come back. */
     private const CALLS_OF_FAILED = 10;
 
-    private readonly Lease $lease;
+    private const SECONDS_TO_READ = 10;
+
+    private readonly Hold $hold;
 
     private bool $failing = false;
 
@@ -49,6 +63,14 @@ class PogodJob extends Job implements JobContract
     private ?Attempt $attempt = null;
 
     private ?ChildLocks $childLocks = null;
+
+    /** No step may run within these transactions. */
+    private readonly Watch $sinceDelivery;
+
+    /** Set when the job begins. */
+    private ?JobTransactions $transactions = null;
+
+    private ?Kept $kept = null;
 
     /** The delay with which a job with steps has released itself. */
     private ?int $releaseAfter = null;
@@ -70,7 +92,9 @@ class PogodJob extends Job implements JobContract
         $this->container = $container;
         $this->connectionName = $connectionName;
         $this->queue = $delivery['queue'];
-        $this->lease = new Lease($this->queue, $delivery['job'], $delivery['id']);
+        $lease = $delivery['id'] === null ? null : new Lease($this->queue, $delivery['id']);
+        $this->hold = new Hold($delivery['job'], $lease);
+        $this->sinceDelivery = Connections::watch();
     }
 
     /** The id that `pogod queue show` takes. */
@@ -118,13 +142,13 @@ class PogodJob extends Job implements JobContract
     /** True while the job only waits for the node to take its outcome. */
     public function isSettling(): bool
     {
-        return $this->lease->isSettling();
+        return $this->hold->isSettling();
     }
 
     /** Lets the attempt run for so many seconds from now on. False: the job was cancelled, or is another's. */
     public function touch(int $seconds): bool
     {
-        return $this->lease->touch($seconds);
+        return $this->hold->touch($seconds);
     }
 
     /**
@@ -137,20 +161,51 @@ class PogodJob extends Job implements JobContract
         return $this->firing ? $this->attempt : null;
     }
 
+    /**
+     * What the job has finished, for its failed().
+     *
+     * @internal
+     */
+    public function keptSteps(): Kept
+    {
+        $http = new Http(WithoutExtension::api(self::SECONDS_TO_READ));
+
+        return $this->kept ??= Kept::ofFailed($this->hold->lease(), $http, $this->queue, $this->getJobId());
+    }
+
+    /** @internal */
+    public function succession(): Succession
+    {
+        $key = $this->hold->hasEnded() ? null : $this->payload()[Key::MEMBER] ?? null;
+
+        return new Succession($this->queue, $this->getJobId(), $key);
+    }
+
+    /** @internal */
+    public function endTransactions(): void
+    {
+        $this->transactions?->end($this);
+    }
+
     public function fire(): void
     {
         if ($this->postponement) { // by a listener of JobProcessing
             return;
         }
-        if ($this->lease->hasEnded() && $this->hasSteps()) {
+        if ($this->hold->hasEnded() && $this->hasSteps()) {
             return; // a listener has released it, and its steps are out of reach
         }
 
         $this->running = $this->firing = true;
+        $this->transactions = new JobTransactions();
         try {
             $this->beginSteps();
             parent::fire();
+            if (!$this->instance instanceof JobHandler) {
+                $this->endTransactions();
+            }
         } catch (Throwable $e) {
+            $this->endTransactions();
             $this->handleException($e);
         } finally {
             $this->firing = false;
@@ -161,28 +216,32 @@ class PogodJob extends Job implements JobContract
             return;
         }
         if ($this->postponement && !$this->putBack()) {
-            $this->leave(pogo_queue_release(...), $this->postponement->wholeSeconds());
+            $this->leave(fn (Lease $lease): int => $lease->release($this->postponement->wholeSeconds()));
         }
     }
 
     public function delete(): void
     {
+        if ($this->transactions?->defersFailure()) {
+            return;
+        }
+
         parent::delete();
 
         if ($this->postponement || ($this->attempt() && !$this->hasFailed())) {
             return;
         }
         if (!$this->hasFailed()) {
-            $this->leave(function_exists('pogo_queue_ack_async') ? pogo_queue_ack_async(...) : pogo_queue_ack(...));
+            $this->leave(static fn (Lease $lease): int => $lease->ackSoon());
         } elseif (!$this->failing) {
-            $this->lease->settle(pogo_queue_fail(...), Reason::of(null));
+            $this->hold->settle(fn (Lease $lease): int => $lease->fail(Reason::of(null)));
         }
     }
 
     /** A job that was deleted, failed or released before comes again too, as with Laravel's own drivers. */
     public function release($delay = 0): void
     {
-        if ($this->postponement) {
+        if ($this->postponement || $this->transactions?->defersFailure()) {
             return;
         }
 
@@ -197,7 +256,7 @@ class PogodJob extends Job implements JobContract
         } elseif ($isGone) {
             Node::expect("release job {$this->getJobId()}", $this->pushCopy($this->attempts(), $seconds));
         } else {
-            $this->leave(pogo_queue_release(...), $seconds);
+            $this->leave(fn (Lease $lease): int => $lease->release($seconds));
         }
     }
 
@@ -209,7 +268,13 @@ class PogodJob extends Job implements JobContract
         }
 
         if ($e instanceof TimeoutExceededException) { // queue:work calls this in the middle of the job
+            $this->endTransactions();
             Detour::close();
+        }
+        if ($this->firing && !$this->isDeletedOrReleased() && $this->transactions->defer(fn () => $this->fail($e))) {
+            $this->markAsFailed();
+
+            return;
         }
 
         $this->postponement = null;
@@ -224,17 +289,18 @@ class PogodJob extends Job implements JobContract
         }
 
         $tellNode = fn () => $isRecorded
-            ? $this->lease->settle(pogo_queue_ack(...))
-            : $this->lease->settle(pogo_queue_fail(...), Reason::of($cause));
+            ? $this->hold->settle(static fn (Lease $lease): int => $lease->ack())
+            : $this->hold->settle(fn (Lease $lease): int => $lease->fail(Reason::of($cause)));
         if ($this->keepsComingBack()) {
             $tellNode();
         }
 
         $this->failing = true;
+        $ofFailed = new JobTransactions();
         try {
-            rescue(fn () => $this->hasSteps() ? $this->childLocks()->freeAll() : null, report: false);
-            $this->attempt ? $this->attempt->aside(fn () => parent::fail($e)) : parent::fail($e);
+            $this->hasSteps() ? $this->failWithSteps(fn () => parent::fail($e)) : parent::fail($e);
         } finally {
+            $ofFailed->end($this);
             $tellNode();
         }
     }
@@ -251,7 +317,7 @@ class PogodJob extends Job implements JobContract
     {
         $postponement = new Postponement($seconds, $hold);
         $hasOutcome = $this->hasFailed() || (!$this->postponement && $this->isDeletedOrReleased());
-        if ($this->lease->hasEnded() || $hasOutcome) {
+        if ($this->hold->hasEnded() || $hasOutcome) {
             return false;
         }
 
@@ -281,6 +347,23 @@ class PogodJob extends Job implements JobContract
         return null;
     }
 
+    /** The application's own handler stays. */
+    protected function resolve($class)
+    {
+        $isStock = $class === CallQueuedHandler::class && !$this->container->bound($class);
+
+        return parent::resolve($isStock ? JobHandler::class : $class);
+    }
+
+    /** Takes back what a step has left half done, and calls failed() apart from that step. */
+    private function failWithSteps(Closure $fail): void
+    {
+        rescue(fn () => $this->childLocks()->freeAll(), report: false);
+        rescue(fn () => (new ChildBatches($this))->settle(new ClosedJournal($this->keptSteps())));
+
+        $this->succession()->during(fn () => $this->attempt ? $this->attempt->aside($fail) : $fail());
+    }
+
     /** False also if its class cannot be loaded. Such a job must still be settled. */
     private function hasSteps(): bool
     {
@@ -289,15 +372,15 @@ class PogodJob extends Job implements JobContract
 
     private function beginSteps(): void
     {
-        if (!$this->lease->hasEnded() && Stepped::isIn($this->payload())) {
-            WithoutExtension::loadClient();
-            $this->attempt = new Attempt($this, $this->lease->id(), $this->childLocks());
+        if (!$this->hold->hasEnded() && Stepped::isIn($this->payload())) {
+            $this->attempt = new Attempt($this, $this->hold->lease(), $this->childLocks(), $this->sinceDelivery);
         }
     }
 
     /** Returns only if the worker is not to count the exception against tries and maxExceptions. */
     private function handleException(Throwable $e): void
     {
+        $this->attempt?->failIfHopeless($e);
         if ($this->attempt?->absorbs($e)) {
             return;
         }
@@ -310,7 +393,7 @@ class PogodJob extends Job implements JobContract
         if ($this->releaseAfter !== null && !$this->hasFailed()) {
             $this->released = $this->deleted = false; // the worker fails the job, or releases it with that delay
         } elseif ($this->attempt && $this->isDeleted()) {
-            $this->lease->settle(pogo_queue_ack(...));
+            $this->hold->settle(static fn (Lease $lease): int => $lease->ack());
         }
 
         // A transaction that the job has left open would swallow what failed() and the listeners dispatch.
@@ -324,7 +407,7 @@ class PogodJob extends Job implements JobContract
     {
         if (!$this->postponement) {
             if ($this->releaseAfter !== null) {
-                $this->lease->settle(pogo_queue_release(...), $this->releaseAfter);
+                $this->hold->settle(fn (Lease $lease): int => $lease->release($this->releaseAfter));
             } elseif ($this->isDeleted()) {
                 $this->delete();
             }
@@ -333,7 +416,7 @@ class PogodJob extends Job implements JobContract
         }
 
         try {
-            return $this->lease->suspend($attempt->suspend(...));
+            return $this->hold->suspend($attempt->suspend(...));
         } catch (Throwable $e) {
             $this->postponement = null;
             $this->released = $this->deleted = false;
@@ -350,7 +433,7 @@ class PogodJob extends Job implements JobContract
     /** Where pogod cannot postpone, a copy takes the job's place. False: it has steps, or the copy was refused. */
     private function putBack(): bool
     {
-        $code = $this->postponement->send($this->queue, $this->lease->id());
+        $code = $this->postponement->send($this->queue, $this->hold->lease()->id);
         if ($code !== null) {
             $this->leave(fn () => $code);
 
@@ -360,10 +443,11 @@ class PogodJob extends Job implements JobContract
         if ($this->hasSteps()) {
             return false;
         }
-        if (!json_decode($this->pushCopy($this->attempts() - 1, $this->postponement->wholeSeconds()))->ok) {
+        $answer = $this->pushCopy($this->attempts() - 1, $this->postponement->wholeSeconds());
+        if (!Answer::decode($answer)->isAccepted()) {
             return false;
         }
-        $this->leave(pogo_queue_ack(...));
+        $this->leave(static fn (Lease $lease): int => $lease->ack());
 
         return true;
     }
@@ -377,10 +461,10 @@ class PogodJob extends Job implements JobContract
     }
 
     /** Settles a job that may yet throw or call fail(). */
-    private function leave(callable $call, mixed ...$arguments): void
+    private function leave(Closure $call): void
     {
-        $this->leftEarly = $this->leftEarly || !$this->lease->hasEnded();
-        $this->lease->settle($call, ...$arguments);
+        $this->leftEarly = $this->leftEarly || !$this->hold->hasEnded();
+        $this->hold->settle($call);
     }
 
     /** True for a job that is delivered again and again only to be failed: its failed() may be what ends PHP. */

@@ -10,11 +10,13 @@ use DateTimeInterface;
 use Illuminate\Contracts\Queue\ClearableQueue;
 use Illuminate\Contracts\Queue\Queue as QueueContract;
 use Illuminate\Queue\Queue;
+use Pogod\Laravel\Connections;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\FailedJob;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
-use Pogod\Laravel\WithoutExtension;
+use Pogod\Node\Lease;
+use Pogod\Pushes\Push;
 use Throwable;
 use UnitEnum;
 
@@ -49,6 +51,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         $lock = new DispatchLock($this->container, $job);
 
         try {
+            Connections::forgetFailedCommits();
             $lock->noteForStep();
             $payload = $this->createPayload($job, $this->getQueue($queue), $data, $delay);
             if (Detour::isNeeded()) {
@@ -79,7 +82,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     {
         FailedJob::refuseCopy($this->getQueue($queue), $payload);
 
-        return $this->send($payload, $queue, $options)['id'];
+        return $this->idOf($this->send($payload, $queue, $options), $payload, $queue, $options);
     }
 
     /**
@@ -93,9 +96,8 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     public function send(string $payload, mixed $queue, array $options = []): array
     {
         $queue = $this->getQueue($queue);
-        $options += Options::of($payload) + array_filter(['unique_key' => Key::in($payload)]);
 
-        return Node::expect("push to [$queue]", Node::push($queue, $payload, $options));
+        return Node::expect("push to [$queue]", Node::push($queue, $payload, $options + self::optionsOf($payload)));
     }
 
     public function pop($queue = null): ?PogodJob
@@ -126,7 +128,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     public function jobOf(array $delivery): ?PogodJob
     {
         if ($reason = LateFailure::reasonOf($delivery)) {
-            pogo_queue_fail($delivery['queue'], $delivery['id'], $reason);
+            (new Lease($delivery['queue'], $delivery['id']))->fail($reason);
 
             return null;
         }
@@ -139,7 +141,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             return tap(FailureNotice::jobOf($job, $payload), fn (?PogodJob $noticed) => $noticed ?? $job->delete());
         }
         if (!is_string($payload['job'] ?? null)) {
-            pogo_queue_fail($delivery['queue'], $delivery['id'], 'the payload is not a Laravel job');
+            (new Lease($delivery['queue'], $delivery['id']))->fail('the payload is not a Laravel job');
 
             return null;
         }
@@ -156,20 +158,14 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     /** Deletes the jobs that wait, and counts them. Those that run go on. */
     public function clear($queue = null): int
     {
-        if ($this->size($queue) === 0) {
-            return 0; // also a queue that no push has made yet
-        }
-        $queue = $this->getQueue($queue);
-        $answer = WithoutExtension::client()?->clear($queue) ?? pogo_queue_clear($queue);
-
-        return Node::expect("clear [$queue]", $answer)['count'];
+        // A queue that no push has made yet is empty too.
+        return $this->size($queue) === 0 ? 0 : Node::change('clear', $this->getQueue($queue));
     }
 
     /** Stops the queue's deliveries on all nodes. It still takes pushes. */
     public function pause($queue = null): void
     {
-        $queue = $this->getQueue($queue);
-        Node::expect("pause [$queue]", WithoutExtension::client()?->pause($queue) ?? pogo_queue_pause($queue));
+        Node::change('pause', $this->getQueue($queue));
     }
 
     /** Pauses the queue for a time, in place of any pause before. False: pogod is too old, and nothing has changed. */
@@ -180,8 +176,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
     public function resume($queue = null): void
     {
-        $queue = $this->getQueue($queue);
-        Node::expect("resume [$queue]", WithoutExtension::client()?->resume($queue) ?? pogo_queue_resume($queue));
+        Node::change('resume', $this->getQueue($queue));
     }
 
     public function getQueue($queue): string
@@ -219,12 +214,32 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             $lock->free();
         }
 
+        return $this->idOf($answer, $payload, $queue, $options);
+    }
+
+    /**
+     * @param array<string, mixed> $answer  to a push
+     * @param array<string, mixed> $options
+     */
+    private function idOf(array $answer, string $payload, mixed $queue, array $options): string
+    {
+        if (isset($answer['duplicate'])) {
+            $push = new Push($this->getQueue($queue), $payload, $options + self::optionsOf($payload));
+            DroppedJob::atDispatch($push, $answer['id']);
+        }
+
         return $answer['id'];
+    }
+
+    /** @return array<string, mixed> */
+    private static function optionsOf(string $payload): array
+    {
+        return Options::of($payload) + array_filter(['unique_key' => Key::in($payload)]);
     }
 
     private function reserve(string $queue): ?PogodJob
     {
-        while ($delivery = json_decode(pogo_queue_reserve([$queue]), true)) {
+        while ($delivery = Lease::reserve($queue)) {
             $job = $this->jobOf($delivery);
             if ($job?->timeout() > 0) {
                 $job->touch(Options::seconds($job->timeout()) + self::TIME_TO_FAIL);

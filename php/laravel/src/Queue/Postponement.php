@@ -8,6 +8,7 @@ use DateInterval;
 use DateTimeInterface;
 use Illuminate\Support\Carbon;
 use InvalidArgumentException;
+use Pogod\Node\Lease;
 
 /**
  * For how long a job is to be put back, and what waits with it.
@@ -17,9 +18,6 @@ use InvalidArgumentException;
 final class Postponement
 {
     private const MOST_SECONDS = 10 * 365 * 86400;
-
-    /** The codes after which nothing was done: an older node, or none, and a feature level that is too low. */
-    private const NOT_DONE = [2, 7];
 
     private readonly float $seconds;
 
@@ -50,12 +48,6 @@ final class Postponement
     /** The code of pogo_queue_postpone. Null if pogod cannot postpone: the delivery is then still to be settled. */
     public function send(string $queue, string $lease): ?int
     {
-        if (!function_exists('pogo_queue_postpone')) {
-            return null;
-        }
-
-        $code = @pogo_queue_postpone($queue, $lease, $this->seconds, $this->hold); // an older node causes a warning
-
-        return in_array($code, self::NOT_DONE, true) ? null : $code;
+        return (new Lease($queue, $lease))->postpone($this->seconds, $this->hold);
     }
 }

@@ -7,7 +7,9 @@ namespace Pogod\Laravel\Queue;
 use Generator;
 use Illuminate\Queue\Attributes\Delay;
 use Illuminate\Support\Collection;
+use Pogod\Laravel\Connections;
 use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\Steps\ChildBatches;
 use Pogod\Laravel\Steps\Key;
 use Throwable;
 
@@ -27,6 +29,7 @@ trait PushesInBulk
         $hasDatabase = $this->container->bound('db.transactions');
 
         try {
+            Connections::forgetFailedCommits();
             $queue = $this->getQueue($queue);
             $pushes = $jobs->map(fn ($job, int $i) => ['lock' => $locks[$i]] + $this->preparePush($job, $data, $queue));
             if (Outboxes::areConfigured() && !$this->passesOutbox($queue, $pushes)) {
@@ -42,6 +45,7 @@ trait PushesInBulk
             if ($afterCommit->isNotEmpty()) {
                 $this->container['db.transactions']->addCallback(fn () => $this->pushAll($queue, $afterCommit));
             }
+            ChildBatches::note($jobs);
         } catch (Throwable $e) {
             $locks->each(fn (DispatchLock $lock) => $lock->free());
 

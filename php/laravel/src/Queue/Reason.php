@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Queue;
 use Illuminate\Queue\MaxAttemptsExceededException;
 use Illuminate\Queue\TimeoutExceededException;
 use Pogod\Laravel\InDoubtException;
+use Pogod\Node\Wording;
 use Throwable;
 
 /**
@@ -41,12 +42,12 @@ final class Reason
 
     public static function isTimeOut(string $reason): bool
     {
-        return str_starts_with($reason, 'timed out');
+        return Wording::isTimeOut($reason);
     }
 
     public static function isInDoubt(string $reason): bool
     {
-        return str_starts_with($reason, 'in doubt:');
+        return Wording::isInDoubt($reason);
     }
 
     /** The column `exception` of a failed job. If the node has failed it, the node's reason is the second line. */

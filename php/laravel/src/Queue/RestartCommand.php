@@ -5,7 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\Console\RestartCommand as LaravelCommand;
-use Pogod\Laravel\Cache\Call;
+use Pogod\Laravel\PogodException;
+use Pogod\Laravel\WithoutExtension;
 use Throwable;
 
 /**
@@ -16,8 +17,6 @@ use Throwable;
  */
 final class RestartCommand extends LaravelCommand
 {
-    private const KEY = 'pogod:restart';
-
     /** A command of the application or of another package stays. */
     public static function replace(object $command): object
     {
@@ -40,7 +39,7 @@ final class RestartCommand extends LaravelCommand
     {
         try {
             $revision = $this->cache->get('illuminate:queue:restart');
-            Call::make('store', 'kv_set', self::KEY, bin2hex(random_bytes(8)) . " $revision");
+            WithoutExtension::node()->askForRestart((string) $revision)->expect('store it', PogodException::class);
         } catch (Throwable $e) {
             if (Connector::drives(config('queue.default'))) {
                 $this->warn("pogod will reload PHP only when one of its workers is free: {$e->getMessage()}");

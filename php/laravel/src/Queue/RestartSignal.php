@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Closure;
+use Pogod\Node\Script;
 use Throwable;
 
 /**
@@ -46,7 +47,7 @@ final class RestartSignal
     /** Another script would have the same old code. If the new code does not boot, a later restart may mend it. */
     public function awaitNewCode(): void
     {
-        while ($this->outdated && pogo_worker_sleep(1)) {
+        while ($this->outdated && Script::sleep(1)) {
             $this->check();
         }
     }
@@ -69,7 +70,7 @@ final class RestartSignal
         $vanished = $this->seen === '' && $this->told !== null;
         if ($this->seen !== null && $this->seen !== $this->told && !$vanished) {
             $this->told = $this->seen;
-            $this->outdated = !pogo_worker_revision($this->seen);
+            $this->outdated = !Script::revision($this->seen);
         }
     }
 }

@@ -31,7 +31,7 @@ final class Retry
             return (int) $known;
         }
 
-        $command = self::command($job);
+        $command = self::command($job->payload());
         if (!$command || !method_exists($command, 'retryUntil')) {
             return $job->payload()['retryUntil'];
         }
@@ -62,11 +62,15 @@ final class Retry
         }
     }
 
-    /** Null if it cannot be restored, as without its models. The attempt then deals with that. */
-    private static function command(PogodJob $job): ?object
+    /**
+     * The job of a payload. Null if it cannot be restored, as without its models.
+     *
+     * @param array<string, mixed> $payload
+     */
+    public static function command(array $payload): ?object
     {
-        return rescue(function () use ($job): ?object {
-            $text = $job->payload()['data']['command'];
+        return rescue(function () use ($payload): ?object {
+            $text = $payload['data']['command'];
             $command = unserialize(str_starts_with($text, 'O:') ? $text : Crypt::decrypt($text));
 
             return $command instanceof __PHP_Incomplete_Class ? null : $command;

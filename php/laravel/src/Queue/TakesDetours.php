@@ -9,8 +9,7 @@ use Illuminate\Bus\DatabaseBatchRepository;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Support\Collection;
 use Pogod\Laravel\Outbox\OpenTransactions;
-use Pogod\Laravel\WithoutExtension;
-use Pogod\Pushes\Block;
+use Pogod\Node\Collector;
 
 /**
  * The part of PogodQueue that hands jobs to a Detour.
@@ -53,9 +52,7 @@ trait TakesDetours
             return false;
         }
 
-        WithoutExtension::require(Block::class);
-
-        return Block::isInStep() || ($pushes->whereNotNull('key')->isNotEmpty() && Node::answers($queue));
+        return Collector::isActive() || ($pushes->whereNotNull('key')->isNotEmpty() && Node::answers($queue));
     }
 
     private function timingOf(mixed $job): Timing

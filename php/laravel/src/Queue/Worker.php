@@ -14,6 +14,9 @@ use Illuminate\Queue\Worker as LaravelWorker;
 use Illuminate\Queue\WorkerOptions;
 use Illuminate\Queue\WorkerStopReason;
 use Pogod\Laravel\Console;
+use Pogod\Laravel\SharedCode;
+use Pogod\Node\Extension;
+use Pogod\Node\Script;
 use RuntimeException;
 use Throwable;
 
@@ -46,7 +49,8 @@ final class Worker extends LaravelWorker
     /** Boots the application, and does jobs until pogod tells the script to end. */
     public static function run(string $basePath): void
     {
-        if (extension_loaded('pogo') && !function_exists('pogo_worker_wait')) {
+        SharedCode::load();
+        if (Extension::isLoaded() && !Extension::has('worker_wait')) {
             throw new RuntimeException('The package pogod/laravel is newer than pogod: upgrade pogod, and restart it.');
         }
 
@@ -96,10 +100,9 @@ final class Worker extends LaravelWorker
         $command->starting();
         $this->recordErrors();
         $status = self::EXIT_SUCCESS;
-        pogo_worker_on_signal(fn (string $signal) => $signal === 'timeout' ? $this->timeOut() : $this->hearOfStop());
+        Script::onSignal(fn (string $signal) => $signal === 'timeout' ? $this->timeOut() : $this->hearOfStop());
 
-        // In a reload the first call returns when the new workers take over.
-        if (pogo_worker_sleep(0)) {
+        if (Script::sleep(0)) {
             $this->lastRestart = $this->restart->check();
             if (!$this->restart->outdated) {
                 $status = $this->daemon($this->connection, $this->queue, $this->options);

@@ -6,12 +6,16 @@ namespace Pogod\Laravel\Steps;
 
 use Closure;
 use Illuminate\Support\Facades\Log;
-use LogicException;
 use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Node\Collector;
+use Pogod\Node\Lease;
 use Pogod\Steps;
+use Pogod\Steps\Call;
+use Pogod\Steps\DeferringJournal;
 use Pogod\Steps\Journal;
 use Pogod\Steps\NodeJournal;
 use Pogod\Steps\Suspended;
+use Pogod\Transactions\Watch;
 use Throwable;
 
 /**
@@ -24,11 +28,10 @@ use Throwable;
  */
 final class Attempt implements Journal
 {
-    private readonly NodeJournal $node;
-    private readonly Steps $steps;
+    private readonly DeferringJournal $node;
 
-    /** The sleep or the wait that the node is yet to be told of. */
-    private ?Closure $suspension = null;
+    private readonly ChildBatches $batches;
+    private readonly Steps $steps;
 
     /** The job was deleted from outside, or is another worker's now. */
     private bool $isLost = false;
@@ -38,11 +41,13 @@ final class Attempt implements Journal
 
     public function __construct(
         private readonly PogodJob $job,
-        private readonly string $lease,
+        private readonly Lease $lease,
         private readonly ChildLocks $locks,
+        Watch $transactions,
     ) {
-        $this->node = new NodeJournal($job->getQueue(), $lease);
-        $this->steps = new Steps($this);
+        $this->node = new DeferringJournal($lease, $job->succession());
+        $this->batches = new ChildBatches($job);
+        $this->steps = (new Steps($this))->refuseWithin($transactions);
         Boundary::addToBus(new Boundary());
     }
 
@@ -55,34 +60,60 @@ final class Attempt implements Journal
     public function step(string $name, callable $work): string
     {
         return $this->ask(function () use ($name, $work): string {
+            $step = fn (): string => $this->node->step($name, fn () => $this->work($name, $work));
             if ($this->node->hasEnded('step', $name)) {
-                return $this->node->step($name, $work);
+                return $step();
             }
 
-            self::refuseTransaction($name);
-
             return $this->locks->around(
-                fn () => $this->node->step($name, fn () => $this->work($name, $work)),
-                // Only a new journal asks the node again.
-                fence: fn () => (new NodeJournal($this->job->getQueue(), $this->lease))->hasEnded('step', $name),
+                fn (): string => $this->batches->around($name, $step, $this->freshJournal(...)),
+                fence: fn () => $this->freshJournal()->hasEnded('step', $name),
             );
         });
     }
 
     public function sleep(string $name, float $seconds): void
     {
-        $this->pass('sleep', $name, fn () => $this->node->sleep($name, $seconds));
+        $this->ask(fn () => $this->node->sleep($name, $seconds));
     }
 
     public function waitFor(string $name, ?float $timeout): ?string
     {
-        return $this->pass('signal', $name, fn () => $this->node->waitFor($name, $timeout));
+        return $this->ask(fn (): ?string => $this->node->waitFor($name, $timeout));
+    }
+
+    public function hasEnded(string $kind, string $name): bool
+    {
+        return $this->ask(fn (): bool => $this->node->hasEnded($kind, $name));
+    }
+
+    public function results(): array
+    {
+        return $this->node->results();
+    }
+
+    /** Whether an earlier attempt has got into the handler, and has finished a step, slept or waited. */
+    public function isResumed(): bool
+    {
+        $answer = Call::patiently($this->lease->steps(...));
+        $hasNone = $answer->isTooNew() || $answer->says('not_held');
+        $steps = $hasNone ? [] : Call::expect('the finished steps', $answer)['steps'];
+
+        return array_filter(array_column($steps, 'attempt')) !== [];
+    }
+
+    /** Fails the job for a step that no attempt can keep. */
+    public function failIfHopeless(Throwable $e): void
+    {
+        if ($this->steps->forbidsRetry($e) && !$this->job->hasFailed()) {
+            $this->job->fail($e);
+        }
     }
 
     /** True if the job sleeps, waits or is lost. Nothing that its handler does can change that. */
     public function hasLeft(): bool
     {
-        return $this->suspension !== null || $this->isLost;
+        return $this->node->hasDeferred() || $this->isLost;
     }
 
     /** True if the attempt was over before the exception, which then counts for nothing. */
@@ -103,19 +134,12 @@ final class Attempt implements Journal
      */
     public function suspend(): bool
     {
-        try {
-            $this->suspension?->__invoke();
-        } catch (Suspended $e) {
-            $this->noteLoss($e);
-
-            return true;
-        } catch (Throwable $e) {
-            $this->suspension = null;
-
-            throw $e;
+        $end = $this->node->suspend();
+        if ($end) {
+            $this->noteLoss($end);
         }
 
-        return $this->isLost;
+        return $end !== null || $this->isLost;
     }
 
     /** Calls code whose pushes do not belong to the step that it may interrupt. */
@@ -124,9 +148,7 @@ final class Attempt implements Journal
         $before = $this->isAside;
         $this->isAside = true;
         try {
-            ChildLocks::without(function_exists('pogo_queue_uncollected')
-                ? fn () => pogo_queue_uncollected($code)
-                : $code);
+            ChildLocks::without(static fn () => Collector::bypass($code));
         } finally {
             $this->isAside = $before;
         }
@@ -152,28 +174,11 @@ final class Attempt implements Journal
         if ($this->job->hasFailed() || $this->job->isReleased()) {
             throw new Suspended("step \"$name\" has failed or released its job, and is not finished");
         }
-        self::refuseTransaction($name);
 
         return $result;
     }
 
-    /** @param 'sleep'|'signal' $kind */
-    private function pass(string $kind, string $name, Closure $call): ?string
-    {
-        return $this->ask(function () use ($kind, $name, $call): ?string {
-            if ($this->node->hasEnded($kind, $name)) {
-                return $call();
-            }
-
-            $this->suspension = $call;
-            $this->job->postpone();
-
-            throw new Suspended("$kind \"$name\": the job goes on later");
-        });
-    }
-
-    /** @param Closure(): ?string $question */
-    private function ask(Closure $question): ?string
+    private function ask(Closure $question): mixed
     {
         if ($this->job->isDeletedOrReleased() || $this->job->hasFailed()) {
             throw new Suspended('the job has failed, or was released or deleted, so its handler ends here');
@@ -183,7 +188,7 @@ final class Attempt implements Journal
             return $question();
         } catch (Suspended $e) {
             $this->noteLoss($e);
-            if ($e->isLost) {
+            if ($this->hasLeft()) {
                 $this->job->postpone();
             }
 
@@ -199,11 +204,9 @@ final class Attempt implements Journal
         }
     }
 
-    /** A rollback would undo the writes of a finished step, and drop the jobs that wait for the commit. */
-    private static function refuseTransaction(string $name): void
+    /** Only a new journal asks the node again. */
+    private function freshJournal(): NodeJournal
     {
-        if (app()->bound('db.transactions') && app('db.transactions')->callbackApplicableTransactions()->isNotEmpty()) {
-            throw new LogicException("step \"$name\" is within a transaction: begin and commit that inside the step");
-        }
+        return new NodeJournal($this->lease);
     }
 }

@@ -6,12 +6,15 @@ namespace Pogod\Laravel\Steps;
 
 use Closure;
 use Illuminate\Bus\Dispatcher;
+use Pogod\Laravel\Connections;
 use Pogod\Laravel\Queue\PogodJob;
 use Throwable;
 
 /**
  * Catches the exception by which a job leaves handle() to sleep or wait. It is the last pipe of the bus, so to all
  * middleware the job has returned, and is released.
+ *
+ * It also ends the transactions that handle() leaves open. Middleware may free a lock in the database next.
  *
  * @internal
  */
@@ -31,12 +34,20 @@ final class Boundary
 
     public function handle(object $command, Closure $next): mixed
     {
+        $job = $command->job ?? null;
+        if (!$job instanceof PogodJob) {
+            return $next($command);
+        }
+
+        $transactions = Connections::watch();
         try {
             return $next($command);
         } catch (Throwable $e) {
-            $job = $command->job ?? null;
+            $job->attempt()?->failIfHopeless($e); // before any middleware can release the job
 
-            return $job instanceof PogodJob && $job->attempt()?->absorbs($e) ? null : throw $e;
+            return $job->attempt()?->absorbs($e) ? null : throw $e;
+        } finally {
+            Connections::rollBackAfter($job, $transactions);
         }
     }
 }

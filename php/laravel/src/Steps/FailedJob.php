@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Steps;
 
 use Illuminate\Support\Arr;
+use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\FailedIndex;
 use Pogod\Laravel\Queue\Group;
 use Pogod\Laravel\Queue\Node;
@@ -59,30 +60,21 @@ final class FailedJob
 
     public function retry(): void
     {
-        $id = $this->listed['id'];
-
-        $this->expect(WithoutExtension::client()?->retryFailed($this->queue, $id)
-            ?? pogo_queue_retry_failed($this->queue, $id));
+        $this->ask('queue_retry_failed');
     }
 
     public function restart(): void
     {
-        $id = $this->listed['id'];
-        if (($this->listed['step_count'] ?? 0) === 0) {
-            $this->retry(); // which an older node can do too
-
-            return;
-        }
-
-        $this->expect(WithoutExtension::clientFor('pogo_queue_restart_failed')?->restartFailed($this->queue, $id)
-            ?? pogo_queue_restart_failed($this->queue, $id));
+        // Without steps the two are the same, and an older node can do the second too.
+        $this->ask(($this->listed['step_count'] ?? 0) > 0 ? 'queue_restart_failed' : 'queue_retry_failed');
     }
 
     /** If the job is gone, somebody else has retried or deleted it meanwhile. */
-    private function expect(string $answer): void
+    private function ask(string $call): void
     {
-        if (!isset(json_decode($answer)->gone)) {
-            Node::expect("retry job {$this->listed['id']}", $answer);
+        $answer = WithoutExtension::node()->ask($call, $this->queue, $this->listed['id']);
+        if (!$answer->says('gone')) {
+            $answer->expect("retry job {$this->listed['id']}", PogodException::class);
         }
     }
 }

@@ -7,14 +7,21 @@ namespace Pogod\Laravel\Steps;
 use DateInterval;
 use DateTimeInterface;
 use Illuminate\Broadcasting\PendingBroadcast;
+use Illuminate\Contracts\Mail\Mailable;
+use Illuminate\Contracts\Queue\Job;
 use Illuminate\Foundation\Bus\PendingDispatch;
+use Illuminate\Notifications\Notification;
 use Illuminate\Queue\Jobs\FakeJob;
 use Illuminate\Queue\Jobs\SyncJob;
+use Pogod\Laravel\Caller;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\Queue\Postponement;
-use Pogod\Laravel\WithoutExtension;
+use Pogod\Laravel\SharedCode;
+use Pogod\Laravel\StepsFake;
 use Pogod\Steps;
+use Pogod\Steps\ClosedJournal;
 use Pogod\Steps\InlineJournal;
+use Pogod\Steps\Kept;
 use Pogod\Steps\StepException;
 use WeakMap;
 
@@ -35,10 +42,20 @@ final class Handler
     /** @throws StepException on a connection that cannot keep steps */
     public static function of(object $handler): self
     {
-        WithoutExtension::loadClient();
+        SharedCode::load(); // a unit test may have no application
         $job = $handler->job;
+        $caller = Caller::now();
+        $payload = $caller->job?->payload();
+        $isQueued = in_array($handler::class, [$payload['displayName'] ?? '', $payload['data']['commandName'] ?? '']);
+        $isMessage = $isQueued && ($handler instanceof Mailable || $handler instanceof Notification);
 
         return new self(match (true) {
+            $caller->isFailing && $isQueued => self::closed($caller->job),
+            !$caller->job && Caller::isFailedOf($handler) && app()->bound(StepsFake::class) =>
+                new Steps(new ClosedJournal(Kept::ofResults(app(StepsFake::class)->of($handler)->results()))),
+            $isMessage && $caller->job instanceof PogodJob => throw new StepException(
+                $handler::class . ' has steps, which only a job or a listener can keep. Send it from a step of a job.',
+            ),
             isset(self::$local[$job ?? $handler]) => self::$local[$job ?? $handler],
             $job instanceof PogodJob => self::kept($handler, $job),
 
@@ -81,14 +98,29 @@ final class Handler
         return $this->steps->waitFor($name, $timeout === null ? null : self::seconds($timeout));
     }
 
-    /** Steps in failed() simply run. Laravel 10 does not even tell that method of its job. */
+    /** @return array<string, mixed> */
+    public function finished(): array
+    {
+        return $this->steps->finished();
+    }
+
     private static function kept(object $handler, PogodJob $job): Steps
     {
         if (!Stepped::isIn($job->payload())) {
             throw new StepException($handler::class . " has steps, so {$job->resolveName()} must use HasSteps too.");
         }
 
-        return $job->attempt()?->steps() ?? self::inline();
+        return $job->attempt()?->steps() ?? self::closed($job);
+    }
+
+    /** Once the handler has ended, no step runs. */
+    private static function closed(Job $job): Steps
+    {
+        return new Steps(new ClosedJournal(match (true) {
+            $job instanceof PogodJob => $job->keptSteps(),
+            isset(self::$local[$job]) => Kept::ofResults(self::$local[$job]->finished()),
+            default => Kept::ofResults([]),
+        }));
     }
 
     private static function inline(): Steps

@@ -5,15 +5,14 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Steps;
 
 use BackedEnum;
-use Closure;
 use LogicException;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\Queue\Held;
-use Pogod\Laravel\Queue\Node;
 use Pogod\Laravel\Queue\PogodQueue;
+use Pogod\Laravel\SharedCode;
 use Pogod\Laravel\SignalRefused;
 use Pogod\Laravel\StepsFake;
 use Pogod\Laravel\WithoutExtension;
+use Pogod\Pushes\Block;
 use Pogod\Steps\Value;
 use UnitEnum;
 
@@ -24,14 +23,12 @@ use UnitEnum;
  */
 final class Signal
 {
-    private const TOO_LATE = 7;
-
     /** The value, as JSON. */
     private readonly string $value;
 
     public function __construct(private readonly string $name, mixed $value)
     {
-        WithoutExtension::loadClient();
+        SharedCode::load();
         $this->value = Value::encode($value ?? true);
     }
 
@@ -47,44 +44,37 @@ final class Signal
 
     public function sendToKey(string $key, string|UnitEnum|null $queue, string|UnitEnum|null $connection): bool
     {
-        return $this->send($key, $queue, $connection, fn (string $queue): string =>
-            WithoutExtension::clientFor('pogo_queue_signal_key')?->signalKey($queue, $key, $this->name, $this->value)
-                ?? pogo_queue_signal_key($queue, $key, $this->name, $this->value));
+        return $this->send($key, $queue, $connection, 'queue_signal_key');
     }
 
     public function sendToId(string $id, string|UnitEnum|null $queue, ?string $connection): bool
     {
-        return $this->send($id, $queue, $connection, fn (string $queue): string =>
-            WithoutExtension::clientFor('pogo_queue_signal')?->signal($queue, $id, $this->name, $this->value)
-                ?? pogo_queue_signal($queue, $id, $this->name, $this->value));
+        return $this->send($id, $queue, $connection, 'queue_signal');
     }
 
-    /** @param Closure(string): string $call gets the queue's name */
     private function send(
         string $receiver,
         string|UnitEnum|null $queue,
         string|UnitEnum|null $connection,
-        Closure $call,
+        string $call,
     ): bool {
         if (app()->bound(StepsFake::class)) {
             return app(StepsFake::class)->receive($receiver, $this->name, Value::decode($this->value));
         }
 
         $queue = $this->connection($connection)->getQueue($queue);
-        Held::flush();
-        $answer = $call($queue);
-        $said = json_decode($answer, true);
+        Block::flush();
+        $answer = WithoutExtension::node()->ask($call, $queue, $receiver, $this->name, $this->value);
         $what = "signal [$this->name] to job [$receiver] of [$queue]";
 
-        // A queue is made by its first push, so one that is unknown has no such job.
-        if (isset($said['gone']) || $said['code'] === PogodException::UNKNOWN_QUEUE) {
+        if ($answer->lacksJob()) {
             throw new SignalRefused("Could not send the $what: there is no such job, or it has ended.");
         }
-        if ($said['code'] === self::TOO_LATE) {
+        if ($answer->isTooLate()) {
             throw new SignalRefused("Could not send the $what: its wait has timed out.", isTooLate: true);
         }
 
-        return !isset(Node::expect("send the $what", $answer)['duplicate']);
+        return !isset($answer->expect("send the $what", PogodException::class)['duplicate']);
     }
 
     private function connection(string|UnitEnum|null $name): PogodQueue

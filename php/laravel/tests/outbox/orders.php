@@ -7,14 +7,12 @@ declare(strict_types=1);
 use App\Step;
 use Illuminate\Contracts\Console\Kernel;
 use Illuminate\Support\Facades\DB;
-use Pogod\Laravel\WithoutExtension;
 use Pogod\Tests\Outbox\Orders;
 
 require 'vendor/autoload.php';
 require __DIR__ . '/../../../tests/Outbox/Orders.php';
 
 (require 'bootstrap/app.php')->make(Kernel::class)->bootstrap();
-WithoutExtension::loadClient(); // as the first dispatch of each child would
 $kind = $argv[1];
 
 $orders = new Orders(

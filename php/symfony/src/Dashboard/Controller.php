@@ -8,6 +8,7 @@ use Pogod\Dashboard\Guard;
 use Pogod\Dashboard\Refusal;
 use Pogod\Dashboard\Relay;
 use Pogod\Http\Api;
+use Pogod\Node\Extension;
 use Symfony\Component\HttpFoundation\Request;
 use Symfony\Component\HttpFoundation\Response;
 
@@ -80,7 +81,7 @@ final class Controller
     /** The node that a push would reach. The extension knows only the socket. */
     private function node(): Api
     {
-        $setting = fn (string $name): ?string => extension_loaded('pogo')
+        $setting = fn (string $name): ?string => Extension::isLoaded()
             ? null
             : (trim((string) ($_ENV[$name] ?? $_SERVER[$name] ?? getenv($name))) ?: null);
 

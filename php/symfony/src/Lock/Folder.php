@@ -5,6 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Lock;
 
 use Pogod\Client;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
+use Pogod\Node\Node;
 use RuntimeException;
 
 /**
@@ -14,14 +17,7 @@ use RuntimeException;
  */
 final class Folder
 {
-    /** The code of a call that may have taken place. */
-    public const FAILED = 5;
-
-    /** The condition does not hold: the lock is held, or the key has no value. */
-    private const UNMET = 7;
-
     private const NAME_BYTES = 1024;
-    private const MOST_SECONDS = 10 * 365 * 86400;
 
     public function __construct(private readonly Client $client, public readonly string $prefix)
     {
@@ -37,18 +33,15 @@ final class Folder
     public function call(string $method, string $name, mixed ...$arguments): array
     {
         $name = self::fit("$this->prefix/$name");
-        $answer = json_decode($this->client->$method($name, ...$arguments), true, flags: JSON_THROW_ON_ERROR);
-        if (!$answer['ok'] && $answer['code'] !== self::UNMET) {
-            throw new RuntimeException("pogod's $method failed for \"$name\": {$answer['message']}", $answer['code']);
-        }
 
-        return $answer;
+        return Answer::decode($this->client->$method($name, ...$arguments))
+            ->expect("do $method for \"$name\"", RuntimeException::class, harmless: Code::UNMET);
     }
 
     /** Shortens a time to live to pogod's longest. */
     public static function seconds(float $seconds): float
     {
-        return min($seconds, self::MOST_SECONDS);
+        return min($seconds, Node::MOST_SECONDS);
     }
 
     private static function fit(string $name): string

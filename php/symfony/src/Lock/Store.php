@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Lock;
 
+use Pogod\Node\Code;
 use RuntimeException;
 use Symfony\Component\Lock\BlockingStoreInterface;
 use Symfony\Component\Lock\Exception\InvalidTtlException;
@@ -80,7 +81,7 @@ final class Store implements BlockingStoreInterface
         try {
             $answer = $this->call('lockAcquire', $key, $owner, $this->initialTtl, ['wait' => $wait]);
         } catch (LockStorageException $e) {
-            if ($e->getCode() === Folder::FAILED) {
+            if ($e->getCode() === Code::FAILED) {
                 $this->giveBack($key, $owner);
             }
 

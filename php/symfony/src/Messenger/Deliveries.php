@@ -4,6 +4,10 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Node\Code;
+use Pogod\Node\Extension;
+use Pogod\Node\Lease;
+use Pogod\Node\Script;
 use Pogod\Symfony\Lock\Folder;
 use Psr\Log\LoggerInterface;
 use Symfony\Component\Messenger\Exception\TransportException;
@@ -43,8 +47,8 @@ final class Deliveries
 
     public static function needExtension(): void
     {
-        if (!function_exists('pogo_worker_keep')) {
-            throw new TransportException(extension_loaded('pogo')
+        if (!Extension::has('worker_keep')) {
+            throw new TransportException(Extension::isLoaded()
                 ? 'The package pogod/pogod is newer than pogod: upgrade pogod, and restart it.'
                 : 'Only a PHP with pogod\'s extension can take messages: run "pogod php bin/console ...".');
         }
@@ -81,7 +85,7 @@ final class Deliveries
         $this->keepRunning();
         $this->running = null;
 
-        return pogo_worker_wait($seconds) !== 'false';
+        return Script::awaitOffer($seconds);
     }
 
     /** Keeps the running delivery, and those in a batch, from timing out while the worker waits for a limiter. */
@@ -107,7 +111,7 @@ final class Deliveries
         if ($id === $this->running) {
             $this->running = null;
         }
-        if ($code !== Queue::ACCEPTED) {
+        if ($code !== Code::ACCEPTED) {
             $this->logger->error(
                 'pogod answered {code} for delivery {id}: it has timed out, was deleted, or the cluster does not '
                 . 'answer. The message may be handled again.',
@@ -119,7 +123,7 @@ final class Deliveries
     private function touchAll(int $seconds): void
     {
         foreach ($this->held as $id => ['queue' => $queue]) {
-            pogo_queue_touch($queue, $id, $seconds);
+            (new Lease($queue, $id))->touch($seconds);
         }
     }
 
@@ -127,10 +131,9 @@ final class Deliveries
     private function reserve(string $queue): ?array
     {
         try {
-            // The warning about too many held jobs would be an exception in debug mode. The node logs it too.
-            return json_decode(@pogo_queue_reserve([$queue]), true);
+            return Lease::reserve($queue);
         } catch (ValueError $e) {
-            throw new TransportException($e->getMessage(), Queue::UNKNOWN, $e);
+            throw new TransportException($e->getMessage(), Code::UNKNOWN_QUEUE, $e);
         }
     }
 
@@ -141,11 +144,11 @@ final class Deliveries
             return null;
         }
 
-        $job = json_decode(pogo_worker_wait(0), true);
+        $job = Script::offer();
         if (!$job || $job['queue'] !== $queue) { // the offer stays, for the transport of its queue
             return null;
         }
-        frankenphp_handle_request(static fn (): null => null); // the attempt lasts until the next wait
+        Script::start();
 
         return $job;
     }
@@ -153,7 +156,7 @@ final class Deliveries
     /** An unsettled job is in a batch. False: the script may hold no more. */
     private function keepRunning(): bool
     {
-        if ($this->running !== null && pogo_worker_keep()) {
+        if ($this->running !== null && Script::keep()) {
             $this->running = null;
         }
 

@@ -4,6 +4,10 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Node\Lease;
+use Pogod\Pushes\Succession;
+use Pogod\Symfony\Stamp\UniqueKeyStamp;
+use Pogod\Transactions\Watch;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\LogicException;
 use Symfony\Component\Messenger\Stamp\NonSendableStampInterface;
@@ -41,6 +45,9 @@ final class Delivery implements NonSendableStampInterface
     /** A handler has asked for a step, a sleep or a signal in this attempt. */
     public bool $usesSteps = false;
 
+    /** Those that were begun since the worker received it. Null in an application without Doctrine. */
+    public ?Watch $transactions = null;
+
     /** The envelope was sent again, as by a "skip" in messenger:failed:retry. */
     public bool $isSentAgain = false;
 
@@ -56,5 +63,16 @@ final class Delivery implements NonSendableStampInterface
     public static function of(Envelope $envelope): self
     {
         return $envelope->last(self::class) ?? throw new LogicException('The envelope did not come from pogod.');
+    }
+
+    /** Only for a job that was delivered. */
+    public function lease(): Lease
+    {
+        return new Lease($this->queue, $this->id);
+    }
+
+    public function succession(Envelope $envelope): Succession
+    {
+        return new Succession($this->queue, $this->job, $envelope->last(UniqueKeyStamp::class)?->key);
     }
 }

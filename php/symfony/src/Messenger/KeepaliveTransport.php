@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Node\Code;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
 use Symfony\Component\Messenger\Transport\Receiver\KeepaliveReceiverInterface;
@@ -23,8 +24,8 @@ final class KeepaliveTransport extends Transport implements KeepaliveReceiverInt
             return;
         }
 
-        $code = pogo_queue_touch($delivery->queue, $delivery->id);
-        if ($code !== Queue::ACCEPTED) {
+        $code = $delivery->lease()->touch();
+        if ($code !== Code::ACCEPTED) {
             throw new TransportException("pogod could not give job $delivery->job more time.", $code);
         }
     }

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Node\Script;
 use Pogod\Pushes\Block;
 use Psr\Cache\CacheItemPoolInterface;
 use Symfony\Component\EventDispatcher\EventDispatcherInterface;
@@ -48,14 +49,13 @@ final class Loop
         $this->events->addListener(WorkerStartedEvent::class, $this->start(...), 4096);
         $this->events->addListener(WorkerStartedEvent::class, $this->stopIfOutdated(...), -4096);
         $this->events->addListener(WorkerRunningEvent::class, $this->sleep(...), -4096);
-        pogo_worker_on_signal($this->hear(...));
+        Script::onSignal($this->hear(...));
 
-        // In a reload the first call returns when the new workers take over.
         $atBoot = $this->lastRestart();
-        $status = pogo_worker_sleep(0) && pogo_worker_revision($atBoot) ? $consume($receivers) : 0;
+        $status = Script::sleep(0) && Script::revision($atBoot) ? $consume($receivers) : 0;
 
         // After messenger:stop-workers the node reloads PHP, for another script would have the same old code.
-        while (!pogo_worker_revision($this->lastRestart()) && pogo_worker_sleep(1)) {
+        while (!Script::revision($this->lastRestart()) && Script::sleep(1)) {
         }
 
         return $status;
@@ -100,7 +100,7 @@ final class Loop
     /** Symfony ignores a restart from before this moment, although the script has booted earlier. */
     private function stopIfOutdated(WorkerStartedEvent $event): void
     {
-        if ($event->getWorker() === $this->worker && !pogo_worker_revision($this->lastRestart())) {
+        if ($event->getWorker() === $this->worker && !Script::revision($this->lastRestart())) {
             $this->worker->stop();
         }
     }

@@ -6,8 +6,12 @@ namespace Pogod\Symfony\Messenger;
 
 use Exception;
 use Generator;
-use Pogod\Client;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
+use Pogod\Node\Node;
 use Pogod\Pushes\Block;
+use Pogod\Pushes\Dropped;
+use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\Push;
 use Pogod\Symfony\Outbox\Store;
 use Pogod\Symfony\Outbox\Stores;
@@ -30,22 +34,13 @@ use ValueError;
  */
 final class Queue
 {
-    public const FULL = 0;
-    public const ACCEPTED = 1;
-    public const UNAVAILABLE = 2;
-    public const TOO_LARGE = 3;
-    public const FAILED = 5;
-    public const UNKNOWN = 6;
-    public const NOT_YET = 7;
-
     private const PAGE = 200;
     private const NAME_BYTES = 256;
-    private const TEN_YEARS = 315_360_000;
 
     public readonly string $name;
 
     public function __construct(
-        private readonly Client $client,
+        private readonly Node $node,
         public readonly Settings $settings,
         private readonly ?Stores $outboxes = null,
     ) {
@@ -55,7 +50,7 @@ final class Queue
     /** In seconds. A time in the past is now, and a back-off that has grown beyond all reason is cut. */
     public static function delayOf(Envelope $envelope): float
     {
-        return min(max(0, ($envelope->last(DelayStamp::class)?->getDelay() ?? 0) / 1000), self::TEN_YEARS);
+        return min(max(0, ($envelope->last(DelayStamp::class)?->getDelay() ?? 0) / 1000), Node::MOST_SECONDS);
     }
 
     /**
@@ -67,8 +62,18 @@ final class Queue
     {
         $push = $this->pushOf($envelope, $payload);
         $store = $this->outboxes?->current();
+        if (!$store && Block::isOpen()) {
+            Block::hold(NodeSender::of($this->node), $push);
 
-        return $store ? $this->pushToOutbox($store, $push) : $this->pushToClient($push);
+            return ['id' => ''];
+        }
+
+        $pushed = $store ? $this->pushToOutbox($store, $push) : $this->pushNow($push);
+        if ($pushed['duplicate'] ?? false) {
+            Dropped::asDuplicate($push, $pushed['id']);
+        }
+
+        return $pushed;
     }
 
     /**
@@ -78,27 +83,26 @@ final class Queue
      */
     public function push(Envelope $envelope, Payload $payload): array
     {
-        return Block::bypass(fn (): array => $this->pushToClient($this->pushOf($envelope, $payload)));
+        return $this->pushNow($this->pushOf($envelope, $payload));
     }
 
     public function countReady(): int
     {
-        return json_decode($this->client->status($this->name), true)['queues'][0]['pending']
-            ?? throw new TransportException(
-                $this->client->lastError() ?? 'No pogod node answers. Does "pogod serve" run?',
-                self::UNAVAILABLE,
-            );
+        return $this->node->figures($this->name, TransportException::class)[0]['pending'];
     }
 
     /** @return Generator<array<string, mixed>> as pogo_queue_list has them; none before the queue's first push */
     public function jobs(string $state, int $limit = PHP_INT_MAX): Generator
     {
-        for ($cursor = null; $limit > 0 && $cursor !== ''; $limit -= count($jobs)) {
-            $answer = $this->client->list($this->name, $state, min($limit, self::PAGE), $cursor ?? '');
-            $page = $this->expect('list', $answer, self::UNKNOWN);
-            [$jobs, $cursor] = [$page['jobs'] ?? [], $page['cursor'] ?? ''];
+        $pages = $limit > 0 ? $this->node->pages($this->name, $state, min($limit, self::PAGE)) : [];
+        foreach ($pages as $page) {
+            $jobs = $page->expect("list \"$this->name\"", TransportException::class, Code::UNKNOWN_QUEUE)['jobs'] ?? [];
+            yield from array_slice($jobs, 0, $limit);
 
-            yield from $jobs;
+            $limit -= count($jobs);
+            if ($limit <= 0) {
+                return;
+            }
         }
     }
 
@@ -119,8 +123,8 @@ final class Queue
     /** A job that is gone already is no error. */
     public function delete(string $id): void
     {
-        $code = $this->client->delete($this->name, $id);
-        if ($code !== self::ACCEPTED && $this->find($id) !== null) {
+        $code = $this->node->call('queue_delete', $this->name, $id);
+        if ($code !== Code::ACCEPTED && $this->find($id) !== null) {
             throw new TransportException("pogod could not delete job $id of \"$this->name\".", $code);
         }
     }
@@ -138,7 +142,7 @@ final class Queue
             return false;
         }
 
-        return $this->client->delete($this->name, $id) === self::ACCEPTED;
+        return $this->node->call('queue_delete', $this->name, $id) === Code::ACCEPTED;
     }
 
     private function pushOf(Envelope $envelope, Payload $payload): Push
@@ -167,13 +171,11 @@ final class Queue
     }
 
     /** @return array{id: string, duplicate?: bool} */
-    private function pushToClient(Push $push): array
+    private function pushNow(Push $push): array
     {
-        try {
-            return $this->expect('push to', $this->client->push($push->queue, $push->payload, $push->options));
-        } catch (ValueError $e) {
-            throw $this->refusal('push to', $e->getMessage(), self::FAILED);
-        }
+        $answer = Answer::to(fn () => NodeSender::pushNow($this->node, $push->queue, $push->payload, $push->options));
+
+        return $answer->isAccepted() ? $answer->fields : throw $this->refusal($answer);
     }
 
     /** @return array{id: string, duplicate?: bool, outbox?: OutboxStamp} */
@@ -183,11 +185,11 @@ final class Queue
         try {
             $answer = $store->outbox->push($push);
         } catch (Exception | ValueError $e) {
-            throw $this->refusal('push to', $e->getMessage(), self::FAILED, $e);
+            throw $this->refusal(new Answer(Code::FAILED, $e->getMessage()), $e);
         }
 
         if (!$answer->isAccepted()) {
-            throw $this->refusal('push to', $answer->message, $answer->code);
+            throw $this->refusal($answer);
         }
 
         return $answer->id === '' && !$isHeld
@@ -214,19 +216,8 @@ final class Queue
         return $envelope->last(UniqueKeyStamp::class)?->key;
     }
 
-    /** @return array<string, mixed> */
-    private function expect(string $verb, string $json, ?int $harmless = null): array
+    private function refusal(Answer $answer, ?Throwable $cause = null): TransportException
     {
-        $answer = json_decode($json, true, flags: JSON_THROW_ON_ERROR);
-        if (!$answer['ok'] && $answer['code'] !== $harmless) {
-            throw $this->refusal($verb, $answer['message'], $answer['code']);
-        }
-
-        return $answer;
-    }
-
-    private function refusal(string $verb, string $why, int $code, ?Throwable $cause = null): TransportException
-    {
-        return new TransportException("pogod could not $verb \"$this->name\": $why", $code, $cause);
+        return $answer->toException("push to \"$this->name\"", TransportException::class, $cause);
     }
 }

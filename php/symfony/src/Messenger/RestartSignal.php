@@ -20,8 +20,6 @@ use Throwable;
  */
 final class RestartSignal
 {
-    private const KEY = 'pogod:restart';
-
     /** @param Closure(): Client $client */
     public function __construct(private readonly Closure $client, private readonly ?CacheItemPoolInterface $restarts)
     {
@@ -45,10 +43,6 @@ final class RestartSignal
     private function store(): void
     {
         $item = $this->restarts?->getItem(StopWorkerOnRestartSignalListener::RESTART_REQUESTED_TIMESTAMP_KEY);
-        $revision = $item?->get();
-        $answer = json_decode(($this->client)()->kvSet(self::KEY, bin2hex(random_bytes(8)) . " $revision"));
-        if (!$answer->ok) {
-            throw new RuntimeException($answer->message);
-        }
+        ($this->client)()->node()->askForRestart((string) $item?->get())->expect('store it', RuntimeException::class);
     }
 }

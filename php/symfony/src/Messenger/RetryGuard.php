@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Messenger;
 
 use Pogod\Client;
+use Pogod\Node\Code;
 use Pogod\Symfony\Lock\Folder;
 use Psr\Log\LoggerInterface;
 use RuntimeException;
@@ -38,7 +39,7 @@ final class RetryGuard
 
     public function removeOther(Payload $payload): void
     {
-        if ($payload->copy && $this->client->delete(...$payload->copy) !== Queue::ACCEPTED) {
+        if ($payload->copy && $this->client->delete(...$payload->copy) !== Code::ACCEPTED) {
             $this->logger->notice('Job {1} of "{0}" was not deleted. If it exists, do not retry it.', $payload->copy);
         }
         if ($payload->record) {
@@ -49,12 +50,12 @@ final class RetryGuard
     /** True: it was still a failed job, and is none now. */
     public function forget(string $queue, string $id): bool
     {
-        $answer = json_decode($this->client->forgetFailed($queue, $id));
-        if (!$answer->ok) {
+        $answer = $this->client->node()->ask('queue_forget_failed', $queue, $id);
+        if (!$answer->isAccepted()) {
             $this->logger->warning('The failed job {1} of "{0}" was not removed. Do not retry it.', [$queue, $id]);
         }
 
-        return $answer->ok && $answer->count > 0;
+        return $answer->isAccepted() && $answer->fields['count'] > 0;
     }
 
     private function decide(Delivery $delivery): bool

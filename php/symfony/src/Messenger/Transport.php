@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Node\Code;
+use Pogod\Node\Lease;
 use Pogod\Symfony\Stamp\DuplicateStamp;
 use Pogod\Symfony\Stamp\OutboxStamp;
 use Pogod\Symfony\Steps\FailedJobStamp;
@@ -101,9 +103,9 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
     public function ack(Envelope $envelope): void
     {
         $this->settle($envelope, function (Delivery $d): int {
-            $code = pogo_queue_ack_async($d->queue, $d->id);
+            $code = $d->lease()->ackSoon();
 
-            return $code === Queue::FAILED && $this->queue->deleteUnlessRunning($d->job) ? Queue::ACCEPTED : $code;
+            return $code === Code::FAILED && $this->queue->deleteUnlessRunning($d->job) ? Code::ACCEPTED : $code;
         });
     }
 
@@ -119,7 +121,7 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
         $this->settle($envelope, function (Delivery $d) use ($envelope): int {
             // A command has deleted or skipped it in a failure transport that it cannot list. That is no new failure.
             if ($d->reason === null && $envelope->last(SentToFailureTransportStamp::class)) {
-                return pogo_queue_ack($d->queue, $d->id);
+                return $d->lease()->ack();
             }
 
             $code = $this->fail($d, $envelope);
@@ -221,7 +223,7 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
         try {
             $from->copy = [$this->queue->name, $this->queue->push($envelope, $payload)['id']];
         } catch (TransportException $e) {
-            if (!in_array($e->getCode(), [Queue::FULL, Queue::TOO_LARGE, Queue::UNKNOWN], true)) {
+            if (!in_array($e->getCode(), [Code::FULL, Code::TOO_LARGE, Code::UNKNOWN_QUEUE], true)) {
                 throw $e;
             }
             $from->reason = "Not in the failure transport, because {$e->getMessage()}\n$from->reason";
@@ -250,14 +252,14 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
     private function retry(Delivery $d): int
     {
         $payload = $this->encode($d->retry);
-        $code = pogo_queue_release_as($d->queue, $d->id, $payload->text(), Queue::delayOf($d->retry), $d->reason);
+        $code = $d->lease()->releaseAs($payload->text(), Queue::delayOf($d->retry), $d->reason);
 
-        if ($code === Queue::NOT_YET) {
+        if ($code === Code::UNMET) {
             $code = $this->retryAsNewJob($d, $payload);
         }
 
-        return $code === Queue::TOO_LARGE
-            ? pogo_queue_fail($d->queue, $d->id, "Not retried, because it has outgrown max_payload_bytes\n$d->reason")
+        return $code === Code::TOO_LARGE
+            ? $d->lease()->fail("Not retried, because it has outgrown max_payload_bytes\n$d->reason")
             : $code;
     }
 
@@ -267,12 +269,12 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
         try {
             $this->queue->push($d->retry, $payload);
         } catch (TransportException $e) {
-            return $e->getCode() === Queue::TOO_LARGE
-                ? Queue::TOO_LARGE
-                : pogo_queue_release($d->queue, $d->id, max(1, (int) Queue::delayOf($d->retry)));
+            return $e->getCode() === Code::TOO_LARGE
+                ? Code::TOO_LARGE
+                : $d->lease()->release(max(1, (int) Queue::delayOf($d->retry)));
         }
 
-        return pogo_queue_ack($d->queue, $d->id);
+        return $d->lease()->ack();
     }
 
     /** The job keeps what a retry in the dashboard needs: which handlers are done, and a count of retries from 0. */
@@ -284,20 +286,20 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
         try {
             $text = (new Payload($this->serializer->encode($kept), $d->copy, resumes: $d->payload->resumes))->text();
         } catch (Throwable) { // the handler has put something into its message that cannot be serialized
-            return pogo_queue_fail($d->queue, $d->id, $reason);
+            return $d->lease()->fail($reason);
         }
 
-        $code = pogo_queue_fail_as($d->queue, $d->id, $text, $reason);
-        if ($code !== Queue::NOT_YET && $code !== Queue::TOO_LARGE) {
+        $code = $d->lease()->failAs($text, $reason);
+        if ($code !== Code::UNMET && $code !== Code::TOO_LARGE) {
             return $code;
         }
         $d->handedOver = $d->handedOver || ($d->copy !== null && !$resumed); // the job cannot name its copy
 
-        return pogo_queue_fail($d->queue, $d->id, $reason);
+        return $d->lease()->fail($reason);
     }
 
     private function failUnread(string $deliveryId, string $reason): void
     {
-        $this->deliveries->settled($deliveryId, pogo_queue_fail($this->queue->name, $deliveryId, $reason));
+        $this->deliveries->settled($deliveryId, (new Lease($this->queue->name, $deliveryId))->fail($reason));
     }
 }

@@ -5,8 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Outbox;
 
 use Doctrine\DBAL\Driver\Connection;
+use Pogod\Node\Collector;
 use Pogod\Outbox\Outbox;
-use Pogod\Pushes\Block;
 
 /**
  * Tells an outbox of its connection's transactions. DBAL's driver sees only the outermost of them.
@@ -23,7 +23,7 @@ final class Commits
 
     public function begun(): void
     {
-        $this->hasBegunInStep = Block::isInStep();
+        $this->hasBegunInStep = Collector::isActive();
     }
 
     public function hasBegunInStep(): bool

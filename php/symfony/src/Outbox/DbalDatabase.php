@@ -14,7 +14,9 @@ use Doctrine\DBAL\ParameterType;
 use Doctrine\DBAL\Platforms\AbstractMySQLPlatform;
 use Doctrine\DBAL\Platforms\PostgreSQLPlatform;
 use LogicException;
+use PDO;
 use Pogod\Outbox\Database;
+use Pogod\Symfony\Transactions\DbalConnections;
 use RuntimeException;
 
 /**
@@ -48,6 +50,11 @@ final class DbalDatabase implements Database
     public function isMySql(): bool
     {
         return $this->primary()->getDatabasePlatform() instanceof AbstractMySQLPlatform;
+    }
+
+    public function pdo(): ?PDO
+    {
+        return DbalConnections::pdoOf($this->connection);
     }
 
     /** Without auto-commit, DBAL begins a transaction as soon as it connects. */

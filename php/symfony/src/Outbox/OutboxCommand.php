@@ -7,6 +7,7 @@ namespace Pogod\Symfony\Outbox;
 use Exception;
 use InvalidArgumentException;
 use Pogod\Outbox\Database;
+use Pogod\Outbox\Outbox;
 use Pogod\Outbox\Report;
 use Symfony\Component\Console\Attribute\AsCommand;
 use Symfony\Component\Console\Command\Command;
@@ -56,7 +57,7 @@ final class OutboxCommand extends Command
             $this->each($stores, $this->setUp(...));
         }
         if ($input->getOption('delete') && $this->status === self::SUCCESS) {
-            $this->attempt(fn () => $this->delete($stores, array_map(trim(...), $input->getOption('delete'))));
+            $this->attempt(fn () => $this->delete($stores, $input->getOption('delete')));
         }
         if ($input->getOption('sweep') && $this->status === self::SUCCESS) {
             $this->each($stores, static fn (Store $store) => $store->outbox->sweeper->sweepAll());
@@ -95,23 +96,13 @@ final class OutboxCommand extends Command
     }
 
     /**
-     * If one id is wrong, it deletes nothing.
-     *
      * @param list<Store>  $stores
      * @param list<string> $ids
      */
     private function delete(array $stores, array $ids): void
     {
-        $wellFormed = array_values(preg_grep('/^[\d-]+$/D', $ids));
-        $found = array_map(static fn (Store $store): array => $store->outbox->table->existing($wellFormed), $stores);
-        $missing = array_diff($ids, ...$found);
-        if ($missing !== []) {
-            throw new InvalidArgumentException('No row has the id ' . implode(', ', $missing) . '. None was deleted.');
-        }
-
-        foreach ($stores as $i => $store) {
-            $store->outbox->table->delete($found[$i]);
-            array_map(fn (string $id) => $this->remark("Deleted the row $id."), $found[$i]);
+        foreach (Outbox::deleteRows(array_column($stores, 'outbox'), $ids) as $id) {
+            $this->remark("Deleted the row $id.");
         }
     }
 

@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Outbox;
 
 use InvalidArgumentException;
-use Pogod\Pushes\Block;
+use Pogod\Node\Collector;
 
 /**
  * The outboxes of the application, in the order of the setting.
@@ -26,7 +26,7 @@ final class Stores
      */
     public function current(): ?Store
     {
-        $isInStep = Block::isInStep();
+        $isInStep = Collector::isActive();
         foreach ($this->all as $store) {
             if ($isInStep ? $store->hasTransactionOfStep() : $store->database->inTransaction()) {
                 return $store;

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Outbox;
 
+use Pogod\Node\Script;
 use Pogod\Outbox\Sweeper;
 use Pogod\Symfony\Messenger\Deliveries;
 use Psr\Cache\CacheItemPoolInterface;
@@ -38,10 +39,9 @@ final class Sweeping
             $sweepers[] = $store->outbox->sweeper;
         }
 
-        // In a reload the first call returns when the new workers take over.
         $atBoot = $this->lastRestart();
-        if (pogo_worker_sleep(0)) {
-            pogo_worker_revision($atBoot);
+        if (Script::sleep(0)) {
+            Script::revision($atBoot);
             Sweeper::loop($sweepers, $this->sleep(...));
         }
     }
@@ -63,9 +63,9 @@ final class Sweeping
     {
         $this->queries?->reset();
         $this->services->reset();
-        pogo_worker_revision($this->lastRestart());
+        Script::revision($this->lastRestart());
 
-        return pogo_worker_sleep($seconds);
+        return Script::sleep($seconds);
     }
 
     private function lastRestart(): string

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Pages;
 
+use Pogod\Node\Page;
 use Symfony\Component\EventDispatcher\EventSubscriberInterface;
 use Symfony\Component\HttpKernel\Event\ExceptionEvent;
 use Symfony\Component\HttpKernel\Event\RequestEvent;
@@ -30,7 +31,7 @@ final class Listener implements EventSubscriberInterface
     public static function ignore(): void
     {
         if (self::areCounted()) {
-            pogo_page_ignore();
+            Page::ignore();
         }
     }
 
@@ -39,7 +40,7 @@ final class Listener implements EventSubscriberInterface
         $attributes = $event->getRequest()->attributes;
         [$route, $locale] = [$attributes->get('_route'), $attributes->get('_locale')];
         if ($event->isMainRequest() && is_string($route) && self::areCounted()) {
-            pogo_page_route($this->patterns->of($route, is_string($locale) ? $locale : ''));
+            Page::route($this->patterns->of($route, is_string($locale) ? $locale : ''));
         }
     }
 
@@ -47,12 +48,12 @@ final class Listener implements EventSubscriberInterface
     {
         if ($event->isMainRequest() && self::areCounted()) {
             $e = $event->getThrowable();
-            pogo_page_error(get_debug_type($e) . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}");
+            Page::error(get_debug_type($e) . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}");
         }
     }
 
     private static function areCounted(): bool
     {
-        return PHP_SAPI === 'frankenphp' && function_exists('pogo_page_route');
+        return Page::isCounted();
     }
 }

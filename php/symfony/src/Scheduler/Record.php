@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Scheduler;
 
 use Closure;
+use Pogod\Node\Code;
 use Pogod\Symfony\Lock\Folder;
 use RuntimeException;
 
@@ -93,7 +94,7 @@ final class Record
             try {
                 return $call();
             } catch (RuntimeException $e) {
-                if ($e->getCode() !== Folder::FAILED || $try === self::TRIES) {
+                if ($e->getCode() !== Code::FAILED || $try === self::TRIES) {
                     throw $e;
                 }
             }

@@ -11,6 +11,7 @@ use Generator;
 use LogicException;
 use Pogod\Steps;
 use Pogod\Steps\Suspended;
+use Pogod\Transactions\Watch;
 use Symfony\Component\Messenger\Exception\UnrecoverableMessageHandlingException;
 use Symfony\Component\Messenger\Handler\HandlerDescriptor;
 use Symfony\Component\Messenger\Stamp\HandledStamp;
@@ -76,6 +77,17 @@ final class Attempt implements NonSendableStampInterface
         return $this->pass($name, fn (): mixed => $this->steps->waitFor($name, $timeout));
     }
 
+    /** @return array<string, mixed> */
+    public function finished(): array
+    {
+        return $this->steps->finished();
+    }
+
+    public function refuseWithin(?Watch $transactions): void
+    {
+        $this->steps->refuseWithin($transactions);
+    }
+
     /**
      * Gives Messenger one handler after the other, and so learns which one runs. None is made before its turn.
      *
@@ -106,12 +118,20 @@ final class Attempt implements NonSendableStampInterface
     /**
      * Leaves out what only tells of the suspension. An attempt that has lost its job has no say at all.
      *
+     * A step that can never be kept stands alone, because Messenger retries if any other exception allows that.
+     *
      * @param array<Throwable> $thrown by handler
      *
      * @return array<Throwable>
      */
     public function failuresAmong(array $thrown): array
     {
+        foreach ($thrown as $handler => $e) {
+            if ($this->steps->forbidsRetry($e)) {
+                return [$handler => new UnrecoverableMessageHandlingException($e->getMessage(), previous: $e)];
+            }
+        }
+
         return $this->suspension()?->isLost ? [] : array_diff_key($thrown, $this->interrupted);
     }
 

@@ -86,20 +86,20 @@ final class FailedJobs
             );
         }
 
-        $answer = json_decode(($this->client)()->retryFailed($failed->queue, $failed->job), true);
-        if (!$answer['ok']) {
-            $why = isset($answer['gone'])
+        $answer = ($this->client)()->node()->ask('queue_retry_failed', $failed->queue, $failed->job);
+        if (!$answer->isAccepted()) {
+            $why = $answer->says('gone')
                 ? 'it was retried already, or was removed. To do all steps again, dispatch the message anew.'
-                : $answer['message'];
+                : $answer->message;
 
             throw new TransportException(
                 "The steps of this message are with the failed job $failed->job of \"$failed->queue\", but $why",
-                $answer['code'],
+                $answer->code,
             );
         }
 
         $this->logger->notice('The message goes on from its failed step, as job {job} of "{queue}".', [
-            'job' => $answer['id'],
+            'job' => $answer->id,
             'queue' => $failed->queue,
         ]);
     }
@@ -141,8 +141,6 @@ final class FailedJobs
 
     private static function hasKeptAny(Delivery $delivery): bool
     {
-        // Without the @, an older node causes a warning.
-        return function_exists('pogo_queue_steps')
-            && (json_decode(@pogo_queue_steps($delivery->queue, $delivery->id), true)['steps'] ?? []) !== [];
+        return !empty($delivery->lease()->steps()->fields['steps']);
     }
 }

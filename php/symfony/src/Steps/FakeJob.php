@@ -88,7 +88,7 @@ final class FakeJob
         $this->running->faked = $this;
         $this->fake->run(function (Steps $steps) use ($handle): void {
             $this->attempts++;
-            $handle(new Attempt($steps));
+            $handle(new Attempt($steps->refuseWithin($this->running->watchTransactions())));
         });
     }
 }

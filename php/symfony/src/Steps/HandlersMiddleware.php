@@ -41,6 +41,9 @@ final class HandlersMiddleware implements MiddlewareInterface
         }
 
         $attempt->isInTransaction = $this->isInTransaction;
+        if ($this->isInTransaction) { // that one commits at a sleep or a wait, as the handlers seem to have returned
+            $attempt->refuseWithin($this->running->watchTransactions());
+        }
         try {
             $handled = $this->running->within($attempt, $handle);
         } catch (HandlerFailedException $e) {

@@ -4,11 +4,12 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Steps;
 
+use Pogod\Node\Code;
 use Pogod\Steps;
+use Pogod\Steps\DeferringJournal;
 use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Messenger\Delivery;
 use Pogod\Symfony\Messenger\Payload;
-use Pogod\Symfony\Messenger\Queue;
 use Pogod\Symfony\Stamp\SuspendedStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
@@ -46,8 +47,9 @@ final class JobMiddleware implements MiddlewareInterface
             return $stack->next()->handle($envelope, $stack);
         }
 
-        $journal = new DeferringJournal($delivery);
+        $journal = new DeferringJournal($delivery->lease(), $delivery->succession($envelope));
         $attempt = new Attempt(new Steps($journal));
+        $attempt->refuseWithin($delivery->transactions);
         try {
             $handled = $stack->next()->handle($envelope->with($attempt), $stack);
         } finally {
@@ -56,9 +58,9 @@ final class JobMiddleware implements MiddlewareInterface
 
         if ($suspension = $attempt->suspension()) {
             $this->settle($delivery, static fn (): int => match (true) {
-                $suspension->isLost => Queue::FAILED,
+                $suspension->isLost => Code::FAILED,
                 self::hasNewlyHandled($attempt, $envelope) => self::keepHandled($attempt, $delivery),
-                default => $journal->suspend(),
+                default => self::suspend($journal, $delivery),
             });
         }
 
@@ -78,6 +80,16 @@ final class JobMiddleware implements MiddlewareInterface
         }
     }
 
+    private static function suspend(DeferringJournal $journal, Delivery $delivery): int
+    {
+        $end = $journal->suspend();
+        if ($end === null) { // the signal has come meanwhile, but the handler is left already
+            return $delivery->lease()->postpone(0.0) ?? Code::UNAVAILABLE;
+        }
+
+        return $end->isLost ? Code::FAILED : Code::ACCEPTED;
+    }
+
     private static function hasNewlyHandled(Attempt $attempt, Envelope $received): bool
     {
         return array_diff(self::names($attempt->handled), self::names($received->all(HandledStamp::class))) !== [];
@@ -90,8 +102,8 @@ final class JobMiddleware implements MiddlewareInterface
     private static function keepHandled(Attempt $attempt, Delivery $d): int
     {
         $payload = new Payload($d->payload->encoded, handled: self::names($attempt->handled));
-        $code = pogo_queue_release_as($d->queue, $d->id, $payload->text(), 0.0, 'Its handlers without steps are done');
-        if ($code === Queue::TOO_LARGE) {
+        $code = $d->lease()->releaseAs($payload->text(), 0.0, 'Its handlers without steps are done');
+        if ($code === Code::TOO_LARGE) {
             throw new TransportException('The message cannot sleep or wait: it has outgrown max_payload_bytes.', $code);
         }
 

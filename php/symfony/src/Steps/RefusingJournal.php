@@ -38,6 +38,16 @@ final class RefusingJournal implements Journal
         $this->refuse("signal \"$name\"");
     }
 
+    public function hasEnded(string $kind, string $name): bool
+    {
+        return false;
+    }
+
+    public function results(): array
+    {
+        return [];
+    }
+
     private function refuse(string $what): never
     {
         $rule = "$what: only a job of pogod can keep steps, but " . get_debug_type($this->envelope->getMessage());

@@ -6,8 +6,12 @@ namespace Pogod\Symfony\Steps;
 
 use LogicException;
 use Pogod\Steps;
+use Pogod\Steps\ClosedJournal;
 use Pogod\Steps\Fake;
 use Pogod\Steps\InlineJournal;
+use Pogod\Steps\Kept;
+use Pogod\Transactions\Connections;
+use Pogod\Transactions\Watch;
 
 /**
  * The steps of the messages whose handlers run. Nothing stays of a message after its handlers, so this needs no reset.
@@ -19,12 +23,17 @@ final class Running
     /** The job that a test has last run. */
     public ?FakeJob $faked = null;
 
+    /** What the message has finished whose failure the listeners handle now. */
+    public ?Kept $failed = null;
+
     /** @var list<Attempt|Steps> the last is that of the innermost dispatch */
     private array $stack = [];
 
     /** @param bool $isOnBuses false if the buses lack the middleware that tells of their messages */
-    public function __construct(private readonly bool $isOnBuses = true)
-    {
+    public function __construct(
+        private readonly bool $isOnBuses = true,
+        private readonly ?Connections $connections = null,
+    ) {
     }
 
     public function steps(): Attempt|Steps
@@ -33,7 +42,7 @@ final class Running
             throw new LogicException('Steps are kept only if their service is injected, not taken from the container.');
         }
 
-        return end($this->stack) ?: new Steps(new InlineJournal());
+        return end($this->stack) ?: new Steps($this->failed ? new ClosedJournal($this->failed) : new InlineJournal());
     }
 
     /** Calls $handle with these steps, and returns its result. */
@@ -62,5 +71,10 @@ final class Running
     public function fakeJob(Fake $fake): FakeJob
     {
         return $this->faked?->fake === $fake ? $this->faked : new FakeJob($fake, $this);
+    }
+
+    public function watchTransactions(): ?Watch
+    {
+        return $this->connections ? new Watch($this->connections) : null;
     }
 }

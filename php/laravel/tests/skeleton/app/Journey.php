@@ -38,7 +38,15 @@ class Journey extends Step
     public function failed(?Throwable $e): void
     {
         Ledger::add('failed', class_basename($e ?? 'nothing'));
-        $this->step('mourn', fn () => dispatch((new Step('mourner'))->onQueue('mourners')));
+        dispatch((new Step('mourner'))->onQueue('mourners'));
+        ($this->onFailure ?? null)?->__invoke($this);
+    }
+
+    public function whenFailed(Closure $handler): static
+    {
+        $this->onFailure = new SerializableClosure($handler->bindTo(null, self::class));
+
+        return $this;
     }
 
     /** A step that notes its work. */

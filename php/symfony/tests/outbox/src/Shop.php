@@ -122,9 +122,12 @@ final class Shop
     private function rollBackAroundStep(): void
     {
         $this->db->beginTransaction();
-        $this->steps->step('send', fn () => $this->send('by_step') && null);
-        $this->db->rollBack();
-        $this->send('end');
+        try {
+            $this->steps->step('send', fn () => $this->send('by_step') && null);
+        } catch (\LogicException) {
+            $this->db->rollBack();
+            $this->send('end');
+        }
     }
 
     private function sendAndHang(): void

@@ -12,6 +12,8 @@ framework:
             nowhere: 'pogod://nowhere'
         routing:
             App\Checkout: async
+            App\Crossing: async
+            App\Renewal: async
             App\Parcel: held
             Symfony\Component\Mailer\Messenger\SendEmailMessage: held
             Symfony\Component\Notifier\Message\SmsMessage: held

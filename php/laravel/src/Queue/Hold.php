@@ -6,30 +6,32 @@ namespace Pogod\Laravel\Queue;
 
 use Closure;
 use Pogod\Laravel\PogodException;
+use Pogod\Node\Code;
+use Pogod\Node\Lease;
 
 /**
  * A worker's hold on one delivery. It ends with the first outcome that the node is told.
  *
  * @internal
  */
-final class Lease
+final class Hold
 {
     private bool $settling = false;
 
-    /** @param string|null $id null for a job that was not delivered */
-    public function __construct(private readonly string $queue, private readonly string $job, private ?string $id)
+    /** @param Lease|null $lease null for a job that was not delivered */
+    public function __construct(private readonly string $job, private ?Lease $lease)
     {
     }
 
     /** Null once it has ended. */
-    public function id(): ?string
+    public function lease(): ?Lease
     {
-        return $this->id;
+        return $this->lease;
     }
 
     public function hasEnded(): bool
     {
-        return $this->id === null;
+        return $this->lease === null;
     }
 
     /** True while it waits for the node to take the outcome. */
@@ -41,22 +43,27 @@ final class Lease
     /** False: the job was cancelled, or is another's. */
     public function touch(int $seconds): bool
     {
-        return $this->id !== null && pogo_queue_touch($this->queue, $this->id, $seconds) === Node::ACCEPTED;
+        return $this->lease?->touch($seconds) === Code::ACCEPTED;
     }
 
-    /** A refusal is reported and not thrown: Laravel would take it for an error of the job. */
-    public function settle(callable $call, mixed ...$arguments): void
+    /**
+     * A refusal is reported and not thrown: Laravel would take it for an error of the job.
+     *
+     * @param Closure(Lease): int $call
+     */
+    public function settle(Closure $call): void
     {
-        if ($this->id === null) {
+        if ($this->lease === null) {
             return;
         }
 
-        $code = $this->whileSettling(fn (): int => $call($this->queue, $this->id, ...$arguments));
-        $this->id = null;
+        $queue = $this->lease->queue;
+        $code = $this->whileSettling($call);
+        $this->lease = null;
 
-        if ($code !== Node::ACCEPTED) {
+        if ($code !== Code::ACCEPTED) {
             report(new PogodException(
-                "pogod did not take the outcome of job $this->job of [$this->queue], code $code: "
+                "pogod did not take the outcome of job $this->job of [$queue], code $code: "
                 . 'its time was up, its node was lost, or the cluster did not answer in time. '
                 . 'The outcome may still take effect, or the job may be delivered again.',
                 $code,
@@ -69,7 +76,7 @@ final class Lease
     {
         $isSettled = $this->whileSettling($suspend);
         if ($isSettled) {
-            $this->id = null;
+            $this->lease = null;
         }
 
         return $isSettled;
@@ -79,7 +86,7 @@ final class Lease
     {
         $this->settling = true;
         try {
-            return $call();
+            return $call($this->lease);
         } finally {
             $this->settling = false;
         }

@@ -1,0 +1,57 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel;
+
+use Illuminate\Queue\Jobs\Job;
+
+/**
+ * Reads from the call stack what Laravel does not pass on. It gives no job to a mail, and in version 10 none to a
+ * job's failed().
+ *
+ * @internal
+ */
+final class Caller
+{
+    private function __construct(public readonly ?Job $job, public readonly bool $isFailing)
+    {
+    }
+
+    /** The innermost job that runs, or whose failed() runs. */
+    public static function now(): self
+    {
+        foreach (self::frames() as $frame) {
+            if (($frame['object'] ?? null) instanceof Job && in_array($frame['function'], ['fire', 'failed'], true)) {
+                return new self($frame['object'], $frame['function'] === 'failed');
+            }
+        }
+
+        return new self(null, false);
+    }
+
+    /** @param class-string $class */
+    public static function isWithin(string $class): bool
+    {
+        return in_array($class, array_column(self::frames(), 'class'), true);
+    }
+
+    public static function continuesChain(): bool
+    {
+        return in_array('dispatchNextJobInChain', array_column(self::frames(), 'function'), true);
+    }
+
+    /** Whether this object's failed() runs, whoever has called that. */
+    public static function isFailedOf(object $handler): bool
+    {
+        $isIt = static fn (array $frame) => $frame['function'] === 'failed' && ($frame['object'] ?? null) === $handler;
+
+        return array_filter(self::frames(), $isIt) !== [];
+    }
+
+    /** @return list<array<string, mixed>> */
+    private static function frames(): array
+    {
+        return debug_backtrace(DEBUG_BACKTRACE_PROVIDE_OBJECT | DEBUG_BACKTRACE_IGNORE_ARGS);
+    }
+}

@@ -1,0 +1,130 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel;
+
+use Illuminate\Container\Container;
+use Illuminate\Contracts\Queue\Job;
+use Illuminate\Database\Connection;
+use Illuminate\Database\DatabaseManager;
+use Illuminate\Database\DatabaseTransactionsManager;
+use LogicException;
+use PDO;
+use Pogod\Transactions\Connections as Contract;
+use Pogod\Transactions\Watch;
+use Throwable;
+
+/**
+ * The application's database connections. The transaction that RefreshDatabase puts around a test does not count, also
+ * if it begins only with a job's first query.
+ *
+ * @internal
+ */
+final class Connections implements Contract
+{
+    private static ?self $last = null;
+
+    private ?DatabaseManager $databases = null;
+
+    private function __construct(private readonly Container $app)
+    {
+    }
+
+    public static function watch(): Watch
+    {
+        return new Watch(self::current());
+    }
+
+    /** Rolls back what a job has left open, and reports that. */
+    public static function rollBackAfter(Job $job, Watch $transactions): void
+    {
+        foreach ($transactions->rollBack() as $name) {
+            report(new LogicException("{$job->resolveName()} left a transaction open on [$name]: rolled back."));
+        }
+    }
+
+    /** True after a commit that has failed in SQLite, and for a transaction that was begun on the PDO. */
+    public static function hasUncounted(Connection $connection): bool
+    {
+        $pdo = $connection->getRawPdo();
+
+        return $pdo instanceof PDO && $pdo->inTransaction() && $connection->transactionLevel() === 0;
+    }
+
+    public function depths(): array
+    {
+        $depths = [];
+        foreach ($this->all() as $name => $connection) {
+            if ($connection->transactionLevel() > 0) {
+                $depths[$name] = $connection->transactionLevel() - $this->levelOfTest();
+            } elseif (self::hasUncounted($connection)) {
+                $depths[$name] = 1 - $this->levelOfTest();
+            }
+        }
+
+        return $depths === [] ? [] : array_filter($depths);
+    }
+
+    public function rollBack(string $name, int $depth): void
+    {
+        $connection = $this->all()[$name];
+        try {
+            $connection->rollBack($depth + $this->levelOfTest());
+            if (self::hasUncounted($connection)) {
+                $connection->getRawPdo()->rollBack();
+            }
+        } catch (Throwable $e) {
+            $connection->disconnect();
+            report($e);
+        }
+    }
+
+    /**
+     * Laravel keeps its record of a transaction whose commit has failed. Later jobs with afterCommit would wait for
+     * that, and the next commit would push the jobs of the failed one.
+     */
+    public static function forgetFailedCommits(): void
+    {
+        $connections = self::current()->all();
+        $records = $connections ? self::current()->records() : null;
+        foreach ($records?->getPendingTransactions()->all() ?? [] as $record) {
+            $isItsOpen = static fn (Connection $one): bool =>
+                $one->getName() === $record->connection && $one->transactionLevel() > 0;
+
+            // A record is also still there while the callbacks of its rollback run.
+            if (!array_filter($connections, $isItsOpen) && !Caller::isWithin(DatabaseTransactionsManager::class)) {
+                $records->rollback($record->connection, 0);
+            }
+        }
+    }
+
+    /** Each job asks several times, so the instance is kept. */
+    private static function current(): self
+    {
+        $app = Container::getInstance();
+        if (self::$last?->app !== $app) {
+            self::$last = new self($app);
+        }
+
+        return self::$last;
+    }
+
+    /** @return array<string, Connection> */
+    private function all(): array
+    {
+        $this->databases ??= $this->app->bound('db') ? $this->app->make('db') : null;
+
+        return $this->databases?->getConnections() ?? [];
+    }
+
+    private function levelOfTest(): int
+    {
+        return $this->records()?->afterCommitCallbacksShouldBeExecuted(1) ? 1 : 0;
+    }
+
+    private function records(): ?DatabaseTransactionsManager
+    {
+        return $this->app->bound('db.transactions') ? $this->app->make('db.transactions') : null;
+    }
+}

@@ -1,0 +1,53 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+use Closure;
+use Illuminate\Contracts\Queue\Job;
+use Pogod\Laravel\Connections;
+use Pogod\Transactions\Watch;
+
+/**
+ * The transactions that a job begins while it runs. One that a listener has begun before is left to that listener.
+ *
+ * @internal
+ */
+final class JobTransactions
+{
+    private readonly Watch $watch;
+
+    private ?Closure $failure = null;
+
+    public function __construct()
+    {
+        $this->watch = Connections::watch();
+    }
+
+    /** A rollback must not take what failed() and the job's batch write. False: none is open, so nothing waits. */
+    public function defer(Closure $failure): bool
+    {
+        if ($this->watch->open() !== []) {
+            $this->failure ??= $failure;
+        }
+
+        return $this->defersFailure();
+    }
+
+    public function defersFailure(): bool
+    {
+        return $this->failure !== null;
+    }
+
+    /** Rolls back those that are open, and then fails the job if that has waited. */
+    public function end(Job $job): void
+    {
+        Connections::rollBackAfter($job, $this->watch);
+        Connections::forgetFailedCommits();
+
+        $failure = $this->failure;
+        $this->failure = null;
+        $failure?->__invoke();
+    }
+}

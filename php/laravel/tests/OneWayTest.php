@@ -1,0 +1,75 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use PhpToken;
+use PHPUnit\Framework\Attributes\TestWith;
+use PHPUnit\Framework\TestCase;
+use Pogod\Laravel\PogodException;
+use Pogod\Node\Answer;
+use Symfony\Component\Finder\Finder;
+
+/** Only php/src/Node calls the extension and has the result codes, and only its Wording reads the node's English. */
+final class OneWayTest extends TestCase
+{
+    private const SEARCH = '(str_contains|str_(starts|ends)_with|stri?pos|stri?str|preg_match|Str::\w+)';
+    private const TEXT = '(message\b|getMessage\(|\$reason\b|\[\'reason\'\]|lastError\()';
+
+    private const RULES = [
+        'calls the extension' => '/(?<![\w"])pogo_\w+\(|[\'"]\\\\?pogo(_\w*)?[\'"$]/',
+        'declares a code' => '/const (FULL|ACCEPTED|UNAVAILABLE|TOO_LARGE|FAILED|UNKNOWN\w*|UNMET|NOT_YET) = \d/',
+        'matches a message' => '/' . self::SEARCH . '\([^;\n]*' . self::TEXT . '|' . self::TEXT . '\S* [=!]== \'\w/',
+    ];
+
+    public function testNoOtherFileBreaksARule(): void
+    {
+        $found = [];
+        $sources = Finder::create()->in(dirname(__DIR__, 2))->path('~^(\w+/)?(src|config)/~')->name('*.php');
+        foreach ($sources as $file) {
+            $isInFolder = $file->getRelativePath() === 'src/Node';
+            foreach (self::breaches($file->getContents()) as $rule => $count) {
+                if (!$isInFolder || ($rule === 'matches a message' && $file->getFilename() !== 'Wording.php')) {
+                    $found[] = "{$file->getRelativePathname()} $rule $count";
+                }
+            }
+        }
+
+        $this->assertEqualsCanonicalizing([
+            'src/Http/Store.php calls the extension 1',                  // it only names the function in an error
+            'laravel/src/PogodException.php declares a code 4',          // public constants
+            'laravel/src/Outbox/LaravelDatabase.php matches a message 1', // of SQLite
+            'laravel/src/Queue/Reason.php matches a message 1',          // the package's own prefix
+        ], $found);
+    }
+
+    #[TestWith(['\pogo_queue_ack($q, $id);', 'calls the extension'])]
+    #[TestWith(['function_exists("pogo_$name");', 'calls the extension'])]
+    #[TestWith(['const UNMET = 7;', 'declares a code'])]
+    #[TestWith(['str_contains($e->getMessage(), "full");', 'matches a message'])]
+    #[TestWith(['preg_match("/full/", $said[\'message\']);', 'matches a message'])]
+    public function testTheRulesFind(string $code, string $rule): void
+    {
+        $this->assertSame([$rule => 1], self::breaches("<?php $code // pogo_queue_ack()"));
+    }
+
+    #[TestWith([['message' => 'anything'], true])]
+    #[TestWith([['message' => 'anything', 'not_accepted' => true], false])]
+    #[TestWith([['message' => 'anything', 'held_back' => true], false])]
+    #[TestWith([['message' => 'not accepted: it has 1 MiB free, and [node] min_free_bytes is 2 MiB'], false])]
+    public function testWhetherAPushMayHaveTakenPlace(array $said, bool $may): void
+    {
+        $e = Answer::of(['code' => PogodException::FAILED] + $said)->toException('push', PogodException::class);
+
+        $this->assertSame($may, $e->mayHaveTakenPlace());
+    }
+
+    /** @return array<string, int> */
+    private static function breaches(string $source): array
+    {
+        $code = implode(array_filter(PhpToken::tokenize($source), fn ($t) => !$t->is([T_COMMENT, T_DOC_COMMENT])));
+
+        return array_filter(array_map(fn (string $pattern) => preg_match_all($pattern, $code), self::RULES));
+    }
+}

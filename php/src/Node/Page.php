@@ -1,0 +1,33 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Node;
+
+/**
+ * What a page tells the node about itself. Ask isCounted() first.
+ *
+ * @internal
+ */
+final class Page
+{
+    public static function isCounted(): bool
+    {
+        return PHP_SAPI === 'frankenphp' && Extension::has('page_route');
+    }
+
+    public static function route(string $pattern): void
+    {
+        pogo_page_route($pattern);
+    }
+
+    public static function error(string $headline): void
+    {
+        pogo_page_error($headline);
+    }
+
+    public static function ignore(): void
+    {
+        pogo_page_ignore();
+    }
+}

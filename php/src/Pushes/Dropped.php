@@ -1,0 +1,45 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Pushes;
+
+use Closure;
+use Throwable;
+
+/**
+ * Tells of a push that was accepted, and has become no job.
+ *
+ * @internal
+ */
+final class Dropped
+{
+    /** @var (Closure(Push, string, string): void)|null a framework's; it gets a line for its log, and the holder */
+    public static ?Closure $listener = null;
+
+    /** @param string $holder the id of the job that has the key; "" if that is not known */
+    public static function asDuplicate(Push $push, string $holder = ''): void
+    {
+        // A push that is repeated with its idempotency key has lost nothing.
+        if (isset($push->options['unique_key']) && !isset($push->options['idempotency_key'])) {
+            $other = $holder === '' ? 'another job' : "job $holder";
+            self::tell($push, "as a duplicate: $other has its key \"{$push->options['unique_key']}\"", $holder);
+        }
+    }
+
+    public static function asDeletedRow(Push $push): void
+    {
+        self::tell($push, 'because its row was deleted from the outbox');
+    }
+
+    /** It does not throw, because the other pushes of a commit must not seem to have failed. */
+    private static function tell(Push $push, string $why, string $holder = ''): void
+    {
+        $line = preg_replace('/[\x00-\x1f\x7f]/', '?', "pogod has dropped {$push->describe()} $why");
+        try {
+            self::$listener ? (self::$listener)($push, $line, $holder) : error_log($line);
+        } catch (Throwable $e) {
+            error_log("$line; then {$e->getMessage()}");
+        }
+    }
+}

@@ -1,0 +1,49 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Pushes;
+
+/**
+ * A running job whose unique key a push may take over. Otherwise its successor would be dropped as a duplicate of a job
+ * that is about to end. The node does the same by itself for the pushes that it keeps with a step.
+ *
+ * @internal
+ */
+final class Succession
+{
+    /** Set while code runs that may push a successor. */
+    public static ?self $current = null;
+
+    public function __construct(
+        private readonly string $queue,
+        private readonly string $job,
+        private readonly ?string $key,
+    ) {
+    }
+
+    /**
+     * @param array<string, mixed> $options of a push that no step holds
+     *
+     * @return array<string, mixed>
+     */
+    public static function complete(string $queue, array $options): array
+    {
+        $from = self::$current;
+        $isSuccessor = $from?->key !== null && $from->queue === $queue && $from->key === ($options['unique_key'] ?? '');
+
+        return $isSuccessor ? $options + ['takes_key_from' => $from->job] : $options;
+    }
+
+    /** Calls $work, which may push a successor, and returns its result. */
+    public function during(callable $work): mixed
+    {
+        $before = self::$current;
+        self::$current = $this;
+        try {
+            return $work();
+        } finally {
+            self::$current = $before;
+        }
+    }
+}

@@ -1,0 +1,107 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Steps;
+
+use Closure;
+use Pogod\Node\Answer;
+use Pogod\Node\Http;
+use Pogod\Node\Lease;
+
+/**
+ * The steps, sleeps and waits that a job has finished. The node is asked once, at the first question.
+ *
+ * @internal
+ */
+final class Kept
+{
+    /** @var array<string, array<string, array<string, mixed>>> as the node lists them, by kind and name */
+    private array $ended = [];
+
+    private int $room = 0;
+
+    /** @param (Closure(): Answer)|null $list null once it was asked */
+    public function __construct(private ?Closure $list)
+    {
+    }
+
+    /** For a job that fails, and may have lost its lease already. */
+    public static function ofFailed(?Lease $lease, Http $http, string $queue, string $job): self
+    {
+        return new self(static function () use ($lease, $http, $queue, $job): Answer {
+            $answer = $lease?->steps();
+
+            return $answer && !$answer->says('not_held') ? $answer : $http->job($queue, $job);
+        });
+    }
+
+    /** @param array<string, mixed> $results of a job that has run without a node */
+    public static function ofResults(array $results): self
+    {
+        $kept = new self(null);
+        foreach ($results as $name => $result) {
+            $kept->add((string) $name, Value::encode($result));
+        }
+
+        return $kept;
+    }
+
+    public function has(string $kind, string $name): bool
+    {
+        $this->read("$kind \"$name\"");
+
+        return isset($this->ended[$kind][$name]);
+    }
+
+    /** Ask has() first. */
+    public function result(string $kind, string $name): ?string
+    {
+        return $this->ended[$kind][$name]['result'];
+    }
+
+    /** @return array<string, mixed> see Journal */
+    public function results(): array
+    {
+        $this->read('the finished steps');
+
+        return array_map(static fn (array $step): mixed => Value::decode($step['result']), $this->ended['step'] ?? []);
+    }
+
+    /** @return list<int> the places of a step's jobs that were dropped; an older node knows that of the first few */
+    public function duplicatesOf(string $name): array
+    {
+        $step = $this->has('step', $name) ? $this->ended['step'][$name] : [];
+        $isDuplicate = static fn (array $job): bool => isset($job['duplicate']);
+
+        return $step['duplicates'] ?? array_keys(array_filter($step['pushed'] ?? [], $isDuplicate));
+    }
+
+    /** Whether the job may keep one more step. Ask has() first. */
+    public function hasRoom(): bool
+    {
+        return $this->room > 0;
+    }
+
+    public function add(string $name, string $result): void
+    {
+        $this->ended['step'][$name] = ['result' => $result];
+        $this->room--;
+    }
+
+    private function read(string $what): void
+    {
+        if ($this->list === null) {
+            return;
+        }
+
+        $listed = Call::expect($what, Call::patiently($this->list)) + ['steps' => [], 'max_steps' => 0];
+        $this->list = null;
+        foreach ($listed['steps'] as $step) {
+            if ($step['ended_at'] !== null) {
+                $this->ended[$step['kind']][$step['name']] = $step;
+            }
+        }
+        $this->room = $listed['max_steps'] - count($listed['steps']);
+    }
+}

@@ -1,0 +1,12 @@
+<?php
+
+// Finds the classes of this folder where Composer does not know them. It goes before an older pogod/pogod.
+
+declare(strict_types=1);
+
+spl_autoload_register(static function (string $class): void {
+    $file = __DIR__ . strtr(substr($class, strlen('Pogod')), '\\', '/') . '.php';
+    if (str_starts_with($class, 'Pogod\\') && is_file($file)) {
+        require $file;
+    }
+}, prepend: true);

@@ -1,0 +1,64 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Steps;
+
+use Pogod\Http\Api;
+use Pogod\Node\Http;
+use Pogod\Pushes\Succession;
+use Pogod\Steps\Kept;
+use Pogod\Symfony\Messenger\Delivery;
+use Symfony\Component\EventDispatcher\EventSubscriberInterface;
+use Symfony\Component\Messenger\Event\WorkerMessageFailedEvent;
+
+/**
+ * Stands around the application's listeners of a failure. They get the results of the finished steps, and run none.
+ * After the last retry, a message that they dispatch takes the unique key over.
+ *
+ * @internal
+ */
+final class FailureListener implements EventSubscriberInterface
+{
+    private const SECONDS_TO_READ = 10;
+
+    /** Messenger decides on a retry at 100. */
+    private const AFTER_DECISION = 99;
+
+    public function __construct(private readonly Running $running, private readonly string $directory)
+    {
+    }
+
+    public static function getSubscribedEvents(): array
+    {
+        return [
+            WorkerMessageFailedEvent::class => [
+                ['begin', 4096],
+                ['allowSuccessor', self::AFTER_DECISION],
+                ['end', -4096],
+            ],
+        ];
+    }
+
+    public function begin(WorkerMessageFailedEvent $event): void
+    {
+        $delivery = $event->getEnvelope()->last(Delivery::class);
+        $socket = new Http(new Api(null, null, null, null, $this->directory, self::SECONDS_TO_READ));
+
+        $this->running->failed = $delivery?->id === null
+            ? Kept::ofResults([])
+            : Kept::ofFailed($delivery->lease(), $socket, $delivery->queue, $delivery->job);
+    }
+
+    public function allowSuccessor(WorkerMessageFailedEvent $event): void
+    {
+        $envelope = $event->getEnvelope();
+        Succession::$current = $event->willRetry() ? null : $envelope->last(Delivery::class)?->succession($envelope);
+    }
+
+    public function end(): void
+    {
+        $this->running->failed = null;
+        Succession::$current = null;
+    }
+}

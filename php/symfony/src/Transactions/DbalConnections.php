@@ -1,0 +1,69 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Transactions;
+
+use Doctrine\DBAL\Connection;
+use PDO;
+use Pogod\Transactions\Connections;
+use Throwable;
+
+/**
+ * The connections of Doctrine. Without auto-commit, the transaction that DBAL itself keeps open does not count.
+ *
+ * @internal
+ */
+final class DbalConnections implements Connections
+{
+    /**
+     * @param iterable<string, Connection> $connections those that the container has made so far
+     * @param bool                         $isTest      a test may keep a transaction open beneath DBAL
+     */
+    public function __construct(private readonly iterable $connections, private readonly bool $isTest)
+    {
+    }
+
+    public static function pdoOf(Connection $connection): ?PDO
+    {
+        $native = $connection->isConnected() ? $connection->getNativeConnection() : null;
+
+        return $native instanceof PDO ? $native : null;
+    }
+
+    public function depths(): array
+    {
+        $depths = [];
+        foreach ($this->connections as $name => $connection) {
+            $depths[$name] = $this->hasUncounted($connection) ? 1 : self::counted($connection);
+        }
+
+        return array_filter($depths);
+    }
+
+    public function rollBack(string $name, int $depth): void
+    {
+        $connection = iterator_to_array($this->connections)[$name];
+        try {
+            for ($open = self::counted($connection); $open > $depth; $open--) {
+                $connection->rollBack();
+            }
+            if ($this->hasUncounted($connection)) {
+                self::pdoOf($connection)->rollBack();
+            }
+        } catch (Throwable) {
+            $connection->close();
+        }
+    }
+
+    private static function counted(Connection $connection): int
+    {
+        return max(0, $connection->getTransactionNestingLevel() - ($connection->isAutoCommit() ? 0 : 1));
+    }
+
+    /** True after a commit that has failed in SQLite, and for a transaction that was begun on the PDO. */
+    private function hasUncounted(Connection $connection): bool
+    {
+        return !$this->isTest && !$connection->isTransactionActive() && self::pdoOf($connection)?->inTransaction();
+    }
+}

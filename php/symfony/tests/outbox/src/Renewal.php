@@ -1,0 +1,10 @@
+<?php
+
+namespace App;
+
+final class Renewal
+{
+    public function __construct(public int $month)
+    {
+    }
+}
