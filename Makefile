@@ -176,9 +176,18 @@ test-upgrade: build setup-tests ## upgrades from the releases, which it builds; 
 test-laravel: build ## the Laravel package, with Debian 13's Laravel; not a part of make test (LARAVEL_SUITE=sid)
 	scripts/test-laravel.sh
 
+# Debian's sid moves, so this is no part of .ci/run. It tests the last commit.
+.PHONY: test-laravel-newest
+test-laravel-newest: ## the same with the Laravel of sid, on a bare Debian 13 with its PHP (needs root)
+	scripts/bare.sh trixie test-laravel LARAVEL_SUITE=sid
+
 .PHONY: test-symfony
 test-symfony: build ## the Symfony bundle, with Debian's Symfony 6.4 and 7.4; not a part of make test
 	scripts/test-symfony.sh
+
+.PHONY: test-packages-across
+test-packages-across: build ## both packages with the node of release 0.4, and its packages with this node
+	scripts/test-packages-across.sh e6627353
 
 .PHONY: test-pages
 test-pages: build ## the same requests to nginx with php-fpm and to pogod in both modes; not a part of make test

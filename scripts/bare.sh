@@ -2,7 +2,7 @@
 # From git clone to the first page on a bare system, as somebody has it who has only heard of pogod; needs root:
 #
 #   scripts/bare.sh bookworm           debootstrap with git and make, then git clone and make run, timed
-#   scripts/bare.sh trixie test        and make test
+#   scripts/bare.sh trixie test        and make test; further arguments are make's too
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/progress.sh
@@ -12,7 +12,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/bare-system.sh
 . "$here/bare-system.sh"
 
-inside() { # SUITE [test]
+inside() { # SUITE [ARGUMENT...]
 	begin "debootstrap $1" install_system "$1"
 	finish
 	prepare_to_build
@@ -20,7 +20,7 @@ inside() { # SUITE [test]
 	local start=$SECONDS
 	git clone --quiet "$here/.." "$root/root/pogod"
 	first_page "$1" "$start"
-	[ "${2:-}" != test ] || "${enter[@]}" make test
+	[ $# -eq 1 ] || "${enter[@]}" make "${@:2}"
 }
 
 # first_page SUITE START returns when make run has answered a request. Its ports are free ones, since the network

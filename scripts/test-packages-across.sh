@@ -1,0 +1,39 @@
+#!/usr/bin/env bash
+# Runs the main tests of this checkout's PHP packages against the node and the extension of a release, and those of the
+# release against bin/:
+#
+#   scripts/test-packages-across.sh COMMIT
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# shellcheck source=scripts/progress.sh
+. scripts/progress.sh
+
+[ $# -eq 1 ] || die "usage: scripts/test-packages-across.sh COMMIT"
+release=$(dirname "$(scripts/release.sh --php "$1")")
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+laravel='Tests.(Queue|Worker|FailedJobs|Steps|StepsRecipes|Outbox|Together|CacheLocks|WithoutExtension)Test::'
+symfony='Tests.(Transport|Worker|Steps|Outbox|Lock)Test::'
+
+# run PACKAGES PROGRAMS takes the directories of two checkouts.
+run() {
+	local dir pid status=0
+	dir=$(mktemp -d -p "$work")
+	cp -a "$1"/{php,docs,server,composer.json,LICENSE} scripts "$2/bin" "$dir"
+	cp "$1"/scripts/test-{laravel,symfony}.sh "$dir/scripts"
+
+	SYMFONY_SUITES=forky "$dir/scripts/test-symfony.sh" --filter "$symfony" >"$dir/symfony.log" 2>&1 &
+	pid=$!
+	"$dir/scripts/test-laravel.sh" --filter "$laravel" || status=1
+	wait "$pid" || status=1
+	cat "$dir/symfony.log"
+	return "$status"
+}
+
+status=0
+say "These packages, with the node of $1:"
+run . "$release" || status=1
+say "The packages of $1, with this node:"
+run "$release" . || status=1
+exit "$status"
