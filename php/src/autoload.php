@@ -1,6 +1,10 @@
 <?php
 
-// Finds the classes of this folder where Composer does not know them. It goes before an older pogod/pogod.
+/**
+ * Finds the classes of this folder where Composer does not know them. It goes before an older pogod/pogod.
+ *
+ * @internal
+ */
 
 declare(strict_types=1);
 

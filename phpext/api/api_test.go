@@ -73,6 +73,9 @@ func TestCodesOfCallsThatAnswerJSON(t *testing.T) {
 				if name == "failed" {
 					want = strings.TrimSuffix(want, "}") + `,"failed":[]}`
 				}
+				if errors.Is(o.err, command.ErrNotAccepted) {
+					want = strings.TrimSuffix(want, "}") + `,"not_accepted":true}`
+				}
 				if mark := retryMarks[o.err]; name == "retry" && mark != "" {
 					want = strings.TrimSuffix(want, "}") + fmt.Sprintf(",%q:true}", mark)
 				}

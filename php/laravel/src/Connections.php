@@ -10,6 +10,7 @@ use Illuminate\Database\Connection;
 use Illuminate\Database\DatabaseManager;
 use Illuminate\Database\DatabaseTransactionsManager;
 use LogicException;
+use Mockery\LegacyMockInterface;
 use PDO;
 use Pogod\Transactions\Connections as Contract;
 use Pogod\Transactions\Watch;
@@ -110,10 +111,14 @@ final class Connections implements Contract
         return self::$last;
     }
 
-    /** @return array<string, Connection> */
+    /** @return array<string, Connection> none if a test has replaced the facade DB */
     private function all(): array
     {
-        $this->databases ??= $this->app->bound('db') ? $this->app->make('db') : null;
+        if ($this->databases === null) {
+            $databases = $this->app->bound('db') ? $this->app->make('db') : null;
+            $isReal = $databases instanceof DatabaseManager && !$databases instanceof LegacyMockInterface;
+            $this->databases = $isReal ? $databases : null;
+        }
 
         return $this->databases?->getConnections() ?? [];
     }

@@ -25,9 +25,11 @@ use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Pogod;
 use Pogod\Laravel\Steps;
 use Pogod\Laravel\Tests\Support\Databases;
+use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
 use Pogod\Steps\NotFinished;
 use RuntimeException;
+use stdClass;
 
 /** What becomes of a job's other work when the job fails, goes on in another, or is dropped. */
 final class StepsEndsTest extends StepsTestCase
@@ -98,7 +100,7 @@ final class StepsEndsTest extends StepsTestCase
         $this->assertMatchesRegularExpression('/^.*dropped .* as a duplicate: .*Journey:4"\s*$/', $this->log());
     }
 
-    public function testBelowLevelFourASuccessorIsRefusedWithItsTransaction(): void
+    public function testBelowLevelFourASuccessorIsRefusedOrLogged(): void
     {
         $this->serveWithOutbox(["[queue]\n" => "[node]\nfeature_level = 3\n[queue]\n"]);
         $bill = static fn () => DB::transaction(static fn () => Queue::push(new Journey(key: 1)));
@@ -108,6 +110,13 @@ final class StepsEndsTest extends StepsTestCase
 
         $this->assertStringContainsString('takes_key_from', $this->jobs('failed')[0]['reason']);
         $this->assertSame(0, DB::table('pogod_outbox')->count());
+
+        foreach (['sqlite', null] as $outbox) {
+            config([Outboxes::SETTING => $outbox]);
+            Bus::chain([new Journey(key: 2), new Journey(key: 2)])->dispatch();
+            $this->work();
+        }
+        $this->assertSame([1, 2], [count($this->jobs('failed')), substr_count($this->log(), 'as a duplicate')]);
     }
 
     public function testNoChainOrBatchWaitsForAJobThatWasDropped(): void
@@ -160,6 +169,12 @@ final class StepsEndsTest extends StepsTestCase
         $this->work(2);
 
         $this->assertSame([$id], array_column([...$this->jobs('delayed'), ...$this->jobs('ready')], 'id'));
+
+        Queue::clear();
+        app()->instance('skip', fn (object $job, callable $next) => Journey::isFirst() && $next($job));
+        Queue::push($job->through(['skip', (new WithoutOverlapping('free'))->dontRelease()]));
+        $this->work(2);
+        $this->assertSame([0, 1], [Queue::size(), substr_count($this->log(), 'its last steps are not done')]);
     }
 
     public function testAChainAndABatchOutliveATransactionThatIsLeftOpen(): void
@@ -196,6 +211,42 @@ final class StepsEndsTest extends StepsTestCase
 
         $this->assertSame([1, 1], [$batch->fresh()->failedJobs, Queue::size('mourners')]);
         $this->assertCount(1, $this->jobs('failed'));
+    }
+
+    public function testFailWithinATransactionCallsFailedWithinTheMiddleware(): void
+    {
+        $this->serve(workers: 0);
+        app()->instance('tenant', fn (object $job, callable $next) => [$next($job), Ledger::add('failed', 'left')]);
+        dispatch(new Journey(static fn (Journey $job) => DB::transaction(fn () => $job->fail())))->through(['tenant']);
+
+        $this->work();
+
+        $this->assertSame(['ManuallyFailedException', 'left'], Ledger::of('failed'));
+    }
+
+    public function testABatchEndsThatWaitsOnlyForTheJobsOfAFailedStep(): void
+    {
+        $this->serve(workers: 0);
+        $id = Bus::batch([new Step('real')])->onQueue('other')->dispatch()->id;
+        dispatch(new Journey(static fn (Journey $job) => $job->step('more', static function () use ($id): void {
+            Bus::findBatch($id)->add([new Step('never'), new Step('never')]);
+            Queue::pop('other')->fire();
+
+            throw new RuntimeException('for good');
+        })));
+
+        $this->work();
+
+        $this->assertSame([true, 0], [Bus::findBatch($id)->finished(), Queue::size('other')]);
+    }
+
+    public function testTheFakeNeedsNoRealDatabase(): void
+    {
+        $this->project = Project::installed();
+        $this->project->boot();
+        DB::swap(new stdClass());
+
+        $this->assertTrue(Steps::fake()->run(new Journey(static fn (Journey $job) => $job->note('a')))->isFinished());
     }
 
     public function testMiddlewareFreesItsLockOutsideTheOpenTransaction(): void

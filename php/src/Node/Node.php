@@ -74,6 +74,16 @@ final class Node
     }
 
     /**
+     * Is push() for a successor. Null: nothing was pushed, because the node or its feature level is too old for one.
+     *
+     * @param array<string, mixed> $options
+     */
+    public function pushUnlessOlder(string $queue, string $payload, array $options): ?string
+    {
+        return $this->unlessOlder('queue_push_with', $queue, $payload, $options);
+    }
+
+    /**
      * Is push() for pogo_queue_push_many. Null: nothing was pushed, because `each` does more than describe jobs, and
      * the node or its feature level is too old for that.
      *
@@ -83,17 +93,10 @@ final class Node
     public function pushMany(string $queue, array $payloads, array $options): ?string
     {
         $own = array_keys(array_merge(...$options['each'] ?? []));
-        if (array_diff($own, self::DESCRIBING) === []) {
-            return $this->pushEvenIfOlder('queue_push_many', $queue, $payloads, $options);
-        }
 
-        try {
-            $json = $this->call('queue_push_many', $queue, $payloads, $options);
-        } catch (ValueError $e) {
-            return Wording::refusesNames($e) ? null : throw $e;
-        }
-
-        return Answer::decode($json)->says('held_back') ? null : $json;
+        return array_diff($own, self::DESCRIBING) === []
+            ? $this->pushEvenIfOlder('queue_push_many', $queue, $payloads, $options)
+            : $this->unlessOlder('queue_push_many', $queue, $payloads, $options);
     }
 
     /**
@@ -127,6 +130,17 @@ final class Node
     public function askForRestart(string $revision): Answer
     {
         return $this->ask('kv_set', self::RESTART_KEY, bin2hex(random_bytes(8)) . " $revision");
+    }
+
+    private function unlessOlder(string $name, mixed ...$arguments): ?string
+    {
+        try {
+            $json = $this->call($name, ...$arguments);
+        } catch (ValueError $e) {
+            return Wording::refusesNames($e) || Wording::refusesSuccessors($e) ? null : throw $e;
+        }
+
+        return Answer::decode($json)->says('held_back') ? null : $json;
     }
 
     /**

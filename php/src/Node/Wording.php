@@ -43,6 +43,11 @@ final class Wording
         return preg_match(self::NO_GROUPS, $e->getMessage()) === 1;
     }
 
+    public static function refusesSuccessors(ValueError $e): bool
+    {
+        return str_contains($e->getMessage(), 'unknown option "takes_key_from"');
+    }
+
     public static function namesStep(string $message): bool
     {
         return preg_match('/^(step|sleep|signal) "/', $message) === 1;

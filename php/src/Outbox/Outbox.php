@@ -88,7 +88,11 @@ final class Outbox
             return Answer::later();
         }
 
-        return $this->direct->send([$push->succeeding()])[0];
+        // An older node finds a successor invalid, and gets it as any other push.
+        $successor = $push->succeeding();
+        [$answer] = $this->direct->send([$successor]);
+
+        return $successor !== $push && $answer->says('invalid') ? $this->direct->send([$push])[0] : $answer;
     }
 
     /**

@@ -48,12 +48,15 @@ final class NodeSender implements Sender
      */
     public static function pushNow(Node $node, string $queue, string $payload, array $options): string
     {
-        if (!Collector::isActive()) {
-            Block::flush();
-            $options = Succession::complete($queue, $options);
+        if (Collector::isActive()) {
+            return $node->push($queue, $payload, $options);
         }
 
-        return $node->push($queue, $payload, $options);
+        Block::flush();
+        $asSuccessor = Succession::complete($queue, $options);
+
+        return ($asSuccessor === $options ? null : $node->pushUnlessOlder($queue, $payload, $asSuccessor))
+            ?? $node->push($queue, $payload, $options);
     }
 
     public function send(array $pushes): array

@@ -8,6 +8,8 @@ use __PHP_Incomplete_Class;
 use Illuminate\Contracts\Queue\Job;
 use Illuminate\Queue\CallQueuedHandler;
 use Illuminate\Queue\Middleware\RateLimited;
+use Illuminate\Queue\Middleware\SkipIfBatchCancelled;
+use Illuminate\Queue\Middleware\ThrottlesExceptions;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
 use Illuminate\Support\Facades\Log;
 use Pogod\Laravel\Steps\Boundary;
@@ -23,6 +25,14 @@ final class JobHandler extends CallQueuedHandler
     private const RELEASE_FOR = 5;
 
     private bool $hasPassedMiddleware = false;
+
+    /** A handler of the application or of another package stays. */
+    public static function replace(mixed $handler): mixed
+    {
+        $isStock = is_object($handler) && $handler::class === CallQueuedHandler::class;
+
+        return $isStock ? new self($handler->dispatcher, $handler->container) : $handler;
+    }
 
     /**
      * @param PogodJob             $job
@@ -46,10 +56,10 @@ final class JobHandler extends CallQueuedHandler
         $result = parent::dispatchThroughMiddleware($job, $command);
 
         // The next job of its chain, and the count of its batch, must not be lost with an open transaction.
-        $job->endTransactions();
+        $job->transactions()->end($job);
 
         // dontRelease() is meant for a second job, and not for the second half of one.
-        if (!$this->hasPassedMiddleware && self::endsHalfDone($job) && self::neverReleases($command)) {
+        if (!$this->hasPassedMiddleware && self::endsHalfDone($job) && self::wasHeldUp($command)) {
             $job->release(self::RELEASE_FOR);
         }
 
@@ -83,13 +93,16 @@ final class JobHandler extends CallQueuedHandler
         return !$job->isReleased() && !$job->hasFailed() && $job->attempt()?->isResumed();
     }
 
-    private static function neverReleases(object $command): bool
+    /** Whether only dontRelease() can have stopped the job. Other middleware may have skipped it on purpose. */
+    private static function wasHeldUp(object $command): bool
     {
         $own = method_exists($command, 'middleware') ? $command->middleware() : [];
-        $drops = static fn (mixed $one): bool => ($one instanceof RateLimited && !$one->shouldRelease)
-            || ($one instanceof WithoutOverlapping && $one->releaseAfter === null);
         $isCancelled = isset($command->batchId) && $command->batch()?->cancelled();
+        $neverSkips = static fn (mixed $one): bool => $one instanceof RateLimited
+            || $one instanceof WithoutOverlapping
+            || $one instanceof ThrottlesExceptions
+            || ($one instanceof SkipIfBatchCancelled && !$isCancelled);
 
-        return !$isCancelled && array_filter([...$own, ...$command->middleware ?? []], $drops) !== [];
+        return collect($own)->concat($command->middleware ?? [])->every($neverSkips);
     }
 }

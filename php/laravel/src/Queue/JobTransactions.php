@@ -45,9 +45,16 @@ final class JobTransactions
     {
         Connections::rollBackAfter($job, $this->watch);
         Connections::forgetFailedCommits();
+        $this->failIfDue();
+    }
 
+    /** Fails the job if that has waited for transactions which have ended. */
+    public function failIfDue(): void
+    {
         $failure = $this->failure;
-        $this->failure = null;
-        $failure?->__invoke();
+        if ($failure && $this->watch->open() === []) {
+            $this->failure = null;
+            $failure();
+        }
     }
 }

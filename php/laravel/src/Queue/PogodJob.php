@@ -9,7 +9,6 @@ use DateInterval;
 use DateTimeInterface;
 use Illuminate\Container\Container;
 use Illuminate\Contracts\Queue\Job as JobContract;
-use Illuminate\Queue\CallQueuedHandler;
 use Illuminate\Queue\Jobs\Job;
 use Illuminate\Queue\ManuallyFailedException;
 use Illuminate\Queue\TimeoutExceededException;
@@ -181,10 +180,14 @@ class PogodJob extends Job implements JobContract
         return new Succession($this->queue, $this->getJobId(), $key);
     }
 
-    /** @internal */
-    public function endTransactions(): void
+    /**
+     * Null until the job begins.
+     *
+     * @internal
+     */
+    public function transactions(): ?JobTransactions
     {
-        $this->transactions?->end($this);
+        return $this->transactions;
     }
 
     public function fire(): void
@@ -202,10 +205,10 @@ class PogodJob extends Job implements JobContract
             $this->beginSteps();
             parent::fire();
             if (!$this->instance instanceof JobHandler) {
-                $this->endTransactions();
+                $this->transactions?->end($this);
             }
         } catch (Throwable $e) {
-            $this->endTransactions();
+            $this->transactions?->end($this);
             $this->handleException($e);
         } finally {
             $this->firing = false;
@@ -268,7 +271,7 @@ class PogodJob extends Job implements JobContract
         }
 
         if ($e instanceof TimeoutExceededException) { // queue:work calls this in the middle of the job
-            $this->endTransactions();
+            $this->transactions?->end($this);
             Detour::close();
         }
         if ($this->firing && !$this->isDeletedOrReleased() && $this->transactions->defer(fn () => $this->fail($e))) {
@@ -347,12 +350,9 @@ class PogodJob extends Job implements JobContract
         return null;
     }
 
-    /** The application's own handler stays. */
     protected function resolve($class)
     {
-        $isStock = $class === CallQueuedHandler::class && !$this->container->bound($class);
-
-        return parent::resolve($isStock ? JobHandler::class : $class);
+        return JobHandler::replace(parent::resolve($class));
     }
 
     /** Takes back what a step has left half done, and calls failed() apart from that step. */

@@ -48,6 +48,7 @@ final class Boundary
             return $job->attempt()?->absorbs($e) ? null : throw $e;
         } finally {
             Connections::rollBackAfter($job, $transactions);
+            $job->transactions()?->failIfDue(); // middleware may have chosen a tenant for it
         }
     }
 }

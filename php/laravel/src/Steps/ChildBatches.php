@@ -131,18 +131,32 @@ final class ChildBatches
     private function takeBackAll(string $step, array $counts): void
     {
         try {
-            $batches = app(BatchRepository::class);
             foreach ($counts as $id => $added) {
-                $batches->incrementTotalJobs($id, -$added['jobs']);
+                self::takeBack($id, $added['jobs'], $added['isNew']);
                 unset($counts[$id]);
-                if ($added['isNew'] && $batches->find($id)?->totalJobs === 0) {
-                    $batches->delete($id);
-                }
             }
         } finally {
             if ($counts !== []) {
                 $this->write($step, $counts);
             }
+        }
+    }
+
+    private static function takeBack(string $id, int $jobs, bool $isNew): void
+    {
+        $batches = app(BatchRepository::class);
+        $batch = $batches->find($id);
+        if ($batch === null || ($isNew && $batch->totalJobs === $jobs)) {
+            $batches->delete($id);
+
+            return;
+        }
+
+        // A batch ends, and calls its callbacks, only with a job. If its others have run, one of these counts as done.
+        $isLast = $batch->totalJobs > $jobs && $batch->pendingJobs - $batch->failedJobs === $jobs;
+        $batches->incrementTotalJobs($id, $isLast ? 1 - $jobs : -$jobs);
+        if ($isLast) {
+            rescue(static fn () => $batch->recordSuccessfulJob(''));
         }
     }
 }

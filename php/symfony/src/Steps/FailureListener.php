@@ -11,6 +11,7 @@ use Pogod\Steps\Kept;
 use Pogod\Symfony\Messenger\Delivery;
 use Symfony\Component\EventDispatcher\EventSubscriberInterface;
 use Symfony\Component\Messenger\Event\WorkerMessageFailedEvent;
+use Symfony\Component\Messenger\Event\WorkerMessageReceivedEvent;
 
 /**
  * Stands around the application's listeners of a failure. They get the results of the finished steps, and run none.
@@ -32,6 +33,7 @@ final class FailureListener implements EventSubscriberInterface
     public static function getSubscribedEvents(): array
     {
         return [
+            WorkerMessageReceivedEvent::class => ['end', 4096], // a listener may have stopped the last event
             WorkerMessageFailedEvent::class => [
                 ['begin', 4096],
                 ['allowSuccessor', self::AFTER_DECISION],

@@ -26,7 +26,11 @@ final class DbalConnections implements Connections
 
     public static function pdoOf(Connection $connection): ?PDO
     {
-        $native = $connection->isConnected() ? $connection->getNativeConnection() : null;
+        try {
+            $native = $connection->isConnected() ? $connection->getNativeConnection() : null;
+        } catch (Throwable) { // in DBAL 3, a driver need not have that
+            return null;
+        }
 
         return $native instanceof PDO ? $native : null;
     }
