@@ -204,11 +204,9 @@ class PogodJob extends Job implements JobContract
         try {
             $this->beginSteps();
             parent::fire();
-            if (!$this->instance instanceof JobHandler) {
-                $this->transactions?->end($this);
-            }
+            $this->transactions->end($this);
         } catch (Throwable $e) {
-            $this->transactions?->end($this);
+            $this->transactions->end($this);
             $this->handleException($e);
         } finally {
             $this->firing = false;

@@ -29,7 +29,6 @@ use Throwable;
 final class Attempt implements Journal
 {
     private readonly DeferringJournal $node;
-
     private readonly ChildBatches $batches;
     private readonly Steps $steps;
 
