@@ -12,12 +12,8 @@ func TestTheRestartSignalHasOneKey(t *testing.T) {
 	t.Parallel()
 	nodes := declaredIn(t, "server/*/deployments.go", `(?i)const restartKey = "(.+)"`)
 
-	for _, file := range []string{
-		"php/laravel/src/Queue/RestartCommand.php", "php/symfony/src/Messenger/RestartSignal.php",
-	} {
-		if key := declaredIn(t, file, `const KEY = '(.+)';`); key != nodes {
-			t.Errorf("%s stores it in %q, but the node reads %q", file, key, nodes)
-		}
+	if key := declaredIn(t, "php/src/Node/Node.php", `const RESTART_KEY = '(.+)';`); key != nodes {
+		t.Errorf("the packages store it in %q, but the node reads %q", key, nodes)
 	}
 }
 
