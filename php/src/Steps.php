@@ -35,8 +35,8 @@ final class Steps
 
     private ?Suspended $suspended = null;
 
-    /** Why the last step, whose work was done, can never be kept. */
-    private ?Throwable $unkeepable = null;
+    /** @var array<string, Throwable> the steps whose work is done and can never be kept, with the reasons */
+    private array $unkeepable = [];
 
     private ?Watch $transactions = null;
 
@@ -70,7 +70,7 @@ final class Steps
         } catch (StepException | ValueError $e) {
             $isForGood = $e instanceof ValueError || in_array($e->getCode(), [Code::TOO_LARGE, Code::UNKNOWN_QUEUE]);
             if ($isDone && $isForGood) {
-                $this->unkeepable = $e;
+                $this->unkeepable[$name] = $e;
             }
 
             throw $e;
@@ -121,10 +121,13 @@ final class Steps
         return $this->suspended;
     }
 
-    /** Whether an exception comes from a step that can never be kept. A retry would only repeat its effects. */
+    /**
+     * Whether an exception is to fail the job at once. That is so for any after a step that can never be kept, because
+     * a retry would only repeat the step's effects.
+     */
     public function forbidsRetry(Throwable $e): bool
     {
-        return $e === $this->unkeepable || ($e->getPrevious() && $this->forbidsRetry($e->getPrevious()));
+        return $this->unkeepable !== [] && !$e instanceof Suspended;
     }
 
     /** @internal */
@@ -145,7 +148,7 @@ final class Steps
         }
 
         if ($open) {
-            throw $this->unkeepable = new LogicException(
+            throw $this->unkeepable[$name] = new LogicException(
                 "step \"$name\" left a transaction open on [$open[0]]: rolled back. Commit it inside the step.",
             );
         }
@@ -155,7 +158,7 @@ final class Steps
         } catch (JsonException $e) {
             $why = "step \"$name\": its result is not fit for JSON: {$e->getMessage()}";
 
-            throw $this->unkeepable = new StepException($why, 0, $e);
+            throw $this->unkeepable[$name] = new StepException($why, 0, $e);
         }
     }
 
@@ -166,6 +169,9 @@ final class Steps
     private function pass(string $kind, string $name, callable $ask): ?string
     {
         $this->check($name);
+        if ($kind !== 'step' && $this->unkeepable !== []) { // that step would run again after the sleep
+            throw reset($this->unkeepable);
+        }
 
         $this->running = $name;
         try {
@@ -177,6 +183,7 @@ final class Steps
             $this->running = null;
         }
 
+        unset($this->unkeepable[$name]);
         $this->passed[$name] = true; // only now, so that a handler may try a step again that has thrown
 
         return $answer;
@@ -188,7 +195,7 @@ final class Steps
         $open = $this->transactions?->open();
         if ($open && !$this->journal->hasEnded($kind, $name)) {
             throw new LogicException(
-                "$kind \"$name\" is within a transaction on [$open[0]]: begin and commit that inside a step",
+                "$kind \"$name\" is within a transaction on [$open[0]]: end that first, or put it inside a step",
             );
         }
     }

@@ -75,11 +75,17 @@ final class StepsEndsTest extends StepsTestCase
                 'wrong option' => pogo_queue_push_with('default', '', ['dealy' => 1]),
             }), tries: 5))->through([new ThrottlesExceptions(9)]);
         }
+        foreach ([true, false] as $sleeps) {
+            dispatch(new Journey(static function (Journey $job) use ($sleeps): void {
+                rescue(static fn () => $job->step('mail', static fn () => NAN), report: false);
+                $sleeps ? $job->sleep('nap', 0) : throw new RuntimeException('another');
+            }, tries: 5));
+        }
 
-        $this->work(4);
+        $this->work(6);
 
-        $this->assertSame([0, 4], [Queue::size(), count(Ledger::of('failed'))]);
-        $this->assertSame([1, 1, 1, 1], array_column($this->jobs('failed'), 'attempts'));
+        $this->assertSame([0, 6], [Queue::size(), count(Ledger::of('failed'))]);
+        $this->assertSame(array_fill(0, 6, 1), array_column($this->jobs('failed'), 'attempts'));
     }
 
     public function testASuccessorTakesTheKeyFromARowFailedAndAChain(): void
@@ -213,15 +219,17 @@ final class StepsEndsTest extends StepsTestCase
         $this->assertCount(1, $this->jobs('failed'));
     }
 
-    public function testFailWithinATransactionCallsFailedWithinTheMiddleware(): void
+    public function testFailWithinATransactionTakesEffectAtItsCommit(): void
     {
         $this->serve(workers: 0);
-        app()->instance('tenant', fn (object $job, callable $next) => [$next($job), Ledger::add('failed', 'left')]);
-        dispatch(new Journey(static fn (Journey $job) => DB::transaction(fn () => $job->fail())))->through(['tenant']);
+        dispatch(new Journey(static function (Journey $job): void {
+            DB::transaction(static fn () => $job->fail());
+            Ledger::add('failed', Queue::reservedSize() . ' reserved');
+        }));
 
         $this->work();
 
-        $this->assertSame(['ManuallyFailedException', 'left'], Ledger::of('failed'));
+        $this->assertSame(['nothing', '0 reserved'], Ledger::of('failed'));
     }
 
     public function testABatchEndsThatWaitsOnlyForTheJobsOfAFailedStep(): void

@@ -6,6 +6,8 @@ namespace Pogod\Laravel\Queue;
 
 use Closure;
 use Illuminate\Contracts\Queue\Job;
+use Illuminate\Database\Events\TransactionCommitted;
+use Illuminate\Database\Events\TransactionRolledBack;
 use Pogod\Laravel\Connections;
 use Pogod\Transactions\Watch;
 
@@ -16,6 +18,12 @@ use Pogod\Transactions\Watch;
  */
 final class JobTransactions
 {
+    /** Those of the job whose failure waits. */
+    private static ?self $deferring = null;
+
+    /** The events that are listened to already. Laravel cannot remove one listener. */
+    private static ?object $events = null;
+
     private readonly Watch $watch;
 
     private ?Closure $failure = null;
@@ -30,6 +38,8 @@ final class JobTransactions
     {
         if ($this->watch->open() !== []) {
             $this->failure ??= $failure;
+            self::$deferring = $this;
+            self::listen();
         }
 
         return $this->defersFailure();
@@ -55,6 +65,15 @@ final class JobTransactions
         if ($failure && $this->watch->open() === []) {
             $this->failure = null;
             $failure();
+        }
+    }
+
+    private static function listen(): void
+    {
+        if (self::$events !== app('events')) {
+            self::$events = app('events');
+            $ends = [TransactionCommitted::class, TransactionRolledBack::class];
+            self::$events->listen($ends, static fn () => self::$deferring?->failIfDue());
         }
     }
 }
