@@ -11,7 +11,6 @@ use Pogod\Node\Code;
 use Pogod\Node\Collector;
 use Pogod\PushesFailed;
 use Throwable;
-use WeakReference;
 
 /**
  * Holds the pushes of a call of together(), and sends them in few commits.
@@ -22,7 +21,7 @@ use WeakReference;
  */
 final class Block
 {
-    /** @var array<int, WeakReference<self>> the innermost block of each fiber; weak, so that exit() destroys it */
+    /** @var array<int, self> the innermost block of each fiber; PHP 8.4 would clear weak references at a fatal error */
     private static array $open = [];
 
     private static bool $endsAtShutdown = false;
@@ -51,11 +50,6 @@ final class Block
         $this->pid = getmypid();
     }
 
-    public function __destruct()
-    {
-        $this->endUnseen();
-    }
-
     /**
      * @template T
      *
@@ -70,17 +64,18 @@ final class Block
         self::endAtShutdown();
 
         $fiber = self::fiber();
-        $outer = self::$open[$fiber] ?? null;
         $block = new self(self::current());
-        self::$open[$fiber] = WeakReference::create($block);
+        self::$open[$fiber] = $block;
+        $atExit = new AtExit(static function () use ($block, $fiber): void {
+            $block->leave($fiber);
+            $block->endUnseen();
+        });
 
         try {
             return $work();
         } finally {
-            unset(self::$open[$fiber]);
-            if ($outer) {
-                self::$open[$fiber] = $outer;
-            }
+            $atExit->cancel();
+            $block->leave($fiber);
             $block->end();
         }
     }
@@ -128,7 +123,7 @@ final class Block
 
     private static function current(): ?self
     {
-        $block = self::$open === [] ? null : (self::$open[self::fiber()] ?? null)?->get();
+        $block = self::$open === [] ? null : self::$open[self::fiber()] ?? null;
 
         return $block && $block->pid === getmypid() ? $block : null;
     }
@@ -150,9 +145,19 @@ final class Block
         self::$endsAtShutdown = true;
         register_shutdown_function(static function (): void {
             foreach (self::$open as $block) {
-                $block->get()?->endUnseen();
+                for (; $block !== null; $block = $block->outer) {
+                    $block->endUnseen();
+                }
             }
         });
+    }
+
+    private function leave(int $fiber): void
+    {
+        unset(self::$open[$fiber]);
+        if ($this->outer) {
+            self::$open[$fiber] = $this->outer;
+        }
     }
 
     private function sendWithOuter(): void
