@@ -18,7 +18,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/apt.sh
 . scripts/apt.sh
 
-need "the tests" curl ca-certificates git openssl chromium
+need "the tests" curl ca-certificates git openssl chromium e2fsprogs mount
 DISTRIBUTION=$(scripts/framework.sh laravel "${LARAVEL_SUITE:-trixie}")
 DATABASES=$(scripts/databases.sh)
 export DISTRIBUTION DATABASES PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH

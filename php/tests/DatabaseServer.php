@@ -37,6 +37,10 @@ final class DatabaseServer
         if ($kind === 'pgsql') {
             $this->installPostgres();
         }
+        if ($kind === 'mysql') { // MariaDB 11 cannot recover from a kill if its first pages were never written
+            mkdir("$this->dir/data");
+            $this->logs->run("{$this->mariaDb()} --bootstrap </dev/null");
+        }
     }
 
     /** @param 'sqlite'|'mysql'|'pgsql' $kind */
@@ -122,7 +126,6 @@ final class DatabaseServer
     private function mariaDb(): string
     {
         $root = getenv('DATABASES');
-        is_dir("$this->dir/data") || mkdir("$this->dir/data");
 
         return "$root/usr/sbin/mariadbd --no-defaults --basedir=$root/usr --datadir=$this->dir/data "
             . "--socket={$this->socket()} --skip-networking --skip-grant-tables --innodb-log-file-size=16M "
