@@ -28,13 +28,26 @@ final class Connections implements Contract
 
     private ?DatabaseManager $databases = null;
 
+    /** Serves all jobs while the application has no connection. */
+    private ?Watch $ofNone = null;
+
     private function __construct(private readonly Container $app)
     {
     }
 
     public static function watch(): Watch
     {
-        return new Watch(self::current());
+        $connections = self::current();
+
+        return $connections->databases?->getConnections() === []
+            ? $connections->ofNone ??= new Watch($connections)
+            : new Watch($connections);
+    }
+
+    /** Whether the application of the last watch() has none. That spares a short job the other questions. */
+    public static function areNone(): bool
+    {
+        return self::$last->databases?->getConnections() === [];
     }
 
     /** Rolls back what a job has left open, and reports that. */

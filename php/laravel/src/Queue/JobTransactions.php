@@ -53,6 +53,10 @@ final class JobTransactions
     /** Rolls back those that are open, and then fails the job if that has waited. */
     public function end(Job $job): void
     {
+        if (Connections::areNone() && $this->failure === null) {
+            return;
+        }
+
         Connections::rollBackAfter($job, $this->watch);
         Connections::forgetFailedCommits();
         $this->failIfDue();
