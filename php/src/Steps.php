@@ -10,6 +10,7 @@ use DateTimeInterface;
 use JsonException;
 use LogicException;
 use Pogod\Node\Code;
+use Pogod\Node\Node;
 use Pogod\Steps\Journal;
 use Pogod\Steps\StepException;
 use Pogod\Steps\Suspended;
@@ -25,7 +26,6 @@ use ValueError;
 final class Steps
 {
     private const MAX_NAME = 256;
-    private const MAX_SECONDS = 10 * 365 * 24 * 3600;
 
     /** @var array<string, true> the names that this attempt has gone past */
     private array $passed = [];
@@ -225,7 +225,7 @@ final class Steps
             ? (float) $until->format('U.u') - (float) $now->format('U.u')
             : (float) $until;
 
-        if (!($seconds <= self::MAX_SECONDS)) {
+        if (!($seconds <= Node::MOST_SECONDS)) {
             throw new ValueError("\"$name\": a job sleeps or waits for at most ten years");
         }
 

@@ -123,6 +123,14 @@ final class StepsEndsTest extends StepsTestCase
             $this->work();
         }
         $this->assertSame([1, 2], [count($this->jobs('failed')), substr_count($this->log(), 'as a duplicate')]);
+
+        $again = static fn () => Pogod::together(static fn () => Queue::push(new Journey(key: 3)));
+        foreach (['sqlite', null] as $outbox) {
+            config([Outboxes::SETTING => $outbox]);
+            dispatch((new Journey(static fn (Journey $job) => $job->fail(), key: 3))->whenFailed($again));
+            $this->work();
+        }
+        $this->assertSame(4, substr_count($this->log(), 'as a duplicate'));
     }
 
     public function testNoChainOrBatchWaitsForAJobThatWasDropped(): void

@@ -7,6 +7,7 @@ namespace Pogod\Http;
 use Closure;
 use JsonException;
 use Pogod\Node\Code;
+use Pogod\Node\Node;
 use TypeError;
 use ValueError;
 
@@ -21,7 +22,6 @@ final class Queues
     private const NO_JOB = '0-0';
 
     private const LONGEST_NAME = 128;
-    private const MOST_SECONDS = 10 * 365 * 86400;
 
     /** Of all payloads of a push, as for the native functions. In base64 they still fit a request. */
     private const MOST_BYTES = 17 << 20;
@@ -175,8 +175,8 @@ final class Queues
 
     public function pauseFor(string $queue, float $seconds): string
     {
-        if (!($seconds > 0 && $seconds <= self::MOST_SECONDS)) {
-            $rule = 'must be between 0 and ' . self::MOST_SECONDS . ' seconds (ten years)';
+        if (!($seconds > 0 && $seconds <= Node::MOST_SECONDS)) {
+            $rule = 'must be between 0 and ' . Node::MOST_SECONDS . ' seconds (ten years)';
 
             throw new ValueError("pogo_queue_pause(): Argument #2 (\$seconds) $rule");
         }

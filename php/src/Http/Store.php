@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Http;
 
 use Pogod\Node\Code;
+use Pogod\Node\Node;
 use ValueError;
 
 /**
@@ -14,7 +15,6 @@ use ValueError;
  */
 final class Store
 {
-    private const MOST_SECONDS = 10 * 365 * 86400;
     private const MOST_WAIT = 86400;
 
     /** The node lets one request wait no longer. */
@@ -125,8 +125,8 @@ final class Store
 
     private static function checkSeconds(string $path, float $seconds): void
     {
-        if (!($seconds >= 0 && $seconds <= self::MOST_SECONDS)) {
-            $rule = 'must be between 0 (for ever) and ' . self::MOST_SECONDS . ' seconds (ten years)';
+        if (!($seconds >= 0 && $seconds <= Node::MOST_SECONDS)) {
+            $rule = 'must be between 0 (for ever) and ' . Node::MOST_SECONDS . ' seconds (ten years)';
 
             throw self::mistake($path, $path === 'kv/extend' ? 2 : 3, 'seconds', $rule);
         }

@@ -20,6 +20,9 @@ use Pogod\Http\Unsent;
  */
 final class Http implements Driver
 {
+    /** A time-out that fits job(). */
+    public const SECONDS_TO_READ = 10;
+
     /** The changes of locks and values: the path of each, and the members that its arguments become. */
     private const CHANGES = [
         'lock_release' => ['locks/release', ['name', 'owner']],

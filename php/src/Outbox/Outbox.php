@@ -12,6 +12,7 @@ use Pogod\Pushes\Block;
 use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Portion;
 use Pogod\Pushes\Push;
+use Pogod\Pushes\Succession;
 use Throwable;
 
 /**
@@ -88,11 +89,7 @@ final class Outbox
             return Answer::later();
         }
 
-        // An older node finds a successor invalid, and gets it as any other push.
-        $successor = $push->succeeding();
-        [$answer] = $this->direct->send([$successor]);
-
-        return $successor !== $push && $answer->says('invalid') ? $this->direct->send([$push])[0] : $answer;
+        return Succession::send($this->direct, [$push->succeeding()])[0];
     }
 
     /**

@@ -66,7 +66,7 @@ final class Block
         $fiber = self::fiber();
         $block = new self(self::current());
         self::$open[$fiber] = $block;
-        $atExit = new AtExit(static function () use ($block, $fiber): void {
+        $atExit = new WhenFreed(static function () use ($block, $fiber): void {
             $block->leave($fiber);
             $block->endUnseen();
         });
@@ -235,7 +235,7 @@ final class Block
         $now = hrtime(true);
         $due = static fn (Push $push, int $since): Push => $push->after(($now - $since) / 1e9);
 
-        return Collector::bypass(static fn (): array => $sender->send(array_map($due, $pushes, $heldSince)));
+        return Collector::bypass(static fn () => Succession::send($sender, array_map($due, $pushes, $heldSince)));
     }
 
     private function take(Push $push, Answer $answer): void

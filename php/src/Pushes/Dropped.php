@@ -20,11 +20,13 @@ final class Dropped
     /** @param string $holder the id of the job that has the key; "" if that is not known */
     public static function asDuplicate(Push $push, string $holder = ''): void
     {
-        // A push that is repeated with its idempotency key has lost nothing.
-        if (isset($push->options['unique_key']) && !isset($push->options['idempotency_key'])) {
-            $other = $holder === '' ? 'another job' : "job $holder";
-            self::tell($push, "as a duplicate: $other has its key \"{$push->options['unique_key']}\"", $holder);
+        if (!isset($push->options['unique_key'])) {
+            return; // it was repeated with its idempotency key, and nothing is lost
         }
+
+        $other = $holder === '' ? 'another job' : "job $holder";
+        $or = isset($push->options['idempotency_key']) ? ' or its idempotency key' : '';
+        self::tell($push, "as a duplicate: $other has its key \"{$push->options['unique_key']}\"$or", $holder);
     }
 
     public static function asDeletedRow(Push $push): void

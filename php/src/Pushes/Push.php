@@ -15,6 +15,9 @@ use Pogod\Node\Delay;
  */
 final class Push
 {
+    /** Its option takes_key_from is from succeeding(), not from the application. */
+    private bool $isSuccessor = false;
+
     /**
      * @param array<string, mixed>         $options as for pogo_queue_push_with
      * @param (Closure(Answer): void)|null $then    gets the answer, if a Block has held the push
@@ -36,7 +39,16 @@ final class Push
     /** The same push, which takes its key over if it is the successor of the running job. */
     public function succeeding(): self
     {
-        return $this->with(Succession::complete($this->queue, $this->options));
+        $push = $this->with(Succession::complete($this->queue, $this->options));
+        $push->isSuccessor = $this->isSuccessor || $push !== $this;
+
+        return $push;
+    }
+
+    /** Undoes succeeding(). Null if that has changed nothing. */
+    public function withoutSuccession(): ?self
+    {
+        return $this->isSuccessor ? $this->with(array_diff_key($this->options, ['takes_key_from' => true])) : null;
     }
 
     /** @return array{queue: string, payload: string, options: array<string, mixed>} as pogo_queue_push_each takes it */
@@ -56,6 +68,13 @@ final class Push
     /** @param array<string, mixed> $options */
     private function with(array $options): self
     {
-        return $options === $this->options ? $this : new self($this->queue, $this->payload, $options, $this->then);
+        if ($options === $this->options) {
+            return $this;
+        }
+
+        $push = new self($this->queue, $this->payload, $options, $this->then);
+        $push->isSuccessor = $this->isSuccessor;
+
+        return $push;
     }
 }

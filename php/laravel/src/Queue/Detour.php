@@ -7,7 +7,6 @@ namespace Pogod\Laravel\Queue;
 use Closure;
 use Illuminate\Database\DatabaseTransactionRecord;
 use Pogod\Laravel\Outbox\Covered;
-use Pogod\Laravel\Outbox\OnRollback;
 use Pogod\Laravel\Outbox\OpenTransactions;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\WithoutExtension;
@@ -15,6 +14,7 @@ use Pogod\Node\Answer;
 use Pogod\Node\Collector;
 use Pogod\Pushes\Block;
 use Pogod\Pushes\NodeSender;
+use Pogod\Pushes\WhenFreed;
 
 /**
  * Decides when and how jobs are pushed, if the application has an outbox or is within together().
@@ -171,8 +171,10 @@ final class Detour
             $goOn = null;
             array_walk($locks, static fn (DispatchLock $lock) => $lock->free());
         };
+
+        // Laravel 10 has no callbacks for a rollback, but it drops those for the commit.
         foreach ($open as $record) {
-            $record->addCallback(new OnRollback($drop));
+            $record->addCallback((new WhenFreed($drop))->cancel(...));
         }
 
         // The callbacks of a nested transaction would run before those of earlier dispatches.

@@ -21,7 +21,6 @@ use RuntimeException;
  */
 final class DroppedJob
 {
-    private const SECONDS_TO_READ = 10;
     private const REMEMBER_FOR = 86400;
 
     /** @var array<string, mixed> */
@@ -85,7 +84,7 @@ final class DroppedJob
 
     private static function find(string $queue, string $id): ?self
     {
-        $job = (new Http(WithoutExtension::api(self::SECONDS_TO_READ)))->job($queue, $id);
+        $job = (new Http(WithoutExtension::api(Http::SECONDS_TO_READ)))->job($queue, $id);
 
         return $job->says('payload') ? new self($job->fields['payload']) : null;
     }

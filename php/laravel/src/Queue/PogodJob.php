@@ -40,8 +40,6 @@ class PogodJob extends Job implements JobContract
     /** How many more deliveries a job gets for a failed() that did not come back. */
     private const CALLS_OF_FAILED = 10;
 
-    private const SECONDS_TO_READ = 10;
-
     private readonly Hold $hold;
 
     private bool $failing = false;
@@ -167,7 +165,7 @@ class PogodJob extends Job implements JobContract
      */
     public function keptSteps(): Kept
     {
-        $http = new Http(WithoutExtension::api(self::SECONDS_TO_READ));
+        $http = new Http(WithoutExtension::api(Http::SECONDS_TO_READ));
 
         return $this->kept ??= Kept::ofFailed($this->hold->lease(), $http, $this->queue, $this->getJobId());
     }

@@ -9,6 +9,7 @@ use DateTimeInterface;
 use Illuminate\Support\Carbon;
 use InvalidArgumentException;
 use Pogod\Node\Lease;
+use Pogod\Node\Node;
 
 /**
  * For how long a job is to be put back, and what waits with it.
@@ -17,8 +18,6 @@ use Pogod\Node\Lease;
  */
 final class Postponement
 {
-    private const MOST_SECONDS = 10 * 365 * 86400;
-
     private readonly float $seconds;
 
     public function __construct(DateTimeInterface|DateInterval|int|float $seconds, private readonly string $hold)
@@ -37,7 +36,7 @@ final class Postponement
         $time = $time instanceof DateInterval ? $now->copy()->add($time) : $time;
         $seconds = is_object($time) ? (float) $time->format('U.u') - (float) $now->format('U.u') : $time;
 
-        return $seconds > 0 ? min(round($seconds, 3), self::MOST_SECONDS) : 0;
+        return $seconds > 0 ? min(round($seconds, 3), Node::MOST_SECONDS) : 0;
     }
 
     public function wholeSeconds(): int

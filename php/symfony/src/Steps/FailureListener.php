@@ -21,8 +21,6 @@ use Symfony\Component\Messenger\Event\WorkerMessageReceivedEvent;
  */
 final class FailureListener implements EventSubscriberInterface
 {
-    private const SECONDS_TO_READ = 10;
-
     /** Messenger decides on a retry at 100. */
     private const AFTER_DECISION = 99;
 
@@ -45,7 +43,7 @@ final class FailureListener implements EventSubscriberInterface
     public function begin(WorkerMessageFailedEvent $event): void
     {
         $delivery = $event->getEnvelope()->last(Delivery::class);
-        $socket = new Http(new Api(null, null, null, null, $this->directory, self::SECONDS_TO_READ));
+        $socket = new Http(new Api(null, null, null, null, $this->directory, Http::SECONDS_TO_READ));
 
         $this->running->failed = $delivery?->id === null
             ? Kept::ofResults([])

@@ -7,11 +7,11 @@ namespace Pogod\Pushes;
 use Closure;
 
 /**
- * Acts when the variable that holds it goes. exit() runs no finally block, but it does free the variables.
+ * Acts when the last reference to it goes, unless it was cancelled. That works at exit() too, unlike a finally block.
  *
  * @internal
  */
-final class AtExit
+final class WhenFreed
 {
     public function __construct(private ?Closure $act)
     {
