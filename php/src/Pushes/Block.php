@@ -100,7 +100,10 @@ final class Block
 
         $block->heldJobs++;
         $block->heldBytes += strlen($push->payload);
-        if ($block->heldJobs >= Portion::MOST_JOBS || $block->heldBytes >= Portion::MOST_BYTES) {
+        $isFull = $block->heldJobs >= Portion::MOST_JOBS || $block->heldBytes >= Portion::MOST_BYTES;
+
+        // A lock would outlive a kill, and drop its job when the work is done again.
+        if ($isFull || $push->claim) {
             $block->send();
         }
     }

@@ -27,6 +27,7 @@ final class Push
         public readonly string $payload,
         public readonly array $options = [],
         public readonly ?Closure $then = null,
+        public readonly ?Claim $claim = null,
     ) {
     }
 
@@ -72,7 +73,7 @@ final class Push
             return $this;
         }
 
-        $push = new self($this->queue, $this->payload, $options, $this->then);
+        $push = new self($this->queue, $this->payload, $options, $this->then, $this->claim);
         $push->isSuccessor = $this->isSuccessor;
 
         return $push;
