@@ -28,8 +28,7 @@ final class Connection extends AbstractConnectionMiddleware
 
     public function commit(): void
     {
-        parent::commit();
-        $this->commits->committed($this->inner);
+        $this->commits->commit($this->inner);
     }
 
     public function rollBack(): void

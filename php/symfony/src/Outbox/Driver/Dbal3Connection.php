@@ -29,12 +29,7 @@ final class Dbal3Connection extends AbstractConnectionMiddleware
 
     public function commit(): bool
     {
-        $isCommitted = parent::commit();
-        if ($isCommitted) {
-            $this->commits->committed($this->inner);
-        }
-
-        return $isCommitted;
+        return $this->commits->commit($this->inner);
     }
 
     public function rollBack(): bool

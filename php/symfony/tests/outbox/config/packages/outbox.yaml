@@ -1,6 +1,10 @@
+parameters:
+    env(LOCK_DSN): 'pogod://'
+
 framework:
     mailer: {dsn: 'null://null'}
     notifier: {texter_transports: {sms: 'null://null'}}
+    lock: '%env(LOCK_DSN)%'
     messenger:
         default_bus: plain.bus
         buses:
@@ -20,3 +24,4 @@ framework:
 
 services:
     shop: {alias: App\Shop, public: true}
+    locks: {alias: lock.factory, public: true}
