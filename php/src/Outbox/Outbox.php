@@ -6,7 +6,6 @@ namespace Pogod\Outbox;
 
 use Closure;
 use InvalidArgumentException;
-use LogicException;
 use Pogod\Client;
 use Pogod\Node\Answer;
 use Pogod\Pushes\Block;
@@ -26,7 +25,6 @@ final class Outbox
 {
     public readonly Table $table;
     public readonly Sweeper $sweeper;
-    public readonly Warnings $warnings;
 
     private readonly Node $node;
     private readonly Complaints $complaints;
@@ -34,9 +32,6 @@ final class Outbox
 
     /** Of the rows that were written since the last transaction ended. */
     private ?Keys $keys = null;
-
-    private Claims $claims;
-    private bool $endsAtShutdown = false;
 
     /** @param Closure(Throwable): void $log gets the errors that no caller gets */
     public function __construct(public readonly Database $database, Client $client, Closure $log)
@@ -46,8 +41,6 @@ final class Outbox
         $this->node = new Node((new Impatience($client->outbox(...)))->call(...), $database);
         $this->direct = new DirectSender($database, $this->node, $this->complaints);
         $this->sweeper = new Sweeper($database, new Node($client->outbox(...), $database), $this->complaints);
-        $this->warnings = new Warnings($database, $this->node, $client);
-        $this->claims = new Claims($this->table, $this->complaints);
     }
 
     /**
@@ -101,7 +94,7 @@ final class Outbox
 
     /**
      * Makes pushes rows of the open transaction. If it is known that one can never be made, it writes nothing, and
-     * returns that refusal. The answer is a duplicate if the transaction has a row with the lock of each.
+     * returns that refusal.
      *
      * @param list<Push> $pushes
      *
@@ -109,38 +102,20 @@ final class Outbox
      */
     public function write(array $pushes): Answer
     {
-        foreach ($pushes as $push) {
-            $push->claim?->release();
-        }
-
         $pushes = array_map(static fn (Push $push): Push => $push->succeeding(), $pushes);
         $refusal = $this->refusalOf($pushes);
         if ($refusal) {
             return $refusal;
         }
 
-        $this->endAtShutdown();
         $this->keys ??= new Keys();
         $rows = [];
         foreach ($pushes as $push) {
-            $key = $this->keys->next();
-            if ($this->claims->admit($key, $push)) {
-                $rows[$key] = $push;
-            }
+            $rows[$this->keys->next()] = $push;
         }
         $this->table->insert($rows);
 
-        return $rows === [] ? Answer::of(['duplicate' => true]) : Answer::later();
-    }
-
-    /**
-     * Call it just before the whole transaction commits.
-     *
-     * @throws Throwable what the database throws. That may have undone the transaction, so roll it back.
-     */
-    public function committing(): void
-    {
-        $this->claims->take();
+        return Answer::later();
     }
 
     /**
@@ -150,12 +125,12 @@ final class Outbox
     public function committed(): void
     {
         $keys = $this->keys;
+        $this->keys = null;
         if ($keys === null) {
             return;
         }
 
         try {
-            $this->endTransaction()->committed();
             Block::flush();
             (new Relay($this->table, $this->node, $keys->span()))->run();
         } catch (Throwable $e) {
@@ -163,40 +138,10 @@ final class Outbox
         }
     }
 
-    /** Call it when the whole transaction is rolled back, or its commit has failed. */
+    /** Call it when the whole transaction is rolled back. */
     public function rolledBack(): void
     {
-        if ($this->keys !== null) {
-            $this->endTransaction()->release();
-        }
-    }
-
-    private function endTransaction(): Claims
-    {
-        $claims = $this->claims;
-        $this->claims = new Claims($this->table, $this->complaints);
         $this->keys = null;
-
-        return $claims;
-    }
-
-    /** It comes after the application's shutdown functions, which may yet commit. */
-    private function endAtShutdown(): void
-    {
-        if (!$this->endsAtShutdown) {
-            $this->endsAtShutdown = true;
-            register_shutdown_function(fn () => register_shutdown_function($this->shutDown(...)));
-        }
-    }
-
-    private function shutDown(): void
-    {
-        if ($this->keys !== null && $this->database->inTransaction()) {
-            $this->complaints->add(new LogicException(
-                "The script has left a transaction open on [{$this->database->name()}]: rolled back, with its jobs.",
-            ));
-        }
-        $this->rolledBack();
     }
 
     /** @param list<Push> $pushes */

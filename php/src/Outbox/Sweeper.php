@@ -29,7 +29,6 @@ final class Sweeper
 
     private readonly Table $table;
     private readonly Receipts $receipts;
-    private readonly SecondLook $secondLook;
     private readonly Pause $untilReport;
     private readonly Pause $untilCount;
     private readonly Pause $untilStandIn;
@@ -43,17 +42,15 @@ final class Sweeper
     /** The pass that the last sweep had no time to finish. */
     private ?Relay $pass = null;
 
-    /** The last two are seconds. */
+    /** @param float $receiptsKept seconds, see Receipts */
     public function __construct(
         private readonly Database $database,
         private readonly Node $node,
         private readonly Complaints $complaints,
         float $receiptsKept = Receipts::KEPT,
-        float $betweenSecondLooks = SecondLook::SECONDS_BETWEEN,
     ) {
         $this->table = new Table($database);
         $this->receipts = new Receipts($this->table, $node, $receiptsKept);
-        $this->secondLook = new SecondLook($database, $node, $complaints, $betweenSecondLooks);
         $this->untilReport = new Pause();
         $this->untilCount = new Pause();
         $this->untilStandIn = new Pause();
@@ -87,11 +84,12 @@ final class Sweeper
 
         $isLeased = false;
         try {
-            $isLeased = !$this->hasTransaction() && $this->lease();
+            // The framework may not know of a transaction, whose rows this connection would read.
+            $isOpen = $this->database->inTransaction() || $this->database->pdo()?->inTransaction();
+            $isLeased = !$isOpen && $this->lease();
 
-            return $isLeased ? $this->work($pass) : $this->lookAgain();
+            return $isLeased && $this->work($pass);
         } catch (Throwable $e) {
-            $this->secondLook->forget();
             $this->complaints->add($e);
             $this->failures = $isLeased ? $failures + 1 : 0;
         }
@@ -118,11 +116,11 @@ final class Sweeper
         try {
             $isNeeded = $this->pass !== null || ($this->sweptAgo() ?? INF) > self::STAND_IN_AFTER;
         } catch (NodeAway) {
-            $this->secondLook->forget();
-
             return;
         }
-        $isNeeded ? $this->sweep() : $this->lookAgain();
+        if ($isNeeded) {
+            $this->sweep();
+        }
     }
 
     /**
@@ -155,25 +153,6 @@ final class Sweeper
     private static function name(): string
     {
         return substr(rawurlencode((string) gethostname()), 0, 200) . ':' . getmypid();
-    }
-
-    /** The framework may not know of a transaction, whose rows this connection would read. */
-    private function hasTransaction(): bool
-    {
-        return $this->database->inTransaction() || $this->database->pdo()?->inTransaction();
-    }
-
-    /** It does not throw. True: more is left. */
-    private function lookAgain(): bool
-    {
-        try {
-            return !$this->hasTransaction() && $this->secondLook->step();
-        } catch (Throwable $e) {
-            $this->secondLook->forget();
-            $this->complaints->add($e);
-
-            return false;
-        }
     }
 
     /** Takes or renews the lease, with a report. False: another sweeper has it. */

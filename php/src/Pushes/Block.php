@@ -100,10 +100,7 @@ final class Block
 
         $block->heldJobs++;
         $block->heldBytes += strlen($push->payload);
-        $isFull = $block->heldJobs >= Portion::MOST_JOBS || $block->heldBytes >= Portion::MOST_BYTES;
-
-        // A lock would outlive a kill, and drop its job when the work is done again.
-        if ($isFull || $push->claim) {
+        if ($block->heldJobs >= Portion::MOST_JOBS || $block->heldBytes >= Portion::MOST_BYTES) {
             $block->send();
         }
     }

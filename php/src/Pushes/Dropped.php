@@ -29,12 +29,6 @@ final class Dropped
         self::tell($push, "as a duplicate: $other has its key \"{$push->options['unique_key']}\"$or", $holder);
     }
 
-    /** The listener gets no payload: a framework calls nothing of a job that it drops for a lock. */
-    public static function forLock(Push $push): void
-    {
-        self::tell(new Push($push->queue, '', $push->options), 'as a duplicate: another job has taken its lock');
-    }
-
     public static function asDeletedRow(Push $push): void
     {
         self::tell($push, 'because its row was deleted from the outbox');

@@ -27,7 +27,6 @@ final class Push
         public readonly string $payload,
         public readonly array $options = [],
         public readonly ?Closure $then = null,
-        public readonly ?Claim $claim = null,
     ) {
     }
 
@@ -73,7 +72,7 @@ final class Push
             return $this;
         }
 
-        $push = new self($this->queue, $this->payload, $options, $this->then, $this->claim);
+        $push = new self($this->queue, $this->payload, $options, $this->then);
         $push->isSuccessor = $this->isSuccessor;
 
         return $push;

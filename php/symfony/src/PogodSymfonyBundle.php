@@ -9,7 +9,6 @@ use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Push;
 use Pogod\Symfony\Lock\StoresPass;
 use Pogod\Symfony\Messenger\TransportsPass;
-use Pogod\Symfony\Outbox\AfterBus\AfterBusPass;
 use Pogod\Symfony\Outbox\OutboxesPass;
 use Pogod\Symfony\RateLimiter\LocksPass;
 use Pogod\Symfony\Steps\BusesPass;
@@ -32,8 +31,7 @@ final class PogodSymfonyBundle extends AbstractBundle
     public function build(ContainerBuilder $container): void
     {
         $container->addCompilerPass(new TransportsPass());
-        $container->addCompilerPass(new BusesPass(), priority: 2);
-        $container->addCompilerPass(new AfterBusPass(), priority: 1);
+        $container->addCompilerPass(new BusesPass(), priority: 1);
         $container->addCompilerPass(new UnusedPass(), PassConfig::TYPE_BEFORE_REMOVING);
         $container->addCompilerPass(new StoresPass());
         $container->addCompilerPass(new LocksPass());

@@ -7,7 +7,6 @@ namespace Pogod\Symfony\Tests;
 use Doctrine\DBAL\Connections\PrimaryReadReplicaConnection;
 use PDO;
 use PHPUnit\Framework\Attributes\DataProviderExternal;
-use PHPUnit\Framework\Attributes\TestWith;
 use PHPUnit\Framework\TestCase;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\PushesFailed;
@@ -378,109 +377,6 @@ final class OutboxTest extends TestCase
         self::$project->write('var/mended', '');
         $hasEnded = fn () => $this->jobs('completed', 'hasty') || $this->jobs('failed', 'hasty');
         self::$project->await('it has ended', $hasEnded);
-    }
-
-    #[TestWith(['pogod://'])]
-    #[TestWith(['sqlite:var/locks.db'])]
-    public function testTheLockOfADeduplicateStampBeginsWithTheCommit(string $store): void
-    {
-        Project::hasSymfony7() || $this->markTestSkipped('This Symfony has no DeduplicateStamp.');
-        $this->env['LOCK_DSN'] = $store;
-
-        $this->assertSame([true, ['a', 'b', 'd_again'], false, true], $this->evaluate(<<<'PHP'
-            $shop->migrate();
-            $stamp = Symfony\Component\Messenger\Stamp\DeduplicateStamp::class;
-            $send = fn (string $name) => $shop->send($name, new $stamp($name[0]));
-            $locks = $container->get('locks');
-            $isFree = fn (string $name) => $locks->createLock($name)->acquire();
-
-            $shop->error(fn () => $db->transactional(fn () => [$send('a_undone'), throw new Exception()]));
-            $db->beginTransaction();
-            $shop->error(fn () => $db->transactional(fn () => [$send('b_undone'), throw new Exception()]));
-            array_map($send, ['a', 'a_twin', 'b', 'c_overtaken']);
-            $wasFree = $isFree('a');
-            $locks->createLock('c', autoRelease: false)->acquire();
-            $db->commit();
-            $send('b_twin');
-
-            $db->executeStatement('pragma foreign_keys = on');
-            $db->executeStatement('create table t (n primary key, m references t deferrable initially deferred)');
-            $shop->error(fn () => $db->transactional(fn () => [$send('d'), $db->insert('t', ['n' => 1, 'm' => 2])]));
-            $db->close();
-            $send('d_again');
-
-            $whileQueued = $isFree('a');
-            [$first] = [...$transports->get('held')->all(1)];
-            $locks->createLockFromKey($first->last($stamp)->getKey())->release();
-
-            return [$wasFree, $shop->pushed(), $whileQueued, $isFree('a')];
-            PHP));
-    }
-
-    public function testAMessageForAfterTheBusCommitsWithDoctrineTransaction(): void
-    {
-        $this->assertSame([['plain', 'flushed', 'after'], 1], $this->evaluate(<<<'PHP'
-            $shop->migrate();
-            $later = new Symfony\Component\Messenger\Stamp\DispatchAfterCurrentBusStamp();
-            $fail = fn () => [$shop->send('undone', $later), throw new Exception()];
-
-            $shop->error(fn () => $shop->transactionalBus->dispatch($fail));
-            $shop->transactionalBus->dispatch(function () use ($shop, $later, $fail) {
-                $shop->entities->persist(new Purchase('flushed'));
-                $shop->send('after', $later);
-                $shop->error(fn () => $shop->bus->dispatch($fail));
-                $shop->send('plain');
-            });
-            $times = array_column(json_decode(pogo_queue_list('held', 'ready'))->jobs, 'pushed_at', 'pushed_at');
-
-            return [$shop->pushed(), count($times)];
-            PHP));
-    }
-
-    public function testWhatCannotBeARowIsPushedWithAWarning(): void
-    {
-        $code = <<<'PHP'
-            $shop->migrate();
-            $later = new Symfony\Component\Messenger\Stamp\DispatchAfterCurrentBusStamp();
-            $bus->dispatch(fn () => $db->transactional(fn () => $shop->send('stamp', $later)));
-
-            $shop->entities->getEventManager()->addEventListener('postFlush', new class ($shop) {
-                public function __construct(private $shop) {}
-                public function postFlush() { $this->shop->send('listener'); }
-            });
-            $shop->entities->flush();
-
-            $db->getNativeConnection()->beginTransaction();
-            $shop->send('native');
-            PHP;
-
-        $this->assertMatchesRegularExpression('/Remove the stamp.*\n.*the ORM.*\n.*not know/', $this->logOf($code));
-        $this->assertSame(['stamp', 'listener', 'native'], $this->pushed());
-        $this->assertStringNotContainsString('protection', $this->logOf($code));
-    }
-
-    public function testARequestThatLeavesItsTransactionOpen(): void
-    {
-        $code = <<<'PHP'
-            $shop->migrate();
-            $db->beginTransaction();
-            $shop->send('undone');
-            $request = new Symfony\Component\HttpFoundation\Request();
-            $kernel->terminate($request, new Symfony\Component\HttpFoundation\Response());
-            $shop->send('next');
-            PHP;
-
-        $this->assertStringContainsString('The script has left a transaction open', $this->logOf($code));
-        $this->env['APP_RUNTIME_MODE'] = 'web=1&worker=1';
-        $this->assertStringContainsString('A request has left a transaction open', $this->logOf($code));
-        $this->assertSame(['next'], $this->pushed());
-    }
-
-    private function logOf(string $code): string
-    {
-        $this->evaluate($code, 'SHELL_VERBOSITY=1 pogod php 2>var/said');
-
-        return self::$project->read('var/said');
     }
 
     private function use(array $database): void

@@ -5,21 +5,17 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Outbox;
 
 use Illuminate\Database\DatabaseTransactionRecord;
-use Illuminate\Database\Events\ConnectionEvent;
-use Illuminate\Database\Events\TransactionBeginning;
-use Illuminate\Database\Events\TransactionCommitted;
-use Illuminate\Database\Events\TransactionCommitting;
-use Illuminate\Support\Facades\Log;
+use PDOException;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Dispatch;
+use Pogod\Laravel\Queue\DispatchLock;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Outbox\Outbox;
 use Pogod\Pushes\Push;
 use RuntimeException;
-use Throwable;
 
 /**
- * A database connection that has an outbox. It tells that of its transactions.
+ * A database connection that has an outbox. It follows its transactions, and the locks of their jobs.
  *
  * @internal
  */
@@ -30,11 +26,15 @@ final class Covered
     /** Stands first among the nested transactions that Laravel has seen commit. So its callback runs before theirs. */
     private readonly DatabaseTransactionRecord $hook;
 
+    /** @var array<int, list<DispatchLock>> by the level of the transaction whose rollback would take their rows */
+    private array $locks = [];
+
     public function __construct(public readonly LaravelDatabase $database)
     {
         $this->outbox = new Outbox($database, WithoutExtension::newClient(), report(...));
         $this->hook = new DatabaseTransactionRecord($database->connectionName, 1);
         $this->hook->addCallback($this->committed(...));
+        register_shutdown_function($this->shutDown(...));
     }
 
     /**
@@ -48,71 +48,88 @@ final class Covered
     {
         self::refuseTwins($dispatches);
         $this->awaitCommit();
-        foreach ($dispatches as $dispatch) {
-            if ($dispatch->key !== null) { // another job may have the key, and then none would free the lock
-                $dispatch->lock->free();
-            }
-        }
 
         $answer = $this->outbox->write(array_map(static fn (Dispatch $one): Push => $one->push(), $dispatches));
         if (!$answer->isAccepted()) {
             throw $dispatches[0]->refusal($answer);
         }
 
+        $connection = $this->database->connection();
         foreach ($dispatches as $dispatch) {
-            $dispatch->lock->leaveToOutbox();
-        }
-        foreach ($answer->isDuplicate ? [] : $dispatches as $dispatch) {
-            ($dispatch->queued)('');
+            if ($dispatch->key !== null) { // another job may have the key, and then none would free the lock
+                $dispatch->lock->free();
+            } elseif ($dispatch->lock->outlivesRollbackOf($connection)) {
+                $dispatch->lock->freeInDoubt(); // by exit()
+                $this->locks[$connection->transactionLevel()][] = $dispatch->lock;
+            } else {
+                $dispatch->lock->keep();
+            }
         }
     }
 
-    /** Takes an event of its connection. */
-    public function follow(ConnectionEvent $event): void
+    /** The transactions above a level have ended without a commit. */
+    public function rolledBackTo(int $level): void
     {
-        $isOutermost = $event->connection->transactionLevel() === 1;
-        match (true) {
-            $event instanceof TransactionCommitting => $this->committing(),
-            $event instanceof TransactionCommitted => $this->committed(), // if another connection has used up the hook
-            $event instanceof TransactionBeginning && $isOutermost => $this->outbox->rolledBack(),
-            default => $this->catchUp(),
-        };
-    }
-
-    /** A failed commit and a lost connection have no event. Call this before another dispatch needs the locks. */
-    public function catchUp(): void
-    {
-        $connection = app('db')->getConnections()[$this->database->connectionName] ?? null;
-        if (OpenTransactions::isOutside($connection?->transactionLevel() ?? 0)) {
+        foreach ($this->takeLocksAbove($level) as $lock) {
+            $lock->free();
+        }
+        if ($level === 0 || !$this->database->inTransaction()) {
             $this->outbox->rolledBack();
         }
     }
 
-    /** @param string $why see Warnings */
-    public function warn(Dispatch $dispatch, string $why): void
+    /** A failed commit and a lost connection have no event. Call this before another process needs the locks. */
+    public function catchUp(): void
     {
-        $line = $this->outbox->warnings->lineFor($dispatch->name(), $why);
-        if ($line !== null) {
-            Log::warning($line);
+        if (!$this->database->inTransaction()) {
+            $this->rolledBackTo(0);
         }
     }
 
-    private function committing(): void
+    /** After an error that the application has caught, PostgreSQL rolls back, but calls the commit a success. */
+    public function committing(): void
     {
-        try {
-            $this->outbox->committing();
-        } catch (Throwable $e) { // Laravel would leave the transaction open
-            rescue($this->database->connection()->rollBack(...), report: false);
+        $connection = $this->database->connection();
+        if ($this->locks === [] || $connection->getDriverName() !== 'pgsql') {
+            return;
+        }
 
-            throw $e;
+        try {
+            $connection->getPdo()->exec('SELECT 1');
+        } catch (PDOException) {
+            $this->rolledBackTo(0);
+        }
+    }
+
+    /** A nested transaction leaves its rows to the one around it. */
+    public function committedTo(int $level): void
+    {
+        if ($level === 0) {
+            $this->committed(); // if another connection has used up the hook
+        }
+        foreach ($this->takeLocksAbove($level) as $lock) {
+            $this->locks[$level][] = $lock;
         }
     }
 
     private function committed(): void
     {
         // Laravel also runs the hook when another connection of the same name commits, such as "mysql::write".
-        if (OpenTransactions::isOutside($this->database->connection()->transactionLevel())) {
-            $this->outbox->committed();
+        if (!OpenTransactions::isOutside($this->database->connection()->transactionLevel())) {
+            return;
+        }
+
+        foreach ($this->takeLocksAbove(-1) as $lock) {
+            $lock->keep();
+        }
+        $this->outbox->committed();
+    }
+
+    /** A fatal error runs no destructor. */
+    private function shutDown(): void
+    {
+        if (in_array(error_get_last()['type'] ?? null, [E_ERROR, E_COMPILE_ERROR], true)) {
+            $this->rolledBackTo(0);
         }
     }
 
@@ -120,9 +137,18 @@ final class Covered
     {
         $records = app('db.transactions')->getCommittedTransactions();
         if (!$records->containsStrict($this->hook)) {
-            $this->outbox->rolledBack(); // if events are faked, nothing else has told of it
+            $this->rolledBackTo(0); // if events are faked, nothing else has told of it
             $records->prepend($this->hook);
         }
+    }
+
+    /** @return list<DispatchLock> */
+    private function takeLocksAbove(int $level): array
+    {
+        $taken = array_filter($this->locks, static fn (int $own): bool => $own > $level, ARRAY_FILTER_USE_KEY);
+        $this->locks = array_diff_key($this->locks, $taken);
+
+        return array_merge(...$taken);
     }
 
     /**

@@ -11,8 +11,9 @@ use Illuminate\Database\Events\TransactionCommitting;
 use Illuminate\Database\Events\TransactionRolledBack;
 use Illuminate\Foundation\Http\Events\RequestHandled;
 use Illuminate\Support\Facades\Config;
+use Illuminate\Support\Facades\Log;
 use InvalidArgumentException;
-use LogicException;
+use Pogod\Outbox\Pause;
 use Pogod\Outbox\Sweeper;
 
 /**
@@ -25,8 +26,12 @@ final class Outboxes
     public const VARIABLE = 'POGOD_OUTBOX';
     public const SETTING = 'queue.connections.pogod.outbox';
 
+    private const SECONDS_BETWEEN_WARNINGS = 60;
+
     /** @var array<string, Covered> all that were used, by their connection */
     private array $used = [];
+
+    private ?Pause $quiet = null;
 
     public static function areConfigured(): bool
     {
@@ -77,30 +82,26 @@ final class Outboxes
         }
     }
 
-    /** Ends the open transactions that have an outbox. */
+    /** Ends the open transactions that have an outbox, and frees the locks of their jobs. */
     public function rollBack(): void
     {
         $all = $this->all();
         foreach (array_intersect_key(OpenTransactions::now(), $all) as $name => $record) {
             $all[$name]->database->connection()->rollBack(OpenTransactions::outermost($record)->level - 1);
         }
-        $this->catchUp();
-    }
-
-    /** Under Octane, an open transaction would swallow the jobs of all later requests. */
-    public function endRequest(): void
-    {
-        foreach (array_keys(array_intersect_key(OpenTransactions::now(), $this->all())) as $name) {
-            report(new LogicException("A request has left a transaction open on [$name]: rolled back."));
-        }
-        $this->rollBack();
-    }
-
-    /** Frees the locks of the commits that have failed. */
-    public function catchUp(): void
-    {
-        foreach ($this->used as $covered) {
+        foreach ($all as $covered) {
             $covered->catchUp();
+        }
+    }
+
+    public function warnOfUnprotectedJob(): void
+    {
+        if ($this->quiet?->isOver() ?? true) {
+            $this->quiet = Pause::of(self::SECONDS_BETWEEN_WARNINGS);
+            Log::warning(
+                "A job was pushed without the protection of pogod's outbox, because it had to wait for a transaction "
+                    . 'on another connection. Begin the transaction with the outbox first, and commit it last.',
+            );
         }
     }
 
@@ -121,9 +122,17 @@ final class Outboxes
             TransactionRolledBack::class,
         ];
         app('events')->listen($events, static function (ConnectionEvent $event) use ($name, $covered): void {
-            if ($event->connection === (app('db')->getConnections()[$name] ?? null)) {
-                $covered->follow($event);
+            if ($event->connection !== (app('db')->getConnections()[$name] ?? null)) {
+                return;
             }
+
+            $level = $event->connection->transactionLevel();
+            match (true) {
+                $event instanceof TransactionCommitting => $covered->committing(),
+                $event instanceof TransactionCommitted => $covered->committedTo($level),
+                $event instanceof TransactionRolledBack => $covered->rolledBackTo($level),
+                default => $covered->rolledBackTo($level - 1), // a failed commit or a lost connection has no event
+            };
         });
         app('events')->listen(RequestHandled::class, static fn () => $covered->catchUp()); // for Octane
 

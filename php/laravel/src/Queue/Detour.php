@@ -9,12 +9,10 @@ use Illuminate\Database\DatabaseTransactionRecord;
 use Pogod\Laravel\Outbox\Covered;
 use Pogod\Laravel\Outbox\OpenTransactions;
 use Pogod\Laravel\Outbox\Outboxes;
-use Pogod\Laravel\Outbox\Unprotected;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Node\Answer;
 use Pogod\Node\Collector;
 use Pogod\Pushes\Block;
-use Pogod\Pushes\Dropped;
 use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\WhenFreed;
 
@@ -66,9 +64,8 @@ final class Detour
     {
         return $this->whenDue([$dispatch], function (?Covered $covered) use ($dispatch): string {
             ($dispatch->queueing)();
-            $covered?->write([$dispatch]);
 
-            return $covered ? '' : $this->pushOutside($dispatch);
+            return $covered ? self::write($covered, [$dispatch]) : $this->pushOutside($dispatch);
         }) ?? '';
     }
 
@@ -91,7 +88,7 @@ final class Detour
             foreach ($dispatches as $dispatch) {
                 ($dispatch->queueing)();
             }
-            $taker->database->connection()->transaction(static fn () => $taker->write($dispatches));
+            $taker->database->connection()->transaction(static fn (): string => self::write($taker, $dispatches));
         });
     }
 
@@ -110,8 +107,6 @@ final class Detour
         if (array_intersect_key($open, $this->outboxes) !== []) {
             return $this->afterOthers($dispatches, $push);
         }
-
-        $this->warnIfUnprotected($dispatches[0]);
         if ($open === [] || $this->timing === Timing::Unsaid) {
             return $push(null);
         }
@@ -146,7 +141,7 @@ final class Detour
     {
         $open = OpenTransactions::now();
         if ($open === []) {
-            $this->outboxOutside()?->warn($dispatches[0], Unprotected::WAITED);
+            app(Outboxes::class)->warnOfUnprotectedJob();
 
             return $push(null);
         }
@@ -170,10 +165,7 @@ final class Detour
     private static function afterLast(array $open, array $dispatches, Closure $goOn): void
     {
         $locks = array_column($dispatches, 'lock');
-        foreach ($locks as $lock) {
-            $lock->freeInDoubt();
-            $lock->claim()?->release();
-        }
+        array_walk($locks, static fn (DispatchLock $lock) => $lock->freeInDoubt());
 
         $drop = static function () use ($locks, &$goOn): void {
             $goOn = null;
@@ -194,12 +186,6 @@ final class Detour
     private function pushOutside(Dispatch $dispatch): string
     {
         $push = $dispatch->push();
-        if ($push->claim?->takeAgain() === false) {
-            Dropped::forLock($push);
-
-            return '';
-        }
-
         $outbox = $this->outboxOutside()?->outbox;
         if ($outbox) {
             $dispatch->lock->freeInDoubt(); // it fails only if neither the node nor the table has taken the job
@@ -233,14 +219,14 @@ final class Detour
         return null;
     }
 
-    /** A step that is cut off dispatches its jobs again. */
-    private function warnIfUnprotected(Dispatch $dispatch): void
+    /** @param non-empty-list<Dispatch> $dispatches */
+    private static function write(Covered $covered, array $dispatches): string
     {
-        foreach (Collector::isActive() ? [] : $this->outboxes as $name => $covered) {
-            $why = Unprotected::reason((string) $name);
-            if ($why !== null) {
-                $covered->warn($dispatch, $why);
-            }
+        $covered->write($dispatches);
+        foreach ($dispatches as $dispatch) {
+            ($dispatch->queued)('');
         }
+
+        return '';
     }
 }

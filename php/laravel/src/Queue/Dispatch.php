@@ -40,12 +40,7 @@ final class Dispatch
     {
         $options = $this->options + array_filter(['unique_key' => $this->key]);
 
-        return new Push($this->queue, $this->payload, $options, $this->settle(...), $this->lock->claim());
-    }
-
-    public function name(): string
-    {
-        return $this->options['name'] ?? 'A job';
+        return new Push($this->queue, $this->payload, $options, $this->settle(...));
     }
 
     /** Takes the answer to its push. */

@@ -10,12 +10,10 @@ use Illuminate\Bus\UniqueLock;
 use Illuminate\Cache\DatabaseStore;
 use Illuminate\Contracts\Container\Container;
 use Illuminate\Contracts\Queue\ShouldBeUnique;
+use Illuminate\Database\Connection;
 use Illuminate\Events\CallQueuedListener;
-use Illuminate\Foundation\Bus\PendingDispatch;
-use Pogod\Laravel\Caller;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\ChildLocks;
-use Pogod\Pushes\Claim;
 use Throwable;
 
 /**
@@ -29,24 +27,17 @@ final class DispatchLock
     private bool $pending = true;
     private bool $freesInDoubt = false;
 
-    /** Null if there is no lock, or if it was not seen. */
-    private ?Claim $claim = null;
-
     public function __construct(private readonly Container $container, private readonly mixed $job)
     {
-        if ($this->holdsUniqueLock()) {
-            $this->claim = UniqueLocks::claimOf($job);
-        }
     }
 
     /**
-     * Laravel drops a push that waits for a commit: at a rollback, and when an earlier callback throws. Unless the
-     * lock's owner is known, the lock may be that of another job, and stays.
+     * Laravel drops a push that waits for a commit: at a rollback, and when an earlier callback throws. Unless it has
+     * noted the lock's owner, the lock may be that of another job, and stays.
      */
     public function __destruct()
     {
-        $isOwn = $this->claim || !empty($this->job->uniqueLockOwner) || !empty($this->job->debounceOwner);
-        if ($this->freesInDoubt || $isOwn) {
+        if ($this->freesInDoubt || !empty($this->job->uniqueLockOwner) || !empty($this->job->debounceOwner)) {
             $this->free();
         }
     }
@@ -82,8 +73,8 @@ final class DispatchLock
     /** Within a step the job is pushed later, or never. */
     public function noteForStep(): void
     {
-        if ($this->holdsUniqueLock() && $this->claim === null) {
-            ChildLocks::noteHeldBy($this->job, ($this->job->uniqueLockOwner ?? '') ?: null);
+        if ($this->holdsUniqueLock()) {
+            ChildLocks::noteHeldBy($this->job);
         }
     }
 
@@ -99,25 +90,21 @@ final class DispatchLock
         $this->freesInDoubt ? $this->free() : $this->keep();
     }
 
-    /** For a push that has to wait. Null if no lock would outlive it. */
-    public function claim(): ?Claim
+    /** False if there is no lock, or if it is a row of that connection. After a rollback that row is another job's. */
+    public function outlivesRollbackOf(Connection $connection): bool
     {
-        if ($this->pending && !empty($this->job->debounceOwner)) {
-            $this->claim ??= DebounceTokens::claimOf($this->job);
-
-            return $this->claim;
+        if (!empty($this->job->debounceOwner)) {
+            return true;
+        }
+        if (!$this->holdsUniqueLock()) {
+            return false;
         }
 
-        return $this->pending && $this->claim && !$this->isInTransaction() ? $this->claim : null;
-    }
+        $cache = method_exists($this->job, 'uniqueVia') ? $this->job->uniqueVia() : null;
+        $store = ($cache ?? $this->container->make('cache.store'))->getStore();
 
-    /** The push is a row, and the outbox has its claim. A lock that was not seen cannot be taken again, so it goes. */
-    public function leaveToOutbox(): void
-    {
-        $isUnseen = $this->claim === null && $this->holdsUniqueLock() && !$this->isInTransaction()
-            && (!empty($this->job->uniqueLockOwner) || Caller::isWithin(PendingDispatch::class));
-
-        $isUnseen ? $this->free() : $this->keep();
+        return !$store instanceof DatabaseStore
+            || (fn () => $this->lockConnection ?? $this->connection)->call($store) !== $connection;
     }
 
     /** Leaves the lock to its job. */
@@ -135,28 +122,13 @@ final class DispatchLock
         $this->pending = false;
 
         if ($this->holdsUniqueLock()) {
-            rescue($this->releaseUniqueLock(...));
+            rescue(fn () => $this->container->make(UniqueLock::class)->release($this->job));
         }
 
         $owner = is_object($this->job) ? $this->job->debounceOwner ?? '' : '';
         if ($owner !== '' && class_exists(DebounceLock::class)) {
             rescue(fn () => $this->container->make(DebounceLock::class)->release($this->job, $owner));
         }
-    }
-
-    private function releaseUniqueLock(): void
-    {
-        $this->claim ? $this->claim->release() : $this->container->make(UniqueLock::class)->release($this->job);
-    }
-
-    /** Whether the unique lock is a row of an open transaction, and so ends with its rollback. */
-    private function isInTransaction(): bool
-    {
-        $cache = method_exists($this->job, 'uniqueVia') ? $this->job->uniqueVia() : null;
-        $store = ($cache ?? $this->container->make('cache.store'))->getStore();
-
-        return $store instanceof DatabaseStore
-            && (fn () => $this->lockConnection ?? $this->connection)->call($store)->transactionLevel() > 0;
     }
 
     /** Chains, batches and Queue::push() take no lock. Where Laravel notes the owner, another job's lock is spared. */

@@ -15,7 +15,7 @@ use Illuminate\Queue\TimeoutExceededException;
 use Pogod\Laravel\Connections;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Steps\Attempt;
-use Pogod\Laravel\Steps\ChildJobs;
+use Pogod\Laravel\Steps\ChildBatches;
 use Pogod\Laravel\Steps\ChildLocks;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
@@ -24,6 +24,7 @@ use Pogod\Node\Answer;
 use Pogod\Node\Http;
 use Pogod\Node\Lease;
 use Pogod\Pushes\Succession;
+use Pogod\Steps\ClosedJournal;
 use Pogod\Steps\Kept;
 use Pogod\Transactions\Watch;
 use Throwable;
@@ -354,7 +355,7 @@ class PogodJob extends Job implements JobContract
     private function failWithSteps(Closure $fail): void
     {
         rescue(fn () => $this->childLocks()->freeAll(), report: false);
-        rescue(fn () => $this->newChildJobs()->settle($this->keptSteps()));
+        rescue(fn () => (new ChildBatches($this))->settle(new ClosedJournal($this->keptSteps())));
 
         $this->succession()->during(fn () => $this->attempt ? $this->attempt->aside($fail) : $fail());
     }
@@ -368,13 +369,7 @@ class PogodJob extends Job implements JobContract
     private function beginSteps(): void
     {
         if (!$this->hold->hasEnded() && Stepped::isIn($this->payload())) {
-            $this->attempt = new Attempt(
-                $this,
-                $this->hold->lease(),
-                $this->childLocks(),
-                $this->newChildJobs(),
-                $this->sinceDelivery,
-            );
+            $this->attempt = new Attempt($this, $this->hold->lease(), $this->childLocks(), $this->sinceDelivery);
         }
     }
 
@@ -429,11 +424,6 @@ class PogodJob extends Job implements JobContract
     private function childLocks(): ChildLocks
     {
         return $this->childLocks ??= new ChildLocks($this->uuid() ?? $this->getJobId());
-    }
-
-    private function newChildJobs(): ChildJobs
-    {
-        return new ChildJobs($this->uuid() ?? $this->getJobId());
     }
 
     /** Where pogod cannot postpone, a copy takes the job's place. False: it has steps, or the copy was refused. */

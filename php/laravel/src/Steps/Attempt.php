@@ -13,7 +13,7 @@ use Pogod\Steps;
 use Pogod\Steps\Call;
 use Pogod\Steps\DeferringJournal;
 use Pogod\Steps\Journal;
-use Pogod\Steps\Kept;
+use Pogod\Steps\NodeJournal;
 use Pogod\Steps\Suspended;
 use Pogod\Transactions\Watch;
 use Throwable;
@@ -29,6 +29,7 @@ use Throwable;
 final class Attempt implements Journal
 {
     private readonly DeferringJournal $node;
+    private readonly ChildBatches $batches;
     private readonly Steps $steps;
 
     /** The job was deleted from outside, or is another worker's now. */
@@ -41,10 +42,10 @@ final class Attempt implements Journal
         private readonly PogodJob $job,
         private readonly Lease $lease,
         private readonly ChildLocks $locks,
-        private readonly ChildJobs $children,
-        private readonly Watch $transactions,
+        Watch $transactions,
     ) {
-        $this->node = new DeferringJournal($lease, $job->succession(), $children->beforeKeeping(...));
+        $this->node = new DeferringJournal($lease, $job->succession());
+        $this->batches = new ChildBatches($job);
         $this->steps = (new Steps($this))->refuseWithin($transactions);
         Boundary::addToBus(new Boundary());
     }
@@ -60,14 +61,12 @@ final class Attempt implements Journal
         return $this->ask(function () use ($name, $work): string {
             $step = fn (): string => $this->node->step($name, fn () => $this->work($name, $work));
             if ($this->node->hasEnded('step', $name)) {
-                $this->settleChildren();
-
                 return $step();
             }
 
             return $this->locks->around(
-                fn (): string => $this->children->around($name, $step, $this->keptNow(...)),
-                fence: fn () => $this->keptNow()->has('step', $name),
+                fn (): string => $this->batches->around($name, $step, $this->freshJournal(...)),
+                fence: fn () => $this->freshJournal()->hasEnded('step', $name),
             );
         });
     }
@@ -204,16 +203,9 @@ final class Attempt implements Journal
         }
     }
 
-    /** The attempt that has kept the last step may have died just after that. */
-    private function settleChildren(): void
+    /** Only a new journal asks the node again. */
+    private function freshJournal(): NodeJournal
     {
-        if ($this->transactions->open() === []) {
-            $this->children->settle($this->keptNow());
-        }
-    }
-
-    private function keptNow(): Kept
-    {
-        return new Kept($this->lease->steps(...));
+        return new NodeJournal($this->lease);
     }
 }

@@ -23,9 +23,6 @@ final class Store implements BlockingStoreInterface
 {
     use ExpiringStoreTrait;
 
-    /** A key with this state takes its lock again under the owner that it has had. */
-    public const KEEPS_OWNER = 'pogod-keeps-owner';
-
     /** The longest wait of one call, in seconds. */
     private const MOST_WAIT = 86_400.0;
 
@@ -68,8 +65,6 @@ final class Store implements BlockingStoreInterface
     {
         if ($key->hasState($this->state)) {
             $this->call('lockRelease', $key, $key->getState($this->state));
-        }
-        if (!$key->hasState(self::KEEPS_OWNER)) {
             $key->removeState($this->state);
         }
     }
@@ -82,8 +77,7 @@ final class Store implements BlockingStoreInterface
 
     private function take(Key $key, float $wait): bool
     {
-        $keepsOwner = $key->hasState(self::KEEPS_OWNER) && $key->hasState($this->state);
-        $owner = $keepsOwner ? $key->getState($this->state) : bin2hex(random_bytes(16));
+        $owner = bin2hex(random_bytes(16));
         try {
             $answer = $this->call('lockAcquire', $key, $owner, $this->initialTtl, ['wait' => $wait]);
         } catch (LockStorageException $e) {

@@ -43,7 +43,6 @@ final class Queue
         private readonly Node $node,
         public readonly Settings $settings,
         private readonly ?Stores $outboxes = null,
-        private readonly ?Deduplication $deduplication = null,
     ) {
         $this->name = $settings->queue;
     }
@@ -168,7 +167,7 @@ final class Queue
 
         $given = array_filter($options, static fn (mixed $value): bool => $value !== null && $value !== '');
 
-        return new Push($this->name, $payload->text(), $given, claim: $this->deduplication?->claimOf($envelope));
+        return new Push($this->name, $payload->text(), $given);
     }
 
     /** @return array{id: string, duplicate?: bool} */
@@ -182,8 +181,6 @@ final class Queue
     /** @return array{id: string, duplicate?: bool, outbox?: OutboxStamp} */
     private function pushToOutbox(Store $store, Push $push): array
     {
-        $this->outboxes->warnIfUnprotected($push->options['name'] ?? 'A message');
-
         $isHeld = Block::isOpen() && !$store->database->inTransaction();
         try {
             $answer = $store->outbox->push($push);
@@ -195,7 +192,7 @@ final class Queue
             throw $this->refusal($answer);
         }
 
-        return $answer->id === '' && !$isHeld && !$answer->isDuplicate
+        return $answer->id === '' && !$isHeld
             ? ['id' => '', 'outbox' => new OutboxStamp($store->name)]
             : ['id' => $answer->id, 'duplicate' => $answer->isDuplicate];
     }

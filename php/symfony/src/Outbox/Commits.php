@@ -7,7 +7,6 @@ namespace Pogod\Symfony\Outbox;
 use Doctrine\DBAL\Driver\Connection;
 use Pogod\Node\Collector;
 use Pogod\Outbox\Outbox;
-use Throwable;
 
 /**
  * Tells an outbox of its connection's transactions. DBAL's driver sees only the outermost of them.
@@ -32,21 +31,15 @@ final class Commits
         return $this->hasBegunInStep;
     }
 
-    /** Commits, and pushes the rows. False only in DBAL 3, for a driver that does not throw. */
-    public function commit(Connection $connection): bool
+    public function committed(Connection $connection): void
     {
         $outer = $this->finishing;
         $this->finishing = $connection;
-        $isCommitted = false;
         try {
-            $this->prepare($connection);
-            $isCommitted = $connection->commit() !== false;
+            $this->outbox?->committed();
         } finally {
-            $isCommitted ? $this->outbox?->committed() : $this->rolledBack();
             $this->finishing = $outer;
         }
-
-        return $isCommitted;
     }
 
     public function rolledBack(): void
@@ -54,24 +47,9 @@ final class Commits
         $this->outbox?->rolledBack();
     }
 
-    /** The driver's connection within commit(). DBAL counts the transaction until that has returned. */
+    /** The driver's connection while its rows are pushed. It has committed, but DBAL still counts the transaction. */
     public function finishing(): ?Connection
     {
         return $this->finishing;
-    }
-
-    private function prepare(Connection $connection): void
-    {
-        try {
-            $this->outbox?->committing();
-        } catch (Throwable $e) { // DBAL will count the transaction as ended
-            try {
-                $connection->rollBack();
-            } catch (Throwable) {
-                // The first error has ended it.
-            }
-
-            throw $e;
-        }
     }
 }

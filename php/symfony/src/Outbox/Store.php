@@ -22,10 +22,10 @@ final class Store
 
     public function __construct(
         public readonly string $name,
-        public readonly Connection $connection,
+        private readonly Connection $connection,
         private readonly Commits $commits,
         Client $client,
-        private readonly LoggerInterface $logger,
+        LoggerInterface $logger,
     ) {
         $log = static fn (Throwable $e) => $logger->error(
             'The outbox of the connection "{connection}": {error}',
@@ -43,15 +43,6 @@ final class Store
         return $this->connection->isAutoCommit()
             && $this->database->inTransaction()
             && $this->commits->hasBegunInStep();
-    }
-
-    /** @param string $why see Warnings */
-    public function warn(string $class, string $why): void
-    {
-        $line = $this->outbox->warnings->lineFor($class, $why);
-        if ($line !== null) {
-            $this->logger->warning($line);
-        }
     }
 
     /** For a process that runs none of the application's work. Without auto-commit, it could never sweep. */

@@ -11,7 +11,6 @@ use Generator;
 use LogicException;
 use Pogod\Steps;
 use Pogod\Steps\Suspended;
-use Pogod\Symfony\Transactions\Unsaved;
 use Pogod\Transactions\Watch;
 use Symfony\Component\Messenger\Exception\UnrecoverableMessageHandlingException;
 use Symfony\Component\Messenger\Handler\HandlerDescriptor;
@@ -30,9 +29,6 @@ final class Attempt implements NonSendableStampInterface
 
     /** The bus has the middleware doctrine_transaction. */
     public bool $isInTransaction = false;
-
-    /** Null without Doctrine. */
-    public ?Unsaved $unsaved = null;
 
     /** @var list<HandledStamp> once the handlers have left the job unfinished: those that are not to run again */
     public array $handled = [];
@@ -61,7 +57,14 @@ final class Attempt implements NonSendableStampInterface
             );
         }
 
-        return $this->pass($name, fn (): mixed => $this->steps->step($name, fn (): mixed => $this->work($name, $work)));
+        return $this->pass($name, fn (): mixed => $this->steps->step($name, function () use ($work): mixed {
+            $this->isInStep = true;
+            try {
+                return $work();
+            } finally {
+                $this->isInStep = false;
+            }
+        }));
     }
 
     public function sleep(string $name, DateTimeInterface|DateInterval|int|float $until): void
@@ -143,18 +146,6 @@ final class Attempt implements NonSendableStampInterface
             && !isset($this->interrupted[$stamp->getHandlerName()]);
 
         $this->handled = array_values(array_filter($stamps, $hasNoSteps));
-    }
-
-    private function work(string $name, callable $work): mixed
-    {
-        $refuse = fn (string $why) => $this->steps->refuseResult($name, $why);
-
-        $this->isInStep = true;
-        try {
-            return $this->unsaved ? $this->unsaved->check($work, $refuse) : $work();
-        } finally {
-            $this->isInStep = false;
-        }
     }
 
     private function pass(string $name, callable $ask): mixed

@@ -28,7 +28,8 @@ final class Connection extends AbstractConnectionMiddleware
 
     public function commit(): void
     {
-        $this->commits->commit($this->inner);
+        parent::commit();
+        $this->commits->committed($this->inner);
     }
 
     public function rollBack(): void

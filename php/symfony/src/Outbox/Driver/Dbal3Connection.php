@@ -29,7 +29,12 @@ final class Dbal3Connection extends AbstractConnectionMiddleware
 
     public function commit(): bool
     {
-        return $this->commits->commit($this->inner);
+        $isCommitted = parent::commit();
+        if ($isCommitted) {
+            $this->commits->committed($this->inner);
+        }
+
+        return $isCommitted;
     }
 
     public function rollBack(): bool

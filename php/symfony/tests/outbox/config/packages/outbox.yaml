@@ -1,10 +1,6 @@
-parameters:
-    env(LOCK_DSN): 'pogod://'
-
 framework:
     mailer: {dsn: 'null://null'}
     notifier: {texter_transports: {sms: 'null://null'}}
-    lock: '%env(LOCK_DSN)%'
     messenger:
         default_bus: plain.bus
         buses:
@@ -24,4 +20,3 @@ framework:
 
 services:
     shop: {alias: App\Shop, public: true}
-    locks: {alias: lock.factory, public: true}

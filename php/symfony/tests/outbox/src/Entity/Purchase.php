@@ -9,9 +9,6 @@ use Doctrine\ORM\Mapping as ORM;
 #[ORM\Entity]
 class Purchase
 {
-    #[ORM\Column]
-    public string $state = 'new';
-
     public function __construct(#[ORM\Id, ORM\Column] public string $name)
     {
     }
