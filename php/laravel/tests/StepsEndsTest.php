@@ -151,6 +151,19 @@ final class StepsEndsTest extends StepsTestCase
         $this->assertSame([3, ['1 failed', '1 failed']], [count(Ledger::of('chain')), Ledger::of('batch')]);
     }
 
+    public function testARepeatedPushDoesNotFailItsBatch(): void
+    {
+        $this->serve(workers: 0);
+        $batch = Bus::batch([new Step('only')])->dispatch();
+        $payload = $this->jobs('ready')[0]['payload'];
+        $options = ['unique_key' => 'u', 'idempotency_key' => 'i'];
+
+        Queue::pushRaw($payload, 'other', $options);
+        Pogod::together(static fn () => (new \Pogod\Client())->push('other', $payload, $options));
+
+        $this->assertSame([0, 1], [$batch->fresh()->failedJobs, substr_count($this->log(), 'as a duplicate')]);
+    }
+
     #[TestWith(['throw'])]
     #[TestWith(['crash'])]
     public function testTheBatchesOfAStepThatRunsAgainFinish(string $end): void

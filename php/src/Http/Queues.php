@@ -7,7 +7,6 @@ namespace Pogod\Http;
 use Closure;
 use JsonException;
 use Pogod\Node\Code;
-use Pogod\Node\Node;
 use TypeError;
 use ValueError;
 
@@ -175,8 +174,8 @@ final class Queues
 
     public function pauseFor(string $queue, float $seconds): string
     {
-        if (!($seconds > 0 && $seconds <= Node::MOST_SECONDS)) {
-            $rule = 'must be between 0 and ' . Node::MOST_SECONDS . ' seconds (ten years)';
+        if (!($seconds > 0 && $seconds <= Api::MOST_SECONDS)) {
+            $rule = 'must be between 0 and ' . Api::MOST_SECONDS . ' seconds (ten years)';
 
             throw new ValueError("pogo_queue_pause(): Argument #2 (\$seconds) $rule");
         }

@@ -234,8 +234,9 @@ final class Block
     {
         $now = hrtime(true);
         $due = static fn (Push $push, int $since): Push => $push->after(($now - $since) / 1e9);
+        $pushes = array_map($due, $pushes, $heldSince);
 
-        return Collector::bypass(static fn () => Succession::send($sender, array_map($due, $pushes, $heldSince)));
+        return Collector::bypass(static fn (): array => Succession::send($sender, $pushes));
     }
 
     private function take(Push $push, Answer $answer): void

@@ -48,7 +48,9 @@ final class Push
     /** Undoes succeeding(). Null if that has changed nothing. */
     public function withoutSuccession(): ?self
     {
-        return $this->isSuccessor ? $this->with(array_diff_key($this->options, ['takes_key_from' => true])) : null;
+        $options = array_diff_key($this->options, ['takes_key_from' => true]);
+
+        return $this->isSuccessor ? new self($this->queue, $this->payload, $options, $this->then) : null;
     }
 
     /** @return array{queue: string, payload: string, options: array<string, mixed>} as pogo_queue_push_each takes it */

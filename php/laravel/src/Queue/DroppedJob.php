@@ -42,7 +42,8 @@ final class DroppedJob
     public static function atDispatch(Push $push, string $holder): void
     {
         // An exception would make the job before it in the chain run again.
-        $mayThrow = isset($push->options['unique_key']) && !Caller::continuesChain();
+        $mayThrow = isset($push->options['unique_key']) && !self::mayExist($push->options)
+            && !Caller::continuesChain();
         if ($mayThrow && (new self($push->payload))->isMissed($push->queue, $holder)) {
             throw new RuntimeException(
                 "{$push->describe()} was not queued, and neither was the rest of its chain: "
@@ -57,6 +58,9 @@ final class DroppedJob
     public static function handle(Push $push, string $line, string $holder): void
     {
         Log::warning($line);
+        if (self::mayExist($push->options)) {
+            return;
+        }
 
         $job = new self($push->payload);
         if ($job->isMissed($push->queue, $holder)) {
@@ -65,6 +69,16 @@ final class DroppedJob
         if (!isset($push->options['unique_key'])) { // with a key, its lock was freed at the dispatch
             (new DispatchLock(app(), $job->command))->free();
         }
+    }
+
+    /**
+     * Whether the job that was there first may be this very job, so that nothing has failed.
+     *
+     * @param array<string, mixed> $options of its push
+     */
+    public static function mayExist(array $options): bool
+    {
+        return isset($options['idempotency_key']);
     }
 
     /** Whether a chain or a batch waits for it, and the holder of its key does not go on with that. */
