@@ -138,6 +138,18 @@ final class Steps
         return $this;
     }
 
+    /**
+     * For a step whose work is done, but has not saved its rows. A retry would do the same.
+     *
+     * @internal
+     */
+    public function refuseResult(string $name, string $why): never
+    {
+        $this->unkeepable[$name] = new LogicException("step \"$name\" $why.");
+
+        throw $this->unkeepable[$name];
+    }
+
     /** Does the work of a step, and returns its result as JSON. No transaction outlasts it. */
     private function perform(string $name, callable $work): string
     {
@@ -148,9 +160,7 @@ final class Steps
         }
 
         if ($open) {
-            throw $this->unkeepable[$name] = new LogicException(
-                "step \"$name\" left a transaction open on [$open[0]]: rolled back. Commit it inside the step.",
-            );
+            $this->refuseResult($name, "left a transaction open on [$open[0]]: rolled back. Commit it inside the step");
         }
 
         try {

@@ -14,6 +14,8 @@ use Illuminate\Queue\Jobs\Job;
  */
 final class Caller
 {
+    private const NEAR = 10;
+
     private function __construct(public readonly ?Job $job, public readonly bool $isFailing)
     {
     }
@@ -36,6 +38,22 @@ final class Caller
         return in_array($class, array_column(self::frames(), 'class'), true);
     }
 
+    /**
+     * The first argument of a method that runs a few calls further up, or null.
+     *
+     * @param class-string $class
+     */
+    public static function argumentOf(string $class, string $method): mixed
+    {
+        foreach (debug_backtrace(0, self::NEAR) as $frame) {
+            if ($frame['function'] === $method && ($frame['class'] ?? null) === $class) {
+                return $frame['args'][0] ?? null;
+            }
+        }
+
+        return null;
+    }
+
     public static function continuesChain(): bool
     {
         return in_array('dispatchNextJobInChain', array_column(self::frames(), 'function'), true);
@@ -50,7 +68,7 @@ final class Caller
     }
 
     /** @return list<array<string, mixed>> */
-    private static function frames(): array
+    public static function frames(): array
     {
         return debug_backtrace(DEBUG_BACKTRACE_PROVIDE_OBJECT | DEBUG_BACKTRACE_IGNORE_ARGS);
     }

@@ -113,6 +113,25 @@ final class Connections implements Contract
         }
     }
 
+    /** Is forgetFailedCommits() for a transaction that has just begun, such as a second try of DB::transaction(). */
+    public static function forgetFailedCommitBefore(Connection $connection): void
+    {
+        $records = $connection->transactionLevel() === 1 ? self::current()->records() : null;
+        $name = $connection->getName();
+        if ($records === null || $records->getPendingTransactions()->where('connection', $name)->count() < 2) {
+            return;
+        }
+
+        $isOpenToo = static fn (Connection $one): bool =>
+            $one !== $connection && $one->getName() === $name && $one->transactionLevel() > 0;
+        $mayBeInUse = array_filter(self::current()->all(), $isOpenToo) || self::current()->levelOfTest() > 0
+            || Caller::isWithin(DatabaseTransactionsManager::class);
+        if (!$mayBeInUse) {
+            $records->rollback($name, 0);
+            $records->begin($name, 1);
+        }
+    }
+
     /** Each job asks several times, so the instance is kept. */
     private static function current(): self
     {

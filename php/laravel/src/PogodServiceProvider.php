@@ -10,6 +10,8 @@ use Illuminate\Cache\RateLimiter;
 use Illuminate\Console\Events\CommandStarting;
 use Illuminate\Console\Scheduling\CacheSchedulingMutex;
 use Illuminate\Contracts\Debug\ExceptionHandler;
+use Illuminate\Database\Events\TransactionBeginning;
+use Illuminate\Database\Events\TransactionCommitted;
 use Illuminate\Queue\Console\RestartCommand as StockRestartCommand;
 use Illuminate\Queue\Console\RetryCommand as StockRetryCommand;
 use Illuminate\Queue\Events\JobTimedOut;
@@ -20,12 +22,15 @@ use Illuminate\Queue\Events\QueuesPaused;
 use Illuminate\Queue\Events\QueuesResumed;
 use Illuminate\Queue\QueueManager;
 use Illuminate\Support\ServiceProvider;
+use Laravel\Octane\Events\RequestTerminated;
 use Pogod\Laravel\Cache\SchedulingMutex;
 use Pogod\Laravel\Cache\Stores;
 use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Install\InstallCommand;
 use Pogod\Laravel\Outbox\OutboxCommand;
 use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\Outbox\ReturnedDispatch;
+use Pogod\Laravel\Outbox\Unprotected;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\Detour;
 use Pogod\Laravel\Queue\DroppedJob;
@@ -35,6 +40,7 @@ use Pogod\Laravel\Queue\Pauses;
 use Pogod\Laravel\Queue\RestartCommand;
 use Pogod\Laravel\Queue\RetryCommand;
 use Pogod\Laravel\Queue\Settings;
+use Pogod\Laravel\Queue\UniqueLocks;
 use Pogod\Pushes\Dropped;
 
 /**
@@ -70,14 +76,24 @@ final class PogodServiceProvider extends ServiceProvider
         $this->app['events']->listen(CommandStarting::class, $this->checkWorker(...));
         $this->app['events']->listen(JobTimedOut::class, static fn () => Detour::close());
         if (Outboxes::areConfigured()) {
-            // Otherwise Octane may give each request a new one, of which the connections know nothing.
-            $this->app->make('db.transactions');
-            $this->app['events']->listen(Looping::class, static fn () => app(Outboxes::class)->standIn());
+            $this->bootOutbox();
         }
 
         if (!$this->app->routesAreCached()) {
             Routes::register($this->app['router']);
         }
+    }
+
+    private function bootOutbox(): void
+    {
+        // Otherwise Octane may give each request a new one, of which the connections know nothing.
+        $this->app->make('db.transactions');
+        ReturnedDispatch::watch();
+
+        $events = $this->app['events'];
+        $events->listen(Looping::class, static fn () => app(Outboxes::class)->standIn());
+        $events->listen(TransactionCommitted::class, Unprotected::noteCommit(...));
+        $events->listen(RequestTerminated::class, static fn () => rescue(app(Outboxes::class)->endRequest(...)));
     }
 
     /** queue:work would only log what pop() throws, and try again for ever. */
@@ -96,9 +112,16 @@ final class PogodServiceProvider extends ServiceProvider
             'queue' => 'default',
             'worker' => Settings::given(),
             'outbox' => env(Outboxes::VARIABLE),
+            'outbox_strict' => env(Outboxes::STRICT_VARIABLE, false),
         ]);
         $this->app->instance(Outboxes::class, new Outboxes());
         Dropped::$listener = static fn (mixed ...$dropped) => DroppedJob::handle(...$dropped);
+        $this->app['events']->listen(TransactionBeginning::class, static function (TransactionBeginning $event): void {
+            if (Connector::drives(config('queue.default'))) {
+                Connections::forgetFailedCommitBefore($event->connection);
+            }
+        });
+        $this->callAfterResolving('cache', static fn () => UniqueLocks::watch());
 
         $this->callAfterResolving('queue', function (QueueManager $queues) {
             $queues->addConnector('pogod', fn () => new Connector());

@@ -23,6 +23,7 @@ use Pogod\Outbox\Row;
 use Pogod\Outbox\Span;
 use Pogod\Outbox\Summary;
 use Pogod\Outbox\Sweeper;
+use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Push;
 use Pogod\Tests\DatabaseServer;
 use Pogod\Tests\Outbox\PdoDatabase;
@@ -400,6 +401,34 @@ final class OutboxCoreTest extends TestCase
         }
 
         $this->assertSame([true, true, true, true, true, false], $isActive);
+    }
+
+    public function testADatabaseIsSweptAlthoughAnotherHasItsName(): void
+    {
+        $this->open();
+        $this->leaveBehind('a');
+        $sweeper = new Sweeper($this->db, $this->node(), new Complaints($this->log(...)), betweenSecondLooks: 0);
+
+        foreach ([[], ['a']] as $expected) {
+            $this->node()->sweep('of the other database', new Summary(0, 0, 0, ''));
+            $sweeper->sweep();
+            $this->assertSame($expected, $this->payloads());
+        }
+        $this->assertStringContainsString('If two databases have that name', $this->logged[0]);
+    }
+
+    public function testADuplicateIsToldOfBeforeItsReceiptGoes(): void
+    {
+        $this->open();
+        pogo_queue_push_with($this->queue, 'first', ['unique_key' => 'k']);
+        $direct = new DirectSender($this->db, $this->node(losesAnswers: true), new Complaints($this->log(...)));
+        $direct->send([new Push($this->queue, 'second', ['unique_key' => 'k'])]);
+
+        Dropped::$listener = fn (Push $push) => $this->logged = [$push->payload];
+        (new Receipts($this->outbox->table, $this->node(), 0))->step();
+        Dropped::$listener = null;
+
+        $this->assertSame([['second'], 0], [$this->logged, $this->outbox->table->summary()->waiting]);
     }
 
     private function open(string $kind = 'sqlite'): void

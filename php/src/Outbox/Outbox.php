@@ -6,6 +6,7 @@ namespace Pogod\Outbox;
 
 use Closure;
 use InvalidArgumentException;
+use LogicException;
 use Pogod\Client;
 use Pogod\Node\Answer;
 use Pogod\Pushes\Block;
@@ -25,6 +26,7 @@ final class Outbox
 {
     public readonly Table $table;
     public readonly Sweeper $sweeper;
+    public readonly Warnings $warnings;
 
     private readonly Node $node;
     private readonly Complaints $complaints;
@@ -32,6 +34,8 @@ final class Outbox
 
     /** Of the rows that were written since the last transaction ended. */
     private ?Keys $keys = null;
+
+    private bool $looksAtShutdown = false;
 
     /** @param Closure(Throwable): void $log gets the errors that no caller gets */
     public function __construct(public readonly Database $database, Client $client, Closure $log)
@@ -41,6 +45,7 @@ final class Outbox
         $this->node = new Node((new Impatience($client->outbox(...)))->call(...), $database);
         $this->direct = new DirectSender($database, $this->node, $this->complaints);
         $this->sweeper = new Sweeper($database, new Node($client->outbox(...), $database), $this->complaints);
+        $this->warnings = new Warnings($database, $this->node, $client);
     }
 
     /**
@@ -108,6 +113,7 @@ final class Outbox
             return $refusal;
         }
 
+        $this->lookAtShutdown();
         $this->keys ??= new Keys();
         $rows = [];
         foreach ($pushes as $push) {
@@ -142,6 +148,24 @@ final class Outbox
     public function rolledBack(): void
     {
         $this->keys = null;
+    }
+
+    /** It comes after the application's shutdown functions, which may yet commit. */
+    private function lookAtShutdown(): void
+    {
+        if (!$this->looksAtShutdown) {
+            $this->looksAtShutdown = true;
+            register_shutdown_function(fn () => register_shutdown_function($this->tellOfOpenRows(...)));
+        }
+    }
+
+    private function tellOfOpenRows(): void
+    {
+        if ($this->keys !== null && $this->database->inTransaction()) {
+            $this->complaints->add(new LogicException(
+                "The script has left a transaction open on [{$this->database->name()}]: rolled back, with its jobs.",
+            ));
+        }
     }
 
     /** @param list<Push> $pushes */

@@ -42,10 +42,24 @@ final class Receipts
         }
 
         // A row with a receipt has been pushed. The read spares SQLite a lock if there is none.
-        $this->table->delete($this->table->existing($old['keys']));
+        $pushed = $this->table->existing($old['keys']);
+        $this->tellOfDuplicates($pushed);
+        $this->table->delete($pushed);
         $this->node->forget($old['up_to']);
         $this->pause->begin(min($this->kept, self::SECONDS_BETWEEN));
 
         return $old['more'];
+    }
+
+    /**
+     * Their pusher has died, perhaps before it told of a duplicate. A second push gets the same answers.
+     *
+     * @param list<string> $keys of rows that have receipts
+     */
+    private function tellOfDuplicates(array $keys): void
+    {
+        foreach (array_chunk($keys, Table::KEYS_IN_STATEMENT) as $some) {
+            (new Relay($this->table, $this->node, Span::of($some)))->run();
+        }
     }
 }

@@ -27,6 +27,12 @@ final class Span
         return new self('1 = 1', []);
     }
 
+    /** @param non-empty-list<string> $keys */
+    public static function of(array $keys): self
+    {
+        return new self('id IN ' . self::marks($keys), $keys);
+    }
+
     /** The rows of this process's last transaction. */
     public static function between(string $first, string $last): self
     {

@@ -29,6 +29,7 @@ final class Sweeper
 
     private readonly Table $table;
     private readonly Receipts $receipts;
+    private readonly SecondLook $secondLook;
     private readonly Pause $untilReport;
     private readonly Pause $untilCount;
     private readonly Pause $untilStandIn;
@@ -42,15 +43,17 @@ final class Sweeper
     /** The pass that the last sweep had no time to finish. */
     private ?Relay $pass = null;
 
-    /** @param float $receiptsKept seconds, see Receipts */
+    /** The last two are seconds. */
     public function __construct(
         private readonly Database $database,
         private readonly Node $node,
         private readonly Complaints $complaints,
         float $receiptsKept = Receipts::KEPT,
+        float $betweenSecondLooks = SecondLook::SECONDS_BETWEEN,
     ) {
         $this->table = new Table($database);
         $this->receipts = new Receipts($this->table, $node, $receiptsKept);
+        $this->secondLook = new SecondLook($database, $node, $complaints, $betweenSecondLooks);
         $this->untilReport = new Pause();
         $this->untilCount = new Pause();
         $this->untilStandIn = new Pause();
@@ -70,36 +73,10 @@ final class Sweeper
         }
     }
 
-    /** Sweeps for up to a second, unless another sweeper has the outbox, and does not throw. True: more is left. */
+    /** Sweeps for up to a second, and does not throw. True: more is left. */
     public function sweep(): bool
     {
-        if (!$this->untilReturn->isOver()) {
-            return false;
-        }
-
-        $pass = $this->pass;
-        $this->pass = null;
-        $failures = $this->failures;
-        $this->failures = 0;
-
-        $isLeased = false;
-        try {
-            // The framework may not know of a transaction, whose rows this connection would read.
-            $isOpen = $this->database->inTransaction() || $this->database->pdo()?->inTransaction();
-            $isLeased = !$isOpen && $this->lease();
-
-            return $isLeased && $this->work($pass);
-        } catch (Throwable $e) {
-            $this->complaints->add($e);
-            $this->failures = $isLeased ? $failures + 1 : 0;
-        }
-
-        // Otherwise it would keep the lease from those who can sweep.
-        if ($this->failures >= self::MOST_FAILURES) {
-            $this->untilReturn->begin(self::STANDS_BACK_FOR);
-        }
-
-        return false;
+        return $this->sweepIfLeased() ?? $this->lookAgain();
     }
 
     /**
@@ -119,7 +96,7 @@ final class Sweeper
             return;
         }
         if ($isNeeded) {
-            $this->sweep();
+            $this->sweepIfLeased();
         }
     }
 
@@ -153,6 +130,56 @@ final class Sweeper
     private static function name(): string
     {
         return substr(rawurlencode((string) gethostname()), 0, 200) . ':' . getmypid();
+    }
+
+    /** Is sweep(). Null: another sweeper has the outbox. */
+    private function sweepIfLeased(): ?bool
+    {
+        if (!$this->untilReturn->isOver()) {
+            return false;
+        }
+
+        $pass = $this->pass;
+        $this->pass = null;
+        $failures = $this->failures;
+        $this->failures = 0;
+
+        $isLeased = false;
+        try {
+            $isLeased = !$this->hasTransaction() && $this->lease();
+
+            return $isLeased ? $this->work($pass) : null;
+        } catch (Throwable $e) {
+            $this->secondLook->forget();
+            $this->complaints->add($e);
+            $this->failures = $isLeased ? $failures + 1 : 0;
+        }
+
+        // Otherwise it would keep the lease from those who can sweep.
+        if ($this->failures >= self::MOST_FAILURES) {
+            $this->untilReturn->begin(self::STANDS_BACK_FOR);
+        }
+
+        return false;
+    }
+
+    /** The framework may not know of a transaction, whose rows this connection would read. */
+    private function hasTransaction(): bool
+    {
+        return $this->database->inTransaction() || $this->database->pdo()?->inTransaction();
+    }
+
+    /** It does not throw. True: more is left. */
+    private function lookAgain(): bool
+    {
+        try {
+            return !$this->hasTransaction() && $this->secondLook->step();
+        } catch (Throwable $e) {
+            $this->secondLook->forget();
+            $this->complaints->add($e);
+
+            return false;
+        }
     }
 
     /** Takes or renews the lease, with a report. False: another sweeper has it. */

@@ -29,10 +29,11 @@ use Pogod\Pushes\Push;
  */
 final class Table
 {
+    public const KEYS_IN_STATEMENT = 500;
+
     /** A longer push is read by a statement of its own, so that no page fills PHP's memory. */
     private const SHORT_PUSH = 4096;
 
-    private const KEYS_IN_STATEMENT = 500;
     private const ROWS_IN_INSERT = 100;
     private const LONGEST_PAYLOAD = 15 << 20;
     private const LONGEST_REFUSAL = 1000;
@@ -169,12 +170,24 @@ final class Table
         return new Summary((int) $all['waiting'], (int) $all['refused'], $age / 1000, (string) $all['reason']);
     }
 
+    /** The row with the lowest key, without its push. */
+    public function first(): ?Row
+    {
+        return $this->firstWhere('1 = 1', 1)[0] ?? null;
+    }
+
     /** @return list<Row> the oldest rows that were refused, without their pushes */
     public function refused(int $most): array
     {
+        return $this->firstWhere('refusal IS NOT NULL', $most);
+    }
+
+    /** @return list<Row> without their pushes */
+    private function firstWhere(string $condition, int $most): array
+    {
         return array_map(Row::of(...), $this->database->select(
             "SELECT id, NULL AS push, created_at, retry_at, refusal FROM {$this->database->table()} "
-                . "WHERE refusal IS NOT NULL ORDER BY id LIMIT $most",
+                . "WHERE $condition ORDER BY id LIMIT $most",
             [],
         ));
     }

@@ -22,10 +22,13 @@ final class DeferringJournal implements Journal
     /** The sleep or the wait that the node is yet to be told of. */
     private ?Closure $deferred = null;
 
-    /** @param Succession $succession for what a step pushes through an outbox */
-    public function __construct(Lease $lease, private readonly Succession $succession)
+    /**
+     * @param Succession   $succession    for what a step pushes through an outbox
+     * @param Closure|null $beforeKeeping see NodeJournal
+     */
+    public function __construct(Lease $lease, private readonly Succession $succession, ?Closure $beforeKeeping = null)
     {
-        $this->node = new NodeJournal($lease);
+        $this->node = new NodeJournal($lease, $beforeKeeping);
     }
 
     public function step(string $name, callable $work): string

@@ -22,7 +22,8 @@ final class NodeJournal implements Journal
 {
     private readonly Kept $kept;
 
-    public function __construct(private readonly Lease $lease)
+    /** @param Closure|null $beforeKeeping gets Collector::keyed(), each time before the node is asked to keep a step */
+    public function __construct(private readonly Lease $lease, private readonly ?Closure $beforeKeeping = null)
     {
         $this->kept = new Kept($lease->steps(...));
     }
@@ -49,7 +50,11 @@ final class NodeJournal implements Journal
             throw $e;
         }
 
-        $answer = Call::patiently(fn (): Answer => $this->lease->keepStep($name, $result, $collector->pushes()));
+        $answer = Call::patiently(function () use ($name, $result, $collector): Answer {
+            $this->beforeKeeping?->__invoke($collector->keyed());
+
+            return $this->lease->keepStep($name, $result, $collector->pushes());
+        });
         $this->kept->add($name, Call::expect($what, $answer)['result']);
         $this->tellOfDuplicates($name, $collector->keyed());
 

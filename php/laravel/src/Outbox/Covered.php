@@ -5,12 +5,15 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Outbox;
 
 use Illuminate\Database\DatabaseTransactionRecord;
+use Illuminate\Support\Facades\Log;
+use LogicException;
 use PDOException;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Dispatch;
 use Pogod\Laravel\Queue\DispatchLock;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Outbox\Outbox;
+use Pogod\Outbox\Warnings;
 use Pogod\Pushes\Push;
 use RuntimeException;
 
@@ -67,6 +70,20 @@ final class Covered
         }
     }
 
+    /**
+     * @param string $why see Warnings
+     *
+     * @throws LogicException if the outbox is strict
+     */
+    public function tellOfUnprotected(string $job, string $why): void
+    {
+        if (Outboxes::areStrict()) {
+            throw Warnings::refusal($job, $why);
+        }
+
+        $this->outbox->warnings->add($job, $why, Log::warning(...));
+    }
+
     /** The transactions above a level have ended without a commit. */
     public function rolledBackTo(int $level): void
     {
@@ -81,7 +98,8 @@ final class Covered
     /** A failed commit and a lost connection have no event. Call this before another process needs the locks. */
     public function catchUp(): void
     {
-        if (!$this->database->inTransaction()) {
+        $connection = app('db')->getConnections()[$this->database->connectionName] ?? null;
+        if (OpenTransactions::isOutside($connection?->transactionLevel() ?? 0)) {
             $this->rolledBackTo(0);
         }
     }

@@ -11,9 +11,8 @@ use Illuminate\Database\Events\TransactionCommitting;
 use Illuminate\Database\Events\TransactionRolledBack;
 use Illuminate\Foundation\Http\Events\RequestHandled;
 use Illuminate\Support\Facades\Config;
-use Illuminate\Support\Facades\Log;
 use InvalidArgumentException;
-use Pogod\Outbox\Pause;
+use LogicException;
 use Pogod\Outbox\Sweeper;
 
 /**
@@ -25,17 +24,28 @@ final class Outboxes
 {
     public const VARIABLE = 'POGOD_OUTBOX';
     public const SETTING = 'queue.connections.pogod.outbox';
-
-    private const SECONDS_BETWEEN_WARNINGS = 60;
+    public const STRICT_VARIABLE = 'POGOD_OUTBOX_STRICT';
 
     /** @var array<string, Covered> all that were used, by their connection */
     private array $used = [];
 
-    private ?Pause $quiet = null;
-
     public static function areConfigured(): bool
     {
         return (bool) self::setting();
+    }
+
+    /** Whether a dispatch that looks like a part of a transaction, and is not, throws. */
+    public static function areStrict(): bool
+    {
+        return filter_var(Config::get('queue.connections.pogod.outbox_strict'), FILTER_VALIDATE_BOOL);
+    }
+
+    /** @return list<string> the connections that have an outbox and an open transaction */
+    public static function inTransaction(): array
+    {
+        $names = self::namesIn(self::setting());
+
+        return $names === [] ? [] : array_values(array_intersect($names, array_keys(OpenTransactions::now())));
     }
 
     /** @return list<string> the connections of a list, or of a text with commas */
@@ -89,19 +99,23 @@ final class Outboxes
         foreach (array_intersect_key(OpenTransactions::now(), $all) as $name => $record) {
             $all[$name]->database->connection()->rollBack(OpenTransactions::outermost($record)->level - 1);
         }
-        foreach ($all as $covered) {
-            $covered->catchUp();
-        }
+        $this->catchUp();
     }
 
-    public function warnOfUnprotectedJob(): void
+    /** Under Octane, an open transaction would swallow the jobs of all later requests. */
+    public function endRequest(): void
     {
-        if ($this->quiet?->isOver() ?? true) {
-            $this->quiet = Pause::of(self::SECONDS_BETWEEN_WARNINGS);
-            Log::warning(
-                "A job was pushed without the protection of pogod's outbox, because it had to wait for a transaction "
-                    . 'on another connection. Begin the transaction with the outbox first, and commit it last.',
-            );
+        foreach (self::inTransaction() as $name) {
+            report(new LogicException("A request has left a transaction open on [$name]: rolled back."));
+        }
+        $this->rollBack();
+    }
+
+    /** Frees the locks of the commits that have failed. */
+    public function catchUp(): void
+    {
+        foreach ($this->used as $covered) {
+            $covered->catchUp();
         }
     }
 

@@ -9,6 +9,7 @@ use Illuminate\Database\DatabaseTransactionRecord;
 use Pogod\Laravel\Outbox\Covered;
 use Pogod\Laravel\Outbox\OpenTransactions;
 use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\Outbox\Unprotected;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Node\Answer;
 use Pogod\Node\Collector;
@@ -37,6 +38,12 @@ final class Detour
     public static function isNeeded(): bool
     {
         return Outboxes::areConfigured() || Block::isOpen();
+    }
+
+    /** Whether a push that is made now may have to wait for an outbox's transaction or a block. */
+    public static function mayHoldPush(): bool
+    {
+        return Block::isOpen() || Outboxes::inTransaction() !== [];
     }
 
     /** What a timing comes to now. The jobs of a bulk that fare alike go together, and keep their order. */
@@ -107,6 +114,8 @@ final class Detour
         if (array_intersect_key($open, $this->outboxes) !== []) {
             return $this->afterOthers($dispatches, $push);
         }
+
+        $this->tellIfUnprotected($dispatches[0]);
         if ($open === [] || $this->timing === Timing::Unsaid) {
             return $push(null);
         }
@@ -141,7 +150,7 @@ final class Detour
     {
         $open = OpenTransactions::now();
         if ($open === []) {
-            app(Outboxes::class)->warnOfUnprotectedJob();
+            current($this->outboxes)->tellOfUnprotected($dispatches[0]->name(), Unprotected::WAITED);
 
             return $push(null);
         }
@@ -217,6 +226,17 @@ final class Detour
         }
 
         return null;
+    }
+
+    /** A step that is cut off dispatches its jobs again. */
+    private function tellIfUnprotected(Dispatch $dispatch): void
+    {
+        foreach (Collector::isActive() ? [] : $this->outboxes as $name => $covered) {
+            $why = Unprotected::reason((string) $name);
+            if ($why !== null) {
+                $covered->tellOfUnprotected($dispatch->name(), $why);
+            }
+        }
     }
 
     /** @param non-empty-list<Dispatch> $dispatches */

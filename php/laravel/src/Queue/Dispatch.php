@@ -38,9 +38,14 @@ final class Dispatch
 
     public function push(): Push
     {
-        $options = $this->options + array_filter(['unique_key' => $this->key]);
+        $options = $this->options + array_filter(['unique_key' => $this->key ?? $this->lock->key()]);
 
         return new Push($this->queue, $this->payload, $options, $this->settle(...));
+    }
+
+    public function name(): string
+    {
+        return $this->options['name'] ?? 'A job';
     }
 
     /** Takes the answer to its push. */
@@ -53,7 +58,7 @@ final class Dispatch
         }
 
         // Another job may have its key, and then none would free the lock. In doubt it is freed now.
-        $mayBeDropped = $answer->isDuplicate || ($answer->id === '' && $this->key !== null);
+        $mayBeDropped = $this->key !== null && ($answer->isDuplicate || $answer->id === '');
         $mayBeDropped ? $this->lock->free() : $this->lock->keep();
         ($this->queued)($answer->id);
     }

@@ -14,6 +14,7 @@ use Illuminate\Database\Connection;
 use Illuminate\Events\CallQueuedListener;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\ChildLocks;
+use Pogod\Node\Collector;
 use Throwable;
 
 /**
@@ -24,20 +25,29 @@ use Throwable;
  */
 final class DispatchLock
 {
-    private bool $pending = true;
+    private bool $pending;
     private bool $freesInDoubt = false;
+
+    /** Null if the job has no unique lock, or if that was not seen. */
+    private readonly ?UniqueClaim $claim;
+
+    /** Takes the mark of a provisional debounce token away. */
+    private ?Closure $unmarkToken = null;
 
     public function __construct(private readonly Container $container, private readonly mixed $job)
     {
+        $this->claim = $this->holdsUniqueLock() ? UniqueLocks::claimOf($job) : null;
+        $this->pending = !$this->claim?->hasJoined(); // that lock is another dispatch's
     }
 
     /**
-     * Laravel drops a push that waits for a commit: at a rollback, and when an earlier callback throws. Unless it has
-     * noted the lock's owner, the lock may be that of another job, and stays.
+     * Laravel drops a push that waits for a commit: at a rollback, and when an earlier callback throws. Unless the
+     * lock's owner is known, the lock may be that of another job, and stays.
      */
     public function __destruct()
     {
-        if ($this->freesInDoubt || !empty($this->job->uniqueLockOwner) || !empty($this->job->debounceOwner)) {
+        $isOwn = $this->claim || !empty($this->job->uniqueLockOwner) || !empty($this->job->debounceOwner);
+        if ($this->freesInDoubt || $isOwn) {
             $this->free();
         }
     }
@@ -70,12 +80,21 @@ final class DispatchLock
         return $result;
     }
 
-    /** Within a step the job is pushed later, or never. */
-    public function noteForStep(): void
+    /** Call it before the push, which a step, a transaction or a block may make later, or never. */
+    public function beforePush(): void
     {
-        if ($this->holdsUniqueLock()) {
-            ChildLocks::noteHeldBy($this->job);
+        if ($this->claim === null && $this->holdsUniqueLock()) {
+            ChildLocks::noteHeldBy($this->job, ($this->job->uniqueLockOwner ?? '') ?: null);
         }
+        if (!empty($this->job->debounceOwner) && (Collector::isActive() || Detour::mayHoldPush())) {
+            $this->unmarkToken = (new Debounce($this->job))->mark();
+        }
+    }
+
+    /** The unique key by which the node tells the jobs of a provisional lock, or null. */
+    public function key(): ?string
+    {
+        return $this->claim?->key();
     }
 
     /** Frees the lock if the push is dropped, also where Laravel has noted no owner, or if its outcome is unknown. */
@@ -110,7 +129,15 @@ final class DispatchLock
     /** Leaves the lock to its job. */
     public function keep(): void
     {
+        if (!$this->pending) {
+            return;
+        }
         $this->pending = false;
+
+        $this->claim?->confirm();
+        if ($this->unmarkToken) {
+            ChildLocks::whenKept($this->unmarkToken);
+        }
     }
 
     /** Does nothing once the lock is the job's. An error of the cache is reported: it must not hide the push's. */
@@ -121,13 +148,18 @@ final class DispatchLock
         }
         $this->pending = false;
 
-        if ($this->holdsUniqueLock()) {
+        if ($this->claim) {
+            rescue($this->claim->release(...));
+        } elseif ($this->holdsUniqueLock()) {
             rescue(fn () => $this->container->make(UniqueLock::class)->release($this->job));
         }
 
         $owner = is_object($this->job) ? $this->job->debounceOwner ?? '' : '';
         if ($owner !== '' && class_exists(DebounceLock::class)) {
-            rescue(fn () => $this->container->make(DebounceLock::class)->release($this->job, $owner));
+            rescue(function () use ($owner): void {
+                $this->container->make(DebounceLock::class)->release($this->job, $owner);
+                $this->unmarkToken?->__invoke();
+            });
         }
     }
 

@@ -4,12 +4,15 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Illuminate\Support\Arr;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Log;
+use Illuminate\Support\Str;
 use Pogod\Laravel\Caller;
+use Pogod\Laravel\Steps\Notes;
 use Pogod\Laravel\WithoutExtension;
-use Pogod\Node\Code;
 use Pogod\Node\Http;
+use Pogod\Outbox\Report;
 use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Push;
 use RuntimeException;
@@ -21,7 +24,8 @@ use RuntimeException;
  */
 final class DroppedJob
 {
-    private const REMEMBER_FOR = 86400;
+    /** For so many seconds, one process has the failure of a chain or a batch to itself. */
+    private const SECONDS_TO_FAIL = 10;
 
     /** @var array<string, mixed> */
     private readonly array $payload;
@@ -64,7 +68,7 @@ final class DroppedJob
 
         $job = new self($push->payload);
         if ($job->isMissed($push->queue, $holder)) {
-            $job->failOthers(new RuntimeException("$line, so its chain or batch has failed"));
+            $job->failOthers($line);
         }
         if (!isset($push->options['unique_key'])) { // with a key, its lock was freed at the dispatch
             (new DispatchLock(app(), $job->command))->free();
@@ -72,20 +76,55 @@ final class DroppedJob
     }
 
     /**
-     * Whether the job that was there first may be this very job, so that nothing has failed.
+     * Whether the job that was there first stands for this one, so that nothing has failed. It may be this very job,
+     * or one for whose lock Laravel would have dropped this one.
      *
      * @param array<string, mixed> $options of its push
      */
     public static function mayExist(array $options): bool
     {
-        return isset($options['idempotency_key']);
+        return isset($options['idempotency_key']) || UniqueClaim::isKey($options['unique_key'] ?? '');
+    }
+
+    /** As much of a payload as handleRemnant() needs, or null if nothing waits for the job. It loads no model. */
+    public static function remnantOf(string $payload, int $mostBytes): ?string
+    {
+        $job = json_decode($payload, true);
+        $command = $job['data']['command'] ?? null;
+        if (!is_string($command)) {
+            return null;
+        }
+
+        $isEncrypted = !str_starts_with($command, 'O:');
+        $mayHaveChain = $isEncrypted || preg_match('/"(chained|chainCatchCallbacks)";a:[1-9]/', $command);
+        $remnant = Arr::only($job, ['uuid', 'displayName']) + ['data' => Arr::only($job['data'], 'batchId')];
+        if ($mayHaveChain && strlen(json_encode($command)) < $mostBytes) {
+            $remnant['data']['command'] = $command;
+        }
+
+        return array_filter($remnant['data']) ? json_encode($remnant) : null;
+    }
+
+    /** Is handle() for a duplicate whose process may have died before it called that. */
+    public static function handleRemnant(string $remnant): void
+    {
+        $job = new self($remnant);
+        if ($job->isAwaited()) {
+            $name = Report::plain((string) ($job->payload['displayName'] ?? 'a job'));
+            $job->failOthers("pogod has dropped $name as a duplicate");
+        }
+    }
+
+    private function isAwaited(): bool
+    {
+        return !empty($this->command->chained) || !empty($this->command->chainCatchCallbacks)
+            || $this->batchId() !== null;
     }
 
     /** Whether a chain or a batch waits for it, and the holder of its key does not go on with that. */
     private function isMissed(string $queue, string $holder): bool
     {
-        $isInChain = !empty($this->command->chained) || !empty($this->command->chainCatchCallbacks);
-        if (!$isInChain && $this->batchId() === null) {
+        if (!$this->isAwaited()) {
             return false;
         }
 
@@ -114,21 +153,33 @@ final class DroppedJob
         return $this->payload['data']['batchId'] ?? null;
     }
 
-    private function failOthers(RuntimeException $e): void
+    /** A row may be pushed by its own process and by the sweeper, and both get the same answer. Either may die here. */
+    private function failOthers(string $line): void
     {
-        // A row may be pushed by its own process and by the sweeper, and both get the same answer.
-        $uuid = $this->payload['uuid'];
-        $mark = WithoutExtension::node()->ask('kv_add', "pogod:dropped:$uuid", '', self::REMEMBER_FOR);
-        if ($mark->code === Code::UNMET) {
-            return;
+        $node = WithoutExtension::node();
+        $key = "pogod:dropped:{$this->payload['uuid']}";
+        $owner = Str::random();
+        $node->ask('lock_acquire', $key, $owner, self::SECONDS_TO_FAIL, ['wait' => 2 * self::SECONDS_TO_FAIL]);
+        try {
+            if (!$node->ask('kv_get', $key)->says('value')) {
+                $this->recordFailure(new RuntimeException("$line, so its chain or batch has failed"));
+                $node->ask('kv_set', $key, '', Notes::REMEMBER_FOR);
+            }
+        } finally {
+            $node->ask('lock_release', $key, $owner);
         }
+    }
 
+    private function recordFailure(RuntimeException $e): void
+    {
         report($e);
-        if ($this->batchId() !== null) {
-            Bus::findBatch($this->batchId())?->recordFailedJob($uuid, $e);
+
+        $batch = $this->batchId() === null ? null : Bus::findBatch($this->batchId());
+        if ($batch && !in_array($this->payload['uuid'], $batch->failedJobIds, true)) {
+            $batch->recordFailedJob($this->payload['uuid'], $e);
         }
         if (!empty($this->command->chainCatchCallbacks)) {
-            $this->command->invokeChainCatchCallbacks($e);
+            rescue(fn () => $this->command->invokeChainCatchCallbacks($e));
         }
     }
 }

@@ -24,7 +24,11 @@ final class JobHandler extends CallQueuedHandler
     /** Seconds after which a half-done job is tried again, if its middleware would have dropped it. */
     private const RELEASE_FOR = 5;
 
+    /** Seconds after which a debounced job asks again whether a newer one has come. */
+    private const ASKS_AGAIN_AFTER = 1;
+
     private bool $hasPassedMiddleware = false;
+    private ?DebounceVerdict $verdict = null;
 
     /** A handler of the application or of another package stays. */
     public static function replace(mixed $handler): mixed
@@ -64,6 +68,23 @@ final class JobHandler extends CallQueuedHandler
         }
 
         return $result;
+    }
+
+    protected function commandShouldBeDebounced(mixed $command): bool
+    {
+        $this->verdict = parent::commandShouldBeDebounced($command)
+            ? (new Debounce($command))->verdict()
+            : DebounceVerdict::Run;
+
+        return $this->verdict !== DebounceVerdict::Run;
+    }
+
+    /** @param PogodJob $job */
+    protected function deleteDebouncedJob(mixed $job, mixed $command): void
+    {
+        $this->verdict === DebounceVerdict::Wait
+            ? $job->postpone(self::ASKS_AGAIN_AFTER)
+            : parent::deleteDebouncedJob($job, $command);
     }
 
     protected function resolveHandler(mixed $job, mixed $command): mixed

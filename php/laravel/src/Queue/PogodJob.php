@@ -15,7 +15,7 @@ use Illuminate\Queue\TimeoutExceededException;
 use Pogod\Laravel\Connections;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Steps\Attempt;
-use Pogod\Laravel\Steps\ChildBatches;
+use Pogod\Laravel\Steps\ChildJobs;
 use Pogod\Laravel\Steps\ChildLocks;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
@@ -24,7 +24,6 @@ use Pogod\Node\Answer;
 use Pogod\Node\Http;
 use Pogod\Node\Lease;
 use Pogod\Pushes\Succession;
-use Pogod\Steps\ClosedJournal;
 use Pogod\Steps\Kept;
 use Pogod\Transactions\Watch;
 use Throwable;
@@ -355,7 +354,7 @@ class PogodJob extends Job implements JobContract
     private function failWithSteps(Closure $fail): void
     {
         rescue(fn () => $this->childLocks()->freeAll(), report: false);
-        rescue(fn () => (new ChildBatches($this))->settle(new ClosedJournal($this->keptSteps())));
+        rescue(fn () => $this->newChildJobs()->settle($this->keptSteps()));
 
         $this->succession()->during(fn () => $this->attempt ? $this->attempt->aside($fail) : $fail());
     }
@@ -369,7 +368,13 @@ class PogodJob extends Job implements JobContract
     private function beginSteps(): void
     {
         if (!$this->hold->hasEnded() && Stepped::isIn($this->payload())) {
-            $this->attempt = new Attempt($this, $this->hold->lease(), $this->childLocks(), $this->sinceDelivery);
+            $this->attempt = new Attempt(
+                $this,
+                $this->hold->lease(),
+                $this->childLocks(),
+                $this->newChildJobs(),
+                $this->sinceDelivery,
+            );
         }
     }
 
@@ -405,6 +410,7 @@ class PogodJob extends Job implements JobContract
             if ($this->releaseAfter !== null) {
                 $this->hold->settle(fn (Lease $lease): int => $lease->release($this->releaseAfter));
             } elseif ($this->isDeleted()) {
+                $attempt->tidyUp();
                 $this->delete();
             }
 
@@ -424,6 +430,11 @@ class PogodJob extends Job implements JobContract
     private function childLocks(): ChildLocks
     {
         return $this->childLocks ??= new ChildLocks($this->uuid() ?? $this->getJobId());
+    }
+
+    private function newChildJobs(): ChildJobs
+    {
+        return new ChildJobs($this->uuid() ?? $this->getJobId());
     }
 
     /** Where pogod cannot postpone, a copy takes the job's place. False: it has steps, or the copy was refused. */

@@ -52,9 +52,9 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
         try {
             Connections::forgetFailedCommits();
-            $lock->noteForStep();
+            $lock->beforePush();
             $payload = $this->createPayload($job, $this->getQueue($queue), $data, $delay);
-            if (Detour::isNeeded()) {
+            if (Detour::isNeeded() || $lock->key() !== null) {
                 return $this->pushByDetour($job, $payload, $this->getQueue($queue), $delay, $lock);
             }
 

@@ -9,7 +9,7 @@ use Illuminate\Queue\Attributes\Delay;
 use Illuminate\Support\Collection;
 use Pogod\Laravel\Connections;
 use Pogod\Laravel\Outbox\Outboxes;
-use Pogod\Laravel\Steps\ChildBatches;
+use Pogod\Laravel\Steps\ChildJobs;
 use Pogod\Laravel\Steps\Key;
 use Throwable;
 
@@ -41,11 +41,11 @@ trait PushesInBulk
             [$afterCommit, $now] = $pushes
                 ->partition(fn (array $push) => $hasDatabase && $this->shouldDispatchAfterCommit($push['job']));
 
+            ChildJobs::noteBulk($jobs);
             $this->pushAll($queue, $now);
             if ($afterCommit->isNotEmpty()) {
                 $this->container['db.transactions']->addCallback(fn () => $this->pushAll($queue, $afterCommit));
             }
-            ChildBatches::note($jobs);
         } catch (Throwable $e) {
             $locks->each(fn (DispatchLock $lock) => $lock->free());
 

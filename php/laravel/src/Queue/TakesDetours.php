@@ -9,6 +9,7 @@ use Illuminate\Bus\DatabaseBatchRepository;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Support\Collection;
 use Pogod\Laravel\Outbox\OpenTransactions;
+use Pogod\Laravel\Steps\ChildJobs;
 use Pogod\Node\Collector;
 
 /**
@@ -34,7 +35,10 @@ trait TakesDetours
 
         foreach ($byTiming as $some) {
             $dispatches = $some->map($this->dispatchOf(...))->all();
-            (new Detour($timingOf($some[0])))->pushAll($dispatches, fn () => $this->pushAll($queue, $some));
+            (new Detour($timingOf($some[0])))->pushAll($dispatches, function () use ($queue, $some): void {
+                ChildJobs::noteBulk($some->pluck('job'));
+                $this->pushAll($queue, $some);
+            });
         }
     }
 

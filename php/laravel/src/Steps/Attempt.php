@@ -13,7 +13,7 @@ use Pogod\Steps;
 use Pogod\Steps\Call;
 use Pogod\Steps\DeferringJournal;
 use Pogod\Steps\Journal;
-use Pogod\Steps\NodeJournal;
+use Pogod\Steps\Kept;
 use Pogod\Steps\Suspended;
 use Pogod\Transactions\Watch;
 use Throwable;
@@ -29,7 +29,6 @@ use Throwable;
 final class Attempt implements Journal
 {
     private readonly DeferringJournal $node;
-    private readonly ChildBatches $batches;
     private readonly Steps $steps;
 
     /** The job was deleted from outside, or is another worker's now. */
@@ -42,10 +41,10 @@ final class Attempt implements Journal
         private readonly PogodJob $job,
         private readonly Lease $lease,
         private readonly ChildLocks $locks,
-        Watch $transactions,
+        private readonly ChildJobs $children,
+        private readonly Watch $transactions,
     ) {
-        $this->node = new DeferringJournal($lease, $job->succession());
-        $this->batches = new ChildBatches($job);
+        $this->node = new DeferringJournal($lease, $job->succession(), $children->beforeKeeping(...));
         $this->steps = (new Steps($this))->refuseWithin($transactions);
         Boundary::addToBus(new Boundary());
     }
@@ -61,12 +60,14 @@ final class Attempt implements Journal
         return $this->ask(function () use ($name, $work): string {
             $step = fn (): string => $this->node->step($name, fn () => $this->work($name, $work));
             if ($this->node->hasEnded('step', $name)) {
+                $this->settleChildren();
+
                 return $step();
             }
 
             return $this->locks->around(
-                fn (): string => $this->batches->around($name, $step, $this->freshJournal(...)),
-                fence: fn () => $this->freshJournal()->hasEnded('step', $name),
+                fn (): string => $this->children->around($name, $step, $this->keptNow(...)),
+                fence: fn () => $this->keptNow()->has('step', $name),
             );
         });
     }
@@ -141,6 +142,15 @@ final class Attempt implements Journal
         return $end !== null || $this->isLost;
     }
 
+    /** For a job that is done. An earlier attempt may have died in a step that this one has not reached. */
+    public function tidyUp(): void
+    {
+        if ($this->job->attempts() > 1 || $this->job->isRetried()) {
+            rescue($this->locks->freeAll(...));
+            rescue($this->settleChildren(...));
+        }
+    }
+
     /** Calls code whose pushes do not belong to the step that it may interrupt. */
     public function aside(Closure $code): void
     {
@@ -203,9 +213,16 @@ final class Attempt implements Journal
         }
     }
 
-    /** Only a new journal asks the node again. */
-    private function freshJournal(): NodeJournal
+    /** The attempt that has kept the last step may have died just after that. */
+    private function settleChildren(): void
     {
-        return new NodeJournal($this->lease);
+        if ($this->transactions->open() === []) {
+            $this->children->settle($this->keptNow());
+        }
+    }
+
+    private function keptNow(): Kept
+    {
+        return new Kept($this->lease->steps(...));
     }
 }

@@ -6,8 +6,15 @@ namespace Pogod\Laravel\Steps;
 
 use Closure;
 use Illuminate\Bus\UniqueLock;
+use Illuminate\Cache\Lock;
+use Illuminate\Cache\NoLock;
 use Illuminate\Support\Facades\Cache;
+use Illuminate\Support\Facades\Log;
 use Pogod\Laravel\Cache\Call;
+use Pogod\Laravel\Cache\PogodLock;
+use Pogod\Laravel\Caller;
+use Pogod\Laravel\Queue\UniqueClaim;
+use Pogod\Laravel\Queue\UniqueLocks;
 use Throwable;
 
 /**
@@ -23,21 +30,13 @@ use Throwable;
  */
 final class ChildLocks
 {
-    private const UNIQUE = 'laravel_unique_job:';
-
-    /** Seconds for which a note waits for the next attempt. */
-    private const REMEMBER_FOR = 30 * 86400;
-
     /** Those of the step that runs in this process. */
     private static ?self $current = null;
 
-    /** The notes have this, and a number from 0 on, as their keys. */
-    private readonly string $prefix;
+    private readonly Notes $notes;
 
-    /** @var list<Note> */
-    private array $notes = [];
-
-    private bool $isRead = false;
+    /** @var list<Closure> */
+    private array $whenKept = [];
 
     /** Throws if the attempt has lost its job. Null before its first step. */
     private ?Closure $fence = null;
@@ -45,32 +44,62 @@ final class ChildLocks
     /** @param string $uuid the job's, which a retry keeps */
     public function __construct(string $uuid)
     {
-        $this->prefix = "pogod:step-locks:$uuid:";
+        $this->notes = new Notes("pogod:step-locks:$uuid:");
     }
 
     /** A lock of pogod's own store is noted before it is taken, so that no crash can come between the two. */
     public static function noteAhead(string $name, string $key, string $owner): void
     {
-        if (self::$current && str_starts_with($name, self::UNIQUE)) {
+        if (self::$current && str_starts_with($name, UniqueLocks::PREFIX)) {
             self::$current->add(['name' => bin2hex($name), 'owner' => $owner, 'key' => $key]);
         }
     }
 
-    /** The lock of any other store shows only when its job is pushed. */
-    public static function noteHeldBy(object $job): void
+    /** For the lock of a unique job in any store. Returns the lock that is to be taken. */
+    public static function beforeTaking(object $job, Lock $lock): Lock
+    {
+        if (!self::$current) {
+            return $lock;
+        }
+
+        // The running job may have this very lock. Its key keeps other jobs out, and passes to its successor.
+        $running = Caller::now()->job?->payload();
+        if (isset($running[Key::MEMBER]) && $running[Key::MEMBER] === Key::of($job)) {
+            return new NoLock('', 0);
+        }
+        if ($job::class === ($running['data']['commandName'] ?? null) && self::isTaken($lock)) {
+            Log::warning('A step of ' . $job::class . ' has dispatched a duplicate, which Laravel drops. '
+                . 'A unique job needs a signalKey() to dispatch its successor.');
+        }
+
+        if (!$lock instanceof PogodLock) {
+            self::noteHeldBy($job, $lock->owner());
+        }
+
+        return $lock;
+    }
+
+    /** @param string|null $owner null if it is not known */
+    public static function noteHeldBy(object $job, ?string $owner): void
     {
         if (!self::$current) {
             return;
         }
 
         $name = bin2hex((fn () => $this->getKey($job))->call(app(UniqueLock::class)));
-        if (in_array($name, array_column(self::$current->notes, 'name'), true)) {
-            return;
-        }
-
         $via = method_exists($job, 'uniqueVia') ? $job->uniqueVia() : null;
         $store = array_search($via, (fn () => $this->stores)->call(app('cache')), true) ?: null;
-        self::$current->add(['name' => $name, 'owner' => ($job->uniqueLockOwner ?? '') ?: null, 'store' => $store]);
+        self::$current->add(['name' => $name, 'owner' => $owner, 'store' => $store]);
+    }
+
+    /** Calls $act when the running step is kept, or else at once. */
+    public static function whenKept(Closure $act): void
+    {
+        if (self::$current) {
+            self::$current->whenKept[] = $act;
+        } else {
+            $act();
+        }
     }
 
     /** Calls code whose locks are not those of the step. */
@@ -86,6 +115,7 @@ final class ChildLocks
     public function around(Closure $step, Closure $fence): string
     {
         $this->fence = $fence;
+        $this->whenKept = [];
         $this->freeAll();
 
         try {
@@ -96,7 +126,10 @@ final class ChildLocks
             throw $e;
         }
 
-        rescue($this->forget(...));
+        rescue($this->notes->clear(...));
+        foreach ($this->whenKept as $act) {
+            $act();
+        }
 
         return $result;
     }
@@ -104,37 +137,22 @@ final class ChildLocks
     /** Frees the locks of the step that is not finished, also if an earlier attempt has taken them. */
     public function freeAll(): void
     {
-        while (!$this->isRead) {
-            $note = Call::make('read the locks of a step', 'kv_get', $this->prefix . count($this->notes));
-            if (isset($note['value'])) {
-                $this->notes[] = json_decode($note['value'], true);
-            } else {
-                $this->isRead = true;
-            }
-        }
-
-        array_map(self::free(...), $this->notes);
-        $this->forget();
+        array_map(self::free(...), $this->notes->all());
+        $this->notes->clear();
     }
 
     /** @param Note $note */
     private function add(array $note): void
     {
-        $key = $this->prefix . count($this->notes);
-        $this->notes[] = $note;
-
-        Call::make('note the lock of a step', 'kv_set', $key, json_encode($note), self::REMEMBER_FOR);
+        $this->notes->add($note);
 
         // The next attempt may have read the notes already. It would find the lock taken, and drop its job.
         ($this->fence)();
     }
 
-    private function forget(): void
+    private static function isTaken(Lock $lock): bool
     {
-        if ($this->notes) {
-            $this->notes = [];
-            Call::make('forget the locks of a step', 'kv_clear', $this->prefix);
-        }
+        return !$lock instanceof NoLock && UniqueClaim::holderOf($lock) !== null;
     }
 
     /** @param Note $note */

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Steps;
 
 use Illuminate\Bus\Dispatcher;
 use Illuminate\Queue\NullQueue;
+use Pogod\Laravel\Queue\Connector;
 use UnitEnum;
 
 /**
@@ -31,6 +32,13 @@ final class Destination extends NullQueue
         $bus->dispatchToQueue($job);
 
         return $destination;
+    }
+
+    public static function isPogod(object $job): bool
+    {
+        $name = self::of($job)->connection ?? config('queue.default');
+
+        return Connector::drives($name instanceof UnitEnum ? (string) ($name->value ?? $name->name) : $name);
     }
 
     public function push(mixed $job, mixed $data = '', mixed $queue = null): mixed

@@ -82,6 +82,20 @@ abstract class OutboxTestCase extends TestCase
         return $this->project->run($this->script($php, $code), $env);
     }
 
+    /** Boots anew with the setting in .env, as an application does. */
+    protected function bootCovered(): void
+    {
+        $this->project->write('.env', $this->project->read('.env') . "\n" . Outboxes::VARIABLE . "=sqlite\n");
+        $this->project->boot();
+        config(['queue.connections.pogod.queue' => $this->queue]);
+        $this->cover();
+    }
+
+    protected function log(): string
+    {
+        return $this->project->read('storage/logs/laravel.log');
+    }
+
     protected function sweep(): void
     {
         foreach (app(Outboxes::class)->sweepers() as $sweeper) {

@@ -1,0 +1,78 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Outbox;
+
+use Illuminate\Database\DatabaseTransactionRecord;
+use Illuminate\Database\Events\TransactionCommitted;
+use Pogod\Laravel\Caller;
+use Pogod\Laravel\Connections;
+
+/**
+ * Finds the dispatches that look like a part of a transaction, and are not. Each reason completes "because ...".
+ *
+ * @internal
+ */
+final class Unprotected
+{
+    public const WAITED = 'it had to wait for a transaction on another connection. '
+        . 'Begin the transaction with the outbox first, and commit it last.';
+    public const RETURNED = 'the closure of a transaction has returned it, and Laravel then dispatches it after the '
+        . 'commit. Write function () { ...; } instead of fn () => ...';
+
+    private const UNKNOWN = 'Laravel has no record of the open transaction. Begin it with DB::transaction(), '
+        . 'and not on the PDO.';
+    private const AFTER_COMMIT = 'its code runs after the commit, as with ShouldDispatchAfterCommit or '
+        . 'ShouldHandleEventsAfterCommit. Dispatch it within the transaction.';
+
+    /** @var array<string, string> for each connection, where the last transaction() that has committed was called */
+    private static array $places = [];
+
+    public static function noteCommit(TransactionCommitted $event): void
+    {
+        foreach (Caller::frames() as $frame) {
+            if ($frame['function'] === 'transaction') {
+                self::$places[$event->connectionName] = self::placeOf($frame);
+
+                return;
+            }
+        }
+    }
+
+    /** Why a dispatch that is made now, and becomes no row, deserves a warning. Null: it does not. */
+    public static function reason(string $connectionName): ?string
+    {
+        $connection = app('db')->getConnections()[$connectionName] ?? null;
+        if ($connection === null) {
+            return null;
+        }
+        if (Connections::hasUncounted($connection) || !OpenTransactions::isOutside($connection->transactionLevel())) {
+            return self::UNKNOWN;
+        }
+
+        $place = self::$places[$connectionName] ?? null;
+        foreach (Caller::frames() as $frame) {
+            $object = $frame['object'] ?? null;
+            if ($object instanceof Covered) { // as the catch callback of a chain whose row the node has dropped
+                return null;
+            }
+
+            $isOwnRecord = $object instanceof DatabaseTransactionRecord && $object->connection === $connectionName;
+            if ($isOwnRecord && $frame['function'] === 'executeCallbacks') {
+                return self::AFTER_COMMIT;
+            }
+            if ($frame['function'] === '__destruct' && self::placeOf($frame) === $place) {
+                return self::RETURNED;
+            }
+        }
+
+        return null;
+    }
+
+    /** @param array<string, mixed> $frame */
+    private static function placeOf(array $frame): string
+    {
+        return ($frame['file'] ?? '') . ':' . ($frame['line'] ?? '');
+    }
+}

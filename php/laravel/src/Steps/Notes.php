@@ -1,0 +1,69 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Steps;
+
+use Pogod\Laravel\Cache\Call;
+
+/**
+ * A list in pogod's store, by which a step tells the job's next attempt what it has left half done.
+ *
+ * @internal
+ */
+final class Notes
+{
+    /** Seconds for which a note waits for the next attempt. */
+    public const REMEMBER_FOR = 30 * 86400;
+
+    /** @var list<array<string, mixed>> */
+    private array $notes = [];
+
+    private int $next = 0;
+    private bool $isRead = false;
+
+    /** @param string $prefix the notes have this, and a number from 0 on, as their keys */
+    public function __construct(private readonly string $prefix)
+    {
+    }
+
+    /** @return list<array<string, mixed>> those of earlier attempts, and then those of this one */
+    public function all(): array
+    {
+        while (!$this->isRead) {
+            $text = Call::make('read the notes of a step', 'kv_get', $this->prefix . $this->next)['value'] ?? null;
+            $this->isRead = $text === null;
+            if ($text !== null) {
+                $this->notes[] = json_decode($text, true);
+                $this->next++;
+            }
+        }
+
+        return $this->notes;
+    }
+
+    /**
+     * It overwrites none, because an attempt that has lost its job may be writing too.
+     *
+     * @param array<string, mixed> $note
+     */
+    public function add(array $note): void
+    {
+        $this->notes[] = $note;
+        $text = json_encode($note, JSON_THROW_ON_ERROR);
+        do {
+            $key = $this->prefix . $this->next;
+            $answer = Call::make('keep the note of a step', 'kv_add', $key, $text, self::REMEMBER_FOR);
+            $this->next++;
+        } while (!$answer['ok']);
+    }
+
+    public function clear(): void
+    {
+        if ($this->notes) {
+            $this->notes = [];
+            $this->next = 0;
+            Call::make('forget the notes of a step', 'kv_clear', $this->prefix);
+        }
+    }
+}
