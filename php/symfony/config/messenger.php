@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Symfony\Component\DependencyInjection\Loader\Configurator;
 
 use Pogod\Client;
+use Pogod\Symfony\Messenger\Deduplication;
 use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Messenger\Failures;
 use Pogod\Symfony\Messenger\Loop;
@@ -30,6 +31,7 @@ return static function (ContainerConfigurator $container): void {
             service(Deliveries::class),
             service(RetryGuard::class),
             service(Stores::class)->nullOnInvalid(),
+            inline_service(Deduplication::class)->args([service_closure('lock.factory')->nullOnInvalid()]),
         ])
         ->tag('messenger.transport_factory');
 

@@ -13,6 +13,7 @@ use Pogod\Symfony\Steps\FailedJobs;
 use Pogod\Symfony\Steps\FailureListener;
 use Pogod\Symfony\Steps\JobMiddleware;
 use Pogod\Symfony\Steps\Running;
+use Pogod\Symfony\Transactions\Unsaved;
 use Pogod\Transactions\Connections;
 
 return static function (ContainerConfigurator $container): void {
@@ -23,7 +24,8 @@ return static function (ContainerConfigurator $container): void {
     $services->set(Signals::class)->public()
         ->args([abstract_arg('the transports'), service(Client::class), service(Running::class)]);
 
-    $services->set(Running::class)->args([true, service(Connections::class)->nullOnInvalid()]);
+    $services->set(Running::class)
+        ->args([true, service(Connections::class)->nullOnInvalid(), service(Unsaved::class)->nullOnInvalid()]);
     $services->set(FailureListener::class)
         ->args([service(Running::class), param('kernel.project_dir')])
         ->tag('kernel.event_subscriber');

@@ -9,6 +9,7 @@ use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Push;
 use Pogod\Symfony\Lock\StoresPass;
 use Pogod\Symfony\Messenger\TransportsPass;
+use Pogod\Symfony\Outbox\AfterBus\AfterBusPass;
 use Pogod\Symfony\Outbox\OutboxesPass;
 use Pogod\Symfony\RateLimiter\LocksPass;
 use Pogod\Symfony\Steps\BusesPass;
@@ -31,7 +32,8 @@ final class PogodSymfonyBundle extends AbstractBundle
     public function build(ContainerBuilder $container): void
     {
         $container->addCompilerPass(new TransportsPass());
-        $container->addCompilerPass(new BusesPass(), priority: 1);
+        $container->addCompilerPass(new BusesPass(), priority: 2);
+        $container->addCompilerPass(new AfterBusPass(), priority: 1);
         $container->addCompilerPass(new UnusedPass(), PassConfig::TYPE_BEFORE_REMOVING);
         $container->addCompilerPass(new StoresPass());
         $container->addCompilerPass(new LocksPass());
@@ -54,6 +56,9 @@ final class PogodSymfonyBundle extends AbstractBundle
         $outbox->info('The connections of Doctrine whose transactions cover a dispatch.')->example('default');
         $outbox->beforeNormalization()->always(OutboxesPass::namesIn(...));
         $outbox->scalarPrototype()->cannotBeEmpty();
+
+        $strict = $definition->rootNode()->children()->booleanNode('outbox_strict')->defaultFalse();
+        $strict->info('Whether a dispatch throws that is written within a transaction, and is not covered by it.');
     }
 
     /** @param array<string, mixed> $config */
@@ -74,6 +79,7 @@ final class PogodSymfonyBundle extends AbstractBundle
         }
         if ($config['outbox'] !== []) {
             $builder->setParameter(OutboxesPass::PARAMETER, array_unique($config['outbox']));
+            $builder->setParameter(OutboxesPass::STRICT, $config['outbox_strict']);
             $container->import('../config/outbox.php');
         }
         if (class_exists(RateLimiterFactory::class)) {

@@ -68,4 +68,65 @@ final class TransactionsTest extends TestCase
         $this->assertTrue($outcomes[0]);
         $this->assertStringStartsWith('sleep "inside" is within a transaction on [default]', $outcomes[1]);
     }
+
+    public function testAStepIsKeptOnlyWithItsRows(): void
+    {
+        $this->project = Project::installed('outbox');
+        $env = ['DATABASE_PLAIN' => json_encode(Databases::create('sqlite') + ['auto_commit' => false])];
+
+        [$outcomes, $rows] = $this->project->evaluate(<<<'PHP'
+            $shop = $container->get('shop');
+            $shop->migrate();
+            [$steps, $orm, $manual] = [$shop->steps, $shop->entities, $shop->plain];
+            $shop->db->insert('Purchase', ['name' => 'old', 'state' => 'new']);
+            $shop->db->insert('Purchase', ['name' => 'part', 'state' => 'new', 'whole_id' => 'old']);
+            $shop->db->insert('Purchase', ['name' => 'single', 'state' => 'new']);
+            $manual->executeStatement('create table t (n)');
+            $manual->commit();
+            $orm->getEventManager()->addEventListener('postLoad', new class {
+                public function postLoad($event) { $event->getObject()->state = 'decrypted'; }
+            });
+            $old = fn () => $orm->find(App\Entity\Purchase::class, 'old');
+            $single = fn () => $orm->find(App\Entity\Purchase::class, 'single');
+            $early = fn () => current($orm->getUnitOfWork()->getScheduledEntityInsertions());
+            $joined = $orm->createQuery('select p, w from App\Entity\Purchase p join p.whole w');
+            $insert = $manual->prepare('/* one */ insert into t values (1)');
+
+            $outcomes = array_map(function (Closure $work) use ($shop, $steps, $orm) {
+                $orm->clear();
+                $orm->persist(new App\Entity\Purchase(uniqid('before the step')));
+
+                return $shop->error(fn () => $steps->fake(fn () => $steps->step('s', $work)))[1] ?? '';
+            }, [
+                'persist' => fn () => $orm->persist(new App\Entity\Purchase('new')),
+                'remove' => fn () => $orm->remove($old()),
+                'change' => fn () => $old()->state = 'paid',
+                'change a proxy' => fn () => $orm->getReference(App\Entity\Purchase::class, 'old')->state = 'paid',
+                'change after a flush' => fn () => [$old(), $orm->flush(), $old()->state = 'paid'],
+                'change what is persisted' => fn () => $early()->state = 'paid',
+                'link' => fn () => $single()->whole = $old(),
+                'cascade' => fn () => $old()->parts->add(new App\Entity\Purchase('cascaded')),
+                'orphans' => fn () => $old()->parts->clear(),
+                'load' => fn () => count($old()->parts),
+                'iterate' => fn () => count([...$joined->toIterable()]),
+                'inverse side' => fn () => $old()->parts->add($single()),
+                'not updatable' => fn () => $old()->origin = 'shop',
+                'flush' => fn () => [$old()->state = 'paid', $orm->flush()],
+                'refresh' => fn () => [$old()->state = 'wrong', $orm->refresh($old())],
+                'write' => fn () => $manual->executeStatement('with a as (select 1) insert into t select * from a'),
+                'write in a savepoint' => fn () => $manual->transactional(fn () => $manual->insert('t', ['n' => 1])),
+                'commit' => fn () => [$insert->executeStatement(), $manual->commit()],
+                'write again' => $insert->executeStatement(...),
+                'read' => fn () => $manual->fetchOne('select replace(n, 1, 2) from t'),
+            ]);
+
+            return [$outcomes, $manual->fetchOne('select count(*) from t')];
+            PHP, $env);
+
+        $with = fn (string $pattern): array => array_keys(preg_grep($pattern, $outcomes));
+        $kept = ['load', 'iterate', 'inverse side', 'not updatable', 'flush', 'refresh', 'commit', 'read'];
+        $this->assertSame($kept, $with('/^$/'), json_encode($outcomes));
+        $this->assertSame([['write', 'write in a savepoint', 'write again'], 1], [$with('/not committed/'), $rows]);
+        $this->assertCount(9, $with('/not flushed its change of App.Entity.Purchase/'));
+    }
 }

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Closure;
 use Exception;
 use Generator;
 use Pogod\Node\Answer;
@@ -43,6 +44,7 @@ final class Queue
         private readonly Node $node,
         public readonly Settings $settings,
         private readonly ?Stores $outboxes = null,
+        private readonly ?Deduplication $deduplication = null,
     ) {
         $this->name = $settings->queue;
     }
@@ -60,20 +62,11 @@ final class Queue
      */
     public function send(Envelope $envelope, Payload $payload): array
     {
-        $push = $this->pushOf($envelope, $payload);
-        $store = $this->outboxes?->current();
-        if (!$store && Block::isOpen()) {
-            Block::hold(NodeSender::of($this->node), $push);
+        $release = $this->deduplication?->releaseOf($envelope);
 
-            return ['id' => ''];
-        }
-
-        $pushed = $store ? $this->pushToOutbox($store, $push) : $this->pushNow($push);
-        if ($pushed['duplicate'] ?? false) {
-            Dropped::asDuplicate($push, $pushed['id']);
-        }
-
-        return $pushed;
+        return $release
+            ? $this->sendLocked($envelope, $payload, $release)
+            : $this->route($this->pushOf($envelope, $payload));
     }
 
     /**
@@ -145,7 +138,51 @@ final class Queue
         return $this->node->call('queue_delete', $this->name, $id) === Code::ACCEPTED;
     }
 
-    private function pushOf(Envelope $envelope, Payload $payload): Push
+    /** @return array{id: string, duplicate?: bool, outbox?: OutboxStamp} */
+    private function route(Push $push): array
+    {
+        $store = $this->outboxes?->current();
+        if (!$store && Block::isOpen()) {
+            Block::hold(NodeSender::of($this->node), $push);
+
+            return ['id' => ''];
+        }
+
+        $pushed = $store ? $this->pushToOutbox($store, $push) : $this->pushNow($push);
+        if ($pushed['duplicate'] ?? false) {
+            Dropped::asDuplicate($push, $pushed['id']);
+        }
+
+        return $pushed;
+    }
+
+    /**
+     * For a message with a DeduplicateStamp. Its lock is released unless the message is stored.
+     *
+     * @return array{id: string, duplicate?: bool, outbox?: OutboxStamp}
+     */
+    private function sendLocked(Envelope $envelope, Payload $payload, Closure $release): array
+    {
+        $then = static fn (Answer $answer) => $answer->isAccepted() ? null : $release();
+        $store = $this->outboxes?->current();
+        $taker = $store?->database->inTransaction() ? $store : null;
+        try {
+            $taker?->tellOfUnprotected(get_debug_type($envelope->getMessage()), Deduplication::WARNING);
+            $sent = $this->route($this->pushOf($envelope, $payload, $then));
+        } catch (Throwable $e) {
+            $release();
+
+            throw $e;
+        }
+
+        // In a block, the lock would outlive a kill.
+        $taker ? $taker->releaseAtRollback($release) : Block::flush();
+
+        return $sent;
+    }
+
+    /** @param (Closure(Answer): void)|null $then see Push */
+    private function pushOf(Envelope $envelope, Payload $payload, ?Closure $then = null): Push
     {
         $class = get_debug_type($envelope->getMessage());
         $tags = array_merge(...array_column($envelope->all(TagsStamp::class), 'tags'));
@@ -167,7 +204,7 @@ final class Queue
 
         $given = array_filter($options, static fn (mixed $value): bool => $value !== null && $value !== '');
 
-        return new Push($this->name, $payload->text(), $given);
+        return new Push($this->name, $payload->text(), $given, $then);
     }
 
     /** @return array{id: string, duplicate?: bool} */
@@ -181,6 +218,8 @@ final class Queue
     /** @return array{id: string, duplicate?: bool, outbox?: OutboxStamp} */
     private function pushToOutbox(Store $store, Push $push): array
     {
+        $this->outboxes->tellIfUnprotected($push->options['name'] ?? 'A message');
+
         $isHeld = Block::isOpen() && !$store->database->inTransaction();
         try {
             $answer = $store->outbox->push($push);

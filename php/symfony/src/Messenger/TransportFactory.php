@@ -25,6 +25,7 @@ final class TransportFactory implements TransportFactoryInterface
         private readonly Deliveries $deliveries,
         private readonly RetryGuard $retries,
         private readonly ?Stores $outboxes = null,
+        private readonly ?Deduplication $deduplication = null,
     ) {
     }
 
@@ -32,7 +33,7 @@ final class TransportFactory implements TransportFactoryInterface
     public function createTransport(string $dsn, array $options, SerializerInterface $serializer): Transport
     {
         $class = interface_exists(KeepaliveReceiverInterface::class) ? KeepaliveTransport::class : Transport::class;
-        $queue = new Queue($this->client->node(), new Settings($dsn, $options), $this->outboxes);
+        $queue = new Queue($this->client->node(), new Settings($dsn, $options), $this->outboxes, $this->deduplication);
         $this->made[$options['transport_name'] ?? ''] = true;
 
         return new $class($queue, $this->deliveries, $this->retries, $serializer);

@@ -18,12 +18,20 @@ final class Commits
     /** Null until the outbox is first needed, so that other requests do not build it. */
     public ?Outbox $outbox = null;
 
+    public readonly RowLocks $locks;
+
     private ?Connection $finishing = null;
     private bool $hasBegunInStep = false;
+
+    public function __construct()
+    {
+        $this->locks = new RowLocks();
+    }
 
     public function begun(): void
     {
         $this->hasBegunInStep = Collector::isActive();
+        $this->locks->rolledBack(); // those of a connection that was closed within its transaction
     }
 
     public function hasBegunInStep(): bool
@@ -31,8 +39,39 @@ final class Commits
         return $this->hasBegunInStep;
     }
 
-    public function committed(Connection $connection): void
+    /** Commits, and pushes the rows. False only in DBAL 3, for a driver that does not throw. */
+    public function commit(Connection $connection): bool
     {
+        $isCommitted = false;
+        try {
+            $isCommitted = $connection->commit() !== false;
+        } finally {
+            $isCommitted ? $this->committed($connection) : $this->rolledBack();
+        }
+
+        return $isCommitted;
+    }
+
+    /** False only in DBAL 3, for a driver that does not throw. */
+    public function rollBack(Connection $connection): bool
+    {
+        try {
+            return $connection->rollBack() !== false;
+        } finally {
+            $this->rolledBack();
+        }
+    }
+
+    /** The driver's connection while its rows are pushed. It has committed, but DBAL still counts the transaction. */
+    public function finishing(): ?Connection
+    {
+        return $this->finishing;
+    }
+
+    private function committed(Connection $connection): void
+    {
+        $this->locks->committed();
+
         $outer = $this->finishing;
         $this->finishing = $connection;
         try {
@@ -42,14 +81,10 @@ final class Commits
         }
     }
 
-    public function rolledBack(): void
+    /** After a commit that has failed, the sweeper finds out whether it has happened. In doubt a lock is released. */
+    private function rolledBack(): void
     {
         $this->outbox?->rolledBack();
-    }
-
-    /** The driver's connection while its rows are pushed. It has committed, but DBAL still counts the transaction. */
-    public function finishing(): ?Connection
-    {
-        return $this->finishing;
+        $this->locks->rolledBack();
     }
 }

@@ -20,6 +20,7 @@ use Symfony\Component\Messenger\Envelope;
 final class OutboxesPass implements CompilerPassInterface
 {
     public const PARAMETER = 'pogod.outbox';
+    public const STRICT = 'pogod.outbox_strict';
 
     /** The outermost middleware sees the application's transactions, even if another makes savepoints of them. */
     private const OUTERMOST = -4096;
@@ -85,6 +86,7 @@ final class OutboxesPass implements CompilerPassInterface
         $store = new Reference("pogod.outbox.store.$name");
         $container->register((string) $store, Store::class)
             ->setArguments([$name, $connection, $commits, new Reference(Client::class), new Reference('logger')])
+            ->addArgument('%' . self::STRICT . '%')
             ->addTag('monolog.logger', ['channel' => 'messenger']);
 
         return $store;

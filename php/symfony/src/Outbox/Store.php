@@ -4,9 +4,12 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Outbox;
 
+use Closure;
 use Doctrine\DBAL\Connection;
+use LogicException;
 use Pogod\Client;
 use Pogod\Outbox\Outbox;
+use Pogod\Outbox\Warnings;
 use Psr\Log\LoggerInterface;
 use Throwable;
 
@@ -22,10 +25,11 @@ final class Store
 
     public function __construct(
         public readonly string $name,
-        private readonly Connection $connection,
+        public readonly Connection $connection,
         private readonly Commits $commits,
         Client $client,
-        LoggerInterface $logger,
+        private readonly LoggerInterface $logger,
+        private readonly bool $isStrict,
     ) {
         $log = static fn (Throwable $e) => $logger->error(
             'The outbox of the connection "{connection}": {error}',
@@ -43,6 +47,26 @@ final class Store
         return $this->connection->isAutoCommit()
             && $this->database->inTransaction()
             && $this->commits->hasBegunInStep();
+    }
+
+    /**
+     * @param string $why see Warnings
+     *
+     * @throws LogicException if the outbox is strict
+     */
+    public function tellOfUnprotected(string $class, string $why): void
+    {
+        if ($this->isStrict) {
+            throw Warnings::refusal($class, $why);
+        }
+
+        $this->outbox->warnings->add($class, $why, $this->logger->warning(...));
+    }
+
+    /** For the lock of a message that has become a row. */
+    public function releaseAtRollback(Closure $release): void
+    {
+        $this->commits->locks->add($release);
     }
 
     /** For a process that runs none of the application's work. Without auto-commit, it could never sweep. */

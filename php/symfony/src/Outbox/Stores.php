@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Outbox;
 
+use Doctrine\ORM\UnitOfWork;
 use InvalidArgumentException;
 use Pogod\Node\Collector;
 
@@ -14,6 +15,10 @@ use Pogod\Node\Collector;
  */
 final class Stores
 {
+    private const UNKNOWN = 'DBAL does not know of the open transaction. Begin it with transactional().';
+    private const LISTENER = 'a listener of the ORM dispatches it outside the transaction of flush(). '
+        . 'Use wrapInTransaction().';
+
     /** @param non-empty-list<Store> $all */
     public function __construct(public readonly array $all)
     {
@@ -36,6 +41,29 @@ final class Stores
         return $isInStep ? null : $this->all[0];
     }
 
+    /** The first that is in a transaction. */
+    public function inTransaction(): ?Store
+    {
+        return current(array_filter($this->all, static fn (Store $one) => $one->database->inTransaction())) ?: null;
+    }
+
+    /** For a dispatch that looks like a part of a transaction, and is not. */
+    public function tellIfUnprotected(string $class): void
+    {
+        if ($this->inTransaction()) {
+            return;
+        }
+
+        foreach ($this->all as $store) {
+            if ($store->database->pdo()?->inTransaction()) {
+                $store->tellOfUnprotected($class, self::UNKNOWN);
+            }
+        }
+        if (self::isInListener()) {
+            $this->all[0]->tellOfUnprotected($class, self::LISTENER);
+        }
+    }
+
     /** @throws InvalidArgumentException */
     public function named(string $name): Store
     {
@@ -44,5 +72,14 @@ final class Stores
         return $byName[$name] ?? throw new InvalidArgumentException(
             "The connection \"$name\" has no outbox. pogod.outbox names: " . implode(', ', array_keys($byName)) . '.',
         );
+    }
+
+    private static function isInListener(): bool
+    {
+        $isChange = static fn (array $frame): bool => ($frame['class'] ?? null) === UnitOfWork::class
+            && in_array($frame['function'], ['persist', 'remove', 'commit'], true);
+
+        return class_exists(UnitOfWork::class, autoload: false)
+            && array_filter(debug_backtrace(DEBUG_BACKTRACE_IGNORE_ARGS), $isChange) !== [];
     }
 }

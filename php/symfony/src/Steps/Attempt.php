@@ -11,6 +11,7 @@ use Generator;
 use LogicException;
 use Pogod\Steps;
 use Pogod\Steps\Suspended;
+use Pogod\Symfony\Transactions\Unsaved;
 use Pogod\Transactions\Watch;
 use Symfony\Component\Messenger\Exception\UnrecoverableMessageHandlingException;
 use Symfony\Component\Messenger\Handler\HandlerDescriptor;
@@ -29,6 +30,9 @@ final class Attempt implements NonSendableStampInterface
 
     /** The bus has the middleware doctrine_transaction. */
     public bool $isInTransaction = false;
+
+    /** Null without Doctrine. */
+    public ?Unsaved $unsaved = null;
 
     /** @var list<HandledStamp> once the handlers have left the job unfinished: those that are not to run again */
     public array $handled = [];
@@ -57,14 +61,7 @@ final class Attempt implements NonSendableStampInterface
             );
         }
 
-        return $this->pass($name, fn (): mixed => $this->steps->step($name, function () use ($work): mixed {
-            $this->isInStep = true;
-            try {
-                return $work();
-            } finally {
-                $this->isInStep = false;
-            }
-        }));
+        return $this->pass($name, fn (): mixed => $this->steps->step($name, fn (): mixed => $this->work($name, $work)));
     }
 
     public function sleep(string $name, DateTimeInterface|DateInterval|int|float $until): void
@@ -146,6 +143,18 @@ final class Attempt implements NonSendableStampInterface
             && !isset($this->interrupted[$stamp->getHandlerName()]);
 
         $this->handled = array_values(array_filter($stamps, $hasNoSteps));
+    }
+
+    private function work(string $name, callable $work): mixed
+    {
+        $refuse = fn (string $why) => $this->steps->refuseResult($name, $why);
+
+        $this->isInStep = true;
+        try {
+            return $this->unsaved ? $this->unsaved->check($work, $refuse) : $work();
+        } finally {
+            $this->isInStep = false;
+        }
     }
 
     private function pass(string $name, callable $ask): mixed

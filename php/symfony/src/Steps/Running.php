@@ -10,6 +10,7 @@ use Pogod\Steps\ClosedJournal;
 use Pogod\Steps\Fake;
 use Pogod\Steps\InlineJournal;
 use Pogod\Steps\Kept;
+use Pogod\Symfony\Transactions\Unsaved;
 use Pogod\Transactions\Connections;
 use Pogod\Transactions\Watch;
 
@@ -33,6 +34,7 @@ final class Running
     public function __construct(
         private readonly bool $isOnBuses = true,
         private readonly ?Connections $connections = null,
+        private readonly ?Unsaved $unsaved = null,
     ) {
     }
 
@@ -48,6 +50,10 @@ final class Running
     /** Calls $handle with these steps, and returns its result. */
     public function within(Attempt|Steps $steps, callable $handle): mixed
     {
+        if ($steps instanceof Attempt) {
+            $steps->unsaved = $this->unsaved;
+        }
+
         $this->stack[] = $steps;
         try {
             return $handle();

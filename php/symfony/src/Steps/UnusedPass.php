@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Steps;
 
 use Pogod\Symfony\Steps;
+use Pogod\Symfony\Transactions\WritesMiddleware;
 use Symfony\Component\DependencyInjection\Argument\IteratorArgument;
 use Symfony\Component\DependencyInjection\Compiler\CompilerPassInterface;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
@@ -12,7 +13,7 @@ use Symfony\Component\DependencyInjection\Definition;
 use Symfony\Component\Messenger\MessageBus;
 
 /**
- * Takes the middleware of steps off the buses again if no service is given Steps, because every message pays for it.
+ * Takes the middleware of steps off the buses and connections if no service is given Steps, because it takes time.
  * That is known only after autowiring, when Messenger has long read its lists of middleware.
  *
  * @internal
@@ -33,6 +34,8 @@ final class UnusedPass implements CompilerPassInterface
         foreach ($container->getDefinitions() as $definition) { // a decorator has taken the id and the tag of its bus
             if ($definition->getClass() === MessageBus::class) {
                 self::removeMiddleware($container, $definition);
+            } elseif ($definition->getClass() === WritesMiddleware::class) {
+                $definition->setArguments([null]);
             }
         }
     }

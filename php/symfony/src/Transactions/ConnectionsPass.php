@@ -18,6 +18,9 @@ use Symfony\Component\DependencyInjection\Reference;
  */
 final class ConnectionsPass implements CompilerPassInterface
 {
+    /** Also outside the middleware of an outbox. */
+    private const OUTERMOST = -8192;
+
     public function process(ContainerBuilder $container): void
     {
         if (!$container->hasParameter('doctrine.connections') || !$container->hasDefinition(Running::class)) {
@@ -25,8 +28,10 @@ final class ConnectionsPass implements CompilerPassInterface
         }
 
         $ifMade = static fn (string $id) => new Reference($id, ContainerBuilder::IGNORE_ON_UNINITIALIZED_REFERENCE);
+        $connections = array_map($ifMade, $container->getParameter('doctrine.connections'));
+        self::registerUnsaved($container, $connections);
         $container->register(Connections::class, DbalConnections::class)->setArguments([
-            new IteratorArgument(array_map($ifMade, $container->getParameter('doctrine.connections'))),
+            new IteratorArgument($connections),
             $container->getParameter('kernel.environment') === 'test',
         ]);
 
@@ -34,5 +39,24 @@ final class ConnectionsPass implements CompilerPassInterface
             ->setArguments([new Reference(Connections::class), new Reference('logger')])
             ->addTag('kernel.event_subscriber')
             ->addTag('monolog.logger', ['channel' => 'messenger']);
+    }
+
+    /** @param array<string, Reference> $connections */
+    private static function registerUnsaved(ContainerBuilder $container, array $connections): void
+    {
+        $writes = [];
+        foreach (array_keys($connections) as $name) {
+            $writes[$name] = new Reference("pogod.writes.$name");
+            $container->register("pogod.writes.$name", Writes::class);
+
+            // DoctrineBundle makes a copy of a middleware's service, so the state is in another.
+            $container->register("pogod.writes_middleware.$name", WritesMiddleware::class)
+                ->setArguments([$writes[$name]])
+                ->addTag('doctrine.middleware', ['connection' => $name, 'priority' => self::OUTERMOST]);
+        }
+
+        $doctrine = new Reference('doctrine', ContainerBuilder::NULL_ON_INVALID_REFERENCE);
+        $container->register(Unsaved::class, Unsaved::class)
+            ->setArguments([new IteratorArgument($connections), $writes, $doctrine]);
     }
 }

@@ -9,7 +9,7 @@ use Doctrine\DBAL\Driver\Middleware\AbstractConnectionMiddleware;
 use Pogod\Symfony\Outbox\Commits;
 
 /**
- * A connection of DBAL 4 that tells of its commits. If one throws, the sweeper finds out whether it has happened.
+ * A connection of DBAL 4 that tells of its transactions.
  *
  * @internal
  */
@@ -28,13 +28,19 @@ final class Connection extends AbstractConnectionMiddleware
 
     public function commit(): void
     {
-        parent::commit();
-        $this->commits->committed($this->inner);
+        $this->commits->commit($this->inner);
     }
 
     public function rollBack(): void
     {
-        $this->commits->rolledBack();
-        parent::rollBack();
+        $this->commits->rollBack($this->inner);
+    }
+
+    public function exec(string $sql): int|string
+    {
+        $rows = parent::exec($sql);
+        $this->commits->locks->follow($sql);
+
+        return $rows;
     }
 }

@@ -29,18 +29,19 @@ final class Dbal3Connection extends AbstractConnectionMiddleware
 
     public function commit(): bool
     {
-        $isCommitted = parent::commit();
-        if ($isCommitted) {
-            $this->commits->committed($this->inner);
-        }
-
-        return $isCommitted;
+        return $this->commits->commit($this->inner);
     }
 
     public function rollBack(): bool
     {
-        $this->commits->rolledBack();
+        return $this->commits->rollBack($this->inner);
+    }
 
-        return parent::rollBack();
+    public function exec(string $sql): int
+    {
+        $rows = parent::exec($sql);
+        $this->commits->locks->follow($sql);
+
+        return $rows;
     }
 }

@@ -37,7 +37,7 @@ final class Shop
         public Client $pogod,
         public MailerInterface $mailer,
         public TexterInterface $texter,
-        private Steps $steps,
+        public Steps $steps,
     ) {
     }
 
@@ -89,6 +89,13 @@ final class Shop
         $name = $event->getObject()->name;
         $this->send($name);
         $name === 'bad' && throw new RuntimeException('the flush fails');
+    }
+
+    /** Handles a closure as a synchronous message. */
+    #[AsMessageHandler]
+    public function call(\Closure $work): void
+    {
+        $work();
     }
 
     #[AsMessageHandler]

@@ -1,6 +1,14 @@
+parameters:
+    env(LOCK_DSN): 'pogod://'
+    env(OUTBOX_STRICT): '0'
+
+pogod:
+    outbox_strict: '%env(bool:OUTBOX_STRICT)%'
+
 framework:
     mailer: {dsn: 'null://null'}
     notifier: {texter_transports: {sms: 'null://null'}}
+    lock: '%env(LOCK_DSN)%'
     messenger:
         default_bus: plain.bus
         buses:
@@ -20,3 +28,4 @@ framework:
 
 services:
     shop: {alias: App\Shop, public: true}
+    locks: {alias: lock.factory, public: true}

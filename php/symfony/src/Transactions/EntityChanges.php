@@ -1,0 +1,125 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Transactions;
+
+use Doctrine\ORM\EntityManagerInterface;
+use Doctrine\ORM\Events;
+use Doctrine\ORM\PersistentCollection;
+use Doctrine\Persistence\Event\LifecycleEventArgs;
+use Doctrine\Persistence\Event\ManagerEventArgs;
+use Doctrine\Persistence\Proxy;
+use WeakMap;
+
+/**
+ * Finds the entities that are changed from now on, and not flushed.
+ *
+ * Doctrine's own computeChangeSets() would spoil the next flush. It would also count what a listener does to an entity
+ * as it is loaded, such as decrypting it. So this compares with values of its own, taken after those listeners.
+ *
+ * @internal
+ */
+final class EntityChanges
+{
+    private const EVENTS = [Events::postLoad, Events::postFlush];
+
+    private readonly EntityValues $reader;
+
+    /** @var WeakMap<object, array<string, mixed>> */
+    private WeakMap $values;
+
+    /** @var array<int, object> */
+    private array $scheduled;
+
+    public function __construct(private readonly EntityManagerInterface $manager)
+    {
+        $this->reader = new EntityValues($manager);
+        $this->remember();
+        $manager->getEventManager()->addEventListener(self::EVENTS, $this);
+    }
+
+    public function stop(): void
+    {
+        $this->manager->getEventManager()->removeEventListener(self::EVENTS, $this);
+    }
+
+    /** The class of one such entity, or null. */
+    public function unflushed(): ?string
+    {
+        $entity = current(array_diff_key($this->scheduled(), $this->scheduled)) ?: $this->changed();
+        $entity = $entity instanceof PersistentCollection ? $entity->getOwner() : $entity;
+
+        return $entity ? $this->manager->getClassMetadata($entity::class)->name : null;
+    }
+
+    /** The managers of one connection share their events. */
+    public function postLoad(LifecycleEventArgs $event): void
+    {
+        if ($this->manager->contains($event->getObject())) {
+            $this->values[$event->getObject()] = $this->reader->of($event->getObject());
+        }
+    }
+
+    public function postFlush(ManagerEventArgs $event): void
+    {
+        if ($event->getObjectManager()->getUnitOfWork() === $this->manager->getUnitOfWork()) {
+            $this->remember();
+        }
+    }
+
+    private function remember(): void
+    {
+        $this->scheduled = $this->scheduled();
+        $this->values = new WeakMap();
+        foreach ($this->entities() as $entity) {
+            $this->values[$entity] = $this->reader->of($entity);
+        }
+    }
+
+    private function changed(): ?object
+    {
+        foreach ($this->entities() as $entity) {
+            $isChanged = isset($this->values[$entity]) && $this->reader->hasChanged($entity, $this->values[$entity]);
+            if ($isChanged && $this->wouldBeFlushed($entity)) {
+                return $entity;
+            }
+        }
+
+        return null;
+    }
+
+    private function wouldBeFlushed(object $entity): bool
+    {
+        $class = $this->manager->getClassMetadata($entity::class);
+        $unit = $this->manager->getUnitOfWork();
+        $isTracked = $class->isChangeTrackingDeferredImplicit() || $unit->isScheduledForDirtyCheck($entity);
+        $isReadOnly = $class->isReadOnly || $unit->isReadOnly($entity);
+
+        return $unit->isScheduledForInsert($entity) || ($isTracked && !$isReadOnly);
+    }
+
+    /** @return array<int, object> what is to be inserted or deleted, by the ids of the objects */
+    private function scheduled(): array
+    {
+        $unit = $this->manager->getUnitOfWork();
+        $orphans = (fn (): array => $this->orphanRemovals ?? [])->call($unit); // Doctrine has no method for them
+
+        return $unit->getScheduledEntityInsertions() + $unit->getScheduledEntityDeletions()
+            + $unit->getScheduledCollectionDeletions() + $orphans;
+    }
+
+    /** @return iterable<object> those that are loaded or new */
+    private function entities(): iterable
+    {
+        $unit = $this->manager->getUnitOfWork();
+        $isLoaded = static fn (object $entity): bool => method_exists($unit, 'isUninitializedObject')
+            ? !$unit->isUninitializedObject($entity)
+            : !$entity instanceof Proxy || $entity->__isInitialized();
+
+        foreach ($unit->getIdentityMap() as $entities) {
+            yield from array_filter($entities, $isLoaded);
+        }
+        yield from $unit->getScheduledEntityInsertions();
+    }
+}

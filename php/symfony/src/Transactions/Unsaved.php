@@ -1,0 +1,84 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Transactions;
+
+use Closure;
+use Doctrine\DBAL\Connection;
+use Doctrine\Persistence\ManagerRegistry;
+
+/**
+ * Finds the rows that a step has not saved, although it has begun no transaction. A later flush or commit may never
+ * come, and a step that is kept does not run again.
+ *
+ * @internal
+ */
+final class Unsaved
+{
+    /**
+     * @param iterable<string, Connection> $connections those that the container has made so far
+     * @param array<string, Writes>        $writes      of each connection
+     */
+    public function __construct(
+        private readonly iterable $connections,
+        private readonly array $writes,
+        private readonly ?ManagerRegistry $doctrine,
+    ) {
+    }
+
+    /**
+     * Does the work of a step, and returns its result.
+     *
+     * @param Closure(string): never $refuse gets what the step has left
+     */
+    public function check(callable $work, Closure $refuse): mixed
+    {
+        foreach ($this->writes as $writes) {
+            $writes->arePending = false;
+        }
+
+        $changes = [];
+        try {
+            foreach ($this->doctrine?->getManagers() ?? [] as $manager) {
+                $changes[] = new EntityChanges($manager);
+            }
+            $result = $work();
+        } finally {
+            array_map(static fn (EntityChanges $some) => $some->stop(), $changes);
+        }
+
+        foreach ($this->rollBackUncommitted() as $name) {
+            $refuse("has not committed its writes to [$name]: rolled back. Call commit() inside the step");
+        }
+        foreach ($changes as $some) {
+            $class = $some->unflushed();
+            if ($class !== null) {
+                $refuse("has not flushed its change of $class. Call flush() inside the step, or refresh() to undo it");
+            }
+        }
+
+        return $result;
+    }
+
+    /** @return list<string> the connections; a nested transaction is left to Watch */
+    private function rollBackUncommitted(): array
+    {
+        $names = [];
+        foreach ($this->connections as $name => $connection) {
+            $needsCommit = !$connection->isAutoCommit() && $connection->getTransactionNestingLevel() === 1;
+            if ($needsCommit && $this->writes[$name]->arePending && self::isOpen($connection)) {
+                $connection->rollBack();
+                $names[] = (string) $name;
+            }
+        }
+
+        return $names;
+    }
+
+    /** MySQL commits by itself at some statements, such as TRUNCATE. */
+    private static function isOpen(Connection $connection): bool
+    {
+        return DbalConnections::pdoOf($connection)?->inTransaction() ?? true;
+    }
+}
