@@ -14,7 +14,7 @@ use Throwable;
  */
 final class Dropped
 {
-    /** @var (Closure(Push, string, string): void)|null a framework's; it gets a line for its log, and the holder */
+    /** @var (Closure(Push, string, ?string): void)|null a framework's; it gets a line for its log, and the holder */
     public static ?Closure $listener = null;
 
     /** @param string $holder the id of the job that has the key; "" if that is not known */
@@ -31,11 +31,15 @@ final class Dropped
 
     public static function asDeletedRow(Push $push): void
     {
-        self::tell($push, 'because its row was deleted from the outbox');
+        self::tell($push, 'because its row was deleted from the outbox', null);
     }
 
-    /** It does not throw, because the other pushes of a commit must not seem to have failed. */
-    private static function tell(Push $push, string $why, string $holder = ''): void
+    /**
+     * It does not throw, because the other pushes of a commit must not seem to have failed.
+     *
+     * @param string|null $holder null if the push is no duplicate
+     */
+    private static function tell(Push $push, string $why, ?string $holder): void
     {
         $line = preg_replace('/[\x00-\x1f\x7f]/', '?', "pogod has dropped {$push->describe()} $why");
         try {

@@ -9,6 +9,7 @@ use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Log;
 use Illuminate\Support\Str;
 use Pogod\Laravel\Caller;
+use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Notes;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Node\Http;
@@ -58,19 +59,23 @@ final class DroppedJob
         Dropped::asDuplicate($push, $holder);
     }
 
-    /** To its chain and its batch the job has failed. Its failed() is not called: it might undo the other's work. */
-    public static function handle(Push $push, string $line, string $holder): void
+    /**
+     * To its chain and its batch the job has failed. Its failed() is not called: it might undo the other's work.
+     *
+     * @param string|null $holder see Dropped
+     */
+    public static function handle(Push $push, string $line, ?string $holder): void
     {
         Log::warning($line);
-        if (self::mayExist($push->options)) {
+        if ($holder !== null && self::mayExist($push->options)) {
             return;
         }
 
         $job = new self($push->payload);
-        if ($job->isMissed($push->queue, $holder)) {
+        if ($job->isMissed($push->queue, $holder ?? '')) {
             $job->failOthers($line);
         }
-        if (!isset($push->options['unique_key'])) { // with a key, its lock was freed at the dispatch
+        if ($holder === null && Key::in($push->payload) === null) { // with a signalKey(), its lock was freed at the dispatch
             (new DispatchLock(app(), $job->command))->free();
         }
     }

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace App\Compare;
 
+use Illuminate\Database\DatabaseTransactionsManager;
+
 /**
  * What must differ between queue:work and pogod. Each value is the first cell of a row in docs/laravel-queues.md.
  *
@@ -22,6 +24,7 @@ enum Difference: string
     case RecordAfterDelete = 'a job fails after `delete()`, or by `markAsFailed()`';
     case Limits = 'a payload over `max_payload_bytes`, or a queue with a space or `/` in its name';
     case BulkEvents = '`JobQueueing` and `JobQueued` in `bulk()` and batches';
+    case LockAfterRollback = 'a rollback drops a unique job with `afterCommit`';
 
     /** @return list<string> the lines that a scenario with this difference must have */
     public function always(): array
@@ -38,6 +41,9 @@ enum Difference: string
             self::RecordAfterDelete => ['+ failed record a *'],
             self::Limits => ['- JobQueued a', '- stored: 1', '+ refused'],
             self::BulkEvents => ['+ JobQueueing *', '+ JobQueued *'],
+            self::LockAfterRollback => method_exists(DatabaseTransactionsManager::class, 'addCallbackForRollback')
+                ? []
+                : ['- lock: *laravel_unique_job:*'],
         };
     }
 

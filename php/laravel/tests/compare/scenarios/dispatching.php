@@ -160,7 +160,7 @@ return [
         },
         ['ran after 2#1', 'row: of attempt 2'],
     ),
-    'a rollback drops a unique job' => new Scenario($rollBackUnique, ['ran b#1']),
+    'a rollback drops a unique job' => new Scenario($rollBackUnique, ['ran b#1'], [Difference::LockAfterRollback]),
     'queue:retry counts anew' => new Scenario(
         function () {
             dispatch(new Task('a', 'throw', tries: 2))->onQueue('high');
