@@ -10,7 +10,7 @@ use DateTimeInterface;
 use JsonException;
 use LogicException;
 use Pogod\Node\Code;
-use Pogod\Node\Node;
+use Pogod\Node\Limits;
 use Pogod\Steps\Journal;
 use Pogod\Steps\StepException;
 use Pogod\Steps\Suspended;
@@ -235,7 +235,7 @@ final class Steps
             ? (float) $until->format('U.u') - (float) $now->format('U.u')
             : (float) $until;
 
-        if (!($seconds <= Node::MOST_SECONDS)) {
+        if (!($seconds <= Limits::MOST_SECONDS)) {
             throw new ValueError("\"$name\": a job sleeps or waits for at most ten years");
         }
 

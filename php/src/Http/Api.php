@@ -16,9 +16,6 @@ use ValueError;
  */
 final class Api
 {
-    /** The longest time that the node takes, in seconds. */
-    public const MOST_SECONDS = 10 * 365 * 86400;
-
     /** Why the last request failed; null if it did not. */
     public ?string $error = null;
 

@@ -7,6 +7,7 @@ namespace Pogod\Http;
 use Closure;
 use JsonException;
 use Pogod\Node\Code;
+use Pogod\Node\Limits;
 use TypeError;
 use ValueError;
 
@@ -174,8 +175,8 @@ final class Queues
 
     public function pauseFor(string $queue, float $seconds): string
     {
-        if (!($seconds > 0 && $seconds <= Api::MOST_SECONDS)) {
-            $rule = 'must be between 0 and ' . Api::MOST_SECONDS . ' seconds (ten years)';
+        if (!($seconds > 0 && $seconds <= Limits::MOST_SECONDS)) {
+            $rule = 'must be between 0 and ' . Limits::MOST_SECONDS . ' seconds (ten years)';
 
             throw new ValueError("pogo_queue_pause(): Argument #2 (\$seconds) $rule");
         }

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Http;
 
 use Pogod\Node\Code;
+use Pogod\Node\Limits;
 use ValueError;
 
 /**
@@ -124,8 +125,8 @@ final class Store
 
     private static function checkSeconds(string $path, float $seconds): void
     {
-        if (!($seconds >= 0 && $seconds <= Api::MOST_SECONDS)) {
-            $rule = 'must be between 0 (for ever) and ' . Api::MOST_SECONDS . ' seconds (ten years)';
+        if (!($seconds >= 0 && $seconds <= Limits::MOST_SECONDS)) {
+            $rule = 'must be between 0 (for ever) and ' . Limits::MOST_SECONDS . ' seconds (ten years)';
 
             throw self::mistake($path, $path === 'kv/extend' ? 2 : 3, 'seconds', $rule);
         }

@@ -21,8 +21,6 @@ final class Node
     /** The options of a push that only describe its job, so an older node may do without them. */
     public const DESCRIBING = ['name', 'group', 'tags'];
 
-    public const MOST_SECONDS = Api::MOST_SECONDS;
-
     /** Every node reloads PHP when this value changes. */
     private const RESTART_KEY = 'pogod:restart';
 

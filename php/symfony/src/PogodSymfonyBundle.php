@@ -77,9 +77,11 @@ final class PogodSymfonyBundle extends AbstractBundle
             $container->import('../config/messenger.php');
             $container->import('../config/steps.php');
         }
+
+        // It is set without an outbox too, because Symfony refuses an environment variable that nothing uses.
+        $builder->setParameter(OutboxesPass::STRICT, $config['outbox_strict']);
         if ($config['outbox'] !== []) {
             $builder->setParameter(OutboxesPass::PARAMETER, array_unique($config['outbox']));
-            $builder->setParameter(OutboxesPass::STRICT, $config['outbox_strict']);
             $container->import('../config/outbox.php');
         }
         if (class_exists(RateLimiterFactory::class)) {

@@ -7,7 +7,7 @@ namespace Pogod\Laravel\Cache;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Node\Code;
-use Pogod\Node\Node;
+use Pogod\Node\Limits;
 
 /**
  * The calls for locks and values.
@@ -34,6 +34,6 @@ final class Call
     /** Brings a time to live into pogod's range. As with Redis's locks, 0 or less means for ever. */
     public static function seconds(mixed $seconds): float
     {
-        return max(0.0, min((float) $seconds, Node::MOST_SECONDS));
+        return max(0.0, min((float) $seconds, Limits::MOST_SECONDS));
     }
 }

@@ -9,7 +9,7 @@ use DateTimeInterface;
 use Illuminate\Support\Carbon;
 use InvalidArgumentException;
 use Pogod\Node\Lease;
-use Pogod\Node\Node;
+use Pogod\Node\Limits;
 
 /**
  * For how long a job is to be put back, and what waits with it.
@@ -36,7 +36,7 @@ final class Postponement
         $time = $time instanceof DateInterval ? $now->copy()->add($time) : $time;
         $seconds = is_object($time) ? (float) $time->format('U.u') - (float) $now->format('U.u') : $time;
 
-        return $seconds > 0 ? min(round($seconds, 3), Node::MOST_SECONDS) : 0;
+        return $seconds > 0 ? min(round($seconds, 3), Limits::MOST_SECONDS) : 0;
     }
 
     public function wholeSeconds(): int

@@ -7,7 +7,7 @@ namespace Pogod\Symfony\Lock;
 use Pogod\Client;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
-use Pogod\Node\Node;
+use Pogod\Node\Limits;
 use RuntimeException;
 
 /**
@@ -41,7 +41,7 @@ final class Folder
     /** Shortens a time to live to pogod's longest. */
     public static function seconds(float $seconds): float
     {
-        return min($seconds, Node::MOST_SECONDS);
+        return min($seconds, Limits::MOST_SECONDS);
     }
 
     private static function fit(string $name): string

@@ -9,6 +9,7 @@ use Exception;
 use Generator;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
+use Pogod\Node\Limits;
 use Pogod\Node\Node;
 use Pogod\Pushes\Block;
 use Pogod\Pushes\Dropped;
@@ -52,7 +53,7 @@ final class Queue
     /** In seconds. A time in the past is now, and a back-off that has grown beyond all reason is cut. */
     public static function delayOf(Envelope $envelope): float
     {
-        return min(max(0, ($envelope->last(DelayStamp::class)?->getDelay() ?? 0) / 1000), Node::MOST_SECONDS);
+        return min(max(0, ($envelope->last(DelayStamp::class)?->getDelay() ?? 0) / 1000), Limits::MOST_SECONDS);
     }
 
     /**

@@ -23,7 +23,7 @@ class Purchase
     #[ORM\OneToMany(targetEntity: self::class, mappedBy: 'whole', cascade: ['persist'], orphanRemoval: true)]
     public Collection $parts;
 
-    public function __construct(#[ORM\Id, ORM\Column] public string $name)
+    public function __construct(#[ORM\Id, ORM\Column(length: 255)] public string $name)
     {
         $this->parts = new ArrayCollection();
     }

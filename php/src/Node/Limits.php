@@ -1,0 +1,16 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Node;
+
+/**
+ * What the node takes at most.
+ *
+ * @internal
+ */
+final class Limits
+{
+    /** Of any time, such as a delay or a lock's. */
+    public const MOST_SECONDS = 10 * 365 * 86400;
+}
