@@ -10,13 +10,17 @@ use App\Step;
 use App\UniqueStep;
 use Illuminate\Bus\DebounceLock;
 use Illuminate\Bus\UniqueLock;
+use Illuminate\Cache\ArrayLock;
+use Illuminate\Cache\ArrayStore;
 use Illuminate\Cache\Repository;
 use Illuminate\Support\Carbon;
 use Illuminate\Support\Facades\Bus;
+use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\Queue\ProvisionalLock;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
 
 /** A unique or debounced job displaces others only once it is sure to exist. */
@@ -36,16 +40,19 @@ final class OutboxLocksTest extends OutboxTestCase
         $said = $this->elsewhere($code . $around);
         dispatch(new UniqueStep('again'));
         dispatch(new UniqueStep('twin'))->chain([new Step('rest')]);
-        $this->assertSame(['ok', ['again']], [$said, $this->pushed()]);
-
         $this->work();
-        $this->assertFalse($this->isLocked());
+        $this->assertSame(['ok', [], 2], [$said, Ledger::all(), Queue::size()]);
+
+        Carbon::withTestNow(now()->addMinute(), $this->workAgain(...));
+        $this->assertCount(1, array_intersect(['again', 'twin'], array_keys(Ledger::all())));
+        $this->assertSame([0, false], [Queue::size(), $this->isLocked()]);
     }
 
-    #[TestWith(['file', 'commit'])]
-    #[TestWith(['pogod', 'commit'])]
-    #[TestWith(['file', 'rollBack'])]
-    public function testADispatchBesideAnOpenTransactionMakesOneJob(string $store, string $end): void
+    #[TestWith(['file', 'commit', 'slow'])]
+    #[TestWith(['pogod', 'commit', 'slow'])]
+    #[TestWith(['file', 'rollBack', 'quick'])]
+    #[TestWith(['pogod', 'rollBack', 'quick'])]
+    public function testAStandbyRunsOnlyInThePlaceOfAnUndoneJob(string $store, string $end, string $runs): void
     {
         $this->bootCovered();
         config(['cache.default' => $store]);
@@ -53,16 +60,30 @@ final class OutboxLocksTest extends OutboxTestCase
         DB::beginTransaction();
         dispatch(new UniqueStep('slow'));
         dispatch(new UniqueStep('slow twin'));
-        $this->assertSame(1, $this->rows());
-        $this->elsewhere('dispatch(new App\UniqueStep("quick"));');
-        DB::$end();
-
-        $this->assertSame([['quick'], 0], [$this->pushed(), $this->rows()]);
-        $this->assertSame($end === 'commit' ? 1 : 0, substr_count($this->log(), 'as a duplicate'));
-        $this->assertSame($end === 'commit', $this->isLocked());
-
+        $this->elsewhere('dispatch(new App\UniqueStep("quick")); dispatch(new App\UniqueStep("quick"));');
         $this->work();
-        $this->assertFalse($this->isLocked());
+        $this->assertSame([1, [], 2], [$this->rows(), Ledger::all(), Queue::size()]);
+
+        DB::$end();
+        $this->work();
+        $this->workAgain();
+
+        $this->assertSame([[$runs => ['succeed']], 0, false], [Ledger::all(), Queue::size(), $this->isLocked()]);
+        $this->assertSame($end === 'commit' ? 2 : 1, substr_count($this->log(), 'as a duplicate'));
+    }
+
+    public function testAStandbyGivesWayToADispatchAfterTheRollback(): void
+    {
+        $this->bootCovered();
+
+        DB::beginTransaction();
+        dispatch(new UniqueStep('undone'));
+        $this->elsewhere('dispatch(new App\UniqueStep("standby"));');
+        DB::rollBack();
+        dispatch(new UniqueStep('next'));
+        $this->work();
+
+        $this->assertSame(['next'], array_keys(Ledger::all()));
     }
 
     public function testAfterItsCommitALockDropsDuplicatesItself(): void
@@ -77,7 +98,7 @@ final class OutboxLocksTest extends OutboxTestCase
         $this->assertSame([['first'], ''], [$this->pushed(), $this->log()]);
     }
 
-    public function testARollbackSparesTheLockThatItsDispatchHasJoined(): void
+    public function testTheRollbackOfAStandbySparesTheLock(): void
     {
         $this->cover('pgsql');
         $settings = var_export(config('database.connections.pgsql'), true);
@@ -103,6 +124,57 @@ final class OutboxLocksTest extends OutboxTestCase
         dispatch(new UniqueStep('twin'));
 
         $this->assertSame(['holder', 'pushed', 'part'], $this->pushed());
+    }
+
+    public function testATwinThatDoesNotWaitOutlivesTheRollback(): void
+    {
+        $this->cover();
+
+        DB::beginTransaction();
+        dispatch(new UniqueStep('undone'));
+        dispatch(new UniqueStep('alert'))->beforeCommit();
+        DB::rollBack();
+        $this->work();
+
+        $this->assertSame(['alert'], array_keys(Ledger::all()));
+    }
+
+    public function testALockThatCouldNotBeFreedDropsNoJob(): void
+    {
+        $this->cover();
+        $store = new class extends ArrayStore {
+            public function lock($name, $seconds = 0, $owner = null)
+            {
+                return new class ($this, $name, $seconds, $owner) extends ArrayLock {
+                    public function release()
+                    {
+                        throw new \RuntimeException('the cache is away');
+                    }
+                };
+            }
+        };
+        Cache::extend('flaky', fn () => Cache::repository($store));
+        config(['cache.stores.flaky' => ['driver' => 'flaky'], 'cache.default' => 'flaky']);
+        app()->forgetInstance('cache.store');
+
+        DB::beginTransaction();
+        dispatch(new UniqueStep('undone'));
+        DB::rollBack();
+        dispatch(new UniqueStep('again'));
+
+        $this->assertSame(['again'], $this->pushed());
+    }
+
+    public function testALookAtAFileLockSparesOneThatIsBeingTaken(): void
+    {
+        $lock = Cache::store('file')->lock('new');
+        $lock->get();
+        $this->assertSame($lock->owner(), ProvisionalLock::holderOf($lock));
+
+        $path = (fn () => $this->store->path($this->name))->call($lock);
+        file_put_contents($path, '');
+
+        $this->assertSame([null, true], [ProvisionalLock::holderOf($lock), is_file($path)]);
     }
 
     public function testAFakeGetsAUniqueJobOnce(): void
@@ -168,8 +240,7 @@ final class OutboxLocksTest extends OutboxTestCase
         $this->assertSame([[], 1], [Ledger::all(), Queue::size()]);
         DB::$end();
 
-        $this->project->await('it has come again', fn () => $this->pushed('delayed') === []);
-        $this->work();
+        $this->workAgain();
         $this->assertSame([$runs, 0], [array_keys(Ledger::all()), Queue::size()]);
     }
 
@@ -183,6 +254,13 @@ final class OutboxLocksTest extends OutboxTestCase
         Carbon::withTestNow(now()->addMinute(), $this->work(...));
 
         $this->assertSame(['earlier'], array_keys(Ledger::all()));
+    }
+
+    /** For jobs that have postponed themselves. */
+    private function workAgain(): void
+    {
+        $this->project->await('they have come again', fn () => $this->pushed('delayed') === []);
+        $this->work();
     }
 
     /** Runs code in another process, which may kill itself. */

@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Tests;
 use App\Step;
 use App\UniqueStep;
 use Illuminate\Contracts\Events\ShouldDispatchAfterCommit;
+use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
@@ -47,6 +48,7 @@ final class OutboxReachTest extends OutboxTestCase
         $ways = [
             'has returned it' => fn () => DB::transaction($returning),
             'runs after the commit' => fn () => DB::transaction(fn () => DB::afterCommit($later)),
+            'code runs after' => fn () => DB::transaction(fn () => DB::afterCommit(Bus::batch([$job])->dispatch(...))),
             'not on the PDO' => fn () => [DB::getPdo()->beginTransaction(), $later()],
         ];
         foreach ($ways as $why => $way) {

@@ -113,6 +113,63 @@ final class StepsChildrenTest extends StepsTestCase
         $this->assertSame(1, DB::table('job_batches')->count());
     }
 
+    public function testABatchWhoseFailedJobsWereRetriedFinishes(): void
+    {
+        $this->serve(workers: 0);
+        $id = Bus::batch([new Step('a'), new Step('b'), new Step('c')])->onQueue('parts')->allowFailures()
+            ->dispatch()->id;
+        foreach ([Queue::pop('parts'), Queue::pop('parts')] as $retried) {
+            Bus::findBatch($id)->recordFailedJob($retried->uuid(), new \Exception());
+            $retried->fire();
+        }
+
+        dispatch(new Journey(static fn (Journey $job) => $job->step('more', static function () use ($id): void {
+            Bus::findBatch($id)->add([new Step('added'), new Step('added')]);
+            throw_if(Journey::isFirst());
+        }), tries: 2));
+        $this->work(2);
+
+        $this->assertSame([3, 3], [Bus::findBatch($id)->pendingJobs, Queue::size('parts')]);
+    }
+
+    public function testAUniqueJobOfAnotherDriverKeepsItsLock(): void
+    {
+        $this->serve(workers: 0);
+        config(['queue.connections.nowhere' => ['driver' => 'null']]);
+        dispatch(new Journey(static fn (Journey $job) => $job->step('child', static function (): void {
+            dispatch(new UniqueStep('child'))->onConnection('nowhere');
+
+            throw new \RuntimeException();
+        })));
+
+        $this->work();
+
+        $this->assertFalse(app(UniqueLock::class)->acquire(new UniqueStep('twin')));
+    }
+
+    #[TestWith([true, 'page'])]
+    #[TestWith([false, 'child'])]
+    public function testAPageBesideAStepHasOneUniqueJob(bool $throws, string $runs): void
+    {
+        $this->serve(workers: 0);
+        $this->project->write('page.php', '<?php require "vendor/autoload.php"; $app = require "bootstrap/app.php";'
+            . '$app->make(Illuminate\Contracts\Console\Kernel::class)->bootstrap();'
+            . 'dispatch(new App\UniqueStep("page"))->onQueue("children");');
+        app()->instance('page', fn () => $this->server->run('pogod php page.php'));
+        dispatch(new Journey(static fn (Journey $job) => $job->step('child', static function () use ($throws): void {
+            dispatch(new UniqueStep('child'))->onQueue('children');
+            app('page')();
+            throw_if($throws);
+        })));
+
+        $this->work();
+        while ($job = Queue::pop('children')) {
+            $job->fire();
+        }
+
+        $this->assertSame([$runs], array_values(array_intersect(['page', 'child'], array_keys(Ledger::all()))));
+    }
+
     public function testAJobThatIsCancelledInAStepLeavesNoBatch(): void
     {
         $this->serve(workers: 0);

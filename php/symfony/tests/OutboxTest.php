@@ -414,9 +414,13 @@ final class OutboxTest extends TestCase
 
             $shop->error(fn () => $send('e' . str_repeat('x', 2 << 20)));
             $send('e');
+
+            $shop->send('f', new UniqueKeyStamp('taken'));
+            $shop->send('g_dropped', new UniqueKeyStamp('taken'), new $stamp('g'));
+            $send('g');
             PHP);
 
-        $this->assertSame(['a', 'b', 'c', 'd', 'e'], $this->pushed());
+        $this->assertSame(['a', 'b', 'c', 'd', 'e', 'f', 'g'], $this->pushed());
         $this->assertSame(1, substr_count($log, 'Use a UniqueKeyStamp'));
     }
 
@@ -497,7 +501,8 @@ final class OutboxTest extends TestCase
         $this->assertStringContainsString('The script has left a transaction open', $this->logOf($page));
         $log = $this->logOf($page . '$kernel->handle($request); $shop->send("next");');
         $this->assertStringContainsString('A request has left a transaction open', $log);
-        $this->assertSame(['next'], $this->pushed());
+        $this->logOf(strtr($page, ['$kernel->terminate(' => '$kernel->handle($request); $shop->send("last"); #']));
+        $this->assertSame(['next', 'last'], $this->pushed());
     }
 
     private function logOf(string $code): string

@@ -107,6 +107,7 @@ final class TransactionsTest extends TestCase
                 'link' => fn () => $single()->whole = $old(),
                 'cascade' => fn () => $old()->parts->add(new App\Entity\Purchase('cascaded')),
                 'orphans' => fn () => $old()->parts->clear(),
+                'replace' => fn () => $old()->parts = new Doctrine\Common\Collections\ArrayCollection(),
                 'load' => fn () => count($old()->parts),
                 'iterate' => fn () => count([...$joined->toIterable()]),
                 'inverse side' => fn () => $old()->parts->add($single()),
@@ -117,6 +118,9 @@ final class TransactionsTest extends TestCase
                 'write in a savepoint' => fn () => $manual->transactional(fn () => $manual->insert('t', ['n' => 1])),
                 'commit' => fn () => [$insert->executeStatement(), $manual->commit()],
                 'write again' => $insert->executeStatement(...),
+                'match nothing' => fn () => $manual->executeStatement('delete from t where n = ?', [7]),
+                'undo' => fn () => $shop->error(fn () => $manual->transactional(fn () => $insert->executeStatement()
+                    && throw new Exception())),
                 'read' => fn () => $manual->fetchOne('select replace(n, 1, 2) from t'),
             ]);
 
@@ -124,9 +128,10 @@ final class TransactionsTest extends TestCase
             PHP, $env);
 
         $with = fn (string $pattern): array => array_keys(preg_grep($pattern, $outcomes));
-        $kept = ['load', 'iterate', 'inverse side', 'not updatable', 'flush', 'refresh', 'commit', 'read'];
+        $kept = ['load', 'iterate', 'inverse side', 'not updatable', 'flush', 'refresh'];
+        array_push($kept, 'commit', 'match nothing', 'undo', 'read');
         $this->assertSame($kept, $with('/^$/'), json_encode($outcomes));
         $this->assertSame([['write', 'write in a savepoint', 'write again'], 1], [$with('/not committed/'), $rows]);
-        $this->assertCount(9, $with('/not flushed its change of App.Entity.Purchase/'));
+        $this->assertCount(10, $with('/not flushed its change of App.Entity.Purchase/'));
     }
 }

@@ -51,6 +51,12 @@ final class Unprotected
             return self::UNKNOWN;
         }
 
+        return self::reasonInCallers($connectionName);
+    }
+
+    /** Is reason() for a dispatch that has a transaction of its own, as a batch has. */
+    public static function reasonInCallers(string $connectionName): ?string
+    {
         $place = self::$places[$connectionName] ?? null;
         foreach (Caller::frames() as $frame) {
             $object = $frame['object'] ?? null;

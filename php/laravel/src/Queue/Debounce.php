@@ -20,9 +20,6 @@ final class Debounce
 {
     private const MARK = 'pogod:provisional:';
 
-    /** Seconds for which older jobs wait for a provisional token. After that its process counts as dead. */
-    private const LONGEST_WAIT = 30;
-
     private readonly Repository $cache;
 
     public function __construct(private readonly object $job)
@@ -42,18 +39,18 @@ final class Debounce
     }
 
     /** For a job that Laravel would drop for a newer one. */
-    public function verdict(): DebounceVerdict
+    public function verdict(): Verdict
     {
         $token = $this->token();
         $since = $token === null ? null : $this->cache->get(self::MARK . $token);
-        $isAbandoned = $since !== null && now()->getTimestamp() - (int) $since > self::LONGEST_WAIT;
+        $isAbandoned = $since !== null && Verdict::isAbandoned($since);
 
         return match (true) {
-            $token === null, $isAbandoned => DebounceVerdict::Run,
-            $since !== null => DebounceVerdict::Wait,
+            $token === null, $isAbandoned => Verdict::Run,
+            $since !== null => Verdict::Wait,
 
             // A rollback takes the token away before its mark.
-            default => $this->token() === $token ? DebounceVerdict::Drop : DebounceVerdict::Wait,
+            default => $this->token() === $token ? Verdict::Drop : Verdict::Wait,
         };
     }
 

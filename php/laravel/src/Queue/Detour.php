@@ -5,7 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Closure;
+use Illuminate\Bus\Batch;
 use Illuminate\Database\DatabaseTransactionRecord;
+use Pogod\Laravel\Caller;
 use Pogod\Laravel\Outbox\Covered;
 use Pogod\Laravel\Outbox\OpenTransactions;
 use Pogod\Laravel\Outbox\Outboxes;
@@ -40,10 +42,15 @@ final class Detour
         return Outboxes::areConfigured() || Block::isOpen();
     }
 
-    /** Whether a push that is made now may have to wait for an outbox's transaction or a block. */
-    public static function mayHoldPush(): bool
+    /** @return 'transaction'|'step'|'block'|null for whose end the job's push has to wait, if it is made now */
+    public static function waitOf(object $job): ?string
     {
-        return Block::isOpen() || Outboxes::inTransaction() !== [];
+        return match (true) {
+            ($job->afterCommit ?? null) !== false && Outboxes::inTransaction() !== [] => 'transaction',
+            Collector::isActive() => 'step',
+            Block::isOpen() => 'block',
+            default => null,
+        };
     }
 
     /** What a timing comes to now. The jobs of a bulk that fare alike go together, and keep their order. */
@@ -84,6 +91,10 @@ final class Detour
      */
     public function pushAll(array $dispatches, Closure $straight): void
     {
+        if (array_column(OpenTransactions::now(), 'level') === [1] && Caller::isWithin(Batch::class)) {
+            $this->tellIfUnprotected($dispatches[0], Unprotected::reasonInCallers(...));
+        }
+
         $this->whenDue($dispatches, function (?Covered $covered) use ($dispatches, $straight): void {
             $taker = $covered ?? $this->outboxOutside();
             if ($taker === null) {
@@ -115,7 +126,7 @@ final class Detour
             return $this->afterOthers($dispatches, $push);
         }
 
-        $this->tellIfUnprotected($dispatches[0]);
+        $this->tellIfUnprotected($dispatches[0], Unprotected::reason(...));
         if ($open === [] || $this->timing === Timing::Unsaid) {
             return $push(null);
         }
@@ -228,11 +239,15 @@ final class Detour
         return null;
     }
 
-    /** A step that is cut off dispatches its jobs again. */
-    private function tellIfUnprotected(Dispatch $dispatch): void
+    /**
+     * A step that is cut off dispatches its jobs again.
+     *
+     * @param Closure(string): ?string $reason see Unprotected
+     */
+    private function tellIfUnprotected(Dispatch $dispatch, Closure $reason): void
     {
         foreach (Collector::isActive() ? [] : $this->outboxes as $name => $covered) {
-            $why = Unprotected::reason((string) $name);
+            $why = $reason((string) $name);
             if ($why !== null) {
                 $covered->tellOfUnprotected($dispatch->name(), $why);
             }

@@ -38,7 +38,7 @@ final class Dispatch
 
     public function push(): Push
     {
-        $options = $this->options + array_filter(['unique_key' => $this->key ?? $this->lock->key()]);
+        $options = $this->options + array_filter(['unique_key' => $this->key]);
 
         return new Push($this->queue, $this->payload, $options, $this->settle(...));
     }
@@ -58,7 +58,7 @@ final class Dispatch
         }
 
         // Another job may have its key, and then none would free the lock. In doubt it is freed now.
-        $mayBeDropped = $this->key !== null && ($answer->isDuplicate || $answer->id === '');
+        $mayBeDropped = $answer->isDuplicate || ($answer->id === '' && $this->key !== null);
         $mayBeDropped ? $this->lock->free() : $this->lock->keep();
         ($this->queued)($answer->id);
     }

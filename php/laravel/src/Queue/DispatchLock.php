@@ -14,7 +14,6 @@ use Illuminate\Database\Connection;
 use Illuminate\Events\CallQueuedListener;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\ChildLocks;
-use Pogod\Node\Collector;
 use Throwable;
 
 /**
@@ -37,7 +36,7 @@ final class DispatchLock
     public function __construct(private readonly Container $container, private readonly mixed $job)
     {
         $this->claim = $this->holdsUniqueLock() ? UniqueLocks::claimOf($job) : null;
-        $this->pending = !$this->claim?->hasJoined(); // that lock is another dispatch's
+        $this->pending = $this->claim?->standby() === null; // the lock of a standby is another dispatch's
     }
 
     /**
@@ -86,15 +85,15 @@ final class DispatchLock
         if ($this->claim === null && $this->holdsUniqueLock()) {
             ChildLocks::noteHeldBy($this->job, ($this->job->uniqueLockOwner ?? '') ?: null);
         }
-        if (!empty($this->job->debounceOwner) && (Collector::isActive() || Detour::mayHoldPush())) {
+        if (!empty($this->job->debounceOwner) && Detour::waitOf($this->job) !== null) {
             $this->unmarkToken = (new Debounce($this->job))->mark();
         }
     }
 
-    /** The unique key by which the node tells the jobs of a provisional lock, or null. */
-    public function key(): ?string
+    /** Adds to the job's payload what a worker needs to know of its lock. */
+    public function describeIn(string $payload): string
     {
-        return $this->claim?->key();
+        return $this->claim?->standby()?->addTo($payload) ?? $payload;
     }
 
     /** Frees the lock if the push is dropped, also where Laravel has noted no owner, or if its outcome is unknown. */
@@ -134,7 +133,9 @@ final class DispatchLock
         }
         $this->pending = false;
 
-        $this->claim?->confirm();
+        if ($this->claim) {
+            ChildLocks::whenKept($this->claim->confirm(...));
+        }
         if ($this->unmarkToken) {
             ChildLocks::whenKept($this->unmarkToken);
         }

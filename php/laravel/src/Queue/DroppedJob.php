@@ -9,7 +9,6 @@ use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Log;
 use Illuminate\Support\Str;
 use Pogod\Laravel\Caller;
-use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Notes;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Node\Http;
@@ -75,20 +74,20 @@ final class DroppedJob
         if ($job->isMissed($push->queue, $holder ?? '')) {
             $job->failOthers($line);
         }
-        if ($holder === null && Key::in($push->payload) === null) { // with a signalKey(), its lock was freed at the dispatch
+        // With a key, its lock was freed at the dispatch. That of a standby is another job's.
+        if (!isset($push->options['unique_key']) && !isset($job->payload[Standby::MEMBER])) {
             (new DispatchLock(app(), $job->command))->free();
         }
     }
 
     /**
-     * Whether the job that was there first stands for this one, so that nothing has failed. It may be this very job,
-     * or one for whose lock Laravel would have dropped this one.
+     * Whether the job that was there first may be this very job, so that nothing has failed.
      *
      * @param array<string, mixed> $options of its push
      */
     public static function mayExist(array $options): bool
     {
-        return isset($options['idempotency_key']) || UniqueClaim::isKey($options['unique_key'] ?? '');
+        return isset($options['idempotency_key']);
     }
 
     /** As much of a payload as handleRemnant() needs, or null if nothing waits for the job. It loads no model. */

@@ -24,11 +24,8 @@ final class JobHandler extends CallQueuedHandler
     /** Seconds after which a half-done job is tried again, if its middleware would have dropped it. */
     private const RELEASE_FOR = 5;
 
-    /** Seconds after which a debounced job asks again whether a newer one has come. */
-    private const ASKS_AGAIN_AFTER = 1;
-
     private bool $hasPassedMiddleware = false;
-    private ?DebounceVerdict $verdict = null;
+    private ?Verdict $verdict = null;
 
     /** A handler of the application or of another package stays. */
     public static function replace(mixed $handler): mixed
@@ -74,16 +71,16 @@ final class JobHandler extends CallQueuedHandler
     {
         $this->verdict = parent::commandShouldBeDebounced($command)
             ? (new Debounce($command))->verdict()
-            : DebounceVerdict::Run;
+            : Verdict::Run;
 
-        return $this->verdict !== DebounceVerdict::Run;
+        return $this->verdict !== Verdict::Run;
     }
 
     /** @param PogodJob $job */
     protected function deleteDebouncedJob(mixed $job, mixed $command): void
     {
-        $this->verdict === DebounceVerdict::Wait
-            ? $job->postpone(self::ASKS_AGAIN_AFTER)
+        $this->verdict === Verdict::Wait
+            ? $job->postpone(Verdict::ASKS_AGAIN_AFTER)
             : parent::deleteDebouncedJob($job, $command);
     }
 

@@ -200,7 +200,9 @@ class PogodJob extends Job implements JobContract
         $this->transactions = new JobTransactions();
         try {
             $this->beginSteps();
-            parent::fire();
+            if (Standby::admits($this)) {
+                parent::fire();
+            }
             $this->transactions->end($this);
         } catch (Throwable $e) {
             $this->transactions->end($this);

@@ -53,8 +53,8 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         try {
             Connections::forgetFailedCommits();
             $lock->beforePush();
-            $payload = $this->createPayload($job, $this->getQueue($queue), $data, $delay);
-            if (Detour::isNeeded() || $lock->key() !== null) {
+            $payload = $lock->describeIn($this->createPayload($job, $this->getQueue($queue), $data, $delay));
+            if (Detour::isNeeded()) {
                 return $this->pushByDetour($job, $payload, $this->getQueue($queue), $delay, $lock);
             }
 

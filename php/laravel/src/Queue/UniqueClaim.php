@@ -4,52 +4,48 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Closure;
 use Illuminate\Cache\DatabaseStore;
 use Illuminate\Cache\Lock;
+use Illuminate\Cache\Repository;
 use Illuminate\Contracts\Cache\Store;
 use Pogod\Laravel\Steps\Destination;
+use Pogod\Laravel\Steps\Key;
 use Pogod\Pushes\WhenFreed;
 use Throwable;
 
 /**
- * The lock of one dispatch of a unique job.
- *
- * While its push waits for a commit or in together(), a rollback or a kill may yet take the job away. For that time
- * the lock is marked as provisional, by a second lock in the same store. Another process that meets a provisional lock
- * joins it: it pushes its own job too. Both jobs have the lock's owner as their unique key, so the node keeps one.
+ * The lock of one dispatch of a unique job. It is provisional while the push waits for a commit, a step or
+ * together(). A dispatch that meets a provisional lock becomes a Standby.
  *
  * @internal
  */
 final class UniqueClaim
 {
-    private const KEY = 'unique-lock:';
-    private const MARK = 'pogod:provisional:';
-
     /** How often the lock may change hands while a dispatch looks at it. */
     private const MOST_LOOKS = 5;
 
-    /** @var array<string, true> the owners of the provisional locks of this process */
+    /** @var array<string, string> what the provisional locks of this process wait for, by their owners */
     private static array $provisional = [];
 
-    /** Takes the mark away. */
-    private ?WhenFreed $mark = null;
+    private readonly Store $store;
 
-    private bool $needsKey = false;
+    /** Ends the lock's time as a provisional one. */
+    private ?WhenFreed $end = null;
 
-    /** The owner of the provisional lock that this dispatch has joined. */
-    private ?string $joined = null;
+    private ?Standby $standby = null;
 
-    /** @param mixed $seconds how long the lock lasts */
+    /** See Detour::waitOf(). */
+    private ?string $wait = null;
+
+    /** @param int $seconds how long the lock lasts */
     public function __construct(
-        private readonly Store $store,
+        private readonly Repository $cache,
         private readonly Lock $lock,
-        private readonly mixed $seconds,
+        private readonly string $name,
+        private readonly int $seconds,
     ) {
-    }
-
-    public static function isKey(mixed $uniqueKey): bool
-    {
-        return is_string($uniqueKey) && str_starts_with($uniqueKey, self::KEY);
+        $this->store = $cache->getStore();
     }
 
     /** False: the dispatch is a duplicate. */
@@ -59,19 +55,13 @@ final class UniqueClaim
             return (bool) $this->lock->get();
         }
 
-        $willWait = Detour::mayHoldPush() && Destination::isPogod($job);
+        // A job with a signalKey() gives its lock up when it has to wait.
+        $this->wait = Detour::waitOf($job);
+        $willWait = $this->wait !== null && Key::of($job) === null && Destination::isPogod($job);
         for ($looks = 0; $looks < self::MOST_LOOKS; $looks++) {
-            if ($willWait ? $this->takeProvisionally() : $this->lock->get()) {
-                return true;
-            }
-
-            $holder = self::holderOf($this->lock);
-            if ($holder !== null && self::holderOf($this->markOf($holder)) !== null) {
-                return $this->join($holder, $job);
-            }
-            // A rollback frees the lock before its mark. So a lock that has outlived its mark has a job.
-            if ($holder !== null && self::holderOf($this->lock) === $holder) {
-                return false;
+            $isQueued = ($willWait ? $this->takeProvisionally() : $this->lock->get()) ?: $this->meetHolder($job);
+            if ($isQueued !== null) {
+                return $isQueued;
             }
         }
 
@@ -80,85 +70,95 @@ final class UniqueClaim
 
     public function owner(): string
     {
-        return $this->joined ?? (string) $this->lock->owner();
+        return $this->standby->owner ?? (string) $this->lock->owner();
     }
 
-    public function hasJoined(): bool
+    /** Null if the lock is this dispatch's own. */
+    public function standby(): ?Standby
     {
-        return $this->joined !== null;
+        return $this->standby;
     }
 
-    /** The unique key that its push needs, or null. */
-    public function key(): ?string
-    {
-        return $this->needsKey ? self::KEY . $this->owner() : null;
-    }
-
-    /** The job is stored. */
+    /** The job is stored. It does not throw. */
     public function confirm(): void
     {
-        $this->mark = null;
+        if ($this->end) {
+            $this->end = null;
+            rescue((new ProvisionalLock($this->store, $this->owner()))->dismissStandbys(...));
+        }
     }
 
     public function release(): void
     {
-        $this->lock->release();
-        $this->mark = null;
+        $this->change($this->lock->release(...));
+        $this->end = null;
     }
 
-    /** Null if the lock is free. Laravel 10 has no public method for that. */
-    public static function holderOf(Lock $lock): ?string
-    {
-        return (string) (fn (): mixed => $this->getCurrentOwner())->call($lock) ?: null;
-    }
-
-    /** The mark comes first, so that no other process sees the lock without it. Most duplicates are spared the mark. */
+    /** No other process must see the lock before it is provisional. Most duplicates are spared that work. */
     private function takeProvisionally(): bool
     {
-        $mark = self::holderOf($this->lock) === null ? $this->setMark() : null;
-        if (!$this->lock->get()) {
-            return false;
-        }
+        $this->end = ProvisionalLock::holderOf($this->lock) === null ? $this->begin() : null;
+        $isTaken = (bool) $this->change($this->lock->get(...));
+        $this->end = $isTaken ? $this->end ?? $this->begin() : null;
 
-        $this->mark = $mark ?? $this->setMark();
-        $this->needsKey = true;
-
-        return true;
+        return $isTaken;
     }
 
-    private function setMark(): WhenFreed
+    /** After an error the lock may be taken, and has no job. So it stays provisional, like that of a killed process. */
+    private function change(Closure $call): mixed
     {
-        $owner = $this->owner();
-        $mark = $this->markOf($owner);
-        $mark->get();
-        self::$provisional[$owner] = true;
+        try {
+            return $call();
+        } catch (Throwable $e) {
+            $this->end?->cancel();
+            unset(self::$provisional[$this->owner()]);
 
-        return new WhenFreed(static function () use ($mark, $owner): void {
-            unset(self::$provisional[$owner]);
+            throw $e;
+        }
+    }
+
+    private function begin(): WhenFreed
+    {
+        $provisional = new ProvisionalLock($this->store, $this->owner());
+        $provisional->begin();
+        self::$provisional[$provisional->owner] = $this->wait;
+
+        return new WhenFreed(static function () use ($provisional): void {
+            unset(self::$provisional[$provisional->owner]);
             try {
-                $mark->release();
+                $provisional->end();
             } catch (Throwable) {
-                // While the mark stays, the node drops the duplicates.
+                // It then looks like the lock of a killed process, so at worst a second job runs.
             }
         });
     }
 
-    /** The job of a lock of this process is pushed or undone together with this one. */
-    private function join(string $holder, object $job): bool
+    /** Whether the job is queued as a standby. Null: the lock has changed meanwhile. */
+    private function meetHolder(object $job): ?bool
     {
-        if (isset(self::$provisional[$holder]) || !Destination::isPogod($job)) {
-            return false;
+        $holder = ProvisionalLock::holderOf($this->lock);
+        if ($holder === null) {
+            return null;
         }
 
-        $this->joined = $holder;
-        $this->needsKey = true;
+        $provisional = new ProvisionalLock($this->store, $holder);
+        $since = $provisional->since();
+        if ($since === null) {
+            return ProvisionalLock::holderOf($this->lock) === $holder ? false : null;
+        }
+
+        // Two jobs of this process that wait for the same end are stored or undone together.
+        $isTwin = isset(self::$provisional[$holder]) && self::$provisional[$holder] === $this->wait;
+        $store = UniqueLocks::nameOf($this->cache);
+        if ($isTwin || $store === null || !Destination::isPogod($job)) {
+            return false;
+        }
+        if (!$provisional->addStandby()) {
+            return null;
+        }
+        $this->standby = new Standby($store, $this->name, $this->seconds, $holder, (int) $since);
 
         return true;
-    }
-
-    private function markOf(string $owner): Lock
-    {
-        return $this->store->lock(self::MARK . $owner, $this->seconds);
     }
 
     /** Such a lock is a row that no other process sees before the commit. */

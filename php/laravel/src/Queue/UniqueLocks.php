@@ -40,18 +40,20 @@ final class UniqueLocks
             $isUnique = $lock instanceof Lock && is_string($name) && str_starts_with($name, UniqueLocks::PREFIX);
             $job = $isUnique ? Caller::argumentOf(UniqueLock::class, 'acquire') : null;
 
-            return $job instanceof ShouldQueue ? UniqueLocks::take($job, $this, $lock, $arguments[1] ?? 0) : $lock;
+            return $job instanceof ShouldQueue
+                ? UniqueLocks::take($job, $this, $lock, $name, (int) ($arguments[1] ?? 0))
+                : $lock;
         });
     }
 
     /** Returns a lock that only tells Laravel the outcome. */
-    public static function take(object $job, Repository $cache, Lock $lock, mixed $seconds): Lock
+    public static function take(object $job, Repository $cache, Lock $lock, string $name, int $seconds): Lock
     {
         // A commit that has failed may still have this lock.
         Connections::forgetFailedCommits();
         app(Outboxes::class)->catchUp();
 
-        $claim = new UniqueClaim($cache->getStore(), ChildLocks::beforeTaking($job, $lock), $seconds);
+        $claim = new UniqueClaim($cache, ChildLocks::beforeTaking($job, $lock), $name, $seconds);
         if (!$claim->take($job)) {
             return self::refusal();
         }
@@ -69,6 +71,12 @@ final class UniqueLocks
         unset(self::$claims[$job]);
 
         return $claim;
+    }
+
+    /** Null for a cache that is no store of config/cache.php. */
+    public static function nameOf(?object $cache): ?string
+    {
+        return (string) array_search($cache, (fn (): array => $this->stores ?? [])->call(app('cache')), true) ?: null;
     }
 
     private static function refusal(): Lock

@@ -113,9 +113,10 @@ final class BatchTally
         }
     }
 
+    /** The jobs that have not ended. Laravel's count of failed jobs does not fall when a retry succeeds. */
     private static function awaited(Batch $batch): int
     {
-        return $batch->pendingJobs - $batch->failedJobs;
+        return $batch->pendingJobs - count($batch->failedJobIds);
     }
 
     private static function batches(): BatchRepository

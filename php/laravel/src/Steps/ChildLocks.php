@@ -13,7 +13,7 @@ use Illuminate\Support\Facades\Log;
 use Pogod\Laravel\Cache\Call;
 use Pogod\Laravel\Cache\PogodLock;
 use Pogod\Laravel\Caller;
-use Pogod\Laravel\Queue\UniqueClaim;
+use Pogod\Laravel\Queue\ProvisionalLock;
 use Pogod\Laravel\Queue\UniqueLocks;
 use Throwable;
 
@@ -58,7 +58,7 @@ final class ChildLocks
     /** For the lock of a unique job in any store. Returns the lock that is to be taken. */
     public static function beforeTaking(object $job, Lock $lock): Lock
     {
-        if (!self::$current) {
+        if (!self::$current || !Destination::isPogod($job)) { // another queue gets its job at once
             return $lock;
         }
 
@@ -88,8 +88,7 @@ final class ChildLocks
 
         $name = bin2hex((fn () => $this->getKey($job))->call(app(UniqueLock::class)));
         $via = method_exists($job, 'uniqueVia') ? $job->uniqueVia() : null;
-        $store = array_search($via, (fn () => $this->stores)->call(app('cache')), true) ?: null;
-        self::$current->add(['name' => $name, 'owner' => $owner, 'store' => $store]);
+        self::$current->add(['name' => $name, 'owner' => $owner, 'store' => UniqueLocks::nameOf($via)]);
     }
 
     /** Calls $act when the running step is kept, or else at once. */
@@ -115,7 +114,6 @@ final class ChildLocks
     public function around(Closure $step, Closure $fence): string
     {
         $this->fence = $fence;
-        $this->whenKept = [];
         $this->freeAll();
 
         try {
@@ -124,10 +122,13 @@ final class ChildLocks
             rescue($this->freeAll(...));
 
             throw $e;
+        } finally {
+            $acts = $this->whenKept;
+            $this->whenKept = [];
         }
 
         rescue($this->notes->clear(...));
-        foreach ($this->whenKept as $act) {
+        foreach ($acts as $act) {
             $act();
         }
 
@@ -152,7 +153,7 @@ final class ChildLocks
 
     private static function isTaken(Lock $lock): bool
     {
-        return !$lock instanceof NoLock && UniqueClaim::holderOf($lock) !== null;
+        return !$lock instanceof NoLock && ProvisionalLock::holderOf($lock) !== null;
     }
 
     /** @param Note $note */

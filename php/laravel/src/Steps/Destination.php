@@ -5,7 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Steps;
 
 use Illuminate\Bus\Dispatcher;
+use Illuminate\Contracts\Bus\Dispatcher as Bus;
 use Illuminate\Queue\NullQueue;
+use Illuminate\Support\Testing\Fakes\Fake;
 use Pogod\Laravel\Queue\Connector;
 use UnitEnum;
 
@@ -34,8 +36,13 @@ final class Destination extends NullQueue
         return $destination;
     }
 
+    /** False also if a test has faked the bus or the queue. */
     public static function isPogod(object $job): bool
     {
+        if (app(Bus::class) instanceof Fake || app('queue') instanceof Fake) {
+            return false;
+        }
+
         $name = self::of($job)->connection ?? config('queue.default');
 
         return Connector::drives($name instanceof UnitEnum ? (string) ($name->value ?? $name->name) : $name);

@@ -164,7 +164,7 @@ final class Queue
      */
     private function sendLocked(Envelope $envelope, Payload $payload, Closure $release): array
     {
-        $then = static fn (Answer $answer) => $answer->isAccepted() ? null : $release();
+        $then = static fn (Answer $answer) => $answer->isAccepted() && !$answer->isDuplicate ? null : $release();
         $store = $this->outboxes?->current();
         $taker = $store?->database->inTransaction() ? $store : null;
         try {
@@ -176,8 +176,11 @@ final class Queue
             throw $e;
         }
 
-        // In a block, the lock would outlive a kill.
-        $taker ? $taker->releaseAtRollback($release) : Block::flush();
+        match (true) {
+            $sent['duplicate'] ?? false => $release(),
+            $taker !== null => $taker->releaseAtRollback($release),
+            default => Block::flush(), // in a block, the lock would outlive a kill
+        };
 
         return $sent;
     }

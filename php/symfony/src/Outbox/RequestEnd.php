@@ -22,8 +22,8 @@ final class RequestEnd implements EventSubscriberInterface
 {
     private ?Watch $transactions = null;
 
-    /** Whether the last request has left one open on a connection with an outbox. */
-    private bool $isLeftOpen = false;
+    /** The last request has ended with none open. So one that is open now is not its own, but such as a test's. */
+    private bool $hasEndedWell = false;
 
     /** @param array<string> $covered the connections that have an outbox */
     public function __construct(
@@ -44,15 +44,21 @@ final class RequestEnd implements EventSubscriberInterface
             return;
         }
 
-        foreach ($this->isLeftOpen ? $this->transactions->rollBack() : [] as $name) {
+        $isLeftOpen = !$this->hasEndedWell && $this->hasOpen();
+        foreach ($isLeftOpen ? $this->transactions->rollBack() : [] as $name) {
             $this->logger->error('A request has left a transaction open on "{name}": rolled back.', ['name' => $name]);
         }
-        $this->isLeftOpen = false;
+        $this->hasEndedWell = false;
         $this->transactions = new Watch($this->connections);
     }
 
     public function end(): void
     {
-        $this->isLeftOpen = array_intersect($this->transactions?->open() ?? [], $this->covered) !== [];
+        $this->hasEndedWell = !$this->hasOpen();
+    }
+
+    private function hasOpen(): bool
+    {
+        return array_intersect($this->transactions?->open() ?? [], $this->covered) !== [];
     }
 }

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Outbox;
 
 use Closure;
+use Pogod\Symfony\Transactions\Savepoint;
 
 /**
  * The locks of the messages that are rows of the open transaction. A rollback releases them with their rows.
@@ -13,8 +14,6 @@ use Closure;
  */
 final class RowLocks
 {
-    private const SAVEPOINT = '/^\s*(ROLLBACK\s+TO\s+(?:SAVEPOINT\s+)?|SAVEPOINT\s+)([^\s;]+)/i';
-
     /** @var list<Closure(): void> */
     private array $releases = [];
 
@@ -30,15 +29,11 @@ final class RowLocks
     /** Takes a statement that has run. A savepoint that is not known is older than all locks. */
     public function follow(string $sql): void
     {
-        if ($this->releases === [] || !preg_match(self::SAVEPOINT, $sql, $found)) {
-            return;
-        }
-
-        $name = strtolower($found[2]);
-        if (stripos($found[1], 'ROLLBACK') === 0) {
-            $this->releaseFrom($this->savepoints[$name] ?? 0);
-        } else {
-            $this->savepoints[$name] = count($this->releases);
+        $savepoint = $this->releases === [] ? null : Savepoint::in($sql);
+        if ($savepoint?->isRollback) {
+            $this->releaseFrom($this->savepoints[$savepoint->name] ?? 0);
+        } elseif ($savepoint) {
+            $this->savepoints[$savepoint->name] = count($this->releases);
         }
     }
 

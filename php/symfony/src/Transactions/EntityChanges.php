@@ -24,7 +24,8 @@ final class EntityChanges
 {
     private const EVENTS = [Events::postLoad, Events::postFlush];
 
-    private readonly EntityValues $reader;
+    /** @var array<string, EntityValues> by class */
+    private array $readers = [];
 
     /** @var WeakMap<object, array<string, mixed>> */
     private WeakMap $values;
@@ -34,7 +35,6 @@ final class EntityChanges
 
     public function __construct(private readonly EntityManagerInterface $manager)
     {
-        $this->reader = new EntityValues($manager);
         $this->remember();
         $manager->getEventManager()->addEventListener(self::EVENTS, $this);
     }
@@ -56,8 +56,9 @@ final class EntityChanges
     /** The managers of one connection share their events. */
     public function postLoad(LifecycleEventArgs $event): void
     {
-        if ($this->manager->contains($event->getObject())) {
-            $this->values[$event->getObject()] = $this->reader->of($event->getObject());
+        $entity = $event->getObject();
+        if ($this->manager->contains($entity)) {
+            $this->values[$entity] = $this->readerOf($entity)->of($entity);
         }
     }
 
@@ -73,20 +74,27 @@ final class EntityChanges
         $this->scheduled = $this->scheduled();
         $this->values = new WeakMap();
         foreach ($this->entities() as $entity) {
-            $this->values[$entity] = $this->reader->of($entity);
+            $this->values[$entity] = $this->readerOf($entity)->of($entity);
         }
     }
 
     private function changed(): ?object
     {
         foreach ($this->entities() as $entity) {
-            $isChanged = isset($this->values[$entity]) && $this->reader->hasChanged($entity, $this->values[$entity]);
+            $before = $this->values[$entity] ?? null;
+            $isChanged = $before !== null && $this->readerOf($entity)->hasChanged($entity, $before);
             if ($isChanged && $this->wouldBeFlushed($entity)) {
                 return $entity;
             }
         }
 
         return null;
+    }
+
+    private function readerOf(object $entity): EntityValues
+    {
+        return $this->readers[$entity::class]
+            ??= new EntityValues($this->manager, $this->manager->getClassMetadata($entity::class));
     }
 
     private function wouldBeFlushed(object $entity): bool

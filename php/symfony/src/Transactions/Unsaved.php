@@ -35,7 +35,7 @@ final class Unsaved
     public function check(callable $work, Closure $refuse): mixed
     {
         foreach ($this->writes as $writes) {
-            $writes->arePending = false;
+            $writes->forget();
         }
 
         $changes = [];
@@ -67,7 +67,7 @@ final class Unsaved
         $names = [];
         foreach ($this->connections as $name => $connection) {
             $needsCommit = !$connection->isAutoCommit() && $connection->getTransactionNestingLevel() === 1;
-            if ($needsCommit && $this->writes[$name]->arePending && self::isOpen($connection)) {
+            if ($needsCommit && $this->writes[$name]->arePending() && self::isOpen($connection)) {
                 $connection->rollBack();
                 $names[] = (string) $name;
             }

@@ -4,13 +4,59 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Transactions;
 
+use Pogod\Outbox\Database;
+
 /**
- * Whether a connection has written since a step or its last transaction began. Without auto-commit, a transaction is
- * always open, so only this shows whether the step has committed its rows.
+ * Whether a connection has written since its transaction or the step began. Without auto-commit, nothing else tells
+ * whether the step has committed its rows.
  *
  * @internal
  */
 final class Writes
 {
-    public bool $arePending = false;
+    private const COMMENTS = '^(?:\s|--[^\n]*|/\*.*?\*/)*+';
+    private const CHANGE = '(?:INSERT|UPDATE|DELETE|REPLACE|MERGE)\s++[^(]';
+
+    /** These say how many rows they have changed. */
+    private const COUNTED = '~' . self::COMMENTS . self::CHANGE . '(?!.*\bRETURNING\b)~is';
+
+    private const ANY = '~' . self::COMMENTS . '(?:(?:WITH\b.*?[()]\s*)?' . self::CHANGE
+        . '|(?:CALL|TRUNCATE|ALTER|CREATE(?!\s+TEMP))\b)~is';
+
+    /** A step keeps its messages itself. Only in a test do they become rows. */
+    private const OUTBOX = 'INSERT INTO ' . Database::TABLE . ' ';
+
+    private bool $arePending = false;
+
+    /** @var array<string, bool> for each savepoint: whether writes were pending at it */
+    private array $savepoints = [];
+
+    public static function mayBeIn(string $sql): bool
+    {
+        return preg_match(self::ANY, $sql) && !str_starts_with($sql, self::OUTBOX);
+    }
+
+    public function arePending(): bool
+    {
+        return $this->arePending;
+    }
+
+    public function forget(): void
+    {
+        $this->arePending = false;
+        $this->savepoints = [];
+    }
+
+    /** Takes a statement that has run. */
+    public function follow(string $sql, int $changedRows): void
+    {
+        $savepoint = Savepoint::in($sql);
+        if ($savepoint?->isRollback) {
+            $this->arePending = $this->savepoints[$savepoint->name] ?? false;
+        } elseif ($savepoint) {
+            $this->savepoints[$savepoint->name] = $this->arePending;
+        } elseif (self::mayBeIn($sql) && ($changedRows > 0 || !preg_match(self::COUNTED, $sql))) {
+            $this->arePending = true;
+        }
+    }
 }

@@ -9,7 +9,6 @@ use Doctrine\DBAL\Driver\Middleware\AbstractConnectionMiddleware;
 use Doctrine\DBAL\Driver\Middleware\AbstractStatementMiddleware;
 use Doctrine\DBAL\Driver\Result;
 use Doctrine\DBAL\Driver\Statement;
-use Pogod\Outbox\Database;
 
 /**
  * A connection of DBAL 3 or 4 that tells of its writes. It must be the outermost: other middleware of DBAL 3 wants a
@@ -19,13 +18,6 @@ use Pogod\Outbox\Database;
  */
 final class WritingConnection extends AbstractConnectionMiddleware
 {
-    /** After any comments: a verb that writes, also within or behind a WITH. */
-    private const WRITE = '~^(?:\s|--[^\n]*|/\*.*?\*/)*+(?:WITH\b.*?[()]\s*)?'
-        . '(?:INSERT|UPDATE|DELETE|REPLACE|MERGE|CALL|TRUNCATE)\s++[^(]~is';
-
-    /** A step keeps its messages itself. Only in a test do they become rows. */
-    private const OUTBOX = 'INSERT INTO ' . Database::TABLE . ' ';
-
     public function __construct(Connection $inner, private readonly Writes $writes)
     {
         parent::__construct($inner);
@@ -33,14 +25,14 @@ final class WritingConnection extends AbstractConnectionMiddleware
 
     public function beginTransaction(): void
     {
-        $this->writes->arePending = false;
+        $this->writes->forget();
         parent::beginTransaction();
     }
 
     public function exec(string $sql): int
     {
         $rows = (int) parent::exec($sql);
-        $this->note($sql);
+        $this->writes->follow($sql, $rows);
 
         return $rows;
     }
@@ -48,19 +40,21 @@ final class WritingConnection extends AbstractConnectionMiddleware
     public function query(string $sql): Result
     {
         $result = parent::query($sql);
-        $this->note($sql);
+        if (Writes::mayBeIn($sql)) {
+            $this->writes->follow($sql, (int) $result->rowCount());
+        }
 
         return $result;
     }
 
     public function prepare(string $sql): Statement
     {
-        if (!self::isWrite($sql)) {
+        if (!Writes::mayBeIn($sql)) {
             return parent::prepare($sql);
         }
 
-        return new class (parent::prepare($sql), $this->writes) extends AbstractStatementMiddleware {
-            public function __construct(Statement $inner, private readonly Writes $writes)
+        return new class (parent::prepare($sql), $sql, $this->writes) extends AbstractStatementMiddleware {
+            public function __construct(Statement $inner, private readonly string $sql, private readonly Writes $writes)
             {
                 parent::__construct($inner);
             }
@@ -68,22 +62,10 @@ final class WritingConnection extends AbstractConnectionMiddleware
             public function execute(mixed ...$arguments): Result
             {
                 $result = parent::execute(...$arguments);
-                $this->writes->arePending = true;
+                $this->writes->follow($this->sql, (int) $result->rowCount());
 
                 return $result;
             }
         };
-    }
-
-    private function note(string $sql): void
-    {
-        if (self::isWrite($sql)) {
-            $this->writes->arePending = true;
-        }
-    }
-
-    private static function isWrite(string $sql): bool
-    {
-        return preg_match(self::WRITE, $sql) && !str_starts_with($sql, self::OUTBOX);
     }
 }

@@ -11,6 +11,7 @@ use Pogod\Symfony\Outbox\Stores;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Middleware\MiddlewareInterface;
 use Symfony\Component\Messenger\Middleware\StackInterface;
+use Symfony\Component\Messenger\Stamp\DeduplicateStamp;
 use Symfony\Component\Messenger\Stamp\DispatchAfterCurrentBusStamp;
 use Symfony\Component\Messenger\Transport\Sender\SendersLocatorInterface;
 use Throwable;
@@ -97,7 +98,10 @@ final class Holding implements MiddlewareInterface
     private function hold(Envelope $envelope, StackInterface $stack): bool
     {
         $store = $this->goesOnlyToPogod($envelope) ? ($this->stores)()->inTransaction() : null;
-        if ($store === null || $this->hasPassedOne || $store->connection !== $this->manager?->getConnection()) {
+
+        // Within the transaction, the locks of DeduplicateStamps could deadlock with those of another.
+        $mayHold = !$this->hasPassedOne && !$envelope->last(DeduplicateStamp::class);
+        if ($store === null || !$mayHold || $store->connection !== $this->manager?->getConnection()) {
             $store?->tellOfUnprotected(get_debug_type($envelope->getMessage()), self::WARNING);
             $this->hasPassedOne = true;
 
