@@ -148,6 +148,7 @@ type Cluster struct {
 	peerConns   map[*peerConn]struct{} // all that are up, dialed or accepted
 	peers       map[string]*peer       // the other nodes, by id
 	leader      string                 // as raft last reported it; "": nobody
+	lastLeader  string                 // leader, or the one before it while none is known
 	credits     *leader.Credits        // they wait to be sent with the next batch
 	offers      offers
 	lastRefused time.Time     // when a refused connection was last logged

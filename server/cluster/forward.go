@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -46,12 +47,15 @@ func (c *Cluster) watchLeader() {
 
 // setLeader notes the new leader. Requests that wait for the old one fail at once, so that they are sent again: the old
 // leader may be gone, or cut off without knowing it.
+//
+// A large request that is on its way fails only when another node leads. Raft forgets a leader whose heartbeat is late,
+// and a large request may itself delay the heartbeats. Each further copy would do the same, and none would be answered.
 func (c *Cluster) setLeader(id string) {
 	c.mu.Lock()
-	former := c.leader
-	c.leader = id
+	former, last := c.leader, c.lastLeader
+	c.leader, c.lastLeader = id, cmp.Or(id, last)
 	var pc *peerConn
-	if p := c.peers[former]; p != nil {
+	if p := c.peers[last]; p != nil {
 		pc = p.conn
 	}
 	c.mu.Unlock()
@@ -59,7 +63,11 @@ func (c *Cluster) setLeader(id string) {
 		return
 	}
 
-	if pc != nil {
+	switch {
+	case pc == nil || id == last:
+	case id == "":
+		pc.failPendingExcept(errLeaderChanged, (*request).largeAndBegun)
+	default:
 		pc.failPending(errLeaderChanged)
 	}
 

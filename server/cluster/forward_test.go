@@ -251,6 +251,45 @@ func TestRequestBehindALeaderChange(t *testing.T) {
 	}
 }
 
+// raft forgets a leader whose heartbeat is late. That is no reason to send a large batch again.
+func TestALargeBatchOutlastsALateHeartbeat(t *testing.T) {
+	t.Parallel()
+	a, b, _ := three(t)
+	release := a.leader.keep(t)
+	small := b.submit("small")
+	a.wants("submit small []")
+	large := b.submit(strings.Repeat("x", largeRequest))
+	a.wants(fmt.Sprintf("submit %d bytes []", largeRequest))
+
+	b.lead("")
+	get(t, b.changed, "that nobody leads")
+	if err := get(t, small, "the outcome of the small batch"); !errors.Is(err, errLeaderChanged) {
+		t.Error(err)
+	}
+
+	b.lead(a.id)
+	get(t, b.changed, "that the same node leads")
+	release()
+	if err := get(t, large, "the outcome of the large batch"); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestALargeBatchFailsWhenAnotherNodeIsElected(t *testing.T) {
+	t.Parallel()
+	a, b, c := three(t)
+	a.leader.keep(t)
+	large := b.submit(strings.Repeat("x", largeRequest))
+	a.wants(fmt.Sprintf("submit %d bytes []", largeRequest))
+
+	b.lead("")
+	get(t, b.changed, "that nobody leads")
+	b.lead(c.id)
+	if err := get(t, large, "the outcome"); !errors.Is(err, errLeaderChanged) || errors.Is(err, proposer.ErrNotSent) {
+		t.Error(err)
+	}
+}
+
 // raft drops what it tells while too much of it waits.
 func TestLeaderChangeThatWasNotTold(t *testing.T) {
 	t.Parallel()

@@ -29,6 +29,9 @@ const (
 	// maxQueue bounds the frames that wait to be written. More means a peer that writes
 	// but does not read, and ends the connection.
 	maxQueue = 8 * maxRequests
+
+	// largeRequest is the size above which a request is dear to send again: see setLeader.
+	largeRequest = 1 << 20
 )
 
 var (
@@ -76,12 +79,15 @@ type outgoing struct {
 type request struct {
 	pc    *peerConn
 	own   bool // it is for this peer itself, not for the leader
+	large bool // its frame has more than largeRequest bytes
 	id    uint64
 	begun bool          // its frame may be on its way
 	done  chan struct{} // closed with body or err set
 	body  []byte
 	err   error
 }
+
+func (r *request) largeAndBegun() bool { return r.large && r.begun }
 
 func newPeerConn(k *conn) *peerConn {
 	return &peerConn{
@@ -122,7 +128,7 @@ func (pc *peerConn) enqueue(o outgoing) {
 
 // request queues a frame that expects an answer. Frames are written in the order of the calls.
 func (pc *peerConn) request(b []byte) *request {
-	return pc.await(&request{pc: pc, done: make(chan struct{})}, b)
+	return pc.await(&request{pc: pc, large: len(b) > largeRequest, done: make(chan struct{})}, b)
 }
 
 // requestOf is request for the peer itself: a change of the leader does not fail it.
@@ -191,10 +197,15 @@ func (pc *peerConn) answered(f frame) {
 // failPending fails the requests that wait for the leader, or all requests if the connection has ended. A request whose
 // writing has not begun fails with proposer.ErrNotSent, and will never be written.
 func (pc *peerConn) failPending(reason error) {
+	pc.failPendingExcept(reason, func(*request) bool { return false })
+}
+
+// failPendingExcept is failPending for the requests that are not spared. spared is called with mu held.
+func (pc *peerConn) failPendingExcept(reason error, spared func(*request) bool) {
 	pc.mu.Lock()
 	defer pc.mu.Unlock()
 	for id, r := range pc.pending {
-		if r.own && !pc.ended {
+		if spared(r) || r.own && !pc.ended {
 			continue
 		}
 		r.err = fmt.Errorf("node %s: %w", pc.node, reason)
