@@ -206,7 +206,10 @@ func TestRecentEntriesAreBoundedInBytes(t *testing.T) {
 		if err := r.StoreLog(l); err != nil {
 			t.Fatal(err)
 		}
-		for i := uint64(1); i <= index; i++ {
+	}
+	read := func(first, last uint64) {
+		t.Helper()
+		for i := first; i <= last; i++ {
 			var got raft.Log
 			if err := r.GetLog(i, &got); err != nil || got.Index != i || len(got.Data) > 0 && got.Data[0] != byte(i) {
 				t.Fatalf("entry %d: %d %v", i, got.Index, err)
@@ -215,13 +218,16 @@ func TestRecentEntriesAreBoundedInBytes(t *testing.T) {
 	}
 	for i := range uint64(6) {
 		store(i+1, 12<<20)
+		read(1, i+1)
 	}
 	if len(r.last) != 2 || r.bytes != 24<<20 {
 		t.Errorf("%d entries of %d bytes are kept", len(r.last), r.bytes)
 	}
 	for i := range uint64(recentEntries + 5) {
 		store(i+7, 10)
+		read(5, i+7) // the first four have left the memory, and are slow to read
 	}
+	read(1, 4)
 	if len(r.last) != recentEntries || r.bytes != 10*recentEntries {
 		t.Errorf("%d entries of %d bytes are kept", len(r.last), r.bytes)
 	}
@@ -230,6 +236,7 @@ func TestRecentEntriesAreBoundedInBytes(t *testing.T) {
 		t.Fatal(err)
 	}
 	store(70, 1)
+	read(1, 70)
 }
 
 // A flipped bit in wal-meta.db is damage of the log: no other node's data file mends it.
