@@ -43,10 +43,17 @@ TABLES      := $(MEMBERS)|$(REPAIRS)
 UNTIMED     := cron storage vault server/migrate server/traffic
 # Slow packages in which neither the code nor a test starts a goroutine. The race detector sees them only in the tests
 # of the packages that use them.
-SEQUENTIAL  := docs cron/slots internal/command queue queue/queuejson queue/reason \
+SEQUENTIAL  := docs cron/slots internal/command queue queue/outbox queue/queuejson queue/reason \
 	server/config server/htaccess server/scaffold
 # The other packages for the race detector.
 TIMED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,$(SEQUENTIAL) $(UNTIMED)))
+# Slow tests of raftfsm that apply their logs on one goroutine. The race detector does not see them either.
+REPLAYS     := ^TestTwins|GeneratedLog|^TestTheStateStopsGrowing|^TestAnEntryDoesNotRewrite
+# Packages of which the race detector's run leaves something out: they have other code there, a test that is skipped
+# with C, or property tests, which -short gives fewer cases.
+RACE_LACKS  := internal/link internal/slack internal/typed raftfsm/leader server/web/rules workers/progress
+# The packages whose tests all run under the race detector, apart from REPLAYS.
+RACED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,$(SEQUENTIAL) $(RACE_LACKS)))
 
 .PHONY: help
 help: ## list the targets
@@ -128,10 +135,19 @@ setup-tests:
 # wait, so they begin first, and several run beside each other. Those under faults measure time, so no other package
 # runs then. go vet is left to make lint.
 
+PLAIN = $$($(GO) list ./... | grep -Ev '/cluster_test/(controls|faults|node)$$')
+
+# With POGOD_CI, what test-race runs is left to it, and the long runs of queue and of the twins are short.
 .PHONY: test-go
 test-go: ## the tests without PHP and without C
+ifdef POGOD_CI
 	$(GO) test -count=1 -vet=off -p 3 -parallel 4 -timeout 20m -skip '$(UPGRADES)' \
-		./cluster_test/node $$($(GO) list ./... | grep -Ev '/cluster_test/(controls|faults|node)$$')
+		./cluster_test/node $$(printf '%s\n' $(PLAIN) | grep -Fvx -e pogod/queue -e "$(RACED)")
+	$(GO) test -count=1 -vet=off -short -timeout 20m ./queue
+	$(GO) test -count=1 -vet=off -short -timeout 20m -run '$(REPLAYS)' ./raftfsm
+else
+	$(GO) test -count=1 -vet=off -p 3 -parallel 4 -timeout 20m -skip '$(UPGRADES)' ./cluster_test/node $(PLAIN)
+endif
 	$(GO) test -count=1 -vet=off -parallel 4 -timeout 20m -run '$(GUARANTEES)' ./cluster_test/faults
 
 .PHONY: test-php
@@ -208,9 +224,8 @@ test-dashboard: build setup-tests ## the dashboard in Chromium; not a part of ma
 # The race detector's reports need no data for a debugger, and Go compiles faster without it.
 RACE_BUILD := -race -gcflags=all=-dwarf=false
 
-# The twin replicas apply their logs on one goroutine, so they are left to test-go. The one test of upgrades among
-# these packages has a deadline and starts no goroutine, so it is left to test-upgrade.
-RACE := CGO_ENABLED=1 $(GO) test $(RACE_BUILD) -short -vet=off -timeout 30m -skip '$(UPGRADES)|^TestTwins|GeneratedLog'
+# The one test of upgrades among these packages has a deadline and starts no goroutine, so it is left to test-upgrade.
+RACE := CGO_ENABLED=1 $(GO) test $(RACE_BUILD) -short -vet=off -timeout 30m -skip '$(UPGRADES)|$(REPLAYS)'
 
 .PHONY: test-race test-race-timed test-race-untimed compile-race
 test-race: test-race-timed test-race-untimed ## the packages without C under the race detector
