@@ -137,14 +137,13 @@ setup-tests:
 
 PLAIN = $$($(GO) list ./... | grep -Ev '/cluster_test/(controls|faults|node)$$')
 
-# With POGOD_CI, what test-race runs is left to it, and the long runs of queue and of the twins are short.
+# With POGOD_CI, what test-race runs is left to it.
 .PHONY: test-go
 test-go: ## the tests without PHP and without C
 ifdef POGOD_CI
 	$(GO) test -count=1 -vet=off -p 3 -parallel 4 -timeout 20m -skip '$(UPGRADES)' \
-		./cluster_test/node $$(printf '%s\n' $(PLAIN) | grep -Fvx -e pogod/queue -e "$(RACED)")
-	$(GO) test -count=1 -vet=off -short -timeout 20m ./queue
-	$(GO) test -count=1 -vet=off -short -timeout 20m -run '$(REPLAYS)' ./raftfsm
+		./cluster_test/node $$(printf '%s\n' $(PLAIN) | grep -Fvx -e "$(RACED)")
+	$(GO) test -count=1 -vet=off -timeout 20m -run '$(REPLAYS)' ./raftfsm
 else
 	$(GO) test -count=1 -vet=off -p 3 -parallel 4 -timeout 20m -skip '$(UPGRADES)' ./cluster_test/node $(PLAIN)
 endif
