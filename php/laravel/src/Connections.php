@@ -37,7 +37,7 @@ final class Connections implements Contract
 
     public static function watch(): Watch
     {
-        $connections = self::current();
+        $connections = self::$last?->app === Container::getInstance() ? self::$last : self::current();
 
         return $connections->databases?->getConnections() === []
             ? $connections->ofNone ??= new Watch($connections)

@@ -200,7 +200,7 @@ class PogodJob extends Job implements JobContract
         $this->transactions = new JobTransactions();
         try {
             $this->beginSteps();
-            if (Standby::admits($this)) {
+            if (!isset($this->decoded[Standby::MEMBER]) || Standby::admits($this)) {
                 parent::fire();
             }
             $this->transactions->end($this);
@@ -228,7 +228,7 @@ class PogodJob extends Job implements JobContract
 
         parent::delete();
 
-        if ($this->postponement || ($this->attempt() && !$this->hasFailed())) {
+        if ($this->postponement || ($this->attempt && $this->firing && !$this->hasFailed())) {
             return;
         }
         if (!$this->hasFailed()) {
@@ -369,7 +369,7 @@ class PogodJob extends Job implements JobContract
 
     private function beginSteps(): void
     {
-        if (!$this->hold->hasEnded() && Stepped::isIn($this->payload())) {
+        if (Stepped::isIn($this->payload()) && !$this->hold->hasEnded()) {
             $this->attempt = new Attempt(
                 $this,
                 $this->hold->lease(),

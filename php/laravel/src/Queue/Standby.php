@@ -35,15 +35,14 @@ final class Standby
     ) {
     }
 
-    /** False: the job was a standby, and is dropped or waits. One that may have begun before is never dropped. */
+    /** False: the standby is dropped, or waits. One that may have begun before is never dropped. */
     public static function admits(PogodJob $job): bool
     {
-        $arguments = $job->payload()[self::MEMBER] ?? null;
-        if ($arguments === null || $job->attempts() > 1 || $job->isRetried() || $job->attempt()?->isResumed()) {
+        if ($job->attempts() > 1 || $job->isRetried() || $job->attempt()?->isResumed()) {
             return true;
         }
 
-        $verdict = (new self(...$arguments))->verdict((string) $job->uuid());
+        $verdict = (new self(...$job->payload()[self::MEMBER]))->verdict((string) $job->uuid());
         if ($verdict === Verdict::Wait) {
             $job->postpone(Verdict::ASKS_AGAIN_AFTER);
         } elseif ($verdict === Verdict::Drop) {

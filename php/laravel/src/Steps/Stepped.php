@@ -28,7 +28,11 @@ final class Stepped
 
     public static function is(string $class): bool
     {
-        return class_exists($class) && (self::$known[$class] ??= isset(class_uses_recursive($class)[HasSteps::class]));
+        if (!isset(self::$known[$class]) && !class_exists($class)) {
+            return false;
+        }
+
+        return self::$known[$class] ??= isset(class_uses_recursive($class)[HasSteps::class]);
     }
 
     /** The class of a job, or of the listener that it calls. */
