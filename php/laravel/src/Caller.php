@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel;
 
+use Illuminate\Foundation\Bus\PendingDispatch;
 use Illuminate\Queue\Jobs\Job;
 
 /**
@@ -52,6 +53,18 @@ final class Caller
         }
 
         return null;
+    }
+
+    /** Whether the dispatch a few calls further up has afterResponse(), so that its job goes to no queue. */
+    public static function dispatchesAfterResponse(): bool
+    {
+        foreach (debug_backtrace(DEBUG_BACKTRACE_PROVIDE_OBJECT, 2 * self::NEAR) as $frame) {
+            if (($frame['object'] ?? null) instanceof PendingDispatch) {
+                return (fn (): bool => (bool) $this->afterResponse)->call($frame['object']);
+            }
+        }
+
+        return false;
     }
 
     public static function continuesChain(): bool

@@ -20,6 +20,7 @@ use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\Pogod;
 use Pogod\Laravel\Queue\ProvisionalLock;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
 
@@ -112,6 +113,20 @@ final class OutboxLocksTest extends OutboxTestCase
         DB::commit();
 
         $this->assertSame(['1', ['holder'], true], [$rows, $this->pushed(), $this->isLocked()]);
+    }
+
+    public function testNoDuplicateFreesTheLockOfAHeldJob(): void
+    {
+        $this->bootCovered();
+
+        Pogod::together(function (): void {
+            dispatch(new UniqueStep('holder'));
+            $this->elsewhere('config(["queue.connections.pogod.outbox" => null]);'
+                . 'dispatch(new App\UniqueStep("after the response"))->afterResponse(); $app->terminate();'
+                . 'DB::beginTransaction(); dispatch(new App\UniqueStep("undone"))->afterCommit(); DB::rollBack();');
+        });
+
+        $this->assertSame([[], ['holder'], true], [Ledger::all(), $this->pushed(), $this->isLocked()]);
     }
 
     public function testAJobThatTookNoLockIsNeverDroppedAndFreesNone(): void

@@ -36,7 +36,7 @@ final class DispatchLock
     public function __construct(private readonly Container $container, private readonly mixed $job)
     {
         $this->claim = $this->holdsUniqueLock() ? UniqueLocks::claimOf($job) : null;
-        $this->pending = $this->claim?->standby() === null; // the lock of a standby is another dispatch's
+        $this->pending = !$this->isOfStandby(); // that lock is another dispatch's
     }
 
     /**
@@ -88,6 +88,11 @@ final class DispatchLock
         if (!empty($this->job->debounceOwner) && Detour::waitOf($this->job) !== null) {
             $this->unmarkToken = (new Debounce($this->job))->mark();
         }
+    }
+
+    public function isOfStandby(): bool
+    {
+        return $this->claim?->standby() !== null;
     }
 
     /** Adds to the job's payload what a worker needs to know of its lock. */

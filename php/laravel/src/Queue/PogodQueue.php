@@ -54,7 +54,9 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             Connections::forgetFailedCommits();
             $lock->beforePush();
             $payload = $lock->describeIn($this->createPayload($job, $this->getQueue($queue), $data, $delay));
-            if (Detour::isNeeded()) {
+
+            // At the rollback of a standby, Laravel itself would free the other job's lock.
+            if (Detour::isNeeded() || $lock->isOfStandby()) {
                 return $this->pushByDetour($job, $payload, $this->getQueue($queue), $delay, $lock);
             }
 

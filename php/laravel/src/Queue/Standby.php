@@ -47,7 +47,7 @@ final class Standby
             $job->postpone(Verdict::ASKS_AGAIN_AFTER);
         } elseif ($verdict === Verdict::Drop) {
             $name = Report::plain($job->resolveName());
-            Log::info("pogod has dropped $name as a duplicate: the job that had its lock is queued.");
+            Log::info("pogod has dropped $name as a duplicate: another job had its lock.");
             $job->delete();
         }
 

@@ -9,6 +9,7 @@ use Illuminate\Cache\DatabaseStore;
 use Illuminate\Cache\Lock;
 use Illuminate\Cache\Repository;
 use Illuminate\Contracts\Cache\Store;
+use Pogod\Laravel\Caller;
 use Pogod\Laravel\Steps\Destination;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Pushes\WhenFreed;
@@ -57,7 +58,7 @@ final class UniqueClaim
 
         // A job with a signalKey() gives its lock up when it has to wait.
         $this->wait = Detour::waitOf($job);
-        $willWait = $this->wait !== null && Key::of($job) === null && Destination::isPogod($job);
+        $willWait = $this->wait !== null && Key::of($job) === null && self::goesToPogod($job);
         for ($looks = 0; $looks < self::MOST_LOOKS; $looks++) {
             $isQueued = ($willWait ? $this->takeProvisionally() : $this->lock->get()) ?: $this->meetHolder($job);
             if ($isQueued !== null) {
@@ -150,7 +151,7 @@ final class UniqueClaim
         // Two jobs of this process that wait for the same end are stored or undone together.
         $isTwin = isset(self::$provisional[$holder]) && self::$provisional[$holder] === $this->wait;
         $store = UniqueLocks::nameOf($this->cache);
-        if ($isTwin || $store === null || !Destination::isPogod($job)) {
+        if ($isTwin || $store === null || !self::goesToPogod($job)) {
             return false;
         }
         if (!$provisional->addStandby()) {
@@ -159,6 +160,11 @@ final class UniqueClaim
         $this->standby = new Standby($store, $this->name, $this->seconds, $holder, (int) $since);
 
         return true;
+    }
+
+    private static function goesToPogod(object $job): bool
+    {
+        return Destination::isPogod($job) && !Caller::dispatchesAfterResponse();
     }
 
     /** Such a lock is a row that no other process sees before the commit. */
