@@ -444,6 +444,23 @@ final class OutboxTest extends TestCase
             PHP));
     }
 
+    public function testTheLockOfAMessageForAfterTheBusIsTakenAfterTheCommit(): void
+    {
+        Project::hasSymfony7() || $this->markTestSkipped('This Symfony has no DeduplicateStamp.');
+
+        $this->assertSame([['locked'], 0], $this->evaluate(<<<'PHP'
+            $shop->migrate();
+            $later = new Symfony\Component\Messenger\Stamp\DispatchAfterCurrentBusStamp();
+            $once = new Symfony\Component\Messenger\Stamp\DeduplicateStamp(uniqid());
+            $db->executeStatement('create table seen (n)');
+            $db->executeStatement('create trigger t insert on pogod_outbox begin insert into seen values (1); end');
+
+            $shop->transactionalBus->dispatch(fn () => $shop->send('locked', $later, $once));
+
+            return [$shop->pushed(), $db->fetchOne('select count(*) from seen')];
+            PHP));
+    }
+
     public function testWhatCannotBeARowIsPushedWithAWarning(): void
     {
         $code = <<<'PHP'
