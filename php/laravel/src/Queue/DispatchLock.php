@@ -7,7 +7,6 @@ namespace Pogod\Laravel\Queue;
 use Closure;
 use Illuminate\Bus\DebounceLock;
 use Illuminate\Bus\UniqueLock;
-use Illuminate\Cache\DatabaseStore;
 use Illuminate\Contracts\Container\Container;
 use Illuminate\Contracts\Queue\ShouldBeUnique;
 use Illuminate\Database\Connection;
@@ -126,8 +125,7 @@ final class DispatchLock
         $cache = method_exists($this->job, 'uniqueVia') ? $this->job->uniqueVia() : null;
         $store = ($cache ?? $this->container->make('cache.store'))->getStore();
 
-        return !$store instanceof DatabaseStore
-            || (fn () => $this->lockConnection ?? $this->connection)->call($store) !== $connection;
+        return UniqueLocks::connectionOf($store) !== $connection;
     }
 
     /** Leaves the lock to its job. */

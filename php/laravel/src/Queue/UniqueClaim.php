@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Closure;
-use Illuminate\Cache\DatabaseStore;
 use Illuminate\Cache\Lock;
 use Illuminate\Cache\Repository;
 use Illuminate\Contracts\Cache\Store;
@@ -170,7 +169,6 @@ final class UniqueClaim
     /** Such a lock is a row that no other process sees before the commit. */
     private function isPartOfTransaction(): bool
     {
-        return $this->store instanceof DatabaseStore
-            && (fn () => $this->lockConnection ?? $this->connection)->call($this->store)->transactionLevel() > 0;
+        return UniqueLocks::connectionOf($this->store)?->transactionLevel() > 0;
     }
 }

@@ -5,10 +5,13 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Bus\UniqueLock;
+use Illuminate\Cache\DatabaseStore;
 use Illuminate\Cache\Lock;
 use Illuminate\Cache\NoLock;
 use Illuminate\Cache\Repository;
+use Illuminate\Contracts\Cache\Store;
 use Illuminate\Contracts\Queue\ShouldQueue;
+use Illuminate\Database\ConnectionInterface;
 use Pogod\Laravel\Caller;
 use Pogod\Laravel\Connections;
 use Pogod\Laravel\Outbox\Outboxes;
@@ -77,6 +80,14 @@ final class UniqueLocks
     public static function nameOf(?object $cache): ?string
     {
         return (string) array_search($cache, (fn (): array => $this->stores ?? [])->call(app('cache')), true) ?: null;
+    }
+
+    /** The database connection on which a store has its locks, or null. */
+    public static function connectionOf(Store $store): ?ConnectionInterface
+    {
+        return $store instanceof DatabaseStore
+            ? (fn (): ConnectionInterface => $this->lockConnection ?? $this->connection)->call($store)
+            : null;
     }
 
     private static function refusal(): Lock
