@@ -137,7 +137,6 @@ func TestE2EStacks(t *testing.T) {
 	s.Kill() // its jobs would hold up the shutdown
 }
 
-// The JIT for whole functions computes wrongly after an interrupt, so it must get none.
 func TestE2EStackDisturbsNothing(t *testing.T) {
 	t.Parallel()
 	for _, jit := range []string{"tracing", "function"} {
@@ -161,8 +160,8 @@ func TestE2EStackDisturbsNothing(t *testing.T) {
 		}
 
 		doc := hangsIn(t, s.Node, "hangs", s.Done("push", "hangs", "loop"), "Hang->loop")
-		if jit == "function" && !doc.Approximate {
-			t.Errorf("a line that is only likely is not marked: %+v", doc)
+		if doc.Approximate {
+			t.Errorf("%s: the line is not exact: %+v", jit, doc)
 		}
 		s.Kill()
 	}

@@ -9,6 +9,7 @@
 #include "echo.h"
 #include "host.h"
 #include "interrupt.h"
+#include "jit.h"
 #include "limit.h"
 #include "opcache.h"
 #include "outcome.h"
@@ -110,7 +111,7 @@ static void define_streams(void) {
 
 /* ---- the request of a worker script ---- */
 
-/* FrankenPHP's, v1.12.7: getenv() and $_ENV have a copy of the variable until the script ends. */
+/* FrankenPHP's: getenv() and $_ENV have a copy of the variable until the script ends. */
 void frankenphp_add_to_prepared_env(char *name, size_t name_len, char *value, size_t value_len, size_t expected);
 
 static zend_string *server_string(const char *name) {
@@ -225,6 +226,7 @@ void pogo_host_minit(void) {
 
   pogo_limit_minit();
   pogo_interrupt_minit();
+  pogo_jit_minit();
   pogo_stack_minit();
 }
 #endif

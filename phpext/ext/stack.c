@@ -20,17 +20,13 @@
 #include <unistd.h>
 
 #define MAX_STEPS (4 * POGO_STACK_DEPTH) /* some frames are not shown, and stale ones may form a circle */
-#define MAX_OPERATIONS 2000              /* that are searched for a loop */
-#define BUSY_MS 5                        /* of processor time, after which a script counts as computing */
 
 static struct {
   pthread_mutex_t mu; /* guards all of it */
 
   /* Of the thread that runs scripts. They are NULL before its first request. */
-  clockid_t processor; /* its processor time */
   zend_execute_data **top;
   zend_atomic_bool *vm_interrupt;
-  const zend_ini_entry *jit; /* also NULL without opcache */
 
   int pipe[2];        /* open while a stack is taken */
   pogo_stack *wanted; /* where PHP's thread is asked to put its stack; NULL: it is not asked, or has done it */
@@ -149,66 +145,6 @@ static bool walk(pogo_stack *to) {
   return true;
 }
 
-/* ---- the JIT ---- */
-
-/* Whether a value of opcache.jit leaves the JIT off, or makes it compile traces. */
-static bool is_off_or_tracing(const zend_string *setting) {
-  static const char *const words[] = {"", "0", "off", "no", "false", "disable", "1", "on", "yes", "true", "tracing"};
-  char value[16] = "";
-  if (setting && !peek_string(value, sizeof value, setting)) {
-    return false;
-  }
-
-  for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
-    if (!strcasecmp(value, words[i])) return true;
-  }
-  return atoi(value) / 10 % 10 == 5; /* the digit of the trigger */
-}
-
-/* The JIT for whole functions loses the variables that a loop has in registers when the loop is interrupted. The
- * script would go on with wrong values. */
-static bool survives_interrupt(void) {
-  zend_ini_entry jit;
-  if (!s.jit) {
-    return true;
-  }
-  if (!peek(&jit, s.jit, sizeof jit)) {
-    return false;
-  }
-  return is_off_or_tracing(jit.value) && (!jit.modified || is_off_or_tracing(jit.orig_value));
-}
-
-static int64_t processor_ms(void) {
-  struct timespec t = {0};
-  clock_gettime(s.processor, &t);
-  return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
-}
-
-static bool jumps_back(const zend_op *op, const zend_op *address) {
-  if (op->opcode == ZEND_JMP) {
-    return OP_JMP_ADDR(address, op->op1) <= address;
-  }
-  return (op->opcode == ZEND_JMPZ || op->opcode == ZEND_JMPNZ) && OP_JMP_ADDR(address, op->op2) <= address;
-}
-
-/* The line of the first loop that ends after the stored position of the innermost frame, or 0. */
-static uint32_t line_of_next_loop(void) {
-  zend_execute_data call, *top;
-  zend_op_array code;
-  if (!peek(&top, s.top, sizeof top) || !peek(&call, top, sizeof call) || !peek(&code, call.func, sizeof code) ||
-      code.type != ZEND_USER_FUNCTION) {
-    return 0;
-  }
-
-  uint32_t first = is_inside(&code, call.opline) ? (uint32_t)(call.opline - code.opcodes) : 0;
-  for (uint32_t i = first; i < code.last && i - first < MAX_OPERATIONS; i++) {
-    zend_op op;
-    if (!peek(&op, code.opcodes + i, sizeof op)) return 0;
-    if (jumps_back(&op, code.opcodes + i)) return op.lineno;
-  }
-  return 0;
-}
-
 /* ---- on another thread ---- */
 
 /* Takes mu and opens the pipe, or does neither. */
@@ -248,10 +184,8 @@ bool pogo_stack_ask(pogo_stack *to, int within_ms) {
   }
 
   s.whole = false;
-  if (survives_interrupt()) {
-    s.wanted = to;
-    zend_atomic_bool_store_ex(s.vm_interrupt, true); /* if it stays set, it does nothing later */
-  }
+  s.wanted = to;
+  zend_atomic_bool_store_ex(s.vm_interrupt, true); /* if it stays set, it does nothing later */
   for (int64_t until = pogo_now_ms() + within_ms; s.wanted && pogo_now_ms() < until;) {
     let_it_run();
   }
@@ -260,24 +194,6 @@ bool pogo_stack_ask(pogo_stack *to, int within_ms) {
   bool whole = s.whole;
   end();
   return whole;
-}
-
-uint32_t pogo_stack_loop(int within_ms) {
-  if (!begin()) {
-    return 0;
-  }
-
-  int64_t busy = processor_ms() + BUSY_MS, until = survives_interrupt() ? 0 : pogo_now_ms() + within_ms;
-  uint32_t line = 0;
-  while (pogo_now_ms() < until) {
-    if (processor_ms() >= busy) {
-      line = line_of_next_loop();
-      break;
-    }
-    let_it_run();
-  }
-  end();
-  return line;
 }
 
 /* ---- on PHP's thread ---- */
@@ -313,9 +229,7 @@ void pogo_stack_rinit(void) {
 
   pthread_mutex_lock(&s.mu);
   s.top = &EG(current_execute_data);
-  pthread_getcpuclockid(pthread_self(), &s.processor);
   s.vm_interrupt = &EG(vm_interrupt);
-  s.jit = zend_hash_str_find_ptr(EG(ini_directives), ZEND_STRL("opcache.jit"));
   pthread_mutex_unlock(&s.mu);
 }
 #endif

@@ -40,33 +40,19 @@ func Stack() link.Stack {
 		return stackOf(&taken.stack)
 	}
 
-	// The script has begun to wait meanwhile, is in one long operation, or must not be interrupted.
+	// The script has begun to wait meanwhile, or is in one long operation.
 	var best link.Stack
 	for range readTries {
 		s, still := readTwice()
 		s.Approximate = !still || runsPHP(s)
 		if still {
-			return atItsLoop(s)
+			return s
 		}
 		if len(s.Frames) > len(best.Frames) {
 			best = s
 		}
 	}
 	return best
-}
-
-// atItsLoop moves the innermost frame to the next loop, if the script computes and its stack stays the same. The JIT
-// stores no position in a loop that calls nothing.
-func atItsLoop(s link.Stack) link.Stack {
-	if !runsPHP(s) {
-		return s
-	}
-
-	line := C.pogo_stack_loop(C.int(answersWithin.Milliseconds()))
-	if after, ok := read(); ok && line != 0 && slices.Equal(after.Frames, s.Frames) {
-		s.Frames[0].Line = int(line)
-	}
-	return s
 }
 
 // runsPHP reports whether the innermost function is written in PHP.

@@ -27,7 +27,4 @@ void pogo_stack_rinit(void);
 bool pogo_stack_read(pogo_stack *to);               /* from outside; the script may change it meanwhile */
 bool pogo_stack_ask(pogo_stack *to, int within_ms); /* PHP's thread reads it, between two operations */
 
-/* For a script that cannot be asked: if it computes, the line of the loop that it is probably in. Otherwise 0. */
-uint32_t pogo_stack_loop(int within_ms);
-
 #endif
