@@ -98,6 +98,9 @@ func (scripts) ServePage(w http.ResponseWriter, r *http.Request, script, info st
 	switch strings.TrimPrefix(r.URL.Path, "/") {
 	case "hello":
 		_, _ = io.WriteString(w, "hello")
+	case "mark":
+		body, _ := io.ReadAll(r.Body)
+		mark(q.Get("mark"), string(body))
 	case "echo":
 		echoRequest(w, r, script, info)
 	case "sleep":

@@ -9,6 +9,7 @@ import (
 	"os"
 	"strconv"
 	"sync/atomic"
+	"time"
 
 	"pogod/internal/link"
 	"pogod/phpext/relay"
@@ -27,6 +28,7 @@ type Pages struct {
 	visitors visitors
 	requests atomic.Uint64
 	counter  traffic.Counter
+	warned   atomic.Int64 // when warnIfDropped has logged last, in Unix seconds
 
 	index        string     // the script that answers every path that names no other
 	accel        *web.Accel // nil: X-Accel-Redirect is passed on
@@ -83,6 +85,7 @@ func (p *Pages) run(w http.ResponseWriter, r *http.Request, script, pathInfo str
 	c, x, err := p.ask(r.Context(), page, &v.store, &counted)
 	if err != nil {
 		counted.unserved(err, p.pool)
+		p.warnIfDropped(r, err)
 		p.refuse(w, r, err)
 		return nil
 	}
@@ -100,7 +103,7 @@ func (p *Pages) run(w http.ResponseWriter, r *http.Request, script, pathInfo str
 // has run, and another process gets it.
 func (p *Pages) ask(ctx context.Context, page *relay.Page, space *store, counted *visit) (*process, *exchange, error) {
 	for {
-		c, err := p.pool.take(ctx)
+		c, err := p.pool.take(ctx, &space.unawaited)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -115,6 +118,25 @@ func (p *Pages) ask(ctx context.Context, page *relay.Page, space *store, counted
 			return nil, nil, err
 		}
 	}
+}
+
+// warnIfDropped logs a complete request that does not run, and whose client cannot be told. That happens under
+// overload, so it logs at most once a minute.
+func (p *Pages) warnIfDropped(r *http.Request, err error) {
+	if r.Context().Err() == nil || errors.Is(err, relay.ErrFrame) {
+		return
+	}
+	last, now := p.warned.Load(), time.Now().Unix()
+	if now-last < 60 || !p.warned.CompareAndSwap(last, now) {
+		return
+	}
+
+	why := "too many such requests wait for a PHP process"
+	if errors.Is(err, errDown) {
+		why = p.pool.whyDown()
+	}
+	p.log.Warn("a request whose client has gone was dropped; others in the next minute are not logged",
+		"client", clientOf(r), "path", r.URL.Path, "reason", why)
 }
 
 // refuse answers a request that no process has received.
@@ -208,10 +230,14 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) (red
 			continue
 		}
 
-		if server.Flush() != nil {
+		switch {
+		case server.Flush() != nil:
 			return nil, false
-		}
-		if now == lost {
+		case r.Method == http.MethodHead: // the head is the whole answer, and a stream would never end
+			return nil, false
+		case head.Status == http.StatusNoContent, head.Status == http.StatusNotModified:
+			return nil, true
+		case now == lost:
 			panic(http.ErrAbortHandler) // aborts the connection, or the HTTP/2 stream, so that the client notices
 		}
 	}

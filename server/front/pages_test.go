@@ -16,7 +16,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -173,52 +172,6 @@ func TestEvents(t *testing.T) {
 			}
 		})
 	}
-}
-
-// A client that waits for a process and leaves takes its place in the queue with it.
-func TestClientLeavesWhileItWaits(t *testing.T) {
-	t.Parallel()
-	r := startFront(t, startFleet(t, 1), func(w *link.WebSpec) { w.AccessLog = link.AccessToNode })
-	slow, gate := make(chan string, 1), filepath.Join(t.TempDir(), "gate")
-	go func() { // ended by its answer
-		_, body := get(t, newClient(t, false), r.url+"/hold?mark="+gate)
-		slow <- body
-	}()
-	r.awaitFigures(t, func(f link.PageFigures) bool { return f.Busy == 1 })
-
-	ctx, leave := context.WithCancel(t.Context())
-	defer leave()
-	var impatient sync.WaitGroup
-	for range 20 {
-		impatient.Go(func() {
-			req, _ := http.NewRequestWithContext(ctx, http.MethodGet, r.url+"/hello", nil)
-			if res, err := newClient(t, false).Do(req); err == nil {
-				_ = res.Body.Close()
-				t.Error("it was answered")
-			}
-		})
-	}
-	r.awaitFigures(t, func(f link.PageFigures) bool { return f.Waiting == 20 })
-	leave()
-	impatient.Wait()
-
-	for gone := 0; gone < 20; {
-		select {
-		case lines := <-r.node.lines:
-			gone += strings.Count(lines, `"status":499`)
-		case <-time.After(within):
-			t.Fatalf("%d of 20 are in the access log", gone)
-		}
-	}
-
-	mark(gate, "go on")
-	if got := <-slow; got != "held" {
-		t.Errorf("%q", got)
-	}
-	if _, body := get(t, newClient(t, false), r.url+"/hello"); body != "hello" {
-		t.Errorf("%q", body)
-	}
-	r.awaitFigures(t, func(f link.PageFigures) bool { return f.Requests == 2 && f.Waiting == 0 }) // none of the 20 ran
 }
 
 // A script goes on after its answer, and its process is free when it has ended. One that goes

@@ -37,6 +37,7 @@ type pool struct {
 	address string // of the listener that the processes share
 	log     *slog.Logger
 	quit    context.CancelFunc
+	closed  <-chan struct{} // closed by quit
 	running sync.WaitGroup
 
 	mu        sync.Mutex // guards the rest
@@ -52,7 +53,7 @@ type pool struct {
 // newPool looks for processes until close.
 func newPool(address string, log *slog.Logger) *pool {
 	ctx, quit := context.WithCancel(context.Background())
-	p := &pool{address: address, log: log, quit: quit, processes: map[*process]struct{}{}}
+	p := &pool{address: address, log: log, quit: quit, closed: ctx.Done(), processes: map[*process]struct{}{}}
 	p.running.Go(func() { p.seek(ctx) }) // ended by close
 	p.running.Go(func() { p.takeTurns(ctx) })
 	return p
@@ -172,9 +173,9 @@ func (p *pool) giveBackLocked(i int) {
 	p.idle = slices.Delete(p.idle, i, i+1)
 }
 
-// take waits for a free process. It returns errDown if there can be none, and ctx's error when the
-// client has gone.
-func (p *pool) take(ctx context.Context) (*process, error) {
+// take waits for a free process, and returns errDown if there can be none. ctx ends when the client has gone. The
+// request then keeps its place if unawaited has room for it. Otherwise take returns ctx's error.
+func (p *pool) take(ctx context.Context, unawaited *quota) (*process, error) {
 	p.mu.Lock()
 	if n := len(p.idle); n > 0 {
 		c := p.idle[n-1]
@@ -191,13 +192,14 @@ func (p *pool) take(ctx context.Context) (*process, error) {
 	place := p.waiting.PushBack(got)
 	p.mu.Unlock()
 
-	select {
-	case c := <-got:
-		if c == nil {
-			return nil, errDown
+	if c, err := awaitProcess(got, ctx.Done()); !errors.Is(err, errGaveUp) {
+		return c, err
+	}
+	if unawaited.take(1) {
+		defer unawaited.give(1)
+		if c, err := awaitProcess(got, p.closed); !errors.Is(err, errGaveUp) {
+			return c, err
 		}
-		return c, nil
-	case <-ctx.Done():
 	}
 
 	p.mu.Lock()
@@ -211,6 +213,22 @@ func (p *pool) take(ctx context.Context) (*process, error) {
 	default:
 	}
 	return nil, ctx.Err()
+}
+
+// errGaveUp is returned by awaitProcess when the request waits no longer.
+var errGaveUp = errors.New("front: the request has given up")
+
+// awaitProcess waits at a place in the queue until giveUp is closed.
+func awaitProcess(place <-chan *process, giveUp <-chan struct{}) (*process, error) {
+	select {
+	case c := <-place:
+		if c == nil {
+			return nil, errDown
+		}
+		return c, nil
+	case <-giveUp:
+		return nil, errGaveUp
+	}
 }
 
 // free takes back a process that is ready for a request.

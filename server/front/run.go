@@ -11,6 +11,7 @@ import (
 	"path"
 	"sync"
 	"syscall"
+	"time"
 
 	"golang.org/x/sys/unix"
 
@@ -137,7 +138,10 @@ func (c *control) serve(life context.Context, ln net.Listener, cert certificate.
 		handler = web.OnlyFor(domains, handler)
 	}
 	srv := web.NewServer(handler, c.log)
-	stopCutting := context.AfterFunc(life, srv.Close)
+	stopCutting := context.AfterFunc(life, func() {
+		srv.Close()
+		pages.pool.quit()
+	})
 	defer stopCutting()
 
 	var leaving sync.WaitGroup
@@ -172,6 +176,10 @@ func (c *control) leave(srv *web.Server, ln net.Listener, pages *Pages) {
 		}
 	})
 	srv.Leave(ln, c.last, c.hurry)
+
+	for !pages.visitors.none() { // a request of HTTP/2 outlives its connection
+		time.Sleep(turn)
+	}
 }
 
 // logged logs the requests to a file, or sends the lines to the node. end writes the last lines. No

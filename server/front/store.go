@@ -25,15 +25,20 @@ const (
 // A short, complete answer is compressed in one go, and keeps no encoder.
 const maxEncoders = 256
 
+// maxUnawaited is how many requests may wait for a process although their clients have gone. It corresponds to the
+// backlog of php-fpm's socket.
+const maxUnawaited = 2048
+
 // store holds request bodies and unsent answers. Each gets some memory first, and then an unnamed
 // file. The file disappears when it is closed or the process exits.
 type store struct {
-	dir      string // of the files
-	memory   quota
-	files    quota
-	open     quota         // files, by their number
-	encoders quota         // of answers that are compressed as they are sent
-	patience time.Duration // with a client that moves nothing
+	dir       string // of the files
+	memory    quota
+	files     quota
+	open      quota         // files, by their number
+	encoders  quota         // of answers that are compressed as they are sent
+	unawaited quota         // requests that wait without their clients
+	patience  time.Duration // with a client that moves nothing
 }
 
 // newStore makes a store whose files are in dir. "" is TMPDIR, or else /var/tmp: /tmp is memory
@@ -46,6 +51,7 @@ func newStore(dir string) *store {
 	s := &store{dir: dir, patience: patience}
 	s.memory.most, s.files.most = maxMemory, maxFiles
 	s.open.most, s.encoders.most = maxDescriptors()/2, maxEncoders
+	s.unawaited.most = min(maxUnawaited, maxDescriptors()/4) // each keeps its connection open
 	return s
 }
 
@@ -64,6 +70,7 @@ func (s *store) shareOf(whole *store, files int64) {
 	s.files.shareOf(&whole.files)
 	s.open.shareOf(&whole.open)
 	s.encoders.shareOf(&whole.encoders)
+	s.unawaited.shareOf(&whole.unawaited)
 	s.files.most = cmp.Or(files, s.files.most)
 }
 

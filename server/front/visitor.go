@@ -57,6 +57,13 @@ func (p *Pages) leave(v *visitor) {
 	}
 }
 
+// none reports whether no request is in progress.
+func (v *visitors) none() bool {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	return len(v.by) == 0
+}
+
 // admitEncoder is a web.Admit.
 func (p *Pages) admitEncoder(r *http.Request) (release func(), ok bool) {
 	v := p.enter(r)
