@@ -11,8 +11,8 @@ import (
 )
 
 // frankenphp.ServeHTTP blocks until PHP's thread has answered, so that thread cannot call it. This file does what it
-// does before it blocks, and is the only Go code that uses private names of FrankenPHP v1.12.7. Fields are found by
-// reflection, so a version that has changed them makes the first page of any test panic.
+// does before it blocks, and is the only Go code that uses private names of FrankenPHP. assumptions_test.go checks
+// them.
 
 //go:linkname phpThreads github.com/dunglas/frankenphp.phpThreads
 var phpThreads []unsafe.Pointer

@@ -1,6 +1,6 @@
 //go:build php
 
-/* The variables that Go adds to $_SERVER. FrankenPHP v1.12.7 has an option for that, but it keeps
+/* The variables that Go adds to $_SERVER. FrankenPHP has an option for that, but it keeps
  * them until the script ends, so that a worker's request would get those of earlier visitors. It also
  * puts them into getenv() and $_ENV, from where frameworks pass them to child processes.
  *

@@ -1,6 +1,6 @@
 //go:build php
 
-/* The programs that a script starts inherit two things from FrankenPHP v1.12.7, which means them for
+/* The programs that a script starts inherit two things from FrankenPHP, which means them for
  * pcntl_signal and pcntl_fork. A host has neither function, and undoes both:
  *
  * - SIGALRM, SIGUSR1 and SIGUSR2 are blocked. No alarm would ring in a child.

@@ -12,7 +12,7 @@
 
 #include <time.h>
 
-/* FrankenPHP v1.12.7 replaces opcache_reset with a restart of all of PHP, which would stop a running
+/* FrankenPHP replaces opcache_reset with a restart of all of PHP, which would stop a running
  * job, and leave the shared opcache as it is. It does so again after each RINIT, so opcache gets its
  * function back when the request's first file is compiled. */
 static zend_op_array *(*previous_compile)(zend_file_handle *, int);

@@ -17,7 +17,7 @@
  * A host is forked twice, so that its real parent is the node, which adopts orphans. Only the node
  * waits for a host, and the parent may exit before its hosts do.
  *
- * This relies on FrankenPHP v1.12.7: on frankenphp_sapi_module being a writable global, and on the
+ * This relies on FrankenPHP: on frankenphp_sapi_module being a writable global, and on the
  * order of the steps in its php_main. */
 #ifdef POGO_STATIC
 #include "base.h"

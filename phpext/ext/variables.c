@@ -16,7 +16,7 @@
 #include <php_variables.h>
 #include <unistd.h>
 
-/* FrankenPHP's, v1.12.7. */
+/* FrankenPHP's. */
 extern HashTable *main_thread_env; /* the environment at the start; $_SERVER shares its strings */
 extern bool should_filter_var;     /* filter.default is set, so the filter extension gets each variable */
 void frankenphp_register_variable_safe(char *name, char *value, size_t len, zval *array);
