@@ -205,9 +205,10 @@ test-packages-across: build ## both packages with the node of release 0.4, and i
 	scripts/test-packages-across.sh e6627353
 
 .PHONY: test-pages
-test-pages: build ## the same requests to nginx with php-fpm and to pogod in both modes; not a part of make test
-	root=$$(scripts/fpm.sh); \
-		$(GO_PHP) test -count=1 -vet=off -timeout 10m ./cluster_test/node -run '^TestFPM' -fpm "$$root"
+test-pages: build ## pages beside nginx with php-fpm, with Xdebug, and with Symfony's runner; not a part of make test
+	root=$$(scripts/fpm.sh); symfony=$$(scripts/framework.sh symfony forky); \
+		$(GO_PHP) test -count=1 -vet=off -timeout 10m ./cluster_test/node -run '^Test(FPM|Xdebug|SymfonyRunner)' \
+		-fpm "$$root" -symfony "$$symfony"
 
 .PHONY: test-https
 test-https: build setup-tests ## automatic certificates from pebble; not a part of make test (needs root)

@@ -9,6 +9,7 @@
 //	questions.go  tells the node what the script does now
 //	slow.go       logs the stack of a slow page or task
 //	pages.go      pages, from package relay
+//	deadline.go   stops a script of pages for which no client waits
 //	inbox.go      leaves a page where PHP's thread finds it
 //	webworker.go  the script that answers pages in worker mode: how it starts and ends
 //

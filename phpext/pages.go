@@ -21,9 +21,6 @@ import (
 	"pogod/phpext/relay"
 )
 
-// overdueGrace is how long a script may keep running after it was interrupted for exceeding finish_timeout.
-const overdueGrace = 5 * time.Second
-
 // pages runs the scripts of pages: an ext.Pages.
 type pages struct {
 	root   string
@@ -35,71 +32,95 @@ type pages struct {
 
 	messages *slog.Logger // PHP's
 
-	server  *relay.Server
-	begun   chan struct{} // closed when the node has said Begin
-	inbox   *inbox
-	current *relay.Exchange // of the page that runs
+	server   *relay.Server
+	deadline *deadline
+	begin    <-chan struct{} // closed when the node has said Begin
+	leave    <-chan struct{} // closed when it has told the host to leave
+	left     chan struct{}   // closed when the worker script has ended for the last time
+	inbox    *inbox
+	current  *relay.Exchange // the last request, until the process is free again
 }
 
-// pages answers requests from the listener that it shares with other hosts.
+// pages answers requests from the listener that it shares with other hosts. DESIGN.md has the states of the process.
 func (h *host) pages(ctx context.Context, ln net.Listener) error {
-	spec := h.spec.Pages
-	shared, ok := ln.(*net.UnixListener)
-	if !ok {
-		return errors.New("requests for pages need a unix socket")
-	}
-
-	p := &pages{root: spec.Root, index: path.Clean("/" + spec.Index), log: h.log, begun: make(chan struct{})}
-	p.messages = slog.New(pageMessages)
-	p.slow = h.watchPages()
-
-	cfg := relay.Config{
-		Generation: spec.Generation, TellsPID: spec.TellsPID, Log: h.log,
-		FinishTimeout: time.Duration(spec.FinishSeconds * float64(time.Second)), Overdue: p.overdue,
-	}
-
-	h.gate.Open() // a page worker asks FrankenPHP for work, not the node
-	var options []frankenphp.Option
-	var changed, failed <-chan struct{} // in classic mode nothing ever comes
-	if spec.Worker != "" {
-		p.worker = newWebWorker(spec.Worker)
-		if err := p.worker.exists(); err != nil {
-			return err
-		}
-		ext.UsePageWorker()
-		cfg.WaitTimeout = startWithin
-		options = p.worker.options(h.spec.App)
-		changed, failed = p.worker.changed, p.worker.down
-	}
-	ext.TakePages(p)
-	if err := startPHP(h.log, options...); err != nil {
-		if p.worker != nil && p.worker.hasFailed() {
-			h.out.send(p.worker.figures())
-			return p.worker.failure()
-		}
-		return err
-	}
-
-	if begin, err := h.ready(); !begin {
-		return err
-	}
-
-	server, err := relay.NewServer(shared, cfg, h.leave)
+	p, err := h.newPages(ln)
 	if err != nil {
 		return err
 	}
-	p.server = server
-	close(p.begun)
+
+	h.gate.Open() // a page worker asks FrankenPHP for work, not the node
+	ext.TakePages(p)
+	if p.worker != nil {
+		return h.workerPages(ctx, p)
+	}
+
+	if err := startPHP(h.log); err != nil {
+		return err
+	}
+	if begin, err := h.ready(); !begin {
+		return err
+	}
+	select {
+	case <-p.server.Done():
+		return p.server.Err()
+	case <-h.gone:
+		return ErrNodeGone
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+func (h *host) newPages(ln net.Listener) (_ *pages, err error) {
+	shared, ok := ln.(*net.UnixListener)
+	if !ok {
+		return nil, errors.New("requests for pages need a unix socket")
+	}
+
+	spec := h.spec.Pages
+	finishWithin := time.Duration(spec.FinishSeconds * float64(time.Second))
+	p := &pages{
+		root: spec.Root, index: path.Clean("/" + spec.Index), log: h.log, messages: slog.New(pageMessages),
+		slow: h.watchPages(), deadline: &deadline{log: h.log, finishWithin: finishWithin},
+		begin: h.begin, leave: h.leave, left: make(chan struct{}),
+	}
+	if spec.Worker != "" {
+		p.worker = newWebWorker(spec.Worker)
+	}
+
+	p.server, err = relay.NewServer(shared, relay.Config{
+		Generation: spec.Generation, TellsPID: spec.TellsPID, Log: h.log,
+		FinishTimeout: finishWithin, Overdue: p.deadline.afterAnswer,
+	}, h.leave)
+	return p, err
+}
+
+// workerPages runs the worker script until it has ended for the last time.
+func (h *host) workerPages(ctx context.Context, p *pages) error {
+	if err := p.worker.exists(); err != nil {
+		return err
+	}
+	ext.UsePageWorker()
+	if err := startPHP(h.log, p.worker.options(h.spec.App)...); err != nil {
+		if p.worker.hasFailed() {
+			h.out.send(p.worker.figures())
+			return p.worker.failure()
+		}
+		return err
+	}
+	if _, err := h.ready(); err != nil { // a script that must leave before it has begun gets false too
+		return err
+	}
 
 	for {
 		select {
-		case <-server.Done():
-			return server.Err()
-		case <-changed:
+		case <-p.worker.changed:
 			h.out.send(p.worker.figures())
-		case <-failed: // the node starts another process, after a pause if needed
+		case <-p.worker.down: // the node starts another process, after a pause if needed
 			h.out.send(p.worker.figures())
 			return p.worker.failure()
+		case <-p.left:
+			h.out.send(p.worker.figures())
+			return p.serverErr()
 		case <-h.gone:
 			return ErrNodeGone
 		case <-ctx.Done():
@@ -108,16 +129,12 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 	}
 }
 
-// overdue interrupts a script that has run too long after its answer. If that fails, the process exits.
-func (p *pages) overdue(ended <-chan struct{}) {
-	p.log.Warn("a script kept running after its answer for longer than [web] finish_timeout, and is interrupted")
-	ext.StopScript()
-	time.AfterFunc(overdueGrace, func() { // it runs once, if the process is still there
-		if !wake.Closed(ended) { // otherwise another request may be running by now
-			p.log.Error("the interrupted script is stuck: its process exits")
-			os.Exit(1)
-		}
-	})
+// serverErr is the error of the listener, if that has ended the server.
+func (p *pages) serverErr() error {
+	if !wake.Closed(p.server.Done()) {
+		return nil
+	}
+	return p.server.Err()
 }
 
 // TakeFirst implements ext.Pages.
@@ -125,19 +142,49 @@ func (p *pages) TakeFirst(thread int) {
 	if p.inbox == nil {
 		p.inbox = newInbox(thread)
 	}
+	p.deadline.met()
+
 	go func() { // ended by a request, or with the process
-		<-p.begun
+		select {
+		case <-p.begin:
+		case <-p.leave:
+		}
 		p.Take()
 	}()
 }
 
-// Take implements ext.Pages. If the server has ended, PHP gets nothing and waits until the process exits.
+// Take implements ext.Pages. If the server has ended, a worker script gets false. In classic mode PHP then gets
+// nothing, and waits until the process exits.
 func (p *pages) Take() {
-	for {
-		x := p.server.Next()
-		if x == nil || p.start(x) {
+	p.free()
+	for x := p.server.Next(); x != nil; x = p.server.Next() {
+		if p.start(x) {
 			return
 		}
+	}
+
+	if p.worker != nil {
+		p.endLoop()
+	}
+}
+
+// free tells the front that the process is ready for another request, if it has had one.
+func (p *pages) free() {
+	if p.current != nil {
+		p.current.Free(ext.Outcome())
+		p.current = nil
+	}
+}
+
+// endLoop makes frankenphp_handle_request return false. Only a request wakes it, so it gets one that does not run.
+func (p *pages) endLoop() {
+	p.deadline.leaves()
+	ext.SetVariables(nil)
+	ext.EndPages()
+
+	wakes := &http.Request{Method: http.MethodGet, URL: &url.URL{Path: p.index}}
+	if err := p.inbox.put(nil, wakes, []frankenphp.RequestOption{frankenphp.WithWorkerName(webWorkerName)}); err != nil {
+		p.log.Error("the worker script could not be told to end", "error", err)
 	}
 }
 
@@ -157,7 +204,7 @@ func (p *pages) start(x *relay.Exchange) (started bool) {
 	run.Header = passed(r.Header)
 	x.Header()["Content-Type"] = noValue // else Go guesses one for a page that sends none
 
-	p.current = x
+	p.current = x // PHP's thread may use it as soon as it has the request
 	p.setVariables(r, x.Script, x.PathInfo)
 	p.slow.begin(r)
 	err = p.inbox.put(x, &run, append(opts,
@@ -166,6 +213,7 @@ func (p *pages) start(x *relay.Exchange) (started bool) {
 		frankenphp.WithRequestLogger(p.messages),
 	))
 	if err != nil {
+		p.current = nil
 		p.slow.end()
 		p.refuse(x, err)
 	}
@@ -190,10 +238,27 @@ func (p *pages) Answered() {
 	p.current.End(ext.Outcome())
 }
 
-// Ended implements ext.Pages.
+// Ended implements ext.Pages. The process is free only when PHP asks again. In classic mode it does so at once, so
+// one write says both.
 func (p *pages) Ended() {
 	p.slow.end()
-	p.current.Free(ext.Outcome())
+	if p.worker != nil {
+		p.current.Close(ext.Outcome())
+	} else {
+		p.free()
+	}
+}
+
+// WorkerEnded implements ext.Pages.
+func (p *pages) WorkerEnded() {
+	if !wake.Closed(p.leave) && !wake.Closed(p.server.Done()) {
+		p.deadline.restarts()
+		return
+	}
+
+	p.free() // it says Leaving first, so no request follows
+	close(p.left)
+	select {} // the process exits
 }
 
 // pageMessages passes what PHP logs for pages (warnings, error_log) to the node's log, with its level.

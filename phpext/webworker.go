@@ -26,10 +26,6 @@ import (
 // request by the path of their script, which could be the request of a job thread.
 const webWorkerName = "m#pages"
 
-// startWithin is how long a request waits for a script that starts again or is stuck, before it is
-// answered with 503. A start has as long as a request.
-const startWithin = 30 * time.Second
-
 // maxWhy limits the text that says why a worker failed, in bytes.
 const maxWhy = 1000
 

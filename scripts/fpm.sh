@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Prints a directory that has the distribution's nginx and php-fpm, and unpacks them there at the first call.
-# Only their libraries are installed: the packages themselves would start services, one of them on port 80.
+# Prints a directory that has the distribution's nginx, php-fpm and Xdebug, and unpacks them there at the first call.
+# Only their libraries are installed: the packages themselves would start services, one of them on port 80, and Xdebug
+# would slow every PHP down.
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/progress.sh
@@ -10,8 +11,9 @@ here=$(dirname "${BASH_SOURCE[0]}")
 
 [ -z "${PHP_CONFIG:-}" ] || die "the comparison needs the distribution's PHP, and PHP_CONFIG names another"
 version=$("$("$here/php-config.sh")" --version)
-wanted=(nginx nginx-common "php${version%.*}-fpm")
-dir=$(cache_dir)/fpm-$(os_field VERSION_CODENAME)-$version
+wanted=(nginx nginx-common "php${version%.*}-fpm" "php${version%.*}-xdebug")
+list=$(cksum <<<"${wanted[*]}") # another list gets another directory
+dir=$(cache_dir)/fpm-$(os_field VERSION_CODENAME)-$version-${list%% *}
 
 unpack() {
 	local work=$dir.new deb download=(apt-get download --quiet -o APT::Sandbox::User=root "${wanted[@]}")

@@ -3,7 +3,9 @@
 package node_test
 
 import (
+	"net/http"
 	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -29,4 +31,30 @@ func TestE2EChildrenEndAtTheTimeLimitOfPHP(t *testing.T) {
 
 	s.Logged(t, "a job has failed", job, "Maximum execution time")
 	harness.Eventually(t, "its child ends", func() bool { return !runs(child) })
+}
+
+// A time limit that has ended one page must not be left for the next.
+func TestE2ETimeLimitEndsWithItsPage(t *testing.T) {
+	t.Parallel()
+	app := t.TempDir()
+	if err := os.Mkdir(filepath.Join(app, "public"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	const page = `<?php
+set_time_limit((int) $_GET['limit']);
+for ($until = getrusage()['ru_utime.tv_sec'] + 3; getrusage()['ru_utime.tv_sec'] < $until;) md5(str_repeat('x', 99999));
+echo 'whole';
+`
+	harness.WriteFile(t, filepath.Join(app, "public", "index.php"), []byte(page))
+	s := newSite(t, app, "")
+	s.rewrite(t, "[web]\n", "[web]\nprocesses = 1\n")
+	s.serve(t)
+
+	if code, _ := s.page(t, "/?limit=1"); code != http.StatusInternalServerError {
+		t.Error(code)
+	}
+	s.Logged(t, "Maximum execution time of 1 second exceeded")
+	if code, text := s.page(t, "/?limit=0"); code != http.StatusOK || text != "whole" {
+		t.Error(code, text)
+	}
 }

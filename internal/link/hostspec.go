@@ -24,5 +24,8 @@ type WorkerSpec struct {
 	Ini      map[string]string `json:"ini,omitempty"`      // for its script; only what can change while PHP runs
 }
 
+// ReadyWithin is how long the script of a host may take to start.
+const ReadyWithin = time.Minute
+
 // HostSpecEnv names the environment variable that holds a HostSpec.
 const HostSpecEnv = "POGOD_HOST_SPEC"

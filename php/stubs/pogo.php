@@ -568,8 +568,9 @@ function pogo_websocket_publish_with(
  *   goes to the log and to `error_get_last()`, not to the script's error handler.
  *
  * **When it has returned false**, another call ends the script like `exit(0)`. In a PHP host, a queue's worker that
- * neither exits nor calls it again is stopped after 5 seconds. On the command line, a script's handler for SIGTERM or
- * SIGINT also makes it return false: at once if it is waiting, or else after the job.
+ * neither exits nor calls it again is stopped after 5 seconds, and the worker of pages after `[web] finish_timeout`.
+ * On the command line, a script's handler for SIGTERM or SIGINT also makes it return false: at once if it is waiting,
+ * or else after the job.
  *
  * @param callable(string): mixed $callback
  *

@@ -35,15 +35,17 @@
 //	2   apcu.c        a host that is killed keeps no lock of APCu
 //	2   opcache.c     opcache is emptied although scripts run forever
 //	1   interrupt.c   how an attempt is interrupted, and never the wrong one; the timer of the time limit
+//	1   jit.c         code that the JIT has compiled survives an interrupt
 //	1   process.c     what a host's process has: its node, its gate, its parent
 //	1   reason.c      why a worker script ended
 //	1   printed.c     a job that has printed nothing is not flushed
 //	1   fatal.c       which errors end a script
 //	1   stack.c       the PHP stack of a script, for another thread
-//	1   page.c        whether a page runs
+//	1   page.c        whether a page runs, and whether more will come
 //	1   added.c       the variables that Go adds to $_SERVER
 //	1   children.c    what the programs that a script starts inherit
 //	1   status.c      the status of a page's answer
+//	1   symfony.c     Symfony's runner terminates no request twice
 //	1   echo.c        buffers the short pieces of a page
 //	0   base.c        the module's globals, and the clock
 //

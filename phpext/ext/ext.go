@@ -100,6 +100,9 @@ func (g *Gate) Open() {
 // StopScript interrupts whatever runs.
 func StopScript() { C.pogo_script_kill() }
 
+// Debugged reports whether a debugger has turned off the time limit of the script.
+func Debugged() bool { return bool(C.pogo_time_limit_is_lifted()) }
+
 // EndReason says why the last script ended, or returns "" if it ended normally.
 func EndReason() string { return C.GoString(C.pogo_end_reason()) }
 

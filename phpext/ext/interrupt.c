@@ -50,7 +50,7 @@ static struct {
   /* The thread that runs scripts, and what it looks at. */
   pthread_t thread;
   zend_atomic_bool *vm_interrupt, *timed_out;
-  zend_long *limit_shown; /* the seconds that PHP names in its error */
+  zend_long *limit_shown; /* the seconds that PHP names in its error; a debugger sets them to 0 */
 
   uint64_t lease;     /* of the running attempt; 0: none */
   int64_t began;      /* when it began, a time of pogo_now_ms */
@@ -93,10 +93,16 @@ static int64_t processor_ms(void) {
   return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
 }
 
+/* Xdebug turns PHP's own timer off when it connects, and that shows in these seconds. mu is held. */
+static bool is_lifted(void) { return s.seconds > 0 && !__atomic_load_n(s.limit_shown, __ATOMIC_RELAXED); }
+
 static void *watch(void *unused) {
   pthread_mutex_lock(&s.mu);
   for (;;) {
     int64_t now = pogo_now_ms();
+    if (is_lifted()) {
+      s.deadline = 0;
+    }
     if (s.deadline && now >= s.deadline && s.budget) {
       int64_t left = s.budget - processor_ms();
       if (left > 0) s.deadline = now + MAX(left, 10);
@@ -104,7 +110,6 @@ static void *watch(void *unused) {
 
     if (s.deadline && now >= s.deadline) {
       s.deadline = 0;
-      *s.limit_shown = s.seconds;
       interrupt(now);
       s.by_limit = true;
     } else if (s.nudge && now >= s.nudge) {
@@ -191,7 +196,6 @@ void pogo_interrupt_rinit(void) {
   s.thread = pthread_self();
   s.vm_interrupt = &EG(vm_interrupt);
   s.timed_out = &EG(timed_out);
-  s.limit_shown = &EG(timeout_seconds);
   pthread_mutex_unlock(&s.mu);
 }
 
@@ -199,7 +203,8 @@ void pogo_interrupt_rinit(void) {
 
 static void limit(int64_t seconds, int64_t budget) {
   pthread_mutex_lock(&s.mu);
-  s.seconds = seconds;
+  s.limit_shown = &EG(timeout_seconds);
+  s.seconds = *s.limit_shown = seconds;
   s.budget = budget;
   s.deadline = seconds > 0 ? pogo_now_ms() + seconds * 1000 : 0;
   if (s.deadline) {
@@ -211,6 +216,15 @@ static void limit(int64_t seconds, int64_t budget) {
 void pogo_time_limit(int64_t seconds) { limit(seconds, 0); }
 
 void pogo_processor_limit(int64_t seconds) { limit(seconds, seconds > 0 ? processor_ms() + seconds * 1000 : 0); }
+
+void pogo_lift_time_limit(void) { __atomic_store_n(&EG(timeout_seconds), 0, __ATOMIC_RELAXED); }
+
+bool pogo_time_limit_is_lifted(void) {
+  pthread_mutex_lock(&s.mu);
+  bool yes = is_lifted();
+  pthread_mutex_unlock(&s.mu);
+  return yes;
+}
 
 /* ---- signals for the script's handler ---- */
 
@@ -281,6 +295,7 @@ void pogo_attempt_end(void) {
   pthread_mutex_lock(&s.mu);
   s.lease = 0;
   s.deadline = 0;
+  s.seconds = EG(timeout_seconds) = 0; /* or PHP would start its own timer with the next request */
 
   /* Takes back an interrupt that was not acted upon. vm_interrupt stays, because other code may
    * have set it, and by itself it does nothing. */

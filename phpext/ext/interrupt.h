@@ -18,6 +18,7 @@ void pogo_attempt_end(void);               /* it has ended: no interrupt from he
 void pogo_attempt_ack(void);               /* its handler has acked it */
 void pogo_time_limit(int64_t seconds);     /* from now on; 0: none */
 void pogo_processor_limit(int64_t seconds); /* the same, but only this thread's processor time counts */
+void pogo_lift_time_limit(void);           /* as a debugger does */
 void pogo_signals_listen(bool yes);        /* whether the script has a handler */
 unsigned pogo_signals_take(void);          /* those that have come since the last call */
 bool pogo_timeout_waits(void);             /* a time-out has come, and the handler has not run yet */
@@ -27,6 +28,7 @@ bool pogo_attempt_kill(uint64_t lease);    /* false: that attempt does not run *
 bool pogo_attempt_time_out(uint64_t lease); /* the same, but the handler runs first */
 void pogo_script_stopping(void);           /* only tells the handler */
 void pogo_script_kill(void);               /* whatever runs */
+bool pogo_time_limit_is_lifted(void);      /* whether a debugger holds the script */
 bool pogo_attempt_acked(void);             /* whether the running attempt was acked */
 uint64_t pogo_attempt_lease(void);         /* of the attempt that runs, or 0 */
 uint64_t pogo_attempt_age(int64_t *milliseconds); /* the same, and how long it has run */

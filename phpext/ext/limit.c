@@ -32,6 +32,26 @@ static zend_long time_limit;
 
 zend_long pogo_time_limit_now(void) { return time_limit; }
 
+/* A session of Xdebug lasts as long as the script, and so for many requests of a worker. */
+static bool is_debugged(void) {
+  zend_function *is_active = zend_hash_str_find_ptr(CG(function_table), ZEND_STRL("xdebug_is_debugger_active"));
+  if (!is_active || !EG(current_execute_data)) {
+    return false;
+  }
+
+  zval answer;
+  ZVAL_UNDEF(&answer);
+  zend_call_known_function(is_active, NULL, NULL, &answer, 0, NULL, NULL);
+  return Z_TYPE(answer) == IS_TRUE;
+}
+
+void pogo_renew_time_limit(void) {
+  pogo_time_limit(time_limit);
+  if (time_limit > 0 && is_debugged()) {
+    pogo_lift_time_limit();
+  }
+}
+
 static ZEND_INI_MH(on_time_limit) {
   time_limit = ZEND_STRTOL(ZSTR_VAL(new_value), NULL, 10);
   if (stage & (ZEND_INI_STAGE_ACTIVATE | ZEND_INI_STAGE_RUNTIME | ZEND_INI_STAGE_HTACCESS)) {

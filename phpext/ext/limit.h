@@ -11,6 +11,8 @@ void pogo_script_limit(zend_long seconds);
 
 #ifdef POGO_STATIC
 void pogo_limit_minit(void);
+/* Starts the time limit anew, unless a debugger is connected. */
+void pogo_renew_time_limit(void);
 /* max_execution_time as it is now. */
 zend_long pogo_time_limit_now(void);
 #else

@@ -11,6 +11,9 @@
 /* Notes that a page begins, and that it ends. */
 void pogo_page_begins(void);
 void pogo_page_ends(void);
+/* Notes that this host gets no more pages. */
+void pogo_end_pages(void);
+bool pogo_pages_are_over(void);
 /* Before PHP's thread starts: says that one script answers all pages. */
 void pogo_use_page_worker(void);
 bool pogo_has_page_worker(void);

@@ -3,7 +3,7 @@
 /* PHP's thread reads each request and writes its answer itself, as it does with jobs. To hand a
  * request from Go's thread to PHP's and back would cost more than a short page.
  *
- * FrankenPHP v1.12.7 has no hook for that. So the linker sends five of its calls from C into Go
+ * FrankenPHP has no hook for that. So the linker sends five of its calls from C into Go
  * through this file (--wrap, in turn.go). Each of them still takes place. */
 #ifdef POGO_STATIC
 #include "base.h"
@@ -17,6 +17,7 @@ void go_page_take(void);
 void go_page_take_first(uintptr_t thread);
 void go_page_answered(void);
 void go_page_ended(void);
+void go_worker_script_ended(void);
 
 static bool takes_pages;
 static bool has_asked; /* for a page that has not ended yet */
@@ -69,9 +70,15 @@ char *__wrap_go_frankenphp_before_script_execution(uintptr_t thread) {
 }
 
 void __wrap_go_frankenphp_after_script_execution(uintptr_t thread, int status) {
-  __real_go_frankenphp_after_script_execution(thread, status);
+  if (!pogo_pages_are_over()) { /* FrankenPHP would count a restart, and none follows */
+    __real_go_frankenphp_after_script_execution(thread, status);
+  }
   end();
-  if (pogo_has_page_worker()) is_warm = false;
+
+  if (pogo_has_page_worker()) {
+    is_warm = false;
+    go_worker_script_ended();
+  }
 }
 
 /* ---- a request of a worker script ---- */
@@ -87,6 +94,10 @@ void __real_go_frankenphp_finish_worker_request(uintptr_t thread, zval *result);
 request __wrap_go_frankenphp_worker_handle_request_start(uintptr_t thread) {
   ask(thread);
   request r = __real_go_frankenphp_worker_handle_request_start(thread);
+  if (r.has_come && pogo_pages_are_over()) { /* that request has only woken the thread */
+    __real_go_frankenphp_finish_worker_request(thread, NULL);
+    r.has_come = false;
+  }
   if (r.has_come) begin();
   return r;
 }

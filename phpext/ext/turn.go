@@ -8,6 +8,7 @@ package ext
 // #cgo LDFLAGS: -Wl,--wrap=go_frankenphp_finish_worker_request
 // #cgo LDFLAGS: -Wl,--wrap=go_frankenphp_finish_php_request
 // #include <stdint.h>
+// #include "page.h"
 // #include "turn.h"
 import "C"
 
@@ -21,6 +22,8 @@ type Pages interface {
 	Answered()
 	// Ended says that the page has ended.
 	Ended()
+	// WorkerEnded says that the worker script has ended. It starts again when this returns.
+	WorkerEnded()
 }
 
 var pages Pages
@@ -30,6 +33,9 @@ func TakePages(p Pages) {
 	pages = p
 	C.pogo_take_pages()
 }
+
+// EndPages makes frankenphp_handle_request return false. It does so when the next request comes, which does not run.
+func EndPages() { C.pogo_end_pages() }
 
 //export go_page_take
 func go_page_take() { pages.Take() }
@@ -42,3 +48,6 @@ func go_page_answered() { pages.Answered() }
 
 //export go_page_ended
 func go_page_ended() { pages.Ended() }
+
+//export go_worker_script_ended
+func go_worker_script_ended() { pages.WorkerEnded() }

@@ -15,6 +15,7 @@
 #include "reason.h"
 #include "reserve.h"
 #include "status.h"
+#include "symfony.h"
 #include "variables.h"
 #include "web.h"
 
@@ -65,7 +66,7 @@ static zend_result on_filter_startup(INIT_FUNC_ARGS) {
     pogo_echo_begin();
   }
   if (POGO_G(serving)) {
-    pogo_time_limit(pogo_time_limit_now());
+    pogo_renew_time_limit();
   }
   zend_module_entry *zlib = POGO_G(serving) ? module("zlib") : NULL;
   if (zlib && zlib->request_startup_func) {
@@ -111,8 +112,18 @@ static ZEND_NAMED_FUNCTION(ob_end_flush_in_host) {
 
 /* ---- one request of a worker ---- */
 
+static bool has_returned_false;
+
 /* A request that exits, or ends by a fatal error, ends the script and does not come back. */
 void pogo_web_handle_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETERS) {
+  if (has_returned_false) { /* its loop ignores that */
+    zend_throw_unwind_exit();
+    RETURN_THROWS();
+  }
+  if (ZEND_NUM_ARGS()) {
+    pogo_symfony_forget_request(ZEND_CALL_ARG(execute_data, 1));
+  }
+
   zend_long limit = pogo_time_limit_now();
   bool ignore_user_abort = PG(ignore_user_abort);
 
@@ -121,10 +132,16 @@ void pogo_web_handle_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETER
   if (has_filter) input_begins(); /* on_filter_startup ends it */
   frankenphp(INTERNAL_FUNCTION_PARAM_PASSTHRU);
   input_ends();
-  POGO_G(serving) = false;
 
   pogo_restore_time_limit(limit);
-  pogo_time_limit(limit); /* what the script does between two requests is bounded, too */
+  pogo_renew_time_limit(); /* what the script does between two requests is bounded, too */
+
+  has_returned_false = Z_TYPE_P(return_value) == IS_FALSE;
+  if (has_returned_false && !pogo_pages_are_over()) {
+    zend_bailout(); /* FrankenPHP has caught a fatal error while PHP read the request, such as a lack of memory */
+  }
+
+  POGO_G(serving) = false;
   PG(ignore_user_abort) = ignore_user_abort;
   pogo_forget_last_error();
   EG(exit_status) = 0; /* an uncaught exception affects only that request */
@@ -153,6 +170,7 @@ void pogo_web_minit(void) {
 }
 
 void pogo_web_rinit(void) {
+  has_returned_false = false;
   pogo_variables_rinit();
   pogo_status_rinit();
 }

@@ -25,7 +25,7 @@
 // PHP to front:
 //
 //	Hello    generation, pid begins a connection (pid if the node asks); a front uses only the newest generation
-//	Free     [outcome]       the last script has ended: a request can come
+//	Free     [outcome]       the process waits: a request can come
 //	Info     status, header  an informational answer, such as 103
 //	Head     status, header  the answer begins
 //	Piece    bytes           of its body
@@ -45,13 +45,13 @@
 //	  | -- Request ----------------------> |
 //	  | <------- Head, Piece, End, Free -- |
 //
-// A script that keeps running after its answer sends Free later, and a script that streams sends
-// its pieces when it flushes:
+// A script that keeps running after its answer sends Free later, as a worker script always does. A
+// script that streams sends its pieces when it flushes:
 //
 //	| -- Request ----------------------> |
 //	| <------------------ Head, Piece -- |  flush()
 //	| <------------------- Piece, End -- |  fastcgi_finish_request()
-//	| <-------------------------- Free -- |  the script has ended
+//	| <-------------------------- Free -- |  the script has ended, or asks again
 //
 // A process that must leave says so, and waits until the front closes the connection. A request
 // that crossed that frame is served:

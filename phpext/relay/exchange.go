@@ -18,7 +18,7 @@ type Exchange struct {
 	client client
 }
 
-// begin makes the exchange of a request. turn is held.
+// begin makes the exchange of a request.
 func (s *Server) begin(page *Page) *Exchange {
 	front := s.front
 	ctx, gone := context.WithCancel(front.arrivedAt(page.local))
@@ -41,8 +41,19 @@ func (x *Exchange) End(o Outcome) {
 	x.server.finishing.begin()
 }
 
-// Free says that the script has ended. It completes the answer with o, unless End has. Nothing of the exchange may be
-// used afterwards.
+// Close ends the request of a script that is not ready for the next one. It completes the answer with o, unless End
+// has. The FinishTimeout is over, and the process stays busy until Free.
+func (x *Exchange) Close(o Outcome) {
+	if !x.ended {
+		x.end(o)
+		x.write() // this fails only if the front is gone
+	}
+	x.server.finishing.end()
+	_ = x.Request.Body.Close() // it was only read
+}
+
+// Free says that the process is ready for the next request. It completes the answer with o, unless End or Close has.
+// Nothing of the exchange may be used afterwards.
 func (x *Exchange) Free(o Outcome) {
 	if !x.ended {
 		x.end(o)
@@ -56,7 +67,6 @@ func (x *Exchange) Free(o Outcome) {
 	x.server.front.free(x.buf, outcome)
 
 	_ = x.Request.Body.Close() // it was only read
-	x.server.turn.Unlock()
 }
 
 // lookEvery is how often at most a script's connection is read for an Abort. A short page so needs no system call.

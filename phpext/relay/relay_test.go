@@ -270,68 +270,28 @@ func TestAbort(t *testing.T) {
 	s.isLeft()
 }
 
-// giveBack ends the connection as a front does with an idle process, and dials again.
-func (s *served) giveBack() {
-	s.t.Helper()
-	given := s.front
-	s.t.Cleanup(func() { _ = given.Close() })
-	_ = given.CloseWrite()
-	s.connect()
-}
-
-// A script that does not ask for its request loses it after a while, also when the front has given its process back
-// meanwhile. The process can still leave.
-func TestScriptThatDoesNotAsk(t *testing.T) {
+// A script that works on after its request keeps its process, also when that is to leave, and has no FinishTimeout.
+func TestClosedRequestIsNotFree(t *testing.T) {
 	t.Parallel()
-	s := listen(t, Config{WaitTimeout: 10 * time.Millisecond})
-	for range 2 {
-		s.hear(Hello, Free)
-		s.ask("/")
-		_, frame, _ := s.in.Next()
-		if head, err := ParseAnswer(frame); head.Status != http.StatusServiceUnavailable {
-			t.Fatal(head, err)
-		}
-		s.hear("maximum request handling time exceeded", End, Free)
-		s.giveBack()
-	}
+	s := listen(t, Config{FinishTimeout: time.Millisecond, Overdue: func(<-chan struct{}) { t.Error("it is overdue") }})
+	s.ask("/")
+	x := s.Next()
+	x.Close(Outcome{})
+	s.hear(Hello, Free, Head, End)
 
-	s.hear(Hello, Free)
 	close(s.leave)
-	s.hear(Leaving)
+	_ = s.front.SetReadDeadline(time.Now().Add(50 * time.Millisecond))
+	if n, _ := s.front.Read(make([]byte, 1)); n > 0 {
+		t.Fatal("the front has heard more")
+	}
+	_ = s.front.SetReadDeadline(time.Now().Add(within))
+
+	x.Free(Outcome{})
+	s.hear(Leaving, Free)
 	_ = s.front.CloseWrite()
-	s.isLeft()
-}
-
-// A front is accepted for a script only after a whole look, and never by a process that leaves.
-func TestWhenTheStandInAccepts(t *testing.T) {
-	t.Parallel()
-	s := listen(t, Config{}) // so only the test looks
-	look := func(when string, wantFront bool) {
-		t.Helper()
-		s.standIn()
-		if has := s.Server.front != nil; has != wantFront {
-			t.Fatalf("%s: it has a front: %t", when, has)
-		}
+	if s.Next() != nil {
+		t.Error("it has got a request")
 	}
-
-	for range 2 { // the second request comes from the front that the stand-in has accepted
-		s.ask("/")
-		s.Next().Free(Outcome{})
-		s.hear(Hello, Free, Head, End, Free)
-		s.giveBack()
-		look("the script has just asked", false)
-		look("it has not asked for a whole look", true)
-	}
-
-	s.hear(Hello, Free)
-	_ = s.front.Close()
-	look("no front waits", false)
-	s.connect()
-	look("one waits again", true)
-
-	s.giveBack()
-	close(s.leave)
-	look("the process leaves", false)
 	s.isLeft()
 }
 

@@ -2,10 +2,8 @@ package relay
 
 import (
 	"fmt"
-	"io"
 	"log/slog"
 	"net"
-	"net/http"
 	"sync"
 	"time"
 
@@ -19,17 +17,10 @@ type Config struct {
 	// FinishTimeout is how long a script may keep running after its answer. 0 means no limit.
 	FinishTimeout time.Duration
 	// Overdue is called when a script exceeds FinishTimeout, and must stop the script or the process. ended is closed
-	// by Exchange.Free, which waits while Overdue runs. It is needed only with a FinishTimeout.
+	// by Exchange.Close or Free, which wait while Overdue runs. It is needed only with a FinishTimeout.
 	Overdue func(ended <-chan struct{})
-	// WaitTimeout is how long a request may wait for a call of Next. Then it is answered with 503. 0 means that Next
-	// follows each Free at once.
-	WaitTimeout time.Duration
-	Log         *slog.Logger
+	Log     *slog.Logger
 }
-
-// standInEvery is how often at least a server with a WaitTimeout looks whether its script asks for requests. Two looks
-// must take well under a second, which is how long a front that stops waits for a process.
-const standInEvery = 250 * time.Millisecond
 
 // Server takes requests from the fronts that connect to a listener, which other processes may serve too. It hands
 // nothing from one goroutine to another: the caller of Next reads the request, and writes its answer.
@@ -44,10 +35,7 @@ type Server struct {
 
 	finishing finishing
 
-	turn  sync.Mutex // held from Next until the Free of its exchange
-	asked bool       // Next was called since standIn last had the turn
-
-	mu    sync.Mutex // front changes only while both this and turn are held
+	mu    sync.Mutex // guards the changes of front, which only Next makes
 	front *session   // nil: there is none
 }
 
@@ -73,8 +61,6 @@ func (s *Server) Err() error { return s.err }
 // Next waits for a request, and returns nil when the server has ended. Call it only when a script can run, because a
 // process that accepts a front counts as free. The exchange before must have been freed.
 func (s *Server) Next() *Exchange {
-	s.turn.Lock()
-	s.asked = true
 	for !wake.Closed(s.done) {
 		if s.front == nil {
 			s.accept()
@@ -85,11 +71,10 @@ func (s *Server) Next() *Exchange {
 		}
 		s.drop()
 	}
-	s.turn.Unlock()
 	return nil
 }
 
-// accept waits for a front, or ends the server. turn is held.
+// accept waits for a front, or ends the server.
 func (s *Server) accept() {
 	conn, err := s.ln.AcceptUnix()
 	if wake.Closed(s.leave) {
@@ -104,11 +89,6 @@ func (s *Server) accept() {
 	if err == nil {
 		to, err = detach(conn)
 	}
-	s.greet(to, err)
-}
-
-// greet begins the session with a front that was accepted, or ends the server with the error of that. turn is held.
-func (s *Server) greet(to socket, err error) {
 	if err != nil {
 		s.end(fmt.Errorf("accept requests for pages: %w", err))
 		return
@@ -119,7 +99,7 @@ func (s *Server) greet(to socket, err error) {
 	s.front = newSession(to, &s.cfg, s.leave)
 }
 
-// drop closes the connection to a front that has no more requests. turn is held.
+// drop closes the connection to a front that has no more requests.
 func (s *Server) drop() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -135,13 +115,8 @@ func (s *Server) end(err error) {
 	})
 }
 
-// watch does what cannot wait until a script asks for a request, or gets one.
+// watch does what cannot wait for the next call of Next.
 func (s *Server) watch() {
-	var look <-chan time.Time
-	if s.cfg.WaitTimeout > 0 {
-		look = time.Tick(min(s.cfg.WaitTimeout, standInEvery))
-	}
-
 	var overdue <-chan time.Time
 	if s.cfg.FinishTimeout > 0 {
 		overdue = time.After(s.cfg.FinishTimeout)
@@ -154,8 +129,6 @@ func (s *Server) watch() {
 		case <-leave:
 			leave = nil
 			s.announce()
-		case <-look:
-			s.standIn()
 		case <-s.done:
 			return
 		}
@@ -171,45 +144,4 @@ func (s *Server) announce() {
 	if s.front != nil {
 		s.front.announce()
 	}
-}
-
-// standIn acts for a script that neither answers a request nor asks for one, because it starts or is stuck. It refuses
-// a request that has waited too long, accepts the next front, and lets the process leave.
-func (s *Server) standIn() {
-	if !s.turn.TryLock() {
-		return
-	}
-	stalled := !s.asked // for a whole look; a script that only pauses must not take a request from a free process
-	s.asked = false
-
-	if s.front != nil {
-		waited, ended := s.front.waiting()
-		if waited > s.cfg.WaitTimeout {
-			s.refuse(s.begin(s.front.next()))
-			return
-		}
-		if ended {
-			s.drop()
-		}
-	}
-
-	switch {
-	case s.front != nil:
-	case wake.Closed(s.leave):
-		s.end(nil)
-	case stalled:
-		to, err := acceptNow(s.ln)
-		if !isRetried(err) { // else no front waits, or another process has got it
-			s.greet(to, err)
-		}
-	}
-	s.turn.Unlock()
-}
-
-func (s *Server) refuse(x *Exchange) {
-	const why = "maximum request handling time exceeded" // FrankenPHP's words, which clients and alerts may match
-	s.cfg.Log.Warn("a request was refused", "path", x.Request.URL.Path, "error", why)
-	x.WriteHeader(http.StatusServiceUnavailable)
-	_, _ = io.WriteString(x, why) // its client may have gone
-	x.Free(Outcome{Error: why})
 }

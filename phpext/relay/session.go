@@ -14,7 +14,7 @@ import (
 	"pogod/internal/wake"
 )
 
-// session is the connection to one front. Only the holder of the server's turn reads from it.
+// session is the connection to one front. Only Next and the exchange that it has returned read from it.
 type session struct {
 	cfg   *Config
 	to    socket
@@ -66,15 +66,6 @@ func (s *session) look() {
 	for !s.ended && (s.in.More() || s.to.readable()) {
 		s.readFrame()
 	}
-}
-
-// waiting returns how long a request is known to wait for next. If none does, ended says whether none will.
-func (s *session) waiting() (waited time.Duration, ended bool) {
-	s.look()
-	if s.page == nil {
-		return 0, s.ended
-	}
-	return time.Since(s.read), false
 }
 
 // readFrame waits for a frame. If there can be none, the client of the last request counts as gone.

@@ -23,15 +23,6 @@ func detach(conn *net.UnixConn) (s socket, err error) {
 	return s, err
 }
 
-// acceptNow takes a connection that already waits, or fails with EAGAIN. It neither needs nor heeds a deadline of ln.
-func acceptNow(ln *net.UnixListener) (s socket, err error) {
-	err = link.WithDescriptor(ln, func(fd int) (err error) {
-		s.fd, _, err = unix.Accept4(fd, unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK)
-		return err
-	})
-	return s, err
-}
-
 // forever is a time-out of poll.
 const forever = -1
 

@@ -23,7 +23,7 @@ const (
 	shortLife    = 50 * time.Millisecond
 	manyShort    = 20
 
-	readyWithin = time.Minute // a host that is not ready by then is killed
+	readyWithin = link.ReadyWithin // a host that is not ready by then is killed
 )
 
 // maxStarting limits how many hosts start at once, because more would only slow each other down.

@@ -62,9 +62,18 @@ func (h *Hosts) Stop(ctx context.Context) {
 	}
 
 	h.mu.Lock()
+	pages := 0
 	for _, x := range h.runningLocked() {
+		if x.place.set.Spec.Pages != nil && !x.killed {
+			pages++
+		}
 		x.killLocked("")
 	}
 	h.mu.Unlock()
+
+	if pages > 0 { // an interrupted job has its own line
+		h.cfg.Log.Warn("the time to stop is over: the PHP hosts of pages are killed, with what they still do; "+
+			"see [node] shutdown_timeout", "hosts", pages)
+	}
 	<-h.over
 }

@@ -53,6 +53,18 @@ final class PagesTest extends TestCase
         $this->assertCounted();
     }
 
+    public function testTheRuntimesOwnWorkerMode(): void
+    {
+        Project::hasSymfony7() || $this->markTestSkipped('Symfony 6.4 has no runner for worker mode.');
+        $this->project = Project::installed();
+        $this->project->write('src/Orders.php', self::CONTROLLER);
+        $this->project->run('rm -rf var/cache');
+        $web = "[web]\nroot = 'public'\nprocesses = 1\nworker = 'public/index.php'\n";
+        $this->serve(0, ['[[worker]]' => "{$web}[[worker]]"]);
+        $this->assertCounted();
+        $this->assertSame(0, json_decode($this->server->run('pogod status --json'), true)['web']['restarts']);
+    }
+
     private function assertCounted(): void
     {
         $visitor = new Visitor($this->project, "http://{$this->server->host}:8080");
