@@ -56,12 +56,9 @@ final class Detour
     /** What a timing comes to now. The jobs of a bulk that fare alike go together, and keep their order. */
     public static function effective(Timing $timing): Timing
     {
-        $open = OpenTransactions::now();
-        $isCovered = array_intersect_key($open, app(Outboxes::class)->all()) !== [];
-
         return match (true) {
-            $open === [] => Timing::Unsaid,
-            $timing === Timing::Unsaid && $isCovered => Timing::AfterCommit,
+            OpenTransactions::now() === [] => Timing::Unsaid,
+            $timing === Timing::Unsaid && Outboxes::inTransaction() !== [] => Timing::AfterCommit,
             default => $timing,
         };
     }
@@ -121,13 +118,12 @@ final class Detour
             return $push(null);
         }
 
-        $open = OpenTransactions::now();
-        if (array_intersect_key($open, $this->outboxes) !== []) {
+        if (Outboxes::inTransaction() !== []) {
             return $this->afterOthers($dispatches, $push);
         }
 
         $this->tellIfUnprotected($dispatches[0], Unprotected::reason(...));
-        if ($open === [] || $this->timing === Timing::Unsaid) {
+        if ($this->timing === Timing::Unsaid || OpenTransactions::now() === []) {
             return $push(null);
         }
 
