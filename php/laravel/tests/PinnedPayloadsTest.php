@@ -1,0 +1,51 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use PHPUnit\Framework\TestCase;
+use Symfony\Component\Finder\Finder;
+
+/** A job outlives an upgrade, so testdata/formats.txt pins the members that the packages give its payload. */
+final class PinnedPayloadsTest extends TestCase
+{
+    private const KIND = 'payload-member';
+
+    /** How the source spells a member, by a pattern for its files below php/. */
+    private const SPELLINGS = [
+        '~^laravel/src/~' => '/const (?:MEMBER|KEY) = \'(\w+)\'/',
+        '~^laravel/src/Queue/Bulk\.php$~' => '/\$mark\[\'(\w+)\'\]/',
+        '~^laravel/src/Queue/Standby\.php$~' => '/public readonly \S+ \$(\w+)/',
+        '~^symfony/src/Messenger/Payload\.php$~' => '/\$fields\[\'(\w+)\'\]/',
+    ];
+
+    public function testTheListHasExactlyTheMembersOfTheSource(): void
+    {
+        $lines = file(dirname(__DIR__, 3) . '/testdata/formats.txt', FILE_IGNORE_NEW_LINES);
+        $listed = preg_grep('/^' . self::KIND . ' /', $lines);
+        $spelled = self::spelled();
+
+        $gone = array_values(array_diff($listed, $spelled));
+        $this->assertSame([], $gone, 'Gone or changed, which breaks an upgrade. Bring it back.');
+
+        $new = array_values(array_diff($spelled, $listed));
+        $this->assertSame([], $new, 'Not listed yet. Add it to testdata/formats.txt by hand.');
+    }
+
+    /** @return list<string> a line for each member, with the directory of its file */
+    private static function spelled(): array
+    {
+        $lines = [];
+        foreach (self::SPELLINGS as $files => $pattern) {
+            foreach (Finder::create()->in(dirname(__DIR__, 2))->path($files)->name('*.php') as $file) {
+                preg_match_all($pattern, $file->getContents(), $found);
+                foreach ($found[1] as $member) {
+                    $lines[] = self::KIND . " php/{$file->getRelativePath()} $member";
+                }
+            }
+        }
+
+        return array_values(array_unique($lines));
+    }
+}
