@@ -95,7 +95,7 @@ final class Kept
             return;
         }
 
-        $listed = Call::expect($what, Call::patiently($this->list)) + ['steps' => [], 'max_steps' => 0];
+        $listed = StepRequest::expect($what, StepRequest::patiently($this->list)) + ['steps' => [], 'max_steps' => 0];
         $this->list = null;
         foreach ($listed['steps'] as $step) {
             if ($step['ended_at'] !== null) {

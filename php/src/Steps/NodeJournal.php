@@ -50,12 +50,12 @@ final class NodeJournal implements Journal
             throw $e;
         }
 
-        $answer = Call::patiently(function () use ($name, $result, $collector): Answer {
+        $answer = StepRequest::patiently(function () use ($name, $result, $collector): Answer {
             $this->beforeKeeping?->__invoke($collector->keyed());
 
             return $this->lease->keepStep($name, $result, $collector->pushes());
         });
-        $this->kept->add($name, Call::expect($what, $answer)['result']);
+        $this->kept->add($name, StepRequest::expect($what, $answer)['result']);
         $this->tellOfDuplicates($name, $collector->keyed());
 
         return $this->kept->result('step', $name);
@@ -105,12 +105,12 @@ final class NodeJournal implements Journal
         }
 
         $what = "$kind \"$name\"";
-        $answer = Call::patiently($call);
+        $answer = StepRequest::patiently($call);
         if ($answer->isWorthRepeating()) { // the node goes on trying, and takes no other outcome of this attempt
             throw new Suspended("$what: $answer->message", isLost: true);
         }
 
-        $said = Call::expect($what, $answer);
+        $said = StepRequest::expect($what, $answer);
 
         return $said['suspended'] ? throw new Suspended("$what: the job goes on later") : $said['result'];
     }

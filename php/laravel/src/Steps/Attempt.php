@@ -10,10 +10,10 @@ use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Node\Collector;
 use Pogod\Node\Lease;
 use Pogod\Steps;
-use Pogod\Steps\Call;
 use Pogod\Steps\DeferringJournal;
 use Pogod\Steps\Journal;
 use Pogod\Steps\Kept;
+use Pogod\Steps\StepRequest;
 use Pogod\Steps\Suspended;
 use Pogod\Transactions\Watch;
 use Throwable;
@@ -95,9 +95,9 @@ final class Attempt implements Journal
     /** Whether an earlier attempt has got into the handler, and has finished a step, slept or waited. */
     public function isResumed(): bool
     {
-        $answer = Call::patiently($this->lease->steps(...));
+        $answer = StepRequest::patiently($this->lease->steps(...));
         $hasNone = $answer->isTooNew() || $answer->says('not_held');
-        $steps = $hasNone ? [] : Call::expect('the finished steps', $answer)['steps'];
+        $steps = $hasNone ? [] : StepRequest::expect('the finished steps', $answer)['steps'];
 
         return array_filter(array_column($steps, 'attempt')) !== [];
     }

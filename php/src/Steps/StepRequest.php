@@ -9,11 +9,11 @@ use Pogod\Node\Answer;
 use Pogod\Node\Wording;
 
 /**
- * A call about a job's steps. Each may be repeated.
+ * A request to the node about a job's steps. Each may be repeated.
  *
  * @internal
  */
-final class Call
+final class StepRequest
 {
     /** Seconds for which a call is repeated while the cluster does not answer. Work that is done is worth that wait. */
     private const PATIENCE = 60;
