@@ -12,7 +12,7 @@ func TestTheRestartSignalHasOneKey(t *testing.T) {
 	t.Parallel()
 	nodes := declaredIn(t, "server/*/deployments.go", `(?i)const restartKey = "(.+)"`)
 
-	if key := declaredIn(t, "php/src/Node/Node.php", `const RESTART_KEY = '(.+)';`); key != nodes {
+	if key := declaredIn(t, "php/src/Node/Gateway.php", `const RESTART_KEY = '(.+)';`); key != nodes {
 		t.Errorf("the packages store it in %q, but the node reads %q", key, nodes)
 	}
 }

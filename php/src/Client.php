@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod;
 
 use Pogod\Http\Api;
-use Pogod\Node\Node;
+use Pogod\Node\Gateway;
 use Pogod\Pushes\Block;
 use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\Push;
@@ -35,7 +35,7 @@ final class Client
     /** A transaction may be waiting, and a request should have time left when its node is silent. */
     private const LONGEST_OUTBOX_CALL = 10.0;
 
-    private readonly Node $node;
+    private readonly Gateway $node;
 
     /**
      * The arguments count only for calls over HTTP. For one that is null or empty, its variable is read.
@@ -61,9 +61,9 @@ final class Client
         }
 
         // A script may have required this file without an autoloader.
-        class_exists(Node::class) || require_once __DIR__ . '/autoload.php';
+        class_exists(Gateway::class) || require_once __DIR__ . '/autoload.php';
 
-        $this->node = new Node(static fn (): Api => new Api(
+        $this->node = new Gateway(static fn (): Api => new Api(
             self::setting($url, 'POGOD_URL'),
             $tokenFile && !$token ? null : self::setting($token, 'POGOD_TOKEN'),
             self::setting($tokenFile, 'POGOD_TOKEN_FILE'),
@@ -322,7 +322,7 @@ final class Client
     }
 
     /** @internal */
-    public function node(): Node
+    public function node(): Gateway
     {
         return $this->node;
     }

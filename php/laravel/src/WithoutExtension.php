@@ -7,7 +7,7 @@ namespace Pogod\Laravel;
 use Pogod\Client;
 use Pogod\Http\Api;
 use Pogod\Node\Extension;
-use Pogod\Node\Node;
+use Pogod\Node\Gateway;
 
 /**
  * How a PHP without pogo.so reaches pogod.
@@ -19,7 +19,7 @@ use Pogod\Node\Node;
  */
 final class WithoutExtension
 {
-    /** @var array{mixed, Node}|null the last one, with the settings that it was made of */
+    /** @var array{mixed, Gateway}|null the last one, with the settings that it was made of */
     private static ?array $node = null;
 
     /** @return array<string, string|null> what the environment says, for the configuration: config:cache hides .env */
@@ -34,7 +34,7 @@ final class WithoutExtension
     }
 
     /** It uses the extension where it can. */
-    public static function node(): Node
+    public static function node(): Gateway
     {
         // The scheduler asks before the application has booted.
         $settings = Extension::isComplete() || !app()->bound('config') ? null : [config('services.pogod'), base_path()];

@@ -8,7 +8,7 @@ use Closure;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use Pogod\Node\Collector;
-use Pogod\Node\Node;
+use Pogod\Node\Gateway;
 
 /**
  * Sends pushes straight to the node, in few commits.
@@ -17,7 +17,7 @@ use Pogod\Node\Node;
  */
 final class NodeSender implements Sender
 {
-    /** @var array{Node, self}|null */
+    /** @var array{Gateway, self}|null */
     private static ?array $last = null;
 
     /**
@@ -29,7 +29,7 @@ final class NodeSender implements Sender
     }
 
     /** Pushes that follow each other share a commit only if they have the same sender. */
-    public static function of(Node $node): self
+    public static function of(Gateway $node): self
     {
         if (self::$last === null || !self::$last[0]->isSameAs($node)) {
             self::$last = [$node, new self(
@@ -46,7 +46,7 @@ final class NodeSender implements Sender
      *
      * @param array<string, mixed> $options
      */
-    public static function pushNow(Node $node, string $queue, string $payload, array $options): string
+    public static function pushNow(Gateway $node, string $queue, string $payload, array $options): string
     {
         if (Collector::isActive()) {
             return $node->push($queue, $payload, $options);

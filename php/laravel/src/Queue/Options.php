@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Support\Arr;
-use Pogod\Node\Node as SharedNode;
+use Pogod\Node\Gateway;
 
 /**
  * Turns what a Laravel payload says into the options of a push. They let the node act for a job whose PHP is gone.
@@ -15,7 +15,7 @@ use Pogod\Node\Node as SharedNode;
 final class Options
 {
     /** The options that an older node may drop. */
-    public const DESCRIBING = SharedNode::DESCRIBING;
+    public const DESCRIBING = Gateway::DESCRIBING;
 
     /** Where the node is not told the tries, the worker counts them: the queue's limit must not come first. */
     private const DEFAULTS = ['max_attempts' => 0];

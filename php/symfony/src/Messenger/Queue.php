@@ -9,8 +9,8 @@ use Exception;
 use Generator;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
+use Pogod\Node\Gateway;
 use Pogod\Node\Limits;
-use Pogod\Node\Node;
 use Pogod\Pushes\Block;
 use Pogod\Pushes\Dropped;
 use Pogod\Pushes\NodeSender;
@@ -42,7 +42,7 @@ final class Queue
     public readonly string $name;
 
     public function __construct(
-        private readonly Node $node,
+        private readonly Gateway $node,
         public readonly Settings $settings,
         private readonly ?Stores $outboxes = null,
         private readonly ?Deduplication $deduplication = null,

@@ -16,7 +16,7 @@ use ValueError;
  *
  * @internal
  */
-final class Node
+final class Gateway
 {
     /** The options of a push that only describe its job, so an older node may do without them. */
     public const DESCRIBING = ['name', 'group', 'tags'];
