@@ -14,7 +14,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 laravel='Tests.(Queue|Worker|FailedJobs|Steps|StepsRecipes|Outbox|Together|CacheLocks|WithoutExtension)Test::'
-symfony='Tests.(Transport|Worker|Steps|Outbox|Lock)Test::'
+symfony='Tests.(Transport|Worker|Steps|Outbox|OutboxStamps|Lock)Test::'
 
 # run PACKAGES PROGRAMS takes the directories of two checkouts.
 run() {
