@@ -100,10 +100,10 @@ func replaces(r *rules.Rule, guard htaccess.Kind) bool {
 	return r.Deny != 0 || r.NoPHP || alike[guard]
 }
 
-// Patterns returns a scope as patterns that a rule accepts, or nil.
+// Patterns returns a scope as patterns that a rule accepts and that do not look misspelt, or nil.
 func Patterns(s htaccess.Scope) []string {
 	r := rules.Rule{Path: s.Patterns(), Deny: http.StatusForbidden}
-	if r.Check() != nil {
+	if r.Check() != nil || len(r.Mistakes()) > 0 {
 		return nil
 	}
 	return r.Path

@@ -6,5 +6,8 @@
 // if it covers any of the names. A redirect, a rewrite and a status see only the path that was asked for, so they
 // cannot lead to each other.
 //
+// Rule.Check refuses what is not valid. It may refuse nothing new, because a file that starts today must still start.
+// Rule.Mistakes names what is valid and surely misspelt.
+//
 // The package reads no files but those of auth. It learns about the document root from a Site.
 package rules
