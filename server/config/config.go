@@ -120,6 +120,9 @@ type Web struct {
 	Rules []rules.Rule // [[web.rule]], in the order of the file
 	// RulesUnknown is set if Rules lacks a rule, because it has a variable that Options.Unset has let pass.
 	RulesUnknown error
+	// Mistakes are the values of Rules that are surely misspelt. Only "pogod config check" refuses them, so that no
+	// upgrade stops a site.
+	Mistakes []Mistake
 }
 
 // TLS names a certificate: both files, or none.

@@ -153,6 +153,7 @@ func (d *decoder) rule(v *value) error {
 	if bad, ok := errors.AsType[*rules.Error](r.Check()); ok {
 		return d.doc.fault(v.spanOfEntry(bad.Key, bad.Entry), "%s %v", ruleTable, bad)
 	}
+	d.noteMistakes(r, v)
 	return nil
 }
 
@@ -193,6 +194,7 @@ func (w *Web) RulesJSON() []byte {
 
 // checkRules refuses the rules that would not protect what their writer meant, as far as the files show that.
 func (d *decoder) checkRules() error {
+	d.cfg.Web.dropMistakesThatExist()
 	for i, r := range d.cfg.Web.Rules {
 		if err := d.cfg.checkUsersPlace(r.Auth); err != nil {
 			return d.blamePlace(place{ruleTable, i + 1, "auth"}, err)

@@ -1,0 +1,73 @@
+package config
+
+import (
+	"bytes"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"pogod/server/web/rules"
+)
+
+// Mistake is a value of a rule that is valid, but surely misspelt.
+type Mistake struct {
+	rule       int // its place in the list, from 1
+	key, entry string
+	fault      *Error
+}
+
+// MistakeLines returns a line for each of the Mistakes, with its place and the right spelling.
+func (w *Web) MistakeLines() (lines []string) {
+	for _, m := range w.Mistakes {
+		line, _, _ := strings.Cut(m.fault.Error(), "\n")
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// MistakesError joins one *Error for each of the Mistakes. It returns nil if there are none.
+func (w *Web) MistakesError() error {
+	var all []error
+	for _, m := range w.Mistakes {
+		all = append(all, m.fault)
+	}
+	return errors.Join(all...)
+}
+
+// MistakeIn returns the *Error of the first mistake in a key of a rule, or nil. Rules count from 1.
+func (w *Web) MistakeIn(rule int, key string) error {
+	for _, m := range w.Mistakes {
+		if m.rule == rule && m.key == key {
+			return m.fault
+		}
+	}
+	return nil
+}
+
+// noteMistakes adds the mistakes of the last rule, which was decoded from v.
+func (d *decoder) noteMistakes(r *rules.Rule, v *value) {
+	w := &d.cfg.Web
+	for _, bad := range r.Mistakes() {
+		at := v.spanOfEntry(bad.Key, bad.Entry)
+		if bytes.Contains(d.doc.data[at.from:at.to], []byte("{${")) { // "/{${FOLDERS}}/**" may well get one folder
+			continue
+		}
+		fault := d.doc.fault(at, "%s %v", ruleTable, bad)
+		w.Mistakes = append(w.Mistakes, Mistake{len(w.Rules), bad.Key, bad.Entry, fault})
+	}
+}
+
+// dropMistakesThatExist acquits each pattern that names a file or a folder under the root, as "/{vendor}/**" may.
+func (w *Web) dropMistakesThatExist() {
+	withoutBraces := strings.NewReplacer("{", "", "}", "")
+	w.Mistakes = slices.DeleteFunc(w.Mistakes, func(m Mistake) bool {
+		if m.key != "path" && m.key != "except" {
+			return false
+		}
+		name := withoutBraces.Replace(strings.TrimRight(m.entry, "/*"))
+		_, err := os.Lstat(filepath.Join(w.Root, name))
+		return err == nil
+	})
+}
