@@ -76,7 +76,10 @@ the data directory is writable or can be created.
 
 If all is well, it prints one line and exits with 0. Otherwise it says what is wrong,
 with file and line, and exits with 1. It opens no port, so you can run it while the node
-is running.`,
+is running.
+
+check also refuses a [[web.rule]] that is surely misspelt, such as a regex between PHP's
+delimiters. A start and a reload only warn of such a rule.`,
 		Example: `  pogod config check
   pogod config check /etc/pogod/pogod.toml
   POGOD_WEB_LISTEN=:80 pogod config check --app /srv/shop/current`,
@@ -84,6 +87,7 @@ is running.`,
 			c, err := config.Check(named(o, args))
 			if c != nil {
 				p.warn(c.Inert...)
+				err = errors.Join(err, c.Web.MistakesError())
 			}
 			if err != nil {
 				return noSuchFile(err)

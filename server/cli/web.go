@@ -39,7 +39,8 @@ configuration as it is now, so a running node agrees after "pogod config reload"
 
 URL may be a path. Its host is then the first of [web] domains, or localhost. Without a
 scheme it is https if there are domains or [web] tls. The exit code is 0 whatever the
-answer is.`,
+answer is, unless a misspelt redirect gives it. explain then names that rule, and exits
+with 1. Of other misspelt rules it only warns.`,
 		Example: `  pogod web explain https://www.shop.example/cart
   pogod web explain /admin --from 10.1.2.3 --user ann
   pogod web explain /api/orders --method OPTIONS --json`,
@@ -52,8 +53,14 @@ answer is.`,
 		},
 	}
 
-	locally(l, cmd, func(args []string) (*explanation, error) { return v.explain(l.cfg, args[0]) },
-		func(e *explanation) error { return p.printf("%s", e.text()) })
+	explain := func(args []string) (*explanation, error) {
+		e, err := v.explain(l.cfg, args[0])
+		if err == nil {
+			p.warn(l.cfg.Web.MistakeLines()...)
+		}
+		return e, err
+	}
+	locally(l, cmd, explain, func(e *explanation) error { return p.printf("%s", e.text()) })
 	appFlag(cmd, &l.options)
 	cmd.Flags().StringVar(&v.method, "method", http.MethodGet, "the `method` of the request")
 	cmd.Flags().StringVar(&v.from, "from", "203.0.113.1", "the visitor's `address`, after trusted proxies")
@@ -118,6 +125,9 @@ func (v visit) explain(c *config.Config, address string) (*explanation, error) {
 		e.Headers = append(e.Headers, explainedHeader{edit.Name, edit.Value})
 	}
 	for _, s := range d.Steps {
+		if err := c.Web.MistakeIn(s.Rule, "redirect"); err != nil && s.Did == rules.Redirected {
+			return nil, err
+		}
 		rule := c.Web.Rules[s.Rule-1]
 		e.Rules = append(e.Rules, explainedRule{s.Rule, rule.Name, rule.Where, string(s.Did), s.Name})
 	}

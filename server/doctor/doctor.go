@@ -115,6 +115,7 @@ func (p *patient) configuration(ctx context.Context) bool {
 	}
 
 	p.inert()
+	p.mistakes()
 
 	all := []error{err}
 	if joined, ok := err.(interface{ Unwrap() []error }); ok {
@@ -170,6 +171,13 @@ func (p *patient) runsInCluster(ctx context.Context, c *config.Config) bool {
 func (p *patient) inert() {
 	for _, key := range p.cfg.Inert {
 		p.warn("configuration", "remove it, or keep it for a version that supports it", "%s", key)
+	}
+}
+
+// mistakes reports the rules that are surely misspelt. The node runs with them, so they are only warnings.
+func (p *patient) mistakes() {
+	for _, text := range p.cfg.Web.MistakeLines() {
+		p.warn("configuration", `correct the rule, and test it with "pogod web explain URL"`, "%s", text)
 	}
 }
 

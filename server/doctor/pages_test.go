@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -57,5 +58,17 @@ func TestAnUnknownRuleMayCloseAGap(t *testing.T) {
 	p.pages(t.Context())
 	if len(p.all) != 1 || !strings.Contains(p.all[0].Text, "OFFICE is not set") {
 		t.Error(p.all)
+	}
+}
+
+func TestAMisspeltRuleIsAWarning(t *testing.T) {
+	t.Parallel()
+	p := newPlace(t)
+	p.add("[[web.rule]]\ndeny = true\nregex = '#^/admin#'\n")
+
+	got := p.examine()
+	named := regexp.MustCompile(`warning: configuration: \S*pogod.toml:\d+:9: .* write "\^/admin"`)
+	if !named.MatchString(got) || strings.Contains(got, "problem: configuration") {
+		t.Error(got)
 	}
 }

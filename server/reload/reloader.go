@@ -183,7 +183,7 @@ func (r *Reloader) reconfigure(ctx context.Context, allQueues bool) (done admin.
 
 	done.Restart = restartFor
 	done.Applied = applied(before, next, slices.Concat(defined.Resets(), granted))
-	done.Notes = slices.Clone(read.Inert)
+	done.Notes = slices.Concat(read.Inert, read.Web.MistakeLines())
 	if note := defined.Note(); note != "" {
 		done.Notes = append(done.Notes, note)
 	}
