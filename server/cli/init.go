@@ -15,8 +15,9 @@ import (
 )
 
 type initOptions struct {
-	dryRun bool
-	outbox *string // the connection of Doctrine; nil: no outbox is asked for
+	dryRun          bool
+	skipUnconverted bool
+	outbox          *string // the connection of Doctrine; nil: no outbox is asked for
 }
 
 func (p *program) init() *cobra.Command {
@@ -40,6 +41,7 @@ setting and a script, and adds the worker "outbox" to pogod.toml, also to one th
 
 WordPress, MediaWiki and DokuWiki get their recipe, and no worker. What .htaccess files
 deny becomes rules in the new pogod.toml, and init lists the lines that it leaves out.
+If it cannot convert a denial, it names the line and writes nothing.
 
 If a default port is in use, as by this machine's node, init chooses a free one.`,
 		Example: `  pogod init && pogod serve
@@ -61,6 +63,8 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 	}
 
 	cmd.Flags().BoolVar(&o.dryRun, "dry-run", false, "say what would be written, and change nothing")
+	cmd.Flags().BoolVar(&o.skipUnconverted, "skip-unconverted", false,
+		"go on without the denials of .htaccess files that cannot become rules")
 	cmd.Flags().StringVar(&connection, "outbox", "", "in Symfony, add an outbox to this `connection` of Doctrine")
 	cmd.Flags().Lookup("outbox").NoOptDefVal = "default"
 	return cmd
@@ -79,6 +83,9 @@ func (p *program) prepare(given string, o initOptions) error {
 	ports := freePorts(c)
 	plan, err := scaffold.Look(dir, scaffold.Listen{Web: ports.web, Admin: ports.admin}, os.Getenv("APP_ENV"))
 	if err != nil {
+		return err
+	}
+	if err := admitUnconverted(plan, o); err != nil {
 		return err
 	}
 	if o.outbox == nil {
@@ -110,6 +117,9 @@ func (p *program) prepare(given string, o initOptions) error {
 		if o.outbox != nil {
 			next[0] += " --outbox=" + *o.outbox
 		}
+		if o.skipUnconverted {
+			next[0] += " --skip-unconverted"
+		}
 	}
 	if given != "." && (!o.dryRun || len(plan.Changes) == 0) {
 		next = append([]string{"cd " + shellWord(dir)}, next...)
@@ -119,6 +129,21 @@ func (p *program) prepare(given string, o initOptions) error {
 		fmt.Fprintf(p.Stdout, "\n%s\n", note)
 	}
 	return p.printf("\nNext:\n  %s\n%s", strings.Join(next, "\n  "), machineAdvice(plan))
+}
+
+// admitUnconverted fails if the plan leaves open what an .htaccess denies, unless the user has chosen that.
+func admitUnconverted(plan *scaffold.Plan, o initOptions) error {
+	if len(plan.Unconverted) == 0 {
+		return nil
+	}
+
+	list := "\n  " + strings.Join(plan.Unconverted, "\n  ")
+	if !o.skipUnconverted {
+		return fmt.Errorf("nothing was written, because pogod would answer requests that Apache refuses:%s\n"+
+			"Change those lines, or run init with --skip-unconverted and write their [[web.rule]] yourself", list)
+	}
+	plan.Notes = append(plan.Notes, "These denials have no rule. Write one for each before you serve the site:"+list)
+	return nil
 }
 
 // configurationIn returns what "pogod serve" would run with in dir.

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"net"
 	"os"
 	"path/filepath"
@@ -54,6 +55,28 @@ func TestInitOfADirectory(t *testing.T) { // not parallel: it changes the enviro
 	says("To have this machine's node serve it")
 	says("make the path in secret_file absolute\n  let that user write: sudo chgrp -R pogod storage")
 	says("take [web] root", "my shop")
+}
+
+func TestInitStopsAtADenialWithoutARule(t *testing.T) { // not parallel: it changes the environment
+	for _, table := range []string{"WEB", "ADMIN", "WEBSOCKET"} {
+		t.Setenv("POGOD_"+table+"_LISTEN", "127.0.0.1:0")
+	}
+	t.Chdir(t.TempDir())
+	err := errors.Join(os.Mkdir("public", 0o700), os.WriteFile("public/index.php", nil, 0o600),
+		os.WriteFile("public/.htaccess", []byte("<Files *.txt>\nRequire user ann"), 0o600))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	const line = "\n  public/.htaccess:2 refuses requests"
+	code, _, errs := run(Deps{}, "init")
+	if code == 0 || !strings.Contains(errs, line) || exists("pogod.toml") || exists(".gitignore") {
+		t.Errorf("%d %s", code, errs)
+	}
+	code, out, errs := run(Deps{}, "init", "--skip-unconverted")
+	if code != 0 || !strings.Contains(out, line) || !exists("pogod.toml") {
+		t.Errorf("%d %s%s", code, out, errs)
+	}
 }
 
 func TestComposerGetsACopyOfTheArchives(t *testing.T) {

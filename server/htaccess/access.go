@@ -29,7 +29,7 @@ func (s *section) settle() {
 	if guards, spoken := s.order(); spoken {
 		s.settled[byOrder] = guards
 	}
-	if s.last("satisfy").says("any") {
+	if s.saysSatisfyAny() {
 		s.satisfyAny()
 	}
 
@@ -112,12 +112,28 @@ func (s *section) either(ways [][]*Guard) []*Guard {
 	return result
 }
 
+// saysSatisfyAny looks only at the section's own lines. One with Order, Allow or Deny inherits no Satisfy.
+func (s *section) saysSatisfyAny() bool {
+	return (&section{lines: s.lines}).last("satisfy").says("any")
+}
+
+// revives reports whether s ends the Satisfy any of an earlier section, so that a Require that it had waived counts again.
+func (s *section) revives(earlier *section) bool {
+	ordered, orders := s.settled[byOrder]
+	_, requires := s.settled[byRequire]
+	ends := orders && !requires && !s.saysSatisfyAny() && !isDenial(ordered)
+	return ends && earlier.waived && earlier.scope.overlaps(s.scope)
+}
+
+func isDenial(guards []*Guard) bool { return len(guards) == 1 && guards[0].Kind == Deny }
+
 // satisfyAny lets a request pass by Require or by Order, where it would otherwise need both.
 func (s *section) satisfyAny() {
 	ordered, spoken := s.settled[byOrder]
 	required, both := s.settled[byRequire]
 	switch {
 	case spoken && both:
+		s.waived = len(required) > 0 && !isDenial(ordered)
 		s.settled[byRequire], s.settled[byOrder] = s.either([][]*Guard{required, ordered}), nil
 	case spoken && len(ordered) == 0:
 		s.settled[byRequire] = nil

@@ -19,6 +19,7 @@ const (
 	NoPHP     Kind = "turns PHP off"
 	Password  Kind = "asks for a password"
 	Addresses Kind = "allows only some addresses"
+	Replace   Kind = "hides files behind a rewrite"
 )
 
 // Guard is one restriction.
@@ -29,10 +30,13 @@ type Guard struct {
 	Except  []Scope  // what a later section, or a file in a folder below, opens again
 	Methods []string // nil: all
 
-	// Unclear is set if it refuses requests in a way that is not understood. Kind is then Deny or NoPHP, and Scope has
-	// all that it may refuse.
+	// Unclear is set if it refuses requests in a way that is not understood. Kind is then Deny, NoPHP or Replace,
+	// and Scope has all that it may refuse.
 	Unclear bool
+	// Wider is set beside Unclear if the only doubt is that Scope has more paths than are refused.
+	Wider bool
 
+	Target  string   // of Replace: the path that answers instead
 	Users   string   // of Password: the absolute path of the htpasswd file
 	Realm   string   // of Password
 	Allowed []string // of Addresses: addresses and networks, such as "10.0.0.0/8"

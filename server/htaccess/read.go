@@ -8,18 +8,6 @@ import (
 	"strings"
 )
 
-// section has the directives that apply to the same requests.
-type section struct {
-	scope   Scope
-	byName  bool     // it lies in <Files>, and so is applied after all that do not
-	unclear bool     // it depends on something that is not understood, so scope may have too much
-	methods []string // of <Limit>; nil: all
-	around  *section
-	lines   []*directive
-
-	settled map[family][]*Guard // by each family that it speaks of; no guard: it opens
-}
-
 // read finds the guards in the text of the file in dir.
 func read(dir, text string) *File {
 	f := &File{Dir: dir}
@@ -28,6 +16,9 @@ func read(dir, text string) *File {
 	all := parse(text)
 	if countPatterns(all) > maxPatterns {
 		return unreadable(dir, fmt.Errorf("it has more than %d sections and rewrites that deny or open", maxPatterns))
+	}
+	if countRewrites(all) > maxRewrites {
+		return unreadable(dir, fmt.Errorf("it has more than %d rewrites and conditions about paths", maxRewrites))
 	}
 	f.gather(top, all)
 
@@ -39,8 +30,10 @@ func read(dir, text string) *File {
 		f.Guards = append(f.Guards, s.refusedURLs(dir)...)
 		f.Others = append(f.Others, s.others()...)
 	}
+	f.Guards = slices.DeleteFunc(f.Guards, func(g *Guard) bool { return g.Scope.empty })
 	slices.SortStableFunc(f.Guards, func(a, b *Guard) int { return cmp.Compare(a.Line, b.Line) })
 	slices.SortFunc(f.Others, func(a, b Line) int { return cmp.Compare(a.Number, b.Number) })
+	f.Others = slices.Compact(f.Others)
 	return f
 }
 
@@ -55,6 +48,25 @@ func countPatterns(all []*directive) (n int) {
 		n += countPatterns(d.inside)
 	}
 	return n
+}
+
+// maxRewrites is how many patterns of mod_rewrite are read. Redirects need no reading, and some files have thousands.
+const maxRewrites = 1_000
+
+func countRewrites(all []*directive) (n int) {
+	conditions := 0
+	for _, d := range all {
+		switch {
+		case d.name == "rewritecond" && testsPath(d):
+			conditions++
+		case d.name == "rewriterule" && redirects(d):
+			conditions = 0
+		case d.name == "rewriterule":
+			n, conditions = n+conditions+1, 0
+		}
+		n += countRewrites(d.inside)
+	}
+	return n + conditions
 }
 
 // unreadable stands for a file that may deny anything in dir.
@@ -72,63 +84,12 @@ func (f *File) gather(s *section, all []*directive) {
 		case d.name[0] != '<', strings.HasPrefix(d.name, "<require"):
 			s.lines = append(s.lines, d)
 		default:
-			inner := s.narrow(f.Dir, d)
-			f.sections = append(f.sections, inner)
-			f.gather(inner, d.inside)
-		}
-	}
-}
-
-// narrow returns the section that d begins in s.
-func (s *section) narrow(dir string, d *directive) *section {
-	inner := &section{scope: s.scope, byName: s.byName, unclear: s.unclear, methods: s.methods, around: s}
-	scope, understood := s.scope, false
-	switch {
-	case d.name == "<filesmatch":
-		scope, understood = named(dir, d.arg(0))
-	case d.name == "<files" && d.arg(0) == "~":
-		scope, understood = named(dir, d.arg(1))
-	case d.name == "<files":
-		scope, understood = wildcards(dir, d.arg(0))
-	case d.name == "<limit":
-		understood = true
-		inner.methods = strings.Fields(strings.ToUpper(strings.Join(d.args, " ")))
-	}
-
-	inner.byName = inner.byName || strings.HasPrefix(d.name, "<files")
-	if understood {
-		inner.scope = scope
-	} else {
-		inner.unclear = true
-	}
-	return inner
-}
-
-// guard completes a guard with the requests that the section is about.
-func (s *section) guard(g Guard) *Guard {
-	if g.Scope.re == nil {
-		g.Scope = s.scope
-	}
-	if !slices.Contains(s.methods, "GET") { // whoever limits GET means to keep people out
-		g.Methods = s.methods
-	}
-	g.Unclear = g.Unclear || s.unclear
-	if g.Unclear && g.Kind != NoPHP {
-		g.Kind = Deny
-	}
-	return &g
-}
-
-// last returns the last directive of that name in the section, or else in those around it, or an empty one.
-func (s *section) last(name string) *directive {
-	for ; s != nil; s = s.around {
-		for _, d := range slices.Backward(s.lines) {
-			if d.name == name {
-				return d
+			for _, inner := range s.narrow(f.Dir, d) {
+				f.sections = append(f.sections, inner)
+				f.gather(inner, d.inside)
 			}
 		}
 	}
-	return &directive{}
 }
 
 // usualModule matches the modules that Apache is taken to have.
@@ -166,7 +127,7 @@ func (s *section) others() (all []Line) {
 		_, aboutPHP := runsPHP(d)
 		opens := d.name == "allow" || d.name == "require" && d.says("all", "granted")
 		switch {
-		case opens && (s.unclear || s.methods != nil): // no exception is made of it
+		case opens && !s.opens(): // no exception is made of it
 		case aboutPHP, slices.Contains(needless, d.name), refuses(d), isUsualRewrite(d):
 			continue
 		case d.name == "directoryindex" && strings.HasPrefix(d.arg(0), "index."):
@@ -185,8 +146,11 @@ func (f *File) open(later *File) {
 			if t.byName != s.byName {
 				follows = t.byName
 			}
-			if follows && !t.unclear && t.methods == nil {
+			if follows && t.opens() && !s.byPath {
 				s.yieldTo(t)
+			}
+			if follows && t.revives(s) {
+				later.Guards = append(later.Guards, t.unclearAt(t.lines[0].line)...)
 			}
 		}
 	}

@@ -17,12 +17,14 @@ func (s Scope) short() string {
 
 // summary has the guards of a file, with "; " between them.
 func summary(f *File) string {
-	names := map[Kind]string{Deny: "deny", NoPHP: "nophp", Password: "password", Addresses: "allow"}
+	names := map[Kind]string{Deny: "deny", NoPHP: "nophp", Password: "password", Addresses: "allow", Replace: "to"}
 	var all []string
 	for _, g := range f.Guards {
-		text := fmt.Sprint(names[g.Kind], " ", g.Scope.short(), " ", g.Users, " ", g.Realm, " ",
+		text := fmt.Sprint(names[g.Kind], " ", g.Scope.short(), " ", g.Target, " ", g.Users, " ", g.Realm, " ",
 			strings.Join(append(g.Allowed, g.Methods...), " "))
-		if g.Unclear {
+		if g.Wider {
+			text = "wider " + g.Scope.short()
+		} else if g.Unclear {
 			text = "unclear " + g.Scope.short()
 		}
 		for _, s := range g.Except {
@@ -66,7 +68,18 @@ var samples = []struct{ text, want string }{
 	{`<FilesMatch "\.(ini¦logs?)$">|Require all denied|</FilesMatch>`, "deny /d/**/*.ini /d/**/*.log /d/**/*.logs"},
 	{`<Files ~ "^([._]ht¦README$)">|Require all denied|</Files>`, "deny /d/**/.ht* /d/**/_ht* /d/**/README"},
 	{`<FilesMatch "(?i)\.php\d*$">|Require all denied|</FilesMatch>`, "deny regex"},
-	{`<FilesMatch "\.(?!css$)">|Require all denied|</FilesMatch>`, "unclear /d/**"},
+	{`<FilesMatch "\.(?!css$)">|Require all denied|</FilesMatch>`, "wider /d/**/*.*"},
+	{`<FilesMatch "\.sql$¦^(_(?!(a¦[)])).*¦Tag)$">|Deny from all`, "deny /d/**/*.sql /d/**/Tag; wider /d/**/_*"},
+	{`<FilesMatch "(?<!\.min)\.js$">|Require ip 10.0.0.1`, "wider /d/**/*.js"},
+	{`<FilesMatch "^[(?!]a$">|Deny from all`, "deny regex"},
+	{`Deny from all|<FilesMatch "\.css$¦^(?!secret)">|Allow from all`, "deny /d/** but /d/**/*.css"},
+	{`<FilesMatch "(a)\1">|Deny from all`, "unclear /d/**"},
+	{`<FilesMatch "(?!a">|Deny from all`, "unclear /d/**"},
+	{"<Files a/b>|Deny from all", ""},
+	{`<If "%{REQUEST_URI} =~ m#^/d/logs/#">|Require all denied|</If>|<Files a>|Require all granted`, "deny /d/logs/**"},
+	{`<If "%{REQUEST_URI} =~ /\.log$/">|Require all denied`, "deny /d/**/*.log"},
+	{`<If "%{REQUEST_URI} =~ m#a# && %{HTTPS} =~ m#b#">|Require all denied`, "unclear /d/**"},
+	{`<Files *.log>|<If "%{REQUEST_URI} =~ m#/old/#">|Require all denied`, "unclear /d/**/*.log"},
 	{"Require all denied|<Files *.css>|Require all granted|</Files>", "deny /d/** but /d/**/*.css"},
 	{"<Files *.css>|Require all granted|</Files>|Require all denied", "deny /d/** but /d/**/*.css"},
 	{"Deny from all|<Files *.css>|Require all granted|</Files>", "deny /d/**"},
@@ -103,6 +116,13 @@ var samples = []struct{ text, want string }{
 		login + "Require valid-user|<Files ajax.php>|Order allow,deny|Allow from all|Satisfy any|</Files>",
 		"password /d/** /etc/users The staff but /d/**/ajax.php",
 	},
+	{"Satisfy any|<Files a>|Require all granted|Deny from all", "deny /d/**/a"},
+	{login + "Require valid-user|Allow from all|Satisfy any|<Files a>|Allow from all", "unclear /d/**/a"},
+	{"Satisfy any|<Files a>|Require all denied|Allow from all", "deny /d/**/a"},
+	{
+		login + "Require valid-user|Deny from all|Satisfy any|<Files a>|Allow from all",
+		"password /d/** /etc/users The staff",
+	},
 
 	{"<IfModule php7_module>|php_flag engine off|</IfModule>|<IfModule php_module>|php_flag engine Off", "nophp /d/**"},
 	{"php_value engine 0", "nophp /d/**"},
@@ -123,8 +143,30 @@ var samples = []struct{ text, want string }{
 		"RewriteCond %{HTTP_REFERER} !^$|RewriteRule ^img/ - [F]|RewriteRule ^tmp/ - [G]",
 		"unclear /d/img/**; deny /d/tmp/**",
 	},
-	{"RewriteRule !^inc/ - [S=1]|RewriteRule ^inc/ - [F]", "unclear /d/inc/**"},
-	{`RewriteRule !\.css$ - [F]`, "unclear /d/**"},
+	{"RewriteRule !^inc/ - [S=1]|RewriteRule ^inc/ - [F]", "deny /d/inc/**"},
+	{"RewriteRule ^inc/a - [S=1]|RewriteRule ^inc/ - [F]", "unclear /d/inc/**"},
+	{"RewriteRule ^a - [C]|RewriteRule ^inc/ - [F]", "unclear /d/inc/**"},
+	{`RewriteRule !\.css$ - [F]`, "deny /d/** but /d/**/*.css"},
+	{`RewriteRule ^\.(?!well-known/) - [F]`, "wider regex but /d/.well-known/**"},
+	{"RewriteCond %{REQUEST_URI} !^/d/a/open/|RewriteRule ^a/ - [F]", "deny /d/a/** but /d/a/open/**"},
+	{
+		"RewriteCond %{REQUEST_URI} ^/d/a/ [OR]|RewriteCond %{REQUEST_URI} =/d/b|RewriteRule .* - [F]",
+		"deny /d/a/**; deny /d/b",
+	},
+	{"RewriteCond %{REQUEST_URI} ^/d/a/ [OR]|RewriteCond %{HTTPS} off|RewriteRule .* - [F]", "unclear /d/**"},
+	{"RewriteCond %{REQUEST_URI} !^/d/a/ [OR]|RewriteCond %{HTTPS} off|RewriteRule .* - [F]", "unclear /d/**"},
+	{"RewriteCond %{REQUEST_FILENAME} -f|RewriteRule ^a/ - [F]", "wider /d/a/**"},
+	{"RewriteCond %{REQUEST_FILENAME} !-f|RewriteRule ^a/ - [R=404]", "unclear /d/a/**"},
+
+	{"RewriteRule ^content/(.*) index.php [L]", "to /d/content/** /d/index.php"},
+	{`RewriteRule \.md$ /error [L]`, "to /d/**/*.md /error"},
+	{"RewriteRule ^a/(.*) index.php?p=$1", "unclear /d/a/**"},
+	{"RewriteCond $1 !^img/|RewriteRule ^(.*)$ index.php", "to /d/** /d/index.php but /d/img/** but /d/index.php"},
+	{"RewriteCond %{REQUEST_FILENAME} !-f|RewriteCond %{REQUEST_FILENAME} !-d|RewriteRule ^ index.php", ""},
+	{"RewriteCond %{HTTP_HOST} ^m|RewriteRule ^ mobile.php", ""},
+
+	{"RedirectMatch 403 ^.*/data/", "deny /d/*/**/data/** /d/data/**"},
+	{"RedirectMatch 403 /d/", "deny /d/*/**/d/** /d/d/** /d/**"},
 	{"RedirectMatch 403 ^/d/logs/", "deny /d/logs/**"},
 	{"RedirectMatch 404 ^/elsewhere/", "unclear /d/**"},
 	{"Redirect 403 /d/logs/", "deny /d/logs/** /d/logs"},
@@ -153,7 +195,7 @@ func TestOthersAreThoseThatWouldBeMissed(t *testing.T) {
 	}
 }
 
-// A scope has a path exactly if Apache's search in the name, or in the path below the folder, finds something.
+// A scope has a path exactly if Apache's search in the name, below the folder or in the whole path finds something.
 func TestScopesMatchWhatTheExpressionFinds(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(1, 2))
@@ -170,7 +212,8 @@ func TestScopesMatchWhatTheExpressionFinds(t *testing.T) {
 			".", ".*", `\.`, "^", "$", "|", "/", "(a|^b)", "(b$|/)", "[+-a]", "b?", "(?i:A)", "a+")
 		inName, isName := named("/d/", expr)
 		inPath, isPath := below("/d/", expr)
-		if !isName || !isPath {
+		inWhole, isWhole := within("/a/", expr)
+		if !isName || !isPath || !isWhole {
 			continue
 		}
 
@@ -182,11 +225,37 @@ func TestScopesMatchWhatTheExpressionFinds(t *testing.T) {
 				inName.Has("/da/"+rest) || inPath.Has("/"+rest) {
 				t.Fatalf("%s about %s: %s and %s", expr, rest, inName.Regex(), inPath.Regex())
 			}
+			if inWhole.Has("/a/"+rest) != re.MatchString("/a/"+rest) || inWhole.Has("/b/"+rest) {
+				t.Fatalf("%s about /a/%s: %s", expr, rest, inWhole.Regex())
+			}
 			compared++
 		}
 	}
 	if compared < 4_000 {
 		t.Errorf("only %d paths were compared", compared)
+	}
+}
+
+func TestSomePatternsStayWithinTheScope(t *testing.T) {
+	t.Parallel()
+	for expr, want := range map[string]string{
+		`(?i)\.(png|gif)$`: "/d/**/*.png /d/**/*.gif", `^a/b\.php`: "/d/a/b.php*", `^a\b`: "",
+	} {
+		s, _ := below("/d/", expr)
+		if got := strings.Join(s.SomePatterns(), " "); got != want {
+			t.Errorf("%s: %s", expr, got)
+		}
+	}
+}
+
+func TestManyRewrites(t *testing.T) {
+	t.Parallel()
+	redirects := strings.Repeat("RewriteCond %{REQUEST_URI} a\nRewriteRule a /b [R]\n", maxRewrites+1)
+	if f := read("/", redirects); f.Err != nil {
+		t.Error(f.Err)
+	}
+	if f := read("/", strings.Repeat("RewriteRule a b\n", maxRewrites+1)); f.Err == nil {
+		t.Error("the work has no bound")
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// flags returns those of a RewriteRule, in lower case.
+// flags returns those of a RewriteRule or RewriteCond, in lower case.
 func flags(d *directive) []string {
 	list := strings.ToLower(strings.Join(d.args[min(2, len(d.args)):], ","))
 	return strings.FieldsFunc(list, func(r rune) bool { return strings.ContainsRune("[],", r) })
@@ -17,7 +17,9 @@ var (
 	refusingFlag    = regexp.MustCompile(`^(f|forbidden|g|gone|(r|redirect)=[45]\d\d)$`)
 	redirectingFlag = regexp.MustCompile(`^(r|redirect)(=|$)`)
 	endingFlag      = regexp.MustCompile(`^(l|last|end|pt|passthrough)$`)
-	skippingFlag    = regexp.MustCompile(`^(c|chain|(s|skip)=.*)$`)
+	skippingFlag    = regexp.MustCompile(`^(s|skip)=`)
+	chainingFlag    = regexp.MustCompile(`^(c|chain)$`)
+	noCaseFlag      = regexp.MustCompile(`^(nc|nocase)$`)
 	refusingStatus  = regexp.MustCompile(`^([45]\d\d|(?i:gone))$`)
 )
 
@@ -33,10 +35,23 @@ func refuses(d *directive) bool {
 	return d.name == "rewriterule" && hasFlag(d, refusingFlag)
 }
 
+// redirects reports whether a RewriteRule sends the visitor elsewhere.
+func redirects(d *directive) bool {
+	return !refuses(d) && (hasFlag(d, redirectingFlag) || strings.Contains(d.arg(1), "://"))
+}
+
 // isUsualRewrite reports whether a directive keeps the path, or leads to the front controller.
 func isUsualRewrite(d *directive) bool {
 	usual := slices.Contains([]string{"-", "index.php", "app.php"}, path.Base(d.arg(1)))
 	return d.name == "rewriterule" && !hasFlag(d, redirectingFlag) && usual
+}
+
+// withCase makes the expression of a RewriteRule or RewriteCond ignore case, if its flags say so.
+func withCase(d *directive, expr string) string {
+	if hasFlag(d, noCaseFlag) {
+		return "(?i)" + expr
+	}
+	return expr
 }
 
 // refusedURLs returns the guards of mod_rewrite and mod_alias.
@@ -44,81 +59,42 @@ func (s *section) refusedURLs(dir string) (all []*Guard) {
 	r := rewriting{dir: dir}
 	off := s.last("rewriteengine").says("off")
 	for _, d := range s.lines {
-		var g *Guard
+		var guards []Guard
 		switch {
 		case d.name == "rewritecond":
-			r.conditional = true
+			r.conditions = append(r.conditions, d)
 		case d.name == "rewriterule" && !off:
-			g = r.rule(d)
+			guards = r.rule(d)
 		case d.name == "redirectmatch" && refuses(d):
-			g = refusedPaths(dir, d.arg(1))
+			guards = refusedPaths(dir, d.arg(1))
 		case d.name == "redirect" && refuses(d):
-			g = refusedPaths(dir, "^"+regexp.QuoteMeta(strings.TrimSuffix(d.arg(1), "/"))+"(/|$)")
+			guards = refusedPaths(dir, "^"+regexp.QuoteMeta(strings.TrimSuffix(d.arg(1), "/"))+"(/|$)")
 		}
 
-		if g != nil {
+		for _, g := range guards {
 			g.Line = d.line
-			g.Unclear = g.Unclear || s.byName // it has two patterns
-			all = append(all, s.guard(*g))
+			g.Unclear = g.Unclear || s.byName || s.byPath // it has two patterns
+			all = append(all, s.guard(g))
 		}
 	}
 	return all
 }
 
-// refusedPaths returns the guard for an expression about the whole path, which counts only below dir.
-func refusedPaths(dir, expr string) *Guard {
-	if rest, found := strings.CutPrefix(expr, begin(dir)); found {
-		expr = "^" + rest
-	} else if rest, found := strings.CutPrefix(expr, "/"); found {
-		expr = "(?:^|/)" + rest // the slash may be that of dir
-	} else if strings.HasPrefix(expr, "^/") {
-		return &Guard{Unclear: true}
-	}
-
-	scope, ok := below(dir, expr)
+// refusedPaths returns the guards for an expression about the whole path, which counts only below dir.
+func refusedPaths(dir, expr string) (all []Guard) {
+	found, ok := wholePaths(dir, expr)
 	if !ok {
-		return &Guard{Unclear: true}
+		return []Guard{{Unclear: true}}
 	}
-	return &Guard{Kind: Deny, Scope: scope}
+	for _, m := range found {
+		all = append(all, Guard{Kind: Deny, Scope: m.scope, Except: m.except, Wider: m.wider})
+	}
+	return all
 }
 
-// rewriting follows the RewriteRules of a section from its top.
-type rewriting struct {
-	dir         string
-	conditional bool    // the next rule has a RewriteCond
-	passed      []Scope // no later rule sees these paths
-	lost        bool    // it is not known which paths later rules see
-}
-
-// rule returns the guard of the next rule, or nil.
-func (r *rewriting) rule(d *directive) *Guard {
-	passes := d.arg(1) == "-" && hasFlag(d, endingFlag)
-	conditional := r.conditional
-	r.conditional = false
-	if !passes && !refuses(d) {
-		r.lost = r.lost || hasFlag(d, skippingFlag)
-		return nil
-	}
-
-	expr := d.arg(0)
-	if slices.Contains(flags(d), "nc") || slices.Contains(flags(d), "nocase") {
-		expr = "(?i)" + expr
-	}
-	scope, understood := below(r.dir, expr)
-	if strings.HasPrefix(d.arg(0), "!") || !understood {
-		scope, understood = folder(r.dir), false
-	}
-	certain := understood && !conditional && !r.lost
-
-	switch {
-	case refuses(d):
-		apart := func(s Scope) bool { return !s.overlaps(scope) }
-		except := slices.DeleteFunc(slices.Clone(r.passed), apart)
-		return &Guard{Kind: Deny, Scope: scope, Except: except, Unclear: !certain}
-	case certain:
-		r.passed = append(r.passed, scope)
-	default:
-		r.lost = true
-	}
-	return nil
+// wholePaths returns the matches of an expression about the whole path. It fails if none lies below dir: the site was
+// then served below a prefix, which is not known.
+func wholePaths(dir, expr string) (all []match, ok bool) {
+	all, ok = paths(within, dir, expr)
+	return all, ok && slices.ContainsFunc(all, func(m match) bool { return !m.scope.empty })
 }

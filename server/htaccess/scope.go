@@ -16,6 +16,7 @@ type Scope struct {
 	expr     string
 	re       *regexp.Regexp
 	examples []string // paths of files that it has, whether they exist or not
+	empty    bool     // it has no path at all
 }
 
 // Has reports whether a path is in the scope.
@@ -43,7 +44,7 @@ func compile(expr string) (s Scope, ok bool) {
 	if err != nil {
 		return Scope{}, false
 	}
-	s = Scope{expr: expr, re: re}
+	s = Scope{expr: expr, re: re, empty: isNoMatch(pruned(tree(expr)))}
 	s.examples = s.invent()
 	return s, true
 }
@@ -59,6 +60,9 @@ func named(dir, expr string) (s Scope, ok bool) {
 	name, ok := whole(expr, notSlash+"*", withoutSlash)
 	if !ok {
 		return Scope{}, false
+	}
+	if isNoMatch(pruned(tree(name))) { // that is printed with notSlash in it
+		return compile(name)
 	}
 	return compile(begin(dir) + "(?:.*/)?" + strings.ReplaceAll(name, notSlash, "[^/]") + "$")
 }
@@ -91,10 +95,15 @@ func whole(expr, filler string, adjust func(*syntax.Regexp)) (string, bool) {
 	each(re, func(re *syntax.Regexp) {
 		anchored = anchored || re.Op == syntax.OpBeginText || re.Op == syntax.OpBeginLine
 	})
+	return grouped(pruned(re)), !anchored
+}
+
+// grouped prints an expression so that others can stand beside it.
+func grouped(re *syntax.Regexp) string {
 	if re.Op == syntax.OpAlternate {
-		return "(?:" + re.String() + ")", !anchored
+		return "(?:" + re.String() + ")"
 	}
-	return re.String(), !anchored
+	return re.String()
 }
 
 // maxWeight bounds the work for one expression. The file may be an upload.

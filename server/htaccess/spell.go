@@ -1,6 +1,7 @@
 package htaccess
 
 import (
+	"cmp"
 	"regexp/syntax"
 	"slices"
 	"strings"
@@ -30,30 +31,53 @@ func tree(expr string) *syntax.Regexp {
 const maxSpellings = 64
 
 // Patterns returns the scope as patterns with * and **, or nil if there are no such patterns.
-func (s Scope) Patterns() []string {
-	spelled, exact := s.spell()
-	if !exact {
+func (s Scope) Patterns() (all []string) {
+	spelled, sp := s.spell()
+	for _, path := range spelled {
+		all = append(all, asPattern(path))
+	}
+	if !sp.exact || slices.Contains(all, "") {
 		return nil
 	}
-
-	var all []string
-	for _, path := range spelled {
-		for _, mark := range []string{anyName, anyText} {
-			for strings.Contains(path, mark+mark) {
-				path = strings.ReplaceAll(path, mark+mark, mark)
-			}
-		}
-		if dir, found := strings.CutSuffix(path, "/"+anyFolders+anyName); found {
-			path = dir + "/" + anyText
-		}
-
-		fixed := strings.ReplaceAll(strings.TrimSuffix(path, "/"+anyText), "/"+anyFolders, "/")
-		if strings.ContainsAny(fixed, anyText+anyFolders+`*?[]{}\%#`) || strings.HasSuffix(path, "/") {
-			return nil
-		}
-		all = append(all, strings.NewReplacer(anyName, "*", anyText, "**", anyFolders, "**/").Replace(path))
-	}
 	return slices.Compact(all)
+}
+
+// SomePatterns returns patterns that match only paths of the scope, though perhaps not all: "*.png" for an expression
+// that ignores case.
+func (s Scope) SomePatterns() (all []string) {
+	spelled, sp := s.spell()
+	if sp.guessed {
+		return nil
+	}
+	for _, path := range spelled {
+		pattern := cmp.Or(asPattern(path), asPattern(strings.ReplaceAll(path, anyText, anyName)))
+		if pattern != "" && !slices.Contains(all, pattern) {
+			all = append(all, pattern)
+		}
+	}
+	return all
+}
+
+// asPattern returns a spelled path as a pattern, or "" if there is none for it.
+func asPattern(path string) string {
+	for _, mark := range []string{anyName, anyText} {
+		for strings.Contains(path, mark+mark) {
+			path = strings.ReplaceAll(path, mark+mark, mark)
+		}
+	}
+	path = strings.ReplaceAll(path, "/"+anyText+"/", "/"+anyName+"/"+anyFolders)
+	if dir, end, _ := strings.Cut(path, "/"+anyText); end != "" && !strings.Contains(end, "/") {
+		path = dir + "/" + anyFolders + anyName + end
+	}
+	if dir, found := strings.CutSuffix(path, "/"+anyFolders+anyName); found {
+		path = dir + "/" + anyText
+	}
+
+	fixed := strings.ReplaceAll(strings.TrimSuffix(path, "/"+anyText), "/"+anyFolders, "/")
+	if strings.ContainsAny(fixed, anyText+anyFolders+`*?[]{}\%#`) || strings.HasSuffix(path, "/") {
+		return ""
+	}
+	return strings.NewReplacer(anyName, "*", anyText, "**", anyFolders, "**/").Replace(path)
 }
 
 // invent returns the examples of a scope.
@@ -89,7 +113,7 @@ func (s Scope) invent() (all []string) {
 	})
 }
 
-func (s Scope) spell() (paths []string, exact bool) {
+func (s Scope) spell() (paths []string, sp speller) {
 	re := tree(s.Regex()).Simplify()
 	each(re, func(re *syntax.Regexp) {
 		if re.Op != syntax.OpLiteral { // flags would hide a wildcard, and change nothing that these match
@@ -97,14 +121,15 @@ func (s Scope) spell() (paths []string, exact bool) {
 		}
 	})
 
-	sp := speller{exact: true}
+	sp.exact = true
 	paths = sp.spell(re)
-	return paths, sp.exact
+	return paths, sp
 }
 
 // speller spells an expression.
 type speller struct {
-	exact bool // the spellings match all that the expression matches, and not only some of it
+	exact   bool // the spellings match all that the expression matches, and not only some of it
+	guessed bool // they may match what the expression does not
 }
 
 func (sp *speller) spell(re *syntax.Regexp) (all []string) {
@@ -141,7 +166,10 @@ func (sp *speller) spell(re *syntax.Regexp) (all []string) {
 		return all
 	case syntax.OpConcat:
 		return sp.concat(re.Sub)
+	case syntax.OpNoMatch:
+		return nil
 	}
+	sp.guessed = true
 	return sp.only("")
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -26,7 +27,8 @@ type Tree struct {
 	Files   []*File // a folder's before those below it
 	Partial bool    // a limit or the context ended the walk early
 
-	guarded []string // the paths of the files that lie beside or below one with a guard
+	guarded []string        // the paths of the files that lie beside or below one with a guard
+	folders map[string]bool // those that were entered, with a slash at both ends
 }
 
 // Samples returns paths that a guard has: first those of files that were found, and then some that could be written.
@@ -37,7 +39,14 @@ func (t *Tree) Samples(g *Guard) (found, invented []string) {
 		}
 	}
 	invented = slices.Concat(g.Scope.examples, g.openAbove)
-	return found, slices.DeleteFunc(invented, func(path string) bool { return !g.Has(path) })
+	return found, slices.DeleteFunc(invented, func(path string) bool { return !g.Has(path) || t.isRoute(g, path) })
+}
+
+// isRoute reports whether a rewrite is about a route of the application, where nobody will write a file. A pattern
+// for files has a wildcard, and its folder exists.
+func (t *Tree) isRoute(g *Guard, invented string) bool {
+	dir, name := path.Split(invented)
+	return g.Kind == Replace && (g.Unclear || !t.folders[dir] || !strings.Contains(name, "example"))
 }
 
 // place is a folder on the way.
@@ -53,7 +62,7 @@ type place struct {
 func Walk(ctx context.Context, root string) *Tree { return walk(ctx, root, maxNames) }
 
 func walk(ctx context.Context, root string, names int) *Tree {
-	t := &Tree{}
+	t := &Tree{folders: map[string]bool{}}
 	for queue := []*place{{dir: "/"}}; len(queue) > 0; queue = queue[1:] {
 		if ctx.Err() != nil || len(t.Files) == maxFiles {
 			t.Partial = true
@@ -64,6 +73,7 @@ func walk(ctx context.Context, root string, names int) *Tree {
 		if !p.enter(full) {
 			continue
 		}
+		t.folders[p.dir] = true
 		t.add(p, readFile(full, p.dir))
 
 		entries, more := list(full, min(names, maxInFolder))

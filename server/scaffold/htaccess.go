@@ -2,6 +2,7 @@ package scaffold
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -22,12 +23,13 @@ type conversion struct {
 	root   string     // as the configuration names it
 	tree   *htaccess.Tree
 	finder *audit.Finder // for the rules so far
-	made   []rules.Rule
-	missed []string // what has not become a rule, a line each
+	made   []converted
+	missed []string // what is no denial, and has not become a rule, a line each
+	open   []string // likewise, the denials
 }
 
 // convertHtaccess returns the rules for what the .htaccess files of a site deny and its recipe leaves open.
-func (p *Plan) convertHtaccess(s site) []rules.Rule {
+func (p *Plan) convertHtaccess(s site) []converted {
 	c := conversion{root: s.root, web: config.Web{
 		Root: filepath.Join(p.Dir, s.source), Index: s.index, Scripts: s.scripts, Rules: slices.Clone(s.rules),
 	}}
@@ -46,39 +48,101 @@ func (p *Plan) convertHtaccess(s site) []rules.Rule {
 		c.missed = append(c.missed, "the site is large, so only a part of it was searched")
 	}
 
-	if len(c.made) > 0 {
-		p.Notes = append(p.Notes, "pogod does not follow .htaccess files, so "+config.DefaultFile+
-			" has rules for what they deny. Each is named after its line.")
-	}
-	if len(c.missed) > 0 {
-		p.Notes = append(p.Notes, "This has no effect in pogod, and has not become a [[web.rule]]:\n  "+
-			strings.Join(c.missed, "\n  "))
-	}
+	p.Unconverted = c.open
+	p.Notes = append(p.Notes, c.notes()...)
 	return c.made
 }
 
-// miss notes something that the user must see to. Names of files and directives may have any characters.
-func (c *conversion) miss(format string, args ...any) {
+func (c *conversion) notes() (all []string) {
+	var stricter []string
+	for _, r := range c.made {
+		for _, reason := range r.stricter {
+			stricter = append(stricter, printable("%s: %s", r.Name, reason))
+		}
+	}
+
+	if len(c.made) > 0 {
+		all = append(all, "pogod does not follow .htaccess files, so "+config.DefaultFile+
+			" has rules for what they deny. Each is named after its line.")
+	}
+	if len(stricter) > 0 {
+		all = append(all, "These rules refuse more than Apache does:\n  "+strings.Join(stricter, "\n  "))
+	}
+	if len(c.missed) > 0 {
+		all = append(all, "This has no effect in pogod, and has not become a [[web.rule]]:\n  "+
+			strings.Join(c.missed, "\n  "))
+	}
+	return all
+}
+
+// printable formats one line. Names of files and directives may have any characters.
+func printable(format string, args ...any) string {
 	line := fmt.Sprintf("%q", fmt.Sprintf(format, args...))
-	c.missed = append(c.missed, line[1:len(line)-1])
+	return line[1 : len(line)-1]
 }
 
 func (c *conversion) convert(name string, f *htaccess.File) {
 	for _, g := range f.Guards {
+		if c.isCovered(g) {
+			continue
+		}
 		where := fmt.Sprintf("%s:%d", name, g.Line)
-		switch {
-		case c.finder.Gap(g) == nil:
-		case f.Err != nil:
-			c.miss("%s was not read: %v", name, f.Err)
-		case g.Unclear:
-			c.miss("%s refuses some requests in a way that is not understood", where)
-		case len(c.made) == maxConverted:
-			c.miss("%s %s, but there are %d rules already", where, g.Kind, maxConverted)
-		default:
-			c.add(where, g)
+		if f.Err != nil {
+			c.open = append(c.open, printable("%s was not read: %v", name, f.Err))
+		} else if err := c.add(where, g); err != nil {
+			c.open = append(c.open, printable("%s %v", where, err))
 		}
 	}
+	c.open = slices.Compact(c.open)
+	c.listOthers(name, f)
+}
 
+// isCovered reports whether a guard needs no rule. Without a path to try, that is known only of a rewrite.
+func (c *conversion) isCovered(g *htaccess.Guard) bool {
+	found, invented := c.tree.Samples(g)
+	return c.finder.Gap(g) == nil && (len(found)+len(invented) > 0 || g.Kind == htaccess.Replace)
+}
+
+// add makes the rule for a guard. Its error continues a sentence about the guard's line.
+func (c *conversion) add(where string, g *htaccess.Guard) error {
+	switch {
+	case g.Unclear && !g.Wider && g.Kind == htaccess.Replace:
+		return fmt.Errorf("%s that a rule cannot repeat, and %s", g.Kind, c.finder.Gap(g))
+	case g.Unclear && !g.Wider:
+		return errors.New("refuses requests by a condition or a pattern that a rule cannot repeat")
+	case len(c.made) == maxConverted:
+		return fmt.Errorf("%s, but there are %d rules already", g.Kind, maxConverted)
+	}
+
+	r := ruleFor(&c.web, c.root, where, g)
+	if err := r.Check(); err != nil {
+		return fmt.Errorf("%s, but its rule would be refused: %w", g.Kind, err)
+	}
+	if needed := c.neededPath(r, g); needed != "" {
+		return fmt.Errorf("%s, but the nearest rule would also refuse %s", g.Kind, needed)
+	}
+
+	c.made = append(c.made, r)
+	c.web.Rules = append(c.web.Rules, r.Rule)
+	c.finder = audit.NewFinder(&c.web, c.tree)
+	return nil
+}
+
+// neededPath returns a path that a rule refuses though the site may need it, or "".
+func (c *conversion) neededPath(r converted, g *htaccess.Guard) string {
+	if gap := c.finder.Gap(g); g.Wider && gap != nil && gap.Exists {
+		return gap.Path
+	}
+	for _, path := range []string{"/" + c.web.Index, wellKnownFile} {
+		if (g.Wider || !g.Has(path)) && !refuses(&c.web, nil, path) && refuses(&c.web, []rules.Rule{r.Rule}, path) {
+			return path
+		}
+	}
+	return ""
+}
+
+// listOthers notes the directives of a file that are no guards.
+func (c *conversion) listOthers(name string, f *htaccess.File) {
 	var others []string
 	count := map[string]int{}
 	for _, line := range f.Others {
@@ -93,58 +157,6 @@ func (c *conversion) convert(name string, f *htaccess.File) {
 		delete(count, line.Name)
 	}
 	if len(others) > 0 {
-		c.miss("%s has %s", name, strings.Join(others, ", "))
+		c.missed = append(c.missed, printable("%s has %s", name, strings.Join(others, ", ")))
 	}
-}
-
-// add makes the rule for a guard. Where it cannot do the same, it lets fewer requests pass, never more.
-func (c *conversion) add(where string, g *htaccess.Guard) {
-	r := rules.Rule{Name: where, Path: audit.Patterns(g.Scope), Method: g.Methods}
-	likeRoot := func(pattern string) bool { return strings.HasPrefix(pattern, "/"+c.root+"/") }
-	if r.Path == nil || slices.ContainsFunc(r.Path, likeRoot) { // the configuration takes that for a mistake
-		r.Path = nil
-		r.Regex = []string{g.Scope.Regex()}
-	}
-	for _, scope := range g.Except {
-		opened := audit.Patterns(scope)
-		if opened == nil {
-			c.miss("%s has an exception that is no pattern, so its rule refuses that too", where)
-		}
-		r.Except = append(r.Except, opened...)
-	}
-
-	switch g.Kind {
-	case htaccess.Deny:
-		r.Deny = forbidden
-	case htaccess.NoPHP:
-		r.NoPHP = true
-	case htaccess.Addresses:
-		r.Allow = g.Allowed
-	case htaccess.Password:
-		if problem := c.usersProblem(g.Users); problem != "" {
-			c.miss("%s %s, but its rule denies everybody until you give it auth: %s", where, g.Kind, problem)
-			r.Deny = forbidden
-		} else {
-			r.Auth, r.Realm = g.Users, g.Realm
-		}
-	}
-
-	if err := r.Check(); err != nil {
-		c.miss("%s %s, but its rule would be refused: %v", where, g.Kind, err)
-		return
-	}
-	c.made = append(c.made, r)
-	c.web.Rules = append(c.web.Rules, r)
-	c.finder = audit.NewFinder(&c.web, c.tree)
-}
-
-// usersProblem says why a rule cannot have an htpasswd file, or returns "".
-func (c *conversion) usersProblem(file string) string {
-	if err := rules.CheckUsers(file); err != nil {
-		return err.Error()
-	}
-	if c.web.Publishes(file) {
-		return "visitors could download " + file
-	}
-	return ""
 }

@@ -16,7 +16,7 @@ func notesOf(t *testing.T, dir string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return strings.Join(p.Notes, "\n")
+	return strings.Join(append(p.Notes, p.Unconverted...), "\n")
 }
 
 func TestHtaccessFilesBecomeRules(t *testing.T) {
@@ -43,8 +43,8 @@ func TestHtaccessFilesBecomeRules(t *testing.T) {
 	notes := notesOf(t, dir)
 	for _, want := range []string{
 		"public/.htaccess has Redirect (line 4), Header (2 times from line 8)",
-		"public/img/.htaccess:2 refuses some requests in a way that is not",
-		"public/moved/.htaccess:3 asks for a password, but its rule denies everybody",
+		"public/img/.htaccess:2 refuses requests by a condition",
+		"public/moved/.htaccess:3: it denies everybody",
 	} {
 		if !strings.Contains(notes, want) {
 			t.Errorf("no %q in:\n%s", want, notes)

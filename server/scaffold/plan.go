@@ -66,6 +66,9 @@ type Plan struct {
 	Changes []Change // the configuration is last, so that an interrupted run can be repeated
 	Notes   []string // what the user must know about them
 
+	// Unconverted names each denial of an .htaccess that the configuration would leave open, with its file and line.
+	Unconverted []string
+
 	UsesBundle bool     // the worker needs pogod's bundle for Symfony
 	Edits      []string // what the user has yet to change in the application's own files
 
@@ -206,8 +209,11 @@ root = ` + config.TOML(s.root) + "\n"
 	if s.root == "." {
 		s.rules = append(slices.Clip(s.rules), ownFiles)
 	}
-	for _, r := range slices.Concat(s.rules, p.convertHtaccess(s)) {
+	for _, r := range s.rules {
 		text += ruleTable(r)
+	}
+	for _, r := range p.convertHtaccess(s) {
+		text += r.table()
 	}
 
 	if listen.Admin != "" {

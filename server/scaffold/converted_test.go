@@ -1,0 +1,122 @@
+package scaffold
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"pogod/server/config"
+)
+
+// siteWith returns an application with an index script, more files, and an .htaccess in its root.
+func siteWith(t *testing.T, htaccess, names string) string {
+	t.Helper()
+	files := emptyFiles("public", "index.php "+names)
+	files["public/.htaccess"] = htaccess
+	return directory(t, files)
+}
+
+func unconvertedIn(t *testing.T, dir string) string {
+	t.Helper()
+	p, err := Look(dir, Listen{}, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Join(p.Unconverted, "\n")
+}
+
+func TestDenialsStayClosedAndTheSiteOpen(t *testing.T) {
+	t.Parallel()
+	const no, index, known = "Forbidden", "/index.php", "/.well-known/security.txt"
+	for name, c := range map[string]struct {
+		htaccess, files string
+		answers         map[string]string
+		comment         string
+	}{
+		"a lookahead in one alternative": {
+			htaccess: `<FilesMatch "\.(twig|.*sql)(~|\.save)?$|^(\.(?!well-known).*|composer\.json)$">
+				Require all denied
+				</FilesMatch>
+				RewriteRule "/\.|^\.(?!well-known/)" - [F]`,
+			files:   "dump.sql composer.json a/b.twig a/b.css",
+			answers: map[string]string{"/dump.sql": no, "/composer.json": no, "/a/b.twig": no, "/a/b.css": "/a/b.css"},
+		},
+		"a lookahead that is left out": {
+			htaccess: `RewriteRule ^logs/(?!public) - [F]`,
+			answers:  map[string]string{"/logs/a": no, "/logs/public": no}, comment: "it leaves out a lookahead",
+		},
+		"names with a dot": {
+			htaccess: "<FilesMatch \"^\\.|\\.sql$\">\nDeny from all", answers: map[string]string{"/a.sql": no},
+		},
+		"scripts but some": {
+			htaccess: "RewriteCond %{REQUEST_URI} !/core/[^/]*\\.php$\nRewriteRule ^.+/.*\\.php($|/) - [F]",
+			files:    "core/setup.php core/lib/a.php",
+			answers:  map[string]string{"/core/setup.php": "/core/setup.php", "/core/lib/a.php": no},
+		},
+		"an exception that ignores case": {
+			htaccess: "<FilesMatch ^_>\nDeny from all\n</FilesMatch>\n<FilesMatch (?i)^_.*\\.png$>\nAllow from all",
+			files:    "_a.png _a.txt", answers: map[string]string{"/_a.png": "/_a.png", "/_a.txt": no},
+			comment: "except has only",
+		},
+		"a rewrite over files": {
+			htaccess: `RewriteRule (^|/)\.(?!well-known\/) index.php [L]
+				RewriteRule ^content/(.*) index.php [L]
+				RewriteRule \.md$ error [L]`,
+			files: "content/a/b.txt a.md a.css",
+			answers: map[string]string{
+				"/content/a/b.txt": index + "?", "/content/route": index + "?", "/a.md": index + "?", "/a.css": "/a.css",
+			},
+		},
+		"rewrites for routes": {
+			htaccess: "RewriteRule ^about$ index.php\nRewriteRule ^blog/ index.php\nRewriteRule ^(.*)\\.html$ a.php?p=$1",
+			answers:  map[string]string{"/about": index, "/blog/a": index, "/a.html": index},
+		},
+		"a folder at any depth": {
+			htaccess: "RedirectMatch 403 ^.*/data/", files: "data/x a/data/x database/x",
+			answers: map[string]string{"/data/x": no, "/a/data/x": no, "/database/x": "/database/x"},
+		},
+		"a path that no file can have": {
+			htaccess: "RewriteRule ^admin/$ - [F]", answers: map[string]string{"/admin/": no},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			dir := siteWith(t, c.htaccess, c.files+" "+known)
+			if open := unconvertedIn(t, dir); open != "" {
+				t.Fatal(open)
+			}
+
+			prepare(t, dir)
+			answers(t, dir, c.answers)
+			answers(t, dir, map[string]string{"/": index, known: known})
+			text, _ := os.ReadFile(filepath.Join(dir, config.DefaultFile)) // answers has read it
+			if strings.Contains(string(text), "# This refuses more than Apache does: "+c.comment) != (c.comment != "") {
+				t.Errorf("%s", text)
+			}
+		})
+	}
+}
+
+func TestADenialWithoutARuleIsNamed(t *testing.T) {
+	t.Parallel()
+	const cannot = "refuses requests by a condition or a pattern"
+	for htaccess, want := range map[string]string{
+		"RewriteCond %{QUERY_STRING} script\nRewriteRule .* index.php [F]": ":2 " + cannot,
+		"<FilesMatch (a)\\1>\nDeny from all":                               ":2 " + cannot,
+		"<Files a.txt>\nRequire user ann":                                  ":2 " + cannot,
+		"<LimitExcept GET>\nDeny from all":                                 ":2 " + cannot,
+		"Order allow,deny\nAllow from all\nDeny from 10.0.0.1":             ":1 " + cannot,
+
+		"<FilesMatch ^(?!index).*\\.php$>\nDeny from all": "would also refuse /index.php",
+		"RewriteRule ^a/(?!b) - [F]":                      "would also refuse /a/b.txt",
+		"RewriteRule ^\\.(?!well-known/acme) - [F]":       "would also refuse /.well-known/",
+		"RewriteRule ^a/(.*) index.php?p=$1":              `:1 hides files behind a rewrite that a rule cannot repeat`,
+		strings.Repeat("<Files a>\n</Files>\n", 300):      " was not read",
+	} {
+		got := unconvertedIn(t, siteWith(t, htaccess, "a/b.txt .well-known/a"))
+		if !strings.HasPrefix(got, "public/.htaccess") || !strings.Contains(got, want) {
+			t.Errorf("%.80s\n got %s\nwant %s", htaccess, got, want)
+		}
+	}
+}
