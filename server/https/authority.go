@@ -6,6 +6,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"strconv"
 	"time"
@@ -36,7 +37,8 @@ type authority struct {
 	*acme.Client
 	transport *http.Transport
 
-	retryAfter time.Duration // of the last answer
+	status     int           // of the last answer; 0 if the last request got none
+	retryAfter time.Duration // likewise
 	pause      time.Duration // what the authority has asked for with a refusal
 	closed     error         // why no further request is sent
 }
@@ -61,13 +63,13 @@ func (a *authority) RoundTrip(req *http.Request) (*http.Response, error) {
 	if a.closed != nil {
 		return nil, a.closed
 	}
-	a.retryAfter = 0
+	a.status, a.retryAfter = 0, 0
 	res, err := a.transport.RoundTrip(req)
 	if err != nil {
 		return nil, err
 	}
 
-	a.retryAfter = retryAfter(res.Header)
+	a.status, a.retryAfter = res.StatusCode, retryAfter(res.Header)
 	busy := res.StatusCode == http.StatusTooManyRequests || res.StatusCode >= http.StatusInternalServerError
 	if busy && a.retryAfter > 0 {
 		a.pause = a.retryAfter
@@ -102,6 +104,16 @@ func (a *authority) chain(ctx context.Context, account acme.Account, o acme.Orde
 		return nil, fmt.Errorf("fetching the certificate: %w", err)
 	}
 	return chains[0].ChainPEM, nil
+}
+
+// isTemporary reports whether the last request has failed by a time-out or a server error. RFC 9773 counts all else as
+// lasting, even a failure of DNS.
+func (a *authority) isTemporary(err error) bool {
+	if _, ok := errors.AsType[*net.DNSError](err); ok {
+		return false
+	}
+	failure, ok := errors.AsType[net.Error](err)
+	return ok && failure.Timeout() || a.status >= http.StatusInternalServerError
 }
 
 // isRefusal reports whether the authority has answered that a request is wrong, so that a repeat cannot help.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -34,6 +35,7 @@ type errand struct {
 	id, domain, key string
 	reloaded        int64                                // as in Keeper
 	after           func(time.Duration) <-chan time.Time // time.After
+	backoff         *backoff                             // the Keeper's
 
 	found     record // as it was when the turn was taken
 	authority *authority
@@ -46,6 +48,7 @@ func (k *Keeper) newErrand(settings *config.HTTPS, domain string) *errand {
 	return &errand{
 		Config: &k.cfg, settings: settings, id: rand.Text(), domain: domain,
 		key: domainKey(domain, settings.Directory), reloaded: k.reloaded.Load(), after: time.After,
+		backoff: &k.backoff,
 	}
 }
 
@@ -83,16 +86,25 @@ func (e *errand) run(life context.Context) error {
 }
 
 // due returns the most urgent task, or nil.
-func (e *errand) due(now int64) task {
+func (e *errand) due(s vault.Secrets, now int64) task {
 	switch r := &e.found; {
 	case r.revocationDue(now):
 		return e.revokeLeaked
 	case r.due(now):
 		return (&ordering{errand: e, order: r.order}).run
-	case r.adviceDue(now) && keepsOrders(e.Vault):
+	case r.adviceDue(now) && keepsOrders(e.Vault) && !e.anyOrderDue(s, now):
 		return e.askAdvice
 	}
 	return nil
+}
+
+// anyOrderDue reports whether some domain waits for an order. A slow request for advice must not hold that up.
+func (e *errand) anyOrderDue(s vault.Secrets, now int64) bool {
+	return slices.ContainsFunc(e.settings.Domains, func(domain string) bool {
+		r := recordOf(s, domainKey(domain, e.settings.Directory))
+		r.hurry(e.reloaded, now)
+		return r.due(now)
+	})
 }
 
 // takeTurn fails with errNotDue unless a task is due and no other errand runs.
@@ -101,7 +113,7 @@ func (e *errand) takeTurn(ctx context.Context) (do task, err error) {
 		now, last := e.Now(), turnOf(s)
 		e.found = recordOf(s, e.key)
 		e.found.hurry(e.reloaded, now)
-		do = e.due(now)
+		do = e.due(s, now)
 		if do == nil || (last.order != e.id && pending(last.until, now, turnFor)) {
 			return nil, errNotDue
 		}

@@ -36,11 +36,12 @@ const (
 // world is a vault, a clock that the test moves, and an authority on loopback. That does what Debian's pebble cannot:
 // it is slow, gives advice and asks for pauses. It checks no signature; the tests with pebble do.
 type world struct {
-	t     *testing.T
-	cfg   Config
-	now   time.Time
-	level uint64
-	base  string
+	t       *testing.T
+	cfg     Config
+	now     time.Time
+	level   uint64
+	base    string
+	backoff backoff
 
 	mu       sync.Mutex // guards the authority's part, which is the rest, while a request is answered
 	life     time.Duration
@@ -91,9 +92,10 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-// errand is one of a node that remembers nothing. Its short waits take no time.
+// errand is one of a node that remembers nothing but its failed requests for advice. Its short waits take no time.
 func (w *world) errand() *errand {
 	e := (&Keeper{cfg: w.cfg}).newErrand(w.cfg.Settings(), shop)
+	e.backoff = &w.backoff
 	e.after = func(time.Duration) <-chan time.Time { return time.After(0) }
 	return e
 }

@@ -61,6 +61,8 @@ type Keeper struct {
 	statuses atomic.Pointer[[]Status]
 	unstored atomic.Pointer[error] // why the last errand could not be stored
 	catching chan struct{}         // a place for each request that waits for CatchUp; further ones wait for a place
+
+	backoff backoff
 }
 
 // New returns a keeper, and writes the files of the certificates that the node has. Call Run next.
