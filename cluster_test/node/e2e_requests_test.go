@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"pogod/cluster_test/harness"
@@ -52,7 +53,7 @@ func TestE2ERequestsInTurn(t *testing.T) {
 	for mode, keys := range map[string]string{"classic": "", "worker": "worker = \"public/index.php\"\n"} {
 		t.Run(mode, func(t *testing.T) {
 			t.Parallel()
-			s, public := siteOfOnePage(t, keys, "")
+			s, public := siteOfOnePage(t, keys+"forwarded_prefix = true\n", "")
 
 			t.Run("no variable stays for the next", func(t *testing.T) { testVariablesInTurn(t, s) })
 			t.Run("a proxy names a prefix", func(t *testing.T) { testForwardedPrefix(t, s) })
@@ -99,13 +100,20 @@ func testForwardedPrefix(t *testing.T, s *site) {
 	})
 }
 
-func TestE2EForwardedPrefixTurnedOff(t *testing.T) {
+func TestE2EForwardedPrefixIsOffUnlessSet(t *testing.T) {
 	t.Parallel()
-	s, _ := siteOfOnePage(t, "forwarded_prefix = false\n", "")
-	s.expectVariables(t, "/cart", http.Header{"X-Forwarded-Prefix": {"/shop"}}, map[string]string{
-		"REQUEST_URI": "/cart", "SCRIPT_NAME": "/index.php", "PHP_SELF": "/index.php", "SERVER_NAME": "127.0.0.1",
-		"HTTP_X_FORWARDED_PREFIX": "/shop",
-	})
+	for keys, hints := range map[string]int{"": 1, "forwarded_prefix = false\n": 0} {
+		s, _ := siteOfOnePage(t, keys, "")
+		for range 3 {
+			s.expectVariables(t, "/cart", http.Header{"X-Forwarded-Prefix": {"/shop"}}, map[string]string{
+				"REQUEST_URI": "/cart", "SCRIPT_NAME": "/index.php", "PHP_SELF": "/index.php", "SERVER_NAME": "127.0.0.1",
+				"HTTP_X_FORWARDED_PREFIX": "/shop",
+			})
+		}
+		harness.Eventually(t, "the log has the hint only if the key is not set", func() bool {
+			return strings.Count(string(harness.ReadFile(t, s.LogPath())), "add forwarded_prefix = true") == hints
+		})
+	}
 }
 
 // expectVariables asks pageOfBothModes.

@@ -23,6 +23,8 @@ type WebSpec struct {
 	TrustedProxies []netip.Prefix `json:"trusted_proxies,omitempty"`
 	// ForwardedPrefix says that X-Forwarded-Prefix is among those headers.
 	ForwardedPrefix bool `json:"forwarded_prefix,omitempty"`
+	// PrefixHint asks for a line in the log when a proxy sends that header, because nobody has chosen whether to use it.
+	PrefixHint bool `json:"prefix_hint,omitempty"`
 	// Cert and Key are absolute paths of PEM files; if both are "", pages are served without TLS.
 	Cert string `json:"cert,omitempty"`
 	Key  string `json:"key,omitempty"`

@@ -41,6 +41,7 @@ func (d *decoder) completeWeb() error {
 		w.AccessLog = cmp.Or(w.AccessLog, AccessLog)
 	}
 	w.AccessLog = cmp.Or(w.AccessLog, AccessOff)
+	_, w.PrefixChosen = d.sources[place{"[web]", 0, "forwarded_prefix"}]
 
 	w.Root = resolve(app, w.Root)
 	if err := checkWithin(app, w.Root); err != nil || w.Worker == "" {

@@ -116,6 +116,7 @@ type Web struct {
 	AccelRedirect   map[string]string // directories, by prefixes that begin and end with a slash
 	MaxVisitorBytes int64
 	ForwardedPrefix bool
+	PrefixChosen    bool // forwarded_prefix is set, to either value
 
 	Rules []rules.Rule // [[web.rule]], in the order of the file
 	// RulesUnknown is set if Rules lacks a rule, because it has a variable that Options.Unset has let pass.

@@ -120,7 +120,6 @@ func TestWithoutFile(t *testing.T) {
 			AccessLog: AccessLog, FinishTimeout: 30 * time.Second, Env: map[string]string{},
 			Scripts:  []string{"/"},
 			Compress: true, IndexHTML: true, AccelRedirect: map[string]string{}, MaxVisitorBytes: 2 << 30,
-			ForwardedPrefix: true,
 		},
 		Queue:   Queues{AutoCreate: true, Defaults: every, Declared: []Queue{def}},
 		Notices: defaultNotices,
@@ -312,7 +311,6 @@ ini = { precision = 5 }
 			Env:      map[string]string{},
 			Scripts:  []string{"/"},
 			Compress: true, IndexHTML: true, AccelRedirect: map[string]string{}, MaxVisitorBytes: 2 << 30,
-			ForwardedPrefix: true,
 		},
 		Queue: Queues{
 			AutoCreate: true, Defaults: def, Declared: []Queue{named("default"), size, named("imports"), mail},

@@ -74,10 +74,12 @@ var details = map[string]string{
 		"is then empty. X-Forwarded-Proto sets HTTPS and REQUEST_SCHEME. X-Forwarded-Host sets HTTP_HOST and " +
 		"SERVER_NAME. X-Forwarded-Port sets SERVER_PORT, and the port in HTTP_HOST. The client is the right-most " +
 		"address in X-Forwarded-For that is not a trusted proxy. In the other headers, the last element counts.",
-	"[web] forwarded_prefix": "The prefix is put before REQUEST_URI, SCRIPT_NAME and PHP_SELF, and PHP does not " +
-		"get the header. A prefix begins with a slash, and has at most 256 bytes: letters, digits and -._~@:+ " +
+	"[web] forwarded_prefix": "With true, the prefix is put before REQUEST_URI, SCRIPT_NAME and PHP_SELF, and PHP " +
+		"does not get the header. The proxy must then set or remove it, or a visitor can change the path. " +
+		"A prefix begins with a slash, and has at most 256 bytes: letters, digits and -._~@:+ " +
 		"between single slashes, escaped or not. No part may be only dots. Any other is ignored. With false, the " +
-		"header reaches PHP as it came.",
+		"header reaches PHP as it came. If the key is not set and a trusted proxy sends the header, the log says so " +
+		"once after each start or reload.",
 	"[web] max_visitor_bytes": "An IPv6 /64 counts as one address, which may also use a quarter of the memory and " +
 		"the open files that all clients share. A body over the limit gets 413. A request gets 429 if its address " +
 		"has used its share, and 503 if all space is used, both with Retry-After: 10.",

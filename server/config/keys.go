@@ -99,7 +99,7 @@ func (w *Web) keys() []key {
 		row("trusted_proxies", addresses(&w.TrustedProxies, `["10.0.0.0/8", "192.0.2.7"]`, checkProxies).
 			within("addresses and networks, each once"), NewPHP,
 			"The proxies whose X-Forwarded-* headers are trusted."),
-		row("forwarded_prefix", boolean(&w.ForwardedPrefix, true), NewPHP,
+		row("forwarded_prefix", boolean(&w.ForwardedPrefix, false), NewPHP,
 			"Show pages the path that a trusted proxy has removed, and names in X-Forwarded-Prefix."),
 		row("compress", boolean(&w.Compress, true), NewPHP,
 			"Compress pages and files of text with zstd or gzip, for clients that accept it."),

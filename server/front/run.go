@@ -132,6 +132,8 @@ func (c *control) serve(life context.Context, ln net.Listener, cert certificate.
 		handler = web.NewProxies(handler, trusted)
 		if c.site.spec.ForwardedPrefix {
 			handler = web.NewPrefixes(handler, trusted)
+		} else if c.site.spec.PrefixHint {
+			handler = web.NewPrefixHint(handler, trusted, c.log)
 		}
 	}
 	if domains := c.site.spec.Domains; len(domains) > 0 {

@@ -64,7 +64,7 @@ var samples = map[string]string{
 	"[web] access_log": `"log"`, "[web] finish_timeout": `"7s"`, "[web] env": `{ A = "7" }`,
 	"[web] scripts":  `["index.php"]`,
 	"[web] compress": `false`, "[web] index_html": `false`, "[web] max_visitor_bytes": `7`,
-	"[web] accel_redirect": `{ "/a/" = "files" }`, "[web] forwarded_prefix": `false`,
+	"[web] accel_redirect": `{ "/a/" = "files" }`, "[web] forwarded_prefix": `true`,
 	"[web] trusted_proxies": `["10.0.0.0/8"]`,
 	"[web] tls":             `{ cert = "c", key = "k" }`,
 	"[queue] auto_create":   `true`,

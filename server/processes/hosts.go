@@ -86,6 +86,7 @@ func (p *Plan) frontSpec(cfg *config.Config) *link.WebSpec {
 	s.AccessLog = accessLog(cfg.Web)
 	s.Development = cfg.Node.Mode == config.ModeDevelopment
 	s.TrustedProxies, s.ForwardedPrefix = cfg.Web.Proxies(), cfg.Web.ForwardedPrefix
+	s.PrefixHint = !cfg.Web.PrefixChosen
 	s.Cert, s.Key = cfg.Web.TLS.Cert, cfg.Web.TLS.Key
 	s.Domains, s.DomainsDir = cfg.Web.HTTPS.Domains, DomainsDir(cfg)
 	s.Compress = cfg.Web.Compress

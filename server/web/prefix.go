@@ -2,11 +2,16 @@ package web
 
 import (
 	"context"
+	"log/slog"
 	"maps"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"strings"
+	"sync/atomic"
 	"unicode"
+
+	"pogod/internal/forwarded"
 )
 
 const (
@@ -21,6 +26,20 @@ type prefixKey struct{}
 func Prefix(r *http.Request) string {
 	prefix, _ := r.Context().Value(prefixKey{}).(string)
 	return prefix
+}
+
+// NewPrefixHint returns a handler that passes requests to next unchanged. It logs the first one in which a trusted
+// address names a prefix. It must get a request before NewProxies changes that address.
+func NewPrefixHint(next http.Handler, trusted forwarded.Proxies, log *slog.Logger) http.Handler {
+	var said atomic.Bool
+	return fromProxies(next, trusted, func(r *http.Request, peer netip.Addr) *http.Request {
+		if !said.Load() && last(r, prefixHeader) != "" && !said.Swap(true) {
+			log.Warn("a trusted proxy sends "+prefixHeader+", and pogod does not use it: add forwarded_prefix = true "+
+				"to [web] if the proxy sets it and pages need it in their paths, or else forwarded_prefix = false",
+				"proxy", peer.String(), "prefix", parsePrefix(last(r, prefixHeader)))
+		}
+		return r
+	})
 }
 
 // prefixed puts the request's prefix in front of a location that is a path. One with a host stays as it is.

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
@@ -48,6 +49,27 @@ func TestPrefix(t *testing.T) {
 	h.ServeHTTP(nil, withPrefixFrom("11.1.2.3:5", "/cart", "/shop"))
 	if Prefix(got) != "" {
 		t.Error("a visitor has set the prefix", Prefix(got))
+	}
+}
+
+func TestPrefixHint(t *testing.T) {
+	t.Parallel()
+	var log strings.Builder
+	var got *http.Request
+	h := NewPrefixHint(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { got = r }), proxyOfPrefix,
+		slog.New(slog.NewTextHandler(&log, nil)))
+
+	for _, c := range []struct {
+		peer, prefix string
+		lines        int
+	}{{"11.1.2.3:5", "/shop", 0}, {"10.1.2.3:5", "", 0}, {"10.1.2.3:5", "/shop", 1}, {"10.1.2.4:5", "/blog", 1}} {
+		h.ServeHTTP(nil, withPrefixFrom(c.peer, "/cart", c.prefix))
+		if Prefix(got) != "" || got.Header.Get(prefixHeader) != c.prefix {
+			t.Errorf("%+v: the prefix %q, with %v", c, Prefix(got), got.Header)
+		}
+		if strings.Count(log.String(), "forwarded_prefix = true") != c.lines {
+			t.Errorf("%+v: %s", c, &log)
+		}
 	}
 }
 
