@@ -86,6 +86,7 @@ func gapsOf(ctx context.Context, finder *Finder, root string, f *htaccess.File) 
 // keys has what a rule needs in place of each kind of guard.
 var keys = map[htaccess.Kind]string{
 	htaccess.Deny: "deny = true", htaccess.NoPHP: "php = false", htaccess.Password: "auth", htaccess.Addresses: "allow",
+	htaccess.Replace: "rewrite, or deny = true",
 }
 
 func describe(name string, f *htaccess.File, g *htaccess.Guard, gap *Gap) Warning {

@@ -86,6 +86,10 @@ func TestWhichRulesCoverAFile(t *testing.T) {
 		{"<FilesMatch \"^\\.|\\.bak$\">\n" + denied, "", ""}, // never served
 		{"<Limit PUT>\n" + denied, "", runs},
 
+		{"RewriteRule ^note index.php", "", served},
+		{"RewriteRule ^note index.php", rule + "path = '/data/**'\nrewrite = '/index.php'", ""},
+		{"RewriteRule ^blog/ index.php", "", ""},
+
 		{unclear, "", "cannot tell"},
 		{unclear, deny + "path = '/other/'\n" + deny + "path = '*.txt'\n" + rule + "auth = 'users'", "cannot tell"},
 		{unclear, whole, ""},
@@ -167,7 +171,7 @@ func TestScriptsThatNameNothing(t *testing.T) {
 func TestProvenLeaksAreNamedFirst(t *testing.T) {
 	t.Parallel()
 	deny := func(expr string) string { return "<FilesMatch \"" + expr + "\">\nRequire all denied\n</FilesMatch>\n" }
-	text := deny(`^\.(?!well-known)`)
+	text := deny(`^_(?!public)`)
 	for i := range maxPerFile {
 		text += deny(fmt.Sprintf(`\.x%d$`, i))
 	}

@@ -96,7 +96,9 @@ func hostsOf(w *config.Web) []string {
 // replaces reports whether a rule is of a kind that can do the work of a guard. A password for the whole site, or a
 // redirect, does not make up for a denial.
 func replaces(r *rules.Rule, guard htaccess.Kind) bool {
-	alike := map[htaccess.Kind]bool{htaccess.Password: r.Auth != "", htaccess.Addresses: len(r.Allow) > 0}
+	alike := map[htaccess.Kind]bool{
+		htaccess.Password: r.Auth != "", htaccess.Addresses: len(r.Allow) > 0, htaccess.Replace: r.Rewrite != "",
+	}
 	return r.Deny != 0 || r.NoPHP || alike[guard]
 }
 
