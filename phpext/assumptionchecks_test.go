@@ -298,8 +298,8 @@ func cNever(text string) check {
 
 // ---- behaviour ----
 
-// passes names a test of make test that runs FrankenPHP, and fails without the assumption. Here it must only exist.
-func passes(test string) check {
+// testedBy names a test of make test that runs FrankenPHP, and fails without the assumption. Here it must only exist.
+func testedBy(test string) check {
 	return func(s *frankenSource) error {
 		if !strings.Contains(s.ourTests, "\nfunc "+test+"(") {
 			return fmt.Errorf("its test %s is gone", test)

@@ -46,7 +46,7 @@ var assumptions = []assumption{
 			cCount("frankenphp_handle_request", "RETURN_FALSE", 1),
 			cCalls("go_frankenphp_worker_handle_request_start", 1),
 			cCalls("go_frankenphp_finish_worker_request", 1),
-			passes("TestE2EFormThatExhaustsTheMemory"),
+			testedBy("TestE2EFormThatExhaustsTheMemory"),
 		},
 	},
 	{
@@ -60,7 +60,7 @@ var assumptions = []assumption{
 	{
 		that:   "a worker's request may be finished before PHP has seen it, and the script then gets false",
 		usedBy: "ext/turn.c, pages.go",
-		checks: []check{passes("TestE2EPageWorkersOutliveReloads")},
+		checks: []check{testedBy("TestE2EPageWorkersOutliveReloads")},
 	},
 	{
 		that:   "these private names have these types",
@@ -142,7 +142,7 @@ var assumptions = []assumption{
 			cOrder("frankenphp_worker_request_startup", "frankenphp_reset_super_globals(", "MODULES_TO_RELOAD",
 				"request_startup_func("),
 			cNever(`"zlib"`),
-			passes("TestE2EWebWorkerLeaksNothing"),
+			testedBy("TestE2EWebWorkerLeaksNothing"),
 		},
 	},
 	{
@@ -158,7 +158,7 @@ var assumptions = []assumption{
 	{
 		that:   "PHP's own messages are logged with this attribute, and printed text without it",
 		usedBy: "output.go, webworker.go",
-		checks: []check{goHas("go_log", `"syslog_level"`), passes("TestE2EWebWorkerDoesNotStart")},
+		checks: []check{goHas("go_log", `"syslog_level"`), testedBy("TestE2EWebWorkerDoesNotStart")},
 	},
 
 	// ---- What FrankenPHP does for its own server, and a host uses or undoes. ----
@@ -176,14 +176,14 @@ var assumptions = []assumption{
 		usedBy: "ext/children.c",
 		checks: []check{
 			cCount("frankenphp_fill_cli_signal_set", "sigaddset(", 3),
-			passes("TestChildrenGetAlarms"),
-			passes("TestChildOutlivesItsHost"),
+			testedBy("TestChildrenGetAlarms"),
+			testedBy("TestChildOutlivesItsHost"),
 		},
 	},
 	{
 		that:   "it replaces opcache_reset no later than before a script is compiled",
 		usedBy: "ext/opcache.c",
-		checks: []check{passes("TestOpcacheResetIsOpcachesOwn")},
+		checks: []check{testedBy("TestOpcacheResetIsOpcachesOwn")},
 	},
 }
 

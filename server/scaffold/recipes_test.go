@@ -40,6 +40,9 @@ func checked(t *testing.T, dir string) *config.Web {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if err := c.Web.MistakesError(); err != nil {
+		t.Error(err)
+	}
 	return &c.Web
 }
 

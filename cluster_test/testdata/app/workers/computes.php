@@ -17,7 +17,7 @@ function sum(int $n): int
 function orbit(int $n): float
 {
     $x = 0.25;
-    for ($i = 0; $i < $n; $i++) {
+    for ($i = 0; $i < $n && $x * $x < 4.0; $i++) {
         $x = 3.9 * $x * (1.0 - $x);
     }
     return $x;
