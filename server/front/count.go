@@ -65,9 +65,14 @@ func (v *visit) unserved(err error, from *pool) {
 // answered notes the head of the answer. A stream lasts as long as its client likes, so only its beginning is timed.
 func (v *visit) answered(head *relay.Answer) {
 	v.page.Status = head.Status
-	if kind := head.Header["Content-Type"]; len(kind) > 0 && strings.HasPrefix(kind[0], "text/event-stream") {
+	if isEventStream(head) {
 		v.took = time.Since(started) - v.began
 	}
+}
+
+func isEventStream(head *relay.Answer) bool {
+	kind := head.Header["Content-Type"]
+	return len(kind) > 0 && strings.HasPrefix(kind[0], "text/event-stream")
 }
 
 // ended counts a page by the bytes of its End or its Free, whichever comes first. Without an outcome, the head counts.

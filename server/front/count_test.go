@@ -18,8 +18,12 @@ import (
 // failLate is a script that fails once its client has gone.
 func failLate(w http.ResponseWriter, r *http.Request) {
 	mark(r.URL.Query().Get("mark"), "runs")
-	awaitGone(r, within)
 	w.WriteHeader(http.StatusInternalServerError)
+	for marks(r.URL.Query().Get("mark")) < 2 {
+		time.Sleep(time.Millisecond)
+	}
+	_ = http.NewResponseController(w).Flush()
+	awaitGone(r, within)
 	w.(*described).outcome = relay.Outcome{Route: "/late/{id}", Error: "too late"}
 }
 
@@ -74,6 +78,7 @@ func TestEachPageIsCountedOnce(t *testing.T) {
 	if <-answered {
 		t.Fatal("the client was to leave, but got an answer")
 	}
+	mark(runs, "gone")
 	get(t, c, r.url+"/crash")
 
 	want := []string{

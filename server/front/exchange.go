@@ -21,6 +21,7 @@ type exchange struct {
 	hints []relay.Answer
 	head  *relay.Answer
 	state state
+	gone  bool // its client has gone
 }
 
 // state is the progress of an answer.
@@ -74,6 +75,22 @@ func (x *exchange) receive(op relay.Op, frame []byte) error {
 		return fmt.Errorf("%w: operation %d in an answer", relay.ErrFrame, op)
 	}
 	return nil
+}
+
+// giveUp notes that the client has gone, and reports whether to tell the script now. Under php-fpm a script learns it
+// only when it sends something. So one that prints a little, and then does its work, comes to its end.
+func (x *exchange) giveUp() (tell bool) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.gone = true
+	return x.head != nil
+}
+
+// isUnwanted reports whether giveUp was called.
+func (x *exchange) isUnwanted() bool {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	return x.gone
 }
 
 // piece adds to the body as soon as there is space.

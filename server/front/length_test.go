@@ -46,7 +46,7 @@ func TestAnswerEndsAtItsLength(t *testing.T) {
 		}}
 		x.piece([]byte(page))
 		x.signal()
-		if _, done := p.answer(w, r, x); !done {
+		if _, next := p.answer(w, r, x); next != goesOn {
 			t.Error("the script is told that its client has gone")
 		}
 	}), p.admitEncoder))

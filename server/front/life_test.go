@@ -256,6 +256,7 @@ func TestLastProcessDies(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = f.now()[0].Process.Kill()
+	noError(t, r.control.Send(link.Request(nil, link.Down).String("the server stops")))
 	var got []int
 	for range cap(answers) {
 		select {
@@ -265,6 +266,7 @@ func TestLastProcessDies(t *testing.T) {
 			t.Fatalf("answers: %d", got)
 		}
 	}
+	slices.Sort(got)
 	if got[0] != 502 || got[1] != 503 || got[2] != 503 {
 		t.Errorf("answers: %d", got)
 	}

@@ -92,11 +92,32 @@ func (p *Pages) run(w http.ResponseWriter, r *http.Request, script, pathInfo str
 	defer x.body.close()
 
 	p.requests.Add(1)
-	redirect, done := p.answer(w, r, x)
-	if !done {
+	redirect, next := p.answer(w, r, x)
+	switch {
+	case next == stops && x.giveUp():
 		c.abort(x)
+	case next == stopsWithConnection:
+		go c.abortWhen(x, web.ConnectionClosed(r)) // ended by the script, or by the connection
 	}
 	return redirect
+}
+
+// sequel is what becomes of a script that may still run when its client needs nothing more of it.
+type sequel int
+
+const (
+	goesOn sequel = iota
+	stops
+	stopsWithConnection
+)
+
+// sequelOfHead is for a script that has sent the head for a HEAD request, which is the whole answer. An event stream
+// would never end. Any other script may have work to finish, so it counts as wanted while its client stays connected.
+func sequelOfHead(head *relay.Answer) sequel {
+	if isEventStream(head) {
+		return stops
+	}
+	return stopsWithConnection
 }
 
 // ask gives the request to a process. If the process exits before it has the whole request, nothing
@@ -173,9 +194,8 @@ func (p *Pages) refuse(w http.ResponseWriter, r *http.Request, err error) {
 	}
 }
 
-// answer passes the answer on, or returns its headers if they name a file to send. done is false if nobody waits for
-// the rest of it.
-func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) (redirect http.Header, done bool) {
+// answer passes the answer on, or returns its headers if they name a file to send.
+func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) (redirect http.Header, next sequel) {
 	server := http.NewResponseController(w)
 	body := announced{to: w}
 	for began := false; ; {
@@ -185,7 +205,7 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) (red
 			if !began {
 				w.WriteHeader(clientGone)
 			}
-			return nil, false
+			return nil, stops
 		}
 
 		hints, head, now := x.next()
@@ -195,12 +215,15 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) (red
 		if head == nil {
 			if now == lost {
 				http.Error(w, "502 the page has crashed", http.StatusBadGateway)
-				return nil, true
+				return nil, goesOn
 			}
 			continue
 		}
 		if p.accel != nil && head.Header.Get(web.AccelRedirect) != "" {
-			return head.Header, now == whole
+			if now == whole {
+				return head.Header, goesOn
+			}
+			return head.Header, stops
 		}
 
 		part, err := x.body.take()
@@ -220,23 +243,23 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) (red
 
 		switch {
 		case errors.Is(err, http.ErrBodyNotAllowed), errors.Is(err, http.ErrContentLength):
-			return nil, true // the client has all that the head allows
+			return nil, goesOn // the client has all that the head allows
 		case err != nil:
 			p.log.Debug("an answer did not reach its client", "path", r.URL.Path, "error", err)
-			return nil, false
+			return nil, stops
 		case now == whole, body.left == 0: // the script may go on, but a compressed answer ends only with its handler
-			return nil, true
+			return nil, goesOn
 		case len(x.changed) > 0: // there is more already
 			continue
 		}
 
 		switch {
 		case server.Flush() != nil:
-			return nil, false
-		case r.Method == http.MethodHead: // the head is the whole answer, and a stream would never end
-			return nil, false
+			return nil, stops
+		case r.Method == http.MethodHead:
+			return nil, sequelOfHead(head)
 		case head.Status == http.StatusNoContent, head.Status == http.StatusNotModified:
-			return nil, true
+			return nil, goesOn
 		case now == lost:
 			panic(http.ErrAbortHandler) // aborts the connection, or the HTTP/2 stream, so that the client notices
 		}

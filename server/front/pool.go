@@ -265,24 +265,11 @@ func (p *pool) leave() {
 	}
 }
 
-// last is called when no front takes over, perhaps after leave. No new process is started then, so
-// requests are refused once there is none left.
-func (p *pool) last(ctx context.Context) {
+// last is called when no front takes over, perhaps after leave. This one needs all processes again.
+func (p *pool) last() {
 	p.mu.Lock()
+	defer p.mu.Unlock()
 	p.leaving = false
-	p.mu.Unlock()
-
-	for since := time.Now(); time.Since(since) < lastPause; {
-		if !wake.Wait(ctx, time.After(lastPause/4)) {
-			return
-		}
-		p.mu.Lock()
-		if len(p.processes) > 0 {
-			since = time.Now()
-		}
-		p.mu.Unlock()
-	}
-	p.down("the server stops")
 }
 
 // withdraw takes an idle process out, and reports whether it was idle.

@@ -71,6 +71,18 @@ func (c *process) abort(x *exchange) {
 	_, _ = c.conn.Write(relay.AppendAbort(nil, x.number)) // the process may have exited
 }
 
+// abortWhen calls abort when closed is closed, unless the answer has ended by then.
+func (c *process) abortWhen(x *exchange, closed <-chan struct{}) {
+	for _, _, now := x.next(); now == coming; _, _, now = x.next() {
+		select {
+		case <-x.changed:
+		case <-closed:
+			c.abort(x)
+			return
+		}
+	}
+}
+
 // run reads until the connection ends.
 func (c *process) run() {
 	leaving, closedHere := false, false
@@ -98,6 +110,8 @@ func (c *process) run() {
 		default:
 			if err = x.receive(op, frame); err != nil {
 				c.pool.log.Error("a PHP process for pages was disconnected", "error", err)
+			} else if op == relay.Head && x.isUnwanted() {
+				c.abort(x)
 			}
 		}
 

@@ -174,7 +174,7 @@ func (c *control) leave(srv *web.Server, ln net.Listener, pages *Pages) {
 			pages.pool.leave()
 		}
 		if wake.Wait(ctx, c.last) {
-			pages.pool.last(ctx)
+			pages.pool.last()
 		}
 	})
 	srv.Leave(ln, c.last, c.hurry)

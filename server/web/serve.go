@@ -35,13 +35,14 @@ type Server struct {
 
 	mu    sync.Mutex // guards the rest
 	idle  map[net.Conn]time.Time
-	ended bool // Serve has returned: no connection is added
+	open  map[net.Conn]chan struct{} // each is closed with its connection
+	ended bool                       // Serve has returned: no connection is added
 }
 
 // NewServer returns a server for HTTP/1.1 and HTTP/2. HTTP/2 also works without TLS, for clients
 // that begin with it.
 func NewServer(h http.Handler, log *slog.Logger) *Server {
-	s := &Server{idle: map[net.Conn]time.Time{}, changed: make(chan struct{}, 1)}
+	s := &Server{idle: map[net.Conn]time.Time{}, open: map[net.Conn]chan struct{}{}, changed: make(chan struct{}, 1)}
 	s.http = &http.Server{
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if s.leaving.Load() {
@@ -49,6 +50,7 @@ func NewServer(h http.Handler, log *slog.Logger) *Server {
 			}
 			h.ServeHTTP(w, r)
 		}),
+		ConnContext:       s.opened,
 		ConnState:         s.state,
 		ReadHeaderTimeout: readHeaderTimeout,
 		IdleTimeout:       idleTimeout,
@@ -64,6 +66,22 @@ func NewServer(h http.Handler, log *slog.Logger) *Server {
 	return s
 }
 
+type closedKey struct{}
+
+// ConnectionClosed returns a channel that is closed with the connection of a request. It outlives the request.
+func ConnectionClosed(r *http.Request) <-chan struct{} {
+	closed, _ := r.Context().Value(closedKey{}).(chan struct{})
+	return closed
+}
+
+// opened returns the context of a new connection.
+func (s *Server) opened(ctx context.Context, c net.Conn) context.Context {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.open[c] = make(chan struct{})
+	return context.WithValue(ctx, closedKey{}, s.open[c])
+}
+
 // state records since when each connection has been idle. The time is zero while a request runs.
 func (s *Server) state(c net.Conn, now http.ConnState) {
 	s.mu.Lock()
@@ -75,6 +93,10 @@ func (s *Server) state(c net.Conn, now http.ConnState) {
 		s.idle[c] = time.Time{}
 	case http.StateClosed, http.StateHijacked:
 		delete(s.idle, c)
+		if closed, ok := s.open[c]; ok {
+			close(closed)
+			delete(s.open, c)
+		}
 	}
 	wake.Signal(s.changed)
 }
@@ -85,7 +107,7 @@ func (s *Server) Serve(ln net.Listener) error { return s.serve(s.http.Serve(ln))
 // ServeTLS is Serve, with TLS.
 func (s *Server) ServeTLS(ln net.Listener, c certificate.Source) error {
 	s.http.TLSConfig = &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: c.Get}
-	return s.serve(s.http.ServeTLS(ln, "", ""))
+	return s.serve(s.http.ServeTLS(quickAcks{ln}, "", ""))
 }
 
 // serve notes that no connection is added any more.

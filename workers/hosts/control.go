@@ -1,6 +1,7 @@
 package hosts
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -187,12 +188,16 @@ func (h *Hosts) refusalLocked() (why string) {
 		if p.set.Spec.Pages == nil || !p.serves {
 			continue
 		}
-		if p.host != nil && p.host.begun {
+		if p.host != nil && (p.host.begun || h.stopping) {
 			return ""
 		}
 		if p.failed {
 			why = h.records[p.set.Spec.Name].lastExit
 		}
+	}
+
+	if h.stopping { // no host is started any more
+		return cmp.Or(why, "the server stops")
 	}
 	return why
 }

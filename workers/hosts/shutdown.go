@@ -18,6 +18,7 @@ func (h *Hosts) Drain() {
 	h.announceLocked()
 	h.mu.Unlock()
 	h.dismiss(link.Drain, leaving)
+	h.updateWeb()
 }
 
 // drainLocked closes the places that are no longer needed, and returns the hosts to dismiss. mu is held.
@@ -67,6 +68,7 @@ func (h *Hosts) Stop(ctx context.Context) {
 		if x.place.set.Spec.Pages != nil && !x.killed {
 			pages++
 		}
+		h.closeLocked(x.place)
 		x.killLocked("")
 	}
 	h.mu.Unlock()
