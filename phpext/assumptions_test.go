@@ -160,6 +160,29 @@ var assumptions = []assumption{
 		usedBy: "output.go, webworker.go",
 		checks: []check{goHas("go_log", `"syslog_level"`), testedBy("TestE2EWebWorkerDoesNotStart")},
 	},
+	{
+		that:   "it replaces getenv and putenv when its module starts, and ours comes later",
+		usedBy: "ext/variables.c",
+		checks: []check{
+			cHas("->handler = ZEND_FN(frankenphp_putenv);"),
+			cHas("->handler = ZEND_FN(frankenphp_getenv);"),
+			testedBy("TestMarksOfAWorkerAreNotInItsEnvironment"),
+		},
+	},
+	{
+		that:   `a worker whose name begins with "m#" gets no request by the path of its script`,
+		usedBy: "webworker.go",
+		checks: []check{goHas("newWorker", `allowPathMatching := !strings.HasPrefix(o.name, "m#")`)},
+	},
+	{
+		that:   "its metrics say when a worker script has asked, and whether one has ended before that",
+		usedBy: "webworker.go",
+		checks: []check{
+			goHas("workerThread.waitForWorkerRequest", "metrics.ReadyWorker("),
+			goHas("tearDownWorkerScript", "if handler.isBootingScript { metrics.StopWorker(worker.name, StopReasonBootFailure)"),
+			testedBy("TestE2EWebWorkerCrashes"),
+		},
+	},
 
 	// ---- What FrankenPHP does for its own server, and a host uses or undoes. ----
 	{
@@ -179,6 +202,11 @@ var assumptions = []assumption{
 			testedBy("TestChildrenGetAlarms"),
 			testedBy("TestChildOutlivesItsHost"),
 		},
+	},
+	{
+		that:   "its warning about a PHP that is not thread-safe begins as a host expects",
+		usedBy: "host.go",
+		checks: []check{goSays("`ZTS is not enabled")},
 	},
 	{
 		that:   "it replaces opcache_reset no later than before a script is compiled",

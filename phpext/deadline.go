@@ -5,6 +5,7 @@ package phpext
 import (
 	"log/slog"
 	"os"
+	"sync/atomic"
 	"time"
 
 	"pogod/internal/link"
@@ -21,11 +22,27 @@ type deadline struct {
 	log          *slog.Logger
 	finishWithin time.Duration // [web] finish_timeout; 0: no limit
 	restart      *time.Timer   // runs while the worker script starts again
+	between      atomic.Bool   // the worker script works between two requests
 }
 
 // afterAnswer is a relay.Config.Overdue.
 func (d *deadline) afterAnswer(ended <-chan struct{}) {
 	d.interrupt("a script kept running after its answer for longer than [web] finish_timeout, and is interrupted", ended)
+}
+
+// watchBetween ends the process if the time limit does not end the work between two requests. No client would report
+// such a script. It runs until the process exits.
+func (d *deadline) watchBetween() {
+	wasStuck := false
+	for range time.Tick(overdueGrace / 2) {
+		isStuck := d.between.Load() && ext.OverTimeLimit()
+		if isStuck && wasStuck {
+			d.log.Error("the worker script is stuck between two requests beyond max_execution_time: its process exits",
+				ext.Stack().Attr())
+			os.Exit(1)
+		}
+		wasStuck = isStuck
+	}
 }
 
 // leaves limits what a worker script does after frankenphp_handle_request has returned false.

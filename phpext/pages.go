@@ -111,6 +111,7 @@ func (h *host) workerPages(ctx context.Context, p *pages) error {
 		return err
 	}
 
+	go p.deadline.watchBetween() // ended with the process
 	for {
 		select {
 		case <-p.worker.changed:
@@ -156,6 +157,7 @@ func (p *pages) TakeFirst(thread int) {
 // Take implements ext.Pages. If the server has ended, a worker script gets false. In classic mode PHP then gets
 // nothing, and waits until the process exits.
 func (p *pages) Take() {
+	p.deadline.between.Store(false)
 	p.free()
 	for x := p.server.Next(); x != nil; x = p.server.Next() {
 		if p.start(x) {
@@ -244,6 +246,7 @@ func (p *pages) Ended() {
 	p.slow.end()
 	if p.worker != nil {
 		p.current.Close(ext.Outcome())
+		p.deadline.between.Store(true)
 	} else {
 		p.free()
 	}

@@ -41,7 +41,7 @@ func TestE2ESignalsChangeNoResultOfTheJIT(t *testing.T) {
 			}
 
 			isRight(s.push(t, "short", "orbit"), "a time-out")
-			for _, function := range []string{"sum", "orbit"} {
+			for _, function := range []string{"sum", "orbit", "select"} {
 				job := s.push(t, "long", function)
 				harness.Eventually(t, "the job computes", func() bool { return s.marked("began-" + job) })
 				if err := s.reload(t); err != nil {

@@ -41,6 +41,14 @@ func TestE2ETimeLimitEndsWithItsPage(t *testing.T) {
 		t.Fatal(err)
 	}
 	const page = `<?php
+if (isset($_GET['late'])) { // PHP closes a session after all else
+    session_set_save_handler(new class extends SessionHandler {
+        public function close(): bool { return set_time_limit(1); }
+    }, false);
+    session_save_path(getenv('E2E_RECORD'));
+    session_start();
+    exit;
+}
 set_time_limit((int) $_GET['limit']);
 for ($until = getrusage()['ru_utime.tv_sec'] + 3; getrusage()['ru_utime.tv_sec'] < $until;) md5(str_repeat('x', 99999));
 echo 'whole';
@@ -54,6 +62,7 @@ echo 'whole';
 		t.Error(code)
 	}
 	s.Logged(t, "Maximum execution time of 1 second exceeded")
+	s.page(t, "/?late")
 	if code, text := s.page(t, "/?limit=0"); code != http.StatusOK || text != "whole" {
 		t.Error(code, text)
 	}

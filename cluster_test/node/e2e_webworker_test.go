@@ -26,6 +26,7 @@ type webStatus struct {
 	Processes    int
 	Ready        int
 	Busy         int
+	Waiting      int
 	Requests     int
 	Restarts     int
 	Crashes      int

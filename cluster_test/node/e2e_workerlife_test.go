@@ -12,7 +12,9 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
+	"time"
 
 	"pogod/cluster_test/harness"
 )
@@ -170,6 +172,54 @@ func TestE2EPageWorkerThatDoesNotLeave(t *testing.T) {
 	}
 }
 
+func TestE2EPageWorkerStuckBetweenRequests(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, inApp(t, "../life"), "")
+	s.rewrite(t, "[web]\n", "[web]\nworker = 'loop.php'\nprocesses = 1\n")
+	s.rewrite(t, "[php]\n", "[php]\nini = { max_execution_time = 1 }\n")
+	s.Env = append(s.Env, "LIFE=slow")
+	s.serve(t)
+
+	_, stuck := s.page(t, "/stuck")
+	status, next := s.page(t, "/")
+	if status != http.StatusOK || next == stuck {
+		t.Errorf("%d from process %s, and %s is stuck", status, next, stuck)
+	}
+	s.Logged(t, "stuck between two requests", "fread")
+
+	s.Stop()
+	if s.life(t, "left")[next] != 1 {
+		t.Error("max_execution_time has ended the code after the loop, which has finish_timeout")
+	}
+}
+
+// The new HTTP process has never heard of the only PHP process, which is busy when the stop begins.
+func TestE2EStopWaitsForAPageWorkerThatFinishes(t *testing.T) {
+	t.Parallel()
+	s := lifeSite(t, "loop.php", "processes = 1")
+	s.page(t, "/order?id=1")
+	s.client.CloseIdleConnections()
+	if err := syscall.Kill(s.document(t).host(t, "web").pids()[0], syscall.SIGKILL); err != nil {
+		t.Fatal(err)
+	}
+	harness.Eventually(t, "another takes over", func() bool {
+		web := s.document(t).host(t, "web")
+		return web.Restarts == 1 && web.Ready == 1
+	})
+
+	var waiting sync.WaitGroup
+	defer waiting.Wait()
+	waiting.Go(func() {
+		if status, body := s.page(t, "/"); status != http.StatusOK {
+			t.Errorf("%d %q", status, body)
+		}
+	})
+	harness.Eventually(t, "the request waits", func() bool { return s.document(t).Web.Waiting == 1 })
+	waiting.Go(func() { s.Stop() })
+	time.Sleep(2 * time.Second)
+	s.mark(t, "paid-1", true)
+}
+
 func TestE2EStopSaysThatItCutsWork(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, inApp(t, "../life"), "", `shutdown_timeout = "1s"`)
@@ -197,6 +247,9 @@ func TestE2EFormThatExhaustsTheMemory(t *testing.T) {
 		if res.StatusCode != http.StatusInternalServerError || status != http.StatusOK || s.life(t, "shutdown")[pid] != i+1 {
 			t.Errorf("the form has got %d, and the next page %d: %v", res.StatusCode, status, s.life(t, "shutdown"))
 		}
+	}
+	if seen := s.life(t, "last-error"); seen["none"] != 2 {
+		t.Errorf("the script would blame an earlier request for the errors %v", seen)
 	}
 	s.Logged(t, "Allowed memory size")
 	harness.Eventually(t, "both count as crashes", func() bool { return s.document(t).Web.Crashes == 2 })

@@ -66,8 +66,8 @@ function pogo_worker_revision(string $revision): bool
  * In a worker's script: sets what is called at a stop or a time-out. It takes the place of `pcntl_signal` in a PHP
  * host.
  *
- * The handler runs between two operations of PHP, also in the middle of a job. A `sleep` ends early for it. A job that
- * is stuck in one call hears nothing, and neither does a worker on the command line.
+ * The handler runs between two operations of PHP, also in the middle of a job. A `sleep` ends early for it. A stop
+ * disturbs no other call, so a job that is stuck in one hears nothing. Neither does a worker on the command line.
  *
  * | Its argument | When | Afterwards |
  * |---|---|---|

@@ -103,6 +103,9 @@ func StopScript() { C.pogo_script_kill() }
 // Debugged reports whether a debugger has turned off the time limit of the script.
 func Debugged() bool { return bool(C.pogo_time_limit_is_lifted()) }
 
+// OverTimeLimit reports whether the time limit of the script is over, and the call that it is in has not returned.
+func OverTimeLimit() bool { return bool(C.pogo_time_limit_is_unheeded()) }
+
 // EndReason says why the last script ended, or returns "" if it ended normally.
 func EndReason() string { return C.GoString(C.pogo_end_reason()) }
 

@@ -35,7 +35,8 @@
 /* FrankenPHP's own kill signal; it installs a handler that does nothing. */
 #define KILL_SIGNAL (SIGRTMIN + 3)
 
-/* Wakes a script for its handler. It ends a sleep, but other system calls go on, as with pcntl_signal. */
+/* Wakes a script for its handler. It is sent only during a sleep: stream_select and other calls would fail by it, and
+ * the job goes on. */
 #define STOP_SIGNAL (SIGRTMIN + 4)
 
 #define FIRST_NUDGE_MS 5
@@ -60,6 +61,7 @@ static struct {
 
   bool listens;       /* the script has a handler */
   unsigned signals;   /* that it has not heard of yet */
+  bool sleeps;        /* it is in one of the functions for that */
 
   int64_t budget;     /* the thread's processor time at which the limit is reached; 0: it is wall time */
   int64_t deadline;   /* of the time limit; 0: none */
@@ -185,7 +187,30 @@ static void on_error(int type, zend_string *file, const uint32_t line, zend_stri
   previous_error(type, file, line, message);
 }
 
+static void note_sleep(bool yes) {
+  pthread_mutex_lock(&s.mu);
+  s.sleeps = yes;
+  pthread_mutex_unlock(&s.mu);
+}
+
+/* Defines the replacement of one of PHP's functions that sleep. */
+#define NOTED_SLEEP(name)                                \
+  static zif_handler own_##name;                         \
+  static ZEND_NAMED_FUNCTION(noted_##name) {             \
+    note_sleep(true);                                    \
+    own_##name(INTERNAL_FUNCTION_PARAM_PASSTHRU);        \
+    note_sleep(false);                                   \
+  }
+
+NOTED_SLEEP(sleep)
+NOTED_SLEEP(usleep)
+NOTED_SLEEP(time_nanosleep)
+
 void pogo_interrupt_minit(void) {
+  pogo_replace("sleep", noted_sleep, &own_sleep);
+  pogo_replace("usleep", noted_usleep, &own_usleep);
+  pogo_replace("time_nanosleep", noted_time_nanosleep, &own_time_nanosleep);
+
   stopped_message = zend_string_init(ZEND_STRL("Stopped by pogod"), true);
   previous_error = zend_error_cb;
   zend_error_cb = on_error;
@@ -226,6 +251,13 @@ bool pogo_time_limit_is_lifted(void) {
   return yes;
 }
 
+bool pogo_time_limit_is_unheeded(void) {
+  pthread_mutex_lock(&s.mu);
+  bool yes = s.by_limit && s.timed_out && zend_atomic_bool_load_ex(s.timed_out);
+  pthread_mutex_unlock(&s.mu);
+  return yes;
+}
+
 /* ---- signals for the script's handler ---- */
 
 static void only_wake(int number) {}
@@ -259,7 +291,7 @@ void pogo_script_stopping(void) {
   if (s.listens) {
     s.signals |= POGO_SIGNAL_STOP;
     zend_atomic_bool_store_ex(s.vm_interrupt, true);
-    pthread_kill(s.thread, STOP_SIGNAL);
+    if (s.sleeps) pthread_kill(s.thread, STOP_SIGNAL);
   }
   pthread_mutex_unlock(&s.mu);
 }
@@ -295,7 +327,6 @@ void pogo_attempt_end(void) {
   pthread_mutex_lock(&s.mu);
   s.lease = 0;
   s.deadline = 0;
-  s.seconds = EG(timeout_seconds) = 0; /* or PHP would start its own timer with the next request */
 
   /* Takes back an interrupt that was not acted upon. vm_interrupt stays, because other code may
    * have set it, and by itself it does nothing. */

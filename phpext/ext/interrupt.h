@@ -29,6 +29,7 @@ bool pogo_attempt_time_out(uint64_t lease); /* the same, but the handler runs fi
 void pogo_script_stopping(void);           /* only tells the handler */
 void pogo_script_kill(void);               /* whatever runs */
 bool pogo_time_limit_is_lifted(void);      /* whether a debugger holds the script */
+bool pogo_time_limit_is_unheeded(void);    /* it is over, and the script has not noticed */
 bool pogo_attempt_acked(void);             /* whether the running attempt was acked */
 uint64_t pogo_attempt_lease(void);         /* of the attempt that runs, or 0 */
 uint64_t pogo_attempt_age(int64_t *milliseconds); /* the same, and how long it has run */

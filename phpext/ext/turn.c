@@ -4,10 +4,11 @@
  * request from Go's thread to PHP's and back would cost more than a short page.
  *
  * FrankenPHP has no hook for that. So the linker sends five of its calls from C into Go
- * through this file (--wrap, in turn.go). Each of them still takes place. */
+ * through this file (--wrap, in turn.go). */
 #ifdef POGO_STATIC
 #include "base.h"
 
+#include "interrupt.h"
 #include "outcome.h"
 #include "page.h"
 #include "turn.h"
@@ -70,6 +71,7 @@ char *__wrap_go_frankenphp_before_script_execution(uintptr_t thread) {
 }
 
 void __wrap_go_frankenphp_after_script_execution(uintptr_t thread, int status) {
+  pogo_time_limit(0); /* if its seconds stayed, PHP would start its own timer for the next script */
   if (!pogo_pages_are_over()) { /* FrankenPHP would count a restart, and none follows */
     __real_go_frankenphp_after_script_execution(thread, status);
   }

@@ -138,7 +138,14 @@ void pogo_web_handle_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETER
 
   has_returned_false = Z_TYPE_P(return_value) == IS_FALSE;
   if (has_returned_false && !pogo_pages_are_over()) {
-    zend_bailout(); /* FrankenPHP has caught a fatal error while PHP read the request, such as a lack of memory */
+    /* FrankenPHP has caught a fatal error while PHP read the request, such as a lack of memory. The application has not
+     * seen that request, so its shutdown function would blame the one before, and Symfony would terminate that again. */
+    pogo_forget_last_error();
+    zend_bailout();
+  }
+
+  if (has_returned_false) {
+    pogo_time_limit(0); /* the rest of the script has finish_timeout */
   }
 
   POGO_G(serving) = false;

@@ -79,7 +79,7 @@ var details = map[string]string{
 		"A prefix begins with a slash, and has at most 256 bytes: letters, digits and -._~@:+ " +
 		"between single slashes, escaped or not. No part may be only dots. Any other is ignored. With false, the " +
 		"header reaches PHP as it came. If the key is not set and a trusted proxy sends the header, the log says so " +
-		"once after each start or reload.",
+		"once for each HTTP process.",
 	"[web] max_visitor_bytes": "An IPv6 /64 counts as one address, which may also use a quarter of the memory and " +
 		"the open files that all clients share. A body over the limit gets 413. A request gets 429 if its address " +
 		"has used its share, and 503 if all space is used, both with Retry-After: 10.",

@@ -29,4 +29,7 @@ while (($more = frankenphp_handle_request($handler)) || getenv('LIFE') === 'deaf
 while (getenv('LIFE') === 'endless') {
     sleep(1);
 }
+if (getenv('LIFE') === 'slow') {
+    sleep(2);
+}
 note('left ' . getmypid());

@@ -23,6 +23,10 @@ function terminate(string $path, string $id): void
     while ($path === '/order' && !file_exists(getenv('E2E_RECORD') . "/paid-$id")) {
         usleep(1000);
     }
+    if ($path === '/stuck') {
+        $pair = stream_socket_pair(STREAM_PF_UNIX, STREAM_SOCK_STREAM, 0);
+        fread($pair[0], 1);
+    }
     usleep(2000);
     note("terminated $path?id=$id");
 }
@@ -31,4 +35,5 @@ function started(): void
 {
     note('started ' . getmypid());
     register_shutdown_function(fn () => note('shutdown ' . getmypid()));
+    register_shutdown_function(fn () => note('last-error ' . (error_get_last()['type'] ?? 'none')));
 }

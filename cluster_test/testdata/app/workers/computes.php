@@ -23,6 +23,14 @@ function orbit(int $n): float
     return $x;
 }
 
+// It fails if a signal ends it early.
+function select(): bool
+{
+    $pair = stream_socket_pair(STREAM_PF_UNIX, STREAM_SOCK_STREAM, 0);
+    $none = null;
+    return @stream_select($pair, $none, $none, 0, 200_000) === 0;
+}
+
 $heard = false;
 pogo_worker_on_signal(function () use (&$heard): bool {
     return $heard = true;
