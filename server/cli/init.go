@@ -189,7 +189,8 @@ func nextSteps(plan *scaffold.Plan, c *config.Config, free ports) (steps []strin
 	if plan.Kind == scaffold.Laravel || plan.Has(config.DefaultFile) {
 		serve = free.variables() + serve
 	}
-	if _, port, _ := net.SplitHostPort(c.Web.Listen); port != "0" && c.Web.TLS == (config.TLS{}) && !c.Web.HTTPS.On() {
+	_, port, _ := net.SplitHostPort(c.Web.Listen)
+	if c.Web.Enabled && port != "0" && c.Web.TLS == (config.TLS{}) && !c.Web.HTTPS.On() {
 		serve += "   # then open http://" + cmp.Or(free.web, c.Web.Listen)
 	}
 	return append(steps, serve)

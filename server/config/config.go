@@ -97,6 +97,7 @@ type PHP struct {
 
 // Web is the section [web].
 type Web struct {
+	Enabled        bool // false: the node serves no pages, and the other fields have no effect
 	Listen         string
 	Root           string
 	Index          string   // relative to Root

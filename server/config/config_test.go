@@ -115,8 +115,9 @@ func TestWithoutFile(t *testing.T) {
 			Fork: true, Watch: true,
 		},
 		Web: Web{
-			HTTPS:  HTTPS{Listen: ":443", Plain: ":80", Directory: letsEncrypt},
-			Listen: "127.0.0.1:8080", Root: dir + "/public", Index: "index.php", Processes: processes,
+			Enabled: true,
+			HTTPS:   HTTPS{Listen: ":443", Plain: ":80", Directory: letsEncrypt},
+			Listen:  "127.0.0.1:8080", Root: dir + "/public", Index: "index.php", Processes: processes,
 			AccessLog: AccessLog, FinishTimeout: 30 * time.Second, Env: map[string]string{},
 			Scripts:  []string{"/"},
 			Compress: true, IndexHTML: true, AccelRedirect: map[string]string{}, MaxVisitorBytes: 2 << 30,
@@ -303,8 +304,9 @@ ini = { precision = 5 }
 			},
 		},
 		Web: Web{
-			HTTPS:  HTTPS{Listen: ":443", Plain: ":80", Directory: letsEncrypt},
-			Listen: "0.0.0.0:0", Root: "/srv/app/current", Index: "sub/app.php",
+			Enabled: true,
+			HTTPS:   HTTPS{Listen: ":443", Plain: ":80", Directory: letsEncrypt},
+			Listen:  "0.0.0.0:0", Root: "/srv/app/current", Index: "sub/app.php",
 			Worker: "/srv/app/current/bin/worker.php", Processes: 1, AccessLog: "/srv/app/log/access",
 			TrustedProxies: []string{"10.0.0.0/8", "192.0.2.7", "fd00::/8"},
 			TLS:            TLS{"/srv/app/tls/web.crt", "/etc/web.key"}, FinishTimeout: 30 * time.Second,

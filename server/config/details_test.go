@@ -83,6 +83,8 @@ var details = map[string]string{
 	"[web] max_visitor_bytes": "An IPv6 /64 counts as one address, which may also use a quarter of the memory and " +
 		"the open files that all clients share. A body over the limit gets 413. A request gets 429 if its address " +
 		"has used its share, and 503 if all space is used, both with Retry-After: 10.",
+	"[web] enabled": "With false, the node opens no port and starts no process for pages, and orders no certificate. " +
+		"Jobs, schedules, [websocket] listen and [admin] listen work as before.",
 	"[web] listen": "Without TLS, HTTP/2 works only for clients that start with it, as a proxy can.",
 
 	"[queue] failed_to": "A dead letter that fails makes no further one. If that queue is full, the dead letter is " +

@@ -55,6 +55,7 @@ func TestOver(t *testing.T) {
 		"[node] data_dir":                       "[node]\ndata_dir = \"elsewhere\"\nsocket = \"s\"\n",
 		"[node] socket":                         "[node]\nsocket = \"elsewhere\"\n",
 		"[node] group":                          "[node]\ngroup = \"adm\"\nsocket = \"s\"\n",
+		"[web] enabled":                         "[web]\nenabled = false\n",
 		"[web] listen":                          "[web]\nlisten = \"127.0.0.1:7\"\n",
 		"[web] https_listen":                    "[web]\nhttps_listen = \"127.0.0.1:7\"\n",
 		"[web] plain_listen":                    "[web]\nplain_listen = \"127.0.0.1:7\"\n",

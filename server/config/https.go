@@ -35,6 +35,9 @@ type Listener struct{ Key, Address string }
 
 // Listeners returns the address of the pages and then, with domains, that of the plain port.
 func (w *Web) Listeners() []Listener {
+	if !w.Enabled {
+		return nil
+	}
 	if w.HTTPS.On() {
 		return []Listener{{"[web] https_listen", w.HTTPS.Listen}, {"[web] plain_listen", w.HTTPS.Plain}}
 	}

@@ -76,6 +76,7 @@ func (w *Web) keys() []key {
 	processes := min(max(4, 2*runtime.GOMAXPROCS(0)), MaxProcesses)
 
 	return append([]key{
+		row("enabled", boolean(&w.Enabled, true), Restart, "Serve pages."),
 		row("listen", address(&w.Listen, "127.0.0.1:8080", aListener), Restart, "The address of the web server."),
 		row("root", text(&w.Root, "public", aPath).within("a directory in app"), NewPHP, "The document root."),
 		row("index", text(&w.Index, "index.php", must("a file in root", checkIndex)), NewPHP,

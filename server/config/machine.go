@@ -43,7 +43,7 @@ func (d *decoder) machine() error {
 
 	app := isDirectory(c.PHP.App)
 	look(place{"[php]", 0, "app"}, app)
-	if app == nil { // otherwise everything in it would be reported too
+	if app == nil && c.Web.Enabled { // otherwise everything in it would be reported too
 		key, err := c.pages()
 		look(place{"[web]", 0, key}, err)
 	}
@@ -101,8 +101,11 @@ func (c *Config) IdleScript() error {
 }
 
 // MissingPages says in one line which paths cannot be served because [web] root, worker or index is
-// missing on this machine. It returns nil if all can be served.
+// missing on this machine. It returns nil if all can be served, or none is meant to be.
 func (c *Config) MissingPages() error {
+	if !c.Web.Enabled {
+		return nil
+	}
 	if key, err := c.pages(); err != nil {
 		return fmt.Errorf("no page can be answered: [web] %s %w", key, err)
 	}

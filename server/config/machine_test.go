@@ -11,7 +11,7 @@ import (
 func TestMissingPages(t *testing.T) {
 	t.Parallel()
 	app := t.TempDir()
-	c := &Config{PHP: PHP{App: app}, Web: Web{Root: filepath.Join(app, "public"), Index: "index.php"}}
+	c := &Config{PHP: PHP{App: app}, Web: Web{Enabled: true, Root: filepath.Join(app, "public"), Index: "index.php"}}
 	worker := &Config{PHP: c.PHP, Web: c.Web}
 	worker.Web.Worker = filepath.Join(app, "worker.php")
 	says := func(when string, c *Config, want string) {

@@ -12,6 +12,10 @@ func (p *patient) pages(ctx context.Context) {
 	if !p.HasPHP {
 		return
 	}
+	if !p.cfg.Web.Enabled {
+		p.ok("pages", "this node serves none: [web] enabled is false")
+		return
+	}
 
 	report := audit.Pages(ctx, &p.cfg.Web)
 	for _, w := range slices.Concat(report.Scripts, report.Htaccess) {

@@ -49,7 +49,7 @@ func TestAnUnusableFileOfUsers(t *testing.T) {
 
 func TestAnUnknownRuleMayCloseAGap(t *testing.T) {
 	t.Parallel()
-	w := config.Web{Root: t.TempDir(), Index: "index.php", RulesUnknown: errors.New("OFFICE is not set")}
+	w := config.Web{Enabled: true, Root: t.TempDir(), Index: "index.php", RulesUnknown: errors.New("OFFICE is not set")}
 	if err := os.WriteFile(filepath.Join(w.Root, ".htaccess"), []byte("Deny from all"), 0o600); err != nil {
 		t.Fatal(err)
 	}

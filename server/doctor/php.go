@@ -83,7 +83,9 @@ func (p *patient) scripts(ctx context.Context) {
 	}
 
 	index := filepath.Join(p.cfg.Web.Root, p.cfg.Web.Index)
-	lint("[web] index", index, p.cfg.Web.Processes)
+	if p.cfg.Web.Enabled {
+		lint("[web] index", index, p.cfg.Web.Processes)
+	}
 	for _, w := range p.cfg.Workers {
 		lint("worker "+w.Name, w.Script, w.Processes)
 	}
@@ -97,7 +99,7 @@ func (p *patient) scripts(ctx context.Context) {
 	if err := p.cfg.IdleScript(); err != nil {
 		p.warn("configuration", "if the script runs elsewhere, set processes = 0 in that table", "%s", err)
 	}
-	if _, err := os.Stat(index); err != nil {
+	if _, err := os.Stat(index); err != nil && p.cfg.Web.Enabled {
 		p.warn("[web] index", "write it, or name another with [web] index",
 			"there is no %s: paths that are not files have no page", index)
 	}

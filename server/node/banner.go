@@ -17,6 +17,9 @@ type place struct{ what, where string }
 // places says where everything is.
 func (n *node) places() []place {
 	pages := "none: there is no pogod-host beside this pogod"
+	if !n.cfg.Web.Enabled {
+		pages = "none: [web] enabled is false"
+	}
 	if n.web.web != nil {
 		pages = scheme("http", n.cfg.Web.TLS) + n.web.web.Addr().String()
 		if h := n.cfg.Web.HTTPS; h.On() {

@@ -107,7 +107,7 @@ func (n *node) startBackground(life context.Context) {
 	}
 	n.background.Go(func() { n.incidents.Run(life, watched) })
 
-	if n.build.hasPHP() {
+	if n.build.hasPHP() && n.cfg.Web.Enabled {
 		n.background.Go(func() { auditPages(life, &n.cfg.Web, n.log) })
 	}
 	if n.comparer != nil {

@@ -21,8 +21,12 @@ type listeners struct {
 	keeper *https.Keeper // has the plain port; nil without domains
 }
 
-// openWeb opens the listeners of pages.
+// openWeb opens the listeners of pages, if the node serves any.
 func (n *node) openWeb() (err error) {
+	if !n.cfg.Web.Enabled {
+		return nil
+	}
+
 	at := n.cfg.Web.Listeners()[0]
 	if n.web.web, err = bind(at.Address, at.Key); err != nil {
 		return err

@@ -120,7 +120,7 @@ func hubCertificate(files config.TLS, log *slog.Logger) (*certificate.Certificat
 // hubOnWeb says how the HTTP process reaches the hub: by a unix socket next to the node's own. It returns nil if the
 // hub is not served at the pages' port.
 func hubOnWeb(cfg *config.Config, b *Build) *link.HubSpec {
-	if len(cfg.Websocket.Apps) == 0 || !cfg.Websocket.OnWeb || !b.hasPHP() {
+	if len(cfg.Websocket.Apps) == 0 || !cfg.Websocket.OnWeb || !cfg.Web.Enabled || !b.hasPHP() {
 		return nil
 	}
 	return &link.HubSpec{Socket: cfg.Node.SocketBeside(cfg.Node.Socket+".h", 'H'), Apps: appIDs(cfg)}

@@ -22,22 +22,7 @@ const (
 // Sets says which PHP hosts a configuration wants.
 func (p *Plan) Sets(cfg *config.Config) []hosts.Set {
 	host := link.HostSpec{Socket: cfg.Node.Socket, App: cfg.PHP.App}
-	web, pages := host, host
-	web.Name, pages.Name = "web", "pages"
-	web.Web = p.frontSpec(cfg)
-	pages.Slow = cfg.PHP.SlowPage
-	pages.Pages = &link.PagesSpec{
-		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker,
-		FinishSeconds: cfg.Web.FinishTimeout.Seconds(), Env: cfg.Web.Env,
-	}
-
-	all := []hosts.Set{
-		{Spec: web, Size: 1, Listener: p.Web},
-		{
-			Spec: pages, Size: cfg.Web.Processes, Parent: pagesParent, Ini: ini(cfg, pageIni(cfg)),
-			Listener: p.Pages, Max: cfg.Web.MaxProcesses, IdleFor: cfg.PHP.IdleTimeout,
-		},
-	}
+	all := p.pageSets(cfg, host)
 
 	jobIni := ini(cfg, map[string]string{"max_execution_time": "0"})
 	add := func(name string, size, most int, w link.WorkerSpec) {
@@ -75,6 +60,30 @@ func (p *Plan) Sets(cfg *config.Config) []hosts.Set {
 		add("pool/"+pool.Name, pool.Processes, pool.MaxProcesses, spec)
 	}
 	return all
+}
+
+// pageSets returns the HTTP process and the PHP hosts of pages, or nothing if the node serves no pages.
+func (p *Plan) pageSets(cfg *config.Config, host link.HostSpec) []hosts.Set {
+	if !cfg.Web.Enabled {
+		return nil
+	}
+
+	web, pages := host, host
+	web.Name, pages.Name = "web", "pages"
+	web.Web = p.frontSpec(cfg)
+	pages.Slow = cfg.PHP.SlowPage
+	pages.Pages = &link.PagesSpec{
+		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker,
+		FinishSeconds: cfg.Web.FinishTimeout.Seconds(), Env: cfg.Web.Env,
+	}
+
+	return []hosts.Set{
+		{Spec: web, Size: 1, Listener: p.Web},
+		{
+			Spec: pages, Size: cfg.Web.Processes, Parent: pagesParent, Ini: ini(cfg, pageIni(cfg)),
+			Listener: p.Pages, Max: cfg.Web.MaxProcesses, IdleFor: cfg.PHP.IdleTimeout,
+		},
+	}
 }
 
 // frontSpec is what the front is told of a configuration.

@@ -6,6 +6,19 @@ import (
 	"pogod/server/config"
 )
 
+func TestNodeWithoutPagesStartsOnlyItsWorkers(t *testing.T) {
+	t.Parallel()
+	cfg := &config.Config{Workers: []config.Worker{{Host: config.Host{Name: "mail", Processes: 1}}}}
+	if sets := (&Plan{}).Sets(cfg); len(sets) != 1 || sets[0].Spec.Name != "worker/mail" {
+		t.Errorf("%+v", sets)
+	}
+
+	cfg.Web.Enabled = true
+	if sets := (&Plan{}).Sets(cfg); len(sets) != 3 {
+		t.Errorf("with pages: %+v", sets)
+	}
+}
+
 func TestAutoWorksAheadOnlyOnASingleNode(t *testing.T) {
 	t.Parallel()
 	for setting, want := range map[config.Switch][2]bool{

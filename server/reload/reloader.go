@@ -161,7 +161,7 @@ func (r *Reloader) reconfigure(ctx context.Context, allQueues bool) (done admin.
 	}
 	before := r.cfg.Current.Config()
 	next, restartFor := read.Over(before)
-	if err := https.CheckFiles(&next.Web); r.cfg.HasPHP && err != nil {
+	if err := https.CheckFiles(&next.Web); r.cfg.HasPHP && next.Web.Enabled && err != nil {
 		return done, fmt.Errorf("%w: %w", admin.ErrConfig, err)
 	}
 

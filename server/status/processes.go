@@ -32,7 +32,7 @@ type Processes struct {
 }
 
 func (ps *Processes) web() admin.Web {
-	if !ps.HasPHP {
+	if !ps.HasPHP || !ps.Current().Web.Enabled {
 		return admin.Web{}
 	}
 	p, w := ps.Hosts.Pages(), ps.Current().Web
