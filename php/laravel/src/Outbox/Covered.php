@@ -40,6 +40,12 @@ final class Covered
         register_shutdown_function($this->shutDown(...));
     }
 
+    /** False while jobs are to do without the table, because the migration has not run. */
+    public function takesRows(): bool
+    {
+        return !Outboxes::fallBack() || $this->database->hasTable();
+    }
+
     /**
      * Makes jobs rows of the open transaction.
      *

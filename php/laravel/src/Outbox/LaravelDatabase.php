@@ -28,6 +28,9 @@ final class LaravelDatabase implements Database
     /** The codes of MySQL and PostgreSQL. SQLite has none for it. */
     private const NO_SUCH_TABLE = ['42S02', '42P01'];
 
+    /** @var array<string, true> the databases in which the table was found, by name() */
+    private array $migrated = [];
+
     /** @throws InvalidArgumentException if the connection cannot have an outbox */
     public function __construct(public readonly string $connectionName)
     {
@@ -83,6 +86,17 @@ final class LaravelDatabase implements Database
         return $this->connection()->getQueryGrammar()->wrapTable(self::TABLE);
     }
 
+    /** It asks until the answer is yes, so a running process notices the migration. */
+    public function hasTable(): bool
+    {
+        $name = $this->name();
+        if (!isset($this->migrated[$name]) && $this->findsTable()) {
+            $this->migrated[$name] = true;
+        }
+
+        return isset($this->migrated[$name]);
+    }
+
     public function isMySql(): bool
     {
         return $this->connection() instanceof MySqlConnection;
@@ -130,16 +144,35 @@ final class LaravelDatabase implements Database
         try {
             return $statement();
         } catch (QueryException $e) {
-            $cause = $e->getPrevious();
-            $lacksTable = in_array($e->getCode(), self::NO_SUCH_TABLE, true)
-                || str_contains((string) $cause?->getMessage(), 'no such table');
-            throw_unless($lacksTable, $e);
+            throw_unless(self::lacksTable($e), $e);
         }
 
         throw new PDOException(
             "The connection [$this->connectionName] has no table " . self::TABLE . '. Run `php artisan migrate`.',
-            previous: $cause,
+            previous: $e->getPrevious(),
         );
+    }
+
+    /** In PostgreSQL, a statement that fails would abort the application's transaction. */
+    private function findsTable(): bool
+    {
+        if ($this->connection()->getDriverName() === 'pgsql') {
+            return $this->select('SELECT to_regclass(?) AS found', [$this->table()])[0]['found'] !== null;
+        }
+
+        try {
+            $this->connection()->select("SELECT 1 FROM {$this->table()} WHERE 1 = 0", useReadPdo: false);
+        } catch (QueryException $e) {
+            return self::lacksTable($e) ? false : throw $e;
+        }
+
+        return true;
+    }
+
+    private static function lacksTable(QueryException $e): bool
+    {
+        return in_array($e->getCode(), self::NO_SUCH_TABLE, true)
+            || str_contains((string) $e->getPrevious()?->getMessage(), 'no such table');
     }
 
     /** @return array<string, mixed> those for writes */

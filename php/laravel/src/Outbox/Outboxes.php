@@ -25,6 +25,8 @@ final class Outboxes
     public const VARIABLE = 'POGOD_OUTBOX';
     public const SETTING = 'queue.connections.pogod.outbox';
     public const STRICT_VARIABLE = 'POGOD_OUTBOX_STRICT';
+    public const FALLBACK_VARIABLE = 'POGOD_OUTBOX_FALLBACK';
+    public const FALLBACK_SETTING = 'queue.connections.pogod.outbox_fallback';
 
     /** @var array<string, Covered> all that were used, by their connection */
     private array $used = [];
@@ -38,6 +40,12 @@ final class Outboxes
     public static function areStrict(): bool
     {
         return filter_var(Config::get('queue.connections.pogod.outbox_strict'), FILTER_VALIDATE_BOOL);
+    }
+
+    /** Whether jobs wait for the commit while an outbox has no table. Otherwise their dispatch throws. */
+    public static function fallBack(): bool
+    {
+        return filter_var(Config::get(self::FALLBACK_SETTING), FILTER_VALIDATE_BOOL) && !self::areStrict();
     }
 
     /** @return list<string> the connections that have an outbox and an open transaction */

@@ -18,6 +18,7 @@ final class Unprotected
 {
     public const WAITED = 'it had to wait for a transaction on another connection. '
         . 'Begin the transaction with the outbox first, and commit it last.';
+    public const NO_TABLE = 'the table pogod_outbox is missing. Run `php artisan migrate`.';
     public const RETURNED = 'the closure of a transaction has returned it, and Laravel then dispatches it after the '
         . 'commit. Write function () { ...; } instead of fn () => ...';
 

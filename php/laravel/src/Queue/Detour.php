@@ -94,7 +94,7 @@ final class Detour
 
         $this->whenDue($dispatches, function (?Covered $covered) use ($dispatches, $straight): void {
             $taker = $covered ?? $this->outboxOutside();
-            if ($taker === null) {
+            if (!$taker?->takesRows()) {
                 $straight();
 
                 return;
@@ -152,22 +152,26 @@ final class Detour
     /**
      * @param list<Dispatch>             $dispatches
      * @param Closure(?Covered): ?string $push
+     * @param string                     $why        they are no rows, if no transaction is open any more
      */
-    private function afterOthers(array $dispatches, Closure $push): ?string
+    private function afterOthers(array $dispatches, Closure $push, string $why = Unprotected::WAITED): ?string
     {
         $open = OpenTransactions::now();
         if ($open === []) {
-            current($this->outboxes)->tellOfUnprotected($dispatches[0]->name(), Unprotected::WAITED);
+            current($this->outboxes)->tellOfUnprotected($dispatches[0]->name(), $why);
 
             return $push(null);
         }
 
         $first = $this->outboxes[array_key_first($open)] ?? null;
         if ($first && count($open) === 1) {
-            return $push($first);
+            if ($first->takesRows()) {
+                return $push($first);
+            }
+            $why = Unprotected::NO_TABLE;
         }
 
-        self::afterLast($open, $dispatches, fn () => $this->afterOthers($dispatches, $push));
+        self::afterLast($open, $dispatches, fn () => $this->afterOthers($dispatches, $push, $why));
 
         return null;
     }
