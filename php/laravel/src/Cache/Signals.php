@@ -5,7 +5,11 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Cache;
 
 use Closure;
+use Illuminate\Queue\Worker;
 use Illuminate\Support\Str;
+use Pogod\Laravel\Caller;
+use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Queue\Worker as HostedWorker;
 
 /**
  * The marks of queue:restart and queue:pause, which each worker reads before each job. In a cluster a read costs a
@@ -23,6 +27,9 @@ final class Signals
     /** @var array<string, mixed> */
     private array $seen = [];
 
+    /** @var array<string, mixed> the node's last ones, however old */
+    private array $answers = [];
+
     private int $until = 0;
 
     public static function include(mixed $key): bool
@@ -37,12 +44,32 @@ final class Signals
             [$this->seen, $this->until] = [[], hrtime(true) + self::NANOSECONDS];
         }
 
-        return array_key_exists($name, $this->seen) ? $this->seen[$name] : $this->seen[$name] = $read();
+        if (!array_key_exists($name, $this->seen)) {
+            $this->seen[$name] = $this->ask($name, $read);
+        }
+
+        return $this->seen[$name];
     }
 
     /** A process sees its own changes at once. */
     public function forget(): void
     {
         $this->seen = [];
+    }
+
+    /**
+     * A worker of another connection must outlive a node that it cannot reach. It keeps the last answer.
+     *
+     * @param Closure(): mixed $read
+     */
+    private function ask(string $name, Closure $read): mixed
+    {
+        try {
+            return $this->answers[$name] = $read();
+        } catch (PogodException $e) {
+            $isStockWorker = Caller::isWithin(Worker::class) && !Caller::isWithin(HostedWorker::class);
+
+            return $isStockWorker ? $this->answers[$name] ?? null : throw $e;
+        }
     }
 }

@@ -91,6 +91,23 @@ final class Stores
         return new Limiter($stock, $requests, $cache->store($jobs)->getStore()->counters());
     }
 
+    /**
+     * The stores that may have been the default before a switch to one of pogod's, or back from it.
+     *
+     * @return list<string>
+     */
+    public static function beforeSwitch(): array
+    {
+        $default = config('cache.default');
+        if (!self::isOurs($default)) {
+            return config('cache.stores.pogod-locks.store') === $default ? ['pogod-locks', 'pogod'] : [];
+        }
+
+        $former = config("cache.stores.$default.store") ?? config("cache.stores.$default.limiter");
+
+        return is_string($former) && $former !== '' ? [$former] : [];
+    }
+
     /** A test may have put anything in the manager's place. */
     private static function isManager(mixed $cache): bool
     {

@@ -5,6 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\Console\RestartCommand as LaravelCommand;
+use Illuminate\Support\Facades\Cache;
+use Pogod\Laravel\Cache\Stores;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\WithoutExtension;
 use Throwable;
@@ -17,6 +19,8 @@ use Throwable;
  */
 final class RestartCommand extends LaravelCommand
 {
+    private const KEY = 'illuminate:queue:restart';
+
     /** A command of the application or of another package stays. */
     public static function replace(object $command): object
     {
@@ -25,20 +29,40 @@ final class RestartCommand extends LaravelCommand
 
     public function handle(): mixed
     {
-        $status = parent::handle();
-
-        if (!$this->laravel->runningUnitTests()) {
-            $this->storeSignal();
+        if ($this->laravel->runningUnitTests()) {
+            return parent::handle();
         }
 
+        try {
+            $status = parent::handle();
+        } catch (PogodException $e) {
+            $this->signalOtherStores($this->currentTime()); // their workers need no node
+
+            throw $e;
+        }
+        $this->storeSignal();
+        $this->signalOtherStores(rescue(fn () => $this->cache->get(self::KEY), report: false) ?? $this->currentTime());
+
         return $status;
+    }
+
+    /** A worker reads the store that was the default at its start. */
+    private function signalOtherStores(mixed $time): void
+    {
+        foreach (Stores::beforeSwitch() as $name) {
+            try {
+                Cache::store($name)->forever(self::KEY, $time);
+            } catch (Throwable $e) {
+                $this->warn("Workers that use the cache store $name get no signal: {$e->getMessage()}");
+            }
+        }
     }
 
     /** The signal is in the cache already, so a node that is out of reach fails no deployment. */
     private function storeSignal(): void
     {
         try {
-            $revision = $this->cache->get('illuminate:queue:restart');
+            $revision = $this->cache->get(self::KEY);
             WithoutExtension::node()->askForRestart((string) $revision)->expect('store it', PogodException::class);
         } catch (Throwable $e) {
             if (Connector::drives(config('queue.default'))) {
