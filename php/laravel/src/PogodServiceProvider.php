@@ -35,6 +35,7 @@ use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\Detour;
 use Pogod\Laravel\Queue\DroppedJob;
 use Pogod\Laravel\Queue\FailedJobs;
+use Pogod\Laravel\Queue\ListenStandIn;
 use Pogod\Laravel\Queue\PauseOfAll;
 use Pogod\Laravel\Queue\Pauses;
 use Pogod\Laravel\Queue\RestartCommand;
@@ -101,6 +102,7 @@ final class PogodServiceProvider extends ServiceProvider
     {
         $works = in_array($event->command, ['queue:work', 'queue:listen']) && $event->input->hasArgument('connection');
         if ($works && Connector::drives($event->input->getArgument('connection') ?: config('queue.default'))) {
+            ListenStandIn::offer($event);
             PogodException::unlessExtensionIsLoaded();
         }
     }
@@ -109,10 +111,12 @@ final class PogodServiceProvider extends ServiceProvider
     {
         $this->setDefaults('queue.connections.pogod', [
             'driver' => 'pogod',
-            'queue' => 'default',
+            'queue' => env(Settings::QUEUE_VARIABLE) ?: 'default',
+            'after_commit' => (bool) env(Settings::AFTER_COMMIT_VARIABLE, false),
             'worker' => Settings::given(),
             'outbox' => env(Outboxes::VARIABLE),
             'outbox_strict' => env(Outboxes::STRICT_VARIABLE, false),
+            'outbox_fallback' => env(Outboxes::FALLBACK_VARIABLE, false),
         ]);
         $this->app->instance(Outboxes::class, new Outboxes());
         Dropped::$listener = static fn (mixed ...$dropped) => DroppedJob::handle(...$dropped);

@@ -141,7 +141,7 @@ final class InstallTest extends TestCase
             PHP);
         // The defaults, the environment, and what the worker has.
         $cases = [
-            'bare' => [[], [], '"{shop}", "default"] memory_limit = -1 work_ahead = "auto" processes = 1 '
+            'bare' => [[], [], '"{shop}"] memory_limit = -1 work_ahead = "auto" processes = 1 '
                 . 'env = { QUEUE_TRIES = "0" }'],
             'slow' => [[], ['connection' => 'slow', 'queue' => []], '["failures", "reports"]'],
             'older' => [['maxProcesses' => 1], ['processes' => 10], 'max_processes = 10 '],
@@ -170,10 +170,11 @@ final class InstallTest extends TestCase
         $this->assertStringContainsString('[queue."c"] visibility_timeout = "60s"', $toml);
         $this->assertStringContainsString('[queue."reports"] visibility_timeout = "600s"', $toml);
         $this->assertMatchesRegularExpression(
-            '/nothing for: delay, maxTime.*jobs of " x".*jobs of "failures".*reports differ in timeout.*'
-                . 'slow and redis each had a queue reports.*went to \{shop\}, and now go to default.*over: waits/s',
+            '/jobs of " x".*jobs of "failures".*nothing for: delay, maxTime.*reports differ in timeout.*'
+                . 'slow and redis each had a queue reports.*over: waits/s',
             $said,
         );
+        $this->assertStringContainsString('POGOD_DEFAULT_QUEUE={shop}', $this->project->read('.env'));
         $this->install('--horizon');
         $this->project->run('pogod config check');
     }
@@ -239,14 +240,14 @@ final class InstallTest extends TestCase
             TOML, $this->project->read('pogod.toml'));
         $this->assertSame('hush', $this->project->read('storage/pogod-7.key'));
         $this->assertSame("QUEUE_CONNECTION=pogod\nBROADCAST_DRIVER=pogod\n", $this->project->read('.env'));
-        $this->assertMatchesRegularExpression('/balance.*connection redis.*ping_interval.*crontab/s', $said);
+        $this->assertMatchesRegularExpression('/crontab.*connection redis.*balance.*ping_interval/s', $said);
         $this->project->run('pogod config check');
     }
 
     public function testFirstInstallationGetsLocksOnce(): void
     {
         $this->configureCache("env('CACHE_STORE', 'file')");
-        $this->project->write('.env', "CACHE_STORE=redis\n");
+        $this->project->write('.env', "QUEUE_CONNECTION=sync\nCACHE_STORE=redis\n");
         $this->project->write('.env.example', "CACHE_STORE=redis\n");
         $this->project->write('config/session.php', "<?php return ['driver' => 'redis'];");
 
@@ -272,7 +273,7 @@ final class InstallTest extends TestCase
         $said = $this->install();
 
         $this->assertCache('CACHE_DRIVER=pogod-locks POGOD_CACHE_VALUES=file');
-        $this->assertStringContainsString('Add <env name="CACHE_DRIVER" value="array"/> to phpunit.xml', $said);
+        $this->assertStringContainsString('<env name="CACHE_DRIVER" value="array"/>', $said); // it has no <php>
         $this->assertStringNotContainsString('Redis', $said);
 
         $this->project->write('phpunit.xml', '<env name="CACHE_DRIVER" value="array"/>');
@@ -306,7 +307,7 @@ final class InstallTest extends TestCase
             $this->install('--cache=all'),
         );
         $this->assertCache('CACHE_STORE=pogod POGOD_CACHE_VALUES=redis');
-        $this->assertStringContainsString('stays pogod. Nothing was changed', $this->install('--cache=all'));
+        $this->assertStringContainsString('Nothing was changed', $this->install('--cache=all'));
         $this->install('--cache=locks');
         $this->assertCache('CACHE_STORE=pogod-locks POGOD_CACHE_VALUES=redis');
         $this->assertSame('# mine', $this->project->read('pogod.toml'));

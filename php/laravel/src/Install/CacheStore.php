@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Install;
 
-use Illuminate\Support\Facades\File;
 use InvalidArgumentException;
 
 /**
@@ -41,7 +40,7 @@ final class CacheStore
         self::mentionRedis($plan, $store);
     }
 
-    /** For a first installation, which goes on without the store if it must. */
+    /** For a first installation without other workers. It goes on without the store if it must. */
     public static function offer(Plan $plan): void
     {
         try {
@@ -52,7 +51,7 @@ final class CacheStore
         }
     }
 
-    /** For an application that has pogod already: its locks may be held at this moment. */
+    /** For an application whose locks may be held at this moment, and whose workers read the store. */
     public static function leave(Plan $plan): void
     {
         if (!self::isOurs(self::current())) {
@@ -80,21 +79,21 @@ final class CacheStore
         $former = self::former();
         self::checkChange($store, $former, $variable);
 
-        $plan->env[$variable] = $store;
+        $plan->choose($variable, $store, 'cache.default');
+        $plan->testEnv[$variable] = 'array';
         $plan->env[self::VALUES] = $former;
 
         $plan->notes[] = $store === 'pogod'
             ? "The cache store is now pogod, for locks and values. Throttling of HTTP requests stays in $former."
             : "The cache store is now pogod-locks: locks are in pogod, and values stay in $former.";
-        $plan->todo[] = "Set $variable and " . self::VALUES . ' on all your servers. Locks then need a running node.';
+        $plan->urgent[] = 'Each machine that takes a lock must reach a node, also one with old workers.';
         if (!self::isOurs(self::current())) {
-            $plan->todo[] = "Locks held in $former are not carried over. Deploy when no unique job waits, "
+            $plan->urgent[] = "Locks held in $former are not carried over. Deploy when no unique job waits, "
                 . 'and no job or task runs that must not overlap.';
         }
         if ($store === 'pogod' || self::driver(self::current()) === 'pogod') {
             $plan->todo[] = 'Cached values are not carried over. Run cache:clear, for old ones may show again.';
         }
-        self::mentionTests($plan, $variable);
     }
 
     private static function checkChange(string $store, string $former, string $variable): void
@@ -107,7 +106,7 @@ final class CacheStore
                 => 'Set ' . self::VALUES . " to a store of config/cache.php that is not pogod's.",
             $former === '' => "Set $variable to a store of config/cache.php.",
             !preg_match('/^[\w.-]+$/D', $former) => 'Give the default cache store a name of letters, digits and "-".',
-            $cachedSessions && self::follows('session', 'store', $variable)
+            $cachedSessions && (new ConfigFile('session'))->follows('store', $variable)
                 => "Sessions would follow $variable into pogod. Name their store in config/session.php.",
             default => null,
         };
@@ -119,56 +118,10 @@ final class CacheStore
     /** The variable that chooses the default store. */
     private static function variable(): string
     {
-        // From 11 on, Laravel's own file fills in what the application's leaves out.
-        if ((int) app()->version() >= 11 && !array_key_exists('default', self::read('cache'))) {
-            return self::VARIABLES[0];
-        }
-
-        foreach (self::VARIABLES as $variable) {
-            if (self::follows('cache', 'default', $variable)) {
-                return $variable;
-            }
-        }
-
-        throw new InvalidArgumentException(
+        return (new ConfigFile('cache'))->variableOfDefault(self::VARIABLES) ?? throw new InvalidArgumentException(
             'config/cache.php reads neither CACHE_STORE nor CACHE_DRIVER. '
             . "Write 'default' => env('CACHE_STORE', '" . self::current() . "') there.",
         );
-    }
-
-    /** Tries the file with the variable set. Its text would mislead: it may name both, or one in a comment. */
-    private static function follows(string $file, string $key, string $variable): bool
-    {
-        $before = $_SERVER;
-        $_SERVER[$variable] = $probe = 'the name of no store';
-
-        try {
-            return (self::read($file)[$key] ?? null) === $probe;
-        } finally {
-            $_SERVER = $before;
-        }
-    }
-
-    /** @return array<string, mixed> */
-    private static function read(string $file): array
-    {
-        $path = config_path("$file.php");
-
-        return File::exists($path) ? (array) File::getRequire($path, ['app' => app()]) : [];
-    }
-
-    /** Tests read .env too, unless they have a file of their own. */
-    private static function mentionTests(Plan $plan, string $variable): void
-    {
-        $name = File::exists(base_path('phpunit.xml')) ? 'phpunit.xml' : 'phpunit.xml.dist';
-        if (!File::exists(base_path($name)) || File::exists(app()->environmentFilePath() . '.testing')) {
-            return;
-        }
-
-        $settings = (string) preg_replace('/<!--.*?-->/s', '', File::get(base_path($name)));
-        if (!preg_match("/name\\s*=\\s*[\"']{$variable}[\"']/", $settings)) {
-            $plan->todo[] = "Add <env name=\"$variable\" value=\"array\"/> to $name, or your tests need a node.";
-        }
     }
 
     /** @param string $driver of the default store, once the plan is carried out */
@@ -187,7 +140,7 @@ final class CacheStore
         }
 
         if ($uses !== []) {
-            $plan->todo[] = 'Redis is still used for ' . implode(', and for ', $uses)
+            $plan->checks[] = 'Redis is still used for ' . implode(', and for ', $uses)
                 . '. Move that elsewhere, such as to the database, before Redis goes.';
         }
     }

@@ -16,6 +16,9 @@ use Pogod\Laravel\Queue\Connector;
  */
 final class Horizon
 {
+    private const ENVIRONMENT = 'production';
+    private const COMMENT = '# The environment of Horizon: ';
+
     // The limits of pogod.toml.
     private const QUEUE_NAME = '~^(?=.{1,128}$)[^\s/[:cntrl:]]+$~D';
     private const MOST_PROCESSES = 1024;
@@ -30,9 +33,43 @@ final class Horizon
     {
     }
 
+    public static function isConfigured(): bool
+    {
+        return filled(config('horizon.environments'));
+    }
+
+    /** The environment that an earlier run has taken. */
+    public static function environmentIn(string $toml): string
+    {
+        return preg_match('/^' . self::COMMENT . '(.+)$/m', $toml, $found) ? trim($found[1]) : self::ENVIRONMENT;
+    }
+
+    /** For a run that has not asked for Horizon. False: it has added no worker. */
+    public static function offer(Plan $plan, string $environment): bool
+    {
+        if (!self::isConfigured()) {
+            return false;
+        }
+
+        try {
+            self::takeOver($plan, $environment);
+        } catch (InvalidArgumentException $e) {
+            $plan->urgent[] = "Horizon's queues have no workers. {$e->getMessage()} Then add --horizon --force.";
+
+            return false;
+        }
+        $plan->notes[] = "The workers are those of Horizon's environment $environment.";
+
+        return true;
+    }
+
+    /** Leaves the plan untouched if it throws. */
     public static function takeOver(Plan $plan, string $environment): void
     {
         $horizon = new self($plan, self::supervisors($environment));
+        if ($environment !== self::ENVIRONMENT) {
+            $plan->toml .= "\n" . self::COMMENT . Str::squish($environment) . "\n";
+        }
         foreach ($horizon->supervisors as $supervisor) {
             $horizon->addWorker($supervisor);
         }
@@ -40,16 +77,13 @@ final class Horizon
             $horizon->addQueue((string) $queue, $takers);
         }
 
-        $before = Supervisor::queueOf(self::formerConnection());
-        $now = Supervisor::queueOf('pogod');
-        if ($before !== $now) {
-            $plan->todo[] = "Jobs that name no queue went to $before, and now go to $now. To keep them there, add "
-                . "'pogod' => ['queue' => '$before'] to the connections in config/queue.php.";
+        if (!isset($horizon->takers[$plan->defaultQueue])) {
+            $plan->urgent[] = "Jobs that name no queue go to \"$plan->defaultQueue\". Add it to a [[worker]].";
         }
         if ($left = array_keys(array_filter(Arr::except(config('horizon'), ['defaults', 'environments'])))) {
-            $plan->todo[] = 'Of config/horizon.php, these are not taken over: ' . implode(', ', $left) . '.';
+            $plan->checks[] = 'Of config/horizon.php, these are not taken over: ' . implode(', ', $left) . '.';
         }
-        $plan->todo[] = 'When Horizon has emptied its queues, remove laravel/horizon and the task horizon:snapshot.';
+        $plan->todo[] = 'Keep Horizon until its queues are empty. Then remove it, and the task horizon:snapshot.';
     }
 
     /** @return list<Supervisor> */
@@ -115,11 +149,11 @@ final class Horizon
         }
 
         if ($supervisor->pools() > 1) {
-            $this->plan->todo[] = "The worker $supervisor->name does not balance its queues: it empties the first one "
-                . 'first. Give a queue that must not wait a [[worker]] of its own.';
+            $this->plan->checks[] = "The worker $supervisor->name does not balance its queues: it empties the first "
+                . 'one first. Give a queue that must not wait a [[worker]] of its own.';
         }
         if ($left = $supervisor->others()) {
-            $this->plan->todo[] = "Check the worker $supervisor->name. pogod has nothing for: "
+            $this->plan->checks[] = "Check the worker $supervisor->name. pogod has nothing for: "
                 . implode(', ', $left) . '.';
         }
     }
@@ -130,14 +164,14 @@ final class Horizon
         $queues = [];
         foreach ($supervisor->queues() as $queue) {
             if (!preg_match(self::QUEUE_NAME, $queue) || $queue === 'failures') {
-                $this->plan->todo[] = "The worker $supervisor->name does not take the jobs of \"$queue\". Rename that "
-                    . 'queue: a name has 1 to 128 bytes without space or /, and "failures" is for notices.';
+                $this->plan->urgent[] = "The worker $supervisor->name does not take the jobs of \"$queue\". Rename "
+                    . 'that queue: a name has 1 to 128 bytes without space or /, and "failures" is for notices.';
                 continue;
             }
 
             $queues[] = $queue;
             if ($this->hasLostUnnamedJobs($supervisor, $queue)) {
-                $queues[] = Supervisor::queueOf('pogod');
+                $queues[] = $this->plan->defaultQueue;
             }
         }
 
@@ -148,7 +182,7 @@ final class Horizon
     private function hasLostUnnamedJobs(Supervisor $supervisor, string $queue): bool
     {
         $connection = self::formerConnection();
-        $now = Supervisor::queueOf('pogod');
+        $now = $this->plan->defaultQueue;
         $takesThem = fn (Supervisor $other): bool => $other->runs() && in_array($now, $other->queues(), true);
 
         return $supervisor->text('connection') === $connection
@@ -168,11 +202,11 @@ final class Horizon
         $this->plan->addQueue($queue, ['visibility_timeout' => "{$seconds}s"]);
 
         if (count(array_unique($timeouts)) > 1) {
-            $this->plan->todo[] = "The supervisors of $queue differ in timeout. It has the longest, {$seconds}s.";
+            $this->plan->checks[] = "The supervisors of $queue differ in timeout. It has the longest, {$seconds}s.";
         }
         $connections = array_unique(array_map(fn (Supervisor $s) => $s->text('connection'), $takers));
         if (count($connections) > 1) {
-            $this->plan->todo[] = 'The connections ' . implode(' and ', $connections) . " each had a queue $queue. "
+            $this->plan->checks[] = 'The connections ' . implode(' and ', $connections) . " each had a queue $queue. "
                 . 'In pogod it is one queue: rename one to keep their jobs apart.';
         }
     }
@@ -180,7 +214,7 @@ final class Horizon
     private function atMost(int $limit, int $wanted, string $what): int
     {
         if ($wanted > $limit) {
-            $this->plan->todo[] = "Check the $what: pogod allows $limit, not $wanted.";
+            $this->plan->checks[] = "Check the $what: pogod allows $limit, not $wanted.";
         }
 
         return min($limit, $wanted);

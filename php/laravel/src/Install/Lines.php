@@ -24,16 +24,13 @@ final class Lines
         /msx
         REGEX;
 
+    private readonly string $original;
     private string $text;
 
     /** The file may be missing. */
     public function __construct(private readonly string $path)
     {
-        if (File::exists($path) && !File::isWritable($path)) {
-            throw new InvalidArgumentException('You may not write to ' . basename($path) . '.');
-        }
-
-        $this->text = File::exists($path) ? File::get($path) : '';
+        $this->text = $this->original = File::exists($path) ? File::get($path) : '';
     }
 
     /** Sets a variable wherever it is defined, or else at the end. The value must need no quotes. */
@@ -63,6 +60,22 @@ final class Lines
         if (!in_array($line, explode("\n", strtr($this->text, "\r", "\n")), true)) {
             $this->append($line);
         }
+    }
+
+    public function text(): string
+    {
+        return $this->text;
+    }
+
+    public function isChanged(): bool
+    {
+        return $this->text !== $this->original;
+    }
+
+    /** Writes what the file had before. */
+    public function restore(): void
+    {
+        File::put($this->path, $this->original);
     }
 
     public function save(): void

@@ -24,9 +24,7 @@ final class Octane
     /** Whether pogod.toml names the worker already. */
     public static function isChosen(): bool
     {
-        $path = base_path('pogod.toml');
-
-        return File::exists($path) && str_contains(File::get($path), "\nworker = \"" . self::WORKER . '"');
+        return (new Installation())->names(self::WORKER);
     }
 
     public static function takeOver(Plan $plan): void
@@ -34,6 +32,17 @@ final class Octane
         if (!self::isInstalled()) {
             throw new InvalidArgumentException(
                 'There is no ' . self::WORKER . '. Run `composer require laravel/octane` first.',
+            );
+        }
+
+        if (Toml::names($plan->toml, self::WORKER)) {
+            return;
+        }
+
+        $web = Toml::tables($plan->toml, 'web')[0] ?? '';
+        if (Toml::value($web, '(?:worker|env[\w.]*)') !== null || Toml::tables($plan->toml, 'web.env') !== []) {
+            throw new InvalidArgumentException(
+                "In pogod.toml, [web] has a worker or env already. Add Octane's by hand: see docs/worker-mode.md.",
             );
         }
 

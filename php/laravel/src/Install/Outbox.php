@@ -27,6 +27,29 @@ final class Outbox
         return rescue(fn () => self::database((string) config('database.default'))->isChosen(), false, report: false);
     }
 
+    /** @return list<string> the connections that have an outbox once the plan is carried out */
+    public static function connections(Plan $plan): array
+    {
+        return Outboxes::namesIn($plan->env[Outboxes::VARIABLE] ?? config(Outboxes::SETTING));
+    }
+
+    /**
+     * For an application that has not asked for an outbox, and must also work before its migration. add() must follow,
+     * once pogod.toml has its workers.
+     *
+     * @throws InvalidArgumentException and leaves the plan untouched
+     */
+    public static function addWithFallback(Plan $plan, string $name): void
+    {
+        $all = self::checked([...self::connections($plan), $name]);
+
+        $plan->choose(Outboxes::FALLBACK_VARIABLE, true, Outboxes::FALLBACK_SETTING);
+        if ($all !== self::connections($plan)) {
+            self::planSetting($plan, $all);
+        }
+        self::planMigration($plan, $name);
+    }
+
     /**
      * @param list<string> $names connections, besides those that have an outbox already
      *
@@ -34,22 +57,33 @@ final class Outbox
      */
     public static function add(Plan $plan, array $names): void
     {
-        $before = Outboxes::namesIn(config(Outboxes::SETTING));
-        $all = array_values(array_unique([...$before, ...$names]));
-        foreach ($all as $name) {
+        $before = self::connections($plan);
+        $all = self::checked([...$before, ...$names]);
+
+        if ($all !== $before) {
+            self::planSetting($plan, $all);
+        }
+        foreach (array_diff($all, $before) ?: $names as $name) {
+            self::planMigration($plan, $name);
+        }
+        self::planSweeper($plan);
+    }
+
+    /**
+     * @param list<string> $names
+     *
+     * @return list<string> each of them once
+     */
+    private static function checked(array $names): array
+    {
+        foreach ($names as $name) {
             self::database($name);
             if (!preg_match('/^[\w.-]+$/D', $name)) {
                 throw new InvalidArgumentException("For an outbox, rename [$name]: use letters, digits, . _ and -.");
             }
         }
 
-        if ($all !== $before) {
-            self::planSetting($plan, $before, $all);
-        }
-        foreach (array_diff($all, $before) ?: $names as $name) {
-            self::planMigration($plan, $name);
-        }
-        self::planSweeper($plan);
+        return array_values(array_unique($names));
     }
 
     /** @throws InvalidArgumentException if the connection cannot have an outbox */
@@ -58,16 +92,12 @@ final class Outbox
         return new LaravelDatabase($name);
     }
 
-    /**
-     * @param list<string> $before
-     * @param list<string> $all
-     */
-    private static function planSetting(Plan $plan, array $before, array $all): void
+    /** @param list<string> $all */
+    private static function planSetting(Plan $plan, array $all): void
     {
-        $plan->env[Outboxes::VARIABLE] = implode(',', $all);
-        $plan->todo[] = $before === Outboxes::namesIn(env(Outboxes::VARIABLE))
-            ? 'Set ' . Outboxes::VARIABLE . ' on your servers too, once they have the table pogod_outbox.'
-            : "config/queue.php overrides the variable. Set 'outbox' there to '" . implode(',', $all) . "'.";
+        $plan->choose(Outboxes::VARIABLE, implode(',', $all), Outboxes::SETTING);
+        $plan->urgent[] = Outboxes::VARIABLE . ' names connections of config/database.php. '
+            . 'If your servers use another one than ' . implode(',', $all) . ', name theirs.';
     }
 
     /** That of the default connection names none: it may be SQLite here, and MySQL on the servers. */
@@ -83,17 +113,24 @@ final class Outbox
             }
         }
 
+        $path = "$directory/" . self::FIRST . $ending;
+        if (isset($plan->migrations[$path])) {
+            return;
+        }
+
         $stub = Plan::stub('outbox-migration.php');
-        $plan->migrations["$directory/" . self::FIRST . $ending] = $isDefault
+        $plan->migrations[$path] = $isDefault
             ? $stub
             : str_replace("Migration\n{\n", "Migration\n{\n    protected \$connection = '$name';\n\n", $stub);
-        $plan->todo[] = "Run `php artisan migrate` now: a dispatch in a transaction of $name needs the table.";
+        $plan->urgent[] = isset($plan->env[Outboxes::FALLBACK_VARIABLE])
+            ? 'Run `php artisan migrate`. Until then, jobs wait for the commit, and a crash after it can lose them.'
+            : "Run `php artisan migrate` first, on your servers too: transactions of $name need the table.";
     }
 
     private static function planSweeper(Plan $plan): void
     {
         $plan->scripts[] = self::SCRIPT;
-        if (preg_match('/^[^#\n]*' . preg_quote(self::SCRIPT) . '/m', $plan->toml)) {
+        if (Toml::names($plan->toml, self::SCRIPT)) {
             return;
         }
 

@@ -17,6 +17,18 @@ final class Plan
     /** @var array<string, string> values for .env */
     public array $env = [];
 
+    /** @var array<string, array{key: string, value: string|bool}> what the configuration must say then, by variable */
+    public array $expected = [];
+
+    /** @var array<string, string> values that keep the application's tests away from the node */
+    public array $testEnv = [];
+
+    /** The queue of the jobs that name none. */
+    public string $defaultQueue = 'default';
+
+    /** Whether a reload is not enough for a running node. */
+    public bool $needsRestart = false;
+
     /** @var array<string, string> secrets, by the file in which pogod reads each */
     public array $secrets = [];
 
@@ -29,8 +41,14 @@ final class Plan
     /** @var list<string> the reasons for changes that nobody asked for */
     public array $notes = [];
 
-    /** @var list<string> what is left for a person to do */
+    /** @var list<string> what a person must do, or else work is lost or done twice */
+    public array $urgent = [];
+
+    /** @var list<string> what else is left for a person to do */
     public array $todo = [];
+
+    /** @var list<string> differences that may not matter */
+    public array $checks = [];
 
     public function __construct()
     {
@@ -40,6 +58,19 @@ final class Plan
     public static function stub(string $name): string
     {
         return file_get_contents(__DIR__ . "/../../stubs/$name");
+    }
+
+    /** The secret stays out of pogod.toml, which is meant for version control. */
+    public static function secretFileOf(string $app): string
+    {
+        return 'storage/pogod-' . rawurlencode($app) . '.key';
+    }
+
+    /** Sets a variable, which must give a key of the configuration that value. */
+    public function choose(string $variable, string|bool $value, string $key): void
+    {
+        $this->env[$variable] = is_bool($value) ? var_export($value, true) : $value;
+        $this->expected[$variable] = ['key' => $key, 'value' => $value];
     }
 
     /** @param list<string> $queues the most urgent first */
@@ -65,7 +96,8 @@ final class Plan
     public function setWebWorker(string $script, array $env): void
     {
         $keys = implode("\n", self::pairs(['worker' => $script, 'env' => $env]));
-        $this->toml = str_replace("\n[web]", "\n[web]\n$keys", $this->toml);
+        $this->toml = Toml::withLines($this->toml, 'web', $keys);
+        $this->needsRestart = true;
     }
 
     public function addQueue(string $name, array $keys): void
@@ -73,11 +105,20 @@ final class Plan
         $this->addTable('[queue.' . self::encode($name) . ']', $keys);
     }
 
-    /** The secret stays out of pogod.toml, which is meant for version control. */
+    /** An app that pogod.toml has already stays as it is. */
     public function addWebSocketApp(string $id, string $key, string $secret, array $keys = []): void
     {
-        $file = 'storage/pogod-' . rawurlencode($id) . '.key';
+        $file = self::secretFileOf($id);
+        foreach (Toml::tables($this->toml, 'websocket.app') as $table) {
+            if (Toml::value($table, 'id') === $id) {
+                $this->secrets += Toml::names($table, $file) ? [$file => $secret] : [];
+
+                return;
+            }
+        }
+
         $this->secrets[$file] = $secret;
+        $this->needsRestart = true;
         $this->todo[] = "Deploy $file as you deploy .env: it holds the secret of the WebSockets.";
 
         $this->addTable('[[websocket.app]]', ['id' => $id, 'key' => $key, 'secret_file' => $file] + $keys);

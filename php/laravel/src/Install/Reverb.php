@@ -31,10 +31,10 @@ final class Reverb
             ]);
 
             if ($left = array_keys(array_filter(Arr::except($app, self::TAKEN_OVER)))) {
-                $plan->todo[] = "Check the app {$app['app_id']}. Not taken over: " . implode(', ', $left) . '.';
+                $plan->checks[] = "Check the app {$app['app_id']}. Not taken over: " . implode(', ', $left) . '.';
             }
         }
 
-        $plan->todo[] = 'Stop reverb:start and remove laravel/reverb.';
+        $plan->todo[] = 'Once browsers connect to pogod, stop reverb:start and remove laravel/reverb.';
     }
 }

@@ -5,12 +5,15 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 /**
- * The variables that stand for the options of queue:work.
+ * The variables that stand for the options of queue:work, and for those of the connection.
  *
  * @internal
  */
 final class Settings
 {
+    public const QUEUE_VARIABLE = 'POGOD_DEFAULT_QUEUE';
+    public const AFTER_COMMIT_VARIABLE = 'POGOD_AFTER_COMMIT';
+
     /** @return array<string, mixed> what the environment says, for the configuration: config:cache hides .env */
     public static function given(): array
     {

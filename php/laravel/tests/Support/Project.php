@@ -52,6 +52,7 @@ final class Project extends Directory
             $project->replace('pogod.toml', "processes = 4\noverlap", "processes = 1\noverlap");
             $project->replace('pogod.toml', "[queue]\n", "[queue]\nbackoff = []\n");
             $project->replace('pogod.toml', '"90s"', '"10m"');
+            $project->replace('pogod.toml', '8388608', '1048576');
         });
 
         return $template->copy();

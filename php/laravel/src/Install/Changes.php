@@ -1,0 +1,128 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Install;
+
+use Illuminate\Support\Facades\File;
+use Illuminate\Support\Str;
+use InvalidArgumentException;
+
+/**
+ * The files that a plan changes. All refusals come before the first write.
+ *
+ * @internal
+ */
+final class Changes
+{
+    /** @var array<string, string> contents by path */
+    private array $files = [];
+
+    private readonly Lines $env;
+
+    /** @throws InvalidArgumentException */
+    public function __construct(private readonly Plan $plan, private readonly Replacing $replacing)
+    {
+        $this->addToml();
+        foreach ($plan->scripts as $name) {
+            if ($replacing !== Replacing::Nothing || !File::exists(base_path($name))) {
+                $this->addNew($name, Plan::stub($name));
+            }
+        }
+        foreach ($plan->secrets as $name => $secret) {
+            $this->addNew($name, $secret);
+        }
+        $this->files += $plan->migrations + PhpUnit::additions($plan);
+        $this->addIgnored();
+
+        $this->env = new Lines(app()->environmentFilePath());
+        foreach ($plan->env as $name => $value) {
+            $this->env->set($name, $value);
+        }
+        if ($this->env->isChanged()) {
+            self::checkWritable(app()->environmentFilePath());
+        }
+    }
+
+    public function areNone(): bool
+    {
+        return $this->files === [] && !$this->env->isChanged();
+    }
+
+    public function envFile(): Lines
+    {
+        return $this->env;
+    }
+
+    /**
+     * Writes all but .env. A file that is there keeps its owner and its mode, unless it is a secret.
+     *
+     * @return list<string> their names
+     */
+    public function writeFiles(): array
+    {
+        $names = [];
+        foreach ($this->files as $path => $content) {
+            $names[] = $name = Str::after($path, base_path() . '/');
+            File::ensureDirectoryExists(dirname($path));
+            isset($this->plan->secrets[$name]) ? File::replace($path, $content, 0o640) : File::put($path, $content);
+        }
+
+        return $names;
+    }
+
+    private function addToml(): void
+    {
+        if ($this->replacing !== Replacing::Nothing) {
+            $this->addNew('pogod.toml', $this->plan->toml);
+        } elseif (File::exists(base_path('pogod.toml'))) {
+            $this->add('pogod.toml', $this->plan->toml);
+        }
+    }
+
+    private function addIgnored(): void
+    {
+        $ignored = new Lines(base_path('.gitignore'));
+        if ($this->replacing !== Replacing::Nothing) {
+            $ignored->add('/.pogod');
+        }
+        if ($this->replacing !== Replacing::Nothing || $this->plan->secrets !== []) {
+            $ignored->add('/storage/*.key');
+        }
+
+        if ($ignored->isChanged()) {
+            $this->add('.gitignore', $ignored->text());
+        }
+    }
+
+    private function addNew(string $name, string $content): void
+    {
+        $path = base_path($name);
+        if (File::exists($path) && File::get($path) !== $content && $this->replacing !== Replacing::All) {
+            throw new InvalidArgumentException(
+                "There is another $name already, which --force would replace. To keep your settings, "
+                . 'rename it, and copy them into the new one afterwards.',
+            );
+        }
+
+        $this->add($name, $content);
+    }
+
+    private function add(string $name, string $content): void
+    {
+        $path = base_path($name);
+        if (File::exists($path) && File::get($path) === $content) {
+            return;
+        }
+
+        self::checkWritable($path);
+        $this->files[$path] = $content;
+    }
+
+    private static function checkWritable(string $path): void
+    {
+        if (File::exists($path) && !File::isWritable($path)) {
+            throw new InvalidArgumentException('You may not write to ' . basename($path) . '.');
+        }
+    }
+}

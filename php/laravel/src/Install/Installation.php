@@ -1,0 +1,53 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Install;
+
+use Illuminate\Support\Facades\File;
+use Pogod\Laravel\Queue\Connector;
+
+/**
+ * What earlier runs of the installer have left in the application.
+ *
+ * @internal
+ */
+final class Installation
+{
+    /** The text of pogod.toml, or null if there is none. */
+    public readonly ?string $toml;
+
+    public function __construct()
+    {
+        $this->toml = File::exists(base_path('pogod.toml')) ? File::get(base_path('pogod.toml')) : null;
+    }
+
+    /** Either sign may be missing: .env is not in version control, and queue:work needs no script. */
+    public function exists(): bool
+    {
+        return Connector::drives(config('queue.default'))
+            || self::hasScript(QueueConnection::SCRIPT)
+            || self::hasScript(Schedule::SCRIPT);
+    }
+
+    /** False if pogod.toml is missing, or was written for something else. */
+    public function hasWorkers(): bool
+    {
+        return $this->names(QueueConnection::SCRIPT) && self::hasScript(QueueConnection::SCRIPT);
+    }
+
+    public function names(string $script): bool
+    {
+        return Toml::names((string) $this->toml, $script);
+    }
+
+    public function hasWebSockets(): bool
+    {
+        return Toml::tables((string) $this->toml, 'websocket.app') !== [];
+    }
+
+    private static function hasScript(string $name): bool
+    {
+        return File::exists(base_path($name)) && str_contains(File::get(base_path($name)), 'Pogod\\Laravel');
+    }
+}

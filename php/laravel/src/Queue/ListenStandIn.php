@@ -1,0 +1,59 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+use Illuminate\Console\Events\CommandStarting;
+use Pogod\Laravel\OuterEnvironment;
+use Pogod\Node\Extension;
+use Symfony\Component\Console\Output\OutputInterface;
+use Symfony\Component\Process\ExecutableFinder;
+use Symfony\Component\Process\Process;
+
+/**
+ * Stands in for queue:listen on a developer's machine, in a PHP that cannot take jobs. `composer run dev` relies on
+ * that command to run the jobs, and ends all its programs when one of them ends.
+ *
+ * @internal
+ */
+final class ListenStandIn
+{
+    /** Does not return if it stands in. */
+    public static function offer(CommandStarting $event): void
+    {
+        if ($event->command !== 'queue:listen' || Extension::has('queue_push_with') || !app()->isLocal()) {
+            return;
+        }
+
+        if (config('services.pogod.url') || Node::answers('default')) {
+            self::idle($event->output, "pogod's own workers run the jobs.");
+        }
+
+        $pogod = (new ExecutableFinder())->find('pogod')
+            ?? self::idle($event->output, 'No job runs, because pogod is not in PATH. Start it with `pogod serve`.');
+        self::serve($event->output, $pogod);
+    }
+
+    private static function idle(OutputInterface $output, string $why): never
+    {
+        $output->writeln($why);
+        while (true) {
+            sleep(3600);
+        }
+    }
+
+    private static function serve(OutputInterface $output, string $pogod): never
+    {
+        $output->writeln('Starting `pogod serve` in development mode. Its workers run the jobs.');
+        $env = ['POGOD_MODE' => 'development'] + OuterEnvironment::changes();
+
+        // In the place of this process, the node gets its signals.
+        if (function_exists('pcntl_exec') && chdir(base_path())) {
+            pcntl_exec($pogod, ['serve'], array_filter($env + getenv(), is_string(...)));
+        }
+
+        $node = new Process([$pogod, 'serve'], base_path(), $env, timeout: null);
+        exit($node->run(static fn (string $type, string $text) => $output->write($text, options: $output::OUTPUT_RAW)));
+    }
+}
