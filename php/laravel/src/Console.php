@@ -10,17 +10,17 @@ use Illuminate\Foundation\Application;
 use Illuminate\Foundation\Bootstrap\RegisterProviders;
 use Illuminate\Foundation\Console\CliDumper;
 use Illuminate\Foundation\Http\HtmlDumper;
+use Pogod\Node\CommandLine;
 use ReflectionFunction;
 use Symfony\Component\VarDumper\VarDumper;
 
 /** @internal */
 final class Console
 {
-    /** Packages look at the arguments for the command that runs. */
     public static function actAs(string $command): void
     {
-        $GLOBALS['argv'] = $_SERVER['argv'] = ['artisan', $command];
-        $GLOBALS['argc'] = $_SERVER['argc'] = 2;
+        SharedCode::load();
+        CommandLine::actAs('artisan', $command);
     }
 
     /** Boots the application in a PHP host as artisan would. */

@@ -33,7 +33,6 @@ final class Scheduler
             return;
         }
 
-        SharedCode::load();
         frankenphp_handle_request(static function () use ($basePath): void {
             self::exitIfRepeated();
             self::awaitSlot();

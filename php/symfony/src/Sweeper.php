@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony;
 
 use LogicException;
+use Pogod\Node\CommandLine;
 use Pogod\Symfony\Outbox\Sweeping;
 use Symfony\Component\HttpKernel\KernelInterface;
 use Symfony\Component\Runtime\RunnerInterface;
@@ -22,6 +23,8 @@ final class Sweeper implements RunnerInterface
 
     public function run(): int
     {
+        CommandLine::actAs('bin/console', 'pogod:outbox');
+
         try {
             $this->boot()->run();
         } catch (Throwable $e) {

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony;
 
 use LogicException;
+use Pogod\Node\CommandLine;
 use Pogod\Symfony\Messenger\Loop;
 use Symfony\Bundle\FrameworkBundle\Console\Application;
 use Symfony\Component\Console\Input\StringInput;
@@ -41,9 +42,7 @@ final class Worker implements RunnerInterface
 
     private static function actAsCommand(): void
     {
-        // Packages look at the arguments for the command that runs.
-        $GLOBALS['argv'] = $_SERVER['argv'] = ['bin/console', 'messenger:consume'];
-        $GLOBALS['argc'] = $_SERVER['argc'] = 2;
+        CommandLine::actAs('bin/console', 'messenger:consume');
 
         // By PHP_SAPI, dump() would write HTML. Only PHP's own output stays with the job.
         $_SERVER['VAR_DUMPER_FORMAT'] ??= 'cli';

@@ -27,6 +27,15 @@ final class WorkerTest extends TestCase
         $this->assertStringNotContainsString('<html', $this->project->read('var/log/processes.log'));
     }
 
+    public function testHandlerSeesNoRequest(): void
+    {
+        $this->serve();
+        $this->project->evaluate('$bus->dispatch(new App\Task("a", ["look"]));');
+
+        $this->awaitJobs(1, 'completed');
+        $this->assertSame(['saw {"SCRIPT_NAME":"bin\/console"}'], $this->project->ledger('saw'));
+    }
+
     public function testCommandGivesUpAMessageThatKillsIt(): void
     {
         $this->serve(0);

@@ -87,6 +87,15 @@ final class Probe implements ShouldQueue
         app('queue.worker')->shouldQuit = true;
     }
 
+    private function look(): void
+    {
+        $ofRequest = '/^(REQUEST_(?!TIME)|HTTP_(?!PROXY)|SERVER_|REMOTE_|QUERY_|GATEWAY_|PATH_INFO|CONTENT_)/';
+        $names = preg_grep($ofRequest, array_keys($_SERVER));
+        $request = http_build_query(array_intersect_key($_SERVER, array_flip($names)));
+
+        Ledger::add('saw', implode(' ', $_SERVER['argv']) . " in {$_SERVER['SCRIPT_NAME']}: $request " . url('cart'));
+    }
+
     private function dump(): void
     {
         dump(['apples' => 3]);

@@ -6,6 +6,7 @@ namespace App;
 final class Ledger
 {
     private const FILE = __DIR__ . '/../var/ledger';
+    private const OF_REQUEST = ['REQUEST_METHOD' => 1, 'REQUEST_URI' => 1, 'HTTP_HOST' => 1, 'SCRIPT_NAME' => 1];
 
     /** Returns how often the ledger has the line now. */
     public static function note(string $line): int
@@ -29,6 +30,7 @@ final class Ledger
             'crash' => posix_kill(getmypid(), 9),
             'exit' => exit(0),
             'swell' => ini_set('memory_limit', '64M') . str_repeat('x', 1 << 30),
+            'look' => self::note('saw ' . json_encode(array_intersect_key($_SERVER, self::OF_REQUEST))),
             'ok' => self::note("done $name"),
         };
     }
