@@ -37,6 +37,6 @@ final class PushesFailed extends RuntimeException
     {
         $push = new Push($failure->queue, $failure->payload, $failure->options);
 
-        return "push $failure->index, {$push->describe()}: $failure->message";
+        return "push $failure->index, {$push->describeRefusal($failure->code, $failure->message)}";
     }
 }

@@ -218,12 +218,24 @@ func (p *Pusher) checkPush(name string, payloads ...[]byte) (blamed int, err err
 // checkPayload fails for what a queue with that max_payload_bytes cannot store or deliver.
 func checkPayload(p []byte, limit uint64) error {
 	switch {
-	case (uint64(len(p)) > limit && limit > 0) || len(p) > command.MaxPayload || !queuejson.Deliverable(p):
-		return queue.ErrPayloadTooLarge
+	case uint64(len(p)) > limit && limit > 0:
+		return overLimit(limit)
+	case len(p) > command.MaxPayload || !queuejson.Deliverable(p):
+		return errUndeliverable
 	case !utf8.Valid(p):
 		return queue.ErrPayloadNotUTF8
 	}
 	return nil
+}
+
+var errUndeliverable = fmt.Errorf("%w, or over 16 MiB once quoted as JSON", queue.ErrPayloadTooLarge)
+
+// overLimit is ErrPayloadTooLarge with the value of the limit, unless that is 0.
+func overLimit(limit uint64) error {
+	if limit == 0 {
+		return queue.ErrPayloadTooLarge
+	}
+	return fmt.Errorf("%w of %d", queue.ErrPayloadTooLarge, limit)
 }
 
 func (p *Pusher) push(ctx context.Context, cmd *command.Command, o *PushOptions) (Pushed, error) {
@@ -263,7 +275,8 @@ func (p *Pusher) pushed(name string, r command.Result, err error) (Pushed, error
 	case r.Code == command.Full:
 		return Pushed{}, queue.ErrFull
 	case r.Code == command.TooLarge:
-		return Pushed{}, queue.ErrPayloadTooLarge
+		limit, _ := p.replica.Queues().Declared(name)
+		return Pushed{}, overLimit(limit)
 	}
 	return Pushed{}, cmp.Or(queue.Refusal(r), p.replica.Queues().Undeclared(name))
 }

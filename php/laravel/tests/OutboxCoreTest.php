@@ -281,7 +281,7 @@ final class OutboxCoreTest extends TestCase
         $this->assertContains($this->queue, $this->payloads('small'));
         $reasons = array_column($this->outbox->table->refused(10), 'refusal');
         $this->assertCount(3, $reasons);
-        $this->assertStringStartsWith('Gr?e to "small": the payload is over', $reasons[0]);
+        $this->assertStringStartsWith('Gr?e to "small" has 101 bytes: the payload is over', $reasons[0]);
         $this->assertStringContainsString("the queue's name is invalid", $reasons[1]);
         $this->assertSame('a job: the column push cannot be read', $reasons[2]);
         $summary = $this->outbox->table->summary();

@@ -73,7 +73,7 @@ final class TogetherClientTest extends TestCase
             });
             $this->fail('Nothing was thrown.');
         } catch (PushesFailed $e) {
-            $this->assertStringStartsWith('3 of 5 pushes failed: push 1, Invoice to "small": the', $e->getMessage());
+            $this->assertStringStartsWith('3 of 5 pushes failed: push 1, Invoice to "small" has', $e->getMessage());
             $this->assertSame([1 => 3, 2 => 5, 3 => 5], array_column($e->failures, 'code', 'index'));
             $this->assertSame([3, 'of the application'], [$e->getCode(), $e->getPrevious()->getMessage()]);
         }

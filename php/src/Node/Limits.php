@@ -13,4 +13,7 @@ final class Limits
 {
     /** Of any time, such as a delay or a lock's. */
     public const MOST_SECONDS = 10 * 365 * 86400;
+
+    /** The highest max_payload_bytes. */
+    public const MOST_PAYLOAD_BYTES = 15 << 20;
 }

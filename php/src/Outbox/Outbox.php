@@ -94,7 +94,7 @@ final class Outbox
             return Answer::later();
         }
 
-        return Succession::send($this->direct, [$push->succeeding()])[0];
+        return $push->explain(Succession::send($this->direct, [$push->succeeding()])[0]);
     }
 
     /**
@@ -176,7 +176,7 @@ final class Outbox
                 $isRefused = $answer->isDecided() && !$answer->isAccepted();
                 $refusal = $isRefused ? $answer : $this->table->faultOf($pushes[$checked]);
                 if ($refusal) {
-                    return $refusal;
+                    return $pushes[$checked]->explain($refusal);
                 }
                 $checked++;
             }

@@ -143,7 +143,8 @@ final class Relay
     private function note(Row $row, Answer $answer): void
     {
         $hash = Row::hashOf($row->push->queue ?? '');
-        $why = static fn (): string => ($row->push?->describe() ?? 'a job') . ": $answer->message";
+        $why = static fn (): string => $row->push?->describeRefusal($answer->code, $answer->message)
+            ?? "a job: $answer->message";
 
         if ($answer->isAccepted()) {
             $this->takes[$hash] ??= true;

@@ -9,6 +9,7 @@ use JsonException;
 use PDO;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
+use Pogod\Node\Limits;
 use Pogod\Pushes\Portion;
 use Pogod\Pushes\Push;
 
@@ -35,7 +36,6 @@ final class Table
     private const SHORT_PUSH = 4096;
 
     private const ROWS_IN_INSERT = 100;
-    private const LONGEST_PAYLOAD = 15 << 20;
     private const LONGEST_REFUSAL = 1000;
 
     /** Of the pushes in one statement. Even quoted, they fit a max_allowed_packet of 1 MiB. A longer one goes alone. */
@@ -51,7 +51,7 @@ final class Table
     /** Why a push can be no row, or why no node would take it. Null if it may be written. */
     public function faultOf(Push $push): ?Answer
     {
-        if (strlen($push->payload) > self::LONGEST_PAYLOAD) {
+        if (strlen($push->payload) > Limits::MOST_PAYLOAD_BYTES) {
             return new Answer(Code::TOO_LARGE, 'the payload is over 15 MiB');
         }
 

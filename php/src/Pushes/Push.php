@@ -6,7 +6,9 @@ namespace Pogod\Pushes;
 
 use Closure;
 use Pogod\Node\Answer;
+use Pogod\Node\Code;
 use Pogod\Node\Delay;
+use Pogod\Node\Limits;
 
 /**
  * The arguments of a push that is not made at once.
@@ -62,9 +64,39 @@ final class Push
     /** Names the job and its queue, for a message. */
     public function describe(): string
     {
-        $name = $this->options['name'] ?? null;
+        return "{$this->name()} to \"$this->queue\"";
+    }
 
-        return (is_string($name) ? $name : 'a job') . " to \"$this->queue\"";
+    /** Is describe() with the reason of a refusal, and with the size if that is the reason. */
+    public function describeRefusal(int $code, string $reason): string
+    {
+        return $this->describe() . ($code === Code::TOO_LARGE ? $this->tooLarge($reason) : ": $reason");
+    }
+
+    /** For an exception that names only the queue: a refusal for the size gets the job's name and that size, once. */
+    public function explain(Answer $answer): Answer
+    {
+        if ($answer->code !== Code::TOO_LARGE || $answer->says('explained')) {
+            return $answer;
+        }
+
+        $message = $this->name() . $this->tooLarge($answer->message);
+
+        return new Answer($answer->code, $message, ['explained' => true] + $answer->fields);
+    }
+
+    /** Follows the job's name. A payload that no queue could take may be refused before the node sees it. */
+    private function tooLarge(string $reason): string
+    {
+        $bytes = strlen($this->payload);
+        $most = Limits::MOST_PAYLOAD_BYTES;
+
+        return " has $bytes bytes" . ($bytes > $most ? ", and max_payload_bytes is at most $most" : '') . ": $reason";
+    }
+
+    private function name(): string
+    {
+        return is_string($this->options['name'] ?? null) ? $this->options['name'] : 'a job';
     }
 
     /** @param array<string, mixed> $options */

@@ -7,6 +7,9 @@ namespace Pogod\Laravel\Queue;
 use Illuminate\Support\Collection;
 use Illuminate\Support\LazyCollection;
 use Pogod\Laravel\PogodException;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
+use Pogod\Pushes;
 use RuntimeException;
 use Throwable;
 
@@ -65,10 +68,9 @@ final class BulkPush
         $limit = Node::status($this->queue)[0]['max_payload_bytes'];
         foreach ($this->pushes as $i => $push) {
             if ($limit > 0 && strlen($push['payload']) > $limit) {
-                throw new PogodException(
-                    "pogod could not push to [$this->queue]: payload $i is over the queue's max_payload_bytes",
-                    PogodException::TOO_LARGE,
-                );
+                $why = "payload $i is over the queue's max_payload_bytes of $limit";
+
+                throw $this->refusal($push, new Answer(Code::TOO_LARGE, $why));
             }
         }
     }
@@ -119,13 +121,14 @@ final class BulkPush
             return false;
         }
 
-        try {
-            $pushed = Node::expect("push to [$this->queue]", $answer);
-        } catch (PogodException $e) {
-            $this->ids += $e->mayHaveTakenPlace() ? array_fill_keys(array_keys($pushes), null) : [];
+        $said = Answer::decode($answer);
+        if (!$said->isAccepted()) {
+            $this->ids += $said->mayHaveTakenPlace() ? array_fill_keys(array_keys($pushes), null) : [];
 
-            throw $e;
+            throw $this->refusal(self::blamed($pushes, $said), $said);
         }
+
+        $pushed = $said->fields;
         if (isset($pushed['duplicate'])) { // a batch would wait for that job for ever
             throw new RuntimeException("No job of the bulk was queued: [$this->queue] has a job with the key [$key].");
         }
@@ -181,6 +184,26 @@ final class BulkPush
         foreach ($this->pushes as $i => $push) {
             array_key_exists($i, $mayRun) ? $push['lock']->keep() : $push['lock']->free();
         }
+    }
+
+    /**
+     * The push that the node names as its "step", or else the largest.
+     *
+     * @param non-empty-array<int, Push> $pushes of one commit
+     * @return Push
+     */
+    private static function blamed(array $pushes, Answer $refusal): array
+    {
+        sscanf($refusal->fields['step'] ?? '', 'push.%d', $place);
+
+        return array_values($pushes)[$place ?? -1]
+            ?? collect($pushes)->sortBy(fn (array $push): int => strlen($push['payload']))->last();
+    }
+
+    /** @param Push $push */
+    private function refusal(array $push, Answer $answer): PogodException
+    {
+        return Node::refusal(new Pushes\Push($this->queue, $push['payload'], $push['options']), $answer);
     }
 
     private function failure(string $why): PogodException

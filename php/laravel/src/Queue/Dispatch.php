@@ -65,6 +65,6 @@ final class Dispatch
 
     public function refusal(Answer $answer): PogodException
     {
-        return $answer->toException("push to [$this->queue]", PogodException::class);
+        return Node::refusal($this->push(), $answer);
     }
 }

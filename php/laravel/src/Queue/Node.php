@@ -12,6 +12,7 @@ use Pogod\Node\Code;
 use Pogod\Node\Extension;
 use Pogod\Pushes\Block;
 use Pogod\Pushes\NodeSender;
+use Pogod\Pushes\Push;
 
 /**
  * The application's node, as its queues use it. Every refusal becomes a PogodException.
@@ -29,6 +30,11 @@ final class Node
     public static function expect(string $what, string $answer): array
     {
         return Answer::decode($answer)->expect($what, PogodException::class);
+    }
+
+    public static function refusal(Push $push, Answer $answer): PogodException
+    {
+        return $push->explain($answer)->toException("push to [$push->queue]", PogodException::class);
     }
 
     /** Answers as pogo_queue_push_with, also within together(). */

@@ -15,6 +15,7 @@ use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\FailedJob;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
+use Pogod\Node\Answer;
 use Pogod\Node\Lease;
 use Pogod\Pushes\Push;
 use Throwable;
@@ -99,7 +100,12 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     {
         $queue = $this->getQueue($queue);
 
-        return Node::expect("push to [$queue]", Node::push($queue, $payload, $options + self::optionsOf($payload)));
+        $options += self::optionsOf($payload);
+        $answer = Answer::decode(Node::push($queue, $payload, $options));
+
+        return $answer->isAccepted()
+            ? $answer->fields
+            : throw Node::refusal(new Push($queue, $payload, $options), $answer);
     }
 
     public function pop($queue = null): ?PogodJob

@@ -216,7 +216,7 @@ final class Queue
     {
         $answer = Answer::to(fn () => NodeSender::pushNow($this->node, $push->queue, $push->payload, $push->options));
 
-        return $answer->isAccepted() ? $answer->fields : throw $this->refusal($answer);
+        return $answer->isAccepted() ? $answer->fields : throw $this->refusal($push->explain($answer));
     }
 
     /** @return array{id: string, duplicate?: bool, outbox?: OutboxStamp} */
