@@ -15,13 +15,13 @@ final class Guide
     /** @var array<string, Server> by prompt */
     public array $nodes;
 
-    private Repository $repository;
+    private Installation $installation;
     private string $token = '';
 
     /** @param string $php the command that stands for "php" */
     public function __construct(private readonly Directory $project, private readonly string $php)
     {
-        $this->repository = new Repository();
+        $this->installation = new Installation();
         foreach (['node1', 'node2', 'node3'] as $name) {
             $this->nodes[$name] = new Server($this->project, $name === 'node1' ? '.pogod' : ".$name");
         }
@@ -50,12 +50,11 @@ final class Guide
 
         $node = $this->nodes[$prompt ?? 'node1'];
         $command = strtr($command, [
-            'URL' => escapeshellarg($this->repository->url()),
             '127.0.0.1' => $node->host,
             'node1' => $this->nodes['node1']->host,
             'TOKEN' => $this->token,
         ]);
-        $command = preg_replace('/^php /', "$this->php ", $command);
+        $command = preg_replace('/^php /', "$this->php ", $this->installation->complete($command));
 
         match (true) {
             str_starts_with($command, 'cd ') => $this->project->dir .= '/' . substr($command, 3),

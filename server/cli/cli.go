@@ -184,7 +184,8 @@ reachable. Output has colours only on a terminal, and never with NO_COLOR.`,
 
 	group(root, p.init(), p.serve(), p.status(), p.dashboard(), p.queue(), p.history(), p.names(), p.cron(), p.lock(),
 		p.outbox(), p.web(), p.pages(), p.certificate(), p.ws(), p.cluster(), p.backup(), p.restore(), p.compact(),
-		p.migrate(), p.config(), p.admin(), p.php(), p.doctor(), p.bench(), p.notices(), p.version(), p.webHost())
+		p.migrate(), p.config(), p.admin(), p.php(), p.composerPackage(), p.doctor(), p.bench(), p.notices(),
+		p.version(), p.webHost())
 	readAsTyped(root)
 	return root
 }

@@ -206,36 +206,6 @@ func laravelSteps(plan *scaffold.Plan) (steps []string) {
 	return steps
 }
 
-// packageSteps returns the commands that install the Composer package.
-func packageSteps() []string {
-	if archives := composerArchives(); archives != "" {
-		return archiveSteps(archives)
-	}
-	return []string{
-		"composer config repositories.pogod vcs URL   # URL is pogod's git address",
-		"composer require pogod/pogod:@dev",
-	}
-}
-
-// archiveSteps takes the package from a copy in the application. composer.lock names the archive's
-// file, which the installation loses at its next upgrade, and other machines never had.
-func archiveSteps(archives string) []string {
-	return []string{
-		"cp -r " + shellWord(archives) + "/. pogod-packages   # commit it with the application",
-		"composer config repositories.pogod artifact pogod-packages",
-		"composer require pogod/pogod:@dev   # needs PHP's zip extension: php-zip",
-	}
-}
-
-// composerArchives returns the directory in which an installation has the PHP packages, or "".
-func composerArchives() string {
-	self, err := os.Executable() // PREFIX/lib/pogod/pogod
-	if dir := filepath.Join(self, "../../../share/pogod/composer"); err == nil && exists(dir) {
-		return dir
-	}
-	return ""
-}
-
 // machineAdvice says how the machine's node can serve the application, if there is such a node.
 func machineAdvice(plan *scaffold.Plan) string {
 	if !exists(machineFile) || filepath.Dir(machineFile) == plan.Dir {

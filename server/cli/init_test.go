@@ -78,12 +78,3 @@ func TestInitStopsAtADenialWithoutARule(t *testing.T) { // not parallel: it chan
 		t.Errorf("%d %s%s", code, out, errs)
 	}
 }
-
-func TestComposerGetsACopyOfTheArchives(t *testing.T) {
-	steps := strings.Join(archiveSteps("/usr/share/pogod/composer"), "\n")
-	for _, want := range []string{"cp -r /usr/share/pogod/composer/. pogod-packages ", "artifact pogod-packages\n"} {
-		if !strings.Contains(steps, want) {
-			t.Errorf("%s\nwant %q", steps, want)
-		}
-	}
-}

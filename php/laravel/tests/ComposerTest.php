@@ -8,6 +8,7 @@ use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Tests\Installation;
 use Pogod\Tests\Repository;
 use Pogod\Tests\Server;
 
@@ -62,6 +63,26 @@ final class ComposerTest extends TestCase
         $this->require($packages, [['type' => 'artifact', 'url' => $archives->dir]]);
         $archives->run('rm *');
 
+        $this->assertStringContainsString('accepted', $this->pushWith(PlainPhp::command()));
+    }
+
+    public function testReadmeInstallsAndUpgradesForMachinesWithoutPogod(): void
+    {
+        preg_match_all('/^composer .*/m', file_get_contents(dirname(__DIR__, 3) . '/README.md'), $commands);
+        $this->project = Project::skeleton();
+        foreach (['0.4.0+20270105093000.g1a2b3c4', '0.5.0'] as $version) {
+            $installation = new Installation($version);
+            $this->project->run($installation->complete(implode(" &&\n", $commands[0])));
+            $installation->files->remove();
+        }
+
+        $developers = $this->project;
+        $this->project = $developers->copy();
+        $developers->remove();
+        $this->project->run('rm -r vendor bootstrap/cache/* pogod-packages/*0.4.0*');
+        $this->project->run('composer install --no-cache && composer validate --no-check-all --no-check-publish');
+
+        $this->assertStringContainsString('"0.5.0"', $this->project->read('vendor/pogod/pogod/composer.json'));
         $this->assertStringContainsString('accepted', $this->pushWith(PlainPhp::command()));
     }
 
