@@ -59,6 +59,9 @@ final class PogodSymfonyBundle extends AbstractBundle
 
         $strict = $definition->rootNode()->children()->booleanNode('outbox_strict')->defaultFalse();
         $strict->info('Whether a dispatch throws that is written within a transaction, and is not covered by it.');
+
+        $fallback = $definition->rootNode()->children()->booleanNode('outbox_fallback')->defaultFalse();
+        $fallback->info('Whether a message waits in memory for the commit while the outbox has no table.');
     }
 
     /** @param array<string, mixed> $config */
@@ -78,8 +81,9 @@ final class PogodSymfonyBundle extends AbstractBundle
             $container->import('../config/steps.php');
         }
 
-        // It is set without an outbox too, because Symfony refuses an environment variable that nothing uses.
+        // They are set without an outbox too, because Symfony refuses an environment variable that nothing uses.
         $builder->setParameter(OutboxesPass::STRICT, $config['outbox_strict']);
+        $builder->setParameter(OutboxesPass::FALLBACK, $config['outbox_fallback']);
         if ($config['outbox'] !== []) {
             $builder->setParameter(OutboxesPass::PARAMETER, array_unique($config['outbox']));
             $container->import('../config/outbox.php');

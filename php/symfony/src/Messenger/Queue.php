@@ -15,6 +15,7 @@ use Pogod\Pushes\Block;
 use Pogod\Pushes\Dropped;
 use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\Push;
+use Pogod\Symfony\Outbox\Fallback;
 use Pogod\Symfony\Outbox\Store;
 use Pogod\Symfony\Outbox\Stores;
 use Pogod\Symfony\Stamp\GroupStamp;
@@ -143,6 +144,12 @@ final class Queue
     private function route(Push $push): array
     {
         $store = $this->outboxes?->current();
+        $fallback = $store?->fallback();
+        if ($fallback && $store->database->inTransaction()) {
+            return $this->holdForCommit($store, $fallback, $push);
+        }
+
+        $store = $fallback ? null : $store; // without its table, no sweeper would let a push's receipt go
         if (!$store && Block::isOpen()) {
             Block::hold(NodeSender::of($this->node), $push);
 
@@ -238,6 +245,15 @@ final class Queue
         return $answer->id === '' && !$isHeld
             ? ['id' => '', 'outbox' => new OutboxStamp($store->name)]
             : ['id' => $answer->id, 'duplicate' => $answer->isDuplicate];
+    }
+
+    /** @return array{id: string} */
+    private function holdForCommit(Store $store, Fallback $fallback, Push $push): array
+    {
+        $store->tellOfUnprotected($push->options['name'] ?? 'A message', Fallback::WARNING);
+        $answer = $fallback->hold($push);
+
+        return $answer->isAccepted() ? ['id' => ''] : throw $this->refusal($push->explain($answer));
     }
 
     private function keyOf(Envelope $envelope, Payload $payload): ?string

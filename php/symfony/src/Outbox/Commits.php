@@ -18,6 +18,9 @@ final class Commits
     /** Null until the outbox is first needed, so that other requests do not build it. */
     public ?Outbox $outbox = null;
 
+    /** Null also without pogod.outbox_fallback. */
+    public ?Fallback $fallback = null;
+
     public readonly RowLocks $locks;
 
     private ?Connection $finishing = null;
@@ -44,6 +47,9 @@ final class Commits
     {
         $isCommitted = false;
         try {
+            if ($this->fallback?->isDoomed($connection)) {
+                $this->rolledBack();
+            }
             $isCommitted = $connection->commit() !== false;
         } finally {
             $isCommitted ? $this->committed($connection) : $this->rolledBack();
@@ -75,6 +81,7 @@ final class Commits
         $outer = $this->finishing;
         $this->finishing = $connection;
         try {
+            $this->fallback?->committed();
             $this->outbox?->committed();
         } finally {
             $this->finishing = $outer;

@@ -80,6 +80,27 @@ final class DbalDatabase implements Database
         }
     }
 
+    /** It leaves an open transaction as it is. Null: the database does not answer. */
+    public function hasTable(): ?bool
+    {
+        $read = 'SELECT 1 FROM ' . self::TABLE . ' WHERE 1 = 0';
+        try {
+            $primary = $this->primary();
+
+            // In PostgreSQL, any error fails the transaction.
+            if ($primary->getDatabasePlatform() instanceof PostgreSQLPlatform) {
+                return $primary->fetchOne("SELECT to_regclass('" . self::TABLE . "')") !== null;
+            }
+
+            // After a read, a transaction of SQLite does not wait for other writers.
+            $this->isMySql() ? $primary->fetchOne($read) : $primary->prepare($read);
+
+            return true;
+        } catch (DbalException $e) {
+            return $e instanceof TableNotFoundException ? false : null;
+        }
+    }
+
     /** @throws LogicException for a database that an outbox does not support */
     public function primary(): Connection
     {

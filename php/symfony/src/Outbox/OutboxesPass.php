@@ -21,6 +21,7 @@ final class OutboxesPass implements CompilerPassInterface
 {
     public const PARAMETER = 'pogod.outbox';
     public const STRICT = 'pogod.outbox_strict';
+    public const FALLBACK = 'pogod.outbox_fallback';
 
     /** The outermost middleware sees the application's transactions, even if another makes savepoints of them. */
     private const OUTERMOST = -4096;
@@ -87,6 +88,7 @@ final class OutboxesPass implements CompilerPassInterface
         $container->register((string) $store, Store::class)
             ->setArguments([$name, $connection, $commits, new Reference(Client::class), new Reference('logger')])
             ->addArgument('%' . self::STRICT . '%')
+            ->addArgument('%' . self::FALLBACK . '%')
             ->addTag('monolog.logger', ['channel' => 'messenger']);
 
         return $store;

@@ -9,6 +9,7 @@ use Pogod\Symfony\Transactions\Savepoint;
 
 /**
  * The locks of the messages that are rows of the open transaction. A rollback releases them with their rows.
+ * A Fallback has its pushes dropped in the same way.
  *
  * @internal
  */

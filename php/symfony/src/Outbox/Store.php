@@ -23,6 +23,8 @@ final class Store
     public readonly DbalDatabase $database;
     public readonly Outbox $outbox;
 
+    private readonly ?Fallback $fallback;
+
     public function __construct(
         public readonly string $name,
         public readonly Connection $connection,
@@ -30,6 +32,7 @@ final class Store
         Client $client,
         private readonly LoggerInterface $logger,
         private readonly bool $isStrict,
+        bool $hasFallback,
     ) {
         $log = static fn (Throwable $e) => $logger->error(
             'The outbox of the connection "{connection}": {error}',
@@ -38,7 +41,15 @@ final class Store
 
         $this->database = new DbalDatabase($name, $connection, $commits);
         $this->outbox = new Outbox($this->database, $client, $log);
+        $this->fallback = $hasFallback ? new Fallback($this->database, $commits->locks, $client, $log) : null;
         $commits->outbox = $this->outbox;
+        $commits->fallback = $this->fallback;
+    }
+
+    /** What takes the place of the outbox now, if anything does. */
+    public function fallback(): ?Fallback
+    {
+        return $this->fallback?->isNeeded() ? $this->fallback : null;
     }
 
     /** Whether the application has begun a transaction within a step. Without auto-commit, DBAL begins them all. */

@@ -1,9 +1,11 @@
 parameters:
     env(LOCK_DSN): 'pogod://'
     env(OUTBOX_STRICT): '0'
+    env(OUTBOX_FALLBACK): '0'
 
 pogod:
     outbox_strict: '%env(bool:OUTBOX_STRICT)%'
+    outbox_fallback: '%env(bool:OUTBOX_FALLBACK)%'
 
 framework:
     mailer: {dsn: 'null://null'}
