@@ -17,6 +17,7 @@ import (
 type initOptions struct {
 	dryRun          bool
 	skipUnconverted bool
+	noOutbox        bool
 	outbox          *string // the connection of Doctrine; nil: no outbox is asked for
 }
 
@@ -38,6 +39,8 @@ pogod.toml gets only that line.
 
 With --outbox, a dispatch in Symfony becomes part of Doctrine's transaction. It writes the
 setting and a script, and adds the worker "outbox" to pogod.toml, also to one that exists.
+If init writes pogod.toml for an application that comes from Doctrine's transport, it does
+so without the flag.
 
 WordPress, MediaWiki and DokuWiki get their recipe, and no worker. What .htaccess files
 deny becomes rules in the new pogod.toml, and init lists the lines that it leaves out.
@@ -56,6 +59,9 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if cmd.Flags().Changed("outbox") {
+				if o.noOutbox {
+					return usage("give either --outbox or --no-outbox")
+				}
 				o.outbox = &connection
 			}
 			return p.prepare(append(args, ".")[0], o)
@@ -67,6 +73,7 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 		"go on without the denials of .htaccess files that cannot become rules")
 	cmd.Flags().StringVar(&connection, "outbox", "", "in Symfony, add an outbox to this `connection` of Doctrine")
 	cmd.Flags().Lookup("outbox").NoOptDefVal = "default"
+	cmd.Flags().BoolVar(&o.noOutbox, "no-outbox", false, "add no outbox in place of Doctrine's transport")
 	return cmd
 }
 
@@ -88,9 +95,7 @@ func (p *program) prepare(given string, o initOptions) error {
 	if err := admitUnconverted(plan, o); err != nil {
 		return err
 	}
-	if o.outbox == nil {
-		plan.OfferOutbox()
-	} else if err := plan.AddOutbox(*o.outbox); err != nil {
+	if err := planOutbox(plan, o); err != nil {
 		return err
 	}
 	next := nextSteps(plan, c, ports)
@@ -117,6 +122,9 @@ func (p *program) prepare(given string, o initOptions) error {
 		if o.outbox != nil {
 			next[0] += " --outbox=" + *o.outbox
 		}
+		if o.noOutbox {
+			next[0] += " --no-outbox"
+		}
 		if o.skipUnconverted {
 			next[0] += " --skip-unconverted"
 		}
@@ -129,6 +137,16 @@ func (p *program) prepare(given string, o initOptions) error {
 		fmt.Fprintf(p.Stdout, "\n%s\n", note)
 	}
 	return p.printf("\nNext:\n  %s\n%s", strings.Join(next, "\n  "), machineAdvice(plan))
+}
+
+func planOutbox(plan *scaffold.Plan, o initOptions) error {
+	if o.outbox != nil {
+		return plan.AddOutbox(*o.outbox)
+	}
+	if !o.noOutbox {
+		plan.KeepTransactions()
+	}
+	return nil
 }
 
 // admitUnconverted fails if the plan leaves open what an .htaccess denies, unless the user has chosen that.
@@ -179,6 +197,9 @@ func nextSteps(plan *scaffold.Plan, c *config.Config, free ports) (steps []strin
 	}
 	if plan.UsesBundle && !plan.Has("vendor/pogod/pogod") {
 		steps = append(steps, packageSteps()...)
+	}
+	if plan.OutboxCommand != "" {
+		steps = append(steps, plan.OutboxCommand)
 	}
 	for _, edit := range plan.Edits {
 		steps = append(steps, "# "+edit)

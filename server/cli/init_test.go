@@ -78,3 +78,32 @@ func TestInitStopsAtADenialWithoutARule(t *testing.T) { // not parallel: it chan
 		t.Errorf("%d %s%s", code, out, errs)
 	}
 }
+
+func TestInitAddsTheOutboxBeforeTheDSNChanges(t *testing.T) { // not parallel: it changes the environment
+	for _, table := range []string{"WEB", "ADMIN", "WEBSOCKET"} {
+		t.Setenv("POGOD_"+table+"_LISTEN", "127.0.0.1:0")
+	}
+	t.Chdir(t.TempDir())
+	for file, text := range map[string]string{
+		"bin/console": "", "config/bundles.php": "", ".env": "MESSENGER_TRANSPORT_DSN=doctrine://default",
+		"config/packages/messenger.yaml": "framework: {messenger: {transports: {a: '%env(MESSENGER_TRANSPORT_DSN)%'}}}",
+		"composer.json": `{"require": {"symfony/messenger": "*", "symfony/runtime": "*", "symfony/flex": "*",
+			"doctrine/doctrine-bundle": "*"}}`,
+	} {
+		err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, []byte(text), 0o600))
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	const steps = "pogod/pogod:@dev\n  pogod init --outbox=default\n  # set in .env"
+	if _, out, errs := run(Deps{}, "init"); !strings.Contains(out, steps) {
+		t.Error(out, errs)
+	}
+	if code, out, errs := run(Deps{}, "init", "--no-outbox"); code != 0 || strings.Contains(out, "--outbox") {
+		t.Error(code, out, errs)
+	}
+	if code, out, errs := run(Deps{}, "init", "--no-outbox", "--outbox"); code != 2 {
+		t.Error(code, out, errs)
+	}
+}

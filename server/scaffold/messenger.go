@@ -32,6 +32,7 @@ type messenger struct {
 	parameters map[string]string // of the container, those that are scalars
 	variables  map[string]string // of the .env files
 	dsnFile    string            // the one that decides about dsnVariable
+	connection string            // Doctrine's default one; "" if no file names any
 	others     []string          // the environments that have a when@
 	unread     []string          // files that seem to configure Messenger, and are PHP or broken
 }
@@ -50,7 +51,13 @@ type transport struct {
 type section struct {
 	Imports    []yaml.Node
 	Parameters map[string]yaml.Node
-	Framework  struct {
+	Doctrine   struct {
+		DBAL struct {
+			Default     string `yaml:"default_connection"`
+			Connections yaml.Node
+		}
+	}
+	Framework struct {
 		Messenger struct {
 			Failure    string `yaml:"failure_transport"`
 			Transports yaml.Node
@@ -169,6 +176,12 @@ func (m *messenger) add(s *section, dir string) {
 		if node.Decode(&text) == nil {
 			m.parameters[name] = text
 		}
+	}
+
+	// Unless one is chosen, the first connection is the default.
+	m.connection = cmp.Or(s.Doctrine.DBAL.Default, m.connection)
+	if named := s.Doctrine.DBAL.Connections; named.Kind == yaml.MappingNode && len(named.Content) > 0 {
+		m.connection = cmp.Or(m.connection, named.Content[0].Value)
 	}
 
 	m.failures = append(m.failures, s.Framework.Messenger.Failure)

@@ -16,6 +16,7 @@ import (
 const (
 	outboxScript   = "outbox-worker.php"
 	doctrineBundle = "doctrine/doctrine-bundle"
+	fallbackKey    = "outbox_fallback"
 )
 
 //go:embed files/outbox-worker.php
@@ -51,6 +52,11 @@ func (p *Plan) AddOutbox(connection string) error {
 		return err
 	}
 
+	p.addOutbox([]string{connection})
+	return nil
+}
+
+func (p *Plan) addOutbox(connections []string) {
 	// The configuration stays the last change.
 	var configuration *Change
 	if i := slices.IndexFunc(p.Changes, func(c Change) bool { return c.Path == config.DefaultFile }); i >= 0 {
@@ -60,7 +66,7 @@ func (p *Plan) AddOutbox(connection string) error {
 		configuration = p.sweeperForOldFile()
 	}
 
-	p.setOutbox(connection)
+	hasFallback := p.setOutbox(connections)
 	p.create(outboxScript, strings.ReplaceAll(outboxWorker, usualKernel, p.kernelClass()))
 	if configuration != nil {
 		p.Changes = append(p.Changes, *configuration)
@@ -70,9 +76,12 @@ func (p *Plan) AddOutbox(connection string) error {
 	if p.requires("doctrine/doctrine-migrations-bundle") && p.requires("doctrine/orm") {
 		table = "php bin/console doctrine:migrations:diff && php bin/console doctrine:migrations:migrate"
 	}
-	p.Notes = append(p.Notes, "Create the outbox's table before the next dispatch:\n  "+table+
+	advice := "Create the outbox's table before the next dispatch:"
+	if hasFallback {
+		advice = "Create the outbox's table. Until then, messages wait for the commit only in memory:"
+	}
+	p.Notes = append(p.Notes, advice+"\n  "+table+
 		"\nA node that runs starts the sweeper after \"pogod config reload\".")
-	return nil
 }
 
 func (p *Plan) checkOutbox(connection string) error {
@@ -98,14 +107,15 @@ func (p *Plan) requires(name string) bool {
 	return ok
 }
 
-// setOutbox plans a file with the setting, unless one of pogod's files has it.
-func (p *Plan) setOutbox(connection string) {
+// setOutbox plans a file with the setting, unless one of pogod's files has it. It reports whether the planned file
+// lets a dispatch do without the table.
+func (p *Plan) setOutbox(connections []string) (hasFallback bool) {
 	for _, pattern := range []string{packagesDir + "/*", packagesDir + "/*/*"} {
 		files, _ := fs.Glob(os.DirFS(p.Dir), pattern) // the patterns are right
 		for _, file := range files {
 			if strings.Contains(file, "pogod") && outboxSetting.MatchString(textOf(p.Dir, file)) {
 				p.Notes = append(p.Notes, file+" names the outbox's connection already, and stays as it is.")
-				return
+				return false
 			}
 		}
 	}
@@ -114,7 +124,19 @@ func (p *Plan) setOutbox(connection string) {
 	if p.Has(file) {
 		file = packagesDir + "/pogod_outbox.yaml"
 	}
-	p.create(file, "pogod:\n    outbox: '"+connection+"' # a dispatch is part of this connection's transaction\n")
+
+	names := "'" + strings.Join(connections, "', '") + "'"
+	if len(connections) > 1 {
+		names = "[" + names + "]"
+	}
+	text := "pogod:\n    outbox: " + names + " # a dispatch is part of this connection's transaction\n"
+
+	hasFallback = p.bundleHasFallback() // an older bundle would refuse the key
+	if hasFallback {
+		text += "    " + fallbackKey + ": true # without the table, a message waits for the commit in memory\n"
+	}
+	p.create(file, text)
+	return hasFallback
 }
 
 // sweeperForOldFile returns the addition to a pogod.toml that exists, or nil.

@@ -72,7 +72,11 @@ type Plan struct {
 	UsesBundle bool     // the worker needs pogod's bundle for Symfony
 	Edits      []string // what the user has yet to change in the application's own files
 
-	appEnv string
+	// OutboxCommand adds the outbox. It is to run once pogod's package is installed, and before the Edits; or "".
+	OutboxCommand string
+
+	appEnv          string
+	leavesTransport bool // an edit points dsnVariable at pogod
 }
 
 // Look makes the plan for a directory, which need not exist. It changes nothing.

@@ -182,6 +182,7 @@ func (p *Plan) switchVariable(m *messenger) {
 		return
 	}
 
+	p.leavesTransport = true
 	m.variables[dsnVariable] = scheme + defaultQueue
 	p.edit("set in " + m.dsnFile + ": " + dsnVariable + "=" + scheme + defaultQueue)
 	if p.Has(dumpFile) {

@@ -42,6 +42,32 @@ final class InstallTest extends TestCase
         $this->awaitJobs(1, 'completed', 'failed');
     }
 
+    public function testFromDoctrinesTransport(): void
+    {
+        $project = $this->project = Project::installed('outbox');
+        $project->run('rm -r pogod.toml config/packages/pogod.yaml var/cache');
+        $project->run('sed -i "/^pogod:/,/^$/d" config/packages/outbox.yaml');
+        $project->replace('config/packages/messenger.yaml', 'pogod://default', '%env(MESSENGER_TRANSPORT_DSN)%');
+        $project->replace('composer.json', '"provide": {', '"provide": {"doctrine/doctrine-bundle": "*", ');
+        $project->write('.env.local', "MESSENGER_TRANSPORT_DSN=doctrine://default?auto_setup=0\n");
+        $this->server = new Server($project);
+
+        $this->assertStringContainsString('create  outbox-worker.php', $this->server->run('pogod init'));
+        $project->write('.env.local', "MESSENGER_TRANSPORT_DSN=pogod://default\n");
+        $project->replace('pogod.toml', 'memory_limit', "processes = 1\nmemory_limit");
+        $this->server->start()->connect();
+
+        $project->evaluate(<<<'PHP'
+            $db = $container->get('shop')->db;
+            $db->beginTransaction();
+            $bus->dispatch(new App\Task('undone'));
+            $db->rollBack();
+            $db->transactional(fn () => $bus->dispatch(new App\Task('large', data: str_repeat('x', 2 << 20))));
+            PHP);
+
+        $this->assertSame(['done large'], $project->await('it is handled', fn () => $project->ledger('done')));
+    }
+
     public function testWithoutMessenger(): void
     {
         $this->create();
