@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints a directory that has the distribution's MariaDB and PostgreSQL, and unpacks them there at the first call.
+# Prints a directory that has the distribution's MariaDB, PostgreSQL and Redis, and unpacks them there at the first call.
 # Only their libraries are installed: the packages themselves would start services.
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")
@@ -8,7 +8,7 @@ here=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/apt.sh
 . "$here/apt.sh"
 
-dir=$(cache_dir)/databases-$(os_field VERSION_CODENAME)
+dir=$(cache_dir)/servers-$(os_field VERSION_CODENAME)
 
 # depends PATTERN PKG... prints the packages that they depend on, and whose names match.
 depends() {
@@ -32,14 +32,14 @@ unpack() {
 }
 
 mkdir -p "$(cache_dir)"
-hold_lock "$dir.lock" "MariaDB and PostgreSQL"
+hold_lock "$dir.lock" "the databases"
 if [ ! -d "$dir" ]; then
 	offered postgresql || die "the tests need the distribution's MariaDB and PostgreSQL"
-	mapfile -t servers < <(echo mariadb-server-core && depends '^postgresql-[0-9]+$' postgresql)
-	begin "MariaDB and PostgreSQL" unpack
+	mapfile -t servers < <(printf '%s\n' mariadb-server-core redis-server redis-tools && depends '^postgresql-[0-9]+$' postgresql)
+	begin "the databases" unpack
 	finish
 fi
 
 mapfile -t libraries <"$dir/libraries"
-need "MariaDB and PostgreSQL" tzdata "${libraries[@]}"
+need "the databases" tzdata "${libraries[@]}"
 printf '%s\n' "$dir"

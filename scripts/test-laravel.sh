@@ -8,6 +8,7 @@
 #   scripts/test-laravel.sh bench 5 --nodes 3       --help lists the options
 #   scripts/test-laravel.sh bench-locks 5           needs mariadb-server and php-mysql too
 #   scripts/test-laravel.sh bench-outbox 5          the outbox and together(); needs Redis too
+#   scripts/test-laravel.sh bench-move 100000       pogod:move with so many jobs
 #
 # PUSHER_SDK may name the src/ directory of pusher/pusher-php-server, which Debian does not have.
 # OCTANE may name the directory of laravel/octane, which it does not have either.
@@ -19,6 +20,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/apt.sh
 
 need "the tests" curl ca-certificates git openssl chromium e2fsprogs mount
+[ -n "${PHP_CONFIG:-}" ] || need "the tests" php-redis
 DISTRIBUTION=$(scripts/framework.sh laravel "${LARAVEL_SUITE:-trixie}")
 DATABASES=$(scripts/databases.sh)
 export DISTRIBUTION DATABASES PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH
@@ -52,7 +54,7 @@ run_halves() {
 
 test_files() { find php/laravel/tests -name '*Test.php' | LC_ALL=C sort; }
 
-if [[ ${1:-} =~ ^bench(-locks|-outbox)?$ ]]; then
+if [[ ${1:-} =~ ^bench(-locks|-outbox|-move)?$ ]]; then
 	run_php "php/laravel/tests/$1.php" "${@:2}"
 elif [ $# -gt 0 ]; then
 	run_phpunit "$@"

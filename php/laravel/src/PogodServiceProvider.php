@@ -27,6 +27,7 @@ use Pogod\Laravel\Cache\SchedulingMutex;
 use Pogod\Laravel\Cache\Stores;
 use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Install\InstallCommand;
+use Pogod\Laravel\Move\MoveCommand;
 use Pogod\Laravel\Outbox\OutboxCommand;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Outbox\ReturnedDispatch;
@@ -69,7 +70,7 @@ final class PogodServiceProvider extends ServiceProvider
 
     public function boot(): void
     {
-        $this->commands(InstallCommand::class, OutboxCommand::class);
+        $this->commands(InstallCommand::class, MoveCommand::class, OutboxCommand::class);
         $this->app['events']->listen(QueuePaused::class, [Pauses::class, 'paused']);
         $this->app['events']->listen(QueueResumed::class, [Pauses::class, 'resumed']);
         $this->app['events']->listen(QueuesPaused::class, [PauseOfAll::class, 'begin']);

@@ -123,6 +123,14 @@ final class Gateway
         } while ($cursor !== '');
     }
 
+    /** As Http::job(). With the extension, that goes to the socket of the node of this directory. */
+    public function job(string $queue, string $id, string $directory): Answer
+    {
+        $http = $this->http ?? new Http(new Api(null, null, null, null, $directory, Http::SECONDS_TO_READ));
+
+        return $http->job($queue, $id);
+    }
+
     /** Makes all nodes reload PHP. $revision is the framework's own signal for that. */
     public function askForRestart(string $revision): Answer
     {

@@ -19,7 +19,7 @@ use Pogod\Laravel\PogodException;
  */
 final class Bulk
 {
-    private const KEY = 'pogodBulk';
+    public const KEY = 'pogodBulk';
 
     /** The counter of an open bulk. That of a dropped one is lower. */
     private const OPEN = -1;

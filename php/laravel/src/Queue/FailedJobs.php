@@ -33,7 +33,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
 
     public function __construct(
         private readonly string $connection,
-        private readonly FailedJobProviderInterface $others,
+        public readonly FailedJobProviderInterface $others,
     ) {
     }
 

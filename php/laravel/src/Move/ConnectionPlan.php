@@ -1,0 +1,71 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Move;
+
+use Pogod\Laravel\Queue\Connector;
+use Pogod\Laravel\WithoutExtension;
+use Pogod\Move\NodeQueue;
+use Pogod\Move\Plan;
+use Pogod\Move\Route;
+use Pogod\Move\Store;
+use Pogod\Move\Tally;
+use Pogod\Node\Gateway;
+use RuntimeException;
+
+/**
+ * A move between two connections of config/queue.php. Each queue keeps its name.
+ *
+ * @internal
+ */
+final class ConnectionPlan implements Plan
+{
+    private readonly LaravelPayloads $payloads;
+
+    /** @param Store $store of the connection that is not pogod's */
+    public function __construct(private readonly string $from, private readonly string $to, private readonly Store $store)
+    {
+        $this->payloads = new LaravelPayloads();
+    }
+
+    public function node(): Gateway
+    {
+        return WithoutExtension::node();
+    }
+
+    public function goesIn(): bool
+    {
+        return Connector::drives($this->to);
+    }
+
+    /** A queue of pogod that is paused may have been left so by a mover. */
+    public function routes(): array
+    {
+        $names = $this->store->queues();
+        foreach ($this->node()->figures(null, RuntimeException::class) as $queue) {
+            $jobs = $queue['pending'] + $queue['delayed'] + $queue['reserved'] + $queue['failed'];
+            if ($queue['paused'] || (!$this->goesIn() && $jobs > 0)) {
+                $names[] = $queue['queue'];
+            }
+        }
+
+        return array_map($this->routeOf(...), array_values(array_unique($names)));
+    }
+
+    public function moveFailed(Route $route, Tally $tally, bool $isDryRun): void
+    {
+        (new FailedJobsOut($this->from, $this->to))->move($route->pogod->name, $tally, $isDryRun);
+    }
+
+    public function advice(): string
+    {
+        return "A chain, a batch or a failed job that names the connection [$this->from] still dispatches to it. "
+            . 'docs/moving.md shows how to give that name to the new place.';
+    }
+
+    private function routeOf(string $name): Route
+    {
+        return new Route($this->store, $name, new NodeQueue($this->node(), $name, base_path()), $this->payloads);
+    }
+}

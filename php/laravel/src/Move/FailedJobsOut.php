@@ -1,0 +1,91 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Move;
+
+use Illuminate\Queue\Failed\DatabaseFailedJobProvider;
+use Illuminate\Queue\Failed\FailedJobProviderInterface;
+use Illuminate\Queue\Failed\NullFailedJobProvider;
+use Illuminate\Support\Carbon;
+use Pogod\Laravel\Queue\FailedJobs;
+use Pogod\Laravel\Steps\Stepped;
+use Pogod\Move\Tally;
+
+/**
+ * Hands pogod's failed jobs to Laravel's own list of them, where queue:retry sends them to the other connection.
+ *
+ * A job replaces the record that has its UUID, and only then leaves pogod. So a repeat after a kill makes no second one.
+ *
+ * @internal
+ */
+final class FailedJobsOut
+{
+    private readonly FailedJobs $ours;
+
+    private readonly FailedJobProviderInterface $theirs;
+
+    /** @var array<string, int>|null by UUID, if their list has numbers for ids */
+    private ?array $numbers = null;
+
+    public function __construct(string $from, private readonly string $to)
+    {
+        $this->ours = new FailedJobs($from, new NullFailedJobProvider());
+        $failer = app('queue.failer');
+        $this->theirs = $failer instanceof FailedJobs ? $failer->others : $failer;
+    }
+
+    public function move(string $queue, Tally $tally, bool $isDryRun): void
+    {
+        foreach (array_reverse($this->ours->ids($queue)) as $id) {
+            $record = $this->ours->find($id);
+            if ($record === null) {
+                continue;
+            }
+
+            $job = json_decode($record->payload, true);
+            $reason = $this->reasonToStay($job);
+            if ($reason !== null) {
+                $tally->stays("it has failed, and $reason", $id);
+                continue;
+            }
+            if (!$isDryRun) {
+                $this->replace($job['uuid'], $record);
+                $this->ours->forget($id);
+            }
+            $tally->moved++;
+        }
+    }
+
+    /** @param array<string, mixed> $job */
+    private function reasonToStay(array $job): ?string
+    {
+        return match (true) {
+            !is_string($job['job'] ?? null) || !is_string($job['uuid'] ?? null) => 'is no ordinary Laravel job',
+            Stepped::isIn($job) => 'has steps, which only pogod can run',
+            $this->theirs instanceof NullFailedJobProvider => 'config/queue.php keeps no failed jobs',
+            default => null,
+        };
+    }
+
+    /** A retry in Redis needs the id and the attempts. */
+    private function replace(string $uuid, object $record): void
+    {
+        $id = $this->theirs instanceof DatabaseFailedJobProvider ? $this->numberOf($uuid) : $uuid;
+        if ($id !== null) {
+            $this->theirs->forget($id);
+        }
+
+        $payload = Members::with($record->payload, ['id' => $uuid, 'attempts' => 0]);
+        $log = fn (): mixed => $this->theirs->log($this->to, $record->queue, $payload, $record->exception);
+        Carbon::withTestNow($record->failed_at, $log);
+    }
+
+    private function numberOf(string $uuid): ?int
+    {
+        $uuidOf = static fn (object $record): string => (string) (json_decode($record->payload, true)['uuid'] ?? '');
+        $this->numbers ??= collect($this->theirs->all())->keyBy($uuidOf)->map->id->all();
+
+        return $this->numbers[$uuid] ?? null;
+    }
+}

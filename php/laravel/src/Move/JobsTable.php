@@ -1,0 +1,90 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Move;
+
+use Closure;
+use Illuminate\Database\Connection;
+use Illuminate\Support\Facades\DB;
+use InvalidArgumentException;
+use Pogod\Move\Job;
+use Pogod\Move\Table;
+
+/**
+ * The table of the queue driver "database".
+ *
+ * @internal
+ */
+final class JobsTable extends Table
+{
+    private readonly Connection $database;
+
+    /** Seconds after which a worker counts as dead. */
+    private readonly int $retryAfter;
+
+    /** @param string $connection of config/queue.php */
+    public function __construct(string $connection)
+    {
+        $settings = config("queue.connections.$connection");
+        $this->database = DB::connection($settings['connection'] ?? null);
+        if (!in_array($this->database->getDriverName(), ['sqlite', 'mysql', 'mariadb', 'pgsql'], true)) {
+            throw new InvalidArgumentException('pogod:move needs SQLite, MySQL, MariaDB or PostgreSQL.');
+        }
+        $this->database->unsetEventDispatcher(); // a monitor would keep each payload in memory
+
+        // Another connection may use the same table for jobs that take longer.
+        $this->retryAfter = collect(config('queue.connections'))
+            ->where('driver', 'database')
+            ->where('table', $settings['table'])
+            ->max(static fn (array $other): int => (int) ($other['retry_after'] ?? 60));
+
+        parent::__construct($this->database->getQueryGrammar()->wrapTable($settings['table']), 'queue', 'payload', 'id');
+    }
+
+    protected function free(): array
+    {
+        return ['(reserved_at IS NULL OR reserved_at <= ?)', time() - $this->retryAfter];
+    }
+
+    protected function held(): array
+    {
+        return ['reserved_at > ?', time() - $this->retryAfter];
+    }
+
+    protected function jobOf(array $row): Job
+    {
+        $isCounted = $row['attempts'] > 0 || str_contains($row['payload'], '"attempts"');
+        $payload = $isCounted ? Members::with($row['payload'], ['attempts' => (int) $row['attempts']]) : $row['payload'];
+
+        return new Job((int) $row['id'], $payload, (float) $row['available_at']);
+    }
+
+    protected function rowOf(Job $job): array
+    {
+        return [
+            'payload' => Members::with($job->payload, ['attempts' => null]),
+            'attempts' => min(Members::attemptsIn($job->payload), 254), // MySQL has one byte, and a worker adds one
+            'reserved_at' => null,
+            'available_at' => max(time(), (int) ceil($job->dueAt)),
+            'created_at' => time(),
+        ];
+    }
+
+    protected function select(string $sql, array $values): array
+    {
+        $rows = $this->database->select($sql, $values, useReadPdo: false);
+
+        return array_map(static fn (mixed $row): array => array_change_key_case((array) $row), $rows);
+    }
+
+    protected function execute(string $sql, array $values): int
+    {
+        return $this->database->affectingStatement($sql, $values);
+    }
+
+    protected function transaction(Closure $work): void
+    {
+        $this->database->transaction($work);
+    }
+}

@@ -1,0 +1,40 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Move;
+
+use InvalidArgumentException;
+use Pogod\Laravel\Queue\Connector;
+use Pogod\Move\MoveCommand as SharedCommand;
+use Pogod\Move\Plan;
+use Symfony\Component\Console\Attribute\AsCommand;
+
+/** @internal */
+#[AsCommand('pogod:move', 'Move the waiting jobs of a redis or database queue into pogod, or out of it')]
+final class MoveCommand extends SharedCommand
+{
+    protected function plan(string $from, string $to): Plan
+    {
+        $known = array_keys((array) config('queue.connections'));
+        foreach (array_diff([$from, $to], $known) as $unknown) {
+            throw new InvalidArgumentException(
+                "config/queue.php has no connection [$unknown]. It has: " . implode(', ', $known) . '.',
+            );
+        }
+        if (Connector::drives($from) === Connector::drives($to)) {
+            throw new InvalidArgumentException(
+                'Exactly one of the two connections must have the driver pogod, as in `pogod:move redis pogod`.',
+            );
+        }
+
+        $other = Connector::drives($to) ? $from : $to;
+
+        return new ConnectionPlan($from, $to, match ($driver = config("queue.connections.$other.driver")) {
+            'redis' => new RedisQueues($other),
+            'database' => new JobsTable($other),
+            default => throw new InvalidArgumentException('pogod:move knows the drivers redis and database, and '
+                . "[$other] has $driver. Let the workers of [$from] run until it is empty."),
+        });
+    }
+}

@@ -1,0 +1,145 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Move;
+
+/**
+ * The Lua scripts of RedisQueues. Redis runs each as one step.
+ *
+ * A chunk is a list: its token, and then the due time and the payload of each job. The due time of a ready job is 0.
+ * The jobs that are set aside are such pairs too. A script adds before it removes, because a Redis without memory
+ * refuses only the first write.
+ *
+ * @internal
+ */
+final class RedisScripts
+{
+    /** Names the keys. The client adds its prefix to them. */
+    public const KEYS = <<<'LUA'
+        local ready, delayed, reserved, notify = KEYS[1], KEYS[1]..':delayed', KEYS[1]..':reserved', KEYS[1]..':notify'
+        local chunk, aside, receipt = KEYS[2]..':chunk', KEYS[2]..':aside', KEYS[2]..':receipt'
+
+        LUA;
+
+    /** Takes a cursor. Returns the next cursor, and the keys that begin with KEYS[1], without that part. */
+    public const SCAN = <<<'LUA'
+        local page = redis.call('scan', ARGV[1], 'match', KEYS[1]:gsub('%p', '\\%0')..'*', 'count', 1000)
+        local found = {page[1]}
+        for _, key in ipairs(page[2]) do
+            table.insert(found, key:sub(#KEYS[1] + 1))
+        end
+        return found
+        LUA;
+
+    /** Takes the time. Returns how many jobs wait, and how many run. */
+    public const COUNT = <<<'LUA'
+        local expired = redis.call('zcount', reserved, '-inf', ARGV[1])
+        local waiting = redis.call('llen', ready) + redis.call('zcard', delayed) + expired
+        return {waiting, redis.call('zcard', reserved) - expired}
+        LUA;
+
+    /** Takes "ready", "delayed" or "reserved", an offset, a count, and the time. Returns payloads. */
+    public const PEEK = <<<'LUA'
+        local first, last = tonumber(ARGV[2]), ARGV[2] + ARGV[3] - 1
+        if ARGV[1] == 'ready' then
+            return redis.call('lrange', ready, first, last)
+        elseif ARGV[1] == 'delayed' then
+            return redis.call('zrange', delayed, first, last)
+        end
+        return redis.call('zrangebyscore', reserved, '-inf', ARGV[4], 'limit', first, ARGV[3])
+        LUA;
+
+    public const PARKED = "return redis.call('lrange', chunk, 0, -1)";
+
+    /** Takes a token, the most jobs, the most bytes, and the time. Returns the chunk, also one that was there. */
+    public const PARK = <<<'LUA'
+        local jobs, bytes = 0, 0
+
+        local function add(payload, due)
+            if not payload or jobs >= tonumber(ARGV[2]) then
+                return false
+            end
+            bytes = bytes + #payload
+            if jobs == 0 then
+                redis.call('rpush', chunk, ARGV[1])
+            elseif bytes > tonumber(ARGV[3]) then
+                return false
+            end
+            redis.call('rpush', chunk, due, payload)
+            jobs = jobs + 1
+            return true
+        end
+
+        local function take(set, latest)
+            while true do
+                local first = redis.call('zrangebyscore', set, '-inf', latest, 'withscores', 'limit', 0, 1)
+                if not add(first[1], set == delayed and first[2] or 0) then
+                    return
+                end
+                redis.call('zrem', set, first[1])
+            end
+        end
+
+        if redis.call('exists', chunk) == 0 then
+            while add(redis.call('lindex', ready, 0), 0) do
+                redis.call('lpop', ready)
+                redis.call('lpop', notify)
+            end
+            take(reserved, ARGV[4])
+            take(delayed, '+inf')
+        end
+        return redis.call('lrange', chunk, 0, -1)
+        LUA;
+
+    /** Takes a token, and the indexes of the payloads that are set aside. */
+    public const FINISH = <<<'LUA'
+        if redis.call('lindex', chunk, 0) == ARGV[1] then
+            for i = 2, #ARGV do
+                redis.call('rpush', aside, unpack(redis.call('lrange', chunk, ARGV[i] - 1, ARGV[i])))
+            end
+            redis.call('del', chunk)
+        end
+        return 1
+        LUA;
+
+    /** Takes the most jobs, and puts the last ones back. Returns 0 when none is left. */
+    public const PUT_BACK = <<<'LUA'
+        for _ = 1, tonumber(ARGV[1]) do
+            local due, payload = unpack(redis.call('lrange', aside, -2, -1))
+            if not payload then
+                break
+            elseif due == '0' then
+                redis.call('lpush', ready, payload)
+                redis.call('rpush', notify, 1)
+            else
+                redis.call('zadd', delayed, due, payload)
+            end
+            redis.call('ltrim', aside, 0, -3)
+        end
+        return redis.call('llen', aside)
+        LUA;
+
+    /** Takes a receipt, and the due time and the payload of each job. Returns the receipt that is there now. */
+    public const WRITE = <<<'LUA'
+        redis.call('llen', ready) -- fails for a key of another type, before anything is written
+        redis.call('llen', notify)
+        redis.call('zcard', delayed)
+
+        if redis.call('setnx', receipt, ARGV[1]) == 1 then
+            for i = 2, #ARGV, 2 do
+                if ARGV[i] == '0' then
+                    redis.call('rpush', ready, ARGV[i + 1])
+                    redis.call('rpush', notify, 1)
+                else
+                    redis.call('zadd', delayed, ARGV[i], ARGV[i + 1])
+                end
+            end
+        end
+        return redis.call('get', receipt)
+        LUA;
+
+    public const RECEIPT = "return redis.call('get', receipt) or ''";
+
+    public const FORGET_RECEIPT = "return redis.call('del', receipt)";
+}

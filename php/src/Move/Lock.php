@@ -1,0 +1,84 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Move;
+
+use Pogod\Node\Code;
+use Pogod\Node\Gateway;
+use RuntimeException;
+
+/**
+ * Lets one mover work at a time, in the whole cluster.
+ *
+ * @internal
+ */
+final class Lock
+{
+    private const NAME = 'pogod:move';
+    private const SECONDS = 60.0;
+
+    private readonly string $owner;
+
+    private float $refreshedAt = 0.0;
+
+    public function __construct(private readonly Gateway $node)
+    {
+        $this->owner = self::machine() . ' ' . getmypid();
+    }
+
+    public function take(): void
+    {
+        $holder = $this->node->ask('lock_get', self::NAME)->fields['lock']['owner'] ?? null;
+        if ($holder !== null && $this->isDead($holder)) {
+            $this->node->ask('lock_release', self::NAME, $holder);
+        }
+
+        $answer = $this->node->ask('lock_acquire', self::NAME, $this->owner, self::SECONDS);
+        if ($answer->code === Code::UNMET && !$answer->isTooNew()) {
+            throw new RuntimeException('Another pogod:move runs. If it was killed, try again in a minute.');
+        }
+        $answer->expect('begin the move', RuntimeException::class);
+        $this->refreshedAt = microtime(true);
+    }
+
+    /** Makes sure that the lock lasts for most of a minute from now. False: it had run out, and was taken anew. */
+    public function keep(): bool
+    {
+        $now = microtime(true);
+        if ($now - $this->refreshedAt < 1) {
+            return true;
+        }
+
+        $answer = $this->node->ask('lock_refresh', self::NAME, $this->owner, self::SECONDS);
+        if ($answer->code === Code::UNMET) {
+            $this->take();
+
+            return false;
+        }
+        $answer->expect('go on with the move', RuntimeException::class);
+        $this->refreshedAt = $now;
+
+        return true;
+    }
+
+    /** If the node is away, the lock runs out. */
+    public function release(): void
+    {
+        $this->node->ask('lock_release', self::NAME, $this->owner);
+    }
+
+    /** Only a process that shares our process ids can be looked at. */
+    private function isDead(string $holder): bool
+    {
+        [$machine, $pid] = explode(' ', $holder) + ['', ''];
+        $hasEnded = function_exists('posix_kill') && !posix_kill((int) $pid, 0) && posix_get_last_error() === 3; // ESRCH
+
+        return $holder === $this->owner || ($machine === self::machine() && $hasEnded);
+    }
+
+    private static function machine(): string
+    {
+        return gethostname() . '/' . @readlink('/proc/self/ns/pid');
+    }
+}

@@ -1,0 +1,160 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Move;
+
+use Exception;
+use InvalidArgumentException;
+use Pogod\Outbox\Report;
+use Symfony\Component\Console\Command\Command;
+use Symfony\Component\Console\Helper\ProgressBar;
+use Symfony\Component\Console\Input\InputArgument;
+use Symfony\Component\Console\Input\InputInterface;
+use Symfony\Component\Console\Input\InputOption;
+use Symfony\Component\Console\Output\ConsoleOutputInterface;
+use Symfony\Component\Console\Output\OutputInterface;
+
+/**
+ * The command pogod:move, for artisan and for bin/console.
+ *
+ * @internal
+ */
+abstract class MoveCommand extends Command
+{
+    private OutputInterface $remarks;
+
+    private string $lastRemark = '';
+
+    private bool $isStopping = false;
+
+    /** @throws InvalidArgumentException if no jobs can be moved between these two */
+    abstract protected function plan(string $from, string $to): Plan;
+
+    protected function configure(): void
+    {
+        $flag = InputOption::VALUE_NONE;
+        $list = InputOption::VALUE_REQUIRED | InputOption::VALUE_IS_ARRAY;
+
+        $this->addArgument('from', InputArgument::REQUIRED, 'The connection or transport that has the jobs');
+        $this->addArgument('to', InputArgument::REQUIRED, "The one that gets them. One of the two is pogod's");
+        $this->addOption('queue', null, $list, 'Move only this queue, or these with commas between them');
+        $this->addOption('dry-run', null, $flag, 'Say what would be moved, and change nothing');
+        $this->addOption('watch', null, $flag, 'Go on moving the jobs that come later, until Ctrl-C');
+        $this->addOption('force', null, $flag, 'Finish a move that is in doubt, although up to 250 jobs may run twice');
+    }
+
+    protected function execute(InputInterface $input, OutputInterface $output): int
+    {
+        $this->remarks = $output instanceof ConsoleOutputInterface ? $output->getErrorOutput() : $output;
+        $this->isStopping = false;
+        try {
+            $plan = $this->plan($input->getArgument('from'), $input->getArgument('to'));
+        } catch (InvalidArgumentException $e) {
+            $this->remark($e->getMessage());
+
+            return self::INVALID;
+        }
+
+        $queues = preg_split('/\s*,\s*/', trim(implode(',', $input->getOption('queue'))), flags: PREG_SPLIT_NO_EMPTY);
+        $mover = new Mover($plan, $queues, $input->getOption('force'));
+        $isDryRun = $input->getOption('dry-run');
+        try {
+            $isDryRun ? $mover->rehearse() : $mover->alone(fn () => $this->move($mover, $input->getOption('watch')));
+        } catch (Exception $e) {
+            $this->remark($e->getMessage());
+            $isDryRun || $this->remark("The move has ended after {$mover->countMoved()} jobs. Run the same command "
+                . 'again: it finishes what is half done. Until then, resume no queue that it has paused.');
+
+            return self::FAILURE;
+        }
+
+        $source = $input->getArgument('from') . ($queues ? ' (' . implode(', ', $queues) . ')' : '');
+        $summary = new Summary($mover->tallies, $source, $isDryRun);
+        $summary->print($output);
+        if ($mover->countMoved() > 0) {
+            $this->remark($plan->advice());
+        }
+
+        return $summary->isClean() && ($input->getOption('watch') || !$this->isStopping) ? self::SUCCESS : self::FAILURE;
+    }
+
+    private function move(Mover $mover, bool $watches): void
+    {
+        $this->stopOnSignals();
+        $bar = new ProgressBar($this->remarks, $mover->countWaiting());
+        $bar->start();
+        try {
+            $mover->pass(function (string $remark) use ($mover, $bar): bool {
+                $bar->setProgress($mover->countMoved());
+
+                return $this->goesOn($remark);
+            });
+            $bar->display();
+        } finally {
+            $this->remarks->writeln('');
+        }
+
+        if ($watches && !$this->isStopping) {
+            $this->remark('Watching for more jobs. End with Ctrl-C.');
+            $this->watch($mover);
+        } elseif ($this->isStopping) {
+            $this->remark('The move was stopped, and more jobs may wait.');
+        }
+    }
+
+    /** It outlasts a restart of the node or of the other queue. An error in its last pass ends the command. */
+    private function watch(Mover $mover): void
+    {
+        $error = null;
+        for (sleep(1); !$this->isStopping; sleep(1)) {
+            $before = $mover->countMoved();
+            try {
+                $mover->pass($this->goesOn(...));
+                $error = null;
+            } catch (Exception $error) {
+                $this->goesOn("Trying again each second: {$error->getMessage()}");
+            }
+
+            if ($mover->countMoved() > $before) {
+                $this->remark(date('H:i:s') . ' moved ' . ($mover->countMoved() - $before));
+            }
+        }
+
+        if ($error !== null) {
+            throw $error;
+        }
+    }
+
+    private function goesOn(string $remark): bool
+    {
+        if ($remark !== $this->lastRemark) {
+            $this->remark($remark);
+        }
+
+        return !$this->isStopping;
+    }
+
+    /** Without pcntl, a signal is a kill. The next move then finishes the chunk. */
+    private function stopOnSignals(): void
+    {
+        if (!function_exists('pcntl_signal')) {
+            return;
+        }
+
+        pcntl_async_signals(true);
+        foreach ([SIGINT, SIGTERM] as $signal) {
+            pcntl_signal($signal, function (): void {
+                $this->isStopping = true;
+            });
+        }
+    }
+
+    private function remark(string $text): void
+    {
+        if ($text !== '') {
+            $this->lastRemark = $text;
+            $this->remarks->writeln(Report::plain($text), OutputInterface::OUTPUT_RAW);
+        }
+    }
+}

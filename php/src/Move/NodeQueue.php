@@ -1,0 +1,143 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Move;
+
+use Generator;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
+use Pogod\Node\Gateway;
+use RuntimeException;
+
+/**
+ * A queue of pogod, as a move needs it. A refusal that it does not return becomes a RuntimeException.
+ *
+ * @internal
+ */
+final class NodeQueue
+{
+    /** What a push of many jobs takes at most. */
+    public const MOST_BYTES = 15 << 20;
+
+    /** How long a call is repeated, as during the election of a leader. */
+    private const PATIENCE = 20;
+
+    /** @param string $directory the application's */
+    public function __construct(
+        private readonly Gateway $node,
+        public readonly string $name,
+        private readonly string $directory,
+    ) {
+    }
+
+    /** @return array<string, mixed> as pogo_queue_status has them */
+    public function figures(): array
+    {
+        return $this->node->figures($this->name, RuntimeException::class)[0];
+    }
+
+    /** The limit of a payload. Null: the queue does not exist before its first push. */
+    public function mostBytes(): ?int
+    {
+        $figures = $this->figures();
+        $exists = $figures['ready'] || $figures['max_payload_bytes'] > 0;
+
+        return $exists ? min($figures['max_payload_bytes'] ?: self::MOST_BYTES, self::MOST_BYTES) : null;
+    }
+
+    /** A queue that does not exist yet is likely to get the limit of "default". */
+    public function likelyMostBytes(): int
+    {
+        return $this->mostBytes() ?? (new self($this->node, 'default', $this->directory))->mostBytes() ?? self::MOST_BYTES;
+    }
+
+    /**
+     * Pushes jobs in one commit, once for each token. The answer says "failed" if the outcome is still unknown.
+     *
+     * @param list<string>               $payloads
+     * @param list<array<string, mixed>> $each     their options
+     */
+    public function push(array $payloads, array $each, Token $token): Answer
+    {
+        $options = ['idempotency_key' => "pogod:move:$token->text", 'each' => $each];
+        $tooOld = '{"code":5,"held_back":true,"message":"not all nodes are upgraded yet"}';
+        $push = fn (): string => $this->node->pushMany($this->name, $payloads, $options) ?? $tooOld;
+
+        $inDoubt = null;
+        for ($until = time() + self::PATIENCE;; usleep(250_000)) {
+            $answer = Answer::to($push);
+            $inDoubt = $answer->mayHaveTakenPlace() ? $answer : $inDoubt;
+            if ($answer->isAccepted() || $answer->code === Code::FULL) { // the node looks for the key before that
+                return $answer;
+            }
+            if ((!$answer->isWorthRepeating() && $answer->code !== Code::SHUTTING_DOWN) || time() >= $until) {
+                return $inDoubt ?? $answer;
+            }
+        }
+    }
+
+    /** @return Generator<list<array<string, mixed>>> the jobs that wait, in pages; those of a page may be deleted */
+    public function pages(): Generator
+    {
+        foreach (['ready', 'delayed'] as $state) {
+            foreach ($this->node->pages($this->name, $state, Chunk::MOST_JOBS) as $page) {
+                yield $page->expect("list $this->name", RuntimeException::class, Code::UNKNOWN_QUEUE)['jobs'] ?? [];
+            }
+        }
+    }
+
+    /** Deletes a job of any queue, unless it is gone. False: it has run meanwhile. */
+    public function delete(string $queue, string $id): bool
+    {
+        for ($until = time() + self::PATIENCE; time() < $until; usleep(250_000)) {
+            if ($this->node->call('queue_delete', $queue, $id) === Code::ACCEPTED) {
+                return true;
+            }
+
+            $job = $this->node->job($queue, $id, $this->directory);
+            if ($job->says('gone') || ($job->isAccepted() && $job->fields['state'] === 'completed')) {
+                return $job->says('gone');
+            }
+        }
+
+        throw new RuntimeException("pogod could not delete job $id of $queue.");
+    }
+
+    /** Pauses the queue, unless an operator has. A mark in pogod's store lets the next mover end this pause. */
+    public function pause(): void
+    {
+        if (!$this->isPaused()) {
+            $this->change('kv_set', $this->mark(), '1');
+            $this->change('queue_pause', $this->name);
+        }
+    }
+
+    /** A pause for a time does not count, because it may end at any moment. */
+    public function isPaused(): bool
+    {
+        $figures = $this->figures();
+
+        return $figures['paused'] && $figures['paused_until'] === null;
+    }
+
+    /** Ends the pause of a mover, and no other. */
+    public function resume(): void
+    {
+        $mark = $this->node->ask('kv_get', $this->mark());
+        if (isset($mark->expect('read its store', RuntimeException::class, Code::UNMET)['value'])) {
+            $this->change('queue_resume', $this->name);
+            $this->change('kv_delete', $this->mark());
+        }
+    }
+
+    private function mark(): string
+    {
+        return "pogod:move:paused:$this->name";
+    }
+
+    private function change(string $call, string ...$arguments): void
+    {
+        $this->node->ask($call, ...$arguments)->expect("pause or resume $this->name", RuntimeException::class);
+    }
+}

@@ -1,0 +1,142 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Move;
+
+use DateTimeImmutable;
+use Generator;
+use RuntimeException;
+
+/**
+ * Takes jobs out of pogod while their queue is paused. It writes a page of them to the other queue together with a
+ * receipt, deletes them in pogod, and forgets the receipt. After a kill the queue is still paused, and the receipt says
+ * which jobs are still to be deleted.
+ *
+ * @internal
+ */
+final class Out implements Direction
+{
+    public function __construct(
+        private readonly Route $route,
+        private readonly Tally $tally,
+        private readonly Lock $lock,
+    ) {
+    }
+
+    public function count(): int
+    {
+        $figures = $this->route->pogod->figures();
+
+        return $figures['pending'] + $figures['delayed'];
+    }
+
+    public function rehearse(): void
+    {
+        foreach ($this->route->pogod->pages() as $page) {
+            $this->tally->moved += count($this->export($page));
+        }
+        $this->tally->running = $this->route->pogod->figures()['reserved'];
+    }
+
+    public function recover(): void
+    {
+        $receipt = $this->route->store->receipt($this->route->other);
+        if ($receipt !== null) {
+            $this->deleteInPogod($receipt);
+        }
+        $this->route->pogod->resume();
+    }
+
+    public function move(): Generator
+    {
+        $pogod = $this->route->pogod;
+        if ($pogod->figures()['reserved'] === 0 && !$this->hasJobsThatMove()) {
+            return;
+        }
+
+        $pogod->pause();
+        while ($running = $pogod->figures()['reserved']) { // they may be released, and then wait too
+            $this->tally->running = $running;
+            yield "$pogod->name is paused, and $running of its jobs still run.";
+            usleep(100_000);
+        }
+        $this->tally->running = 0;
+
+        // A job that becomes due changes its list, and may be missed once.
+        do {
+            $before = $this->tally->moved;
+            $this->tally->staying = [];
+            foreach ($pogod->pages() as $page) {
+                $this->send($page);
+                yield '';
+            }
+        } while ($this->tally->moved > $before);
+    }
+
+    /** If none moves, the tally has all that stay. */
+    private function hasJobsThatMove(): bool
+    {
+        foreach ($this->route->pogod->pages() as $page) {
+            if ($this->export($page) !== []) {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /** @param list<array<string, mixed>> $page */
+    private function send(array $page): void
+    {
+        $jobs = $this->export($page);
+        if ($jobs === []) {
+            return;
+        }
+        if (!$this->lock->keep() || !$this->route->pogod->isPaused()) {
+            throw new RuntimeException("The move was held up, or somebody has resumed {$this->route->pogod->name}.");
+        }
+
+        $gone = [];
+        foreach ($jobs as $index => $job) {
+            array_push($gone, [$this->route->pogod->name, $job->id], ...$this->route->payloads->twinsOf($page[$index]));
+        }
+        $receipt = json_encode(['jobs' => count($jobs), 'delete' => $gone], JSON_THROW_ON_ERROR);
+        $this->route->store->write($this->route->other, array_values($jobs), $receipt);
+        $this->deleteInPogod($receipt);
+    }
+
+    private function deleteInPogod(string $receipt): void
+    {
+        ['jobs' => $count, 'delete' => $gone] = json_decode($receipt, true, flags: JSON_THROW_ON_ERROR);
+        foreach ($gone as [$queue, $id]) {
+            $this->tally->doubled += (int) !$this->route->pogod->delete($queue, $id);
+        }
+
+        $this->route->store->forgetReceipt($this->route->other);
+        $this->tally->moved += $count;
+    }
+
+    /**
+     * @param list<array<string, mixed>> $page
+     *
+     * @return array<int, Job> by their places in the page, without those that stay, which it notes
+     */
+    private function export(array $page): array
+    {
+        $jobs = [];
+        foreach ($page as $index => $listed) {
+            try {
+                if ($listed['step_count'] > 0 || $listed['awaits'] !== null) {
+                    throw new Unfit('it has steps, which only pogod can run');
+                }
+                $dueAt = $listed['state'] === 'delayed' ? (new DateTimeImmutable($listed['due_at']))->format('U.u') : 0;
+                $jobs[$index] = new Job($listed['id'], $this->route->payloads->export($listed), (float) $dueAt);
+            } catch (Unfit $e) {
+                $this->tally->stays($e->getMessage(), trim("{$listed['name']} {$listed['id']}"));
+            }
+        }
+
+        return $jobs;
+    }
+}

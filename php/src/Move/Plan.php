@@ -1,0 +1,29 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Move;
+
+use Pogod\Node\Gateway;
+
+/**
+ * A move between two places of a framework, of which one is pogod.
+ *
+ * @internal
+ */
+interface Plan
+{
+    public function node(): Gateway;
+
+    /** Whether the jobs go to pogod. */
+    public function goesIn(): bool;
+
+    /** @return list<Route> each queue that has jobs to move now, or that a mover may have left half done */
+    public function routes(): array;
+
+    /** Moves the failed jobs of a queue that goes out, or notes why they stay. */
+    public function moveFailed(Route $route, Tally $tally, bool $isDryRun): void;
+
+    /** What the user may still have to do, or "". */
+    public function advice(): string;
+}

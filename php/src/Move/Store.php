@@ -1,0 +1,54 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Move;
+
+/**
+ * The other queue system: Redis, or a table. Its workers may run during each call, and each call may be the mover's
+ * last. So a job is always in exactly one place: its queue, a chunk, or aside.
+ *
+ * @internal
+ */
+interface Store
+{
+    /** @return list<string> the queues that have jobs, also parked ones, or a receipt */
+    public function queues(): array;
+
+    /** Counts the jobs that are ready or delayed. So are those whose worker has held them for too long. */
+    public function countWaiting(string $queue): int;
+
+    /** Counts the jobs that workers hold. */
+    public function countRunning(string $queue): int;
+
+    /** @return iterable<Job> the jobs that wait; it changes nothing */
+    public function peek(string $queue): iterable;
+
+    /** Returns a chunk that is parked, if there is one. */
+    public function parked(string $queue): ?Chunk;
+
+    /** Parks the next jobs that wait, in one atomic step. Null: none waits. */
+    public function park(string $queue, Token $token): ?Chunk;
+
+    /**
+     * Deletes a chunk, but sets some of its jobs aside. There the next park() does not find them.
+     *
+     * @param list<Job> $aside
+     */
+    public function finish(string $queue, Chunk $chunk, array $aside): void;
+
+    /** Returns the jobs that were set aside to their places in the queue. */
+    public function putBack(string $queue): void;
+
+    /**
+     * Adds jobs, and a receipt that says so: both, or neither.
+     *
+     * @param list<Job> $jobs
+     */
+    public function write(string $queue, array $jobs, string $receipt): void;
+
+    /** Null: no write() has taken place since forgetReceipt(), and none is under way. */
+    public function receipt(string $queue): ?string;
+
+    public function forgetReceipt(string $queue): void;
+}

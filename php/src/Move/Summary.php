@@ -1,0 +1,84 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Move;
+
+use Pogod\Outbox\Report;
+use Symfony\Component\Console\Formatter\OutputFormatter;
+use Symfony\Component\Console\Helper\Table as ConsoleTable;
+use Symfony\Component\Console\Output\OutputInterface;
+
+/**
+ * Prints what a move has done.
+ *
+ * @internal
+ */
+final class Summary
+{
+    /** @var array<string, Tally> of the queues that have anything to tell */
+    private readonly array $tallies;
+
+    /** @param array<string, Tally> $tallies by queue */
+    public function __construct(array $tallies, private readonly string $from, private readonly bool $isDryRun)
+    {
+        ksort($tallies, SORT_STRING);
+        $hasNews = static fn (Tally $tally): bool => $tally->moved + $tally->running + $tally->doubled > 0;
+        $this->tallies = array_filter($tallies, static fn (Tally $tally): bool => $hasNews($tally) || $tally->staying);
+    }
+
+    /** Whether no job stays, and none has run twice. */
+    public function isClean(): bool
+    {
+        return array_filter($this->tallies, static fn (Tally $tally): bool => $tally->staying || $tally->doubled) === [];
+    }
+
+    public function print(OutputInterface $output): void
+    {
+        if ($this->tallies === []) {
+            $output->writeln(self::plain("$this->from has no jobs."));
+
+            return;
+        }
+
+        $table = (new ConsoleTable($output))->setStyle('compact');
+        $table->setHeaders(['QUEUE ', $this->isDryRun ? 'WOULD MOVE ' : 'MOVED ', 'STAY ', 'RUNNING']);
+        foreach ($this->tallies as $queue => $tally) {
+            $table->addRow([self::plain("$queue "), $tally->moved, $tally->countStaying(), $tally->running]);
+        }
+        $table->render();
+
+        $output->writeln(array_map(self::plain(...), ['', ...$this->remarks()]));
+    }
+
+    /** @return list<string> */
+    private function remarks(): array
+    {
+        $lines = [];
+        foreach ($this->tallies as $queue => $tally) {
+            foreach ($tally->staying as $reason => ['count' => $count, 'names' => $names]) {
+                $lines[] = "$count of $queue stay: $reason" . ($names ? ' (' . implode(', ', $names) . ')' : '');
+            }
+            if ($tally->doubled > 0) {
+                $lines[] = "$tally->doubled of $queue run twice: the queue was resumed while their move was half done.";
+            }
+        }
+
+        $running = array_sum(array_column($this->tallies, 'running'));
+        if ($running > 0) {
+            $lines[] = "$running still run in $this->from, and may wait there again. Repeat the move, or add --watch.";
+        }
+
+        return match (true) {
+            $this->isDryRun => [...$lines, 'This was a dry run. Nothing was changed.'],
+            $lines === [] => ["No job of these queues is left in $this->from."],
+            default => $lines,
+        };
+    }
+
+    /** Names of queues and jobs are the application's text. */
+    private static function plain(string $text): string
+    {
+        return OutputFormatter::escape(Report::plain($text));
+    }
+}

@@ -1,0 +1,257 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Move;
+
+use Closure;
+use RuntimeException;
+
+/**
+ * A queue in a table of SQLite, MySQL, MariaDB or PostgreSQL. A job is parked or set aside by a new name in its column
+ * for the queue, so no worker finds it. A receipt is a row with such a name too.
+ *
+ * Rows are changed by their ids. A search by the queue would lock ranges, and could deadlock with a worker.
+ *
+ * @internal
+ */
+abstract class Table implements Store
+{
+    private const PREFIX = 'pogod-move:';
+
+    /**
+     * @param string $table   as SQL has it
+     * @param string $queue   the column of the queue
+     * @param string $payload that of the payload
+     * @param string $order   the order in which workers take rows
+     */
+    protected function __construct(
+        private readonly string $table,
+        private readonly string $queue,
+        private readonly string $payload,
+        private readonly string $order,
+    ) {
+    }
+
+    /** @return array{string, int|string} the condition for a row that no worker holds, and its one value */
+    abstract protected function free(): array;
+
+    /** @return array{string, int|string} the condition for a row that a worker holds, and its one value */
+    abstract protected function held(): array;
+
+    /** @param array<string, mixed> $row */
+    abstract protected function jobOf(array $row): Job;
+
+    /** @return array<string, int|string|null> without the id and the queue */
+    abstract protected function rowOf(Job $job): array;
+
+    /**
+     * It reads from the primary.
+     *
+     * @param list<int|string|null> $values
+     *
+     * @return list<array<string, mixed>>
+     */
+    abstract protected function select(string $sql, array $values): array;
+
+    /**
+     * @param list<int|string|null> $values
+     *
+     * @return int how many rows it has changed
+     */
+    abstract protected function execute(string $sql, array $values): int;
+
+    abstract protected function transaction(Closure $work): void;
+
+    public function queues(): array
+    {
+        $unparked = static fn (string $name): string => self::parts($name)[1];
+
+        return array_values(array_unique(array_map($unparked, $this->names())));
+    }
+
+    public function countWaiting(string $queue): int
+    {
+        return $this->count($queue, ...$this->free());
+    }
+
+    public function countRunning(string $queue): int
+    {
+        return $this->count($queue, ...$this->held());
+    }
+
+    public function peek(string $queue): iterable
+    {
+        [$free, $value] = $this->free();
+        for ($after = 0; $ids = $this->nextIds("$free AND id > ?", [$queue, $value, $after], 'id'); $after = end($ids)) {
+            yield from $this->jobs(self::among($ids), []);
+        }
+    }
+
+    public function parked(string $queue): ?Chunk
+    {
+        foreach ($this->names() as $name) {
+            [$kind, $of] = self::parts($name);
+            $jobs = $of === $queue && ctype_digit($kind[0] ?? '') ? $this->jobs("$this->queue = ?", [$name]) : [];
+            if ($jobs !== []) {
+                return new Chunk(new Token($kind), $jobs);
+            }
+        }
+
+        return null;
+    }
+
+    public function park(string $queue, Token $token): ?Chunk
+    {
+        [$free, $value] = $this->free();
+        $name = self::name($token->text, $queue);
+
+        // A worker may take some of these rows first, or all of them.
+        while ($ids = $this->nextIds($free, [$queue, $value], $this->order)) {
+            $unparked = "$this->queue NOT LIKE '" . self::PREFIX . "%'";
+            if ($this->rename($name, self::among($ids) . " AND $unparked AND $free", [$value]) > 0) {
+                return new Chunk($token, $this->jobs(self::among($ids) . " AND $this->queue = ?", [$name]));
+            }
+        }
+
+        return null;
+    }
+
+    public function finish(string $queue, Chunk $chunk, array $aside): void
+    {
+        $name = self::name($chunk->token->text, $queue);
+        $rows = fn (array $jobs): string => self::among(array_column($jobs, 'id')) . " AND $this->queue = ?";
+
+        if ($aside !== []) {
+            $this->rename(self::name('aside', $queue), $rows($aside), [$name]);
+        }
+        $this->execute("DELETE FROM $this->table WHERE {$rows($chunk->jobs)}", [$name]);
+    }
+
+    public function putBack(string $queue): void
+    {
+        while ($ids = $this->nextIds('1 = 1', [self::name('aside', $queue)], 'id')) {
+            $this->rename($queue, self::among($ids), []);
+        }
+    }
+
+    /** The row of the receipt is there before the transaction, so that receipt() can wait for its lock. */
+    public function write(string $queue, array $jobs, string $receipt): void
+    {
+        $name = self::name('receipt', $queue);
+        $this->insert([$this->payload => ''] + $this->rowOf(new Job(0, '{}', 0)), $name);
+        $empty = self::among($this->nextIds('1 = 1', [$name], 'id')) . " AND $this->payload = ''";
+
+        $this->transaction(function () use ($queue, $jobs, $receipt, $empty): void {
+            if ($this->execute("UPDATE $this->table SET $this->payload = ? WHERE $empty", [$receipt]) !== 1) {
+                throw new RuntimeException("Another pogod:move writes to $queue.");
+            }
+            foreach ($jobs as $job) {
+                $this->insert($this->rowOf($job), $queue);
+            }
+        });
+    }
+
+    /** The commit of a mover that was killed may be under way. The DELETE waits for it, or makes it impossible. */
+    public function receipt(string $queue): ?string
+    {
+        $ids = $this->nextIds('1 = 1', [self::name('receipt', $queue)], 'id');
+        if ($ids === []) {
+            return null;
+        }
+
+        $this->execute("DELETE FROM $this->table WHERE " . self::among($ids) . " AND $this->payload = ''", []);
+        $sql = "SELECT $this->payload FROM $this->table WHERE " . self::among($ids) . " AND $this->queue = ?";
+
+        return $this->select($sql, [self::name('receipt', $queue)])[0][$this->payload] ?? null;
+    }
+
+    public function forgetReceipt(string $queue): void
+    {
+        $ids = $this->nextIds('1 = 1', [self::name('receipt', $queue)], 'id');
+        $this->execute("DELETE FROM $this->table WHERE " . self::among($ids), []);
+    }
+
+    /** @return list<string> */
+    private function names(): array
+    {
+        $rows = $this->select("SELECT DISTINCT $this->queue FROM $this->table", []);
+
+        return array_map(strval(...), array_column($rows, $this->queue));
+    }
+
+    private function count(string $queue, string $condition, int|string $value): int
+    {
+        $sql = "SELECT COUNT(*) AS n FROM $this->table WHERE $this->queue = ? AND $condition";
+
+        return (int) $this->select($sql, [$queue, $value])[0]['n'];
+    }
+
+    /**
+     * @param list<int|string> $values the queue, and those of the condition
+     *
+     * @return list<int> as many as a chunk may have
+     */
+    private function nextIds(string $condition, array $values, string $order): array
+    {
+        $rows = $this->select("SELECT id, LENGTH($this->payload) AS bytes FROM $this->table "
+            . "WHERE $this->queue = ? AND $condition ORDER BY $order LIMIT " . Chunk::MOST_JOBS, $values);
+
+        $ids = [];
+        $bytes = 0;
+        foreach ($rows as $row) {
+            $bytes += $row['bytes'];
+            if ($ids !== [] && $bytes > Chunk::MOST_BYTES) {
+                break;
+            }
+            $ids[] = (int) $row['id'];
+        }
+
+        return $ids;
+    }
+
+    /**
+     * @param list<int|string> $values
+     *
+     * @return list<Job>
+     */
+    private function jobs(string $condition, array $values): array
+    {
+        $rows = $this->select("SELECT * FROM $this->table WHERE $condition ORDER BY $this->order", $values);
+
+        return array_map($this->jobOf(...), $rows);
+    }
+
+    /** @param list<int|string> $values */
+    private function rename(string $name, string $condition, array $values): int
+    {
+        return $this->execute("UPDATE $this->table SET $this->queue = ? WHERE $condition", [$name, ...$values]);
+    }
+
+    /** @param array<string, int|string|null> $row */
+    private function insert(array $row, string $queue): void
+    {
+        $row[$this->queue] = $queue;
+        $columns = implode(', ', array_keys($row));
+        $marks = implode(', ', array_fill(0, count($row), '?'));
+        $this->execute("INSERT INTO $this->table ($columns) VALUES ($marks)", array_values($row));
+    }
+
+    /** @param list<int> $ids */
+    private static function among(array $ids): string
+    {
+        return 'id IN (' . (implode(', ', $ids) ?: 'NULL') . ')';
+    }
+
+    /** @param string $kind a token, "aside" or "receipt" */
+    private static function name(string $kind, string $queue): string
+    {
+        return self::PREFIX . "$kind:$queue";
+    }
+
+    /** @return array{string, string} what name() has got; the kind of an ordinary queue is "" */
+    private static function parts(string $name): array
+    {
+        return str_starts_with($name, self::PREFIX) ? array_slice(explode(':', $name, 3), 1) + ['', ''] : ['', $name];
+    }
+}
