@@ -12,6 +12,7 @@ use Pogod\Symfony\Messenger\Loop;
 use Pogod\Symfony\Messenger\RestartSignal;
 use Pogod\Symfony\Messenger\RetryGuard;
 use Pogod\Symfony\Messenger\TransportFactory;
+use Pogod\Symfony\Move\MoveCommand;
 use Pogod\Symfony\Outbox\OutboxCommand;
 use Pogod\Symfony\Outbox\Stores;
 use Pogod\Symfony\Steps\FailedJobs;
@@ -36,6 +37,14 @@ return static function (ContainerConfigurator $container): void {
         ->tag('messenger.transport_factory');
 
     $services->set(OutboxCommand::class)->args([service(Stores::class)->nullOnInvalid()])->tag('console.command');
+
+    $services->set(MoveCommand::class)
+        ->args([
+            service(Client::class),
+            service('messenger.receiver_locator')->nullOnInvalid(),
+            param('kernel.project_dir'),
+        ])
+        ->tag('console.command');
 
     $services->set(RetryGuard::class)
         ->args([service(Client::class), service('logger')])

@@ -133,6 +133,11 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
         });
     }
 
+    public function settings(): Settings
+    {
+        return $this->queue->settings;
+    }
+
     /** Counts the messages that are ready, as Doctrine's transport does. */
     public function getMessageCount(): int
     {

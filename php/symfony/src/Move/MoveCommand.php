@@ -1,0 +1,37 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Move;
+
+use InvalidArgumentException;
+use Pogod\Client;
+use Pogod\Move\MoveCommand as SharedCommand;
+use Pogod\Move\Plan;
+use Psr\Container\ContainerInterface;
+use Symfony\Component\Console\Attribute\AsCommand;
+
+/** @internal */
+#[AsCommand('pogod:move', 'Moves the waiting messages of a Doctrine transport into pogod, or out of it')]
+final class MoveCommand extends SharedCommand
+{
+    public function __construct(
+        private readonly Client $client,
+        private readonly ?ContainerInterface $transports,
+        private readonly string $directory,
+    ) {
+        parent::__construct();
+    }
+
+    protected function plan(string $from, string $to): Plan
+    {
+        return new TransportPlan($this->client->node(), $this->transport($from), $this->transport($to), $this->directory);
+    }
+
+    private function transport(string $name): object
+    {
+        return $this->transports?->has($name)
+            ? $this->transports->get($name)
+            : throw new InvalidArgumentException("framework.messenger.transports has no transport \"$name\".");
+    }
+}

@@ -1,0 +1,69 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Move;
+
+use InvalidArgumentException;
+use Pogod\Move\NodeQueue;
+use Pogod\Move\Plan;
+use Pogod\Move\Route;
+use Pogod\Move\Tally;
+use Pogod\Node\Gateway;
+use Pogod\Symfony\Messenger\Transport;
+use Symfony\Component\Messenger\Bridge\Doctrine\Transport\DoctrineTransport;
+
+/**
+ * A move between a transport of pogod and one of Doctrine. Each has one queue.
+ *
+ * @internal
+ */
+final class TransportPlan implements Plan
+{
+    private readonly Route $route;
+
+    private readonly bool $goesIn;
+
+    public function __construct(private readonly Gateway $node, object $from, object $to, string $directory)
+    {
+        $this->goesIn = $to instanceof Transport;
+        [$ours, $other] = $this->goesIn ? [$to, $from] : [$from, $to];
+        if (!$ours instanceof Transport || !$other instanceof DoctrineTransport) {
+            throw new InvalidArgumentException('One of the two transports must be pogod://, and the other doctrine://. '
+                . 'To empty any other transport, let messenger:consume take from it.');
+        }
+
+        $table = new MessagesTable($other);
+        $queue = new NodeQueue($node, $ours->settings()->queue, $directory);
+        $this->route = new Route($table, $table->queueName, $queue, new MessengerPayloads($ours->settings()->timeout));
+    }
+
+    public function node(): Gateway
+    {
+        return $this->node;
+    }
+
+    public function goesIn(): bool
+    {
+        return $this->goesIn;
+    }
+
+    public function routes(): array
+    {
+        return [$this->route];
+    }
+
+    /** Doctrine has no place for them but the failure transport, and they leave with their copies in that. */
+    public function moveFailed(Route $route, Tally $tally, bool $isDryRun): void
+    {
+        $failed = $route->pogod->figures()['failed'];
+        if ($failed > 0) {
+            $tally->stays('it has failed. Move the failure transport first, or retry it in pogod', count: $failed);
+        }
+    }
+
+    public function advice(): string
+    {
+        return '';
+    }
+}

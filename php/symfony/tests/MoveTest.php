@@ -1,0 +1,136 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Tests;
+
+use PHPUnit\Framework\Attributes\DataProviderExternal;
+use Pogod\Symfony\Tests\Support\Databases;
+use Pogod\Symfony\Tests\Support\Project;
+use Pogod\Symfony\Tests\Support\TestCase;
+use Pogod\Tests\DatabaseServer;
+use Symfony\Component\Process\Process;
+
+/** MOVE_JOBS sets how many messages are moved under kills. */
+final class MoveTest extends TestCase
+{
+    private const PRELUDE = <<<'PHP'
+        use Symfony\Component\Messenger\{Envelope, Stamp\DelayStamp, Stamp\RedeliveryStamp};
+        $send = fn ($to, $message, ...$stamps) => $transports->get($to)->send(new Envelope($message, $stamps));
+        $take = fn ($from) => [...$transports->get($from)->get()][0] ?? null;
+        PHP;
+
+    private array $env;
+
+    #[DataProviderExternal(DatabaseServer::class, 'kinds')]
+    public function testMessagesKeepTheirOrderTimeAndRetries(string $kind): void
+    {
+        $this->serveBeside($kind, workers: 0);
+        $due = time() + 86400;
+        $this->evaluate(<<<'PHP'
+            $send('old', new App\Traveller('running'));
+            $take('old');
+            $send('old', new App\Traveller("retried '\"é\0"), new RedeliveryStamp(2));
+            $send('old', new App\Traveller('delayed'), new DelayStamp(86400_000));
+            $send('old', new App\Task('large', data: str_repeat('x', 100_000)));
+            $send('old', new App\Traveller('last'));
+            $send('other', new App\Traveller('other'));
+            PHP);
+
+        $said = $this->move('old async || :');
+        $this->assertMatchesRegularExpression('/default +3 +1 +1\s.*max_payload_bytes \(App.Task with 100/s', $said);
+        $this->assertSame(['App\Traveller', 'App\Traveller'], array_column($this->jobs('ready'), 'name'));
+        $this->assertContains(strtotime($this->jobs('delayed')[0]['due_at']) - $due, range(0, 20));
+
+        $this->assertMatchesRegularExpression('/default +3 +0 +0\s/', $this->move('async old'));
+        $this->assertSame([[], []], [$this->jobs('ready'), $this->jobs('delayed')]);
+        $this->assertSame([['large', 0], ["retried '\"é\0", 2], ['last', 0], null, ['other', 0]], $this->evaluate(<<<'PHP'
+            $tell = fn ($e) => $e ? [$e->getMessage()->name, RedeliveryStamp::getRetryCountFromEnvelope($e)] : null;
+            return array_map(fn ($from) => $tell($take($from)), ['old', 'old', 'old', 'old', 'other']);
+            PHP));
+    }
+
+    public function testFailedMessagesGoOutAndIn(): void
+    {
+        $this->serveBeside('sqlite', workers: 1);
+        $this->evaluate('$bus->dispatch(new App\Task("a", ["throw", "throw", "throw", "ok"]));');
+        $this->awaitJobs(1, 'failed');
+        $this->awaitJobs(1, 'ready', 'failed');
+
+        $this->assertStringContainsString('1 of default stay: it has failed. Move the', $this->move('async old || :'));
+        $this->move('failed old_failed');
+        $this->assertSame([[], []], [$this->jobs('failed'), $this->jobs('ready', 'failed')]);
+
+        $this->move('old_failed failed');
+        $this->console('messenger:failed:retry --force --transport=failed ' . $this->jobs('ready', 'failed')[0]['id']);
+        $this->assertSame(['done a'], $this->project->ledger('done'));
+
+        $this->assertStringContainsString('no transport "olt"', $this->move('olt async || :'));
+        $this->assertStringContainsString('and the other doctrine://', $this->move('sync async || :'));
+    }
+
+    public function testThereAndBackWhileWorkersRun(): void
+    {
+        $count = (int) getenv('MOVE_JOBS') ?: 750;
+        $this->serveBeside(getenv('MOVE_DATABASE') ?: 'mysql', workers: 1);
+
+        foreach ([['old', 'async', 'enqueued'], ['async', 'old', 'deleted']] as [$from, $to, $counter]) {
+            pogo_queue_pause('default');
+            for ($first = 0; $first < $count; $first += 10_000) {
+                $this->evaluate(<<<PHP
+                    for (\$n = $first; \$n < min($count, $first + 10_000); \$n++) {
+                        \$delay = \$n % 5 ? 0 : 2;
+                        \$send('$from', new App\Traveller("$from \$n", time() + \$delay), new DelayStamp(1000 * \$delay));
+                    }
+                    PHP);
+            }
+            pogo_queue_resume('default');
+            $consumer ??= $this->start('messenger:consume old --sleep=0.1');
+
+            $progress = fn (): int => json_decode(pogo_queue_status('default'), true)['queues'][0][$counter];
+            for ($kills = 0, $hasEnded = false; !$hasEnded; $kills++) {
+                [$before, $mover] = [$progress(), $this->start("pogod:move $from $to")];
+                while ($mover->isRunning() && $progress() === $before) {
+                    usleep(1000);
+                }
+                usleep($kills * 7919 % (20_000 + 3 * $count));
+                $pid = $mover->getPid(); // null once it has ended
+                $hasEnded = $pid === null;
+                $hasEnded ? $this->assertSame(0, $mover->getExitCode()) : posix_kill($pid, SIGKILL);
+                $this->project->await('it has ended', fn () => !$mover->isRunning());
+            }
+
+            while (($done = count($this->project->ledger($from))) < $count) {
+                $this->project->await('the workers go on', fn () => count($this->project->ledger($from)) > $done);
+            }
+            $this->assertStringContainsString("$from has no jobs", $this->move("$from $to"));
+            $wanted = array_map(fn (int $n): string => "$from $n", range(0, $count - 1));
+            $this->assertEqualsCanonicalizing($wanted, $this->project->ledger($from));
+            $this->assertGreaterThan(1, $kills);
+        }
+    }
+
+    private function serveBeside(string $kind, int $workers): void
+    {
+        $this->project = Project::installed('outbox', 'move');
+        $this->project->run('pogod php bin/console pogod:outbox --setup');
+        $this->serve($workers);
+        $this->env = ['DATABASE_PLAIN' => json_encode(Databases::create($kind))] + $this->server->env;
+        $this->project->run('pogod php bin/console messenger:setup-transports old', $this->env);
+    }
+
+    private function evaluate(string $code): mixed
+    {
+        return $this->project->evaluate(self::PRELUDE . $code, $this->env);
+    }
+
+    private function move(string $arguments): string
+    {
+        return $this->project->run("2>&1 pogod php bin/console pogod:move $arguments", $this->env);
+    }
+
+    private function start(string $command): Process
+    {
+        return $this->project->start("pogod php bin/console $command", $this->env);
+    }
+}
