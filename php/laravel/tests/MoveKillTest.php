@@ -30,7 +30,8 @@ final class MoveKillTest extends MoveTestCase
     #[DataProvider('kinds')]
     public function testDeathAtEachMoment(string $kind): void
     {
-        $this->serveBeside($kind, tomlChanges: ['[[schedule]]' => "[queue.default]\nmax_payload_bytes = 1000\n[[schedule]]"]);
+        $limit = "[queue.default]\nmax_payload_bytes = 1000\n";
+        $this->serveBeside($kind, tomlChanges: ['[[schedule]]' => $limit . '[[schedule]]']);
         $store = $kind === 'redis' ? new RedisQueues('old') : new JobsTable('old');
         $old = Queue::connection('old');
         $old->bulk([new Traveller('a'), new Traveller('large', luggage: str_repeat('x', 1000)), new Traveller('b')]);
@@ -133,7 +134,7 @@ final class MoveKillTest extends MoveTestCase
             usleep($random->getInt(0, $kills === 0 ? 0 : 20_000 + 3 * (int) getenv('MOVE_JOBS')));
             $pid = $mover->getPid();
             if ($pid === null) {
-                $this->assertSame(0, $mover->getExitCode(), $this->project->run('tail -n 20 storage/logs/processes.log'));
+                $this->assertSame(0, $mover->getExitCode(), $this->project->run('tail storage/logs/processes.log'));
 
                 return $kills;
             }

@@ -125,7 +125,7 @@ final class MoveTest extends MoveTestCase
 
         [$status, $said] = $this->move('pogod old');
         $this->assertSame(1, $status);
-        $this->assertStringContainsString('1 of default stay: it has steps, which only pogod can run (App\Journey ', $said);
+        $this->assertMatchesRegularExpression('/1 of default stay: it has steps.*App.Journey /', $said);
         $this->assertSame([1, []], [Queue::size(), $this->jobs('failed')]);
         $this->assertSame([false, true], [Node::status('default')[0]['paused'], Node::status('bulk')[0]['paused']]);
         $this->assertSame(1001, Queue::connection('old')->size('bulk'));
@@ -157,7 +157,8 @@ final class MoveTest extends MoveTestCase
         $old->push(new Traveller('released'));
         $held = $old->pop();
         $watching = $this->startArtisan('pogod:move old pogod --watch');
-        $this->project->await('it watches', fn () => str_contains($this->project->read('storage/logs/processes.log'), 'Watching'));
+        $log = fn (): string => $this->project->read('storage/logs/processes.log');
+        $this->project->await('it watches', fn () => str_contains($log(), 'Watching'));
 
         $this->assertStringContainsString('Another pogod:move runs', $this->move('pogod old')[1]);
         $held->release();

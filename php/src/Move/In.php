@@ -86,13 +86,20 @@ final class In implements Direction
 
     private function checkResumable(Chunk $chunk): void
     {
-        $what = count($chunk->jobs) . " jobs of {$this->route->other} were on their way";
-        if (!$this->isForced && !$chunk->token->isFor($this->route->pogod->name)) {
-            throw new RuntimeException("$what to another queue than {$this->route->pogod->name}. Repeat that move first.");
+        if ($this->isForced) {
+            return;
         }
-        if (!$this->isForced && $chunk->token->mayBeForgotten()) {
-            throw new RuntimeException("$what on " . gmdate('Y-m-d H:i', $chunk->token->parkedAt) . ' UTC, and pogod no '
-                . 'longer knows whether they arrived. Add --force to move them. They may then run twice.');
+
+        $what = count($chunk->jobs) . " jobs of {$this->route->other} were on their way";
+        $queue = $this->route->pogod->name;
+        if (!$chunk->token->isFor($queue)) {
+            throw new RuntimeException("$what to another queue than $queue. Repeat that move first.");
+        }
+        if ($chunk->token->mayBeForgotten()) {
+            $when = gmdate('Y-m-d H:i', $chunk->token->parkedAt);
+
+            throw new RuntimeException("$what on $when UTC, and pogod no longer knows whether they arrived. "
+                . 'Add --force to move them. They may then run twice.');
         }
     }
 
@@ -124,8 +131,8 @@ final class In implements Direction
 
         // Of the refusals, only "full" proves that pogod does not have the key.
         if ($answer->mayHaveTakenPlace() || ($mayBePushed && $answer->code !== Code::FULL)) {
-            throw new RuntimeException(count($payloads) . " jobs of {$this->route->other} stay out of its workers' reach, "
-                . "because pogod may have them already: $answer->message");
+            throw new RuntimeException(count($payloads) . " jobs of {$this->route->other} stay out of its "
+                . "workers' reach, because pogod may have them already: $answer->message");
         }
         $this->route->store->finish($this->route->other, $chunk, $chunk->jobs);
         $this->tally->stays($answer->message, count: count($payloads));

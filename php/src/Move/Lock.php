@@ -18,6 +18,9 @@ final class Lock
     private const NAME = 'pogod:move';
     private const SECONDS = 60.0;
 
+    /** The error for a process that does not exist. */
+    private const ESRCH = 3;
+
     private readonly string $owner;
 
     private float $refreshedAt = 0.0;
@@ -72,9 +75,11 @@ final class Lock
     private function isDead(string $holder): bool
     {
         [$machine, $pid] = explode(' ', $holder) + ['', ''];
-        $hasEnded = function_exists('posix_kill') && !posix_kill((int) $pid, 0) && posix_get_last_error() === 3; // ESRCH
+        if ($machine !== self::machine() || !function_exists('posix_kill')) {
+            return false;
+        }
 
-        return $holder === $this->owner || ($machine === self::machine() && $hasEnded);
+        return $holder === $this->owner || (!posix_kill((int) $pid, 0) && posix_get_last_error() === self::ESRCH);
     }
 
     private static function machine(): string

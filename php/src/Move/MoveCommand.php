@@ -76,7 +76,9 @@ abstract class MoveCommand extends Command
             $this->remark($plan->advice());
         }
 
-        return $summary->isClean() && ($input->getOption('watch') || !$this->isStopping) ? self::SUCCESS : self::FAILURE;
+        $wasCutShort = $this->isStopping && !$input->getOption('watch');
+
+        return $summary->isClean() && !$wasCutShort ? self::SUCCESS : self::FAILURE;
     }
 
     private function move(Mover $mover, bool $watches): void

@@ -21,8 +21,11 @@ final class Mover
     private readonly Lock $lock;
 
     /** @param list<string> $only the names of pogod's queues; empty: all */
-    public function __construct(private readonly Plan $plan, private readonly array $only, private readonly bool $isForced)
-    {
+    public function __construct(
+        private readonly Plan $plan,
+        private readonly array $only,
+        private readonly bool $isForced,
+    ) {
         $this->lock = new Lock($plan->node());
     }
 

@@ -49,7 +49,9 @@ final class NodeQueue
     /** A queue that does not exist yet is likely to get the limit of "default". */
     public function likelyMostBytes(): int
     {
-        return $this->mostBytes() ?? (new self($this->node, 'default', $this->directory))->mostBytes() ?? self::MOST_BYTES;
+        $default = new self($this->node, 'default', $this->directory);
+
+        return $this->mostBytes() ?? $default->mostBytes() ?? self::MOST_BYTES;
     }
 
     /**

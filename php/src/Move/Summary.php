@@ -30,7 +30,9 @@ final class Summary
     /** Whether no job stays, and none has run twice. */
     public function isClean(): bool
     {
-        return array_filter($this->tallies, static fn (Tally $tally): bool => $tally->staying || $tally->doubled) === [];
+        $hasTrouble = static fn (Tally $tally): bool => $tally->staying !== [] || $tally->doubled > 0;
+
+        return array_filter($this->tallies, $hasTrouble) === [];
     }
 
     public function print(OutputInterface $output): void

@@ -83,8 +83,10 @@ abstract class Table implements Store
     public function peek(string $queue): iterable
     {
         [$free, $value] = $this->free();
-        for ($after = 0; $ids = $this->nextIds("$free AND id > ?", [$queue, $value, $after], 'id'); $after = end($ids)) {
+        $after = 0;
+        while ($ids = $this->nextIds("$free AND id > ?", [$queue, $value, $after], 'id')) {
             yield from $this->jobs(self::among($ids), []);
+            $after = max($ids);
         }
     }
 

@@ -44,7 +44,8 @@ final class MoveTest extends TestCase
 
         $this->assertMatchesRegularExpression('/default +3 +0 +0\s/', $this->move('async old'));
         $this->assertSame([[], []], [$this->jobs('ready'), $this->jobs('delayed')]);
-        $this->assertSame([['large', 0], ["retried '\"é\0", 2], ['last', 0], null, ['other', 0]], $this->evaluate(<<<'PHP'
+        $wanted = [['large', 0], ["retried '\"é\0", 2], ['last', 0], null, ['other', 0]];
+        $this->assertSame($wanted, $this->evaluate(<<<'PHP'
             $tell = fn ($e) => $e ? [$e->getMessage()->name, RedeliveryStamp::getRetryCountFromEnvelope($e)] : null;
             return array_map(fn ($from) => $tell($take($from)), ['old', 'old', 'old', 'old', 'other']);
             PHP));
@@ -80,7 +81,8 @@ final class MoveTest extends TestCase
                 $this->evaluate(<<<PHP
                     for (\$n = $first; \$n < min($count, $first + 10_000); \$n++) {
                         \$delay = \$n % 5 ? 0 : 2;
-                        \$send('$from', new App\Traveller("$from \$n", time() + \$delay), new DelayStamp(1000 * \$delay));
+                        \$message = new App\Traveller("$from \$n", time() + \$delay);
+                        \$send('$from', \$message, new DelayStamp(1000 * \$delay));
                     }
                     PHP);
             }

@@ -24,8 +24,11 @@ final class ConnectionPlan implements Plan
     private readonly LaravelPayloads $payloads;
 
     /** @param Store $store of the connection that is not pogod's */
-    public function __construct(private readonly string $from, private readonly string $to, private readonly Store $store)
-    {
+    public function __construct(
+        private readonly string $from,
+        private readonly string $to,
+        private readonly Store $store,
+    ) {
         $this->payloads = new LaravelPayloads();
     }
 

@@ -15,7 +15,7 @@ use Pogod\Move\Tally;
 /**
  * Hands pogod's failed jobs to Laravel's own list of them, where queue:retry sends them to the other connection.
  *
- * A job replaces the record that has its UUID, and only then leaves pogod. So a repeat after a kill makes no second one.
+ * A job replaces the record that has its UUID, and only then leaves pogod. So a repeat makes no second record.
  *
  * @internal
  */
@@ -32,7 +32,7 @@ final class FailedJobsOut
     {
         $this->ours = new FailedJobs($from, new NullFailedJobProvider());
         $failer = app('queue.failer');
-        $this->theirs = $failer instanceof FailedJobs ? $failer->others : $failer;
+        $this->theirs = $failer instanceof FailedJobs ? $failer->others() : $failer;
     }
 
     public function move(string $queue, Tally $tally, bool $isDryRun): void

@@ -39,7 +39,8 @@ final class JobsTable extends Table
             ->where('table', $settings['table'])
             ->max(static fn (array $other): int => (int) ($other['retry_after'] ?? 60));
 
-        parent::__construct($this->database->getQueryGrammar()->wrapTable($settings['table']), 'queue', 'payload', 'id');
+        $table = $this->database->getQueryGrammar()->wrapTable($settings['table']);
+        parent::__construct($table, 'queue', 'payload', 'id');
     }
 
     protected function free(): array
@@ -54,8 +55,10 @@ final class JobsTable extends Table
 
     protected function jobOf(array $row): Job
     {
-        $isCounted = $row['attempts'] > 0 || str_contains($row['payload'], '"attempts"');
-        $payload = $isCounted ? Members::with($row['payload'], ['attempts' => (int) $row['attempts']]) : $row['payload'];
+        $payload = $row['payload'];
+        if ($row['attempts'] > 0 || str_contains($payload, '"attempts"')) {
+            $payload = Members::with($payload, ['attempts' => (int) $row['attempts']]);
+        }
 
         return new Job((int) $row['id'], $payload, (float) $row['available_at']);
     }

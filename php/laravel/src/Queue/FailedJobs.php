@@ -33,8 +33,14 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
 
     public function __construct(
         private readonly string $connection,
-        public readonly FailedJobProviderInterface $others,
+        private readonly FailedJobProviderInterface $others,
     ) {
+    }
+
+    /** @internal */
+    public function others(): FailedJobProviderInterface
+    {
+        return $this->others;
     }
 
     /** pogod has its own jobs already. */

@@ -49,7 +49,8 @@ abstract class MoveTestCase extends TestCase
     protected function startRedis(): Process
     {
         $socket = "{$this->project->dir}/storage/redis.sock";
-        $redis = $this->project->start(getenv('DATABASES') . "/usr/bin/redis-server --port 0 --unixsocket $socket --save ''");
+        $program = getenv('DATABASES') . '/usr/bin/redis-server';
+        $redis = $this->project->start("$program --port 0 --unixsocket $socket --save ''");
         $this->project->await('Redis listens', fn () => @stream_socket_client("unix://$socket"));
 
         return $redis;
