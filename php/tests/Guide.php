@@ -27,9 +27,14 @@ final class Guide
         }
     }
 
-    public function follow(string $page): void
+    /** @param string|null $heading follows only the text between that heading and the next */
+    public function follow(string $page, ?string $heading = null): void
     {
         $guide = file_get_contents(dirname(__DIR__, 2) . "/docs/$page");
+        if ($heading !== null) {
+            Assert::assertSame(1, preg_match('/^#+ ' . preg_quote($heading, '/') . '\n(.*?)^#+ /ms', $guide, $found));
+            $guide = $found[1];
+        }
         preg_match_all('/^```(sh|(?:php|yaml)(?= )) ?(\S*)\n(.*?)^```/ms', $guide, $blocks, PREG_SET_ORDER);
         foreach ($blocks as [, $language, $name, $text]) {
             if ($name === 'stopped') {
