@@ -1,14 +1,15 @@
 package config
 
 import (
-	"bytes"
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
 	"pogod/server/web/rules"
+	"pogod/server/web/rules/misspelt"
 )
 
 // Mistake is a value of a rule that is valid, but surely misspelt.
@@ -51,12 +52,32 @@ func (d *decoder) noteMistakes(r *rules.Rule, v *value) {
 	w := &d.cfg.Web
 	for _, bad := range r.Mistakes() {
 		at := v.spanOfEntry(bad.Key, bad.Entry)
-		if bytes.Contains(d.doc.data[at.from:at.to], []byte("{${")) { // "/{${FOLDERS}}/**" may well get one folder
+		written := string(d.doc.data[at.from:at.to])
+		if strings.Contains(written, "{${") { // "/{${FOLDERS}}/**" may well get one folder
 			continue
 		}
-		fault := d.doc.fault(at, "%s %v", ruleTable, bad)
+
+		text := bad.Error()
+		if v.entry(bad.Key).val.hasVariable(bad.Entry) {
+			text = withoutValues(bad, written)
+		}
+		fault := d.doc.fault(at, "%s %s", ruleTable, text)
 		w.Mistakes = append(w.Mistakes, Mistake{len(w.Rules), bad.Key, bad.Entry, fault})
 	}
+}
+
+// hasVariable reports whether a string, or its entry in a list, was made with a variable.
+func (v *value) hasVariable(text string) bool {
+	return v.expanded || slices.ContainsFunc(v.items, func(item *value) bool { return item.text == text && item.expanded })
+}
+
+// rightSpelling matches the advice that repeats an entry.
+var rightSpelling = regexp.MustCompile(`: write ("(\\.|[^"\\])*"|'[^']*')`)
+
+// withoutValues words a mistake with its entry as the file has it, because a variable may hold a secret.
+func withoutValues(bad *rules.Error, written string) string {
+	reason := strings.TrimPrefix(bad.Err.Error(), "has "+misspelt.Quote(bad.Entry))
+	return bad.Key + " has " + written + rightSpelling.ReplaceAllString(reason, "")
 }
 
 // dropMistakesThatExist acquits each pattern that names a file or a folder under the root, as "/{vendor}/**" may.

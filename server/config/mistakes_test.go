@@ -67,3 +67,22 @@ func TestTheProjectsOwnRulesHaveNoMistakes(t *testing.T) {
 		t.Errorf("only %d rules were found", count)
 	}
 }
+
+func TestAMistakeShowsNoValueOfAVariable(t *testing.T) {
+	t.Parallel()
+	for _, keys := range []string{
+		"deny = true\npath = '/hook/${TOKEN}/{id}'",
+		"deny = true\nregex = ['^/a', '#^/${TOKEN}#']",
+		"path = '/old/**'\nredirect = '/new/**?key=${TOKEN}'",
+	} {
+		o := Options{File: "f", Dir: t.TempDir(), Env: vars{"POGOD_DATA_DIR": "/d", "TOKEN": `hush"hush`}.lookup}
+		c, err := build(o, &document{name: "f", data: []byte("[[web.rule]]\n" + keys)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		said := strings.Join(c.Web.MistakeLines(), "\n")
+		if !strings.Contains(said, "${TOKEN}") || strings.Contains(c.Web.MistakesError().Error(), "hush") {
+			t.Errorf("%s: %s", keys, said)
+		}
+	}
+}
