@@ -1,6 +1,7 @@
 package misspelt
 
 import (
+	"regexp"
 	"regexp/syntax"
 	"slices"
 	"strings"
@@ -39,7 +40,8 @@ func (e *expression) delimited() *Finding {
 	f.Literal = "if paths do have that " + opening + ", write [" + opening + "] for the first"
 	switch {
 	case opening == "/": // `/\.git/` is right. Only PHP makes one escape the inner slashes and not the outer ones.
-		ok = flags == "i" || strings.Contains(inner, `\/`) || strings.HasPrefix(inner, "^") || endsAnchored(inner)
+		ok = flags == "i" && !mayBeFolder(inner) || flags == "" && isFileName(inner) ||
+			strings.Contains(inner, `\/`) || strings.HasPrefix(inner, "^") || endsAnchored(inner)
 	case strings.HasPrefix(inner, "$"), strings.HasPrefix(inner, "|"), strings.HasSuffix(inner, "|"): // `~$|\.bak|~`
 		ok = false
 	case opening == "%" && strings.Trim(inner, "0123456789abcdefABCDEF") == "": // `%2e%`
@@ -73,6 +75,21 @@ func undelimit(text string) (inner, flags string, ok bool) {
 		}
 	}
 	return "", "", false
+}
+
+// mayBeFolder reports whether `/users/i` may be the beginning of a path. Nobody guards only a part of /admin so.
+func mayBeFolder(inner string) bool {
+	guarded := strings.Fields("admin backup config debug install login private secret vendor")
+	return !strings.ContainsFunc(inner, func(c rune) bool { return !unicode.IsLetter(c) }) &&
+		!slices.ContainsFunc(guarded, func(word string) bool { return strings.Contains(strings.ToLower(inner), word) })
+}
+
+// isFileName reports whether an expression is the name of one file, after which a path has no slash. Routes do follow
+// a front controller.
+func isFileName(inner string) bool {
+	name, ending, _ := strings.Cut(inner, `\.`)
+	return name != "" && name != "index" && name != "app" && regexp.QuoteMeta(name) == name &&
+		slices.Contains(strings.Fields("php json lock sql ini log yml yaml xml txt"), ending)
 }
 
 func endsAnchored(text string) bool {

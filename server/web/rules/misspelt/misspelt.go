@@ -43,6 +43,15 @@ func (f *Finding) String() string {
 	return text
 }
 
+// withoutClosingAll takes back the advice for a guard if it would close the whole site.
+func (f *Finding) withoutClosingAll(use Use, matchesAll func(value string) bool) *Finding {
+	if use == Guards && f.Meant != "" && matchesAll(f.Meant) {
+		f.Reason += ": name the paths that you mean"
+		f.Meant = ""
+	}
+	return f
+}
+
 // Quote returns a value as it is best written in the file. Double quotes would double each backslash.
 func Quote(value string) string {
 	if strings.Contains(value, `\`) && !strings.Contains(value, "'") && strconv.CanBackquote(value) {

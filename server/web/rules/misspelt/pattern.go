@@ -3,6 +3,8 @@ package misspelt
 import (
 	"cmp"
 	"regexp"
+	"slices"
+	"strings"
 	"sync"
 )
 
@@ -17,14 +19,31 @@ func Exception(text string, use Use) *Finding {
 }
 
 func inPattern(text string, use Use, literal string) *Finding {
+	if isOneFolder(text) && !isParameter(text) {
+		return nil
+	}
+
 	for _, s := range patternSigns() {
 		if f := s.in(text, use); f != nil {
 			f.Literal = cmp.Or(f.Literal, literal)
-			return f
+			return f.withoutClosingAll(use, coversAll)
 		}
 	}
 	return nil
 }
+
+// isOneFolder reports whether a pattern is like "/{vendor}/**". As a parameter, that name would stand for the whole site.
+func isOneFolder(text string) bool { return oneFolder().MatchString(text) }
+
+// coversAll reports whether the path of a guard has the whole site.
+func coversAll(text string) bool { return slices.Contains([]string{"/*", "/*/", "/**", "/*/**"}, text) }
+
+func isParameter(text string) bool {
+	name := strings.ToLower(strings.Trim(text, "/*{}_"))
+	return slices.Contains(strings.Fields("all any id lang language locale name page path slug tenant user"), name)
+}
+
+var oneFolder = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^/\{\w+\}/\*{0,2}$`) })
 
 const noParameters = "a pattern has no parameters as a route has"
 
@@ -58,7 +77,7 @@ var patternSigns = sync.OnceValue(func() []sign {
 		},
 		{
 			// "*.c,v" is a file of RCS, and "*.php;*" may be meant too.
-			shape: regexp.MustCompile(`[\w}][,;:\s]+\*+[./][\w{]|/\*+[,;]\*+[./]\w|\*\.\w+(?:[, ]+\.?\w\w+)+$|` +
+			shape: regexp.MustCompile(`[\w}][,;:\s]+\*+[./][\w{]|/\*+[,;]\*+(?:\.\w|/[a-zA-Z_])|\*\.\w+(?:[, ]+\.?\w\w+)+$|` +
 				`[\w*][;\t\r\n]\s*/\w`),
 			reason: `each entry is one pattern: write several as a list, such as ["*.sql", "*.log"]`,
 		},
@@ -69,6 +88,11 @@ var patternSigns = sync.OnceValue(func() []sign {
 		{
 			shape:  regexp.MustCompile(`(\w)\.\+$`),
 			reason: "a dot is only a dot in a pattern", replace: "${1}*", guardsOnly: true,
+		},
+		{shape: regexp.MustCompile(`/(?:\.\.\.|…)$`), reason: "dots are only dots in a pattern", replace: "/**"},
+		{
+			shape:  regexp.MustCompile(`^/(?:var/www/html|usr/share/nginx/html|home/[\w-]+/public_html)(/\w)`),
+			reason: "that is a place on the disk, and rules see the path of a URL", replace: "${1}", guardsOnly: true,
 		},
 		{
 			shape:  regexp.MustCompile(`(.)[\x{200B}\x{FEFF}]`),

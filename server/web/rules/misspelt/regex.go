@@ -27,10 +27,16 @@ func Regex(text string, use Use) *Finding {
 	e := &expression{text, tree, use}
 	for _, look := range []func() *Finding{e.delimited, e.foreign, e.unmatched, e.unmatchedBranch} {
 		if f := look(); f != nil {
-			return f
+			return f.withoutClosingAll(use, matchesAll)
 		}
 	}
 	return nil
+}
+
+// matchesAll reports whether an expression matches paths that have nothing to do with each other.
+func matchesAll(text string) bool {
+	re, err := regexp.Compile(text)
+	return err == nil && re.MatchString("/index.php") && re.MatchString("/0")
 }
 
 func parse(text string) (*syntax.Regexp, error) { return syntax.Parse(text, syntax.Perl|syntax.DotNL) }
@@ -60,7 +66,16 @@ func (e *expression) unmatched() *Finding {
 // unmatchedBranch finds the second half of `\.sql$|^private/`. It lets `^private/|/private/` pass, where another
 // branch does the work of the one that cannot match.
 func (e *expression) unmatchedBranch() *Finding {
+	whole, err := regexp.Compile("(?s)" + e.text)
+	if err != nil {
+		return nil
+	}
+
+	work := 0
 	for _, branch := range branches(e.tree) {
+		if work += size(branch); work > maxWork {
+			break
+		}
 		if (search{}).finds(branch) {
 			continue
 		}
@@ -68,7 +83,8 @@ func (e *expression) unmatchedBranch() *Finding {
 		if !found {
 			return &Finding{Reason: "one of its alternatives matches no path: remove what is before ^ or after $"}
 		}
-		if covered, _ := regexp.MatchString("(?s)"+e.text, "/"+example); !covered && example != "" {
+		work += size(e.tree)
+		if example != "" && !whole.MatchString("/"+example) {
 			return &Finding{
 				Reason: "one of its alternatives matches no path, because each begins with a slash: write ^/ for ^, " +
 					"or only / for a name in any folder",
@@ -76,6 +92,21 @@ func (e *expression) unmatchedBranch() *Finding {
 		}
 	}
 	return nil
+}
+
+// maxWork bounds the sizes of all that is searched for one expression. Each start and reload waits for that.
+const maxWork = 20_000
+
+// size is about the length of an expression's program.
+func size(tree *syntax.Regexp) int {
+	sum := 1
+	if tree.Op == syntax.OpLiteral {
+		sum = len(tree.Rune)
+	}
+	for _, sub := range tree.Sub {
+		sum += size(sub)
+	}
+	return sum * max(1, tree.Min, tree.Max)
 }
 
 // branches returns the alternatives that an expression begins with, each with what follows it. It leaves out the
@@ -88,8 +119,13 @@ func branches(tree *syntax.Regexp) (all []*syntax.Regexp) {
 		isBare := func(sub *syntax.Regexp) bool { return sub.Op == syntax.OpBeginText }
 		return slices.DeleteFunc(slices.Clone(tree.Sub), isBare)
 	case syntax.OpConcat:
-		for _, first := range branches(tree.Sub[0]) {
-			subs := append([]*syntax.Regexp{first}, tree.Sub[1:]...)
+		at := 0
+		if tree.Sub[0].Op == syntax.OpBeginText {
+			at = 1
+		}
+		rest := &syntax.Regexp{Op: syntax.OpConcat, Sub: tree.Sub[at+1:]}
+		for _, first := range branches(tree.Sub[at]) {
+			subs := append(slices.Clone(tree.Sub[:at]), first, rest)
 			all = append(all, &syntax.Regexp{Op: syntax.OpConcat, Sub: subs})
 		}
 	}

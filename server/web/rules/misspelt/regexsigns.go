@@ -1,6 +1,7 @@
 package misspelt
 
 import (
+	"cmp"
 	"regexp"
 	"sync"
 )
@@ -9,7 +10,7 @@ import (
 func (e *expression) foreign() *Finding {
 	for _, s := range regexSigns() {
 		if f := s.in(e.text, e.use); f != nil && (s.needs == "" || e.needs(s.needs)) {
-			f.Literal = "if paths do have that text, put its special character in brackets, such as [?]"
+			f.Literal = cmp.Or(f.Literal, "if paths do have that text, put its special character in brackets, such as [?]")
 			return f
 		}
 	}
@@ -95,9 +96,32 @@ var regexSigns = sync.OnceValue(func() []sign {
 			shape:  regexp.MustCompile("\b"),
 			reason: `\b is a backspace between double quotes: use single quotes`, needs: "\b",
 		},
-		{shape: outsideBrackets(`[\w/)]\\\?|\\\?.*=`), reason: noQuery, needs: "?"},
+		{shape: outsideBrackets(`[\w/)]\\\?(?:[^$]|$)|\\\?.*=`), reason: noQuery, needs: "?"},
 		{shape: regexp.MustCompile(`^\\\?\w`), reason: noQuery, needs: "?"},
 		{shape: outsideBrackets(`(?:\[\\?\?&\]|\[&\\?\?\]|\((?:\?:)?(?:\^|\\\?)\|&\))\w+=`), reason: noQuery, needs: "?&"},
+		{
+			// Other names may be part of a path, as in /image/width=80.
+			shape:  regexp.MustCompile(`^(?:\(\?i\))?(?:author|action|option|page_id|rest_route|XDEBUG_SESSION\w*)=`),
+			reason: noQuery,
+		},
+		{
+			shape:  regexp.MustCompile(`^(?:[\w-]+\\?\.)+(?:com|net|org)(\\?/\w)`),
+			reason: "rules see only the path of a URL, and the host belongs in host", replace: "^${1}",
+			literal: "if a folder has that name, begin with a slash", guardsOnly: true,
+		},
+		{
+			shape:  regexp.MustCompile(`^(\^/\((?:\?:)?(?:[^()\[\\]*\|)?)/(\w)`),
+			reason: "one of its alternatives has the slash twice", replace: "${1}${2}", guardsOnly: true,
+		},
+		{
+			shape:  outsideBrackets(`(\\\.|/)\[(\w\w+(?:\|\w\w+)+)\]($|[^*+{])`),
+			reason: "brackets match one character", replace: "${1}${2}(${3})${4}",
+			literal: "if you mean that, put the | last",
+		},
+		{
+			shape:  outsideBrackets(`/\(?%[a-z]{3,}(?:[._][a-z]+)+%`),
+			reason: "Symfony's parameters are only text here: write the value, such as (en|de)",
+		},
 		{
 			shape:  outsideBrackets(`/#!?/`),
 			reason: "browsers do not send what follows a #: guard the paths that the page asks for", needs: "#",
