@@ -70,7 +70,7 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 
 	cmd.Flags().BoolVar(&o.dryRun, "dry-run", false, "say what would be written, and change nothing")
 	cmd.Flags().BoolVar(&o.skipUnconverted, "skip-unconverted", false,
-		"go on without the denials of .htaccess files that cannot become rules")
+		"go on if a denial of an .htaccess gets only a wider rule, or none")
 	cmd.Flags().StringVar(&connection, "outbox", "", "in Symfony, add an outbox to this `connection` of Doctrine")
 	cmd.Flags().Lookup("outbox").NoOptDefVal = "default"
 	cmd.Flags().BoolVar(&o.noOutbox, "no-outbox", false, "add no outbox in place of Doctrine's transport")
@@ -158,9 +158,11 @@ func admitUnconverted(plan *scaffold.Plan, o initOptions) error {
 	list := "\n  " + strings.Join(plan.Unconverted, "\n  ")
 	if !o.skipUnconverted {
 		return fmt.Errorf("nothing was written, because pogod would answer requests that Apache refuses:%s\n"+
-			"Change those lines, or run init with --skip-unconverted and write their [[web.rule]] yourself", list)
+			"Change those lines, or run init with --skip-unconverted. It writes each wider rule, and leaves the "+
+			"lines with no rule to you", list)
 	}
-	plan.Notes = append(plan.Notes, "These denials have no rule. Write one for each before you serve the site:"+list)
+	plan.Notes = append(plan.Notes,
+		"Before you serve the site, write a rule for each line with no rule, and check each wider rule:"+list)
 	return nil
 }
 

@@ -72,6 +72,8 @@ func (s *section) require(d *directive) (all []*Guard) {
 		return s.only(d.line, []string{"localhost"})
 	case d.says("ip"):
 		return s.only(d.line, d.args[1:])
+	case d.says("not", "ip"):
+		return s.ban(d.line, d.args[2:])
 	case d.says("valid-user"):
 		users := s.last("authuserfile").arg(0)
 		understood := s.last("authtype").says("basic") && filepath.IsAbs(users)
@@ -165,8 +167,16 @@ func (s *section) order() (guards []*Guard, spoken bool) {
 		return []*Guard{s.guard(Guard{Kind: Deny, Line: line})}, true
 	case deniesAll, len(denied) == 0:
 		return s.only(line, allowed), true
+	case allowsAll, !allowFirst:
+		return s.ban(line, denied), true
 	}
-	return s.unclearAt(line), true // a list of those who are kept out
+	return s.unclearAt(line), true
+}
+
+// ban returns the guard for a list of those who are kept out.
+func (s *section) ban(line int, banned []string) []*Guard {
+	isOther := func(text string) bool { return networks(text) == nil || strings.HasSuffix(text, "/0") }
+	return []*Guard{s.guard(Guard{Line: line, Unclear: true, Filter: !slices.ContainsFunc(banned, isOther)})}
 }
 
 // only returns the guard that allows nobody but these addresses.

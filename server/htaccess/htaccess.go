@@ -20,6 +20,7 @@ const (
 	Password  Kind = "asks for a password"
 	Addresses Kind = "allows only some addresses"
 	Replace   Kind = "hides files behind a rewrite"
+	Redirect  Kind = "hides files behind a redirect"
 )
 
 // Guard is one restriction.
@@ -30,13 +31,16 @@ type Guard struct {
 	Except  []Scope  // what a later section, or a file in a folder below, opens again
 	Methods []string // nil: all
 
-	// Unclear is set if it refuses requests in a way that is not understood. Kind is then Deny, NoPHP or Replace,
+	// Unclear is set if it refuses requests in a way that is not understood. Kind is then not Password or Addresses,
 	// and Scope has all that it may refuse.
 	Unclear bool
 	// Wider is set beside Unclear if the only doubt is that Scope has more paths than are refused.
 	Wider bool
+	// Filter is set beside Unclear if it refuses only unusual requests, such as those of some robots or addresses.
+	Filter bool
 
-	Target  string   // of Replace: the path that answers instead
+	Target  string   // of Replace: the path that answers instead; of Redirect: the URL
+	Status  int      // of Redirect
 	Users   string   // of Password: the absolute path of the htpasswd file
 	Realm   string   // of Password
 	Allowed []string // of Addresses: addresses and networks, such as "10.0.0.0/8"
@@ -48,6 +52,9 @@ type Guard struct {
 func (g *Guard) Has(path string) bool {
 	return g.Scope.Has(path) && !slices.ContainsFunc(g.Except, func(s Scope) bool { return s.Has(path) })
 }
+
+// Steers reports whether the guard lets something else answer, and does not refuse.
+func (g *Guard) Steers() bool { return g.Kind == Replace || g.Kind == Redirect }
 
 // File is one .htaccess.
 type File struct {

@@ -34,7 +34,7 @@ func names(dir, expr string) (all []match, ok bool) { return matches(named, dir,
 // paths is like names, for an expression about a path. It keeps the usual exception for /.well-known.
 func paths(read reading, dir, expr string) (all []match, ok bool) {
 	all, ok = matches(read, dir, expr)
-	if ok && sparesWellKnown(expr) && len(lookaround.FindAllString(expr, 2)) == 1 {
+	if ok && all[len(all)-1].wider && sparesWellKnown(expr) && len(lookaround.FindAllString(expr, 2)) == 1 {
 		all[len(all)-1].except = []Scope{folder(dir + ".well-known/")}
 	}
 	return all, ok
@@ -57,11 +57,47 @@ func matches(read reading, dir, expr string) (all []match, ok bool) {
 
 	exact, isExact := read(dir, avoidingMarks(tree(marked)).String())
 	wider, isWider := read(dir, passingMarks(tree(marked)).String())
-	return []match{{scope: exact}, {scope: wider, wider: true}}, isExact && isWider
+	rest := match{scope: wider, wider: true}
+	if text := exception(expr, marked); text != "" {
+		if spared, ok := read(dir, text); ok {
+			rest = match{scope: wider, except: []Scope{spared}}
+		}
+	}
+	return []match{{scope: exact}, rest}, isExact && isWider
 }
 
-// markName names the empty group that stands for a lookaround.
-const markName = "lookaround"
+var (
+	isFixedStart = regexp.MustCompile(`^(\(\?i\))?\^([\w/-]|\\\W)*$`).MatchString
+	isFixedEnd   = regexp.MustCompile(`^(([\w/-]|\\\W)*|\\\.\((\?:)?[\w|]+\))\$$`).MatchString
+)
+
+// exception returns an expression for what the only lookaround of another rules out, or "". That is known if it is
+// negative and can look at only one place, as in `^data/(?!pub/)` and `(?<!manifest)\.json$`.
+func exception(expr, marked string) string {
+	parts := strings.Split(marked, mark)
+	if len(parts) != 2 {
+		return ""
+	}
+	before, after := parts[0], parts[1]
+	look := strings.TrimSuffix(strings.TrimPrefix(expr, before), after)
+
+	if inner, ok := strings.CutPrefix(look, "(?!"); ok && isFixedStart(before) && strings.IndexAny(after, "?*{") != 0 {
+		return before + "(?:" + inner
+	}
+	if inner, ok := strings.CutPrefix(look, "(?<!"); ok && isFixedEnd(after) {
+		if strings.HasPrefix(before, "(?i)") {
+			return "(?i)(?:" + inner + after
+		}
+		return "(?:" + inner + after
+	}
+	return ""
+}
+
+// mark is the empty group that stands for a lookaround.
+const (
+	markName = "lookaround"
+	mark     = "(?P<" + markName + ">)"
+)
 
 // token matches an escape, a class, the beginning of a lookaround, or one character.
 var token = regexp.MustCompile(`(?s)\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]])*\]|\(\?<?[=!]|.`)
@@ -78,7 +114,7 @@ func markLookarounds(expr string) string {
 		case depth > 0:
 		case t[0] == '(' && t != "(":
 			depth = 1
-			b.WriteString("(?P<" + markName + ">)")
+			b.WriteString(mark)
 		default:
 			b.WriteString(t)
 		}

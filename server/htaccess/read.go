@@ -8,8 +8,11 @@ import (
 	"strings"
 )
 
+// lister returns the names in a folder, whose path is relative to that of the file.
+type lister func(dir string) []string
+
 // read finds the guards in the text of the file in dir.
-func read(dir, text string) *File {
+func read(dir, text string, list lister) *File {
 	f := &File{Dir: dir}
 	top := &section{scope: folder(dir)}
 	f.sections = []*section{top}
@@ -27,14 +30,29 @@ func read(dir, text string) *File {
 		for _, family := range families {
 			f.Guards = append(f.Guards, s.settled[family]...)
 		}
-		f.Guards = append(f.Guards, s.refusedURLs(dir)...)
+		f.Guards = append(f.Guards, s.refusedURLs(dir, list)...)
 		f.Others = append(f.Others, s.others()...)
 	}
+	f.Guards = splitInvented(f.Guards)
 	f.Guards = slices.DeleteFunc(f.Guards, func(g *Guard) bool { return g.Scope.empty })
 	slices.SortStableFunc(f.Guards, func(a, b *Guard) int { return cmp.Compare(a.Line, b.Line) })
 	slices.SortFunc(f.Others, func(a, b Line) int { return cmp.Compare(a.Number, b.Number) })
 	f.Others = slices.Compact(f.Others)
 	return f
+}
+
+// splitInvented moves the methods that no rule can list into filters of their own.
+func splitInvented(guards []*Guard) (all []*Guard) {
+	for _, g := range guards {
+		if known := slices.Index(g.Methods, inventedMethod); known >= 0 {
+			all = append(all, &Guard{Kind: Deny, Line: g.Line, Scope: g.Scope, Unclear: true, Filter: true})
+			if g.Methods = g.Methods[:known]; known == 0 {
+				continue
+			}
+		}
+		all = append(all, g)
+	}
+	return all
 }
 
 // maxPatterns is how many patterns a file may have. Each is compared with all others.
@@ -50,7 +68,7 @@ func countPatterns(all []*directive) (n int) {
 	return n
 }
 
-// maxRewrites is how many patterns of mod_rewrite are read. Redirects need no reading, and some files have thousands.
+// maxRewrites is how many patterns of mod_rewrite are read. Redirects are counted apart: some files have thousands.
 const maxRewrites = 1_000
 
 func countRewrites(all []*directive) (n int) {

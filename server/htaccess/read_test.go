@@ -17,12 +17,17 @@ func (s Scope) short() string {
 
 // summary has the guards of a file, with "; " between them.
 func summary(f *File) string {
-	names := map[Kind]string{Deny: "deny", NoPHP: "nophp", Password: "password", Addresses: "allow", Replace: "to"}
+	names := map[Kind]string{
+		Deny: "deny", NoPHP: "nophp", Password: "password", Addresses: "allow", Replace: "to",
+		Redirect: "redirect",
+	}
 	var all []string
 	for _, g := range f.Guards {
 		text := fmt.Sprint(names[g.Kind], " ", g.Scope.short(), " ", g.Target, " ", g.Users, " ", g.Realm, " ",
 			strings.Join(append(g.Allowed, g.Methods...), " "))
-		if g.Wider {
+		if g.Filter {
+			text = "filter"
+		} else if g.Wider {
 			text = "wider " + g.Scope.short()
 		} else if g.Unclear {
 			text = "unclear " + g.Scope.short()
@@ -70,7 +75,9 @@ var samples = []struct{ text, want string }{
 	{`<FilesMatch "(?i)\.php\d*$">|Require all denied|</FilesMatch>`, "deny regex"},
 	{`<FilesMatch "\.(?!css$)">|Require all denied|</FilesMatch>`, "wider /d/**/*.*"},
 	{`<FilesMatch "\.sql$¦^(_(?!(a¦[)])).*¦Tag)$">|Deny from all`, "deny /d/**/*.sql /d/**/Tag; wider /d/**/_*"},
-	{`<FilesMatch "(?<!\.min)\.js$">|Require ip 10.0.0.1`, "wider /d/**/*.js"},
+	{`<FilesMatch "(?<!\.min)\.js$">|Require ip 10.0.0.1`, "allow /d/**/*.js 10.0.0.1 but /d/**/*.min.js"},
+	{`<FilesMatch "^(?!a\.php$).*\.php$">|Deny from all`, "deny /d/**/*.php but /d/**/a.php"},
+	{`<FilesMatch "(?<!a)b">|Deny from all`, "wider /d/**/*b*"},
 	{`<FilesMatch "^[(?!]a$">|Deny from all`, "deny regex"},
 	{`Deny from all|<FilesMatch "\.css$¦^(?!secret)">|Allow from all`, "deny /d/** but /d/**/*.css"},
 	{`<FilesMatch "(a)\1">|Deny from all`, "unclear /d/**"},
@@ -90,15 +97,19 @@ var samples = []struct{ text, want string }{
 	{"<If \"%{HTTPS} != 'on'\">|Require all denied|</If>", "unclear /d/**"},
 	{"<Limit GET POST>|Deny from all|</Limit>", "deny /d/**"},
 	{"<Limit PUT delete>|Deny from all|</Limit>", "deny /d/** PUT DELETE"},
-	{"<LimitExcept GET>|Deny from all|</LimitExcept>", "unclear /d/**"},
+	{
+		"<LimitExcept GET POST PROPFIND PROPPATCH MKCOL COPY MOVE LOCK UNLOCK>|Deny from all",
+		"filter; deny /d/** PUT PATCH DELETE OPTIONS TRACK DEBUG",
+	},
 
 	{"Require ip 10.1 192.168.1.7/24|Require ip ::1", "allow /d/** 10.1.0.0/16 192.168.1.0/24 ::1"},
 	{"Deny from all|Allow from 10.0.0.0/255.0.0.0 172.16.", "allow /d/** 10.0.0.0/8 172.16.0.0/16"},
 	{"Require all denied|Require ip 10.0.0.1", "allow /d/** 10.0.0.1"},
 	{"Deny from all|Allow from office.example", "unclear /d/**"},
 	{"Require ip", "unclear /d/**"},
-	{"Order allow,deny|Allow from all|Deny from 10.0.0.1", "unclear /d/**"},
-	{"<RequireAll>|Require all granted|Require not ip 10.0.0.1|</RequireAll>", "unclear /d/**"},
+	{"Order allow,deny|Allow from all|Deny from 10.0.0.1", "filter"},
+	{"Order allow,deny|Allow from all|Deny from env=private", "unclear /d/**"},
+	{"<RequireAll>|Require all granted|Require not ip 10.0.0.1|</RequireAll>", "filter"},
 
 	{login + "Require valid-user", "password /d/** /etc/users The staff"},
 	{login + "<Files a.php>|Require valid-user|</Files>", "password /d/**/a.php /etc/users The staff"},
@@ -141,13 +152,13 @@ var samples = []struct{ text, want string }{
 	{`RewriteRule ^a\.php$ - [L]|RewriteRule ^.*$ - [F]`, "deny /d/** but /d/a.php"},
 	{
 		"RewriteCond %{HTTP_REFERER} !^$|RewriteRule ^img/ - [F]|RewriteRule ^tmp/ - [G]",
-		"unclear /d/img/**; deny /d/tmp/**",
+		"filter; deny /d/tmp/**",
 	},
 	{"RewriteRule !^inc/ - [S=1]|RewriteRule ^inc/ - [F]", "deny /d/inc/**"},
 	{"RewriteRule ^inc/a - [S=1]|RewriteRule ^inc/ - [F]", "unclear /d/inc/**"},
 	{"RewriteRule ^a - [C]|RewriteRule ^inc/ - [F]", "unclear /d/inc/**"},
 	{`RewriteRule !\.css$ - [F]`, "deny /d/** but /d/**/*.css"},
-	{`RewriteRule ^\.(?!well-known/) - [F]`, "wider regex but /d/.well-known/**"},
+	{`RewriteRule ^\.(?!well-known/) - [F]`, "deny /d/.*/** but /d/.well-known/**"},
 	{"RewriteCond %{REQUEST_URI} !^/d/a/open/|RewriteRule ^a/ - [F]", "deny /d/a/** but /d/a/open/**"},
 	{
 		"RewriteCond %{REQUEST_URI} ^/d/a/ [OR]|RewriteCond %{REQUEST_URI} =/d/b|RewriteRule .* - [F]",
@@ -163,7 +174,29 @@ var samples = []struct{ text, want string }{
 	{"RewriteRule ^a/(.*) index.php?p=$1", "unclear /d/a/**"},
 	{"RewriteCond $1 !^img/|RewriteRule ^(.*)$ index.php", "to /d/** /d/index.php but /d/img/** but /d/index.php"},
 	{"RewriteCond %{REQUEST_FILENAME} !-f|RewriteCond %{REQUEST_FILENAME} !-d|RewriteRule ^ index.php", ""},
-	{"RewriteCond %{HTTP_HOST} ^m|RewriteRule ^ mobile.php", ""},
+	{"RewriteCond %{HTTP_HOST} ^m|RewriteRule ^ mobile.php", "unclear /d/** but /d/mobile.php"},
+	{"RewriteCond %{HTTP_COOKIE} !member|RewriteRule ^a/ index.php", "unclear /d/a/**"},
+	{"RewriteCond %{HTTP_ACCEPT} webp|RewriteRule ^a/ convert.php", ""},
+	{"RewriteCond %{DOCUMENT_ROOT}/cache/$1.html -f|RewriteRule (.*) cache/$1.html", ""},
+	{`RewriteCond %{REQUEST_URI} ^/d/a/|RewriteRule \.txt$ b.php`, "to /d/a/**/*.txt /d/b.php"},
+	{`RewriteCond %{REQUEST_URI} \.txt$|RewriteCond $0 ^a/|RewriteRule .* b.php`, "to /d/a/**/*.txt /d/b.php"},
+	{`RewriteCond %{REQUEST_URI} \.txt$|RewriteRule /old b.php`, "wider /d/**/*.txt"},
+
+	{"RewriteCond %{REQUEST_METHOD} ^(PUT¦TRAC[EK])|RewriteRule .* - [F]", "deny /d/** PUT TRACK"},
+	{"RewriteCond %{REQUEST_METHOD} =TRACE|RewriteRule .* - [F]", ""},
+	{"RewriteCond %{REQUEST_METHOD} POST|RewriteCond %{HTTP_REFERER} !shop|RewriteRule ^a - [F]", "filter"},
+	{"RewriteCond %{HTTP_USER_AGENT} !secret|RewriteRule ^a/ - [F]", "unclear /d/a/**"},
+	{"RewriteCond %{QUERY_STRING} script [OR]|RewriteCond $0 ^a/|RewriteRule .* - [F]", "deny /d/a/**; filter"},
+	{"RewriteCond %{QUERY_STRING} export|RewriteRule ^a/ - [F]", "unclear /d/a/**"},
+	{"RewriteRule !^a/ - [S=1]|RewriteRule ^a/ - [F]|RewriteRule ^b/ - [F]", "deny /d/a/**; deny /d/b/**"},
+	{"RedirectMatch 403 [a-z]{2000,}", "filter"},
+
+	{"RewriteRule ^files/ /login [R]", "redirect /d/files/** /login"},
+	{"RedirectMatch 301 ^/d/files/ /", "redirect /d/files/** /"},
+	{"Redirect /d/files /", "redirect /d/files /; unclear regex"},
+	{"RewriteRule ^files/(.*) /new/$1 [R]", ""},
+	{"RewriteCond %{HTTPS} off|RewriteRule ^ https://a.example/ [R]", ""},
+	{"RewriteCond %{HTTP_COOKIE} !member|RewriteRule ^files/(.*) /login/$1 [R]", "unclear /d/files/**"},
 
 	{"RedirectMatch 403 ^.*/data/", "deny /d/*/**/data/** /d/data/**"},
 	{"RedirectMatch 403 /d/", "deny /d/*/**/d/** /d/d/** /d/**"},
@@ -173,12 +206,17 @@ var samples = []struct{ text, want string }{
 	{"Redirect 301 /d/old /d/new|RewriteRule ^a$ /b [R=301]", ""},
 }
 
+// someNames lists a folder that has only the folder "files".
+func someNames(dir string) []string {
+	return map[string][]string{"": {"files"}, "files/": {"a.txt"}}[dir]
+}
+
 func sample(text string) string { return strings.NewReplacer("|", "\n", "¦", "|").Replace(text) }
 
 func TestRead(t *testing.T) {
 	t.Parallel()
 	for _, c := range samples {
-		f := read("/d/", sample(c.text))
+		f := read("/d/", sample(c.text), someNames)
 		f.open(f)
 		if got := summary(f); got != c.want {
 			t.Errorf("%s\n got %s\nwant %s", c.text, got, c.want)
@@ -189,7 +227,7 @@ func TestRead(t *testing.T) {
 func TestOthersAreThoseThatWouldBeMissed(t *testing.T) {
 	t.Parallel()
 	f := read("/", sample("Options -Indexes|RewriteEngine On|RewriteRule ^ index.php [L]|RewriteRule ^a$ b.php|"+
-		"Require all denied|<Files *.css>|Header set A b|</Files>|<Limit GET>|Allow from all|</Limit>"))
+		"Require all denied|<Files *.css>|Header set A b|</Files>|<Limit GET>|Allow from all|</Limit>"), someNames)
 	if got := fmt.Sprint(f.Others); got != "[{4 RewriteRule} {7 Header} {10 Allow}]" {
 		t.Error(got)
 	}
@@ -239,7 +277,8 @@ func TestScopesMatchWhatTheExpressionFinds(t *testing.T) {
 func TestSomePatternsStayWithinTheScope(t *testing.T) {
 	t.Parallel()
 	for expr, want := range map[string]string{
-		`(?i)\.(png|gif)$`: "/d/**/*.png /d/**/*.gif", `^a/b\.php`: "/d/a/b.php*", `^a\b`: "",
+		`(?i)\.(png|gif)$`: "/d/**/*.png /d/**/*.gif", `^a/b\.php`: "/d/a/b.php*/**",
+		`^a-[^/]+/b.c$`: "/d/a-*/b.c", `^a\d+$`: "", `^a\b`: "",
 	} {
 		s, _ := below("/d/", expr)
 		if got := strings.Join(s.SomePatterns(), " "); got != want {
@@ -251,10 +290,10 @@ func TestSomePatternsStayWithinTheScope(t *testing.T) {
 func TestManyRewrites(t *testing.T) {
 	t.Parallel()
 	redirects := strings.Repeat("RewriteCond %{REQUEST_URI} a\nRewriteRule a /b [R]\n", maxRewrites+1)
-	if f := read("/", redirects); f.Err != nil {
+	if f := read("/", redirects, someNames); f.Err != nil {
 		t.Error(f.Err)
 	}
-	if f := read("/", strings.Repeat("RewriteRule a b\n", maxRewrites+1)); f.Err == nil {
+	if f := read("/", strings.Repeat("RewriteRule a b\n", maxRewrites+1), someNames); f.Err == nil {
 		t.Error("the work has no bound")
 	}
 }
@@ -264,7 +303,7 @@ func FuzzRead(f *testing.F) {
 		f.Add(sample(c.text))
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		file := read("/d/", text)
+		file := read("/d/", text, someNames)
 		file.open(file)
 		for _, g := range file.Guards {
 			if g.Kind == "" || g.Scope.Has("/other/a") {

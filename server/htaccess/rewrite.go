@@ -55,8 +55,8 @@ func withCase(d *directive, expr string) string {
 }
 
 // refusedURLs returns the guards of mod_rewrite and mod_alias.
-func (s *section) refusedURLs(dir string) (all []*Guard) {
-	r := rewriting{dir: dir}
+func (s *section) refusedURLs(dir string, list lister) (all []*Guard) {
+	r := rewriting{dir: dir, list: list}
 	off := s.last("rewriteengine").says("off")
 	for _, d := range s.lines {
 		var guards []Guard
@@ -69,6 +69,8 @@ func (s *section) refusedURLs(dir string) (all []*Guard) {
 			guards = refusedPaths(dir, d.arg(1))
 		case d.name == "redirect" && refuses(d):
 			guards = refusedPaths(dir, "^"+regexp.QuoteMeta(strings.TrimSuffix(d.arg(1), "/"))+"(/|$)")
+		case strings.HasPrefix(d.name, "redirect"):
+			guards = r.alias(d)
 		}
 
 		for _, g := range guards {
@@ -84,7 +86,7 @@ func (s *section) refusedURLs(dir string) (all []*Guard) {
 func refusedPaths(dir, expr string) (all []Guard) {
 	found, ok := wholePaths(dir, expr)
 	if !ok {
-		return []Guard{{Unclear: true}}
+		return []Guard{{Unclear: true, Filter: isOverlong(expr)}}
 	}
 	for _, m := range found {
 		all = append(all, Guard{Kind: Deny, Scope: m.scope, Except: m.except, Wider: m.wider})

@@ -30,6 +30,27 @@ func (s Scope) overlaps(other Scope) bool {
 	return slices.ContainsFunc(s.examples, other.Has) || slices.ContainsFunc(other.examples, s.Has)
 }
 
+// intersection returns the paths that two scopes in dir have in common. Unless one of them is a folder, it returns the
+// second, which has more.
+func intersection(dir string, a, b Scope) (both Scope, exact bool) {
+	if a.expr == folder(dir).expr {
+		return b, true
+	}
+	for _, pair := range [][2]Scope{{a, b}, {b, a}} {
+		spelled, sp := pair[0].spell(speller{})
+		if !sp.exact || len(spelled) != 1 {
+			continue
+		}
+		inner, open := strings.CutSuffix(spelled[0], "/"+anyText)
+		if open && !strings.ContainsAny(inner, anyName+anyText+anyFolders) {
+			if both, ok := within(inner+"/", pair[1].expr); ok {
+				return both, true
+			}
+		}
+	}
+	return b, false
+}
+
 // folder returns all paths below dir, which begins and ends with a slash.
 func folder(dir string) Scope {
 	s, _ := compile(begin(dir) + ".*$") // dir is quoted

@@ -9,6 +9,7 @@ import (
 // section has the directives that apply to the same requests.
 type section struct {
 	scope   Scope
+	except  []Scope  // what a lookaround takes from scope
 	byName  bool     // it lies in <Files>, and so is applied after all that do not
 	byPath  bool     // it lies in an <If> about the path, which is applied last
 	wider   bool     // scope has more paths than it is about
@@ -25,10 +26,10 @@ type section struct {
 func (s *section) narrow(dir string, d *directive) (all []*section) {
 	inner := section{
 		scope: s.scope, byName: s.byName, byPath: s.byPath, wider: s.wider, unclear: s.unclear, methods: s.methods,
-		around: s,
+		except: s.except, around: s,
 	}
-	if d.name == "<limit" {
-		inner.methods = strings.Fields(strings.ToUpper(strings.Join(d.args, " ")))
+	if d.name == "<limit" || d.name == "<limitexcept" {
+		inner.methods = limitedMethods(d)
 		return []*section{&inner}
 	}
 
@@ -40,10 +41,23 @@ func (s *section) narrow(dir string, d *directive) (all []*section) {
 	}
 	for _, m := range found {
 		part := inner
-		part.scope, part.wider, part.byPath = m.scope, m.wider, d.name == "<if"
+		part.scope, part.except, part.wider, part.byPath = m.scope, m.except, m.wider, d.name == "<if"
 		all = append(all, &part)
 	}
 	return all
+}
+
+// limitedMethods returns those that a <Limit> or <LimitExcept> is about.
+func limitedMethods(d *directive) []string {
+	listed := strings.Fields(strings.ToUpper(strings.Join(d.args, " ")))
+	if d.name == "<limit" {
+		return listed
+	}
+	if slices.Contains(listed, "GET") {
+		listed = append(listed, "HEAD")
+	}
+	isListed := func(method string) bool { return slices.Contains(listed, method) }
+	return append(slices.DeleteFunc(slices.Clone(knownMethods), isListed), inventedMethod)
 }
 
 // aboutPath matches the condition of an <If> that only searches the path, with the expression and its flag.
@@ -68,21 +82,26 @@ func sectionMatches(dir string, d *directive) (all []match, ok bool) {
 }
 
 // opens reports whether what the section allows becomes an exception to other guards.
-func (s *section) opens() bool { return !s.unclear && !s.wider && !s.byPath && s.methods == nil }
+func (s *section) opens() bool {
+	return !s.unclear && !s.wider && !s.byPath && s.methods == nil && s.except == nil
+}
 
 // guard completes a guard with the requests that the section is about.
 func (s *section) guard(g Guard) *Guard {
 	if g.Scope.re == nil {
-		g.Scope = s.scope
+		g.Scope, g.Except = s.scope, slices.Clone(s.except)
 	}
-	if !slices.Contains(s.methods, "GET") { // whoever limits GET means to keep people out
+	if g.Methods == nil {
 		g.Methods = s.methods
 	}
+	if slices.Contains(g.Methods, "GET") { // whoever limits GET means to keep people out
+		g.Methods = nil
+	}
 
-	unclear := g.Unclear || s.unclear
+	unclear := g.Unclear || g.Filter || s.unclear
 	g.Wider = (g.Wider || s.wider) && !unclear
 	g.Unclear = unclear || g.Wider
-	if g.Unclear && g.Kind != NoPHP && g.Kind != Replace {
+	if g.Unclear && g.Kind != NoPHP && !g.Steers() {
 		g.Kind = Deny
 	}
 	return &g

@@ -32,7 +32,7 @@ const maxSpellings = 64
 
 // Patterns returns the scope as patterns with * and **, or nil if there are no such patterns.
 func (s Scope) Patterns() (all []string) {
-	spelled, sp := s.spell()
+	spelled, sp := s.spell(speller{})
 	for _, path := range spelled {
 		all = append(all, asPattern(path))
 	}
@@ -43,9 +43,9 @@ func (s Scope) Patterns() (all []string) {
 }
 
 // SomePatterns returns patterns that match only paths of the scope, though perhaps not all: "*.png" for an expression
-// that ignores case.
+// that ignores case. A * also stands for a text that must not be empty.
 func (s Scope) SomePatterns() (all []string) {
-	spelled, sp := s.spell()
+	spelled, sp := s.spell(speller{plain: true})
 	if sp.guessed {
 		return nil
 	}
@@ -72,6 +72,9 @@ func asPattern(path string) string {
 	if dir, found := strings.CutSuffix(path, "/"+anyFolders+anyName); found {
 		path = dir + "/" + anyText
 	}
+	if start, found := strings.CutSuffix(path, anyText); found && !strings.HasSuffix(start, "/") {
+		path = strings.TrimSuffix(start, anyName) + anyName + "/" + anyText
+	}
 
 	fixed := strings.ReplaceAll(strings.TrimSuffix(path, "/"+anyText), "/"+anyFolders, "/")
 	if strings.ContainsAny(fixed, anyText+anyFolders+`*?[]{}\%#`) || strings.HasSuffix(path, "/") {
@@ -82,7 +85,7 @@ func asPattern(path string) string {
 
 // invent returns the examples of a scope.
 func (s Scope) invent() (all []string) {
-	spelled, _ := s.spell()
+	spelled, _ := s.spell(speller{})
 	for _, path := range spelled {
 		ends := []string{""}
 		open := strings.TrimRight(path, anyName+anyText)
@@ -113,7 +116,7 @@ func (s Scope) invent() (all []string) {
 	})
 }
 
-func (s Scope) spell() (paths []string, sp speller) {
+func (s Scope) spell(sp speller) ([]string, speller) {
 	re := tree(s.Regex()).Simplify()
 	each(re, func(re *syntax.Regexp) {
 		if re.Op != syntax.OpLiteral { // flags would hide a wildcard, and change nothing that these match
@@ -122,12 +125,14 @@ func (s Scope) spell() (paths []string, sp speller) {
 	})
 
 	sp.exact = true
-	paths = sp.spell(re)
+	paths := sp.spell(re)
 	return paths, sp
 }
 
 // speller spells an expression.
 type speller struct {
+	plain bool // it spells only what the expression names, and invents no examples
+
 	exact   bool // the spellings match all that the expression matches, and not only some of it
 	guessed bool // they may match what the expression does not
 }
@@ -136,6 +141,9 @@ func (sp *speller) spell(re *syntax.Regexp) (all []string) {
 	for mark, wildcard := range marked {
 		if re.Equal(wildcard) {
 			return []string{mark}
+		}
+		if sp.plain && re.Op == syntax.OpPlus && wildcard.Op == syntax.OpStar && re.Sub[0].Equal(wildcard.Sub[0]) {
+			return sp.only(mark)
 		}
 	}
 
@@ -150,15 +158,15 @@ func (sp *speller) spell(re *syntax.Regexp) (all []string) {
 	case syntax.OpCharClass:
 		return sp.class(re.Rune)
 	case syntax.OpAnyChar, syntax.OpAnyCharNotNL:
-		return sp.only(".", "x") // people often mean a dot
+		return append(sp.only("."), sp.invented("x")...) // people often mean a dot
 	case syntax.OpCapture:
 		return sp.spell(re.Sub[0])
 	case syntax.OpQuest:
 		return sp.limit(append([]string{""}, sp.spell(re.Sub[0])...))
 	case syntax.OpStar:
-		return sp.only(append([]string{""}, sp.spell(re.Sub[0])...)...)
+		return sp.only(append([]string{""}, sp.invented(sp.spell(re.Sub[0])...)...)...)
 	case syntax.OpPlus:
-		return sp.only(sp.spell(re.Sub[0])...)
+		return sp.invented(sp.spell(re.Sub[0])...)
 	case syntax.OpAlternate:
 		for _, sub := range re.Sub {
 			all = sp.limit(append(all, sp.spell(sub)...))
@@ -177,6 +185,14 @@ func (sp *speller) spell(re *syntax.Regexp) (all []string) {
 func (sp *speller) only(some ...string) []string {
 	sp.exact = false
 	return some
+}
+
+// invented is only, for spellings that are mere examples.
+func (sp *speller) invented(some ...string) []string {
+	if sp.plain {
+		return sp.only()
+	}
+	return sp.only(some...)
 }
 
 func (sp *speller) limit(all []string) []string {
@@ -216,7 +232,7 @@ func (sp *speller) class(ranges []rune) (all []string) {
 	case size == len(all) && size <= small:
 		return all
 	case slices.Contains(all, "x"):
-		return sp.only("x")
+		return sp.invented("x")
 	}
-	return sp.only(all[:min(1, len(all))]...)
+	return sp.invented(all[:min(1, len(all))]...)
 }

@@ -27,6 +27,9 @@ type Tree struct {
 	Files   []*File // a folder's before those below it
 	Partial bool    // a limit or the context ended the walk early
 
+	// WithRoutes makes Samples invent paths also for a rewrite that looks like a route. Its files may be installed later.
+	WithRoutes bool
+
 	guarded []string        // the paths of the files that lie beside or below one with a guard
 	folders map[string]bool // those that were entered, with a slash at both ends
 }
@@ -42,11 +45,14 @@ func (t *Tree) Samples(g *Guard) (found, invented []string) {
 	return found, slices.DeleteFunc(invented, func(path string) bool { return !g.Has(path) || t.isRoute(g, path) })
 }
 
-// isRoute reports whether a rewrite is about a route of the application, where nobody will write a file. A pattern
+// isRoute reports whether a guard is about a route of the application, where nobody will write a file. A pattern
 // for files has a wildcard, and its folder exists.
 func (t *Tree) isRoute(g *Guard, invented string) bool {
+	if g.Kind != Replace {
+		return g.Kind == Redirect
+	}
 	dir, name := path.Split(invented)
-	return g.Kind == Replace && (g.Unclear || !t.folders[dir] || !strings.Contains(name, "example"))
+	return g.Unclear && !g.Wider || !t.WithRoutes && (!t.folders[dir] || !strings.Contains(name, "example"))
 }
 
 // place is a folder on the way.
@@ -158,7 +164,7 @@ func isFolder(parent string, e fs.DirEntry) bool {
 
 // list returns at most limit entries of a folder by name, and whether it has more.
 func list(full string, limit int) (entries []fs.DirEntry, more bool) {
-	f, err := os.Open(full)
+	f, err := os.Open(full + "/") // the slash keeps it from opening a pipe
 	if err != nil {
 		return nil, false
 	}
@@ -181,5 +187,20 @@ func readFile(full, dir string) *File {
 	if err != nil {
 		return unreadable(dir, err)
 	}
-	return read(dir, string(text))
+	return read(dir, string(text), namesBelow(full))
+}
+
+// namesBelow returns a lister that reads each folder once.
+func namesBelow(full string) lister {
+	known := map[string][]string{}
+	return func(dir string) []string {
+		if _, done := known[dir]; !done && filepath.IsLocal("./"+dir) {
+			known[dir] = nil
+			entries, _ := list(filepath.Join(full, dir), maxInFolder)
+			for _, e := range entries {
+				known[dir] = append(known[dir], e.Name())
+			}
+		}
+		return known[dir]
+	}
 }

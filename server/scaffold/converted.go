@@ -1,7 +1,9 @@
 package scaffold
 
 import (
+	"fmt"
 	"net/http"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -27,14 +29,24 @@ func ruleFor(w *config.Web, root, name string, g *htaccess.Guard) converted {
 	r.setAction(w, g)
 	r.setPaths(w, root, g.Scope)
 	r.setExceptions(g.Except)
-	if g.Wider {
-		r.stricter = append(r.stricter, "it leaves out a lookahead, a lookbehind or a test for a file")
+	switch {
+	case g.Wider:
+		r.stricter = append(r.stricter, "it leaves out a lookahead, a lookbehind or a condition")
+	case g.Unclear:
+		r.stricter = append(r.stricter, "it is for all requests that the line may be about")
 	}
 	return r
 }
 
 func (r *converted) setAction(w *config.Web, g *htaccess.Guard) {
+	if g.Steers() && g.Unclear && !g.Wider {
+		r.Rewrite = "/" + w.Index
+		return
+	}
+
 	switch g.Kind {
+	case htaccess.Redirect:
+		r.Redirect, r.Status = g.Target, g.Status
 	case htaccess.Deny:
 		r.Deny = forbidden
 	case htaccess.NoPHP:
@@ -64,12 +76,12 @@ func (r *converted) setPaths(w *config.Web, root string, s htaccess.Scope) {
 	default:
 		return
 	}
-	r.Path, r.Regex = nil, []string{s.Regex()}
+	r.Path, r.Regex = nil, []string{audit.Regex(s)}
 }
 
 func (r *converted) setExceptions(all []htaccess.Scope) {
 	isInvalid := func(pattern string) bool {
-		return (&rules.Rule{Except: []string{pattern}, Deny: forbidden}).Check() != nil
+		return check(rules.Rule{Except: []string{pattern}, Deny: forbidden}) != nil
 	}
 
 	whole := true
@@ -77,6 +89,8 @@ func (r *converted) setExceptions(all []htaccess.Scope) {
 		whole = whole && audit.Patterns(scope) != nil
 		r.Except = append(r.Except, slices.DeleteFunc(scope.SomePatterns(), isInvalid)...)
 	}
+	slices.Sort(r.Except)
+	r.Except = slices.Compact(r.Except)
 	if !whole {
 		r.stricter = append(r.stricter, "except has only what patterns can say of the exceptions, and heeds case")
 	}
@@ -88,7 +102,33 @@ func (r *converted) table() string {
 	for _, reason := range r.stricter {
 		comments += printable("# This refuses more than Apache does: %s.", reason) + "\n"
 	}
-	return "\n" + comments + strings.TrimPrefix(ruleTable(r.Rule), "\n")
+	text := "\n" + comments + strings.TrimPrefix(ruleTable(r.Rule), "\n")
+	if r.Redirect != "" {
+		text += fmt.Sprintf("redirect = %s\nstatus = %d\n", config.TOML(r.Redirect), r.Status)
+	}
+	return text
+}
+
+// absorb adds the paths of another rule to r, if the two differ in nothing else.
+func (r *converted) absorb(other converted) bool {
+	joined := other
+	joined.Path, joined.Regex = r.Path, r.Regex
+	if !reflect.DeepEqual(joined, *r) || (r.Path == nil) != (other.Path == nil) {
+		return false
+	}
+	r.Path, r.Regex = slices.Concat(r.Path, other.Path), slices.Concat(r.Regex, other.Regex)
+	return true
+}
+
+// check returns why "pogod config check" would refuse a rule, or nil.
+func check(r rules.Rule) error {
+	if err := r.Check(); err != nil {
+		return err
+	}
+	if mistakes := r.Mistakes(); len(mistakes) > 0 {
+		return mistakes[0]
+	}
+	return nil
 }
 
 // refuses reports whether a site with only these rules keeps a file from strangers. The file need not exist.

@@ -43,8 +43,45 @@ func TestDenialsStayClosedAndTheSiteOpen(t *testing.T) {
 			answers: map[string]string{"/dump.sql": no, "/composer.json": no, "/a/b.twig": no, "/a/b.css": "/a/b.css"},
 		},
 		"a lookahead that is left out": {
-			htaccess: `RewriteRule ^logs/(?!public) - [F]`,
-			answers:  map[string]string{"/logs/a": no, "/logs/public": no}, comment: "it leaves out a lookahead",
+			htaccess: `RewriteRule ^logs/.*-(?!public) - [F]`,
+			answers:  map[string]string{"/logs/a-b": no, "/logs/a-public": no}, comment: "it leaves out a lookahead",
+		},
+		"lookarounds that are exceptions": {
+			htaccess: "RewriteRule ^data/(?!pub) - [F]\n<FilesMatch (?<!manifest)\\.json$>\nDeny from all",
+			files:    "data/a data/pub/a a.json manifest.json",
+			answers: map[string]string{
+				"/data/a": no, "/data/pub/a": "/data/pub/a", "/a.json": no, "/manifest.json": "/manifest.json",
+			},
+		},
+		"a folder that is installed later": {
+			htaccess: "RewriteRule ^vendor/.* index.php [L,NC]", answers: map[string]string{"/vendor/a.txt": index + "?"},
+		},
+		"a rewrite with two patterns": {
+			htaccess: "RewriteCond %{REQUEST_URI} ^/data/\nRewriteRule \\.txt$ index.php", files: "data/a.txt data/a.css a.txt",
+			answers: map[string]string{"/data/a.txt": index + "?", "/data/a.css": "/data/a.css", "/a.txt": "/a.txt"},
+		},
+		"a redirect over files": {
+			htaccess: "RewriteRule ^data/ / [R=301]\nRedirect /index.php /", files: "data/a.txt",
+			answers: map[string]string{"/data/a.txt": "Moved Permanently", index: index},
+		},
+		"filters": {
+			htaccess: `RewriteCond %{QUERY_STRING} script [OR]
+				RewriteCond %{HTTP_USER_AGENT} ^scanner
+				RewriteRule .* - [F]
+				RewriteCond %{REQUEST_METHOD} !^(GET|POST|HEAD)$
+				RewriteRule .* - [F]
+				Order allow,deny
+				Allow from all
+				Deny from 192.0.2.7`,
+		},
+		"patterns that look misspelt": {
+			htaccess: `RedirectMatch 403 \?author=
+				RewriteRule ^up/*\.php$ - [F]
+				RewriteRule ^my%20files/\w - [F]
+				<FilesMatch "\.(sql,log)$">
+				Deny from all`,
+			files:   "up/a.php a.sql",
+			answers: map[string]string{"/a%3Fauthor=": no, "/up/a.php": "/up/a.php", "/a.sql": "/a.sql", "/a.sql,log": no},
 		},
 		"names with a dot": {
 			htaccess: "<FilesMatch \"^\\.|\\.sql$\">\nDeny from all", answers: map[string]string{"/a.sql": no},
@@ -70,7 +107,7 @@ func TestDenialsStayClosedAndTheSiteOpen(t *testing.T) {
 		},
 		"rewrites for routes": {
 			htaccess: "RewriteRule ^about$ index.php\nRewriteRule ^blog/ index.php\nRewriteRule ^(.*)\\.html$ a.php?p=$1",
-			answers:  map[string]string{"/about": index, "/blog/a": index, "/a.html": index},
+			answers:  map[string]string{"/about": index + "?", "/blog/a": index + "?", "/a.html": index},
 		},
 		"a folder at any depth": {
 			htaccess: "RedirectMatch 403 ^.*/data/", files: "data/x a/data/x database/x",
@@ -102,21 +139,43 @@ func TestADenialWithoutARuleIsNamed(t *testing.T) {
 	t.Parallel()
 	const cannot = "refuses requests by a condition or a pattern"
 	for htaccess, want := range map[string]string{
-		"RewriteCond %{QUERY_STRING} script\nRewriteRule .* index.php [F]": ":2 " + cannot,
-		"<FilesMatch (a)\\1>\nDeny from all":                               ":2 " + cannot,
-		"<Files a.txt>\nRequire user ann":                                  ":2 " + cannot,
-		"<LimitExcept GET>\nDeny from all":                                 ":2 " + cannot,
-		"Order allow,deny\nAllow from all\nDeny from 10.0.0.1":             ":1 " + cannot,
+		"RewriteCond %{HTTP_COOKIE} !member\nRewriteRule ^b/ index.php": ":2 " + cannot,
+		"<FilesMatch (a)\\1>\nDeny from all":                            "(no rule)",
+		"<Files a.txt>\nRequire user ann":                               "(wider rule)",
 
-		"<FilesMatch ^(?!index).*\\.php$>\nDeny from all": "would also refuse /index.php",
-		"RewriteRule ^a/(?!b) - [F]":                      "would also refuse /a/b.txt",
-		"RewriteRule ^\\.(?!well-known/acme) - [F]":       "would also refuse /.well-known/",
-		"RewriteRule ^a/(.*) index.php?p=$1":              `:1 hides files behind a rewrite that a rule cannot repeat`,
-		strings.Repeat("<Files a>\n</Files>\n", 300):      " was not read",
+		"<FilesMatch ^.(?!ndex).*\\.php$>\nDeny from all":           "closes /index.php, and Apache may serve that",
+		"RewriteRule ^a.(?!b) - [F]":                                "closes /a/b.txt",
+		"RewriteRule ^a/(.*) index.php?p=$1":                        `a rewrite that a rule cannot repeat, and "/a/b.txt" is`,
+		"RewriteCond %{HTTP_HOST} ^a\nRewriteRule ^a/ index.php":    ":2 hides files behind a rewrite",
+		"RewriteCond %{REMOTE_ADDR} !^10\\.\nRewriteRule ^a/ / [R]": ":2 hides files behind a redirect",
+		strings.Repeat("<Files a>\n</Files>\n", 300):                " was not read",
 	} {
 		got := unconvertedIn(t, siteWith(t, htaccess, "a/b.txt .well-known/a"))
 		if !strings.HasPrefix(got, "public/.htaccess") || !strings.Contains(got, want) {
 			t.Errorf("%.80s\n got %s\nwant %s", htaccess, got, want)
 		}
+	}
+}
+
+func TestADoubtfulDenialGetsAWiderRule(t *testing.T) {
+	t.Parallel()
+	dir := siteWith(t, `RewriteRule ^files/(.*) get.php?name=$1
+		<Files *.txt>
+		Require user ann
+		</Files>
+		<FilesMatch ^.(?!ndex).*\.php$>
+		Deny from all`, "files/a.png a.txt a.css tool.php")
+	prepare(t, dir)
+	answers(t, dir, map[string]string{
+		"/files/a.png": "/index.php?", "/a.txt": "Forbidden", "/tool.php": "Forbidden", "/a.css": "/a.css",
+		"/": "/index.php", "/a/route": "/index.php",
+	})
+}
+
+func TestAFilterIsListedAsLeftOut(t *testing.T) {
+	t.Parallel()
+	notes := notesOf(t, siteWith(t, "RewriteCond %{QUERY_STRING} script\nRewriteRule .* - [F]", ""))
+	if !strings.Contains(notes, "public/.htaccess:2 refuses some unusual requests") {
+		t.Error(notes)
 	}
 }

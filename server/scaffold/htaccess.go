@@ -2,11 +2,11 @@ package scaffold
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode"
 
 	"pogod/server/config"
 	"pogod/server/htaccess"
@@ -25,7 +25,7 @@ type conversion struct {
 	finder *audit.Finder // for the rules so far
 	made   []converted
 	missed []string // what is no denial, and has not become a rule, a line each
-	open   []string // likewise, the denials
+	open   []string // likewise, the denials whose rule is missing, or may close what the site needs
 }
 
 // convertHtaccess returns the rules for what the .htaccess files of a site deny and its recipe leaves open.
@@ -37,6 +37,7 @@ func (p *Plan) convertHtaccess(s site) []converted {
 		c.web.Scripts = []string{config.AllScripts}
 	}
 	c.tree = htaccess.Walk(context.Background(), c.web.Root)
+	c.tree.WithRoutes = true
 	c.finder = audit.NewFinder(&c.web, c.tree)
 	for _, f := range c.tree.Files {
 		top, _, _ := strings.Cut(f.Dir[1:], "/")
@@ -77,68 +78,102 @@ func (c *conversion) notes() (all []string) {
 
 // printable formats one line. Names of files and directives may have any characters.
 func printable(format string, args ...any) string {
-	line := fmt.Sprintf("%q", fmt.Sprintf(format, args...))
-	return line[1 : len(line)-1]
+	return strings.Map(func(r rune) rune {
+		if !unicode.IsPrint(r) {
+			return unicode.ReplacementChar
+		}
+		return r
+	}, fmt.Sprintf(format, args...))
 }
 
 func (c *conversion) convert(name string, f *htaccess.File) {
-	for _, g := range f.Guards {
-		if c.isCovered(g) {
-			continue
-		}
-		where := fmt.Sprintf("%s:%d", name, g.Line)
-		if f.Err != nil {
-			c.open = append(c.open, printable("%s was not read: %v", name, f.Err))
-		} else if err := c.add(where, g); err != nil {
-			c.open = append(c.open, printable("%s %v", where, err))
+	// The exact rules come first, because they may make the others needless.
+	for _, unclear := range []bool{false, true} {
+		for _, g := range f.Guards {
+			if g.Unclear != unclear || c.isCovered(g) {
+				continue
+			}
+
+			where := fmt.Sprintf("%s:%d", name, g.Line)
+			switch {
+			case f.Err != nil:
+				c.open = append(c.open, printable("%s was not read: %v%s", name, f.Err, c.widen(name, g)))
+			case g.Filter:
+				c.missed = append(c.missed, printable("%s refuses some unusual requests, but hides no file", where))
+			default:
+				c.add(where, g)
+			}
 		}
 	}
-	c.open = slices.Compact(c.open)
+	c.open, c.missed = slices.Compact(c.open), slices.Compact(c.missed)
 	c.listOthers(name, f)
 }
 
-// isCovered reports whether a guard needs no rule. Without a path to try, that is known only of a rewrite.
+// isCovered reports whether a guard needs no rule. Without a path to try, that is known only of one that steers.
 func (c *conversion) isCovered(g *htaccess.Guard) bool {
 	found, invented := c.tree.Samples(g)
-	return c.finder.Gap(g) == nil && (len(found)+len(invented) > 0 || g.Kind == htaccess.Replace)
+	return c.finder.Gap(g) == nil && (len(found)+len(invented) > 0 || g.Steers())
 }
 
-// add makes the rule for a guard. Its error continues a sentence about the guard's line.
-func (c *conversion) add(where string, g *htaccess.Guard) error {
-	switch {
-	case g.Unclear && !g.Wider && g.Kind == htaccess.Replace:
-		return fmt.Errorf("%s that a rule cannot repeat, and %s", g.Kind, c.finder.Gap(g))
+// add makes the rule for a guard, or notes why that needs the user's decision.
+func (c *conversion) add(where string, g *htaccess.Guard) {
+	r, gap := ruleFor(&c.web, c.root, where, g), c.finder.Gap(g)
+	var doubt string
+	switch err, needed := check(r.Rule), c.neededPaths(r, g); {
+	case g.Unclear && !g.Wider && g.Steers():
+		doubt = fmt.Sprintf("%s that a rule cannot repeat, and %s", g.Kind, gap)
 	case g.Unclear && !g.Wider:
-		return errors.New("refuses requests by a condition or a pattern that a rule cannot repeat")
+		doubt = "refuses requests by a condition or a pattern that a rule cannot repeat"
+	case g.Steers() && !gap.Exists && len(c.made) >= maxConverted/2: // routes must leave room for denials
+		c.missed = append(c.missed, printable("%s is a rewrite for paths where no file exists", where))
+		return
 	case len(c.made) == maxConverted:
-		return fmt.Errorf("%s, but there are %d rules already", g.Kind, maxConverted)
+		doubt = fmt.Sprintf("%s, but there are %d rules already", g.Kind, maxConverted)
+	case err != nil:
+		doubt = fmt.Sprintf("%s, but its rule would be refused: %v", g.Kind, err)
+	case g.Wider && gap != nil && gap.Exists:
+		doubt = fmt.Sprintf("%s, but the nearest rule closes %s, and Apache may serve that", g.Kind, gap.Path)
+	case needed != nil:
+		doubt = fmt.Sprintf("%s, but the nearest rule closes %s, and Apache may serve that", g.Kind, needed[0])
+	default:
+		c.keep(r)
+		return
 	}
+	c.open = append(c.open, printable("%s %s%s", where, doubt, c.widen(where, g)))
+}
 
+// widen makes a rule for all that a guard may refuse, but for what every site needs. Its result ends the sentence
+// about the guard's line.
+func (c *conversion) widen(where string, g *htaccess.Guard) string {
 	r := ruleFor(&c.web, c.root, where, g)
-	if err := r.Check(); err != nil {
-		return fmt.Errorf("%s, but its rule would be refused: %w", g.Kind, err)
-	}
-	if needed := c.neededPath(r, g); needed != "" {
-		return fmt.Errorf("%s, but the nearest rule would also refuse %s", g.Kind, needed)
+	for _, path := range c.neededPaths(r, g) {
+		r.Except = append(r.Except, strings.Replace(path, wellKnownFile, rules.WellKnown+"/**", 1))
 	}
 
-	c.made = append(c.made, r)
+	closesSite := !g.Steers() && refuses(&c.web, []rules.Rule{r.Rule}, "/any-page")
+	if closesSite || len(c.made) == maxConverted || check(r.Rule) != nil {
+		return " (no rule)"
+	}
+	c.keep(r)
+	return " (wider rule)"
+}
+
+func (c *conversion) keep(r converted) {
+	if len(c.made) == 0 || !c.made[len(c.made)-1].absorb(r) {
+		c.made = append(c.made, r)
+	}
 	c.web.Rules = append(c.web.Rules, r.Rule)
 	c.finder = audit.NewFinder(&c.web, c.tree)
-	return nil
 }
 
-// neededPath returns a path that a rule refuses though the site may need it, or "".
-func (c *conversion) neededPath(r converted, g *htaccess.Guard) string {
-	if gap := c.finder.Gap(g); g.Wider && gap != nil && gap.Exists {
-		return gap.Path
-	}
+// neededPaths returns the paths that every site needs, and that a rule refuses though its guard may not.
+func (c *conversion) neededPaths(r converted, g *htaccess.Guard) (all []string) {
 	for _, path := range []string{"/" + c.web.Index, wellKnownFile} {
-		if (g.Wider || !g.Has(path)) && !refuses(&c.web, nil, path) && refuses(&c.web, []rules.Rule{r.Rule}, path) {
-			return path
+		if (g.Unclear || !g.Has(path)) && !refuses(&c.web, nil, path) && refuses(&c.web, []rules.Rule{r.Rule}, path) {
+			all = append(all, path)
 		}
 	}
-	return ""
+	return all
 }
 
 // listOthers notes the directives of a file that are no guards.

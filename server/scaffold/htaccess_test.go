@@ -57,10 +57,10 @@ func TestHtaccessFilesBecomeRules(t *testing.T) {
 		"/": "/index.php", "/x/dump.SQL": no, "/data/a.txt": no, "/data/a.css": "/data/a.css", "/data/more/a.css": no,
 		"/data/open/a.txt": "/data/open/a.txt", "/a%7Bb%7D/a": no, "/ab/a": "/index.php", "/up/a.php": no,
 		"/up/a.png": "/up/a.png", "/staff/": "Unauthorized", "/moved/a": no, "/office/a": no,
-		"/public/a": no, "/img/a.png": "/img/a.png",
+		"/public/a": no, "/img/a.png": no,
 	})
 	report := audit.Pages(t.Context(), checked(t, dir))
-	if len(report.Htaccess) != 1 || !strings.Contains(report.Htaccess[0].Text, "img/.htaccess:2") {
+	if len(report.Htaccess) > 0 {
 		t.Errorf("%+v", report)
 	}
 }

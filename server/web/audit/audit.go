@@ -86,11 +86,11 @@ func gapsOf(ctx context.Context, finder *Finder, root string, f *htaccess.File) 
 // keys has what a rule needs in place of each kind of guard.
 var keys = map[htaccess.Kind]string{
 	htaccess.Deny: "deny = true", htaccess.NoPHP: "php = false", htaccess.Password: "auth", htaccess.Addresses: "allow",
-	htaccess.Replace: "rewrite, or deny = true",
+	htaccess.Replace: "rewrite, or deny = true", htaccess.Redirect: "redirect, or deny = true",
 }
 
 func describe(name string, f *htaccess.File, g *htaccess.Guard, gap *Gap) Warning {
-	where := "regex = " + config.TOML(g.Scope.Regex())
+	where := "regex = " + config.TOML(Regex(g.Scope))
 	if patterns := Patterns(g.Scope); patterns != nil {
 		where = "path = " + config.TOML(patterns)
 	}
@@ -101,7 +101,7 @@ func describe(name string, f *htaccess.File, g *htaccess.Guard, gap *Gap) Warnin
 			fmt.Sprintf("%s has no effect in pogod, and it is not known what it denies: %v", name, f.Err),
 			"write a [[web.rule]] for what it denies, and then remove the file",
 		}
-	case g.Unclear:
+	case g.Unclear && !g.Steers():
 		return Warning{
 			fmt.Sprintf("%s:%d refuses some requests, but .htaccess has no effect in pogod, "+
 				"which cannot tell whether a rule does the same", name, g.Line),
@@ -111,6 +111,9 @@ func describe(name string, f *htaccess.File, g *htaccess.Guard, gap *Gap) Warnin
 	}
 
 	advice := fmt.Sprintf("add a [[web.rule]] with %s and %s", where, keys[g.Kind])
+	if g.Methods != nil {
+		advice += ", for method = " + config.TOML(g.Methods)
+	}
 	if len(g.Except) > 0 {
 		advice += ", and except for what the file opens again"
 	}

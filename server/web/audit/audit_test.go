@@ -89,6 +89,11 @@ func TestWhichRulesCoverAFile(t *testing.T) {
 		{"RewriteRule ^note index.php", "", served},
 		{"RewriteRule ^note index.php", rule + "path = '/data/**'\nrewrite = '/index.php'", ""},
 		{"RewriteRule ^blog/ index.php", "", ""},
+		{"RewriteCond %{HTTP_HOST} ^a\nRewriteRule ^note index.php", "", served},
+		{"RewriteRule ^note / [R]", "", "hides files behind a redirect"},
+		{"RewriteRule ^note / [R]", rule + "redirect = 'https://$host$path'", served},
+		{"RewriteRule ^note / [R]", rule + "path = '/data/**'\nredirect = '/'", ""},
+		{"RewriteRule ^gone / [R]", "", ""},
 
 		{unclear, "", "cannot tell"},
 		{unclear, deny + "path = '/other/'\n" + deny + "path = '*.txt'\n" + rule + "auth = 'users'", "cannot tell"},
@@ -171,7 +176,7 @@ func TestScriptsThatNameNothing(t *testing.T) {
 func TestProvenLeaksAreNamedFirst(t *testing.T) {
 	t.Parallel()
 	deny := func(expr string) string { return "<FilesMatch \"" + expr + "\">\nRequire all denied\n</FilesMatch>\n" }
-	text := deny(`^_(?!public)`)
+	text := deny(`_(?!public)`)
 	for i := range maxPerFile {
 		text += deny(fmt.Sprintf(`\.x%d$`, i))
 	}

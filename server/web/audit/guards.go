@@ -3,7 +3,9 @@ package audit
 import (
 	"fmt"
 	"net/http"
+	"regexp"
 	"slices"
+	"strings"
 
 	"pogod/server/config"
 	"pogod/server/htaccess"
@@ -93,11 +95,12 @@ func hostsOf(w *config.Web) []string {
 	return []string{""}
 }
 
-// replaces reports whether a rule is of a kind that can do the work of a guard. A password for the whole site, or a
-// redirect, does not make up for a denial.
+// replaces reports whether a rule is of a kind that can do the work of a guard. A password or a redirect for the whole
+// site does not make up for a denial.
 func replaces(r *rules.Rule, guard htaccess.Kind) bool {
 	alike := map[htaccess.Kind]bool{
 		htaccess.Password: r.Auth != "", htaccess.Addresses: len(r.Allow) > 0, htaccess.Replace: r.Rewrite != "",
+		htaccess.Redirect: r.Rewrite != "" || r.Redirect != "" && !strings.Contains(r.Redirect, "$path"),
 	}
 	return r.Deny != 0 || r.NoPHP || alike[guard]
 }
@@ -110,3 +113,24 @@ func Patterns(s htaccess.Scope) []string {
 	}
 	return r.Path
 }
+
+// Regex returns a scope as an expression that does not look misspelt. Apache takes `\?a=` and `(a,b)` literally, so
+// where pogod would doubt that, the special characters are put in brackets.
+func Regex(s htaccess.Scope) string {
+	r := rules.Rule{Regex: []string{s.Regex()}, Deny: http.StatusForbidden}
+	if len(r.Mistakes()) == 0 {
+		return s.Regex()
+	}
+	return regexToken.ReplaceAllStringFunc(s.Regex(), func(token string) string {
+		if isPunctuation(token) {
+			return "[" + token + "]"
+		}
+		return token
+	})
+}
+
+var (
+	// regexToken matches an escape, a class, the beginning of a group, a count, or one character.
+	regexToken    = regexp.MustCompile(`\\x\{\w+\}|\\.|\[(?:\\.|[^\]])*\]|\(\?[\w-]*:|\{[\d,]+\}|.`)
+	isPunctuation = regexp.MustCompile(`^(\\\W|[ /,;:%#=])$`).MatchString
+)
