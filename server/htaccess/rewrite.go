@@ -75,7 +75,12 @@ func (s *section) refusedURLs(dir string, list lister) (all []*Guard) {
 
 		for _, g := range guards {
 			g.Line = d.line
-			g.Unclear = g.Unclear || s.byName || s.byPath // it has two patterns
+			if s.byName || s.byPath { // it has two patterns
+				g.Unclear = true
+				if d.name == "rewriterule" && takesAll(d.arg(0)) && !g.Filter {
+					g.Scope = s.scope
+				}
+			}
 			all = append(all, s.guard(g))
 		}
 	}

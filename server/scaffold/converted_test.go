@@ -60,6 +60,10 @@ func TestDenialsStayClosedAndTheSiteOpen(t *testing.T) {
 			htaccess: "RewriteCond %{REQUEST_URI} ^/data/\nRewriteRule \\.txt$ index.php", files: "data/a.txt data/a.css a.txt",
 			answers: map[string]string{"/data/a.txt": index + "?", "/data/a.css": "/data/a.css", "/a.txt": "/a.txt"},
 		},
+		"a denial within the exception of another": {
+			htaccess: "RewriteRule ^up/(?!pub/) - [F]\nRewriteRule ^up/.*\\.php$ - [F]",
+			answers:  map[string]string{"/up/pub/a.php": no},
+		},
 		"a redirect over files": {
 			htaccess: "RewriteRule ^data/ / [R=301]\nRedirect /index.php /", files: "data/a.txt",
 			answers: map[string]string{"/data/a.txt": "Moved Permanently", index: index},

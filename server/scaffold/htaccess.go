@@ -23,6 +23,7 @@ type conversion struct {
 	root   string     // as the configuration names it
 	tree   *htaccess.Tree
 	finder *audit.Finder // for the rules so far
+	plain  *audit.Finder // for those without exceptions
 	made   []converted
 	missed []string // what is no denial, and has not become a rule, a line each
 	open   []string // likewise, the denials whose rule is missing, or may close what the site needs
@@ -38,7 +39,7 @@ func (p *Plan) convertHtaccess(s site) []converted {
 	}
 	c.tree = htaccess.Walk(context.Background(), c.web.Root)
 	c.tree.WithRoutes = true
-	c.finder = audit.NewFinder(&c.web, c.tree)
+	c.refresh()
 	for _, f := range c.tree.Files {
 		top, _, _ := strings.Cut(f.Dir[1:], "/")
 		if s.source == s.root || top == "" || isAsset(top) {
@@ -111,27 +112,33 @@ func (c *conversion) convert(name string, f *htaccess.File) {
 
 // isCovered reports whether a guard needs no rule. Without a path to try, that is known only of one that steers.
 func (c *conversion) isCovered(g *htaccess.Guard) bool {
+	finder := c.finder
+	if !g.Unclear { // the paths that are tried may miss the exceptions of another rule
+		finder = c.plain
+	}
 	found, invented := c.tree.Samples(g)
-	return c.finder.Gap(g) == nil && (len(found)+len(invented) > 0 || g.Steers())
+	return finder.Gap(g) == nil && (len(found)+len(invented) > 0 || g.Steers())
 }
 
 // add makes the rule for a guard, or notes why that needs the user's decision.
 func (c *conversion) add(where string, g *htaccess.Guard) {
 	r, gap := ruleFor(&c.web, c.root, where, g), c.finder.Gap(g)
+	exists := gap != nil && gap.Exists
+
 	var doubt string
 	switch err, needed := check(r.Rule), c.neededPaths(r, g); {
 	case g.Unclear && !g.Wider && g.Steers():
 		doubt = fmt.Sprintf("%s that a rule cannot repeat, and %s", g.Kind, gap)
 	case g.Unclear && !g.Wider:
 		doubt = "refuses requests by a condition or a pattern that a rule cannot repeat"
-	case g.Steers() && !gap.Exists && len(c.made) >= maxConverted/2: // routes must leave room for denials
+	case g.Steers() && !exists && len(c.made) >= maxConverted/2: // routes must leave room for denials
 		c.missed = append(c.missed, printable("%s is a rewrite for paths where no file exists", where))
 		return
 	case len(c.made) == maxConverted:
 		doubt = fmt.Sprintf("%s, but there are %d rules already", g.Kind, maxConverted)
 	case err != nil:
 		doubt = fmt.Sprintf("%s, but its rule would be refused: %v", g.Kind, err)
-	case g.Wider && gap != nil && gap.Exists:
+	case g.Wider && exists:
 		doubt = fmt.Sprintf("%s, but the nearest rule closes %s, and Apache may serve that", g.Kind, gap.Path)
 	case needed != nil:
 		doubt = fmt.Sprintf("%s, but the nearest rule closes %s, and Apache may serve that", g.Kind, needed[0])
@@ -163,7 +170,14 @@ func (c *conversion) keep(r converted) {
 		c.made = append(c.made, r)
 	}
 	c.web.Rules = append(c.web.Rules, r.Rule)
-	c.finder = audit.NewFinder(&c.web, c.tree)
+	c.refresh()
+}
+
+// refresh makes the finders for the rules so far.
+func (c *conversion) refresh() {
+	plain := c.web
+	plain.Rules = slices.DeleteFunc(slices.Clone(plain.Rules), func(r rules.Rule) bool { return r.Except != nil })
+	c.finder, c.plain = audit.NewFinder(&c.web, c.tree), audit.NewFinder(&plain, c.tree)
 }
 
 // neededPaths returns the paths that every site needs, and that a rule refuses though its guard may not.
