@@ -70,7 +70,7 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 
 	cmd.Flags().BoolVar(&o.dryRun, "dry-run", false, "say what would be written, and change nothing")
 	cmd.Flags().BoolVar(&o.skipUnconverted, "skip-unconverted", false,
-		"go on if a denial of an .htaccess gets only a wider rule, or none")
+		"go on without the denials of .htaccess files that cannot become rules")
 	cmd.Flags().StringVar(&connection, "outbox", "", "in Symfony, add an outbox to this `connection` of Doctrine")
 	cmd.Flags().Lookup("outbox").NoOptDefVal = "default"
 	cmd.Flags().BoolVar(&o.noOutbox, "no-outbox", false, "add no outbox in place of Doctrine's transport")
