@@ -70,7 +70,7 @@ final class MoveTest extends MoveTestCase
     public function testWhatPogodRefusesIsPutBackAndListed(string $kind): void
     {
         $this->serveBeside($kind, tomlChanges: [
-            "[queue]\n" => "[queue]\nmax_payload_bytes = 1000\n", // "small" does not exist yet
+            'max_payload_bytes = 1048576' => 'max_payload_bytes = 1000', // "small" does not exist yet
             '[[schedule]]' => "[queue.full]\nmax_messages = 2\n[[schedule]]",
         ]);
         $old = Queue::connection('old');
@@ -80,38 +80,22 @@ final class MoveTest extends MoveTestCase
         }
         $old->later(1000, new Traveller('large 3', luggage: str_repeat('x', 1000)), '', 'small');
         $old->pushRaw('{"attempts":0,"from":"elsewhere"}', 'small');
+        $old->pushRaw('{"attempts":0,"job":"X@handle","backoff":[1,5]}', 'small');
         $old->push(new Traveller('c'), '', 'a <name> with spaces');
 
         [$status, $said] = $this->move('old pogod');
         $this->assertSame(1, $status);
         $this->assertMatchesRegularExpression('/3 of small stay: .*max_payload_bytes \(App.Traveller with 1/', $said);
         $this->assertStringContainsString('1 of small stay: it is no Laravel job', $said);
-        $this->assertMatchesRegularExpression('/4 of full stay: .*full/', $said);
+        $this->assertStringContainsString('1 of small stay: its payload is not understood', $said);
+        $this->assertMatchesRegularExpression('/2 of full stay: .*full/', $said);
         $this->assertStringContainsString('1 of a <name> with spaces stay: ', $said);
 
-        $this->assertSame([['a', 'b'], 2], [$this->namesOf($this->jobs('ready', 'small')), Queue::totalSize()]);
-        $this->assertSame([4, 4, 1], array_map($old->size(...), ['small', 'full', 'a <name> with spaces']));
+        $this->assertSame([['a', 'b'], 4], [$this->namesOf($this->jobs('ready', 'small')), Queue::totalSize()]);
+        $this->assertSame([5, 2, 1], array_map($old->size(...), ['small', 'full', 'a <name> with spaces']));
         $next = fn (string $queue): array => ['payload' => $old->pop($queue)->getRawBody()];
         $popped = array_map($next, ['small', 'small', 'full', 'full']);
-        $this->assertSame(['large 1', 'large 2', 'a', 'large 1'], $this->namesOf($popped));
-    }
-
-    public function testJobsOfDeadWorkersMoveAndThoseOfSlowOnesDoNot(): void
-    {
-        $this->serveBeside('sqlite');
-        $this->configure('queue', 'connections.slow', ['retry_after' => 1000] + config('queue.connections.old'));
-        foreach (['dead' => 2000, 'slow' => 500] as $name => $seconds) {
-            Queue::connection('old')->push(new Traveller($name));
-            $id = Queue::connection('old')->pop()->getJobId();
-            $held[$id] = time() - $seconds;
-        }
-        foreach ($held as $id => $since) {
-            DB::connection('old')->table('jobs')->where('id', $id)->update(['reserved_at' => $since]);
-        }
-
-        $this->move('old pogod');
-        $this->assertSame(['dead'], $this->namesOf($this->jobs('ready')));
-        $this->assertSame(2, Queue::pop()->attempts());
+        $this->assertSame(['large 1', 'large 2', 'b', 'large 2'], $this->namesOf($popped));
     }
 
     public function testFailedJobsGoOutAndJobsWithStepsStay(): void
@@ -142,7 +126,7 @@ final class MoveTest extends MoveTestCase
         $this->serveBeside('redis');
         Queue::connection('old')->push(new Traveller('parked'));
         $yesterday = time() - 86400 . strstr(Token::create('default', 9999)->text, '.');
-        (new RedisQueues('old'))->park('default', new Token($yesterday));
+        (new RedisQueues('old'))->park('default', new Token($yesterday), 1);
 
         [$status, $said] = $this->move('old pogod');
         $this->assertSame([1, 0], [$status, Queue::totalSize()]);

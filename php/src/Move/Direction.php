@@ -16,6 +16,9 @@ interface Direction
     /** How many jobs wait to be moved. */
     public function count(): int;
 
+    /** Tells the tally how many jobs the workers of the old place hold now. */
+    public function noteHeld(): void;
+
     /** Fills the tally as move() would, and changes nothing. */
     public function rehearse(): void;
 

@@ -9,6 +9,7 @@ use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
 use RuntimeException;
+use Throwable;
 
 /**
  * Brings jobs into pogod, a chunk at a time: it parks them, pushes them with the chunk's token as the idempotency key,
@@ -21,7 +22,7 @@ final class In implements Direction
     /** The options of a push may have 256 KiB, for all jobs of a chunk. */
     private const MOST_BYTES_OF_OPTIONS = 1000;
 
-    /** @param bool $isForced whether to go on with a parked chunk that pogod may have, at the risk of doubling it */
+    /** @param bool $isForced whether to move jobs that may then run twice: overdue ones, and a chunk in doubt */
     public function __construct(
         private readonly Route $route,
         private readonly Tally $tally,
@@ -34,6 +35,12 @@ final class In implements Direction
         return $this->route->store->countWaiting($this->route->other);
     }
 
+    public function noteHeld(): void
+    {
+        $this->tally->running = $this->route->store->countRunning($this->route->other);
+        $this->tally->overdue = $this->isForced ? 0 : $this->route->store->countOverdue($this->route->other);
+    }
+
     public function rehearse(): void
     {
         $mostBytes = $this->route->pogod->likelyMostBytes();
@@ -42,7 +49,9 @@ final class In implements Direction
         }
 
         $this->tally->moved += count($this->route->store->parked($this->route->other)->jobs ?? []);
-        $this->tally->running = $this->route->store->countRunning($this->route->other);
+        if ($this->isForced) {
+            $this->tally->moved += $this->route->store->countOverdue($this->route->other);
+        }
     }
 
     /** A queue that does not exist cannot have the key of an earlier push. */
@@ -59,21 +68,33 @@ final class In implements Direction
     {
         [$store, $other, $pogod] = [$this->route->store, $this->route->other, $this->route->pogod];
 
-        $guess = NodeQueue::MOST_BYTES;
-        while ($chunk = $store->park($other, Token::create($pogod->name, $pogod->mostBytes() ?? $guess))) {
+        if ($this->isForced) {
+            $store->releaseOverdue($other);
+        }
+
+        $guess = Limits::MOST_PAYLOAD_BYTES;
+        $mostJobs = Chunk::MOST_JOBS;
+        while ($chunk = $store->park($other, Token::create($pogod->name, $pogod->mostBytes() ?? $guess), $mostJobs)) {
             $refusal = $this->send($chunk);
             if ($refusal?->code === Code::TOO_LARGE && $pogod->mostBytes() === null) {
                 // The queue shows its limit only once it has a job. So begin again, without the largest.
                 $guess = self::largestOf($chunk) - 1;
-                $store->putBack($other);
-                $this->tally->staying = [];
+                $this->beginAgain();
+            } elseif ($refusal?->code === Code::FULL && count($chunk->jobs) > 1) {
+                $mostJobs = intdiv(count($chunk->jobs), 2);
+                $this->beginAgain();
             } elseif ($refusal !== null && (count($chunk->jobs) > 1 || !$refusal->blamesPush())) {
                 $this->tally->stays($refusal->message, count: $this->count()); // they would overtake this chunk
                 break;
             }
             yield '';
         }
-        $this->tally->running = $store->countRunning($other);
+    }
+
+    private function beginAgain(): void
+    {
+        $this->route->store->putBack($this->route->other);
+        $this->tally->staying = [];
     }
 
     /** The size of the largest payload that was part of its push. */
@@ -157,6 +178,10 @@ final class In implements Direction
             }
         } catch (Unfit $e) {
             $this->tally->stays($e->getMessage(), isset($options['name']) ? $options['name'] . $size : null);
+
+            return null;
+        } catch (Throwable $e) { // it must not keep the other jobs of its chunk parked
+            $this->tally->stays("its payload is not understood: {$e->getMessage()}");
 
             return null;
         }

@@ -41,7 +41,7 @@ abstract class MoveCommand extends Command
         $this->addOption('queue', null, $list, 'Move only this queue, or these with commas between them');
         $this->addOption('dry-run', null, $flag, 'Say what would be moved, and change nothing');
         $this->addOption('watch', null, $flag, 'Go on moving the jobs that come later, until Ctrl-C');
-        $this->addOption('force', null, $flag, 'Finish a move that is in doubt, although up to 250 jobs may run twice');
+        $this->addOption('force', null, $flag, 'Also move the jobs that are in doubt, although they may run twice');
     }
 
     protected function execute(InputInterface $input, OutputInterface $output): int
@@ -63,8 +63,11 @@ abstract class MoveCommand extends Command
             $isDryRun ? $mover->rehearse() : $mover->alone(fn () => $this->move($mover, $input->getOption('watch')));
         } catch (Exception $e) {
             $this->remark($e->getMessage());
-            $isDryRun || $this->remark("The move has ended after {$mover->countMoved()} jobs. Run the same command "
-                . 'again: it finishes what is half done. Until then, resume no queue that it has paused.');
+            if (!$isDryRun) {
+                $this->remark("The move has ended after {$mover->countMoved()} jobs. Run the same command again: it "
+                    . 'finishes what is half done.');
+                $this->remark($plan->goesIn() ? '' : 'Until then, resume no queue that it has paused.');
+            }
 
             return self::FAILURE;
         }
@@ -76,7 +79,7 @@ abstract class MoveCommand extends Command
             $this->remark($plan->advice());
         }
 
-        $wasCutShort = $this->isStopping && !$input->getOption('watch');
+        $wasCutShort = $this->isStopping && (!$input->getOption('watch') || $summary->countOf('left') > 0);
 
         return $summary->isClean() && !$wasCutShort ? self::SUCCESS : self::FAILURE;
     }
@@ -87,7 +90,7 @@ abstract class MoveCommand extends Command
         $bar = new ProgressBar($this->remarks, $mover->countWaiting());
         $bar->start();
         try {
-            $mover->pass(function (string $remark) use ($mover, $bar): bool {
+            $mover->drain(function (string $remark) use ($mover, $bar): bool {
                 $bar->setProgress($mover->countMoved());
 
                 return $this->goesOn($remark);
@@ -100,8 +103,9 @@ abstract class MoveCommand extends Command
         if ($watches && !$this->isStopping) {
             $this->remark('Watching for more jobs. End with Ctrl-C.');
             $this->watch($mover);
+            $mover->takeStock();
         } elseif ($this->isStopping) {
-            $this->remark('The move was stopped, and more jobs may wait.');
+            $this->remark('The move was stopped.');
         }
     }
 

@@ -15,10 +15,21 @@ use Generator;
  */
 final class Mover
 {
+    /** The jobs of an application that still dispatches to the old place would never end. */
+    private const MOST_PASSES = 5;
+
+    /** A watch spends one part in so many of its time in the search for queues, which is slow in a large Redis. */
+    private const SEARCH_SHARE = 30;
+
     /** @var array<string, Tally> by the name of pogod's queue */
     public array $tallies = [];
 
     private readonly Lock $lock;
+
+    /** @var list<Route> */
+    private array $routes = [];
+
+    private float $searchAt = 0.0;
 
     /** @param list<string> $only the names of pogod's queues; empty: all */
     public function __construct(
@@ -31,11 +42,10 @@ final class Mover
 
     public function rehearse(): void
     {
-        foreach ($this->chosen($this->plan->routes()) as $route) {
+        foreach ($this->chosen($this->search()) as $route) {
             $this->directionOf($route)->rehearse();
-            if (!$this->plan->goesIn()) {
-                $this->plan->moveFailed($route, $this->tallyOf($route), isDryRun: true);
-            }
+            $this->directionOf($route)->noteHeld();
+            $this->moveFailed($route, isDryRun: true);
         }
     }
 
@@ -54,7 +64,7 @@ final class Mover
     {
         $count = fn (Route $route): int => $this->directionOf($route)->count();
 
-        return array_sum(array_map($count, $this->chosen($this->plan->routes())));
+        return array_sum(array_map($count, $this->chosen($this->search())));
     }
 
     public function countMoved(): int
@@ -63,24 +73,86 @@ final class Mover
     }
 
     /**
+     * Repeats the pass until one finds nothing, because a job that runs meanwhile may dispatch to any queue.
+     *
+     * @param Closure(string): bool $goesOn see pass()
+     */
+    public function drain(Closure $goesOn): void
+    {
+        for ($passes = 0; $passes < self::MOST_PASSES; $passes++) {
+            $before = $this->countMoved();
+            $isWhole = $this->pass($goesOn);
+            $left = $this->takeStock();
+            if (!$isWhole || ($left === 0 && $this->countMoved() === $before)) {
+                return;
+            }
+        }
+    }
+
+    /** Tells the tallies what the old place has now. Returns how many of its jobs could still move. */
+    public function takeStock(): int
+    {
+        foreach ($this->tallies as $tally) {
+            $tally->left = $tally->running = $tally->overdue = 0;
+        }
+        foreach ($this->chosen($this->search()) as $route) {
+            $direction = $this->directionOf($route);
+            $tally = $this->tallyOf($route);
+            $tally->left = max(0, $direction->count() - ($tally->countStaying() - $tally->failed));
+            $direction->noteHeld();
+        }
+
+        return array_sum(array_column($this->tallies, 'left'));
+    }
+
+    /**
      * Moves all that waits now. What an earlier mover has left is ended first, in whichever direction that went.
      *
      * @param Closure(string): bool $goesOn is asked between two chunks, with a remark or ""
+     *
+     * @return bool false: it was asked to stop
      */
-    public function pass(Closure $goesOn): void
+    public function pass(Closure $goesOn): bool
     {
         $this->lock->keep();
-        $routes = $this->plan->routes();
+        $routes = microtime(true) < $this->searchAt ? $this->routes : $this->search();
         foreach ($routes as $route) {
             $this->recover($route);
         }
 
+        foreach ($this->tallies as $tally) {
+            $tally->staying = [];
+            $tally->failed = 0;
+        }
         foreach ($this->chosen($routes) as $route) {
-            $this->tallyOf($route)->staying = [];
             if (!$this->move($route, $goesOn)) {
-                return;
+                return false;
             }
         }
+
+        return true;
+    }
+
+    /** @return list<Route> */
+    private function search(): array
+    {
+        $start = microtime(true);
+        $this->routes = $this->plan->routes();
+        $this->searchAt = $start + (microtime(true) - $start) * self::SEARCH_SHARE;
+
+        return $this->routes;
+    }
+
+    private function moveFailed(Route $route, bool $isDryRun): void
+    {
+        if ($this->plan->goesIn()) {
+            return;
+        }
+
+        $tally = $this->tallyOf($route);
+        $before = $tally->countStaying();
+        $this->plan->moveFailed($route, $tally, $isDryRun);
+        $tally->failed = $tally->countStaying() - $before;
     }
 
     /** False: it was asked to stop. */
@@ -96,8 +168,8 @@ final class Mover
         }
 
         $direction->recover();
-        if ($isWhole && !$this->plan->goesIn()) {
-            $this->plan->moveFailed($route, $this->tallyOf($route), isDryRun: false);
+        if ($isWhole) {
+            $this->moveFailed($route, isDryRun: false);
         }
 
         return $isWhole;
@@ -132,7 +204,7 @@ final class Mover
         $opposite = new Tally();
         [$ofIn, $ofOut] = $this->plan->goesIn() ? [$tally, $opposite] : [$opposite, $tally];
 
-        (new Out($route, $ofOut, $this->lock))->recover();
+        (new Out($route, $ofOut, $this->lock, $this->isForced))->recover();
         (new In($route, $ofIn, $this->isForced))->recover();
         $tally->doubled += $opposite->doubled;
     }
@@ -141,7 +213,7 @@ final class Mover
     {
         return $this->plan->goesIn()
             ? new In($route, $this->tallyOf($route), $this->isForced)
-            : new Out($route, $this->tallyOf($route), $this->lock);
+            : new Out($route, $this->tallyOf($route), $this->lock, $this->isForced);
     }
 
     private function tallyOf(Route $route): Tally

@@ -8,6 +8,7 @@ use Generator;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use Pogod\Node\Gateway;
+use Pogod\Node\Limits;
 use RuntimeException;
 
 /**
@@ -17,11 +18,10 @@ use RuntimeException;
  */
 final class NodeQueue
 {
-    /** What a push of many jobs takes at most. */
-    public const MOST_BYTES = 15 << 20;
-
     /** How long a call is repeated, as during the election of a leader. */
     private const PATIENCE = 20;
+
+    public readonly Pause $pause;
 
     /** @param string $directory the application's */
     public function __construct(
@@ -29,6 +29,7 @@ final class NodeQueue
         public readonly string $name,
         private readonly string $directory,
     ) {
+        $this->pause = new Pause($node, $name);
     }
 
     /** @return array<string, mixed> as pogo_queue_status has them */
@@ -43,7 +44,7 @@ final class NodeQueue
         $figures = $this->figures();
         $exists = $figures['ready'] || $figures['max_payload_bytes'] > 0;
 
-        return $exists ? min($figures['max_payload_bytes'] ?: self::MOST_BYTES, self::MOST_BYTES) : null;
+        return $exists ? min($figures['max_payload_bytes'] ?: PHP_INT_MAX, Limits::MOST_PAYLOAD_BYTES) : null;
     }
 
     /** A queue that does not exist yet is likely to get the limit of "default". */
@@ -51,7 +52,7 @@ final class NodeQueue
     {
         $default = new self($this->node, 'default', $this->directory);
 
-        return $this->mostBytes() ?? $default->mostBytes() ?? self::MOST_BYTES;
+        return $this->mostBytes() ?? $default->mostBytes() ?? Limits::MOST_PAYLOAD_BYTES;
     }
 
     /**
@@ -104,42 +105,5 @@ final class NodeQueue
         }
 
         throw new RuntimeException("pogod could not delete job $id of $queue.");
-    }
-
-    /** Pauses the queue, unless an operator has. A mark in pogod's store lets the next mover end this pause. */
-    public function pause(): void
-    {
-        if (!$this->isPaused()) {
-            $this->change('kv_set', $this->mark(), '1');
-            $this->change('queue_pause', $this->name);
-        }
-    }
-
-    /** A pause for a time does not count, because it may end at any moment. */
-    public function isPaused(): bool
-    {
-        $figures = $this->figures();
-
-        return $figures['paused'] && $figures['paused_until'] === null;
-    }
-
-    /** Ends the pause of a mover, and no other. */
-    public function resume(): void
-    {
-        $mark = $this->node->ask('kv_get', $this->mark());
-        if (isset($mark->expect('read its store', RuntimeException::class, Code::UNMET)['value'])) {
-            $this->change('queue_resume', $this->name);
-            $this->change('kv_delete', $this->mark());
-        }
-    }
-
-    private function mark(): string
-    {
-        return "pogod:move:paused:$this->name";
-    }
-
-    private function change(string $call, string ...$arguments): void
-    {
-        $this->node->ask($call, ...$arguments)->expect("pause or resume $this->name", RuntimeException::class);
     }
 }

@@ -17,10 +17,12 @@ use RuntimeException;
  */
 final class Out implements Direction
 {
+    /** @param bool $isForced whether to end the pause of a move to another place, whose jobs may then run twice */
     public function __construct(
         private readonly Route $route,
         private readonly Tally $tally,
         private readonly Lock $lock,
+        private readonly bool $isForced,
     ) {
     }
 
@@ -31,12 +33,16 @@ final class Out implements Direction
         return $figures['pending'] + $figures['delayed'];
     }
 
+    public function noteHeld(): void
+    {
+        $this->tally->running = $this->route->pogod->figures()['reserved'];
+    }
+
     public function rehearse(): void
     {
         foreach ($this->route->pogod->pages() as $page) {
             $this->tally->moved += count($this->export($page));
         }
-        $this->tally->running = $this->route->pogod->figures()['reserved'];
     }
 
     public function recover(): void
@@ -45,7 +51,13 @@ final class Out implements Direction
         if ($receipt !== null) {
             $this->deleteInPogod($receipt);
         }
-        $this->route->pogod->resume();
+
+        $place = $this->route->pogod->pause->place();
+        if (!in_array($place, [null, $this->route->place], true) && !$this->isForced) {
+            throw new RuntimeException("A move of {$this->route->pogod->name} to $place is half done. Repeat that move "
+                . 'first. With --force, up to ' . Chunk::MOST_JOBS . ' jobs may run in both places.');
+        }
+        $this->route->pogod->pause->end();
     }
 
     public function move(): Generator
@@ -55,13 +67,11 @@ final class Out implements Direction
             return;
         }
 
-        $pogod->pause();
+        $pogod->pause->begin($this->route->place);
         while ($running = $pogod->figures()['reserved']) { // they may be released, and then wait too
-            $this->tally->running = $running;
             yield "$pogod->name is paused, and $running of its jobs still run.";
             usleep(100_000);
         }
-        $this->tally->running = 0;
 
         // A job that becomes due changes its list, and may be missed once.
         do {
@@ -93,7 +103,7 @@ final class Out implements Direction
         if ($jobs === []) {
             return;
         }
-        if (!$this->lock->keep() || !$this->route->pogod->isPaused()) {
+        if (!$this->lock->keep() || !$this->route->pogod->pause->holds()) {
             throw new RuntimeException("The move was held up, or somebody has resumed {$this->route->pogod->name}.");
         }
 

@@ -11,7 +11,9 @@ namespace Pogod\Move;
  */
 final class Route
 {
+    /** @param string $place the name of the other system's connection or transport */
     public function __construct(
+        public readonly string $place,
         public readonly Store $store,
         public readonly string $other,
         public readonly NodeQueue $pogod,

@@ -15,11 +15,17 @@ interface Store
     /** @return list<string> the queues that have jobs, also parked ones, or a receipt */
     public function queues(): array;
 
-    /** Counts the jobs that are ready or delayed. So are those whose worker has held them for too long. */
+    /** Counts the jobs that are ready or delayed. */
     public function countWaiting(string $queue): int;
 
-    /** Counts the jobs that workers hold. */
+    /** Counts the jobs that workers hold, without those that are overdue. */
     public function countRunning(string $queue): int;
+
+    /** Counts the jobs that a worker has held for longer than it may. That worker is dead, or slow. */
+    public function countOverdue(string $queue): int;
+
+    /** Lets the overdue jobs wait again, as a worker would before it takes the next job. */
+    public function releaseOverdue(string $queue): void;
 
     /** @return iterable<Job> the jobs that wait; it changes nothing */
     public function peek(string $queue): iterable;
@@ -28,7 +34,7 @@ interface Store
     public function parked(string $queue): ?Chunk;
 
     /** Parks the next jobs that wait, in one atomic step. Null: none waits. */
-    public function park(string $queue, Token $token): ?Chunk;
+    public function park(string $queue, Token $token, int $mostJobs): ?Chunk;
 
     /**
      * Deletes a chunk, but sets some of its jobs aside. There the next park() does not find them.

@@ -23,16 +23,21 @@ final class Summary
     public function __construct(array $tallies, private readonly string $from, private readonly bool $isDryRun)
     {
         ksort($tallies, SORT_STRING);
-        $hasNews = static fn (Tally $tally): bool => $tally->moved + $tally->running + $tally->doubled > 0;
-        $this->tallies = array_filter($tallies, static fn (Tally $tally): bool => $hasNews($tally) || $tally->staying);
+        $this->tallies = array_filter($tallies, static fn (Tally $tally): bool => $tally != new Tally());
     }
 
     /** Whether no job stays, and none has run twice. */
     public function isClean(): bool
     {
-        $hasTrouble = static fn (Tally $tally): bool => $tally->staying !== [] || $tally->doubled > 0;
+        $hasTrouble = static fn (Tally $tally): bool => $tally->staying !== [] || $tally->doubled + $tally->overdue > 0;
 
         return array_filter($this->tallies, $hasTrouble) === [];
+    }
+
+    /** @param 'left'|'running' $figure of all tallies */
+    public function countOf(string $figure): int
+    {
+        return array_sum(array_column($this->tallies, $figure));
     }
 
     public function print(OutputInterface $output): void
@@ -46,7 +51,8 @@ final class Summary
         $table = (new ConsoleTable($output))->setStyle('compact');
         $table->setHeaders(['QUEUE ', $this->isDryRun ? 'WOULD MOVE ' : 'MOVED ', 'STAY ', 'RUNNING']);
         foreach ($this->tallies as $queue => $tally) {
-            $table->addRow([self::plain("$queue "), $tally->moved, $tally->countStaying(), $tally->running]);
+            $staying = $tally->countStaying() + $tally->overdue;
+            $table->addRow([self::plain("$queue "), $tally->moved, $staying, $tally->running]);
         }
         $table->render();
 
@@ -61,13 +67,19 @@ final class Summary
             foreach ($tally->staying as $reason => ['count' => $count, 'names' => $names]) {
                 $lines[] = "$count of $queue stay: $reason" . ($names ? ' (' . implode(', ', $names) . ')' : '');
             }
+            if ($tally->overdue > 0) {
+                $lines[] = "$tally->overdue of $queue stay: a worker has held it for too long, and may still run it. "
+                    . 'Once the old workers have ended, add --force.';
+            }
             if ($tally->doubled > 0) {
                 $lines[] = "$tally->doubled of $queue run twice: the queue was resumed while their move was half done.";
             }
         }
 
-        $running = array_sum(array_column($this->tallies, 'running'));
-        if ($running > 0) {
+        if ($left = $this->countOf('left')) {
+            $lines[] = "$left still wait in $this->from. Repeat the move, or add --watch.";
+        }
+        if ($running = $this->countOf('running')) {
             $lines[] = "$running still run in $this->from, and may wait there again. Repeat the move, or add --watch.";
         }
 

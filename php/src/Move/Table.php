@@ -19,25 +19,30 @@ abstract class Table implements Store
 {
     private const PREFIX = 'pogod-move:';
 
+    /** @var array<string, true> the queues that have one spelling */
+    private array $checked = [];
+
     /**
      * @param string $table   as SQL has it
      * @param string $queue   the column of the queue
      * @param string $payload that of the payload
+     * @param string $taken   that of the time at which a worker has taken the row
      * @param string $order   the order in which workers take rows
      */
     protected function __construct(
         private readonly string $table,
         private readonly string $queue,
         private readonly string $payload,
+        private readonly string $taken,
         private readonly string $order,
     ) {
     }
 
-    /** @return array{string, int|string} the condition for a row that no worker holds, and its one value */
-    abstract protected function free(): array;
-
     /** @return array{string, int|string} the condition for a row that a worker holds, and its one value */
     abstract protected function held(): array;
+
+    /** @return array{string, int|string} the same for a row that a worker has held for longer than it may */
+    abstract protected function overdue(): array;
 
     /** @param array<string, mixed> $row */
     abstract protected function jobOf(array $row): Job;
@@ -72,7 +77,7 @@ abstract class Table implements Store
 
     public function countWaiting(string $queue): int
     {
-        return $this->count($queue, ...$this->free());
+        return $this->count($queue, "$this->taken IS NULL");
     }
 
     public function countRunning(string $queue): int
@@ -80,11 +85,25 @@ abstract class Table implements Store
         return $this->count($queue, ...$this->held());
     }
 
+    public function countOverdue(string $queue): int
+    {
+        return $this->count($queue, ...$this->overdue());
+    }
+
+    public function releaseOverdue(string $queue): void
+    {
+        [$overdue, $value] = $this->overdue();
+        while ($ids = $this->nextIds($overdue, [$queue, $value], 'id')) {
+            $rows = self::among($ids) . " AND $overdue";
+            $this->execute("UPDATE $this->table SET $this->taken = NULL WHERE $rows", [$value]);
+        }
+    }
+
     public function peek(string $queue): iterable
     {
-        [$free, $value] = $this->free();
+        $this->checkSpelling($queue);
         $after = 0;
-        while ($ids = $this->nextIds("$free AND id > ?", [$queue, $value, $after], 'id')) {
+        while ($ids = $this->nextIds("$this->taken IS NULL AND id > ?", [$queue, $after], 'id')) {
             yield from $this->jobs(self::among($ids), []);
             $after = max($ids);
         }
@@ -103,16 +122,19 @@ abstract class Table implements Store
         return null;
     }
 
-    public function park(string $queue, Token $token): ?Chunk
+    /** The count of the UPDATE proves nothing: a framework repeats a statement whose answer was lost. */
+    public function park(string $queue, Token $token, int $mostJobs): ?Chunk
     {
-        [$free, $value] = $this->free();
+        $this->checkSpelling($queue);
+        $free = "$this->taken IS NULL";
+        $unparked = "$this->queue NOT LIKE '" . self::PREFIX . "%'";
         $name = self::name($token->text, $queue);
 
         // A worker may take some of these rows first, or all of them.
-        while ($ids = $this->nextIds($free, [$queue, $value], $this->order)) {
-            $unparked = "$this->queue NOT LIKE '" . self::PREFIX . "%'";
-            if ($this->rename($name, self::among($ids) . " AND $unparked AND $free", [$value]) > 0) {
-                return new Chunk($token, $this->jobs(self::among($ids) . " AND $this->queue = ?", [$name]));
+        while ($ids = array_slice($this->nextIds($free, [$queue], $this->order), 0, $mostJobs)) {
+            $this->rename($name, self::among($ids) . " AND $unparked AND $free");
+            if ($jobs = $this->jobs(self::among($ids) . " AND $this->queue = ?", [$name])) {
+                return new Chunk($token, $jobs);
             }
         }
 
@@ -125,7 +147,7 @@ abstract class Table implements Store
         $rows = fn (array $jobs): string => self::among(array_column($jobs, 'id')) . " AND $this->queue = ?";
 
         if ($aside !== []) {
-            $this->rename(self::name('aside', $queue), $rows($aside), [$name]);
+            $this->rename(self::name('aside', $queue), $rows($aside), $name);
         }
         $this->execute("DELETE FROM $this->table WHERE {$rows($chunk->jobs)}", [$name]);
     }
@@ -133,7 +155,7 @@ abstract class Table implements Store
     public function putBack(string $queue): void
     {
         while ($ids = $this->nextIds('1 = 1', [self::name('aside', $queue)], 'id')) {
-            $this->rename($queue, self::among($ids), []);
+            $this->rename($queue, self::among($ids));
         }
     }
 
@@ -182,11 +204,21 @@ abstract class Table implements Store
         return array_map(strval(...), array_column($rows, $this->queue));
     }
 
-    private function count(string $queue, string $condition, int|string $value): int
+    /** MySQL takes "Mail" and "mail" for one queue, but not in REPLACE(). */
+    private function checkSpelling(string $queue): void
+    {
+        if (!isset($this->checked[$queue]) && $this->count($queue, "REPLACE($this->queue, ?, '') <> ''", $queue) > 0) {
+            throw new RuntimeException("The table spells the queue $queue in several ways, and pogod tells these "
+                . 'apart. Give them one spelling, in your code and in the table.');
+        }
+        $this->checked[$queue] = true;
+    }
+
+    private function count(string $queue, string $condition, int|string ...$values): int
     {
         $sql = "SELECT COUNT(*) AS n FROM $this->table WHERE $this->queue = ? AND $condition";
 
-        return (int) $this->select($sql, [$queue, $value])[0]['n'];
+        return (int) $this->select($sql, [$queue, ...$values])[0]['n'];
     }
 
     /**
@@ -224,10 +256,9 @@ abstract class Table implements Store
         return array_map($this->jobOf(...), $rows);
     }
 
-    /** @param list<int|string> $values */
-    private function rename(string $name, string $condition, array $values): int
+    private function rename(string $name, string $condition, string ...$values): void
     {
-        return $this->execute("UPDATE $this->table SET $this->queue = ? WHERE $condition", [$name, ...$values]);
+        $this->execute("UPDATE $this->table SET $this->queue = ? WHERE $condition", [$name, ...$values]);
     }
 
     /** @param array<string, int|string|null> $row */

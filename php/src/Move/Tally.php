@@ -19,6 +19,15 @@ final class Tally
     /** Jobs that the workers of the old place held at the last look. */
     public int $running = 0;
 
+    /** Jobs that such a worker had held for longer than it may. */
+    public int $overdue = 0;
+
+    /** Jobs that could move, but still waited at the last look. */
+    public int $left = 0;
+
+    /** Failed jobs, of those that stay. */
+    public int $failed = 0;
+
     /** Jobs that ran in pogod although they had been written to the other queue. */
     public int $doubled = 0;
 

@@ -83,7 +83,7 @@ final class Horizon
         if ($left = array_keys(array_filter(Arr::except(config('horizon'), ['defaults', 'environments'])))) {
             $plan->checks[] = 'Of config/horizon.php, these are not taken over: ' . implode(', ', $left) . '.';
         }
-        $plan->todo[] = 'Keep Horizon until its queues are empty. Then remove it, and the task horizon:snapshot.';
+        $plan->todo[] = 'Keep Horizon until its jobs have moved. Then remove it, and the task horizon:snapshot.';
     }
 
     /** @return list<Supervisor> */

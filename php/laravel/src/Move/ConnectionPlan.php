@@ -58,17 +58,26 @@ final class ConnectionPlan implements Plan
 
     public function moveFailed(Route $route, Tally $tally, bool $isDryRun): void
     {
-        (new FailedJobsOut($this->from, $this->to))->move($route->pogod->name, $tally, $isDryRun);
+        (new FailedJobsOut($this->from, $this->to))->move($route->pogod, $tally, $isDryRun);
     }
 
+    /** A second connection of pogod has got the old name already. */
     public function advice(): string
     {
+        $ours = array_filter(array_keys((array) config('queue.connections')), Connector::drives(...));
+        if ($this->goesIn() && count($ours) > 1) {
+            return '';
+        }
+
         return "A chain, a batch or a failed job that names the connection [$this->from] still dispatches to it. "
             . 'docs/moving.md shows how to give that name to the new place.';
     }
 
     private function routeOf(string $name): Route
     {
-        return new Route($this->store, $name, new NodeQueue($this->node(), $name, base_path()), $this->payloads);
+        $place = $this->goesIn() ? $this->from : $this->to;
+        $queue = new NodeQueue($this->node(), $name, base_path());
+
+        return new Route($place, $this->store, $name, $queue, $this->payloads);
     }
 }

@@ -6,10 +6,12 @@ namespace Pogod\Laravel\Move;
 
 use Illuminate\Queue\Failed\DatabaseFailedJobProvider;
 use Illuminate\Queue\Failed\FailedJobProviderInterface;
+use Illuminate\Queue\Failed\FileFailedJobProvider;
 use Illuminate\Queue\Failed\NullFailedJobProvider;
 use Illuminate\Support\Carbon;
 use Pogod\Laravel\Queue\FailedJobs;
 use Pogod\Laravel\Steps\Stepped;
+use Pogod\Move\NodeQueue;
 use Pogod\Move\Tally;
 
 /**
@@ -35,16 +37,23 @@ final class FailedJobsOut
         $this->theirs = $failer instanceof FailedJobs ? $failer->others() : $failer;
     }
 
-    public function move(string $queue, Tally $tally, bool $isDryRun): void
+    public function move(NodeQueue $queue, Tally $tally, bool $isDryRun): void
     {
-        foreach (array_reverse($this->ours->ids($queue)) as $id) {
+        $all = $queue->figures()['failed'];
+        $ids = $all > 0 ? $this->ours->ids($queue->name) : [];
+        if ($all > count($ids)) {
+            $tally->stays('it has failed, and is no ordinary Laravel job', count: $all - count($ids));
+        }
+
+        $room = $this->room();
+        foreach (array_reverse($ids) as $id) {
             $record = $this->ours->find($id);
             if ($record === null) {
                 continue;
             }
 
             $job = json_decode($record->payload, true);
-            $reason = $this->reasonToStay($job);
+            $reason = $this->reasonToStay($job, $room);
             if ($reason !== null) {
                 $tally->stays("it has failed, and $reason", $id);
                 continue;
@@ -54,16 +63,26 @@ final class FailedJobsOut
                 $this->ours->forget($id);
             }
             $tally->moved++;
+            $room--;
         }
     }
 
+    /** How many more records their list keeps. A file drops its oldest ones. */
+    private function room(): int
+    {
+        return $this->theirs instanceof FileFailedJobProvider
+            ? (int) (config('queue.failed.limit') ?? 100) - count($this->theirs->all())
+            : PHP_INT_MAX;
+    }
+
     /** @param array<string, mixed> $job */
-    private function reasonToStay(array $job): ?string
+    private function reasonToStay(array $job, int $room): ?string
     {
         return match (true) {
             !is_string($job['job'] ?? null) || !is_string($job['uuid'] ?? null) => 'is no ordinary Laravel job',
             Stepped::isIn($job) => 'has steps, which only pogod can run',
             $this->theirs instanceof NullFailedJobProvider => 'config/queue.php keeps no failed jobs',
+            $room <= 0 => "the file of failed jobs is full. Raise its 'limit' in config/queue.php",
             default => null,
         };
     }

@@ -40,12 +40,12 @@ final class JobsTable extends Table
             ->max(static fn (array $other): int => (int) ($other['retry_after'] ?? 60));
 
         $table = $this->database->getQueryGrammar()->wrapTable($settings['table']);
-        parent::__construct($table, 'queue', 'payload', 'id');
+        parent::__construct($table, 'queue', 'payload', 'reserved_at', 'id');
     }
 
-    protected function free(): array
+    protected function overdue(): array
     {
-        return ['(reserved_at IS NULL OR reserved_at <= ?)', time() - $this->retryAfter];
+        return ['reserved_at <= ?', time() - $this->retryAfter];
     }
 
     protected function held(): array

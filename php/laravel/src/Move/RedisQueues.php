@@ -23,9 +23,6 @@ use RuntimeException;
  */
 final class RedisQueues implements Store
 {
-    /** Seconds between two searches for queues. A search goes through all keys, also those of a cache. */
-    private const SEARCH_EVERY = 30;
-
     /** How many payloads peek() has in memory. It does not know their sizes. */
     private const PEEK = 20;
 
@@ -33,29 +30,19 @@ final class RedisQueues implements Store
 
     private readonly ?string $name;
 
-    /** @var list<string> */
-    private array $queues = [];
-
-    private int $searchedAt = 0;
-
     /** @param string $connection of config/queue.php */
     public function __construct(string $connection)
     {
         $this->name = config("queue.connections.$connection.connection");
     }
 
+    /** It goes through all keys, also those of a cache. */
     public function queues(): array
     {
-        if (time() - $this->searchedAt >= self::SEARCH_EVERY) {
-            $names = [
-                ...preg_replace('/:(delayed|reserved|notify)$/', '', $this->keysBehind('queues:')),
-                ...preg_replace('/:(chunk|aside|receipt)$/', '', $this->keysBehind('pogod-move:')),
-            ];
-            $this->queues = array_values(array_unique([...$this->queues, ...$names]));
-            $this->searchedAt = time();
-        }
-
-        return $this->queues;
+        return array_values(array_unique([
+            ...preg_replace('/:(delayed|reserved|notify)$/', '', $this->keysBehind('queues:')),
+            ...preg_replace('/:(chunk|aside|receipt)$/', '', $this->keysBehind('pogod-move:')),
+        ]));
     }
 
     public function countWaiting(string $queue): int
@@ -68,10 +55,20 @@ final class RedisQueues implements Store
         return $this->run(RedisScripts::COUNT, $queue, time())[1];
     }
 
+    public function countOverdue(string $queue): int
+    {
+        return $this->run(RedisScripts::COUNT, $queue, time())[2];
+    }
+
+    public function releaseOverdue(string $queue): void
+    {
+        $this->run(RedisScripts::RELEASE_OVERDUE, $queue, time());
+    }
+
     public function peek(string $queue): iterable
     {
-        foreach (['ready', 'reserved', 'delayed'] as $state) {
-            $page = fn (int $at): array => $this->run(RedisScripts::PEEK, $queue, $state, $at, self::PEEK, time());
+        foreach (['ready', 'delayed'] as $state) {
+            $page = fn (int $at): array => $this->run(RedisScripts::PEEK, $queue, $state, $at, self::PEEK);
             for ($at = 0; $payloads = $page($at); $at += self::PEEK) {
                 yield from array_map(static fn (string $payload): Job => new Job(0, $payload, 0), $payloads);
             }
@@ -83,10 +80,9 @@ final class RedisQueues implements Store
         return self::chunkOf($this->run(RedisScripts::PARKED, $queue));
     }
 
-    public function park(string $queue, Token $token): ?Chunk
+    public function park(string $queue, Token $token, int $mostJobs): ?Chunk
     {
-        $limits = [Chunk::MOST_JOBS, Chunk::MOST_BYTES, time()];
-        $chunk = self::chunkOf($this->run(RedisScripts::PARK, $queue, $token->text, ...$limits));
+        $chunk = self::chunkOf($this->run(RedisScripts::PARK, $queue, $token->text, $mostJobs, Chunk::MOST_BYTES));
         if ($chunk !== null && $chunk->token->text !== $token->text) {
             throw new RuntimeException("Another pogod:move takes jobs from $queue.");
         }

@@ -32,27 +32,35 @@ final class RedisScripts
         return found
         LUA;
 
-    /** Takes the time. Returns how many jobs wait, and how many run. */
+    /** Takes the time. Returns how many jobs wait, how many run, and how many are overdue. */
     public const COUNT = <<<'LUA'
-        local expired = redis.call('zcount', reserved, '-inf', ARGV[1])
-        local waiting = redis.call('llen', ready) + redis.call('zcard', delayed) + expired
-        return {waiting, redis.call('zcard', reserved) - expired}
+        local waiting = redis.call('llen', ready) + redis.call('zcard', delayed)
+        local overdue = redis.call('zcount', reserved, '-inf', ARGV[1])
+        return {waiting, redis.call('zcard', reserved) - overdue, overdue}
         LUA;
 
-    /** Takes "ready", "delayed" or "reserved", an offset, a count, and the time. Returns payloads. */
+    /** Takes the time. */
+    public const RELEASE_OVERDUE = <<<'LUA'
+        for _, payload in ipairs(redis.call('zrangebyscore', reserved, '-inf', ARGV[1])) do
+            redis.call('rpush', ready, payload)
+            redis.call('rpush', notify, 1)
+            redis.call('zrem', reserved, payload)
+        end
+        return 1
+        LUA;
+
+    /** Takes "ready" or "delayed", an offset, and a count. Returns payloads. */
     public const PEEK = <<<'LUA'
         local first, last = tonumber(ARGV[2]), ARGV[2] + ARGV[3] - 1
         if ARGV[1] == 'ready' then
             return redis.call('lrange', ready, first, last)
-        elseif ARGV[1] == 'delayed' then
-            return redis.call('zrange', delayed, first, last)
         end
-        return redis.call('zrangebyscore', reserved, '-inf', ARGV[4], 'limit', first, ARGV[3])
+        return redis.call('zrange', delayed, first, last)
         LUA;
 
     public const PARKED = "return redis.call('lrange', chunk, 0, -1)";
 
-    /** Takes a token, the most jobs, the most bytes, and the time. Returns the chunk, also one that was there. */
+    /** Takes a token, the most jobs, and the most bytes. Returns the chunk, also one that was there. */
     public const PARK = <<<'LUA'
         local jobs, bytes = 0, 0
 
@@ -71,23 +79,14 @@ final class RedisScripts
             return true
         end
 
-        local function take(set, latest)
-            while true do
-                local first = redis.call('zrangebyscore', set, '-inf', latest, 'withscores', 'limit', 0, 1)
-                if not add(first[1], set == delayed and first[2] or 0) then
-                    return
-                end
-                redis.call('zrem', set, first[1])
-            end
-        end
-
         if redis.call('exists', chunk) == 0 then
             while add(redis.call('lindex', ready, 0), 0) do
                 redis.call('lpop', ready)
                 redis.call('lpop', notify)
             end
-            take(reserved, ARGV[4])
-            take(delayed, '+inf')
+            while add(unpack(redis.call('zrange', delayed, 0, 0, 'withscores'))) do
+                redis.call('zremrangebyrank', delayed, 0, 0)
+            end
         end
         return redis.call('lrange', chunk, 0, -1)
         LUA;

@@ -31,6 +31,16 @@ final class DyingStore implements Store
         return $this->real->countRunning($queue);
     }
 
+    public function countOverdue(string $queue): int
+    {
+        return $this->real->countOverdue($queue);
+    }
+
+    public function releaseOverdue(string $queue): void
+    {
+        $this->change(__FUNCTION__, func_get_args());
+    }
+
     public function peek(string $queue): iterable
     {
         return $this->real->peek($queue);
@@ -41,7 +51,7 @@ final class DyingStore implements Store
         return $this->real->parked($queue);
     }
 
-    public function park(string $queue, Token $token): ?Chunk
+    public function park(string $queue, Token $token, int $mostJobs): ?Chunk
     {
         return $this->change(__FUNCTION__, func_get_args());
     }

@@ -44,12 +44,12 @@ final class MessagesTable extends Table
         $this->database = (new ReflectionProperty($connection, 'driverConnection'))->getValue($connection);
         $this->database->setAutoCommit(true);
 
-        parent::__construct($settings['table_name'], 'queue_name', 'body', 'available_at, id');
+        parent::__construct($settings['table_name'], 'queue_name', 'body', 'delivered_at', 'available_at, id');
     }
 
-    protected function free(): array
+    protected function overdue(): array
     {
-        return ['(delivered_at IS NULL OR delivered_at < ?)', gmdate(self::TIME, time() - $this->redeliverAfter)];
+        return ['delivered_at < ?', gmdate(self::TIME, time() - $this->redeliverAfter)];
     }
 
     /** On MySQL, a message that is done may have the year 9999 until it is deleted. */

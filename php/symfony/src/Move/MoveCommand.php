@@ -25,9 +25,7 @@ final class MoveCommand extends SharedCommand
 
     protected function plan(string $from, string $to): Plan
     {
-        $node = $this->client->node();
-
-        return new TransportPlan($node, $this->transport($from), $this->transport($to), $this->directory);
+        return new TransportPlan($this->client->node(), $this->transport(...), $from, $to, $this->directory);
     }
 
     private function transport(string $name): object
