@@ -48,6 +48,21 @@ final class OutboxFallbackTest extends OutboxTestCase
         });
     }
 
+    public function testCommitThatPostgresTurnsIntoARollbackDropsTheJobs(): void
+    {
+        $this->cover('pgsql');
+        Schema::drop('pogod_outbox');
+        config([Outboxes::FALLBACK_SETTING => true]);
+
+        DB::transaction(function (): void {
+            DB::transaction(fn () => Queue::push(new Step('undone')));
+            rescue(fn () => DB::select('select 1/0'), report: false);
+        });
+        DB::transaction(fn () => Queue::push(new Step('kept')));
+
+        $this->assertSame(['kept'], $this->pushed());
+    }
+
     public function testMissingTableThrowsWithoutTheSetting(): void
     {
         $this->cover();

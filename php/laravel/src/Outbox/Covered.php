@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Outbox;
 
+use Closure;
 use Illuminate\Database\DatabaseTransactionRecord;
 use Illuminate\Support\Facades\Log;
 use LogicException;
@@ -16,6 +17,7 @@ use Pogod\Outbox\Outbox;
 use Pogod\Outbox\Warnings;
 use Pogod\Pushes\Push;
 use RuntimeException;
+use WeakMap;
 
 /**
  * A database connection that has an outbox. It follows its transactions, and the locks of their jobs.
@@ -32,11 +34,15 @@ final class Covered
     /** @var array<int, list<DispatchLock>> by the level of the transaction whose rollback would take their rows */
     private array $locks = [];
 
+    /** @var WeakMap<object, Closure(): void> what drops the jobs that wait for the commit in memory */
+    private WeakMap $drops;
+
     public function __construct(public readonly LaravelDatabase $database)
     {
         $this->outbox = new Outbox($database, WithoutExtension::newClient(), report(...));
         $this->hook = new DatabaseTransactionRecord($database->connectionName, 1);
         $this->hook->addCallback($this->committed(...));
+        $this->drops = new WeakMap();
         register_shutdown_function($this->shutDown(...));
     }
 
@@ -110,11 +116,18 @@ final class Covered
         }
     }
 
+    /** Runs $drop if the commit that jobs wait for is going to be a rollback, unless their $guard is gone by then. */
+    public function ifDoomed(object $guard, Closure $drop): void
+    {
+        $this->drops[$guard] = $drop;
+    }
+
     /** After an error that the application has caught, PostgreSQL rolls back, but calls the commit a success. */
     public function committing(): void
     {
         $connection = $this->database->connection();
-        if ($this->locks === [] || $connection->getDriverName() !== 'pgsql') {
+        [$drops, $this->drops] = [$this->drops, new WeakMap()];
+        if (($this->locks === [] && count($drops) === 0) || $connection->getDriverName() !== 'pgsql') {
             return;
         }
 
@@ -122,6 +135,9 @@ final class Covered
             $connection->getPdo()->exec('SELECT 1');
         } catch (PDOException) {
             $this->rolledBackTo(0);
+            foreach ($drops as $drop) {
+                $drop();
+            }
         }
     }
 

@@ -171,7 +171,7 @@ final class Detour
             $why = Unprotected::NO_TABLE;
         }
 
-        self::afterLast($open, $dispatches, fn () => $this->afterOthers($dispatches, $push, $why));
+        $this->afterLast($open, $dispatches, fn () => $this->afterOthers($dispatches, $push, $why));
 
         return null;
     }
@@ -182,7 +182,7 @@ final class Detour
      * @param non-empty-array<DatabaseTransactionRecord> $open
      * @param list<Dispatch>                             $dispatches
      */
-    private static function afterLast(array $open, array $dispatches, Closure $goOn): void
+    private function afterLast(array $open, array $dispatches, Closure $goOn): void
     {
         $locks = array_column($dispatches, 'lock');
         array_walk($locks, static fn (DispatchLock $lock) => $lock->freeInDoubt());
@@ -193,8 +193,10 @@ final class Detour
         };
 
         // Laravel 10 has no callbacks for a rollback, but it drops those for the commit.
-        foreach ($open as $record) {
-            $record->addCallback((new WhenFreed($drop))->cancel(...));
+        foreach ($open as $name => $record) {
+            $guard = new WhenFreed($drop);
+            $record->addCallback($guard->cancel(...));
+            ($this->outboxes[$name] ?? null)?->ifDoomed($guard, $drop);
         }
 
         // The callbacks of a nested transaction would run before those of earlier dispatches.
