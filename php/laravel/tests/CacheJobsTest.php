@@ -9,6 +9,7 @@ use App\Ledger;
 use App\Step;
 use App\UniqueStep;
 use Illuminate\Bus\DebounceLock;
+use Illuminate\Bus\UniqueLock;
 use Illuminate\Console\Scheduling\Schedule;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
 use Illuminate\Queue\QueueManager;
@@ -46,6 +47,18 @@ final class CacheJobsTest extends CacheTestCase
         dispatch((new Step('job', 'crash succeed', tries: 2))->through([$middleware]));
         $this->awaitEmptyQueues();
         $this->assertSame([['crash'], true], [Ledger::of('job'), Cache::lock('own:key')->isLocked()]);
+    }
+
+    public function testUniqueJobFromBeforeTheSwitchFreesItsLockInTheFormerStore(): void
+    {
+        $this->serveWith('pogod-locks', workers: 1);
+        $job = new UniqueStep('job');
+        $former = new UniqueLock(Cache::store('file'));
+        $this->assertTrue($former->acquire($job));
+
+        Queue::push($job);
+        $this->awaitEmptyQueues();
+        $this->assertTrue($former->acquire($job));
     }
 
     public function testDebounceIsSharedThoughTheNamedStoreIsLocal(): void

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Cache;
 
+use Illuminate\Contracts\Cache\LockProvider;
 use Illuminate\Contracts\Cache\Store;
 use Illuminate\Support\Str;
 
@@ -139,14 +140,20 @@ class LocksStore implements HasPogodLocks, Store
         $this->pogod->setPrefix($prefix);
     }
 
+    /** A unique job from before the switch has a lock in the other store, which would drop jobs after a return. */
     public function lock(mixed $name, mixed $seconds = 0, mixed $owner = null): PogodLock
     {
-        return $this->pogod->lock($name, $seconds, $owner);
+        $lock = $this->pogod->lock($name, $seconds, $owner);
+        if (!$this->values instanceof LockProvider || !str_starts_with((string) $name, 'laravel_unique_job:')) {
+            return $lock;
+        }
+
+        return $lock->succeeds($this->values);
     }
 
     public function restoreLock(mixed $name, mixed $owner): PogodLock
     {
-        return $this->pogod->restoreLock($name, $owner);
+        return $this->lock($name, 0, $owner);
     }
 
     public function flushLocks(): bool

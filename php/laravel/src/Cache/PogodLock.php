@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Cache;
 
 use Closure;
 use Illuminate\Cache\Lock;
+use Illuminate\Contracts\Cache\LockProvider;
 use Illuminate\Contracts\Cache\LockTimeoutException;
 use Illuminate\Support\Sleep;
 use Pogod\Laravel\PogodException;
@@ -32,12 +33,23 @@ final class PogodLock extends Lock
     /** The node frees the lock when this job's handler has ended. */
     private bool $tied = false;
 
+    /** The store whose lock of this name is released with this one. */
+    private ?LockProvider $former = null;
+
     /** @internal */
     public function __construct(Names $names, mixed $name, mixed $seconds, mixed $owner = null)
     {
         parent::__construct((string) $name, $seconds, $owner);
         $this->key = $names->of($name);
         $this->ownerIsShared = $owner !== null;
+    }
+
+    /** @internal */
+    public function succeeds(LockProvider $former): self
+    {
+        $this->former = $former;
+
+        return $this;
     }
 
     public function acquire(): bool
@@ -74,6 +86,7 @@ final class PogodLock extends Lock
             $released = true;
         }
         $this->taken = $this->tied = false;
+        rescue(fn () => $this->former?->restoreLock($this->name, $this->owner)->release(), report: false);
 
         return $released;
     }
@@ -82,6 +95,7 @@ final class PogodLock extends Lock
     {
         Call::make('release the lock', 'lock_force_release', $this->key);
         $this->taken = $this->tied = false;
+        rescue(fn () => $this->former?->lock($this->name)->forceRelease(), report: false);
     }
 
     /** Gives the lock a new time to live, by default the one that it was made with. False if it is not the owner's. */
