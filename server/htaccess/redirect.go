@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"net/http"
 	"net/url"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,27 +11,40 @@ import (
 
 // A redirect is a guard only for the files that exist behind it. Some sites have thousands for pages that are gone.
 
-// keepsPath reports whether the path of a target has a part of the request. Such a redirect moves, and hides nothing.
-var keepsPath = regexp.MustCompile(`^[^?]*([$%]\d|%\{(REQUEST_URI|SCRIPT_URL))`).MatchString
+var (
+	// keepsPath reports whether the path of a target has a part of the request. Such a redirect moves, and hides nothing.
+	keepsPath = regexp.MustCompile(`^[^?]*(\$\d|%\{(REQUEST_URI|SCRIPT_URL))`).MatchString
+	// quotesCondition is the same for a part that a condition has matched. Without one, "%20" is a space.
+	quotesCondition = regexp.MustCompile(`^[^?]*%\d`).MatchString
 
-var permanentFlag = regexp.MustCompile(`^((r|redirect)=)?(301|308|permanent)$`)
+	permanentFlag = regexp.MustCompile(`^((r|redirect)=)?(301|308|permanent)$`)
+	isStatus      = regexp.MustCompile(`(?i)^(\d{3}|permanent|temp|seeother)$`).MatchString
+)
 
 // redirection returns the guards of a RewriteRule that redirects. It has none if it leads to another host or scheme.
 func (r *rewriting) redirection(d *directive, lines []*directive) []Guard {
 	tests := func(names func(string) bool) bool {
 		return slices.ContainsFunc(lines, func(d *directive) bool { return names(d.arg(0)) })
 	}
-	if !tests(namesVisitor) && (tests(namesSite) || keepsPath(d.arg(1))) {
+	target := d.arg(1)
+	changesSite := tests(namesSite) && strings.Contains(target, "://")
+	moves := keepsPath(target) || len(lines) > 0 && quotesCondition(target)
+	if !tests(namesVisitor) && (changesSite || moves) {
 		return nil
 	}
 
-	return r.redirected(d.arg(0), d.arg(1), hasFlag(d, permanentFlag), func() []Guard {
+	return r.redirected(d.arg(0), target, hasFlag(d, permanentFlag), func() []Guard {
 		c := readConditions(r.dir, d, lines)
 		if !c.reachesFiles() {
 			return nil
 		}
 		return r.withoutServed(r.guards(Redirect, d, c))
 	})
+}
+
+// redirectsSection reports whether a Redirect has only a target. It is then for all files of its section.
+func redirectsSection(d *directive) bool {
+	return d.name == "redirect" && (len(d.args) == 1 || len(d.args) == 2 && isStatus(d.arg(0)))
 }
 
 // alias returns the guards of a Redirect or RedirectMatch that is no refusal.
@@ -103,8 +115,16 @@ func (r *rewriting) mayMatchFile(pattern string) bool {
 		return true
 	}
 	prefix, _ := re.LiteralPrefix()
-	dir, name := path.Split(prefix)
+	return r.hasBeginning("", prefix)
+}
+
+// hasBeginning reports whether a path below dir begins so, in any case.
+func (r *rewriting) hasBeginning(dir, prefix string) bool {
+	name, rest, isFolder := strings.Cut(prefix, "/")
 	return slices.ContainsFunc(r.list(dir), func(entry string) bool {
+		if isFolder {
+			return strings.EqualFold(entry, name) && r.hasBeginning(dir+entry+"/", rest)
+		}
 		return strings.EqualFold(entry[:min(len(entry), len(name))], name)
 	})
 }

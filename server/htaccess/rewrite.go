@@ -69,6 +69,8 @@ func (s *section) refusedURLs(dir string, list lister) (all []*Guard) {
 			guards = refusedPaths(dir, d.arg(1))
 		case d.name == "redirect" && refuses(d):
 			guards = refusedPaths(dir, "^"+regexp.QuoteMeta(strings.TrimSuffix(d.arg(1), "/"))+"(/|$)")
+		case redirectsSection(d) && (s.byName || s.byPath):
+			guards = []Guard{{Kind: Redirect, Scope: s.scope}}
 		case strings.HasPrefix(d.name, "redirect"):
 			guards = r.alias(d)
 		}

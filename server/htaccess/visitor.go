@@ -9,15 +9,28 @@ import (
 // A rule cannot ask for a query, a header or a cookie. What matters is whether such a condition keeps a file from an
 // ordinary visitor, who has a browser, no cookie, no query, and an address that nobody has listed.
 
-// ordinaryValue returns what a variable has in the request of such a visitor, if that is known.
-func ordinaryValue(variable string) (value string, known bool) {
-	switch variable = strings.ToUpper(variable); {
-	case variable == "%{HTTP_USER_AGENT}", variable == "%{HTTP:USER-AGENT}":
-		return "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0", true
-	case variable == "%{REMOTE_ADDR}":
-		return "198.51.100.231", true
+// ordinaryValues returns what a variable may have in the request of such a visitor. It is empty if that is not known.
+func ordinaryValues(variable string) []string {
+	variable = strings.ToUpper(variable)
+	switch strings.NewReplacer(":", "_", "-", "_").Replace(variable) {
+	case "%{HTTP_USER_AGENT}":
+		return []string{
+			"Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0",
+			"Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Safari/537.36",
+		}
+	case "%{HTTP_ACCEPT}":
+		return []string{"text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8"}
+	case "%{HTTP_ACCEPT_LANGUAGE}":
+		return []string{"rm"} // a language for which a site has no pages of its own
+	case "%{HTTP_SEC_FETCH_MODE}":
+		return []string{"navigate"}
+	case "%{REMOTE_ADDR}":
+		return []string{"198.51.100.231"}
 	}
-	return "", isOptional(variable) && !namesSite(variable)
+	if isOptional(variable) && !namesSite(variable) {
+		return []string{""}
+	}
+	return nil
 }
 
 var (
@@ -37,15 +50,17 @@ func sparesOrdinary(d *directive) bool {
 	if isOverlong(d.arg(1)) {
 		return true
 	}
-	value, known := ordinaryValue(d.arg(0))
-	if !known {
-		return false
+	values := ordinaryValues(d.arg(0))
+	for _, value := range values {
+		holds, understood := holdsFor(d, value)
+		if !understood { // only a negation would match a value that has nothing special
+			return !strings.ContainsRune("<>-", rune((d.arg(1) + " ")[0])) && !strings.Contains(d.arg(1), "!")
+		}
+		if holds {
+			return false
+		}
 	}
-	holds, understood := holdsFor(d, value)
-	if !understood { // only a negation would match a value that has nothing special
-		return !strings.ContainsRune("<>-", rune((d.arg(1) + " ")[0])) && !strings.Contains(d.arg(1), "!")
-	}
-	return !holds
+	return len(values) > 0
 }
 
 // holdsFor tests a value with the pattern of a condition.
