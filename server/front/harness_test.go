@@ -2,6 +2,7 @@ package front
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -124,7 +125,7 @@ func (scripts) ServePage(w http.ResponseWriter, r *http.Request, script, info st
 			mark(file, "written")
 		}
 	case "events":
-		w.Header().Set("Content-Type", "text/event-stream")
+		w.Header().Set("Content-Type", cmp.Or(q.Get("type"), "text/event-stream"))
 		for i := 0; r.Context().Err() == nil; i++ {
 			_, _ = fmt.Fprintf(w, "data: %d\n\n", i)
 			flush()

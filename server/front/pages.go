@@ -30,16 +30,17 @@ type Pages struct {
 	counter  traffic.Counter
 	warned   atomic.Int64 // when warnIfDropped has logged last, in Unix seconds
 
-	index        string     // the script that answers every path that names no other
-	accel        *web.Accel // nil: X-Accel-Redirect is passed on
-	visitorBytes int64      // as link.WebSpec.MaxVisitorBytes
+	finish       time.Duration // how long a script is wanted after it has answered a HEAD request
+	index        string        // the script that answers every path that names no other
+	accel        *web.Accel    // nil: X-Accel-Redirect is passed on
+	visitorBytes int64         // as link.WebSpec.MaxVisitorBytes
 }
 
 // NewPages passes requests to the PHP processes that accept connections on the unix socket at
 // address, now or later. dir holds the files for what does not fit into memory. "" means the
 // system's directory. Close stops it.
 func NewPages(address, dir string, log *slog.Logger) *Pages {
-	return &Pages{log: log, pool: newPool(address, log), store: newStore(dir)}
+	return &Pages{log: log, pool: newPool(address, log), store: newStore(dir), finish: time.Minute}
 }
 
 // Close lets the PHP processes go. No request may be in progress.
@@ -97,7 +98,7 @@ func (p *Pages) run(w http.ResponseWriter, r *http.Request, script, pathInfo str
 	case next == stops && x.giveUp():
 		c.abort(x)
 	case next == stopsWithConnection:
-		go c.abortWhen(x, web.ConnectionClosed(r)) // ended by the script, or by the connection
+		go c.abortWhen(x, web.ConnectionClosed(r), p.finish) // ended by the script, the connection or that time
 	}
 	return redirect
 }
@@ -112,7 +113,7 @@ const (
 )
 
 // sequelOfHead is for a script that has sent the head for a HEAD request, which is the whole answer. An event stream
-// would never end. Any other script may have work to finish, so it counts as wanted while its client stays connected.
+// would never end. Any other script may have work to finish, so it counts as wanted for a while, if its client stays.
 func sequelOfHead(head *relay.Answer) sequel {
 	if isEventStream(head) {
 		return stops

@@ -71,15 +71,20 @@ func (c *process) abort(x *exchange) {
 	_, _ = c.conn.Write(relay.AppendAbort(nil, x.number)) // the process may have exited
 }
 
-// abortWhen calls abort when closed is closed, unless the answer has ended by then.
-func (c *process) abortWhen(x *exchange, closed <-chan struct{}) {
+// abortWhen calls abort when closed is closed or the time is over, unless the answer has ended by then.
+func (c *process) abortWhen(x *exchange, closed <-chan struct{}, within time.Duration) {
+	late := time.NewTimer(within)
+	defer late.Stop()
+
 	for _, _, now := x.next(); now == coming; _, _, now = x.next() {
 		select {
 		case <-x.changed:
+			continue
 		case <-closed:
-			c.abort(x)
-			return
+		case <-late.C:
 		}
+		c.abort(x)
+		return
 	}
 }
 

@@ -135,3 +135,16 @@ func TestHeadEndsAStream(t *testing.T) {
 		t.Errorf("%q", body)
 	}
 }
+
+// A proxy may keep its connection for ever.
+func TestHeadEndsAnotherStreamAfterAWhile(t *testing.T) {
+	t.Parallel()
+	r := startFront(t, startFleet(t, 1), func(spec *link.WebSpec) { spec.FinishSeconds = 0.2 })
+	proxy := newClient(t, false)
+
+	marked := filepath.Join(t.TempDir(), "gone")
+	res, err := proxy.Head(r.url + "/events?type=application/x-ndjson&ms=10&mark=" + marked)
+	noError(t, err)
+	_ = res.Body.Close()
+	waitFor(t, "the script goes on", func() bool { return marks(marked) == 1 })
+}

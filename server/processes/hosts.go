@@ -101,6 +101,7 @@ func (p *Plan) frontSpec(cfg *config.Config) *link.WebSpec {
 	s.Compress = cfg.Web.Compress
 	s.AccelRedirect = cfg.Web.AccelRedirect
 	s.MaxVisitorBytes = cfg.Web.MaxVisitorBytes
+	s.FinishSeconds = cfg.Web.FinishTimeout.Seconds()
 	return s
 }
 
