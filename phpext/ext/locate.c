@@ -95,7 +95,8 @@ static void advise_access(const char *socket, char *advice, size_t cap) {
   getpwuid_r(geteuid(), &user_entry, user_room, sizeof user_room, &user);
   getgrgid_r(st.st_gid, &group_entry, group_room, sizeof group_room, &group);
   if (!user || !group || !(st.st_mode & (S_ISDIR(st.st_mode) ? S_IXGRP : S_IWGRP))) {
-    snprintf(advice, cap, ": run PHP as the node's user, or set [node] group and join that group");
+    snprintf(advice, cap, ": run PHP as the node's user, or set [node] group and join that group; "
+                          "if you have set [node] socket, set POGOD_SOCKET too");
     return;
   }
   snprintf(advice, cap, ": add %s to the group %s (\"sudo usermod -aG %s %s\"), then log in again or restart php-fpm",

@@ -89,7 +89,8 @@ final class Connection
     private function explain(string $error): string
     {
         return $error === 'Permission denied' && str_starts_with($this->address->remote, 'unix:')
-            ? "$error (set [node] group, add this user to that group, then log in again or restart php-fpm)"
+            ? "$error (set [node] group, add this user to that group, then log in again or restart php-fpm; "
+                . 'if you have set [node] socket, set POGOD_SOCKET too)'
             : ($error ?: $this->warning ?? 'the connection failed');
     }
 
