@@ -181,6 +181,8 @@ func (h *host) receive(node *link.Client) {
 			h.timeOut(uint64(number))
 		case op == link.Stopping:
 			ext.Stopping()
+		case op == link.Wake:
+			ext.Wake()
 		case op == link.Synced:
 			h.out.synced(number)
 		case op == link.Drain, op == link.Retire, op == link.Hurry:

@@ -52,3 +52,16 @@ func TestE2ESignalsChangeNoResultOfTheJIT(t *testing.T) {
 		})
 	}
 }
+
+func TestE2EStopWakesAJobBeforeItWouldKillIt(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, inApp(t, ""), worker(t, "long", "computes.php", 1), `shutdown_timeout = "6s"`)
+	s.serve(t)
+	job := s.push(t, "long", "stuck")
+	harness.Eventually(t, "the job waits", func() bool { return s.marked("began-" + job) })
+
+	s.Stop()
+	if !s.marked("result-" + job) {
+		t.Error("the job has not heard of the stop")
+	}
+}

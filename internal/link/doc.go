@@ -97,6 +97,7 @@
 //	Interrupt     lease                      stop that attempt, if it still runs
 //	TimeOut       lease                      the same, but the script's handler runs first
 //	Stopping                                 tell the script's handler that it is to end
+//	Wake                                     end the system call that keeps the handler from hearing that
 //	Drain                                    accept no new work, exit when idle: no host takes over
 //	Retire                                   the same, but another host takes over: its clients
 //	                                         have more time to notice

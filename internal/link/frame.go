@@ -53,6 +53,7 @@ const (
 	Begin     Op = 36
 	Stopping  Op = 37
 	TimeOut   Op = 38
+	Wake      Op = 41
 	Ready     Op = 48
 	Output    Op = 49
 

@@ -66,8 +66,9 @@ function pogo_worker_revision(string $revision): bool
  * In a worker's script: sets what is called at a stop or a time-out. It takes the place of `pcntl_signal` in a PHP
  * host.
  *
- * The handler runs between two operations of PHP, also in the middle of a job. A `sleep` ends early for it. A stop
- * disturbs no other call, so a job that is stuck in one hears nothing. Neither does a worker on the command line.
+ * The handler runs between two operations of PHP, also in the middle of a job. A `sleep` ends early for it. Another
+ * call, such as `stream_select`, fails for a stop only in the last 10 seconds of `shutdown_timeout`, and never for a
+ * reload. A worker on the command line hears nothing.
  *
  * | Its argument | When | Afterwards |
  * |---|---|---|

@@ -118,6 +118,9 @@ func TimeOut(lease uint64) (ran bool) { return bool(C.pogo_attempt_time_out(C.ui
 // Stopping tells that handler that the script is to end.
 func Stopping() { C.pogo_script_stopping() }
 
+// Wake lets a call such as stream_select fail, if the handler has not yet heard of the stop.
+func Wake() { C.pogo_script_wake() }
+
 // Lease returns the lease of the attempt that runs, 0 for none.
 func Lease() uint64 { return uint64(C.pogo_attempt_lease()) }
 

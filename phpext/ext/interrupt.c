@@ -35,8 +35,8 @@
 /* FrankenPHP's own kill signal; it installs a handler that does nothing. */
 #define KILL_SIGNAL (SIGRTMIN + 3)
 
-/* Wakes a script for its handler. It is sent only during a sleep: stream_select and other calls would fail by it, and
- * the job goes on. */
+/* Wakes a script for its handler. stream_select and other calls fail by it, and the job goes on. So it is sent only
+ * during a sleep, or when the job is about to be killed. */
 #define STOP_SIGNAL (SIGRTMIN + 4)
 
 #define FIRST_NUDGE_MS 5
@@ -293,6 +293,12 @@ void pogo_script_stopping(void) {
     zend_atomic_bool_store_ex(s.vm_interrupt, true);
     if (s.sleeps) pthread_kill(s.thread, STOP_SIGNAL);
   }
+  pthread_mutex_unlock(&s.mu);
+}
+
+void pogo_script_wake(void) {
+  pthread_mutex_lock(&s.mu);
+  if (s.listens && (s.signals & POGO_SIGNAL_STOP)) pthread_kill(s.thread, STOP_SIGNAL);
   pthread_mutex_unlock(&s.mu);
 }
 

@@ -27,6 +27,7 @@ bool pogo_timeout_waits(void);             /* a time-out has come, and the handl
 bool pogo_attempt_kill(uint64_t lease);    /* false: that attempt does not run */
 bool pogo_attempt_time_out(uint64_t lease); /* the same, but the handler runs first */
 void pogo_script_stopping(void);           /* only tells the handler */
+void pogo_script_wake(void);               /* if the handler has not heard that yet */
 void pogo_script_kill(void);               /* whatever runs */
 bool pogo_time_limit_is_lifted(void);      /* whether a debugger holds the script */
 bool pogo_time_limit_is_unheeded(void);    /* it is over, and the script has not noticed */

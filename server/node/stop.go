@@ -24,6 +24,9 @@ const (
 	answeredWithin = 5 * time.Second // for calls that were accepted before the node began to refuse
 )
 
+// wokenBefore is the time that a job has to end by itself, if it was stuck and could not hear of the stop.
+const wokenBefore = 10 * time.Second
+
 // shutDown stops the node. Running work has shutdown_timeout to end, or until a second signal.
 func (n *node) shutDown() {
 	within := n.current.Config().Node.ShutdownTimeout
@@ -68,6 +71,10 @@ func (n *node) drainWork(ctx context.Context) {
 		n.hosts.Drain()
 		if n.cfg.Node.Mode == config.ModeDevelopment {
 			n.hosts.Hurry() // a developer is waiting, and their browser keeps idle connections open
+		}
+		if end, limited := ctx.Deadline(); limited {
+			waking := time.AfterFunc(time.Until(end)-min(wokenBefore, time.Until(end)/2), n.hosts.Wake)
+			defer waking.Stop()
 		}
 	}
 	awaitHub := n.sockets.drain(ctx)

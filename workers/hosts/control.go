@@ -151,6 +151,22 @@ func (h *Hosts) dismiss(op link.Op, hosts []*host) {
 	}
 }
 
+// Wake lets the scripts hear of a stop that are stuck in a system call. That call fails, so it is the last resort.
+func (h *Hosts) Wake() {
+	h.mu.Lock()
+	var all []*link.Conn
+	for _, x := range h.byPID {
+		if x.control != nil && x.hearsOf(link.Drain) {
+			all = append(all, x.control)
+		}
+	}
+	h.mu.Unlock()
+
+	for _, c := range all {
+		_ = c.Send(link.Request(nil, link.Wake)) // fails only if the host has exited
+	}
+}
+
 // updateWeb tells the HTTP process whether to refuse requests or let them wait for a PHP host. It
 // also sends the document root of the current generation, and how often that needs the load. mu is not held.
 func (h *Hosts) updateWeb() {

@@ -31,6 +31,16 @@ function select(): bool
     return @stream_select($pair, $none, $none, 0, 200_000) === 0;
 }
 
+// Only a signal ends its second call.
+function stuck(): bool
+{
+    static $calls = 0;
+    $pair = stream_socket_pair(STREAM_PF_UNIX, STREAM_SOCK_STREAM, 0);
+    $none = null;
+    @stream_select($pair, $none, $none, 3600 * $calls++);
+    return true;
+}
+
 $heard = false;
 pogo_worker_on_signal(function () use (&$heard): bool {
     return $heard = true;
