@@ -53,7 +53,8 @@ func (c *conditions) isUnusual(rule, d *directive) bool {
 	case d.says("%{HTTP_REFERER}") && c.methods != nil && !slices.Contains(c.methods, "GET"):
 		return true // a form comes from the site itself
 	case namesVariant(d.arg(0)) && (d.arg(1) == "-f" || d.arg(1) == "-s"):
-		return !refuses(rule) && !strings.Contains(rule.arg(1), ".php") // a script is no cached copy
+		toOtherScript := strings.Contains(rule.arg(1), ".php") && !strings.HasSuffix(d.arg(0), ".php")
+		return !refuses(rule) && !toOtherScript
 	}
 	return sparesOrdinary(d)
 }

@@ -177,6 +177,7 @@ var samples = []struct{ text, want string }{
 	{"RewriteCond %{HTTP_HOST} ^m|RewriteRule ^ mobile.php", "unclear /d/** but /d/mobile.php"},
 	{"RewriteCond %{HTTP_COOKIE} !member|RewriteRule ^a/ index.php", "unclear /d/a/**"},
 	{"<Files *.sql>|RewriteRule ^ /a.php", "unclear /d/**/*.sql"},
+	{`RewriteCond %{REQUEST_FILENAME}\.php -f|RewriteRule ^(.*)$ $1.php [L]`, ""},
 	{"RewriteCond %{HTTP_ACCEPT} webp|RewriteRule ^a/ convert.php", ""},
 	{"RewriteCond %{DOCUMENT_ROOT}/cache/$1.html -f|RewriteRule (.*) cache/$1.html", ""},
 	{`RewriteCond %{REQUEST_URI} ^/d/a/|RewriteRule \.txt$ b.php`, "to /d/a/**/*.txt /d/b.php"},
