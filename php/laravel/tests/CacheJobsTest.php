@@ -14,6 +14,7 @@ use Illuminate\Console\Scheduling\Schedule;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
 use Illuminate\Queue\QueueManager;
 use Illuminate\Support\Facades\Cache;
+use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\DataProvider;
 use Pogod\Laravel\Tests\Support\CacheTestCase;
@@ -55,6 +56,9 @@ final class CacheJobsTest extends CacheTestCase
         $job = new UniqueStep('job');
         $former = new UniqueLock(Cache::store('file'));
         $this->assertTrue($former->acquire($job));
+
+        DB::transaction(fn () => (new UniqueLock(Cache::store()))->release($job)); // an error there could abort it
+        $this->assertFalse($former->acquire($job));
 
         Queue::push($job);
         $this->awaitEmptyQueues();

@@ -8,6 +8,7 @@ use Closure;
 use Illuminate\Cache\Lock;
 use Illuminate\Contracts\Cache\LockProvider;
 use Illuminate\Contracts\Cache\LockTimeoutException;
+use Illuminate\Database\Connection;
 use Illuminate\Support\Sleep;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\ChildLocks;
@@ -86,7 +87,7 @@ final class PogodLock extends Lock
             $released = true;
         }
         $this->taken = $this->tied = false;
-        rescue(fn () => $this->former?->restoreLock($this->name, $this->owner)->release(), report: false);
+        $this->inFormer(fn () => $this->former->restoreLock($this->name, $this->owner)->release());
 
         return $released;
     }
@@ -95,7 +96,7 @@ final class PogodLock extends Lock
     {
         Call::make('release the lock', 'lock_force_release', $this->key);
         $this->taken = $this->tied = false;
-        rescue(fn () => $this->former?->lock($this->name)->forceRelease(), report: false);
+        $this->inFormer(fn () => $this->former->lock($this->name)->forceRelease());
     }
 
     /** Gives the lock a new time to live, by default the one that it was made with. False if it is not the owner's. */
@@ -125,6 +126,15 @@ final class PogodLock extends Lock
     protected function getCurrentOwner(): ?string
     {
         return Call::make('read the lock', 'lock_get', $this->key)['lock']['owner'] ?? null;
+    }
+
+    /** That store may be a database without a table for locks, and an error would abort its open transaction. */
+    private function inFormer(Closure $release): void
+    {
+        $isInTransaction = static fn (Connection $connection): bool => $connection->transactionLevel() > 0;
+        if ($this->former && !(app()->resolved('db') && array_filter(app('db')->getConnections(), $isInTransaction))) {
+            rescue($release, report: false);
+        }
     }
 
     private function take(float $wait): bool
