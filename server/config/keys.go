@@ -95,7 +95,8 @@ func (w *Web) keys() []key {
 			"Write a line for each request, to the node's log or as JSON to a file."),
 		tlsRow(&w.TLS, NewPHP),
 		row("finish_timeout", duration(&w.FinishTimeout, 30*time.Second, lasting(time.Second, time.Hour)), NewPHP,
-			"How long a script may continue after fastcgi_finish_request(), or a worker script after its loop."),
+			"How long a script may continue after fastcgi_finish_request(), or a worker script after its loop. "+
+				"A script that has answered HEAD is aborted after this time."),
 		row("env", environment(&w.Env), NewPHP, "Variables added to $_SERVER and getenv() of pages."),
 		row("trusted_proxies", addresses(&w.TrustedProxies, `["10.0.0.0/8", "192.0.2.7"]`, checkProxies).
 			within("addresses and networks, each once"), NewPHP,
