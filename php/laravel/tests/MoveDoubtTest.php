@@ -19,6 +19,7 @@ use PDO;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Move\ConnectionPlan;
 use Pogod\Laravel\Move\JobsTable;
+use Pogod\Laravel\Move\RedisQueues;
 use Pogod\Laravel\Queue\Node;
 use Pogod\Laravel\Tests\Support\DyingStore;
 use Pogod\Laravel\Tests\Support\LostAnswer;
@@ -85,6 +86,21 @@ final class MoveDoubtTest extends MoveTestCase
         $this->assertSame([0, 0, 1], [$moving->wait(), Queue::totalSize(), Queue::connection('old')->size('mail')]);
     }
 
+    public function testAMoveEndsAlthoughJobsKeepComing(): void
+    {
+        $this->serveBeside('redis');
+        $push = fn () => Queue::connection('old')->bulk(array_map(fn () => new Traveller('more'), range(1, 250)));
+        $push();
+
+        $mover = new Mover(new ConnectionPlan('old', 'pogod', new RedisQueues('old')), [], false);
+        $mover->alone(fn () => $mover->drain(function () use ($push): bool {
+            $push();
+
+            return Queue::size() < 10_000 || $this->fail('It does not end.');
+        }));
+        $this->assertSame(250, $mover->tallies['default']->left);
+    }
+
     public function testAWatchThatIsStoppedSaysWhatIsLeft(): void
     {
         $this->serveBeside('redis');
@@ -116,7 +132,9 @@ final class MoveDoubtTest extends MoveTestCase
 
         [$status, $said] = $this->move('other pogod');
         $this->assertSame([1, 1, 1], [$status, Queue::size(), Queue::connection('old')->size()]);
-        $this->assertStringContainsString('A move of default to old is half done.', $said);
+        $this->assertStringContainsString('A move of default to default in the table "shop_jobs" of ', $said);
+        $this->move('other pogod --queue=mail --force');
+        $this->assertNull(Node::status('default')[0]['paused_until']);
 
         $this->assertSame([0, 0, 1], [$this->move('pogod old')[0], Queue::size(), Queue::connection('old')->size()]);
         $this->assertContains(strtotime(Node::status('default')[0]['paused_until']) - time(), range(3000, 3601));

@@ -13,7 +13,7 @@ use Generator;
  */
 interface Direction
 {
-    /** How many jobs wait to be moved. */
+    /** How many jobs wait to be moved, failed ones included. */
     public function count(): int;
 
     /** Tells the tally how many jobs the workers of the old place hold now. */

@@ -6,7 +6,6 @@ namespace Pogod\Move;
 
 use Closure;
 use Exception;
-use Generator;
 
 /**
  * Goes through the queues of a plan, and keeps their tallies.
@@ -42,7 +41,7 @@ final class Mover
 
     public function rehearse(): void
     {
-        foreach ($this->chosen($this->search()) as $route) {
+        foreach ($this->search() as $route) {
             $this->directionOf($route)->rehearse();
             $this->directionOf($route)->noteHeld();
             $this->moveFailed($route, isDryRun: true);
@@ -64,7 +63,7 @@ final class Mover
     {
         $count = fn (Route $route): int => $this->directionOf($route)->count();
 
-        return array_sum(array_map($count, $this->chosen($this->search())));
+        return array_sum(array_map($count, $this->search()));
     }
 
     public function countMoved(): int
@@ -95,10 +94,10 @@ final class Mover
         foreach ($this->tallies as $tally) {
             $tally->left = $tally->running = $tally->overdue = 0;
         }
-        foreach ($this->chosen($this->search()) as $route) {
+        foreach ($this->search() as $route) {
             $direction = $this->directionOf($route);
             $tally = $this->tallyOf($route);
-            $tally->left = max(0, $direction->count() - ($tally->countStaying() - $tally->failed));
+            $tally->left = max(0, $direction->count() - $tally->countStaying());
             $direction->noteHeld();
         }
 
@@ -122,9 +121,8 @@ final class Mover
 
         foreach ($this->tallies as $tally) {
             $tally->staying = [];
-            $tally->failed = 0;
         }
-        foreach ($this->chosen($routes) as $route) {
+        foreach ($routes as $route) {
             if (!$this->move($route, $goesOn)) {
                 return false;
             }
@@ -137,7 +135,7 @@ final class Mover
     private function search(): array
     {
         $start = microtime(true);
-        $this->routes = $this->plan->routes();
+        $this->routes = $this->chosen($this->plan->routes());
         $this->searchAt = $start + (microtime(true) - $start) * self::SEARCH_SHARE;
 
         return $this->routes;
@@ -145,14 +143,9 @@ final class Mover
 
     private function moveFailed(Route $route, bool $isDryRun): void
     {
-        if ($this->plan->goesIn()) {
-            return;
+        if (!$this->plan->goesIn()) {
+            $this->plan->moveFailed($route, $this->tallyOf($route), $isDryRun);
         }
-
-        $tally = $this->tallyOf($route);
-        $before = $tally->countStaying();
-        $this->plan->moveFailed($route, $tally, $isDryRun);
-        $tally->failed = $tally->countStaying() - $before;
     }
 
     /** False: it was asked to stop. */
@@ -160,7 +153,7 @@ final class Mover
     {
         $direction = $this->directionOf($route);
         try {
-            $isWhole = $this->follow($direction->move(), $goesOn);
+            $isWhole = $this->follow($direction, $this->tallyOf($route), $goesOn);
         } catch (Exception $e) {
             $this->tryToRecover($direction);
 
@@ -175,12 +168,17 @@ final class Mover
         return $isWhole;
     }
 
-    private function follow(Generator $steps, Closure $goesOn): bool
+    /** Jobs that keep coming are left to the next pass, or the other queues would never have their turn. */
+    private function follow(Direction $direction, Tally $tally, Closure $goesOn): bool
     {
-        foreach ($steps as $remark) {
+        $enough = $tally->moved + $direction->count() + Chunk::MOST_JOBS;
+        foreach ($direction->move() as $remark) {
             $this->lock->keep();
             if (!$goesOn($remark)) {
                 return false;
+            }
+            if ($tally->moved > $enough) {
+                break;
             }
         }
 

@@ -30,7 +30,7 @@ final class Out implements Direction
     {
         $figures = $this->route->pogod->figures();
 
-        return $figures['pending'] + $figures['delayed'];
+        return $figures['pending'] + $figures['delayed'] + $figures['failed'];
     }
 
     public function noteHeld(): void
@@ -53,7 +53,7 @@ final class Out implements Direction
         }
 
         $place = $this->route->pogod->pause->place();
-        if (!in_array($place, [null, $this->route->place], true) && !$this->isForced) {
+        if (!in_array($place, [null, $this->place()], true) && !$this->isForced) {
             throw new RuntimeException("A move of {$this->route->pogod->name} to $place is half done. Repeat that move "
                 . 'first. With --force, up to ' . Chunk::MOST_JOBS . ' jobs may run in both places.');
         }
@@ -67,7 +67,7 @@ final class Out implements Direction
             return;
         }
 
-        $pogod->pause->begin($this->route->place);
+        $pogod->pause->begin($this->place());
         while ($running = $pogod->figures()['reserved']) { // they may be released, and then wait too
             yield "$pogod->name is paused, and $running of its jobs still run.";
             usleep(100_000);
@@ -82,6 +82,11 @@ final class Out implements Direction
                 yield '';
             }
         } while ($this->tally->moved > $before);
+    }
+
+    private function place(): string
+    {
+        return "{$this->route->other} in {$this->route->store->place()}";
     }
 
     /** If none moves, the tally has all that stay. */

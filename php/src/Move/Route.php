@@ -11,9 +11,7 @@ namespace Pogod\Move;
  */
 final class Route
 {
-    /** @param string $place the name of the other system's connection or transport */
     public function __construct(
-        public readonly string $place,
         public readonly Store $store,
         public readonly string $other,
         public readonly NodeQueue $pogod,

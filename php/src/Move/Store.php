@@ -12,6 +12,9 @@ namespace Pogod\Move;
  */
 interface Store
 {
+    /** Tells it from the stores of other connections and applications, in words. */
+    public function place(): string;
+
     /** @return list<string> the queues that have jobs, also parked ones, or a receipt */
     public function queues(): array;
 

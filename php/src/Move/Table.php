@@ -30,7 +30,7 @@ abstract class Table implements Store
      * @param string $order   the order in which workers take rows
      */
     protected function __construct(
-        private readonly string $table,
+        protected readonly string $table,
         private readonly string $queue,
         private readonly string $payload,
         private readonly string $taken,

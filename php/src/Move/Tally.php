@@ -25,9 +25,6 @@ final class Tally
     /** Jobs that could move, but still waited at the last look. */
     public int $left = 0;
 
-    /** Failed jobs, of those that stay. */
-    public int $failed = 0;
-
     /** Jobs that ran in pogod although they had been written to the other queue. */
     public int $doubled = 0;
 

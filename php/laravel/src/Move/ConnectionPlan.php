@@ -75,9 +75,6 @@ final class ConnectionPlan implements Plan
 
     private function routeOf(string $name): Route
     {
-        $place = $this->goesIn() ? $this->from : $this->to;
-        $queue = new NodeQueue($this->node(), $name, base_path());
-
-        return new Route($place, $this->store, $name, $queue, $this->payloads);
+        return new Route($this->store, $name, new NodeQueue($this->node(), $name, base_path()), $this->payloads);
     }
 }

@@ -43,6 +43,13 @@ final class JobsTable extends Table
         parent::__construct($table, 'queue', 'payload', 'reserved_at', 'id');
     }
 
+    public function place(): string
+    {
+        $hosts = implode(',', (array) $this->database->getConfig('host'));
+
+        return "the table $this->table of $hosts:{$this->database->getDatabaseName()}";
+    }
+
     protected function overdue(): array
     {
         return ['reserved_at <= ?', time() - $this->retryAfter];

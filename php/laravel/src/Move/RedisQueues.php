@@ -8,6 +8,8 @@ use Exception;
 use Illuminate\Redis\Connections\Connection;
 use Illuminate\Redis\Connections\PhpRedisClusterConnection;
 use Illuminate\Redis\Connections\PredisClusterConnection;
+use Illuminate\Support\Arr;
+use Illuminate\Support\ConfigurationUrlParser;
 use Illuminate\Support\Str;
 use InvalidArgumentException;
 use Pogod\Move\Chunk;
@@ -34,6 +36,15 @@ final class RedisQueues implements Store
     public function __construct(string $connection)
     {
         $this->name = config("queue.connections.$connection.connection");
+    }
+
+    public function place(): string
+    {
+        $settings = config('database.redis.' . ($this->name ?? 'default'), []);
+        $settings = (new ConfigurationUrlParser())->parseConfiguration($settings);
+        $address = implode(':', Arr::only($settings, ['host', 'port', 'path', 'database']));
+
+        return "Redis at $address, under " . $this->run(RedisScripts::NAME, '');
     }
 
     /** It goes through all keys, also those of a cache. */

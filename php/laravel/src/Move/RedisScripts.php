@@ -58,6 +58,8 @@ final class RedisScripts
         return redis.call('zrange', delayed, first, last)
         LUA;
 
+    public const NAME = 'return ready';
+
     public const PARKED = "return redis.call('lrange', chunk, 0, -1)";
 
     /** Takes a token, the most jobs, and the most bytes. Returns the chunk, also one that was there. */

@@ -16,6 +16,11 @@ final class DyingStore implements Store
     {
     }
 
+    public function place(): string
+    {
+        return $this->real->place();
+    }
+
     public function queues(): array
     {
         return $this->real->queues();

@@ -47,6 +47,14 @@ final class MessagesTable extends Table
         parent::__construct($settings['table_name'], 'queue_name', 'body', 'delivered_at', 'available_at, id');
     }
 
+    public function place(): string
+    {
+        $settings = $this->database->getParams()['primary'] ?? $this->database->getParams();
+        $address = array_intersect_key($settings, array_flip(['host', 'dbname', 'path']));
+
+        return "the table $this->table of " . implode(':', $address);
+    }
+
     protected function overdue(): array
     {
         return ['delivered_at < ?', gmdate(self::TIME, time() - $this->redeliverAfter)];

@@ -25,7 +25,9 @@ final class MoveCommand extends SharedCommand
 
     protected function plan(string $from, string $to): Plan
     {
-        return new TransportPlan($this->client->node(), $this->transport(...), $from, $to, $this->directory);
+        $node = $this->client->node();
+
+        return new TransportPlan($node, $this->transport($from), $this->transport($to), $this->directory);
     }
 
     private function transport(string $name): object

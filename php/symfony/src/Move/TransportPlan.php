@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Move;
 
-use Closure;
 use InvalidArgumentException;
 use Pogod\Move\NodeQueue;
 use Pogod\Move\Plan;
@@ -25,17 +24,10 @@ final class TransportPlan implements Plan
 
     private readonly bool $goesIn;
 
-    /** @param Closure(string): object $transportOf */
-    public function __construct(
-        private readonly Gateway $node,
-        Closure $transportOf,
-        string $from,
-        string $to,
-        string $directory,
-    ) {
-        [$source, $target] = [$transportOf($from), $transportOf($to)];
-        $this->goesIn = $target instanceof Transport;
-        [$ours, $other, $place] = $this->goesIn ? [$target, $source, $from] : [$source, $target, $to];
+    public function __construct(private readonly Gateway $node, object $from, object $to, string $directory)
+    {
+        $this->goesIn = $to instanceof Transport;
+        [$ours, $other] = $this->goesIn ? [$to, $from] : [$from, $to];
         if (!$ours instanceof Transport || !$other instanceof DoctrineTransport) {
             throw new InvalidArgumentException('One of the two transports must be pogod://, and the other doctrine://. '
                 . 'To empty any other transport, let messenger:consume take from it.');
@@ -43,8 +35,7 @@ final class TransportPlan implements Plan
 
         $table = new MessagesTable($other);
         $queue = new NodeQueue($node, $ours->settings()->queue, $directory);
-        $payloads = new MessengerPayloads($ours->settings()->timeout);
-        $this->route = new Route($place, $table, $table->queueName, $queue, $payloads);
+        $this->route = new Route($table, $table->queueName, $queue, new MessengerPayloads($ours->settings()->timeout));
     }
 
     public function node(): Gateway
