@@ -275,7 +275,7 @@ final class WorkerTest extends TestCase
 
     public function testFailedIsCalledForJobTooLargeForItsNotice(): void
     {
-        $this->serve(workers: 1, tomlChanges: ["[queue]\n" => "[queue]\nmax_payload_bytes = 4000000\n"]);
+        $this->serve(workers: 1, tomlChanges: ['max_payload_bytes = 1048576' => 'max_payload_bytes = 4000000']);
         dispatch(new Step('large', 'crash', tries: 1, ballast: str_repeat('x', 3_000_000)));
         $this->awaitEmptyQueues();
 
