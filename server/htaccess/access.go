@@ -127,6 +127,18 @@ func (s *section) revives(earlier *section) bool {
 	return ends && earlier.waived && earlier.scope.overlaps(s.scope)
 }
 
+// changesUsers reports whether s inherits the Require of an earlier section, but names another htpasswd file for it.
+func (s *section) changesUsers(earlier *section) bool {
+	if _, requires := s.settled[byRequire]; requires {
+		return false
+	}
+	return slices.ContainsFunc(earlier.settled[byRequire], func(g *Guard) bool {
+		users := (&section{lines: s.lines}).last("authuserfile").arg(0)
+		return g.Kind == Password && users != "" && users != g.Users &&
+			match{scope: g.Scope, except: g.Except}.overlaps(s.scope)
+	})
+}
+
 func isDenial(guards []*Guard) bool { return len(guards) == 1 && guards[0].Kind == Deny }
 
 // satisfyAny lets a request pass by Require or by Order, where it would otherwise need both.

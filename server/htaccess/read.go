@@ -167,7 +167,7 @@ func (f *File) open(later *File) {
 			if follows && t.opens() && !s.byPath {
 				s.yieldTo(t)
 			}
-			if follows && t.revives(s) {
+			if follows && (t.revives(s) || t.changesUsers(s)) {
 				later.Guards = append(later.Guards, t.unclearAt(t.lines[0].line)...)
 			}
 		}

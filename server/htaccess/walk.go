@@ -29,6 +29,8 @@ type Tree struct {
 
 	// WithRoutes makes Samples invent paths also for a rewrite that looks like a route. Its files may be installed later.
 	WithRoutes bool
+	// WithCapitals makes Samples invent each path also with its ending in capitals, for a guard that ignores case.
+	WithCapitals bool
 
 	guarded []string        // the paths of the files that lie beside or below one with a guard
 	folders map[string]bool // those that were entered, with a slash at both ends
@@ -42,6 +44,12 @@ func (t *Tree) Samples(g *Guard) (found, invented []string) {
 		}
 	}
 	invented = slices.Concat(g.Scope.examples, g.openAbove)
+	if t.WithCapitals {
+		for _, example := range g.Scope.examples {
+			ending := path.Ext(example)
+			invented = append(invented, strings.TrimSuffix(example, ending)+strings.ToUpper(ending))
+		}
+	}
 	return found, slices.DeleteFunc(invented, func(path string) bool { return !g.Has(path) || t.isRoute(g, path) })
 }
 

@@ -64,6 +64,10 @@ func TestDenialsStayClosedAndTheSiteOpen(t *testing.T) {
 			htaccess: "RewriteRule ^up/(?!pub/) - [F]\nRewriteRule ^up/.*\\.php$ - [F]",
 			answers:  map[string]string{"/up/pub/a.php": no},
 		},
+		"a denial that ignores case after one that does not": {
+			htaccess: "RewriteRule \\.(sql|log)$ - [F]\nRewriteRule \\.sql$ - [F,NC]",
+			answers:  map[string]string{"/a.SQL": no},
+		},
 		"a redirect over files": {
 			htaccess: "RewriteRule ^data/ / [R=301]\nRedirect /index.php /", files: "data/a.txt",
 			answers: map[string]string{"/data/a.txt": "Moved Permanently", index: index},
@@ -181,5 +185,39 @@ func TestAFilterIsListedAsLeftOut(t *testing.T) {
 	notes := notesOf(t, siteWith(t, "RewriteCond %{QUERY_STRING} script\nRewriteRule .* - [F]", ""))
 	if !strings.Contains(notes, "public/.htaccess:2 refuses some unusual requests") {
 		t.Error(notes)
+	}
+}
+
+func TestASecondListOfAddressesGetsItsOwnRule(t *testing.T) {
+	t.Parallel()
+	const office = "Require ip 192.0.2\n" // the test's visitor is 192.0.2.1
+	for _, admin := range []string{
+		"Deny from all\nAllow from 192.0.2.7",
+		"<RequireAll>\n" + office + "Require ip 192.0.2.7",
+	} {
+		dir := directory(t, map[string]string{
+			"public/index.php": "", "public/.htaccess": office, "public/admin/.htaccess": admin,
+		})
+		prepare(t, dir)
+		answers(t, dir, map[string]string{"/": "/index.php", "/admin/a": "Forbidden"})
+	}
+}
+
+func TestASecondFileOfUsersIsNotDropped(t *testing.T) {
+	t.Parallel()
+	files := directory(t, map[string]string{"staff": users, "admins": users})
+	staff, admins := "AuthUserFile "+files+"/staff\n", "AuthUserFile "+files+"/admins\n"
+	login := "AuthType Basic\nRequire valid-user\n" + staff
+
+	for section, named := range map[string]bool{admins: true, staff: false, admins + "Require valid-user": false} {
+		if got := unconvertedIn(t, siteWith(t, login+"<Files a.txt>\n"+section, "a.txt")); (got != "") != named {
+			t.Errorf("%s: %q", section, got)
+		}
+	}
+
+	dir := siteWith(t, login+"<If \"%{REQUEST_URI} =~ m#^/admin/#\">\nRequire valid-user\n"+admins, "")
+	prepare(t, dir)
+	if made := checked(t, dir).Rules; len(made) != 2 {
+		t.Errorf("%+v", made)
 	}
 }

@@ -38,7 +38,7 @@ func (p *Plan) convertHtaccess(s site) []converted {
 		c.web.Scripts = []string{config.AllScripts}
 	}
 	c.tree = htaccess.Walk(context.Background(), c.web.Root)
-	c.tree.WithRoutes = true
+	c.tree.WithRoutes, c.tree.WithCapitals = true, true
 	c.refresh()
 	for _, f := range c.tree.Files {
 		top, _, _ := strings.Cut(f.Dir[1:], "/")
@@ -113,7 +113,10 @@ func (c *conversion) convert(name string, f *htaccess.File) {
 // isCovered reports whether a guard needs no rule. Without a path to try, that is known only of one that steers.
 func (c *conversion) isCovered(g *htaccess.Guard) bool {
 	finder := c.finder
-	if !g.Unclear { // the paths that are tried may miss the exceptions of another rule
+	switch {
+	case g.Kind == htaccess.Addresses, g.Kind == htaccess.Password:
+		finder = c.finderWithout(func(r rules.Rule) bool { return hasExceptions(r) || admitsOthers(r, g) })
+	case !g.Unclear: // the paths that are tried may miss the exceptions of another rule
 		finder = c.plain
 	}
 	found, invented := c.tree.Samples(g)
@@ -175,9 +178,21 @@ func (c *conversion) keep(r converted) {
 
 // refresh makes the finders for the rules so far.
 func (c *conversion) refresh() {
-	plain := c.web
-	plain.Rules = slices.DeleteFunc(slices.Clone(plain.Rules), func(r rules.Rule) bool { return r.Except != nil })
-	c.finder, c.plain = audit.NewFinder(&c.web, c.tree), audit.NewFinder(&plain, c.tree)
+	c.finder, c.plain = audit.NewFinder(&c.web, c.tree), c.finderWithout(hasExceptions)
+}
+
+// finderWithout returns a finder for only some of the rules so far.
+func (c *conversion) finderWithout(leftOut func(rules.Rule) bool) *audit.Finder {
+	w := c.web
+	w.Rules = slices.DeleteFunc(slices.Clone(w.Rules), leftOut)
+	return audit.NewFinder(&w, c.tree)
+}
+
+func hasExceptions(r rules.Rule) bool { return r.Except != nil }
+
+// admitsOthers reports whether a rule has other addresses or users than a guard. A finder asks only as a stranger.
+func admitsOthers(r rules.Rule, g *htaccess.Guard) bool {
+	return r.Allow != nil && !slices.Equal(r.Allow, g.Allowed) || r.Auth != "" && r.Auth != g.Users
 }
 
 // neededPaths returns the paths that every site needs, and that a rule refuses though its guard may not.
