@@ -40,7 +40,7 @@ func (e *expression) delimited() *Finding {
 	f.Literal = "if paths do have that " + opening + ", write [" + opening + "] for the first"
 	switch {
 	case opening == "/": // `/\.git/` is right. Only PHP makes one escape the inner slashes and not the outer ones.
-		ok = flags == "i" && !mayBeFolder(inner) || flags == "" && isFileName(inner) ||
+		ok = flags == "i" && !mayBeFolder(inner) || flags == "" && (isFileName(inner) || areEndings(inner)) ||
 			strings.Contains(inner, `\/`) || strings.HasPrefix(inner, "^") || endsAnchored(inner)
 	case strings.HasPrefix(inner, "$"), strings.HasPrefix(inner, "|"), strings.HasSuffix(inner, "|"): // `~$|\.bak|~`
 		ok = false
@@ -88,8 +88,18 @@ func mayBeFolder(inner string) bool {
 // a front controller.
 func isFileName(inner string) bool {
 	name, ending, _ := strings.Cut(inner, `\.`)
-	return name != "" && name != "index" && name != "app" && regexp.QuoteMeta(name) == name &&
-		slices.Contains(strings.Fields("php json lock sql ini log yml yaml xml txt"), ending)
+	return name != "" && name != "index" && name != "app" && regexp.QuoteMeta(name) == name && isEnding(ending)
+}
+
+// areEndings reports whether an expression is like `\.(sql|log)`. Folders, as in `\.(git|svn)`, have other names.
+func areEndings(inner string) bool {
+	list, opens := strings.CutPrefix(inner, `\.(`)
+	list, closes := strings.CutSuffix(list, ")")
+	return opens && closes && slices.ContainsFunc(strings.Split(list, "|"), isEnding)
+}
+
+func isEnding(text string) bool {
+	return slices.Contains(strings.Fields("php json lock sql ini log yml yaml xml txt"), text)
 }
 
 func endsAnchored(text string) bool {

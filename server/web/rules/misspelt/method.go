@@ -25,7 +25,7 @@ func Method(text string, list []string) *Finding {
 		return nil
 	case method == "ANY", method == "ALL":
 		f.Reason += ": leave method out for all methods"
-	case !slices.ContainsFunc(parts, unusual):
+	case method == "MATCH", !slices.ContainsFunc(parts, unusual):
 		f.Reason += `: list each method, as in ["GET", "POST"]`
 	case near >= 0:
 		f.Meant = usualMethods[near]

@@ -45,7 +45,12 @@ func isParameter(text string) bool {
 
 var oneFolder = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^/\{\w+\}/\*{0,2}$`) })
 
-const noParameters = "a pattern has no parameters as a route has"
+const (
+	noParameters = "a pattern has no parameters as a route has"
+	onTheDisk    = "that is a place on the disk, and rules see the path of a URL"
+
+	documentRoot = `/(?:var/www/[\w.-]+/public|var/www/html|usr/share/nginx/html|home/[\w-]+/public_html)`
+)
 
 var patternSigns = sync.OnceValue(func() []sign {
 	return []sign{
@@ -55,15 +60,15 @@ var patternSigns = sync.OnceValue(func() []sign {
 		},
 		{
 			// "*.{sql}" passes: that is a list of endings with one entry.
-			shape: regexp.MustCompile(`([^.])\{ *[A-Za-z_!]\w*(?:[<:][^{}]*|\.\.\.)? *\}|` +
+			shape: regexp.MustCompile(`([^.])\{ *[A-Za-z_!]\w*(?:-id|[<:][^{}]*|\.\.\.)? *\}|` +
 				`(\.)\{(?:_?format|ext|extension)\}|(/)\{(?:http|re|vars|env)\.[\w.]+\}`),
 			reason:  noParameters + ", and braces around one name match only that name",
 			replace: "${1}${2}${3}*",
 			literal: "if you mean that name, leave the braces out",
 		},
 		{
-			shape: regexp.MustCompile(`/(?::[a-z_]\w*[*+]?|\(:[a-z]+\)|<\w+:[^<>/]+>|<(?:\w*[iI]d|slug|name)>|\$id|\*splat)` +
-				`(/|\.[a-z]+$|$)`),
+			shape: regexp.MustCompile(`/(?::[a-z_]\w*[*+]?|\(:[a-z]+\)|<\w+:[^<>/]+>|<(?:\w*[iI]d|slug|name)>|\$id|` +
+				`\*(?:splat|path))(/|\.[a-z]+$|$)`),
 			reason: noParameters, replace: "/*${1}",
 		},
 		{shape: regexp.MustCompile(`(.)\([./]:[a-z_]+\)`), reason: noParameters, replace: "${1}*"},
@@ -91,8 +96,8 @@ var patternSigns = sync.OnceValue(func() []sign {
 		},
 		{shape: regexp.MustCompile(`/(?:\.\.\.|…)$`), reason: "dots are only dots in a pattern", replace: "/**"},
 		{
-			shape:  regexp.MustCompile(`^/(?:var/www/html|usr/share/nginx/html|home/[\w-]+/public_html)(/\w)`),
-			reason: "that is a place on the disk, and rules see the path of a URL", replace: "${1}", guardsOnly: true,
+			shape:  regexp.MustCompile(`^` + documentRoot + `(/\w)`),
+			reason: onTheDisk, replace: "${1}", guardsOnly: true,
 		},
 		{
 			shape:  regexp.MustCompile(`(.)[\x{200B}\x{FEFF}]`),

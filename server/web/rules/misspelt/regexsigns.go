@@ -45,6 +45,18 @@ var regexSigns = sync.OnceValue(func() []sign {
 			reason: "nginx's operator is no part of an expression", replace: "${1}",
 		},
 		{
+			shape:  regexp.MustCompile(`^m#(.+)#$|^m!(.+)!$`),
+			reason: "Apache's m and its delimiters are no part of an expression", replace: "${1}${2}",
+		},
+		{
+			shape:  regexp.MustCompile(`^\^` + documentRoot + `(/[\w(])`),
+			reason: onTheDisk, replace: "^${1}", guardsOnly: true,
+		},
+		{
+			shape:  regexp.MustCompile(`^\^\.(/\w)`),
+			reason: "a path begins with its slash, and no dot comes before that", replace: "^${1}",
+		},
+		{
 			shape:  regexp.MustCompile(`^!(\\\.|/|\^)`),
 			reason: "a ! negates nothing here: leave regex out, and list the paths in except",
 		},
