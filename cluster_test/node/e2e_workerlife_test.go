@@ -220,6 +220,30 @@ func TestE2EStopWaitsForAPageWorkerThatFinishes(t *testing.T) {
 	s.mark(t, "paid-1", true)
 }
 
+func TestE2EStopWaitsForTheSuccessorOfACrashedHost(t *testing.T) {
+	t.Parallel()
+	s := lifeSite(t, "loop.php", "processes = 1")
+	_, busy := s.page(t, "/order?id=unpaid")
+	pid, err := strconv.Atoi(busy)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var waiting sync.WaitGroup
+	defer waiting.Wait()
+	waiting.Go(func() {
+		if status, body := s.page(t, "/"); status != http.StatusOK {
+			t.Errorf("%d %q", status, body)
+		}
+	})
+	harness.Eventually(t, "the request waits", func() bool { return s.document(t).Web.Waiting == 1 })
+	waiting.Go(func() { s.Stop() })
+	s.Logged(t, "shutting down")
+	if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestE2EStopSaysThatItCutsWork(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, inApp(t, "../life"), "", `shutdown_timeout = "1s"`)

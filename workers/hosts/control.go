@@ -204,7 +204,10 @@ func (h *Hosts) refusalLocked() (why string) {
 		if p.set.Spec.Pages == nil || !p.serves {
 			continue
 		}
-		if p.host != nil && (p.host.begun || h.stopping) {
+		if p.host != nil && p.host.begun {
+			return ""
+		}
+		if h.stopping && (p.host != nil || !p.resume.After(h.cfg.Clock.Now())) { // one starts, or is about to
 			return ""
 		}
 		if p.failed {
@@ -212,7 +215,7 @@ func (h *Hosts) refusalLocked() (why string) {
 		}
 	}
 
-	if h.stopping { // no host is started any more
+	if h.stopping { // a stop does not wait for the pause after a failed start
 		return cmp.Or(why, "the server stops")
 	}
 	return why
