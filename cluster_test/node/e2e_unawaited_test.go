@@ -23,6 +23,13 @@ func TestE2EPagesOutliveTheirClients(t *testing.T) {
 	}
 	const page = `<?php
 set_time_limit(0);
+if (isset($_GET['outlive'])) {
+    touch(getenv('E2E_RECORD') . '/began');
+    while (is_dir("/proc/$_GET[outlive]")) {
+        usleep(1000);
+        clearstatcache();
+    }
+}
 for ($step = 0; $step < 5 || isset($_GET['endless']); $step++) {
     usleep(20000);
     echo "step $step\n";
@@ -46,14 +53,18 @@ touch(getenv('E2E_RECORD') . '/' . $_GET['mark']);
 		}
 		_ = res.Body.Close()
 	}
-
-	for _, query := range []string{"mark=first", "mark=waits", "endless&flush"} {
+	sendAndLeave := func(query string) {
+		t.Helper()
 		conn, err := net.Dial("tcp", strings.TrimPrefix(s.web, "http://"))
 		if err != nil {
 			t.Fatal(err)
 		}
 		_, _ = fmt.Fprintf(conn, "GET /?%s HTTP/1.1\r\nHost: localhost\r\n\r\n", query)
 		_ = conn.Close()
+	}
+
+	for _, query := range []string{"mark=first", "mark=waits", "endless&flush"} {
+		sendAndLeave(query)
 	}
 	ends("first")
 	ends("waits")
@@ -65,5 +76,13 @@ touch(getenv('E2E_RECORD') . '/' . $_GET['mark']);
 	s.client.CloseIdleConnections()
 	if status, _ := s.page(t, "/?mark=last"); status != http.StatusOK {
 		t.Error(status)
+	}
+
+	s.client.CloseIdleConnections()
+	sendAndLeave(fmt.Sprint("mark=stop&outlive=", s.document(t).host(t, "web").pids()[0]))
+	harness.Eventually(t, "the page runs", func() bool { return s.marked("began") })
+	s.Stop()
+	if !s.marked("stop") {
+		t.Error("the end of the HTTP process has ended the page")
 	}
 }

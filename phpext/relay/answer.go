@@ -15,7 +15,7 @@ const sendAt = 32 << 10
 // script may want to continue.
 type answer struct {
 	conn   io.Writer
-	gone   <-chan struct{} // closed when the client has gone
+	to     *client
 	header http.Header
 	buf    []byte
 	piece  int  // where the open piece begins in buf; 0: there is none, or it is the first
@@ -99,7 +99,7 @@ func (a *answer) end(o Outcome) {
 
 // forget drops the buffer if the client has gone.
 func (a *answer) forget() {
-	if wake.Closed(a.gone) {
+	if wake.Closed(a.to.Context.Done()) { // this does not read the connection
 		a.buf = a.buf[:0]
 	}
 }
@@ -112,6 +112,7 @@ func (a *answer) closePiece() {
 }
 
 func (a *answer) send() {
+	a.to.sending()
 	a.closePiece()
 	a.forget()
 	a.write()

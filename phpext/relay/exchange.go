@@ -24,9 +24,10 @@ func (s *Server) begin(page *Page) *Exchange {
 	ctx, gone := context.WithCancel(front.arrivedAt(page.local))
 	x := &Exchange{
 		Page: page, server: s,
-		answer: answer{conn: front.to, gone: ctx.Done(), buf: front.out, header: http.Header{}},
+		answer: answer{conn: front.to, buf: front.out, header: http.Header{}},
 		client: client{Context: ctx, gone: gone, front: front, looked: front.read},
 	}
+	x.to = &x.client
 	page.Request = page.Request.WithContext(&x.client)
 	return x
 }
@@ -80,6 +81,7 @@ type client struct {
 	mu     sync.Mutex // guards the rest
 	front  *session   // nil: the script has ended
 	looked time.Time
+	sentTo bool // the script has sent something
 }
 
 // Done implements context.Context.
@@ -105,7 +107,23 @@ func (c *client) look() {
 		c.front.look()
 		c.looked = time.Now()
 	}
-	if c.front.gone {
+	c.endIfGoneLocked()
+}
+
+// sending is called before a script that goes on sends a part of its answer.
+func (c *client) sending() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.sentTo = true
+	if c.front != nil {
+		c.endIfGoneLocked()
+	}
+}
+
+// endIfGoneLocked ends the context if the script is to know that its client has gone. A front that leaves does not wait
+// for a page without a client. So its end counts only when it would have sent an Abort. mu is held.
+func (c *client) endIfGoneLocked() {
+	if c.front.gone || c.front.ended && c.sentTo {
 		c.gone()
 	}
 }

@@ -236,13 +236,16 @@ func TestAnswer(t *testing.T) {
 	s.isLeft()
 }
 
-// An Abort concerns its own request, and the end of a front the one that runs.
+// An Abort concerns its own request, and the end of a front the one that has begun its answer.
 func TestAbort(t *testing.T) {
 	t.Parallel()
 	gone := make(chan struct{}, 1)
 	s := serve(t, Config{}, func(w http.ResponseWriter, r *http.Request) <-chan struct{} {
 		if r.URL.Path == "/" {
 			return hello(w, r)
+		}
+		if r.URL.Path == "/stream" {
+			_ = http.NewResponseController(w).Flush() // the front may have gone
 		}
 		for r.Context().Err() == nil { // only a question finds it out
 			time.Sleep(lookEvery)
@@ -263,7 +266,7 @@ func TestAbort(t *testing.T) {
 	_, _ = s.front.Write(AppendAbort(nil, 2))
 	<-gone
 	s.hear(Free) // nobody wants an answer
-	s.ask("/wait")
+	s.ask("/stream")
 	_ = s.front.Close()
 	<-gone
 	close(s.leave)

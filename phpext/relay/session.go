@@ -24,7 +24,7 @@ type session struct {
 	number uint64    // of the last request that was read
 	page   *Page     // that request, until it is taken
 	read   time.Time // when it was read
-	gone   bool      // its client has gone
+	gone   bool      // the front has aborted it
 	ended  bool      // nothing more can be read
 
 	out     []byte          // reused by each answer
@@ -68,7 +68,7 @@ func (s *session) look() {
 	}
 }
 
-// readFrame waits for a frame. If there can be none, the client of the last request counts as gone.
+// readFrame waits for a frame. If there can be none, the session has ended.
 func (s *session) readFrame() {
 	op, frame, err := s.in.Next()
 	if err == nil {
@@ -81,7 +81,7 @@ func (s *session) readFrame() {
 	if errors.Is(err, ErrFrame) {
 		s.cfg.Log.Error("the HTTP process sent an invalid frame: its connection is closed", "error", err)
 	}
-	s.gone, s.ended = true, true
+	s.ended = true
 }
 
 func (s *session) take(op Op, frame []byte) (err error) {
