@@ -31,6 +31,7 @@ type site struct {
 	hub    string   // address of the WebSocket hub; "": none was there before the line about status
 	record string   // directory of what the workers noted
 	client *http.Client
+	user   *syscall.Credential // nil: that of the test
 }
 
 // pogod is the binary under test: make build makes it, scripts/env.sh --php names it.
@@ -121,7 +122,7 @@ func (s *site) begin(t *testing.T) {
 	cmd.Dir = s.Home
 	cmd.Env = append(append(os.Environ(), "E2E_RECORD="+s.record), s.Env...)
 	cmd.Stderr = log
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Credential: s.user}
 	r, w, err := os.Pipe() // not StdoutPipe, which Wait closes
 	if err != nil {
 		t.Fatal(err)

@@ -60,6 +60,7 @@ char *__real_go_frankenphp_before_script_execution(uintptr_t thread);
 void __real_go_frankenphp_after_script_execution(uintptr_t thread, int status);
 
 char *__wrap_go_frankenphp_before_script_execution(uintptr_t thread) {
+  pogo_time_limit(0); /* as after a script: opcache.preload has run one that did not come through here */
   if (!takes_pages || pogo_has_page_worker()) {
     return __real_go_frankenphp_before_script_execution(thread);
   }
