@@ -77,6 +77,7 @@ final class Horizon
             $horizon->addQueue((string) $queue, $takers);
         }
 
+        $horizon->mentionOtherConnections();
         if (!isset($horizon->takers[$plan->defaultQueue])) {
             $plan->urgent[] = "Jobs that name no queue go to \"$plan->defaultQueue\". Add it to a [[worker]].";
         }
@@ -123,6 +124,18 @@ final class Horizon
     private static function formerConnection(): string
     {
         return Connector::drives(config('queue.default')) ? 'redis' : (string) config('queue.default');
+    }
+
+    /** QUEUE_CONNECTION does not reach the jobs that name their connection. */
+    private function mentionOtherConnections(): void
+    {
+        $connections = array_map(fn (Supervisor $s) => $s->text('connection'), $this->supervisors);
+        foreach (array_diff(array_unique($connections), [self::formerConnection()]) as $name) {
+            if (config("queue.connections.$name.driver") === 'redis') {
+                $this->plan->urgent[] = "Jobs that name the connection $name still go to Redis, where only Horizon "
+                    . 'takes them. docs/moving.md shows how to give that name to pogod.';
+            }
+        }
     }
 
     private function addWorker(Supervisor $supervisor): void
