@@ -43,6 +43,8 @@ final class MovingGuideTest extends MoveTestCase
         $failure = ['fail', 'ManuallyFailedException'];
         $this->awaitRuns(['tail' => ['PogodJob'], 'failed before' => [...$failure, ...$failure]]);
 
+        $this->evaluate('Bus::chain([new App\Traveller("out"), new App\Traveller("home")])
+            ->onConnection("pogod")->onQueue("unserved")->dispatch();');
         $queueOnly = $this->project->read('pogod.toml');
         array_map($this->follow(...), ['2. The scheduler', '3. Locks', '4. WebSockets', '5. Pages']);
         $this->assertSame('pogod pogod-locks pogod', $this->evaluate(
@@ -55,9 +57,17 @@ final class MovingGuideTest extends MoveTestCase
         $this->project->write('config/queue.php', $queues);
         $this->server->start();
         $this->follow('How do I take the queue back?');
+        $work = 'Queue::pop("unserved")->fire();';
+        $this->evaluate($work); // the rest of the chain is back in pogod
+
+        $this->configure('queue', 'connections.pogod', ['driver' => 'redis', 'queue' => 'default']);
+        $this->configure('queue', 'connections.pogod-old', ['driver' => 'pogod']);
+        $this->follow('When can I stop the node?');
         $this->server->process->stop(60);
         $this->project->run('rm bootstrap/cache/*.php && composer remove pogod/pogod'); // as Laravel's own script does
 
+        $this->evaluate($work);
+        $this->awaitRuns(['out' => ['RedisJob'], 'home' => ['RedisJob']]);
         $this->assertSame('1 1', $this->evaluate('echo Queue::size(), " ", count(app("queue.failer")->all());'));
         $this->evaluate('Illuminate\Support\Carbon::setTestNow(now()->addMonths(2)); Queue::pop()->fire();');
         $this->awaitRuns(['in a month' => ['RedisJob'], 'waited' => ['PogodJob'], 'tail' => ['PogodJob']]);
