@@ -66,6 +66,10 @@ abstract class Table implements Store
      */
     abstract protected function execute(string $sql, array $values): int;
 
+    /**
+     * After an error it leaves no transaction open. SQLite keeps one whose commit has failed, and receipt() would then
+     * find a receipt for jobs that were never stored.
+     */
     abstract protected function transaction(Closure $work): void;
 
     public function queues(): array

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Tests;
 
+use PDO;
 use PHPUnit\Framework\Attributes\DataProviderExternal;
 use Pogod\Symfony\Tests\Support\Databases;
 use Pogod\Symfony\Tests\Support\Project;
@@ -68,6 +69,35 @@ final class MoveTest extends TestCase
 
         $this->assertStringContainsString('no transport "olt"', $this->move('olt async || :'));
         $this->assertStringContainsString('and the other doctrine://', $this->move('sync async || :'));
+    }
+
+    /** SQLite keeps that transaction open, so its own connection still sees the receipt. */
+    public function testACommitThatFailsLeavesTheMessagesInPogod(): void
+    {
+        $this->serveBeside('sqlite', workers: 0);
+        $impatient = ['driverOptions' => [PDO::ATTR_TIMEOUT => 0]];
+        $this->env['DATABASE_PLAIN'] = json_encode($impatient + json_decode($this->env['DATABASE_PLAIN'], true));
+        $said = $this->evaluate(<<<'PHP'
+            $send('async', new App\Traveller('a'));
+            $ends = [$transports->get('async'), $transports->get('old')];
+            $plan = new Pogod\Symfony\Move\TransportPlan((new Pogod\Client())->node(), ...$ends, directory: getcwd());
+            $database = (fn () => $this->database)->call($plan->routes()[0]->store);
+            $reader = new PDO('sqlite:' . $database->getParams()['path']);
+            $pdo = $database->getNativeConnection();
+            @$pdo->sqliteCreateFunction('read', fn () => $reader->exec('BEGIN; SELECT * FROM messenger_messages'));
+            $pdo->exec('PRAGMA journal_mode = DELETE;'
+                . 'CREATE TEMP TRIGGER reads AFTER UPDATE ON messenger_messages BEGIN SELECT read(); END');
+            try {
+                $mover = new Pogod\Move\Mover($plan, [], false);
+                $mover->alone(fn () => $mover->pass(fn () => true));
+            } catch (Exception $e) {
+                return $e->getMessage();
+            }
+            PHP);
+
+        $this->assertCount(1, $this->jobs('ready'));
+        $this->assertStringContainsString('database is locked', $said);
+        $this->assertMatchesRegularExpression('/default +1 +0 +0\s/', $this->move('async old'));
     }
 
     public function testThereAndBackWhileWorkersRun(): void

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Move;
 
 use Closure;
+use Exception;
 use Illuminate\Database\Connection;
 use Illuminate\Support\Facades\DB;
 use InvalidArgumentException;
@@ -95,6 +96,13 @@ final class JobsTable extends Table
 
     protected function transaction(Closure $work): void
     {
-        $this->database->transaction($work);
+        try {
+            $this->database->transaction($work);
+        } catch (Exception $e) {
+            rescue(fn () => $this->database->getPdo()->rollBack(), report: false);
+            $this->database->disconnect();
+
+            throw $e;
+        }
     }
 }

@@ -10,9 +10,12 @@ use DateTimeZone;
 use Doctrine\DBAL\Connection;
 use Doctrine\DBAL\Connections\PrimaryReadReplicaConnection;
 use Doctrine\DBAL\Exception\TableNotFoundException;
+use Exception;
+use PDOException;
 use Pogod\Move\Job;
 use Pogod\Move\Table;
 use Pogod\Symfony\Messenger\Payload;
+use Pogod\Symfony\Transactions\DbalConnections;
 use ReflectionProperty;
 use RuntimeException;
 use Symfony\Component\Messenger\Bridge\Doctrine\Transport\DoctrineTransport;
@@ -98,9 +101,24 @@ final class MessagesTable extends Table
         return $this->run(fn (): int => (int) $this->database->executeStatement($sql, $values));
     }
 
+    /** DBAL's transactional() would hide why a commit has failed. */
     protected function transaction(Closure $work): void
     {
-        $this->database->transactional($work);
+        try {
+            $this->database->beginTransaction();
+            $work();
+            $this->database->commit();
+        } catch (Exception $e) {
+            $pdo = DbalConnections::pdoOf($this->database);
+            $this->database->close();
+            try {
+                $pdo?->rollBack(); // the exception may keep it open
+            } catch (PDOException) {
+                // It has ended already.
+            }
+
+            throw $e;
+        }
     }
 
     /**
