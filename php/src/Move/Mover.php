@@ -173,11 +173,11 @@ final class Mover
     {
         $enough = $tally->moved + $direction->count() + Chunk::MOST_JOBS;
         foreach ($direction->move() as $remark) {
-            $this->lock->keep();
+            $wasAlone = $this->lock->keep();
             if (!$goesOn($remark)) {
                 return false;
             }
-            if ($tally->moved > $enough) {
+            if ($tally->moved > $enough || !$wasAlone) { // what another mover has left must be ended first
                 break;
             }
         }

@@ -67,6 +67,10 @@ final class Out implements Direction
             return;
         }
 
+        // If the lock has run out since this pass began, another mover may have left something half done.
+        $this->lock->keep();
+        $this->recover();
+
         $pogod->pause->begin($this->place());
         while ($running = $pogod->figures()['reserved']) { // they may be released, and then wait too
             yield "$pogod->name is paused, and $running of its jobs still run.";
@@ -108,17 +112,21 @@ final class Out implements Direction
         if ($jobs === []) {
             return;
         }
-        if (!$this->lock->keep() || !$this->route->pogod->pause->holds()) {
-            throw new RuntimeException("The move was held up, or somebody has resumed {$this->route->pogod->name}.");
-        }
 
         $gone = [];
         foreach ($jobs as $index => $job) {
             array_push($gone, [$this->route->pogod->name, $job->id], ...$this->route->payloads->twinsOf($page[$index]));
         }
         $receipt = json_encode(['jobs' => count($jobs), 'delete' => $gone], JSON_THROW_ON_ERROR);
-        $this->route->store->write($this->route->other, array_values($jobs), $receipt);
+        $this->route->store->write($this->route->other, array_values($jobs), $receipt, $this->checkAlone(...));
         $this->deleteInPogod($receipt);
+    }
+
+    private function checkAlone(): void
+    {
+        if (!$this->lock->keep() || !$this->route->pogod->pause->holds()) {
+            throw new RuntimeException("The move was held up, or somebody has resumed {$this->route->pogod->name}.");
+        }
     }
 
     private function deleteInPogod(string $receipt): void

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Move;
 
+use Closure;
+
 /**
  * The other queue system: Redis, or a table. Its workers may run during each call, and each call may be the mover's
  * last. So a job is always in exactly one place: its queue, a chunk, or aside.
@@ -50,11 +52,13 @@ interface Store
     public function putBack(string $queue): void;
 
     /**
-     * Adds jobs, and a receipt that says so: both, or neither.
+     * Adds jobs, and a receipt that says so: both, or neither. It announces that first, and a receipt() after the
+     * announcement calls the write off.
      *
-     * @param list<Job> $jobs
+     * @param list<Job>       $jobs
+     * @param Closure(): void $check is called between the two, and throws if another mover may have come before
      */
-    public function write(string $queue, array $jobs, string $receipt): void;
+    public function write(string $queue, array $jobs, string $receipt, Closure $check): void;
 
     /** Null: no write() has taken place since forgetReceipt(), and none is under way. */
     public function receipt(string $queue): ?string;

@@ -164,11 +164,12 @@ abstract class Table implements Store
     }
 
     /** The row of the receipt is there before the transaction, so that receipt() can wait for its lock. */
-    public function write(string $queue, array $jobs, string $receipt): void
+    public function write(string $queue, array $jobs, string $receipt, Closure $check): void
     {
         $name = self::name('receipt', $queue);
         $this->insert([$this->payload => ''] + $this->rowOf(new Job(0, '{}', 0)), $name);
         $empty = self::among($this->nextIds('1 = 1', [$name], 'id')) . " AND $this->payload = ''";
+        $check();
 
         $this->transaction(function () use ($queue, $jobs, $receipt, $empty): void {
             if ($this->execute("UPDATE $this->table SET $this->payload = ? WHERE $empty", [$receipt]) !== 1) {

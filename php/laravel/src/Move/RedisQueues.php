@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Move;
 
+use Closure;
 use Exception;
 use Illuminate\Redis\Connections\Connection;
 use Illuminate\Redis\Connections\PhpRedisClusterConnection;
@@ -52,7 +53,7 @@ final class RedisQueues implements Store
     {
         return array_values(array_unique([
             ...preg_replace('/:(delayed|reserved|notify)$/', '', $this->keysBehind('queues:')),
-            ...preg_replace('/:(chunk|aside|receipt)$/', '', $this->keysBehind('pogod-move:')),
+            ...preg_replace('/:(chunk|aside|receipt|ticket)$/', '', $this->keysBehind('pogod-move:')),
         ]));
     }
 
@@ -114,7 +115,7 @@ final class RedisQueues implements Store
     }
 
     /** Each job gets a new id, as at a dispatch. A sorted set would keep two equal payloads as one. */
-    public function write(string $queue, array $jobs, string $receipt): void
+    public function write(string $queue, array $jobs, string $receipt, Closure $check): void
     {
         $pairs = [];
         foreach ($jobs as $job) {
@@ -122,7 +123,11 @@ final class RedisQueues implements Store
             array_push($pairs, $due, Members::with($job->payload, ['id' => Str::random(32)]));
         }
 
-        if ($this->run(RedisScripts::WRITE, $queue, $receipt, ...$pairs) !== $receipt) {
+        $ticket = bin2hex(random_bytes(8));
+        $this->run(RedisScripts::ANNOUNCE, $queue, $ticket);
+        $check();
+
+        if ($this->run(RedisScripts::WRITE, $queue, $ticket, $receipt, ...$pairs) !== $receipt) {
             throw new RuntimeException("Another pogod:move writes to $queue.");
         }
     }

@@ -19,6 +19,7 @@ final class RedisScripts
     public const KEYS = <<<'LUA'
         local ready, delayed, reserved, notify = KEYS[1], KEYS[1]..':delayed', KEYS[1]..':reserved', KEYS[1]..':notify'
         local chunk, aside, receipt = KEYS[2]..':chunk', KEYS[2]..':aside', KEYS[2]..':receipt'
+        local ticket = KEYS[2]..':ticket'
 
         LUA;
 
@@ -121,14 +122,18 @@ final class RedisScripts
         return redis.call('llen', aside)
         LUA;
 
-    /** Takes a receipt, and the due time and the payload of each job. Returns the receipt that is there now. */
+    /** Takes the ticket of the next write. */
+    public const ANNOUNCE = "redis.call('set', ticket, ARGV[1]) return 1";
+
+    /** Takes a ticket, a receipt, and the due time and payload of each job. Returns the receipt that is there now. */
     public const WRITE = <<<'LUA'
         redis.call('llen', ready) -- fails for a key of another type, before anything is written
         redis.call('llen', notify)
         redis.call('zcard', delayed)
 
-        if redis.call('setnx', receipt, ARGV[1]) == 1 then
-            for i = 2, #ARGV, 2 do
+        if redis.call('get', ticket) == ARGV[1] and redis.call('setnx', receipt, ARGV[2]) == 1 then
+            redis.call('del', ticket)
+            for i = 3, #ARGV, 2 do
                 if ARGV[i] == '0' then
                     redis.call('rpush', ready, ARGV[i + 1])
                     redis.call('rpush', notify, 1)
@@ -137,10 +142,11 @@ final class RedisScripts
                 end
             end
         end
-        return redis.call('get', receipt)
+        return redis.call('get', receipt) or ''
         LUA;
 
-    public const RECEIPT = "return redis.call('get', receipt) or ''";
+    /** A write that has timed out, or whose mover was killed, may still be on its way. It then finds no ticket. */
+    public const RECEIPT = "redis.call('del', ticket) return redis.call('get', receipt) or ''";
 
     public const FORGET_RECEIPT = "return redis.call('del', receipt)";
 }

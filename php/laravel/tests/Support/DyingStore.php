@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests\Support;
 
+use Closure;
 use Error;
 use Pogod\Move\Chunk;
 use Pogod\Move\Store;
@@ -71,7 +72,7 @@ final class DyingStore implements Store
         $this->change(__FUNCTION__, func_get_args());
     }
 
-    public function write(string $queue, array $jobs, string $receipt): void
+    public function write(string $queue, array $jobs, string $receipt, Closure $check): void
     {
         $this->change(__FUNCTION__, func_get_args());
     }
