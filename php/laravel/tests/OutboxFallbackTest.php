@@ -11,6 +11,7 @@ use Illuminate\Support\Facades\Schema;
 use PDOException;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Tests\Support\Databases;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
 
@@ -61,6 +62,22 @@ final class OutboxFallbackTest extends OutboxTestCase
         DB::transaction(fn () => Queue::push(new Step('kept')));
 
         $this->assertSame(['kept'], $this->pushed());
+    }
+
+    public function testRefusalComesBeforeTheCommit(): void
+    {
+        $this->cover();
+        Schema::drop('pogod_outbox');
+        config([Outboxes::FALLBACK_SETTING => true]);
+
+        $thrown = $this->thrownBy(fn () => DB::transaction(function (): void {
+            DB::statement('create table undone (a)');
+            Queue::push(new Step('undone'));
+            Queue::push(new Step('refused'), queue: 'no such name');
+        }));
+
+        $this->assertInstanceOf(PogodException::class, $thrown);
+        $this->assertSame([false, []], [Schema::hasTable('undone'), $this->pushed()]);
     }
 
     public function testMissingTableThrowsWithoutTheSetting(): void

@@ -31,6 +31,21 @@ final class Node
         return Portion::send($pushes, fn (array $entries): string => $this->call('check', ['pushes' => $entries]));
     }
 
+    /**
+     * @param list<Push> $pushes
+     *
+     * @return iterable<int, Answer> for each of them, by its place
+     */
+    public function checkAll(array $pushes): iterable
+    {
+        for ($checked = 0; $checked < count($pushes);) {
+            foreach ($this->check(array_slice($pushes, $checked, Portion::MOST_JOBS)) as $answer) {
+                yield $checked => $answer;
+                $checked++;
+            }
+        }
+    }
+
     /** @return array{round: int, sweeper: string, swept_ago: int|float|null} */
     public function look(): array
     {

@@ -11,7 +11,6 @@ use Pogod\Client;
 use Pogod\Node\Answer;
 use Pogod\Pushes\Block;
 use Pogod\Pushes\Dropped;
-use Pogod\Pushes\Portion;
 use Pogod\Pushes\Push;
 use Pogod\Pushes\Succession;
 use Throwable;
@@ -171,14 +170,11 @@ final class Outbox
     /** @param list<Push> $pushes */
     private function refusalOf(array $pushes): ?Answer
     {
-        for ($checked = 0; $checked < count($pushes);) {
-            foreach ($this->node->check(array_slice($pushes, $checked, Portion::MOST_JOBS)) as $answer) {
-                $isRefused = $answer->isDecided() && !$answer->isAccepted();
-                $refusal = $isRefused ? $answer : $this->table->faultOf($pushes[$checked]);
-                if ($refusal) {
-                    return $pushes[$checked]->explain($refusal);
-                }
-                $checked++;
+        foreach ($this->node->checkAll($pushes) as $place => $answer) {
+            $isRefused = $answer->isDecided() && !$answer->isAccepted();
+            $refusal = $isRefused ? $answer : $this->table->faultOf($pushes[$place]);
+            if ($refusal) {
+                return $pushes[$place]->explain($refusal);
             }
         }
 

@@ -13,6 +13,7 @@ use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Dispatch;
 use Pogod\Laravel\Queue\DispatchLock;
 use Pogod\Laravel\WithoutExtension;
+use Pogod\Outbox\Node;
 use Pogod\Outbox\Outbox;
 use Pogod\Outbox\Warnings;
 use Pogod\Pushes\Push;
@@ -50,6 +51,24 @@ final class Covered
     public function takesRows(): bool
     {
         return !Outboxes::fallBack() || $this->database->hasTable();
+    }
+
+    /**
+     * For jobs that wait in memory. Their refusal must come while the transaction can still be rolled back.
+     *
+     * @param non-empty-list<Dispatch> $dispatches
+     *
+     * @throws PogodException if the node is away, or one of them can never be pushed
+     */
+    public function checkWithNode(array $dispatches): void
+    {
+        $node = new Node(WithoutExtension::newClient()->outbox(...), $this->database);
+        $pushes = array_map(static fn (Dispatch $one): Push => $one->push(), $dispatches);
+        foreach ($node->checkAll($pushes) as $place => $answer) {
+            if (!$answer->isAccepted()) {
+                throw $dispatches[$place]->refusal($answer);
+            }
+        }
     }
 
     /**

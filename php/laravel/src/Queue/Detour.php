@@ -168,6 +168,7 @@ final class Detour
             if ($first->takesRows()) {
                 return $push($first);
             }
+            $first->checkWithNode($dispatches);
             $why = Unprotected::NO_TABLE;
         }
 
