@@ -92,6 +92,9 @@ abstract class MoveCommand extends Command
         try {
             $mover->drain(function (string $remark) use ($mover, $bar): bool {
                 $bar->setProgress($mover->countMoved());
+                if ($remark !== '' && $remark !== $this->lastRemark) {
+                    $this->remarks->writeln(''); // ends the bar's line
+                }
 
                 return $this->goesOn($remark);
             });

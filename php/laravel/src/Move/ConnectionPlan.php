@@ -65,7 +65,8 @@ final class ConnectionPlan implements Plan
     public function advice(): string
     {
         $ours = array_filter(array_keys((array) config('queue.connections')), Connector::drives(...));
-        if ($this->goesIn() && count($ours) > 1) {
+        $hasGivenItsName = $this->goesIn() ? count($ours) > 1 : !in_array('pogod', $ours, true);
+        if ($hasGivenItsName) {
             return '';
         }
 

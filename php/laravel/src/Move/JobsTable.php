@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Move;
 use Closure;
 use Exception;
 use Illuminate\Database\Connection;
+use Illuminate\Support\Arr;
 use Illuminate\Support\Facades\DB;
 use InvalidArgumentException;
 use Pogod\Move\Job;
@@ -47,8 +48,10 @@ final class JobsTable extends Table
     public function place(): string
     {
         $hosts = implode(',', (array) $this->database->getConfig('host'));
+        $more = array_map($this->database->getConfig(...), ['port', 'unix_socket', 'search_path']);
+        $address = implode(':', array_filter([$hosts, ...Arr::flatten($more), $this->database->getDatabaseName()]));
 
-        return "the table $this->table of $hosts:{$this->database->getDatabaseName()}";
+        return "the table $this->table of $address";
     }
 
     protected function overdue(): array

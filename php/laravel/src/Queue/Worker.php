@@ -78,6 +78,9 @@ final class Worker extends LaravelWorker
 
         $this->connection = Connector::drives(config('queue.default')) ? config('queue.default') : 'pogod';
         $connection = $this->manager->connection($this->connection);
+        if (!Connector::drives($this->connection)) {
+            throw new RuntimeException("pogod's worker needs the driver pogod for the connection [pogod].");
+        }
         $this->queue = $_SERVER['POGO_QUEUES'] ?? $connection->getQueue(null);
         $this->options = new WorkerOptions(
             backoff: Settings::get('backoff') ?? 0,

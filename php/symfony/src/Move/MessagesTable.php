@@ -53,7 +53,7 @@ final class MessagesTable extends Table
     public function place(): string
     {
         $settings = $this->database->getParams()['primary'] ?? $this->database->getParams();
-        $address = array_intersect_key($settings, array_flip(['host', 'dbname', 'path']));
+        $address = array_intersect_key($settings, array_flip(['host', 'port', 'unix_socket', 'dbname', 'path']));
 
         return "the table $this->table of " . implode(':', $address);
     }
