@@ -65,6 +65,19 @@ final class CacheJobsTest extends CacheTestCase
         $this->assertTrue($former->acquire($job));
     }
 
+    public function testWorkerWithTheFormerStoreFreesAUniqueLockInPogod(): void
+    {
+        $this->serveWith('pogod-locks');
+        foreach ([new UniqueStep('done'), new UniqueStep('failed', 'throw')] as $job) {
+            dispatch($job);
+            $this->assertFalse(app(UniqueLock::class)->acquire($job));
+
+            $this->server->run('CACHE_STORE=file CACHE_DRIVER=file pogod php artisan queue:work --once');
+            $this->assertTrue(app(UniqueLock::class)->acquire($job), $job->name);
+        }
+        $this->assertCount(1, app('queue.failer')->all());
+    }
+
     public function testDebounceIsSharedThoughTheNamedStoreIsLocal(): void
     {
         if (!class_exists(DebounceLock::class)) {

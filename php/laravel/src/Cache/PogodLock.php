@@ -53,6 +53,12 @@ final class PogodLock extends Lock
         return $this;
     }
 
+    /** @internal */
+    public function key(): string
+    {
+        return $this->key;
+    }
+
     public function acquire(): bool
     {
         return $this->take(0.0);

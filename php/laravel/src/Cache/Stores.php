@@ -108,15 +108,15 @@ final class Stores
         return is_string($former) && $former !== '' ? [$former] : [];
     }
 
+    public static function isOurs(mixed $store): bool
+    {
+        return is_string($store) && in_array(config("cache.stores.$store.driver"), [self::ALL, self::LOCKS], true);
+    }
+
     /** A test may have put anything in the manager's place. */
     private static function isManager(mixed $cache): bool
     {
         return $cache instanceof CacheManager && !$cache instanceof LegacyMockInterface;
-    }
-
-    private static function isOurs(mixed $store): bool
-    {
-        return is_string($store) && in_array(config("cache.stores.$store.driver"), [self::ALL, self::LOCKS], true);
     }
 
     /** @param array<string, mixed> $config */

@@ -13,6 +13,7 @@ use Illuminate\Queue\Middleware\ThrottlesExceptions;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
 use Illuminate\Support\Facades\Log;
 use Pogod\Laravel\Steps\Boundary;
+use WeakReference;
 
 /**
  * Laravel's handler for the jobs of pogod. It acts between a job's middleware, and its chain, batch and ack.
@@ -27,12 +28,20 @@ final class JobHandler extends CallQueuedHandler
     private bool $hasPassedMiddleware = false;
     private ?Verdict $verdict = null;
 
-    /** A handler of the application or of another package stays. */
-    public static function replace(mixed $handler): mixed
-    {
-        $isStock = is_object($handler) && $handler::class === CallQueuedHandler::class;
+    /** @var WeakReference<PogodJob> the job, which holds its handler */
+    private WeakReference $job;
 
-        return $isStock ? new self($handler->dispatcher, $handler->container) : $handler;
+    /** A handler of the application or of another package stays. */
+    public static function replace(mixed $handler, PogodJob $job): mixed
+    {
+        if (!is_object($handler) || $handler::class !== CallQueuedHandler::class) {
+            return $handler;
+        }
+
+        $own = new self($handler->dispatcher, $handler->container);
+        $own->job = WeakReference::create($job);
+
+        return $own;
     }
 
     /**
@@ -89,6 +98,12 @@ final class JobHandler extends CallQueuedHandler
         $this->hasPassedMiddleware = true;
 
         return parent::resolveHandler($job, $command);
+    }
+
+    protected function ensureUniqueJobLockIsReleased(mixed $command): void
+    {
+        parent::ensureUniqueJobLockIsReleased($command);
+        LockNote::release($this->job->get());
     }
 
     /** The next job may have the same signalKey(). */

@@ -349,7 +349,7 @@ class PogodJob extends Job implements JobContract
 
     protected function resolve($class)
     {
-        return JobHandler::replace(parent::resolve($class));
+        return JobHandler::replace(parent::resolve($class), $this);
     }
 
     /** Takes back what a step has left half done, and calls failed() apart from that step. */

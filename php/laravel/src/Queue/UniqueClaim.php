@@ -8,6 +8,7 @@ use Closure;
 use Illuminate\Cache\Lock;
 use Illuminate\Cache\Repository;
 use Illuminate\Contracts\Cache\Store;
+use Pogod\Laravel\Cache\PogodLock;
 use Pogod\Laravel\Caller;
 use Pogod\Laravel\Steps\Destination;
 use Pogod\Laravel\Steps\Key;
@@ -77,6 +78,13 @@ final class UniqueClaim
     public function standby(): ?Standby
     {
         return $this->standby;
+    }
+
+    public function describeIn(string $payload): string
+    {
+        $payload = $this->standby?->addTo($payload) ?? $payload;
+
+        return $this->lock instanceof PogodLock ? LockNote::addTo($payload, $this->lock, $this->owner()) : $payload;
     }
 
     /** The job is stored. It does not throw. */

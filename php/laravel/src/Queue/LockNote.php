@@ -1,0 +1,37 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+use Pogod\Laravel\Cache\Call;
+use Pogod\Laravel\Cache\Names;
+use Pogod\Laravel\Cache\PogodLock;
+use Pogod\Laravel\Cache\Stores;
+
+/**
+ * Says in a unique job's payload that its lock is in pogod. Laravel frees the lock in the worker's own cache store,
+ * which may be another around a switch of stores. The lock would then stay, and drop every later dispatch.
+ *
+ * @internal
+ */
+final class LockNote
+{
+    private const MEMBER = 'pogodLock';
+
+    public static function addTo(string $payload, PogodLock $lock, string $owner): string
+    {
+        $note = json_encode([$lock->key(), Names::owner($owner)], JSON_THROW_ON_ERROR);
+
+        return substr($payload, 0, -1) . ',"' . self::MEMBER . "\":$note}";
+    }
+
+    /** Frees the lock of a job, unless the worker's own store does that. */
+    public static function release(PogodJob $job): void
+    {
+        $note = $job->payload()[self::MEMBER] ?? null;
+        if ($note !== null && !Stores::isOurs(config('cache.default'))) {
+            Call::make('release the lock', 'lock_release', ...$note);
+        }
+    }
+}
