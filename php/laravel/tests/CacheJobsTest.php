@@ -74,6 +74,7 @@ final class CacheJobsTest extends CacheTestCase
 
             $this->server->run('CACHE_STORE=file CACHE_DRIVER=file pogod php artisan queue:work --once');
             $this->assertTrue(app(UniqueLock::class)->acquire($job), $job->name);
+            app(UniqueLock::class)->release($job);
         }
         $this->assertCount(1, app('queue.failer')->all());
     }
