@@ -6,6 +6,9 @@ namespace Pogod\Laravel\Tests;
 
 use App\Traveller;
 use Error;
+use Exception;
+use Illuminate\Database\Events\QueryExecuted;
+use Illuminate\Queue\Failed\FileFailedJobProvider;
 use Illuminate\Redis\Connections\PhpRedisConnection;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
@@ -24,7 +27,7 @@ use Pogod\Move\Store;
 use RedisException;
 use ReflectionProperty;
 
-/** A move out whose store is slow, or which loses its lock to a second mover. */
+/** A move whose store is slow, or which loses its lock to a second mover. */
 final class MoveHeldUpTest extends MoveTestCase
 {
     /** SQLite keeps that transaction open, so its own connection still sees the receipt. */
@@ -109,6 +112,49 @@ final class MoveHeldUpTest extends MoveTestCase
         $this->assertInstanceOf(Error::class, $death);
         $found = [Queue::totalSize(), DB::connection('old')->table('jobs')->count(), Node::status($queue)[0]['paused']];
         $this->assertSame([0, 2, false], $found);
+    }
+
+    public function testAMoverThatWasOvertakenDoesNotPushAChunkThatWasPutBack(): void
+    {
+        $this->serveBeside('sqlite', tomlChanges: ['[queue]' => "[queue]\nmax_messages = 1"]);
+        Queue::push(new Traveller('fills'));
+        Queue::connection('old')->push(new Traveller('a'));
+        DB::listen(function (QueryExecuted $query) use (&$second): void {
+            if (str_starts_with($query->sql, 'SELECT *') && $second === null) {
+                $this->letLockRunOut();
+                $second = $this->move('old pogod');
+                Queue::pop()->delete();
+            }
+        });
+
+        $mover = new Mover(new ConnectionPlan('old', 'pogod', new JobsTable('old')), [], false);
+        DB::connection('old')->setEventDispatcher(app('events'));
+        rescue(fn () => $mover->alone(fn () => $mover->pass(fn () => true)), report: false);
+
+        $this->assertSame([1, [0, 1, false]], [$second[0], $this->state()]);
+        $this->assertSame([0, [1, 0, false]], [$this->move('old pogod')[0], $this->state()]);
+    }
+
+    public function testTheLockLastsWhileFailedJobsGoOut(): void
+    {
+        $this->serveBeside('sqlite');
+        Queue::bulk([new Traveller('a'), new Traveller('b'), new Traveller('c')]);
+        array_map(fn () => Queue::pop()->fail(new Exception('no')), range(1, 3));
+        $slow = new class (storage_path('failed.json')) extends FileFailedJobProvider {
+            public array $owners = [];
+
+            public function log($connection, $queue, $payload, $exception): void
+            {
+                $this->owners[] = json_decode(pogo_lock_get('pogod:move'), true)['lock']['owner'] ?? null;
+                count($this->owners) === 1 && pogo_lock_refresh('pogod:move', $this->owners[0], 4.0);
+                usleep([1_050_000, 3_100_000, 0][count($this->owners) - 1]);
+            }
+        };
+        app()->instance('queue.failer', $slow);
+
+        $this->moveOut(new JobsTable('old'));
+
+        $this->assertCount(3, array_filter($slow->owners));
     }
 
     private function moveOut(Store $store, array $only = []): void

@@ -26,6 +26,7 @@ final class In implements Direction
     public function __construct(
         private readonly Route $route,
         private readonly Tally $tally,
+        private readonly Lock $lock,
         private readonly bool $isForced,
     ) {
     }
@@ -70,6 +71,9 @@ final class In implements Direction
 
         if ($this->isForced) {
             $store->releaseOverdue($other);
+        }
+        if (!$this->lock->keep()) {
+            $this->recover();
         }
 
         $guess = Limits::MOST_PAYLOAD_BYTES;
@@ -140,6 +144,10 @@ final class In implements Direction
                 $payloads[] = $job->payload;
                 $each[] = $options;
             }
+        }
+
+        if (!$this->lock->keep()) { // another mover may have put this chunk back
+            throw new RuntimeException("The move of {$this->route->other} was held up.");
         }
 
         $answer = $payloads === [] ? Answer::later() : $this->route->pogod->push($payloads, $each, $chunk->token);

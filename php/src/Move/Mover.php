@@ -116,6 +116,7 @@ final class Mover
         $this->lock->keep();
         $routes = microtime(true) < $this->searchAt ? $this->routes : $this->search();
         foreach ($routes as $route) {
+            $this->lock->keep();
             $this->recover($route);
         }
 
@@ -144,7 +145,7 @@ final class Mover
     private function moveFailed(Route $route, bool $isDryRun): void
     {
         if (!$this->plan->goesIn()) {
-            $this->plan->moveFailed($route, $this->tallyOf($route), $isDryRun);
+            $this->plan->moveFailed($route, $this->tallyOf($route), $this->lock, $isDryRun);
         }
     }
 
@@ -203,14 +204,14 @@ final class Mover
         [$ofIn, $ofOut] = $this->plan->goesIn() ? [$tally, $opposite] : [$opposite, $tally];
 
         (new Out($route, $ofOut, $this->lock, $this->isForced))->recover();
-        (new In($route, $ofIn, $this->isForced))->recover();
+        (new In($route, $ofIn, $this->lock, $this->isForced))->recover();
         $tally->doubled += $opposite->doubled;
     }
 
     private function directionOf(Route $route): Direction
     {
         return $this->plan->goesIn()
-            ? new In($route, $this->tallyOf($route), $this->isForced)
+            ? new In($route, $this->tallyOf($route), $this->lock, $this->isForced)
             : new Out($route, $this->tallyOf($route), $this->lock, $this->isForced);
     }
 

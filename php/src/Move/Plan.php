@@ -21,8 +21,8 @@ interface Plan
     /** @return list<Route> each queue that has jobs to move now, or that a mover may have left half done */
     public function routes(): array;
 
-    /** Moves the failed jobs of a queue that goes out, or notes why they stay. */
-    public function moveFailed(Route $route, Tally $tally, bool $isDryRun): void;
+    /** Moves the failed jobs of a queue that goes out, or notes why they stay. A dry run does not hold the lock. */
+    public function moveFailed(Route $route, Tally $tally, Lock $lock, bool $isDryRun): void;
 
     /** What the user may still have to do, or "". */
     public function advice(): string;

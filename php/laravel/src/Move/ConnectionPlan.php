@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Move;
 
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\WithoutExtension;
+use Pogod\Move\Lock;
 use Pogod\Move\NodeQueue;
 use Pogod\Move\Plan;
 use Pogod\Move\Route;
@@ -56,9 +57,9 @@ final class ConnectionPlan implements Plan
         return array_map($this->routeOf(...), array_values(array_unique($names)));
     }
 
-    public function moveFailed(Route $route, Tally $tally, bool $isDryRun): void
+    public function moveFailed(Route $route, Tally $tally, Lock $lock, bool $isDryRun): void
     {
-        (new FailedJobsOut($this->from, $this->to))->move($route->pogod, $tally, $isDryRun);
+        (new FailedJobsOut($this->from, $this->to))->move($route->pogod, $tally, $lock, $isDryRun);
     }
 
     /** A second connection of pogod has got the old name already. */

@@ -11,6 +11,7 @@ use Illuminate\Queue\Failed\NullFailedJobProvider;
 use Illuminate\Support\Carbon;
 use Pogod\Laravel\Queue\FailedJobs;
 use Pogod\Laravel\Steps\Stepped;
+use Pogod\Move\Lock;
 use Pogod\Move\NodeQueue;
 use Pogod\Move\Tally;
 
@@ -37,7 +38,7 @@ final class FailedJobsOut
         $this->theirs = $failer instanceof FailedJobs ? $failer->others() : $failer;
     }
 
-    public function move(NodeQueue $queue, Tally $tally, bool $isDryRun): void
+    public function move(NodeQueue $queue, Tally $tally, Lock $lock, bool $isDryRun): void
     {
         $all = $queue->figures()['failed'];
         $ids = $all > 0 ? $this->ours->ids($queue->name) : [];
@@ -47,6 +48,10 @@ final class FailedJobsOut
 
         $room = $this->room();
         foreach (array_reverse($ids) as $id) {
+            if (!$isDryRun && !$lock->keep()) { // another mover may have added to their list
+                [$room, $this->numbers] = [$this->room(), null];
+            }
+
             $record = $this->ours->find($id);
             if ($record === null) {
                 continue;

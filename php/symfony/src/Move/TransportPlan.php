@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Move;
 
 use InvalidArgumentException;
+use Pogod\Move\Lock;
 use Pogod\Move\NodeQueue;
 use Pogod\Move\Plan;
 use Pogod\Move\Route;
@@ -54,7 +55,7 @@ final class TransportPlan implements Plan
     }
 
     /** Doctrine has no place for them but the failure transport, and they leave with their copies in that. */
-    public function moveFailed(Route $route, Tally $tally, bool $isDryRun): void
+    public function moveFailed(Route $route, Tally $tally, Lock $lock, bool $isDryRun): void
     {
         $failed = $route->pogod->figures()['failed'];
         if ($failed > 0) {
