@@ -28,6 +28,7 @@ func TestUnusualRulesAreNoMistakes(t *testing.T) {
 			`\badmin\b`, `\Badmin`, `(?i)^/ADMIN`, `^/[^\x00-\x7f]`, `^/a,b`, `^/vitamin [A-D]`, `/Files /`, `$^`,
 			`[#]admin#`, `[~]\.sql$`, `^/a[?]b=`, `^/my[%]20files`, `^/users/[{]id}`, `^/users/[:]id`, `^/admin[ ]`,
 			`(?:#.*#|\.(?:bak|in[ci]|sw[op])|~)$`, `\..*/.*\.php$`, `(?:^\.|/\.)`, `^/admin\$`, `\.php($|/)`,
+			`/\.(git|svn|cache|log)/`,
 		}},
 		{Deny: 403, Method: []string{
 			"get", "PROPFIND", "PURGE", "BAN", "TRACK", "M-SEARCH", "VERSION-CONTROL", "QUERY", "UPDATE", "READ", "BATCH",

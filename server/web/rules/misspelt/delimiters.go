@@ -91,11 +91,16 @@ func isFileName(inner string) bool {
 	return name != "" && name != "index" && name != "app" && regexp.QuoteMeta(name) == name && isEnding(ending)
 }
 
-// areEndings reports whether an expression is like `\.(sql|log)`. Folders, as in `\.(git|svn)`, have other names.
+// areEndings reports whether an expression is like `\.(sql|log)`. `\.(git|log)` may name only folders.
 func areEndings(inner string) bool {
 	list, opens := strings.CutPrefix(inner, `\.(`)
 	list, closes := strings.CutSuffix(list, ")")
-	return opens && closes && slices.ContainsFunc(strings.Split(list, "|"), isEnding)
+	names := strings.Split(list, "|")
+	return opens && closes && slices.ContainsFunc(names, isEnding) && slices.ContainsFunc(names, isNoHiddenFolder)
+}
+
+func isNoHiddenFolder(name string) bool {
+	return !slices.Contains(strings.Fields("git svn hg bzr idea vscode ssh cache log"), name)
 }
 
 func isEnding(text string) bool {
