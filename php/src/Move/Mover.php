@@ -17,7 +17,7 @@ final class Mover
     /** The jobs of an application that still dispatches to the old place would never end. */
     private const MOST_PASSES = 5;
 
-    /** A watch spends one part in so many of its time in the search for queues, which is slow in a large Redis. */
+    /** A search for queues is slow in a large Redis. So a watch waits this many times as long before the next. */
     private const SEARCH_SHARE = 30;
 
     /** @var array<string, Tally> by the name of pogod's queue */

@@ -16,6 +16,7 @@ func TestUnusualRulesAreNoMistakes(t *testing.T) {
 			"/**/..;/**", "/a,b.html", "/min/a.js,b.js", "/img/w_*,h_*", "/wiki/Special:*", "/wiki/:Category",
 			"/_media/:wiki:logo.png", "/v1/jobs:cancel", "/$metadata", "/@*", "/~ann", "*~", "/my files", "/error 404",
 			"/a (1).pdf", "/Mercury_(planet)", "/c++", "/100%", "*<script>*", "/ü", "/*.tar.{gz,bz2}", "/{a.b,c..d}",
+			"/lib/*path.js",
 		}},
 		{Deny: 403, Regex: []string{
 			`/admin/`, `/\.git/`, `/\.(git|svn)/`, `/.*\.php/`, `/user/s`, `/assets/ui`, `/a/b/i`, `\/admin\/`, `/`, `//`,

@@ -78,7 +78,7 @@ final class Worker extends LaravelWorker
 
         $this->connection = Connector::drives(config('queue.default')) ? config('queue.default') : 'pogod';
         $connection = $this->manager->connection($this->connection);
-        if (!Connector::drives($this->connection)) {
+        if (!$connection instanceof PogodQueue) {
             throw new RuntimeException("pogod's worker needs the driver pogod for the connection [pogod].");
         }
         $this->queue = $_SERVER['POGO_QUEUES'] ?? $connection->getQueue(null);

@@ -67,8 +67,8 @@ var patternSigns = sync.OnceValue(func() []sign {
 			literal: "if you mean that name, leave the braces out",
 		},
 		{
-			shape: regexp.MustCompile(`/(?::[a-z_]\w*[*+]?|\(:[a-z]+\)|<\w+:[^<>/]+>|<(?:\w*[iI]d|slug|name)>|\$id|` +
-				`\*(?:splat|path))(/|\.[a-z]+$|$)`),
+			shape: regexp.MustCompile(`/(?::[a-z_]\w*[*+]?|\(:[a-z]+\)|<\w+:[^<>/]+>|<(?:\w*[iI]d|slug|name)>|\$id|\*splat)` +
+				`(/|\.[a-z]+$|$)|/\*path$`),
 			reason: noParameters, replace: "/*${1}",
 		},
 		{shape: regexp.MustCompile(`(.)\([./]:[a-z_]+\)`), reason: noParameters, replace: "${1}*"},
