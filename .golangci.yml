@@ -89,11 +89,11 @@ linters:
           list-mode: lax
           files: ["${config-path}/server/**"]
           deny: [{ pkg: pogod/phpext, desc: "PHP runs in the PHP hosts, not in the node" }]
-          allow: [pogod/phpext/api, pogod/phpext/relay]
+          allow: [pogod/phpext/functions, pogod/phpext/relay]
         node:
           list-mode: lax
           files: ["${config-path}/*/**", "!${config-path}/server/node/**"]
-          deny: [{ pkg: pogod/server/node, desc: "only main starts a node" }]
+          deny: [{ pkg: pogod/server/node$, desc: "only main starts a node" }]
         frankenphp:
           list-mode: lax
           files: ["**/*.go", "!${config-path}/phpext/**", "!${config-path}/bench/web/**"] # which measures it alone too

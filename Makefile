@@ -40,11 +40,11 @@ MEMBERS     := ^TestWaysOfJoining
 REPAIRS     := ^TestRepairs$$
 TABLES      := $(MEMBERS)|$(REPAIRS)
 # Packages whose tests have no deadline, not even goleak's, so they pass however little processor time they get.
-UNTIMED     := cron storage vault server/migrate server/traffic
+UNTIMED     := cron storage vault server/node/migrate server/web/traffic
 # Slow packages in which neither the code nor a test starts a goroutine. The race detector sees them only in the tests
 # of the packages that use them.
 SEQUENTIAL  := docs cron/slots internal/command queue queue/outbox queue/queuejson queue/reason \
-	server/config server/htaccess server/scaffold
+	server/config server/web/htaccess server/cli/scaffold
 # The other packages for the race detector.
 TIMED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,$(SEQUENTIAL) $(UNTIMED)))
 # Slow tests of raftfsm that apply their logs on one goroutine. The race detector does not see them either.
@@ -183,7 +183,7 @@ test-samples: setup-tests ## of each large table, a cell in each row and each co
 test-upgrade: export POGOD_CELLS ?= all
 test-upgrade: build setup-tests ## upgrades from the releases, which it builds; not a part of make test
 	$(GO) test -count=1 -vet=off -parallel 2 -timeout 20m -run '$(UPGRADES)' \
-		./cluster_test/faults ./cluster_test/node ./server/migrate
+		./cluster_test/faults ./cluster_test/node ./server/node/migrate
 	$(GO_PHP) test -count=1 -vet=off -parallel 1 -timeout 20m -run '$(UPGRADES)' ./cluster_test/faults
 	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m -run '$(UPGRADES)' ./cluster_test/node
 
@@ -217,7 +217,7 @@ test-https: build setup-tests ## automatic certificates from pebble; not a part 
 .PHONY: test-dashboard
 test-dashboard: build setup-tests ## the dashboard in Chromium; not a part of make test (SCREENSHOTS=directory)
 	scripts/dashboard.sh install
-	node --test server/dashboard/test/*.test.js
+	node --test server/admin/dashboard/test/*.test.js
 	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m ./cluster_test/node -run '^Test(Browser|Demo)' \
 		-dashboard -screenshots "$(abspath $(SCREENSHOTS))"
 
@@ -276,7 +276,7 @@ docs: ## write the generated pages of docs/reference anew
 		$$(grep -rl --include='*_test.go' '^func TestReference' . | xargs -n1 dirname | sort -u)
 
 .PHONY: dashboard
-dashboard: ## bundle server/dashboard/src into the files that pogod embeds (needs npm)
+dashboard: ## bundle server/admin/dashboard/src into the files that pogod embeds (needs npm)
 	scripts/dashboard.sh files
 
 .PHONY: fixtures

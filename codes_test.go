@@ -18,7 +18,7 @@ func TestEachCodeHasARow(t *testing.T) {
 
 	for heading, patterns := range map[string]map[string]string{
 		"Jobs and queues":          {"internal/command": `:Code`, "internal/link": `BadArgument`},
-		"Events":                   {"phpext/api": `:int32`},
+		"Events":                   {"phpext/functions": `:int32`},
 		"Exit codes of commands":   {"server/cli": `Exit\w+`},
 		"Why was a socket closed?": {"wshub": `close[A-Z]\w*|errTooOften|errWatchlist`},
 	} {

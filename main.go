@@ -10,9 +10,9 @@ import (
 	"pogod/internal/slack"
 	"pogod/server/cli"
 	"pogod/server/config"
-	"pogod/server/front"
 	"pogod/server/node"
-	"pogod/server/programs"
+	"pogod/server/node/programs"
+	"pogod/server/web/front"
 )
 
 // version is set by the build: scripts/version.sh.

@@ -18,33 +18,33 @@ import (
 // constants are those whose values are stored, or sent to another process. A pattern matches the whole name of a
 // constant, or the name of its type after a colon.
 var constants = map[string]string{
-	"cron":                    `:CatchUp|:Overlap|:Outcome|Slot`,
-	"server/cluster":          `:op|:class|\w+File`,
-	"server/cluster/identity": `Proto\w+|\w+File|folder|unfinished|tokenPrefix`,
-	"internal/command":        `:Op|:Cause|:Lag|:Code|:Flags|tag[A-Z]\w*|RunQueues`,
-	"internal/datadir":        `:reason|\w+File`,
-	"internal/link":           `:Op|:Role|:Outcome|BadArgument|TaskBit`,
-	"server/compare":          `:Verdict`,
-	"server/copies":           `\w+File`,
-	"server/definitions":      `\w+File`,
-	"server/migrate":          `\w+File|Kept|building|verified|leaving`,
-	"server/history":          `:Range|:kind|\w+File|fileMagic|totalID|firstID`,
-	"server/node":             `\w+File`,
-	"server/processes":        `\w+File`,
-	"phpext/relay":            `:Op|noBody|bodyHere|bodyInFile`,
-	"queue":                   `:JobState|:Outcome|DefaultPriority`,
-	"raftfsm":                 `:Status|\w+Files?|logDir|replacedLog|backupMagic`,
-	"raftfsm/wal":             `\w+Files?`,
-	"wshub":                   `:Origin`,
-	"wshub/mesh":              `:verb|buckets`,
+	"cron":                      `:CatchUp|:Overlap|:Outcome|Slot`,
+	"server/cluster":            `:op|:class|\w+File`,
+	"server/cluster/identity":   `Proto\w+|\w+File|folder|unfinished|tokenPrefix`,
+	"internal/command":          `:Op|:Cause|:Lag|:Code|:Flags|tag[A-Z]\w*|RunQueues`,
+	"internal/datadir":          `:reason|\w+File`,
+	"internal/link":             `:Op|:Role|:Outcome|BadArgument|TaskBit`,
+	"server/cluster/compare":    `:Verdict`,
+	"server/cluster/copies":     `\w+File`,
+	"server/config/definitions": `\w+File`,
+	"server/node/migrate":       `\w+File|Kept|building|verified|leaving`,
+	"server/watch/history":      `:Range|:kind|\w+File|fileMagic|totalID|firstID`,
+	"server/node":               `\w+File`,
+	"server/node/processes":     `\w+File`,
+	"phpext/relay":              `:Op|noBody|bodyHere|bodyInFile`,
+	"queue":                     `:JobState|:Outcome|DefaultPriority`,
+	"raftfsm":                   `:Status|\w+Files?|logDir|replacedLog|backupMagic`,
+	"raftfsm/wal":               `\w+Files?`,
+	"wshub":                     `:Origin`,
+	"wshub/mesh":                `:verb|buckets`,
 }
 
 // codes are the constants that programs see, in the same form.
 var codes = map[string]string{
-	"server/cli":    `Exit\w+`,
-	"server/config": `DefaultFile|fileSuffix`,
-	"phpext/api":    `:int32`,
-	"wshub":         `close[A-Z]\w*|errTooOften|errWatchlist`,
+	"server/cli":       `Exit\w+`,
+	"server/config":    `DefaultFile|fileSuffix`,
+	"phpext/functions": `:int32`,
+	"wshub":            `close[A-Z]\w*|errTooOften|errWatchlist`,
 }
 
 // versions may rise.
@@ -55,7 +55,7 @@ var versions = map[string]string{
 	"internal/link":           `Version`,
 	"raftfsm":                 `BackupVersion`,
 	"storage":                 `FormatVersion`,
-	"server/history":          `fileVersion`,
+	"server/watch/history":    `fileVersion`,
 }
 
 func TestPinnedConstants(t *testing.T) {
@@ -119,7 +119,7 @@ var spelled = []struct {
 	// Members of JSON that is written or read without a struct: as text, or as the keys of a map.
 	{
 		pinned.Offered, "json-member",
-		`^(server/admin|phpext/api|phpext/ext|wshub)/|^queue/client/options\.go|^server/cli/(doctor|phpreload)\.go`,
+		`^(server/admin|phpext/functions|phpext/ext|wshub)/|^queue/client/options\.go|^server/cli/(doctor|phpreload)\.go`,
 		`(?m)(?:^\s*|[{,] ?)\\?"(\w+)\\?":|\w\["(\w+)"\] = |(?:equals_literal\(name|readPush\(body), "(\w+)"`,
 	},
 

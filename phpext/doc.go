@@ -13,6 +13,6 @@
 //	inbox.go      leaves a page where PHP's thread finds it
 //	webworker.go  the script that answers pages in worker mode: how it starts and ends
 //
-// This package has the build tag php. Package api, which implements the functions, and packages
+// This package has the build tag php. Package functions, which answers their calls, and packages
 // front, relay and web, which serve HTTP, do not.
 package phpext

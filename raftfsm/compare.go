@@ -10,7 +10,7 @@ import (
 )
 
 // The state machine's share in comparing the members' states: it hashes itself at a Compare, and stores the payload of
-// a Compared. Package server/compare does the rest.
+// a Compared. Package server/cluster/compare does the rest.
 
 // digestRate is how many bytes of the state are hashed in a second, at most. Until the end, the pages that later entries
 // free are not reused.

@@ -18,7 +18,7 @@ import (
 // A comparison judges states, but its result names nodes. A node's data file may have been replaced since, so each node
 // works out which verdicts are about the file that it has now.
 
-// Finding is what a result of the comparisons says about one node. Package server/compare reads it from the result.
+// Finding is what a result of the comparisons says about one node. Package compare reads it from the result.
 type Finding struct {
 	Open      bool   // a difference is not over, whoever has a part in it
 	Disputed  bool   // this node has a part in it

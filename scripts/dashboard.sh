@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# What the dashboard needs from npm, as server/dashboard/package-lock.json pins it. Building pogod needs none of it.
+# What the dashboard needs from npm, as its package-lock.json pins it. Building pogod needs none of it.
 #
 #   scripts/dashboard.sh install   installs the packages, unless they are there
 #   scripts/dashboard.sh files     bundles src/ and its libraries into files/, which is committed
 #   scripts/dashboard.sh lint      checks that files/ is that bundle, then runs ESLint, Prettier and TypeScript
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-cd "$here/../server/dashboard"
+cd "$here/../server/admin/dashboard"
 # shellcheck source=scripts/progress.sh
 . "$here/progress.sh"
 # shellcheck source=scripts/apt.sh
@@ -42,7 +42,7 @@ lint() {
 	trap 'rm -rf "$copy"' EXIT
 	bundle "$copy"
 	diff --recursive --brief "$copy" files >&2 ||
-		die "server/dashboard/files is not made from src/. Run: make dashboard"
+		die "server/admin/dashboard/files is not made from src/. Run: make dashboard"
 
 	node_modules/.bin/eslint --max-warnings 0 . || status=$?
 	node_modules/.bin/prettier --log-level warn --check . || status=$?

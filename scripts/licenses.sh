@@ -44,4 +44,4 @@ while IFS='|' read -r module root dir; do
 	[ -n "${licensed[$module]:-}" ] || die "the module $module has no licence file"
 done <<<"$list"
 
-cat server/dashboard/files/licenses.txt
+cat server/admin/dashboard/files/licenses.txt

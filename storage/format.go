@@ -11,7 +11,7 @@ const (
 	// FormatVersion is the newest format of the data file. A file with a greater one is refused.
 	FormatVersion = 2
 	// Unmarked is the version that a file has until MarkFormat. Both of the first two formats call themselves 1, and
-	// the pogod of the second must be able to open a file until the cluster's feature level rises. server/migrate tells
+	// the pogod of the second must be able to open a file until the cluster's feature level rises. Package migrate tells
 	// the two apart by their contents.
 	Unmarked = 1
 )

@@ -12,7 +12,7 @@ import (
 	"pogod/internal/link"
 	"pogod/queue"
 	"pogod/server/admin"
-	"pogod/server/bench"
+	"pogod/server/status/bench"
 )
 
 const strictDefaults = `

@@ -13,7 +13,7 @@ import (
 	"pogod/cluster_test/harness"
 	"pogod/internal/certificate"
 	"pogod/server/config"
-	"pogod/server/https"
+	"pogod/server/web/https"
 	"pogod/storage"
 	"pogod/vault"
 )

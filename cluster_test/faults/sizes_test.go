@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"pogod/cluster_test/harness"
-	"pogod/server/bench"
+	"pogod/server/status/bench"
 )
 
 // TestSizesOfClusters runs "pogod bench" on the leader of clusters of several sizes, which take turns.

@@ -239,10 +239,10 @@ func retryInBrowser(t *testing.T, s *site, address string, args ...string) {
 	}
 }
 
-// inBrowser runs a check of server/dashboard/browser. That bounds its own waits.
+// inBrowser runs a check of server/admin/dashboard/browser. That bounds its own waits.
 func inBrowser(t *testing.T, check, address string, args ...string) {
 	t.Helper()
-	script := filepath.Join("..", "..", "server", "dashboard", "browser", "run.js")
+	script := filepath.Join("..", "..", "server", "admin", "dashboard", "browser", "run.js")
 	cmd := exec.Command("node", append([]string{script, check, "--url", address}, args...)...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} // the browser ends with its pipe
 	if out, err := cmd.CombinedOutput(); err != nil {

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"pogod/cluster_test/harness"
-	"pogod/server/traffic"
+	"pogod/server/web/traffic"
 )
 
 // countedSite serves pages that fail as their parameters say.

@@ -15,8 +15,8 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/server/admin"
-	"pogod/server/outboxes"
-	"pogod/server/traffic"
+	"pogod/server/watch/outboxes"
+	"pogod/server/web/traffic"
 )
 
 // stillShop starts a node on which nothing changes any more. Most of its figures differ from each other.

@@ -10,7 +10,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
-	"pogod/server/history"
+	"pogod/server/watch/history"
 )
 
 // A node has read its history before it answers, so a restart is also how this test gets a fresh answer.

@@ -28,7 +28,7 @@ const (
 // polls are the paths that a view asks for, each with its pause. Every view also asks for the overview.
 type polls map[string]time.Duration
 
-// dashboardViews follows server/dashboard/src/views. job is the path of one.
+// dashboardViews follows server/admin/dashboard/src/views. job is the path of one.
 func dashboardViews(job string) map[string]polls {
 	const found = 3 * time.Second
 	return map[string]polls{

@@ -16,8 +16,8 @@ import (
 	"testing"
 
 	"pogod/internal/link"
-	"pogod/server/front"
 	"pogod/server/web"
+	"pogod/server/web/front"
 )
 
 // site is testdata/site, served by PHP hosts behind the HTTP side, which runs in the test.

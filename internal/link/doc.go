@@ -121,7 +121,7 @@
 //	Reply         number, JSON               to the question with that number
 //	Access        lines                      requests of pages, an AccessLine each
 //	Pages         figures                    statistics of the page processes: PageFigures
-//	Tally         tally                      pages by route (server/traffic), if WebSpec.Tallies asks for them
+//	Tally         tally                      pages by route (server/web/traffic), if WebSpec.Tallies asks for them
 //
 // The three pushes may end with one more field, the origin: "page METHOD URI" or "command SCRIPT".
 // Unless it is a page, the node prefers the job that the connection works on.

@@ -55,7 +55,7 @@ var startsProcess = regexp.MustCompile(`exec\.(Command|CommandContext|Cmd\{)|Sta
 func TestTheNodeStartsEveryProcessThroughUsual(t *testing.T) {
 	root := os.DirFS("../..")
 	check := func(path string, _ fs.DirEntry, err error) error {
-		if path == "server/cli" || path == "server/doctor" { // their programs are started by commands, not by the node
+		if path == "server/cli" || path == "server/status/doctor" { // only commands start their programs
 			return fs.SkipDir
 		}
 		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {

@@ -1,4 +1,4 @@
-// Package relay is the protocol between the HTTP process (server/front) and the PHP processes.
+// Package relay is the protocol between the HTTP process (server/web/front) and the PHP processes.
 // Server implements the PHP side. DESIGN.md explains the design.
 //
 // # Connections

@@ -12,7 +12,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"pogod/server/stranger"
+	"pogod/internal/stranger"
 )
 
 // Bearer is the holder of a token. The token itself is not stored.

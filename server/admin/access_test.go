@@ -18,8 +18,8 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/certificate/certtest"
-	"pogod/server/compare"
-	"pogod/server/stranger"
+	"pogod/internal/stranger"
+	"pogod/server/cluster/compare"
 )
 
 // journal is a log that is read while it is written.

@@ -10,7 +10,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/server/config"
-	"pogod/server/https"
+	"pogod/server/web/https"
 )
 
 // The paths of the certificates of [web] domains.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"pogod/internal/command"
-	"pogod/server/https"
+	"pogod/server/web/https"
 )
 
 func TestReplaceCertificate(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"pogod/server/compare"
+	"pogod/server/cluster/compare"
 )
 
 // Cluster is what the endpoint needs from the node's cluster. Its methods are called from many

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/server/compare"
+	"pogod/server/cluster/compare"
 )
 
 // fakeCluster is a Cluster with fixed answers.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"pogod/server/outboxes"
-	"pogod/server/traffic"
+	"pogod/server/watch/outboxes"
+	"pogod/server/web/traffic"
 )
 
 // maxQueueSeries is how many queues have their own series, the first by name. Pushes can create any

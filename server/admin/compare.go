@@ -6,7 +6,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"pogod/server/compare"
+	"pogod/server/cluster/compare"
 )
 
 // ComparePath compares the states of the members.

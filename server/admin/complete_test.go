@@ -14,7 +14,7 @@ import (
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/raftfsm/leader"
-	"pogod/server/https"
+	"pogod/server/web/https"
 )
 
 // complete is a node that answers every route. Its documents have a value in every field, or in none.

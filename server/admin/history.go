@@ -9,7 +9,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/typed"
-	"pogod/server/history"
+	"pogod/server/watch/history"
 )
 
 // The paths of the history of jobs.

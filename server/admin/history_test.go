@@ -7,7 +7,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/queue"
-	"pogod/server/history"
+	"pogod/server/watch/history"
 )
 
 func (c *complete) JobHistory() *history.History {

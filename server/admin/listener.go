@@ -11,8 +11,8 @@ import (
 
 	"github.com/valyala/fasthttp"
 
+	"pogod/internal/stranger"
 	"pogod/internal/wake"
-	"pogod/server/stranger"
 )
 
 // listener tracks the connections that it accepted, so that Shutdown can close them and wait for

@@ -11,7 +11,7 @@ import (
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/outbox"
-	"pogod/server/outboxes"
+	"pogod/server/watch/outboxes"
 )
 
 // The tests of package node use these routes with real outboxes. A queued gets only bodies that cannot be read.

@@ -3,7 +3,7 @@ package admin
 import (
 	"context"
 
-	"pogod/server/outboxes"
+	"pogod/server/watch/outboxes"
 )
 
 // The paths at which operators see and remove outboxes. A name may have slashes, so it is in the body.

@@ -1,6 +1,6 @@
 package admin
 
-import "pogod/server/outboxes"
+import "pogod/server/watch/outboxes"
 
 // maxOutboxSeries is how many outboxes have their own series.
 const maxOutboxSeries = 1000

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"pogod/queue"
-	"pogod/server/outboxes"
-	"pogod/server/traffic"
+	"pogod/server/watch/outboxes"
+	"pogod/server/web/traffic"
 )
 
 // Overview is the answer of OverviewPath. Its size does not depend on the number of queues and schedules.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"pogod/server/dashboard"
+	"pogod/server/admin/dashboard"
 )
 
 // favicon is what browsers ask for by themselves, also beside a JSON document.

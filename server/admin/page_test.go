@@ -20,7 +20,7 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/certificate/certtest"
-	"pogod/server/dashboard"
+	"pogod/server/admin/dashboard"
 )
 
 const acceptsGzip = "Accept-Encoding: gzip, deflate, br\r\n"

@@ -3,7 +3,7 @@ package admin
 import (
 	"time"
 
-	"pogod/server/traffic"
+	"pogod/server/web/traffic"
 )
 
 var (

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"pogod/server/history"
-	"pogod/server/traffic"
+	"pogod/server/watch/history"
+	"pogod/server/web/traffic"
 )
 
 // The paths of the cluster's pages.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"pogod/internal/clock"
-	"pogod/server/history"
-	"pogod/server/traffic"
+	"pogod/server/watch/history"
+	"pogod/server/web/traffic"
 )
 
 // countPages gives a history a page of an old generation, and one of the present.

@@ -9,7 +9,7 @@ import (
 	"github.com/prometheus/common/model"
 
 	"pogod/internal/pinned"
-	"pogod/server/traffic"
+	"pogod/server/web/traffic"
 )
 
 func TestPinnedRoutes(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 	"pogod/internal/link"
 	"pogod/queue"
 	"pogod/queue/client"
-	"pogod/server/outboxes"
+	"pogod/server/watch/outboxes"
 )
 
 const problemType = "application/problem+json"

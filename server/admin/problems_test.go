@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/server/stranger"
+	"pogod/internal/stranger"
 )
 
 // apiPaths returns the paths below /api/v1 with the methods that the reference gives them, and two that do not exist.

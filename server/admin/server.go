@@ -18,8 +18,8 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/keepalive"
+	"pogod/internal/stranger"
 	"pogod/raftfsm/leader"
-	"pogod/server/stranger"
 )
 
 // Source is what every node can report, also one that does not serve yet. Its methods are

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/server/stranger"
+	"pogod/internal/stranger"
 )
 
 // expect sends a request that must get this status, and returns the body of the answer.

@@ -16,7 +16,7 @@ import (
 	"pogod/internal/typed"
 	"pogod/raftfsm/disk"
 	"pogod/server/admin"
-	"pogod/server/bench"
+	"pogod/server/status/bench"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"pogod/internal/command"
-	"pogod/server/https"
+	"pogod/server/web/https"
 )
 
 // certified is a node whose cluster has carried out a request by the time of the next list.

@@ -18,7 +18,7 @@ import (
 
 	"pogod/internal/typed"
 	"pogod/server/config"
-	"pogod/server/programs"
+	"pogod/server/node/programs"
 )
 
 // Exit codes of Execute.

@@ -24,7 +24,7 @@ import (
 
 	"pogod/raftfsm/leader"
 	"pogod/server/admin"
-	"pogod/server/compare"
+	"pogod/server/cluster/compare"
 	"pogod/server/config"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/server/admin"
-	"pogod/server/compare"
+	"pogod/server/cluster/compare"
 )
 
 func (p *program) clusterCompare() *cobra.Command {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/scaffold"
+	"pogod/server/cli/scaffold"
 )
 
 const (

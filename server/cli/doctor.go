@@ -15,7 +15,7 @@ import (
 
 	"pogod/internal/terminal"
 	"pogod/server/config"
-	"pogod/server/doctor"
+	"pogod/server/status/doctor"
 )
 
 func (p *program) doctor() *cobra.Command {

@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/server/admin"
-	"pogod/server/history"
+	"pogod/server/watch/history"
 )
 
 func (p *program) history() *cobra.Command {

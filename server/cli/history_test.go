@@ -7,7 +7,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/queue"
-	"pogod/server/history"
+	"pogod/server/watch/history"
 )
 
 // recorded is a fake node with a real history.

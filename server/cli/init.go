@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/server/cli/scaffold"
 	"pogod/server/config"
-	"pogod/server/scaffold"
 )
 
 type initOptions struct {

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 
 	"pogod/internal/link"
-	"pogod/server/programs"
+	"pogod/server/node/programs"
 )
 
 // Installed finds the programs that belong to this pogod. built is the php command that it was built with.

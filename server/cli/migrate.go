@@ -13,7 +13,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
-	"pogod/server/migrate"
+	"pogod/server/node/migrate"
 )
 
 // migrated is the JSON of migrate.

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/server/config"
-	"pogod/server/notices"
+	"pogod/server/watch/notices"
 )
 
 func (p *program) notices() *cobra.Command {

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/server/admin"
-	"pogod/server/outboxes"
+	"pogod/server/watch/outboxes"
 )
 
 func (p *program) outbox() *cobra.Command {

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"pogod/server/admin"
-	"pogod/server/outboxes"
+	"pogod/server/watch/outboxes"
 )
 
 // outboxNode is a node with three outboxes.

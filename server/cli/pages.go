@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/server/admin"
-	"pogod/server/traffic"
+	"pogod/server/web/traffic"
 )
 
 // pagesCommand is "pogod pages".

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"pogod/internal/clock"
-	"pogod/server/history"
-	"pogod/server/traffic"
+	"pogod/server/watch/history"
+	"pogod/server/web/traffic"
 )
 
 func (r recorded) SurveyPages(_ context.Context, q traffic.Question) traffic.Survey {

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/server/config"
-	"pogod/server/programs"
+	"pogod/server/node/programs"
 )
 
 // CommandLine is the php command, and the files that connect it to this pogod.

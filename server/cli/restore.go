@@ -15,7 +15,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
 	"pogod/server/cluster/identity"
-	"pogod/server/migrate"
+	"pogod/server/node/migrate"
 )
 
 // restored is the JSON of restore.

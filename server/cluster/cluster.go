@@ -18,12 +18,12 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
+	"pogod/internal/stranger"
 	"pogod/internal/wake"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/forming"
 	"pogod/server/cluster/identity"
-	"pogod/server/stranger"
 )
 
 // Leader is what any node can ask of the leader. A *leader.Leader does the work, and returns errors while its node does

@@ -52,7 +52,7 @@
 //	admit disposable 29 peer, the name of its credential
 //	compare      30 entry, node id or nothing              asks for a comparison after that entry, trusting that node
 //	digest       31 entry                                  text is how far the node is with hashing its state, as JSON
-//	pages        32 question                               text is about the node's pages; both as in server/traffic
+//	pages        32 question                               text is about the node's pages; both as in server/web/traffic
 //	inquire      33 question, as JSON                      text is what the node's PHP does now, as JSON
 //
 //	applied   the index of the last applied entry

@@ -11,9 +11,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"pogod/internal/stranger"
 	"pogod/server/cluster/forming"
 	"pogod/server/cluster/identity"
-	"pogod/server/stranger"
 )
 
 const (

@@ -22,8 +22,8 @@ import (
 	"pogod/server/cluster/identity"
 	"pogod/server/config"
 	"pogod/server/config/configtest"
-	"pogod/server/definitions"
-	"pogod/server/definitions/merge"
+	"pogod/server/config/definitions"
+	"pogod/server/config/definitions/merge"
 )
 
 // founder is the only member of a cluster, in this process. The test plays the reloads of other members.

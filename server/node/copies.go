@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"pogod/internal/wake"
-	"pogod/server/copies"
+	"pogod/server/cluster/copies"
 )
 
 const (

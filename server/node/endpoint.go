@@ -9,8 +9,8 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/link"
-	"pogod/server/access"
 	"pogod/server/admin"
+	"pogod/server/admin/access"
 	"pogod/server/config"
 	"pogod/server/status"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"pogod/server/admin"
-	"pogod/server/history"
+	"pogod/server/watch/history"
 )
 
 // fail pushes jobs that expire at once, and waits until so many have failed in all queues.

@@ -19,7 +19,7 @@ import (
 	"pogod/internal/certificate/certtest"
 	"pogod/server/admin"
 	"pogod/server/config"
-	"pogod/server/reload"
+	"pogod/server/node/reload"
 )
 
 // guardedNode is a node whose admin endpoint a test asks over TLS.

@@ -14,7 +14,7 @@ import (
 	"pogod/internal/wake"
 	"pogod/raftfsm"
 	"pogod/server/cluster"
-	"pogod/server/migrate"
+	"pogod/server/node/migrate"
 )
 
 const askMembersEvery = 250 * time.Millisecond

@@ -10,7 +10,7 @@ import (
 
 	"pogod/server/admin"
 	"pogod/server/cli"
-	"pogod/server/notices"
+	"pogod/server/watch/notices"
 )
 
 func newOutboxNode(t *testing.T, tables string) searchedNode {

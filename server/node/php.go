@@ -9,16 +9,16 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/link"
-	"pogod/phpext/api"
+	"pogod/phpext/functions"
 	"pogod/queue/outbox"
 	"pogod/server/admin"
 	"pogod/server/config"
-	"pogod/server/definitions"
-	"pogod/server/notices"
-	"pogod/server/processes"
-	"pogod/server/programs"
-	"pogod/server/reload"
+	"pogod/server/config/definitions"
+	"pogod/server/node/processes"
+	"pogod/server/node/programs"
+	"pogod/server/node/reload"
 	"pogod/server/status"
+	"pogod/server/watch/notices"
 	"pogod/workers"
 	"pogod/workers/hosts"
 	"pogod/workers/tasks"
@@ -44,7 +44,7 @@ func (n *node) startPHP() (err error) {
 	demand := workers.NewDemand(n.runners)
 	n.connect(plan, times, demand)
 
-	handler := api.New(n.life, n.queue, demand, n.tasks, n.hosts, func() bool { return n.status.Ready() == nil })
+	handler := functions.New(n.life, n.queue, demand, n.tasks, n.hosts, func() bool { return n.status.Ready() == nil })
 	handler.QueueOrder = func() []string { return n.current.Config().Queue.Order }
 	handler.KV = n.kv
 	handler.Steps = n.queue
@@ -129,7 +129,7 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 
 // earlyCalls creates the queues that a reload has not committed yet, before it answers a call of PHP that names one.
 type earlyCalls struct {
-	*api.Server
+	*functions.Server
 	proposals *definitions.Submitter
 }
 

@@ -12,7 +12,7 @@ import (
 
 	"pogod/internal/link"
 	"pogod/server/config"
-	"pogod/server/https"
+	"pogod/server/web/https"
 )
 
 // A single node commits the definitions of its file as soon as it leads, and that may delete jobs. So what commonly

@@ -23,10 +23,10 @@ import (
 	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/identity"
 	"pogod/server/config"
-	"pogod/server/definitions"
-	"pogod/server/history"
-	"pogod/server/notices"
+	"pogod/server/config/definitions"
 	"pogod/server/status"
+	"pogod/server/watch/history"
+	"pogod/server/watch/notices"
 )
 
 // gatherFor is the longest time that a batch waits for a few callers of the previous batch to call

@@ -7,7 +7,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/server/cluster/identity"
 	"pogod/server/config"
-	"pogod/server/migrate"
+	"pogod/server/node/migrate"
 )
 
 // How a node starts follows from its data directory and its [cluster], and is decided here.

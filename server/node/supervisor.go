@@ -10,8 +10,8 @@ import (
 	"pogod/queue"
 	"pogod/raftfsm"
 	"pogod/server/admin"
-	"pogod/server/reload"
-	"pogod/server/systemd"
+	"pogod/server/node/reload"
+	"pogod/server/node/systemd"
 	"pogod/storage"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"pogod/queue"
-	"pogod/server/systemd"
+	"pogod/server/node/systemd"
 	"pogod/storage"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"pogod/internal/link"
 	"pogod/server/config"
-	"pogod/server/https"
-	"pogod/server/processes"
+	"pogod/server/node/processes"
+	"pogod/server/web/https"
 	"pogod/vault"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"pogod/server/admin"
 	"pogod/server/cluster"
+	"pogod/server/cluster/compare"
 	"pogod/server/cluster/identity"
-	"pogod/server/compare"
 	"pogod/server/status"
 )
 

@@ -13,8 +13,8 @@ import (
 	"pogod/queue/client"
 	"pogod/raftfsm"
 	"pogod/server/admin"
-	"pogod/server/doctor"
 	"pogod/server/status"
+	"pogod/server/status/doctor"
 )
 
 // viewWaitsFor is how long a view waits for this node to apply its own callers' writes.

@@ -7,8 +7,8 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/lists"
 	"pogod/server/config"
-	"pogod/server/https"
-	"pogod/server/notices"
+	"pogod/server/watch/notices"
+	"pogod/server/web/https"
 	"pogod/vault"
 )
 

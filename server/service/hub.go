@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"pogod/internal/lists"
-	"pogod/phpext/api"
+	"pogod/phpext/functions"
 	"pogod/server/admin"
 	"pogod/wshub"
 )
@@ -24,7 +24,7 @@ func (h HubAPI) Publish(e admin.Event) (code int, err error) {
 			Event: []byte(e.Name), Data: e.Data, Except: []byte(e.Except),
 		})
 	}
-	return int(api.PublishCode(err)), err
+	return int(functions.PublishCode(err)), err
 }
 
 // Apps implements admin.Views.

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"pogod/queue/outbox"
-	"pogod/server/outboxes"
+	"pogod/server/watch/outboxes"
 )
 
 // OutboxAPI implements admin.OutboxCalls and admin.Outboxes.

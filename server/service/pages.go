@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"pogod/server/admin"
-	"pogod/server/history"
-	"pogod/server/traffic"
+	"pogod/server/watch/history"
+	"pogod/server/web/traffic"
 )
 
 // PagesOfOthers asks the other members about their pages. *cluster.Cluster implements it.

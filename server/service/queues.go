@@ -3,13 +3,13 @@ package service
 import (
 	"context"
 
-	"pogod/phpext/api"
+	"pogod/phpext/functions"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/queuejson"
 	"pogod/queue/search"
-	"pogod/server/bench"
 	"pogod/server/status"
+	"pogod/server/status/bench"
 )
 
 // QueueAPI implements admin.Queues. Most of its methods are the client's.
@@ -34,7 +34,7 @@ func (a QueueAPI) QueuesAsConfigured(ctx context.Context, name string) ([]queuej
 	if err != nil {
 		return nil, err
 	}
-	api.SortAs(all, a.Shown.Current().Queue.Order)
+	functions.SortAs(all, a.Shown.Current().Queue.Order)
 	return a.Shown.All(all), nil
 }
 

@@ -18,13 +18,13 @@ import (
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
 	"pogod/server/admin"
-	"pogod/server/bench"
 	"pogod/server/cluster"
 	"pogod/server/config"
-	"pogod/server/history"
-	"pogod/server/notices"
-	"pogod/server/reload"
+	"pogod/server/node/reload"
 	"pogod/server/status"
+	"pogod/server/status/bench"
+	"pogod/server/watch/history"
+	"pogod/server/watch/notices"
 )
 
 // Service implements admin.Service. Each method is that of one of its parts.

@@ -10,7 +10,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/lists"
 	"pogod/server/admin"
-	"pogod/server/definitions"
+	"pogod/server/config/definitions"
 	"pogod/workers"
 )
 

@@ -9,7 +9,7 @@ import (
 	"pogod/internal/lists"
 	"pogod/server/admin"
 	"pogod/server/config"
-	"pogod/server/https"
+	"pogod/server/web/https"
 )
 
 // Certificates shows when the node's certificates expire: those from files, and those of [web] domains.

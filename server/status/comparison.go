@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"pogod/server/admin"
-	"pogod/server/compare"
-	"pogod/server/notices"
+	"pogod/server/cluster/compare"
+	"pogod/server/watch/notices"
 )
 
 // LastComparison returns the last comparison of the members' states. It returns nil before the first one, and on a

@@ -9,7 +9,7 @@ import (
 
 	"pogod/server/admin"
 	"pogod/server/config"
-	"pogod/server/definitions"
+	"pogod/server/config/definitions"
 )
 
 // ownWritesWithin is how long a status waits for this node to apply its own callers' writes. A node that lags must

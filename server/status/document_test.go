@@ -13,7 +13,7 @@ import (
 	"pogod/queue"
 	"pogod/raftfsm"
 	"pogod/server/admin"
-	"pogod/server/definitions"
+	"pogod/server/config/definitions"
 	"pogod/storage"
 	"pogod/workers/hosts"
 	"pogod/workers/tasks"

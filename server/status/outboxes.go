@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"pogod/server/outboxes"
+	"pogod/server/watch/outboxes"
 )
 
 // Outboxes follows the outboxes of applications. *outboxes.Watcher implements it.

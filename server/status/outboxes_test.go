@@ -3,7 +3,7 @@ package status
 import (
 	"context"
 
-	"pogod/server/outboxes"
+	"pogod/server/watch/outboxes"
 )
 
 // worldOutboxes shows a change only after List, as a Watcher does.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"pogod/server/admin"
-	"pogod/server/bench"
 	"pogod/server/cluster"
+	"pogod/server/status/bench"
 )
 
 // Reports makes the node's report, which the dashboard shows beside those of the other members.

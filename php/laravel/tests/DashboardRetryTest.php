@@ -124,7 +124,7 @@ final class DashboardRetryTest extends DashboardTestCase
         $run = fn (string ...$command) => (new Process($command, $root, timeout: 600))->mustRun();
         $run('scripts/dashboard.sh', 'install');
         $options = ['--url', "{$this->visitor()->site}/pogod", '--reason', 'card was declined', '--count', '3'];
-        $run('node', 'server/dashboard/browser/run.js', 'retry', ...$options);
+        $run('node', 'server/admin/dashboard/browser/run.js', 'retry', ...$options);
 
         $this->assertSame(3, Queue::size());
         $this->assertStringContainsString('no such address', collect($this->jobs('failed'))->sole()['reason']);

@@ -48,7 +48,7 @@ final class OutboxCrashTest extends TestCase
     {
         $this->project->write('config/packages/pogod.yaml', 'pogod: {outbox: [default, second, plain]}');
         $this->project->run('rm -r var/cache && pogod php bin/console pogod:outbox --setup');
-        $script = dirname(__DIR__, 3) . '/server/scaffold/files/outbox-worker.php';
+        $script = dirname(__DIR__, 3) . '/server/cli/scaffold/files/outbox-worker.php';
         $this->project->write('outbox-worker.php', file_get_contents($script));
         $this->project->write('pogod.toml', $this->project->read('pogod.toml')
             . "[[worker]]\nname = 'outbox'\nscript = 'outbox-worker.php'\nprocesses = 1\n");

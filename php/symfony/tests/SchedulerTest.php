@@ -37,7 +37,7 @@ final class SchedulerTest extends TestCase
     public function testNoTimeRunsTwiceWhenNodesAreLost(): void
     {
         $this->project = Project::installed('scheduler');
-        $toml = file_get_contents(__DIR__ . '/../../../server/scaffold/files/symfony-scheduler.toml');
+        $toml = file_get_contents(__DIR__ . '/../../../server/cli/scaffold/files/symfony-scheduler.toml');
         $this->project->write('pogod.toml', strtr($toml, ['10s' => '1s', 'pogod:schedule' => 'pogod:schedule ticks']));
         $nodes = array_combine(['.pogod', '.second', '.third'], $this->serveCluster());
         $this->awaitTick();

@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"pogod/internal/datadir"
+	"pogod/internal/stranger"
 	"pogod/internal/wake"
 	"pogod/server/cluster/identity"
-	"pogod/server/stranger"
 )
 
 const (

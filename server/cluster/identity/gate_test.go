@@ -24,7 +24,7 @@ import (
 	"time"
 
 	"pogod/internal/datadir"
-	"pogod/server/stranger"
+	"pogod/internal/stranger"
 )
 
 // The joining node trusts the token's CA alone, and says nothing to anybody else.

@@ -18,7 +18,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/datadir"
-	"pogod/server/stranger"
+	"pogod/internal/stranger"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"time"
 
-	"pogod/server/stranger"
+	"pogod/internal/stranger"
 )
 
 const (

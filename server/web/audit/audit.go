@@ -13,8 +13,8 @@ import (
 	"strings"
 
 	"pogod/server/config"
-	"pogod/server/htaccess"
 	"pogod/server/web"
+	"pogod/server/web/htaccess"
 )
 
 // Warning is something that was found, and what to do about it.

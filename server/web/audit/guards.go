@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"pogod/server/config"
-	"pogod/server/htaccess"
 	"pogod/server/web"
+	"pogod/server/web/htaccess"
 	"pogod/server/web/rules"
 )
 

@@ -42,7 +42,7 @@ final class Project extends Directory
         $template = &$templates[implode(',', $folders)];
         if ($template === null) {
             $template = self::withPackage()->keep();
-            $script = dirname(__DIR__, 4) . '/server/scaffold/files/messenger-worker.php';
+            $script = dirname(__DIR__, 4) . '/server/cli/scaffold/files/messenger-worker.php';
             $template->write('queue-worker.php', file_get_contents($script));
 
             $template->replace('.env', 'APP_ENV=dev', 'APP_ENV=prod');

@@ -1,0 +1,81 @@
+package functions
+
+import (
+	"fmt"
+	"time"
+
+	"pogod/internal/link"
+)
+
+// The limits of a worker's loop. Beyond them the extension throws ValueError and sends nothing.
+const (
+	maxLoopWait = 24 * time.Hour
+	maxRevision = 256 // bytes
+)
+
+// wait answers pogo_worker_wait and pogo_worker_sleep.
+func (s *Server) wait(c *link.Conn, f *link.Fields) error {
+	worker, ms, take, unstarted := f.String(), f.Int(), f.Int(), f.Int()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	if ms < 0 || ms > maxLoopWait.Milliseconds() {
+		return fmt.Errorf("%w: a wait below 0 or over a day", link.ErrFrame)
+	}
+	return s.runners.Wait(c, worker, time.Duration(ms)*time.Millisecond, take != 0, uint64(unstarted))
+}
+
+// acceptOffer answers a script that is about to start an offer.
+func (s *Server) acceptOffer(c *link.Conn, f *link.Fields) error {
+	lease := f.Int()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	return s.runners.Accept(c, uint64(lease))
+}
+
+// keep answers pogo_worker_keep.
+func (s *Server) keep(c *link.Conn, f *link.Fields) error {
+	lease := f.Int()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	return s.runners.Keep(c, uint64(lease))
+}
+
+// ackAsync takes the frame of pogo_queue_ack_async, which has no answer.
+func (s *Server) ackAsync(c *link.Conn, f *link.Fields) error {
+	lease := f.Int()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	s.runners.AckAsync(c, uint64(lease))
+	return nil
+}
+
+// callOff takes the frame of a script that has stopped waiting for a job or a task. It has no answer.
+func (s *Server) callOff(c *link.Conn, f *link.Fields) error {
+	if err := f.Done(); err != nil {
+		return err
+	}
+	s.tasks.CallOff(c)
+	s.runners.CallOff(c)
+	return nil
+}
+
+// revision answers pogo_worker_revision.
+func (s *Server) revision(c *link.Conn, f *link.Fields) error {
+	revision := f.String()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	if len(revision) > maxRevision {
+		return fmt.Errorf("%w: a revision of %d bytes", link.ErrFrame, len(revision))
+	}
+
+	// A guest is no host, and must cause no reload, even if a host has got the id of its process.
+	if c.Peer.Guest || s.hosts.Revision(c.Peer.PID, revision) {
+		return c.Answer(1, nil)
+	}
+	return c.Answer(0, nil)
+}
