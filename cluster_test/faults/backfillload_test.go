@@ -15,7 +15,7 @@ import (
 	"pogod/cluster_test/harness"
 	"pogod/internal/command"
 	"pogod/internal/link"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 const (
@@ -217,32 +217,34 @@ func (b *backfiller) postMissed(n *harness.Node, slots []time.Time) (accepted bo
 }
 
 func (b *backfiller) post(n *harness.Node, call string, slots []time.Time) (ids []string, accepted bool) {
-	var answer admin.Backfilled
+	var answer api.Backfilled
 	within := url.Values{"from": {slotText(slots[0])}, "to": {slotText(slots[len(slots)-1])}}
 	accepted = askBriefly(n, http.MethodPost, b.path(call)+"?"+within.Encode(), &answer)
 	return answer.IDs, accepted
 }
 
 func (b *backfiller) missed(n *harness.Node) (slots []time.Time, ok bool) {
-	var answer admin.MissedSlots
+	var answer api.MissedSlots
 	ok = askBriefly(n, http.MethodGet, b.path("missed"), &answer)
 	return answer.Slots, ok
 }
 
 // countMissed returns how many slots the schedule has ever missed.
 func (b *backfiller) countMissed(n *harness.Node, options string) (missed uint64, ok bool) {
-	var status struct{ Schedules []admin.Schedule }
+	var status struct{ Schedules []api.Schedule }
 	if !askBriefly(n, http.MethodGet, "/status"+options, &status) {
 		return 0, false
 	}
-	i := slices.IndexFunc(status.Schedules, func(s admin.Schedule) bool { return s.Name == b.name })
+	i := slices.IndexFunc(status.Schedules, func(s api.Schedule) bool { return s.Name == b.name })
 	if i < 0 {
 		return 0, false
 	}
 	return status.Schedules[i].Missed, true
 }
 
-func (b *backfiller) path(call string) string { return admin.SchedulesPath + "/" + b.name + "/" + call }
+func (b *backfiller) path(call string) string {
+	return api.ListSchedules.Path + "/" + b.name + "/" + call
+}
 
 // askBriefly reports whether a request has succeeded within backfillWithin.
 func askBriefly(n *harness.Node, method, path string, answer any) bool {

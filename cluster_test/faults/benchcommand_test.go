@@ -11,7 +11,8 @@ import (
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
 	"pogod/queue"
-	"pogod/server/admin"
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 	"pogod/server/status/bench"
 )
 
@@ -29,16 +30,16 @@ failed_to = ""
 `
 
 // benchQueue returns a queue of "pogod bench" that the node has, or nil. The node must have nothing to say about it.
-func benchQueue(n *harness.Node) *admin.Queue {
+func benchQueue(n *harness.Node) *api.Queue {
 	n.T.Helper()
-	var s admin.Status
+	var s api.Status
 	if err := json.Unmarshal(harness.Must(n.Get(n.T.Context(), "/status?consistent=1")), &s); err != nil {
 		n.T.Fatal(err)
 	}
 	if strings.Contains(strings.Join(s.Notes, " "), "pogod-bench") || len(s.Times) > 0 {
 		n.T.Fatalf("notes %q, times %v", s.Notes, s.Times)
 	}
-	if i := slices.IndexFunc(s.Queues, func(q admin.Queue) bool { return queue.IsBench(q.Queue) }); i >= 0 {
+	if i := slices.IndexFunc(s.Queues, func(q api.Queue) bool { return queue.IsBench(q.Queue) }); i >= 0 {
 		return &s.Queues[i]
 	}
 	return nil
@@ -85,7 +86,7 @@ func TestBenchLeavesANodeAsItWas(t *testing.T) {
 	endsWith("interrupted")
 
 	_, endsWith = longBench(n)
-	n.Ask("DELETE", admin.QueuePath(benchQueue(n).Queue), "")
+	n.Ask("DELETE", admintest.QueuePath(benchQueue(n).Queue), "")
 	endsWith("failed with code") // which one depends on the call that comes next
 
 	if after := n.Run("queue", "ls", "--json"); after != before {

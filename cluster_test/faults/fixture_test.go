@@ -87,8 +87,8 @@ func failedPath(queue string) string      { return queuePath(queue) + "/failed" 
 func groupsPath(queue string) string      { return queuePath(queue) + "/groups" }
 func scheduleRunsPath(name string) string { return "schedules/" + name + "/history" }
 
-// api makes a request below /api/v1/ that must succeed.
-func api(n *harness.Node, method, path, body string) (doc fields) {
+// askAPI makes a request below /api/v1/ that must succeed.
+func askAPI(n *harness.Node, method, path, body string) (doc fields) {
 	n.T.Helper()
 	status, answer := n.Ask(method, "/api/v1/"+path, body)
 	if err := json.Unmarshal([]byte(answer), &doc); err != nil || status/100 != 2 {
@@ -100,7 +100,7 @@ func api(n *harness.Node, method, path, body string) (doc fields) {
 // listed returns the list at a path, which must fit on one page.
 func listed(n *harness.Node, path string) []fields {
 	n.T.Helper()
-	doc := api(n, "GET", path, "")
+	doc := askAPI(n, "GET", path, "")
 	for _, name := range []string{"queues", "jobs", "failed", "groups", "schedules", "runs"} {
 		if list, ok := doc[name].([]any); ok && doc["next_cursor"] == nil {
 			items := []fields{}

@@ -60,7 +60,7 @@ func (s *story) pastWithLimits() {
 
 	for i := range 12 {
 		pause := fields{"group": fmt.Sprint("idle ", i), "for": storyHold.Seconds()}
-		api(s.Node, "POST", "queues/mail/pause", asJSON(pause))
+		askAPI(s.Node, "POST", "queues/mail/pause", asJSON(pause))
 	}
 }
 
@@ -73,7 +73,7 @@ func (s *story) turns() {
 	s.link.must(1, ackFrame(s.link.take("tenants")))
 	s.Turns = map[string][]string{"tenants": {ids[3], ids[1], ids[4], ids[2]}}
 
-	api(s.Node, "POST", "queues/tenants/limits", asJSON(fields{
+	askAPI(s.Node, "POST", "queues/tenants/limits", asJSON(fields{
 		"for": storyHold.Seconds(), "concurrency": 6, "rate": "800/3s burst 50",
 		"group_concurrency": 3, "group_rate": "1200/4s burst 60",
 	}))
@@ -86,13 +86,13 @@ func (s *story) holds() {
 	}
 
 	s.push("napping", "waits for the end of a pause", 0)
-	api(s.Node, "POST", "queues/napping/pause", asJSON(fields{"for": storyHold.Seconds()}))
+	askAPI(s.Node, "POST", "queues/napping/pause", asJSON(fields{"for": storyHold.Seconds()}))
 
 	s.pushIn("group-paused", "a", "waits for its group")
 	for _, group := range []string{"a", "resumed"} {
-		api(s.Node, "POST", "queues/group-paused/pause", asJSON(fields{"group": group, "for": storyHold.Seconds()}))
+		askAPI(s.Node, "POST", "queues/group-paused/pause", asJSON(fields{"group": group, "for": storyHold.Seconds()}))
 	}
-	api(s.Node, "POST", "queues/group-paused/resume", `{"group":"resumed"}`)
+	askAPI(s.Node, "POST", "queues/group-paused/resume", `{"group":"resumed"}`)
 
 	for _, c := range []struct{ queue, holds string }{{"held-by-job", "queue"}, {"group-held-by-job", "group"}} {
 		s.pushIn(c.queue, "a", "holds back its "+c.holds)
@@ -118,11 +118,11 @@ func (s *story) described() {
 		push := link.Request(nil, link.PushWith).String("described").String("from PHP")
 		s.link.must(1, push.String(`{"name":"App\\Jobs\\Import"}`).String(origin))
 	}
-	api(s.Node, "POST", "queues/described/jobs/batch",
+	askAPI(s.Node, "POST", "queues/described/jobs/batch",
 		`{"payloads":["one","two"],"name":"Batch","each":[{"name":"Own","tags":["own"]},{"delay":3600}]}`)
 
 	early := s.pushWith("described", `{"payload":"was run before it was due","delay":86400}`)
-	api(s.Node, "POST", "queues/described/jobs/"+early+"/run", "")
+	askAPI(s.Node, "POST", "queues/described/jobs/"+early+"/run", "")
 
 	parent := s.running("parents", "pushes another job")
 	s.link.must(1, pushFrame("described", "from a job", 0).String("command worker.php"))
@@ -137,26 +137,26 @@ func (s *story) rewritten() {
 
 	s.link.must(1, as(link.ReleaseAs, s.running("watched", "as pushed"), "as released").Int(0))
 	s.link.must(1, as(link.FailAs, s.link.take("watched"), "as failed"))
-	api(s.Node, "POST", "jobs/retry", `{"state":"failed","queue":"watched"}`)
+	askAPI(s.Node, "POST", "jobs/retry", `{"state":"failed","queue":"watched"}`)
 	s.link.must(1, as(link.FailAs, s.link.take("watched"), "as failed again"))
 	s.await("notices", "pending", 2)
 }
 
 // strictSchedules leaves a run that has had its only attempt, one that has not, and one that has taken over a key.
 func (s *story) strictSchedules() {
-	api(s.Node, "POST", "schedules/once/run", "")
+	askAPI(s.Node, "POST", "schedules/once/run", "")
 	lost := s.tool()
 	lost.take("once")
 	lost.hangUp()
 	s.await("once", "failed", 1)
 
-	api(s.Node, "POST", "schedules/once/run", "")
+	askAPI(s.Node, "POST", "schedules/once/run", "")
 	s.LastAttempts[listed(s.Node, jobsPath("once", "ready"))[0].text("id")] = 1
 
 	harness.Eventually(s.T, "a run has replaced another", func() bool {
-		return api(s.Node, "GET", "queues/latest", "").number("deleted") > 0
+		return askAPI(s.Node, "GET", "queues/latest", "").number("deleted") > 0
 	})
-	api(s.Node, "POST", "schedules/latest/pause", "")
+	askAPI(s.Node, "POST", "schedules/latest/pause", "")
 	latest := listed(s.Node, jobsPath("latest", "ready"))[0].text("id")
 	s.Keys = append(s.Keys, takenKey{"latest", `{"payload":"another","unique_key":"latest"}`, latest})
 }

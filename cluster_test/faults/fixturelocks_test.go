@@ -31,7 +31,7 @@ var storePaths = []string{
 func (s *story) locksAndValues() {
 	do := func(path string, body fields) fields {
 		s.T.Helper()
-		answer := api(s.Node, "POST", path, asJSON(body))
+		answer := askAPI(s.Node, "POST", path, asJSON(body))
 		if answer["ok"] != true {
 			s.T.Fatalf("%s %v was answered %v", path, body, answer)
 		}
@@ -51,7 +51,7 @@ func (s *story) locksAndValues() {
 
 	do("locks/acquire", fields{"name": "lasting", "owner": "ada"})
 	for range 3 {
-		api(s.Node, "POST", "locks/acquire", `{"name":"lasting","owner":"too late"}`)
+		askAPI(s.Node, "POST", "locks/acquire", `{"name":"lasting","owner":"too late"}`)
 	}
 	do("locks/acquire", fields{"name": briefLock, "owner": "bob", "ttl": 600})
 	do("locks/refresh", fields{"name": briefLock, "owner": "bob", "ttl": storyHold.Seconds()})
@@ -72,7 +72,7 @@ func storeAnswers(n *harness.Node) map[string]fields {
 	n.T.Helper()
 	answers := map[string]fields{}
 	for _, path := range storePaths {
-		doc := api(n, "GET", path, "")
+		doc := askAPI(n, "GET", path, "")
 		withExpiry(doc, doc.number("clock"))
 		if lock, held := doc["lock"].(map[string]any); held {
 			withExpiry(lock, doc.number("clock"))
@@ -92,7 +92,7 @@ func withExpiry(doc fields, clock float64) {
 	}
 }
 
-func isHeld(n *harness.Node, path string) bool { return api(n, "GET", path, "")["ok"] == true }
+func isHeld(n *harness.Node, path string) bool { return askAPI(n, "GET", path, "")["ok"] == true }
 
 // storeAfterRestart returns the answers of the account, except that a tied lock has ended with its node.
 func (a *account) storeAfterRestart() map[string]fields {
@@ -132,14 +132,14 @@ func (o *opening) storeGoesOn(n *harness.Node) {
 	}
 	before := o.storeAfterRestart()[storePath]
 	harness.Eventually(o.T, "a lock and a value have expired", func() bool {
-		now := api(n, "GET", storePath, "")
+		now := askAPI(n, "GET", storePath, "")
 		return keysOf(now, "locks") == keysOf(before, "locks")-1 && keysOf(now, "values") == keysOf(before, "values")-1
 	})
 	if isHeld(n, lockPath+briefLock) || isHeld(n, valuePath+briefValue) {
 		o.T.Error("others have expired than the brief ones")
 	}
 
-	got := api(n, "POST", "locks/acquire", `{"name":"new","owner":"fay"}`)
+	got := askAPI(n, "POST", "locks/acquire", `{"name":"new","owner":"fay"}`)
 	if got.number("fence") <= o.Fence {
 		o.T.Errorf("after the fence %v: %v", o.Fence, got)
 	}

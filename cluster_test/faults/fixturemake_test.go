@@ -253,7 +253,7 @@ func (s *story) ask() {
 // told returns the account of the whole story. It fails if two figures of "mail" could be mixed up unseen.
 func (s *story) told() account {
 	s.ask()
-	mail := api(s.Node, "GET", "queues/mail", "")
+	mail := askAPI(s.Node, "GET", "queues/mail", "")
 	if !s.first {
 		delete(mail, "suspects")
 	}

@@ -12,7 +12,7 @@ import (
 // missedSlots returns those that have no job yet.
 func missedSlots(n *harness.Node) (slots []string) {
 	n.T.Helper()
-	for _, slot := range api(n, "GET", "schedules/refused/missed", "")["slots"].([]any) {
+	for _, slot := range askAPI(n, "GET", "schedules/refused/missed", "")["slots"].([]any) {
 		slots = append(slots, slot.(string))
 	}
 	return slots
@@ -22,7 +22,7 @@ func missedSlots(n *harness.Node) (slots []string) {
 func fillMissed(n *harness.Node, from, to string) []any {
 	n.T.Helper()
 	within := url.Values{"from": {from}, "to": {to}}
-	return api(n, "POST", "schedules/refused/backfill-missed?"+within.Encode(), "")["ids"].([]any)
+	return askAPI(n, "POST", "schedules/refused/backfill-missed?"+within.Encode(), "")["ids"].([]any)
 }
 
 // halfFilled leaves a row of missed slots, of which the first has got its job.
@@ -47,7 +47,7 @@ func (o *opening) backfillGoesOn(n *harness.Node) {
 	if len(ids) != 1 {
 		o.T.Fatalf("one missed slot has got the jobs %v", ids)
 	}
-	api(n, "DELETE", jobPath("narrow", ids[0].(string)), "")
+	askAPI(n, "DELETE", jobPath("narrow", ids[0].(string)), "")
 	if again := fillMissed(n, o.Missed[0], o.Missed[1]); len(again) > 0 {
 		o.T.Errorf("the repeated back-fill has pushed %v", again)
 	}

@@ -282,7 +282,7 @@ func filtersOf(job fields) (all []string) {
 
 func (o *opening) keysRefuse(n *harness.Node) {
 	for _, key := range o.Keys {
-		got := api(n, "POST", queuePath(key.Queue)+"/jobs", key.Push)
+		got := askAPI(n, "POST", queuePath(key.Queue)+"/jobs", key.Push)
 		if got["duplicate"] != true || got.text("id") != key.Job {
 			o.T.Errorf("%s is a duplicate of %s, but was answered %v", key.Push, key.Job, got)
 		}
@@ -306,7 +306,7 @@ func (o *opening) deliver(n *harness.Node, want listings, queues []fields, state
 		if string(message) == "null" {
 			path := queuePath(job.text("queue"))
 			o.T.Fatalf("nothing was delivered, but %v waits in %v",
-				api(n, "GET", path+"/jobs/"+job.text("id"), ""), api(n, "GET", path, ""))
+				askAPI(n, "GET", path+"/jobs/"+job.text("id"), ""), askAPI(n, "GET", path, ""))
 		}
 		d := parseTaken(o.T, message)
 		if d.Job != job.text("id") || d.Payload != job.text("payload") || d.Attempts != attempt {
@@ -323,7 +323,7 @@ func (o *opening) deliver(n *harness.Node, want listings, queues []fields, state
 	for _, q := range queues {
 		name := q.text("queue")
 		if q["paused"] == true && q["paused_until"] == nil {
-			api(n, "POST", queuePath(name)+"/resume", "")
+			askAPI(n, "POST", queuePath(name)+"/resume", "")
 		}
 
 		for _, job := range o.inTurn(want, name, state) {
@@ -338,7 +338,7 @@ func (o *opening) deliver(n *harness.Node, want listings, queues []fields, state
 			for ; attempt <= last; attempt++ {
 				settle(releaseFrame(take(job, attempt), 0))
 			}
-			if got := api(n, "GET", queuePath(name)+"/jobs/"+job.text("id"), ""); got.text("state") != "failed" {
+			if got := askAPI(n, "GET", queuePath(name)+"/jobs/"+job.text("id"), ""); got.text("state") != "failed" {
 				o.T.Errorf("attempt %d was the last one of %v", last, got)
 			}
 		}

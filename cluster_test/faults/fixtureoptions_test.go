@@ -12,7 +12,7 @@ import (
 // pushWith pushes a job, given as the body of the request.
 func (s *story) pushWith(queue, body string) (id string) {
 	s.T.Helper()
-	return api(s.Node, "POST", queuePath(queue)+"/jobs", body).text("id")
+	return askAPI(s.Node, "POST", queuePath(queue)+"/jobs", body).text("id")
 }
 
 // keyed pushes a job whose key stays taken.
@@ -43,7 +43,7 @@ func (s *story) pastWithOptions() {
 func (s *story) options() {
 	s.pushWith("options", `{"payload":"deleted while it runs","tags":["stop"]}`)
 	d := s.link.take("options")
-	api(s.Node, "DELETE", "queues/options/jobs/"+d.Job, "")
+	askAPI(s.Node, "DELETE", "queues/options/jobs/"+d.Job, "")
 	s.link.must(1, releaseFrame(d, 0))
 
 	s.pushWith("options", `{"payload":"low","priority":1,"tags":["a"]}`)
@@ -94,11 +94,11 @@ func (s *story) schedules() {
 	s.await("ticks", "pending", 1)
 
 	now := time.Now().UTC()
-	api(s.Node, "POST", fmt.Sprintf("schedules/report/backfill?from=%s&to=%s",
+	askAPI(s.Node, "POST", fmt.Sprintf("schedules/report/backfill?from=%s&to=%s",
 		now.AddDate(-2, 0, 0).Format(time.RFC3339), now.Format(time.RFC3339)), "")
 	s.link.must(1, ackFrame(s.link.take("reports")))
-	api(s.Node, "POST", "schedules/report/run", "")
-	api(s.Node, "POST", "schedules/backup/run", "")
+	askAPI(s.Node, "POST", "schedules/report/run", "")
+	askAPI(s.Node, "POST", "schedules/backup/run", "")
 
 	counted := map[string]string{"ticks": "skipped", "refused": "missed", "backup": "failed"}
 	harness.Eventually(s.T, fmt.Sprint("the schedules have counted ", counted), func() bool {
@@ -112,6 +112,6 @@ func (s *story) schedules() {
 	if s.level >= stepsLevel {
 		harness.Eventually(s.T, "three slots are missed", func() bool { return len(missedSlots(s.Node)) >= 3 })
 	}
-	api(s.Node, "POST", "schedules/ticks/pause", "")
-	api(s.Node, "POST", "schedules/refused/pause", "")
+	askAPI(s.Node, "POST", "schedules/ticks/pause", "")
+	askAPI(s.Node, "POST", "schedules/refused/pause", "")
 }

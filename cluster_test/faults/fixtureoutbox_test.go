@@ -31,7 +31,7 @@ type outboxOn struct {
 func (b outboxOn) call(name string, arguments fields) fields {
 	b.node.T.Helper()
 	arguments["outbox"] = b.name
-	return api(b.node, "POST", "outbox/"+name, asJSON(arguments))
+	return askAPI(b.node, "POST", "outbox/"+name, asJSON(arguments))
 }
 
 func (b outboxOn) round() float64 { return b.call("look", fields{}).number("round") }
@@ -92,7 +92,7 @@ func (s *story) outboxes() {
 // outboxAnswers asks a node for all of the outboxes that does not change with time.
 func outboxAnswers(n *harness.Node) (all []fields) {
 	n.T.Helper()
-	for _, item := range api(n, "GET", "outboxes", "")["outboxes"].([]any) {
+	for _, item := range askAPI(n, "GET", "outboxes", "")["outboxes"].([]any) {
 		listed := fields(item.(map[string]any))
 		box := fields{"keys": outboxOn{n, listed.text("name")}.call("receipts", fields{})["keys"]}
 		for _, name := range []string{"name", "receipts", "sweeper", "waiting", "refused", "refusal"} {
@@ -148,7 +148,7 @@ func (o *opening) outboxGoesOn(b outboxOn, receipts float64) {
 	if pushed["ok"] != true || pushed["duplicate"] == true {
 		o.T.Fatalf("a new row of %s was answered %v", b.name, pushed)
 	}
-	api(b.node, "DELETE", jobPath(harness.QueueRows, pushed.text("id")), "")
+	askAPI(b.node, "DELETE", jobPath(harness.QueueRows, pushed.text("id")), "")
 
 	if forgotten := b.forgetAll(); forgotten != receipts+1 {
 		o.T.Errorf("%s has forgotten %v receipts, not %v", b.name, forgotten, receipts+1)

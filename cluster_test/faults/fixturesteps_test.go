@@ -129,7 +129,7 @@ func (p stepStory) failedJobs() {
 	p.suspend(d.suspending(link.Sleep, "short", time.Millisecond))
 	p.suspend(p.take(id).suspending(link.WaitFor, "timed out", time.Millisecond))
 	p.suspend(p.take(id).suspending(link.WaitFor, "on time", queue.Forever))
-	api(p.story.Node, "POST", "queues/steps/signals", asJSON(fields{"job": id, "name": "on time", "value": 7}))
+	askAPI(p.story.Node, "POST", "queues/steps/signals", asJSON(fields{"job": id, "name": "on time", "value": 7}))
 	p.failed(p.take(id))
 	p.signal(id, "early", `"while it was failed"`)
 	p.address(addressee{Job: id, Key: "failed"})
@@ -241,7 +241,7 @@ func (o *opening) signalsArrive(n *harness.Node, want listings) {
 			want[delayed] = slices.Delete(want[delayed], waits, waits+1)
 			steps = steps[:len(steps)-1] // the wait, which now has a result
 		} else {
-			id = api(n, "POST", failedPath(harness.QueueSteps)+"/"+id+"/retry", "").text("id")
+			id = askAPI(n, "POST", failedPath(harness.QueueSteps)+"/"+id+"/retry", "").text("id")
 		}
 
 		d := v.take(id)

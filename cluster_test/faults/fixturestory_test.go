@@ -136,7 +136,7 @@ func (s *story) failed(queue, payload, reason string) (id string) {
 func (s *story) await(queue, figure string, want float64) {
 	s.T.Helper()
 	harness.Eventually(s.T, fmt.Sprintf("%s of %s is %v", figure, queue, want), func() bool {
-		return api(s.Node, "GET", queuePath(queue), "").number(figure) == want
+		return askAPI(s.Node, "GET", queuePath(queue), "").number(figure) == want
 	})
 }
 
@@ -148,16 +148,16 @@ func (s *story) past() {
 	for range 17 {
 		s.link.must(0, pushFrame("mail", "one too many", 0))
 	}
-	api(s.Node, "DELETE", "queues/mail/jobs", "")
-	api(s.Node, "DELETE", "queues/mail/jobs/"+s.push("mail", "to be deleted", 0), "")
-	api(s.Node, "DELETE", "queues/mail/jobs/"+s.push("mail", "to be deleted before it is due", storyDelay), "")
+	askAPI(s.Node, "DELETE", "queues/mail/jobs", "")
+	askAPI(s.Node, "DELETE", "queues/mail/jobs/"+s.push("mail", "to be deleted", 0), "")
+	askAPI(s.Node, "DELETE", "queues/mail/jobs/"+s.push("mail", "to be deleted before it is due", storyDelay), "")
 
 	for i := range 18 {
 		id := s.failed("mail", "to be purged", "no use")
 		if i%2 == 0 {
-			api(s.Node, "DELETE", "queues/mail/failed/"+id, "")
+			askAPI(s.Node, "DELETE", "queues/mail/failed/"+id, "")
 		} else {
-			api(s.Node, "DELETE", "queues/mail/failed", "")
+			askAPI(s.Node, "DELETE", "queues/mail/failed", "")
 		}
 	}
 
@@ -166,7 +166,7 @@ func (s *story) past() {
 		if id := s.failed("mail", "to be retried", "not yet"); i%2 == 0 {
 			path = "queues/mail/failed/" + id + "/retry"
 		}
-		api(s.Node, "POST", path, "")
+		askAPI(s.Node, "POST", path, "")
 		s.link.must(1, releaseFrame(s.link.take("mail"), 0))
 		s.link.must(1, releaseFrame(s.link.take("mail"), 0))
 		s.link.must(1, ackFrame(s.link.take("mail")))
@@ -186,7 +186,7 @@ func (s *story) past() {
 // present leaves jobs in every state.
 func (s *story) present() {
 	s.failed("mail", `{"to":"zoë@example.org","subject":"<b>✓</b>"}`, "550 no such user\nat Mailer.php:12")
-	retried := api(s.Node, "POST", "queues/mail/failed/"+s.failed("mail", "fails twice", "once")+"/retry", "")
+	retried := askAPI(s.Node, "POST", "queues/mail/failed/"+s.failed("mail", "fails twice", "once")+"/retry", "")
 	again := s.link.take("mail")
 	if s.link.must(1, failFrame(again, "twice")); again.Job != retried.text("id") {
 		s.T.Fatalf("%+v was delivered, not %v", again, retried)
@@ -235,13 +235,13 @@ func (s *story) otherQueues() {
 	d := s.running("made", "released")
 	s.push("made", "", 0)
 	s.link.must(1, releaseFrame(d, 0))
-	retried := api(s.Node, "POST", "queues/made/failed/"+original+"/retry", "")
+	retried := askAPI(s.Node, "POST", "queues/made/failed/"+original+"/retry", "")
 	s.Unlisted[retried.text("id")] = fields{"original_id": original}
 	s.push("made", strings.Repeat("larger than a page ", 300), 0)
 
-	api(s.Node, "POST", "queues/default/pause", "")
-	api(s.Node, "POST", "queues/default/resume", "")
-	api(s.Node, "POST", "queues/held/pause", "")
+	askAPI(s.Node, "POST", "queues/default/pause", "")
+	askAPI(s.Node, "POST", "queues/default/resume", "")
+	askAPI(s.Node, "POST", "queues/held/pause", "")
 	s.push("held", "waits in a paused queue", 0)
 }
 
@@ -285,7 +285,7 @@ func (s *story) suspects() {
 		return thread, parseTaken(s.T, message)
 	}
 	crash := func(host, worker string) {
-		released := api(s.Node, "GET", "queues/mail", "").number("released")
+		released := askAPI(s.Node, "GET", "queues/mail", "").number("released")
 		thread, _ := next(host, worker)
 		thread.hangUp()
 		s.await("mail", "released", released+1)

@@ -24,7 +24,7 @@ func jobPath(queue, id string) string { return queuePath(queue) + "/jobs/" + id 
 // replace makes a call below a queue's path that replaces a job, and returns the new id.
 func (s *story) replace(queue, path, body string) (id string) {
 	s.T.Helper()
-	return api(s.Node, "POST", queuePath(queue)+"/"+path, body).text("id")
+	return askAPI(s.Node, "POST", queuePath(queue)+"/"+path, body).text("id")
 }
 
 // trails leaves a failed job with a full trail, and a completed one that was replaced in each way.
@@ -47,7 +47,7 @@ func (s *story) trails() {
 	s.replace(trailsQueue, "failed/"+fail("to be restarted")+"/restart", "")
 	s.replace(trailsQueue, "jobs/"+complete()+"/correct", `{"payload":"corrected again","from_start":true}`)
 	fail("to be restarted with all others")
-	api(s.Node, "POST", "jobs/retry", asJSON(fields{"state": "failed", "queue": trailsQueue, "from_start": true}))
+	askAPI(s.Node, "POST", "jobs/retry", asJSON(fields{"state": "failed", "queue": trailsQueue, "from_start": true}))
 	complete()
 
 	s.push(trailsQueue, "fails again and again", 0)
@@ -71,7 +71,7 @@ func detailsOf(n *harness.Node, lists listings) map[string]fields {
 			}
 
 			path := jobPath(job.text("queue"), job.text("id"))
-			whole := api(n, "GET", path, "")
+			whole := askAPI(n, "GET", path, "")
 			details[path] = fields{}
 			for _, name := range detailFields {
 				details[path][name] = whole[name]
@@ -97,7 +97,7 @@ func oldIDs(job fields) (ids []string) {
 func (o *opening) hasDetails(n *harness.Node) {
 	for _, path := range slices.Sorted(maps.Keys(o.Details)) {
 		job := o.Details[path]
-		for _, difference := range differences(path, job, api(n, "GET", path, "")) {
+		for _, difference := range differences(path, job, askAPI(n, "GET", path, "")) {
 			o.T.Error(difference)
 		}
 		for _, old := range oldIDs(job) {
@@ -107,7 +107,7 @@ func (o *opening) hasDetails(n *harness.Node) {
 }
 
 func (o *opening) leadsTo(n *harness.Node, queue, old, newest string) {
-	if got := api(n, "GET", jobPath(queue, old), "").text("id"); got != newest {
+	if got := askAPI(n, "GET", jobPath(queue, old), "").text("id"); got != newest {
 		o.T.Errorf("in queue %s, %s leads to %s, not to %s", queue, old, got, newest)
 	}
 }
@@ -122,14 +122,14 @@ func (o *opening) trailsGoOn(n *harness.Node, want listings) {
 				o.T.Errorf("the old id %s was answered %d %s", first, status, body)
 			}
 
-			newest := api(n, "POST", path(id), "").text("id")
+			newest := askAPI(n, "POST", path(id), "").text("id")
 			o.leadsTo(n, trailsQueue, first, newest)
 			o.leadsTo(n, trailsQueue, id, newest)
-			before, after := o.Details[jobPath(trailsQueue, id)], api(n, "GET", jobPath(trailsQueue, newest), "")
+			before, after := o.Details[jobPath(trailsQueue, id)], askAPI(n, "GET", jobPath(trailsQueue, newest), "")
 			if trailLength(after) != trailLength(before)+1 {
 				o.T.Errorf("the trail of %s went from %d to %d jobs", first, trailLength(before), trailLength(after))
 			}
-			api(n, "DELETE", jobPath(trailsQueue, newest), "")
+			askAPI(n, "DELETE", jobPath(trailsQueue, newest), "")
 		}
 	}
 }

@@ -18,7 +18,7 @@ import (
 	"pogod/internal/link"
 	"pogod/queue"
 	"pogod/queue/queuejson"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // limitQueue is a queue of the load of limits. Its consumers are more than its limits allow, also without one node.
@@ -264,7 +264,7 @@ func lostAttempts(n *harness.Node, name string, id command.JobID) (lost int) {
 	const kept = 10
 	ctx, cancel := context.WithTimeout(n.T.Context(), harness.HealedFor)
 	defer cancel()
-	body, err := n.Get(ctx, fmt.Sprint(admin.QueuesPath, "/", name, "/jobs/", id))
+	body, err := n.Get(ctx, fmt.Sprint(api.ListQueues.Path, "/", name, "/jobs/", id))
 	var job queuejson.JobStatus
 	if err != nil || json.Unmarshal(body, &job) != nil || len(job.History) >= kept {
 		return -1

@@ -13,7 +13,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/command"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // reservation is one attempt of a job, as the state has it.
@@ -37,7 +37,7 @@ func reservations(ctx context.Context, n *harness.Node) (all []reservation, term
 	}
 
 	for _, name := range names {
-		body, err := n.Get(ctx, admin.QueuesPath+"/"+url.PathEscape(name)+"/jobs?state=reserved&limit=1000")
+		body, err := n.Get(ctx, api.ListQueues.Path+"/"+url.PathEscape(name)+"/jobs?state=reserved&limit=1000")
 		if err != nil && strings.Contains(err.Error(), "404 Not Found") { // a queue of runs begins with its first
 			continue
 		}
@@ -98,7 +98,7 @@ func (s *siege) outage(ctx context.Context, o *ongoing) error {
 	c := s.c
 	harness.WriteFile(c.T, outageFile(c.Nodes[0]), nil)
 	for range 2 * len(c.Nodes) {
-		change(ctx, c.Nodes[o.node], admin.SchedulesPath+"/"+harness.RunsInOutage+"/run")
+		change(ctx, c.Nodes[o.node], api.ListSchedules.Path+"/"+harness.RunsInOutage+"/run")
 	}
 	if err := s.l.Tell("burst"); err != nil {
 		return err

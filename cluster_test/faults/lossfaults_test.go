@@ -13,7 +13,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // lossesEnv names the file that says which calls a node is to lose that was built with the patches;
@@ -77,7 +77,7 @@ func (s *siege) loseCalls(ctx context.Context, o *ongoing) {
 	harness.Pause(ask, 2*harness.LookPause) // the nodes read their files
 	_, _ = n.Document(ask, "?consistent=1") // it may fail
 	for range r.IntN(3) {                   // the first may get lost on its way to the leader
-		change(ask, n, admin.TransferPath)
+		change(ask, n, api.TransferLeadership.Path)
 	}
 }
 

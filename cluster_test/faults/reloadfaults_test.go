@@ -12,7 +12,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // outageFile is the file of the first node that exists during an outage.
@@ -137,7 +137,7 @@ func (r *reloads) strike(ctx context.Context, node, pick int) {
 	head := strings.TrimSuffix(string(harness.ReadFile(n.T, n.Config())), old)
 
 	replaceFile(n, n.Config(), head+refusedFile(old, pick/2))
-	switch change(ctx, n, admin.ConfigReloadPath) {
+	switch change(ctx, n, api.ReloadConfig.Path) {
 	case http.StatusOK:
 		r.found = append(r.found, harness.Violation{
 			Kind: harness.Protocol, Text: "a file was taken whose hosts do not start",
@@ -150,7 +150,7 @@ func (r *reloads) strike(ctx context.Context, node, pick int) {
 
 	replaceFile(n, n.Config(), head+next)
 	r.look(ctx, n)
-	if change(ctx, n, admin.ConfigReloadPath) == http.StatusOK {
+	if change(ctx, n, api.ReloadConfig.Path) == http.StatusOK {
 		r.taken++
 	} else {
 		r.unknown++ // without a quorum the change may be committed, and yet be answered with an error

@@ -9,7 +9,8 @@ import (
 	"testing"
 
 	"pogod/cluster_test/harness"
-	"pogod/server/admin"
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 )
 
 // view returns the answer to a GET, which must succeed, also as text.
@@ -38,46 +39,46 @@ func TestViewsGoOnWhileNodesFail(t *testing.T) {
 	ant, bee, cat := c.Nodes[0], c.Nodes[1], c.Nodes[2]
 
 	// One node shows what the processes of the others do.
-	_, answer := ant.Ask("POST", admin.QueuePath("mail", "jobs"), `{"payload":"x","name":"SendMail"}`)
-	var pushed admin.Pushed
+	_, answer := ant.Ask("POST", admintest.QueuePath("mail", "jobs"), `{"payload":"x","name":"SendMail"}`)
+	var pushed api.Pushed
 	if err := json.Unmarshal([]byte(answer), &pushed); err != nil || pushed.ID == "" {
 		t.Fatal(answer)
 	}
 	waitsFor(cat, "mail")
 	ant.Run("cron", "run", "nap")
-	shows(bee, admin.NodesPath,
+	shows(bee, api.ListNodes.Path,
 		fmt.Sprintf(`{"pid":%d,"state":"running","job":{"queue":"mail","id":%q,"name":"SendMail","attempt":1,`,
 			os.Getpid(), pushed.ID),
 		`"kind":"schedule","schedule":"nap","list":[{"pid":`)
-	shows(bee, admin.OverviewPath, `"down":[],"silent":[]`, `"processes":{"total":2,"running":2}`, `"names":true`)
-	shows(bee, admin.AppsPath, `{"apps":[{"id":"shop","connections":0,"channels":0,`, `"unanswered":[]}`)
-	shows(bee, admin.UpcomingPath, `"step":900,"schedules":[{"name":"nap",`)
-	shows(bee, admin.PagesPath+"?since=reload", `{"node":"ant","since":`, `{"node":"cat","since":`, `"missing":[]`)
-	shows(bee, admin.HistoryPagesPath, `0],"failed":[`, `"missing":[]`)
+	shows(bee, api.GetOverview.Path, `"down":[],"silent":[]`, `"processes":{"total":2,"running":2}`, `"names":true`)
+	shows(bee, api.ListApps.Path, `{"apps":[{"id":"shop","connections":0,"channels":0,`, `"unanswered":[]}`)
+	shows(bee, api.ListUpcomingSlots.Path, `"step":900,"schedules":[{"name":"nap",`)
+	shows(bee, api.GetPages.Path+"?since=reload", `{"node":"ant","since":`, `{"node":"cat","since":`, `"missing":[]`)
+	shows(bee, api.GetPageHistory.Path, `0],"failed":[`, `"missing":[]`)
 
 	// A change through the socket ends the views of the port. The status waits until the node has applied it.
 	follower := c.Nodes[(c.Leader()+1)%3]
-	view[any](follower, admin.OverviewPath)
+	view[any](follower, api.GetOverview.Path)
 	follower.Run("queue", "pause", "mail")
 	view[any](follower, "/status?consistent=1")
-	if doc, text := view[admin.Overview](follower, admin.OverviewPath); doc.Queues.PausedTotal != 1 {
+	if doc, text := view[api.Overview](follower, api.GetOverview.Path); doc.Queues.PausedTotal != 1 {
 		t.Errorf("after a pause: %s", text)
 	}
 
 	if err := cat.Freeze(); err != nil {
 		t.Fatal(err)
 	}
-	shows(ant, admin.OverviewPath, `"down":["cat"],"silent":[]`)
-	shows(ant, admin.NodesPath, `"error":"it cannot be reached","report":null`)
-	shows(ant, admin.DoctorPath, `"text":"member cat `, `"advice":"start it, or look at the network between them"`)
-	shows(ant, admin.AppsPath+"/shop/channels", `"unanswered":["cat"]`)
-	shows(ant, admin.PagesPath, `"missing":[{"node":"cat","reason":"it cannot be reached"}]`)
+	shows(ant, api.GetOverview.Path, `"down":["cat"],"silent":[]`)
+	shows(ant, api.ListNodes.Path, `"error":"it cannot be reached","report":null`)
+	shows(ant, api.ListFindings.Path, `"text":"member cat `, `"advice":"start it, or look at the network between them"`)
+	shows(ant, api.ListApps.Path+"/shop/channels", `"unanswered":["cat"]`)
+	shows(ant, api.GetPages.Path, `"missing":[{"node":"cat","reason":"it cannot be reached"}]`)
 
 	bee.Kill()
-	shows(ant, admin.OverviewPath, `"ready":false,"reason":"no leader is known`, `"leader":""`, `"paused_total":1`)
-	shows(ant, admin.QueuesPath+"?limit=5&match=MAIL", `"queue":"mail"`, `"total":1`)
-	shows(ant, admin.DoctorPath, `"level":"problem","text":"process `)
-	if _, text := view[any](ant, admin.DoctorPath); strings.Contains(text, "app secret") {
+	shows(ant, api.GetOverview.Path, `"ready":false,"reason":"no leader is known`, `"leader":""`, `"paused_total":1`)
+	shows(ant, api.ListQueues.Path+"?limit=5&match=MAIL", `"queue":"mail"`, `"total":1`)
+	shows(ant, api.ListFindings.Path, `"level":"problem","text":"process `)
+	if _, text := view[any](ant, api.ListFindings.Path); strings.Contains(text, "app secret") {
 		t.Error(text)
 	}
 }
@@ -88,15 +89,15 @@ const pagesLevel = 3
 // viewsAt checks the views of a node of this version, in a cluster that may have older ones.
 func viewsAt(n *harness.Node, level int) {
 	if level == firstLevel {
-		shows(n, admin.NodesPath, `"error":"nodes report to each other only once`, `"error":"","report":{`)
-		shows(n, admin.OverviewPath, `"down":[]`, `"names":false`)
+		shows(n, api.ListNodes.Path, `"error":"nodes report to each other only once`, `"error":"","report":{`)
+		shows(n, api.GetOverview.Path, `"down":[]`, `"names":false`)
 	} else {
-		shows(n, admin.OverviewPath, `"down":[],"silent":[]`, `"names":true`)
+		shows(n, api.GetOverview.Path, `"down":[],"silent":[]`, `"names":true`)
 	}
 	if level < pagesLevel {
-		shows(n, admin.PagesPath, `"reason":"nodes tell each other of their pages only once`)
+		shows(n, api.GetPages.Path, `"reason":"nodes tell each other of their pages only once`)
 	} else {
-		shows(n, admin.PagesPath, `"missing":[]`)
+		shows(n, api.GetPages.Path, `"missing":[]`)
 	}
-	shows(n, admin.AppsPath+"/shop/channels", `"subscribers":`, `"unanswered":[]`)
+	shows(n, api.ListApps.Path+"/shop/channels", `"subscribers":`, `"unanswered":[]`)
 }

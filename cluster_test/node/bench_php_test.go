@@ -18,7 +18,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // benchSite is a node with the pages and the worker of testdata/bench.
@@ -130,9 +130,9 @@ func onThreads(b *testing.B, threads int, page func() ([]int, error)) []int {
 	return took
 }
 
-func (s *benchSite) status(b *testing.B) *admin.Status {
+func (s *benchSite) status(b *testing.B) *api.Status {
 	b.Helper()
-	st := &admin.Status{}
+	st := &api.Status{}
 	getJSON(b, "http://"+s.admin+"/status", st)
 	return st
 }
@@ -163,7 +163,7 @@ func seconds(b *testing.B, pid int) float64 {
 }
 
 func (s *benchSite) report(
-	b *testing.B, jobs int, elapsed time.Duration, before, after *admin.Status, node, php float64,
+	b *testing.B, jobs int, elapsed time.Duration, before, after *api.Status, node, php float64,
 ) {
 	b.Helper()
 	b.ReportMetric(0, "ns/op")

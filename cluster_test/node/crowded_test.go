@@ -14,7 +14,7 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
-	"pogod/server/admin"
+	"pogod/server/admin/admintest"
 )
 
 // The size of a crowded node.
@@ -99,7 +99,7 @@ func pushToAll(n *harness.Node, jobs int) {
 			payloads[i] = crowdPayload(q + i*crowdQueues)
 		}
 		batch := harness.Must(json.Marshal(map[string]any{"payloads": payloads, "name": crowdName(q)}))
-		path := admin.QueuePath(crowdQueue(q), "jobs", "batch")
+		path := admintest.QueuePath(crowdQueue(q), "jobs", "batch")
 		if status, body := n.Ask("POST", path, string(batch)); status != http.StatusOK {
 			n.T.Error(body)
 		}

@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"pogod/cluster_test/harness"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // pool is the configuration of one.
@@ -69,17 +69,17 @@ func (s *site) thrown(t *testing.T, expression string) string {
 	return got
 }
 
-func (s *site) pool(t *testing.T, name string) admin.Pool {
+func (s *site) pool(t *testing.T, name string) api.Pool {
 	t.Helper()
 	body, err := s.Get(t.Context(), "/status")
 	if err != nil {
 		t.Fatal(err)
 	}
-	var doc admin.Status
+	var doc api.Status
 	if err := json.Unmarshal(body, &doc); err != nil {
 		t.Fatal(err)
 	}
-	i := slices.IndexFunc(doc.Pools, func(p admin.Pool) bool { return p.Name == name })
+	i := slices.IndexFunc(doc.Pools, func(p api.Pool) bool { return p.Name == name })
 	if i < 0 {
 		t.Fatalf("no pool %s: %s", name, body)
 	}

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"pogod/cluster_test/harness"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/watch/outboxes"
 	"pogod/server/web/traffic"
 )
@@ -67,9 +67,9 @@ func figuresOf(path string, doc any, all map[string]any) map[string]any {
 
 // details are the documents that the overview sums up.
 type details struct {
-	status              admin.Status
-	queues              admin.QueueList
-	schedules           admin.ScheduleList
+	status              api.Status
+	queues              api.QueueList
+	schedules           api.ScheduleList
 	recent, sinceReload traffic.PageList
 	outboxes            outboxes.List
 }
@@ -136,7 +136,7 @@ func decoded[T any](t *testing.T, text string) (doc T) {
 }
 
 func (s *site) overviewFigures(t *testing.T) map[string]any {
-	_, body := s.Ask(http.MethodGet, admin.OverviewPath, "")
+	_, body := s.Ask(http.MethodGet, api.GetOverview.Path, "")
 	doc := decoded[map[string]any](t, body)
 	all := figuresOf("", doc, map[string]any{})
 	if oldest, ok := doc["oldest"].(map[string]any); ok {
@@ -151,19 +151,19 @@ func (s *site) detailsByAPI(t *testing.T) *details {
 		return body
 	}
 	return &details{
-		decoded[admin.Status](t, get("/status")), decoded[admin.QueueList](t, get(admin.QueuesPath)),
-		decoded[admin.ScheduleList](t, get(admin.SchedulesPath)),
+		decoded[api.Status](t, get("/status")), decoded[api.QueueList](t, get(api.ListQueues.Path)),
+		decoded[api.ScheduleList](t, get(api.ListSchedules.Path)),
 		decoded[traffic.PageList](t, get("/api/v1/pages?since=5m")),
 		decoded[traffic.PageList](t, get("/api/v1/pages?since=reload")),
-		decoded[outboxes.List](t, get(admin.OutboxesPath)),
+		decoded[outboxes.List](t, get(api.ListOutboxes.Path)),
 	}
 }
 
 func (s *site) detailsByCommands(t *testing.T) *details {
 	run := func(line string) string { return s.Run(append(strings.Fields(line), "--json")...) }
 	return &details{
-		decoded[admin.Status](t, run("status")), decoded[admin.QueueList](t, run("queue ls")),
-		decoded[admin.ScheduleList](t, run("cron ls")),
+		decoded[api.Status](t, run("status")), decoded[api.QueueList](t, run("queue ls")),
+		decoded[api.ScheduleList](t, run("cron ls")),
 		decoded[traffic.PageList](t, run("pages --since 5m")),
 		decoded[traffic.PageList](t, run("pages --since reload")),
 		decoded[outboxes.List](t, run("outbox ls")),

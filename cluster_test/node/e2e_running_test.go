@@ -17,7 +17,8 @@ import (
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
 	"pogod/kv"
-	"pogod/server/admin"
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 )
 
 const hangingWorker = "[queue.hangs]\n[[worker]]\nname = 'hangs'\nqueues = ['hangs']\nscript = 'worker.php'\n" +
@@ -43,12 +44,12 @@ func placeOf(t *testing.T, comment string) string {
 	return fmt.Sprintf("%s:%d", path, at+1)
 }
 
-func stackOf(n *harness.Node, queue, id string) admin.JobStack {
-	return documentAt[admin.JobStack](n, admin.QueuePath(queue, "jobs", id, "stack"))
+func stackOf(n *harness.Node, queue, id string) api.JobStack {
+	return documentAt[api.JobStack](n, admintest.QueuePath(queue, "jobs", id, "stack"))
 }
 
 // hangsIn waits until a job is in a function, at the line that has its name as a comment.
-func hangsIn(t *testing.T, n *harness.Node, queue, id, function string) (doc admin.JobStack) {
+func hangsIn(t *testing.T, n *harness.Node, queue, id, function string) (doc api.JobStack) {
 	t.Helper()
 	place := placeOf(t, function)
 	harness.Until(t, func() bool {
@@ -170,9 +171,9 @@ func TestE2EStackDisturbsNothing(t *testing.T) {
 // holderIs waits until a lock's holder has a state. It must never seem to have ended before that.
 func holderIs(t *testing.T, n *harness.Node, name string, want kv.HolderState) {
 	t.Helper()
-	var page admin.LockPage
+	var page api.LockPage
 	harness.Until(t, func() bool {
-		page = documentAt[admin.LockPage](n, admin.LocksPath+"?prefix="+name)
+		page = documentAt[api.LockPage](n, api.ListLocks.Path+"?prefix="+name)
 		if len(page.Locks) == 1 && page.Locks[0].Holder == kv.HolderEnded && want != kv.HolderEnded {
 			t.Fatalf("the holder of %s has not ended", name)
 		}
@@ -313,11 +314,11 @@ func TestE2EStackOnAnotherNode(t *testing.T) {
 		t.Errorf("it runs on %s", doc.Node)
 	}
 	harness.Eventually(t, "its output", func() bool {
-		return documentAt[admin.JobOutput](voter, admin.QueuePath("hangs", "jobs", id, "output")).Output != ""
+		return documentAt[api.JobOutput](voter, admintest.QueuePath("hangs", "jobs", id, "output")).Output != ""
 	})
 
 	runs.Kill()
-	if page := documentAt[admin.LockPage](voter, admin.LocksPath); page.Locks[0].Holder != kv.HolderUnknown {
+	if page := documentAt[api.LockPage](voter, api.ListLocks.Path); page.Locks[0].Holder != kv.HolderUnknown {
 		t.Errorf("without its node: %+v", page)
 	}
 }

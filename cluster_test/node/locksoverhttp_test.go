@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"pogod/cluster_test/harness"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // Locks through the HTTP API and the commands, on a real node.
@@ -82,7 +82,7 @@ func testNoLocksBelowTheirLevel(n *harness.Node) {
 	answers(n, "GET kv", "", 503, why)
 	answers(n, "GET overview", "", 200, `"locks":false`)
 
-	if st := documentAt[admin.Status](n, "/status"); st.KV != nil {
+	if st := documentAt[api.Status](n, "/status"); st.KV != nil {
 		n.T.Errorf("the status has %+v", st.KV)
 	}
 	if status, metrics := n.Ask("GET", "/metrics", ""); status != http.StatusOK || strings.Contains(metrics, "_kv_") {
@@ -93,7 +93,7 @@ func testNoLocksBelowTheirLevel(n *harness.Node) {
 // The time to live runs down although the node commits nothing, and ends an hour after the lock was taken.
 func testLockListOfAnIdleNode(n *harness.Node) {
 	harness.Eventually(n.T, "the time to live runs down", func() bool {
-		page := documentAt[admin.LockPage](n, admin.LocksPath+"?prefix=a/")
+		page := documentAt[api.LockPage](n, api.ListLocks.Path+"?prefix=a/")
 		l := page.Locks[0]
 		left := time.Duration(*l.ExpiresIn * float64(time.Second))
 		life := page.Now.Add(left).Sub(l.Since)
@@ -120,7 +120,7 @@ func waitForLock(n *harness.Node, network, address, owner string, waiters int) n
 func awaitLockWaiters(n *harness.Node, want int) {
 	n.T.Helper()
 	harness.Eventually(n.T, fmt.Sprint(want, " calls wait"), func() bool {
-		return documentAt[admin.KVStatus](n, admin.KVPath).Waiters == want
+		return documentAt[api.KVStatus](n, api.GetKVStatus.Path).Waiters == want
 	})
 }
 

@@ -15,7 +15,8 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/link"
-	"pogod/server/admin"
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 )
 
 // The pauses of the dashboard's poll.js.
@@ -90,14 +91,14 @@ type watched struct {
 }
 
 func signedIn(n *harness.Node) watched {
-	var l admin.Link
-	_, text := n.Ask("POST", admin.LinksPath, "")
+	var l api.Link
+	_, text := n.Ask("POST", api.CreateSignInLink.Path, "")
 	if err := json.Unmarshal([]byte(text), &l); err != nil {
 		n.T.Fatal(err)
 	}
 
-	var s admin.Session
-	_, text = n.Ask("POST", admin.SessionPath, `{"code":"`+l.Code+`"}`)
+	var s api.Session
+	_, text = n.Ask("POST", api.OpenSession.Path, `{"code":"`+l.Code+`"}`)
 	if json.Unmarshal([]byte(text), &s) != nil || s.Secret == "" {
 		n.T.Fatal(text)
 	}
@@ -146,7 +147,7 @@ func timeFirstViews(n watched, views map[string]polls) {
 	names := slices.Sorted(maps.Keys(views))
 	for _, name := range slices.Insert(names, 0, "overview") { // the first finds nothing read or counted at all
 		// A change ends what the node shares.
-		n.Ask("POST", admin.SchedulePath("s0", "resume"), "")
+		n.Ask("POST", admintest.SchedulePath("s0", "resume"), "")
 
 		b, since := &tab{watched: n}, stopwatch(n)
 		b.get("session", nil)
@@ -172,7 +173,7 @@ func timeSearch(n watched, load *steadyLoad, words string) {
 	var answers []time.Duration
 	found, scanned, since := 0, uint64(0), stopwatch(n)
 	for found < 50 {
-		var page admin.FoundJobs
+		var page api.FoundJobs
 		began := time.Now()
 		b.get("jobs?"+query.Encode(), &page)
 		answers = append(answers, time.Since(began).Round(time.Millisecond))
@@ -194,7 +195,7 @@ func measureDashboards(n watched, load *steadyLoad, views map[string]polls, span
 	// The node counts the reasons once in its life.
 	b := &tab{watched: n}
 	defer b.transport.CloseIdleConnections()
-	for r := (admin.JobReasons{}); !r.Complete && !n.T.Failed(); {
+	for r := (api.JobReasons{}); !r.Complete && !n.T.Failed(); {
 		b.get("jobs/reasons", &r)
 	}
 

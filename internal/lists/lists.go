@@ -29,3 +29,11 @@ func Abridge(names []string) string {
 	}
 	return text
 }
+
+// OrEmpty returns an empty list for nil, whose JSON would be null.
+func OrEmpty[T any](list []T) []T {
+	if list == nil {
+		return []T{}
+	}
+	return list
+}

@@ -18,17 +18,17 @@ var Calls = []string{"check", "look", "push", "sweep", "receipts", "forget"}
 func (a *API) AnswerOutbox(ctx context.Context, call string, body []byte, origin command.Origin) (any, error) {
 	switch call {
 	case "check":
-		return a.check(ctx, body)
+		return a.Check(ctx, body)
 	case "look":
-		return a.look(ctx, body)
+		return a.Look(ctx, body)
 	case "push":
-		return a.push(ctx, body, origin)
+		return a.Push(ctx, body, origin)
 	case "sweep":
-		return a.sweep(ctx, body)
+		return a.Sweep(ctx, body)
 	case "receipts":
-		return a.receipts(ctx, body)
+		return a.Receipts(ctx, body)
 	case "forget":
-		return a.forget(ctx, body)
+		return a.Forget(ctx, body)
 	}
 	return nil, client.OptionError(fmt.Sprintf("unknown call %.40q: the calls are %s", call, strings.Join(Calls, ", ")))
 }
@@ -41,10 +41,9 @@ type Done struct {
 
 var done = Done{true, command.Accepted}
 
-func (a *API) check(ctx context.Context, body []byte) (*Results, error) {
-	var args struct {
-		Pushes []push `json:"pushes"`
-	}
+// Check answers "check".
+func (a *API) Check(ctx context.Context, body []byte) (*Results, error) {
+	var args Pushes
 	if err := decode(body, &args); err != nil {
 		return nil, err
 	}
@@ -64,10 +63,14 @@ type Looked struct {
 	SweptAgo *float64 `json:"swept_ago"` // seconds; null: never
 }
 
-func (a *API) look(ctx context.Context, body []byte) (*Looked, error) {
-	var args struct {
-		Outbox string `json:"outbox"`
-	}
+// Look has the arguments of "look".
+type Look struct {
+	Outbox string `json:"outbox"`
+}
+
+// Look answers "look".
+func (a *API) Look(ctx context.Context, body []byte) (*Looked, error) {
+	var args Look
 	if err := decode(body, &args); err != nil {
 		return nil, err
 	}
@@ -83,13 +86,17 @@ func (a *API) look(ctx context.Context, body []byte) (*Looked, error) {
 	return doc, err
 }
 
-func (a *API) push(ctx context.Context, body []byte, origin command.Origin) (*Results, error) {
-	var args struct {
-		Outbox string   `json:"outbox"`
-		Round  uint64   `json:"round"`
-		Keys   []string `json:"keys"`
-		Pushes []push   `json:"pushes"`
-	}
+// Rows has the arguments of "push".
+type Rows struct {
+	Outbox string   `json:"outbox"`
+	Round  uint64   `json:"round"`
+	Keys   []string `json:"keys"`
+	Pushes []push   `json:"pushes"`
+}
+
+// Push answers "push".
+func (a *API) Push(ctx context.Context, body []byte, origin command.Origin) (*Results, error) {
+	var args Rows
 	if err := decode(body, &args); err != nil {
 		return nil, err
 	}
@@ -113,15 +120,19 @@ type Swept struct {
 	Leased bool `json:"leased"` // false: another sweeper has the outbox
 }
 
-func (a *API) sweep(ctx context.Context, body []byte) (*Swept, error) {
-	var args struct {
-		Outbox  string  `json:"outbox"`
-		Sweeper string  `json:"sweeper"`
-		Waiting uint64  `json:"waiting"`
-		Refused uint64  `json:"refused"`
-		Oldest  float64 `json:"oldest"`
-		Refusal string  `json:"refusal"`
-	}
+// Sweep has the arguments of "sweep".
+type Sweep struct {
+	Outbox  string  `json:"outbox"`
+	Sweeper string  `json:"sweeper"`
+	Waiting uint64  `json:"waiting"`
+	Refused uint64  `json:"refused"`
+	Oldest  float64 `json:"oldest"`
+	Refusal string  `json:"refusal"`
+}
+
+// Sweep answers "sweep".
+func (a *API) Sweep(ctx context.Context, body []byte) (*Swept, error) {
+	var args Sweep
 	if err := decode(body, &args); err != nil {
 		return nil, err
 	}
@@ -140,11 +151,15 @@ type Receipts struct {
 	More bool     `json:"more"`  // the page is full
 }
 
-func (a *API) receipts(ctx context.Context, body []byte) (*Receipts, error) {
-	var args struct {
-		Outbox    string  `json:"outbox"`
-		OlderThan float64 `json:"older_than"`
-	}
+// ReceiptsQuery has the arguments of "receipts".
+type ReceiptsQuery struct {
+	Outbox    string  `json:"outbox"`
+	OlderThan float64 `json:"older_than"`
+}
+
+// Receipts answers "receipts".
+func (a *API) Receipts(ctx context.Context, body []byte) (*Receipts, error) {
+	var args ReceiptsQuery
 	if err := decode(body, &args); err != nil {
 		return nil, err
 	}
@@ -163,11 +178,15 @@ type Forgotten struct {
 	Count uint64 `json:"count"`
 }
 
-func (a *API) forget(ctx context.Context, body []byte) (*Forgotten, error) {
-	var args struct {
-		Outbox string `json:"outbox"`
-		UpTo   uint64 `json:"up_to"`
-	}
+// Forget has the arguments of "forget".
+type Forget struct {
+	Outbox string `json:"outbox"`
+	UpTo   uint64 `json:"up_to"`
+}
+
+// Forget answers "forget".
+func (a *API) Forget(ctx context.Context, body []byte) (*Forgotten, error) {
+	var args Forget
 	if err := decode(body, &args); err != nil {
 		return nil, err
 	}

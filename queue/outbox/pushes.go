@@ -40,6 +40,11 @@ type Result struct {
 	Invalid   bool         `json:"invalid,omitzero"` // an option or the payload is wrong, so no repeat can help
 }
 
+// Pushes has the arguments of pogo_queue_push_each, and of "check".
+type Pushes struct {
+	Pushes []push `json:"pushes"`
+}
+
 // push is an entry of "pushes".
 type push struct {
 	Queue   *string         `json:"queue"`
@@ -56,9 +61,7 @@ type Push struct {
 
 // AnswerPushEach is AnswerPushes for a body of JSON.
 func (a *API) AnswerPushEach(ctx context.Context, body []byte, origin command.Origin) (*Results, error) {
-	var args struct {
-		Pushes []push `json:"pushes"`
-	}
+	var args Pushes
 	if err := decode(body, &args); err != nil {
 		return nil, err
 	}

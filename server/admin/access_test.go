@@ -19,6 +19,8 @@ import (
 	"pogod/internal/certificate"
 	"pogod/internal/certificate/certtest"
 	"pogod/internal/stranger"
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 	"pogod/server/cluster/compare"
 )
 
@@ -41,18 +43,18 @@ func (j *journal) String() string {
 }
 
 // guarded serves queues to a bearer of each role, and returns their tokens by role.
-func guarded(t *testing.T) (s *Server, src *queued, tokens map[Role]string, log *journal) {
+func guarded(t *testing.T) (s *Server, src *queued, tokens map[api.Role]string, log *journal) {
 	t.Helper()
-	src, log, tokens = &queued{fake: &fake{status: some}}, &journal{}, map[Role]string{}
+	src, log, tokens = &queued{fake: &fake{status: some}}, &journal{}, map[api.Role]string{}
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	s = New(ln, src, src, joinable{}, slog.New(slog.NewTextHandler(log, nil)))
-	var all []Bearer
-	for role := RoleRead; role <= RoleAdmin; role++ {
-		token, hash := NewToken()
-		b, err := NewBearer("the "+role.String(), role.String(), hash)
+	s = New(ln, admintest.Handlers(src, joinable{}), slog.New(slog.NewTextHandler(log, nil)))
+	var all []api.Bearer
+	for role := api.RoleRead; role <= api.RoleAdmin; role++ {
+		token, hash := api.NewToken()
+		b, err := api.NewBearer("the "+role.String(), role.String(), hash)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -65,9 +67,9 @@ func guarded(t *testing.T) (s *Server, src *queued, tokens map[Role]string, log 
 // joinable is a Cluster that makes tokens.
 type joinable struct{}
 
-func (joinable) NewToken(bool) (string, time.Time, error)  { return "pogod1_x", time.Time{}, nil }
-func (joinable) Members(context.Context) ([]Member, error) { return nil, nil }
-func (joinable) Leave(context.Context, string, bool) error { return nil }
+func (joinable) NewToken(bool) (string, time.Time, error)      { return "pogod1_x", time.Time{}, nil }
+func (joinable) Members(context.Context) ([]api.Member, error) { return nil, nil }
+func (joinable) Leave(context.Context, string, bool) error     { return nil }
 
 func (joinable) Transfer(context.Context, string) (string, error) { return "a", nil }
 
@@ -97,33 +99,33 @@ func TestRoles(t *testing.T) {
 	start(t, s)
 	for _, c := range []struct {
 		method, path, body string
-		role               Role // 0: nobody is asked
+		role               api.Role // 0: nobody is asked
 	}{
 		{"GET", "/healthz", "", 0},
 		{"GET", "/readyz", "", 0},
-		{"GET", "/status", "", RoleRead},
-		{"GET", "/metrics", "", RoleRead},
-		{"HEAD", QueuesPath, "", RoleRead},
-		{"GET", QueuesPath + "/mail", "", RoleRead},
-		{"GET", QueuesPath + "/mail/jobs", "", RoleRead},
-		{"GET", QueuesPath + "/mail/failed", "", RoleRead},
-		{"GET", MembersPath, "", RoleRead},
-		{"POST", QueuesPath + "/mail/jobs", `{"payload":"a"}`, RoleOperate},
-		{"DELETE", QueuesPath + "/mail", "", RoleOperate},
-		{"DELETE", QueuesPath + "/mail/jobs", "", RoleOperate},
-		{"DELETE", QueuesPath + "/mail/jobs/1-2", "", RoleOperate},
-		{"POST", QueuesPath + "/mail/pause", "", RoleOperate},
-		{"POST", QueuesPath + "/mail/resume", "", RoleOperate},
-		{"DELETE", QueuesPath + "/mail/failed", "", RoleOperate},
-		{"DELETE", QueuesPath + "/mail/failed/1-2", "", RoleOperate},
-		{"POST", QueuesPath + "/mail/failed/1-2/retry", "", RoleOperate},
-		{"POST", QueuesPath + "/mail/failed/retry", "", RoleOperate},
-		{"POST", TokensPath, "", RoleAdmin},
-		{"POST", TransferPath, "", RoleAdmin},
-		{"POST", ComparePath, "", RoleAdmin},
-		{"POST", LeavePath, "", RoleAdmin},
+		{"GET", "/status", "", api.RoleRead},
+		{"GET", "/metrics", "", api.RoleRead},
+		{"HEAD", api.ListQueues.Path, "", api.RoleRead},
+		{"GET", api.ListQueues.Path + "/mail", "", api.RoleRead},
+		{"GET", api.ListQueues.Path + "/mail/jobs", "", api.RoleRead},
+		{"GET", api.ListQueues.Path + "/mail/failed", "", api.RoleRead},
+		{"GET", api.ListMembers.Path, "", api.RoleRead},
+		{"POST", api.ListQueues.Path + "/mail/jobs", `{"payload":"a"}`, api.RoleOperate},
+		{"DELETE", api.ListQueues.Path + "/mail", "", api.RoleOperate},
+		{"DELETE", api.ListQueues.Path + "/mail/jobs", "", api.RoleOperate},
+		{"DELETE", api.ListQueues.Path + "/mail/jobs/1-2", "", api.RoleOperate},
+		{"POST", api.ListQueues.Path + "/mail/pause", "", api.RoleOperate},
+		{"POST", api.ListQueues.Path + "/mail/resume", "", api.RoleOperate},
+		{"DELETE", api.ListQueues.Path + "/mail/failed", "", api.RoleOperate},
+		{"DELETE", api.ListQueues.Path + "/mail/failed/1-2", "", api.RoleOperate},
+		{"POST", api.ListQueues.Path + "/mail/failed/1-2/retry", "", api.RoleOperate},
+		{"POST", api.ListQueues.Path + "/mail/failed/retry", "", api.RoleOperate},
+		{"POST", api.CreateJoinToken.Path, "", api.RoleAdmin},
+		{"POST", api.TransferLeadership.Path, "", api.RoleAdmin},
+		{"POST", api.CompareStates.Path, "", api.RoleAdmin},
+		{"POST", api.LeaveCluster.Path, "", api.RoleAdmin},
 	} {
-		for role := Role(0); role <= RoleAdmin; role++ {
+		for role := api.Role(0); role <= api.RoleAdmin; role++ {
 			headers := asJSON
 			if role > 0 {
 				headers += "authorization: bearer  " + tokens[role] + "\r\n"
@@ -177,13 +179,13 @@ func TestLongBodyWantsAToken(t *testing.T) {
 	t.Parallel()
 	s, _, tokens, _ := guarded(t)
 	start(t, s)
-	long := `{"payload":"` + strings.Repeat("x", 2*maxBody) + `"}`
-	for role, want := range map[Role]int{0: 413, RoleRead: 413, RoleOperate: 200} {
+	long := `{"payload":"` + strings.Repeat("x", 2*api.ShortBody) + `"}`
+	for role, want := range map[api.Role]int{0: 413, api.RoleRead: 413, api.RoleOperate: 200} {
 		headers := asJSON
 		if role > 0 {
 			headers += "Authorization: Bearer " + tokens[role] + "\r\n"
 		}
-		if r, body := send(t, s, request("POST", QueuesPath+"/mail/jobs", headers, long)); r.StatusCode != want {
+		if r, body := send(t, s, request("POST", api.ListQueues.Path+"/mail/jobs", headers, long)); r.StatusCode != want {
 			t.Errorf("as %d: %d %s", role, r.StatusCode, body)
 		}
 	}
@@ -201,14 +203,14 @@ func TestWrongTokensKeepNobodyOut(t *testing.T) {
 		return r.StatusCode, time.Since(began)
 	}
 	for i := range stranger.MaxFailures {
-		if status, _ := try(tokens[RoleAdmin][:len(tokens[RoleAdmin])-i-1]); status != 401 {
+		if status, _ := try(tokens[api.RoleAdmin][:len(tokens[api.RoleAdmin])-i-1]); status != 401 {
 			t.Fatal(i, status)
 		}
 	}
 	if status, took := try("wrong"); status != 401 || took < stranger.Pause {
 		t.Errorf("one wrong token more: %d, after %s", status, took)
 	}
-	if status, _ := try(tokens[RoleAdmin]); status != 200 {
+	if status, _ := try(tokens[api.RoleAdmin]); status != 200 {
 		t.Error("the right token:", status)
 	}
 	if n := strings.Count(log.String(), `level=WARN msg="a wrong token" from=127.0.0.1:`); n != stranger.MaxFailures {
@@ -227,7 +229,7 @@ func TestWithoutTokens(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s := New(ln, src, src, joinable{}, slog.New(slog.NewTextHandler(log, nil)))
+		s := New(ln, admintest.Handlers(src, joinable{}), slog.New(slog.NewTextHandler(log, nil)))
 		start(t, s)
 		return s
 	}
@@ -246,13 +248,13 @@ func TestWithoutTokens(t *testing.T) {
 	}
 	for _, c := range []struct{ method, path, body string }{
 		{"GET", "/status?hash=1", ""},
-		{"GET", QueuesPath, ""},
-		{"GET", QueuesPath + "/mail/jobs", ""},
-		{"GET", QueuesPath + "/mail/failed", ""},
-		{"GET", MembersPath, ""},
-		{"POST", TokensPath, ""},
-		{"POST", QueuesPath + "/mail/jobs", `{"payload":"a"}`},
-		{"POST", QueuesPath + "/mail/pause", ""},
+		{"GET", api.ListQueues.Path, ""},
+		{"GET", api.ListQueues.Path + "/mail/jobs", ""},
+		{"GET", api.ListQueues.Path + "/mail/failed", ""},
+		{"GET", api.ListMembers.Path, ""},
+		{"POST", api.CreateJoinToken.Path, ""},
+		{"POST", api.ListQueues.Path + "/mail/jobs", `{"payload":"a"}`},
+		{"POST", api.ListQueues.Path + "/mail/pause", ""},
 	} {
 		for s, want := range map[*Server]int{closed: 403, wide: 403, development: 200, socket: 200} {
 			src.calls = nil
@@ -298,11 +300,11 @@ func TestTLS(t *testing.T) {
 		client := &http.Client{
 			Transport: &http.Transport{TLSClientConfig: conf, DisableKeepAlives: true, ForceAttemptHTTP2: true},
 		}
-		req, err := http.NewRequestWithContext(t.Context(), "GET", "https://"+s.Addr().String()+QueuesPath, nil)
+		req, err := http.NewRequestWithContext(t.Context(), "GET", "https://"+s.Addr().String()+api.ListQueues.Path, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		req.Header.Set("Authorization", "Bearer "+tokens[RoleRead])
+		req.Header.Set("Authorization", "Bearer "+tokens[api.RoleRead])
 		r, err := client.Do(req)
 		if err != nil {
 			return "", err
@@ -345,25 +347,25 @@ func TestTLS(t *testing.T) {
 // Within leaves a token the role that both sides allow, and opens nothing when the last one goes.
 func TestWithin(t *testing.T) {
 	t.Parallel()
-	as := func(r Role) Access { return Access{Bearers: []Bearer{{Name: "a", Role: r}}, Open: true} }
-	for pair, want := range map[[2]Role]Role{
-		{RoleRead, RoleRead}: RoleRead, {RoleRead, RoleOperate}: RoleRead, {RoleRead, RoleAdmin}: RoleRead,
-		{RoleApp, RoleApp}: RoleApp, {RoleApp, RoleOperate}: RoleApp, {RoleApp, RoleAdmin}: RoleApp,
-		{RoleOperate, RoleOperate}: RoleOperate, {RoleOperate, RoleAdmin}: RoleOperate,
-		{RoleAdmin, RoleAdmin}: RoleAdmin, {RoleApp, RoleRead}: 0,
+	as := func(r api.Role) Access { return Access{Bearers: []api.Bearer{{Name: "a", Role: r}}, Open: true} }
+	for pair, want := range map[[2]api.Role]api.Role{
+		{api.RoleRead, api.RoleRead}: api.RoleRead, {api.RoleRead, api.RoleOperate}: api.RoleRead, {api.RoleRead, api.RoleAdmin}: api.RoleRead,
+		{api.RoleApp, api.RoleApp}: api.RoleApp, {api.RoleApp, api.RoleOperate}: api.RoleApp, {api.RoleApp, api.RoleAdmin}: api.RoleApp,
+		{api.RoleOperate, api.RoleOperate}: api.RoleOperate, {api.RoleOperate, api.RoleAdmin}: api.RoleOperate,
+		{api.RoleAdmin, api.RoleAdmin}: api.RoleAdmin, {api.RoleApp, api.RoleRead}: 0,
 	} {
 		a, b := as(pair[0]), as(pair[1])
 		for _, both := range []Access{a.Within(b), b.Within(a)} {
-			if got, known := both.holderOfHash(Bearer{}.Hash); got.Role != want || known != (want > 0) {
+			if got, known := both.bearerOfHash(api.Bearer{}.Hash); got.Role != want || known != (want > 0) {
 				t.Errorf("%v: %+v", pair, both)
 			}
 		}
 	}
 
 	s := serve(t, &fake{status: some})
-	before := as(RoleAdmin)
+	before := as(api.RoleAdmin)
 	s.SetAccess(before.Within(Access{Open: true}))
-	for path, want := range map[string]int{"/readyz": 200, "/status": 401, "/metrics": 401, QueuesPath: 401} {
+	for path, want := range map[string]int{"/readyz": 200, "/status": 401, "/metrics": 401, api.ListQueues.Path: 401} {
 		if r, body := send(t, s, get(path)); r.StatusCode != want {
 			t.Errorf("%s: %d %s", path, r.StatusCode, body)
 		}
@@ -372,7 +374,7 @@ func TestWithin(t *testing.T) {
 
 func TestNewBearer(t *testing.T) {
 	t.Parallel()
-	_, hash := NewToken()
+	_, hash := api.NewToken()
 	for _, c := range [][2]string{
 		{"root", hash},
 		{"read", hash[1:]},
@@ -382,14 +384,14 @@ func TestNewBearer(t *testing.T) {
 		{"read", ""},
 		{"", hash},
 	} {
-		if b, err := NewBearer("a", c[0], c[1]); err == nil {
+		if b, err := api.NewBearer("a", c[0], c[1]); err == nil {
 			t.Errorf("%q: %+v", c, b)
 		}
 	}
-	if b, err := NewBearer("a", "read", strings.ToUpper(hash[7:])); err == nil {
+	if b, err := api.NewBearer("a", "read", strings.ToUpper(hash[7:])); err == nil {
 		t.Error(b)
 	}
-	if b, err := NewBearer("a", "read", "sha256:"+strings.ToUpper(hash[7:])); err != nil {
+	if b, err := api.NewBearer("a", "read", "sha256:"+strings.ToUpper(hash[7:])); err != nil {
 		t.Error(b, err)
 	}
 }

@@ -6,16 +6,19 @@ import (
 	"net"
 
 	"github.com/valyala/fasthttp"
+
+	"pogod/server/admin/call"
 )
 
 // AppSocket serves HTTP on the node's socket, where everybody has RoleApp, or passes on the role of a user. It
 // implements link.HTTP: the link accepts the connections, limits them and ends them.
 type AppSocket struct{ s *Server }
 
-// NewAppSocket returns an AppSocket. When ctx ends, requests in progress end too. cl is nil outside a cluster.
-func NewAppSocket(ctx context.Context, src Source, service Service, cl Cluster, log *slog.Logger) AppSocket {
-	s := newServer(src, service, cl, log)
-	s.ctx, s.socket, s.loopback = ctx, true, true
+// NewAppSocket returns an AppSocket. When ctx ends, requests in progress end too.
+func NewAppSocket(ctx context.Context, handlers []call.Handler, log *slog.Logger) AppSocket {
+	s := newServer(handlers, log)
+	s.ctx = ctx
+	s.guard.place, s.guard.loopback = onNodeSocket, true
 	s.http.Concurrency = fasthttp.DefaultConcurrency
 	return AppSocket{s}
 }

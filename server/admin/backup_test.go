@@ -11,6 +11,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+
+	"pogod/server/api"
 )
 
 // saved is a Source with backups.
@@ -42,7 +44,7 @@ func TestBackup(t *testing.T) {
 	s := serve(t, src)
 	ask := func(s *Server, headers string) (int, string) {
 		t.Helper()
-		r, body := send(t, s, request("POST", BackupPath, headers, ""))
+		r, body := send(t, s, request("POST", api.CreateBackup.Path, headers, ""))
 		return r.StatusCode, body
 	}
 	if code, body := ask(s, asJSON); code != 200 || body != "backup" || closed.Load() != 1 {
@@ -51,11 +53,12 @@ func TestBackup(t *testing.T) {
 	if code, body := ask(s, ""); code != 415 {
 		t.Error(code, body)
 	}
-	if r, body := send(t, s, get(BackupPath)); r.StatusCode != 405 {
+	if r, body := send(t, s, get(api.CreateBackup.Path)); r.StatusCode != 405 {
 		t.Error(r.StatusCode, body)
 	}
 	src.err = errors.New("the disk is gone")
 	failing := serve(t, src)
+	const maxBackups = 2
 	for range maxBackups + 1 { // none of them counts as under way
 		if code, body := ask(failing, asJSON); code != 503 || !strings.Contains(body, "the disk is gone") {
 			t.Error(code, body)
@@ -64,12 +67,12 @@ func TestBackup(t *testing.T) {
 	if code, body := ask(serve(t, src.fake), asJSON); code != 503 {
 		t.Error(code, body)
 	}
-	token, hash := NewToken()
-	bearer, err := NewBearer("ada", "operate", hash)
+	token, hash := api.NewToken()
+	bearer, err := api.NewBearer("ada", "operate", hash)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.SetAccess(Access{Bearers: []Bearer{bearer}})
+	s.SetAccess(Access{Bearers: []api.Bearer{bearer}})
 	code, body := ask(s, asJSON+"Authorization: Bearer "+token+"\r\n")
 	if code != 403 || !strings.Contains(body, "request needs admin") {
 		t.Error(code, body)
@@ -81,28 +84,31 @@ func TestBackupsAreBounded(t *testing.T) {
 	t.Parallel()
 	closed := &atomic.Int32{}
 	hold := make(chan struct{})
+	var begun atomic.Int32
 	s := serve(t, saved{&fake{status: some}, func() io.Reader {
+		begun.Add(1)
 		return io.MultiReader(strings.NewReader("b"), waits{hold})
 	}, nil, closed})
 	end := sync.OnceFunc(func() { close(hold) })
 	t.Cleanup(end)
 	var under []net.Conn
+	const maxBackups = 2
 	for range maxBackups {
 		c, err := net.Dial("tcp", s.Addr().String())
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer c.Close()
-		if _, err := io.WriteString(c, request("POST", BackupPath, asJSON, "")); err != nil {
+		if _, err := io.WriteString(c, request("POST", api.CreateBackup.Path, asJSON, "")); err != nil {
 			t.Fatal(err)
 		}
 		under = append(under, c)
 	}
-	for s.reading.Load() < maxBackups {
+	for begun.Load() < maxBackups {
 		runtime.Gosched()
 	}
 
-	r, body := send(t, s, request("POST", BackupPath, asJSON, ""))
+	r, body := send(t, s, request("POST", api.CreateBackup.Path, asJSON, ""))
 	if r.StatusCode != 503 || r.Header.Get("Retry-After") == "" {
 		t.Error(r.StatusCode, body)
 	}
@@ -115,12 +121,17 @@ func TestBackupsAreBounded(t *testing.T) {
 			r.Body.Close()
 		}
 	}
-	for s.reading.Load() > 0 {
+	for closed.Load() < maxBackups {
 		runtime.Gosched()
 	}
 	if closed.Load() != maxBackups {
 		t.Error(closed.Load())
 	}
+
+	until(t, "another backup may begin", func() bool {
+		_, _ = sendOnly(t, s, request("POST", api.CreateBackup.Path, asJSON, "")).Read(make([]byte, 1))
+		return begun.Load() > maxBackups
+	})
 }
 
 type waits struct{ c chan struct{} }

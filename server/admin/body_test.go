@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"pogod/queue/client"
+	"pogod/server/api"
 )
 
 // pushing is a connection on which a push of so many bytes is under way.
@@ -24,7 +25,7 @@ func pushing(t *testing.T, s *Server, bytes int, more string) net.Conn {
 	t.Cleanup(func() { _ = c.Close() })
 	_ = c.SetDeadline(time.Now().Add(60 * time.Second))
 	fmt.Fprintf(c, "POST %s/mail/jobs HTTP/1.1\r\nHost: localhost\r\n%sContent-Length: %d\r\n\r\n%s",
-		QueuesPath, asJSON, bytes, more)
+		api.ListQueues.Path, asJSON, bytes, more)
 	return c
 }
 
@@ -81,7 +82,7 @@ func TestBodiesAreBounded(t *testing.T) {
 	if r, body := answerOn(t, pushing(t, s, len(short), short)); r.StatusCode != 200 {
 		t.Error(r.StatusCode, body)
 	}
-	chunked := "POST " + QueuesPath + "/mail/jobs HTTP/1.1\r\nHost: localhost\r\n" + asJSON +
+	chunked := "POST " + api.ListQueues.Path + "/mail/jobs HTTP/1.1\r\nHost: localhost\r\n" + asJSON +
 		"Transfer-Encoding: chunked\r\n\r\n"
 	if r, body := send(t, s, chunked+"13\r\n"+short+"\r\n0\r\n\r\n"); r.StatusCode != 200 {
 		t.Error(r.StatusCode, body)

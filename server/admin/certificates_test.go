@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"pogod/internal/command"
+	"pogod/server/api"
 	"pogod/server/web/https"
 )
 
@@ -23,7 +24,7 @@ func TestReplaceCertificate(t *testing.T) {
 		{`{"domain": "https://shop.test"}`, nil, 400, ""},
 		{`{"domain": "shop.test", "revoke": "yes"}`, nil, 400, ""},
 		{`{"domain": "shop.test", "revoked": true}`, nil, 400, ""},
-		{`{"domain": "shop.test", "id": "` + strings.Repeat("x", maxRequestID+1) + `"}`, nil, 400, ""},
+		{`{"domain": "shop.test", "id": "` + strings.Repeat("x", 64+1) + `"}`, nil, 400, ""},
 		{shop, https.ErrUnknown, 404, "replace {shop.test false }"},
 		{shop, command.ErrHeldBack, 409, "replace {shop.test false }"},
 		{shop, command.ErrNotAccepted, 503, "replace {shop.test false }"},
@@ -31,7 +32,7 @@ func TestReplaceCertificate(t *testing.T) {
 	} {
 		node := newComplete(false, c.err)
 		s, headers := serveComplete(t, node, io.Discard)
-		r, body := send(t, s, request("POST", ReplacePath, headers[RoleAdmin], c.body))
+		r, body := send(t, s, request("POST", api.ReplaceCertificate.Path, headers[api.RoleAdmin], c.body))
 		if r.StatusCode != c.status || strings.Join(node.calls, "") != c.call {
 			t.Errorf("%s, %v: %d %s, done: %q", c.body, c.err, r.StatusCode, body, node.calls)
 		}

@@ -9,33 +9,34 @@ import (
 	"time"
 
 	"pogod/raftfsm/leader"
+	"pogod/server/api"
 )
 
 // clockOf is a Source with a clock, and something to say.
 type clockOf struct {
 	*fake
-	clock Clock
+	clock api.Clock
 	reset func(context.Context) (leader.Reset, error)
 	notes []string
 }
 
-func (c clockOf) Clock() Clock                                         { return c.clock }
+func (c clockOf) Clock() api.Clock                                     { return c.clock }
 func (c clockOf) ResetClock(ctx context.Context) (leader.Reset, error) { return c.reset(ctx) }
 func (c clockOf) Notes() []string                                      { return c.notes }
 
 func TestClock(t *testing.T) {
 	t.Parallel()
 	at := time.Date(2026, 1, 2, 3, 4, 5, 678e6, time.UTC)
-	s := serve(t, clockOf{fake: &fake{status: some}, clock: Clock{Time: &at}})
-	r, body := send(t, s, get(ClockPath))
+	s := serve(t, clockOf{fake: &fake{status: some}, clock: api.Clock{Time: &at}})
+	r, body := send(t, s, get(api.GetClock.Path))
 	want := `{"time":"2026-01-02T03:04:05.678Z","median":null,"ahead_ms":0,"nodes":[]}`
 	if r.StatusCode != 200 || strings.TrimSpace(body) != want {
 		t.Error(r.StatusCode, body)
 	}
-	if r, body := send(t, s, strings.Replace(post(asJSON, ""), TokensPath, ClockPath, 1)); r.StatusCode != 405 {
+	if r, body := send(t, s, strings.Replace(post(asJSON, ""), api.CreateJoinToken.Path, api.GetClock.Path, 1)); r.StatusCode != 405 {
 		t.Error(r.StatusCode, body)
 	}
-	if r, body := send(t, serve(t, &fake{status: some}), get(ClockPath)); r.StatusCode != 503 {
+	if r, body := send(t, serve(t, &fake{status: some}), get(api.GetClock.Path)); r.StatusCode != 503 {
 		t.Error(r.StatusCode, body)
 	}
 }
@@ -69,14 +70,14 @@ func TestClockReset(t *testing.T) {
 				}
 				return back, nil
 			}})
-			r, body := send(t, s, strings.Replace(post(c.headers, c.body), TokensPath, ClockResetPath, 1))
+			r, body := send(t, s, strings.Replace(post(c.headers, c.body), api.CreateJoinToken.Path, api.ResetClock.Path, 1))
 			if r.StatusCode != c.code || !strings.Contains(body, c.want) {
 				t.Error(r.StatusCode, body)
 			}
 			if may := c.code == 200 || c.err != nil; may != (asked == 1) {
 				t.Errorf("it was asked %d times", asked)
 			}
-			if r, body := send(t, s, get(ClockResetPath)); r.StatusCode != 405 {
+			if r, body := send(t, s, get(api.ResetClock.Path)); r.StatusCode != 405 {
 				t.Error(r.StatusCode, body)
 			}
 		})

@@ -13,13 +13,15 @@ import (
 	"testing"
 	"time"
 
+	"pogod/server/api"
+	"pogod/server/cluster"
 	"pogod/server/cluster/compare"
 )
 
 // fakeCluster is a Cluster with fixed answers.
 type fakeCluster struct {
 	tokens  atomic.Int32 // made
-	members func(context.Context) ([]Member, error)
+	members func(context.Context) ([]api.Member, error)
 	full    error
 	mu      sync.Mutex // guards left
 	left    []string   // who was to leave, and whether by force
@@ -48,7 +50,7 @@ func (f *fakeCluster) Compare(_ context.Context, trusted string) (*compare.Resul
 	return nil, fmt.Errorf("%w: %s is no voter", compare.ErrRefused, trusted)
 }
 
-func (f *fakeCluster) Members(ctx context.Context) ([]Member, error) { return f.members(ctx) }
+func (f *fakeCluster) Members(ctx context.Context) ([]api.Member, error) { return f.members(ctx) }
 
 // post is a request for a token; headers begin after the host's.
 func post(headers, body string) string {
@@ -56,7 +58,7 @@ func post(headers, body string) string {
 	if body != "" {
 		length = "Content-Length: " + strconv.Itoa(len(body)) + "\r\n"
 	}
-	return "POST " + TokensPath + " HTTP/1.1\r\nHost: localhost\r\n" + headers + length + "\r\n" + body
+	return "POST " + api.CreateJoinToken.Path + " HTTP/1.1\r\nHost: localhost\r\n" + headers + length + "\r\n" + body
 }
 
 const asJSON = "Content-Type: application/json\r\n"
@@ -74,9 +76,9 @@ func TestNewToken(t *testing.T) {
 		{"charset", post("content-type: Application/JSON; charset=utf-8\r\n", ""), 200, token},
 		{"own page", post(asJSON+"Origin: http://localhost:8082\r\n", ""), 200, token},
 		{"own page v6", post(asJSON+"Origin: https://[::1]\r\n", ""), 200, token},
-		{"worker", toPath(TokensPath+"?worker=1", asJSON), 200, "pogod1_worker"},
-		{"worker or not", toPath(TokensPath+"?worker=maybe", asJSON), 400, "worker must be 1 or 0"},
-		{"pretty", strings.Replace(post(asJSON, ""), TokensPath, TokensPath+"?pretty", 1), 200, "{\n  \"token\": "},
+		{"worker", toPath(api.CreateJoinToken.Path+"?worker=1", asJSON), 200, "pogod1_worker"},
+		{"worker or not", toPath(api.CreateJoinToken.Path+"?worker=maybe", asJSON), 400, "worker must be 1 or 0"},
+		{"pretty", strings.Replace(post(asJSON, ""), api.CreateJoinToken.Path, api.CreateJoinToken.Path+"?pretty", 1), 200, "{\n  \"token\": "},
 
 		{"page of elsewhere", post(asJSON+"Origin: https://evil.example\r\n", ""), 403, "pages of other sites"},
 		{"page with our name in it", post(asJSON+"Origin: http://localhost.evil.example\r\n", ""), 403, ""},
@@ -100,13 +102,13 @@ func TestNewToken(t *testing.T) {
 		{"wishes", post(asJSON, `{"n":1}`), 400, ""},
 		{"two", post(asJSON, "{}{}"), 400, ""},
 		{"not JSON", post(asJSON, "{"), 400, ""},
-		{"read", get(TokensPath), 405, "allows only POST"},
-		{"head", "HEAD " + TokensPath + " HTTP/1.1\r\nHost: localhost\r\n\r\n", 405, ""},
+		{"read", get(api.CreateJoinToken.Path), 405, "allows only POST"},
+		{"head", "HEAD " + api.CreateJoinToken.Path + " HTTP/1.1\r\nHost: localhost\r\n\r\n", 405, ""},
 		{
-			"asked by a browser", "OPTIONS " + TokensPath +
+			"asked by a browser", "OPTIONS " + api.CreateJoinToken.Path +
 				" HTTP/1.1\r\nHost: localhost\r\nOrigin: https://evil.example\r\n\r\n", 405, "",
 		},
-		{"path below", strings.Replace(post(asJSON, ""), TokensPath, TokensPath+"/1", 1), 404, ""},
+		{"path below", strings.Replace(post(asJSON, ""), api.CreateJoinToken.Path, api.CreateJoinToken.Path+"/1", 1), 404, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -133,31 +135,31 @@ func TestNewToken(t *testing.T) {
 
 func TestMembers(t *testing.T) {
 	t.Parallel()
-	cl := &fakeCluster{members: func(ctx context.Context) ([]Member, error) {
-		st, err := some(ctx, StatusOptions{})
+	cl := &fakeCluster{members: func(ctx context.Context) ([]api.Member, error) {
+		st, err := some(ctx, api.StatusOptions{})
 		return st.Raft.Members, err
 	}}
 	s := serveCluster(t, &fake{}, cl)
-	r, body := send(t, s, get(MembersPath))
-	var m Members
+	r, body := send(t, s, get(api.ListMembers.Path))
+	var m api.Members
 	err := json.Unmarshal([]byte(body), &m)
 	if r.StatusCode != 200 || err != nil || len(m.Members) != 2 || m.Members[1].RoundTripMS != 0.25 {
 		t.Error(r.StatusCode, body, err)
 	}
 
-	r, body = send(t, s, "DELETE "+MembersPath+" HTTP/1.1\r\nHost: localhost\r\n\r\n")
+	r, body = send(t, s, "DELETE "+api.ListMembers.Path+" HTTP/1.1\r\nHost: localhost\r\n\r\n")
 	if r.StatusCode != 405 || r.Header.Get("Allow") != "GET, HEAD" {
 		t.Error(r.StatusCode, body)
 	}
-	none := serveCluster(t, &fake{}, &fakeCluster{members: func(context.Context) ([]Member, error) { return nil, nil }})
-	if _, body := send(t, none, get(MembersPath)); body != `{"members":[]}` {
+	none := serveCluster(t, &fake{}, &fakeCluster{members: func(context.Context) ([]api.Member, error) { return nil, nil }})
+	if _, body := send(t, none, get(api.ListMembers.Path)); body != `{"members":[]}` {
 		t.Error(body)
 	}
 }
 
 // toPath is a request to change something at a path.
 func toPath(path, headers string) string {
-	return strings.Replace(post(headers, ""), TokensPath, path, 1)
+	return strings.Replace(post(headers, ""), api.CreateJoinToken.Path, path, 1)
 }
 
 func TestTransferAndLeave(t *testing.T) {
@@ -168,11 +170,11 @@ func TestTransferAndLeave(t *testing.T) {
 		path, want string
 		code       int
 	}{
-		{TransferPath, `{"leader":"leads-"}`, 200},
-		{TransferPath + "?node=a", `{"leader":"leads-a"}`, 200},
-		{LeavePath, `{"left":""}`, 200},
-		{LeavePath + "?node=a&force=1", `{"left":"a"}`, 200},
-		{LeavePath + "?force=maybe", "force must be 1 or 0", 400},
+		{api.TransferLeadership.Path, `{"leader":"leads-"}`, 200},
+		{api.TransferLeadership.Path + "?node=a", `{"leader":"leads-a"}`, 200},
+		{api.LeaveCluster.Path, `{"left":""}`, 200},
+		{api.LeaveCluster.Path + "?node=a&force=1", `{"left":"a"}`, 200},
+		{api.LeaveCluster.Path + "?force=maybe", "force must be 1 or 0", 400},
 	} {
 		if r, body := send(t, s, toPath(c.path, asJSON)); r.StatusCode != c.code || !strings.Contains(body, c.want) {
 			t.Error(c.path, r.StatusCode, body)
@@ -186,10 +188,10 @@ func TestTransferAndLeave(t *testing.T) {
 	}
 
 	for want, err := range map[int]error{
-		409: fmt.Errorf("%w: it is the last", ErrDeclined), 503: errors.New("no leader"),
+		409: fmt.Errorf("%w: it is the last", cluster.ErrDeclined), 503: errors.New("no leader"),
 	} {
 		s := serveCluster(t, &fake{}, &fakeCluster{full: err})
-		for _, path := range []string{TransferPath, LeavePath} {
+		for _, path := range []string{api.TransferLeadership.Path, api.LeaveCluster.Path} {
 			r, body := send(t, s, toPath(path, asJSON))
 			if r.StatusCode != want || !strings.Contains(body, err.Error()) {
 				t.Error(path, r.StatusCode, body)
@@ -202,13 +204,13 @@ func TestClusterFails(t *testing.T) {
 	t.Parallel()
 	s := serveCluster(t, &fake{}, &fakeCluster{
 		full:    errors.New("100 tokens are open"),
-		members: func(context.Context) ([]Member, error) { return nil, errors.New("no configuration yet") },
+		members: func(context.Context) ([]api.Member, error) { return nil, errors.New("no configuration yet") },
 	})
 	r, body := send(t, s, post(asJSON, ""))
 	if r.StatusCode != 503 || !strings.Contains(body, "100 tokens are open") || strings.Contains(body, "pogod1_") {
 		t.Error(r.StatusCode, body)
 	}
-	if r, body := send(t, s, get(MembersPath)); r.StatusCode != 503 || !strings.Contains(body, "no configuration yet") {
+	if r, body := send(t, s, get(api.ListMembers.Path)); r.StatusCode != 503 || !strings.Contains(body, "no configuration yet") {
 		t.Error(r.StatusCode, body)
 	}
 }
@@ -217,7 +219,7 @@ func TestWithoutCluster(t *testing.T) {
 	t.Parallel()
 	s := serve(t, &fake{})
 	for _, request := range []string{
-		post(asJSON, ""), get(MembersPath), toPath(TransferPath, asJSON), toPath(LeavePath, asJSON),
+		post(asJSON, ""), get(api.ListMembers.Path), toPath(api.TransferLeadership.Path, asJSON), toPath(api.LeaveCluster.Path, asJSON),
 	} {
 		r, body := send(t, s, request)
 		if r.StatusCode != 409 || !strings.Contains(body, `run \"pogod cluster init\"`) {

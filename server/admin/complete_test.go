@@ -14,7 +14,11 @@ import (
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/raftfsm/leader"
+	"pogod/server/admin/admintest"
+	"pogod/server/admin/handlers"
+	"pogod/server/api"
 	"pogod/server/web/https"
+	"pogod/wshub"
 )
 
 // complete is a node that answers every route. Its documents have a value in every field, or in none.
@@ -32,11 +36,11 @@ func sample[T any](c *complete) (v T) {
 	return v
 }
 
-func (c *complete) Notes() []string { return sample[[]string](c) }
-func (c *complete) Clock() Clock    { return sample[Clock](c) }
+func (c *complete) Notes() []string  { return sample[[]string](c) }
+func (c *complete) Clock() api.Clock { return sample[api.Clock](c) }
 
-func (c *complete) Status(context.Context, StatusOptions) (*Status, error) {
-	return new(sample[Status](c)), nil
+func (c *complete) Status(context.Context, api.StatusOptions) (*api.Status, error) {
+	return new(sample[api.Status](c)), nil
 }
 
 func (c *complete) Backup() (io.ReadCloser, int64, error) {
@@ -55,15 +59,15 @@ func (c *complete) PushMany(_ context.Context, _ string, all [][]byte, _ client.
 	return client.Pushed{Count: len(all), Duplicate: c.full}, c.did("push many")
 }
 
-func (c *complete) QueuesAsConfigured(context.Context, string) ([]Queue, error) {
-	return sample[[]Queue](c), c.err
+func (c *complete) QueuesAsConfigured(context.Context, string) ([]api.Queue, error) {
+	return sample[[]api.Queue](c), c.err
 }
 
-func (c *complete) Reconfigure(context.Context, bool) (Reconfigured, error) {
-	return sample[Reconfigured](c), c.did("reconfigure")
+func (c *complete) Reconfigure(context.Context, bool) (api.Reconfigured, error) {
+	return sample[api.Reconfigured](c), c.did("reconfigure")
 }
 
-func (c *complete) NextSlots(context.Context, string, int) ([]time.Time, error) {
+func (c *complete) Next(context.Context, string, int) ([]time.Time, error) {
 	return sample[[]time.Time](c), c.err
 }
 
@@ -75,34 +79,34 @@ func (c *complete) BackfillMissed(context.Context, string, time.Time, time.Time)
 	return sample[[]command.JobID](c), c.did("backfill missed")
 }
 
-func (c *complete) MissedSlots(context.Context, string) ([]time.Time, bool, error) {
+func (c *complete) Missed(context.Context, string) ([]time.Time, bool, error) {
 	return sample[[]time.Time](c), false, c.err
 }
 
-func (c *complete) RunSchedule(context.Context, string) (command.JobID, error) {
+func (c *complete) Run(context.Context, string) (command.JobID, error) {
 	return command.JobID{}, c.did("run")
 }
 
-func (c *complete) History(context.Context, string) ([]RunDetail, error) {
-	return sample[[]RunDetail](c), c.err
+func (c *complete) History(context.Context, string) ([]api.RunDetail, error) {
+	return sample[[]api.RunDetail](c), c.err
 }
 
-func (c *complete) NewBenchQueue(context.Context) (BenchQueue, error) {
-	return BenchQueue{queue.BenchName(1), "/run/pogod/pogod.sock"}, c.did("bench")
+func (c *complete) NewBenchQueue(context.Context) (api.BenchQueue, error) {
+	return api.BenchQueue{queue.BenchName(1), "/run/pogod/pogod.sock"}, c.did("bench")
 }
 
 func (c *complete) ResetClock(context.Context) (leader.Reset, error) {
 	return leader.Reset{}, c.did("reset")
 }
 
-func (c *complete) Publish(Event) (int, error)                { return 8, c.did("publish") }
-func (c *complete) Reload(context.Context) error              { return c.did("reload") }
-func (c *complete) Members(context.Context) ([]Member, error) { return sample[[]Member](c), nil }
-func (c *complete) Schedules(context.Context) ([]Schedule, error) {
-	return sample[[]Schedule](c), c.err
+func (c *complete) Publish(wshub.Message) error  { return c.did("publish") }
+func (c *complete) Reload(context.Context) error { return c.did("reload") }
+func (c *complete) Members(context.Context) ([]api.Member, error) {
+	return sample[[]api.Member](c), nil
 }
-func (c *complete) PauseSchedule(context.Context, string) error  { return c.did("pause schedule") }
-func (c *complete) ResumeSchedule(context.Context, string) error { return c.did("resume schedule") }
+func (c *complete) Schedules(context.Context) ([]api.Schedule, error) {
+	return sample[[]api.Schedule](c), c.err
+}
 
 func newComplete(full bool, err error) *complete {
 	c := &complete{queued: &queued{fake: &fake{}, err: err}, full: full}
@@ -112,19 +116,19 @@ func newComplete(full bool, err error) *complete {
 
 // serveComplete serves c to a bearer of each role, and returns the headers of a request by role. The zero role has no
 // token.
-func serveComplete(t *testing.T, c *complete, log io.Writer) (*Server, map[Role]string) {
+func serveComplete(t *testing.T, c *complete, log io.Writer) (*Server, map[api.Role]string) {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := New(ln, c, c, c, slog.New(slog.NewTextHandler(log, nil)))
+	s := New(ln, admintest.Handlers(c, c), slog.New(slog.NewTextHandler(log, nil)))
 
 	var access Access
-	headers := map[Role]string{0: asJSON}
-	for _, name := range roleNames[1:] {
-		token, hash := NewToken()
-		b, err := NewBearer(name, name, hash)
+	headers := map[api.Role]string{0: asJSON}
+	for _, name := range []string{"read", "operate", "admin", "app"} {
+		token, hash := api.NewToken()
+		b, err := api.NewBearer(name, name, hash)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -135,14 +139,18 @@ func serveComplete(t *testing.T, c *complete, log io.Writer) (*Server, map[Role]
 	return s, headers
 }
 
-func (c *complete) OpenNotices() NoticeList {
-	return NoticeList{Open: []Notice{{Kind: "wait", Subject: "mail", Text: "t"}}}
+func (c *complete) OpenNotices() api.NoticeList {
+	return api.NoticeList{Open: []api.Notice{{Kind: "wait", Subject: "mail", Text: "t"}}}
 }
 
-func (c *complete) DomainCertificates() ([]https.Entry, error) {
-	return sample[[]https.Entry](c), c.err
+type catalog struct{ *complete }
+
+func (c *complete) Catalog() handlers.Catalog { return catalog{c} }
+
+func (c catalog) List() ([]https.Entry, error) {
+	return sample[[]https.Entry](c.complete), c.err
 }
 
-func (c *complete) ReplaceCertificate(_ context.Context, r https.Replacement) (https.Entry, error) {
-	return sample[https.Entry](c), c.did("replace %v", r)
+func (c catalog) Replace(_ context.Context, r https.Replacement) (https.Entry, error) {
+	return sample[https.Entry](c.complete), c.did("replace %v", r)
 }

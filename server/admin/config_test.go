@@ -6,17 +6,19 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"pogod/server/api"
 )
 
 // reconfiguring is a Source that can read its configuration again.
 type reconfiguring struct {
 	*fake
 	calls chan struct{} // a value for each call
-	done  Reconfigured
+	done  api.Reconfigured
 	err   error
 }
 
-func (r reconfiguring) Reconfigure(ctx context.Context, _ bool) (Reconfigured, error) {
+func (r reconfiguring) Reconfigure(ctx context.Context, _ bool) (api.Reconfigured, error) {
 	r.calls <- struct{}{}
 	if _, bounded := ctx.Deadline(); !bounded {
 		return r.done, errors.New("nothing bounds it")
@@ -27,11 +29,11 @@ func (r reconfiguring) Reconfigure(ctx context.Context, _ bool) (Reconfigured, e
 func TestConfigReload(t *testing.T) {
 	t.Parallel()
 	request := func(headers, body string) string {
-		return strings.Replace(post(headers, body), TokensPath, ConfigReloadPath, 1)
+		return strings.Replace(post(headers, body), api.CreateJoinToken.Path, api.ReloadConfig.Path, 1)
 	}
 	src := reconfiguring{
 		&fake{}, make(chan struct{}, 100),
-		Reconfigured{Applied: []string{"[web] processes"}, Restart: []string{"[web] listen"}},
+		api.Reconfigured{Applied: []string{"[web] processes"}, Restart: []string{"[web] listen"}},
 		nil,
 	}
 	s := serve(t, src)
@@ -43,9 +45,9 @@ func TestConfigReload(t *testing.T) {
 
 	for text, code := range map[string]int{
 		request("", ""): 415,
-		request(asJSON+"Origin: https://evil.example\r\n", ""):             403,
-		request(asJSON, `{"a":1}`):                                         400,
-		"GET " + ConfigReloadPath + " HTTP/1.1\r\nHost: localhost\r\n\r\n": 405,
+		request(asJSON+"Origin: https://evil.example\r\n", ""):                  403,
+		request(asJSON, `{"a":1}`):                                              400,
+		"GET " + api.ReloadConfig.Path + " HTTP/1.1\r\nHost: localhost\r\n\r\n": 405,
 	} {
 		if r, body := send(t, s, text); r.StatusCode != code || len(src.calls) != 1 {
 			t.Error(r.StatusCode, body, text)
@@ -53,8 +55,8 @@ func TestConfigReload(t *testing.T) {
 	}
 
 	for err, code := range map[error]int{
-		fmt.Errorf("%w: pogod.toml:2:1: unknown key", ErrConfig):      422,
-		fmt.Errorf("%w yet: %w", ErrConfig, context.DeadlineExceeded): 503,
+		fmt.Errorf("%w: pogod.toml:2:1: unknown key", api.ErrConfig):      422,
+		fmt.Errorf("%w yet: %w", api.ErrConfig, context.DeadlineExceeded): 503,
 	} {
 		src.err = err
 		r, body := send(t, serve(t, src), request(asJSON, ""))

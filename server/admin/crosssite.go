@@ -8,17 +8,20 @@ import (
 	"strings"
 
 	"github.com/valyala/fasthttp"
+
+	"pogod/server/admin/call"
+	"pogod/server/api"
 )
 
 // checkCrossSite keeps the pages of other origins from changing anything. A browser says which page sends a request.
 // It also sends this Content-Type only after a preflight request, which is never granted.
 func checkCrossSite(h *fasthttp.RequestHeader) error {
 	if !fromOwnOrigin(h) {
-		return fail(fasthttp.StatusForbidden, "pages of other sites may not do this: send no Origin, "+
+		return call.Fail(fasthttp.StatusForbidden, "pages of other sites may not do this: send no Origin, "+
 			"or use the node's own page; a proxy without TLS must keep the header Host")
 	}
 	if kind, _, err := mime.ParseMediaType(string(h.ContentType())); err != nil || kind != "application/json" {
-		return fail(fasthttp.StatusUnsupportedMediaType, "the request must have Content-Type: application/json")
+		return call.Fail(fasthttp.StatusUnsupportedMediaType, "the request must have Content-Type: application/json")
 	}
 	return nil
 }
@@ -42,16 +45,16 @@ func fromOwnOrigin(h *fasthttp.RequestHeader) bool {
 
 // checkHost keeps out a page that has rebound its name to this machine. Such a page has no credential. So a proxy may
 // keep its own name in Host, for a request that gets nothing without one.
-func (s *Server) checkHost(c *call, unknown error) error {
-	if !s.loopback || local(string(c.http.Request.Header.Host())) && local(string(c.http.URI().Host())) {
+func (g *guard) checkHost(c *incoming, unknown error) error {
+	if !g.loopback || local(string(c.HTTP.Request.Header.Host())) && local(string(c.HTTP.URI().Host())) {
 		return nil
 	}
 
-	guarded := unknown != nil || c.who.session != nil || s.access.Load().needsToken()
-	if !s.socket && !s.isOpen() && !c.isProbe() && (guarded || c.isForPage() || c.path == SessionPath) {
+	guarded := unknown != nil || c.Who.Session != nil || g.access.Load().needsToken()
+	if g.place == onTCP && !g.isOpen() && !c.isProbe() && (guarded || c.isForPage() || c.path == api.OpenSession.Path) {
 		return nil
 	}
-	return fail(fasthttp.StatusForbidden, "this endpoint is on loopback and answers only to the hosts localhost, "+
+	return call.Fail(fasthttp.StatusForbidden, "this endpoint is on loopback and answers only to the hosts localhost, "+
 		"127.0.0.1 and [::1]: ask with one of these as Host")
 }
 

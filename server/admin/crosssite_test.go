@@ -4,6 +4,9 @@ import (
 	"io"
 	"strings"
 	"testing"
+
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 )
 
 func withHost(host, request string) string {
@@ -14,7 +17,7 @@ func TestOnlyTheOwnOriginChanges(t *testing.T) {
 	t.Parallel()
 	node := newComplete(false, nil)
 	s, headers := serveComplete(t, node, io.Discard)
-	session := signedIn(t, s, "token", tokenIn(headers[RoleOperate]))
+	session := signedIn(t, s, "token", tokenIn(headers[api.RoleOperate]))
 
 	for name, c := range map[string]struct {
 		host, origin, site string
@@ -43,7 +46,7 @@ func TestOnlyTheOwnOriginChanges(t *testing.T) {
 		}
 
 		node.calls = nil
-		r, body := send(t, s, withHost(c.host, request("POST", QueuePath("mail", "pause"), sent, "")))
+		r, body := send(t, s, withHost(c.host, request("POST", admintest.QueuePath("mail", "pause"), sent, "")))
 		if r.StatusCode != c.status || (node.calls != nil) != (c.status == 200) {
 			t.Errorf("%s: %d %s, done: %q", name, r.StatusCode, body, node.calls)
 		}
@@ -60,12 +63,12 @@ func TestOtherHostsGetNothingWithoutSigningIn(t *testing.T) {
 		return r.StatusCode
 	}
 
-	paths := []string{"/", SessionPath, "/readyz", "/status", QueuesPath}
+	paths := []string{"/", api.OpenSession.Path, "/readyz", "/status", api.ListQueues.Path}
 	for name, c := range map[string]struct {
 		access Access
 		want   []int
 	}{
-		"with tokens":    {*s.access.Load(), []int{200, 200, 403, 401, 401}},
+		"with tokens":    {*s.guard.access.Load(), []int{200, 200, 403, 401, 401}},
 		"without tokens": {Access{}, []int{200, 200, 403, 403, 403}},
 		"open":           {Access{Open: true}, []int{403, 403, 403, 403, 403}},
 	} {
@@ -78,7 +81,7 @@ func TestOtherHostsGetNothingWithoutSigningIn(t *testing.T) {
 	}
 
 	s.SetAccess(Access{})
-	if got := ask(QueuesPath, signedIn(t, s, "code", linkOf(t, socket, asJSON, "").Code)); got != 200 {
+	if got := ask(api.ListQueues.Path, signedIn(t, s, "code", linkOf(t, socket, asJSON, "").Code)); got != 200 {
 		t.Error("with a session:", got)
 	}
 }

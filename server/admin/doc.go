@@ -1,24 +1,21 @@
 // Package admin is the node's endpoint for people and probes, on fasthttp: health, status, metrics, the HTTP API below
 // /api/v1, and at / the dashboard.
 //
-// Each method and path has a row with its roles; allRoutes in routes.go gathers them. docs/reference/openapi.yaml
-// describes every route with its parameters, answers and errors, and the tests hold the two against each other.
+// This package is HTTP alone: connections, tokens, sessions, bodies and the audit log. Package api declares each route
+// with its roles and limits, the guard here enforces them, and package handlers does the work.
 //
 // Every error is a problem document of RFC 9457 (application/problem+json), whose detail says what to do.
-//
-// The package declares what it needs of the node: Source, Service and Cluster. Views that many ask for are computed
-// once for all (shared.go).
 //
 // # Who may ask
 //
 // On a unix socket the file's mode decides who can connect. On the admin socket they may do
 // everything, and on the node's socket (AppSocket) they have the role "app". Over TCP
 // every path except health, readiness, the dashboard's files and signing in requires a token, or a
-// session that was opened with a token or a link (signin.go). It has a role (roles.go): "app" for what the
+// session that was opened with a token or a link (signin.go). It has a role: "app" for what the
 // PHP functions do, "read" to read, "operate" for both and to change something, and "admin" for a
 // POST below /api/v1/cluster/. If no token is
 // configured, everybody sees health, status and metrics, unless Access.Closed is set. What PHP has
-// printed needs a role (output.go). With Access.Open and no token, clients on the same
+// printed needs a role. With Access.Open and no token, clients on the same
 // machine may do everything. After ten wrong tokens within a minute from one address, the
 // answers to further wrong ones are delayed. A right token never waits. Every request for a change
 // is logged; the pushes, signals, events, locks and values of "app" only for debugging. An application

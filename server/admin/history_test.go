@@ -7,6 +7,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/queue"
+	"pogod/server/api"
 	"pogod/server/watch/history"
 )
 
@@ -45,7 +46,7 @@ func TestHistoryParameters(t *testing.T) {
 		"?name=" + strings.Repeat("n", 257): `"detail":"name must be`,
 		"/names?limit=0":                    `"detail":"limit must be`,
 	} {
-		r, body := send(t, s, request("GET", HistoryPath+query, headers[RoleRead], ""))
+		r, body := send(t, s, request("GET", api.GetHistory.Path+query, headers[api.RoleRead], ""))
 		if !strings.Contains(body, want) || (r.StatusCode == 400) != strings.Contains(want, "detail") {
 			t.Errorf("%s: %d %.300s", query, r.StatusCode, body)
 		}

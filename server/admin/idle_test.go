@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"testing"
 	"time"
+
+	"pogod/server/api"
 )
 
 func TestContinueAfterIdle(t *testing.T) {
@@ -31,7 +33,7 @@ func TestContinueAfterIdle(t *testing.T) {
 	}
 	s.ln.mu.Unlock()
 
-	fmt.Fprintf(c, "POST %s/mail/jobs HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n", QueuesPath)
+	fmt.Fprintf(c, "POST %s/mail/jobs HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n", api.ListQueues.Path)
 	fmt.Fprint(c, "Content-Length: 2\r\n\r\n")
 	if r, err := http.ReadResponse(answers, nil); err != nil || r.StatusCode != http.StatusContinue {
 		t.Fatal(r, err)

@@ -12,6 +12,8 @@ import (
 	"pogod/internal/pinned"
 	"pogod/queue"
 	"pogod/queue/queuejson"
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 )
 
 func (q *queued) PauseFor(_ context.Context, name string, d time.Duration) error {
@@ -45,7 +47,7 @@ func (q *queued) Groups(context.Context, string, int) ([]queuejson.GroupStatus, 
 }
 
 func toMail(method, below, body string) string {
-	return request(method, QueuesPath+"/mail/"+below, asJSON, body)
+	return request(method, api.ListQueues.Path+"/mail/"+below, asJSON, body)
 }
 
 func TestPausesAndLimits(t *testing.T) {
@@ -122,8 +124,8 @@ func TestOnlyTheFeatureLevelIsHeldBack(t *testing.T) {
 // crowded is a node whose queues have very many groups.
 type crowded struct{ *viewed }
 
-func (crowded) Queue(_ context.Context, name string) (Queue, error) {
-	return Queue{Queue: name, Groups: 500_000}, nil
+func (crowded) Queue(_ context.Context, name string) (api.Queue, error) {
+	return api.Queue{Queue: name, Groups: 500_000}, nil
 }
 
 func (c crowded) Groups(_ context.Context, name string, limit int) ([]queuejson.GroupStatus, error) {
@@ -137,7 +139,7 @@ func TestGroupsAreSharedUntilAChange(t *testing.T) {
 	s := serve(t, node)
 	ask := func(name, query string, want int) {
 		t.Helper()
-		_, body := send(t, s, get(QueuePath(name, "groups")+query))
+		_, body := send(t, s, get(admintest.QueuePath(name, "groups")+query))
 		if strings.Count(body, `"of `+name) != want || !strings.Contains(body, `"total":500000`) {
 			t.Errorf("%s%s: %.200s", name, query, body)
 		}
@@ -148,7 +150,7 @@ func TestGroupsAreSharedUntilAChange(t *testing.T) {
 	ask("mail", "", 100)
 	ask("mail", "?limit=1000", 1000)
 	before := node.readings.Load()
-	if before > 1+int64(time.Since(begin)/freshFor) {
+	if before > 1+int64(time.Since(begin)/time.Second) {
 		t.Errorf("the groups were read %d times in %s", before, time.Since(begin))
 	}
 

@@ -3,8 +3,10 @@ package admin
 import (
 	"context"
 	"crypto/tls"
+	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -13,6 +15,8 @@ import (
 
 	"pogod/internal/stranger"
 	"pogod/internal/wake"
+	"pogod/server/admin/call"
+	"pogod/server/api"
 )
 
 // listener tracks the connections that it accepted, so that Shutdown can close them and wait for
@@ -60,7 +64,7 @@ func (l *listener) Accept() (net.Conn, error) {
 			continue
 		}
 
-		if !isAny(err, shortages...) {
+		if !slices.ContainsFunc(shortages, func(shortage error) bool { return errors.Is(err, shortage) }) {
 			return nil, err
 		}
 		if !wake.Wait(l.open, time.After(100*time.Millisecond)) {
@@ -82,9 +86,9 @@ func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 	switch {
 	case l.trusted >= maxConns:
 		return nil, fmt.Sprintf("%d connections are open: close some, and try again", maxConns), nil
-	case l.from[k.from] >= maxConnsPerIP:
+	case l.from[k.from] >= call.MaxConnsPerIP:
 		return nil, fmt.Sprintf("%d connections from this address are open: close some, and try again",
-			maxConnsPerIP), nil
+			call.MaxConnsPerIP), nil
 	}
 
 	l.conns[k] = struct{}{}
@@ -103,11 +107,12 @@ func (l *listener) refuse(c net.Conn, why string) {
 
 // writeRefusal answers 503 without reading a request.
 func writeRefusal(c net.Conn, why string) {
-	more := map[string]any{"outcome": "nothing"}
-	body := (&problem{status: fasthttp.StatusServiceUnavailable, detail: why, more: more}).document()
+	p := call.NewProblem(fasthttp.StatusServiceUnavailable, why)
+	p.Outcome = "nothing"
+	body := p.JSON()
 	_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // an error shows in the write
 	_, _ = fmt.Fprintf(c, "HTTP/1.1 503 Service Unavailable\r\nContent-Type: %s\r\nRetry-After: 1\r\n"+
-		"Connection: close\r\nContent-Length: %d\r\n\r\n%s", problemType, len(body), body)
+		"Connection: close\r\nContent-Length: %d\r\n\r\n%s", api.ProblemType, len(body), body)
 }
 
 // Close ends Accept, and leaves the connections open. Later calls do nothing.
@@ -154,6 +159,9 @@ func connOf(ctx *fasthttp.RequestCtx) *conn {
 	}
 	return ctx.Conn().(*conn)
 }
+
+// NetConn returns the connection that c wraps, as that of a tls.Conn does.
+func (c *conn) NetConn() net.Conn { return c.Conn }
 
 // trust marks a connection as no longer a stranger.
 func (c *conn) trust() {

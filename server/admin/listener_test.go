@@ -8,6 +8,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"pogod/server/api"
 )
 
 // scarce is a listener whose first calls fail.
@@ -105,7 +107,7 @@ func TestStrangersKeepNobodyOut(t *testing.T) {
 			}
 			served := func(c net.Conn) {
 				t.Helper()
-				fmt.Fprint(c, request("GET", "/status", "Authorization: Bearer "+tokens[RoleRead]+"\r\n", ""))
+				fmt.Fprint(c, request("GET", "/status", "Authorization: Bearer "+tokens[api.RoleRead]+"\r\n", ""))
 				if r, body := answerOn(t, c); r.StatusCode != 200 {
 					t.Fatal(r.StatusCode, body)
 				}

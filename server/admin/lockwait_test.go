@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"pogod/kv"
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 )
 
 // withHeldLock serves a node on which the lock "held" never becomes free. waits has a signal for each wait.
@@ -19,7 +21,7 @@ func withHeldLock(t *testing.T) (s *Server, node *complete, waits chan struct{})
 	node, waits = newComplete(false, nil), make(chan struct{}, maxLockWaiters)
 	node.store.acquire = func(ctx context.Context, r kv.Request) error {
 		switch {
-		case r.Name != "held":
+		case r.Name == "free", r.Name == "freed soon" && r.Wait > 0:
 			return nil
 		case r.Wait == 0:
 			return kv.ErrHeld
@@ -31,8 +33,10 @@ func withHeldLock(t *testing.T) (s *Server, node *complete, waits chan struct{})
 	return serve(t, node), node, waits
 }
 
+const maxLockWaiters = 256
+
 func waitingFor(name string) string {
-	return request("POST", LocksPath+"/acquire", asJSON, `{"name":"`+name+`","owner":"o","wait":20}`)
+	return request("POST", api.ListLocks.Path+"/acquire", asJSON, `{"name":"`+name+`","owner":"o","wait":20}`)
 }
 
 // sendOnly sends a request, and does not wait for its answer.
@@ -67,7 +71,10 @@ func TestWaitersAreBoundedAndEndAtAStop(t *testing.T) {
 	}
 
 	_ = waiters[0].Close()
-	until(t, "a waiter that has gone makes room", func() bool { return s.waiting.Load() == maxLockWaiters-1 })
+	until(t, "a waiter that has gone makes room", func() bool {
+		_, body := send(t, s, waitingFor("freed soon"))
+		return strings.Contains(body, `"code":1`)
+	})
 
 	node.store.leaving.Store(true)
 	for _, c := range waiters[1:] {
@@ -86,7 +93,7 @@ func TestLockOfAGoneClientIsGivenBack(t *testing.T) {
 			t.Fatal(err)
 		}
 		node := newComplete(false, nil)
-		s := New(ln, node, node, nil, slog.New(slog.DiscardHandler))
+		s := New(ln, admintest.Handlers(node, nil), slog.New(slog.DiscardHandler))
 		s.SetAccess(Access{Open: true})
 
 		asked := make(chan struct{})

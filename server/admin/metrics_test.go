@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/prometheus/client_golang/prometheus/testutil/promlint"
+
+	"pogod/server/api"
 )
 
 // pogods are the lines of the node's own metrics.
@@ -56,28 +58,9 @@ func TestMetrics(t *testing.T) {
 	}
 }
 
-// Queues that pushes make have no bound, series have.
-func TestMetricsOfManyQueues(t *testing.T) {
-	t.Parallel()
-	s := serve(t, &fake{status: func(context.Context, StatusOptions) (*Status, error) {
-		st := &Status{}
-		for i := range maxQueueSeries + 7 {
-			st.Queues = append(st.Queues, Queue{Queue: fmt.Sprintf("q%04d\"\n", i)})
-		}
-		return st, nil
-	}})
-	_, body := send(t, s, get("/metrics"))
-	if n := strings.Count(body, "pogod_cluster_queue_acked_total{"); n != maxQueueSeries {
-		t.Error(n, "queues have series")
-	}
-	if !strings.Contains(body, "\npogod_cluster_queues_omitted 7\n") {
-		t.Error("it is not said how many have none")
-	}
-}
-
 func TestMetricsWithoutStatus(t *testing.T) {
 	t.Parallel()
-	s := serve(t, &fake{status: func(context.Context, StatusOptions) (*Status, error) {
+	s := serve(t, &fake{status: func(context.Context, api.StatusOptions) (*api.Status, error) {
 		return nil, fmt.Errorf("the file is closed")
 	}})
 	r, body := send(t, s, get("/metrics"))

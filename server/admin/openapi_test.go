@@ -22,6 +22,7 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/client"
+	"pogod/server/api"
 )
 
 type object = map[string]any
@@ -158,16 +159,16 @@ func (a *openAPI) check(o operation, r *http.Response, body string) {
 	a.validate(o, media, body)
 }
 
-func (o operation) allows(r Role) bool {
+func (o operation) allows(r api.Role) bool {
 	return slices.Contains(o.doc["x-roles"].([]any), any(cmp.Or(r.String(), "none")))
 }
 
 func TestOpenAPIHasTheRoutes(t *testing.T) {
 	t.Parallel()
-	a, s := readOpenAPI(t), &Server{}
-	routes := map[string]route{}
-	for _, r := range s.allRoutes() {
-		routes[r.method+" "+r.path] = r
+	a := readOpenAPI(t)
+	routes := map[string]*api.Route{}
+	for _, r := range api.Routes() {
+		routes[r.String()] = r
 	}
 
 	for _, o := range a.operations() {
@@ -178,12 +179,12 @@ func TestOpenAPIHasTheRoutes(t *testing.T) {
 		}
 		delete(routes, o.String())
 
-		for role := range Role(len(roleNames)) {
-			if o.allows(role) != r.roles.has(role) {
+		for role := range api.RoleApp + 1 {
+			if o.allows(role) != r.Roles.Has(role) {
 				t.Errorf("%s: the document and the route differ on the role %q", o, role)
 			}
 		}
-		if given, _ := o.doc["requestBody"].(object); (given["content"] != nil) != r.readsBody() {
+		if given, _ := o.doc["requestBody"].(object); (given["content"] != nil) != r.HasBody() {
 			t.Errorf("%s: the document and the route differ on its body", o)
 		}
 		var inPath []string
@@ -208,13 +209,13 @@ func TestOpenAPIRoles(t *testing.T) {
 	tokenless.SetAccess(Access{})
 
 	for _, o := range a.operations() {
-		if o.String() == "POST "+SessionPath { // it needs a real token, and not the example's
-			r, body := send(t, s, request("POST", SessionPath, asJSON, showing("token", tokenIn(headers[RoleRead]))))
+		if o.String() == "POST "+api.OpenSession.Path { // it needs a real token, and not the example's
+			r, body := send(t, s, request("POST", api.OpenSession.Path, asJSON, showing("token", tokenIn(headers[api.RoleRead]))))
 			a.check(o, r, body)
 			continue
 		}
 
-		for role := range Role(len(roleNames)) {
+		for role := range api.RoleApp + 1 {
 			at, want := s, 200
 			if role == 0 {
 				at = tokenless
@@ -241,7 +242,7 @@ func TestOpenAPIAnswers(t *testing.T) {
 		node.ready = err
 		s, headers := serveComplete(t, node, io.Discard)
 		for _, o := range a.operations() {
-			r, body := send(t, s, a.example(o, headers[RoleAdmin], nil))
+			r, body := send(t, s, a.example(o, headers[api.RoleAdmin], nil))
 			a.check(o, r, body)
 		}
 	}
@@ -258,7 +259,7 @@ func TestOpenAPIParameters(t *testing.T) {
 			if name == "pretty" || name == "node" { // any value is allowed
 				continue
 			}
-			r, body := send(t, s, a.example(o, headers[RoleAdmin], url.Values{name: {"", ""}}))
+			r, body := send(t, s, a.example(o, headers[api.RoleAdmin], url.Values{name: {"", ""}}))
 			if r.StatusCode != 400 || !strings.Contains(body, `"detail":"`+name+" ") {
 				t.Errorf("%s with a bad %s: %d %.200s", o, name, r.StatusCode, body)
 			}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
+	"pogod/server/admin/call"
 	"pogod/server/admin/dashboard"
 )
 
@@ -18,11 +19,11 @@ import (
 const favicon = "/favicon.ico"
 
 // isForPage says whether a call is for the dashboard's files, which have no data and need no token.
-func (c *call) isForPage() bool {
+func (c *incoming) isForPage() bool {
 	if c.path != "" {
 		return false
 	}
-	path := string(c.http.Path())
+	path := string(c.HTTP.Path())
 	return path == "/" || path == favicon || strings.HasPrefix(path, "/assets/")
 }
 
@@ -31,7 +32,7 @@ func servePage(ctx *fasthttp.RequestCtx) error {
 	asked, answer := &ctx.Request.Header, &ctx.Response.Header
 	if !ctx.IsGet() && !ctx.IsHead() {
 		answer.Set("Allow", "GET, HEAD")
-		return fail(fasthttp.StatusMethodNotAllowed, "this path allows only GET, HEAD")
+		return call.Fail(fasthttp.StatusMethodNotAllowed, "this path allows only GET, HEAD")
 	}
 	if string(ctx.Path()) == favicon {
 		ctx.SetStatusCode(fasthttp.StatusNoContent)
@@ -39,7 +40,7 @@ func servePage(ctx *fasthttp.RequestCtx) error {
 	}
 	file, ok := dashboard.Find(string(ctx.Path()))
 	if !ok {
-		return fail(fasthttp.StatusNotFound, "the dashboard has no such file: load its page again")
+		return call.Fail(fasthttp.StatusNotFound, "the dashboard has no such file: load its page again")
 	}
 
 	answer.Set("Content-Security-Policy", dashboard.Policy)
@@ -68,7 +69,7 @@ func servePage(ctx *fasthttp.RequestCtx) error {
 
 // DashboardURL returns where a browser finds the dashboard of a server that listens on TCP. It is "" for a socket.
 func (s *Server) DashboardURL() string {
-	if s.socket {
+	if s.guard.place != onTCP {
 		return ""
 	}
 	at := s.Addr().(*net.TCPAddr).AddrPort()

@@ -21,6 +21,7 @@ import (
 	"pogod/internal/certificate"
 	"pogod/internal/certificate/certtest"
 	"pogod/server/admin/dashboard"
+	"pogod/server/api"
 )
 
 const acceptsGzip = "Accept-Encoding: gzip, deflate, br\r\n"
@@ -110,7 +111,7 @@ func TestLongDocumentsAreCompressed(t *testing.T) {
 }
 
 func BenchmarkCompress(b *testing.B) {
-	status, _ := manyQueues(100)(b.Context(), StatusOptions{})
+	status, _ := manyQueues(100)(b.Context(), api.StatusOptions{})
 	body, _ := json.Marshal(status)
 	var ctx fasthttp.RequestCtx
 	ctx.Request.Header.Set("Accept-Encoding", "gzip")
@@ -123,19 +124,19 @@ func BenchmarkCompress(b *testing.B) {
 	}
 }
 
-func manyQueues(n int) func(context.Context, StatusOptions) (*Status, error) {
-	var st Status
+func manyQueues(n int) func(context.Context, api.StatusOptions) (*api.Status, error) {
+	var st api.Status
 	for i := range n {
-		st.Queues = append(st.Queues, Queue{Queue: fmt.Sprint("tenant-", i*i*7919)})
+		st.Queues = append(st.Queues, api.Queue{Queue: fmt.Sprint("tenant-", i*i*7919)})
 	}
-	return func(context.Context, StatusOptions) (*Status, error) { return &st, nil }
+	return func(context.Context, api.StatusOptions) (*api.Status, error) { return &st, nil }
 }
 
 // Each browser opens six connections for the files, which prove no role, and then uses them with its session.
 func TestFiftyDashboardsFromOneAddress(t *testing.T) {
 	t.Parallel()
 	s, headers := serveComplete(t, newComplete(false, nil), io.Discard)
-	session := signedIn(t, s, "token", tokenIn(headers[RoleRead]))
+	session := signedIn(t, s, "token", tokenIn(headers[api.RoleRead]))
 	conns := make([]net.Conn, 50*6)
 	for i := range conns {
 		c, err := net.Dial("tcp", s.Addr().String())
@@ -147,7 +148,7 @@ func TestFiftyDashboardsFromOneAddress(t *testing.T) {
 		conns[i] = c
 	}
 
-	for _, sent := range []string{get("/assets/1/app.js"), request("GET", SessionPath, session, "")} {
+	for _, sent := range []string{get("/assets/1/app.js"), request("GET", api.OpenSession.Path, session, "")} {
 		for i, c := range conns {
 			fmt.Fprint(c, sent)
 			if r, body := answerOn(t, c); r.StatusCode != 200 {
@@ -155,7 +156,7 @@ func TestFiftyDashboardsFromOneAddress(t *testing.T) {
 			}
 		}
 		expect(t, s, 200, "GET", "/readyz", "", "")
-		expect(t, s, 200, "GET", "/status", headers[RoleAdmin], "")
+		expect(t, s, 200, "GET", "/status", headers[api.RoleAdmin], "")
 	}
 }
 

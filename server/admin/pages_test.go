@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"pogod/internal/clock"
+	"pogod/server/api"
 	"pogod/server/watch/history"
 	"pogod/server/web/traffic"
 )
@@ -42,21 +43,21 @@ func TestPagesParameters(t *testing.T) {
 	t.Parallel()
 	s, headers := serveComplete(t, newComplete(true, nil), io.Discard)
 	for path, want := range map[string]string{
-		PagesPath:                         `"total":{"requests":2,"failed":2,`,
-		PagesPath + "?since=Reload":       `"total":{"requests":1,"failed":1,"p50":0.007,`,
-		PagesPath + "?since=30d":          `"message":"a secret"`,
-		PagesPath + "?route=/old/*":       `"routes":[{"method":"GET","route":"/old/*","guessed":true,"requests":1,`,
-		PagesPath + "?route=/none":        `"routes":[],"other":null,"errors":[],`,
-		PagesPath + "?sinse=1h":           `"detail":"unknown parameter`,
-		PagesPath + "?route=":             `"detail":"route must not be empty`,
-		HistoryPagesPath + "?since=1h":    `"detail":"unknown parameter`,
-		PagesPath + "?since=yesterday":    `"detail":"since must be`,
-		PagesPath + "?since=2999-01-01":   `"detail":"since must be`,
-		HistoryPagesPath + "?range=day":   `"missing":[{"node":"bee",`,
-		HistoryPagesPath + "?range=month": `"detail":"range must be`,
-		OverviewPath:                      `"failing":1,"worst":{"method":"GET","route":"/\"new`,
+		api.GetPages.Path:                        `"total":{"requests":2,"failed":2,`,
+		api.GetPages.Path + "?since=Reload":      `"total":{"requests":1,"failed":1,"p50":0.007,`,
+		api.GetPages.Path + "?since=30d":         `"message":"a secret"`,
+		api.GetPages.Path + "?route=/old/*":      `"routes":[{"method":"GET","route":"/old/*","guessed":true,"requests":1,`,
+		api.GetPages.Path + "?route=/none":       `"routes":[],"other":null,"errors":[],`,
+		api.GetPages.Path + "?sinse=1h":          `"detail":"unknown parameter`,
+		api.GetPages.Path + "?route=":            `"detail":"route must not be empty`,
+		api.GetPageHistory.Path + "?since=1h":    `"detail":"unknown parameter`,
+		api.GetPages.Path + "?since=yesterday":   `"detail":"since must be`,
+		api.GetPages.Path + "?since=2999-01-01":  `"detail":"since must be`,
+		api.GetPageHistory.Path + "?range=day":   `"missing":[{"node":"bee",`,
+		api.GetPageHistory.Path + "?range=month": `"detail":"range must be`,
+		api.GetOverview.Path:                     `"failing":1,"worst":{"method":"GET","route":"/\"new`,
 	} {
-		r, body := send(t, s, request("GET", path, headers[RoleRead], ""))
+		r, body := send(t, s, request("GET", path, headers[api.RoleRead], ""))
 		if !strings.Contains(body, want) || (r.StatusCode == 400) != strings.Contains(want, "detail") {
 			t.Errorf("%s: %d %.600s", path, r.StatusCode, body)
 		}
@@ -66,7 +67,7 @@ func TestPagesParameters(t *testing.T) {
 func TestMetricsOfPagesHaveNoMessageAndNoPath(t *testing.T) {
 	t.Parallel()
 	s, headers := serveComplete(t, newComplete(true, nil), io.Discard)
-	_, body := send(t, s, request("GET", "/metrics", headers[RoleRead], ""))
+	_, body := send(t, s, request("GET", "/metrics", headers[api.RoleRead], ""))
 	for _, want := range []string{
 		`pogod_page_failures_total{method="GET",route="/\"new\"\\"} 1`,
 		`pogod_page_requests_total{method="GET",route="(unnamed)"} 1`,

@@ -4,6 +4,9 @@ import (
 	"net/url"
 
 	"github.com/valyala/fasthttp"
+
+	"pogod/server/admin/call"
+	"pogod/server/api"
 )
 
 // An application that has checked its user by itself passes on the user's role and name in these headers.
@@ -13,25 +16,25 @@ const (
 )
 
 // passOn returns the user for whom sender asks, or sender if it asks for itself. With an error it returns sender.
-func (s *Server) passOn(sender caller, h *fasthttp.RequestHeader) (caller, error) {
+func (g *guard) passOn(sender call.Caller, h *fasthttp.RequestHeader) (call.Caller, error) {
 	if len(h.PeekAll(roleHeader)) == 0 && len(h.PeekAll(userHeader)) == 0 {
 		return sender, nil
 	}
 
-	role, err := ParseRole(string(h.Peek(roleHeader)))
-	if err != nil || role != RoleRead && role != RoleOperate || len(h.PeekAll(roleHeader)) > 1 {
-		return sender, badRequest("%s must be read or operate, and be given only once", roleHeader)
+	role, err := api.ParseRole(string(h.Peek(roleHeader)))
+	if err != nil || role != api.RoleRead && role != api.RoleOperate || len(h.PeekAll(roleHeader)) > 1 {
+		return sender, call.BadRequest("%s must be read or operate, and be given only once", roleHeader)
 	}
 	name, err := url.PathUnescape(string(h.Peek(userHeader)))
 	if err != nil || len(h.PeekAll(userHeader)) > 1 {
-		return sender, badRequest("%s must be percent-encoded, and be given only once", userHeader)
+		return sender, call.BadRequest("%s must be percent-encoded, and be given only once", userHeader)
 	}
 
 	// The node's socket has the role app, but whoever may use it is the application itself.
-	trusted := s.ln == nil || sender.session == nil && atLeast(role).has(sender.Role)
+	trusted := g.place == onNodeSocket || sender.Session == nil && sender.Role.Includes(role)
 	if !trusted {
-		return sender, fail(fasthttp.StatusForbidden, "passing on the role %s needs the node's socket, "+
+		return sender, call.Fail(fasthttp.StatusForbidden, "passing on the role %s needs the node's socket, "+
 			"or a token with at least that role", role)
 	}
-	return caller{Bearer: Bearer{Name: plainText(name, maxName), Role: role}, passedOnBy: sender.Name}, nil
+	return call.Caller{Bearer: api.Bearer{Name: call.PlainText(name, maxName), Role: role}, PassedOnBy: sender.Name}, nil
 }

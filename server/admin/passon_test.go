@@ -11,6 +11,9 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 )
 
 // serveApp serves the node's socket, as the link does. Of the Server that it returns, only the address may be used.
@@ -20,7 +23,7 @@ func serveApp(t *testing.T, node *complete, log io.Writer) *Server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	socket := NewAppSocket(t.Context(), node, node, node, slog.New(slog.NewTextHandler(log, nil)))
+	socket := NewAppSocket(t.Context(), admintest.Handlers(node, node), slog.New(slog.NewTextHandler(log, nil)))
 
 	var serving sync.WaitGroup
 	serving.Go(func() { // ends with the listener, and each connection with its client
@@ -48,21 +51,21 @@ func TestWhoReachesEachRoute(t *testing.T) {
 
 	type rule func(method, path string) bool
 	public := func(method, path string) bool {
-		return path == "/healthz" || path == "/readyz" || path == SessionPath && method != "DELETE"
+		return path == "/healthz" || path == "/readyz" || path == api.OpenSession.Path && method != "DELETE"
 	}
 	figures := func(method, path string) bool { return public(method, path) || path == "/status" || path == "/metrics" }
-	reads := func(method, path string) bool { return method == "GET" && path != valuePath }
-	ofPage := func(method, path string) bool { return reads(method, path) || path == SessionPath }
+	reads := func(method, path string) bool { return method == "GET" && path != api.GetValue.Path }
+	ofPage := func(method, path string) bool { return reads(method, path) || path == api.OpenSession.Path }
 	ofOperator := func(method, path string) bool {
-		ofAdmin := strings.HasPrefix(path, "/api/v1/cluster/") || path == LinksPath || path == ReplacePath
+		ofAdmin := strings.HasPrefix(path, "/api/v1/cluster/") || path == api.CreateSignInLink.Path || path == api.ReplaceCertificate.Path
 		ofAdmin = ofAdmin || strings.HasSuffix(path, "/correct")
 		return reads(method, path) || !ofAdmin
 	}
 	ofApplication := func(method, path string) bool {
-		firstHand := slices.Contains([]string{ReloadPath, ConfigReloadPath, SessionPath}, path)
+		firstHand := slices.Contains([]string{api.ReloadPHP.Path, api.ReloadConfig.Path, api.OpenSession.Path}, path)
 		return reads(method, path) || ofOperator(method, path) && !firstHand
 	}
-	sessionOf := func(r Role) func() string { // a new one each time, because one route signs out
+	sessionOf := func(r api.Role) func() string { // a new one each time, because one route signs out
 		return func() string { return signedIn(t, s, "token", tokenIn(headers[r])) }
 	}
 	always := func(headers string) func() string { return func() string { return headers } }
@@ -74,23 +77,23 @@ func TestWhoReachesEachRoute(t *testing.T) {
 	}{
 		"nobody":                       {s, always(asJSON), public},
 		"nobody, without tokens":       {tokenless, always(asJSON), figures},
-		"a session of read":            {s, sessionOf(RoleRead), ofPage},
-		"a session of admin":           {s, sessionOf(RoleAdmin), ofOperator},
+		"a session of read":            {s, sessionOf(api.RoleRead), ofPage},
+		"a session of admin":           {s, sessionOf(api.RoleAdmin), ofOperator},
 		"read on the node's socket":    {appSocket, always(asJSON + passing("read")), reads},
 		"operate on the node's socket": {appSocket, always(asJSON + passing("operate")), ofApplication},
 		"operate on the admin socket":  {adminSocket, always(asJSON + passing("operate")), ofApplication},
-		"read with a token of admin":   {s, always(headers[RoleAdmin] + passing("read")), reads},
-		"operate with that token":      {s, always(headers[RoleAdmin] + passing("operate")), ofApplication},
+		"read with a token of admin":   {s, always(headers[api.RoleAdmin] + passing("read")), reads},
+		"operate with that token":      {s, always(headers[api.RoleAdmin] + passing("operate")), ofApplication},
 	} {
-		for _, r := range s.routes {
-			path := regexp.MustCompile(`\{\w+\}`).ReplaceAllString(r.path, "1-2")
-			sent := request(r.method, path, c.headers(), "")
+		for _, r := range api.Routes() {
+			path := regexp.MustCompile(`\{\w+\}`).ReplaceAllString(r.Path, "1-2")
+			sent := request(r.Method, path, c.headers(), "")
 			node.calls = nil
 			answer, body := send(t, c.at, sent)
 
 			refused := answer.StatusCode == 401 || answer.StatusCode == 403
-			if refused == c.reaches(r.method, r.path) || refused && node.calls != nil {
-				t.Errorf("%s: %s %s: %d %.200s, done: %q", name, r.method, r.path, answer.StatusCode, body, node.calls)
+			if refused == c.reaches(r.Method, r.Path) || refused && node.calls != nil {
+				t.Errorf("%s: %s %s: %d %.200s, done: %q", name, r.Method, r.Path, answer.StatusCode, body, node.calls)
 			}
 		}
 	}
@@ -100,54 +103,54 @@ func TestWhoMayPassOn(t *testing.T) {
 	t.Parallel()
 	node := newComplete(false, nil)
 	s, headers := serveComplete(t, node, io.Discard)
-	session := signedIn(t, s, "token", tokenIn(headers[RoleOperate]))
+	session := signedIn(t, s, "token", tokenIn(headers[api.RoleOperate]))
 
 	for sent, want := range map[string]int{
-		headers[RoleOperate] + passing("operate"): 200,
-		headers[RoleRead] + passing("read"):       200,
-		headers[RoleRead] + passing("operate"):    403,
-		headers[RoleApp] + passing("read"):        403,
-		session + passing("read"):                 403,
-		passing("read"):                           401,
+		headers[api.RoleOperate] + passing("operate"): 200,
+		headers[api.RoleRead] + passing("read"):       200,
+		headers[api.RoleRead] + passing("operate"):    403,
+		headers[api.RoleApp] + passing("read"):        403,
+		session + passing("read"):                     403,
+		passing("read"):                               401,
 
-		headers[RoleAdmin] + "Pogod-Role: read\r\n":                      200,
-		headers[RoleAdmin] + passing("admin"):                            400,
-		headers[RoleAdmin] + passing("app"):                              400,
-		headers[RoleAdmin] + "Pogod-Role: \r\n":                          400,
-		headers[RoleAdmin] + "Pogod-User: ada\r\n":                       400,
-		headers[RoleAdmin] + "Pogod-Role: read\r\nPogod-User: 5%\r\n":    400,
-		headers[RoleAdmin] + "Pogod-Role: operate\r\n" + passing("read"): 400,
+		headers[api.RoleAdmin] + "Pogod-Role: read\r\n":                      200,
+		headers[api.RoleAdmin] + passing("admin"):                            400,
+		headers[api.RoleAdmin] + passing("app"):                              400,
+		headers[api.RoleAdmin] + "Pogod-Role: \r\n":                          400,
+		headers[api.RoleAdmin] + "Pogod-User: ada\r\n":                       400,
+		headers[api.RoleAdmin] + "Pogod-Role: read\r\nPogod-User: 5%\r\n":    400,
+		headers[api.RoleAdmin] + "Pogod-Role: operate\r\n" + passing("read"): 400,
 	} {
-		if r, body := send(t, s, request("GET", QueuesPath, sent, "")); r.StatusCode != want {
+		if r, body := send(t, s, request("GET", api.ListQueues.Path, sent, "")); r.StatusCode != want {
 			t.Errorf("%q: %d %s", sent, r.StatusCode, body)
 		}
 	}
 
 	s.SetAccess(Access{})
-	expect(t, s, 403, "GET", QueuesPath, passing("read"), "")
+	expect(t, s, 403, "GET", api.ListQueues.Path, passing("read"), "")
 }
 
 func TestNodesSocketKnowsTheCluster(t *testing.T) {
 	t.Parallel()
 	socket := serveApp(t, newComplete(true, nil), io.Discard)
-	expect(t, socket, 200, "GET", MembersPath, passing("read"), "")
-	expect(t, socket, 403, "GET", MembersPath, "", "")
+	expect(t, socket, 200, "GET", api.ListMembers.Path, passing("read"), "")
+	expect(t, socket, 403, "GET", api.ListMembers.Path, "", "")
 }
 
 func TestChangesAreLoggedWithTheirUser(t *testing.T) {
 	t.Parallel()
 	node, log := newComplete(false, nil), &journal{}
 	s, headers := serveComplete(t, node, log)
-	socket, pause := serveApp(t, node, log), QueuePath("mail", "pause")
+	socket, pause := serveApp(t, node, log), admintest.QueuePath("mail", "pause")
 	as := func(name string) string { return "Pogod-Role: operate\r\nPogod-User: " + url.PathEscape(name) + "\r\n" }
 
-	if got := identityOf(t, socket, as("Zoë+1 <z@shop>")); got != (Identity{Name: "Zoë+1 <z@shop>", Role: "operate"}) {
+	if got := identityOf(t, socket, as("Zoë+1 <z@shop>")); got != (api.Identity{Name: "Zoë+1 <z@shop>", Role: "operate"}) {
 		t.Errorf("%+v", got)
 	}
 	expect(t, socket, 200, "POST", pause, asJSON+as("Zoë"), "")
 	expect(t, socket, 200, "POST", pause, asJSON+as(""), "")
-	expect(t, s, 200, "POST", pause, headers[RoleAdmin]+as("a\nb\x1b\u202e\xff"+strings.Repeat("é", 500)), "")
-	expect(t, s, 403, "POST", pause, headers[RoleApp]+as("mallory"), "")
+	expect(t, s, 200, "POST", pause, headers[api.RoleAdmin]+as("a\nb\x1b\u202e\xff"+strings.Repeat("é", 500)), "")
+	expect(t, s, 403, "POST", pause, headers[api.RoleApp]+as("mallory"), "")
 
 	for _, want := range []string{
 		`who=Zoë from="the socket" method=POST path=` + pause + ` status=200 via="the application, as ` + thisUser(t) +

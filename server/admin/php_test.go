@@ -5,6 +5,8 @@ import (
 	"errors"
 	"strings"
 	"testing"
+
+	"pogod/server/api"
 )
 
 // reloading is a Source with PHP hosts.
@@ -23,7 +25,7 @@ func (r reloading) Reload(ctx context.Context) error {
 }
 
 func postReload(headers, body string) string {
-	return strings.Replace(post(headers, body), TokensPath, ReloadPath, 1)
+	return strings.Replace(post(headers, body), api.CreateJoinToken.Path, api.ReloadPHP.Path, 1)
 }
 
 func TestReload(t *testing.T) {
@@ -37,19 +39,19 @@ func TestReload(t *testing.T) {
 
 	for request, code := range map[string]int{
 		postReload("", ""): 415,
-		postReload(asJSON+"Origin: https://evil.example\r\n", ""):       403,
-		postReload(asJSON, `{"hosts":["web"]}`):                         400,
-		strings.Replace(postReload(asJSON, ""), "localhost", "evil", 1): 403,
-		"GET " + ReloadPath + " HTTP/1.1\r\nHost: localhost\r\n\r\n":    405,
-		"POST " + ReloadPath + "/ HTTP/1.1\r\nHost: localhost\r\n\r\n":  404,
-		strings.Replace(postReload(asJSON, ""), "POST", "DELETE", 1):    405,
+		postReload(asJSON+"Origin: https://evil.example\r\n", ""):              403,
+		postReload(asJSON, `{"hosts":["web"]}`):                                400,
+		strings.Replace(postReload(asJSON, ""), "localhost", "evil", 1):        403,
+		"GET " + api.ReloadPHP.Path + " HTTP/1.1\r\nHost: localhost\r\n\r\n":   405,
+		"POST " + api.ReloadPHP.Path + "/ HTTP/1.1\r\nHost: localhost\r\n\r\n": 404,
+		strings.Replace(postReload(asJSON, ""), "POST", "DELETE", 1):           405,
 	} {
 		if r, body := send(t, s, request); r.StatusCode != code || len(src.calls) != 1 {
 			t.Error(r.StatusCode, body, request)
 		}
 	}
 
-	for err, code := range map[error]int{ErrNoPHP: 409, errors.New("the new process ended"): 503} {
+	for err, code := range map[error]int{api.ErrNoPHP: 409, errors.New("the new process ended"): 503} {
 		src.err = err
 		r, body := send(t, serve(t, src), postReload(asJSON, ""))
 		if r.StatusCode != code || !strings.Contains(body, err.Error()) {

@@ -1,63 +1,17 @@
 package admin
 
 import (
-	"fmt"
-	"strings"
 	"testing"
 
-	"github.com/prometheus/common/expfmt"
-	"github.com/prometheus/common/model"
-
 	"pogod/internal/pinned"
-	"pogod/server/web/traffic"
+	"pogod/server/api"
 )
 
 func TestPinnedRoutes(t *testing.T) {
 	t.Parallel()
-	var s Server
 	var routes []string
-	for _, r := range s.allRoutes() {
-		routes = append(routes, r.method+" "+r.path)
+	for _, r := range api.Routes() {
+		routes = append(routes, r.String())
 	}
 	pinned.Offered.Check(t, "route", routes)
-}
-
-// The metrics are those of a scrape, of a node whose status has every field. A label's value is listed if it is a
-// word of the collector, and not taken from the status.
-func TestPinnedMetrics(t *testing.T) {
-	t.Parallel()
-	var status Status
-	pinned.Fill(&status)
-	var text strings.Builder
-	pages := traffic.Totals{{Method: pinned.Sample, Pattern: pinned.Sample}: {}}
-	node := &collector{status: &status, ready: true, pages: pages}
-	pinned.Fill(&node.outboxes)
-	if err := encode(&text, node); err != nil {
-		t.Fatal(err)
-	}
-	parser := expfmt.NewTextParser(model.UTF8Validation)
-	scraped, err := parser.TextToMetricFamilies(strings.NewReader(pogods(text.String())))
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	var metrics []string
-	for name, f := range scraped {
-		metrics = append(metrics, name+" "+strings.ToLower(f.GetType().String()))
-		for _, m := range f.GetMetric() {
-			for _, l := range m.GetLabel() {
-				metrics = append(metrics, fmt.Sprintf("%s{%s}", name, l.GetName()))
-				if l.GetValue() != pinned.Sample {
-					metrics = append(metrics, fmt.Sprintf("%s{%s=%q}", name, l.GetName(), l.GetValue()))
-				}
-			}
-		}
-	}
-	pinned.Offered.Check(t, "metric", metrics)
-
-	for _, f := range families {
-		if scraped[f.name] == nil {
-			t.Errorf("%s is declared, but a scrape does not have it", f.name)
-		}
-	}
 }

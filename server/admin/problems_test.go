@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"pogod/internal/stranger"
+	"pogod/server/admin/call"
+	"pogod/server/api"
 )
 
 // apiPaths returns the paths below /api/v1 with the methods that the reference gives them, and two that do not exist.
@@ -19,7 +21,7 @@ func apiPaths(t *testing.T) map[string]string {
 	t.Helper()
 	paths := map[string]string{"/api/v1/nothing": "", "/api/v1": ""}
 	for path, item := range readOpenAPI(t).at("#/paths") {
-		if !strings.HasPrefix(path, "/api/v1/") || path == SessionPath { // signing in needs no token
+		if !strings.HasPrefix(path, "/api/v1/") || path == api.OpenSession.Path { // signing in needs no token
 			continue
 		}
 
@@ -42,12 +44,12 @@ func problemOf(t *testing.T, what string, r *http.Response, body string) int {
 		Status              int
 	}
 	if r.Request.Method == http.MethodHead {
-		if body != "" || r.Header.Get("Content-Type") != problemType {
+		if body != "" || r.Header.Get("Content-Type") != api.ProblemType {
 			t.Errorf("%s: %q %v", what, body, r.Header)
 		}
 		return r.StatusCode
 	}
-	if err := json.Unmarshal([]byte(body), &p); err != nil || r.Header.Get("Content-Type") != problemType ||
+	if err := json.Unmarshal([]byte(body), &p); err != nil || r.Header.Get("Content-Type") != api.ProblemType ||
 		p.Type != "about:blank" || p.Title == "" || p.Detail == "" || p.Status != r.StatusCode || r.StatusCode < 400 {
 		t.Errorf("%s: %d %v %s", what, r.StatusCode, r.Header, body)
 	}
@@ -63,7 +65,7 @@ func TestEveryErrorIsAProblem(t *testing.T) {
 	s := serve(t, open)
 	closed, src, _, _ := guarded(t)
 	start(t, closed)
-	big := strings.Repeat("x", maxBody+1)
+	big := strings.Repeat("x", api.ShortBody+1)
 	for path, allow := range apiPaths(t) {
 		takes := strings.Split(allow, ", ")
 		for _, method := range []string{
@@ -117,7 +119,7 @@ func TestEveryErrorIsAProblem(t *testing.T) {
 				to := s
 				if strings.Contains(name, "token") || strings.Contains(name, "scheme") {
 					to = closed
-					closed.failures = stranger.Failures{}
+					closed.guard.failures = stranger.Failures{}
 				}
 				text := request(method, path, c.headers, c.body)
 				if c.host != "" {
@@ -181,7 +183,7 @@ func TestTooManyConnections(t *testing.T) {
 		return r.StatusCode, string(body)
 	}
 	var all []net.Conn
-	for range maxConnsPerIP {
+	for range call.MaxConnsPerIP {
 		c := dial()
 		if status, body := ask(c); status != 200 {
 			t.Fatal(status, body)

@@ -15,6 +15,8 @@ import (
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/search"
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 )
 
 // queued is a Source with queues, of which mail has jobs that have failed. It notes what
@@ -26,8 +28,6 @@ type queued struct {
 	err   error
 }
 
-var _ Queues = (*queued)(nil)
-
 func (q *queued) did(format string, args ...any) error {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -35,15 +35,15 @@ func (q *queued) did(format string, args ...any) error {
 	return q.err
 }
 
-func (q *queued) Queues(context.Context) ([]Queue, error) {
-	return []Queue{{Queue: "mail", Pending: 2}}, q.err
+func (q *queued) Queues(context.Context) ([]api.Queue, error) {
+	return []api.Queue{{Queue: "mail", Pending: 2}}, q.err
 }
 
-func (q *queued) Queue(_ context.Context, name string) (Queue, error) {
+func (q *queued) Queue(_ context.Context, name string) (api.Queue, error) {
 	if name == "nowhere" {
-		return Queue{}, queue.ErrUnknownQueue
+		return api.Queue{}, queue.ErrUnknownQueue
 	}
-	return Queue{Queue: name}, q.err
+	return api.Queue{Queue: name}, q.err
 }
 
 func (q *queued) failedPage(name string, f queue.Filter, before uint64, limit int) ([]*queue.Job, uint64, error) {
@@ -187,23 +187,23 @@ func request(method, path, headers, body string) string {
 // This test is long because it has a row for each request about queues, good or wrong.
 func TestQueues(t *testing.T) {
 	t.Parallel()
-	const jobs, failedPath = QueuesPath + "/mail/jobs", QueuesPath + "/mail/failed"
+	jobs, failedPath := api.ListQueues.Path + "/mail/jobs", api.ListQueues.Path + "/mail/failed"
 	const pushed = `{"queue":"mail","id":"8-9"}`
 	for _, c := range []struct {
 		name, request string
 		code          int
 		want, call    string // a part of the answer; what was done, "": nothing
 	}{
-		{"list", get(QueuesPath), 200, `{"queues":[{"queue":"mail",`, ""},
-		{"one", get(QueuesPath + "/mail"), 200, `{"queue":"mail","ready":false,`, ""},
-		{"one unknown", get(QueuesPath + "/nowhere"), 404, "queue nowhere: the queue is not declared", ""},
-		{"one with a name to escape", get(QueuePath("å%2f?#")), 200, `{"queue":"å%2f?#",`, ""},
-		{"one whose name is two dots", get(QueuePath("..")), 200, `{"queue":"..",`, ""},
+		{"list", get(api.ListQueues.Path), 200, `{"queues":[{"queue":"mail",`, ""},
+		{"one", get(api.ListQueues.Path + "/mail"), 200, `{"queue":"mail","ready":false,`, ""},
+		{"one unknown", get(api.ListQueues.Path + "/nowhere"), 404, "queue nowhere: the queue is not declared", ""},
+		{"one with a name to escape", get(admintest.QueuePath("å%2f?#")), 200, `{"queue":"å%2f?#",`, ""},
+		{"one whose name is two dots", get(admintest.QueuePath("..")), 200, `{"queue":"..",`, ""},
 		{
-			"remove", request("DELETE", QueuesPath+"/mail", asJSON, ""), 200,
+			"remove", request("DELETE", api.ListQueues.Path+"/mail", asJSON, ""), 200,
 			`{"queue":"mail","removed":true}`, "remove mail",
 		},
-		{"head", request("HEAD", QueuesPath+"/mail", "", ""), 200, "", ""},
+		{"head", request("HEAD", api.ListQueues.Path+"/mail", "", ""), 200, "", ""},
 		{"peek", get(jobs), 200, `{"queue":"mail","state":"ready","jobs":[{"id":"1767323045000-6","queue":"mail",` +
 			`"name":"","group":"","state":"ready","waits_for":"","payload":"mail ready 0-0 100",` +
 			`"pushed_at":"2026-01-02T03:04:05Z",`, ""},
@@ -232,44 +232,44 @@ func TestQueues(t *testing.T) {
 		{"peek cursor twice", get(jobs + "?cursor=1-2&cursor=1-2"), 400, "given only once", ""},
 		{"peek at some", get(jobs + "?limit=7"), 200, `"payload":"mail ready 0-0 7"`, ""},
 		{"peek at none", get(jobs + "?limit=0"), 400, "limit must be a number from 1 to 1000", ""},
-		{"failed", get(QueuesPath + "/mail/failed"), 200, `{"queue":"mail","failed":[` +
+		{"failed", get(api.ListQueues.Path + "/mail/failed"), 200, `{"queue":"mail","failed":[` +
 			`{"id":"5-6","queue":"mail","original_id":"5-6","payload":"mail 0 100","reason":"boom",` +
 			`"failed_at":"2026-01-02T03:04:05Z","attempts":3,"output":"o","name":"","group":"","origin":null},` +
 			`{"id":"3-4","queue":"mail","original_id":"1-2",`, ""},
-		{"failed next", get(QueuesPath + "/mail/failed?limit=1&cursor=5"), 200, `"mail 5 1"`, ""},
-		{"failed cursor", get(QueuesPath + "/mail/failed"), 200, `"next_cursor":"77"}`, ""},
+		{"failed next", get(api.ListQueues.Path + "/mail/failed?limit=1&cursor=5"), 200, `"mail 5 1"`, ""},
+		{"failed cursor", get(api.ListQueues.Path + "/mail/failed"), 200, `"next_cursor":"77"}`, ""},
 		{
-			"failed by reason", get(QueuesPath + "/mail/failed?error=a%20b&before=1.5"), 200,
+			"failed by reason", get(api.ListQueues.Path + "/mail/failed?error=a%20b&before=1.5"), 200,
 			`"mail 0 100 of \"a b\" after 1.5s"`, "",
 		},
 		{
-			"failed before?", get(QueuesPath + "/mail/failed?before=NaN"), 400,
+			"failed before?", get(api.ListQueues.Path + "/mail/failed?before=NaN"), 400,
 			"before must be a number of seconds from 0 to", "",
 		},
-		{"reasons", get(QueuesPath + "/mail/failed/reasons"), 200, `{"queue":"mail","reasons":[{"reason":"mail",` +
+		{"reasons", get(api.ListQueues.Path + "/mail/failed/reasons"), 200, `{"queue":"mail","reasons":[{"reason":"mail",` +
 			`"count":7,"oldest_at":"1970-01-01T00:00:01Z","newest_at":"1970-01-01T00:00:02Z","newest_id":"5-6",` +
 			`"key":"","label":""}]}`, ""},
 		{
-			"purge some", request("DELETE", QueuesPath+"/mail/failed?error=x", asJSON, ""), 200,
+			"purge some", request("DELETE", api.ListQueues.Path+"/mail/failed?error=x", asJSON, ""), 200,
 			`{"queue":"mail","count":3}`, `delete mail failed of "x" after 0s`,
 		},
 		{
-			"purge some?", request("DELETE", QueuesPath+"/mail/failed?before=soon", asJSON, ""), 400,
+			"purge some?", request("DELETE", api.ListQueues.Path+"/mail/failed?before=soon", asJSON, ""), 400,
 			"before must be", "",
 		},
 		{
-			"failed last", get(QueuesPath + "/mail/failed?cursor=77"), 200,
+			"failed last", get(api.ListQueues.Path + "/mail/failed?cursor=77"), 200,
 			`{"queue":"mail","failed":[],"next_cursor":null}`, "",
 		},
-		{"failed limit", get(QueuesPath + "/mail/failed?limit=1001"), 400, "limit must be a number from 1 to 1000", ""},
-		{"failed limit 0", get(QueuesPath + "/mail/failed?limit=0"), 400, "", ""},
-		{"failed limit twice", get(QueuesPath + "/mail/failed?limit=1&limit=2"), 400, "given only once", ""},
+		{"failed limit", get(api.ListQueues.Path + "/mail/failed?limit=1001"), 400, "limit must be a number from 1 to 1000", ""},
+		{"failed limit 0", get(api.ListQueues.Path + "/mail/failed?limit=0"), 400, "", ""},
+		{"failed limit twice", get(api.ListQueues.Path + "/mail/failed?limit=1&limit=2"), 400, "given only once", ""},
 		{
-			"failed cursor null", get(QueuesPath + "/mail/failed?cursor=null"), 400,
+			"failed cursor null", get(api.ListQueues.Path + "/mail/failed?cursor=null"), 400,
 			"cursor must be the next_cursor of a page, which is null on the last page", "",
 		},
-		{"failed cursor empty", get(QueuesPath + "/mail/failed?cursor="), 400, "", ""},
-		{"failed cursor +1", get(QueuesPath + "/mail/failed?cursor=%2B1"), 400, "", ""},
+		{"failed cursor empty", get(api.ListQueues.Path + "/mail/failed?cursor="), 400, "", ""},
+		{"failed cursor +1", get(api.ListQueues.Path + "/mail/failed?cursor=%2B1"), 400, "", ""},
 
 		{"push", request("POST", jobs, asJSON, `{"payload":"{\"a\":1}"}`), 200, pushed, `push mail "{\"a\":1}" 0s`},
 		{"push empty", request("POST", jobs, asJSON, `{"payload":""}`), 200, pushed, `push mail "" 0s`},
@@ -286,20 +286,20 @@ func TestQueues(t *testing.T) {
 			`push mail "16777216 bytes" 0s`,
 		},
 		{
-			"push too much", request("POST", jobs, asJSON+"Content-Length: "+strconv.Itoa(maxLongBody+1)+"\r\n", "") + "{",
+			"push too much", request("POST", jobs, asJSON+"Content-Length: "+strconv.Itoa(api.LongBody+1)+"\r\n", "") + "{",
 			413, "over 25165824 bytes", "",
 		},
 		{
 			"push much as a form", request("POST", jobs, "Content-Type: text/plain\r\n",
-				`{"payload":"`+strings.Repeat("x", maxBody)+`"}`), 413, "over 4096 bytes", "",
+				`{"payload":"`+strings.Repeat("x", api.ShortBody)+`"}`), 413, "over 4096 bytes", "",
 		},
 		{
 			"push much of elsewhere", request("POST", jobs, asJSON+"Origin: https://evil.example\r\n",
-				`{"payload":"`+strings.Repeat("x", maxBody)+`"}`), 413, "over 4096 bytes", "",
+				`{"payload":"`+strings.Repeat("x", api.ShortBody)+`"}`), 413, "over 4096 bytes", "",
 		},
 		{
-			"much for another path", request("POST", QueuesPath+"/mail/failed",
-				asJSON, strings.Repeat(" ", maxBody+1)), 413, "over 4096 bytes", "",
+			"much for another path", request("POST", api.ListQueues.Path+"/mail/failed",
+				asJSON, strings.Repeat(" ", api.ShortBody+1)), 413, "over 4096 bytes", "",
 		},
 		{
 			"push early", request("POST", jobs, asJSON, `{"payload":"a","delay":-1}`), 400,
@@ -348,36 +348,36 @@ func TestQueues(t *testing.T) {
 				"evil.example", 1), 403, "", "",
 		},
 
-		{"retry", request("POST", QueuesPath+"/mail/failed/1-2/retry", asJSON, ""), 200, pushed, "retry mail 1-2"},
+		{"retry", request("POST", api.ListQueues.Path+"/mail/failed/1-2/retry", asJSON, ""), 200, pushed, "retry mail 1-2"},
 		{
-			"retry escaped", request("POST", QueuePath("a b", "failed", "1/2", "retry"), asJSON, "{}"), 200,
+			"retry escaped", request("POST", admintest.QueuePath("a b", "failed", "1/2", "retry"), asJSON, "{}"), 200,
 			`{"queue":"a b","id":"8-9"}`, "retry a b 1/2",
 		},
 		{
-			"retry of elsewhere", request("POST", QueuesPath+"/mail/failed/1-2/retry", asJSON+"Origin: null\r\n", ""),
+			"retry of elsewhere", request("POST", api.ListQueues.Path+"/mail/failed/1-2/retry", asJSON+"Origin: null\r\n", ""),
 			403, "", "",
 		},
-		{"retry bare", request("POST", QueuesPath+"/mail/failed/1-2/retry", "", ""), 415, "", ""},
-		{"retry wishes", request("POST", QueuesPath+"/mail/failed/1-2/retry", asJSON, `{"n":1}`), 400, "", ""},
+		{"retry bare", request("POST", api.ListQueues.Path+"/mail/failed/1-2/retry", "", ""), 415, "", ""},
+		{"retry wishes", request("POST", api.ListQueues.Path+"/mail/failed/1-2/retry", asJSON, `{"n":1}`), 400, "", ""},
 		{
-			"forget", request("DELETE", QueuesPath+"/mail/failed/1-2", asJSON, ""), 200,
+			"forget", request("DELETE", api.ListQueues.Path+"/mail/failed/1-2", asJSON, ""), 200,
 			`{"queue":"mail","count":1}`, "forget mail 1-2",
 		},
 		{
-			"forget none", request("DELETE", QueuesPath+"/mail/failed/0-0", asJSON, ""), 404,
+			"forget none", request("DELETE", api.ListQueues.Path+"/mail/failed/0-0", asJSON, ""), 404,
 			"queue mail, job 0-0: there is no failed job with this id", "",
 		},
 		{
-			"forget of elsewhere", request("DELETE", QueuesPath+"/mail/failed/1-2", asJSON+"Origin: null\r\n", ""),
+			"forget of elsewhere", request("DELETE", api.ListQueues.Path+"/mail/failed/1-2", asJSON+"Origin: null\r\n", ""),
 			403, "", "",
 		},
 		{
-			"purge", request("DELETE", QueuesPath+"/mail/failed", asJSON, ""), 200,
+			"purge", request("DELETE", api.ListQueues.Path+"/mail/failed", asJSON, ""), 200,
 			`{"queue":"mail","count":3}`, "purge mail",
 		},
-		{"purge bare", request("DELETE", QueuesPath+"/mail/failed", "", ""), 415, "", ""},
+		{"purge bare", request("DELETE", api.ListQueues.Path+"/mail/failed", "", ""), 415, "", ""},
 		{
-			"purge of elsewhere", request("DELETE", QueuesPath+"/mail/failed", asJSON+"Origin: null\r\n", ""), 403, "",
+			"purge of elsewhere", request("DELETE", api.ListQueues.Path+"/mail/failed", asJSON+"Origin: null\r\n", ""), 403, "",
 			"",
 		},
 
@@ -410,22 +410,22 @@ func TestQueues(t *testing.T) {
 		{"retry all of elsewhere", request("POST", failedPath+"/retry", asJSON+"Origin: null\r\n", ""), 403, "", ""},
 		{"read retry", get(failedPath + "/retry"), 405, "allows only POST", ""},
 		{
-			"pause", request("POST", QueuesPath+"/mail/pause", asJSON, ""), 200,
+			"pause", request("POST", api.ListQueues.Path+"/mail/pause", asJSON, ""), 200,
 			`{"queue":"mail","paused":true}`, "pause mail",
 		},
-		{"pause bare", request("POST", QueuesPath+"/mail/pause", "", ""), 415, "", ""},
-		{"pause of elsewhere", request("POST", QueuesPath+"/mail/pause", asJSON+"Origin: null\r\n", ""), 403, "", ""},
-		{"read pause", get(QueuesPath + "/mail/pause"), 405, "allows only POST", ""},
+		{"pause bare", request("POST", api.ListQueues.Path+"/mail/pause", "", ""), 415, "", ""},
+		{"pause of elsewhere", request("POST", api.ListQueues.Path+"/mail/pause", asJSON+"Origin: null\r\n", ""), 403, "", ""},
+		{"read pause", get(api.ListQueues.Path + "/mail/pause"), 405, "allows only POST", ""},
 		{
-			"resume", request("POST", QueuesPath+"/mail/resume", asJSON, "{}"), 200,
+			"resume", request("POST", api.ListQueues.Path+"/mail/resume", asJSON, "{}"), 200,
 			`{"queue":"mail","paused":false}`, "resume mail",
 		},
-		{"resume wishes", request("POST", QueuesPath+"/mail/resume", asJSON, `{"n":1}`), 400, "", ""},
+		{"resume wishes", request("POST", api.ListQueues.Path+"/mail/resume", asJSON, `{"n":1}`), 400, "", ""},
 		{"clear", request("DELETE", jobs, asJSON, ""), 200, `{"queue":"mail","count":5}`, "clear mail"},
 		{"clear bare", request("DELETE", jobs, "", ""), 415, "", ""},
 		{"clear of elsewhere", request("DELETE", jobs, asJSON+"Origin: null\r\n", ""), 403, "", ""},
 		{
-			"delete", request("DELETE", QueuePath("a b", "jobs", "1/2"), asJSON, ""), 200,
+			"delete", request("DELETE", admintest.QueuePath("a b", "jobs", "1/2"), asJSON, ""), 200,
 			`{"queue":"a b","count":1}`, "delete a b 1/2",
 		},
 		{"delete bare", request("DELETE", jobs+"/1-2", "", ""), 415, "", ""},
@@ -442,23 +442,23 @@ func TestQueues(t *testing.T) {
 		{"clear by two tags", request("DELETE", jobs+"?tag=a&tag=b", asJSON, ""), 400, "given only once", ""},
 		{"retry by a query", request("POST", failedPath+"/retry?tag=a", asJSON, ""), 400, "filter in the body", ""},
 
-		{"no name", get(QueuesPath + "/"), 404, "there is nothing at this path", ""},
-		{"more in the name", get(QueuesPath + "x"), 404, "there is nothing at this path", ""},
-		{"slash behind", get(QueuesPath + "/mail/"), 404, "there is nothing at this path", ""},
-		{"bad escape", get(QueuesPath + "/%zz"), 404, "there is nothing at this path", ""},
-		{"below", get(QueuesPath + "/mail/jobs/1-2/x"), 404, "there is nothing at this path", ""},
+		{"no name", get(api.ListQueues.Path + "/"), 404, "there is nothing at this path", ""},
+		{"more in the name", get(api.ListQueues.Path + "x"), 404, "there is nothing at this path", ""},
+		{"slash behind", get(api.ListQueues.Path + "/mail/"), 404, "there is nothing at this path", ""},
+		{"bad escape", get(api.ListQueues.Path + "/%zz"), 404, "there is nothing at this path", ""},
+		{"below", get(api.ListQueues.Path + "/mail/jobs/1-2/x"), 404, "there is nothing at this path", ""},
 		{
-			"below a job", request("POST", QueuesPath+"/mail/failed/1-2/fail", asJSON, ""), 404,
+			"below a job", request("POST", api.ListQueues.Path+"/mail/failed/1-2/fail", asJSON, ""), 404,
 			"there is nothing at this path", "",
 		},
-		{"delete all", request("DELETE", QueuesPath, asJSON, ""), 405, "allows only GET, HEAD", ""},
+		{"delete all", request("DELETE", api.ListQueues.Path, asJSON, ""), 405, "allows only GET, HEAD", ""},
 		{"put jobs", request("PUT", jobs, asJSON, ""), 405, "allows only GET, HEAD, POST, DELETE", ""},
 		{
-			"post to failed", request("POST", QueuesPath+"/mail/failed", asJSON, ""), 405,
+			"post to failed", request("POST", api.ListQueues.Path+"/mail/failed", asJSON, ""), 405,
 			"allows only GET, HEAD, DELETE", "",
 		},
-		{"read one failed", get(QueuesPath + "/mail/failed/1-2"), 405, "allows only DELETE", ""},
-		{"read a retry", get(QueuesPath + "/mail/failed/1-2/retry"), 405, "allows only POST", ""},
+		{"read one failed", get(api.ListQueues.Path + "/mail/failed/1-2"), 405, "allows only DELETE", ""},
+		{"read a retry", get(api.ListQueues.Path + "/mail/failed/1-2/retry"), 405, "allows only POST", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -486,18 +486,18 @@ func TestQueues(t *testing.T) {
 func TestQueuesFail(t *testing.T) {
 	t.Parallel()
 	change := []string{
-		request("POST", QueuesPath+"/mail/jobs", asJSON, `{"payload":"a"}`),
-		request("POST", QueuesPath+"/mail/failed/1-2/retry", asJSON, ""),
-		request("DELETE", QueuesPath+"/mail/failed/1-2", asJSON, ""),
-		request("DELETE", QueuesPath+"/mail/failed", asJSON, ""),
-		request("POST", QueuesPath+"/mail/failed/retry", asJSON, ""),
-		request("POST", QueuesPath+"/mail/pause", asJSON, ""),
-		request("POST", QueuesPath+"/mail/resume", asJSON, ""),
-		request("DELETE", QueuesPath+"/mail/jobs", asJSON, ""),
-		request("DELETE", QueuesPath+"/mail/jobs/1-2", asJSON, ""),
+		request("POST", api.ListQueues.Path+"/mail/jobs", asJSON, `{"payload":"a"}`),
+		request("POST", api.ListQueues.Path+"/mail/failed/1-2/retry", asJSON, ""),
+		request("DELETE", api.ListQueues.Path+"/mail/failed/1-2", asJSON, ""),
+		request("DELETE", api.ListQueues.Path+"/mail/failed", asJSON, ""),
+		request("POST", api.ListQueues.Path+"/mail/failed/retry", asJSON, ""),
+		request("POST", api.ListQueues.Path+"/mail/pause", asJSON, ""),
+		request("POST", api.ListQueues.Path+"/mail/resume", asJSON, ""),
+		request("DELETE", api.ListQueues.Path+"/mail/jobs", asJSON, ""),
+		request("DELETE", api.ListQueues.Path+"/mail/jobs/1-2", asJSON, ""),
 	}
 	read := []string{
-		get(QueuesPath), get(QueuesPath + "/mail"), get(QueuesPath + "/mail/failed"), get(QueuesPath + "/mail/jobs"),
+		get(api.ListQueues.Path), get(api.ListQueues.Path + "/mail"), get(api.ListQueues.Path + "/mail/failed"), get(api.ListQueues.Path + "/mail/jobs"),
 	}
 
 	for _, c := range []struct {
@@ -549,7 +549,7 @@ func TestQueuesFail(t *testing.T) {
 	}
 
 	// A Source without queues.
-	if r, body := send(t, serve(t, &fake{}), get(QueuesPath)); r.StatusCode != 503 {
+	if r, body := send(t, serve(t, &fake{}), get(api.ListQueues.Path)); r.StatusCode != 503 {
 		t.Error(r.StatusCode, body)
 	}
 }

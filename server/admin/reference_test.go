@@ -10,32 +10,15 @@ import (
 	"testing"
 
 	"pogod/internal/pinned"
+	"pogod/server/api"
 )
-
-func TestReferenceOfMetrics(t *testing.T) {
-	t.Parallel()
-	var b strings.Builder
-	b.WriteString("# Metrics\n\n" +
-		"`GET /metrics` has these, and the standard `go_` and `process_` metrics. Labels are in braces.\n" +
-		"[Operations](../operations.md#what-should-i-monitor) says which to watch.\n\n" +
-		"| Metric | Type | Meaning |\n|---|---|---|\n")
-
-	for _, f := range families {
-		name := f.name
-		if len(f.labels) > 0 {
-			name += "{" + strings.Join(f.labels, ",") + "}"
-		}
-		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", name, f.kind, f.help)
-	}
-	pinned.Reference(t, "metrics.md", "`server/admin/metrics.go`", b.String())
-}
 
 func TestReferenceOfTheAPI(t *testing.T) {
 	t.Parallel()
-	p, s := &apiPage{openAPI: readOpenAPI(t)}, &Server{}
+	p := &apiPage{openAPI: readOpenAPI(t)}
 	p.printf("# HTTP API\n\n%s", p.at("#/info")["description"])
 
-	byTag := p.operationsByTag(s.allRoutes())
+	byTag := p.operationsByTag(api.Routes())
 	for _, tag := range p.doc["tags"].([]any) {
 		name := tag.(object)["name"].(string)
 		p.printf("\n## Routes: %s\n", name)
@@ -62,12 +45,12 @@ type apiPage struct {
 func (p *apiPage) printf(format string, args ...any) { fmt.Fprintf(&p.text, format, args...) }
 
 // operationsByTag returns the operation of each route, in the order of the routes. Each must be described.
-func (p *apiPage) operationsByTag(routes []route) map[string][]operation {
+func (p *apiPage) operationsByTag(routes []*api.Route) map[string][]operation {
 	byTag := map[string][]operation{}
 	for _, r := range routes {
-		item, _ := p.at("#/paths")[r.path].(object)
-		doc, _ := item[strings.ToLower(r.method)].(object)
-		o := operation{r.method, r.path, doc}
+		item, _ := p.at("#/paths")[r.Path].(object)
+		doc, _ := item[strings.ToLower(r.Method)].(object)
+		o := operation{r.Method, r.Path, doc}
 
 		summary, _ := doc["summary"].(string)
 		tags, _ := doc["tags"].([]any)

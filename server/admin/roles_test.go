@@ -10,6 +10,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 )
 
 // The role app has a route for each PHP function, the list of locks, and no other.
@@ -29,16 +31,17 @@ func TestRoutesOfApp(t *testing.T) {
 		"POST /pushes", "POST /outbox/check", "POST /outbox/look", "POST /outbox/push", "POST /outbox/sweep",
 		"POST /outbox/receipts", "POST /outbox/forget",
 	}
-	var s Server
 	var got []string
-	for _, r := range s.allRoutes() {
-		if r.roles.has(RoleApp) {
-			got = append(got, r.method+" "+strings.TrimPrefix(r.path, "/api/v1"))
+	for _, r := range api.Routes() {
+		if r.Roles.Has(api.RoleApp) {
+			got = append(got, r.Method+" "+strings.TrimPrefix(r.Path, "/api/v1"))
 		}
-		if !r.roles.has(RoleAdmin) || (r.roles.has(RoleApp) || r.roles.has(RoleRead)) && !r.roles.has(RoleOperate) {
-			t.Errorf("%s %s: a role lacks what a lower one has", r.method, r.path)
+		if !r.Roles.Has(api.RoleAdmin) || (r.Roles.Has(api.RoleApp) || r.Roles.Has(api.RoleRead)) && !r.Roles.Has(api.RoleOperate) {
+			t.Errorf("%s %s: a role lacks what a lower one has", r.Method, r.Path)
 		}
 	}
+	slices.Sort(got)
+	slices.Sort(want)
 	if !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}
@@ -54,7 +57,7 @@ func TestAppHasNoFilters(t *testing.T) {
 	} {
 		node.calls = nil
 		method, path, _ := strings.Cut(line, " ")
-		r, body := send(t, s, request(method, QueuePath("mail")+"/"+path, headers[RoleApp], ""))
+		r, body := send(t, s, request(method, admintest.QueuePath("mail")+"/"+path, headers[api.RoleApp], ""))
 		if r.StatusCode != want || want != 200 && node.calls != nil {
 			t.Error(line, r.StatusCode, body, node.calls)
 		}
@@ -66,18 +69,18 @@ func TestRoutineOfAppIsNotLogged(t *testing.T) {
 	log := &journal{}
 	s, headers := serveComplete(t, newComplete(false, nil), log)
 	for path, body := range map[string]string{
-		QueuePath("mail", "jobs"):          `{"payload":""}`,
-		QueuePath("mail", "jobs", "batch"): `{"payloads":[]}`,
-		"/api/v1/apps/shop/events":         `{"channels":[],"event":"","data":"1"}`,
+		admintest.QueuePath("mail", "jobs"):          `{"payload":""}`,
+		admintest.QueuePath("mail", "jobs", "batch"): `{"payloads":[]}`,
+		"/api/v1/apps/shop/events":                   `{"channels":[],"event":"","data":"1"}`,
 	} {
-		send(t, s, request("POST", path, headers[RoleApp], body))
+		send(t, s, request("POST", path, headers[api.RoleApp], body))
 	}
 	if log.String() != "" {
 		t.Error(log)
 	}
 
-	send(t, s, request("DELETE", QueuePath("mail", "jobs"), headers[RoleApp], ""))
-	send(t, s, request("POST", QueuePath("mail", "jobs"), headers[RoleOperate], `{"payload":""}`))
+	send(t, s, request("DELETE", admintest.QueuePath("mail", "jobs"), headers[api.RoleApp], ""))
+	send(t, s, request("POST", admintest.QueuePath("mail", "jobs"), headers[api.RoleOperate], `{"payload":""}`))
 	if !strings.Contains(log.String(), "who=app") || !strings.Contains(log.String(), "who=operate") {
 		t.Error(log)
 	}
@@ -98,7 +101,7 @@ func TestProblemsSayTheOutcome(t *testing.T) {
 	} {
 		s, headers := serveComplete(t, newComplete(false, c.err), io.Discard)
 		body := map[string]string{"POST": `{"payload":""}`}[c.method]
-		_, body = send(t, s, request(c.method, QueuePath("mail", "jobs"), headers[RoleApp], body))
+		_, body = send(t, s, request(c.method, admintest.QueuePath("mail", "jobs"), headers[api.RoleApp], body))
 
 		var p struct {
 			Status, Code, Count int
@@ -115,7 +118,7 @@ func TestProblemsSayTheOutcome(t *testing.T) {
 func TestNodeThatDoesNotServeHasDoneNothing(t *testing.T) {
 	t.Parallel()
 	s := serve(t, &fake{ready: io.EOF})
-	r, body := send(t, s, request("POST", QueuePath("mail", "jobs"), asJSON, `{"payload":""}`))
+	r, body := send(t, s, request("POST", admintest.QueuePath("mail", "jobs"), asJSON, `{"payload":""}`))
 	if r.StatusCode != 503 || !strings.Contains(body, `"outcome":"nothing"`) || !strings.Contains(body, "(EOF)") {
 		t.Error(r.StatusCode, body)
 	}

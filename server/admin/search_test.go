@@ -12,6 +12,9 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/search"
+	"pogod/server/admin/admintest"
+	"pogod/server/admin/handlers"
+	"pogod/server/api"
 )
 
 var someProgress = search.Progress{
@@ -30,24 +33,26 @@ func queryText(q search.Query, from *search.Cursor) string {
 	return fmt.Sprint(text, " ", q.ID, " ", q.Unnamed, " ", from)
 }
 
-func (*queued) Shared() *Shared { return new(Shared) }
+type searcher struct{ *queued }
 
-func (q *queued) SearchJobs(
+func (q *queued) Searcher() handlers.Searcher { return searcher{q} }
+
+func (q searcher) Search(
 	_ context.Context, asked search.Query, from *search.Cursor, limit int,
 ) ([]search.Found, search.Progress, error) {
 	j := &queue.Job{Payload: fmt.Append(nil, queryText(asked, from), " ", limit), Reason: "boom\n#0 stack"}
 	return []search.Found{{Job: j, Queue: "mail", MaxAttempts: 3}}, someProgress, q.err
 }
 
-func (q *queued) CountJobs(context.Context, search.Query, *search.Cursor) (uint64, search.Progress, error) {
+func (q searcher) Count(context.Context, search.Query, *search.Cursor) (uint64, search.Progress, error) {
 	return 2, someProgress, q.err
 }
 
-func (q *queued) JobContents(context.Context, search.Query, *search.Cursor) (search.Contents, search.Progress, error) {
+func (q searcher) Contents(context.Context, search.Query, *search.Cursor) (search.Contents, search.Progress, error) {
 	return search.Contents{Count: 3, Names: search.Shares{"a": 1, "b": 2}}, someProgress, q.err
 }
 
-func (q *queued) JobReasons(_ context.Context, of search.Query) (search.Reasons, error) {
+func (q searcher) Reasons(_ context.Context, of search.Query) (search.Reasons, error) {
 	line := of.Queue + of.Name
 	if of.Unnamed {
 		line += ", unnamed"
@@ -55,7 +60,7 @@ func (q *queued) JobReasons(_ context.Context, of search.Query) (search.Reasons,
 	return search.Reasons{Groups: []search.Reason{{Key: "k", Line: line, Count: 2, Newest: 1000}}}, q.err
 }
 
-func (q *queued) ChangeJobs(
+func (q searcher) Change(
 	_ context.Context, a search.Action, asked search.Query, from *search.Cursor,
 ) (search.Changed, search.Progress, error) {
 	return search.Changed{Count: 2, Skipped: 1}, someProgress, q.did("change %d %s", a, queryText(asked, from))
@@ -67,8 +72,8 @@ func (q *queued) RunNow(_ context.Context, name string, ids []command.JobID) (ui
 
 func TestSearchRequests(t *testing.T) {
 	t.Parallel()
-	find := func(query string) string { return get(JobsPath + query) }
-	post := func(what, body string) string { return request("POST", JobsPath+what, asJSON, body) }
+	find := func(query string) string { return get(api.SearchJobs.Path + query) }
+	post := func(what, body string) string { return request("POST", api.SearchJobs.Path+what, asJSON, body) }
 	const progress = `"scanned":7,"total":9,"next_cursor":"failed.3-4.5-6"`
 
 	node := &queued{fake: &fake{}}
@@ -119,8 +124,8 @@ func TestSearchRequests(t *testing.T) {
 		{post("/delete", ""), 400, "must be an object", ""},
 		{post("/delete", `{"state":"ready","tag":"a","tag":"b"}`), 400, "only once", ""},
 		{post("/delete", `{"state":"ready","before":"60","until":"1-2"}`), 400, "before must be a time beside", ""},
-		{request("POST", QueuePath("a", "failed", "retry"), asJSON, `{"tag":"a","tag":"b"}`), 400, "only once", ""},
-		{request("DELETE", QueuePath("a", "jobs", "1-2")+"?state=failed", asJSON, ""), 400, "takes no filter", ""},
+		{request("POST", admintest.QueuePath("a", "failed", "retry"), asJSON, `{"tag":"a","tag":"b"}`), 400, "only once", ""},
+		{request("DELETE", admintest.QueuePath("a", "jobs", "1-2")+"?state=failed", asJSON, ""), 400, "takes no filter", ""},
 	} {
 		node.calls = nil
 		r, body := send(t, s, c.request)
@@ -133,7 +138,7 @@ func TestSearchRequests(t *testing.T) {
 func TestChangeOfManyReportsAFullQueue(t *testing.T) {
 	t.Parallel()
 	s := serve(t, &queued{fake: &fake{}, err: queue.ErrFull})
-	r, body := send(t, s, request("POST", JobsPath+"/retry", asJSON, `{"state":"failed"}`))
+	r, body := send(t, s, request("POST", api.SearchJobs.Path+"/retry", asJSON, `{"state":"failed"}`))
 	if r.StatusCode != 507 || !strings.Contains(body, `"count":2,`) || !strings.Contains(body, `"until":"5-6"`) {
 		t.Error(r.StatusCode, body)
 	}
@@ -143,9 +148,9 @@ func TestChangesOfManyLogTheirFilter(t *testing.T) {
 	t.Parallel()
 	var log bytes.Buffer
 	s, headers := serveComplete(t, newComplete(false, nil), &log)
-	as := headers[RoleOperate]
-	send(t, s, request("POST", JobsPath+"/delete", as, `{"state":"failed","queue":"mail","until":"1-2"}`))
-	send(t, s, request("DELETE", QueuePath("mail", "failed")+"?name=Send", as, ""))
+	as := headers[api.RoleOperate]
+	send(t, s, request("POST", api.SearchJobs.Path+"/delete", as, `{"state":"failed","queue":"mail","until":"1-2"}`))
+	send(t, s, request("DELETE", admintest.QueuePath("mail", "failed")+"?name=Send", as, ""))
 	if err := s.Shutdown(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -164,13 +169,21 @@ type spread struct {
 	searches atomic.Int64
 }
 
-func (s *spread) SearchJobs(context.Context, search.Query, *search.Cursor, int) ([]search.Found, search.Progress, error) {
+type spreadSearcher struct {
+	handlers.Searcher
+	*spread
+}
+
+func (s *spread) Searcher() handlers.Searcher { return spreadSearcher{spread: s} }
+
+func (s spreadSearcher) Search(context.Context, search.Query, *search.Cursor, int) ([]search.Found, search.Progress, error) {
 	return nil, search.Progress{Queues: s.queues, Scanned: uint64(s.searches.Add(1))}, nil
 }
 
 // It does not run in parallel, because the changes of other tests would count too.
 func TestFirstPagesOfManyQueuesAreSharedUntilAChange(t *testing.T) {
-	const first = JobsPath + "?state=failed"
+	const fewQueues = 100
+	first := api.SearchJobs.Path + "?state=failed"
 	many := &spread{viewed: newViewed(), queues: fewQueues + 1}
 	few := &spread{viewed: newViewed(), queues: fewQueues}
 	servers := map[*spread]*Server{many: serve(t, many), few: serve(t, few)}
@@ -185,11 +198,11 @@ func TestFirstPagesOfManyQueuesAreSharedUntilAChange(t *testing.T) {
 	}
 
 	begin := time.Now()
-	if n := searches(many, first, 5); n > 1+int64(time.Since(begin)/freshFor) {
+	if n := searches(many, first, 5); n > 1+int64(time.Since(begin)/time.Second) {
 		t.Errorf("%d searches in %s", n, time.Since(begin))
 	}
-	send(t, servers[many], request("POST", QueuePath("Q01", "pause"), asJSON, ""))
-	if searches(many, first, 1) != 1 || searches(many, JobsPath+"?state=ready", 1) != 1 {
+	send(t, servers[many], request("POST", admintest.QueuePath("Q01", "pause"), asJSON, ""))
+	if searches(many, first, 1) != 1 || searches(many, api.SearchJobs.Path+"?state=ready", 1) != 1 {
 		t.Error("a page was shared after a change, or with another filter")
 	}
 

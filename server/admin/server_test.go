@@ -16,6 +16,10 @@ import (
 	"time"
 
 	"go.uber.org/goleak"
+
+	"pogod/server/admin/admintest"
+	"pogod/server/admin/handlers"
+	"pogod/server/api"
 )
 
 func TestMain(m *testing.M) {
@@ -25,39 +29,39 @@ func TestMain(m *testing.M) {
 }
 
 // fake is a Source with fixed answers. Alone it is a node that does not serve. Other fakes embed it, and add the
-// methods of Service that their tests call.
+// methods that their tests call.
 type fake struct {
-	Service
+	admintest.Unused
 	ready  error
-	status func(context.Context, StatusOptions) (*Status, error)
+	status func(context.Context, api.StatusOptions) (*api.Status, error)
 }
 
 func (f *fake) Notes() []string { return nil }
 func (f *fake) Ready() error    { return f.ready }
-func (f *fake) Status(ctx context.Context, o StatusOptions) (*Status, error) {
+func (f *fake) Status(ctx context.Context, o api.StatusOptions) (*api.Status, error) {
 	return f.status(ctx, o)
 }
 
 // onPort makes a server on a free port.
-func onPort(t *testing.T, src Source, cl Cluster) *Server {
+func onPort(t *testing.T, src handlers.Source, cl handlers.Cluster) *Server {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	var service Service
-	if _, alone := src.(*fake); !alone {
-		service = src.(Service)
+	routes := handlers.Unserving(src)
+	if _, alone := src.(*fake); !alone || cl != nil {
+		routes = admintest.Handlers(src.(admintest.Unused), cl)
 	}
-	s := New(ln, src, service, cl, slog.New(slog.DiscardHandler))
+	s := New(ln, routes, slog.New(slog.DiscardHandler))
 	s.SetAccess(Access{Open: true})
 	return s
 }
 
-func serve(t *testing.T, src Source) *Server { t.Helper(); return serveCluster(t, src, nil) }
+func serve(t *testing.T, src handlers.Source) *Server { t.Helper(); return serveCluster(t, src, nil) }
 
-func serveCluster(t *testing.T, src Source, cl Cluster) *Server {
+func serveCluster(t *testing.T, src handlers.Source, cl handlers.Cluster) *Server {
 	t.Helper()
 	s := onPort(t, src, cl)
 	start(t, s)
@@ -93,20 +97,20 @@ func send(t *testing.T, s *Server, request string) (*http.Response, string) {
 
 func get(path string) string { return "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n" }
 
-var some = func(_ context.Context, o StatusOptions) (*Status, error) {
+var some = func(_ context.Context, o api.StatusOptions) (*api.Status, error) {
 	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	age, offset := int64(12), 600_000.5
-	st := &Status{
-		Read: Read{Node: "n1", Consistent: o.Consistent, AppliedIndex: 9, AgeMS: &age},
-		Node: Node{
+	st := &api.Status{
+		Read: api.Read{Node: "n1", Consistent: o.Consistent, AppliedIndex: 9, AgeMS: &age},
+		Node: api.Node{
 			ID: "n1", Name: "node1", Role: "leader", Mode: "development", Version: "0.1.0", StartedAt: at, PID: 7,
 			DataDir: "/srv/.pogod", CertificateExpiresAt: &at,
-			Certificates: []Certificate{{Of: "[web] tls", ExpiresAt: at, ValidFrom: at.AddDate(0, 0, -6)}},
+			Certificates: []api.Certificate{{Of: "[web] tls", ExpiresAt: at, ValidFrom: at.AddDate(0, 0, -6)}},
 		},
-		Raft: Raft{
+		Raft: api.Raft{
 			State: "Leader", Leader: "n1", Term: 2, CommitIndex: 9, AppliedIndex: 9, CommittedIndex: 8,
 			FeatureLevel: 1, KnownLevel: 2,
-			Members: []Member{
+			Members: []api.Member{
 				{ID: "n1", Address: "10.0.0.1:8083", Voter: true, Leader: true, Self: true, Up: true, AppliedIndex: 9},
 				{
 					ID: "n2", Name: "node2", Address: "10.0.0.2:8083", Up: true, LastHeardAt: &at, AppliedIndex: 7,
@@ -114,21 +118,21 @@ var some = func(_ context.Context, o StatusOptions) (*Status, error) {
 				},
 			},
 		},
-		Clock: Clock{Time: &at, Median: &at, AheadMS: 1500, Nodes: []NodeClock{
+		Clock: api.Clock{Time: &at, Median: &at, AheadMS: 1500, Nodes: []api.NodeClock{
 			{Node: "n1", Self: true, Voter: true, OffsetMS: &offset, AgeMS: new(int64)}, {Node: "n2"},
 		}},
-		Defined:  Definitions{Hash: "ab", Own: "cd", Differ: true},
+		Defined:  api.Definitions{Hash: "ab", Own: "cd", Differ: true},
 		Unserved: []string{"default"},
-		Queues: []Queue{
+		Queues: []api.Queue{
 			{Queue: "mail", Ready: true, Pending: 1, MaxPayloadBytes: 1 << 20, OldestPendingAt: &at},
 			{Queue: "default"},
 		},
-		Workers: []Worker{{Name: "default", Script: "/srv/queue-worker.php", Processes: 2, Waiting: 1, Running: 1}},
-		Times: []JobTimes{{
-			Worker: "default", Wait: Times{Count: 2, TotalSeconds: 1.5, Buckets: []TimeBucket{{1, 1}, {5, 2}}},
-			Run: Times{Count: 3, TotalSeconds: 30, Buckets: []TimeBucket{{1, 0}, {5, 1}}},
+		Workers: []api.Worker{{Name: "default", Script: "/srv/queue-worker.php", Processes: 2, Waiting: 1, Running: 1}},
+		Times: []api.JobTimes{{
+			Worker: "default", Wait: api.Times{Count: 2, TotalSeconds: 1.5, Buckets: []api.TimeBucket{{1, 1}, {5, 2}}},
+			Run: api.Times{Count: 3, TotalSeconds: 30, Buckets: []api.TimeBucket{{1, 0}, {5, 1}}},
 		}},
-		Schedules: []Schedule{
+		Schedules: []api.Schedule{
 			{
 				Name: "report", Cron: "0 9 * * *", Timezone: "Europe/Lisbon", Queue: "mail", NextAt: &at,
 				Uncomputable: "no zone",
@@ -137,37 +141,37 @@ var some = func(_ context.Context, o StatusOptions) (*Status, error) {
 			},
 			{
 				Name: "tick", Every: "1m0s", Queue: "default", Paused: true, Skipped: 4, Failed: 3, FailingSince: &at,
-				LastRun: &Run{Slot: &at, Job: "1-3", Outcome: "failed", StartedAt: &at, EndedAt: &at, DurationMS: 250},
+				LastRun: &api.Run{Slot: &at, Job: "1-3", Outcome: "failed", StartedAt: &at, EndedAt: &at, DurationMS: 250},
 			},
 		},
-		Pools: []Pool{{
+		Pools: []api.Pool{{
 			Name: "default", Script: "/srv/dispatch-worker.php", Processes: 2, Waiting: 1, Running: 1, Queued: 3,
 			Done: 4, Failed: 5, TimedOut: 6, Cancelled: 7, WaitMS: 0.5, RunMS: 1.5,
 		}},
-		Web: Web{
+		Web: api.Web{
 			Mode: "worker", Script: "/srv/worker.php", Processes: 4, Ready: 3, Busy: 2, Waiting: 1, Requests: 100,
 			Restarts: 5, Crashes: 6, FailedStarts: 7,
 			LastError: "PHP Parse error", LastErrorAt: &at,
 		},
-		KV: &KVStatus{
-			Locks: KVSize{2, 90}, Values: KVSize{3, 400}, Capacity: KVSize{1000, 1 << 20}, Waiters: 4,
-			Totals: KVTotals{Acquired: 50, Contended: 6, Expired: 7, Orphaned: 8, Forced: 9, Full: 10},
+		KV: &api.KVStatus{
+			Locks: api.KVSize{2, 90}, Values: api.KVSize{3, 400}, Capacity: api.KVSize{1000, 1 << 20}, Waiters: 4,
+			Totals: api.KVTotals{Acquired: 50, Contended: 6, Expired: 7, Orphaned: 8, Forced: 9, Full: 10},
 		},
-		Hub: &Hub{Listen: "127.0.0.1:8081", Connections: 3, Channels: 2, Messages: 9, SlowClosed: 1, Pending: 77},
-		PHP: PHP{
-			Version: "8.4.16", Hosts: []Host{
+		Hub: &api.Hub{Listen: "127.0.0.1:8081", Connections: 3, Channels: 2, Messages: 9, SlowClosed: 1, Pending: 77},
+		PHP: api.PHP{
+			Version: "8.4.16", Hosts: []api.Host{
 				{
 					Name: "worker/default", Processes: 2, Ready: 1, StartedAt: &at,
-					Running: []Process{{PID: 8, State: "ready"}},
+					Running: []api.Process{{PID: 8, State: "ready"}},
 				},
 			},
 		},
-		Storage: Storage{
+		Storage: api.Storage{
 			FileBytes: 1, LogFirstIndex: 1, LogLastIndex: 9, StreamsSent: 3, StreamsReceived: 1,
-			Streams: []Stream{{Node: "c", Sending: true, Bytes: 5, Total: 9}},
-			Scrub:   Scrub{Runs: 2, Bytes: 77, LastEndAt: &at},
+			Streams: []api.Stream{{Node: "c", Sending: true, Bytes: 5, Total: 9}},
+			Scrub:   api.Scrub{Runs: 2, Bytes: 77, LastEndAt: &at},
 		},
-		Build: Build{Version: "0.1.0", Go: "go1.26.0", PHP: true, Revision: "abc", Formats: Formats{2, 1, 1, 2}},
+		Build: api.Build{Version: "0.1.0", Go: "go1.26.0", PHP: true, Revision: "abc", Formats: api.Formats{2, 1, 1, 2}},
 	}
 	if o.Hash {
 		st.Storage.StateHash, st.Storage.StateHashIndex = "abcd", 9
@@ -289,7 +293,7 @@ func TestPaths(t *testing.T) {
 func TestNotReady(t *testing.T) {
 	t.Parallel()
 	s := serve(t,
-		&fake{ready: errors.New("no leader since 4s"), status: func(context.Context, StatusOptions) (*Status, error) {
+		&fake{ready: errors.New("no leader since 4s"), status: func(context.Context, api.StatusOptions) (*api.Status, error) {
 			return nil, errors.New("the file is closed")
 		}})
 	r, body := send(t, s, get("/readyz"))
@@ -315,7 +319,7 @@ func TestNotReady(t *testing.T) {
 
 func TestPanicEndsOneRequest(t *testing.T) {
 	t.Parallel()
-	s := serve(t, &fake{status: func(context.Context, StatusOptions) (*Status, error) { panic("oh") }})
+	s := serve(t, &fake{status: func(context.Context, api.StatusOptions) (*api.Status, error) { panic("oh") }})
 	if r, body := send(t, s, get("/status")); r.StatusCode != 500 || strings.Contains(body, "oh") {
 		t.Error(r.StatusCode, body)
 	}
@@ -327,7 +331,7 @@ func TestPanicEndsOneRequest(t *testing.T) {
 // TestDocument holds every key of the document.
 func TestDocument(t *testing.T) {
 	t.Parallel()
-	st, err := some(t.Context(), StatusOptions{Hash: true})
+	st, err := some(t.Context(), api.StatusOptions{Hash: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -351,7 +355,7 @@ func TestDocument(t *testing.T) {
 	if st.Workers[0].Queues != nil {
 		t.Error("the caller's document was changed")
 	}
-	empty, err := json.Marshal(Status{})
+	empty, err := json.Marshal(api.Status{})
 	if err != nil ||
 		strings.Contains(strings.NewReplacer(`_at":null`, "", `"age_ms":null`, "", `"time":null,"median":null`,
 			"", `"hub":null`, "", `"kv":null`, "", `"comparison":null`, "").Replace(string(empty)), "null") {
@@ -360,7 +364,7 @@ func TestDocument(t *testing.T) {
 	if strings.Contains(string(empty), "state_hash") {
 		t.Errorf("a hash that was not asked for: %s", empty)
 	}
-	var back Status
+	var back api.Status
 	if err := json.Unmarshal(got, &back); err != nil || back.Queues[0].OldestPendingAt.Year() != 2026 {
 		t.Error(err)
 	}
@@ -369,7 +373,7 @@ func TestDocument(t *testing.T) {
 func TestShutdownWaitsForRequest(t *testing.T) {
 	t.Parallel()
 	entered, release := make(chan struct{}), make(chan struct{})
-	s := serve(t, &fake{status: func(ctx context.Context, o StatusOptions) (*Status, error) {
+	s := serve(t, &fake{status: func(ctx context.Context, o api.StatusOptions) (*api.Status, error) {
 		close(entered)
 		<-release
 		if ctx.Err() != nil {
@@ -409,7 +413,7 @@ func TestShutdownWaitsForRequest(t *testing.T) {
 func TestShutdownCutsOff(t *testing.T) {
 	t.Parallel()
 	entered, why := make(chan struct{}), make(chan error, 1)
-	s := serve(t, &fake{status: func(ctx context.Context, o StatusOptions) (*Status, error) {
+	s := serve(t, &fake{status: func(ctx context.Context, o api.StatusOptions) (*api.Status, error) {
 		close(entered)
 		<-ctx.Done()
 		why <- ctx.Err()
@@ -476,7 +480,7 @@ func TestHostOffLoopback(t *testing.T) {
 		t.Error("loopback is misjudged")
 	}
 	s := serve(t, &fake{})
-	s.loopback = false
+	s.guard.loopback = false
 	if r, _ := send(t, s, "GET /healthz HTTP/1.1\r\nHost: pogo.example\r\n\r\n"); r.StatusCode != 200 {
 		t.Error(r.StatusCode)
 	}

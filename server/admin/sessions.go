@@ -5,6 +5,9 @@ import (
 	"maps"
 	"sync"
 	"time"
+
+	"pogod/server/admin/call"
+	"pogod/server/api"
 )
 
 // The bounds of signing in.
@@ -19,11 +22,10 @@ const sessionPrefix = "pogodsession_"
 
 // grant is what the secret of a session, or the code of a link, stands for.
 type grant struct {
-	key     [sha256.Size]byte // the hash of the secret
-	maker   Bearer            // who has signed in, or has made the link
-	local   bool              // maker has used the admin socket, and needs no token
-	byLink  bool
-	role    Role
+	call.Session
+	maker   api.Bearer // who has signed in, or has made the link
+	local   bool       // maker has used the admin socket, and needs no token
+	role    api.Role
 	expires time.Time
 }
 
@@ -45,19 +47,20 @@ func (gs *grants) add(secret string, g grant) *grant {
 		if other.maker.Hash != g.maker.Hash {
 			continue
 		}
-		if count++; oldest == nil || other.expires.Before(oldest.expires) {
+		count++
+		if oldest == nil || other.expires.Before(oldest.expires) {
 			oldest = other
 		}
 	}
 	if count >= maxGrants {
-		delete(gs.all, oldest.key)
+		delete(gs.all, oldest.Key)
 	}
 
 	if gs.all == nil {
 		gs.all = map[[sha256.Size]byte]*grant{}
 	}
-	g.key = sha256.Sum256([]byte(secret))
-	gs.all[g.key] = &g
+	g.Key = sha256.Sum256([]byte(secret))
+	gs.all[g.Key] = &g
 	return &g
 }
 
@@ -70,11 +73,11 @@ func (gs *grants) find(secret string) *grant {
 }
 
 // remove ends a grant. Of several calls for one grant, only the first returns true.
-func (gs *grants) remove(g *grant) bool {
+func (gs *grants) remove(g *call.Session) bool {
 	gs.mu.Lock()
 	defer gs.mu.Unlock()
-	_, found := gs.all[g.key]
-	delete(gs.all, g.key)
+	_, found := gs.all[g.Key]
+	delete(gs.all, g.Key)
 	return found
 }
 

@@ -12,9 +12,11 @@ import (
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/search"
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 )
 
-var signalsPath = QueuePath("mail", "signals")
+var signalsPath = admintest.QueuePath("mail", "signals")
 
 func (q *queued) Signal(_ context.Context, name string, s client.Signal) (client.Signalled, error) {
 	sent := client.Signalled{Job: command.JobID{Millis: 8, Seq: 9}, Woken: true}
@@ -40,7 +42,7 @@ func TestBodyOfASignal(t *testing.T) {
 		"{\"job\":\"1-2\",\"name\":\"\xff\"}", `{"job":"1-2","name":"n","value":"\ud800"}`,
 		`{"job":"1-2","name":"n","value":1,"base64":true}`, `{"job":"1-2","name":"n","value":"%","base64":true}`,
 	} {
-		expect(t, s, 400, "POST", signalsPath, headers[RoleApp], body)
+		expect(t, s, 400, "POST", signalsPath, headers[api.RoleApp], body)
 	}
 	if node.calls != nil {
 		t.Fatalf("done: %q", node.calls)
@@ -54,7 +56,7 @@ func TestBodyOfASignal(t *testing.T) {
 		`{"job":"1-2","name":"n","value":` + longest + `}`:             "1-2| n " + longest[:40],
 	} {
 		node.calls = nil
-		got := expect(t, s, 200, "POST", signalsPath, headers[RoleApp], body)
+		got := expect(t, s, 200, "POST", signalsPath, headers[api.RoleApp], body)
 		if got != `{"queue":"mail","id":"8-9","woken":true,"duplicate":false}` ||
 			!slices.Equal(node.calls, []string{"signal mail " + want + " from api app"}) {
 			t.Errorf("%.80s: %s, done: %q", body, got, node.calls)
@@ -76,7 +78,7 @@ func TestRefusalsOfASignal(t *testing.T) {
 		{client.OptionError("no name"), 400, "no name"},
 	} {
 		s, headers := serveComplete(t, newComplete(false, fmt.Errorf("signal: %w", c.err)), &journal{})
-		got := expect(t, s, c.status, "POST", signalsPath, headers[RoleApp], `{"job":"1-2","name":"n"}`)
+		got := expect(t, s, c.status, "POST", signalsPath, headers[api.RoleApp], `{"job":"1-2","name":"n"}`)
 		if !strings.Contains(got, c.says) || !strings.Contains(got, `"outcome":"nothing"`) {
 			t.Errorf("%v: %s", c.err, got)
 		}
@@ -98,7 +100,7 @@ func TestWhoHasSentASignal(t *testing.T) {
 
 	expect(t, socket, 200, "POST", signalsPath, asJSON+"Pogod-Origin: page%20POST%20/hook\r\n", body)
 	sentBy("page POST /hook")
-	expect(t, s, 200, "POST", signalsPath, headers[RoleApp], body)
+	expect(t, s, 200, "POST", signalsPath, headers[api.RoleApp], body)
 	if text := log.String(); text != "" {
 		t.Errorf("the signals of an application are logged: %s", text)
 	}
@@ -123,24 +125,24 @@ func TestOnlyARetryTakesFromStart(t *testing.T) {
 	change := func(a search.Action) string { return fmt.Sprintf("change %d ", a) }
 
 	for _, c := range []struct{ path, body, done string }{
-		{JobsPath + "/retry", `{"state":"failed","from_start":true}`, change(search.RestartJobs)},
-		{JobsPath + "/retry", `{"state":"failed","from_start":false}`, change(search.RetryJobs)},
+		{api.SearchJobs.Path + "/retry", `{"state":"failed","from_start":true}`, change(search.RestartJobs)},
+		{api.SearchJobs.Path + "/retry", `{"state":"failed","from_start":false}`, change(search.RetryJobs)},
 		{correctPath, `{"payload":"x","from_start":true}`, "correct from the start mail"},
 		{correctPath, `{"payload":"x","from_start":false}`, "correct mail"},
 
-		{JobsPath + "/retry", `{"state":"failed","from_start":"perhaps"}`, ""},
-		{JobsPath + "/delete", `{"state":"failed","from_start":true}`, ""},
-		{JobsPath + "/run", `{"state":"delayed","from_start":true}`, ""},
+		{api.SearchJobs.Path + "/retry", `{"state":"failed","from_start":"perhaps"}`, ""},
+		{api.SearchJobs.Path + "/delete", `{"state":"failed","from_start":true}`, ""},
+		{api.SearchJobs.Path + "/run", `{"state":"delayed","from_start":true}`, ""},
 		{correctPath, `{"payload":"x","from_start":1}`, ""},
-		{QueuePath("mail", "failed", "retry"), `{"from_start":true}`, ""},
-		{QueuePath("mail", "failed", "1-2", "retry"), `{"from_start":true}`, ""},
+		{admintest.QueuePath("mail", "failed", "retry"), `{"from_start":true}`, ""},
+		{admintest.QueuePath("mail", "failed", "1-2", "retry"), `{"from_start":true}`, ""},
 	} {
 		status := 200
 		if c.done == "" {
 			status = 400
 		}
 		node.calls = nil
-		expect(t, s, status, "POST", c.path, headers[RoleAdmin], c.body)
+		expect(t, s, status, "POST", c.path, headers[api.RoleAdmin], c.body)
 		if done := strings.Join(node.calls, ""); !strings.HasPrefix(done, c.done) || (done == "") != (c.done == "") {
 			t.Errorf("%s %s: done: %q", c.path, c.body, done)
 		}

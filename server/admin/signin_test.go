@@ -15,6 +15,9 @@ import (
 	"time"
 
 	"pogod/internal/stranger"
+	"pogod/server/admin/admintest"
+	"pogod/server/admin/call"
+	"pogod/server/api"
 )
 
 // expect sends a request that must get this status, and returns the body of the answer.
@@ -45,18 +48,18 @@ func showing(member, secret string) string { return fmt.Sprintf("{%q:%q}", membe
 // signedIn signs in with a "token" or a "code", and returns the headers of the session's requests.
 func signedIn(t *testing.T, s *Server, member, secret string) string {
 	t.Helper()
-	session := documentOf[Session](t, expect(t, s, 200, "POST", SessionPath, asJSON, showing(member, secret)))
+	session := documentOf[api.Session](t, expect(t, s, 200, "POST", api.OpenSession.Path, asJSON, showing(member, secret)))
 	return asJSON + "Authorization: Bearer " + session.Secret + "\r\n"
 }
 
-func linkOf(t *testing.T, s *Server, headers, query string) Link {
+func linkOf(t *testing.T, s *Server, headers, query string) api.Link {
 	t.Helper()
-	return documentOf[Link](t, expect(t, s, 200, "POST", LinksPath+query, headers, ""))
+	return documentOf[api.Link](t, expect(t, s, 200, "POST", api.CreateSignInLink.Path+query, headers, ""))
 }
 
-func identityOf(t *testing.T, s *Server, headers string) Identity {
+func identityOf(t *testing.T, s *Server, headers string) api.Identity {
 	t.Helper()
-	return documentOf[Identity](t, expect(t, s, 200, "GET", SessionPath, headers, ""))
+	return documentOf[api.Identity](t, expect(t, s, 200, "GET", api.OpenSession.Path, headers, ""))
 }
 
 // serveSocketOf serves the admin socket beside tcp.
@@ -66,7 +69,11 @@ func serveSocketOf(t *testing.T, tcp *Server) *Server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := New(ln, tcp.src, tcp.service, tcp.cluster, tcp.log)
+	var same []call.Handler
+	for _, r := range tcp.router {
+		same = append(same, r.handlers...)
+	}
+	s := New(ln, same, tcp.log)
 	s.SignInAt(tcp)
 	start(t, s)
 	return s
@@ -85,25 +92,25 @@ func TestSignInWithAToken(t *testing.T) {
 	t.Parallel()
 	log := &journal{}
 	s, headers := serveComplete(t, newComplete(false, nil), log)
-	if got := identityOf(t, s, ""); got != (Identity{Tokens: true}) {
+	if got := identityOf(t, s, ""); got != (api.Identity{Tokens: true}) {
 		t.Errorf("%+v", got)
 	}
-	expect(t, s, 401, "GET", SessionPath, "Authorization: Bearer wrong\r\n", "")
-	expect(t, s, 403, "POST", SessionPath, asJSON, showing("token", tokenIn(headers[RoleApp])))
+	expect(t, s, 401, "GET", api.OpenSession.Path, "Authorization: Bearer wrong\r\n", "")
+	expect(t, s, 403, "POST", api.OpenSession.Path, asJSON, showing("token", tokenIn(headers[api.RoleApp])))
 
-	for role, gets := range map[Role]string{RoleRead: "read", RoleOperate: "operate", RoleAdmin: "operate"} {
+	for role, gets := range map[api.Role]string{api.RoleRead: "read", api.RoleOperate: "operate", api.RoleAdmin: "operate"} {
 		session := signedIn(t, s, "token", " "+tokenIn(headers[role])+"\n") // as it was pasted
-		if got := identityOf(t, s, session); got != (Identity{role.String(), gets, true, true}) {
+		if got := identityOf(t, s, session); got != (api.Identity{role.String(), gets, true, true}) {
 			t.Errorf("%+v", got)
 		}
 
 		// A session cannot get another one.
-		expect(t, s, 403, "POST", LinksPath, session, "")
-		expect(t, s, 401, "POST", SessionPath, session, showing("token", tokenIn(session)))
+		expect(t, s, 403, "POST", api.CreateSignInLink.Path, session, "")
+		expect(t, s, 401, "POST", api.OpenSession.Path, session, showing("token", tokenIn(session)))
 
-		expect(t, s, 200, "DELETE", SessionPath, session, "")
-		expect(t, s, 401, "GET", SessionPath, session, "")
-		expect(t, s, 200, "POST", SessionPath, session, showing("token", tokenIn(headers[role])))
+		expect(t, s, 200, "DELETE", api.OpenSession.Path, session, "")
+		expect(t, s, 401, "GET", api.OpenSession.Path, session, "")
+		expect(t, s, 200, "POST", api.OpenSession.Path, session, showing("token", tokenIn(headers[role])))
 	}
 
 	if !strings.Contains(log.String(), `method=DELETE path=/api/v1/session status=200 via="a session" role=read`) ||
@@ -115,14 +122,14 @@ func TestSignInWithAToken(t *testing.T) {
 func TestSignInRefusesBadBodies(t *testing.T) {
 	t.Parallel()
 	s, headers := serveComplete(t, newComplete(false, nil), io.Discard)
-	good := showing("token", tokenIn(headers[RoleRead]))
+	good := showing("token", tokenIn(headers[api.RoleRead]))
 	for _, body := range []string{
 		"", "{}", "null", "[]", `{"token":1}`, `{"token":"a","code":"b"}`, `{"token":"a","role":"admin"}`, good + "}",
 	} {
-		expect(t, s, 400, "POST", SessionPath, asJSON, body)
+		expect(t, s, 400, "POST", api.OpenSession.Path, asJSON, body)
 	}
-	expect(t, s, 415, "POST", SessionPath, "", good)
-	expect(t, s, 403, "POST", SessionPath, asJSON+"Sec-Fetch-Site: cross-site\r\n", good)
+	expect(t, s, 415, "POST", api.OpenSession.Path, "", good)
+	expect(t, s, 403, "POST", api.OpenSession.Path, asJSON+"Sec-Fetch-Site: cross-site\r\n", good)
 }
 
 func TestLinkOfTheSocketNeedsNoTokens(t *testing.T) {
@@ -130,20 +137,20 @@ func TestLinkOfTheSocketNeedsNoTokens(t *testing.T) {
 	log := &journal{}
 	s, _ := serveComplete(t, newComplete(false, nil), log)
 	s.SetAccess(Access{})
-	if got := identityOf(t, s, ""); got != (Identity{}) {
+	if got := identityOf(t, s, ""); got != (api.Identity{}) {
 		t.Errorf("%+v", got)
 	}
 
 	link := linkOf(t, serveSocketOf(t, s), asJSON, "")
-	expect(t, s, 403, "GET", QueuesPath, "Authorization: Bearer "+link.Code+"\r\n", "")
+	expect(t, s, 403, "GET", api.ListQueues.Path, "Authorization: Bearer "+link.Code+"\r\n", "")
 	session := signedIn(t, s, "code", link.Code)
-	expect(t, s, 401, "POST", SessionPath, asJSON, showing("code", link.Code))
+	expect(t, s, 401, "POST", api.OpenSession.Path, asJSON, showing("code", link.Code))
 
 	s.SetAccess(Access{}) // a reload
-	if got := identityOf(t, s, session); got != (Identity{thisUser(t), "operate", true, false}) {
+	if got := identityOf(t, s, session); got != (api.Identity{thisUser(t), "operate", true, false}) {
 		t.Errorf("%+v", got)
 	}
-	expect(t, s, 200, "POST", QueuePath("mail", "pause"), session, "")
+	expect(t, s, 200, "POST", admintest.QueuePath("mail", "pause"), session, "")
 	if !strings.Contains(log.String(), "who="+thisUser(t)+" from=127.0.0.1:") ||
 		!strings.Contains(log.String(), `pause status=200 via="a session from a link" role=operate`) ||
 		strings.Contains(log.String(), link.Code) {
@@ -155,23 +162,23 @@ func TestLinkHasAtMostItsMakersRole(t *testing.T) {
 	t.Parallel()
 	s, headers := serveComplete(t, newComplete(false, nil), io.Discard)
 	for _, c := range []struct {
-		maker       Role
+		maker       api.Role
 		query, gets string
-	}{{RoleRead, "", "read"}, {RoleOperate, "?role=read", "read"}, {RoleAdmin, "", "operate"}} {
+	}{{api.RoleRead, "", "read"}, {api.RoleOperate, "?role=read", "read"}, {api.RoleAdmin, "", "operate"}} {
 		session := signedIn(t, s, "code", linkOf(t, s, headers[c.maker], c.query).Code)
 		if got := identityOf(t, s, session); got.Role != c.gets || got.Name != c.maker.String() {
 			t.Errorf("%+v: %+v", c, got)
 		}
 	}
-	expect(t, s, 403, "POST", LinksPath+"?role=operate", headers[RoleRead], "")
-	expect(t, s, 400, "POST", LinksPath+"?role=admin", headers[RoleAdmin], "")
-	expect(t, s, 400, "POST", LinksPath+"?role=app", headers[RoleAdmin], "")
+	expect(t, s, 403, "POST", api.CreateSignInLink.Path+"?role=operate", headers[api.RoleRead], "")
+	expect(t, s, 400, "POST", api.CreateSignInLink.Path+"?role=admin", headers[api.RoleAdmin], "")
+	expect(t, s, 400, "POST", api.CreateSignInLink.Path+"?role=app", headers[api.RoleAdmin], "")
 }
 
 func TestLinkWorksOnceForManyAtOnce(t *testing.T) {
 	t.Parallel()
 	s, headers := serveComplete(t, newComplete(false, nil), io.Discard)
-	sent := request("POST", SessionPath, asJSON, showing("code", linkOf(t, s, headers[RoleRead], "").Code))
+	sent := request("POST", api.OpenSession.Path, asJSON, showing("code", linkOf(t, s, headers[api.RoleRead], "").Code))
 
 	var signed atomic.Int32
 	var all sync.WaitGroup
@@ -192,39 +199,39 @@ func TestLinksAndSessionsExpire(t *testing.T) {
 	t.Parallel()
 	s, _, tokens, _ := guarded(t)
 	var passed atomic.Int64
-	s.now = func() time.Time { return time.Unix(0, passed.Load()) }
+	s.guard.now = func() time.Time { return time.Unix(0, passed.Load()) }
 	start(t, s)
-	maker := asJSON + "Authorization: Bearer " + tokens[RoleRead] + "\r\n"
+	maker := asJSON + "Authorization: Bearer " + tokens[api.RoleRead] + "\r\n"
 	early, late := linkOf(t, s, maker, ""), linkOf(t, s, maker, "")
 
 	passed.Add(int64(5*time.Minute - time.Second))
 	session := signedIn(t, s, "code", early.Code)
 	passed.Add(int64(time.Second))
-	expect(t, s, 401, "POST", SessionPath, asJSON, showing("code", late.Code))
+	expect(t, s, 401, "POST", api.OpenSession.Path, asJSON, showing("code", late.Code))
 
 	passed.Add(int64(12*time.Hour - 2*time.Second))
-	expect(t, s, 200, "GET", QueuesPath, session, "")
+	expect(t, s, 200, "GET", api.ListQueues.Path, session, "")
 	passed.Add(int64(time.Second))
-	expect(t, s, 401, "GET", QueuesPath, session, "")
+	expect(t, s, 401, "GET", api.ListQueues.Path, session, "")
 }
 
 func TestSessionsEndWithTheirToken(t *testing.T) {
 	t.Parallel()
-	for name, change := range map[string]func([]Bearer) []Bearer{
-		"removed":    func(all []Bearer) []Bearer { return all[1:] },
-		"other role": func(all []Bearer) []Bearer { all[0].Role = RoleOperate; return all },
+	for name, change := range map[string]func([]api.Bearer) []api.Bearer{
+		"removed":    func(all []api.Bearer) []api.Bearer { return all[1:] },
+		"other role": func(all []api.Bearer) []api.Bearer { all[0].Role = api.RoleOperate; return all },
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, headers := serveComplete(t, newComplete(false, nil), io.Discard)
-			before, link := *s.access.Load(), linkOf(t, s, headers[RoleRead], "")
-			ends := signedIn(t, s, "token", tokenIn(headers[RoleRead]))
-			stays := signedIn(t, s, "token", tokenIn(headers[RoleOperate]))
+			before, link := *s.guard.access.Load(), linkOf(t, s, headers[api.RoleRead], "")
+			ends := signedIn(t, s, "token", tokenIn(headers[api.RoleRead]))
+			stays := signedIn(t, s, "token", tokenIn(headers[api.RoleOperate]))
 
 			s.SetAccess(Access{Bearers: change(slices.Clone(before.Bearers))})
 			s.SetAccess(before) // brings nothing back
-			expect(t, s, 401, "GET", QueuesPath, ends, "")
-			expect(t, s, 401, "POST", SessionPath, asJSON, showing("code", link.Code))
-			expect(t, s, 200, "GET", QueuesPath, stays, "")
+			expect(t, s, 401, "GET", api.ListQueues.Path, ends, "")
+			expect(t, s, 401, "POST", api.OpenSession.Path, asJSON, showing("code", link.Code))
+			expect(t, s, 200, "GET", api.ListQueues.Path, stays, "")
 		})
 	}
 }
@@ -237,15 +244,15 @@ func TestSessionsOfAnOpenAddressEndWhenItCloses(t *testing.T) {
 	}
 
 	session := signedIn(t, s, "code", linkOf(t, s, asJSON, "?role=read").Code)
-	expect(t, s, 403, "POST", QueuePath("mail", "pause"), session, "")
+	expect(t, s, 403, "POST", admintest.QueuePath("mail", "pause"), session, "")
 	s.SetAccess(Access{})
-	expect(t, s, 401, "GET", QueuesPath, session, "")
+	expect(t, s, 401, "GET", api.ListQueues.Path, session, "")
 }
 
 func TestOneMakerDisplacesOnlyTheirOwnGrants(t *testing.T) {
 	t.Parallel()
 	var gs grants
-	gs.add("of another", grant{maker: Bearer{Hash: [32]byte{1}}})
+	gs.add("of another", grant{maker: api.Bearer{Hash: [32]byte{1}}})
 	for i := range maxGrants + 1 {
 		gs.add(fmt.Sprint(i), grant{expires: time.Unix(int64(i), 0)})
 	}
@@ -260,19 +267,19 @@ func TestOnlyWrongSignInsAreSlowed(t *testing.T) {
 	log := &journal{}
 	s, headers := serveComplete(t, newComplete(false, nil), log)
 	for range 2 * stranger.MaxFailures {
-		expect(t, s, 401, "GET", QueuesPath, "Authorization: Bearer "+sessionPrefix+"ended\r\n", "")
+		expect(t, s, 401, "GET", api.ListQueues.Path, "Authorization: Bearer "+sessionPrefix+"ended\r\n", "")
 	}
 	if log.String() != "" {
 		t.Error(log)
 	}
 
 	for i := range stranger.MaxFailures {
-		expect(t, s, 401, "POST", SessionPath, asJSON, showing([]string{"token", "code"}[i%2], "wrong"))
+		expect(t, s, 401, "POST", api.OpenSession.Path, asJSON, showing([]string{"token", "code"}[i%2], "wrong"))
 	}
 	began := time.Now()
-	expect(t, s, 401, "POST", SessionPath, asJSON, showing("code", "wrong"))
+	expect(t, s, 401, "POST", api.OpenSession.Path, asJSON, showing("code", "wrong"))
 	if time.Since(began) < stranger.Pause || strings.Count(log.String(), "a wrong token") != stranger.MaxFailures {
 		t.Error(time.Since(began), log)
 	}
-	signedIn(t, s, "token", tokenIn(headers[RoleRead]))
+	signedIn(t, s, "token", tokenIn(headers[api.RoleRead]))
 }

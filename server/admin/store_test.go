@@ -12,6 +12,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/kv"
+	"pogod/server/admin/handlers"
+	"pogod/server/api"
 )
 
 // noting is the store of a complete. It notes the calls that it gets; cluster_test/node has those of a real one.
@@ -22,8 +24,8 @@ type noting struct {
 	givenBack atomic.Int32
 }
 
-func (c *complete) Store() Store  { return &c.store }
-func (c *complete) Leaving() bool { return c.store.leaving.Load() }
+func (c *complete) Store() handlers.Store { return &c.store }
+func (c *complete) Leaving() bool         { return c.store.leaving.Load() }
 
 func (c *complete) HeldLocks(_ context.Context, _, from string, _ int) ([]kv.Lock, string, time.Time, error) {
 	return sample[[]kv.Lock](c), from + "\x00é/", time.Now(), c.err
@@ -148,7 +150,7 @@ func TestStoreBodies(t *testing.T) {
 		{"kv/clear", `{"prefx":"a"}`, "unknown member"},
 	} {
 		node.calls = nil
-		r, body := send(t, s, request("POST", "/api/v1/"+c.path, headers[RoleApp], c.body))
+		r, body := send(t, s, request("POST", "/api/v1/"+c.path, headers[api.RoleApp], c.body))
 		done := r.StatusCode == 200 && strings.Join(node.calls, "") == c.want
 		refused := r.StatusCode == 400 && node.calls == nil && strings.Contains(body, c.want) &&
 			strings.Contains(body, `"code":-1`)
@@ -158,7 +160,7 @@ func TestStoreBodies(t *testing.T) {
 	}
 
 	node.calls = nil
-	r, body := send(t, s, request("POST", KVPath+"/clear?prefix=a", headers[RoleOperate], "{}"))
+	r, body := send(t, s, request("POST", api.GetKVStatus.Path+"/clear?prefix=a", headers[api.RoleOperate], "{}"))
 	if r.StatusCode != 400 || node.calls != nil {
 		t.Errorf("a prefix in the query: %d %s, done: %q", r.StatusCode, body, node.calls)
 	}
@@ -170,10 +172,10 @@ func TestStoreBodyLimits(t *testing.T) {
 	s, headers := serveComplete(t, newComplete(false, nil), io.Discard)
 	nul := func(n int) string { return strings.Repeat(`\u0000`, n) }
 	for path, body := range map[string]string{
-		LocksPath + "/acquire": `{"name":"` + nul(kv.MaxKey) + `","owner":"` + nul(kv.MaxOwner) + `","ttl":1,"wait":1}`,
-		KVPath + "/set":        `{"key":"` + nul(kv.MaxKey) + `","value":"` + nul(kv.MaxValue) + `","ttl":1}`,
+		api.ListLocks.Path + "/acquire": `{"name":"` + nul(kv.MaxKey) + `","owner":"` + nul(kv.MaxOwner) + `","ttl":1,"wait":1}`,
+		api.GetKVStatus.Path + "/set":   `{"key":"` + nul(kv.MaxKey) + `","value":"` + nul(kv.MaxValue) + `","ttl":1}`,
 	} {
-		if r, answer := send(t, s, request("POST", path, headers[RoleApp], body)); r.StatusCode != 200 {
+		if r, answer := send(t, s, request("POST", path, headers[api.RoleApp], body)); r.StatusCode != 200 {
 			t.Errorf("%s: %d %s", path, r.StatusCode, answer)
 		}
 	}
@@ -198,11 +200,11 @@ func TestStoreStatuses(t *testing.T) {
 	} {
 		s, headers := serveComplete(t, newComplete(true, c.err), io.Discard)
 		for _, o := range a.operations() {
-			ours := strings.HasPrefix(o.path, LocksPath+"/") || strings.HasPrefix(o.path, KVPath+"/")
-			if !ours || c.code == 7 && o.path == KVPath+"/clear" { // it has no condition
+			ours := strings.HasPrefix(o.path, api.ListLocks.Path+"/") || strings.HasPrefix(o.path, api.GetKVStatus.Path+"/")
+			if !ours || c.code == 7 && o.path == api.GetKVStatus.Path+"/clear" { // it has no condition
 				continue
 			}
-			r, body := send(t, s, a.example(o, headers[RoleApp], nil))
+			r, body := send(t, s, a.example(o, headers[api.RoleApp], nil))
 			if r.StatusCode != c.status || !strings.Contains(body, fmt.Sprintf(`"code":%d`, c.code)) ||
 				!strings.Contains(body, fmt.Sprintf(`"message":%q`, c.err)) {
 				t.Errorf("%s with %v: %d %s", o, c.err, r.StatusCode, body)
@@ -220,7 +222,7 @@ func TestLockCursor(t *testing.T) {
 		"AMOpLw": `"cursor":"AMOpLwDDqS8"`,
 		"a+b":    `"detail":"cursor must be`,
 	} {
-		_, body := send(t, s, request("GET", LocksPath+"?prefix=a&limit=5&cursor="+cursor, headers[RoleApp], ""))
+		_, body := send(t, s, request("GET", api.ListLocks.Path+"?prefix=a&limit=5&cursor="+cursor, headers[api.RoleApp], ""))
 		if !strings.Contains(body, want) {
 			t.Errorf("%q: %s", cursor, body)
 		}
@@ -232,12 +234,12 @@ func TestStoreAudit(t *testing.T) {
 	t.Parallel()
 	var log strings.Builder
 	s, headers := serveComplete(t, newComplete(false, nil), &log)
-	for _, role := range []Role{RoleApp, RoleOperate} {
+	for _, role := range []api.Role{api.RoleApp, api.RoleOperate} {
 		for path, body := range map[string]string{
-			ForceReleasePath:       `{"name":"a\u001b\nb"}`,
-			LocksPath + "/release": `{"name":"n","owner":"secret"}`,
-			KVPath + "/set":        `{"key":"k","value":"secret"}`,
-			KVPath + "/clear":      `{"prefix":"shop:"}`,
+			api.ForceReleaseLock.Path:       `{"name":"a\u001b\nb"}`,
+			api.ListLocks.Path + "/release": `{"name":"n","owner":"secret"}`,
+			api.GetKVStatus.Path + "/set":   `{"key":"k","value":"secret"}`,
+			api.GetKVStatus.Path + "/clear": `{"prefix":"shop:"}`,
 		} {
 			send(t, s, request("POST", path, headers[role], body))
 		}

@@ -3,9 +3,12 @@ package admin
 import (
 	"strings"
 	"testing"
+
+	"pogod/server/admin/admintest"
+	"pogod/server/api"
 )
 
-var correctPath = QueuePath("mail", "jobs", "1-2", "correct")
+var correctPath = admintest.QueuePath("mail", "jobs", "1-2", "correct")
 
 func TestOnlyAnAdminWritesAPayload(t *testing.T) {
 	t.Parallel()
@@ -15,8 +18,8 @@ func TestOnlyAnAdminWritesAPayload(t *testing.T) {
 	socket := serveApp(t, node, log)
 
 	for _, sender := range []string{
-		headers[RoleApp], headers[RoleRead], headers[RoleOperate],
-		signedIn(t, s, "token", tokenIn(headers[RoleAdmin])), headers[RoleAdmin] + passing("operate"),
+		headers[api.RoleApp], headers[api.RoleRead], headers[api.RoleOperate],
+		signedIn(t, s, "token", tokenIn(headers[api.RoleAdmin])), headers[api.RoleAdmin] + passing("operate"),
 	} {
 		expect(t, s, 403, "POST", correctPath, sender, body)
 	}
@@ -25,13 +28,13 @@ func TestOnlyAnAdminWritesAPayload(t *testing.T) {
 	expect(t, socket, 400, "POST", correctPath, asJSON+passing("admin"), body)
 
 	// The other ways to run a job again take no payload, not even from an admin.
-	expect(t, s, 400, "POST", QueuePath("mail", "jobs", "1-2", "rerun"), headers[RoleAdmin], body)
-	expect(t, s, 400, "POST", QueuePath("mail", "failed", "1-2", "retry"), headers[RoleAdmin], body)
+	expect(t, s, 400, "POST", admintest.QueuePath("mail", "jobs", "1-2", "rerun"), headers[api.RoleAdmin], body)
+	expect(t, s, 400, "POST", admintest.QueuePath("mail", "failed", "1-2", "retry"), headers[api.RoleAdmin], body)
 	if node.calls != nil {
 		t.Fatalf("done: %q", node.calls)
 	}
 
-	expect(t, s, 200, "POST", correctPath, headers[RoleAdmin], body)
+	expect(t, s, 200, "POST", correctPath, headers[api.RoleAdmin], body)
 	text := log.String()
 	if !strings.Contains(text, "payload_bytes=8 new_job=8-9") || strings.Contains(text, "secret") {
 		t.Errorf("the log is %s", text)
@@ -47,14 +50,14 @@ func TestBodyOfACorrection(t *testing.T) {
 		"", "{}", "null", `"text"`, `{"payload":null}`, `{"payload":{}}`, `{"payload":"x","priority":9}`,
 		"{\"payload\":\"\xff\"}", `{"payload":"\ud800"}`, `{"payload":"%","base64":true}`,
 	} {
-		expect(t, s, 400, "POST", correctPath, headers[RoleAdmin], body)
+		expect(t, s, 400, "POST", correctPath, headers[api.RoleAdmin], body)
 	}
 	if node.calls != nil {
 		t.Fatalf("done: %q", node.calls)
 	}
 
-	long := `{"payload":"` + strings.Repeat("x", 2*maxBody) + `"}`
+	long := `{"payload":"` + strings.Repeat("x", 2*api.ShortBody) + `"}`
 	for _, body := range []string{`{"payload":""}`, `{"payload":"AA==","base64":true}`, long} {
-		expect(t, s, 200, "POST", correctPath, headers[RoleAdmin], body)
+		expect(t, s, 200, "POST", correctPath, headers[api.RoleAdmin], body)
 	}
 }

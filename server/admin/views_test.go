@@ -11,47 +11,53 @@ import (
 	"time"
 
 	"pogod/queue"
+	"pogod/server/admin/admintest"
+	"pogod/server/admin/handlers"
+	"pogod/server/api"
+	"pogod/server/status"
 )
 
-func (*complete) Shared() *Shared { return new(Shared) }
+func (c *complete) QueuesSeen(context.Context) ([]api.Queue, error) {
+	return sample[[]api.Queue](c), c.err
+}
+func (c *complete) Situation() (status.Situation, error) { return sample[status.Situation](c), c.err }
+func (c *complete) Nodes(context.Context) []api.NodeView { return sample[[]api.NodeView](c) }
+func (c *complete) Findings(context.Context, []api.Queue) []api.Finding {
+	return sample[[]api.Finding](c)
+}
+func (c *complete) Apps() api.AppList { return sample[api.AppList](c) }
 
-func (c *complete) QueuesSeen(context.Context) ([]Queue, error) { return sample[[]Queue](c), c.err }
-func (c *complete) Situation() (Situation, error)               { return sample[Situation](c), c.err }
-func (c *complete) Nodes(context.Context) []NodeView            { return sample[[]NodeView](c) }
-func (c *complete) Findings(context.Context, []Queue) []Finding { return sample[[]Finding](c) }
-func (c *complete) Apps() AppList                               { return sample[AppList](c) }
-
-func (c *complete) Channels(app, _ string, _ int) (ChannelList, bool) {
-	return sample[ChannelList](c), app == "shop"
+func (c *complete) Channels(app, _ string, _ int) (api.ChannelList, bool) {
+	return sample[api.ChannelList](c), app == "shop"
 }
 
-func (c *complete) Upcoming(context.Context, time.Time, time.Duration, int) ([]UpcomingSlots, error) {
-	return sample[[]UpcomingSlots](c), c.err
+func (c *complete) Upcoming(context.Context, time.Time, time.Duration, int) ([]api.UpcomingSlots, error) {
+	return sample[[]api.UpcomingSlots](c), c.err
 }
 
 // viewed is a node with the queues Q00 to Q29, of which Qn has n ready jobs, and with three members.
 type viewed struct {
 	*complete
-	shared   Shared
+	shared   handlers.Shared
 	paused   atomic.Bool // Q01 is; the even ones always are
 	readings atomic.Int64
 }
 
 func newViewed() *viewed { return &viewed{complete: newComplete(false, nil)} }
 
-func (v *viewed) Shared() *Shared { return &v.shared }
+func (v *viewed) Shared() *handlers.Shared { return &v.shared }
 
 func (v *viewed) Pause(context.Context, string) error {
 	v.paused.Store(true)
 	return nil
 }
 
-func (v *viewed) Queues(ctx context.Context) ([]Queue, error) { return v.QueuesSeen(ctx) }
+func (v *viewed) Queues(ctx context.Context) ([]api.Queue, error) { return v.QueuesSeen(ctx) }
 
-func (v *viewed) QueuesSeen(context.Context) (all []Queue, _ error) {
+func (v *viewed) QueuesSeen(context.Context) (all []api.Queue, _ error) {
 	v.readings.Add(1)
 	for i := range 30 {
-		all = append(all, Queue{
+		all = append(all, api.Queue{
 			Queue: fmt.Sprintf("Q%02d", i), Pending: uint64(i), Paused: i%2 == 0 || i == 1 && v.paused.Load(),
 			OldestPendingAt: new(time.Unix(int64(i), 0).UTC()), WaitsFor: queue.ForRate,
 		})
@@ -60,25 +66,25 @@ func (v *viewed) QueuesSeen(context.Context) (all []Queue, _ error) {
 	return all, nil
 }
 
-func (v *viewed) Situation() (Situation, error) {
-	return Situation{Schedules: []Schedule{
+func (v *viewed) Situation() (status.Situation, error) {
+	return status.Situation{Schedules: []api.Schedule{
 		{Name: "old", Paused: true},
 		{Name: "report", FailingSince: new(time.Now())},
 		{Name: "late", BackfillFrom: new(time.Now())},
 	}}, nil
 }
 
-func (v *viewed) Nodes(context.Context) []NodeView {
-	return []NodeView{
-		{Member: Member{Name: "ant", Up: true, Leader: true}, Report: &Report{Processes: Processes{4, 3}}},
-		{Member: Member{Name: "bee", Up: true}},
-		{Member: Member{ID: "0c"}},
+func (v *viewed) Nodes(context.Context) []api.NodeView {
+	return []api.NodeView{
+		{Member: api.Member{Name: "ant", Up: true, Leader: true}, Report: &api.Report{Processes: api.Processes{4, 3}}},
+		{Member: api.Member{Name: "bee", Up: true}},
+		{Member: api.Member{ID: "0c"}},
 	}
 }
 
 func TestOverviewSumsUp(t *testing.T) {
 	t.Parallel()
-	_, body := send(t, serve(t, newViewed()), get(OverviewPath))
+	_, body := send(t, serve(t, newViewed()), get(api.GetOverview.Path))
 	for _, want := range []string{
 		`"jobs":{"ready":435,"delayed":300,"reserved":200,"failed":400,"completed":1000}`,
 		`"queues":{"total":30,"paused":["Q00",`, `"Q18"],"paused_total":15,`,
@@ -99,8 +105,8 @@ func TestOverviewSumsUp(t *testing.T) {
 func TestLimitZeroListsAllQueues(t *testing.T) {
 	t.Parallel()
 	s := serve(t, newViewed())
-	_, whole := send(t, s, get(QueuesPath))
-	r, body := send(t, s, get(QueuesPath+"?limit=0"))
+	_, whole := send(t, s, get(api.ListQueues.Path))
+	r, body := send(t, s, get(api.ListQueues.Path+"?limit=0"))
 	if r.StatusCode != 200 || body != whole || !strings.Contains(body, `"Q29"`) {
 		t.Errorf("%d %s, want %s", r.StatusCode, body, whole)
 	}
@@ -119,8 +125,8 @@ func TestPagesOfQueues(t *testing.T) {
 		"order=load&match=5":                 "[Q05 Q25 Q15] of 3",
 		"offset=28":                          "[Q28 Q29] of 30",
 	} {
-		var doc QueueList
-		_, body := send(t, s, get(QueuesPath+"?"+query))
+		var doc api.QueueList
+		_, body := send(t, s, get(api.ListQueues.Path+"?"+query))
 		if err := json.Unmarshal([]byte(body), &doc); err != nil || doc.Queues == nil {
 			t.Fatalf("%s: %s", query, body)
 		}
@@ -138,11 +144,11 @@ func TestViewsRefuse(t *testing.T) {
 	t.Parallel()
 	s := serve(t, newViewed())
 	for path, want := range map[string]string{
-		QueuesPath + "?offset=-1":                         "offset must be a number from 0 on",
-		QueuesPath + "?limit=1001":                        "limit must be a number from 1 to 1000",
-		QueuesPath + "?order=size":                        "order must be name, configured or load",
-		QueuesPath + "?match=" + strings.Repeat("x", 257): "match must be a part of a name, of at most 256 bytes",
-		AppsPath + "/other/channels":                      "app other: no [[websocket.app]] has this id",
+		api.ListQueues.Path + "?offset=-1":                         "offset must be a number from 0 on",
+		api.ListQueues.Path + "?limit=1001":                        "limit must be a number from 1 to 1000",
+		api.ListQueues.Path + "?order=size":                        "order must be name, configured or load",
+		api.ListQueues.Path + "?match=" + strings.Repeat("x", 257): "match must be a part of a name, of at most 256 bytes",
+		api.ListApps.Path + "/other/channels":                      "app other: no [[websocket.app]] has this id",
 	} {
 		if r, body := send(t, s, get(path)); r.StatusCode/100 != 4 || !strings.Contains(body, want) {
 			t.Errorf("%s: %d %s", path, r.StatusCode, body)
@@ -154,7 +160,7 @@ func TestViewsRefuse(t *testing.T) {
 func TestViewsAreSharedUntilAChange(t *testing.T) {
 	node := newViewed()
 	port, socket := serve(t, node), serve(t, node)
-	paths := []string{OverviewPath, QueuesPath + "?limit=2", DoctorPath, OverviewPath + "?pretty"}
+	paths := []string{api.GetOverview.Path, api.ListQueues.Path + "?limit=2", api.ListFindings.Path, api.GetOverview.Path + "?pretty"}
 
 	begin := time.Now()
 	for _, path := range slices.Repeat(paths, 5) {
@@ -162,12 +168,12 @@ func TestViewsAreSharedUntilAChange(t *testing.T) {
 			t.Fatal(path, r.StatusCode, body)
 		}
 	}
-	if n := node.readings.Load(); n > 1+int64(time.Since(begin)/freshFor) {
+	if n := node.readings.Load(); n > 1+int64(time.Since(begin)/time.Second) {
 		t.Errorf("the queues were read %d times in %s", n, time.Since(begin))
 	}
 
-	send(t, socket, request("POST", QueuePath("Q01", "pause"), asJSON, ""))
-	if _, body := send(t, port, get(OverviewPath+"?pretty")); !strings.Contains(body, `"paused_total": 16`) {
+	send(t, socket, request("POST", admintest.QueuePath("Q01", "pause"), asJSON, ""))
+	if _, body := send(t, port, get(api.GetOverview.Path+"?pretty")); !strings.Contains(body, `"paused_total": 16`) {
 		t.Errorf("after a pause: %s", body)
 	}
 	if _, body := send(t, port, get(paths[1])); strings.Count(body, `"paused":true`) != 2 {

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/typed"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config"
 )
 
@@ -69,13 +69,13 @@ the header "Authorization: Bearer TOKEN".`,
 			return nil
 		},
 		RunE: func(_ *cobra.Command, args []string) error {
-			r, err := admin.ParseRole(strings.ToLower(role))
+			r, err := api.ParseRole(strings.ToLower(role))
 			if err != nil {
 				return usage("--role: %v", err)
 			}
 
 			t := madeToken{Name: args[0], Role: r.String()}
-			t.Token, t.Hash = admin.NewToken()
+			t.Token, t.Hash = api.NewToken()
 			if asJSON {
 				return p.print(t)
 			}
@@ -93,7 +93,7 @@ hash = %s
 		},
 	}
 
-	cmd.Flags().StringVar(&role, "role", admin.RoleRead.String(), "`role` of the token: app, read, operate or admin")
+	cmd.Flags().StringVar(&role, "role", api.RoleRead.String(), "`role` of the token: app, read, operate or admin")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document with name, role, token and hash")
 	completeFlag(cmd, "role", "app", "read", "operate", "admin")
 	return cmd

@@ -16,7 +16,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
 	"pogod/raftfsm/disk"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/storage"
 )
 
@@ -143,7 +143,7 @@ func (q *question) receive(ctx context.Context, w io.Writer, m *meter) (h raftfs
 	silent := time.AfterFunc(silentFor, func() { cancel(fmt.Errorf("it sent nothing for %s", silentFor)) })
 	defer silent.Stop()
 
-	r, err := request(ctx, q.node, posting(admin.BackupPath))
+	r, err := request(ctx, q.node, posting(api.CreateBackup.Path))
 	if err != nil {
 		return h, unanswered(q.node, false, err)
 	}

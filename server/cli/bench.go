@@ -15,7 +15,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/typed"
 	"pogod/raftfsm/disk"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/status/bench"
 )
 
@@ -85,15 +85,15 @@ node does so in about a minute.`,
 func (q *question) runBench(ctx context.Context, cfg bench.Config) (err error) {
 	// An interrupt must neither lose the queue's name nor prevent its removal.
 	steady := context.WithoutCancel(ctx)
-	cfg.BenchQueue, err = fetch[admin.BenchQueue](steady, q.node,
-		posting(admin.BenchPath).expecting("queue", anyValue).within(askTimeout))
+	cfg.BenchQueue, err = fetch[api.BenchQueue](steady, q.node,
+		posting(api.ReadBench.Path).expecting("queue", anyValue).within(askTimeout))
 	if notFound(err) {
 		return errors.New("the node is older than this command: restart it with this version of pogod")
 	} else if err != nil {
 		return err
 	}
-	cfg.Nodes = func(ctx context.Context) ([]admin.NodeView, error) {
-		list, err := fetch[admin.NodeList](ctx, q.node, reading(admin.BenchPath))
+	cfg.Nodes = func(ctx context.Context) ([]api.NodeView, error) {
+		list, err := fetch[api.NodeList](ctx, q.node, reading(api.ReadBench.Path))
 		return list.Nodes, err
 	}
 

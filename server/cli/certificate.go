@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) certificate() *cobra.Command {
@@ -37,9 +37,9 @@ removed a short time ago.`,
 	})
 }
 
-func listingDomains() call { return reading(admin.CertificatesPath).expecting("domains", anyValue) }
+func listingDomains() call { return reading(api.ListCertificates.Path).expecting("domains", anyValue) }
 
-func showDomains(w io.Writer, doc *admin.DomainList, now time.Time, p paint) {
+func showDomains(w io.Writer, doc *api.DomainList, now time.Time, p paint) {
 	if len(doc.Domains) == 0 {
 		fmt.Fprintln(w, "there are no certificates: [web] domains names none")
 		return
@@ -68,7 +68,7 @@ func moment(t time.Time) string {
 	return t.UTC().Format(time.RFC3339)
 }
 
-func domainState(d *admin.Domain, now time.Time) cell {
+func domainState(d *api.Domain, now time.Time) cell {
 	switch {
 	case d.Replacing:
 		return cell{"being replaced", yellow}

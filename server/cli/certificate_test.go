@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"pogod/internal/command"
+	"pogod/server/admin/handlers"
 	"pogod/server/web/https"
 )
 
@@ -21,9 +22,13 @@ type certified struct {
 	requests []https.Replacement
 }
 
-func (c *certified) DomainCertificates() ([]https.Entry, error) { return c.entries, nil }
+type catalog struct{ *certified }
 
-func (c *certified) ReplaceCertificate(_ context.Context, r https.Replacement) (e https.Entry, err error) {
+func (c *certified) Catalog() handlers.Catalog { return catalog{c} }
+
+func (c catalog) List() ([]https.Entry, error) { return c.entries, nil }
+
+func (c catalog) Replace(_ context.Context, r https.Replacement) (e https.Entry, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.requests = append(c.requests, r)

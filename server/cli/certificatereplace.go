@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/wake"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config"
 )
 
@@ -80,7 +80,7 @@ func (r *replacing) run(ctx context.Context, args []string) error {
 		return err
 	}
 
-	var doc admin.DomainList
+	var doc api.DomainList
 	for i, name := range names {
 		d, err := r.request(ctx, name)
 		if err != nil && i > 0 {
@@ -98,7 +98,7 @@ func (r *replacing) run(ctx context.Context, args []string) error {
 
 // choose returns the domains to replace. It checks all before any is changed.
 func (r *replacing) choose(ctx context.Context, args []string) (names []string, err error) {
-	doc, err := fetch[admin.DomainList](ctx, r.node, listingDomains())
+	doc, err := fetch[api.DomainList](ctx, r.node, listingDomains())
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +123,7 @@ func (r *replacing) choose(ctx context.Context, args []string) (names []string, 
 }
 
 // chooseAll leaves out what the node does not have, unless it has no domains: perhaps no node would replace that.
-func (r *replacing) chooseAll(all []admin.Domain) ([]string, error) {
+func (r *replacing) chooseAll(all []api.Domain) ([]string, error) {
 	var own, others []string
 	for _, d := range all {
 		if d.Configured {
@@ -144,17 +144,17 @@ func (r *replacing) chooseAll(all []admin.Domain) ([]string, error) {
 	return own, nil
 }
 
-func domainIn(all []admin.Domain, name string) *admin.Domain {
-	if i := slices.IndexFunc(all, func(d admin.Domain) bool { return d.Domain == name }); i >= 0 {
+func domainIn(all []api.Domain, name string) *api.Domain {
+	if i := slices.IndexFunc(all, func(d api.Domain) bool { return d.Domain == name }); i >= 0 {
 		return &all[i]
 	}
 	return nil
 }
 
 // request stores one request. Its id makes a repeat harmless, so it outlasts an election and a lost answer.
-func (r *replacing) request(ctx context.Context, name string) (d admin.Domain, err error) {
-	c := posting(admin.ReplacePath).within(2*askTimeout).expecting("domain", name)
-	if c.body, err = json.Marshal(admin.Replacement{Domain: name, Revoke: r.revoke, ID: rand.Text()}); err != nil {
+func (r *replacing) request(ctx context.Context, name string) (d api.Domain, err error) {
+	c := posting(api.ReplaceCertificate.Path).within(2*askTimeout).expecting("domain", name)
+	if c.body, err = json.Marshal(api.Replacement{Domain: name, Revoke: r.revoke, ID: rand.Text()}); err != nil {
 		return d, err
 	}
 
@@ -162,7 +162,7 @@ func (r *replacing) request(ctx context.Context, name string) (d admin.Domain, e
 	defer cancel()
 	var first error
 	for range replaceTries {
-		d, err = fetch[admin.Domain](ctx, r.node, c)
+		d, err = fetch[api.Domain](ctx, r.node, c)
 		refused, ok := errors.AsType[*refusal](err)
 		if err == nil || (ok && refused.status < http.StatusInternalServerError) {
 			return d, err
@@ -177,13 +177,13 @@ func (r *replacing) request(ctx context.Context, name string) (d admin.Domain, e
 	return d, first
 }
 
-func isReplaced(d admin.Domain) bool { return !d.Replacing && d.Revoking == 0 }
+func isReplaced(d api.Domain) bool { return !d.Replacing && d.Revoking == 0 }
 
 // isUnderWay is false once waiting is of no use.
-func isUnderWay(d admin.Domain) bool { return !isReplaced(d) && d.Failure == "" && !d.Held }
+func isUnderWay(d api.Domain) bool { return !isReplaced(d) && d.Failure == "" && !d.Held }
 
 // await keeps the domains up to date while any is under way. A node that does not answer may be restarting.
-func (r *replacing) await(ctx context.Context, domains []admin.Domain) {
+func (r *replacing) await(ctx context.Context, domains []api.Domain) {
 	ctx, cancel := context.WithTimeout(ctx, r.wait)
 	defer cancel()
 	progress := r.newLine()
@@ -191,7 +191,7 @@ func (r *replacing) await(ctx context.Context, domains []admin.Domain) {
 
 	for slices.ContainsFunc(domains, isUnderWay) && wake.Wait(ctx, time.After(replacePause)) {
 		progress.write("waiting for the authority")
-		now, _ := fetch[admin.DomainList](ctx, r.node, listingDomains())
+		now, _ := fetch[api.DomainList](ctx, r.node, listingDomains())
 		for i, last := range domains {
 			if d := domainIn(now.Domains, last.Domain); d != nil && !predates(*d, last) {
 				domains[i] = *d
@@ -201,12 +201,12 @@ func (r *replacing) await(ctx context.Context, domains []admin.Domain) {
 }
 
 // predates reports whether d is from a node that does not know the request yet, as one behind a balancer may be.
-func predates(d, last admin.Domain) bool {
+func predates(d, last api.Domain) bool {
 	return last.Replacing && !d.Replacing && d.Serial == last.Serial
 }
 
 // conclude says what is done, and fails for what is not.
-func (r *replacing) conclude(doc admin.DomainList) error {
+func (r *replacing) conclude(doc api.DomainList) error {
 	var done strings.Builder
 	var open []string
 	for _, d := range doc.Domains {
@@ -228,12 +228,12 @@ func (r *replacing) conclude(doc admin.DomainList) error {
 	return fmt.Errorf(`%s. The cluster goes on: see "pogod certificate ls"`, clean(strings.Join(open, "; ")))
 }
 
-func newCertificate(d admin.Domain) string {
+func newCertificate(d api.Domain) string {
 	return fmt.Sprintf("%s has a new key: its certificate %s expires at %s",
 		clean(d.Domain), clean(d.Serial), moment(d.ExpiresAt))
 }
 
-func whyOpen(d admin.Domain) string {
+func whyOpen(d api.Domain) string {
 	text := d.Domain + " still has its old key"
 	if !d.Replacing {
 		text = d.Domain + " has a new key, but not all old certificates are revoked"

@@ -24,6 +24,10 @@ import (
 
 	"pogod/raftfsm/leader"
 	"pogod/server/admin"
+	"pogod/server/admin/admintest"
+	"pogod/server/admin/handlers"
+	"pogod/server/api"
+	"pogod/server/cluster"
 	"pogod/server/cluster/compare"
 	"pogod/server/config"
 )
@@ -84,7 +88,7 @@ func TestView(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var s admin.Status
+		var s api.Status
 		if err := json.Unmarshal(data, &s); err != nil {
 			t.Fatal(err)
 		}
@@ -222,22 +226,22 @@ func TestVersion(t *testing.T) {
 	}
 
 	code, out, errs = run(Deps{}, "version", "--json")
-	var b admin.Build
+	var b api.Build
 	err := json.Unmarshal([]byte(out), &b)
 	if code != 0 || errs != "" || err != nil || b.Version != "dev" || b.PHP || b.Go == "" {
 		t.Error(code, out, errs, err)
 	}
 
-	formats := admin.Formats{Data: 3, Log: 4, Backup: 5, FeatureLevel: 6}
+	formats := api.Formats{Data: 3, Log: 4, Backup: 5, FeatureLevel: 6}
 	const named = "\ndata format 3, log format 4, backup format 5, feature level 6"
-	withPHP := admin.Build{Version: "1", Go: "go2", PHP: true, Formats: formats}
+	withPHP := api.Build{Version: "1", Go: "go2", PHP: true, Formats: formats}
 	for _, c := range []struct {
-		b    admin.Build
+		b    api.Build
 		json bool
 		want string
 	}{
 		{
-			admin.Build{Version: "1", Go: "go2", Revision: "abc-dirty", Formats: formats},
+			api.Build{Version: "1", Go: "go2", Revision: "abc-dirty", Formats: formats},
 			false,
 			"pogod 1 (go2, linux/arm64, revision abc-dirty), without PHP: it serves the queue only" + named,
 		},
@@ -333,19 +337,12 @@ func TestServe(t *testing.T) { // not parallel: it changes the working directory
 
 // source is the admin endpoint's fake node.
 type source struct {
-	admin.Service // other fakes add the methods that their tests call
-	s             *admin.Status
+	admintest.Unused // other fakes add the methods that their tests call
+	s                *api.Status
 }
 
-func (source) Shared() *admin.Shared { return new(admin.Shared) }
-
-type fakeNode interface {
-	admin.Source
-	admin.Service
-}
-
-func newAdmin(ln net.Listener, n fakeNode, c admin.Cluster) *admin.Server {
-	return admin.New(ln, n, n, c, slog.New(slog.DiscardHandler))
+func newAdmin(ln net.Listener, n admintest.Unused, c handlers.Cluster) *admin.Server {
+	return admin.New(ln, admintest.Handlers(n, c), slog.New(slog.DiscardHandler))
 }
 
 // start serves until the test ends.
@@ -360,7 +357,7 @@ func start(t *testing.T, a *admin.Server) {
 }
 
 // serveOpen serves a node on a free port, without tokens.
-func serveOpen(t *testing.T, n fakeNode, c admin.Cluster) *admin.Server {
+func serveOpen(t *testing.T, n admintest.Unused, c handlers.Cluster) *admin.Server {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -376,13 +373,13 @@ func serveOpen(t *testing.T, n fakeNode, c admin.Cluster) *admin.Server {
 func (s source) Notes() []string { return nil }
 
 func (s source) Ready() error { return nil }
-func (s source) Status(_ context.Context, o admin.StatusOptions) (*admin.Status, error) {
+func (s source) Status(_ context.Context, o api.StatusOptions) (*api.Status, error) {
 	c := *s.s
 	c.Read.Consistent = o.Consistent
 	return &c, nil
 }
 
-func (s source) Clock() admin.Clock { return s.s.Clock }
+func (s source) Clock() api.Clock { return s.s.Clock }
 func (s source) ResetClock(context.Context) (leader.Reset, error) {
 	if s.s.Clock.AheadMS == 0 {
 		return leader.Reset{}, fmt.Errorf("%w: it is not ahead of the clocks", leader.ErrNotReset)
@@ -391,7 +388,7 @@ func (s source) ResetClock(context.Context) (leader.Reset, error) {
 }
 
 // member is the admin endpoint's fake cluster.
-type member struct{ list []admin.Member }
+type member struct{ list []api.Member }
 
 func (m member) NewToken(worker bool) (string, time.Time, error) {
 	if worker {
@@ -402,7 +399,7 @@ func (m member) NewToken(worker bool) (string, time.Time, error) {
 
 func (m member) Leave(_ context.Context, node string, force bool) error {
 	if node == "none" || !force && node == "up" {
-		return fmt.Errorf("%w: node %s stays", admin.ErrDeclined, node)
+		return fmt.Errorf("%w: node %s stays", cluster.ErrDeclined, node)
 	}
 	return nil
 }
@@ -413,25 +410,25 @@ func (member) Compare(context.Context, string) (*compare.Result, error) {
 
 func (m member) Transfer(_ context.Context, node string) (string, error) {
 	if node == "none" {
-		return "", fmt.Errorf("%w: node none is no member", admin.ErrDeclined)
+		return "", fmt.Errorf("%w: node none is no member", cluster.ErrDeclined)
 	}
 	return "led-by-" + node, nil
 }
 
-func (m member) Members(context.Context) ([]admin.Member, error) { return m.list, nil }
+func (m member) Members(context.Context) ([]api.Member, error) { return m.list, nil }
 
 // endpointOf serves the status of a file of testdata, and returns its address.
-func endpointOf(t *testing.T, file string, clustered bool) (address string, s *admin.Status) {
+func endpointOf(t *testing.T, file string, clustered bool) (address string, s *api.Status) {
 	t.Helper()
 	data, err := os.ReadFile("testdata/" + file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s = &admin.Status{}
+	s = &api.Status{}
 	if err := json.Unmarshal(data, s); err != nil {
 		t.Fatal(err)
 	}
-	var c admin.Cluster
+	var c handlers.Cluster
 	if clustered {
 		c = member{s.Raft.Members}
 	}

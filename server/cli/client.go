@@ -15,8 +15,6 @@ import (
 	"net/url"
 	"strings"
 	"time"
-
-	"pogod/server/admin"
 )
 
 const (
@@ -47,12 +45,12 @@ func deleting(path string) call {
 
 // onQueue makes a call about a queue. kind is reading, posting or deleting.
 func onQueue(kind func(string) call, name string, below ...string) call {
-	return kind(admin.QueuePath(name, below...)).expecting("queue", name)
+	return kind(queuePath(name, below...)).expecting("queue", name)
 }
 
 // onSchedule is onQueue for a schedule.
 func onSchedule(kind func(string) call, name, what string) call {
-	return kind(admin.SchedulePath(name, what)).expecting("schedule", name)
+	return kind(schedulePath(name, what)).expecting("schedule", name)
 }
 
 func (c call) with(query string) call {

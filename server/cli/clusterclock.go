@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) clusterClock() *cobra.Command {
@@ -43,13 +43,13 @@ pushes wait up to two seconds for these clocks.`,
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		if reset {
-			c := posting(admin.ClockResetPath).expecting("time", anyValue)
-			return show(ctx, q, c, func(r *admin.ClockReset) error {
+			c := posting(api.ResetClock.Path).expecting("time", anyValue)
+			return show(ctx, q, c, func(r *api.ClockReset) error {
 				back := time.Duration(r.BackMS) * time.Millisecond
 				return p.printf("cluster time was set back by %s, to %s\n", back, instant(&r.Time))
 			})
 		}
-		return show(ctx, q, reading(admin.ClockPath), func(c *admin.Clock) error {
+		return show(ctx, q, reading(api.GetClock.Path), func(c *api.Clock) error {
 			showClock(p.Stdout, c, p.colours())
 			return nil
 		})
@@ -64,10 +64,10 @@ func instant(t *time.Time) string {
 	return t.UTC().Format("2006-01-02 15:04:05.000 UTC")
 }
 
-func showClock(w io.Writer, c *admin.Clock, p paint) {
+func showClock(w io.Writer, c *api.Clock, p paint) {
 	label := labels(w, p, 6)
 	at := instant(c.Time)
-	if ahead := time.Duration(c.AheadMS) * time.Millisecond; ahead >= admin.ClockOff {
+	if ahead := time.Duration(c.AheadMS) * time.Millisecond; ahead >= api.ClockOff {
 		at += p.the(yellow, fmt.Sprintf("  %s ahead of the clocks: it runs at half speed until they have caught up",
 			ahead))
 	}
@@ -89,7 +89,7 @@ func showClock(w io.Writer, c *admin.Clock, p paint) {
 		if n.OffsetMS != nil {
 			d := millis(*n.OffsetMS)
 			offset = plain(fmt.Sprintf("%+.3f s", d.Seconds()))
-			if d.Abs()-millis(n.ErrorMS) > admin.ClockOff {
+			if d.Abs()-millis(n.ErrorMS) > api.ClockOff {
 				offset.style = red
 			}
 			err = plain(fmt.Sprintf("%.3f s", millis(n.ErrorMS).Seconds()))

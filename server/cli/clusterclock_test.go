@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func TestClusterClock(t *testing.T) {
 	t.Parallel()
 	addr, s := endpointOf(t, "follower.json", true)
-	var c admin.Clock
+	var c api.Clock
 	shownAndJSON(t, "clock", addr, &c)
 	if len(c.Nodes) != 4 {
 		t.Errorf("%+v", c)
@@ -20,7 +20,7 @@ func TestClusterClock(t *testing.T) {
 	showClock(&b, &s.Clock, true)
 	golden(t, "clock.colour.txt", b.String())
 	b.Reset()
-	showClock(&b, &admin.Clock{Nodes: []admin.NodeClock{{Node: "alone", Self: true, Voter: true}}}, false)
+	showClock(&b, &api.Clock{Nodes: []api.NodeClock{{Node: "alone", Self: true, Voter: true}}}, false)
 	golden(t, "clock_unknown.txt", b.String())
 }
 

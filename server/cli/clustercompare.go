@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/cluster/compare"
 )
 
@@ -70,7 +70,7 @@ run there already: look among the completed jobs, or in your application's own r
 		"if no majority agrees, the state of the voter with this id or name is right")
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		c := posting(admin.ComparePath).within(admin.CompareTimeout+time.Minute).expecting("entry", anyValue)
+		c := posting(api.CompareStates.Path).within(api.CompareStates.Timeout+time.Minute).expecting("entry", anyValue)
 		if cmd.Flags().Changed("trust") {
 			if trusted == "" {
 				return usage(`--trust takes the id or the name of a voter: "pogod cluster members" lists them`)
@@ -81,7 +81,7 @@ run there already: look among the completed jobs, or in your application's own r
 		if err != nil {
 			return err
 		}
-		var doc admin.Comparison
+		var doc api.Comparison
 		if err := c.decode(q.node, body, &doc); err != nil {
 			return err
 		}
@@ -96,7 +96,7 @@ run there already: look among the completed jobs, or in your application's own r
 }
 
 // comparisonFailure is nil if all voters were compared, and no state differs.
-func comparisonFailure(c *admin.Comparison) error {
+func comparisonFailure(c *api.Comparison) error {
 	var faults []string
 	if missing := c.Missing(); missing != "" {
 		faults = append(faults, "nothing is known of "+missing+": try again when all voters are up, and have caught up")
@@ -111,7 +111,7 @@ func comparisonFailure(c *admin.Comparison) error {
 	return errors.New(clean(strings.Join(faults, "; ")))
 }
 
-func showComparison(w io.Writer, c *admin.Comparison, p paint) {
+func showComparison(w io.Writer, c *api.Comparison, p paint) {
 	fmt.Fprintf(w, "compared at entry %d, in %s\n\n", c.Entry, time.Duration(c.TookMS)*time.Millisecond)
 
 	styles := map[compare.Verdict]style{

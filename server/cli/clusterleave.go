@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // leaveWait is longer than the node waits for its jobs.
@@ -59,7 +59,7 @@ then cannot survive a failure. On a terminal, leave asks for confirmation.`,
 				return err
 			}
 		}
-		c := posting(admin.LeavePath).with(ofNode(args)).withFlag("force", force).within(leaveWait)
+		c := posting(api.LeaveCluster.Path).with(ofNode(args)).withFlag("force", force).within(leaveWait)
 		return q.change(ctx, c, done)
 	})
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) clusterMembers() *cobra.Command {
@@ -24,14 +24,14 @@ never votes.`,
 	}
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		return show(ctx, q, reading(admin.MembersPath), func(m *admin.Members) error {
+		return show(ctx, q, reading(api.ListMembers.Path), func(m *api.Members) error {
 			members(p.Stdout, m.Members, p.now(), p.colours())
 			return nil
 		})
 	})
 }
 
-func members(w io.Writer, list []admin.Member, now time.Time, p paint) {
+func members(w io.Writer, list []api.Member, now time.Time, p paint) {
 	var rows [][]cell
 	for _, m := range list {
 		role := plain("voter")
@@ -67,7 +67,7 @@ func members(w io.Writer, list []admin.Member, now time.Time, p paint) {
 // nodeNames returns a function that puts a node's name before its id. That function returns only
 // the id if the node is not a cluster member, or if the members cannot be fetched.
 func (q *question) nodeNames(ctx context.Context) func(id string) string {
-	doc, _ := fetch[admin.Members](ctx, q.node, reading(admin.MembersPath))
+	doc, _ := fetch[api.Members](ctx, q.node, reading(api.ListMembers.Path))
 
 	return func(id string) string {
 		for _, m := range doc.Members {

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func TestToken(t *testing.T) {
@@ -21,7 +21,7 @@ func TestToken(t *testing.T) {
 	}
 
 	code, out, errs = run(Deps{}, "cluster", "token", "--json", "--admin", addr)
-	var k admin.Token
+	var k api.Token
 	err := json.Unmarshal([]byte(out), &k)
 	if code != 0 || errs != "" || err != nil || k.Token != "pogod1_abc" ||
 		!k.ExpiresAt.Equal(noon.Add(15*time.Minute)) {
@@ -55,7 +55,7 @@ func TestToken(t *testing.T) {
 func TestMembersTable(t *testing.T) {
 	t.Parallel()
 	addr, s := endpointOf(t, "follower.json", true)
-	var m admin.Members
+	var m api.Members
 	shownAndJSON(t, "members", addr, &m)
 	if len(m.Members) != 5 {
 		t.Errorf("%+v", m)
@@ -177,25 +177,25 @@ func TestSeen(t *testing.T) {
 	t.Parallel()
 	ms := func(n int64) *int64 { return &n }
 	for _, c := range []struct {
-		r    admin.Read
+		r    api.Read
 		want string
 	}{
-		{admin.Read{Node: "a", AppliedIndex: 7, AgeMS: ms(49)}, "as node a sees it now, to entry 7"},
-		{admin.Read{Node: "a", AppliedIndex: 7, AgeMS: ms(5000)}, "as node a saw it 5.0 s ago, to entry 7"},
+		{api.Read{Node: "a", AppliedIndex: 7, AgeMS: ms(49)}, "as node a sees it now, to entry 7"},
+		{api.Read{Node: "a", AppliedIndex: 7, AgeMS: ms(5000)}, "as node a saw it 5.0 s ago, to entry 7"},
 		{
-			admin.Read{Node: "a", AppliedIndex: 7, AgeMS: ms(5040)},
+			api.Read{Node: "a", AppliedIndex: 7, AgeMS: ms(5040)},
 			"\x1b[33mas node a saw it 5.0 s ago, to entry 7\x1b[0m",
 		},
 		{
-			admin.Read{Node: "a", AppliedIndex: 7, AgeMS: ms(61000)},
+			api.Read{Node: "a", AppliedIndex: 7, AgeMS: ms(61000)},
 			"\x1b[33mas node a saw it 1m1s ago, to entry 7\x1b[0m",
 		},
 		{
-			admin.Read{Node: "a", AppliedIndex: 7},
+			api.Read{Node: "a", AppliedIndex: 7},
 			"\x1b[33mas node a saw it, to entry 7: it has not heard from a leader since it started\x1b[0m",
 		},
 		{
-			admin.Read{Node: "a", AppliedIndex: 7, Consistent: true},
+			api.Read{Node: "a", AppliedIndex: 7, Consistent: true},
 			"consistent: includes all confirmed changes, to entry 7",
 		},
 	} {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) clusterToken() *cobra.Command {
@@ -31,8 +31,8 @@ without it. It gets the key of the cluster's authority, unlike one that joins wi
 	cmd.Flags().BoolVar(&worker, "worker", false, "for a node that never votes")
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		c := posting(admin.TokensPath).withFlag("worker", worker).within(askTimeout).expecting("token", anyValue)
-		return show(ctx, q, c, func(t *admin.Token) error {
+		c := posting(api.CreateJoinToken.Path).withFlag("worker", worker).within(askTimeout).expecting("token", anyValue)
+		return show(ctx, q, c, func(t *api.Token) error {
 			if err := p.printf("%s\n", clean(t.Token)); err != nil {
 				return err
 			}
@@ -49,7 +49,7 @@ without it. It gets the key of the cluster's authority, unlike one that joins wi
 
 // advertised returns the cluster address of a node.
 func advertised(ctx context.Context, u *target) string {
-	if m, err := fetch[admin.Members](ctx, u, reading(admin.MembersPath)); err == nil {
+	if m, err := fetch[api.Members](ctx, u, reading(api.ListMembers.Path)); err == nil {
 		for _, k := range m.Members {
 			if k.Self && k.Address != "" {
 				return clean(k.Address)

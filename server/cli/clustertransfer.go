@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // transferWait is longer than the node waits for a transfer.
@@ -29,8 +29,8 @@ asked again once it has applied a newer entry.`,
 	}
 
 	p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
-		c := posting(admin.TransferPath).with(ofNode(args)).within(transferWait).expecting("leader", anyValue)
-		return show(ctx, q, c, func(t *admin.Transferred) error {
+		c := posting(api.TransferLeadership.Path).with(ofNode(args)).within(transferWait).expecting("leader", anyValue)
+		return show(ctx, q, c, func(t *api.Transferred) error {
 			return p.printf("%s\n", clean(t.Leader))
 		})
 	})

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) configReload() *cobra.Command {
@@ -61,8 +61,8 @@ file only adds the queues and queue tables that the cluster lacks.`,
 	cmd.Flags().BoolVar(&queues, "queues", false, "define all queues of the cluster from this node's file")
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		c := posting(admin.ConfigReloadPath).withFlag("queues", queues).expecting("applied", anyValue)
-		return show(ctx, q, c, func(r *admin.Reconfigured) error {
+		c := posting(api.ReloadConfig.Path).withFlag("queues", queues).expecting("applied", anyValue)
+		return show(ctx, q, c, func(r *api.Reconfigured) error {
 			for _, note := range r.Notes {
 				p.warn(clean(note))
 			}

@@ -6,19 +6,19 @@ import (
 	"strings"
 	"testing"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // reconfiguring is a source that reads its configuration again.
 type reconfiguring struct {
 	source
-	done admin.Reconfigured
+	done api.Reconfigured
 	err  error
 }
 
-func (r reconfiguring) Reconfigure(_ context.Context, allQueues bool) (admin.Reconfigured, error) {
+func (r reconfiguring) Reconfigure(_ context.Context, allQueues bool) (api.Reconfigured, error) {
 	if allQueues {
-		return admin.Reconfigured{Applied: []string{"all queues"}}, nil
+		return api.Reconfigured{Applied: []string{"all queues"}}, nil
 	}
 	return r.done, r.err
 }
@@ -26,7 +26,7 @@ func (r reconfiguring) Reconfigure(_ context.Context, allQueues bool) (admin.Rec
 func TestConfigReload(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
-		done       admin.Reconfigured
+		done       api.Reconfigured
 		err        error
 		code       int
 		out, errs  string
@@ -34,7 +34,7 @@ func TestConfigReload(t *testing.T) {
 		jsonStderr string
 	}{
 		{
-			done: admin.Reconfigured{
+			done: api.Reconfigured{
 				Applied: []string{"[node] log_level", `[[worker]] "mail" processes`},
 				Restart: []string{"[web] listen"}, Notes: []string{"a note"},
 			},
@@ -48,12 +48,12 @@ func TestConfigReload(t *testing.T) {
 			json: `{"applied":[],"restart":[],"notes":[]}` + "\n",
 		},
 		{
-			err: fmt.Errorf("%w: pogod.toml:2:1: unknown key", admin.ErrConfig), code: 1,
+			err: fmt.Errorf("%w: pogod.toml:2:1: unknown key", api.ErrConfig), code: 1,
 			errs: "answers 422: the configuration was not reloaded, the old one stays in effect: " +
 				"pogod.toml:2:1: unknown key\n",
 		},
 	} {
-		a := serveOpen(t, reconfiguring{source{s: &admin.Status{}}, c.done, c.err}, nil)
+		a := serveOpen(t, reconfiguring{source{s: &api.Status{}}, c.done, c.err}, nil)
 		code, out, errs := run(Deps{}, "config", "reload", "--admin", a.Addr().String())
 		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) || errs != "" && c.errs == "" {
 			t.Errorf("%d\n%s%s", code, out, errs)

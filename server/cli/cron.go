@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) cron() *cobra.Command {
@@ -39,8 +39,8 @@ runs that failed. The reasons are below the table.`,
 	}
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		c := reading(admin.SchedulesPath).expecting("schedules", anyValue)
-		return show(ctx, q, c, func(doc *admin.ScheduleList) error {
+		c := reading(api.ListSchedules.Path).expecting("schedules", anyValue)
+		return show(ctx, q, c, func(doc *api.ScheduleList) error {
 			schedules(q.Stdout, doc.Schedules, q.now(), q.colours())
 			return nil
 		})
@@ -48,7 +48,7 @@ runs that failed. The reasons are below the table.`,
 }
 
 // schedules prints schedules for people.
-func schedules(w io.Writer, list []admin.Schedule, now time.Time, p paint) {
+func schedules(w io.Writer, list []api.Schedule, now time.Time, p paint) {
 	if len(list) == 0 {
 		p.line(w, dim, "no schedule: make one with [[schedule]] in pogod.toml")
 		return
@@ -88,7 +88,7 @@ func schedules(w io.Writer, list []admin.Schedule, now time.Time, p paint) {
 }
 
 // when describes a schedule's times as the configuration does.
-func when(s *admin.Schedule) string {
+func when(s *api.Schedule) string {
 	switch {
 	case s.Every != "":
 		return "every " + s.Every
@@ -98,7 +98,7 @@ func when(s *admin.Schedule) string {
 	return s.Cron + " " + s.Timezone
 }
 
-func nextOf(s *admin.Schedule, now time.Time) cell {
+func nextOf(s *api.Schedule, now time.Time) cell {
 	switch {
 	case s.Paused:
 		return cell{"paused", yellow}
@@ -126,7 +126,7 @@ time zone, by the zone data of the node that you ask. A paused schedule has none
 
 	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
 		c := onSchedule(reading, args[0], "next").with("limit=" + strconv.Itoa(limit))
-		return show(ctx, q, c, func(doc *admin.NextSlots) error {
+		return show(ctx, q, c, func(doc *api.NextSlots) error {
 			for _, at := range doc.Next {
 				fmt.Fprintln(q.Stdout, at.Format(time.RFC3339))
 			}
@@ -148,7 +148,7 @@ itself does not change. This also works for a paused schedule.`,
 	}
 
 	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
-		return show(ctx, q, onSchedule(posting, args[0], "run"), func(doc *admin.ScheduleRun) error {
+		return show(ctx, q, onSchedule(posting, args[0], "run"), func(doc *api.ScheduleRun) error {
 			return q.printf("%s\n", clean(doc.ID))
 		})
 	})

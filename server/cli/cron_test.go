@@ -8,7 +8,7 @@ import (
 
 	"pogod/cron"
 	"pogod/internal/command"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // scheduled is a node with schedules, of which report can be asked for.
@@ -17,10 +17,10 @@ type scheduled struct {
 	call string
 }
 
-func (s *scheduled) Schedules(context.Context) ([]admin.Schedule, error) {
+func (s *scheduled) Schedules(context.Context) ([]api.Schedule, error) {
 	next, last, slot := noon.Add(3*time.Hour), noon.Add(-21*time.Hour), noon.Add(-24*time.Hour)
 	due := noon.Add(-time.Second)
-	return []admin.Schedule{
+	return []api.Schedule{
 		{Name: "full", Every: "15m0s", Queue: "mail", NextAt: &due, Refused: "queue mail is full"},
 		{Name: "once", At: "2026-01-01 00:00", Timezone: "UTC", Queue: "default", Fired: 1, LastFiredAt: &last},
 		{
@@ -42,20 +42,20 @@ func (s *scheduled) did(call, name string) error {
 	return nil
 }
 
-func (s *scheduled) NextSlots(_ context.Context, name string, n int) (list []time.Time, err error) {
+func (s *scheduled) Next(_ context.Context, name string, n int) (list []time.Time, err error) {
 	for i := range min(n, 2) {
 		list = append(list, noon.AddDate(0, 0, i).In(time.FixedZone("", 3600)))
 	}
 	return list, s.did("next", name)
 }
 
-func (s *scheduled) RunSchedule(_ context.Context, name string) (command.JobID, error) {
+func (s *scheduled) Run(_ context.Context, name string) (command.JobID, error) {
 	return command.JobID{Millis: 5, Seq: 6}, s.did("run", name)
 }
 
-func (s *scheduled) PauseSchedule(_ context.Context, name string) error { return s.did("pause", name) }
+func (s *scheduled) Pause(_ context.Context, name string) error { return s.did("pause", name) }
 
-func (s *scheduled) ResumeSchedule(_ context.Context, name string) error {
+func (s *scheduled) Resume(_ context.Context, name string) error {
 	return s.did("resume", name)
 }
 
@@ -63,11 +63,11 @@ func (s *scheduled) Backfill(_ context.Context, name string, from, to time.Time)
 	return []command.JobID{{Millis: 5, Seq: 6}, {Millis: 5, Seq: 7}}, s.did(to.Sub(from).String(), name)
 }
 
-func (s *scheduled) History(_ context.Context, name string) ([]admin.RunDetail, error) {
+func (s *scheduled) History(_ context.Context, name string) ([]api.RunDetail, error) {
 	slot, at := time.Unix(0, 0).UTC(), noon.Add(-21*time.Hour)
-	failed := admin.Run{Slot: &slot, Job: "5-6", Outcome: "failed", StartedAt: &at, EndedAt: &at, DurationMS: 1500}
-	return []admin.RunDetail{
-		{Run: admin.Run{Slot: &slot, Job: "5-7", Outcome: "waiting"}},
+	failed := api.Run{Slot: &slot, Job: "5-6", Outcome: "failed", StartedAt: &at, EndedAt: &at, DurationMS: 1500}
+	return []api.RunDetail{
+		{Run: api.Run{Slot: &slot, Job: "5-7", Outcome: "waiting"}},
 		{Run: failed, Node: "n1", ExitCode: new(3), Reason: "exit code 3", Output: "one\ntwo\n"},
 		{Run: failed, Node: "n1", Reason: "SIGSEGV", Output: "one\n"},
 	}, s.did("history", name)
@@ -75,7 +75,7 @@ func (s *scheduled) History(_ context.Context, name string) ([]admin.RunDetail, 
 
 func TestCron(t *testing.T) {
 	t.Parallel()
-	s := &scheduled{source: source{s: &admin.Status{}}}
+	s := &scheduled{source: source{s: &api.Status{}}}
 	a := serveOpen(t, s, nil)
 
 	day := noon.In(time.FixedZone("", 3600)).Format(time.RFC3339)
@@ -131,7 +131,7 @@ still has been failing for 21h: "pogod cron history still" says why
 	}
 }
 
-func (s *scheduled) MissedSlots(_ context.Context, name string) ([]time.Time, bool, error) {
+func (s *scheduled) Missed(_ context.Context, name string) ([]time.Time, bool, error) {
 	return []time.Time{noon.Add(-3 * time.Hour), noon.Add(-time.Hour)}, true, s.did("missed", name)
 }
 

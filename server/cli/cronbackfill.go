@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) cronBackfill() *cobra.Command {
@@ -46,13 +46,13 @@ second job. It needs no range. With a range, it gives up the missed slots before
 }
 
 func backfillMissed(ctx context.Context, q *question, schedule string) error {
-	missed, err := fetch[admin.MissedSlots](ctx, q.node, onSchedule(reading, schedule, "missed"))
+	missed, err := fetch[api.MissedSlots](ctx, q.node, onSchedule(reading, schedule, "missed"))
 	if err != nil {
 		return err
 	}
 	if len(missed.Slots) == 0 {
 		fmt.Fprintf(q.Stderr, "%s has no missed slot without a job\n", clean(schedule))
-		return q.report(admin.Backfilled{Schedule: schedule, IDs: []string{}}, "")
+		return q.report(api.Backfilled{Schedule: schedule, IDs: []string{}}, "")
 	}
 
 	first, last := missed.Slots[0], missed.Slots[len(missed.Slots)-1]
@@ -67,7 +67,7 @@ func backfillMissed(ctx context.Context, q *question, schedule string) error {
 }
 
 func backfill(ctx context.Context, q *question, c call, within url.Values) error {
-	return show(ctx, q, c.with(within.Encode()), func(doc *admin.Backfilled) error {
+	return show(ctx, q, c.with(within.Encode()), func(doc *api.Backfilled) error {
 		for _, id := range doc.IDs {
 			fmt.Fprintln(q.Stdout, clean(id))
 		}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) cronHistory() *cobra.Command {
@@ -23,7 +23,7 @@ the last line that it printed. --json includes the last 8 KiB of its output.`,
 	}
 
 	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
-		return show(ctx, q, onSchedule(reading, args[0], "history"), func(doc *admin.ScheduleHistory) error {
+		return show(ctx, q, onSchedule(reading, args[0], "history"), func(doc *api.ScheduleHistory) error {
 			named := q.nodeNames(ctx)
 			for i, r := range doc.Runs {
 				doc.Runs[i].Node = named(r.Node)
@@ -35,7 +35,7 @@ the last line that it printed. --json includes the last 8 KiB of its output.`,
 }
 
 // scheduleRuns prints runs for people.
-func scheduleRuns(w io.Writer, runs []admin.RunDetail, now time.Time, p paint) {
+func scheduleRuns(w io.Writer, runs []api.RunDetail, now time.Time, p paint) {
 	if len(runs) == 0 {
 		p.line(w, dim, "no run yet")
 		return
@@ -64,7 +64,7 @@ func scheduleRuns(w io.Writer, runs []admin.RunDetail, now time.Time, p paint) {
 }
 
 // lastWords is the last line of a run's output. If the run has no exit code, its reason comes first.
-func lastWords(r *admin.RunDetail) string {
+func lastWords(r *api.RunDetail) string {
 	line := lastLine(r.Output)
 	if r.ExitCode != nil || r.Reason == "" {
 		return line

@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // dashboardLink is the JSON of dashboard.
@@ -102,7 +102,7 @@ func dashboardURL(base string) (page, view string, err error) {
 }
 
 // linkTo returns the link that leads to a view of a page, after it has signed in if that is needed.
-func linkTo(page, view string, link *admin.Link) dashboardLink {
+func linkTo(page, view string, link *api.Link) dashboardLink {
 	switch {
 	case link.Open && view == "":
 		return dashboardLink{URL: page}
@@ -124,17 +124,17 @@ func pageAt(u url.URL) string {
 }
 
 // newLink asks a node for a link with a role, or with the highest possible one for "".
-func newLink(ctx context.Context, node *target, role string) (admin.Link, error) {
-	c := posting(admin.LinksPath).within(askTimeout).expecting("code", anyValue)
+func newLink(ctx context.Context, node *target, role string) (api.Link, error) {
+	c := posting(api.CreateSignInLink.Path).within(askTimeout).expecting("code", anyValue)
 	switch role {
 	case "":
 	case "read", "operate":
 		c = c.with("role=" + role)
 	default:
-		return admin.Link{}, usage("--role must be read or operate, not %q", role)
+		return api.Link{}, usage("--role must be read or operate, not %q", role)
 	}
 
-	link, err := fetch[admin.Link](ctx, node, c)
+	link, err := fetch[api.Link](ctx, node, c)
 	if r, ok := errors.AsType[*refusal](err); ok && r.status == http.StatusNotFound {
 		err = fmt.Errorf("the node at %s has no dashboard: restart it with this version of pogod", node)
 	}
@@ -142,7 +142,7 @@ func newLink(ctx context.Context, node *target, role string) (admin.Link, error)
 }
 
 // explainLink says what a link gives. It writes to standard error, so that a pipe gets only the link.
-func (p *program) explainLink(link *admin.Link) {
+func (p *program) explainLink(link *api.Link) {
 	if link.Open {
 		fmt.Fprintln(p.Stderr, "In development mode everybody on this machine may do everything, without signing in.")
 		return
@@ -151,7 +151,7 @@ func (p *program) explainLink(link *admin.Link) {
 }
 
 // explainReach says how a browser on another machine reaches the node.
-func (p *program) explainReach(link *admin.Link) {
+func (p *program) explainReach(link *api.Link) {
 	at, err := netip.ParseAddrPort(link.Listen)
 	switch {
 	case err != nil:

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // withDashboard serves a node's endpoint on a port and on a socket.
@@ -34,7 +35,7 @@ func withDashboard(t *testing.T, access admin.Access) (address, socket string) {
 }
 
 // follow signs in with a link, as the page does.
-func follow(t *testing.T, link string) (s admin.Session) {
+func follow(t *testing.T, link string) (s api.Session) {
 	t.Helper()
 	page, code, _ := strings.Cut(strings.TrimSpace(link), "#/sign-in?code=")
 	client := http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
@@ -79,12 +80,12 @@ func TestDashboardPrintsALinkThatSignsIn(t *testing.T) {
 
 func TestDashboardAddresses(t *testing.T) {
 	t.Parallel()
-	token, hash := admin.NewToken()
-	reader, err := admin.NewBearer("ada", "read", hash)
+	token, hash := api.NewToken()
+	reader, err := api.NewBearer("ada", "read", hash)
 	if err != nil {
 		t.Fatal(err)
 	}
-	address, socket := withDashboard(t, admin.Access{Bearers: []admin.Bearer{reader}})
+	address, socket := withDashboard(t, admin.Access{Bearers: []api.Bearer{reader}})
 	named := strings.Replace(address, "127.0.0.1", "localhost", 1)
 	openAddress, openSocket := withDashboard(t, admin.Access{Open: true})
 

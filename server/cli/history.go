@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/watch/history"
 )
 
@@ -56,7 +56,7 @@ node has missed. The file is not in backups, and a damaged one is replaced.
 			return usage("--queue and --name select jobs, so they do not go with --pages or --route")
 		case ofPages || route != "":
 			setRoute(query, route)
-			asked := reading(admin.HistoryPagesPath).with(query.Encode()).expecting("step", anyValue)
+			asked := reading(api.GetPageHistory.Path).with(query.Encode()).expecting("step", anyValue)
 			return render(ctx, q, asked, pagePlots)
 		case queue != "" && name != "":
 			return usage("give --queue or --name, not both: a name is counted over all queues")
@@ -65,7 +65,7 @@ node has missed. The file is not in backups, and a damaged one is replaced.
 		case name != "":
 			query.Set("name", name)
 		}
-		return render(ctx, q, reading(admin.HistoryPath).with(query.Encode()).expecting("step", anyValue), plots)
+		return render(ctx, q, reading(api.GetHistory.Path).with(query.Encode()).expecting("step", anyValue), plots)
 	})
 	return cmd
 }
@@ -91,9 +91,9 @@ a delay does not count. Half of the attempts took at most P50, and 95% at most P
 		if limit < 1 {
 			return usage("--limit must be at least 1")
 		}
-		path, heading := admin.HistoryNamesPath, "NAME"
+		path, heading := api.GetHistoryByName.Path, "NAME"
 		if byQueue {
-			path, heading = admin.HistoryQueuesPath, "QUEUE"
+			path, heading = api.GetHistoryByQueue.Path, "QUEUE"
 		}
 
 		query := url.Values{"range": {within.String()}, "limit": {strconv.Itoa(min(limit, history.MaxRows))}}

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/kv"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) lock() *cobra.Command {
@@ -54,8 +54,8 @@ Each page says how to get the next one. --json has the owners in full.`,
 
 	p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
 		query := url.Values{"prefix": args, "cursor": {cursor}, "limit": {strconv.Itoa(limit)}}
-		c := reading(admin.LocksPath).with(query.Encode()).expecting("locks", anyValue)
-		return show(ctx, q, c, func(page *admin.LockPage) error {
+		c := reading(api.ListLocks.Path).with(query.Encode()).expecting("locks", anyValue)
+		return show(ctx, q, c, func(page *api.LockPage) error {
 			heldLocks(q.Stdout, page, q.nodeNames(ctx), q.colours())
 			return nil
 		})
@@ -73,7 +73,7 @@ Each page says how to get the next one. --json has the owners in full.`,
 const ownerWidth = 24
 
 // heldLocks prints a page for people. Names are whole, for release takes them.
-func heldLocks(w io.Writer, page *admin.LockPage, named func(node string) string, p paint) {
+func heldLocks(w io.Writer, page *api.LockPage, named func(node string) string, p paint) {
 	type lock = kv.LockStatus
 	list := columns[lock]{of: page.Locks}
 	list.add("LOCK", func(l *lock) cell { return plain(l.Name) })
@@ -159,7 +159,7 @@ to somebody else meanwhile. --json prints the lock as it was held.`,
 
 // holder returns a lock, or fails if it is free.
 func (q *question) holder(ctx context.Context, name string) (*kv.LockStatus, error) {
-	c := reading(admin.HolderPath).with(url.Values{"name": {name}}.Encode()).expecting("clock", anyValue)
+	c := reading(api.GetLock.Path).with(url.Values{"name": {name}}.Encode()).expecting("clock", anyValue)
 	doc, err := fetch[kv.Held](ctx, q.node, c.within(changeTimeout)) // it needs a leader, as a change does
 	if err == nil && doc.Lock == nil {
 		err = fmt.Errorf(`nobody holds the lock %s: "pogod lock ls" lists those that are held`, clean(name))
@@ -170,7 +170,7 @@ func (q *question) holder(ctx context.Context, name string) (*kv.LockStatus, err
 // holderState says whether the holder of a lock still runs. Only the list has that.
 func holderState(ctx context.Context, q *question, l *kv.LockStatus) kv.HolderState {
 	query := url.Values{"prefix": {l.Name}, "limit": {"1"}}
-	page, err := fetch[admin.LockPage](ctx, q.node, reading(admin.LocksPath).with(query.Encode()))
+	page, err := fetch[api.LockPage](ctx, q.node, reading(api.ListLocks.Path).with(query.Encode()))
 	if err != nil || len(page.Locks) == 0 || page.Locks[0].Fence != l.Fence {
 		return kv.HolderUnknown
 	}
@@ -179,8 +179,8 @@ func holderState(ctx context.Context, q *question, l *kv.LockStatus) kv.HolderSt
 
 // forceRelease frees a lock if it still has that holder.
 func (q *question) forceRelease(ctx context.Context, l *kv.LockStatus) error {
-	c := posting(admin.ForceReleasePath).expecting("clock", anyValue)
-	c.body, _ = json.Marshal(admin.ForcedRelease{Name: l.Name, Fence: l.Fence}) // plain values: it cannot fail
+	c := posting(api.ForceReleaseLock.Path).expecting("clock", anyValue)
+	c.body, _ = json.Marshal(api.LockForceRelease{Name: l.Name, Fence: api.Fence(l.Fence)}) // plain values: it cannot fail
 	doc, err := fetch[kv.Fenced](ctx, q.node, c)
 	if err == nil && !doc.OK {
 		err = fmt.Errorf("nothing was released: the lock %s has become free, or has another holder by now",

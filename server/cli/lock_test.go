@@ -10,7 +10,8 @@ import (
 	"pogod/internal/command"
 	"pogod/kv"
 	"pogod/queue/client"
-	"pogod/server/admin"
+	"pogod/server/admin/handlers"
+	"pogod/server/api"
 )
 
 // locked is a node with three locks.
@@ -22,13 +23,13 @@ type locked struct {
 
 // lockedStore is the store of a locked.
 type lockedStore struct {
-	admin.Store
+	handlers.Store
 	*locked
 }
 
 func withLocks(t *testing.T) (addr string, n *locked) {
 	t.Helper()
-	n = &locked{source: source{s: &admin.Status{}}, held: []kv.Lock{
+	n = &locked{source: source{s: &api.Status{}}, held: []kv.Lock{
 		{Name: "bad\x1b[2J\nname", Owner: "o\x07", Fence: 5, Since: noon, Node: "n1"},
 		{
 			Name: "invoice:7", Owner: strings.Repeat("x", 40), Fence: 6, Since: noon.Add(-3 * time.Hour), Node: "n1",
@@ -43,7 +44,7 @@ func withLocks(t *testing.T) (addr string, n *locked) {
 	return serveOpen(t, n, nil).Addr().String(), n
 }
 
-func (n *locked) Store() admin.Store { return lockedStore{locked: n} }
+func (n *locked) Store() handlers.Store { return lockedStore{locked: n} }
 
 func (n *locked) HeldLocks(_ context.Context, prefix, from string, limit int) ([]kv.Lock, string, time.Time, error) {
 	page := slices.DeleteFunc(slices.Clone(n.held), func(l kv.Lock) bool {

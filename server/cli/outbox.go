@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/watch/outboxes"
 )
 
@@ -44,7 +44,7 @@ oldest has waited for longer than [notices] outbox_wait.`,
 	}
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		return render(ctx, q, reading(admin.OutboxesPath).expecting("outboxes", anyValue), printOutboxes)
+		return render(ctx, q, reading(api.ListOutboxes.Path).expecting("outboxes", anyValue), printOutboxes)
 	})
 }
 
@@ -137,16 +137,16 @@ was pushed but not yet deleted is pushed a second time.`,
 			}
 		}
 
-		c := posting(admin.RemoveOutboxPath).expecting("name", anyValue)
-		c.body, _ = json.Marshal(admin.OutboxRemoval{Name: name}) // a string: it cannot fail
-		return show(ctx, q, c, func(doc *admin.RemovedOutbox) error {
+		c := posting(api.RemoveOutbox.Path).expecting("name", anyValue)
+		c.body, _ = json.Marshal(api.OutboxRemoval{Name: name}) // a string: it cannot fail
+		return show(ctx, q, c, func(doc *api.RemovedOutbox) error {
 			return q.printf("%s is removed (receipts: %d)\n", clean(doc.Name), doc.Receipts)
 		})
 	})
 }
 
 func outboxNames(ctx context.Context, t *target, _ []string) (names []string) {
-	doc, _ := fetch[outboxes.List](ctx, t, reading(admin.OutboxesPath))
+	doc, _ := fetch[outboxes.List](ctx, t, reading(api.ListOutboxes.Path))
 	for i := range doc.Outboxes {
 		names = append(names, doc.Outboxes[i].Name)
 	}

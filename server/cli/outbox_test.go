@@ -5,7 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"pogod/server/admin"
+	"pogod/server/admin/handlers"
+	"pogod/server/api"
 	"pogod/server/watch/outboxes"
 )
 
@@ -17,11 +18,16 @@ type outboxNode struct {
 
 func withOutboxes(t *testing.T) (addr string, n *outboxNode) {
 	t.Helper()
-	n = &outboxNode{source{s: &admin.Status{}}, make(chan string, 1)}
+	n = &outboxNode{source{s: &api.Status{}}, make(chan string, 1)}
 	return serveOpen(t, n, nil).Addr().String(), n
 }
 
-func (*outboxNode) ListOutboxes(context.Context) (outboxes.List, error) {
+type watcher struct{ *outboxNode }
+
+func (n *outboxNode) Outboxes() handlers.Outboxes { return watcher{n} }
+func (watcher) Last() outboxes.List               { return outboxes.List{} }
+
+func (watcher) List(context.Context) (outboxes.List, error) {
 	return outboxes.List{Outboxes: []outboxes.Outbox{
 		{
 			Name: "bad\x1b[2J\nname", Waiting: 12, Refused: 2, Refusal: "no\x07\nqueue", OldestAge: new(3700.5),
@@ -32,7 +38,7 @@ func (*outboxNode) ListOutboxes(context.Context) (outboxes.List, error) {
 	}}, nil
 }
 
-func (n *outboxNode) RemoveOutbox(_ context.Context, name string) (uint64, error) {
+func (n watcher) Remove(_ context.Context, name string) (uint64, error) {
 	n.removed <- name
 	return 7, nil
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/web/traffic"
 )
 
@@ -47,7 +47,7 @@ plots the pages over time.`,
 		}
 		query := url.Values{"since": {cmp.Or(string(c.since), "1h")}}
 		setRoute(query, string(c.route))
-		return render(ctx, q, reading(admin.PagesPath).with(query.Encode()).expecting("total", anyValue), c.print)
+		return render(ctx, q, reading(api.GetPages.Path).with(query.Encode()).expecting("total", anyValue), c.print)
 	})
 }
 
@@ -125,7 +125,7 @@ func pageTime(s *float64) cell {
 }
 
 // pagePlots prints a history of pages for people.
-func pagePlots(w io.Writer, doc *admin.PageHistory, _ time.Time, p paint) {
+func pagePlots(w io.Writer, doc *api.PageHistory, _ time.Time, p paint) {
 	missingPages(w, doc.Missing, p)
 	rows := newPlotRows(len(doc.Requests))
 	rows.counts("requests", doc.Requests, "")

@@ -10,14 +10,14 @@ import (
 	"os"
 
 	"pogod/internal/textfile"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // Payloads and the values of signals come from files, which editors and shells save in their own ways.
 
 // readPayload reads one byte more than any push takes, at most. "-" is standard input. flag has named the file.
 func (q *question) readPayload(ctx context.Context, flag, file string) ([]byte, error) {
-	read := func(r io.Reader) ([]byte, error) { return io.ReadAll(io.LimitReader(r, admin.MaxPush+1)) }
+	read := func(r io.Reader) ([]byte, error) { return io.ReadAll(io.LimitReader(r, api.MaxPush+1)) }
 	if file == "-" {
 		return q.input(ctx, read)
 	}
@@ -34,7 +34,7 @@ func (q *question) readPayload(ctx context.Context, flag, file string) ([]byte, 
 // stays as it is, so that the caller's checks refuse it.
 func unmarked(read []byte) []byte {
 	text, err := textfile.Unmark(read)
-	if err != nil || len(read) > admin.MaxPush {
+	if err != nil || len(read) > api.MaxPush {
 		return read
 	}
 	return text

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) phpReload() *cobra.Command {
@@ -40,7 +40,7 @@ remaining nodes keep the code that works. Members that are down are skipped.`,
 		}
 
 		begin := p.now()
-		return show(ctx, q, posting(admin.ReloadPath).expecting("reloaded", anyValue), func(*admin.Reloaded) error {
+		return show(ctx, q, posting(api.ReloadPHP.Path).expecting("reloaded", anyValue), func(*api.Reloaded) error {
 			return p.printf("reloaded in %s\n", p.now().Sub(begin).Round(10*time.Millisecond))
 		})
 	})
@@ -70,7 +70,7 @@ func (q *question) reloadAll(ctx context.Context) error {
 			continue
 		}
 
-		c := posting(admin.ReloadPath)
+		c := posting(api.ReloadPHP.Path)
 		if !m.Self {
 			c = c.with(ofNode([]string{m.ID}))
 		}
@@ -95,10 +95,10 @@ func (q *question) reloadAll(ctx context.Context) error {
 }
 
 // membersToReload returns the members of the cluster, or the single node.
-func (q *question) membersToReload(ctx context.Context) ([]admin.Member, error) {
-	m, err := fetch[admin.Members](ctx, q.node, reading(admin.MembersPath))
+func (q *question) membersToReload(ctx context.Context) ([]api.Member, error) {
+	m, err := fetch[api.Members](ctx, q.node, reading(api.ListMembers.Path))
 	if refused, ok := errors.AsType[*refusal](err); ok && refused.status == http.StatusConflict {
-		return []admin.Member{{ID: "alone", Self: true, Up: true}}, nil
+		return []api.Member{{ID: "alone", Self: true, Up: true}}, nil
 	}
 	if err == nil && len(m.Members) == 0 {
 		err = unreadable(q.node, errEmpty)

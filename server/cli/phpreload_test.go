@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // reloading is a source with PHP hosts.
@@ -35,7 +35,7 @@ func TestPHPReload(t *testing.T) {
 			"answers 503: the new process of PHP host web ended before it was ready (exit code 1)\n",
 		},
 	} {
-		a := serveOpen(t, reloading{source{s: &admin.Status{}}, c.err}, nil)
+		a := serveOpen(t, reloading{source{s: &api.Status{}}, c.err}, nil)
 		code, out, errs := run(Deps{}, "php", "reload", "--admin", a.Addr().String())
 		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) {
 			t.Errorf("%d %q %q", code, out, errs)
@@ -78,9 +78,9 @@ func TestPHPStatus(t *testing.T) {
 	golden(t, "php_status.txt", out)
 	code, out, errs = run(Deps{}, "php", "status", "--json", "--admin", addr)
 	var got struct {
-		PHP     admin.PHP
-		Workers []admin.Worker
-		Queues  []admin.Queue
+		PHP     api.PHP
+		Workers []api.Worker
+		Queues  []api.Queue
 	}
 	err := json.Unmarshal([]byte(out), &got)
 	if code != 0 || errs != "" || err != nil || len(got.PHP.Hosts) != len(s.PHP.Hosts) ||

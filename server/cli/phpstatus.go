@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) phpStatus() *cobra.Command {
@@ -36,7 +36,7 @@ that are finishing their work are shown beside the new ones.`,
 			return p.print(doc)
 		}
 
-		v, err := fetch[admin.Status](ctx, q.node, reading("/status"))
+		v, err := fetch[api.Status](ctx, q.node, reading("/status"))
 		if err != nil {
 			return err
 		}

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 
 	"pogod/raftfsm/disk"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // line is a line of progress that is overwritten in place. Without a terminal nothing is written.
@@ -58,7 +58,7 @@ func (p *program) while(do func() error, show func(l *line)) error {
 }
 
 // countdown returns a call.progress that shows how many jobs of a queue are left.
-func (q *question) countdown(ctx context.Context, name, what string, left func(*admin.Queue) uint64) func(*line) {
+func (q *question) countdown(ctx context.Context, name, what string, left func(*api.Queue) uint64) func(*line) {
 	return func(l *line) {
 		if doc, err := q.fetchQueue(ctx, name); err == nil {
 			l.write("%s: %d %s", clean(name), left(doc), what)

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) queue() *cobra.Command {
@@ -44,7 +44,7 @@ waited. A queue that delivers no job because of a pause, a hold or a limit says 
 	}
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		return show(ctx, q, reading(admin.QueuesPath).expecting("queues", anyValue), func(doc *admin.QueueList) error {
+		return show(ctx, q, reading(api.ListQueues.Path).expecting("queues", anyValue), func(doc *api.QueueList) error {
 			queues(q.Stdout, doc.Queues, q.now(), q.colours())
 			return nil
 		})
@@ -103,13 +103,13 @@ also removed automatically after it has been empty for a day.`,
 }
 
 // fetchQueue returns a queue as the node sees it.
-func (q *question) fetchQueue(ctx context.Context, name string) (*admin.Queue, error) {
-	return fetch[*admin.Queue](ctx, q.node, onQueue(reading, name))
+func (q *question) fetchQueue(ctx context.Context, name string) (*api.Queue, error) {
+	return fetch[*api.Queue](ctx, q.node, onQueue(reading, name))
 }
 
 // removed makes a call whose answer is a number of jobs, and prints that.
 func (q *question) removed(ctx context.Context, c call, kind, what string) error {
-	return show(ctx, q, c, func(r *admin.Removed) error {
+	return show(ctx, q, c, func(r *api.Removed) error {
 		if r.Stopping {
 			what = "asked to stop"
 		}

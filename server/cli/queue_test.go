@@ -18,7 +18,7 @@ import (
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/search"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // queued is the admin endpoint's fake node with a queue, mail, of failed jobs.
@@ -28,8 +28,8 @@ type queued struct {
 	failed   []*queue.Job // the newest first; Attempts is their place
 	capacity int          // jobs that mail can still take
 	calls    []string
-	hold     chan struct{}      // RetryAll waits for it
-	now      func(*admin.Queue) // says what mail is now
+	hold     chan struct{}    // RetryAll waits for it
+	now      func(*api.Queue) // says what mail is now
 }
 
 // withFailed serves a node with n failed jobs, the first one with number n, and with capacity for
@@ -47,9 +47,9 @@ func withFailed(t *testing.T, n, capacity int) (address string, q *queued) {
 	return a.Addr().String(), q
 }
 
-func (q *queued) mail() admin.Queue {
+func (q *queued) mail() api.Queue {
 	at := noon.Add(-185 * time.Second)
-	return admin.Queue{
+	return api.Queue{
 		Queue: "mail", Ready: true, Pending: 12, Delayed: 3, Reserved: 2, Failed: uint64(len(q.failed)), Enqueued: 100,
 		ReservedTotal: 98, Acked: 90,
 		Released: 5, FailedTotal: 7, DroppedFull: 1, DroppedPayloadTooLarge: 2, DroppedShutdown: 3, BackendErrors: 4,
@@ -57,13 +57,13 @@ func (q *queued) mail() admin.Queue {
 	}
 }
 
-func (q *queued) Queues(context.Context) ([]admin.Queue, error) {
+func (q *queued) Queues(context.Context) ([]api.Queue, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	return []admin.Queue{{Queue: "default"}, q.mail()}, nil
+	return []api.Queue{{Queue: "default"}, q.mail()}, nil
 }
 
-func (q *queued) Queue(_ context.Context, name string) (admin.Queue, error) {
+func (q *queued) Queue(_ context.Context, name string) (api.Queue, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	switch name {
@@ -74,9 +74,9 @@ func (q *queued) Queue(_ context.Context, name string) (admin.Queue, error) {
 		}
 		return doc, nil
 	case "..":
-		return admin.Queue{Queue: ".."}, nil
+		return api.Queue{Queue: ".."}, nil
 	}
-	return admin.Queue{}, queue.ErrUnknownQueue
+	return api.Queue{}, queue.ErrUnknownQueue
 }
 
 func (q *queued) failedPage(
@@ -200,8 +200,6 @@ func (q *queued) Count(ctx context.Context, name string, which search.Selection)
 	}
 	return n, err
 }
-
-var _ admin.Queues = (*queued)(nil)
 
 func inGroup(group string) string {
 	if group == "" {

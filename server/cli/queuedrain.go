@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/wake"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) queueDrain() *cobra.Command {
@@ -48,7 +48,7 @@ func (q *question) drain(ctx context.Context, name string, timeout time.Duration
 	begin, line := q.now(), q.newLine()
 	defer line.end()
 
-	var last *admin.Queue
+	var last *api.Queue
 	for {
 		doc, err := q.waiting(ctx, name)
 		refused, answered := errors.AsType[*refusal](err)
@@ -89,16 +89,16 @@ func (q *question) drain(ctx context.Context, name string, timeout time.Duration
 	}
 }
 
-func left(d *admin.Queue) uint64 { return d.Pending + d.Delayed + d.Reserved }
+func left(d *api.Queue) uint64 { return d.Pending + d.Delayed + d.Reserved }
 
 // waiting returns a queue. If this node sees it empty, a consistent read confirms that.
-func (q *question) waiting(ctx context.Context, name string) (*admin.Queue, error) {
+func (q *question) waiting(ctx context.Context, name string) (*api.Queue, error) {
 	doc, err := q.fetchQueue(ctx, name)
 	if err != nil || left(doc) > 0 {
 		return doc, err
 	}
 
-	all, err := fetch[admin.Status](ctx, q.node, reading("/status").with("consistent=1"))
+	all, err := fetch[api.Status](ctx, q.node, reading("/status").with("consistent=1"))
 	if err != nil {
 		return nil, err
 	}

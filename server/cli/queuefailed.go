@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) queueFailed() *cobra.Command {
@@ -34,13 +34,13 @@ large.
 }
 
 // failedJobs prints a page for people.
-func failedJobs(w io.Writer, page *admin.FailedPage, now time.Time, p paint) {
+func failedJobs(w io.Writer, page *api.FailedPage, now time.Time, p paint) {
 	if len(page.Failed) == 0 {
 		p.line(w, dim, "no failed job")
 		return
 	}
 
-	type job = admin.FailedJob
+	type job = api.FailedJob
 	list := columns[job]{of: page.Failed}
 	list.add("JOB", func(j *job) cell { return plain(j.ID) })
 	list.addText("NAME", nameWidth, func(j *job) string { return j.Name })

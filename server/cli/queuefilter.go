@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/typed"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // jobFilter says which jobs of a queue a command means; zero: all.
@@ -91,7 +91,7 @@ func (b *beforeFlag) String() string {
 }
 
 func (b *beforeFlag) Set(text string) error {
-	if word := admin.ReloadWord(text); word != "" {
+	if word := api.ReloadWord(text); word != "" {
 		*b = beforeFlag{reload: word}
 		return nil
 	}
@@ -120,8 +120,8 @@ func (c *jobFilter) timeFlags(cmd *cobra.Command) {
 	const forms = " this `time`: an age, a date, or reload"
 	cmd.Flags().Var(sinceFlag{&c.since}, "since", "only jobs that ended (else were pushed) since"+forms)
 	cmd.Flags().Var(&c.before, "before", "only jobs that ended (else were pushed) by"+forms)
-	completeFlag(cmd, "since", admin.SinceReload, admin.SincePreviousReload)
-	completeFlag(cmd, "before", admin.SinceReload, admin.SincePreviousReload)
+	completeFlag(cmd, "since", api.SinceReload, api.SincePreviousReload)
+	completeFlag(cmd, "before", api.SinceReload, api.SincePreviousReload)
 }
 
 func (c *jobFilter) contentFlags(cmd *cobra.Command) {
@@ -174,7 +174,7 @@ func (c *jobFilter) query() url.Values {
 func (c *jobFilter) kind() string { return strings.TrimSpace(clean(string(c.state)) + " job") }
 
 // among is how many jobs of a queue there are to choose from.
-func (c *jobFilter) among(q *admin.Queue) uint64 {
+func (c *jobFilter) among(q *api.Queue) uint64 {
 	return map[onceFlag]uint64{
 		"": q.Pending + q.Delayed, "ready": q.Pending, "delayed": q.Delayed,
 		"reserved": q.Reserved, "failed": q.Failed, "completed": q.Completed,
@@ -184,7 +184,7 @@ func (c *jobFilter) among(q *admin.Queue) uint64 {
 // countChosen counts the jobs of a queue that match a filter. Without a state, it counts waiting jobs.
 func (q *question) countChosen(ctx context.Context, name string, which jobFilter) (uint64, error) {
 	c := onQueue(reading, name, "jobs", "count").with(which.query().Encode()).within(changeTimeout)
-	doc, err := fetch[admin.Removed](ctx, q.node, c)
+	doc, err := fetch[api.Removed](ctx, q.node, c)
 	return doc.Count, err
 }
 
@@ -199,9 +199,9 @@ func (q *question) dryRunOn(ctx context.Context, name string, which jobFilter, w
 
 func (q *question) dryRun(name string, n uint64, text string) error {
 	doc := struct {
-		admin.Removed
+		api.Removed
 		DryRun bool `json:"dry_run"`
-	}{admin.Removed{Queue: name, Count: n}, true}
+	}{api.Removed{Queue: name, Count: n}, true}
 	return q.report(doc, "%s\n", text)
 }
 

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/queue/queuejson"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) queueGroups() *cobra.Command {
@@ -31,7 +31,7 @@ has many groups, the list may be ten seconds old.`,
 }
 
 // listedGroups prints groups for people.
-func listedGroups(w io.Writer, doc *admin.GroupList, now time.Time, p paint) {
+func listedGroups(w io.Writer, doc *api.GroupList, now time.Time, p paint) {
 	if len(doc.Groups) == 0 {
 		p.line(w, dim, "no group")
 		return

@@ -13,7 +13,7 @@ import (
 
 	"pogod/queue"
 	"pogod/queue/queuejson"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) queueLimit() *cobra.Command {
@@ -112,7 +112,7 @@ func limitsOf(l queuejson.LimitsStatus) []limit {
 }
 
 // queueLimits prints the limits of a queue for people.
-func queueLimits(w io.Writer, q *admin.Queue, now time.Time, p paint) {
+func queueLimits(w io.Writer, q *api.Queue, now time.Time, p paint) {
 	var rows [][]cell
 	configured := limitsOf(q.ConfiguredLimits)
 	for i, l := range limitsOf(q.Limits) {
@@ -147,7 +147,7 @@ func waitOf(w queue.Wait) string {
 }
 
 // whyHeldBack says in a few words why a queue delivers no job now. It returns "" if nothing holds it back.
-func whyHeldBack(q *admin.Queue, now time.Time) string {
+func whyHeldBack(q *api.Queue, now time.Time) string {
 	switch {
 	case q.Paused && q.PausedUntil != nil:
 		return "paused for " + age(*q.PausedUntil, &now)

@@ -14,7 +14,7 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/queuejson"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (q *queued) PauseFor(_ context.Context, name string, d time.Duration) error {
@@ -60,7 +60,7 @@ func (q *queued) Groups(_ context.Context, name string, _ int) ([]queuejson.Grou
 }
 
 // limited gives a queue an override, for which it waits.
-func limited(d *admin.Queue) {
+func limited(d *api.Queue) {
 	d.ConfiguredLimits = queuejson.LimitsStatus{Concurrency: 8, GroupConcurrency: 1}
 	d.Limits = queuejson.LimitsStatus{Rate: "10/s burst 5", GroupConcurrency: 1}
 	d.OverrideUntil, d.WaitsFor, d.Groups, d.Postponed = new(noon.Add(time.Hour)), queue.ForRate, 40, 9
@@ -154,14 +154,14 @@ func TestWhatAQueueWaitsFor(t *testing.T) {
 	}
 
 	soon := new(noon.Add(90 * time.Second))
-	queues(&b, []admin.Queue{
+	queues(&b, []api.Queue{
 		{Queue: "api", Ready: true, WaitsFor: queue.ForConcurrency},
 		{Queue: "held", Ready: true, WaitsFor: queue.ForHold, HeldUntil: soon},
 		{Queue: "night", Ready: true, WaitsFor: queue.ForPause, Paused: true, PausedUntil: soon},
 	}, noon, false)
 	fmt.Fprintln(&b)
 
-	page := admin.JobPage{State: "ready", Jobs: make([]admin.ListedJob, 2)}
+	page := api.JobPage{State: "ready", Jobs: make([]api.ListedJob, 2)}
 	for i, group := range []string{"acme", ""} {
 		j := &page.Jobs[i]
 		j.ID, j.OriginalID, j.Queue, j.State, j.PushedAt = "1-2", "1-2", "mail", "ready", noon
@@ -170,7 +170,7 @@ func TestWhatAQueueWaitsFor(t *testing.T) {
 	page.Jobs[0].WaitsFor = queue.ForGroupRate
 	listedJobs(&b, &page, noon, false)
 	fmt.Fprintln(&b)
-	oneJob(&b, &admin.JobWithTrail{ListedJob: page.Jobs[0]}, noon, false)
+	oneJob(&b, &api.JobWithTrail{ListedJob: page.Jobs[0]}, noon, false)
 
 	golden(t, "queue_waits.txt", b.String())
 }
@@ -178,7 +178,7 @@ func TestWhatAQueueWaitsFor(t *testing.T) {
 func TestDrainOutlastsAPauseWithAnEnd(t *testing.T) {
 	t.Parallel()
 	addr, q := withFailed(t, 0, 0)
-	q.now = func(d *admin.Queue) { d.Paused, d.PausedUntil = true, new(noon.Add(time.Minute)) }
+	q.now = func(d *api.Queue) { d.Paused, d.PausedUntil = true, new(noon.Add(time.Minute)) }
 	k := newTicking(screens{stderr: true})
 	code := k.execute(t.Context(), []string{"queue", "drain", "mail", "--timeout", "1s", "--admin", addr})
 	if errs := k.errs.String(); code != 1 || !strings.Contains(errs, "mail (paused for 58s): 12 ready") ||

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"pogod/queue/search"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // manyJobs is a change of the jobs that a search finds. It counts them, shows them, and changes only those that it has
@@ -35,10 +35,10 @@ type deed struct {
 }
 
 var (
-	retryingJobs   = deed{"retry", "retried", admin.JobsPath + "/retry", ""}
-	restartingJobs = deed{"repeat all steps of", "retried from the start", admin.JobsPath + "/retry", "from_start"}
-	deletingJobs   = deed{"delete", "deleted", admin.JobsPath + "/delete", ""}
-	stoppingJobs   = deed{"stop", "asked to stop", admin.JobsPath + "/delete", ""}
+	retryingJobs   = deed{"retry", "retried", api.SearchJobs.Path + "/retry", ""}
+	restartingJobs = deed{"repeat all steps of", "retried from the start", api.SearchJobs.Path + "/retry", "from_start"}
+	deletingJobs   = deed{"delete", "deleted", api.SearchJobs.Path + "/delete", ""}
+	stoppingJobs   = deed{"stop", "asked to stop", api.SearchJobs.Path + "/delete", ""}
 )
 
 // consent is the flags --yes and --dry-run.
@@ -46,12 +46,12 @@ type consent struct{ yes, dry bool }
 
 // changedMany is what manyJobs prints with --json.
 type changedMany struct {
-	Queue    string             `json:"queue"` // "": all
-	Count    uint64             `json:"count"`
-	Skipped  uint64             `json:"skipped"`
-	DryRun   bool               `json:"dry_run,omitempty"`
-	Contents *admin.JobContents `json:"contents"` // of the count
-	admin.Period
+	Queue    string           `json:"queue"` // "": all
+	Count    uint64           `json:"count"`
+	Skipped  uint64           `json:"skipped"`
+	DryRun   bool             `json:"dry_run,omitempty"`
+	Contents *api.JobContents `json:"contents"` // of the count
+	api.Period
 }
 
 // sharesShown is how many texts of each kind a command shows.
@@ -81,7 +81,7 @@ func (q *question) changeMany(ctx context.Context, args []string, which jobFilte
 	if err != nil {
 		return err
 	}
-	doc := changedMany{Queue: m.queue, Contents: admin.ContentsOf(&m.found, sharesShown), Period: period}
+	doc := changedMany{Queue: m.queue, Contents: api.ContentsOf(&m.found, sharesShown), Period: period}
 	if m.dry {
 		doc.Count, doc.DryRun = m.found.Count, true
 		return q.report(doc, "%s%s\n", m.contents(), jobs(doc.Count, which.kind(), "would be "+d.done))
@@ -111,7 +111,7 @@ func (m *manyJobs) states() []string {
 }
 
 // count counts the jobs, and fixes the times of the filter.
-func (m *manyJobs) count(ctx context.Context) (period admin.Period, err error) {
+func (m *manyJobs) count(ctx context.Context) (period api.Period, err error) {
 	progress := m.newLine()
 	defer progress.end()
 
@@ -125,8 +125,8 @@ func (m *manyJobs) count(ctx context.Context) (period admin.Period, err error) {
 			for key, value := range m.request(state, *cursor) {
 				query.Set(key, value)
 			}
-			c := reading(admin.JobsPath+"/count").with(query.Encode()).expecting("contents", anyValue)
-			some, err := fetch[admin.CountedJobs](ctx, m.node, c)
+			c := reading(api.SearchJobs.Path+"/count").with(query.Encode()).expecting("contents", anyValue)
+			some, err := fetch[api.CountedJobs](ctx, m.node, c)
 			if err != nil {
 				return period, err
 			}
@@ -151,8 +151,8 @@ func (m *manyJobs) request(state, cursor string) map[string]string {
 	return all
 }
 
-func (m *manyJobs) add(some *admin.CountedJobs) {
-	add := func(to search.Shares, shares []admin.JobShare) {
+func (m *manyJobs) add(some *api.CountedJobs) {
+	add := func(to search.Shares, shares []api.JobShare) {
 		for _, s := range shares {
 			to.Add(s.Text, s.Count)
 		}
@@ -184,7 +184,7 @@ func (m *manyJobs) change(ctx context.Context, doc *changedMany) error {
 			}
 			c := posting(m.path).expecting("until", anyValue)
 			c.body, _ = json.Marshal(body) // strings: it cannot fail
-			some, err := fetch[admin.ChangedJobs](ctx, m.node, c)
+			some, err := fetch[api.ChangedJobs](ctx, m.node, c)
 			if err != nil {
 				return err
 			}

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func TestQueueOperate(t *testing.T) {
@@ -124,8 +124,8 @@ func TestQueueDrain(t *testing.T) {
 			t.Parallel()
 			addr, q := withFailed(t, 0, 0)
 			looks := c.looks
-			q.s = &admin.Status{}
-			q.now = func(d *admin.Queue) {
+			q.s = &api.Status{}
+			q.now = func(d *api.Queue) {
 				d.Pending, d.Delayed, d.Reserved, d.Paused = looks[0], min(looks[0], 1), 0, c.paused
 				if len(looks) > 1 {
 					looks = looks[1:]
@@ -156,8 +156,8 @@ func TestQueueDrain(t *testing.T) {
 func TestQueueDrainAsksAll(t *testing.T) {
 	t.Parallel()
 	addr, q := withFailed(t, 0, 0)
-	q.now = func(d *admin.Queue) { d.Pending, d.Delayed, d.Reserved = 0, 0, 0 }
-	q.s = &admin.Status{Queues: []admin.Queue{{Queue: "mail", Reserved: 1}}}
+	q.now = func(d *api.Queue) { d.Pending, d.Delayed, d.Reserved = 0, 0, 0 }
+	q.s = &api.Status{Queues: []api.Queue{{Queue: "mail", Reserved: 1}}}
 	k := newTicking(screens{})
 	code := k.execute(context.Background(), []string{"queue", "drain", "mail", "--timeout", "1s", "--admin", addr})
 	if code != 1 || !strings.Contains(k.errs.String(), "0 delayed, 1 reserved") {

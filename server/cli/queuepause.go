@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) queuePause() *cobra.Command {
@@ -38,7 +38,7 @@ With --group and --for it holds only that group back, and the other jobs go on.`
 		case group != "":
 			return usage("--group needs --for: a group is held back for a time")
 		}
-		return q.pausing(ctx, cmd.Name(), args[0], admin.Pause{Group: string(group), For: lasts.Seconds()}, done)
+		return q.pausing(ctx, cmd.Name(), args[0], api.Pause{Group: api.GroupName(group), For: api.Span(lasts.Seconds())}, done)
 	})
 }
 
@@ -55,14 +55,14 @@ stays as it is. The hold of a group ends only with --group.`,
 	var group onceFlag
 	cmd.Flags().Var(&group, "group", "end only the hold of this `group`")
 	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		return q.pausing(ctx, cmd.Name(), args[0], admin.Pause{Group: string(group)}, "resumed")
+		return q.pausing(ctx, cmd.Name(), args[0], api.Pause{Group: api.GroupName(group)}, "resumed")
 	})
 }
 
 // pausing pauses or resumes. verb is the end of the path.
-func (q *question) pausing(ctx context.Context, verb, name string, which admin.Pause, done string) (err error) {
+func (q *question) pausing(ctx context.Context, verb, name string, which api.Pause, done string) (err error) {
 	c := onQueue(posting, name, verb)
-	if which != (admin.Pause{}) { // an older node takes no body
+	if which != (api.Pause{}) { // an older node takes no body
 		if c.body, err = json.Marshal(which); err != nil {
 			return err
 		}

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/queue"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) queuePeek() *cobra.Command {
@@ -38,13 +38,13 @@ Each page says how to get the next one. Pages are smaller when jobs are large.`,
 }
 
 // listedJobs prints a page for people. It leaves out columns that no job needs.
-func listedJobs(w io.Writer, page *admin.JobPage, now time.Time, p paint) {
+func listedJobs(w io.Writer, page *api.JobPage, now time.Time, p paint) {
 	if len(page.Jobs) == 0 {
 		p.line(w, dim, "no %s job", clean(page.State))
 		return
 	}
 
-	type job = admin.ListedJob
+	type job = api.ListedJob
 	list := columns[job]{of: page.Jobs}
 	list.add("JOB", func(j *job) cell { return plain(j.ID) })
 	list.addText("NAME", nameWidth, func(j *job) string { return j.Name })

@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/queue"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) queuePush() *cobra.Command {
@@ -117,7 +117,7 @@ func changedOnly(cmd *cobra.Command, members map[string]any) map[string]any {
 
 // newJob makes a push or a retry, and prints the id of the job.
 func (q *question) newJob(ctx context.Context, c call) error {
-	return show(ctx, q, c.expecting("id", anyValue), func(job *admin.Pushed) error {
+	return show(ctx, q, c.expecting("id", anyValue), func(job *api.Pushed) error {
 		if job.Duplicate {
 			fmt.Fprintln(q.Stderr, "nothing was pushed: this job has the key already")
 		}
@@ -133,7 +133,7 @@ func pushBody(payload []byte, body map[string]any) ([]byte, error) {
 
 	body["payload"] = string(payload)
 	encoded, err := unescapedJSON(body)
-	if len(encoded) > admin.MaxPush {
+	if len(encoded) > api.MaxPush {
 		return nil, errors.New("the payload is over 16 MiB as a JSON string: no queue accepts it")
 	}
 	return encoded, err

@@ -11,7 +11,7 @@ import (
 
 	"pogod/internal/wake"
 	"pogod/queue/reason"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // reasonWidth is how much of a reason a list of groups shows: all, because a status may stand at its end.
@@ -42,13 +42,13 @@ To select a group's jobs in failed, retry or purge, pass its KEY to --reason. Wi
 	}))
 }
 
-func reasons(w io.Writer, doc *admin.FailedReasons, now time.Time, p paint) {
+func reasons(w io.Writer, doc *api.FailedReasons, now time.Time, p paint) {
 	if len(doc.Reasons) == 0 {
 		p.line(w, dim, "no failed job")
 		return
 	}
 
-	type group = admin.FailedReason
+	type group = api.FailedReason
 	list := columns[group]{of: doc.Reasons}
 	list.add(">JOBS", func(r *group) cell { return count(r.Count, red) })
 	list.add(">FIRST", func(r *group) cell { return plain(age(now, &r.OldestAt) + " ago") })
@@ -69,9 +69,9 @@ func (q *question) allReasons(ctx context.Context, filter url.Values) error {
 		return q.print(doc)
 	}
 
-	var shown admin.FailedReasons
+	var shown api.FailedReasons
 	for _, r := range doc.Reasons {
-		shown.Reasons = append(shown.Reasons, admin.FailedReason{
+		shown.Reasons = append(shown.Reasons, api.FailedReason{
 			Key: r.Key, Label: r.Label, Reason: r.Reason, Count: r.Count, OldestAt: r.OldestAt, NewestAt: r.NewestAt,
 		})
 	}
@@ -86,11 +86,11 @@ func (q *question) allReasons(ctx context.Context, filter url.Values) error {
 }
 
 // countReasons asks until the count is complete, or until it has gone on for askTimeout.
-func (q *question) countReasons(ctx context.Context, filter url.Values) (admin.JobReasons, error) {
+func (q *question) countReasons(ctx context.Context, filter url.Values) (api.JobReasons, error) {
 	const pause = 20 * time.Millisecond
-	c := reading(admin.JobsPath+"/reasons").with(filter.Encode()).within(changeTimeout).expecting("reasons", anyValue)
+	c := reading(api.SearchJobs.Path+"/reasons").with(filter.Encode()).within(changeTimeout).expecting("reasons", anyValue)
 	for began := time.Now(); ; {
-		doc, err := fetch[admin.JobReasons](ctx, q.node, c)
+		doc, err := fetch[api.JobReasons](ctx, q.node, c)
 		if err != nil || doc.Complete || time.Since(began) > askTimeout {
 			return doc, err
 		}

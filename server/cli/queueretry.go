@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) queueRetry() *cobra.Command {
@@ -107,9 +107,9 @@ func (q *question) retryAll(ctx context.Context, name string, which jobFilter) (
 	c.progress = q.countdown(ctx, name, "failed jobs left", which.among)
 
 	body := struct {
-		admin.Retry
+		api.Retry
 		Before any `json:"before,omitempty"` // seconds, or a time
-	}{Retry: admin.Retry{
+	}{Retry: api.Retry{
 		Name: string(which.name), Tag: string(which.tag), Text: string(which.text), Error: string(which.reason),
 		Group: string(which.group),
 	}}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) queueRun() *cobra.Command {
@@ -122,11 +122,11 @@ func (q *question) warnOfRun(ctx context.Context, effect string, given consent) 
 func (q *question) runChosen(ctx context.Context, name string, which jobFilter, filter map[string]string) error {
 	progress := q.newLine()
 	defer progress.end()
-	done := admin.Removed{Queue: name}
+	done := api.Removed{Queue: name}
 	for {
-		c := posting(admin.JobsPath+"/run").expecting("until", anyValue)
+		c := posting(api.SearchJobs.Path+"/run").expecting("until", anyValue)
 		c.body, _ = json.Marshal(filter) // strings: it cannot fail
-		some, err := fetch[admin.ChangedJobs](ctx, q.node, c)
+		some, err := fetch[api.ChangedJobs](ctx, q.node, c)
 		if err != nil && done.Count > 0 {
 			return fmt.Errorf("%s before this: %w", jobs(done.Count, which.kind(), "made ready"), err)
 		}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // The commands that show what a running job does now.
@@ -32,11 +32,11 @@ a schedule with the key worker, have one, and only if pogod has started them.`,
 	}
 
 	return p.asking(cmd, runningJobArgs, func(ctx context.Context, q *question, args []string) error {
-		doc, err := fetch[admin.JobStack](ctx, q.node, glimpseOf(args[0], args[1], "stack"))
+		doc, err := fetch[api.JobStack](ctx, q.node, glimpseOf(args[0], args[1], "stack"))
 		if err != nil {
 			return err
 		}
-		return reportGlimpse(q, doc, &doc.Glimpse, "stack", func() { printStack(q.Stdout, &doc, q.colours()) })
+		return reportGlimpse(q, doc, &doc.CurrentAttempt, "stack", func() { printStack(q.Stdout, &doc, q.colours()) })
 	})
 }
 
@@ -51,11 +51,11 @@ output. "pogod queue show" has the output of attempts that have ended.`,
 	}
 
 	return p.asking(cmd, runningJobArgs, func(ctx context.Context, q *question, args []string) error {
-		doc, err := fetch[admin.JobOutput](ctx, q.node, glimpseOf(args[0], args[1], "output"))
+		doc, err := fetch[api.JobOutput](ctx, q.node, glimpseOf(args[0], args[1], "output"))
 		if err != nil {
 			return err
 		}
-		return reportGlimpse(q, doc, &doc.Glimpse, "output", func() {
+		return reportGlimpse(q, doc, &doc.CurrentAttempt, "output", func() {
 			for line := range strings.Lines(doc.Output) {
 				fmt.Fprintln(q.Stdout, clean(strings.TrimRight(line, "\r\n")))
 			}
@@ -68,7 +68,7 @@ func glimpseOf(name, id, what string) call {
 }
 
 // reportGlimpse prints a document as JSON, or calls text. It fails if the document has nothing to show.
-func reportGlimpse(q *question, doc any, g *admin.Glimpse, what string, text func()) error {
+func reportGlimpse(q *question, doc any, g *api.CurrentAttempt, what string, text func()) error {
 	if err := q.report(doc, ""); err != nil {
 		return err
 	}
@@ -82,7 +82,7 @@ func reportGlimpse(q *question, doc any, g *admin.Glimpse, what string, text fun
 	return nil
 }
 
-func printStack(w io.Writer, doc *admin.JobStack, p paint) {
+func printStack(w io.Writer, doc *api.JobStack, p paint) {
 	for i, f := range doc.Frames {
 		line := fmt.Sprintf("%s %s", p.the(dim, fmt.Sprintf("#%-2d", i)), p.the(bold, clean(f.Function)))
 		if place := f.Place(); place != "" {
@@ -100,11 +100,11 @@ func printStack(w io.Writer, doc *admin.JobStack, p paint) {
 }
 
 // printSoFar adds to "queue show" what a running job has printed. It adds nothing to any other job.
-func printSoFar(ctx context.Context, q *question, job *admin.ListedJob) {
+func printSoFar(ctx context.Context, q *question, job *api.ListedJob) {
 	if job.State != "reserved" {
 		return
 	}
-	doc, err := fetch[admin.JobOutput](ctx, q.node, glimpseOf(job.Queue, job.ID, "output"))
+	doc, err := fetch[api.JobOutput](ctx, q.node, glimpseOf(job.Queue, job.ID, "output"))
 	if err != nil || !doc.Running { // the node is older, or the job has just ended
 		return
 	}
@@ -127,7 +127,7 @@ func printSoFar(ctx context.Context, q *question, job *admin.ListedJob) {
 
 // reservedIDs completes the id of a running job.
 func reservedIDs(ctx context.Context, t *target, args []string) (ids []string) {
-	doc, _ := fetch[admin.JobPage](ctx, t, onQueue(reading, args[0], "jobs").with("state=reserved&limit=50"))
+	doc, _ := fetch[api.JobPage](ctx, t, onQueue(reading, args[0], "jobs").with("state=reserved&limit=50"))
 	for _, j := range doc.Jobs {
 		ids = append(ids, j.ID)
 	}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) queueSearch() *cobra.Command {
@@ -79,15 +79,15 @@ func (q *question) printSearch(ctx context.Context, query url.Values, limit int)
 }
 
 // search asks until it has limit jobs, or there are no more. With an error it returns what it has found before.
-func (q *question) search(ctx context.Context, query url.Values, limit int) (all admin.FoundJobs, err error) {
+func (q *question) search(ctx context.Context, query url.Values, limit int) (all api.FoundJobs, err error) {
 	progress := q.newLine()
 	defer progress.end()
 
-	all.Jobs = []admin.FoundJob{}
+	all.Jobs = []api.FoundJob{}
 	for {
 		query.Set("limit", strconv.Itoa(limit-len(all.Jobs)))
-		c := reading(admin.JobsPath).with(query.Encode()).expecting("jobs", anyValue)
-		page, err := fetch[admin.FoundJobs](ctx, q.node, c)
+		c := reading(api.SearchJobs.Path).with(query.Encode()).expecting("jobs", anyValue)
+		page, err := fetch[api.FoundJobs](ctx, q.node, c)
 		if err != nil {
 			return all, err
 		}
@@ -103,12 +103,12 @@ func (q *question) search(ctx context.Context, query url.Values, limit int) (all
 }
 
 // foundJobs prints the result of a search for people.
-func foundJobs(w io.Writer, found *admin.FoundJobs, now time.Time, p paint) {
-	type job = admin.FoundJob
+func foundJobs(w io.Writer, found *api.FoundJobs, now time.Time, p paint) {
+	type job = api.FoundJob
 	list := columns[job]{of: found.Jobs}
 	list.add("JOB", func(j *job) cell { return plain(j.ID) })
 	list.add("QUEUE", func(j *job) cell { return plain(j.Queue) })
-	list.add("STATE", func(j *job) cell { return plain(admin.StateWord(j.State, j.Stopped)) })
+	list.add("STATE", func(j *job) cell { return plain(api.StateWord(j.State, j.Stopped)) })
 	list.addText("NAME", nameWidth, func(j *job) string { return j.Name })
 	list.addText("GROUP", groupWidth, func(j *job) string { return j.Group })
 	list.add(">PUSHED", func(j *job) cell { return plain(age(now, &j.PushedAt) + " ago") })

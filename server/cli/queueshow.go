@@ -14,7 +14,7 @@ import (
 	"pogod/internal/command"
 	"pogod/queue/queuejson"
 	"pogod/raftfsm/disk"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) queueShow() *cobra.Command {
@@ -75,7 +75,7 @@ its outcome is one of these:
 }
 
 // oneQueue prints a queue for people.
-func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
+func oneQueue(w io.Writer, q *api.Queue, now time.Time, p paint) {
 	label := labels(w, p, 8)
 	name := p.the(bold, clean(q.Queue))
 	if !q.Ready {
@@ -126,7 +126,7 @@ func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
 }
 
 // limitLines prints what a queue waits for, its limits and its groups, as far as it has any.
-func limitLines(label func(name, text string), q *admin.Queue, now time.Time) {
+func limitLines(label func(name, text string), q *api.Queue, now time.Time) {
 	if q.WaitsFor != "" {
 		label("waits", "for "+waitOf(q.WaitsFor))
 	}
@@ -151,7 +151,7 @@ func limitLines(label func(name, text string), q *admin.Queue, now time.Time) {
 
 func (q *question) showJob(ctx context.Context, name, id string) error {
 	c := onQueue(reading, name, "jobs", id).expecting("id", anyValue)
-	return show(ctx, q, c, func(job *admin.JobWithTrail) error {
+	return show(ctx, q, c, func(job *api.JobWithTrail) error {
 		named := q.nodeNames(ctx)
 		job.ReservedBy = named(job.ReservedBy)
 		nameNodes(job.History, named)
@@ -176,7 +176,7 @@ func nameNodes(attempts []queuejson.AttemptStatus, named func(id string) string)
 }
 
 // oneJob prints a job for people.
-func oneJob(w io.Writer, job *admin.JobWithTrail, now time.Time, p paint) {
+func oneJob(w io.Writer, job *api.JobWithTrail, now time.Time, p paint) {
 	j := &job.ListedJob
 	label := func(name, text string) { // nothing for an empty text
 		for line := range strings.Lines(text) {
@@ -247,12 +247,12 @@ func originOf(o *command.OriginStatus) string {
 }
 
 // wasStopped reads the history, because an older node does not send the member "stopped".
-func wasStopped(j *admin.ListedJob) bool {
+func wasStopped(j *api.ListedJob) bool {
 	return j.EndedAt != nil && len(j.History) > 0 && j.History[len(j.History)-1].Outcome == "stopped"
 }
 
 // stateOf describes a job's state, with its time.
-func stateOf(j *admin.ListedJob, now time.Time) string {
+func stateOf(j *api.ListedJob, now time.Time) string {
 	if wasStopped(j) {
 		return stateTime(j, now) + ": it was deleted while it ran, and did not finish"
 	}
@@ -260,7 +260,7 @@ func stateOf(j *admin.ListedJob, now time.Time) string {
 }
 
 // stateTime describes when a job entered its state, or when it is due. It returns "" for a ready job.
-func stateTime(j *admin.ListedJob, now time.Time) string {
+func stateTime(j *api.ListedJob, now time.Time) string {
 	switch {
 	case waitsForever(j):
 		return "no time-out"
@@ -278,7 +278,7 @@ func stateTime(j *admin.ListedJob, now time.Time) string {
 	return ""
 }
 
-func optionsOf(j *admin.ListedJob) string {
+func optionsOf(j *api.ListedJob) string {
 	text := fmt.Sprint("priority ", j.Priority)
 	if j.MaxAttempts != nil {
 		text += fmt.Sprint(", max_attempts ", *j.MaxAttempts)

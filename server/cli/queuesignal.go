@@ -14,7 +14,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/textfile"
 	"pogod/queue"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 const (
@@ -82,7 +82,7 @@ func (f *signalFlags) checkArgs(cmd *cobra.Command, args []string) error {
 
 func (f *signalFlags) send(ctx context.Context, q *question, args []string) (err error) {
 	name, rest := args[0], args[1:]
-	signal := admin.Signal{UniqueKey: string(f.uniqueKey)}
+	signal := api.Signal{UniqueKey: string(f.uniqueKey)}
 	if signal.UniqueKey == "" {
 		signal.Job, rest = rest[0], rest[1:]
 	}
@@ -105,7 +105,7 @@ func (f *signalFlags) send(ctx context.Context, q *question, args []string) (err
 	if err != nil {
 		return err
 	}
-	err = show(ctx, q, c, func(sent *admin.Signalled) error { return q.printf("%s\n", signalled(sent, signal.Name)) })
+	err = show(ctx, q, c, func(sent *api.Signalled) error { return q.printf("%s\n", signalled(sent, signal.Name)) })
 	return orBeforeSteps(q.node, err, "upgrade it")
 }
 
@@ -144,7 +144,7 @@ func typedValue(text string) (json.RawMessage, error) {
 	switch lower := strings.ToLower(trimmed); {
 	case trimmed == "": // as after a pipe that has failed
 		return nil, errors.New(`the value is empty: leave it out to send true, or give '""' for an empty string`)
-	case len(text) > admin.MaxPush: // it was not read to its end
+	case len(text) > api.MaxPush: // it was not read to its end
 		return nil, fmt.Errorf("the value is too long: %w", queue.ErrStepLimit)
 	case !utf8.ValidString(text):
 		return nil, errors.New("the value is not UTF-8: encode it, with base64 for example")
@@ -159,7 +159,7 @@ func typedValue(text string) (json.RawMessage, error) {
 }
 
 // signalled says what a signal has done.
-func signalled(sent *admin.Signalled, name string) string {
+func signalled(sent *api.Signalled, name string) string {
 	switch {
 	case sent.Duplicate:
 		return fmt.Sprintf("%s already has the signal %s, and keeps the first value", clean(sent.ID), quotedName(name))
@@ -171,7 +171,7 @@ func signalled(sent *admin.Signalled, name string) string {
 
 // awaitingIDs offers the jobs that wait for a signal, among the delayed jobs that are due first.
 func awaitingIDs(ctx context.Context, t *target, args []string) (ids []string) {
-	doc, _ := fetch[admin.JobPage](ctx, t, onQueue(reading, args[0], "jobs").with("state=delayed&limit=200"))
+	doc, _ := fetch[api.JobPage](ctx, t, onQueue(reading, args[0], "jobs").with("state=delayed&limit=200"))
 	for _, j := range doc.Jobs {
 		if awaitsSignal(j.Awaits) {
 			ids = append(ids, j.ID)
@@ -181,7 +181,7 @@ func awaitingIDs(ctx context.Context, t *target, args []string) (ids []string) {
 }
 
 func awaitedSignals(ctx context.Context, t *target, args []string) []string {
-	j, _ := fetch[admin.ListedJob](ctx, t, reading(admin.QueuePath(args[0], "jobs", args[1])))
+	j, _ := fetch[api.ListedJob](ctx, t, reading(queuePath(args[0], "jobs", args[1])))
 	if !awaitsSignal(j.Awaits) {
 		return nil
 	}

@@ -12,7 +12,7 @@ import (
 	"pogod/queue"
 	"pogod/queue/queuejson"
 	"pogod/queue/search"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // A job that sleeps or waits for a signal is delayed, but half of its work may be done. This file has the words with
@@ -34,7 +34,7 @@ func awaited(a *queuejson.Awaited) string {
 }
 
 // waitsForever reports whether a job waits without a time-out. It is then due ten years after its last attempt.
-func waitsForever(j *admin.ListedJob) bool {
+func waitsForever(j *api.ListedJob) bool {
 	if !awaitsSignal(j.Awaits) || j.DueAt == nil || len(j.History) == 0 {
 		return false
 	}
@@ -42,7 +42,7 @@ func waitsForever(j *admin.ListedJob) bool {
 }
 
 // suspension says what a job awaits, and until when. It returns "" for a job that neither sleeps nor waits.
-func suspension(j *admin.ListedJob, now time.Time) string {
+func suspension(j *api.ListedJob, now time.Time) string {
 	if j.Awaits == nil || j.DueAt == nil {
 		return ""
 	}
@@ -63,7 +63,7 @@ func suspension(j *admin.ListedJob, now time.Time) string {
 }
 
 // whereRetryGoesOn describes the retry of a failed job. It returns "" if that would begin at the top anyway.
-func whereRetryGoesOn(j *admin.JobWithTrail) string {
+func whereRetryGoesOn(j *api.JobWithTrail) string {
 	if j.State != queue.IsFailed.String() {
 		return ""
 	}
@@ -86,10 +86,10 @@ func whereRetryGoesOn(j *admin.JobWithTrail) string {
 
 // glanceAt returns a job that a command is about to change, for the command's words. It is the zero job if it cannot be
 // read: the role may not allow that, and the change itself will say what else is wrong.
-func (q *question) glanceAt(ctx context.Context, name, id string) admin.ListedJob {
-	j, err := fetch[admin.ListedJob](ctx, q.node, reading(admin.QueuePath(name, "jobs", id)))
+func (q *question) glanceAt(ctx context.Context, name, id string) api.ListedJob {
+	j, err := fetch[api.ListedJob](ctx, q.node, reading(queuePath(name, "jobs", id)))
 	if err != nil || j.ID != id {
-		return admin.ListedJob{}
+		return api.ListedJob{}
 	}
 	return j
 }

@@ -20,8 +20,8 @@ import (
 	"pogod/queue/queuejson"
 	"pogod/queue/queuetest"
 	"pogod/queue/search"
-	"pogod/server/admin"
-	"pogod/server/service"
+	"pogod/server/admin/handlers"
+	"pogod/server/api"
 )
 
 // stepNode is a node with a real state machine, whose jobs the test runs step by step. It begins a day before noon.
@@ -32,7 +32,7 @@ type stepNode struct {
 	*client.Retrier
 	*client.Stepper
 	*search.Lister
-	service.Searches
+	searcher *search.Searcher
 	commands *trailNode
 	machine  *queuetest.Node
 	session  uint64
@@ -46,19 +46,21 @@ func newStepNode(t *testing.T) *stepNode {
 		Pusher: c.Pusher, Operator: c.Operator, Retrier: c.Retrier, Stepper: c.Stepper, Lister: c.Lister,
 		machine: machine, session: session,
 	}
-	n.Searcher = search.NewSearcher(c, n, clock.NewFake(noon))
+	n.searcher = search.NewSearcher(c, n, clock.NewFake(noon))
 	n.commands = &trailNode{t: t, address: serveOpen(t, n, nil).Addr().String()}
 	return n
 }
+
+func (n *stepNode) Searcher() handlers.Searcher { return n.searcher }
 
 func (n *stepNode) Marked(f func(*queue.State, queue.Mark)) error {
 	f(n.machine.State, queue.Mark{Counter: n.machine.Counter, Time: n.machine.Now})
 	return nil
 }
 
-func (n *stepNode) Queues(context.Context) ([]admin.Queue, error) { return nil, nil }
+func (n *stepNode) Queues(context.Context) ([]api.Queue, error) { return nil, nil }
 
-func (n *stepNode) Queue(_ context.Context, name string) (admin.Queue, error) {
+func (n *stepNode) Queue(_ context.Context, name string) (api.Queue, error) {
 	return queuejson.OfQueue(new(n.machine.Stats(name)), true), nil
 }
 
@@ -96,7 +98,7 @@ func (n *stepNode) settle(how command.Op, name string, lasts time.Duration) {
 
 // kept returns the steps of a job, each as its name and result.
 func (n *stepNode) kept(id string) string {
-	var job admin.JobWithTrail
+	var job api.JobWithTrail
 	n.machine.OK(json.Unmarshal([]byte(n.commands.does("", "show", "q", id, "--json")), &job))
 
 	var steps []string

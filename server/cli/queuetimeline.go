@@ -9,7 +9,7 @@ import (
 
 	"pogod/queue"
 	"pogod/queue/queuejson"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // What the time line shows of a step. --json has all.
@@ -33,7 +33,7 @@ type jobEvent struct {
 }
 
 // printTimeLine prints the steps, sleeps, signals and attempts of a job in one table, the oldest first.
-func printTimeLine(w io.Writer, j *admin.JobWithTrail, now time.Time, p paint) {
+func printTimeLine(w io.Writer, j *api.JobWithTrail, now time.Time, p paint) {
 	line := timeLine{now: now}
 	for i := range j.Steps {
 		line.addStep(&j.Steps[i])

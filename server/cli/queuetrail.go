@@ -11,7 +11,7 @@ import (
 
 	"pogod/internal/textfile"
 	"pogod/queue"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // What the commands do with the trail of a job: they run it again, correct it, and print what came before.
@@ -74,7 +74,7 @@ func (q *question) correct(ctx context.Context, name, id, file string, body map[
 }
 
 // earlierJobs prints the trail of a job for people, if it has one.
-func earlierJobs(w io.Writer, j *admin.JobWithTrail, now time.Time, p paint) {
+func earlierJobs(w io.Writer, j *api.JobWithTrail, now time.Time, p paint) {
 	if len(j.Trail) == 0 {
 		return
 	}

@@ -12,7 +12,7 @@ import (
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/queuetest"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // trailNode is a node with a real state machine behind the calls for single jobs.
@@ -100,7 +100,7 @@ func TestFollowingAJobThroughItsRetries(t *testing.T) {
 	last := n.does(corrected, "retry", "q", third, "--payload-file", "-")
 	n.end(command.Ack)
 
-	var job admin.JobWithTrail
+	var job api.JobWithTrail
 	err := json.Unmarshal([]byte(n.does("", "show", "q", second, "--json")), &job)
 	if err != nil || job.ID != last || job.Payload != corrected || !job.PayloadCorrected || job.Stopped {
 		t.Errorf("%s leads to %+v, %v", second, job, err)
@@ -114,7 +114,7 @@ func TestFollowingAJobThroughItsRetries(t *testing.T) {
 
 func TestAPayloadThatWasCutIsNotConverted(t *testing.T) {
 	t.Parallel()
-	cut := []byte("\ufeff" + strings.Repeat("1", admin.MaxPush-2))
+	cut := []byte("\ufeff" + strings.Repeat("1", api.MaxPush-2))
 	if got := unmarked(cut); len(got) != len(cut) {
 		t.Errorf("%d bytes have become %d, which a push takes", len(cut), len(got))
 	}

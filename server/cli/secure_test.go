@@ -11,6 +11,7 @@ import (
 	"pogod/internal/certificate"
 	"pogod/internal/certificate/certtest"
 	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config"
 )
 
@@ -29,12 +30,12 @@ func guarded(t *testing.T) (address, token, dir string) {
 		t.Fatal(err)
 	}
 	a := newAdmin(ln, &queued{}, nil)
-	token, hash := admin.NewToken()
-	b, err := admin.NewBearer("ada", "read", hash)
+	token, hash := api.NewToken()
+	b, err := api.NewBearer("ada", "read", hash)
 	if err != nil {
 		t.Fatal(err)
 	}
-	a.SetAccess(admin.Access{Bearers: []admin.Bearer{b}})
+	a.SetAccess(admin.Access{Bearers: []api.Bearer{b}})
 	a.Secure(c.Get)
 	start(t, a)
 	_, port, _ := net.SplitHostPort(a.Addr().String())
@@ -154,7 +155,7 @@ func TestAdminToken(t *testing.T) {
 		t.Fatal(err)
 	}
 	k := c.Admin.Tokens[0]
-	if b, err := admin.NewBearer(k.Name, k.Role, k.Hash); err != nil || b.Role != admin.RoleOperate {
+	if b, err := api.NewBearer(k.Name, k.Role, k.Hash); err != nil || b.Role != api.RoleOperate {
 		t.Error(b, err)
 	}
 

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/wake"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) status() *cobra.Command {
@@ -65,7 +65,7 @@ func (q *question) look(ctx context.Context, consistent bool) ([]byte, error) {
 		return append(bytes.TrimSuffix(body, []byte("\n")), '\n'), nil
 	}
 
-	var s admin.Status
+	var s api.Status
 	if err := json.Unmarshal(body, &s); err != nil {
 		return nil, unreadable(q.node, err)
 	}

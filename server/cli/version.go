@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func (p *program) version() *cobra.Command {
@@ -21,7 +21,7 @@ func (p *program) version() *cobra.Command {
 		Example: `  pogod version
   pogod version --json`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			v := versions{admin.ReadBuild(p.Version, p.HasPHP), p.phpVersion(cmd.Context())}
+			v := versions{api.ReadBuild(p.Version, p.HasPHP), p.phpVersion(cmd.Context())}
 			text, err := versionText(v, runtime.GOOS+"/"+runtime.GOARCH, asJSON)
 			if err == nil {
 				_, err = fmt.Fprintln(p.Stdout, text)
@@ -36,7 +36,7 @@ func (p *program) version() *cobra.Command {
 
 // versions is what "pogod version" prints.
 type versions struct {
-	admin.Build
+	api.Build
 	PHPVersion string `json:"php_version,omitempty"`
 }
 

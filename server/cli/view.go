@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"pogod/raftfsm/disk"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // view prints a status for people. Ages are as of now.
-func view(w io.Writer, s *admin.Status, now time.Time, p paint) {
+func view(w io.Writer, s *api.Status, now time.Time, p paint) {
 	label := labels(w, p, 7)
 	nodeLines(label, s, now, p)
 	if s.Node.IsStarting() {
@@ -56,7 +56,7 @@ func view(w io.Writer, s *admin.Status, now time.Time, p paint) {
 	hosts(w, s, now, p)
 }
 
-func nodeLines(label func(name, text string), s *admin.Status, now time.Time, p paint) {
+func nodeLines(label func(name, text string), s *api.Status, now time.Time, p paint) {
 	name := strings.TrimSpace(p.the(bold, clean(s.Node.ID)) + " " + clean(s.Node.Name))
 	label("node", fmt.Sprintf("%s  %s, %s, pogod %s, pid %d, up %s", name, clean(s.Node.Role),
 		clean(s.Node.Mode), clean(s.Node.Version), s.Node.PID, age(now, &s.Node.StartedAt)))
@@ -71,7 +71,7 @@ func nodeLines(label func(name, text string), s *admin.Status, now time.Time, p 
 	}
 }
 
-func raftLines(label func(name, text string), s *admin.Status, now time.Time, p paint) {
+func raftLines(label func(name, text string), s *api.Status, now time.Time, p paint) {
 	r := s.Raft
 	leader := "leader " + clean(r.Leader)
 	if r.Leader == "" {
@@ -88,7 +88,7 @@ func raftLines(label func(name, text string), s *admin.Status, now time.Time, p 
 	}
 }
 
-func storageLines(label func(name, text string), st *admin.Storage, now time.Time, p paint) {
+func storageLines(label func(name, text string), st *api.Storage, now time.Time, p paint) {
 	log := "empty log"
 	if st.LogLastIndex > 0 {
 		log = fmt.Sprintf("log %s, entries %d to %d", disk.Size(st.LogBytes), st.LogFirstIndex, st.LogLastIndex)
@@ -102,7 +102,7 @@ func storageLines(label func(name, text string), st *admin.Storage, now time.Tim
 	troubleLines(label, st, now, p)
 }
 
-func troubleLines(label func(name, text string), st *admin.Storage, now time.Time, p paint) {
+func troubleLines(label func(name, text string), st *api.Storage, now time.Time, p paint) {
 	if st.Failure != "" {
 		label("failure", p.the(red, clean(st.Failure)))
 	}
@@ -115,7 +115,7 @@ func troubleLines(label func(name, text string), st *admin.Storage, now time.Tim
 }
 
 // stream describes a data file that is being sent or received.
-func stream(s *admin.Stream, now time.Time) string {
+func stream(s *api.Stream, now time.Time) string {
 	direction := "the data file comes from"
 	if s.Sending {
 		direction = "the data file goes to"
@@ -132,7 +132,7 @@ func stream(s *admin.Stream, now time.Time) string {
 }
 
 // reached says how many members are up.
-func reached(list []admin.Member, p paint) string {
+func reached(list []api.Member, p paint) string {
 	up := 0
 	for _, m := range list {
 		if m.Up {
@@ -149,7 +149,7 @@ func reached(list []admin.Member, p paint) string {
 const oldAfter = 5 * time.Second
 
 // seen says whose state it is, and how old it may be.
-func seen(r *admin.Read, now time.Time, p paint) string {
+func seen(r *api.Read, now time.Time, p paint) string {
 	who := "as node " + clean(r.Node) + " saw it"
 	switch {
 	case r.Consistent:
@@ -175,7 +175,7 @@ func seen(r *admin.Read, now time.Time, p paint) string {
 	return text
 }
 
-func queues(w io.Writer, list []admin.Queue, now time.Time, p paint) {
+func queues(w io.Writer, list []api.Queue, now time.Time, p paint) {
 	if len(list) == 0 {
 		p.line(w, dim, "no queue")
 		return
@@ -198,7 +198,7 @@ func queues(w io.Writer, list []admin.Queue, now time.Time, p paint) {
 	table(w, p, []string{"QUEUE", ">READY", ">DELAYED", ">RESERVED", ">FAILED", ">ACKED", ">OLDEST"}, rows)
 }
 
-func workers(w io.Writer, list []admin.Worker, now time.Time, p paint) {
+func workers(w io.Writer, list []api.Worker, now time.Time, p paint) {
 	if len(list) == 0 {
 		p.line(w, dim, "no worker: name one with [[worker]] in pogod.toml")
 		return
@@ -229,7 +229,7 @@ func lastError(w io.Writer, what, why string, at *time.Time, now time.Time, p pa
 	}
 }
 
-func web(w io.Writer, k *admin.Web, now time.Time, p paint) {
+func web(w io.Writer, k *api.Web, now time.Time, p paint) {
 	mode := plain(k.Mode)
 	if k.Script != "" {
 		mode.text += " " + clean(filepath.Base(k.Script))
@@ -253,7 +253,7 @@ func web(w io.Writer, k *admin.Web, now time.Time, p paint) {
 	lastError(w, "the worker for pages failed to start", k.LastError, k.LastErrorAt, now, p)
 }
 
-func pools(w io.Writer, list []admin.Pool, now time.Time, p paint) {
+func pools(w io.Writer, list []api.Pool, now time.Time, p paint) {
 	var rows [][]cell
 	for _, k := range list {
 		rows = append(rows, []cell{
@@ -273,7 +273,7 @@ func pools(w io.Writer, list []admin.Pool, now time.Time, p paint) {
 	}
 }
 
-func hosts(w io.Writer, s *admin.Status, now time.Time, p paint) {
+func hosts(w io.Writer, s *api.Status, now time.Time, p paint) {
 	if len(s.PHP.Hosts) == 0 {
 		why := "no PHP host"
 		if !s.Build.PHP {

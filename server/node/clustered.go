@@ -8,7 +8,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/raftfsm"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/cluster"
 	"pogod/server/cluster/compare"
 	"pogod/server/cluster/identity"
@@ -109,7 +109,7 @@ func (p *forPeers) reload(ctx context.Context) error {
 		return o.reloader.ReloadUnattended(ctx)
 	}
 	if !p.hasPHP {
-		return admin.ErrNoPHP
+		return api.ErrNoPHP
 	}
 	return fmt.Errorf("%w: %w", cluster.ErrDeclined, status.ErrStarting) // nothing was changed
 }
@@ -123,7 +123,7 @@ func (p *forPeers) unwanted(queues []string) (_ []string, known bool) {
 
 func (p *forPeers) inquire(ctx context.Context, question []byte) ([]byte, error) {
 	if o := p.owners.Load(); o != nil {
-		return o.service.AnswerInquiry(ctx, question)
+		return o.inquiries.AnswerInquiry(ctx, question)
 	}
 	return nil, status.ErrStarting
 }

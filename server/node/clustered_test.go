@@ -4,7 +4,7 @@ import (
 	"errors"
 	"testing"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/cluster"
 	"pogod/server/status"
 )
@@ -15,7 +15,7 @@ func TestAMemberThatStartsDeclinesWhatItsPeersAsk(t *testing.T) {
 	if err := starting.reload(t.Context()); !errors.Is(err, cluster.ErrDeclined) {
 		t.Error("a reload:", err)
 	}
-	if err := new(forPeers).reload(t.Context()); !errors.Is(err, admin.ErrNoPHP) {
+	if err := new(forPeers).reload(t.Context()); !errors.Is(err, api.ErrNoPHP) {
 		t.Error("a reload without PHP:", err)
 	}
 	if _, err := starting.report(); !errors.Is(err, status.ErrStarting) {

@@ -17,7 +17,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/internal/link"
 	"pogod/queue"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/cluster"
 	"pogod/server/cluster/identity"
 	"pogod/server/config"
@@ -80,7 +80,7 @@ func (f *founder) hasItsLevel() bool {
 // differs reports whether the status says that the definitions in force differ from the file.
 func (f *founder) differs() bool {
 	f.t.Helper()
-	doc, err := f.status.Status(f.t.Context(), admin.StatusOptions{})
+	doc, err := f.status.Status(f.t.Context(), api.StatusOptions{})
 	must(f.t, err)
 	return doc.Defined.Differ
 }

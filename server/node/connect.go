@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"io"
 	"time"
 
 	"pogod/internal/clock"
@@ -9,34 +10,36 @@ import (
 	"pogod/queue/search"
 	"pogod/raftfsm"
 	"pogod/raftfsm/proposer"
-	"pogod/server/admin"
+	"pogod/server/admin/handlers"
+	"pogod/server/api"
 	"pogod/server/cluster"
 	"pogod/server/config"
 	"pogod/server/config/definitions"
 	"pogod/server/node/processes"
 	"pogod/server/node/reload"
-	"pogod/server/service"
 	"pogod/server/status"
 	"pogod/server/status/bench"
+	"pogod/server/status/survey"
 	"pogod/server/watch/history"
 	"pogod/server/watch/notices"
 	"pogod/server/watch/outboxes"
+	"pogod/server/web/https"
 	"pogod/vault"
 	"pogod/workers"
 )
 
 // owners do the work of a node that serves. The node only makes them, gives each what it needs, and runs them.
 type owners struct {
-	differences  *definitions.Differences
-	proposals    *definitions.Submitter
-	reloader     *reload.Reloader
-	status       *status.Document
-	reports      *status.Reports
-	incidents    *notices.Watcher
-	outboxes     *outboxes.Watcher
-	benchQueues  *bench.QueueKeeper
-	service      *service.Service
-	adminCluster admin.Cluster // nil on a single node
+	differences *definitions.Differences
+	proposals   *definitions.Submitter
+	reloader    *reload.Reloader
+	status      *status.Document
+	reports     *status.Reports
+	incidents   *notices.Watcher
+	outboxes    *outboxes.Watcher
+	benchQueues *bench.QueueKeeper
+	inquiries   survey.Inquiries
+	forAdmin    *handlers.Node
 }
 
 // connect makes the owners. All parts that they read exist by now, and no caller can reach the node yet.
@@ -55,7 +58,7 @@ func (n *node) connect(plan *processes.Plan, times *status.Times, demand *worker
 
 	n.connectReloads(plan)
 	n.connectStatus(times, demand)
-	n.connectService()
+	n.connectAdmin()
 }
 
 func (n *node) connectReloads(plan *processes.Plan) {
@@ -97,7 +100,10 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 		ready.HasCertificates = keeper.CaughtUp
 		certificates.Domains = keeper.Statuses
 	}
-	queues := &status.Queues{Client: n.queue, Readiness: ready, Current: current}
+	queues := &status.Queues{
+		Client: n.queue, Readiness: ready, Current: current,
+		Unknown: func(name string) error { return n.queue.Replica.Queues().Unknown(name) },
+	}
 
 	subjects := &status.Subjects{
 		Readiness: ready, Members: n.members, Certificates: certificates, Hub: n.sockets.shown(), Outboxes: n.outboxes,
@@ -114,7 +120,7 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 			Demand: demand, Cluster: n.members.Cluster, State: state, Queues: queues, InTouch: n.inTouch,
 			StartedAt: n.started, Log: n.log,
 		},
-		State: state, Comparison: func() *admin.Comparison { return status.LastComparison(n.comparer) },
+		State: state, Comparison: func() *api.Comparison { return status.LastComparison(n.comparer) },
 	}
 	notes := &status.Notes{
 		Subjects: subjects, AgreedLevel: agreedLevel(n.cfg), Misfit: n.misfit, Definitions: n.differences.Note,
@@ -128,20 +134,19 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 	n.reports = &status.Reports{Node: n.identity(), Subjects: subjects, Notes: notes}
 }
 
-// connectService makes what the admin API calls, and the watcher of incidents, which it shows.
-func (n *node) connectService() {
-	state, current := n.group.FSM, n.current.Config
-	subjects := n.status.Subjects
-	domains := service.Domains{
-		Current: current, Now: state.Now, CatchUp: n.catchUpSoon,
-		Vault: func() *vault.Client { return vault.NewClient(n.proposer, state) },
+// connectAdmin makes what the admin API calls, and the watcher of incidents, which it shows.
+func (n *node) connectAdmin() {
+	state, subjects := n.group.FSM, n.status.Subjects
+	catalog := func() https.Catalog {
+		settings := &n.current.Config().Web.HTTPS
+		return https.Catalog{Settings: settings, Vault: vault.NewClient(n.proposer, state), Now: state.Now}
 	}
-	pages := &service.PageSurveys{Members: n.members.List, Own: n.history.History.Pages, Others: n.cluster}
+	pages := &survey.Pages{Members: n.members.List, Own: n.history.History.Pages, Others: n.cluster}
 	n.incidents = notices.NewWatcher(notices.Config{
 		Queues: n.queue, Schedules: n.cron.All, Counter: state.Counter, Leading: n.leader.Leading, Log: n.log,
 		Parked:       n.status.Queues.IsParked,
 		Differences:  func() []notices.Difference { return status.DifferingMembers(subjects.Comparison()) },
-		Certificates: domains.Urgent,
+		Certificates: func() []notices.Certificate { return status.UrgentCertificates(catalog()) },
 		Pages:        pages.PagesWithin,
 		Outboxes:     n.outboxes.Last,
 	})
@@ -150,34 +155,38 @@ func (n *node) connectService() {
 		Socket: n.cfg.Node.Socket, Log: n.log,
 	}
 
-	n.service = &service.Service{
-		Reloader: n.reloader, QueueKeeper: n.benchQueues, Domains: domains, Time: subjects.Time, PageSurveys: pages,
-		OutboxAPI:   service.OutboxAPI{API: outbox.New(n.queue), Watcher: n.outboxes},
-		QueueAPI:    service.QueueAPI{Client: n.queue, Shown: n.status.Queues, Bench: n.benchQueues},
-		ScheduleAPI: service.ScheduleAPI{Client: n.cron, Jobs: n.queue, CatchUp: n.catchUpSoon},
-		Searches:    service.Searches{Searcher: search.NewSearcher(n.queue, state, clock.System())},
-		HubAPI:      service.HubAPI{Hub: n.sockets.hub, AppIDs: appIDs(n.cfg)},
-		LockAPI: service.LockAPI{
-			Client: n.kv, Time: subjects.Time, IsLeaving: n.leaving.Load, Holders: n.inquiries(),
-		},
-		Inquiries: n.inquiries(),
-		Dashboard: &service.Dashboard{
+	n.inquiries = n.newInquiries()
+	about := raftfsm.BackupHeader{Version: n.build.Version, Cluster: n.clusterID}
+	n.forAdmin = &handlers.Node{
+		Source: n.status, Notes: n.status.Notes.Notes, Leaving: n.leaving.Load, CatchUp: n.catchUpSoon, Log: n.log,
+
+		Client: n.queue, QueueStatus: n.status.Queues, Searcher: search.NewSearcher(n.queue, state, clock.System()),
+		Running: n.inquiries, OutboxCalls: outbox.New(n.queue), Outboxes: n.outboxes,
+
+		Cron: n.cron, Timetable: status.Timetable{Cron: n.cron, Jobs: n.queue},
+		Store: n.kv, LockList: survey.Locks{Client: n.kv, Time: subjects.Time, Holders: n.inquiries},
+		Apps:    status.Apps{Hub: n.sockets.hub, AppIDs: appIDs(n.cfg)},
+		Catalog: func() handlers.Catalog { return catalog() },
+
+		Shared: &handlers.Shared{}, Pages: pages, JobHistory: n.history.History,
+		Views: &status.Views{
 			Status: n.status, State: state, LastWrite: n.proposer.LastIndex, Jobs: n.queue, Cron: n.cron, KV: n.kv,
-			Pages: pages,
+			Incidents: n.incidents, Pages: pages.PagesWithin,
 		},
-		Peers: service.Peers{
+
+		Members: survey.Peers{
 			Members: n.members, Time: subjects.Time, Others: n.cluster,
 			OwnReport: n.reports.Own, OwnReload: n.reloader.Reload,
 		},
-		NodeAPI: service.NodeAPI{
-			Group: n.group, About: raftfsm.BackupHeader{Version: n.build.Version, Cluster: n.clusterID},
-			Leader: n.toLeader, Problems: n.status.Notes, Incidents: n.incidents, Recorded: n.history.History,
-			Current: current,
-		},
+		Reloader: n.reloader, Bench: n.benchQueues, Clock: subjects.Time.Clock, ResetClock: n.toLeader.ResetTime,
+		Backup: func() (io.ReadCloser, int64, error) { return n.group.Backup(about) },
 	}
 
+	if n.sockets.hub != nil {
+		n.forAdmin.Hub = n.sockets.hub
+	}
 	if n.cluster != nil {
-		n.adminCluster = service.Cluster{
+		n.forAdmin.Cluster = membership{
 			Comparer: n.comparer, Port: n.cluster, Tokens: n.tokens, Known: n.members,
 			Depart: func(ctx context.Context, force bool) error {
 				return n.departure.ask(ctx, n.cluster, n.leader, force)

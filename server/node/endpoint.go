@@ -11,6 +11,8 @@ import (
 	"pogod/internal/link"
 	"pogod/server/admin"
 	"pogod/server/admin/access"
+	"pogod/server/admin/call"
+	"pogod/server/admin/handlers"
 	"pogod/server/config"
 	"pogod/server/status"
 )
@@ -50,15 +52,15 @@ func (e *endpoint) readAccess() (a adminAccess, err error) {
 	return a, err
 }
 
-// serve starts the admin endpoint for src. If only the socket cannot be made, as on a full disk, it returns that
-// error and the TCP side keeps serving.
-func (e *endpoint) serve(a adminAccess, src admin.Source, service admin.Service, cl admin.Cluster) error {
+// serve starts the admin endpoint with new handlers for each side. If only the socket cannot be made, as on a full
+// disk, it returns that error and the TCP side keeps serving.
+func (e *endpoint) serve(a adminAccess, newHandlers func() []call.Handler) error {
 	ln, err := bind(e.cfg.Admin.Listen, "[admin] listen")
 	if err != nil {
 		return err
 	}
 
-	e.tcp = admin.New(ln, src, service, cl, e.log)
+	e.tcp = admin.New(ln, newHandlers(), e.log)
 	e.gate.Guard(e.tcp)
 	if a.cert != nil {
 		e.tcp.Secure(a.cert.Get)
@@ -73,7 +75,7 @@ func (e *endpoint) serve(a adminAccess, src admin.Source, service admin.Service,
 	if err != nil {
 		return fmt.Errorf("[admin] socket: %w", err)
 	}
-	e.socket = admin.New(own, src, service, cl, e.log)
+	e.socket = admin.New(own, newHandlers(), e.log)
 	e.socket.SignInAt(e.tcp)
 	go e.run(e.socket) // likewise
 	return nil
@@ -102,7 +104,7 @@ func (e *endpoint) showUnserving(u status.Unserving) {
 	u.Mode = e.cfg.Node.Mode
 	a, err := e.readAccess()
 	if err == nil {
-		err = e.serve(a, u, nil, nil)
+		err = e.serve(a, func() []call.Handler { return handlers.Unserving(u) })
 	}
 	if err != nil {
 		e.log.Warn("the admin endpoint cannot show why the node does not serve", "error", err)

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/watch/history"
 )
 
@@ -17,7 +17,7 @@ func (n searchedNode) fail(name string, jobs int, payload string, options map[st
 	n.push(name, jobs, payload, options)
 
 	until(n.t, fmt.Sprint(inAll, " jobs have failed"), func() bool {
-		var counted admin.CountedJobs
+		var counted api.CountedJobs
 		n.ask("GET", "/count?state=failed", "", &counted)
 		return counted.Count == inAll
 	})
@@ -41,8 +41,8 @@ func TestCommandsTakeFailedJobsOfAllQueues(t *testing.T) {
 	n.fail("mail", 1, `{"order":1234}`, map[string]any{"name": `App\SendInvoice`, "group": "acme"}, 4)
 	n.fail("sms", 2, `{"order":7}`, map[string]any{"name": `App\SendCode`}, 6)
 
-	var ofAll admin.JobReasons
-	var ofOne admin.FailedReasons
+	var ofAll api.JobReasons
+	var ofOne api.FailedReasons
 	_ = json.Unmarshal([]byte(n.command("reasons --all-queues --json")), &ofAll)
 	_ = json.Unmarshal([]byte(n.command("reasons mail --since reload --json")), &ofOne)
 	if len(ofAll.Reasons) != 1 || len(ofOne.Reasons) != 1 || ofAll.Reasons[0].Key != ofOne.Reasons[0].Key ||

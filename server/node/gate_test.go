@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"pogod/internal/certificate/certtest"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/server/node/reload"
 )
@@ -66,7 +66,7 @@ func (g *guardedNode) write(text string) {
 	}
 }
 
-func (g *guardedNode) reload(text string) (admin.Reconfigured, error) {
+func (g *guardedNode) reload(text string) (api.Reconfigured, error) {
 	g.t.Helper()
 	g.write(text)
 	return g.reloader.Reconfigure(g.t.Context(), false)
@@ -113,7 +113,7 @@ func TestTheLastTokenGoes(t *testing.T) {
 				if _, err := g.reload(c.to); (err != nil) != c.refused {
 					t.Errorf("the reload: %v", err)
 				}
-				if got := g.answer(admin.QueuesPath, "ada"); got != 401 && got != 403 {
+				if got := g.answer(api.ListQueues.Path, "ada"); got != 401 && got != 403 {
 					t.Errorf("the token gets %d", got)
 				}
 				if got := g.answer("/status", ""); got != c.status {
@@ -166,7 +166,7 @@ func TestARefusedReloadOnlyWithdraws(t *testing.T) {
 		first,
 	} {
 		_, err := g.reload(text + unfit)
-		if !errors.Is(err, admin.ErrConfig) || !strings.Contains(err.Error(), reload.StaysWithdrawn) {
+		if !errors.Is(err, api.ErrConfig) || !strings.Contains(err.Error(), reload.StaysWithdrawn) {
 			t.Errorf("%s: %v", text, err)
 		}
 		for _, token := range []string{"old", "new", ""} {

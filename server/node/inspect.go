@@ -1,7 +1,7 @@
 package node
 
 import (
-	"pogod/server/service"
+	"pogod/server/status/survey"
 	"pogod/workers"
 	"pogod/workers/hosts"
 	"pogod/workers/takers"
@@ -21,8 +21,8 @@ func (n *node) takers() takers.Local {
 	}
 }
 
-func (n *node) inquiries() service.Inquiries {
-	in := service.Inquiries{Members: n.members, Attempts: n.inspector(), Judge: n.takers().Judge}
+func (n *node) newInquiries() survey.Inquiries {
+	in := survey.Inquiries{Members: n.members, Attempts: n.inspector(), Judge: n.takers().Judge}
 	if n.cluster != nil {
 		in.Inquire = n.cluster.Inquire
 	}

@@ -58,7 +58,7 @@ func (n *node) startPHP() (err error) {
 		handler.ServeHub(n.sockets.hub)
 	}
 
-	overHTTP := admin.NewAppSocket(n.life, n.status, n.service, n.adminCluster, n.log)
+	overHTTP := admin.NewAppSocket(n.life, n.forAdmin.Handlers(), n.log)
 	socket := link.Config{Path: n.cfg.Node.Socket, Group: n.appGroup, HTTP: overHTTP}
 	if n.link, err = socket.Listen(earlyCalls{handler, n.proposals}, n.log); err != nil {
 		return err

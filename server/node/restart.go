@@ -11,7 +11,7 @@ import (
 
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/status"
 )
 
@@ -60,7 +60,7 @@ func (n *node) retryStart(ctx context.Context, why error) error {
 	n.supervisor.tell("not ready: " + explained().Error())
 	n.admin.showUnserving(status.Unserving{
 		Node: n.identity, Role: "waiting", Reason: explained,
-		Storage: func() admin.Storage { return admin.Storage{Failure: explained().Error()} },
+		Storage: func() api.Storage { return api.Storage{Failure: explained().Error()} },
 	})
 
 	repair := func() error { return raftfsm.Repair(n.cfg.Node.DataDir, why) }

@@ -12,6 +12,7 @@ import (
 
 	"pogod/queue/client"
 	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/cli"
 )
 
@@ -57,7 +58,7 @@ func (n searchedNode) command(args string, parts ...string) string {
 
 func (n searchedNode) ask(method, path, body string, answer any) {
 	n.t.Helper()
-	address := "http://" + n.admin.tcp.Addr().String() + admin.JobsPath + path
+	address := "http://" + n.admin.tcp.Addr().String() + api.SearchJobs.Path + path
 	req, _ := http.NewRequestWithContext(n.t.Context(), method, address, strings.NewReader(body))
 	req.Header.Set("Content-Type", "application/json")
 	req.Close = true
@@ -106,7 +107,7 @@ func TestFailedJobsOfOneReasonAreDeleted(t *testing.T) {
 		id = n.push(name, 3, "job", map[string]any{"expires": 0.001, "name": "Send"})[0]
 	}
 
-	var doc admin.JobReasons
+	var doc api.JobReasons
 	awaitReasons := func(count uint64) {
 		t.Helper()
 		for deadline := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) {
@@ -123,14 +124,14 @@ func TestFailedJobsOfOneReasonAreDeleted(t *testing.T) {
 	n.command("failed sms", "NAME", "Send")
 	n.command("run sms "+id, "409", "it is failed")
 
-	var counted admin.CountedJobs
+	var counted api.CountedJobs
 	n.ask("GET", "/count?state=failed", "", &counted)
 	n.push("mail", 1, "later", map[string]any{"expires": 0.001})
 	awaitReasons(7)
 
 	var deleted uint64
 	for cursor := []byte("null"); ; {
-		var some admin.ChangedJobs
+		var some api.ChangedJobs
 		const body = `{"state":"failed","reason":%q,"until":%q,"cursor":%s}`
 		n.ask("POST", "/delete", fmt.Sprintf(body, doc.Reasons[0].Key, counted.Until, cursor), &some)
 		deleted += some.Count

@@ -74,7 +74,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	}
 
 	n.proposals.Load()
-	if err := n.admin.serve(adminAccess, n.status, n.service, n.adminCluster); err != nil {
+	if err := n.admin.serve(adminAccess, n.forAdmin.Handlers); err != nil {
 		return err
 	}
 	n.startBackground(n.life)

@@ -9,7 +9,7 @@ import (
 	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/raftfsm"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/node/reload"
 	"pogod/server/node/systemd"
 	"pogod/storage"
@@ -48,7 +48,7 @@ func (s supervisor) tellStatus(life context.Context, notReady func() error) {
 	var lastSent time.Time
 	for {
 		status := "serving"
-		err := admin.WithOutput(notReady())
+		err := api.WithOutput(notReady())
 		if err != nil {
 			status = "not ready: " + err.Error()
 		}

@@ -9,14 +9,14 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/lists"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config/definitions"
 	"pogod/workers"
 )
 
 // workerReports returns the configured workers, followed by those that exist only while they work or wait.
-func (ps *Processes) workerReports() []admin.WorkerReport {
-	byWorker, others := map[string][]admin.Activity{}, map[string]bool{}
+func (ps *Processes) workerReports() []api.WorkerReport {
+	byWorker, others := map[string][]api.Activity{}, map[string]bool{}
 	for _, a := range ps.Runners.Activities() {
 		byWorker[a.Worker] = append(byWorker[a.Worker], activityDoc(a))
 		others[a.Worker] = true
@@ -40,36 +40,36 @@ func (ps *Processes) workerReports() []admin.WorkerReport {
 	for _, s := range ps.Current().Schedules {
 		schedules[definitions.RunQueue(&s)] = s.Name
 	}
-	return lists.Map(all, func(w admin.Worker) admin.WorkerReport {
-		list := append([]admin.Activity{}, byWorker[w.Name]...)
+	return lists.Map(all, func(w api.Worker) api.WorkerReport {
+		list := append([]api.Activity{}, byWorker[w.Name]...)
 		slices.SortFunc(list, byProcess)
 		w.Queues = append([]string{}, w.Queues...)
-		return admin.WorkerReport{
-			WorkerFields: admin.WorkerFields(w), Kind: workerKind(w.Name), Schedule: schedules[w.Name], List: list,
+		return api.WorkerReport{
+			WorkerFields: api.WorkerFields(w), Kind: workerKind(w.Name), Schedule: schedules[w.Name], List: list,
 		}
 	})
 }
 
-func activityDoc(a workers.Activity) admin.Activity {
+func activityDoc(a workers.Activity) api.Activity {
 	switch d := a.Delivery; {
 	case d != nil:
-		return admin.Activity{PID: a.PID, State: "running", Job: &admin.RunningJob{
+		return api.Activity{PID: a.PID, State: "running", Job: &api.RunningJob{
 			Queue: d.Queue, ID: d.Job.String(), Name: d.Name, Attempt: d.Attempts,
 			Since: time.UnixMilli(d.ReservedAt).UTC(),
 		}}
 	case a.Waiting:
-		return admin.Activity{PID: a.PID, State: "waiting"}
+		return api.Activity{PID: a.PID, State: "waiting"}
 	}
-	return admin.Activity{PID: a.PID, State: "starting"} // its script has ended, and runs again
+	return api.Activity{PID: a.PID, State: "starting"} // its script has ended, and runs again
 }
 
 // withHosts adds the hosts whose scripts have not asked for a job yet, and marks those that get no more.
-func withHosts(list []admin.Activity, hosts []admin.Process) []admin.Activity {
+func withHosts(list []api.Activity, hosts []api.Process) []api.Activity {
 	for _, h := range hosts {
-		i := slices.IndexFunc(list, func(a admin.Activity) bool { return a.PID == h.PID })
+		i := slices.IndexFunc(list, func(a api.Activity) bool { return a.PID == h.PID })
 		if i < 0 || h.PID == 0 {
 			i = len(list)
-			list = append(list, admin.Activity{PID: h.PID, State: "starting"})
+			list = append(list, api.Activity{PID: h.PID, State: "starting"})
 		}
 		if h.State == "draining" {
 			list[i].State = h.State
@@ -79,8 +79,8 @@ func withHosts(list []admin.Activity, hosts []admin.Process) []admin.Activity {
 }
 
 // transientWorker describes the runs of a schedule, or the callers of pogo_queue_reserve.
-func transientWorker(name string, list []admin.Activity) admin.Worker {
-	w := admin.Worker{Name: name, Queues: workers.ReservedFrom(name)}
+func transientWorker(name string, list []api.Activity) api.Worker {
+	w := api.Worker{Name: name, Queues: workers.ReservedFrom(name)}
 	for _, a := range list {
 		if a.Job == nil {
 			w.Waiting++
@@ -107,7 +107,7 @@ func workerKind(name string) string {
 }
 
 // byProcess is an order in which rows do not jump.
-func byProcess(a, b admin.Activity) int {
+func byProcess(a, b api.Activity) int {
 	if a.PID != b.PID || a.Job == nil || b.Job == nil {
 		return cmp.Compare(a.PID, b.PID)
 	}
@@ -115,7 +115,7 @@ func byProcess(a, b admin.Activity) int {
 }
 
 // countProcesses counts a process once, however many jobs it holds.
-func countProcesses(all []admin.WorkerReport) admin.Processes {
+func countProcesses(all []api.WorkerReport) api.Processes {
 	total, running := map[int]bool{}, map[int]bool{}
 	for _, w := range all {
 		for _, p := range w.List {
@@ -126,5 +126,5 @@ func countProcesses(all []admin.WorkerReport) admin.Processes {
 			}
 		}
 	}
-	return admin.Processes{Total: len(total), Running: len(running)}
+	return api.Processes{Total: len(total), Running: len(running)}
 }

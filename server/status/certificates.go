@@ -7,8 +7,9 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/lists"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config"
+	"pogod/server/watch/notices"
 	"pogod/server/web/https"
 )
 
@@ -22,7 +23,7 @@ type Certificates struct {
 
 // fromFiles returns the configured certificates, with their expiry times. It skips one that
 // cannot be read: the server that uses it reports that.
-func (cs *Certificates) fromFiles() (all []admin.Certificate) {
+func (cs *Certificates) fromFiles() (all []api.Certificate) {
 	cfg := cs.Current()
 	for _, c := range []struct {
 		of string
@@ -34,7 +35,7 @@ func (cs *Certificates) fromFiles() (all []admin.Certificate) {
 		}
 
 		// Servers do not replace a valid certificate with an expired one.
-		doc := admin.Certificate{Of: c.of, ValidFrom: first.NotBefore.UTC(), ExpiresAt: first.NotAfter.UTC()}
+		doc := api.Certificate{Of: c.of, ValidFrom: first.NotBefore.UTC(), ExpiresAt: first.NotAfter.UTC()}
 		if time.Now().Before(doc.ExpiresAt) {
 			cs.validUntil.Store(c.Cert, doc.ExpiresAt)
 		} else if former, ok := cs.validUntil.Load(c.Cert); ok && time.Now().Before(former.(time.Time)) {
@@ -46,7 +47,7 @@ func (cs *Certificates) fromFiles() (all []admin.Certificate) {
 }
 
 // noteEnds says that a certificate expires soon or has expired. Otherwise it returns "".
-func noteEnds(c admin.Certificate, now time.Time) string {
+func noteEnds(c api.Certificate, now time.Time) string {
 	switch left := c.ExpiresAt.Sub(now); {
 	case !c.FormerUntil.IsZero():
 		return fmt.Sprintf("the certificate in the files of %s expired at %s: the node keeps the previous "+
@@ -74,11 +75,11 @@ func (cs *Certificates) domainNotes() []string {
 }
 
 // all returns those from files, and those of domains.
-func (cs *Certificates) all() []admin.Certificate {
+func (cs *Certificates) all() []api.Certificate {
 	all := cs.fromFiles()
 	for _, d := range cs.domains() {
 		if !d.Expires.IsZero() {
-			all = append(all, admin.Certificate{Of: d.Domain, ValidFrom: d.From, ExpiresAt: d.Expires})
+			all = append(all, api.Certificate{Of: d.Domain, ValidFrom: d.From, ExpiresAt: d.Expires})
 		}
 	}
 	return all
@@ -91,4 +92,11 @@ func (cs *Certificates) domainsWithoutCertificate() (names []string) {
 		}
 	}
 	return names
+}
+
+// UrgentCertificates returns those that need a notice.
+func UrgentCertificates(catalog https.Catalog) []notices.Certificate {
+	return lists.Map(catalog.Urgent(), func(e https.Entry) notices.Certificate {
+		return notices.Certificate{Domain: e.Domain, Expires: e.Expires, Failure: e.Failure}
+	})
 }

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"pogod/raftfsm/clocks"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // farAhead is how far cluster time may be ahead of the clocks before the node warns: a clock was wrong, and time would
@@ -19,10 +19,10 @@ type Time struct {
 }
 
 // Clock reports cluster time and the nodes' clocks, as this node knows them.
-func (t Time) Clock() admin.Clock {
+func (t Time) Clock() api.Clock {
 	_, last := t.State.NextTick()
 	r := t.Report()
-	var doc admin.Clock
+	var doc api.Clock
 	at := time.UnixMilli(last).UTC()
 	if r.Known {
 		median := r.Median.UTC()
@@ -38,7 +38,7 @@ func (t Time) Clock() admin.Clock {
 	}
 
 	for _, k := range r.Nodes {
-		c := admin.NodeClock{Node: k.ID, Self: k.Self, Voter: k.Voter}
+		c := api.NodeClock{Node: k.ID, Self: k.Self, Voter: k.Voter}
 		if k.Known {
 			c.AgeMS = new(k.Age.Milliseconds())
 			if r.Known {
@@ -57,14 +57,14 @@ const (
 )
 
 // clockNotes name the clocks that are wrong.
-func clockNotes(c admin.Clock) (all []string) {
+func clockNotes(c api.Clock) (all []string) {
 	for _, k := range c.Nodes {
 		if k.OffsetMS == nil {
 			continue
 		}
 		off := time.Duration(*k.OffsetMS * float64(time.Millisecond))
 		uncertain := time.Duration(k.ErrorMS * float64(time.Millisecond))
-		if off.Abs()-uncertain <= admin.ClockOff {
+		if off.Abs()-uncertain <= api.ClockOff {
 			continue
 		}
 
@@ -81,7 +81,7 @@ func clockNotes(c admin.Clock) (all []string) {
 }
 
 // aheadNote says that cluster time is far ahead of the clocks; "" while it is not.
-func aheadNote(c admin.Clock) string {
+func aheadNote(c api.Clock) string {
 	if ahead := time.Duration(c.AheadMS) * time.Millisecond; ahead > farAhead {
 		return fmt.Sprintf(noteAhead, ahead.Round(time.Second))
 	}

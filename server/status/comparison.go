@@ -3,22 +3,22 @@ package status
 import (
 	"strings"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/cluster/compare"
 	"pogod/server/watch/notices"
 )
 
 // LastComparison returns the last comparison of the members' states. It returns nil before the first one, and on a
 // single node, whose comparer is nil.
-func LastComparison(c *compare.Comparer) *admin.Comparison {
+func LastComparison(c *compare.Comparer) *api.Comparison {
 	if c == nil {
 		return nil
 	}
-	return admin.NewComparison(c.Last())
+	return api.NewComparison(c.Last())
 }
 
 // comparisonNotes tell which states differ, and who keeps a data file that has differed. kept are this node's own.
-func comparisonNotes(c *admin.Comparison, node string, kept []string) (notes []string) {
+func comparisonNotes(c *api.Comparison, node string, kept []string) (notes []string) {
 	const lookInto = `it may have accepted jobs that the cluster lacks. ` +
 		`See "pogod cluster compare --help", and then delete `
 	if c != nil && c.Problem != "" {
@@ -34,7 +34,7 @@ func comparisonNotes(c *admin.Comparison, node string, kept []string) (notes []s
 }
 
 // DifferingMembers returns the members whose states have differed, for notices.
-func DifferingMembers(c *admin.Comparison) (all []notices.Difference) {
+func DifferingMembers(c *api.Comparison) (all []notices.Difference) {
 	if c == nil {
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 	"pogod/internal/lists"
 	"pogod/raftfsm"
 	"pogod/raftfsm/disk"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // Disk shows the node's files, its free space, and how long its syncs take.
@@ -21,17 +21,17 @@ type Disk struct {
 }
 
 // storage returns that part of the status. kept are the data files that have differed.
-func (d *Disk) storage(kept []string) (admin.Storage, error) {
+func (d *Disk) storage(kept []string) (api.Storage, error) {
 	file, err := d.State.StoreStats()
 	if err != nil {
-		return admin.Storage{}, err
+		return api.Storage{}, err
 	}
 	log, err := d.Group.LogStats()
 	if err != nil {
-		return admin.Storage{}, err
+		return api.Storage{}, err
 	}
 
-	doc := admin.Storage{
+	doc := api.Storage{
 		FileBytes: file.FileBytes, FreeBytesInFile: file.FreeBytes,
 		LogFirstIndex: log.First, LogLastIndex: log.Last, LogBytes: log.Bytes, SnapshotIndex: log.SnapshotIndex,
 	}
@@ -40,7 +40,7 @@ func (d *Disk) storage(kept []string) (admin.Storage, error) {
 	doc.StreamsSent, doc.StreamsReceived = sent, received
 
 	s := d.Group.ScrubStats()
-	doc.Scrub = admin.Scrub{Running: s.Running, Runs: s.Runs, Bytes: s.Bytes, LastEndAt: timeOrNil(s.LastEnd)}
+	doc.Scrub = api.Scrub{Running: s.Running, Runs: s.Runs, Bytes: s.Bytes, LastEndAt: timeOrNil(s.LastEnd)}
 	doc.Syncs = syncsDoc(d.Group.Syncs())
 	doc.Kept = kept
 
@@ -82,18 +82,18 @@ func (d *Disk) slowNote() string {
 }
 
 // syncsDoc shows how long syncs take.
-func syncsDoc(s disk.SyncStanding) admin.Syncs {
-	doc := admin.Syncs{
+func syncsDoc(s disk.SyncStanding) api.Syncs {
+	doc := api.Syncs{
 		Slow: s.Slow, Recent: s.Recent, MedianMS: milliseconds(s.Median), LongestMS: milliseconds(s.Longest),
 		Count: s.Count, TotalSeconds: s.Sum.Seconds(),
 	}
 	for i, n := range s.Buckets {
-		doc.Buckets = append(doc.Buckets, admin.TimeBucket{Seconds: disk.Bounds[i].Seconds(), Count: n})
+		doc.Buckets = append(doc.Buckets, api.TimeBucket{Seconds: disk.Bounds[i].Seconds(), Count: n})
 	}
 	return doc
 }
 
 // streamDoc shows a data file that is being transferred.
-func streamDoc(s raftfsm.Stream) admin.Stream {
-	return admin.Stream{Node: s.Peer, Sending: s.Sending, Bytes: s.Bytes, Total: s.Total, Since: s.Since}
+func streamDoc(s raftfsm.Stream) api.Stream {
+	return api.Stream{Node: s.Peer, Sending: s.Sending, Bytes: s.Bytes, Total: s.Total, Since: s.Since}
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/server/config/definitions"
 )
@@ -18,7 +18,7 @@ const ownWritesWithin = time.Second
 
 const noteLags = "this node lags: the queue statistics do not include its latest changes"
 
-// Document makes the status of a node that serves. It implements admin.Source.
+// Document makes the status of a node that serves. It implements handlers.Source.
 type Document struct {
 	Node     Identity
 	Subjects *Subjects
@@ -32,11 +32,11 @@ type Document struct {
 	CatchUp     func(context.Context) error // waits until the node has applied all that any node has answered
 }
 
-// Ready implements admin.Source.
+// Ready implements handlers.Source.
 func (d *Document) Ready() error { return d.Subjects.Readiness.Ready() }
 
-// Status implements admin.Source.
-func (d *Document) Status(ctx context.Context, o admin.StatusOptions) (*admin.Status, error) {
+// Status implements handlers.Source.
+func (d *Document) Status(ctx context.Context, o api.StatusOptions) (*api.Status, error) {
 	if o.Consistent {
 		if err := d.CatchUp(ctx); err != nil {
 			return nil, err
@@ -46,9 +46,9 @@ func (d *Document) Status(ctx context.Context, o admin.StatusOptions) (*admin.St
 	n := d.Subjects
 	store := n.Store.refresh(ctx) // before the notes, which speak of it
 	kept := n.Disk.Group.KeptFiles()
-	doc := &admin.Status{
+	doc := &api.Status{
 		Node: d.node(), Read: d.read(o), Notes: d.Notes.withKept(kept), Raft: n.Members.raftDoc(),
-		Clock: n.Time.Clock(), Defined: d.defined(), Build: admin.ReadBuild(d.Node.Version, d.Node.HasPHP),
+		Clock: n.Time.Clock(), Defined: d.defined(), Build: api.ReadBuild(d.Node.Version, d.Node.HasPHP),
 		KV: store, Comparison: n.Comparison(),
 	}
 
@@ -84,20 +84,20 @@ func (d *Document) Status(ctx context.Context, o admin.StatusOptions) (*admin.St
 }
 
 // ForDoctor returns the part of the status that doctor.Self reads. It waits for nothing, so it may be called often.
-func (d *Document) ForDoctor(queues []admin.Queue) *admin.Status {
+func (d *Document) ForDoctor(queues []api.Queue) *api.Status {
 	n := d.Subjects
 	php := n.Processes.php()
-	return &admin.Status{
-		Node: d.node(), Notes: d.Notes.Notes(), Raft: admin.Raft{Members: n.Members.List()}, Queues: queues,
+	return &api.Status{
+		Node: d.node(), Notes: d.Notes.Notes(), Raft: api.Raft{Members: n.Members.List()}, Queues: queues,
 		Workers: n.Processes.workers(), Pools: n.Processes.pools(),
-		PHP:     admin.PHP{ReloadError: php.ReloadError, Hosts: php.Hosts},
-		Storage: admin.Storage{Syncs: syncsDoc(n.Disk.Group.Syncs())},
+		PHP:     api.PHP{ReloadError: php.ReloadError, Hosts: php.Hosts},
+		Storage: api.Storage{Syncs: syncsDoc(n.Disk.Group.Syncs())},
 	}
 }
 
-func (d *Document) node() admin.Node {
+func (d *Document) node() api.Node {
 	members, certificates := d.Subjects.Members, d.Subjects.Certificates
-	doc := admin.Node{
+	doc := api.Node{
 		ID: d.Node.ID, Name: members.Name(), Role: strings.ToLower(members.Raft.State().String()),
 		Mode: d.Current().Node.Mode, Version: d.Node.Version,
 		StartedAt: d.Node.StartedAt, PID: os.Getpid(), DataDir: d.Node.DataDir, RestartFor: d.RestartFor(),
@@ -111,8 +111,8 @@ func (d *Document) node() admin.Node {
 }
 
 // read says which node's state is shown and how old it may be. Call it before reading the state.
-func (d *Document) read(o admin.StatusOptions) admin.Read {
-	r := admin.Read{Node: d.Node.ID, Consistent: o.Consistent, AppliedIndex: d.Subjects.State.Applied()}
+func (d *Document) read(o api.StatusOptions) api.Read {
+	r := api.Read{Node: d.Node.ID, Consistent: o.Consistent, AppliedIndex: d.Subjects.State.Applied()}
 	if d.Subjects.Members.Cluster == nil || o.Consistent {
 		r.AgeMS = new(int64(0))
 	} else if age, known := d.Subjects.Readiness.Session.Age(r.AppliedIndex); known {
@@ -122,7 +122,7 @@ func (d *Document) read(o admin.StatusOptions) admin.Read {
 }
 
 // defined says whose definitions of the queues are in force.
-func (d *Document) defined() admin.Definitions {
+func (d *Document) defined() api.Definitions {
 	c := d.Definitions()
-	return admin.Definitions{Hash: c.InForce, Own: c.Own, Differ: len(c.Tables) > 0}
+	return api.Definitions{Hash: c.InForce, Own: c.Own, Differ: len(c.Tables) > 0}
 }

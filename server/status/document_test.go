@@ -12,7 +12,7 @@ import (
 	"pogod/cron"
 	"pogod/queue"
 	"pogod/raftfsm"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config/definitions"
 	"pogod/storage"
 	"pogod/workers/hosts"
@@ -61,7 +61,7 @@ func TestANodeThatLagsShowsWhatItHasAndSaysSo(t *testing.T) {
 	t.Parallel()
 	d := laggingDocument(t)
 	synctest.Test(t, func(t *testing.T) {
-		doc, err := d.Status(t.Context(), admin.StatusOptions{})
+		doc, err := d.Status(t.Context(), api.StatusOptions{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -75,7 +75,7 @@ func TestAConsistentStatusFailsRatherThanShowOldFigures(t *testing.T) {
 	t.Parallel()
 	d := laggingDocument(t)
 	synctest.Test(t, func(t *testing.T) {
-		consistent := admin.StatusOptions{Consistent: true}
+		consistent := api.StatusOptions{Consistent: true}
 		if _, err := d.Status(t.Context(), consistent); !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("while its own writes are missing: %v", err)
 		}

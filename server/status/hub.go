@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"pogod/internal/lists"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/wshub"
 )
 
@@ -17,12 +17,12 @@ type Hub struct {
 }
 
 // doc returns the hub's part of /status.
-func (h Hub) doc() *admin.Hub {
+func (h Hub) doc() *api.Hub {
 	if h.Status == nil {
 		return nil
 	}
 	s := h.Status()
-	return &admin.Hub{
+	return &api.Hub{
 		Listen: h.Listen, Connections: s.Connections, Channels: s.Channels, Messages: s.Messages,
 		SlowClosed: s.Slow, Pending: s.Pending,
 		Peers: s.Peers, History: s.History, Gaps: s.Gaps, Drops: s.Drops, WebhooksLost: s.WebhooksLost,

@@ -9,7 +9,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/lists"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/cluster"
 )
 
@@ -24,9 +24,9 @@ type Members struct {
 }
 
 // List returns the members, sorted by id.
-func (ms *Members) List() []admin.Member {
+func (ms *Members) List() []api.Member {
 	if ms.Cluster == nil {
-		return []admin.Member{{
+		return []api.Member{{
 			ID: ms.ID, Name: ms.Name(), Voter: true, Leader: ms.Leading(), Self: true, Up: true,
 			AppliedIndex: ms.State.Applied(),
 		}}
@@ -37,8 +37,8 @@ func (ms *Members) List() []admin.Member {
 	for _, m := range known {
 		head = max(head, m.Applied)
 	}
-	return lists.Map(known, func(m cluster.Member) admin.Member {
-		return admin.Member{
+	return lists.Map(known, func(m cluster.Member) api.Member {
+		return api.Member{
 			ID: m.ID, Name: m.Name, Address: m.Address, Voter: m.Voter, Worker: m.Worker, Leader: m.Leader,
 			Credential: m.Credential, Self: m.Self, Up: m.Up, LastHeardAt: timeOrNil(m.LastHeard),
 			AppliedIndex: m.Applied, Lag: head - m.Applied, RoundTripMS: milliseconds(m.RoundTrip),
@@ -57,7 +57,7 @@ func (ms *Members) whyLeaderless() error {
 }
 
 // leaderless says why no leader is known, and what to do.
-func leaderless(members []admin.Member) string {
+func leaderless(members []api.Member) string {
 	up := 0
 	var gone []string
 	for _, m := range members {
@@ -79,11 +79,11 @@ func leaderless(members []admin.Member) string {
 		up, voters, voters/2+1, strings.Join(gone, " and "))
 }
 
-func (ms *Members) raftDoc() admin.Raft {
+func (ms *Members) raftDoc() api.Raft {
 	r := ms.Raft
 	_, leaderID := r.LeaderWithID()
 	applied, committed := ms.State.Indexes()
-	return admin.Raft{
+	return api.Raft{
 		State: r.State().String(), Leader: string(leaderID), Term: r.CurrentTerm(),
 		CommitIndex: r.CommitIndex(), AppliedIndex: applied, CommittedIndex: committed,
 		FeatureLevel: ms.State.Level(), KnownLevel: command.MaxLevel(), Members: ms.List(),

@@ -9,14 +9,14 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/certificate/certtest"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/server/config/configtest"
 )
 
 func TestWhyNobodyLeads(t *testing.T) {
 	t.Parallel()
-	members := []admin.Member{
+	members := []api.Member{
 		{ID: "a", Voter: true, Up: true},
 		{ID: "b", Name: "node2", Voter: true, Address: "n2:8083"},
 		{ID: "c", Voter: true, Address: "n3:8083"},
@@ -42,7 +42,7 @@ func TestWorkersThatDoNothing(t *testing.T) {
 	t.Parallel()
 	w := &Watch{}
 	now := time.Unix(1000, 0)
-	workers := []admin.Worker{
+	workers := []api.Worker{
 		{Name: "mail", Script: "m.php"}, {Name: "busy", Script: "b.php", Running: 1}, {Name: "outside"},
 	}
 	logLasting := func(after time.Duration, want ...string) {
@@ -72,7 +72,7 @@ func TestCertificatesThatEnd(t *testing.T) {
 		certificate.LongestWarning - time.Hour: "the certificate of [web] tls expires at ",
 		-time.Hour:                             "the certificate of [web] tls expired at",
 	} {
-		got := noteEnds(admin.Certificate{Of: "[web] tls", ExpiresAt: now.Add(left)}, now)
+		got := noteEnds(api.Certificate{Of: "[web] tls", ExpiresAt: now.Add(left)}, now)
 		if !strings.HasPrefix(got, want) || (want == "" && got != "") {
 			t.Errorf("%s left: %s", left, got)
 		}
@@ -82,7 +82,7 @@ func TestCertificatesThatEnd(t *testing.T) {
 func TestShortCertificateThatEnds(t *testing.T) {
 	t.Parallel()
 	from := time.Now()
-	c := admin.Certificate{Of: "[web] tls", ValidFrom: from, ExpiresAt: from.Add(144 * time.Hour)}
+	c := api.Certificate{Of: "[web] tls", ValidFrom: from, ExpiresAt: from.Add(144 * time.Hour)}
 	if noteEnds(c, from.Add(119*time.Hour)) != "" || noteEnds(c, from.Add(121*time.Hour)) == "" {
 		t.Error("a certificate of six days must be noted on its last day")
 	}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"pogod/internal/lists"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/server/config/definitions"
 	"pogod/server/watch/history"
@@ -31,16 +31,16 @@ type Processes struct {
 	stalled atomic.Pointer[[]string] // the workers that do nothing; nil before the first check of a Watch
 }
 
-func (ps *Processes) web() admin.Web {
+func (ps *Processes) web() api.Web {
 	if !ps.HasPHP || !ps.Current().Web.Enabled {
-		return admin.Web{}
+		return api.Web{}
 	}
 	p, w := ps.Hosts.Pages(), ps.Current().Web
 	mode := "classic"
 	if w.Worker != "" {
 		mode = "worker"
 	}
-	return admin.Web{
+	return api.Web{
 		Mode: mode, Script: w.Worker, Processes: w.Processes, Ready: p.Ready, Busy: p.Busy, Waiting: p.Waiting,
 		Requests: p.Requests, Restarts: p.Restarts, Crashes: p.Crashes, FailedStarts: p.Failed,
 		LastError: p.LastError, LastErrorAt: timeOrNil(p.LastErrorAt),
@@ -48,7 +48,7 @@ func (ps *Processes) web() admin.Web {
 	}
 }
 
-func (ps *Processes) workers() []admin.Worker {
+func (ps *Processes) workers() []api.Worker {
 	cfg := ps.Current()
 	counts, most := map[string]int{}, map[string]int{}
 	for _, w := range cfg.Workers {
@@ -61,8 +61,8 @@ func (ps *Processes) workers() []admin.Worker {
 	}
 
 	stalled := ps.stalled.Load()
-	return lists.Map(ps.Runners.Status(), func(w workers.WorkerStatus) admin.Worker {
-		return admin.Worker{
+	return lists.Map(ps.Runners.Status(), func(w workers.WorkerStatus) api.Worker {
+		return api.Worker{
 			Name: w.Name, Script: w.Script, Queues: w.Queues, Processes: counts[w.Name],
 			Waiting: w.Waiting, Running: w.Running, Restarts: int64(w.Restarts), ReloadRestarts: int64(w.Reloads),
 			LastError: w.LastError, LastErrorAt: timeOrNil(w.LastErrorAt),
@@ -73,10 +73,10 @@ func (ps *Processes) workers() []admin.Worker {
 	})
 }
 
-func (ps *Processes) pools() []admin.Pool { return lists.Map(ps.Tasks(), poolDoc) }
+func (ps *Processes) pools() []api.Pool { return lists.Map(ps.Tasks(), poolDoc) }
 
-func (ps *Processes) php() admin.PHP {
-	doc := admin.PHP{ReloadError: ps.Hosts.ReloadError()}
+func (ps *Processes) php() api.PHP {
+	doc := api.PHP{ReloadError: ps.Hosts.ReloadError()}
 	for _, h := range ps.Hosts.Status() {
 		doc.Version = cmp.Or(doc.Version, h.Version)
 		doc.Hosts = append(doc.Hosts, hostDoc(h))
@@ -87,7 +87,7 @@ func (ps *Processes) php() admin.PHP {
 // notes are those on a reload that has failed, and on workers that do nothing.
 func (ps *Processes) notes() (all []string) {
 	if ps.Hosts.ReloadError() != "" {
-		all = append(all, admin.NoteReload)
+		all = append(all, api.NoteReload)
 	}
 	if stalled := ps.stalled.Load(); stalled != nil {
 		all = append(all, lists.Map(*stalled, noteStalled)...)
@@ -122,8 +122,8 @@ func (ps *Processes) Usage() (all []history.Usage) {
 }
 
 // poolDoc is a pool in /status.
-func poolDoc(p tasks.TaskPoolStatus) admin.Pool {
-	return admin.Pool{
+func poolDoc(p tasks.TaskPoolStatus) api.Pool {
+	return api.Pool{
 		Name: p.Name, Script: p.Script, Processes: p.Size, Waiting: p.Waiting, Running: p.Running, Queued: p.Queued,
 		Done: p.Done, Failed: p.Failed, TimedOut: p.TimedOut, Cancelled: p.Cancelled,
 		WaitMS: milliseconds(p.Wait), RunMS: milliseconds(p.Run),
@@ -133,12 +133,12 @@ func poolDoc(p tasks.TaskPoolStatus) admin.Pool {
 	}
 }
 
-func hostDoc(h hosts.HostStatus) admin.Host {
-	return admin.Host{
+func hostDoc(h hosts.HostStatus) api.Host {
+	return api.Host{
 		Name: h.Name, Processes: h.Size, Ready: h.Ready, Running: lists.Map(h.Hosts, processDoc),
 		StartedAt: timeOrNil(h.StartedAt), Restarts: int64(h.Restarts), LastExit: h.LastExit,
 		MaxProcesses: h.Max, Wanted: h.Wanted, HeldBy: string(h.Held),
 	}
 }
 
-func processDoc(h hosts.HostLife) admin.Process { return admin.Process(h) }
+func processDoc(h hosts.HostLife) api.Process { return api.Process(h) }

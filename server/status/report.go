@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/cluster"
 	"pogod/server/status/bench"
 )
@@ -21,16 +21,16 @@ type Reports struct {
 var ErrStarting = errors.New("it is starting")
 
 // Own returns the report.
-func (rs *Reports) Own() (*admin.Report, error) {
+func (rs *Reports) Own() (*api.Report, error) {
 	n := rs.Subjects
 	kept := n.Disk.Group.KeptFiles()
 	s, err := n.Disk.storage(kept)
 	if err != nil {
 		return nil, err
 	}
-	r := &admin.Report{
+	r := &api.Report{
 		Version: rs.Node.Version, StartedAt: rs.Node.StartedAt, Ready: true, Notes: rs.Notes.withKept(kept),
-		Storage: admin.StorageReport{
+		Storage: api.StorageReport{
 			FileBytes: s.FileBytes, LogBytes: s.LogBytes, DiskFreeBytes: s.DiskFreeBytes, MinFreeBytes: s.MinFreeBytes,
 			LowSpace: s.LowSpace, SyncMedianMS: s.Syncs.MedianMS, Slow: s.Syncs.Slow,
 		},
@@ -38,7 +38,7 @@ func (rs *Reports) Own() (*admin.Report, error) {
 		Hub:   n.Hub.doc(),
 		Usage: bench.ReadUsage(time.Since(rs.Node.StartedAt), &s.Syncs),
 	}
-	if why := admin.WithOutput(n.Readiness.Ready()); why != nil {
+	if why := api.WithOutput(n.Readiness.Ready()); why != nil {
 		r.Ready, r.Reason = false, why.Error()
 	}
 
@@ -61,7 +61,7 @@ func (rs *Reports) Encoded() ([]byte, error) {
 }
 
 // encodeWithin halves the lists of a report until its JSON has at most that many bytes.
-func encodeWithin(r *admin.Report, bytes int) ([]byte, error) {
+func encodeWithin(r *api.Report, bytes int) ([]byte, error) {
 	for most := mostListed; ; most /= 2 {
 		body, err := json.Marshal(r)
 		if err != nil || len(body) <= bytes || most == 0 {
@@ -74,7 +74,7 @@ func encodeWithin(r *admin.Report, bytes int) ([]byte, error) {
 // mostListed is how many processes, workers, pools and notes a report lists, of each.
 const mostListed = 1000
 
-func cutReport(r *admin.Report, most int) {
+func cutReport(r *api.Report, most int) {
 	r.Workers = firstOf(r.Workers, most, &r.Cut)
 	r.Pools = firstOf(r.Pools, most, &r.Cut)
 	r.Notes = firstOf(r.Notes, most, &r.Cut)

@@ -6,19 +6,19 @@ import (
 	"strings"
 	"testing"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/cluster"
 )
 
 func TestAReportIsCutToItsLimit(t *testing.T) {
 	t.Parallel()
-	busy := admin.WorkerReport{}
+	busy := api.WorkerReport{}
 	for pid := range 600 {
-		busy.List = append(busy.List, admin.Activity{PID: pid, Job: &admin.RunningJob{Name: strings.Repeat("<", 256)}})
+		busy.List = append(busy.List, api.Activity{PID: pid, Job: &api.RunningJob{Name: strings.Repeat("<", 256)}})
 	}
-	body, err := encodeWithin(&admin.Report{Workers: []admin.WorkerReport{busy, busy}}, cluster.MaxReport)
+	body, err := encodeWithin(&api.Report{Workers: []api.WorkerReport{busy, busy}}, cluster.MaxReport)
 
-	var got admin.Report
+	var got api.Report
 	if err != nil || len(body) > cluster.MaxReport || json.Unmarshal(body, &got) != nil {
 		t.Fatal(len(body), err)
 	}
@@ -29,10 +29,10 @@ func TestAReportIsCutToItsLimit(t *testing.T) {
 
 func TestHostsThatStartOrDrainAreListed(t *testing.T) {
 	t.Parallel()
-	job := &admin.RunningJob{ID: "1-2"}
-	got := withHosts([]admin.Activity{{PID: 7, State: "running", Job: job}, {PID: 8, State: "waiting"}},
-		[]admin.Process{{PID: 7, State: "draining"}, {PID: 8, State: "ready"}, {PID: 9}, {}, {}})
-	want := []admin.Activity{
+	job := &api.RunningJob{ID: "1-2"}
+	got := withHosts([]api.Activity{{PID: 7, State: "running", Job: job}, {PID: 8, State: "waiting"}},
+		[]api.Process{{PID: 7, State: "draining"}, {PID: 8, State: "ready"}, {PID: 9}, {}, {}})
+	want := []api.Activity{
 		{PID: 7, State: "draining", Job: job},
 		{PID: 8, State: "waiting"},
 		{PID: 9, State: "starting"},
@@ -44,8 +44,8 @@ func TestHostsThatStartOrDrainAreListed(t *testing.T) {
 	}
 
 	// Process 7 holds a second job.
-	n := countProcesses([]admin.WorkerReport{{List: got}, {List: got[:1]}})
-	if n != (admin.Processes{Total: 5, Running: 1}) {
+	n := countProcesses([]api.WorkerReport{{List: got}, {List: got[:1]}})
+	if n != (api.Processes{Total: 5, Running: 1}) {
 		t.Errorf("%+v", n)
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"pogod/kv"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // storeWithin is how long Store waits for a node that lags.
@@ -17,16 +17,16 @@ const storeWithin = 250 * time.Millisecond
 type Store struct {
 	Stats func(context.Context) (kv.Stats, error)
 
-	last atomic.Pointer[admin.KVStatus] // nil: none yet
+	last atomic.Pointer[api.KVStatus] // nil: none yet
 }
 
 // refresh returns the sizes and totals, and keeps them for the notes. A node that lags shows what it saw last. It
 // returns nil below the feature level of locks and values.
-func (s *Store) refresh(ctx context.Context) *admin.KVStatus {
+func (s *Store) refresh(ctx context.Context) *api.KVStatus {
 	soon, cancel := context.WithTimeout(ctx, storeWithin)
 	defer cancel()
 	if stats, err := s.Stats(soon); err == nil {
-		s.last.Store(new(admin.KVStatusOf(stats)))
+		s.last.Store(new(api.KVStatusOf(stats)))
 	}
 	return s.last.Load()
 }
@@ -44,7 +44,7 @@ func (s *Store) notes() (locks, values string) {
 // nearlyFull is the percentage of the capacity above which the node warns.
 const nearlyFull = 90
 
-func noteNearlyFull(what string, size, most admin.KVSize, advice string) string {
+func noteNearlyFull(what string, size, most api.KVSize, advice string) string {
 	if size.Keys*100 <= most.Keys*nearlyFull && size.Bytes*100 <= most.Bytes*nearlyFull {
 		return ""
 	}

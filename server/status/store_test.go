@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"pogod/kv"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func TestStoreNotes(t *testing.T) {
@@ -24,7 +24,7 @@ func TestStoreNotes(t *testing.T) {
 		{kv.Stats{Locks: kv.Size{Keys: edge.Keys + 1}}, "the locks take over 90% of their room (1800001 of", ""},
 		{kv.Stats{Values: kv.Size{Keys: 3, Bytes: edge.Bytes + 1}}, "", "(3 of 2000000 keys, 230 of 256 MiB)"},
 	} {
-		s.last.Store(new(admin.KVStatusOf(c.stats)))
+		s.last.Store(new(api.KVStatusOf(c.stats)))
 		locks, values := s.notes()
 		for _, note := range [][2]string{{locks, c.locks}, {values, c.values}} {
 			if !strings.Contains(note[0], note[1]) || (note[0] == "") != (note[1] == "") {

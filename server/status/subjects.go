@@ -1,6 +1,6 @@
 package status
 
-import "pogod/server/admin"
+import "pogod/server/api"
 
 // Subjects are what the status, the notes and the reports speak of. Each looks after its own part of them.
 type Subjects struct {
@@ -16,5 +16,5 @@ type Subjects struct {
 	Hub          Hub
 	State        State
 
-	Comparison func() *admin.Comparison // see LastComparison
+	Comparison func() *api.Comparison // see LastComparison
 }

@@ -9,7 +9,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/workers"
 )
 
@@ -43,12 +43,12 @@ func (h *histogram) add(d time.Duration) {
 }
 
 // doc returns the cumulative histogram for the status.
-func (h *histogram) doc() admin.Times {
-	t := admin.Times{TotalSeconds: h.sum}
+func (h *histogram) doc() api.Times {
+	t := api.Times{TotalSeconds: h.sum}
 	for i, n := range h.counts {
 		t.Count += n
 		if i < len(bounds) {
-			t.Buckets = append(t.Buckets, admin.TimeBucket{Seconds: bounds[i], Count: t.Count})
+			t.Buckets = append(t.Buckets, api.TimeBucket{Seconds: bounds[i], Count: t.Count})
 		}
 	}
 	return t
@@ -104,11 +104,11 @@ func (t *Times) of(worker string) *jobTimes {
 }
 
 // doc lists the times, sorted by worker.
-func (t *Times) doc() (all []admin.JobTimes) {
+func (t *Times) doc() (all []api.JobTimes) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, name := range slices.Sorted(maps.Keys(t.by)) {
-		all = append(all, admin.JobTimes{Worker: name, Wait: t.by[name].wait.doc(), Run: t.by[name].run.doc()})
+		all = append(all, api.JobTimes{Worker: name, Wait: t.by[name].wait.doc(), Run: t.by[name].run.doc()})
 	}
 	return all
 }

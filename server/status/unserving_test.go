@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func TestANodeThatWaitsShowsItsReasonAndItsPresentID(t *testing.T) {
@@ -14,12 +14,12 @@ func TestANodeThatWaitsShowsItsReasonAndItsPresentID(t *testing.T) {
 	u := Unserving{Node: func() Identity { return Identity{ID: id} }, Reason: func() error { return errors.New("why") }}
 
 	for _, id = range []string{"first", "renewed"} {
-		doc, err := u.Status(t.Context(), admin.StatusOptions{})
+		doc, err := u.Status(t.Context(), api.StatusOptions{})
 		if err != nil || doc.Node.ID != id || doc.Read.Node != id || !slices.Equal(doc.Notes, []string{"why"}) {
 			t.Errorf("%s: %+v, %v", id, doc, err)
 		}
 	}
-	if _, err := u.Status(t.Context(), admin.StatusOptions{Consistent: true}); err == nil {
+	if _, err := u.Status(t.Context(), api.StatusOptions{Consistent: true}); err == nil {
 		t.Error("it claims a consistent status")
 	}
 }

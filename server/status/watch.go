@@ -10,7 +10,7 @@ import (
 
 	"pogod/cron"
 	"pogod/raftfsm/disk"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 const (
@@ -197,7 +197,7 @@ func (w *Watch) logStalled(now time.Time) {
 }
 
 // stalledWorkers are the workers of which no process has worked or waited for stalledAfter.
-func (w *Watch) stalledWorkers(all []admin.Worker, now time.Time) (names []string) {
+func (w *Watch) stalledWorkers(all []api.Worker, now time.Time) (names []string) {
 	before := w.stalled
 	w.stalled = map[string]time.Time{}
 	for _, x := range all {

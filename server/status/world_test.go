@@ -17,7 +17,7 @@ import (
 	"pogod/queue"
 	"pogod/raftfsm/clocks"
 	"pogod/raftfsm/disk"
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/cluster"
 	"pogod/server/config"
 	"pogod/server/config/configtest"
@@ -72,7 +72,7 @@ func newWorld(t *testing.T) *world {
 
 		Processes:    &Processes{Current: current, Hosts: worldHosts{w: w}, Runners: w},
 		Certificates: &Certificates{Current: current},
-		Comparison:   func() *admin.Comparison { return nil },
+		Comparison:   func() *api.Comparison { return nil },
 	}
 	w.notes = &Notes{
 		Subjects: subjects, AgreedLevel: command.MaxLevel(),
@@ -167,7 +167,7 @@ func TestNotesKeepTheirOrder(t *testing.T) {
 	w.differs = "queues differ"
 	w.level = 1
 	w.notes.Misfit = "a misfit"
-	want := []string{"the disk is slow", admin.NoteReload, "queues differ", "the cluster stays at 1", "a misfit"}
+	want := []string{"the disk is slow", api.NoteReload, "queues differ", "the cluster stays at 1", "a misfit"}
 	if got := w.notes.Notes(); !slices.EqualFunc(got, want, strings.Contains) {
 		t.Errorf("%q", got)
 	}

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config"
 )
 
@@ -22,7 +23,7 @@ type Rights struct {
 func RightsOf(file, running *config.Config) (Rights, error) {
 	r := Rights{revoked: slices.Sorted(slices.Values(file.Cluster.Revoked))}
 	for _, t := range file.Admin.Tokens {
-		b, err := admin.NewBearer(t.Name, t.Role, t.Hash)
+		b, err := api.NewBearer(t.Name, t.Role, t.Hash)
 		if err != nil {
 			return Rights{}, fmt.Errorf("[admin] tokens: %q: %w", t.Name, err)
 		}

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"pogod/internal/wake"
-	"pogod/server/admin"
 	"pogod/server/admin/access"
+	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/server/web/https"
 )
@@ -75,10 +75,11 @@ type Reloader struct {
 // New returns a Reloader. It reloads only when it is called, until Run.
 func New(cfg Config) *Reloader { return &Reloader{cfg: cfg, rewatch: make(chan struct{}, 1)} }
 
-// Reload replaces the PHP hosts, and keeps the configuration. See admin.Service.
+// Reload replaces the PHP hosts, and keeps the configuration. It returns when the new hosts have taken over, and fails
+// if one did not start, or if ctx ended first. A node without PHP returns api.ErrNoPHP.
 func (r *Reloader) Reload(ctx context.Context) error {
 	if !r.cfg.HasPHP {
-		return admin.ErrNoPHP
+		return api.ErrNoPHP
 	}
 	if err := r.cfg.Lock.Run(ctx, r.cfg.Hosts.Reload); err != nil {
 		r.cfg.Log.Error("reload", "error", err)
@@ -97,11 +98,13 @@ func (r *Reloader) ReloadUnattended(ctx context.Context) error {
 	return r.Reload(bounded)
 }
 
-// Reconfigure reads the configuration again, and switches to it. See admin.Service.
-func (r *Reloader) Reconfigure(ctx context.Context, allQueues bool) (admin.Reconfigured, error) {
+// Reconfigure reads the configuration again, and returns when new PHP hosts have taken over. The queues belong to all
+// nodes: it changes only those that have changed in this node's file, unless allQueues is set. After ErrConfig nothing
+// has changed, except that access which the file does not allow has ended.
+func (r *Reloader) Reconfigure(ctx context.Context, allQueues bool) (api.Reconfigured, error) {
 	r.withdrawAccess() // before the lock, for which it may wait long
 
-	var done admin.Reconfigured
+	var done api.Reconfigured
 	err := r.cfg.Lock.Run(ctx, func(ctx context.Context) (err error) {
 		done, err = r.reconfigure(ctx, allQueues)
 		return err
@@ -153,16 +156,16 @@ func (r *Reloader) readAndWithdraw() (*config.Config, access.Rights, error) {
 
 // reconfigure makes all ready, then commits the definitions, then takes over. A commit may delete jobs, so nothing
 // after it may refuse the reload. The caller holds the lock.
-func (r *Reloader) reconfigure(ctx context.Context, allQueues bool) (done admin.Reconfigured, err error) {
+func (r *Reloader) reconfigure(ctx context.Context, allQueues bool) (done api.Reconfigured, err error) {
 	r.cfg.Gate.Begin()
 	read, allowed, err := r.readAndWithdraw()
 	if err != nil {
-		return done, fmt.Errorf("%w: %s", admin.ErrConfig, firstLine(err))
+		return done, fmt.Errorf("%w: %s", api.ErrConfig, firstLine(err))
 	}
 	before := r.cfg.Current.Config()
 	next, restartFor := read.Over(before)
 	if err := https.CheckFiles(&next.Web); r.cfg.HasPHP && next.Web.Enabled && err != nil {
-		return done, fmt.Errorf("%w: %w", admin.ErrConfig, err)
+		return done, fmt.Errorf("%w: %w", api.ErrConfig, err)
 	}
 
 	// While old and new hosts run side by side, the pools of both must exist.
@@ -170,7 +173,7 @@ func (r *Reloader) reconfigure(ctx context.Context, allQueues bool) (done admin.
 	r.cfg.Pools.ConfigureBoth(before, next)
 	if err := r.switchHosts(ctx, next, defined); err != nil {
 		r.cfg.Pools.Configure(before)
-		return done, fmt.Errorf("%w: %w", admin.ErrConfig, err)
+		return done, fmt.Errorf("%w: %w", api.ErrConfig, err)
 	}
 
 	r.cfg.Pools.Configure(next)

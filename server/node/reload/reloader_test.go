@@ -13,8 +13,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"pogod/server/admin"
 	"pogod/server/admin/access"
+	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/server/config/configtest"
 )
@@ -103,7 +103,7 @@ func TestTheStepsOfAReload(t *testing.T) {
 		p := newParts(t, "[node]\nlog_level = 'info'", "[node]\nlog_level = 'warn'\nname = 'other'")
 		p.fails = fails
 		done, err := p.Reconfigure(t.Context(), false)
-		if got := strings.Join(p.steps, ", "); got != want.steps || errors.Is(err, admin.ErrConfig) != want.refused {
+		if got := strings.Join(p.steps, ", "); got != want.steps || errors.Is(err, api.ErrConfig) != want.refused {
 			t.Errorf("if %q fails: %s: %v", fails, got, err)
 		}
 
@@ -130,7 +130,7 @@ func TestOnlyAReloadOfPHPThatSucceedsIsCounted(t *testing.T) {
 		t.Error(err)
 	}
 	p.cfg.HasPHP = false
-	if err := p.Reload(t.Context()); !errors.Is(err, admin.ErrNoPHP) {
+	if err := p.Reload(t.Context()); !errors.Is(err, api.ErrNoPHP) {
 		t.Error(err)
 	}
 

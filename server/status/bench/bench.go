@@ -13,7 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // A run never stores more than this at once, because the data file does not shrink.
@@ -33,12 +33,12 @@ var errSilent = fmt.Errorf("the node has not answered or delivered for %s", answ
 
 // Config describes a run. All fields are required.
 type Config struct {
-	admin.BenchQueue
+	api.BenchQueue
 	For     time.Duration // of each measurement
 	Callers int           // at most MaxJobs
 	Size    int           // of a payload, in bytes; Callers of them fit into MaxBytes
 	// Nodes returns the members, with reports that were made during the call.
-	Nodes func(context.Context) ([]admin.NodeView, error)
+	Nodes func(context.Context) ([]api.NodeView, error)
 }
 
 // Result is what a run has measured.

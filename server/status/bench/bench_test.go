@@ -7,7 +7,7 @@ import (
 	"testing/fstest"
 	"time"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func TestVerdict(t *testing.T) {
@@ -68,14 +68,14 @@ func TestQuantiles(t *testing.T) {
 
 func TestRoundsAddUpWithoutMembersThatRestartOrDoNotReport(t *testing.T) {
 	t.Parallel()
-	at := func(s float64) []admin.NodeView {
-		u := &admin.Usage{Seconds: s, Syncs: uint64(s) * 125, SyncSeconds: s / 4}
+	at := func(s float64) []api.NodeView {
+		u := &api.Usage{Seconds: s, Syncs: uint64(s) * 125, SyncSeconds: s / 4}
 		u.Cores, u.BusySeconds, u.NodeSeconds = 4, s, s
-		return []admin.NodeView{
-			{Member: admin.Member{ID: "up"}, Report: &admin.Report{Usage: u}},
-			{Member: admin.Member{ID: "restarted"}, Report: &admin.Report{Usage: u, StartedAt: time.Unix(int64(s), 0)}},
-			{Member: admin.Member{ID: "old"}, Report: &admin.Report{}},
-			{Member: admin.Member{ID: "down"}},
+		return []api.NodeView{
+			{Member: api.Member{ID: "up"}, Report: &api.Report{Usage: u}},
+			{Member: api.Member{ID: "restarted"}, Report: &api.Report{Usage: u, StartedAt: time.Unix(int64(s), 0)}},
+			{Member: api.Member{ID: "old"}, Report: &api.Report{}},
+			{Member: api.Member{ID: "down"}},
 		}
 	}
 

@@ -11,7 +11,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 const (
@@ -29,7 +29,7 @@ type caller struct {
 	pushFrame link.Builder
 }
 
-func dial(ctx context.Context, q admin.BenchQueue, payload string) (*caller, error) {
+func dial(ctx context.Context, q api.BenchQueue, payload string) (*caller, error) {
 	c, err := link.Dial(ctx, q.Socket, link.RolePHP, "")
 	if err != nil {
 		return nil, err

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // Times says how long the steps of a measurement took. The quantiles are at most 1% too high.
@@ -74,7 +74,7 @@ type Member struct {
 // roundTrips has the shortest round trip to each member, by id. A longer one has also waited for a processor.
 type roundTrips map[string]float64
 
-func (t roundTrips) note(nodes []admin.NodeView) {
+func (t roundTrips) note(nodes []api.NodeView) {
 	for _, n := range nodes {
 		if n.RoundTripMS > 0 {
 			t[n.ID] = min(n.RoundTripMS, cmp.Or(t[n.ID], n.RoundTripMS))
@@ -84,17 +84,17 @@ func (t roundTrips) note(nodes []admin.NodeView) {
 
 // tally adds up what the members have used in the rounds of a measurement.
 type tally struct {
-	last []admin.NodeView
-	sums map[string]admin.Usage // by id
+	last []api.NodeView
+	sums map[string]api.Usage // by id
 }
 
-func (t *tally) add(before, after []admin.NodeView) {
+func (t *tally) add(before, after []api.NodeView) {
 	if t.last = after; t.sums == nil {
-		t.sums = map[string]admin.Usage{}
+		t.sums = map[string]api.Usage{}
 	}
 
 	for _, n := range after {
-		i := slices.IndexFunc(before, func(b admin.NodeView) bool { return b.ID == n.ID })
+		i := slices.IndexFunc(before, func(b api.NodeView) bool { return b.ID == n.ID })
 		if i < 0 || !sameProcess(before[i].Report, n.Report) {
 			continue
 		}
@@ -112,7 +112,7 @@ func (t *tally) add(before, after []admin.NodeView) {
 	}
 }
 
-func sameProcess(a, b *admin.Report) bool {
+func sameProcess(a, b *api.Report) bool {
 	return a != nil && b != nil && a.Usage != nil && b.Usage != nil && a.StartedAt.Equal(b.StartedAt)
 }
 

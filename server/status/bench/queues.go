@@ -11,7 +11,7 @@ import (
 	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/queue/client"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // Each run of "pogod bench" gets a declared queue that no file has, so [queue] does not apply to it. The command
@@ -41,9 +41,9 @@ type QueueKeeper struct {
 }
 
 // NewBenchQueue implements admin.Bench.
-func (k *QueueKeeper) NewBenchQueue(ctx context.Context) (admin.BenchQueue, error) {
+func (k *QueueKeeper) NewBenchQueue(ctx context.Context) (api.BenchQueue, error) {
 	if k.State.DefinitionsHash() == "" {
-		return admin.BenchQueue{}, errors.New("the cluster is still starting: try again")
+		return api.BenchQueue{}, errors.New("the cluster is still starting: try again")
 	}
 
 	name := queue.BenchName(rand.Uint64())
@@ -55,7 +55,7 @@ func (k *QueueKeeper) NewBenchQueue(ctx context.Context) (admin.BenchQueue, erro
 		now.Queues = all
 		return now
 	})
-	return admin.BenchQueue{Queue: name, Socket: k.Socket}, err
+	return api.BenchQueue{Queue: name, Socket: k.Socket}, err
 }
 
 // RemoveBenchQueue removes the queue of a run, with its jobs.

@@ -11,15 +11,15 @@ import (
 	"golang.org/x/sys/unix"
 
 	"pogod/internal/cgroup"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // ticksPerSecond is the unit of /proc/stat, USER_HZ.
 const ticksPerSecond = 100
 
 // ReadUsage returns the usage of the node that calls it.
-func ReadUsage(up time.Duration, syncs *admin.Syncs) *admin.Usage {
-	u := &admin.Usage{Seconds: up.Seconds(), Syncs: syncs.Count, SyncSeconds: syncs.TotalSeconds}
+func ReadUsage(up time.Duration, syncs *api.Syncs) *api.Usage {
+	u := &api.Usage{Seconds: up.Seconds(), Syncs: syncs.Count, SyncSeconds: syncs.TotalSeconds}
 
 	var own unix.Rusage
 	if unix.Getrusage(unix.RUSAGE_SELF, &own) == nil {

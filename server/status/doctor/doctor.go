@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config"
 )
 
@@ -159,7 +159,7 @@ func (p *patient) runsInCluster(ctx context.Context, c *config.Config) bool {
 		return false
 	}
 
-	var st admin.Status
+	var st api.Status
 	body, err := p.Get(ctx, c.Admin, "/status")
 	if err != nil || json.Unmarshal(body, &st) != nil {
 		return true

@@ -5,14 +5,14 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/web/traffic"
 )
 
 // failedPages asks the running node whether the cluster's pages fail. It finds nothing if this user may not see that.
 func (p *patient) failedPages(ctx context.Context) {
-	var doc admin.Overview
-	body, err := p.Get(ctx, p.cfg.Admin, admin.OverviewPath)
+	var doc api.Overview
+	body, err := p.Get(ctx, p.cfg.Admin, api.GetOverview.Path)
 	if err == nil && json.Unmarshal(body, &doc) == nil {
 		p.all = append(p.all, FailedPages(&doc.Pages)...)
 	}

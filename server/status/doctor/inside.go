@@ -4,13 +4,13 @@ import (
 	"context"
 	"errors"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config"
 )
 
 // Self makes the checks that a running node can make of itself often. It writes, binds, starts and asks nothing, and
 // reads no job. notReady is why the node is not ready, or nil.
-func Self(ctx context.Context, cfg *config.Config, st *admin.Status, notReady error) []Finding {
+func Self(ctx context.Context, cfg *config.Config, st *api.Status, notReady error) []Finding {
 	p := &patient{cfg: cfg, node: st.Node.PID, Options: Options{Version: st.Node.Version, Get: askNothing}}
 	p.inert()
 	p.dataDirectory()

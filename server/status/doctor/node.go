@@ -16,7 +16,7 @@ import (
 
 	"pogod/internal/datadir"
 	"pogod/internal/link"
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // running checks the node that holds the data directory, and reports whether it answered with its status.
@@ -28,7 +28,7 @@ func (p *patient) running(ctx context.Context) bool {
 	}
 
 	body, err := p.Get(ctx, p.cfg.Admin, "/status")
-	var st admin.Status
+	var st api.Status
 	if err := cmp.Or(err, json.Unmarshal(body, &st)); err != nil {
 		p.problem(check,
 			fmt.Sprintf("if the log of process %d does not say why, stop it with SIGTERM and start it again", p.node),
@@ -49,7 +49,7 @@ func (p *patient) running(ctx context.Context) bool {
 }
 
 // standing reports what the status of a running node shows.
-func (p *patient) standing(ctx context.Context, st *admin.Status, notReady error) {
+func (p *patient) standing(ctx context.Context, st *api.Status, notReady error) {
 	const check = "node"
 	if notReady != nil {
 		p.problem(check, "do what the line says; if that does not help, read the node's log",
@@ -91,10 +91,10 @@ func (p *patient) failing(check string, working, wanted int, lastError string) {
 }
 
 // warnings reports what the status of a running node shows to be wrong.
-func (p *patient) warnings(check string, st *admin.Status) {
+func (p *patient) warnings(check string, st *api.Status) {
 	for _, note := range st.Notes {
 		switch {
-		case note == admin.NoteReload:
+		case note == api.NoteReload:
 			p.warn(check, `fix it, then run "pogod php reload"`,
 				"the last reload has failed, and the old PHP hosts keep running: %s", st.PHP.ReloadError)
 		case st.Comparison != nil && note == st.Comparison.Note():
@@ -205,7 +205,7 @@ const (
 )
 
 // queues warns about failed jobs, and about jobs that have waited long.
-func (p *patient) queues(ctx context.Context, all []admin.Queue, now time.Time) {
+func (p *patient) queues(ctx context.Context, all []api.Queue, now time.Time) {
 	named := 0
 	for _, q := range all {
 		if named == mostNamed {
@@ -249,8 +249,8 @@ func (p *patient) queues(ctx context.Context, all []admin.Queue, now time.Time) 
 
 // reasons lists the most common reasons for a queue's failed jobs. It returns "" if this user may not see them.
 func (p *patient) reasons(ctx context.Context, queue string) (list string) {
-	var doc admin.FailedReasons
-	body, err := p.Get(ctx, p.cfg.Admin, admin.QueuePath(queue, "failed", "reasons"))
+	var doc api.FailedReasons
+	body, err := p.Get(ctx, p.cfg.Admin, api.ListReasons.At(queue))
 	if err != nil || json.Unmarshal(body, &doc) != nil {
 		return ""
 	}

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // A queue whose jobs fail or wait is named, with the next command.
@@ -14,7 +14,7 @@ func TestQueuesThatAreNotWell(t *testing.T) {
 	now := time.Now()
 	long, short := now.Add(-2*time.Hour), now.Add(-time.Minute)
 	p := answering(nil)
-	p.queues(t.Context(), []admin.Queue{
+	p.queues(t.Context(), []api.Queue{
 		{Queue: "well", Pending: 9, OldestPendingAt: &short},
 		{Queue: "mail", Failed: 3},
 		{Queue: "slow", Pending: 7, OldestPendingAt: &long},
@@ -39,8 +39,8 @@ func TestQueuesThatAreNotWell(t *testing.T) {
 		}
 	}
 	p = answering(nil)
-	p.queues(t.Context(), make([]admin.Queue, 50), now)
-	many := make([]admin.Queue, 50)
+	p.queues(t.Context(), make([]api.Queue, 50), now)
+	many := make([]api.Queue, 50)
 	for i := range many {
 		many[i].Failed = 1
 	}

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"time"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 // ofSchedules warns about the schedules that are paused, fail, or have missed a slot.
-func ofSchedules(all []admin.Schedule) (found []Finding) {
+func ofSchedules(all []api.Schedule) (found []Finding) {
 	for i := range all {
 		s := &all[i]
 		text, advice := troubleOf(s)
@@ -27,7 +27,7 @@ func ofSchedules(all []admin.Schedule) (found []Finding) {
 }
 
 // troubleOf returns "" for a schedule that works.
-func troubleOf(s *admin.Schedule) (text, advice string) {
+func troubleOf(s *api.Schedule) (text, advice string) {
 	switch {
 	case s.Paused:
 		return "it is paused, so its slots get no job", `"pogod cron resume ` + s.Name + `" fires it again`
@@ -42,4 +42,4 @@ func troubleOf(s *admin.Schedule) (text, advice string) {
 }
 
 // isBehind is false once a later slot has fired. Most schedules then have made up for the missed ones.
-func isBehind(s *admin.Schedule) bool { return s.LastSlot == nil || s.LastSlot.Before(*s.BackfillFrom) }
+func isBehind(s *api.Schedule) bool { return s.LastSlot == nil || s.LastSlot.Before(*s.BackfillFrom) }

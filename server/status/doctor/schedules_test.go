@@ -7,14 +7,14 @@ import (
 	"testing"
 	"time"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 )
 
 func TestSchedulesThatDoNotRunAreFindings(t *testing.T) {
 	t.Parallel()
 	slot, next := time.Unix(3600, 0).UTC(), time.Unix(7200, 0).UTC()
 	var got []string
-	for _, f := range ofSchedules([]admin.Schedule{
+	for _, f := range ofSchedules([]api.Schedule{
 		{Name: "well", LastSlot: &slot},
 		{Name: "paused", Paused: true},
 		{Name: "broken", FailingSince: &slot},
@@ -36,7 +36,7 @@ func TestSchedulesThatDoNotRunAreFindings(t *testing.T) {
 		t.Errorf("got:\n%s", strings.Join(got, "\n"))
 	}
 
-	many := ofSchedules(slices.Repeat([]admin.Schedule{{Name: "paused", Paused: true}}, 3*mostNamed))
+	many := ofSchedules(slices.Repeat([]api.Schedule{{Name: "paused", Paused: true}}, 3*mostNamed))
 	if len(many) != mostNamed+1 || many[mostNamed].Check != "schedules" {
 		t.Errorf("%d findings", len(many))
 	}

@@ -11,7 +11,7 @@ import (
 	"net/url"
 	"time"
 
-	"pogod/server/admin"
+	"pogod/server/api"
 	"pogod/server/config"
 )
 
@@ -59,7 +59,7 @@ func directAddress(text string) string {
 }
 
 // webhooks warns about webhooks that are being retried. Their queue knows that, whichever node has tried them.
-func (p *patient) webhooks(ctx context.Context, all []admin.Queue) {
+func (p *patient) webhooks(ctx context.Context, all []api.Queue) {
 	for _, q := range all {
 		waiting := q.Delayed + q.Reserved + q.Pending
 		if q.Queue != config.WebhookQueue || waiting == 0 {
@@ -78,8 +78,8 @@ func (p *patient) webhooks(ctx context.Context, all []admin.Queue) {
 // see jobs.
 func (p *patient) lastRefusal(ctx context.Context) string {
 	for _, state := range []string{"delayed", "reserved", "ready"} {
-		var page admin.JobPage
-		body, err := p.Get(ctx, p.cfg.Admin, admin.QueuePath(config.WebhookQueue, "jobs")+"?limit=10&state="+state)
+		var page api.JobPage
+		body, err := p.Get(ctx, p.cfg.Admin, api.ListJobs.At(config.WebhookQueue)+"?limit=10&state="+state)
 		if err != nil || json.Unmarshal(body, &page) != nil {
 			continue
 		}

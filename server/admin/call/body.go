@@ -1,0 +1,165 @@
+package call
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"pogod/internal/jsontext"
+	"pogod/internal/lists"
+	"pogod/server/api"
+)
+
+// Object reads a body into a struct. A field is required unless it has omitempty. For a pointer, null is the same as
+// leaving it out. The tag "default" gives the JSON of a member that is left out.
+//
+// A parameter in the query is refused: to ignore ?prefix= would delete all values.
+func Object[Body any](c *Call) (body Body, err error) {
+	members := membersOf(reflect.ValueOf(&body).Elem())
+	if c.Route.OptionalBody {
+		err = c.readOptional(members)
+	} else {
+		err = c.readRequired(members)
+	}
+
+	if err != nil {
+		return body, BadArgument(err)
+	}
+	return body, nil
+}
+
+func (c *Call) readRequired(members []member) error {
+	for key := range c.HTTP.QueryArgs().All() {
+		return fmt.Errorf("unknown parameter %.40q: %s", key, formOf(members))
+	}
+	return readObject(c.Body, members)
+}
+
+// readOptional refuses only the body's own members in the query.
+func (c *Call) readOptional(members []member) error {
+	for _, m := range members {
+		if c.HTTP.QueryArgs().Has(m.name) {
+			return fmt.Errorf("%s belongs in the body, not in the query", m.name)
+		}
+	}
+	if len(bytes.TrimSpace(c.Body)) == 0 {
+		return nil
+	}
+
+	if err := readObject(c.Body, members); err != nil {
+		return err
+	}
+	c.Record("options", string(c.Body))
+	return nil
+}
+
+// member is one field of a body.
+type member struct {
+	name     string
+	required bool
+	field    reflect.Value
+}
+
+// membersOf lists the fields of a struct, and gives them their defaults.
+func membersOf(body reflect.Value) (all []member) {
+	for described, field := range body.Fields() {
+		name, option, _ := strings.Cut(described.Tag.Get("json"), ",")
+		m := member{name, option != "omitempty", field}
+		if preset, has := described.Tag.Lookup("default"); has {
+			m.read([]byte(preset))
+		}
+		all = append(all, m)
+	}
+	return all
+}
+
+func (m member) read(raw json.RawMessage) (ok bool) {
+	if string(raw) == "null" {
+		return m.field.Kind() == reflect.Pointer
+	}
+
+	into := m.field.Addr().Interface()
+	ok = json.Unmarshal(raw, into) == nil
+	if limited, is := m.field.Interface().(api.Limited); ok && is {
+		_, ok = limited.Check()
+	}
+	return ok
+}
+
+var plainForms = map[reflect.Kind]string{
+	reflect.String:  "a string",
+	reflect.Bool:    "true or false",
+	reflect.Int64:   "an integer that fits into 64 bits",
+	reflect.Uint64:  "a whole number",
+	reflect.Float64: "a number",
+	reflect.Slice:   "a list",
+}
+
+// form says what the member must be.
+func (m member) form() string {
+	of := m.field.Type()
+	if of.Kind() == reflect.Pointer {
+		of = of.Elem()
+	}
+
+	if limited, is := reflect.Zero(of).Interface().(api.Limited); is {
+		form, _ := limited.Check()
+		return form
+	}
+	return cmp.Or(plainForms[of.Kind()], "an object")
+}
+
+func readObject(body []byte, members []member) error {
+	const mostValues = 100 // so that decoding takes little memory
+	var parts map[string]json.RawMessage
+	isReadable := utf8.Valid(body) && !jsontext.HasMoreValues(body, mostValues)
+	if !isReadable || json.Unmarshal(body, &parts) != nil || parts == nil {
+		return errors.New(formOf(members))
+	}
+
+	for _, name := range slices.Sorted(maps.Keys(parts)) {
+		if !slices.ContainsFunc(members, func(m member) bool { return m.name == name }) {
+			return fmt.Errorf("unknown member %.40q: %s", name, formOf(members))
+		}
+	}
+	for _, m := range members {
+		switch raw, given := parts[m.name]; {
+		case !given && m.required:
+			return fmt.Errorf("%s is required, and must be %s", m.name, m.form())
+		case jsontext.HasLoneSurrogate(raw):
+			return LoneSurrogate(m.name)
+		case given && !m.read(raw):
+			return fmt.Errorf("%s must be %s", m.name, m.form())
+		}
+	}
+	return nil
+}
+
+func formOf(members []member) string {
+	names := lists.Map(members, func(m member) string {
+		if m.required {
+			return m.name
+		}
+		return m.name + " (optional)"
+	})
+	return "the body must be a JSON object in UTF-8, with " + strings.Join(names, ", ")
+}
+
+// LoneSurrogate is the error for a text that fails jsontext.HasLoneSurrogate.
+func LoneSurrogate(name string) error {
+	return fmt.Errorf(`%.40s has half of a surrogate pair, such as a lone \ud800, which is not valid`, name)
+}
+
+// Strictly decodes a body that is one JSON value without unknown members.
+func Strictly(body []byte, into any) (ok bool) {
+	d := json.NewDecoder(bytes.NewReader(body))
+	d.DisallowUnknownFields()
+	return json.Valid(body) && d.Decode(into) == nil
+}

@@ -1,0 +1,162 @@
+package handlers
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/valyala/fasthttp"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/queue/queuejson"
+	"pogod/queue/search"
+	"pogod/server/admin/call"
+	"pogod/server/api"
+)
+
+type jobClient interface {
+	follower
+	Job(ctx context.Context, name, id string) (*queue.Job, error)
+	List(
+		ctx context.Context, name string, which search.Selection, after queue.Position, limit int,
+	) (jobs []*queue.Job, next queue.Position, err error)
+	Count(ctx context.Context, name string, which search.Selection) (uint64, error)
+	FailedReasons(ctx context.Context, name string, f queue.Filter, now time.Time) ([]search.ReasonGroup, error)
+
+	RunNow(ctx context.Context, name string, ids []command.JobID) (uint64, error)
+	Delete(ctx context.Context, name, id string) (running bool, err error)
+	DeleteThose(ctx context.Context, name string, which ...search.Selection) (uint64, error)
+	Clear(ctx context.Context, name string) (uint64, error)
+	ForgetFailed(ctx context.Context, name, id string) (uint64, error)
+	PurgeFailed(ctx context.Context, name string) (uint64, error)
+}
+
+// jobs shows and deletes the jobs of one queue.
+type jobs struct {
+	client  jobClient
+	status  QueueStatus
+	filters filters
+}
+
+func (h jobs) handlers() []call.Handler {
+	return []call.Handler{
+		call.Answer(api.ListJobs, h.jobs),
+		call.Answer(api.CountJobs, h.count),
+		call.Answer(api.DeleteJobs, h.clear),
+		call.Answer(api.GetJob, h.job),
+		call.Answer(api.DeleteJob, h.deleteJob),
+		call.Answer(api.RunJob, h.runJob),
+	}
+}
+
+func (h jobs) jobs(c *call.Call) (api.JobPage, error) {
+	if asksForSuspects(c) {
+		return h.suspects(c)
+	}
+
+	limit, state := uint64(defaultPage), queue.IsReady
+	var after queue.Position
+	var f queue.Filter
+	err := cmp.Or(h.filters.readFilter(c, &f, "state", "limit", "cursor"), readLimit(c, &limit), readState(c, &state),
+		call.ReadOnce(c, "cursor", aCursor, &after, queue.ParsePosition))
+	if err != nil {
+		return api.JobPage{}, err
+	}
+
+	jobs, next, err := h.client.List(c.Ctx, c.Name, selection(state, f), after, int(limit))
+	if err != nil {
+		return api.JobPage{}, refused(c.Subject, err)
+	}
+
+	page := api.JobPage{Queue: c.Name, State: state.String(), Jobs: make([]api.ListedJob, 0, len(jobs))}
+	for _, j := range jobs {
+		page.Jobs = append(page.Jobs, queuejson.OfJob(j, c.Name))
+	}
+	if next != (queue.Position{}) {
+		page.NextCursor = new(next.String())
+	}
+	return page, nil
+}
+
+// count says how many jobs clear would delete with the same query.
+func (h jobs) count(c *call.Call) (api.Removed, error) {
+	which, err := h.filters.readSelections(c)
+	if err != nil {
+		return api.Removed{}, err
+	}
+
+	doc := api.Removed{Queue: c.Name}
+	for _, w := range which {
+		n, err := h.client.Count(c.Ctx, c.Name, w)
+		if err != nil {
+			return api.Removed{}, refused(c.Subject, err)
+		}
+		doc.Count += n
+	}
+	return doc, nil
+}
+
+func (h jobs) clear(c *call.Call) (api.Removed, error) {
+	which, err := h.filters.readSelections(c)
+	if err != nil {
+		return api.Removed{}, err
+	}
+
+	var n uint64
+	if c.HTTP.QueryArgs().Len() == 0 {
+		n, err = h.client.Clear(c.Ctx, c.Name)
+	} else {
+		n, err = h.client.DeleteThose(c.Ctx, c.Name, which...)
+	}
+	return removed(c, n, "jobs were deleted", err)
+}
+
+func (h jobs) job(c *call.Call) (api.JobWithTrail, error) {
+	j, trail, err := h.client.Follow(c.Ctx, c.Name, c.ID)
+	if err != nil {
+		return api.JobWithTrail{}, refused(c.Subject, err)
+	}
+	return api.JobWithTrail{
+		ListedJob: queuejson.OfJob(j, c.Name), Steps: queuejson.OfSteps(j.Steps),
+		Trail: queuejson.OfTrail(trail), TrailOmitted: trail.Omitted, PayloadCorrected: trail.Corrected,
+	}, nil
+}
+
+func (h jobs) deleteJob(c *call.Call) (api.Removed, error) {
+	running, err := h.client.Delete(c.Ctx, c.Name, c.ID)
+	return api.Removed{c.Name, 1, running}, refusedChange(c, h.client, err)
+}
+
+// runJob makes one delayed job ready. It may be asked for again: a job that is ready already is no error.
+func (h jobs) runJob(c *call.Call) (api.Pushed, error) {
+	id, _ := command.ParseJobID(c.ID) // an invalid id matches no job
+	n, err := h.client.RunNow(c.Ctx, c.Name, []command.JobID{id})
+	if err != nil || n > 0 {
+		return api.Pushed{Queue: c.Name, ID: c.ID}, refused(c.Subject, err)
+	}
+
+	j, err := h.client.Job(c.Ctx, c.Name, c.ID)
+	switch {
+	case err != nil:
+		return api.Pushed{}, refused(c.Subject, err)
+	case j.State != queue.IsReady:
+		return api.Pushed{}, call.Fail(fasthttp.StatusConflict, "%s: it is %s, and only a delayed job can be run early",
+			c.Subject, j.State)
+	}
+	return api.Pushed{Queue: c.Name, ID: c.ID}, nil
+}
+
+// removed answers a change that needs many commands. An error says how far it got.
+func removed(c *call.Call, n uint64, what string, err error) (api.Removed, error) {
+	c.Record("count", n)
+	doc := api.Removed{Queue: c.Name, Count: n}
+	if err == nil || n == 0 {
+		return doc, refused(c.Subject, err)
+	}
+
+	p := refusal(fmt.Sprintf("%s, after %d %s", c.Subject, n, what), err)
+	p.Partial, p.Count = true, &n
+	return doc, p
+}

@@ -1,0 +1,113 @@
+package handlers
+
+import (
+	"cmp"
+	"context"
+	"encoding/base64"
+	"sync/atomic"
+	"time"
+
+	"pogod/kv"
+	"pogod/server/admin/call"
+	"pogod/server/api"
+)
+
+// Store is what the handlers need of kv.Client.
+type Store interface {
+	kv.Store
+	Stats(ctx context.Context) (kv.Stats, error)
+}
+
+// LockList is what the handlers need of survey.Locks.
+type LockList interface {
+	HeldLocks(ctx context.Context, prefix, from string, limit int) (_ []kv.Lock, next string, now time.Time, _ error)
+}
+
+// locks takes and frees locks. Package kv checks their texts, as it does for the PHP functions.
+type locks struct {
+	store   Store
+	held    LockList
+	leaving func() bool
+	waiting atomic.Int32 // requests that may wait for a lock
+}
+
+func (h *locks) handlers() []call.Handler {
+	return []call.Handler{
+		call.Answer(api.ListLocks, h.lockList),
+		call.Answer(api.GetLock, h.holder),
+		call.WithBody(api.AcquireLock, h.acquire),
+		call.WithBody(api.ReleaseLock, h.release),
+		call.WithBody(api.ForceReleaseLock, h.forceRelease),
+		call.WithBody(api.RefreshLock, h.refresh),
+	}
+}
+
+// defaultLocks is how many locks a page has without ?limit=.
+const defaultLocks = 100
+
+func (h *locks) lockList(c *call.Call) (api.LockPage, error) {
+	var prefix, from string
+	limit := uint64(defaultLocks)
+	err := cmp.Or(c.ReadText("prefix", &prefix), readLimit(c, &limit),
+		call.ReadOnce(c, "cursor", "the cursor of a page", &from, nameOfCursor))
+	if err != nil {
+		return api.LockPage{}, err
+	}
+
+	held, next, now, err := h.held.HeldLocks(c.Ctx, prefix, from, int(limit))
+	page := api.LockPage{make([]kv.LockStatus, len(held)), cursors.EncodeToString([]byte(next)), now.UTC()}
+	for i := range held {
+		page.Locks[i] = held[i].Status()
+	}
+	return page, undecided(err)
+}
+
+// cursors encodes the name at which a page begins, so that it passes unchanged through a terminal and a shell.
+var cursors = base64.RawURLEncoding
+
+func nameOfCursor(cursor string) (string, bool) {
+	name, err := cursors.DecodeString(cursor)
+	return string(name), err == nil
+}
+
+func (h *locks) holder(c *call.Call) (kv.Held, error) {
+	var name string
+	if err := c.ReadText("name", &name); err != nil {
+		return kv.Held{}, err
+	}
+	l, err := h.store.Holder(c.Ctx, name)
+	return l.Held(err), undecided(err)
+}
+
+func (h *locks) acquire(c *call.Call, asked api.LockAcquire) (kv.Acquired, error) {
+	g, err := h.awaitLock(c, kv.Request{
+		Name: asked.Name, Owner: asked.Owner, TTL: duration(asked.TTL), Wait: duration(asked.Wait), Origin: origin(c),
+	})
+	if err == nil && c.HasHungUp() {
+		h.store.GiveBack(g)
+		err = errHungUp
+	}
+	c.Record("lock", asked.Name, "code", kv.Code(err))
+	return g.Acquired(err), undecided(err)
+}
+
+func (h *locks) release(c *call.Call, asked api.LockRelease) (kv.Fenced, error) {
+	a, err := h.store.Release(c.Ctx, asked.Name, asked.Owner, nil)
+	return fenced(c, asked.Name, a, err)
+}
+
+func (h *locks) forceRelease(c *call.Call, asked api.LockForceRelease) (kv.Fenced, error) {
+	a, err := h.store.ForceRelease(c.Ctx, asked.Name, uint64(asked.Fence))
+	return fenced(c, asked.Name, a, err)
+}
+
+func (h *locks) refresh(c *call.Call, asked api.LockRefresh) (kv.Fenced, error) {
+	a, err := h.store.Refresh(c.Ctx, asked.Name, asked.Owner, duration(asked.TTL))
+	return fenced(c, asked.Name, a, err)
+}
+
+// fenced answers a change of a held lock. The audit line has the code, for the status is 200 also if nothing changed.
+func fenced(c *call.Call, name string, a kv.Answer, err error) (kv.Fenced, error) {
+	c.Record("lock", name, "fence", a.Fence, "code", kv.Code(err))
+	return a.Fenced(err), undecided(err)
+}

@@ -1,0 +1,95 @@
+package handlers
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"strconv"
+	"time"
+
+	"pogod/internal/typed"
+	"pogod/queue"
+	"pogod/server/api"
+)
+
+// aPastTime describes what readPast takes.
+const aPastTime = `"` + api.SinceReload + `", "` + api.SincePreviousReload +
+	`", a duration such as 2h, or a time such as 2026-12-31T23:59:00Z`
+
+// maxAge is the largest age in a filter: ten years, like the longest delay of a push.
+const maxAge = 10 * 365 * 24 * 3600 // seconds
+
+// readPast reads a point in the past: a ReloadWord, how long ago it was, or a time, by default in UTC.
+func (h filters) readPast(text string) (time.Time, error) {
+	switch {
+	case api.ReloadWord(text) == api.SinceReload:
+		return h.history.LastReload(), nil
+	case api.ReloadWord(text) == api.SincePreviousReload:
+		at, known := h.history.PreviousReload()
+		if !known {
+			return at, errors.New("names a reload that this node has not had")
+		}
+		return at, nil
+	case typed.LooksLikeTime(text):
+		at, err := typed.Time(text)
+		return at.In(time.UTC), err
+	}
+
+	ago, err := typed.Duration(text)
+	if err == nil && ago < 0 {
+		err = errors.New("must not be negative")
+	}
+	return time.Now().Add(-ago).UTC(), err
+}
+
+// readInstant is readPast in unix milliseconds. It never returns 0, which a filter takes for no time.
+func (h filters) readInstant(text string) (int64, error) {
+	at, err := h.readPast(text)
+	if err == nil && at.UnixMilli() <= 0 {
+		err = errors.New("must be after 1970")
+	}
+	return at.UnixMilli(), err
+}
+
+// readUpperBound reads "before". An age stays an age, and a time stays a time.
+func (h filters) readUpperBound(text string, f *queue.Filter) (err error) {
+	if api.ReloadWord(text) != "" {
+		f.Before, err = h.readInstant(text)
+		return err
+	}
+
+	age, err := readBefore(text)
+	if err != nil || !typed.LooksLikeTime(text) {
+		f.Age = age
+		return err
+	}
+	f.Before, err = h.readInstant(text)
+	return err
+}
+
+// readBefore reads "before", the minimum age of jobs: seconds, a duration, or a past time, by default in UTC.
+func readBefore(text string) (time.Duration, error) {
+	const form = "before must be a number of seconds from 0 to %d (ten years), a duration such as 7d, or a past time"
+
+	seconds, err := strconv.ParseFloat(text, 64)
+	if err != nil {
+		age, err := ageOf(text)
+		if err != nil {
+			return 0, fmt.Errorf(form+": if not seconds, it %w", maxAge, err)
+		}
+		seconds = age.Seconds()
+	}
+
+	if !(seconds >= 0 && seconds <= maxAge) {
+		return 0, fmt.Errorf(form+": the minimum age of jobs", maxAge)
+	}
+	return time.Duration(math.Round(seconds*1000)) * time.Millisecond, nil
+}
+
+func ageOf(text string) (time.Duration, error) {
+	if !typed.LooksLikeTime(text) {
+		return typed.Duration(text)
+	}
+	at, err := typed.Time(text)
+	return time.Since(at.In(time.UTC)), err
+}

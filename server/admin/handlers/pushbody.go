@@ -1,0 +1,134 @@
+package handlers
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"unicode/utf8"
+
+	"pogod/internal/jsontext"
+	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/server/admin/call"
+)
+
+// maxValues bounds the keys and values in the body of a push, at any depth. Decoded, each takes many times
+// its bytes. A push with all options, and its lists at their limits, has fewer.
+const maxValues = 20_000
+
+// newJob is the body of a push, once it is read.
+type newJob struct {
+	payload []byte
+	options client.PushOptions
+}
+
+// newJobs is the body of a push of several jobs, once it is read.
+type newJobs struct {
+	payloads [][]byte
+	options  client.PushOptions
+}
+
+func readJob(body []byte) (newJob, error) {
+	p, err := readPush(body, "payload", `"..."`)
+	if err != nil {
+		return newJob{}, err
+	}
+	payload, err := p.payload()
+	return newJob{payload, p.options}, err
+}
+
+func readJobs(body []byte) (newJobs, error) {
+	p, err := readPush(body, "payloads", `["..."]`)
+	if err != nil {
+		return newJobs{}, err
+	}
+
+	var texts []*string
+	if json.Unmarshal(p.data, &texts) != nil || texts == nil || slices.Contains(texts, nil) {
+		return newJobs{}, errors.New("payloads is required, and must be a list of strings")
+	}
+	payloads := make([][]byte, len(texts))
+	for i, text := range texts {
+		if payloads[i], err = decoded("payload "+strconv.Itoa(i), *text, p.base64); err != nil {
+			return newJobs{}, err
+		}
+	}
+	return newJobs{payloads, p.options}, nil
+}
+
+// pushBody is what the bodies of both pushes have in common.
+type pushBody struct {
+	data    json.RawMessage // the payload or the payloads
+	base64  bool
+	options client.PushOptions
+}
+
+// payload reads the data of a single job.
+func (p pushBody) payload() ([]byte, error) {
+	var text *string
+	if json.Unmarshal(p.data, &text) != nil || text == nil {
+		return nil, errors.New("payload is required, and must be a string: encode other values as JSON first")
+	}
+	return decoded("payload", *text, p.base64)
+}
+
+var errManyValues = fmt.Errorf("the body has more than %d keys and values, which no push needs: "+
+	"send the job's data as one string in payload", maxValues)
+
+// readPush reads a body whose data is in the member key. example shows that member's form, for an error.
+func readPush(body []byte, key, example string) (p pushBody, err error) {
+	if !utf8.Valid(body) { // the decoder would replace the invalid bytes
+		return p, queue.ErrPayloadNotUTF8
+	}
+	if jsontext.HasMoreValues(body, maxValues) {
+		return p, errManyValues
+	}
+	var parts map[string]json.RawMessage
+	if json.Unmarshal(body, &parts) != nil || parts == nil {
+		return p, fmt.Errorf(`the body must be an object {%q:%s,"delay":seconds}, with any options`, key, example)
+	}
+	return pushOf(parts, key)
+}
+
+// pushOf reads the members of a body whose data is in the member key.
+func pushOf(parts map[string]json.RawMessage, key string) (p pushBody, err error) {
+	options, bytesLeft := map[string]any{}, client.MaxOptions
+	for name, raw := range parts {
+		if jsontext.HasLoneSurrogate(raw) {
+			return p, call.LoneSurrogate(name)
+		}
+
+		switch name {
+		case key:
+			p.data = raw
+		case "base64":
+			if json.Unmarshal(raw, &p.base64) != nil {
+				return p, errors.New("base64 must be true or false")
+			}
+		default:
+			if bytesLeft -= len(raw); bytesLeft < 0 {
+				return p, client.ErrLongOptions
+			}
+			var value any
+			_ = json.Unmarshal(raw, &value) // a value that stays nil is refused below, with its expected type
+			options[name] = value
+		}
+	}
+	p.options, err = client.ParseOptions(options)
+	return p, err
+}
+
+// decoded returns the bytes of a text that may be in base64.
+func decoded(name, text string, inBase64 bool) ([]byte, error) {
+	if !inBase64 {
+		return []byte(text), nil
+	}
+	b, err := base64.StdEncoding.DecodeString(text)
+	if err != nil {
+		return nil, fmt.Errorf("%s is not base64: %w", name, err)
+	}
+	return b, nil
+}

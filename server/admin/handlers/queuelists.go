@@ -1,0 +1,125 @@
+package handlers
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"pogod/server/admin/call"
+	"pogod/server/api"
+)
+
+// queueLists lists the queues, whole or by pages.
+type queueLists struct {
+	source Source
+	status QueueStatus
+	views  Views
+	shared *Shared
+}
+
+func (h queueLists) handlers() []call.Handler {
+	return []call.Handler{
+		call.Encoded(api.ListQueues, h.queueList),
+	}
+}
+
+// queuePage says which queues a list has.
+type queuePage struct {
+	match, order  string
+	offset, limit uint64 // limit 0: all
+}
+
+func (h queueLists) queueList(c *call.Call) (call.JSON[api.QueueList], error) {
+	var p queuePage
+	var name string
+	anyName := func(text string) (string, bool) { return text, true }
+	anOrder := func(text string) (string, bool) {
+		return text, text == "name" || text == "configured" || text == "load"
+	}
+	anOffset := func(text string) (uint64, bool) {
+		n, err := strconv.ParseUint(text, 10, 31)
+		return n, err == nil
+	}
+	aLimit := func(text string) (uint64, bool) {
+		n, ok := upTo(maxPage)(text)
+		return n, ok || text == "0"
+	}
+	err := cmp.Or(call.ReadOnce(c, "order", "name, configured or load", &p.order, anOrder),
+		call.ReadOnce(c, "queue", "the name of a queue", &name, anyName),
+		call.ReadOnce(c, "limit", fmt.Sprintf("a number from 1 to %d, or 0 for all", maxPage), &p.limit, aLimit),
+		readMatch(c, &p.match), call.ReadOnce(c, "offset", "a number from 0 on", &p.offset, anOffset))
+	if err != nil {
+		return nil, err
+	}
+
+	// Programs ask for whole lists, and must see their own pushes in them.
+	var all []api.Queue
+	switch {
+	case p.order == "configured" || name != "":
+		all, err = h.status.QueuesAsConfigured(c.Ctx, name)
+	case p.limit == 0:
+		all, err = h.status.Queues(c.Ctx)
+	default:
+		return h.sharedQueuePage(c, p)
+	}
+
+	ordered := pointers(all)
+	if p.order == "load" {
+		slices.SortFunc(ordered, byLoad)
+	}
+	return call.Encode(p.of(ordered, h.source.Ready() == nil), refused("the queues", err))
+}
+
+func (h queueLists) sharedQueuePage(c *call.Call, p queuePage) (call.JSON[api.QueueList], error) {
+	seen, err := h.shared.seenQueues(c.Ctx, h.views)
+	if err != nil {
+		return nil, err
+	}
+	return show(c, h.shared, view{fmt.Sprintf("%#v", p), seen.reading}, func() (api.QueueList, time.Duration, error) {
+		all := seen.byName
+		if p.order == "load" {
+			all = seen.byLoad()
+		}
+		return p.of(all, h.source.Ready() == nil), freshFor, nil
+	})
+}
+
+// of cuts the page out of all queues, which are in its order.
+func (p queuePage) of(all []*api.Queue, ready bool) api.QueueList {
+	doc := api.QueueList{Queues: []api.Queue{}, Ready: ready}
+	var total uint64
+	for _, q := range all {
+		if p.match != "" && !strings.Contains(strings.ToLower(q.Queue), p.match) {
+			continue
+		}
+		if total >= p.offset && (p.limit == 0 || total < p.offset+p.limit) {
+			doc.Queues = append(doc.Queues, *q)
+		}
+		total++
+	}
+
+	if p.limit > 0 || p.offset > 0 || p.match != "" {
+		doc.Total = &total
+	}
+	return doc
+}
+
+// byLoad puts first the queues with the most jobs that have failed, wait or run.
+func byLoad(a, b *api.Queue) int {
+	load := func(q *api.Queue) uint64 { return q.Failed + q.Pending + q.Delayed + q.Reserved }
+	if load(a) == load(b) {
+		return strings.Compare(a.Queue, b.Queue)
+	}
+	return cmp.Compare(load(b), load(a))
+}
+
+func pointers(all []api.Queue) []*api.Queue {
+	to := make([]*api.Queue, len(all))
+	for i := range all {
+		to[i] = &all[i]
+	}
+	return to
+}

@@ -1,0 +1,70 @@
+package handlers
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"pogod/internal/link"
+	"pogod/internal/lists"
+	"pogod/queue"
+	"pogod/server/admin/call"
+	"pogod/server/api"
+)
+
+// Running is what the handlers need of survey.Inquiries.
+type Running interface {
+	JobOutput(ctx context.Context, j *queue.Job) (string, error)
+	JobStack(ctx context.Context, j *queue.Job) (link.Stack, error)
+}
+
+// runningJobs shows what a job does now, on whichever node it runs.
+type runningJobs struct {
+	client  jobClient
+	running Running
+}
+
+func (h runningJobs) handlers() []call.Handler {
+	return []call.Handler{
+		call.Answer(api.GetJobOutput, h.output),
+		call.Answer(api.GetJobStack, h.stack),
+	}
+}
+
+func (h runningJobs) output(c *call.Call) (api.JobOutput, error) {
+	var doc api.JobOutput
+	err := h.look(c, &doc.CurrentAttempt, func(j *queue.Job) (err error) {
+		doc.Output, err = h.running.JobOutput(c.Ctx, j)
+		return err
+	})
+	return doc, err
+}
+
+func (h runningJobs) stack(c *call.Call) (api.JobStack, error) {
+	var attempt api.CurrentAttempt
+	var stack link.Stack
+	err := h.look(c, &attempt, func(j *queue.Job) (err error) {
+		stack, err = h.running.JobStack(c.Ctx, j)
+		return err
+	})
+	return api.JobStack{attempt, lists.OrEmpty(stack.Frames), stack.Cut, stack.Approximate}, err
+}
+
+// look fills doc, and calls take if the job runs. A job may end at any moment, so having nothing to show is no error.
+func (h runningJobs) look(c *call.Call, doc *api.CurrentAttempt, take func(*queue.Job) error) error {
+	j, err := h.client.Job(c.Ctx, c.Name, c.ID)
+	if err != nil {
+		return refused(c.Subject, err)
+	}
+	*doc = api.CurrentAttempt{Queue: c.Name, ID: j.ID.String(), Attempt: j.Attempts, At: time.Now().UTC()}
+	if j.State != queue.IsReserved {
+		doc.Unavailable = fmt.Sprintf("it does not run: it is %s", j.State)
+		return nil
+	}
+
+	doc.Running, doc.Node = true, j.Node
+	if err := take(j); err != nil {
+		doc.Unavailable = err.Error()
+	}
+	return nil
+}

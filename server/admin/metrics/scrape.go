@@ -1,0 +1,43 @@
+// Package metrics writes a node's status in Prometheus's text format.
+//
+// Metrics that begin with pogod_cluster_ are the same on every node, so read them from one node or take the maximum.
+// All others are the node's own, and can be summed over nodes.
+package metrics
+
+import (
+	"io"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/collectors"
+	"github.com/prometheus/common/expfmt"
+)
+
+// ContentType is that of what Write writes.
+var ContentType = string(expfmt.NewFormat(expfmt.TypeTextPlain))
+
+// process has the metrics of Go's runtime and of the process. They cost nothing until they are
+// requested.
+var process = func() *prometheus.Registry {
+	r := prometheus.NewRegistry()
+	r.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	return r
+}()
+
+// Write writes the metrics of the process and of the node.
+func Write(to io.Writer, node *Node) error {
+	r := prometheus.NewRegistry()
+	if err := r.Register(node); err != nil {
+		return err
+	}
+	all, err := prometheus.Gatherers{process, r}.Gather()
+	if err != nil {
+		return err
+	}
+
+	for _, f := range append(all, underFormerNames(all)...) {
+		if _, err := expfmt.MetricFamilyToText(to, f); err != nil {
+			return err
+		}
+	}
+	return nil
+}

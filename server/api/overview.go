@@ -1,0 +1,138 @@
+package api
+
+import (
+	"time"
+
+	"pogod/queue"
+	"pogod/server/watch/outboxes"
+	"pogod/server/web/traffic"
+)
+
+// The operations that sum up a node and its cluster.
+var (
+	GetOverview = get[Overview](v1+"/overview", Readers, Route{
+		ID: "getOverview", Tag: "node", Summary: "Sum up jobs, queues, schedules and nodes",
+		Description: "The answer is at most two seconds old. It needs no leader.",
+		Relayed:     true,
+	})
+	ListFindings = get[Findings](v1+"/doctor", Readers, Route{
+		ID: "listFindings", Tag: "node", Summary: "Get the findings of pogod doctor for this node",
+		Description: "It leaves out the checks that would write a file, open a port, start a program or ask another " +
+			"server.",
+		Relayed: true,
+	})
+	ListNotices = get[NoticeList](v1+"/notices", Readers, Route{
+		ID: "listNotices", Tag: "node", Summary: "List the incidents that are open",
+		Relayed: true,
+	})
+)
+
+// Overview is the answer of GetOverview. Its size does not depend on the number of queues and schedules.
+type Overview struct {
+	At        time.Time         `json:"at"` // when it was made
+	Node      OverviewNode      `json:"node"`
+	Ready     bool              `json:"ready"`
+	Reason    string            `json:"reason"` // why the node is not ready
+	Jobs      OverviewJobs      `json:"jobs"`
+	Queues    OverviewQueues    `json:"queues"`
+	Oldest    *OldestWait       `json:"oldest"`   // of the queues that are not paused; null: no job is ready
+	Unserved  []string          `json:"unserved"` // the first queues with ready jobs that no worker takes
+	Notes     []string          `json:"notes"`
+	Nodes     OverviewNodes     `json:"nodes"`
+	Schedules OverviewSchedules `json:"schedules"`
+	Processes Processes         `json:"processes"` // on the nodes that answer
+	Names     bool              `json:"names"`     // the feature level lets jobs have names
+	Locks     bool              `json:"locks"`     // the feature level has locks and values
+	Limits    bool              `json:"limits"`    // the feature level has groups and limits
+
+	ReloadedAt time.Time `json:"reloaded_at"` // the last reload or start of the node that answers
+
+	Pages    traffic.RecentPages `json:"pages"`
+	Outboxes outboxes.List       `json:"outboxes"` // the first of them
+}
+
+// OverviewNode is the node that answers.
+type OverviewNode struct {
+	ID      string `json:"id"`
+	Name    string `json:"name"`
+	Mode    string `json:"mode"`
+	Version string `json:"version"`
+}
+
+// OverviewJobs counts the jobs of all queues by state.
+type OverviewJobs struct {
+	Ready     uint64 `json:"ready"`
+	Delayed   uint64 `json:"delayed"`
+	Reserved  uint64 `json:"reserved"`
+	Failed    uint64 `json:"failed"`
+	Completed uint64 `json:"completed"`
+}
+
+// OverviewQueues counts the queues.
+type OverviewQueues struct {
+	Total       int      `json:"total"`
+	Paused      []string `json:"paused"` // the first of them
+	PausedTotal int      `json:"paused_total"`
+
+	Limited      []LimitedQueue `json:"limited"` // the first of those that are not paused, yet may start no ready job
+	LimitedTotal int            `json:"limited_total"`
+}
+
+// LimitedQueue is a queue whose ready jobs wait for a limit or a hold.
+type LimitedQueue struct {
+	Queue    string     `json:"queue"`
+	WaitsFor queue.Wait `json:"waits_for"`
+}
+
+// OldestWait is the queue whose next job has been ready for the longest time.
+type OldestWait struct {
+	Queue    string     `json:"queue"`
+	Since    time.Time  `json:"since"`
+	WaitsFor queue.Wait `json:"waits_for"`
+}
+
+// OverviewNodes describes the members. One without a name is called by its id.
+type OverviewNodes struct {
+	Total  int      `json:"total"`
+	Down   []string `json:"down"`
+	Silent []string `json:"silent"` // they are connected, but gave no report
+	Leader string   `json:"leader"` // "": none is known
+}
+
+// OverviewSchedules counts the schedules.
+type OverviewSchedules struct {
+	Total        int      `json:"total"`
+	Paused       int      `json:"paused"`
+	Failing      []string `json:"failing"` // the first of those whose last run has failed
+	FailingTotal int      `json:"failing_total"`
+	PausedNames  []string `json:"paused_names"` // the first of the paused ones
+	Missed       []string `json:"missed"`       // the first of those with missed slots that can be back-filled
+}
+
+// Findings is the answer of ListFindings.
+type Findings struct {
+	At       time.Time `json:"at"`
+	Findings []Finding `json:"findings"` // the most basic first
+}
+
+// Finding is what one check of "pogod doctor" has found.
+type Finding struct {
+	Check  string `json:"check"`
+	Level  string `json:"level"` // "ok", "warning" or "problem"
+	Text   string `json:"text"`
+	Advice string `json:"advice"` // what to do; "" for ok
+}
+
+// NoticeList is the answer of ListNotices.
+type NoticeList struct {
+	Configured bool     `json:"configured"` // this node has a webhook for notices
+	Open       []Notice `json:"open"`       // the oldest first
+}
+
+// Notice is an incident that is not over.
+type Notice struct {
+	Kind    string    `json:"kind"`
+	Subject string    `json:"subject"` // a queue, a schedule, a node or an outbox; "": the summary of further ones
+	Since   time.Time `json:"since"`
+	Text    string    `json:"text"` // plain
+}

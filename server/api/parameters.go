@@ -1,0 +1,80 @@
+package api
+
+import "maps"
+
+// Parameter describes a parameter of a query. Its route's handler reads and checks it.
+type Parameter struct {
+	Name, Description string
+	Schema            map[string]any // JSON Schema
+	Required          bool
+	Example           string // of a required one
+	Roles             Roles  // who may send it; 0: all who may use the route
+}
+
+// Pretty is taken by every route.
+var Pretty = text("pretty", "Indents the answer, whatever its value.")
+
+// The parameters that many routes have.
+var (
+	byName         = filter("name", "Only jobs with this name.")
+	byTag          = filter("tag", "Only jobs with this tag.")
+	byGroup        = filter("group", "Only jobs of this group.")
+	byText         = filter("text", "Only jobs whose payload contains this.")
+	byError        = filter("error", "Only jobs whose reason contains this.")
+	byNameContains = filter("name_contains", "Only jobs whose name contains this, in any case.")
+	byReason       = filter("reason", "Only failed jobs of the group that has this key in a list of reasons.")
+	bySince        = filter("since", "Only jobs that ended, or else were pushed, since then: reload, "+
+		"previous-reload, a duration such as 2h, or a time, by default in UTC.")
+	byBefore = filter("before", "Only jobs older than this: seconds, a duration such as 7d, reload, or a past "+
+		"time, by default in UTC.")
+	byWords = filter("q", `An id, a member of the payload such as "order: 1234", or a part of the name, the `+
+		"group, a tag, the payload or the reason, in any case.")
+	byState = text("state", "By default a page has ready jobs, and a deletion or count takes ready and "+
+		"delayed ones.").oneOf("ready", "delayed", "reserved", "failed", "completed")
+	pageLimit = number("limit", "The most jobs on a page. It has fewer if they exceed 8 MiB.").
+			between(1, 1000).orElse(100)
+	pageCursor = text("cursor", "The next_cursor of the previous page. Jobs that change meanwhile do not shift "+
+		"the pages.")
+)
+
+// withJobFilters adds the filters of every route that selects jobs.
+func withJobFilters(own ...Parameter) []Parameter {
+	return append(own, byName, byTag, byGroup, byText, byError, byNameContains, byReason, bySince, byBefore)
+}
+
+func text(name, description string) Parameter {
+	return Parameter{Name: name, Description: description, Schema: map[string]any{"type": "string"}}
+}
+
+func filter(name, description string) Parameter { return text(name, description).with("minLength", 1) }
+func flag(name, description string) Parameter   { return text(name, description).with("type", "boolean") }
+func number(name, description string) Parameter {
+	return text(name, description).with("type", "integer")
+}
+
+// with sets a keyword of the schema.
+func (p Parameter) with(keyword string, value any) Parameter {
+	p.Schema = maps.Clone(p.Schema)
+	p.Schema[keyword] = value
+	return p
+}
+
+func (p Parameter) oneOf(values ...string) Parameter { return p.with("enum", values) }
+func (p Parameter) orElse(value any) Parameter       { return p.with("default", value) }
+
+func (p Parameter) between(least, most int) Parameter {
+	return p.with("minimum", least).with("maximum", most)
+}
+
+func (p Parameter) required(example string) Parameter {
+	p.Required, p.Example = true, example
+	return p
+}
+
+func (p Parameter) onlyFor(roles Roles) Parameter {
+	p.Roles = roles
+	return p
+}
+
+// JobFilters names the filters that every route takes that selects jobs.
+var JobFilters = []string{"name", "name_contains", "tag", "group", "text", "error", "reason", "since", "before"}

@@ -1,0 +1,110 @@
+package api
+
+import (
+	"time"
+
+	"pogod/queue/queuejson"
+)
+
+// The operations on whole queues.
+var (
+	ListQueues = get[QueueList](v1+"/queues", Readers|App, Route{
+		ID: "listQueues", Tag: "queues", Summary: "List the queues",
+		Query: []Parameter{
+			text("order", "configured is the order of pogo_queue_status. load puts those with the most jobs first.").
+				oneOf("name", "configured", "load").orElse("name"),
+			text("match", "Only those whose names contain this, in any case. At most 256 bytes."),
+			number("limit", "The most queues on a page, which may be two seconds old. With 0 the list is whole and "+
+				"current.").between(0, 1000).orElse(0),
+			number("offset", "How many queues to skip.").with("minimum", 0).orElse(0),
+			text("queue", "Only this queue. An unknown one has zeros."),
+		},
+		Relayed: true, Problems: []int{400},
+	})
+	GetQueue = get[Queue](v1+"/queues/{queue}", Readers|App, Route{
+		ID: "getQueue", Tag: "queues", Summary: "Get one queue",
+		Relayed: true, Problems: []int{404},
+	})
+	RemoveQueue = del[Gone](v1+"/queues/{queue}", Operators, Route{
+		ID: "removeQueue", Tag: "queues", Summary: "Remove an empty queue that no configuration declares",
+		Problems: []int{404, 409, 504},
+	})
+	PauseQueue = post[Pause, Paused](v1+"/queues/{queue}/pause", Operators|App, Route{
+		ID: "pauseQueue", Tag: "queues", Summary: "Stop delivering jobs",
+		Example: `{"for":30,"group":"acme"}`,
+		Relayed: true, OptionalBody: true, Problems: []int{400, 404, 504},
+	})
+	ResumeQueue = post[Resume, Paused](v1+"/queues/{queue}/resume", Operators|App, Route{
+		ID: "resumeQueue", Tag: "queues", Summary: "Deliver jobs again",
+		Example: `{"group":"acme"}`,
+		Relayed: true, OptionalBody: true, Problems: []int{400, 404, 504},
+	})
+	OverrideLimits = post[Override, Queue](v1+"/queues/{queue}/limits", Operators, Route{
+		ID: "overrideLimits", Tag: "queues", Summary: "Replace limits for a time",
+		Description: "It replaces any earlier override, and survives reloads.",
+		Example:     `{"for":3600,"concurrency":5,"rate":"10/s"}`,
+		Relayed:     true, Problems: []int{400, 404, 504},
+	})
+	EndOverride = del[Queue](v1+"/queues/{queue}/limits", Operators, Route{
+		ID: "endOverride", Tag: "queues", Summary: "Return to the configured limits",
+		Description: "It is no error if there is no override.",
+		Relayed:     true, Problems: []int{400, 404, 504},
+	})
+	ListGroups = get[GroupList](v1+"/queues/{queue}/groups", Readers, Route{
+		ID: "listGroups", Tag: "queues", Summary: "Get the largest groups",
+		Description: "The answer may be 1 s old, and up to 10 s if the queue has very many groups.",
+		Query:       []Parameter{pageLimit},
+		Relayed:     true, Timeout: ChangeTimeout, Problems: []int{400, 404},
+	})
+)
+
+// Pause is the body of a pause.
+type Pause struct {
+	For   Span      `json:"for,omitempty"`   // seconds; 0: until it is resumed, which a group does not allow
+	Group GroupName `json:"group,omitempty"` // absent: the whole queue
+}
+
+// Resume is the body that ends a pause.
+type Resume struct {
+	Group GroupName `json:"group,omitempty"`
+}
+
+// Paused is the answer to pause and resume.
+type Paused struct {
+	Queue  string  `json:"queue"`
+	Paused bool    `json:"paused"` // the group, if there is one
+	Group  string  `json:"group,omitempty"`
+	For    float64 `json:"for,omitempty"`
+}
+
+// Override is the body that replaces limits for a time. A limit that is nil stays as configured; 0 or "" lifts it.
+type Override struct {
+	For              Span         `json:"for"` // seconds
+	Concurrency      *Concurrency `json:"concurrency,omitempty"`
+	Rate             *Rate        `json:"rate,omitempty"`
+	GroupConcurrency *Concurrency `json:"group_concurrency,omitempty"`
+	GroupRate        *Rate        `json:"group_rate,omitempty"`
+}
+
+// QueueList is the answer of ListQueues.
+type QueueList struct {
+	Queues []Queue `json:"queues"` // sorted by name, unless the request asks for another order
+	Ready  bool    `json:"ready"`  // the node is
+
+	// Total counts those that match, on all pages. A whole list has none: it is the document of pogo_queue_status.
+	Total *uint64 `json:"total,omitempty"`
+}
+
+// Gone is the answer to the removal of a queue.
+type Gone struct {
+	Queue   string `json:"queue"`
+	Removed bool   `json:"removed"`
+}
+
+// GroupList is the answer to GET .../groups.
+type GroupList struct {
+	Queue  string                  `json:"queue"`
+	At     time.Time               `json:"at"`     // when they were read
+	Total  uint64                  `json:"total"`  // the queue's groups, also those that only their rate keeps
+	Groups []queuejson.GroupStatus `json:"groups"` // those with jobs or a hold, the largest first
+}

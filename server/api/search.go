@@ -1,0 +1,212 @@
+package api
+
+import (
+	"time"
+
+	"pogod/queue"
+	"pogod/queue/queuejson"
+	"pogod/queue/search"
+)
+
+// The operations on the jobs of all queues.
+var (
+	SearchJobs = get[FoundJobs](v1+"/jobs", Readers, Route{
+		ID: "searchJobs", Tag: "queues", Summary: "Search the jobs of one queue or all",
+		Description: "One request searches for 50 to 100 ms, so a page may be short or empty although more jobs " +
+			"match. Send its next_cursor as cursor until it is null. If the search covers more than 100 queues, its " +
+			"first page may be 10 s old. It still shows what operators have changed through this node.",
+		Query: []Parameter{
+			filter("queue", "Only this queue."),
+			text("state", "Only jobs in this state. By default all, in the order failed, reserved, ready, delayed, "+
+				"completed.").oneOf("ready", "delayed", "reserved", "failed", "completed"),
+			filter("id", "The id of a job or a delivery."),
+			filter("name", "Only jobs with this name."),
+			flag("unnamed", "Only jobs without a name."),
+			byTag, byGroup, byText, byError, byNameContains, byReason, bySince, byBefore, byWords,
+			number("limit", "The most jobs on a page.").between(1, 1000).orElse(50),
+			pageCursor,
+		},
+		Relayed: true, Problems: []int{400, 404},
+	})
+	CountAllJobs = get[CountedJobs](v1+"/jobs/count", Readers, Route{
+		ID: "countAllJobs", Tag: "queues", Summary: "Count the jobs that a search finds",
+		Description: "One request may count only a part. Send its next_cursor as cursor until it is null, and add up " +
+			"the counts. Beside cursor, since and before must be those of the first answer. Without other filters " +
+			"than queue and state, one request is enough.",
+		Query: []Parameter{
+			filter("queue", "Only this queue."),
+			text("state", "Only jobs in this state. By default all, in the order failed, reserved, ready, delayed, "+
+				"completed.").oneOf("ready", "delayed", "reserved", "failed", "completed"),
+			filter("id", "The id of a job or a delivery."),
+			filter("name", "Only jobs with this name."),
+			flag("unnamed", "Only jobs without a name."),
+			byTag, byGroup, byText, byError, byNameContains, byReason, bySince, byBefore, byWords,
+			flag("contents", "Also say what the jobs are."),
+			pageCursor,
+		},
+		Relayed: true, Problems: []int{400, 404},
+	})
+	ListAllReasons = get[JobReasons](v1+"/jobs/reasons", Readers, Route{
+		ID: "listAllReasons", Tag: "queues", Summary: "Count the failed jobs of one queue or all by their reasons",
+		Description: "Reasons that differ only in numbers, ids, addresses, times, quoted values or SQL form one " +
+			"group. Statuses and error codes keep them apart. With id, tag, group, text, error or q, the request " +
+			"reads all failed jobs.",
+		Query: []Parameter{
+			filter("queue", "Only this queue."),
+			filter("name", "Only jobs with this name."),
+			flag("unnamed", "Only jobs without a name."),
+			text("state", "It changes nothing.").oneOf("failed"),
+			filter("id", "The id of a job or a delivery."),
+			byTag, byGroup, byText, byError, byNameContains, byReason, bySince, byBefore, byWords,
+		},
+		Relayed: true, Timeout: ChangeTimeout, Problems: []int{400, 404},
+	})
+	RetryJobs = post[JobChange, ChangedJobs](v1+"/jobs/retry", Operators, Route{
+		ID: "retryJobs", Tag: "queues", Summary: "Retry the failed jobs that match, the oldest first",
+		Description: "The state must be failed.",
+		Success:     "One request changes at most 500 jobs. Send its next_cursor as cursor until it is null.",
+		Example:     `{"state":"failed","queue":"mail"}`,
+		Relayed:     true, Problems: []int{400, 404, 504, 507},
+	})
+	DeleteFoundJobs = post[JobChange, ChangedJobs](v1+"/jobs/delete", Operators, Route{
+		ID: "deleteJobs", Tag: "queues", Summary: "Delete the jobs that match, or ask reserved ones to stop",
+		Success: "One request changes at most 500 jobs. Send its next_cursor as cursor until it is null.",
+		Example: `{"state":"failed","queue":"mail"}`,
+		Relayed: true, Problems: []int{400, 404, 504},
+	})
+	RunJobs = post[JobChange, ChangedJobs](v1+"/jobs/run", Operators, Route{
+		ID: "runJobs", Tag: "queues", Summary: "Make the delayed jobs that match ready",
+		Description: "The state must be delayed. Their sleeps end early, and their waits for signals time out.",
+		Success:     "One request changes at most 500 jobs. Send its next_cursor as cursor until it is null.",
+		Example:     `{"state":"delayed","queue":"mail"}`,
+		Relayed:     true, Problems: []int{400, 404, 504},
+	})
+)
+
+// JobChange is the body of a change of many jobs. Its members are the parameters of a search.
+type JobChange map[string]string
+
+// SearchProgress says how far one request of a search has come.
+type SearchProgress struct {
+	Scanned    uint64  `json:"scanned"`     // jobs that this request has read
+	Total      uint64  `json:"total"`       // jobs in the queues and states that are searched
+	NextCursor *string `json:"next_cursor"` // where the search goes on; null: it is over
+}
+
+// FoundJobs is the answer of SearchJobs. It may have no jobs although more follow.
+type FoundJobs struct {
+	Jobs []FoundJob `json:"jobs"`
+	SearchProgress
+}
+
+// FoundJob is a job in a list. Its members are those of ListedJob.
+type FoundJob struct {
+	ID           string     `json:"id"`
+	Queue        string     `json:"queue"`
+	State        string     `json:"state"`
+	Name         string     `json:"name"`
+	Tags         []string   `json:"tags"`
+	Priority     uint64     `json:"priority"`
+	Payload      string     `json:"payload"` // the first 4 KiB
+	PayloadBytes uint64     `json:"payload_bytes"`
+	PushedAt     time.Time  `json:"pushed_at"`
+	DueAt        *time.Time `json:"due_at"`
+	ReservedAt   *time.Time `json:"reserved_at"`
+	EndedAt      *time.Time `json:"ended_at"`
+	Stopped      bool       `json:"stopped"`
+	OriginalID   string     `json:"original_id"`
+	Attempts     uint64     `json:"attempts"`
+	MaxAttempts  uint64     `json:"max_attempts"` // its own, or else its queue's; 0: unlimited
+	Reason       string     `json:"reason"`       // the first line
+	Stopping     bool       `json:"stopping"`
+	Group        string     `json:"group"`
+	WaitsFor     queue.Wait `json:"waits_for"` // why a ready job may not start
+
+	StepCount uint64             `json:"step_count"`
+	Awaits    *queuejson.Awaited `json:"awaits"`
+}
+
+// CountedJobs is the answer of one request of a count.
+type CountedJobs struct {
+	Count uint64 `json:"count"` // of this request alone
+	SearchProgress
+	Until string `json:"until"` // the moment that is counted, for a change of these jobs
+	Period
+	Contents *JobContents `json:"contents,omitempty"` // if they were asked for
+}
+
+// Period is the times of a filter as the node has understood them. A count and the change after it use the same
+// Period, so that "1h" does not move while somebody decides.
+type Period struct {
+	Since  *time.Time `json:"since,omitempty"`
+	Before *time.Time `json:"before,omitempty"`
+}
+
+// Pin puts the times into the filter of the requests that follow.
+func (p Period) Pin(filter map[string]string) {
+	if p.Since != nil {
+		filter["since"] = p.Since.Format(time.RFC3339Nano)
+	}
+	if p.Before != nil {
+		filter["before"] = p.Before.Format(time.RFC3339Nano)
+	}
+}
+
+// JobContents says what the jobs are that one request has counted. Each list has the most frequent texts.
+type JobContents struct {
+	Reasons  []JobShare `json:"reasons"`  // the groups of failed jobs, with ‹…› for every value
+	Messages []JobShare `json:"messages"` // the first lines of their reasons
+	Names    []JobShare `json:"names"`
+	Queues   []JobShare `json:"queues"`
+
+	Sleeping       uint64 `json:"sleeping"`        // delayed jobs that sleep between their steps
+	AwaitingSignal uint64 `json:"awaiting_signal"` // delayed jobs that wait for a signal
+}
+
+// JobShare is how many jobs have a text.
+type JobShare struct {
+	Text  string `json:"text"`
+	Count uint64 `json:"count"`
+}
+
+// ContentsOf returns the document, with up to most texts in each list.
+func ContentsOf(c *search.Contents, most int) *JobContents {
+	largest := func(of search.Shares) []JobShare {
+		all := []JobShare{}
+		for _, share := range of.Largest(most) {
+			all = append(all, JobShare(share))
+		}
+		return all
+	}
+	return &JobContents{
+		Reasons: largest(c.Reasons), Messages: largest(c.Messages), Names: largest(c.Names), Queues: largest(c.Queues),
+		Sleeping: c.Sleeping, AwaitingSignal: c.AwaitingSignal,
+	}
+}
+
+// JobReasons is the answer to GET .../jobs/reasons.
+type JobReasons struct {
+	Reasons  []JobReason `json:"reasons"` // the most frequent first
+	Other    uint64      `json:"other"`   // failed jobs in none of them
+	At       time.Time   `json:"at"`
+	Complete bool        `json:"complete"` // false: the next request counts on
+}
+
+// JobReason is a group of failed jobs whose reasons are alike, as package reason defines it.
+type JobReason struct {
+	Key      string    `json:"key"`    // for the filter "reason"
+	Reason   string    `json:"reason"` // the first line of a recent one
+	Count    uint64    `json:"count"`
+	OldestAt time.Time `json:"oldest_at"`
+	NewestAt time.Time `json:"newest_at"`
+	Label    string    `json:"label"` // what the reasons share, with ‹…› where they differ
+}
+
+// ChangedJobs is the answer of one request of a change of many jobs.
+type ChangedJobs struct {
+	Count   uint64 `json:"count"`   // of this request alone
+	Skipped uint64 `json:"skipped"` // they had left their state, or another job has their unique key
+	SearchProgress
+	Until string `json:"until"` // later jobs stay
+	Period
+}

@@ -1,0 +1,122 @@
+package api
+
+import "pogod/kv"
+
+// The operations on values. A value may be secret, so the role read gets none. The application unserializes values, so
+// none is relayed.
+var (
+	GetKVStatus = get[KVStatus](v1+"/kv", Readers, Route{
+		ID: "getKVStatus", Tag: "values", Summary: "Get the sizes and totals of locks and values",
+		Relayed: true,
+	})
+	GetValue = get[kv.Got](v1+"/kv/value", Operators|App, Route{
+		ID: "getValue", Tag: "values", Summary: "Get a value",
+		Description: `It sees every change that any node has confirmed. The code "condition not met" (7) says that ` +
+			"the key has no value. Values may be secret, so the role read is not enough.",
+		Query:   []Parameter{text("key", "The key.").required("hits")},
+		Timeout: ChangeTimeout, AppQuery: []string{"key"}, Problems: []int{400, 413, 504},
+	})
+	SetValue = post[ValuePut, kv.Changed](v1+"/kv/set", Operators|App, Route{
+		ID: "setValue", Tag: "values", Summary: "Set a value",
+		Example: `{"key":"hits","value":"1","ttl":60}`,
+		Routine: true, MaxBody: valueBody, Problems: []int{400, 413, 504, 507}, Success: "The answer.",
+	})
+	AddValue = post[ValuePut, kv.Changed](v1+"/kv/add", Operators|App, Route{
+		ID: "addValue", Tag: "values", Summary: "Set a value if the key has none",
+		Description: `The code "condition not met" (7) says that it has one.`,
+		Example:     `{"key":"hits","value":"1","ttl":60}`,
+		Routine:     true, MaxBody: valueBody, Problems: []int{400, 413, 504, 507}, Success: "The answer.",
+	})
+	IncrementValue = post[ValueIncrement, kv.Counted](v1+"/kv/increment", Operators|App, Route{
+		ID: "incrementValue", Tag: "values", Summary: "Add to a counter",
+		Description: `A key without a value counts as 0, and only such a key gets the ttl. The code "condition not ` +
+			`met" (7) says that the sum would be over the limit. 409 says that the value is no integer, or that the ` +
+			"sum does not fit into 64 bits.",
+		Example: `{"key":"hits","ttl":60,"limit":100}`,
+		Routine: true, MaxBody: valueBody, Problems: []int{400, 409, 413, 504, 507}, Success: "The answer.",
+	})
+	DeleteValue = post[ValueDelete, kv.Changed](v1+"/kv/delete", Operators|App, Route{
+		ID: "deleteValue", Tag: "values", Summary: "Delete a value",
+		Description: `The code "condition not met" (7) says that the key has none, or not the expected one.`,
+		Example:     `{"key":"hits"}`,
+		Routine:     true, MaxBody: valueBody, Problems: []int{400, 413, 504}, Success: "The answer.",
+	})
+	ExtendValue = post[ValueExtend, kv.Changed](v1+"/kv/extend", Operators|App, Route{
+		ID: "extendValue", Tag: "values", Summary: "Give a value a new time to live",
+		Description: `The code "condition not met" (7) says that the key has none, or not the expected one.`,
+		Example:     `{"key":"hits","ttl":60}`,
+		Routine:     true, MaxBody: valueBody, Problems: []int{400, 413, 504}, Success: "The answer.",
+	})
+	ClearValues = post[ValueClear, kv.Cleared](v1+"/kv/clear", Operators|App, Route{
+		ID: "clearValues", Tag: "values", Summary: "Delete the values whose keys begin with a prefix",
+		Description: "It frees no lock.",
+		Example:     `{"prefix":"shop:"}`,
+		Routine:     true, MaxBody: valueBody, Problems: []int{400, 413, 504}, Success: "The answer.",
+	})
+)
+
+// valueBody has room for the longest value, with each byte escaped as six.
+const valueBody = 6*kv.MaxValue + lockBody
+
+// ValuePut stores a value.
+type ValuePut struct {
+	Key   string `json:"key"`
+	Value string `json:"value"`
+	TTL   TTL    `json:"ttl,omitempty"`
+}
+
+// ValueIncrement adds to a counter.
+type ValueIncrement struct {
+	Key   string `json:"key"`
+	By    int64  `json:"by,omitempty" default:"1"`
+	TTL   TTL    `json:"ttl,omitempty"`
+	Limit *int64 `json:"limit,omitempty"`
+}
+
+// ValueDelete deletes a value.
+type ValueDelete struct {
+	Key      string  `json:"key"`
+	Expected *string `json:"expected,omitempty"`
+}
+
+// ValueExtend gives a value a new time to live.
+type ValueExtend struct {
+	Key      string  `json:"key"`
+	TTL      TTL     `json:"ttl"`
+	Expected *string `json:"expected,omitempty"`
+}
+
+// ValueClear deletes the values whose keys have a prefix.
+type ValueClear struct {
+	Prefix string `json:"prefix,omitempty"`
+}
+
+// KVStatus is the answer of GetKVStatus.
+type KVStatus struct {
+	Locks    KVSize   `json:"locks"`
+	Values   KVSize   `json:"values"`
+	Capacity KVSize   `json:"capacity"` // of each of the two
+	Waiters  int      `json:"waiters"`  // calls that wait for a lock on this node
+	Totals   KVTotals `json:"totals"`
+}
+
+// KVSize is kv.Size in JSON.
+type KVSize struct {
+	Keys  uint64 `json:"keys"`
+	Bytes uint64 `json:"bytes"`
+}
+
+// KVTotals is kv.Totals in JSON.
+type KVTotals struct {
+	Acquired  uint64 `json:"acquired"`
+	Contended uint64 `json:"contended"`
+	Expired   uint64 `json:"expired"`
+	Orphaned  uint64 `json:"orphaned"`
+	Forced    uint64 `json:"forced"`
+	Full      uint64 `json:"full"`
+}
+
+// KVStatusOf returns stats in JSON.
+func KVStatusOf(s kv.Stats) KVStatus {
+	return KVStatus{KVSize(s.Locks), KVSize(s.Values), KVSize(kv.Capacity), s.Waiters, KVTotals(s.Totals)}
+}

@@ -1,0 +1,136 @@
+package survey
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"time"
+
+	"pogod/internal/link"
+	"pogod/kv"
+	"pogod/queue"
+	"pogod/server/cluster"
+	"pogod/server/status"
+)
+
+// How long a node has for an answer. A host may need half a second for a stack, and is given up after three.
+const (
+	stackWithin  = 4 * time.Second
+	outputWithin = 2 * time.Second
+	judgeWithin  = 500 * time.Millisecond // for its hosts; the list of locks waits twice as long for the node
+)
+
+// inquiry is a question about what a node's PHP does now. One field is set. Nodes send it and its finding to each
+// other as JSON, so both only ever gain fields.
+type inquiry struct {
+	Output uint64   `json:"output,omitempty"` // a lease
+	Stack  uint64   `json:"stack,omitempty"`  // likewise
+	Takers [][]byte `json:"takers,omitempty"` // of locks
+}
+
+type finding struct {
+	Output      string           `json:"output,omitempty"`
+	Stack       link.Stack       `json:"stack,omitzero"`
+	Holders     []kv.HolderState `json:"holders,omitempty"`
+	Unavailable string           `json:"unavailable,omitempty"` // why there is no output or stack
+}
+
+// Attempts shows the attempts on this node. workers.Inspector implements it.
+type Attempts interface {
+	Output(lease uint64) (string, error)
+	Stack(ctx context.Context, lease uint64) (link.Stack, error)
+}
+
+// Inquiries asks any member what its PHP does now, which may be this node.
+type Inquiries struct {
+	Members  *status.Members
+	Attempts Attempts
+	// Judge says of each taker of a lock on this node whether it still runs.
+	Judge func(ctx context.Context, takers [][]byte) []kv.HolderState
+	// Inquire passes a question to AnswerInquiry of another member. It is nil on a single node.
+	Inquire func(ctx context.Context, node string, question []byte) ([]byte, error)
+}
+
+// JobOutput returns the end of what a running job has printed. An error says why there is nothing to show.
+func (in Inquiries) JobOutput(ctx context.Context, j *queue.Job) (string, error) {
+	found, err := in.ask(ctx, j.Node, inquiry{Output: j.Lease}, outputWithin)
+	return found.Output, err
+}
+
+// JobStack returns the PHP stack of a running job. An error says why there is nothing to show.
+func (in Inquiries) JobStack(ctx context.Context, j *queue.Job) (link.Stack, error) {
+	found, err := in.ask(ctx, j.Node, inquiry{Stack: j.Lease}, stackWithin)
+	return found.Stack, err
+}
+
+// AnswerInquiry answers another member.
+func (in Inquiries) AnswerInquiry(ctx context.Context, question []byte) ([]byte, error) {
+	var q inquiry
+	if err := json.Unmarshal(question, &q); err != nil {
+		return nil, fmt.Errorf("the question cannot be read: %w", err)
+	}
+	return json.Marshal(in.find(ctx, q))
+}
+
+// find answers for this node.
+func (in Inquiries) find(ctx context.Context, q inquiry) (found finding) {
+	var err error
+	switch {
+	case q.Output != 0:
+		found.Output, err = in.Attempts.Output(q.Output)
+	case q.Stack != 0:
+		found.Stack, err = in.Attempts.Stack(ctx, q.Stack)
+	default:
+		ctx, cancel := context.WithTimeout(ctx, judgeWithin)
+		defer cancel()
+		found.Holders = in.Judge(ctx, q.Takers)
+	}
+
+	if err != nil {
+		found.Unavailable = err.Error()
+	}
+	return found
+}
+
+// ask returns a node's finding, or an error that says why there is none.
+func (in Inquiries) ask(ctx context.Context, node string, q inquiry, within time.Duration) (found finding, err error) {
+	ctx, cancel := context.WithTimeout(ctx, within)
+	defer cancel()
+
+	if node == in.Members.ID {
+		found = in.find(ctx, q)
+	} else if found, err = in.askOther(ctx, node, q); err != nil {
+		return found, fmt.Errorf("node %s gave no answer: %w", in.titleOf(node), err)
+	}
+
+	if found.Unavailable != "" {
+		return found, errors.New(found.Unavailable)
+	}
+	return found, nil
+}
+
+func (in Inquiries) askOther(ctx context.Context, node string, q inquiry) (found finding, err error) {
+	if in.Inquire == nil {
+		return found, errors.New("it is no member")
+	}
+
+	question, _ := json.Marshal(q) // plain values: it cannot fail
+	text, err := in.Inquire(ctx, node, question)
+	switch {
+	case errors.Is(err, context.DeadlineExceeded):
+		return found, errors.New("it is too slow, or cannot be reached")
+	case err != nil:
+		return found, errors.New(cluster.ReasonOf(err))
+	}
+	return found, json.Unmarshal(text, &found)
+}
+
+func (in Inquiries) titleOf(node string) string {
+	for _, m := range in.Members.List() {
+		if m.ID == node {
+			return m.Title()
+		}
+	}
+	return node
+}
