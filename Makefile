@@ -25,12 +25,13 @@ SCREENSHOTS ?=
 
 GO          := scripts/env.sh go
 GO_PHP      := scripts/env.sh --php go
-# The packages that need no C and start no nodes. The root is left out: its tests only read the sources.
-UNITS        = $$($(GO) list ./... | grep -Ev '^pogod$$|/(cluster_test|phpext/ext)(/|$$)')
+# The packages that need no C and start no nodes. compatibility is left out: it only reads the sources.
+UNITS        = $$($(GO) list ./... | grep -Ev '^pogod$$|/(compatibility|cluster_test|phpext/ext)(/|$$)')
 # The tests that run a released pogod beside this one, and so must build it.
 UPGRADES    := ^Test(RollingUpgrade|DataFilesCrossVersions|SingleNodeUpgrade|TheRulesAreThoseOfTheRelease)
 UPGRADES    := $(UPGRADES)|^Test(NameAndOriginWaitForTheirLevel|E2EExtensionOfAnotherVersion|E2EReloadCountsRestarts)
 UPGRADES    := $(UPGRADES)|^Test(E2EReplacedPrograms|E2EReleasedNodeRunsTheseHosts)
+UPGRADES    := $(UPGRADES)|^Test(EachRoleGetsTheAnswerOfTheRelease|CommandsNameAnOlderNode)
 # The tests of cluster_test/faults that make test runs, for the guarantees of the README.
 GUARANTEES  := ^Test(Crash|PowerCut|ClusterRollingRestart|SchedulesWhileLeadersAreKilled|FixturesOpen)$$
 # The long runs under faults, which no other test may slow down. With PHP, TestClusterFaults has all kinds of faults.
@@ -104,7 +105,7 @@ check: ## before a commit: lint, and the tests that start no nodes; under three 
 # so more packages run at once than there are cores.
 .PHONY: test-quick
 test-quick:
-	$(GO) test -short -p 4 . $(UNITS)
+	$(GO) test -short -p 4 ./compatibility $(UNITS)
 	$(GO) test -count=1 ./cluster_test/controls ./cluster_test/harness
 
 .PHONY: test
@@ -267,7 +268,7 @@ test-cluster: build setup-tests ## a cluster under faults (SEED=1 FOR=600 KILLS=
 		$(GO) test ./cluster_test/faults -run 'TestClusterRollingRestart' -count=1 -timeout 60m -v
 
 .PHONY: pin
-pin: ## add new names and stored fields to the lists in testdata/; never removes a line
+pin: ## add new names and stored fields to the lists in compatibility/; never removes a line
 	UPDATE_GOLDEN=1 $(GO_PHP) test -count=1 -run Pinned $$(find . -name pinned_test.go -printf '%h\n')
 
 .PHONY: docs

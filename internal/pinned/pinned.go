@@ -1,6 +1,6 @@
 // Package pinned is for tests. It compares what the code has today with two lists, to which lines are only ever added:
-// testdata/offered.txt has the names that programs use, and testdata/formats.txt what pogod stores and what its
-// processes say to each other.
+// in the folder compatibility, offered.txt has the names that programs use, and formats.txt what pogod stores and what
+// its processes say to each other.
 //
 // A line is a kind, a space and a name. One test owns all lines of a kind, and derives them from the code. Such tests
 // are in files named pinned_test.go, and have Pinned in their names: that is how "make pin" finds them.
@@ -26,8 +26,8 @@ type List string
 
 // The lists.
 const (
-	Offered List = "testdata/offered.txt"
-	Formats List = "testdata/formats.txt"
+	Offered List = "compatibility/offered.txt"
+	Formats List = "compatibility/formats.txt"
 )
 
 // Check fails the test unless the list has exactly these names of a kind. With UPDATE_GOLDEN=1, or the package's flag

@@ -7,7 +7,7 @@ namespace Pogod\Laravel\Tests;
 use PHPUnit\Framework\TestCase;
 use Symfony\Component\Finder\Finder;
 
-/** A job outlives an upgrade, so testdata/formats.txt pins the members that the packages give its payload. */
+/** A job outlives an upgrade, so compatibility/formats.txt pins the members that the packages give its payload. */
 final class PinnedPayloadsTest extends TestCase
 {
     private const KIND = 'payload-member';
@@ -22,7 +22,7 @@ final class PinnedPayloadsTest extends TestCase
 
     public function testTheListHasExactlyTheMembersOfTheSource(): void
     {
-        $lines = file(dirname(__DIR__, 3) . '/testdata/formats.txt', FILE_IGNORE_NEW_LINES);
+        $lines = file(dirname(__DIR__, 3) . '/compatibility/formats.txt', FILE_IGNORE_NEW_LINES);
         $listed = preg_grep('/^' . self::KIND . ' /', $lines);
         $spelled = self::spelled();
 
@@ -30,7 +30,7 @@ final class PinnedPayloadsTest extends TestCase
         $this->assertSame([], $gone, 'Gone or changed, which breaks an upgrade. Bring it back.');
 
         $new = array_values(array_diff($spelled, $listed));
-        $this->assertSame([], $new, 'Not listed yet. Add it to testdata/formats.txt by hand.');
+        $this->assertSame([], $new, 'Not listed yet. Add it to compatibility/formats.txt by hand.');
     }
 
     /** @return list<string> a line for each member, with the directory of its file */

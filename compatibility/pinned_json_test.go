@@ -1,4 +1,4 @@
-package main
+package compatibility
 
 import (
 	"bytes"
@@ -191,7 +191,7 @@ func checkedPackages(t *testing.T) []*checkedPackage {
 	return all
 }
 
-// checkOnce takes imports from what the compiler has already built for this test, so it is quick.
+// checkOnce takes imports from what the compiler has built, so it is quick.
 var checkOnce = sync.OnceValues(func() (all []*checkedPackage, err error) {
 	list := exec.Command("go", "list", "-deps", "-export", "-json=ImportPath,Export,GoFiles", ".")
 	list.Stderr = os.Stderr

@@ -1,4 +1,4 @@
-package main
+package compatibility
 
 import (
 	"go/constant"
@@ -113,8 +113,8 @@ var spelled = []struct {
 	{pinned.Offered, "hub-path", `^wshub/`, `"(/[a-z]+/?)"`},
 	{pinned.Offered, "hub-event", `^wshub/`, `"(pusher(?:_internal)?:\w+)"`},
 	{
-		pinned.Offered, "parameter", `^(server/admin|wshub)/`,
-		`(?:\.query\(|\.readBool\(|readOnce\(c, |(?:QueryArgs\(\)|query)\.(?:Peek|Has)\()"(\w+)"`,
+		pinned.Offered, "parameter", `^(server/admin|server/api|wshub)/`,
+		`(?:c\.Query\(|\.ReadBool\(|ReadOnce\(c, |Pretty = text\(|(?:QueryArgs\(\)|query)\.(?:Peek|Has)\()"(\w+)"`,
 	},
 	// Members of JSON that is written or read without a struct: as text, or as the keys of a map.
 	{

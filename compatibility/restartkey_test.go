@@ -1,4 +1,4 @@
-package main
+package compatibility
 
 import (
 	"os"
@@ -10,7 +10,7 @@ import (
 // The node reads the restart signal from the key in which Laravel's package and Symfony's bundle store it.
 func TestTheRestartSignalHasOneKey(t *testing.T) {
 	t.Parallel()
-	nodes := declaredIn(t, "server/*/deployments.go", `(?i)const restartKey = "(.+)"`)
+	nodes := declaredIn(t, "server/*/*/deployments.go", `(?i)const restartKey = "(.+)"`)
 
 	if key := declaredIn(t, "php/src/Node/Gateway.php", `const RESTART_KEY = '(.+)';`); key != nodes {
 		t.Errorf("the packages store it in %q, but the node reads %q", key, nodes)
