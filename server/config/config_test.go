@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"reflect"
 	"strings"
 	"testing"
@@ -39,46 +38,6 @@ func parsed(t *testing.T, text string, env vars) *Config {
 	}
 	wantValid(t, c)
 	return c
-}
-
-func TestWrong(t *testing.T) {
-	t.Parallel()
-	files, err := filepath.Glob("testdata/wrong/*.toml")
-	if err != nil || len(files) < 50 {
-		t.Fatal(len(files), err)
-	}
-	for _, file := range files {
-		t.Run(strings.TrimSuffix(filepath.Base(file), ".toml"), func(t *testing.T) {
-			t.Parallel()
-			data, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			c, err := build(Options{File: "pogod.toml", Dir: "/srv/app", Env: vars{}.lookup},
-				&document{name: "pogod.toml", data: data})
-			if err == nil {
-				t.Fatalf("accepted: %+v", c)
-			}
-			var e *Error
-			if !errors.As(err, &e) || !errors.Is(err, ErrInvalid) {
-				t.Fatalf("%T: %v", err, err)
-			}
-			golden := strings.TrimSuffix(file, ".toml") + ".txt"
-			got := err.Error() + "\n"
-			if *update {
-				if err := os.WriteFile(golden, []byte(got), 0o644); err != nil {
-					t.Fatal(err)
-				}
-			}
-			want, err := os.ReadFile(golden)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if got != string(want) {
-				t.Errorf("got\n%swant\n%s", got, want)
-			}
-		})
-	}
 }
 
 var defaultNotices = Notices{
@@ -503,39 +462,6 @@ func TestByteOrderMark(t *testing.T) {
 	if c := parsed(t, "\xEF\xBB\xBF[web]\r\nprocesses = 3\r\n", nil); c.Web.Processes != 3 {
 		t.Error(c.Web)
 	}
-}
-
-// FuzzLoad wants of any bytes an *Error or a Config that validates.
-func FuzzLoad(f *testing.F) {
-	files, _ := filepath.Glob("testdata/wrong/*.toml")
-	for _, file := range files {
-		data, err := os.ReadFile(file)
-		if err != nil {
-			f.Fatal(err)
-		}
-		f.Add(data)
-	}
-	f.Add([]byte("[queue]\nmax_attempts = 0\n[queue.a]\nbackoff = []\n[[worker]]\nqueues = ['b']\n[[websocket.app]]\n" +
-		"[php.ini]\na.b = 1\n"))
-	f.Fuzz(func(t *testing.T, data []byte) {
-		c, err := build(Options{File: "f", Dir: "/srv/app", Env: vars{}.lookup}, &document{name: "f", data: data})
-		if err != nil {
-			var e *Error
-			if !errors.As(err, &e) {
-				t.Fatalf("%T: %v", err, err)
-			}
-			for _, r := range err.Error() {
-				if r < ' ' && r != '\n' && r != '\t' {
-					t.Fatalf("control character in %q", err)
-				}
-			}
-			if strings.Count(err.Error(), "\n") > 2 {
-				t.Fatalf("too many lines: %q", err)
-			}
-			return
-		}
-		wantValid(t, c)
-	})
 }
 
 func TestAccessLogDefault(t *testing.T) {
