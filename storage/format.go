@@ -11,8 +11,8 @@ const (
 	// FormatVersion is the newest format of the data file. A file with a greater one is refused.
 	FormatVersion = 2
 	// Unmarked is the version that a file has until MarkFormat. Both of the first two formats call themselves 1, and
-	// the pogod of the second must be able to open a file until the cluster's feature level rises. Package migrate tells
-	// the two apart by their contents.
+	// the pogod of the second must be able to open a file until the cluster's feature level rises. Package migrate
+	// tells the two apart by their contents.
 	Unmarked = 1
 )
 

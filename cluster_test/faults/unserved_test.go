@@ -71,7 +71,8 @@ func TestAQueueWithoutAWorkerIsReported(t *testing.T) {
 	}
 
 	for path, part := range map[string]string{
-		"/metrics": `oldest_pending_timestamp_seconds{queue="kept"}`, admintest.QueuePath("kept"): `"oldest_pending_at":"`,
+		"/metrics":                  `oldest_pending_timestamp_seconds{queue="kept"}`,
+		admintest.QueuePath("kept"): `"oldest_pending_at":"`,
 	} {
 		if body, err := n.Get(t.Context(), path); err != nil || strings.Contains(string(body), part) {
 			t.Errorf("%s has the wait of a parked queue: %v", path, err)

@@ -185,7 +185,8 @@ func TestLongBodyWantsAToken(t *testing.T) {
 		if role > 0 {
 			headers += "Authorization: Bearer " + tokens[role] + "\r\n"
 		}
-		if r, body := send(t, s, request("POST", api.ListQueues.Path+"/mail/jobs", headers, long)); r.StatusCode != want {
+		if r, body := send(t, s, request("POST", api.ListQueues.Path+"/mail/jobs", headers,
+			long)); r.StatusCode != want {
 			t.Errorf("as %d: %d %s", role, r.StatusCode, body)
 		}
 	}
@@ -300,7 +301,8 @@ func TestTLS(t *testing.T) {
 		client := &http.Client{
 			Transport: &http.Transport{TLSClientConfig: conf, DisableKeepAlives: true, ForceAttemptHTTP2: true},
 		}
-		req, err := http.NewRequestWithContext(t.Context(), "GET", "https://"+s.Addr().String()+api.ListQueues.Path, nil)
+		req, err := http.NewRequestWithContext(t.Context(), "GET", "https://"+s.Addr().String()+api.ListQueues.Path,
+			nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -349,8 +351,10 @@ func TestWithin(t *testing.T) {
 	t.Parallel()
 	as := func(r api.Role) Access { return Access{Bearers: []api.Bearer{{Name: "a", Role: r}}, Open: true} }
 	for pair, want := range map[[2]api.Role]api.Role{
-		{api.RoleRead, api.RoleRead}: api.RoleRead, {api.RoleRead, api.RoleOperate}: api.RoleRead, {api.RoleRead, api.RoleAdmin}: api.RoleRead,
-		{api.RoleApp, api.RoleApp}: api.RoleApp, {api.RoleApp, api.RoleOperate}: api.RoleApp, {api.RoleApp, api.RoleAdmin}: api.RoleApp,
+		{api.RoleRead, api.RoleRead}: api.RoleRead, {api.RoleRead, api.RoleOperate}: api.RoleRead,
+		{api.RoleRead, api.RoleAdmin}: api.RoleRead,
+		{api.RoleApp, api.RoleApp}:    api.RoleApp, {api.RoleApp, api.RoleOperate}: api.RoleApp,
+		{api.RoleApp, api.RoleAdmin}:       api.RoleApp,
 		{api.RoleOperate, api.RoleOperate}: api.RoleOperate, {api.RoleOperate, api.RoleAdmin}: api.RoleOperate,
 		{api.RoleAdmin, api.RoleAdmin}: api.RoleAdmin, {api.RoleApp, api.RoleRead}: 0,
 	} {

@@ -33,7 +33,8 @@ func TestClock(t *testing.T) {
 	if r.StatusCode != 200 || strings.TrimSpace(body) != want {
 		t.Error(r.StatusCode, body)
 	}
-	if r, body := send(t, s, strings.Replace(post(asJSON, ""), api.CreateJoinToken.Path, api.GetClock.Path, 1)); r.StatusCode != 405 {
+	if r, body := send(t, s, strings.Replace(post(asJSON, ""), api.CreateJoinToken.Path, api.GetClock.Path,
+		1)); r.StatusCode != 405 {
 		t.Error(r.StatusCode, body)
 	}
 	if r, body := send(t, serve(t, &fake{status: some}), get(api.GetClock.Path)); r.StatusCode != 503 {
@@ -70,7 +71,8 @@ func TestClockReset(t *testing.T) {
 				}
 				return back, nil
 			}})
-			r, body := send(t, s, strings.Replace(post(c.headers, c.body), api.CreateJoinToken.Path, api.ResetClock.Path, 1))
+			r, body := send(t, s, strings.Replace(post(c.headers, c.body), api.CreateJoinToken.Path,
+				api.ResetClock.Path, 1))
 			if r.StatusCode != c.code || !strings.Contains(body, c.want) {
 				t.Error(r.StatusCode, body)
 			}

@@ -78,7 +78,10 @@ func TestNewToken(t *testing.T) {
 		{"own page v6", post(asJSON+"Origin: https://[::1]\r\n", ""), 200, token},
 		{"worker", toPath(api.CreateJoinToken.Path+"?worker=1", asJSON), 200, "pogod1_worker"},
 		{"worker or not", toPath(api.CreateJoinToken.Path+"?worker=maybe", asJSON), 400, "worker must be 1 or 0"},
-		{"pretty", strings.Replace(post(asJSON, ""), api.CreateJoinToken.Path, api.CreateJoinToken.Path+"?pretty", 1), 200, "{\n  \"token\": "},
+		{
+			"pretty", strings.Replace(post(asJSON, ""), api.CreateJoinToken.Path, api.CreateJoinToken.Path+"?pretty", 1),
+			200, "{\n  \"token\": ",
+		},
 
 		{"page of elsewhere", post(asJSON+"Origin: https://evil.example\r\n", ""), 403, "pages of other sites"},
 		{"page with our name in it", post(asJSON+"Origin: http://localhost.evil.example\r\n", ""), 403, ""},
@@ -108,7 +111,10 @@ func TestNewToken(t *testing.T) {
 			"asked by a browser", "OPTIONS " + api.CreateJoinToken.Path +
 				" HTTP/1.1\r\nHost: localhost\r\nOrigin: https://evil.example\r\n\r\n", 405, "",
 		},
-		{"path below", strings.Replace(post(asJSON, ""), api.CreateJoinToken.Path, api.CreateJoinToken.Path+"/1", 1), 404, ""},
+		{
+			"path below", strings.Replace(post(asJSON, ""), api.CreateJoinToken.Path, api.CreateJoinToken.Path+"/1", 1),
+			404, "",
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -151,7 +157,10 @@ func TestMembers(t *testing.T) {
 	if r.StatusCode != 405 || r.Header.Get("Allow") != "GET, HEAD" {
 		t.Error(r.StatusCode, body)
 	}
-	none := serveCluster(t, &fake{}, &fakeCluster{members: func(context.Context) ([]api.Member, error) { return nil, nil }})
+	none := serveCluster(t, &fake{}, &fakeCluster{members: func(context.Context) ([]api.Member, error) {
+		return nil,
+			nil
+	}})
 	if _, body := send(t, none, get(api.ListMembers.Path)); body != `{"members":[]}` {
 		t.Error(body)
 	}
@@ -210,7 +219,8 @@ func TestClusterFails(t *testing.T) {
 	if r.StatusCode != 503 || !strings.Contains(body, "100 tokens are open") || strings.Contains(body, "pogod1_") {
 		t.Error(r.StatusCode, body)
 	}
-	if r, body := send(t, s, get(api.ListMembers.Path)); r.StatusCode != 503 || !strings.Contains(body, "no configuration yet") {
+	if r, body := send(t, s, get(api.ListMembers.Path)); r.StatusCode != 503 ||
+		!strings.Contains(body, "no configuration yet") {
 		t.Error(r.StatusCode, body)
 	}
 }
@@ -219,7 +229,8 @@ func TestWithoutCluster(t *testing.T) {
 	t.Parallel()
 	s := serve(t, &fake{})
 	for _, request := range []string{
-		post(asJSON, ""), get(api.ListMembers.Path), toPath(api.TransferLeadership.Path, asJSON), toPath(api.LeaveCluster.Path, asJSON),
+		post(asJSON, ""), get(api.ListMembers.Path), toPath(api.TransferLeadership.Path, asJSON),
+		toPath(api.LeaveCluster.Path, asJSON),
 	} {
 		r, body := send(t, s, request)
 		if r.StatusCode != 409 || !strings.Contains(body, `run \"pogod cluster init\"`) {

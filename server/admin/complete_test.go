@@ -92,7 +92,7 @@ func (c *complete) History(context.Context, string) ([]api.RunDetail, error) {
 }
 
 func (c *complete) NewBenchQueue(context.Context) (api.BenchQueue, error) {
-	return api.BenchQueue{queue.BenchName(1), "/run/pogod/pogod.sock"}, c.did("bench")
+	return api.BenchQueue{Queue: queue.BenchName(1), Socket: "/run/pogod/pogod.sock"}, c.did("bench")
 }
 
 func (c *complete) ResetClock(context.Context) (leader.Reset, error) {
@@ -104,6 +104,7 @@ func (c *complete) Reload(context.Context) error { return c.did("reload") }
 func (c *complete) Members(context.Context) ([]api.Member, error) {
 	return sample[[]api.Member](c), nil
 }
+
 func (c *complete) Schedules(context.Context) ([]api.Schedule, error) {
 	return sample[[]api.Schedule](c), c.err
 }

@@ -69,7 +69,8 @@ var (
 		"a token is needed, as Authorization: Bearer TOKEN; commands read it from --token-file or POGOD_TOKEN")
 	errWrongToken = call.Fail(fasthttp.StatusUnauthorized,
 		"this token is not known here: it must be listed in [admin] tokens")
-	errSessionEnded = call.Fail(fasthttp.StatusUnauthorized, "this session has ended, or is of another node: sign in again")
+	errSessionEnded = call.Fail(fasthttp.StatusUnauthorized,
+		"this session has ended, or is of another node: sign in again")
 )
 
 // sender returns who sent a request, or one of the errors above.

@@ -71,8 +71,9 @@ func TestOnlyPushesOfAnOutboxMayBeLong(t *testing.T) {
 	t.Parallel()
 	s, headers := serveComplete(t, newComplete(false, nil), io.Discard)
 	for path, limit := range map[string]int{
-		"pushes": api.LongBody, "outbox/check": api.LongBody, "outbox/push": api.LongBody, "outbox/sweep": api.SweepOutbox.MaxBody,
-		"outbox/look": api.ShortBody, "outbox/receipts": api.ShortBody, "outbox/forget": api.ShortBody,
+		"pushes": api.LongBody, "outbox/check": api.LongBody, "outbox/push": api.LongBody,
+		"outbox/sweep": api.SweepOutbox.MaxBody,
+		"outbox/look":  api.ShortBody, "outbox/receipts": api.ShortBody, "outbox/forget": api.ShortBody,
 	} {
 		post := func(bytes int) int {
 			r, _ := send(t, s, request("POST", "/api/v1/"+path, headers[api.RoleApp], strings.Repeat(" ", bytes)))

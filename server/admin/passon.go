@@ -36,5 +36,6 @@ func (g *guard) passOn(sender call.Caller, h *fasthttp.RequestHeader) (call.Call
 		return sender, call.Fail(fasthttp.StatusForbidden, "passing on the role %s needs the node's socket, "+
 			"or a token with at least that role", role)
 	}
-	return call.Caller{Bearer: api.Bearer{Name: call.PlainText(name, maxName), Role: role}, PassedOnBy: sender.Name}, nil
+	user := api.Bearer{Name: call.PlainText(name, maxName), Role: role}
+	return call.Caller{Bearer: user, PassedOnBy: sender.Name}, nil
 }

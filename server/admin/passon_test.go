@@ -57,7 +57,8 @@ func TestWhoReachesEachRoute(t *testing.T) {
 	reads := func(method, path string) bool { return method == "GET" && path != api.GetValue.Path }
 	ofPage := func(method, path string) bool { return reads(method, path) || path == api.OpenSession.Path }
 	ofOperator := func(method, path string) bool {
-		ofAdmin := strings.HasPrefix(path, "/api/v1/cluster/") || path == api.CreateSignInLink.Path || path == api.ReplaceCertificate.Path
+		ofAdmin := strings.HasPrefix(path, "/api/v1/cluster/") || path == api.CreateSignInLink.Path ||
+			path == api.ReplaceCertificate.Path
 		ofAdmin = ofAdmin || strings.HasSuffix(path, "/correct")
 		return reads(method, path) || !ofAdmin
 	}
@@ -144,7 +145,10 @@ func TestChangesAreLoggedWithTheirUser(t *testing.T) {
 	socket, pause := serveApp(t, node, log), admintest.QueuePath("mail", "pause")
 	as := func(name string) string { return "Pogod-Role: operate\r\nPogod-User: " + url.PathEscape(name) + "\r\n" }
 
-	if got := identityOf(t, socket, as("Zoë+1 <z@shop>")); got != (api.Identity{Name: "Zoë+1 <z@shop>", Role: "operate"}) {
+	if got := identityOf(t, socket, as("Zoë+1 <z@shop>")); got != (api.Identity{
+		Name: "Zoë+1 <z@shop>",
+		Role: "operate",
+	}) {
 		t.Errorf("%+v", got)
 	}
 	expect(t, socket, 200, "POST", pause, asJSON+as("Zoë"), "")

@@ -18,7 +18,8 @@ func unreadable(err error) error {
 	case err == nil:
 		return nil
 	case errors.As(err, &small):
-		return call.Fail(fasthttp.StatusRequestHeaderFieldsTooLarge, "the request's headers are over %d bytes", maxHeader)
+		return call.Fail(fasthttp.StatusRequestHeaderFieldsTooLarge,
+			"the request's headers are over %d bytes", maxHeader)
 	case errors.As(err, &timeout) && timeout.Timeout():
 		return call.Fail(fasthttp.StatusRequestTimeout, "the request did not arrive completely within %s", readTimeout)
 	}

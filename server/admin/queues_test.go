@@ -187,7 +187,7 @@ func request(method, path, headers, body string) string {
 // This test is long because it has a row for each request about queues, good or wrong.
 func TestQueues(t *testing.T) {
 	t.Parallel()
-	jobs, failedPath := api.ListQueues.Path + "/mail/jobs", api.ListQueues.Path + "/mail/failed"
+	jobs, failedPath := api.ListQueues.Path+"/mail/jobs", api.ListQueues.Path+"/mail/failed"
 	const pushed = `{"queue":"mail","id":"8-9"}`
 	for _, c := range []struct {
 		name, request string
@@ -246,9 +246,12 @@ func TestQueues(t *testing.T) {
 			"failed before?", get(api.ListQueues.Path + "/mail/failed?before=NaN"), 400,
 			"before must be a number of seconds from 0 to", "",
 		},
-		{"reasons", get(api.ListQueues.Path + "/mail/failed/reasons"), 200, `{"queue":"mail","reasons":[{"reason":"mail",` +
-			`"count":7,"oldest_at":"1970-01-01T00:00:01Z","newest_at":"1970-01-01T00:00:02Z","newest_id":"5-6",` +
-			`"key":"","label":""}]}`, ""},
+		{
+			"reasons", get(api.ListQueues.Path + "/mail/failed/reasons"), 200,
+			`{"queue":"mail","reasons":[{"reason":"mail",` +
+				`"count":7,"oldest_at":"1970-01-01T00:00:01Z","newest_at":"1970-01-01T00:00:02Z","newest_id":"5-6",` +
+				`"key":"","label":""}]}`, "",
+		},
 		{
 			"purge some", request("DELETE", api.ListQueues.Path+"/mail/failed?error=x", asJSON, ""), 200,
 			`{"queue":"mail","count":3}`, `delete mail failed of "x" after 0s`,
@@ -261,7 +264,10 @@ func TestQueues(t *testing.T) {
 			"failed last", get(api.ListQueues.Path + "/mail/failed?cursor=77"), 200,
 			`{"queue":"mail","failed":[],"next_cursor":null}`, "",
 		},
-		{"failed limit", get(api.ListQueues.Path + "/mail/failed?limit=1001"), 400, "limit must be a number from 1 to 1000", ""},
+		{
+			"failed limit", get(api.ListQueues.Path + "/mail/failed?limit=1001"), 400,
+			"limit must be a number from 1 to 1000", "",
+		},
 		{"failed limit 0", get(api.ListQueues.Path + "/mail/failed?limit=0"), 400, "", ""},
 		{"failed limit twice", get(api.ListQueues.Path + "/mail/failed?limit=1&limit=2"), 400, "given only once", ""},
 		{
@@ -286,7 +292,8 @@ func TestQueues(t *testing.T) {
 			`push mail "16777216 bytes" 0s`,
 		},
 		{
-			"push too much", request("POST", jobs, asJSON+"Content-Length: "+strconv.Itoa(api.LongBody+1)+"\r\n", "") + "{",
+			"push too much", request("POST", jobs, asJSON+"Content-Length: "+strconv.Itoa(api.LongBody+1)+"\r\n",
+				"") + "{",
 			413, "over 25165824 bytes", "",
 		},
 		{
@@ -348,13 +355,17 @@ func TestQueues(t *testing.T) {
 				"evil.example", 1), 403, "", "",
 		},
 
-		{"retry", request("POST", api.ListQueues.Path+"/mail/failed/1-2/retry", asJSON, ""), 200, pushed, "retry mail 1-2"},
+		{
+			"retry", request("POST", api.ListQueues.Path+"/mail/failed/1-2/retry", asJSON, ""), 200, pushed,
+			"retry mail 1-2",
+		},
 		{
 			"retry escaped", request("POST", admintest.QueuePath("a b", "failed", "1/2", "retry"), asJSON, "{}"), 200,
 			`{"queue":"a b","id":"8-9"}`, "retry a b 1/2",
 		},
 		{
-			"retry of elsewhere", request("POST", api.ListQueues.Path+"/mail/failed/1-2/retry", asJSON+"Origin: null\r\n", ""),
+			"retry of elsewhere", request("POST", api.ListQueues.Path+"/mail/failed/1-2/retry",
+				asJSON+"Origin: null\r\n", ""),
 			403, "", "",
 		},
 		{"retry bare", request("POST", api.ListQueues.Path+"/mail/failed/1-2/retry", "", ""), 415, "", ""},
@@ -368,7 +379,8 @@ func TestQueues(t *testing.T) {
 			"queue mail, job 0-0: there is no failed job with this id", "",
 		},
 		{
-			"forget of elsewhere", request("DELETE", api.ListQueues.Path+"/mail/failed/1-2", asJSON+"Origin: null\r\n", ""),
+			"forget of elsewhere", request("DELETE", api.ListQueues.Path+"/mail/failed/1-2", asJSON+"Origin: null\r\n",
+				""),
 			403, "", "",
 		},
 		{
@@ -377,7 +389,8 @@ func TestQueues(t *testing.T) {
 		},
 		{"purge bare", request("DELETE", api.ListQueues.Path+"/mail/failed", "", ""), 415, "", ""},
 		{
-			"purge of elsewhere", request("DELETE", api.ListQueues.Path+"/mail/failed", asJSON+"Origin: null\r\n", ""), 403, "",
+			"purge of elsewhere", request("DELETE", api.ListQueues.Path+"/mail/failed", asJSON+"Origin: null\r\n", ""),
+			403, "",
 			"",
 		},
 
@@ -414,7 +427,10 @@ func TestQueues(t *testing.T) {
 			`{"queue":"mail","paused":true}`, "pause mail",
 		},
 		{"pause bare", request("POST", api.ListQueues.Path+"/mail/pause", "", ""), 415, "", ""},
-		{"pause of elsewhere", request("POST", api.ListQueues.Path+"/mail/pause", asJSON+"Origin: null\r\n", ""), 403, "", ""},
+		{
+			"pause of elsewhere", request("POST", api.ListQueues.Path+"/mail/pause", asJSON+"Origin: null\r\n", ""), 403,
+			"", "",
+		},
 		{"read pause", get(api.ListQueues.Path + "/mail/pause"), 405, "allows only POST", ""},
 		{
 			"resume", request("POST", api.ListQueues.Path+"/mail/resume", asJSON, "{}"), 200,
@@ -497,7 +513,8 @@ func TestQueuesFail(t *testing.T) {
 		request("DELETE", api.ListQueues.Path+"/mail/jobs/1-2", asJSON, ""),
 	}
 	read := []string{
-		get(api.ListQueues.Path), get(api.ListQueues.Path + "/mail"), get(api.ListQueues.Path + "/mail/failed"), get(api.ListQueues.Path + "/mail/jobs"),
+		get(api.ListQueues.Path), get(api.ListQueues.Path + "/mail"), get(api.ListQueues.Path + "/mail/failed"),
+		get(api.ListQueues.Path + "/mail/jobs"),
 	}
 
 	for _, c := range []struct {

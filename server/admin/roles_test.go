@@ -36,7 +36,8 @@ func TestRoutesOfApp(t *testing.T) {
 		if r.Roles.Has(api.RoleApp) {
 			got = append(got, r.Method+" "+strings.TrimPrefix(r.Path, "/api/v1"))
 		}
-		if !r.Roles.Has(api.RoleAdmin) || (r.Roles.Has(api.RoleApp) || r.Roles.Has(api.RoleRead)) && !r.Roles.Has(api.RoleOperate) {
+		if !r.Roles.Has(api.RoleAdmin) || (r.Roles.Has(api.RoleApp) || r.Roles.Has(api.RoleRead)) &&
+			!r.Roles.Has(api.RoleOperate) {
 			t.Errorf("%s %s: a role lacks what a lower one has", r.Method, r.Path)
 		}
 	}

@@ -119,7 +119,8 @@ func TestSchedules(t *testing.T) {
 
 	// What a page of elsewhere can send unasked changes nothing.
 	src.calls = nil
-	r, _ := send(t, s, "POST "+admintest.SchedulePath("a/b", "run")+" HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n")
+	r, _ := send(t, s, "POST "+admintest.SchedulePath("a/b",
+		"run")+" HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n")
 	if r.StatusCode < 400 || len(src.calls) > 0 {
 		t.Error(r.StatusCode, src.calls)
 	}

@@ -124,8 +124,14 @@ func TestSearchRequests(t *testing.T) {
 		{post("/delete", ""), 400, "must be an object", ""},
 		{post("/delete", `{"state":"ready","tag":"a","tag":"b"}`), 400, "only once", ""},
 		{post("/delete", `{"state":"ready","before":"60","until":"1-2"}`), 400, "before must be a time beside", ""},
-		{request("POST", admintest.QueuePath("a", "failed", "retry"), asJSON, `{"tag":"a","tag":"b"}`), 400, "only once", ""},
-		{request("DELETE", admintest.QueuePath("a", "jobs", "1-2")+"?state=failed", asJSON, ""), 400, "takes no filter", ""},
+		{
+			request("POST", admintest.QueuePath("a", "failed", "retry"), asJSON, `{"tag":"a","tag":"b"}`), 400,
+			"only once", "",
+		},
+		{
+			request("DELETE", admintest.QueuePath("a", "jobs", "1-2")+"?state=failed", asJSON, ""), 400,
+			"takes no filter", "",
+		},
 	} {
 		node.calls = nil
 		r, body := send(t, s, c.request)

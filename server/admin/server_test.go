@@ -129,8 +129,14 @@ var some = func(_ context.Context, o api.StatusOptions) (*api.Status, error) {
 		},
 		Workers: []api.Worker{{Name: "default", Script: "/srv/queue-worker.php", Processes: 2, Waiting: 1, Running: 1}},
 		Times: []api.JobTimes{{
-			Worker: "default", Wait: api.Times{Count: 2, TotalSeconds: 1.5, Buckets: []api.TimeBucket{{1, 1}, {5, 2}}},
-			Run: api.Times{Count: 3, TotalSeconds: 30, Buckets: []api.TimeBucket{{1, 0}, {5, 1}}},
+			Worker: "default", Wait: api.Times{
+				Count: 2, TotalSeconds: 1.5,
+				Buckets: []api.TimeBucket{{Seconds: 1, Count: 1}, {Seconds: 5, Count: 2}},
+			},
+			Run: api.Times{
+				Count: 3, TotalSeconds: 30,
+				Buckets: []api.TimeBucket{{Seconds: 1, Count: 0}, {Seconds: 5, Count: 1}},
+			},
 		}},
 		Schedules: []api.Schedule{
 			{
@@ -141,7 +147,10 @@ var some = func(_ context.Context, o api.StatusOptions) (*api.Status, error) {
 			},
 			{
 				Name: "tick", Every: "1m0s", Queue: "default", Paused: true, Skipped: 4, Failed: 3, FailingSince: &at,
-				LastRun: &api.Run{Slot: &at, Job: "1-3", Outcome: "failed", StartedAt: &at, EndedAt: &at, DurationMS: 250},
+				LastRun: &api.Run{
+					Slot: &at, Job: "1-3", Outcome: "failed", StartedAt: &at, EndedAt: &at,
+					DurationMS: 250,
+				},
 			},
 		},
 		Pools: []api.Pool{{
@@ -154,7 +163,8 @@ var some = func(_ context.Context, o api.StatusOptions) (*api.Status, error) {
 			LastError: "PHP Parse error", LastErrorAt: &at,
 		},
 		KV: &api.KVStatus{
-			Locks: api.KVSize{2, 90}, Values: api.KVSize{3, 400}, Capacity: api.KVSize{1000, 1 << 20}, Waiters: 4,
+			Locks: api.KVSize{Keys: 2, Bytes: 90}, Values: api.KVSize{Keys: 3, Bytes: 400},
+			Capacity: api.KVSize{Keys: 1000, Bytes: 1 << 20}, Waiters: 4,
 			Totals: api.KVTotals{Acquired: 50, Contended: 6, Expired: 7, Orphaned: 8, Forced: 9, Full: 10},
 		},
 		Hub: &api.Hub{Listen: "127.0.0.1:8081", Connections: 3, Channels: 2, Messages: 9, SlowClosed: 1, Pending: 77},
@@ -171,7 +181,10 @@ var some = func(_ context.Context, o api.StatusOptions) (*api.Status, error) {
 			Streams: []api.Stream{{Node: "c", Sending: true, Bytes: 5, Total: 9}},
 			Scrub:   api.Scrub{Runs: 2, Bytes: 77, LastEndAt: &at},
 		},
-		Build: api.Build{Version: "0.1.0", Go: "go1.26.0", PHP: true, Revision: "abc", Formats: api.Formats{2, 1, 1, 2}},
+		Build: api.Build{
+			Version: "0.1.0", Go: "go1.26.0", PHP: true, Revision: "abc",
+			Formats: api.Formats{Data: 2, Log: 1, Backup: 1, FeatureLevel: 2},
+		},
 	}
 	if o.Hash {
 		st.Storage.StateHash, st.Storage.StateHashIndex = "abcd", 9
@@ -293,9 +306,12 @@ func TestPaths(t *testing.T) {
 func TestNotReady(t *testing.T) {
 	t.Parallel()
 	s := serve(t,
-		&fake{ready: errors.New("no leader since 4s"), status: func(context.Context, api.StatusOptions) (*api.Status, error) {
-			return nil, errors.New("the file is closed")
-		}})
+		&fake{
+			ready: errors.New("no leader since 4s"),
+			status: func(context.Context, api.StatusOptions) (*api.Status, error) {
+				return nil, errors.New("the file is closed")
+			},
+		})
 	r, body := send(t, s, get("/readyz"))
 	want := `{"detail":"no leader since 4s","ready":false,"reason":"no leader since 4s","status":503,` +
 		`"title":"Service Unavailable","type":"about:blank"}`

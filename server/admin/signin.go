@@ -56,7 +56,7 @@ func (h *signIns) signIn(c *call.Call, shown api.SignIn) (api.Session, error) {
 	secret := api.NewSecret(sessionPrefix)
 	g.expires = h.guard.now().Add(sessionLife)
 	c.Who = h.front.guard.sessions.add(secret, g).caller() // for the log
-	return api.Session{secret, g.maker.Name, g.role.String(), g.expires.UTC()}, nil
+	return api.Session{Secret: secret, Name: g.maker.Name, Role: g.role.String(), ExpiresAt: g.expires.UTC()}, nil
 }
 
 func (h *signIns) redeemToken(c *call.Call, token string) (grant, error) {
@@ -81,7 +81,7 @@ func (h *signIns) redeemCode(c *call.Call, code string) (grant, error) {
 }
 
 func (h *signIns) signOut(c *call.Call) (api.SignedOut, error) {
-	return api.SignedOut{c.Who.Session != nil && h.guard.sessions.remove(c.Who.Session)}, nil
+	return api.SignedOut{SignedOut: c.Who.Session != nil && h.guard.sessions.remove(c.Who.Session)}, nil
 }
 
 func (h *signIns) newLink(c *call.Call) (api.Link, error) {
@@ -97,10 +97,11 @@ func (h *signIns) newLink(c *call.Call) (api.Link, error) {
 
 	switch {
 	case c.Who.Session != nil: // or it would never end
-		return api.Link{}, call.Fail(fasthttp.StatusForbidden, `a session cannot make links: use a token, or "pogod dashboard"`)
+		return api.Link{}, call.Fail(fasthttp.StatusForbidden,
+			`a session cannot make links: use a token, or "pogod dashboard"`)
 	case role > most:
-		return api.Link{}, call.Fail(fasthttp.StatusForbidden, "the token %s has the role %s, and cannot make a link for %s",
-			c.Who.Name, c.Who.Role, role)
+		return api.Link{}, call.Fail(fasthttp.StatusForbidden,
+			"the token %s has the role %s, and cannot make a link for %s", c.Who.Name, c.Who.Role, role)
 	}
 
 	code := api.NewSecret("")

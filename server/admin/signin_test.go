@@ -48,7 +48,8 @@ func showing(member, secret string) string { return fmt.Sprintf("{%q:%q}", membe
 // signedIn signs in with a "token" or a "code", and returns the headers of the session's requests.
 func signedIn(t *testing.T, s *Server, member, secret string) string {
 	t.Helper()
-	session := documentOf[api.Session](t, expect(t, s, 200, "POST", api.OpenSession.Path, asJSON, showing(member, secret)))
+	session := documentOf[api.Session](t,
+		expect(t, s, 200, "POST", api.OpenSession.Path, asJSON, showing(member, secret)))
 	return asJSON + "Authorization: Bearer " + session.Secret + "\r\n"
 }
 
@@ -100,7 +101,10 @@ func TestSignInWithAToken(t *testing.T) {
 
 	for role, gets := range map[api.Role]string{api.RoleRead: "read", api.RoleOperate: "operate", api.RoleAdmin: "operate"} {
 		session := signedIn(t, s, "token", " "+tokenIn(headers[role])+"\n") // as it was pasted
-		if got := identityOf(t, s, session); got != (api.Identity{role.String(), gets, true, true}) {
+		if got := identityOf(t, s, session); got != (api.Identity{
+			Name: role.String(), Role: gets, Session: true,
+			Tokens: true,
+		}) {
 			t.Errorf("%+v", got)
 		}
 
@@ -147,7 +151,10 @@ func TestLinkOfTheSocketNeedsNoTokens(t *testing.T) {
 	expect(t, s, 401, "POST", api.OpenSession.Path, asJSON, showing("code", link.Code))
 
 	s.SetAccess(Access{}) // a reload
-	if got := identityOf(t, s, session); got != (api.Identity{thisUser(t), "operate", true, false}) {
+	if got := identityOf(t, s, session); got != (api.Identity{
+		Name: thisUser(t), Role: "operate", Session: true,
+		Tokens: false,
+	}) {
 		t.Errorf("%+v", got)
 	}
 	expect(t, s, 200, "POST", admintest.QueuePath("mail", "pause"), session, "")

@@ -200,7 +200,8 @@ func TestStoreStatuses(t *testing.T) {
 	} {
 		s, headers := serveComplete(t, newComplete(true, c.err), io.Discard)
 		for _, o := range a.operations() {
-			ours := strings.HasPrefix(o.path, api.ListLocks.Path+"/") || strings.HasPrefix(o.path, api.GetKVStatus.Path+"/")
+			ours := strings.HasPrefix(o.path, api.ListLocks.Path+"/") ||
+				strings.HasPrefix(o.path, api.GetKVStatus.Path+"/")
 			if !ours || c.code == 7 && o.path == api.GetKVStatus.Path+"/clear" { // it has no condition
 				continue
 			}
@@ -222,7 +223,8 @@ func TestLockCursor(t *testing.T) {
 		"AMOpLw": `"cursor":"AMOpLwDDqS8"`,
 		"a+b":    `"detail":"cursor must be`,
 	} {
-		_, body := send(t, s, request("GET", api.ListLocks.Path+"?prefix=a&limit=5&cursor="+cursor, headers[api.RoleApp], ""))
+		_, body := send(t, s, request("GET", api.ListLocks.Path+"?prefix=a&limit=5&cursor="+cursor,
+			headers[api.RoleApp], ""))
 		if !strings.Contains(body, want) {
 			t.Errorf("%q: %s", cursor, body)
 		}

@@ -20,6 +20,7 @@ import (
 func (c *complete) QueuesSeen(context.Context) ([]api.Queue, error) {
 	return sample[[]api.Queue](c), c.err
 }
+
 func (c *complete) Situation() (status.Situation, error) { return sample[status.Situation](c), c.err }
 func (c *complete) Nodes(context.Context) []api.NodeView { return sample[[]api.NodeView](c) }
 func (c *complete) Findings(context.Context, []api.Queue) []api.Finding {
@@ -76,7 +77,10 @@ func (v *viewed) Situation() (status.Situation, error) {
 
 func (v *viewed) Nodes(context.Context) []api.NodeView {
 	return []api.NodeView{
-		{Member: api.Member{Name: "ant", Up: true, Leader: true}, Report: &api.Report{Processes: api.Processes{4, 3}}},
+		{
+			Member: api.Member{Name: "ant", Up: true, Leader: true},
+			Report: &api.Report{Processes: api.Processes{Total: 4, Running: 3}},
+		},
 		{Member: api.Member{Name: "bee", Up: true}},
 		{Member: api.Member{ID: "0c"}},
 	}
@@ -144,11 +148,12 @@ func TestViewsRefuse(t *testing.T) {
 	t.Parallel()
 	s := serve(t, newViewed())
 	for path, want := range map[string]string{
-		api.ListQueues.Path + "?offset=-1":                         "offset must be a number from 0 on",
-		api.ListQueues.Path + "?limit=1001":                        "limit must be a number from 1 to 1000",
-		api.ListQueues.Path + "?order=size":                        "order must be name, configured or load",
-		api.ListQueues.Path + "?match=" + strings.Repeat("x", 257): "match must be a part of a name, of at most 256 bytes",
-		api.ListApps.Path + "/other/channels":                      "app other: no [[websocket.app]] has this id",
+		api.ListQueues.Path + "?offset=-1":  "offset must be a number from 0 on",
+		api.ListQueues.Path + "?limit=1001": "limit must be a number from 1 to 1000",
+		api.ListQueues.Path + "?order=size": "order must be name, configured or load",
+		api.ListQueues.Path + "?match=" + strings.Repeat("x",
+			257): "match must be a part of a name, of at most 256 bytes",
+		api.ListApps.Path + "/other/channels": "app other: no [[websocket.app]] has this id",
 	} {
 		if r, body := send(t, s, get(path)); r.StatusCode/100 != 4 || !strings.Contains(body, want) {
 			t.Errorf("%s: %d %s", path, r.StatusCode, body)
@@ -160,7 +165,10 @@ func TestViewsRefuse(t *testing.T) {
 func TestViewsAreSharedUntilAChange(t *testing.T) {
 	node := newViewed()
 	port, socket := serve(t, node), serve(t, node)
-	paths := []string{api.GetOverview.Path, api.ListQueues.Path + "?limit=2", api.ListFindings.Path, api.GetOverview.Path + "?pretty"}
+	paths := []string{
+		api.GetOverview.Path, api.ListQueues.Path + "?limit=2", api.ListFindings.Path,
+		api.GetOverview.Path + "?pretty",
+	}
 
 	begin := time.Now()
 	for _, path := range slices.Repeat(paths, 5) {

@@ -37,7 +37,7 @@ func (h backfills) missedSlots(c *call.Call) (api.MissedSlots, error) {
 	_ = h.catchUp(soon) // without a leader, the node answers from its own state, as for any read
 
 	first, more, err := h.cron.Missed(c.Ctx, c.Name)
-	return api.MissedSlots{c.Name, lists.OrEmpty(first), more}, refused(c.Subject, err)
+	return api.MissedSlots{Schedule: c.Name, Slots: lists.OrEmpty(first), More: more}, refused(c.Subject, err)
 }
 
 func (h backfills) backfill(c *call.Call) (api.Backfilled, error) {
@@ -61,7 +61,7 @@ func (h backfills) backfillBy(
 
 	jobs, err := push(c.Ctx, c.Name, from, to)
 	ids := lists.Map(jobs, command.JobID.String)
-	return api.Backfilled{c.Name, ids}, refused(c.Subject, err)
+	return api.Backfilled{Schedule: c.Name, IDs: ids}, refused(c.Subject, err)
 }
 
 // backfillRange reads from and to. A time without a zone is in the schedule's, and to includes all of a day.
@@ -98,7 +98,8 @@ func (h backfills) backfillRange(c *call.Call) (from, to time.Time, err error) {
 		}
 	}
 	if to.Before(from) || to.After(now) {
-		return from, to, call.BadRequest("from and to must be past times, the earlier first, such as 2026-12-24T09:00:00Z")
+		return from, to, call.BadRequest(
+			"from and to must be past times, the earlier first, such as 2026-12-24T09:00:00Z")
 	}
 	return from, to, nil
 }

@@ -33,5 +33,5 @@ func (h benches) newBenchQueue(c *call.Call) (api.BenchQueue, error) {
 }
 
 func (h benches) freshNodes(c *call.Call) (api.NodeList, error) {
-	return api.NodeList{lists.OrEmpty(h.members.Nodes(c.Ctx))}, nil
+	return api.NodeList{Nodes: lists.OrEmpty(h.members.Nodes(c.Ctx))}, nil
 }

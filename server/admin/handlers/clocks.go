@@ -44,5 +44,5 @@ func (h clocks) resetClock(c *call.Call) (api.ClockReset, error) {
 	}
 
 	h.log.Info("cluster time was set back by a request to the admin endpoint", "by", r.Back)
-	return api.ClockReset{r.Back.Milliseconds(), r.To.UTC()}, nil
+	return api.ClockReset{BackMS: r.Back.Milliseconds(), Time: r.To.UTC()}, nil
 }

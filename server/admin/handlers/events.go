@@ -63,7 +63,7 @@ func (h events) publish(c *call.Call, event wshub.Message) (api.Published, error
 		err = h.hub.Publish(event)
 	}
 	if err == nil {
-		return api.Published{c.Name, len(event.Channels)}, nil
+		return api.Published{App: c.Name, Channels: len(event.Channels)}, nil
 	}
 
 	code := int(functions.PublishCode(err))
@@ -109,7 +109,8 @@ func (h events) appList(c *call.Call) (call.JSON[api.AppList], error) {
 		for _, a := range doc.Apps {
 			channels += a.Channels
 		}
-		return api.AppList{lists.OrEmpty(doc.Apps), lists.OrEmpty(doc.Unanswered)}, channelsGoodFor(channels), nil
+		doc.Apps, doc.Unanswered = lists.OrEmpty(doc.Apps), lists.OrEmpty(doc.Unanswered)
+		return doc, channelsGoodFor(channels), nil
 	})
 }
 
@@ -123,7 +124,7 @@ func (h events) channelList(c *call.Call) (call.JSON[api.ChannelList], error) {
 	return show(c, h.shared, view{search: search}, func() (api.ChannelList, time.Duration, error) {
 		doc, known := h.apps.Channels(c.Name, match, int(limit))
 		if !known {
-			return api.ChannelList{}, 0, call.Fail(fasthttp.StatusNotFound, "%s: no [[websocket.app]] has this id; %s lists them",
+			return doc, 0, call.Fail(fasthttp.StatusNotFound, "%s: no [[websocket.app]] has this id; %s lists them",
 				c.Subject, api.ListApps.Path)
 		}
 		doc.Channels, doc.Unanswered = lists.OrEmpty(doc.Channels), lists.OrEmpty(doc.Unanswered)

@@ -27,7 +27,8 @@ func (h failedJobs) handlers() []call.Handler {
 }
 
 func (h failedJobs) failed(c *call.Call) (api.FailedPage, error) {
-	limit, after := uint64(defaultPage), queue.Position{}
+	limit := uint64(defaultPage)
+	var after queue.Position
 	var f queue.Filter
 	err := cmp.Or(h.filters.readFilter(c, &f, "limit", "cursor"), readLimit(c, &limit),
 		call.ReadOnce(c, "cursor", aCursor, &after.Place, upTo(1<<63)))
@@ -64,8 +65,10 @@ func (h failedJobs) reasons(c *call.Call) (api.FailedReasons, error) {
 	doc := api.FailedReasons{Queue: c.Name, Reasons: make([]api.FailedReason, 0, len(groups))}
 	for _, g := range groups {
 		oldest, newest := time.UnixMilli(g.Oldest).UTC(), time.UnixMilli(g.Newest).UTC()
-		doc.Reasons = append(doc.Reasons,
-			api.FailedReason{g.Reason, g.Count, oldest, newest, g.Job.String(), g.Key, g.Label})
+		doc.Reasons = append(doc.Reasons, api.FailedReason{
+			Reason: g.Reason, Count: g.Count, OldestAt: oldest, NewestAt: newest,
+			NewestID: g.Job.String(), Key: g.Key, Label: g.Label,
+		})
 	}
 	return doc, refused(c.Subject, err)
 }

@@ -126,7 +126,7 @@ func (h jobs) job(c *call.Call) (api.JobWithTrail, error) {
 
 func (h jobs) deleteJob(c *call.Call) (api.Removed, error) {
 	running, err := h.client.Delete(c.Ctx, c.Name, c.ID)
-	return api.Removed{c.Name, 1, running}, refusedChange(c, h.client, err)
+	return api.Removed{Queue: c.Name, Count: 1, Stopping: running}, refusedChange(c, h.client, err)
 }
 
 // runJob makes one delayed job ready. It may be asked for again: a job that is ready already is no error.

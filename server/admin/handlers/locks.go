@@ -55,7 +55,9 @@ func (h *locks) lockList(c *call.Call) (api.LockPage, error) {
 	}
 
 	held, next, now, err := h.held.HeldLocks(c.Ctx, prefix, from, int(limit))
-	page := api.LockPage{make([]kv.LockStatus, len(held)), cursors.EncodeToString([]byte(next)), now.UTC()}
+	page := api.LockPage{
+		Locks: make([]kv.LockStatus, len(held)), Cursor: cursors.EncodeToString([]byte(next)), Now: now.UTC(),
+	}
 	for i := range held {
 		page.Locks[i] = held[i].Status()
 	}

@@ -64,7 +64,7 @@ func (h members) inCluster(handler call.Handler, alone error) call.Handler {
 
 func (h members) members(c *call.Call) (api.Members, error) {
 	all, err := h.cluster.Members(c.Ctx)
-	return api.Members{lists.OrEmpty(all)}, err
+	return api.Members{Members: lists.OrEmpty(all)}, err
 }
 
 func (h members) newToken(c *call.Call) (api.Token, error) {
@@ -73,12 +73,12 @@ func (h members) newToken(c *call.Call) (api.Token, error) {
 		return api.Token{}, err
 	}
 	token, expires, err := h.cluster.NewToken(worker)
-	return api.Token{token, expires.UTC()}, err
+	return api.Token{Token: token, ExpiresAt: expires.UTC()}, err
 }
 
 func (h members) transfer(c *call.Call) (api.Transferred, error) {
 	leader, err := h.cluster.Transfer(c.Ctx, c.Query("node"))
-	return api.Transferred{leader}, declined(err)
+	return api.Transferred{Leader: leader}, declined(err)
 }
 
 func (h members) leave(c *call.Call) (api.Left, error) {
@@ -93,7 +93,7 @@ func (h members) leave(c *call.Call) (api.Left, error) {
 		ctx, cancel = context.WithTimeout(ctx, api.TransferLeadership.Timeout)
 		defer cancel()
 	}
-	return api.Left{node}, declined(h.cluster.Leave(ctx, node, force))
+	return api.Left{Left: node}, declined(h.cluster.Leave(ctx, node, force))
 }
 
 func (h members) compare(c *call.Call) (api.Comparison, error) {

@@ -59,7 +59,7 @@ func (h outboxRoutes) remove(c *call.Call, asked api.OutboxRemoval) (api.Removed
 	receipts, err := h.watcher.Remove(c.Ctx, asked.Name)
 	c.Record("outbox", asked.Name, "receipts", receipts)
 	subject := "outbox " + call.PlainText(asked.Name, call.MaxLogged)
-	return api.RemovedOutbox{asked.Name, receipts}, refused(subject, err)
+	return api.RemovedOutbox{Name: asked.Name, Receipts: receipts}, refused(subject, err)
 }
 
 func (h outboxRoutes) pushEach(c *call.Call) (call.JSON[outbox.Results], error) {

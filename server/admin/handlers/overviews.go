@@ -56,7 +56,7 @@ func (h overviews) nodeList(c *call.Call) (call.JSON[api.NodeList], error) {
 		return nil, err
 	}
 	return show(c, h.shared, view{version: seen.reading}, func() (api.NodeList, time.Duration, error) {
-		return api.NodeList{lists.OrEmpty(seen.all)}, freshFor, nil
+		return api.NodeList{Nodes: lists.OrEmpty(seen.all)}, freshFor, nil
 	})
 }
 
@@ -66,7 +66,8 @@ func (h overviews) doctor(c *call.Call) (call.JSON[api.Findings], error) {
 		return nil, err
 	}
 	return show(c, h.shared, view{version: queues.reading}, func() (api.Findings, time.Duration, error) {
-		return api.Findings{time.Now().UTC(), lists.OrEmpty(h.views.Findings(c.Ctx, queues.all))}, freshFor, nil
+		found := h.views.Findings(c.Ctx, queues.all)
+		return api.Findings{At: time.Now().UTC(), Findings: lists.OrEmpty(found)}, freshFor, nil
 	})
 }
 
@@ -124,13 +125,13 @@ func countQueues(o *api.Overview, all []*api.Queue) {
 				o.Queues.Paused = append(o.Queues.Paused, q.Queue)
 			}
 		case since != nil && (o.Oldest == nil || since.Before(o.Oldest.Since)):
-			o.Oldest = &api.OldestWait{q.Queue, *since, q.WaitsFor}
+			o.Oldest = &api.OldestWait{Queue: q.Queue, Since: *since, WaitsFor: q.WaitsFor}
 		}
 
 		if !q.Paused && q.WaitsFor != "" {
 			o.Queues.LimitedTotal++
 			if o.Queues.LimitedTotal <= mostNamed {
-				o.Queues.Limited = append(o.Queues.Limited, api.LimitedQueue{q.Queue, q.WaitsFor})
+				o.Queues.Limited = append(o.Queues.Limited, api.LimitedQueue{Queue: q.Queue, WaitsFor: q.WaitsFor})
 			}
 		}
 	}
@@ -157,7 +158,9 @@ func countNodes(o *api.Overview, all []api.NodeView) {
 }
 
 func countSchedules(o *api.Overview, all []api.Schedule) {
-	o.Schedules = api.OverviewSchedules{Total: len(all), Failing: []string{}, PausedNames: []string{}, Missed: []string{}}
+	o.Schedules = api.OverviewSchedules{
+		Total: len(all), Failing: []string{}, PausedNames: []string{}, Missed: []string{},
+	}
 	for i := range all {
 		if all[i].Paused {
 			o.Schedules.Paused++

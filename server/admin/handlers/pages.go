@@ -64,7 +64,7 @@ func (h pageViews) plot(c *call.Call) (call.JSON[api.PageHistory], error) {
 
 	q.Seconds = r.Seconds()
 	return showSurvey(c, h, q, func(all traffic.Survey) api.PageHistory {
-		return api.PageHistory{all.Plot(), h.history.Marks(r)}
+		return api.PageHistory{PagePlot: all.Plot(), Marks: h.history.Marks(r)}
 	})
 }
 
@@ -74,7 +74,9 @@ func readPattern(c *call.Call, q *traffic.Question) error {
 }
 
 // showSurvey shares the members' answers among all who ask the same. Nothing from before a reload is shown after it.
-func showSurvey[A any](c *call.Call, h pageViews, q traffic.Question, sum func(traffic.Survey) A) (call.JSON[A], error) {
+func showSurvey[A any](
+	c *call.Call, h pageViews, q traffic.Question, sum func(traffic.Survey) A,
+) (call.JSON[A], error) {
 	reloaded := uint64(max(h.history.LastReload().UnixMilli(), 0))
 	return show(c, h.shared, view{search: fmt.Sprint(q), version: reloaded}, func() (A, time.Duration, error) {
 		return sum(h.pages.SurveyPages(c.Ctx, q)), freshFor, nil

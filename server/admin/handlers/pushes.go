@@ -36,13 +36,13 @@ func (h pushes) handlers() []call.Handler {
 func (h pushes) push(c *call.Call, job newJob) (api.Pushed, error) {
 	job.options.Origin = origin(c)
 	pushed, err := h.client.PushWith(c.Ctx, c.Name, job.payload, job.options)
-	return api.Pushed{c.Name, pushed.ID.String(), pushed.Duplicate}, refused(c.Subject, err)
+	return api.Pushed{Queue: c.Name, ID: pushed.ID.String(), Duplicate: pushed.Duplicate}, refused(c.Subject, err)
 }
 
 func (h pushes) pushMany(c *call.Call, batch newJobs) (api.PushedMany, error) {
 	batch.options.Origin = origin(c)
 	pushed, err := h.client.PushMany(c.Ctx, c.Name, batch.payloads, batch.options)
-	return api.PushedMany{c.Name, pushed.IDs(), pushed.Duplicate}, refused(c.Subject, err)
+	return api.PushedMany{Queue: c.Name, IDs: pushed.IDs(), Duplicate: pushed.Duplicate}, refused(c.Subject, err)
 }
 
 func readBatch(c *call.Call) (newJobs, error) {
@@ -78,7 +78,7 @@ func (h pushes) signal(c *call.Call, signal client.Signal) (api.Signalled, error
 	}
 
 	c.Record("job", sent.Job.String(), "woken", sent.Woken, "duplicate", sent.Duplicate)
-	return api.Signalled{c.Name, sent.Job.String(), sent.Woken, sent.Duplicate}, nil
+	return api.Signalled{Queue: c.Name, ID: sent.Job.String(), Woken: sent.Woken, Duplicate: sent.Duplicate}, nil
 }
 
 var errSignalForm = errors.New(`the body must be an object {"job":"ID","name":"..."} in UTF-8, ` +

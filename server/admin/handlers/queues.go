@@ -63,14 +63,14 @@ func (h queues) remove(c *call.Call) (api.Gone, error) {
 	if queue.IsBench(c.Name) {
 		remove = h.bench.RemoveBenchQueue
 	}
-	return api.Gone{c.Name, true}, refused(c.Subject, remove(c.Ctx, c.Name))
+	return api.Gone{Queue: c.Name, Removed: true}, refused(c.Subject, remove(c.Ctx, c.Name))
 }
 
-func (h queues) pause(c *call.Call, asked api.Pause) (_ api.Paused, err error) {
+func (h queues) pause(c *call.Call, asked api.Pause) (doc api.Paused, err error) {
 	group, d := string(asked.Group), duration(asked.For)
 	switch {
 	case group != "" && d == 0:
-		return api.Paused{}, call.BadArgument(errors.New(`a group is paused for a time: give "for", in seconds above 0`))
+		return doc, call.BadArgument(errors.New(`a group is paused for a time: give "for", in seconds above 0`))
 	case group != "":
 		err = h.client.HoldGroup(c.Ctx, c.Name, group, d)
 	case d > 0:
@@ -78,7 +78,7 @@ func (h queues) pause(c *call.Call, asked api.Pause) (_ api.Paused, err error) {
 	default:
 		err = h.client.Pause(c.Ctx, c.Name)
 	}
-	return api.Paused{c.Name, true, group, d.Seconds()}, refused(c.Subject, err)
+	return api.Paused{Queue: c.Name, Paused: true, Group: group, For: d.Seconds()}, refused(c.Subject, err)
 }
 
 func (h queues) resume(c *call.Call, asked api.Resume) (_ api.Paused, err error) {
@@ -147,14 +147,16 @@ func (h queues) groups(c *call.Call) (api.GroupList, error) {
 	}
 
 	// One reading serves every limit.
-	doc, err := h.shared.groups.Get(c.Ctx, c.Name, h.shared.changes.Load(), func() (api.GroupList, time.Duration, error) {
+	version := h.shared.changes.Load()
+	doc, err := h.shared.groups.Get(c.Ctx, c.Name, version, func() (api.GroupList, time.Duration, error) {
 		q, err := h.status.Queue(c.Ctx, c.Name)
 		if err != nil {
 			return api.GroupList{}, 0, err
 		}
 		largest, err := h.client.Groups(c.Ctx, c.Name, maxPage)
 		total := max(q.Groups, uint64(len(largest))) // some may have come in between
-		return api.GroupList{c.Name, time.Now().UTC(), total, lists.OrEmpty(largest)}, groupsFreshFor(total), err
+		read := api.GroupList{Queue: c.Name, At: time.Now().UTC(), Total: total, Groups: lists.OrEmpty(largest)}
+		return read, groupsFreshFor(total), err
 	})
 	doc.Groups = doc.Groups[:min(len(doc.Groups), int(limit))]
 	return doc, refused(c.Subject, err)

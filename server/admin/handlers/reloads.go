@@ -42,7 +42,7 @@ func (h reloads) reload(c *call.Call) (api.Reloaded, error) {
 	default:
 		err = h.own.Reload(c.Ctx)
 	}
-	return api.Reloaded{true}, conflictIf(declined(err), api.ErrNoPHP)
+	return api.Reloaded{Reloaded: true}, conflictIf(declined(err), api.ErrNoPHP)
 }
 
 func (h reloads) reconfigure(c *call.Call) (api.Reconfigured, error) {
@@ -58,5 +58,7 @@ func (h reloads) reconfigure(c *call.Call) (api.Reconfigured, error) {
 	if err != nil && !isAny(err, context.DeadlineExceeded, context.Canceled) {
 		return api.Reconfigured{}, call.Fail(fasthttp.StatusUnprocessableEntity, "%v", err)
 	}
-	return api.Reconfigured{lists.OrEmpty(done.Applied), lists.OrEmpty(done.Restart), lists.OrEmpty(done.Notes)}, err
+	return api.Reconfigured{
+		Applied: lists.OrEmpty(done.Applied), Restart: lists.OrEmpty(done.Restart), Notes: lists.OrEmpty(done.Notes),
+	}, err
 }

@@ -111,7 +111,8 @@ func refusedChange(c *call.Call, trails follower, err error) error {
 	case j.ID.String() != c.ID:
 		missing, _, _ := strings.Cut(err.Error(), ": ") // programs look for these words
 		p.Detail = fmt.Sprintf("%s: %s: it was retried, and is now job %s (%s): nothing was changed, "+
-			"because a change needs the newest id", c.Subject, missing, j.ID, api.StateWord(j.State.String(), j.Stopped))
+			"because a change needs the newest id",
+			c.Subject, missing, j.ID, api.StateWord(j.State.String(), j.Stopped))
 		p.NewestID = j.ID.String()
 	case !errors.Is(err, queue.ErrNoJob): // that one has its own explanation
 		p.Detail += ": it is " + api.StateWord(j.State.String(), j.Stopped)

@@ -47,7 +47,9 @@ func (h runningJobs) stack(c *call.Call) (api.JobStack, error) {
 		stack, err = h.running.JobStack(c.Ctx, j)
 		return err
 	})
-	return api.JobStack{attempt, lists.OrEmpty(stack.Frames), stack.Cut, stack.Approximate}, err
+	return api.JobStack{
+		CurrentAttempt: attempt, Frames: lists.OrEmpty(stack.Frames), Cut: stack.Cut, Approximate: stack.Approximate,
+	}, err
 }
 
 // look fills doc, and calls take if the job runs. A job may end at any moment, so having nothing to show is no error.

@@ -62,12 +62,13 @@ const (
 )
 
 func (h schedules) scheduleList(c *call.Call) (call.JSON[api.ScheduleList], error) {
-	return show(c, h.shared, view{version: h.shared.changes.Load()}, func() (_ api.ScheduleList, good time.Duration, _ error) {
+	current := view{version: h.shared.changes.Load()}
+	return show(c, h.shared, current, func() (_ api.ScheduleList, good time.Duration, _ error) {
 		all, err := h.timetable.Schedules(c.Ctx)
 		if len(all) > fewSchedules {
 			good = freshFor
 		}
-		return api.ScheduleList{lists.OrEmpty(all)}, good, refused("the schedules", err)
+		return api.ScheduleList{Schedules: lists.OrEmpty(all)}, good, refused("the schedules", err)
 	})
 }
 
@@ -80,7 +81,8 @@ func (h schedules) upcoming(c *call.Call) (call.JSON[api.Upcoming], error) {
 		for _, x := range all {
 			good += time.Duration(x.Count) * goodPerSlot
 		}
-		return api.Upcoming{from.Unix(), int(quarter.Seconds()), lists.OrEmpty(all)}, good, refused("the schedules", err)
+		doc := api.Upcoming{From: from.Unix(), Step: int(quarter.Seconds()), Schedules: lists.OrEmpty(all)}
+		return doc, good, refused("the schedules", err)
 	})
 }
 
@@ -90,23 +92,23 @@ func (h schedules) nextSlots(c *call.Call) (api.NextSlots, error) {
 		return api.NextSlots{}, err
 	}
 	next, err := h.cron.Next(c.Ctx, c.Name, int(limit))
-	return api.NextSlots{c.Name, lists.OrEmpty(next)}, refused(c.Subject, err)
+	return api.NextSlots{Schedule: c.Name, Next: lists.OrEmpty(next)}, refused(c.Subject, err)
 }
 
 func (h schedules) history(c *call.Call) (api.ScheduleHistory, error) {
 	runs, err := h.timetable.History(c.Ctx, c.Name)
-	return api.ScheduleHistory{c.Name, lists.OrEmpty(runs)}, refused(c.Subject, err)
+	return api.ScheduleHistory{Schedule: c.Name, Runs: lists.OrEmpty(runs)}, refused(c.Subject, err)
 }
 
 func (h schedules) runSchedule(c *call.Call) (api.ScheduleRun, error) {
 	id, err := h.cron.Run(c.Ctx, c.Name)
-	return api.ScheduleRun{c.Name, id.String()}, refused(c.Subject, err)
+	return api.ScheduleRun{Schedule: c.Name, ID: id.String()}, refused(c.Subject, err)
 }
 
 func (h schedules) pauseSchedule(c *call.Call) (api.SchedulePaused, error) {
-	return api.SchedulePaused{c.Name, true}, refused(c.Subject, h.cron.Pause(c.Ctx, c.Name))
+	return api.SchedulePaused{Schedule: c.Name, Paused: true}, refused(c.Subject, h.cron.Pause(c.Ctx, c.Name))
 }
 
 func (h schedules) resumeSchedule(c *call.Call) (api.SchedulePaused, error) {
-	return api.SchedulePaused{c.Name, false}, refused(c.Subject, h.cron.Resume(c.Ctx, c.Name))
+	return api.SchedulePaused{Schedule: c.Name, Paused: false}, refused(c.Subject, h.cron.Resume(c.Ctx, c.Name))
 }

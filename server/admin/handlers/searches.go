@@ -62,7 +62,7 @@ func (h searches) searchJobs(c *call.Call) (call.JSON[api.FoundJobs], error) {
 	build := func() (_ api.FoundJobs, good time.Duration, _ error) {
 		began := time.Now()
 		jobs, progress, err := h.searcher.Search(c.Ctx, asked.Query, asked.from, int(asked.limit))
-		doc := api.FoundJobs{make([]api.FoundJob, 0, len(jobs)), searchProgress(progress)}
+		doc := api.FoundJobs{Jobs: make([]api.FoundJob, 0, len(jobs)), SearchProgress: searchProgress(progress)}
 		for _, j := range jobs {
 			doc.Jobs = append(doc.Jobs, foundJob(j))
 		}
@@ -111,10 +111,12 @@ func (h searches) jobReasons(c *call.Call) (api.JobReasons, error) {
 	}
 
 	r, err := h.searcher.Reasons(c.Ctx, asked.Query)
-	doc := api.JobReasons{make([]api.JobReason, 0, len(r.Groups)), r.Other, r.At.UTC(), r.Complete}
+	doc := api.JobReasons{Reasons: []api.JobReason{}, Other: r.Other, At: r.At.UTC(), Complete: r.Complete}
 	for _, g := range r.Groups {
 		oldest, newest := time.UnixMilli(g.Oldest).UTC(), time.UnixMilli(g.Newest).UTC()
-		doc.Reasons = append(doc.Reasons, api.JobReason{g.Key, g.Line, g.Count, oldest, newest, g.Label})
+		doc.Reasons = append(doc.Reasons, api.JobReason{
+			Key: g.Key, Reason: g.Line, Count: g.Count, OldestAt: oldest, NewestAt: newest, Label: g.Label,
+		})
 	}
 	return doc, refused(searched(asked.Queue), err)
 }
@@ -146,7 +148,7 @@ func periodOf(f *queue.Filter) api.Period {
 		}
 		return new(time.UnixMilli(millis).UTC())
 	}
-	return api.Period{instant(f.Since), instant(f.Before)}
+	return api.Period{Since: instant(f.Since), Before: instant(f.Before)}
 }
 
 // searched names a queue, or all, in an error.

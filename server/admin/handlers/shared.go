@@ -79,7 +79,9 @@ func (s *Shared) seenQueues(ctx context.Context, views Views) (*seenQueues, erro
 	seen, err := s.queues.Get(ctx, struct{}{}, s.changes.Load(), func() (*seenQueues, time.Duration, error) {
 		all, err := views.QueuesSeen(ctx)
 		seen := &seenQueues{reading: s.readings.Add(1), all: all, byName: pointers(all)}
-		seen.byLoad = sync.OnceValue(func() []*api.Queue { return slices.SortedFunc(slices.Values(seen.byName), byLoad) })
+		seen.byLoad = sync.OnceValue(func() []*api.Queue {
+			return slices.SortedFunc(slices.Values(seen.byName), byLoad)
+		})
 		if len(all) > costlyQueues {
 			return seen, 2 * freshFor, err
 		}

@@ -36,7 +36,8 @@ func (h timelines) historyPlot(c *call.Call) (call.JSON[history.Plot], error) {
 	var q history.Query
 	err := cmp.Or(readRange(c, &q.Range), c.ReadBool("unnamed", &q.Unnamed),
 		call.ReadOnce(c, "queue", "the name of a queue", &q.Queue, aQueue),
-		call.ReadOnce(c, "name", fmt.Sprintf("the name of a job, of at most %d bytes", command.MaxName), &q.Name, aName))
+		call.ReadOnce(c, "name", fmt.Sprintf("the name of a job, of at most %d bytes", command.MaxName),
+			&q.Name, aName))
 	switch {
 	case err != nil:
 		return nil, err

@@ -145,7 +145,7 @@ func (s sink) storage(st *api.Storage) {
 
 	s.put(diskFree, float64(st.DiskFreeBytes))
 	s.put(diskFloor, float64(st.MinFreeBytes))
-	s.times(logSync, &api.Times{st.Syncs.Count, st.Syncs.TotalSeconds, st.Syncs.Buckets})
+	s.times(logSync, &api.Times{Count: st.Syncs.Count, TotalSeconds: st.Syncs.TotalSeconds, Buckets: st.Syncs.Buckets})
 	s.put(diskSlow, flag(st.Syncs.Slow))
 	s.put(diskFailed, flag(st.Failure != ""))
 	s.put(diskLow, flag(st.LowSpace))
