@@ -26,7 +26,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 	}
 	result.Count = usable
 
-	holder, node := s.holder(c.Session), env.Node(c.Session)
+	leases, node := s.leasesOf(c.Session), env.Node(c.Session)
 	for _, r := range first {
 		if q.expired(r.Job, env.Now) {
 			err = errors.Join(err, s.failExpired(env, q, r.Job))
@@ -38,7 +38,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 		r.Node = node
 		r.Worker = c.Worker
 		s.lease(env, r.Job)
-		holder.add(r.Job)
+		leases.add(r.Job)
 		env.reportStarted(r.Job)
 	}
 	return result, err
@@ -174,7 +174,7 @@ func (s *State) rewrite(j *Job) {
 // unreserve takes the job out of the reserved ones.
 func (s *State) unreserve(j *Job) {
 	delete(s.reserved, j.ID.Seq)
-	j.holder.drop(j)
+	j.leaseList.drop(j)
 	if j.stored {
 		s.dropped = append(s.dropped, j.ID.Seq)
 		j.stored = false

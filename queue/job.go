@@ -87,15 +87,15 @@ type Job struct {
 	isDeadLetter  bool             // it reports a failed job, and gets no dead letter of its own when it fails
 	options       *command.Options // nil: none. Never changed: jobs share them
 	queue         *queueState
-	holder        *holder // only for a reserved job
-	before, after *Job    // its neighbours in holder
-	group         *group  // that counts it, or has until now in this command; not for a job that was only read
-	order         uint64  // its place in line before it was reserved
-	keptPlace     uint64  // the place to which it returns after its delay; 0: it joins the end
-	delayedAt     uint64  // the counter when its delay began, if cluster time lagged then
-	delayEndedAt  int64   // unix milliseconds; 0: it had no delay, or that ended before the rule DelayEndsKept
-	expiryShift   int64   // milliseconds by which leaps have moved its stored expiry
-	trailWeight   uint64  // see Trail.weight; 0: it has no trail
+	leaseList     *leaseList // only for a reserved job
+	before, after *Job       // its neighbours in leaseList
+	group         *group     // that counts it, or has until now in this command; not for a job that was only read
+	order         uint64     // its place in line before it was reserved
+	keptPlace     uint64     // the place to which it returns after its delay; 0: it joins the end
+	delayedAt     uint64     // the counter when its delay began, if cluster time lagged then
+	delayEndedAt  int64      // unix milliseconds; 0: it had no delay, or that ended before the rule DelayEndsKept
+	expiryShift   int64      // milliseconds by which leaps have moved its stored expiry
+	trailWeight   uint64     // see Trail.weight; 0: it has no trail
 }
 
 var noOptions command.Options

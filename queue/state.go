@@ -45,10 +45,10 @@ func (e *Env) next() uint64 {
 // Ready, delayed and failed jobs are in the transaction. Reserved jobs and the queues' statistics
 // are in memory, and Flush writes them into the transaction before each commit.
 type State struct {
-	queues   queueSet
-	reserved map[uint64]*Job
-	holders  map[uint64]*holder // by session: the same jobs
-	dropped  []uint64           // jobs that are stored as reserved and no longer are
+	queues     queueSet
+	reserved   map[uint64]*Job
+	leaseLists map[uint64]*leaseList // by session: the same jobs
+	dropped    []uint64              // jobs that are stored as reserved and no longer are
 
 	defaults   Definition
 	autoCreate bool
@@ -164,7 +164,7 @@ func (s *State) reset() {
 	s.queues = newQueueSet(&s.moved)
 	s.reserved = map[uint64]*Job{}
 	s.dropped = nil
-	s.holders = map[uint64]*holder{}
+	s.leaseLists = map[uint64]*leaseList{}
 	s.unwritten = 0
 	s.moved = 0
 	s.failedChanged = nil
@@ -254,7 +254,7 @@ func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) err
 	})
 
 	for _, j := range slices.SortedFunc(maps.Values(s.reserved), byLease) {
-		s.holder(j.Session).add(j)
+		s.leasesOf(j.Session).add(j)
 	}
 	return err
 }

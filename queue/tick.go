@@ -80,15 +80,15 @@ func (s *State) EndSessions(env *Env) error {
 // freeOrphans releases jobs whose session is not live, in the order of their numbers.
 func (s *State) freeOrphans(env *Env, a *allowance, reason string) error {
 	var orphans []*Job
-	for session, h := range s.holders {
+	for session, leases := range s.leaseLists {
 		if env.Live(session) {
 			continue
 		}
-		for j := h.first; j != nil; j = j.after {
+		for j := leases.first; j != nil; j = j.after {
 			orphans = append(orphans, j)
 		}
-		if h.first == nil {
-			delete(s.holders, session)
+		if leases.first == nil {
+			delete(s.leaseLists, session)
 		}
 	}
 

@@ -247,7 +247,7 @@ func (g *Group) Snapshot() error {
 func (g *Group) Streams() (running []Stream, sent, received uint64) { return g.streams.all() }
 
 // Syncs returns how long the syncs of the log take.
-func (g *Group) Syncs() disk.SyncStanding { return g.log.Syncs() }
+func (g *Group) Syncs() disk.SyncStats { return g.log.Syncs() }
 
 // Failed returns a channel that is closed when the node must stop, because its log or its state
 // machine has failed. Err says why.

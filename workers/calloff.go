@@ -6,24 +6,24 @@ import (
 	"pogod/workers/attempts"
 )
 
-// A script may stop waiting for a job, as when its signal handler throws. It then calls its call off, and ignores the
-// answer. So the node ends the wait, or takes back what the answer brings. All else that the script has stays its own:
-// the jobs that it holds or keeps, and its tied locks.
+// A script may stop waiting for a job, as when its signal handler throws. The script then cancels its waiting call
+// with link.CallOff, and ignores the answer. The node ends the wait, or takes back the jobs in the answer. The script
+// keeps its other jobs and its tied locks.
 
-// calledOff is what is left to do for a call that was called off.
-type calledOff struct {
+// cancelledCall is what is left to do after a script has cancelled a call.
+type cancelledCall struct {
 	waited bool                // it has no answer yet
-	unseen []*attempts.Attempt // what its answer brings
+	unseen []*attempts.Attempt // the jobs in its answer, which the script ignores
 }
 
-// CallOff calls off the frame before this one, if that was a call of Reserve, Next or Wait.
+// CallOff cancels the call in the connection's previous frame, if that was Reserve, Next or Wait.
 func (rs *Runners) CallOff(c *link.Conn) {
-	var call calledOff
+	var call cancelledCall
 	rs.mu.Lock()
 	if res := rs.reservers.byConn[c]; res != nil && res.last.frame == c.Frames-1 {
-		call = res.callOff()
+		call = res.cancelCall()
 	} else if r := rs.loops.byConn[c]; r != nil && r.frame == c.Frames-1 {
-		call = r.callOff()
+		call = r.cancelCall()
 	}
 	rs.mu.Unlock()
 
@@ -40,9 +40,9 @@ type reserveCall struct {
 	wasWorking bool     // reserver.working before that
 }
 
-// callOff undoes its last call. Runners.mu is held.
-func (res *reserver) callOff() calledOff {
-	call := calledOff{waited: res.endCall(res.waiting)}
+// cancelCall undoes the last call. Runners.mu is held.
+func (res *reserver) cancelCall() cancelledCall {
+	call := cancelledCall{waited: res.endCall(res.waiting)}
 	for _, lease := range res.last.brought {
 		if a := res.held[lease]; a != nil {
 			call.unseen = append(call.unseen, a)
@@ -52,14 +52,15 @@ func (res *reserver) callOff() calledOff {
 	return call
 }
 
-// callOff undoes its last call. That call has ended the previous attempt, so an attempt that runs now came with its
+// cancelCall undoes the last call. That call has ended the previous attempt, so an attempt that runs now came with its
 // answer. Runners.mu is held.
-func (r *runner) callOff() calledOff {
-	call := calledOff{waited: r.waiting}
+func (r *runner) cancelCall() cancelledCall {
+	call := cancelledCall{waited: r.waiting}
 	if r.running != nil {
 		call.unseen = []*attempts.Attempt{r.running}
 	}
 	r.limit.stop()
-	r.waiting, r.calledOff = false, true
+	r.waiting = false
+	r.cancelled = true
 	return call
 }

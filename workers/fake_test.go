@@ -55,20 +55,20 @@ type interrupt struct {
 // fakeState stands for everything below Runners: the reservations of session 7, the
 // attempts' settlement, the leader and the hosts.
 type fakeState struct {
-	standing proposer.Standing
-	needs    uint64 // what is seen is fresh from this entry on
-	mu       sync.Mutex
-	changed  chan struct{} // closed and made anew at every change
-	slow     bool          // what is given back is not applied
-	reopens  bool          // the next session opens once a reservation was read
-	outage   bool          // End and GiveBack fail
-	refused  int           // how often they did
-	session  uint64
-	applied  uint64
-	lease    uint64
-	held     []queue.Delivery
-	watchers []chan struct{}
-	opened   chan struct{}
+	freshness proposer.Freshness
+	needs     uint64 // what is seen is fresh from this entry on
+	mu        sync.Mutex
+	changed   chan struct{} // closed and made anew at every change
+	slow      bool          // what is given back is not applied
+	reopens   bool          // the next session opens once a reservation was read
+	outage    bool          // End and GiveBack fail
+	refused   int           // how often they did
+	session   uint64
+	applied   uint64
+	lease     uint64
+	held      []queue.Delivery
+	watchers  []chan struct{}
+	opened    chan struct{}
 
 	commit sync.Mutex // held while the data file is committed: Reserved waits
 
@@ -214,7 +214,7 @@ func (s *fakeState) Session() uint64 {
 
 func (s *fakeState) Confirmed() <-chan struct{} { return s.opened }
 
-func (s *fakeState) Standing(session, applied uint64) proposer.Standing {
+func (s *fakeState) Freshness(session, applied uint64) proposer.Freshness {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
@@ -223,7 +223,7 @@ func (s *fakeState) Standing(session, applied uint64) proposer.Standing {
 	case applied < s.needs:
 		return proposer.Stale
 	}
-	return s.standing
+	return s.freshness
 }
 
 func (s *fakeState) Begin(d *queue.Delivery, settling func()) {

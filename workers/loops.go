@@ -39,14 +39,14 @@ func (l *loops) beginCall(c *link.Conn, worker string, limit *waitLimit) *runner
 	r.limit = limit
 	r.calls++
 	r.frame = c.Frames
-	r.calledOff = false
+	r.cancelled = false
 	return r
 }
 
 // letWait lets a runner wait for a job. It reports whether the runner must be told to leave instead.
 func (l *loops) letWait(r *runner) (leave bool) {
 	_, connected := l.byConn[r.conn]
-	leave = connected && (r.calledOff || l.mustLeave(r))
+	leave = connected && (r.cancelled || l.mustLeave(r))
 	r.waiting = connected && !leave
 	return leave
 }

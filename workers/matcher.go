@@ -40,14 +40,14 @@ type matcher struct {
 
 // observation describes the state from which the node has read its reservations.
 type observation struct {
-	session  uint64
-	applied  uint64 // the index of the last entry in that state
-	standing proposer.Standing
+	session   uint64
+	applied   uint64 // the index of the last entry in that state
+	freshness proposer.Freshness
 }
 
 // isFresh reports whether jobs may start. Unless the session was confirmed recently, its jobs may belong to another
 // node by now.
-func (o observation) isFresh() bool { return o.session != 0 && o.standing == proposer.Fresh }
+func (o observation) isFresh() bool { return o.session != 0 && o.freshness == proposer.Fresh }
 
 // plan is what the matcher has decided, and its owner must do.
 type plan struct {
@@ -69,14 +69,14 @@ func (m *matcher) match(reserved []queue.Delivery, seen observation, now time.Ti
 	if n := len(reserved); n > 0 {
 		m.newest = max(m.newest, reserved[n-1].Lease)
 	}
-	m.owed.Observe(reserved, seen.standing)
+	m.owed.Observe(reserved, seen.freshness)
 
 	start := func(d *queue.Delivery) bool { return m.start(&todo, d) }
 	todo.late, todo.again = m.pending.Match(reserved, now, start, m.runnerMayCome)
 
 	find := func(lease uint64) *queue.Delivery { return findLease(reserved, lease) }
 	m.pending.Forget(find)
-	todo.stop = m.attempts.Sweep(find, seen.standing, m.reservers.dropSettled)
+	todo.stop = m.attempts.Sweep(find, seen.freshness, m.reservers.dropSettled)
 	return todo
 }
 
@@ -150,7 +150,7 @@ func (m *matcher) startPending(r *runner) *attempts.Attempt {
 	if m.pending.Len(r.worker) == 0 || !r.wantsJob() || !m.seen.isFresh() {
 		return nil
 	}
-	if m.session.Standing(m.seen.session, m.seen.applied) != proposer.Fresh { // time has passed since then
+	if m.session.Freshness(m.seen.session, m.seen.applied) != proposer.Fresh { // time has passed since then
 		return nil
 	}
 

@@ -34,12 +34,12 @@ func newMatcher(t *testing.T) (*matcher, *runner) {
 }
 
 // matchLeases matches jobs of "mail" with these leases.
-func matchLeases(m *matcher, standing proposer.Standing, leases ...uint64) plan {
+func matchLeases(m *matcher, freshness proposer.Freshness, leases ...uint64) plan {
 	var reserved []queue.Delivery
 	for _, lease := range leases {
 		reserved = append(reserved, queue.Delivery{Queue: "q", Worker: "mail", Lease: lease})
 	}
-	return m.match(reserved, observation{session: 7, standing: standing}, m.clock.Now())
+	return m.match(reserved, observation{session: 7, freshness: freshness}, m.clock.Now())
 }
 
 func TestARunnerIsCountedOnceAtEveryStep(t *testing.T) {

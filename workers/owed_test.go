@@ -43,7 +43,7 @@ func TestEveryEndIsOwedThroughAnOutage(t *testing.T) {
 		end   func(b *bench, k *caller, lease uint64)
 	}{
 		"interrupted": {command.Interrupted, func(b *bench, k *caller, lease uint64) {
-			b.state.change(func() { b.state.standing = proposer.Overdue })
+			b.state.change(func() { b.state.freshness = proposer.Overdue })
 			b.reconciled()
 			k.ended(lease, "interrupted")
 		}},

@@ -48,7 +48,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	rs.mu.Unlock()
 
 	reserved, applied := rs.cfg.Reservations.Reserved(buf, session)
-	seen := observation{session, applied, rs.cfg.Session.Standing(session, applied)}
+	seen := observation{session, applied, rs.cfg.Session.Freshness(session, applied)}
 	rs.cfg.Progress.Follow(session, func(lease uint64) bool { return findLease(reserved, lease) != nil })
 	now := rs.cfg.Clock.Now()
 

@@ -286,13 +286,13 @@ func TestReserveStartsNothingWhileTheSessionIsStale(t *testing.T) {
 	s := b.state
 	c := b.runner("").reserve("q", time.Minute)
 	s.await(t, "the credit", func() bool { return s.free("reserve/q") == 1 })
-	s.change(func() { s.standing = proposer.Stale })
+	s.change(func() { s.freshness = proposer.Stale })
 	d := s.reserve(job("reserve/q", "q", "x"))
 	b.reconciled()
 	if _, free := s.offered("reserve/q"); s.seen().running != 0 || free != -1 {
 		t.Fatal("it was started")
 	}
-	s.change(func() { s.standing = proposer.Fresh })
+	s.change(func() { s.freshness = proposer.Fresh })
 	s.opened <- struct{}{}
 	if a := get(t, c); a.msg != messageOf(d) {
 		t.Errorf("%+v", a)

@@ -22,7 +22,7 @@ type runner struct {
 	limit     *waitLimit // of its last call; nil: that was Next
 	calls     int
 	frame     uint64 // of the last of them, see link.Conn.Frames
-	calledOff bool   // its script no longer waits for that one (calloff.go)
+	cancelled bool   // its script no longer waits for that one (calloff.go)
 	jobs      int    // attempts that it began
 	pace      ahead.Pace
 	freeSince time.Time // when its last attempt ended

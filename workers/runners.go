@@ -43,8 +43,8 @@ type Session interface {
 	Session() uint64
 	// Confirmed gets a signal when a session was opened, ended, confirmed or became overdue.
 	Confirmed() <-chan struct{}
-	// Standing says what may be done with the jobs of a session, in a state that has applied up to that index.
-	Standing(session, applied uint64) proposer.Standing
+	// Freshness says what may be done with the jobs of a session, in a state that has applied up to that index.
+	Freshness(session, applied uint64) proposer.Freshness
 }
 
 // Attempts tracks running attempts, and releases the jobs that a handler left unsettled. *client.Client implements it.

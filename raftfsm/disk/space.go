@@ -15,13 +15,13 @@ type Space struct {
 	dir string
 
 	mu  sync.Mutex // guards the rest
-	now Standing
+	now Measurement
 	err error // of the last Refresh
 }
 
 // NewSpace makes the first measurement of the file system of dir. floor is in bytes, 0 for none.
 func NewSpace(dir string, floor int64) *Space {
-	s := &Space{dir: dir, now: Standing{Floor: floor}}
+	s := &Space{dir: dir, now: Measurement{Floor: floor}}
 	s.Refresh()
 	return s
 }
@@ -57,14 +57,14 @@ func (s *Space) judge() {
 	}
 }
 
-// Standing is the space as of the last Refresh.
-type Standing struct {
+// Measurement is the space as of the last Refresh.
+type Measurement struct {
 	Free, Floor int64 // bytes
 	Low         bool  // below the floor, or not yet a quarter above it again
 }
 
-// Standing returns the space as of the last Refresh.
-func (s *Space) Standing() Standing {
+// Measurement returns the space as of the last Refresh.
+func (s *Space) Measurement() Measurement {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.now
@@ -72,7 +72,7 @@ func (s *Space) Standing() Standing {
 
 // LowSpace reports whether free space is less than a quarter above the floor. Another node should then lead.
 func (s *Space) LowSpace() bool {
-	t := s.Standing()
+	t := s.Measurement()
 	return t.Low || t.Free < t.Floor+t.Floor/4
 }
 
@@ -82,7 +82,7 @@ var ErrLow = errors.New("too little free space")
 // CheckSpace returns nil while there is space for pushes. Otherwise it returns ErrLow, with the
 // directory, its free space and the floor.
 func (s *Space) CheckSpace() error {
-	t := s.Standing()
+	t := s.Measurement()
 	if !t.Low {
 		return nil
 	}

@@ -37,7 +37,7 @@ func TestSpace(t *testing.T) {
 			t.Fatal(err)
 		}
 		s.Refresh()
-		if got := s.Standing(); got.Low != c.low || got.Floor != 8<<20 {
+		if got := s.Measurement(); got.Low != c.low || got.Floor != 8<<20 {
 			t.Errorf("%d of 16 MiB used: %+v", c.fill, got)
 		}
 		err := s.CheckSpace()

@@ -28,9 +28,9 @@ var Bounds = [...]time.Duration{
 type Syncs struct {
 	clock clock.Clock
 
-	mu    sync.Mutex   // guards the rest; not held across a sync
-	total SyncStanding // only Count, Sum, Buckets and Slow are set
-	last  []timed      // at most kept, the oldest first
+	mu    sync.Mutex // guards the rest; not held across a sync
+	total SyncStats  // only Count, Sum, Buckets and Slow are set
+	last  []timed    // at most kept, the oldest first
 }
 
 // timed is one sync.
@@ -65,8 +65,8 @@ func (s *Syncs) Time(sync func() error) error {
 	return nil
 }
 
-// SyncStanding holds the statistics of syncs.
-type SyncStanding struct {
+// SyncStats holds the statistics of syncs.
+type SyncStats struct {
 	Count   uint64              // since the start of the process
 	Sum     time.Duration       // their total duration
 	Buckets [len(Bounds)]uint64 // how many took no longer than each of Bounds
@@ -76,8 +76,8 @@ type SyncStanding struct {
 	Slow    bool                // the median reached SlowSync, and is not yet below half of it
 }
 
-// Standing returns the current statistics.
-func (s *Syncs) Standing() SyncStanding {
+// Stats returns the current statistics.
+func (s *Syncs) Stats() SyncStats {
 	now := s.clock.Mono()
 	s.mu.Lock()
 	defer s.mu.Unlock()

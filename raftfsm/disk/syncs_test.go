@@ -12,7 +12,7 @@ func TestSyncs(t *testing.T) {
 	t.Parallel()
 	c := clock.NewFake(time.Unix(0, 0))
 	s := NewSyncs(c)
-	if got := s.Standing(); got != (SyncStanding{}) {
+	if got := s.Stats(); got != (SyncStats{}) {
 		t.Errorf("%+v", got)
 	}
 	sync := func(n int, took time.Duration) {
@@ -24,7 +24,7 @@ func TestSyncs(t *testing.T) {
 	}
 	want := func(what string, recent int, median, longest time.Duration, slow bool) {
 		t.Helper()
-		if got := s.Standing(); got.Recent != recent || got.Median != median ||
+		if got := s.Stats(); got.Recent != recent || got.Median != median ||
 			got.Longest != longest || got.Slow != slow {
 			t.Errorf("%s: %+v", what, got)
 		}
@@ -45,7 +45,7 @@ func TestSyncs(t *testing.T) {
 	if err := s.Time(func() error { return broken }); !errors.Is(err, broken) {
 		t.Error(err)
 	}
-	got := s.Standing()
+	got := s.Stats()
 	if got.Count != 96 ||
 		got.Sum != 4*time.Second+200*time.Millisecond+7*60*time.Millisecond+20*time.Millisecond+6400*time.Millisecond {
 		t.Errorf("%+v", got)

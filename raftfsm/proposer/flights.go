@@ -131,7 +131,7 @@ func (p *Proposer) openSession() {
 		return
 	}
 
-	p.standing.opened(id, sent)
+	p.confirmations.opened(id, sent)
 	p.mu.Lock()
 	p.session, p.number = id, 0
 	p.keepAliveDue = p.cfg.SessionTTL > 0 // its entry says how far the node must apply: see IsCurrent
@@ -242,7 +242,7 @@ func (p *Proposer) conclude(f *flight, o *raftfsm.Outcome, err error) bool {
 	switch o.Status {
 	case raftfsm.Applied:
 		p.lastIndex.Store(max(p.lastIndex.Load(), o.Index)) // before a caller gets the outcome
-		if p.standing.confirmed(f.sent, o.Index) && p.cfg.SessionTTL > 0 {
+		if p.confirmations.confirmed(f.sent, o.Index) && p.cfg.SessionTTL > 0 {
 			wake.Signal(p.confirmed)
 		}
 		if f.refused != nil && len(o.Results) < len(f.calls) {
@@ -383,7 +383,7 @@ func (p *Proposer) finish(f *flight, results []command.Result, err error) {
 // of any other batch is unknown.
 func (p *Proposer) sessionEnded(f *flight) {
 	p.cfg.Log.Warn("the node's session ended; opening a new one", "session", f.session)
-	p.standing.opened(0, 0)
+	p.confirmations.opened(0, 0)
 	if p.cfg.SessionTTL > 0 {
 		wake.Signal(p.confirmed)
 	}

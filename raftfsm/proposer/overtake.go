@@ -41,7 +41,7 @@ func (p *Proposer) overtake(ctx context.Context) {
 		}
 
 		// A later session was opened after sent, so this confirmation cannot count for it.
-		if p.standing.confirmed(sent, o.Index) {
+		if p.confirmations.confirmed(sent, o.Index) {
 			wake.Signal(p.confirmed)
 		}
 	})

@@ -1,5 +1,5 @@
 // Package proposer sends a node's commands to the leader in numbered batches, so that a command is applied only once,
-// however often it is sent. It keeps the node's session open, and knows how recently that was confirmed (Standing).
+// however often it is sent. It keeps the node's session open, and knows how recently that was confirmed (Freshness).
 //
 // ../DESIGN.md gives the reasons.
 package proposer
@@ -118,12 +118,12 @@ type Proposer struct {
 	opening   uint64         // an opening whose outcome is unknown; 0: none
 	answering sync.WaitGroup // at most one goroutine, which answers the calls of the last batch
 
-	timeout   atomic.Int64 // nanoseconds; Config.Timeout, or the last SetTimeout
-	standing  standing
-	lastIndex atomic.Uint64 // see LastIndex
-	confirmed chan struct{} // see Confirmed
-	done      chan struct{} // closed when run has ended
-	wg        sync.WaitGroup
+	timeout       atomic.Int64 // nanoseconds; Config.Timeout, or the last SetTimeout
+	confirmations confirmations
+	lastIndex     atomic.Uint64 // see LastIndex
+	confirmed     chan struct{} // see Confirmed
+	done          chan struct{} // closed when run has ended
+	wg            sync.WaitGroup
 }
 
 // New starts a proposer. Close stops it.
@@ -132,7 +132,7 @@ func New(cfg Config) *Proposer {
 	p.cond = sync.NewCond(&p.mu)
 	p.patience.usual = cfg.Gather
 	p.SetTimeout(cfg.Timeout)
-	p.standing.clock, p.standing.ttl, p.standing.checked = cfg.Clock, cfg.SessionTTL, cfg.Clock.Boot()
+	p.confirmations = confirmations{clock: cfg.Clock, ttl: cfg.SessionTTL, checked: cfg.Clock.Boot()}
 	go p.run() // ended by Close
 	if every := cfg.SessionTTL / keepAlives / 2; every > 0 {
 		tick := make(chan struct{}, 1)
@@ -162,11 +162,11 @@ func (p *Proposer) keepAlive(every time.Duration, t clock.Timer, tick <-chan str
 		}
 		t.Reset(every)
 		was := overdue
-		overdue = p.Standing(p.Session(), math.MaxUint64) == Overdue
+		overdue = p.Freshness(p.Session(), math.MaxUint64) == Overdue
 		if overdue && !was {
 			wake.Signal(p.confirmed)
 		}
-		if p.cfg.Clock.Boot()-p.standing.last() >= every+every/2 { // two ticks, or a slow one
+		if p.cfg.Clock.Boot()-p.confirmations.last() >= every+every/2 { // two ticks, or a slow one
 			p.Nudge()
 			p.overtake(ctx)
 		}
@@ -181,20 +181,24 @@ func (p *Proposer) Nudge() {
 	p.cond.Broadcast()
 }
 
-// Standing says what may be done with the jobs of a session, in a state that has applied up to that index. A session
+// Freshness says what may be done with the jobs of a session, in a state that has applied up to that index. A session
 // that has ended stays Overdue when the next one opens: the state may still show its jobs, which have run elsewhere.
-func (p *Proposer) Standing(session, applied uint64) Standing { return p.standing.of(session, applied) }
+func (p *Proposer) Freshness(session, applied uint64) Freshness {
+	return p.confirmations.of(session, applied)
+}
 
 // IsCurrent reports whether a state that has applied up to that index has all that the cluster had committed when the
 // node's session began, and is recent. A new session alone is Fresh even with an old or empty state.
 func (p *Proposer) IsCurrent(applied uint64) bool {
 	_, caughtUp := p.Age(applied)
-	return (caughtUp || p.cfg.SessionTTL == 0) && p.Standing(p.Session(), applied) == Fresh
+	return (caughtUp || p.cfg.SessionTTL == 0) && p.Freshness(p.Session(), applied) == Fresh
 }
 
 // Age returns the greatest possible age of a state that has applied up to that index.
 // ok is false when that is not known.
-func (p *Proposer) Age(applied uint64) (age time.Duration, ok bool) { return p.standing.age(applied) }
+func (p *Proposer) Age(applied uint64) (age time.Duration, ok bool) {
+	return p.confirmations.age(applied)
+}
 
 // LastIndex returns the latest entry whose outcome a caller on this node has got. To read its own writes, a caller
 // waits until that entry is applied here.

@@ -362,7 +362,7 @@ func (s *Log) WasClosed() bool { return s.closed }
 func (s *Log) ClosedAt() (uint64, error) { return s.GetUint64(endKey) }
 
 // Syncs returns how long the syncs take.
-func (s *Log) Syncs() disk.SyncStanding { return s.syncs.Standing() }
+func (s *Log) Syncs() disk.SyncStats { return s.syncs.Stats() }
 
 // Limit returns the limit that Open was given.
 func (s *Log) Limit() int64 { return s.limit }

@@ -22,7 +22,7 @@ func (n *node) strike(other *node) {
 
 // gets returns the bytes that a node gets from another on a connection of that protocol.
 func (n *node) gets(from *node, proto string) string {
-	k, err := n.dial(from.listens, from.id, proto, patience)
+	k, err := n.port.dial(from.listens, from.id, proto, patience)
 	if err != nil {
 		n.t.Fatal(err)
 	}
@@ -41,7 +41,7 @@ func givingData(t *testing.T) *node {
 		return err
 	}
 	a.found()
-	a.ServeHub(sendEvents)
+	a.Hubs.ServeHub(sendEvents)
 	return a
 }
 
@@ -76,23 +76,25 @@ func TestOnlyThePresentListGivesAccess(t *testing.T) {
 
 			a.level.Store(1) // at which no leader turns a stray into a removal
 			a.strike(b)
-			eventually(t, "its connections are ended", func() bool { return a.connTo(b.id) == nil && a.connFrom(b.id) == nil })
+			eventually(t, "its connections are ended", func() bool {
+				return a.Roster.connTo(b.id) == nil && a.Roster.connFrom(b.id) == nil
+			})
 			for _, proto := range protos {
 				if got := b.gets(a, proto); got != "" {
 					t.Errorf("an outsider gets %q on %s", got, proto)
 				}
 			}
-			if _, err := a.DialHub(b.id); err == nil {
+			if _, err := a.Hubs.DialHub(b.id); err == nil {
 				t.Error("the hub dials an outsider")
 			}
 			if _, err := b.stream.Dial(raft.ServerAddress(a.id), time.Second); err == nil {
 				t.Error("an outsider speaks raft to a node that has a leader")
 			}
-			if others := a.Others(); len(others) != 1 || others[third.id] == "" {
+			if others := a.Roster.Others(); len(others) != 1 || others[third.id] == "" {
 				t.Error("the other members:", others)
 			}
 			k := &conn{node: b.id, credential: b.cfg.Identity.Credential, proto: identity.ProtoPeer}
-			if slices.ContainsFunc(a.tableFor(k), func(p identity.Peer) bool { return p.ID == third.id }) {
+			if slices.ContainsFunc(a.connector.tableFor(k), func(p identity.Peer) bool { return p.ID == third.id }) {
 				t.Error("an outsider learns of a third node")
 			}
 			if a.table.isRemoved(b.id) {
@@ -130,7 +132,7 @@ func TestANodeWithAnOldListFindsANewLeader(t *testing.T) {
 func TestTheListNamesTheCredential(t *testing.T) {
 	t.Parallel()
 	a := found(t)
-	rules := a.access()
+	rules := a.port.access()
 	rules.members = memberList{servers: []raft.Server{{ID: "member", Address: "member"}}}
 	if err := rules.check(&conn{node: "member", credential: "pool"}); !errors.Is(err, errOutsider) {
 		t.Error(err)
@@ -146,21 +148,23 @@ func TestAHelloPutsNobodyOnTheList(t *testing.T) {
 	connected(t, a, outsider)
 	outsider.Close()
 	eventually(t, "its last frames are read", func() bool {
-		return a.connTo(outsider.id) == nil && a.connFrom(outsider.id) == nil
+		return a.Roster.connTo(outsider.id) == nil && a.Roster.connFrom(outsider.id) == nil
 	})
 	a.strike(outsider)
 	a.table.learn(identity.Peer{ID: outsider.id, Version: removed, Name: untilPrefix + "0"}) // a forgotten removal
 
 	fresh := newNode(t).join(a)
-	fresh.ServeHub(sendEvents)
-	if fresh.list().has(outsider.id) {
+	fresh.Hubs.ServeHub(sendEvents)
+	if fresh.Roster.list().has(outsider.id) {
 		t.Fatal("the removal has not happened")
 	}
 
 	outsider.seeds = []string{fresh.listens}
 	outsider.open()
 	fresh.journal.await(t, 1, "a connection from a node ended", outsider.id)
-	eventually(t, "the outsider has read the answer to its hello", func() bool { return outsider.list().has(fresh.id) })
+	eventually(t, "the outsider has read the answer to its hello", func() bool {
+		return outsider.Roster.list().has(fresh.id)
+	})
 	if got := outsider.gets(fresh, identity.ProtoHub); got != "" {
 		t.Errorf("an outsider gets %q", got)
 	}

@@ -16,108 +16,94 @@ import (
 // wipedFor is how long a voter counts as wiped after an empty node of its name has asked.
 const wipedFor = 15 * time.Second
 
-func (c *Cluster) serveCandidate(k *conn) {
+func (ad *admission) serveCandidate(k *conn) {
 	defer func() { _ = k.Close() }()
-	defer c.asking.Enter(k.NetConn()).Leave()
-	if !c.pause(silence, c.serving) {
+	defer ad.asking.Enter(k.NetConn()).Leave()
+	if !ad.pause(silence, ad.serving) {
 		return
 	}
-	if err := c.cfg.Key.Serve(k.Conn, c.answerCandidate); err != nil {
-		c.refused(k, err)
+	if err := ad.key.Serve(k.Conn, ad.answerCandidate); err != nil {
+		ad.port.refused(k, err)
 	}
 }
 
-func (c *Cluster) answerCandidate(q forming.Question) forming.Answer {
-	s, p := c.succession(), identity.Peer{ID: q.Node, Name: q.Name, Credential: q.Credential}
+func (ad *admission) answerCandidate(q forming.Question) forming.Answer {
+	s, p := ad.roster.succession(), identity.Peer{ID: q.Node, Name: q.Name, Credential: q.Credential}
 	a := forming.Answer{
-		Peer: c.table.get(c.cfg.Identity.Node), Cluster: c.cfg.Identity.Cluster, Removed: c.isSpent(q.Node),
-		Outside: c.leads() && !slices.ContainsFunc(s.members, func(m Member) bool { return m.ID == q.Node }),
+		Peer: ad.table.get(ad.self), Cluster: ad.identity.Cluster, Removed: ad.table.isSpent(q.Node),
+		Outside: ad.roster.leads() && !slices.ContainsFunc(s.members, func(m Member) bool { return m.ID == q.Node }),
 	}
 	if q.Credential == "" && q.Caller == "" {
-		a.Beside = s.aliveBeside(p, q.Running)
-		c.noteWiped(s.namesakes(p), q.Beside)
+		a.Rival = s.rivalOf(p, q.Running)
+		ad.roster.noteWiped(s.namesakes(p), q.Rivals)
 	}
 
-	if err := c.obstacle(s, p, q.Beside); err != nil {
+	if err := ad.obstacle(s, p, q.Rivals); err != nil {
 		a.Obstacle = err.Error()
 	} else if q.Join {
-		a.Token = c.cfg.Tokens.IssueFor(q.Name, q.Credential)
+		a.Token = ad.tokens.IssueFor(q.Name, q.Credential)
 	}
 	return a
 }
 
 // obstacle returns why a node cannot be admitted now, or nil.
-func (c *Cluster) obstacle(s succession, p identity.Peer, beside []string) error {
-	if err := checkPeer(identity.Peer{ID: p.ID, Name: p.Name, Address: c.cfg.Advertise}); err != nil {
+func (ad *admission) obstacle(s succession, p identity.Peer, rivals []string) error {
+	if err := checkPeer(identity.Peer{ID: p.ID, Name: p.Name, Address: ad.advertise}); err != nil {
 		return err
 	}
-	if p.Credential == "" && c.awaitsFounder(p.ID) {
+	if p.Credential == "" && ad.awaitsFounder(p.ID) {
 		return nil
 	}
-	if c.leaderNow() == "" {
-		return c.leaderless()
+	if ad.roster.leaderNow() == "" {
+		return ad.leaderless()
 	}
 	if p.Credential != "" {
-		return c.checkCredential(p.Credential)
+		return ad.checkCredential(p.Credential)
 	}
 	if p.Name == "" { // its token would be one for joining by hand
 		return errors.New("this node has no host name: set [node] name")
 	}
 
-	_, err := s.replacedBy(p, beside)
+	_, err := s.replacedBy(p, rivals)
 	return err
 }
 
-// isSpent reports whether no empty node may have an id, because a member has run with it, or it was removed. The empty
-// node would have forgotten that member's votes.
-func (c *Cluster) isSpent(node string) bool { return c.table.version(node) > 0 }
-
 // awaitsFounder reports whether a node is a voter of the first configuration that has not started yet. It needs its
 // certificate before there can be a leader.
-func (c *Cluster) awaitsFounder(node string) bool {
-	return slices.Contains(c.cfg.Identity.Founders, node) && !c.isSpent(node) &&
-		slices.ContainsFunc(c.Members(), func(m Member) bool { return m.ID == node && m.Voter })
+func (ad *admission) awaitsFounder(node string) bool {
+	return slices.Contains(ad.identity.Founders, node) && !ad.table.isSpent(node) &&
+		slices.ContainsFunc(ad.roster.Members(), func(m Member) bool { return m.ID == node && m.Voter })
 }
 
-// callOn tells the empty node at an address that this cluster exists, so that it founds no other.
-func (c *Cluster) callOn(address string) {
-	if c.cfg.Call == nil {
-		return
-	}
-	if err := c.cfg.Call(c.ctx, address, c.table.get(c.cfg.Identity.Node)); err != nil {
-		c.cfg.Log.Debug("no empty node took the call", "address", address, "reason", err)
-	}
-}
-
-// noteWiped notes that an empty node has the name of these voters. One that was alive beside it is another machine.
-func (c *Cluster) noteWiped(namesakes []Member, beside []string) {
-	now := c.cfg.Clock.Now()
-	c.mu.Lock()
-	defer c.mu.Unlock()
+// noteWiped notes that an empty node has the name of these voters. Its rivals are other machines, and not wiped.
+func (r *Roster) noteWiped(namesakes []Member, rivals []string) {
+	now := r.clock.Now()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	for _, m := range namesakes {
-		if p := c.peers[m.ID]; p != nil && !slices.Contains(beside, m.ID) {
+		if p := r.peers[m.ID]; p != nil && !slices.Contains(rivals, m.ID) {
 			p.wiped = now
 		}
 	}
 }
 
 // MajorityLost returns an error that says what to do if so many voters are wiped that there can be no leader.
-func (c *Cluster) MajorityLost() error {
-	members, now := c.Members(), c.cfg.Clock.Now()
+func (r *Roster) MajorityLost() error {
+	members, now := r.Members(), r.clock.Now()
 
 	var wiped, left, ahead []string
-	c.mu.Lock()
+	r.mu.Lock()
 	for _, m := range members {
-		switch p := c.peers[m.ID]; {
+		switch p := r.peers[m.ID]; {
 		case m.Voter && p != nil && !m.Up && now.Sub(p.wiped) < wipedFor:
 			wiped = append(wiped, m.Name)
 		case m.Voter:
 			left = append(left, m.Name)
-		case m.Self, m.Up && m.Applied > c.services.Applied():
+		case m.Self, m.Up && m.Applied > r.services.Applied():
 			ahead = append(ahead, m.Name)
 		}
 	}
-	c.mu.Unlock()
+	r.mu.Unlock()
 	if len(wiped) == 0 || len(left) > len(wiped) {
 		return nil
 	}
@@ -134,9 +120,9 @@ func (c *Cluster) MajorityLost() error {
 		`themselves`, lost, left[0])
 }
 
-func (c *Cluster) leaderless() error {
-	if err := c.MajorityLost(); err != nil {
+func (ad *admission) leaderless() error {
+	if err := ad.roster.MajorityLost(); err != nil {
 		return err
 	}
-	return fmt.Errorf("cluster %s has no leader", c.cfg.Identity.Cluster)
+	return fmt.Errorf("cluster %s has no leader", ad.identity.Cluster)
 }

@@ -15,15 +15,15 @@ func TestEmptyNodeGetsNoIDThatHasRun(t *testing.T) {
 	a, b, c := threeVoters(t)
 	c.Close()
 	for _, id := range []string{a.id, b.id, c.id} {
-		if !b.answerCandidate(forming.Question{Node: id, Name: "copy"}).Removed {
+		if !b.admission.answerCandidate(forming.Question{Node: id, Name: "copy"}).Removed {
 			t.Errorf("a candidate may keep the id %s", id)
 		}
-		_, err := b.admit(t.Context(), identity.Peer{ID: id, Address: "127.0.0.1:1"})
+		_, err := b.admission.admit(t.Context(), identity.Peer{ID: id, Address: "127.0.0.1:1"})
 		if err == nil || !strings.Contains(err.Error(), "is a copy") {
 			t.Errorf("by hand, as %s: %v", id, err)
 		}
 	}
-	if b.answerCandidate(forming.Question{Node: datadir.NewID(), Name: "new"}).Removed {
+	if b.admission.answerCandidate(forming.Question{Node: datadir.NewID(), Name: "new"}).Removed {
 		t.Error("a new id is refused")
 	}
 }
@@ -33,14 +33,16 @@ func TestAdviceForRecoveryNamesAWorkerNodeThatIsAhead(t *testing.T) {
 	a, b, w := withDisposable(t)
 	a.journal.await(t, 1, "node promoted")
 	b.Close()
-	eventually(t, "it is down", func() bool { return a.connTo(b.id) == nil })
+	eventually(t, "it is down", func() bool { return a.Roster.connTo(b.id) == nil })
 	advice := func() string {
-		a.answerCandidate(forming.Question{Node: datadir.NewID(), Name: "name-of-" + b.id})
-		return fmt.Sprint(a.MajorityLost())
+		a.admission.answerCandidate(forming.Question{Node: datadir.NewID(), Name: "name-of-" + b.id})
+		return fmt.Sprint(a.Roster.MajorityLost())
 	}
 
-	a.answerCandidate(forming.Question{Node: datadir.NewID(), Name: "name-of-" + b.id, Beside: []string{b.id}})
-	if err := a.MajorityLost(); err != nil {
+	a.admission.answerCandidate(forming.Question{
+		Node: datadir.NewID(), Name: "name-of-" + b.id, Rivals: []string{b.id},
+	})
+	if err := a.Roster.MajorityLost(); err != nil {
 		t.Errorf("after another machine of its name has asked: %v", err)
 	}
 

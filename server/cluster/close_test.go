@@ -12,7 +12,7 @@ func TestARequestIsRefusedOnceCloseHasBegun(t *testing.T) {
 		"a batch":   {op: opSubmit, id: 1, body: appendSubmit(nil, submit{batch: []byte("late")})},
 		"a session": {op: opOpenSession, id: 2, body: appendUint(nil, 1)},
 	} {
-		if err := a.handle(idle(a), f); err == nil {
+		if err := a.connector.handle(idle(a), f); err == nil {
 			t.Error(name, "is not refused")
 		}
 	}

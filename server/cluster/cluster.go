@@ -1,13 +1,11 @@
 package cluster
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
-	"maps"
 	"math/rand/v2"
 	"net"
 	"slices"
@@ -19,7 +17,6 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
 	"pogod/internal/stranger"
-	"pogod/internal/wake"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/forming"
@@ -27,7 +24,7 @@ import (
 )
 
 // Leader is what any node can ask of the leader. A *leader.Leader does the work, and returns errors while its node does
-// not lead. A *Cluster forwards to the node that does.
+// not lead. A *Forwarder forwards to the node that does.
 type Leader interface {
 	proposer.Submitter
 	// Offer records a node's credits.
@@ -63,7 +60,7 @@ type Config struct {
 	Name      string           // what people call this node
 	Seeds     []string         // more addresses to look for members at
 	Dir       *datadir.Dir     // counts the node's openings, and stores the members' addresses
-	Standing  func() []byte    // the answer to Standings; may be nil
+	LogEnd    func() []byte    // the answer to LogEnds; may be nil
 	HoldLevel uint64           // the cluster's feature level must not rise above it; 0: no limit
 	Key       *forming.Key     // of the shared secret; nil: nodes join only by tokens
 	// Call tells the empty node at an address that this member exists. It may be nil.
@@ -111,54 +108,30 @@ type Services struct {
 	Differs func(node string) bool
 }
 
-// Cluster is this node's port to the others. It implements proposer.Submitter.
+// Cluster opens the port, connects the parts that use it, and passes each accepted connection to one of them.
 type Cluster struct {
+	Roster     *Roster
+	Forwarder  *Forwarder
+	Questions  *Questions
+	Membership *Membership
+	DataFiles  *DataFiles
+	Hubs       *Hubs
+	Seeds      *Seeds
+	Renewal    *Renewal
+
+	*thisNode
 	cfg       Config
+	services  *Services // empty until Serve
 	table     *peerTable
+	port      *port
 	stream    *stream
 	transport transport
-
-	ctx         context.Context // ended by Close
-	cancel      context.CancelFunc
-	wg          sync.WaitGroup
-	closing     sync.Once
-	serving     chan struct{} // closed by Serve
-	services    Services      // set before serving is closed
-	observed    chan raft.Observation
-	connected   chan struct{}   // holds one signal: the connection to the leader is up
-	whyOutdated chan error      // holds the reason why this node must not take part: see outdated.go
-	joining     *stranger.Crowd // the nodes that want to join
-	asking      *stranger.Crowd // those that look for their cluster
-	sending     chan struct{}   // the data files that are being sent
-
-	hub    func(node string, conn net.Conn)
-	hasHub chan struct{} // closed when hub is set
-
-	own      holder // this process
-	holders  holders
-	former   string // the address at which this node last ran; "": none
-	disposal disposal
-	foreign  sync.Map // has the addresses of [cluster] join at which another cluster answers
-
-	offering sync.Mutex // keeps credits in their order; taken before mu
-
-	mu          sync.Mutex // guards the rest; never held during network or file I/O, or while logging
-	closed      bool
-	conns       map[*conn]struct{}
-	peerConns   map[*peerConn]struct{} // all that are up, dialed or accepted
-	peers       map[string]*peer       // the other nodes, by id
-	leader      string                 // as raft last reported it; "": nobody
-	lastLeader  string                 // leader, or the one before it while none is known
-	credits     *leader.Credits        // they wait to be sent with the next batch
-	offers      offers
-	lastRefused time.Time     // when a refused connection was last logged
-	yieldAt     time.Duration // by Mono: the earliest time for the next yield
-	unrenewed   error         // why the node's certificate could not be loaded or renewed
+	connector *connector
+	admission *admission
+	upkeep    *upkeep
+	copyCheck *copyCheck
+	closing   sync.Once
 }
-
-// observations bounds the queue of leader changes. If more come at once, watchLeader asks raft for
-// the current leader.
-const observations = 64
 
 // Open starts accepting connections. Raft may start at once; peer connections and forwarding start with Serve.
 func Open(cfg Config) (*Cluster, error) {
@@ -171,44 +144,113 @@ func Open(cfg Config) (*Cluster, error) {
 		return nil, err
 	}
 
-	c := &Cluster{
-		cfg: cfg, table: newPeerTable(own), serving: make(chan struct{}), hasHub: make(chan struct{}),
-		observed: make(chan raft.Observation, observations), connected: make(chan struct{}, 1),
-		joining: stranger.NewCrowd(joins), asking: stranger.NewCrowd(handshakes), sending: make(chan struct{}, sends),
-		whyOutdated: make(chan error, 1),
-		conns:       map[*conn]struct{}{}, peerConns: map[*peerConn]struct{}{}, peers: map[string]*peer{},
-	}
-	c.table.now = cfg.Clock.Now
-	c.own = holder{process: rand.Uint64() | 1, since: cfg.Clock.Mono()}
-	cfg.Identity.Staple = func() []byte { return c.self().staple(cfg.Clock.Mono()) }
-	c.holders.byNode = map[string]*hold{}
 	known, err := readPeers(cfg.Dir)
 	if err != nil {
 		cfg.Log.Warn("cannot read the members' addresses; this node will learn them again "+
 			"from members that connect to it, and from [cluster] join", "error", err)
 	}
-	c.table.learn(known...)
+	formerAddress := ""
 	if i := slices.IndexFunc(known, func(p identity.Peer) bool { return p.ID == own.ID }); i >= 0 {
-		c.former = known[i].Address
+		formerAddress = known[i].Address
 	}
 
-	c.ctx, c.cancel = context.WithCancel(context.Background())
-	c.stream = &stream{c: c, conns: make(chan *conn), closed: make(chan struct{})}
+	c := newCluster(cfg, own, formerAddress)
+	c.table.learn(known...)
+	cfg.Identity.Staple = func() []byte { return c.port.ownProcess().staple(cfg.Clock.Mono()) }
 	c.transport = newTransport(c.stream, cfg.Log)
 
-	c.spawn(c.accept)        // ended by Close, which closes the listener
-	c.spawn(c.refresh)       // ended by Close
-	c.spawn(c.watchOutdated) // ended by Close
+	c.spawn(c.accept)                  // ended by Close, which closes the listener
+	c.spawn(c.Renewal.refresh)         // ended by Close
+	c.spawn(c.copyCheck.watchOutdated) // ended by Close
 	return c, nil
+}
+
+// newCluster connects the parts. Each uses only those that are made before it.
+func newCluster(cfg Config, own identity.Peer, formerAddress string) *Cluster {
+	node := &thisNode{self: own.ID, clock: cfg.Clock, log: cfg.Log, serving: make(chan struct{})}
+	node.ctx, node.cancel = context.WithCancel(context.Background())
+	services := &Services{}
+	table := newPeerTable(own)
+	table.now = cfg.Clock.Now
+	c := &Cluster{thisNode: node, cfg: cfg, services: services, table: table}
+
+	// Who is there, and who may connect.
+	c.Roster = &Roster{
+		thisNode: node, services: services, table: table,
+		connected: make(chan struct{}, 1), peers: map[string]*peer{}, peerConns: map[*peerConn]struct{}{},
+	}
+	c.port = &port{
+		thisNode: node, identity: cfg.Identity, table: table, roster: c.Roster,
+		seeds: cfg.Seeds, disposal: cfg.Disposal, call: cfg.Call, conns: map[*conn]struct{}{},
+		own:    nodeProcess{nonce: rand.Uint64() | 1, since: cfg.Clock.Mono()},
+		claims: idClaims{byNode: map[string]*idClaim{}},
+	}
+
+	// Requests, and changes of the members.
+	c.Questions = &Questions{roster: c.Roster}
+	c.Forwarder = &Forwarder{
+		thisNode: node, services: services, table: table, roster: c.Roster,
+		observed: make(chan raft.Observation, observations),
+	}
+	c.admission = &admission{
+		thisNode: node, services: services, table: table, roster: c.Roster, port: c.port, forwarder: c.Forwarder,
+		identity: cfg.Identity, tokens: cfg.Tokens, key: cfg.Key, advertise: cfg.Advertise,
+		joining: stranger.NewCrowd(joins), asking: stranger.NewCrowd(handshakes),
+	}
+	c.Membership = &Membership{
+		thisNode: node, services: services, table: table, roster: c.Roster, forwarder: c.Forwarder,
+	}
+	c.upkeep = &upkeep{
+		thisNode: node, services: services, table: table, roster: c.Roster, port: c.port, membership: c.Membership,
+		disposal: cfg.Disposal, holdLevel: cfg.HoldLevel,
+	}
+
+	// Peer connections.
+	c.connector = &connector{
+		thisNode: node, services: services, table: table, roster: c.Roster, port: c.port,
+		dir: cfg.Dir, holdLevel: cfg.HoldLevel,
+		responder: &responder{thisNode: node, services: services, admission: c.admission, membership: c.Membership},
+	}
+	c.Seeds = &Seeds{
+		thisNode: node, roster: c.Roster, port: c.port, connector: c.connector,
+		seeds: cfg.Seeds, advertise: cfg.Advertise,
+	}
+	c.copyCheck = &copyCheck{
+		thisNode: node, table: table, roster: c.Roster, port: c.port, connector: c.connector,
+		dir: cfg.Dir, former: formerAddress, whyOutdated: make(chan error, 1),
+	}
+
+	// The other protocols of the port.
+	c.stream = &stream{
+		own: own, table: table, roster: c.Roster, port: c.port, conns: make(chan *conn), closed: make(chan struct{}),
+	}
+	c.DataFiles = &DataFiles{
+		thisNode: node, services: services, table: table, port: c.port,
+		logEnd: cfg.LogEnd, sending: make(chan struct{}, sends),
+	}
+	c.Hubs = &Hubs{thisNode: node, table: table, port: c.port, hasHub: make(chan struct{})}
+	c.Renewal = &Renewal{thisNode: node, port: c.port, identity: cfg.Identity, dir: cfg.Dir}
+	return c
 }
 
 // Transport connects raft to the other members. Its addresses are those of raftAddress.
 func (c *Cluster) Transport() raft.Transport { return c.transport }
 
+// Disposable reports whether this node is disposable, by its certificate.
+func (c *Cluster) Disposable() bool { return c.cfg.Identity.Credential != "" }
+
+// Removed returns a channel that is closed when this node learns that it was removed from
+// the cluster.
+func (c *Cluster) Removed() <-chan struct{} { return c.table.gone }
+
+// Outdated returns a channel that gets the reason why this node must stop, when its peers reveal
+// that its data directory is an old copy.
+func (c *Cluster) Outdated() <-chan error { return c.copyCheck.whyOutdated }
+
 // Serve starts peer connections and forwarding. Call it only once.
 func (c *Cluster) Serve(s Services) {
-	c.services = s
-	o := raft.NewObserver(c.observed, false, func(o *raft.Observation) bool {
+	*c.services = s
+	o := raft.NewObserver(c.Forwarder.observed, false, func(o *raft.Observation) bool {
 		_, ok := o.Data.(raft.LeaderObservation)
 		return ok
 	})
@@ -217,15 +259,15 @@ func (c *Cluster) Serve(s Services) {
 
 	// All are ended by Close.
 	c.spawn(func() {
-		c.watchLeader()
+		c.Forwarder.watchLeader()
 		s.Raft.DeregisterObserver(o)
 	})
-	c.spawn(c.sharePeers)
-	c.spawn(c.promote)
-	c.spawn(c.reopen)
-	c.spawn(c.searchNames)
+	c.spawn(c.connector.sharePeers)
+	c.spawn(c.upkeep.run)
+	c.spawn(c.copyCheck.reopen)
+	c.spawn(c.Seeds.searchNames)
 	for _, address := range c.cfg.Seeds {
-		c.spawn(func() { c.dialSeed(address) })
+		c.spawn(func() { c.Seeds.dialSeed(address) })
 	}
 }
 
@@ -240,134 +282,57 @@ func (c *Cluster) Close() error {
 		c.mu.Lock()
 		c.closed = true
 		c.mu.Unlock()
-		c.closeConns()
+		c.port.closeConns()
 	})
 	c.wg.Wait()
 	return err
 }
 
+// thisNode is what the parts of a Cluster share: the node's id, clock and log, their lifetime, and one lock.
+type thisNode struct {
+	self  string // the node's id
+	clock clock.Clock
+	log   *slog.Logger
+
+	ctx     context.Context // ended by Close
+	cancel  context.CancelFunc
+	wg      sync.WaitGroup
+	serving chan struct{} // closed by Serve; no part may use the Services before
+
+	// mu guards closed, and the fields of the parts that say so. It is never held during network or file I/O, or while
+	// logging.
+	mu     sync.Mutex
+	closed bool
+}
+
 // spawn starts a goroutine that Close stops and waits for. It does nothing once Close has begun.
-func (c *Cluster) spawn(f func()) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if !c.closed {
-		c.wg.Go(f)
+func (n *thisNode) spawn(f func()) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if !n.closed {
+		n.wg.Go(f)
 	}
 }
 
 // enter makes Close wait until the caller has called wg.Done. It returns false once Close has begun.
-func (c *Cluster) enter() bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if !c.closed {
-		c.wg.Add(1)
+func (n *thisNode) enter() bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if !n.closed {
+		n.wg.Add(1)
 	}
-	return !c.closed
+	return !n.closed
 }
 
 // pause waits for d, a signal on early, or Close.
-func (c *Cluster) pause(d time.Duration, early <-chan struct{}) (woken bool) {
+func (n *thisNode) pause(d time.Duration, early <-chan struct{}) (woken bool) {
 	over := make(chan struct{})
-	defer c.cfg.Clock.AfterFunc(d, func() { close(over) }).Stop()
+	defer n.clock.AfterFunc(d, func() { close(over) }).Stop()
 	select {
 	case <-over:
 	case <-early:
 		return true
-	case <-c.ctx.Done():
+	case <-n.ctx.Done():
 	}
 	return false
-}
-
-// run serves a connection until it ends, and returns why it did. up reports whether it got past the greeting.
-func (c *Cluster) run(k *conn) (up bool, err error) {
-	defer func() { _ = k.Close() }()
-	if k.node == c.cfg.Identity.Node {
-		return false, errSelf
-	}
-
-	r := bufio.NewReaderSize(paced{k}, 64<<10)
-	if err := c.awaitHolder(k, c.holders.claim); err != nil {
-		c.turnAway(k, r, err)
-		return false, err
-	}
-	defer c.holders.release(k.node, k.holder)
-	h, err := c.meet(k, r)
-	if err != nil {
-		return false, err
-	}
-
-	pc := newPeerConn(k)
-	pc.level, pc.dialed = h.level, k.dialed
-	if !c.attach(pc) {
-		return false, errSecond
-	}
-	c.heard(pc.node, h.applied)
-
-	c.spawn(pc.write)                                               // ended by the end of the connection
-	c.spawn(func() { c.pings(pc) })                                 // ended by the end of the connection
-	pc.post(appendPeers(newFrame(opPeers, 1024), c.table.all()), 0) // it may have changed since the hello
-
-	err = c.logMalformed(k, pc.read(r, c.handle))
-	pc.end()
-	c.detach(pc, err)
-	c.withdraw(pc)
-	return true, err
-}
-
-// withdraw cancels the credits that a peer offered over a connection that has ended, unless the
-// peer has another connection. So a dead node gets no more jobs, although its session still lives.
-func (c *Cluster) withdraw(pc *peerConn) {
-	if o := pc.offered; o.Session != 0 && c.connFrom(pc.node) == nil {
-		o.Workers = nil
-		c.services.Leader.Offer(o)
-	}
-}
-
-var (
-	errSelf   = errors.New("this node itself answers at that address")
-	errSecond = errors.New("there is a connection to that node already")
-)
-
-// logMalformed logs err if the peer broke the protocol, and returns it.
-func (c *Cluster) logMalformed(k *conn, err error) error {
-	if errors.Is(err, errMalformed) {
-		c.cfg.Log.Warn("a connection was closed", "node", k.node, "from", k.RemoteAddr(), "error", err)
-	}
-	return err
-}
-
-// sharePeers stores the peer table in the data directory and sends it to the peers, whenever it changes.
-func (c *Cluster) sharePeers() {
-	for {
-		peers := c.table.all()
-		if err := WritePeers(c.cfg.Dir, peers); err != nil {
-			c.cfg.Log.Warn("after a restart this node may not find the others", "error", err)
-		}
-		c.sendPeers(peers)
-		if !wake.Wait(c.ctx, c.table.changed) {
-			return
-		}
-	}
-}
-
-// sendPeers wakes the dialer of each known node, sends the peer table to all peers, and ends the
-// connections of nodes that were removed.
-func (c *Cluster) sendPeers(peers []identity.Peer) {
-	for _, p := range peers {
-		if p.ID != c.cfg.Identity.Node && p.Version != removed {
-			wake.Signal(c.peer(p.ID).wake)
-		}
-	}
-
-	for _, pc := range c.connections() {
-		pc.post(appendPeers(newFrame(opPeers, 1024), peers), 0)
-	}
-	c.dropOutsiders()
-}
-
-// connections returns all peer connections that are up, dialed or accepted.
-func (c *Cluster) connections() []*peerConn {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return slices.Collect(maps.Keys(c.peerConns))
 }

@@ -36,7 +36,7 @@ func withDisposable(t *testing.T) (a, b, w *node) {
 }
 
 func (n *node) hasMember(id string) bool {
-	return slices.ContainsFunc(n.Members(), func(m Member) bool { return m.ID == id })
+	return slices.ContainsFunc(n.Roster.Members(), func(m Member) bool { return m.ID == id })
 }
 
 func TestDisposableNodeCannotChangeTheCluster(t *testing.T) {
@@ -57,7 +57,7 @@ func TestDisposableNodeCannotChangeTheCluster(t *testing.T) {
 	}
 
 	// The requests follow this word on the same connection.
-	pc, newcomer := w.connTo(a.id), identity.Peer{ID: datadir.NewID(), Address: "127.0.0.1:1"}
+	pc, newcomer := w.Roster.connTo(a.id), identity.Peer{ID: datadir.NewID(), Address: "127.0.0.1:1"}
 	pc.post(appendPeers(newFrame(opPeers, 0), []identity.Peer{
 		{ID: a.id, Address: "127.0.0.1:1", Version: 1 << 40}, {ID: b.id, Address: "127.0.0.1:1", Version: removed},
 	}), 0)
@@ -78,10 +78,10 @@ func TestDisposableNodeCannotChangeTheCluster(t *testing.T) {
 	}
 
 	asVoter := identity.Peer{ID: b.id, Address: "127.0.0.1:1", Worker: true, Credential: "pool"}
-	if err := a.admitHere(asVoter); !errors.Is(err, errBarred) {
+	if err := a.admission.admitHere(asVoter); !errors.Is(err, errBarred) {
 		t.Errorf("a credential gets the id of a voter: %v", err)
 	}
-	if err := w.Remove(t.Context(), Removal{}); err != nil || a.hasMember(w.id) {
+	if err := w.Membership.Remove(t.Context(), Removal{}); err != nil || a.hasMember(w.id) {
 		t.Errorf("it cannot leave: %v", err)
 	}
 }
@@ -93,7 +93,7 @@ func TestOnlyDisposableNodesAreRemovedWhenDead(t *testing.T) {
 	earlier := newNode(t).joinWith(a, token)
 	for _, n := range []*node{earlier, b, w} {
 		n.Close()
-		eventually(t, "it is down", func() bool { return a.connTo(n.id) == nil })
+		eventually(t, "it is down", func() bool { return a.Roster.connTo(n.id) == nil })
 	}
 
 	// b may have got its vote by now, and a new name would wait for it.
@@ -102,14 +102,14 @@ func TestOnlyDisposableNodesAreRemovedWhenDead(t *testing.T) {
 	// Nor does a node that joins by itself replace the one whose address it has got.
 	for _, p := range []identity.Peer{{Name: "new"}, {Name: "name-of-" + b.id, Worker: true, Credential: "pool"}} {
 		p.ID, p.Address = datadir.NewID(), b.way.address()
-		if err := a.admitHere(p); err != nil {
+		if err := a.admission.admitHere(p); err != nil {
 			t.Fatal(err)
 		}
 	}
 	a.rules.Store(&Disposal{After: time.Millisecond})
 	a.journal.await(t, 2, "node removed")
 	if a.hasMember(w.id) || !a.hasMember(b.id) || !a.hasMember(earlier.id) {
-		t.Errorf("%+v", a.Members())
+		t.Errorf("%+v", a.Roster.Members())
 	}
 }
 

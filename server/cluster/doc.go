@@ -8,7 +8,7 @@
 // peer connections are served here, and Identity.Admit answers joining nodes. In raft, a node's
 // address is its id; the peer table has the network address. Before raft's first message, each side
 // sends 8 bytes, the dialer first: the last opening that it knows of the other node. See
-// Cluster.exchangeOpenings.
+// stream.exchangeOpenings.
 //
 // Each side staples 24 bytes to its certificate, in the place of an OCSP response: a random number
 // of its process, the nanoseconds since it opened its port, and its opening. Releases before level
@@ -72,7 +72,7 @@
 // # Fetching a data file
 //
 // A node whose data file is unusable asks the members for theirs, before raft and the peer
-// connections start (Cluster.Fetch). The other side writes the output of Services.SendState and
+// connections start (DataFiles.Fetch). The other side writes the output of Services.SendState and
 // closes. Two seconds of silence end a transfer.
 //
 // # Nodes of the first format

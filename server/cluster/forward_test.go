@@ -21,7 +21,7 @@ var errFake = errors.New("the disk is full")
 
 // submit submits a batch and returns where its error comes.
 func (n *node) submit(batch string, pushes ...proposer.QueueCount) <-chan error {
-	wait := n.Submit([]byte(batch), pushes)
+	wait := n.Forwarder.Submit([]byte(batch), pushes)
 	done := make(chan error, 1)
 	go func() { // ended by the outcome
 		_, err := wait()
@@ -41,7 +41,7 @@ func (n *node) submits(batch string) {
 func TestFollowerAsksTheLeader(t *testing.T) {
 	t.Parallel()
 	a, b, _ := three(t)
-	o, err := b.Submit([]byte("batch"), []proposer.QueueCount{{Queue: "mail", Count: 2}})()
+	o, err := b.Forwarder.Submit([]byte("batch"), []proposer.QueueCount{{Queue: "mail", Count: 2}})()
 	want := &raftfsm.Outcome{Index: 1, Status: raftfsm.Gap, Last: 5, Results: []command.Result{
 		{Code: command.Accepted, Job: command.JobID{Millis: 5, Seq: 1}}, {Code: command.Failure},
 	}}
@@ -49,29 +49,29 @@ func TestFollowerAsksTheLeader(t *testing.T) {
 		t.Errorf("outcome %+v, %v", o, err)
 	}
 	a.wants("submit batch [{mail 2}]")
-	if session, err := b.OpenSession("whatever it says", 3); session != 7 || err != nil {
+	if session, err := b.Forwarder.OpenSession("whatever it says", 3); session != 7 || err != nil {
 		t.Error("session", session, err)
 	}
 	a.wants("open " + b.id + " 3") // by its certificate
-	if err := b.EndSession(7); err != nil {
+	if err := b.Forwarder.EndSession(7); err != nil {
 		t.Error(err)
 	}
 	a.wants("end 7")
-	if index, err := b.ReadIndex(t.Context()); index != 42 || err != nil {
+	if index, err := b.Forwarder.ReadIndex(t.Context()); index != 42 || err != nil {
 		t.Error("index", index, err)
 	}
 	a.wants("read")
-	if r, err := b.ResetTime(t.Context()); err != nil ||
+	if r, err := b.Forwarder.ResetTime(t.Context()); err != nil ||
 		r.Back != 90*time.Second || r.To.UnixMilli() != 1_763_849_472_000 {
 		t.Error("reset", r, err)
 	}
 	a.wants("reset")
-	if err := b.Redefine(t.Context(), []byte("queues"), "hash", "base"); err != nil {
+	if err := b.Forwarder.Redefine(t.Context(), []byte("queues"), "hash", "base"); err != nil {
 		t.Error(err)
 	}
 	a.wants("define queues hash of base")
 	a.leader.fail(fmt.Errorf("%w: it is right", leader.ErrNotReset))
-	if r, err := b.ResetTime(t.Context()); !errors.Is(err, leader.ErrNotReset) ||
+	if r, err := b.Forwarder.ResetTime(t.Context()); !errors.Is(err, leader.ErrNotReset) ||
 		r != (leader.Reset{}) || !strings.Contains(fmt.Sprint(err), "it is right") {
 		t.Error("refused", r, err)
 	}
@@ -79,26 +79,26 @@ func TestFollowerAsksTheLeader(t *testing.T) {
 	a.leader.fail(nil)
 	free := []leader.Worker{{Name: "p", Queues: []string{"a", "b"}, Free: 4}}
 	cr := leader.Credits{Session: 7, Applied: 9, Workers: free}
-	b.Offer(cr)
+	b.Forwarder.Offer(cr)
 	a.wants(fmt.Sprintf("offer %+v", cr))
 }
 
 func TestLeaderAsksItself(t *testing.T) {
 	t.Parallel()
 	a := found(t)
-	a.Offer(leader.Credits{Session: 1, Follows: true})
+	a.Forwarder.Offer(leader.Credits{Session: 1, Follows: true})
 	if err := <-a.submit("batch"); err != nil {
 		t.Error(err)
 	}
 	a.wants("offer {Session:1 Applied:0 Workers:[] Follows:true Newest:0}")
 	a.wants("submit batch []")
-	if session, err := a.OpenSession(a.id, 1); session != 7 || err != nil {
+	if session, err := a.Forwarder.OpenSession(a.id, 1); session != 7 || err != nil {
 		t.Error(session, err)
 	}
-	if err := a.EndSession(7); err != nil {
+	if err := a.Forwarder.EndSession(7); err != nil {
 		t.Error(err)
 	}
-	if index, err := a.ReadIndex(t.Context()); index != 42 || err != nil {
+	if index, err := a.Forwarder.ReadIndex(t.Context()); index != 42 || err != nil {
 		t.Error(index, err)
 	}
 }
@@ -135,9 +135,9 @@ func TestErrorsKeepTheirClass(t *testing.T) {
 		{errFake, false, false},
 	} {
 		a.leader.fail(c.err)
-		_, open := b.OpenSession(b.id, 1)
-		_, read := b.ReadIndex(t.Context())
-		for _, err := range []error{<-b.submit("batch"), open, b.EndSession(7), read} {
+		_, open := b.Forwarder.OpenSession(b.id, 1)
+		_, read := b.Forwarder.ReadIndex(t.Context())
+		for _, err := range []error{<-b.submit("batch"), open, b.Forwarder.EndSession(7), read} {
 			if errors.Is(err, proposer.ErrNotSent) != c.notSent ||
 				errors.Is(err, proposer.ErrSessionRefused) != c.refused ||
 				!strings.Contains(err.Error(), c.err.Error()) || !strings.Contains(err.Error(), a.id) {
@@ -152,9 +152,9 @@ func TestNobodyToAskIsNotSent(t *testing.T) {
 	a, b, _ := three(t)
 	check := func(when string) {
 		t.Helper()
-		_, open := b.OpenSession(b.id, 1)
-		_, read := b.ReadIndex(t.Context())
-		for _, err := range []error{<-b.submit("batch"), open, b.EndSession(7), read} {
+		_, open := b.Forwarder.OpenSession(b.id, 1)
+		_, read := b.Forwarder.ReadIndex(t.Context())
+		for _, err := range []error{<-b.submit("batch"), open, b.Forwarder.EndSession(7), read} {
 			if !errors.Is(err, proposer.ErrNotSent) {
 				t.Errorf("%s: %v", when, err)
 			}
@@ -191,7 +191,7 @@ func TestLinkCutLeavesTheOutcomeOpen(t *testing.T) {
 func TestANodeWhoseLinkIsLostOffersNothing(t *testing.T) {
 	t.Parallel()
 	a, b, _ := three(t)
-	b.Offer(leader.Credits{Session: 7, Applied: 3, Workers: []leader.Worker{{Name: "p", Free: 2}}})
+	b.Forwarder.Offer(leader.Credits{Session: 7, Applied: 3, Workers: []leader.Worker{{Name: "p", Free: 2}}})
 	a.wants("offer {Session:7 Applied:3 Workers:[{Name:p Queues:[] Free:2 Ahead:0 Batches:false}] Follows:false Newest:0}")
 	a.way.cut("") // and it does not come back
 	a.wants("offer {Session:7 Applied:3 Workers:[] Follows:false Newest:0}")
@@ -208,7 +208,7 @@ func TestLeaderChangeLeavesTheOutcomeOpen(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	read := make(chan error, 1)
 	go func() { // ended by cancel
-		_, err := b.ReadIndex(ctx)
+		_, err := b.Forwarder.ReadIndex(ctx)
 		read <- err
 	}()
 	a.wants("read")
@@ -243,10 +243,11 @@ func TestRequestBehindALeaderChange(t *testing.T) {
 	t.Parallel()
 	a, b, c := three(t)
 	a.leader.keep(t)
-	chosen := b.connTo(a.id)
+	chosen := b.Roster.connTo(a.id)
 	b.lead(c.id)
 	get(t, b.changed, "the change")
-	if _, err := b.ask(chosen, newFrame(opReadIndex, 0)).wait(t.Context()); !errors.Is(err, errLeaderChanged) {
+	asked := b.Forwarder.ask(chosen, newFrame(opReadIndex, 0))
+	if _, err := asked.wait(t.Context()); !errors.Is(err, errLeaderChanged) {
 		t.Error(err)
 	}
 }
@@ -297,7 +298,7 @@ func TestLeaderChangeThatWasNotTold(t *testing.T) {
 	b.raft.mu.Lock()
 	b.raft.leader = c.id
 	b.raft.mu.Unlock()
-	b.observed <- raft.Observation{Data: raft.LeaderObservation{LeaderID: raft.ServerID(a.id)}}
+	b.Forwarder.observed <- raft.Observation{Data: raft.LeaderObservation{LeaderID: raft.ServerID(a.id)}}
 	b.journal.await(t, 1, "node leads", c.id)
 }
 
@@ -309,19 +310,19 @@ func TestCreditsThatABatchFollows(t *testing.T) {
 	offer := func(c leader.Credits) string {
 		return fmt.Sprintf("offer %+v", c)
 	}
-	b.Offer(follows(1))
-	b.Offer(follows(2)) // overtakes
+	b.Forwarder.Offer(follows(1))
+	b.Forwarder.Offer(follows(2)) // overtakes
 	b.submits("x")
 	a.wants(offer(follows(2)))
 	a.wants("submit x []")
 	b.submits("once") // they travel once
 	a.wants("submit once []")
-	b.Offer(follows(3))
-	b.Offer(leader.Credits{Session: 4}) // overtakes too, and does not wait
+	b.Forwarder.Offer(follows(3))
+	b.Forwarder.Offer(leader.Credits{Session: 4}) // overtakes too, and does not wait
 	b.submits("y")
 	a.wants(offer(leader.Credits{Session: 4}))
 	a.wants("submit y []")
-	b.Offer(follows(5))
+	b.Forwarder.Offer(follows(5))
 	b.lead("")
 	get(t, b.changed, "the change")
 	if err := <-b.submit("z"); !errors.Is(err, proposer.ErrNotSent) {
@@ -332,7 +333,7 @@ func TestCreditsThatABatchFollows(t *testing.T) {
 	b.submits("z")
 	a.wants(offer(follows(5)))
 	a.wants("submit z []")
-	b.Offer(follows(6))
+	b.Forwarder.Offer(follows(6))
 	b.lead(b.id)
 	get(t, b.changed, "the change")
 	b.submits("own")
@@ -422,7 +423,7 @@ func BenchmarkForward(b *testing.B) {
 			batch := make([]byte, size)
 			b.SetBytes(int64(size))
 			for b.Loop() {
-				if _, err := follower.Submit(batch, nil)(); err != nil {
+				if _, err := follower.Forwarder.Submit(batch, nil)(); err != nil {
 					b.Fatal(err)
 				}
 			}

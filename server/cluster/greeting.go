@@ -16,39 +16,39 @@ import (
 //
 // It asks for the other side's access at three moments, and no answer holds for the next: the list of members may
 // change while it waits for the hello, and the table in that hello may change it again.
-func (c *Cluster) meet(k *conn, r *bufio.Reader) (hello, error) {
-	h, err := greet(k, r, hello{c.services.Applied(), c.ownLevel(), c.tableFor(k)}, k.dialed)
+func (c *connector) meet(k *conn, r *bufio.Reader) (hello, error) {
+	h, err := greet(k, r, hello{c.services.Applied(), c.services.ownLevel(c.holdLevel), c.tableFor(k)}, k.dialed)
 	if o, objected := errors.AsType[objection](err); objected {
 		c.heed(k, o)
 	}
 	if err != nil {
 		return h, c.logMalformed(k, err)
 	}
-	if err := c.checkLevel(h.level); err != nil {
+	if err := c.services.checkLevel(h.level); err != nil {
 		return h, fmt.Errorf("node %s is refused: %w", k.node, err)
 	}
 
 	// An outsider is heard too: it may be a member that this node has yet to learn of, or has lost by a rollback. But a
 	// disposable node must not put itself on a provisional list.
-	if k.credential == "" || c.access().check(k) == nil {
-		c.hearFrom(k, h.table)
+	if k.credential == "" || c.port.access().check(k) == nil {
+		c.table.hearFrom(k, h.table)
 	}
 	switch {
-	case c.table.isRemoved(c.cfg.Identity.Node):
+	case c.table.isRemoved(c.self):
 		return h, errRemoved
 	case c.table.isOutdated():
 		return h, errOutdated
 	}
-	return h, c.access().grant(k)
+	return h, c.port.access().grant(k)
 }
 
 // tableFor returns the peer table for a hello. An outsider gets only what it says about the two nodes.
-func (c *Cluster) tableFor(k *conn) []identity.Peer {
+func (c *connector) tableFor(k *conn) []identity.Peer {
 	peers := c.table.all()
-	if c.access().check(k) == nil {
+	if c.port.access().check(k) == nil {
 		return peers
 	}
-	return slices.DeleteFunc(peers, func(p identity.Peer) bool { return p.ID != k.node && p.ID != c.cfg.Identity.Node })
+	return slices.DeleteFunc(peers, func(p identity.Peer) bool { return p.ID != k.node && p.ID != c.self })
 }
 
 // objection is the answer to the hello of a second holder.
@@ -66,7 +66,7 @@ func appendObjection(b []byte, o objection) []byte {
 func (f *fields) objection() objection { return objection{f.uint(1) == 1, f.uint(math.MaxUint64)} }
 
 // turnAway tells a second holder that has dialed why it is refused. Its own hello is not believed.
-func (c *Cluster) turnAway(k *conn, r *bufio.Reader, why error) {
+func (c *connector) turnAway(k *conn, r *bufio.Reader, why error) {
 	if k.dialed {
 		return
 	}
@@ -78,16 +78,16 @@ func (c *Cluster) turnAway(k *conn, r *bufio.Reader, why error) {
 	}
 }
 
-// heed stops this node if an objection shows that it must. The word of a disposable node stops nobody. Nor does that of
-// a member which is not where this node knows it: that may be a clone itself.
-func (c *Cluster) heed(k *conn, o objection) {
+// heed stops this node if an objection shows that it must. It ignores the objection of a disposable node, and that of a
+// member at an unexpected address, which may be a clone itself.
+func (c *connector) heed(k *conn, o objection) {
 	known := c.table.address(k.node)
 	switch {
 	case k.credential != "", known != "" && known != k.address:
 	case o.clone:
 		c.table.markClone()
 	case o.opening != removed:
-		c.table.learn(identity.Peer{ID: c.cfg.Identity.Node, Version: o.opening})
+		c.table.learn(identity.Peer{ID: c.self, Version: o.opening})
 	}
 }
 

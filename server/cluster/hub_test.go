@@ -12,8 +12,8 @@ func TestHubConnectionsDropWhatWaitsAtClose(t *testing.T) {
 	t.Parallel()
 	a, b, _ := three(t)
 	served := make(chan net.Conn, 1)
-	b.ServeHub(func(_ string, conn net.Conn) { served <- conn })
-	dialed, err := a.DialHub(b.id)
+	b.Hubs.ServeHub(func(_ string, conn net.Conn) { served <- conn })
+	dialed, err := a.Hubs.DialHub(b.id)
 	if err != nil {
 		t.Fatal(err)
 	}

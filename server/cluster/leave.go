@@ -14,6 +14,15 @@ import (
 // removed is the version of a removed peer. It is the greatest, so no older entry can undo the removal.
 const removed = math.MaxUint64
 
+// Membership removes members, and hands leadership over. Any node may ask, and the leader decides.
+type Membership struct {
+	*thisNode
+	services  *Services
+	table     *peerTable
+	roster    *Roster
+	forwarder *Forwarder
+}
+
 // Removal says which node to remove, and how.
 type Removal struct {
 	Node  string // the id; "": this node
@@ -26,34 +35,34 @@ type Removal struct {
 // node.
 //
 // A removed node learns of its removal from the hello of the next member that it dials.
-func (c *Cluster) Remove(ctx context.Context, r Removal) error {
-	own := r.Node == "" || r.Node == c.cfg.Identity.Node
+func (m *Membership) Remove(ctx context.Context, r Removal) error {
+	own := r.Node == "" || r.Node == m.self
 	if own {
-		r.Node = c.cfg.Identity.Node
+		r.Node = m.self
 	}
 
 	for {
-		err := c.removeOnce(ctx, r, own)
+		err := m.removeOnce(ctx, r, own)
 		if err == nil || errors.Is(err, ErrDeclined) {
 			return err
 		}
-		if own && !r.Check && c.table.isRemoved(r.Node) {
+		if own && !r.Check && m.table.isRemoved(r.Node) {
 			return nil // the answer was lost: members close the connections of a removed node
 		}
-		c.pause(admitAgain, ctx.Done())
-		if ctx.Err() != nil || c.ctx.Err() != nil {
+		m.pause(admitAgain, ctx.Done())
+		if ctx.Err() != nil || m.ctx.Err() != nil {
 			return fmt.Errorf("node %s was not removed in time: are a majority of the members up? The last attempt: %w",
 				r.Node, err)
 		}
 	}
 }
 
-func (c *Cluster) removeOnce(ctx context.Context, r Removal, own bool) error {
-	_, err := c.onLeader(ctx, appendRemoval(newFrame(opRemove, 32), r), func() (answer, error) {
+func (m *Membership) removeOnce(ctx context.Context, r Removal, own bool) error {
+	_, err := m.forwarder.onLeader(ctx, appendRemoval(newFrame(opRemove, 32), r), func() (answer, error) {
 		if own && !r.Check { // a leader does not remove itself: its successor does, at the next attempt
-			return answer{}, cmp.Or(c.transferHere(""), errors.New("another node must become the leader first"))
+			return answer{}, cmp.Or(m.transferHere(""), errors.New("another node must become the leader first"))
 		}
-		return answer{}, c.removeHere(r, own)
+		return answer{}, m.removeHere(r, own)
 	})
 	return err
 }
@@ -67,52 +76,52 @@ func (f *fields) removal() Removal {
 }
 
 // removeHere removes a node from the group that this node leads. own means that the node asked for its own removal.
-func (c *Cluster) removeHere(r Removal, own bool) error {
-	if !c.leads() {
+func (m *Membership) removeHere(r Removal, own bool) error {
+	if !m.roster.leads() {
 		return errors.New("this node does not lead")
 	}
-	f := c.services.Raft.GetConfiguration()
+	f := m.services.Raft.GetConfiguration()
 	if err := f.Error(); err != nil {
 		return err
 	}
 	servers := f.Configuration().Servers
 	i := slices.IndexFunc(servers, func(s raft.Server) bool { return string(s.ID) == r.Node })
 
-	if i < 0 && c.table.isRemoved(r.Node) {
+	if i < 0 && m.table.isRemoved(r.Node) {
 		return nil
 	}
-	if err := c.removable(r, own, servers); err != nil || r.Check {
+	if err := m.removable(r, own, servers); err != nil || r.Check {
 		return err
 	}
 
 	s, prev := servers[i], f.Index()
 	if s.Suffrage == raft.Voter {
 		// While it still gets entries, it must learn that it may not stand for election.
-		d := c.services.Raft.DemoteVoter(s.ID, prev, raftEnqueue)
+		d := m.services.Raft.DemoteVoter(s.ID, prev, raftEnqueue)
 		if err := d.Error(); err != nil {
 			return err
 		}
 		prev = d.Index()
 	}
-	if err := c.services.Raft.RemoveServer(s.ID, prev, raftEnqueue).Error(); err != nil {
+	if err := m.services.Raft.RemoveServer(s.ID, prev, raftEnqueue).Error(); err != nil {
 		return err
 	}
 
-	c.cfg.Log.Info("node removed", "node", r.Node, "address", c.table.address(r.Node))
+	m.log.Info("node removed", "node", r.Node, "address", m.table.address(r.Node))
 	if credentialAt(s.Address) != "" {
-		c.table.removeForNow(r.Node)
+		m.table.removeForNow(r.Node)
 	} else {
-		c.table.remove(r.Node)
+		m.table.remove(r.Node)
 	}
 	return nil
 }
 
 // removable returns why a node cannot be removed, or nil. A majority of the remaining voters must
 // be up.
-func (c *Cluster) removable(r Removal, own bool, servers []raft.Server) error {
-	now := c.cfg.Clock.Now()
-	c.mu.Lock()
-	defer c.mu.Unlock()
+func (m *Membership) removable(r Removal, own bool, servers []raft.Server) error {
+	now := m.clock.Now()
+	m.mu.Lock()
+	defer m.mu.Unlock()
 
 	known, voter, voters, up := false, false, 0, 0
 	for _, s := range servers {
@@ -125,12 +134,12 @@ func (c *Cluster) removable(r Removal, own bool, servers []raft.Server) error {
 			continue
 		}
 		voters++
-		if p := c.peers[id]; id == c.cfg.Identity.Node || p != nil && p.conn != nil && now.Sub(p.heard) <= silence {
+		if p := m.roster.peers[id]; id == m.self || p != nil && p.conn != nil && now.Sub(p.heard) <= silence {
 			up++
 		}
 	}
 
-	p := c.peers[r.Node]
+	p := m.roster.peers[r.Node]
 	switch {
 	case !known:
 		return declined("node %s is not a member: `pogod cluster members` lists their ids", r.Node)
@@ -139,7 +148,7 @@ func (c *Cluster) removable(r Removal, own bool, servers []raft.Server) error {
 	case voter && up <= voters/2:
 		return declined("of the %d remaining voters, %d would be up, and the cluster would stop: "+
 			"start the other voters first, or remove the dead ones", voters, up)
-	case !own && !r.Force && r.Node == c.cfg.Identity.Node:
+	case !own && !r.Force && r.Node == m.self:
 		return declined("node %s leads: run `pogod cluster leave` on it", r.Node)
 	case !own && !r.Force && p != nil && p.conn != nil:
 		return declined("node %s is up: run `pogod cluster leave` on it, so that its jobs can finish; "+
@@ -150,7 +159,3 @@ func (c *Cluster) removable(r Removal, own bool, servers []raft.Server) error {
 	}
 	return nil
 }
-
-// Removed returns a channel that is closed when this node learns that it was removed from
-// the cluster.
-func (c *Cluster) Removed() <-chan struct{} { return c.table.gone }

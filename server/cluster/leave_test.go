@@ -18,19 +18,19 @@ func TestARemovedNodeIsNoMember(t *testing.T) {
 		get(t, a.raft.added, "a change of the members")
 	}
 	for _, at := range []*node{a, b} {
-		if err := at.Remove(t.Context(), Removal{Node: c.id}); !errors.Is(err, ErrDeclined) ||
+		if err := at.Membership.Remove(t.Context(), Removal{Node: c.id}); !errors.Is(err, ErrDeclined) ||
 			!strings.Contains(err.Error(), "is up: run `pogod cluster leave` on it") {
 			t.Error(err)
 		}
-		if err := at.Remove(t.Context(), Removal{Node: other}); !errors.Is(err, ErrDeclined) ||
+		if err := at.Membership.Remove(t.Context(), Removal{Node: other}); !errors.Is(err, ErrDeclined) ||
 			!strings.Contains(err.Error(), "not a member") {
 			t.Error(err)
 		}
 	}
-	if err := c.Remove(t.Context(), Removal{Check: true}); err != nil || len(a.raft.added) > 0 {
+	if err := c.Membership.Remove(t.Context(), Removal{Check: true}); err != nil || len(a.raft.added) > 0 {
 		t.Error("to ask changes something:", err)
 	}
-	if err := c.Remove(t.Context(), Removal{}); err != nil {
+	if err := c.Membership.Remove(t.Context(), Removal{}); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"demoted " + c.id, "removed " + c.id} {
@@ -41,16 +41,17 @@ func TestARemovedNodeIsNoMember(t *testing.T) {
 	get(t, c.Removed(), "word to the node that was removed")
 	for _, n := range []*node{a, b} {
 		eventually(t, "the connection is gone, for good",
-			func() bool { return n.table.isRemoved(c.id) && n.connTo(c.id) == nil })
+			func() bool { return n.table.isRemoved(c.id) && n.Roster.connTo(c.id) == nil })
 	}
 	b.table.learn(identity.Peer{ID: c.id, Address: c.way.address(), Version: 1 << 40})
 	if !b.table.isRemoved(c.id) {
 		t.Error("an address makes it a member again")
 	}
-	if _, err := b.admit(t.Context(), identity.Peer{ID: c.id, Address: c.way.address()}); !errors.Is(err, errBarred) {
+	returning := identity.Peer{ID: c.id, Address: c.way.address()}
+	if _, err := b.admission.admit(t.Context(), returning); !errors.Is(err, errBarred) {
 		t.Error(err)
 	}
-	if err := b.Remove(t.Context(), Removal{Node: c.id}); err != nil || len(a.raft.added) > 0 {
+	if err := b.Membership.Remove(t.Context(), Removal{Node: c.id}); err != nil || len(a.raft.added) > 0 {
 		t.Error("to remove it twice is not to remove it:", err)
 	}
 }
@@ -64,9 +65,9 @@ func TestARemovalThatWouldStopTheClusterIsDeclined(t *testing.T) {
 		get(t, a.raft.added, "a change of the members")
 	}
 	c.Close()
-	eventually(t, "it is down", func() bool { return a.connTo(c.id) == nil })
+	eventually(t, "it is down", func() bool { return a.Roster.connTo(c.id) == nil })
 	for _, r := range []Removal{{}, {Force: true}} {
-		if err := b.Remove(t.Context(), r); !errors.Is(err, ErrDeclined) ||
+		if err := b.Membership.Remove(t.Context(), r); !errors.Is(err, ErrDeclined) ||
 			!strings.Contains(err.Error(), "of the 2 remaining voters, 1 would be up") {
 			t.Error(err)
 		}
@@ -74,13 +75,13 @@ func TestARemovalThatWouldStopTheClusterIsDeclined(t *testing.T) {
 	if len(a.raft.added) > 0 {
 		t.Error("something was begun:", <-a.raft.added)
 	}
-	if err := b.Remove(t.Context(), Removal{Node: c.id}); err != nil { // which is dead
+	if err := b.Membership.Remove(t.Context(), Removal{Node: c.id}); err != nil { // which is dead
 		t.Fatal(err)
 	}
-	if err := b.Remove(t.Context(), Removal{}); err != nil {
+	if err := b.Membership.Remove(t.Context(), Removal{}); err != nil {
 		t.Fatal(err)
 	}
-	if err := a.Remove(t.Context(), Removal{Check: true}); !errors.Is(err, ErrDeclined) ||
+	if err := a.Membership.Remove(t.Context(), Removal{Check: true}); !errors.Is(err, ErrDeclined) ||
 		!strings.Contains(err.Error(), "the last node") {
 		t.Error(err)
 	}

@@ -32,8 +32,8 @@ func TestAHeldLevel(t *testing.T) {
 	t.Parallel()
 	most := command.MaxLevel()
 	for _, c := range []struct{ hold, reached, want uint64 }{{0, 1, most}, {1, 1, 1}, {1, 2, 2}, {most + 1, 1, most}} {
-		n := Cluster{cfg: Config{HoldLevel: c.hold}, services: Services{Level: func() uint64 { return c.reached }}}
-		if got := n.ownLevel(); got != c.want {
+		n := Services{Level: func() uint64 { return c.reached }}
+		if got := n.ownLevel(c.hold); got != c.want {
 			t.Errorf("%+v: %d", c, got)
 		}
 	}

@@ -42,7 +42,7 @@ func TestAdmissionTwiceIsOne(t *testing.T) {
 	a, b, c := three(t)
 	d := newNode(t)
 	for range 2 {
-		peers, err := b.admit(t.Context(), identity.Peer{ID: d.id, Address: d.way.address()})
+		peers, err := b.admission.admit(t.Context(), identity.Peer{ID: d.id, Address: d.way.address()})
 		if err != nil || len(peers) != 4 {
 			t.Error(peers, err)
 		}
@@ -67,11 +67,12 @@ func TestANodeInPlaceOfOneThatIsGone(t *testing.T) {
 	again := newNode(t)
 	p := identity.Peer{ID: again.id, Address: c.way.address()}
 	for _, n := range []*node{a, b} {
-		if _, err := n.admit(t.Context(), p); err == nil || !strings.Contains(err.Error(), "node "+c.id+" is up at") {
+		if _, err := n.admission.admit(t.Context(), p); err == nil ||
+			!strings.Contains(err.Error(), "node "+c.id+" is up at") {
 			t.Error(err)
 		}
 	}
-	if _, err := a.admit(t.Context(), identity.Peer{ID: again.id, Address: a.way.address()}); err == nil ||
+	if _, err := a.admission.admit(t.Context(), identity.Peer{ID: again.id, Address: a.way.address()}); err == nil ||
 		!strings.Contains(err.Error(), "is up at") {
 		t.Error("in place of the leader:", err)
 	}
@@ -79,9 +80,9 @@ func TestANodeInPlaceOfOneThatIsGone(t *testing.T) {
 		t.Fatal("it is a member")
 	}
 	c.Close()
-	eventually(t, "it is down", func() bool { return a.connTo(c.id) == nil })
+	eventually(t, "it is down", func() bool { return a.Roster.connTo(c.id) == nil })
 	for range 2 { // the answer may be lost
-		if _, err := b.admit(t.Context(), p); err != nil {
+		if _, err := b.admission.admit(t.Context(), p); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -97,8 +98,8 @@ func TestANodeInPlaceOfOneThatIsGone(t *testing.T) {
 	for _, n := range []*node{a, b} { // should it come back after all, it is told
 		eventually(t, "it is noted as removed", func() bool { return n.table.isRemoved(c.id) })
 	}
-	if len(a.Members()) != 3 {
-		t.Errorf("%+v", a.Members())
+	if len(a.Roster.Members()) != 3 {
+		t.Errorf("%+v", a.Roster.Members())
 	}
 }
 
@@ -108,17 +109,17 @@ func TestReplacedIsNotDialed(t *testing.T) {
 	a, b, c := three(t)
 	for _, n := range []*node{a, b, c} {
 		for _, o := range []*node{a, b, c} {
-			if n.replaced(o.id) {
+			if n.Roster.replaced(o.id) {
 				t.Error(o.id, "is replaced")
 			}
 		}
 		n.table.learn(identity.Peer{ID: "000000000000000c", Address: n.way.address(), Version: removed})
-		if n.replaced(n.id) {
+		if n.Roster.replaced(n.id) {
 			t.Error("by a node that was removed")
 		}
 		n.table.learn(identity.Peer{ID: other, Address: b.way.address()})
-		if !n.replaced(other) || n.replaced(b.id) && n != b {
-			t.Error(n.replaced(other), n.replaced(b.id))
+		if !n.Roster.replaced(other) || n.Roster.replaced(b.id) && n != b {
+			t.Error(n.Roster.replaced(other), n.Roster.replaced(b.id))
 		}
 	}
 }
@@ -131,16 +132,17 @@ func TestAdmissionWaitsForALeader(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	p := identity.Peer{ID: other, Address: "127.0.0.1:1"}
-	if _, err := b.admit(ctx, p); err == nil || !strings.Contains(err.Error(), "no leader accepted the node in time") ||
+	if _, err := b.admission.admit(ctx, p); err == nil ||
+		!strings.Contains(err.Error(), "no leader accepted the node in time") ||
 		!strings.Contains(err.Error(), "majority") {
 		t.Error(err)
 	}
-	if _, err := b.ReadIndex(t.Context()); err == nil {
+	if _, err := b.Forwarder.ReadIndex(t.Context()); err == nil {
 		t.Error("there is a leader")
 	}
 	admitted := make(chan error, 1)
 	go func() { // ended by the leader
-		_, err := b.admit(t.Context(), p)
+		_, err := b.admission.admit(t.Context(), p)
 		admitted <- err
 	}()
 	a.raft.mu.Lock()
@@ -170,7 +172,7 @@ func TestFollowerAdmitsNobody(t *testing.T) {
 	c.journal.await(t, 1, "node leads", b.id)
 	ctx, cancel := context.WithTimeout(t.Context(), admitAgain/2)
 	defer cancel()
-	if _, err := c.admit(ctx, identity.Peer{ID: other, Address: "127.0.0.1:1"}); err == nil {
+	if _, err := c.admission.admit(ctx, identity.Peer{ID: other, Address: "127.0.0.1:1"}); err == nil {
 		t.Error("a follower admitted a node")
 	}
 	if len(b.raft.added) != 0 || len(a.raft.added) != 0 {
@@ -197,7 +199,7 @@ func TestPromotion(t *testing.T) {
 	checkMembers := func(times int, when string) {
 		t.Helper()
 		for range times {
-			a.checkMembers()
+			a.upkeep.checkMembers()
 		}
 		if len(a.raft.added) > 0 {
 			t.Fatal(when, <-a.raft.added)
@@ -227,7 +229,7 @@ func TestPromotion(t *testing.T) {
 	checkMembers(3, "it is sent the data file first:")
 	a.first.Store(far + 1)
 	checkMembers(1, "it was not near before:")
-	a.checkMembers()
+	a.upkeep.checkMembers()
 	if got := get(t, a.raft.added, "the vote"); got != "voter "+b.id {
 		t.Error(got)
 	}
@@ -266,7 +268,7 @@ func TestMembers(t *testing.T) {
 	b.applies(77)
 	var m []Member
 	eventually(t, "all is measured", func() bool {
-		m = a.Members()
+		m = a.Roster.Members()
 		return len(m) == 3 && !slices.ContainsFunc(m, func(m Member) bool {
 			return !m.Self && (!m.Up || m.RoundTrip <= 0 || m.LastHeard.IsZero()) || m.ID == b.id && m.Applied != 77
 		})
@@ -282,11 +284,11 @@ func TestMembers(t *testing.T) {
 	}
 	b.Close()
 	eventually(t, "it is down", func() bool {
-		m := a.Members()
+		m := a.Roster.Members()
 		return slices.ContainsFunc(m, func(m Member) bool { return m.ID == b.id && !m.Up && !m.LastHeard.IsZero() })
 	})
 	// A node that has not heard from raft yet shows those of whom it knows.
-	m = c.Members()
+	m = c.Roster.Members()
 	if len(m) != 3 || slices.ContainsFunc(m, func(m Member) bool { return m.Voter }) {
 		t.Errorf("%+v", m)
 	}
@@ -347,34 +349,34 @@ func TestAWorkerNeverHasAVote(t *testing.T) {
 	get(t, d.changed, "who leads")
 	d.applies(20, a)
 	for range 5 {
-		a.checkMembers()
+		a.upkeep.checkMembers()
 	}
 	if len(a.raft.added) > 0 {
 		t.Fatal("it was given something:", <-a.raft.added)
 	}
-	i := slices.IndexFunc(a.Members(), func(m Member) bool { return m.ID == d.id })
-	if m := a.Members()[i]; m.Voter || !m.Worker || !m.Up {
+	i := slices.IndexFunc(a.Roster.Members(), func(m Member) bool { return m.ID == d.id })
+	if m := a.Roster.Members()[i]; m.Voter || !m.Worker || !m.Up {
 		t.Errorf("%+v", m)
 	}
-	if _, err := b.Transfer(t.Context(), d.id); err == nil ||
+	if _, err := b.Membership.Transfer(t.Context(), d.id); err == nil ||
 		!strings.Contains(err.Error(), "has no vote, so it cannot lead") {
 		t.Error(err)
 	}
 	// Another node got no answer, and has another token now: what that one says counts.
 	e := newNode(t)
 	for _, worker := range []bool{true, false, true} {
-		if _, err := b.admit(t.Context(),
+		if _, err := b.admission.admit(t.Context(),
 			identity.Peer{ID: e.id, Address: e.way.address(), Worker: worker}); err != nil {
 			t.Error(err)
 		}
-		i = slices.IndexFunc(a.Members(), func(m Member) bool { return m.ID == e.id })
-		if m := a.Members()[i]; m.Worker != worker {
+		i = slices.IndexFunc(a.Roster.Members(), func(m Member) bool { return m.ID == e.id })
+		if m := a.Roster.Members()[i]; m.Worker != worker {
 			t.Errorf("worker: %v, not %v", m.Worker, worker)
 		}
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	if err := d.Remove(ctx, Removal{}); err != nil {
+	if err := d.Membership.Remove(ctx, Removal{}); err != nil {
 		t.Error(err)
 	}
 	get(t, d.Removed(), "word to the worker that left")
@@ -388,7 +390,7 @@ func TestNamesOfMembers(t *testing.T) {
 	connected(t, a, b)
 	for _, at := range []*node{a, b} {
 		eventually(t, "each member has its name", func() bool {
-			return !slices.ContainsFunc(at.Members(), func(m Member) bool { return m.Name != "name-of-"+m.ID })
+			return !slices.ContainsFunc(at.Roster.Members(), func(m Member) bool { return m.Name != "name-of-"+m.ID })
 		})
 	}
 }

@@ -12,21 +12,21 @@ import (
 // Members with data of the first format tell each other how far their logs go, before raft runs. This package only
 // carries what they say: the side that is asked writes it, and closes.
 
-const maxStanding = 4 << 10
+const maxLogEnd = 4 << 10
 
 // ErrEarlier is why a member that runs an earlier pogod has not answered.
 var ErrEarlier = errors.New("it runs an earlier pogod: stop that, and start this version there")
 
-// Standings asks all other nodes for their Config.Standing, and returns by id what they said, or why they did not.
+// LogEnds asks all other nodes for their Config.LogEnd, and returns by id what they said, or why they did not.
 // It works before Serve.
-func (c *Cluster) Standings(ctx context.Context) (said map[string][]byte, failed map[string]error) {
+func (d *DataFiles) LogEnds(ctx context.Context) (said map[string][]byte, failed map[string]error) {
 	said, failed = map[string][]byte{}, map[string]error{}
 	var mu sync.Mutex
 	var all sync.WaitGroup
-	for _, p := range c.othersAndSeeds() {
+	for _, p := range d.port.othersAndSeeds() {
 		all.Go(func() { // ended by the answer, or by silence
-			err := c.readFrom(ctx, p, identity.ProtoMigration, func(node string, r io.Reader) error {
-				b, err := io.ReadAll(io.LimitReader(r, maxStanding))
+			err := d.port.readFrom(ctx, p, identity.ProtoMigration, func(node string, r io.Reader) error {
+				b, err := io.ReadAll(io.LimitReader(r, maxLogEnd))
 				mu.Lock()
 				defer mu.Unlock()
 				if err == nil {
@@ -47,13 +47,10 @@ func (c *Cluster) Standings(ctx context.Context) (said map[string][]byte, failed
 	return said, failed
 }
 
-// Address returns where a node was last known to be, or "".
-func (c *Cluster) Address(node string) string { return c.table.address(node) }
-
-func (c *Cluster) sendStanding(k *conn) {
+func (d *DataFiles) sendLogEnd(k *conn) {
 	defer func() { _ = k.Close() }()
-	if c.cfg.Standing != nil {
-		if _, err := (paced{k}).Write(c.cfg.Standing()); err == nil {
+	if d.logEnd != nil {
+		if _, err := (paced{k}).Write(d.logEnd()); err == nil {
 			_ = k.CloseWrite() // the other side reads the bytes, and then EOF
 		}
 	}

@@ -152,7 +152,9 @@ func (n *node) applies(index uint64, all ...*node) {
 	n.raft.mu.Unlock()
 	for _, o := range all {
 		eventually(n.t, "it is known how far it is", func() bool {
-			return slices.ContainsFunc(o.Members(), func(m Member) bool { return m.ID == n.id && m.Applied == index })
+			return slices.ContainsFunc(o.Roster.Members(), func(m Member) bool {
+				return m.ID == n.id && m.Applied == index
+			})
 		})
 	}
 }
@@ -162,7 +164,7 @@ func (n *node) lead(id string) {
 	n.raft.mu.Lock()
 	n.raft.leader = id
 	n.raft.mu.Unlock()
-	n.observed <- raft.Observation{Data: raft.LeaderObservation{LeaderID: raft.ServerID(id)}}
+	n.Forwarder.observed <- raft.Observation{Data: raft.LeaderObservation{LeaderID: raft.ServerID(id)}}
 }
 
 // found makes a cluster of one node, which leads.
@@ -223,7 +225,7 @@ func connected(t testing.TB, all ...*node) {
 	for _, n := range all {
 		for _, o := range all {
 			if n != o {
-				eventually(t, n.id+" is connected with "+o.id, func() bool { return n.connTo(o.id) != nil })
+				eventually(t, n.id+" is connected with "+o.id, func() bool { return n.Roster.connTo(o.id) != nil })
 			}
 		}
 	}

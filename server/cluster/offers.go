@@ -12,7 +12,7 @@ import (
 // each frame wakes both sides.
 const repeatAfter = 20 * time.Millisecond
 
-// offers is what the leader has been sent. Cluster.mu guards it.
+// offers is what the leader has been sent. thisNode.mu guards it.
 type offers struct {
 	to     *peerConn // nil: the leader may have other credits than last
 	last   leader.Credits
@@ -22,33 +22,33 @@ type offers struct {
 // Offer sends this node's credits to the leader. They may get lost; LeaderChanged asks for new
 // ones. If a batch follows, the credits travel with it, so that the leader has them before it
 // assigns the batch's jobs.
-func (c *Cluster) Offer(cr leader.Credits) {
-	if !c.features().Follows(command.CreditsAhead) {
+func (f *Forwarder) Offer(cr leader.Credits) {
+	if !f.services.features().Follows(command.CreditsAhead) {
 		cr.Workers = slices.Clone(cr.Workers)
 		for i := range cr.Workers {
 			cr.Workers[i].Ahead, cr.Workers[i].Batches = 0, false
 		}
 	}
 
-	c.offering.Lock()
-	defer c.offering.Unlock()
-	c.mu.Lock()
-	local, pc, _ := c.routeLocked()
-	o := &c.offers
+	f.offering.Lock()
+	defer f.offering.Unlock()
+	f.mu.Lock()
+	local, pc, _ := f.routeLocked()
+	o := &f.offers
 	known := pc != nil && o.to == pc && o.last.Same(&cr)
-	c.credits, o.to, o.last = nil, pc, cr
+	f.credits, o.to, o.last = nil, pc, cr
 	switch {
 	case cr.Follows && !local:
-		c.credits, o.to = &cr, nil
+		f.credits, o.to = &cr, nil
 	case known && !o.repeat:
 		o.repeat = true
-		c.cfg.Clock.AfterFunc(repeatAfter, c.repeatOffer)
+		f.clock.AfterFunc(repeatAfter, f.repeatOffer)
 	}
-	c.mu.Unlock()
+	f.mu.Unlock()
 
 	switch {
 	case local:
-		c.services.Leader.Offer(cr)
+		f.services.Leader.Offer(cr)
 	case pc != nil && !cr.Follows && !known:
 		pc.offer(cr)
 	}
@@ -57,13 +57,13 @@ func (c *Cluster) Offer(cr leader.Credits) {
 func (pc *peerConn) offer(cr leader.Credits) { pc.post(appendCredits(newFrame(opOffer, 256), cr), 0) }
 
 // repeatOffer sends the last credits. A new leader ignores those from before its first entry.
-func (c *Cluster) repeatOffer() {
-	c.offering.Lock()
-	defer c.offering.Unlock()
-	c.mu.Lock()
-	o := c.offers
-	c.offers.repeat = false
-	c.mu.Unlock()
+func (f *Forwarder) repeatOffer() {
+	f.offering.Lock()
+	defer f.offering.Unlock()
+	f.mu.Lock()
+	o := f.offers
+	f.offers.repeat = false
+	f.mu.Unlock()
 
 	if o.to != nil {
 		o.to.offer(o.last)

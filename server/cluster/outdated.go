@@ -1,11 +1,11 @@
 package cluster
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"time"
 
+	"pogod/internal/datadir"
 	"pogod/internal/wake"
 	"pogod/server/cluster/identity"
 )
@@ -33,17 +33,30 @@ type evidence struct {
 	clone   bool   // an older process runs with its id
 }
 
+// copyCheck stops this node if its data directory is an old copy or a clone. It raises the opening number, which
+// reveals such copies.
+type copyCheck struct {
+	*thisNode
+	table       *peerTable
+	roster      *Roster
+	port        *port
+	connector   *connector
+	dir         *datadir.Dir
+	former      string     // the address at which this node last ran; "": none
+	whyOutdated chan error // holds the reason why this node must not take part
+}
+
 // reopen takes a new number whenever a peer has accepted the present one, at most once in reopenEvery. It takes the
 // first at once: a copy made before this start would begin with the same number as this start.
 //
 // Each rise is on disk before a peer hears it, so no crash makes a sound directory look old. A new address spreads
 // with the first rise after a start. Sessions need a new number at every start, also without a peer, so node.json
 // counts them apart from the announced one.
-func (c *Cluster) reopen() {
+func (c *copyCheck) reopen() {
 	c.awaitObjections()
 	for wake.Wait(c.ctx, c.table.accepted) && c.ctx.Err() == nil && !c.table.isOutdated() {
-		if number, err := c.cfg.Dir.AnnounceNext(); err != nil {
-			c.cfg.Log.Debug("no new opening number", "error", err)
+		if number, err := c.dir.AnnounceNext(); err != nil {
+			c.log.Debug("no new opening number", "error", err)
 			wake.Signal(c.table.accepted) // the present one stays accepted
 		} else {
 			c.table.reopened(number)
@@ -52,14 +65,15 @@ func (c *Cluster) reopen() {
 	}
 }
 
-// awaitObjections returns when this node has dialed each member once, and its own last address, where its original would
-// be. A clone must not rise before: one member that misses the original would make that look like the old copy.
-func (c *Cluster) awaitObjections() {
+// awaitObjections returns when this node has dialed each member once, and its own last address, where its original
+// would be. A clone must not raise its opening earlier. A member that has no connection to the original would accept
+// the new number, and the original would then look like the old copy.
+func (c *copyCheck) awaitObjections() {
 	done := make(chan struct{})
 	c.spawn(func() { // ended by the dials, or by Close
 		answered := c.findOriginal()
-		for node := range c.Others() {
-			wake.Wait(c.ctx, c.peer(node).tried)
+		for node := range c.roster.Others() {
+			wake.Wait(c.ctx, c.connector.peer(node).tried)
 		}
 		close(done)
 
@@ -77,20 +91,20 @@ func (c *Cluster) awaitObjections() {
 //
 // At most starts the node reaches itself. It must dial all the same: a clone has the configuration of its original, so
 // an unchanged address may lead to the other machine, and only the handshake shows which process answers.
-func (c *Cluster) findOriginal() (answered bool) {
+func (c *copyCheck) findOriginal() (answered bool) {
 	if c.former == "" {
 		return true
 	}
-	began := c.cfg.Clock.Mono()
-	k, err := c.dial(c.former, "", identity.ProtoPeer, dialFor)
+	began := c.clock.Mono()
+	k, err := c.port.dial(c.former, "", identity.ProtoPeer, dialFor)
 	if err != nil {
 		return errors.Is(err, identity.ErrForeign) || identity.LacksProtocol(err)
 	}
 
 	_ = k.Close()
-	other := k.holder
-	other.since -= c.cfg.Clock.Mono() - began // a slow handshake must not make the original look younger
-	if k.node == c.cfg.Identity.Node && c.self().isCloneOf(other) {
+	other := k.process
+	other.since -= c.clock.Mono() - began // a slow handshake must not make the original look younger
+	if k.node == c.self && c.port.ownProcess().isCloneOf(other) {
 		c.table.markClone()
 	}
 	return true
@@ -99,58 +113,22 @@ func (c *Cluster) findOriginal() (answered bool) {
 // watchOutdated waits until this node learns that its directory is a copy: restored from an older one, or cloned from
 // that of a running node. It may have forgotten its votes and the entries that it acknowledged. It takes no part from
 // then on, even after a restart.
-func (c *Cluster) watchOutdated() {
+func (c *copyCheck) watchOutdated() {
 	var e evidence
 	select {
 	case e = <-c.table.older:
 	case <-c.ctx.Done():
 		return
 	}
-	c.closeConns()
+	c.port.closeConns()
 
-	refuse := c.cfg.Dir.RefuseClone
+	refuse := c.dir.RefuseClone
 	if !e.clone {
-		refuse = func() error { return c.cfg.Dir.RefuseOlder(e.opening) }
+		refuse = func() error { return c.dir.RefuseOlder(e.opening) }
 	}
 	if err := refuse(); err != nil {
 		c.whyOutdated <- fmt.Errorf("%w, and could not be marked as such: %w", errOutdated, err)
 		return
 	}
-	c.whyOutdated <- c.cfg.Dir.Refused()
-}
-
-// Outdated returns a channel that gets the reason why this node must stop, when its peers reveal
-// that its data directory is an old copy.
-func (c *Cluster) Outdated() <-chan error { return c.whyOutdated }
-
-// exchangeOpenings begins a connection of raft. Each side, the dialer first, sends the last opening number that it
-// knows of the other (8 bytes, little-endian). A node that finds its own number lower refuses the connection, so it
-// neither votes nor gets votes.
-func (c *Cluster) exchangeOpenings(k *conn) error {
-	if err := k.SetDeadline(time.Now().Add(dialFor)); err != nil {
-		return err
-	}
-	say := func() error { return binary.Write(k, binary.LittleEndian, c.table.version(k.node)) }
-	if err := inTurn(k.dialed, say, func() error { return c.hearOpening(k) }); err != nil {
-		return err
-	}
-	return k.SetDeadline(time.Time{})
-}
-
-// hearOpening reads which opening of this node the other side knows. It fails with errOutdated.
-func (c *Cluster) hearOpening(k *conn) error {
-	own := identity.Peer{ID: c.cfg.Identity.Node, Address: c.cfg.Advertise, Name: c.cfg.Name}
-	if err := binary.Read(k, binary.LittleEndian, &own.Version); err != nil {
-		return err
-	}
-
-	if own.Version >= maxOpening && own.Version != removed {
-		return identity.ErrFirstFormat
-	}
-
-	c.hearFrom(k, []identity.Peer{own}) // if that opening is later than this node's own, watchOutdated stops the node
-	if c.table.isOutdated() {
-		return errOutdated
-	}
-	return nil
+	c.whyOutdated <- c.dir.Refused()
 }

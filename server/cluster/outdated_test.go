@@ -93,7 +93,9 @@ func TestAMemberThatIsOlderIsToldOverLinks(t *testing.T) {
 	if err := get(t, b.Outdated(), "that it is older"); !errors.Is(err, datadir.ErrOlder) {
 		t.Error(err)
 	}
-	eventually(t, "the connection is down", func() bool { return a.connTo(b.id) == nil && b.connTo(a.id) == nil })
+	eventually(t, "the connection is down", func() bool {
+		return a.Roster.connTo(b.id) == nil && b.Roster.connTo(a.id) == nil
+	})
 	if n, err := b.dir.Announce(); n < 1000 || err != nil {
 		t.Error("accepted, it would be older again:", n, err)
 	}

@@ -89,9 +89,9 @@ type request struct {
 
 func (r *request) largeAndBegun() bool { return r.large && r.begun }
 
-func newPeerConn(k *conn) *peerConn {
+func newPeerConn(k *conn, features func() *command.Features) *peerConn {
 	return &peerConn{
-		k: k, node: k.node, features: k.c.features,
+		k: k, node: k.node, features: features,
 		wake: make(chan struct{}, 1), quit: make(chan struct{}), slots: make(chan struct{}, maxRequests),
 		pending: map[uint64]*request{},
 	}

@@ -19,7 +19,7 @@ import (
 
 // idle is a connection that nobody writes.
 func idle(n *node) *peerConn {
-	return newPeerConn(&conn{Conn: tls.Client(new(net.TCPConn), nil), node: other, c: n.Cluster})
+	return newPeerConn(&conn{Conn: tls.Client(new(net.TCPConn), nil), node: other, port: n.port}, n.services.features)
 }
 
 func TestRequestsThatAreLost(t *testing.T) {

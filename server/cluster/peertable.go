@@ -154,6 +154,10 @@ func (t *peerTable) address(id string) string { return t.get(id).Address }
 func (t *peerTable) name(id string) string    { return t.get(id).Name }
 func (t *peerTable) isRemoved(id string) bool { return t.get(id).Version == removed }
 
+// isSpent reports whether no empty node may have an id, because a member has run with it, or it was removed. The empty
+// node would have forgotten that member's votes.
+func (t *peerTable) isSpent(node string) bool { return t.version(node) > 0 }
+
 // remove notes that a node was removed permanently.
 func (t *peerTable) remove(id string) {
 	t.learn(identity.Peer{ID: id, Address: t.address(id), Version: removed})

@@ -73,7 +73,7 @@ func TestRestartIsLinkedAtOnce(t *testing.T) {
 	for range 3 {
 		connected(t, a, b)
 		b.Close()
-		eventually(t, "the connection is down", func() bool { return a.connTo(b.id) == nil })
+		eventually(t, "the connection is down", func() bool { return a.Roster.connTo(b.id) == nil })
 		b.open()
 	}
 	connected(t, a, b)
@@ -102,7 +102,7 @@ func TestSeedsOnly(t *testing.T) {
 		}
 	}
 	c.mu.Lock()
-	if c.peers[c.id] != nil {
+	if c.Roster.peers[c.id] != nil {
 		t.Error("it is connected with itself")
 	}
 	c.mu.Unlock()
@@ -134,7 +134,7 @@ func TestNodeOfAnotherClusterIsRefused(t *testing.T) {
 	a.journal.await(t, 1, "peer connected", b.id)
 	b.way.cut(x.listens)
 	a.journal.await(t, 1, "still no connection", b.id, "cluster")
-	if a.connTo(b.id) != nil {
+	if a.Roster.connTo(b.id) != nil {
 		t.Error("it is connected")
 	}
 }
@@ -214,7 +214,7 @@ func TestRaftWaitsForALinkToComeUp(t *testing.T) {
 	connected(t, a, b)
 	down := func() (answer chan error) {
 		b.Close()
-		eventually(t, "the connection is down", func() bool { return a.connTo(b.id) == nil })
+		eventually(t, "the connection is down", func() bool { return a.Roster.connTo(b.id) == nil })
 		answer = make(chan error, 1)
 		go func() { // ended by the answer
 			var resp raft.RequestVoteResponse
@@ -275,7 +275,7 @@ func TestRaftConnectionAfterAnAnswer(t *testing.T) {
 	a, b := raftPair(t)
 	accepted, dialed := net.Pipe()
 	defer dialed.Close()
-	k := &raftConn{conn: &conn{Conn: tls.Server(accepted, a.cfg.Identity.ServerTLS()), c: a.Cluster}}
+	k := &raftConn{conn: &conn{Conn: tls.Server(accepted, a.cfg.Identity.ServerTLS()), port: a.port}}
 	client := tls.Client(dialed, b.cfg.Identity.ClientTLS(a.id, identity.ProtoRaft))
 	done := make(chan struct{})
 	go func() { // ended by the answer
@@ -319,7 +319,7 @@ func TestRaftConnectionThatIsReset(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		k := &raftConn{conn: &conn{Conn: tls.Server(accepted, a.cfg.Identity.ServerTLS()), c: a.Cluster}}
+		k := &raftConn{conn: &conn{Conn: tls.Server(accepted, a.cfg.Identity.ServerTLS()), port: a.port}}
 		defer k.Close()
 		shaken := make(chan error, 1)
 		client := tls.Client(nc, b.cfg.Identity.ClientTLS(a.id, identity.ProtoRaft))
@@ -344,15 +344,16 @@ func TestRaftConnectionThatIsReset(t *testing.T) {
 func TestSecondLinkIsDropped(t *testing.T) {
 	t.Parallel()
 	a, b, _ := three(t)
-	first := a.connTo(b.id)
-	k, err := a.dial(b.way.address(), "", identity.ProtoPeer, dialFor)
+	first := a.Roster.connTo(b.id)
+	k, err := a.port.dial(b.way.address(), "", identity.ProtoPeer, dialFor)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if up, err := a.run(k); up || !errors.Is(err, errSecond) {
+	if up, err := a.connector.run(k); up || !errors.Is(err, errSecond) {
 		t.Error(up, err)
 	}
-	if _, err := first.request(newFrame(opReadIndex, 0)).wait(t.Context()); err != nil || a.connTo(b.id) != first {
+	if _, err := first.request(newFrame(opReadIndex, 0)).wait(t.Context()); err != nil ||
+		a.Roster.connTo(b.id) != first {
 		t.Error("the first connection is gone:", err)
 	}
 }

@@ -152,7 +152,7 @@ func TestThreeNodesOverRaft(t *testing.T) {
 	submit := func(m *memberNode, entry string) {
 		t.Helper()
 		eventually(t, entry+" is applied", func() bool {
-			_, err := m.Submit([]byte(entry), nil)()
+			_, err := m.Forwarder.Submit([]byte(entry), nil)()
 			return err == nil
 		})
 		entries = append(entries, entry)
@@ -164,7 +164,7 @@ func TestThreeNodesOverRaft(t *testing.T) {
 		eventually(t, fmt.Sprint("node ", i, " has all"), func() bool { return m.s.has(entries...) })
 	}
 	eventually(t, "all have a vote", func() bool {
-		members := all[2].Members()
+		members := all[2].Roster.Members()
 		return len(members) == 3 && !slices.ContainsFunc(members, func(m Member) bool { return !m.Voter || !m.Up })
 	})
 
@@ -178,7 +178,7 @@ func TestThreeNodesOverRaft(t *testing.T) {
 			t.Error("nobody said who leads")
 		}
 	}
-	if all[1].leads() == all[2].leads() {
+	if all[1].Roster.leads() == all[2].Roster.leads() {
 		t.Error("not one of the two leads")
 	}
 }

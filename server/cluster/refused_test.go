@@ -60,12 +60,12 @@ func TestBatchesThatNodesWouldStopAtComeOverALink(t *testing.T) {
 	flipped := command.AppendBatch(nil, command.Batch{Session: 1, Number: 1, Commands: push})
 	flipped[len(flipped)-1] ^= 1
 	last := group.Raft.LastIndex()
-	if _, err := b.Submit(flipped, nil)(); !errors.Is(err, proposer.ErrNotSent) ||
+	if _, err := b.Forwarder.Submit(flipped, nil)(); !errors.Is(err, proposer.ErrNotSent) ||
 		!strings.Contains(err.Error(), command.ErrDamaged.Error()) {
 		t.Error("a flipped bit:", err)
 	}
 	unknown := command.AppendBatch(nil, command.Batch{Session: 1, Number: 1, Commands: append(push, 200, 0)})
-	if _, err := b.Submit(unknown, nil)(); !errors.Is(err, proposer.ErrBatchRefused) ||
+	if _, err := b.Forwarder.Submit(unknown, nil)(); !errors.Is(err, proposer.ErrBatchRefused) ||
 		!strings.Contains(err.Error(), "command 200") {
 		t.Error("an unknown command:", err)
 	}
@@ -74,7 +74,7 @@ func TestBatchesThatNodesWouldStopAtComeOverALink(t *testing.T) {
 	}
 
 	p := proposer.New(proposer.Config{
-		Node: b.id, NextOpening: b.dir.NextOpening, Submitter: b, Clock: clock.System(), Timeout: patience,
+		Node: b.id, NextOpening: b.dir.NextOpening, Submitter: b.Forwarder, Clock: clock.System(), Timeout: patience,
 		Log: slog.New(slog.DiscardHandler),
 	})
 	if r, err := p.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "q"}); err != nil ||

@@ -11,7 +11,7 @@ func TestReloadOfAnotherMember(t *testing.T) {
 	t.Parallel()
 	a, b, c := three(t)
 	done := make(chan error, 1)
-	reload := func() { done <- b.Reload(t.Context(), c.id) } // ended by the outcome
+	reload := func() { done <- b.Questions.Reload(t.Context(), c.id) } // ended by the outcome
 	go reload()
 	outcome := get(t, c.reload, "the reload")
 	for _, id := range []string{c.id, a.id} { // the connection to the one that led is swept
@@ -27,7 +27,7 @@ func TestReloadOfAnotherMember(t *testing.T) {
 	if err := get(t, done, "the answer"); err == nil || !strings.Contains(err.Error(), "PHP Parse error") {
 		t.Error(err)
 	}
-	if err := b.Reload(t.Context(), other); !errors.Is(err, ErrDeclined) {
+	if err := b.Questions.Reload(t.Context(), other); !errors.Is(err, ErrDeclined) {
 		t.Error(err)
 	}
 }

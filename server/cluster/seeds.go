@@ -13,47 +13,58 @@ import (
 // restingRounds is how many rounds of searchNames pass between two searches while nothing is wrong.
 const restingRounds = 60
 
+// Seeds looks for members at the addresses of [cluster] join, and notices if another cluster answers there.
+type Seeds struct {
+	*thisNode
+	roster    *Roster
+	port      *port
+	connector *connector
+	seeds     []string
+	advertise string
+	foreign   sync.Map // has the addresses at which another cluster answers
+}
+
 // dialSeed looks for a member at an address until Close. The node that answers there is not known
 // in advance, and may change.
-func (c *Cluster) dialSeed(address string) {
+func (s *Seeds) dialSeed(address string) {
 	node, logged := "", false
-	for pause := minPause; c.ctx.Err() == nil; pause = min(2*pause, maxPause) {
-		if node == "" || c.connTo(node) == nil {
-			k, err := c.dialUnknown(address)
+	for pause := minPause; s.ctx.Err() == nil; pause = min(2*pause, maxPause) {
+		if node == "" || s.roster.connTo(node) == nil {
+			k, err := s.dialUnknown(address)
 			up := false
 			if err == nil {
 				node = k.node
-				up, err = c.run(k)
+				up, err = s.connector.run(k)
 			}
 			switch {
 			case errors.Is(err, errSelf):
 				return // the address stays this node's own
 			case up:
 				pause, logged = minPause, false
-			case !logged && !errors.Is(err, errSecond) && c.ctx.Err() == nil:
+			case !logged && !errors.Is(err, errSecond) && s.ctx.Err() == nil:
 				logged = true
-				c.cfg.Log.Info("no member can be reached at an address of [cluster] join",
+				s.log.Info("no member can be reached at an address of [cluster] join",
 					"address", address, "reason", err)
 			}
 		}
-		c.pause(pause, nil)
+		s.pause(pause, nil)
 	}
 }
 
 // dialUnknown dials whatever node is at an address, and remembers whether it is in another cluster.
-func (c *Cluster) dialUnknown(address string) (*conn, error) {
-	k, err := c.dial(address, "", identity.ProtoPeer, dialFor)
+func (s *Seeds) dialUnknown(address string) (*conn, error) {
+	k, err := s.port.dial(address, "", identity.ProtoPeer, dialFor)
 	if !errors.Is(err, identity.ErrOtherCluster) {
-		c.foreign.Delete(address)
-	} else if _, known := c.foreign.Swap(address, true); !known {
-		c.cfg.Log.Warn(splitAt(address).Error())
+		s.foreign.Delete(address)
+	} else if _, known := s.foreign.Swap(address, true); !known {
+		s.log.Warn(splitAt(address).Error())
 	}
 	return k, err
 }
 
 // Split returns an error that says what to do if [cluster] join leads to another cluster.
-func (c *Cluster) Split() error {
-	addresses := c.foreignAddresses()
+func (s *Seeds) Split() error {
+	addresses := s.foreignAddresses()
 	if len(addresses) == 0 {
 		return nil
 	}
@@ -65,8 +76,8 @@ func splitAt(address string) error {
 		"both run their schedules. Let the wrong one finish its jobs, and give it an empty data directory", address)
 }
 
-func (c *Cluster) foreignAddresses() (all []string) {
-	for address := range c.foreign.Range {
+func (s *Seeds) foreignAddresses() (all []string) {
+	for address := range s.foreign.Range {
 		all = append(all, address.(string))
 	}
 	return all
@@ -74,49 +85,46 @@ func (c *Cluster) foreignAddresses() (all []string) {
 
 // searchNames dials every address behind the names of [cluster] join, until Close. dialSeed reaches only the first.
 // But all nodes may have moved at once, and another cluster may be at any of them.
-func (c *Cluster) searchNames() {
+func (s *Seeds) searchNames() {
 	var inUse sync.Map // by address
-	for round := 0; len(c.cfg.Seeds) > 0 && c.ctx.Err() == nil; round++ {
-		if round%restingRounds == 0 || c.missesMember() || c.Split() != nil {
-			addresses, _ := forming.Resolve(c.ctx, c.cfg.Seeds) // dialSeed logs the errors
-			addresses = slices.DeleteFunc(addresses, c.isCovered)
-			c.forgetForeignExcept(addresses)
+	for round := 0; len(s.seeds) > 0 && s.ctx.Err() == nil; round++ {
+		if round%restingRounds == 0 || s.roster.missesMember() || s.Split() != nil {
+			addresses, _ := forming.Resolve(s.ctx, s.seeds) // dialSeed logs the errors
+			addresses = slices.DeleteFunc(addresses, s.isCovered)
+			s.forgetForeignExcept(addresses)
 			for _, address := range addresses {
-				c.searchAt(address, &inUse)
+				s.searchAt(address, &inUse)
 			}
 		}
-		c.pause(maxPause, nil)
+		s.pause(maxPause, nil)
 	}
 }
 
-func (c *Cluster) missesMember() bool {
-	return c.leaderNow() == "" || slices.ContainsFunc(c.Members(), func(m Member) bool { return m.Voter && !m.Up })
-}
-
 // isCovered reports whether searchNames need not dial an address.
-func (c *Cluster) isCovered(address string) bool {
-	return address == c.cfg.Advertise || slices.Contains(c.cfg.Seeds, address) ||
-		slices.ContainsFunc(c.connections(), func(pc *peerConn) bool { return pc.k.RemoteAddr().String() == address })
+func (s *Seeds) isCovered(address string) bool {
+	leadsThere := func(pc *peerConn) bool { return pc.k.RemoteAddr().String() == address }
+	return address == s.advertise || slices.Contains(s.seeds, address) ||
+		slices.ContainsFunc(s.roster.connections(), leadsThere)
 }
 
 // forgetForeignExcept forgets the other clusters at addresses that nobody dials any more.
-func (c *Cluster) forgetForeignExcept(searched []string) {
-	for _, address := range c.foreignAddresses() {
-		if !slices.Contains(searched, address) && !slices.Contains(c.cfg.Seeds, address) {
-			c.foreign.Delete(address)
+func (s *Seeds) forgetForeignExcept(searched []string) {
+	for _, address := range s.foreignAddresses() {
+		if !slices.Contains(searched, address) && !slices.Contains(s.seeds, address) {
+			s.foreign.Delete(address)
 		}
 	}
 }
 
 // searchAt dials an address in the background, unless an earlier call still uses it.
-func (c *Cluster) searchAt(address string, inUse *sync.Map) {
+func (s *Seeds) searchAt(address string, inUse *sync.Map) {
 	if _, used := inUse.LoadOrStore(address, true); used {
 		return
 	}
-	c.spawn(func() { // ended with the connection
+	s.spawn(func() { // ended with the connection
 		defer inUse.Delete(address)
-		if k, err := c.dialUnknown(address); err == nil {
-			_, _ = c.run(k)
+		if k, err := s.dialUnknown(address); err == nil {
+			_, _ = s.connector.run(k)
 		}
 	})
 }

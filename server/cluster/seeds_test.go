@@ -18,16 +18,16 @@ func TestEachSeedInAnotherClusterIsNamed(t *testing.T) {
 func TestAnAddressThatHasLeftANameIsForgotten(t *testing.T) {
 	t.Parallel()
 	n, other := found(t), found(t).way.address()
-	if _, err := n.dialUnknown(other); err == nil {
+	if _, err := n.Seeds.dialUnknown(other); err == nil {
 		t.Fatal("another cluster has accepted it")
 	}
 
-	n.forgetForeignExcept([]string{other})
-	if err := n.Split(); err == nil || !strings.Contains(err.Error(), other) {
+	n.Seeds.forgetForeignExcept([]string{other})
+	if err := n.Seeds.Split(); err == nil || !strings.Contains(err.Error(), other) {
 		t.Errorf("while the name has the address: %v", err)
 	}
-	n.forgetForeignExcept(nil)
-	if err := n.Split(); err != nil {
+	n.Seeds.forgetForeignExcept(nil)
+	if err := n.Seeds.Split(); err != nil {
 		t.Error(err)
 	}
 }

@@ -23,7 +23,8 @@ func (n *node) runWhole() *proposer.Proposer {
 	n.listen()
 	log := n.journal.log()
 	g, err := raftfsm.Open(n.t.Context(), raftfsm.Config{
-		Dir: n.dir, Clock: n.clock, Log: log, Transport: n.Transport(), Joins: n.cfg.Identity.Joined, Peers: n.Cluster,
+		Dir: n.dir, Clock: n.clock, Log: log, Transport: n.Transport(), Joins: n.cfg.Identity.Joined,
+		Peers: n.DataFiles,
 	})
 	if err != nil {
 		n.t.Fatal(err)
@@ -35,7 +36,7 @@ func (n *node) runWhole() *proposer.Proposer {
 		Definitions: encoded, Hash: hash, Log: log,
 	})
 	p := proposer.New(proposer.Config{
-		Node: n.id, NextOpening: n.dir.NextOpening, Submitter: n.Cluster, Clock: n.clock, SessionTTL: ttl,
+		Node: n.id, NextOpening: n.dir.NextOpening, Submitter: n.Forwarder, Clock: n.clock, SessionTTL: ttl,
 		Timeout: 40 * time.Second, Log: log,
 	})
 	n.Serve(plainServices(g.Raft, l, g.FSM.Applied, p.Nudge))
@@ -82,7 +83,7 @@ func TestALargePushOverASlowLineKeepsItsSession(t *testing.T) {
 		case <-p.Confirmed():
 		case <-pushing.Done():
 		}
-		overdue = overdue || p.Standing(p.Session(), math.MaxUint64) == proposer.Overdue
+		overdue = overdue || p.Freshness(p.Session(), math.MaxUint64) == proposer.Overdue
 	}
 
 	if err != nil || r.Code != command.Accepted {

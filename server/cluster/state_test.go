@@ -37,7 +37,7 @@ func TestFetch(t *testing.T) {
 		_, err = r.Read(make([]byte, 1))
 		return err
 	}
-	if err := c.Fetch(t.Context(), take); err != nil {
+	if err := c.DataFiles.Fetch(t.Context(), take); err != nil {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(got, file) || from != b.id || asked != c.id {
@@ -45,7 +45,7 @@ func TestFetch(t *testing.T) {
 	}
 	// What is wrong with each is said; what take does not want is asked of the next.
 	no := errors.New("not that one")
-	err := c.Fetch(t.Context(), func(string, io.Reader) error { return no })
+	err := c.DataFiles.Fetch(t.Context(), func(string, io.Reader) error { return no })
 	if !errors.Is(err, no) || !errors.Is(err, errNoState) || !strings.Contains(err.Error(), a.way.address()) {
 		t.Error(err)
 	}
@@ -68,14 +68,14 @@ func TestFetchOfOneThatFallsSilent(t *testing.T) {
 	a.open()
 	connected(t, a, b)
 	read := func(_ string, r io.Reader) error { _, err := io.Copy(io.Discard, r); return err }
-	if err := b.Fetch(t.Context(), read); err == nil || !strings.Contains(err.Error(), "nothing heard") {
+	if err := b.DataFiles.Fetch(t.Context(), read); err == nil || !strings.Contains(err.Error(), "nothing heard") {
 		t.Error(err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	begun := make(chan struct{})
 	done := make(chan error, 1)
 	go func() { // ended by cancel
-		done <- b.Fetch(ctx, func(_ string, r io.Reader) error {
+		done <- b.DataFiles.Fetch(ctx, func(_ string, r io.Reader) error {
 			_, err := io.ReadFull(r, make([]byte, 5))
 			close(begun)
 			_, err2 := io.Copy(io.Discard, r)
@@ -98,7 +98,7 @@ func TestFetchOfOneThatFallsSilent(t *testing.T) {
 func TestStateIsForMembers(t *testing.T) {
 	t.Parallel()
 	a, stranger := found(t), found(t)
-	k, err := stranger.dial(a.listens, "", identity.ProtoState, dialFor)
+	k, err := stranger.port.dial(a.listens, "", identity.ProtoState, dialFor)
 	if err == nil {
 		_ = k.Close()
 		t.Error("a node of another cluster is answered")

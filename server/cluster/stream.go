@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -80,7 +81,10 @@ func (e *dialError) Unwrap() error { return e.err }
 
 // stream implements raft.StreamLayer over the port. Addresses are those of raftAddress.
 type stream struct {
-	c      *Cluster
+	own    identity.Peer // this node, as it was at Open
+	table  *peerTable
+	roster *Roster
+	port   *port
 	conns  chan *conn // unbuffered: raft takes each at once
 	closed chan struct{}
 	once   sync.Once
@@ -89,12 +93,12 @@ type stream struct {
 // Dial implements raft.StreamLayer.
 func (s *stream) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	id := nodeAt(to)
-	if s.c.table.address(id) == "" {
+	if s.table.address(id) == "" {
 		return nil, &dialError{fmt.Errorf("the address of node %s is not known", id)}
 	}
 
 	k, err := s.dial(id, min(timeout, dialFor))
-	if err != nil && s.c.awaitConn(id, raftHold) {
+	if err != nil && s.roster.awaitConn(id, raftHold) {
 		k, err = s.dial(id, min(timeout, dialFor))
 	}
 	if err != nil {
@@ -108,15 +112,48 @@ func (s *stream) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, e
 }
 
 func (s *stream) dial(id string, timeout time.Duration) (*conn, error) {
-	k, err := s.c.dial(s.c.table.address(id), id, identity.ProtoRaft, timeout)
+	k, err := s.port.dial(s.table.address(id), id, identity.ProtoRaft, timeout)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.c.exchangeOpenings(k); err != nil {
+	if err := s.exchangeOpenings(k); err != nil {
 		_ = k.Close()
 		return nil, err
 	}
 	return k, nil
+}
+
+// exchangeOpenings begins a connection of raft. Each side, the dialer first, sends the last opening number that it
+// knows of the other (8 bytes, little-endian). A node that finds its own number lower refuses the connection, so it
+// neither votes nor gets votes.
+func (s *stream) exchangeOpenings(k *conn) error {
+	if err := k.SetDeadline(time.Now().Add(dialFor)); err != nil {
+		return err
+	}
+	say := func() error { return binary.Write(k, binary.LittleEndian, s.table.version(k.node)) }
+	if err := inTurn(k.dialed, say, func() error { return s.hearOpening(k) }); err != nil {
+		return err
+	}
+	return k.SetDeadline(time.Time{})
+}
+
+// hearOpening reads which opening of this node the other side knows. It fails with errOutdated.
+func (s *stream) hearOpening(k *conn) error {
+	own := s.own
+	if err := binary.Read(k, binary.LittleEndian, &own.Version); err != nil {
+		return err
+	}
+
+	if own.Version >= maxOpening && own.Version != removed {
+		return identity.ErrFirstFormat
+	}
+
+	// If that opening is later than this node's own, watchOutdated stops the node.
+	s.table.hearFrom(k, []identity.Peer{own})
+	if s.table.isOutdated() {
+		return errOutdated
+	}
+	return nil
 }
 
 // give hands an accepted connection to raft, or closes it.
@@ -145,7 +182,7 @@ func (s *stream) Close() error {
 }
 
 // Addr implements net.Listener: the node's id.
-func (s *stream) Addr() net.Addr { return nodeAddr(s.c.cfg.Identity.Node) }
+func (s *stream) Addr() net.Addr { return nodeAddr(s.own.ID) }
 
 type nodeAddr string
 
@@ -178,7 +215,7 @@ func (k *raftConn) Read(p []byte) (int, error) {
 	}
 
 	n, err := k.conn.Read(p)
-	if !inside && k.c.table.isRemoved(k.node) { // since it connected
+	if !inside && k.port.table.isRemoved(k.node) { // since it connected
 		return 0, io.EOF
 	}
 	if n > 0 {

@@ -8,7 +8,10 @@ import (
 	"pogod/server/cluster/identity"
 )
 
-// Whose place a joining node takes. The member that gives it a token asks here, and so does the leader that admits it.
+// This file decides which member a joining node replaces. The member that gives the token asks, and so does the leader.
+//
+// A rival of a joining node is a voter that has the same name, and was running at the same time. So it is another
+// machine, and the node must not replace it.
 
 // goneFor is how long a voter must be silent before an empty node takes its name. A plain restart is far shorter.
 const goneFor = 15 * time.Second
@@ -27,20 +30,20 @@ type succession struct {
 	now     time.Duration
 }
 
-func (c *Cluster) succession() succession {
-	s := succession{members: c.Members(), signs: map[string]signsOfLife{}, now: c.cfg.Clock.Mono()}
+func (r *Roster) succession() succession {
+	s := succession{members: r.Members(), signs: map[string]signsOfLife{}, now: r.clock.Mono()}
 
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for id, p := range c.peers {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for id, p := range r.peers {
 		s.signs[id] = p.signs
 	}
 	return s
 }
 
-// replacedBy returns the ids of the members whose place a node takes, or why it cannot join now. beside are the voters
-// that were seen alive beside it.
-func (s succession) replacedBy(p identity.Peer, beside []string) ([]string, error) {
+// replacedBy returns the ids of the members whose place a node takes, or why it cannot join now.
+// rivals has the ids of its rivals.
+func (s succession) replacedBy(p identity.Peer, rivals []string) ([]string, error) {
 	sameAddress, err := s.atAddressOf(p)
 	switch {
 	case err != nil, p.Credential != "":
@@ -51,7 +54,7 @@ func (s succession) replacedBy(p identity.Peer, beside []string) ([]string, erro
 
 	var old []string
 	for _, m := range s.namesakes(p) {
-		if err := s.checkGone(m, beside); err != nil {
+		if err := s.checkGone(m, rivals); err != nil {
 			return nil, err
 		}
 		old = append(old, m.ID)
@@ -62,9 +65,9 @@ func (s succession) replacedBy(p identity.Peer, beside []string) ([]string, erro
 	return nil, s.checkVotersUp()
 }
 
-// aliveBeside returns the id of a voter with the name of a node that has been running for so long, if that voter was
-// alive meanwhile, or "". A connection that is up proves nothing: it outlasts a machine that loses its power.
-func (s succession) aliveBeside(p identity.Peer, running time.Duration) string {
+// rivalOf returns the id of a rival of a node, or "". running is the time since that node started. Only an answered
+// ping proves that a voter ran in that time: a connection outlasts a machine that loses its power.
+func (s succession) rivalOf(p identity.Peer, running time.Duration) string {
 	for _, m := range s.namesakes(p) {
 		if m.Self || s.signs[m.ID].answered > max(s.now-running, 0) {
 			return m.ID
@@ -81,13 +84,13 @@ func (s succession) namesakes(p identity.Peer) []Member {
 }
 
 // checkGone returns why the name of a voter cannot be taken over now.
-func (s succession) checkGone(m Member, beside []string) error {
+func (s succession) checkGone(m Member, rivals []string) error {
 	signs, known := s.signs[m.ID]
 	switch {
 	case m.Up:
 		return fmt.Errorf(`a voter called %s is up at %s: give this node another [node] name. To replace that voter, `+
 			`run "pogod cluster leave" on it`, m.Name, m.Address)
-	case slices.Contains(beside, m.ID):
+	case slices.Contains(rivals, m.ID):
 		return fmt.Errorf(`the voter %s is down, but has run at the same time as this node, so two machines have one `+
 			`name: give this node another [node] name. To replace that voter, run "pogod cluster leave %s" on a member`,
 			m.Name, m.ID)
@@ -99,7 +102,7 @@ func (s succession) checkGone(m Member, beside []string) error {
 }
 
 // checkVotersUp returns why there is no place for a new name. If machines returned under new names, and each were added
-// beside the voter that it was, the dead would soon be the majority.
+// while its old voter stayed, the dead would soon be the majority.
 func (s succession) checkVotersUp() error {
 	for _, m := range s.members {
 		if m.Voter && !m.Up {

@@ -32,9 +32,9 @@ func TestWhoIsReplaced(t *testing.T) {
 	}
 
 	for _, c := range []struct {
-		joins  identity.Peer
-		beside string
-		want   string
+		joins identity.Peer
+		rival string
+		want  string
 	}{
 		{identity.Peer{Name: "dead"}, "", "[1] <nil>"},
 		{identity.Peer{Name: "dead"}, "9", "[1] <nil>"},
@@ -52,8 +52,8 @@ func TestWhoIsReplaced(t *testing.T) {
 		{identity.Peer{Name: "dead", Address: "alive:1"}, "", "another [cluster] advertise"},
 		{identity.Peer{Address: "alive:1"}, "", "node 2 is up"},
 	} {
-		if got := fmt.Sprint(s.replacedBy(c.joins, []string{c.beside})); !strings.Contains(got, c.want) {
-			t.Errorf("%+v beside %q: %s", c.joins, c.beside, got)
+		if got := fmt.Sprint(s.replacedBy(c.joins, []string{c.rival})); !strings.Contains(got, c.want) {
+			t.Errorf("%+v with the rival %q: %s", c.joins, c.rival, got)
 		}
 	}
 
@@ -75,7 +75,7 @@ func TestOpenConnectionIsNoProofOfLife(t *testing.T) {
 		running time.Duration
 		want    string
 	}{{"a", time.Second, ""}, {"a", 2 * time.Second, "1"}, {"self", 0, "2"}, {"mute", time.Hour, ""}} {
-		if got := s.aliveBeside(identity.Peer{Name: c.name}, c.running); got != c.want {
+		if got := s.rivalOf(identity.Peer{Name: c.name}, c.running); got != c.want {
 			t.Errorf("%+v: %q", c, got)
 		}
 	}
@@ -96,12 +96,14 @@ func TestNameIsTakenOverOnlyAfterAWhile(t *testing.T) {
 	b := newNode(t).join(a.found())
 	connected(t, a, b)
 	p, began := identity.Peer{ID: datadir.NewID(), Name: "name-of-" + b.id, Address: "127.0.0.1:1"}, time.Now()
-	ask := func(beside ...string) forming.Answer {
-		return a.answerCandidate(forming.Question{Node: p.ID, Name: p.Name, Running: time.Since(began), Beside: beside})
+	ask := func(rivals ...string) forming.Answer {
+		return a.admission.answerCandidate(forming.Question{
+			Node: p.ID, Name: p.Name, Running: time.Since(began), Rivals: rivals,
+		})
 	}
 	waits := func(when string) {
 		t.Helper()
-		_, err := a.admit(t.Context(), p)
+		_, err := a.admission.admit(t.Context(), p)
 		for _, said := range []string{ask().Obstacle, fmt.Sprint(err)} {
 			if !strings.Contains(said, "may only be restarting") {
 				t.Fatalf("%s: %q", when, said)
@@ -109,15 +111,15 @@ func TestNameIsTakenOverOnlyAfterAWhile(t *testing.T) {
 		}
 	}
 
-	eventually(t, "it is seen alive beside the candidate", func() bool { return ask().Beside == b.id })
+	eventually(t, "it is the candidate's rival", func() bool { return ask().Rival == b.id })
 	b.Close()
-	eventually(t, "it is down", func() bool { return a.connTo(b.id) == nil })
+	eventually(t, "it is down", func() bool { return a.Roster.connTo(b.id) == nil })
 	waits("at once")
 
 	a.Close()
 	times.by.Add(int64(goneFor))
 	a.open()
-	eventually(t, "it leads", a.leads)
+	eventually(t, "it leads", a.Roster.leads)
 	waits("after the leader's restart")
 
 	eventually(t, "the voter is gone", func() bool {
@@ -125,9 +127,9 @@ func TestNameIsTakenOverOnlyAfterAWhile(t *testing.T) {
 		return ask().Obstacle == ""
 	})
 	if got := ask(b.id).Obstacle; !strings.Contains(got, "two machines") {
-		t.Errorf("for a candidate that was beside it: %q", got)
+		t.Errorf("for a candidate whose rival it is: %q", got)
 	}
-	if _, err := a.admit(t.Context(), p); err != nil || a.hasMember(b.id) {
+	if _, err := a.admission.admit(t.Context(), p); err != nil || a.hasMember(b.id) {
 		t.Errorf("it is not replaced: %v", err)
 	}
 }

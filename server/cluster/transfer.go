@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"github.com/hashicorp/raft"
 )
@@ -19,16 +18,16 @@ func declined(format string, args ...any) error {
 
 // Transfer hands leadership to the member with that id, or to the best follower if it is "". It returns the new leader.
 // It fails with ErrDeclined when that node cannot lead.
-func (c *Cluster) Transfer(ctx context.Context, node string) (leads string, err error) {
-	former := c.leaderNow()
-	local, pc, err := c.route()
+func (m *Membership) Transfer(ctx context.Context, node string) (leads string, err error) {
+	former := m.roster.leaderNow()
+	local, pc, err := m.forwarder.route()
 	switch {
 	case err != nil:
 		return "", err
 	case local:
-		err = c.transferHere(node)
+		err = m.transferHere(node)
 	default:
-		_, err = c.ask(pc, appendBytes(newFrame(opTransfer, 32), node)).wait(ctx)
+		_, err = m.forwarder.ask(pc, appendBytes(newFrame(opTransfer, 32), node)).wait(ctx)
 	}
 	if errors.Is(err, ErrDeclined) {
 		return "", err
@@ -36,97 +35,62 @@ func (c *Cluster) Transfer(ctx context.Context, node string) (leads string, err 
 
 	// The change of the leader may itself have failed the request, so only the result counts.
 	for {
-		if now := c.leaderNow(); now != "" && (now == node || node == "" && now != former) {
+		if now := m.roster.leaderNow(); now != "" && (now == node || node == "" && now != former) {
 			return now, nil
 		}
-		if ctx.Err() != nil || c.ctx.Err() != nil {
+		if ctx.Err() != nil || m.ctx.Err() != nil {
 			return "", fmt.Errorf("leadership was not handed over in time: %w", errors.Join(err, ctx.Err()))
 		}
-		c.pause(admitAgain, ctx.Done())
+		m.pause(admitAgain, ctx.Done())
 	}
-}
-
-// leaderNow is the leader as raft last reported it; "" for nobody.
-func (c *Cluster) leaderNow() string {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.leader
 }
 
 // transferHere hands over the leadership that this node holds.
-func (c *Cluster) transferHere(node string) error {
-	f := c.services.Raft.GetConfiguration()
+func (m *Membership) transferHere(node string) error {
+	f := m.services.Raft.GetConfiguration()
 	if err := f.Error(); err != nil {
 		return err
 	}
-	if node == c.cfg.Identity.Node {
-		if c.leads() {
+	if node == m.self {
+		if m.roster.leads() {
 			return nil // nothing to do
 		}
 		return errors.New("this node does not lead")
 	}
 
-	to, err := c.successor(node, f.Configuration().Servers)
+	to, err := m.successor(node, f.Configuration().Servers)
 	if err != nil {
 		return err
 	}
-	return c.handTo(to)
+	return m.handTo(to)
 }
 
 // handTo hands leadership to a node that successor has chosen.
 //
 // After a failed transfer raft may still wait for that member. A second transfer to it would then hang, and leave a
 // leader that takes no entries. So the member is not chosen again until it has applied a later entry.
-func (c *Cluster) handTo(to string) error {
-	err := c.services.Raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error()
+func (m *Membership) handTo(to string) error {
+	err := m.services.Raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error()
 	missed := uint64(0)
 	if err != nil {
-		missed = c.services.Raft.LastIndex()
+		missed = m.services.Raft.LastIndex()
 		err = fmt.Errorf("leadership did not go to node %s: %w", to, err)
 	}
 
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if p := c.peers[to]; p != nil {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if p := m.roster.peers[to]; p != nil {
 		p.missed = missed
 	}
 	return err
 }
 
-// yieldPause is the time between two attempts of yield.
-const yieldPause = 10 * time.Second
-
-// yield hands leadership over when this node's disk is nearly full, before it must refuse pushes. If all disks are
-// nearly full, it goes on leading.
-func (c *Cluster) yield(servers []raft.Server) {
-	if !c.services.LowSpace() {
-		return
-	}
-
-	to, err := c.successor("", servers)
-	now := c.cfg.Clock.Mono()
-	c.mu.Lock()
-	useless := err != nil || c.peers[to].lowSpace || now < c.yieldAt
-	if !useless {
-		c.yieldAt = now + yieldPause
-	}
-	c.mu.Unlock()
-	if useless {
-		return
-	}
-
-	c.cfg.Log.Warn("this node has little space on its disk: handing leadership to another node", "node", to)
-	if err := c.handTo(to); err != nil {
-		c.cfg.Log.Warn("leadership was not handed over", "error", err)
-	}
-}
-
 // successor chooses the next leader: the node with that id if it can lead. For "" it takes the voter that is up and has
 // applied the most. See isBetterSuccessor.
-func (c *Cluster) successor(node string, servers []raft.Server) (string, error) {
-	own, now := c.services.Applied(), c.cfg.Clock.Now()
-	c.mu.Lock()
-	defer c.mu.Unlock()
+func (m *Membership) successor(node string, servers []raft.Server) (string, error) {
+	own, now := m.services.Applied(), m.clock.Now()
+	m.mu.Lock()
+	defer m.mu.Unlock()
 
 	best, stuck, known, votes := "", "", false, false
 	for _, s := range servers {
@@ -134,7 +98,7 @@ func (c *Cluster) successor(node string, servers []raft.Server) (string, error) 
 		if node == id {
 			known, votes = true, s.Suffrage == raft.Voter
 		}
-		p := c.peers[id]
+		p := m.roster.peers[id]
 		if p == nil || s.Suffrage != raft.Voter || node != "" && node != id || !p.upToDate(own, now) {
 			continue
 		}
@@ -142,7 +106,7 @@ func (c *Cluster) successor(node string, servers []raft.Server) (string, error) 
 			stuck = id
 			continue
 		}
-		if best == "" || c.isBetterSuccessor(p, c.peers[best]) {
+		if best == "" || m.isBetterSuccessor(p, m.roster.peers[best]) {
 			best = id
 		}
 	}
@@ -164,8 +128,8 @@ func (c *Cluster) successor(node string, servers []raft.Server) (string, error) 
 }
 
 // isBetterSuccessor prefers a voter whose state is not known to differ, and then one with free disk space. mu is held.
-func (c *Cluster) isBetterSuccessor(p, other *peer) bool {
-	if differs := c.services.Differs; differs != nil && differs(p.id) != differs(other.id) {
+func (m *Membership) isBetterSuccessor(p, other *peer) bool {
+	if differs := m.services.Differs; differs != nil && differs(p.id) != differs(other.id) {
 		return differs(other.id)
 	}
 	if p.lowSpace != other.lowSpace {

@@ -15,7 +15,7 @@ func TestTransferToANodeThatCanLead(t *testing.T) {
 		t.Helper()
 		done := make(chan error, 1)
 		go func() { // ended by the new leader
-			got, err := at.Transfer(t.Context(), to)
+			got, err := at.Membership.Transfer(t.Context(), to)
 			if err == nil && got != want {
 				err = errors.New("node " + got + " leads")
 			}
@@ -32,24 +32,24 @@ func TestTransferToANodeThatCanLead(t *testing.T) {
 		}
 		for _, n := range []*node{a, b, c} {
 			n.lead(a.id)
-			eventually(t, "the first leads again", func() bool { return n.leaderNow() == a.id })
+			eventually(t, "the first leads again", func() bool { return n.Roster.leaderNow() == a.id })
 		}
 	}
 	transfer(a, "", c.id)
 	transfer(b, "", c.id)
 	transfer(c, b.id, b.id)
 	for _, at := range []*node{a, b} {
-		if _, err := at.Transfer(t.Context(), other); !errors.Is(err, ErrDeclined) ||
+		if _, err := at.Membership.Transfer(t.Context(), other); !errors.Is(err, ErrDeclined) ||
 			!strings.Contains(err.Error(), "not a member") {
 			t.Error(err)
 		}
 	}
-	if got, err := b.Transfer(t.Context(), a.id); got != a.id || err != nil {
+	if got, err := b.Membership.Transfer(t.Context(), a.id); got != a.id || err != nil {
 		t.Error("who leads cannot stay:", got, err)
 	}
 	c.Close()
-	eventually(t, "it is down", func() bool { return a.connTo(c.id) == nil })
-	if _, err := b.Transfer(t.Context(), c.id); !errors.Is(err, ErrDeclined) ||
+	eventually(t, "it is down", func() bool { return a.Roster.connTo(c.id) == nil })
+	if _, err := b.Membership.Transfer(t.Context(), c.id); !errors.Is(err, ErrDeclined) ||
 		!strings.Contains(err.Error(), "down or lags") {
 		t.Error(err)
 	}
@@ -74,14 +74,14 @@ func TestALeaderWithLittleRoomHandsOver(t *testing.T) {
 			eventually(t, "it is known how much room there is", func() bool {
 				a.mu.Lock()
 				defer a.mu.Unlock()
-				return a.peers[n.id].lowSpace == lowSpace
+				return a.Roster.peers[n.id].lowSpace == lowSpace
 			})
 		}
 	}
 	knows(true, b, c)
 	c.applies(20, a)
 	a.little.Store(true)
-	a.checkMembers()
+	a.upkeep.checkMembers()
 	if len(a.raft.added) > 0 {
 		t.Fatal("no node has room:", <-a.raft.added)
 	}
@@ -104,7 +104,7 @@ func TestAMemberThatDidNotTakeOverIsLeftAloneUntilItFollows(t *testing.T) {
 	}
 	asked := func(node, want string) {
 		t.Helper()
-		err := a.transferHere(node)
+		err := a.Membership.transferHere(node)
 		if err == nil || errors.Is(err, ErrDeclined) { // whoever tries again goes on trying
 			t.Error(err)
 		}

@@ -21,10 +21,19 @@ const sessionTTL = 6 * time.Second
 // member has the parts that only a member of a cluster has.
 type member struct {
 	cluster   *cluster.Cluster
+	questions *cluster.Questions // that of cluster; nil on a single node
 	clusterID string
 	tokens    *identity.Tokens
 	comparer  *compare.Comparer
 	forPeers  forPeers
+}
+
+// clusterStatus implements status.Cluster.
+type clusterStatus struct {
+	*cluster.Roster
+	*cluster.Seeds
+	*cluster.Renewal
+	*cluster.Questions
 }
 
 // openCluster opens the cluster port, over which the group talks.
@@ -45,15 +54,16 @@ func (n *node) openCluster(group *raftfsm.Config) error {
 	n.tokens = identity.NewTokens(id, time.Now)
 	n.cluster, err = cluster.Open(cluster.Config{
 		Identity: id, Tokens: n.tokens, Listener: ln, Advertise: n.candidate.Address, Name: nodeName(n.cfg),
-		Seeds: n.cfg.Cluster.Join, Dir: n.dir, Standing: n.migration.encoded, HoldLevel: agreedLevel(n.cfg),
+		Seeds: n.cfg.Cluster.Join, Dir: n.dir, LogEnd: n.migration.encoded, HoldLevel: agreedLevel(n.cfg),
 		Key: n.candidate.Key, Call: n.candidate.Call, Disposal: n.disposal, Clock: clock.System(), Log: n.log,
 	})
 	if err != nil {
 		return err
 	}
 
+	n.questions = n.cluster.Questions
 	group.Transport = n.cluster.Transport()
-	group.Peers = n.cluster
+	group.Peers = n.cluster.DataFiles
 	group.Find = func(result []byte) raftfsm.Finding { return compare.Find(result, n.dir.NodeID()) }
 	group.HeadStart = n.cluster.Disposable()
 	group.Joins = id.Joined && id.Founders == nil
@@ -85,12 +95,16 @@ func (n *node) serveCluster() {
 
 // newComparer connects package compare to a member of a cluster.
 func (n *node) newComparer() *compare.Comparer {
+	peers := struct {
+		*cluster.Forwarder
+		*cluster.Questions
+	}{n.cluster.Forwarder, n.questions}
 	return compare.New(compare.Config{
-		Node: n.dir.NodeID(), Version: n.build.Version, State: n.group.FSM, Leader: n.leader, Peers: n.cluster,
+		Node: n.dir.NodeID(), Version: n.build.Version, State: n.group.FSM, Leader: n.leader, Peers: peers,
 		Soundness: n.group.Soundness, KeptFiles: n.group.KeptFiles, Log: n.log,
 		Every: func() time.Duration { return n.current.Config().Cluster.CompareEvery },
 		Members: func() (all []compare.Peer) {
-			for _, m := range n.cluster.Members() {
+			for _, m := range n.cluster.Roster.Members() {
 				all = append(all, compare.Peer{ID: m.ID, Name: m.Name, Voter: m.Voter, Up: m.Up})
 			}
 			return all

@@ -141,7 +141,7 @@ func (n *node) connectAdmin() {
 		settings := &n.current.Config().Web.HTTPS
 		return https.Catalog{Settings: settings, Vault: vault.NewClient(n.proposer, state), Now: state.Now}
 	}
-	pages := &survey.Pages{Members: n.members.List, Own: n.history.History.Pages, Others: n.cluster}
+	pages := &survey.Pages{Members: n.members.List, Own: n.history.History.Pages, Others: n.questions}
 	n.incidents = notices.NewWatcher(notices.Config{
 		Queues: n.queue, Schedules: n.cron.All, Counter: state.Counter, Leading: n.leader.Leading, Log: n.log,
 		Parked:       n.status.Queues.IsParked,
@@ -175,7 +175,7 @@ func (n *node) connectAdmin() {
 		},
 
 		Members: survey.Peers{
-			Members: n.members, Time: subjects.Time, Others: n.cluster,
+			Members: n.members, Time: subjects.Time, Others: n.questions,
 			OwnReport: n.reports.Own, OwnReload: n.reloader.Reload,
 		},
 		Reloader: n.reloader, Bench: n.benchQueues, Clock: subjects.Time.Clock, ResetClock: n.toLeader.ResetTime,
@@ -215,7 +215,7 @@ func (n *node) isCutOff() bool {
 	if n.cluster == nil || time.Since(n.started) < sessionTTL {
 		return false
 	}
-	return n.proposer.Standing(n.proposer.Session(), n.group.FSM.Applied()) == proposer.Overdue
+	return n.proposer.Freshness(n.proposer.Session(), n.group.FSM.Applied()) == proposer.Overdue
 }
 
 // inTouch reports whether the node is current, and does not shut down.

@@ -45,12 +45,12 @@ func (d *departure) ask(ctx context.Context, c *cluster.Cluster, own *leader.Lea
 	// Check first, so that no work is stopped for a removal that would be declined.
 	bounded, cancel := context.WithTimeout(ctx, departWithin)
 	defer cancel()
-	if err := c.Remove(bounded, cluster.Removal{Check: true, Force: force}); err != nil {
+	if err := c.Membership.Remove(bounded, cluster.Removal{Check: true, Force: force}); err != nil {
 		return err
 	}
 	// Hand over now, so that the new leader is known when the session must be ended.
 	if own.Leading() {
-		if _, err := c.Transfer(bounded, ""); err != nil {
+		if _, err := c.Membership.Transfer(bounded, ""); err != nil {
 			return err
 		}
 	}
@@ -93,7 +93,7 @@ func (d *departure) carryOut(c *cluster.Cluster, dir *datadir.Dir, otherwise str
 
 	ctx, cancel := context.WithTimeout(context.Background(), departWithin)
 	defer cancel()
-	d.err = c.Remove(ctx, cluster.Removal{Force: d.force})
+	d.err = c.Membership.Remove(ctx, cluster.Removal{Force: d.force})
 	if d.err != nil {
 		d.log.Error(otherwise, "error", d.err)
 		d.err = fmt.Errorf("%w; %s", d.err, otherwise)
@@ -116,7 +116,7 @@ const stopWithin = 3 * time.Second
 func (d *departure) leaveUnasked(c *cluster.Cluster, dir *datadir.Dir) {
 	ctx, cancel := context.WithTimeout(context.Background(), stopWithin)
 	defer cancel()
-	err := c.Remove(ctx, cluster.Removal{})
+	err := c.Membership.Remove(ctx, cluster.Removal{})
 	if err == nil {
 		err = identity.MarkLeft(dir)
 	}

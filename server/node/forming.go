@@ -107,7 +107,7 @@ var errExpired = fmt.Errorf("%w, because its certificate has expired", errOutsid
 // errOutside. It asks the voters only while isLed is false.
 func (n *node) watchMembership(ctx context.Context, isLed func() bool, tell func(error)) {
 	for ticks := time.Tick(askVotersEvery); wake.Wait(ctx, ticks); {
-		expires, _ := n.cluster.Certificate() // a note says why it is not renewed
+		expires, _ := n.cluster.Renewal.Certificate() // a note says why it is not renewed
 
 		var why error
 		switch {

@@ -24,7 +24,7 @@ func (n *node) takers() takers.Local {
 func (n *node) newInquiries() survey.Inquiries {
 	in := survey.Inquiries{Members: n.members, Attempts: n.inspector(), Judge: n.takers().Judge}
 	if n.cluster != nil {
-		in.Inquire = n.cluster.Inquire
+		in.Inquire = n.questions.Inquire
 	}
 	return in
 }

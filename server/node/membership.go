@@ -38,7 +38,7 @@ func (m membership) NewToken(worker bool) (token string, expires time.Time, err 
 func (m membership) Members(context.Context) ([]api.Member, error) { return m.Known.List(), nil }
 
 func (m membership) Transfer(ctx context.Context, node string) (string, error) {
-	return m.Port.Transfer(ctx, node)
+	return m.Port.Membership.Transfer(ctx, node)
 }
 
 func (m membership) Leave(ctx context.Context, node string, force bool) error {
@@ -49,5 +49,5 @@ func (m membership) Leave(ctx context.Context, node string, force bool) error {
 	if node == "" || node == m.Known.ID {
 		return m.Depart(ctx, force)
 	}
-	return m.Port.Remove(ctx, cluster.Removal{Node: node, Force: force})
+	return m.Port.Membership.Remove(ctx, cluster.Removal{Node: node, Force: force})
 }

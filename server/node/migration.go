@@ -21,13 +21,13 @@ const askMembersEvery = 250 * time.Millisecond
 
 // migration is how far the node is with data of the first format.
 type migration struct {
-	standing atomic.Pointer[migrate.Standing] // what the other members are told; nil: this node never had such data
-	step     atomic.Pointer[string]           // what it does or waits for
+	logEnd atomic.Pointer[migrate.LogEnd] // what the other members are told; nil: this node never had such data
+	step   atomic.Pointer[string]         // what it does or waits for
 }
 
 // encoded is the answer to other members.
 func (g *migration) encoded() []byte {
-	b, _ := json.Marshal(g.standing.Load()) // of plain values
+	b, _ := json.Marshal(g.logEnd.Load()) // of plain values
 	return b
 }
 
@@ -55,7 +55,7 @@ func (g *migration) run(ctx context.Context, at migrating) error {
 	}
 
 	chosen, err := migrate.Chosen(at.dir)
-	g.standing.Store(chosen)
+	g.logEnd.Store(chosen)
 	return err
 }
 
@@ -97,14 +97,14 @@ func (g *migration) convert(ctx context.Context, at migrating, m *migrate.Migrat
 // awaitChoice asks the other members until it is known whose data the cluster continues with.
 func (g *migration) awaitChoice(
 	ctx context.Context, c *cluster.Cluster, m *migrate.Migration,
-) (*migrate.Standing, error) {
-	own := m.Standing()
-	g.standing.Store(&own)
+) (*migrate.LogEnd, error) {
+	own := m.LogEnd()
+	g.logEnd.Store(&own)
 	for ticks := time.Tick(askMembersEvery); ; {
-		said, failed := c.Standings(ctx)
-		others := map[string]migrate.Standing{}
+		said, failed := c.DataFiles.LogEnds(ctx)
+		others := map[string]migrate.LogEnd{}
 		for id, b := range said {
-			var s *migrate.Standing
+			var s *migrate.LogEnd
 			if json.Unmarshal(b, &s) == nil && s != nil {
 				others[id] = *s
 			} else {
@@ -133,7 +133,7 @@ func waitsFor(c *cluster.Cluster, silent []string, failed map[string]error) stri
 		if failed[id] == nil {
 			reasons = append(reasons, "node "+id+": its address is not known, so name it in [cluster] join")
 		} else {
-			reasons = append(reasons, fmt.Sprintf("node %s at %s: %v", id, c.Address(id), failed[id]))
+			reasons = append(reasons, fmt.Sprintf("node %s at %s: %v", id, c.Roster.Address(id), failed[id]))
 		}
 	}
 	return "waiting for all voters, to find the newest log (if one is lost for good, see `pogod migrate --help`): " +

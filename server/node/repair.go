@@ -42,7 +42,7 @@ func (n *node) resign() {
 		}
 
 		ctx, cancel := context.WithTimeout(context.Background(), resignWithin)
-		_, err := n.cluster.Transfer(ctx, voter)
+		_, err := n.cluster.Membership.Transfer(ctx, voter)
 		cancel()
 		if err != nil {
 			n.log.Info("leadership was not handed over", "node", voter, "reason", err)

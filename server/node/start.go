@@ -157,7 +157,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	if err := n.migration.run(ctx, at); err != nil {
 		return err
 	}
-	if n.cluster != nil && n.migration.standing.Load() != nil {
+	if n.cluster != nil && n.migration.logEnd.Load() != nil {
 		group.Joins = true // after a migration even the founder waits for the others
 	}
 
@@ -187,7 +187,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	})
 	n.toLeader = n.leader
 	if n.cluster != nil {
-		n.toLeader = n.cluster
+		n.toLeader = n.cluster.Forwarder
 	} else if err := n.lead(ctx); err != nil {
 		return err
 	}
@@ -219,8 +219,8 @@ func (n *node) startClients(ttl time.Duration) {
 		ID: n.dir.NodeID(), Name: func() string { return nodeName(n.cfg) }, Raft: n.group.Raft, State: n.group.FSM,
 		Leading: n.leader.Leading,
 	}
-	if n.cluster != nil { // a nil pointer would make an interface that is not nil
-		n.members.Cluster = n.cluster
+	if n.cluster != nil {
+		n.members.Cluster = clusterStatus{n.cluster.Roster, n.cluster.Seeds, n.cluster.Renewal, n.questions}
 	}
 }
 

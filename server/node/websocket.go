@@ -41,9 +41,9 @@ func (n *node) startHub() error {
 	}
 	if n.cluster != nil {
 		n.sockets.mesh = mesh.New(mesh.Cluster{
-			Node: n.dir.NodeID(), Others: n.cluster.Others, Dial: n.cluster.DialHub,
+			Node: n.dir.NodeID(), Others: n.cluster.Roster.Others, Dial: n.cluster.Hubs.DialHub,
 			KnowsLeader: n.members.KnowsLeader, Features: n.group.FSM.Features,
-			Lasting: n.cluster.Lasting, Disposable: n.cluster.Disposable(), ToDisposable: cluster.ToDisposable,
+			Lasting: n.cluster.Roster.Lasting, Disposable: n.cluster.Disposable(), ToDisposable: cluster.ToDisposable,
 		})
 		cfg.Broker = n.sockets.mesh
 	}
@@ -51,7 +51,7 @@ func (n *node) startHub() error {
 		return err
 	}
 	if n.sockets.mesh != nil {
-		n.cluster.ServeHub(n.sockets.mesh.ServePeer)
+		n.cluster.Hubs.ServeHub(n.sockets.mesh.ServePeer)
 		n.sockets.mesh.Join()
 	}
 

@@ -47,7 +47,7 @@ func (d *Disk) storage(kept []string) (api.Storage, error) {
 	if err := d.Failure(); err != nil {
 		doc.Failure = err.Error()
 	}
-	space := d.Space.Standing()
+	space := d.Space.Measurement()
 	doc.DiskFreeBytes = space.Free
 	doc.MinFreeBytes = space.Floor
 	doc.LowSpace = space.Low
@@ -82,7 +82,7 @@ func (d *Disk) slowNote() string {
 }
 
 // syncsDoc shows how long syncs take.
-func syncsDoc(s disk.SyncStanding) api.Syncs {
+func syncsDoc(s disk.SyncStats) api.Syncs {
 	doc := api.Syncs{
 		Slow: s.Slow, Recent: s.Recent, MedianMS: milliseconds(s.Median), LongestMS: milliseconds(s.Longest),
 		Count: s.Count, TotalSeconds: s.Sum.Seconds(),

@@ -35,7 +35,7 @@ type Group interface {
 	LogStats() (raftfsm.LogStats, error)
 	ScrubStats() raftfsm.ScrubStats
 	Streams() (running []raftfsm.Stream, sent, received uint64)
-	Syncs() disk.SyncStanding
+	Syncs() disk.SyncStats
 }
 
 // Raft is the part of *raft.Raft that the status shows.
@@ -52,7 +52,7 @@ type Session interface {
 	Age(applied uint64) (age time.Duration, known bool)
 }
 
-// Cluster is the other members. *cluster.Cluster implements it.
+// Cluster is the other members. The parts of a cluster.Cluster implement it together.
 type Cluster interface {
 	Members() []cluster.Member
 	MajorityLost() error

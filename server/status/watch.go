@@ -61,7 +61,7 @@ func (w *Watch) Check(ctx context.Context, now time.Time) {
 	w.logOnce("time", aheadNote(n.Time.Clock()), "cluster time is no longer ahead of the clocks by more than an hour",
 		w.Log.Warn)
 	w.logOnce("space", n.Disk.lowNote(), "there is space for pushes again", w.Log.Warn,
-		"free", disk.Size(n.Disk.Space.Standing().Free))
+		"free", disk.Size(n.Disk.Space.Measurement().Free))
 	w.logOnce("syncs", n.Disk.slowNote(), "the disk is no longer slow", w.Log.Warn)
 	w.logOnce("programs", n.noteReplaced(), "the programs on the disk are those that run again", w.Log.Warn)
 	w.logStore(ctx)

@@ -88,7 +88,7 @@ func (*world) Applied() uint64                    { return 1 }
 func (*world) NextTick() (due, now int64)         { return 0, 0 }
 func (w *world) Level() uint64                    { return w.level }
 func (*world) KeptFiles() []string                { return nil }
-func (w *world) Syncs() disk.SyncStanding         { return disk.SyncStanding{Slow: w.slow} }
+func (w *world) Syncs() disk.SyncStats            { return disk.SyncStats{Slow: w.slow} }
 func (w *world) Session() uint64                  { return w.session }
 func (*world) Age(uint64) (time.Duration, bool)   { return 0, true }
 func (w *world) Status() []workers.WorkerStatus   { return w.workers }

@@ -154,14 +154,14 @@ func TestSweep(t *testing.T) {
 
 	for name, c := range map[string]struct {
 		state                   *queue.Delivery
-		standing                proposer.Standing
+		freshness               proposer.Freshness
 		held, settled, settling bool
 		reason                  string // of its mark
 		removed                 bool
 	}{
 		"ours":              {state: ours},
-		"stale":             {state: ours, standing: proposer.Stale},
-		"overdue":           {state: ours, standing: proposer.Overdue, reason: lost},
+		"stale":             {state: ours, freshness: proposer.Stale},
+		"overdue":           {state: ours, freshness: proposer.Overdue, reason: lost},
 		"gone":              {reason: lost},
 		"settled":           {settled: true, settling: true},
 		"deleted":           {state: deleted, reason: joblog.ReasonDeleted},
@@ -184,7 +184,7 @@ func TestSweep(t *testing.T) {
 		reasons, removed := "", false
 		find := func(uint64) *queue.Delivery { return c.state }
 		for range 2 { // the second finds nothing new
-			marked := n.Sweep(find, c.standing, func(*Attempt) { removed = true })
+			marked := n.Sweep(find, c.freshness, func(*Attempt) { removed = true })
 			for _, a := range slices.Concat(marked.Deleted, marked.Lost, marked.Unanswered) {
 				reasons += n.State(a).Interrupted.Reason
 			}

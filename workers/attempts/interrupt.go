@@ -25,7 +25,7 @@ type Marked struct {
 // No call of its script ends a held attempt that was settled. So Sweep removes it and passes it to settled, which
 // must not call the table.
 func (t *Table) Sweep(
-	find func(lease uint64) *queue.Delivery, standing proposer.Standing, settled func(*Attempt),
+	find func(lease uint64) *queue.Delivery, freshness proposer.Freshness, settled func(*Attempt),
 ) (marked Marked) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -44,7 +44,7 @@ func (t *Table) Sweep(
 			// Its script goes on, so nothing else would end it before its time-out.
 			a.state.Interrupted = &End{command.Interrupted, "the cluster did not answer its script"}
 			marked.Unanswered = append(marked.Unanswered, a)
-		case d != nil && standing != proposer.Overdue: // still ours
+		case d != nil && freshness != proposer.Overdue: // still ours
 		case !t.cfg.Queue.Settling(lease):
 			a.state.Interrupted = &End{command.Interrupted, "its lease was lost"}
 			marked.Lost = append(marked.Lost, a)

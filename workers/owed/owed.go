@@ -87,7 +87,7 @@ func (l *Ledger) Close() {
 
 // Observe tells the ledger which jobs the session has now, oldest lease first. Nothing is owed for any other.
 // So the ledger must have observed a job before that job starts or is given back.
-func (l *Ledger) Observe(reserved []queue.Delivery, standing proposer.Standing) {
+func (l *Ledger) Observe(reserved []queue.Delivery, freshness proposer.Freshness) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 
@@ -97,7 +97,7 @@ func (l *Ledger) Observe(reserved []queue.Delivery, standing proposer.Standing) 
 	}
 	maps.DeleteFunc(l.debts, func(lease uint64, _ *debt) bool { return !l.hasLeaseLocked(lease) })
 
-	l.overdue = standing == proposer.Overdue
+	l.overdue = freshness == proposer.Overdue
 	l.endWaitLocked()
 }
 

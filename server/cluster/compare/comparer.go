@@ -29,7 +29,7 @@ type Leader interface {
 	Compared(result []byte) error
 }
 
-// Peers is the part of *cluster.Cluster that a Comparer needs.
+// Peers is what a Comparer needs of cluster.Forwarder and cluster.Questions.
 type Peers interface {
 	ReadIndex(ctx context.Context) (uint64, error)
 	// AskToCompare leads to Comparer.Request on the leader.

@@ -135,7 +135,7 @@ func (c *Candidate) round(ctx context.Context, ln net.Listener) ([]identity.Peer
 
 // join joins at one of the members among others.
 func (c *Candidate) join(ctx context.Context, others []Answer) ([]identity.Peer, error) {
-	if err := c.rememberBeside(others); err != nil {
+	if err := c.rememberRivals(others); err != nil {
 		return nil, err
 	}
 

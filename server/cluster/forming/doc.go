@@ -29,8 +29,9 @@
 // # Joining
 //
 // A voter replaces the voter of its name, and no other: addresses are reused. That voter must have been gone for a
-// while, and never have been alive beside it. Members tell the node of such a voter. It keeps that in candidate.json,
-// and repeats it in each Question, so no restart and no election loses it. A new name waits while a voter is down.
+// while, and must be no rival. A rival has the node's name and was running at the same time, so it is another machine.
+// Members tell the node its rivals. It keeps them in candidate.json, and repeats them in each Question, so no restart
+// and no election loses them. A new name waits while a voter is down.
 //
 // All that needs a leader. If the wiped voters were the majority, the member says so, and all wait for their data, or
 // for "pogod cluster recover".

@@ -195,13 +195,13 @@ func restarted(t *testing.T, c empty) empty {
 	return empty{again, c.ln}
 }
 
-func TestVoterBesideIsRememberedOverARestart(t *testing.T) {
+func TestRivalIsRememberedOverARestart(t *testing.T) {
 	t.Parallel()
 	c := candidates(t, "a")[0]
 	for range 2 {
-		_, _ = c.join(t.Context(), []Answer{{Cluster: "c", Obstacle: "it is up", Beside: "1"}})
+		_, _ = c.join(t.Context(), []Answer{{Cluster: "c", Obstacle: "it is up", Rival: "1"}})
 	}
-	if got := restarted(t, c).remembered.Beside; !slices.Equal(got, []string{"1"}) {
+	if got := restarted(t, c).remembered.Rivals; !slices.Equal(got, []string{"1"}) {
 		t.Errorf("it remembers %q", got)
 	}
 }

@@ -18,14 +18,14 @@ const rememberedFile = "candidate.json"
 const maxRemembered = 16
 
 type rememberedDoc struct {
-	Beside  []string        `json:"beside,omitempty"`  // ids of voters of its name that were alive beside it
+	Rivals  []string        `json:"beside,omitempty"`  // every Answer.Rival that it has heard
 	Callers []identity.Peer `json:"callers,omitempty"` // members that [cluster] join does not lead to
 }
 
 // remember stores doc, if it differs from what is stored.
 func (c *Candidate) remember(doc rememberedDoc) error {
-	doc.Beside, doc.Callers = newest(doc.Beside), newest(doc.Callers)
-	if slices.Equal(doc.Beside, c.remembered.Beside) && slices.Equal(doc.Callers, c.remembered.Callers) {
+	doc.Rivals, doc.Callers = newest(doc.Rivals), newest(doc.Callers)
+	if slices.Equal(doc.Rivals, c.remembered.Rivals) && slices.Equal(doc.Callers, c.remembered.Callers) {
 		return nil
 	}
 	if err := writeDoc(c.Dir.File(rememberedFile), doc); err != nil {
@@ -35,12 +35,12 @@ func (c *Candidate) remember(doc rememberedDoc) error {
 	return nil
 }
 
-// rememberBeside stores the voters that members have seen alive beside this node.
-func (c *Candidate) rememberBeside(others []Answer) error {
+// rememberRivals stores the rivals that members have reported to this node.
+func (c *Candidate) rememberRivals(others []Answer) error {
 	doc := c.remembered
 	for _, a := range others {
-		if a.Beside != "" && !slices.Contains(doc.Beside, a.Beside) {
-			doc.Beside = append(slices.Clip(doc.Beside), a.Beside)
+		if a.Rival != "" && !slices.Contains(doc.Rivals, a.Rival) {
+			doc.Rivals = append(slices.Clip(doc.Rivals), a.Rival)
 		}
 	}
 	return c.remember(doc)

@@ -33,7 +33,7 @@ type Question struct {
 
 	// Of an empty node:
 	Running time.Duration `json:"running,omitempty"` // how long this process has been a candidate
-	Beside  []string      `json:"beside,omitempty"`  // every Answer.Beside that it has heard
+	Rivals  []string      `json:"beside,omitempty"`  // every Answer.Rival that it has heard
 
 	// Of a member that calls on an empty node:
 	Caller string `json:"caller,omitempty"` // its own address
@@ -53,7 +53,7 @@ type Answer struct {
 	Obstacle string `json:"obstacle,omitempty"` // why it cannot admit the node now
 	Outside  bool   `json:"outside,omitempty"`  // it leads, and the node is no member
 	Removed  bool   `json:"removed,omitempty"`  // the node's id is not for an empty node: removed, or a member's
-	Beside   string `json:"beside,omitempty"`   // the id of a voter with the node's name that was alive beside it
+	Rival    string `json:"beside,omitempty"`   // the id of a voter with the node's name that ran at the same time
 	Token    string `json:"token,omitempty"`
 
 	at string // where it was asked
@@ -89,7 +89,7 @@ func (c *Candidate) ask(ctx context.Context, address string, join bool) (Answer,
 		return exchange(ctx, address, clientTLS(w.voters), q)
 	}
 
-	q.Running, q.Beside = time.Since(c.began), c.remembered.Beside
+	q.Running, q.Rivals = time.Since(c.began), c.remembered.Rivals
 	return exchange(ctx, address, clientTLS(c.Key.public, c.Key.shown), q)
 }
 

@@ -15,11 +15,11 @@ import (
 	"pogod/raftfsm"
 )
 
-// choiceFile holds the Standing of the member that was migrated, in the data directory of each member.
+// choiceFile holds the LogEnd of the member that was migrated, in the data directory of each member.
 const choiceFile = "migrated.json"
 
-// Standing is what a member tells the others.
-type Standing struct {
+// LogEnd says where a member's log ends. Members exchange it to choose whose data is migrated.
+type LogEnd struct {
 	Migrated bool   `json:"migrated"` // the choice is made, and the rest describes the chosen member
 	Node     string `json:"node"`
 	Term     uint64 `json:"term"` // of the last entry of its log in the first format
@@ -28,12 +28,12 @@ type Standing struct {
 }
 
 // compareLogs orders by who has more, as an election does.
-func compareLogs(a, b Standing) int {
+func compareLogs(a, b LogEnd) int {
 	return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index))
 }
 
 // before reports whether a is chosen rather than b.
-func (a Standing) before(b Standing) bool {
+func (a LogEnd) before(b LogEnd) bool {
 	if order := compareLogs(a, b); order != 0 {
 		return order > 0
 	}
@@ -43,11 +43,11 @@ func (a Standing) before(b Standing) bool {
 	return a.Node < b.Node
 }
 
-// Standing returns that of this member.
-func (m *Migration) Standing() Standing {
+// LogEnd returns where this member's log ends.
+func (m *Migration) LogEnd() LogEnd {
 	_, unusable := m.stopped.File()
 	index, term := m.stopped.End()
-	return Standing{Node: m.dir.NodeID(), Term: term, Index: index, Intact: unusable == nil}
+	return LogEnd{Node: m.dir.NodeID(), Term: term, Index: index, Intact: unusable == nil}
 }
 
 // LogLost returns why the log cannot be trusted, or nil. Such a member takes no part in the choice.
@@ -56,7 +56,7 @@ func (m *Migration) LogLost() error { return m.stopped.Lost }
 // Voters returns the members with a vote, as this node's log has them.
 func (m *Migration) Voters() []string { return m.stopped.Voters() }
 
-func (a Standing) remember(work string) error {
+func (a LogEnd) remember(work string) error {
 	a.Migrated = true
 	b, err := json.Marshal(a)
 	if err != nil {
@@ -67,13 +67,13 @@ func (a Standing) remember(work string) error {
 
 // Chosen returns the member whose data the cluster continues with, or nil if the directory was not migrated as a
 // member's.
-func Chosen(dir *datadir.Dir) (*Standing, error) {
+func Chosen(dir *datadir.Dir) (*LogEnd, error) {
 	b, err := os.ReadFile(dir.File(choiceFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 
-	chosen := &Standing{}
+	chosen := &LogEnd{}
 	if err == nil {
 		err = json.Unmarshal(b, chosen)
 	}
@@ -88,7 +88,7 @@ var ErrNewer = errors.New("this node may have jobs that the migrated cluster lac
 
 // Choose returns the member whose data the cluster continues with, given what the others have said, by id. It
 // returns nil, and the voters that have not answered, while that cannot be known. It fails with ErrNewer.
-func Choose(own Standing, voters []string, others map[string]Standing) (chosen *Standing, silent []string, err error) {
+func Choose(own LogEnd, voters []string, others map[string]LogEnd) (chosen *LogEnd, silent []string, err error) {
 	for _, o := range others {
 		switch {
 		case o.Migrated && o.Node == own.Node && own.Intact && compareLogs(own, o) == 0:
@@ -104,7 +104,7 @@ func Choose(own Standing, voters []string, others map[string]Standing) (chosen *
 	}
 
 	// The others wait until the chosen one says that it is migrated, so that each decides only about itself.
-	var all []Standing
+	var all []LogEnd
 	for _, id := range voters {
 		switch o, answered := others[id]; {
 		case id == own.Node:
@@ -120,11 +120,11 @@ func Choose(own Standing, voters []string, others map[string]Standing) (chosen *
 	}
 
 	// Any majority has all that was accepted.
-	intact := slices.DeleteFunc(slices.Clone(all), func(o Standing) bool { return !o.Intact })
+	intact := slices.DeleteFunc(slices.Clone(all), func(o LogEnd) bool { return !o.Intact })
 	if len(intact) > len(all)/2 {
 		all = intact
 	}
-	if slices.Contains(all, own) && !slices.ContainsFunc(all, func(o Standing) bool { return o.before(own) }) {
+	if slices.Contains(all, own) && !slices.ContainsFunc(all, func(o LogEnd) bool { return o.before(own) }) {
 		return &own, nil, nil
 	}
 	return nil, nil, nil
@@ -132,7 +132,7 @@ func Choose(own Standing, voters []string, others map[string]Standing) (chosen *
 
 // Follow replaces the old files with those of a member that has nothing yet, and will get the data file of the
 // chosen one. The old files stay in Kept.
-func (m *Migration) Follow(chosen Standing) error {
+func (m *Migration) Follow(chosen LogEnd) error {
 	return m.replace(func(work string) error {
 		if err := raftfsm.Adopt(raftfsm.DataFile(work), clock.System(), level); err != nil {
 			return err

@@ -67,7 +67,7 @@ func (m *Migration) Run(ctx context.Context, o Options) (r Result, err error) {
 			return err
 		}
 		if len(r.Members) > 0 && !o.Alone {
-			if err := m.Standing().remember(work); err != nil {
+			if err := m.LogEnd().remember(work); err != nil {
 				return err
 			}
 		}

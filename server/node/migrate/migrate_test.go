@@ -75,40 +75,40 @@ func TestASecondMigrationKeepsTheFilesOfTheFirst(t *testing.T) {
 
 func TestChoose(t *testing.T) {
 	t.Parallel()
-	at := func(node string, term, index uint64) Standing {
-		return Standing{Node: node, Term: term, Index: index, Intact: true}
+	at := func(node string, term, index uint64) LogEnd {
+		return LogEnd{Node: node, Term: term, Index: index, Intact: true}
 	}
 	migrated, damaged := at("a", 3, 10), at("a", 3, 10)
 	migrated.Migrated, damaged.Intact = true, false
 
 	for name, c := range map[string]struct {
-		own    Standing
-		others []Standing
+		own    LogEnd
+		others []LogEnd
 		chosen string
 		silent []string
 		err    error
 	}{
-		"the longest log":        {own: at("b", 3, 11), others: []Standing{at("a", 3, 10), at("c", 3, 9)}, chosen: "b"},
-		"a later term":           {own: at("b", 4, 5), others: []Standing{at("a", 3, 10), at("c", 3, 9)}, chosen: "b"},
-		"an earlier term":        {own: at("b", 2, 50), others: []Standing{at("a", 3, 10), at("c", 2, 9)}},
-		"a tie, won":             {own: at("a", 3, 10), others: []Standing{at("b", 3, 10), at("c", 3, 10)}, chosen: "a"},
-		"a tie, lost":            {own: at("b", 3, 10), others: []Standing{at("a", 3, 10), at("c", 3, 10)}},
-		"a tie with damage":      {own: at("b", 3, 10), others: []Standing{damaged, at("c", 3, 10)}, chosen: "b"},
-		"damage with more":       {own: at("b", 3, 9), others: []Standing{damaged, at("c", 3, 8)}, chosen: "b"},
-		"late, damaged":          {own: Standing{Node: "b", Term: 3, Index: 11}, others: []Standing{migrated}, chosen: "a"},
-		"a voter is silent":      {own: at("b", 3, 11), others: []Standing{at("a", 3, 10)}, silent: []string{"c"}},
-		"without a vote":         {own: at("w", 3, 11), others: []Standing{at("a", 3, 10), at("b", 1, 1), at("c", 1, 1)}},
-		"late":                   {own: at("b", 3, 10), others: []Standing{migrated}, chosen: "a"},
-		"late, and with more":    {own: at("b", 4, 2), others: []Standing{migrated}, err: ErrNewer},
-		"late, and without vote": {own: at("w", 3, 9), others: []Standing{migrated}, chosen: "a"},
+		"the longest log":        {own: at("b", 3, 11), others: []LogEnd{at("a", 3, 10), at("c", 3, 9)}, chosen: "b"},
+		"a later term":           {own: at("b", 4, 5), others: []LogEnd{at("a", 3, 10), at("c", 3, 9)}, chosen: "b"},
+		"an earlier term":        {own: at("b", 2, 50), others: []LogEnd{at("a", 3, 10), at("c", 2, 9)}},
+		"a tie, won":             {own: at("a", 3, 10), others: []LogEnd{at("b", 3, 10), at("c", 3, 10)}, chosen: "a"},
+		"a tie, lost":            {own: at("b", 3, 10), others: []LogEnd{at("a", 3, 10), at("c", 3, 10)}},
+		"a tie with damage":      {own: at("b", 3, 10), others: []LogEnd{damaged, at("c", 3, 10)}, chosen: "b"},
+		"damage with more":       {own: at("b", 3, 9), others: []LogEnd{damaged, at("c", 3, 8)}, chosen: "b"},
+		"late, damaged":          {own: LogEnd{Node: "b", Term: 3, Index: 11}, others: []LogEnd{migrated}, chosen: "a"},
+		"a voter is silent":      {own: at("b", 3, 11), others: []LogEnd{at("a", 3, 10)}, silent: []string{"c"}},
+		"without a vote":         {own: at("w", 3, 11), others: []LogEnd{at("a", 3, 10), at("b", 1, 1), at("c", 1, 1)}},
+		"late":                   {own: at("b", 3, 10), others: []LogEnd{migrated}, chosen: "a"},
+		"late, and with more":    {own: at("b", 4, 2), others: []LogEnd{migrated}, err: ErrNewer},
+		"late, and without vote": {own: at("w", 3, 9), others: []LogEnd{migrated}, chosen: "a"},
 	} {
-		others := map[string]Standing{}
+		others := map[string]LogEnd{}
 		for _, o := range c.others {
 			others[o.Node] = o
 		}
 		chosen, silent, err := Choose(c.own, []string{"a", "b", "c"}, others)
 		if chosen == nil {
-			chosen = &Standing{}
+			chosen = &LogEnd{}
 		}
 		if chosen.Node != c.chosen || !slices.Equal(silent, c.silent) || !errors.Is(err, c.err) {
 			t.Errorf("%s: %+v, silent %v, %v", name, chosen, silent, err)

@@ -19,11 +19,11 @@ const supersedeAfter = 3 * time.Second
 type Lock struct {
 	runs atomic.Int32 // calls of Run that have not ended
 
-	mu     sync.Mutex // guards holder
-	holder *holder    // nil: the lock is free
+	mu      sync.Mutex     // guards running
+	running *runningReload // nil: the lock is free
 }
 
-type holder struct {
+type runningReload struct {
 	began  time.Time
 	cancel context.CancelCauseFunc
 	over   chan struct{}
@@ -63,15 +63,15 @@ func (l *Lock) Try(ctx context.Context, f func(context.Context) error) (err erro
 func (l *Lock) Runs() int { return int(l.runs.Load()) }
 
 // take calls f if the lock is free. Otherwise it returns who has it.
-func (l *Lock) take(ctx context.Context, f func(context.Context) error) (other *holder, err error) {
+func (l *Lock) take(ctx context.Context, f func(context.Context) error) (other *runningReload, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	mine := &holder{time.Now(), cancel, make(chan struct{})}
+	mine := &runningReload{time.Now(), cancel, make(chan struct{})}
 
 	l.mu.Lock()
-	other = l.holder
+	other = l.running
 	if other == nil {
-		l.holder = mine
+		l.running = mine
 	}
 	l.mu.Unlock()
 	if other != nil {
@@ -80,7 +80,7 @@ func (l *Lock) take(ctx context.Context, f func(context.Context) error) (other *
 
 	defer func() {
 		l.mu.Lock()
-		l.holder = nil
+		l.running = nil
 		l.mu.Unlock()
 		close(mine.over)
 	}()

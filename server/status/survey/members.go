@@ -18,7 +18,7 @@ import (
 // connection ends, two seconds later.
 const reportWithin = 300 * time.Millisecond
 
-// Others reaches the other members. *cluster.Cluster implements it.
+// Others reaches the other members. *cluster.Questions implements it.
 type Others interface {
 	Report(ctx context.Context, node string) ([]byte, error)
 	Reload(ctx context.Context, node string) error

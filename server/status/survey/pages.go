@@ -14,7 +14,7 @@ import (
 	"pogod/server/web/traffic"
 )
 
-// PagesOfOthers asks the other members about their pages. *cluster.Cluster implements it.
+// PagesOfOthers asks the other members about their pages. *cluster.Questions implements it.
 type PagesOfOthers interface {
 	Pages(ctx context.Context, node string, question []byte) ([]byte, error)
 }

@@ -109,8 +109,8 @@ func TestANodeThatIsBackBeforeItsConnectionsEndIsNoClone(t *testing.T) {
 	back.seeds = []string{a.listens}
 	connected(t, a, back.open())
 	eventually(t, "it holds the id", func() bool {
-		pc := a.connTo(b.id)
-		return pc != nil && pc.k.holder.process == back.own.process
+		pc := a.Roster.connTo(b.id)
+		return pc != nil && pc.k.process.nonce == back.port.own.nonce
 	})
 	if back.table.isOutdated() {
 		t.Error("it takes itself for a clone")
@@ -129,52 +129,52 @@ func TestANodeThatIsBackBeforeItsConnectionsEndIsNoClone(t *testing.T) {
 
 func TestWhoHoldsAnID(t *testing.T) {
 	t.Parallel()
-	hs := holders{byNode: map[string]*hold{}}
-	first, younger := holder{process: 1, since: 10 * time.Second}, holder{process: 2, since: 20 * time.Second}
-	want := func(h holder, wanted error, decided bool) <-chan struct{} {
+	cs := idClaims{byNode: map[string]*idClaim{}}
+	first, younger := nodeProcess{nonce: 1, since: 10 * time.Second}, nodeProcess{nonce: 2, since: 20 * time.Second}
+	want := func(p nodeProcess, wanted error, decided bool) <-chan struct{} {
 		t.Helper()
-		undecided, err := hs.claim(other, h)
+		undecided, err := cs.claim(other, p)
 		if !errors.Is(err, wanted) || (undecided == nil) != decided {
-			t.Fatalf("%+v: %v, decided: %t", h, err, undecided == nil)
+			t.Fatalf("%+v: %v, decided: %t", p, err, undecided == nil)
 		}
 		return undecided
 	}
 
 	want(first, nil, true)
 	want(first, nil, true)
-	want(holder{}, nil, true) // of a release
+	want(nodeProcess{}, nil, true) // of a release
 	again := want(younger, errHeld, false)
-	hs.answered(other, first, 19*time.Second)
+	cs.answered(other, first, 19*time.Second)
 	if !wake.Closed(again) {
 		t.Error("the newcomer is not asked again")
 	}
 	want(younger, errHeld, false)
-	hs.answered(other, younger, 21*time.Second)
+	cs.answered(other, younger, 21*time.Second)
 	want(younger, errHeld, false)
-	hs.answered(other, first, 21*time.Second)
+	cs.answered(other, first, 21*time.Second)
 	want(younger, errClone, true)
-	want(holder{process: 3, since: time.Second}, errHeld, true)
+	want(nodeProcess{nonce: 3, since: time.Second}, errHeld, true)
 
-	hs.release(other, first)
+	cs.release(other, first)
 	want(younger, errClone, true)
-	hs.release(other, first)
+	cs.release(other, first)
 	want(younger, nil, true)
 }
 
 func TestOfTwoHoldersThatMeetAtMostOneIsTheClone(t *testing.T) {
 	t.Parallel()
-	older := holder{process: 1, since: 1, opening: 5}
-	for h, want := range map[holder]bool{
-		{process: 2, since: 2, opening: 5}: true,
-		{process: 2, since: 2, opening: 4}: true,
-		{process: 2, since: 2, opening: 6}: false, // the older one runs on an old copy
-		{process: 1, since: 2, opening: 5}: false, // itself, a handshake later
+	older := nodeProcess{nonce: 1, since: 1, opening: 5}
+	for p, want := range map[nodeProcess]bool{
+		{nonce: 2, since: 2, opening: 5}: true,
+		{nonce: 2, since: 2, opening: 4}: true,
+		{nonce: 2, since: 2, opening: 6}: false, // the older one runs on an old copy
+		{nonce: 1, since: 2, opening: 5}: false, // itself, a handshake later
 	} {
-		if h.isCloneOf(older) != want || older.isCloneOf(h) {
-			t.Errorf("%+v", h)
+		if p.isCloneOf(older) != want || older.isCloneOf(p) {
+			t.Errorf("%+v", p)
 		}
 	}
-	if older.isCloneOf(holder{}) {
+	if older.isCloneOf(nodeProcess{}) {
 		t.Error("a clone of a release's process")
 	}
 }
@@ -182,7 +182,7 @@ func TestOfTwoHoldersThatMeetAtMostOneIsTheClone(t *testing.T) {
 func TestTheWordOfAWorkerNodeMakesNoClone(t *testing.T) {
 	t.Parallel()
 	a := found(t)
-	a.heed(&conn{node: other, credential: "pool", address: "worker:1"}, objection{clone: true, opening: 99})
+	a.connector.heed(&conn{node: other, credential: "pool", address: "worker:1"}, objection{clone: true, opening: 99})
 	if a.table.isOutdated() {
 		t.Error("a voter stops")
 	}
@@ -208,7 +208,7 @@ func TestAnOlderCloneDoesNotStopAConnectedMember(t *testing.T) {
 
 	b.Close()
 	connected(t, a, b.open(), c)
-	if k, err := b.dialUnknown(clone.listens); err == nil { // an address of [cluster] join now leads there
+	if k, err := b.Seeds.dialUnknown(clone.listens); err == nil { // an address of [cluster] join now leads there
 		k.Close()
 	}
 	if b.table.isOutdated() {
@@ -220,7 +220,7 @@ func TestAnOlderCloneDoesNotStopAConnectedMember(t *testing.T) {
 func TestAnObjectionFromAnotherAddressStopsNobody(t *testing.T) {
 	t.Parallel()
 	a, b, _ := three(t)
-	b.heed(&conn{node: a.id, address: "elsewhere:1"}, objection{clone: true, opening: 99})
+	b.connector.heed(&conn{node: a.id, address: "elsewhere:1"}, objection{clone: true, opening: 99})
 	if b.table.isOutdated() {
 		t.Error("the member stops")
 	}

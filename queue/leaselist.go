@@ -1,55 +1,55 @@
 package queue
 
-// holder lists the jobs that a session has reserved, in lease order. The session's node reads it
+// leaseList lists the jobs that a session has reserved, in lease order. The session's node reads it
 // after each entry. It is a linked list, so removing a job takes constant time.
-type holder struct {
+type leaseList struct {
 	first, last *Job
 }
 
-func (s *State) holder(session uint64) *holder {
-	h := s.holders[session]
-	if h == nil {
-		h = &holder{}
-		s.holders[session] = h
+func (s *State) leasesOf(session uint64) *leaseList {
+	l := s.leaseLists[session]
+	if l == nil {
+		l = &leaseList{}
+		s.leaseLists[session] = l
 	}
-	return h
+	return l
 }
 
 // add appends a reserved job, whose lease is newer than all others.
-func (h *holder) add(j *Job) {
-	j.holder, j.before = h, h.last
-	if h.last == nil {
-		h.first = j
+func (l *leaseList) add(j *Job) {
+	j.leaseList, j.before = l, l.last
+	if l.last == nil {
+		l.first = j
 	} else {
-		h.last.after = j
+		l.last.after = j
 	}
-	h.last = j
+	l.last = j
 }
 
 // drop forgets a job that is not reserved any more.
-func (h *holder) drop(j *Job) {
+func (l *leaseList) drop(j *Job) {
 	if j.before == nil {
-		h.first = j.after
+		l.first = j.after
 	} else {
 		j.before.after = j.after
 	}
 	if j.after == nil {
-		h.last = j.before
+		l.last = j.before
 	} else {
 		j.after.before = j.before
 	}
-	j.holder = nil
+	j.leaseList = nil
 	j.before = nil
 	j.after = nil
 }
 
 // Reserved appends the deliveries of a session to buf, oldest lease first.
 func (s *State) Reserved(buf []Delivery, session uint64) []Delivery {
-	h := s.holders[session]
-	if h == nil {
+	l := s.leaseLists[session]
+	if l == nil {
 		return buf
 	}
-	for j := h.first; j != nil; j = j.after {
+	for j := l.first; j != nil; j = j.after {
 		buf = append(buf, j.delivery())
 	}
 	return buf

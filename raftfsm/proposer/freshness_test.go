@@ -48,14 +48,14 @@ func TestAStateIsCurrentOnceItHasTheSessionsFirstEntry(t *testing.T) {
 func (b *proposerBench) tick(d time.Duration) {
 	for ; d > 0; d -= 500 * time.Millisecond {
 		b.clock.Advance(min(d, 500*time.Millisecond))
-		b.Standing(b.Session(), 0)
+		b.Freshness(b.Session(), 0)
 	}
 }
 
-func (b *proposerBench) wantStanding(applied uint64, want proposer.Standing) {
+func (b *proposerBench) wantFreshness(applied uint64, want proposer.Freshness) {
 	b.t.Helper()
-	if got := b.Standing(b.Session(), applied); got != want {
-		b.t.Errorf("standing %d at entry %d, want %d", got, applied, want)
+	if got := b.Freshness(b.Session(), applied); got != want {
+		b.t.Errorf("freshness %d at entry %d, want %d", got, applied, want)
 	}
 }
 
@@ -88,7 +88,7 @@ func silentSessionIsKeptAlive(t *testing.T) {
 	b.paused(1)
 	b.batch().appliedAs(20)
 	<-b.Confirmed()
-	b.wantStanding(20, proposer.Fresh)
+	b.wantFreshness(20, proposer.Fresh)
 	synctest.Wait()
 	b.Nudge()
 	b.batch().applied()
@@ -100,11 +100,11 @@ func TestAConfirmationCountsFromWhenItWasSent(t *testing.T) {
 	a := b.propose("a", 0)
 	x := b.batch()
 	b.tick(ttl/2 - time.Millisecond)
-	b.wantStanding(0, proposer.Fresh) // of the opening
+	b.wantFreshness(0, proposer.Fresh) // of the opening
 	x.appliedAs(7)
 	b.want(a, nil)
 	b.tick(time.Millisecond)
-	b.wantStanding(7, proposer.Stale)
+	b.wantFreshness(7, proposer.Stale)
 }
 
 func TestANodeThatLagsInApplyStartsNothing(t *testing.T) {
@@ -114,20 +114,20 @@ func TestANodeThatLagsInApplyStartsNothing(t *testing.T) {
 	for range len(b.submitter.batches) { // keep-alives
 		b.batch().appliedAs(5)
 	}
-	for b.Standing(b.Session(), 5) != proposer.Fresh { // it was answered
+	for b.Freshness(b.Session(), 5) != proposer.Fresh { // it was answered
 		<-b.Confirmed()
 	}
 	b.tick(ttl/2 - 500*time.Millisecond)
-	b.wantStanding(4, proposer.Stale) // the opening is too old, and 5 is not applied
+	b.wantFreshness(4, proposer.Stale) // the opening is too old, and 5 is not applied
 }
 
 func TestASessionThatIsNotConfirmedIsOverdue(t *testing.T) {
 	t.Parallel()
 	b := withSession(t)
 	b.tick(ttl - time.Millisecond)
-	b.wantStanding(math.MaxUint64, proposer.Stale)
+	b.wantFreshness(math.MaxUint64, proposer.Stale)
 	b.tick(time.Millisecond)
-	b.wantStanding(math.MaxUint64, proposer.Overdue)
+	b.wantFreshness(math.MaxUint64, proposer.Overdue)
 	b.tick(ttl / 12) // to the next look: the last may have been a little before
 	select {
 	case <-b.Confirmed(): // told
@@ -141,15 +141,15 @@ func TestAfterAStallTheSessionIsConfirmedOnceMore(t *testing.T) {
 	t.Parallel()
 	b := withSession(t)
 	b.clock.Stall(time.Minute)
-	b.wantStanding(math.MaxUint64, proposer.Stale)
+	b.wantFreshness(math.MaxUint64, proposer.Stale)
 	b.batch().appliedAs(9)
-	for b.Standing(b.Session(), 9) != proposer.Fresh {
+	for b.Freshness(b.Session(), 9) != proposer.Fresh {
 		<-b.Confirmed()
 	}
 	b.clock.Stall(time.Minute)
-	b.wantStanding(math.MaxUint64, proposer.Stale)
+	b.wantFreshness(math.MaxUint64, proposer.Stale)
 	b.tick(ttl / 2)
-	b.wantStanding(math.MaxUint64, proposer.Overdue)
+	b.wantFreshness(math.MaxUint64, proposer.Overdue)
 }
 
 func TestAnEndedSessionIsOverdueUntilTheNextIsOpened(t *testing.T) {
@@ -162,14 +162,14 @@ func TestAnEndedSessionIsOverdueUntilTheNextIsOpened(t *testing.T) {
 	b.clock.Advance(ttl / 6)
 	b.batch().status(raftfsm.Ended)
 	b.clock.await(t, pause, 1)
-	b.wantStanding(math.MaxUint64, proposer.Overdue)
+	b.wantFreshness(math.MaxUint64, proposer.Overdue)
 	b.clock.Advance(pause)
 	for b.Session() == 0 {
 		<-b.Confirmed()
 	}
-	b.wantStanding(math.MaxUint64, proposer.Fresh)
-	if got := b.Standing(ended, math.MaxUint64); got != proposer.Overdue {
-		t.Errorf("the ended session has standing %d", got)
+	b.wantFreshness(math.MaxUint64, proposer.Fresh)
+	if got := b.Freshness(ended, math.MaxUint64); got != proposer.Overdue {
+		t.Errorf("the ended session has freshness %d", got)
 	}
 }
 
@@ -177,7 +177,7 @@ func TestTheOnlyVoterNeedsNoConfirmation(t *testing.T) {
 	t.Parallel()
 	b := newProposerBench(t)
 	b.clock.Advance(time.Hour)
-	b.wantStanding(0, proposer.Fresh)
+	b.wantFreshness(0, proposer.Fresh)
 	if n := len(b.submitter.batches); n != 0 {
 		t.Error(n, "batches")
 	}

@@ -15,7 +15,7 @@ func TestNothingStartsUnlessTheSessionIsFreshlyConfirmed(t *testing.T) {
 	s := b.state
 	c := b.runner("mail").next()
 	s.await(t, "the credit", func() bool { return s.free("mail") == 1 })
-	s.change(func() { s.standing = proposer.Stale })
+	s.change(func() { s.freshness = proposer.Stale })
 	s.opened <- struct{}{}
 	s.await(t, "no runner is offered", func() bool { return s.free("mail") == 0 })
 	d := s.reserve(job("mail", "q", "x"))
@@ -23,7 +23,7 @@ func TestNothingStartsUnlessTheSessionIsFreshlyConfirmed(t *testing.T) {
 	if now := s.seen(); now.running != 0 {
 		t.Fatal("it was started")
 	}
-	s.change(func() { s.standing = proposer.Fresh })
+	s.change(func() { s.freshness = proposer.Fresh })
 	s.opened <- struct{}{}
 	if a := get(t, c); a.lease != d.Lease {
 		t.Error(a)
@@ -35,7 +35,7 @@ func TestAJobThatCannotBeStartedIsGivenBack(t *testing.T) {
 	b := newBench(t)
 	s := b.state
 	b.runner("mail").next()
-	s.change(func() { s.standing = proposer.Stale })
+	s.change(func() { s.freshness = proposer.Stale })
 	d := s.reserve(job("mail", "q", "x"))
 	b.clock.await(t, time.Second)
 	b.clock.Advance(time.Second)
@@ -67,14 +67,14 @@ func TestANodeThatLagsInApplyStartsNothing(t *testing.T) {
 func TestAnOverdueSessionsAttemptsAreInterrupted(t *testing.T) {
 	t.Parallel()
 	for name, over := range map[string]func(s *fakeState){
-		"overdue": func(s *fakeState) { s.standing = proposer.Overdue },
+		"overdue": func(s *fakeState) { s.freshness = proposer.Overdue },
 		"ended":   func(s *fakeState) { s.session = 0 },
 	} {
 		b := newBench(t)
 		s := b.state
 		k := b.runner("mail")
 		d := b.deliver(k, job("mail", "q", "x"))
-		s.change(func() { s.standing = proposer.Stale })
+		s.change(func() { s.freshness = proposer.Stale })
 		s.opened <- struct{}{}
 		b.reconciled()
 		if now := s.seen(); len(now.interrupts) != 0 {
@@ -111,12 +111,12 @@ func TestAJobThatWaitedWhileTheNodeStoodStillIsGivenBack(t *testing.T) {
 	s := b.state
 	b.runner("mail").next()
 	s.await(t, "the credit", func() bool { return s.free("mail") == 1 })
-	s.change(func() { s.standing = proposer.Stale })
+	s.change(func() { s.freshness = proposer.Stale })
 	s.reserve(job("mail", "q", "x"))
 	b.reconciled()
 
 	b.clock.Step(9 * time.Second) // no timer has fired yet, and no entry is applied
-	s.change(func() { s.standing = proposer.Fresh })
+	s.change(func() { s.freshness = proposer.Fresh })
 	b.reconciled()
 	s.await(t, "its fate", func() bool { return len(s.gaveBack)+len(s.running) > 0 })
 	if s.seen().running != 0 {
