@@ -144,7 +144,8 @@ func (u *upkeep) yield(servers []raft.Server) {
 	to, err := u.membership.successor("", servers)
 	now := u.clock.Mono()
 	u.mu.Lock()
-	useless := err != nil || u.roster.peers[to].lowSpace || now < u.yieldAt
+	next := u.roster.peers[to] // nil if it has been removed meanwhile
+	useless := err != nil || next == nil || next.lowSpace || now < u.yieldAt
 	if !useless {
 		u.yieldAt = now + yieldPause
 	}
