@@ -106,39 +106,6 @@ func TestView(t *testing.T) {
 	}
 }
 
-func TestHelp(t *testing.T) {
-	t.Parallel()
-	for name, args := range map[string][]string{
-		"root": {"--help"}, "bare": {}, "serve": {"serve", "--help"}, "status": {"status", "-h"},
-		"version": {"help", "version"}, "init": {"init", "-h"},
-		"cluster": {"cluster", "--help"}, "bare cluster": {"cluster"}, "cluster_init": {"cluster", "init", "--help"},
-		"cluster_token": {"help", "cluster", "token"},
-		"cluster_join":  {"cluster", "join", "-h"}, "php": {"help", "php"},
-		"cluster_members": {"cluster", "members", "-h"}, "cluster_clock": {"cluster", "clock", "-h"},
-		"cluster_transfer": {"cluster", "transfer", "-h"}, "cluster_leave": {"cluster", "leave", "-h"},
-		"php_reload": {"php", "reload", "-h"}, "php_status": {"help", "php", "status"},
-		"config": {"config", "-h"}, "bare config": {"config"}, "config_check": {"config", "check", "-h"},
-		"config_show": {"help", "config", "show"},
-		"config_docs": {"config", "docs", "--help"}, "admin": {"admin"}, "admin_token": {"admin", "token", "-h"},
-		"config_reload": {"config", "reload", "-h"}, "doctor": {"doctor", "-h"}, "backup": {"backup", "-h"},
-		"restore": {"restore", "-h"}, "compact": {"compact", "-h"}, "migrate": {"migrate", "-h"},
-		"cluster_recover": {"cluster", "recover", "-h"},
-		"cluster_moved":   {"cluster", "moved", "-h"}, "ws": {"ws"}, "ws_channels": {"ws", "channels", "-h"},
-		"ws_publish": {"ws", "publish", "-h"}, "ws_top": {"ws", "top", "-h"}, "dashboard": {"dashboard", "-h"},
-		"lock": {"lock"}, "lock_ls": {"lock", "ls", "-h"}, "lock_release": {"lock", "release", "-h"},
-		"outbox": {"outbox"}, "outbox_ls": {"outbox", "ls", "-h"}, "outbox_remove": {"outbox", "remove", "-h"},
-		"certificate_replace": {"certificate", "replace", "-h"},
-	} {
-		code, out, errs := run(Deps{}, args...)
-		if code != 0 || errs != "" || !strings.Contains(out, "Examples:\n") || strings.Contains(out, "php-host") {
-			t.Errorf("%s: %d %s%s", name, code, out, errs)
-		}
-		if !strings.HasPrefix(name, "bare") {
-			golden(t, "help_"+name+".txt", out)
-		}
-	}
-}
-
 // This test is long because it has the whole message for each wrong command line.
 func TestUsage(t *testing.T) {
 	t.Parallel()
@@ -373,6 +340,7 @@ func serveOpen(t *testing.T, n admintest.Unused, c handlers.Cluster) *admin.Serv
 func (s source) Notes() []string { return nil }
 
 func (s source) Ready() error { return nil }
+
 func (s source) Status(_ context.Context, o api.StatusOptions) (*api.Status, error) {
 	c := *s.s
 	c.Read.Consistent = o.Consistent
@@ -380,6 +348,7 @@ func (s source) Status(_ context.Context, o api.StatusOptions) (*api.Status, err
 }
 
 func (s source) Clock() api.Clock { return s.s.Clock }
+
 func (s source) ResetClock(context.Context) (leader.Reset, error) {
 	if s.s.Clock.AheadMS == 0 {
 		return leader.Reset{}, fmt.Errorf("%w: it is not ahead of the clocks", leader.ErrNotReset)

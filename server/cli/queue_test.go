@@ -622,19 +622,8 @@ func TestQueueUnanswered(t *testing.T) {
 	}
 }
 
-func TestQueueHelp(t *testing.T) {
+func TestQueueSuggestsACommand(t *testing.T) {
 	t.Parallel()
-	for _, name := range []string{
-		"", "ls", "show", "peek", "failed", "reasons", "push", "retry", "forget", "purge", "pause", "resume", "clear",
-		"delete", "remove", "drain", "search", "run", "limit", "groups", "signal",
-	} {
-		code, out, errs := run(Deps{}, append(strings.Fields("queue "+name), "--help")...)
-		if code != 0 || errs != "" || !strings.Contains(out, "Examples:\n") {
-			t.Errorf("%s: %d %s%s", name, code, out, errs)
-		}
-		golden(t, strings.TrimSuffix("help_queue_"+name, "_")+".txt", out)
-	}
-
 	code, _, errs := run(Deps{}, "queue", "lss")
 	if code != ExitUsage || !strings.Contains(errs, `did you mean "queue ls"?`) {
 		t.Errorf("%d %q", code, errs)

@@ -19,17 +19,49 @@ var commonFlags = []string{"admin", "admin-ca", "config", "data", "token", "toke
 func TestReferenceOfCommands(t *testing.T) {
 	t.Parallel()
 	root := newProgram(Deps{}).root()
-	status, _, err := root.Find([]string{"status"})
-	if err != nil {
-		t.Fatal(err)
-	}
+	status, _, _ := root.Find([]string{"status"})
 	common, _ := splitFlags(status)
 
 	var b strings.Builder
-	fmt.Fprintf(&b, "# Commands\n\n%s\n\n## Common flags\n\n```\n%s```\n", markdown(root.Long), common.FlagUsages())
+	fmt.Fprintf(&b, "# Commands\n\n%s\n\n```\n%s\n```\n", markdown(root.Long), root.Example)
+	fmt.Fprintf(&b, "\n## Common flags\n\n```\n%s```\n", common.FlagUsages())
 	b.WriteString("\n## All commands\n")
 	writeCommands(&b, root)
 	lists.Reference(t, "commands.md", "the help of the commands in `server/cli`", b.String())
+}
+
+// The reference pins the texts. Each way to ask for help must print them.
+func TestHelp(t *testing.T) {
+	t.Parallel()
+	checkHelp(t, newProgram(Deps{}).root())
+}
+
+func checkHelp(t *testing.T, cmd *cobra.Command) {
+	cmd.InitDefaultHelpFlag()
+	parts := []string{cmd.Long, "Usage:\n  " + cmd.UseLine(), "Examples:\n" + cmd.Example, cmd.Flags().FlagUsages()}
+	for _, sub := range cmd.Commands() {
+		if !sub.Hidden {
+			parts = append(parts, "\n  "+sub.Name()+" ", sub.Short)
+			checkHelp(t, sub)
+		}
+	}
+
+	path := strings.TrimPrefix(cmd.CommandPath(), "pogod")
+	lines := []string{"help" + path, path + " -h", path + " --help"}
+	if cmd.DisableFlagParsing { // the flags go to PHP
+		lines = lines[:1]
+	} else if cmd.HasSubCommands() {
+		lines = append(lines, path)
+	}
+
+	for _, line := range lines {
+		code, out, errs := run(Deps{}, strings.Fields(line)...)
+		lacksPart := slices.ContainsFunc(parts, func(part string) bool { return !strings.Contains(out, part) })
+		showsHidden := strings.Contains(out, "web-host") || strings.Contains(out, "php-host")
+		if code != 0 || errs != "" || lacksPart || showsHidden {
+			t.Errorf("%s: %d %s%s", line, code, out, errs)
+		}
+	}
 }
 
 // writeCommands writes a table of the commands below parent, and then the help of each.
@@ -67,10 +99,12 @@ func writeHelp(b *strings.Builder, cmd *cobra.Command) {
 	}
 }
 
+// splitFlags counts a flag as common only if it has the same help as in "pogod status".
 func splitFlags(cmd *cobra.Command) (common, own *pflag.FlagSet) {
+	status, _, _ := cmd.Root().Find([]string{"status"})
 	common, own = &pflag.FlagSet{}, &pflag.FlagSet{}
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
-		if slices.Contains(commonFlags, f.Name) {
+		if slices.Contains(commonFlags, f.Name) && f.Usage == status.Flag(f.Name).Usage {
 			common.AddFlag(f)
 		} else {
 			own.AddFlag(f)
