@@ -143,7 +143,7 @@ func (q *question) receive(ctx context.Context, w io.Writer, m *meter) (h raftfs
 	silent := time.AfterFunc(silentFor, func() { cancel(fmt.Errorf("it sent nothing for %s", silentFor)) })
 	defer silent.Stop()
 
-	r, err := request(ctx, q.node, posting(api.CreateBackup.Path))
+	r, err := request(ctx, q.node, To(api.CreateBackup).Request)
 	if err != nil {
 		return h, unanswered(q.node, false, err)
 	}

@@ -85,15 +85,15 @@ node does so in about a minute.`,
 func (q *question) runBench(ctx context.Context, cfg bench.Config) (err error) {
 	// An interrupt must neither lose the queue's name nor prevent its removal.
 	steady := context.WithoutCancel(ctx)
-	cfg.BenchQueue, err = fetch[api.BenchQueue](steady, q.node,
-		posting(api.ReadBench.Path).expecting("queue", anyValue).within(askTimeout))
+	cfg.BenchQueue, err = fetch(steady, q.node,
+		To(api.CreateBenchQueue).Expecting("queue").Within(askTimeout))
 	if notFound(err) {
 		return errors.New("the node is older than this command: restart it with this version of pogod")
 	} else if err != nil {
 		return err
 	}
 	cfg.Nodes = func(ctx context.Context) ([]api.NodeView, error) {
-		list, err := fetch[api.NodeList](ctx, q.node, reading(api.ReadBench.Path))
+		list, err := fetch(ctx, q.node, To(api.ReadBench))
 		return list.Nodes, err
 	}
 
@@ -104,7 +104,8 @@ func (q *question) runBench(ctx context.Context, cfg bench.Config) (err error) {
 		return err
 	}, func(l *line) { l.write("%s", run.Progress()) })
 
-	if _, err := ask(steady, q.node, onQueue(deleting, cfg.Queue).within(askTimeout)); err != nil && !notFound(err) {
+	removal := To(api.RemoveQueue, cfg.Queue).Within(askTimeout)
+	if _, err := ask(steady, q.node, removal.Request); err != nil && !notFound(err) {
 		q.warn(fmt.Sprintf("queue %s may be left: a running node removes it in about a minute", clean(cfg.Queue)))
 	}
 

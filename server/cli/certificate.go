@@ -37,7 +37,9 @@ removed a short time ago.`,
 	})
 }
 
-func listingDomains() call { return reading(api.ListCertificates.Path).expecting("domains", anyValue) }
+func listingDomains() Call[api.Empty, api.DomainList] {
+	return To(api.ListCertificates).Expecting("domains")
+}
 
 func showDomains(w io.Writer, doc *api.DomainList, now time.Time, p paint) {
 	if len(doc.Domains) == 0 {

@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"crypto/rand"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -98,7 +97,7 @@ func (r *replacing) run(ctx context.Context, args []string) error {
 
 // choose returns the domains to replace. It checks all before any is changed.
 func (r *replacing) choose(ctx context.Context, args []string) (names []string, err error) {
-	doc, err := fetch[api.DomainList](ctx, r.node, listingDomains())
+	doc, err := fetch(ctx, r.node, listingDomains())
 	if err != nil {
 		return nil, err
 	}
@@ -153,16 +152,14 @@ func domainIn(all []api.Domain, name string) *api.Domain {
 
 // request stores one request. Its id makes a repeat harmless, so it outlasts an election and a lost answer.
 func (r *replacing) request(ctx context.Context, name string) (d api.Domain, err error) {
-	c := posting(api.ReplaceCertificate.Path).within(2*askTimeout).expecting("domain", name)
-	if c.body, err = json.Marshal(api.Replacement{Domain: name, Revoke: r.revoke, ID: rand.Text()}); err != nil {
-		return d, err
-	}
+	c := To(api.ReplaceCertificate).Within(2*askTimeout).About("domain", name)
+	c = c.Sending(api.Replacement{Domain: name, Revoke: r.revoke, ID: rand.Text()})
 
 	ctx, cancel := context.WithTimeout(ctx, changeTimeout)
 	defer cancel()
 	var first error
 	for range replaceTries {
-		d, err = fetch[api.Domain](ctx, r.node, c)
+		d, err = fetch(ctx, r.node, c)
 		refused, ok := errors.AsType[*refusal](err)
 		if err == nil || (ok && refused.status < http.StatusInternalServerError) {
 			return d, err
@@ -191,7 +188,7 @@ func (r *replacing) await(ctx context.Context, domains []api.Domain) {
 
 	for slices.ContainsFunc(domains, isUnderWay) && wake.Wait(ctx, time.After(replacePause)) {
 		progress.write("waiting for the authority")
-		now, _ := fetch[api.DomainList](ctx, r.node, listingDomains())
+		now, _ := fetch(ctx, r.node, listingDomains())
 		for i, last := range domains {
 			if d := domainIn(now.Domains, last.Domain); d != nil && !predates(*d, last) {
 				domains[i] = *d

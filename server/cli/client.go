@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"crypto/tls"
 	"encoding/json"
@@ -13,7 +12,6 @@ import (
 	"net"
 	"net/http"
 	"net/url"
-	"strings"
 	"time"
 )
 
@@ -22,86 +20,6 @@ const (
 	changeTimeout = 130 * time.Second // a little longer than a node allows for a change or a reload
 	maxAnswer     = 64 << 20          // bytes of an answer
 )
-
-// call is a request to the admin endpoint.
-type call struct {
-	method, path, query string
-	body                []byte
-	timeout             time.Duration
-
-	member, value string      // see expecting
-	progress      func(*line) // if set, show calls it each second on a terminal
-}
-
-func reading(path string) call { return call{method: http.MethodGet, path: path, timeout: askTimeout} }
-
-func posting(path string) call {
-	return call{method: http.MethodPost, path: path, timeout: changeTimeout}
-}
-
-func deleting(path string) call {
-	return call{method: http.MethodDelete, path: path, timeout: changeTimeout}
-}
-
-// onQueue makes a call about a queue. kind is reading, posting or deleting.
-func onQueue(kind func(string) call, name string, below ...string) call {
-	return kind(queuePath(name, below...)).expecting("queue", name)
-}
-
-// onSchedule is onQueue for a schedule.
-func onSchedule(kind func(string) call, name, what string) call {
-	return kind(schedulePath(name, what)).expecting("schedule", name)
-}
-
-func (c call) with(query string) call {
-	c.query = query
-	return c
-}
-
-// withFlag adds NAME=1 to the query if the flag is set.
-func (c call) withFlag(name string, set bool) call {
-	if set {
-		c.query = strings.TrimPrefix(c.query+"&"+name+"=1", "&")
-	}
-	return c
-}
-
-func (c call) within(timeout time.Duration) call {
-	c.timeout = timeout
-	return c
-}
-
-// anyValue stands for every value except null, false and "".
-const anyValue = ""
-
-// expecting names a member that the answer must have, so that another program's JSON is not mistaken for pogod's.
-func (c call) expecting(member, value string) call {
-	c.member, c.value = member, value
-	return c
-}
-
-// fetch makes a call and decodes its answer.
-func fetch[T any](ctx context.Context, t *target, c call) (doc T, err error) {
-	body, err := ask(ctx, t, c)
-	if err == nil {
-		err = c.decode(t, body, &doc)
-	}
-	return doc, err
-}
-
-func (c call) decode(t *target, body []byte, into any) error {
-	var members map[string]any
-	if err := cmp.Or(json.Unmarshal(body, into), json.Unmarshal(body, &members)); err != nil {
-		return unreadable(t, err)
-	}
-
-	got := members[c.member]
-	empty := got == nil || got == false || got == ""
-	if c.member != "" && (empty || c.value != anyValue && got != c.value) {
-		return unreadable(t, errEmpty)
-	}
-	return nil
-}
 
 var errEmpty = errors.New("it is empty")
 
@@ -112,11 +30,11 @@ func unreadable(u *target, err error) error {
 }
 
 // ask makes a call and returns the JSON of its answer. If the node answers with a problem, the error is a *refusal.
-func ask(ctx context.Context, base *target, c call) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, c.timeout)
+func ask(ctx context.Context, base *target, c Request) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, c.Timeout)
 	defer cancel()
 
-	changes := c.method != http.MethodGet
+	changes := c.Method != http.MethodGet
 	r, err := request(ctx, base, c)
 	if dialFailed(err) {
 		return askOtherwise(ctx, base, c, err)
@@ -137,7 +55,7 @@ func ask(ctx context.Context, base *target, c call) ([]byte, error) {
 }
 
 // askOtherwise tries the other ways to a node, after a connection has failed with cause.
-func askOtherwise(ctx context.Context, base *target, c call, cause error) (body []byte, err error) {
+func askOtherwise(ctx context.Context, base *target, c Request, cause error) (body []byte, err error) {
 	err = unanswered(base, false, cause)
 	if base.app != nil && errors.Is(cause, fs.ErrPermission) && groupOf(base.app.socket) != "" {
 		body, err = ask(ctx, base.app, c)
@@ -162,10 +80,10 @@ func refused(base *target, r *http.Response, body []byte) error {
 }
 
 // request sends a call and returns the response, whatever its status. The caller bounds the time, and closes the body.
-func request(ctx context.Context, base *target, c call) (*http.Response, error) {
-	u := base.JoinPath(c.path)
-	u.RawQuery = c.query
-	req, err := http.NewRequestWithContext(ctx, c.method, u.String(), bytes.NewReader(c.body))
+func request(ctx context.Context, base *target, c Request) (*http.Response, error) {
+	u := base.JoinPath(c.Path)
+	u.RawQuery = c.Query
+	req, err := http.NewRequestWithContext(ctx, c.Method, u.String(), bytes.NewReader(c.Body))
 	if err != nil {
 		return nil, usage("%v", err)
 	}
@@ -174,7 +92,7 @@ func request(ctx context.Context, base *target, c call) (*http.Response, error) 
 	if base.token != "" {
 		req.Header.Set("Authorization", "Bearer "+base.token)
 	}
-	if c.method != http.MethodGet {
+	if c.Method != http.MethodGet {
 		req.Header.Set("Content-Type", "application/json")
 	}
 	return (&http.Client{Transport: base.transport()}).Do(req)

@@ -43,13 +43,13 @@ pushes wait up to two seconds for these clocks.`,
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		if reset {
-			c := posting(api.ResetClock.Path).expecting("time", anyValue)
+			c := To(api.ResetClock).Expecting("time")
 			return show(ctx, q, c, func(r *api.ClockReset) error {
 				back := time.Duration(r.BackMS) * time.Millisecond
 				return p.printf("cluster time was set back by %s, to %s\n", back, instant(&r.Time))
 			})
 		}
-		return show(ctx, q, reading(api.GetClock.Path), func(c *api.Clock) error {
+		return show(ctx, q, To(api.GetClock), func(c *api.Clock) error {
 			showClock(p.Stdout, c, p.colours())
 			return nil
 		})

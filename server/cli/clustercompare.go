@@ -70,19 +70,19 @@ run there already: look among the completed jobs, or in your application's own r
 		"if no majority agrees, the state of the voter with this id or name is right")
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		c := posting(api.CompareStates.Path).within(api.CompareStates.Timeout+time.Minute).expecting("entry", anyValue)
+		c := To(api.CompareStates).Expecting("entry")
 		if cmd.Flags().Changed("trust") {
 			if trusted == "" {
 				return usage(`--trust takes the id or the name of a voter: "pogod cluster members" lists them`)
 			}
-			c = c.with(url.Values{"trust": {trusted}}.Encode())
+			c = c.With(url.Values{"trust": {trusted}}.Encode())
 		}
-		body, err := ask(ctx, q.node, c)
+		body, err := ask(ctx, q.node, c.Request)
 		if err != nil {
 			return err
 		}
 		var doc api.Comparison
-		if err := c.decode(q.node, body, &doc); err != nil {
+		if err := c.Decode(q.node, body, &doc); err != nil {
 			return err
 		}
 

@@ -3,15 +3,11 @@ package cli
 import (
 	"context"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"pogod/server/api"
 )
-
-// leaveWait is longer than the node waits for its jobs.
-const leaveWait = 31 * time.Minute
 
 func (p *program) clusterLeave() *cobra.Command {
 	var force, yes bool
@@ -59,8 +55,8 @@ then cannot survive a failure. On a terminal, leave asks for confirmation.`,
 				return err
 			}
 		}
-		c := posting(api.LeaveCluster.Path).with(ofNode(args)).withFlag("force", force).within(leaveWait)
-		return q.change(ctx, c, done)
+		c := To(api.LeaveCluster).With(ofNode(args)).WithFlag("force", force)
+		return change(ctx, q, c, done)
 	})
 
 	cmd.Args = oneNode

@@ -24,7 +24,7 @@ never votes.`,
 	}
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		return show(ctx, q, reading(api.ListMembers.Path), func(m *api.Members) error {
+		return show(ctx, q, To(api.ListMembers), func(m *api.Members) error {
 			members(p.Stdout, m.Members, p.now(), p.colours())
 			return nil
 		})
@@ -67,7 +67,7 @@ func members(w io.Writer, list []api.Member, now time.Time, p paint) {
 // nodeNames returns a function that puts a node's name before its id. That function returns only
 // the id if the node is not a cluster member, or if the members cannot be fetched.
 func (q *question) nodeNames(ctx context.Context) func(id string) string {
-	doc, _ := fetch[api.Members](ctx, q.node, reading(api.ListMembers.Path))
+	doc, _ := fetch(ctx, q.node, To(api.ListMembers))
 
 	return func(id string) string {
 		for _, m := range doc.Members {

@@ -31,7 +31,7 @@ without it. It gets the key of the cluster's authority, unlike one that joins wi
 	cmd.Flags().BoolVar(&worker, "worker", false, "for a node that never votes")
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		c := posting(api.CreateJoinToken.Path).withFlag("worker", worker).within(askTimeout).expecting("token", anyValue)
+		c := To(api.CreateJoinToken).WithFlag("worker", worker).Expecting("token")
 		return show(ctx, q, c, func(t *api.Token) error {
 			if err := p.printf("%s\n", clean(t.Token)); err != nil {
 				return err
@@ -49,7 +49,7 @@ without it. It gets the key of the cluster's authority, unlike one that joins wi
 
 // advertised returns the cluster address of a node.
 func advertised(ctx context.Context, u *target) string {
-	if m, err := fetch[api.Members](ctx, u, reading(api.ListMembers.Path)); err == nil {
+	if m, err := fetch(ctx, u, To(api.ListMembers)); err == nil {
 		for _, k := range m.Members {
 			if k.Self && k.Address != "" {
 				return clean(k.Address)

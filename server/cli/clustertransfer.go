@@ -3,15 +3,11 @@ package cli
 import (
 	"context"
 	"net/url"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"pogod/server/api"
 )
-
-// transferWait is longer than the node waits for a transfer.
-const transferWait = 15 * time.Second
 
 func (p *program) clusterTransfer() *cobra.Command {
 	cmd := &cobra.Command{
@@ -29,7 +25,7 @@ asked again once it has applied a newer entry.`,
 	}
 
 	p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
-		c := posting(api.TransferLeadership.Path).with(ofNode(args)).within(transferWait).expecting("leader", anyValue)
+		c := To(api.TransferLeadership).With(ofNode(args)).Expecting("leader")
 		return show(ctx, q, c, func(t *api.Transferred) error {
 			return p.printf("%s\n", clean(t.Leader))
 		})

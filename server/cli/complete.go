@@ -50,7 +50,7 @@ func (q *question) completes(what []string) cobra.CompletionFunc {
 }
 
 func queueNames(ctx context.Context, t *target, _ []string) (names []string) {
-	doc, _ := fetch[api.QueueList](ctx, t, reading(api.ListQueues.Path))
+	doc, _ := fetch(ctx, t, To(api.ListQueues))
 	for _, q := range doc.Queues {
 		names = append(names, q.Queue)
 	}
@@ -58,7 +58,7 @@ func queueNames(ctx context.Context, t *target, _ []string) (names []string) {
 }
 
 func scheduleNames(ctx context.Context, t *target, _ []string) (names []string) {
-	doc, _ := fetch[api.ScheduleList](ctx, t, reading(api.ListSchedules.Path))
+	doc, _ := fetch(ctx, t, To(api.ListSchedules))
 	for i := range doc.Schedules {
 		names = append(names, doc.Schedules[i].Name)
 	}
@@ -66,7 +66,7 @@ func scheduleNames(ctx context.Context, t *target, _ []string) (names []string) 
 }
 
 func lockNames(ctx context.Context, t *target, _ []string) (names []string) {
-	doc, _ := fetch[api.LockPage](ctx, t, reading(api.ListLocks.Path).with("limit=1000"))
+	doc, _ := fetch(ctx, t, To(api.ListLocks).With("limit=1000"))
 	for _, l := range doc.Locks {
 		names = append(names, l.Name)
 	}
@@ -74,7 +74,7 @@ func lockNames(ctx context.Context, t *target, _ []string) (names []string) {
 }
 
 func failedIDs(ctx context.Context, t *target, args []string) (ids []string) {
-	doc, _ := fetch[api.FailedPage](ctx, t, onQueue(reading, args[0], "failed").with("limit=50"))
+	doc, _ := fetch(ctx, t, onQueue(api.ListFailed, args[0]).With("limit=50"))
 	for _, j := range doc.Failed {
 		ids = append(ids, j.ID)
 	}
@@ -82,7 +82,7 @@ func failedIDs(ctx context.Context, t *target, args []string) (ids []string) {
 }
 
 func readyIDs(ctx context.Context, t *target, args []string) (ids []string) {
-	doc, _ := fetch[api.JobPage](ctx, t, onQueue(reading, args[0], "jobs").with("limit=50"))
+	doc, _ := fetch(ctx, t, onQueue(api.ListJobs, args[0]).With("limit=50"))
 	for _, j := range doc.Jobs {
 		ids = append(ids, j.ID)
 	}

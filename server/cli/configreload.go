@@ -61,7 +61,7 @@ file only adds the queues and queue tables that the cluster lacks.`,
 	cmd.Flags().BoolVar(&queues, "queues", false, "define all queues of the cluster from this node's file")
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		c := posting(api.ReloadConfig.Path).withFlag("queues", queues).expecting("applied", anyValue)
+		c := To(api.ReloadConfig).WithFlag("queues", queues).Expecting("applied")
 		return show(ctx, q, c, func(r *api.Reconfigured) error {
 			for _, note := range r.Notes {
 				p.warn(clean(note))

@@ -39,7 +39,7 @@ runs that failed. The reasons are below the table.`,
 	}
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		c := reading(api.ListSchedules.Path).expecting("schedules", anyValue)
+		c := To(api.ListSchedules).Expecting("schedules")
 		return show(ctx, q, c, func(doc *api.ScheduleList) error {
 			schedules(q.Stdout, doc.Schedules, q.now(), q.colours())
 			return nil
@@ -125,7 +125,7 @@ time zone, by the zone data of the node that you ask. A paused schedule has none
 	cmd.Flags().IntVar(&limit, "limit", 10, "the most `times` to print, 1 to 1000")
 
 	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
-		c := onSchedule(reading, args[0], "next").with("limit=" + strconv.Itoa(limit))
+		c := onSchedule(api.ListNextSlots, args[0]).With("limit=" + strconv.Itoa(limit))
 		return show(ctx, q, c, func(doc *api.NextSlots) error {
 			for _, at := range doc.Next {
 				fmt.Fprintln(q.Stdout, at.Format(time.RFC3339))
@@ -148,7 +148,7 @@ itself does not change. This also works for a paused schedule.`,
 	}
 
 	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
-		return show(ctx, q, onSchedule(posting, args[0], "run"), func(doc *api.ScheduleRun) error {
+		return show(ctx, q, onSchedule(api.RunSchedule, args[0]), func(doc *api.ScheduleRun) error {
 			return q.printf("%s\n", clean(doc.ID))
 		})
 	})
@@ -162,7 +162,7 @@ func (p *program) cronPause() *cobra.Command {
 whole cluster, and survives restarts. Slots that pass meanwhile are not run later. Jobs
 that were already pushed still run.`,
 		Example: `  pogod cron pause report`,
-	}, "paused")
+	}, api.PauseSchedule, "paused")
 }
 
 func (p *program) cronResume() *cobra.Command {
@@ -171,12 +171,16 @@ func (p *program) cronResume() *cobra.Command {
 		Short:   "Push the jobs of a paused schedule again",
 		Long:    `resume ends a pause, from now on. A schedule that is not paused stays as it is.`,
 		Example: `  pogod cron resume report`,
-	}, "resumed")
+	}, api.ResumeSchedule, "resumed")
 }
 
-// pausingSchedule completes pause or resume. The command's name is also the end of its path.
-func (p *program) pausingSchedule(cmd *cobra.Command, done string) *cobra.Command {
+// pausingSchedule completes pause or resume.
+func (p *program) pausingSchedule(cmd *cobra.Command, op api.Operation[api.Empty, api.SchedulePaused], done string) *cobra.Command {
 	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
-		return q.change(ctx, onSchedule(posting, args[0], cmd.Name()), clean(args[0])+" is "+done)
+		return change(ctx, q, onSchedule(op, args[0]), clean(args[0])+" is "+done)
 	})
+}
+
+func onSchedule[A any](op api.Operation[api.Empty, A], name string) Call[api.Empty, A] {
+	return To(op, name).About("schedule", name)
 }

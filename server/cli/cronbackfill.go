@@ -37,16 +37,16 @@ second job. It needs no range. With a range, it gives up the missed slots before
 		within := url.Values{"from": {from}, "to": {to}}
 		switch {
 		case !missed:
-			return backfill(ctx, q, onSchedule(posting, args[0], "backfill"), within)
+			return backfill(ctx, q, onSchedule(api.BackfillSchedule, args[0]), within)
 		case cmd.Flags().Changed("from") || cmd.Flags().Changed("to"):
-			return backfill(ctx, q, onSchedule(posting, args[0], "backfill-missed"), within)
+			return backfill(ctx, q, onSchedule(api.BackfillMissedSlots, args[0]), within)
 		}
 		return backfillMissed(ctx, q, args[0])
 	})
 }
 
 func backfillMissed(ctx context.Context, q *question, schedule string) error {
-	missed, err := fetch[api.MissedSlots](ctx, q.node, onSchedule(reading, schedule, "missed"))
+	missed, err := fetch(ctx, q.node, onSchedule(api.ListMissedSlots, schedule))
 	if err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func backfillMissed(ctx context.Context, q *question, schedule string) error {
 
 	first, last := missed.Slots[0], missed.Slots[len(missed.Slots)-1]
 	within := url.Values{"from": {first.Format(time.RFC3339Nano)}, "to": {last.Format(time.RFC3339Nano)}}
-	if err := backfill(ctx, q, onSchedule(posting, schedule, "backfill-missed"), within); err != nil {
+	if err := backfill(ctx, q, onSchedule(api.BackfillMissedSlots, schedule), within); err != nil {
 		return err
 	}
 	if missed.More {
@@ -66,8 +66,8 @@ func backfillMissed(ctx context.Context, q *question, schedule string) error {
 	return nil
 }
 
-func backfill(ctx context.Context, q *question, c call, within url.Values) error {
-	return show(ctx, q, c.with(within.Encode()), func(doc *api.Backfilled) error {
+func backfill(ctx context.Context, q *question, c Call[api.Empty, api.Backfilled], within url.Values) error {
+	return show(ctx, q, c.With(within.Encode()), func(doc *api.Backfilled) error {
 		for _, id := range doc.IDs {
 			fmt.Fprintln(q.Stdout, clean(id))
 		}

@@ -23,7 +23,7 @@ the last line that it printed. --json includes the last 8 KiB of its output.`,
 	}
 
 	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
-		return show(ctx, q, onSchedule(reading, args[0], "history"), func(doc *api.ScheduleHistory) error {
+		return show(ctx, q, onSchedule(api.ListRuns, args[0]), func(doc *api.ScheduleHistory) error {
 			named := q.nodeNames(ctx)
 			for i, r := range doc.Runs {
 				doc.Runs[i].Node = named(r.Node)

@@ -125,16 +125,16 @@ func pageAt(u url.URL) string {
 
 // newLink asks a node for a link with a role, or with the highest possible one for "".
 func newLink(ctx context.Context, node *target, role string) (api.Link, error) {
-	c := posting(api.CreateSignInLink.Path).within(askTimeout).expecting("code", anyValue)
+	c := To(api.CreateSignInLink).Expecting("code")
 	switch role {
 	case "":
 	case "read", "operate":
-		c = c.with("role=" + role)
+		c = c.With("role=" + role)
 	default:
 		return api.Link{}, usage("--role must be read or operate, not %q", role)
 	}
 
-	link, err := fetch[api.Link](ctx, node, c)
+	link, err := fetch(ctx, node, c)
 	if r, ok := errors.AsType[*refusal](err); ok && r.status == http.StatusNotFound {
 		err = fmt.Errorf("the node at %s has no dashboard: restart it with this version of pogod", node)
 	}

@@ -9,11 +9,11 @@ import (
 	"os/exec"
 	"os/user"
 	"path/filepath"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"pogod/internal/terminal"
+	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/server/status/doctor"
 )
@@ -71,13 +71,14 @@ func isForeign(o config.Options) bool {
 
 func (p *program) examine(cmd *cobra.Command, o config.Options) []doctor.Finding {
 	opts := doctor.Options{Config: o, Version: p.Version, HasPHP: p.HasPHP}
-	opts.Get = func(ctx context.Context, of config.Admin, path string) ([]byte, error) {
+	opts.Get = func(ctx context.Context, of config.Admin, route *api.Route, query string, names ...string) ([]byte, error) {
 		node, err := (&endpoint{}).node(cmd, of)
 		if err != nil {
 			return nil, err
 		}
-		path, query, _ := strings.Cut(path, "?")
-		return ask(ctx, node, reading(path).with(query))
+		r := NewRequest(route, names...)
+		r.Query, r.Timeout = query, askTimeout
+		return ask(ctx, node, r)
 	}
 	if o.File == machineFile {
 		opts.RuntimeDir = filepath.Dir(machineSocket)

@@ -56,7 +56,7 @@ node has missed. The file is not in backups, and a damaged one is replaced.
 			return usage("--queue and --name select jobs, so they do not go with --pages or --route")
 		case ofPages || route != "":
 			setRoute(query, route)
-			asked := reading(api.GetPageHistory.Path).with(query.Encode()).expecting("step", anyValue)
+			asked := To(api.GetPageHistory).With(query.Encode()).Expecting("step")
 			return render(ctx, q, asked, pagePlots)
 		case queue != "" && name != "":
 			return usage("give --queue or --name, not both: a name is counted over all queues")
@@ -65,7 +65,7 @@ node has missed. The file is not in backups, and a damaged one is replaced.
 		case name != "":
 			query.Set("name", name)
 		}
-		return render(ctx, q, reading(api.GetHistory.Path).with(query.Encode()).expecting("step", anyValue), plots)
+		return render(ctx, q, To(api.GetHistory).With(query.Encode()).Expecting("step"), plots)
 	})
 	return cmd
 }
@@ -91,13 +91,13 @@ a delay does not count. Half of the attempts took at most P50, and 95% at most P
 		if limit < 1 {
 			return usage("--limit must be at least 1")
 		}
-		path, heading := api.GetHistoryByName.Path, "NAME"
+		op, heading := api.GetHistoryByName, "NAME"
 		if byQueue {
-			path, heading = api.GetHistoryByQueue.Path, "QUEUE"
+			op, heading = api.GetHistoryByQueue, "QUEUE"
 		}
 
 		query := url.Values{"range": {within.String()}, "limit": {strconv.Itoa(min(limit, history.MaxRows))}}
-		return show(ctx, q, reading(path).with(query.Encode()).expecting("total", anyValue), func(t *history.Table) error {
+		return show(ctx, q, To(op).With(query.Encode()).Expecting("total"), func(t *history.Table) error {
 			busiest(q.Stdout, t, heading, q.colours())
 			return nil
 		})

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"net/url"
@@ -54,7 +53,7 @@ Each page says how to get the next one. --json has the owners in full.`,
 
 	p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
 		query := url.Values{"prefix": args, "cursor": {cursor}, "limit": {strconv.Itoa(limit)}}
-		c := reading(api.ListLocks.Path).with(query.Encode()).expecting("locks", anyValue)
+		c := To(api.ListLocks).With(query.Encode()).Expecting("locks")
 		return show(ctx, q, c, func(page *api.LockPage) error {
 			heldLocks(q.Stdout, page, q.nodeNames(ctx), q.colours())
 			return nil
@@ -159,8 +158,8 @@ to somebody else meanwhile. --json prints the lock as it was held.`,
 
 // holder returns a lock, or fails if it is free.
 func (q *question) holder(ctx context.Context, name string) (*kv.LockStatus, error) {
-	c := reading(api.GetLock.Path).with(url.Values{"name": {name}}.Encode()).expecting("clock", anyValue)
-	doc, err := fetch[kv.Held](ctx, q.node, c.within(changeTimeout)) // it needs a leader, as a change does
+	c := To(api.GetLock).With(url.Values{"name": {name}}.Encode()).Expecting("clock")
+	doc, err := fetch(ctx, q.node, c)
 	if err == nil && doc.Lock == nil {
 		err = fmt.Errorf(`nobody holds the lock %s: "pogod lock ls" lists those that are held`, clean(name))
 	}
@@ -170,7 +169,7 @@ func (q *question) holder(ctx context.Context, name string) (*kv.LockStatus, err
 // holderState says whether the holder of a lock still runs. Only the list has that.
 func holderState(ctx context.Context, q *question, l *kv.LockStatus) kv.HolderState {
 	query := url.Values{"prefix": {l.Name}, "limit": {"1"}}
-	page, err := fetch[api.LockPage](ctx, q.node, reading(api.ListLocks.Path).with(query.Encode()))
+	page, err := fetch(ctx, q.node, To(api.ListLocks).With(query.Encode()))
 	if err != nil || len(page.Locks) == 0 || page.Locks[0].Fence != l.Fence {
 		return kv.HolderUnknown
 	}
@@ -179,9 +178,9 @@ func holderState(ctx context.Context, q *question, l *kv.LockStatus) kv.HolderSt
 
 // forceRelease frees a lock if it still has that holder.
 func (q *question) forceRelease(ctx context.Context, l *kv.LockStatus) error {
-	c := posting(api.ForceReleaseLock.Path).expecting("clock", anyValue)
-	c.body, _ = json.Marshal(api.LockForceRelease{Name: l.Name, Fence: api.Fence(l.Fence)}) // plain values: it cannot fail
-	doc, err := fetch[kv.Fenced](ctx, q.node, c)
+	c := To(api.ForceReleaseLock).Expecting("clock")
+	c = c.Sending(api.LockForceRelease{Name: l.Name, Fence: api.Fence(l.Fence)})
+	doc, err := fetch(ctx, q.node, c)
 	if err == nil && !doc.OK {
 		err = fmt.Errorf("nothing was released: the lock %s has become free, or has another holder by now",
 			clean(l.Name))

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"time"
@@ -44,7 +43,7 @@ oldest has waited for longer than [notices] outbox_wait.`,
 	}
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		return render(ctx, q, reading(api.ListOutboxes.Path).expecting("outboxes", anyValue), printOutboxes)
+		return render(ctx, q, To(api.ListOutboxes).Expecting("outboxes"), printOutboxes)
 	})
 }
 
@@ -137,8 +136,7 @@ was pushed but not yet deleted is pushed a second time.`,
 			}
 		}
 
-		c := posting(api.RemoveOutbox.Path).expecting("name", anyValue)
-		c.body, _ = json.Marshal(api.OutboxRemoval{Name: name}) // a string: it cannot fail
+		c := To(api.RemoveOutbox).Expecting("name").Sending(api.OutboxRemoval{Name: name})
 		return show(ctx, q, c, func(doc *api.RemovedOutbox) error {
 			return q.printf("%s is removed (receipts: %d)\n", clean(doc.Name), doc.Receipts)
 		})
@@ -146,7 +144,7 @@ was pushed but not yet deleted is pushed a second time.`,
 }
 
 func outboxNames(ctx context.Context, t *target, _ []string) (names []string) {
-	doc, _ := fetch[outboxes.List](ctx, t, reading(api.ListOutboxes.Path))
+	doc, _ := fetch(ctx, t, To(api.ListOutboxes))
 	for i := range doc.Outboxes {
 		names = append(names, doc.Outboxes[i].Name)
 	}

@@ -47,7 +47,7 @@ plots the pages over time.`,
 		}
 		query := url.Values{"since": {cmp.Or(string(c.since), "1h")}}
 		setRoute(query, string(c.route))
-		return render(ctx, q, reading(api.GetPages.Path).with(query.Encode()).expecting("total", anyValue), c.print)
+		return render(ctx, q, To(api.GetPages).With(query.Encode()).Expecting("total"), c.print)
 	})
 }
 

@@ -40,7 +40,7 @@ remaining nodes keep the code that works. Members that are down are skipped.`,
 		}
 
 		begin := p.now()
-		return show(ctx, q, posting(api.ReloadPHP.Path).expecting("reloaded", anyValue), func(*api.Reloaded) error {
+		return show(ctx, q, To(api.ReloadPHP).Expecting("reloaded"), func(*api.Reloaded) error {
 			return p.printf("reloaded in %s\n", p.now().Sub(begin).Round(10*time.Millisecond))
 		})
 	})
@@ -70,12 +70,12 @@ func (q *question) reloadAll(ctx context.Context) error {
 			continue
 		}
 
-		c := posting(api.ReloadPHP.Path)
+		c := To(api.ReloadPHP)
 		if !m.Self {
-			c = c.with(ofNode([]string{m.ID}))
+			c = c.With(ofNode([]string{m.ID}))
 		}
 		begin := q.now()
-		if _, err := ask(ctx, q.node, c); err != nil {
+		if _, err := ask(ctx, q.node, c.Request); err != nil {
 			all = append(all, result{m.ID, false, err.Error()})
 			failed = fmt.Errorf("%s was not reloaded, and the %d after it were not tried: %w",
 				name, len(members)-i-1, err)
@@ -96,7 +96,7 @@ func (q *question) reloadAll(ctx context.Context) error {
 
 // membersToReload returns the members of the cluster, or the single node.
 func (q *question) membersToReload(ctx context.Context) ([]api.Member, error) {
-	m, err := fetch[api.Members](ctx, q.node, reading(api.ListMembers.Path))
+	m, err := fetch(ctx, q.node, To(api.ListMembers))
 	if refused, ok := errors.AsType[*refusal](err); ok && refused.status == http.StatusConflict {
 		return []api.Member{{ID: "alone", Self: true, Up: true}}, nil
 	}

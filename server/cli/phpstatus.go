@@ -29,14 +29,18 @@ that are finishing their work are shown beside the new ones.`,
 				Web     json.RawMessage `json:"web"`
 				Workers json.RawMessage `json:"workers"`
 			}
-			doc, err := fetch[parts](ctx, q.node, reading("/status"))
+			body, err := ask(ctx, q.node, To(api.GetStatus).Request)
 			if err != nil {
 				return err
+			}
+			var doc parts
+			if err := json.Unmarshal(body, &doc); err != nil {
+				return unreadable(q.node, err)
 			}
 			return p.print(doc)
 		}
 
-		v, err := fetch[api.Status](ctx, q.node, reading("/status"))
+		v, err := fetch(ctx, q.node, To(api.GetStatus))
 		if err != nil {
 			return err
 		}

@@ -78,12 +78,12 @@ func takes(form string, what ...string) cobra.PositionalArgs {
 }
 
 // show makes a call and prints the answer: as it came with --json, and otherwise through text.
-func show[T any](ctx context.Context, q *question, c call, text func(*T) error) error {
+func show[B, T any](ctx context.Context, q *question, c Call[B, T], text func(*T) error) error {
 	var body []byte
 	err := q.while(func() (err error) {
-		body, err = ask(ctx, q.node, c)
+		body, err = ask(ctx, q.node, c.Request)
 		return err
-	}, c.progress)
+	}, c.Progress)
 	if err != nil {
 		return err
 	}
@@ -93,7 +93,7 @@ func show[T any](ctx context.Context, q *question, c call, text func(*T) error) 
 	}
 
 	var doc T
-	if err := c.decode(q.node, body, &doc); err != nil {
+	if err := c.Decode(q.node, body, &doc); err != nil {
 		return err
 	}
 	return text(&doc)
@@ -108,15 +108,15 @@ func (q *question) report(doc any, format string, args ...any) error {
 }
 
 // change is show for a call whose success is one fixed line.
-func (q *question) change(ctx context.Context, c call, done string) error {
-	return show(ctx, q, c, func(*struct{}) error { return q.printf("%s\n", done) })
+func change[B, T any](ctx context.Context, q *question, c Call[B, T], done string) error {
+	return show(ctx, q, c, func(*T) error { return q.printf("%s\n", done) })
 }
 
 // printer is a function that prints a document for people. Ages are as of now.
 type printer[T any] func(w io.Writer, doc *T, now time.Time, p paint)
 
 // render is show with a printer.
-func render[T any](ctx context.Context, q *question, c call, view printer[T]) error {
+func render[B, T any](ctx context.Context, q *question, c Call[B, T], view printer[T]) error {
 	return show(ctx, q, c, func(doc *T) error {
 		view(q.Stdout, doc, q.now(), q.colours())
 		return nil

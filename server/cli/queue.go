@@ -44,7 +44,7 @@ waited. A queue that delivers no job because of a pause, a hold or a limit says 
 	}
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		return show(ctx, q, reading(api.ListQueues.Path).expecting("queues", anyValue), func(doc *api.QueueList) error {
+		return show(ctx, q, To(api.ListQueues).Expecting("queues"), func(doc *api.QueueList) error {
 			queues(q.Stdout, doc.Queues, q.now(), q.colours())
 			return nil
 		})
@@ -60,7 +60,7 @@ func (p *program) queueForget() *cobra.Command {
 	}
 
 	return p.asking(cmd, []string{queueArg, jobArg}, func(ctx context.Context, q *question, args []string) error {
-		return q.removed(ctx, onQueue(deleting, args[0], "failed", args[1]), "failed job", "deleted")
+		return removed(ctx, q, onQueue(api.ForgetFailed, args[0], args[1]), "failed job", "deleted")
 	})
 }
 
@@ -81,7 +81,7 @@ never run, and nothing undoes those that it has done.`,
 		if j := q.glanceAt(ctx, args[0], args[1]); j.Awaits != nil {
 			done += fmt.Sprintf(": its steps after %s will not run", awaited(j.Awaits))
 		}
-		return q.removed(ctx, onQueue(deleting, args[0], "jobs", args[1]), "job", done)
+		return removed(ctx, q, onQueue(api.DeleteJob, args[0], args[1]), "job", done)
 	})
 }
 
@@ -98,17 +98,18 @@ also removed automatically after it has been empty for a day.`,
 	}
 
 	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		return q.change(ctx, onQueue(deleting, args[0]), clean(args[0])+" is removed")
+		return change(ctx, q, onQueue(api.RemoveQueue, args[0]), clean(args[0])+" is removed")
 	})
 }
 
 // fetchQueue returns a queue as the node sees it.
 func (q *question) fetchQueue(ctx context.Context, name string) (*api.Queue, error) {
-	return fetch[*api.Queue](ctx, q.node, onQueue(reading, name))
+	doc, err := fetch(ctx, q.node, onQueue(api.GetQueue, name))
+	return &doc, err
 }
 
 // removed makes a call whose answer is a number of jobs, and prints that.
-func (q *question) removed(ctx context.Context, c call, kind, what string) error {
+func removed[B any](ctx context.Context, q *question, c Call[B, api.Removed], kind, what string) error {
 	return show(ctx, q, c, func(r *api.Removed) error {
 		if r.Stopping {
 			what = "asked to stop"
@@ -119,3 +120,8 @@ func (q *question) removed(ctx context.Context, c call, kind, what string) error
 
 // jobs writes a count, such as "3 failed jobs deleted".
 func jobs(n uint64, kind, what string) string { return counted(n, kind) + " " + what }
+
+// onQueue returns the call of an operation on a queue, which is the first of the names.
+func onQueue[B, A any](op api.Operation[B, A], names ...string) Call[B, A] {
+	return To(op, names...).About("queue", names[0])
+}

@@ -5,6 +5,8 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
+
+	"pogod/server/api"
 )
 
 func (p *program) queueClear() *cobra.Command {
@@ -64,12 +66,12 @@ are asked to stop, as with delete.`,
 			which.before = which.before.after(q.now().Sub(began))
 		}
 
-		c := onQueue(deleting, args[0], "jobs").with(which.query().Encode())
-		c.progress = q.countdown(ctx, args[0], "jobs left", which.among)
+		c := onQueue(api.DeleteJobs, args[0]).With(which.query().Encode())
+		c.Progress = q.countdown(ctx, args[0], "jobs left", which.among)
 		if which.state == "reserved" {
-			return q.removed(ctx, c, "job", "asked to stop")
+			return removed(ctx, q, c, "job", "asked to stop")
 		}
-		return q.removed(ctx, c, which.kind(), "deleted")
+		return removed(ctx, q, c, which.kind(), "deleted")
 	})
 }
 

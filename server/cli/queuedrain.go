@@ -98,7 +98,7 @@ func (q *question) waiting(ctx context.Context, name string) (*api.Queue, error)
 		return doc, err
 	}
 
-	all, err := fetch[api.Status](ctx, q.node, reading("/status").with("consistent=1"))
+	all, err := fetch(ctx, q.node, To(api.GetStatus).With("consistent=1"))
 	if err != nil {
 		return nil, err
 	}

@@ -30,7 +30,7 @@ large.
 	}
 
 	var which jobFilter
-	return which.orAllQueues(paging(p, cmd, &which, "failed", failedJobs))
+	return which.orAllQueues(paging(p, cmd, &which, api.ListFailed, failedJobs))
 }
 
 // failedJobs prints a page for people.

@@ -183,8 +183,8 @@ func (c *jobFilter) among(q *api.Queue) uint64 {
 
 // countChosen counts the jobs of a queue that match a filter. Without a state, it counts waiting jobs.
 func (q *question) countChosen(ctx context.Context, name string, which jobFilter) (uint64, error) {
-	c := onQueue(reading, name, "jobs", "count").with(which.query().Encode()).within(changeTimeout)
-	doc, err := fetch[api.Removed](ctx, q.node, c)
+	c := onQueue(api.CountJobs, name).With(which.query().Encode())
+	doc, err := fetch(ctx, q.node, c)
 	return doc.Count, err
 }
 
@@ -210,9 +210,8 @@ func pageFlags(cmd *cobra.Command) (limit *int, cursor *string) {
 		cmd.Flags().String("cursor", "", "where to continue, as printed below the previous page")
 }
 
-// paging makes cmd a command that prints one page of a queue's list, "jobs" or "failed". The list "failed"
-// may also be that of all queues.
-func paging[T any](p *program, cmd *cobra.Command, which *jobFilter, list string, view printer[T]) *cobra.Command {
+// paging makes cmd a command that prints one page of a queue's jobs. Only failed jobs may be those of all queues.
+func paging[T any](p *program, cmd *cobra.Command, which *jobFilter, list api.Operation[api.Empty, T], text printer[T]) *cobra.Command {
 	limit, cursor := pageFlags(cmd)
 	return p.choosing(cmd, which, func(ctx context.Context, q *question, args []string) error {
 		query := which.query()
@@ -221,7 +220,7 @@ func paging[T any](p *program, cmd *cobra.Command, which *jobFilter, list string
 			query.Set("cursor", *cursor)
 		}
 		if which.allQueues {
-			query.Set("state", list)
+			query.Set("state", "failed")
 			return q.printSearch(ctx, query, *limit)
 		}
 
@@ -232,6 +231,6 @@ func paging[T any](p *program, cmd *cobra.Command, which *jobFilter, list string
 		query.Set("limit", strconv.Itoa(*limit))
 
 		// It may take long: a filter can make the node read all jobs.
-		return render(ctx, q, onQueue(reading, args[0], list).with(query.Encode()).within(changeTimeout), view)
+		return render(ctx, q, onQueue(list, args[0]).With(query.Encode()).Within(changeTimeout), text)
 	})
 }

@@ -26,7 +26,7 @@ has many groups, the list may be ten seconds old.`,
 
 	limit := cmd.Flags().Int("limit", 100, "the most `groups` to list, 1 to 1000")
 	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		return render(ctx, q, onQueue(reading, args[0], "groups").with("limit="+strconv.Itoa(*limit)), listedGroups)
+		return render(ctx, q, onQueue(api.ListGroups, args[0]).With("limit="+strconv.Itoa(*limit)), listedGroups)
 	})
 }
 

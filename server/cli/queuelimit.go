@@ -37,11 +37,7 @@ A rate is written like 10/s, 100/m, 1000/h, 5000/d, 5/10s or '100/m burst 20'. W
 	var limits limitFlags
 	limits.add(cmd)
 	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		c, err := limits.call(cmd, args[0])
-		if err != nil {
-			return err
-		}
-		return render(ctx, q, c, queueLimits)
+		return limits.run(ctx, q, cmd, args[0])
 	})
 }
 
@@ -63,26 +59,29 @@ func (l *limitFlags) add(cmd *cobra.Command) {
 	f.BoolVar(&l.reset, "reset", false, "end the override now")
 }
 
-// call returns the request that the flags ask for. Each kind answers with the queue.
-func (l *limitFlags) call(cmd *cobra.Command, name string) (c call, err error) {
+// run does what the flags ask for, and prints the limits.
+func (l *limitFlags) run(ctx context.Context, q *question, cmd *cobra.Command, name string) (err error) {
 	body, timed := l.given(cmd), cmd.Flags().Changed("for")
 	switch {
 	case l.reset && (timed || len(body) > 0):
-		return c, usage("--reset takes no limit and no --for")
+		return usage("--reset takes no limit and no --for")
 	case l.reset:
-		return onQueue(deleting, name, "limits"), nil
+		return render(ctx, q, onQueue(api.EndOverride, name), queueLimits)
 	case len(body) == 0 && timed:
-		return c, usage("--for needs a limit: add --concurrency, --rate, --group-concurrency or --group-rate")
+		return usage("--for needs a limit: add --concurrency, --rate, --group-concurrency or --group-rate")
 	case len(body) == 0:
-		return onQueue(reading, name), nil
+		return render(ctx, q, onQueue(api.GetQueue, name), queueLimits)
 	case l.lasts <= 0:
-		return c, usage("an override needs an end: add --for with a time above 0, such as 1h")
+		return usage("an override needs an end: add --for with a time above 0, such as 1h")
 	}
 
 	body["for"] = l.lasts.Seconds()
-	c = onQueue(posting, name, "limits")
-	c.body, err = json.Marshal(body)
-	return c, err
+	c := onQueue(api.OverrideLimits, name)
+	c.Body, err = json.Marshal(body)
+	if err != nil {
+		return err
+	}
+	return render(ctx, q, c, queueLimits)
 }
 
 // given returns the limits that were set on the command line. The node checks them.

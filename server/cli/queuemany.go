@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
@@ -30,15 +29,16 @@ type manyJobs struct {
 
 // deed is what manyJobs does to them.
 type deed struct {
-	verb, done, path string
-	option           string // a member of the body that is true; "": none
+	verb, done string
+	op         api.Operation[api.JobChange, api.ChangedJobs]
+	option     string // a member of the body that is true; "": none
 }
 
 var (
-	retryingJobs   = deed{"retry", "retried", api.SearchJobs.Path + "/retry", ""}
-	restartingJobs = deed{"repeat all steps of", "retried from the start", api.SearchJobs.Path + "/retry", "from_start"}
-	deletingJobs   = deed{"delete", "deleted", api.SearchJobs.Path + "/delete", ""}
-	stoppingJobs   = deed{"stop", "asked to stop", api.SearchJobs.Path + "/delete", ""}
+	retryingJobs   = deed{"retry", "retried", api.RetryJobs, ""}
+	restartingJobs = deed{"repeat all steps of", "retried from the start", api.RetryJobs, "from_start"}
+	deletingJobs   = deed{"delete", "deleted", api.DeleteFoundJobs, ""}
+	stoppingJobs   = deed{"stop", "asked to stop", api.DeleteFoundJobs, ""}
 )
 
 // consent is the flags --yes and --dry-run.
@@ -125,8 +125,8 @@ func (m *manyJobs) count(ctx context.Context) (period api.Period, err error) {
 			for key, value := range m.request(state, *cursor) {
 				query.Set(key, value)
 			}
-			c := reading(api.SearchJobs.Path+"/count").with(query.Encode()).expecting("contents", anyValue)
-			some, err := fetch[api.CountedJobs](ctx, m.node, c)
+			c := To(api.CountAllJobs).With(query.Encode()).Expecting("contents")
+			some, err := fetch(ctx, m.node, c)
 			if err != nil {
 				return period, err
 			}
@@ -182,9 +182,8 @@ func (m *manyJobs) change(ctx context.Context, doc *changedMany) error {
 			if m.option != "" {
 				body[m.option] = "true"
 			}
-			c := posting(m.path).expecting("until", anyValue)
-			c.body, _ = json.Marshal(body) // strings: it cannot fail
-			some, err := fetch[api.ChangedJobs](ctx, m.node, c)
+			c := To(m.op).Expecting("until").Sending(body)
+			some, err := fetch(ctx, m.node, c)
 			if err != nil {
 				return err
 			}

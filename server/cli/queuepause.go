@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -38,7 +37,12 @@ With --group and --for it holds only that group back, and the other jobs go on.`
 		case group != "":
 			return usage("--group needs --for: a group is held back for a time")
 		}
-		return q.pausing(ctx, cmd.Name(), args[0], api.Pause{Group: api.GroupName(group), For: api.Span(lasts.Seconds())}, done)
+
+		c := onQueue(api.PauseQueue, args[0])
+		if *lasts > 0 { // an older node takes no body
+			c = c.Sending(api.Pause{Group: api.GroupName(group), For: api.Span(lasts.Seconds())})
+		}
+		return change(ctx, q, c, queueOrGroup(args[0], group)+" is "+done)
 	})
 }
 
@@ -55,22 +59,17 @@ stays as it is. The hold of a group ends only with --group.`,
 	var group onceFlag
 	cmd.Flags().Var(&group, "group", "end only the hold of this `group`")
 	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		return q.pausing(ctx, cmd.Name(), args[0], api.Pause{Group: api.GroupName(group)}, "resumed")
+		c := onQueue(api.ResumeQueue, args[0])
+		if group != "" { // an older node takes no body
+			c = c.Sending(api.Resume{Group: api.GroupName(group)})
+		}
+		return change(ctx, q, c, queueOrGroup(args[0], group)+" is resumed")
 	})
 }
 
-// pausing pauses or resumes. verb is the end of the path.
-func (q *question) pausing(ctx context.Context, verb, name string, which api.Pause, done string) (err error) {
-	c := onQueue(posting, name, verb)
-	if which != (api.Pause{}) { // an older node takes no body
-		if c.body, err = json.Marshal(which); err != nil {
-			return err
-		}
+func queueOrGroup(name string, group onceFlag) string {
+	if group == "" {
+		return clean(name)
 	}
-
-	what := name
-	if which.Group != "" {
-		what = fmt.Sprintf("group %s of %s", which.Group, name)
-	}
-	return q.change(ctx, c, clean(what)+" is "+done)
+	return clean(fmt.Sprintf("group %s of %s", group, name))
 }

@@ -34,7 +34,7 @@ Each page says how to get the next one. Pages are smaller when jobs are large.`,
 	}
 
 	which.stateFlag(cmd)
-	return paging(p, cmd, &which, "jobs", listedJobs)
+	return paging(p, cmd, &which, api.ListJobs, listedJobs)
 }
 
 // listedJobs prints a page for people. It leaves out columns that no job needs.

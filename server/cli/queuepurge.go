@@ -5,6 +5,8 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
+
+	"pogod/server/api"
 )
 
 func (p *program) queuePurge() *cobra.Command {
@@ -51,9 +53,9 @@ the failed jobs of all queues. Without a terminal, that needs --yes.`,
 			sent.before = which.before.after(q.now().Sub(began))
 		}
 
-		c := onQueue(deleting, args[0], "failed").with(sent.query().Encode())
-		c.progress = q.countdown(ctx, args[0], "failed jobs left", which.among)
-		return q.removed(ctx, c, "failed job", "deleted")
+		c := onQueue(api.PurgeFailed, args[0]).With(sent.query().Encode())
+		c.Progress = q.countdown(ctx, args[0], "failed jobs left", which.among)
+		return removed(ctx, q, c, "failed job", "deleted")
 	}))
 }
 

@@ -56,9 +56,9 @@ nothing is pushed, and push prints the id of that job.`,
 		if err != nil {
 			return err
 		}
-		c := onQueue(posting, args[0], "jobs")
-		c.body = sent
-		return q.newJob(ctx, c)
+		c := onQueue(api.PushJob, args[0])
+		c.Body = sent
+		return newJob(ctx, q, c)
 	})
 }
 
@@ -116,8 +116,8 @@ func changedOnly(cmd *cobra.Command, members map[string]any) map[string]any {
 }
 
 // newJob makes a push or a retry, and prints the id of the job.
-func (q *question) newJob(ctx context.Context, c call) error {
-	return show(ctx, q, c.expecting("id", anyValue), func(job *api.Pushed) error {
+func newJob[B any](ctx context.Context, q *question, c Call[B, api.Pushed]) error {
+	return show(ctx, q, c.Expecting("id"), func(job *api.Pushed) error {
 		if job.Duplicate {
 			fmt.Fprintln(q.Stderr, "nothing was pushed: this job has the key already")
 		}

@@ -38,7 +38,7 @@ To select a group's jobs in failed, retry or purge, pass its KEY to --reason. Wi
 			return q.allReasons(ctx, which.query())
 		}
 		query := which.query().Encode()
-		return render(ctx, q, onQueue(reading, args[0], "failed", "reasons").with(query), reasons)
+		return render(ctx, q, onQueue(api.ListReasons, args[0]).With(query), reasons)
 	}))
 }
 
@@ -88,9 +88,9 @@ func (q *question) allReasons(ctx context.Context, filter url.Values) error {
 // countReasons asks until the count is complete, or until it has gone on for askTimeout.
 func (q *question) countReasons(ctx context.Context, filter url.Values) (api.JobReasons, error) {
 	const pause = 20 * time.Millisecond
-	c := reading(api.SearchJobs.Path+"/reasons").with(filter.Encode()).within(changeTimeout).expecting("reasons", anyValue)
+	c := To(api.ListAllReasons).With(filter.Encode()).Expecting("reasons")
 	for began := time.Now(); ; {
-		doc, err := fetch[api.JobReasons](ctx, q.node, c)
+		doc, err := fetch(ctx, q.node, c)
 		if err != nil || doc.Complete || time.Since(began) > askTimeout {
 			return doc, err
 		}

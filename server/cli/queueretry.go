@@ -62,7 +62,7 @@ asks first.`,
 		case payloadFile != "":
 			return q.correct(ctx, args[0], args[1], string(payloadFile), map[string]any{})
 		}
-		return q.newJob(ctx, onQueue(posting, args[0], "failed", args[1], "retry"))
+		return newJob(ctx, q, onQueue(api.RetryFailed, args[0], args[1]))
 	})
 
 	cmd.Flags().BoolVar(&all, "all", false, "retry all failed jobs of the queue; give no ID")
@@ -94,7 +94,7 @@ func (q *question) restart(ctx context.Context, name, id, payloadFile string) er
 	if payloadFile != "" {
 		return q.correct(ctx, name, id, payloadFile, map[string]any{"from_start": true})
 	}
-	return q.newJob(ctx, onQueue(posting, name, "failed", id, "restart"))
+	return newJob(ctx, q, onQueue(api.RestartFailed, name, id))
 }
 
 func orWithoutRestart(node *target, err error) error {
@@ -103,8 +103,8 @@ func orWithoutRestart(node *target, err error) error {
 
 // retryAll retries failed jobs of a queue, all in one request.
 func (q *question) retryAll(ctx context.Context, name string, which jobFilter) (err error) {
-	c := onQueue(posting, name, "failed", "retry")
-	c.progress = q.countdown(ctx, name, "failed jobs left", which.among)
+	c := onQueue(api.RetryAllFailed, name)
+	c.Progress = q.countdown(ctx, name, "failed jobs left", which.among)
 
 	body := struct {
 		api.Retry
@@ -119,8 +119,8 @@ func (q *question) retryAll(ctx context.Context, name string, which jobFilter) (
 		body.Before = which.before.age.Seconds()
 	}
 
-	if c.body, err = json.Marshal(body); err != nil {
+	if c.Body, err = json.Marshal(body); err != nil {
 		return err
 	}
-	return q.removed(ctx, c, "failed job", "retried")
+	return removed(ctx, q, c, "failed job", "retried")
 }

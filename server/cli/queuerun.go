@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"strings"
 
@@ -73,7 +72,7 @@ func (q *question) runOne(ctx context.Context, name, id string, given consent) e
 	if err := q.warnOfRun(ctx, effect, given); err != nil {
 		return err
 	}
-	return q.change(ctx, onQueue(posting, name, "jobs", id, "run"), clean(id)+" is ready")
+	return change(ctx, q, onQueue(api.RunJob, name, id), clean(id)+" is ready")
 }
 
 // runAll makes the chosen jobs of a queue ready.
@@ -124,9 +123,8 @@ func (q *question) runChosen(ctx context.Context, name string, which jobFilter, 
 	defer progress.end()
 	done := api.Removed{Queue: name}
 	for {
-		c := posting(api.SearchJobs.Path+"/run").expecting("until", anyValue)
-		c.body, _ = json.Marshal(filter) // strings: it cannot fail
-		some, err := fetch[api.ChangedJobs](ctx, q.node, c)
+		c := To(api.RunJobs).Expecting("until").Sending(filter)
+		some, err := fetch(ctx, q.node, c)
 		if err != nil && done.Count > 0 {
 			return fmt.Errorf("%s before this: %w", jobs(done.Count, which.kind(), "made ready"), err)
 		}

@@ -32,11 +32,11 @@ a schedule with the key worker, have one, and only if pogod has started them.`,
 	}
 
 	return p.asking(cmd, runningJobArgs, func(ctx context.Context, q *question, args []string) error {
-		doc, err := fetch[api.JobStack](ctx, q.node, glimpseOf(args[0], args[1], "stack"))
+		doc, err := fetch(ctx, q.node, To(api.GetJobStack, args[0], args[1]).About("id", args[1]))
 		if err != nil {
 			return err
 		}
-		return reportGlimpse(q, doc, &doc.CurrentAttempt, "stack", func() { printStack(q.Stdout, &doc, q.colours()) })
+		return reportAttempt(q, doc, &doc.CurrentAttempt, "stack", func() { printStack(q.Stdout, &doc, q.colours()) })
 	})
 }
 
@@ -51,11 +51,11 @@ output. "pogod queue show" has the output of attempts that have ended.`,
 	}
 
 	return p.asking(cmd, runningJobArgs, func(ctx context.Context, q *question, args []string) error {
-		doc, err := fetch[api.JobOutput](ctx, q.node, glimpseOf(args[0], args[1], "output"))
+		doc, err := fetch(ctx, q.node, To(api.GetJobOutput, args[0], args[1]).About("id", args[1]))
 		if err != nil {
 			return err
 		}
-		return reportGlimpse(q, doc, &doc.CurrentAttempt, "output", func() {
+		return reportAttempt(q, doc, &doc.CurrentAttempt, "output", func() {
 			for line := range strings.Lines(doc.Output) {
 				fmt.Fprintln(q.Stdout, clean(strings.TrimRight(line, "\r\n")))
 			}
@@ -63,17 +63,13 @@ output. "pogod queue show" has the output of attempts that have ended.`,
 	})
 }
 
-func glimpseOf(name, id, what string) call {
-	return onQueue(reading, name, "jobs", id, what).expecting("id", id).within(changeTimeout)
-}
-
-// reportGlimpse prints a document as JSON, or calls text. It fails if the document has nothing to show.
-func reportGlimpse(q *question, doc any, g *api.CurrentAttempt, what string, text func()) error {
+// reportAttempt prints a document as JSON, or calls text. It fails if the document has nothing to show.
+func reportAttempt(q *question, doc any, attempt *api.CurrentAttempt, what string, text func()) error {
 	if err := q.report(doc, ""); err != nil {
 		return err
 	}
-	if g.Unavailable != "" {
-		return fmt.Errorf("job %s shows no %s: %s", clean(g.ID), what, clean(g.Unavailable))
+	if attempt.Unavailable != "" {
+		return fmt.Errorf("job %s shows no %s: %s", clean(attempt.ID), what, clean(attempt.Unavailable))
 	}
 
 	if !q.asJSON {
@@ -104,7 +100,7 @@ func printSoFar(ctx context.Context, q *question, job *api.ListedJob) {
 	if job.State != "reserved" {
 		return
 	}
-	doc, err := fetch[api.JobOutput](ctx, q.node, glimpseOf(job.Queue, job.ID, "output"))
+	doc, err := fetch(ctx, q.node, To(api.GetJobOutput, job.Queue, job.ID).About("id", job.ID))
 	if err != nil || !doc.Running { // the node is older, or the job has just ended
 		return
 	}
@@ -127,7 +123,7 @@ func printSoFar(ctx context.Context, q *question, job *api.ListedJob) {
 
 // reservedIDs completes the id of a running job.
 func reservedIDs(ctx context.Context, t *target, args []string) (ids []string) {
-	doc, _ := fetch[api.JobPage](ctx, t, onQueue(reading, args[0], "jobs").with("state=reserved&limit=50"))
+	doc, _ := fetch(ctx, t, onQueue(api.ListJobs, args[0]).With("state=reserved&limit=50"))
 	for _, j := range doc.Jobs {
 		ids = append(ids, j.ID)
 	}

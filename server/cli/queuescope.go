@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+
+	"pogod/server/api"
 )
 
 // A command must never take more jobs than its line says. This file has what guards that.
@@ -91,7 +93,8 @@ func (q *question) checkFiltersCount(ctx context.Context, name string, filter ur
 		return nil
 	}
 
-	_, err := ask(ctx, q.node, onQueue(reading, name, "failed").with(filter.Encode()+"&limit=1&no_such_filter=1"))
+	probe := onQueue(api.ListFailed, name).With(filter.Encode() + "&limit=1&no_such_filter=1")
+	_, err := ask(ctx, q.node, probe.Request)
 	if err == nil {
 		return fmt.Errorf("the node at %s would ignore the filter, so nothing was done: upgrade the node", q.node)
 	}

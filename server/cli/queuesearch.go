@@ -86,8 +86,8 @@ func (q *question) search(ctx context.Context, query url.Values, limit int) (all
 	all.Jobs = []api.FoundJob{}
 	for {
 		query.Set("limit", strconv.Itoa(limit-len(all.Jobs)))
-		c := reading(api.SearchJobs.Path).with(query.Encode()).expecting("jobs", anyValue)
-		page, err := fetch[api.FoundJobs](ctx, q.node, c)
+		c := To(api.SearchJobs).With(query.Encode()).Expecting("jobs")
+		page, err := fetch(ctx, q.node, c)
 		if err != nil {
 			return all, err
 		}

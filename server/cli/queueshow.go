@@ -58,7 +58,7 @@ its outcome is one of these:
 			return q.showJob(ctx, args[0], args[1])
 		}
 
-		err := render(ctx, q, onQueue(reading, args[0]), oneQueue)
+		err := render(ctx, q, onQueue(api.GetQueue, args[0]), oneQueue)
 		if _, isID := command.ParseJobID(args[0]); isID && err != nil {
 			err = fmt.Errorf("%w\nif that is the id of a job, \"pogod queue search %s\" finds its queue", err, args[0])
 		}
@@ -150,7 +150,7 @@ func limitLines(label func(name, text string), q *api.Queue, now time.Time) {
 }
 
 func (q *question) showJob(ctx context.Context, name, id string) error {
-	c := onQueue(reading, name, "jobs", id).expecting("id", anyValue)
+	c := onQueue(api.GetJob, name, id).Expecting("id")
 	return show(ctx, q, c, func(job *api.JobWithTrail) error {
 		named := q.nodeNames(ctx)
 		job.ReservedBy = named(job.ReservedBy)

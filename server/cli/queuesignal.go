@@ -100,8 +100,8 @@ func (f *signalFlags) send(ctx context.Context, q *question, args []string) (err
 		return err
 	}
 
-	c := onQueue(posting, name, "signals")
-	c.body, err = unescapedJSON(signal)
+	c := onQueue(api.SignalJob, name)
+	c.Body, err = unescapedJSON(signal)
 	if err != nil {
 		return err
 	}
@@ -171,7 +171,7 @@ func signalled(sent *api.Signalled, name string) string {
 
 // awaitingIDs offers the jobs that wait for a signal, among the delayed jobs that are due first.
 func awaitingIDs(ctx context.Context, t *target, args []string) (ids []string) {
-	doc, _ := fetch[api.JobPage](ctx, t, onQueue(reading, args[0], "jobs").with("state=delayed&limit=200"))
+	doc, _ := fetch(ctx, t, onQueue(api.ListJobs, args[0]).With("state=delayed&limit=200"))
 	for _, j := range doc.Jobs {
 		if awaitsSignal(j.Awaits) {
 			ids = append(ids, j.ID)
@@ -181,7 +181,7 @@ func awaitingIDs(ctx context.Context, t *target, args []string) (ids []string) {
 }
 
 func awaitedSignals(ctx context.Context, t *target, args []string) []string {
-	j, _ := fetch[api.ListedJob](ctx, t, reading(queuePath(args[0], "jobs", args[1])))
+	j, _ := fetch(ctx, t, To(api.GetJob, args[0], args[1]))
 	if !awaitsSignal(j.Awaits) {
 		return nil
 	}

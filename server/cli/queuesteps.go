@@ -87,11 +87,11 @@ func whereRetryGoesOn(j *api.JobWithTrail) string {
 // glanceAt returns a job that a command is about to change, for the command's words. It is the zero job if it cannot be
 // read: the role may not allow that, and the change itself will say what else is wrong.
 func (q *question) glanceAt(ctx context.Context, name, id string) api.ListedJob {
-	j, err := fetch[api.ListedJob](ctx, q.node, reading(queuePath(name, "jobs", id)))
+	j, err := fetch(ctx, q.node, To(api.GetJob, name, id))
 	if err != nil || j.ID != id {
 		return api.ListedJob{}
 	}
-	return j
+	return j.ListedJob
 }
 
 // countSuspended counts the delayed jobs of a queue that a filter chooses, unless it chooses another state. The count

@@ -36,14 +36,14 @@ run twice.`,
 	}
 
 	return p.asking(cmd, []string{queueArg, rerunArg}, func(ctx context.Context, q *question, args []string) error {
-		return q.replaceJob(ctx, args[0], args[1], onQueue(posting, args[0], "jobs", args[1], "rerun"))
+		return replaceJob(ctx, q, args[0], args[1], onQueue(api.RerunJob, args[0], args[1]))
 	})
 }
 
 // replaceJob is newJob for a call that may replace a completed job. Such a job loses its steps, unlike a failed one.
-func (q *question) replaceJob(ctx context.Context, name, id string, c call) error {
+func replaceJob[B any](ctx context.Context, q *question, name, id string, c Call[B, api.Pushed]) error {
 	old := q.glanceAt(ctx, name, id)
-	if err := q.newJob(ctx, c); err != nil {
+	if err := newJob(ctx, q, c); err != nil {
 		return err
 	}
 	if old.State == queue.IsCompleted.String() && old.StepCount > 0 {
@@ -66,11 +66,11 @@ func (q *question) correct(ctx context.Context, name, id, file string, body map[
 		return fmt.Errorf("--payload-file %w", textfile.ErrEncoding)
 	}
 
-	c := onQueue(posting, name, "jobs", id, "correct")
-	if c.body, err = pushBody(payload, body); err != nil {
+	c := onQueue(api.CorrectJob, name, id)
+	if c.Body, err = pushBody(payload, body); err != nil {
 		return err
 	}
-	return q.replaceJob(ctx, name, id, c)
+	return replaceJob(ctx, q, name, id, c)
 }
 
 // earlierJobs prints the trail of a job for people, if it has one.

@@ -57,7 +57,7 @@ func (p *program) colours() paint {
 
 // look asks once for the status, and returns what to print.
 func (q *question) look(ctx context.Context, consistent bool) ([]byte, error) {
-	body, err := ask(ctx, q.node, reading("/status").withFlag("consistent", consistent))
+	body, err := ask(ctx, q.node, To(api.GetStatus).WithFlag("consistent", consistent).Request)
 	if err != nil {
 		return nil, err
 	}

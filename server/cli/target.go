@@ -20,6 +20,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/typed"
+	"pogod/server/api"
 	"pogod/server/config"
 )
 
@@ -189,8 +190,8 @@ func adminURL(address string) (*url.URL, error) {
 
 // isPublic reports whether the node's TCP address answers a call without a token. That helps a
 // user who may not use the socket, and a node whose disk is too full to create it.
-func (t *target) isPublic(c call) bool {
-	return t.public != nil && c.query == "" && (c.path == "/status" || c.path == "/readyz")
+func (t *target) isPublic(c Request) bool {
+	return t.public != nil && c.Query == "" && (c.Path == api.GetStatus.Path || c.Path == api.Readiness.Path)
 }
 
 // unconnected is the error for a failed connection to the socket.

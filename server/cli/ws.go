@@ -92,15 +92,17 @@ func (q *hubClient) find(cmd *cobra.Command) error {
 	return err
 }
 
-// ask makes a signed request and reads its answer.
-func (q *hubClient) ask(ctx context.Context, c call, query url.Values, into any) error {
-	c.path = "/apps/" + q.app.ID + "/" + c.path
-	q.app.SignRequest(c.method, c.path, query, c.body, q.now())
+// ask makes a signed request and reads its answer. The hub has Pusher's API, whose routes are not in package api.
+func (q *hubClient) ask(ctx context.Context, c Request, query url.Values, into any) error {
+	c.Method = cmp.Or(c.Method, http.MethodGet)
+	c.Path = "/apps/" + q.app.ID + "/" + c.Path
+	q.app.SignRequest(c.Method, c.Path, query, c.Body, q.now())
 
-	ctx, cancel := context.WithTimeout(ctx, c.timeout)
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	r, err := request(ctx, q.at, c.with(query.Encode()))
-	if err != nil && c.method == http.MethodPost && !dialFailed(err) {
+	c.Query = query.Encode()
+	r, err := request(ctx, q.at, c)
+	if err != nil && c.Method == http.MethodPost && !dialFailed(err) {
 		return fmt.Errorf("the hub at %s got the request but did not answer (%s): it may have published the event, "+
 			"or may still do so", q.at, clean(cause(err).Error()))
 	}
@@ -147,11 +149,11 @@ type hubChannel struct {
 // channels returns the channels that have subscribers, sorted by name.
 func (q *hubClient) channels(ctx context.Context) ([]hubChannel, error) {
 	var all, present struct{ Channels map[string]hubChannel }
-	if err := q.ask(ctx, reading("channels"), url.Values{"info": {"subscription_count"}}, &all); err != nil {
+	if err := q.ask(ctx, Request{Path: "channels"}, url.Values{"info": {"subscription_count"}}, &all); err != nil {
 		return nil, err
 	}
 	presence := url.Values{"info": {"user_count"}, "filter_by_prefix": {"presence-"}}
-	if err := q.ask(ctx, reading("channels"), presence, &present); err != nil {
+	if err := q.ask(ctx, Request{Path: "channels"}, presence, &present); err != nil {
 		return nil, err
 	}
 
@@ -223,7 +225,7 @@ subscribers, and refreshes every second until you interrupt it.`,
 	return p.askingHub(cmd, func(ctx context.Context, q *hubClient, _ []string) error {
 		return p.watch(ctx, false, func() ([]byte, error) {
 			var sockets struct{ Connections int }
-			if err := q.ask(ctx, reading("connections"), url.Values{}, &sockets); err != nil {
+			if err := q.ask(ctx, Request{Path: "connections"}, url.Values{}, &sockets); err != nil {
 				return nil, err
 			}
 			list, err := q.channels(ctx)
@@ -259,8 +261,8 @@ If it is JSON, clients decode it.`,
 
 	return p.askingHub(cmd, func(ctx context.Context, q *hubClient, args []string) (err error) {
 		sent := map[string]string{"channel": args[0], "name": args[1], "data": args[2], "info": "subscription_count"}
-		c := posting("events").within(askTimeout)
-		if c.body, err = json.Marshal(sent); err != nil {
+		c := Request{Method: http.MethodPost, Path: "events"}
+		if c.Body, err = json.Marshal(sent); err != nil {
 			return err
 		}
 

@@ -6,12 +6,14 @@ import (
 	"strings"
 	"testing"
 
+	"pogod/server/api"
 	"pogod/server/config"
 )
 
 // answering returns the examination of a node that has these documents, by path, and refuses all else.
 func answering(docs map[string]string) *patient {
-	get := func(_ context.Context, _ config.Admin, path string) ([]byte, error) {
+	get := func(_ context.Context, _ config.Admin, route *api.Route, query string, names ...string) ([]byte, error) {
+		path := strings.TrimSuffix(route.At(names...)+"?"+query, "?")
 		if doc, ok := docs[path]; ok {
 			return []byte(doc), nil
 		}

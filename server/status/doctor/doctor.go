@@ -46,8 +46,22 @@ type Options struct {
 	// PHP runs the php command line of this build, connected as "pogod php" is, and returns
 	// what it printed, errors after output. nil without PHP.
 	PHP func(ctx context.Context, args ...string) (out string, err error)
-	// Get asks the admin endpoint of a node with that configuration for a path, which may have a query.
-	Get func(ctx context.Context, of config.Admin, path string) ([]byte, error)
+	// Get asks the running node.
+	Get Getter
+}
+
+// Getter returns the answer of the node with that configuration on a route. names are those in the route's path.
+type Getter func(ctx context.Context, of config.Admin, route *api.Route, query string, names ...string) ([]byte, error)
+
+// read asks a node, and decodes its answer.
+func read[A any](
+	ctx context.Context, get Getter, of config.Admin, op api.Operation[api.Empty, A], query string, names ...string,
+) (doc A, err error) {
+	body, err := get(ctx, of, op.Route, query, names...)
+	if err == nil {
+		err = json.Unmarshal(body, &doc)
+	}
+	return doc, err
 }
 
 // patient is one examination.
@@ -159,9 +173,8 @@ func (p *patient) runsInCluster(ctx context.Context, c *config.Config) bool {
 		return false
 	}
 
-	var st api.Status
-	body, err := p.Get(ctx, c.Admin, "/status")
-	if err != nil || json.Unmarshal(body, &st) != nil {
+	st, err := read(ctx, p.Get, c.Admin, api.GetStatus, "")
+	if err != nil {
 		return true
 	}
 	return st.Node.IsStarting() || st.Node.CertificateExpiresAt != nil

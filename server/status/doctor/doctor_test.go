@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/server/api"
 	"pogod/server/config"
 )
 
@@ -56,7 +57,7 @@ func (p *place) find(path string) string {
 	all := Examine(p.t.Context(), Options{
 		Config:  config.Options{File: path, Env: func(string) (string, bool) { return "", false }},
 		Version: "1", HasPHP: p.php,
-		Get: func(context.Context, config.Admin, string) ([]byte, error) {
+		Get: func(context.Context, config.Admin, *api.Route, string, ...string) ([]byte, error) {
 			return nil, errors.New("no node is asked here")
 		},
 	})

@@ -2,7 +2,6 @@ package doctor
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 
 	"pogod/server/api"
@@ -11,9 +10,8 @@ import (
 
 // failedPages asks the running node whether the cluster's pages fail. It finds nothing if this user may not see that.
 func (p *patient) failedPages(ctx context.Context) {
-	var doc api.Overview
-	body, err := p.Get(ctx, p.cfg.Admin, api.GetOverview.Path)
-	if err == nil && json.Unmarshal(body, &doc) == nil {
+	doc, err := read(ctx, p.Get, p.cfg.Admin, api.GetOverview, "")
+	if err == nil {
 		p.all = append(p.all, FailedPages(&doc.Pages)...)
 	}
 }

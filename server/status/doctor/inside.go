@@ -20,6 +20,6 @@ func Self(ctx context.Context, cfg *config.Config, st *api.Status, notReady erro
 	return p.all
 }
 
-func askNothing(context.Context, config.Admin, string) ([]byte, error) {
+func askNothing(context.Context, config.Admin, *api.Route, string, ...string) ([]byte, error) {
 	return nil, errors.ErrUnsupported
 }

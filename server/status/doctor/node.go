@@ -3,7 +3,6 @@ package doctor
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -27,9 +26,8 @@ func (p *patient) running(ctx context.Context) bool {
 		return false
 	}
 
-	body, err := p.Get(ctx, p.cfg.Admin, "/status")
-	var st api.Status
-	if err := cmp.Or(err, json.Unmarshal(body, &st)); err != nil {
+	st, err := read(ctx, p.Get, p.cfg.Admin, api.GetStatus, "")
+	if err != nil {
 		p.problem(check,
 			fmt.Sprintf("if the log of process %d does not say why, stop it with SIGTERM and start it again", p.node),
 			"process %d runs, but its admin endpoint gives no status: %v", p.node, err)
@@ -41,7 +39,7 @@ func (p *patient) running(ctx context.Context) bool {
 		return false
 	}
 
-	_, notReady := p.Get(ctx, p.cfg.Admin, "/readyz")
+	_, notReady := p.Get(ctx, p.cfg.Admin, api.Readiness.Route, "")
 	p.standing(ctx, &st, notReady)
 	p.failedPages(ctx)
 	p.starting = st.Node.IsStarting()
@@ -249,9 +247,8 @@ func (p *patient) queues(ctx context.Context, all []api.Queue, now time.Time) {
 
 // reasons lists the most common reasons for a queue's failed jobs. It returns "" if this user may not see them.
 func (p *patient) reasons(ctx context.Context, queue string) (list string) {
-	var doc api.FailedReasons
-	body, err := p.Get(ctx, p.cfg.Admin, api.ListReasons.At(queue))
-	if err != nil || json.Unmarshal(body, &doc) != nil {
+	doc, err := read(ctx, p.Get, p.cfg.Admin, api.ListReasons, "", queue)
+	if err != nil {
 		return ""
 	}
 

@@ -3,7 +3,6 @@ package doctor
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -78,9 +77,8 @@ func (p *patient) webhooks(ctx context.Context, all []api.Queue) {
 // see jobs.
 func (p *patient) lastRefusal(ctx context.Context) string {
 	for _, state := range []string{"delayed", "reserved", "ready"} {
-		var page api.JobPage
-		body, err := p.Get(ctx, p.cfg.Admin, api.ListJobs.At(config.WebhookQueue)+"?limit=10&state="+state)
-		if err != nil || json.Unmarshal(body, &page) != nil {
+		page, err := read(ctx, p.Get, p.cfg.Admin, api.ListJobs, "limit=10&state="+state, config.WebhookQueue)
+		if err != nil {
 			continue
 		}
 		for _, job := range page.Jobs {
