@@ -7,10 +7,11 @@ import (
 
 	"pogod/internal/typed"
 	"pogod/server/api"
+	"pogod/server/cli/console"
 	"pogod/server/config"
 )
 
-func (p *program) admin() *cobra.Command {
+func adminCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "admin",
 		Short: "Make tokens for the admin endpoint",
@@ -25,7 +26,7 @@ sign-in page. If other machines can reach the address, the node requires tokens 
   pogod admin token ada --role admin`,
 	}
 
-	return group(cmd, p.adminToken())
+	return console.Group(cmd, adminTokenCommand(con))
 }
 
 // madeToken is the JSON of admin token.
@@ -36,7 +37,7 @@ type madeToken struct {
 	Hash  string `json:"hash"`
 }
 
-func (p *program) adminToken() *cobra.Command {
+func adminTokenCommand(con *console.Console) *cobra.Command {
 	var role string
 	var asJSON bool
 	cmd := &cobra.Command{
@@ -60,26 +61,27 @@ the header "Authorization: Bearer TOKEN".`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return usage(`%s takes a name, as in "pogod admin token prometheus": "%[1]s --help" has examples`,
+				return console.Usage(
+					`%s takes a name, as in "pogod admin token prometheus": "%[1]s --help" has examples`,
 					cmd.CommandPath())
 			}
 			if err := typed.CheckName(args[0]); err != nil {
-				return usage("the name of a token %v", err)
+				return console.Usage("the name of a token %v", err)
 			}
 			return nil
 		},
 		RunE: func(_ *cobra.Command, args []string) error {
 			r, err := api.ParseRole(strings.ToLower(role))
 			if err != nil {
-				return usage("--role: %v", err)
+				return console.Usage("--role: %v", err)
 			}
 
 			t := madeToken{Name: args[0], Role: r.String()}
 			t.Token, t.Hash = api.NewToken()
 			if asJSON {
-				return p.print(t)
+				return con.PrintJSON(t)
 			}
-			return p.printf(`The token, which is not shown again:
+			return con.Printf(`The token, which is not shown again:
 
     %s
 
@@ -95,6 +97,6 @@ hash = %s
 
 	cmd.Flags().StringVar(&role, "role", api.RoleRead.String(), "`role` of the token: app, read, operate or admin")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document with name, role, token and hash")
-	completeFlag(cmd, "role", "app", "read", "operate", "admin")
+	console.CompleteFlag(cmd, "role", "app", "read", "operate", "admin")
 	return cmd
 }

@@ -14,6 +14,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
+	"pogod/server/cli/datacmd"
 )
 
 // aBackup is one of a new node.
@@ -80,7 +81,7 @@ func TestBackup(t *testing.T) {
 	}
 
 	code, out, errs = run(Deps{}, "backup", "--admin", at, file, "--force", "--json")
-	var doc backupDoc
+	var doc datacmd.BackupDoc
 	err = json.Unmarshal([]byte(out), &doc)
 	if code != 0 || err != nil || doc.File != file || doc.Bytes != st.Size() || doc.Node == "" ||
 		doc.Version != "0.1.0" || doc.Format != 1 {

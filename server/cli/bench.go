@@ -13,9 +13,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/command"
+	"pogod/internal/terminal"
 	"pogod/internal/typed"
 	"pogod/raftfsm/disk"
 	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
 	"pogod/server/status/bench"
 )
 
@@ -25,7 +30,7 @@ const (
 	mostCallers   = 1000
 )
 
-func (p *program) bench() *cobra.Command {
+func benchCommand(con *console.Console) *cobra.Command {
 	var cfg bench.Config
 	var size string
 	cmd := &cobra.Command{
@@ -53,25 +58,26 @@ node does so in about a minute.`,
   pogod bench --json | jq .pushes.per_second`,
 	}
 
-	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+	ask.Command(con, cmd, nil, func(ctx context.Context, q *ask.Question, _ []string) error {
 		bytes, err := typed.Size(size)
 		switch {
 		case err != nil:
-			return usage("--size %v", err)
+			return console.Usage("--size %v", err)
 		case bytes < 1 || bytes > command.MaxPayload:
-			return usage("--size must be from 1 byte to %d MiB", command.MaxPayload>>20)
+			return console.Usage("--size must be from 1 byte to %d MiB", command.MaxPayload>>20)
 		case cfg.For < shortestBench || cfg.For > longestBench:
-			return usage("--for must be from 100ms to 1h")
+			return console.Usage("--for must be from 100ms to 1h")
 		case cfg.Callers < 1 || cfg.Callers > mostCallers:
-			return usage("--callers must be from 1 to %d", mostCallers)
+			return console.Usage("--callers must be from 1 to %d", mostCallers)
 		case int64(cfg.Callers)*bytes > bench.MaxBytes:
-			return usage("bench stores at most %d MiB: with --size %s, --callers must be at most %d",
+			return console.Usage("bench stores at most %d MiB: with --size %s, --callers must be at most %d",
 				bench.MaxBytes>>20, size, bench.MaxBytes/bytes)
-		case q.node.socket == "":
-			return usage("bench needs the node's sockets: run it on the node's machine, without a URL or a token")
+		case q.Node.Socket == "":
+			return console.Usage(
+				"bench needs the node's sockets: run it on the node's machine, without a URL or a token")
 		}
 		cfg.Size = int(bytes)
-		return q.runBench(ctx, cfg)
+		return runBench(ctx, q, cfg)
 	})
 
 	cmd.Flags().DurationVar(&cfg.For, "for", 5*time.Second, "the `time` of each of the three measurements")
@@ -82,31 +88,32 @@ node does so in about a minute.`,
 }
 
 // runBench makes a queue, measures on it, and removes it.
-func (q *question) runBench(ctx context.Context, cfg bench.Config) (err error) {
+func runBench(ctx context.Context, q *ask.Question, cfg bench.Config) (err error) {
 	// An interrupt must neither lose the queue's name nor prevent its removal.
 	steady := context.WithoutCancel(ctx)
-	cfg.BenchQueue, err = fetch(steady, q.node,
-		To(api.CreateBenchQueue).Expecting("queue").Within(askTimeout))
+	cfg.BenchQueue, err = remote.Fetch(steady, q.Node,
+		remote.To(api.CreateBenchQueue).Expecting("queue").Within(remote.ShortTimeout))
 	if notFound(err) {
 		return errors.New("the node is older than this command: restart it with this version of pogod")
 	} else if err != nil {
 		return err
 	}
 	cfg.Nodes = func(ctx context.Context) ([]api.NodeView, error) {
-		list, err := fetch(ctx, q.node, To(api.ReadBench))
+		list, err := remote.Fetch(ctx, q.Node, remote.To(api.ReadBench))
 		return list.Nodes, err
 	}
 
 	var result *bench.Result
 	run := bench.New(cfg)
-	err = q.while(func() (err error) {
+	err = q.While(func() (err error) {
 		result, err = run.Measure(ctx)
 		return err
-	}, func(l *line) { l.write("%s", run.Progress()) })
+	}, func(l *console.Line) { l.Write("%s", run.Progress()) })
 
-	removal := To(api.RemoveQueue, cfg.Queue).Within(askTimeout)
-	if _, err := ask(steady, q.node, removal.Request); err != nil && !notFound(err) {
-		q.warn(fmt.Sprintf("queue %s may be left: a running node removes it in about a minute", clean(cfg.Queue)))
+	removal := remote.To(api.RemoveQueue, cfg.Queue).Within(remote.ShortTimeout)
+	if _, err := remote.FetchJSON(steady, q.Node, removal.Request); err != nil && !notFound(err) {
+		q.Warn(fmt.Sprintf("queue %s may be left: a running node removes it in about a minute",
+			terminal.Line(cfg.Queue)))
 	}
 
 	switch {
@@ -114,32 +121,35 @@ func (q *question) runBench(ctx context.Context, cfg bench.Config) (err error) {
 		return errors.New("interrupted: there is no result")
 	case err != nil:
 		return err
-	case q.asJSON:
-		return q.print(result)
+	case q.JSON:
+		return q.PrintJSON(result)
 	}
-	benchView(q.Stdout, result, q.colours())
+	benchView(q.Stdout, result, q.Colours())
 	return nil
 }
 
 func notFound(err error) bool {
-	r, is := errors.AsType[*refusal](err)
-	return is && r.status == http.StatusNotFound
+	r, is := errors.AsType[*remote.Refusal](err)
+	return is && r.Status == http.StatusNotFound
 }
 
-func benchView(w io.Writer, r *bench.Result, p paint) {
-	p.line(w, dim, "callers: %d, payload: %s\n", r.Callers, disk.Size(int64(r.PayloadBytes)))
+func benchView(w io.Writer, r *bench.Result, p view.Paint) {
+	p.Line(w, view.Dim, "callers: %d, payload: %s\n", r.Callers, disk.Size(int64(r.PayloadBytes)))
 
-	row := func(name, rate string, t bench.Times) []cell {
-		return []cell{plain(name), {rate, bold}, inMS(t.MedianMS), inMS(t.P99MS), inMS(t.LongestMS), count(t.Count, "")}
+	row := func(name, rate string, t bench.Times) []view.Cell {
+		return []view.Cell{
+			view.Plain(name), view.Styled(rate, view.Bold), inMS(t.MedianMS), inMS(t.P99MS), inMS(t.LongestMS),
+			view.Count(t.Count, ""),
+		}
 	}
-	table(w, p, []string{"", ">PER SECOND", ">MEDIAN", ">99%", ">LONGEST", ">JOBS"}, [][]cell{
+	view.Table(w, p, []string{"", ">PER SECOND", ">MEDIAN", ">99%", ">LONGEST", ">JOBS"}, [][]view.Cell{
 		row("push to handler", "-", r.ToHandler),
 		row("pushes", fmt.Sprintf("%.0f", r.Pushes.PerSecond), r.Pushes.Times),
 		row("cycles", fmt.Sprintf("%.0f", r.Cycles.PerSecond), r.Cycles.Times),
 	})
 
 	fmt.Fprintln(w)
-	table(w, p, []string{"DURING", "NODE", ">SYNC", ">SYNCING", ">CORES BUSY", ">BY NODE", ">ROUND TRIP"},
+	view.Table(w, p, []string{"DURING", "NODE", ">SYNC", ">SYNCING", ">CORES BUSY", ">BY NODE", ">ROUND TRIP"},
 		slices.Concat(usageRows("pushes", r.Pushes.Members), usageRows("cycles", r.Cycles.Members)))
 
 	fmt.Fprintln(w)
@@ -147,9 +157,9 @@ func benchView(w io.Writer, r *bench.Result, p paint) {
 	verdictLine(w, "Cycles", r.Cycles.Verdict, p)
 }
 
-func usageRows(during string, members []bench.Member) (rows [][]cell) {
+func usageRows(during string, members []bench.Member) (rows [][]view.Cell) {
 	for _, m := range members {
-		name, trip := strings.TrimSpace(m.Name+" "+m.ID), plain("-")
+		name, trip := strings.TrimSpace(m.Name+" "+m.ID), view.Plain("-")
 		if m.Leader && len(members) > 1 {
 			name += " (leader)"
 		}
@@ -157,25 +167,25 @@ func usageRows(during string, members []bench.Member) (rows [][]cell) {
 			trip = inMS(m.RoundTripMS)
 		}
 
-		figures := []cell{{"no figures", yellow}}
+		figures := []view.Cell{view.Styled("no figures", view.Yellow)}
 		if m.Measured {
-			figures = []cell{
-				inMS(m.SyncMS), plain(fmt.Sprintf("%.0f%%", 100*m.Syncing)),
-				plain(fmt.Sprintf("%.1f of %d", m.Busy*float64(m.Cores), m.Cores)),
-				plain(fmt.Sprintf("%.1f", m.NodeCores)), trip,
+			figures = []view.Cell{
+				inMS(m.SyncMS), view.Plain(fmt.Sprintf("%.0f%%", 100*m.Syncing)),
+				view.Plain(fmt.Sprintf("%.1f of %d", m.Busy*float64(m.Cores), m.Cores)),
+				view.Plain(fmt.Sprintf("%.1f", m.NodeCores)), trip,
 			}
 		}
-		rows = append(rows, append([]cell{plain(during), plain(name)}, figures...))
+		rows = append(rows, append([]view.Cell{view.Plain(during), view.Plain(name)}, figures...))
 	}
 	return rows
 }
 
-func verdictLine(w io.Writer, what string, v bench.Verdict, p paint) {
-	limit := "are limited by the " + p.the(bold, string(v.Limit))
+func verdictLine(w io.Writer, what string, v bench.Verdict, p view.Paint) {
+	limit := "are limited by the " + p.In(view.Bold, string(v.Limit))
 	if v.Limit == bench.Unknown {
 		limit = "show no clear limit"
 	}
-	fmt.Fprintf(w, "%s %s: %s.\n", what, limit, clean(v.Reason))
+	fmt.Fprintf(w, "%s %s: %s.\n", what, limit, terminal.Line(v.Reason))
 }
 
-func inMS(ms float64) cell { return plain(fmt.Sprintf("%.2f ms", ms)) }
+func inMS(ms float64) view.Cell { return view.Plain(fmt.Sprintf("%.2f ms", ms)) }

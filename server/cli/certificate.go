@@ -8,11 +8,16 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
 	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
 )
 
-func (p *program) certificate() *cobra.Command {
-	return group(&cobra.Command{
+func certificateCommand(con *console.Console) *cobra.Command {
+	return console.Group(&cobra.Command{
 		Use:   "certificate",
 		Short: "Show and replace the certificates of [web] domains",
 		Long: `pogod orders and renews a certificate for each of [web] domains. These commands work at
@@ -20,11 +25,11 @@ any node of the cluster. They do not concern the files of a tls key, or the cert
 between nodes.`,
 		Example: `  pogod certificate ls
   pogod certificate replace shop.example`,
-	}, p.certificateLs(), p.certificateReplace())
+	}, certificateLsCommand(con), certificateReplaceCommand(con))
 }
 
-func (p *program) certificateLs() *cobra.Command {
-	return p.asking(&cobra.Command{
+func certificateLsCommand(con *console.Console) *cobra.Command {
+	return ask.Command(con, &cobra.Command{
 		Use:   "ls",
 		Short: "List the certificates, and when they are renewed",
 		Long: `ls shows the certificate of each domain, when the next one is ordered, and why an order
@@ -32,33 +37,34 @@ or a revocation has failed. It also shows domains that only other nodes have, or
 removed a short time ago.`,
 		Example: `  pogod certificate ls
   pogod certificate ls --json | jq '.domains[] | {domain, expires_at}'`,
-	}, nil, func(ctx context.Context, q *question, _ []string) error {
-		return render(ctx, q, listingDomains(), showDomains)
+	}, nil, func(ctx context.Context, q *ask.Question, _ []string) error {
+		return ask.Render(ctx, q, listingDomains(), showDomains)
 	})
 }
 
-func listingDomains() Call[api.Empty, api.DomainList] {
-	return To(api.ListCertificates).Expecting("domains")
+func listingDomains() remote.Call[api.Empty, api.DomainList] {
+	return remote.To(api.ListCertificates).Expecting("domains")
 }
 
-func showDomains(w io.Writer, doc *api.DomainList, now time.Time, p paint) {
+func showDomains(w io.Writer, doc *api.DomainList, now time.Time, p view.Paint) {
 	if len(doc.Domains) == 0 {
 		fmt.Fprintln(w, "there are no certificates: [web] domains names none")
 		return
 	}
 
-	var rows [][]cell
+	var rows [][]view.Cell
 	for _, d := range doc.Domains {
-		rows = append(rows, []cell{
-			plain(d.Domain), plain(dash(d.Serial)), plain(moment(d.ExpiresAt)), plain(moment(d.NextOrderAt)),
+		rows = append(rows, []view.Cell{
+			view.Plain(d.Domain), view.Plain(view.Dash(d.Serial)), view.Plain(moment(d.ExpiresAt)),
+			view.Plain(moment(d.NextOrderAt)),
 			domainState(&d, now),
 		})
 	}
-	table(w, p, []string{"DOMAIN", "SERIAL", "EXPIRES", "NEXT ORDER", "STATE"}, rows)
+	view.Table(w, p, []string{"DOMAIN", "SERIAL", "EXPIRES", "NEXT ORDER", "STATE"}, rows)
 
 	for _, d := range doc.Domains {
 		if d.Failure != "" {
-			p.line(w, red, "%s: %s", clean(d.Domain), clean(d.Failure))
+			p.Line(w, view.Red, "%s: %s", terminal.Line(d.Domain), terminal.Line(d.Failure))
 		}
 	}
 }
@@ -70,18 +76,18 @@ func moment(t time.Time) string {
 	return t.UTC().Format(time.RFC3339)
 }
 
-func domainState(d *api.Domain, now time.Time) cell {
+func domainState(d *api.Domain, now time.Time) view.Cell {
 	switch {
 	case d.Replacing:
-		return cell{"being replaced", yellow}
+		return view.Styled("being replaced", view.Yellow)
 	case d.Revoking > 0:
-		return cell{fmt.Sprint(d.Revoking, " to revoke"), yellow}
+		return view.Styled(fmt.Sprint(d.Revoking, " to revoke"), view.Yellow)
 	case !d.Configured:
-		return plain("not on this node")
+		return view.Plain("not on this node")
 	case d.Serial == "":
-		return cell{"missing", red}
+		return view.Styled("missing", view.Red)
 	case now.After(d.ExpiresAt):
-		return cell{"expired", red}
+		return view.Styled("expired", view.Red)
 	}
-	return cell{"valid", green}
+	return view.Styled("valid", view.Green)
 }

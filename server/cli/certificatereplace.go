@@ -12,8 +12,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
 	"pogod/internal/wake"
 	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
 	"pogod/server/config"
 )
 
@@ -25,12 +29,12 @@ const (
 
 // replacing is one run of "pogod certificate replace".
 type replacing struct {
-	*question
+	*ask.Question
 	all, revoke bool
 	wait        time.Duration
 }
 
-func (p *program) certificateReplace() *cobra.Command {
+func certificateReplaceCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "replace [DOMAIN...]",
 		Short: "Order certificates with new keys, as after a leak",
@@ -57,16 +61,17 @@ repeat the command without need.`,
 	cmd.Flags().BoolVar(&r.revoke, "revoke", false, "the keys have leaked: revoke their certificates afterwards")
 	cmd.Flags().DurationVar(&r.wait, "wait", 10*time.Minute, "the longest `time` to wait; 0s only stores the request")
 
-	p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
-		r.question = q
+	ask.Command(con, cmd, nil, func(ctx context.Context, q *ask.Question, args []string) error {
+		r.Question = q
 		return r.run(ctx, args)
 	})
 	cmd.Args = func(_ *cobra.Command, args []string) error {
 		switch {
 		case r.all == (len(args) > 0):
-			return usage(`%s takes either domains or --all: "pogod certificate ls" lists them`, cmd.CommandPath())
+			return console.Usage(`%s takes either domains or --all: "pogod certificate ls" lists them`,
+				cmd.CommandPath())
 		case r.wait < 0:
-			return usage("--wait must not be below 0")
+			return console.Usage("--wait must not be below 0")
 		}
 		return nil
 	}
@@ -97,7 +102,7 @@ func (r *replacing) run(ctx context.Context, args []string) error {
 
 // choose returns the domains to replace. It checks all before any is changed.
 func (r *replacing) choose(ctx context.Context, args []string) (names []string, err error) {
-	doc, err := fetch(ctx, r.node, listingDomains())
+	doc, err := remote.Fetch(ctx, r.Node, listingDomains())
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +113,8 @@ func (r *replacing) choose(ctx context.Context, args []string) (names []string, 
 	for _, arg := range args {
 		name, err := config.DomainName(arg)
 		if err != nil {
-			return nil, usage(`%q is not a name such as "shop.example": "pogod certificate ls" lists the domains`, arg)
+			return nil, console.Usage(
+				`%q is not a name such as "shop.example": "pogod certificate ls" lists the domains`, arg)
 		}
 		if domainIn(doc.Domains, name) == nil {
 			return nil, fmt.Errorf(
@@ -138,7 +144,8 @@ func (r *replacing) chooseAll(all []api.Domain) ([]string, error) {
 	case len(own) == 0:
 		return others, nil
 	case len(others) > 0:
-		r.warn(clean("this node does not have " + strings.Join(others, ", ") + ": name them to replace them too"))
+		r.Warn(terminal.Line("this node does not have " + strings.Join(others,
+			", ") + ": name them to replace them too"))
 	}
 	return own, nil
 }
@@ -152,16 +159,16 @@ func domainIn(all []api.Domain, name string) *api.Domain {
 
 // request stores one request. Its id makes a repeat harmless, so it outlasts an election and a lost answer.
 func (r *replacing) request(ctx context.Context, name string) (d api.Domain, err error) {
-	c := To(api.ReplaceCertificate).Within(2*askTimeout).About("domain", name)
+	c := remote.To(api.ReplaceCertificate).Within(2*remote.ShortTimeout).About("domain", name)
 	c = c.Sending(api.Replacement{Domain: name, Revoke: r.revoke, ID: rand.Text()})
 
-	ctx, cancel := context.WithTimeout(ctx, changeTimeout)
+	ctx, cancel := context.WithTimeout(ctx, remote.LongTimeout)
 	defer cancel()
 	var first error
 	for range replaceTries {
-		d, err = fetch(ctx, r.node, c)
-		refused, ok := errors.AsType[*refusal](err)
-		if err == nil || (ok && refused.status < http.StatusInternalServerError) {
+		d, err = remote.Fetch(ctx, r.Node, c)
+		refused, ok := errors.AsType[*remote.Refusal](err)
+		if err == nil || (ok && refused.Status < http.StatusInternalServerError) {
 			return d, err
 		}
 		if first == nil { // a later one would hide that the request may have arrived
@@ -183,12 +190,12 @@ func isUnderWay(d api.Domain) bool { return !isReplaced(d) && d.Failure == "" &&
 func (r *replacing) await(ctx context.Context, domains []api.Domain) {
 	ctx, cancel := context.WithTimeout(ctx, r.wait)
 	defer cancel()
-	progress := r.newLine()
-	defer progress.end()
+	progress := r.NewLine()
+	defer progress.End()
 
 	for slices.ContainsFunc(domains, isUnderWay) && wake.Wait(ctx, time.After(replacePause)) {
-		progress.write("waiting for the authority")
-		now, _ := fetch(ctx, r.node, listingDomains())
+		progress.Write("waiting for the authority")
+		now, _ := remote.Fetch(ctx, r.Node, listingDomains())
 		for i, last := range domains {
 			if d := domainIn(now.Domains, last.Domain); d != nil && !predates(*d, last) {
 				domains[i] = *d
@@ -209,7 +216,7 @@ func (r *replacing) conclude(doc api.DomainList) error {
 	for _, d := range doc.Domains {
 		switch {
 		case r.wait == 0:
-			fmt.Fprintf(&done, "%s will get a new key\n", clean(d.Domain))
+			fmt.Fprintf(&done, "%s will get a new key\n", terminal.Line(d.Domain))
 		case !isReplaced(d):
 			open = append(open, whyOpen(d))
 		case r.revoke:
@@ -219,15 +226,15 @@ func (r *replacing) conclude(doc api.DomainList) error {
 		}
 	}
 
-	if err := r.report(doc, "%s", done.String()); err != nil || len(open) == 0 {
+	if err := r.Report(doc, "%s", done.String()); err != nil || len(open) == 0 {
 		return err
 	}
-	return fmt.Errorf(`%s. The cluster goes on: see "pogod certificate ls"`, clean(strings.Join(open, "; ")))
+	return fmt.Errorf(`%s. The cluster goes on: see "pogod certificate ls"`, terminal.Line(strings.Join(open, "; ")))
 }
 
 func newCertificate(d api.Domain) string {
 	return fmt.Sprintf("%s has a new key: its certificate %s expires at %s",
-		clean(d.Domain), clean(d.Serial), moment(d.ExpiresAt))
+		terminal.Line(d.Domain), terminal.Line(d.Serial), moment(d.ExpiresAt))
 }
 
 func whyOpen(d api.Domain) string {

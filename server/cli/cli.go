@@ -3,20 +3,18 @@ package cli
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
-	"os"
-	"os/signal"
-	"slices"
-	"strings"
 	"syscall"
-	"time"
 
 	"github.com/spf13/cobra"
 
-	"pogod/internal/typed"
+	"pogod/server/cli/clustercmd"
+	"pogod/server/cli/console"
+	"pogod/server/cli/croncmd"
+	"pogod/server/cli/datacmd"
+	"pogod/server/cli/queuecmd"
+	"pogod/server/cli/statuscmd"
 	"pogod/server/config"
 	"pogod/server/node/programs"
 )
@@ -28,12 +26,6 @@ const (
 	ExitUsage       = 2
 	ExitUnreachable = 3
 )
-
-// ErrUsage is returned when the command line itself is wrong.
-var ErrUsage = errors.New("wrong usage")
-
-// ErrUnreachable is returned when no node answers at the admin address.
-var ErrUnreachable = errors.New("no node is reachable")
 
 // Deps is what the commands need from the rest of the program.
 type Deps struct {
@@ -59,50 +51,19 @@ type Deps struct {
 	Stderr io.Writer
 }
 
-// program is Deps with its defaults, and what tests replace.
+// program has the commands that need more than a console: those that run the server or PHP.
 type program struct {
-	Deps
-	now    func() time.Time
-	tick   func() (ticks <-chan time.Time, stop func()) // each second
-	screen func(io.Writer) bool                         // whether the writer is a terminal
-	exec   func(path string, argv, env []string) error  // replaces this process
+	*console.Console
+	deps Deps
+	exec func(path string, argv, env []string) error // replaces this process
 }
 
 func newProgram(d Deps) *program {
-	d.Version = cmp.Or(d.Version, "dev")
-	d.Stdin = cmp.Or[io.Reader](d.Stdin, os.Stdin)
-	d.Stdout = cmp.Or[io.Writer](d.Stdout, os.Stdout)
-	d.Stderr = cmp.Or[io.Writer](d.Stderr, os.Stderr)
-
 	if !d.HasPHP || d.PHP == nil {
 		d.PHP = func() (CommandLine, error) { return CommandLine{}, errNoPHP }
 	}
-
-	tick := func() (<-chan time.Time, func()) {
-		t := time.NewTicker(time.Second)
-		return t.C, t.Stop
-	}
-	return &program{Deps: d, now: time.Now, screen: isTerminal, exec: syscall.Exec, tick: tick}
-}
-
-// printf writes to standard output.
-func (p *program) printf(format string, args ...any) error {
-	_, err := fmt.Fprintf(p.Stdout, format, args...)
-	return err
-}
-
-// warn writes lines to standard error, each after the program's name.
-func (p *program) warn(lines ...string) {
-	for _, line := range lines {
-		fmt.Fprintln(p.Stderr, "pogod:", line)
-	}
-}
-
-// print writes a JSON document to standard output.
-func (p *program) print(v any) error {
-	e := json.NewEncoder(p.Stdout)
-	e.SetEscapeHTML(false)
-	return e.Encode(v)
+	con := console.New(cmp.Or(d.Version, "dev"), d.Stdin, d.Stdout, d.Stderr)
+	return &program{Console: con, deps: d, exec: syscall.Exec}
 }
 
 // Execute runs the command line (without the program's name) and returns the
@@ -126,31 +87,14 @@ func (p *program) execute(ctx context.Context, args []string) int {
 		return ExitDone
 	}
 
-	p.warn(err.Error())
+	p.Warn(err.Error())
 	switch {
-	case errors.Is(err, ErrUsage):
+	case errors.Is(err, console.ErrUsage):
 		return ExitUsage
-	case errors.Is(err, ErrUnreachable):
+	case errors.Is(err, console.ErrUnreachable):
 		return ExitUnreachable
 	}
 	return ExitFailed
-}
-
-// fault is an error with its own message, which hides the message of the error that it wraps.
-type fault struct {
-	text string
-	is   error
-}
-
-func (f *fault) Error() string { return f.text }
-func (f *fault) Unwrap() error { return f.is }
-
-func usage(format string, args ...any) error {
-	return &fault{fmt.Sprintf(format, args...), ErrUsage}
-}
-
-func noNode(format string, args ...any) error {
-	return &fault{fmt.Sprintf(format, args...), ErrUnreachable}
 }
 
 func (p *program) root() *cobra.Command {
@@ -182,65 +126,16 @@ reachable. Output has colours only on a terminal, and never with NO_COLOR.`,
 	root.SetErr(p.Stderr)
 	root.SetFlagErrorFunc(flagError)
 
-	group(root, p.init(), p.serve(), p.status(), p.dashboard(), p.queue(), p.history(), p.names(), p.cron(), p.lock(),
-		p.outbox(), p.web(), p.pages(), p.certificate(), p.ws(), p.cluster(), p.backup(), p.restore(), p.compact(),
-		p.migrate(), p.config(), p.admin(), p.php(), p.composerPackage(), p.doctor(), p.bench(), p.notices(),
-		p.version(), p.webHost())
+	con := p.Console
+	console.Group(root,
+		initCommand(con), dashboardCommand(con), lockCommand(con), outboxCommand(con), webCommand(con),
+		certificateCommand(con), wsCommand(con), configCommand(con), adminCommand(con), composerPackageCommand(con),
+		benchCommand(con), noticesCommand(con), clustercmd.Command(con), croncmd.Command(con),
+		datacmd.BackupCommand(con), datacmd.RestoreCommand(con), datacmd.CompactCommand(con),
+		datacmd.MigrateCommand(con), p.serve(), p.php(), p.doctor(), p.version(), p.webHost(), queuecmd.Command(con),
+		statuscmd.Command(con), statuscmd.HistoryCommand(con), statuscmd.NamesCommand(con),
+		statuscmd.PagesCommand(con),
+	)
 	readAsTyped(root)
 	return root
-}
-
-// group makes cmd a command that only has these subcommands. It checks its arguments itself, so that
-// an unknown subcommand is an error of one line.
-func group(cmd *cobra.Command, subcommands ...*cobra.Command) *cobra.Command {
-	for _, sub := range subcommands {
-		if sub.Args == nil { // by default a command has no arguments
-			sub.Args, sub.ValidArgsFunction = noArgs, cobra.NoFileCompletions
-		}
-		cmd.AddCommand(sub)
-	}
-
-	cmd.ValidArgsFunction = cobra.NoFileCompletions
-	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		if len(args) == 0 {
-			return nil
-		}
-		_, path, _ := strings.Cut(cmd.CommandPath()+" ", " ") // without the program's name
-		if similar := similarCommand(cmd, args[0]); similar != "" {
-			return usage("there is no command %q: did you mean %q?", path+args[0], path+similar)
-		}
-		return usage(`there is no command %q: "%s --help" lists them`, path+args[0], cmd.CommandPath())
-	}
-	cmd.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
-	return cmd
-}
-
-// similarCommand returns the subcommand that an unknown word probably means, or "".
-func similarCommand(cmd *cobra.Command, word string) string {
-	var names []string
-	for _, sub := range cmd.Commands() {
-		if sub.IsAvailableCommand() {
-			names = append(names, sub.Name())
-		}
-	}
-
-	synonym := map[string]string{"list": "ls", "unpause": "resume", "rm": "delete"}[word]
-	if slices.Contains(names, synonym) {
-		return synonym
-	}
-	return typed.Nearest(word, names)
-}
-
-// noArgs refuses positional arguments.
-func noArgs(cmd *cobra.Command, args []string) error {
-	if len(args) > 0 {
-		return usage(`%s takes no argument, but got %q: "%[1]s --help" lists its flags`,
-			cmd.CommandPath(), strings.Join(args, " "))
-	}
-	return nil
-}
-
-// interruptible returns a context that SIGINT and SIGTERM end.
-func interruptible(ctx context.Context) (context.Context, context.CancelFunc) {
-	return signal.NotifyContext(ctx, syscall.SIGINT, syscall.SIGTERM)
 }

@@ -27,6 +27,11 @@ import (
 	"pogod/server/admin/admintest"
 	"pogod/server/admin/handlers"
 	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/local"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/statuscmd"
+	"pogod/server/cli/view"
 	"pogod/server/cluster"
 	"pogod/server/cluster/compare"
 	"pogod/server/config"
@@ -35,7 +40,7 @@ import (
 var update = flag.Bool("update", false, "write what the tests see into testdata")
 
 func TestMain(m *testing.M) {
-	machineFile, machineSocket = "/nonexistent/pogod.toml", "/nonexistent/pogod.sock"
+	local.MachineFile, local.MachineSocket = "/nonexistent/pogod.toml", "/nonexistent/pogod.sock"
 	goleak.VerifyTestMain(m,
 		// fasthttp keeps one ticking clock for the whole process, for the Date header.
 		goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"),
@@ -75,8 +80,8 @@ func runOn(on screens, d Deps, args ...string) (code int, stdout, stderr string)
 	var out, errs bytes.Buffer
 	d.Stdout, d.Stderr = &out, &errs
 	p := newProgram(d)
-	p.now = func() time.Time { return noon }
-	p.screen = func(w io.Writer) bool { return w == &out && on.stdout || w == &errs && on.stderr }
+	p.Now = func() time.Time { return noon }
+	p.IsTerminal = func(w io.Writer) bool { return w == &out && on.stdout || w == &errs && on.stderr }
 	code = p.execute(context.Background(), args)
 	return code, out.String(), errs.String()
 }
@@ -92,9 +97,9 @@ func TestView(t *testing.T) {
 		if err := json.Unmarshal(data, &s); err != nil {
 			t.Fatal(err)
 		}
-		for suffix, p := range map[string]paint{"": false, ".colour": true} {
+		for suffix, p := range map[string]view.Paint{"": false, ".colour": true} {
 			var b bytes.Buffer
-			view(&b, &s, noon, p)
+			statuscmd.Print(&b, &s, noon, p)
 			golden(t, name+suffix+".txt", b.String())
 			if p == false && strings.ContainsAny(b.String(), "\x1b\r") {
 				t.Error("a terminal sequence without colour")
@@ -433,7 +438,7 @@ func TestStatusOfAdmin(t *testing.T) {
 }
 
 func TestStatusEnvironment(t *testing.T) { // not parallel: it changes the environment
-	t.Setenv(adminEnv, "gopher://x")
+	t.Setenv(remote.AdminEnv, "gopher://x")
 	code, _, errs := run(Deps{}, "status")
 	if code != ExitUsage || !strings.Contains(errs, "the environment's POGOD_ADMIN must be a URL") {
 		t.Error(code, errs)
@@ -443,7 +448,7 @@ func TestStatusEnvironment(t *testing.T) { // not parallel: it changes the envir
 		t.Fatal(err)
 	}
 	ln.Close()
-	t.Setenv(adminEnv, ln.Addr().String())
+	t.Setenv(remote.AdminEnv, ln.Addr().String())
 	code, out, errs := run(Deps{}, "status")
 	want := "pogod: no node answers at http://" + ln.Addr().String() + " (dial tcp " + ln.Addr().String() +
 		": connect: connection refused): start one with \"pogod serve\", or name its admin address with --admin\n"
@@ -501,20 +506,21 @@ func TestWatch(t *testing.T) {
 		ticks := make(chan time.Time)
 		var out, errs bytes.Buffer
 		p := newProgram(Deps{Stdout: &out, Stderr: &errs})
-		p.now = func() time.Time { return noon }
+		p.Now = func() time.Time { return noon }
 		stopped := false
-		p.tick = func() (<-chan time.Time, func()) { return ticks, func() { stopped = true } }
-		u, err := adminURL(h.URL)
+		p.Tick = func() (<-chan time.Time, func()) { return ticks, func() { stopped = true } }
+		u, err := remote.AdminURL(h.URL)
 		if err != nil {
 			t.Fatal(err)
 		}
 		ctx, cancel := context.WithCancel(t.Context())
 		ended := make(chan error, 1)
-		p.screen = func(io.Writer) bool { return screen }
-		q := &question{program: newProgram(Deps{Stdout: &out}), node: &target{URL: u}} // without colours
-		q.now = p.now
-		look := func() ([]byte, error) { return q.look(ctx, false) }
-		go func() { ended <- p.watch(ctx, false, look) }() // ended by cancel
+		p.IsTerminal = func(io.Writer) bool { return screen }
+		uncoloured := newProgram(Deps{Stdout: &out}).Console
+		q := &ask.Question{Console: uncoloured, Node: &remote.Target{URL: u}}
+		q.Now = p.Now
+		look := func() ([]byte, error) { return statuscmd.Text(ctx, q, false) }
+		go func() { ended <- p.Watch(ctx, false, look) }() // ended by cancel
 		for range 3 {
 			select {
 			case ticks <- noon: // taken after a look is printed
@@ -529,7 +535,7 @@ func TestWatch(t *testing.T) {
 		if n := strings.Count(out.String(), "QUEUE"); n < 2 {
 			t.Errorf("%d views in %q", n, out.String())
 		}
-		if screen != strings.HasPrefix(out.String(), clearScreen+home) ||
+		if screen != strings.HasPrefix(out.String(), "\x1b[2J\x1b[H") ||
 			screen != strings.Contains(out.String(), "away") {
 			t.Errorf("%q", out.String())
 		}
@@ -546,11 +552,11 @@ func TestAgesAndSizes(t *testing.T) {
 		3*time.Hour + 12*time.Minute + 9*time.Second: "3h12m", 24 * time.Hour: "1d", 30 * time.Hour: "1d6h",
 	} {
 		at := noon.Add(-d)
-		if got := age(noon, &at); got != want {
+		if got := view.Age(noon, &at); got != want {
 			t.Errorf("%s: %s, not %s", d, got, want)
 		}
 	}
-	if age(noon, nil) != "-" || age(noon, &time.Time{}) != "-" {
+	if view.Age(noon, nil) != "-" || view.Age(noon, &time.Time{}) != "-" {
 		t.Error("an age of nothing")
 	}
 }

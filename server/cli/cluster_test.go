@@ -18,6 +18,9 @@ import (
 	"time"
 
 	"pogod/internal/datadir"
+	"pogod/server/cli/clustercmd"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
 	"pogod/server/cluster/identity"
 )
 
@@ -222,7 +225,7 @@ func TestJoin(t *testing.T) {
 	// The next one joins with JSON, and with people who watch.
 	code, out, errs = runOn(screens{stderr: true}, Deps{}, "cluster", "join", f.addr, f.token(),
 		"--data", second, "--json")
-	var m membership
+	var m clustercmd.Membership
 	err := json.Unmarshal([]byte(out), &m)
 	if code != 0 || err != nil || m.Cluster != f.id.Cluster || m.DataDir != second ||
 		m.Address != "127.0.0.1:8083" || len(m.Members) != 1 || m.Members[0].Address != f.addr {
@@ -250,7 +253,7 @@ func TestJoinInPlaceOf(t *testing.T) {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
 	_, out, _ = run(Deps{}, "cluster", "join", f.addr, f.token(), "--data", t.TempDir(), "--json")
-	var m membership
+	var m clustercmd.Membership
 	err := json.Unmarshal([]byte(out), &m)
 	if err != nil || len(m.Replaces) != 1 || m.Replaces[0] != "00000000000000aa" || len(m.Members) != 1 {
 		t.Errorf("%s %v", out, err)
@@ -415,18 +418,18 @@ func TestJoinInterrupted(t *testing.T) { // not parallel: it sends itself a sign
 
 func TestTypedAddressesOfNodes(t *testing.T) {
 	t.Parallel()
-	if got, err := memberAddress(" node1\n"); got != "node1:8083" || err != nil {
+	if got, err := clustercmd.MemberAddress(" node1\n"); got != "node1:8083" || err != nil {
 		t.Errorf("a member is at %q, %v", got, err)
 	}
-	if got, err := adminURL(" node1:1 "); err != nil || got.Host != "node1:1" {
+	if got, err := remote.AdminURL(" node1:1 "); err != nil || got.Host != "node1:1" {
 		t.Errorf("a node is at %q, %v", got, err)
 	}
 
 	for _, two := range []string{"node1,node2", "node1,node2:1", "node1:1,node2:1", "node1 node2", "node1;node2"} {
-		if got, err := memberAddress(two); err == nil {
+		if got, err := clustercmd.MemberAddress(two); err == nil {
 			t.Errorf("%q is the member %q", two, got)
 		}
-		if got, err := adminURL(two); err == nil {
+		if got, err := remote.AdminURL(two); err == nil {
 			t.Errorf("%q is the node %q", two, got)
 		}
 	}
@@ -438,7 +441,7 @@ func TestWithPort(t *testing.T) {
 		"node1": "node1:8083", "node1:1": "node1:1", "10.0.0.1": "10.0.0.1:8083", "fd00::1": "[fd00::1]:8083",
 		"[fd00::1]": "[fd00::1]:8083", "[fd00::1]:1": "[fd00::1]:1",
 	} {
-		if got := withPort(in); got != want {
+		if got := clustercmd.WithPort(in); got != want {
 			t.Errorf("%s: %s", in, got)
 		}
 	}
@@ -451,7 +454,7 @@ func TestAsFlag(t *testing.T) {
 		"$(x)": " --x '$(x)'",
 	}
 	for _, in := range slices.Sorted(maps.Keys(all)) {
-		if got := asFlag("x", in); got != all[in] {
+		if got := view.AsFlag("x", in); got != all[in] {
 			t.Errorf("%q: %q", in, got)
 		}
 	}

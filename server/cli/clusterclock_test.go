@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"pogod/server/api"
+	"pogod/server/cli/clustercmd"
 )
 
 func TestClusterClock(t *testing.T) {
@@ -17,10 +18,10 @@ func TestClusterClock(t *testing.T) {
 		t.Errorf("%+v", c)
 	}
 	var b bytes.Buffer
-	showClock(&b, &s.Clock, true)
+	clustercmd.PrintClock(&b, &s.Clock, true)
 	golden(t, "clock.colour.txt", b.String())
 	b.Reset()
-	showClock(&b, &api.Clock{Nodes: []api.NodeClock{{Node: "alone", Self: true, Voter: true}}}, false)
+	clustercmd.PrintClock(&b, &api.Clock{Nodes: []api.NodeClock{{Node: "alone", Self: true, Voter: true}}}, false)
 	golden(t, "clock_unknown.txt", b.String())
 }
 

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"pogod/server/api"
+	"pogod/server/cli/clustercmd"
+	"pogod/server/cli/statuscmd"
 )
 
 func TestToken(t *testing.T) {
@@ -61,7 +63,7 @@ func TestMembersTable(t *testing.T) {
 		t.Errorf("%+v", m)
 	}
 	var b bytes.Buffer
-	members(&b, s.Raft.Members, noon, true)
+	clustercmd.PrintMembers(&b, s.Raft.Members, noon, true)
 	golden(t, "members.colour.txt", b.String())
 }
 
@@ -199,7 +201,7 @@ func TestSeen(t *testing.T) {
 			"consistent: includes all confirmed changes, to entry 7",
 		},
 	} {
-		if got := seen(&c.r, noon, true); got != c.want {
+		if got := statuscmd.StateAge(&c.r, noon, true); got != c.want {
 			t.Errorf("%q, not %q", got, c.want)
 		}
 	}

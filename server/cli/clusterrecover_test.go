@@ -10,6 +10,8 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
+	"pogod/server/cli/clustercmd"
+	"pogod/server/cli/local"
 	"pogod/server/config"
 )
 
@@ -60,8 +62,8 @@ func TestRecoverSaysWhatBecomesOfTheOthers(t *testing.T) {
 		true:  {"up to entry 7 of term 3", "leave them and their data as they are", "pogod serve --data /d"},
 	} {
 		var out strings.Builder
-		p := offline{cfg: &config.Config{}, program: newProgram(Deps{Stdout: &out})}
-		err := p.recovered(&recovery{
+		l := &local.Node{Config: &config.Config{}, Console: newProgram(Deps{Stdout: &out}).Console}
+		err := clustercmd.PrintRecovered(l, &clustercmd.Recovery{
 			Node: "a", Cluster: "c", DataDir: "/d", Index: 7, Term: 3, LeftBehind: []string{"b"}, Overtaken: overtaken,
 		})
 		if err != nil {

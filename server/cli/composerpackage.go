@@ -8,6 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
+	"pogod/server/cli/console"
+	"pogod/server/cli/local"
 	"pogod/server/cli/scaffold"
 )
 
@@ -17,7 +20,7 @@ const (
 	requirePackage = "composer require pogod/pogod:@dev"
 )
 
-func (p *program) composerPackage() *cobra.Command {
+func composerPackageCommand(con *console.Console) *cobra.Command {
 	var from string
 	cmd := &cobra.Command{
 		Use:   "composer-package",
@@ -34,7 +37,7 @@ package.`,
 			if !cmd.Flags().Changed("from") {
 				from = composerArchives()
 			}
-			return p.copyPackage(from)
+			return copyPackage(con, from)
 		},
 	}
 
@@ -42,7 +45,7 @@ package.`,
 	return cmd
 }
 
-func (p *program) copyPackage(archives string) error {
+func copyPackage(con *console.Console, archives string) error {
 	if archives == "" {
 		return errors.New(`this pogod is not installed, so it has no archive: run "make install", ` +
 			`or use git with "composer config repositories.pogod vcs URL"`)
@@ -52,8 +55,8 @@ func (p *program) copyPackage(archives string) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(p.Stderr, "Copied the package to %s. Commit that file with composer.lock.\n", clean(file))
-	return p.printf("%s", repository)
+	fmt.Fprintf(con.Stderr, "Copied the package to %s. Commit that file with composer.lock.\n", terminal.Line(file))
+	return con.Printf("%s", repository)
 }
 
 // packageSteps returns the commands that install the Composer package.
@@ -67,7 +70,7 @@ func packageSteps() []string {
 // composerArchives returns the directory in which an installation has the PHP packages, or "".
 func composerArchives() string {
 	self, err := os.Executable() // PREFIX/lib/pogod/pogod
-	if dir := filepath.Join(self, "../../../share/pogod/composer"); err == nil && exists(dir) {
+	if dir := filepath.Join(self, "../../../share/pogod/composer"); err == nil && local.Exists(dir) {
 		return dir
 	}
 	return ""

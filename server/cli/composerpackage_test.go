@@ -5,6 +5,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"pogod/server/cli/local"
 )
 
 // The tests of the PHP packages take the copy through Composer.
@@ -13,7 +15,7 @@ func TestComposerPackageRefusesWithoutACopy(t *testing.T) { // not parallel: it 
 	refuses := func(want string, args ...string) {
 		t.Helper()
 		code, out, errs := run(Deps{}, append([]string{"composer-package"}, args...)...)
-		if code == 0 || out != "" || !strings.Contains(errs, want) || exists("pogod-packages") {
+		if code == 0 || out != "" || !strings.Contains(errs, want) || local.Exists("pogod-packages") {
 			t.Errorf("%q: %d %s%s\nwant %q", args, code, out, errs, want)
 		}
 	}

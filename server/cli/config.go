@@ -10,10 +10,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/terminal"
+	"pogod/server/cli/console"
+	"pogod/server/cli/local"
+	"pogod/server/cli/view"
 	"pogod/server/config"
 )
 
-func (p *program) config() *cobra.Command {
+func configCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "config",
 		Short: "Check, show or reload a configuration, or list its keys",
@@ -25,35 +28,36 @@ commands change nothing.`,
   pogod config docs      every key, with its type, default and bounds`,
 	}
 
-	return group(cmd, p.configCheck(), p.configShow(), p.configDocs(), p.configReload())
+	return console.Group(cmd, configCheckCommand(con), configShowCommand(con), configDocsCommand(con),
+		configReloadCommand(con))
 }
 
 // configFlags adds the flags of a command whose configuration file may also be given as an
 // argument.
 func configFlags(cmd *cobra.Command, o *config.Options) {
-	dataFlags(cmd, o)
-	appFlag(cmd, o)
-	insecureFlag(cmd, o)
+	local.DataFlags(cmd, o)
+	local.AppFlag(cmd, o)
+	local.InsecureFlag(cmd, o)
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case len(args) > 1:
-			return usage(`%s takes one file, but got %q: "%[1]s --help" lists its flags`,
+			return console.Usage(`%s takes one file, but got %q: "%[1]s --help" lists its flags`,
 				cmd.CommandPath(), strings.Join(args, " "))
 		case len(args) == 1 && o.File != "":
-			return usage("the file is named twice, %q and --config %q: name it once", args[0], o.File)
+			return console.Usage("the file is named twice, %q and --config %q: name it once", args[0], o.File)
 		}
 		return nil
 	}
 	cmd.ValidArgsFunction = cobra.FixedCompletions([]string{"toml"}, cobra.ShellCompDirectiveFilterFileExt)
 }
 
-// named is orDefault with a file that may be an argument.
+// named is local.OrDefault with a file that may be an argument.
 func named(o config.Options, args []string) config.Options {
 	if len(args) == 1 {
 		o.File = args[0]
 	}
-	return orDefault(o)
+	return local.OrDefault(o)
 }
 
 // noSuchFile adds advice to the error for a missing file.
@@ -64,7 +68,7 @@ func noSuchFile(err error) error {
 	return err
 }
 
-func (p *program) configCheck() *cobra.Command {
+func configCheckCommand(con *console.Console) *cobra.Command {
 	var o config.Options
 	cmd := &cobra.Command{
 		Use:   "check [FILE]",
@@ -86,16 +90,16 @@ delimiters. A start and a reload only warn of such a rule.`,
 		RunE: func(_ *cobra.Command, args []string) error {
 			c, err := config.Check(named(o, args))
 			if c != nil {
-				p.warn(c.Inert...)
+				con.Warn(c.Inert...)
 				err = errors.Join(err, c.Web.MistakesError())
 			}
 			if err != nil {
 				return noSuchFile(err)
 			}
 
-			return p.printf("%s is good: %s mode, %s, %s, %s\n", origin(c), c.Node.Mode,
-				counted(len(c.Queue.Declared), "queue"), counted(len(c.Workers), "worker"),
-				counted(len(c.Pools), "pool"))
+			return con.Printf("%s is good: %s mode, %s, %s, %s\n", origin(c), c.Node.Mode,
+				view.Counted(len(c.Queue.Declared), "queue"), view.Counted(len(c.Workers), "worker"),
+				view.Counted(len(c.Pools), "pool"))
 		},
 	}
 
@@ -106,14 +110,7 @@ delimiters. A start and a reload only warn of such a rule.`,
 // origin names what a configuration was read from.
 func origin(c *config.Config) string { return cmp.Or(c.File, "the configuration without a file") }
 
-func counted[N int | uint64](n N, what string) string {
-	if n != 1 {
-		what += "s"
-	}
-	return fmt.Sprintf("%d %s", n, what)
-}
-
-func (p *program) configShow() *cobra.Command {
+func configShowCommand(con *console.Console) *cobra.Command {
 	var o config.Options
 	var asJSON bool
 	cmd := &cobra.Command{
@@ -136,12 +133,12 @@ counts if it contains pass, pwd, secret, token, key, credential, auth, dsn, salt
 			}
 
 			if asJSON {
-				return p.print(struct {
+				return con.PrintJSON(struct {
 					File     string           `json:"file"`
 					Settings []config.Setting `json:"settings"`
 				}{c.File, config.WithFormerKeys(settings)})
 			}
-			return p.printf("%s", settingsText(origin(c), settings))
+			return con.Printf("%s", settingsText(origin(c), settings))
 		},
 	}
 
@@ -174,7 +171,7 @@ func settingsText(origin string, settings []config.Setting) string {
 	return b.String()
 }
 
-func (p *program) configDocs() *cobra.Command {
+func configDocsCommand(con *console.Console) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "docs",
@@ -189,9 +186,9 @@ duration is written as "90s", "1h30m" or "500ms".`,
   pogod config docs --json | jq -r '.[] | select(.env != "") | .env'`,
 		RunE: func(*cobra.Command, []string) error {
 			if asJSON {
-				return p.print(config.Keys())
+				return con.PrintJSON(config.Keys())
 			}
-			return p.printf("%s", keysText(config.Keys()))
+			return con.Printf("%s", keysText(config.Keys()))
 		},
 	}
 

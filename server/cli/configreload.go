@@ -6,10 +6,15 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
 	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
 )
 
-func (p *program) configReload() *cobra.Command {
+func configReloadCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "reload",
 		Short: "Make a running node read its configuration again",
@@ -60,21 +65,21 @@ file only adds the queues and queue tables that the cluster lacks.`,
 	var queues bool
 	cmd.Flags().BoolVar(&queues, "queues", false, "define all queues of the cluster from this node's file")
 
-	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		c := To(api.ReloadConfig).WithFlag("queues", queues).Expecting("applied")
-		return show(ctx, q, c, func(r *api.Reconfigured) error {
+	return ask.Command(con, cmd, nil, func(ctx context.Context, q *ask.Question, _ []string) error {
+		c := remote.To(api.ReloadConfig).WithFlag("queues", queues).Expecting("applied")
+		return ask.Show(ctx, q, c, func(r *api.Reconfigured) error {
 			for _, note := range r.Notes {
-				p.warn(clean(note))
+				con.Warn(terminal.Line(note))
 			}
 			if len(r.Applied)+len(r.Restart) == 0 {
-				return p.printf("nothing has changed; the PHP hosts were reloaded\n")
+				return con.Printf("nothing has changed; the PHP hosts were reloaded\n")
 			}
 
 			for _, key := range r.Applied {
-				fmt.Fprintln(p.Stdout, "applied      ", clean(key))
+				fmt.Fprintln(con.Stdout, "applied      ", terminal.Line(key))
 			}
 			for _, key := range r.Restart {
-				fmt.Fprintln(p.Stdout, p.colours().the(yellow, "needs restart"), clean(key))
+				fmt.Fprintln(con.Stdout, con.Colours().In(view.Yellow, "needs restart"), terminal.Line(key))
 			}
 			return nil
 		})

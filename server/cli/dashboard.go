@@ -13,7 +13,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
 	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
 )
 
 // dashboardLink is the JSON of dashboard.
@@ -23,7 +27,7 @@ type dashboardLink struct {
 	ExpiresAt *time.Time `json:"expires_at"` // of the link; null likewise
 }
 
-func (p *program) dashboard() *cobra.Command {
+func dashboardCommand(con *console.Console) *cobra.Command {
 	var role, base string
 	cmd := &cobra.Command{
 		Use:   "dashboard",
@@ -48,14 +52,14 @@ A proxy may serve the dashboard under a prefix, which it strips; the address mus
 
 	cmd.Flags().StringVar(&role, "role", "", "`role` of the link: read or operate (default: the highest you have)")
 	cmd.Flags().StringVar(&base, "url", "", "the dashboard's `URL`, as the browser reaches it")
-	completeFlag(cmd, "role", "read", "operate")
+	console.CompleteFlag(cmd, "role", "read", "operate")
 
-	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		page, view, err := dashboardURL(base)
+	ask.Command(con, cmd, nil, func(ctx context.Context, q *ask.Question, _ []string) error {
+		page, fragment, err := dashboardURL(base)
 		if err != nil {
 			return err
 		}
-		link, err := newLink(ctx, q.node, strings.ToLower(role))
+		link, err := newLink(ctx, q.Node, strings.ToLower(role))
 		if err != nil {
 			return err
 		}
@@ -63,20 +67,20 @@ A proxy may serve the dashboard under a prefix, which it strips; the address mus
 		// Only the node knows its port and its certificate. But an address that has worked from here is better.
 		switch {
 		case page != "":
-		case q.node.socket == "" && (cmd.Flags().Changed("admin") || os.Getenv(adminEnv) != ""):
-			page = pageAt(*q.node.URL)
+		case q.Node.Socket == "" && (cmd.Flags().Changed("admin") || os.Getenv(remote.AdminEnv) != ""):
+			page = pageAt(*q.Node.URL)
 		default:
-			page = clean(link.Dashboard)
+			page = terminal.Line(link.Dashboard)
 		}
 
-		doc := linkTo(page, view, &link)
-		if err := q.report(doc, "%s\n", doc.URL); err != nil || q.asJSON {
+		doc := linkTo(page, fragment, &link)
+		if err := q.Report(doc, "%s\n", doc.URL); err != nil || q.JSON {
 			return err
 		}
 
-		p.explainLink(&link)
-		if base == "" && q.node.socket != "" {
-			p.explainReach(&link)
+		explainLink(con, &link)
+		if base == "" && q.Node.Socket != "" {
+			explainReach(con, &link)
 		}
 		return nil
 	})
@@ -84,35 +88,35 @@ A proxy may serve the dashboard under a prefix, which it strips; the address mus
 	return cmd
 }
 
-// dashboardURL reads --url. view is what follows its "#/". Both are "" for "".
-func dashboardURL(base string) (page, view string, err error) {
+// dashboardURL reads --url. fragment is what follows its "#/". Both are "" for "".
+func dashboardURL(base string) (page, fragment string, err error) {
 	if base == "" {
 		return "", "", nil
 	}
-	u, err := adminURL(strings.TrimSpace(base))
+	u, err := remote.AdminURL(strings.TrimSpace(base))
 	if err != nil {
-		return "", "", usage("--url must be a URL, as https://ops.example.com/pogod/, not %q", base)
+		return "", "", console.Usage("--url must be a URL, as https://ops.example.com/pogod/, not %q", base)
 	}
 
-	view = strings.TrimPrefix(u.EscapedFragment(), "/")
-	if strings.HasPrefix(view, "sign-in") { // an earlier link
-		view = ""
+	fragment = strings.TrimPrefix(u.EscapedFragment(), "/")
+	if strings.HasPrefix(fragment, "sign-in") { // an earlier link
+		fragment = ""
 	}
-	return pageAt(*u), view, nil
+	return pageAt(*u), fragment, nil
 }
 
 // linkTo returns the link that leads to a view of a page, after it has signed in if that is needed.
-func linkTo(page, view string, link *api.Link) dashboardLink {
+func linkTo(page, fragment string, link *api.Link) dashboardLink {
 	switch {
-	case link.Open && view == "":
+	case link.Open && fragment == "":
 		return dashboardLink{URL: page}
 	case link.Open:
-		return dashboardLink{URL: page + "#/" + view}
+		return dashboardLink{URL: page + "#/" + fragment}
 	}
 
 	signIn := url.Values{"code": {link.Code}}
-	if view != "" {
-		signIn.Set("view", view)
+	if fragment != "" {
+		signIn.Set("view", fragment)
 	}
 	return dashboardLink{page + "#/sign-in?" + signIn.Encode(), link.Role, &link.ExpiresAt}
 }
@@ -124,34 +128,35 @@ func pageAt(u url.URL) string {
 }
 
 // newLink asks a node for a link with a role, or with the highest possible one for "".
-func newLink(ctx context.Context, node *target, role string) (api.Link, error) {
-	c := To(api.CreateSignInLink).Expecting("code")
+func newLink(ctx context.Context, node *remote.Target, role string) (api.Link, error) {
+	c := remote.To(api.CreateSignInLink).Expecting("code")
 	switch role {
 	case "":
 	case "read", "operate":
 		c = c.With("role=" + role)
 	default:
-		return api.Link{}, usage("--role must be read or operate, not %q", role)
+		return api.Link{}, console.Usage("--role must be read or operate, not %q", role)
 	}
 
-	link, err := fetch(ctx, node, c)
-	if r, ok := errors.AsType[*refusal](err); ok && r.status == http.StatusNotFound {
+	link, err := remote.Fetch(ctx, node, c)
+	if r, ok := errors.AsType[*remote.Refusal](err); ok && r.Status == http.StatusNotFound {
 		err = fmt.Errorf("the node at %s has no dashboard: restart it with this version of pogod", node)
 	}
 	return link, err
 }
 
 // explainLink says what a link gives. It writes to standard error, so that a pipe gets only the link.
-func (p *program) explainLink(link *api.Link) {
+func explainLink(con *console.Console, link *api.Link) {
 	if link.Open {
-		fmt.Fprintln(p.Stderr, "In development mode everybody on this machine may do everything, without signing in.")
+		fmt.Fprintln(con.Stderr, "In development mode everybody on this machine may do everything, without signing in.")
 		return
 	}
-	fmt.Fprintf(p.Stderr, "This link works once, within 5 minutes, and gives the role %s.\n", clean(link.Role))
+	fmt.Fprintf(con.Stderr, "This link works once, within 5 minutes, and gives the role %s.\n",
+		terminal.Line(link.Role))
 }
 
 // explainReach says how a browser on another machine reaches the node.
-func (p *program) explainReach(link *api.Link) {
+func explainReach(con *console.Console, link *api.Link) {
 	at, err := netip.ParseAddrPort(link.Listen)
 	switch {
 	case err != nil:
@@ -160,10 +165,10 @@ func (p *program) explainReach(link *api.Link) {
 		if err != nil {
 			host = "HOST"
 		}
-		fmt.Fprintf(p.Stderr, "The node listens on loopback. On another machine, first run: ssh -N -L %s:%[1]s %s\n",
-			at, clean(host))
+		fmt.Fprintf(con.Stderr, "The node listens on loopback. On another machine, first run: ssh -N -L %s:%[1]s %s\n",
+			at, terminal.Line(host))
 	case at.Addr().IsUnspecified():
-		fmt.Fprintln(p.Stderr,
+		fmt.Fprintln(con.Stderr,
 			"The node listens on all addresses. If the browser needs another name, give it with --url.")
 	}
 }

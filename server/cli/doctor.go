@@ -14,6 +14,10 @@ import (
 
 	"pogod/internal/terminal"
 	"pogod/server/api"
+	"pogod/server/cli/console"
+	"pogod/server/cli/local"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
 	"pogod/server/config"
 	"pogod/server/status/doctor"
 )
@@ -39,30 +43,30 @@ exists. Run it as the user that the node runs as.
   pogod doctor --json | jq '.findings[] | select(.level != "ok")'`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if o.App == "" {
-				o = meant(o)
+				o = local.OrMachine(o)
 			}
-			if o.File == machineFile && isForeign(o) {
-				return p.diagnosis([]doctor.Finding{{
+			if o.File == local.MachineFile && isForeign(o) {
+				return diagnosis(p.Console, []doctor.Finding{{
 					Check: "user", Level: doctor.Warning, Advice: `run "sudo -u pogod pogod doctor"`,
-					Text: "nothing was checked: the node of " + machineFile + " belongs to another user",
+					Text: "nothing was checked: the node of " + local.MachineFile + " belongs to another user",
 				}}, asJSON)
 			}
-			return p.diagnosis(p.examine(cmd, orDefault(o)), asJSON)
+			return diagnosis(p.Console, p.examine(cmd, local.OrDefault(o)), asJSON)
 		},
 	}
 
-	dataFlags(cmd, &o)
-	appFlag(cmd, &o)
+	local.DataFlags(cmd, &o)
+	local.AppFlag(cmd, &o)
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document")
 	return cmd
 }
 
 // isForeign reports whether a node's files are closed to this user, who would find false problems.
 func isForeign(o config.Options) bool {
-	c, err := loadPart(o)
+	c, err := local.LoadPart(o)
 	if err == nil {
 		_, err = os.ReadDir(c.Node.DataDir)
-		if me, _ := user.Current(); me != nil && me.Username == ownerOf(c.Node.DataDir) {
+		if me, _ := user.Current(); me != nil && me.Username == local.OwnerOf(c.Node.DataDir) {
 			return false
 		}
 	}
@@ -70,30 +74,32 @@ func isForeign(o config.Options) bool {
 }
 
 func (p *program) examine(cmd *cobra.Command, o config.Options) []doctor.Finding {
-	opts := doctor.Options{Config: o, Version: p.Version, HasPHP: p.HasPHP}
-	opts.Get = func(ctx context.Context, of config.Admin, route *api.Route, query string, names ...string) ([]byte, error) {
-		node, err := (&endpoint{}).node(cmd, of)
+	opts := doctor.Options{Config: o, Version: p.Version, HasPHP: p.deps.HasPHP}
+	opts.Get = func(
+		ctx context.Context, of config.Admin, route *api.Route, query string, names ...string,
+	) ([]byte, error) {
+		node, err := (&remote.Endpoint{}).Node(cmd, of)
 		if err != nil {
 			return nil, err
 		}
-		r := NewRequest(route, names...)
-		r.Query, r.Timeout = query, askTimeout
-		return ask(ctx, node, r)
+		r := remote.NewRequest(route, names...)
+		r.Query, r.Timeout = query, remote.ShortTimeout
+		return remote.FetchJSON(ctx, node, r)
 	}
-	if o.File == machineFile {
-		opts.RuntimeDir = filepath.Dir(machineSocket)
+	if o.File == local.MachineFile {
+		opts.RuntimeDir = filepath.Dir(local.MachineSocket)
 	}
-	if p.HasPHP {
+	if p.deps.HasPHP {
 		opts.PHP = p.runPHP
 	}
 
-	ctx, stop := interruptible(cmd.Context())
+	ctx, stop := console.Interruptible(cmd.Context())
 	defer stop()
 	return doctor.Examine(ctx, opts)
 }
 
 // diagnosis prints the findings, and fails if one is a problem.
-func (p *program) diagnosis(all []doctor.Finding, asJSON bool) error {
+func diagnosis(con *console.Console, all []doctor.Finding, asJSON bool) error {
 	problems := 0
 	for _, f := range all {
 		if f.Level == doctor.Problem {
@@ -102,29 +108,31 @@ func (p *program) diagnosis(all []doctor.Finding, asJSON bool) error {
 	}
 
 	if !asJSON {
-		p.findings(all)
-	} else if err := p.print(map[string]any{"findings": all, "problems": problems}); err != nil {
+		printFindings(con, all)
+	} else if err := con.PrintJSON(map[string]any{"findings": all, "problems": problems}); err != nil {
 		return err
 	}
 
 	if problems > 0 {
-		return errors.New(counted(problems, "problem") + ": each line above says what to do")
+		return errors.New(view.Counted(problems, "problem") + ": each line above says what to do")
 	}
 	return nil
 }
 
-// findings prints a line for each finding, with its advice below.
-func (p *program) findings(all []doctor.Finding) {
-	paint, width := p.colours(), 0
+// printFindings prints a line for each finding, with its advice below.
+func printFindings(con *console.Console, all []doctor.Finding) {
+	paint, width := con.Colours(), 0
 	for _, f := range all {
-		width = max(width, terminal.Width(clean(f.Check)))
+		width = max(width, terminal.Width(terminal.Line(f.Check)))
 	}
 	for _, f := range all {
-		colour := map[doctor.Level]style{doctor.OK: green, doctor.Warning: yellow, doctor.Problem: red}[f.Level]
-		fmt.Fprintf(p.Stdout, "%s  %s  %s\n", paint.the(colour, fmt.Sprintf("%-7s", f.Level)),
-			terminal.Pad(clean(f.Check), width), clean(f.Text))
+		colour := map[doctor.Level]view.Style{
+			doctor.OK: view.Green, doctor.Warning: view.Yellow, doctor.Problem: view.Red,
+		}[f.Level]
+		fmt.Fprintf(con.Stdout, "%s  %s  %s\n", paint.In(colour, fmt.Sprintf("%-7s", f.Level)),
+			terminal.Pad(terminal.Line(f.Check), width), terminal.Line(f.Text))
 		if f.Advice != "" {
-			fmt.Fprintf(p.Stdout, "%*s%s\n", 7+2+width+2, "", paint.the(bold, "-> "+clean(f.Advice)))
+			fmt.Fprintf(con.Stdout, "%*s%s\n", 7+2+width+2, "", paint.In(view.Bold, "-> "+terminal.Line(f.Advice)))
 		}
 	}
 }
@@ -132,7 +140,7 @@ func (p *program) findings(all []doctor.Finding) {
 // runPHP runs the php command line with the extension, which connects to a node only if the script
 // calls it.
 func (p *program) runPHP(ctx context.Context, args ...string) (string, error) {
-	php, err := p.PHP()
+	php, err := p.deps.PHP()
 	if err != nil {
 		return "", err
 	}

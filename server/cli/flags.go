@@ -4,27 +4,15 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"pogod/internal/typed"
+	"pogod/server/cli/console"
 )
-
-// typedFlag is a flag whose text is rewritten into the one form that its value reads. Errors begin with a verb.
-type typedFlag struct {
-	pflag.Value
-	rewrite func(string) (string, error)
-}
-
-func (f typedFlag) Set(text string) error {
-	text, err := f.rewrite(text)
-	if err != nil {
-		return err
-	}
-	return f.Value.Set(text)
-}
 
 // rewriters has the rewriting for each of pflag's types that package typed reads.
 var rewriters = map[string]func(string) (string, error){
@@ -45,7 +33,7 @@ func readAsTyped(cmd *cobra.Command) {
 			rewrite = printed(octalOrInteger)
 		}
 
-		f.Value = typedFlag{f.Value, rewrite}
+		f.Value = console.TypedFlag{Value: f.Value, Rewrite: rewrite}
 		if f.DefValue == "0s" || f.DefValue == "[]" { // pflag hides these in the help only for its own types
 			f.DefValue = ""
 		}
@@ -73,16 +61,30 @@ func durationList(text string) (_ string, err error) {
 	return strings.Join(list, ","), nil
 }
 
-func lowerCase(text string) (string, error) { return strings.ToLower(text), nil }
-
 // flagError words an error of pflag for the user.
 func flagError(cmd *cobra.Command, err error) error {
 	wrong, ok := errors.AsType[*pflag.InvalidValueError](err)
 	switch {
 	case !ok:
-		return usage(`%v: "%s --help" lists the flags`, err, cmd.CommandPath())
+		return console.Usage(`%v: "%s --help" lists the flags`, err, cmd.CommandPath())
 	case wrong.GetFlag().Name == "help": // cobra adds it later than readAsTyped runs
-		return usage("--help takes no value")
+		return console.Usage("--help takes no value")
 	}
-	return usage("--%s %v", wrong.GetFlag().Name, wrong.Unwrap())
+	return console.Usage("--%s %v", wrong.GetFlag().Name, wrong.Unwrap())
+}
+
+// octalFlags has the flags, by command, that have always read "010" as eight. Later flags refuse it.
+var octalFlags = map[string][]string{
+	"pogod queue push":   {"priority", "max-attempts", "max-crashes"},
+	"pogod queue peek":   {"limit"},
+	"pogod queue failed": {"limit"},
+	"pogod cron next":    {"limit"},
+}
+
+// octalOrInteger is typed.Integer, except that a leading zero means octal.
+func octalOrInteger(text string) (int64, error) {
+	if n, err := strconv.ParseInt(text, 0, 64); err == nil {
+		return n, nil
+	}
+	return typed.Integer(text)
 }

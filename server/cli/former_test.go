@@ -7,13 +7,14 @@ import (
 	"strings"
 	"testing"
 
+	"pogod/server/cli/remote"
 	"pogod/server/config"
 )
 
 func TestDefaultAddress(t *testing.T) { // not parallel: it changes the environment
 	address, _ := withFailed(t, 0, 0)
 	t.Setenv("POGOD_ADMIN_LISTEN", strings.TrimPrefix(address, "http://"))
-	t.Setenv(adminEnv, "")
+	t.Setenv(remote.AdminEnv, "")
 
 	// A node that is named and down is never replaced by the one that happens to listen.
 	for _, c := range []struct {

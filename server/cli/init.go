@@ -10,7 +10,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
+	"pogod/server/cli/console"
+	"pogod/server/cli/local"
 	"pogod/server/cli/scaffold"
+	"pogod/server/cli/view"
 	"pogod/server/config"
 )
 
@@ -21,7 +25,7 @@ type initOptions struct {
 	outbox          *string // the connection of Doctrine; nil: no outbox is asked for
 }
 
-func (p *program) init() *cobra.Command {
+func initCommand(con *console.Console) *cobra.Command {
 	var o initOptions
 	var connection string
 	cmd := &cobra.Command{
@@ -53,18 +57,19 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 1 || len(args) == 1 && args[0] == "" {
-				return usage(`%s takes one directory, but got %q: "%[1]s --help" has examples`, cmd.CommandPath(), args)
+				return console.Usage(`%s takes one directory, but got %q: "%[1]s --help" has examples`,
+					cmd.CommandPath(), args)
 			}
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if cmd.Flags().Changed("outbox") {
 				if o.noOutbox {
-					return usage("give either --outbox or --no-outbox")
+					return console.Usage("give either --outbox or --no-outbox")
 				}
 				o.outbox = &connection
 			}
-			return p.prepare(append(args, ".")[0], o)
+			return prepare(con, append(args, ".")[0], o)
 		},
 	}
 
@@ -77,7 +82,7 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 	return cmd
 }
 
-func (p *program) prepare(given string, o initOptions) error {
+func prepare(con *console.Console, given string, o initOptions) error {
 	dir, err := filepath.Abs(given)
 	if err != nil {
 		return err
@@ -100,24 +105,24 @@ func (p *program) prepare(given string, o initOptions) error {
 	}
 	next := nextSteps(plan, c, ports)
 
-	fmt.Fprintf(p.Stdout, "%s is %s.\n", clean(dir), plan.Kind)
+	fmt.Fprintf(con.Stdout, "%s is %s.\n", terminal.Line(dir), plan.Kind)
 	for _, change := range plan.Changes {
 		if !o.dryRun {
 			if err := change.Write(dir); err != nil {
 				return fmt.Errorf(`%w: fix that, and run "pogod init" again`, err)
 			}
 		}
-		fmt.Fprintf(p.Stdout, "  %-7s %s\n", verbOf(change), clean(change.Path))
+		fmt.Fprintf(con.Stdout, "  %-7s %s\n", verbOf(change), terminal.Line(change.Path))
 	}
 
 	switch {
 	case len(plan.Changes) == 0:
-		fmt.Fprintln(p.Stdout, "There is nothing to write.")
+		fmt.Fprintln(con.Stdout, "There is nothing to write.")
 	case o.dryRun:
-		fmt.Fprintln(p.Stdout, "This was a dry run: nothing was written.")
+		fmt.Fprintln(con.Stdout, "This was a dry run: nothing was written.")
 		next = []string{"pogod init"}
 		if given != "." {
-			next[0] += " " + shellWord(dir)
+			next[0] += " " + view.ShellWord(dir)
 		}
 		if o.outbox != nil {
 			next[0] += " --outbox=" + *o.outbox
@@ -130,13 +135,13 @@ func (p *program) prepare(given string, o initOptions) error {
 		}
 	}
 	if given != "." && (!o.dryRun || len(plan.Changes) == 0) {
-		next = append([]string{"cd " + shellWord(dir)}, next...)
+		next = append([]string{"cd " + view.ShellWord(dir)}, next...)
 	}
 
 	for _, note := range plan.Notes {
-		fmt.Fprintf(p.Stdout, "\n%s\n", note)
+		fmt.Fprintf(con.Stdout, "\n%s\n", note)
 	}
-	return p.printf("\nNext:\n  %s\n%s", strings.Join(next, "\n  "), machineAdvice(plan))
+	return con.Printf("\nNext:\n  %s\n%s", strings.Join(next, "\n  "), machineAdvice(plan))
 }
 
 func planOutbox(plan *scaffold.Plan, o initOptions) error {
@@ -169,10 +174,10 @@ func admitUnconverted(plan *scaffold.Plan, o initOptions) error {
 // configurationIn returns what "pogod serve" would run with in dir.
 func configurationIn(dir string) (*config.Config, error) {
 	o := config.Options{Dir: dir}
-	if file := filepath.Join(dir, config.DefaultFile); exists(file) {
+	if file := filepath.Join(dir, config.DefaultFile); local.Exists(file) {
 		o.File = file
 	}
-	return loadPart(o)
+	return local.LoadPart(o)
 }
 
 func verbOf(c scaffold.Change) string {
@@ -231,7 +236,7 @@ func laravelSteps(plan *scaffold.Plan) (steps []string) {
 
 // machineAdvice says how the machine's node can serve the application, if there is such a node.
 func machineAdvice(plan *scaffold.Plan) string {
-	if !exists(machineFile) || filepath.Dir(machineFile) == plan.Dir {
+	if !local.Exists(local.MachineFile) || filepath.Dir(local.MachineFile) == plan.Dir {
 		return ""
 	}
 
@@ -249,5 +254,5 @@ To have this machine's node serve it instead, edit %s:
   %s
   then run: sudo -u pogod pogod config check %[1]s && sudo systemctl restart pogod
 Your own php pushes to that node once you are in the group pogod, and the application has no directory .pogod.
-`, machineFile, config.TOML(plan.Dir), take)
+`, local.MachineFile, config.TOML(plan.Dir), take)
 }

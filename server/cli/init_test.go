@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"pogod/server/cli/local"
 )
 
 func TestInitOfADirectory(t *testing.T) { // not parallel: it changes the environment
@@ -29,7 +31,7 @@ func TestInitOfADirectory(t *testing.T) { // not parallel: it changes the enviro
 	says("takes one directory", "a", "b")
 	says("not a directory", os.DevNull)
 	says("create  pogod.toml\nThis was a dry run", "my shop", "--dry-run")
-	if exists("my shop") {
+	if local.Exists("my shop") {
 		t.Error("a dry run has made the directory")
 	}
 
@@ -70,11 +72,11 @@ func TestInitStopsAtADenialWithoutARule(t *testing.T) { // not parallel: it chan
 
 	const line = "\n  public/.htaccess:2 refuses requests"
 	code, _, errs := run(Deps{}, "init")
-	if code == 0 || !strings.Contains(errs, line) || exists("pogod.toml") || exists(".gitignore") {
+	if code == 0 || !strings.Contains(errs, line) || local.Exists("pogod.toml") || local.Exists(".gitignore") {
 		t.Errorf("%d %s", code, errs)
 	}
 	code, out, errs := run(Deps{}, "init", "--skip-unconverted")
-	if code != 0 || !strings.Contains(out, line) || !exists("pogod.toml") {
+	if code != 0 || !strings.Contains(out, line) || !local.Exists("pogod.toml") {
 		t.Errorf("%d %s%s", code, out, errs)
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"syscall"
 
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
 	"pogod/server/config"
 )
 
@@ -51,7 +53,7 @@ func (p ports) variables() (words string) {
 		{"POGOD_WEB_LISTEN", p.web}, {"POGOD_ADMIN_LISTEN", p.admin}, {"POGOD_WEBSOCKET_LISTEN", p.websocket},
 	} {
 		if v[1] != "" {
-			words += v[0] + "=" + shellWord(v[1]) + " "
+			words += v[0] + "=" + view.ShellWord(v[1]) + " "
 		}
 	}
 	return words
@@ -59,7 +61,7 @@ func (p ports) variables() (words string) {
 
 // answers reports whether a process listens on a unix socket.
 func answers(socket string) bool {
-	c, err := net.DialTimeout("unix", socket, askTimeout)
+	c, err := net.DialTimeout("unix", socket, remote.ShortTimeout)
 	if err == nil {
 		_ = c.Close() // nothing was sent
 	}

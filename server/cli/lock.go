@@ -10,11 +10,16 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
 	"pogod/kv"
 	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
 )
 
-func (p *program) lock() *cobra.Command {
+func lockCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "lock",
 		Short: "List and release the locks of a running node",
@@ -25,10 +30,10 @@ Laravel's are named PREFIX/NAME here, with the prefix of its cache.`,
   pogod lock release report`,
 	}
 
-	return group(cmd, p.lockLs(), p.lockRelease())
+	return console.Group(cmd, lockLsCommand(con), lockReleaseCommand(con))
 }
 
-func (p *program) lockLs() *cobra.Command {
+func lockLsCommand(con *console.Console) *cobra.Command {
 	var limit int
 	var cursor string
 	cmd := &cobra.Command{
@@ -51,17 +56,17 @@ Each page says how to get the next one. --json has the owners in full.`,
 	cmd.Flags().IntVar(&limit, "limit", 100, "the most `locks` to list, 1 to 1000")
 	cmd.Flags().StringVar(&cursor, "cursor", "", "where to continue, as printed below the previous page")
 
-	p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
+	ask.Command(con, cmd, nil, func(ctx context.Context, q *ask.Question, args []string) error {
 		query := url.Values{"prefix": args, "cursor": {cursor}, "limit": {strconv.Itoa(limit)}}
-		c := To(api.ListLocks).With(query.Encode()).Expecting("locks")
-		return show(ctx, q, c, func(page *api.LockPage) error {
-			heldLocks(q.Stdout, page, q.nodeNames(ctx), q.colours())
+		c := remote.To(api.ListLocks).With(query.Encode()).Expecting("locks")
+		return ask.Show(ctx, q, c, func(page *api.LockPage) error {
+			heldLocks(q.Stdout, page, q.NodeNames(ctx), q.Colours())
 			return nil
 		})
 	})
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		if len(args) > 1 {
-			return takes(cmd.Use, "at most one prefix")(cmd, args)
+			return ask.Takes(cmd.Use, ask.Arg{Name: "at most one prefix"})(cmd, args)
 		}
 		return nil
 	}
@@ -72,42 +77,42 @@ Each page says how to get the next one. --json has the owners in full.`,
 const ownerWidth = 24
 
 // heldLocks prints a page for people. Names are whole, for release takes them.
-func heldLocks(w io.Writer, page *api.LockPage, named func(node string) string, p paint) {
+func heldLocks(w io.Writer, page *api.LockPage, named func(node string) string, p view.Paint) {
 	type lock = kv.LockStatus
-	list := columns[lock]{of: page.Locks}
-	list.add("LOCK", func(l *lock) cell { return plain(l.Name) })
-	list.add("OWNER", func(l *lock) cell { return excerpt(l.Owner, ownerWidth) })
-	list.add(">HELD", func(l *lock) cell { return plain(age(page.Now, &l.Since)) })
-	list.add(">EXPIRES", func(l *lock) cell { return plain(expiry(l)) })
-	list.add("TIED", func(l *lock) cell {
+	list := view.Columns[lock]{Of: page.Locks}
+	list.Add("LOCK", func(l *lock) view.Cell { return view.Plain(l.Name) })
+	list.Add("OWNER", func(l *lock) view.Cell { return view.Excerpt(l.Owner, ownerWidth) })
+	list.Add(">HELD", func(l *lock) view.Cell { return view.Plain(view.Age(page.Now, &l.Since)) })
+	list.Add(">EXPIRES", func(l *lock) view.Cell { return view.Plain(expiry(l)) })
+	list.Add("TIED", func(l *lock) view.Cell {
 		if l.Tied {
-			return plain("yes")
+			return view.Plain("yes")
 		}
-		return plain("no")
+		return view.Plain("no")
 	})
-	list.add("HOLDER", func(l *lock) cell { return holderCell(l.Holder) })
-	list.add("NODE", func(l *lock) cell { return plain(dash(named(l.Node))) })
-	list.add("TAKEN BY", func(l *lock) cell { return excerpt(originOf(l.Origin), 100) })
+	list.Add("HOLDER", func(l *lock) view.Cell { return holderCell(l.Holder) })
+	list.Add("NODE", func(l *lock) view.Cell { return view.Plain(view.Dash(named(l.Node))) })
+	list.Add("TAKEN BY", func(l *lock) view.Cell { return view.Excerpt(view.OriginOf(l.Origin), 100) })
 
 	if len(page.Locks) > 0 {
-		table(w, p, list.header, list.rows)
+		list.Print(w, p)
 	}
 	if page.Cursor != "" {
-		p.line(w, dim, "there may be more: add --cursor %s", clean(page.Cursor))
+		p.Line(w, view.Dim, "there may be more: add --cursor %s", terminal.Line(page.Cursor))
 	} else if len(page.Locks) == 0 {
-		p.line(w, dim, "no lock")
+		p.Line(w, view.Dim, "no lock")
 	}
 }
 
 // holderCell says whether a holder still runs. An older node does not tell.
-func holderCell(state kv.HolderState) cell {
+func holderCell(state kv.HolderState) view.Cell {
 	switch state {
 	case kv.HolderRunning:
-		return plain(string(state))
+		return view.Plain(string(state))
 	case kv.HolderEnded:
-		return cell{string(state), yellow}
+		return view.Styled(string(state), view.Yellow)
 	}
-	return cell{string(kv.HolderUnknown), dim}
+	return view.Styled(string(kv.HolderUnknown), view.Dim)
 }
 
 // expiry says when a lock expires, such as "in 3m".
@@ -115,10 +120,10 @@ func expiry(l *kv.LockStatus) string {
 	if l.ExpiresIn == nil {
 		return "never"
 	}
-	return "in " + age(l.Since.Add(time.Duration(*l.ExpiresIn*float64(time.Second))), &l.Since)
+	return "in " + view.Age(l.Since.Add(time.Duration(*l.ExpiresIn*float64(time.Second))), &l.Since)
 }
 
-func (p *program) lockRelease() *cobra.Command {
+func lockReleaseCommand(con *console.Console) *cobra.Command {
 	var yes bool
 	cmd := &cobra.Command{
 		Use:   "release NAME",
@@ -135,41 +140,41 @@ to somebody else meanwhile. --json prints the lock as it was held.`,
 
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 
-	return p.asking(cmd, []string{lockArg}, func(ctx context.Context, q *question, args []string) error {
-		l, err := q.holder(ctx, args[0])
+	return ask.Command(con, cmd, []ask.Arg{lockArg}, func(ctx context.Context, q *ask.Question, args []string) error {
+		l, err := heldLock(ctx, q, args[0])
 		if err != nil {
 			return err
 		}
 		l.Holder = holderState(ctx, q, l)
-		name, holder := clean(l.Name), describeHolder(l, q.nodeNames(ctx)(l.Node), q.now())
+		name, holder := terminal.Line(l.Name), describeHolder(l, q.NodeNames(ctx)(l.Node), q.Now())
 
-		if !yes && q.screen(q.Stderr) {
+		if !yes && q.IsTerminal(q.Stderr) {
 			what := fmt.Sprintf("release lock %s, held %s?", name, holder)
-			if err := q.confirm(ctx, what, "nothing was released"); err != nil {
+			if err := q.Confirm(ctx, what, "nothing was released"); err != nil {
 				return err
 			}
 		}
-		if err := q.forceRelease(ctx, l); err != nil {
+		if err := forceRelease(ctx, q, l); err != nil {
 			return err
 		}
-		return q.report(l, "%s is released: it was held %s\n", name, holder)
+		return q.Report(l, "%s is released: it was held %s\n", name, holder)
 	})
 }
 
-// holder returns a lock, or fails if it is free.
-func (q *question) holder(ctx context.Context, name string) (*kv.LockStatus, error) {
-	c := To(api.GetLock).With(url.Values{"name": {name}}.Encode()).Expecting("clock")
-	doc, err := fetch(ctx, q.node, c)
+// heldLock returns a lock, or fails if it is free.
+func heldLock(ctx context.Context, q *ask.Question, name string) (*kv.LockStatus, error) {
+	c := remote.To(api.GetLock).With(url.Values{"name": {name}}.Encode()).Expecting("clock")
+	doc, err := remote.Fetch(ctx, q.Node, c)
 	if err == nil && doc.Lock == nil {
-		err = fmt.Errorf(`nobody holds the lock %s: "pogod lock ls" lists those that are held`, clean(name))
+		err = fmt.Errorf(`nobody holds the lock %s: "pogod lock ls" lists those that are held`, terminal.Line(name))
 	}
 	return doc.Lock, err
 }
 
 // holderState says whether the holder of a lock still runs. Only the list has that.
-func holderState(ctx context.Context, q *question, l *kv.LockStatus) kv.HolderState {
+func holderState(ctx context.Context, q *ask.Question, l *kv.LockStatus) kv.HolderState {
 	query := url.Values{"prefix": {l.Name}, "limit": {"1"}}
-	page, err := fetch(ctx, q.node, To(api.ListLocks).With(query.Encode()))
+	page, err := remote.Fetch(ctx, q.Node, remote.To(api.ListLocks).With(query.Encode()))
 	if err != nil || len(page.Locks) == 0 || page.Locks[0].Fence != l.Fence {
 		return kv.HolderUnknown
 	}
@@ -177,22 +182,22 @@ func holderState(ctx context.Context, q *question, l *kv.LockStatus) kv.HolderSt
 }
 
 // forceRelease frees a lock if it still has that holder.
-func (q *question) forceRelease(ctx context.Context, l *kv.LockStatus) error {
-	c := To(api.ForceReleaseLock).Expecting("clock")
+func forceRelease(ctx context.Context, q *ask.Question, l *kv.LockStatus) error {
+	c := remote.To(api.ForceReleaseLock).Expecting("clock")
 	c = c.Sending(api.LockForceRelease{Name: l.Name, Fence: api.Fence(l.Fence)})
-	doc, err := fetch(ctx, q.node, c)
+	doc, err := remote.Fetch(ctx, q.Node, c)
 	if err == nil && !doc.OK {
 		err = fmt.Errorf("nothing was released: the lock %s has become free, or has another holder by now",
-			clean(l.Name))
+			terminal.Line(l.Name))
 	}
 	return err
 }
 
 // describeHolder completes "held ...", in one clean line.
 func describeHolder(l *kv.LockStatus, node string, now time.Time) string {
-	text := fmt.Sprintf("for %s by owner %s on node %s", age(now, &l.Since), l.Owner, dash(node))
+	text := fmt.Sprintf("for %s by owner %s on node %s", view.Age(now, &l.Since), l.Owner, view.Dash(node))
 	if l.Origin != nil {
-		text += ", from " + originOf(l.Origin)
+		text += ", from " + view.OriginOf(l.Origin)
 	}
 	switch l.Holder {
 	case kv.HolderRunning:
@@ -200,5 +205,15 @@ func describeHolder(l *kv.LockStatus, node string, now time.Time) string {
 	case kv.HolderEnded:
 		text += ", which has ended"
 	}
-	return clean(text)
+	return terminal.Line(text)
+}
+
+var lockArg = ask.Arg{Name: "the name of a lock", Offers: []ask.Lister{lockNames}}
+
+func lockNames(ctx context.Context, t *remote.Target, _ []string) (names []string) {
+	doc, _ := remote.Fetch(ctx, t, remote.To(api.ListLocks).With("limit=1000"))
+	for _, l := range doc.Locks {
+		names = append(names, l.Name)
+	}
+	return names
 }

@@ -8,6 +8,9 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"pogod/server/cli/local"
+	"pogod/server/cli/remote"
 )
 
 // onMachine writes the machine's configuration.
@@ -16,9 +19,9 @@ func onMachine(t *testing.T, file, text string) {
 	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	oldFile, oldSocket := machineFile, machineSocket
-	machineFile, machineSocket = file, filepath.Join(filepath.Dir(file), "pogod.sock")
-	t.Cleanup(func() { machineFile, machineSocket = oldFile, oldSocket })
+	oldFile, oldSocket := local.MachineFile, local.MachineSocket
+	local.MachineFile, local.MachineSocket = file, filepath.Join(filepath.Dir(file), "pogod.sock")
+	t.Cleanup(func() { local.MachineFile, local.MachineSocket = oldFile, oldSocket })
 }
 
 // withoutRoot lets the modes of files count until the test ends.
@@ -39,7 +42,7 @@ func withoutRoot(t *testing.T) {
 
 func TestMemberOfTheGroup(t *testing.T) { // not parallel: it changes the user
 	t.Chdir("/")
-	t.Setenv(adminEnv, "")
+	t.Setenv(remote.AdminEnv, "")
 	t.Setenv(socketEnv, "")
 	withoutRoot(t)
 	dir, socket := onSocket(t, "pogod.sock")
@@ -108,7 +111,7 @@ func TestDoctorWithAStoppedService(t *testing.T) {
 	if _, out, errs := run(Deps{}, "doctor"); !strings.Contains(out, alarm) {
 		t.Error("in a directory that nothing makes:", out, errs)
 	}
-	machineSocket = gone
+	local.MachineSocket = gone
 	if _, out, errs := run(Deps{}, "doctor"); strings.Contains(out, alarm) {
 		t.Error("in the service's directory:", out, errs)
 	}

@@ -6,6 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"pogod/server/cli/local"
 )
 
 // Manual returns a man page for each command, by file name, such as "pogod-queue-push.1". The pages have the text
@@ -53,7 +55,7 @@ func manualPage(cmd *cobra.Command) string {
 	if cmd.HasParent() {
 		section("SEE ALSO", ".BR "+pageName(cmd.Parent())+" (1)\n")
 	} else {
-		section("FILES", ".TP\n"+roff(machineFile)+"The configuration of the machine's node.\n")
+		section("FILES", ".TP\n"+roff(local.MachineFile)+"The configuration of the machine's node.\n")
 	}
 	return b.String()
 }

@@ -3,13 +3,15 @@ package cli
 import (
 	"strings"
 	"testing"
+
+	"pogod/server/cli/local"
 )
 
 func TestManualHasTheHelpOfEachCommand(t *testing.T) {
 	t.Parallel()
 	pages := Manual()
 	for page, wanted := range map[string][]string{
-		"pogod.1":       {".BR pogod-queue (1)", ".BR pogod-completion (1)", machineFile},
+		"pogod.1":       {".BR pogod-queue (1)", ".BR pogod-completion (1)", local.MachineFile},
 		"pogod-queue.1": {".BR pogod-queue-push (1)\nPush a job"},
 		"pogod-queue-push.1": {
 			`pogod\-queue\-push \- Push a job`,

@@ -3,21 +3,22 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
+	"pogod/server/cli/console"
 	"pogod/server/config"
 	"pogod/server/watch/notices"
 )
 
-func (p *program) notices() *cobra.Command {
-	return group(&cobra.Command{
+func noticesCommand(con *console.Console) *cobra.Command {
+	return console.Group(&cobra.Command{
 		Use:   "notices",
 		Short: "Try the webhook for notices",
 		Long: `The cluster posts a notice to [notices] webhook_url when jobs wait for long, when many
 fail, or when a schedule fails or misses a slot. It posts another when that is over.`,
 		Example: "  pogod notices test",
-	}, p.noticesTest())
+	}, noticesTestCommand(con))
 }
 
-func (p *program) noticesTest() *cobra.Command {
+func noticesTestCommand(con *console.Console) *cobra.Command {
 	var o config.Options
 	cmd := &cobra.Command{
 		Use:   "test [FILE]",
@@ -32,10 +33,10 @@ answers 2xx.`,
 			if err != nil {
 				return noSuchFile(err)
 			}
-			if err := notices.Try(cmd.Context(), &c.Notices, p.now()); err != nil {
+			if err := notices.Try(cmd.Context(), &c.Notices, con.Now()); err != nil {
 				return err
 			}
-			return p.printf("the receiver has accepted the notice\n")
+			return con.Printf("the receiver has accepted the notice\n")
 		},
 	}
 	configFlags(cmd, &o)

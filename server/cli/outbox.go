@@ -8,11 +8,16 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
 	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
 	"pogod/server/watch/outboxes"
 )
 
-func (p *program) outbox() *cobra.Command {
+func outboxCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "outbox",
 		Short: "List and remove the outboxes of applications",
@@ -25,10 +30,10 @@ node.`,
   pogod outbox remove default/shop`,
 	}
 
-	return group(cmd, p.outboxLs(), p.outboxRemove())
+	return console.Group(cmd, outboxLsCommand(con), outboxRemoveCommand(con))
 }
 
-func (p *program) outboxLs() *cobra.Command {
+func outboxLsCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "ls",
 		Short: "List the outboxes, and what waits in them",
@@ -42,28 +47,28 @@ oldest has waited for longer than [notices] outbox_wait.`,
   pogod outbox ls --json | jq -r '.outboxes[] | select(.trouble != "") | .name'`,
 	}
 
-	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		return render(ctx, q, To(api.ListOutboxes).Expecting("outboxes"), printOutboxes)
+	return ask.Command(con, cmd, nil, func(ctx context.Context, q *ask.Question, _ []string) error {
+		return ask.Render(ctx, q, remote.To(api.ListOutboxes).Expecting("outboxes"), printOutboxes)
 	})
 }
 
 // printOutboxes prints the list for people. Names are whole, for remove takes them.
-func printOutboxes(w io.Writer, l *outboxes.List, _ time.Time, p paint) {
+func printOutboxes(w io.Writer, l *outboxes.List, _ time.Time, p view.Paint) {
 	if len(l.Outboxes) == 0 {
-		p.line(w, dim, "no outbox")
+		p.Line(w, view.Dim, "no outbox")
 		return
 	}
 
 	type outbox = outboxes.Outbox
-	list := columns[outbox]{of: l.Outboxes}
-	list.add("OUTBOX", func(o *outbox) cell { return plain(o.Name) })
-	list.add(">WAITING", func(o *outbox) cell { return rowCount(o, o.Waiting, "") })
-	list.add(">REFUSED", func(o *outbox) cell { return rowCount(o, o.Refused, red) })
-	list.add(">OLDEST", func(o *outbox) cell { return plain(ageInSeconds(o.OldestAge)) })
-	list.add(">RECEIPTS", func(o *outbox) cell { return count(o.Receipts, "") })
-	list.add("SWEPT", sweptCell)
-	list.add("BY", func(o *outbox) cell { return excerpt(o.Sweeper, nameWidth) })
-	table(w, p, list.header, list.rows)
+	list := view.Columns[outbox]{Of: l.Outboxes}
+	list.Add("OUTBOX", func(o *outbox) view.Cell { return view.Plain(o.Name) })
+	list.Add(">WAITING", func(o *outbox) view.Cell { return rowCount(o, o.Waiting, "") })
+	list.Add(">REFUSED", func(o *outbox) view.Cell { return rowCount(o, o.Refused, view.Red) })
+	list.Add(">OLDEST", func(o *outbox) view.Cell { return view.Plain(ageInSeconds(o.OldestAge)) })
+	list.Add(">RECEIPTS", func(o *outbox) view.Cell { return view.Count(o.Receipts, "") })
+	list.Add("SWEPT", sweptCell)
+	list.Add("BY", func(o *outbox) view.Cell { return view.Excerpt(o.Sweeper, view.NameWidth) })
+	list.Print(w, p)
 
 	for i := range l.Outboxes {
 		explainOutbox(w, &l.Outboxes[i], p)
@@ -71,21 +76,21 @@ func printOutboxes(w io.Writer, l *outboxes.List, _ time.Time, p paint) {
 }
 
 // rowCount is a dash for an outbox that no sweeper has counted.
-func rowCount(o *outboxes.Outbox, rows uint64, s style) cell {
+func rowCount(o *outboxes.Outbox, rows uint64, s view.Style) view.Cell {
 	if o.SweptAgo == nil {
-		return plain("-")
+		return view.Plain("-")
 	}
-	return count(rows, s)
+	return view.Count(rows, s)
 }
 
-func sweptCell(o *outboxes.Outbox) cell {
+func sweptCell(o *outboxes.Outbox) view.Cell {
 	switch {
 	case o.SweptAgo == nil:
-		return cell{"never", yellow}
+		return view.Styled("never", view.Yellow)
 	case o.Stale:
-		return cell{"not for " + ageInSeconds(o.SweptAgo), yellow}
+		return view.Styled("not for "+ageInSeconds(o.SweptAgo), view.Yellow)
 	}
-	return plain(ageInSeconds(o.SweptAgo) + " ago")
+	return view.Plain(ageInSeconds(o.SweptAgo) + " ago")
 }
 
 func ageInSeconds(seconds *float64) string {
@@ -93,25 +98,25 @@ func ageInSeconds(seconds *float64) string {
 		return "-"
 	}
 	start := time.Unix(0, 0)
-	return age(start.Add(time.Duration(*seconds*float64(time.Second))), &start)
+	return view.Age(start.Add(time.Duration(*seconds*float64(time.Second))), &start)
 }
 
 // explainOutbox prints a paragraph if the outbox has trouble or a refused row.
-func explainOutbox(w io.Writer, o *outboxes.Outbox, p paint) {
+func explainOutbox(w io.Writer, o *outboxes.Outbox, p view.Paint) {
 	if o.Problem == "" && o.Refusal == "" {
 		return
 	}
 
-	fmt.Fprintf(w, "\n%s\n", p.the(bold, clean(o.Name)))
+	fmt.Fprintf(w, "\n%s\n", p.In(view.Bold, terminal.Line(o.Name)))
 	if o.Refusal != "" {
-		fmt.Fprintf(w, "  refused: %s\n", clean(o.Refusal))
+		fmt.Fprintf(w, "  refused: %s\n", terminal.Line(o.Refusal))
 	}
 	if o.Problem != "" {
-		p.line(w, yellow, "  %s: %s", clean(o.Problem), clean(o.Advice))
+		p.Line(w, view.Yellow, "  %s: %s", terminal.Line(o.Problem), terminal.Line(o.Advice))
 	}
 }
 
-func (p *program) outboxRemove() *cobra.Command {
+func outboxRemoveCommand(con *console.Console) *cobra.Command {
 	var yes bool
 	cmd := &cobra.Command{
 		Use:   "remove NAME",
@@ -127,24 +132,26 @@ was pushed but not yet deleted is pushed a second time.`,
 
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 
-	return p.asking(cmd, []string{outboxArg}, func(ctx context.Context, q *question, args []string) error {
+	return ask.Command(con, cmd, []ask.Arg{outboxArg}, func(ctx context.Context, q *ask.Question, args []string) error {
 		name := args[0]
-		if !yes && q.screen(q.Stderr) {
-			what := fmt.Sprintf("remove outbox %s, and its receipts?", clean(name))
-			if err := q.confirm(ctx, what, "nothing was removed"); err != nil {
+		if !yes && q.IsTerminal(q.Stderr) {
+			what := fmt.Sprintf("remove outbox %s, and its receipts?", terminal.Line(name))
+			if err := q.Confirm(ctx, what, "nothing was removed"); err != nil {
 				return err
 			}
 		}
 
-		c := To(api.RemoveOutbox).Expecting("name").Sending(api.OutboxRemoval{Name: name})
-		return show(ctx, q, c, func(doc *api.RemovedOutbox) error {
-			return q.printf("%s is removed (receipts: %d)\n", clean(doc.Name), doc.Receipts)
+		c := remote.To(api.RemoveOutbox).Expecting("name").Sending(api.OutboxRemoval{Name: name})
+		return ask.Show(ctx, q, c, func(doc *api.RemovedOutbox) error {
+			return q.Printf("%s is removed (receipts: %d)\n", terminal.Line(doc.Name), doc.Receipts)
 		})
 	})
 }
 
-func outboxNames(ctx context.Context, t *target, _ []string) (names []string) {
-	doc, _ := fetch(ctx, t, To(api.ListOutboxes))
+var outboxArg = ask.Arg{Name: "the name of an outbox", Offers: []ask.Lister{outboxNames}}
+
+func outboxNames(ctx context.Context, t *remote.Target, _ []string) (names []string) {
+	doc, _ := remote.Fetch(ctx, t, remote.To(api.ListOutboxes))
 	for i := range doc.Outboxes {
 		names = append(names, doc.Outboxes[i].Name)
 	}

@@ -12,6 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/server/cli/local"
+	"pogod/server/cli/statuscmd"
 	"pogod/server/config"
 	"pogod/server/node/programs"
 )
@@ -52,7 +54,7 @@ directory .pogod, and without one this machine's node, /run/pogod/pogod.sock.`,
 		RunE:               func(_ *cobra.Command, args []string) error { return p.becomePHP(config.Options{}, args) },
 	}
 
-	cmd.AddCommand(p.phpReload(), p.phpStatus())
+	cmd.AddCommand(phpReloadCommand(p.Console), statuscmd.PHPCommand(p.Console))
 	return cmd
 }
 
@@ -90,7 +92,7 @@ const socketEnv = "POGOD_SOCKET"
 
 // becomePHP replaces this process by php. It returns only when that fails.
 func (p *program) becomePHP(o config.Options, args []string) error {
-	if _, err := p.PHP(); err != nil { // this matters more than a fault in the configuration
+	if _, err := p.deps.PHP(); err != nil { // this matters more than a fault in the configuration
 		return err
 	}
 	if os.Getenv(socketEnv) != "" && o.File == "" && o.Data == "" {
@@ -107,11 +109,11 @@ func (p *program) becomePHP(o config.Options, args []string) error {
 // configuredEnv returns nodeEnv for the configuration that the flags name. It returns nothing where
 // that names no node, or cannot be read by this user. The extension then finds the node, as in any php.
 func configuredEnv(flags config.Options) ([]string, error) {
-	c, err := loadPart(orDefault(flags))
+	c, err := local.LoadPart(local.OrDefault(flags))
 	unnamed, forbidden := flags.File == "" && flags.Data == "", errors.Is(err, fs.ErrPermission)
 	switch {
-	case forbidden && flags.File == machineFile:
-		return []string{socketEnv + "=" + machineSocket}, nil
+	case forbidden && flags.File == local.MachineFile:
+		return []string{socketEnv + "=" + local.MachineSocket}, nil
 	case forbidden && unnamed:
 		return nil, nil
 	case err != nil:
@@ -119,7 +121,7 @@ func configuredEnv(flags config.Options) ([]string, error) {
 	}
 
 	here, _ := filepath.Abs(".pogod") // the configuration has found the working directory
-	if unnamed && c.Node.Socket == filepath.Join(here, "pogod.sock") && !exists(here) {
+	if unnamed && c.Node.Socket == filepath.Join(here, "pogod.sock") && !local.Exists(here) {
 		return nil, nil
 	}
 	return nodeEnv(c), nil
@@ -152,7 +154,7 @@ func nodeEnv(c *config.Config) []string {
 
 // execPHP replaces this process by php. set overrides variables of the environment.
 func (p *program) execPHP(args, set []string) error {
-	php, err := p.PHP()
+	php, err := p.deps.PHP()
 	if err != nil {
 		return err
 	}

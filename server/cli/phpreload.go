@@ -5,14 +5,20 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
 	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
 )
 
-func (p *program) phpReload() *cobra.Command {
+func phpReloadCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "reload",
 		Short: "Load new code without losing a request or a job",
@@ -34,22 +40,22 @@ remaining nodes keep the code that works. Members that are down are skipped.`,
 	var all bool
 	cmd.Flags().BoolVar(&all, "all", false, "all nodes of the cluster, one after the other")
 
-	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+	return ask.Command(con, cmd, nil, func(ctx context.Context, q *ask.Question, _ []string) error {
 		if all {
-			return q.reloadAll(ctx)
+			return reloadAll(ctx, q)
 		}
 
-		begin := p.now()
-		return show(ctx, q, To(api.ReloadPHP).Expecting("reloaded"), func(*api.Reloaded) error {
-			return p.printf("reloaded in %s\n", p.now().Sub(begin).Round(10*time.Millisecond))
+		begin := con.Now()
+		return ask.Show(ctx, q, remote.To(api.ReloadPHP).Expecting("reloaded"), func(*api.Reloaded) error {
+			return con.Printf("reloaded in %s\n", con.Now().Sub(begin).Round(10*time.Millisecond))
 		})
 	})
 }
 
 // reloadAll reloads one node of the cluster after the other. It stops at the first node that fails,
 // so the remaining nodes keep the old code.
-func (q *question) reloadAll(ctx context.Context) error {
-	members, err := q.membersToReload(ctx)
+func reloadAll(ctx context.Context, q *ask.Question) error {
+	members, err := membersToReload(ctx, q)
 	if err != nil {
 		return err
 	}
@@ -63,45 +69,45 @@ func (q *question) reloadAll(ctx context.Context) error {
 	var failed error
 
 	for i, m := range members {
-		name := "node " + clean(m.ID)
+		name := "node " + terminal.Line(m.ID)
 		if !m.Up { // it starts with the new code
 			all = append(all, result{m.ID, false, "it is down"})
 			fmt.Fprintf(q.Stderr, "pogod: %s is down, and was skipped\n", name)
 			continue
 		}
 
-		c := To(api.ReloadPHP)
+		c := remote.To(api.ReloadPHP)
 		if !m.Self {
-			c = c.With(ofNode([]string{m.ID}))
+			c = c.With(url.Values{"node": {m.ID}}.Encode())
 		}
-		begin := q.now()
-		if _, err := ask(ctx, q.node, c.Request); err != nil {
+		begin := q.Now()
+		if _, err := remote.FetchJSON(ctx, q.Node, c.Request); err != nil {
 			all = append(all, result{m.ID, false, err.Error()})
 			failed = fmt.Errorf("%s was not reloaded, and the %d after it were not tried: %w",
 				name, len(members)-i-1, err)
 			break
 		}
 		all = append(all, result{m.ID, true, ""})
-		if !q.asJSON {
+		if !q.JSON {
 			fmt.Fprintf(q.Stdout, "%s at %s reloaded in %s\n",
-				name, dash(clean(m.Address)), q.now().Sub(begin).Round(10*time.Millisecond))
+				name, view.Dash(terminal.Line(m.Address)), q.Now().Sub(begin).Round(10*time.Millisecond))
 		}
 	}
 
-	if q.asJSON {
-		failed = errors.Join(failed, q.print(map[string]any{"nodes": all}))
+	if q.JSON {
+		failed = errors.Join(failed, q.PrintJSON(map[string]any{"nodes": all}))
 	}
 	return failed
 }
 
 // membersToReload returns the members of the cluster, or the single node.
-func (q *question) membersToReload(ctx context.Context) ([]api.Member, error) {
-	m, err := fetch(ctx, q.node, To(api.ListMembers))
-	if refused, ok := errors.AsType[*refusal](err); ok && refused.status == http.StatusConflict {
+func membersToReload(ctx context.Context, q *ask.Question) ([]api.Member, error) {
+	m, err := remote.Fetch(ctx, q.Node, remote.To(api.ListMembers))
+	if refused, ok := errors.AsType[*remote.Refusal](err); ok && refused.Status == http.StatusConflict {
 		return []api.Member{{ID: "alone", Self: true, Up: true}}, nil
 	}
 	if err == nil && len(m.Members) == 0 {
-		err = unreadable(q.node, errEmpty)
+		err = remote.Unreadable(q.Node, remote.ErrEmpty)
 	}
 	return m.Members, err
 }

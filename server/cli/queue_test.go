@@ -19,6 +19,7 @@ import (
 	"pogod/queue/client"
 	"pogod/queue/search"
 	"pogod/server/api"
+	"pogod/server/cli/queuecmd"
 )
 
 // queued is the admin endpoint's fake node with a queue, mail, of failed jobs.
@@ -347,7 +348,7 @@ func TestQueueTables(t *testing.T) {
 	var b bytes.Buffer
 	doc := q.mail()
 	doc.Ready, doc.Paused = false, true
-	oneQueue(&b, &doc, noon, true)
+	queuecmd.PrintQueue(&b, &doc, noon, true)
 	golden(t, "queue_show.colour.txt", b.String())
 
 	code, out, errs := run(Deps{}, "queue", "failed", "mail", "--cursor", "3", "--limit", "2", "--admin", addr)
@@ -555,7 +556,7 @@ func TestQueueInputIsInterrupted(t *testing.T) {
 		r, w := io.Pipe()
 		errs := &seenBy{seen: make(chan struct{})}
 		p := newProgram(Deps{Stdin: r, Stdout: io.Discard, Stderr: errs})
-		p.screen = func(io.Writer) bool { return true }
+		p.IsTerminal = func(io.Writer) bool { return true }
 		ctx, cancel := context.WithCancel(t.Context())
 		ended := make(chan int, 1)
 		// Ended by cancel.

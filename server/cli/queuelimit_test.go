@@ -15,6 +15,7 @@ import (
 	"pogod/queue"
 	"pogod/queue/queuejson"
 	"pogod/server/api"
+	"pogod/server/cli/queuecmd"
 )
 
 func (q *queued) PauseFor(_ context.Context, name string, d time.Duration) error {
@@ -154,7 +155,7 @@ func TestWhatAQueueWaitsFor(t *testing.T) {
 	}
 
 	soon := new(noon.Add(90 * time.Second))
-	queues(&b, []api.Queue{
+	queuecmd.PrintQueues(&b, []api.Queue{
 		{Queue: "api", Ready: true, WaitsFor: queue.ForConcurrency},
 		{Queue: "held", Ready: true, WaitsFor: queue.ForHold, HeldUntil: soon},
 		{Queue: "night", Ready: true, WaitsFor: queue.ForPause, Paused: true, PausedUntil: soon},
@@ -168,9 +169,9 @@ func TestWhatAQueueWaitsFor(t *testing.T) {
 		j.Group, j.Priority = group, queue.DefaultPriority
 	}
 	page.Jobs[0].WaitsFor = queue.ForGroupRate
-	listedJobs(&b, &page, noon, false)
+	queuecmd.PrintJobs(&b, &page, noon, false)
 	fmt.Fprintln(&b)
-	oneJob(&b, &api.JobWithTrail{ListedJob: page.Jobs[0]}, noon, false)
+	queuecmd.PrintJob(&b, &api.JobWithTrail{ListedJob: page.Jobs[0]}, noon, false)
 
 	golden(t, "queue_waits.txt", b.String())
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"pogod/server/api"
+	"pogod/server/cli/remote"
 )
 
 func TestQueueOperate(t *testing.T) {
@@ -76,9 +77,9 @@ type ticking struct {
 func newTicking(on screens) *ticking {
 	k := &ticking{ticks: make(chan time.Time), at: noon}
 	k.program = newProgram(Deps{Stdout: &k.out, Stderr: &k.errs})
-	k.screen = func(w io.Writer) bool { return w == &k.errs && on.stderr }
-	k.tick = func() (<-chan time.Time, func()) { return k.ticks, func() {} }
-	k.now = func() time.Time { k.at = k.at.Add(time.Second); return k.at }
+	k.IsTerminal = func(w io.Writer) bool { return w == &k.errs && on.stderr }
+	k.Tick = func() (<-chan time.Time, func()) { return k.ticks, func() {} }
+	k.Now = func() time.Time { k.at = k.at.Add(time.Second); return k.at }
 	return k
 }
 
@@ -214,7 +215,7 @@ func TestQueueCompletion(t *testing.T) {
 		begin := time.Now()
 		code, out, errs := run(Deps{},
 			append(append([]string{"__completeNoDesc"}, strings.Fields(before)...), typed)...)
-		if waited := time.Since(begin); waited >= askTimeout { // as long as commands wait
+		if waited := time.Since(begin); waited >= remote.ShortTimeout { // as long as commands wait
 			t.Errorf("%s took %s", c.args, waited)
 		}
 		lines := strings.Split(strings.TrimSpace(out), "\n")

@@ -146,8 +146,8 @@ func TestAnAgeDoesNotMoveWhileTheUserDecides(t *testing.T) {
 		now := noon
 		var errs strings.Builder
 		p := newProgram(Deps{Stdin: slowAnswer{&now}, Stdout: &errs, Stderr: &errs})
-		p.now = func() time.Time { return now }
-		p.screen = func(io.Writer) bool { return true }
+		p.Now = func() time.Time { return now }
+		p.IsTerminal = func(io.Writer) bool { return true }
 		p.execute(t.Context(), strings.Fields("queue "+verb+" mail --before 1h --admin "+n.address))
 
 		_, deletion, _ := strings.Cut(n.asked(), "DELETE ")

@@ -338,7 +338,7 @@ func TestDrainSaysThatJobsSleep(t *testing.T) {
 	var errs strings.Builder
 	p := newProgram(Deps{Stderr: &errs})
 	now := noon
-	p.now = func() time.Time {
+	p.Now = func() time.Time {
 		now = now.Add(time.Hour)
 		return now
 	}

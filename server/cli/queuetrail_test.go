@@ -13,6 +13,7 @@ import (
 	"pogod/queue/client"
 	"pogod/queue/queuetest"
 	"pogod/server/api"
+	"pogod/server/cli/queuecmd"
 )
 
 // trailNode is a node with a real state machine behind the calls for single jobs.
@@ -115,7 +116,7 @@ func TestFollowingAJobThroughItsRetries(t *testing.T) {
 func TestAPayloadThatWasCutIsNotConverted(t *testing.T) {
 	t.Parallel()
 	cut := []byte("\ufeff" + strings.Repeat("1", api.MaxPush-2))
-	if got := unmarked(cut); len(got) != len(cut) {
+	if got := queuecmd.Unmarked(cut); len(got) != len(cut) {
 		t.Errorf("%d bytes have become %d, which a push takes", len(cut), len(got))
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/server/cli/local"
 	"pogod/server/config"
 )
 
@@ -38,21 +39,21 @@ changes no stored data.`,
   pogod serve --app ~/shop --data /tmp/shop-data
   pogod serve --config /etc/pogod/pogod.toml`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			o := orDefault(o)
-			c, err := load(o)
+			o := local.OrDefault(o)
+			c, err := local.Load(o)
 			if err != nil {
 				return err
 			}
-			p.warn(c.Inert...)
+			p.Warn(c.Inert...)
 
-			if p.Serve == nil {
+			if p.deps.Serve == nil {
 				return errors.New("this binary has no server in it: build pogod from its main package")
 			}
 			// Containers inherit SIGQUIT as their stop signal from nginx and php-fpm.
 			ctx, stop := signal.NotifyContext(cmd.Context(), syscall.SIGINT, syscall.SIGTERM, syscall.SIGQUIT)
 			defer stop()
-			return p.Serve(ctx, c, func() (*config.Config, error) {
-				if !p.HasPHP { // it needs no application
+			return p.deps.Serve(ctx, c, func() (*config.Config, error) {
+				if !p.deps.HasPHP { // it needs no application
 					return config.Load(o)
 				}
 				return config.Check(o)
@@ -60,9 +61,9 @@ changes no stored data.`,
 		},
 	}
 
-	dataFlags(cmd, &o)
-	appFlag(cmd, &o)
-	insecureFlag(cmd, &o)
+	local.DataFlags(cmd, &o)
+	local.AppFlag(cmd, &o)
+	local.InsecureFlag(cmd, &o)
 	return cmd
 }
 
@@ -73,10 +74,10 @@ func (p *program) webHost() *cobra.Command {
 		Short:  "The web server for pages; the node starts it",
 		Hidden: true,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if p.WebHost == nil {
+			if p.deps.WebHost == nil {
 				return errors.New("this binary has no server")
 			}
-			return p.WebHost(cmd.Context())
+			return p.deps.WebHost(cmd.Context())
 		},
 	}
 }

@@ -3,17 +3,19 @@ package cli
 import (
 	"strings"
 	"testing"
+
+	"pogod/server/cli/view"
 )
 
 func TestColumnsAlignInEveryScript(t *testing.T) {
 	t.Parallel()
-	var rows [][]cell
+	var rows [][]view.Cell
 	for _, name := range []string{"plain", "注文確認", "e\u0301te\u0301", "a\u200cb 12\u00a0€", "注文確認メール"} {
-		rows = append(rows, []cell{excerpt(name, 9), count(7, "")})
+		rows = append(rows, []view.Cell{view.Excerpt(name, 9), view.Count(7, "")})
 	}
 
 	var got strings.Builder
-	table(&got, false, []string{"NAME", ">JOBS"}, rows)
+	view.Table(&got, false, []string{"NAME", ">JOBS"}, rows)
 	want := "NAME       JOBS\n" +
 		"plain         7\n" +
 		"注文確認      7\n" +

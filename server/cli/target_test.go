@@ -9,6 +9,9 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
 )
 
 // onSocket serves a node over a socket in a new directory, and returns both.
@@ -62,9 +65,9 @@ func TestWhichNodeIsAsked(t *testing.T) { // not parallel: it changes the enviro
 		{home, socket, []string{"--config", "none.toml"}, ExitFailed},
 	} {
 		t.Chdir(c.in)
-		t.Setenv(adminEnv, c.env)
+		t.Setenv(remote.AdminEnv, c.env)
 		if code, out, errs := run(Deps{}, append([]string{"queue", "ls"}, c.args...)...); code != c.code {
-			t.Errorf("in %s with %s=%s %q: %d %q %q", c.in, adminEnv, c.env, c.args, code, out, errs)
+			t.Errorf("in %s with %s=%s %q: %d %q %q", c.in, remote.AdminEnv, c.env, c.args, code, out, errs)
 		}
 	}
 }
@@ -94,9 +97,9 @@ func TestSocketThatDoesNotAnswer(t *testing.T) {
 	}
 
 	// Root may use every socket, so the kernel's answer is made up.
-	err = unconnected(filepath.Join("/proc/1/none", "s"),
+	err = remote.Unconnected(filepath.Join("/proc/1/none", "s"),
 		&net.OpError{Op: "dial", Err: os.NewSyscallError("connect", syscall.EACCES)})
-	if errors.Is(err, ErrUnreachable) ||
+	if errors.Is(err, console.ErrUnreachable) ||
 		!strings.Contains(err.Error(), `run this as root, with "sudo -u root pogod ..."`) {
 		t.Error(err)
 	}

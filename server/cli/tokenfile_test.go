@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"pogod/server/cli/remote"
 )
 
 func TestTokenFileHoweverSaved(t *testing.T) {
@@ -13,7 +15,7 @@ func TestTokenFileHoweverSaved(t *testing.T) {
 		if err := os.WriteFile(file, []byte(saved), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if got, err := tokenOf(file, "--token-file"); err != nil || got != "aB" {
+		if got, err := remote.TokenOf(file, "--token-file"); err != nil || got != "aB" {
 			t.Errorf("%q: %q, %v", saved, got, err)
 		}
 	}

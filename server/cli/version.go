@@ -21,7 +21,7 @@ func (p *program) version() *cobra.Command {
 		Example: `  pogod version
   pogod version --json`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			v := versions{api.ReadBuild(p.Version, p.HasPHP), p.phpVersion(cmd.Context())}
+			v := versions{api.ReadBuild(p.Version, p.deps.HasPHP), p.phpVersion(cmd.Context())}
 			text, err := versionText(v, runtime.GOOS+"/"+runtime.GOARCH, asJSON)
 			if err == nil {
 				_, err = fmt.Fprintln(p.Stdout, text)
@@ -42,7 +42,7 @@ type versions struct {
 
 // phpVersion asks PHP itself, which may have been updated since the build. It returns "" without an answer.
 func (p *program) phpVersion(ctx context.Context) string {
-	php, err := p.PHP()
+	php, err := p.deps.PHP()
 	if err != nil {
 		return ""
 	}

@@ -12,23 +12,25 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/server/cli/console"
+	"pogod/server/cli/local"
 	"pogod/server/config"
 	pages "pogod/server/web"
 	"pogod/server/web/rules"
 )
 
-func (p *program) web() *cobra.Command {
+func webCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "web",
 		Short:   "See what the web server does with a URL",
 		Long:    "These commands read the configuration and the document root. They need no running node.",
 		Example: "  pogod web explain /uploads/photo.php",
 	}
-	return group(cmd, p.webExplain())
+	return console.Group(cmd, webExplainCommand(con))
 }
 
-func (p *program) webExplain() *cobra.Command {
-	l := &offline{program: p}
+func webExplainCommand(con *console.Console) *cobra.Command {
+	l := &local.Node{Console: con}
 	var v visit
 	cmd := &cobra.Command{
 		Use:   "explain URL",
@@ -47,21 +49,21 @@ with 1. Of other misspelt rules it only warns.`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return usage(`%s takes one URL or path, such as "/admin"`, cmd.CommandPath())
+				return console.Usage(`%s takes one URL or path, such as "/admin"`, cmd.CommandPath())
 			}
 			return nil
 		},
 	}
 
-	explain := func(args []string) (*explanation, error) {
-		e, err := v.explain(l.cfg, args[0])
+	explain := func(l *local.Node, args []string) (*explanation, error) {
+		e, err := v.explain(l.Config, args[0])
 		if err == nil {
-			p.warn(l.cfg.Web.MistakeLines()...)
+			con.Warn(l.Config.Web.MistakeLines()...)
 		}
 		return e, err
 	}
-	locally(l, cmd, explain, func(e *explanation) error { return p.printf("%s", e.text()) })
-	appFlag(cmd, &l.options)
+	local.Command(l, cmd, explain, func(l *local.Node, e *explanation) error { return con.Printf("%s", e.text()) })
+	local.AppFlag(cmd, &l.Options)
 	cmd.Flags().StringVar(&v.method, "method", http.MethodGet, "the `method` of the request")
 	cmd.Flags().StringVar(&v.from, "from", "203.0.113.1", "the visitor's `address`, after trusted proxies")
 	cmd.Flags().StringVar(&v.user, "user", "", "the `name` of a user who gives the right password")
@@ -138,7 +140,7 @@ func (v visit) explain(c *config.Config, address string) (*explanation, error) {
 func (v visit) request(address string, w *config.Web) (*http.Request, error) {
 	from, err := netip.ParseAddr(v.from)
 	if err != nil {
-		return nil, usage("--from must be an address, such as 192.0.2.7, not %q", v.from)
+		return nil, console.Usage("--from must be an address, such as 192.0.2.7, not %q", v.from)
 	}
 
 	usual := "http"
@@ -151,7 +153,7 @@ func (v visit) request(address string, w *config.Web) (*http.Request, error) {
 	}
 	u, err := url.ParseRequestURI(target)
 	if err != nil || (u.Scheme != "" && u.Host == "") {
-		return nil, usage(`%q is neither a URL nor a path that begins with "/"`, address)
+		return nil, console.Usage(`%q is neither a URL nor a path that begins with "/"`, address)
 	}
 
 	host := "localhost"

@@ -15,11 +15,16 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/terminal"
+	"pogod/server/cli/console"
+	"pogod/server/cli/local"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
 	"pogod/server/config"
 	"pogod/wshub"
 )
 
-func (p *program) ws() *cobra.Command {
+func wsCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "ws",
 		Short: "Show the channels of the WebSocket hub, and publish to them",
@@ -31,29 +36,31 @@ they need the node's configuration and secrets. The node answers for the whole c
   pogod ws publish orders created '{"id":7}'`,
 	}
 
-	return group(cmd, p.wsChannels(), p.wsPublish(), p.wsTop())
+	return console.Group(cmd, wsChannelsCommand(con), wsPublishCommand(con), wsTopCommand(con))
 }
 
 // hubClient calls a hub's HTTP API for one command.
 type hubClient struct {
-	*program
+	*console.Console
 	options config.Options
 	id      string // of the application; "" is the first
 	app     wshub.App
-	at      *target
+	at      *remote.Target
 
 	unanswered []string // nodes whose sockets are missing in the answers so far
 }
 
 // askingHub adds the flags that select the hub and the app to cmd, and makes cmd run f with a client for them.
-func (p *program) askingHub(cmd *cobra.Command, f func(context.Context, *hubClient, []string) error) *cobra.Command {
-	q := &hubClient{program: p}
+func askingHub(
+	con *console.Console, cmd *cobra.Command, f func(context.Context, *hubClient, []string) error,
+) *cobra.Command {
+	q := &hubClient{Console: con}
 	cmd.ValidArgsFunction = cobra.NoFileCompletions
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := q.find(cmd); err != nil {
 			return err
 		}
-		ctx, stop := interruptible(cmd.Context())
+		ctx, stop := console.Interruptible(cmd.Context())
 		defer stop()
 		defer q.warnUnanswered(q.Stderr)
 		return f(ctx, q, args)
@@ -69,56 +76,58 @@ func (p *program) askingHub(cmd *cobra.Command, f func(context.Context, *hubClie
 // find finds the hub and the application in the configuration.
 func (q *hubClient) find(cmd *cobra.Command) error {
 	q.options.Secrets = true
-	c, err := loadPart(meant(q.options))
+	c, err := local.LoadPart(local.OrMachine(q.options))
 	if err != nil {
 		return err
 	}
 
 	w := c.Websocket
 	if len(w.Apps) == 0 {
-		return usage("%s has no [[websocket.app]]: name the node's configuration with --config", origin(c))
+		return console.Usage("%s has no [[websocket.app]]: name the node's configuration with --config", origin(c))
 	}
 	i := slices.IndexFunc(w.Apps, func(a config.WebsocketApp) bool { return q.id == "" || a.ID == q.id })
 	if i < 0 {
-		return usage("%s has no [[websocket.app]] with the id %q: use an id such as %q",
+		return console.Usage("%s has no [[websocket.app]] with the id %q: use an id such as %q",
 			origin(c), q.id, w.Apps[0].ID)
 	}
 	if _, port, _ := net.SplitHostPort(w.Listen); port == "0" {
-		return usage("[websocket] listen = %q picks any free port: set a fixed port to use this command", w.Listen)
+		return console.Usage("[websocket] listen = %q picks any free port: set a fixed port to use this command",
+			w.Listen)
 	}
 
 	q.app = wshub.App(w.Apps[i])
-	q.at, err = new(endpoint).local(cmd, config.Admin{Listen: w.Listen, TLS: w.TLS})
+	q.at, err = new(remote.Endpoint).Local(cmd, config.Admin{Listen: w.Listen, TLS: w.TLS})
 	return err
 }
 
 // ask makes a signed request and reads its answer. The hub has Pusher's API, whose routes are not in package api.
-func (q *hubClient) ask(ctx context.Context, c Request, query url.Values, into any) error {
+func (q *hubClient) ask(ctx context.Context, c remote.Request, query url.Values, into any) error {
 	c.Method = cmp.Or(c.Method, http.MethodGet)
 	c.Path = "/apps/" + q.app.ID + "/" + c.Path
-	q.app.SignRequest(c.Method, c.Path, query, c.Body, q.now())
+	q.app.SignRequest(c.Method, c.Path, query, c.Body, q.Now())
 
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	ctx, cancel := context.WithTimeout(ctx, remote.ShortTimeout)
 	defer cancel()
 	c.Query = query.Encode()
-	r, err := request(ctx, q.at, c)
-	if err != nil && c.Method == http.MethodPost && !dialFailed(err) {
+	r, err := remote.Send(ctx, q.at, c)
+	if err != nil && c.Method == http.MethodPost && !remote.DialFailed(err) {
 		return fmt.Errorf("the hub at %s got the request but did not answer (%s): it may have published the event, "+
-			"or may still do so", q.at, clean(cause(err).Error()))
+			"or may still do so", q.at, terminal.Line(remote.Cause(err).Error()))
 	}
 	if err != nil {
-		return noNode(`no hub answers at %s (%s): `+
+		return console.NoNode(`no hub answers at %s (%s): `+
 			`start the node with "pogod serve", or name its configuration with --config`,
-			q.at, clean(cause(err).Error()))
+			q.at, terminal.Line(remote.Cause(err).Error()))
 	}
 	defer func() { _ = r.Body.Close() }() // it was read to its end, or failed
 
-	answer, err := io.ReadAll(io.LimitReader(r.Body, maxAnswer))
+	answer, err := io.ReadAll(io.LimitReader(r.Body, remote.MaxAnswer))
 	if err != nil {
 		return err
 	}
 	if r.StatusCode != http.StatusOK {
-		return fmt.Errorf("the hub at %s answers %d: %s", q.at, r.StatusCode, clean(strings.TrimSpace(string(answer))))
+		return fmt.Errorf("the hub at %s answers %d: %s", q.at, r.StatusCode,
+			terminal.Line(strings.TrimSpace(string(answer))))
 	}
 
 	var nodes struct{ Unanswered []string }
@@ -133,7 +142,7 @@ func (q *hubClient) ask(ctx context.Context, c Request, query url.Values, into a
 func (q *hubClient) warnUnanswered(w io.Writer) {
 	if len(q.unanswered) > 0 {
 		slices.Sort(q.unanswered)
-		names := clean(strings.Join(slices.Compact(q.unanswered), ", "))
+		names := terminal.Line(strings.Join(slices.Compact(q.unanswered), ", "))
 		fmt.Fprintf(w, "no answer from %s: sockets there are not counted; see \"pogod cluster members\"\n", names)
 	}
 	q.unanswered = nil
@@ -149,11 +158,12 @@ type hubChannel struct {
 // channels returns the channels that have subscribers, sorted by name.
 func (q *hubClient) channels(ctx context.Context) ([]hubChannel, error) {
 	var all, present struct{ Channels map[string]hubChannel }
-	if err := q.ask(ctx, Request{Path: "channels"}, url.Values{"info": {"subscription_count"}}, &all); err != nil {
+	counts := url.Values{"info": {"subscription_count"}}
+	if err := q.ask(ctx, remote.Request{Path: "channels"}, counts, &all); err != nil {
 		return nil, err
 	}
 	presence := url.Values{"info": {"user_count"}, "filter_by_prefix": {"presence-"}}
-	if err := q.ask(ctx, Request{Path: "channels"}, presence, &present); err != nil {
+	if err := q.ask(ctx, remote.Request{Path: "channels"}, presence, &present); err != nil {
 		return nil, err
 	}
 
@@ -167,23 +177,23 @@ func (q *hubClient) channels(ctx context.Context) ([]hubChannel, error) {
 }
 
 // hubChannels prints channels for people.
-func hubChannels(w io.Writer, list []hubChannel, p paint) {
+func hubChannels(w io.Writer, list []hubChannel, p view.Paint) {
 	if len(list) == 0 {
-		p.line(w, dim, "no channel has subscribers")
+		p.Line(w, view.Dim, "no channel has subscribers")
 		return
 	}
-	var rows [][]cell
+	var rows [][]view.Cell
 	for _, c := range list {
-		users := plain("")
+		users := view.Plain("")
 		if c.Users != nil {
-			users = plain(fmt.Sprint(*c.Users))
+			users = view.Plain(fmt.Sprint(*c.Users))
 		}
-		rows = append(rows, []cell{plain(c.Name), plain(fmt.Sprint(c.Subscribers)), users})
+		rows = append(rows, []view.Cell{view.Plain(c.Name), view.Plain(fmt.Sprint(c.Subscribers)), users})
 	}
-	table(w, p, []string{"CHANNEL", ">SUBSCRIBERS", ">USERS"}, rows)
+	view.Table(w, p, []string{"CHANNEL", ">SUBSCRIBERS", ">USERS"}, rows)
 }
 
-func (p *program) wsChannels() *cobra.Command {
+func wsChannelsCommand(con *console.Console) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "channels",
@@ -196,7 +206,7 @@ of sockets, and for presence channels also the number of users.`,
 
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a list in JSON")
 
-	return p.askingHub(cmd, func(ctx context.Context, q *hubClient, _ []string) error {
+	return askingHub(con, cmd, func(ctx context.Context, q *hubClient, _ []string) error {
 		list, err := q.channels(ctx)
 		if err != nil {
 			return err
@@ -204,7 +214,7 @@ of sockets, and for presence channels also the number of users.`,
 		if asJSON {
 			return json.NewEncoder(q.Stdout).Encode(list)
 		}
-		hubChannels(q.Stdout, list, q.colours())
+		hubChannels(q.Stdout, list, q.Colours())
 		return nil
 	})
 }
@@ -212,7 +222,7 @@ of sockets, and for presence channels also the number of users.`,
 // topChannels is how many channels top shows.
 const topChannels = 20
 
-func (p *program) wsTop() *cobra.Command {
+func wsTopCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "top",
 		Short: "Watch the channels with the most subscribers",
@@ -222,10 +232,10 @@ subscribers, and refreshes every second until you interrupt it.`,
   pogod ws top --app-id shop`,
 	}
 
-	return p.askingHub(cmd, func(ctx context.Context, q *hubClient, _ []string) error {
-		return p.watch(ctx, false, func() ([]byte, error) {
+	return askingHub(con, cmd, func(ctx context.Context, q *hubClient, _ []string) error {
+		return con.Watch(ctx, false, func() ([]byte, error) {
 			var sockets struct{ Connections int }
-			if err := q.ask(ctx, Request{Path: "connections"}, url.Values{}, &sockets); err != nil {
+			if err := q.ask(ctx, remote.Request{Path: "connections"}, url.Values{}, &sockets); err != nil {
 				return nil, err
 			}
 			list, err := q.channels(ctx)
@@ -235,15 +245,16 @@ subscribers, and refreshes every second until you interrupt it.`,
 
 			slices.SortStableFunc(list, func(a, b hubChannel) int { return cmp.Compare(b.Subscribers, a.Subscribers) })
 			var b bytes.Buffer
-			fmt.Fprintf(&b, "%s, %s\n\n", counted(sockets.Connections, "socket"), counted(len(list), "channel"))
-			hubChannels(&b, list[:min(len(list), topChannels)], p.colours())
+			fmt.Fprintf(&b, "%s, %s\n\n", view.Counted(sockets.Connections, "socket"),
+				view.Counted(len(list), "channel"))
+			hubChannels(&b, list[:min(len(list), topChannels)], con.Colours())
 			q.warnUnanswered(&b)
 			return b.Bytes(), nil
 		})
 	})
 }
 
-func (p *program) wsPublish() *cobra.Command {
+func wsPublishCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "publish CHANNEL EVENT DATA",
 		Short: "Publish an event to a channel",
@@ -254,14 +265,15 @@ If it is JSON, clients decode it.`,
 	}
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		if len(args) != 3 || args[0] == "" || args[1] == "" {
-			return usage(`%s needs a channel, an event and its data: "%[1]s --help" has examples`, cmd.CommandPath())
+			return console.Usage(`%s needs a channel, an event and its data: "%[1]s --help" has examples`,
+				cmd.CommandPath())
 		}
 		return nil
 	}
 
-	return p.askingHub(cmd, func(ctx context.Context, q *hubClient, args []string) (err error) {
+	return askingHub(con, cmd, func(ctx context.Context, q *hubClient, args []string) (err error) {
 		sent := map[string]string{"channel": args[0], "name": args[1], "data": args[2], "info": "subscription_count"}
-		c := Request{Method: http.MethodPost, Path: "events"}
+		c := remote.Request{Method: http.MethodPost, Path: "events"}
 		if c.Body, err = json.Marshal(sent); err != nil {
 			return err
 		}
@@ -270,6 +282,6 @@ If it is JSON, clients decode it.`,
 		if err := q.ask(ctx, c, url.Values{}, &got); err != nil {
 			return err
 		}
-		return q.printf("published to %s\n", counted(got.Channels[args[0]].Subscribers, "subscriber"))
+		return q.Printf("published to %s\n", view.Counted(got.Channels[args[0]].Subscribers, "subscriber"))
 	})
 }

@@ -1,0 +1,201 @@
+package datacmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/clock"
+	"pogod/internal/datadir"
+	"pogod/internal/terminal"
+	"pogod/raftfsm"
+	"pogod/server/cli/console"
+	"pogod/server/cli/local"
+	"pogod/server/cluster/identity"
+	"pogod/server/node/migrate"
+)
+
+// restored is the JSON of restore.
+type restored struct {
+	BackupDoc
+	DataDir string `json:"data_dir"` // absolute path
+	DryRun  bool   `json:"dry_run"`  // nothing was written
+
+	Migrated bool `json:"migrated"` // the backup has the first format
+}
+
+// RestoreCommand returns "pogod restore".
+func RestoreCommand(con *console.Console) *cobra.Command {
+	l := &local.Node{Console: con}
+	var dry bool
+	cmd := &cobra.Command{
+		Use:   "restore FILE",
+		Short: "Make a new node from a backup",
+		Long: `restore makes a new node from a file that "pogod backup" saved. The node's data
+directory must be empty. The whole backup is checked before anything is written. A backup
+of an earlier format is migrated, and one of a newer pogod is refused. --dry-run restores
+into a temporary folder, so it needs as much space, and fails where the real run would.
+
+Delayed jobs keep their due time. Jobs that were running during the backup are ready
+again, and lose no attempt. Jobs that were acked after the backup run again.
+
+At its first start, the node removes the schedules that its configuration lacks, before
+any can fire. Their jobs are kept. The other schedules continue where they were.
+
+restore works on the data directory, so the node must be stopped. For a new cluster,
+restore on its first node, before or after "pogod cluster init". Then join the other
+nodes with empty directories. They get everything from the first node.`,
+		Example: `  pogod restore pogod.backup --dry-run       only checks the backup and the directory
+  pogod restore pogod.backup --config /etc/pogod/pogod.toml
+  pogod restore pogod.backup --data /srv/pogod --json`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) != 1 || args[0] == "" {
+				return console.Usage(`%s takes a file, as in "%[1]s pogod.backup": see "%[1]s --help"`,
+					cmd.CommandPath())
+			}
+			return nil
+		},
+	}
+
+	local.Command(l, cmd, func(l *local.Node, args []string) (*restored, error) {
+		ctx, stop := console.Interruptible(cmd.Context())
+		defer stop()
+		return restoreFrom(ctx, l, args[0], dry)
+	}, printRestored)
+
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "check the backup and the data directory, and change nothing")
+	return cmd
+}
+
+func restoreFrom(ctx context.Context, l *local.Node, path string, dry bool) (doc *restored, err error) {
+	doc = &restored{DryRun: dry, DataDir: l.Config.Node.DataDir}
+	if doc.File, err = filepath.Abs(path); err != nil {
+		return nil, err
+	}
+
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = f.Close() }() // only read
+	st, err := f.Stat()
+	if err != nil {
+		return nil, err
+	}
+	doc.Bytes = st.Size()
+
+	if migrate.Unfinished(doc.DataDir) {
+		return nil, errUnfinished
+	}
+	if err := raftfsm.Vacant(doc.DataDir); errors.Is(err, raftfsm.ErrHasData) {
+		return nil, fmt.Errorf("%w; a backup is restored into an empty data directory: "+
+			"name another one with --data, and keep %s", err, doc.DataDir)
+	} else if err != nil {
+		return nil, err
+	}
+	err = l.Measured("check", func(m *console.Meter) (err error) {
+		doc.BackupHeader, err = raftfsm.VerifyBackup(f, doc.Bytes, m.Set)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w; nothing was changed", path, err)
+	}
+
+	switch {
+	case ctx.Err() != nil:
+		return nil, ctx.Err()
+	case dry:
+		return doc, tryRestore(ctx, l, doc, f)
+	}
+	return doc, withRestorable(doc.DataDir, func(dir *datadir.Dir) error { return restoreInto(ctx, l, dir, doc, f) })
+}
+
+// tryRestore restores into a temporary folder, as near to the data directory as there is one, and removes it.
+func tryRestore(ctx context.Context, l *local.Node, doc *restored, backup *os.File) error {
+	if _, err := os.Stat(filepath.Join(doc.DataDir, "node.json")); err == nil { // as datadir names it
+		if err := withRestorable(doc.DataDir, func(*datadir.Dir) error { return nil }); err != nil {
+			return err
+		}
+	}
+
+	near := doc.DataDir
+	for _, err := os.Stat(near); errors.Is(err, os.ErrNotExist); _, err = os.Stat(near) {
+		near = filepath.Dir(near)
+	}
+	tmp, err := os.MkdirTemp(near, ".pogod-dry-run-")
+	if err != nil {
+		return fmt.Errorf("the data directory cannot be written: %w", err)
+	}
+
+	err = withRestorable(tmp, func(dir *datadir.Dir) error { return restoreInto(ctx, l, dir, doc, backup) })
+	return errors.Join(err, os.RemoveAll(tmp))
+}
+
+// withRestorable locks a data directory, and calls use if a backup may be restored there.
+func withRestorable(path string, use func(dir *datadir.Dir) error) error {
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
+
+	if identity.Exists(dir) {
+		id, err := identity.Load(dir)
+		if err != nil {
+			return err
+		}
+		if id.Joined {
+			return fmt.Errorf("this node has joined the cluster %s, whose members send it their jobs: "+
+				"restore on the first node of a new cluster, or name another directory with --data", id.Cluster)
+		}
+	}
+	return use(dir)
+}
+
+// restoreInto writes a verified backup into an empty data directory.
+func restoreInto(ctx context.Context, l *local.Node, dir *datadir.Dir, doc *restored, backup *os.File) error {
+	err := l.Measured("restore", func(m *console.Meter) error {
+		_, err := raftfsm.RestoreBackup(dir, clock.System(), backup, doc.Bytes, m.Set, func(path string) (err error) {
+			doc.Migrated, err = migrate.File(ctx, path, func(done, total int64) {
+				m.Set(doc.Bytes/max(total, 1)*done, doc.Bytes)
+			})
+			return err
+		})
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return dir.Accept() // all that it holds is new
+}
+
+// printRestored says what the backup is, and what comes next.
+func printRestored(l *local.Node, doc *restored) error {
+	is := fmt.Sprintf("entry %d of node %s, saved %s by pogod %s",
+		doc.Index, terminal.Line(doc.Node), doc.TakenAt.Format(time.RFC3339), terminal.Line(doc.Version))
+	if doc.Migrated {
+		is += ", in the first format"
+	}
+	if doc.DryRun {
+		return l.Printf("%s is intact: %s\n%s is empty: it can be restored there\n", doc.File, is, doc.DataDir)
+	}
+	if needsInit(l) {
+		return l.Printf("restored %s into %s\n\nnext, with all other nodes stopped:\n  %s\n  %s\n"+
+			"then let the others join with empty data directories\n", is, doc.DataDir,
+			strings.Replace(l.ServeCommand(), "pogod serve", "pogod cluster init", 1), l.ServeCommand())
+	}
+	return l.Printf("restored %s into %s; start it with \"%s\"\n", is, doc.DataDir, l.ServeCommand())
+}
+
+// needsInit reports whether the configuration is that of a voter, and the data directory is in no cluster yet. The
+// secret may be only in the node's environment.
+func needsInit(l *local.Node) bool {
+	_, err := os.Stat(filepath.Join(l.Config.Node.DataDir, "cluster")) // as identity names it
+	return err != nil && (l.Config.Cluster.Secret != "" || len(l.Config.Cluster.Join) > 0)
+}

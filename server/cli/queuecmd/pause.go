@@ -1,0 +1,78 @@
+package queuecmd
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/terminal"
+	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+)
+
+func pauseCommand(con *console.Console) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "pause QUEUE",
+		Short: "Stop delivering the jobs of a queue, or of one group",
+		Long: `pause stops the delivery of a queue's jobs, on all nodes, until you resume it, or for the
+time of --for. Running jobs continue, pushes are accepted, and delayed jobs become ready.
+The pause survives restarts, and replaces an earlier one.
+
+With --group and --for it holds only that group back, and the other jobs go on.`,
+		Example: `  pogod queue pause mail
+  pogod queue pause mail --for 10m
+  pogod queue pause mail --group acme --for 1h`,
+	}
+
+	var group console.OnceFlag
+	cmd.Flags().Var(&group, "group", "with --for: hold only this `group` back")
+	lasts := cmd.Flags().Duration("for", 0, "the `time` until the pause ends by itself, such as 10m or 2d")
+
+	return ask.Command(con, cmd, []ask.Arg{queueArg}, func(ctx context.Context, q *ask.Question, args []string) error {
+		done := "paused"
+		switch {
+		case *lasts > 0:
+			done += " for " + lasts.String()
+		case cmd.Flags().Changed("for"):
+			return console.Usage("--for must be above 0")
+		case group != "":
+			return console.Usage("--group needs --for: a group is held back for a time")
+		}
+
+		c := onQueue(api.PauseQueue, args[0])
+		if *lasts > 0 { // an older node takes no body
+			c = c.Sending(api.Pause{Group: api.GroupName(group), For: api.Span(lasts.Seconds())})
+		}
+		return ask.Change(ctx, q, c, queueOrGroup(args[0], group)+" is "+done)
+	})
+}
+
+func resumeCommand(con *console.Console) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "resume QUEUE",
+		Short: "Deliver the jobs of a paused queue or group again",
+		Long: `resume ends a pause, and a hold that a job has put on the queue. A queue that has neither
+stays as it is. The hold of a group ends only with --group.`,
+		Example: `  pogod queue resume mail
+  pogod queue resume mail --group acme`,
+	}
+
+	var group console.OnceFlag
+	cmd.Flags().Var(&group, "group", "end only the hold of this `group`")
+	return ask.Command(con, cmd, []ask.Arg{queueArg}, func(ctx context.Context, q *ask.Question, args []string) error {
+		c := onQueue(api.ResumeQueue, args[0])
+		if group != "" { // an older node takes no body
+			c = c.Sending(api.Resume{Group: api.GroupName(group)})
+		}
+		return ask.Change(ctx, q, c, queueOrGroup(args[0], group)+" is resumed")
+	})
+}
+
+func queueOrGroup(name string, group console.OnceFlag) string {
+	if group == "" {
+		return terminal.Line(name)
+	}
+	return terminal.Line(fmt.Sprintf("group %s of %s", group, name))
+}

@@ -1,0 +1,148 @@
+package queuecmd
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/terminal"
+	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
+)
+
+func runCommand(con *console.Console) *cobra.Command {
+	var all, dry, yes bool
+	var which jobFilter
+	cmd := &cobra.Command{
+		Use:   "run QUEUE ID",
+		Short: "Make delayed jobs ready now",
+		Long: `run ends the delay of a job, or its wait for the next attempt. The job keeps its id, and
+goes behind the ready jobs of its priority.
+
+--all does that for all jobs that are delayed now, and prints how many. The flags filter
+the jobs.
+
+A job that sleeps or waits for a signal is delayed too. run ends its sleep early, or lets
+its wait time out: the job goes on without the signal, and refuses it from then on. For
+such jobs run asks first on a terminal, unless you give --yes. To wake a job with its
+signal, use "pogod queue signal".`,
+		Example: `  pogod queue run mail 1763849472123-57
+  pogod queue run mail --all --error 'timed out'`,
+	}
+
+	takes := []ask.Arg{queueArg, delayedJobArg}
+	ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+		which.state = "delayed"
+		if all {
+			return runAll(ctx, q, args[0], which, consent{yes, dry})
+		}
+		return runOne(ctx, q, args[0], args[1], consent{yes: yes})
+	})
+
+	cmd.Flags().BoolVar(&all, "all", false, "run all delayed jobs of the queue; give no ID")
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and change none")
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
+	which.contentFlags(cmd)
+	which.timeFlags(cmd)
+	needAll(cmd, "name", "name-contains", "tag", "group", "text", "error", "since", "before")
+
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		switch {
+		case all:
+			return ask.Takes("run QUEUE --all", queueArg)(cmd, args)
+		case which != (jobFilter{}) || dry:
+			return console.Usage("filters and --dry-run need --all: add it, and give no ID")
+		}
+		return ask.Takes(cmd.Use, queueArg, delayedJobArg)(cmd, args)
+	}
+	return cmd
+}
+
+// runOne makes one job ready.
+func runOne(ctx context.Context, q *ask.Question, name, id string, given consent) error {
+	var effect string
+	switch j := jobBeforeChange(ctx, q, name, id); {
+	case awaitsSignal(j.Awaits):
+		effect = "this lets the wait for " + awaited(j.Awaits) + " time out: the job goes on without it"
+	case j.Awaits != nil:
+		effect = "this ends " + awaited(j.Awaits) + " early"
+	}
+
+	if err := warnOfRun(ctx, q, effect, given); err != nil {
+		return err
+	}
+	return ask.Change(ctx, q, onQueue(api.RunJob, name, id), terminal.Line(id)+" is ready")
+}
+
+// runAll makes the chosen jobs of a queue ready.
+func runAll(ctx context.Context, q *ask.Question, name string, which jobFilter, given consent) error {
+	m, err := countSuspended(ctx, q, name, which)
+	if err != nil {
+		return err
+	}
+
+	var effects []string
+	if n := m.found.Sleeping; n > 0 {
+		effects = append(effects, "ends "+view.Counted(n, "sleep")+" early")
+	}
+	if n := m.found.AwaitingSignal; n > 0 {
+		effects = append(effects, "lets "+view.Counted(n, "wait")+" for a signal time out")
+	}
+	if len(effects) > 0 {
+		if err := warnOfRun(ctx, q, "this "+strings.Join(effects, ", and "), given); err != nil {
+			return err
+		}
+	}
+	if given.dry {
+		return dryRunOn(ctx, q, name, which, "made ready")
+	}
+
+	if until := m.until["delayed"]; until != "" { // so a job that began to wait after the count stays
+		m.filter["until"] = until
+	}
+	return runChosen(ctx, q, name, which, m.filter)
+}
+
+// warnOfRun says what a run does to sleeps and waits, if anything, and asks on a terminal. That cannot be undone.
+func warnOfRun(ctx context.Context, q *ask.Question, effect string, given consent) error {
+	if effect == "" {
+		return nil
+	}
+
+	fmt.Fprintln(q.Stderr, effect)
+	if given.yes || given.dry || !q.IsTerminal(q.Stderr) {
+		return nil
+	}
+	return q.Confirm(ctx, "go on?", "nothing was changed")
+}
+
+// runChosen makes the jobs of a filter ready, in as many requests as the node needs.
+func runChosen(ctx context.Context, q *ask.Question, name string, which jobFilter, filter map[string]string) error {
+	progress := q.NewLine()
+	defer progress.End()
+	done := api.Removed{Queue: name}
+	for {
+		c := remote.To(api.RunJobs).Expecting("until").Sending(filter)
+		some, err := remote.Fetch(ctx, q.Node, c)
+		if err != nil && done.Count > 0 {
+			return fmt.Errorf("%s before this: %w", jobs(done.Count, which.kind(), "made ready"), err)
+		}
+		if err != nil {
+			return err
+		}
+
+		done.Count += some.Count
+		if some.NextCursor == nil {
+			progress.End()
+			return q.Report(done, "%s\n", jobs(done.Count, which.kind(), "made ready"))
+		}
+		some.Pin(filter)
+		filter["cursor"] = *some.NextCursor
+		progress.Write("%s: %d made ready", terminal.Line(name), done.Count)
+	}
+}

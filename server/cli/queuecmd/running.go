@@ -1,0 +1,126 @@
+package queuecmd
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/terminal"
+	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
+)
+
+// The commands that show what a running job does now.
+
+func stackCommand(con *console.Console) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "stack QUEUE JOB",
+		Short: "Show the line of PHP that a running job is at",
+		Long: `stack prints the PHP stack of a running job: each function with the file and line that it
+is at, the innermost first, without arguments. The job is not disturbed. In a cluster
+you can ask any node. "pogod queue peek QUEUE --state reserved" lists the jobs that run.
+
+It fails if there is no stack, and says why. Only the processes of a [[worker]], and of
+a schedule with the key worker, have one, and only if pogod has started them.`,
+		Example: `  pogod queue stack mail 1763849472123-57
+  pogod queue stack mail 1763849472123-57 --json | jq '.frames[0]'`,
+	}
+
+	takes := []ask.Arg{queueArg, runningJobArg}
+	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+		doc, err := remote.Fetch(ctx, q.Node, remote.To(api.GetJobStack, args[0], args[1]).About("id", args[1]))
+		if err != nil {
+			return err
+		}
+		return reportAttempt(q, doc, &doc.CurrentAttempt, "stack", func() { printStack(q.Stdout, &doc, q.Colours()) })
+	})
+}
+
+func outputCommand(con *console.Console) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "output QUEUE JOB",
+		Short: "Show what a running job has printed so far",
+		Long: `output prints the last 8 KiB that the running attempt of a job has printed. In a cluster
+you can ask any node. It fails if the job does not run, or if pogod does not get its
+output. "pogod queue show" has the output of attempts that have ended.`,
+		Example: `  pogod queue output mail 1763849472123-57`,
+	}
+
+	takes := []ask.Arg{queueArg, runningJobArg}
+	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+		doc, err := remote.Fetch(ctx, q.Node, remote.To(api.GetJobOutput, args[0], args[1]).About("id", args[1]))
+		if err != nil {
+			return err
+		}
+		return reportAttempt(q, doc, &doc.CurrentAttempt, "output", func() {
+			for line := range strings.Lines(doc.Output) {
+				fmt.Fprintln(q.Stdout, terminal.Line(strings.TrimRight(line, "\r\n")))
+			}
+		})
+	})
+}
+
+// reportAttempt prints a document as JSON, or calls text. It fails if the document has nothing to show.
+func reportAttempt(q *ask.Question, doc any, attempt *api.CurrentAttempt, what string, text func()) error {
+	if err := q.Report(doc, ""); err != nil {
+		return err
+	}
+	if attempt.Unavailable != "" {
+		return fmt.Errorf("job %s shows no %s: %s", terminal.Line(attempt.ID), what, terminal.Line(attempt.Unavailable))
+	}
+
+	if !q.JSON {
+		text()
+	}
+	return nil
+}
+
+func printStack(w io.Writer, doc *api.JobStack, p view.Paint) {
+	for i, f := range doc.Frames {
+		line := fmt.Sprintf("%s %s", p.In(view.Dim, fmt.Sprintf("#%-2d", i)),
+			p.In(view.Bold, terminal.Line(f.Function)))
+		if place := f.Place(); place != "" {
+			line += "  " + terminal.Line(place)
+		}
+		fmt.Fprintln(w, line)
+	}
+
+	if doc.Cut {
+		p.Line(w, view.Dim, "the outer frames are left out")
+	}
+	if doc.Approximate {
+		p.Line(w, view.Dim, "the job may be further on than the first line says")
+	}
+}
+
+// printSoFar adds to "queue show" what a running job has printed. It adds nothing to any other job.
+func printSoFar(ctx context.Context, q *ask.Question, job *api.ListedJob) {
+	if job.State != "reserved" {
+		return
+	}
+	doc, err := remote.Fetch(ctx, q.Node, remote.To(api.GetJobOutput, job.Queue, job.ID).About("id", job.ID))
+	if err != nil || !doc.Running { // the node is older, or the job has just ended
+		return
+	}
+
+	fmt.Fprintln(q.Stdout)
+	label, name := view.Labels(q.Stdout, q.Colours(), 8), "so far"
+	switch {
+	case doc.Unavailable != "":
+		label(name, "no output is shown: "+terminal.Line(doc.Unavailable))
+		return
+	case doc.Output == "":
+		label(name, "it has printed nothing")
+	}
+	for line := range strings.Lines(doc.Output) {
+		label(name, terminal.Line(strings.TrimRight(line, "\r\n")))
+		name = ""
+	}
+	label("stack", fmt.Sprintf("pogod queue stack %s %s", terminal.Line(job.Queue), terminal.Line(job.ID)))
+}

@@ -1,0 +1,109 @@
+package queuecmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/terminal"
+	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
+)
+
+// A command must never take more jobs than its line says. This file has what guards that.
+
+// orAllQueues lets --all-queues stand in the place of a command's arguments. Nothing else means all queues, so a
+// forgotten or empty argument stays an error. Call it once cmd.Args is set.
+func (c *jobFilter) orAllQueues(cmd *cobra.Command) *cobra.Command {
+	cmd.Flags().BoolVar(&c.allQueues, "all-queues", false, "take the jobs of all queues; give no QUEUE")
+
+	ofOneQueue := cmd.Args
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		// An empty --error of retry has always meant all jobs of its queue, and must mean no more than that.
+		if cmd.Flags().Changed("error") && c.reason == "" && c.needsSearch() {
+			return console.Usage("--error must not be empty")
+		}
+
+		switch {
+		case !c.allQueues:
+			return ofOneQueue(cmd, args)
+		case len(args) > 0:
+			return console.Usage("--all-queues takes no queue and no id: leave out either it or %q", args[0])
+		}
+		return nil
+	}
+	return cmd
+}
+
+// searchFlag adds --search, for a command that can go through changeMany.
+func (c *jobFilter) searchFlag(cmd *cobra.Command) {
+	cmd.Flags().Var(&c.words, "search", "only jobs that \"queue search\" finds for this `text`")
+}
+
+// needsSearch reports whether a change goes through changeMany. Other filters keep to the requests of one queue, which
+// older nodes and the role app have too.
+func (c *jobFilter) needsSearch() bool {
+	return c.allQueues || c.words != "" || c.key != "" || c.namePart != "" || c.since != "" || c.before.Reload != ""
+}
+
+// searchQuery is query for the jobs of the queue in args, or of all queues.
+func (c *jobFilter) searchQuery(args []string) url.Values {
+	query := c.query()
+	if !c.allQueues {
+		query.Set("queue", args[0])
+	}
+	return query
+}
+
+// flagsOf has the flag of each parameter whose name is not that of the flag.
+var flagsOf = map[string]string{"name_contains": "name-contains", "q": "search"}
+
+// described names the filters of a request in a question, beside its queue and state.
+func described(query url.Values) string {
+	var all []string
+	for _, name := range slices.Sorted(maps.Keys(query)) {
+		value := query.Get(name)
+		if name == "queue" || name == "state" {
+			continue
+		}
+		if age, err := time.ParseDuration(value + "s"); name == "before" && err == nil {
+			value = age.String()
+		}
+		if flag, differs := flagsOf[name]; differs {
+			name = flag
+		}
+		all = append(all, fmt.Sprintf("--%s '%s'", name, terminal.Line(value)))
+	}
+
+	if len(all) == 0 {
+		return ""
+	}
+	return " with " + strings.Join(all, " ")
+}
+
+// checkNodeFilters fails if the node would ignore a filter. Release 0.1 has none in its queries: it would list or
+// delete all jobs. Each later one refuses a parameter that it does not know, and so the one that is added here.
+func checkNodeFilters(ctx context.Context, q *ask.Question, name string, filter url.Values) error {
+	if len(filter) == 0 {
+		return nil
+	}
+
+	probe := onQueue(api.ListFailed, name).With(filter.Encode() + "&limit=1&no_such_filter=1")
+	_, err := remote.FetchJSON(ctx, q.Node, probe.Request)
+	if err == nil {
+		return fmt.Errorf("the node at %s would ignore the filter, so nothing was done: upgrade the node", q.Node)
+	}
+	if _, answered := errors.AsType[*remote.Refusal](err); answered {
+		return nil // if more is wrong, the request itself will say so
+	}
+	return err
+}

@@ -1,0 +1,302 @@
+package queuecmd
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/command"
+	"pogod/internal/terminal"
+	"pogod/queue/queuejson"
+	"pogod/raftfsm/disk"
+	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/view"
+)
+
+func showCommand(con *console.Console) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "show QUEUE [JOB]",
+		Short: "Show a queue with its statistics, or a job with its history",
+		Long: `show prints what is in a queue now, and what has happened to its jobs since the queue
+was created. "pogod queue ls" lists the names of the queues.
+
+With the id of a job, it prints that job's name, origin, state, options, payload and
+last ten attempts. A completed job can be shown while it is among the newest max_completed.
+With the id of a job that was retried, it prints the newest job, and the jobs and attempts
+before it.
+
+A job with steps has a time line in place of the list of attempts. It also has the steps
+with their results and the jobs that they pushed, the sleeps, and the signals with their
+senders. Results are cut to one line. --json shows them in full.
+
+The counters of --json add up: enqueued = pending + delayed + reserved + acked +
+failed_total + deleted, and failed_total = failed + purged + retried + trimmed. In a queue
+that is older than the last three, they cover only the time since the upgrade.
+
+An attempt is acked, released or failed if its handler settled it that way. Otherwise
+its outcome is one of these:
+
+- unsettled: it ended without being settled.
+- error: it threw, exited or ran out of memory.
+- timed_out: it ran past its time-out.
+- crashed: it ended its PHP process.
+- interrupted: it lost its node, or its script on the command line. It is not counted.
+- postponed: its handler put it back, or began a sleep or a wait. It is not counted, and
+  only the last of several is listed.
+- stopped: the job was deleted while it ran.`,
+		Example: `  pogod queue show mail
+  pogod queue show mail --json | jq .pending
+  pogod queue show mail 1763849472123-57`,
+	}
+
+	takes := []ask.Arg{queueArg, anyJobArg}
+	ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
+		if len(args) == 2 {
+			return showJob(ctx, q, args[0], args[1])
+		}
+
+		err := ask.Render(ctx, q, onQueue(api.GetQueue, args[0]), PrintQueue)
+		if _, isID := command.ParseJobID(args[0]); isID && err != nil {
+			err = fmt.Errorf("%w\nif that is the id of a job, \"pogod queue search %s\" finds its queue", err, args[0])
+		}
+		return err
+	})
+
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if len(args) > 1 {
+			return ask.Takes(cmd.Use, queueArg, anyJobArg)(cmd, args)
+		}
+		return ask.Takes(cmd.Use, queueArg)(cmd, args)
+	}
+	return cmd
+}
+
+// PrintQueue prints a queue for people.
+func PrintQueue(w io.Writer, q *api.Queue, now time.Time, p view.Paint) {
+	label := view.Labels(w, p, 8)
+	name := p.In(view.Bold, terminal.Line(q.Queue))
+	if !q.Ready {
+		name += p.In(view.Yellow, " (not ready)")
+	}
+	if q.Paused || q.HeldUntil != nil {
+		name += p.In(view.Yellow, " ("+whyHeldBack(q, now)+": no job is delivered)")
+	}
+	label("queue", name)
+
+	ready := fmt.Sprintf("%d ready", q.Pending)
+	if q.OldestWait() != nil {
+		ready += fmt.Sprintf(" (the next one since %s)", view.Age(now, q.OldestWait()))
+	}
+	failed := fmt.Sprintf("%d failed", q.Failed)
+	if q.Failed > 0 {
+		failed = p.In(view.Red, failed)
+	}
+	label("now", fmt.Sprintf("%s, %d delayed, %d reserved, %s", ready, q.Delayed, q.Reserved, failed))
+	limitLines(label, q, now)
+
+	label("so far", fmt.Sprintf("%d pushed, %d delivered, %d acked, %d released, %d failed",
+		q.Enqueued, q.ReservedTotal, q.Acked, q.Released, q.FailedTotal))
+	if q.Postponed > 0 {
+		label("", fmt.Sprintf("%d postponed", q.Postponed))
+	}
+	if q.Completed+q.IdempotencyKeys > 0 {
+		label("kept", fmt.Sprintf("%d completed, %d idempotency keys", q.Completed, q.IdempotencyKeys))
+	}
+	if q.Expired+q.Duplicates > 0 {
+		label("not run", fmt.Sprintf("%d expired, %d duplicates", q.Expired, q.Duplicates))
+	}
+	if q.Trimmed > 0 {
+		label("trimmed", jobs(q.Trimmed, "failed job", "deleted because of the queue's max_failed or retain_failed"))
+	}
+	if q.Deleted+q.Purged+q.Retried > 0 {
+		label("operated", fmt.Sprintf("%d deleted or stopped, %d failed ones deleted, %d retried",
+			q.Deleted, q.Purged, q.Retried))
+	}
+	label("refused", fmt.Sprintf("%d full, %d too large, %d while shutting down, %d for problems of the node",
+		q.DroppedFull, q.DroppedPayloadTooLarge, q.DroppedShutdown, q.BackendErrors))
+
+	limit := "no limit of its own"
+	if q.MaxPayloadBytes > 0 {
+		limit = "at most " + disk.Size(int64(q.MaxPayloadBytes))
+	}
+	label("payload", limit)
+}
+
+// limitLines prints what a queue waits for, its limits and its groups, as far as it has any.
+func limitLines(label func(name, text string), q *api.Queue, now time.Time) {
+	if q.WaitsFor != "" {
+		label("waits", "for "+waitOf(q.WaitsFor))
+	}
+
+	var limits []string
+	for _, l := range limitsOf(q.Limits) {
+		if l.value != "" {
+			limits = append(limits, l.name+" "+l.value)
+		}
+	}
+	switch text := strings.Join(limits, ", "); {
+	case q.OverrideUntil != nil:
+		label("limits",
+			fmt.Sprintf("%s (an override ends in %s)", cmp.Or(text, "none"), view.Age(*q.OverrideUntil, &now)))
+	case text != "":
+		label("limits", text)
+	}
+
+	if q.Groups > 0 {
+		label("groups", strconv.FormatUint(q.Groups, 10))
+	}
+}
+
+func showJob(ctx context.Context, q *ask.Question, name, id string) error {
+	c := onQueue(api.GetJob, name, id).Expecting("id")
+	return ask.Show(ctx, q, c, func(job *api.JobWithTrail) error {
+		named := q.NodeNames(ctx)
+		job.ReservedBy = named(job.ReservedBy)
+		nameNodes(job.History, named)
+		for _, earlier := range job.Trail {
+			nameNodes(earlier.History, named)
+		}
+
+		if job.ID != id {
+			q.Colours().Line(q.Stdout, view.Yellow, "%s was retried: this is its newest job", terminal.Line(id))
+		}
+		PrintJob(q.Stdout, job, q.Now(), q.Colours())
+		printSoFar(ctx, q, &job.ListedJob)
+		earlierJobs(q.Stdout, job, q.Now(), q.Colours())
+		return nil
+	})
+}
+
+func nameNodes(attempts []queuejson.AttemptStatus, named func(id string) string) {
+	for i, a := range attempts {
+		attempts[i].Node = named(a.Node)
+	}
+}
+
+// PrintJob prints a job for people.
+func PrintJob(w io.Writer, job *api.JobWithTrail, now time.Time, p view.Paint) {
+	j := &job.ListedJob
+	label := func(name, text string) { // nothing for an empty text
+		for line := range strings.Lines(text) {
+			view.Labels(w, p, 8)(name, terminal.Line(strings.TrimSuffix(line, "\n")))
+			name = ""
+		}
+	}
+
+	label("job", j.ID+" of queue "+j.Queue)
+	label("name", j.Name)
+	label("group", j.Group)
+	label("origin", view.OriginOf(j.Origin))
+	if j.OriginalID != j.ID {
+		label("retry of", j.OriginalID)
+	}
+	label("state", stateOf(j, now))
+	if j.WaitsFor != "" {
+		label("waits", "for "+waitOf(j.WaitsFor))
+	}
+	label("waits", suspension(j, now))
+	label("a retry", whereRetryGoesOn(job))
+	label("node", j.ReservedBy)
+	label("pushed", fmt.Sprintf("%s ago, at %s", view.Age(now, &j.PushedAt), j.PushedAt.Format(time.RFC3339)))
+	label("options", optionsOf(j))
+	label("tags", strings.Join(j.Tags, ", "))
+	shown := terminal.Cut(j.Payload, 2000)
+	label("payload", shown)
+	if uint64(len(shown)) != j.PayloadBytes {
+		label("", "("+disk.Size(int64(j.PayloadBytes))+" in all)")
+	}
+	label("reason", j.Reason)
+	label("output", j.Output)
+
+	if len(job.Steps) > 0 {
+		printTimeLine(w, job, now, p)
+		return
+	}
+
+	var rows [][]view.Cell
+	for _, a := range j.History {
+		rows = append(rows, attemptRow(&a, now))
+	}
+	if len(rows) > 0 {
+		fmt.Fprintln(w)
+		view.Table(w, p, attemptColumns, rows)
+	}
+}
+
+var attemptColumns = []string{">ATTEMPT", ">STARTED", ">TOOK", "NODE", "WORKER", "OUTCOME", "REASON", "LAST LINE"}
+
+func attemptRow(a *queuejson.AttemptStatus, now time.Time) []view.Cell {
+	return []view.Cell{
+		view.Count(a.Attempt, ""), view.Plain(view.Age(now, &a.StartedAt) + " ago"),
+		view.Plain(a.EndedAt.Sub(a.StartedAt).String()),
+		view.Plain(a.Node), view.Plain(a.Worker), view.Plain(a.Outcome), view.Excerpt(a.Reason, 50),
+		view.Excerpt(view.LastLine(a.Output), 40),
+	}
+}
+
+// wasStopped reads the history, because an older node does not send the member "stopped".
+func wasStopped(j *api.ListedJob) bool {
+	return j.EndedAt != nil && len(j.History) > 0 && j.History[len(j.History)-1].Outcome == "stopped"
+}
+
+// stateOf describes a job's state, with its time.
+func stateOf(j *api.ListedJob, now time.Time) string {
+	if wasStopped(j) {
+		return stateTime(j, now) + ": it was deleted while it ran, and did not finish"
+	}
+	return strings.TrimSuffix(j.State+", "+stateTime(j, now), ", ")
+}
+
+// stateTime describes when a job entered its state, or when it is due. It returns "" for a ready job.
+func stateTime(j *api.ListedJob, now time.Time) string {
+	switch {
+	case waitsForever(j):
+		return "no time-out"
+	case j.DueAt != nil:
+		return "in " + view.Age(*j.DueAt, &now)
+	case j.ReservedAt != nil && j.Stopping:
+		return view.Age(now, j.ReservedAt) + " ago, asked to stop"
+	case j.ReservedAt != nil:
+		return view.Age(now, j.ReservedAt) + " ago, by " + terminal.Line(j.Worker)
+	case wasStopped(j):
+		return "stopped " + view.Age(now, j.EndedAt) + " ago"
+	case j.EndedAt != nil:
+		return view.Age(now, j.EndedAt) + " ago"
+	}
+	return ""
+}
+
+func optionsOf(j *api.ListedJob) string {
+	text := fmt.Sprint("priority ", j.Priority)
+	if j.MaxAttempts != nil {
+		text += fmt.Sprint(", max_attempts ", *j.MaxAttempts)
+	}
+	if j.MaxCrashes != nil {
+		text += fmt.Sprint(", max_crashes ", *j.MaxCrashes)
+	}
+	if len(j.Backoff) > 0 {
+		text += fmt.Sprintf(", backoff %v s", j.Backoff)
+	}
+	if j.Timeout > 0 {
+		text += fmt.Sprintf(", timeout %v s", j.Timeout)
+	}
+	if j.ExpiresAt != nil {
+		text += ", expires at " + j.ExpiresAt.Format(time.RFC3339)
+	}
+
+	if j.UniqueKey != "" {
+		text += fmt.Sprintf(", unique_key %q", j.UniqueKey)
+	}
+	if j.UniqueFor > 0 {
+		text += fmt.Sprintf(" for %v s", j.UniqueFor)
+	}
+	return text
+}

@@ -1,0 +1,227 @@
+package remote
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"net/http"
+	"net/url"
+	"os"
+	"os/user"
+	"path/filepath"
+	"strings"
+	"syscall"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/terminal"
+	"pogod/internal/typed"
+	"pogod/server/api"
+	"pogod/server/cli/console"
+	"pogod/server/cli/local"
+	"pogod/server/config"
+)
+
+// Which node a command asks, and how.
+
+// The variables that stand for flags.
+const (
+	AdminEnv     = "POGOD_ADMIN"
+	caEnv        = "POGOD_ADMIN_CA"
+	tokenEnv     = "POGOD_TOKEN"
+	tokenFileEnv = "POGOD_TOKEN_FILE"
+)
+
+const exampleAdmin = "http://127.0.0.1:8082"
+
+// Endpoint holds the flags that say which node to ask, and with which token.
+type Endpoint struct {
+	admin, ca, token, tokenFile string
+	of                          config.Options // File and Data
+}
+
+// Target is the endpoint to ask.
+type Target struct {
+	*url.URL
+	Socket string      // the node's unix socket; "": URL says where
+	public *Target     // the TCP address that shows the status to everyone; nil: none
+	app    *Target     // [node] socket, for a user who may not use this one; nil: none
+	isApp  bool        // this is [node] socket
+	token  string      // "": none
+	tls    *tls.Config // nil: the system's defaults
+}
+
+// String names the target in a message.
+func (t *Target) String() string { return cmp.Or(t.Socket, t.URL.String()) }
+
+// AddFlags adds the flags to a command.
+func (e *Endpoint) AddFlags(cmd *cobra.Command) {
+	local.DataFlags(cmd, &e.of)
+	cmd.Flags().StringVar(&e.admin, "admin", "",
+		"`URL` or socket; overrides --config, --data (default $"+AdminEnv+")")
+	cmd.Flags().StringVar(&e.ca, "admin-ca", "",
+		"PEM `file` of the node's TLS authority (default $"+caEnv+")")
+	cmd.Flags().StringVar(&e.tokenFile, "token-file", "",
+		"token `file`, for [admin] listen (default $"+tokenFileEnv+")")
+	cmd.Flags().StringVar(&e.token, "token", "",
+		"the `token`; other users may see it (default $"+tokenEnv+")")
+	for _, flag := range []string{"admin-ca", "token-file"} {
+		_ = cmd.MarkFlagFilename(flag) // fails only for a flag that does not exist
+	}
+}
+
+// Target returns the target: the given address, or else the node that "pogod serve" would run with the
+// same flags.
+func (e *Endpoint) Target(cmd *cobra.Command) (*Target, error) {
+	address, from := os.Getenv(AdminEnv), "the environment's "+AdminEnv
+	switch {
+	case cmd.Flags().Changed("admin"):
+		address, from = e.admin, "--admin"
+	case address == "" || e.of.File != "" || e.of.Data != "":
+		return e.configured(cmd)
+	}
+	if path := strings.TrimPrefix(address, "unix:"); filepath.IsAbs(path) || isSocket(path) {
+		return overSocket(path), nil
+	}
+
+	authority, err := e.authority(cmd)
+	if err != nil {
+		return nil, err
+	}
+	if authority != nil && !strings.Contains(address, "://") {
+		address = "https://" + address
+	}
+	u, err := AdminURL(address)
+	if err != nil {
+		return nil, console.Usage("%s %v", from, err)
+	}
+
+	t := &Target{URL: u, tls: authority}
+	t.token, err = e.bearer(cmd)
+	return t, err
+}
+
+// configured returns how to ask the node of the configuration that the flags name.
+func (e *Endpoint) configured(cmd *cobra.Command) (*Target, error) {
+	if t := e.atDefaultAddress(cmd); t != nil {
+		return t, nil
+	}
+
+	o := local.OrMachine(e.of)
+	c, err := local.LoadPart(o)
+	if errors.Is(err, fs.ErrPermission) && o.File == local.MachineFile && local.Exists(local.MachineSocket) {
+		return asApp(local.MachineSocket), nil
+	}
+	if errors.Is(err, fs.ErrPermission) {
+		return nil, fmt.Errorf(`%w: run this as the node's user, for example with "sudo -u pogod pogod ..."`, err)
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	t, err := e.Node(cmd, c.Admin)
+	if err == nil && t.Socket != "" {
+		t.app = asApp(c.Node.Socket)
+	}
+	return t, err
+}
+
+// Node returns the target for a node on this machine: its socket, or its TCP address if there is a
+// token.
+func (e *Endpoint) Node(cmd *cobra.Command, a config.Admin) (*Target, error) {
+	token, err := e.bearer(cmd)
+	if err != nil {
+		return nil, err
+	}
+	public, err := e.Local(cmd, a)
+	if token != "" || cmd.Flags().Changed("admin-ca") {
+		if err == nil {
+			public.token = token
+		}
+		return public, err
+	}
+	t := overSocket(a.Socket)
+	t.public = public // nil after an error, which matters only with a token
+	return t, nil
+}
+
+func isSocket(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Mode().Type() == fs.ModeSocket
+}
+
+func overSocket(path string) *Target {
+	return &Target{URL: &url.URL{Scheme: "http", Host: "localhost"}, Socket: path}
+}
+
+// AdminURL reads an admin address; its scheme may be left out.
+func AdminURL(address string) (*url.URL, error) {
+	full := strings.TrimSpace(address)
+	if !strings.Contains(full, "://") {
+		full = "http://" + full
+	}
+	u, err := url.Parse(full)
+	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
+		return nil, fmt.Errorf("must be a URL, as %s, or the path of a socket, not %q", exampleAdmin, address)
+	}
+	if _, err := typed.Address(u.Host); err != nil {
+		return nil, err
+	}
+	return u, nil
+}
+
+// isPublic reports whether the node's TCP address answers a call without a token. That helps a
+// user who may not use the socket, and a node whose disk is too full to create it.
+func (t *Target) isPublic(c Request) bool {
+	return t.public != nil && c.Query == "" && (c.Path == api.GetStatus.Path || c.Path == api.Readiness.Path)
+}
+
+// Unconnected is the error for a failed connection to the socket.
+func Unconnected(socket string, err error) error {
+	which := "say with --config or --data which node you mean"
+	if local.Exists(local.MachineFile) && filepath.Base(filepath.Dir(socket)) == ".pogod" {
+		which += " (this machine's: --config " + local.MachineFile + ")"
+	}
+
+	switch {
+	case errors.Is(err, fs.ErrPermission):
+		owner, me := cmp.Or(local.OwnerOf(socket), "its owner"), "this user"
+		if u, err := user.Current(); err == nil {
+			me = u.Username
+		}
+		if err := notInGroup(socket, me, err); err != nil {
+			return err
+		}
+		return fmt.Errorf(`%s may not use the node's socket %s: run this as %s, with "sudo -u %[3]s pogod ...", `+
+			`or give a group access with [admin] group and socket; or %s`, me, socket, owner, which)
+	case errors.Is(err, syscall.ECONNREFUSED):
+		return console.NoNode(`no node answers at %s: the node that made this socket has exited; `+
+			`start it with "pogod serve", or %s`, socket, which)
+	case errors.Is(err, fs.ErrNotExist):
+		return console.NoNode(`no node answers at %s: there is no such socket; start one with "pogod serve", or %s`,
+			socket, which)
+	}
+	return console.NoNode("no node answers at %s (%s): %s", socket, terminal.Line(err.Error()), which)
+}
+
+// transport returns a transport for one request to the target.
+func (t *Target) transport() *http.Transport {
+	d := &net.Dialer{Timeout: ShortTimeout}
+	transport := &http.Transport{
+		Proxy:             http.ProxyFromEnvironment,
+		DialContext:       d.DialContext,
+		TLSClientConfig:   t.tls,
+		DisableKeepAlives: true, // so that no connection outlives the request
+	}
+	if t.Socket != "" {
+		transport.Proxy = nil
+		transport.DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) {
+			return d.DialContext(ctx, "unix", t.Socket)
+		}
+	}
+	return transport
+}
