@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -93,9 +92,7 @@ func runBench(ctx context.Context, q *ask.Question, cfg bench.Config) (err error
 	steady := context.WithoutCancel(ctx)
 	cfg.BenchQueue, err = remote.Fetch(steady, q.Node,
 		remote.To(api.CreateBenchQueue).Expecting("queue").Within(remote.ShortTimeout))
-	if notFound(err) {
-		return errors.New("the node is older than this command: restart it with this version of pogod")
-	} else if err != nil {
+	if err != nil {
 		return err
 	}
 	cfg.Nodes = func(ctx context.Context) ([]api.NodeView, error) {
@@ -111,7 +108,7 @@ func runBench(ctx context.Context, q *ask.Question, cfg bench.Config) (err error
 	}, func(l *console.Line) { l.Write("%s", run.Progress()) })
 
 	removal := remote.To(api.RemoveQueue, cfg.Queue).Within(remote.ShortTimeout)
-	if _, err := remote.FetchJSON(steady, q.Node, removal.Request); err != nil && !notFound(err) {
+	if _, err := remote.FetchJSON(steady, q.Node, removal.Request); err != nil && !remote.NotFound(err) {
 		q.Warn(fmt.Sprintf("queue %s may be left: a running node removes it in about a minute",
 			terminal.Line(cfg.Queue)))
 	}
@@ -126,11 +123,6 @@ func runBench(ctx context.Context, q *ask.Question, cfg bench.Config) (err error
 	}
 	benchView(q.Stdout, result, q.Colours())
 	return nil
-}
-
-func notFound(err error) bool {
-	r, is := errors.AsType[*remote.Refusal](err)
-	return is && r.Status == http.StatusNotFound
 }
 
 func benchView(w io.Writer, r *bench.Result, p view.Paint) {

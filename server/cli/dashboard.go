@@ -2,9 +2,7 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"net/http"
 	"net/netip"
 	"net/url"
 	"os"
@@ -59,6 +57,7 @@ A proxy may serve the dashboard under a prefix, which it strips; the address mus
 		if err != nil {
 			return err
 		}
+		q.IfOlder.Lack = "has no dashboard"
 		link, err := newLink(ctx, q.Node, strings.ToLower(role))
 		if err != nil {
 			return err
@@ -138,11 +137,7 @@ func newLink(ctx context.Context, node *remote.Target, role string) (api.Link, e
 		return api.Link{}, console.Usage("--role must be read or operate, not %q", role)
 	}
 
-	link, err := remote.Fetch(ctx, node, c)
-	if r, ok := errors.AsType[*remote.Refusal](err); ok && r.Status == http.StatusNotFound {
-		err = fmt.Errorf("the node at %s has no dashboard: restart it with this version of pogod", node)
-	}
-	return link, err
+	return remote.Fetch(ctx, node, c)
 }
 
 // explainLink says what a link gives. It writes to standard error, so that a pipe gets only the link.

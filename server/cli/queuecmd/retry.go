@@ -9,7 +9,6 @@ import (
 	"pogod/server/api"
 	"pogod/server/cli/ask"
 	"pogod/server/cli/console"
-	"pogod/server/cli/remote"
 )
 
 func retryCommand(con *console.Console) *cobra.Command {
@@ -50,13 +49,18 @@ asks first.`,
 	takes := []ask.Arg{queueArg, failedJobArg}
 	ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
 		which.state = "failed"
+		if fromStart {
+			q.IfOlder.Lack = lacksSteps
+			q.IfOlder.Remedy = "leave out --from-start, because there every retry is from the start"
+		}
+
 		switch {
 		case which.needsSearch() && payloadFile != "":
 			return console.Usage("--payload-file is for one job: give its queue and ID, and no filter")
 		case fromStart && (all || which.needsSearch()):
-			return orWithoutRestart(q.Node, changeMany(ctx, q, args, which, restartingJobs, consent{yes, dry}))
+			return changeMany(ctx, q, args, which, restartingJobs, consent{yes, dry})
 		case fromStart:
-			return orWithoutRestart(q.Node, restart(ctx, q, args[0], args[1], string(payloadFile)))
+			return restart(ctx, q, args[0], args[1], string(payloadFile))
 		case which.needsSearch():
 			return changeMany(ctx, q, args, which, retryingJobs, consent{yes, dry})
 		case all && dry:
@@ -99,10 +103,6 @@ func restart(ctx context.Context, q *ask.Question, name, id, payloadFile string)
 		return correct(ctx, q, name, id, payloadFile, map[string]any{"from_start": true})
 	}
 	return newJob(ctx, q, onQueue(api.RestartFailed, name, id))
-}
-
-func orWithoutRestart(node *remote.Target, err error) error {
-	return orBeforeSteps(node, err, "leave out --from-start, because there every retry is from the start")
 }
 
 // retryAll retries failed jobs of a queue, all in one request.

@@ -102,8 +102,10 @@ func (f *signalFlags) send(ctx context.Context, q *ask.Question, args []string) 
 	if err != nil {
 		return err
 	}
-	err = ask.Show(ctx, q, c, func(sent *api.Signalled) error { return q.Printf("%s\n", signalled(sent, signal.Name)) })
-	return orBeforeSteps(q.Node, err, "upgrade it")
+	q.IfOlder.Lack = lacksSteps
+	return ask.Show(ctx, q, c, func(sent *api.Signalled) error {
+		return q.Printf("%s\n", signalled(sent, signal.Name))
+	})
 }
 
 func looksLikeJobID(text string) bool {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 
 	"pogod/internal/terminal"
@@ -21,6 +20,9 @@ import (
 
 // A job that sleeps or waits for a signal is delayed, but half of its work may be done. This file has the words with
 // which the commands tell it from other delayed jobs.
+
+// lacksSteps is the remote.Advice.Lack of the commands that need steps.
+const lacksSteps = "is too old for steps and signals, so nothing was done"
 
 // stepWidth is how much of the name of a step, a sleep or a signal is shown.
 const stepWidth = 60
@@ -131,22 +133,4 @@ func noteHalfDone(ctx context.Context, q *ask.Question, name string, which jobFi
 	if m, err := countSuspended(ctx, q, name, which); err == nil {
 		fmt.Fprint(q.Stderr, halfDone(&m.found))
 	}
-}
-
-// orBeforeSteps explains the refusal of a node that knows no steps. It returns any other error as it is.
-func orBeforeSteps(node *remote.Target, err error, advice string) error {
-	if _, answered := errors.AsType[*remote.Refusal](err); !answered {
-		return err
-	}
-
-	for _, words := range []string{
-		"404: there is nothing at this path",
-		`400: unknown parameter "from_start"`,
-		`400: the body must be {"payload"`,
-	} {
-		if strings.Contains(err.Error(), " answers "+words) {
-			return fmt.Errorf("the node at %s is too old for steps and signals, so nothing was done: %s", node, advice)
-		}
-	}
-	return err
 }
