@@ -90,6 +90,10 @@ linters:
           files: ["${config-path}/server/**"]
           deny: [{ pkg: pogod/phpext, desc: "PHP runs in the PHP hosts, not in the node" }]
           allow: [pogod/phpext/functions, pogod/phpext/relay]
+        contract:
+          list-mode: lax
+          files: ["${config-path}/server/**", "!${config-path}/server/{admin,node}/**", "!$test"]
+          deny: [{ pkg: pogod/server/admin, desc: "import the contract, server/api, and not the HTTP server" }]
         node:
           list-mode: lax
           files: ["${config-path}/*/**", "!${config-path}/server/node/**"]

@@ -63,8 +63,8 @@ func TestWhoReachesEachRoute(t *testing.T) {
 		return reads(method, path) || !ofAdmin
 	}
 	ofApplication := func(method, path string) bool {
-		firstHand := slices.Contains([]string{api.ReloadPHP.Path, api.ReloadConfig.Path, api.OpenSession.Path}, path)
-		return reads(method, path) || ofOperator(method, path) && !firstHand
+		direct := slices.Contains([]string{api.ReloadPHP.Path, api.ReloadConfig.Path, api.OpenSession.Path}, path)
+		return reads(method, path) || ofOperator(method, path) && !direct
 	}
 	sessionOf := func(r api.Role) func() string { // a new one each time, because one route signs out
 		return func() string { return signedIn(t, s, "token", tokenIn(headers[r])) }

@@ -40,7 +40,7 @@ type QueueKeeper struct {
 	Log     *slog.Logger
 }
 
-// NewBenchQueue implements admin.Bench.
+// NewBenchQueue makes a queue for one run.
 func (k *QueueKeeper) NewBenchQueue(ctx context.Context) (api.BenchQueue, error) {
 	if k.State.DefinitionsHash() == "" {
 		return api.BenchQueue{}, errors.New("the cluster is still starting: try again")
