@@ -12,8 +12,8 @@ import (
 // Outcome begins each document.
 type Outcome struct {
 	OK      bool         `json:"ok"`
-	Code    command.Code `json:"code"`
-	Message string       `json:"message,omitempty"`
+	Code    command.Code `json:"code"`              // 1: done; 7: the condition does not hold
+	Message string       `json:"message,omitempty"` // only with "condition not met" (7)
 }
 
 // Refusal is the document of a call that was not decided.
@@ -43,7 +43,7 @@ func Decided(err error) bool { return err == nil || Code(err) == command.Unmet }
 type Changed struct {
 	Outcome
 	ExpiresIn *float64 `json:"expires_in"` // seconds; null: never, or there is nothing
-	Clock     int64    `json:"clock"`
+	Clock     int64    `json:"clock"`      // when it was decided, in milliseconds of cluster time without its jumps
 }
 
 // Changed returns the document of a call that ended with err.
@@ -59,7 +59,7 @@ func (l Life) seconds() *float64 {
 // Counted answers increment.
 type Counted struct {
 	Changed
-	Count int64 `json:"count"`
+	Count int64 `json:"count"` // the value of the counter
 }
 
 // Counted returns the document of an Increment that ended with err.
@@ -68,7 +68,7 @@ func (a Answer) Counted(err error) Counted { return Counted{a.Changed(err), a.Co
 // Fenced answers release, force release and refresh.
 type Fenced struct {
 	Changed
-	Fence uint64 `json:"fence"`
+	Fence uint64 `json:"fence"` // the fencing number of the holder; 0: the lock was free
 }
 
 // Fenced returns the document of such a call that ended with err.
@@ -77,7 +77,7 @@ func (a Answer) Fenced(err error) Fenced { return Fenced{a.Changed(err), a.Fence
 // Acquired answers acquire.
 type Acquired struct {
 	Fenced
-	Tied bool `json:"tied"`
+	Tied bool `json:"tied"` // never over HTTP
 }
 
 // Acquired returns the document of an Acquire that ended with err.
@@ -107,7 +107,7 @@ type Cleared struct {
 type Held struct {
 	Outcome
 	Lock  *LockStatus `json:"lock,omitempty"`
-	Clock int64       `json:"clock"`
+	Clock int64       `json:"clock"` // when it was decided, in milliseconds of cluster time without its jumps
 }
 
 // Held returns the document of a Holder that ended with err.
@@ -122,13 +122,15 @@ func (l *Lock) Held(err error) Held {
 type LockStatus struct {
 	Name      string                `json:"name"`
 	Owner     string                `json:"owner"`
-	Fence     uint64                `json:"fence"`
+	Fence     uint64                `json:"fence"` // each holder has a higher one
 	Since     time.Time             `json:"since"`
 	ExpiresIn *float64              `json:"expires_in"` // seconds; null: never
-	Node      string                `json:"node"`
-	Tied      bool                  `json:"tied"`
-	Origin    *command.OriginStatus `json:"origin"`
-	Holder    HolderState           `json:"holder,omitempty"` // only in the list of the HTTP API
+	Node      string                `json:"node"`       // id of the node through which it was taken
+	Tied      bool                  `json:"tied"`       // it is freed when the handler of its job has ended
+	Origin    *command.OriginStatus `json:"origin"`     // what has taken it; null: not known
+
+	// Only in the list: whether what took it is running, has ended, or is unknown.
+	Holder HolderState `json:"holder,omitempty"`
 }
 
 // Status returns l in JSON.

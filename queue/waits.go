@@ -5,6 +5,8 @@ import (
 )
 
 // Wait says why a ready job may not start. "" means that it needs only its turn and a free process.
+//
+// It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
 type Wait string
 
 // The reasons, as JSON has them.

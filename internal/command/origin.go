@@ -81,9 +81,9 @@ func DecodeOrigin(encoded string) (o Origin, ok bool) {
 // OriginStatus is an Origin in JSON.
 type OriginStatus struct {
 	Kind  string `json:"kind"`  // page, job, schedule, command or api
-	Name  string `json:"name"`  // see OriginKind
-	Queue string `json:"queue"` // of the job, like ID; otherwise ""
-	ID    string `json:"id"`
+	Name  string `json:"name"`  // method and path, or the name of the job, schedule, script or token
+	Queue string `json:"queue"` // of the job, if a job is the origin; otherwise ""
+	ID    string `json:"id"`    // of the job, if a job is the origin; otherwise ""
 }
 
 // StatusOfOrigin decodes an origin for JSON. It returns nil if there is none.

@@ -15,9 +15,9 @@ type Stack struct {
 
 // StackFrame is a function that has not returned, and the line that it is at.
 type StackFrame struct {
-	Function string `json:"function"` // such as sleep, App\Mail->send, or {main} outside of functions
-	File     string `json:"file"`     // "": it is not written in PHP
-	Line     int    `json:"line"`     // likewise 0
+	Function string `json:"function"` // with its class, without arguments; {main} outside of functions
+	File     string `json:"file"`     // "": the function is not written in PHP
+	Line     int    `json:"line"`     // that the function is at; 0 without a file
 }
 
 // Place returns the file and the line, or "".

@@ -35,8 +35,8 @@ func (a *API) AnswerOutbox(ctx context.Context, call string, body []byte, origin
 
 // Done begins the answer to a call that has succeeded.
 type Done struct {
-	OK   bool         `json:"ok"`
-	Code command.Code `json:"code"`
+	OK   bool         `json:"ok" schema:"const: true"`
+	Code command.Code `json:"code" schema:"const: 1"`
 }
 
 var done = Done{true, command.Accepted}
@@ -58,14 +58,17 @@ func (a *API) Check(ctx context.Context, body []byte) (*Results, error) {
 // Looked is the answer to "look".
 type Looked struct {
 	Done
-	Round    uint64   `json:"round"`
-	Sweeper  string   `json:"sweeper"`   // who has the outbox now, or ""
+	Round uint64 `json:"round"`
+
+	// Who has the lease. Empty if nobody has.
+	Sweeper string `json:"sweeper"`
+
 	SweptAgo *float64 `json:"swept_ago"` // seconds; null: never
 }
 
 // Look has the arguments of "look".
 type Look struct {
-	Outbox string `json:"outbox"`
+	Outbox string `json:"outbox" schema:"minLength: 1, maxLength: 256"`
 }
 
 // Look answers "look".
@@ -88,10 +91,13 @@ func (a *API) Look(ctx context.Context, body []byte) (*Looked, error) {
 
 // Rows has the arguments of "push".
 type Rows struct {
-	Outbox string   `json:"outbox"`
-	Round  uint64   `json:"round"`
-	Keys   []string `json:"keys"`
-	Pushes []push   `json:"pushes"`
+	Outbox string `json:"outbox" schema:"minLength: 1, maxLength: 256"`
+	Round  uint64 `json:"round" schema:"minimum: 0"` // from before the rows were read
+
+	// One for each push. A key must be unique among all outboxes.
+	Keys []string `json:"keys" schema:"items: {minLength: 1, maxLength: 256}"`
+
+	Pushes []push `json:"pushes" schema:"maxItems: 1000"` // together they may have 15 MiB and 4,000 tags
 }
 
 // Push answers "push".
@@ -117,17 +123,19 @@ func (a *API) Push(ctx context.Context, body []byte, origin command.Origin) (*Re
 // Swept is the answer to "sweep".
 type Swept struct {
 	Done
-	Leased bool `json:"leased"` // false: another sweeper has the outbox
+	Leased bool `json:"leased"` // false: another sweeper has the outbox, and the report was dropped
 }
 
 // Sweep has the arguments of "sweep".
 type Sweep struct {
-	Outbox  string  `json:"outbox"`
-	Sweeper string  `json:"sweeper"`
-	Waiting uint64  `json:"waiting"`
-	Refused uint64  `json:"refused"`
-	Oldest  float64 `json:"oldest"`
-	Refusal string  `json:"refusal"`
+	Outbox  string  `json:"outbox" schema:"minLength: 1, maxLength: 256"`
+	Sweeper string  `json:"sweeper" schema:"minLength: 1, maxLength: 256"`
+	Waiting uint64  `json:"waiting" schema:"optional, minimum: 0"`
+	Refused uint64  `json:"refused" schema:"optional, minimum: 0"`
+	Oldest  float64 `json:"oldest" schema:"optional"` // the age of the oldest row, in seconds
+
+	// Why a row was refused. The first 1,000 bytes are kept.
+	Refusal string `json:"refusal" schema:"optional"`
 }
 
 // Sweep answers "sweep".
@@ -147,14 +155,14 @@ func (a *API) Sweep(ctx context.Context, body []byte) (*Swept, error) {
 type Receipts struct {
 	Done
 	Keys []string `json:"keys"`
-	UpTo uint64   `json:"up_to"` // for "forget"
+	UpTo uint64   `json:"up_to"` // send it to forget these receipts
 	More bool     `json:"more"`  // the page is full
 }
 
 // ReceiptsQuery has the arguments of "receipts".
 type ReceiptsQuery struct {
-	Outbox    string  `json:"outbox"`
-	OlderThan float64 `json:"older_than"`
+	Outbox    string  `json:"outbox" schema:"minLength: 1, maxLength: 256"`
+	OlderThan float64 `json:"older_than" schema:"optional"` // seconds
 }
 
 // Receipts answers "receipts".
@@ -180,8 +188,8 @@ type Forgotten struct {
 
 // Forget has the arguments of "forget".
 type Forget struct {
-	Outbox string `json:"outbox"`
-	UpTo   uint64 `json:"up_to"`
+	Outbox string `json:"outbox" schema:"minLength: 1, maxLength: 256"`
+	UpTo   uint64 `json:"up_to" schema:"minimum: 0"`
 }
 
 // Forget answers "forget".

@@ -24,10 +24,10 @@ func New(c *client.Client) *API { return &API{c} }
 
 // Results is the answer to several pushes. If one of them was refused, Code and Message are about the first such one.
 type Results struct {
-	OK      bool         `json:"ok"`
-	Code    command.Code `json:"code"`
-	Message string       `json:"message,omitzero"`
-	Results []Result     `json:"results"` // in the order of the pushes
+	OK      bool         `json:"ok"`               // all pushes are accepted
+	Code    command.Code `json:"code"`             // the result code of the first push that is refused, or 1
+	Message string       `json:"message,omitzero"` // about that push
+	Results []Result     `json:"results"`          // in the order of the pushes
 }
 
 // Result is the answer to one of several pushes.
@@ -42,14 +42,17 @@ type Result struct {
 
 // Pushes has the arguments of pogo_queue_push_each, and of "check".
 type Pushes struct {
-	Pushes []push `json:"pushes"`
+	Pushes []push `json:"pushes" schema:"maxItems: 1000"` // together they may have 15 MiB and 4,000 tags
 }
 
 // push is an entry of "pushes".
 type push struct {
-	Queue   *string         `json:"queue"`
-	Payload *string         `json:"payload"`
-	Options json.RawMessage `json:"options"`
+	Queue *string `json:"queue"`
+
+	// UTF-8. It is delivered as it is.
+	Payload *string `json:"payload"`
+
+	Options json.RawMessage `json:"options" schema:"optional"`
 }
 
 // Push is a push whose options are still to be read.

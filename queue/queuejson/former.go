@@ -4,5 +4,5 @@ package queuejson
 type formerStatus struct {
 	// Suspects counted the ready jobs that had shared a PHP process with a crash. Each job has a process
 	// to itself, so there are none.
-	Suspects uint64 `json:"suspects"`
+	Suspects uint64 `json:"suspects" schema:"optional, deprecated: true"`
 }

@@ -13,8 +13,8 @@ import (
 type JobStatus struct {
 	ID           string     `json:"id"`
 	Queue        string     `json:"queue"`
-	Name         string     `json:"name"`
-	Group        string     `json:"group"`
+	Name         string     `json:"name"`  // the kind of job; "": it has none
+	Group        string     `json:"group"` // "": it has none
 	State        string     `json:"state"`
 	WaitsFor     queue.Wait `json:"waits_for"` // why a ready job may not start
 	Payload      string     `json:"payload"`
@@ -30,10 +30,13 @@ type JobStatus struct {
 	OriginalID   string     `json:"original_id"`   // the first of its chain of retries
 	PayloadBytes uint64     `json:"payload_bytes"` // a completed job may have kept fewer
 
-	Origin *command.OriginStatus `json:"origin"`
+	Origin *command.OriginStatus `json:"origin"` // what has pushed it; null: not known
 
-	StepCount uint64   `json:"step_count"` // with its sleeps and signals
-	Awaits    *Awaited `json:"awaits"`     // why a delayed job is delayed, if that is a sleep or a signal
+	StepCount uint64 `json:"step_count"` // how many steps, sleeps and signals it keeps
+
+	// The sleep or the signal for which it is delayed, at most until due_at. A wait without a time-out is due in ten
+	// years.
+	Awaits *Awaited `json:"awaits"`
 
 	Priority    uint64     `json:"priority"`
 	Tags        []string   `json:"tags"`

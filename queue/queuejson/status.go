@@ -7,49 +7,57 @@ import (
 	"pogod/queue"
 )
 
-// Status is one queue in the JSON of pogo_queue_status and of the admin endpoint. Gauges count
-// jobs; counters start when the queue is created. Both cover the whole cluster, and account for
-// every job:
+// Status is one queue in the JSON of pogo_queue_status and of the admin endpoint.
+//
+// Gauges count jobs; counters start when the queue is created. Both cover the whole cluster.
+//
+// They account for every job:
 //
 //	enqueued     = pending + delayed + reserved + acked + failed_total + deleted
 //	failed_total = failed + purged + retried + trimmed
 type Status struct {
-	Queue                  string     `json:"queue"`
-	Ready                  bool       `json:"ready"`    // the node is ready and the queue declared
-	Pending                uint64     `json:"pending"`  // ready jobs
-	Delayed                uint64     `json:"delayed"`  // jobs that are not due yet
-	Reserved               uint64     `json:"reserved"` // jobs in an attempt
-	Failed                 uint64     `json:"failed"`
-	Enqueued               uint64     `json:"enqueued"`       // jobs accepted
-	ReservedTotal          uint64     `json:"reserved_total"` // deliveries
-	Acked                  uint64     `json:"acked"`
-	Released               uint64     `json:"released"`
-	FailedTotal            uint64     `json:"failed_total"`
-	DroppedFull            uint64     `json:"dropped_full"`              // pushes answered 0
-	DroppedPayloadTooLarge uint64     `json:"dropped_payload_too_large"` // pushes answered 3
-	DroppedShutdown        uint64     `json:"dropped_shutdown"`          // pushes answered 4
-	BackendErrors          uint64     `json:"backend_errors"`            // calls answered 5 because of the node
-	MaxPayloadBytes        uint64     `json:"max_payload_bytes"`         // bytes; 0: no limit of the queue's own
-	OldestPendingAt        *time.Time `json:"oldest_pending_at"`         // null: none is ready
-	Paused                 bool       `json:"paused"`                    // no job is delivered; pushes are accepted
-	Deleted                uint64     `json:"deleted"`                   // jobs deleted while they waited or ran
-	Purged                 uint64     `json:"purged"`                    // failed jobs deleted
-	Retried                uint64     `json:"retried"`                   // failed jobs that were enqueued again
-	Trimmed                uint64     `json:"trimmed"`                   // deleted for max_failed or retain_failed
-	Completed              uint64     `json:"completed"`                 // jobs that are kept after they ran
-	Expired                uint64     `json:"expired"`                   // of failed_total, those that expired
-	Duplicates             uint64     `json:"duplicates"`                // pushes whose key an earlier job had
-	IdempotencyKeys        uint64     `json:"idempotency_keys"`          // that are kept
-	Postponed              uint64     `json:"postponed"`                 // deliveries that spent no attempt
+	Queue                  string `json:"queue"`
+	Ready                  bool   `json:"ready"`    // the node is ready and the queue declared
+	Pending                uint64 `json:"pending"`  // ready jobs
+	Delayed                uint64 `json:"delayed"`  // jobs that are not due yet
+	Reserved               uint64 `json:"reserved"` // jobs in an attempt
+	Failed                 uint64 `json:"failed"`
+	Enqueued               uint64 `json:"enqueued"`       // jobs accepted
+	ReservedTotal          uint64 `json:"reserved_total"` // deliveries
+	Acked                  uint64 `json:"acked"`
+	Released               uint64 `json:"released"`
+	FailedTotal            uint64 `json:"failed_total"`
+	DroppedFull            uint64 `json:"dropped_full"`              // pushes answered 0
+	DroppedPayloadTooLarge uint64 `json:"dropped_payload_too_large"` // pushes answered 3
+	DroppedShutdown        uint64 `json:"dropped_shutdown"`          // pushes answered 4
+	BackendErrors          uint64 `json:"backend_errors"`            // calls answered 5 because of the node
+	MaxPayloadBytes        uint64 `json:"max_payload_bytes"`         // bytes; 0: no limit of the queue's own
 
-	WaitsFor         queue.Wait   `json:"waits_for"` // why none of its ready jobs may start
-	Groups           uint64       `json:"groups"`
+	// The earliest push of the jobs that are next in line; null: none is ready, or the queue is parked.
+	OldestPendingAt *time.Time `json:"oldest_pending_at"`
+
+	Paused          bool   `json:"paused"`           // no job is delivered; pushes are accepted
+	Deleted         uint64 `json:"deleted"`          // jobs deleted while they waited or ran
+	Purged          uint64 `json:"purged"`           // failed jobs deleted
+	Retried         uint64 `json:"retried"`          // failed jobs that were enqueued again
+	Trimmed         uint64 `json:"trimmed"`          // deleted for max_failed or retain_failed
+	Completed       uint64 `json:"completed"`        // jobs that are kept after they ran
+	Expired         uint64 `json:"expired"`          // of failed_total, those that expired
+	Duplicates      uint64 `json:"duplicates"`       // pushes whose key an earlier job had
+	IdempotencyKeys uint64 `json:"idempotency_keys"` // that are kept
+	Postponed       uint64 `json:"postponed"`        // deliveries that spent no attempt
+
+	WaitsFor         queue.Wait   `json:"waits_for"`         // why none of its ready jobs may start
+	Groups           uint64       `json:"groups"`            // how many exist
 	Limits           LimitsStatus `json:"limits"`            // in force
 	ConfiguredLimits LimitsStatus `json:"configured_limits"` // without the override
 	OverrideUntil    *time.Time   `json:"override_until"`
-	PausedUntil      *time.Time   `json:"paused_until"`  // null also for a pause without an end
-	HeldUntil        *time.Time   `json:"held_until"`    // a handler has held it back
-	WaitingSince     *time.Time   `json:"waiting_since"` // as oldest_pending_at, but without delays and attempts
+	PausedUntil      *time.Time   `json:"paused_until"` // null also for a pause without an end
+	HeldUntil        *time.Time   `json:"held_until"`   // a handler has held it back
+
+	// Since when the jobs that are next in line have been ready, which leaves out delays and earlier attempts; null
+	// like oldest_pending_at.
+	WaitingSince *time.Time `json:"waiting_since"`
 
 	formerStatus
 }
@@ -83,11 +91,12 @@ func OfQueue(st *queue.Stats, nodeReady bool) Status {
 // OldestWait returns since when the next job has waited, or nil. The status of an older node has only the job's push.
 func (s *Status) OldestWait() *time.Time { return cmp.Or(s.WaitingSince, s.OldestPendingAt) }
 
-// LimitsStatus is Limits in JSON. 0 and "" mean unlimited.
+// LimitsStatus is Limits in JSON.
+// For the whole cluster. 0 and "" mean no limit.
 type LimitsStatus struct {
-	Concurrency      uint64 `json:"concurrency"`
-	Rate             string `json:"rate"`
-	GroupConcurrency uint64 `json:"group_concurrency"`
+	Concurrency      uint64 `json:"concurrency"`       // jobs at a time
+	Rate             string `json:"rate"`              // such as 10/s
+	GroupConcurrency uint64 `json:"group_concurrency"` // jobs at a time in each group; 1 also means order
 	GroupRate        string `json:"group_rate"`
 }
 
@@ -102,7 +111,7 @@ type GroupStatus struct {
 	Pending   uint64     `json:"pending"` // ready jobs; a delayed one joins when it is due
 	Reserved  uint64     `json:"reserved"`
 	HeldUntil *time.Time `json:"held_until"`
-	WaitsFor  queue.Wait `json:"waits_for"` // only a reason of the group's own
+	WaitsFor  queue.Wait `json:"waits_for"` // why its ready jobs may not start; only a reason of the group's own
 }
 
 // OfGroup converts the statistics of a group to their JSON form.

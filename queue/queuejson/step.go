@@ -22,19 +22,23 @@ func awaitedBy(j *queue.Job) *Awaited {
 
 // StepStatus is a queue.Step in JSON.
 type StepStatus struct {
-	Kind      string     `json:"kind"` // step, sleep or signal
+	Kind      string     `json:"kind"` // step, sleep or signal; a signal includes the wait for it
 	Name      string     `json:"name"`
 	Attempt   uint64     `json:"attempt"`    // 0: a signal that came before any wait
 	StartedAt *time.Time `json:"started_at"` // of a sleep or a wait
 	Until     *time.Time `json:"until"`      // its planned end; null also for a wait without a time-out
 	EndedAt   *time.Time `json:"ended_at"`   // null: it has not ended
 	TimedOut  bool       `json:"timed_out"`
-	Result    *string    `json:"result"` // JSON in a string, so that no reader changes its numbers
 
-	SentBy      *command.OriginStatus `json:"sent_by"` // of a signal
-	Pushed      []PushedJob           `json:"pushed"`  // the first few
+	// The result, or the value of the signal. It is JSON in a string, so that no reader changes its numbers.
+	Result *string `json:"result"`
+
+	SentBy      *command.OriginStatus `json:"sent_by"` // who has sent a signal, in the form of a job's origin
+	Pushed      []PushedJob           `json:"pushed"`  // the first 20 jobs that the step has pushed
 	PushedCount uint64                `json:"pushed_count"`
-	Duplicates  []int                 `json:"duplicates,omitempty"` // see queue.Step.Duplicates
+
+	// The places, counted from 0, of the step's jobs that were dropped because an earlier job had the key.
+	Duplicates []int `json:"duplicates,omitempty"`
 }
 
 // PushedJob is a queue.PushedJob in JSON.

@@ -12,10 +12,10 @@ type EarlierJob struct {
 	PushedAt  time.Time       `json:"pushed_at"`
 	EndedAt   time.Time       `json:"ended_at"`
 	Outcome   string          `json:"outcome"`   // failed, acked or stopped
-	Reason    string          `json:"reason"`    // the beginning of why it failed
+	Reason    string          `json:"reason"`    // the first 256 bytes of why it failed
 	Attempts  uint64          `json:"attempts"`  // also those that history lacks
 	Corrected bool            `json:"corrected"` // the job that replaced it got a corrected payload
-	History   []AttemptStatus `json:"history"`
+	History   []AttemptStatus `json:"history"`   // a trail keeps its last 20 attempts
 }
 
 // OfTrail turns the jobs of a trail into their JSON.

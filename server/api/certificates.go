@@ -25,24 +25,29 @@ type DomainList struct {
 
 // Domain is what the cluster has for a domain. It never has a key.
 type Domain struct {
-	Domain     string `json:"domain"`
-	Authority  string `json:"authority"`
-	Configured bool   `json:"configured"` // this node has the domain
+	Domain     string `json:"domain"`     // in ASCII and lower case
+	Authority  string `json:"authority"`  // the URL of its ACME directory
+	Configured bool   `json:"configured"` // whether this node has the domain
 
-	Serial      string    `json:"serial"` // "": there is no certificate
-	ValidFrom   time.Time `json:"valid_from,omitzero"`
-	ExpiresAt   time.Time `json:"expires_at,omitzero"`
-	NextOrderAt time.Time `json:"next_order_at"`
-	Held        bool      `json:"held"` // the authority has asked for a pause
+	Serial      string    `json:"serial"`              // of the certificate, in hexadecimal; "": there is none
+	ValidFrom   time.Time `json:"valid_from,omitzero"` // absent without a certificate
+	ExpiresAt   time.Time `json:"expires_at,omitzero"` // absent without a certificate
+	NextOrderAt time.Time `json:"next_order_at"`       // when a node orders, or goes on with an order
+	Held        bool      `json:"held"`                // the authority has asked for a pause, which lasts
 
-	Replacing bool   `json:"replacing"`
-	Revoking  int    `json:"revoking"` // keys whose certificates are yet to be revoked
-	Failure   string `json:"failure"`  // of the last order, or else of the last revocation
+	Replacing bool   `json:"replacing"` // a new key was requested, and its certificate is not there yet
+	Revoking  int    `json:"revoking"`  // keys whose certificates are yet to be revoked
+	Failure   string `json:"failure"`   // of the last order, or else of the last revocation; "": none
 }
 
 // Replacement is the body of ReplaceCertificate.
 type Replacement struct {
 	Domain string `json:"domain"`
-	Revoke bool   `json:"revoke,omitempty"`
-	ID     string `json:"id,omitempty"` // lets a request be repeated
+
+	// The keys have leaked. Their certificates are revoked once the new one is in use, and the account gets a new key.
+	Revoke bool `json:"revoke,omitempty"`
+
+	// Any text of at most 64 bytes. A request with the id of the domain's last one changes nothing, so it can be
+	// repeated after a lost answer.
+	ID string `json:"id,omitempty"`
 }

@@ -25,11 +25,11 @@ var (
 
 // Event is an event for the sockets of an app. nil marks a value that is missing, which is an error.
 type Event struct {
-	Channels []*string `json:"channels"`
-	Event    *string   `json:"event"`
-	Data     *string   `json:"data"`
-	Except   string    `json:"except,omitempty"`
-	Base64   bool      `json:"base64,omitempty"`
+	Channels []*string `json:"channels" schema:"maxItems: 100000, items: {maxLength: 256}"`
+	Event    *string   `json:"event" schema:"maxLength: 200"`
+	Data     *string   `json:"data"`                                     // JSON, of at most [websocket] max_event_bytes
+	Except   string    `json:"except,omitempty"`                         // the id of a socket that does not get it
+	Base64   bool      `json:"base64,omitempty" schema:"default: false"` // the data is in base64
 }
 
 // Published is the answer to an event.

@@ -29,8 +29,8 @@ var (
 
 // Ready says that the node serves.
 type Ready struct {
-	Notes []string `json:"notes,omitempty"`
-	Ready bool     `json:"ready"`
+	Notes []string `json:"notes,omitempty"` // what is wrong although the node serves
+	Ready bool     `json:"ready" schema:"const: true"`
 }
 
 // StatusOptions says what a Status must include.

@@ -66,11 +66,19 @@ type JobPage struct {
 // JobWithTrail is the answer to a GET of one job. Its id is not the one that was asked for if that job was retried.
 type JobWithTrail struct {
 	ListedJob
-	Trail            []queuejson.EarlierJob `json:"trail"`             // the jobs that it has replaced, oldest first
-	TrailOmitted     uint64                 `json:"trail_omitted"`     // jobs before those, which are no longer kept
-	PayloadCorrected bool                   `json:"payload_corrected"` // by one of the retries
 
-	Steps []queuejson.StepStatus `json:"steps"` // with its sleeps and signals, in the order in which they began
+	// The last 100 jobs that retries have replaced, oldest first. Lists leave out this member, trail_omitted,
+	// payload_corrected and steps.
+	Trail []queuejson.EarlierJob `json:"trail" schema:"optional"`
+
+	// Jobs before those, which are no longer kept.
+	TrailOmitted uint64 `json:"trail_omitted" schema:"optional"`
+
+	// One of the retries had a corrected payload.
+	PayloadCorrected bool `json:"payload_corrected" schema:"optional"`
+
+	// Its steps, sleeps and signals, in the order in which they began.
+	Steps []queuejson.StepStatus `json:"steps" schema:"optional"`
 }
 
 // StateWord names a job's state for people, who must not take a stopped job for a completed one.
@@ -92,9 +100,9 @@ type Removed struct {
 type CurrentAttempt struct {
 	Queue       string    `json:"queue"`
 	ID          string    `json:"id"`
-	Running     bool      `json:"running"`
+	Running     bool      `json:"running"` // the job is reserved
 	Attempt     uint64    `json:"attempt"` // so far, including a running one
-	Node        string    `json:"node"`    // the id of the node that runs it; otherwise ""
+	Node        string    `json:"node"`    // id of the node that runs it; otherwise ""
 	At          time.Time `json:"at"`
 	Unavailable string    `json:"unavailable"` // why there is nothing to show; otherwise ""
 }
@@ -102,13 +110,13 @@ type CurrentAttempt struct {
 // JobOutput is what a running job has printed.
 type JobOutput struct {
 	CurrentAttempt
-	Output string `json:"output"`
+	Output string `json:"output"` // the last 8 KiB that this attempt has printed
 }
 
 // JobStack is where a running job is.
 type JobStack struct {
 	CurrentAttempt
-	Frames      []link.StackFrame `json:"frames"`      // the innermost first
+	Frames      []link.StackFrame `json:"frames"`      // at most 64, the innermost first
 	Cut         bool              `json:"cut"`         // there are more frames, further out
-	Approximate bool              `json:"approximate"` // the job may be further on than the innermost frame says
+	Approximate bool              `json:"approximate"` // the job may be further on than the first frame says
 }

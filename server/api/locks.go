@@ -64,7 +64,7 @@ type LockAcquire struct {
 	Name  string `json:"name"`
 	Owner string `json:"owner"`
 	TTL   TTL    `json:"ttl,omitempty"`
-	Wait  Wait   `json:"wait,omitempty"`
+	Wait  Wait   `json:"wait,omitempty"` // seconds; more than 20 count as 20
 }
 
 // LockRelease frees a lock for its owner.
@@ -76,7 +76,7 @@ type LockRelease struct {
 // LockForceRelease frees a lock, whoever owns it.
 type LockForceRelease struct {
 	Name  string `json:"name"`
-	Fence Fence  `json:"fence,omitempty"`
+	Fence Fence  `json:"fence,omitempty"` // only the holder with this fencing number
 }
 
 // LockRefresh gives a held lock a new time to live.

@@ -57,11 +57,11 @@ type ClockReset struct {
 // BenchQueue says where a run may push.
 type BenchQueue struct {
 	Queue  string `json:"queue"`
-	Socket string `json:"socket"` // path of the link
+	Socket string `json:"socket"` // the path of [node] socket
 }
 
-// Usage is what a node has used of its machine. Except for Cores, only the difference of two readings has a meaning.
-// What cannot be read is 0.
+// Usage is what a node has used of its machine.
+// Except for cores, only the difference of two readings has a meaning. What cannot be read is 0.
 type Usage struct {
 	Seconds     float64 `json:"seconds"`      // on a steady clock
 	Syncs       uint64  `json:"syncs"`        // of the log

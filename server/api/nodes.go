@@ -39,7 +39,7 @@ type Report struct {
 	Hub       *Hub           `json:"hub"`
 	Cut       bool           `json:"cut"` // there are more workers, processes or pools than a report can hold
 
-	Usage *Usage `json:"usage,omitempty"` // nil from an older node
+	Usage *Usage `json:"usage,omitempty"` // absent from an older node
 }
 
 // StorageReport is a part of Storage.

@@ -63,11 +63,11 @@ const sweepBody = 16 << 10
 
 // OutboxRemoval is the body of RemoveOutbox.
 type OutboxRemoval struct {
-	Name string `json:"name"`
+	Name string `json:"name" schema:"minLength: 1, maxLength: 256"`
 }
 
 // RemovedOutbox is the answer of RemoveOutbox.
 type RemovedOutbox struct {
 	Name     string `json:"name"`
-	Receipts uint64 `json:"receipts"` // that went with it
+	Receipts uint64 `json:"receipts"` // how many went with it
 }

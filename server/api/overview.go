@@ -48,7 +48,7 @@ type Overview struct {
 	ReloadedAt time.Time `json:"reloaded_at"` // the last reload or start of the node that answers
 
 	Pages    traffic.RecentPages `json:"pages"`
-	Outboxes outboxes.List       `json:"outboxes"` // the first of them
+	Outboxes outboxes.List       `json:"outboxes"` // the first ten of them
 }
 
 // OverviewNode is the node that answers.
@@ -81,14 +81,14 @@ type OverviewQueues struct {
 // LimitedQueue is a queue whose ready jobs wait for a limit or a hold.
 type LimitedQueue struct {
 	Queue    string     `json:"queue"`
-	WaitsFor queue.Wait `json:"waits_for"`
+	WaitsFor queue.Wait `json:"waits_for"` // why ready jobs may not start
 }
 
 // OldestWait is the queue whose next job has been ready for the longest time.
 type OldestWait struct {
 	Queue    string     `json:"queue"`
-	Since    time.Time  `json:"since"`
-	WaitsFor queue.Wait `json:"waits_for"`
+	Since    time.Time  `json:"since"`     // the waiting_since of that queue
+	WaitsFor queue.Wait `json:"waits_for"` // why ready jobs may not start
 }
 
 // OverviewNodes describes the members. One without a name is called by its id.
@@ -105,7 +105,7 @@ type OverviewSchedules struct {
 	Paused       int      `json:"paused"`
 	Failing      []string `json:"failing"` // the first of those whose last run has failed
 	FailingTotal int      `json:"failing_total"`
-	PausedNames  []string `json:"paused_names"` // the first of the paused ones
+	PausedNames  []string `json:"paused_names"` // the first of those that are paused
 	Missed       []string `json:"missed"`       // the first of those with missed slots that can be back-filled
 }
 
@@ -126,13 +126,13 @@ type Finding struct {
 // NoticeList is the answer of ListNotices.
 type NoticeList struct {
 	Configured bool     `json:"configured"` // this node has a webhook for notices
-	Open       []Notice `json:"open"`       // the oldest first
+	Open       []Notice `json:"open"`       // the oldest first, as of a few seconds ago; also without a webhook
 }
 
 // Notice is an incident that is not over.
 type Notice struct {
 	Kind    string    `json:"kind"`
-	Subject string    `json:"subject"` // a queue, a schedule, a node or an outbox; "": the summary of further ones
+	Subject string    `json:"subject"` // a queue, a schedule, a node or an outbox; "": the summary of those beyond five
 	Since   time.Time `json:"since"`
-	Text    string    `json:"text"` // plain
+	Text    string    `json:"text"` // plain text
 }

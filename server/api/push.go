@@ -37,16 +37,79 @@ var (
 	})
 )
 
-// Push is the body of a push. Its other members are options, which client.ParseOptions reads.
+// Push is the body of a push.
 type Push struct {
+	// UTF-8. It is delivered as it is.
 	Payload string `json:"payload"`
-	Base64  bool   `json:"base64,omitempty"`
+
+	Base64 bool `json:"base64,omitempty" schema:"default: false"` // the payload is in base64
+	PushOptions
 }
 
 // PushMany is Push for several jobs.
 type PushMany struct {
-	Payloads []string `json:"payloads"`
-	Base64   bool     `json:"base64,omitempty"`
+	Payloads []string `json:"payloads" schema:"maxItems: 1000"`         // at most 15 MiB together
+	Base64   bool     `json:"base64,omitempty" schema:"default: false"` // the payloads are in base64
+	PushOptions
+
+	// One for each payload. Feature level 1 drops it, or refuses the push if it has more than names, groups and tags.
+	// All options may have 256 KiB.
+	Each []OwnOptions `json:"each,omitempty" schema:"maxItems: 1000"`
+}
+
+// PushOptions describes what client.ParseOptions reads.
+//
+// Times are seconds. What is left out comes from the queue.
+type PushOptions struct {
+	// Until the job is ready.
+	Delay Span `json:"delay,omitempty"`
+	// Higher ones are delivered first.
+	Priority uint64 `json:"priority,omitempty" schema:"minimum: 0, maximum: 9"`
+	// Attempts until the job has failed.
+	MaxAttempts *uint64 `json:"max_attempts,omitempty" schema:"type: integer, minimum: 0, maximum: 1000000"`
+	// Crashes until the job has failed.
+	MaxCrashes *uint64 `json:"max_crashes,omitempty" schema:"type: integer, minimum: 0, maximum: 1000000"`
+	// The wait before each further attempt.
+	Backoff any `json:"backoff,omitempty"`
+	// Of one attempt.
+	Timeout Span `json:"timeout,omitempty" schema:"minimum: 0.001"`
+	// From the push. It must be longer than delay.
+	Expires Span `json:"expires,omitempty" schema:"minimum: 0.001"`
+
+	// Nothing is pushed while another job has this key. Not for several jobs.
+	UniqueKey string `json:"unique_key,omitempty" schema:"minLength: 1, maxLength: 256"`
+	// How long unique_key holds.
+	UniqueFor Span `json:"unique_for,omitempty" schema:"minimum: 0.001"`
+	// The id of a job. If that has the unique_key, the new job takes it over. It needs feature level 4.
+	TakesKeyFrom string `json:"takes_key_from,omitempty"`
+	// A push that is repeated with this key pushes nothing, and gets the first answer's ids.
+	IdempotencyKey string `json:"idempotency_key,omitempty" schema:"minLength: 1, maxLength: 256"`
+
+	Tags []string `json:"tags,omitempty" schema:"maxItems: 16, items: {minLength: 1, maxLength: 128}"`
+	// The kind of job, such as its class.
+	Name string `json:"name,omitempty" schema:"minLength: 1, maxLength: 256"`
+	// Whose job it is, such as a tenant. The groups of a queue take turns, and may have limits.
+	Group GroupName `json:"group,omitempty"`
+}
+
+// OwnOptions are the options of one job in a PushMany.
+type OwnOptions struct {
+	// In place of the shared one.
+	Name string `json:"name,omitempty" schema:"minLength: 1, maxLength: 256"`
+	// Added to the shared ones, up to 16 in all.
+	Tags []string `json:"tags,omitempty" schema:"maxItems: 16, items: {minLength: 1, maxLength: 128}"`
+	// In place of the shared one.
+	Group GroupName `json:"group,omitempty"`
+	// Seconds in place of the shared ones.
+	Delay *Span `json:"delay,omitempty" schema:"type: number"`
+	// Seconds in place of the shared ones.
+	Timeout Span `json:"timeout,omitempty" schema:"minimum: 0.001"`
+	// In place of the shared one.
+	MaxAttempts *uint64 `json:"max_attempts,omitempty" schema:"type: integer, minimum: 0, maximum: 1000000"`
+	// In place of the shared one.
+	MaxCrashes *uint64 `json:"max_crashes,omitempty" schema:"type: integer, minimum: 0, maximum: 1000000"`
+	// The wait before each further attempt.
+	Backoff any `json:"backoff,omitempty"`
 }
 
 // MaxPush is room for the longest payload as a JSON string, and common options.
@@ -69,19 +132,23 @@ type PushedMany struct {
 	Duplicate bool     `json:"duplicate,omitempty"` // nothing was pushed: those jobs had the key already
 }
 
-// Signal is the body of a signal. It has either Job or UniqueKey.
+// Signal is the body of a signal.
+// It has either job or unique_key.
 type Signal struct {
-	Job       string          `json:"job,omitempty"`
-	UniqueKey string          `json:"unique_key,omitempty"`
-	Name      string          `json:"name"`
-	Value     json.RawMessage `json:"value,omitempty"`
-	Base64    bool            `json:"base64,omitempty"` // Value is a string with the JSON in base64
+	Job       string `json:"job,omitempty"`        // its id, or that of a job which it has replaced
+	UniqueKey string `json:"unique_key,omitempty"` // of the last job that has had it, also if that has failed
+
+	// At most 256 bytes.
+	Name string `json:"name" schema:"minLength: 1"`
+
+	Value  json.RawMessage `json:"value,omitempty"`  // true if it is null or left out
+	Base64 bool            `json:"base64,omitempty"` // value is a string with the JSON in base64
 }
 
 // Signalled is the answer to a signal.
 type Signalled struct {
 	Queue     string `json:"queue"`
-	ID        string `json:"id"`        // of the job that has it now
+	ID        string `json:"id"`        // of the job that has the signal
 	Woken     bool   `json:"woken"`     // the job was waiting for it
 	Duplicate bool   `json:"duplicate"` // the job had a signal of that name, and keeps that one
 }

@@ -61,27 +61,29 @@ var (
 // Pause is the body of a pause.
 type Pause struct {
 	For   Span      `json:"for,omitempty"`   // seconds; 0: until it is resumed, which a group does not allow
-	Group GroupName `json:"group,omitempty"` // absent: the whole queue
+	Group GroupName `json:"group,omitempty"` // only this group, which needs for above 0; absent: the whole queue
 }
 
 // Resume is the body that ends a pause.
+// Without a group it ends the pause and the hold of the queue, but not those of its groups.
 type Resume struct {
-	Group GroupName `json:"group,omitempty"`
+	Group GroupName `json:"group,omitempty"` // only this group
 }
 
 // Paused is the answer to pause and resume.
 type Paused struct {
 	Queue  string  `json:"queue"`
-	Paused bool    `json:"paused"` // the group, if there is one
-	Group  string  `json:"group,omitempty"`
-	For    float64 `json:"for,omitempty"`
+	Paused bool    `json:"paused"`          // the group, if there is one
+	Group  string  `json:"group,omitempty"` // if one was given; then paused is about that group
+	For    float64 `json:"for,omitempty"`   // seconds, if they were given
 }
 
-// Override is the body that replaces limits for a time. A limit that is nil stays as configured; 0 or "" lifts it.
+// Override is the body that replaces limits for a time.
+// At least one limit is required. One that is absent or null stays as configured; 0 or "" lifts it.
 type Override struct {
-	For              Span         `json:"for"` // seconds
+	For              Span         `json:"for" schema:"exclusiveMinimum: 0"` // seconds
 	Concurrency      *Concurrency `json:"concurrency,omitempty"`
-	Rate             *Rate        `json:"rate,omitempty"`
+	Rate             *Rate        `json:"rate,omitempty"` // such as 10/s, 5/10s or 100/m burst 20
 	GroupConcurrency *Concurrency `json:"group_concurrency,omitempty"`
 	GroupRate        *Rate        `json:"group_rate,omitempty"`
 }
@@ -89,9 +91,10 @@ type Override struct {
 // QueueList is the answer of ListQueues.
 type QueueList struct {
 	Queues []Queue `json:"queues"` // sorted by name, unless the request asks for another order
-	Ready  bool    `json:"ready"`  // the node is
+	Ready  bool    `json:"ready"`  // whether the node is ready
 
-	// Total counts those that match, on all pages. A whole list has none: it is the document of pogo_queue_status.
+	// How many match, on all pages. Only with limit, offset or match: a whole list is the document of
+	// pogo_queue_status.
 	Total *uint64 `json:"total,omitempty"`
 }
 

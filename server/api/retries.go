@@ -60,21 +60,28 @@ var (
 	})
 )
 
-// Retry is the filter in the body of a retry of many jobs. An empty one matches all.
+// Retry is the body of a retry of many jobs.
+// A filter. An empty one matches all failed jobs.
 type Retry struct {
-	Name   string  `json:"name,omitempty"`   // the job's name
-	Tag    string  `json:"tag,omitempty"`    // one of the job's tags
-	Group  string  `json:"group,omitempty"`  // the job's group
-	Text   string  `json:"text,omitempty"`   // an exact part of its payload
-	Error  string  `json:"error,omitempty"`  // an exact part of its reason
-	Before float64 `json:"before,omitempty"` // the least seconds since it failed, to the millisecond
+	Name  string `json:"name,omitempty" schema:"minLength: 1"`  // the job's name
+	Tag   string `json:"tag,omitempty" schema:"minLength: 1"`   // one of the job's tags
+	Group string `json:"group,omitempty" schema:"minLength: 1"` // the job's group
+	Text  string `json:"text,omitempty" schema:"minLength: 1"`  // an exact part of its payload
+	Error string `json:"error,omitempty"`                       // an exact part of its reason
+
+	// As the parameter before; a number is the least seconds since it failed, to the millisecond.
+	Before float64 `json:"before,omitempty" schema:"type: [number, string]"`
+
+	NameContains string `json:"name_contains,omitempty" schema:"minLength: 1"`
+	Reason       string `json:"reason,omitempty" schema:"minLength: 1"` // the key of a group of reasons
+	Since        string `json:"since,omitempty" schema:"minLength: 1"`  // as the parameter since
 }
 
 // Correction is the body of a retry with another payload.
 type Correction struct {
 	Payload   string `json:"payload"`
-	Base64    bool   `json:"base64,omitempty"`
-	FromStart bool   `json:"from_start,omitempty"`
+	Base64    bool   `json:"base64,omitempty"`     // the payload is in base64; decoded, it must be UTF-8
+	FromStart bool   `json:"from_start,omitempty"` // a failed job does its steps again, as a completed one always does
 }
 
 // FailedJob is a job that has failed, as in pogo_queue_failed.
@@ -88,9 +95,9 @@ type FailedJob struct {
 	Attempts   uint64    `json:"attempts"`
 	Output     string    `json:"output"` // the end of its last attempt's output
 
-	Name   string                `json:"name"`
-	Group  string                `json:"group"`
-	Origin *command.OriginStatus `json:"origin"`
+	Name   string                `json:"name"`   // the kind of job; "": it has none
+	Group  string                `json:"group"`  // "": it has none
+	Origin *command.OriginStatus `json:"origin"` // what has pushed it; null: not known
 }
 
 // FailedPage is a page of failed jobs, the newest first.

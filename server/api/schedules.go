@@ -91,7 +91,7 @@ type Schedule struct {
 
 	Uncomputable string `json:"uncomputable"` // why this node cannot compute its slots; "": it can
 
-	BackfillFrom *time.Time `json:"backfill_from"` // the first slot of GET .../missed; null: there is none
+	BackfillFrom *time.Time `json:"backfill_from"` // the first missed slot that has no job yet; null: there is none
 }
 
 // Run is one job of a schedule. Everybody who may see /status may see it.
@@ -152,9 +152,12 @@ type Backfilled struct {
 
 // MissedSlots is the answer to GET .../missed.
 type MissedSlots struct {
-	Schedule string      `json:"schedule"`
-	Slots    []time.Time `json:"slots"` // that were missed last and have no job yet, in the schedule's zone
-	More     bool        `json:"more"`  // there are more than one back-fill takes
+	Schedule string `json:"schedule"`
+
+	// The first 1,000 that were missed last and have no job yet, in the schedule's zone.
+	Slots []time.Time `json:"slots"`
+
+	More bool `json:"more"` // there are later ones, which need another back-fill
 }
 
 // Upcoming is the answer of ListUpcomingSlots: 24 hours, from the start of this quarter of an hour on.

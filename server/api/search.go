@@ -83,7 +83,9 @@ var (
 	})
 )
 
-// JobChange is the body of a change of many jobs. Its members are the parameters of a search.
+// JobChange is the body of a change of many jobs. base.yaml lists its members.
+//
+// The filters of /api/v1/jobs.
 type JobChange map[string]string
 
 // SearchProgress says how far one request of a search has come.
@@ -113,17 +115,17 @@ type FoundJob struct {
 	DueAt        *time.Time `json:"due_at"`
 	ReservedAt   *time.Time `json:"reserved_at"`
 	EndedAt      *time.Time `json:"ended_at"`
-	Stopped      bool       `json:"stopped"`
-	OriginalID   string     `json:"original_id"`
+	Stopped      bool       `json:"stopped"`     // its state is completed, but it was deleted while it ran
+	OriginalID   string     `json:"original_id"` // the first of its chain of retries
 	Attempts     uint64     `json:"attempts"`
 	MaxAttempts  uint64     `json:"max_attempts"` // its own, or else its queue's; 0: unlimited
-	Reason       string     `json:"reason"`       // the first line
+	Reason       string     `json:"reason"`       // the first line, up to 512 bytes
 	Stopping     bool       `json:"stopping"`
-	Group        string     `json:"group"`
+	Group        string     `json:"group"`     // "": it has none
 	WaitsFor     queue.Wait `json:"waits_for"` // why a ready job may not start
 
 	StepCount uint64             `json:"step_count"`
-	Awaits    *queuejson.Awaited `json:"awaits"`
+	Awaits    *queuejson.Awaited `json:"awaits"` // the sleep or the signal for which it is delayed
 }
 
 // CountedJobs is the answer of one request of a count.
@@ -138,8 +140,8 @@ type CountedJobs struct {
 // Period is the times of a filter as the node has understood them. A count and the change after it use the same
 // Period, so that "1h" does not move while somebody decides.
 type Period struct {
-	Since  *time.Time `json:"since,omitempty"`
-	Before *time.Time `json:"before,omitempty"`
+	Since  *time.Time `json:"since,omitempty"`  // that filter as a time, for the next requests
+	Before *time.Time `json:"before,omitempty"` // that filter as a time, for the next requests
 }
 
 // Pin puts the times into the filter of the requests that follow.
@@ -152,7 +154,8 @@ func (p Period) Pin(filter map[string]string) {
 	}
 }
 
-// JobContents says what the jobs are that one request has counted. Each list has the most frequent texts.
+// JobContents is a part of CountedJobs.
+// What the jobs of one request are. Each list has the 50 most frequent of the first 1,000 texts.
 type JobContents struct {
 	Reasons  []JobShare `json:"reasons"`  // the groups of failed jobs, with ‹…› for every value
 	Messages []JobShare `json:"messages"` // the first lines of their reasons
@@ -186,7 +189,7 @@ func ContentsOf(c *search.Contents, most int) *JobContents {
 
 // JobReasons is the answer to GET .../jobs/reasons.
 type JobReasons struct {
-	Reasons  []JobReason `json:"reasons"` // the most frequent first
+	Reasons  []JobReason `json:"reasons"` // the 200 most frequent, in that order
 	Other    uint64      `json:"other"`   // failed jobs in none of them
 	At       time.Time   `json:"at"`
 	Complete bool        `json:"complete"` // false: the next request counts on

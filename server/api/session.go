@@ -36,37 +36,41 @@ var (
 	})
 )
 
-// SignIn has either a token, or the code of a link.
+// SignIn has a token, or the code of a link.
+// Exactly one of the two.
 type SignIn struct {
-	Token string `json:"token,omitempty"`
-	Code  string `json:"code,omitempty"`
+	Token string `json:"token,omitempty" schema:"minLength: 1"`
+	Code  string `json:"code,omitempty" schema:"minLength: 1"` // the code of a link
 }
 
 // Identity is the answer of WhoAmI.
 type Identity struct {
-	Name    string `json:"name"`
-	Role    string `json:"role"`    // "": the caller must sign in
-	Session bool   `json:"session"` // the caller can sign out
-	Tokens  bool   `json:"tokens"`  // the node has tokens to sign in with
+	Name string `json:"name"`
+
+	// Empty if the caller must sign in.
+	Role string `json:"role" schema:"enum: ['', app, read, operate, admin]"`
+
+	Session bool `json:"session"` // the caller can sign out
+	Tokens  bool `json:"tokens"`  // the node has tokens to sign in with; false on the node's socket
 }
 
 // Session is the answer of OpenSession.
 type Session struct {
 	Secret    string    `json:"secret"` // is sent like a token
 	Name      string    `json:"name"`
-	Role      string    `json:"role"`
+	Role      string    `json:"role" schema:"enum: [read, operate]"`
 	ExpiresAt time.Time `json:"expires_at"`
 }
 
 // SignedOut is the answer of SignOut.
 type SignedOut struct {
-	SignedOut bool `json:"signed_out"` // false: the caller had no session
+	SignedOut bool `json:"signed_out"` // false if the caller had no session
 }
 
 // Link is the answer of CreateSignInLink.
 type Link struct {
 	Code      string    `json:"code"` // signs in once, at this node
-	Role      string    `json:"role"`
+	Role      string    `json:"role" schema:"enum: [read, operate]"`
 	ExpiresAt time.Time `json:"expires_at"`
 
 	Dashboard string `json:"dashboard"` // its URL, if no proxy or tunnel is in between

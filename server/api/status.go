@@ -57,15 +57,19 @@ type Node struct {
 	StartedAt time.Time `json:"started_at"` // of this process
 	PID       int       `json:"pid"`
 	DataDir   string    `json:"data_dir"` // absolute path
+
 	// RestartFor lists the keys, such as "[web] listen", that the last reload found changed but
 	// that take effect only at the next start.
 	RestartFor []string `json:"restart_for"`
+
 	// CertificateExpiresAt is when the node's cluster certificate expires, unless it is renewed
 	// first. null: a single node.
 	CertificateExpiresAt *time.Time `json:"certificate_expires_at"`
+
 	// Certificates are those that an operator renews, and those of [web] domains.
 	Certificates []Certificate `json:"certificates"`
-	// Uncertified are those of [web] domains that the node cannot serve yet.
+
+	// Those of [web] domains that the node cannot serve yet. Absent if there are none.
 	Uncertified []string `json:"domains_without_certificate,omitempty"`
 }
 
@@ -76,9 +80,10 @@ func (n *Node) IsStarting() bool {
 
 // Certificate is a TLS certificate that the configuration names.
 type Certificate struct {
-	Of        string    `json:"of"`         // a key, such as "[web] tls", or a domain
-	ExpiresAt time.Time `json:"expires_at"` // of the one in the file
-	ValidFrom time.Time `json:"valid_from,omitzero"`
+	Of        string    `json:"of"`                  // a key, such as "[web] tls", or a domain
+	ExpiresAt time.Time `json:"expires_at"`          // of the one in the file
+	ValidFrom time.Time `json:"valid_from,omitzero"` // of the same
+
 	// FormerUntil is set if the certificate in the file has expired and the node still uses the
 	// previous one. It is when the previous one expires.
 	FormerUntil time.Time `json:"former_until,omitzero"`
@@ -134,10 +139,12 @@ type Worker struct {
 	LastErrorAt *time.Time `json:"last_error_at"` // null if it never failed
 	Stalled     bool       `json:"stalled"`       // its script has not asked for a job for 10 s
 
-	MaxProcesses     int `json:"max_processes"`     // it grows to so many under load; Processes is the least
-	CurrentProcesses int `json:"current_processes"` // that are ready now
+	MaxProcesses int `json:"max_processes" schema:"optional"` // it grows to so many under load; processes is the least
 
-	ReloadRestarts int64 `json:"reload_restarts"` // those of Restarts that a reload has caused
+	// That are ready now.
+	CurrentProcesses int `json:"current_processes" schema:"optional"`
+
+	ReloadRestarts int64 `json:"reload_restarts" schema:"optional"` // those of restarts that a reload has caused
 }
 
 // JobTimes is how long the jobs of one worker waited and ran on this node, since it started.
@@ -178,10 +185,12 @@ type Pool struct {
 	LastError   string     `json:"last_error"`    // why the script last ended; "" if it never failed
 	LastErrorAt *time.Time `json:"last_error_at"` // null if it never failed
 
-	MaxProcesses     int `json:"max_processes"`     // it grows to so many under load; Processes is the least
-	CurrentProcesses int `json:"current_processes"` // that are ready now
+	MaxProcesses int `json:"max_processes" schema:"optional"` // it grows to so many under load; processes is the least
 
-	ReloadRestarts int64 `json:"reload_restarts"` // those of Restarts that a reload has caused
+	// That are ready now.
+	CurrentProcesses int `json:"current_processes" schema:"optional"`
+
+	ReloadRestarts int64 `json:"reload_restarts" schema:"optional"` // those of restarts that a reload has caused
 }
 
 // Hub is this node's WebSocket hub. Counters are since the node started.
@@ -215,10 +224,13 @@ type Web struct {
 	LastError    string     `json:"last_error"`    // why it did not start; "" if it always did
 	LastErrorAt  *time.Time `json:"last_error_at"` // null if it always did
 
-	MaxProcesses     int `json:"max_processes"`     // it grows to so many under load; Processes is the least
-	CurrentProcesses int `json:"current_processes"` // that are ready now
+	MaxProcesses int `json:"max_processes" schema:"optional"` // it grows to so many under load; processes is the least
 
-	Failures *uint64 `json:"failures,omitempty"` // pages that got a 5xx, or were cut off; nil from an older node
+	// That are ready now.
+	CurrentProcesses int `json:"current_processes" schema:"optional"`
+
+	// Pages that got a 5xx, or were cut off; absent from an older node, and in a node built without PHP.
+	Failures *uint64 `json:"failures,omitempty"`
 }
 
 // PHP is this node's PHP.
@@ -241,11 +253,15 @@ type Host struct {
 	StartedAt *time.Time `json:"started_at"` // of the oldest of these; null while there is none
 	Restarts  int64      `json:"restarts"`   // since the node started: crashes, and failed starts
 	LastExit  string     `json:"last_exit"`  // how the last of these ended; "" if none has
-	Running   []Process  `json:"running"`    // while they are replaced there are more than Processes
+	Running   []Process  `json:"running"`    // while they are replaced there are more than processes
 
-	MaxProcesses int    `json:"max_processes"` // it grows to so many under load; Processes is the least
-	Wanted       int    `json:"wanted"`        // how many the node keeps running now
-	HeldBy       string `json:"held_by"`       // why it does not grow: "memory", "processor", "failures" or ""
+	// It grows to so many under load; processes is the least.
+	MaxProcesses int `json:"max_processes" schema:"optional"`
+
+	Wanted int `json:"wanted" schema:"optional"` // how many the node keeps running now
+
+	// Why it does not grow although work waits: memory, processor, failures or "".
+	HeldBy string `json:"held_by" schema:"optional"`
 }
 
 // Process is one process of a Host.

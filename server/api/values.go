@@ -70,25 +70,25 @@ type ValueIncrement struct {
 	Key   string `json:"key"`
 	By    int64  `json:"by,omitempty" default:"1"`
 	TTL   TTL    `json:"ttl,omitempty"`
-	Limit *int64 `json:"limit,omitempty"`
+	Limit *int64 `json:"limit,omitempty"` // the greatest sum
 }
 
 // ValueDelete deletes a value.
 type ValueDelete struct {
 	Key      string  `json:"key"`
-	Expected *string `json:"expected,omitempty"`
+	Expected *string `json:"expected,omitempty"` // only if the key has this value
 }
 
 // ValueExtend gives a value a new time to live.
 type ValueExtend struct {
 	Key      string  `json:"key"`
 	TTL      TTL     `json:"ttl"`
-	Expected *string `json:"expected,omitempty"`
+	Expected *string `json:"expected,omitempty"` // only if the key has this value
 }
 
 // ValueClear deletes the values whose keys have a prefix.
 type ValueClear struct {
-	Prefix string `json:"prefix,omitempty"`
+	Prefix string `json:"prefix,omitempty"` // without it, all values
 }
 
 // KVStatus is the answer of GetKVStatus.
@@ -108,12 +108,12 @@ type KVSize struct {
 
 // KVTotals is kv.Totals in JSON.
 type KVTotals struct {
-	Acquired  uint64 `json:"acquired"`
-	Contended uint64 `json:"contended"`
-	Expired   uint64 `json:"expired"`
-	Orphaned  uint64 `json:"orphaned"`
-	Forced    uint64 `json:"forced"`
-	Full      uint64 `json:"full"`
+	Acquired  uint64 `json:"acquired"`  // locks that were taken
+	Contended uint64 `json:"contended"` // tries that found their lock held
+	Expired   uint64 `json:"expired"`   // locks whose time to live has ended
+	Orphaned  uint64 `json:"orphaned"`  // tied locks whose session has ended
+	Forced    uint64 `json:"forced"`    // locks that were released without their owner
+	Full      uint64 `json:"full"`      // writes that were refused for the capacity
 }
 
 // KVStatusOf returns stats in JSON.

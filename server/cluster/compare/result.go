@@ -24,11 +24,15 @@ type Result struct {
 
 // Member is what is known of one member's state.
 type Member struct {
-	ID         string     `json:"id"`
-	Name       string     `json:"name"`
-	Version    string     `json:"version"` // of its pogod when it last took part; "": it never has
-	Verdict    Verdict    `json:"verdict"`
-	Entry      uint64     `json:"entry"`       // at which that was found; 0 for Unchecked
+	ID      string `json:"id"`
+	Name    string `json:"name"`
+	Version string `json:"version"` // of its pogod when it last took part; "": it never has
+
+	// "agrees" with a majority of the voters, "differs" from one, "undecided" if states differ and no majority has
+	// decided, or "unchecked" if it, or too many others, took no part.
+	Verdict Verdict `json:"verdict"`
+
+	Entry      uint64     `json:"entry"`       // at which that was found; 0: unchecked
 	Hash       string     `json:"hash"`        // of its state there, shortened; "" if it gave none
 	Parts      []string   `json:"parts"`       // the buckets of the data file that differ
 	DifferedAt *time.Time `json:"differed_at"` // when it last differed, also if it is repaired; null: never
@@ -38,10 +42,14 @@ type Member struct {
 	KeptFiles   int    `json:"kept_files"`   // data files that it kept from repairs when it last took part
 
 	ReceivedEntry uint64 `json:"received_entry"` // at which it last got the data file of another node; 0: it never has
-	Replaced      bool   `json:"replaced"`       // it got one while the states were undecided, and nobody was told yet
-	DoubtedEntry  uint64 `json:"doubted_entry"`  // the last one of a difference, if it has not agreed since; 0: none
 
-	Unlike []string `json:"unlike,omitempty"` // while it is undecided: the voters that had another state at Entry
+	// It got such a file while the states were undecided, so the next request to trust it is declined.
+	Replaced bool `json:"replaced"`
+
+	DoubtedEntry uint64 `json:"doubted_entry"` // the last entry of a difference, if it has not agreed since; 0: none
+
+	// Only while it is undecided: the ids of the voters that had another state.
+	Unlike []string `json:"unlike,omitempty"`
 }
 
 // decode returns nil for what is no result. The next comparison replaces that.

@@ -14,28 +14,28 @@ type Query struct {
 	Unnamed bool   // only the jobs of Queue that have no name
 }
 
-// Plot has one value for each step of a range. The last step is not over yet. null means that the value is unknown, or
-// for a time that there was no attempt.
+// Plot is the history of a range. A time is null for a step without an attempt.
+// Each list has a value for each step, or null if the node has none. The last step is not over yet.
 type Plot struct {
-	From      int64      `json:"from"` // the beginning of the first step, unix seconds
-	Step      int64      `json:"step"` // seconds
-	Pushed    []*uint64  `json:"pushed"`
-	Done      []*uint64  `json:"done"`
-	Failed    []*uint64  `json:"failed"`
-	Released  []*uint64  `json:"released"`
-	Postponed []*uint64  `json:"postponed"`
-	Waiting   []*uint64  `json:"waiting"`  // the most ready jobs in a sample; null for a name
-	WaitP50   []*float64 `json:"wait_p50"` // seconds, like the next three
-	WaitP95   []*float64 `json:"wait_p95"`
-	RunP50    []*float64 `json:"run_p50"`
-	RunP95    []*float64 `json:"run_p95"`
-	Marks     []Mark     `json:"marks"`
-	Tracked   bool       `json:"tracked"` // false: the queue or name has had no job, or counts as "other"
+	From      int64      `json:"from"`      // the beginning of the first step in unix seconds
+	Step      int64      `json:"step"`      // seconds
+	Pushed    []*uint64  `json:"pushed"`    // new jobs and retries of failed ones
+	Done      []*uint64  `json:"done"`      // acked jobs
+	Failed    []*uint64  `json:"failed"`    // jobs that failed or expired
+	Released  []*uint64  `json:"released"`  // attempts that ended without ack or fail
+	Postponed []*uint64  `json:"postponed"` // deliveries that spent no attempt
+	Waiting   []*uint64  `json:"waiting"`   // the most ready jobs in a sample; null for a name
+	WaitP50   []*float64 `json:"wait_p50"`  // the median of the seconds from ready to started
+	WaitP95   []*float64 `json:"wait_p95"`  // their 95th percentile
+	RunP50    []*float64 `json:"run_p50"`   // the median of the seconds that an attempt ran
+	RunP95    []*float64 `json:"run_p95"`   // their 95th percentile
+	Marks     []Mark     `json:"marks"`     // of this node
+	Tracked   bool       `json:"tracked"`   // false if the queue or name has had no job or is not among the busiest
 }
 
 // Table has the sums of a range, by queue or by name.
 type Table struct {
-	Seconds uint64 `json:"seconds"` // of the range that were recorded
+	Seconds uint64 `json:"seconds"` // of the range that the node has recorded
 	Total   Row    `json:"total"`
 	Other   *Row   `json:"other"` // all that has no row; null: there is nothing
 	Rows    []Row  `json:"rows"`  // the busiest first
@@ -44,16 +44,16 @@ type Table struct {
 // Row is a line of a Table. A row for jobs without a name has their queue instead.
 type Row struct {
 	Name      string   `json:"name"`
-	Queue     string   `json:"queue"`
-	Pushed    uint64   `json:"pushed"`
-	Done      uint64   `json:"done"`
-	Failed    uint64   `json:"failed"`
-	Released  uint64   `json:"released"`
-	Postponed uint64   `json:"postponed"`
-	WaitP50   *float64 `json:"wait_p50"` // seconds, like the next three; null: there was no attempt
-	WaitP95   *float64 `json:"wait_p95"`
-	RunP50    *float64 `json:"run_p50"`
-	RunP95    *float64 `json:"run_p95"`
+	Queue     string   `json:"queue"`     // empty for a name
+	Pushed    uint64   `json:"pushed"`    // new jobs and retries of failed ones
+	Done      uint64   `json:"done"`      // acked jobs
+	Failed    uint64   `json:"failed"`    // jobs that failed or expired
+	Released  uint64   `json:"released"`  // attempts that ended without ack or fail
+	Postponed uint64   `json:"postponed"` // deliveries that spent no attempt
+	WaitP50   *float64 `json:"wait_p50"`  // the median of the seconds from ready to started; null: there was no attempt
+	WaitP95   *float64 `json:"wait_p95"`  // their 95th percentile
+	RunP50    *float64 `json:"run_p50"`   // the median of the seconds that an attempt ran
+	RunP95    *float64 `json:"run_p95"`   // their 95th percentile
 }
 
 // view is what an answer is made from. Nothing in it changes.

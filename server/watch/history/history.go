@@ -19,7 +19,7 @@ const (
 // Mark is something that happened to this node.
 type Mark struct {
 	At   int64  `json:"at"` // unix seconds
-	Kind string `json:"kind"`
+	Kind string `json:"kind" schema:"enum: [start, reload]"`
 }
 
 // The kinds of marks.

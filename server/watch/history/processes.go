@@ -25,9 +25,10 @@ type ProcessPlots struct {
 	Hosts []ProcessPlot `json:"hosts"` // sorted by name
 }
 
-// ProcessPlot has the most processes in a sample of each step. null means that the step has no sample.
+// ProcessPlot is the history of the processes of one host.
+// Each list has the most processes in each step, or null for a step without a sample.
 type ProcessPlot struct {
-	Name      string    `json:"name"`
+	Name      string    `json:"name"` // pages, pool/NAME or worker/NAME
 	Processes []*uint64 `json:"processes"`
 	Busy      []*uint64 `json:"busy"`
 }

@@ -21,8 +21,8 @@ type List struct {
 // Outbox is one outbox. Its rows are those of its last report.
 type Outbox struct {
 	Name    string `json:"name"`
-	Waiting uint64 `json:"waiting"`
-	Refused uint64 `json:"refused"` // of the rows that wait
+	Waiting uint64 `json:"waiting"` // rows at the last sweep
+	Refused uint64 `json:"refused"` // those of them whose last push was refused
 	Refusal string `json:"refusal"` // why one of them was refused
 
 	// OldestAge is in seconds, and goes on growing after the report. It is null if no row waits, and if a stale report
@@ -31,12 +31,15 @@ type Outbox struct {
 
 	Sweeper  string   `json:"sweeper"`   // who has reported last; "": nobody has yet
 	SweptAgo *float64 `json:"swept_ago"` // seconds; null: never
-	Stale    bool     `json:"stale"`     // there is no recent report, so the table may have other rows by now
+	Stale    bool     `json:"stale"`     // it has had no sweep for 15 seconds, so it may have other rows by now
 	Receipts uint64   `json:"receipts"`
 
+	// Empty, `piled_up` (the oldest row has waited for longer than `[notices] outbox_wait`), or `unswept` (it is in
+	// use, and has had no sweep for three minutes).
 	Trouble Trouble `json:"trouble"`
-	Problem string  `json:"problem"` // the trouble in words
-	Advice  string  `json:"advice"`
+
+	Problem string `json:"problem"` // the trouble in words
+	Advice  string `json:"advice"`
 
 	// Suspect says that there is trouble or may be: it is near its limit, or the node has not watched for long enough.
 	Suspect bool `json:"-"`

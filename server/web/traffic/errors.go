@@ -15,13 +15,13 @@ const (
 	maxMessage       = 1000 // bytes
 )
 
-// Error is a page that has failed.
+// Error is a page that has failed. Only a Survey sets its Node.
 type Error struct {
 	At   time.Time `json:"at"`
-	Node string    `json:"node"` // its name; only a Survey sets it
+	Node string    `json:"node"` // its name
 	Route
 	Status  int    `json:"status"`  // below 500 if the answer had begun before the page broke off
-	Message string `json:"message"` // "": the page gave no reason
+	Message string `json:"message"` // empty: the page gave no reason
 }
 
 // traceBegins matches the beginning of a stack trace of PHP, with or without its heading.

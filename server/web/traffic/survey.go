@@ -27,8 +27,8 @@ type MissingNode struct {
 type PageSums struct {
 	Requests uint64   `json:"requests"`
 	Failed   uint64   `json:"failed"`
-	P50      *float64 `json:"p50"` // seconds, like the next; null: there was no page
-	P95      *float64 `json:"p95"`
+	P50      *float64 `json:"p50"` // seconds; null: there was no page
+	P95      *float64 `json:"p95"` // seconds; null: there was no page
 }
 
 func (f *Figures) sums() PageSums {
@@ -37,13 +37,13 @@ func (f *Figures) sums() PageSums {
 
 // PageList has the pages of a cluster by route and by node, and their latest errors.
 type PageList struct {
-	Since   time.Time     `json:"since"` // the earliest of the nodes'
+	Since   time.Time     `json:"since"` // where the figures begin; the earliest of the nodes
 	Total   PageSums      `json:"total"`
-	Routes  []RouteSums   `json:"routes"` // those with most failures first, and then the busiest
+	Routes  []RouteSums   `json:"routes"` // those with most failures first, and then the busiest; at most 250
 	Other   *PageSums     `json:"other"`  // all that has no row; null: there is nothing
-	Errors  []Error       `json:"errors"` // the latest first
+	Errors  []Error       `json:"errors"` // the latest first; at most 100, and 5 of a route
 	Nodes   []NodeSums    `json:"nodes"`
-	Missing []MissingNode `json:"missing"`
+	Missing []MissingNode `json:"missing"` // the members whose pages are not counted here
 }
 
 // RouteSums are the pages of a route.
@@ -133,10 +133,10 @@ func (s Survey) latestErrors() (latest Errors) {
 type RecentPages struct {
 	Seconds int64 `json:"seconds"` // how far the sums look back
 	PageSums
-	FailedSinceReload uint64        `json:"failed_since_reload"` // since each node's last reload, however long ago
+	FailedSinceReload uint64        `json:"failed_since_reload"` // since the last reload of each node, however long ago
 	Failing           uint64        `json:"failing"`             // the failed pages that are in both counts
 	Worst             *Route        `json:"worst"`               // it has most of those; null: none is known
-	Missing           []MissingNode `json:"missing"`
+	Missing           []MissingNode `json:"missing"`             // the members whose pages are not counted here
 }
 
 // Recent adds up answers to InBrief for so many seconds.
@@ -164,13 +164,13 @@ func (s Survey) Recent(seconds int64) RecentPages {
 // PagePlot has one value for each step of a range. The last step is not over yet. null means that no node that has
 // answered ran then, or for a time that there was no page.
 type PagePlot struct {
-	From     int64         `json:"from"` // the beginning of the first step, unix seconds
-	Step     int64         `json:"step"` // seconds
-	Requests []*uint64     `json:"requests"`
+	From     int64         `json:"from"`     // the beginning of the first step, unix seconds
+	Step     int64         `json:"step"`     // seconds
+	Requests []*uint64     `json:"requests"` // null: no node that has answered ran then
 	Failed   []*uint64     `json:"failed"`
-	P50      []*float64    `json:"p50"` // seconds, like the next
+	P50      []*float64    `json:"p50"` // seconds; null: there was no page
 	P95      []*float64    `json:"p95"`
-	Missing  []MissingNode `json:"missing"`
+	Missing  []MissingNode `json:"missing"` // the members whose pages are not counted here
 }
 
 // Plot adds up answers to ByStep. It has the steps of the first answer. Another member may be a step ahead or behind.
