@@ -15,11 +15,8 @@ var (
 	ListChannels = get[ChannelList](v1+"/apps/{app}/channels", Readers, Route{
 		ID: "listChannels", Tag: "events", Summary: "List the largest channels of an app in the cluster",
 		Description: "A channel is listed only if it is among the largest on some node.",
-		Query: []Parameter{
-			text("match", "Only those whose names contain this, in any case. At most 256 bytes."),
-			number("limit", "How many channels.").between(1, 1000).orElse(100),
-		},
-		Relayed: true, Problems: []int{400, 404},
+		Query:       []Parameter{byMatch, limit("How many channels.", 100)},
+		Relayed:     true, Problems: []int{400, 404},
 	})
 )
 

@@ -18,7 +18,6 @@ var (
 	ReadBench = get[NodeList](v1+"/cluster/bench", Readers, Route{
 		ID: "readBench", Tag: "cluster", Summary: "Read the members' usage for pogod bench",
 		Description: "The list of nodes, but never from a cache.",
-		Success:     "Done.",
 	})
 	CreateBenchQueue = post[Empty, BenchQueue](v1+"/cluster/bench", Admins, Route{
 		ID: "createBenchQueue", Tag: "cluster", Summary: "Make a queue for pogod bench",

@@ -16,45 +16,43 @@ var (
 		Description: "The status is 409 if it has had a sweep or a push in the last 15 seconds. A row that was " +
 			"pushed and is still in its table would be pushed again.",
 		Example:  `{"name":"default/shop"}`,
-		Problems: []int{400, 404, 409, 504}, Success: "The answer.",
+		Problems: []int{400, 404, 409, 504},
 	})
 	CheckOutboxPushes = post[outbox.Pushes, outbox.Results](v1+"/outbox/check", Operators|App, Route{
 		ID: "checkOutboxPushes", Tag: "outboxes", Summary: "Say which pushes can never be made",
 		Description: "It pushes nothing. The routes below /api/v1/outbox are the calls of `pogo_outbox`, for the " +
 			"packages of Laravel and Symfony. Each may be repeated, and all but this one need feature level 3.",
 		Example: `{"pushes":[{"queue":"mail","payload":"a"}]}`,
-		Routine: true, Poll: true, MaxBody: LongBody, Problems: []int{400, 413}, Success: "The answer.",
+		Routine: true, Poll: true, MaxBody: LongBody, Problems: []int{400, 413},
 	})
 	LookAtOutbox = post[outbox.Look, outbox.Looked](v1+"/outbox/look", Operators|App, Route{
 		ID: "lookAtOutbox", Tag: "outboxes", Summary: "Get the round, and who sweeps an outbox",
 		Description: "Look before you read the rows.",
 		Example:     `{"outbox":"default/shop"}`,
-		Routine:     true, Poll: true, Problems: []int{400}, Success: "The answer.",
+		Routine:     true, Poll: true, Problems: []int{400},
 	})
 	PushOutboxRows = post[outbox.Rows, outbox.Results](v1+"/outbox/push", Operators|App, Route{
 		ID: "pushOutboxRows", Tag: "outboxes", Summary: "Push rows of an outbox, each once",
 		Description: `A key with a receipt gets the answer to its first push. The code "condition not met" (7) asks ` +
 			"you to look and to read the rows again.",
 		Example: `{"outbox":"default/shop","round":0,"keys":["k1"],"pushes":[{"queue":"mail","payload":"a"}]}`,
-		Routine: true, MaxBody: LongBody, Problems: []int{400, 413, 504}, Success: "The answer.",
+		Routine: true, MaxBody: LongBody, Problems: []int{400, 413, 504},
 	})
 	SweepOutbox = post[outbox.Sweep, outbox.Swept](v1+"/outbox/sweep", Operators|App, Route{
 		ID: "sweepOutbox", Tag: "outboxes", Summary: "Report on an outbox, and lease it for 5 seconds",
-		Example: `{"outbox":"default/shop","sweeper":"web1:71",` +
-			`"waiting":2,"refused":0,"oldest":1.5,"refusal":""}`,
+		Example: `{"outbox":"default/shop","sweeper":"web1:71","waiting":2,"refused":0,"oldest":1.5,"refusal":""}`,
 		Routine: true, Poll: true, MaxBody: sweepBody, Problems: []int{400, 413, 504, 507},
-		Success: "The answer.",
 	})
 	ListOldReceipts = post[outbox.ReceiptsQuery, outbox.Receipts](v1+"/outbox/receipts", Operators|App, Route{
 		ID: "listOldReceipts", Tag: "outboxes", Summary: "List the oldest 1,000 receipts of an outbox",
 		Example: `{"outbox":"default/shop","older_than":300}`,
-		Routine: true, Poll: true, Problems: []int{400}, Success: "The answer.",
+		Routine: true, Poll: true, Problems: []int{400},
 	})
 	ForgetReceipts = post[outbox.Forget, outbox.Forgotten](v1+"/outbox/forget", Operators|App, Route{
 		ID: "forgetReceipts", Tag: "outboxes", Summary: "Forget receipts whose rows are gone",
 		Description: "This begins a new round.",
 		Example:     `{"outbox":"default/shop","up_to":57}`,
-		Routine:     true, Problems: []int{400, 504}, Success: "The answer.",
+		Routine:     true, Problems: []int{400, 504},
 	})
 )
 

@@ -1,6 +1,10 @@
 package api
 
-import "maps"
+import (
+	"maps"
+
+	"pogod/internal/lists"
+)
 
 // Parameter describes a parameter of a query. Its route's handler reads and checks it.
 type Parameter struct {
@@ -14,32 +18,38 @@ type Parameter struct {
 // Pretty is taken by every route.
 var Pretty = text("pretty", "Indents the answer, whatever its value.")
 
-// The parameters that many routes have.
+var jobStates = []string{"ready", "delayed", "reserved", "failed", "completed"}
+
+// The parameters that several subjects have.
 var (
-	byName         = filter("name", "Only jobs with this name.")
-	byTag          = filter("tag", "Only jobs with this tag.")
-	byGroup        = filter("group", "Only jobs of this group.")
-	byText         = filter("text", "Only jobs whose payload contains this.")
-	byError        = filter("error", "Only jobs whose reason contains this.")
-	byNameContains = filter("name_contains", "Only jobs whose name contains this, in any case.")
-	byReason       = filter("reason", "Only failed jobs of the group that has this key in a list of reasons.")
-	bySince        = filter("since", "Only jobs that ended, or else were pushed, since then: reload, "+
-		"previous-reload, a duration such as 2h, or a time, by default in UTC.")
-	byBefore = filter("before", "Only jobs older than this: seconds, a duration such as 7d, reload, or a past "+
-		"time, by default in UTC.")
-	byWords = filter("q", `An id, a member of the payload such as "order: 1234", or a part of the name, the `+
-		"group, a tag, the payload or the reason, in any case.")
-	byState = text("state", "By default a page has ready jobs, and a deletion or count takes ready and "+
-		"delayed ones.").oneOf("ready", "delayed", "reserved", "failed", "completed")
-	pageLimit = number("limit", "The most jobs on a page. It has fewer if they exceed 8 MiB.").
-			between(1, 1000).orElse(100)
-	pageCursor = text("cursor", "The next_cursor of the previous page. Jobs that change meanwhile do not shift "+
-		"the pages.")
+	byState = text("state",
+		"By default a page has ready jobs, and a deletion or count takes ready and delayed ones.",
+	).oneOf(jobStates...)
+	byMatch = text("match", "Only those whose names contain this, in any case. At most 256 bytes.")
+
+	pageLimit  = limit("The most jobs on a page. It has fewer if they exceed 8 MiB.", 100)
+	pageCursor = text("cursor",
+		"The next_cursor of the previous page. Jobs that change meanwhile do not shift the pages.")
 )
 
-// withJobFilters adds the filters of every route that selects jobs.
+// JobFilters names the filters of every route that selects jobs.
+var JobFilters = lists.Map(withJobFilters(), func(p Parameter) string { return p.Name })
+
+// withJobFilters adds those filters to a route's own parameters.
 func withJobFilters(own ...Parameter) []Parameter {
-	return append(own, byName, byTag, byGroup, byText, byError, byNameContains, byReason, bySince, byBefore)
+	return append(own,
+		filter("name", "Only jobs with this name."),
+		filter("name_contains", "Only jobs whose name contains this, in any case."),
+		filter("tag", "Only jobs with this tag."),
+		filter("group", "Only jobs of this group."),
+		filter("text", "Only jobs whose payload contains this."),
+		filter("error", "Only jobs whose reason contains this."),
+		filter("reason", "Only failed jobs of the group that has this key in a list of reasons."),
+		filter("since", "Only jobs that ended, or else were pushed, since then: reload, previous-reload, a duration "+
+			"such as 2h, or a time, by default in UTC."),
+		filter("before", "Only jobs older than this: seconds, a duration such as 7d, reload, or a past time, by "+
+			"default in UTC."),
+	)
 }
 
 func text(name, description string) Parameter {
@@ -50,6 +60,10 @@ func filter(name, description string) Parameter { return text(name, description)
 func flag(name, description string) Parameter   { return text(name, description).with("type", "boolean") }
 func number(name, description string) Parameter {
 	return text(name, description).with("type", "integer")
+}
+
+func limit(description string, byDefault int) Parameter {
+	return number("limit", description).between(1, 1000).orElse(byDefault)
 }
 
 // with sets a keyword of the schema.
@@ -75,6 +89,3 @@ func (p Parameter) onlyFor(roles Roles) Parameter {
 	p.Roles = roles
 	return p
 }
-
-// JobFilters names the filters that every route takes that selects jobs.
-var JobFilters = []string{"name", "name_contains", "tag", "group", "text", "error", "reason", "since", "before"}

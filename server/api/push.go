@@ -22,9 +22,8 @@ var (
 		ID: "pushEach", Tag: "queues", Summary: "Push jobs to any queues in one commit",
 		Description: "A push that is refused does not hold back the others. The status is 200 then too, and " +
 			"`results` has its code.",
-		Example: `{"pushes":[{"queue":"mail","payload":"a"},{"queue":"sms","payload":"b",` +
-			`"options":{"delay":5}}]}`,
-		Routine: true, MaxBody: LongBody, Problems: []int{400, 413, 504}, Success: "The answer.",
+		Example: `{"pushes":[{"queue":"mail","payload":"a"},{"queue":"sms","payload":"b","options":{"delay":5}}]}`,
+		Routine: true, MaxBody: LongBody, Problems: []int{400, 413, 504},
 	})
 	SignalJob = post[Signal, Signalled](v1+"/queues/{queue}/signals", Operators|App, Route{
 		ID: "signalJob", Tag: "queues", Summary: "Send a signal to a job, and wake the job if it waits for it",

@@ -13,7 +13,7 @@ var (
 		Query: []Parameter{
 			text("order", "configured is the order of pogo_queue_status. load puts those with the most jobs first.").
 				oneOf("name", "configured", "load").orElse("name"),
-			text("match", "Only those whose names contain this, in any case. At most 256 bytes."),
+			byMatch,
 			number("limit", "The most queues on a page, which may be two seconds old. With 0 the list is whole and "+
 				"current.").between(0, 1000).orElse(0),
 			number("offset", "How many queues to skip.").with("minimum", 0).orElse(0),

@@ -17,7 +17,7 @@ var (
 	})
 	ListNextSlots = get[NextSlots](v1+"/schedules/{schedule}/next", Readers, Route{
 		ID: "listNextSlots", Tag: "schedules", Summary: "List the next slots",
-		Query:   []Parameter{number("limit", "How many slots.").between(1, 1000).orElse(10)},
+		Query:   []Parameter{limit("How many slots.", 10)},
 		Relayed: true, Problems: []int{400, 404},
 	})
 	ListRuns = get[ScheduleHistory](v1+"/schedules/{schedule}/history", Readers, Route{
@@ -30,11 +30,7 @@ var (
 	})
 	BackfillSchedule = post[Empty, Backfilled](v1+"/schedules/{schedule}/backfill", Operators, Route{
 		ID: "backfillSchedule", Tag: "schedules", Summary: "Push a job for each slot in a past range",
-		Query: []Parameter{
-			text("from", "A time or a date. Without a zone it is in the schedule's.").
-				required("2025-01-01T00:00:00Z"),
-			text("to", "Likewise. A date includes all of its day.").required("2025-01-02T00:00:00Z"),
-		},
+		Query:    slotRange,
 		Problems: []int{400, 404, 409, 504, 507},
 	})
 	ListMissedSlots = get[MissedSlots](v1+"/schedules/{schedule}/missed", Readers, Route{
@@ -45,11 +41,7 @@ var (
 		ID: "backfillMissedSlots", Tag: "schedules", Summary: "Push a job for each missed slot in a range",
 		Description: "No slot gets a second job, so the request may be repeated. Missed slots before the range are " +
 			"given up.",
-		Query: []Parameter{
-			text("from", "A time or a date. Without a zone it is in the schedule's.").
-				required("2025-01-01T00:00:00Z"),
-			text("to", "Likewise. A date includes all of its day.").required("2025-01-02T00:00:00Z"),
-		},
+		Query:   slotRange,
 		Relayed: true, Problems: []int{400, 404, 409, 504, 507},
 	})
 	PauseSchedule = post[Empty, SchedulePaused](v1+"/schedules/{schedule}/pause", Operators, Route{
@@ -61,6 +53,11 @@ var (
 		Relayed: true, Problems: []int{404, 504},
 	})
 )
+
+var slotRange = []Parameter{
+	text("from", "A time or a date. Without a zone it is in the schedule's.").required("2025-01-01T00:00:00Z"),
+	text("to", "Likewise. A date includes all of its day.").required("2025-01-02T00:00:00Z"),
+}
 
 // Schedule is one [[schedule]]. A slot is a time at which one of its jobs is due.
 type Schedule struct {

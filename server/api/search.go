@@ -15,17 +15,7 @@ var (
 		Description: "One request searches for 50 to 100 ms, so a page may be short or empty although more jobs " +
 			"match. Send its next_cursor as cursor until it is null. If the search covers more than 100 queues, its " +
 			"first page may be 10 s old. It still shows what operators have changed through this node.",
-		Query: []Parameter{
-			filter("queue", "Only this queue."),
-			text("state", "Only jobs in this state. By default all, in the order failed, reserved, ready, delayed, "+
-				"completed.").oneOf("ready", "delayed", "reserved", "failed", "completed"),
-			filter("id", "The id of a job or a delivery."),
-			filter("name", "Only jobs with this name."),
-			flag("unnamed", "Only jobs without a name."),
-			byTag, byGroup, byText, byError, byNameContains, byReason, bySince, byBefore, byWords,
-			number("limit", "The most jobs on a page.").between(1, 1000).orElse(50),
-			pageCursor,
-		},
+		Query:   withSearchFilters(inAnyState, searchLimit, pageCursor),
 		Relayed: true, Problems: []int{400, 404},
 	})
 	CountAllJobs = get[CountedJobs](v1+"/jobs/count", Readers, Route{
@@ -33,17 +23,7 @@ var (
 		Description: "One request may count only a part. Send its next_cursor as cursor until it is null, and add up " +
 			"the counts. Beside cursor, since and before must be those of the first answer. Without other filters " +
 			"than queue and state, one request is enough.",
-		Query: []Parameter{
-			filter("queue", "Only this queue."),
-			text("state", "Only jobs in this state. By default all, in the order failed, reserved, ready, delayed, "+
-				"completed.").oneOf("ready", "delayed", "reserved", "failed", "completed"),
-			filter("id", "The id of a job or a delivery."),
-			filter("name", "Only jobs with this name."),
-			flag("unnamed", "Only jobs without a name."),
-			byTag, byGroup, byText, byError, byNameContains, byReason, bySince, byBefore, byWords,
-			flag("contents", "Also say what the jobs are."),
-			pageCursor,
-		},
+		Query:   withSearchFilters(inAnyState, flag("contents", "Also say what the jobs are."), pageCursor),
 		Relayed: true, Problems: []int{400, 404},
 	})
 	ListAllReasons = get[JobReasons](v1+"/jobs/reasons", Readers, Route{
@@ -51,37 +31,52 @@ var (
 		Description: "Reasons that differ only in numbers, ids, addresses, times, quoted values or SQL form one " +
 			"group. Statuses and error codes keep them apart. With id, tag, group, text, error or q, the request " +
 			"reads all failed jobs.",
-		Query: []Parameter{
-			filter("queue", "Only this queue."),
-			filter("name", "Only jobs with this name."),
-			flag("unnamed", "Only jobs without a name."),
-			text("state", "It changes nothing.").oneOf("failed"),
-			filter("id", "The id of a job or a delivery."),
-			byTag, byGroup, byText, byError, byNameContains, byReason, bySince, byBefore, byWords,
-		},
+		Query:   withSearchFilters(text("state", "It changes nothing.").oneOf("failed")),
 		Relayed: true, Timeout: ChangeTimeout, Problems: []int{400, 404},
 	})
 	RetryJobs = post[JobChange, ChangedJobs](v1+"/jobs/retry", Operators, Route{
 		ID: "retryJobs", Tag: "queues", Summary: "Retry the failed jobs that match, the oldest first",
 		Description: "The state must be failed.",
-		Success:     "One request changes at most 500 jobs. Send its next_cursor as cursor until it is null.",
+		Success:     changedInParts,
 		Example:     `{"state":"failed","queue":"mail"}`,
 		Relayed:     true, Problems: []int{400, 404, 504, 507},
 	})
 	DeleteFoundJobs = post[JobChange, ChangedJobs](v1+"/jobs/delete", Operators, Route{
 		ID: "deleteJobs", Tag: "queues", Summary: "Delete the jobs that match, or ask reserved ones to stop",
-		Success: "One request changes at most 500 jobs. Send its next_cursor as cursor until it is null.",
+		Success: changedInParts,
 		Example: `{"state":"failed","queue":"mail"}`,
 		Relayed: true, Problems: []int{400, 404, 504},
 	})
 	RunJobs = post[JobChange, ChangedJobs](v1+"/jobs/run", Operators, Route{
 		ID: "runJobs", Tag: "queues", Summary: "Make the delayed jobs that match ready",
 		Description: "The state must be delayed. Their sleeps end early, and their waits for signals time out.",
-		Success:     "One request changes at most 500 jobs. Send its next_cursor as cursor until it is null.",
+		Success:     changedInParts,
 		Example:     `{"state":"delayed","queue":"mail"}`,
 		Relayed:     true, Problems: []int{400, 404, 504},
 	})
 )
+
+const changedInParts = "One request changes at most 500 jobs. Send its next_cursor as cursor until it is null."
+
+var (
+	inAnyState = text("state",
+		"Only jobs in this state. By default all, in the order failed, reserved, ready, delayed, completed.",
+	).oneOf(jobStates...)
+	searchLimit = limit("The most jobs on a page.", 50)
+)
+
+// withSearchFilters returns the parameters of a search in all queues.
+func withSearchFilters(state Parameter, own ...Parameter) []Parameter {
+	filters := withJobFilters(
+		filter("queue", "Only this queue."),
+		state,
+		filter("id", "The id of a job or a delivery."),
+		flag("unnamed", "Only jobs without a name."),
+		filter("q", `An id, a member of the payload such as "order: 1234", or a part of the name, the group, a tag, `+
+			"the payload or the reason, in any case."),
+	)
+	return append(filters, own...)
+}
 
 // JobChange is the body of a change of many jobs. base.yaml lists its members.
 //
