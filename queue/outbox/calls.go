@@ -58,11 +58,8 @@ func (a *API) Check(ctx context.Context, body []byte) (*Results, error) {
 // Looked is the answer to "look".
 type Looked struct {
 	Done
-	Round uint64 `json:"round"`
-
-	// Who has the lease. Empty if nobody has.
-	Sweeper string `json:"sweeper"`
-
+	Round    uint64   `json:"round"`
+	Sweeper  string   `json:"sweeper"`   // who has the lease; empty if nobody has
 	SweptAgo *float64 `json:"swept_ago"` // seconds; null: never
 }
 

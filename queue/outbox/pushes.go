@@ -47,11 +47,8 @@ type Pushes struct {
 
 // push is an entry of "pushes".
 type push struct {
-	Queue *string `json:"queue"`
-
-	// UTF-8. It is delivered as it is.
-	Payload *string `json:"payload"`
-
+	Queue   *string         `json:"queue"`
+	Payload *string         `json:"payload"` // UTF-8; it is delivered as it is
 	Options json.RawMessage `json:"options" schema:"optional"`
 }
 

@@ -92,6 +92,7 @@ func OfQueue(st *queue.Stats, nodeReady bool) Status {
 func (s *Status) OldestWait() *time.Time { return cmp.Or(s.WaitingSince, s.OldestPendingAt) }
 
 // LimitsStatus is Limits in JSON.
+//
 // For the whole cluster. 0 and "" mean no limit.
 type LimitsStatus struct {
 	Concurrency      uint64 `json:"concurrency"`       // jobs at a time

@@ -51,10 +51,8 @@ func readOpenAPI(t *testing.T) *openAPI {
 	}
 
 	// Clients must accept new members. Here they are refused, so that the document lacks none.
-	for name, schema := range a.at("#/components/schemas") {
-		if name != "PushOptions" { // a part of others
-			schema.(object)["unevaluatedProperties"] = false
-		}
+	for _, schema := range a.at("#/components/schemas") {
+		schema.(object)["unevaluatedProperties"] = false
 	}
 	a.schemas.AssertFormat()
 	if err := a.schemas.AddResource("urn:api", a.doc); err != nil {

@@ -17,7 +17,8 @@ var (
 		Description: "Without a role, last_error and reload_error only say that there is an error.",
 		Query: []Parameter{
 			flag("consistent", "Include every change that any node has confirmed.").orElse(false),
-			flag("hash", "Add the hash of the replicated state. It needs the role read.").orElse(false).onlyFor(Readers),
+			flag("hash", "Add the hash of the replicated state. It needs the role read.").
+				orElse(false).onlyFor(Readers),
 		},
 		Problems: []int{400},
 	})

@@ -60,6 +60,7 @@ type BenchQueue struct {
 }
 
 // Usage is what a node has used of its machine.
+//
 // Except for cores, only the difference of two readings has a meaning. What cannot be read is 0.
 type Usage struct {
 	Seconds     float64 `json:"seconds"`      // on a steady clock

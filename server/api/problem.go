@@ -4,6 +4,7 @@ package api
 const ProblemType = "application/problem+json"
 
 // Problem is the answer to a request that has failed.
+//
 // An error, as in RFC 9457.
 type Problem struct {
 	// The result code of the PHP function; -1 for an invalid argument. Absent if the request was refused before that.

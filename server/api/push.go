@@ -37,15 +37,17 @@ var (
 )
 
 // Push is the body of a push.
+//
+// Times are seconds. An option that is left out comes from the queue.
 type Push struct {
-	// UTF-8. It is delivered as it is.
-	Payload string `json:"payload"`
-
-	Base64 bool `json:"base64,omitempty" schema:"default: false"` // the payload is in base64
+	Payload string `json:"payload"`                                  // UTF-8; it is delivered as it is
+	Base64  bool   `json:"base64,omitempty" schema:"default: false"` // the payload is in base64
 	PushOptions
 }
 
 // PushMany is Push for several jobs.
+//
+// Times are seconds. An option that is left out comes from the queue.
 type PushMany struct {
 	Payloads []string `json:"payloads" schema:"maxItems: 1000"`         // at most 15 MiB together
 	Base64   bool     `json:"base64,omitempty" schema:"default: false"` // the payloads are in base64
@@ -132,13 +134,13 @@ type PushedMany struct {
 }
 
 // Signal is the body of a signal.
+//
 // It has either job or unique_key.
 type Signal struct {
 	Job       string `json:"job,omitempty"`        // its id, or that of a job which it has replaced
 	UniqueKey string `json:"unique_key,omitempty"` // of the last job that has had it, also if that has failed
 
-	// At most 256 bytes.
-	Name string `json:"name" schema:"minLength: 1"`
+	Name string `json:"name" schema:"minLength: 1"` // at most 256 bytes
 
 	Value  json.RawMessage `json:"value,omitempty"`  // true if it is null or left out
 	Base64 bool            `json:"base64,omitempty"` // value is a string with the JSON in base64

@@ -61,10 +61,11 @@ var (
 // Pause is the body of a pause.
 type Pause struct {
 	For   Span      `json:"for,omitempty"`   // seconds; 0: until it is resumed, which a group does not allow
-	Group GroupName `json:"group,omitempty"` // only this group, which needs for above 0; absent: the whole queue
+	Group GroupName `json:"group,omitempty"` // only this group, and "for" must be above 0; absent: the whole queue
 }
 
 // Resume is the body that ends a pause.
+//
 // Without a group it ends the pause and the hold of the queue, but not those of its groups.
 type Resume struct {
 	Group GroupName `json:"group,omitempty"` // only this group
@@ -79,6 +80,7 @@ type Paused struct {
 }
 
 // Override is the body that replaces limits for a time.
+//
 // At least one limit is required. One that is absent or null stays as configured; 0 or "" lifts it.
 type Override struct {
 	For              Span         `json:"for" schema:"exclusiveMinimum: 0"` // seconds

@@ -61,6 +61,7 @@ var (
 )
 
 // Retry is the body of a retry of many jobs.
+//
 // A filter. An empty one matches all failed jobs.
 type Retry struct {
 	Name  string `json:"name,omitempty" schema:"minLength: 1"`  // the job's name

@@ -4,7 +4,17 @@
 // may be, and whether an application's dashboard may relay it. The router and the command line use these values, and
 // "make docs" writes the OpenAPI document, the dashboard's types and the PHP relay's list from them.
 //
-// Documents only ever gain members.
+// # Documents
+//
+// Documents only ever gain members. Their types describe them, also those of other packages:
+//
+//   - A field's comment is public. So is the second paragraph of a type's comment.
+//   - A member is required, unless it has omitempty or omitzero.
+//   - A pointer may be null: in an answer if it is required, and in a body if it is not.
+//   - The tag "schema" adds keywords of JSON Schema in YAML, as in `schema:"optional, minimum: 0"`. With "optional",
+//     the member may be absent although it has no omitempty. The tag only describes: it checks nothing.
+//
+// base.yaml has the rest: the introduction, the tags, the parts of paths, the errors, and what no type can say.
 package api
 
 import (

@@ -147,14 +147,11 @@ type Backfilled struct {
 	IDs      []string `json:"ids"` // of the jobs, in the order of their slots
 }
 
-// MissedSlots is the answer to GET .../missed.
+// MissedSlots has the slots that were missed last.
 type MissedSlots struct {
-	Schedule string `json:"schedule"`
-
-	// The first 1,000 that were missed last and have no job yet, in the schedule's zone.
-	Slots []time.Time `json:"slots"`
-
-	More bool `json:"more"` // there are later ones, which need another back-fill
+	Schedule string      `json:"schedule"`
+	Slots    []time.Time `json:"slots"` // the first 1,000 that have no job yet, in the schedule's zone
+	More     bool        `json:"more"`  // there are later ones, which need another back-fill
 }
 
 // Upcoming is the answer of ListUpcomingSlots: 24 hours, from the start of this quarter of an hour on.

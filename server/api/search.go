@@ -150,6 +150,7 @@ func (p Period) Pin(filter map[string]string) {
 }
 
 // JobContents is a part of CountedJobs.
+//
 // What the jobs of one request are. Each list has the 50 most frequent of the first 1,000 texts.
 type JobContents struct {
 	Reasons  []JobShare `json:"reasons"`  // the groups of failed jobs, with ‹…› for every value

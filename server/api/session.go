@@ -37,6 +37,7 @@ var (
 )
 
 // SignIn has a token, or the code of a link.
+//
 // Exactly one of the two.
 type SignIn struct {
 	Token string `json:"token,omitempty" schema:"minLength: 1"`

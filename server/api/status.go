@@ -58,15 +58,15 @@ type Node struct {
 	PID       int       `json:"pid"`
 	DataDir   string    `json:"data_dir"` // absolute path
 
-	// RestartFor lists the keys, such as "[web] listen", that the last reload found changed but
+	// The keys, such as "[web] listen", that the last reload found changed but
 	// that take effect only at the next start.
 	RestartFor []string `json:"restart_for"`
 
-	// CertificateExpiresAt is when the node's cluster certificate expires, unless it is renewed
+	// When the node's cluster certificate expires, unless it is renewed
 	// first. null: a single node.
 	CertificateExpiresAt *time.Time `json:"certificate_expires_at"`
 
-	// Certificates are those that an operator renews, and those of [web] domains.
+	// Those that an operator renews, and those of [web] domains.
 	Certificates []Certificate `json:"certificates"`
 
 	// Those of [web] domains that the node cannot serve yet. Absent if there are none.
@@ -84,7 +84,7 @@ type Certificate struct {
 	ExpiresAt time.Time `json:"expires_at"`          // of the one in the file
 	ValidFrom time.Time `json:"valid_from,omitzero"` // of the same
 
-	// FormerUntil is set if the certificate in the file has expired and the node still uses the
+	// Set if the certificate in the file has expired and the node still uses the
 	// previous one. It is when the previous one expires.
 	FormerUntil time.Time `json:"former_until,omitzero"`
 }
@@ -139,10 +139,8 @@ type Worker struct {
 	LastErrorAt *time.Time `json:"last_error_at"` // null if it never failed
 	Stalled     bool       `json:"stalled"`       // its script has not asked for a job for 10 s
 
-	MaxProcesses int `json:"max_processes" schema:"optional"` // it grows to so many under load; processes is the least
-
-	// That are ready now.
-	CurrentProcesses int `json:"current_processes" schema:"optional"`
+	MaxProcesses     int `json:"max_processes" schema:"optional"`     // the most under load; processes is the least
+	CurrentProcesses int `json:"current_processes" schema:"optional"` // that are ready now
 
 	ReloadRestarts int64 `json:"reload_restarts" schema:"optional"` // those of restarts that a reload has caused
 }
@@ -185,10 +183,8 @@ type Pool struct {
 	LastError   string     `json:"last_error"`    // why the script last ended; "" if it never failed
 	LastErrorAt *time.Time `json:"last_error_at"` // null if it never failed
 
-	MaxProcesses int `json:"max_processes" schema:"optional"` // it grows to so many under load; processes is the least
-
-	// That are ready now.
-	CurrentProcesses int `json:"current_processes" schema:"optional"`
+	MaxProcesses     int `json:"max_processes" schema:"optional"`     // the most under load; processes is the least
+	CurrentProcesses int `json:"current_processes" schema:"optional"` // that are ready now
 
 	ReloadRestarts int64 `json:"reload_restarts" schema:"optional"` // those of restarts that a reload has caused
 }
@@ -224,10 +220,8 @@ type Web struct {
 	LastError    string     `json:"last_error"`    // why it did not start; "" if it always did
 	LastErrorAt  *time.Time `json:"last_error_at"` // null if it always did
 
-	MaxProcesses int `json:"max_processes" schema:"optional"` // it grows to so many under load; processes is the least
-
-	// That are ready now.
-	CurrentProcesses int `json:"current_processes" schema:"optional"`
+	MaxProcesses     int `json:"max_processes" schema:"optional"`     // the most under load; processes is the least
+	CurrentProcesses int `json:"current_processes" schema:"optional"` // that are ready now
 
 	// Pages that got a 5xx, or were cut off; absent from an older node, and in a node built without PHP.
 	Failures *uint64 `json:"failures,omitempty"`
@@ -255,10 +249,8 @@ type Host struct {
 	LastExit  string     `json:"last_exit"`  // how the last of these ended; "" if none has
 	Running   []Process  `json:"running"`    // while they are replaced there are more than processes
 
-	// It grows to so many under load; processes is the least.
-	MaxProcesses int `json:"max_processes" schema:"optional"`
-
-	Wanted int `json:"wanted" schema:"optional"` // how many the node keeps running now
+	MaxProcesses int `json:"max_processes" schema:"optional"` // the most under load; processes is the least
+	Wanted       int `json:"wanted" schema:"optional"`        // how many the node keeps running now
 
 	// Why it does not grow although work waits: memory, processor, failures or "".
 	HeldBy string `json:"held_by" schema:"optional"`

@@ -15,6 +15,7 @@ type Query struct {
 }
 
 // Plot is the history of a range. A time is null for a step without an attempt.
+//
 // Each list has a value for each step, or null if the node has none. The last step is not over yet.
 type Plot struct {
 	From      int64      `json:"from"`      // the beginning of the first step in unix seconds

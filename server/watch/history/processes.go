@@ -26,6 +26,7 @@ type ProcessPlots struct {
 }
 
 // ProcessPlot is the history of the processes of one host.
+//
 // Each list has the most processes in each step, or null for a step without a sample.
 type ProcessPlot struct {
 	Name      string    `json:"name"` // pages, pool/NAME or worker/NAME

@@ -25,7 +25,7 @@ type Outbox struct {
 	Refused uint64 `json:"refused"` // those of them whose last push was refused
 	Refusal string `json:"refusal"` // why one of them was refused
 
-	// OldestAge is in seconds, and goes on growing after the report. It is null if no row waits, and if a stale report
+	// Seconds. It goes on growing after the last sweep. It is null if no row waits, and if a stale report
 	// had only rows that were being pushed.
 	OldestAge *float64 `json:"oldest_age"`
 
