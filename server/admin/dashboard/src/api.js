@@ -10,7 +10,7 @@ const readWithin = 10_000;
 /** Says "change" after each change that was asked for here, and "refused" when the session may have ended. */
 export const events = new EventTarget();
 
-/** @type {Api.Session} */
+/** @type {Api.Identity} */
 export let session = { name: "", role: "", session: false, tokens: false };
 
 export class Problem extends Error {
@@ -155,7 +155,7 @@ function storeSecret(secret) {
 
 /**
  * Asks who we are. A secret that has ended is forgotten.
- * @returns {Promise<Api.Session>}
+ * @returns {Promise<Api.Identity>}
  */
 export async function loadSession() {
 	const asked = storedSecret();

@@ -51,7 +51,7 @@ const views = new Map([
 /** @returns {Drawn} */
 function App() {
 	const address = useAddress();
-	const [known, setKnown] = useState(/** @type {import("./poll.js").Polled<Api.Session>} */ ({}));
+	const [known, setKnown] = useState(/** @type {import("./poll.js").Polled<Api.Identity>} */ ({}));
 	const asking = useRef(false);
 
 	/** @returns {Promise<void>} */

@@ -194,7 +194,7 @@ export function withException(output) {
 	return start < 0 ? { output, reason: "" } : { output: output.slice(0, start), reason: output.slice(start) };
 }
 
-/** @type {Record<Api.State, string>} */
+/** @type {Record<Api.State, string> & Record<string, string>} */
 export const stateNames = {
 	ready: "Ready",
 	delayed: "Delayed",

@@ -6,7 +6,7 @@ const forever = 10 * 365 * 86_400;
 
 /**
  * Whether a job waits for a signal without a time-out. Its due_at means nothing to a reader then.
- * @param {Pick<Api.Found, "awaits" | "due_at" | "pushed_at">} job
+ * @param {Pick<Api.FoundJob, "awaits" | "due_at" | "pushed_at">} job
  * @returns {boolean}
  */
 export function waitsForever({ awaits, due_at: due, pushed_at: pushed }) {
@@ -15,8 +15,8 @@ export function waitsForever({ awaits, due_at: due, pushed_at: pushed }) {
 
 /**
  * What a retry skips, and a retry from the start does again. A signal is kept by both.
- * @param {Api.JobStep[]} steps
- * @returns {Api.JobStep[]}
+ * @param {Api.Step[]} steps
+ * @returns {Api.Step[]}
  */
 export function finished(steps) {
 	return steps.filter((step) => step.ended_at && (step.kind !== "signal" || step.timed_out));
@@ -24,7 +24,7 @@ export function finished(steps) {
 
 /**
  * The first few names, for a sentence.
- * @param {Api.JobStep[]} steps
+ * @param {Api.Step[]} steps
  * @returns {string}
  */
 export function namesOf(steps) {
@@ -36,19 +36,19 @@ export function namesOf(steps) {
 
 /**
  * A step stands on the time line where it has ended.
- * @param {Api.JobStep} step
+ * @param {Api.Step} step
  * @returns {string}
  */
 export const timeOf = (step) => step.ended_at ?? step.started_at ?? "";
 
 /**
  * Shares steps out among the gaps of a time line.
- * @param {Api.JobStep[]} steps
+ * @param {Api.Step[]} steps
  * @param {number[]} times of the other entries, in unix seconds
- * @returns {Api.JobStep[][]} the steps before each entry, and then those after the last
+ * @returns {Api.Step[][]} the steps before each entry, and then those after the last
  */
 export function inGaps(steps, times) {
-	/** @type {Api.JobStep[][]} */
+	/** @type {Api.Step[][]} */
 	const gaps = Array.from({ length: times.length + 1 }, () => []);
 
 	for (const step of steps.toSorted((a, b) => unix(timeOf(a)) - unix(timeOf(b)))) {

@@ -27,7 +27,7 @@ export function RangeChoice({ range }) {
 /**
  * @param {string} range
  * @param {Params} [subject]
- * @returns {import("../poll.js").Polled<Api.History>}
+ * @returns {import("../poll.js").Polled<Api.Plot>}
  */
 export function useHistory(range, subject) {
 	return usePoll(withQuery("history", { range, ...subject }), range === "hour" ? calmly * 2 : seldom);
@@ -35,7 +35,7 @@ export function useHistory(range, subject) {
 
 /**
  * Jobs a minute, in the last minute that is over.
- * @param {Api.History | undefined} hour
+ * @param {Api.Plot | undefined} hour
  * @param {Api.Measure} of
  * @returns {number | null}
  */
@@ -74,7 +74,7 @@ export function drawnSteps({ from, step }, known) {
 	return { times: cut(known).map((_, i) => from + (first + i) * step), cut, perMinute };
 }
 
-/** @param {Api.History} history @returns {{times: number[]} & Record<Api.Measure, Api.Series>} */
+/** @param {Api.Plot} history @returns {{times: number[]} & Record<Api.Measure, Api.Series>} */
 function prepare(history) {
 	const { times, cut, perMinute } = drawnSteps(history, history.pushed);
 	return {
@@ -91,7 +91,7 @@ function prepare(history) {
 	};
 }
 
-/** @typedef {{history: import("../poll.js").Polled<Api.History>}} HistoryProps */
+/** @typedef {{history: import("../poll.js").Polled<Api.Plot>}} HistoryProps */
 
 /** @param {HistoryProps & {backlog?: boolean}} props a name has no backlog @returns {Drawn} */
 export function CountPlots({ history, backlog = true }) {

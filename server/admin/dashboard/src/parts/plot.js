@@ -16,7 +16,7 @@ import { html } from "./html.js";
  * @property {string} title
  * @property {number[]} times unix seconds
  * @property {Line[]} lines
- * @property {Api.History["marks"]} marks
+ * @property {Api.Plot["marks"]} marks
  * @property {(value: number | null) => string} format
  * @property {(value: number) => string} tick
  * @property {boolean} [log] durations, on a logarithmic axis
@@ -159,7 +159,7 @@ function alone(made, series) {
 	return values.flatMap((v, i) => (v !== null && (values[i - 1] ?? values[i + 1] ?? null) === null ? [i] : []));
 }
 
-/** @param {uPlot} made @param {Api.History["marks"]} marks @returns {void} */
+/** @param {uPlot} made @param {Api.Plot["marks"]} marks @returns {void} */
 function drawMarks(made, marks) {
 	const { ctx, bbox } = made;
 	const pixel = uPlot.pxRatio;

@@ -10,26 +10,26 @@ import { Table } from "./table.js";
 
 /**
  * @param {Params | undefined} of a queue, a name or a time; undefined asks nothing
- * @returns {import("../poll.js").Polled<Api.Reasons>}
+ * @returns {import("../poll.js").Polled<Api.JobReasons>}
  */
 export function useReasons(of) {
 	// The node counts only while somebody asks.
 	const [counting, setCounting] = useState(false);
-	/** @type {import("../poll.js").Polled<Api.Reasons>} */
+	/** @type {import("../poll.js").Polled<Api.JobReasons>} */
 	const polled = usePoll(of ? withQuery("jobs/reasons", of) : "", counting ? 300 : calmly);
 	useEffect(() => setCounting(polled.data?.complete === false && !polled.problem), [polled.data, polled.problem]);
 	return polled;
 }
 
 /**
- * @param {{polled: import("../poll.js").Polled<Api.Reasons>, filter?: Params, most?: number}} props
+ * @param {{polled: import("../poll.js").Polled<Api.JobReasons>, filter?: Params, most?: number}} props
  * @returns {Drawn}
  */
 export function Reasons({ polled, filter, most = 6 }) {
 	const [all, setAll] = useState(false);
 	const { reasons = [], complete = true, other = 0 } = polled.data ?? {};
 
-	/** @type {import("./table.js").Column<Api.Reasons["reasons"][0]>[]} */
+	/** @type {import("./table.js").Column<Api.JobReasons["reasons"][0]>[]} */
 	const columns = [
 		{
 			title: "Reason",

@@ -119,7 +119,7 @@ function useBulk(filter) {
 		let p = progress;
 		try {
 			for (let cursor = /** @type {string | null} */ (""), scanned = 0; cursor !== null && !halted.current;) {
-				/** @type {Api.Counted} */
+				/** @type {Api.CountedJobs} */
 				const step = await get(withQuery("jobs/count", { ...p.filter, contents, cursor }));
 				[cursor, scanned] = [step.next_cursor, scanned + step.scanned];
 				if (step.contents) addContents(p.contents, step.contents);
@@ -151,7 +151,7 @@ function useBulk(filter) {
 				setProgress(p);
 				/** @type {Params} */
 				const body = { ...p.filter, ...deed.options, until: p.until, ...(cursor && { cursor }) };
-				/** @type {Api.Counted} */
+				/** @type {Api.ChangedJobs} */
 				const step = await send("POST", deed.path, body);
 				cursor = step.next_cursor;
 				p = { ...p, done: p.done + step.count, skipped: p.skipped + (step.skipped ?? 0) };

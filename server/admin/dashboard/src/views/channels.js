@@ -5,7 +5,7 @@ import { html } from "../parts/html.js";
 import { Card, Choice, Empty, Heading, Match, Missing, Note } from "../parts/layout.js";
 import { Table } from "../parts/table.js";
 
-/** @typedef {Api.Channels["channels"][0]} Channel */
+/** @typedef {Api.ChannelList["channels"][0]} Channel */
 
 /** @type {import("../parts/table.js").Column<Channel>[]} */
 const columns = [
@@ -21,12 +21,12 @@ const columns = [
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function Channels({ params }) {
-	/** @type {import("../poll.js").Polled<{apps: Api.App[]}>} */
+	/** @type {import("../poll.js").Polled<{apps: Api.AppSize[]}>} */
 	const all = usePoll("apps", calmly);
 	const apps = all.data?.apps ?? [];
 	const app = apps.find(({ id }) => id === params.app) ?? apps.at(0);
 
-	/** @type {import("../poll.js").Polled<Api.Channels>} */
+	/** @type {import("../poll.js").Polled<Api.ChannelList>} */
 	const polled = usePoll(
 		app ? withQuery(pathOf("apps", app.id, "channels"), { match: params.match, limit: 100 }) : "",
 		calmly,

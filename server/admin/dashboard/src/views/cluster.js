@@ -8,14 +8,14 @@ export const titleOf = (node) => node.name || node.id;
 
 /** @returns {(id: string) => string} what people call a node */
 export function useNodeNames() {
-	/** @type {import("../poll.js").Polled<{nodes: Api.Node[]}>} */
+	/** @type {import("../poll.js").Polled<{nodes: Api.NodeView[]}>} */
 	const { data } = usePoll("nodes", seldom * 4);
 	return (id) => data?.nodes.find((node) => node.id === id)?.name || id;
 }
 
 /** @returns {Drawn} */
 export function Cluster() {
-	/** @type {import("../poll.js").Polled<{nodes: Api.Node[]}>} */
+	/** @type {import("../poll.js").Polled<{nodes: Api.NodeView[]}>} */
 	const polled = usePoll("nodes", often);
 	const nodes = polled.data?.nodes;
 
@@ -26,7 +26,7 @@ export function Cluster() {
 		`}`;
 }
 
-/** @param {{nodes: Api.Node[]}} props @returns {Drawn} */
+/** @param {{nodes: Api.NodeView[]}} props @returns {Drawn} */
 function Standing({ nodes }) {
 	const voters = nodes.filter((node) => node.voter);
 	const down = nodes.filter((node) => !node.up).map(titleOf);
@@ -67,7 +67,7 @@ function offset(ms) {
 	);
 }
 
-/** @param {{node: Api.Node}} props @returns {Drawn} */
+/** @param {{node: Api.NodeView}} props @returns {Drawn} */
 function Node({ node }) {
 	const { report, up } = node;
 	const role = node.leader ? "Leader" : node.voter ? "Follower" : "No vote";

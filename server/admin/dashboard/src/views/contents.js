@@ -2,7 +2,7 @@
 import { count, headline } from "../format.js";
 import { html } from "../parts/html.js";
 
-/** @typedef {Record<keyof Api.Contents, Map<string, number>>} Contents jobs by each text */
+/** @typedef {Record<(typeof kinds)[number], Map<string, number>>} Contents jobs by each text */
 
 const kinds = /** @type {const} */ (["reasons", "messages", "names", "queues"]);
 const mostKept = 1000;
@@ -14,7 +14,7 @@ export const noContents = () => ({ reasons: new Map(), messages: new Map(), name
 /**
  * Adds what one request of a count has found.
  * @param {Contents} all
- * @param {Api.Contents} some
+ * @param {Api.JobContents} some
  * @returns {void}
  */
 export function addContents(all, some) {

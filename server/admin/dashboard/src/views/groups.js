@@ -22,7 +22,7 @@ const most = 100;
 export function Groups({ queue: { queue, groups: exist, limits } }) {
 	const [all, setAll] = useState(false);
 	const path = withQuery(pathOf("queues", queue, "groups"), { limit: all ? most : mostAtFirst });
-	/** @type {import("../poll.js").Polled<Api.Groups>} */
+	/** @type {import("../poll.js").Polled<Api.GroupList>} */
 	const polled = usePoll(exist > 0 ? path : "", calmly);
 	const { groups = [], total = 0 } = polled.data ?? {};
 

@@ -15,9 +15,9 @@ const mostAtFirst = 4;
 
 /** @param {{overview: Api.Overview}} props @returns {Drawn} */
 export function Health({ overview }) {
-	/** @type {import("../poll.js").Polled<Api.Doctor>} */
+	/** @type {import("../poll.js").Polled<Api.Findings>} */
 	const doctor = usePoll("doctor", seldom);
-	/** @type {import("../poll.js").Polled<Api.Notices>} */
+	/** @type {import("../poll.js").Polled<Api.NoticeList>} */
 	const notices = usePoll("notices", seldom);
 	const [all, setAll] = useState(false);
 
@@ -62,8 +62,8 @@ function more(things, hints) {
 
 /**
  * @param {Api.Overview} overview
- * @param {Api.Notices["open"]} notices
- * @param {Api.Doctor["findings"]} checks
+ * @param {Api.NoticeList["open"]} notices
+ * @param {Api.Findings["findings"]} checks
  * @returns {Finding[]} the worst first
  */
 function findings(overview, notices, checks) {
@@ -102,7 +102,7 @@ function* ofCluster({ nodes, ready, reason, names }) {
 
 /**
  * @param {Api.Overview} overview
- * @param {Api.Notices["open"]} notices
+ * @param {Api.NoticeList["open"]} notices
  * @returns {Generator<Finding>}
  */
 function* ofWork({ unserved, schedules, queues, jobs }, notices) {
@@ -186,7 +186,7 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 /** What doctor and the notes say for a terminal, and the findings above with a link. */
 const saidAbove = /^(?:member .* cannot be reached|process \d+ is not ready|no worker |\w+ outbox(?:es)? ha)/;
 
-/** @param {string[]} notes @param {Api.Doctor["findings"]} checks @returns {Generator<Finding>} */
+/** @param {string[]} notes @param {Api.Findings["findings"]} checks @returns {Generator<Finding>} */
 function* ofDoctor(notes, checks) {
 	for (const { check, level, text, advice } of checks) {
 		// The notes come from the overview, which is fresher.

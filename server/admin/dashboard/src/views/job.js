@@ -136,7 +136,7 @@ const outcomes = new Map([
 
 /**
  * @typedef {[number, Drawn]} Entry of a time line, with the unix time up to which steps stand before it
- * @typedef {{nameOf: (id: string) => string, steps: Api.JobStep[]}} Context
+ * @typedef {{nameOf: (id: string) => string, steps: Api.Step[]}} Context
  */
 
 /** The times of entries that no step precedes, and of those that say how the job is now. */
@@ -154,7 +154,7 @@ function TimeLine({ job, nameOf }) {
 	];
 
 	const entries = [
-		...notKept(job.trail_omitted, "earlier job"),
+		...notKept(/** @type {number} */ (job.trail_omitted), "earlier job"),
 		...trail.flatMap((earlier, i) => [beginning(earlier, trail[i - 1]), ...earlierEntries(earlier, context)]),
 		beginning(job, trail.at(-1)),
 		...ownEntries(job, context),

@@ -13,12 +13,12 @@ export const stateTones = { ready: "calm", delayed: "calm", reserved: "accent", 
 
 /**
  * A stopped job is among the completed ones, but has not done its work.
- * @param {{job: Api.Found}} props
+ * @param {{job: Api.FoundJob}} props
  * @returns {Drawn}
  */
 export function StateBadge({ job: { state, stopping, stopped } }) {
 	if (stopping || stopped) return html`<${Badge} tone="warn">${stopped ? "Stopped" : "Stopping"}<//>`;
-	return html`<${Badge} tone=${stateTones[state]}>${stateNames[state]}<//>`;
+	return html`<${Badge} tone=${stateTones[/** @type {Api.State} */ (state)]}>${stateNames[state]}<//>`;
 }
 
 /**
@@ -40,7 +40,7 @@ export function RunAgain({ job, onGone }) {
 }
 
 /**
- * @param {{job: Api.Found, inRow?: boolean, onGone?: (successor?: string) => void}} props
+ * @param {{job: Api.FoundJob, inRow?: boolean, onGone?: (successor?: string) => void}} props
  * successor is the address of the job that a retry has made
  * @returns {Drawn}
  */

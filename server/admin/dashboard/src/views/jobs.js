@@ -92,7 +92,7 @@ function SearchForm({ queue = "" }) {
 	const [choosing, setChoosing] = useState(false);
 	useEffect(() => setTyped(queue), [queue]);
 
-	/** @type {import("../poll.js").Polled<Api.Queues>} */
+	/** @type {import("../poll.js").Polled<Api.QueueList>} */
 	const offered = usePoll(
 		choosing ? withQuery("queues", { match: typed.trim(), order: "load", limit: 20 }) : "",
 		seldom,
@@ -136,7 +136,7 @@ const timeTitles = new Map([
 function Results({ results, state = "", narrowed }) {
 	const { jobs, searching, cursor, scanned, total, requests, problem } = results;
 
-	/** @type {(import("../parts/table.js").Column<Api.Found> | false)[]} */
+	/** @type {(import("../parts/table.js").Column<Api.FoundJob> | false)[]} */
 	const columns = [
 		{ title: "Job", cell: (job) => html`<${About} job=${job} withState=${!state} />` },
 		{
@@ -182,7 +182,7 @@ function Results({ results, state = "", narrowed }) {
 			</button>
 		</div>`}
 		${jobs.length > 0 && html`
-			<${Table} label="Jobs" columns=${columns} rows=${jobs} id=${(/** @type {Api.Found} */ job) => job.id} />
+			<${Table} label="Jobs" columns=${columns} rows=${jobs} id=${(/** @type {Api.FoundJob} */ job) => job.id} />
 			<footer>
 				<span>${unfinished ? status : plural(jobs.length, "job")}</span>
 				${unfinished && html`
@@ -195,7 +195,7 @@ function Results({ results, state = "", narrowed }) {
 	<//>`;
 }
 
-/** @param {{job: Api.Found, withState: boolean}} props @returns {Drawn} */
+/** @param {{job: Api.FoundJob, withState: boolean}} props @returns {Drawn} */
 function About({ job, withState }) {
 	const line = useMemo(() => summary(job.payload), [job.payload]);
 	const waits = job.waits_for && job.waits_for !== "pause" && `Waits for ${causeOf(job.waits_for)}`;

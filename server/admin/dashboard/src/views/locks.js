@@ -31,7 +31,7 @@ const nearlyFull = 0.9;
 
 /** @returns {Drawn} */
 function Figures() {
-	/** @type {import("../poll.js").Polled<Api.Store>} */
+	/** @type {import("../poll.js").Polled<Api.KVStatus>} */
 	const { data } = usePoll("kv", often);
 	if (!data) return html`<div class="figures absent"></div>`; // the list tells of a problem
 
@@ -59,7 +59,7 @@ function Figures() {
 
 /** @param {{prefix?: string, from?: string}} props @returns {Drawn} */
 function List({ prefix, from }) {
-	/** @type {import("../poll.js").Polled<Api.Locks>} */
+	/** @type {import("../poll.js").Polled<Api.LockPage>} */
 	const polled = usePoll(withQuery("locks", { prefix, cursor: from, limit: pageSize }), often);
 	const nameOf = useNodeNames();
 	if (!polled.data) return html`<${Card}><${Missing} of=${polled} /><//>`;

@@ -17,13 +17,13 @@ const orders = ["pushed", "done", "failed", "wait_p50", "wait_p95", "run_p50", "
 /** @param {{name?: string, queue?: string}} kind @returns {Params} the filter for its jobs */
 const filterOf = ({ name, queue }) => (name ? { name } : { queue, unnamed: 1 });
 
-/** @param {string} range @returns {import("../poll.js").Polled<Api.Rows>} */
+/** @param {string} range @returns {import("../poll.js").Polled<Api.HistoryTable>} */
 const useNames = (range) => usePoll(withQuery("history/names", { range }), calmly * 2);
 
-/** @param {Api.Figures} row @param {number} seconds @returns {string} */
+/** @param {Api.HistoryRow} row @param {number} seconds @returns {string} */
 const rate = (row, seconds) => (seconds ? amount((row.done * 60) / seconds) : none);
 
-/** @param {Api.Figures} row @returns {string} */
+/** @param {Api.HistoryRow} row @returns {string} */
 const failing = ({ done, failed }) =>
 	failed ? `${amount(Math.round((failed * 1000) / (done + failed)) / 10)}%` : none;
 
@@ -44,7 +44,7 @@ export function Names({ params, overview }) {
 	 * @param {string} title
 	 * @param {Order} key
 	 * @param {string} style
-	 * @returns {import("../parts/table.js").Column<Api.Figures>}
+	 * @returns {import("../parts/table.js").Column<Api.HistoryRow>}
 	 */
 	const time = (title, key, style) => ({
 		title,
@@ -53,7 +53,7 @@ export function Names({ params, overview }) {
 		cell: (row) => duration(row[key]),
 	});
 
-	/** @type {import("../parts/table.js").Column<Api.Figures>[]} */
+	/** @type {import("../parts/table.js").Column<Api.HistoryRow>[]} */
 	const columns = [
 		{
 			title: "Name",
@@ -98,7 +98,7 @@ export function Names({ params, overview }) {
 			<//>`}
 			${found.length > 0 && html`
 				<${Table} label="Names" columns=${columns} order=${order} rows=${found.slice(from, from + pageSize)}
-					id=${(/** @type {Api.Figures} */ row) => `${row.queue} ${row.name}`} />
+					id=${(/** @type {Api.HistoryRow} */ row) => `${row.queue} ${row.name}`} />
 				<${Pages} from=${from} total=${found.length} />
 			`}
 		<//>`;

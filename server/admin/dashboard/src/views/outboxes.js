@@ -5,7 +5,7 @@ import { Badge, Card } from "../parts/layout.js";
 
 const troubleNames = /** @type {Record<string, string>} */ ({ piled_up: "Rows pile up", unswept: "Nobody sweeps it" });
 
-/** @param {{list?: Api.Outboxes}} props a node of an older version sends no list @returns {Drawn} */
+/** @param {{list?: Api.OutboxList}} props a node of an older version sends no list @returns {Drawn} */
 export function Outboxes({ list }) {
 	if (!list?.total) return null;
 
@@ -48,7 +48,7 @@ function Swept({ outbox: { swept_ago: ago, stale, sweeper } }) {
 	return html`Swept ${span(ago)} ago by <bdi>${sweeper}</bdi>`;
 }
 
-/** @param {Api.Outboxes} [list] @returns {Generator<import("./health.js").Finding>} */
+/** @param {Api.OutboxList} [list] @returns {Generator<import("./health.js").Finding>} */
 export function* ofOutboxes(list) {
 	for (const { name, problem, advice } of list?.outboxes ?? []) {
 		if (problem) yield { tone: "warn", text: `Outbox ${name}: ${problem}.`, advice: sentence(advice) };

@@ -14,11 +14,11 @@ import { NoQueues, QueueTable } from "./queues.js";
 export function Overview({ params, overview }) {
 	const range = rangeOf(params);
 	const history = useHistory(range);
-	/** @type {import("../poll.js").Polled<Api.History>} */
+	/** @type {import("../poll.js").Polled<Api.Plot>} */
 	const extra = usePoll(range === "hour" ? "" : "history?range=hour", often * 5);
 	const hour = history.data?.step === 10 ? history.data : extra.data;
 
-	/** @type {import("../poll.js").Polled<Api.Queues>} */
+	/** @type {import("../poll.js").Polled<Api.QueueList>} */
 	const queues = usePoll("queues?order=load&limit=6", often * 2);
 	const reasons = useReasons({});
 	const { jobs, oldest, processes } = overview;

@@ -26,7 +26,7 @@ const errorsAtFirst = 5;
 /** @param {ViewProps} props @returns {Drawn} */
 export function Pages({ params }) {
 	const { since = "1h", route = "" } = params;
-	/** @type {import("../poll.js").Polled<Api.Pages>} */
+	/** @type {import("../poll.js").Polled<Api.PageList>} */
 	const polled = usePoll(withQuery("pages", { since, route }), ["reload", "1h"].includes(since) ? often : seldom);
 	const { data } = polled;
 
@@ -134,7 +134,7 @@ function RouteLink({ route }) {
 	</a>`;
 }
 
-/** @param {{pages: Api.Pages, params: Record<string, string>}} props @returns {Drawn} */
+/** @param {{pages: Api.PageList, params: Record<string, string>}} props @returns {Drawn} */
 function Routes({ pages: { routes, other }, params }) {
 	const order = orders.find((key) => key === params.order) ?? "failed";
 	const from = firstRow(params);
@@ -225,9 +225,9 @@ function Plots({ range, route }) {
 	</div>`;
 }
 
-/** @param {{nodes: Api.Pages["nodes"]}} props @returns {Drawn} */
+/** @param {{nodes: Api.PageList["nodes"]}} props @returns {Drawn} */
 function Nodes({ nodes }) {
-	/** @type {import("../parts/table.js").Column<Api.Pages["nodes"][0]>[]} */
+	/** @type {import("../parts/table.js").Column<Api.PageList["nodes"][0]>[]} */
 	const columns = [
 		{ title: "Node", cell: (row) => html`<bdi>${row.node}</bdi>` },
 		{ title: "Since", style: "number w8 large muted", cell: (row) => html`<${When} at=${row.since} />` },

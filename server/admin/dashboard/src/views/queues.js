@@ -12,7 +12,7 @@ import { briefly, causeOf } from "../parts/waits.js";
 import { Groups } from "./groups.js";
 import { Limits, OverrideButton, PauseForButton, Resumes } from "./limits.js";
 
-/** @param {Api.Queue} queue @returns {Api.Counts} */
+/** @param {Api.Queue} queue @returns {Api.OverviewJobs} */
 export function countsOf({ pending, delayed, reserved, failed, completed }) {
 	return { ready: pending, delayed, reserved, failed, completed };
 }
@@ -22,12 +22,12 @@ export function Queues({ params, overview }) {
 	const order = params.order === "name" ? "name" : "load";
 	const from = firstRow(params);
 
-	/** @type {import("../poll.js").Polled<Api.Queues>} */
+	/** @type {import("../poll.js").Polled<Api.QueueList>} */
 	const polled = usePoll(
 		withQuery("queues", { match: params.match, order, limit: pageSize, offset: from || "" }),
 		often,
 	);
-	/** @type {import("../poll.js").Polled<Api.Rows>} */
+	/** @type {import("../poll.js").Polled<Api.HistoryTable>} */
 	const hour = usePoll("history/queues?range=hour", seldom);
 	const { data } = polled;
 
@@ -77,7 +77,7 @@ export function QueueBadge({ queue, unserved }) {
 const standsStill = (queue) => queue.paused || !!queue.held_until;
 
 /**
- * @param {{queues: Api.Queue[], unserved: string[], hour?: Api.Rows, brief?: boolean}} props
+ * @param {{queues: Api.Queue[], unserved: string[], hour?: Api.HistoryTable, brief?: boolean}} props
  * @returns {Drawn}
  */
 export function QueueTable({ queues, unserved, hour, brief }) {

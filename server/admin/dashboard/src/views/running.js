@@ -53,7 +53,7 @@ function Stack({ path, take }) {
 	<//>`;
 }
 
-/** @param {Api.Frame} frame @returns {boolean} whether it is the application's own code */
+/** @param {Api.StackFrame} frame @returns {boolean} whether it is the application's own code */
 const isOwn = ({ file }) => file !== "" && !file.includes("/vendor/");
 
 /**

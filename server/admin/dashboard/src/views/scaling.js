@@ -11,7 +11,7 @@ import { Plot } from "../parts/plot.js";
 /** @typedef {Api.Sized & {host: string, title: string}} Scaling host is its name in the history */
 
 /** @param {Api.Sized} sized @returns {boolean} */
-export const scales = (sized) => sized.max_processes > sized.processes;
+export const scales = (sized) => /** @type {number} */ (sized.max_processes) > sized.processes;
 
 /** @param {Api.Report | null | undefined} report @returns {Scaling[]} */
 export function scalingOf(report) {
@@ -26,7 +26,7 @@ export function scalingOf(report) {
 
 /** @param {{scaling: Scaling[], range: string}} props @returns {Drawn} */
 export function ProcessPlots({ scaling, range }) {
-	/** @type {import("../poll.js").Polled<Api.ProcessHistory>} */
+	/** @type {import("../poll.js").Polled<Api.ProcessPlots>} */
 	const polled = usePoll(withQuery("history/processes", { range }), range === "hour" ? calmly * 2 : seldom);
 	const { data } = polled;
 	if (!data) return html`<div class="plots absent"><${Missing} of=${polled} /></div>`;
@@ -36,7 +36,7 @@ export function ProcessPlots({ scaling, range }) {
 	</div>`;
 }
 
-/** @param {{of: Scaling, history: Api.ProcessHistory}} props @returns {Drawn} */
+/** @param {{of: Scaling, history: Api.ProcessPlots}} props @returns {Drawn} */
 function ProcessPlot({ of: { host, title, processes: least, max_processes: most }, history }) {
 	const drawn = useMemo(() => {
 		const recorded = history.hosts.find(({ name }) => name === host);

@@ -8,7 +8,7 @@ import { pageSize } from "../parts/table.js";
 /**
  * @typedef {object} Results
  * @property {string} of the filter
- * @property {Api.Found[]} jobs
+ * @property {Api.FoundJob[]} jobs
  * @property {number} scanned
  * @property {number} total
  * @property {string | null} cursor null: there is no more
@@ -49,7 +49,7 @@ export function useSearch(filter, list) {
 		for (let r = from; r.searching;) {
 			try {
 				const limit = Math.min(wanted - r.jobs.length, 4 * pageSize);
-				/** @type {Api.Search} */
+				/** @type {Api.FoundJobs} */
 				const step = await get(withQuery("jobs", { ...filter, limit, cursor: r.cursor ?? "" }), signal);
 				const seen = new Set(r.jobs.map((job) => job.id)); // a job may have moved on to a later state
 				const jobs = [...r.jobs, ...step.jobs.filter((job) => !seen.has(job.id))];

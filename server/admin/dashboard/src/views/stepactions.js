@@ -6,7 +6,7 @@ import { html } from "../parts/html.js";
 
 /**
  * Any job that will still run may come to a wait. A node that counts no steps knows no signals.
- * @param {Api.Found} job
+ * @param {Api.FoundJob} job
  * @returns {boolean}
  */
 export function takesSignals({ state, stopping, step_count: steps }) {
@@ -14,7 +14,7 @@ export function takesSignals({ state, stopping, step_count: steps }) {
 }
 
 /**
- * @param {{job: Api.Found, label: string, style?: string}} props
+ * @param {{job: Api.FoundJob, label: string, style?: string}} props
  * @returns {Drawn}
  */
 export function SignalButton({ job: { id, queue, awaits }, label, style }) {
@@ -63,7 +63,7 @@ function signalBody(job, name, value) {
 
 /**
  * Whether a retry from the start would differ from a plain one. A job in a list has only the number of its steps.
- * @param {Api.Found & Pick<Api.Job, "steps">} job
+ * @param {Pick<Api.Job, "step_count" | "steps">} job
  * @returns {boolean}
  */
 export function hasProgress({ steps, step_count: all = 0 }) {
@@ -72,7 +72,7 @@ export function hasProgress({ steps, step_count: all = 0 }) {
 
 /**
  * @param {object} props
- * @param {Api.Found & Pick<Api.Job, "steps">} props.job
+ * @param {Api.FoundJob & Pick<Api.Job, "steps">} props.job
  * @param {(route: string) => Promise<import("../parts/action.js").Message>} props.retry
  * @param {string} props.style
  * @returns {Drawn}

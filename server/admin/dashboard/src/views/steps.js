@@ -26,7 +26,7 @@ export function Awaits({ awaits: { kind, name } }) {
 	return html`${kind === "sleep" ? "Sleeps at" : "Waits for the signal"} <${StepName} name=${name} />`;
 }
 
-/** @param {{job: Api.Found}} props job sleeps or waits @returns {Drawn} */
+/** @param {{job: Api.FoundJob}} props job sleeps or waits @returns {Drawn} */
 export function Until({ job }) {
 	if (!job.due_at || waitsForever(job)) return "without a time-out";
 	return html`until ${moment(unix(job.due_at))} (<${When} at=${job.due_at} />)`;
@@ -34,12 +34,12 @@ export function Until({ job }) {
 
 /**
  * Steps that follow each other.
- * @param {{steps: Api.JobStep[]}} props
+ * @param {{steps: Api.Step[]}} props
  * @returns {Drawn}
  */
 export function Steps({ steps }) {
 	const [open, setOpen] = useState(false);
-	/** @param {Api.JobStep[]} some @returns {Drawn} */
+	/** @param {Api.Step[]} some @returns {Drawn} */
 	const draw = (some) => some.map((step) => html`<${Step} key="${step.kind} ${step.name}" step=${step} />`);
 
 	// The button stays in its place, so the keyboard does not lose it.
@@ -54,7 +54,7 @@ export function Steps({ steps }) {
 		${draw(folds && !open ? rest.slice(-atEachEnd) : rest)}`;
 }
 
-/** @param {{step: Api.JobStep}} props @returns {Drawn} */
+/** @param {{step: Api.Step}} props @returns {Drawn} */
 function Step({ step }) {
 	const [what, tone] = wordsOf(step);
 	const title = html`<span class="muted">${what}</span> <${StepName} name=${step.name} />`;
@@ -66,7 +66,7 @@ function Step({ step }) {
 	<//>`;
 }
 
-/** @param {Api.JobStep} step @returns {[string, import("../parts/layout.js").Tone]} */
+/** @param {Api.Step} step @returns {[string, import("../parts/layout.js").Tone]} */
 function wordsOf({ kind, ended_at: ended, timed_out: timedOut }) {
 	if (kind === "step") return ["Step", "good"];
 	if (kind === "sleep") return ["Sleep", ended ? "calm" : "warn"];
@@ -75,7 +75,7 @@ function wordsOf({ kind, ended_at: ended, timed_out: timedOut }) {
 
 /**
  * How a sleep or a wait went.
- * @param {Api.JobStep} step
+ * @param {Api.Step} step
  * @returns {string}
  */
 function courseOf({ kind, started_at: started, ended_at: ended, until, timed_out: timedOut }) {
@@ -89,7 +89,7 @@ function courseOf({ kind, started_at: started, ended_at: ended, until, timed_out
 	return timedOut ? `timed out after ${lasted}${early}` : `came after a wait of ${lasted}`;
 }
 
-/** @param {{step: Api.JobStep, text: string}} props text is JSON @returns {Drawn} */
+/** @param {{step: Api.Step, text: string}} props text is JSON @returns {Drawn} */
 function Result({ step: { kind, name }, text }) {
 	const [open, setOpen] = useState(false);
 	const label = kind === "signal" ? "Value" : "Result";
@@ -115,7 +115,7 @@ function Result({ step: { kind, name }, text }) {
 	</details>`;
 }
 
-/** @param {{step: Api.JobStep}} props @returns {Drawn} */
+/** @param {{step: Api.Step}} props @returns {Drawn} */
 function Pushed({ step: { pushed, pushed_count: all } }) {
 	return html`<p class="pushed muted">
 		<span>Pushed </span>

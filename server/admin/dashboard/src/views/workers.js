@@ -11,7 +11,7 @@ import { ProcessPlots, scales, scalingOf } from "./scaling.js";
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function Workers({ params }) {
-	/** @type {import("../poll.js").Polled<{nodes: Api.Node[]}>} */
+	/** @type {import("../poll.js").Polled<{nodes: Api.NodeView[]}>} */
 	const polled = usePoll("nodes", often);
 	const nodes = polled.data?.nodes;
 	const scaling = scalingOf(nodes?.find((node) => node.self)?.report);
@@ -26,7 +26,7 @@ export function Workers({ params }) {
 		`)}`;
 }
 
-/** @param {{node: Api.Node}} props @returns {Drawn} */
+/** @param {{node: Api.NodeView}} props @returns {Drawn} */
 function OfNode({ node }) {
 	const { report } = node;
 	if (!report) {
@@ -63,9 +63,9 @@ const stateWords = new Map([
 	["running", "Busy"],
 ]);
 
-/** @param {{label: string, list: Api.Process[]}} props @returns {Drawn} */
+/** @param {{label: string, list: Api.Activity[]}} props @returns {Drawn} */
 function Processes({ label, list }) {
-	/** @type {import("../parts/table.js").Column<Api.Process>[]} */
+	/** @type {import("../parts/table.js").Column<Api.Activity>[]} */
 	const columns = [
 		{ title: "Process", style: "w6 muted", cell: ({ pid }) => pid || none },
 		{
@@ -88,12 +88,12 @@ function Processes({ label, list }) {
 		},
 	];
 
-	/** @param {Api.Process} process @returns {string} one may hold several jobs, or have no pid yet */
+	/** @param {Api.Activity} process @returns {string} one may hold several jobs, or have no pid yet */
 	const id = (process) => `${process.pid} ${list.indexOf(process)}`;
 	return html`<${Table} label=${label} columns=${columns} rows=${list} id=${id} />`;
 }
 
-/** @param {{worker: Api.Worker}} props @returns {Drawn} */
+/** @param {{worker: Api.WorkerReport}} props @returns {Drawn} */
 function Worker({ worker }) {
 	const title = html`${worker.name} ${worker.stalled && html`<${Badge} tone="bad">Stalled<//>`}`;
 	const processes = Math.max(worker.processes, worker.list.length);
@@ -119,7 +119,7 @@ function Worker({ worker }) {
 const boundsOf = (sized) => (scales(sized) ? `${sized.processes} to ${sized.max_processes}` : `${sized.processes}`);
 
 /** @param {Api.Sized} sized @returns {number} */
-const sizeOf = (sized) => (scales(sized) ? sized.current_processes : sized.processes);
+const sizeOf = (sized) => (scales(sized) ? /** @type {number} */ (sized.current_processes) : sized.processes);
 
 /** @typedef {Omit<Api.Report["pools"][0], "failed"> & {failed: number | null}} Other */
 
