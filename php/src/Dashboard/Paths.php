@@ -14,35 +14,10 @@ namespace Pogod\Dashboard;
  */
 final class Paths
 {
-    /** Below /api/v1. NAME is that of a queue, a schedule or an app, and ID that of a job. */
-    private const PASSED_ON = [
-        'GET' => [
-            'session', 'overview', 'nodes', 'doctor', 'notices',
-            'history', 'history/names', 'history/queues', 'history/processes',
-            'pages', 'history/pages',
-            'jobs', 'jobs/count', 'jobs/reasons',
-            'queues', 'queues/NAME', 'queues/NAME/jobs', 'queues/NAME/jobs/count', 'queues/NAME/jobs/ID',
-            'queues/NAME/jobs/ID/output', 'queues/NAME/jobs/ID/stack',
-            'queues/NAME/failed', 'queues/NAME/failed/reasons', 'queues/NAME/groups',
-            'schedules', 'schedules/upcoming', 'schedules/NAME/next', 'schedules/NAME/history',
-            'schedules/NAME/missed',
-            'locks', 'kv',
-            'apps', 'apps/NAME/channels',
-        ],
-        'POST' => [
-            'jobs/retry', 'jobs/delete', 'jobs/run',
-            'queues/NAME/pause', 'queues/NAME/resume', 'queues/NAME/jobs/ID/run', 'queues/NAME/failed/ID/retry',
-            'queues/NAME/jobs/ID/rerun', 'queues/NAME/failed/ID/restart', 'queues/NAME/signals', 'queues/NAME/limits',
-            'schedules/NAME/run', 'schedules/NAME/pause', 'schedules/NAME/resume', 'schedules/NAME/backfill-missed',
-            'locks/force-release',
-        ],
-        'DELETE' => ['queues/NAME/jobs/ID', 'queues/NAME/failed/ID', 'queues/NAME/limits'],
-    ];
-
     /** @param list<string> $segments */
     public static function isPassedOn(string $method, array $segments): bool
     {
-        return array_filter(self::PASSED_ON[$method] ?? [], fn (string $path) => self::is($path, $segments)) !== [];
+        return array_filter(Relayed::PATHS[$method] ?? [], fn (string $path) => self::is($path, $segments)) !== [];
     }
 
     /** @param list<string> $segments */
