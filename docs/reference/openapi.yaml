@@ -792,7 +792,7 @@ paths:
       x-roles: [read, operate, admin]
   /api/v1/jobs/delete:
     post:
-      operationId: deleteJobs
+      operationId: deleteFoundJobs
       parameters:
         - {$ref: '#/components/parameters/pretty'}
       requestBody:

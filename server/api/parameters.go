@@ -57,7 +57,9 @@ func text(name, description string) Parameter {
 }
 
 func filter(name, description string) Parameter { return text(name, description).with("minLength", 1) }
-func flag(name, description string) Parameter   { return text(name, description).with("type", "boolean") }
+
+func flag(name, description string) Parameter { return text(name, description).with("type", "boolean") }
+
 func number(name, description string) Parameter {
 	return text(name, description).with("type", "integer")
 }

@@ -20,11 +20,12 @@ func TestRoutesAreUnique(t *testing.T) {
 	inBraces := regexp.MustCompile(`\{\w+\}`)
 	seen := map[string]*Route{}
 	for _, r := range Routes() {
-		pattern := inBraces.ReplaceAllString(r.String(), "{}")
-		if other := seen[pattern]; other != nil {
-			t.Errorf("%s and %s both match %s", other.ID, r.ID, pattern)
+		for _, name := range []string{r.ID, inBraces.ReplaceAllString(r.String(), "{}")} {
+			if other := seen[name]; other != nil {
+				t.Errorf("%s and %s are both %s", other, r, name)
+			}
+			seen[name] = r
 		}
-		seen[pattern] = r
 	}
 }
 

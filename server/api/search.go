@@ -42,7 +42,7 @@ var (
 		Relayed:     true, Problems: []int{400, 404, 504, 507},
 	})
 	DeleteFoundJobs = post[JobChange, ChangedJobs](v1+"/jobs/delete", Operators, Route{
-		ID: "deleteJobs", Tag: "queues", Summary: "Delete the jobs that match, or ask reserved ones to stop",
+		ID: "deleteFoundJobs", Tag: "queues", Summary: "Delete the jobs that match, or ask reserved ones to stop",
 		Success: changedInParts,
 		Example: `{"state":"failed","queue":"mail"}`,
 		Relayed: true, Problems: []int{400, 404, 504},
