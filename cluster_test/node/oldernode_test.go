@@ -13,7 +13,10 @@ import (
 func TestCommandsNameAnOlderNode(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	sinceSteps := []string{"queue signal later 1-2 paid", "queue retry later 1-2 --from-start", "outbox ls"}
+	sinceSteps := []string{
+		"queue signal later 1-2 paid", "queue retry later 1-2 --from-start", "outbox ls",
+		"queue peek later --before reload",
+	}
 	for commit, tooNew := range map[string][]string{
 		"cb473ce5": sinceSteps,
 		"187a82e": slices.Concat(sinceSteps, []string{
@@ -40,7 +43,7 @@ func TestCommandsNameAnOlderNode(t *testing.T) {
 				failsWith(line, "(pogod "+commit[:7]+") is older than this command (pogod ")
 			}
 
-			// The user's own mistakes are not blamed on the version.
+			// The user's own mistakes keep the node's own words.
 			failsWith("queue show nowhere", "answers 404")
 			failsWith("queue retry later 1-2", "answers 404")
 			failsWith("queue push later p --priority 99", "answers 400")

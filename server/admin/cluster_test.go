@@ -79,7 +79,8 @@ func TestNewToken(t *testing.T) {
 		{"worker", toPath(api.CreateJoinToken.Path+"?worker=1", asJSON), 200, "pogod1_worker"},
 		{"worker or not", toPath(api.CreateJoinToken.Path+"?worker=maybe", asJSON), 400, "worker must be 1 or 0"},
 		{
-			"pretty", strings.Replace(post(asJSON, ""), api.CreateJoinToken.Path, api.CreateJoinToken.Path+"?pretty", 1),
+			"pretty", strings.Replace(post(asJSON, ""), api.CreateJoinToken.Path, api.CreateJoinToken.Path+"?pretty",
+				1),
 			200, "{\n  \"token\": ",
 		},
 

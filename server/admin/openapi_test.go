@@ -208,7 +208,8 @@ func TestOpenAPIRoles(t *testing.T) {
 
 	for _, o := range a.operations() {
 		if o.String() == "POST "+api.OpenSession.Path { // it needs a real token, and not the example's
-			r, body := send(t, s, request("POST", api.OpenSession.Path, asJSON, showing("token", tokenIn(headers[api.RoleRead]))))
+			r, body := send(t, s, request("POST", api.OpenSession.Path, asJSON,
+				showing("token", tokenIn(headers[api.RoleRead]))))
 			a.check(o, r, body)
 			continue
 		}

@@ -428,7 +428,8 @@ func TestQueues(t *testing.T) {
 		},
 		{"pause bare", request("POST", api.ListQueues.Path+"/mail/pause", "", ""), 415, "", ""},
 		{
-			"pause of elsewhere", request("POST", api.ListQueues.Path+"/mail/pause", asJSON+"Origin: null\r\n", ""), 403,
+			"pause of elsewhere", request("POST", api.ListQueues.Path+"/mail/pause", asJSON+"Origin: null\r\n", ""),
+			403,
 			"", "",
 		},
 		{"read pause", get(api.ListQueues.Path + "/mail/pause"), 405, "allows only POST", ""},

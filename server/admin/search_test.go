@@ -182,7 +182,9 @@ type spreadSearcher struct {
 
 func (s *spread) Searcher() handlers.Searcher { return spreadSearcher{spread: s} }
 
-func (s spreadSearcher) Search(context.Context, search.Query, *search.Cursor, int) ([]search.Found, search.Progress, error) {
+func (s spreadSearcher) Search(
+	context.Context, search.Query, *search.Cursor, int,
+) ([]search.Found, search.Progress, error) {
 	return nil, search.Progress{Queues: s.queues, Scanned: uint64(s.searches.Add(1))}, nil
 }
 

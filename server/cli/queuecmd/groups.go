@@ -12,6 +12,7 @@ import (
 	"pogod/server/api"
 	"pogod/server/cli/ask"
 	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
 	"pogod/server/cli/view"
 )
 
@@ -29,7 +30,8 @@ has many groups, the list may be ten seconds old.`,
 
 	limit := cmd.Flags().Int("limit", 100, "the most `groups` to list, 1 to 1000")
 	return ask.Command(con, cmd, []ask.Arg{queueArg}, func(ctx context.Context, q *ask.Question, args []string) error {
-		return ask.Render(ctx, q, onQueue(api.ListGroups, args[0]).With("limit="+strconv.Itoa(*limit)), listedGroups)
+		c := onQueue(api.ListGroups, args[0]).With("limit=" + strconv.Itoa(*limit))
+		return ask.Render(ctx, q, c.Within(remote.ShortTimeout), listedGroups)
 	})
 }
 

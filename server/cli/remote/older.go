@@ -22,11 +22,11 @@ type Advice struct {
 	Remedy string
 }
 
-// ExplainOlder rewords an error whose cause is that the node is older than this pogod, which has that version. It
-// returns any other error, and nil, as it is.
+// ExplainOlder rewords an error whose cause is that the node is older than this pogod, which has that version. Where
+// that may be the cause, it adds a hint. It returns any other error, and nil, as it is.
 func ExplainOlder(ctx context.Context, node *Target, version string, advice Advice, err error) error {
 	refusal, answered := errors.AsType[*Refusal](err)
-	if !answered || refusal.lack == "" {
+	if !answered || refusal.lack == "" && refusal.Status != http.StatusBadRequest {
 		return err
 	}
 
@@ -38,10 +38,15 @@ func ExplainOlder(ctx context.Context, node *Target, version string, advice Advi
 	case statusErr == nil:
 		age = fmt.Sprintf("(pogod %s) is older than this command (pogod %s)",
 			terminal.Line(status.Build.Version), version)
+	case refusal.lack == "":
+		return err
 	case NotFound(statusErr) && strings.Trim(node.Path, "/") != "": // every release has a status: the URL is wrong
 		return err
 	}
 
+	if refusal.lack == "" { // the node cannot tell a wrong value from a newer one
+		return console.Reworded(fmt.Sprintf("%v. The node %s, and may not know such a value", err, age), err)
+	}
 	text := fmt.Sprintf("the node at %s %s. It %s: %s", node, age, cmp.Or(advice.Lack, refusal.lack),
 		cmp.Or(advice.Remedy, "upgrade the node, and restart it with this version of pogod"))
 
