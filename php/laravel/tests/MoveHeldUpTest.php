@@ -114,6 +114,26 @@ final class MoveHeldUpTest extends MoveTestCase
         $this->assertSame([0, 2, false], $found);
     }
 
+    public function testAMoverThatWasOvertakenAtOneQueueFinishesTheNextToo(): void
+    {
+        $this->serveBeside('sqlite');
+        Queue::connection('old')->push(new Traveller('a'));
+        Queue::push(new Traveller('b'), '', 'mail');
+        Queue::connection('old')->push(new Traveller('c'), '', 'mail');
+        DB::connection('old')->beforeExecuting(function (string $sql) use (&$dying): void {
+            if (str_starts_with($sql, 'DELETE') && $dying === null) {
+                $this->letLockRunOut();
+                $dying = new DyingStore(new JobsTable('old'), 3);
+                $this->thrownBy(fn () => $this->moveOut($dying, only: ['mail']));
+            }
+        });
+
+        $mover = new Mover(new ConnectionPlan('old', 'pogod', new JobsTable('old')), [], false);
+        $mover->alone(fn () => $mover->pass(fn () => true));
+
+        $this->assertSame([2, false], [Queue::size('mail'), Node::status('mail')[0]['paused']]);
+    }
+
     public function testAMoverThatWasOvertakenDoesNotPushAChunkThatWasPutBack(): void
     {
         $this->serveBeside('sqlite', tomlChanges: ['[queue]' => "[queue]\nmax_messages = 1"]);

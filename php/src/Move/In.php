@@ -72,9 +72,6 @@ final class In implements Direction
         if ($this->isForced) {
             $store->releaseOverdue($other);
         }
-        if (!$this->lock->keep()) {
-            $this->recover();
-        }
 
         $guess = Limits::MOST_PAYLOAD_BYTES;
         $mostJobs = Chunk::MOST_JOBS;

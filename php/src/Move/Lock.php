@@ -21,6 +21,9 @@ final class Lock
     /** The error for a process that does not exist. */
     private const ESRCH = 3;
 
+    /** How often it has run out. Each time, another mover may have left something half done, in any queue. */
+    public int $losses = 0;
+
     private readonly string $owner;
 
     private float $refreshedAt = 0.0;
@@ -55,6 +58,7 @@ final class Lock
 
         $answer = $this->node->ask('lock_refresh', self::NAME, $this->owner, self::SECONDS);
         if ($answer->code === Code::UNMET) {
+            $this->losses++;
             $this->take();
 
             return false;

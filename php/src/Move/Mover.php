@@ -114,6 +114,7 @@ final class Mover
     public function pass(Closure $goesOn): bool
     {
         $this->lock->keep();
+        $losses = $this->lock->losses;
         $routes = microtime(true) < $this->searchAt ? $this->routes : $this->search();
         foreach ($routes as $route) {
             $this->lock->keep();
@@ -124,6 +125,10 @@ final class Mover
             $tally->staying = [];
         }
         foreach ($routes as $route) {
+            $this->lock->keep();
+            if ($this->lock->losses > $losses) {
+                $this->recover($route);
+            }
             if (!$this->move($route, $goesOn)) {
                 return false;
             }
