@@ -32,8 +32,13 @@ func ExplainOlder(ctx context.Context, node *Target, version string, advice Advi
 
 	age := "seems older than this command (pogod " + version + ")"
 	status, statusErr := Fetch(ctx, node, To(api.GetStatus).Expecting("build"))
+	older, known := isOlder(status.Build, api.ReadBuild(version, false))
+	if !known { // a node that lacks something is older, because the API only grows
+		older = refusal.lack != ""
+	}
+
 	switch {
-	case statusErr == nil && !isOlder(status.Build, api.ReadBuild(version, false)):
+	case statusErr == nil && !older:
 		return err
 	case statusErr == nil:
 		age = fmt.Sprintf("(pogod %s) is older than this command (pogod %s)",
@@ -77,18 +82,17 @@ func lackIn(status int, detail string) string {
 	return ""
 }
 
-// isOlder compares the feature levels, and then the versions. If two versions differ but have no order, as with "dev",
-// the node counts as older: it lacks something, and the API only grows.
-func isOlder(node, own api.Build) bool {
+// isOlder compares the feature levels, and then the versions. Two versions may have no known order, as with "dev".
+func isOlder(node, own api.Build) (older, known bool) {
 	if node.Formats.FeatureLevel != own.Formats.FeatureLevel {
-		return node.Formats.FeatureLevel < own.Formats.FeatureLevel
+		return node.Formats.FeatureLevel < own.Formats.FeatureLevel, true
 	}
 
 	theirs, ours := versionNumbers(node.Version), versionNumbers(own.Version)
 	if theirs == nil || ours == nil {
-		return node.Version != own.Version
+		return false, node.Version == own.Version
 	}
-	return slices.Compare(theirs, ours) < 0
+	return slices.Compare(theirs, ours) < 0, true
 }
 
 // versionForm matches a release, and the time of a later commit, as scripts/version.sh writes them.
