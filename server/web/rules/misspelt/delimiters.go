@@ -96,7 +96,8 @@ func areEndings(inner string) bool {
 	list, opens := strings.CutPrefix(inner, `\.(`)
 	list, closes := strings.CutSuffix(list, ")")
 	names := strings.Split(list, "|")
-	return opens && closes && slices.ContainsFunc(names, isEnding) && slices.ContainsFunc(names, isNoHiddenFolder)
+	onlyFolders := slices.Contains(names, "git") && !slices.ContainsFunc(names, isNoHiddenFolder)
+	return opens && closes && slices.ContainsFunc(names, isEnding) && !onlyFolders
 }
 
 func isNoHiddenFolder(name string) bool {

@@ -68,8 +68,8 @@ var patternSigns = sync.OnceValue(func() []sign {
 		},
 		{
 			shape: regexp.MustCompile(`/(?::[a-z_]\w*[*+]?|\(:[a-z]+\)|<\w+:[^<>/]+>|<(?:\w*[iI]d|slug|name)>|\$id|\*splat)` +
-				`(/|\.[a-z]+$|$)|/\*path$`),
-			reason: noParameters, replace: "/*${1}",
+				`(/|\.[a-z]+$|$)|/\*path(/|$)`),
+			reason: noParameters, replace: "/*${1}${2}",
 		},
 		{shape: regexp.MustCompile(`(.)\([./]:[a-z_]+\)`), reason: noParameters, replace: "${1}*"},
 		{
