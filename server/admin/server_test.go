@@ -76,7 +76,9 @@ func send(t *testing.T, s *Server, request string) (*http.Response, string) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	if err := c.SetDeadline(time.Now().Add(20 * time.Second)); err != nil {
+
+	// Under the race detector, the longest push takes six seconds of processor time.
+	if err := c.SetDeadline(time.Now().Add(2 * time.Minute)); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := io.WriteString(c, request); err != nil {
