@@ -53,6 +53,9 @@ func (s *State) lock(env *Env, c *command.Command, old *record) (command.Result,
 	if !env.Live(env.Session) { // only a node's batch may take a lock
 		return command.Result{Code: command.Failure}, nil
 	}
+	if c.Lease != 0 && !env.Live(c.Lease) {
+		return command.Result{Code: command.Failure}, nil
+	}
 	if old != nil {
 		s.totals.Contended, s.dirty = s.totals.Contended+1, true
 		if c.Flags.Has(command.Waits) && env.Watcher != nil {
@@ -63,7 +66,7 @@ func (s *State) lock(env *Env, c *command.Command, old *record) (command.Result,
 
 	r := &record{
 		key: c.Key, value: c.Payload, expires: s.expiry(env, c), fence: *env.Counter + 1, ticket: c.Number,
-		since: env.Now, node: env.Node(env.Session), origin: c.Origin,
+		since: env.Now, node: env.Node(env.Session), origin: c.Origin, session: c.Lease,
 	}
 	if c.Flags.Has(command.Tied) {
 		r.session = env.Session
@@ -144,6 +147,9 @@ func (s *State) extend(env *Env, sp *space, c *command.Command, old *record) (co
 
 	r := *old
 	r.expires = s.expiry(env, c)
+	if r.session == c.Lease {
+		r.session = 0
+	}
 	sooner := r.expires != 0 && (old.expires == 0 || r.expires < old.expires)
 	if sooner && sp == &s.locks && env.Watcher != nil {
 		env.Watcher.Shortened(c.Key)

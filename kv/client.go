@@ -107,6 +107,9 @@ func (c *Client) propose(ctx context.Context, cmd *command.Command, unmet error)
 		}
 		return Answer{}, errFull("values")
 	case command.Failure:
+		if cmd.Op == command.Lock {
+			return Answer{}, ErrLeaseEnded
+		}
 		return Answer{}, ErrNotInteger
 	}
 	return Answer{}, ErrTooLarge

@@ -77,7 +77,7 @@ func (a Answer) Fenced(err error) Fenced { return Fenced{a.Changed(err), a.Fence
 // Acquired answers acquire.
 type Acquired struct {
 	Fenced
-	Tied bool `json:"tied"` // never over HTTP
+	Tied bool `json:"tied"` // over HTTP, only with a delivery
 }
 
 // Acquired returns the document of an Acquire that ended with err.

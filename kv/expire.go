@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"math"
@@ -8,8 +9,8 @@ import (
 	"pogod/storage"
 )
 
-// A record ends when its time to live does, and a tied lock also when its session does. Each command and each read
-// decides that for itself. Deleting only frees the space, so it may take its time.
+// A record ends when its time to live does, and a tied lock also when its session or its remote lease does. Each
+// command and each read decides that for itself. Deleting only frees the space, so it may take its time.
 
 // One step of a Tick or a ClearValues deletes this many keys at most, and stops after so many bytes.
 const (
@@ -95,6 +96,19 @@ func (s *State) discard(env *Env, sp *space, key string) error {
 
 // EndSession deletes tied locks of sessions that have ended. It leaves the rest of many to Ticks.
 func (s *State) EndSession(env *Env) error { return s.dropOrphans(env, stepKeys) }
+
+// EndLease lets the next Tick delete the locks of a remote lease that has ended, and so wake their waiters.
+func (s *State) EndLease(tx *storage.Tx, lease uint64) error {
+	b, err := tx.Bucket(topBucket, tiedBucket)
+	if err != nil {
+		return err
+	}
+
+	prefix := tiedKey(lease, "")
+	first, _, err := b.Cursor().Seek(prefix)
+	s.orphans = s.orphans || bytes.HasPrefix(first, prefix)
+	return err
+}
 
 // EndSessions is EndSession without a limit.
 func (s *State) EndSessions(env *Env) error { return s.dropOrphans(env, math.MaxInt) }

@@ -45,6 +45,8 @@ var (
 	// ErrOverLimit is returned when a counter would pass the caller's limit. Code 7.
 	ErrOverLimit = errors.New("the counter would pass its limit")
 
+	// ErrLeaseEnded is returned for a lock that is to be tied to a remote lease which is not held. Code 5.
+	ErrLeaseEnded = errors.New("the delivery that the lock is to be tied to has ended")
 	// ErrFull is wrapped when locks or values would pass Capacity, or an attempt MaxTied. Code 0.
 	ErrFull = errors.New("the store is full")
 	// ErrTooManyWaiters is wrapped when too many calls wait for locks on this node. Code 0.

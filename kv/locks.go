@@ -23,6 +23,8 @@ type Request struct {
 	// Tie is a comparable value that stands for the caller's attempt. The lock is then freed by Untie with that value,
 	// or when the node's session ends. nil: it is not tied.
 	Tie any
+	// Lease ties the lock to the attempt of a remote worker instead. Acquire fails with ErrLeaseEnded after that.
+	Lease uint64
 }
 
 // Grant is the answer to a Request. After ErrHeld, its Answer describes the holder's lock.
@@ -82,7 +84,7 @@ func (c *Client) try(ctx context.Context, r *Request, flags command.Flags) (Gran
 
 	a, err := c.propose(ctx, &command.Command{
 		Op: command.Lock, Key: r.Name, Payload: []byte(r.Owner), Delay: millis(r.TTL), Number: cl.ticket,
-		Origin: r.Origin.Encode(), Flags: flags,
+		Origin: r.Origin.Encode(), Flags: flags, Lease: r.Lease,
 	}, ErrHeld)
 	if err == nil && !c.keep(ctx, r, cl) {
 		a, err = Answer{}, ctx.Err()
@@ -91,7 +93,7 @@ func (c *Client) try(ctx context.Context, r *Request, flags command.Flags) (Gran
 	if errors.Is(err, command.ErrOutcomeUnknown) {
 		c.owed.add(cl)
 	}
-	return Grant{a, cl, r.Tie != nil}, err
+	return Grant{a, cl, r.Tie != nil || r.Lease != 0}, err
 }
 
 // GiveBack frees, in the background, a lock whose caller could not be told that it has it.
@@ -125,11 +127,17 @@ func (c *Client) ForceRelease(ctx context.Context, name string, fence uint64) (A
 
 // Refresh gives a lock of that owner a new time to live, from now on; 0 means for ever. It fails with ErrNotOwner.
 func (c *Client) Refresh(ctx context.Context, name, owner string, ttl time.Duration) (Answer, error) {
+	return c.Outlast(ctx, name, owner, ttl, 0)
+}
+
+// Outlast is Refresh for a lock that is no longer to end with a remote lease.
+func (c *Client) Outlast(ctx context.Context, name, owner string, ttl time.Duration, lease uint64) (Answer, error) {
 	if err := cmp.Or(checkLock(name, owner), checkTTL(ttl)); err != nil {
 		return Answer{}, err
 	}
 	return c.propose(ctx, &command.Command{
 		Op: command.ExtendLock, Key: name, Payload: []byte(owner), Delay: millis(ttl), Flags: command.IfEqual,
+		Lease: lease,
 	}, ErrNotOwner)
 }
 

@@ -16,7 +16,7 @@ type record struct {
 	// Only locks have the rest.
 	fence   uint64
 	ticket  uint64 // chosen by the node for one call, so that it can give back what that call took
-	session uint64 // that it is tied to; 0: none
+	session uint64 // or the remote lease that it is tied to; 0: none
 	since   int64  // cluster time
 	node    string
 	origin  string // command.Origin.Encode

@@ -16,7 +16,7 @@ type Env struct {
 	Counter *uint64 // of the whole replicated state
 	Session uint64  // whose batch has the command
 
-	Live func(session uint64) bool
+	Live func(tie uint64) bool       // a session or a remote lease; their numbers come from one counter
 	Node func(session uint64) string // of a live session
 
 	Watcher Watcher // nil: there is none
@@ -42,7 +42,7 @@ type Totals struct {
 	Acquired  uint64 // locks that were taken
 	Contended uint64 // tries that found their lock held
 	Expired   uint64 // locks whose time to live has ended
-	Orphaned  uint64 // tied locks whose session has ended
+	Orphaned  uint64 // tied locks whose session or remote lease has ended
 	Forced    uint64 // locks that were released without their owner
 	Full      uint64 // writes that were refused for Capacity
 }

@@ -19,6 +19,7 @@ const (
 // Apply applies one command. An error means that the node must stop. A caller's mistake is always a
 // result, never an error.
 func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
+	s.remote.ended = s.remote.ended[:0]
 	if c.Outbox != "" {
 		return applyToOutbox(s, env, c)
 	}
@@ -58,7 +59,7 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.Reserve:
 		return s.reserve(env, c)
 	case command.Tick:
-		return s.tick(env, c.Time)
+		return s.tick(env, c)
 	case command.Define:
 		return s.define(env, c)
 	case command.SweepOutbox, command.ForgetReceipts, command.RemoveOutbox: // it names no outbox
@@ -74,6 +75,8 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	switch c.Op {
 	case command.Ack, command.Release, command.Fail, command.Touch, command.Postpone, command.Sleep, command.WaitFor:
 		return s.settle(env, q, c)
+	case command.Accept:
+		return s.accept(env, q, c)
 	case command.KeepStep:
 		return s.keepStep(env, q, c)
 	case command.Signal:

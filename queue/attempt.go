@@ -96,7 +96,7 @@ func (s *State) running(q *queueState, id command.JobID) *Job {
 // session has ended.
 func (s *State) held(env *Env, q *queueState, c *command.Command) *Job {
 	j := s.running(q, c.Job)
-	if j == nil || j.Lease != c.Lease || !env.Live(j.Session) {
+	if j == nil || j.Lease != c.Lease || !j.IsRemote() && !env.Live(j.Session) {
 		return nil
 	}
 	return j
@@ -107,6 +107,9 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 	j := s.held(env, q, c)
 	if j == nil {
 		return failure(command.Failure)
+	}
+	if env.isOffer(j) {
+		return s.settleOffer(env, j, c)
 	}
 	if c.Op == command.Touch {
 		return s.touch(env, j, c.RunFor())
@@ -145,6 +148,9 @@ func (s *State) replacePayload(j *Job, payload []byte) {
 	if !j.stored {
 		s.unwritten += len(payload) - len(j.Payload)
 	}
+	if j.IsRemote() {
+		s.remote.bytes += len(payload) - len(j.Payload)
+	}
 	j.queue.gauges.Bytes = j.queue.gauges.Bytes - uint64(len(j.Payload)) + uint64(len(payload))
 	j.Payload = payload
 }
@@ -156,7 +162,7 @@ func (s *State) touch(env *Env, j *Job, run time.Duration) (command.Result, erro
 		return failure(command.Failure)
 	}
 	if later := j.deadline(env.Now, run); later > j.Deadline {
-		j.Deadline = later
+		j.Deadline, j.spared = later, 0
 		s.rewrite(j)
 	}
 	return command.Result{Code: command.Accepted}, nil
@@ -175,6 +181,9 @@ func (s *State) rewrite(j *Job) {
 func (s *State) unreserve(j *Job) {
 	delete(s.reserved, j.ID.Seq)
 	j.leaseList.drop(j)
+	if j.IsRemote() {
+		s.remote.end(j)
+	}
 	if j.stored {
 		s.dropped = append(s.dropped, j.ID.Seq)
 		j.stored = false

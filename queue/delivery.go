@@ -21,6 +21,7 @@ type Delivery struct {
 	ReservedAt int64         // unix milliseconds of cluster time
 	Waited     time.Duration // since then, in cluster time; set by raftfsm's FSM.Reserved
 	Timeout    time.Duration
+	Extra      time.Duration // how much longer than that of a node its lease lasts; only for a remote one
 	Backoff    time.Duration // how long the job waits if this attempt is spent, and names no delay
 	Crashes    uint64        // charged to the job before this attempt
 	MaxCrashes uint64        // 0: unlimited
@@ -55,12 +56,22 @@ func (j *Job) delivery() Delivery {
 		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping, Unfinished: j.unfinished(),
 		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(), Retried: j.FirstID() != j.ID,
 		Backoff: time.Duration(j.backoff()) * time.Millisecond, Attached: j.attached(),
+		Extra: j.grace() - graceAfterTimeout + time.Duration(j.spared)*time.Millisecond,
 	}
+}
+
+// Delivery returns the delivery of a job. ok is false if the queue has no such job that is reserved.
+func (s *State) Delivery(queue string, id command.JobID) (d Delivery, ok bool) {
+	j := s.running(s.queues.byName[queue], id)
+	if j == nil {
+		return d, false
+	}
+	return j.delivery(), true
 }
 
 // LeaseEnd returns the cluster time from which a Tick frees the job, unless a touch gives it more.
 func (d *Delivery) LeaseEnd() int64 {
-	return d.ReservedAt + (d.Timeout + graceAfterTimeout).Milliseconds()
+	return d.ReservedAt + (d.Timeout + graceAfterTimeout + d.Extra).Milliseconds()
 }
 
 // Release returns the command with which its node releases the job.

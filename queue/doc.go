@@ -26,6 +26,8 @@
 //
 // A job may keep the results of its steps (step.go). While it sleeps, or waits for a signal, it is delayed.
 //
+// A reserved job belongs to the session of a node, until a remote worker accepts it (remote.go).
+//
 // An operator may delete delayed and ready jobs (Clear, Delete), and pause a queue. Nothing is
 // reserved from a paused queue.
 //

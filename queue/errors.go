@@ -21,6 +21,10 @@ var (
 	// settled, went to another worker after its time-out, or never existed. Code 5.
 	ErrNotHeld = errors.New("this delivery is not held: " +
 		"it was settled already, its lease was lost, or the id is not a delivery id")
+	// ErrRemoteLimit is returned for an offer that would exceed MaxRemoteJobs or MaxRemoteBytes. Code 0.
+	ErrRemoteLimit = errors.New("remote workers run at most 10,000 jobs at once, with 1 GiB of payloads")
+	// ErrNotRemote is returned for a job that is to be freed, and that no remote worker runs, or not the named one.
+	ErrNotRemote = errors.New("it was not freed")
 	// ErrUnknownJob is returned for a failed job that does not exist. Code 5.
 	ErrUnknownJob = errors.New("there is no failed job with this id")
 	// ErrNotCompleted is returned when a job that is to run again is not among the completed jobs.

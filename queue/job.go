@@ -72,7 +72,7 @@ type Job struct {
 
 	// Only for a reserved job.
 	Lease      uint64 // new at every reservation
-	Session    uint64 // the session that holds it
+	Session    uint64 // the session that holds it; 0: a remote worker does
 	Node       string // the id of that node
 	Worker     string // the worker that it is for
 	ReservedAt int64  // unix milliseconds
@@ -95,6 +95,8 @@ type Job struct {
 	delayedAt     uint64     // the counter when its delay began, if cluster time lagged then
 	delayEndedAt  int64      // unix milliseconds; 0: it had no delay, or that ended before the rule DelayEndsKept
 	expiryShift   int64      // milliseconds by which leaps have moved its stored expiry
+	acceptedOffer uint64     // the lease that it had before its Accept; 0: no remote worker runs it
+	spared        int64      // milliseconds that outages have added to its remote lease
 	trailWeight   uint64     // see Trail.weight; 0: it has no trail
 }
 
@@ -153,7 +155,7 @@ func (j *Job) limit(own command.Optional, ofQueue uint64) uint64 {
 // deadline returns when the lease expires if the attempt may take run from now on. A run of 0 means
 // the job's time-out.
 func (j *Job) deadline(now int64, run time.Duration) int64 {
-	return now + (cmp.Or(run, j.Options().Timeout, j.queue.def.VisibilityTimeout) + graceAfterTimeout).Milliseconds()
+	return now + (cmp.Or(run, j.Options().Timeout, j.queue.def.VisibilityTimeout) + j.grace()).Milliseconds()
 }
 
 // Spent returns how many attempts count against max_attempts.
@@ -176,7 +178,7 @@ func (j *Job) backoff() uint64 {
 // timeout is the hard limit of a reserved job's current attempt, as it was when the job was
 // reserved or touched. A later change to the queue's definition does not affect it.
 func (j *Job) timeout() time.Duration {
-	return time.Duration(j.Deadline-j.ReservedAt)*time.Millisecond - graceAfterTimeout
+	return time.Duration(j.Deadline-j.spared-j.ReservedAt)*time.Millisecond - j.grace()
 }
 
 // The tags of a stored job. Append-only.
@@ -218,6 +220,8 @@ const (
 	jobAwaitsName    = 35
 	jobKeyListed     = 36
 	jobFailedWithKey = 37
+	jobAcceptedOffer = 38
+	jobSpared        = 39
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -271,7 +275,9 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobAwaitsKind, uint64(j.Awaits.Kind))
 	b = tagged.Bytes(b, jobAwaitsName, j.Awaits.Name)
 	b = tagged.Bool(b, jobKeyListed, j.keyListed)
-	return tagged.Bool(b, jobFailedWithKey, j.failedWithKey)
+	b = tagged.Bool(b, jobFailedWithKey, j.failedWithKey)
+	b = tagged.Uint(b, jobAcceptedOffer, j.acceptedOffer)
+	return tagged.Uint(b, jobSpared, uint64(j.spared))
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -366,6 +372,10 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.keyListed = r.Uint() == 1
 		case jobFailedWithKey:
 			j.failedWithKey = r.Uint() == 1
+		case jobAcceptedOffer:
+			j.acceptedOffer = r.Uint()
+		case jobSpared:
+			j.spared = int64(r.Uint())
 		default:
 			r.Unknown(tag)
 		}

@@ -14,7 +14,7 @@ import (
 // of steps, and as Result.RefusedPush reads it if a queue does not take its jobs.
 func (s *State) keepStep(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	j, key := s.held(env, q, c), StepKeyOf(c)
-	if j == nil || j.Stopping || !key.valid() {
+	if j == nil || j.Stopping || env.isOffer(j) || !key.valid() {
 		return failure(command.Failure)
 	}
 	steps := q.steps(env.Tx, j)

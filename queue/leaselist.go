@@ -49,6 +49,10 @@ func (s *State) Reserved(buf []Delivery, session uint64) []Delivery {
 	if l == nil {
 		return buf
 	}
+	return l.appendTo(buf)
+}
+
+func (l *leaseList) appendTo(buf []Delivery) []Delivery {
 	for j := l.first; j != nil; j = j.after {
 		buf = append(buf, j.delivery())
 	}

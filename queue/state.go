@@ -47,8 +47,9 @@ func (e *Env) next() uint64 {
 type State struct {
 	queues     queueSet
 	reserved   map[uint64]*Job
-	leaseLists map[uint64]*leaseList // by session: the same jobs
-	dropped    []uint64              // jobs that are stored as reserved and no longer are
+	leaseLists map[uint64]*leaseList // by session: the same jobs, but for the remote ones
+	remote     RemoteLeases
+	dropped    []uint64 // jobs that are stored as reserved and no longer are
 
 	defaults   Definition
 	autoCreate bool
@@ -165,6 +166,7 @@ func (s *State) reset() {
 	s.reserved = map[uint64]*Job{}
 	s.dropped = nil
 	s.leaseLists = map[uint64]*leaseList{}
+	s.remote = RemoteLeases{byLease: map[uint64]*Job{}}
 	s.unwritten = 0
 	s.moved = 0
 	s.failedChanged = nil
@@ -246,7 +248,6 @@ func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) err
 		j.Deadline += s.moved
 		s.reserved[j.ID.Seq] = j
 		s.firstDeadline = min(s.firstDeadline, j.Deadline)
-		s.orphans = s.orphans || !live(j.Session)
 		if j.Group() != "" {
 			j.group, err = q.openGroup(tx, j.Group())
 		}
@@ -254,7 +255,12 @@ func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) err
 	})
 
 	for _, j := range slices.SortedFunc(maps.Values(s.reserved), byLease) {
+		if j.IsRemote() {
+			s.remote.add(j)
+			continue
+		}
 		s.leasesOf(j.Session).add(j)
+		s.orphans = s.orphans || !live(j.Session)
 	}
 	return err
 }

@@ -14,7 +14,7 @@ import (
 
 // tick frees lost leases, fails expired jobs, promotes due jobs, and deletes what is no longer
 // kept. In the result, Next is how many failed jobs were deleted, and To how many queues.
-func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
+func (s *State) tick(env *Env, c *command.Command) (command.Result, error) {
 	a := env.allow(command.MaxRecords)
 	if s.orphans {
 		if err := s.freeOrphans(env, a, reasonNodeLost); err != nil {
@@ -22,7 +22,7 @@ func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 		}
 	}
 	if s.firstDeadline <= env.Now {
-		if err := s.freeLate(env, a, inherited); err != nil {
+		if err := s.freeLate(env, a, c); err != nil {
 			return command.Result{}, err
 		}
 	}
@@ -67,11 +67,14 @@ func (s *State) EndSession(env *Env) error {
 	return s.afterCommand(env)
 }
 
-// EndSessions frees the jobs of all sessions that are not live, with no limit on their number. Use
+// EndSessions frees the jobs of all sessions that are not live, and of remote workers, however many there are. Use
 // it only on a state that nothing else changes meanwhile, such as a backup. It does not say which of them ran.
 func (s *State) EndSessions(env *Env) error {
 	env.Budget = math.MaxInt
 	if err := s.freeOrphans(env, env.allow(math.MaxInt), ReasonInDoubt); err != nil {
+		return err
+	}
+	if err := s.freeRemote(env); err != nil {
 		return err
 	}
 	return s.afterCommand(env) // at every level, because no replica has to do the same
@@ -100,17 +103,15 @@ func (s *State) freeOrphans(env *Env, a *allowance, reason string) error {
 			break
 		}
 		a.take(j)
-		j.Output = "" // only the lost node had it
-		if err := s.release(env, j, command.Interrupted, 0, reason); err != nil {
+		if err := s.takeBack(env, j, command.Interrupted, reason); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// freeLate releases the jobs whose lease has expired, earliest first. For jobs reserved up to the time
-// inherited, the attempt does not count: a new leader does not know whether their nodes were up.
-func (s *State) freeLate(env *Env, a *allowance, inherited int64) error {
+// freeLate releases the jobs whose lease has expired, earliest first.
+func (s *State) freeLate(env *Env, a *allowance, tick *command.Command) error {
 	var late []*Job
 	s.firstDeadline = math.MaxInt64
 	for _, j := range s.reserved {
@@ -128,16 +129,34 @@ func (s *State) freeLate(env *Env, a *allowance, inherited int64) error {
 			break
 		}
 		a.take(j)
-		j.Output = "" // its node did not report it in time
-		cause, reason := command.TimedOut, TimeoutReason(j.timeout())
-		if inherited > 0 && j.ReservedAt <= inherited {
-			cause, reason = command.Interrupted, reasonNodeLost
-		}
-		if err := s.release(env, j, cause, 0, reason); err != nil {
+		if err := s.endLate(env, j, tick); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// endLate deals with one lease that has expired. After an outage, the Tick says who is not to blame. A remote worker
+// gets more time, because its ack may be waiting. On a node, an attempt that began by the Tick's Time does not count,
+// because a new leader does not know whether that node was up.
+func (s *State) endLate(env *Env, j *Job, tick *command.Command) error {
+	switch {
+	case j.IsRemote() && tick.Lasts() > 0:
+		s.spare(env, j, tick.Lasts())
+		return nil
+	case !j.IsRemote() && tick.Time > 0 && j.ReservedAt <= tick.Time:
+		return s.takeBack(env, j, command.Interrupted, reasonNodeLost)
+	}
+	return s.takeBack(env, j, command.TimedOut, TimeoutReason(j.timeout()))
+}
+
+// takeBack ends a lease whose holder has not settled it.
+func (s *State) takeBack(env *Env, j *Job, cause command.Cause, reason string) error {
+	if env.isOffer(j) {
+		return s.giveBack(env, j)
+	}
+	j.Output = "" // only the holder had it
+	return s.release(env, j, cause, 0, reason)
 }
 
 // TimeoutReason is the reason of an attempt that ran past its time-out.

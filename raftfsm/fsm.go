@@ -80,7 +80,7 @@ type FSM struct {
 	err         error       // the first error that stops the state machine
 
 	batchSession uint64         // whose batch is being applied; 0: nobody's
-	handedOut    bool           // a job was reserved, or an awaited lock freed, since the last call of announce
+	handedOut    bool           // since the last announce, a job was reserved or accepted, or an awaited lock freed
 	closing      sync.WaitGroup // closes the files that Restore replaced, and computes digests
 	comparing    comparing
 

@@ -29,7 +29,7 @@ func openKV(f *FSM) hooks {
 			if f.lockWatcher != nil {
 				f.lockWatcher.Loaded()
 			}
-			return s.Load(tx, f.sessions.live)
+			return s.Load(tx, f.keepsLocks)
 		},
 		flush: s.Flush,
 
@@ -47,10 +47,13 @@ func openKV(f *FSM) hooks {
 // kvEnv is the environment of a command for locks or values.
 func (f *FSM) kvEnv() *kv.Env {
 	return &kv.Env{
-		Tx: f.env.Tx, Now: f.now, Counter: &f.counter, Session: f.batchSession, Live: f.env.Live, Node: f.env.Node,
+		Tx: f.env.Tx, Now: f.now, Counter: &f.counter, Session: f.batchSession, Live: f.keepsLocks, Node: f.env.Node,
 		Watcher: f.lockWatcher,
 	}
 }
+
+// keepsLocks reports whether a session or a remote lease is live, and with it the locks that are tied to it.
+func (f *FSM) keepsLocks(tie uint64) bool { return f.sessions.live(tie) || f.queue.Remote().Has(tie) }
 
 // ViewKV implements kv.Reader.
 func (f *FSM) ViewKV(g func(v kv.View) error) error {
@@ -58,7 +61,7 @@ func (f *FSM) ViewKV(g func(v kv.View) error) error {
 		if f.err != nil { // after a failed commit, the file lacks entries that count as applied
 			return fmt.Errorf("%w: %w", command.ErrNotAccepted, f.err)
 		}
-		return g(kv.View{State: f.kv, Env: &kv.Env{Tx: tx, Now: f.now, Live: f.env.Live}})
+		return g(kv.View{State: f.kv, Env: &kv.Env{Tx: tx, Now: f.now, Live: f.keepsLocks}})
 	})
 }
 

@@ -17,7 +17,7 @@ var queues = machine{
 		command.DeleteMany, command.Count, command.Pause, command.Resume, command.RemoveQueue,
 		command.PromoteMany, command.RetryMany, command.Postpone, command.SetLimits, command.Rerun, command.Correct,
 		command.KeepStep, command.Sleep, command.WaitFor, command.Signal,
-		command.SweepOutbox, command.ForgetReceipts, command.RemoveOutbox,
+		command.SweepOutbox, command.ForgetReceipts, command.RemoveOutbox, command.Accept,
 	},
 	pushes: []command.Op{command.Push, command.PushMany},
 	open:   openQueues,
@@ -28,7 +28,10 @@ func openQueues(f *FSM) hooks {
 	f.queue = s
 	apply := func(c *command.Command) (command.Result, error) {
 		r, err := s.Apply(env, c)
-		f.handedOut = f.handedOut || c.Op == command.Reserve && r.Count > 0
+		f.handedOut = f.handedOut || c.Op == command.Reserve && r.Count > 0 || c.Op == command.Accept
+		for _, lease := range s.Remote().Ended() {
+			err = errors.Join(err, f.kv.EndLease(env.Tx, lease))
+		}
 		return r, err
 	}
 

@@ -117,6 +117,20 @@ func (f *FSM) Reserved(buf []queue.Delivery, session uint64) (deliveries []queue
 	return deliveries, f.applied.index
 }
 
+// Remote returns the deliveries that remote workers hold, oldest lease first.
+func (f *FSM) Remote() []queue.Delivery {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.queue.Remote().All()
+}
+
+// HasRemote reports whether a remote worker holds a delivery.
+func (f *FSM) HasRemote() bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.queue.Remote().Len() > 0
+}
+
 // NextTick returns when the next Tick is due for any state machine, and the cluster time, both
 // in unix milliseconds.
 func (f *FSM) NextTick() (due, now int64) {

@@ -6,10 +6,12 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/clock"
+	"pogod/internal/command"
 	"pogod/internal/datadir"
 	"pogod/storage"
 )
@@ -111,10 +113,24 @@ func openFile(path string, c clock.Clock) (*FSM, error) {
 }
 
 // rebase resets a closed data file to index 0, and returns its new epoch. Otherwise entries of a new log would be
-// skipped up to the file's index, and lost. The counter and cluster time continue, so that no id is used twice.
-// Sessions end, and their jobs are ready again.
+// skipped up to the file's index, and lost. Cluster time continues. Sessions and remote leases end, and their jobs are
+// ready again.
 func rebase(path string, c clock.Clock) (epoch []byte, err error) {
-	return changeFile(path, c, (*FSM).rebase)
+	return changeFile(path, c, func(f *FSM) error {
+		f.counter += numbersSince(f.now, c.Now())
+		return f.rebase()
+	})
+}
+
+// numbersSince returns more numbers than a cluster can have taken from its counter since its last entry in a file. A
+// restored file skips them: workers outside pogod may still hold leases and fences from that time.
+func numbersSince(lastEntry int64, now time.Time) uint64 {
+	const (
+		perSecond = 1_000_000
+		least     = time.Hour // for a clock that is behind
+	)
+	age := min(max(now.Sub(time.UnixMilli(lastEntry)), 0), command.MaxTime)
+	return uint64((age + least).Seconds() * perSecond)
 }
 
 // changeFile opens a closed data file, commits what change does with mu held, and returns the file's epoch.

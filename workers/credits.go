@@ -27,6 +27,18 @@ func (rs *Runners) settling(a *attempts.Attempt) {
 	rs.cfg.Offers.Offer(credits)
 }
 
+// creditNextBatch tells the leader the credits together with a command that the caller proposes next.
+func (rs *Runners) creditNextBatch() {
+	rs.mu.Lock()
+	credits := rs.matcher.credits(rs.cfg.Clock.Now())
+	rs.mu.Unlock()
+
+	if credits.Session != 0 {
+		credits.Follows = true
+		rs.cfg.Offers.Offer(credits)
+	}
+}
+
 // beginSettling records that a handler begins to settle its job, and reports whether its runner counts as free now.
 func (m *matcher) beginSettling(a *attempts.Attempt, now time.Time) (almostFree bool) {
 	state := m.attempts.MarkSettled(a, now)
@@ -54,6 +66,7 @@ func (m *matcher) credits(now time.Time) leader.Credits {
 	}
 	if takesJobs {
 		all = m.reservers.appendCredits(all, m.pending)
+		all = m.polls.AppendCredits(all)
 	}
 
 	return leader.Credits{Session: m.seen.session, Applied: m.seen.applied, Newest: m.newest, Workers: all}

@@ -19,22 +19,12 @@ import (
 // message is what the worker's closure gets, as JSON. The extension reads the first two fields and the last by their
 // places: may_ack_async in phpext/ext/functions.c.
 type message struct {
-	ID         string           `json:"id"`
-	Queue      string           `json:"queue"`
-	Payload    string           `json:"payload"`
-	Attempts   uint64           `json:"attempts"`
-	Job        string           `json:"job"`
-	Retried    bool             `json:"retried,omitempty"`
-	Group      string           `json:"group,omitempty"`
-	Unfinished queue.Unfinished `json:"unfinished,omitzero"`
-	Ahead      bool             `json:"ahead,omitempty"`
+	queuejson.Message
+	Ahead bool `json:"ahead,omitempty"`
 }
 
 func newMessage(a *attempts.Attempt) message {
-	d := &a.Delivery
-	return message{
-		d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String(), d.Retried, d.Group, d.Unfinished, a.Ahead,
-	}
+	return message{queuejson.OfDelivery(&a.Delivery), a.Ahead}
 }
 
 // encode returns the body of the answer that delivers the attempt. It fails with link.ErrTooLong.

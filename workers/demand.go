@@ -21,6 +21,8 @@ const maxAsked = 1024
 // pogo_queue_reserve must go through its Reserve.
 type Demand struct {
 	*Runners
+	// Remote returns the queues that remote workers want. It may be nil; set it before the first Refresh.
+	Remote func() []string
 
 	mu       sync.Mutex               // guards the rest; taken before that of Runners
 	wantedAt map[string]time.Duration // by queue: the last sign, by Clock.Mono; at most queue.MaxQueues
@@ -71,6 +73,10 @@ func (d *Demand) wantLocked(queues ...string) {
 
 // Refresh records the processes outside pogod that work or wait, and forgets old signs. Call it about once a second.
 func (d *Demand) Refresh() {
+	if d.Remote != nil {
+		d.Expect(d.Remote())
+	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	now := d.cfg.Clock.Mono()

@@ -19,6 +19,8 @@
 //	reservers  scripts that call pogo_queue_reserve, and the limits of what scripts hold
 //	programs   the scripts and commands of schedules, one process for each job
 //
+// Remote serves the workers that take their jobs over HTTP, and package polls has their calls and offers.
+//
 // The matcher pairs the two sides, and Runners does what it has decided. DESIGN.md explains the locks.
 // Inspector shows what an attempt does now.
 //

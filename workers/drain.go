@@ -15,6 +15,7 @@ func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 	rs.mu.Lock()
 	rs.roster.draining.Store(true)
 	calls := rs.reservers.endCalls()
+	rs.polls.EndAll()
 	rs.mu.Unlock()
 
 	rs.dismissWaiting()

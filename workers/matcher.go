@@ -11,6 +11,7 @@ import (
 	"pogod/workers/ahead"
 	"pogod/workers/attempts"
 	"pogod/workers/owed"
+	"pogod/workers/polls"
 )
 
 // matcher pairs the jobs that are reserved for this node with its free runners, and parts them again. It only
@@ -28,6 +29,7 @@ type matcher struct {
 	loops     *loops
 	reservers *reservers
 	programs  *programs
+	polls     *polls.Table
 
 	// A reserved job is pending, then it runs, and then its end may be owed.
 	pending  *ahead.Pending
@@ -73,6 +75,10 @@ func (m *matcher) match(reserved []queue.Delivery, seen observation, now time.Ti
 
 	start := func(d *queue.Delivery) bool { return m.start(&todo, d) }
 	todo.late, todo.again = m.pending.Match(reserved, now, start, m.runnerMayCome)
+
+	lateOffers, again := m.polls.Match(reserved, now)
+	todo.late = append(todo.late, lateOffers...)
+	todo.again = sooner(todo.again, again)
 
 	find := func(lease uint64) *queue.Delivery { return findLease(reserved, lease) }
 	m.pending.Forget(find)

@@ -45,6 +45,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	rs.mu.Lock()
 	emptyReserves := rs.reservers.callsWithoutJobs(rs.cfg.Reservations)
 	emptyWaits := rs.loops.callsWithoutJobs()
+	rs.polls.BeginRound(func(queues []string) bool { return anyReady(rs.cfg.Reservations, queues) })
 	rs.mu.Unlock()
 
 	reserved, applied := rs.cfg.Reservations.Reserved(buf, session)

@@ -17,6 +17,7 @@ import (
 	"pogod/workers/attempts"
 	"pogod/workers/hosts"
 	"pogod/workers/owed"
+	"pogod/workers/polls"
 	"pogod/workers/progress"
 )
 
@@ -129,6 +130,7 @@ type Runners struct {
 	mu        sync.Mutex
 	loops     loops
 	reservers reservers
+	polls     *polls.Table
 	pending   *ahead.Pending
 	matcher   matcher
 	restarts  restarts
@@ -156,10 +158,11 @@ func NewRunners(cfg Config) *Runners {
 
 	rs.loops = newLoops(&rs.roster, cfg.Reservations)
 	rs.reservers = newReservers()
+	rs.polls = polls.New()
 	rs.pending = ahead.New(ahead.Config{Queues: cfg.Reservations, WorksAhead: rs.roster.worksAhead, Alone: cfg.Alone})
 	rs.matcher = matcher{
 		state: cfg.Reservations, session: cfg.Session, clock: cfg.Clock, roster: &rs.roster,
-		loops: &rs.loops, reservers: &rs.reservers, programs: rs.programs,
+		loops: &rs.loops, reservers: &rs.reservers, programs: rs.programs, polls: rs.polls,
 		pending: rs.pending, attempts: rs.attempts, owed: rs.owed,
 	}
 

@@ -21,6 +21,7 @@ info:
     sockets, `Host` must be localhost or a loopback address. Unless the address is open, a proxy may send
     its own name for the dashboard and with a token or a session. HEAD works like GET. A body may have 4 KiB,
     that for a lock or a sweep 16 KiB, that for a value just over 6 MiB, and that of pushes or an event 24 MiB.
+    A poll may have 64 KiB, an ack or a postponement 1 MiB, and a release, a failure or a step 24 MiB.
     Later versions may add members to any answer.
     `?pretty` indents a JSON answer. At `[admin] listen`, one of 12 KiB or more is compressed if the client
     accepts gzip. The `Sec-Fetch-Site` of a change must be `same-origin` or `none`. Without that header its
@@ -40,7 +41,8 @@ info:
     After ten wrong tokens in a minute from one address (or IPv6 /64), more wrong ones are answered a
     second late and not logged. A valid token never waits. The log has an info line for each request
     for a change, with who asked, and never a token. Pushes, events, locks, values and outbox calls of the
-    role app are debug lines. So are the outbox calls check, look, sweep and receipts of operators.
+    role app are debug lines. So are the outbox calls check, look, sweep and receipts of operators,
+    and all calls of workers. Workers may have 4,096 connections, which count against no other limit.
 
     At `[node] socket`, other users than the node's and root may have 1,024 connections together, or a
     quarter of the limit of open files if that is less. Eight of their native calls over 1 MiB are
@@ -56,6 +58,7 @@ security:
 tags:
   - {name: node}
   - {name: queues}
+  - {name: workers}
   - {name: events}
   - {name: schedules}
   - {name: locks}
@@ -1223,6 +1226,7 @@ paths:
         "400": {$ref: '#/components/responses/BadRequest'}
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "413": {$ref: '#/components/responses/TooLarge'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
@@ -1308,6 +1312,7 @@ paths:
         "400": {$ref: '#/components/responses/BadRequest'}
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "413": {$ref: '#/components/responses/TooLarge'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
@@ -1380,6 +1385,36 @@ paths:
       summary: List the incidents that are open
       tags: [node]
       x-roles: [read, operate, admin]
+  /api/v1/offers:
+    post:
+      description: An offer has no payload. Accept it within 5 s, or it goes back without costing an attempt. `offer` is null if no job may run when the wait is over. A node that cannot tell answers 503. All calls of workers need feature level 4, and may be repeated on any node.
+      operationId: pollOffer
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example:
+              queues: [high, low]
+              wait: 20
+              worker: pod-1:42
+            schema: {$ref: '#/components/schemas/Poll'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Offered'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "404": {$ref: '#/components/responses/NotFound'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Wait for a job
+      tags: [workers]
+      x-roles: [app, operate, admin]
   /api/v1/outbox/check:
     post:
       description: It pushes nothing. The routes below /api/v1/outbox are the calls of `pogo_outbox`, for the packages of Laravel and Symfony. Each may be repeated, and all but this one need feature level 3.
@@ -1785,6 +1820,285 @@ paths:
       x-roles: [app, read, operate, admin]
     parameters:
       - {$ref: '#/components/parameters/queue'}
+  /api/v1/queues/{queue}/deliveries/{delivery}/ack:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/delivery'}
+    post:
+      description: A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has settled it. With `next`, the answer may have an offer. If it has none, poll.
+      operationId: ackDelivery
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example:
+              next:
+                queues: [high, low]
+                worker: pod-1:42
+            schema: {$ref: '#/components/schemas/Ack'}
+        required: false
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Offered'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Say that a job is done
+      tags: [workers]
+      x-roles: [app, operate, admin]
+  /api/v1/queues/{queue}/deliveries/{delivery}/fail:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/delivery'}
+    post:
+      operationId: failDelivery
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example: {reason: there is no such order}
+            schema: {$ref: '#/components/schemas/Fail'}
+        required: false
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Offered'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Give a job up
+      tags: [workers]
+      x-roles: [app, operate, admin]
+  /api/v1/queues/{queue}/deliveries/{delivery}/postpone:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/delivery'}
+    post:
+      operationId: postponeDelivery
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example: {delay: 30, hold: group}
+            schema: {$ref: '#/components/schemas/Postpone'}
+        required: false
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Offered'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Put a job back without spending an attempt
+      tags: [workers]
+      x-roles: [app, operate, admin]
+  /api/v1/queues/{queue}/deliveries/{delivery}/release:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/delivery'}
+    post:
+      operationId: releaseDelivery
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example: {reason: the mail server is down}
+            schema: {$ref: '#/components/schemas/Release'}
+        required: false
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Offered'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Let a job be tried again, or fail after its last attempt
+      tags: [workers]
+      x-roles: [app, operate, admin]
+  /api/v1/queues/{queue}/deliveries/{delivery}/sleep:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/delivery'}
+    post:
+      operationId: sleepDelivery
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example: {delay: 86400, name: cool-off}
+            schema: {$ref: '#/components/schemas/Sleep'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Suspension'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Let a job go on later, unless it has slept under that name
+      tags: [workers]
+      x-roles: [app, operate, admin]
+  /api/v1/queues/{queue}/deliveries/{delivery}/steps:
+    get:
+      operationId: listSteps
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ListedSteps'}
+          description: The answer.
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: List the steps that a job has kept
+      tags: [workers]
+      x-roles: [app, operate, admin]
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/delivery'}
+    post:
+      description: The first result of a name counts, and only that call pushes.
+      operationId: keepStep
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example:
+              name: charge
+              pushes:
+                - {payload: receipt, queue: mail}
+              result: "1250"
+            schema: {$ref: '#/components/schemas/FinishedStep'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeptStep'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "404": {$ref: '#/components/responses/NotFound'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        "507": {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Keep the result of a step, and push its jobs
+      tags: [workers]
+      x-roles: [app, operate, admin]
+  /api/v1/queues/{queue}/deliveries/{delivery}/touch:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/delivery'}
+    post:
+      description: It also gets 409 if somebody has deleted the job. Stop the work then, and release the job.
+      operationId: touchDelivery
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example: {timeout: 600}
+            schema: {$ref: '#/components/schemas/Touch'}
+        required: false
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Done'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Give an attempt more time
+      tags: [workers]
+      x-roles: [app, operate, admin]
+  /api/v1/queues/{queue}/deliveries/{delivery}/wait:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/delivery'}
+    post:
+      operationId: awaitSignal
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example: {name: paid, timeout: 3600}
+            schema: {$ref: '#/components/schemas/Await'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Suspension'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Let a job wait for a signal, unless that has come or timed out
+      tags: [workers]
+      x-roles: [app, operate, admin]
   /api/v1/queues/{queue}/failed:
     delete:
       operationId: purgeFailed
@@ -2344,6 +2658,38 @@ paths:
       summary: Retry a failed, completed or stopped job with a corrected payload
       tags: [queues]
       x-roles: [admin]
+  /api/v1/queues/{queue}/jobs/{job}/free:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
+    post:
+      description: The attempt ends as an interruption. pogod cannot stop the worker, so if that is still alive, the job may run twice.
+      operationId: freeJob
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example: {worker: 'pod-1:42'}
+            schema: {$ref: '#/components/schemas/Free'}
+        required: false
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Freed'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "404": {$ref: '#/components/responses/NotFound'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Take a job from its remote worker
+      tags: [workers]
+      x-roles: [operate, admin]
   /api/v1/queues/{queue}/jobs/{job}/output:
     get:
       description: Any node asks the one that runs the job. If there is nothing to show, `unavailable` says why.
@@ -2592,6 +2938,64 @@ paths:
       summary: Replace limits for a time
       tags: [queues]
       x-roles: [operate, admin]
+  /api/v1/queues/{queue}/offers/{offer}/accept:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/offer'}
+    post:
+      description: The worker then has the job until 15 s after its time-out, whatever happens to the nodes. A repeat by the same worker gets the same delivery. After 409, poll again.
+      operationId: acceptOffer
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example: {worker: 'pod-1:42'}
+            schema: {$ref: '#/components/schemas/Accept'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Delivery'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "404": {$ref: '#/components/responses/NotFound'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        "507": {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Accept an offer, and begin its attempt
+      tags: [workers]
+      x-roles: [app, operate, admin]
+  /api/v1/queues/{queue}/offers/{offer}/decline:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/offer'}
+    post:
+      operationId: declineOffer
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Done'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Give an offer back at once
+      tags: [workers]
+      x-roles: [app, operate, admin]
   /api/v1/queues/{queue}/pause:
     parameters:
       - {$ref: '#/components/parameters/queue'}
@@ -3106,10 +3510,22 @@ components:
       name: app
       required: true
       schema: {type: string}
+    delivery:
+      description: The id in the answer to an accept, such as 1763849472123-57:59.
+      in: path
+      name: delivery
+      required: true
+      schema: {type: string}
     job:
       description: The id of a job, such as 1763849472123-57.
       in: path
       name: job
+      required: true
+      schema: {type: string}
+    offer:
+      description: The id of an offer, such as 1763849472123-57:58.
+      in: path
+      name: offer
       required: true
       schema: {type: string}
     pretty:
@@ -3193,6 +3609,26 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
       description: The configuration is invalid, or PHP did not start with it. The old one stays. Withdrawn access ends.
   schemas:
+    Accept:
+      additionalProperties: false
+      properties:
+        timeout:
+          description: Seconds for the attempt of a job that has no time-out of its own. By default they come from its queue.
+          maximum: 315360000
+          minimum: 0
+          type: number
+        worker: {description: 'Give each process its own name, such as its host and its id.', maxLength: 128, minLength: 1, type: string}
+      required: [worker]
+      type: object
+    Ack:
+      additionalProperties: false
+      properties:
+        next:
+          oneOf:
+            - {$ref: '#/components/schemas/Next'}
+            - {type: "null"}
+        output: {description: what the attempt has printed; its last 8 KiB are kept, type: string}
+      type: object
     Activity:
       properties:
         job:
@@ -3234,6 +3670,17 @@ components:
         started_at: {format: date-time, type: string}
         worker: {type: string}
       required: [attempt, started_at, ended_at, node, worker, outcome, reason, output]
+      type: object
+    Await:
+      additionalProperties: false
+      properties:
+        name: {maxLength: 256, minLength: 1, type: string}
+        timeout:
+          description: seconds; by default it waits for ever
+          maximum: 315360000
+          minimum: 0
+          type: [number, "null"]
+      required: [name]
       type: object
     Awaited:
       properties:
@@ -3430,6 +3877,20 @@ components:
         own: {description: of this node's configuration, type: string}
       required: [hash, own, differ]
       type: object
+    Delivery:
+      properties:
+        attempts: {description: including this one, type: integer}
+        group: {type: string}
+        id: {description: of the delivery; all calls about this attempt name it, type: string}
+        job: {description: 'its id, which is the same in each attempt', type: string}
+        name: {description: 'the kind of job, such as its class', type: string}
+        payload: {type: string}
+        queue: {type: string}
+        retried: {description: the job was made from one that had ended, type: boolean}
+        timeout: {description: 'seconds; the worker must settle, touch or stop within them', type: number}
+        unfinished: {$ref: '#/components/schemas/Unfinished', description: 'the last attempts, if no handler has settled them'}
+      required: [id, queue, payload, attempts, job, timeout]
+      type: object
     Domain:
       properties:
         authority: {description: the URL of its ACME directory, type: string}
@@ -3454,6 +3915,12 @@ components:
           items: {$ref: '#/components/schemas/Domain'}
           type: array
       required: [domains]
+      type: object
+    Done:
+      properties:
+        code: {const: 1, type: integer}
+        ok: {const: true, type: boolean}
+      required: [ok, code]
       type: object
     EarlierJob:
       properties:
@@ -3486,6 +3953,17 @@ components:
         event: {maxLength: 200, type: string}
         except: {description: the id of a socket that does not get it, type: string}
       required: [channels, event, data]
+      type: object
+    Fail:
+      additionalProperties: false
+      properties:
+        next:
+          oneOf:
+            - {$ref: '#/components/schemas/Next'}
+            - {type: "null"}
+        output: {description: what the attempt has printed; its last 8 KiB are kept, type: string}
+        payload: {description: in place of the job's, type: string}
+        reason: {description: its first 8 KiB are kept, type: string}
       type: object
     FailedJob:
       properties:
@@ -3554,6 +4032,17 @@ components:
           type: array
       required: [at, findings]
       type: object
+    FinishedStep:
+      additionalProperties: false
+      properties:
+        name: {maxLength: 256, minLength: 1, type: string}
+        pushes:
+          description: They are pushed in the commit that keeps the step, or not at all. Together they may have 1,000 jobs and 14 MiB.
+          items: {$ref: '#/components/schemas/StepPush'}
+          type: array
+        result: {description: 'JSON, as text', type: string}
+      required: [name, result]
+      type: object
     Formats:
       properties:
         backup: {type: integer}
@@ -3613,6 +4102,22 @@ components:
         scanned: {description: jobs that this request has read, type: integer}
         total: {description: jobs in the queues and states that are searched, type: integer}
       required: [jobs, scanned, total, next_cursor]
+      type: object
+    Free:
+      additionalProperties: false
+      properties:
+        worker:
+          description: only if this worker still has the job. Give each process its own name, such as its host and its id.
+          maxLength: 128
+          minLength: 1
+          type: string
+      type: object
+    Freed:
+      properties:
+        id: {type: string}
+        queue: {type: string}
+        worker: {description: that had the job, type: string}
+      required: [queue, id, worker]
       type: object
     Gone:
       properties:
@@ -3965,6 +4470,14 @@ components:
         orphaned: {description: tied locks whose session has ended, type: integer}
       required: [acquired, contended, expired, orphaned, forced, full]
       type: object
+    KeptStep:
+      properties:
+        code: {const: 1, type: integer}
+        duplicate: {description: 'the job had this step already, so nothing was pushed', type: boolean}
+        ok: {const: true, type: boolean}
+        result: {description: the JSON that the job keeps, type: string}
+      required: [ok, code, result]
+      type: object
     Left:
       properties:
         left: {description: the id that was asked for; "" for the node that answers, type: string}
@@ -3999,6 +4512,16 @@ components:
           type: string
       required: [code, role, expires_at, dashboard, listen, open]
       type: object
+    ListedSteps:
+      properties:
+        code: {const: 1, type: integer}
+        max_steps: {description: so that a handler need not begin one that would be refused, type: integer}
+        ok: {const: true, type: boolean}
+        steps:
+          items: {$ref: '#/components/schemas/Step'}
+          type: array
+      required: [ok, code, steps, max_steps]
+      type: object
     Lock:
       properties:
         expires_in:
@@ -4023,6 +4546,9 @@ components:
     LockAcquire:
       additionalProperties: false
       properties:
+        delivery:
+          description: The id of a remote worker's delivery. The lock is freed when that ends.
+          type: string
         name: {type: string}
         owner: {type: string}
         ttl: {description: 'Seconds from now; 0: for ever.', maximum: 315360000, minimum: 0, type: number}
@@ -4041,7 +4567,7 @@ components:
         fence: {description: 'the fencing number of the holder; 0: the lock was free', type: integer}
         message: {description: only with "condition not met" (7), type: string}
         ok: {type: boolean}
-        tied: {description: never over HTTP, type: boolean}
+        tied: {description: 'over HTTP, only with a delivery', type: boolean}
       required: [ok, code, expires_in, clock, fence, tied]
       type: object
     LockChanged:
@@ -4092,6 +4618,9 @@ components:
         name: {type: string}
         owner: {type: string}
         ttl: {description: 'Seconds from now; 0: for ever.', maximum: 315360000, minimum: 0, type: number}
+        untie:
+          description: The delivery that the lock was taken with. The lock is no longer freed when that ends.
+          type: string
       required: [name, owner, ttl]
       type: object
     LockRelease:
@@ -4152,6 +4681,18 @@ components:
         node: {type: string}
         reason: {type: string}
       required: [node, reason]
+      type: object
+    Next:
+      additionalProperties: false
+      description: Asks for the next offer in the same commit.
+      properties:
+        queues:
+          items: {type: string}
+          maxItems: 64
+          minItems: 1
+          type: array
+        worker: {description: 'Give each process its own name, such as its host and its id.', maxLength: 128, minLength: 1, type: string}
+      required: [worker, queues]
       type: object
     NextSlots:
       properties:
@@ -4276,6 +4817,22 @@ components:
           items: {$ref: '#/components/schemas/Notice'}
           type: array
       required: [configured, open]
+      type: object
+    Offer:
+      properties:
+        id: {type: string}
+        queue: {type: string}
+      required: [queue, id]
+      type: object
+    Offered:
+      properties:
+        code: {const: 1, type: integer}
+        offer:
+          oneOf:
+            - {$ref: '#/components/schemas/Offer'}
+            - {type: "null"}
+        ok: {const: true, type: boolean}
+      required: [ok, code, offer]
       type: object
     OldestWait:
       properties:
@@ -4747,6 +5304,19 @@ components:
           type: array
       required: [from, step, pushed, done, failed, released, postponed, waiting, wait_p50, wait_p95, run_p50, run_p95, marks, tracked]
       type: object
+    Poll:
+      additionalProperties: false
+      properties:
+        queues:
+          description: a job comes from the first that has one
+          items: {type: string}
+          maxItems: 64
+          minItems: 1
+          type: array
+        wait: {description: seconds, maximum: 20, minimum: 0, type: number}
+        worker: {description: 'Give each process its own name, such as its host and its id.', maxLength: 128, minLength: 1, type: string}
+      required: [worker, queues]
+      type: object
     Pool:
       properties:
         cancelled: {description: not awaited when their script ended, type: integer}
@@ -4776,6 +5346,20 @@ components:
         waiting: {description: processes that wait for a task, type: integer}
       required: [name, script, processes, waiting, running, queued, done, failed, timed_out, cancelled, wait_ms, run_ms, restarts, last_error, last_error_at]
       type: object
+    Postpone:
+      additionalProperties: false
+      properties:
+        delay: {description: seconds, maximum: 315360000, minimum: 0, type: number}
+        hold:
+          description: what waits with the job
+          enum: [group, queue]
+          type: string
+        next:
+          oneOf:
+            - {$ref: '#/components/schemas/Next'}
+            - {type: "null"}
+        output: {description: what the attempt has printed; its last 8 KiB are kept, type: string}
+      type: object
     Problem:
       description: An error, as in RFC 9457.
       properties:
@@ -4790,6 +5374,9 @@ components:
         newest_id: {description: the job that has replaced the one that a change has named, type: string}
         not_accepted:
           description: The change, or the rest of a partial one, has certainly not happened.
+          type: boolean
+        not_held:
+          description: The offer or the delivery has ended, or is not that of a remote worker.
           type: boolean
         outcome:
           description: 'What has become of a change that the role app may ask for. unknown: it may be done, now or later. partial: count jobs or values were deleted.'
@@ -5198,6 +5785,27 @@ components:
           type: array
       required: [applied, restart, notes]
       type: object
+    Release:
+      additionalProperties: false
+      properties:
+        cause:
+          default: error
+          description: Only without a delay. A crash counts against max_crashes, and not against max_attempts. An abandoned attempt counts against neither, and its job is ready at once.
+          enum: [error, timed_out, crashed, abandoned]
+          type: string
+        delay:
+          description: Seconds until the next attempt. Without them, the job's back-off decides.
+          maximum: 315360000
+          minimum: 0
+          type: [number, "null"]
+        next:
+          oneOf:
+            - {$ref: '#/components/schemas/Next'}
+            - {type: "null"}
+        output: {description: what the attempt has printed; its last 8 KiB are kept, type: string}
+        payload: {description: in place of the job's, type: string}
+        reason: {description: its first 8 KiB are kept, type: string}
+      type: object
     Reloaded:
       properties:
         reloaded: {description: "true", type: boolean}
@@ -5489,6 +6097,13 @@ components:
         signed_out: {description: false if the caller had no session, type: boolean}
       required: [signed_out]
       type: object
+    Sleep:
+      additionalProperties: false
+      properties:
+        delay: {description: seconds, maximum: 315360000, minimum: 0, type: number}
+        name: {maxLength: 256, minLength: 1, type: string}
+      required: [name, delay]
+      type: object
     StackFrame:
       properties:
         file: {description: '"": the function is not written in PHP', type: string}
@@ -5591,6 +6206,19 @@ components:
           type: [string, "null"]
       required: [kind, name, attempt, started_at, until, ended_at, timed_out, result, sent_by, pushed, pushed_count]
       type: object
+    StepPush:
+      additionalProperties: false
+      description: It has either payload or payloads.
+      properties:
+        options: {description: 'Those of a push, or of a push of several jobs.', type: object}
+        payload:
+          type: [string, "null"]
+        payloads:
+          items: {type: string}
+          type: array
+        queue: {type: string}
+      required: [queue]
+      type: object
     Storage:
       properties:
         damage: {description: why the node is fetching another node's data file, type: string}
@@ -5640,6 +6268,16 @@ components:
         total: {description: '0: not known yet', type: integer}
       required: [node, sending, bytes, total, since]
       type: object
+    Suspension:
+      properties:
+        code: {const: 1, type: integer}
+        ok: {const: true, type: boolean}
+        result:
+          description: the JSON of the signal that has come
+          type: [string, "null"]
+        suspended: {description: 'the delivery is settled, and the handler must end', type: boolean}
+      required: [ok, code, suspended, result]
+      type: object
     Syncs:
       properties:
         buckets:
@@ -5675,10 +6313,25 @@ components:
         token: {description: 'lets one node join, once', type: string}
       required: [token, expires_at]
       type: object
+    Touch:
+      additionalProperties: false
+      properties:
+        timeout:
+          description: Seconds from now; by default the time-out of the job or its queue. An attempt never gets shorter.
+          maximum: 315360000
+          minimum: 0
+          type: number
+      type: object
     Transferred:
       properties:
         leader: {description: the id of the node that leads now, type: string}
       required: [leader]
+      type: object
+    Unfinished:
+      properties:
+        attempts: {description: at most keptAttempts, type: integer}
+        reason: {description: of the latest, type: string}
+      required: [attempts, reason]
       type: object
     Upcoming:
       properties:

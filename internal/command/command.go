@@ -108,10 +108,10 @@ type Command struct {
 	Moves int
 }
 
-// RunFor is how long a Touch lets the attempt run from now on; 0 means its whole time-out.
+// RunFor is how long a Touch or an Accept lets the attempt run from now on; 0 means its whole time-out.
 func (c *Command) RunFor() time.Duration { return c.delayUpTo(MaxTime) }
 
-// Lasts is how long a Postpone, Sleep, WaitFor, Pause or SetLimits has its effect, in milliseconds.
+// Lasts is how long a Postpone, Sleep, WaitFor, Pause, SetLimits or Tick has its effect, in milliseconds.
 func (c *Command) Lasts() int64 { return c.delayUpTo(MaxTime).Milliseconds() }
 
 // MinAge is how long ago a job must have failed for a RetryAll to take it.

@@ -23,8 +23,9 @@
 //	OpenSession     node, number           ends the node's earlier session
 //	EndSession      session                its reservations are free at once
 //	Define          definitions, hash      of the queues and schedules, from the leader's configuration
-//	Tick            time                   promote delayed jobs, free lost leases, delete what has expired;
-//	                                       a lease that began by that time spends no attempt
+//	Tick            time, delay            promote delayed jobs, free lost leases, delete what has expired;
+//	                                       a lease that began by that time spends no attempt;
+//	                                       a remote lease that has ended gets that delay more
 //	Reserve         session, queue, worker, count
 //	SetTime         time                   sets cluster time, forward or back, and moves leases with it
 //	SetLevel        number                 commands up to that feature level may come from here on
@@ -35,6 +36,7 @@
 //	Push            queue, payload, delay, options, origin
 //	                outbox, key, number, after  if set: once for that key, read in that round, after that other key
 //	PushMany        queue, items, delay, options, origin, each  all of the payloads, or none
+//	Accept          queue, job, lease, worker, delay  turns an offer into a remote lease; delay is a default time-out
 //	Touch           queue, job, lease, delay  the attempt may run this long from now on; 0: its whole time-out
 //	Ack             queue, job, lease, output
 //	Release         queue, job, lease, delay, reason, cause, output, payload (a new one)
@@ -68,8 +70,10 @@
 //	RunSchedule     queue, number, from    one more job of a schedule, for that slot; 0: for now
 //	                to                     if set: only while that slot is missed, and this is the next
 //	Lock            key, payload, delay, number, origin, flags  payload is the owner, and number a ticket
+//	                lease                  if set: it ends with that remote lease
 //	Unlock          key, payload, number, count, flags  only the holder with that ticket or fence (count), unless 0
 //	ExtendLock      key, payload, delay, flags  a new time to live; 0: for ever
+//	                lease                  if set: it no longer ends with that remote lease
 //	SetValue        key, payload, delay, flags
 //	Increment       key, count, to, delay, flags  count is added, and to is the limit, both in two's complement
 //	DeleteValue     key, payload, flags

@@ -125,10 +125,16 @@ var levels = []Features{
 			TrailsKept, IDsConsecutive, FailedKeysListed),
 	},
 	{
+		Commands: map[Op]Set{
+			Accept:     bits(tagQueue, tagMillis, tagSeq, tagLease, tagWorker, tagDelay),
+			Tick:       bits(tagDelay),
+			Lock:       bits(tagLease),
+			ExtendLock: bits(tagLease),
+		},
 		Options: bits(optionTakesKeyFrom),
 		Rules: bits(
 			OutboxesIndependent, LargeValuesApart, KeyLeadsToLastJob, RetriesOverfill, ErasingBudgeted,
-			DuplicatesMarked),
+			DuplicatesMarked, OffersUncharged),
 	},
 }
 
@@ -186,6 +192,8 @@ const (
 	ErasingBudgeted Rule = 23
 	// DuplicatesMarked: a step stores for all of its jobs, and not only the first few, whether they were duplicates.
 	DuplicatesMarked Rule = 24
+	// OffersUncharged: a job that is only offered to a remote worker is given back, however its lease ends.
+	OffersUncharged Rule = 25
 )
 
 // Features is what a feature level has.
@@ -271,6 +279,12 @@ func (f *Features) ComparesStates() bool {
 // HasSteps reports whether jobs may keep steps, sleep, and get signals.
 func (f *Features) HasSteps() bool {
 	_, ok := f.Commands[KeepStep]
+	return ok
+}
+
+// HasRemoteWorkers reports whether an offer may be accepted.
+func (f *Features) HasRemoteWorkers() bool {
+	_, ok := f.Commands[Accept]
 	return ok
 }
 

@@ -75,6 +75,8 @@ const (
 	SweepOutbox    Op = 56
 	ForgetReceipts Op = 57
 	RemoveOutbox   Op = 58
+
+	Accept Op = 59
 )
 
 // names of the commands, for people.
@@ -90,6 +92,7 @@ var names = map[Op]string{
 	Compared:     "record a comparison",
 	Push:         "push",
 	PushMany:     "push many",
+	Accept:       "accept",
 	Touch:        "touch",
 	Ack:          "ack",
 	Release:      "release",

@@ -28,14 +28,6 @@ type stepCall struct {
 	conn   *link.Conn
 }
 
-// done begins the JSON of a call that has succeeded.
-type done struct {
-	OK   bool         `json:"ok"`
-	Code command.Code `json:"code"`
-}
-
-var succeeded = done{true, command.Accepted}
-
 func (call stepCall) serve(op link.Op, f *link.Fields) error {
 	switch op {
 	case link.Steps:
@@ -61,13 +53,6 @@ func (call stepCall) answer(doc any, err error) error {
 	return call.server.refuseAs(call.conn, why, err)
 }
 
-// listedSteps is the JSON of pogo_queue_steps.
-type listedSteps struct {
-	done
-	Steps    []queuejson.StepStatus `json:"steps"`
-	MaxSteps int                    `json:"max_steps"` // so that a handler need not begin one that would be refused
-}
-
 func (call stepCall) list(f *link.Fields) error {
 	name, delivery := f.String(), f.String()
 	if err := f.Done(); err != nil {
@@ -76,14 +61,7 @@ func (call stepCall) list(f *link.Fields) error {
 
 	s := call.server
 	steps, err := s.Steps.Steps(s.ctx, name, delivery)
-	return call.answer(listedSteps{succeeded, queuejson.OfSteps(steps), queue.MaxSteps}, err)
-}
-
-// keptStep is the JSON of pogo_queue_step.
-type keptStep struct {
-	done
-	Result    string `json:"result"`
-	Duplicate bool   `json:"duplicate,omitzero"`
+	return call.answer(queuejson.OfListedSteps(steps), err)
 }
 
 func (call stepCall) keep(f *link.Fields) error {
@@ -105,10 +83,7 @@ func (call stepCall) keep(f *link.Fields) error {
 
 	s := call.server
 	earlier, err := s.Steps.KeepStep(s.ctx, name, delivery, work)
-	if earlier != nil {
-		return call.answer(keptStep{succeeded, earlier.Result, true}, err)
-	}
-	return call.answer(keptStep{succeeded, string(work.Result), false}, err)
+	return call.answer(queuejson.OfKeptStep(work.Result, earlier), err)
 }
 
 // readPushes fails with link.ErrFrame, or with the reason to refuse the step.
@@ -135,13 +110,6 @@ func readPushes(f *link.Fields) (all []client.StepPush, err error) {
 	return all, f.Done()
 }
 
-// suspension is the JSON of pogo_queue_sleep and pogo_queue_wait_for.
-type suspension struct {
-	done
-	Suspended bool    `json:"suspended"` // the delivery is settled, and the handler must end
-	Result    *string `json:"result"`    // of the signal that has come
-}
-
 func (call stepCall) suspend(op link.Op, f *link.Fields) error {
 	name, delivery := f.String(), f.String()
 	step, lasts := f.String(), delayOfMillis(f.Int())
@@ -155,17 +123,12 @@ func (call stepCall) suspend(op link.Op, f *link.Fields) error {
 		suspend = s.Steps.WaitFor
 	}
 	ended, err := suspend(s.ctx, name, delivery, step, lasts)
-
-	doc := suspension{done: succeeded, Suspended: ended == nil}
-	if ended != nil && ended.Result != "" {
-		doc.Result = &ended.Result
-	}
-	return call.answer(doc, err)
+	return call.answer(queuejson.OfSuspension(ended), err)
 }
 
 // sentSignal is the JSON of pogo_queue_signal.
 type sentSignal struct {
-	done
+	queuejson.Done
 	ID        string `json:"id"`
 	Woken     bool   `json:"woken"`
 	Duplicate bool   `json:"duplicate,omitzero"`
@@ -180,5 +143,5 @@ func (call stepCall) signal(f *link.Fields) error {
 	}
 
 	sent, err := s.Steps.Signal(s.ctx, name, signal)
-	return call.answer(sentSignal{succeeded, sent.Job.String(), sent.Woken, sent.Duplicate}, err)
+	return call.answer(sentSignal{queuejson.Succeeded, sent.Job.String(), sent.Woken, sent.Duplicate}, err)
 }

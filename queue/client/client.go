@@ -18,6 +18,7 @@ type Client struct {
 	*search.Lister
 
 	Outboxes *Outboxes
+	Remote   *Remote
 }
 
 // New returns a client that proposes to p, and reads from r.
@@ -44,6 +45,7 @@ func New(p Proposer, r Reader) *Client {
 		Retrier:    retrier,
 		Statistics: statistics,
 		Lister:     lister,
+		Remote:     &Remote{replica: replica},
 		Outboxes:   &Outboxes{IsCutOff: func() bool { return false }, replica: replica, pusher: pusher},
 	}
 }

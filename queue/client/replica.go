@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -100,6 +101,22 @@ func (r *Replica) CatchUp(ctx context.Context) error {
 	return r.AwaitOwnWrites(ctx)
 }
 
+// readHeld reads about a lease. If this node does not know the lease, another node may have got it. So it catches up,
+// and reads again.
+func (r *Replica) readHeld(ctx context.Context, read func(*queue.State, *storage.Tx) error) error {
+	if err := r.AwaitOwnWrites(ctx); err != nil {
+		return err
+	}
+	if err := r.Inspect(read); !errors.Is(err, queue.ErrNotHeld) {
+		return err
+	}
+
+	if err := r.CatchUp(ctx); err != nil {
+		return err
+	}
+	return r.Inspect(read)
+}
+
 // need fails with lacking if the cluster's feature level lacks something. A node that is catching up sees a level that
 // the cluster has long left, so it catches up before it says so.
 func (r *Replica) need(ctx context.Context, has func(*command.Features) bool, lacking error) error {
@@ -122,6 +139,10 @@ func (r *Replica) Reservable(ctx context.Context, queues []string) error {
 	if err := r.AwaitOwnWrites(ctx); err != nil {
 		return err
 	}
+	return r.checkQueues(queues)
+}
+
+func (r *Replica) checkQueues(queues []string) error {
 	table := r.Queues()
 	for _, name := range queues {
 		if _, known := table.Number(name); known && !queue.HoldsRuns(name) {

@@ -3,7 +3,6 @@ package client
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"time"
 	"unicode/utf8"
@@ -43,7 +42,7 @@ func (s *Stepper) Steps(ctx context.Context, name, delivery string) (steps []que
 	}
 
 	cmd := onLease(&command.Command{Queue: name}, delivery)
-	err = s.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
+	err = s.replica.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
 		steps, err = state.StepsOf(tx, cmd)
 		return err
 	})
@@ -98,7 +97,7 @@ func (s *Stepper) keepStep(ctx context.Context, cmd *command.Command, pushes []S
 		return nil, s.errorOf(cmd, r, queue.ErrNotHeld)
 	}
 
-	err = s.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
+	err = s.replica.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
 		kept, err = state.KeptStep(tx, cmd)
 		return err
 	})
@@ -146,27 +145,11 @@ func (s *Stepper) awaitable(ctx context.Context, cmd *command.Command) (ended *q
 		return nil, err
 	}
 
-	err = s.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
+	err = s.replica.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
 		ended, err = state.Awaitable(tx, cmd)
 		return err
 	})
 	return ended, err
-}
-
-// readHeld reads about a lease. If this node does not know the lease, another node may have got it. So it catches up,
-// and reads again.
-func (s *Stepper) readHeld(ctx context.Context, read func(*queue.State, *storage.Tx) error) error {
-	if err := s.replica.AwaitOwnWrites(ctx); err != nil {
-		return err
-	}
-	if err := s.replica.Inspect(read); !errors.Is(err, queue.ErrNotHeld) {
-		return err
-	}
-
-	if err := s.replica.CatchUp(ctx); err != nil {
-		return err
-	}
-	return s.replica.Inspect(read)
 }
 
 // errorOf turns the result of a KeepStep or a Signal into its error. missing is what Failure means for that command.

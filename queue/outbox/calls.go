@@ -9,6 +9,7 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/client"
+	"pogod/queue/queuejson"
 )
 
 // Calls are the names that AnswerOutbox knows.
@@ -33,14 +34,6 @@ func (a *API) AnswerOutbox(ctx context.Context, call string, body []byte, origin
 	return nil, client.OptionError(fmt.Sprintf("unknown call %.40q: the calls are %s", call, strings.Join(Calls, ", ")))
 }
 
-// Done begins the answer to a call that has succeeded.
-type Done struct {
-	OK   bool         `json:"ok" schema:"const: true"`
-	Code command.Code `json:"code" schema:"const: 1"`
-}
-
-var done = Done{true, command.Accepted}
-
 // Check answers "check".
 func (a *API) Check(ctx context.Context, body []byte) (*Results, error) {
 	var args Pushes
@@ -57,7 +50,7 @@ func (a *API) Check(ctx context.Context, body []byte) (*Results, error) {
 
 // Looked is the answer to "look".
 type Looked struct {
-	Done
+	queuejson.Done
 	Round    uint64   `json:"round"`
 	Sweeper  string   `json:"sweeper"`   // who has the lease; empty if nobody has
 	SweptAgo *float64 `json:"swept_ago"` // seconds; null: never
@@ -76,7 +69,7 @@ func (a *API) Look(ctx context.Context, body []byte) (*Looked, error) {
 	}
 
 	s, err := a.client.Outboxes.Look(ctx, args.Outbox)
-	doc := &Looked{Done: done, Round: s.Round}
+	doc := &Looked{Done: queuejson.Succeeded, Round: s.Round}
 	if s.IsLeased(s.Now) {
 		doc.Sweeper = s.Sweeper
 	}
@@ -119,7 +112,7 @@ func (a *API) Push(ctx context.Context, body []byte, origin command.Origin) (*Re
 
 // Swept is the answer to "sweep".
 type Swept struct {
-	Done
+	queuejson.Done
 	Leased bool `json:"leased"` // false: another sweeper has the outbox, and the report was dropped
 }
 
@@ -145,12 +138,12 @@ func (a *API) Sweep(ctx context.Context, body []byte) (*Swept, error) {
 	leased, err := a.client.Outboxes.Sweep(ctx, args.Outbox, args.Sweeper, queue.OutboxReport{
 		Waiting: args.Waiting, Refused: args.Refused, Oldest: duration(args.Oldest), Refusal: args.Refusal,
 	})
-	return &Swept{done, leased}, err
+	return &Swept{queuejson.Succeeded, leased}, err
 }
 
 // Receipts is the answer to "receipts".
 type Receipts struct {
-	Done
+	queuejson.Done
 	Keys []string `json:"keys"`
 	UpTo uint64   `json:"up_to"` // send it to forget these receipts
 	More bool     `json:"more"`  // the page is full
@@ -170,7 +163,7 @@ func (a *API) Receipts(ctx context.Context, body []byte) (*Receipts, error) {
 	}
 
 	old, err := a.client.Outboxes.OldReceipts(ctx, args.Outbox, duration(args.OlderThan))
-	doc := &Receipts{Done: done, Keys: make([]string, len(old)), More: len(old) == command.MaxRecords}
+	doc := &Receipts{Done: queuejson.Succeeded, Keys: make([]string, len(old)), More: len(old) == command.MaxRecords}
 	for i, r := range old {
 		doc.Keys[i], doc.UpTo = r.Key, r.Place
 	}
@@ -179,7 +172,7 @@ func (a *API) Receipts(ctx context.Context, body []byte) (*Receipts, error) {
 
 // Forgotten is the answer to "forget".
 type Forgotten struct {
-	Done
+	queuejson.Done
 	Count uint64 `json:"count"`
 }
 
@@ -197,7 +190,7 @@ func (a *API) Forget(ctx context.Context, body []byte) (*Forgotten, error) {
 	}
 
 	count, err := a.client.Outboxes.Forget(ctx, args.Outbox, args.UpTo)
-	return &Forgotten{done, count}, err
+	return &Forgotten{queuejson.Succeeded, count}, err
 }
 
 // duration keeps seconds between 0 and ten years. An age that two clocks give may be below 0.

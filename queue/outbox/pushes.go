@@ -1,5 +1,6 @@
 // Package outbox reads and answers the JSON of pogo_outbox, and of pogo_queue_push_each, which its push extends.
 // The link and the HTTP API share it. php/stubs/pogo-outbox.php describes the documents.
+// It also reads the pushes that a step sends over HTTP.
 package outbox
 
 import (

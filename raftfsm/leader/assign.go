@@ -7,11 +7,12 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/queue"
 	"pogod/raftfsm/proposer"
 )
 
 // laterShare keeps the later queues of a worker from starving. In every laterShare-th entry that reserves for workers
-// of that name, one of the later queues is served first.
+// of that name, one of the later queues is served first. Remote workers keep a strict order, as their frameworks do.
 const laterShare = 8
 
 // maxReserves is how many bytes of Reserves an entry may have. The log accepts wal.MaxEntry,
@@ -172,7 +173,7 @@ func (l *Leader) findCandidates(batch []byte, pushes []proposer.QueueCount) {
 				l.count(q, batch)
 			}
 		}
-		if k := len(s.queues); k > 1 && s.turn%laterShare == 0 {
+		if k := len(s.queues); k > 1 && s.turn%laterShare == 0 && !queue.IsOffer(s.worker.name) {
 			s.later = s.queues[1+(s.turn/laterShare)%(k-1)]
 			if s.forLater = min(s.free, 1); s.worker.batches {
 				s.forLater = s.free

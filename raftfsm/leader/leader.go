@@ -43,6 +43,7 @@ type State interface {
 	Gate(queue string) *queue.Gate // nil: nothing but a pause limits the queue
 	NextTick() (due, now int64)
 	Reserved(buf []queue.Delivery, session uint64) (deliveries []queue.Delivery, applied uint64)
+	HasRemote() bool         // a remote worker holds a job
 	DefinitionsHash() string // of the definitions in force; "" before there are any
 	Watch() <-chan struct{}
 	Sessions() map[uint64]string // the node of each live session
@@ -119,6 +120,7 @@ type Leader struct {
 	given        uint64 // entries that raft was given
 	lastAnswered uint64 // the last of them that has an answer: raft answers in order
 	pulse        pulse  // beats while this process runs and its log moves
+	outages      outages
 
 	restUntil time.Duration // Mono: no Tick is proposed before this; guarded by mu
 
@@ -479,6 +481,7 @@ func (l *Leader) takeOver() error {
 	if err := l.begin(); err != nil {
 		return err
 	}
+	l.outages = outages{endedAt: l.looked}
 	l.soft.begin(floor)
 	for id, node := range l.cfg.State.Sessions() {
 		l.soft.live(id, node == l.cfg.Node).hear(l.looked)

@@ -15,6 +15,11 @@ import (
 func (l *Leader) work() time.Duration {
 	due, _ := l.cfg.State.NextTick()
 	slots, wait := l.planSlots()
+	hasRemote := l.cfg.State.HasRemote()
+	if hasRemote {
+		wait = min(wait, watchEvery)
+	}
+
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.ended.flush(l.cfg.Log, l.cfg.Clock.Mono())
@@ -26,6 +31,7 @@ func (l *Leader) work() time.Duration {
 	if l.lastAnswered == l.given { // otherwise the log may stand still
 		l.pulse.beat(now)
 	}
+	l.outages.look(now, l.pulse.last, hasRemote)
 
 	left := due - l.time()
 	if left > 0 {
@@ -42,7 +48,8 @@ func (l *Leader) work() time.Duration {
 	case left <= 0 && l.tickMustWait(now):
 		wait = min(wait, askAgain)
 	case left <= 0:
-		tick, err := (&command.Command{Op: command.Tick, Time: l.unchargedUpTo()}).Append(commands)
+		c := command.Command{Op: command.Tick, Time: l.unchargedUpTo(), Delay: l.outages.spare(now)}
+		tick, err := c.Append(commands)
 		if err != nil {
 			return wait
 		}

@@ -17,7 +17,7 @@ const maxName = 128
 // audit logs a request for a change, and its outcome. What an application does all day is only for debugging.
 func audit(life context.Context, log *slog.Logger, c *call.Call) {
 	ctx, level := c.HTTP, slog.LevelInfo
-	if r := c.Route; r != nil && (r.Poll && r.Roles.Has(c.Who.Role) || r.Routine && c.Who.Role == api.RoleApp) {
+	if c.Route != nil && isRoutine(c.Route, c.Who.Role) {
 		level = slog.LevelDebug
 	}
 	if ctx.IsGet() || ctx.IsHead() || !log.Enabled(life, level) {
@@ -36,6 +36,13 @@ func audit(life context.Context, log *slog.Logger, c *call.Call) {
 		line = append(line, "via", by, "role", c.Who.Role.String())
 	}
 	log.Log(life, level, "asked for a change", append(line, c.Details...)...)
+}
+
+func isRoutine(r *api.Route, role api.Role) bool {
+	if r.Poll || r.OfWorker {
+		return r.Roles.Has(role)
+	}
+	return r.Routine && role == api.RoleApp
 }
 
 // via says what vouches for the name of a caller. It is "" for a caller who has shown their own credential.

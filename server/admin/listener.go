@@ -24,7 +24,8 @@ import (
 // fasthttp's Serve.
 //
 // A connection is a stranger until a request on it proves a role. Strangers displace only each
-// other, and do not count towards the limits at which new connections are refused.
+// other, and do not count towards the limits at which new connections are refused. Nor do the connections of
+// remote workers, which all have one address behind a balancer, and would leave no room for its probes.
 type listener struct {
 	net.Listener
 	strangers *stranger.Crowd
@@ -37,6 +38,7 @@ type listener struct {
 	conns   map[*conn]struct{}
 	from    map[stranger.Network]int // the trusted ones among conns
 	trusted int                      // their sum
+	workers int                      // the connections of remote workers
 }
 
 func newListener(ln net.Listener) *listener {
@@ -147,6 +149,7 @@ type conn struct {
 
 	guest   *stranger.Guest
 	trusted bool // guarded by of.mu
+	worker  bool // likewise; it is then not counted as trusted
 
 	ctx    context.Context // ends when the connection is closed or cut
 	cancel context.CancelFunc
@@ -174,6 +177,33 @@ func (c *conn) trust() {
 	}
 }
 
+// countAsWorker moves a trusted connection to those of remote workers. It returns false if they have no room.
+func (c *conn) countAsWorker() bool {
+	c.of.mu.Lock()
+	defer c.of.mu.Unlock()
+	if !c.worker && c.of.workers < maxWorkerConns {
+		c.uncount()
+		c.worker = true
+		c.of.workers++
+	}
+	return c.worker
+}
+
+// uncount takes the connection out of the limit that it counts against. of.mu is held.
+func (c *conn) uncount() {
+	switch {
+	case c.worker:
+		c.of.workers--
+	case c.trusted:
+		c.of.trusted--
+		c.of.from[c.from]--
+		if c.of.from[c.from] == 0 {
+			delete(c.of.from, c.from)
+		}
+	}
+	c.trusted, c.worker = false, false
+}
+
 // cutter closes a connection from outside. The listener keeps it until its goroutine closes it too.
 type cutter struct{ *conn }
 
@@ -189,12 +219,7 @@ func (c *conn) Close() error {
 		defer c.of.mu.Unlock()
 
 		c.guest.Leave()
-		if c.trusted {
-			c.of.trusted--
-			if c.of.from[c.from]--; c.of.from[c.from] == 0 {
-				delete(c.of.from, c.from)
-			}
-		}
+		c.uncount()
 
 		delete(c.of.conns, c)
 		if c.of.open.Err() != nil && len(c.of.conns) == 0 {

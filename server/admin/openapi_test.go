@@ -101,7 +101,8 @@ func (a *openAPI) parameters(of object) (all []object) {
 }
 
 // exampleNames fills in the names of a path.
-var exampleNames = strings.NewReplacer("{queue}", "mail", "{job}", "1-2", "{schedule}", "report", "{app}", "shop")
+var exampleNames = strings.NewReplacer(
+	"{queue}", "mail", "{job}", "1-2", "{offer}", "1-2:3", "{delivery}", "1-2:4", "{schedule}", "report", "{app}", "shop")
 
 // example makes a request from what the document says. query is added to the required parameters.
 func (a *openAPI) example(o operation, headers string, query url.Values) string {

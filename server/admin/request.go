@@ -52,6 +52,9 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 	if !c.OnSocket { // there it would only cost time
 		compress(ctx)
 	}
+	if !c.OnSocket && c.Route != nil && c.Route.Routine {
+		s.reuse.allow(ctx)
+	}
 }
 
 // answer checks a request and runs its route.
@@ -99,7 +102,26 @@ func (s *Server) answer(c *incoming) error {
 	if err := s.guard.authorize(c); err != nil {
 		return err
 	}
+	if s.ln != nil && c.Route != nil && c.Route.OfWorker {
+		if err := c.admitWorker(); err != nil {
+			return err
+		}
+	}
 	return s.dispatch(c)
+}
+
+// admitWorker counts the connection of a remote worker. Beyond their limit it is closed after this call, and only a poll
+// is refused: a worker that has a job must be able to settle it.
+func (c *incoming) admitWorker() error {
+	if connOf(c.HTTP).countAsWorker() {
+		return nil
+	}
+
+	c.HTTP.SetConnectionClose()
+	if c.Route != api.PollOffer.Route {
+		return nil
+	}
+	return call.NotNow(1, "remote workers have %d connections to this node; try another node", maxWorkerConns)
 }
 
 // dispatch runs the request's handler, or says which methods its path has.

@@ -30,6 +30,11 @@ func TestRoutesOfApp(t *testing.T) {
 		"POST /kv/extend", "POST /kv/clear",
 		"POST /pushes", "POST /outbox/check", "POST /outbox/look", "POST /outbox/push", "POST /outbox/sweep",
 		"POST /outbox/receipts", "POST /outbox/forget",
+		"POST /offers", "POST /queues/{queue}/offers/{offer}/accept", "POST /queues/{queue}/offers/{offer}/decline",
+		"GET /queues/{queue}/deliveries/{delivery}/steps",
+	}
+	for _, verb := range []string{"ack", "release", "fail", "postpone", "touch", "steps", "sleep", "wait"} {
+		want = append(want, "POST /queues/{queue}/deliveries/{delivery}/"+verb)
 	}
 	var got []string
 	for _, r := range api.Routes() {

@@ -17,12 +17,13 @@ import (
 
 // The bounds of doc.go.
 const (
-	readTimeout  = 10 * time.Second
-	idleTimeout  = 60 * time.Second
-	maxHeader    = 8 << 10
-	maxConns     = 1024
-	maxStrangers = 512                    // browsers behind one proxy, while they load the dashboard's files
-	idleWorker   = 250 * time.Millisecond // fasthttp's goroutine sweeper sleeps this long, even after Shutdown
+	readTimeout    = 10 * time.Second
+	idleTimeout    = 60 * time.Second
+	maxHeader      = 8 << 10
+	maxConns       = 1024
+	maxWorkerConns = 4096
+	maxStrangers   = 512                    // browsers behind one proxy, while they load the dashboard's files
+	idleWorker     = 250 * time.Millisecond // fasthttp's goroutine sweeper sleeps this long, even after Shutdown
 )
 
 // Server serves the endpoint on one listener.
@@ -36,6 +37,7 @@ type Server struct {
 	guard   guard
 	signIns signIns
 	budget  budget
+	reuse   reuse
 
 	ctx    context.Context // of every handler; ends when Shutdown stops waiting
 	cancel context.CancelFunc
@@ -75,7 +77,7 @@ func newServer(handlers []call.Handler, log *slog.Logger) *Server {
 		StreamRequestBody: true, // readBody decides how much is read
 		// With streaming: how much is read ahead of the handler.
 		MaxRequestBodySize:           1,
-		Concurrency:                  2 * (maxConns + maxStrangers), // listener holds the bounds
+		Concurrency:                  2 * (maxConns + maxWorkerConns + maxStrangers), // listener holds the bounds
 		MaxIdleWorkerDuration:        idleWorker,
 		DisablePreParseMultipartForm: true,
 		SecureErrorLogMessage:        true,
@@ -125,6 +127,7 @@ func (s *Server) Shutdown(ctx context.Context) error {
 		s.log.Warn("closing the admin listener", "error", err)
 	}
 
+	s.reuse.end(ctx)
 	err := s.http.ShutdownWithContext(ctx) // closes idle connections
 	if err != nil {
 		s.ln.cut()

@@ -65,7 +65,11 @@ func (n *noting) ForceRelease(_ context.Context, name string, fence uint64) (kv.
 	return n.did("force", name, fence)
 }
 
-func (n *noting) Refresh(_ context.Context, name, owner string, ttl time.Duration) (kv.Answer, error) {
+func (n *noting) Refresh(ctx context.Context, name, owner string, ttl time.Duration) (kv.Answer, error) {
+	return n.Outlast(ctx, name, owner, ttl, 0)
+}
+
+func (n *noting) Outlast(_ context.Context, name, owner string, ttl time.Duration, _ uint64) (kv.Answer, error) {
 	return n.did("refresh", name, owner, ttl)
 }
 

@@ -23,6 +23,7 @@ info:
     sockets, `Host` must be localhost or a loopback address. Unless the address is open, a proxy may send
     its own name for the dashboard and with a token or a session. HEAD works like GET. A body may have 4 KiB,
     that for a lock or a sweep 16 KiB, that for a value just over 6 MiB, and that of pushes or an event 24 MiB.
+    A poll may have 64 KiB, an ack or a postponement 1 MiB, and a release, a failure or a step 24 MiB.
     Later versions may add members to any answer.
     `?pretty` indents a JSON answer. At `[admin] listen`, one of 12 KiB or more is compressed if the client
     accepts gzip. The `Sec-Fetch-Site` of a change must be `same-origin` or `none`. Without that header its
@@ -42,7 +43,8 @@ info:
     After ten wrong tokens in a minute from one address (or IPv6 /64), more wrong ones are answered a
     second late and not logged. A valid token never waits. The log has an info line for each request
     for a change, with who asked, and never a token. Pushes, events, locks, values and outbox calls of the
-    role app are debug lines. So are the outbox calls check, look, sweep and receipts of operators.
+    role app are debug lines. So are the outbox calls check, look, sweep and receipts of operators,
+    and all calls of workers. Workers may have 4,096 connections, which count against no other limit.
 
     At `[node] socket`, other users than the node's and root may have 1,024 connections together, or a
     quarter of the limit of open files if that is less. Eight of their native calls over 1 MiB are
@@ -56,6 +58,7 @@ security:
 tags:
   - {name: node}
   - {name: queues}
+  - {name: workers}
   - {name: events}
   - {name: schedules}
   - {name: locks}
@@ -80,6 +83,18 @@ components:
       in: path
       required: true
       description: The id of a job, such as 1763849472123-57.
+      schema: {type: string}
+    offer:
+      name: offer
+      in: path
+      required: true
+      description: The id of an offer, such as 1763849472123-57:58.
+      schema: {type: string}
+    delivery:
+      name: delivery
+      in: path
+      required: true
+      description: The id in the answer to an accept, such as 1763849472123-57:59.
       schema: {type: string}
     schedule:
       name: schedule
@@ -161,6 +176,7 @@ components:
     # Members that have no fixed type in Go.
     Signal: {properties: {value: {type: [object, array, string, number, boolean, 'null']}}}
     OnePush: {properties: {options: {$ref: '#/components/schemas/PushOptions'}}}
+    StepPush: {properties: {options: {type: object, description: 'Those of a push, or of a push of several jobs.'}}}
     PushOptions: &backoff
       properties:
         backoff:

@@ -33,7 +33,7 @@ var (
 			"begins to stop. A client that closes the connection, or over TCP its sending side, gets no lock. After " +
 			"504 the node gives the lock back.",
 		Example: `{"name":"report","owner":"a1b2","ttl":60}`,
-		Routine: true, MaxBody: lockBody, Problems: []int{400, 413, 504, 507},
+		Routine: true, MaxBody: lockBody, Problems: []int{400, 409, 413, 504, 507},
 	})
 	ReleaseLock = post[LockRelease, kv.Fenced](v1+"/locks/release", Operators|App, Route{
 		ID: "releaseLock", Tag: "locks", Summary: "Release a lock as its owner",
@@ -52,7 +52,7 @@ var (
 		ID: "refreshLock", Tag: "locks", Summary: "Give a lock a new time to live",
 		Description: `The code "condition not met" (7) says that it is free, or has another owner.`,
 		Example:     `{"name":"report","owner":"a1b2","ttl":60}`,
-		Routine:     true, MaxBody: lockBody, Problems: []int{400, 413, 504},
+		Routine:     true, MaxBody: lockBody, Problems: []int{400, 409, 413, 504},
 	})
 )
 
@@ -65,6 +65,9 @@ type LockAcquire struct {
 	Owner string `json:"owner"`
 	TTL   TTL    `json:"ttl,omitempty"`
 	Wait  Wait   `json:"wait,omitempty"` // seconds; more than 20 count as 20
+
+	// The id of a remote worker's delivery. The lock is freed when that ends.
+	Delivery string `json:"delivery,omitempty"`
 }
 
 // LockRelease frees a lock for its owner.
@@ -84,6 +87,9 @@ type LockRefresh struct {
 	Name  string `json:"name"`
 	Owner string `json:"owner"`
 	TTL   TTL    `json:"ttl"`
+
+	// The delivery that the lock was taken with. The lock is no longer freed when that ends.
+	Untie string `json:"untie,omitempty"`
 }
 
 // LockPage is the answer of ListLocks.

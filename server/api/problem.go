@@ -20,6 +20,9 @@ type Problem struct {
 	// The change, or the rest of a partial one, has certainly not happened.
 	NotAccepted bool `json:"not_accepted,omitempty"`
 
+	// The offer or the delivery has ended, or is not that of a remote worker.
+	NotHeld bool `json:"not_held,omitempty"`
+
 	// What has become of a change that the role app may ask for. unknown: it may be done, now or later. partial: count
 	// jobs or values were deleted.
 	Outcome string `json:"outcome,omitempty" schema:"enum: [nothing, unknown, partial]"`

@@ -54,6 +54,8 @@ type Route struct {
 	Routine bool
 	// Poll marks a POST that changes no job, and comes each second. For all its roles it is logged only at that level.
 	Poll bool
+	// OfWorker marks a call of a remote worker. It is logged as a Poll is, and its connection has a limit of its own.
+	OfWorker bool
 
 	// The rest describes the route in the OpenAPI document.
 

@@ -41,7 +41,11 @@ func (n *node) startPHP() (err error) {
 	plan := n.plan(php)
 	times := status.NewTimes(n.queue)
 	n.makeWorkers(plan, times)
+	n.remote = workers.NewRemote(n.runners, workers.RemoteConfig{
+		InTouch: n.inTouch, Held: n.group.FSM.Remote, AwaitOwnWrites: n.queue.AwaitOwnWrites,
+	})
 	demand := workers.NewDemand(n.runners)
+	demand.Remote = n.remote.Wanted
 	n.connect(plan, times, demand)
 
 	handler := functions.New(n.life, n.queue, demand, n.tasks, n.hosts, func() bool { return n.status.Ready() == nil })

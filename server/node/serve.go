@@ -73,6 +73,7 @@ type node struct {
 	web       listeners
 	hosts     *hosts.Hosts
 	runners   *workers.Runners
+	remote    *workers.Remote
 	progress  *progress.Record // nil in a cluster
 	tasks     *tasks.Dispatch
 	owners    // see connect

@@ -69,6 +69,9 @@ func (p *Pending) Match(
 
 	for i := range reserved {
 		d := &reserved[i]
+		if queue.IsOffer(d.Worker) { // no process of this node runs it
+			continue
+		}
 		switch p.handled[d.Lease] {
 		case started:
 			continue

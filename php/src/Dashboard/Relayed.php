@@ -57,6 +57,7 @@ final class Relayed
             'locks/force-release',
             'queues/NAME/failed/ID/restart',
             'queues/NAME/failed/ID/retry',
+            'queues/NAME/jobs/ID/free',
             'queues/NAME/jobs/ID/rerun',
             'queues/NAME/jobs/ID/run',
             'queues/NAME/limits',

@@ -56,7 +56,9 @@ func (c *Call) readOptional(members []member) error {
 	if err := readObject(c.Body, members); err != nil {
 		return err
 	}
-	c.Record("options", string(c.Body))
+	if !c.Route.OfWorker { // the body of a worker may have a payload
+		c.Record("options", string(c.Body))
+	}
 	return nil
 }
 
@@ -70,6 +72,11 @@ type member struct {
 // membersOf lists the fields of a struct, and gives them their defaults.
 func membersOf(body reflect.Value) (all []member) {
 	for described, field := range body.Fields() {
+		if described.Anonymous {
+			all = append(all, membersOf(field)...)
+			continue
+		}
+
 		name, option, _ := strings.Cut(described.Tag.Get("json"), ",")
 		m := member{name, option != "omitempty", field}
 		if preset, has := described.Tag.Lookup("default"); has {
@@ -86,7 +93,11 @@ func (m member) read(raw json.RawMessage) (ok bool) {
 	}
 
 	into := m.field.Addr().Interface()
-	ok = json.Unmarshal(raw, into) == nil
+	if raw[0] == '{' {
+		ok = Strictly(raw, into)
+	} else {
+		ok = json.Unmarshal(raw, into) == nil
+	}
 	if limited, is := m.field.Interface().(api.Limited); ok && is {
 		_, ok = limited.Check()
 	}

@@ -24,7 +24,7 @@ type Call struct {
 	OnSocket bool // it has come over a unix socket
 
 	Name    string // {queue}, {schedule} or {app} of the path
-	ID      string // {job} of the path
+	ID      string // {job}, {offer} or {delivery} of the path
 	Subject string // both as errors name them, such as "queue mail, job 1-2"
 	Body    []byte
 

@@ -40,6 +40,7 @@ func (p *Problem) WithCode(code int, err error) *Problem {
 	p.Code, p.Message = &code, err.Error()
 	p.HeldBack = errors.Is(err, command.ErrHeldBack)
 	p.NotAccepted = command.IsNotAccepted(err)
+	p.NotHeld = errors.Is(err, queue.ErrNotHeld)
 	return p
 }
 

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"encoding/base64"
+	"errors"
 	"sync/atomic"
 	"time"
 
 	"pogod/kv"
+	"pogod/queue"
 	"pogod/server/admin/call"
 	"pogod/server/api"
 )
@@ -15,6 +17,7 @@ import (
 // Store is what the handlers need of kv.Client.
 type Store interface {
 	kv.Store
+	Outlast(ctx context.Context, name, owner string, ttl time.Duration, lease uint64) (kv.Answer, error)
 	Stats(ctx context.Context) (kv.Stats, error)
 }
 
@@ -27,6 +30,7 @@ type LockList interface {
 type locks struct {
 	store   Store
 	held    LockList
+	leases  Leases
 	leaving func() bool
 	waiting atomic.Int32 // requests that may wait for a lock
 }
@@ -82,9 +86,18 @@ func (h *locks) holder(c *call.Call) (kv.Held, error) {
 }
 
 func (h *locks) acquire(c *call.Call, asked api.LockAcquire) (kv.Acquired, error) {
+	lease, err := h.leaseOf(c, asked.Delivery)
+	if err != nil {
+		return kv.Acquired{}, err
+	}
+
 	g, err := h.awaitLock(c, kv.Request{
 		Name: asked.Name, Owner: asked.Owner, TTL: duration(asked.TTL), Wait: duration(asked.Wait), Origin: origin(c),
+		Lease: lease,
 	})
+	if errors.Is(err, kv.ErrLeaseEnded) {
+		return kv.Acquired{}, refused(ofLock, queue.ErrNotHeld)
+	}
 	if err == nil && c.HasHungUp() {
 		h.store.GiveBack(g)
 		err = errHungUp
@@ -104,8 +117,26 @@ func (h *locks) forceRelease(c *call.Call, asked api.LockForceRelease) (kv.Fence
 }
 
 func (h *locks) refresh(c *call.Call, asked api.LockRefresh) (kv.Fenced, error) {
-	a, err := h.store.Refresh(c.Ctx, asked.Name, asked.Owner, duration(asked.TTL))
+	lease, err := h.leaseOf(c, asked.Untie)
+	if err != nil {
+		return kv.Fenced{}, err
+	}
+	a, err := h.store.Outlast(c.Ctx, asked.Name, asked.Owner, duration(asked.TTL), lease)
 	return fenced(c, asked.Name, a, err)
+}
+
+const ofLock = "the delivery of the lock"
+
+// leaseOf returns the lease of a remote worker's delivery, and 0 for "".
+func (h *locks) leaseOf(c *call.Call, delivery string) (uint64, error) {
+	if delivery == "" {
+		return 0, nil
+	}
+	d, err := h.leases.Held(c.Ctx, delivery)
+	if err != nil {
+		return 0, refused(ofLock, err)
+	}
+	return d.Lease, nil
 }
 
 // fenced answers a change of a held lock. The audit line has the code, for the status is 200 also if nothing changed.

@@ -32,6 +32,10 @@ type Node struct {
 	OutboxCalls OutboxCalls
 	Outboxes    Outboxes
 
+	Polls  Polls
+	Leases Leases
+	Steps  Steps
+
 	Cron      Cron
 	Timetable Timetable
 	Store     Store
@@ -84,9 +88,13 @@ func (n *Node) Handlers() []call.Handler {
 		searches{n.Searcher, filters, n.Shared}.handlers(),
 		outboxRoutes{n.OutboxCalls, n.Outboxes}.handlers(),
 
+		offers{n.Polls, n.Leases}.handlers(),
+		deliveries{n.Polls, n.Leases, n.Log}.handlers(),
+		steps{n.Leases, n.Steps}.handlers(),
+
 		schedules{n.Cron, n.Timetable, n.Views, n.Shared}.handlers(),
 		backfills{n.Cron, n.Timetable, n.CatchUp}.handlers(),
-		(&locks{store: n.Store, held: n.LockList, leaving: n.Leaving}).handlers(),
+		(&locks{store: n.Store, held: n.LockList, leases: n.Leases, leaving: n.Leaving}).handlers(),
 		values{n.Store}.handlers(),
 		events{n.Hub, n.Apps, n.Shared}.handlers(),
 

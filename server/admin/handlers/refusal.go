@@ -35,14 +35,16 @@ func refusal(subject string, err error) *call.Problem {
 		isAny(err, queue.ErrNotCompleted, queue.ErrNotEnded, queue.ErrNoReceiver, queue.ErrNoOutbox):
 		status = fasthttp.StatusNotFound
 	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused),
-		isAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate, outboxes.ErrInUse):
+		isAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate, outboxes.ErrInUse),
+		isAny(err, queue.ErrNotHeld, queue.ErrNotRemote):
 		status = fasthttp.StatusConflict
-	case isAny(err, queue.ErrTooManyQueues, queue.ErrOutboxLimit):
+	case isAny(err, queue.ErrTooManyQueues, queue.ErrOutboxLimit, queue.ErrRemoteLimit):
 		status = fasthttp.StatusInsufficientStorage
 	case isAny(err, queue.ErrFull): // not 409, because it is temporary
 		status = fasthttp.StatusInsufficientStorage
 		advice = ": try again when jobs are done, or raise its max_messages or max_bytes"
-	case isAny(err, queue.ErrPayloadTooLarge, client.ErrTooMany, command.ErrTooLarge, queue.ErrStepLimit):
+	case isAny(err, queue.ErrPayloadTooLarge, client.ErrTooMany, command.ErrTooLarge, queue.ErrStepLimit),
+		isAny(err, client.ErrStepPushesTooMany):
 		status = fasthttp.StatusRequestEntityTooLarge
 	case isAny(err, queue.ErrPayloadNotUTF8, cron.ErrRange):
 		status = fasthttp.StatusBadRequest

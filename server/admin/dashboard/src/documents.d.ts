@@ -2,6 +2,16 @@
 declare namespace Api {
 	type Time = string;
 
+	interface Accept {
+		timeout?: number;
+		worker: string;
+	}
+
+	interface Ack {
+		next?: Next | null;
+		output?: string;
+	}
+
 	interface Activity {
 		job: RunningJob | null;
 		pid: number;
@@ -29,6 +39,11 @@ declare namespace Api {
 		reason: string;
 		started_at: Time;
 		worker: string;
+	}
+
+	interface Await {
+		name: string;
+		timeout?: number | null;
 	}
 
 	interface Awaited {
@@ -152,6 +167,19 @@ declare namespace Api {
 		own: string;
 	}
 
+	interface Delivery {
+		attempts: number;
+		group?: string;
+		id: string;
+		job: string;
+		name?: string;
+		payload: string;
+		queue: string;
+		retried?: boolean;
+		timeout: number;
+		unfinished?: Unfinished;
+	}
+
 	interface Domain {
 		authority: string;
 		configured: boolean;
@@ -168,6 +196,11 @@ declare namespace Api {
 
 	interface DomainList {
 		domains: Array<Domain>;
+	}
+
+	interface Done {
+		code: number;
+		ok: boolean;
 	}
 
 	interface EarlierJob {
@@ -190,6 +223,13 @@ declare namespace Api {
 		data: string;
 		event: string;
 		except?: string;
+	}
+
+	interface Fail {
+		next?: Next | null;
+		output?: string;
+		payload?: string;
+		reason?: string;
 	}
 
 	interface FailedJob {
@@ -239,6 +279,12 @@ declare namespace Api {
 		findings: Array<Finding>;
 	}
 
+	interface FinishedStep {
+		name: string;
+		pushes?: Array<StepPush>;
+		result: string;
+	}
+
 	interface Formats {
 		backup: number;
 		data: number;
@@ -276,6 +322,16 @@ declare namespace Api {
 		next_cursor: string | null;
 		scanned: number;
 		total: number;
+	}
+
+	interface Free {
+		worker?: string;
+	}
+
+	interface Freed {
+		id: string;
+		queue: string;
+		worker: string;
 	}
 
 	interface Gone {
@@ -503,6 +559,13 @@ declare namespace Api {
 		orphaned: number;
 	}
 
+	interface KeptStep {
+		code: number;
+		duplicate?: boolean;
+		ok: boolean;
+		result: string;
+	}
+
 	interface Left {
 		left: string;
 	}
@@ -528,6 +591,13 @@ declare namespace Api {
 		role: "read" | "operate";
 	}
 
+	interface ListedSteps {
+		code: number;
+		max_steps: number;
+		ok: boolean;
+		steps: Array<Step>;
+	}
+
 	interface Lock {
 		expires_in: number | null;
 		fence: number;
@@ -541,6 +611,7 @@ declare namespace Api {
 	}
 
 	interface LockAcquire {
+		delivery?: string;
 		name: string;
 		owner: string;
 		ttl?: number;
@@ -589,6 +660,7 @@ declare namespace Api {
 		name: string;
 		owner: string;
 		ttl: number;
+		untie?: string;
 	}
 
 	interface LockRelease {
@@ -630,6 +702,11 @@ declare namespace Api {
 	interface MissingNode {
 		node: string;
 		reason: string;
+	}
+
+	interface Next {
+		queues: Array<string>;
+		worker: string;
 	}
 
 	interface NextSlots {
@@ -703,6 +780,17 @@ declare namespace Api {
 	interface NoticeList {
 		configured: boolean;
 		open: Array<Notice>;
+	}
+
+	interface Offer {
+		id: string;
+		queue: string;
+	}
+
+	interface Offered {
+		code: number;
+		offer: Offer | null;
+		ok: boolean;
 	}
 
 	interface OldestWait {
@@ -960,6 +1048,12 @@ declare namespace Api {
 		waiting: Array<number | null>;
 	}
 
+	interface Poll {
+		queues: Array<string>;
+		wait?: number;
+		worker: string;
+	}
+
 	interface Pool {
 		cancelled: number;
 		current_processes?: number;
@@ -981,6 +1075,13 @@ declare namespace Api {
 		waiting: number;
 	}
 
+	interface Postpone {
+		delay?: number;
+		hold?: "group" | "queue";
+		next?: Next | null;
+		output?: string;
+	}
+
 	interface Problem {
 		code?: number;
 		count?: number;
@@ -990,6 +1091,7 @@ declare namespace Api {
 		message?: string;
 		newest_id?: string;
 		not_accepted?: boolean;
+		not_held?: boolean;
 		outcome?: "nothing" | "unknown" | "partial";
 		ready?: boolean;
 		reason?: string;
@@ -1208,6 +1310,15 @@ declare namespace Api {
 		restart: Array<string>;
 	}
 
+	interface Release {
+		cause?: "error" | "timed_out" | "crashed" | "abandoned";
+		delay?: number | null;
+		next?: Next | null;
+		output?: string;
+		payload?: string;
+		reason?: string;
+	}
+
 	interface Reloaded {
 		reloaded: boolean;
 	}
@@ -1394,6 +1505,11 @@ declare namespace Api {
 		signed_out: boolean;
 	}
 
+	interface Sleep {
+		delay: number;
+		name: string;
+	}
+
 	interface StackFrame {
 		file: string;
 		function: string;
@@ -1437,6 +1553,13 @@ declare namespace Api {
 		until: Time | null;
 	}
 
+	interface StepPush {
+		options?: Record<string, unknown>;
+		payload?: string | null;
+		payloads?: Array<string>;
+		queue: string;
+	}
+
 	interface Storage {
 		damage?: string;
 		disk_free_bytes: number;
@@ -1477,6 +1600,13 @@ declare namespace Api {
 		total: number;
 	}
 
+	interface Suspension {
+		code: number;
+		ok: boolean;
+		result: string | null;
+		suspended: boolean;
+	}
+
 	interface Syncs {
 		buckets: Array<TimeBucket>;
 		count: number;
@@ -1503,8 +1633,17 @@ declare namespace Api {
 		token: string;
 	}
 
+	interface Touch {
+		timeout?: number;
+	}
+
 	interface Transferred {
 		leader: string;
+	}
+
+	interface Unfinished {
+		attempts: number;
+		reason: string;
 	}
 
 	interface Upcoming {

@@ -1,0 +1,201 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/internal/cut"
+	"pogod/queue"
+	"pogod/storage"
+)
+
+// Remote makes the calls of remote workers. It remembers nothing, so any node serves any call, and each may be repeated.
+// All fail with ErrNoRemoteWorkers until the feature level has them, and with the errors of Proposer.
+type Remote struct {
+	replica *Replica
+}
+
+// ErrNoRemoteWorkers is the command.ErrHeldBack of remote workers.
+var ErrNoRemoteWorkers = fmt.Errorf("remote workers need feature level 4: %w", command.ErrHeldBack)
+
+// ErrNoOffer is the ErrNotHeld of an offer.
+var ErrNoOffer error = offerGone{}
+
+type offerGone struct{}
+
+func (offerGone) Unwrap() error { return queue.ErrNotHeld }
+func (offerGone) Error() string {
+	return "this offer is not open: it has gone back, it was accepted, or the id is not that of an offer; poll again"
+}
+
+// Pollable checks that offers may be made from these queues. It fails as Replica.Reservable does.
+func (r *Remote) Pollable(ctx context.Context, queues []string) error {
+	if err := r.needLevel(ctx); err != nil {
+		return err
+	}
+	return r.replica.Reservable(ctx, queues)
+}
+
+// Offerable is Pollable without a wait, for a worker that holds a delivery.
+func (r *Remote) Offerable(queues []string) bool { return r.replica.checkQueues(queues) == nil }
+
+// Accept begins the attempt of an offered job. timeout is for a job that has none of its own; 0 means its queue's.
+// Errors: ErrUnknownQueue, ErrNoOffer, ErrRemoteLimit.
+func (r *Remote) Accept(ctx context.Context, name, offer, worker string, timeout time.Duration) (*queue.Delivery, error) {
+	if err := r.needLevel(ctx); err != nil {
+		return nil, err
+	}
+
+	cmd := onLease(&command.Command{Op: command.Accept, Queue: name, Worker: worker, Delay: millis(timeout)}, offer)
+	result, err := r.replica.operateOnJob(ctx, cmd)
+	switch {
+	case err != nil:
+		return nil, err
+	case result.Code == command.Full:
+		return nil, queue.ErrRemoteLimit
+	case result.Code != command.Accepted:
+		return nil, ErrNoOffer
+	}
+
+	d, err := r.find(ctx, cmd.Job, result.NewLease())
+	if err != nil && !errors.Is(err, queue.ErrNotHeld) { // the worker has the job, and must ask for it again
+		return nil, command.ErrOutcomeUnknown
+	}
+	return d, err
+}
+
+// Decline gives an offer back. Errors: ErrNoOffer.
+func (r *Remote) Decline(ctx context.Context, name, offer string) error {
+	if err := r.needLevel(ctx); err != nil {
+		return err
+	}
+
+	cmd := onLease(&command.Command{Op: command.Release, Queue: name, Cause: command.Unstarted}, offer)
+	err := r.replica.readHeld(ctx, func(state *queue.State, _ *storage.Tx) error {
+		d, runs := state.Delivery(name, cmd.Job)
+		if !runs || d.Lease != cmd.Lease || !queue.IsOffer(d.Worker) {
+			return ErrNoOffer
+		}
+		cmd = d.Release(command.Unstarted, "")
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return r.propose(ctx, cmd, ErrNoOffer)
+}
+
+// Held returns a delivery that a remote worker holds, or fails with ErrNotHeld.
+func (r *Remote) Held(ctx context.Context, delivery string) (*queue.Delivery, error) {
+	if err := r.needLevel(ctx); err != nil {
+		return nil, err
+	}
+	id, lease, ok := queue.ParseDeliveryID(delivery)
+	if !ok {
+		return nil, queue.ErrNotHeld
+	}
+	return r.find(ctx, id, lease)
+}
+
+func (r *Remote) find(ctx context.Context, id command.JobID, lease uint64) (*queue.Delivery, error) {
+	var d queue.Delivery
+	read := func(state *queue.State, _ *storage.Tx) (err error) {
+		d, err = state.Remote().Find(id, lease)
+		return err
+	}
+
+	// A lease that this copy has needs no wait for other writes. If it has ended, the log says so.
+	if r.replica.Inspect(read) == nil {
+		return &d, nil
+	}
+	return &d, r.replica.readHeld(ctx, read)
+}
+
+// Ending is how a remote worker ends an attempt.
+type Ending struct {
+	Op      command.Op // Ack, Release, Fail or Postpone
+	Output  string
+	Delay   time.Duration // for Release and Postpone
+	Cause   command.Cause // for Release
+	Holds   command.Holds // for Postpone
+	Reason  string        // for Release and Fail
+	Payload []byte        // likewise; empty: it stays
+}
+
+// Settle ends the attempt of a delivery from Held. Errors: ErrNotHeld, ErrPayloadTooLarge.
+func (r *Remote) Settle(ctx context.Context, d *queue.Delivery, e Ending) error {
+	limit, _ := r.replica.Queues().Declared(d.Queue)
+	if err := checkPayload(e.Payload, limit); err != nil {
+		return err
+	}
+
+	cmd := &command.Command{
+		Op: e.Op, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Output: cut.LastValid(e.Output, MaxOutput),
+		Delay: millis(e.Delay), Cause: e.Cause, Holds: e.Holds, Reason: CutReason(e.Reason), Payload: e.Payload,
+	}
+	if e.Op != command.Ack {
+		cmd.Moves = len(d.Payload)
+	}
+	return r.propose(ctx, cmd, queue.ErrNotHeld)
+}
+
+// Touch is Attempts.Touch for a delivery from Held.
+func (r *Remote) Touch(ctx context.Context, d *queue.Delivery, run time.Duration) error {
+	return r.propose(ctx, &command.Command{
+		Op: command.Touch, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Delay: millis(run), Moves: len(d.Payload),
+	}, queue.ErrNotHeld)
+}
+
+// Free ends the attempt of a remote worker as an interruption, and returns that worker's name. With a name in only, it
+// frees the job from no other. Errors: ErrUnknownQueue, ErrNoJob, ErrNotRemote.
+func (r *Remote) Free(ctx context.Context, name, job, only string) (worker string, err error) {
+	if err := r.needLevel(ctx); err != nil {
+		return "", err
+	}
+	d, err := r.running(ctx, name, job)
+	if err != nil {
+		return "", err
+	}
+
+	worker, isRemote := queue.RemoteName(d.Worker)
+	switch {
+	case !isRemote:
+		return "", fmt.Errorf("%w: no remote worker runs it", queue.ErrNotRemote)
+	case only != "" && only != worker:
+		return "", fmt.Errorf("%w: the remote worker %q runs it", queue.ErrNotRemote, worker)
+	}
+
+	ended := fmt.Errorf("%w: its attempt has just ended", queue.ErrNotRemote)
+	return worker, r.propose(ctx, d.Release(command.Interrupted, queue.ReasonFreed), ended)
+}
+
+// running returns the delivery that a job has now. It is zero if the job is not reserved.
+func (r *Remote) running(ctx context.Context, name, job string) (d queue.Delivery, err error) {
+	if err := r.replica.CatchUp(ctx); err != nil {
+		return d, err
+	}
+
+	id, _ := command.ParseJobID(job) // no job has the zero id
+	err = r.replica.Inspect(func(state *queue.State, tx *storage.Tx) error {
+		d, _ = state.Delivery(name, id)
+		_, err := state.Job(tx, name, id, r.replica.Now())
+		return err
+	})
+	return d, err
+}
+
+// propose fails with notHeld if the lease of the command has ended.
+func (r *Remote) propose(ctx context.Context, cmd *command.Command, notHeld error) error {
+	result, err := r.replica.operate(ctx, cmd)
+	if err == nil && result.Code != command.Accepted {
+		return notHeld
+	}
+	return err
+}
+
+func (r *Remote) needLevel(ctx context.Context) error {
+	return r.replica.need(ctx, (*command.Features).HasRemoteWorkers, ErrNoRemoteWorkers)
+}

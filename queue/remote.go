@@ -1,0 +1,176 @@
+package queue
+
+import (
+	"cmp"
+	"errors"
+	"strings"
+	"time"
+
+	"pogod/internal/command"
+)
+
+// A remote worker takes its jobs over the network, and must not lose them with the node that it has asked. So that node
+// only reserves an offer. Accept replaces the offer's lease with one that belongs to no session.
+
+// The limits of remote leases. Their jobs are in the memory of every node. A change needs a feature level.
+const (
+	MaxRemoteJobs  = 10_000
+	MaxRemoteBytes = 1 << 30 // of their payloads
+)
+
+// remoteGrace is graceAfterTimeout for a remote lease. Within it, a worker can give up on one node and ask another.
+const remoteGrace = 15 * time.Second
+
+// ReasonFreed is the reason of a remote attempt that an operator has ended.
+const ReasonFreed = "an operator has freed it from its remote worker"
+
+// These begin a job's Worker. No [[worker]] has a '/' in its name.
+const (
+	offerPrefix  = "offer/"
+	remotePrefix = "remote/"
+)
+
+// OfferWorker returns the worker for which a node reserves its offers from these queues.
+func OfferWorker(queues []string) string { return offerPrefix + strings.Join(queues, "/") }
+
+// IsOffer reports whether the jobs that are reserved for a worker are offers.
+func IsOffer(worker string) bool { return strings.HasPrefix(worker, offerPrefix) }
+
+// RemoteName returns the name that a remote worker has given itself. ok is false for any other worker.
+func RemoteName(worker string) (name string, ok bool) { return strings.CutPrefix(worker, remotePrefix) }
+
+// IsRemote reports whether a remote worker runs the job.
+func (j *Job) IsRemote() bool { return j.acceptedOffer != 0 }
+
+// grace is how much longer a reserved job's lease lasts than its time-out.
+func (j *Job) grace() time.Duration {
+	if j.IsRemote() {
+		return remoteGrace
+	}
+	return graceAfterTimeout
+}
+
+// isOffer reports whether a reserved job waits for an Accept.
+func (e *Env) isOffer(j *Job) bool {
+	return IsOffer(j.Worker) && e.Features.Follows(command.OffersUncharged)
+}
+
+// RemoteLeases has the jobs that remote workers run.
+type RemoteLeases struct {
+	list    leaseList
+	byLease map[uint64]*Job
+	bytes   int      // of their payloads
+	ended   []uint64 // by the last command
+}
+
+// Remote returns the remote leases.
+func (s *State) Remote() *RemoteLeases { return &s.remote }
+
+// Len returns how many there are.
+func (r *RemoteLeases) Len() int { return len(r.byLease) }
+
+// Has reports whether a lease is held by a remote worker.
+func (r *RemoteLeases) Has(lease uint64) bool { return r.byLease[lease] != nil }
+
+// Find returns the delivery with that job and lease, or fails with ErrNotHeld.
+func (r *RemoteLeases) Find(id command.JobID, lease uint64) (Delivery, error) {
+	j := r.byLease[lease]
+	if j == nil || j.ID != id {
+		return Delivery{}, ErrNotHeld
+	}
+	return j.delivery(), nil
+}
+
+// All returns the deliveries, oldest lease first.
+func (r *RemoteLeases) All() []Delivery { return r.list.appendTo(make([]Delivery, 0, r.Len())) }
+
+// Ended returns the leases that the last command has ended. The next command overwrites them.
+func (r *RemoteLeases) Ended() []uint64 { return r.ended }
+
+func (r *RemoteLeases) hasRoomFor(j *Job) bool {
+	return r.Len() < MaxRemoteJobs && r.bytes+len(j.Payload) <= MaxRemoteBytes
+}
+
+func (r *RemoteLeases) add(j *Job) {
+	r.list.add(j)
+	r.byLease[j.Lease] = j
+	r.bytes += len(j.Payload)
+}
+
+// end is for a job that has left its leaseList.
+func (r *RemoteLeases) end(j *Job) {
+	delete(r.byLease, j.Lease)
+	r.bytes -= len(j.Payload)
+	r.ended = append(r.ended, j.Lease)
+	j.acceptedOffer, j.spared = 0, 0
+}
+
+// accept gives an offered job to a remote worker. It answers Full at the limits of remote leases. An offer that cannot
+// be accepted goes back at once.
+//
+// The lease changes, so that the node which has made the offer can no longer give the job back.
+func (s *State) accept(env *Env, q *queueState, c *command.Command) (command.Result, error) {
+	worker := remotePrefix + c.Worker
+	if j := s.running(q, c.Job); j != nil && j.IsRemote() && j.acceptedOffer == c.Lease && j.Worker == worker {
+		return s.acceptAgain(env, j), nil
+	}
+
+	j := s.held(env, q, c)
+	switch {
+	case j == nil || !env.isOffer(j):
+		return failure(command.Failure)
+	case j.Stopping:
+		return command.Result{Code: command.Failure}, s.giveBack(env, j)
+	case !s.remote.hasRoomFor(j):
+		return command.Result{Code: command.Full}, s.giveBack(env, j)
+	}
+
+	j.leaseList.drop(j)
+	j.acceptedOffer = j.Lease
+	j.Lease = env.next()
+	j.Session, j.Node = 0, ""
+	j.Worker = worker
+	s.remote.add(j)
+
+	j.ReservedAt = env.Now
+	j.Deadline = j.deadline(env.Now, cmp.Or(j.Options().Timeout, c.RunFor()))
+	s.firstDeadline = min(s.firstDeadline, j.Deadline)
+	s.rewrite(j)
+	return command.Result{Code: command.Accepted, Next: j.Lease}, nil
+}
+
+// acceptAgain answers a worker that has not heard the first answer. It has not begun, so its time begins anew.
+func (s *State) acceptAgain(env *Env, j *Job) command.Result {
+	run := j.timeout()
+	j.ReservedAt = env.Now
+	j.Deadline = max(j.Deadline, j.deadline(env.Now, run))
+	j.spared = j.Deadline - j.deadline(env.Now, run)
+	s.rewrite(j)
+	return command.Result{Code: command.Accepted, Duplicate: true, Next: j.Lease}
+}
+
+// settleOffer applies a command that names the lease of an offer. Nobody has run the job, so it can only go back.
+func (s *State) settleOffer(env *Env, j *Job, c *command.Command) (command.Result, error) {
+	if c.Op != command.Release {
+		return failure(command.Failure)
+	}
+	return command.Result{Code: command.Accepted}, s.giveBack(env, j)
+}
+
+func (s *State) giveBack(env *Env, j *Job) error { return s.release(env, j, command.Unstarted, 0, "") }
+
+// spare lets a remote lease that has ended last so many milliseconds more.
+func (s *State) spare(env *Env, j *Job, millis int64) {
+	j.spared += env.Now + millis - j.Deadline
+	j.Deadline = env.Now + millis
+	s.firstDeadline = min(s.firstDeadline, j.Deadline)
+	s.rewrite(j)
+}
+
+// freeRemote ends all remote leases of a state that is restored.
+func (s *State) freeRemote(env *Env) (err error) {
+	for j := s.remote.list.first; j != nil; j = s.remote.list.first {
+		err = errors.Join(err, s.takeBack(env, j, command.Interrupted, ReasonInDoubt))
+	}
+	return err
+}

@@ -1,0 +1,64 @@
+package admin
+
+import (
+	"context"
+	"time"
+
+	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/server/admin/handlers"
+	"pogod/workers"
+)
+
+// remote is the part of complete that serves remote workers.
+type remote struct{ c *complete }
+
+func (c *complete) Polls() handlers.Polls   { return remote{c} }
+func (c *complete) Leases() handlers.Leases { return remote{c} }
+func (c *complete) Steps() handlers.Steps   { return remote{c} }
+
+func (r remote) Pollable(context.Context, []string) error      { return r.c.did("poll") }
+func (r remote) Offerable([]string) bool                       { return true }
+func (r remote) Decline(context.Context, string, string) error { return r.c.did("decline") }
+
+func (r remote) Poll(context.Context, workers.Poll, time.Duration) (*queue.Delivery, error) {
+	return sample[*queue.Delivery](r.c), nil
+}
+
+func (r remote) PollWith(_ context.Context, _ workers.Poll, settle func() error) (*queue.Delivery, error) {
+	return sample[*queue.Delivery](r.c), settle()
+}
+
+func (r remote) Accept(context.Context, string, string, string, time.Duration) (*queue.Delivery, error) {
+	return new(sample[queue.Delivery](r.c)), r.c.did("accept")
+}
+
+func (r remote) Held(context.Context, string) (*queue.Delivery, error) {
+	return &queue.Delivery{Queue: "mail"}, nil
+}
+
+func (r remote) Settle(context.Context, *queue.Delivery, client.Ending) error {
+	return r.c.did("settle")
+}
+
+func (r remote) Touch(context.Context, *queue.Delivery, time.Duration) error { return r.c.did("touch") }
+
+func (r remote) Free(context.Context, string, string, string) (string, error) {
+	return "pod-1", r.c.did("free")
+}
+
+func (r remote) Steps(context.Context, string, string) ([]queue.Step, error) {
+	return sample[[]queue.Step](r.c), r.c.err
+}
+
+func (r remote) KeepStep(context.Context, string, string, client.Work) (*queue.Step, error) {
+	return sample[*queue.Step](r.c), r.c.did("keep a step")
+}
+
+func (r remote) Sleep(context.Context, string, string, string, time.Duration) (*queue.Step, error) {
+	return sample[*queue.Step](r.c), r.c.did("sleep")
+}
+
+func (r remote) WaitFor(context.Context, string, string, string, time.Duration) (*queue.Step, error) {
+	return sample[*queue.Step](r.c), r.c.did("wait")
+}

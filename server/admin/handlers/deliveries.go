@@ -1,0 +1,132 @@
+package handlers
+
+import (
+	"errors"
+	"log/slog"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/queuejson"
+	"pogod/server/admin/call"
+	"pogod/server/api"
+	"pogod/workers/joblog"
+)
+
+// deliveries extends and ends the attempts of remote workers.
+type deliveries struct {
+	polls  Polls
+	leases Leases
+	log    *slog.Logger
+}
+
+func (h deliveries) handlers() []call.Handler {
+	return []call.Handler{
+		call.WithBody(api.AckDelivery, h.ack),
+		call.WithBody(api.ReleaseDelivery, h.release),
+		call.WithBody(api.FailDelivery, h.fail),
+		call.WithBody(api.PostponeDelivery, h.postpone),
+		call.WithBody(api.TouchDelivery, h.touch),
+		call.WithBody(api.FreeJob, h.free),
+	}
+}
+
+// deliveryOf returns the delivery in a call's path. It refuses one that a node's own process holds.
+func deliveryOf(c *call.Call, leases Leases) (*queue.Delivery, error) {
+	d, err := leases.Held(c.Ctx, c.ID)
+	if err == nil && d.Queue != c.Name {
+		err = queue.ErrNotHeld
+	}
+	return d, refused(c.Subject, err)
+}
+
+func (h deliveries) ack(c *call.Call, asked api.Ack) (api.Offered, error) {
+	return h.settle(c, asked, client.Ending{Op: command.Ack})
+}
+
+var causes = map[string]command.Cause{
+	"": command.Broke, "error": command.Broke, "timed_out": command.TimedOut, "crashed": command.Crashed,
+	"abandoned": command.Interrupted,
+}
+
+var errCause = errors.New("cause must be error, timed_out, crashed or abandoned, and cannot come with a delay")
+
+func (h deliveries) release(c *call.Call, asked api.Release) (api.Offered, error) {
+	cause, known := causes[asked.Cause]
+	e := client.Ending{Op: command.Release, Cause: cause, Reason: asked.Reason, Payload: []byte(asked.Payload)}
+	switch {
+	case !known || asked.Cause != "" && asked.Delay != nil:
+		return api.Offered{}, call.BadArgument(errCause)
+	case asked.Delay != nil:
+		e.Cause, e.Delay = command.Asked, duration(*asked.Delay)
+	case cause == command.Interrupted: // only with this reason does the attempt count as unfinished
+		e.Reason = queue.ReasonAbandoned
+	}
+	return h.settle(c, asked.Ack, e)
+}
+
+func (h deliveries) fail(c *call.Call, asked api.Fail) (api.Offered, error) {
+	return h.settle(c, asked.Ack, client.Ending{Op: command.Fail, Reason: asked.Reason, Payload: []byte(asked.Payload)})
+}
+
+var holds = map[string]command.Holds{"": command.HoldsNothing, "group": command.HoldsGroup, "queue": command.HoldsQueue}
+
+func (h deliveries) postpone(c *call.Call, asked api.Postpone) (api.Offered, error) {
+	hold, known := holds[asked.Hold]
+	if !known {
+		return api.Offered{}, call.BadArgument(errors.New("hold must be group or queue"))
+	}
+	return h.settle(c, asked.Ack, client.Ending{Op: command.Postpone, Delay: duration(asked.Delay), Holds: hold})
+}
+
+// settle ends an attempt. A queue in "next" that cannot be polled does not keep finished work from being settled: the
+// worker gets no offer, and its poll then says why.
+func (h deliveries) settle(c *call.Call, asked api.Ack, e client.Ending) (api.Offered, error) {
+	d, err := deliveryOf(c, h.leases)
+	if err != nil {
+		return api.Offered{}, err
+	}
+
+	e.Output = asked.Output
+	settle := func() error { return h.leases.Settle(c.Ctx, d, e) }
+	var offer *queue.Delivery
+	if next := asked.Next; next != nil && h.leases.Offerable(next.Queues) {
+		offer, err = h.polls.PollWith(c.Ctx, pollOf(c, next.Worker, next.Queues), settle)
+	} else {
+		err = settle()
+	}
+	if err != nil {
+		return api.Offered{}, refused(c.Subject, err)
+	}
+
+	h.logEnding(d, e)
+	return offered(offer), nil
+}
+
+// logEnding writes the lines that an attempt on the node would have.
+func (h deliveries) logEnding(d *queue.Delivery, e client.Ending) {
+	reason := client.CutReason(e.Reason)
+	switch {
+	case d.Stopping:
+	case e.Op == command.Fail:
+		joblog.Failure(h.log, d, reason)
+	case e.Op == command.Release && e.Cause != command.Asked:
+		joblog.Release(h.log, d, e.Cause, reason)
+	case e.Op == command.Release && d.Last:
+		joblog.Failure(h.log, d, queue.ReasonMaxAttempts)
+	}
+}
+
+func (h deliveries) touch(c *call.Call, asked api.Touch) (queuejson.Done, error) {
+	d, err := deliveryOf(c, h.leases)
+	if err != nil {
+		return queuejson.Done{}, err
+	}
+	return queuejson.Succeeded, refused(c.Subject, h.leases.Touch(c.Ctx, d, duration(asked.Timeout)))
+}
+
+func (h deliveries) free(c *call.Call, asked api.Free) (api.Freed, error) {
+	worker, err := h.leases.Free(c.Ctx, c.Name, c.ID, string(asked.Worker))
+	c.Record("worker", worker)
+	return api.Freed{Queue: c.Name, ID: c.ID, Worker: worker}, refused(c.Subject, err)
+}

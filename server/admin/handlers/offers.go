@@ -1,0 +1,94 @@
+package handlers
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"pogod/queue"
+	"pogod/queue/client"
+	"pogod/queue/queuejson"
+	"pogod/server/admin/call"
+	"pogod/server/api"
+	"pogod/workers"
+)
+
+// Polls is what the handlers need of workers.Remote.
+type Polls interface {
+	Poll(ctx context.Context, asked workers.Poll, wait time.Duration) (*queue.Delivery, error)
+	PollWith(ctx context.Context, asked workers.Poll, settle func() error) (*queue.Delivery, error)
+}
+
+// Leases is what the handlers need of client.Remote.
+type Leases interface {
+	Pollable(ctx context.Context, queues []string) error
+	Offerable(queues []string) bool
+	Accept(ctx context.Context, name, offer, worker string, timeout time.Duration) (*queue.Delivery, error)
+	Decline(ctx context.Context, name, offer string) error
+	Held(ctx context.Context, delivery string) (*queue.Delivery, error)
+	Settle(ctx context.Context, d *queue.Delivery, e client.Ending) error
+	Touch(ctx context.Context, d *queue.Delivery, run time.Duration) error
+	Free(ctx context.Context, name, job, only string) (worker string, err error)
+}
+
+// offers gives jobs to remote workers.
+type offers struct {
+	polls  Polls
+	leases Leases
+}
+
+func (h offers) handlers() []call.Handler {
+	return []call.Handler{
+		call.WithBody(api.PollOffer, h.poll),
+		call.WithBody(api.AcceptOffer, h.accept),
+		call.Answer(api.DeclineOffer, h.decline),
+	}
+}
+
+// timeToAnswer is how long before the end of its call the wait of a poll is over.
+const timeToAnswer = 500 * time.Millisecond
+
+func (h offers) poll(c *call.Call, asked api.Poll) (api.Offered, error) {
+	if err := h.leases.Pollable(c.Ctx, asked.Queues); err != nil {
+		return api.Offered{}, refused("the poll", err)
+	}
+
+	end, _ := c.Ctx.Deadline()
+	wait := min(duration(asked.Wait), time.Until(end)-timeToAnswer)
+	offer, err := h.polls.Poll(c.Ctx, pollOf(c, asked.Worker, asked.Queues), wait)
+	if err != nil {
+		return api.Offered{}, call.NotNow(1, "%v; try again, or try another node", err)
+	}
+	return offered(offer), nil
+}
+
+// pollOf takes a queue that is named twice at its first place.
+func pollOf(c *call.Call, worker api.WorkerName, queues api.QueueOrder) workers.Poll {
+	poll := workers.Poll{Worker: string(worker), IsGone: c.HasHungUp}
+	for _, name := range queues {
+		if !slices.Contains(poll.Queues, name) {
+			poll.Queues = append(poll.Queues, name)
+		}
+	}
+	return poll
+}
+
+func offered(offer *queue.Delivery) api.Offered {
+	doc := api.Offered{Done: queuejson.Succeeded}
+	if offer != nil {
+		doc.Offer = &api.Offer{Queue: offer.Queue, ID: offer.ID()}
+	}
+	return doc
+}
+
+func (h offers) accept(c *call.Call, asked api.Accept) (api.Delivery, error) {
+	d, err := h.leases.Accept(c.Ctx, c.Name, c.ID, string(asked.Worker), duration(asked.Timeout))
+	if err != nil {
+		return api.Delivery{}, refused(c.Subject, err)
+	}
+	return api.Delivery{Message: queuejson.OfDelivery(d), Name: d.Name, Timeout: d.Timeout.Seconds()}, nil
+}
+
+func (h offers) decline(c *call.Call) (queuejson.Done, error) {
+	return queuejson.Succeeded, refused(c.Subject, h.leases.Decline(c.Ctx, c.Name, c.ID))
+}

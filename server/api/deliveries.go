@@ -1,0 +1,148 @@
+package api
+
+import (
+	"pogod/queue/outbox"
+	"pogod/queue/queuejson"
+)
+
+// The operations with which a remote worker ends an attempt.
+var (
+	AckDelivery = post[Ack, Offered](deliveryPath+"/ack", Operators|App, ofDelivery(Route{
+		ID: "ackDelivery", Summary: "Say that a job is done",
+		Description: "A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has " +
+			"settled it. With `next`, the answer may have an offer. If it has none, poll.",
+		Example: `{"next":{"worker":"pod-1:42","queues":["high","low"]}}`, OptionalBody: true, MaxBody: outputBody,
+	}))
+	ReleaseDelivery = post[Release, Offered](deliveryPath+"/release", Operators|App, ofDelivery(Route{
+		ID: "releaseDelivery", Summary: "Let a job be tried again, or fail after its last attempt",
+		Example: `{"reason":"the mail server is down"}`, OptionalBody: true, MaxBody: LongBody,
+	}))
+	FailDelivery = post[Fail, Offered](deliveryPath+"/fail", Operators|App, ofDelivery(Route{
+		ID: "failDelivery", Summary: "Give a job up",
+		Example: `{"reason":"there is no such order"}`, OptionalBody: true, MaxBody: LongBody,
+	}))
+	PostponeDelivery = post[Postpone, Offered](deliveryPath+"/postpone", Operators|App, ofDelivery(Route{
+		ID: "postponeDelivery", Summary: "Put a job back without spending an attempt",
+		Example: `{"delay":30,"hold":"group"}`, OptionalBody: true, MaxBody: outputBody,
+	}))
+)
+
+// The operations of an attempt that may go on.
+var (
+	TouchDelivery = post[Touch, queuejson.Done](deliveryPath+"/touch", Operators|App, ofDelivery(Route{
+		ID: "touchDelivery", Summary: "Give an attempt more time",
+		Description: "It also gets 409 if somebody has deleted the job. Stop the work then, and release the job.",
+		Example:     `{"timeout":600}`, OptionalBody: true,
+	}))
+	ListSteps = get[queuejson.ListedSteps](deliveryPath+"/steps", Operators|App, ofWorker(Route{
+		ID: "listSteps", Summary: "List the steps that a job has kept", Problems: []int{409, 504},
+	}))
+	KeepStep = post[outbox.FinishedStep, queuejson.KeptStep](deliveryPath+"/steps", Operators|App, ofWorker(Route{
+		ID: "keepStep", Summary: "Keep the result of a step, and push its jobs",
+		Description: "The first result of a name counts, and only that call pushes.",
+		Example:     `{"name":"charge","result":"1250","pushes":[{"queue":"mail","payload":"receipt"}]}`,
+		MaxBody:     LongBody, Problems: []int{400, 404, 409, 413, 504, 507},
+	}))
+	SleepDelivery = post[Sleep, queuejson.Suspension](deliveryPath+"/sleep", Operators|App, ofDelivery(Route{
+		ID: "sleepDelivery", Summary: "Let a job go on later, unless it has slept under that name",
+		Example: `{"name":"cool-off","delay":86400}`,
+	}))
+	AwaitSignal = post[Await, queuejson.Suspension](deliveryPath+"/wait", Operators|App, ofDelivery(Route{
+		ID: "awaitSignal", Summary: "Let a job wait for a signal, unless that has come or timed out",
+		Example: `{"name":"paid","timeout":3600}`,
+	}))
+)
+
+// FreeJob is for the job of a remote worker that has vanished.
+var FreeJob = post[Free, Freed](v1+"/queues/{queue}/jobs/{job}/free", Operators, Route{
+	ID: "freeJob", Tag: "workers", Summary: "Take a job from its remote worker",
+	Description: "The attempt ends as an interruption. pogod cannot stop the worker, so if that is still alive, the " +
+		"job may run twice.",
+	Example: `{"worker":"pod-1:42"}`, OptionalBody: true, Relayed: true, Problems: []int{400, 404, 409, 504},
+})
+
+const (
+	deliveryPath = v1 + "/queues/{queue}/deliveries/{delivery}"
+	outputBody   = 1 << 20
+)
+
+// ofDelivery completes a route that changes a delivery.
+func ofDelivery(r Route) Route {
+	r.Problems = []int{400, 409, 413, 504}
+	return ofWorker(r)
+}
+
+// Ack is the body of an ack. All bodies that settle have its members.
+type Ack struct {
+	Output string `json:"output,omitempty"` // what the attempt has printed; its last 8 KiB are kept
+	Next   *Next  `json:"next,omitempty"`
+}
+
+// Next is a Poll that does not wait.
+//
+// Asks for the next offer in the same commit.
+type Next struct {
+	Worker WorkerName `json:"worker"`
+	Queues QueueOrder `json:"queues"`
+}
+
+// Check implements Limited.
+func (v Next) Check() (form string, ok bool) {
+	worker, isWorker := v.Worker.Check()
+	queues, areQueues := v.Queues.Check()
+	return "an object with worker (" + worker + ") and queues (" + queues + ")", isWorker && areQueues
+}
+
+// Fail is the body of FailDelivery.
+type Fail struct {
+	Reason  string `json:"reason,omitempty"`  // its first 8 KiB are kept
+	Payload string `json:"payload,omitempty"` // in place of the job's
+	Ack
+}
+
+// Release is the body of ReleaseDelivery.
+type Release struct {
+	// Seconds until the next attempt. Without them, the job's back-off decides.
+	Delay *Span `json:"delay,omitempty"`
+	// Only without a delay. A crash counts against max_crashes, and not against max_attempts. An abandoned attempt
+	// counts against neither, and its job is ready at once.
+	Cause string `json:"cause,omitempty" schema:"enum: [error, timed_out, crashed, abandoned], default: error"`
+	Fail
+}
+
+// Postpone is the body of PostponeDelivery.
+type Postpone struct {
+	Delay Span   `json:"delay,omitempty"`                              // seconds
+	Hold  string `json:"hold,omitempty" schema:"enum: [group, queue]"` // what waits with the job
+	Ack
+}
+
+// Touch is the body of TouchDelivery.
+type Touch struct {
+	// Seconds from now; by default the time-out of the job or its queue. An attempt never gets shorter.
+	Timeout Span `json:"timeout,omitempty"`
+}
+
+// Sleep is the body of SleepDelivery.
+type Sleep struct {
+	Name  string `json:"name" schema:"minLength: 1, maxLength: 256"`
+	Delay Span   `json:"delay"` // seconds
+}
+
+// Await is the body of AwaitSignal.
+type Await struct {
+	Name    string `json:"name" schema:"minLength: 1, maxLength: 256"`
+	Timeout *Span  `json:"timeout,omitempty"` // seconds; by default it waits for ever
+}
+
+// Free is the body of FreeJob.
+type Free struct {
+	Worker WorkerName `json:"worker,omitempty"` // only if this worker still has the job
+}
+
+// Freed is the answer of FreeJob.
+type Freed struct {
+	Queue  string `json:"queue"`
+	ID     string `json:"id"`
+	Worker string `json:"worker"` // that had the job
+}
