@@ -14,7 +14,6 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
-	"pogod/server/cli/datacmd"
 )
 
 // aBackup is one of a new node.
@@ -81,7 +80,10 @@ func TestBackup(t *testing.T) {
 	}
 
 	code, out, errs = run(Deps{}, "backup", "--admin", at, file, "--force", "--json")
-	var doc datacmd.BackupDoc
+	var doc struct {
+		File, Node, Version string
+		Bytes, Format       int64
+	}
 	err = json.Unmarshal([]byte(out), &doc)
 	if code != 0 || err != nil || doc.File != file || doc.Bytes != st.Size() || doc.Node == "" ||
 		doc.Version != "0.1.0" || doc.Format != 1 {

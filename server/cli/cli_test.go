@@ -27,10 +27,8 @@ import (
 	"pogod/server/admin/admintest"
 	"pogod/server/admin/handlers"
 	"pogod/server/api"
-	"pogod/server/cli/ask"
 	"pogod/server/cli/local"
 	"pogod/server/cli/remote"
-	"pogod/server/cli/statuscmd"
 	"pogod/server/cli/view"
 	"pogod/server/cluster"
 	"pogod/server/cluster/compare"
@@ -41,6 +39,8 @@ var update = flag.Bool("update", false, "write what the tests see into testdata"
 
 func TestMain(m *testing.M) {
 	local.MachineFile, local.MachineSocket = "/nonexistent/pogod.toml", "/nonexistent/pogod.sock"
+	os.Unsetenv("NO_COLOR") // a test's terminal has colours, whatever the developer's has
+	os.Unsetenv("TERM")
 	goleak.VerifyTestMain(m,
 		// fasthttp keeps one ticking clock for the whole process, for the Date header.
 		goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"),
@@ -86,6 +86,21 @@ func runOn(on screens, d Deps, args ...string) (code int, stdout, stderr string)
 	return code, out.String(), errs.String()
 }
 
+// outputFor returns what a command prints if its node answers every request with doc.
+func outputFor(t *testing.T, doc any, colours view.Paint, args ...string) string {
+	t.Helper()
+	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_ = json.NewEncoder(w).Encode(doc)
+	}))
+	defer node.Close()
+
+	code, out, errs := runOn(screens{stdout: bool(colours)}, Deps{}, append(args, "--admin", node.URL)...)
+	if code != 0 || errs != "" {
+		t.Errorf("%q: %d %s", args, code, errs)
+	}
+	return out
+}
+
 func TestView(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{"full", "empty", "small", "follower"} {
@@ -98,13 +113,12 @@ func TestView(t *testing.T) {
 			t.Fatal(err)
 		}
 		for suffix, p := range map[string]view.Paint{"": false, ".colour": true} {
-			var b bytes.Buffer
-			statuscmd.Print(&b, &s, noon, p)
-			golden(t, name+suffix+".txt", b.String())
-			if p == false && strings.ContainsAny(b.String(), "\x1b\r") {
+			out := outputFor(t, s, p, "status")
+			golden(t, name+suffix+".txt", out)
+			if p == false && strings.ContainsAny(out, "\x1b\r") {
 				t.Error("a terminal sequence without colour")
 			}
-			if strings.Contains(b.String(), "\x1b[2J") {
+			if strings.Contains(out, "\x1b[2J") {
 				t.Error("a queue's name clears the screen")
 			}
 		}
@@ -509,28 +523,21 @@ func TestWatch(t *testing.T) {
 		p.Now = func() time.Time { return noon }
 		stopped := false
 		p.Tick = func() (<-chan time.Time, func()) { return ticks, func() { stopped = true } }
-		u, err := remote.AdminURL(h.URL)
-		if err != nil {
-			t.Fatal(err)
-		}
-		ctx, cancel := context.WithCancel(t.Context())
-		ended := make(chan error, 1)
 		p.IsTerminal = func(io.Writer) bool { return screen }
-		uncoloured := newProgram(Deps{Stdout: &out}).Console
-		q := &ask.Question{Console: uncoloured, Node: &remote.Target{URL: u}}
-		q.Now = p.Now
-		look := func() ([]byte, error) { return statuscmd.Text(ctx, q, false) }
-		go func() { ended <- p.Watch(ctx, false, look) }() // ended by cancel
+
+		ctx, cancel := context.WithCancel(t.Context())
+		ended := make(chan int, 1)
+		go func() { ended <- p.execute(ctx, []string{"status", "--watch", "--admin", h.URL}) }() // ended by cancel
 		for range 3 {
 			select {
 			case ticks <- noon: // taken after a look is printed
-			case err := <-ended:
-				t.Fatal(err)
+			case code := <-ended:
+				t.Fatal(code, errs.String())
 			}
 		}
 		cancel()
-		if err := <-ended; err != nil || !stopped {
-			t.Error(err, stopped)
+		if code := <-ended; code != 0 || !stopped {
+			t.Error(code, stopped)
 		}
 		if n := strings.Count(out.String(), "QUEUE"); n < 2 {
 			t.Errorf("%d views in %q", n, out.String())

@@ -1,12 +1,10 @@
 package cli
 
 import (
-	"bytes"
 	"strings"
 	"testing"
 
 	"pogod/server/api"
-	"pogod/server/cli/clustercmd"
 )
 
 func TestClusterClock(t *testing.T) {
@@ -17,12 +15,10 @@ func TestClusterClock(t *testing.T) {
 	if len(c.Nodes) != 4 {
 		t.Errorf("%+v", c)
 	}
-	var b bytes.Buffer
-	clustercmd.PrintClock(&b, &s.Clock, true)
-	golden(t, "clock.colour.txt", b.String())
-	b.Reset()
-	clustercmd.PrintClock(&b, &api.Clock{Nodes: []api.NodeClock{{Node: "alone", Self: true, Voter: true}}}, false)
-	golden(t, "clock_unknown.txt", b.String())
+
+	golden(t, "clock.colour.txt", outputFor(t, s.Clock, true, "cluster", "clock"))
+	alone := api.Clock{Nodes: []api.NodeClock{{Node: "alone", Self: true, Voter: true}}}
+	golden(t, "clock_unknown.txt", outputFor(t, alone, false, "cluster", "clock"))
 }
 
 func TestClusterClockReset(t *testing.T) {

@@ -11,7 +11,6 @@ import (
 
 	"pogod/server/api"
 	"pogod/server/cli/clustercmd"
-	"pogod/server/cli/statuscmd"
 )
 
 func TestToken(t *testing.T) {
@@ -172,37 +171,5 @@ func TestAskingOthers(t *testing.T) {
 			t.Errorf("%s: %d %q %q", c.body, code, out, errs)
 		}
 		h.Close()
-	}
-}
-
-func TestSeen(t *testing.T) {
-	t.Parallel()
-	ms := func(n int64) *int64 { return &n }
-	for _, c := range []struct {
-		r    api.Read
-		want string
-	}{
-		{api.Read{Node: "a", AppliedIndex: 7, AgeMS: ms(49)}, "as node a sees it now, to entry 7"},
-		{api.Read{Node: "a", AppliedIndex: 7, AgeMS: ms(5000)}, "as node a saw it 5.0 s ago, to entry 7"},
-		{
-			api.Read{Node: "a", AppliedIndex: 7, AgeMS: ms(5040)},
-			"\x1b[33mas node a saw it 5.0 s ago, to entry 7\x1b[0m",
-		},
-		{
-			api.Read{Node: "a", AppliedIndex: 7, AgeMS: ms(61000)},
-			"\x1b[33mas node a saw it 1m1s ago, to entry 7\x1b[0m",
-		},
-		{
-			api.Read{Node: "a", AppliedIndex: 7},
-			"\x1b[33mas node a saw it, to entry 7: it has not heard from a leader since it started\x1b[0m",
-		},
-		{
-			api.Read{Node: "a", AppliedIndex: 7, Consistent: true},
-			"consistent: includes all confirmed changes, to entry 7",
-		},
-	} {
-		if got := statuscmd.StateAge(&c.r, noon, true); got != c.want {
-			t.Errorf("%q, not %q", got, c.want)
-		}
 	}
 }

@@ -19,7 +19,6 @@ import (
 	"pogod/queue/client"
 	"pogod/queue/search"
 	"pogod/server/api"
-	"pogod/server/cli/queuecmd"
 )
 
 // queued is the admin endpoint's fake node with a queue, mail, of failed jobs.
@@ -345,11 +344,10 @@ func TestQueueTables(t *testing.T) {
 			t.Errorf("%s: %d %q %q", name, code, out, errs)
 		}
 	}
-	var b bytes.Buffer
+
 	doc := q.mail()
 	doc.Ready, doc.Paused = false, true
-	queuecmd.PrintQueue(&b, &doc, noon, true)
-	golden(t, "queue_show.colour.txt", b.String())
+	golden(t, "queue_show.colour.txt", outputFor(t, doc, true, "queue", "show", "mail"))
 
 	code, out, errs := run(Deps{}, "queue", "failed", "mail", "--cursor", "3", "--limit", "2", "--admin", addr)
 	if code != 0 || errs != "" || strings.Count(out, "\n") != 3 || !strings.Contains(out, "1767322985000-1 ") ||

@@ -162,16 +162,15 @@ func TestWhatAQueueWaitsFor(t *testing.T) {
 	}, noon, false)
 	fmt.Fprintln(&b)
 
-	page := api.JobPage{State: "ready", Jobs: make([]api.ListedJob, 2)}
+	page := api.JobPage{Queue: "mail", State: "ready", Jobs: make([]api.ListedJob, 2)}
 	for i, group := range []string{"acme", ""} {
 		j := &page.Jobs[i]
 		j.ID, j.OriginalID, j.Queue, j.State, j.PushedAt = "1-2", "1-2", "mail", "ready", noon
 		j.Group, j.Priority = group, queue.DefaultPriority
 	}
 	page.Jobs[0].WaitsFor = queue.ForGroupRate
-	queuecmd.PrintJobs(&b, &page, noon, false)
-	fmt.Fprintln(&b)
-	queuecmd.PrintJob(&b, &api.JobWithTrail{ListedJob: page.Jobs[0]}, noon, false)
+	fmt.Fprintln(&b, outputFor(t, page, false, "queue", "peek", "mail"))
+	fmt.Fprint(&b, outputFor(t, page.Jobs[0], false, "queue", "show", "mail", "1-2"))
 
 	golden(t, "queue_waits.txt", b.String())
 }

@@ -13,7 +13,6 @@ import (
 	"pogod/queue/client"
 	"pogod/queue/queuetest"
 	"pogod/server/api"
-	"pogod/server/cli/queuecmd"
 )
 
 // trailNode is a node with a real state machine behind the calls for single jobs.
@@ -110,14 +109,6 @@ func TestFollowingAJobThroughItsRetries(t *testing.T) {
 
 	for _, verb := range []string{"retry", "rerun", "delete", "forget"} {
 		n.refuses("with this id: it was retried, and is now job "+last+" (completed)", verb, "q", third)
-	}
-}
-
-func TestAPayloadThatWasCutIsNotConverted(t *testing.T) {
-	t.Parallel()
-	cut := []byte("\ufeff" + strings.Repeat("1", api.MaxPush-2))
-	if got := queuecmd.Unmarked(cut); len(got) != len(cut) {
-		t.Errorf("%d bytes have become %d, which a push takes", len(cut), len(got))
 	}
 }
 

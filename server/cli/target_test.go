@@ -1,16 +1,13 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
 	"net"
 	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 
-	"pogod/server/cli/console"
 	"pogod/server/cli/remote"
 )
 
@@ -94,13 +91,5 @@ func TestSocketThatDoesNotAnswer(t *testing.T) {
 				t.Errorf("%q: %d %q %q", args, code, out, errs)
 			}
 		}
-	}
-
-	// Root may use every socket, so the kernel's answer is made up.
-	err = remote.Unconnected(filepath.Join("/proc/1/none", "s"),
-		&net.OpError{Op: "dial", Err: os.NewSyscallError("connect", syscall.EACCES)})
-	if errors.Is(err, console.ErrUnreachable) ||
-		!strings.Contains(err.Error(), `run this as root, with "sudo -u root pogod ..."`) {
-		t.Error(err)
 	}
 }

@@ -54,7 +54,7 @@ pushes wait up to two seconds for these clocks.`,
 			})
 		}
 		return ask.Show(ctx, q, remote.To(api.GetClock), func(c *api.Clock) error {
-			PrintClock(con.Stdout, c, con.Colours())
+			printClock(con.Stdout, c, con.Colours())
 			return nil
 		})
 	})
@@ -68,8 +68,8 @@ func instant(t *time.Time) string {
 	return t.UTC().Format("2006-01-02 15:04:05.000 UTC")
 }
 
-// PrintClock prints cluster time and the nodes' clocks for people.
-func PrintClock(w io.Writer, c *api.Clock, p view.Paint) {
+// printClock prints cluster time and the nodes' clocks for people.
+func printClock(w io.Writer, c *api.Clock, p view.Paint) {
 	label := view.Labels(w, p, 6)
 	at := instant(c.Time)
 	if ahead := time.Duration(c.AheadMS) * time.Millisecond; ahead >= api.ClockOff {

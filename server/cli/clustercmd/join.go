@@ -49,7 +49,7 @@ until you have checked that the others have all jobs.`,
 					`"pogod cluster token" prints one on a member`, cmd.CommandPath())
 			}
 			var err error
-			member, err = MemberAddress(args[0])
+			member, err = memberAddress(args[0])
 			if err != nil {
 				return console.Usage("ADDRESS %v", err)
 			}
@@ -149,19 +149,19 @@ func remindOfAdvertise(l *local.Node) {
 	}
 }
 
-// MemberAddress reads the address of another node, whose port may be left out.
-func MemberAddress(text string) (string, error) {
+// memberAddress reads the address of another node, whose port may be left out.
+func memberAddress(text string) (string, error) {
 	one, err := typed.Address(text)
 	if err != nil {
 		return "", err
 	}
 
-	one = WithPort(one)
+	one = withPort(one)
 	return one, config.CheckAddress(one)
 }
 
-// WithPort adds the default port to an address that has none.
-func WithPort(address string) string {
+// withPort adds the default port to an address that has none.
+func withPort(address string) string {
 	if _, _, err := net.SplitHostPort(address); err == nil {
 		return address
 	}

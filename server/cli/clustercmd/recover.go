@@ -78,7 +78,7 @@ and cluster.replaced.`,
 
 	local.Command(l, cmd, func(l *local.Node, _ []string) (*Recovery, error) {
 		return recoverNode(cmd.Context(), l, dry || !yes, leave)
-	}, PrintRecovered)
+	}, printRecovered)
 	cmd.PostRunE = func(*cobra.Command, []string) error {
 		if !dry && !yes {
 			return errors.New("nothing was changed: if this is what you want, run it again with --yes")
@@ -161,8 +161,8 @@ func (doc *Recovery) describe(r raftfsm.Recovery) {
 	}
 }
 
-// PrintRecovered says what is kept, and what may be missing.
-func PrintRecovered(l *local.Node, r *Recovery) error {
+// printRecovered says what is kept, and what may be missing.
+func printRecovered(l *local.Node, r *Recovery) error {
 	var b strings.Builder
 	word := "recovered"
 	if r.DryRun {

@@ -28,8 +28,8 @@ import (
 // silentFor is how long a node may send no data during a backup.
 const silentFor = 30 * time.Second
 
-// BackupDoc is the JSON of backup and restore.
-type BackupDoc struct {
+// backupDoc is the JSON of backup and restore.
+type backupDoc struct {
 	File  string `json:"file"`  // absolute path
 	Bytes int64  `json:"bytes"` // of the file
 	raftfsm.BackupHeader
@@ -107,7 +107,7 @@ func backupTo(ctx context.Context, q *ask.Question, path string, force bool) (er
 		}
 	}()
 
-	doc := BackupDoc{File: path}
+	doc := backupDoc{File: path}
 	err = q.Measured("backup", func(m *console.Meter) error {
 		doc.BackupHeader, err = receive(ctx, q, &storage.Steady{File: f}, m)
 		return err

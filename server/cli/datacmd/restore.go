@@ -23,7 +23,7 @@ import (
 
 // restored is the JSON of restore.
 type restored struct {
-	BackupDoc
+	backupDoc
 	DataDir string `json:"data_dir"` // absolute path
 	DryRun  bool   `json:"dry_run"`  // nothing was written
 

@@ -31,9 +31,9 @@ func readPayload(ctx context.Context, q *ask.Question, flag, file string) ([]byt
 	return read(f)
 }
 
-// Unmarked returns what was read as UTF-8 without a byte order mark. What is no such text, or was not read to its end,
+// unmarked returns what was read as UTF-8 without a byte order mark. What is no such text, or was not read to its end,
 // stays as it is, so that the caller's checks refuse it.
-func Unmarked(read []byte) []byte {
+func unmarked(read []byte) []byte {
 	text, err := textfile.Unmark(read)
 	if err != nil || len(read) > api.MaxPush {
 		return read
@@ -44,7 +44,7 @@ func Unmarked(read []byte) []byte {
 // asPayload is unmarked for a payload. No JSON may begin with UTF-8's mark, but another payload may need it, such as a
 // table for a spreadsheet. That one keeps it, with a warning.
 func asPayload(q *ask.Question, read []byte) []byte {
-	text := Unmarked(read)
+	text := unmarked(read)
 	if !bytes.HasPrefix(read, []byte(textfile.Mark)) || len(text) == 0 || json.Valid(text) {
 		return text
 	}

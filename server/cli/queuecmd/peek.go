@@ -37,11 +37,11 @@ Each page says how to get the next one. Pages are smaller when jobs are large.`,
 	}
 
 	which.stateFlag(cmd)
-	return paging(con, cmd, &which, api.ListJobs, PrintJobs)
+	return paging(con, cmd, &which, api.ListJobs, printJobs)
 }
 
-// PrintJobs prints a page for people. It leaves out columns that no job needs.
-func PrintJobs(w io.Writer, page *api.JobPage, now time.Time, p view.Paint) {
+// printJobs prints a page for people. It leaves out columns that no job needs.
+func printJobs(w io.Writer, page *api.JobPage, now time.Time, p view.Paint) {
 	if len(page.Jobs) == 0 {
 		p.Line(w, view.Dim, "no %s job", terminal.Line(page.State))
 		return

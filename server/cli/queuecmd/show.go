@@ -63,7 +63,7 @@ its outcome is one of these:
 			return showJob(ctx, q, args[0], args[1])
 		}
 
-		err := ask.Render(ctx, q, onQueue(api.GetQueue, args[0]), PrintQueue)
+		err := ask.Render(ctx, q, onQueue(api.GetQueue, args[0]), printQueue)
 		if _, isID := command.ParseJobID(args[0]); isID && err != nil {
 			err = fmt.Errorf("%w\nif that is the id of a job, \"pogod queue search %s\" finds its queue", err, args[0])
 		}
@@ -79,8 +79,8 @@ its outcome is one of these:
 	return cmd
 }
 
-// PrintQueue prints a queue for people.
-func PrintQueue(w io.Writer, q *api.Queue, now time.Time, p view.Paint) {
+// printQueue prints a queue for people.
+func printQueue(w io.Writer, q *api.Queue, now time.Time, p view.Paint) {
 	label := view.Labels(w, p, 8)
 	name := p.In(view.Bold, terminal.Line(q.Queue))
 	if !q.Ready {
@@ -168,7 +168,7 @@ func showJob(ctx context.Context, q *ask.Question, name, id string) error {
 		if job.ID != id {
 			q.Colours().Line(q.Stdout, view.Yellow, "%s was retried: this is its newest job", terminal.Line(id))
 		}
-		PrintJob(q.Stdout, job, q.Now(), q.Colours())
+		printJob(q.Stdout, job, q.Now(), q.Colours())
 		printSoFar(ctx, q, &job.ListedJob)
 		earlierJobs(q.Stdout, job, q.Now(), q.Colours())
 		return nil
@@ -181,8 +181,8 @@ func nameNodes(attempts []queuejson.AttemptStatus, named func(id string) string)
 	}
 }
 
-// PrintJob prints a job for people.
-func PrintJob(w io.Writer, job *api.JobWithTrail, now time.Time, p view.Paint) {
+// printJob prints a job for people.
+func printJob(w io.Writer, job *api.JobWithTrail, now time.Time, p view.Paint) {
 	j := &job.ListedJob
 	label := func(name, text string) { // nothing for an empty text
 		for line := range strings.Lines(text) {

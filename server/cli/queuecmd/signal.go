@@ -134,7 +134,7 @@ func (f *signalFlags) value(ctx context.Context, q *ask.Question, args []string)
 	if err != nil {
 		return nil, err
 	}
-	return typedValue(strings.TrimRight(string(Unmarked(read)), "\r\n"))
+	return typedValue(strings.TrimRight(string(unmarked(read)), "\r\n"))
 }
 
 // typedValue turns what people type into JSON.

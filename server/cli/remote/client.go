@@ -125,7 +125,7 @@ func Unanswered(base *Target, changes bool, err error) error {
 		return fmt.Errorf("the node at %s did not answer the request (%s): the change may be done, now or later; "+
 			"check before you try again", base, terminal.Line(Cause(err).Error()))
 	case base.Socket != "" && DialFailed(err):
-		return Unconnected(base.Socket, err)
+		return unconnected(base.Socket, err)
 	}
 	return console.NoNode(
 		`no node answers at %s (%s): start one with "pogod serve", or name its admin address with --admin`,

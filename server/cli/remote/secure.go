@@ -31,17 +31,17 @@ func (e *Endpoint) bearer(cmd *cobra.Command) (string, error) {
 	case byFlag:
 		return token(e.token, "--token")
 	case fileByFlag:
-		return TokenOf(e.tokenFile, "--token-file")
+		return tokenOf(e.tokenFile, "--token-file")
 	case os.Getenv(tokenEnv) != "":
 		return token(os.Getenv(tokenEnv), "the environment's "+tokenEnv)
 	case os.Getenv(tokenFileEnv) != "":
-		return TokenOf(os.Getenv(tokenFileEnv), "the environment's "+tokenFileEnv)
+		return tokenOf(os.Getenv(tokenFileEnv), "the environment's "+tokenFileEnv)
 	}
 	return "", nil
 }
 
-// TokenOf reads a token from a file. from is the flag or variable that has named it.
-func TokenOf(file, from string) (string, error) {
+// tokenOf reads a token from a file. from is the flag or variable that has named it.
+func tokenOf(file, from string) (string, error) {
 	text, err := textfile.Read(file, maxToken)
 	if err != nil {
 		return "", console.Usage("%s: %v", from, err)

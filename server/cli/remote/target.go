@@ -180,8 +180,8 @@ func (t *Target) isPublic(c Request) bool {
 	return t.public != nil && c.Query == "" && (c.Path == api.GetStatus.Path || c.Path == api.Readiness.Path)
 }
 
-// Unconnected is the error for a failed connection to the socket.
-func Unconnected(socket string, err error) error {
+// unconnected is the error for a failed connection to the socket.
+func unconnected(socket string, err error) error {
 	which := "say with --config or --data which node you mean"
 	if local.Exists(local.MachineFile) && filepath.Base(filepath.Dir(socket)) == ".pogod" {
 		which += " (this machine's: --config " + local.MachineFile + ")"

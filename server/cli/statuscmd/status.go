@@ -42,9 +42,9 @@ how old it may be. --consistent waits until the node has caught up with the lead
 
 	return ask.Command(con, cmd, nil, func(ctx context.Context, q *ask.Question, _ []string) error {
 		if watch {
-			return con.Watch(ctx, q.JSON, func() ([]byte, error) { return Text(ctx, q, consistent) })
+			return con.Watch(ctx, q.JSON, func() ([]byte, error) { return statusText(ctx, q, consistent) })
 		}
-		text, err := Text(ctx, q, consistent)
+		text, err := statusText(ctx, q, consistent)
 		if err != nil {
 			return err
 		}
@@ -52,8 +52,8 @@ how old it may be. --consistent waits until the node has caught up with the lead
 	})
 }
 
-// Text asks once for the status, and returns what to print.
-func Text(ctx context.Context, q *ask.Question, consistent bool) ([]byte, error) {
+// statusText asks once for the status, and returns what to print.
+func statusText(ctx context.Context, q *ask.Question, consistent bool) ([]byte, error) {
 	body, err := remote.FetchJSON(ctx, q.Node, remote.To(api.GetStatus).WithFlag("consistent", consistent).Request)
 	if err != nil {
 		return nil, err
@@ -67,6 +67,6 @@ func Text(ctx context.Context, q *ask.Question, consistent bool) ([]byte, error)
 		return nil, remote.Unreadable(q.Node, err)
 	}
 	var b bytes.Buffer
-	Print(&b, &s, q.Now(), q.Colours())
+	printStatus(&b, &s, q.Now(), q.Colours())
 	return b.Bytes(), nil
 }

@@ -16,8 +16,8 @@ import (
 	"pogod/server/cli/view"
 )
 
-// Print prints a status for people. Ages are as of now.
-func Print(w io.Writer, s *api.Status, now time.Time, p view.Paint) {
+// printStatus prints a status for people. Ages are as of now.
+func printStatus(w io.Writer, s *api.Status, now time.Time, p view.Paint) {
 	label := view.Labels(w, p, 7)
 	nodeLines(label, s, now, p)
 	if s.Node.IsStarting() {
@@ -90,7 +90,7 @@ func raftLines(label func(name, text string), s *api.Status, now time.Time, p vi
 		fmt.Sprintf("%s, %s, term %d, commit %d, applied %d, in the file %d", terminal.Line(r.State), leader, r.Term,
 			r.CommitIndex, r.AppliedIndex, r.CommittedIndex))
 	if len(r.Members) > 1 || s.Read.Consistent {
-		label("state", StateAge(&s.Read, now, p))
+		label("state", stateAge(&s.Read, now, p))
 	}
 }
 
@@ -154,8 +154,8 @@ func reached(list []api.Member, p view.Paint) string {
 // oldAfter is the age at which a state is shown in yellow. A leader normally confirms it each second.
 const oldAfter = 5 * time.Second
 
-// StateAge says whose state it is, and how old it may be.
-func StateAge(r *api.Read, now time.Time, p view.Paint) string {
+// stateAge says whose state it is, and how old it may be.
+func stateAge(r *api.Read, now time.Time, p view.Paint) string {
 	who := "as node " + terminal.Line(r.Node) + " saw it"
 	switch {
 	case r.Consistent:
