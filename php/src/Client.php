@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod;
 
 use Pogod\Http\Api;
+use Pogod\Http\Setting;
 use Pogod\Node\Gateway;
 use Pogod\Pushes\Block;
 use Pogod\Pushes\NodeSender;
@@ -16,8 +17,9 @@ use ValueError;
  * All that a script can ask of pogod without being a worker, from any PHP.
  *
  * Each method stands for a native function, and answers and throws as that does (see stubs/). Where pogo.so is
- * loaded, it calls the function. Elsewhere it makes one HTTP request, and never repeats it: *unavailable* (2) says that
- * nothing was done, and *failed* (5) that the outcome may be unknown.
+ * loaded, it calls the function. Elsewhere it uses HTTP: *unavailable* (2) says that nothing was done, and *failed* (5)
+ * that the outcome may be unknown. A call that has done nothing goes on to the next address. After an unknown outcome,
+ * only a question or a push with an `idempotency_key` does.
  *
  * | Over HTTP | Code | The message ends |
  * |---|---|---|
@@ -40,13 +42,14 @@ final class Client
     /**
      * The arguments count only for calls over HTTP. For one that is null or empty, its variable is read.
      *
-     * @param string|null $url       POGOD_URL: the node's [admin] listen, or a proxy. Without it, the node's socket.
+     * @param string|null $url       POGOD_URL: the node's [admin] listen, or a proxy, or several with commas between
+     *                               them. Without it, the node's socket.
      * @param string|null $token     POGOD_TOKEN: for the URL, with the role app
      * @param string|null $tokenFile POGOD_TOKEN_FILE: has the token, and is read at each call
      * @param string|null $authority POGOD_ADMIN_CA: a PEM file of the certificates to trust, in place of the system's
      * @param string|null $directory where the search for .pogod begins, in place of the working directory
-     * @param float       $timeout   seconds for a call; clear() and purgeFailed() wait at least 130, kvClear() 120
-     *                               more, and lockAcquire() its `wait` more
+     * @param float       $timeout   seconds for a call at each address; clear() and purgeFailed() wait at least 130,
+     *                               kvClear() 120 more, and lockAcquire() its `wait` more
      */
     public function __construct(
         ?string $url = null,
@@ -64,10 +67,10 @@ final class Client
         class_exists(Gateway::class) || require_once __DIR__ . '/autoload.php';
 
         $this->node = new Gateway(static fn (): Api => new Api(
-            self::setting($url, 'POGOD_URL'),
-            $tokenFile && !$token ? null : self::setting($token, 'POGOD_TOKEN'),
-            self::setting($tokenFile, 'POGOD_TOKEN_FILE'),
-            self::setting($authority, 'POGOD_ADMIN_CA'),
+            Setting::of($url, 'POGOD_URL'),
+            $tokenFile && !$token ? null : Setting::of($token, 'POGOD_TOKEN'),
+            Setting::of($tokenFile, 'POGOD_TOKEN_FILE'),
+            Setting::of($authority, 'POGOD_ADMIN_CA'),
             $directory,
             $timeout,
         ));
@@ -245,8 +248,8 @@ final class Client
     }
 
     /**
-     * Stands for `pogo_lock_acquire`. Over HTTP no lock is tied, and a wait takes one request for each 20 seconds. If
-     * the answer is lost, or a signal handler throws meanwhile, the lock may be held.
+     * Stands for `pogo_lock_acquire`. Over HTTP only a remote worker's job ties a lock, and a wait takes one request
+     * for each 20 seconds. If the answer is lost, or a signal handler throws meanwhile, the lock may be held.
      *
      * @param array{wait?: int|float, tied?: bool} $options
      */
@@ -325,11 +328,5 @@ final class Client
     public function node(): Gateway
     {
         return $this->node;
-    }
-
-    /** Some readers of .env fill only the arrays. */
-    private static function setting(#[SensitiveParameter] ?string $given, string $variable): ?string
-    {
-        return trim($given ?: (string) ($_ENV[$variable] ?? $_SERVER[$variable] ?? getenv($variable))) ?: null;
     }
 }

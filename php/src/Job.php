@@ -71,6 +71,24 @@ final readonly class Job
         return $lease->postpone($seconds, $hold) ?? $lease->release((int) ceil($seconds));
     }
 
+    /** Puts the job back, as `pogo_queue_release` does, and returns its code. It needs no extension. */
+    public function release(int $seconds = 0): int
+    {
+        return (new Lease($this->queue, $this->id))->release($seconds);
+    }
+
+    /** Gives the job up, as `pogo_queue_fail` does, and returns its code. It needs no extension. */
+    public function fail(string $reason = ''): int
+    {
+        return (new Lease($this->queue, $this->id))->fail($reason);
+    }
+
+    /** Gives the attempt more time, as `pogo_queue_touch` does, and returns its code. It needs no extension. */
+    public function touch(int $seconds = 0): int
+    {
+        return (new Lease($this->queue, $this->id))->touch($seconds);
+    }
+
     /** Whether postpone() was called, or sleep() or waitFor() has ended the attempt. */
     public function isPostponed(): bool
     {

@@ -5,7 +5,9 @@ declare(strict_types=1);
 namespace Pogod;
 
 use Pogod\Node\Code;
+use Pogod\Node\Extension;
 use Pogod\Node\Lease;
+use Pogod\Remote\Loop;
 use Pogod\Steps\Suspended;
 use Throwable;
 
@@ -21,47 +23,71 @@ final class Worker
      * with its queue's back-off, or fail it after max_attempts. The script ends by that and is started again at
      * once, with nothing left of what went wrong. Do not catch the exception around run().
      *
-     * A handler may settle its job itself, with pogo_queue_release or pogo_queue_fail and the job's queue and id;
-     * the ack after it changes nothing then. To try later without spending an attempt: `return $job->postpone(30);`
+     * A handler may settle its job itself, with `$job->release()` or `$job->fail()`; the ack after it changes nothing
+     * then. To try later without spending an attempt: `return $job->postpone(30);`
      *
      * A handler that sleeps or waits leaves by the exception Suspended, which ends only that attempt. A step whose
      * result can never be kept fails its job at once.
      *
      * In a worker with `work_ahead`, the next job does not wait until the ack is on disk.
      *
-     * @param callable(Job): mixed $handler what it returns is not used
+     * Without pogo.so, the script is a remote worker, and finds its nodes as Client does. It returns after SIGTERM or
+     * SIGINT, once its job has ended, and sits out any outage. Nobody would start it again, so an exception is logged
+     * and releases the job, and the script goes on. At the job's time-out an Error is thrown within the handler. If
+     * that has not ended 5 seconds later, the script exits with 1. Signals and time-outs need pcntl.
+     *
+     * @param callable(Job): mixed     $handler what it returns is not used
+     * @param list<string>|string|null $queues  of a remote worker, the most urgent first, such as "high,low". Without
+     *                                          them POGOD_QUEUES counts, and then "default".
+     *
+     * @throws \RuntimeException if a remote worker's URL or token is wrong, or its nodes are too old
+     * @throws \ValueError       for a queue that cannot exist
      */
-    public static function run(callable $handler): void
+    public static function run(callable $handler, array|string|null $queues = null): void
     {
+        if (!class_exists(Extension::class)) { // a script may have required this file without an autoloader
+            require_once __DIR__ . '/autoload.php';
+        }
+
+        if (!Extension::isLoaded()) {
+            (new Loop((new Client())->node()->poller(), $queues, self::attempt(...)))->run($handler);
+
+            return;
+        }
+
         $one = static function (string $message) use ($handler): void {
-            $job = Job::fromMessage($message);
-            $lease = new Lease($job->queue, $job->id);
-            try {
-                $handler($job);
-            } catch (Suspended $e) {
-                if ($e->isLost) {
-                    trigger_error("job {$job->job} of queue {$job->queue} stops at {$e->getMessage()}", E_USER_WARNING);
-                }
-
-                return;
-            } catch (Throwable $e) {
-                if ($job->steps()->forbidsRetry($e)) {
-                    $lease->fail($e::class . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}");
-                }
-
-                throw $e;
-            }
-            if ($job->isPostponed()) { // on an older node, an ack would replace a call that got no quorum
-                return;
-            }
-
-            $code = $lease->ackSoon();
-            if ($code !== Code::ACCEPTED && $code !== Code::FAILED) { // failed: it was settled, or its time was up
-                $name = "job {$job->job} of queue {$job->queue}";
-                trigger_error("$name was done, but its ack was answered {$code}: it will run again", E_USER_WARNING);
-            }
+            self::attempt($handler, Job::fromMessage($message));
         };
         while (frankenphp_handle_request($one)) {
+        }
+    }
+
+    private static function attempt(callable $handler, Job $job): void
+    {
+        $lease = new Lease($job->queue, $job->id);
+        try {
+            $handler($job);
+        } catch (Suspended $e) {
+            if ($e->isLost) {
+                trigger_error("job {$job->job} of queue {$job->queue} stops at {$e->getMessage()}", E_USER_WARNING);
+            }
+
+            return;
+        } catch (Throwable $e) {
+            if ($job->steps()->forbidsRetry($e)) {
+                $lease->fail($e::class . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}");
+            }
+
+            throw $e;
+        }
+        if ($job->isPostponed()) { // on an older node, an ack would replace a call that got no quorum
+            return;
+        }
+
+        $code = $lease->ackSoon();
+        if ($code !== Code::ACCEPTED && $code !== Code::FAILED) { // failed: it was settled, or its time was up
+            $name = "job {$job->job} of queue {$job->queue}";
+            trigger_error("$name was done, but its ack was answered {$code}: it will run again", E_USER_WARNING);
         }
     }
 }

@@ -109,8 +109,8 @@ final class Relay
         $seconds = $method === 'GET' ? self::SECONDS_TO_READ : self::SECONDS_TO_CHANGE;
 
         try {
-            [$address, $target] = [$this->api->address(), self::target($segments, $query)];
-            [$status, $text, $head] = $this->api->send($address, $method, $target, $body, $headers, $seconds);
+            $target = self::target($segments, $query);
+            [$status, $text, $head] = $this->api->send($method, $target, $body, $headers, $seconds);
         } catch (Unsent $e) {
             throw new Refusal(502, "pogod does not answer: {$e->getMessage()}. Does `pogod serve` run?");
         } catch (Lost $e) {

@@ -14,6 +14,10 @@ final class Address
     /** PHP would cut a longer path, and connect to whatever is there. */
     private const LONGEST_SOCKET = PHP_OS_FAMILY === 'Linux' ? 107 : 103;
 
+    /** Seconds to connect to the only address, and to one of several. The latter allows for one lost packet. */
+    private const CONNECT_ALONE = 10.0;
+    private const CONNECT_AMONG_OTHERS = 2.0;
+
     /**
      * @param string $name   for messages
      * @param string $remote for stream_socket_client
@@ -25,26 +29,47 @@ final class Address
         public readonly string $remote,
         public readonly string $host = 'localhost',
         public readonly string $prefix = '',
+        public readonly float $secondsToConnect = self::CONNECT_ALONE,
     ) {
     }
 
+    /**
+     * @param string $urls with commas, semicolons or blanks between them; a path may have the first two as well
+     *
+     * @return non-empty-list<self>
+     *
+     * @throws Unsent
+     */
+    public static function ofUrls(string $urls): array
+    {
+        $each = array_unique(preg_split('~[\s,;]+(?=https?://)~i', trim($urls, " \t\r\n,;")));
+        $seconds = count($each) > 1 ? self::CONNECT_AMONG_OTHERS : self::CONNECT_ALONE;
+
+        return array_map(static fn (string $url): self => self::ofUrl($url, $seconds), array_values($each));
+    }
+
     /** @throws Unsent if it is no such URL. The message leaves it out, because it may hold a password. */
-    public static function ofUrl(string $url): self
+    public static function ofUrl(string $url, float $secondsToConnect): self
     {
         $pattern = '~^(https?)://([\w.-]+|\[[\da-f:.]+\])(?::(\d{1,5}))?(/[^\x00-\x20\x7f-\xff?#]*)?$~Di';
         if (!preg_match($pattern, $url, $parts, PREG_UNMATCHED_AS_NULL) || (int) $parts[3] > 65535) {
-            throw new Unsent('POGOD_URL must be like https://host:8082 or http://host/prefix, without a user or query');
+            throw new Unsent(
+                'POGOD_URL must be like https://host:8082 or http://host/prefix, without a user or query, '
+                . 'or several of those with commas between them',
+                Unsent::BAD_SETTING,
+            );
         }
 
         [, $scheme, $host, $port, $path] = $parts;
         $secure = strtolower($scheme) === 'https';
         if ($secure && !extension_loaded('openssl')) {
-            throw new Unsent("$url needs PHP's extension openssl");
+            throw new Unsent("$url needs PHP's extension openssl", Unsent::BAD_SETTING);
         }
 
         $remote = $secure ? "tls://$host:" . ($port ?? 443) : "tcp://$host:" . ($port ?? 80);
+        $prefix = rtrim($path ?? '', '/');
 
-        return new self($url, $remote, $port === null ? $host : "$host:$port", rtrim($path ?? '', '/'));
+        return new self($url, $remote, $port === null ? $host : "$host:$port", $prefix, $secondsToConnect);
     }
 
     /** @throws Unsent if this PHP cannot connect to it */
@@ -58,5 +83,10 @@ final class Address
         }
 
         return new self($path, "unix://$path");
+    }
+
+    public function isSocket(): bool
+    {
+        return str_starts_with($this->remote, 'unix:');
     }
 }

@@ -4,18 +4,22 @@ declare(strict_types=1);
 
 namespace Pogod\Http;
 
+use Closure;
 use Pogod\Node\Code;
 use SensitiveParameter;
 use SensitiveParameterValue;
 use ValueError;
 
 /**
- * Makes requests to a node's HTTP API, each once, and tells what has become of them.
+ * Makes requests to the HTTP API of one cluster, and tells what has become of them.
  *
  * @internal
  */
 final class Api
 {
+    /** Seconds for which a remote job's own calls wait for a node. They count against its time-out. */
+    private const PATIENCE_OF_JOB = 30.0;
+
     /** Why the last request failed; null if it did not. */
     public ?string $error = null;
 
@@ -23,6 +27,12 @@ final class Api
 
     /** More lines for the head of each request. */
     private string $headers = '';
+
+    /** The origin of the remote job whose call is being made. */
+    private ?string $job = null;
+
+    /** @var non-empty-list<Address>|null those of the URL */
+    private ?array $addresses = null;
 
     /** Pogod\Client describes the parameters. They are checked at each request, so that a mistake is a refusal. */
     public function __construct(
@@ -45,6 +55,37 @@ final class Api
         return $copy;
     }
 
+    /** The same for all instances that have the same way to their nodes. */
+    public function destination(): string
+    {
+        return $this->url ?? Socket::find($this->directory);
+    }
+
+    /** The same for all instances that also have the same credentials. */
+    public function identity(): string
+    {
+        $settings = [$this->destination(), $this->token->getValue(), $this->tokenFile, $this->authority];
+
+        return hash('sha256', serialize($settings));
+    }
+
+    /** Returns the result of $calls. Its requests name a remote job as their origin, and sit out a node's restart. */
+    public function forJob(string $origin, Closure $calls): mixed
+    {
+        $before = $this->job;
+        $this->job = $origin;
+        try {
+            return $calls();
+        } finally {
+            $this->job = $before;
+        }
+    }
+
+    public function isForJob(): bool
+    {
+        return $this->job !== null;
+    }
+
     /**
      * @param string $path     what follows /api/v1/
      * @param string $expected a member that the answer must have: any web server can say 200
@@ -52,27 +93,74 @@ final class Api
      *
      * @throws Refused|Unsent|Lost|ValueError
      */
-    public function request(string $method, string $path, string $expected, string $body = '', int $atLeast = 0): array
-    {
-        return $this->ask($method, $path, $expected, $body, $atLeast)[0];
+    public function request(
+        string $method,
+        string $path,
+        string $expected,
+        string $body = '',
+        int $atLeast = 0,
+        Repeat $repeat = Repeat::Never,
+    ): array {
+        $longer = max(0, $atLeast - $this->timeout);
+
+        return $this->ask($this->prepare($method, $path, $body, $longer, $repeat), $expected)[0];
     }
 
     /**
-     * As request(), but returns the node's own JSON.
-     *
-     * @param float $longer seconds that the node may take on top of the time-out
-     *
-     * @throws Refused|Unsent|Lost|ValueError
+     * @param float  $longer seconds that the node may take on top of the time-out
+     * @param Repeat $repeat for a change; a question may always be repeated
      */
-    public function document(string $method, string $path, string $expected, string $body, float $longer): string
+    public function prepare(
+        string $method,
+        string $path,
+        string $body,
+        float $longer = 0.0,
+        Repeat $repeat = Repeat::Never,
+    ): Request {
+        $repeat = $method === 'GET' ? Repeat::Always : $repeat;
+        $origin = $body === '' ? '' : Origin::header($this->job);
+
+        // An outbox does not wait for a node: a transaction may be open, and the sweeper pushes what is left.
+        $patience = $this->isForJob() && !str_starts_with($path, 'outbox/') ? self::PATIENCE_OF_JOB : 0.0;
+        $isTriedAgain = $patience > 0 && ($repeat === Repeat::Always || $path === 'locks/acquire');
+        $timeout = $isTriedAgain ? min($this->timeout, Request::SHORT_TRY) : $this->timeout;
+
+        return new Request($method, "/api/v1/$path", $body, $origin, $timeout + ceil($longer), $repeat, $patience);
+    }
+
+    /**
+     * @return array{array, string} the answer, decoded and as it came
+     *
+     * @throws Refused|Unsent|Lost|Interrupted|ValueError
+     */
+    public function ask(Request $request, string $expected): array
     {
-        return $this->ask($method, $path, $expected, $body, $longer > 0 ? (int) ceil($this->timeout + $longer) : 0)[1];
+        $read = static function (Address $address, int $status, string $text) use ($expected): array {
+            $answer = (array) json_decode($text, true);
+
+            return $status === 200 && isset($answer[$expected])
+                ? [$answer, $text]
+                : self::refuse($address, $status, $answer);
+        };
+
+        $this->error = null;
+        try {
+            return $this->exchange($request, $read);
+        } catch (Refused | Unsent | Lost $e) {
+            $this->error = $e->getMessage() . match ($e::class) {
+                Unsent::class => ': nothing was done',
+                Lost::class => ': the outcome is unknown',
+                Refused::class => '',
+            };
+
+            throw $e;
+        }
     }
 
     /**
      * Returns what a native function answers for a failure, and keeps its message as the last error.
      *
-     * @return array{ok: false, code: int, message: string, held_back?: true, not_accepted?: true}
+     * @return array{ok: false, code: int, message: string, held_back?: true, not_accepted?: true, not_held?: true}
      */
     public function failure(Refused|Unsent|Lost $e): array
     {
@@ -86,12 +174,6 @@ final class Api
             + ($e instanceof Refused ? $e->marks() : []);
     }
 
-    /** @throws Unsent */
-    public function address(): Address
-    {
-        return $this->url === null ? Address::ofSocket(Socket::find($this->directory)) : Address::ofUrl($this->url);
-    }
-
     /**
      * Makes a request, and returns whatever is answered.
      *
@@ -102,19 +184,12 @@ final class Api
      *
      * @throws Unsent|Lost
      */
-    public function send(
-        Address $address,
-        string $method,
-        string $target,
-        string $body = '',
-        string $headers = '',
-        int $atLeast = 0,
-    ): array {
-        $request = "$method $address->prefix$target HTTP/1.1\r\n$this->headers$headers"
-            . "Host: $address->host\r\nConnection: close\r\nAccept-Encoding: identity\r\n{$this->authorization()}"
-            . "Content-Type: application/json\r\nContent-Length: " . strlen($body) . "\r\n\r\n$body";
+    public function send(string $method, string $target, string $body, string $headers, int $atLeast): array
+    {
+        $repeat = $method === 'GET' ? Repeat::Always : Repeat::Never;
+        $request = new Request($method, $target, $body, $headers, max($this->timeout, $atLeast), $repeat);
 
-        return Connection::exchange($address, $request, $this->authority, max($this->timeout, $atLeast));
+        return $this->exchange($request, static fn (Address $address, int|string ...$answer): array => $answer);
     }
 
     /** Makes a part of a path. A proxy would take "." and ".." for steps between directories. */
@@ -123,27 +198,31 @@ final class Api
         return str_replace('.', '%2E', rawurlencode($name));
     }
 
-    /** @return array{array, string} the answer, decoded and as it came */
-    private function ask(string $method, string $path, string $expected, string $body, int $atLeast): array
+    /** @param Closure(Address, int, string, string): array $read gets status, body and head, and may refuse them */
+    private function exchange(Request $request, Closure $read): array
     {
-        $this->error = null;
-        try {
-            [$address, $origin] = [$this->address(), $body === '' ? '' : Origin::header()];
-            [$status, $text] = $this->send($address, $method, "/api/v1/$path", $body, $origin, $atLeast);
-            $answer = (array) json_decode($text, true);
+        $failover = new Failover($this->addresses(), $request);
+        $headers = "$this->headers$request->headers{$this->authorization()}Accept-Encoding: identity\r\n"
+            . "Content-Type: application/json\r\nContent-Length: " . strlen($request->body) . "\r\n";
 
-            return $status === 200 && isset($answer[$expected])
-                ? [$answer, $text]
-                : self::refuse($address, $status, $answer);
-        } catch (Refused | Unsent | Lost $e) {
-            $this->error = $e->getMessage() . match ($e::class) {
-                Unsent::class => ': nothing was done',
-                Lost::class => ': the outcome is unknown',
-                Refused::class => '',
-            };
+        return $failover->run(function (Address $address) use ($request, $headers, $read): array {
+            // A new connection to the socket costs little, and no push could use a kept one.
+            $close = $address->isSocket() && $request->patience <= 0 ? "Connection: close\r\n" : '';
+            $bytes = "$request->method $address->prefix$request->target HTTP/1.1\r\n"
+                . "Host: $address->host\r\n$close$headers\r\n$request->body";
 
-            throw $e;
+            return $read($address, ...Pool::exchange($address, $this->authority, $request, $bytes));
+        });
+    }
+
+    /** @return non-empty-list<Address> */
+    private function addresses(): array
+    {
+        if ($this->url === null) {
+            return [Address::ofSocket(Socket::find($this->directory))];
         }
+
+        return $this->addresses ??= Address::ofUrls($this->url);
     }
 
     private function authorization(): string
@@ -155,12 +234,12 @@ final class Api
 
         $token ??= @is_file($this->tokenFile) && is_readable($this->tokenFile)
             ? file_get_contents($this->tokenFile, length: 4096)
-            : throw new Unsent("POGOD_TOKEN_FILE names $this->tokenFile, which cannot be read");
+            : throw new Unsent("POGOD_TOKEN_FILE names $this->tokenFile, which cannot be read", Unsent::BAD_SETTING);
 
         // An editor may have put a byte order mark and a line break around it.
         return preg_match('/^(?:\xEF\xBB\xBF)?\s*([!-~]+)\s*$/D', (string) $token, $word)
             ? "Authorization: Bearer $word[1]\r\n"
-            : throw new Unsent('the token must be one word, as `pogod admin token` prints it');
+            : throw new Unsent('the token must be one word, as `pogod admin token` prints it', Unsent::BAD_SETTING);
     }
 
     /** @param array $answer the node's problem document, or whatever another server has said */
@@ -170,18 +249,15 @@ final class Api
         $detail = is_string($answer['detail'] ?? null) ? $answer['detail'] : null;
 
         if ($detail !== null && is_int($answer['code'] ?? null) && is_string($answer['message'] ?? null)) {
-            [$index, $heldBack] = [(int) ($answer['index'] ?? 0), isset($answer['held_back'])];
-            $notAccepted = isset($answer['not_accepted']);
-
             throw $answer['code'] < 0
                 ? new ValueError($answer['message'])
-                : new Refused($answer['message'], $answer['code'], $status, $index, $heldBack, $notAccepted);
+                : new Refused($answer['message'], $answer['code'], $status, $answer);
         }
 
         // A proxy also says 502, 503 or 504 if it has passed the request on, and got no answer.
         $nothing = $outcome === null ? $status >= 300 && $status < 500 : $outcome === 'nothing';
         $message = "$address->name answered $status" . ($detail === null ? ', but not as a node does' : " ($detail)");
 
-        throw $nothing ? new Unsent($message, $status) : new Lost($message);
+        throw $nothing ? new Unsent($message, $status) : new Lost($message, isLate: $status === 504);
     }
 }

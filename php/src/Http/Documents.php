@@ -46,14 +46,18 @@ final class Documents
     {
         $this->api->error = null;
         try {
-            return $this->api->document('POST', $path, 'code', self::body($arguments), 0);
+            return $this->api->ask($this->api->prepare('POST', $path, self::body($arguments)), 'code')[1];
         } catch (Refused | Unsent | Lost $e) {
             return json_encode($this->api->failure($e), self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
         }
     }
 
-    /** @param array<string, mixed> $arguments */
-    private static function body(array $arguments): string
+    /**
+     * @param array<string, mixed> $arguments
+     *
+     * @throws Unsent|ValueError
+     */
+    public static function body(array $arguments): string
     {
         try {
             $body = json_encode($arguments, self::JSON);

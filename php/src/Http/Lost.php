@@ -13,4 +13,9 @@ use RuntimeException;
  */
 final class Lost extends RuntimeException
 {
+    /** @param bool $isLate the time was up, so the node may still be at work on the request */
+    public function __construct(string $message, public readonly bool $isLate = false)
+    {
+        parent::__construct($message);
+    }
 }

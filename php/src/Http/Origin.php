@@ -5,19 +5,19 @@ declare(strict_types=1);
 namespace Pogod\Http;
 
 /**
- * Tells the node which page or script pushes a job, as the extension does.
+ * Tells the node which page, script or remote job pushes a job, as the extension does.
  *
  * @internal
  */
 final class Origin
 {
     /** The node keeps less. */
-    private const MOST_BYTES = 300;
+    private const MOST_BYTES = 500;
 
     /** Returns a line of a request's head. A node that does not know it ignores it. */
-    public static function header(): string
+    public static function header(?string $job): string
     {
-        return 'Pogod-Origin: ' . rawurlencode(substr(self::describe(), 0, self::MOST_BYTES)) . "\r\n";
+        return 'Pogod-Origin: ' . rawurlencode(substr($job ?? self::describe(), 0, self::MOST_BYTES)) . "\r\n";
     }
 
     /** It leaves out the query string, where secrets often are. */

@@ -40,20 +40,18 @@ final class Queues
         return $this->answer(function () use ($queue, $payload, $options): array {
             $body = self::body($options, [$payload], fn (array $encoded) => ['payload' => $encoded[0]]);
 
-            return self::only($this->api->request('POST', self::path($queue, 'jobs'), 'id', $body), 'id', 'duplicate');
+            return self::only($this->sendPush(self::path($queue, 'jobs'), 'id', $body, $options), 'id', 'duplicate');
         });
     }
 
     public function pushMany(string $queue, array $payloads, array $options): string
     {
-        foreach ($payloads as $payload) {
-            is_string($payload) || throw new TypeError('payloads must be strings, not ' . get_debug_type($payload));
-        }
+        self::checkPayloads($payloads);
 
         return $this->answer(function () use ($queue, $payloads, $options): array {
             $body = self::body($options, array_values($payloads), fn (array $encoded) => ['payloads' => $encoded]);
             try {
-                $pushed = $this->api->request('POST', self::path($queue, 'jobs/batch'), 'ids', $body);
+                $pushed = $this->sendPush(self::path($queue, 'jobs/batch'), 'ids', $body, $options);
             } catch (Refused $e) {
                 $step = "push.$e->index";
 
@@ -63,6 +61,15 @@ final class Queues
 
             return self::only($pushed, 'ids', 'duplicate');
         });
+    }
+
+    public static function checkPayloads(array $payloads): void
+    {
+        foreach ($payloads as $payload) {
+            if (!is_string($payload)) {
+                throw new TypeError('payloads must be strings, not ' . get_debug_type($payload));
+            }
+        }
     }
 
     public function status(?string $queue): string
@@ -187,6 +194,13 @@ final class Queues
 
             return ['count' => 1];
         });
+    }
+
+    private function sendPush(string $path, string $expected, string $body, array $options): array
+    {
+        $repeat = ($options['idempotency_key'] ?? '') === '' ? Repeat::Never : Repeat::Always;
+
+        return $this->api->request('POST', $path, $expected, $body, repeat: $repeat);
     }
 
     /**

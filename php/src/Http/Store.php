@@ -33,7 +33,19 @@ final class Store
         'expected' => ['value', 1 << 20, true],
     ];
 
+    /** The changes that a remote job repeats after an unknown outcome. */
+    private const REPEATS = [
+        'locks/release' => Repeat::Always,
+        'locks/refresh' => Repeat::Always,
+        'kv/set' => Repeat::UnlessLate,
+        'kv/extend' => Repeat::UnlessLate,
+        'kv/delete' => Repeat::UnlessLate,
+    ];
+
     private const JSON = JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR;
+
+    /** Whether a try of the last call has had an unknown outcome. */
+    public bool $wasInDoubt = false;
 
     public function __construct(private readonly Api $api)
     {
@@ -43,11 +55,12 @@ final class Store
      * A long wait takes several requests. The next is sent only after the node has said that the lock is held.
      *
      * @param array<mixed> $options
+     * @param string|null  $tiedTo  a remote delivery
      */
-    public function acquire(string $name, string $owner, float $seconds, array $options): string
+    public function acquire(string $name, string $owner, float $seconds, array $options, ?string $tiedTo = null): string
     {
         self::checkSeconds('locks/acquire', $seconds);
-        $members = ['name' => $name, 'owner' => $owner, 'ttl' => $seconds];
+        $members = ['name' => $name, 'owner' => $owner, 'ttl' => $seconds] + array_filter(['delivery' => $tiedTo]);
         $left = self::wait($options);
         $end = hrtime(true) / 1e9 + $left;
 
@@ -88,16 +101,37 @@ final class Store
         string $expected = 'clock',
     ): string {
         $this->api->error = null;
+        $request = null;
+
         try {
             self::checkTexts($members);
             [$query, $body] = $method === 'GET'
                 ? ['?' . http_build_query($members, '', '&', PHP_QUERY_RFC3986), '']
                 : ['', json_encode($members, self::JSON)];
-
-            return $this->api->document($method, $path . $query, $expected, $body, $longer);
+            $request = $this->api->prepare($method, $path . $query, $body, $longer, $this->repeat($path, $members));
+            [$answer, $json] = $this->api->ask($request, $expected);
         } catch (Refused | Unsent | Lost $e) {
             return json_encode($this->api->failure($e), self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
+        } finally {
+            $this->wasInDoubt = $request?->doubt !== null;
         }
+
+        // A repeat finds gone what its first try has removed.
+        if ($this->wasInDoubt && ($path === 'locks/release' || $path === 'kv/delete')) {
+            unset($answer['message']);
+
+            return json_encode(['ok' => true, 'code' => Code::ACCEPTED] + $answer, self::JSON);
+        }
+
+        return $json;
+    }
+
+    /** @param array<string, string|int|float> $members */
+    private function repeat(string $path, array $members): Repeat
+    {
+        $decidesRace = $path === 'kv/delete' && isset($members['expected']); // a repeat cannot tell who has won
+
+        return $this->api->isForJob() && !$decidesRace ? self::REPEATS[$path] ?? Repeat::Never : Repeat::Never;
     }
 
     /**
@@ -133,7 +167,7 @@ final class Store
     }
 
     /**
-     * Checks the options of acquire(). No request belongs to an attempt, so "tied" changes nothing.
+     * Checks the options of acquire().
      *
      * @param array<mixed> $options
      */

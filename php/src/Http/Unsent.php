@@ -13,4 +13,12 @@ use RuntimeException;
  */
 final class Unsent extends RuntimeException
 {
+    /** In place of a status: the URL or the token cannot be used. */
+    public const BAD_SETTING = -1;
+
+    /** The reason is in the request, so no other node would take it. */
+    public function isFinal(): bool
+    {
+        return $this->getCode() === 400 || $this->getCode() === 413;
+    }
 }

@@ -6,6 +6,7 @@ namespace Pogod\Node;
 
 /**
  * Holds the pushes of a step. The extension does that, so it also gets those of code that knows nothing of steps.
+ * Without the extension, Collection does it.
  *
  * @internal
  */
@@ -26,7 +27,9 @@ final class Collector
         $collector = new self();
         self::$current = $collector;
         try {
-            $collector->pushes = pogo_queue_collect($work);
+            $collector->pushes = function_exists('pogo_queue_collect')
+                ? pogo_queue_collect($work)
+                : Collection::collect($work);
         } finally {
             self::$current = $outer;
         }
@@ -37,13 +40,13 @@ final class Collector
     /** Whether a step would get a push that is made now. */
     public static function isActive(): bool
     {
-        return function_exists('pogo_queue_collecting') && pogo_queue_collecting();
+        return function_exists('pogo_queue_collecting') ? pogo_queue_collecting() : Collection::current() !== null;
     }
 
     /** Calls $work, whose pushes belong to no step, and returns its result. */
     public static function bypass(callable $work): mixed
     {
-        return function_exists('pogo_queue_uncollected') ? pogo_queue_uncollected($work) : $work();
+        return function_exists('pogo_queue_uncollected') ? pogo_queue_uncollected($work) : Collection::bypass($work);
     }
 
     /** @param list<mixed> $arguments of a Driver's call */

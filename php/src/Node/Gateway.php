@@ -6,7 +6,9 @@ namespace Pogod\Node;
 
 use Closure;
 use Generator;
+use LogicException;
 use Pogod\Http\Api;
+use Pogod\Remote\Poller;
 use Throwable;
 use ValueError;
 
@@ -46,6 +48,12 @@ final class Gateway
     public function ask(string $name, mixed ...$arguments): Answer
     {
         return Answer::decode(@$this->call($name, ...$arguments));
+    }
+
+    /** Takes jobs for a PHP without the extension. */
+    public function poller(): Poller
+    {
+        return Poller::of($this->http->api ?? throw new LogicException('A PHP with pogo.so is no remote worker.'));
     }
 
     /** Why the last call over HTTP failed, or null. */
@@ -135,6 +143,12 @@ final class Gateway
     public function askForRestart(string $revision): Answer
     {
         return $this->ask('kv_set', self::RESTART_KEY, bin2hex(random_bytes(8)) . " $revision");
+    }
+
+    /** Its `value` changes with each askForRestart(). */
+    public function lastRestart(): Answer
+    {
+        return $this->ask('kv_get', self::RESTART_KEY);
     }
 
     private function unlessOlder(string $name, mixed ...$arguments): ?string

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Node;
 
 use Pogod\Http\Api;
+use Pogod\Http\Clock;
 use Pogod\Http\Documents;
 use Pogod\Http\Events;
 use Pogod\Http\Lost;
@@ -12,9 +13,10 @@ use Pogod\Http\Queues;
 use Pogod\Http\Refused;
 use Pogod\Http\Store;
 use Pogod\Http\Unsent;
+use Pogod\Remote\Deliveries;
 
 /**
- * The way over the HTTP API. It takes no jobs. The classes of Pogod\Http make its requests.
+ * The way over the HTTP API. The classes of Pogod\Http make its requests, and those of Pogod\Remote take jobs.
  *
  * @internal
  */
@@ -35,11 +37,58 @@ final class Http implements Driver
         'kv_extend' => ['kv/extend', ['key', 'ttl', 'expected']],
     ];
 
+    private const PUSHES = ['queue_push_with', 'queue_push_many', 'queue_push_each'];
+
+    /** When this process has last pushed. What it knew of empty queues before that is outdated. */
+    public static float $pushedAt = -INF;
+
     public function __construct(public readonly Api $api)
     {
     }
 
     public function call(string $name, array $arguments): string|int
+    {
+        $isPush = in_array($name, self::PUSHES, true);
+        $collection = $isPush ? Collection::current() : null;
+        if ($collection !== null) {
+            Collector::noteCall($name, $arguments);
+
+            return $collection->add($name, $arguments);
+        }
+        if ($isPush || $name === 'outbox') {
+            self::$pushedAt = Clock::now();
+        }
+
+        $delivery = Deliveries::runningAt($this->api);
+        if ($delivery === null) {
+            return $this->send($name, $arguments);
+        }
+
+        return $this->api->forJob($delivery->origin, fn (): string|int => match ($name) {
+            'lock_acquire' => $delivery->locks->acquire(new Store($this->api), ...$arguments),
+            'lock_refresh' => $delivery->locks->refresh(new Store($this->api), ...$arguments),
+            'lock_release' => $delivery->locks->release(new Store($this->api), ...$arguments),
+            'lock_force_release' => $delivery->locks->forceRelease(new Store($this->api), ...$arguments),
+            default => $this->send($name, $arguments),
+        });
+    }
+
+    /** A job with its `payload` and `steps`, in any state. No native function reads one. */
+    public function job(string $queue, string $job): Answer
+    {
+        $path = 'queues/' . Api::segment($queue) . '/jobs/' . Api::segment($job);
+
+        return (new self($this->api->asReader()))->read($path, 'id');
+    }
+
+    /** A page of `locks`, with its `cursor`. No native function lists them. */
+    public function locks(string $prefix, string $cursor): Answer
+    {
+        return $this->read('locks?' . http_build_query(['prefix' => $prefix, 'cursor' => $cursor], '', '&'), 'locks');
+    }
+
+    /** @param list<mixed> $arguments */
+    private function send(string $name, array $arguments): string|int
     {
         $queues = new Queues($this->api);
         $store = new Store($this->api);
@@ -73,20 +122,6 @@ final class Http implements Driver
             'kv_clear' => $store->clear($arguments[0] ?? ''),
             default => $store->change(self::CHANGES[$name][0], self::members($name, $arguments)),
         };
-    }
-
-    /** A job with its `payload` and `steps`, in any state. No native function reads one. */
-    public function job(string $queue, string $job): Answer
-    {
-        $path = 'queues/' . Api::segment($queue) . '/jobs/' . Api::segment($job);
-
-        return (new self($this->api->asReader()))->read($path, 'id');
-    }
-
-    /** A page of `locks`, with its `cursor`. No native function lists them. */
-    public function locks(string $prefix, string $cursor): Answer
-    {
-        return $this->read('locks?' . http_build_query(['prefix' => $prefix, 'cursor' => $cursor], '', '&'), 'locks');
     }
 
     private function read(string $path, string $expected): Answer

@@ -35,7 +35,8 @@ while (is_resource($server) && $client = stream_socket_accept($server, -1)) {
     }
     if (!str_starts_with($order, 'swallow')) {
         $node = stream_socket_client("unix://$socket");
-        fwrite($node, preg_replace('/Host: \S+/', 'Host: localhost', $head, 1) . "\r\n\r\n$body");
+        $head = preg_replace('/Host: \S+/', "Host: localhost\r\nConnection: close", $head, 1);
+        fwrite($node, "$head\r\n\r\n$body");
         $answer = stream_get_contents($node);
         fwrite($client, str_starts_with($order, 'pass') ? $answer : '');
     }

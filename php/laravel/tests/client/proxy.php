@@ -18,7 +18,7 @@ while ($client = stream_socket_accept($server, -1)) {
         fwrite($client, "HTTP/1.1 $way No\r\nLocation: /whole\r\nContent-Length: 2\r\n\r\nno");
     } elseif ($way !== 'deaf') {
         $node = stream_socket_client("unix://$argv[1]");
-        $head = preg_replace(["~$prefix~", '/Host: \S+/'], ['', 'Host: localhost'], $head, 1);
+        $head = preg_replace(["~$prefix~", '/Host: \S+/'], ['', "Host: localhost\r\nConnection: close"], $head, 1);
         $sent = stream_get_contents($client, (int) $length);
         $unknown = $way === 'older' ? ['"name":' => '"nom?":', '"each":' => '"chq?":', '"group":' => '"grpe?":'] : [];
         fwrite($node, "$head\r\n\r\n" . strtr($sent, $unknown));

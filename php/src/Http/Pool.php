@@ -1,0 +1,72 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Http;
+
+use SensitiveParameter;
+
+/**
+ * Keeps a process's connections between its requests.
+ *
+ * A connection in use is not in the pool, so a signal handler or another fiber opens its own. A forked child leaves
+ * those of its parent where they are: to free one would end its TLS session.
+ *
+ * @internal
+ */
+final class Pool
+{
+    /** For further addresses, no connection is kept. */
+    private const MOST_ADDRESSES = 64;
+
+    /** @var array<string, list<Connection>> at most one for each process, address and authority */
+    private static array $idle = [];
+
+    /**
+     * @param string|null $authority a file of the certificates to trust, in place of the system's
+     * @param string      $bytes     the whole request
+     *
+     * @return array{int, string, string} status, body and head
+     *
+     * @throws Unsent|Lost|Interrupted
+     */
+    public static function exchange(
+        Address $address,
+        ?string $authority,
+        Request $request,
+        #[SensitiveParameter] string $bytes,
+    ): array {
+        $key = getmypid() . " $address->name $authority";
+        $kept = isset(self::$idle[$key]) ? array_pop(self::$idle[$key]) : null;
+
+        try {
+            if ($kept?->isFitFor($request)) {
+                return self::exchangeOn($kept, $key, $request, $bytes);
+            }
+        } catch (Unsent) {
+            // The other side has just closed it, which says nothing about a new one.
+        } catch (Lost $e) {
+            if ($e->isLate || $request->repeat === Repeat::Never) {
+                throw $e;
+            }
+            $request->doubt ??= $e;
+        }
+
+        return self::exchangeOn(new Connection($address, $authority), $key, $request, $bytes);
+    }
+
+    /** @return array{int, string, string} */
+    private static function exchangeOn(
+        Connection $connection,
+        string $key,
+        Request $request,
+        #[SensitiveParameter] string $bytes,
+    ): array {
+        $answer = $connection->exchange($request, $bytes);
+        if ($connection->isOpen() && (isset(self::$idle[$key]) || count(self::$idle) < self::MOST_ADDRESSES)) {
+            self::$idle[$key] = [$connection];
+        }
+
+        return $answer;
+    }
+}

@@ -1,0 +1,68 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Http;
+
+/**
+ * Puts the address that has failed last at the end. So a process stays with a node for as long as that serves it.
+ *
+ * A page forgets all at its end. So a failure that has cost time also leaves a mark for other processes: an empty
+ * directory among the temporary files. Unlike a file, that cannot be made through somebody's symbolic link.
+ *
+ * @internal
+ */
+final class Ranking
+{
+    private const SLOW_SECONDS = 0.5;
+    private const MARK_SECONDS = 300;
+
+    /** @var array<string, float> by address, the Unix time of its last failure, or 0 */
+    private static array $failedAt = [];
+
+    /**
+     * @param non-empty-list<Address> $addresses
+     *
+     * @return non-empty-list<Address>
+     */
+    public static function sort(array $addresses): array
+    {
+        usort($addresses, static fn (Address $a, Address $b): int => self::failedAt($a) <=> self::failedAt($b));
+
+        return $addresses;
+    }
+
+    /** @param float $seconds what the failure has cost */
+    public static function demote(Address $address, float $seconds): void
+    {
+        self::$failedAt[$address->name] = microtime(true);
+
+        if ($seconds >= self::SLOW_SECONDS) {
+            self::onMark($address, rmdir(...));
+            self::onMark($address, mkdir(...));
+        }
+    }
+
+    private static function failedAt(Address $address): float
+    {
+        if (!isset(self::$failedAt[$address->name])) {
+            $markedAt = (int) self::onMark($address, filemtime(...));
+            self::$failedAt[$address->name] = abs(time() - $markedAt) < self::MARK_SECONDS ? $markedAt : 0;
+        }
+
+        return self::$failedAt[$address->name];
+    }
+
+    /** A mark only saves time, so the application hears of no failure. */
+    private static function onMark(Address $address, callable $function): int|bool
+    {
+        $user = function_exists('posix_geteuid') ? posix_geteuid() : PHP_SAPI;
+
+        set_error_handler(static fn (): bool => true);
+        try {
+            return $function(sys_get_temp_dir() . '/pogod-away-' . hash('xxh64', "$user $address->name"));
+        } finally {
+            restore_error_handler();
+        }
+    }
+}

@@ -1,0 +1,21 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Http;
+
+use SensitiveParameter;
+
+/**
+ * A setting that an argument gives, or else a variable of the environment.
+ *
+ * @internal
+ */
+final class Setting
+{
+    /** Some readers of .env fill only the arrays. */
+    public static function of(#[SensitiveParameter] ?string $given, string $variable): ?string
+    {
+        return trim($given ?: (string) ($_ENV[$variable] ?? $_SERVER[$variable] ?? getenv($variable))) ?: null;
+    }
+}

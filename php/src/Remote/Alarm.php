@@ -1,0 +1,157 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Remote;
+
+use Closure;
+use Pogod\Http\Clock;
+
+/**
+ * The alarm that ends a remote job at its time-out: a framework's, or the one of watch(). Without pcntl there is none.
+ *
+ * @internal
+ */
+final class Alarm
+{
+    private const NEEDS = [
+        'pcntl_alarm', 'pcntl_async_signals', 'pcntl_signal', 'pcntl_signal_dispatch', 'pcntl_signal_get_handler',
+        'pcntl_sigprocmask',
+    ];
+
+    /** Seconds from which a call is a pause. A shorter one counts against the job's time, as on a node. */
+    private const PAUSE = 1.0;
+
+    private static ?bool $isAvailable = null;
+    private static bool $hasWarned = false;
+
+    /** Of watch(), while that runs. */
+    private static ?Deadline $deadline = null;
+
+    /** @var callable|int the handler from before watch() */
+    private static mixed $former = 0;
+
+    public static function isAvailable(): bool
+    {
+        return self::$isAvailable ??= array_filter(self::NEEDS, function_exists(...)) === self::NEEDS;
+    }
+
+    /** What to log at the start of a worker without pcntl. It is returned once. */
+    public static function warning(): ?string
+    {
+        if (self::isAvailable() || self::$hasWarned) {
+            return null;
+        }
+        self::$hasWarned = true;
+
+        return 'This PHP lacks the extension pcntl. So a job is not stopped at its time-out, and may then run twice at '
+            . 'once, and SIGTERM does not stop the worker gracefully. In Docker: docker-php-ext-install pcntl';
+    }
+
+    /** Takes SIGALRM until cancel(). 0 seconds are no limit. */
+    public static function watch(float $seconds, Closure $onTimeOut): void
+    {
+        self::cancel();
+        if (!self::isAvailable() || $seconds <= 0) {
+            return;
+        }
+
+        self::$former = pcntl_signal_get_handler(SIGALRM);
+        self::$deadline = new Deadline($seconds);
+        pcntl_async_signals(true);
+        pcntl_signal(SIGALRM, static function () use ($onTimeOut): void {
+            $left = self::$deadline?->left();
+            if ($left > 0) {
+                pcntl_alarm((int) ceil($left));
+            } elseif ($left !== null) {
+                $onTimeOut();
+            }
+        }, false);
+        pcntl_alarm((int) ceil($seconds));
+    }
+
+    /** Leaves the job of watch() at least so many seconds from now on. */
+    public static function allow(float $seconds): void
+    {
+        if (self::$deadline !== null && self::$deadline->left() < $seconds) {
+            self::$deadline->allow($seconds);
+            pcntl_alarm((int) ceil($seconds));
+        }
+    }
+
+    public static function cancel(): void
+    {
+        if (self::$deadline !== null) {
+            self::$deadline = null;
+            pcntl_alarm(0);
+            pcntl_signal(SIGALRM, self::$former);
+        }
+    }
+
+    /**
+     * No alarm rings during the call. After a pause, it rings that much later.
+     *
+     * The signal is blocked, and the alarm is left alone. It can only be read and set in whole seconds, so a job with
+     * many quick steps would never time out.
+     *
+     * @template T
+     *
+     * @param Closure(): T                     $call
+     * @param (Closure(float, int): void)|null $afterPause gets the seconds of the pause, and those until the alarm
+     *
+     * @return T
+     */
+    public static function suspendDuring(Closure $call, ?Closure $afterPause = null): mixed
+    {
+        $hasBlocked = self::block();
+        $start = Clock::now();
+        $untilAlarm = 0;
+
+        try {
+            $result = $call();
+            $pause = Clock::now() - $start;
+            if ($pause >= self::PAUSE) {
+                $untilAlarm = $hasBlocked ? self::stopAfter($pause) : 0;
+                $afterPause?->__invoke($pause, $untilAlarm);
+            }
+
+            return $result;
+        } finally {
+            if ($untilAlarm > 0) {
+                self::$deadline?->allow($untilAlarm);
+                pcntl_alarm($untilAlarm);
+            }
+            if ($hasBlocked) {
+                pcntl_sigprocmask(SIG_UNBLOCK, [SIGALRM]);
+            }
+        }
+    }
+
+    /** False if there is nothing to undo, as within a signal handler. */
+    private static function block(): bool
+    {
+        return self::isAvailable()
+            && pcntl_sigprocmask(SIG_BLOCK, [SIGALRM], $before)
+            && !in_array(SIGALRM, $before, true);
+    }
+
+    /** Stops the alarm, and returns the seconds that it had left before the pause, at most. 0: none was set. */
+    private static function stopAfter(float $pause): int
+    {
+        $left = pcntl_alarm(0);
+
+        $hasRung = false;
+        $handler = pcntl_signal_get_handler(SIGALRM);
+        pcntl_signal(SIGALRM, static function () use (&$hasRung): void {
+            $hasRung = true;
+        });
+        try {
+            pcntl_sigprocmask(SIG_UNBLOCK, [SIGALRM]);
+            pcntl_signal_dispatch();
+        } finally {
+            pcntl_signal(SIGALRM, $handler);
+        }
+
+        return $left > 0 || $hasRung ? $left + (int) ceil($pause) : 0;
+    }
+}

@@ -1,0 +1,106 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Remote;
+
+use Closure;
+use Pogod\Http\Api;
+use Pogod\Http\Documents;
+use Pogod\Http\Interrupted;
+use Pogod\Http\Lost;
+use Pogod\Http\Refused;
+use Pogod\Http\Repeat;
+use Pogod\Http\Request;
+use Pogod\Http\Unsent;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
+use ValueError;
+
+/**
+ * The nodes, as a remote worker calls them. Each of these calls may be repeated, on any node.
+ *
+ * @internal
+ */
+final class Cluster
+{
+    /** Seconds for which a call about a lease is repeated. */
+    private const PATIENCE = 60.0;
+
+    /** Seconds for which a poll is repeated. That covers an election. */
+    private const PATIENCE_OF_POLL = 10.0;
+
+    public readonly string $destination;
+
+    /** Until then, a failure is more likely a wrong setting than an outage. */
+    private bool $hasAnswered = false;
+
+    /** The last call has waited in vain. The acks of a batch must not each wait as long again. */
+    private bool $isAway = false;
+
+    public function __construct(private readonly Api $api)
+    {
+        $this->destination = $api->destination();
+    }
+
+    /**
+     * @param array<string, mixed>|null $members null makes it a question
+     *
+     * @throws ValueError
+     */
+    public function call(string $path, ?array $members, ?float $patience = null, string $expected = 'code'): Reply
+    {
+        $patience = $this->isAway ? 0.0 : $patience ?? self::PATIENCE;
+        $request = null;
+
+        try {
+            $request = self::request($path, $members, $patience);
+            $answer = Answer::of($this->api->ask($request, $expected)[0]);
+            $isFinal = true;
+        } catch (Refused | Unsent | Lost $e) {
+            $this->api->error = null;
+            $answer = Answer::of($this->api->failure($e));
+            $isFinal = !$e instanceof Lost && $e->isFinal();
+        }
+        $this->isAway = !$isFinal && ($this->isAway || $patience > 0);
+
+        return new Reply($answer, $isFinal, $request?->doubt !== null);
+    }
+
+    /**
+     * @param list<string>    $queues
+     * @param Closure(): bool $stops
+     *
+     * @throws PollFailed|Interrupted|ValueError
+     */
+    public function poll(array $queues, float $wait, Closure $stops): ?Offer
+    {
+        $members = ['worker' => WorkerName::get(), 'queues' => $queues, 'wait' => $wait];
+        $patience = $this->hasAnswered && $wait <= 0 ? self::PATIENCE_OF_POLL : 0.0;
+
+        try {
+            [$said] = $this->api->ask(self::request('offers', $members, $patience, $stops), 'code');
+        } catch (Refused | Unsent | Lost $e) {
+            if ($e instanceof Refused && $e->getCode() === Code::UNKNOWN_QUEUE) {
+                throw new ValueError($e->getMessage());
+            }
+
+            // An outage counts from the end of the wait.
+            return $wait > 0 ? $this->poll($queues, 0.0, $stops) : throw PollFailed::of($e, $this->hasAnswered);
+        }
+        $this->hasAnswered = true;
+        $this->isAway = false;
+
+        return Offer::in($said, $queues);
+    }
+
+    /** @param array<string, mixed>|null $members */
+    private static function request(string $path, ?array $members, float $patience, ?Closure $stops = null): Request
+    {
+        $method = $members === null ? 'GET' : 'POST';
+        $body = $members ? Documents::body($members) : '';
+        $timeout = Request::SHORT_TRY + ($members['wait'] ?? 0);
+
+        return new Request($method, "/api/v1/$path", $body, '', $timeout, Repeat::Always, $patience, $stops);
+    }
+}

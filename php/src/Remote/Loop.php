@@ -1,0 +1,178 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Remote;
+
+use Closure;
+use Pogod\Http\Setting;
+use Pogod\Job;
+use Throwable;
+use ValueError;
+
+/**
+ * Pogod\Worker::run() for a remote worker.
+ *
+ * @internal
+ */
+final class Loop
+{
+    /** For a handler whose time is up. It is well within the lease's grace. */
+    private const SECONDS_TO_END = 5.0;
+
+    /** @var list<string> */
+    private readonly array $queues;
+
+    private bool $stops = false;
+    private bool $isInOutage = false;
+
+    /** Set once the running job's time is up. Its handler may throw something else for that. */
+    private ?TimedOut $timedOut = null;
+
+    /**
+     * @param list<string>|string|null     $queues
+     * @param Closure(callable, Job): void $attempt calls a handler, and acks its job
+     */
+    public function __construct(
+        private readonly Poller $poller,
+        array|string|null $queues,
+        private readonly Closure $attempt,
+    ) {
+        $queues ??= Setting::of(null, 'POGOD_QUEUES') ?? 'default';
+        $names = is_array($queues) ? $queues : preg_split('/[ \t\r\n,]+/', $queues, flags: PREG_SPLIT_NO_EMPTY);
+        $this->queues = array_values(array_unique($names));
+
+        if ($this->queues === [] || count($this->queues) > Poller::MOST_QUEUES) {
+            throw new ValueError('a remote worker needs 1 to ' . Poller::MOST_QUEUES . ' queues, as in "high,low"');
+        }
+    }
+
+    public function run(callable $handler): void
+    {
+        $warning = Alarm::warning();
+        if ($warning !== null) {
+            error_log("pogod: $warning");
+        }
+
+        Deliveries::$causeAtExit = 'crashed';
+        $this->poller->stopWhen(fn (): bool => $this->stops);
+        $formerHandlers = Alarm::isAvailable() ? $this->stopAt(SIGTERM, SIGINT) : [];
+
+        try {
+            while (!$this->stops) {
+                $message = $this->take();
+                if ($message !== null) {
+                    $this->work($handler, $message);
+                }
+            }
+        } finally {
+            Deliveries::abandon();
+            foreach ($formerHandlers as $signal => $former) {
+                pcntl_signal($signal, $former);
+            }
+        }
+    }
+
+    /** @return array<int, callable|int> the script's own handlers, which are still called */
+    private function stopAt(int ...$signals): array
+    {
+        $handlers = array_combine($signals, array_map(pcntl_signal_get_handler(...), $signals));
+
+        pcntl_async_signals(true);
+        foreach ($handlers as $signal => $former) {
+            pcntl_signal($signal, function (mixed ...$arguments) use ($former): void {
+                $this->stops = true;
+                if (is_callable($former)) {
+                    $former(...$arguments);
+                }
+            });
+        }
+
+        return $handlers;
+    }
+
+    /** @return array<string, mixed>|null */
+    private function take(): ?array
+    {
+        $message = null;
+        try {
+            foreach ($this->queues as $queue) {
+                $message ??= $this->poller->take($queue, Poller::LONGEST_WAIT);
+            }
+        } catch (PollFailed $e) {
+            $this->sitOut($e);
+
+            return null;
+        }
+
+        if ($this->isInOutage && !$this->stops) {
+            $this->isInOutage = false;
+            error_log('pogod answers again.');
+        }
+
+        return $message;
+    }
+
+    private function sitOut(PollFailed $e): void
+    {
+        if ($e->isPermanent) {
+            throw $e;
+        }
+
+        if (!$this->isInOutage) {
+            $this->isInOutage = true;
+            error_log("{$e->getMessage()}. The worker goes on trying.");
+        }
+        usleep(500_000);
+    }
+
+    /** @param array<string, mixed> $message */
+    private function work(callable $handler, array $message): void
+    {
+        ['id' => $id, 'queue' => $queue, 'payload' => $payload, 'timeout' => $timeout] = $message;
+        $job = new Job($id, $queue, $payload, $message['attempts'], $message['job'], $message['group'] ?? '');
+        $this->timedOut = null;
+
+        try {
+            ($this->attempt)(fn (Job $job): mixed => $this->handle($handler, $job, $timeout), $job);
+        } catch (Throwable $e) {
+            $reason = $this->timedOut?->getMessage()
+                ?? $e::class . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}";
+            error_log("pogod: job $job->job of queue $queue, attempt $job->attempts: $reason");
+
+            $cause = $this->timedOut === null ? 'error' : 'timed_out';
+            Deliveries::find($queue, $id)->settle('release', ['cause' => $cause, 'reason' => $reason]);
+        }
+
+        // Such as a cancelled job, which has heard of that at a step. It must not keep its locks and its place.
+        $delivery = Deliveries::find($queue, $id);
+        if ($delivery->isUnsettled()) {
+            $delivery->settle('release', ['reason' => 'the handler has ended without settling the job']);
+        }
+    }
+
+    private function handle(callable $handler, Job $job, float $timeout): mixed
+    {
+        Alarm::watch($timeout, fn (): never => $this->interrupt($job, "timed out after {$timeout}s"));
+        try {
+            return $handler($job);
+        } finally {
+            Alarm::cancel();
+            Deliveries::endHandler();
+        }
+    }
+
+    private function interrupt(Job $job, string $reason): never
+    {
+        if ($this->timedOut === null) {
+            $this->timedOut = new TimedOut($reason);
+            Alarm::allow(self::SECONDS_TO_END);
+
+            throw $this->timedOut;
+        }
+
+        error_log("pogod: job $job->job of queue $job->queue has $reason, and does not end. The worker exits.");
+        Deliveries::abandon('timed_out', $reason);
+        exit(1);
+    }
+}

@@ -1,0 +1,44 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Remote;
+
+use Pogod\Http\Lost;
+use Pogod\Http\Refused;
+use Pogod\Http\Unsent;
+use Pogod\Node\Code;
+use RuntimeException;
+
+/**
+ * A remote worker could not find out whether there is a job, or could not accept it.
+ *
+ * @internal
+ */
+final class PollFailed extends RuntimeException
+{
+    /** @param bool $isPermanent waiting does not help: somebody has to change a setting, or to upgrade */
+    public function __construct(string $why, int $code = Code::UNAVAILABLE, public readonly bool $isPermanent = false)
+    {
+        parent::__construct("pogod could not give this worker a job: $why", $code);
+    }
+
+    /** @param bool $hasWorked a poll was answered before; a proxy may say 404 while it has no node */
+    public static function of(Refused|Unsent|Lost $e, bool $hasWorked): self
+    {
+        if ($e instanceof Refused) {
+            return new self($e->getMessage(), $e->getCode(), $e->heldBack);
+        }
+
+        $advice = match ($e->getCode()) {
+            Unsent::BAD_SETTING => '',
+            401, 403 => '. POGOD_TOKEN must be a token of the node with the role app.',
+            301, 302, 307, 308, 400 => $hasWorked ? null : ". POGOD_URL must lead to the node's [admin] listen.",
+            404, 405 => $hasWorked ? null : '. The node is too old for remote workers, and needs an upgrade, '
+                . 'or POGOD_URL does not lead to its [admin] listen.',
+            default => null,
+        };
+
+        return new self($e->getMessage() . $advice, isPermanent: $advice !== null);
+    }
+}

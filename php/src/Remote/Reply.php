@@ -1,0 +1,26 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Remote;
+
+use Pogod\Node\Answer;
+
+/**
+ * What has come of all tries of a call.
+ *
+ * @internal
+ */
+final class Reply
+{
+    /**
+     * @param bool $isFinal    false: no node has decided, so the call is worth repeating
+     * @param bool $wasInDoubt one of the tries may have taken effect unseen
+     */
+    public function __construct(
+        public readonly Answer $answer,
+        public readonly bool $isFinal,
+        public readonly bool $wasInDoubt,
+    ) {
+    }
+}
