@@ -147,7 +147,7 @@ final class Locks
         $answer = Answer::decode($store->read('locks/holder', ['name' => $name]));
         $lock = $answer->fields['lock'] ?? null;
 
-        $isOfThisJob = ($lock['origin']['job'] ?? null) === $this->job;
+        $isOfThisJob = ($lock['origin']['id'] ?? null) === $this->job;
         if ($isOfThisJob && $lock['owner'] === $owner && $lock['fence'] > $this->fence) {
             $answer = Answer::decode($this->release($store, $name, $owner));
         }
