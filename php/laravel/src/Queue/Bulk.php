@@ -53,12 +53,9 @@ final class Bulk
             : null;
     }
 
-    /** Adds a member to a JSON object, and leaves the rest byte for byte. */
     public function mark(string $payload): string
     {
-        $member = json_encode([self::KEY => ['key' => $this->key, 'seconds' => $this->seconds]]);
-
-        return substr($payload, 0, -1) . ',' . substr($member, 1);
+        return Payload::with($payload, self::KEY, ['key' => $this->key, 'seconds' => $this->seconds]);
     }
 
     /** Shows workers that this PHP lives. False: one of them has dropped the bulk already. */

@@ -21,9 +21,7 @@ final class LockNote
 
     public static function addTo(string $payload, PogodLock $lock, string $owner): string
     {
-        $note = json_encode([$lock->key(), Names::owner($owner)], JSON_THROW_ON_ERROR);
-
-        return substr($payload, 0, -1) . ',"' . self::MEMBER . "\":$note}";
+        return Payload::with($payload, self::MEMBER, [$lock->key(), Names::owner($owner)]);
     }
 
     /** Frees the lock of a job, unless the worker's own store does that. */

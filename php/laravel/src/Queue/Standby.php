@@ -56,7 +56,7 @@ final class Standby
 
     public function addTo(string $payload): string
     {
-        return substr($payload, 0, -1) . ',"' . self::MEMBER . '":' . json_encode($this, JSON_THROW_ON_ERROR) . '}';
+        return Payload::with($payload, self::MEMBER, $this);
     }
 
     private function verdict(string $uuid): Verdict
