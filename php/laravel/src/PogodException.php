@@ -27,13 +27,13 @@ final class PogodException extends RuntimeException
         return Answer::behind($this)->mayHaveTakenPlace();
     }
 
-    /** Jobs are taken only through the extension. */
+    /** Throws unless this PHP has pogod's extension. Another one may have the same name. */
     public static function unlessExtensionIsLoaded(): void
     {
         if (!Extension::has('queue_push_with')) {
             throw new self(
-                'This PHP cannot take jobs from pogod, because it has no pogo.so. Leave them to the workers of '
-                    . '`pogod serve`, or run `pogod php artisan queue:work` on the machine of a node.',
+                'This PHP has no pogo.so of pogod. Run `pogod php artisan queue:work` on the machine of a node, '
+                    . 'or `php artisan queue:work` with POGOD_URL in a PHP that has no extension named pogo.',
                 self::UNAVAILABLE,
             );
         }

@@ -43,6 +43,9 @@ use Pogod\Laravel\Queue\RestartCommand;
 use Pogod\Laravel\Queue\RetryCommand;
 use Pogod\Laravel\Queue\Settings;
 use Pogod\Laravel\Queue\UniqueLocks;
+use Pogod\Laravel\Remote\RemoteWorker;
+use Pogod\Laravel\Remote\WorkCommands;
+use Pogod\Node\Extension;
 use Pogod\Pushes\Dropped;
 
 /**
@@ -62,6 +65,10 @@ final class PogodServiceProvider extends ServiceProvider
         $this->registerCache();
         SqliteTransactions::register($this->app['events']);
 
+        if (!Extension::isLoaded()) {
+            $this->app->extend('queue.worker', static fn (object $stock): object => RemoteWorker::replace($stock));
+            $this->app['events']->listen(JobTimedOut::class, static fn () => WorkCommands::timedOut());
+        }
         if (Pages::areCounted()) {
             Pages::listen($this->app['events']);
             $this->callAfterResolving(ExceptionHandler::class, Pages::watch(...));
@@ -102,9 +109,15 @@ final class PogodServiceProvider extends ServiceProvider
     private function checkWorker(CommandStarting $event): void
     {
         $works = in_array($event->command, ['queue:work', 'queue:listen']) && $event->input->hasArgument('connection');
-        if ($works && Connector::drives($event->input->getArgument('connection') ?: config('queue.default'))) {
-            ListenStandIn::offer($event);
+        if (!$works || !Connector::drives($event->input->getArgument('connection') ?: config('queue.default'))) {
+            return;
+        }
+
+        ListenStandIn::offer($event);
+        if (Extension::isLoaded()) {
             PogodException::unlessExtensionIsLoaded();
+        } else {
+            WorkCommands::starting($event);
         }
     }
 

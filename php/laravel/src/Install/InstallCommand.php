@@ -12,6 +12,7 @@ final class InstallCommand extends Command
 {
     protected $signature = 'pogod:install
         {--queue-only : Take over only the queue; the other options can add the rest later}
+        {--remote : Use a node without PHP: take over only the queue, and keep queue:work}
         {--horizon : Make the workers from config/horizon.php; the default if there is one}
         {--no-horizon : Do not read config/horizon.php}
         {--horizon-env=production : The environment of that file to take}
@@ -63,6 +64,7 @@ final class InstallCommand extends Command
     private static function lastStep(Plan $plan, Replacing $replacing): string
     {
         return match (true) {
+            $plan->isRemote => 'Start your workers with `php artisan queue:work`. docs/laravel-remote.md is the guide.',
             $replacing !== Replacing::Nothing => 'Start it all with `pogod serve`.',
             $plan->needsRestart => 'Restart each node.',
             default => 'Run `pogod config reload` on each node.',

@@ -66,7 +66,9 @@ final class Outbox
         foreach (array_diff($all, $before) ?: $names as $name) {
             self::planMigration($plan, $name);
         }
-        self::planSweeper($plan);
+        if (!$plan->isRemote) { // remote workers sweep between their jobs
+            self::planSweeper($plan);
+        }
     }
 
     /**

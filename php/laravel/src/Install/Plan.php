@@ -26,6 +26,9 @@ final class Plan
     /** The queue of the jobs that name none. */
     public string $defaultQueue = 'default';
 
+    /** The node runs none of the application's PHP, so there is no pogod.toml and no script. */
+    public bool $isRemote = false;
+
     /** Whether a reload is not enough for a running node. */
     public bool $needsRestart = false;
 

@@ -31,7 +31,10 @@ final class QueueConnection
 
     public static function takeOver(Plan $plan): void
     {
-        $plan->scripts[] = self::SCRIPT;
+        if (!$plan->isRemote) {
+            $plan->scripts[] = self::SCRIPT;
+        }
+
         $current = (string) config('queue.default');
         if (Connector::drives($current)) {
             $plan->defaultQueue = Supervisor::queueOf($current);
@@ -46,8 +49,10 @@ final class QueueConnection
         self::keepTransactions($plan, $former);
         self::mentionWaitingJobs($plan, $former);
 
-        $plan->notes[] = 'In the environment local, queue:listen now starts a node unless one runs. '
-            . 'So `composer run dev` needs no change.';
+        if (!$plan->isRemote) {
+            $plan->notes[] = 'In the environment local, queue:listen now starts a node unless one runs. '
+                . 'So `composer run dev` needs no change.';
+        }
     }
 
     public static function addWorker(Plan $plan): void

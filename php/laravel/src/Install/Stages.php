@@ -31,6 +31,7 @@ final class Stages
     public function replacing(): Replacing
     {
         return match (true) {
+            $this->has('remote') => Replacing::Nothing,
             $this->has('force') => Replacing::All,
             $this->onlyAdds() || ($this->before->hasWorkers() && !$this->has('horizon')) => Replacing::Nothing,
             default => Replacing::Refused,
@@ -43,7 +44,11 @@ final class Stages
         if ($this->replacing() === Replacing::Nothing) {
             $this->plan->toml = (string) $this->before->toml;
         }
-        $this->onlyAdds() ? $this->planAdditions() : $this->planAll();
+        match (true) {
+            $this->has('remote') => $this->planRemote(),
+            $this->onlyAdds() => $this->planAdditions(),
+            default => $this->planAll(),
+        };
 
         return $this->plan;
     }
@@ -80,6 +85,26 @@ final class Stages
         if ($this->asksForOutbox()) {
             $this->planOutbox();
         }
+    }
+
+    private function planRemote(): void
+    {
+        foreach (['horizon', 'scheduler', 'broadcasting', 'reverb', 'pages', 'octane'] as $option) {
+            if ($this->has($option)) {
+                throw new InvalidArgumentException("--$option needs a pogod.toml, and --remote writes none.");
+            }
+        }
+
+        $this->plan->isRemote = true;
+        if (!config('services.pogod.url')) {
+            $this->plan->urgent[] = 'Set POGOD_URL and POGOD_TOKEN. `pogod init --remote` sets a node up for them.';
+        }
+
+        QueueConnection::takeOver($this->plan);
+        $this->planCache();
+        $this->planSqlite();
+        $this->planOutbox();
+        Dashboard::mention($this->plan);
     }
 
     private function planAll(): void
@@ -136,7 +161,7 @@ final class Stages
 
     private function planCache(): void
     {
-        $mayChange = QueueConnection::wasSync() && !$this->before->exists() && !$this->has('queue-only');
+        $mayChange = QueueConnection::wasSync() && !$this->before->exists() && !$this->has('queue-only', 'remote');
 
         match (true) {
             $this->has('cache') => CacheStore::choose($this->plan, $this->input->getOption('cache')),

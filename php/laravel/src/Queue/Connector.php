@@ -16,6 +16,10 @@ final class Connector implements ConnectorInterface
 
     public function connect(array $config): PogodQueue
     {
-        return new PogodQueue($config['queue'] ?? 'default', (bool) ($config['after_commit'] ?? false));
+        return new PogodQueue(
+            $config['queue'] ?? 'default',
+            (bool) ($config['after_commit'] ?? false),
+            is_numeric($config['block_for'] ?? null) ? (float) $config['block_for'] : null,
+        );
     }
 }

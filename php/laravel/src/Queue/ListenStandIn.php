@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Console\Events\CommandStarting;
+use Pogod\Laravel\Install\Installation;
 use Pogod\Laravel\OuterEnvironment;
 use Pogod\Node\Extension;
 use Symfony\Component\Console\Output\OutputInterface;
@@ -12,8 +13,8 @@ use Symfony\Component\Process\ExecutableFinder;
 use Symfony\Component\Process\Process;
 
 /**
- * Stands in for queue:listen on a developer's machine, in a PHP that cannot take jobs. `composer run dev` relies on
- * that command to run the jobs, and ends all its programs when one of them ends.
+ * Stands in for queue:listen on a developer's machine, in a PHP without pogo.so. `composer run dev` relies on that
+ * command to run the jobs, and ends all its programs when one of them ends.
  *
  * @internal
  */
@@ -24,6 +25,11 @@ final class ListenStandIn
     {
         if ($event->command !== 'queue:listen' || Extension::has('queue_push_with') || !app()->isLocal()) {
             return;
+        }
+
+        $installation = new Installation();
+        if (!$installation->hasWorkers() && (config('services.pogod.url') || $installation->toml === null)) {
+            return; // no node runs this application, so the command is a remote worker
         }
 
         if (config('services.pogod.url') || Node::answers('default')) {

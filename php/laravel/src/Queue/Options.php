@@ -42,7 +42,7 @@ final class Options
             $options['max_crashes'] = $tries;
         }
         if (isset($job['timeout'])) {
-            $options['timeout'] = self::seconds($job['timeout']) ?: self::YEAR; // Laravel's 0 is no limit
+            $options['timeout'] = self::timeout($job['timeout']);
         }
         if (isset($job['backoff'])) {
             $options['backoff'] = self::backoff((string) $job['backoff'], $tries);
@@ -125,6 +125,12 @@ final class Options
         }
 
         return array_slice($waits, 0, self::MOST_WAITS);
+    }
+
+    /** Laravel's 0 is no limit. */
+    public static function timeout(mixed $seconds): int
+    {
+        return self::seconds($seconds) ?: self::YEAR;
     }
 
     /** A time within what the node takes. */

@@ -12,10 +12,12 @@ use Illuminate\Contracts\Queue\Queue as QueueContract;
 use Illuminate\Queue\Queue;
 use Pogod\Laravel\Connections;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Remote\Polls;
 use Pogod\Laravel\Steps\FailedJob;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
 use Pogod\Node\Answer;
+use Pogod\Node\Extension;
 use Pogod\Node\Lease;
 use Pogod\Pushes\Push;
 use Throwable;
@@ -36,8 +38,13 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
     private readonly BulkGate $gate;
 
-    public function __construct(private readonly string $default, bool $afterCommit)
-    {
+    private ?Polls $polls = null;
+
+    public function __construct(
+        private readonly string $default,
+        bool $afterCommit,
+        private readonly ?float $blockFor = null,
+    ) {
         $this->gate = new BulkGate();
         $this->dispatchAfterCommit = $afterCommit;
     }
@@ -110,8 +117,11 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
     public function pop($queue = null): ?PogodJob
     {
-        PogodException::unlessExtensionIsLoaded();
         $queue = $this->getQueue($queue);
+        if (!Extension::isLoaded()) {
+            return $this->accept($queue);
+        }
+        PogodException::unlessExtensionIsLoaded();
 
         // Null must mean that no job may run: queue:work then sleeps, stops or turns to a less urgent queue.
         for ($race = 0; $race <= self::LOST_RACES; $race++) {
@@ -126,6 +136,12 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         }
 
         return null;
+    }
+
+    /** @internal */
+    public function polls(): Polls
+    {
+        return $this->polls ??= new Polls($this->blockFor);
     }
 
     /**
@@ -258,6 +274,21 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         }
 
         return null;
+    }
+
+    /** Is reserve() for a remote worker. The node mostly knows a job's time-out from its push, which saves a call. */
+    private function accept(string $queue): ?PogodJob
+    {
+        do {
+            $delivery = $this->polls()->take($queue);
+            $job = $delivery ? $this->jobOf($delivery) : null;
+        } while ($delivery && !$job);
+
+        if ($job?->timeout() !== null && Options::timeout($job->timeout()) > $delivery['timeout']) {
+            $job->touch(Options::timeout($job->timeout()));
+        }
+
+        return $job;
     }
 
     private function delayInSeconds($delay): int

@@ -1,0 +1,113 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Remote;
+
+use Closure;
+use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Queue\Options;
+use Pogod\Laravel\WithoutExtension;
+use Pogod\Remote\Poller;
+use Pogod\Remote\PollFailed;
+
+/**
+ * How a queue connection gets its deliveries in a PHP without pogo.so.
+ *
+ * @internal
+ */
+final class Polls
+{
+    /** The longest wait of the node, in seconds. */
+    private const LONGEST = 20.0;
+
+    /** A worker sweeps the outbox between its polls, so these must be shorter. */
+    private const LONGEST_WITH_OUTBOX = 3.0;
+
+    private readonly ?float $blockFor;
+
+    /** The seconds for a job without $timeout. Null outside a round: its queue says. */
+    private ?float $timeout = null;
+
+    /** @var list<string> the queues that have had no job in the last round */
+    private array $empty = [];
+
+    private bool $hasReachedNode = false;
+
+    /** @param float|null $blockFor the connection's block_for. As with Redis, 0 is as long as possible. */
+    public function __construct(?float $blockFor)
+    {
+        $this->blockFor = $blockFor === null || $blockFor > 0 ? $blockFor : self::LONGEST;
+    }
+
+    /**
+     * Lets a worker ask for its queues in turn. None of these polls waits: the worker calls await() for that.
+     *
+     * @param int $timeout that of queue:work, where 0 is no limit
+     */
+    public function round(int $timeout, Closure $ask): mixed
+    {
+        $this->empty = [];
+        $this->timeout = Options::timeout($timeout);
+        try {
+            return $ask();
+        } finally {
+            $this->timeout = null;
+        }
+    }
+
+    /** @return array<string, mixed>|null the delivery of a job that may run now */
+    public function take(string $queue): ?array
+    {
+        $isInRound = $this->timeout !== null;
+        $wait = $isInRound ? 0.0 : $this->secondsToWait(0.0);
+
+        $delivery = $this->poll(fn (Poller $poller): ?array => $poller->take($queue, $wait, $this->timeout));
+        if ($delivery === null && $isInRound) {
+            $this->empty[] = $queue;
+        }
+
+        return $delivery;
+    }
+
+    /** Waits for an offer in place of a worker's sleep. False: the last round has given it no queue to wait for. */
+    public function await(float $sleep): bool
+    {
+        $queues = array_values(array_unique($this->empty));
+        $seconds = $this->secondsToWait($sleep);
+        if ($queues === [] || $seconds <= 0) {
+            return false;
+        }
+
+        $this->poll(static fn (Poller $poller) => $poller->await($queues, $seconds));
+
+        return true;
+    }
+
+    /** Whether any poll has had an answer. */
+    public function hasReachedNode(): bool
+    {
+        return $this->hasReachedNode;
+    }
+
+    private function secondsToWait(float $default): float
+    {
+        return min($this->blockFor ?? $default, Outboxes::areConfigured() ? self::LONGEST_WITH_OUTBOX : self::LONGEST);
+    }
+
+    /** @param Closure(Poller): mixed $call */
+    private function poll(Closure $call): mixed
+    {
+        try {
+            $result = $call(WithoutExtension::node()->poller());
+        } catch (PollFailed $e) {
+            $this->empty = [];
+
+            throw new PogodException($e->getMessage(), $e->getCode(), $e);
+        }
+        $this->hasReachedNode = true;
+
+        return $result;
+    }
+}

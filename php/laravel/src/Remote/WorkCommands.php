@@ -1,0 +1,67 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Remote;
+
+use Illuminate\Console\Events\CommandStarting;
+use Illuminate\Queue\Events\WorkerStopping;
+use Illuminate\Support\Facades\Event;
+use Pogod\Laravel\Queue\Node;
+use Pogod\Laravel\WithoutExtension;
+use Pogod\Remote\Alarm;
+use Pogod\Remote\Deliveries;
+use Symfony\Component\Console\Output\ConsoleOutputInterface;
+use Symfony\Component\Console\Output\OutputInterface;
+
+/**
+ * What queue:work and queue:listen need at their start and their end, in a PHP without pogo.so.
+ *
+ * @internal
+ */
+final class WorkCommands
+{
+    /** queue:listen does not pass its --timeout to the queue:work that it starts for each job. */
+    private const LISTEN_TIMEOUT = 'QUEUE_LISTEN_TIMEOUT';
+
+    public static function starting(CommandStarting $event): void
+    {
+        if ($event->input->hasParameterOption('--once')) {
+            return; // it has no alarm, and queue:listen would repeat each warning
+        }
+
+        if ($event->command === 'queue:listen') {
+            $_ENV[self::LISTEN_TIMEOUT] = (string) (int) $event->input->getOption('timeout');
+        } else {
+            self::warn($event->output, Alarm::warning());
+        }
+
+        // Laravel only logs what a poll throws, so the worker would seem to be idle.
+        if (!Node::answers('default')) {
+            $why = WithoutExtension::node()->lastError();
+            self::warn($event->output, "pogod gives this worker no jobs yet: $why. Check POGOD_URL and POGOD_TOKEN.");
+        }
+    }
+
+    /** Null unless queue:listen has started this process. */
+    public static function timeoutOfListener(): ?int
+    {
+        $seconds = getenv(self::LISTEN_TIMEOUT);
+
+        return $seconds === false ? null : (int) $seconds;
+    }
+
+    /** The worker is about to kill itself, so no shutdown function will give its job back. */
+    public static function timedOut(): void
+    {
+        Event::listen(WorkerStopping::class, static fn () => Deliveries::abandon());
+    }
+
+    private static function warn(OutputInterface $output, ?string $warning): void
+    {
+        if ($warning !== null) {
+            $errors = $output instanceof ConsoleOutputInterface ? $output->getErrorOutput() : $output;
+            $errors->writeln($warning, OutputInterface::OUTPUT_RAW | OutputInterface::VERBOSITY_QUIET);
+        }
+    }
+}
