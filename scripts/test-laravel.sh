@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Runs the tests of php/laravel against bin/pogod, or a benchmark:
 #
-#   scripts/test-laravel.sh                         all tests, in two processes side by side
+#   scripts/test-laravel.sh                         all tests, in four processes side by side
 #   scripts/test-laravel.sh --filter FailedJobs     arguments are PHPUnit's; then there is one process
+#   WORKERS=remote scripts/test-laravel.sh          only the tests of jobs, with remote workers and without pogo.so
 #   LARAVEL_SUITE=sid scripts/test-laravel.sh       with the Laravel of another Debian suite, see framework.sh
 #   scripts/test-laravel.sh bench 5                 five rounds; needs redis-server and php-redis
 #   scripts/test-laravel.sh bench 5 --nodes 3       --help lists the options
@@ -10,6 +11,7 @@
 #   scripts/test-laravel.sh bench-outbox 5          the outbox and together(); needs Redis too
 #   scripts/test-laravel.sh bench-move 100000       pogod:move with so many jobs
 #
+# REMOTE_PHP may name another php command for WORKERS=remote.
 # PUSHER_SDK may name the src/ directory of pusher/pusher-php-server, which Debian does not have.
 # OCTANE may name the directory of laravel/octane, which it does not have either.
 set -euo pipefail
@@ -18,6 +20,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/progress.sh
 # shellcheck source=scripts/apt.sh
 . scripts/apt.sh
+# shellcheck source=scripts/quick-php.sh
+. scripts/quick-php.sh
 
 need "the tests" curl ca-certificates git openssl chromium e2fsprogs mount
 [ -n "${PHP_CONFIG:-}" ] || need "the tests" php-redis
@@ -26,29 +30,48 @@ DATABASES=$(scripts/databases.sh)
 export DISTRIBUTION DATABASES PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH
 unset POGOD_URL POGOD_TOKEN POGOD_TOKEN_FILE POGOD_ADMIN_CA
 
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
 # run_php ARGUMENT... runs PHP with a directory and a socket of its own. Ctrl-C ends it also in the background.
 run_php() (
-	SCRATCH=$(mktemp -d)
-	trap 'rm -rf "$SCRATCH"' EXIT
+	php=(pogod php)
+	if [ "${WORKERS:-}" = remote ]; then
+		php=("${REMOTE_PHP:-$(pogod php -r 'echo readlink("/proc/self/exe");')}")
+	fi
+
+	SCRATCH=$(mktemp -d "$work/s.XXX")
 	export SCRATCH POGOD_SOCKET=$SCRATCH/pogod.sock
-	env --default-signal=INT,QUIT pogod php -d "include_path=$DISTRIBUTION/share/php" "$@"
+	env --default-signal=INT,QUIT "${php[@]}" -d "include_path=$DISTRIBUTION/share/php" "$@"
 )
 
-run_phpunit() { run_php "$DISTRIBUTION/bin/phpunit" --configuration php/laravel/phpunit.xml "$@"; }
+# tests/Support/Workers.php has the groups.
+run_phpunit() {
+	local groups=()
+	if [ "${WORKERS:-}" = remote ]; then
+		groups=(--group any-workers --exclude-group workers-on-node)
+	fi
 
-# One process keeps only about one core busy. The output of the second half comes after that of the first.
-run_halves() {
-	local first second pid status=0
-	mapfile -t first < <(test_files | sed -n '1~2p')
-	mapfile -t second < <(test_files | sed -n '2~2p')
-	log=$(mktemp)
-	trap 'rm -f "$log"' EXIT
+	run_php "$DISTRIBUTION/bin/phpunit" --configuration php/laravel/phpunit.xml "${groups[@]}" "$@"
+}
 
-	run_phpunit "${second[@]}" >"$log" 2>&1 &
-	pid=$!
-	run_phpunit "${first[@]}" || status=1
-	wait "$pid" || status=1
-	cat "$log"
+# A process waits for half of its time, so four of them keep two cores busy. One has the remote workers.
+run_all() {
+	local part files pids=() status=0
+	WORKERS=remote run_phpunit >"$work/0.log" 2>&1 &
+	pids+=($!)
+	for part in 1 2 3; do
+		mapfile -t files < <(test_files | sed -n "$part~3p")
+		run_phpunit "${files[@]}" >"$work/$part.log" 2>&1 &
+		pids+=($!)
+	done
+
+	local titles=("With remote workers" "Part "{1..3})
+	for part in "${!pids[@]}"; do
+		wait "${pids[part]}" || status=1
+		say "${titles[part]}:"
+		cat "$work/$part.log"
+	done
 	return "$status"
 }
 
@@ -56,8 +79,15 @@ test_files() { find php/laravel/tests -name '*Test.php' | LC_ALL=C sort; }
 
 if [[ ${1:-} =~ ^bench(-locks|-outbox|-move)?$ ]]; then
 	run_php "php/laravel/tests/$1.php" "${@:2}"
-elif [ $# -gt 0 ]; then
+	exit
+fi
+
+if [ -z "${REMOTE_PHP:-}" ]; then
+	quick_php "$work/php" "$work/s." curl intl
+	sed -i '/^extension *=.*pogo/d' "$work/php/conf.d/all.ini" # `pogod php` loads it by itself
+fi
+if [ $# -gt 0 ] || [ -n "${WORKERS:-}" ]; then
 	run_phpunit "$@"
 else
-	run_halves
+	run_all
 fi

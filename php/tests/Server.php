@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Tests;
 
+use Pogod\Client;
 use Symfony\Component\Process\Process;
 
 /** A pogod node of a project. It has the usual ports at a loopback address of its own. */
@@ -51,7 +52,7 @@ final class Server
     public function connect(): self
     {
         $this->project->run("ln -sf \"\$PWD/$this->data/pogod.sock\" \"\$POGOD_SOCKET\"");
-        $this->project->await('the node answers', fn () => json_decode(pogo_queue_status())->ready);
+        $this->project->await('the node answers', fn () => json_decode((new Client())->status())->ready);
 
         return $this;
     }

@@ -11,12 +11,15 @@ use App\Step;
 use App\UniqueStep;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\Browser;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Tests\Server;
 
 /** The same jobs have the same effects, however they are worked. */
+#[Group(Workers::ANY)]
 final class ApplicationTest extends TestCase
 {
     /** What each job has done in each attempt, and then what its failed() has got. */
@@ -47,7 +50,7 @@ final class ApplicationTest extends TestCase
 
     public function testInWorkerScript(): void
     {
-        $this->serve(workers: 4);
+        $this->serve(workers: 4, project: Project::installed());
         $browser = tap(new Browser($this->server))->subscribe('orders');
 
         $this->dispatchAll();
@@ -58,9 +61,10 @@ final class ApplicationTest extends TestCase
         $this->assertDoesNotMatchRegularExpression('/<html|pcntl/', $this->project->run('cat storage/logs/*'));
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testByQueueWork(): void
     {
-        $this->serve(workers: 0);
+        $this->serve(workers: 0, project: Project::installed());
         $browser = tap(new Browser($this->server))->subscribe('orders');
 
         $this->dispatchAll();
@@ -80,6 +84,7 @@ final class ApplicationTest extends TestCase
     }
 
     /** The leader dies while each process of each node is inside a job or a failed(), and all other jobs wait. */
+    #[Group(Workers::ON_NODE)]
     public function testOnThreeNodesWhileTheLeaderIsKilled(): void
     {
         [$leader, $this->server, $third] = $this->startCluster();

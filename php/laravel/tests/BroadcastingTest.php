@@ -10,6 +10,7 @@ use Illuminate\Http\Request;
 use Illuminate\Support\Facades\Broadcast;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Tests\Support\Browser;
+use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Symfony\Component\HttpKernel\Exception\AccessDeniedHttpException;
 
@@ -17,7 +18,7 @@ final class BroadcastingTest extends TestCase
 {
     protected function setUp(): void
     {
-        $this->serve(workers: 0);
+        $this->serve(workers: 0, project: Project::installed());
     }
 
     #[TestWith(['pogod'])]

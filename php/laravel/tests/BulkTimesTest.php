@@ -9,11 +9,14 @@ use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Events\JobQueueing;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use ValueError;
 
 /** The jobs of a bulk keep their own delay and time-out on any node. */
+#[Group(Workers::ANY)]
 final class BulkTimesTest extends TestCase
 {
     public function testOneCommitHoldsAllOrNone(): void

@@ -17,9 +17,12 @@ use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\DataProvider;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\CacheTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 
 /** What the queue and the scheduler keep in the default store. */
+#[Group(Workers::ANY)]
 final class CacheJobsTest extends CacheTestCase
 {
     #[DataProvider('stores')]
@@ -72,7 +75,7 @@ final class CacheJobsTest extends CacheTestCase
             dispatch($job);
             $this->assertFalse(app(UniqueLock::class)->acquire($job));
 
-            $this->server->run('CACHE_STORE=file CACHE_DRIVER=file pogod php artisan queue:work --once');
+            $this->server->run('CACHE_STORE=file CACHE_DRIVER=file ' . Workers::php() . ' artisan queue:work --once');
             $this->assertTrue(app(UniqueLock::class)->acquire($job), $job->name);
             app(UniqueLock::class)->release($job);
         }

@@ -17,10 +17,13 @@ use Illuminate\Routing\Middleware\ThrottleRequests;
 use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\RateLimiter;
 use PHPUnit\Framework\Attributes\DataProvider;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\CacheTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
 
 /** Job middleware count in pogod, and requests where they did. */
+#[Group(Workers::ANY)]
 final class CacheLimiterTest extends CacheTestCase
 {
     public function testAMockOfTheCacheKeepsLaravelsLimiter(): void
@@ -79,7 +82,7 @@ final class CacheLimiterTest extends CacheTestCase
         $this->serveWith($store);
         RateLimiter::for('one', fn () => Limit::perHour(2));
         RateLimiter::for('two', fn () => [Limit::perDay(9)->by('day'), Limit::perHour(1)->by('hour')]);
-        $count = fn (string $key) => json_decode(pogo_kv_get('shop/pogod:limit:' . md5($key)))->value;
+        $count = fn (string $key) => json_decode(Workers::client()->kvGet('shop/pogod:limit:' . md5($key)))->value;
 
         $this->assertSame(['ran', 'ran', 'ran'], array_map($this->pass(...), [
             new RateLimited('one'),
@@ -147,7 +150,7 @@ final class CacheLimiterTest extends CacheTestCase
         $this->project->await('all have ended', fn () => count(Ledger::of('done')) === 4);
 
         $this->assertEqualsCanonicalizing(range(1, 30), Ledger::of('ran'));
-        $this->assertSame('30', json_decode(pogo_kv_get('shop/pogod:limit:' . md5('apiall')))->value);
+        $this->assertSame('30', json_decode(Workers::client()->kvGet('shop/pogod:limit:' . md5('apiall')))->value);
     }
 
     public function testThrottlesExceptions(): void

@@ -10,6 +10,7 @@ use Pogod\Http\Store;
 use Pogod\Laravel\Tests\Support\Browser;
 use Pogod\Laravel\Tests\Support\Calls;
 use Pogod\Laravel\Tests\Support\PlainPhp;
+use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Symfony\Component\Process\Process;
 use ValueError;
@@ -57,7 +58,7 @@ final class ClientTest extends TestCase
 
     public function testSameAnswersToEvents(): void
     {
-        $this->serve(workers: 0);
+        $this->serve(workers: 0, project: Project::installed());
         $browser = new Browser($this->server);
         $browser->subscribe('orders');
 

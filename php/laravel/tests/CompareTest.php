@@ -8,8 +8,10 @@ use App\Compare\Difference;
 use App\Compare\Scenario;
 use Illuminate\Support\Str;
 use PHPUnit\Framework\Attributes\DataProvider;
+use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\TestCase;
 use Pogod\Laravel\Tests\Support\Project;
+use Pogod\Laravel\Tests\Support\Workers;
 use SebastianBergmann\Diff\Differ;
 use SebastianBergmann\Diff\Output\DiffOnlyOutputBuilder;
 use Symfony\Component\Process\Process;
@@ -20,6 +22,7 @@ use Symfony\Component\Process\Process;
  *
  *     SCENARIOS='^batches' scripts/test-laravel.sh --filter CompareTest     plays only some
  */
+#[Group(Workers::ANY)]
 final class CompareTest extends TestCase
 {
     private const QUEUES = ['high', 'default', 'gate'];
@@ -54,12 +57,17 @@ final class CompareTest extends TestCase
             $this->markTestSkipped("Laravel lacks $scenario->needs.");
         }
 
-        self::$sides = self::$sides ?: ['queue:work' => self::startQueueWork(), 'pogod' => self::startPogod()];
+        self::$sides = self::$sides ?: [
+            'queue:work' => self::startQueueWork(),
+            'pogod' => Workers::areRemote() ? self::startRemote() : self::startPogod(),
+        ];
         [$stock, $pogod] = [$this->record('queue:work'), $this->record('pogod')];
+        $applies = fn (Difference $difference): bool => !Workers::areRemote() || $difference->appliesRemotely();
+        $differences = array_filter($scenario->differs, $applies);
 
         $this->assertNotEmpty($scenario->shows, 'A scenario must show that it has run.');
         $this->assertShows($scenario->shows, $stock, 'queue:work');
-        $this->assertDiffersOnlyIn($scenario->differs, $stock, $pogod);
+        $this->assertDiffersOnlyIn($differences, $stock, $pogod);
         $this->assertShows($scenario->shows, $pogod, 'pogod');
     }
 
@@ -92,6 +100,16 @@ final class CompareTest extends TestCase
         return self::start($project, escapeshellarg(PHP_BINARY) . " artisan queue:work --sleep=0.02 --queue=$queues");
     }
 
+    private static function startRemote(): array
+    {
+        $project = self::application();
+        $project->replace('pogod.toml', 'processes = 4', 'processes = 0');
+        Workers::serve($project);
+        $queues = implode(',', self::QUEUES);
+
+        return self::start($project, Workers::php() . " artisan queue:work --sleep=0.02 --queue=$queues");
+    }
+
     private static function startPogod(): array
     {
         $project = self::application();
@@ -104,7 +122,7 @@ final class CompareTest extends TestCase
 
     private static function application(): Project
     {
-        $project = Project::installed()->keep();
+        $project = Project::installed()->onlyForJobs()->keep();
         $project->run('cp -r ' . escapeshellarg(__DIR__ . '/compare') . ' app/Compare');
         $project->replace('config/app.php', 'App\Provider', 'App\Compare\Provider');
         $project->run('mv app/Compare/artisan artisan');
@@ -120,7 +138,9 @@ final class CompareTest extends TestCase
             $env["POGOD_{$listener}_LISTEN"] = '127.0.0.' . ($i + 1) . ':0';
         }
 
-        return [$project, $project->start('pogod php app/Compare/play.php ' . escapeshellarg($workers), $env)];
+        $command = Workers::php() . ' app/Compare/play.php ' . escapeshellarg($workers);
+
+        return [$project, $project->start($command, $env)];
     }
 
     /** @return list<string> what a side has recorded for this test's scenario */

@@ -14,11 +14,14 @@ use Illuminate\Support\Carbon;
 use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\DashboardTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
 use Symfony\Component\Process\Process;
 
 /** The dashboard's retry goes to the node, past queue:retry. */
+#[Group(Workers::ANY)]
 final class DashboardRetryTest extends DashboardTestCase
 {
     public function testRetryEndsAsWithArtisan(): void
@@ -77,7 +80,7 @@ final class DashboardRetryTest extends DashboardTestCase
     {
         $this->serveSite();
         dispatch(new Urgent('job'));
-        $id = json_decode(pogo_queue_retry_failed('default', $this->failNext()))->id;
+        $id = json_decode(Workers::client()->retryFailed('default', $this->failNext()))->id;
         $deadline = intdiv((int) $id, 1000) + 3600;
 
         $this->assertSame($deadline, tap(Queue::pop())->release()->retryUntil());
@@ -96,7 +99,7 @@ final class DashboardRetryTest extends DashboardTestCase
         app('queue.failer')->log('pogod', 'default', $job->getRawBody(), new RuntimeException());
         $this->assertCount(1, app('queue.failer')->all());
 
-        pogo_queue_retry_failed('default', $job->getJobId());
+        Workers::client()->retryFailed('default', $job->getJobId());
         $queue->pop();
         $this->assertSame([], app('queue.failer')->all());
     }

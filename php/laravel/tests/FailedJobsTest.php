@@ -9,9 +9,12 @@ use Illuminate\Queue\Events\JobRetryRequested;
 use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
 
+#[Group(Workers::ANY)]
 final class FailedJobsTest extends TestCase
 {
     protected function setUp(): void
@@ -68,7 +71,7 @@ final class FailedJobsTest extends TestCase
     {
         $id = Queue::push(new Step('job'));
         $this->failNext();
-        app('events')->listen(fn (JobRetryRequested $event) => pogo_queue_retry_failed('default', $id));
+        app('events')->listen(fn (JobRetryRequested $event) => Workers::client()->retryFailed('default', $id));
         Artisan::call('queue:retry', ['id' => ['all']]);
 
         $this->assertSame(1, Queue::size());
@@ -79,9 +82,9 @@ final class FailedJobsTest extends TestCase
         Queue::push(new Step('job'));
         $payload = $this->jobs('ready')[0]['payload'];
         Queue::clear('default');
-        pogo_queue_push_with('default', $payload, ['unique_key' => 'k']);
+        Workers::client()->push('default', $payload, ['unique_key' => 'k']);
         $this->failNext();
-        pogo_queue_push_with('default', $payload, ['unique_key' => 'k']);
+        Workers::client()->push('default', $payload, ['unique_key' => 'k']);
         Artisan::call('queue:retry', ['id' => ['all']]);
 
         $this->assertSame([2, []], [Queue::size(), $this->jobs('failed')]);
@@ -143,7 +146,7 @@ final class FailedJobsTest extends TestCase
 
     public function testForeignJobIsFailedAndLeftAlone(): void
     {
-        pogo_queue_push('default', 'plain text');
+        Workers::client()->push('default', 'plain text');
         $this->assertNull(Queue::pop());
         $this->assertNull(Queue::pop('failures'));
         $this->artisan('queue:retry all');

@@ -14,11 +14,14 @@ use Illuminate\Queue\WorkerOptions;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use LogicException;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
 use Throwable;
 
 /** When a failed job has a record, and what the record says. */
+#[Group(Workers::ANY)]
 final class FailureRecordTest extends TestCase
 {
     public function testRecordHasEveryExceptionOfTheChain(): void

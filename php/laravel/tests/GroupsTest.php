@@ -16,13 +16,16 @@ use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Notification;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group as TestGroup;
 use Pogod\Laravel\Queue\Group;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
 use stdClass;
 
 use function Illuminate\Events\queueable;
 
+#[TestGroup(Workers::ANY)]
 final class GroupsTest extends TestCase
 {
     protected function setUp(): void

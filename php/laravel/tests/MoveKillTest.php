@@ -128,7 +128,7 @@ final class MoveKillTest extends MoveTestCase
             $before = $progress();
             $mover = $this->startArtisan("pogod:move $from $to");
             while ($mover->isRunning() && $progress() === $before) {
-                usleep(1000);
+                usleep(3000);
             }
 
             usleep($random->getInt(0, $kills === 0 ? 0 : 20_000 + 3 * (int) getenv('MOVE_JOBS')));

@@ -18,9 +18,12 @@ use Illuminate\Mail\SendQueuedMailable;
 use Illuminate\Notifications\SendQueuedNotifications;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 
 /** The names and tags by which the dashboard finds jobs. */
+#[Group(Workers::ANY)]
 final class NamesTest extends TestCase
 {
     public function testJobsHaveNamesAndTheirModelsAsTags(): void

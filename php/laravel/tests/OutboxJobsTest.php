@@ -26,14 +26,17 @@ use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use Illuminate\Support\Facades\Schema;
+use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
 
 use function Illuminate\Events\queueable;
 
 /** What Laravel and pogod do with jobs also holds for those that were rows. */
+#[Group(Workers::ANY)]
 final class OutboxJobsTest extends OutboxTestCase
 {
     protected function setUp(): void

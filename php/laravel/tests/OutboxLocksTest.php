@@ -18,13 +18,16 @@ use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Pogod;
 use Pogod\Laravel\Queue\ProvisionalLock;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 
 /** A unique or debounced job displaces others only once it is sure to exist. */
+#[Group(Workers::ANY)]
 final class OutboxLocksTest extends OutboxTestCase
 {
     #[TestWith(['DB::transaction($work);', 'file'])]
@@ -283,7 +286,7 @@ final class OutboxLocksTest extends OutboxTestCase
     {
         $code = 'config(["cache.default" => "' . config('cache.default') . '"]);' . $code;
 
-        return $this->project->run($this->script('pogod php', $code) . ' || true');
+        return $this->project->run($this->script(Workers::php(), $code) . ' || true');
     }
 
     private function isLocked(): bool

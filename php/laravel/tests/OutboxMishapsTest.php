@@ -15,14 +15,17 @@ use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
 use Illuminate\Support\Facades\Schema;
 use PDOException;
+use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Pogod;
 use Pogod\Laravel\Tests\Support\Databases;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
 
 /** Transactions that end badly, or in the company of others. */
+#[Group(Workers::ANY)]
 final class OutboxMishapsTest extends OutboxTestCase
 {
     #[TestWith(['sqlite', 'other'])]
@@ -101,7 +104,7 @@ final class OutboxMishapsTest extends OutboxTestCase
         $this->cover();
         $code = "DB::beginTransaction(); dispatch(new App\\UniqueStep('undone')); echo 'dispatched'; $end";
 
-        $said = $this->project->run($this->script('pogod php', $code) . ' || true', [Outboxes::VARIABLE => 'sqlite']);
+        $said = $this->project->run($this->script(Workers::php(), $code) . ' || true', [Outboxes::VARIABLE => 'sqlite']);
         dispatch(new UniqueStep('again'));
 
         $this->assertStringContainsString('dispatched', $said);
@@ -147,7 +150,7 @@ final class OutboxMishapsTest extends OutboxTestCase
         $this->cover();
         Schema::drop('pogod_outbox');
 
-        $said = $this->withoutNode('pogod php', '$send = fn ($id) => dispatch(new App\UniqueStep("", uniqueId: $id));'
+        $said = $this->withoutNode(Workers::php(), '$send = fn ($id) => dispatch(new App\UniqueStep("", uniqueId: $id));'
             . 'rescue(fn () => $send(1) && null, fn () => print "thrown ", false);'
             . 'rescue(fn () => Pogod::together(fn () => $send(2) && null), fn () => print "thrown", false);');
         dispatch(new UniqueStep('1', uniqueId: 1));
@@ -196,7 +199,7 @@ final class OutboxMishapsTest extends OutboxTestCase
     {
         $this->cover();
 
-        $this->withoutNode('pogod php', 'Pogod::together(function () { dispatch(new Step("held"));'
+        $this->withoutNode(Workers::php(), 'Pogod::together(function () { dispatch(new Step("held"));'
             . 'Illuminate\Support\Facades\Bus::batch([new App\Journey(key: 1)])->dispatch(); });');
 
         $this->assertSame(2, $this->rows());

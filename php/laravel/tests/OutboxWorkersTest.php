@@ -9,18 +9,21 @@ use App\Ledger;
 use App\Step;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Pogod;
 use Pogod\Laravel\Tests\Support\Databases;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Pushes\Push;
 use Pogod\Tests\DatabaseServer;
-use Pogod\Tests\Server;
 
+#[Group(Workers::ANY)]
 final class OutboxWorkersTest extends TestCase
 {
+    #[Group(Workers::ON_NODE)]
     public function testSweeperOutlivesItsDatabaseAndFollowsRestarts(): void
     {
         $this->install(Databases::create('pgsql'));
@@ -54,7 +57,7 @@ final class OutboxWorkersTest extends TestCase
         $this->leaveBehind('left');
         $this->start();
         if ($processes === 0) {
-            $this->project->start('pogod php artisan queue:work --sleep=0.1');
+            $this->project->start(Workers::php() . ' artisan queue:work --sleep=0.1');
         }
         $this->project->await('a worker has swept', fn () => Queue::size('left') === 1);
 
@@ -92,7 +95,7 @@ final class OutboxWorkersTest extends TestCase
 
     private function start(): void
     {
-        $this->server = (new Server($this->project))->start()->connect();
+        $this->server = Workers::serve($this->project);
     }
 
     /** Writes a row as a process does that dies after its commit. */

@@ -18,10 +18,13 @@ use Illuminate\Queue\WorkerOptions;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
 use InvalidArgumentException;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Postpone;
 use Pogod\Laravel\Queue\Node;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 
+#[Group(Workers::ANY)]
 final class PostponeTest extends TestCase
 {
     private const ONE_CHANCE = ['tries' => 1, 'maxExceptions' => 1];
@@ -128,6 +131,7 @@ final class PostponeTest extends TestCase
         Queue::assertPushed(Hesitant::class, fn (Hesitant $job) => $job->handle() === null);
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testBelowFeatureLevelTwoACopyKeepsTheTry(): void
     {
         $this->serve(workers: 0, tomlChanges: ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\n"]);

@@ -16,14 +16,16 @@ use Illuminate\Queue\WorkerOptions;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\FailureNotice;
 use Pogod\Laravel\Queue\Node;
-use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
 
 /** The contract of a queue connection, on a node without workers. */
+#[Group(Workers::ANY)]
 final class QueueTest extends TestCase
 {
     protected function setUp(): void
@@ -163,13 +165,7 @@ final class QueueTest extends TestCase
         $this->assertSame(1, Queue::size());
     }
 
-    public function testSaysWhenTheExtensionIsMissing(): void
-    {
-        $e = $this->thrownBy(fn () => $this->project->run(PlainPhp::command() . ' artisan queue:work --once'));
-
-        $this->assertStringContainsString('it has no pogo.so', $e->getMessage());
-    }
-
+    #[Group(Workers::ON_NODE)]
     public function testAckThatIsRefusedIsReported(): void
     {
         $id = Queue::push(new Step('done'));
@@ -233,7 +229,7 @@ final class QueueTest extends TestCase
         Queue::createPayloadUsing(fn () => ['tenant' => 'acme']);
         Queue::before(fn (JobProcessing $event) => Ledger::add('job', $event->job->payload()['tenant']));
         Queue::push(new Step('job'));
-        pogo_queue_fail('default', json_decode(pogo_queue_reserve(['default']))->id, 'crashed');
+        Workers::leaseOf(Queue::pop())->fail('crashed');
         app('queue.worker')->runNextJob('pogod', 'failures', new WorkerOptions());
 
         $this->assertSame(['acme', 'MaxAttemptsExceededException'], Ledger::of('job'));
@@ -244,7 +240,7 @@ final class QueueTest extends TestCase
     {
         Queue::before(fn () => throw new RuntimeException());
         Queue::push(new Step('job', tries: 5));
-        pogo_queue_fail('default', json_decode(pogo_queue_reserve(['default']))->id, 'timed out after 1s');
+        Workers::leaseOf(Queue::pop())->fail('timed out after 1s');
         $this->assertTrue(Queue::pop('failures')->postpone(0));
         app('queue.worker')->runNextJob('pogod', 'failures', new WorkerOptions());
 
@@ -261,6 +257,7 @@ final class QueueTest extends TestCase
         $this->assertSame([['MaxAttemptsExceededException'], 0], [Ledger::of('job'), Queue::size('failures')]);
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testPagesPushUnderPhpFpm(): void
     {
         $fpm = sprintf('/usr/sbin/php-fpm%d.%d', PHP_MAJOR_VERSION, PHP_MINOR_VERSION);

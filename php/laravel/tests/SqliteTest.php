@@ -8,15 +8,17 @@ use App\Step;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\DB;
 use PDO;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
-use Pogod\Tests\Server;
+use Pogod\Laravel\Tests\Support\Workers;
 
+#[Group(Workers::ANY)]
 final class SqliteTest extends TestCase
 {
     protected function setUp(): void
     {
-        $this->project = Project::installed();
+        $this->project = Project::installed()->onlyForJobs();
 
         // Nothing of the application's own is to take the lock.
         $this->project->replace('config/app.php', 'App\Provider::class', '');
@@ -24,7 +26,7 @@ final class SqliteTest extends TestCase
 
     public function testFourWorkersFinishABatch(): void
     {
-        $this->server = (new Server($this->project))->start()->connect();
+        $this->server = Workers::serve($this->project);
         $this->project->boot();
 
         $batch = Bus::batch(array_map(fn () => new Step("step"), range(1, 60)))->dispatch();

@@ -17,10 +17,13 @@ use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 
 /** The locks, batches and chains of a step's jobs, wherever its process dies. */
+#[Group(Workers::ANY)]
 final class StepsChildrenTest extends StepsTestCase
 {
     /** A step adds two jobs to a batch, of which the node drops one. Each write, commit and log line kills once. */
@@ -155,7 +158,7 @@ final class StepsChildrenTest extends StepsTestCase
         $this->project->write('page.php', '<?php require "vendor/autoload.php"; $app = require "bootstrap/app.php";'
             . '$app->make(Illuminate\Contracts\Console\Kernel::class)->bootstrap();'
             . 'dispatch(new App\UniqueStep("page"))->onQueue("children");');
-        app()->instance('page', fn () => $this->server->run('pogod php page.php'));
+        app()->instance('page', fn () => $this->server->run(Workers::php() . ' page.php'));
         dispatch(new Journey(static fn (Journey $job) => $job->step('child', static function () use ($throws): void {
             dispatch(new UniqueStep('child'))->onQueue('children');
             app('page')();
@@ -175,7 +178,7 @@ final class StepsChildrenTest extends StepsTestCase
         $this->serve(workers: 0);
         dispatch(new Journey(static fn (Journey $job) => $job->step('fan out', static function () use ($job): void {
             Bus::batch([new Step('never')])->dispatch();
-            Ledger::add('cancelled', (string) pogo_queue_delete('default', $job->job->getJobId()));
+            Ledger::add('cancelled', (string) Workers::client()->delete('default', $job->job->getJobId()));
         })));
 
         $this->work();
@@ -216,7 +219,7 @@ final class StepsChildrenTest extends StepsTestCase
 
     private function workInAnotherProcess(): void
     {
-        $this->server->run('pogod php artisan queue:work --once || true');
+        $this->server->run(Workers::php() . ' artisan queue:work --once || true');
         $this->project->await('its job has ended or is back', fn () => $this->jobs('reserved') === []);
     }
 }

@@ -19,6 +19,7 @@ use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use LogicException;
+use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\HasSteps;
 use Pogod\Laravel\Outbox\Outboxes;
@@ -27,11 +28,13 @@ use Pogod\Laravel\Steps;
 use Pogod\Laravel\Tests\Support\Databases;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Steps\NotFinished;
 use RuntimeException;
 use stdClass;
 
 /** What becomes of a job's other work when the job fails, goes on in another, or is dropped. */
+#[Group(Workers::ANY)]
 final class StepsEndsTest extends StepsTestCase
 {
     #[TestWith(['throw'])]
@@ -71,8 +74,8 @@ final class StepsEndsTest extends StepsTestCase
             dispatch(new Journey(static fn (Journey $job) => $job->step('mail', static fn () => match ($fault) {
                 'large' => str_repeat('x', 1 << 20),
                 'no JSON' => NAN,
-                'large child' => pogo_queue_push('default', str_repeat('x', 15 << 20)),
-                'wrong option' => pogo_queue_push_with('default', '', ['dealy' => 1]),
+                'large child' => Workers::client()->push('default', str_repeat('x', 15 << 20)),
+                'wrong option' => Workers::client()->push('default', '', ['dealy' => 1]),
             }), tries: 5))->through([new ThrottlesExceptions(9)]);
         }
         foreach ([true, false] as $sleeps) {
@@ -106,6 +109,7 @@ final class StepsEndsTest extends StepsTestCase
         $this->assertMatchesRegularExpression('/^.*dropped .* as a duplicate: .*Journey:4"\s*$/', $this->log());
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testBelowLevelFourASuccessorIsRefusedOrLogged(): void
     {
         $this->serveWithOutbox(["[queue]\n" => "[node]\nfeature_level = 3\n[queue]\n"]);

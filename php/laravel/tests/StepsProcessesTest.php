@@ -13,13 +13,16 @@ use Illuminate\Queue\Events\JobTimedOut;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
 use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Tests\Server;
 
 /** Steps in processes that end. */
+#[Group(Workers::ANY)]
 final class StepsProcessesTest extends StepsTestCase
 {
     /** The first receipt stops its worker in the middle of the step, when it has been dispatched. */
@@ -36,6 +39,7 @@ final class StepsProcessesTest extends StepsTestCase
         });
         PHP;
 
+    #[Group(Workers::ON_NODE)]
     public function testExampleGoesOnAfterAKillAReloadAndARestore(): void
     {
         $this->project = Project::installed();
@@ -43,7 +47,7 @@ final class StepsProcessesTest extends StepsTestCase
         $this->project->replace('routes/web.php', 'use ', 'use Illuminate\Support\Facades\Event; use ');
         $this->project->write('routes/web.php', $this->project->read('routes/web.php') . self::ROUTES);
         $this->assertStringContainsString('work_ahead = "auto"', $this->project->read('pogod.toml'));
-        $this->server = (new Server($this->project))->start()->connect();
+        $this->server = Workers::serve($this->project);
         $this->project->boot();
         $get = fn (string $path) => file_get_contents("http://{$this->server->env['POGOD_WEB_LISTEN']}/$path");
 
@@ -83,7 +87,7 @@ final class StepsProcessesTest extends StepsTestCase
         $this->project = Project::installed();
         $this->project->replace('pogod.toml', 'processes = 4', 'processes = 1');
         $this->project->replace('config/cache.php', "'default' => 'file'", "'default' => '$store'");
-        $this->server = (new Server($this->project))->start()->connect();
+        $this->server = Workers::serve($this->project);
         $this->project->boot();
 
         $handler = static fn (Journey $job) => $job->step('children', static function () use ($job): void {
@@ -130,7 +134,7 @@ final class StepsProcessesTest extends StepsTestCase
             }
         }), tries: 1, timeout: 2));
         if ($workers === 0) {
-            $this->project->start('pogod php artisan queue:work', $this->server->env);
+            $this->project->start(Workers::php() . ' artisan queue:work', $this->server->env);
         }
 
         $this->project->await('failed() and the listener have pushed', fn () => Queue::size('mourners') === 2);
@@ -149,9 +153,9 @@ final class StepsProcessesTest extends StepsTestCase
         $job = fn (int $key) => (new Journey($handler, key: $key, tries: 1))->through([new WithoutOverlapping($key)]);
         $keys = range(1, 60);
 
-        pogo_queue_pause('default');
+        Workers::client()->pause('default');
         Queue::bulk(array_map($job, $keys));
-        pogo_queue_resume('default');
+        Workers::client()->resume('default');
         array_map(fn (int $key) => $job($key)->signal('go', $key), $keys);
         $this->awaitEmptyQueues();
 

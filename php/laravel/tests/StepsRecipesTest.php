@@ -8,10 +8,13 @@ use App\BookTrip;
 use App\ImportFiles;
 use App\Ledger;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Tests\Guide;
 
 /** Runs the classes of docs/steps-recipes.md. */
+#[Group(Workers::ANY)]
 final class StepsRecipesTest extends StepsTestCase
 {
     private const OTHERS = [

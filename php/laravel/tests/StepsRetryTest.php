@@ -12,10 +12,13 @@ use Illuminate\Queue\Failed\FileFailedJobProvider;
 use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 
 /** No way to retry a job does its finished steps again, unless it is asked to. */
+#[Group(Workers::ANY)]
 final class StepsRetryTest extends StepsTestCase
 {
     #[TestWith([true])]
@@ -42,7 +45,7 @@ final class StepsRetryTest extends StepsTestCase
 
         $other = Queue::push(new Journey(key: 1));
         $this->assertStringContainsString('key', $refusal());
-        pogo_queue_delete('default', $other);
+        Workers::client()->delete('default', $other);
 
         $copy = fn () => Queue::pushRaw($this->jobs('failed')[0]['payload']); // as a package's own command does
         $this->assertStringContainsString('would do its finished steps again', $this->thrownBy($copy)->getMessage());
@@ -50,7 +53,7 @@ final class StepsRetryTest extends StepsTestCase
         Event::listen(fn (JobRetryRequested $event) => $event->job->payload = json_encode($event->payload() + [1]));
         $this->assertStringContainsString('would do its finished steps again', $refusal());
 
-        pogo_queue_purge_failed('default');
+        Workers::client()->purgeFailed('default');
         $this->assertStringContainsString('its steps are unknown', $refusal());
         $this->assertSame([0, 1], [Queue::size(), count(app('queue.failer')->all())]);
 
@@ -61,7 +64,7 @@ final class StepsRetryTest extends StepsTestCase
     public function testCopyThatIsDroppedForItsKeyLeavesTheRecord(): void
     {
         $this->failOnce(isDefault: false);
-        pogo_queue_purge_failed('default');
+        Workers::client()->purgeFailed('default');
         Queue::push(new Journey(key: 1));
 
         $refusal = $this->thrownBy(fn () => Artisan::call('queue:retry all --from-start'));

@@ -26,16 +26,19 @@ use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use LogicException;
+use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Queue\Node;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\SignalRefused;
 use Pogod\Laravel\Steps;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
 use Throwable;
 
 /** Where steps meet the older features of Laravel's queue. */
+#[Group(Workers::ANY)]
 final class StepsTest extends StepsTestCase
 {
     public function testWaitIsNoExceptionAndHoldsBatchChainAndUniqueLock(): void
@@ -108,7 +111,7 @@ final class StepsTest extends StepsTestCase
         dispatch((new Journey(static function (Journey $job): void {
             $job->step('lose', static function () use ($job): void {
                 dispatch(new UniqueStep('child'));
-                pogo_queue_postpone('default', (fn () => $this->hold->lease()->id)->call($job->job), 3600);
+                Workers::leaseOf($job->job)->postpone(3600);
             });
             Ledger::add('went', 'on');
         }, tries: 1))->chain([new Step('next')]));
@@ -218,6 +221,7 @@ final class StepsTest extends StepsTestCase
         $this->assertSame([], $this->jobs('failed'));
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testPostponingWithoutANodeMakesNoCopy(): void
     {
         $this->serve(workers: 0);
@@ -245,7 +249,7 @@ final class StepsTest extends StepsTestCase
         $this->serve(workers: 0);
         config(['cache.default' => $store]);
         dispatch(new Journey(static fn (Journey $job) => $job->step('lose', static function () use ($job): void {
-            pogo_queue_postpone('default', (fn () => $this->hold->lease()->id)->call($job->job), 3600);
+            Workers::leaseOf($job->job)->postpone(3600);
             try {
                 dispatch(new UniqueStep('child'));
             } finally {
@@ -319,6 +323,7 @@ final class StepsTest extends StepsTestCase
         $this->assertSame([['StepException'], 0], [Ledger::of('failed'), Queue::size()]);
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testBelowFeatureLevelThreeNoWorkIsDone(): void
     {
         $this->serve(workers: 0, tomlChanges: ["[queue]\n" => "[node]\nfeature_level = 2\n[queue]\n"]);

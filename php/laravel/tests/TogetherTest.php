@@ -12,14 +12,17 @@ use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Pogod;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
 use Pogod\Laravel\Tests\Support\PlainPhp;
+use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\PushesFailed;
 use RuntimeException;
 
+#[Group(Workers::ANY)]
 final class TogetherTest extends OutboxTestCase
 {
     #[TestWith([null])]
@@ -91,7 +94,7 @@ final class TogetherTest extends OutboxTestCase
     {
         $this->cover();
 
-        $this->withoutNode('pogod php', 'Pogod::together(function () { dispatch(new Step("held"));'
+        $this->withoutNode(Workers::php(), 'Pogod::together(function () { dispatch(new Step("held"));'
             . 'DB::transaction(fn () => Pogod::together(fn () => Queue::push(new Step("row")))); });');
 
         $this->assertSame(2, $this->rows());

@@ -9,12 +9,15 @@ use App\Step;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Pogod;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
 use Pogod\Laravel\Tests\Support\PlainPhp;
+use Pogod\Laravel\Tests\Support\Workers;
 
 /** The refusal of a payload names the job, its size and the limit. */
+#[Group(Workers::ANY)]
 final class TooLargeTest extends OutboxTestCase
 {
     private const REFUSAL = '/^[^\\\\]*App.Step( to "\w+")? has 20\d{3} bytes: [^\\\\]* max_payload_bytes of 9000$/';

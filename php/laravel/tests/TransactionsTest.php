@@ -7,18 +7,20 @@ namespace Pogod\Laravel\Tests;
 use App\Crossing;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\DataProviderExternal;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\Databases;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
-use Pogod\Tests\Server;
+use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Tests\Transactions\Table;
 
+#[Group(Workers::ANY)]
 final class TransactionsTest extends TestCase
 {
     #[DataProviderExternal(Table::class, 'settings')]
     public function testTable(string $kind, bool $hasOutbox, bool $isStock): void
     {
-        $this->project = Project::installed();
+        $this->project = Project::installed()->onlyForJobs();
         $table = new Table($this->project, $kind);
         $settings = Databases::settingsOf($table->server, $table->database) + ['foreign_key_constraints' => true];
         $config = var_export(['default' => 'shop', 'connections' => ['shop' => $settings]], true);
@@ -28,10 +30,10 @@ final class TransactionsTest extends TestCase
         $this->project->boot();
         Databases::migrate('shop');
 
-        $this->server = (new Server($this->project))->start()->connect();
+        $this->server = Workers::serve($this->project);
         Queue::bulk(array_map(fn (string $name) => new Crossing($name), Table::jobs()));
         if ($isStock) {
-            $this->project->start('pogod php artisan queue:work --sleep=0.05');
+            $this->project->start(Workers::php() . ' artisan queue:work --sleep=0.05');
         }
 
         $table->judge(followsCommits: true, log: 'storage/logs/laravel.log');

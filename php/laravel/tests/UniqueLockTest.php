@@ -19,13 +19,16 @@ use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\DispatchLock;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
 
 /** A unique job keeps its lock exactly if its push may have stored it. */
+#[Group(Workers::ANY)]
 final class UniqueLockTest extends TestCase
 {
     public function testPushThatStoresNothingFreesTheLock(): void
@@ -158,7 +161,7 @@ final class UniqueLockTest extends TestCase
         $this->serve(workers: 0);
         $this->project->replace('pogod.toml', "[queue]\n", "[node]\nmin_free_bytes = 1000000000000000\n[queue]\n");
         $this->server->run('pogod config reload');
-        $this->project->await('pushes are refused', fn () => !json_decode(pogo_queue_push('other', '{}'))->ok);
+        $this->project->await('pushes are refused', fn () => !json_decode(Workers::client()->push('other', '{}'))->ok);
 
         $this->assertSame(PogodException::FAILED, $this->thrownBy(fn () => dispatch(new UniqueStep('job')))->getCode());
         $this->assertFalse($this->isLocked());

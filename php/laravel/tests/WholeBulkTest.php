@@ -10,16 +10,19 @@ use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Events\JobQueueing;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Bulk;
 use Pogod\Laravel\Queue\BulkState;
 use Pogod\Laravel\Queue\Node;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
 use Symfony\Component\Process\Process;
 
 /** Of a bulk that takes several commits, all jobs run or none. A proxy holds or breaks the push at chosen points. */
+#[Group(Workers::ANY)]
 final class WholeBulkTest extends TestCase
 {
     /** Of jobs with 16 tags, the first commit takes all but one. */
@@ -37,7 +40,7 @@ final class WholeBulkTest extends TestCase
         $this->assertSame('pushed', $this->goOn('pass'));
         $this->awaitEmptyQueues();
         $this->assertSame(array_fill_keys(range(1, self::JOBS), ['succeed']), Ledger::all());
-        $this->assertSame(0, json_decode(pogo_kv_clear())->count);
+        $this->assertSame(0, json_decode(Workers::client()->kvClear())->count);
     }
 
     public function testBrokenPushLetsAllJobsRunOrNone(): void
@@ -95,19 +98,20 @@ final class WholeBulkTest extends TestCase
         Event::listen(JobQueued::class, fn () => $this->fail('A job was announced.'));
 
         $this->assertSame(PogodException::QUEUE_FULL, $this->thrownBy(fn () => Queue::bulk($jobs))->getCode());
-        $this->assertSame([0, 1], [Queue::size(), json_decode(pogo_kv_clear())->count]);
+        $this->assertSame([0, 1], [Queue::size(), json_decode(Workers::client()->kvClear())->count]);
 
         // These store nothing, so they need no counter.
         $this->thrownBy(fn () => Queue::bulk([new Step('first', delay: 1 << 30), ...$jobs]));
         $tooLarge = $this->thrownBy(fn () => Queue::bulk([...$jobs, new Step(str_repeat('x', 2 << 20))]));
         $this->assertSame(PogodException::TOO_LARGE, $tooLarge->getCode());
-        $this->assertSame([0, 0], [Queue::size(), json_decode(pogo_kv_clear())->count]);
+        $this->assertSame([0, 0], [Queue::size(), json_decode(Workers::client()->kvClear())->count]);
 
         Event::listen(fn (JobQueueing $event) => throw_if($event->job->name === 'last', new RuntimeException()));
         $this->thrownBy(fn () => Queue::bulk([...$jobs, new Step('last')]));
         $this->assertSame(0, Queue::size());
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testFeatureLevelOneDeletesWhatItHasPushed(): void
     {
         $this->serve(0, ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\nmax_messages = 8\n"]);
@@ -121,6 +125,7 @@ final class WholeBulkTest extends TestCase
         $this->assertNotNull(Queue::pop());
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testFeatureLevelOneInterruptsNoJobThatHasBegun(): void
     {
         $this->serve(0, ["[queue]\n" => "[node]\nfeature_level = 1\n[queue]\n"]);
@@ -171,6 +176,6 @@ final class WholeBulkTest extends TestCase
     /** Makes it look as if the last commit of the bulk was days ago. */
     private function age(Bulk $bulk): void
     {
-        pogo_kv_extend($bulk->key, 86400);
+        Workers::client()->kvExtend($bulk->key, 86400);
     }
 }

@@ -8,6 +8,7 @@ use Illuminate\Queue\QueueManager;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Tests\Support\Browser;
 use Pogod\Laravel\Tests\Support\PlainPhp;
+use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 
 /** How a PHP without pogo.so finds its node, and what it says when something is in the way. */
@@ -124,7 +125,7 @@ final class WithoutExtensionTest extends TestCase
 
     public function testApplicationOverItsOwnSocket(): void
     {
-        $this->serve(workers: 0);
+        $this->serve(workers: 0, project: Project::installed());
         $browser = new Browser($this->server);
         $browser->subscribe('orders');
         $artisan = fn (string $command) => $this->server->run(PlainPhp::command() . " artisan $command 2>&1; echo $?");
@@ -135,7 +136,7 @@ final class WithoutExtensionTest extends TestCase
             echo app("queue")->size();', '-u POGOD_SOCKET'));
         $this->assertSame([7], $browser->expect('made'));
 
-        $this->artisan('queue:work --once');
+        $artisan('queue:work --once');
         $this->assertStringContainsString('App\Step', $artisan('queue:failed'));
         $artisan('queue:retry all');
         $this->assertSame([], $this->jobs('failed'));
@@ -146,7 +147,6 @@ final class WithoutExtensionTest extends TestCase
             : $this->evaluate('app("queue")->connection()->pause();');
         $this->assertTrue(json_decode(pogo_queue_status('default'))->queues[0]->paused);
 
-        $this->assertMatchesRegularExpression('/no pogo\.so.*pogod serve.*\n1\n$/s', $artisan('queue:work'));
         $this->assertStringEndsWith("0\n", $artisan('queue:work sync --once --sleep=0'));
     }
 

@@ -12,10 +12,14 @@ use Illuminate\Contracts\Queue\Interruptible;
 use Illuminate\Queue\QueueManager;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Queue\Node;
+use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
 
-/** What only the worker scripts do. */
+/** What the loop of a worker does. */
+#[Group(Workers::ANY)]
 final class WorkerTest extends TestCase
 {
     private const SHORT_SLEEP = ['TRIES = "1"' => 'TRIES = "1", QUEUE_SLEEP = "0.05"'];
@@ -25,6 +29,7 @@ final class WorkerTest extends TestCase
             . "[queue]\n",
     ];
 
+    #[Group(Workers::ON_NODE)]
     public function testLoopRaisesItsEventsAndJobEndsTheSleep(): void
     {
         $this->serve(workers: 1, tomlChanges: self::LONG_SLEEP);
@@ -62,9 +67,10 @@ final class WorkerTest extends TestCase
         $this->assertSame(['succeed'], Ledger::of('job'));
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testRestartBringsNewCodeWithOneReloadAndLetsJobsEnd(): void
     {
-        $this->serve(workers: 3, tomlChanges: self::LONG_SLEEP + self::FIXED_OPCACHE);
+        $this->serve(workers: 3, tomlChanges: self::LONG_SLEEP + self::FIXED_OPCACHE, project: Project::installed());
         dispatch(new Probe('edition'));
         dispatch(new Step('running', 'wait', tries: 1));
         $this->project->await('both have begun', fn () => Ledger::of('edition') && Ledger::of('running'));
@@ -81,6 +87,7 @@ final class WorkerTest extends TestCase
         $this->assertSame(1, substr_count($this->project->read('storage/logs/processes.log'), 'a new revision'));
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testRestartDisturbsNoJobOfAnotherWorker(): void
     {
         $other = "[[worker]]\nname = 'long'\nscript = 'queue-worker.php'\nqueues = ['long']\nprocesses = 1\n";
@@ -98,6 +105,7 @@ final class WorkerTest extends TestCase
         $this->assertSame(['began', 'undisturbed'], Ledger::of('select'));
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testJobThatLeavesTheCacheWithATenantReloadsNothing(): void
     {
         $this->serve(workers: 1, tomlChanges: self::SHORT_SLEEP);
@@ -126,9 +134,10 @@ final class WorkerTest extends TestCase
         $this->assertSame([['succeed'], []], [Ledger::of('job'), $this->jobs('failed')]);
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testRestartIsNotMissedByWorkerThatDiesFirst(): void
     {
-        $this->serve(workers: 1, tomlChanges: self::FIXED_OPCACHE);
+        $this->serve(workers: 1, tomlChanges: self::FIXED_OPCACHE, project: Project::installed());
         Queue::bulk([new Probe('edition'), new Step('running', 'wait')]);
         $this->project->await('the job runs', fn () => Ledger::of('running'));
 
@@ -141,6 +150,7 @@ final class WorkerTest extends TestCase
         $this->assertSame(['first edition', 'second edition'], Ledger::of('edition'));
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testInterruptibleJobHearsOfReloadButNotOfRestart(): void
     {
         interface_exists(Interruptible::class) || $this->markTestSkipped('This Laravel interrupts no jobs.');
@@ -238,6 +248,7 @@ final class WorkerTest extends TestCase
         $this->assertSame(['grow'], Ledger::of('job'));
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testBackoffHoldsWithAndWithoutPhp(): void
     {
         $this->serve(workers: 1);
@@ -329,6 +340,7 @@ final class WorkerTest extends TestCase
         $this->assertSame([['succeed'], [$id]], [Ledger::of('job'), array_column($this->jobs('completed'), 'id')]);
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testQueueThatOnlyLaravelHasPausedIsHeld(): void
     {
         method_exists(QueueManager::class, 'isPaused') || $this->markTestSkipped('This Laravel pauses no queues.');
@@ -345,9 +357,10 @@ final class WorkerTest extends TestCase
         $this->assertEqualsCanonicalizing($ids, array_column($this->jobs('completed'), 'id'));
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testSchedulerRunsInHostAndDefinesItsTasksAnew(): void
     {
-        $this->serve(workers: 0);
+        $this->serve(workers: 0, project: Project::installed());
         $this->runSchedule();
         $this->runSchedule();
 

@@ -6,6 +6,7 @@ namespace Pogod\Tests\Transactions;
 
 use PDO;
 use PHPUnit\Framework\Assert;
+use Pogod\Client;
 use Pogod\Tests\DatabaseServer;
 use Pogod\Tests\Directory;
 
@@ -66,7 +67,7 @@ final class Table
     public function judge(bool $followsCommits, string $log): void
     {
         $this->project->await('all jobs have ended', function (): bool {
-            $queue = json_decode(pogo_queue_status('default'))->queues[0];
+            $queue = json_decode((new Client())->status('default'))->queues[0];
 
             return $queue->pending + $queue->delayed + $queue->reserved === 0;
         });

@@ -6,7 +6,6 @@ namespace Pogod\Laravel\Tests\Support;
 
 use Illuminate\Support\Carbon;
 use Illuminate\Support\Sleep;
-use Pogod\Tests\Server;
 
 /** An application with the cache prefix "shop", whose former store was "file". */
 abstract class CacheTestCase extends TestCase
@@ -33,7 +32,7 @@ abstract class CacheTestCase extends TestCase
     /** Makes the project, and starts no node. */
     protected function install(string $store): void
     {
-        $this->project = Project::installed();
+        $this->project = Project::installed()->onlyForJobs();
         $this->project->write('config/cache.php', self::CONFIG);
         $settings = "\nTESTED_STORE=$store\nPOGOD_CACHE_VALUES=file\n";
         $this->project->write('.env', $this->project->read('.env') . $settings);
@@ -48,7 +47,7 @@ abstract class CacheTestCase extends TestCase
     protected function start(int $workers = 0): void
     {
         $this->project->replace('pogod.toml', 'processes = 4', "processes = $workers");
-        $this->server = (new Server($this->project))->start()->connect();
+        $this->server = Workers::serve($this->project);
         $this->project->boot();
     }
 

@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests\Support;
 
 use Illuminate\Support\Facades\Queue;
-use Pogod\Tests\Server;
 use RuntimeException;
 
 /** Serves the skeleton with the sessions, users and pages of ../site. */
@@ -20,7 +19,7 @@ abstract class DashboardTestCase extends TestCase
             $this->project->replace('pogod.toml', $old, $new);
         }
 
-        $this->server = (new Server($this->project))->start()->connect();
+        $this->server = Workers::serve($this->project);
         $this->project->boot();
     }
 

@@ -19,7 +19,7 @@ abstract class MoveTestCase extends TestCase
 
     protected function serveBeside(string $kind, int $workers = 0, array $tomlChanges = []): void
     {
-        $this->project = Project::installed();
+        $this->project = Project::installed()->onlyForJobs();
         $old = ['queue' => 'default', 'retry_after' => 90] + ($kind === 'redis'
             ? ['driver' => 'redis', 'connection' => 'default']
             : ['driver' => 'database', 'connection' => 'old', 'table' => 'jobs']);

@@ -19,12 +19,12 @@ abstract class OutboxTestCase extends TestCase
 
     public static function setUpBeforeClass(): void
     {
-        self::$home = Project::installed();
+        self::$home = Project::installed()->onlyForJobs();
         self::$home->replace('pogod.toml', 'processes = 4', 'processes = 0');
         self::$home->write('pogod.toml', self::$home->read('pogod.toml')
             . "\n[queue.small]\nmax_payload_bytes = 100\n\n[queue.single]\nmax_messages = 1\n"
             . "\n[queue.medium]\nmax_payload_bytes = 9000\n");
-        self::$node = (new Server(self::$home))->start()->connect();
+        self::$node = Workers::serve(self::$home);
     }
 
     public static function tearDownAfterClass(): void
@@ -36,6 +36,9 @@ abstract class OutboxTestCase extends TestCase
     {
         $this->server = self::$node;
         $this->project = Project::installed();
+        if (Workers::areRemote()) {
+            Workers::setUrl($this->project, Workers::urlOf($this->server));
+        }
         $this->project->boot();
         config(['queue.connections.pogod.queue' => $this->queue = uniqid('q')]);
     }
@@ -58,7 +61,7 @@ abstract class OutboxTestCase extends TestCase
     /** @return list<string> the names of the steps that the node has, in their order, without a flush of a block */
     protected function pushed(string $state = 'ready', ?string $queue = null): array
     {
-        $jobs = json_decode(pogo_queue_list($queue ?? $this->queue, $state, 50), true)['jobs'] ?? [];
+        $jobs = json_decode(Workers::client()->list($queue ?? $this->queue, $state, 50), true)['jobs'] ?? [];
         $nameOf = fn (array $job): string => unserialize(json_decode($job['payload'])->data->command)->name;
 
         return array_map($nameOf, $jobs);
@@ -78,7 +81,7 @@ abstract class OutboxTestCase extends TestCase
     /** Runs code in another process, which finds no node. */
     protected function withoutNode(string $php, string $code): string
     {
-        $env = ['POGOD_SOCKET' => "{$this->project->dir}/none.sock", Outboxes::VARIABLE => 'sqlite'];
+        $env = ['POGOD_SOCKET' => "{$this->project->dir}/none.sock", 'POGOD_URL' => '', Outboxes::VARIABLE => 'sqlite'];
 
         return $this->project->run($this->script($php, $code), $env);
     }

@@ -58,6 +58,15 @@ final class Project extends Directory
         return $template->copy();
     }
 
+    /** A node that starts no PHP for pages and for the scheduler costs half as much. */
+    public function onlyForJobs(): self
+    {
+        $this->replace('pogod.toml', "[web]\n", "[web]\nenabled = false\n");
+        $this->replace('pogod.toml', "processes = 1\noverlap", "processes = 0\noverlap");
+
+        return $this;
+    }
+
     /** Boots the application in this process. */
     public function boot(): void
     {

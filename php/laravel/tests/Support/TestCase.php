@@ -19,21 +19,21 @@ abstract class TestCase extends \PHPUnit\Framework\TestCase
         ($this->project ?? null)?->close();
     }
 
-    /** Starts a node for a new project, and boots the application in this process too. */
-    protected function serve(int $workers, array $tomlChanges = []): void
+    /** Starts a node for a project, and boots the application in this process too. By default it only does jobs. */
+    protected function serve(int $workers, array $tomlChanges = [], ?Project $project = null): void
     {
-        $this->project = Project::installed();
+        $this->project = $project ?? Project::installed()->onlyForJobs();
         foreach (['processes = 4' => "processes = $workers"] + $tomlChanges as $old => $new) {
             $this->project->replace('pogod.toml', $old, $new);
         }
 
-        $this->server = (new Server($this->project))->start()->connect();
+        $this->server = Workers::serve($this->project);
         $this->project->boot();
     }
 
     protected function artisan(string $command): string
     {
-        return $this->server->run("pogod php artisan $command");
+        return $this->server->run(Workers::php() . " artisan $command");
     }
 
     protected function runSchedule(): void

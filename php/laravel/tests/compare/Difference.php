@@ -26,6 +26,14 @@ enum Difference: string
     case BulkEvents = '`JobQueueing` and `JobQueued` in `bulk()` and batches';
     case LockAfterRollback = 'a rollback drops a unique job with `afterCommit`';
 
+    /** The others come from the node's own worker. */
+    public function appliesRemotely(): bool
+    {
+        $ofHosts = [self::Php, self::User, self::WaitAfterCrash, self::Children, self::Stuck, self::MaxCrashes];
+
+        return !in_array($this, $ofHosts, true);
+    }
+
     /** @return list<string> the lines that a scenario with this difference must have */
     public function always(): array
     {

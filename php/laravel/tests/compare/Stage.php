@@ -5,9 +5,11 @@ declare(strict_types=1);
 namespace App\Compare;
 
 use App\Compare\Jobs\Gate;
+use App\Operator;
 use Generator;
 use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\DB;
+use Pogod\Client;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Node;
 use RuntimeException;
@@ -129,7 +131,7 @@ final class Stage
 
         $total = $queues->sum(fn (array $queue) => $queue['pending'] + $queue['reserved'] + $queue['delayed']);
 
-        return $total === $delays->count() && json_decode(pogo_queue_status())->ready ? $delays->all() : null;
+        return $total === $delays->count() && json_decode((new Client())->status())->ready ? $delays->all() : null;
     }
 
     /** @param array<string, mixed> $fresh the State of a new worker */
@@ -203,6 +205,10 @@ final class Stage
     private function supervise(): void
     {
         if (!$this->process?->isRunning()) {
+            if (config('services.pogod.url') && $this->process?->hasBeenSignaled()) {
+                Operator::freeJobsOf((int) file_get_contents(storage_path('pid')));
+            }
+
             $line = 'echo $$ >storage/pid; '
                 . "exec setpriv --pdeathsig KILL $this->command >>storage/logs/supervised.log 2>&1";
             $this->process = Process::fromShellCommandline($line, base_path(), timeout: null);

@@ -215,7 +215,7 @@ return [
             dispatch(new Task('a', function (Task $job) {
                 // queue:work would wait for ever, so there the call returns soon after the time-out.
                 $sockets = stream_socket_pair(STREAM_PF_UNIX, STREAM_SOCK_STREAM, 0);
-                stream_set_timeout($sockets[0], config('queue.default') === 'pogod' ? 600 : Task::TIMEOUT + 1);
+                stream_set_timeout($sockets[0], PHP_SAPI === 'frankenphp' ? 600 : Task::TIMEOUT + 1);
                 if ($job->attempts() === 1) {
                     fread($sockets[0], 1);
                 }
