@@ -25,6 +25,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 need "the tests" curl ca-certificates git openssl chromium e2fsprogs mount
 [ -n "${PHP_CONFIG:-}" ] || need "the tests" php-redis
+[ -z "${JOB_SECONDS:-}" ] || need "the tests" haproxy
 DISTRIBUTION=$(scripts/framework.sh laravel "${LARAVEL_SUITE:-trixie}")
 DATABASES=$(scripts/databases.sh)
 export DISTRIBUTION DATABASES PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH

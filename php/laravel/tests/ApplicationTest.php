@@ -13,6 +13,7 @@ use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\Browser;
+use Pogod\Laravel\Tests\Support\Cluster;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Laravel\Tests\Support\Workers;
@@ -137,20 +138,7 @@ final class ApplicationTest extends TestCase
         $this->project->replace('pogod.toml', 'processes = 4', 'processes = 0');
         $this->project->boot();
 
-        [$first] = $nodes = array_map(fn ($i) => new Server($this->project, ".pogod$i"), [1, 2, 3]);
-        $first->run('pogod cluster init');
-        $first->start();
-        foreach (array_slice($nodes, 1) as $node) {
-            $node->run("pogod cluster join $first->host:8083 " . $first->run('pogod cluster token'));
-            $node->start();
-        }
-        $leader = $this->project->await('three nodes vote', function () use ($first) {
-            $voters = collect($first->members())->where('voter');
-
-            return $voters->count() === 3 ? $voters->firstWhere('leader') : null;
-        });
-
-        $nodes = collect($nodes)->sortBy(fn ($node) => "$node->host:8083" !== $leader['address'])->values()->all();
+        $nodes = Cluster::start($this->project);
         $this->project->replace('pogod.toml', 'processes = 0', 'processes = 3');
         $nodes[0]->run('pogod config reload');
 

@@ -137,6 +137,19 @@ final class InstallStagesTest extends TestCase
         $this->assertMatchesRegularExpression('/QUEUE_DRIVER \.+ set/', $this->install());
     }
 
+    public function testRemoteWritesNothingForANode(): void
+    {
+        $refusal = $this->thrownBy(fn () => $this->install('--remote --pages'))->getMessage();
+        $this->assertStringContainsString('--pages needs a pogod.toml', $refusal);
+        $this->assertStringNotContainsString('pogod', $this->project->read('.env'));
+
+        $said = $this->install('--remote --outbox');
+
+        $this->assertMatchesRegularExpression('/POGOD_URL.*artisan migrate.*artisan queue:work/s', $said);
+        $this->assertMatchesRegularExpression('/QUEUE_CONNECTION=pogod.*POGOD_OUTBOX=/s', $this->project->read('.env'));
+        $this->assertSame([], preg_grep('/toml|worker/', scandir($this->project->dir)));
+    }
+
     public function testListenStartsANodeUnlessOneRuns(): void
     {
         $this->install('--queue-only');

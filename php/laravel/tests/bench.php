@@ -105,7 +105,7 @@ function summarize(array $ways, Collection $rounds): void
         show($way, collect($own->first())->map(fn ($_, string $figure) => $own->median($figure))->all());
     }
 
-    foreach ([Way::Redis, Way::RedisAlways, Way::Script, Way::Other] as $base) {
+    foreach ([Way::Redis, Way::RedisAlways, Way::RedisTcp, Way::Script, Way::Other] as $base) {
         if (count($ways) === 1 || !in_array($base, $ways, true)) {
             continue;
         }

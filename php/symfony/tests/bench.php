@@ -97,7 +97,8 @@ if (in_array('--help', $argv, true)) {
 }
 
 try {
-    $options = new Options(array_slice($argv, 1), without: ['--other', '--nodes', '--sync', Way::QueueWork->value]);
+    $ways = array_column([Way::QueueWork, Way::Remote, Way::RedisTcp], 'value');
+    $options = new Options(array_slice($argv, 1), without: ['--other', '--nodes', '--sync', ...$ways]);
     throw_unless(extension_loaded('redis'), InvalidArgumentException::class, 'PHP has no extension "redis".');
 } catch (InvalidArgumentException $e) {
     fwrite(STDERR, $e->getMessage() . "\n" . Options::USAGE_OF_SYMFONY);

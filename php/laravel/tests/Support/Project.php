@@ -58,6 +58,20 @@ final class Project extends Directory
         return $template->copy();
     }
 
+    /** The skeleton after pogod:install --remote, with its cache in pogod, and the file of a node without PHP. */
+    public static function remote(): self
+    {
+        static $template;
+        $template ??= tap(self::withPackage()->keep(), function (self $project) {
+            $project->run(PlainPhp::command() . ' artisan pogod:install --remote');
+            $project->replace('config/cache.php', "'default' => 'file'", "'default' => 'pogod'");
+            $project->write('pogod.toml', "[php]\nenabled = false\n[queue]\nauto_create = true\n");
+            Workers::addToken($project);
+        });
+
+        return $template->copy();
+    }
+
     /** A node that starts no PHP for pages and for the scheduler costs half as much. */
     public function onlyForJobs(): self
     {

@@ -6,13 +6,16 @@ namespace Pogod\Laravel\Tests\Support\Bench;
 
 use App\Nothing;
 use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\Project;
+use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Tests\Server;
 
 /** A fresh application with the servers and workers of one way. The facade Queue is connected to it. */
 final class Deployment
 {
     private const FIRST_PORT = 23080;
+    private const REDIS_PORT = 23079;
 
     public readonly Project $project;
     private readonly string $pogod;
@@ -84,13 +87,21 @@ final class Deployment
         $this->project->replace('pogod.toml', 'cron = "* * * * *"', 'at = "2099-01-01 00:00"');
         $this->project->replace('pogod.toml', "processes = 4\noverlap", "processes = 0\noverlap");
         $this->project->write('pogod.toml', $this->way->configure($this->project->read('pogod.toml')));
+
+        if ($this->way === Way::Remote) {
+            Workers::addToken($this->project);
+        } elseif ($this->way === Way::RedisTcp) {
+            $address = "'127.0.0.1', 'port' => " . self::REDIS_PORT;
+            $this->project->replace('config/database.php', "storage_path('redis.sock'), 'port' => 0", $address);
+        }
     }
 
     private function startRedis(): void
     {
         $socket = storage_path('redis.sock');
-        $sync = $this->way === Way::RedisAlways ? '--appendonly yes --appendfsync always' : '';
-        $command = "redis-server --port 0 --dir data $sync --unixsocket " . escapeshellarg($socket);
+        $sync = $this->way === Way::Redis ? '' : '--appendonly yes --appendfsync always';
+        $port = $this->way->usesTcp() ? self::REDIS_PORT : 0;
+        $command = "redis-server --bind 127.0.0.1 --port $port --dir data $sync --unixsocket " . escapeshellarg($socket);
 
         $this->servers[] = $this->project->start($command)->getPid();
         $this->project->await('Redis listens', fn () => @stream_socket_client("unix://$socket"));
@@ -118,6 +129,9 @@ final class Deployment
             $this->project->await('all vote', fn () => collect($first->members())->where('voter')->count() === $count);
         }
         $first->connect();
+        if ($this->way === Way::Remote) {
+            Workers::setUrl($this->project, implode(',', array_map(Workers::urlOf(...), $nodes)));
+        }
     }
 
     /** Returns a file that gives the node its share of the workers. Four on three nodes are 2, 1 and 1. */
@@ -140,7 +154,8 @@ final class Deployment
     private function startQueueWork(int $worker): int
     {
         $node = $worker % $this->options->nodes;
-        $command = "$this->pogod php artisan queue:work --quiet --sleep=.05 " . config('queue.default');
+        $php = $this->way->usesTcp() ? PlainPhp::command() . ' -d opcache.enable_cli=1' : "$this->pogod php";
+        $command = "$php artisan queue:work --quiet --sleep=.05 " . config('queue.default');
 
         return $this->project->start($command, ['POGOD_SOCKET' => "$this->data/$node/pogod.sock"])->getPid();
     }

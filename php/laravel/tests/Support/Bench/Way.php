@@ -12,6 +12,8 @@ enum Way: string
     case WorkAhead = 'ahead';
     case Script = 'script';
     case QueueWork = 'work';
+    case Remote = 'remote';
+    case RedisTcp = 'redis-tcp';
     case RedisAlways = 'redis-always';
     case Redis = 'redis';
 
@@ -23,6 +25,8 @@ enum Way: string
             self::WorkAhead => 'pogod, work_ahead on',
             self::Script => 'pogod, work_ahead off',
             self::QueueWork => 'pogod, queue:work',
+            self::Remote => 'pogod, remote over TCP',
+            self::RedisTcp => 'Redis, always, over TCP',
             self::RedisAlways => 'Redis, always',
             self::Redis => 'Redis, default',
         };
@@ -30,12 +34,18 @@ enum Way: string
 
     public function usesRedis(): bool
     {
-        return $this === self::Redis || $this === self::RedisAlways;
+        return in_array($this, [self::Redis, self::RedisAlways, self::RedisTcp], true);
+    }
+
+    /** Its workers have OPcache, and no pogo.so. */
+    public function usesTcp(): bool
+    {
+        return $this === self::Remote || $this === self::RedisTcp;
     }
 
     public function usesScript(): bool
     {
-        return !$this->usesRedis() && $this !== self::QueueWork;
+        return !$this->usesRedis() && !$this->usesTcp() && $this !== self::QueueWork;
     }
 
     /** Takes the pogod.toml that an installer has written, with one worker, and returns that of this way. */

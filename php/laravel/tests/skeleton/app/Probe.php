@@ -11,7 +11,7 @@ use Illuminate\Support\Facades\Event;
 /** A job that calls one of its methods, to show what its worker does. */
 final class Probe implements ShouldQueue
 {
-    public function __construct(public string $method)
+    public function __construct(public string $method, public ?int $timeout = null)
     {
     }
 

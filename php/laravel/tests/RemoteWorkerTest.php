@@ -1,0 +1,175 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use App\Journey;
+use App\Ledger;
+use App\Nothing;
+use App\Probe;
+use App\Step;
+use Illuminate\Queue\Middleware\WithoutOverlapping;
+use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\TestWith;
+use Pogod\Laravel\Tests\Support\PlainPhp;
+use Pogod\Laravel\Tests\Support\Project;
+use Pogod\Laravel\Tests\Support\TestCase;
+use Pogod\Laravel\Tests\Support\Workers;
+use Pogod\Tests\Server;
+use Symfony\Component\Process\Process;
+
+/** What only remote workers do. The node has no PHP, and nobody frees a job for them. */
+final class RemoteWorkerTest extends TestCase
+{
+    private const YEAR = 365 * 86400;
+
+    protected function setUp(): void
+    {
+        $this->project = Project::remote();
+        $this->server = (new Server($this->project))->start()->connect();
+        Workers::setUrl($this->project, Workers::urlOf($this->server));
+        $this->project->boot();
+    }
+
+    #[TestWith(['queue:work --timeout=5000', null, 5000])]
+    #[TestWith(['queue:work --timeout=0', null, self::YEAR])]
+    #[TestWith(['queue:work --timeout=5000', 700, 700])]
+    #[TestWith(['queue:work --once', 0, self::YEAR])]
+    #[TestWith(['queue:listen --timeout=5000', null, 5000])]
+    public function testLeaseLastsAsLongAsTheJobMay(string $command, ?int $own, int $seconds): void
+    {
+        dispatch(new Step('job', 'wait', timeout: $own));
+        $this->start($command);
+        $this->project->await('the job runs', fn () => Ledger::of('job'));
+
+        $this->assertEqualsWithDelta($seconds, $this->secondsOfLease(), 200);
+        Ledger::add('gate', 'open');
+        $this->awaitEmptyQueues();
+    }
+
+    public function testLeaseFollowsATimeoutThatOnlyThePayloadHas(): void
+    {
+        Queue::pushOn('aside', new Step('job', 'wait', timeout: 5000));
+        Workers::client()->push('default', $this->jobs('ready', 'aside')[0]['payload']);
+        $this->start('queue:work');
+        $this->project->await('the job runs', fn () => Ledger::of('job'));
+
+        $this->assertEqualsWithDelta(5000, $this->secondsOfLease(), 200);
+    }
+
+    #[TestWith(['alarm'])]
+    #[TestWith(['fatal error'])]
+    public function testJobAndItsLockAreFreeWhenTheWorkerHasEnded(string $end): void
+    {
+        $job = new Journey(static function () use ($end): void {
+            if ($end === 'alarm') {
+                posix_kill(getmypid(), SIGALRM);
+            }
+            ini_set('memory_limit', '64M');
+            for ($all = []; true;) {
+                $all = [$all, random_bytes(1000)];
+            }
+        }, tries: 2, timeout: 3600);
+        $overlapping = new WithoutOverlapping('key');
+        dispatch($job->through([$overlapping]));
+
+        $this->awaitEnd($this->start('queue:work'));
+
+        $this->assertSame([1], array_column($this->jobs('ready'), 'attempts'));
+        $this->assertFalse(cache()->lock($overlapping->getLockKey($job))->isLocked());
+    }
+
+    public function testWorkerAndItsJobOutliveTheNode(): void
+    {
+        dispatch((new Step('job', 'wait', tries: 1))->through([new WithoutOverlapping('key')]));
+        $busy = $this->start('queue:work --timeout=600');
+        $this->project->await('the job runs', fn () => Ledger::of('job'));
+        $idle = $this->startIdle('--queue=other', 'other');
+
+        $this->server->kill();
+        Ledger::add('gate', 'open');
+        $this->project->await('a poll has failed', fn () => $this->project->read('storage/logs/laravel.log'));
+        $this->server->start()->connect();
+        Queue::pushOn('other', new Step('next'));
+        $this->awaitEmptyQueues();
+
+        $this->assertSame([['wait'], ['succeed']], [Ledger::of('job'), Ledger::of('next')]);
+        $this->assertSame([true, true, []], [$busy->isRunning(), $idle->isRunning(), $this->jobs('failed')]);
+    }
+
+    public function testJobThatEndsAPollAfterARestartIsLeftToTheNewCode(): void
+    {
+        $this->project->replace('config/cache.php', "'default' => 'pogod'", "'default' => 'file'");
+        $worker = $this->startIdle('--sleep=3600');
+
+        $this->artisan('queue:restart');
+        dispatch(new Step('job'));
+        $this->awaitEnd($worker);
+
+        $this->assertSame([0, [0]], [$worker->getExitCode(), array_column($this->jobs('ready'), 'attempts')]);
+    }
+
+    public function testPollOfBlockForOutlastsTheTimeoutAndEndsAtASignal(): void
+    {
+        $this->project->replace('config/queue.php', "'sync' => [", "'pogod' => ['block_for' => 20], 'sync' => [");
+        $worker = $this->startIdle('--sleep=0 --timeout=1');
+
+        usleep(1_500_000); // Laravel's alarm would have come
+        $worker->signal(SIGTERM);
+        $this->awaitEnd($worker);
+
+        $this->assertSame(0, $worker->getExitCode());
+        $this->assertLessThan(4, count(Ledger::of('looping')));
+    }
+
+    public function testEmptyJobCostsTwoRequests(): void
+    {
+        Queue::bulk(array_fill(0, 50, new Nothing()));
+        $script = escapeshellarg(__DIR__ . '/counting-proxy.php');
+        $this->project->start(PlainPhp::command() . " $script {$this->server->env['POGOD_ADMIN_LISTEN']}");
+        $address = $this->project->await('it listens', fn () => $this->project->read('proxy.address'));
+
+        $command = 'queue:work --queue=failures,default --stop-when-empty --sleep=0';
+        $this->awaitEnd($this->start($command, ['POGOD_URL' => "http://$address"]));
+
+        $this->assertSame(0, Queue::size());
+        $requests = $this->project->read('proxy.requests');
+        $this->assertEqualsWithDelta(105, substr_count($requests, 'POST /'), 5, $requests);
+    }
+
+    public function testWrongTokenEndsTheWorker(): void
+    {
+        $worker = $this->start('queue:work', ['POGOD_TOKEN' => 'wrong']);
+        $this->awaitEnd($worker);
+
+        $this->assertSame(1, $worker->getExitCode());
+        $this->assertStringContainsString('POGOD_TOKEN', $this->project->read('storage/logs/processes.log'));
+    }
+
+    /** @param array<string, string> $env */
+    private function start(string $command, array $env = []): Process
+    {
+        return $this->project->start(PlainPhp::command() . " artisan $command", $env);
+    }
+
+    /** Returns when the worker has done a job, and looks for the next. */
+    private function startIdle(string $options, string $queue = 'default'): Process
+    {
+        Queue::pushOn($queue, new Probe('listen', timeout: 600));
+        $worker = $this->start("queue:work $options");
+        $this->project->await('the worker is idle', fn () => in_array('JobPopping', Ledger::of('events'), true));
+
+        return $worker;
+    }
+
+    private function awaitEnd(Process $worker): void
+    {
+        $this->project->await('the worker has ended', fn () => !$worker->isRunning());
+    }
+
+    private function secondsOfLease(): int
+    {
+        return strtotime($this->jobs('reserved')[0]['due_at']) - time();
+    }
+}
