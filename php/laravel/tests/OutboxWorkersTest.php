@@ -81,10 +81,26 @@ final class OutboxWorkersTest extends TestCase
         $this->assertSame(0, Queue::size('undone'));
     }
 
+    public function testCommandSweepsUntilARestartOrASignal(): void
+    {
+        $this->install(Databases::create('sqlite'));
+        $this->project->replace('pogod.toml', "processes = 1\nqueues", "processes = 0\nqueues");
+        $this->project->replace('pogod.toml', 'processes = 4', 'processes = 0');
+        $this->start();
+        $sweeper = $this->project->start(Workers::php() . ' artisan pogod:outbox --work');
+        $this->awaitSweepOf('first');
+        $this->awaitSweepOf('second');
+
+        Workers::areRemote() ? $sweeper->signal(SIGTERM) : $this->artisan('queue:restart');
+
+        $this->project->await('it has ended', fn () => !$sweeper->isRunning());
+        $this->assertSame(0, $sweeper->getExitCode());
+    }
+
     /** @param array<string, mixed> $database */
     private function install(array $database): void
     {
-        $this->project = Project::installed();
+        $this->project = Project::installed()->onlyForJobs();
         $config = ['default' => 'shop', 'connections' => ['shop' => $database]];
         $this->project->write('config/database.php', '<?php return ' . var_export($config, true) . ';');
         $this->project->replace('config/queue.php', "'sqlite'", "'shop'");

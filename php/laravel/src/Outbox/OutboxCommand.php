@@ -10,6 +10,7 @@ use PDOException;
 use Pogod\Outbox\NodeAway;
 use Pogod\Outbox\Outbox;
 use Pogod\Outbox\Report;
+use Pogod\Outbox\Sweeper;
 use Symfony\Component\Console\Output\OutputInterface;
 
 /** @internal */
@@ -18,6 +19,7 @@ final class OutboxCommand extends Command
     private const SIGNATURE = 'pogod:outbox
         {--database= : The connection, if several have an outbox}
         {--sweep : Try to push all rows now}
+        {--work : Go on sweeping, until a signal or queue:restart}
         {--delete=* : Delete the row with this id, so that its job never runs}
         {--json : Print JSON}';
 
@@ -51,7 +53,35 @@ final class OutboxCommand extends Command
             $this->output->writeln(array_merge(...$lines), OutputInterface::OUTPUT_RAW);
         }
 
+        if ($this->option('work')) {
+            $this->work($chosen);
+
+            return self::SUCCESS;
+        }
+
         return $this->status;
+    }
+
+    /** @param array<string, Covered> $chosen */
+    private function work(array $chosen): void
+    {
+        $isStopped = false;
+        if (extension_loaded('pcntl')) {
+            $this->trap([SIGTERM, SIGINT], static function () use (&$isStopped): void {
+                $isStopped = true;
+            });
+        }
+
+        // The cache may be away with the node or the database.
+        $restart = static fn (mixed $last) => rescue(fn () => cache('illuminate:queue:restart'), $last, report: false);
+        $atStart = $restart(null);
+        $sleep = static function (float $seconds) use (&$isStopped, $restart, $atStart): bool {
+            usleep((int) ($seconds * 1e6));
+
+            return !$isStopped && $restart($atStart) === $atStart;
+        };
+
+        Sweeper::loop(array_column(array_column($chosen, 'outbox'), 'sweeper'), $sleep);
     }
 
     /** @return array<string, Covered> */

@@ -33,6 +33,9 @@ final class Polls
     /** @var list<string> the queues that have had no job in the last round */
     private array $empty = [];
 
+    /** Whether the worker is about to stop or pause. Null outside its loop. */
+    private ?Closure $stops = null;
+
     private bool $hasReachedNode = false;
 
     /** @param float|null $blockFor the connection's block_for. As with Redis, 0 is as long as possible. */
@@ -44,10 +47,12 @@ final class Polls
     /**
      * Lets a worker ask for its queues in turn. None of these polls waits: the worker calls await() for that.
      *
-     * @param int $timeout that of queue:work, where 0 is no limit
+     * @param int                    $timeout that of queue:work, where 0 is no limit
+     * @param (Closure(): bool)|null $stops   null if the worker does only one job
      */
-    public function round(int $timeout, Closure $ask): mixed
+    public function round(int $timeout, ?Closure $stops, Closure $ask): mixed
     {
+        $this->stops = $stops;
         $this->empty = [];
         $this->timeout = Options::timeout($timeout);
         try {
@@ -99,12 +104,17 @@ final class Polls
     /** @param Closure(Poller): mixed $call */
     private function poll(Closure $call): mixed
     {
+        $poller = WithoutExtension::node()->poller();
+        $poller->stopWhen($this->stops ?? static fn (): bool => false);
         try {
-            $result = $call(WithoutExtension::node()->poller());
+            $result = $call($poller);
         } catch (PollFailed $e) {
             $this->empty = [];
 
             throw new PogodException($e->getMessage(), $e->getCode(), $e);
+        } finally {
+            // Outside a loop, nobody would come for an offer that the job's ack has asked for.
+            $poller->stopWhen($this->stops ?? static fn (): bool => true);
         }
         $this->hasReachedNode = true;
 

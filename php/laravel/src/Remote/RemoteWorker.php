@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Remote;
 
+use Closure;
 use Illuminate\Queue\Worker;
 use Illuminate\Queue\WorkerOptions;
 use Pogod\Laravel\PogodException;
@@ -32,6 +33,9 @@ final class RemoteWorker extends Worker
     /** False if the worker ends after a round without a job. */
     private bool $waitsForJobs = false;
 
+    /** Whether the loop is about to stop or pause. Null with --once. */
+    private ?Closure $stops = null;
+
     /** True from a round without a job until its sleep. Laravel also sleeps in a pause, and for --rest. */
     private bool $isIdle = false;
 
@@ -54,6 +58,7 @@ final class RemoteWorker extends Worker
     {
         $this->timeout = (int) $options->timeout;
         $this->waitsForJobs = !$options->stopWhenEmpty;
+        $this->stops = fn (): bool => $this->shouldQuit || $this->paused;
 
         return parent::daemon($connectionName, $queue, $options);
     }
@@ -62,6 +67,7 @@ final class RemoteWorker extends Worker
     {
         $this->timeout = WorkCommands::timeoutOfListener() ?? (int) $options->timeout;
         $this->waitsForJobs = false;
+        $this->stops = null;
 
         return parent::runNextJob($connectionName, $queue, $options);
     }
@@ -87,8 +93,7 @@ final class RemoteWorker extends Worker
             return parent::getNextJob($connection, $queue);
         }
 
-        WithoutExtension::node()->poller()->stopWhen(fn (): bool => $this->shouldQuit || $this->paused);
-        $job = $this->polls->round($this->timeout, fn (): mixed => parent::getNextJob($connection, $queue));
+        $job = $this->polls->round($this->timeout, $this->stops, fn () => parent::getNextJob($connection, $queue));
         $this->isIdle = $job === null;
 
         return $job;

@@ -65,7 +65,7 @@ final class Project extends Directory
         $template ??= tap(self::withPackage()->keep(), function (self $project) {
             $project->run(PlainPhp::command() . ' artisan pogod:install --remote');
             $project->replace('config/cache.php', "'default' => 'file'", "'default' => 'pogod'");
-            $project->write('pogod.toml', "[php]\nenabled = false\n[queue]\nauto_create = true\n");
+            $project->write('pogod.toml', "[web]\nenabled = false\n[queue]\nauto_create = true\n");
             Workers::addToken($project);
         });
 
