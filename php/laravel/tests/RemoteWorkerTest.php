@@ -170,6 +170,6 @@ final class RemoteWorkerTest extends TestCase
 
     private function secondsOfLease(): int
     {
-        return strtotime($this->jobs('reserved')[0]['due_at']) - time();
+        return strtotime($this->jobs('reserved')[0]['lease_ends_at']) - time();
     }
 }

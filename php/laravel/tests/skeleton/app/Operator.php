@@ -16,7 +16,8 @@ final class Operator
         foreach (array_column(json_decode($client->status())->queues, 'queue') as $queue) {
             foreach (json_decode($client->list($queue, 'reserved'))->jobs as $job) {
                 if (preg_match("/:$pid\\b/", $job->worker)) {
-                    passthru("pogod queue free $queue $job->id");
+                    $url = "http://localhost/api/v1/queues/$queue/jobs/$job->id/free";
+                    passthru("curl -sS --unix-socket .pogod/pogod-admin.sock --json {} $url");
                 }
             }
         }
