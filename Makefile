@@ -79,6 +79,11 @@ cluster: build ## three nodes on loopback, each with the example application; da
 build: ## bin/pogod, the PHP host beside it, and what the php command line loads
 	scripts/build.sh $(VERSION)
 
+.PHONY: node
+node: ## only the node, for remote workers: the static program bin/node/pogod; needs neither PHP nor C
+	CGO_ENABLED=0 $(GO) build -buildvcs=false -ldflags '-s -X main.version=$(VERSION)' -o bin/node/pogod .
+	echo "Built bin/node/pogod" >&2
+
 .PHONY: install
 install: ## build, and install for this machine (PREFIX=/usr/local, DESTDIR=)
 	scripts/install.sh install "$(VERSION)" "$(PREFIX)" "$(DESTDIR)"
@@ -88,7 +93,7 @@ uninstall: ## remove what make install has put there; configuration and data sta
 	scripts/install.sh uninstall "$(VERSION)" "$(PREFIX)" "$(DESTDIR)"
 
 .PHONY: dist
-dist: build ## a Debian package for this distribution, a tarball, Composer's archives and checksums, in dist/
+dist: build ## a Debian package and a tarball for this distribution, the node alone, Composer's archives, in dist/
 	scripts/dist.sh "$(VERSION)" dist
 
 .PHONY: clean

@@ -128,7 +128,7 @@ reachable. Output has colours only on a terminal, and never with NO_COLOR.`,
 
 	con := p.Console
 	console.Group(root,
-		initCommand(con), dashboardCommand(con), lockCommand(con), outboxCommand(con), webCommand(con),
+		initCommand(con, p.deps.HasPHP), dashboardCommand(con), lockCommand(con), outboxCommand(con), webCommand(con),
 		certificateCommand(con), wsCommand(con), configCommand(con), adminCommand(con), composerPackageCommand(con),
 		benchCommand(con), noticesCommand(con), clustercmd.Command(con), croncmd.Command(con),
 		datacmd.BackupCommand(con), datacmd.RestoreCommand(con), datacmd.CompactCommand(con),

@@ -19,14 +19,16 @@ import (
 )
 
 type initOptions struct {
+	hasPHP          bool // this pogod can run PHP
 	dryRun          bool
+	remote          bool
 	skipUnconverted bool
 	noOutbox        bool
 	outbox          *string // the connection of Doctrine; nil: no outbox is asked for
 }
 
-func initCommand(con *console.Console) *cobra.Command {
-	var o initOptions
+func initCommand(con *console.Console, hasPHP bool) *cobra.Command {
+	o := initOptions{hasPHP: hasPHP}
 	var connection string
 	cmd := &cobra.Command{
 		Use:   "init [DIR]",
@@ -50,10 +52,15 @@ WordPress, MediaWiki and DokuWiki get their recipe, and no worker. What .htacces
 deny becomes rules in the new pogod.toml, and init lists the lines that it leaves out.
 If it cannot convert a denial, it names the line and writes nothing.
 
+With --remote, the node runs no PHP, and remote workers take its jobs over HTTP. init
+writes a pogod.toml with a new token for them, and shows that token once. It refuses a
+directory that has a pogod.toml.
+
 If a default port is in use, as by this machine's node, init chooses a free one.`,
 		Example: `  pogod init && pogod serve
   pogod init ~/shop --dry-run
-  pogod init --outbox=orders`,
+  pogod init --outbox=orders
+  pogod init --remote`,
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 1 || len(args) == 1 && args[0] == "" {
@@ -69,11 +76,20 @@ If a default port is in use, as by this machine's node, init chooses a free one.
 				}
 				o.outbox = &connection
 			}
-			return prepare(con, append(args, ".")[0], o)
+
+			dir := append(args, ".")[0]
+			if !o.remote {
+				return prepare(con, dir, o)
+			}
+			if o.outbox != nil || o.noOutbox || o.skipUnconverted {
+				return console.Usage("--remote prepares no application, so it takes no other flag than --dry-run")
+			}
+			return prepareRemote(con, dir, o)
 		},
 	}
 
 	cmd.Flags().BoolVar(&o.dryRun, "dry-run", false, "say what would be written, and change nothing")
+	cmd.Flags().BoolVar(&o.remote, "remote", false, "prepare a node without PHP, for remote workers")
 	cmd.Flags().BoolVar(&o.skipUnconverted, "skip-unconverted", false,
 		"go on without the denials of .htaccess files that cannot become rules")
 	cmd.Flags().StringVar(&connection, "outbox", "", "in Symfony, add an outbox to this `connection` of Doctrine")
@@ -103,8 +119,20 @@ func prepare(con *console.Console, given string, o initOptions) error {
 	if err := planOutbox(plan, o); err != nil {
 		return err
 	}
-	next := nextSteps(plan, c, ports)
+	if !o.hasPHP {
+		plan.Notes = append(plan.Notes, "This pogod has no PHP, so it runs no page and no worker script. "+
+			`For remote workers, run "pogod init --remote" in a directory without a pogod.toml.`)
+	}
 
+	if err := carryOut(con, plan, given, o, nextSteps(plan, c, ports)); err != nil {
+		return err
+	}
+	return con.Printf("%s", machineAdvice(plan))
+}
+
+// carryOut writes a plan, unless this is a dry run, and prints the next steps. given is the directory as it was typed.
+func carryOut(con *console.Console, plan *scaffold.Plan, given string, o initOptions, next []string) error {
+	dir := plan.Dir
 	fmt.Fprintf(con.Stdout, "%s is %s.\n", terminal.Line(dir), plan.Kind)
 	for _, change := range plan.Changes {
 		if !o.dryRun {
@@ -124,6 +152,9 @@ func prepare(con *console.Console, given string, o initOptions) error {
 		if given != "." {
 			next[0] += " " + view.ShellWord(dir)
 		}
+		if o.remote {
+			next[0] += " --remote"
+		}
 		if o.outbox != nil {
 			next[0] += " --outbox=" + *o.outbox
 		}
@@ -141,7 +172,7 @@ func prepare(con *console.Console, given string, o initOptions) error {
 	for _, note := range plan.Notes {
 		fmt.Fprintf(con.Stdout, "\n%s\n", note)
 	}
-	return con.Printf("\nNext:\n  %s\n%s", strings.Join(next, "\n  "), machineAdvice(plan))
+	return con.Printf("\nNext:\n  %s\n", strings.Join(next, "\n  "))
 }
 
 func planOutbox(plan *scaffold.Plan, o initOptions) error {

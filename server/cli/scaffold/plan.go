@@ -29,6 +29,8 @@ const (
 	WordPress Kind = "a WordPress site"
 	MediaWiki Kind = "a MediaWiki"
 	DokuWiki  Kind = "a DokuWiki"
+
+	Remote Kind = "the directory of a node for remote workers"
 )
 
 // UsesComposer reports whether such an application cannot run before Composer has installed its packages.
@@ -82,16 +84,14 @@ type Plan struct {
 // Look makes the plan for a directory, which need not exist. It changes nothing.
 // appEnv is the variable APP_ENV of the caller, which for Symfony goes before the application's files.
 func Look(dir string, listen Listen, appEnv string) (*Plan, error) {
-	if _, err := os.ReadDir(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%w: name a directory that you can read, or a new one", err)
-	}
-
-	p := &Plan{Dir: dir, appEnv: appEnv}
-	known := p.knownSite()
-	p.Kind = p.kind(known)
-	if err := p.ignoreData(); err != nil {
+	p, err := newPlan(dir)
+	if err != nil {
 		return nil, err
 	}
+
+	p.appEnv = appEnv
+	known := p.knownSite()
+	p.Kind = p.kind(known)
 
 	j := plainJobs()
 	if p.Kind == Symfony {
@@ -121,6 +121,16 @@ func Look(dir string, listen Listen, appEnv string) (*Plan, error) {
 		p.Notes = append(p.Notes, j.note)
 	}
 	return p, nil
+}
+
+// newPlan returns a plan with what every directory needs.
+func newPlan(dir string) (*Plan, error) {
+	if _, err := os.ReadDir(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("%w: name a directory that you can read, or a new one", err)
+	}
+
+	p := &Plan{Dir: dir}
+	return p, p.ignoreData()
 }
 
 // Has reports whether the directory has something at that path. A dangling link counts.

@@ -27,6 +27,10 @@ const about = `echo json_encode(['version' => PHP_VERSION,
 
 func (p *patient) php(ctx context.Context) {
 	const check = "PHP"
+	if p.PHP == nil && !needsPHP(p.cfg) {
+		p.ok(check, "this node has none, and its configuration needs none")
+		return
+	}
 	if p.PHP == nil {
 		p.warn(check, "if pages and workers should run here, build it with \"make build\"",
 			"this pogod was built without PHP: it serves the queue only")
@@ -60,6 +64,23 @@ func (p *patient) php(ctx context.Context) {
 	}
 
 	p.scripts(ctx)
+}
+
+// needsPHP reports whether a configuration asks the node to start PHP processes.
+func needsPHP(c *config.Config) bool {
+	processes := 0
+	for _, w := range c.Workers {
+		processes += w.Processes
+	}
+	for _, x := range c.Pools {
+		processes += x.Processes
+	}
+	for _, s := range c.Schedules {
+		if s.Script != "" || s.Worker != "" {
+			processes += s.Processes
+		}
+	}
+	return c.Web.Enabled || processes > 0
 }
 
 func (p *patient) runPHP(ctx context.Context, args ...string) (string, error) {
