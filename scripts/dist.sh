@@ -5,6 +5,7 @@
 #
 #   pogod_VERSION-1~debian12_amd64.deb     the package
 #   pogod-VERSION-debian12-amd64.tar.gz    the same files, for /usr/local
+#   node/                                  the node alone: one static program, for any Linux
 #   composer/                              the PHP packages
 #   SHA256SUMS
 #
@@ -61,11 +62,25 @@ make_package() {
 		--target "$work/out/pogod_${DEB_VERSION}_$ARCH.deb"
 }
 
+# pack NAME DIRECTORY writes $work/NAME to DIRECTORY/NAME.tar.gz.
+pack() {
+	tar --create --directory "$work" --sort name --mtime "@$SOURCE_DATE_EPOCH" --owner 0 --group 0 --numeric-owner \
+		"$1" | gzip --no-name >"$2/$1.tar.gz"
+}
+
 make_tarball() {
 	local name=pogod-$version-$system-$ARCH
 	lay_out "$work/$name" /usr/local
-	tar --create --directory "$work" --sort name --mtime "@$SOURCE_DATE_EPOCH" --owner 0 --group 0 --numeric-owner \
-		"$name" | gzip --no-name >"$work/out/$name.tar.gz"
+	pack "$name" "$work/out"
+}
+
+# The node has a directory of its own, so that the pattern pogod-*.tar.gz finds one file.
+make_node() {
+	local name=pogod-node-$version-linux-$ARCH
+	install -D --strip -t "$work/$name" bin/pogod
+	install -m 644 -t "$work/$name" LICENSE bin/share/third-party-licenses
+	mkdir "$work/out/node"
+	pack "$name" "$work/out/node"
 }
 
 [ $# -eq 2 ] || die "usage: scripts/dist.sh VERSION DIRECTORY"
@@ -81,13 +96,14 @@ trap 'rm -rf "$work"' EXIT
 ( # steps have a trap of their own
 	begin "package" make_package
 	begin "tarball" make_tarball
+	begin "the node alone" make_node
 	finish
 )
 cp -R "$work/deb/usr/share/pogod/composer" "$work/out"
-(cd "$work/out" && sha256sum -- *.deb *.tar.gz composer/* >SHA256SUMS)
+(cd "$work/out" && sha256sum -- *.deb *.tar.gz node/* composer/* >SHA256SUMS)
 
 mkdir -p "$out"
-rm -f "$out"/{pogod_*.deb,pogod-*.tar.gz,composer/pogod-*.tar.gz}
+rm -f "$out"/{pogod_*.deb,pogod-*.tar.gz,{node,composer}/pogod-*.tar.gz}
 cp -R "$work/out/." "$out"
 say "In $out:"
 awk '{ print "  " $2 } END { print "  SHA256SUMS" }' "$out/SHA256SUMS" >&2

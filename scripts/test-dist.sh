@@ -3,7 +3,8 @@
 #
 #   scripts/test-dist.sh VERSION
 #
-# The node runs as nobody, in namespaces with an empty checkout, an empty /run and a network of their own.
+# The node alone serves a remote worker, from a root directory that has no other program and no library.
+# Each node runs as nobody, in namespaces with an empty checkout, an empty /run and a network of their own.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/.."
@@ -44,8 +45,43 @@ serve() {
 	wait "$node" || fail "the node has not stopped cleanly"
 }
 
-run_from() { # PREFIX
-	as_root unshare --mount --net --pid --fork --kill-child --mount-proc "$here/test-dist.sh" --serve "$work" "$1"
+# post PATH JSON prints the answer of the node's API.
+post() {
+	curl --silent --show-error --fail --noproxy '*' --oauth2-bearer "$token" --json "$2" "$url/api/v1/$1"
+}
+
+# serve_alone PROGRAM is a first process too.
+serve_alone() {
+	local pogod=(chroot --userspec 65534:65534 /run /pogod) node said url token offer delivery
+	unset "${!POGOD_@}"
+	mount -t tmpfs -o mode=755,uid=65534 tmpfs /run
+	mount --mkdir -t proc proc /run/proc
+	ip link set lo up
+	cp "$1" /run
+
+	said=$("${pogod[@]}" init --remote)
+	url=$(sed -n 's/^ *POGOD_URL=//p' <<<"$said")
+	token=$(sed -n 's/^ *POGOD_TOKEN=//p' <<<"$said")
+	"${pogod[@]}" serve &>/run/log &
+	node=$!
+	wait_for "the push" post queues/default/jobs '{"payload":"alone"}'
+
+	offer=$(post offers '{"worker":"w","queues":["default"],"wait":20}' | jq -er .offer.id)
+	delivery=$(post "queues/default/offers/$offer/accept" '{"worker":"w"}' | jq -er 'select(.payload == "alone").id')
+	post "queues/default/deliveries/$delivery/ack" '{}'
+	"${pogod[@]}" status --json | jq -e '.queues[] | select(.queue == "default").acked == 1' ||
+		fail "the job of the remote worker is not done"
+
+	said=$("${pogod[@]}" doctor && "${pogod[@]}" status && cat /run/log) || fail "$said"
+	! grep -v '^ok ' <<<"$said" | grep -e PHP -e pogod-host -e '\[\[worker' || fail "the node misses PHP"
+
+	kill -TERM "$node"
+	wait "$node" || fail "the node has not stopped cleanly"
+}
+
+# isolated FUNCTION ARGUMENT... runs a function of this file in new namespaces.
+isolated() {
+	as_root unshare --mount --net --pid --fork --kill-child --mount-proc "$here/test-dist.sh" --call "$@"
 }
 
 files() { (cd "$1" && find . ! -type d | sed s/vendor-completions/site-functions/ | sort); }
@@ -68,6 +104,15 @@ check_files() {
 
 	diff <(files "$usr" | grep -v -e lintian -e changelog) <(files "$work/tar") || fail "the tarball has other files"
 	diff <(files "$work/tar") <(files "$work/prefix") || fail "make install has other files"
+}
+
+check_node() {
+	local headers
+	grep -q ' node/pogod-node-' "$work/dist/SHA256SUMS" || fail "the node alone has no checksum"
+	[ -s "$work/node/third-party-licenses" ] || fail "the node alone lacks the licences"
+
+	headers=$(readelf --program-headers "$work/node/pogod")
+	[[ ! $headers =~ INTERP|DYNAMIC ]] || fail "the node is not static"
 }
 
 # check_versions follows a repository from its first commit to a release, and beyond. All that comes after release 0.4,
@@ -94,12 +139,12 @@ check_versions() {
 	done
 }
 
-if [ "$1" = --serve ]; then
-	serve "${@:2}"
+if [ "$1" = --call ]; then
+	"${@:2}"
 	exit
 fi
 
-need "the test of the package" util-linux mount iproute2
+need "the test of the package" util-linux mount iproute2 curl jq
 ask_for_root || die "this test needs root, for its namespaces"
 work=$(mktemp -d -p /var/tmp)
 trap 'rm -rf "$work"' EXIT
@@ -110,14 +155,17 @@ chmod -R a+rX "$work/shop"
 "$here/dist.sh" "$1" "$work/dist"
 "$here/install.sh" install "$1" "$work/prefix"
 dpkg-deb --extract "$work"/dist/*.deb "$work/deb"
-mkdir "$work/tar"
+mkdir "$work"/{tar,node}
 tar --extract --file "$work"/dist/*.tar.gz --directory "$work/tar" --strip-components 1
+tar --extract --file "$work"/dist/node/*.tar.gz --directory "$work/node" --strip-components 1
 check_files
+check_node
 
 ( # steps have a trap of their own
 	begin "versions" check_versions
-	begin "the main job from the package" run_from "$work/deb/usr"
-	begin "the main job from make install" run_from "$work/prefix"
+	begin "the main job from the package" isolated serve "$work" "$work/deb/usr"
+	begin "the main job from make install" isolated serve "$work" "$work/prefix"
+	begin "a remote worker of the node alone" isolated serve_alone "$work/node/pogod"
 	finish
 )
 
