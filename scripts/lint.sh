@@ -6,7 +6,7 @@ cd "$here/.."
 
 "$here/linters.sh"
 shellcheck --external-sources --source-path=SCRIPTDIR/.. scripts/*.sh .ci/run packaging/deb/{postinst,prerm,postrm} \
-	packaging/testdata/*.sh packaging/container/pogod-health
+	packaging/testdata/*.sh packaging/container/pogod-health examples/remote/*.sh
 "$here/lint-php.sh"
 "$here/dashboard.sh" lint
 

@@ -1,4 +1,5 @@
 # Worker nodes join at their start, and leave at their stop. voters.yaml explains the settings that both have.
+# For pods that only run jobs, and are scaled by the backlog, see ../remote.
 #
 #   kubectl scale deployment/pogod-worker --replicas 6
 #
