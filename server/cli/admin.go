@@ -48,9 +48,9 @@ identifies the token in the node's log. The lines hold only a hash, so the token
 be shown again. The command stores nothing and contacts no node. A node accepts the
 token once it has loaded the lines.
 
-There are four roles. "app" does what the PHP functions do: it pushes, broadcasts and
-manages jobs. "read" sees everything, including the payloads of jobs. "operate" includes
-both, and also reloads PHP. "admin" also changes the members of the cluster.
+There are four roles. "app" does what the PHP functions do: it broadcasts, and pushes,
+runs and manages jobs. "read" sees everything, including the payloads of jobs. "operate"
+includes both, and also reloads PHP. "admin" also changes the members of the cluster.
 
 Commands read the token from --token-file, POGOD_TOKEN or --token. Other programs send
 the header "Authorization: Bearer TOKEN".`,
