@@ -121,7 +121,7 @@ final class Connection
     }
 
     /** An application's handler would make an exception of a warning, and hide what has become of the request. */
-    private function quietly(Closure $work): mixed
+    private function quietly(#[SensitiveParameter] Closure $work): mixed
     {
         set_error_handler($this->noteWarning(...), E_WARNING | E_NOTICE);
         try {

@@ -49,10 +49,11 @@ final class Exchange
             $this->awaitAnswer($this->request->stops);
         }
 
-        $answer = $this->receive();
-        $this->leavesOpen = preg_match('~\AHTTP/1\.0|^connection:.*\bclose\b~mi', $answer[2]) === 0;
+        // After an error of the node, a balancer should get to choose another.
+        [$status, $body, $head] = $this->receive();
+        $this->leavesOpen = $status < 500 && preg_match('~\AHTTP/1\.0|^connection:.*\bclose\b~mi', $head) === 0;
 
-        return $answer;
+        return [$status, $body, $head];
     }
 
     /** A signal ends stream_select(), but no read. With TLS, a stream may be readable before the answer has come. */

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Http;
 
 use Closure;
+use SensitiveParameter;
 
 /**
  * Takes a request from one address to the next, for as long as that is safe.
@@ -28,13 +29,13 @@ final class Failover
     /**
      * @template T
      *
-     * @param Closure(Address): T $try
+     * @param Closure(Address): T $try it holds the token
      *
      * @return T
      *
      * @throws Refused|Unsent|Lost|Interrupted
      */
-    public function run(Closure $try): mixed
+    public function run(#[SensitiveParameter] Closure $try): mixed
     {
         $end = Clock::now() + $this->request->patience;
 

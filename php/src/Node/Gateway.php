@@ -131,12 +131,16 @@ final class Gateway
         } while ($cursor !== '');
     }
 
-    /** As Http::job(). With the extension, that goes to the socket of the node of this directory. */
+    /** As Http::job(). */
     public function job(string $queue, string $id, string $directory): Answer
     {
-        $http = $this->http ?? new Http(new Api(null, null, null, null, $directory, Http::SECONDS_TO_READ));
+        return $this->http($directory)->job($queue, $id);
+    }
 
-        return $http->job($queue, $id);
+    /** For what no native function reads. With the extension, it goes to the socket of the node of this directory. */
+    public function http(string $directory): Http
+    {
+        return $this->http ?? new Http(new Api(null, null, null, null, $directory, Http::SECONDS_TO_READ));
     }
 
     /** Makes all nodes reload PHP. $revision is the framework's own signal for that. */

@@ -99,7 +99,7 @@ final class Cluster
     {
         $method = $members === null ? 'GET' : 'POST';
         $body = $members ? Documents::body($members) : '';
-        $timeout = Request::SHORT_TRY + ($members['wait'] ?? 0);
+        $timeout = Request::SHORT_TRY + ($members['wait'] ?? 0) + (strlen($body) >> 20); // a second for each MiB
 
         return new Request($method, "/api/v1/$path", $body, '', $timeout, Repeat::Always, $patience, $stops);
     }

@@ -1,0 +1,211 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use Pogod\Laravel\Tests\Support\RemoteCoreTestCase;
+use Pogod\Node\Lease;
+
+/** What the packages call to take and settle jobs without the extension. */
+final class RemoteCoreLeaseTest extends RemoteCoreTestCase
+{
+    public function testSameAnswersAsTheExtension(): void
+    {
+        $this->serve();
+        $code = '
+            $scenes = [
+                [["ack"], ["ack"], ["release", 0], ["touch"], ["steps"], ["sleep", "s", 1]],
+                [["release", -1], ["release", 600], ["release", 0], ["fail", ""], ["keepStep", "s", "1", []]],
+                [["failAs", "", ""], ["failAs", "\xff", ""], ["failAs", str_repeat("x", 2 << 20), ""], ["ack"]],
+                [["releaseAs", "new", 600.5, "\xff"], ["ack"]],
+                [["fail", str_repeat("é", 1 << 20)], ["failAs", "new", ""]],
+                [["postpone", NAN], ["postpone", 1, "all"], ["touch", -1], ["touch", 5], ["postpone", 600, "group"]],
+                [["sleep", "", 1], ["sleep", "\xff", 1], ["sleep", "s", 600], ["sleep", "s", 600], ["ack"]],
+                [["waitFor", "s", -1], ["waitFor", "s", null], ["ack"]],
+                [["keepStep", "s", "{", []], ["keepStep", "s", str_repeat("1", 2 << 20), []], ["ack"]],
+            ];
+            $odd = [["options" => []], ["options" => ["dealy" => 1]], ["payload" => "\xff"], ["queue" => "a b"]];
+            foreach ($odd as $push) {
+                $step = ["keepStep", "s", "1", [$push + ["queue" => "children", "payload" => "a"]]];
+                $scenes[] = [$step, $step, ["ack"]];
+            }
+            foreach ($scenes as $i => $calls) {
+                $lease = $begin("q");
+                foreach ($calls as $call) {
+                    try {
+                        $said = $lease->{$call[0]}(...array_slice($call, 1));
+                    } catch (ValueError) {
+                        $said = "ValueError";
+                    }
+                    $said = is_object($said) ? [$said->code, $said->says("not_held"), $said->isDuplicate] : $said;
+                    $note("$i $call[0] " . json_encode($said));
+                }
+            }';
+
+        $native = [];
+        $note = function (string $line) use (&$native): void {
+            $native[] = $line;
+        };
+        $begin = function (string $queue): Lease {
+            pogo_queue_push($queue, 'job');
+
+            return new Lease($queue, Lease::reserve($queue)['id']);
+        };
+        eval($code);
+
+        $this->assertSame($native, $this->evaluate($code));
+    }
+
+    public function testStrictOrderWithTwoRequestsForAJob(): void
+    {
+        $this->serve();
+        pogo_queue_push_many('low', array_map(strval(...), range(1, 40)));
+
+        $order = $this->evaluate('for ($i = 1; $i <= 40; $i++) {
+            $job = $poller->take("high", 20) ?? $poller->take("low", 20);
+            $note($job["payload"]);
+            $i === 10 && $pogod->push("high", "before the ack");
+            (new Lease($job["queue"], $job["id"]))->ack();
+            $i === 20 && $pogod->push("high", "after the ack");
+        }');
+
+        $expected = [...range(1, 10), 'before the ack', ...range(11, 19), 'after the ack', ...range(20, 38)];
+        $this->assertEquals($expected, $order);
+        $this->assertLessThan(30, $this->seen('POST-offers')); // 9, and more after stalls; 78 without "next"
+        $this->assertSame([0, 0], array_column($this->jobs('low'), 'attempts')); // the last offer was declined
+    }
+
+    public function testOnePollWaitsForAllQueues(): void
+    {
+        $this->serve();
+        $this->start('foreach (["high", "low", "high", "low"] as $queue) {
+            $note($poller->take($queue, 20)["payload"] ?? null);
+        }');
+        $this->dir->await('it waits', fn () => $this->seen('POST-offers') === 3);
+
+        $start = time();
+        pogo_queue_push('low', 'job');
+        $this->assertSame([null, null, null, 'job'], $this->notes(4));
+        $this->assertLessThan(15, time() - $start);
+    }
+
+    public function testVerdictStandsAndIsRepeatedBeforeTheNextPoll(): void
+    {
+        $this->serve();
+        $this->dir->write('deny-POST-fail', '');
+        $script = $this->start('
+            $lease = $begin("q");
+            pcntl_async_signals(true);
+            pcntl_signal(SIGUSR1, fn () => throw new DomainException((string) $lease->ack()));
+            try {
+                $lease->fail("first");
+            } catch (DomainException $e) {
+                unlink("deny-POST-fail");
+                $note($e->getMessage(), $poller->take("q"), json_decode($pogod->failed("q"))->failed[0]->reason);
+                $note($lease->fail("second"));
+            }
+
+            $lease = $begin("q");
+            touch("drop-POST-ack");
+            $note($lease->ack());');
+
+        $this->dir->await('it repeats the call', fn () => $this->seen('POST-fail') > 2);
+        $script->signal(SIGUSR1);
+        $this->assertExits(0, $script);
+        $this->assertSame(['5', null, 'first', 1, 1], $this->notes());
+    }
+
+    public function testAlarmAndLeaseMakeUpForAPause(): void
+    {
+        $this->serve();
+        $this->dir->write('deny-GET-steps', '');
+        $script = $this->start('
+            $lease = $begin("q");
+            pcntl_async_signals(true);
+            pcntl_signal(SIGALRM, fn () => exit(9));
+            pcntl_alarm(1);
+            $note($lease->steps()->code, pcntl_alarm(0) > 0);');
+
+        $this->dir->await('over a second of tries', fn () => $this->seen('GET-steps') >= 8 || !$script->isRunning());
+        unlink("{$this->dir->dir}/deny-GET-steps");
+        $this->assertExits(0, $script);
+        $this->assertSame([1, true], $this->notes());
+        $this->assertSame(1, $this->seen('POST-touch'));
+    }
+
+    public function testTiedLockLastsAsLongAsItsHandler(): void
+    {
+        $this->serve();
+
+        [$running, $settled, $late, $ended, $lateEnded] = $this->evaluate('
+            $lock = fn (string $name) => json_decode($pogod->lockGet($name))->lock ?? null;
+            $lease = $begin("q", ["timeout" => 600]);
+            $pogod->lockAcquire("early", "me", 0, ["tied" => true]);
+            $note($lock("early"));
+            $lease->ack();
+            $pogod->lockAcquire("late", "me", 300, ["tied" => true]);
+            $note($lock("early"), $lock("late"));
+            $poller->take("q");
+            $note($lock("early"), $lock("late"));');
+
+        $this->assertSame([true, null], [$running['tied'], $running['expires_in']]);
+        $this->assertEqualsWithDelta(600, $settled['expires_in'], 100);
+        $this->assertEqualsWithDelta(300, $late['expires_in'], 100);
+        $this->assertSame([null, null], [$ended, $lateEnded]);
+    }
+
+    public function testJobRepeatsOnlyWhatIsSafe(): void
+    {
+        $this->serve();
+        pogo_lock_acquire('shared', 'me');
+
+        $codes = $this->evaluate('
+            $begin("q");
+            $lose = function (string $call, string $method, mixed ...$arguments) use ($pogod, $note) {
+                touch("drop-$call");
+                $note(json_decode($pogod->$method(...$arguments))->code);
+            };
+            $lose("POST-acquire", "lockAcquire", "own", "me");
+            $lose("POST-acquire", "lockAcquire", "own", "me");
+            $lose("POST-acquire", "lockAcquire", "shared", "me");
+            $lose("POST-refresh", "lockRefresh", "own", "me", 600);
+            $lose("POST-release", "lockRelease", "own", "me");
+            $lose("POST-release", "lockForceRelease", "shared");
+            $lose("POST-set", "kvSet", "n", "1");
+            $lose("GET-value", "kvGet", "n");
+            $lose("POST-increment", "kvIncrement", "n");
+            $lose("POST-jobs", "push", "children", "once");');
+
+        $this->assertSame([1, 7, 7, 1, 1, 1, 1, 1, 5, 5], $codes);
+        $this->assertSame('2', json_decode(pogo_kv_get('n'))->value);
+        $this->assertCount(1, $this->jobs('children'));
+    }
+
+    public function testStepCollectsOnlyItsOwnPushes(): void
+    {
+        $this->serve();
+
+        $collected = $this->evaluate('
+            $step = new Fiber(fn () => Collector::of(function () use ($pogod) {
+                $pogod->push("q", "own");
+                (new Fiber(fn () => $pogod->pushEach([["queue" => "q", "payload" => "inner fiber"]])))->start();
+                Collector::bypass(fn () => $pogod->push("q", "bypass"));
+                Fiber::suspend();
+                if (pcntl_fork() === 0) {
+                    exit($pogod->push("q", "child"));
+                }
+                pcntl_wait($status);
+            }));
+            $step->start();
+            $pogod->push("q", "meanwhile");
+            $step->resume();
+            $note(...array_column($step->getReturn()->pushes(), "payload"));
+
+            register_shutdown_function(fn () => $pogod->push("q", "shutdown"));
+            Collector::of(fn () => exit($pogod->push("q", "dropped")));');
+
+        $this->assertSame(['own', 'inner fiber'], $collected);
+        $this->assertSame(['bypass', 'meanwhile', 'child', 'shutdown'], array_column($this->jobs('q'), 'payload'));
+    }
+}

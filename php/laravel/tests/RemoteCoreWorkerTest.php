@@ -1,0 +1,140 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use Pogod\Laravel\Tests\Support\RemoteCoreTestCase;
+
+/** Pogod\Worker on a PHP without the extension. */
+final class RemoteCoreWorkerTest extends RemoteCoreTestCase
+{
+    public function testLostAnswersAndAKilledPollerSpendNoTry(): void
+    {
+        $this->serve();
+        pogo_queue_push('orphan', 'orphan');
+        $poller = $this->start('$poller->await(["orphan"], 20); $note("offered"); sleep(180);');
+        $this->notes(1);
+        $poller->signal(SIGKILL);
+
+        pogo_queue_push_many('q', ['ack', 'release', 'fail', 'postpone', 'steps']);
+        $posts = ['offers', 'accept', 'ack', 'release', 'fail', 'postpone', 'touch', 'steps', 'sleep', 'wait'];
+        foreach (['GET-steps', 'POST-acquire', ...preg_filter('/^/', 'POST-', $posts)] as $call) {
+            $this->dir->write("drop-$call", '');
+        }
+        $worker = $this->start('Worker::run(function (Job $job) use ($pogod, $note, &$seen) {
+            $isFirst = !isset($seen[$job->job]);
+            $seen[$job->job] = true;
+            if ($job->payload === "steps") {
+                $job->step("one", fn () => $note("step " . json_decode($pogod->push("children", "one"))->code));
+                $job->sleep("nap", 0.01);
+                $job->waitFor("never", 0.01);
+                $job->step("two", fn () => $pogod->together(fn () => $pogod->pushMany("children", ["two"])));
+                $note("lock " . json_decode($pogod->lockAcquire("l", "me", 0, ["tied" => true]))->code);
+            }
+            $settles = $isFirst && in_array($job->payload, ["release", "fail", "postpone"]);
+            $note("$job->payload $job->attempts " . ($settles ? $job->{$job->payload}() : $job->touch()));
+        });', ['POGOD_QUEUES' => ' q, orphan,']);
+
+        $this->notes(11);
+        $worker->signal(SIGTERM);
+        $this->assertExits(0, $worker);
+        $this->assertEqualsCanonicalizing([
+            'offered', 'orphan 1 1', 'ack 1 1', 'release 1 1', 'release 2 1', 'fail 1 1', 'postpone 1 1',
+            'postpone 1 1', 'step 1', 'lock 1', 'steps 1 1',
+        ], $this->notes());
+        $this->assertSame([], glob("{$this->dir->dir}/drop-*"));
+        $this->assertSame(['one', 'two'], array_column($this->jobs('children'), 'payload'));
+        $this->assertSame(['fail'], array_column($this->jobs('q', 'failed'), 'payload'));
+        $this->assertSame([], [...$this->jobs('q'), ...$this->jobs('q', 'reserved'), ...$this->jobs('q', 'delayed')]);
+        $this->assertFalse(json_decode(pogo_lock_get('l'))->ok);
+    }
+
+    public function testGoesOnAfterAnExceptionAndATimeOut(): void
+    {
+        $this->serve();
+        pogo_queue_push_with('default', 'throws', ['max_attempts' => 1]);
+        pogo_queue_push_with('default', 'endless', ['max_attempts' => 1, 'timeout' => 1]);
+        pogo_queue_push('default', 'last');
+
+        $worker = $this->start('Worker::run(function (Job $job) use ($note) {
+            while ($job->payload === "endless") {
+                (new Lease($job->queue, $job->id))->steps(); // each call suspends the alarm
+                usleep(20_000);
+            }
+            $job->payload === "throws" ? throw new DomainException("no \xff") : $note($job->payload);
+        });');
+
+        $this->assertSame(['last'], $this->notes(1));
+        $reasons = array_column($this->jobs('default', 'failed'), 'reason', 'payload');
+        $this->assertStringContainsString("DomainException: no \u{FFFD} in ", $reasons['throws']);
+        $this->assertStringContainsString('timed out after 1s', $reasons['endless']);
+
+        $waits = fn (): int => preg_match('/ack\n(.*offers\n){2}/', $this->dir->read('proxy.log'));
+        $this->dir->await('the worker waits in a long poll', $waits);
+        $start = time();
+        $worker->signal(SIGTERM);
+        $this->assertExits(0, $worker);
+        $this->assertLessThan(15, time() - $start);
+    }
+
+    public function testJobOutlivesItsNode(): void
+    {
+        $this->serve();
+        $id = json_decode(pogo_queue_push('q', 'job'))->id;
+        $this->start('Worker::run(function (Job $job) use ($pogod, $note) {
+            $note($job->attempts);
+            while (!file_exists("killed")) {
+                usleep(5_000);
+            }
+            $note("goes on");
+            $note(json_decode($pogod->push("children", "a"))->code, json_decode($pogod->kvIncrement("n"))->count);
+        }, ["q"]);', ['POGOD_URL' => $this->url]);
+
+        $this->notes(1);
+        $this->server->kill();
+        $this->dir->write('killed', '');
+        $this->notes(2);
+        $this->startNode();
+
+        $this->dir->await('the job is done', fn () => $this->jobs('q', 'reserved') === []);
+        $this->assertSame([1, 'goes on', 1, 1], $this->notes(4));
+        $this->assertSame([$id], array_column(array_column($this->jobs('children'), 'origin'), 'id'));
+    }
+
+    public function testExitAndFatalErrorReleaseAtOnceAlsoWithoutPcntl(): void
+    {
+        $this->serve("[queue.q]\nmax_crashes = 1");
+        $flags = '-d memory_limit=16M -d disable_functions=' . implode(',', get_extension_funcs('pcntl'));
+        $ends = [
+            'without settling' => 'register_shutdown_function(fn () => exit(255)); exit;',
+            'Allowed memory size' => 'for ($all = []; true; $all = [$all, random_bytes(50)]);',
+        ];
+
+        foreach ($ends as $reason => $code) {
+            pogo_queue_push_with('q', $reason, ['timeout' => 3600]);
+            $this->evaluate("Worker::run(function () { $code }, 'q');", exit: 255, flags: $flags);
+            $reasons = array_column($this->jobs('q', 'failed'), 'reason', 'payload');
+            $this->assertStringContainsString($reason, $reasons[$reason]);
+        }
+        $this->assertSame(2, substr_count($this->dir->read('processes.log'), 'lacks the extension pcntl'));
+    }
+
+    public function testMistakesEndItWithAClearError(): void
+    {
+        $this->serve("[node]\nfeature_level = 3");
+        $mistakes = [
+            'feature level 4' => [],
+            'POGOD_TOKEN must' => ['POGOD_TOKEN' => 'no', 'POGOD_URL' => "$this->url http://{$this->server->host}:1"],
+            'too old for remote workers' => ['POGOD_URL' => "$this->url/without-the-route"],
+            'POGOD_URL must be like' => ['POGOD_URL' => "$this->url, {$this->server->host}"],
+            'POGOD_WORKER_NAME must' => ['POGOD_WORKER_NAME' => "a\nb"],
+            '1 to 64 queues' => ['POGOD_QUEUES' => ','],
+        ];
+
+        foreach ($mistakes as $says => $env) {
+            $code = 'try { Worker::run(fn () => null); } catch (Throwable $e) { $note($e->getMessage()); }';
+            $this->assertStringContainsString($says, $this->evaluate($code, $env)[0]);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+<?php
+
+// A proxy on a free port, which it writes to the file "proxy.port". It passes requests to the address that is its
+// argument, keeps connections, and notes both in "proxy.log". Files say what becomes of a call, such as "POST-ack":
+//
+//     drop-POST-ack   the next answer is dropped, and the file is removed
+//     deny-POST-ack   no request is passed on while the file is there
+
+declare(strict_types=1);
+
+$context = stream_context_create(['socket' => ['tcp_nodelay' => true]]);
+$server = stream_socket_server('tcp://127.0.0.1:0', context: $context);
+file_put_contents('proxy.new', explode(':', stream_socket_get_name($server, false))[1]);
+rename('proxy.new', 'proxy.port');
+
+$peers = [];
+$doomed = [];
+while (true) {
+    $ready = [$server, ...$peers];
+    stream_select($ready, $none, $none, null);
+    $from = reset($ready);
+
+    if ($from === $server) {
+        $client = stream_socket_accept($server);
+        $node = stream_socket_client("tcp://$argv[1]", context: $context);
+        $peers += [(int) $client => $node, (int) $node => $client];
+        file_put_contents('proxy.log', "connect\n", FILE_APPEND);
+        continue;
+    }
+
+    $to = $peers[(int) $from];
+    $bytes = (string) @stream_socket_recvfrom($from, 1 << 20);
+    if (preg_match('~^(GET|POST) [^ ?]*/([\w-]+)[ ?]~', $bytes, $line)) {
+        $call = "$line[1]-$line[2]";
+        $doomed[(int) $from] = file_exists("deny-$call");
+        $doomed[(int) $to] = @unlink("drop-$call");
+        file_put_contents('proxy.log', "$call\n", FILE_APPEND);
+    }
+
+    if ($bytes === '' || !empty($doomed[(int) $from]) || !@fwrite($to, $bytes)) {
+        unset($peers[(int) $from], $peers[(int) $to]);
+        fclose($from);
+        fclose($to);
+    }
+}
