@@ -84,7 +84,7 @@ if [[ ${1:-} =~ ^bench(-locks|-outbox|-move)?$ ]]; then
 fi
 
 if [ -z "${REMOTE_PHP:-}" ]; then
-	quick_php "$work/php" "$work/s." curl intl
+	quick_php "$work/php" "$work/s." curl
 	sed -i '/^extension *=.*pogo/d' "$work/php/conf.d/all.ini" # `pogod php` loads it by itself
 fi
 if [ $# -gt 0 ] || [ -n "${WORKERS:-}" ]; then

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Remote;
 
 use Illuminate\Console\Events\CommandStarting;
+use Illuminate\Foundation\Bootstrap\HandleExceptions;
 use Illuminate\Queue\Events\WorkerStopping;
 use Illuminate\Support\Facades\Event;
 use Pogod\Laravel\Queue\Node;
@@ -24,8 +25,14 @@ final class WorkCommands
     /** queue:listen does not pass its --timeout to the queue:work that it starts for each job. */
     private const LISTEN_TIMEOUT = 'QUEUE_LISTEN_TIMEOUT';
 
+    /** PHP takes its memory in chunks of this size. */
+    private const SPARE_BYTES = 2 << 20;
+
     public static function starting(CommandStarting $event): void
     {
+        // Laravel frees this to report a lack of memory. If that report ran out too, no job would be given back.
+        HandleExceptions::$reservedMemory = str_repeat(' ', self::SPARE_BYTES);
+
         if ($event->input->hasParameterOption('--once')) {
             return; // it has no alarm, and queue:listen would repeat each warning
         }
