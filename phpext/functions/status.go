@@ -8,7 +8,7 @@ import (
 	"pogod/queue/queuejson"
 )
 
-// briefStatus is a status without its limits and waits. Each field hides the one of that name, and is left out.
+// briefStatus is a status without its limits, waits and backlog. Each field hides the one of that name.
 type briefStatus struct {
 	queuejson.Status
 
@@ -19,6 +19,7 @@ type briefStatus struct {
 	PausedUntil      struct{} `json:"paused_until,omitzero"`
 	HeldUntil        struct{} `json:"held_until,omitzero"`
 	WaitingSince     struct{} `json:"waiting_since,omitzero"`
+	Backlog          struct{} `json:"backlog,omitzero"`
 }
 
 // status falls back to the brief form, in which queue.MaxQueues fit one answer.

@@ -59,6 +59,9 @@ type Status struct {
 	// like oldest_pending_at.
 	WaitingSince *time.Time `json:"waiting_since"`
 
+	// The jobs that have or want a worker, to scale by: reserved, plus pending unless the queue is paused or held.
+	Backlog uint64 `json:"backlog"`
+
 	formerStatus
 }
 
@@ -78,6 +81,7 @@ func OfQueue(st *queue.Stats, nodeReady bool) Status {
 		Postponed: n.Postponed, WaitsFor: st.WaitsFor, Groups: st.Groups,
 		Limits: OfLimits(st.Limits), ConfiguredLimits: OfLimits(st.Configured),
 		OverrideUntil: Moment(st.OverrideUntil), PausedUntil: Moment(st.PausedUntil), HeldUntil: Moment(st.HeldUntil),
+		Backlog: backlogOf(st),
 	}
 	if !st.OldestPending.IsZero() {
 		s.OldestPendingAt = new(st.OldestPending.UTC())
@@ -86,6 +90,13 @@ func OfQueue(st *queue.Stats, nodeReady bool) Status {
 		s.WaitingSince = new(st.WaitingSince.UTC())
 	}
 	return s
+}
+
+func backlogOf(st *queue.Stats) uint64 {
+	if st.Paused || st.HeldUntil != 0 {
+		return st.Gauges.Reserved
+	}
+	return st.Gauges.Reserved + st.Gauges.Ready
 }
 
 // OldestWait returns since when the next job has waited, or nil. The status of an older node has only the job's push.

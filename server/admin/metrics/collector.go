@@ -163,6 +163,7 @@ func (s sink) queues(all []api.Queue) {
 		s.put(queueJobs, float64(q.Delayed), q.Queue, "delayed")
 		s.put(queueJobs, float64(q.Reserved), q.Queue, "reserved")
 		s.put(queueJobs, float64(q.Failed), q.Queue, "failed")
+		s.put(queueBacklog, float64(q.Backlog), q.Queue)
 		s.moment(queueOldest, q.OldestPendingAt, time.Millisecond, q.Queue)
 		s.moment(queueWaiting, q.OldestWait(), time.Millisecond, q.Queue)
 

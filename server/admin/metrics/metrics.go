@@ -90,6 +90,9 @@ var (
 		"queue")
 	queueWaits = gauge("cluster_queue_waits",
 		"1 while the queue has ready jobs and none may start, with its waits_for; absent otherwise.", "queue", "reason")
+	queueBacklog = gauge("cluster_queue_backlog_jobs",
+		"Jobs that have or want a worker: the reserved ones, and the ready ones unless the queue is paused or held.",
+		"queue")
 	queueUnserved = gauge("cluster_queue_unserved",
 		"1 while the queue has ready jobs that no worker takes; absent otherwise. At most 1,000 series.", "queue")
 	queuesOmitted = gauge("cluster_queues_omitted",
