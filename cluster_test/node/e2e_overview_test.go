@@ -107,6 +107,9 @@ func (d *details) figures() map[string]any {
 		add("processes.total", uint64(w.Waiting+w.Running))
 		add("processes.running", uint64(w.Running))
 	}
+	add("remote_workers.total", uint64(d.status.RemoteWorkers.Total))
+	add("remote_workers.running", uint64(d.status.RemoteWorkers.Running))
+	add("remote_workers.jobs", uint64(d.status.RemoteWorkers.Jobs))
 	add("nodes.total", uint64(len(d.status.Raft.Members)))
 	add("outboxes.total", uint64(d.outboxes.Total))
 	add("outboxes.troubled", uint64(d.outboxes.Troubled))

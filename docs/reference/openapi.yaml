@@ -3089,6 +3089,42 @@ paths:
       summary: Send a signal to a job, and wake the job if it waits for it
       tags: [queues]
       x-roles: [app, operate, admin]
+  /api/v1/remote-workers:
+    get:
+      description: It has each worker of the cluster that holds a job, or has polled any node within 30 seconds. The answer is at most two seconds old. It needs no leader.
+      operationId: listRemoteWorkers
+      parameters:
+        - description: Only those that poll this queue, or hold a job of it.
+          in: query
+          name: queue
+          schema: {type: string}
+        - description: Only those whose names contain this, in any case. At most 256 bytes.
+          in: query
+          name: match
+          schema: {type: string}
+        - description: The most workers on a page.
+          in: query
+          name: limit
+          schema: {default: 100, maximum: 1000, minimum: 1, type: integer}
+        - description: How many workers to skip.
+          in: query
+          name: offset
+          schema: {default: 0, minimum: 0, type: integer}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RemoteWorkerList'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: List the remote workers, with their jobs
+      tags: [workers]
+      x-roles: [read, operate, admin]
   /api/v1/schedules:
     get:
       operationId: listSchedules
@@ -3663,7 +3699,7 @@ components:
       properties:
         attempt: {type: integer}
         ended_at: {format: date-time, type: string}
-        node: {type: string}
+        node: {description: '"" for a remote worker', type: string}
         outcome: {type: string}
         output: {type: string}
         reason: {type: string}
@@ -4089,7 +4125,8 @@ components:
         waits_for:
           description: why a ready job may not start. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
           type: string
-      required: [id, queue, state, name, tags, priority, payload, payload_bytes, pushed_at, due_at, reserved_at, ended_at, stopped, original_id, attempts, max_attempts, reason, stopping, group, waits_for, step_count, awaits]
+        worker: {description: 'that runs it, as in a job', type: string}
+      required: [id, queue, state, name, tags, priority, payload, payload_bytes, pushed_at, due_at, reserved_at, ended_at, stopped, original_id, attempts, max_attempts, reason, stopping, worker, group, waits_for, step_count, awaits]
       type: object
     FoundJobs:
       properties:
@@ -4271,6 +4308,10 @@ components:
           items: {$ref: '#/components/schemas/Attempt'}
           type: array
         id: {type: string}
+        lease_ends_at:
+          description: 'Only while a remote worker holds it: when the attempt times out, unless the worker touches the job.'
+          format: date-time
+          type: string
         max_attempts: {type: integer}
         max_crashes: {type: integer}
         name: {description: 'the kind of job; "": it has none', type: string}
@@ -4291,7 +4332,7 @@ components:
         reserved_at:
           format: date-time
           type: [string, "null"]
-        reserved_by: {description: the id of that worker's node, type: string}
+        reserved_by: {description: the id of that worker's node; "" for a remote worker, type: string}
         state: {type: string}
         step_count: {description: 'how many steps, sleeps and signals it keeps', type: integer}
         steps:
@@ -4314,7 +4355,7 @@ components:
         waits_for:
           description: why a ready job may not start. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
           type: string
-        worker: {description: that runs it, type: string}
+        worker: {description: 'that runs it; remote/NAME, or offer/... until one accepts', type: string}
       required: [id, queue, name, group, state, waits_for, payload, pushed_at, attempts, due_at, reserved_at, worker, reserved_by, stopping, stopped, ended_at, original_id, payload_bytes, origin, step_count, awaits, priority, tags, reason, output, history]
       type: object
     JobChange:
@@ -5031,12 +5072,13 @@ components:
         ready: {type: boolean}
         reason: {description: why the node is not ready, type: string}
         reloaded_at: {description: the last reload or start of the node that answers, format: date-time, type: string}
+        remote_workers: {$ref: '#/components/schemas/RemoteCounts', description: they are not among the processes}
         schedules: {$ref: '#/components/schemas/OverviewSchedules'}
         unserved:
           description: the first queues with ready jobs that no worker takes
           items: {type: string}
           type: array
-      required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names, locks, limits, reloaded_at, pages, outboxes]
+      required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names, locks, limits, remote_workers, reloaded_at, pages, outboxes]
       type: object
     OverviewJobs:
       properties:
@@ -5639,6 +5681,9 @@ components:
       properties:
         acked: {type: integer}
         backend_errors: {description: calls answered 5 because of the node, type: integer}
+        backlog:
+          description: 'The jobs that have or want a worker, to scale by: reserved, plus pending unless the queue is paused or held.'
+          type: integer
         completed: {description: jobs that are kept after they ran, type: integer}
         configured_limits: {$ref: '#/components/schemas/Limits', description: without the override}
         delayed: {description: jobs that are not due yet, type: integer}
@@ -5692,7 +5737,7 @@ components:
         waits_for:
           description: why none of its ready jobs may start. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
           type: string
-      required: [queue, ready, pending, delayed, reserved, failed, enqueued, reserved_total, acked, released, failed_total, dropped_full, dropped_payload_too_large, dropped_shutdown, backend_errors, max_payload_bytes, oldest_pending_at, paused, deleted, purged, retried, trimmed, completed, expired, duplicates, idempotency_keys, postponed, waits_for, groups, limits, configured_limits, override_until, paused_until, held_until, waiting_since]
+      required: [queue, ready, pending, delayed, reserved, failed, enqueued, reserved_total, acked, released, failed_total, dropped_full, dropped_payload_too_large, dropped_shutdown, backend_errors, max_payload_bytes, oldest_pending_at, paused, deleted, purged, retried, trimmed, completed, expired, duplicates, idempotency_keys, postponed, waits_for, groups, limits, configured_limits, override_until, paused_until, held_until, waiting_since, backlog]
       type: object
     QueueList:
       properties:
@@ -5810,6 +5855,58 @@ components:
       properties:
         reloaded: {description: "true", type: boolean}
       required: [reloaded]
+      type: object
+    RemoteCounts:
+      properties:
+        jobs: {description: that they hold, type: integer}
+        running: {description: those that hold a job, type: integer}
+        total: {type: integer}
+      required: [total, running, jobs]
+      type: object
+    RemoteJob:
+      properties:
+        attempt: {description: the first is 1, type: integer}
+        id: {type: string}
+        lease_ends_at:
+          description: the attempt times out then, unless the worker touches the job
+          format: date-time
+          type: string
+        name: {type: string}
+        queue: {type: string}
+        since: {format: date-time, type: string}
+      required: [queue, id, name, attempt, since, lease_ends_at]
+      type: object
+    RemoteWorker:
+      properties:
+        job_count: {description: all that it holds, type: integer}
+        jobs:
+          description: the ten that it has held longest, the oldest first
+          items: {$ref: '#/components/schemas/RemoteJob'}
+          type: array
+        name: {description: as it calls itself, type: string}
+        polled_at:
+          description: 'now, while a poll waits; null: no node remembers one'
+          format: date-time
+          type: [string, "null"]
+        queues:
+          description: up to 64 that it has polled, or holds a job of
+          items: {type: string}
+          type: array
+      required: [name, queues, polled_at, jobs, job_count]
+      type: object
+    RemoteWorkerList:
+      properties:
+        incomplete:
+          description: 'Workers without a job may be missing: a member has not answered, or knows more of them than it can report.'
+          type: boolean
+        jobs: {description: that they hold, type: integer}
+        running: {description: those that hold a job, type: integer}
+        total: {type: integer}
+        workers:
+          description: sorted by name
+          items: {$ref: '#/components/schemas/RemoteWorker'}
+          type: array
+      required: [total, running, jobs, workers, incomplete]
       type: object
     Removed:
       properties:
@@ -6149,6 +6246,9 @@ components:
           type: array
         raft: {$ref: '#/components/schemas/Raft'}
         read: {$ref: '#/components/schemas/Read'}
+        remote_workers:
+          $ref: '#/components/schemas/RemoteWorkerList'
+          description: Of the whole cluster. It lists the first 20, and none to a caller without a role.
         schedules:
           description: sorted by name
           items: {$ref: '#/components/schemas/Schedule'}
@@ -6167,7 +6267,7 @@ components:
           description: in the order of the configuration
           items: {$ref: '#/components/schemas/Worker'}
           type: array
-      required: [read, node, notes, raft, clock, queues, unserved, definitions, workers, times, pools, schedules, kv, hub, web, php, storage, build, comparison]
+      required: [read, node, notes, raft, clock, queues, unserved, definitions, workers, times, pools, schedules, kv, hub, web, php, storage, build, remote_workers, comparison]
       type: object
     Step:
       properties:

@@ -22,13 +22,16 @@ type JobStatus struct {
 	Attempts     uint64     `json:"attempts"` // so far, including a running one
 	DueAt        *time.Time `json:"due_at"`
 	ReservedAt   *time.Time `json:"reserved_at"`
-	Worker       string     `json:"worker"`        // that runs it
-	ReservedBy   string     `json:"reserved_by"`   // the id of that worker's node
+	Worker       string     `json:"worker"`        // that runs it; remote/NAME, or offer/... until one accepts
+	ReservedBy   string     `json:"reserved_by"`   // the id of that worker's node; "" for a remote worker
 	Stopping     bool       `json:"stopping"`      // it runs, and was asked to stop
 	Stopped      bool       `json:"stopped"`       // its state is completed, but it was deleted while it ran
 	EndedAt      *time.Time `json:"ended_at"`      // when it failed or was completed
 	OriginalID   string     `json:"original_id"`   // the first of its chain of retries
 	PayloadBytes uint64     `json:"payload_bytes"` // a completed job may have kept fewer
+
+	// Only while a remote worker holds it: when the attempt times out, unless the worker touches the job.
+	LeaseEndsAt *time.Time `json:"lease_ends_at,omitempty"`
 
 	Origin *command.OriginStatus `json:"origin"` // what has pushed it; null: not known
 
@@ -59,7 +62,7 @@ type AttemptStatus struct {
 	Attempt   uint64    `json:"attempt"`
 	StartedAt time.Time `json:"started_at"`
 	EndedAt   time.Time `json:"ended_at"`
-	Node      string    `json:"node"`
+	Node      string    `json:"node"` // "" for a remote worker
 	Worker    string    `json:"worker"`
 	Outcome   string    `json:"outcome"`
 	Reason    string    `json:"reason"`
@@ -83,6 +86,9 @@ func OfJob(j *queue.Job, name string) JobStatus {
 		UniqueKey: o.UniqueKey, UniqueFor: o.UniqueFor.Seconds(), AtMostOnce: o.AtMostOnce,
 	}
 
+	if j.IsRemote() {
+		s.LeaseEndsAt = Moment(j.Deadline)
+	}
 	for _, wait := range o.Backoff {
 		s.Backoff = append(s.Backoff, wait.Seconds())
 	}

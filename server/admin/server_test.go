@@ -125,6 +125,9 @@ var some = func(_ context.Context, o api.StatusOptions) (*api.Status, error) {
 		}},
 		Defined:  api.Definitions{Hash: "ab", Own: "cd", Differ: true},
 		Unserved: []string{"default"},
+
+		RemoteWorkers: api.RemoteWorkerList{RemoteCounts: api.RemoteCounts{Total: 5, Running: 3, Jobs: 4}},
+
 		Queues: []api.Queue{
 			{Queue: "mail", Ready: true, Pending: 1, MaxPayloadBytes: 1 << 20, OldestPendingAt: &at},
 			{Queue: "default"},

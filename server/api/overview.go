@@ -45,6 +45,8 @@ type Overview struct {
 	Locks     bool              `json:"locks"`     // the feature level has locks and values
 	Limits    bool              `json:"limits"`    // the feature level has groups and limits
 
+	RemoteWorkers RemoteCounts `json:"remote_workers"` // they are not among the processes
+
 	ReloadedAt time.Time `json:"reloaded_at"` // the last reload or start of the node that answers
 
 	Pages    traffic.RecentPages `json:"pages"`

@@ -116,6 +116,7 @@ type FoundJob struct {
 	MaxAttempts  uint64     `json:"max_attempts"` // its own, or else its queue's; 0: unlimited
 	Reason       string     `json:"reason"`       // the first line, up to 512 bytes
 	Stopping     bool       `json:"stopping"`
+	Worker       string     `json:"worker"`    // that runs it, as in a job
 	Group        string     `json:"group"`     // "": it has none
 	WaitsFor     queue.Wait `json:"waits_for"` // why a ready job may not start
 

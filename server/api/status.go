@@ -36,6 +36,9 @@ type Status struct {
 	Storage   Storage     `json:"storage"`
 	Build     Build       `json:"build"`
 
+	// Of the whole cluster. It lists the first 20, and none to a caller without a role.
+	RemoteWorkers RemoteWorkerList `json:"remote_workers"`
+
 	Comparison *Comparison `json:"comparison"` // of the members' states; null before the first
 }
 
@@ -370,6 +373,7 @@ func (s Status) MarshalJSON() ([]byte, error) {
 	p.Clock.Nodes = lists.OrEmpty(p.Clock.Nodes)
 	p.Queues = lists.OrEmpty(p.Queues)
 	p.Unserved = lists.OrEmpty(p.Unserved)
+	p.RemoteWorkers.Workers = lists.OrEmpty(p.RemoteWorkers.Workers)
 	p.Times = lists.OrEmpty(p.Times)
 	p.Pools = lists.OrEmpty(p.Pools)
 	p.Schedules = lists.OrEmpty(p.Schedules)

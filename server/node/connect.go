@@ -56,6 +56,7 @@ func (n *node) connect(plan *processes.Plan, times *status.Times, demand *worker
 		ClusterTime: n.group.FSM.Now, OwnTime: time.Now,
 	}
 
+	n.inquiries = n.newInquiries()
 	n.connectReloads(plan)
 	n.connectStatus(times, demand)
 	n.connectAdmin()
@@ -127,9 +128,14 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 		Copies: n.copies.Note, Replaced: n.build.Programs.Replaced, Uncomputable: n.cron.Uncomputable,
 	}
 
+	remote := &survey.RemoteWorkers{
+		Members: n.inquiries, Deliveries: state.Remote,
+		Possible: func() bool { return state.Features().HasRemoteWorkers() },
+	}
 	n.status = &status.Document{
 		Node: n.identity(), Subjects: subjects, Notes: notes, Queues: queues, Times: times,
 		Current: current, RestartFor: n.current.RestartFor, Definitions: n.differences.Compare, CatchUp: n.catchUp,
+		RemoteWorkers: remote.List,
 	}
 	n.reports = &status.Reports{Node: n.identity(), Subjects: subjects, Notes: notes}
 }
@@ -155,7 +161,6 @@ func (n *node) connectAdmin() {
 		Socket: n.cfg.Node.Socket, Log: n.log,
 	}
 
-	n.inquiries = n.newInquiries()
 	about := raftfsm.BackupHeader{Version: n.build.Version, Cluster: n.clusterID}
 	n.forAdmin = &handlers.Node{
 		Source: n.status, Notes: n.status.Notes.Notes, Leaving: n.leaving.Load, CatchUp: n.catchUpSoon, Log: n.log,

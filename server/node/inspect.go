@@ -22,7 +22,9 @@ func (n *node) takers() takers.Local {
 }
 
 func (n *node) newInquiries() survey.Inquiries {
-	in := survey.Inquiries{Members: n.members, Attempts: n.inspector(), Judge: n.takers().Judge}
+	in := survey.Inquiries{
+		Members: n.members, Attempts: n.inspector(), Judge: n.takers().Judge, Pollers: n.remote.Pollers,
+	}
 	if n.cluster != nil {
 		in.Inquire = n.questions.Inquire
 	}

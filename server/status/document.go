@@ -16,6 +16,9 @@ import (
 // still show its status.
 const ownWritesWithin = time.Second
 
+// mostRemoteWorkers is how many of them a status lists.
+const mostRemoteWorkers = 20
+
 const noteLags = "this node lags: the queue statistics do not include its latest changes"
 
 // Document makes the status of a node that serves. It implements handlers.Source.
@@ -30,6 +33,8 @@ type Document struct {
 	RestartFor  func() []string       // the changed keys that take effect at the next start
 	Definitions func() *definitions.Comparison
 	CatchUp     func(context.Context) error // waits until the node has applied all that any node has answered
+
+	RemoteWorkers func(context.Context) (*api.RemoteWorkerList, error) // all of the cluster
 }
 
 // Ready implements handlers.Source.
@@ -43,13 +48,19 @@ func (d *Document) Status(ctx context.Context, o api.StatusOptions) (*api.Status
 		}
 	}
 
+	// This may wait a moment for other members, so it comes before all that would age meanwhile.
+	remote, err := d.RemoteWorkers(ctx)
+	if err != nil {
+		return nil, err
+	}
+
 	n := d.Subjects
 	store := n.Store.refresh(ctx) // before the notes, which speak of it
 	kept := n.Disk.Group.KeptFiles()
 	doc := &api.Status{
 		Node: d.node(), Read: d.read(o), Notes: d.Notes.withKept(kept), Raft: n.Members.raftDoc(),
 		Clock: n.Time.Clock(), Defined: d.defined(), Build: api.ReadBuild(d.Node.Version, d.Node.HasPHP),
-		KV: store, Comparison: n.Comparison(),
+		KV: store, Comparison: n.Comparison(), RemoteWorkers: remote.Page(0, mostRemoteWorkers),
 	}
 
 	soon, cancel := context.WithTimeout(ctx, ownWritesWithin)

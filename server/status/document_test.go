@@ -54,6 +54,8 @@ func laggingDocument(t *testing.T) *Document {
 		RestartFor:  func() []string { return nil },
 		Definitions: func() *definitions.Comparison { return &definitions.Comparison{} },
 		CatchUp:     func(context.Context) error { return nil },
+
+		RemoteWorkers: func(context.Context) (*api.RemoteWorkerList, error) { return &api.RemoteWorkerList{}, nil },
 	}
 }
 

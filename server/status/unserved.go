@@ -190,7 +190,8 @@ func noteUnserved(names []string) string {
 	}
 	quoted := lists.Map(lists.Named(names), func(name string) string { return fmt.Sprintf("%q", name) })
 	return fmt.Sprintf(`no worker takes the jobs of %s%s. In pogod.toml, add queues = [%s] to a [[worker]], `+
-		`or extend its list, and run "pogod config reload". If its processes run outside pogod, start them. `+
+		`or extend its list, and run "pogod config reload". `+
+		`If its workers are remote, or run outside pogod, start them with that queue. `+
 		`If the jobs are meant to wait, use "pogod queue pause", or set parked = true for the queue`,
 		what, lists.Abridge(names), strings.Join(quoted, ", "))
 }

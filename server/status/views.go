@@ -113,6 +113,12 @@ func (v *Views) Findings(ctx context.Context, queues []api.Queue) []api.Finding 
 	})
 }
 
+// RemoteWorkers lists all remote workers of the cluster.
+func (v *Views) RemoteWorkers(ctx context.Context) (*api.RemoteWorkerList, error) {
+	v.awaitOwnWrites(ctx)
+	return v.Status.RemoteWorkers(ctx)
+}
+
 // OpenNotices returns the incidents that the node found at its last check.
 func (v *Views) OpenNotices() api.NoticeList {
 	open := lists.Map(v.Incidents.Open(), func(o notices.Notice) api.Notice {

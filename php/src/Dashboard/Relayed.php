@@ -43,6 +43,7 @@ final class Relayed
             'queues/NAME/jobs/ID',
             'queues/NAME/jobs/ID/output',
             'queues/NAME/jobs/ID/stack',
+            'remote-workers',
             'schedules',
             'schedules/upcoming',
             'schedules/NAME/history',

@@ -71,7 +71,8 @@ func (h health) status(c *call.Call) (api.Status, error) {
 	case err != nil:
 		return api.Status{}, err
 	case !seesOutput(c):
-		return *api.WithoutOutput(st), nil
+		st = api.WithoutOutput(st)
+		st.RemoteWorkers.Workers = nil // only a role may see jobs
 	}
 	return *st, nil
 }

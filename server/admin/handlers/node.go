@@ -99,6 +99,7 @@ func (n *Node) Handlers() []call.Handler {
 		events{n.Hub, n.Apps, n.Shared}.handlers(),
 
 		overviews{n.Source, n.Notes, n.Views, n.Members, n.Pages, n.Outboxes, n.JobHistory, n.Shared}.handlers(),
+		remoteWorkers{n.Views, n.Shared}.handlers(),
 		timelines{n.JobHistory}.handlers(),
 		pageViews{n.Pages, n.JobHistory, filters, n.Shared}.handlers(),
 	)

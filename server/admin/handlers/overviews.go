@@ -20,6 +20,7 @@ type Views interface {
 	Situation() (status.Situation, error)
 	Findings(ctx context.Context, queues []api.Queue) []api.Finding
 	Upcoming(ctx context.Context, from time.Time, step time.Duration, steps int) ([]api.UpcomingSlots, error)
+	RemoteWorkers(ctx context.Context) (*api.RemoteWorkerList, error)
 	OpenNotices() api.NoticeList
 }
 
@@ -81,11 +82,14 @@ func (h overviews) overview(c *call.Call) (call.JSON[api.Overview], error) {
 
 	return show(c, h.shared, view{version: queues.reading}, func() (api.Overview, time.Duration, error) {
 		var pages traffic.RecentPages
+		var remote *api.RemoteWorkerList
+		var remoteErr error
 		var asking sync.WaitGroup // so that a member that hangs is waited for only once
 		asking.Go(func() { pages = h.pages.PagesWithin(c.Ctx, api.RecentPagesWithin) })
+		asking.Go(func() { remote, remoteErr = h.views.RemoteWorkers(c.Ctx) })
 		nodes, err := h.shared.seenNodes(c.Ctx, h.members)
 		asking.Wait()
-		if err != nil {
+		if err := cmp.Or(err, remoteErr); err != nil {
 			return api.Overview{}, 0, err
 		}
 		here, err := h.views.Situation()
@@ -94,7 +98,7 @@ func (h overviews) overview(c *call.Call) (call.JSON[api.Overview], error) {
 			At: time.Now().UTC(), Node: here.Node, Ready: true, Notes: lists.OrEmpty(h.notes()), Names: here.Names,
 			Locks: here.Locks, Limits: here.Limits, ReloadedAt: h.history.LastReload(),
 			Unserved: lists.OrEmpty(here.Unserved[:min(len(here.Unserved), mostNamed)]), Pages: pages,
-			Outboxes: h.outboxes.Last().First(mostNamed),
+			Outboxes: h.outboxes.Last().First(mostNamed), RemoteWorkers: remote.RemoteCounts,
 		}
 		if why := api.WithOutput(h.source.Ready()); why != nil { // all who share the view have a role
 			doc.Ready, doc.Reason = false, why.Error()

@@ -39,10 +39,6 @@ func (h queueLists) queueList(c *call.Call) (call.JSON[api.QueueList], error) {
 	anOrder := func(text string) (string, bool) {
 		return text, text == "name" || text == "configured" || text == "load"
 	}
-	anOffset := func(text string) (uint64, bool) {
-		n, err := strconv.ParseUint(text, 10, 31)
-		return n, err == nil
-	}
 	aLimit := func(text string) (uint64, bool) {
 		n, ok := upTo(maxPage)(text)
 		return n, ok || text == "0"
@@ -50,7 +46,7 @@ func (h queueLists) queueList(c *call.Call) (call.JSON[api.QueueList], error) {
 	err := cmp.Or(call.ReadOnce(c, "order", "name, configured or load", &p.order, anOrder),
 		call.ReadOnce(c, "queue", "the name of a queue", &name, anyName),
 		call.ReadOnce(c, "limit", fmt.Sprintf("a number from 1 to %d, or 0 for all", maxPage), &p.limit, aLimit),
-		readMatch(c, &p.match), call.ReadOnce(c, "offset", "a number from 0 on", &p.offset, anOffset))
+		readMatch(c, &p.match), readOffset(c, &p.offset))
 	if err != nil {
 		return nil, err
 	}
@@ -71,6 +67,13 @@ func (h queueLists) queueList(c *call.Call) (call.JSON[api.QueueList], error) {
 		slices.SortFunc(ordered, byLoad)
 	}
 	return call.Encode(p.of(ordered, h.source.Ready() == nil), refused("the queues", err))
+}
+
+func readOffset(c *call.Call, to *uint64) error {
+	return call.ReadOnce(c, "offset", "a number from 0 on", to, func(text string) (uint64, bool) {
+		n, err := strconv.ParseUint(text, 10, 31)
+		return n, err == nil
+	})
 }
 
 func (h queueLists) sharedQueuePage(c *call.Call, p queuePage) (call.JSON[api.QueueList], error) {

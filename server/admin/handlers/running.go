@@ -63,8 +63,16 @@ func (h runningJobs) look(c *call.Call, doc *api.CurrentAttempt, take func(*queu
 		doc.Unavailable = fmt.Sprintf("it does not run: it is %s", j.State)
 		return nil
 	}
+	if queue.IsOffer(j.Worker) {
+		doc.Unavailable = "it does not run yet: it is offered to a remote worker"
+		return nil
+	}
 
 	doc.Running, doc.Node = true, j.Node
+	if j.IsRemote() {
+		doc.Unavailable = "it runs in a remote worker, into which pogod cannot look"
+		return nil
+	}
 	if err := take(j); err != nil {
 		doc.Unavailable = err.Error()
 	}

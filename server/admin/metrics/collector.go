@@ -36,6 +36,7 @@ func (n *Node) Collect(to chan<- prometheus.Metric) {
 	for _, name := range st.Unserved[:min(len(st.Unserved), maxQueueSeries)] {
 		out.put(queueUnserved, 1, name)
 	}
+	out.remoteWorkers(st.RemoteWorkers.RemoteCounts)
 	out.schedules(st.Schedules)
 	out.store(st.KV)
 	out.outboxes(n.Outboxes)

@@ -38,7 +38,7 @@ The filters --since and --before take an age, such as 7d, a past local time, suc
 	return console.Group(cmd, lsCommand(con), showCommand(con), peekCommand(con), failedCommand(con),
 		reasonsCommand(con), searchCommand(con),
 		pushCommand(con), retryCommand(con), rerunCommand(con), runCommand(con), pauseCommand(con), resumeCommand(con),
-		drainCommand(con),
+		drainCommand(con), workersCommand(con), freeCommand(con),
 		signalCommand(con), stackCommand(con), outputCommand(con), groupsCommand(con), limitCommand(con),
 		forgetCommand(con), purgeCommand(con), clearCommand(con), deleteCommand(con), removeCommand(con))
 }
@@ -81,7 +81,8 @@ func deleteCommand(con *console.Console) *cobra.Command {
 		Use:   "delete QUEUE ID",
 		Short: "Delete a job, or stop a running one",
 		Long: `delete permanently deletes one ready, delayed or failed job. A running job is asked to
-stop: PHP is interrupted as at a time-out, and the job is not tried again.
+stop: PHP is interrupted as at a time-out, and the job is not tried again. A remote
+worker hears of it only at its next touch or step, and may finish the job first.
 
 A job that sleeps or waits for a signal is delayed. If you delete it, its remaining steps
 never run, and nothing undoes those that it has done.`,
@@ -90,12 +91,24 @@ never run, and nothing undoes those that it has done.`,
 
 	takes := []ask.Arg{queueArg, anyJobArg}
 	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
-		done := "deleted"
-		if j := jobBeforeChange(ctx, q, args[0], args[1]); j.Awaits != nil {
-			done += fmt.Sprintf(": its steps after %s will not run", awaited(j.Awaits))
-		}
-		return showRemoved(ctx, q, onQueue(api.DeleteJob, args[0], args[1]), "job", done)
+		before := jobBeforeChange(ctx, q, args[0], args[1])
+		return ask.Show(ctx, q, onQueue(api.DeleteJob, args[0], args[1]), func(r *api.Removed) error {
+			return q.Printf("%s\n", jobs(r.Count, "job", effectOfDelete(&before, r)))
+		})
 	})
+}
+
+// effectOfDelete says what has become of a job, given how it was before.
+func effectOfDelete(j *api.ListedJob, r *api.Removed) string {
+	switch {
+	case r.Stopping && j.LeaseEndsAt != nil:
+		return "asked to stop: its remote worker hears of it only at its next touch or step, and may finish it first"
+	case r.Stopping:
+		return "asked to stop"
+	case j.Awaits != nil:
+		return fmt.Sprintf("deleted: its steps after %s will not run", awaited(j.Awaits))
+	}
+	return "deleted"
 }
 
 func removeCommand(con *console.Console) *cobra.Command {
@@ -124,9 +137,6 @@ func fetchQueue(ctx context.Context, q *ask.Question, name string) (*api.Queue, 
 // showRemoved makes a call whose answer is a number of jobs, and prints that.
 func showRemoved[B any](ctx context.Context, q *ask.Question, c remote.Call[B, api.Removed], kind, what string) error {
 	return ask.Show(ctx, q, c, func(r *api.Removed) error {
-		if r.Stopping {
-			what = "asked to stop"
-		}
 		return q.Printf("%s\n", jobs(r.Count, kind, what))
 	})
 }

@@ -13,6 +13,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/terminal"
+	"pogod/queue"
 	"pogod/queue/queuejson"
 	"pogod/raftfsm/disk"
 	"pogod/server/api"
@@ -48,7 +49,8 @@ its outcome is one of these:
 - error: it threw, exited or ran out of memory.
 - timed_out: it ran past its time-out.
 - crashed: it ended its PHP process.
-- interrupted: it lost its node, or its script on the command line. It is not counted.
+- interrupted: it lost its node or its script on the command line, or an operator freed
+  the job. It is not counted.
 - postponed: its handler put it back, or began a sleep or a wait. It is not counted, and
   only the last of several is listed.
 - stopped: the job was deleted while it ran.`,
@@ -205,6 +207,7 @@ func printJob(w io.Writer, job *api.JobWithTrail, now time.Time, p view.Paint) {
 	label("waits", suspension(j, now))
 	label("a retry", whereRetryGoesOn(job))
 	label("node", j.ReservedBy)
+	label("lease", leaseOf(j, now))
 	label("pushed", fmt.Sprintf("%s ago, at %s", view.Age(now, &j.PushedAt), j.PushedAt.Format(time.RFC3339)))
 	label("options", optionsOf(j))
 	label("tags", strings.Join(j.Tags, ", "))
@@ -237,7 +240,7 @@ func attemptRow(a *queuejson.AttemptStatus, now time.Time) []view.Cell {
 	return []view.Cell{
 		view.Count(a.Attempt, ""), view.Plain(view.Age(now, &a.StartedAt) + " ago"),
 		view.Plain(a.EndedAt.Sub(a.StartedAt).String()),
-		view.Plain(a.Node), view.Plain(a.Worker), view.Plain(a.Outcome), view.Excerpt(a.Reason, 50),
+		view.Plain(view.Dash(a.Node)), view.Plain(a.Worker), view.Plain(a.Outcome), view.Excerpt(a.Reason, 50),
 		view.Excerpt(view.LastLine(a.Output), 40),
 	}
 }
@@ -264,6 +267,8 @@ func stateTime(j *api.ListedJob, now time.Time) string {
 		return "in " + view.Age(*j.DueAt, &now)
 	case j.ReservedAt != nil && j.Stopping:
 		return view.Age(now, j.ReservedAt) + " ago, asked to stop"
+	case queue.IsOffer(j.Worker):
+		return view.Age(now, j.ReservedAt) + " ago, offered to a remote worker"
 	case j.ReservedAt != nil:
 		return view.Age(now, j.ReservedAt) + " ago, by " + terminal.Line(j.Worker)
 	case wasStopped(j):
@@ -272,6 +277,15 @@ func stateTime(j *api.ListedJob, now time.Time) string {
 		return view.Age(now, j.EndedAt) + " ago"
 	}
 	return ""
+}
+
+// leaseOf says until when a remote worker may hold a job. It returns "" for any other job.
+func leaseOf(j *api.ListedJob, now time.Time) string {
+	if j.LeaseEndsAt == nil {
+		return ""
+	}
+	return fmt.Sprintf("ends in %s; if %s has vanished: pogod queue free %s %s",
+		view.Age(*j.LeaseEndsAt, &now), j.Worker, view.ShellWord(j.Queue), j.ID)
 }
 
 func optionsOf(j *api.ListedJob) string {

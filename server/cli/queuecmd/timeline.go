@@ -81,7 +81,7 @@ func (l *timeLine) addStep(s *queuejson.StepStatus) {
 func (l *timeLine) addAttempts(attempts []queuejson.AttemptStatus, whose string) {
 	for _, a := range attempts {
 		took := a.EndedAt.Sub(a.StartedAt)
-		details := []string{fmt.Sprintf("%s after %s, node %s, worker %s", a.Outcome, took, a.Node,
+		details := []string{fmt.Sprintf("%s after %s, node %s, worker %s", a.Outcome, took, view.Dash(a.Node),
 			view.Dash(a.Worker))}
 		if a.Reason != "" {
 			details = append(details, terminal.Cut(terminal.Line(a.Reason), resultWidth))

@@ -34,7 +34,7 @@ func printStatus(w io.Writer, s *api.Status, now time.Time, p view.Paint) {
 	fmt.Fprintln(w)
 	queuecmd.PrintQueues(w, s.Queues, now, p)
 	fmt.Fprintln(w)
-	workers(w, s.Workers, now, p)
+	allWorkers(w, s, now, p)
 	fmt.Fprintln(w)
 
 	if s.Web.Mode != "" {
@@ -181,12 +181,28 @@ func stateAge(r *api.Read, now time.Time, p view.Paint) string {
 	return text
 }
 
-func workers(w io.Writer, list []api.Worker, now time.Time, p view.Paint) {
-	if len(list) == 0 {
-		p.Line(w, view.Dim, "no worker: name one with [[worker]] in pogod.toml")
-		return
+// allWorkers prints the node's own workers, and the remote ones of its cluster.
+func allWorkers(w io.Writer, s *api.Status, now time.Time, p view.Paint) {
+	remote := &s.RemoteWorkers
+	switch {
+	case len(s.Workers) > 0 && remote.Total > 0:
+		workers(w, s.Workers, now, p)
+		fmt.Fprintln(w)
+		queuecmd.PrintRemoteWorkers(w, remote, now, p)
+	case len(s.Workers) > 0:
+		workers(w, s.Workers, now, p)
+	case remote.Total > 0 || !s.Build.PHP:
+		queuecmd.PrintRemoteWorkers(w, remote, now, p)
+	default:
+		p.Line(w, view.Dim, "no worker: name one with [[worker]] in pogod.toml, or start a remote one")
 	}
 
+	if len(remote.Workers) < remote.Total {
+		p.Line(w, view.Dim, `"pogod queue workers" lists all of them`)
+	}
+}
+
+func workers(w io.Writer, list []api.Worker, now time.Time, p view.Paint) {
 	var rows [][]view.Cell
 	for _, k := range list {
 		rows = append(rows, []view.Cell{
@@ -263,7 +279,7 @@ func hosts(w io.Writer, s *api.Status, now time.Time, p view.Paint) {
 	if len(s.PHP.Hosts) == 0 {
 		why := "no PHP host"
 		if !s.Build.PHP {
-			why = "built without PHP: this node serves the queue only"
+			why = "built without PHP: jobs run in remote workers, or on other nodes"
 		}
 		fmt.Fprintln(w, p.In(view.Dim, why))
 		return

@@ -235,7 +235,8 @@ func (p *patient) queues(ctx context.Context, all []api.Queue, now time.Time) {
 				"the next of %d jobs has waited for %s, because of its %s",
 				q.Pending, waited.Round(time.Minute), q.WaitsFor)
 		case waits:
-			p.warn(check, "check that a [[worker]] serves this queue, and has enough processes: \"pogod php status\"",
+			p.warn(check, `check that enough processes serve this queue: "pogod php status" shows those of a `+
+				`[[worker]], and "pogod queue workers" the remote ones`,
 				"the next of %d jobs has waited for %s", q.Pending, waited.Round(time.Minute))
 		}
 

@@ -12,6 +12,7 @@ import (
 	"pogod/queue"
 	"pogod/server/cluster"
 	"pogod/server/status"
+	"pogod/workers"
 )
 
 // How long a node has for an answer. A host may need half a second for a stack, and is given up after three.
@@ -21,18 +22,20 @@ const (
 	judgeWithin  = 500 * time.Millisecond // for its hosts; the list of locks waits twice as long for the node
 )
 
-// inquiry is a question about what a node's PHP does now. One field is set. Nodes send it and its finding to each
+// inquiry is a question about what a node's workers do now. One field is set. Nodes send it and its finding to each
 // other as JSON, so both only ever gain fields.
 type inquiry struct {
 	Output uint64   `json:"output,omitempty"` // a lease
 	Stack  uint64   `json:"stack,omitempty"`  // likewise
 	Takers [][]byte `json:"takers,omitempty"` // of locks
+Polls bool `json:"polls,omitempty"` // of remote workers
 }
 
 type finding struct {
 	Output      string           `json:"output,omitempty"`
 	Stack       link.Stack       `json:"stack,omitzero"`
 	Holders     []kv.HolderState `json:"holders,omitempty"`
+Polls polls `json:"polls,omitzero"`
 	Unavailable string           `json:"unavailable,omitempty"` // why there is no output or stack
 }
 
@@ -42,12 +45,14 @@ type Attempts interface {
 	Stack(ctx context.Context, lease uint64) (link.Stack, error)
 }
 
-// Inquiries asks any member what its PHP does now, which may be this node.
+// Inquiries asks any member what its workers do now, which may be this node.
 type Inquiries struct {
 	Members  *status.Members
 	Attempts Attempts
 	// Judge says of each taker of a lock on this node whether it still runs.
 	Judge func(ctx context.Context, takers [][]byte) []kv.HolderState
+	// Pollers lists the remote workers that have lately polled this node.
+Pollers func() []workers.Poller
 	// Inquire passes a question to AnswerInquiry of another member. It is nil on a single node.
 	Inquire func(ctx context.Context, node string, question []byte) ([]byte, error)
 }
@@ -81,6 +86,8 @@ func (in Inquiries) find(ctx context.Context, q inquiry) (found finding) {
 		found.Output, err = in.Attempts.Output(q.Output)
 	case q.Stack != 0:
 		found.Stack, err = in.Attempts.Stack(ctx, q.Stack)
+case q.Polls:
+found.Polls = pollsOf(in.Pollers())
 	default:
 		ctx, cancel := context.WithTimeout(ctx, judgeWithin)
 		defer cancel()

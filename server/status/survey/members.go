@@ -61,8 +61,7 @@ func (p Peers) reportOf(ctx context.Context, m *api.Member) (*api.Report, error)
 		return p.OwnReport()
 	}
 
-	roundTrip := min(time.Duration(m.RoundTripMS*float64(time.Millisecond)), reportWithin)
-	ctx, cancel := context.WithTimeout(ctx, reportWithin+roundTrip)
+	ctx, cancel := context.WithTimeout(ctx, patienceWith(m))
 	defer cancel()
 	body, err := p.Others.Report(ctx, m.ID)
 	if errors.Is(err, context.DeadlineExceeded) {
@@ -76,6 +75,12 @@ func (p Peers) reportOf(ctx context.Context, m *api.Member) (*api.Report, error)
 		return nil, fmt.Errorf("its report cannot be read: %w", err)
 	}
 	return &report, nil
+}
+
+// patienceWith returns how long a view waits for a member.
+func patienceWith(m *api.Member) time.Duration {
+	roundTrip := time.Duration(m.RoundTripMS * float64(time.Millisecond))
+	return reportWithin + min(roundTrip, reportWithin)
 }
 
 // ReloadNode reloads PHP on the member with that id.

@@ -5,6 +5,7 @@ import { parseArgs } from "node:util";
 import { foreign, link, roles, signedOut } from "./access.js";
 import { back } from "./back.js";
 import { figures } from "./figures.js";
+import { free } from "./free.js";
 import { limits } from "./limits.js";
 import { locks } from "./locks.js";
 import { retry } from "./retry.js";
@@ -20,6 +21,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   trail       --job ID
   steps       VIEW VIEW VIEW VIEW
   figures     VIEW
+  free        VIEW... --worker NAME --job ID
   locks       --lock NAME
   limits      --queue NAME --group NAME
   views       VIEW... [--all] [--screenshots DIRECTORY]
@@ -36,6 +38,7 @@ const checks = {
 	trail,
 	steps,
 	figures,
+	free,
 	locks,
 	limits,
 	views,
@@ -60,6 +63,7 @@ function readArguments() {
 			count: one,
 			job: one,
 			lock: one,
+			worker: one,
 			queue: one,
 			group: one,
 			view: many,

@@ -315,6 +315,7 @@ declare namespace Api {
 		stopping: boolean;
 		tags: Array<string>;
 		waits_for: string;
+		worker: string;
 	}
 
 	interface FoundJobs {
@@ -420,6 +421,7 @@ declare namespace Api {
 		group: string;
 		history: Array<Attempt>;
 		id: string;
+		lease_ends_at?: Time;
 		max_attempts?: number;
 		max_crashes?: number;
 		name: string;
@@ -921,6 +923,7 @@ declare namespace Api {
 		ready: boolean;
 		reason: string;
 		reloaded_at: Time;
+		remote_workers: RemoteCounts;
 		schedules: OverviewSchedules;
 		unserved: Array<string>;
 	}
@@ -1227,6 +1230,7 @@ declare namespace Api {
 	interface Queue {
 		acked: number;
 		backend_errors: number;
+		backlog: number;
 		completed: number;
 		configured_limits: Limits;
 		delayed: number;
@@ -1321,6 +1325,37 @@ declare namespace Api {
 
 	interface Reloaded {
 		reloaded: boolean;
+	}
+
+	interface RemoteCounts {
+		jobs: number;
+		running: number;
+		total: number;
+	}
+
+	interface RemoteJob {
+		attempt: number;
+		id: string;
+		lease_ends_at: Time;
+		name: string;
+		queue: string;
+		since: Time;
+	}
+
+	interface RemoteWorker {
+		job_count: number;
+		jobs: Array<RemoteJob>;
+		name: string;
+		polled_at: Time | null;
+		queues: Array<string>;
+	}
+
+	interface RemoteWorkerList {
+		incomplete: boolean;
+		jobs: number;
+		running: number;
+		total: number;
+		workers: Array<RemoteWorker>;
 	}
 
 	interface Removed {
@@ -1530,6 +1565,7 @@ declare namespace Api {
 		queues: Array<Queue>;
 		raft: Raft;
 		read: Read;
+		remote_workers: RemoteWorkerList;
 		schedules: Array<Schedule>;
 		storage: Storage;
 		times: Array<JobTimes>;

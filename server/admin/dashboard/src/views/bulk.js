@@ -4,6 +4,7 @@ import { changed, get, mayOperate, problemOf, send, withQuery } from "../api.js"
 import { plural, sentence } from "../format.js";
 import { openDialog } from "../parts/action.js";
 import { html } from "../parts/html.js";
+import { stopsLate } from "../parts/remote.js";
 import { Facts, Note } from "../parts/layout.js";
 import { addContents, Contained, noContents, sharedReason } from "./contents.js";
 import { describe } from "./jobfilter.js";
@@ -60,7 +61,7 @@ const stop = {
 	verb: "Stop",
 	doing: "Stopping",
 	done: "Stopped",
-	effect: "They are interrupted, and not tried again.",
+	effect: `They are interrupted, and not tried again. ${stopsLate}`,
 };
 
 /** @type {Map<unknown, Deed[]>} */

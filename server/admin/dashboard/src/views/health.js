@@ -8,6 +8,7 @@ import { Icon } from "../parts/icon.js";
 import { causeOf } from "../parts/waits.js";
 import { ofOutboxes } from "./outboxes.js";
 import { ofPages } from "./pages.js";
+import { countRemote } from "./remoteworkers.js";
 
 /** @typedef {{tone: "bad" | "warn" | "calm", text: string, advice?: string, href?: string}} Finding */
 
@@ -29,7 +30,6 @@ export function Health({ overview }) {
 	const verdict = wrong.length ? `${plural(wrong.length, "thing needs", "things need")} attention` : "All is well";
 	const nodes = plural(overview.nodes.total, "node");
 	const queues = plural(overview.queues.total, "queue");
-	const processes = plural(overview.processes.total, "worker process", "worker processes");
 
 	const items = (all ? found : found.slice(0, atFirst)).map(({ tone, text, advice, href }) => html`<li class=${tone}>
 		<p>${href ? html`<a href=${href}>${text}</a>` : html`<b>${text}</b>`} <span class="muted">${advice}</span></p>
@@ -38,7 +38,7 @@ export function Health({ overview }) {
 	return html`<section class="card health" aria-label="Health">
 		<header>
 			<h2 class=${tone}><${Icon} name=${tone} />${verdict}</h2>
-			<div class="aside">${nodes} · ${queues} · ${processes}</div>
+			<div class="aside">${nodes} · ${queues} · ${workersOf(overview)}</div>
 		</header>
 		${found.length > 0 && html`<ul>${items}</ul>`}
 		${found.length > atFirst && html`<footer>
@@ -47,6 +47,15 @@ export function Health({ overview }) {
 			</button>
 		</footer>`}
 	</section>`;
+}
+
+/** @param {Api.Overview} overview @returns {string} */
+function workersOf(overview) {
+	const own = plural(overview.processes.total, "worker process", "worker processes");
+	if (countRemote(overview) === 0) return own;
+
+	const remote = plural(countRemote(overview), "remote worker");
+	return overview.processes.total > 0 ? `${own} · ${remote}` : remote;
 }
 
 /**
@@ -111,7 +120,7 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 			tone: "warn",
 			href: to("queue", { name }),
 			text: `No worker takes the jobs of ${name}.`,
-			advice: "Add the queue to a [[worker]], and reload the configuration.",
+			advice: "Add the queue to a [[worker]] and reload the configuration, or start a remote worker for it.",
 		};
 	}
 
@@ -143,7 +152,7 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 				href: to(subject ? "queue" : "queues", { name: subject }),
 				advice: limit
 					? `Its jobs wait for ${causeOf(limit.waits_for)}, so more processes would not help.`
-					: "Give its worker more processes, or look for slow jobs.",
+					: "Give it more processes or remote workers, or look for slow jobs.",
 			};
 		} else if (kind === "failures") {
 			yield {

@@ -9,6 +9,7 @@ import { inGaps } from "../steps.js";
 import { Event, Origin } from "../parts/event.js";
 import { html } from "../parts/html.js";
 import { Card, Empty, Facts, Heading, Missing, Name, Note, Tags, Text, When } from "../parts/layout.js";
+import { isOffer, remoteName } from "../parts/remote.js";
 import { Tree } from "../parts/tree.js";
 import { causeOf } from "../parts/waits.js";
 import { useNodeNames } from "./cluster.js";
@@ -216,13 +217,21 @@ function Present({ job, nameOf }) {
 
 	if (state === "ready") return html`<${Event} title="Waits for ${causeOf(job.waits_for)}" tone="accent" />`;
 	if (state === "delayed") return html`<${Event} title="Due" at=${job.due_at} tone="accent" />`;
+	if (isOffer(job.worker)) return html`<${Event} title="Offered to a remote worker" tone="accent" />`;
 	return state === "reserved" && html`
 		<${Event} title="Attempt ${job.attempts} is running" at=${job.reserved_at} tone="accent">
 			<p class="muted">
-				for ${age(job.reserved_at ?? job.pushed_at)}, in ${job.worker} on ${nameOf(job.reserved_by)}
+				for ${age(job.reserved_at ?? job.pushed_at)}, in ${placeOf(job.worker, job.reserved_by, nameOf)}
 			</p>
+			${job.lease_ends_at && html`<p class="muted">Its lease ends <${When} at=${job.lease_ends_at} />.</p>`}
 		<//>
 	`;
+}
+
+/** @param {string} worker @param {string} node @param {(id: string) => string} nameOf @returns {Drawn} */
+function placeOf(worker, node, nameOf) {
+	const remote = remoteName(worker);
+	return remote ? html`the remote worker <bdi>${remote}</bdi>` : `${worker} on ${nameOf(node)}`;
 }
 
 /**
@@ -287,7 +296,7 @@ function Attempt({ attempt: a, after, open, nameOf, steps }) {
 	return html`<${Event} title="Attempt ${a.attempt} ${how}" at=${steps.length ? a.ended_at : a.started_at}
 			tone=${tone}>
 		<p class="muted">
-			${waited >= 1 && `began ${span(waited)} later, `}ran ${ran} in ${a.worker} on ${nameOf(a.node)}${free}
+			${waited >= 1 && `began ${span(waited)} later, `}ran ${ran} in ${placeOf(a.worker, a.node, nameOf)}${free}
 		</p>
 		<${Reason} text=${reason} open=${open} />
 		<${Output} text=${output} open=${open} />

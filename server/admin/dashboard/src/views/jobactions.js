@@ -6,6 +6,7 @@ import { Action } from "../parts/action.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
 import { Badge } from "../parts/layout.js";
+import { FreeButton, isOffer, remoteName, stopsLate } from "../parts/remote.js";
 import { beforeRunning, hasProgress, RetryButton, SignalButton, takesSignals } from "./stepactions.js";
 
 /** @type {Record<Api.State, import("../parts/layout.js").Tone>} */
@@ -16,8 +17,9 @@ export const stateTones = { ready: "calm", delayed: "calm", reserved: "accent", 
  * @param {{job: Api.FoundJob}} props
  * @returns {Drawn}
  */
-export function StateBadge({ job: { state, stopping, stopped } }) {
+export function StateBadge({ job: { state, stopping, stopped, worker } }) {
 	if (stopping || stopped) return html`<${Badge} tone="warn">${stopped ? "Stopped" : "Stopping"}<//>`;
+	if (isOffer(worker)) return html`<${Badge} tone="calm">Offered<//>`;
 	return html`<${Badge} tone=${stateTones[/** @type {Api.State} */ (state)]}>${stateNames[state]}<//>`;
 }
 
@@ -46,6 +48,7 @@ export function RunAgain({ job, onGone }) {
  */
 export function JobActions({ job, inRow, onGone }) {
 	const { id, queue, state, stopping, awaits } = job;
+	const remote = state === "reserved" && remoteName(job.worker);
 	const retry = async (route = "retry") => {
 		/** @type {{queue: string, id: string}} */
 		const made = await send("POST", pathOf("queues", queue, "failed", id, route));
@@ -61,14 +64,17 @@ export function JobActions({ job, inRow, onGone }) {
 	const remove = async () => {
 		/** @type {{stopping?: boolean}} */
 		const answer = await send("DELETE", pathOf("queues", queue, state === "failed" ? "failed" : "jobs", id));
-		if (!answer.stopping) onGone?.();
-		return { text: answer.stopping ? "The job was asked to stop." : "Deleted the job." };
+		if (answer.stopping) return { text: `The job was asked to stop.${remote ? ` ${stopsLate}` : ""}` };
+
+		onGone?.();
+		return { text: "Deleted the job." };
 	};
 
 	const of = inRow ? `job ${id}` : undefined;
 	const style = inRow ? "small" : "primary";
 	const verb = state === "reserved" ? "Stop" : "Delete";
-	const effect = state === "reserved" ? "It is interrupted, and not tried again." : "This cannot be undone.";
+	const ofStop = remote ? `It is not tried again. ${stopsLate}` : "It is interrupted, and not tried again.";
+	const effect = state === "reserved" ? ofStop : "This cannot be undone.";
 
 	const retryButton = hasProgress(job)
 		? html`<${RetryButton} job=${job} style=${style} retry=${retry} />`
@@ -83,6 +89,7 @@ export function JobActions({ job, inRow, onGone }) {
 		${runs && html`<${Action} verb="Run now" of=${of} style=${waits ? "" : style} act=${run}
 			ask=${awaits ? beforeRunning(awaits) : undefined} />`}
 		${!waits && !inRow && takesSignals(job) && html`<${SignalButton} job=${job} label="Send a signal…" />`}
+		${remote && !inRow && html`<${FreeButton} job=${job} worker=${remote} />`}
 		${state !== "completed" && !stopping && html`
 			<${Action} verb=${verb} of=${of} style=${inRow ? "plain" : ""} act=${remove}
 					ask=${[`${verb} job ${id}?`, effect]}>

@@ -181,7 +181,7 @@ const holderStates = {
 	unknown: {
 		text: "Not known if it runs",
 		tone: "calm",
-		hint: "Its node does not answer, or cannot see it: it is a page of php-fpm, or took the lock over HTTP.",
+		hint: "Its node does not answer, or cannot see it: a page of php-fpm, a remote worker, or an HTTP client.",
 	},
 };
 

@@ -9,6 +9,7 @@ import { Health } from "./health.js";
 import { Outboxes } from "./outboxes.js";
 import { RecentPages } from "./pages.js";
 import { NoQueues, QueueTable } from "./queues.js";
+import { countRemote } from "./remoteworkers.js";
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function Overview({ params, overview }) {
@@ -21,7 +22,8 @@ export function Overview({ params, overview }) {
 	/** @type {import("../poll.js").Polled<Api.QueueList>} */
 	const queues = usePoll("queues?order=load&limit=6", often * 2);
 	const reasons = useReasons({});
-	const { jobs, oldest, processes } = overview;
+	const { jobs, oldest } = overview;
+	const processes = overview.processes.total + countRemote(overview);
 
 	return html`<${Heading} title="Overview"><${RangeChoice} range=${range} /><//>
 		<${Health} overview=${overview} />
@@ -36,7 +38,7 @@ export function Overview({ params, overview }) {
 				note=${oldest ? `in ${oldest.queue}` : jobs.ready ? "all are paused or parked" : "no job waits"}
 				href=${oldest ? to("queue", { name: oldest.queue }) : to("queues")} />
 			<${Figure} label="Running" value=${count(jobs.reserved)}
-				note="on ${plural(processes.total, "process", "processes")}" href=${to("workers")} />
+				note="on ${plural(processes, "process", "processes")}" href=${to("workers")} />
 			<${Figure} label="Failed" value=${count(jobs.failed)} tone=${jobs.failed ? "bad" : undefined}
 				note="${amount(lastMinute(hour, "failed"))} more a minute" href=${to("jobs", { state: "failed" })} />
 		</div>

@@ -53,7 +53,8 @@ export function Queues({ params, overview }) {
 /** @returns {Drawn} */
 export function NoQueues() {
 	return html`<${Empty} title="No queues yet">
-		Add a <code>[[worker]]</code> with its queues to pogod.toml, and push a job with <code>pogo_queue_push()</code>.
+		Add a <code>[[worker]]</code> with its queues to pogod.toml, or a <code>[queue.NAME]</code> for remote workers.
+		Then push a job.
 	<//>`;
 }
 

@@ -5,9 +5,17 @@ import { sentence } from "../format.js";
 import { often, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
 import { Card, Note, When } from "../parts/layout.js";
+import { isOffer, remoteName } from "../parts/remote.js";
 
 /** @param {{job: Api.Job, take: boolean}} props take: show the stack without being asked @returns {Drawn} */
-export function Running({ job: { queue, id }, take }) {
+export function Running({ job: { queue, id, worker }, take }) {
+	if (isOffer(worker)) return null;
+	if (remoteName(worker)) {
+		return html`<${Note} tone="calm">
+			A remote worker has this job, so its stack and its output so far are unavailable.
+		<//>`;
+	}
+
 	const path = pathOf("queues", queue, "jobs", id);
 	return html`<div class="running">
 		<${Stack} path="${path}/stack" take=${take} />

@@ -24,6 +24,7 @@ function knownIn({ view, params }) {
 		["name", anyText(params.name ? "name" : "queue", "range")],
 		["batches", anyText("match", "from")],
 		["schedules", anyText("match", "from")],
+		["workers", anyText("match", "from", "range")],
 		["locks", anyText("prefix", "from")],
 		["channels", anyText("app", "match")],
 	]).get(view);

@@ -1,33 +1,43 @@
-// What each process of each node does now.
+// What each process of each node does now, and each remote worker.
 import { to, toJob } from "../address.js";
 import { age, count, headline, none, plural, sentence } from "../format.js";
 import { often, usePoll } from "../poll.js";
 import { RangeChoice, rangeOf } from "../parts/history.js";
 import { html } from "../parts/html.js";
-import { Badge, Card, Empty, Heading, Missing, Name, Note, When } from "../parts/layout.js";
+import { Badge, Card, Empty, Heading, Match, Missing, Name, Note, When } from "../parts/layout.js";
 import { Table } from "../parts/table.js";
 import { titleOf } from "./cluster.js";
+import { countRemote, RemoteWorkers } from "./remoteworkers.js";
 import { ProcessPlots, scales, scalingOf } from "./scaling.js";
 
 /** @param {ViewProps} props @returns {Drawn} */
-export function Workers({ params }) {
+export function Workers({ params, overview }) {
 	/** @type {import("../poll.js").Polled<{nodes: Api.NodeView[]}>} */
 	const polled = usePoll("nodes", often);
 	const nodes = polled.data?.nodes;
 	const scaling = scalingOf(nodes?.find((node) => node.self)?.report);
 	const range = rangeOf(params);
+	const withRemote = countRemote(overview) > 0 || !!params.match;
+	const shown = withRemote ? nodes?.filter((node) => !runsNothing(node)) : nodes;
 
-	return html`<${Heading} title="Workers">${scaling.length > 0 && html`<${RangeChoice} range=${range} />`}<//>
+	return html`<${Heading} title="Workers">
+			${withRemote && html`<${Match} label="Find a remote worker" value=${params.match} />`}
+			${scaling.length > 0 && html`<${RangeChoice} range=${range} />`}
+		<//>
+		${withRemote && html`<${RemoteWorkers} params=${params} />`}
 		${!nodes && html`<${Missing} of=${polled} />`}
-		${nodes?.map((node) => html`
-			${nodes.length > 1 && html`<h2 class="part">${titleOf(node)}</h2>`}
+		${shown?.map((node) => html`
+			${overview.nodes.total > 1 && html`<h2 class="part">${titleOf(node)}</h2>`}
 			${node.self && scaling.length > 0 && html`<${ProcessPlots} scaling=${scaling} range=${range} />`}
-			<${OfNode} key=${node.id} node=${node} />
+			<${OfNode} key=${node.id} node=${node} withRemote=${withRemote} />
 		`)}`;
 }
 
-/** @param {{node: Api.NodeView}} props @returns {Drawn} */
-function OfNode({ node }) {
+/** @param {Api.NodeView} node @returns {boolean} */
+const runsNothing = ({ report }) => !!report && !report.web.mode && report.workers.length + report.pools.length === 0;
+
+/** @param {{node: Api.NodeView, withRemote: boolean}} props @returns {Drawn} */
+function OfNode({ node, withRemote }) {
 	const { report } = node;
 	if (!report) {
 		return html`<${Note} tone=${node.up ? "warn" : "bad"}>
@@ -40,10 +50,12 @@ function OfNode({ node }) {
 	const passing = report.workers.filter((worker) => worker.processes === 0).flatMap((worker) => worker.list);
 
 	return html`
-		${steady.length === 0 && html`<${Card}>
+		${steady.length === 0 && !withRemote && html`<${Card}>
 			<${Empty} title="No workers here">
-				Add a <code>[[worker]]</code> with a script and its queues to pogod.toml,
-				and run <code>pogod config reload</code>.
+				${report.web.mode
+					? html`Add a <code>[[worker]]</code> with a script and its queues to pogod.toml,
+						and run <code>pogod config reload</code>. Or start a remote worker.`
+					: html`Start a remote worker, with <code>POGOD_URL</code> and <code>POGOD_TOKEN</code>.`}
 			<//>
 		<//>`}
 		<div class="workers">

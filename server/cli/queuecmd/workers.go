@@ -1,0 +1,107 @@
+package queuecmd
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/api"
+	"pogod/server/cli/ask"
+	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
+)
+
+func workersCommand(con *console.Console) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "workers [QUEUE]",
+		Short: "List the remote workers, with their jobs",
+		Long: `workers lists the workers that take jobs over HTTP, or those of one queue. It has each
+worker of the cluster that holds a job, or has polled any node within 30 seconds.
+"pogod status" shows a node's own workers.
+
+A worker does not poll while it runs a job, so pogod cannot tell whether it still lives.
+If it has vanished, its job waits until the lease ends, or until "pogod queue free".`,
+		Example: `  pogod queue workers
+  pogod queue workers mail --match pod-7
+  pogod queue workers --json | jq .total`,
+	}
+
+	match := cmd.Flags().String("match", "", "only workers whose names contain this `text`")
+	limit := cmd.Flags().Int("limit", 100, "the most `workers` to list, 1 to 1000")
+	offset := cmd.Flags().Int("offset", 0, "how many `workers` to skip")
+
+	ask.Command(con, cmd, []ask.Arg{queueArg}, func(ctx context.Context, q *ask.Question, args []string) error {
+		query := url.Values{"queue": args, "limit": {strconv.Itoa(*limit)}, "offset": {strconv.Itoa(*offset)}}
+		if *match != "" {
+			query.Set("match", *match)
+		}
+
+		c := remote.To(api.ListRemoteWorkers).With(query.Encode()).Expecting("workers")
+		return ask.Show(ctx, q, c, func(doc *api.RemoteWorkerList) error {
+			PrintRemoteWorkers(q.Stdout, doc, q.Now(), q.Colours())
+			if next := *offset + len(doc.Workers); next < doc.Total {
+				q.Colours().Line(q.Stdout, view.Dim, "--offset %d lists the next ones", next)
+			}
+			return nil
+		})
+	})
+
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if len(args) == 0 {
+			return nil
+		}
+		return ask.Takes(cmd.Use, queueArg)(cmd, args)
+	}
+	return cmd
+}
+
+// PrintRemoteWorkers prints a page of remote workers for people, and the numbers of all pages.
+func PrintRemoteWorkers(w io.Writer, doc *api.RemoteWorkerList, now time.Time, p view.Paint) {
+	var rows [][]view.Cell
+	for _, worker := range doc.Workers {
+		rows = append(rows, workerRows(&worker, now)...)
+	}
+	if len(rows) > 0 {
+		view.Table(w, p, []string{"REMOTE WORKER", "QUEUES", ">POLLED", "JOB", ">RUNNING", ">LEASE ENDS", "NAME"}, rows)
+	}
+
+	if doc.Total == 0 {
+		p.Line(w, view.Dim, "no remote worker holds a job, or has polled within 30 seconds")
+	} else {
+		p.Line(w, view.Dim, "%s, %d busy", view.Counted(doc.Total, "remote worker"), doc.Running)
+	}
+	if doc.Incomplete {
+		p.Line(w, view.Yellow, "workers without a job may be missing: a node has not reported all of them")
+	}
+}
+
+// workerRows returns a row for each job of a worker, and one row if it has none.
+func workerRows(w *api.RemoteWorker, now time.Time) (rows [][]view.Cell) {
+	polled := "-"
+	if w.PolledAt != nil {
+		polled = view.Age(now, w.PolledAt) + " ago"
+	}
+	add := func(job ...view.Cell) {
+		who := []view.Cell{view.Plain(w.Name), view.Excerpt(strings.Join(w.Queues, ","), 40), view.Plain(polled)}
+		rows = append(rows, append(who, job...))
+	}
+
+	for _, j := range w.Jobs {
+		add(view.Plain(j.Queue+" "+j.ID), view.Plain(view.Age(now, &j.Since)),
+			view.Plain("in "+view.Age(j.LeaseEndsAt, &now)), view.Excerpt(j.Name, view.NameWidth))
+	}
+	switch {
+	case w.JobCount == 0:
+		add(view.Plain("-"))
+	case w.JobCount > len(w.Jobs):
+		add(view.Styled(fmt.Sprintf("and %d more", w.JobCount-len(w.Jobs)), view.Dim))
+	}
+	return rows
+}

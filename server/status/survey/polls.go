@@ -1,0 +1,78 @@
+package survey
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"sync"
+	"time"
+
+	"pogod/internal/lists"
+	"pogod/server/cluster"
+	"pogod/workers"
+)
+
+// Polls are not replicated, so only the node that a remote worker has polled knows of it.
+
+// lastPoll is the last poll of one remote worker at one node.
+type lastPoll struct {
+	Worker string   `json:"worker"`
+	Queues []string `json:"queues"`
+	AgoMS  int64    `json:"ago_ms,omitempty"` // an age, because the nodes' clocks differ; 0 while it waits
+}
+
+// polls is what one or more nodes know. An older node knows none.
+type polls struct {
+	Last       []lastPoll `json:"last"`
+	Incomplete bool       `json:"incomplete"` // some may be missing
+}
+
+// pollsOf returns as many of a node's polls as fit an answer to another member, the newest first.
+func pollsOf(pollers []workers.Poller) polls {
+	all := lists.Map(pollers, func(p workers.Poller) lastPoll {
+		last := lastPoll{Worker: p.Name, Queues: p.Queues}
+		if !p.Waiting {
+			last.AgoMS = max(time.Since(p.SeenAt).Milliseconds(), 0)
+		}
+		return last
+	})
+	slices.SortStableFunc(all, func(a, b lastPoll) int { return cmp.Compare(a.AgoMS, b.AgoMS) })
+
+	const envelope = 64 // bytes of a finding around the list
+	room := cluster.MaxReport - envelope
+	for i, last := range all {
+		text, _ := json.Marshal(last) // plain values: it cannot fail
+		room -= len(text) + len(",")
+		if room < 0 {
+			return polls{Last: all[:i], Incomplete: true}
+		}
+	}
+	return polls{Last: all}
+}
+
+// gatherPolls asks the members that are up. The workers of one that is down have to poll another.
+func (in Inquiries) gatherPolls(ctx context.Context) (all polls) {
+	members := in.Members.List()
+	answers := make([]polls, len(members))
+	var asking sync.WaitGroup
+	for i, m := range members {
+		if !m.Up {
+			continue
+		}
+		asking.Go(func() { // one for each member; ended by its time limit
+			found, err := in.ask(ctx, m.ID, inquiry{Polls: true}, patienceWith(&m))
+			if err != nil {
+				found.Polls = polls{Incomplete: true}
+			}
+			answers[i] = found.Polls
+		})
+	}
+	asking.Wait()
+
+	for _, answer := range answers {
+		all.Last = append(all.Last, answer.Last...)
+		all.Incomplete = all.Incomplete || answer.Incomplete
+	}
+	return all
+}
