@@ -67,6 +67,9 @@ type modelJob struct {
 	replaced  []*modelJob // all that retries have replaced with it, from level 3 on
 	corrected bool        // its successor got another payload
 
+	offer  uint64 // reserved: the lease that its remote worker has accepted
+	spared int64  // likewise: what outages have added to its deadline
+
 	steps  modelSteps
 	awaits *modelStep // delayed: its sleep or its wait
 }
@@ -221,7 +224,7 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 	case command.Reserve:
 		return m.reserve(c, o)
 	case command.Tick:
-		return m.tick(c.Time)
+		return m.tick(c)
 	case command.Count:
 		return m.count(c)
 	}
@@ -234,6 +237,8 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 		return m.retry(q, c, o)
 	case command.Rerun, command.Correct:
 		return m.runAgain(q, c, o)
+	case command.Accept:
+		return m.accept(q, c, o)
 	case command.KeepStep:
 		return m.keepStep(q, c, o)
 	case command.Signal:
@@ -272,6 +277,9 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 		}
 		m.remove(q)
 		return command.Result{Code: command.Accepted}
+	}
+	if j := m.holding(q, c); j != nil && m.isOffered(j) {
+		return m.settleOffer(j, c)
 	}
 	if j := m.holding(q, c); j != nil && (c.Op != command.Touch || !j.stopping) {
 		m.settle(j, c)
@@ -363,6 +371,7 @@ func (m *model) reserve(c *command.Command, o observed) command.Result {
 		n++
 		j.place, j.session, j.worker = isReserved, c.Session, c.Worker
 		j.reservedAt, j.deadline = m.now, m.now+j.limits().timeout+5000
+		j.offer, j.spared = 0, 0
 		j.attempts++
 		q.counters[reservedTotal]++
 		m.served(j)
@@ -378,7 +387,9 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 	j.payload = cmp.Or(string(c.Payload), j.payload)
 	switch c.Op {
 	case command.Touch:
-		j.deadline = max(j.deadline, m.now+cmp.Or(int64(c.Delay), j.limits().timeout)+5000)
+		if later := m.now + cmp.Or(int64(c.Delay), j.limits().timeout) + j.grace(); later > j.deadline {
+			j.deadline, j.spared = later, 0
+		}
 	case command.Postpone:
 		j.output = c.Output
 		m.toBack(j.group())
@@ -488,7 +499,7 @@ func (m *model) endSession(session uint64) {
 
 func (m *model) orphans() (jobs []*modelJob) {
 	for _, j := range m.in(nil, isReserved) {
-		if !m.live[j.session] {
+		if !m.isHeld(j) {
 			jobs = append(jobs, j)
 		}
 	}
@@ -501,8 +512,7 @@ func (m *model) freeOrphans(r *ration) {
 		if !r.take(j) {
 			break
 		}
-		j.output = ""
-		m.release(j, command.Interrupted, 0, "the node that ran it was lost")
+		m.takeBack(j, command.Interrupted, "the node that ran it was lost")
 	}
 }
 

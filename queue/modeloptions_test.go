@@ -11,7 +11,6 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 	"pogod/queue"
-	"pogod/queue/queuetest"
 )
 
 // The model of a job's options, and of what is kept of its life.
@@ -239,7 +238,7 @@ func (m *model) expireAll(q *modelQueue, r *ration) {
 
 // note ends an attempt.
 func (m *model) note(j *modelJob, outcome, reason string) {
-	a := modelAttempt{j.attempts, j.reservedAt, m.now, queuetest.NodeOf(j.session), j.worker, outcome, reason, j.output}
+	a := modelAttempt{j.attempts, j.reservedAt, m.now, j.node(), j.worker, outcome, reason, j.output}
 	if j.history = append(j.history, a); len(j.history) > 10 {
 		j.history = j.history[1:]
 	}

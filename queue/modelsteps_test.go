@@ -103,7 +103,7 @@ func (m *model) refusesRetry(old *modelJob, retry *command.Command) bool {
 // holding returns the job whose lease a command names, or nil.
 func (m *model) holding(q *modelQueue, c *command.Command) *modelJob {
 	for _, j := range m.in(q, isReserved) {
-		if j.id == c.Job && j.lease == c.Lease && m.live[j.session] {
+		if j.id == c.Job && j.lease == c.Lease && m.isHeld(j) {
 			return j
 		}
 	}
@@ -113,7 +113,7 @@ func (m *model) holding(q *modelQueue, c *command.Command) *modelJob {
 func (m *model) keepStep(q *modelQueue, c *command.Command, o observed) command.Result {
 	j, step := m.holding(q, c), stepOf(c)
 	switch {
-	case j == nil || j.stopping || !step.hasValidName():
+	case j == nil || j.stopping || m.isOffered(j) || !step.hasValidName():
 		return command.Result{Code: command.Failure}
 	case j.steps.like(step) != nil:
 		return command.Result{Code: command.Accepted, Duplicate: true}

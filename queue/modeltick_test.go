@@ -9,7 +9,7 @@ import (
 	"pogod/internal/command"
 )
 
-func (m *model) tick(inherited int64) command.Result {
+func (m *model) tick(c *command.Command) command.Result {
 	r := m.ration()
 	m.freeOrphans(r)
 	late := slices.DeleteFunc(m.in(nil, isReserved), func(j *modelJob) bool { return j.deadline > m.now })
@@ -20,12 +20,14 @@ func (m *model) tick(inherited int64) command.Result {
 		if !r.take(j) {
 			break
 		}
-		j.output = ""
-		if j.reservedAt <= inherited {
-			m.release(j, command.Interrupted, 0, "the node that ran it was lost")
-			continue
+		switch {
+		case j.offer != 0 && c.Delay > 0:
+			j.extendTo(m.now + int64(c.Delay))
+		case j.offer == 0 && j.reservedAt <= c.Time:
+			m.takeBack(j, command.Interrupted, "the node that ran it was lost")
+		default:
+			m.takeBack(j, command.TimedOut, modelTimeoutReason(j.mayRun()))
 		}
-		m.release(j, command.TimedOut, 0, modelTimeoutReason(j.deadline-j.reservedAt-5000))
 	}
 	answer := command.Result{Code: command.Accepted}
 	m.takeTurns(r, &answer)

@@ -94,6 +94,7 @@ func TestStateAgreesWithModel(t *testing.T) {
 			maps.Copy(actions, p.stepActions())
 			actions["rows"], actions["outbox"] = p.pushRows, p.tendOutbox
 		}
+		maps.Copy(actions, p.remoteActions())
 		for range 3 { // rapid's 30 steps are few for a job that fails twice
 			rt.Repeat(actions)
 		}
@@ -178,7 +179,7 @@ func (p *pair) session(t *rapid.T) uint64 {
 func (p *pair) reserve(t *rapid.T) {
 	p.apply(&command.Command{
 		Op: command.Reserve, Queue: p.name(t), Session: p.session(t),
-		Worker: rapid.SampledFrom([]string{"", "jobs", "slow"}).Draw(t, "worker"),
+		Worker: rapid.SampledFrom([]string{"", "jobs", "slow", "offer/a"}).Draw(t, "worker"),
 		Count:  rapid.SampledFrom([]uint64{0, 1, 1, 2, 3, 5000}).Draw(t, "n"),
 	})
 }
@@ -461,7 +462,11 @@ func (p *pair) compare(t *rapid.T) {
 		p.compareQueue(name)
 	}
 	for _, s := range p.all[max(0, len(p.all)-6):] {
-		p.compareReserved(s)
+		p.compareReserved(s, p.m.State.Reserved(nil, s))
+	}
+	p.compareReserved(0, p.m.State.Remote().All())
+	if held := p.m.State.Reserved(nil, 0); len(held) > 0 {
+		p.Fatalf("a node without a session would give back %+v", held)
 	}
 	for _, j := range p.model.jobs {
 		if len(j.steps) > 0 {
@@ -553,22 +558,24 @@ func (p *pair) restart(*rapid.T) {
 	p.compareFiled()
 }
 
-func (p *pair) compareReserved(session uint64) {
-	got := p.m.State.Reserved(nil, session)
+func (p *pair) compareReserved(session uint64, got []queue.Delivery) {
 	want := slices.DeleteFunc(p.model.in(nil, isReserved), func(j *modelJob) bool { return j.session != session })
 	if len(got) != len(want) {
 		p.Fatalf("session %d holds %d, want %d", session, len(got), len(want))
 	}
 	for i := range got {
 		d, j := &got[i], want[i]
-		timeout := time.Duration(j.deadline-j.reservedAt-5000) * time.Millisecond
+		timeout := time.Duration(j.mayRun()) * time.Millisecond
 		w := queue.Delivery{
 			Queue: j.queue.name, Job: j.id, Lease: j.lease, Worker: j.worker, Payload: []byte(j.payload),
 			Attempts: j.attempts, ReservedAt: j.reservedAt, Timeout: timeout,
 			Crashes: j.crashes, MaxCrashes: j.limits().crashes, Stopping: j.stopping,
 			Name: j.options.Name, Group: j.options.Group, Retried: j.first != j.id,
 			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts, Unfinished: j.unfinished(),
-			Attached: j.steps.weight() + j.trailWeight(),
+			Attached: j.steps.weight() + j.trailWeight(), Extra: d.Extra,
+		}
+		if d.LeaseEnd() != j.deadline {
+			p.Fatalf("the lease of %s ends at %d, want %d", d.ID(), d.LeaseEnd(), j.deadline)
 		}
 		backoff := j.limits().backoff
 		if nth := min(j.spent()+j.crashes, uint64(len(backoff))); nth > 0 {

@@ -32,6 +32,7 @@ type generator struct {
 	sent     map[uint64][]command.Batch // by session
 	jobs     []knownJob                 // those that were pushed or settled, the last at the end
 	fence    uint64                     // of the lock that was taken last
+	accepted command.Command            // the last Accept
 }
 
 type knownJob struct {
@@ -63,6 +64,7 @@ var moves = []move{
 	{8, "", (*generator).pushMany},
 	{32, "", (*generator).reserve},
 	{32, "", (*generator).settle},
+	{12, "remote workers", (*generator).workRemotely},
 	{16, "steps", (*generator).handle},
 	{5, "steps", (*generator).signal},
 	{8, "outboxes", (*generator).pushRows},

@@ -35,6 +35,7 @@ var stagings = []staging{
 	{3, stageLongPayload},
 	{3, stageStalledPusher},
 	{4, stageSuccessor},
+	{4, stageRemoteWorker},
 	{1, stageRise}, // the last, because a run that rises has the highest level afterwards
 }
 

@@ -26,7 +26,7 @@ func (g *generator) held() (all []queue.Delivery) {
 	for _, session := range g.sessions {
 		all, _ = g.fsm.Reserved(all, session)
 	}
-	return all
+	return append(all, g.fsm.Remote()...)
 }
 
 // handle is what a handler with steps does in one attempt. It may go on after its attempt has ended.

@@ -116,10 +116,7 @@ func openFile(path string, c clock.Clock) (*FSM, error) {
 // skipped up to the file's index, and lost. Cluster time continues. Sessions and remote leases end, and their jobs are
 // ready again.
 func rebase(path string, c clock.Clock) (epoch []byte, err error) {
-	return changeFile(path, c, func(f *FSM) error {
-		f.counter += numbersSince(f.now, c.Now())
-		return f.rebase()
-	})
+	return changeFile(path, c, (*FSM).rebase)
 }
 
 // numbersSince returns more numbers than a cluster can have taken from its counter since its last entry in a file. A
@@ -171,6 +168,9 @@ func (f *FSM) rebase() error {
 		return err
 	}
 
+	if f.Features().HasRemoteWorkers() {
+		f.counter += numbersSince(f.now, f.clock.Now())
+	}
 	f.applied, f.confIdx = position{}, 0
 	f.history = nil
 	return errors.Join(meta.Delete(keyConf), meta.Delete(keyComparison), meta.Delete(keyHistory), f.newEpoch(meta))

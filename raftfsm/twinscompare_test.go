@@ -138,6 +138,7 @@ func (r *replica) deliveries() (all []queue.Delivery) {
 	for _, session := range slices.Sorted(maps.Keys(r.fsm.Sessions())) {
 		all, _ = r.fsm.Reserved(all, session)
 	}
+	all = append(all, r.fsm.Remote()...)
 	for i := range all {
 		if len(all[i].Payload) == 0 { // nil means the same
 			all[i].Payload = nil

@@ -52,6 +52,10 @@ var meetings = []meeting{
 	{"a row comes again in a round that is remembered", 4, 0, rowComesAgain},
 	{"a row comes from a round that is not remembered", 3, 0, rowComesTooLate},
 
+	{"an offer goes back with its session, while a remote lease stays", 4, 0, sessionEndsUnderRemoteWorkers},
+	{"an accept is repeated", 4, 0, func(m *moment) bool { return m.Op == command.Accept && m.result.Duplicate }},
+	{"a Tick spares a remote lease", 4, 0, tickSparesLease},
+
 	{"a session ends with more jobs than one command frees", 1, 0, sessionLeavesJobs},
 	{"a retry of all leaves jobs to the next command", 1, 0, leavesMore(command.RetryAll)},
 	{"clearing leaves jobs to the next command", 1, 0, leavesMore(command.Clear)},

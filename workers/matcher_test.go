@@ -12,6 +12,7 @@ import (
 	"pogod/workers/ahead"
 	"pogod/workers/attempts"
 	"pogod/workers/owed"
+	"pogod/workers/polls"
 )
 
 // newMatcher returns a matcher whose worker "mail" has one runner, which waits.
@@ -20,6 +21,7 @@ func newMatcher(t *testing.T) (*matcher, *runner) {
 	now := clock.NewFake(time.UnixMilli(1_000_000))
 	roster := newRoster(Worker{Name: "mail", Queues: []string{"q"}})
 	m := &matcher{
+		polls: polls.New(),
 		state: state, session: state, clock: now, roster: roster,
 		loops: new(newLoops(roster, state)), reservers: new(newReservers()), programs: &programs{roster: roster},
 		pending:  ahead.New(ahead.Config{Queues: state, WorksAhead: roster.worksAhead}),

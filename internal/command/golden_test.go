@@ -33,7 +33,7 @@ var opNames = map[Op]string{
 	DeleteValue: "DeleteValue", ExtendValue: "ExtendValue", ClearValues: "ClearValues", Read: "Read",
 	Postpone: "Postpone", SetLimits: "SetLimits", SetSecret: "SetSecret", Rerun: "Rerun", Correct: "Correct",
 	KeepStep: "KeepStep", Sleep: "Sleep", WaitFor: "WaitFor", Signal: "Signal",
-	SweepOutbox: "SweepOutbox", ForgetReceipts: "ForgetReceipts", RemoveOutbox: "RemoveOutbox",
+	SweepOutbox: "SweepOutbox", ForgetReceipts: "ForgetReceipts", RemoveOutbox: "RemoveOutbox", Accept: "Accept",
 }
 
 // full holds each command with all its fields set.
@@ -113,6 +113,7 @@ var full = []Command{
 	{Op: SweepOutbox, Outbox: "shop", Worker: "web-1:77", Payload: []byte{2, 1}},
 	{Op: ForgetReceipts, Outbox: "shop", To: math.MaxUint64},
 	{Op: RemoveOutbox, Outbox: "shop"},
+	{Op: Accept, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Worker: "pod-1:42", Delay: 60_000},
 }
 
 // described holds the commands with the fields that they got later.
@@ -127,6 +128,9 @@ var described = []Command{
 	{Op: RetryFailed, FromStart: true},
 	{Op: RetryMany, FromStart: true},
 	{Op: Correct, FromStart: true},
+	{Op: Tick, Delay: 30_000},
+	{Op: Lock, Lease: 59},
+	{Op: ExtendLock, Lease: 59},
 }
 
 // rowPush is a push with the fields that it got for outboxes.

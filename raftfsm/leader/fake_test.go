@@ -121,19 +121,20 @@ func (r *fakeRaft) LeaderCh() <-chan bool { return r.lead }
 
 // fakeState is what has been applied.
 type fakeState struct {
-	mu       sync.Mutex
-	ready    map[string]uint64
-	paused   string // the queue that is
-	due      int64
-	now      int64
-	hash     string
-	sessions map[uint64]string
-	held     map[uint64][]queue.Delivery // by session
-	applied  uint64
-	features *command.Features
-	slots    []cron.Due  // that are due
-	cron     *cron.State // if set, it replaces slots
-	watch    chan struct{}
+	mu        sync.Mutex
+	ready     map[string]uint64
+	paused    string // the queue that is
+	due       int64
+	now       int64
+	hash      string
+	sessions  map[uint64]string
+	held      map[uint64][]queue.Delivery // by session
+	hasRemote bool
+	applied   uint64
+	features  *command.Features
+	slots     []cron.Due  // that are due
+	cron      *cron.State // if set, it replaces slots
+	watch     chan struct{}
 }
 
 func (s *fakeState) NextSlot() int64 {
@@ -186,6 +187,12 @@ func (s *fakeState) Reserved(buf []queue.Delivery, session uint64) ([]queue.Deli
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return append(buf, s.held[session]...), s.applied
+}
+
+func (s *fakeState) HasRemote() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.hasRemote
 }
 
 func (s *fakeState) DefinitionsHash() string {

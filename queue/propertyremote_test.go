@@ -1,0 +1,77 @@
+package queue_test
+
+import (
+	"maps"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"pogod/internal/command"
+)
+
+// Here most jobs go to remote workers, and meet limits, groups, steps, lost nodes and restarts.
+func TestRemoteWorkersAgreeWithModel(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	rapid.Check(t, func(rt *rapid.T) {
+		p := newPair(rt, dir, command.MaxLevel())
+		defer p.close()
+		p.names = []string{"a", "a", "a", "b"}
+		p.defineForSteps(rt)
+
+		actions := map[string]func(*rapid.T){
+			"": p.compare, "with": p.pushWith, "groups": p.pushInGroups, "settle": p.settle, "postpone": p.postpone,
+			"offer2": p.offer, "offer3": p.offer, "handle": p.handle, "override": p.override, "delete": p.delete,
+			"tick": p.tick, "set": p.setTime, "session": p.replaceSession, "commit": p.commit, "restart": p.restart,
+		}
+		maps.Copy(actions, p.remoteActions())
+		rt.Repeat(actions)
+		p.drain()
+	})
+}
+
+func (p *pair) remoteActions() map[string]func(*rapid.T) {
+	if p.m.Level < 4 {
+		return nil
+	}
+	return map[string]func(*rapid.T){"offer": p.offer, "accept": p.acceptAny, "outage": p.outage}
+}
+
+// offer makes offers, of which most are accepted at once.
+func (p *pair) offer(t *rapid.T) {
+	name, before := p.name(t), len(p.handed)
+	p.apply(&command.Command{Op: command.Push, Queue: name, Payload: []byte("x")})
+	p.apply(&command.Command{
+		Op: command.Reserve, Queue: name, Session: p.all[len(p.all)-1], Worker: "offer/" + name, Count: 2,
+	})
+
+	for _, d := range p.handed[before:] {
+		if drawer(t)(3) < 2 {
+			p.accept(t, command.Command{Queue: d.Queue, Job: d.Job, Lease: d.Lease})
+		}
+	}
+}
+
+// acceptAny names a recent lease, which may be accepted already, stale, or no offer.
+func (p *pair) acceptAny(t *rapid.T) {
+	if len(p.handed) == 0 {
+		t.Skip("nothing was reserved")
+	}
+	d := rapid.SampledFrom(p.handed[max(len(p.handed)-4, 0):]).Draw(t, "handed")
+	p.accept(t, command.Command{Queue: d.Queue, Job: d.Job, Lease: d.Lease})
+}
+
+func (p *pair) accept(t *rapid.T, c command.Command) {
+	c.Op = command.Accept
+	c.Worker = oneOf(drawer(t), "pod", "pod", "pod", "other")
+	c.Delay = oneOf[uint64](drawer(t), 0, 0, 40, 200_000)
+	p.apply(&c)
+}
+
+// outage lets time pass, and applies the Tick of a new leader.
+func (p *pair) outage(t *rapid.T) {
+	found := p.m.Now
+	p.m.Now += oneOf[int64](drawer(t), 100_000, 15_500, 3000)
+	p.model.now = p.m.Now
+	p.apply(&command.Command{Op: command.Tick, Time: found, Delay: oneOf[uint64](drawer(t), 30_000, 1)})
+}
