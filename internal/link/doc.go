@@ -171,14 +171,14 @@
 // tied locks and tasks live with its connection, so that stays open. The call still gets its one answer, which the
 // client reads before its next request, and ignores. Only the results in an answer to Await are kept.
 //
-// A call that waits, or that hands something to its caller, is also called off, by a frame without an answer. The node
+// A call that waits, or that hands something to its caller, is also cancelled, by a frame without an answer. The node
 // then answers at once, if it has not yet. These are the only frames that a client may send before it has an answer.
 //
 //	LockAcquire                        LockAbandon   a lock that was granted is given back
 //	Reserve, ReserveMany, Next, Wait   CallOff       jobs that were delivered go back, and spend no attempt
 //	Await                              CallOff       the task is cancelled
 //
-// A call is also called off if a signal comes with its answer. After CallOff the client reads the answer at once,
+// A call is also cancelled if a signal comes with its answer. After CallOff the client reads the answer at once,
 // because a guest must not leave it unread.
 //
 // CallOff concerns only the frame just before it. The client closes the connection instead if the node does not serve

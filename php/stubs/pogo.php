@@ -40,7 +40,7 @@
  * | a publish | clients may get the event twice |
  *
  * **An interrupted call takes nothing away.** A script keeps its jobs, tied locks and tasks when a time-out ends a
- * call, or a signal handler ends a wait by throwing. A wait for a job, a lock or a task is called off: a job or a lock
+ * call, or a signal handler ends a wait by throwing. A wait for a job, a lock or a task is cancelled: a job or a lock
  * that was on its way goes back, and no attempt is spent. Any other call has an unknown outcome. The link is closed
  * instead if a large request was not sent whole, or if a pool's script waited for its next task. With an older node or
  * extension, only the wait for a lock is sure to keep it open.

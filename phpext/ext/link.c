@@ -25,7 +25,7 @@
 
 #define KEEP_BUFFER ((size_t)1 << 20) /* a larger buffer is freed */
 #define GREETING_MS 10000             /* how long the node may take to greet */
-#define CALLED_OFF_MS 1000 /* how long the node may be silent about a call that was called off */
+#define CALLED_OFF_MS 1000 /* how long the node may be silent about a call that was cancelled */
 #define MAX_LOOKS 8 /* for signals after an answer; bounded, because an extension may always ask for an interrupt */
 #define POLL_MS 1000 /* a signal between checking a flag and poll() is noticed after this long */
 
@@ -284,7 +284,7 @@ static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer
 }
 
 #ifndef POGO_STATIC /* a host is never a guest */
-/* Reads the answer to a call that was called off into the buffer, where the next call finds it. The node closes the
+/* Reads the answer to a call that was cancelled into the buffer, where the next call finds it. The node closes the
  * connection of a guest that leaves a large answer unread. If the node is silent, the next call reads the rest. */
 static void drain(pogo_link *l) {
   int64_t until = pogo_now_ms() + CALLED_OFF_MS;
@@ -474,7 +474,7 @@ pogo_outcome pogo_link_hear(pogo_link *l, const pogo_request *r, enum pogo_wait 
 
   if (read_answer(l, how, until)) {
     /* A signal may have come with the answer. If its handler threw after the function has returned, the script
-     * would never see the job or the lock that it holds. So the handler runs while the call can be called off. */
+     * would never see the job or the lock that it holds. So the handler runs while the call can be cancelled. */
     bool can_undo = undo && l->serves[undo];
     if (!can_undo || !stopped_at_last(l, how)) {
       take_answer(l, a);

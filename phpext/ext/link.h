@@ -170,7 +170,7 @@ static inline size_t pogo_request_len(const pogo_request *r) {
   return len;
 }
 
-/* The operation that calls off a request when PHP stops waiting; 0: the node goes on with it. */
+/* The operation that cancels a request when PHP stops waiting; 0: the node goes on with it. */
 static inline uint8_t pogo_undo_of(uint8_t op) {
   switch (op) {
     case POGO_LOCK_ACQUIRE: return POGO_LOCK_ABANDON;

@@ -10,7 +10,7 @@ import (
 )
 
 // pogo_lock_acquire runs beside the goroutine of its connection, which must go on reading: only so does the node
-// notice that the caller has gone, or has called it off.
+// notice that the caller has gone, or has cancelled it.
 
 // acquisition is a connection's last LockAcquire. It is that connection's State.
 type acquisition struct {
@@ -70,7 +70,7 @@ func (s *Server) grant(ctx context.Context, c *link.Conn, r kv.Request) *kv.Gran
 	return &g
 }
 
-// abandonAcquire calls off the last acquire. Its caller ignores the answer, even one that is on its way already.
+// abandonAcquire cancels the last acquire. Its caller ignores the answer, even one that is on its way already.
 func (s *Server) abandonAcquire(c *link.Conn, f *link.Fields) error {
 	if err := f.Done(); err != nil {
 		return err
