@@ -189,6 +189,14 @@ func (c *conn) countAsWorker() bool {
 	return c.worker
 }
 
+// isCrowded reports whether the connection counts against a limit of which half is used. An application must not keep it
+// then, or its idle processes would shut out the others.
+func (c *conn) isCrowded() bool {
+	c.of.mu.Lock()
+	defer c.of.mu.Unlock()
+	return c.trusted && (c.of.trusted > maxConns/2 || c.of.from[c.from] > call.MaxConnsPerIP/2)
+}
+
 // uncount takes the connection out of the limit that it counts against. of.mu is held.
 func (c *conn) uncount() {
 	switch {

@@ -12,6 +12,7 @@ import (
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/outbox"
+	"pogod/queue/queuejson"
 	"pogod/server/admin/handlers"
 	"pogod/server/api"
 	"pogod/server/watch/outboxes"
@@ -35,7 +36,7 @@ func (c *complete) Push(ctx context.Context, body []byte, o command.Origin) (*ou
 	return c.AnswerPushEach(ctx, body, o)
 }
 
-var accepted = outbox.Done{OK: true, Code: command.Accepted}
+var accepted = queuejson.Done{OK: true, Code: command.Accepted}
 
 func (c *complete) Look(context.Context, []byte) (*outbox.Looked, error) {
 	return &outbox.Looked{Done: accepted, SweptAgo: sample[*float64](c)}, c.did("outbox look")

@@ -53,6 +53,9 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 		compress(ctx)
 	}
 	if !c.OnSocket && c.Route != nil && c.Route.Routine {
+		if connOf(ctx).isCrowded() {
+			ctx.SetConnectionClose()
+		}
 		s.reuse.allow(ctx)
 	}
 }

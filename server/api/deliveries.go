@@ -34,7 +34,7 @@ var (
 		Description: "It also gets 409 if somebody has deleted the job. Stop the work then, and release the job.",
 		Example:     `{"timeout":600}`, OptionalBody: true,
 	}))
-	ListSteps = get[queuejson.ListedSteps](deliveryPath+"/steps", Operators|App, ofWorker(Route{
+	ListSteps = get[queuejson.ListedSteps](deliveryPath+"/steps", Readers|App, ofWorker(Route{
 		ID: "listSteps", Summary: "List the steps that a job has kept", Problems: []int{409, 504},
 	}))
 	KeepStep = post[outbox.FinishedStep, queuejson.KeptStep](deliveryPath+"/steps", Operators|App, ofWorker(Route{

@@ -45,7 +45,7 @@ const (
 // ofWorker completes a route that remote workers use.
 func ofWorker(r Route) Route {
 	r.Tag, r.Timeout = "workers", LongestCall
-	r.OfWorker, r.Routine, r.Direct = true, true, true
+	r.OfWorker, r.Routine = true, true
 	return r
 }
 

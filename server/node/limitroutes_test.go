@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// expect sends a request such as "GET /queues", and demands some parts in its answer.
-func (n searchedNode) expect(line, body string, parts ...string) {
+// expect sends a request such as "GET /queues", and demands some parts in its answer, which it returns.
+func (n searchedNode) expect(line, body string, parts ...string) []byte {
 	n.t.Helper()
 	method, path, _ := strings.Cut(line, " ")
 	address := "http://" + n.admin.tcp.Addr().String() + "/api/v1" + path
@@ -27,6 +27,7 @@ func (n searchedNode) expect(line, body string, parts ...string) {
 			n.t.Errorf("%s: no %s in %s (%v)", line, part, answer, err)
 		}
 	}
+	return answer
 }
 
 func TestGroupsAndLimitsOverHTTP(t *testing.T) {

@@ -86,15 +86,18 @@ func (h *locks) holder(c *call.Call) (kv.Held, error) {
 }
 
 func (h *locks) acquire(c *call.Call, asked api.LockAcquire) (kv.Acquired, error) {
-	lease, err := h.leaseOf(c, asked.Delivery)
-	if err != nil {
-		return kv.Acquired{}, err
+	request := kv.Request{
+		Name: asked.Name, Owner: asked.Owner, TTL: duration(asked.TTL), Wait: duration(asked.Wait), Origin: origin(c),
+	}
+	if asked.Delivery != "" {
+		d, err := h.leases.Held(c.Ctx, asked.Delivery)
+		if err != nil {
+			return kv.Acquired{}, refused(ofLock, err)
+		}
+		request.Lease, request.Origin = d.Lease, d.AsOrigin()
 	}
 
-	g, err := h.awaitLock(c, kv.Request{
-		Name: asked.Name, Owner: asked.Owner, TTL: duration(asked.TTL), Wait: duration(asked.Wait), Origin: origin(c),
-		Lease: lease,
-	})
+	g, err := h.awaitLock(c, request)
 	if errors.Is(err, kv.ErrLeaseEnded) {
 		return kv.Acquired{}, refused(ofLock, queue.ErrNotHeld)
 	}

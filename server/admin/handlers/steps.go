@@ -28,24 +28,18 @@ type steps struct {
 
 func (h steps) handlers() []call.Handler {
 	return []call.Handler{
-		h.ifHeld(call.Answer(api.ListSteps, h.list)),
-		h.ifHeld(call.WithReader(api.KeepStep, readStep, h.keep)),
-		h.ifHeld(call.WithBody(api.SleepDelivery, h.sleep)),
-		h.ifHeld(call.WithBody(api.AwaitSignal, h.wait)),
+		call.Answer(api.ListSteps, h.list),
+		call.WithReader(api.KeepStep, readStep, h.keep),
+		call.WithBody(api.SleepDelivery, h.sleep),
+		call.WithBody(api.AwaitSignal, h.wait),
 	}
 }
 
-// ifHeld runs a handler only for the delivery of a remote worker.
-func (h steps) ifHeld(next call.Handler) call.Handler {
-	return call.Handler{Route: next.Route, Serve: func(c *call.Call) error {
-		if _, err := deliveryOf(c, h.leases); err != nil {
-			return err
-		}
-		return next.Serve(c)
-	}}
-}
-
 func (h steps) list(c *call.Call) (queuejson.ListedSteps, error) {
+	if _, err := deliveryOf(c, h.leases); err != nil {
+		return queuejson.ListedSteps{}, err
+	}
+
 	all, err := h.client.Steps(c.Ctx, c.Name, c.ID)
 	return queuejson.OfListedSteps(all), refused(c.Subject, err)
 }
@@ -56,16 +50,28 @@ func readStep(c *call.Call) (client.Work, error) {
 }
 
 func (h steps) keep(c *call.Call, work client.Work) (queuejson.KeptStep, error) {
+	if _, err := deliveryOf(c, h.leases); err != nil {
+		return queuejson.KeptStep{}, err
+	}
+
 	earlier, err := h.client.KeepStep(c.Ctx, c.Name, c.ID, work)
 	return queuejson.OfKeptStep(work.Result, earlier), refused(c.Subject, err)
 }
 
 func (h steps) sleep(c *call.Call, asked api.Sleep) (queuejson.Suspension, error) {
+	if _, err := deliveryOf(c, h.leases); err != nil {
+		return queuejson.Suspension{}, err
+	}
+
 	ended, err := h.client.Sleep(c.Ctx, c.Name, c.ID, asked.Name, duration(asked.Delay))
 	return queuejson.OfSuspension(ended), refused(c.Subject, err)
 }
 
 func (h steps) wait(c *call.Call, asked api.Await) (queuejson.Suspension, error) {
+	if _, err := deliveryOf(c, h.leases); err != nil {
+		return queuejson.Suspension{}, err
+	}
+
 	timeout := queue.Forever
 	if asked.Timeout != nil {
 		timeout = duration(*asked.Timeout)
