@@ -88,6 +88,7 @@ func TestDeadNodesJobsAreFreeWhenItsSessionEnds(t *testing.T) {
 // no session ends, what runs goes on. POGOD_PAUSE is how long, 15s without.
 func TestAllThreePausedForAMinute(t *testing.T) {
 	harness.NotTwice(t)
+	t.Parallel()
 	long, err := time.ParseDuration(cmp.Or(os.Getenv("POGOD_PAUSE"), "15s"))
 	if err != nil {
 		t.Fatal(err)
@@ -196,6 +197,7 @@ func takeAll(c *harness.Cluster) map[string]int {
 // TestPushesDuringAnElectionWaitAndSucceed kills the leader and pushes on the others.
 func TestPushesDuringAnElectionWaitAndSucceed(t *testing.T) {
 	harness.NotTwice(t)
+	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)
 	leader := c.Leader()
 	c.Nodes[leader].Kill()

@@ -166,6 +166,7 @@ func TestFollowerPausedPastTheLog(t *testing.T) {
 // elect a leader that has never seen the entry.
 func TestAWipedNodeDoesNotHelpElectALeaderWithoutAnAcceptedEntry(t *testing.T) {
 	harness.NotTwice(t)
+	t.Parallel()
 	for name, spoil := range map[string][]string{
 		"all but its id": {"log", "state.db", "snapshot.json"},
 		"the log":        {"log"},

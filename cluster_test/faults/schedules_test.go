@@ -166,6 +166,7 @@ func judgeSlots(slots map[string][]int64) (twice, none int64) {
 // TestControlSlotTwice takes a node that accepts some slots twice: the jobs must tell.
 func TestControlSlotTwice(t *testing.T) {
 	harness.NotTwice(t)
+	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, "seeded"), "")
 	n.Env, n.PHP = []string{bugEnv + "=" + bugSlotTwice}, eachSecond()
 	n.Up()
