@@ -105,6 +105,7 @@ func newBesieged(t *testing.T) *siege {
 		declareOptionQueues(n)
 		declareLimitQueues(n)
 		declareStepQueues(n)
+		admitRemoteWorkers(n)
 		declareOutboxQueue(n)
 		declareBackfills(n)
 		declareStepWorker(n, s.pages.app)

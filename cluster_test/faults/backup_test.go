@@ -37,18 +37,22 @@ func backup(n *harness.Node, file string) (doc saved) {
 
 // TestBackupAndRestore saves a follower under load, and begins a new cluster of three with
 // that: jobs of every state are there, on all nodes, and go on. So are locks and values, and
-// steps, sleeps and signals.
+// steps, sleeps and signals. The job of a remote worker is ready again.
 // POGOD_BACKUP_JOBS says how many jobs there are, 2,000 without.
 func TestBackupAndRestore(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "b")
 	jobs := harness.EnvInt(t, "POGOD_BACKUP_JOBS", 2000)
-	old := harness.NewCluster(t, harness.Build(t, ""), declareStepQueues)
+	old := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
+		declareStepQueues(n)
+		declareRemoteQueues(n)
+	})
 	leads := old.Leader()
 	lead, follower := old.Nodes[leads], old.Nodes[(leads+1)%3]
 
 	keys, steps := keepKeys(follower), keepSteps(follower)
+	remote := startRemoteJob(follower, "saved", longTimeout)
 	worker := lead.Caller(link.RoleWorker, harness.WorkerExt)
 	lead.Done("push", harness.QueueLater, "to fail")
 	worker.FailNext("to fail", "it broke")
@@ -67,6 +71,7 @@ func TestBackupAndRestore(t *testing.T) {
 		doc.Index == 0 || doc.Cluster == "" || doc.Format != 2 {
 		t.Fatalf("%+v %v", doc, err)
 	}
+	unsaved := startRemoteJobFarAhead(lead)
 	for _, n := range old.Nodes {
 		n.Kill()
 	}
@@ -74,6 +79,7 @@ func TestBackupAndRestore(t *testing.T) {
 	began := time.Now()
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 		declareStepQueues(n)
+		declareRemoteQueues(n)
 		if n.Addr != old.Nodes[0].Addr {
 			return
 		}
@@ -99,6 +105,7 @@ func TestBackupAndRestore(t *testing.T) {
 		keys.areOn(n)
 		steps.areOn(n)
 	}
+	remote.isRestoredOn(c.Nodes[1], unsaved)
 	steps.endOn(c.Nodes[0])
 	testRestoredClusterWorks(t, c, running)
 }

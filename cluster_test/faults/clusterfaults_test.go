@@ -25,7 +25,7 @@ const longRun = 5 * time.Minute
 // their limits and their order, and spend no attempt on that. The nodes compare their states all the time, and must
 // find no difference but those that the test makes. A job that is retried again and again must stay one job. Jobs with
 // steps must do each of them, push each child once, and get the signals that were accepted. Each row of an outbox must
-// become one job.
+// become one job. Remote workers must keep their leases and tied locks, and spend no attempt on an offer.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
 // are reloaded, members get twins, and states differ, too. There is a worker node then, and all nodes serve sockets,
@@ -42,7 +42,7 @@ func TestClusterFaults(t *testing.T) {
 	}
 
 	s, kinds := &siege{}, strikeKinds
-	stepQueues := []string{harness.QueueSteps}
+	stepQueues := []string{harness.QueueSteps, harness.QueueStepsRemote}
 	if names != "" {
 		s, kinds = newBesieged(t), strikeKindsOf(t, names)
 		stepQueues = append(stepQueues, harness.QueueStepsPHP)
@@ -54,6 +54,7 @@ func TestClusterFaults(t *testing.T) {
 			declareOptionQueues(n)
 			declareLimitQueues(n)
 			declareStepQueues(n)
+			admitRemoteWorkers(n)
 			declareOutboxQueue(n)
 			declareBackfills(n)
 			n.FastWay = true
@@ -62,6 +63,7 @@ func TestClusterFaults(t *testing.T) {
 
 	s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
 	s.stepped = startStepLoad(s.c, seed, stepPace, stepQueues)
+	s.remote = startRemoteLoad(s.stepped, remotePace)
 	s.rows = startOutboxLoad(s.c, seed, transactionPace)
 	s.fills = startBackfillLoad(s.c)
 	s.comparisons = startCompareLoad(s.c)
@@ -102,6 +104,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	if s.stepped != nil {
 		s.stepped.requireEnough(time.Since(begin))
 	}
+	if s.remote != nil {
+		s.remote.windDown(time.Since(begin))
+	}
 
 	c.Whole()
 	if line, err := s.l.Ask("stop", nil); err != nil || line != "stopped" {
@@ -116,6 +121,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	}
 	if s.stepped != nil {
 		found = append(found, s.stepped.finish()...)
+	}
+	if s.remote != nil {
+		found = append(found, s.remote.finish()...)
 	}
 	if s.rows != nil {
 		found = append(found, s.rows.finish()...)

@@ -117,6 +117,7 @@ type siege struct {
 	keys    *keyLoad              // nil: there is no load of locks and counters
 	limits  *limitLoad            // nil: there is no load of queues with limits
 	stepped *stepLoad             // nil: there is no load of jobs with steps
+	remote  *remoteLoad           // nil: there are no remote workers
 	rows    *outboxLoad           // nil: there is no load of an outbox
 	fills   *backfillLoad         // nil: there is no load of back-fills
 	pages   *pageLoad             // nil: the nodes serve none

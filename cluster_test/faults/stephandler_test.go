@@ -11,11 +11,26 @@ import (
 	"pogod/internal/link"
 )
 
+// stepCalls are what a handler does with one delivery, over the link or as a remote worker.
+type stepCalls interface {
+	list() stepAnswer
+	keep(step, result, child string) stepAnswer
+	keepLate(step, result, child string) stepAnswer // from another goroutine, through any node
+	sleep(name string, lasts time.Duration) stepAnswer
+	wait(name string, timeout time.Duration) stepAnswer
+
+	ack()
+	release()
+	fail()
+	die()   // as if its process had died
+	stall() // until it has lost its lease
+}
+
 // stepAttempt is a handler of stepLoad. It makes the calls that Pogod\Job makes. Its methods report whether the attempt
 // goes on.
 type stepAttempt struct {
 	load     *stepLoad
-	caller   *stepCaller
+	calls    stepCalls
 	delivery stepDelivery
 	job      stepJob
 	ended    map[string]string // the results of what the job was past when the attempt began, by kind and name
@@ -27,21 +42,28 @@ func (l *stepLoad) work(k *stepCaller) {
 	if !ok {
 		return
 	}
-	a := &stepAttempt{load: l, caller: k, delivery: d, ended: map[string]string{}}
+
+	lost := 0
+	if d.attempts > 1 {
+		lost = lostAttempts(k.nodes[0], d.Queue, d.Job)
+	}
+	l.handle(linkSteps{l, k, d}, d, lost)
+}
+
+// handle makes one attempt. lost is that of its StepEvent.
+func (l *stepLoad) handle(calls stepCalls, d stepDelivery, lost int) {
+	a := &stepAttempt{load: l, calls: calls, delivery: d, ended: map[string]string{}}
 	if err := json.Unmarshal([]byte(d.payload), &a.job); err != nil {
 		l.c.T.Errorf("job %s: %v", d.Job, err)
 	}
 
 	began := a.event(harness.JobBegan)
-	began.Attempts = d.attempts
-	if d.attempts > 1 {
-		began.Lost = lostAttempts(k.nodes[0], d.Queue, d.Job)
-	}
+	began.Attempts, began.Lost = d.attempts, lost
 	l.note(began)
 
 	if a.readSteps() && a.step(1) && a.step(2) && a.sleep() && a.step(3) && a.wait() && a.step(4) && a.step(5) {
 		l.note(a.event(harness.JobDone))
-		k.call(d.request(link.Ack))
+		calls.ack()
 	}
 }
 
@@ -57,16 +79,15 @@ func (a *stepAttempt) noteResult(what harness.StepWhat, step int, result string)
 	a.load.note(e)
 }
 
-func (a *stepAttempt) ask(call string, request link.Builder) (answer stepAnswer, goesOn bool) {
-	answer = a.caller.ask(request)
+func (a *stepAttempt) goesOnAfter(call string, answer stepAnswer) bool {
 	if !answer.accepted() && !answer.NotHeld {
 		a.load.unexpected(call, a.job.Number, answer)
 	}
-	return answer, answer.accepted() && !answer.Suspended
+	return answer.accepted() && !answer.Suspended
 }
 
 func (a *stepAttempt) readSteps() bool {
-	answer, goesOn := a.ask("the list of steps", a.delivery.request(link.Steps))
+	answer := a.calls.list()
 	for _, s := range answer.Steps {
 		switch {
 		case s.Result != nil:
@@ -75,7 +96,7 @@ func (a *stepAttempt) readSteps() bool {
 			a.ended[s.Kind+" "+s.Name] = ""
 		}
 	}
-	return goesOn
+	return a.goesOnAfter("the list of steps", answer)
 }
 
 func (a *stepAttempt) step(number int) bool {
@@ -85,15 +106,16 @@ func (a *stepAttempt) step(number int) bool {
 	}
 
 	a.reviveEarlier(number)
-	return a.survive(number) && a.keep(number)
+	return a.survive(number) && a.keep(number, a.calls.keep)
 }
 
-func (a *stepAttempt) keep(step int) bool {
+func (a *stepAttempt) keep(step int, call func(step, result, child string) stepAnswer) bool {
 	d := &a.delivery
 	child := asJSON(stepChild{a.job.Number, step, d.Lease})
 
 	a.noteResult(harness.StepRan, step, "")
-	answer, goesOn := a.ask("a step", d.keeping(fmt.Sprint(step), fmt.Sprint(d.Lease), child))
+	answer := call(fmt.Sprint(step), fmt.Sprint(d.Lease), child)
+	goesOn := a.goesOnAfter("a step", answer)
 	if goesOn {
 		a.noteResult(harness.StepPassed, step, answer.Result)
 	}
@@ -102,20 +124,20 @@ func (a *stepAttempt) keep(step int) bool {
 
 // survive ends some attempts within a step.
 func (a *stepAttempt) survive(step int) bool {
-	d := &a.delivery
 	switch luck := rand.IntN(100); {
-	case step == a.job.StallsAt && d.attempts == 1: // until its time-out has taken its lease
+	case step == a.job.StallsAt && a.delivery.attempts == 1:
 		a.abandon(step)
-	case luck < 2: // as if its process had died
+		a.calls.stall()
+	case luck < 2:
 		a.abandon(step)
-		a.caller.close()
+		a.calls.die()
 	case luck < 6:
 		a.noteResult(harness.StepRan, step, "")
 		a.load.note(a.event(harness.JobThrew))
-		a.caller.call(d.request(link.Release).Int(0))
+		a.calls.release()
 	case luck < 9:
 		a.noteResult(harness.StepRan, step, "")
-		a.caller.call(d.request(link.Fail).String("on purpose"))
+		a.calls.fail()
 	default:
 		return true
 	}
@@ -125,7 +147,7 @@ func (a *stepAttempt) survive(step int) bool {
 func (a *stepAttempt) abandon(step int) {
 	a.load.mu.Lock()
 	defer a.load.mu.Unlock()
-	a.load.abandoned[[2]int{a.job.Number, step}] = a.delivery
+	a.load.abandoned[[2]int{a.job.Number, step}] = a
 }
 
 // reviveEarlier lets an attempt that was abandoned in this step finish it, through any node. This is the worst moment:
@@ -133,14 +155,12 @@ func (a *stepAttempt) abandon(step int) {
 func (a *stepAttempt) reviveEarlier(step int) {
 	l, at := a.load, [2]int{a.job.Number, step}
 	l.mu.Lock()
-	d, isAbandoned := l.abandoned[at]
+	earlier, isAbandoned := l.abandoned[at]
 	delete(l.abandoned, at)
 	l.mu.Unlock()
 
 	if isAbandoned {
-		earlier := &stepAttempt{load: l, caller: l.caller(l.c.Nodes...), delivery: d, job: a.job}
-		defer earlier.caller.close()
-		earlier.keep(step)
+		earlier.keep(step, earlier.calls.keepLate)
 	}
 }
 
@@ -148,16 +168,15 @@ func (a *stepAttempt) sleep() bool {
 	if _, hasSlept := a.ended["sleep nap"]; hasSlept {
 		return true
 	}
-	_, goesOn := a.ask("its sleep", a.delivery.suspending(link.Sleep, "nap", harness.StepSleep))
-	return goesOn
+	return a.goesOnAfter("its sleep", a.calls.sleep("nap", harness.StepSleep))
 }
 
 func (a *stepAttempt) wait() bool {
 	value, hasEnded := a.ended["signal "+signalName]
 	if !hasEnded {
 		timeout := time.Duration(a.job.Timeout * float64(time.Second))
-		answer, goesOn := a.ask("its wait", a.delivery.suspending(link.WaitFor, signalName, timeout))
-		if !goesOn {
+		answer := a.calls.wait(signalName, timeout)
+		if !a.goesOnAfter("its wait", answer) {
 			return false
 		}
 		value = answer.Result
@@ -166,3 +185,34 @@ func (a *stepAttempt) wait() bool {
 	a.noteResult(harness.JobWaited, 0, value)
 	return true
 }
+
+// linkSteps are the stepCalls of a worker on a node.
+type linkSteps struct {
+	load     *stepLoad
+	caller   *stepCaller
+	delivery stepDelivery
+}
+
+func (s linkSteps) list() stepAnswer { return s.caller.ask(s.delivery.request(link.Steps)) }
+
+func (s linkSteps) keep(step, result, child string) stepAnswer {
+	return s.caller.ask(s.delivery.keeping(step, result, child))
+}
+
+func (s linkSteps) keepLate(step, result, child string) stepAnswer {
+	return s.load.askAny(s.delivery.keeping(step, result, child))
+}
+
+func (s linkSteps) sleep(name string, lasts time.Duration) stepAnswer {
+	return s.caller.ask(s.delivery.suspending(link.Sleep, name, lasts))
+}
+
+func (s linkSteps) wait(name string, timeout time.Duration) stepAnswer {
+	return s.caller.ask(s.delivery.suspending(link.WaitFor, name, timeout))
+}
+
+func (s linkSteps) ack()     { s.caller.call(s.delivery.request(link.Ack)) }
+func (s linkSteps) release() { s.caller.call(s.delivery.request(link.Release).Int(0)) }
+func (s linkSteps) fail()    { s.caller.call(s.delivery.request(link.Fail).String("on purpose")) }
+func (s linkSteps) die()     { s.caller.close() }
+func (s linkSteps) stall()   {} // its time-out takes the lease

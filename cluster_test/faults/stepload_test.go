@@ -24,7 +24,7 @@ const (
 	stepPace      = time.Second / 3 // between two jobs
 	jobsPerMinute = 100             // must end while faults strike
 	stepConsumers = 12              // on each node, and as many for children: enough for slow commits
-	phpOneIn      = 5               // of the jobs, if there are PHP workers
+	shareOneIn    = 5               // of the jobs is for PHP workers, if there are any, and one for remote workers
 	forgetOneIn   = 15              // of the answers
 	stallTimeout  = time.Second     // of a job that stalls
 	signalName    = "paid"
@@ -77,7 +77,7 @@ type stepLoad struct {
 
 	mu        sync.Mutex               // guards the rest
 	cues      map[[2]int]chan struct{} // by job and step; closed when that child has come
-	abandoned map[[2]int]stepDelivery  // likewise: the attempt that was cut off in it
+	abandoned map[[2]int]*stepAttempt  // likewise: the attempt that was cut off in it
 	found     []harness.Violation
 }
 
@@ -95,7 +95,7 @@ func declareStepWorker(n *harness.Node, app string) {
 		"queues = [%[1]q]\nprocesses = 2\nenv = { RECORD = %q }\n", harness.QueueStepsPHP, stepRecord(n.T))
 }
 
-// startStepLoad pushes a job after each pace. queues has QueueSteps, and QueueStepsPHP if that has workers.
+// startStepLoad pushes a job after each pace. queues has QueueSteps, and the others that have workers.
 func startStepLoad(c *harness.Cluster, seed uint64, pace time.Duration, queues []string) *stepLoad {
 	hasAtLeast(c.Nodes[0], stepsLevel)
 	record, err := os.OpenFile(stepRecord(c.T), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
@@ -105,7 +105,7 @@ func startStepLoad(c *harness.Cluster, seed uint64, pace time.Duration, queues [
 
 	l := &stepLoad{
 		c: c, queues: queues, record: record,
-		cues: map[[2]int]chan struct{}{}, abandoned: map[[2]int]stepDelivery{},
+		cues: map[[2]int]chan struct{}{}, abandoned: map[[2]int]*stepAttempt{},
 	}
 	var pushing context.Context
 	l.ctx, l.stop = context.WithCancel(c.T.Context())
@@ -177,8 +177,9 @@ func (l *stepLoad) produce(ctx context.Context, r *rand.Rand, pace time.Duration
 }
 
 func (l *stepLoad) queueOf(job int) string {
-	if job%phpOneIn == 0 && slices.Contains(l.queues, harness.QueueStepsPHP) {
-		return harness.QueueStepsPHP
+	shares := [shareOneIn]string{harness.QueueStepsPHP, harness.QueueStepsRemote}
+	if name := shares[job%shareOneIn]; slices.Contains(l.queues, name) {
+		return name
 	}
 	return harness.QueueSteps
 }
@@ -371,15 +372,20 @@ func TestControlSteps(t *testing.T) {
 			n.Up()
 			l := startStepLoad(&harness.Cluster{T: t, Nodes: []*harness.Node{n}}, 1, stepPace/8,
 				[]string{harness.QueueSteps})
-
-			harness.Eventually(t, fmt.Sprint("the bug is found: ", want), func() bool {
-				found := l.judge().Violations
-				i := slices.IndexFunc(found, func(v harness.Violation) bool { return v.Kind == want })
-				if i >= 0 {
-					t.Log(found[i])
-				}
-				return i >= 0
-			})
+			awaitViolation(t, want, func() []harness.Violation { return l.judge().Violations })
 		})
 	}
+}
+
+// awaitViolation waits until a load has found one of that kind.
+func awaitViolation(t *testing.T, want harness.Kind, soFar func() []harness.Violation) {
+	t.Helper()
+	harness.Eventually(t, fmt.Sprint("the bug is found: ", want), func() bool {
+		found := soFar()
+		i := slices.IndexFunc(found, func(v harness.Violation) bool { return v.Kind == want })
+		if i >= 0 {
+			t.Log(found[i])
+		}
+		return i >= 0
+	})
 }

@@ -15,6 +15,7 @@ const (
 	firstLevel  = 1
 	limitsLevel = 2 // it adds groups and limits, and locks and values
 	stepsLevel  = 3 // it adds steps, trails and outboxes
+	remoteLevel = 4 // it adds remote workers
 )
 
 // oldRelease is a release that can be replaced one node at a time.
@@ -50,7 +51,7 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 // may fail and nothing may be lost. Locks, values, groups and limits are under load from the level
 // that has them. Below it, the first two are refused, and the others ignored. Steps and outboxes are under load if
 // the release has them. Otherwise they are refused until the level has risen, and then a job that the release has
-// pushed does its steps. At the end the release is refused.
+// pushed does its steps. Remote workers are refused until then too. At the end the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
@@ -86,6 +87,8 @@ type upgrade struct {
 	stepped *stepLoad
 	rows    *outboxLoad
 	steps   *keptSteps
+
+	remote earlyRemoteJob
 }
 
 // newUpgrade starts three nodes of the release. prepare is as for NewCluster.
@@ -96,6 +99,7 @@ func newUpgrade(t *testing.T, from oldRelease, current string, prepare func(*har
 		prepare(n)
 		declareOptionQueues(n)
 		declareStepQueues(n)
+		declareRemoteQueues(n)
 		if from.level >= stepsLevel {
 			declareOutboxQueue(n)
 		}
@@ -138,6 +142,7 @@ func (u *upgrade) startLimitsAndKeys(lasts time.Duration) {
 // roll takes the cluster through the upgrade. Each version leads in each mixture.
 func (u *upgrade) roll() {
 	level := u.from.level
+	u.remote = pushForRemote(u.Nodes[0])
 	u.replace(0, u.current)
 	u.worksUnder(level, 1, 0)
 	u.replace(1, u.current)
@@ -167,6 +172,7 @@ func (u *upgrade) roll() {
 	if level < stepsLevel {
 		u.beginStepsAndOutboxes()
 	}
+	u.remote.runsOn(u.Nodes...)
 }
 
 // beginStepsAndOutboxes uses what was refused before the level rose.
@@ -219,6 +225,9 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 			if n.Bin == u.current && level < stepsLevel {
 				u.steps.areRefusedOn(n)
 				refusesOutboxes(n)
+			}
+			if n.Bin == u.current && level < remoteLevel {
+				u.remote.isRefusedOn(n)
 			}
 			if u.kept != nil {
 				u.kept.areOn(n)

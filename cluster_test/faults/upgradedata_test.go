@@ -130,10 +130,12 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 	n := harness.NewNode(t, release, "")
 	n.PHP = eachSecond()
 	declareStepQueues(n)
+	declareRemoteQueues(n)
 	n.Up()
 	begin := time.Now()
 	reaches(n, from.level)
 	stock(n, "first")
+	remote := pushForRemote(n)
 
 	var steps *keptSteps
 	if from.level >= stepsLevel {
@@ -161,6 +163,9 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 	hold := holdLevel(from.level)
 	replace(n.Stop, current, from.level, hold)
 	stock(n, "held")
+	if from.level < remoteLevel {
+		remote.isRefusedOn(n)
+	}
 	if from.level < limitsLevel {
 		refusesKeys(n)
 	} else {
@@ -170,6 +175,7 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 	stock(n, "back")
 	replace(n.Stop, current, currentLevel)
 	stock(n, "risen")
+	remote.runsOn(n)
 	if keys == nil {
 		keys = keepKeys(n)
 	}

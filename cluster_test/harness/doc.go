@@ -65,4 +65,11 @@
 // is the lease that ran it, and its child carries that result. So every result names its attempt, and the ids of the
 // children say how much cluster time a sleep or a wait took. No fault excuses anything. A step may run any number of
 // times until it is kept. A signal whose outcome is unknown may have arrived or not.
+//
+// # Remote workers
+//
+// A [RemoteChecker] judges their leases, attempts and tied locks. A lease holds until its worker or the operator sends
+// a call that ends it, or until its time is over. No fault of a node excuses anything. A worker repeats each accept
+// until it knows the outcome, so it sees every attempt, and the number of each must follow from the one before. The
+// exception is an accept that was repeated for longer than the shortest lease lasts.
 package harness

@@ -59,7 +59,13 @@ const (
 	SignalLost   Kind = "accepted signal lost"        // its job got another value, or none
 	SignalGot    Kind = "refused signal received"     // or one that nobody sent
 	WokeEarly    Kind = "sleep ended early"           // or a wait timed out early
-	NeverEnded   Kind = "job did not end"             // one with steps, when the faults were over
+	NeverEnded   Kind = "job did not end"             // one with steps or of remote workers, after the faults
+
+	LeaseLost     Kind = "remote lease lost"             // a call got not_held, though nothing had ended its lease
+	LeaseOfOffer  Kind = "offer's lease delivered"       // so giving the offer back would free a job that runs
+	AttemptNotRun Kind = "attempt counted without a run" // for an offer, a lost answer or a sleep
+	LockLost      Kind = "tied lock lost"                // while its lease held, or after it was untied
+	LockStranded  Kind = "tied lock stranded"            // held after the end of its lease
 
 	RowTwice Kind = "row pushed twice" // one row of an outbox made two jobs
 	RowLost  Kind = "row never pushed" // or its job never came

@@ -244,6 +244,12 @@ const (
 	QueueChildren = "children"  // the jobs that steps push
 )
 
+// The queues of remote workers.
+const (
+	QueueRemote      = "remote"
+	QueueStepsRemote = "steps-remote" // their share of the jobs of stepLoad
+)
+
 // QueueRows gets the rows of outboxLoad.
 const QueueRows = "rows"
 
