@@ -22,7 +22,7 @@ const (
 const (
 	signPushed        = "jobs without steps"
 	signDelivered     = "deliveries"
-	signAcceptedAgain      = "deliveries by a repeated accept"
+	signAcceptedAgain = "deliveries by a repeated accept"
 	signDeclined      = "offers declined"
 	signNext          = "offers that came with a settle"
 	signKilledPolling = "workers killed while polling"
