@@ -90,6 +90,7 @@ var kinds = []Kind{
 	TooManyLeases, TooFast, OutOfOrder, AttemptSpent, attemptUnseen, PageFailed, OlderServed, OrderedEarly, EventWrong,
 	OriginalDisplaced, TwinAdmitted, TwinGotData, StepRanAgain, StepChanged, StepStale, ChildTwice, ChildLost,
 	ChildOrphan, SignalLost, SignalGot, WokeEarly, NeverEnded, RowTwice, RowLost,
+	LeaseLost, LeaseOfOffer, AttemptNotRun, LockLost, LockStranded,
 }
 
 // Violation is one thing that should not have happened.
