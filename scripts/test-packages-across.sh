@@ -23,7 +23,8 @@ run() {
 	cp -a "$1"/{php,docs,server,composer.json,LICENSE} scripts "$2/bin" "$dir"
 	cp "$1"/scripts/test-{laravel,symfony}.sh "$dir/scripts"
 
-	SYMFONY_SUITES=forky "$dir/scripts/test-symfony.sh" --filter "$symfony" >"$dir/symfony.log" 2>&1 &
+	SYMFONY_SUITES=forky WORKERS=local "$dir/scripts/test-symfony.sh" --filter "$symfony" \
+		>"$dir/symfony.log" 2>&1 &
 	pid=$!
 	"$dir/scripts/test-laravel.sh" --filter "$laravel" || status=1
 	wait "$pid" || status=1

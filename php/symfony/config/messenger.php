@@ -15,6 +15,9 @@ use Pogod\Symfony\Messenger\TransportFactory;
 use Pogod\Symfony\Move\MoveCommand;
 use Pogod\Symfony\Outbox\OutboxCommand;
 use Pogod\Symfony\Outbox\Stores;
+use Pogod\Symfony\Outbox\Sweeping;
+use Pogod\Symfony\Remote\CommandListener;
+use Pogod\Symfony\Remote\Consumer;
 use Pogod\Symfony\Steps\FailedJobs;
 use Symfony\Component\Messenger\Event\WorkerMessageReceivedEvent;
 
@@ -22,7 +25,7 @@ return static function (ContainerConfigurator $container): void {
     $services = $container->services();
 
     $services->set(Deliveries::class)
-        ->args([service('logger')])
+        ->args([service(Client::class), service('logger')])
         ->tag('kernel.event_listener', ['method' => 'onReceived', 'event' => WorkerMessageReceivedEvent::class])
         ->tag('monolog.logger', ['channel' => 'messenger']);
 
@@ -36,7 +39,9 @@ return static function (ContainerConfigurator $container): void {
         ])
         ->tag('messenger.transport_factory');
 
-    $services->set(OutboxCommand::class)->args([service(Stores::class)->nullOnInvalid()])->tag('console.command');
+    $services->set(OutboxCommand::class)
+        ->args([service(Stores::class)->nullOnInvalid(), service(Sweeping::class)->nullOnInvalid()])
+        ->tag('console.command');
 
     $services->set(MoveCommand::class)
         ->args([
@@ -62,6 +67,20 @@ return static function (ContainerConfigurator $container): void {
     $services->set(RestartSignal::class)
         ->args([service_closure(Client::class), service('cache.messenger.restart_workers_signal')->nullOnInvalid()])
         ->tag('kernel.event_listener', ['event' => 'console.terminate']);
+
+    $services->set(CommandListener::class)->tag('kernel.event_listener', ['event' => 'console.command']);
+
+    $services->set(Consumer::class)
+        ->args([
+            service(CommandListener::class),
+            service(Client::class),
+            service(TransportFactory::class),
+            service(Deliveries::class),
+            service('event_dispatcher'),
+            service('logger'),
+        ])
+        ->tag('kernel.event_subscriber')
+        ->tag('monolog.logger', ['channel' => 'messenger']);
 
     $services->set(Loop::class)->public()->args([
         abstract_arg('the transports'),

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Symfony\Component\DependencyInjection\Loader\Configurator;
 
+use Pogod\Client;
 use Pogod\Symfony\Outbox\AfterBus\Holding;
 use Pogod\Symfony\Outbox\OutboxesPass;
 use Pogod\Symfony\Outbox\RequestEnd;
@@ -26,6 +27,7 @@ return static function (ContainerConfigurator $container): void {
     $services->set(Sweeping::class)->public()
         ->args([
             service(Stores::class),
+            service(Client::class),
             service('services_resetter'),
             service('cache.messenger.restart_workers_signal')->nullOnInvalid(),
             service('doctrine.debug_data_holder')->nullOnInvalid(),

@@ -4,9 +4,11 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Tests;
 
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Symfony\Tests\Support\TestCase;
 use Pogod\Tests\Server;
 
+#[Group('jobs')]
 final class ClusterTest extends TestCase
 {
     private const MESSAGES = 126;

@@ -5,14 +5,17 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Tests;
 
 use PHPUnit\Framework\Attributes\DataProvider;
+use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\TestCase;
 use Pogod\Symfony\Tests\Support\Project;
+use Pogod\Symfony\Tests\Support\RemoteWorkers;
 use Symfony\Component\Process\Process;
 
 /**
  * Plays compare/scenarios with messenger:consume on Doctrine's transport, with the worker script, and with that command
  * on pogod. A scenario is a function and what its record must have: a text, and how often.
  */
+#[Group('jobs')]
 final class CompareTest extends TestCase
 {
     /** @var array<string, array<string, string>> by way and scenario */
@@ -21,7 +24,7 @@ final class CompareTest extends TestCase
     public static function setUpBeforeClass(): void
     {
         $plays = [];
-        foreach (['doctrine', 'script', 'consume'] as $way) {
+        foreach (['doctrine', ...self::waysOnPogod()] as $way) {
             $dir = Project::installed('compare')->dir;
             $env = ['SCHEME' => $way === 'doctrine' ? 'sqlite' : 'pogod', 'POGOD_SOCKET' => "$dir/node.sock"];
             $code = sprintf('require %s; require "Stage.php";', var_export(__DIR__ . '/bootstrap.php', true))
@@ -53,7 +56,13 @@ final class CompareTest extends TestCase
             $this->assertSame($times, substr_count($model, $text), "How often \"$text\" is in:\n$model");
         }
 
-        $this->assertSame($model, self::$records['script'][$name], 'The worker script differs.');
-        $this->assertSame($model, self::$records['consume'][$name], 'messenger:consume on pogod differs.');
+        foreach (self::waysOnPogod() as $way) {
+            $this->assertSame($model, self::$records[$way][$name], "The way \"$way\" differs.");
+        }
+    }
+
+    private static function waysOnPogod(): array
+    {
+        return RemoteWorkers::areUsed() ? ['consume'] : ['script', 'consume'];
     }
 }

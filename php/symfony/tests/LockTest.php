@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Tests;
 
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\TestCase;
@@ -121,6 +122,7 @@ final class LockTest extends TestCase
         $this->assertSame(255, $process->wait());
     }
 
+    #[Group('jobs')]
     public function testLimitsAndDeduplicationHoldAcrossNodes(): void
     {
         $nodes = $this->serveCluster();

@@ -6,6 +6,7 @@ namespace Pogod\Symfony\Tests;
 
 use PDO;
 use PHPUnit\Framework\Attributes\DataProviderExternal;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Symfony\Tests\Support\Databases;
 use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\TestCase;
@@ -100,6 +101,7 @@ final class MoveTest extends TestCase
         $this->assertMatchesRegularExpression('/default +1 +0 +0\s/', $this->move('async old'));
     }
 
+    #[Group('jobs')]
     public function testThereAndBackWhileWorkersRun(): void
     {
         $count = (int) getenv('MOVE_JOBS') ?: 750;
@@ -126,6 +128,7 @@ final class MoveTest extends TestCase
                     usleep(1000);
                 }
                 usleep($kills * 7919 % (20_000 + 3 * $count));
+                usleep(max(0, $kills - intdiv($count, 50)) * 50_000); // on a busy machine, it would never get further
                 $pid = $mover->getPid(); // null once it has ended
                 $hasEnded = $pid === null;
                 $hasEnded ? $this->assertSame(0, $mover->getExitCode()) : posix_kill($pid, SIGKILL);

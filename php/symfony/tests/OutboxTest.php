@@ -7,6 +7,7 @@ namespace Pogod\Symfony\Tests;
 use Doctrine\DBAL\Connections\PrimaryReadReplicaConnection;
 use PDO;
 use PHPUnit\Framework\Attributes\DataProviderExternal;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\PushesFailed;
 use Pogod\Symfony\Tests\Support\Databases;
@@ -291,6 +292,7 @@ final class OutboxTest extends OutboxTestCase
         $this->assertStringContainsString('"defualt", but doctrine.dbal has only: default, second, plain.', $said);
     }
 
+    #[Group('jobs')]
     public function testConsumerStandsInForTheSweeper(): void
     {
         $this->use($database = Databases::create('sqlite'));
@@ -299,13 +301,14 @@ final class OutboxTest extends OutboxTestCase
         (new PDO("sqlite:$database[path]"))->exec("UPDATE pogod_outbox SET id = '0' || substr(id, 2)"); // long ago
 
         $this->env['PROFILER'] = '1';
-        $consumer = self::$project->start('pogod php bin/console messenger:consume small', $this->env);
+        $consumer = self::$project->start('console messenger:consume small', $this->env);
         self::$project->await('it has swept', fn () => self::$project->ledger('statements forgotten'));
         $consumer->stop(0);
 
         $this->assertSame(['left'], $this->pushed());
     }
 
+    #[Group('jobs')]
     public function testHandlersInAWorker(): void
     {
         $this->evaluate(<<<'PHP'
@@ -321,6 +324,7 @@ final class OutboxTest extends OutboxTestCase
         $this->assertCount(1, $this->jobs('ready', 'failed'));
     }
 
+    #[Group('jobs')]
     public function testStepWithinATransactionSendsNothing(): void
     {
         $this->evaluate('$bus->dispatch(new Checkout("around"));');
@@ -329,6 +333,7 @@ final class OutboxTest extends OutboxTestCase
         $this->assertSame(['end'], $this->pushed());
     }
 
+    #[Group('jobs')]
     public function testHandlerThatTimesOutSendsItsBlock(): void
     {
         $this->evaluate('$bus->dispatch(new Checkout("hang"), [new TransportNamesStamp("hasty")]);');

@@ -325,6 +325,7 @@ final class SchedulerTest extends TestCase
     /** @return list<string> */
     private function outcomes(): array
     {
+        usleep(100_000); // its callers ask in a loop, which would keep a core busy
         $history = json_decode($this->server->run('pogod cron history symfony --json'), true);
 
         return array_column($history['runs'], 'outcome');

@@ -4,11 +4,14 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Tests;
 
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Symfony\Tests\Support\Project;
+use Pogod\Symfony\Tests\Support\RemoteWorkers;
 use Pogod\Symfony\Tests\Support\TestCase;
 
 /** Steps, sleeps and signals. The application is in steps/. */
+#[Group('jobs')]
 final class StepsTest extends TestCase
 {
     private const PRELUDE = 'namespace App;
@@ -35,11 +38,14 @@ final class StepsTest extends TestCase
 
         $this->server->kill();
         $this->server->start()->connect();
+        if (RemoteWorkers::areUsed()) { // its handler has outlived the node
+            $this->project->write('var/mended', '');
+        }
         $this->awaitStop('delivered');
         $this->awaitJobs(1, 'completed');
 
         $this->project->replace('src/FulfilHandler.php', "'before-review'", "'renamed'");
-        $this->server->run('pogod php reload');
+        $this->reloadWorker();
         $this->assertSame('Accepted', file_get_contents("http://{$this->server->host}:8080/delivered/7"));
         $job = $this->awaitStop('renamed');
 
@@ -207,7 +213,7 @@ final class StepsTest extends TestCase
         $this->evaluate('$send(new Indirect("a", after: ["throw", "throw", "ok"]));');
         $this->awaitJobs(1, 'failed');
 
-        $this->server->run("echo skip | pogod php bin/console messenger:failed:retry {$this->firstCopy()}");
+        $this->server->run("echo skip | console messenger:failed:retry {$this->firstCopy()}");
         $this->retry($this->firstCopy());
 
         $this->awaitJobs(1, 'completed');
@@ -221,7 +227,7 @@ final class StepsTest extends TestCase
             $code = '$steps->step("slow", fn () => $act("slow", ["hang"])); $note("end");';
             $send(new Script($code), new TransportNamesStamp('hasty'));
             PHP);
-        $command = $this->project->start('pogod php bin/console messenger:consume hasty --limit=1');
+        $command = $this->project->start('console messenger:consume hasty --limit=1', RemoteWorkers::withoutPcntl());
         $this->project->await('it has timed out', fn () => $this->jobs('ready', 'hasty')[0]['history'] ?? null);
 
         $this->project->write('var/mended', '');
@@ -385,6 +391,19 @@ final class StepsTest extends TestCase
     private function evaluate(string $code, string $php = 'pogod php'): mixed
     {
         return $this->project->evaluate(self::PRELUDE . $code, php: $php);
+    }
+
+    private function reloadWorker(): void
+    {
+        if (!RemoteWorkers::areUsed()) {
+            $this->server->run('pogod php reload');
+
+            return;
+        }
+
+        $this->console('messenger:stop-workers');
+        $starts = fn () => substr_count($this->project->read('var/log/processes.log'), 'Consuming messages');
+        $this->project->await('another has started', fn () => $starts() > 1);
     }
 
     private function firstCopy(): string

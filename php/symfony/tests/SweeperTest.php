@@ -4,11 +4,13 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Tests;
 
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Symfony\Tests\Support\Databases;
 use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\TestCase;
 use Pogod\Tests\DatabaseServer;
 
+#[Group('jobs')]
 final class SweeperTest extends TestCase
 {
     public function testSweeperOutlastsItsDatabaseAndFollowsARestart(): void

@@ -5,16 +5,22 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Tests;
 
 use PHPUnit\Framework\Attributes\DataProviderExternal;
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Symfony\Tests\Support\Databases;
 use Pogod\Symfony\Tests\Support\Project;
+use Pogod\Symfony\Tests\Support\RemoteWorkers;
 use Pogod\Symfony\Tests\Support\TestCase;
 use Pogod\Tests\Transactions\Table;
 
 final class TransactionsTest extends TestCase
 {
     #[DataProviderExternal(Table::class, 'settings')]
+    #[Group('jobs')]
     public function testTable(string $kind, bool $hasOutbox, bool $isStock): void
     {
+        if (!$isStock && RemoteWorkers::areUsed()) {
+            $this->markTestSkipped('Every remote worker is a stock one.');
+        }
         $this->project = $hasOutbox ? Project::installed('outbox') : Project::installed('outbox', 'no-outbox');
         $table = new Table($this->project, $kind);
         $parameters = json_encode(Databases::parametersOf($table->server, $table->database));
@@ -28,12 +34,13 @@ final class TransactionsTest extends TestCase
         $this->project->evaluate('(new Pogod\Client())->together(fn () => '
             . "array_map(fn (\$name) => \$bus->dispatch(new App\\Crossing(\$name)), $names));");
         if ($isStock) {
-            $this->project->start('pogod php bin/console messenger:consume async --sleep=0.05');
+            $this->project->start('console messenger:consume async --sleep=0.05');
         }
 
         $table->judge(followsCommits: $hasOutbox, log: 'var/log/processes.log');
     }
 
+    #[Group('jobs')]
     public function testSuccessorsAndTheStepsOfAFailure(): void
     {
         $this->project = Project::installed('outbox');

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Tests;
 
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\TestCase;
@@ -11,6 +12,7 @@ use Symfony\Component\Process\InputStream;
 use Symfony\Component\Process\Process;
 
 /** What the transport has beyond Symfony's own. */
+#[Group('jobs')]
 final class TransportTest extends TestCase
 {
     public function testStampsDescribeTheJobFromAnyPhp(): void
@@ -32,6 +34,20 @@ final class TransportTest extends TestCase
             $this->assertSame(['App\Task', 0, '0', ['a', 'b']], [$name, $priority, $group, $tags]);
         }
         $this->assertMatchesRegularExpression('/async +2/', $this->console('messenger:stats'));
+    }
+
+    public function testCommandReadsOnlyTheQueuesThatItIsGiven(): void
+    {
+        $this->serve(0);
+        $this->project->evaluate('foreach (["failed", "async"] as $name) {
+            $transports->get($name)->send(new Symfony\Component\Messenger\Envelope(new App\Task($name)));
+        }');
+
+        $said = $this->server->run('! console messenger:consume failed async --queues=async 2>&1');
+        $this->assertStringContainsString('no queue "async"', $said);
+
+        $this->console('messenger:consume failed async --queues=default --limit=1');
+        $this->assertSame(['done async'], $this->project->ledger('done'));
     }
 
     public function testRetryIsTheSameJobAndKeepsItsPlace(): void
@@ -90,7 +106,7 @@ final class TransportTest extends TestCase
 
         // The record of "a" runs while the command, which has listed the copy, waits for an answer.
         $answer = new InputStream();
-        $line = ['pogod', 'php', 'bin/console', 'messenger:failed:retry', $copies['a']];
+        $line = ['console', 'messenger:failed:retry', $copies['a']];
         $command = new Process($line, $this->project->dir, $this->server->env, $answer, 600);
         $command->start();
         $this->project->await('it asks', fn () => str_contains($command->getErrorOutput(), 'select an action'));
@@ -104,8 +120,8 @@ final class TransportTest extends TestCase
         pogo_queue_pause('default');
         $this->assertSame([true, true, true], array_map($retryRecord, ['b', 'c', 'd']));
         $this->console("messenger:failed:retry --force {$copies['b']}");
-        $this->server->run("pogod php bin/console messenger:failed:retry --force {$copies['d']} || true");
-        $this->project->start('pogod php bin/console messenger:consume failed --limit=2', $this->server->env);
+        $this->server->run("console messenger:failed:retry --force {$copies['d']} || true");
+        $this->project->start('console messenger:consume failed --limit=2', $this->server->env);
         $this->project->await('d runs after its crash', fn () => count($this->project->ledger('begin d')) === 5);
         pogo_queue_resume('default');
         $this->awaitJobs(4, 'completed');
@@ -128,7 +144,7 @@ final class TransportTest extends TestCase
         $this->project->evaluate('$bus->dispatch(new App\Task("a", ["throw"]));');
         $this->awaitJobs(1, 'failed');
 
-        $this->server->run('echo delete | pogod php bin/console messenger:failed:retry');
+        $this->server->run('echo delete | console messenger:failed:retry');
         $this->assertSame([[], [], []], $left());
 
         // A message that fails in the failure transport is sent nowhere else, so it must stay a failed job.
@@ -138,6 +154,7 @@ final class TransportTest extends TestCase
         $this->assertSame([0, 0, 1], array_map(count(...), $left()));
     }
 
+    #[Group('local-only')]
     public function testNoFailedJobStaysBesideACopyThatItCannotName(): void
     {
         $this->project = Project::installed();
@@ -204,6 +221,7 @@ final class TransportTest extends TestCase
                 fn () => new Settings("pogod://localhost:8082/mail", []),
                 fn () => new Settings("pogod://a", ["redeliver_timeout" => "1h"]),
                 fn () => new Settings("pogod://a?max_unfinished=0", []),
+                fn () => new Settings("pogod://a?block_for=5s", []),
                 fn () => $bus->dispatch(new App\Task("t"), [new Pogod\Symfony\Stamp\PriorityStamp(10)]),
                 fn () => $bus->dispatch(new App\Task("t", data: str_repeat("x", 2 << 20))),
                 fn () => (new Settings("pogod://default?auto_setup=0", ["queue_name" => "high"]))->queue,
@@ -211,11 +229,11 @@ final class TransportTest extends TestCase
             ]);');
 
         $wanted = [
-            'no option "retries"', 'no option "queueName"', 'pogod://QUEUE', 'of seconds', 'from 1 to', 'priority must',
-            'is over',
+            'no option "retries"', 'no option "queueName"', 'pogod://QUEUE', 'of seconds', 'from 1 to', 'such as 5',
+            'priority must', 'is over',
         ];
-        array_map($this->assertStringContainsString(...), $wanted, array_slice($said, 0, 7));
-        $this->assertSame(['high', 'default'], array_slice($said, 7));
+        array_map($this->assertStringContainsString(...), $wanted, array_slice($said, 0, 8));
+        $this->assertSame(['high', 'default'], array_slice($said, 8));
         $this->assertSame([], $this->jobs('ready'));
     }
 }

@@ -4,10 +4,13 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Tests;
 
+use PHPUnit\Framework\Attributes\Group;
 use Pogod\Symfony\Tests\Support\Project;
+use Pogod\Symfony\Tests\Support\RemoteWorkers;
 use Pogod\Symfony\Tests\Support\TestCase;
 
 /** Handlers that do not return, and how a worker ends. */
+#[Group('jobs')]
 final class WorkerTest extends TestCase
 {
     private const HASTY = '[new Symfony\Component\Messenger\Stamp\TransportNamesStamp("hasty")]';
@@ -20,7 +23,10 @@ final class WorkerTest extends TestCase
 
         $this->awaitJobs(4, 'ready', 'failed');
         $shown = $this->console('messenger:failed:show');
-        foreach (['PHP ended by SIGKILL', 'the script ended', 'Allowed memory size', 'timed out after 1s'] as $why) {
+        $ends = RemoteWorkers::areUsed()
+            ? ['Cannot redeclare', 'the script has ended']
+            : ['PHP ended by SIGKILL', 'the script ended'];
+        foreach ([...$ends, 'Allowed memory size', 'timed out after 1s'] as $why) {
             $this->assertStringContainsString($why, $shown);
         }
         $this->assertCount(3, $this->project->ledger('begin crash'));
@@ -41,7 +47,7 @@ final class WorkerTest extends TestCase
         $this->serve(0);
         $this->project->evaluate('$bus->dispatch(new App\Task("a", ["crash"]));');
         $this->server->run('POGO_WORKER=default pogod php queue-worker.php
-            for i in 1 2 3; do pogod php bin/console messenger:consume async --limit=1; done');
+            for i in 1 2 3; do console messenger:consume async --limit=1; done');
 
         $this->assertCount(3, $this->project->ledger('begin'));
         $this->assertCount(1, $this->jobs('ready', 'failed'));
@@ -69,18 +75,19 @@ final class WorkerTest extends TestCase
 
     public function testStopFinishesTheMessageAndTheBatch(): void
     {
-        $this->serve();
+        $this->serve(RemoteWorkers::areUsed() ? 0 : 1);
         $this->project->evaluate('pogo_queue_pause("default");
             array_map($bus->dispatch(...), [new App\Row("a"), new App\Task("b", ["hang"]), new App\Task("c")]);
             pogo_queue_resume("default");');
+        $remote = RemoteWorkers::areUsed() ? $this->project->start('console messenger:consume async') : null;
         $this->project->await('b runs', fn () => $this->project->ledger('begin b'));
 
-        $this->server->process->signal(15);
-        $this->project->await('it drains', fn () => !json_decode(pogo_queue_status())->ready);
+        $stopped = ($remote ?? $this->server->process)->signal(15);
+        $this->project->await('it drains', fn () => $remote || !json_decode(pogo_queue_status())->ready);
         $this->project->write('var/mended', '');
-        $this->assertSame(0, $this->server->process->wait());
+        $this->assertSame(0, $stopped->wait());
 
-        $this->server->start()->connect();
+        $remote ? $this->console('messenger:consume async --limit=1') : $this->server->start()->connect();
         $this->assertSame([1, 1, 1], array_column($this->awaitJobs(3, 'completed'), 'attempts'));
     }
 
@@ -107,7 +114,7 @@ final class WorkerTest extends TestCase
         }
         $this->serve(0);
         $this->project->evaluate('$bus->dispatch(new App\Task("a", ["hang"]), ' . self::HASTY . ');');
-        $this->project->start('pogod php bin/console messenger:consume hasty --keepalive=1');
+        $this->project->start('console messenger:consume hasty --keepalive=1');
         $this->project->await('a runs', fn () => $this->project->ledger('begin a'));
 
         // A later job with a longer time-out is the clock.
@@ -123,7 +130,7 @@ final class WorkerTest extends TestCase
     {
         $this->serve(0);
         $this->project->evaluate('$bus->dispatch(new App\Task("a", ["hang"]), ' . self::HASTY . ');');
-        $command = $this->project->start('pogod php bin/console messenger:consume hasty --limit=1');
+        $command = $this->project->start('console messenger:consume hasty --limit=1', RemoteWorkers::withoutPcntl());
         $this->project->await('it has timed out', fn () => $this->jobs('ready', 'hasty')[0]['history'] ?? null);
 
         $this->project->write('var/mended', '');
@@ -172,6 +179,7 @@ final class WorkerTest extends TestCase
         $this->assertSame([1, 1], array_column($this->awaitJobs(2, 'completed', 'hasty'), 'attempts'));
     }
 
+    #[Group('local-only')]
     public function testQueueWithoutTransportIsNamed(): void
     {
         $this->project = Project::installed();

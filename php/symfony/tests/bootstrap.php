@@ -16,3 +16,6 @@ spl_autoload_register(function (string $class): void {
         require $file;
     }
 });
+
+// For bin/console.
+putenv('REMOTE_PHP=' . (getenv('REMOTE_PHP') ?: Pogod\Laravel\Tests\Support\PlainPhp::command()));

@@ -4,18 +4,21 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Client;
 use Pogod\Node\Code;
 use Pogod\Node\Extension;
 use Pogod\Node\Lease;
 use Pogod\Node\Script;
+use Pogod\Remote\PollFailed;
 use Pogod\Symfony\Lock\Folder;
+use Pogod\Symfony\Remote\Polling;
 use Psr\Log\LoggerInterface;
 use Symfony\Component\Messenger\Exception\TransportException;
 use ValueError;
 
 /**
  * Brings jobs to the transports of this process. The node offers a worker script its next job, keeps its time, and
- * knows of its crash. Any other script reserves jobs itself.
+ * knows of its crash. Any other script reserves jobs itself, or polls for them if it lacks the extension.
  *
  * @internal
  */
@@ -30,6 +33,9 @@ final class Deliveries
     /** @var list<string> the queues of the [[worker]], if this is its script */
     public array $offered = [];
 
+    /** It is set while messenger:consume runs as a remote worker. */
+    public ?Polling $polling = null;
+
     /** The delivery that was taken last, until it is settled or kept for a batch. */
     private ?string $running = null;
 
@@ -41,7 +47,7 @@ final class Deliveries
     /** @var array<string, true>|null not null: each queue gives nothing once, so Messenger flushes its batches */
     private ?array $flushing = null;
 
-    public function __construct(private readonly LoggerInterface $logger)
+    public function __construct(private readonly Client $client, private readonly LoggerInterface $logger)
     {
     }
 
@@ -50,14 +56,13 @@ final class Deliveries
         if (!Extension::has('worker_keep')) {
             throw new TransportException(Extension::isLoaded()
                 ? 'The package pogod/pogod is newer than pogod: upgrade pogod, and restart it.'
-                : 'Only a PHP with pogod\'s extension can take messages: run "pogod php bin/console ...".');
+                : 'This script is for a [[worker]] of pogod.toml. Elsewhere, run "bin/console messenger:consume".');
         }
     }
 
     /** @return array<string, mixed>|null a job that is ready now, as pogo_queue_reserve has it */
     public function take(Settings $from): ?array
     {
-        self::needExtension();
         [$queue, $now] = [$from->queue, hrtime(true) / 1e9];
         if ($this->held && min(array_column($this->held, 'flushAt')) <= $now) {
             [$this->held, $this->flushing] = [[], []];
@@ -72,8 +77,9 @@ final class Deliveries
         if ($job !== null) {
             [$this->running, $this->flushing] = [$job['id'], null];
             // It may be what has crashed its last batch. If it ends its next one, it takes fewer others with it.
-            $patience = isset($job['unfinished']) ? 0 : min(self::LONGEST_IN_BATCH, ($from->timeout ?? INF) / 3);
-            $this->held[$job['id']] = ['queue' => $queue, 'flushAt' => $now + $patience];
+            $timeout = $job['timeout'] ?? $from->timeout ?? INF;
+            $patience = isset($job['unfinished']) ? 0 : min(self::LONGEST_IN_BATCH, $timeout / 3);
+            $this->held[$job['id']] = ['queue' => $queue, 'flushAt' => hrtime(true) / 1e9 + $patience];
         }
 
         return $job;
@@ -131,10 +137,28 @@ final class Deliveries
     private function reserve(string $queue): ?array
     {
         try {
+            if (!Extension::isLoaded()) {
+                return $this->poll($queue);
+            }
+            self::needExtension();
+
             return Lease::reserve($queue);
         } catch (ValueError $e) {
             throw new TransportException($e->getMessage(), Code::UNKNOWN_QUEUE, $e);
+        } catch (PollFailed $e) {
+            throw new TransportException($e->getMessage(), $e->getCode(), $e);
         }
+    }
+
+    /** @return array<string, mixed>|null */
+    private function poll(string $queue): ?array
+    {
+        if (!$this->polling?->covers($queue)) {
+            return $this->client->node()->poller()->take($queue);
+        }
+
+        // Messenger flushes its batches after an empty round, so they would wait as long as the poll.
+        return $this->polling->take($queue, atMost: $this->held === [] ? INF : 0.0);
     }
 
     /** @return array<string, mixed>|null */

@@ -42,6 +42,9 @@ final class Delivery implements NonSendableStampInterface
     /** Not null: it has used up its unfinished attempts, and is not handled again. */
     public ?string $givenUp = null;
 
+    /** Seconds for this attempt, if the worker is a remote one and must keep that time itself. */
+    public ?float $timeout = null;
+
     /** A handler has asked for a step, a sleep or a signal in this attempt. */
     public bool $usesSteps = false;
 

@@ -41,7 +41,7 @@ final class Settings
         'serialize',
     ];
 
-    private const KNOWN = ['queue_name', 'stream', 'redeliver_timeout', 'max_unfinished'];
+    private const KNOWN = ['queue_name', 'stream', 'redeliver_timeout', 'max_unfinished', 'block_for'];
 
     public readonly string $queue;
 
@@ -50,6 +50,9 @@ final class Settings
 
     /** After so many crashes and time-outs in a row, a message has failed. */
     public readonly int $maxUnfinished;
+
+    /** Seconds for which the poll of a remote worker may wait for a message. Null: it is not set. */
+    public readonly ?float $blockFor;
 
     /** @param array<string, mixed> $options */
     public function __construct(string $dsn, array $options)
@@ -81,6 +84,11 @@ final class Settings
         $fits = $most >= 1 && $most <= self::MOST_UNFINISHED;
         self::expect($fits, $dsn, 'max_unfinished must be from 1 to ' . self::MOST_UNFINISHED);
         $this->maxUnfinished = $most;
+
+        $wait = $options['block_for'] ?? null;
+        $isWait = is_numeric($wait) && $wait >= 0;
+        self::expect($wait === null || $isWait, $dsn, 'block_for must be a number of seconds, such as 5');
+        $this->blockFor = $isWait ? (float) $wait : null;
     }
 
     /** Returns pogod's DSN in one such as trace(pogod://default), whose factory passes it on. Others stay the same. */

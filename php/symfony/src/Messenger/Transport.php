@@ -18,6 +18,7 @@ use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
 use Symfony\Component\Messenger\Stamp\TransportMessageIdStamp;
 use Symfony\Component\Messenger\Transport\Receiver\ListableReceiverInterface;
 use Symfony\Component\Messenger\Transport\Receiver\MessageCountAwareInterface;
+use Symfony\Component\Messenger\Transport\Receiver\QueueReceiverInterface;
 use Symfony\Component\Messenger\Transport\Serialization\SerializerInterface;
 use Symfony\Component\Messenger\Transport\TransportInterface;
 use Throwable;
@@ -30,7 +31,11 @@ use Throwable;
  *
  * @internal
  */
-class Transport implements TransportInterface, ListableReceiverInterface, MessageCountAwareInterface
+class Transport implements
+    TransportInterface,
+    ListableReceiverInterface,
+    MessageCountAwareInterface,
+    QueueReceiverInterface
 {
     /** If giving up a message ends PHP so often too, its job is failed without a look at it. */
     private const TRIES_TO_GIVE_UP = 3;
@@ -95,9 +100,20 @@ class Transport implements TransportInterface, ListableReceiverInterface, Messag
 
             return [];
         }
+        $delivery->timeout = $job['timeout'] ?? null;
         $delivery->givenUp = $beyond >= 0 ? "The handler did not finish: {$unfinished['reason']}" : null;
 
         return [$envelope];
+    }
+
+    /**
+     * @param list<string> $queueNames
+     *
+     * @return list<Envelope>
+     */
+    public function getFromQueues(array $queueNames): iterable
+    {
+        return in_array($this->queue->name, $queueNames, true) ? $this->get() : [];
     }
 
     public function ack(Envelope $envelope): void

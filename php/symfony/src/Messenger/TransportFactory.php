@@ -6,9 +6,11 @@ namespace Pogod\Symfony\Messenger;
 
 use Pogod\Client;
 use Pogod\Symfony\Outbox\Stores;
+use Symfony\Component\Messenger\Exception\InvalidArgumentException;
 use Symfony\Component\Messenger\Transport\Receiver\KeepaliveReceiverInterface;
 use Symfony\Component\Messenger\Transport\Serialization\SerializerInterface;
 use Symfony\Component\Messenger\Transport\TransportFactoryInterface;
+use Symfony\Component\Messenger\WorkerMetadata;
 
 /**
  * Makes the transports `pogod://QUEUE`.
@@ -17,7 +19,7 @@ use Symfony\Component\Messenger\Transport\TransportFactoryInterface;
  */
 final class TransportFactory implements TransportFactoryInterface
 {
-    /** @var array<string, true> */
+    /** @var array<string, Settings> by Messenger's name for the transport */
     private array $made = [];
 
     public function __construct(
@@ -34,7 +36,7 @@ final class TransportFactory implements TransportFactoryInterface
     {
         $class = interface_exists(KeepaliveReceiverInterface::class) ? KeepaliveTransport::class : Transport::class;
         $queue = new Queue($this->client->node(), new Settings($dsn, $options), $this->outboxes, $this->deduplication);
-        $this->made[$options['transport_name'] ?? ''] = true;
+        $this->made[$options['transport_name'] ?? ''] = $queue->settings;
 
         return new $class($queue, $this->deliveries, $this->retries, $serializer);
     }
@@ -49,5 +51,30 @@ final class TransportFactory implements TransportFactoryInterface
     public function names(): array
     {
         return array_map(strval(...), array_keys($this->made));
+    }
+
+    /**
+     * @return list<Settings|null> of the transports that a worker reads, in its order; null for one that is not pogod's
+     *
+     * @throws InvalidArgumentException if --queues names a queue that none of them can have
+     */
+    public function settingsOf(WorkerMetadata $worker): array
+    {
+        $all = array_map(fn (int|string $name): ?Settings => $this->made[$name] ?? null, $worker->getTransportNames());
+        $queues = array_column($all, 'queue');
+        $wanted = $worker->getQueueNames() ?: $queues;
+
+        $unknown = array_diff($wanted, $queues);
+        if ($unknown !== [] && !in_array(null, $all, true)) {
+            throw new InvalidArgumentException(sprintf(
+                'These transports have no queue "%s". Give --queues once for each that you want of: %s.',
+                implode('", "', $unknown),
+                implode(', ', $queues),
+            ));
+        }
+
+        $isRead = static fn (?Settings $one): bool => $one === null || in_array($one->queue, $wanted, true);
+
+        return array_values(array_filter($all, $isRead));
     }
 }

@@ -28,7 +28,7 @@ final class OutboxCommand extends Command
     private OutputInterface $remarks;
     private int $status;
 
-    public function __construct(private readonly ?Stores $stores)
+    public function __construct(private readonly ?Stores $stores, private readonly ?Sweeping $sweeping)
     {
         parent::__construct();
     }
@@ -39,6 +39,7 @@ final class OutboxCommand extends Command
         $this->addOption('json', null, InputOption::VALUE_NONE, 'Print JSON');
         $this->addOption('setup', null, InputOption::VALUE_NONE, 'Create the table, unless it exists');
         $this->addOption('sweep', null, InputOption::VALUE_NONE, 'Try to push every row now');
+        $this->addOption('work', null, InputOption::VALUE_NONE, 'Go on sweeping, until the process is stopped');
         $this->addOption(
             'delete',
             null,
@@ -68,6 +69,10 @@ final class OutboxCommand extends Command
             ? [json_encode(['outboxes' => $reports], JSON_INVALID_UTF8_SUBSTITUTE | JSON_UNESCAPED_SLASHES)]
             : array_merge(...array_map(static fn (Report $report): array => $report->lines(), $reports));
         $output->writeln($lines, OutputInterface::OUTPUT_RAW);
+
+        if ($input->getOption('work') && $stores !== []) {
+            $this->sweeping->work($stores);
+        }
 
         return $this->status;
     }

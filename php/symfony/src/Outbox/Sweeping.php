@@ -4,9 +4,11 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Outbox;
 
+use Pogod\Client;
 use Pogod\Node\Script;
 use Pogod\Outbox\Sweeper;
 use Pogod\Symfony\Messenger\Deliveries;
+use Pogod\Symfony\Remote\RestartWatch;
 use Psr\Cache\CacheItemPoolInterface;
 use Symfony\Bridge\Doctrine\Middleware\Debug\DebugDataHolder;
 use Symfony\Component\Messenger\Event\WorkerRunningEvent;
@@ -14,7 +16,7 @@ use Symfony\Component\Messenger\EventListener\StopWorkerOnRestartSignalListener 
 use Symfony\Contracts\Service\ResetInterface;
 
 /**
- * Sweeps the outboxes: in a worker that does nothing else, or between the messages of any other.
+ * Sweeps the outboxes: in a process that does nothing else, or between the messages of a worker.
  *
  * @internal
  */
@@ -23,6 +25,7 @@ final class Sweeping
     /** @param DebugDataHolder|null $queries in debug mode it keeps every statement, for the profiler */
     public function __construct(
         private readonly Stores $stores,
+        private readonly Client $client,
         private readonly ResetInterface $services,
         private readonly ?CacheItemPoolInterface $restarts,
         private readonly ?DebugDataHolder $queries,
@@ -46,6 +49,24 @@ final class Sweeping
         }
     }
 
+    /**
+     * Is run() for a command, on any PHP. It returns after messenger:stop-workers, and may be killed at any moment.
+     *
+     * @param list<Store> $stores the command has taken them over
+     */
+    public function work(array $stores): void
+    {
+        $restart = new RestartWatch($this->client->node());
+        $sweepers = array_map(static fn (Store $store): Sweeper => $store->outbox->sweeper, $stores);
+
+        Sweeper::loop($sweepers, function (float $seconds) use ($restart): bool {
+            $this->reset();
+            usleep((int) ($seconds * 1e6));
+
+            return !$restart->hasChanged();
+        });
+    }
+
     public function standIn(WorkerRunningEvent $event): void
     {
         foreach ($this->stores->all as $store) {
@@ -61,11 +82,16 @@ final class Sweeping
     /** Old code can push any row, so it goes on until the reload has succeeded. */
     private function sleep(float $seconds): bool
     {
-        $this->queries?->reset();
-        $this->services->reset();
+        $this->reset();
         Script::revision($this->lastRestart());
 
         return Script::sleep($seconds);
+    }
+
+    private function reset(): void
+    {
+        $this->queries?->reset();
+        $this->services->reset();
     }
 
     private function lastRestart(): string

@@ -4,8 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Steps;
 
-use Pogod\Http\Api;
-use Pogod\Node\Http;
+use Pogod\Client;
 use Pogod\Pushes\Succession;
 use Pogod\Steps\Kept;
 use Pogod\Symfony\Messenger\Delivery;
@@ -24,8 +23,11 @@ final class FailureListener implements EventSubscriberInterface
     /** Messenger decides on a retry at 100. */
     private const AFTER_DECISION = 99;
 
-    public function __construct(private readonly Running $running, private readonly string $directory)
-    {
+    public function __construct(
+        private readonly Running $running,
+        private readonly Client $client,
+        private readonly string $directory,
+    ) {
     }
 
     public static function getSubscribedEvents(): array
@@ -43,11 +45,11 @@ final class FailureListener implements EventSubscriberInterface
     public function begin(WorkerMessageFailedEvent $event): void
     {
         $delivery = $event->getEnvelope()->last(Delivery::class);
-        $socket = new Http(new Api(null, null, null, null, $this->directory, Http::SECONDS_TO_READ));
+        $http = $this->client->node()->http($this->directory);
 
         $this->running->failed = $delivery?->id === null
             ? Kept::ofResults([])
-            : Kept::ofFailed($delivery->lease(), $socket, $delivery->queue, $delivery->job);
+            : Kept::ofFailed($delivery->lease(), $http, $delivery->queue, $delivery->job);
     }
 
     public function allowSuccessor(WorkerMessageFailedEvent $event): void

@@ -34,7 +34,11 @@ abstract class OutboxTestCase extends \PHPUnit\Framework\TestCase
     {
         self::$project = Project::installed('outbox');
         self::$project->run('pogod php bin/console pogod:outbox --setup');
-        self::$server = (new Server(self::$project))->start()->connect();
+
+        self::$server = new Server(self::$project);
+        $remote = RemoteWorkers::prepare(self::$project, [self::$server]);
+        self::$server->start()->connect();
+        $remote->start();
     }
 
     public static function tearDownAfterClass(): void

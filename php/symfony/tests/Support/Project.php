@@ -27,6 +27,9 @@ final class Project extends Directory
             $template->run('composer config repositories.pogod vcs ' . escapeshellarg($repository->url()));
             $template->run('composer require pogod/pogod:@dev');
             $template->run('rm -rf vendor/pogod/pogod/.git vendor/pogod/pogod/php/*/tests');
+
+            // All copies share the package. Outside SCRATCH, PHP compiles it only once.
+            $template->run('mv vendor/pogod/pogod "$PACKAGE" && ln -s "$PACKAGE" vendor/pogod/pogod');
         }
 
         return $template->copy();

@@ -24,7 +24,10 @@ abstract class TestCase extends \PHPUnit\Framework\TestCase
             $this->project->replace('pogod.toml', $old, $new);
         }
 
-        $this->server = (new Server($this->project))->start()->connect();
+        $this->server = new Server($this->project);
+        $remote = RemoteWorkers::prepare($this->project, [$this->server]);
+        $this->server->start()->connect();
+        $remote->start();
     }
 
     /** @return list<Server> three voters, which share the project's directory */
@@ -32,6 +35,7 @@ abstract class TestCase extends \PHPUnit\Framework\TestCase
     {
         $this->project ??= Project::installed();
         $nodes = array_map(fn (string $data) => new Server($this->project, $data), ['.pogod', '.second', '.third']);
+        $remote = RemoteWorkers::prepare($this->project, $nodes);
 
         $first = $this->server = $nodes[0];
         $first->run('pogod cluster init');
@@ -41,13 +45,14 @@ abstract class TestCase extends \PHPUnit\Framework\TestCase
             $node->start();
         }
         $this->project->await('three vote', fn () => array_sum(array_column($first->members(), 'voter')) === 3);
+        $remote->start();
 
         return $nodes;
     }
 
     protected function console(string $command): string
     {
-        return $this->server->run("pogod php bin/console $command 2>&1");
+        return $this->server->run("console $command 2>&1");
     }
 
     /** @return list<array> as pogo_queue_list has them */

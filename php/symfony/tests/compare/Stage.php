@@ -2,6 +2,7 @@
 
 namespace App;
 
+use Pogod\Symfony\Tests\Support\RemoteWorkers;
 use Pogod\Tests\Directory;
 use Pogod\Tests\Server;
 use Psr\Container\ContainerInterface;
@@ -100,7 +101,7 @@ final class Stage
         foreach ([...$this->transport('failed')->all(), ...$this->transport('graveyard')->all()] as $envelope) {
             $ids[] = $envelope->last(TransportMessageIdStamp::class)->getId();
         }
-        $line = 'pogod php bin/console messenger:' . str_replace('ID', $ids[0] ?? '', $command)
+        $line = 'console messenger:' . str_replace('ID', $ids[0] ?? '', $command)
             . (str_starts_with($command, 'failed:') ? " --transport=$transport" : '');
         $process = Process::fromShellCommandline("$line 2>&1", env: ['COLUMNS' => 500], input: $input);
         $status = $process->run();
@@ -153,7 +154,10 @@ final class Stage
             processes = $processes
             env = { MESSENGER_OPTIONS = "$this->options", SCHEME = "pogod" }
             TOML);
-        (new Server($this->project, uniqid('.')))->start()->connect();
+
+        $node = new Server($this->project, uniqid('.'));
+        RemoteWorkers::prepare($this->project, [$node]);
+        $node->start()->connect();
     }
 
     private function hold(): void
@@ -181,7 +185,7 @@ final class Stage
         }
 
         $arguments = implode(' ', $this->queues) . " --sleep=0.02 $this->options";
-        $this->command = $this->project->start("pogod php bin/console messenger:consume $arguments");
+        $this->command = $this->project->start("console messenger:consume $arguments");
     }
 
     private function count(): int

@@ -27,11 +27,27 @@ final class Ledger
         }
         match ($mended() ? 'ok' : $step) {
             'throw' => throw new \RuntimeException("$name went wrong"),
-            'crash' => posix_kill(getmypid(), 9),
+            'crash' => self::crash(),
             'exit' => exit(0),
             'swell' => ini_set('memory_limit', '64M') . str_repeat('x', 1 << 30),
+            'fill' => self::fillMemory(),
             'look' => self::note('saw ' . json_encode(array_intersect_key($_SERVER, self::OF_REQUEST))),
             'ok' => self::note("done $name"),
         };
+    }
+
+    /** The job of a remote worker that is killed would wait for its time-out, so that one gets a fatal error. */
+    public static function crash(): void
+    {
+        extension_loaded('pogo') ? posix_kill(getmypid(), 9) : eval('function strlen() {}');
+    }
+
+    /** Leaves no room for the code that runs after the error. */
+    private static function fillMemory(): never
+    {
+        ini_set('memory_limit', '32M');
+        for ($chain = [];;) {
+            $chain = [$chain, str_repeat('x', mt_rand(1, 3000))];
+        }
     }
 }

@@ -39,7 +39,7 @@ final class Witness implements MiddlewareInterface
     {
         $order = __DIR__ . '/../var/crash-after-copy';
         if (!$event->willRetry() && is_file($order) && unlink($order)) {
-            posix_kill(getmypid(), 9);
+            Ledger::crash();
         }
     }
 

@@ -1,0 +1,106 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Remote;
+
+use Pogod\Client;
+use Pogod\Remote\Alarm;
+use Pogod\Remote\Deliveries as RemoteDeliveries;
+use Pogod\Symfony\Messenger\Deliveries;
+use Pogod\Symfony\Messenger\TransportFactory;
+use Psr\Log\LoggerInterface;
+use Symfony\Component\Console\Style\SymfonyStyle;
+use Symfony\Component\EventDispatcher\EventDispatcherInterface;
+use Symfony\Component\EventDispatcher\EventSubscriberInterface;
+use Symfony\Component\Messenger\Event\WorkerRunningEvent;
+use Symfony\Component\Messenger\Event\WorkerStartedEvent;
+use Symfony\Component\Messenger\Event\WorkerStoppedEvent;
+use Symfony\Component\Messenger\Worker;
+
+/**
+ * Makes a remote worker of messenger:consume, if PHP lacks the extension and one of its transports is pogod's. Other
+ * commands, such as messenger:failed:retry, take jobs too, but wait neither for a job nor for a node.
+ *
+ * @internal
+ */
+final class Consumer implements EventSubscriberInterface
+{
+    private ?Worker $worker = null;
+    private Timeouts $timeouts;
+    private RestartWatch $restart;
+
+    public function __construct(
+        private readonly CommandListener $commands,
+        private readonly Client $client,
+        private readonly TransportFactory $transports,
+        private readonly Deliveries $deliveries,
+        private readonly EventDispatcherInterface $events,
+        private readonly LoggerInterface $logger,
+    ) {
+    }
+
+    public static function getSubscribedEvents(): array
+    {
+        return [WorkerStartedEvent::class => 'start', WorkerStoppedEvent::class => 'stop'];
+    }
+
+    public function start(WorkerStartedEvent $event): void
+    {
+        $command = $this->commands->take();
+        $transports = $this->transports->settingsOf($event->getWorker()->getMetadata());
+        if ($command === null || array_filter($transports) === []) {
+            return;
+        }
+
+        $this->worker = $event->getWorker();
+        $this->timeouts = new Timeouts($this->logger);
+        $poller = $this->client->node()->poller();
+        $timeLimit = (float) ($command->getInput()->getOption('time-limit') ?? INF);
+        $this->deliveries->polling = new Polling($poller, $transports, $timeLimit, $this->timeouts, $this->logger);
+
+        $this->restart = new RestartWatch($this->client->node());
+        $this->events->addListener(WorkerRunningEvent::class, [$this, 'afterRound']);
+
+        // A process has one alarm. With --keepalive it is Symfony's, and a handler has no time-out.
+        if (!$command->getInput()->hasParameterOption('--keepalive')) {
+            $this->events->addSubscriber($this->timeouts);
+        }
+
+        // As in a [[worker]], the job then keeps PHP's error as its reason.
+        RemoteDeliveries::$causeAtExit = 'crashed';
+
+        $warning = Alarm::warning();
+        if ($warning !== null) {
+            (new SymfonyStyle($command->getInput(), $command->getOutput()))->getErrorStyle()->warning($warning);
+        }
+    }
+
+    public function afterRound(WorkerRunningEvent $event): void
+    {
+        if ($event->getWorker() !== $this->worker) {
+            return;
+        }
+
+        RemoteDeliveries::endHandler();
+        if ($this->restart->hasChanged()) {
+            $this->worker->stop();
+        }
+    }
+
+    public function stop(WorkerStoppedEvent $event): void
+    {
+        if ($event->getWorker() !== $this->worker) {
+            return;
+        }
+
+        $this->events->removeListener(WorkerRunningEvent::class, [$this, 'afterRound']);
+        $this->events->removeSubscriber($this->timeouts);
+        $this->timeouts->suspend();
+
+        $this->client->node()->poller()->decline();
+        RemoteDeliveries::$causeAtExit = 'abandoned';
+        $this->deliveries->polling = null;
+        $this->worker = null;
+    }
+}

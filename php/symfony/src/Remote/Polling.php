@@ -1,0 +1,93 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Remote;
+
+use Pogod\Outbox\Pause;
+use Pogod\Remote\Poller;
+use Pogod\Remote\PollFailed;
+use Pogod\Symfony\Messenger\Settings;
+use Psr\Log\LoggerInterface;
+
+/**
+ * The polls of one run of messenger:consume. It decides how long each may wait, and outlasts an outage.
+ *
+ * @internal
+ */
+final class Polling
+{
+    private const SECONDS_BETWEEN_ERRORS = 60;
+
+    /** @var list<string> */
+    private readonly array $queues;
+
+    /** Seconds for which a poll may wait. */
+    private readonly float $blockFor;
+
+    /** When --time-limit is reached. */
+    private readonly float $endsAt;
+
+    private readonly Pause $untilNextError;
+
+    /** @param list<Settings|null> $transports the worker's, in its order; null for one that is not pogod's */
+    public function __construct(
+        private readonly Poller $poller,
+        array $transports,
+        float $timeLimit,
+        private readonly Timeouts $timeouts,
+        private readonly LoggerInterface $logger,
+    ) {
+        $this->queues = array_values(array_unique(array_column($transports, 'queue')));
+        $this->blockFor = self::shortestWait($transports);
+        $this->endsAt = Pause::clock() + $timeLimit;
+        $this->untilNextError = new Pause();
+        $poller->expect($this->queues);
+    }
+
+    public function covers(string $queue): bool
+    {
+        return in_array($queue, $this->queues, true);
+    }
+
+    /**
+     * @param float $atMost seconds that the caller can wait
+     *
+     * @return array<string, mixed>|null a delivery
+     *
+     * @throws PollFailed if waiting will not help, as with a wrong token
+     */
+    public function take(string $queue, float $atMost): ?array
+    {
+        $seconds = max(0.0, min($this->blockFor, $atMost, $this->endsAt - Pause::clock()));
+        try {
+            return $this->timeouts->suspendFor(fn (): ?array => $this->poller->take($queue, $seconds));
+        } catch (PollFailed $e) {
+            if ($e->isPermanent) {
+                throw $e;
+            }
+            $this->backOff($e);
+
+            return null;
+        }
+    }
+
+    /** @param list<Settings|null> $transports */
+    private static function shortestWait(array $transports): float
+    {
+        $waits = array_filter(array_column($transports, 'blockFor'), is_float(...));
+
+        // A poll that waits would hold up the messages of another transport.
+        return $waits === [] || in_array(null, $transports, true) ? 0.0 : min($waits);
+    }
+
+    private function backOff(PollFailed $failure): void
+    {
+        if ($this->untilNextError->isOver()) {
+            $this->untilNextError->begin(self::SECONDS_BETWEEN_ERRORS);
+            $this->logger->error('The worker keeps trying: {error}', ['error' => $failure->getMessage()]);
+        }
+
+        usleep(250_000); // with --sleep=0, nothing else slows the loop down
+    }
+}

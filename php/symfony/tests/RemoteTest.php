@@ -1,0 +1,174 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Symfony\Tests;
+
+use PHPUnit\Framework\Attributes\Group;
+use Pogod\Symfony\Tests\Support\Project;
+use Pogod\Symfony\Tests\Support\RemoteWorkers;
+use Pogod\Symfony\Tests\Support\TestCase;
+use Symfony\Component\Process\Process;
+
+/** What only a remote worker does. */
+#[Group('remote-only')]
+final class RemoteTest extends TestCase
+{
+    protected function setUp(): void
+    {
+        $this->project = Project::installed('remote');
+        $this->serve(0);
+    }
+
+    public function testMessageCostsTwoRequests(): void
+    {
+        $this->recordRequests();
+        $this->send('low', ...array_fill(0, 30, 'Task("a")'));
+        $this->console('messenger:consume async low --limit=30');
+
+        // A stalled machine may lose an offer.
+        $this->assertCount(30, $this->jobs('completed', 'low'));
+        $this->assertEqualsWithDelta(63, $this->countRequests('/api/v1/(offers|queues)'), 3);
+        $this->assertLessThan(75, $this->countRequests('/api/v1/'));
+    }
+
+    public function testOnePollWaitsForAllTransportsButNotWithABatch(): void
+    {
+        $this->recordRequests();
+        $worker = $this->consume('async low --sleep=3600');
+
+        foreach ([['low', 'Task("0")'], ['async', 'Row("1")'], ['low', 'Task("2")']] as $i => [$transport, $message]) {
+            $this->project->await('a poll waits', fn () => $this->countRequests('"wait":20') > $i);
+            $this->send($transport, $message);
+            $this->project->await('it is done', fn () => $this->project->ledger("done $i"));
+        }
+        $this->project->await('a poll waits', fn () => $this->countRequests('/ack .*/ack .*/ack .*"wait":20'));
+
+        $this->assertSame(4, $this->countRequests('"wait":20'));
+        $this->assertTrue($worker->isRunning());
+    }
+
+    public function testPollDelaysNeitherTheEndNorAnotherTransport(): void
+    {
+        $this->recordRequests();
+        $this->console('messenger:consume low memory --time-limit=1 --sleep=0.2');
+        $this->assertSame(0, $this->countRequests('"wait":[0.]*[1-9]'));
+
+        $this->console('messenger:consume low --time-limit=1 --sleep=0');
+        $this->assertSame(0, $this->countRequests('"wait":20'));
+
+        $worker = $this->consume('low --sleep=0');
+        $this->project->await('a poll waits', fn () => $this->countRequests('"wait":20'));
+        $this->assertSame(0, $worker->stop(15));
+    }
+
+    public function testWorkerAndItsMessageOutliveTheNode(): void
+    {
+        $this->send('low', 'Task("a", ["hang"])', 'Task("b", ["hang"])');
+        $busy = $this->consume('low --limit=1');
+        $this->project->await('a runs', fn () => $this->project->ledger('begin a'));
+
+        $this->server->kill();
+        $this->project->write('var/mended', '');
+        $late = $this->consume('low --limit=1');
+        $this->project->await('it says why', fn () => str_contains($this->log(), 'The worker keeps trying'));
+        $this->server->start()->connect();
+
+        $this->assertSame([1, 1], array_column($this->awaitJobs(2, 'completed', 'low'), 'attempts'));
+        $this->assertSame([0, 0], [$busy->wait(), $late->wait()]);
+    }
+
+    public function testStopWorkersNeedsNoSharedCache(): void
+    {
+        $elsewhere = $this->project->copy();
+        $elsewhere->run('console messenger:stop-workers');
+        $worker = $this->consume('async --sleep=0.1');
+        $this->send('async', 'Task("a")', 'Task("b")');
+        $this->awaitJobs(2, 'completed');
+
+        $elsewhere->run('console messenger:stop-workers');
+        $this->project->await('it has ended', fn () => !$worker->isRunning());
+        $this->assertSame(0, $worker->getExitCode());
+    }
+
+    public function testOnlyAHandlerTimesOut(): void
+    {
+        $this->send('brief', 'Task("a")', 'Row("b")');
+        $this->console('messenger:consume brief --time-limit=3');
+
+        $this->assertSame(['done a', 'done b'], $this->project->ledger('done'));
+    }
+
+    public function testKeepaliveReachesTheNode(): void
+    {
+        if (!Project::hasSymfony7()) {
+            $this->markTestSkipped('Symfony 6.4 has no keepalive.');
+        }
+        $this->recordRequests();
+        $this->send('hasty', 'Task("a", ["hang"])');
+        $this->consume('hasty --keepalive=1');
+        $this->project->await('it has asked for more time', fn () => $this->countRequests('/touch ') > 1);
+
+        $this->assertStringNotContainsString('failed', $this->log());
+    }
+
+    public function testWorkerWithoutAnyMemoryGivesItsMessageBack(): void
+    {
+        $this->send('low', 'Task("a", ["fill"])');
+        $said = $this->server->run('! console messenger:consume low 2>&1');
+
+        $reason = $this->jobs('ready', 'low')[0]['history'][0]['reason'] ?? '';
+        $this->assertStringContainsString('Allowed memory size', $reason, $said);
+    }
+
+    public function testWithoutPcntlItWarnsOnceAndWorks(): void
+    {
+        $this->send('low', 'Task("a")', 'Task("b")');
+        $said = $this->project->run('console messenger:consume low --limit=2 2>&1', RemoteWorkers::withoutPcntl());
+
+        $this->assertSame(1, preg_match_all('/WARNING.*pcntl/', $said), $said);
+        $this->assertCount(2, $this->jobs('completed', 'low'));
+    }
+
+    public function testSettingsComeFromDotenvAndAWrongTokenEndsTheWorker(): void
+    {
+        $this->send('low', 'Task("a")');
+        $this->project->write('.env.local', strtr($this->project->read('var/remote.env'), ' ', "\n"));
+        $this->project->write('var/remote.env', '');
+
+        $said = $this->server->run('! POGOD_TOKEN=wrong console messenger:consume low 2>&1');
+        $this->assertStringContainsString('token', $said);
+
+        $this->console('messenger:consume low --limit=1');
+        $this->assertSame([1], array_column($this->jobs('completed', 'low'), 'attempts'));
+    }
+
+    private function send(string $transport, string ...$messages): void
+    {
+        $this->project->evaluate('foreach ([new App\\' . implode(', new App\\', $messages) . "] as \$message) {
+            \$bus->dispatch(\$message, [new Symfony\Component\Messenger\Stamp\TransportNamesStamp('$transport')]);
+        }");
+    }
+
+    private function consume(string $arguments): Process
+    {
+        return $this->project->start("console messenger:consume $arguments");
+    }
+
+    private function recordRequests(): void
+    {
+        $this->project->start("pogod php relay.php {$this->server->host}:8090 {$this->server->host}:8082");
+        $this->project->await('the relay listens', fn () => is_file("{$this->project->dir}/var/requests"));
+        $this->project->replace('var/remote.env', ':8082', ':8090');
+    }
+
+    private function countRequests(string $pattern): int
+    {
+        return preg_match_all("~$pattern~s", $this->project->read('var/requests'));
+    }
+
+    private function log(): string
+    {
+        return $this->project->read('var/log/processes.log');
+    }
+}
