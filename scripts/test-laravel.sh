@@ -76,6 +76,19 @@ run_all() {
 	return "$status"
 }
 
+# The hosts of all nodes share the compiled framework too, behind their usual opcache.
+prepare_php() {
+	local usual
+	usual=$(pogod php -r 'echo dirname((string) php_ini_loaded_file(), 2);')/embed/php.ini
+	quick_php "$work/php" "$work/s." curl
+	sed -i '/^extension *=.*pogo/d' "$work/php/conf.d/all.ini" # `pogod php` loads it by itself
+
+	if [ -f "$usual" ]; then
+		mkdir "$work/php/of-hosts"
+		{ grep -v '^;' "$usual" && echo "opcache.file_cache = \"$work/php/of-hosts\""; } >"$work/php/php.ini"
+	fi
+}
+
 test_files() { find php/laravel/tests -name '*Test.php' | LC_ALL=C sort; }
 
 if [[ ${1:-} =~ ^bench(-locks|-outbox|-move)?$ ]]; then
@@ -84,8 +97,7 @@ if [[ ${1:-} =~ ^bench(-locks|-outbox|-move)?$ ]]; then
 fi
 
 if [ -z "${REMOTE_PHP:-}" ]; then
-	quick_php "$work/php" "$work/s." curl
-	sed -i '/^extension *=.*pogo/d' "$work/php/conf.d/all.ini" # `pogod php` loads it by itself
+	prepare_php
 fi
 if [ $# -gt 0 ] || [ -n "${WORKERS:-}" ]; then
 	run_phpunit "$@"

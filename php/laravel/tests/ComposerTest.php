@@ -38,7 +38,7 @@ final class ComposerTest extends TestCase
         $this->shareWithOthers();
         $this->server = (new Server($this->project))->start();
 
-        $env = ['POGOD_SOCKET' => "$dir/node.sock", 'DISTRIBUTION' => "$dir/distribution"];
+        $env = ['POGOD_SOCKET' => "$dir/node.sock", 'DISTRIBUTION' => "$dir/distribution", 'PHPRC' => false];
         $as = fn (string $groups, string $php, string $command) => $this->project->run(
             sprintf('setpriv --reuid %1$d --regid %1$d ', self::DEPLOY_USER) . "$groups $php artisan $command || :",
             $env,
@@ -155,7 +155,7 @@ final class ComposerTest extends TestCase
         $this->project->run('mkdir distribution && cp -a "$DISTRIBUTION/share" distribution/ && cp '
             . escapeshellarg(dirname(__DIR__, 3) . '/bin/pogo.so') . ' . && grep -rlZF "$DISTRIBUTION" distribution '
             . '| xargs -0 sed -i "s|$DISTRIBUTION|$PWD/distribution|g" && touch storage/logs/laravel.log '
-            . '&& chmod a+x "$SCRATCH" && chmod -R a+rX . "$SCRATCH/plain" && chmod -R a+w storage bootstrap/cache '
-            . '&& chmod 600 storage/*.key');
+            . '&& chmod a+x "$SCRATCH" "$SCRATCH/.." && chmod -R a+rX . "$SCRATCH/plain" '
+            . '&& chmod -R a+w storage bootstrap/cache && chmod 600 storage/*.key');
     }
 }

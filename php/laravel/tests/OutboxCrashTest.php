@@ -19,7 +19,7 @@ final class OutboxCrashTest extends TestCase
 
     protected function setUp(): void
     {
-        $this->project = Project::installed();
+        $this->project = Project::installed()->onlyForJobs();
         $this->project->replace('pogod.toml', 'processes = 4', 'processes = 0');
         $this->crashes = new Crashes($this->project);
 

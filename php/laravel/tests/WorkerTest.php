@@ -26,7 +26,7 @@ final class WorkerTest extends TestCase
     private const LONG_SLEEP = ['TRIES = "1"' => 'TRIES = "1", QUEUE_SLEEP = "3600"'];
     private const FIXED_OPCACHE = [
         "[queue]\n" => "[php.ini]\n'opcache.validate_timestamps' = '0'\n'opcache.file_update_protection' = '0'\n"
-            . "[queue]\n",
+            . "'opcache.file_cache' = ''\n[queue]\n",
     ];
 
     #[Group(Workers::ON_NODE)]

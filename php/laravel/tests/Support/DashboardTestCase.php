@@ -13,7 +13,7 @@ abstract class DashboardTestCase extends TestCase
     /** @param array<string, string> $tomlChanges */
     protected function serveSite(array $tomlChanges = []): void
     {
-        $this->project = Project::installed();
+        $this->project = Project::installed()->withoutScheduler();
         $this->project->run('mkdir storage/sessions && cp -r ' . escapeshellarg(__DIR__ . '/../site/.') . ' .');
         foreach (['processes = 4' => 'processes = 0'] + $tomlChanges as $old => $new) {
             $this->project->replace('pogod.toml', $old, $new);

@@ -76,6 +76,12 @@ final class Project extends Directory
     public function onlyForJobs(): self
     {
         $this->replace('pogod.toml', "[web]\n", "[web]\nenabled = false\n");
+
+        return $this->withoutScheduler();
+    }
+
+    public function withoutScheduler(): self
+    {
         $this->replace('pogod.toml', "processes = 1\noverlap", "processes = 0\noverlap");
 
         return $this;

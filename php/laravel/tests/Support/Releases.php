@@ -23,7 +23,7 @@ final class Releases
             . ' && mv template/storage template/pogod.toml . && ln -s ../../storage template/storage');
         $this->project->replace('pogod.toml', 'processes = 4', "processes = $workers");
         $this->project->replace('pogod.toml', "[queue]\n", "[php]\napp = 'current'\n"
-            . "[php.ini]\n'opcache.validate_timestamps' = '0'\n[queue]\n");
+            . "[php.ini]\n'opcache.validate_timestamps' = '0'\n'opcache.file_cache' = ''\n[queue]\n");
 
         $this->server = new Server($this->project);
         $this->link(1);

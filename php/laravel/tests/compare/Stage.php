@@ -28,6 +28,7 @@ final class Stage
     private const PATIENCE = 120;
 
     private ?Process $process = null;
+    private int $pid;
 
     /** @var array<string, mixed> the State that the last Gate has found */
     private array $state;
@@ -189,12 +190,14 @@ final class Stage
 
     private function await(string $what, callable $condition): void
     {
-        for ($deadline = time() + self::PATIENCE; time() < $deadline; usleep(5_000)) {
+        $deadline = time() + self::PATIENCE;
+        for ($pause = 5_000; time() < $deadline; $pause = min($pause + 3_000, 50_000)) {
             $this->supervise();
             clearstatcache();
             if ($condition()) {
                 return;
             }
+            usleep($pause);
         }
 
         $lines = array_slice(Record::take(), 0, 60);
@@ -206,13 +209,14 @@ final class Stage
     {
         if (!$this->process?->isRunning()) {
             if (config('services.pogod.url') && $this->process?->hasBeenSignaled()) {
-                Operator::freeJobsOf((int) file_get_contents(storage_path('pid')));
+                Operator::freeJobsOf($this->pid);
             }
 
             $line = 'echo $$ >storage/pid; '
                 . "exec setpriv --pdeathsig KILL $this->command >>storage/logs/supervised.log 2>&1";
             $this->process = Process::fromShellCommandline($line, base_path(), timeout: null);
             $this->process->start();
+            $this->pid = (int) $this->process->getPid();
         }
     }
 
