@@ -45,6 +45,7 @@ func TestTheSleepOfAnIdleLeaderIsNoOutage(t *testing.T) {
 	b := leading(t)
 	b.clock.Stall(time.Minute)
 	b.remoteLease(16 * watchEvery)
+	b.signal()
 	for range 16 {
 		b.clock.await(t, watchEvery)
 		b.clock.Stall(watchEvery)
