@@ -1998,7 +1998,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
       summary: List the steps that a job has kept
       tags: [workers]
-      x-roles: [app, operate, admin]
+      x-roles: [app, read, operate, admin]
     parameters:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/delivery'}
