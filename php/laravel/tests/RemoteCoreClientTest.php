@@ -58,12 +58,20 @@ final class RemoteCoreClientTest extends RemoteCoreTestCase
     public function testForksAndSignalsOverTls(): void
     {
         $this->dir->run('openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=node '
-            . "-addext subjectAltName=IP:{$this->server->host} -keyout admin.key -out admin.crt");
+            . "-addext subjectAltName=IP:127.0.0.1 -keyout admin.key -out admin.crt");
         $this->serve("[admin.tls]\ncert = 'admin.crt'\nkey = 'admin.key'");
 
         $notes = $this->evaluate('
             $lease = $begin("q");
-            for ($i = 0; $i < 5; $i++) {
+            $connects = fn () => substr_count(file_get_contents("proxy.log"), "connect");
+            $before = $connects();
+            $child = pcntl_fork() ?: exit(sleep(60));
+            $pogod->push("parent", "while a child could end the session");
+            $note($connects() - $before);
+            exec("kill -9 $child");
+            pcntl_wait($status);
+
+            for ($i = 0; $i < 4; $i++) {
                 if (pcntl_fork() === 0) {
                     exit($i % 2 ? $pogod->push("children", "child") : 0);
                 }
@@ -84,8 +92,8 @@ final class RemoteCoreClientTest extends RemoteCoreTestCase
             $poller->await(["q"], 20);
             pcntl_alarm(0);
             $note($pending, time() - $start < 15, $begin("other")->ack());
-        ', ['POGOD_URL' => "https://{$this->server->host}:8082", 'POGOD_ADMIN_CA' => 'admin.crt']);
+        ', ['POGOD_URL' => str_replace('http:', 'https:', $this->proxy), 'POGOD_ADMIN_CA' => 'admin.crt']);
 
-        $this->assertSame([[1], 1, 1, 2, true, 1], $notes);
+        $this->assertSame([1, [1], 1, 1, 2, true, 1], $notes);
     }
 }
