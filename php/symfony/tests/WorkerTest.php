@@ -46,8 +46,9 @@ final class WorkerTest extends TestCase
     {
         $this->serve(0);
         $this->project->evaluate('$bus->dispatch(new App\Task("a", ["crash"]));');
-        $this->server->run('POGO_WORKER=default pogod php queue-worker.php
-            for i in 1 2 3; do console messenger:consume async --limit=1; done');
+        $command = 'console messenger:consume async --limit=1';
+        $first = RemoteWorkers::areUsed() ? $command : 'POGO_WORKER=default pogod php queue-worker.php';
+        $this->server->run("$first; for i in 1 2 3; do $command; done");
 
         $this->assertCount(3, $this->project->ledger('begin'));
         $this->assertCount(1, $this->jobs('ready', 'failed'));

@@ -10,7 +10,9 @@ use Pogod\Remote\Deliveries as RemoteDeliveries;
 use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Messenger\TransportFactory;
 use Psr\Log\LoggerInterface;
+use ReflectionProperty;
 use Symfony\Component\Console\Style\SymfonyStyle;
+use Symfony\Component\ErrorHandler\ErrorHandler;
 use Symfony\Component\EventDispatcher\EventDispatcherInterface;
 use Symfony\Component\EventDispatcher\EventSubscriberInterface;
 use Symfony\Component\Messenger\Event\WorkerRunningEvent;
@@ -26,6 +28,8 @@ use Symfony\Component\Messenger\Worker;
  */
 final class Consumer implements EventSubscriberInterface
 {
+    private const RESERVED_BYTES = 4_000_000;
+
     private ?Worker $worker = null;
     private Timeouts $timeouts;
     private RestartWatch $restart;
@@ -69,6 +73,7 @@ final class Consumer implements EventSubscriberInterface
 
         // As in a [[worker]], the job then keeps PHP's error as its reason.
         RemoteDeliveries::$causeAtExit = 'crashed';
+        self::reserveMemory();
 
         $warning = Alarm::warning();
         if ($warning !== null) {
@@ -102,5 +107,21 @@ final class Consumer implements EventSubscriberInterface
         RemoteDeliveries::$causeAtExit = 'abandoned';
         $this->deliveries->polling = null;
         $this->worker = null;
+    }
+
+    /**
+     * Symfony reports a fatal error before the job is released, and keeps only 32 KB for that. If its report ran out of
+     * memory, PHP would skip the release.
+     */
+    private static function reserveMemory(): void
+    {
+        if (!property_exists(ErrorHandler::class, 'reservedMemory')) {
+            return;
+        }
+
+        $reserve = new ReflectionProperty(ErrorHandler::class, 'reservedMemory');
+        if ($reserve->getValue() !== null) { // null: the handler is not registered
+            $reserve->setValue(null, str_repeat(' ', self::RESERVED_BYTES));
+        }
     }
 }
