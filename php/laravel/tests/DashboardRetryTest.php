@@ -104,6 +104,7 @@ final class DashboardRetryTest extends DashboardTestCase
         $this->assertSame([], app('queue.failer')->all());
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testEachAttemptHasItsTraceAndFailuresGroup(): void
     {
         $this->serveSite(['processes = 0' => 'processes = 1']);
@@ -117,6 +118,7 @@ final class DashboardRetryTest extends DashboardTestCase
         $this->assertSame([2], array_column($this->visitor()->get('jobs/reasons')['reasons'], 'count'));
     }
 
+    #[Group(Workers::ON_NODE)]
     public function testBrowserRetriesTheJobsOfOneReasonByKeyboard(): void
     {
         $this->serveSite();

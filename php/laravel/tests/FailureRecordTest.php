@@ -55,8 +55,8 @@ final class FailureRecordTest extends TestCase
             'delete+throw' => 'RuntimeException: delete+throw broke',
             'delete+fail' => ManuallyFailedException::class . ': given up',
             'postpone+fail+crash' => ManuallyFailedException::class . ': given up',
-            'crash' => MaxAttemptsExceededException::class
-                . ": App\\Step has been attempted too many times.\npogod: PHP",
+            'crash' => MaxAttemptsExceededException::class . ': App\Step has been attempted too many times.'
+                . (Workers::areRemote() ? ' in ' : "\npogod: PHP"),
         ];
         foreach (array_keys($plans) as $plan) {
             Queue::push(new Step($plan, $plan, tries: 1, maxExceptions: 1));

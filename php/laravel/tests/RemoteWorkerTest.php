@@ -138,6 +138,16 @@ final class RemoteWorkerTest extends TestCase
         $this->assertEqualsWithDelta(105, substr_count($requests, 'POST /'), 5, $requests);
     }
 
+    public function testWorkerWarnsOnceIfItLacksAFunctionOfPcntl(): void
+    {
+        Queue::bulk([new Step('job'), new Step('job')]);
+
+        $php = PlainPhp::command() . ' -d disable_functions=pcntl_sigprocmask';
+        $said = $this->project->run("$php artisan queue:work --max-jobs=2 --quiet 2>&1");
+
+        $this->assertSame([1, ['succeed', 'succeed']], [substr_count($said, 'extension pcntl'), Ledger::of('job')]);
+    }
+
     public function testWrongTokenEndsTheWorker(): void
     {
         $worker = $this->start('queue:work', ['POGOD_TOKEN' => 'wrong']);

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Tests;
 
 use App\Journey;
 use App\Ledger;
+use App\Operator;
 use App\Step;
 use App\UniqueJourney;
 use App\UniqueStep;
@@ -220,6 +221,7 @@ final class StepsChildrenTest extends StepsTestCase
     private function workInAnotherProcess(): void
     {
         $this->server->run(Workers::php() . ' artisan queue:work --once || true');
+        Operator::freeJobsOfDeadWorkers($this->project->dir);
         $this->project->await('its job has ended or is back', fn () => $this->jobs('reserved') === []);
     }
 }

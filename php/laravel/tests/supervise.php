@@ -11,8 +11,7 @@ $command = ['setpriv', '--pdeathsig', 'KILL', PHP_BINARY, 'artisan', 'queue:work
 
 while (true) {
     $worker = proc_open($command, [], $pipes);
-    $pid = proc_get_status($worker)['pid'];
     if (proc_close($worker) === SIGKILL) {
-        App\Operator::freeJobsOf($pid);
+        App\Operator::freeJobsOfDeadWorkers(getcwd());
     }
 }

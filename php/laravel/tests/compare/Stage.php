@@ -28,7 +28,6 @@ final class Stage
     private const PATIENCE = 120;
 
     private ?Process $process = null;
-    private int $pid;
 
     /** @var array<string, mixed> the State that the last Gate has found */
     private array $state;
@@ -209,14 +208,13 @@ final class Stage
     {
         if (!$this->process?->isRunning()) {
             if (config('services.pogod.url') && $this->process?->hasBeenSignaled()) {
-                Operator::freeJobsOf($this->pid);
+                Operator::freeJobsOfDeadWorkers(base_path());
             }
 
             $line = 'echo $$ >storage/pid; '
                 . "exec setpriv --pdeathsig KILL $this->command >>storage/logs/supervised.log 2>&1";
             $this->process = Process::fromShellCommandline($line, base_path(), timeout: null);
             $this->process->start();
-            $this->pid = (int) $this->process->getPid();
         }
     }
 
