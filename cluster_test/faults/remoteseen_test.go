@@ -83,6 +83,7 @@ func TestRemoteWorkersAreSeenOnceAndFreed(t *testing.T) {
 	}
 	reportsUnserved(t, asked, "forgotten")
 	routeShows(asked, api.ListQueues.Path+"?queue=mail", `"backlog":2`)
+	routeShows(asked, "/metrics", `backlog_jobs{queue="mail"} 2`)
 
 	for _, n := range c.Nodes {
 		n.Kill()

@@ -23,7 +23,8 @@ func (h remoteWorkers) handlers() []call.Handler {
 
 func (h remoteWorkers) list(c *call.Call) (call.JSON[api.RemoteWorkerList], error) {
 	p := workerPage{limit: 100}
-	err := cmp.Or(c.ReadText("queue", &p.queue), readMatch(c, &p.match), readOffset(c, &p.offset),
+	err := cmp.Or(checkParameters(c.Parameters(), []string{"queue", "match", "limit", "offset"}),
+		c.ReadText("queue", &p.queue), readMatch(c, &p.match), readOffset(c, &p.offset),
 		call.ReadOnce(c, "limit", fmt.Sprintf("a number from 1 to %d", maxPage), &p.limit, upTo(maxPage)))
 	if err != nil {
 		return nil, err

@@ -18,6 +18,6 @@ export async function free(visit, options) {
 	await dialog.getByText("may run twice").waitFor();
 	await dialog.getByText(options.worker).waitFor();
 	await visit.checkMarkup();
-	await choose(page, dialog.getByRole("button", { name: "Free", exact: true }));
+	await choose(page, dialog.getByRole("button", { name: "Free job", exact: true }));
 	await visit.shows("Freed the job.");
 }

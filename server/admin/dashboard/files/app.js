@@ -315,9 +315,9 @@ let n=Array.from({length:t.length+1},()=>[]);for(let o of e.toSorted((s,r)=>Z(qs
 		${o}
 	</li>`}function Cr({origin:e}){if(!e)return null;let{kind:t,name:n}=e;return t==="job"?a`by the job <a href=${ft(e)}>${n?a`<${jt} name=${n} />`:e.id}</a>`:t==="schedule"?a`by the schedule <a href=${C(
 "schedule",{name:n})}>${n}</a>`:t==="api"&&!n?"through the API":a`${t==="api"?"through the API, by":`by the ${t}`} <code>${n}</code>`}var Xo=(e="")=>/^remote\/(.+)$/s.exec(e)?.[1],es=(e="")=>e.startsWith("offer/"),Ds="A remote worker hears of it only at its next touch or step, and may finish its job first.";function Er({job:{queue:e,
-id:t},worker:n,inRow:o}){let s=async()=>(await Me("POST",ce("queues",e,"jobs",t,"free"),{worker:n}),{text:"Freed the job."}),r=a`Do this only if <b><bdi>${n}</bdi></b> has vanished. Its attempt ends, and another
-		worker can take the job. If it still lives, it is not stopped, and the job may run twice. Laravel counts the
-		try, so it fails a job that has no try left.`;return a`<${at} verb="Free" of=${o?`job ${t}`:void 0} style=${o?"small":""} act=${s}
+id:t},worker:n,inRow:o}){let s=async()=>(await Me("POST",ce("queues",e,"jobs",t,"free"),{worker:n}),{text:"Freed the job."}),r=a`Do this only if <b><bdi>${n}</bdi></b> has vanished. The attempt ends, and another
+		worker can take the job. A worker that still lives is not stopped, so the job may run twice. Laravel counts
+		the try, so it fails a job that has no try left.`;return a`<${at} verb="Free job" of=${o?t:void 0} style=${o?"small":""} act=${s}
 		ask=${[`Free job ${t}?`,r,"Cancel"]} />`}var Ac=100,Jm=600;function ts({value:e,depth:t=0}){let[n,o]=U(Ac),{members:s}=e;if(!s)return a`<${Rc} value=${e} />`;let r=t<4&&s.length<=24,l=e.text.endsWith("\\Messenger\\Envelope")?"stamps":void 0,
 i=()=>o(n+10*Ac);return a`<ul>
 		${s.slice(0,n).map(([u,f])=>a`
@@ -951,7 +951,7 @@ run_p50),run_p95:n(e.run_p95)}}function hs({history:e,backlog:t=!0}){let{data:n}
 		<//>`;let s={times:o.times,marks:n.marks,format:yt,tick:An},r=[{label:"In",colour:"faint",values:o.pushed},{label:"Done",colour:"accent",values:o.done,filled:!0},{label:"Failed",colour:"bad",values:o.
 failed},...o.postponed.some(Boolean)?[{label:"Postponed",colour:"warn",values:o.postponed}]:[]],l=[{label:"Ready",colour:"accent",values:o.waiting,filled:!0}];return a`<div class="plots">
 		<${Mn} key=${r.length} ...${s} title="Jobs a minute" lines=${r} />
-		${t&&a`<${Mn} ...${s} title="Backlog" lines=${l} />`}
+		${t&&a`<${Mn} ...${s} title="Ready jobs" lines=${l} />`}
 	</div>`}function $s({history:{data:e}}){let t=wt(()=>e&&Ff(e),[e]);if(!e?.tracked||!t)return null;let n={times:t.times,marks:e.marks,format:Pe,tick:Pe,log:!0},o=(s,r)=>[{label:"p95",colour:"faint",values:r},
 {label:"p50",colour:"accent",values:s}];return a`<div class="plots">
 		<${Mn} ...${n} title="Wait time" lines=${o(t.wait_p50,t.wait_p95)} />
@@ -1321,7 +1321,7 @@ return a`<${j} title="By node">
 		`}
 	<//>`}function rg({workers:e}){let t=[{title:"Worker and queues",style:"remote-worker",cell:({worker:{name:s,queues:r}})=>a`<bdi>${s}</bdi>
 				<p class="muted" title=${r.join(", ")}>${r.join(", ")}</p>`},{title:"Job",cell:s=>a`<${lg} ...${s} />`},{title:"Running",style:"number w6 small",cell:({job:s})=>s&&At(s.since)},{title:"Lease ends",
-style:"number w8 medium",cell:({job:s})=>s&&a`<${ye} at=${s.lease_ends_at} />`},Ze()&&{title:"Actions",style:"buttons w5",cell:({worker:s,job:r})=>r&&a`<${Er} job=${r} worker=${s.name} inRow />`}],n=s=>s.
+style:"number w8 medium",cell:({job:s})=>s&&a`<${ye} at=${s.lease_ends_at} />`},Ze()&&{title:"Actions",style:"buttons w7",cell:({worker:s,job:r})=>r&&a`<${Er} job=${r} worker=${s.name} inRow />`}],n=s=>s.
 jobs.length?s.jobs.map(r=>({worker:s,job:r})):[{worker:s}],o=({worker:s,job:r})=>`${r?s.jobs.indexOf(r):0} ${s.name}`;return a`<${Ie} label="Remote workers" columns=${t} rows=${e.flatMap(n)} id=${o} />`}
 function lg({worker:e,job:t}){if(!t)return a`None<p class="muted">polled <${ye} at=${e.polled_at} /></p>`;let n=t===e.jobs.at(-1)?e.job_count-e.jobs.length:0;return a`<a href=${ft(t)}>${t.name?a`<${jt} name=${t.
 name} />`:t.id}</a>

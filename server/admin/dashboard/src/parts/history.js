@@ -118,7 +118,7 @@ export function CountPlots({ history, backlog = true }) {
 
 	return html`<div class="plots">
 		<${Plot} key=${rates.length} ...${shared} title="Jobs a minute" lines=${rates} />
-		${backlog && html`<${Plot} ...${shared} title="Backlog" lines=${ready} />`}
+		${backlog && html`<${Plot} ...${shared} title="Ready jobs" lines=${ready} />`}
 	</div>`;
 }
 

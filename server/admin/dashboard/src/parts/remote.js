@@ -23,9 +23,9 @@ export function FreeButton({ job: { queue, id }, worker, inRow }) {
 		return { text: "Freed the job." };
 	};
 
-	const effect = html`Do this only if <b><bdi>${worker}</bdi></b> has vanished. Its attempt ends, and another
-		worker can take the job. If it still lives, it is not stopped, and the job may run twice. Laravel counts the
-		try, so it fails a job that has no try left.`;
-	return html`<${Action} verb="Free" of=${inRow ? `job ${id}` : undefined} style=${inRow ? "small" : ""} act=${act}
+	const effect = html`Do this only if <b><bdi>${worker}</bdi></b> has vanished. The attempt ends, and another
+		worker can take the job. A worker that still lives is not stopped, so the job may run twice. Laravel counts
+		the try, so it fails a job that has no try left.`;
+	return html`<${Action} verb="Free job" of=${inRow ? id : undefined} style=${inRow ? "small" : ""} act=${act}
 		ask=${[`Free job ${id}?`, effect, "Cancel"]} />`;
 }

@@ -55,7 +55,7 @@ function WorkerTable({ workers }) {
 		},
 		mayOperate() && {
 			title: "Actions",
-			style: "buttons w5",
+			style: "buttons w7",
 			cell: ({ worker, job }) => job && html`<${FreeButton} job=${job} worker=${worker.name} inRow />`,
 		},
 	];
