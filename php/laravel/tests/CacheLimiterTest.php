@@ -61,7 +61,7 @@ final class CacheLimiterTest extends CacheTestCase
     {
         $this->install($store);
         $this->project->replace('config/cache.php', "'prefix'", "'limiter' => '$limiter' ?: null, 'prefix'");
-        $this->project->run('pogod php artisan config:cache');
+        $this->project->run(Workers::php() . ' artisan config:cache');
         $this->project->write('.env', '');
         $this->project->boot();
         RateLimiter::for('api', fn () => Limit::perHour(1));

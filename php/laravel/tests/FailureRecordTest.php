@@ -90,7 +90,7 @@ final class FailureRecordTest extends TestCase
     {
         $this->serve(workers: 0);
 
-        foreach (['pogod php artisan queue:retry', 'pogod queue retry default'] as $retry) {
+        foreach ([Workers::php() . ' artisan queue:retry', 'pogod queue retry default'] as $retry) {
             Queue::push(new Step('job', 'delete+fail'));
             $job = tap(Queue::pop())->fire();
             $this->assertNull(Queue::pop());

@@ -104,7 +104,7 @@ final class OutboxWorkersTest extends TestCase
         $config = ['default' => 'shop', 'connections' => ['shop' => $database]];
         $this->project->write('config/database.php', '<?php return ' . var_export($config, true) . ';');
         $this->project->replace('config/queue.php', "'sqlite'", "'shop'");
-        $this->project->run('pogod php artisan pogod:install --outbox');
+        $this->project->run(Workers::php() . ' artisan pogod:install --outbox');
         $this->project->boot();
         Databases::migrate('shop');
     }

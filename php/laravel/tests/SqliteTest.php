@@ -38,7 +38,7 @@ final class SqliteTest extends TestCase
 
     public function testTransactionHasTheLockFromItsBeginning(): void
     {
-        $this->project->run('pogod php artisan config:cache && rm .env');
+        $this->project->run(Workers::php() . ' artisan config:cache && rm .env');
         $this->project->boot();
 
         DB::beginTransaction();
@@ -74,7 +74,7 @@ final class SqliteTest extends TestCase
 
         $this->assertSame(1, DB::transactionLevel());
         $this->assertStringContainsString('database is locked', $this->project->run(
-            'pogod php artisan pogod:install --force',
+            Workers::php() . ' artisan pogod:install --force',
         ));
     }
 

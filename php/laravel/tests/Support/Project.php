@@ -47,7 +47,7 @@ final class Project extends Directory
     {
         static $template;
         $template ??= tap(self::withPackage()->keep(), function (self $project) {
-            $project->run('pogod php artisan pogod:install');
+            $project->run(Workers::php() . ' artisan pogod:install');
             $project->replace('pogod.toml', 'cron = "* * * * *"', 'at = "2099-01-01 00:00"');
             $project->replace('pogod.toml', "processes = 4\noverlap", "processes = 1\noverlap");
             $project->replace('pogod.toml', "[queue]\n", "[queue]\nbackoff = []\n");
