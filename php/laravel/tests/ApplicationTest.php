@@ -177,7 +177,7 @@ final class ApplicationTest extends TestCase
         Bus::batch([new Step('broken batch', 'crash', tries: 1)])
             ->finally(new Note('broken batch', 'finally'))->dispatch();
 
-        $this->runSchedule();
+        Workers::areRemote() ? $this->artisan('schedule:run') : $this->runSchedule();
         Queue::connection()->resume();
     }
 
