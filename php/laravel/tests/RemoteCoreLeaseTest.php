@@ -155,6 +155,44 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
         $this->assertSame([null, null], [$ended, $lateEnded]);
     }
 
+    /** Without its token, a call fails at once as it would after a minute of outage. */
+    public function testStepAndLockOutlastALongOutage(): void
+    {
+        $this->serve();
+        $this->dir->write('token', self::TOKEN);
+        $script = $this->start('
+            $lease = $begin("q");
+            $pogod->lockAcquire("l", "me", 0, ["tied" => true]);
+            rename("token", "away");
+            $note($lease->keepStep("s", "1", [])->code, $lease->ack());
+
+            rename("token", "away");
+            Pogod\Remote\Deliveries::endHandler();
+            rename("away", "token");
+            $note(json_decode($pogod->lockGet("l"))->ok, $poller->take("q"), json_decode($pogod->lockGet("l"))->ok);
+        ', ['POGOD_TOKEN' => '', 'POGOD_TOKEN_FILE' => 'token']);
+        $this->dir->await('it waits', fn () => str_contains($this->dir->read('processes.log'), 'waits for a node'));
+        rename("{$this->dir->dir}/away", "{$this->dir->dir}/token");
+
+        $this->assertExits(0, $script);
+        $this->assertSame([1, 1, true, null, false], $this->notes());
+    }
+
+    public function testLostLeaseIsLogged(): void
+    {
+        $this->serve();
+        $script = $this->start('$lease = $begin("q"); $note($lease->id);
+            while ($lease->steps()->isAccepted()) {
+                usleep(20_000);
+            }
+            $note($lease->ack());');
+        $this->dir->run('pogod queue free q ' . strtok($this->notes(1)[0], ':'));
+
+        $this->assertExits(0, $script);
+        $this->assertSame(5, $this->notes()[1]);
+        $this->assertStringContainsString('has found its lease gone', $this->dir->read('processes.log'));
+    }
+
     public function testJobRepeatsOnlyWhatIsSafe(): void
     {
         $this->serve();

@@ -50,6 +50,21 @@ final class RemoteCoreWorkerTest extends RemoteCoreTestCase
         $this->assertFalse(json_decode(pogo_lock_get('l'))->ok);
     }
 
+    public function testForkedChildLeavesTheJobToItsParent(): void
+    {
+        $this->serve();
+        pogo_queue_push_many('default', ['throws', 'returns']);
+        $this->start('Worker::run(function (Job $job) use ($note) {
+            if (pcntl_fork() === 0) {
+                return $job->payload === "throws" ? throw new DomainException() : null;
+            }
+            pcntl_wait($status);
+            $note("$job->payload $job->attempts " . $job->touch());
+        });');
+
+        $this->assertSame(['throws 1 1', 'returns 1 1'], $this->notes(2));
+    }
+
     public function testGoesOnAfterAnExceptionAndATimeOut(): void
     {
         $this->serve();

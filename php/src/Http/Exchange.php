@@ -29,7 +29,7 @@ final class Exchange
         private readonly mixed $stream,
         private readonly Address $address,
         private readonly Request $request,
-        private readonly float $deadline,
+        private float $deadline,
     ) {
     }
 
@@ -92,6 +92,7 @@ final class Exchange
             if (!$written) {
                 return false;
             }
+            $this->noteProgress();
         }
 
         return true;
@@ -208,9 +209,18 @@ final class Exchange
                 break;
             }
             $bytes .= $piece;
+            $this->noteProgress();
         }
 
         return $bytes;
+    }
+
+    /** The short tries of a worker are to find a node that hangs. They must not cut a large job off on a slow line. */
+    private function noteProgress(): void
+    {
+        if ($this->request->patience > 0) {
+            $this->deadline = max($this->deadline, Clock::now() + Request::SHORT_TRY);
+        }
     }
 
     /** Gives the stream's next call what is left of the time. */

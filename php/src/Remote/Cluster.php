@@ -68,6 +68,30 @@ final class Cluster
     }
 
     /**
+     * Is call() without an end, for a job that cannot go on without the answer. Its lease outlasts any outage, and to
+     * give up would spend its attempt.
+     *
+     * @param array<string, mixed>|null $members
+     *
+     * @throws ValueError
+     */
+    public function insist(string $path, ?array $members, string $expected = 'code'): Reply
+    {
+        $wasInDoubt = false;
+        while (true) {
+            $this->isAway = false;
+            $reply = $this->call($path, $members, expected: $expected);
+            $wasInDoubt = $wasInDoubt || $reply->wasInDoubt;
+            if ($reply->isFinal) {
+                return new Reply($reply->answer, true, $wasInDoubt);
+            }
+
+            error_log("pogod: a job waits for a node, and goes on trying: {$reply->answer->message}");
+            sleep(1);
+        }
+    }
+
+    /**
      * @param list<string>    $queues
      * @param Closure(): bool $stops
      *

@@ -80,14 +80,16 @@ final class Deliveries
                 continue;
             }
 
-            $delivery->locks->free();
+            $areLocksFree = $delivery->locks->free();
             if ($delivery->isOwed()) {
                 $delivery->end('abandoned', 'its handler has ended while no node answered', 0.0);
             }
             if ($delivery->isOwed()) {
-                throw new PollFailed("no node has taken the outcome of delivery $delivery->id yet");
+                throw new PollFailed("delivery $delivery->id is not settled yet: {$delivery->obstacle()}");
             }
-            self::retire($key, $delivery);
+            if ($areLocksFree) {
+                self::retire($key, $delivery);
+            }
         }
     }
 

@@ -80,7 +80,7 @@ final class Delivery
     public function suspend(string $verb, array $members): Answer
     {
         return Alarm::suspendDuring(
-            fn (): Answer => $this->decide(new Verdict($verb, $members), $this->cluster->call(...)),
+            fn (): Answer => $this->decide(new Verdict($verb, $members), $this->cluster->insist(...)),
             $this->makeUpFor(...),
         );
     }
@@ -124,6 +124,12 @@ final class Delivery
         return $this->verdict !== null && $this->verdict->result === null;
     }
 
+    /** Why no node has answered its verdict. */
+    public function obstacle(): string
+    {
+        return $this->verdict->obstacle ?? '';
+    }
+
     /** Ends it for a handler that has gone: sends the verdict that is owed, or else releases the job. */
     public function end(string $cause, string $reason, float $patience): void
     {
@@ -153,6 +159,10 @@ final class Delivery
             return new Answer(Code::FAILED, 'the delivery was settled in another way', ['not_held' => true]);
         }
 
+        if ($verdict->result !== null) {
+            return $verdict->result;
+        }
+
         $this->locks->untie();
         try {
             $answer = $verdict->send(fn (array $members): Reply => $call($this->path($verdict->verb), $members));
@@ -163,6 +173,10 @@ final class Delivery
         }
         if ($verdict->isVoid()) {
             $this->withdrawVerdict();
+        }
+        if ($verdict->foundNoLease && (!$answer->isAccepted() || $this->deadline->leftWithGrace() <= 0)) {
+            error_log("pogod: the $verdict->verb of delivery $this->id of queue $this->queue has found its lease gone. "
+                . 'If that has timed out or was freed, the job may run again, or have failed.');
         }
 
         return $answer;
@@ -177,7 +191,7 @@ final class Delivery
     /** @param array<string, mixed>|null $members */
     private function callSteps(?array $members): Answer
     {
-        $call = fn (): Answer => $this->cluster->call($this->path('steps'), $members)->answer;
+        $call = fn (): Answer => $this->cluster->insist($this->path('steps'), $members)->answer;
 
         return Alarm::suspendDuring($call, $this->makeUpFor(...));
     }

@@ -126,16 +126,20 @@ final class Locks
         $this->delivery = $delivery;
     }
 
-    /** The handler has ended. What is still on the lease is freed in the commit that settles the job. */
-    public function free(): void
+    /**
+     * The handler has ended. What is still on the lease is freed in the commit that settles the job.
+     *
+     * @return bool false if no node has answered, so that it must be called again
+     */
+    public function free(): bool
     {
-        $locks = $this->tied;
-        $this->tied = [];
-        foreach ($locks as $lock) {
-            if (!$lock->isOnLease) {
-                $this->change('release', $lock);
+        foreach ($this->tied as $name => $lock) {
+            if ($lock->isOnLease || $this->change('release', $lock)->isFinal) {
+                unset($this->tied[$name]);
             }
         }
+
+        return $this->tied === [];
     }
 
     /**
@@ -156,9 +160,9 @@ final class Locks
     }
 
     /** @param array<string, mixed> $members */
-    private function change(string $verb, TiedLock $lock, array $members = []): void
+    private function change(string $verb, TiedLock $lock, array $members = []): Reply
     {
-        $this->cluster->call("locks/$verb", ['name' => $lock->name, 'owner' => $lock->owner] + $members);
+        return $this->cluster->call("locks/$verb", ['name' => $lock->name, 'owner' => $lock->owner] + $members);
     }
 
     private function find(string $name, string $owner): ?TiedLock

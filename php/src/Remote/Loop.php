@@ -154,9 +154,14 @@ final class Loop
     private function handle(callable $handler, Job $job, float $timeout): mixed
     {
         Alarm::watch($timeout, fn (): never => $this->interrupt($job, "timed out after {$timeout}s"));
+        $pid = getmypid();
         try {
             return $handler($job);
         } finally {
+            if (getmypid() !== $pid) { // it must neither settle its parent's job, nor become a worker
+                error_log("pogod: a forked child of job $job->job has returned or thrown, so it exits.");
+                exit(1);
+            }
             Alarm::cancel();
             Deliveries::endHandler();
         }

@@ -41,9 +41,6 @@ final class Poller
 
     private ?Offer $offer = null;
 
-    /** Its accept has got no answer, so this worker may hold a job that it has never seen. */
-    private ?Offer $unanswered = null;
-
     private ?float $settledAt = null;
 
     /** After its last job, the worker came back in time for an offer. One that rests would only hold jobs up. */
@@ -179,12 +176,6 @@ final class Poller
             $this->settledAt = null;
         }
 
-        // The worker may want other queues by now. To postpone the job spends no attempt.
-        $unseen = $this->unanswered === null ? null : $this->accept($this->unanswered, null);
-        if ($unseen !== null) {
-            Deliveries::find($unseen['queue'], $unseen['id'])->settle('postpone');
-        }
-
         Deliveries::tidyUp();
     }
 
@@ -264,11 +255,8 @@ final class Poller
     private function accept(Offer $offer, ?float $timeout): ?array
     {
         $members = ['worker' => WorkerName::get()] + ($timeout === null ? [] : ['timeout' => $timeout]);
-        $call = fn (): Reply => $this->cluster->call($offer->path('accept'), $members, expected: 'id');
-        $reply = Alarm::suspendDuring($call);
-        $this->unanswered = $reply->isFinal ? null : $offer;
-
-        $answer = $reply->answer;
+        $call = fn (): Reply => $this->cluster->insist($offer->path('accept'), $members, expected: 'id');
+        $answer = Alarm::suspendDuring($call)->answer;
         if ($answer->says('not_held')) {
             return null;
         }

@@ -18,6 +18,12 @@ final class Verdict
     /** Null until a node has decided. */
     public ?Answer $result = null;
 
+    /** Why the last try has had no result. */
+    public string $obstacle = '';
+
+    /** The lease had ended, by an earlier try or in another way. */
+    public bool $foundNoLease = false;
+
     /** A try may have taken effect. That includes one which a signal handler has interrupted. */
     private bool $isInDoubt = false;
 
@@ -29,21 +35,20 @@ final class Verdict
     /** @param Closure(array<string, mixed>): Reply $call sends the members */
     public function send(Closure $call): Answer
     {
-        if ($this->result !== null) {
-            return $this->result;
-        }
-
         $wasInDoubt = $this->isInDoubt;
         $this->isInDoubt = true;
         $reply = $call($this->members);
         $this->isInDoubt = $wasInDoubt || $reply->wasInDoubt;
 
         if (!$reply->isFinal) { // not "unavailable", which would say that the call is forgotten
-            return $this->result ?? new Answer(Code::FAILED, $reply->answer->message);
+            $this->obstacle = $reply->answer->message;
+
+            return $this->result ?? new Answer(Code::FAILED, $this->obstacle);
         }
 
         // A repeat finds the lease gone that its first try has ended.
-        $this->result ??= $this->isInDoubt && $reply->answer->says('not_held')
+        $this->foundNoLease = $reply->answer->says('not_held');
+        $this->result ??= $this->isInDoubt && $this->foundNoLease
             ? new Answer(Code::ACCEPTED, fields: ['suspended' => true, 'result' => null])
             : $reply->answer;
         $this->members = [];

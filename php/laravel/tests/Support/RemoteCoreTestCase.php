@@ -11,7 +11,7 @@ use Symfony\Component\Process\Process;
 /** A node without an application behind client/dropping-proxy.php, and scripts on a PHP without pogo.so. */
 abstract class RemoteCoreTestCase extends \PHPUnit\Framework\TestCase
 {
-    private const TOKEN = 'pogod_of-the-worker';
+    protected const TOKEN = 'pogod_of-the-worker';
 
     protected Directory $dir;
     protected Server $server;
