@@ -11,7 +11,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/clock"
-	"pogod/internal/command"
 	"pogod/internal/datadir"
 	"pogod/storage"
 )
@@ -119,15 +118,11 @@ func rebase(path string, c clock.Clock) (epoch []byte, err error) {
 	return changeFile(path, c, (*FSM).rebase)
 }
 
-// numbersSince returns more numbers than a cluster can have taken from its counter since its last entry in a file. A
-// restored file skips them: workers outside pogod may still hold leases and fences from that time.
-func numbersSince(lastEntry int64, now time.Time) uint64 {
-	const (
-		perSecond = 1_000_000
-		least     = time.Hour // for a clock that is behind
-	)
-	age := min(max(now.Sub(time.UnixMilli(lastEntry)), 0), command.MaxTime)
-	return uint64((age + least).Seconds() * perSecond)
+// unusedFrom returns a number that no counter has reached by now, because none takes a step each microsecond. A restored
+// file goes on from there: workers outside pogod may still hold leases and fences from after its backup.
+func unusedFrom(now time.Time) uint64 {
+	beforeAllData := time.Date(2025, time.January, 1, 0, 0, 0, 0, time.UTC)
+	return uint64(max(now.Sub(beforeAllData), 0).Microseconds())
 }
 
 // changeFile opens a closed data file, commits what change does with mu held, and returns the file's epoch.
@@ -168,9 +163,7 @@ func (f *FSM) rebase() error {
 		return err
 	}
 
-	if f.Features().HasRemoteWorkers() {
-		f.counter += numbersSince(f.now, f.clock.Now())
-	}
+	f.counter = max(f.counter, unusedFrom(f.clock.Now()))
 	f.applied, f.confIdx = position{}, 0
 	f.history = nil
 	return errors.Join(meta.Delete(keyConf), meta.Delete(keyComparison), meta.Delete(keyHistory), f.newEpoch(meta))

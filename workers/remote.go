@@ -38,6 +38,7 @@ type Poll struct {
 type RemoteConfig struct {
 	InTouch        func() bool             // the node is current, and does not shut down
 	Held           func() []queue.Delivery // by all remote workers
+	Leading        func() bool
 	AwaitOwnWrites func(context.Context) error
 }
 
@@ -46,6 +47,7 @@ type Remote struct {
 	cfg     RemoteConfig
 	runners *Runners
 	pollers pollers
+	overdue overdue // only Refresh uses it
 }
 
 // NewRemote returns the Remote of these runners.
@@ -95,17 +97,22 @@ func (r *Remote) PollWith(ctx context.Context, asked Poll, settle func() error) 
 // Pollers returns the remote workers that have lately polled this node, by name.
 func (r *Remote) Pollers() []Poller { return r.pollers.list() }
 
-// Wanted returns the queues that remote workers poll here or have a job of, with repeats. It also forgets silent
-// workers, so call it about once a second.
-func (r *Remote) Wanted() (queues []string) {
+// Refresh logs overdue jobs, and forgets silent workers. Call it about once a second, from one goroutine. It returns the
+// queues that remote workers poll here or have a job of, with repeats.
+func (r *Remote) Refresh() (queues []string) {
+	node, held := &r.runners.cfg, r.cfg.Held()
+	if r.cfg.Leading() {
+		r.overdue = r.overdue.warn(node.Log, held, node.Reservations.Now())
+	}
+
 	busy := map[string]bool{}
-	for _, d := range r.cfg.Held() {
+	for _, d := range held {
 		name, _ := queue.RemoteName(d.Worker)
 		busy[name] = true
 		queues = append(queues, d.Queue)
 	}
 
-	r.pollers.forgetSilent(r.runners.cfg.Clock.Now(), busy)
+	r.pollers.forgetSilent(node.Clock.Now(), busy)
 	for _, p := range r.pollers.list() {
 		queues = append(queues, p.Queues...)
 	}

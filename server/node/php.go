@@ -42,10 +42,10 @@ func (n *node) startPHP() (err error) {
 	times := status.NewTimes(n.queue)
 	n.makeWorkers(plan, times)
 	n.remote = workers.NewRemote(n.runners, workers.RemoteConfig{
-		InTouch: n.inTouch, Held: n.group.FSM.Remote, AwaitOwnWrites: n.queue.AwaitOwnWrites,
+		InTouch: n.inTouch, Held: n.group.FSM.Remote, Leading: n.leader.Leading, AwaitOwnWrites: n.queue.AwaitOwnWrites,
 	})
 	demand := workers.NewDemand(n.runners)
-	demand.Remote = n.remote.Wanted
+	demand.Remote = n.remote.Refresh
 	n.connect(plan, times, demand)
 
 	handler := functions.New(n.life, n.queue, demand, n.tasks, n.hosts, func() bool { return n.status.Ready() == nil })

@@ -67,7 +67,7 @@ func TestEachWayToEndARemoteAttempt(t *testing.T) {
 	d := w.accept(w.poll(), `"payload":"a","attempts":1`, `"timeout":70`)
 	for _, c := range []struct{ verb, body, then string }{
 		{"postpone", `{}`, `"attempts":1`},
-		{"release", `{"delay":0.01,"payload":"b"}`, `"payload":"b","attempts":2`},
+		{"release", `{"delay":0.01,"payload":"<b>"}`, `"payload":"<b>","attempts":2`},
 		{"release", `{"reason":"boom"}`, `"unfinished":{"attempts":1,"reason":"boom"}`},
 		{"release", `{"cause":"abandoned"}`, `"unfinished":{"attempts":2,`},
 		{"sleep", `{"name":"nap","delay":0.01}`, `"attempts":4`},

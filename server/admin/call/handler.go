@@ -78,6 +78,16 @@ func Encode[A any](answer A, err error) (JSON[A], error) {
 	return body, nil
 }
 
+// EncodeLong is Encode for an answer with a whole payload. It leaves <, > and & as they are, for each would take six
+// bytes.
+func EncodeLong[A any](answer A) (JSON[A], error) {
+	var body bytes.Buffer
+	e := json.NewEncoder(&body)
+	e.SetEscapeHTML(false)
+	err := e.Encode(answer)
+	return body.Bytes(), err
+}
+
 func (c *Call) write(body []byte) {
 	var indented bytes.Buffer
 	if c.pretty && json.Indent(&indented, body, "", "  ") == nil {

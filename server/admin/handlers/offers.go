@@ -40,7 +40,7 @@ type offers struct {
 func (h offers) handlers() []call.Handler {
 	return []call.Handler{
 		call.WithBody(api.PollOffer, h.poll),
-		call.WithBody(api.AcceptOffer, h.accept),
+		call.Encoded(api.AcceptOffer, h.accept),
 		call.Answer(api.DeclineOffer, h.decline),
 	}
 }
@@ -81,12 +81,17 @@ func offered(offer *queue.Delivery) api.Offered {
 	return doc
 }
 
-func (h offers) accept(c *call.Call, asked api.Accept) (api.Delivery, error) {
+func (h offers) accept(c *call.Call) (call.JSON[api.Delivery], error) {
+	asked, err := call.Object[api.Accept](c)
+	if err != nil {
+		return nil, err
+	}
+
 	d, err := h.leases.Accept(c.Ctx, c.Name, c.ID, string(asked.Worker), duration(asked.Timeout))
 	if err != nil {
-		return api.Delivery{}, refused(c.Subject, err)
+		return nil, refused(c.Subject, err)
 	}
-	return api.Delivery{Message: queuejson.OfDelivery(d), Name: d.Name, Timeout: d.Timeout.Seconds()}, nil
+	return call.EncodeLong(api.Delivery{Message: queuejson.OfDelivery(d), Name: d.Name, Timeout: d.Timeout.Seconds()})
 }
 
 func (h offers) decline(c *call.Call) (queuejson.Done, error) {

@@ -28,14 +28,14 @@ type inquiry struct {
 	Output uint64   `json:"output,omitempty"` // a lease
 	Stack  uint64   `json:"stack,omitempty"`  // likewise
 	Takers [][]byte `json:"takers,omitempty"` // of locks
-Polls bool `json:"polls,omitempty"` // of remote workers
+	Polls  bool     `json:"polls,omitempty"`  // of remote workers
 }
 
 type finding struct {
 	Output      string           `json:"output,omitempty"`
 	Stack       link.Stack       `json:"stack,omitzero"`
 	Holders     []kv.HolderState `json:"holders,omitempty"`
-Polls polls `json:"polls,omitzero"`
+	Polls       polls            `json:"polls,omitzero"`
 	Unavailable string           `json:"unavailable,omitempty"` // why there is no output or stack
 }
 
@@ -52,7 +52,7 @@ type Inquiries struct {
 	// Judge says of each taker of a lock on this node whether it still runs.
 	Judge func(ctx context.Context, takers [][]byte) []kv.HolderState
 	// Pollers lists the remote workers that have lately polled this node.
-Pollers func() []workers.Poller
+	Pollers func() []workers.Poller
 	// Inquire passes a question to AnswerInquiry of another member. It is nil on a single node.
 	Inquire func(ctx context.Context, node string, question []byte) ([]byte, error)
 }
@@ -86,8 +86,8 @@ func (in Inquiries) find(ctx context.Context, q inquiry) (found finding) {
 		found.Output, err = in.Attempts.Output(q.Output)
 	case q.Stack != 0:
 		found.Stack, err = in.Attempts.Stack(ctx, q.Stack)
-case q.Polls:
-found.Polls = pollsOf(in.Pollers())
+	case q.Polls:
+		found.Polls = pollsOf(in.Pollers())
 	default:
 		ctx, cancel := context.WithTimeout(ctx, judgeWithin)
 		defer cancel()
