@@ -2789,6 +2789,29 @@ paths:
     parameters:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/job'}
+  /api/v1/queues/{queue}/jobs/{job}/steps:
+    get:
+      description: For the id of a job that was retried, the answer is about the newest job.
+      operationId: getJobSteps
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JobSteps'}
+          description: The answer.
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "404": {$ref: '#/components/responses/NotFound'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Get the payload and the steps of a job in any state
+      tags: [queues]
+      x-roles: [app, read, operate, admin]
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
   /api/v1/queues/{queue}/jobs/batch:
     parameters:
       - {$ref: '#/components/parameters/queue'}
@@ -4478,6 +4501,16 @@ components:
         running: {description: the job is reserved, type: boolean}
         unavailable: {description: why there is nothing to show; otherwise "", type: string}
       required: [queue, id, running, attempt, node, at, unavailable, frames, cut, approximate]
+      type: object
+    JobSteps:
+      properties:
+        id: {type: string}
+        payload: {type: string}
+        state: {type: string}
+        steps:
+          items: {$ref: '#/components/schemas/Step'}
+          type: array
+      required: [id, state, payload, steps]
       type: object
     JobTimes:
       properties:

@@ -31,7 +31,7 @@ func TestRoutesOfApp(t *testing.T) {
 		"POST /pushes", "POST /outbox/check", "POST /outbox/look", "POST /outbox/push", "POST /outbox/sweep",
 		"POST /outbox/receipts", "POST /outbox/forget",
 		"POST /offers", "POST /queues/{queue}/offers/{offer}/accept", "POST /queues/{queue}/offers/{offer}/decline",
-		"GET /queues/{queue}/deliveries/{delivery}/steps",
+		"GET /queues/{queue}/deliveries/{delivery}/steps", "GET /queues/{queue}/jobs/{job}/steps",
 	}
 	for _, verb := range []string{"ack", "release", "fail", "postpone", "touch", "steps", "sleep", "wait"} {
 		want = append(want, "POST /queues/{queue}/deliveries/{delivery}/"+verb)

@@ -29,6 +29,11 @@ var (
 		Description: "For the id of a job that was retried, the answer is the newest job, with its own id.",
 		Relayed:     true, Problems: []int{404},
 	})
+	GetJobSteps = get[JobSteps](v1+"/queues/{queue}/jobs/{job}/steps", Readers|App, Route{
+		ID: "getJobSteps", Tag: "queues", Summary: "Get the payload and the steps of a job in any state",
+		Description: "For the id of a job that was retried, the answer is about the newest job.",
+		Problems:    []int{404},
+	})
 	GetJobOutput = get[JobOutput](v1+"/queues/{queue}/jobs/{job}/output", Readers, Route{
 		ID: "getJobOutput", Tag: "queues", Summary: "Get what a running job has printed so far",
 		Description: "Any node asks the one that runs the job. If there is nothing to show, `unavailable` says why.",
@@ -119,4 +124,12 @@ type JobStack struct {
 	Frames      []link.StackFrame `json:"frames"`      // at most 64, the innermost first
 	Cut         bool              `json:"cut"`         // there are more frames, further out
 	Approximate bool              `json:"approximate"` // the job may be further on than the first frame says
+}
+
+// JobSteps is the part of a JobWithTrail that an application needs, as in the code for a job's failure.
+type JobSteps struct {
+	ID      string                 `json:"id"`
+	State   string                 `json:"state"`
+	Payload string                 `json:"payload"`
+	Steps   []queuejson.StepStatus `json:"steps"`
 }

@@ -81,6 +81,7 @@ func TestEachWayToEndARemoteAttempt(t *testing.T) {
 	w.call(d.ID, "sleep", `{"name":"nap","delay":60}`, `"suspended":false`)
 	w.call(d.ID, "fail", `{"reason":"no such order","output":"tried"}`, isOK)
 	w.expect("GET /queues/mail/jobs/"+d.Job, "", `"state":"failed"`, "no such order", "tried", `"remote/pod"`)
+	w.expect("GET /queues/mail/jobs/"+d.Job+"/steps", "", `"state":"failed"`, `"name":"nap"`)
 	w.expect("POST /offers", pollMail, noOffer)
 }
 

@@ -78,7 +78,14 @@ final class Http implements Driver
     {
         $path = 'queues/' . Api::segment($queue) . '/jobs/' . Api::segment($job);
 
-        return (new self($this->api->asReader()))->read($path, 'id');
+        $read = fn (): Answer => $this->read("$path/steps", 'id');
+        $running = Deliveries::runningAt($this->api);
+        $answer = $running === null ? $read() : $this->api->forJob($running->origin, $read);
+
+        // An older node shows a job only to a reader. Its 404 for the path has no code.
+        $lacksRoute = $answer->says('gone') && $answer->code === Code::UNAVAILABLE;
+
+        return $lacksRoute ? (new self($this->api->asReader()))->read($path, 'id') : $answer;
     }
 
     /** A page of `locks`, with its `cursor`. No native function lists them. */

@@ -46,6 +46,7 @@ func (h jobs) handlers() []call.Handler {
 		call.Answer(api.CountJobs, h.count),
 		call.Answer(api.DeleteJobs, h.clear),
 		call.Answer(api.GetJob, h.job),
+		call.Answer(api.GetJobSteps, h.steps),
 		call.Answer(api.DeleteJob, h.deleteJob),
 		call.Answer(api.RunJob, h.runJob),
 	}
@@ -122,6 +123,11 @@ func (h jobs) job(c *call.Call) (api.JobWithTrail, error) {
 		ListedJob: queuejson.OfJob(j, c.Name), Steps: queuejson.OfSteps(j.Steps),
 		Trail: queuejson.OfTrail(trail), TrailOmitted: trail.Omitted, PayloadCorrected: trail.Corrected,
 	}, nil
+}
+
+func (h jobs) steps(c *call.Call) (api.JobSteps, error) {
+	j, err := h.job(c)
+	return api.JobSteps{ID: j.ID, State: j.State, Payload: j.Payload, Steps: j.Steps}, err
 }
 
 func (h jobs) deleteJob(c *call.Call) (api.Removed, error) {

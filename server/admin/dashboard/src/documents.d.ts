@@ -533,6 +533,13 @@ declare namespace Api {
 		unavailable: string;
 	}
 
+	interface JobSteps {
+		id: string;
+		payload: string;
+		state: string;
+		steps: Array<Step>;
+	}
+
 	interface JobTimes {
 		run: Times;
 		wait: Times;
