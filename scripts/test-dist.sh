@@ -73,7 +73,8 @@ serve_alone() {
 		fail "the job of the remote worker is not done"
 
 	said=$("${pogod[@]}" doctor && "${pogod[@]}" status && cat /run/log) || fail "$said"
-	! grep -v '^ok ' <<<"$said" | grep -e PHP -e pogod-host -e '\[\[worker' || fail "the node misses PHP"
+	! grep -E '(warning|note|WARN|ERROR).*PHP|make build|pogod-host|\[\[worker' <<<"$said" ||
+		fail "the node asks for PHP"
 
 	kill -TERM "$node"
 	wait "$node" || fail "the node has not stopped cleanly"

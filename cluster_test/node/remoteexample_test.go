@@ -88,8 +88,8 @@ func askAsKEDA(t *testing.T, n *harness.Node, token string) string {
 	address.Host = n.Admin
 
 	filter := regexp.MustCompile(`\.(\d+)`).ReplaceAllString("."+trigger["valueLocation"], "[$1]")
-	const ask = `curl -fsS --noproxy '*' --oauth2-bearer "$1" "$2" | jq -j "$3"`
-	out, err := exec.CommandContext(t.Context(), "sh", "-c", ask, "sh", token, address.String(), filter).CombinedOutput()
+	const ask = `curl -fsS --max-time 60 --noproxy '*' --oauth2-bearer "$1" "$2" | jq -j "$3"`
+	out, err := exec.Command("sh", "-c", ask, "sh", token, address.String(), filter).CombinedOutput()
 	if err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}

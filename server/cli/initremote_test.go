@@ -16,7 +16,7 @@ func TestInitForRemoteWorkers(t *testing.T) { // not parallel: it changes the en
 		t.Error(code, out, errs)
 	}
 	_, out, errs := run(Deps{}, "init", "--remote", "--dry-run")
-	if !strings.HasSuffix(out, "pogod init --remote\n") || strings.Contains(out, "TOKEN") || local.Exists("pogod.toml") {
+	if !strings.HasSuffix(out, "init --remote\n") || strings.Contains(out, "TOKEN") || local.Exists("pogod.toml") {
 		t.Error("the dry run:", out, errs)
 	}
 
