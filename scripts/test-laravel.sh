@@ -98,6 +98,9 @@ fi
 
 if [ -z "${REMOTE_PHP:-}" ]; then
 	prepare_php
+else
+	export PHP_INI_SCAN_DIR=:$work
+	echo "memory_limit = -1" >"$work/memory.ini" # as on Debian's command line
 fi
 if [ $# -gt 0 ] || [ -n "${WORKERS:-}" ]; then
 	run_phpunit "$@"

@@ -104,7 +104,8 @@ final class OutboxMishapsTest extends OutboxTestCase
         $this->cover();
         $code = "DB::beginTransaction(); dispatch(new App\\UniqueStep('undone')); echo 'dispatched'; $end";
 
-        $said = $this->project->run($this->script(Workers::php(), $code) . ' || true', [Outboxes::VARIABLE => 'sqlite']);
+        $command = $this->script(Workers::php(), $code);
+        $said = $this->project->run("$command || true", [Outboxes::VARIABLE => 'sqlite']);
         dispatch(new UniqueStep('again'));
 
         $this->assertStringContainsString('dispatched', $said);
@@ -150,7 +151,8 @@ final class OutboxMishapsTest extends OutboxTestCase
         $this->cover();
         Schema::drop('pogod_outbox');
 
-        $said = $this->withoutNode(Workers::php(), '$send = fn ($id) => dispatch(new App\UniqueStep("", uniqueId: $id));'
+        $said = $this->withoutNode(Workers::php(), '$send = fn ($id) =>'
+            . ' dispatch(new App\UniqueStep("", uniqueId: $id));'
             . 'rescue(fn () => $send(1) && null, fn () => print "thrown ", false);'
             . 'rescue(fn () => Pogod::together(fn () => $send(2) && null), fn () => print "thrown", false);');
         dispatch(new UniqueStep('1', uniqueId: 1));

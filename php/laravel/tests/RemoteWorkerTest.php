@@ -58,6 +58,20 @@ final class RemoteWorkerTest extends TestCase
         $this->assertEqualsWithDelta(5000, $this->secondsOfLease(), 200);
     }
 
+    public function testTouchExtendsTheAlarmAndTheLease(): void
+    {
+        dispatch(new Journey(static function (Journey $job): void {
+            $job->job->touch(5000);
+            $job->job->touch(1);
+            Ledger::add('alarm', (string) pcntl_alarm(0));
+            sleep(3600);
+        }));
+        $this->start('queue:work');
+
+        [$alarm] = $this->project->await('the job has more time', fn () => Ledger::of('alarm'));
+        $this->assertEqualsWithDelta([5000, 5000], [(int) $alarm, $this->secondsOfLease()], 200);
+    }
+
     #[TestWith(['alarm'])]
     #[TestWith(['fatal error'])]
     public function testJobAndItsLockAreFreeWhenTheWorkerHasEnded(string $end): void
@@ -70,13 +84,13 @@ final class RemoteWorkerTest extends TestCase
             for ($all = []; true;) {
                 $all = [$all, random_bytes(1000)];
             }
-        }, tries: 2, timeout: 3600);
+        }, tries: 2, timeout: 3600, backoff: 3600);
         $overlapping = new WithoutOverlapping('key');
         dispatch($job->through([$overlapping]));
 
         $this->awaitEnd($this->start('queue:work'));
 
-        $this->assertSame([1], array_column($this->jobs('ready'), 'attempts'));
+        $this->assertSame([1], array_column($this->jobs('delayed'), 'attempts'));
         $this->assertFalse(cache()->lock($overlapping->getLockKey($job))->isLocked());
     }
 

@@ -185,6 +185,9 @@ final class StepsChildrenTest extends StepsTestCase
         $this->work();
 
         $this->assertSame([['1'], []], [Ledger::of('cancelled'), $this->jobs('ready')]);
+        if (Workers::areRemote()) {
+            $this->assertSame([], $this->jobs('reserved'));
+        }
         $this->assertSame(0, DB::table('job_batches')->count());
     }
 

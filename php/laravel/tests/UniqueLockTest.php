@@ -138,7 +138,8 @@ final class UniqueLockTest extends TestCase
         $this->project->write('push.php', '<?php require "vendor/autoload.php";
             (require "bootstrap/app.php")->make(Illuminate\Contracts\Console\Kernel::class)->bootstrap();
             try { dispatch(new App\UniqueStep("job")); } catch (Throwable $e) { echo $e->getMessage(); }');
-        $said = $this->project->run(PlainPhp::command() . ' push.php', ['POGOD_SOCKET' => 'gone.sock']);
+        $nowhere = ['POGOD_SOCKET' => 'gone.sock', 'POGOD_URL' => ''];
+        $said = $this->project->run(PlainPhp::command() . ' push.php', $nowhere);
         $this->assertStringContainsString('nothing was done', $said);
         $this->assertFalse($this->isLocked());
 

@@ -43,7 +43,9 @@ final class ExceptionText
 
     public static function headline(Throwable $e): string
     {
-        return get_debug_type($e) . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}";
+        $message = $e->getMessage() === '' ? '' : ": {$e->getMessage()}";
+
+        return get_debug_type($e) . "$message in {$e->getFile()}:{$e->getLine()}";
     }
 
     /**

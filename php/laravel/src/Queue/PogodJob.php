@@ -14,6 +14,7 @@ use Illuminate\Queue\ManuallyFailedException;
 use Illuminate\Queue\TimeoutExceededException;
 use Pogod\Laravel\Connections;
 use Pogod\Laravel\Outbox\Outboxes;
+use Pogod\Laravel\Remote\JobAlarm;
 use Pogod\Laravel\Steps\Attempt;
 use Pogod\Laravel\Steps\ChildJobs;
 use Pogod\Laravel\Steps\ChildLocks;
@@ -21,6 +22,7 @@ use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Node\Answer;
+use Pogod\Node\Extension;
 use Pogod\Node\Http;
 use Pogod\Node\Lease;
 use Pogod\Pushes\Succession;
@@ -76,7 +78,7 @@ class PogodJob extends Job implements JobContract
 
     /**
      * @param array{id: ?string, job: string, queue: string, payload: string, attempts: int, retried?: bool,
-     *     group?: string} $delivery
+     *     group?: string, timeout?: int|float} $delivery
      * @param array<string, mixed>|null $decoded its payload, if the caller has decoded that already
      */
     public function __construct(
@@ -144,7 +146,9 @@ class PogodJob extends Job implements JobContract
     /** Lets the attempt run for so many seconds from now on. False: the job was cancelled, or is another's. */
     public function touch(int $seconds): bool
     {
-        return $this->hold->touch($seconds);
+        return Extension::isLoaded()
+            ? $this->hold->touch($seconds)
+            : JobAlarm::extend($seconds ?: (int) ($this->delivery['timeout'] ?? 0), $this->hold->touch(...));
     }
 
     /**

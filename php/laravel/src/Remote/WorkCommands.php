@@ -25,13 +25,16 @@ final class WorkCommands
     /** queue:listen does not pass its --timeout to the queue:work that it starts for each job. */
     private const LISTEN_TIMEOUT = 'QUEUE_LISTEN_TIMEOUT';
 
-    /** PHP takes its memory in chunks of this size. */
-    private const SPARE_BYTES = 2 << 20;
+    /** Two of the chunks in which PHP takes its memory. */
+    private const SPARE_BYTES = 4 << 20;
 
     public static function starting(CommandStarting $event): void
     {
         // Laravel frees this to report a lack of memory. If that report ran out too, no job would be given back.
         HandleExceptions::$reservedMemory = str_repeat(' ', self::SPARE_BYTES);
+
+        // The job then waits for its back-off. After "crashed" the node might fail it, without a call of failed().
+        Deliveries::$causeAtExit = 'error';
 
         if ($event->input->hasParameterOption('--once')) {
             return; // it has no alarm, and queue:listen would repeat each warning
@@ -61,7 +64,7 @@ final class WorkCommands
     /** The worker is about to kill itself, so no shutdown function will give its job back. */
     public static function timedOut(): void
     {
-        Event::listen(WorkerStopping::class, static fn () => Deliveries::abandon());
+        Event::listen(WorkerStopping::class, static fn () => Deliveries::abandon('timed_out', 'timed out in its worker'));
     }
 
     private static function warn(OutputInterface $output, ?string $warning): void

@@ -8,6 +8,7 @@ use Closure;
 use Illuminate\Support\Facades\Log;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Node\Collector;
+use Pogod\Node\Extension;
 use Pogod\Node\Lease;
 use Pogod\Steps;
 use Pogod\Steps\DeferringJournal;
@@ -137,6 +138,9 @@ final class Attempt implements Journal
         $end = $this->node->suspend();
         if ($end) {
             $this->noteLoss($end);
+        }
+        if ($this->isLost && !Extension::isLoaded()) {
+            $this->lease->release(0); // a cancelled job stays reserved until its remote worker lets it go
         }
 
         return $end !== null || $this->isLost;

@@ -101,7 +101,8 @@ final class Deployment
         $socket = storage_path('redis.sock');
         $sync = $this->way === Way::Redis ? '' : '--appendonly yes --appendfsync always';
         $port = $this->way->usesTcp() ? self::REDIS_PORT : 0;
-        $command = "redis-server --bind 127.0.0.1 --port $port --dir data $sync --unixsocket " . escapeshellarg($socket);
+        $command = "redis-server --bind 127.0.0.1 --port $port --dir data $sync --unixsocket "
+            . escapeshellarg($socket);
 
         $this->servers[] = $this->project->start($command)->getPid();
         $this->project->await('Redis listens', fn () => @stream_socket_client("unix://$socket"));

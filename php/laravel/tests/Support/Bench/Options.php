@@ -12,7 +12,8 @@ final class Options
     public const USAGE = <<<'TEXT'
         Usage: scripts/test-laravel.sh bench [ROUNDS [WORKERS]] [OPTIONS]    5 rounds and 4 workers by default
 
-          --ways LIST   some of installed,ahead,script,work,remote,redis-tcp,redis-always,redis; all but "ahead" by default
+          --ways LIST   some of installed,ahead,script,work,remote,redis-tcp,redis-always,redis;
+                        all but "ahead" by default
           --seconds N   how long each way is measured in a round; 2 by default
           --backlog N   the jobs that wait at the start; it is doubled if they run out
           --other DIR   a built checkout of another commit, as one more way
