@@ -19,7 +19,7 @@ final class PlainPhp
             file_put_contents("$ini/all.ini", implode("\n", preg_grep('/pogo/', $lines, PREG_GREP_INVERT)));
         }
 
-        return 'env PHP_INI_SCAN_DIR=' . escapeshellarg($ini) . ' ' . readlink('/proc/self/exe');
+        return 'env -u PHP_BINARY PHP_INI_SCAN_DIR=' . escapeshellarg($ini) . ' ' . readlink('/proc/self/exe');
     }
 
     /**
