@@ -178,6 +178,26 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
         $this->assertSame([1, 1, true, null, false], $this->notes());
     }
 
+    public function testPushOfAJobWaitsForANodeWhileItsTimeStandsStill(): void
+    {
+        $this->serve();
+        $script = $this->start('
+            $begin("q");
+            touch("deny-POST-touch");
+            touch("deny-POST-jobs");
+            sleep(1);
+            pcntl_async_signals(true);
+            pcntl_signal(SIGALRM, fn () => exit(9));
+            pcntl_alarm(2);
+            $note(json_decode($pogod->push("children", "next"))->code, pcntl_alarm(0) > 0);');
+        $this->dir->await('three seconds of tries', fn () => $this->seen('POST-touch') >= 12 || !$script->isRunning());
+        array_map(unlink(...), glob("{$this->dir->dir}/deny-*"));
+
+        $this->assertExits(0, $script);
+        $this->assertSame([1, true], $this->notes());
+        $this->assertCount(1, $this->jobs('children'));
+    }
+
     public function testLostLeaseIsLogged(): void
     {
         $this->serve();

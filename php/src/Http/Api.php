@@ -17,7 +17,7 @@ use ValueError;
  */
 final class Api
 {
-    /** Seconds for which a remote job's own calls wait for a node. They count against its time-out. */
+    /** Seconds for which a remote job's own calls are repeated, not counting an outage. */
     private const PATIENCE_OF_JOB = 30.0;
 
     /** Why the last request failed; null if it did not. */
@@ -28,8 +28,8 @@ final class Api
     /** More lines for the head of each request. */
     private string $headers = '';
 
-    /** The origin of the remote job whose call is being made. */
-    private ?string $job = null;
+    /** The remote job whose call is being made. */
+    private ?RunningJob $job = null;
 
     /** @var non-empty-list<Address>|null those of the URL */
     private ?array $addresses = null;
@@ -69,11 +69,11 @@ final class Api
         return hash('sha256', serialize($settings));
     }
 
-    /** Returns the result of $calls. Its requests name a remote job as their origin, and sit out a node's restart. */
-    public function forJob(string $origin, Closure $calls): mixed
+    /** Returns the result of $calls. Its requests name a remote job as their origin, and sit out an outage. */
+    public function forJob(RunningJob $job, Closure $calls): mixed
     {
         $before = $this->job;
-        $this->job = $origin;
+        $this->job = $job;
         try {
             return $calls();
         } finally {
@@ -118,7 +118,7 @@ final class Api
         Repeat $repeat = Repeat::Never,
     ): Request {
         $repeat = $method === 'GET' ? Repeat::Always : $repeat;
-        $origin = $body === '' ? '' : Origin::header($this->job);
+        $origin = $body === '' ? '' : Origin::header($this->job?->origin());
 
         // An outbox does not wait for a node: a transaction may be open, and the sweeper pushes what is left.
         $patience = $this->isForJob() && !str_starts_with($path, 'outbox/') ? self::PATIENCE_OF_JOB : 0.0;
@@ -201,7 +201,7 @@ final class Api
     /** @param Closure(Address, int, string, string): array $read gets status, body and head, and may refuse them */
     private function exchange(Request $request, Closure $read): array
     {
-        $failover = new Failover($this->addresses(), $request);
+        $failover = new Failover($this->addresses(), $request, $request->patience > 0 ? $this->job : null);
         $headers = "$this->headers$request->headers{$this->authorization()}Accept-Encoding: identity\r\n"
             . "Content-Type: application/json\r\nContent-Length: " . strlen($request->body) . "\r\n";
 

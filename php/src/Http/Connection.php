@@ -156,6 +156,10 @@ final class Connection
 
     private function explain(string $error): string
     {
+        if (str_contains((string) $this->warning, 'certificate verify failed')) {
+            return "$this->warning (POGOD_ADMIN_CA names the PEM file of your own authority)";
+        }
+
         return $error === 'Permission denied' && $this->address->isSocket()
             ? "$error (set [node] group, add this user to that group, then log in again or restart php-fpm; "
                 . 'if you have set [node] socket, set POGOD_SOCKET too)'

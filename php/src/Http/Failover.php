@@ -22,8 +22,11 @@ final class Failover
     private Refused|Unsent|null $refusal = null;
 
     /** @param non-empty-list<Address> $addresses */
-    public function __construct(private readonly array $addresses, private readonly Request $request)
-    {
+    public function __construct(
+        private readonly array $addresses,
+        private readonly Request $request,
+        private readonly ?RunningJob $job,
+    ) {
     }
 
     /**
@@ -40,6 +43,7 @@ final class Failover
         $end = Clock::now() + $this->request->patience;
 
         for ($pause = self::FIRST_PAUSE;; $pause = min(2 * $pause, self::LONGEST_PAUSE)) {
+            $end += $this->awaitNode();
             foreach (Ranking::sort($this->addresses) as $address) {
                 $start = Clock::now();
                 try {
@@ -54,6 +58,18 @@ final class Failover
             }
             $this->pause($pause);
         }
+    }
+
+    /**
+     * Returns the seconds that a job has waited. It does so before its first try too: a push to a node that hangs, or
+     * to a balancer without nodes, has an unknown outcome and cannot be repeated.
+     */
+    private function awaitNode(): float
+    {
+        $start = Clock::now();
+        $this->job?->awaitNode();
+
+        return Clock::now() - $start;
     }
 
     /** Throws it if there must be no further try. */

@@ -64,7 +64,7 @@ final class Http implements Driver
             return $this->send($name, $arguments);
         }
 
-        return $this->api->forJob($delivery->origin, fn (): string|int => match ($name) {
+        return $this->api->forJob($delivery, fn (): string|int => match ($name) {
             'lock_acquire' => $delivery->locks->acquire(new Store($this->api), ...$arguments),
             'lock_refresh' => $delivery->locks->refresh(new Store($this->api), ...$arguments),
             'lock_release' => $delivery->locks->release(new Store($this->api), ...$arguments),
@@ -80,7 +80,7 @@ final class Http implements Driver
 
         $read = fn (): Answer => $this->read("$path/steps", 'id');
         $running = Deliveries::runningAt($this->api);
-        $answer = $running === null ? $read() : $this->api->forJob($running->origin, $read);
+        $answer = $running === null ? $read() : $this->api->forJob($running, $read);
 
         // An older node shows a job only to a reader. Its 404 for the path has no code.
         $lacksRoute = $answer->says('gone') && $answer->code === Code::UNAVAILABLE;

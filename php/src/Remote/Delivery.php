@@ -7,6 +7,7 @@ namespace Pogod\Remote;
 use Closure;
 use Pogod\Http\Api;
 use Pogod\Http\Clock;
+use Pogod\Http\RunningJob;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use ValueError;
@@ -16,7 +17,7 @@ use ValueError;
  *
  * @internal
  */
-final class Delivery
+final class Delivery implements RunningJob
 {
     /** The node keeps no more. */
     private const MOST_REASON_BYTES = 8 << 10;
@@ -24,18 +25,22 @@ final class Delivery
     /** The lease of a job without a time-out. */
     private const YEAR = 365 * 86400;
 
+    /** Seconds for which a node that has answered counts as reachable. */
+    private const HEARD_FOR = 1.0;
+
     public readonly string $queue;
     public readonly string $id;
-
-    /** For the pushes and locks of its handler. */
-    public readonly string $origin;
 
     public readonly Cluster $cluster;
     public readonly Locks $locks;
 
+    private readonly string $origin;
     private readonly float $timeout;
     private readonly Deadline $deadline;
     private ?Verdict $verdict = null;
+
+    /** When it was accepted, or awaitNode() last had an answer. */
+    private float $heardAt;
 
     /** @param array<string, mixed> $message the answer to its accept */
     public function __construct(private readonly Poller $poller, array $message)
@@ -47,6 +52,24 @@ final class Delivery
         $this->timeout = $message['timeout'] ?: self::YEAR;
         $this->deadline = new Deadline($this->timeout);
         $this->locks = new Locks($this->cluster, $this->deadline, $message['job'], $this->id);
+        $this->heardAt = Clock::now();
+    }
+
+    public function origin(): string
+    {
+        return $this->origin;
+    }
+
+    /** Any answer to a touch shows that a leader takes changes, also after the lease has ended. */
+    public function awaitNode(): void
+    {
+        if (Clock::now() - $this->heardAt < self::HEARD_FOR) {
+            return;
+        }
+
+        $touch = fn (): Reply => $this->cluster->insist($this->path('touch'), ['timeout' => 0.001]);
+        Alarm::suspendDuring($touch, $this->makeUpFor(...));
+        $this->heardAt = Clock::now();
     }
 
     /**
