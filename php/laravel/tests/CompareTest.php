@@ -11,6 +11,7 @@ use PHPUnit\Framework\Attributes\DataProvider;
 use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\TestCase;
 use Pogod\Laravel\Tests\Support\Project;
+use Pogod\Laravel\Tests\Support\StockRecords;
 use Pogod\Laravel\Tests\Support\Workers;
 use SebastianBergmann\Diff\Differ;
 use SebastianBergmann\Diff\Output\DiffOnlyOutputBuilder;
@@ -27,14 +28,17 @@ final class CompareTest extends TestCase
 {
     private const QUEUES = ['high', 'default', 'gate'];
 
-    /** @var array<string, array{Project, Process}> each side's application and stage */
+    /** @var array<string, array{Project, ?Process}> each side's application, and its stage if that is here */
     private static array $sides = [];
+
+    private static ?StockRecords $stock = null;
 
     public static function tearDownAfterClass(): void
     {
         foreach (self::$sides as [$project]) {
             $project->remove();
         }
+        self::$stock = null;
     }
 
     public static function scenarios(): iterable
@@ -94,6 +98,12 @@ final class CompareTest extends TestCase
     private static function startQueueWork(): array
     {
         $project = self::application();
+        self::$stock = new StockRecords();
+        symlink(self::$stock->path, "$project->dir/storage/records");
+        if (!self::$stock->areOwn) {
+            return [$project, null];
+        }
+
         $project->replace('.env', 'QUEUE_CONNECTION=pogod', 'QUEUE_CONNECTION=database');
         $queues = implode(',', self::QUEUES);
 
@@ -150,7 +160,7 @@ final class CompareTest extends TestCase
         [$project, $stage] = self::$sides[$side];
 
         return $project->await("$side has played the scenario", function () use ($project, $stage, $side) {
-            $running = $stage->isRunning();
+            $running = $stage?->isRunning() ?? self::$stock->areBeingPlayed();
             $lines = explode("\n", $project->read('storage/records'), -1);
             $record = array_column(array_map(json_decode(...), $lines), 1, 0)[$this->dataName()] ?? null;
             if ($record === null && !$running) {
