@@ -137,11 +137,15 @@ func (m *remoteCost) timePushes(node int, delivered <-chan time.Time) (took []ti
 
 // measureBusy leaves out the rounds in which the disk was over a quarter faster or slower than usual.
 func (m *remoteCost) measureBusy() {
+	m.fillBacklog()
 	var disks []float64
 	var rounds [][2]backlogCost
 	for range costRounds {
 		disks = append(disks, m.probeDisk())
 		rounds = append(rounds, [2]backlogCost{m.workBacklog(1), m.workBacklog(12)})
+	}
+	if m.c.Nodes[m.leader].Figures(harness.QueueRemote).Pending == 0 {
+		m.c.T.Fatal("the backlog was too short for this machine")
 	}
 
 	usual := slices.Sorted(slices.Values(disks))[costRounds/2]
@@ -172,7 +176,6 @@ func (m *remoteCost) workBacklog(workers int) backlogCost {
 	const onEachNode = 700 * time.Millisecond
 	var jobs, ofLeader, ofWorkers float64
 	for first := range voters {
-		m.fillBacklog()
 		var handled atomic.Int64
 		stop := m.startWorkers(workers, first, func() { handled.Add(1) })
 		leader, own := m.spend(onEachNode)
@@ -189,15 +192,17 @@ func (m *remoteCost) workBacklog(workers int) backlogCost {
 	return backlogCost{workers, jobs / (voters * onEachNode).Seconds(), ofLeader / jobs, ofWorkers / jobs}
 }
 
+// fillBacklog pushes the jobs of all rounds, so that no round pays for storing them.
 func (m *remoteCost) fillBacklog() {
-	const backlog, batch = 10_000, 500
+	const backlog, batch = 200_000, 1000
 	k := m.caller(m.c.T.Context(), 0)
 	defer k.close()
 
 	payloads := slices.Repeat([]string{fmt.Sprintf("%*d", costPayload, 0)}, batch)
-	for has := k.nodes[0].Figures(harness.QueueRemote).Pending; has < backlog; has += batch {
+	for range backlog / batch {
 		k.must(posting(jsonObject{"payloads": payloads}, "queues", harness.QueueRemote, "jobs/batch"))
 	}
+	harness.Pause(k.ctx, 2*time.Second)
 }
 
 // probeDisk returns the median milliseconds of appending 4 KiB and syncing them.
