@@ -44,7 +44,8 @@ func startRemoteJob(n *harness.Node, name string, timeout time.Duration) running
 // startRemoteJobFarAhead first uses up more numbers than the start of a restored cluster does.
 func startRemoteJobFarAhead(n *harness.Node) runningRemoteJob {
 	k, owner := remoteCallerAt(n), remoteID{ID: "ahead"}
-	k.must(posting(jsonObject{"payloads": slices.Repeat([]string{"x"}, 1000)}, "queues", harness.QueueNow, "jobs/batch"))
+	payloads := slices.Repeat([]string{"x"}, 1000)
+	k.must(posting(jsonObject{"payloads": payloads}, "queues", harness.QueueNow, "jobs/batch"))
 	for range 20 {
 		k.await(posting(jsonObject{"name": "ahead", "owner": owner.ID}, "locks", "acquire"))
 		k.await(owner.unlocking("ahead"))

@@ -3,6 +3,7 @@ package faults_test
 import (
 	"net/http"
 	"strings"
+	"sync"
 	"time"
 
 	"pogod/cluster_test/harness"
@@ -24,10 +25,7 @@ func pushForRemote(n *harness.Node) earlyRemoteJob {
 // isRefusedOn checks a node of this version before the level has risen.
 func (j earlyRemoteJob) isRefusedOn(n *harness.Node) {
 	n.T.Helper()
-	k := remoteCallerAt(n)
-	k.via = atOwnSocket // where the operator's call is allowed too
-	defer k.close()
-
+	var calls sync.WaitGroup // all at once, because each refusal waits for a commit
 	id, next := remoteID{harness.QueueRemote, j.id + ":1"}, jsonObject{"worker": "early", "queues": remoteQueues}
 	for _, request := range []remoteRequest{
 		polling("early", 0, id.Queue), polling("early", 20*time.Second, id.Queue),
@@ -38,11 +36,19 @@ func (j earlyRemoteJob) isRefusedOn(n *harness.Node) {
 		id.calling("sleep", jsonObject{"name": "a", "delay": 1}), id.calling("wait", jsonObject{"name": "a"}),
 		id.locking(earlyLock), id.untying(earlyLock),
 	} {
-		a := k.await(request)
-		if a.status != http.StatusServiceUnavailable || !a.HeldBack || !strings.Contains(a.text, "feature level 4") {
-			n.T.Errorf("before the level has risen, %v was answered %s", request, a)
-		}
+		calls.Go(func() { // ended by the answer
+			k := remoteCallerAt(n)
+			k.via = atOwnSocket // where the operator's call is allowed too
+			defer k.close()
+
+			a := k.await(request)
+			namesLevel := strings.Contains(a.text, "feature level 4")
+			if a.status != http.StatusServiceUnavailable || !a.HeldBack || !namesLevel {
+				n.T.Errorf("before the level has risen, %v was answered %s", request, a)
+			}
+		})
 	}
+	calls.Wait()
 
 	if is := n.Figures(id.Queue); is.Pending != 1 || is.ReservedTotal != 0 {
 		n.T.Errorf("refused calls have changed the queue: %+v", is)
