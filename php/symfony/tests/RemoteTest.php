@@ -99,17 +99,22 @@ final class RemoteTest extends TestCase
         $this->assertSame(['done a', 'done b'], $this->project->ledger('done'));
     }
 
-    public function testKeepaliveReachesTheNode(): void
+    public function testKeepaliveReachesTheNodeAndDoesNotWaitForIt(): void
     {
         if (!Project::hasSymfony7()) {
             $this->markTestSkipped('Symfony 6.4 has no keepalive.');
         }
         $this->recordRequests();
         $this->send('hasty', 'Task("a", ["hang"])');
-        $this->consume('hasty --keepalive=1');
+        $this->consume('hasty --keepalive=1 -vv');
         $this->project->await('it has asked for more time', fn () => $this->countRequests('/touch ') > 1);
 
-        $this->assertStringNotContainsString('failed', $this->log());
+        // A touch that waited would hold the handler for a minute, and then fail.
+        $this->server->kill();
+        $alarms = fn () => substr_count($this->log(), 'Sending keepalive');
+        $before = $alarms();
+        $this->project->await('the handler goes on', fn () => $alarms() > $before + 2);
+        $this->assertStringNotContainsString('Keepalive request failed', $this->log());
     }
 
     public function testWorkerWithoutAnyMemoryGivesItsMessageBack(): void

@@ -236,6 +236,25 @@ final class StepsTest extends TestCase
         $this->assertSame([0], array_column($this->jobs('ready', 'hasty'), 'step_count'));
     }
 
+    #[Group('remote-only')]
+    public function testCancelledJobIsLetGoAtItsNextStepOrWait(): void
+    {
+        $this->serve(0);
+        $this->evaluate(<<<'PHP'
+            $cancel = '$once("first"); $client = new \Pogod\Client();
+                $client->delete("default", json_decode($client->list("default", "reserved"))->jobs[0]->id);';
+            foreach (['$once("a");', '$steps->waitFor("go");', '$steps->sleep("rest", 999);'] as $next) {
+                $send(new Script('', before: "$cancel $next \$note('end');"));
+            }
+            $send(new Task('last'));
+            PHP);
+        $this->project->start('console messenger:consume async');
+
+        $this->awaitJobs(1, 'completed');
+        $this->assertSame([[], [], []], array_map($this->jobs(...), ['reserved', 'delayed', 'failed']));
+        $this->assertSame([], $this->project->ledger('end'));
+    }
+
     public function testSignalsSayWhatBecameOfThemFromAnyPhp(): void
     {
         $this->serve();

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Steps;
 
 use Pogod\Node\Code;
+use Pogod\Node\Extension;
 use Pogod\Steps;
 use Pogod\Steps\DeferringJournal;
 use Pogod\Symfony\Messenger\Deliveries;
@@ -58,7 +59,7 @@ final class JobMiddleware implements MiddlewareInterface
 
         if ($suspension = $attempt->suspension()) {
             $this->settle($delivery, static fn (): int => match (true) {
-                $suspension->isLost => Code::FAILED,
+                $suspension->isLost => self::letGo($delivery),
                 self::hasNewlyHandled($attempt, $envelope) => self::keepHandled($attempt, $delivery),
                 default => self::suspend($journal, $delivery),
             });
@@ -87,7 +88,17 @@ final class JobMiddleware implements MiddlewareInterface
             return $delivery->lease()->postpone(0.0) ?? Code::UNAVAILABLE;
         }
 
-        return $end->isLost ? Code::FAILED : Code::ACCEPTED;
+        return $end->isLost ? self::letGo($delivery) : Code::ACCEPTED;
+    }
+
+    /** The attempt has lost its job. One that was cancelled stays reserved until its remote worker releases it. */
+    private static function letGo(Delivery $delivery): int
+    {
+        if (!Extension::isLoaded()) {
+            $delivery->lease()->release(0);
+        }
+
+        return Code::FAILED;
     }
 
     private static function hasNewlyHandled(Attempt $attempt, Envelope $received): bool

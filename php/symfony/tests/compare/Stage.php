@@ -32,6 +32,9 @@ final class Stage
     {
         $this->project = new Directory();
         $this->project->dir = __DIR__;
+        if (RemoteWorkers::areUsed()) { // Doctrine's worker gets the same PHP, because the records have PHP's errors
+            $this->project->write('var/remote.env', '');
+        }
     }
 
     /** @return array<string, string> the record of each scenario */

@@ -11,7 +11,10 @@ for ($others = $clients = [];;) {
     $from = end($ready);
 
     if ($from === $listener) {
-        [$client, $node] = [stream_socket_accept($listener), stream_socket_client("tcp://$argv[2]")];
+        [$client, $node] = [stream_socket_accept($listener), @stream_socket_client("tcp://$argv[2]")];
+        if (!$node) {
+            exit;
+        }
         $others += [(int) $client => $node, (int) $node => $client];
         $clients[(int) $client] = true;
         continue;
