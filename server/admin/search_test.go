@@ -83,7 +83,7 @@ func TestSearchRequests(t *testing.T) {
 		code       int
 		want, call string // a part of the answer; what was done
 	}{
-		{find(""), 200, `"max_attempts":3,"reason":"boom","stopping":false,"group":"","waits_for":"",`, ""},
+		{find(""), 200, `"max_attempts":3,"reason":"boom","stopping":false,"worker":"","group":"","waits_for":"",`, ""},
 		{find(""), 200, `"step_count":0,"awaits":null}],` + progress, ""},
 		{find("?queue=a&name=b&tag=c&text=d&error=e&q=+g+h+&state=Failed"), 200, `"[failed]|a|b|c|d|e||g h `, ""},
 		{find("?reason=2hcd0xq7tfn5s"), 200, `|2hcd0xq7tfn5s|`, ""},

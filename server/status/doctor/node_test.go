@@ -29,7 +29,7 @@ func TestQueuesThatAreNotWell(t *testing.T) {
 	}
 	for i, want := range []string{
 		"queue mail: 3 of its jobs have failed -> \"pogod queue reasons mail\"",
-		"queue slow: the next of 7 jobs has waited for 2h0m0s -> check that a [[worker]]",
+		"queue slow: the next of 7 jobs has waited for 2h0m0s -> check that enough processes",
 		"queue held: it is paused, and 1 of its jobs wait -> \"pogod queue resume held\"",
 		"queue api: the next of 4 jobs has waited for 2h0m0s, because of its rate -> more processes do not help",
 		"queue night: it is paused until 1970-01-01T00:00:00Z, and 2 of its jobs wait",
