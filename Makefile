@@ -45,7 +45,8 @@ UNTIMED     := cron storage vault server/node/migrate server/web/traffic
 # Slow packages in which neither the code nor a test starts a goroutine. The race detector sees them only in the tests
 # of the packages that use them.
 SEQUENTIAL  := docs cron/slots internal/command queue queue/outbox queue/queuejson queue/reason \
-	server/config server/web/htaccess server/cli/scaffold
+	server/config server/web/htaccess server/cli/scaffold server/api/generate workers/polls \
+	$(addprefix server/cli/,clustercmd queuecmd remote statuscmd)
 # The other packages for the race detector.
 TIMED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,$(SEQUENTIAL) $(UNTIMED)))
 # Slow tests of raftfsm that apply their logs on one goroutine. The race detector does not see them either.

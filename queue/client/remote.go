@@ -15,6 +15,9 @@ import (
 // Remote makes the calls of remote workers. It remembers nothing, so any node serves any call, and each may be repeated.
 // All fail with ErrNoRemoteWorkers until the feature level has them, and with the errors of Proposer.
 type Remote struct {
+	// OnSettled is called after each Settle that has ended an attempt. It is optional; set it before the first call.
+	OnSettled func(d *queue.Delivery, ran time.Duration)
+
 	replica *Replica
 }
 
@@ -139,7 +142,12 @@ func (r *Remote) Settle(ctx context.Context, d *queue.Delivery, e Ending) error 
 	if e.Op != command.Ack {
 		cmd.Moves = len(d.Payload)
 	}
-	return r.propose(ctx, cmd, queue.ErrNotHeld)
+
+	err := r.propose(ctx, cmd, queue.ErrNotHeld)
+	if err == nil && r.OnSettled != nil {
+		r.OnSettled(d, time.Duration(r.replica.Now()-d.ReservedAt)*time.Millisecond)
+	}
+	return err
 }
 
 // Touch is Attempts.Touch for a delivery from Held.

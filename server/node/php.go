@@ -40,6 +40,7 @@ func (n *node) startPHP() (err error) {
 
 	plan := n.plan(php)
 	times := status.NewTimes(n.queue)
+	n.queue.Remote.OnSettled = times.AddRemote
 	n.makeWorkers(plan, times)
 	n.remote = workers.NewRemote(n.runners, workers.RemoteConfig{
 		InTouch: n.inTouch, Held: n.group.FSM.Remote, Leading: n.leader.Leading, AwaitOwnWrites: n.queue.AwaitOwnWrites,

@@ -95,6 +95,11 @@ func TestAnAckBringsTheNextOfferUnderALimit(t *testing.T) {
 	d = w.accept(w.offerIn(w.call(d.ID, "ack", `{"next":`+pollMail+`}`)), `"payload":"b"`)
 	w.call(d.ID, "ack", `{"next":{"worker":"pod","queues":["a b"]}}`, isOK, noOffer)
 	w.expect("GET /queues/mail", "", `"acked":2`)
+
+	s, err := w.status.Status(t.Context(), api.StatusOptions{})
+	if err != nil || len(s.Times) != 1 || s.Times[0].Run.Count != 2 {
+		t.Errorf("the times of the two jobs are missing: %+v, %v", s, err)
+	}
 }
 
 func TestRepeatedCallsOfARemoteWorkerCountOnce(t *testing.T) {

@@ -26,6 +26,12 @@ type Times struct {
 // jobTimes are the wait and run times of one worker.
 type jobTimes struct{ wait, run histogram }
 
+func (j *jobTimes) addWait(d *queue.Delivery) {
+	if d.Attempts == 1 { // later ones wait for their back-off
+		j.wait.add(time.Duration(d.ReservedAt-d.Job.Millis) * time.Millisecond)
+	}
+}
+
 // bounds of the buckets of a histogram, in seconds.
 var bounds = []float64{0.005, 0.025, 0.1, 0.5, 1, 5, 15, 60, 300, 1800, 7200}
 
@@ -68,9 +74,7 @@ func (t *Times) Begin(d *queue.Delivery, settling func()) {
 
 	t.mu.Lock()
 	t.begun[d.Lease] = t.now()
-	if d.Attempts == 1 { // later ones wait for their back-off
-		t.of(d.Worker).wait.add(time.Duration(d.ReservedAt-d.Job.Millis) * time.Millisecond)
-	}
+	t.of(d.Worker).addWait(d)
 	t.mu.Unlock()
 	t.Attempts.Begin(d, settling)
 }
@@ -86,6 +90,16 @@ func (t *Times) End(
 	}
 	t.mu.Unlock()
 	return t.Attempts.End(ctx, d, cause, reason)
+}
+
+// AddRemote takes an attempt that a remote worker has settled through this node. All such workers count as one, because
+// each new process has a new name.
+func (t *Times) AddRemote(d *queue.Delivery, ran time.Duration) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	all := t.of("remote/all")
+	all.addWait(d)
+	all.run.add(ran)
 }
 
 // maxTimed is how many workers get their own times. A limit is needed because each list of queues
