@@ -99,7 +99,7 @@ final class RemoteWorkerTest extends TestCase
         dispatch((new Step('job', 'wait', tries: 1))->through([new WithoutOverlapping('key')]));
         $busy = $this->start('queue:work --timeout=600');
         $this->project->await('the job runs', fn () => Ledger::of('job'));
-        $idle = $this->startIdle('--queue=other', 'other');
+        $idle = $this->startIdle('--queue="high, other"', 'other');
 
         $this->server->kill();
         Ledger::add('gate', 'open');
@@ -162,13 +162,15 @@ final class RemoteWorkerTest extends TestCase
         $this->assertSame([1, ['succeed', 'succeed']], [substr_count($said, 'extension pcntl'), Ledger::of('job')]);
     }
 
-    public function testWrongTokenEndsTheWorker(): void
+    #[TestWith(['default', 'wrong', 'POGOD_TOKEN'])]
+    #[TestWith(['default,a/b', Workers::TOKEN, 'a/b'])]
+    public function testWrongSettingEndsTheWorker(string $queues, string $token, string $says): void
     {
-        $worker = $this->start('queue:work', ['POGOD_TOKEN' => 'wrong']);
+        $worker = $this->start("queue:work --queue=$queues", ['POGOD_TOKEN' => $token]);
         $this->awaitEnd($worker);
 
         $this->assertSame(1, $worker->getExitCode());
-        $this->assertStringContainsString('POGOD_TOKEN', $this->project->read('storage/logs/processes.log'));
+        $this->assertStringContainsString($says, $this->project->read('storage/logs/processes.log'));
     }
 
     /** @param array<string, string> $env */

@@ -11,6 +11,8 @@ use Pogod\Laravel\Queue\Options;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Remote\Poller;
 use Pogod\Remote\PollFailed;
+use Throwable;
+use ValueError;
 
 /**
  * How a queue connection gets its deliveries in a PHP without pogo.so.
@@ -37,6 +39,7 @@ final class Polls
     private ?Closure $stops = null;
 
     private bool $hasReachedNode = false;
+    private ?Throwable $wrongSetting = null;
 
     /** @param float|null $blockFor the connection's block_for. As with Redis, 0 is as long as possible. */
     public function __construct(?float $blockFor)
@@ -90,10 +93,10 @@ final class Polls
         return true;
     }
 
-    /** Whether any poll has had an answer. */
-    public function hasReachedNode(): bool
+    /** Whether a poll has thrown this, and would do so for ever. */
+    public function isWrongSetting(Throwable $e): bool
     {
-        return $this->hasReachedNode;
+        return $e === $this->wrongSetting;
     }
 
     private function secondsToWait(float $default): float
@@ -108,10 +111,18 @@ final class Polls
         $poller->stopWhen($this->stops ?? static fn (): bool => false);
         try {
             $result = $call($poller);
+        } catch (ValueError $e) {
+            $this->wrongSetting = $e;
+
+            throw $e;
         } catch (PollFailed $e) {
+            $failure = new PogodException($e->getMessage(), $e->getCode(), $e);
             $this->empty = [];
 
-            throw new PogodException($e->getMessage(), $e->getCode(), $e);
+            // Once a node has answered, such a refusal may also come from a proxy that has lost its nodes.
+            $this->wrongSetting = $e->isPermanent && !$this->hasReachedNode ? $failure : null;
+
+            throw $failure;
         } finally {
             // Outside a loop, nobody would come for an offer that the job's ack has asked for.
             $poller->stopWhen($this->stops ?? static fn (): bool => true);

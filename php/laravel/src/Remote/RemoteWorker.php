@@ -11,8 +11,6 @@ use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\PogodQueue;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Remote\Deliveries;
-use Pogod\Remote\PollFailed;
-use ValueError;
 
 /**
  * The worker of queue:work in a PHP without pogo.so. On other connections than pogod's, it is Laravel's own.
@@ -93,6 +91,7 @@ final class RemoteWorker extends Worker
             return parent::getNextJob($connection, $queue);
         }
 
+        $queue = preg_replace('/\s*,\s*/', ',', trim((string) $queue)); // no queue has a space in its name
         $job = $this->polls->round($this->timeout, $this->stops, fn () => parent::getNextJob($connection, $queue));
         $this->isIdle = $job === null;
 
@@ -108,16 +107,10 @@ final class RemoteWorker extends Worker
         }
     }
 
-    /**
-     * Laravel calls this for each error. It would take a node's "reset by peer" for the loss of its database.
-     *
-     * A wrong setting ends a worker that has just started. Later, the same answer may come from a proxy without nodes.
-     */
+    /** Laravel calls this for each error. It would take a node's "reset by peer" for the loss of its database. */
     protected function stopWorkerIfLostConnection(mixed $e): void
     {
-        $cause = $e->getPrevious();
-        $isWrongSetting = $e instanceof ValueError || ($cause instanceof PollFailed && $cause->isPermanent);
-        if ($isWrongSetting && $this->polls && !$this->polls->hasReachedNode()) {
+        if ($this->polls?->isWrongSetting($e)) {
             throw $e;
         }
 

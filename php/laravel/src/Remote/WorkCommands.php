@@ -64,7 +64,7 @@ final class WorkCommands
     /** The worker is about to kill itself, so no shutdown function will give its job back. */
     public static function timedOut(): void
     {
-        Event::listen(WorkerStopping::class, static fn () => Deliveries::abandon('timed_out', 'timed out in its worker'));
+        Event::listen(WorkerStopping::class, static fn () => Deliveries::abandon('timed_out', 'timed out'));
     }
 
     private static function warn(OutputInterface $output, ?string $warning): void
