@@ -9,6 +9,8 @@ use App\Ledger;
 use App\Nothing;
 use App\Probe;
 use App\Step;
+use App\UniqueStep;
+use Illuminate\Bus\UniqueLock;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\TestWith;
@@ -96,7 +98,8 @@ final class RemoteWorkerTest extends TestCase
 
     public function testWorkerAndItsJobOutliveTheNode(): void
     {
-        dispatch((new Step('job', 'wait', tries: 1))->through([new WithoutOverlapping('key')]));
+        $job = (new UniqueStep('job', 'wait', tries: 1))->through([new WithoutOverlapping('key')]);
+        dispatch($job->chain([new Step('next')]));
         $busy = $this->start('queue:work --timeout=600');
         $this->project->await('the job runs', fn () => Ledger::of('job'));
         $idle = $this->startIdle('--queue="high, other"', 'other');
@@ -108,7 +111,8 @@ final class RemoteWorkerTest extends TestCase
         Queue::pushOn('other', new Step('next'));
         $this->awaitEmptyQueues();
 
-        $this->assertSame([['wait'], ['succeed']], [Ledger::of('job'), Ledger::of('next')]);
+        $this->assertSame([['wait'], ['succeed', 'succeed']], [Ledger::of('job'), Ledger::of('next')]);
+        $this->assertTrue(app(UniqueLock::class)->acquire($job));
         $this->assertSame([true, true, []], [$busy->isRunning(), $idle->isRunning(), $this->jobs('failed')]);
     }
 

@@ -36,13 +36,13 @@ final class WorkCommands
         // The job then waits for its back-off. After "crashed" the node might fail it, without a call of failed().
         Deliveries::$causeAtExit = 'error';
 
-        if ($event->input->hasParameterOption('--once')) {
-            return; // it has no alarm, and queue:listen would repeat each warning
+        if (self::timeoutOfListener() !== null) {
+            return; // queue:listen has warned already
         }
 
         if ($event->command === 'queue:listen') {
             $_ENV[self::LISTEN_TIMEOUT] = (string) (int) $event->input->getOption('timeout');
-        } else {
+        } elseif (!$event->input->hasParameterOption('--once')) { // that has no alarm anyway
             self::warn($event->output, Alarm::warning());
         }
 
