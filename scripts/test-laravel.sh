@@ -89,7 +89,14 @@ prepare_php() {
 	fi
 }
 
-test_files() { find php/laravel/tests -name '*Test.php' | LC_ALL=C sort; }
+# The longest come first, so that each part gets its share of them.
+test_files() {
+	{
+		printf 'php/laravel/tests/%sTest.php\n' Compare MoveKill OutboxCrash Composer Application DashboardRetry \
+			Worker Guide Deployment
+		find php/laravel/tests -name '*Test.php' | LC_ALL=C sort
+	} | awk '!seen[$0]++'
+}
 
 if [[ ${1:-} =~ ^bench(-locks|-outbox|-move)?$ ]]; then
 	run_php "php/laravel/tests/$1.php" "${@:2}"

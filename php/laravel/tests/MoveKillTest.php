@@ -131,7 +131,9 @@ final class MoveKillTest extends MoveTestCase
                 usleep(3000);
             }
 
-            usleep($random->getInt(0, $kills === 0 ? 0 : 20_000 + 3 * (int) getenv('MOVE_JOBS')));
+            // Later movers live longer, or a busy machine would need hundreds of them.
+            $longest = 20_000 + (3 * (int) getenv('MOVE_JOBS') ?: 1000 * $kills ** 2);
+            usleep($random->getInt(0, $kills === 0 ? 0 : $longest));
             $pid = $mover->getPid();
             if ($pid === null) {
                 $this->assertSame(0, $mover->getExitCode(), $this->project->run('tail storage/logs/processes.log'));

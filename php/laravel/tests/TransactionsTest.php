@@ -20,6 +20,10 @@ final class TransactionsTest extends TestCase
     #[DataProviderExternal(Table::class, 'settings')]
     public function testTable(string $kind, bool $hasOutbox, bool $isStock): void
     {
+        if (getenv('REMOTE_PHP') && !extension_loaded("pdo_$kind")) {
+            $this->markTestSkipped("That PHP lacks pdo_$kind.");
+        }
+
         $this->project = Project::installed()->onlyForJobs();
         $table = new Table($this->project, $kind);
         $settings = Databases::settingsOf($table->server, $table->database) + ['foreign_key_constraints' => true];
