@@ -114,7 +114,7 @@ final class Delivery implements RunningJob
         $timeout = $seconds ?: $this->timeout; // the node does not remember the one of the accept
 
         return Alarm::suspendDuring(function () use ($timeout): int {
-            $answer = $this->cluster->call($this->path('touch'), ['timeout' => $timeout])->answer;
+            $answer = $this->cluster->insist($this->path('touch'), ['timeout' => $timeout])->answer;
             if ($answer->isAccepted()) {
                 $this->deadline->allow($timeout);
                 Alarm::allow($timeout);
@@ -122,6 +122,21 @@ final class Delivery implements RunningJob
 
             return $answer->code;
         }, $this->makeUpFor(...));
+    }
+
+    /**
+     * Is touch() for a timer that interrupts the handler, which must not stand still in an outage.
+     *
+     * @return int|null a Code. Null: no node answers. The lease outlasts that, and the timer tries again.
+     */
+    public function keepAlive(): ?int
+    {
+        $reply = $this->cluster->call($this->path('touch'), ['timeout' => $this->timeout], patience: 0.0);
+        if ($reply->answer->isAccepted()) {
+            $this->deadline->allow($this->timeout);
+        }
+
+        return $reply->isFinal ? $reply->answer->code : null;
     }
 
     public function steps(): Answer

@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
-use Pogod\Http\Api;
 use Pogod\Node\Code;
 use Pogod\Remote\Deliveries as RemoteDeliveries;
 use Symfony\Component\Messenger\Envelope;
@@ -26,23 +25,11 @@ final class KeepaliveTransport extends Transport implements KeepaliveReceiverInt
             return;
         }
 
-        $code = $delivery->timeout === null ? $delivery->lease()->touch() : self::touchOnce($delivery);
+        $code = $delivery->timeout === null
+            ? $delivery->lease()->touch()
+            : RemoteDeliveries::find($delivery->queue, $delivery->id)->keepAlive();
         if ($code !== null && $code !== Code::ACCEPTED) {
             throw new TransportException("pogod could not give job $delivery->job more time.", $code);
         }
-    }
-
-    /**
-     * The usual touch of a remote worker waits a minute for a node, and the handler would stand still meanwhile.
-     *
-     * @return int|null a Code. Null: no node answers. The lease outlasts an outage, and the next alarm tries again.
-     */
-    private static function touchOnce(Delivery $delivery): ?int
-    {
-        $cluster = RemoteDeliveries::find($delivery->queue, $delivery->id)->cluster;
-        $path = 'queues/' . Api::segment($delivery->queue) . '/deliveries/' . Api::segment($delivery->id) . '/touch';
-        $reply = $cluster->call($path, ['timeout' => $delivery->timeout], patience: 0.0);
-
-        return $reply->isFinal ? $reply->answer->code : null;
     }
 }
