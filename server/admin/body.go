@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"io"
 	"sync"
+	"time"
 
 	"github.com/valyala/fasthttp"
 
@@ -58,6 +59,7 @@ func (b *budget) readBody(c *incoming, limit int) (err error) {
 	case size <= api.ShortBody || size > limit:
 	case b.take(size):
 		c.reserved = size
+		_ = c.HTTP.Conn().SetReadDeadline(time.Now().Add(readTimeout + timeToCarry(length))) // an error shows in the read
 	default: // a chunked body may still turn out to be short
 		limit = api.ShortBody
 		tooLong = call.NotNow(1, "bodies of %d MiB are already in progress, so this one was not read; try again",

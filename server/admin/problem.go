@@ -21,7 +21,8 @@ func unreadable(err error) error {
 		return call.Fail(fasthttp.StatusRequestHeaderFieldsTooLarge,
 			"the request's headers are over %d bytes", maxHeader)
 	case errors.As(err, &timeout) && timeout.Timeout():
-		return call.Fail(fasthttp.StatusRequestTimeout, "the request did not arrive completely within %s", readTimeout)
+		return call.Fail(fasthttp.StatusRequestTimeout,
+			"the request did not arrive completely within %s, plus %s for each MiB", readTimeout, timePerMiB)
 	}
 	return call.BadRequest("this is not an HTTP request that can be read")
 }

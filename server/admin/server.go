@@ -71,6 +71,7 @@ func newServer(handlers []call.Handler, log *slog.Logger) *Server {
 		Logger:            logger{log},
 		ReadTimeout:       readTimeout,
 		WriteTimeout:      call.WriteTimeout,
+		HeaderReceived:    timeForAnswer,
 		IdleTimeout:       idleTimeout,
 		ConnState:         keepalive.RenewWriteDeadline(readTimeout + call.WriteTimeout),
 		ReadBufferSize:    maxHeader,

@@ -157,7 +157,8 @@ components:
       content: *problem
     Problem:
       description: Any other error, such as 405 for a wrong method (see Allow), 408 for a request that is not complete
-        within 10 s, 415 for a change that is not JSON, and 431 for headers over 8 KiB.
+        within 10 s (and 8 s more for each whole MiB of its body),
+        415 for a change that is not JSON, and 431 for headers over 8 KiB.
       content: *problem
 
   # Each of these is laid over the schema that follows from its Go type.
