@@ -198,6 +198,25 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
         $this->assertCount(1, $this->jobs('children'));
     }
 
+    public function testJobThatWasLostWhileItWaitedGetsNoMoreTime(): void
+    {
+        $this->serve();
+        $script = $this->start('
+            $note($begin("q")->id);
+            touch("deny-POST-touch");
+            sleep(1);
+            pcntl_async_signals(true);
+            pcntl_signal(SIGALRM, fn () => exit(9));
+            pcntl_alarm(1);
+            $pogod->push("children", "next");');
+        $this->dir->await('over a second of tries', fn () => $this->seen('POST-touch') >= 9 || !$script->isRunning());
+        $this->dir->run('pogod queue free q ' . strtok($this->notes(1)[0], ':'));
+        unlink("{$this->dir->dir}/deny-POST-touch");
+
+        $this->assertExits(9, $script);
+        $this->assertSame([], $this->jobs('children'));
+    }
+
     public function testLostLeaseIsLogged(): void
     {
         $this->serve();

@@ -96,8 +96,9 @@ final class Alarm
      *
      * @template T
      *
-     * @param Closure(): T                     $call
-     * @param (Closure(float, int): void)|null $afterPause gets the seconds of the pause, and those until the alarm
+     * @param Closure(): T                 $call
+     * @param (Closure(float): float)|null $afterPause gets the seconds of the pause, and returns those that the job has
+     *                                                 left. With none, the alarm rings as it was set.
      *
      * @return T
      */
@@ -110,9 +111,13 @@ final class Alarm
         try {
             $result = $call();
             $pause = Clock::now() - $start;
-            if ($pause >= self::PAUSE) {
-                $untilAlarm = $hasBlocked ? self::stopAfter($pause) : 0;
-                $afterPause?->__invoke($pause, $untilAlarm);
+            if ($pause < self::PAUSE) {
+                return $result;
+            }
+
+            $left = $afterPause === null ? INF : $afterPause($pause);
+            if ($hasBlocked && $left > 0) {
+                $untilAlarm = (int) min(self::stopAfter(Clock::now() - $start), ceil($left));
             }
 
             return $result;

@@ -38,6 +38,9 @@ final class Cluster
     /** The last call has waited in vain. The acks of a batch must not each wait as long again. */
     private bool $isAway = false;
 
+    /** The token of the last call was refused. */
+    private bool $isShutOut = false;
+
     public function __construct(private readonly Api $api)
     {
         $this->destination = $api->destination();
@@ -52,6 +55,7 @@ final class Cluster
     {
         $patience = $this->isAway ? 0.0 : $patience ?? self::PATIENCE;
         $request = null;
+        $this->isShutOut = false;
 
         try {
             $request = self::request($path, $members, $patience);
@@ -61,6 +65,7 @@ final class Cluster
             $this->api->error = null;
             $answer = Answer::of($this->api->failure($e));
             $isFinal = !$e instanceof Lost && $e->isFinal();
+            $this->isShutOut = $e instanceof Unsent && in_array($e->getCode(), [401, 403], true);
         }
         $this->isAway = !$isFinal && ($this->isAway || $patience > 0);
 
@@ -69,7 +74,7 @@ final class Cluster
 
     /**
      * Is call() without an end, for a job that cannot go on without the answer. Its lease outlasts any outage, and to
-     * give up would spend its attempt.
+     * give up would spend its attempt. Only a token that has been refused for a minute ends it.
      *
      * @param array<string, mixed>|null $members
      *
@@ -79,11 +84,11 @@ final class Cluster
     {
         $wasInDoubt = false;
         while (true) {
-            $this->isAway = false;
+            $this->isAway = $this->isAway && $this->isShutOut;
             $reply = $this->call($path, $members, expected: $expected);
             $wasInDoubt = $wasInDoubt || $reply->wasInDoubt;
-            if ($reply->isFinal) {
-                return new Reply($reply->answer, true, $wasInDoubt);
+            if ($reply->isFinal || $this->isShutOut) {
+                return new Reply($reply->answer, $reply->isFinal, $wasInDoubt);
             }
 
             error_log("pogod: a job waits for a node, and goes on trying: {$reply->answer->message}");

@@ -114,9 +114,10 @@ final class Delivery implements RunningJob
         $timeout = $seconds ?: $this->timeout; // the node does not remember the one of the accept
 
         return Alarm::suspendDuring(function () use ($timeout): int {
+            $start = Clock::now();
             $answer = $this->cluster->insist($this->path('touch'), ['timeout' => $timeout])->answer;
             if ($answer->isAccepted()) {
-                $this->deadline->allow($timeout);
+                $this->deadline->allow($timeout - (Clock::now() - $start)); // makeUpFor() adds a pause
                 Alarm::allow($timeout);
             }
 
@@ -234,15 +235,28 @@ final class Delivery implements RunningJob
         return Alarm::suspendDuring($call, $this->makeUpFor(...));
     }
 
-    /** The alarm has stood still during a pause, so the lease must last longer too. */
-    private function makeUpFor(float $pause, int $untilAlarm): void
+    /**
+     * Gives the job the time of a pause back, if its lease can last that much longer. If only this worker was cut off,
+     * another may have the job by now.
+     *
+     * @return float the seconds that it has left
+     */
+    private function makeUpFor(float $pause): float
     {
-        $this->deadline->allow(max($this->deadline->left() + $pause, $untilAlarm));
-        $left = $this->deadline->left();
-        if ($this->verdict === null && $left > 0) {
-            $this->cluster->call($this->path('touch'), ['timeout' => ceil($left)]);
-            $this->deadline->allow($left);
+        $left = $this->deadline->left() + $pause;
+        if ($left <= 0) {
+            return 0.0;
         }
+
+        if ($this->verdict === null) {
+            $touched = $this->cluster->insist($this->path('touch'), ['timeout' => ceil($left)])->answer;
+            if (!$touched->isAccepted()) {
+                return 0.0;
+            }
+        }
+        $this->deadline->allow($left);
+
+        return $left;
     }
 
     private function path(string $verb): string

@@ -8,6 +8,7 @@ use Closure;
 use Pogod\Http\Api;
 use Pogod\Http\Clock;
 use Pogod\Http\Interrupted;
+use Pogod\Node\Code;
 use ValueError;
 
 /**
@@ -23,6 +24,9 @@ final class Poller
     /** The limits of a poll. */
     public const MOST_QUEUES = 64;
     public const LONGEST_WAIT = 20.0;
+
+    /** Seconds from which an accept takes too much of a lease's grace. */
+    private const SLOW_ACCEPT = 1.0;
 
     /** @var array<int, array<string, self>> by process id, and by the identity of their settings */
     private static array $all = [];
@@ -256,6 +260,7 @@ final class Poller
     {
         $members = ['worker' => WorkerName::get()] + ($timeout === null ? [] : ['timeout' => $timeout]);
         $call = fn (): Reply => $this->cluster->insist($offer->path('accept'), $members, expected: 'id');
+        $start = Clock::now();
         $answer = Alarm::suspendDuring($call)->answer;
         if ($answer->says('not_held')) {
             return null;
@@ -263,7 +268,15 @@ final class Poller
         if (!$answer->isAccepted()) {
             throw new PollFailed($answer->message, $answer->code);
         }
-        Deliveries::add(new Delivery($this, $answer->fields));
+        $delivery = new Delivery($this, $answer->fields);
+        Deliveries::add($delivery);
+
+        // The lease has run while the job was on its way.
+        if (Clock::now() - $start > self::SLOW_ACCEPT && $delivery->touch(0) !== Code::ACCEPTED) {
+            $delivery->settle('postpone');
+
+            return null;
+        }
 
         return $answer->fields;
     }
