@@ -267,7 +267,7 @@ func TestStatusJSON(t *testing.T) {
 				`"backend_errors":0,"max_payload_bytes":9,"oldest_pending_at":"1970-01-01T00:16:40Z",` +
 				`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
 				`"idempotency_keys":0,` + unlimited +
-`"waiting_since":"1970-01-01T00:16:40Z","backlog":1,"suspects":0}`,
+				`"waiting_since":"1970-01-01T00:16:40Z","backlog":1,"suspects":0}`,
 		},
 	} {
 		if got, err := json.Marshal(c.status); err != nil || string(got) != c.want {

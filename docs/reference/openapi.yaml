@@ -3646,7 +3646,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-      description: Any other error, such as 405 for a wrong method (see Allow), 408 for a request that is not complete within 10 s, 415 for a change that is not JSON, and 431 for headers over 8 KiB.
+      description: Any other error, such as 405 for a wrong method (see Allow), 408 for a request that is not complete within 10 s (and 8 s more for each whole MiB of its body), 415 for a change that is not JSON, and 431 for headers over 8 KiB.
     TooLarge:
       content:
         application/problem+json:

@@ -39,8 +39,8 @@ var update = flag.Bool("update", false, "write what the tests see into testdata"
 
 func TestMain(m *testing.M) {
 	local.MachineFile, local.MachineSocket = "/nonexistent/pogod.toml", "/nonexistent/pogod.sock"
-	os.Unsetenv("NO_COLOR") // a test's terminal has colours, whatever the developer's has
-	os.Unsetenv("TERM")
+	_ = os.Unsetenv("NO_COLOR") // a test's terminal has colours, whatever the developer's has
+	_ = os.Unsetenv("TERM")
 	goleak.VerifyTestMain(m,
 		// fasthttp keeps one ticking clock for the whole process, for the Date header.
 		goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"),
