@@ -110,7 +110,7 @@ final class Relay
 
         try {
             $target = self::target($segments, $query);
-            [$status, $text, $head] = $this->api->send($method, $target, $body, $headers, $seconds);
+            [$status, $text, $head] = $this->api->relay($method, $target, $body, $headers, $seconds);
         } catch (Unsent $e) {
             throw new Refusal(502, "pogod does not answer: {$e->getMessage()}. Does `pogod serve` run?");
         } catch (Lost $e) {

@@ -49,7 +49,7 @@ final class Address
     }
 
     /** @throws Unsent if it is no such URL. The message leaves it out, because it may hold a password. */
-    public static function ofUrl(string $url, float $secondsToConnect): self
+    public static function ofUrl(string $url, float $secondsToConnect = self::CONNECT_ALONE): self
     {
         $pattern = '~^(https?)://([\w.-]+|\[[\da-f:.]+\])(?::(\d{1,5}))?(/[^\x00-\x20\x7f-\xff?#]*)?$~Di';
         if (!preg_match($pattern, $url, $parts, PREG_UNMATCHED_AS_NULL) || (int) $parts[3] > 65535) {

@@ -107,6 +107,16 @@ final class Api
     }
 
     /**
+     * As request(), but returns the node's own JSON.
+     *
+     * @throws Refused|Unsent|Lost|ValueError
+     */
+    public function document(string $method, string $path, string $expected, string $body, float $longer): string
+    {
+        return $this->ask($this->prepare($method, $path, $body, $longer), $expected)[1];
+    }
+
+    /**
      * @param float  $longer seconds that the node may take on top of the time-out
      * @param Repeat $repeat for a change; a question may always be repeated
      */
@@ -184,12 +194,39 @@ final class Api
      *
      * @throws Unsent|Lost
      */
-    public function send(string $method, string $target, string $body, string $headers, int $atLeast): array
+    public function relay(string $method, string $target, string $body, string $headers, int $atLeast): array
     {
         $repeat = $method === 'GET' ? Repeat::Always : Repeat::Never;
         $request = new Request($method, $target, $body, $headers, max($this->timeout, $atLeast), $repeat);
 
         return $this->exchange($request, static fn (Address $address, int|string ...$answer): array => $answer);
+    }
+
+    /**
+     * Is relay() to one address. Like address(), it stays because it was released.
+     *
+     * @return array{int, string, string}
+     *
+     * @throws Unsent|Lost
+     */
+    public function send(
+        Address $address,
+        string $method,
+        string $target,
+        string $body = '',
+        string $headers = '',
+        int $atLeast = 0,
+    ): array {
+        $copy = clone $this;
+        $copy->addresses = [$address];
+
+        return $copy->relay($method, $target, $body, $headers, $atLeast);
+    }
+
+    /** @throws Unsent */
+    public function address(): Address
+    {
+        return $this->addresses()[0];
     }
 
     /** Makes a part of a path. A proxy would take "." and ".." for steps between directories. */
@@ -219,7 +256,7 @@ final class Api
     private function addresses(): array
     {
         if ($this->url === null) {
-            return [Address::ofSocket(Socket::find($this->directory))];
+            return $this->addresses ?? [Address::ofSocket(Socket::find($this->directory))];
         }
 
         return $this->addresses ??= Address::ofUrls($this->url);
@@ -249,9 +286,12 @@ final class Api
         $detail = is_string($answer['detail'] ?? null) ? $answer['detail'] : null;
 
         if ($detail !== null && is_int($answer['code'] ?? null) && is_string($answer['message'] ?? null)) {
+            $index = (int) ($answer['index'] ?? 0);
+            $heldBack = isset($answer['held_back']);
+
             throw $answer['code'] < 0
                 ? new ValueError($answer['message'])
-                : new Refused($answer['message'], $answer['code'], $status, $answer);
+                : new Refused($answer['message'], $answer['code'], $status, $index, $heldBack, $answer);
         }
 
         // A proxy also says 502, 503 or 504 if it has passed the request on, and got no answer.

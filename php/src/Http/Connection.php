@@ -42,7 +42,7 @@ final class Connection
      *
      * @throws Unsent|Lost|Interrupted
      */
-    public function exchange(Request $request, #[SensitiveParameter] string $bytes): array
+    public function ask(Request $request, #[SensitiveParameter] string $bytes): array
     {
         return $this->quietly(function () use ($request, $bytes): array {
             $deadline = Clock::now() + $request->timeout;
@@ -66,6 +66,22 @@ final class Connection
 
             return $answer;
         });
+    }
+
+    /**
+     * Is ask() on a connection of its own.
+     *
+     * @return array{int, string, string}
+     *
+     * @throws Unsent|Lost
+     */
+    public static function exchange(
+        Address $address,
+        #[SensitiveParameter] string $request,
+        ?string $authority,
+        float $timeout,
+    ): array {
+        return (new self($address, $authority))->ask(new Request('', '', '', '', $timeout, Repeat::Never), $request);
     }
 
     public function isOpen(): bool

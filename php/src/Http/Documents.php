@@ -46,7 +46,7 @@ final class Documents
     {
         $this->api->error = null;
         try {
-            return $this->api->ask($this->api->prepare('POST', $path, self::body($arguments)), 'code')[1];
+            return $this->api->document('POST', $path, 'code', self::body($arguments), 0);
         } catch (Refused | Unsent | Lost $e) {
             return json_encode($this->api->failure($e), self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
         }

@@ -15,7 +15,7 @@ final class Origin
     private const MOST_BYTES = 500;
 
     /** Returns a line of a request's head. A node that does not know it ignores it. */
-    public static function header(?string $job): string
+    public static function header(?string $job = null): string
     {
         return 'Pogod-Origin: ' . rawurlencode(substr($job ?? self::describe(), 0, self::MOST_BYTES)) . "\r\n";
     }

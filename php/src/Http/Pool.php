@@ -62,7 +62,7 @@ final class Pool
         Request $request,
         #[SensitiveParameter] string $bytes,
     ): array {
-        $answer = $connection->exchange($request, $bytes);
+        $answer = $connection->ask($request, $bytes);
         if ($connection->isOpen() && (isset(self::$idle[$key]) || count(self::$idle) < self::MOST_ADDRESSES)) {
             self::$idle[$key] = [$connection];
         }

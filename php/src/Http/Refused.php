@@ -13,27 +13,27 @@ use RuntimeException;
  */
 final class Refused extends RuntimeException
 {
-    public readonly bool $heldBack;
-
-    /** Of the payload to blame. */
-    public readonly int $index;
-
-    /** @param array<string, mixed> $problem the node's document */
+    /**
+     * @param int                  $index    of the payload to blame
+     * @param bool                 $heldBack the feature level is too low
+     * @param array<string, mixed> $problem  the node's document
+     */
     public function __construct(
         string $message,
         int $code,
         public readonly int $status = 400,
+        public readonly int $index = 0,
+        public readonly bool $heldBack = false,
         private readonly array $problem = [],
     ) {
         parent::__construct($message, $code);
-        $this->heldBack = isset($problem['held_back']);
-        $this->index = (int) ($problem['index'] ?? 0);
     }
 
     /** @return array<string, true> the further members of the native function's answer */
     public function marks(): array
     {
-        return array_intersect_key(['held_back' => true, 'not_accepted' => true, 'not_held' => true], $this->problem);
+        return array_filter(['held_back' => $this->heldBack])
+            + array_intersect_key(['not_accepted' => true, 'not_held' => true], $this->problem);
     }
 
     /** Every other node would say the same. */
