@@ -335,6 +335,10 @@ bench-laravel: build ## Laravel's jobs beside redis-server with php-redis, which
 bench-symfony: build ## Messenger beside redis-server with php-redis, which are to be installed (ROUNDS=5)
 	scripts/test-symfony.sh bench $(ROUNDS)
 
+.PHONY: bench-remote
+bench-remote: setup-tests ## what idle and busy remote workers cost the leader of three nodes
+	POGOD_MEASURE=1 $(GO) test -count=1 -vet=off -v -run '^TestCostOfRemoteWorkers$$' ./cluster_test/faults
+
 # It is a module of its own, which ./... does not reach.
 .PHONY: vet-peers
 vet-peers: ## see that the comparison with NATS and centrifuge, bench/peers, still compiles
