@@ -5,6 +5,7 @@
 #   scripts/test-laravel.sh --filter FailedJobs     arguments are PHPUnit's; then there is one process
 #   WORKERS=remote scripts/test-laravel.sh          only the tests of jobs, with remote workers and without pogo.so
 #   LARAVEL_SUITE=sid scripts/test-laravel.sh       with the Laravel of another Debian suite, see framework.sh
+#   JOB_SECONDS=90 scripts/test-laravel.sh --filter BalancerTest   jobs so long behind HAProxy, while nodes die
 #   scripts/test-laravel.sh bench 5                 five rounds; needs redis-server and php-redis
 #   scripts/test-laravel.sh bench 5 --nodes 3       --help lists the options
 #   scripts/test-laravel.sh bench-locks 5           needs mariadb-server and php-mysql too
