@@ -250,7 +250,7 @@ final class StepsTest extends TestCase
             PHP);
         $this->project->start('console messenger:consume async');
 
-        $this->awaitJobs(1, 'completed');
+        $this->awaitJobs(4, 'completed'); // the stopped ones are among them
         $this->assertSame([[], [], []], array_map($this->jobs(...), ['reserved', 'delayed', 'failed']));
         $this->assertSame([], $this->project->ledger('end'));
     }
