@@ -28,11 +28,14 @@ unset POGOD_URL POGOD_TOKEN POGOD_TOKEN_FILE POGOD_ADMIN_CA APP_ENV APP_DEBUG
 
 # php_with SUITE WORKERS ARGUMENT... runs PHP, whose applications get the Symfony of that suite.
 php_with() {
-	local symfony scratch
+	local symfony scratch status=0
 	symfony=$(scripts/framework.sh symfony "$1")
 	scratch=$(mktemp -d "$work/s.XXX")
 	SYMFONY=$symfony WORKERS=$2 SCRATCH=$scratch POGOD_SOCKET=$scratch/pogod.sock \
-		PACKAGE=$work/package.${scratch##*.} pogod php -d "include_path=$DISTRIBUTION/share/php" "${@:3}"
+		PACKAGE=$work/package.${scratch##*.} pogod php -d "include_path=$DISTRIBUTION/share/php" "${@:3}" || status=$?
+
+	rm -rf "$scratch" "$work/package.${scratch##*.}" || true # this is slow, and the others still run
+	return "$status"
 }
 
 # start SUITE WORKERS ARGUMENT... runs PHPUnit in the background.
