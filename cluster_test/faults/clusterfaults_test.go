@@ -90,6 +90,7 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	}
 	s.l = c.StartLoad(harness.LoadSpec{
 		Seed: seed, Producers: harness.Producers, Consumers: harness.Consumers, Late: harness.Lates, Long: 3,
+		Overlap:     s.overlap,
 		Outstanding: harness.Outstanding, Rate: rate, Options: true,
 	})
 	options := startOptionLoad(c, seed)
@@ -184,7 +185,7 @@ func control(t *testing.T, bug string, plan []strike, want harness.Kind) {
 			declareOptionQueues(n)
 			n.Env = []string{bugEnv + "=" + bug}
 		})
-		r, err := (&siege{c: c}).besiege(uint64(run+1), plan, 0)
+		r, err := (&siege{c: c, overlap: want == harness.Stale}).besiege(uint64(run+1), plan, 0)
 		t.Logf("run %d\n%s", run, r)
 		if err != nil {
 			t.Logf("and as may be: %v", err)

@@ -131,6 +131,8 @@ type siege struct {
 	comparisons *compareLoad // nil: no state is made to differ
 
 	cutAfter time.Duration // then only the last fault of the plan still comes; 0: all do
+
+	overlap bool // see harness.LoadSpec
 }
 
 // run does what is planned, and returns when every fault is over. It fails at once, with

@@ -141,6 +141,8 @@ func (k *consumer) handle(c *client, d *Delivery) bool {
 			hold += leaseGrace
 		}
 		Pause(l.ctx, hold)
+	case d.plan == planLate && l.spec.Overlap:
+		Pause(l.ctx, QueueRules[QueueLate].timeout-50*time.Millisecond)
 	}
 	if d.plan == planLate {
 		l.mu.Lock()

@@ -27,6 +27,7 @@ type LoadSpec struct {
 	Late        int  // consumers of the worker ext-late
 	PHP         int  // share of the pushes, in a hundred, that PHP handles
 	Long        int  // share of the others whose handlers take seconds
+	Overlap     bool // the next attempt of planLate mostly still runs when the late ack comes
 	Plain       bool // neither planTight nor planLate
 	Options     bool // one push in four has options
 	FastWay     bool // more jobs, which are worked ahead and in batches
