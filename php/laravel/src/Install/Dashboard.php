@@ -28,6 +28,9 @@ final class Dashboard
             $plan->checks[] = "For the dashboard, nginx must pass all below /$path/ to PHP, even .js and .css. "
                 . "On the node's machine, `pogod dashboard` opens it without nginx.";
         }
+        if ($plan->isRemote) {
+            $plan->checks[] = "For /$path, the POGOD_TOKEN of your pages needs the role operate, and not only app.";
+        }
         if (Visitor::hasGate()) {
             return;
         }

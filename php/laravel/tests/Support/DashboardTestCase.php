@@ -21,6 +21,12 @@ abstract class DashboardTestCase extends TestCase
 
         $this->server = Workers::serve($this->project);
         $this->project->boot();
+
+        if (getenv('REMOTE_PHP')) { // the node's own PHP may be too old for this Laravel
+            $command = Workers::php() . " -S {$this->site()} -t public public/index.php";
+            $this->project->start("env POGOD_URL=null $command"); // a token of the role app opens no dashboard
+            $this->project->await('it serves', fn () => @stream_socket_client("tcp://{$this->site()}"));
+        }
     }
 
     /**
@@ -35,7 +41,7 @@ abstract class DashboardTestCase extends TestCase
 
     protected function visitor(?string $user = null): Visitor
     {
-        $visitor = new Visitor($this->project, "http://{$this->server->host}:8080");
+        $visitor = new Visitor($this->project, "http://{$this->site()}");
         if ($user !== null) {
             $this->assertSame('signed in', $visitor->read('/sign-in/' . rawurlencode($user)));
         }
@@ -50,5 +56,10 @@ abstract class DashboardTestCase extends TestCase
         $job->fail(new RuntimeException($why));
 
         return $job->getJobId();
+    }
+
+    private function site(): string
+    {
+        return $this->server->host . (getenv('REMOTE_PHP') ? ':8085' : ':8080');
     }
 }
