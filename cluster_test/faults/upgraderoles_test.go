@@ -79,10 +79,16 @@ func (c apiCaller) send(n *harness.Node, request string) apiAnswer {
 	return answer
 }
 
+// newerMembers removes, from an error that lists the members of a body, those that were added since the release.
+var newerMembers = strings.NewReplacer(", delivery (optional)", "", ", untie (optional)", "")
+
 // keeps says whether an answer has the status and the members of an earlier one. An error also keeps their values.
 func (a apiAnswer) keeps(earlier apiAnswer) bool {
 	for name, value := range earlier.doc {
 		now, has := a.doc[name]
+		if text, is := now.(string); is {
+			now = newerMembers.Replace(text)
+		}
 		if !has || a.status != http.StatusOK && now != value {
 			return false
 		}
