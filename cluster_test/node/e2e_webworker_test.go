@@ -264,10 +264,10 @@ func TestE2EWebWorkerDoesNotStart(t *testing.T) {
 		if log := s.log(t); !strings.Contains(log, "the worker script") || !strings.Contains(log, why) {
 			t.Errorf("the log does not say why:\n%s", log)
 		}
-		w := s.document(t).Web
-		if w.FailedStarts == 0 || !strings.Contains(w.LastError, why) {
-			t.Errorf("%+v", w)
-		}
+		harness.Eventually(t, "the status of pages counts the failed start, and says why", func() bool {
+			w := s.document(t).Web
+			return w.FailedStarts > 0 && strings.Contains(w.LastError, why)
+		})
 		if code, body := s.page(t, "/x"); code != 200 || body != "page /x" {
 			t.Errorf("%d %q", code, body)
 		}
