@@ -52,10 +52,5 @@ func TestManySchedules(t *testing.T) {
 }
 
 func processorTime(n *harness.Node) time.Duration {
-	stat := harness.ReadFile(n.T, fmt.Sprintf("/proc/%d/stat", n.Cmd.Process.Pid))
-	var user, system time.Duration // ticks
-	if _, err := fmt.Sscan(strings.Join(strings.Fields(string(stat))[13:], " "), &user, &system); err != nil {
-		n.T.Fatal(err)
-	}
-	return (user + system) * 10 * time.Millisecond
+	return harness.ProcessorTime(n.T, n.Cmd.Process.Pid)
 }
