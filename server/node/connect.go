@@ -11,16 +11,13 @@ import (
 	"pogod/raftfsm"
 	"pogod/raftfsm/proposer"
 	"pogod/server/admin/handlers"
-	"pogod/server/api"
 	"pogod/server/cluster"
-	"pogod/server/config"
 	"pogod/server/config/definitions"
 	"pogod/server/node/processes"
 	"pogod/server/node/reload"
 	"pogod/server/status"
 	"pogod/server/status/bench"
 	"pogod/server/status/survey"
-	"pogod/server/watch/history"
 	"pogod/server/watch/notices"
 	"pogod/server/watch/outboxes"
 	"pogod/server/web/https"
@@ -60,84 +57,6 @@ func (n *node) connect(plan *processes.Plan, times *status.Times, demand *worker
 	n.connectReloads(plan)
 	n.connectStatus(times, demand)
 	n.connectAdmin()
-}
-
-func (n *node) connectReloads(plan *processes.Plan) {
-	n.reloader = reload.New(reload.Config{
-		Read: n.reread, Current: n.current, Lock: &n.reloadLock, Gate: &n.admin.gate, Log: n.log,
-		HasPHP: n.build.hasPHP(), Hosts: n.hosts,
-		Pools: processes.Pools{Plan: plan, Runners: n.runners, Tasks: n.tasks},
-		Prepare: func(ctx context.Context, next *config.Config) (reload.Standby, error) {
-			return n.hosts.Prepare(ctx, plan.Sets(next), next.PHP.Fork)
-		},
-		Define: func(next *config.Config, allQueues bool) reload.Definitions {
-			return n.proposals.Reload(next, allQueues)
-		},
-		Apply: func(next *config.Config) {
-			n.logging.set(next.Node.LogLevel, next.Node.LogFormat)
-			n.proposer.SetTimeout(next.Node.PushTimeout)
-			n.space.SetFloor(next.Node.MinFreeBytes)
-		},
-		Switched: func() {
-			if n.web.keeper != nil {
-				n.web.keeper.Reloaded()
-			}
-		},
-		Reloaded: func() {
-			n.history.History.Pages.Reloaded(n.hosts.Generation())
-			n.history.History.Mark(history.Reload)
-		},
-	})
-}
-
-func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
-	state, current := n.group.FSM, n.current.Config
-	ready := &status.Readiness{
-		Members: n.members, Session: n.proposer, Hosts: n.hosts,
-		IsCurrent: n.isCurrent, Leaving: n.leaving.Load, Failure: n.failure,
-	}
-	certificates := &status.Certificates{Current: current}
-	if keeper := n.web.keeper; keeper != nil {
-		ready.HasCertificates = keeper.CaughtUp
-		certificates.Domains = keeper.Statuses
-	}
-	queues := &status.Queues{
-		Client: n.queue, Readiness: ready, Current: current,
-		Unknown: func(name string) error { return n.queue.Replica.Queues().Unknown(name) },
-	}
-
-	subjects := &status.Subjects{
-		Readiness: ready, Members: n.members, Certificates: certificates, Hub: n.sockets.shown(), Outboxes: n.outboxes,
-		Time:  status.Time{State: state, Report: n.clocks.Report},
-		Store: &status.Store{Stats: n.kv.Stats},
-		Disk: &status.Disk{
-			Path: n.dir.Path, Group: n.group, State: state, Space: n.space,
-			Leading: n.leader.Leading, Failure: n.failure,
-		},
-		Processes: &status.Processes{
-			HasPHP: n.build.hasPHP(), Current: current, Hosts: n.hosts, Runners: n.runners, Tasks: n.tasks.Status,
-		},
-		Unserved: &status.Unserved{
-			Demand: demand, Cluster: n.members.Cluster, State: state, Queues: queues, InTouch: n.inTouch,
-			StartedAt: n.started, Log: n.log,
-		},
-		State: state, Comparison: func() *api.Comparison { return status.LastComparison(n.comparer) },
-	}
-	notes := &status.Notes{
-		Subjects: subjects, AgreedLevel: agreedLevel(n.cfg), Misfit: n.misfit, Definitions: n.differences.Note,
-		Copies: n.copies.Note, Replaced: n.build.Programs.Replaced, Uncomputable: n.cron.Uncomputable,
-	}
-
-	remote := &survey.RemoteWorkers{
-		Members: n.inquiries, Deliveries: state.Remote,
-		Possible: func() bool { return state.Features().HasRemoteWorkers() },
-	}
-	n.status = &status.Document{
-		Node: n.identity(), Subjects: subjects, Notes: notes, Queues: queues, Times: times,
-		Current: current, RestartFor: n.current.RestartFor, Definitions: n.differences.Compare, CatchUp: n.catchUp,
-		RemoteWorkers: remote.List,
-	}
-	n.reports = &status.Reports{Node: n.identity(), Subjects: subjects, Notes: notes}
 }
 
 // connectAdmin makes what the admin API calls, and the watcher of incidents, which it shows.

@@ -1,0 +1,59 @@
+package node
+
+import (
+	"pogod/server/api"
+	"pogod/server/status"
+	"pogod/server/status/survey"
+	"pogod/workers"
+)
+
+// connectStatus makes the status, and gives it the parts that it describes.
+func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
+	state, current := n.group.FSM, n.current.Config
+	ready := &status.Readiness{
+		Members: n.members, Session: n.proposer, Hosts: n.hosts,
+		IsCurrent: n.isCurrent, Leaving: n.leaving.Load, Failure: n.failure,
+	}
+	certificates := &status.Certificates{Current: current}
+	if keeper := n.web.keeper; keeper != nil {
+		ready.HasCertificates = keeper.CaughtUp
+		certificates.Domains = keeper.Statuses
+	}
+	queues := &status.Queues{
+		Client: n.queue, Readiness: ready, Current: current,
+		Unknown: func(name string) error { return n.queue.Replica.Queues().Unknown(name) },
+	}
+
+	subjects := &status.Subjects{
+		Readiness: ready, Members: n.members, Certificates: certificates, Hub: n.sockets.shown(), Outboxes: n.outboxes,
+		Time:  status.Time{State: state, Report: n.clocks.Report},
+		Store: &status.Store{Stats: n.kv.Stats},
+		Disk: &status.Disk{
+			Path: n.dir.Path, Group: n.group, State: state, Space: n.space,
+			Leading: n.leader.Leading, Failure: n.failure,
+		},
+		Processes: &status.Processes{
+			HasPHP: n.build.hasPHP(), Current: current, Hosts: n.hosts, Runners: n.runners, Tasks: n.tasks.Status,
+		},
+		Unserved: &status.Unserved{
+			Demand: demand, Cluster: n.members.Cluster, State: state, Queues: queues, InTouch: n.inTouch,
+			StartedAt: n.started, Log: n.log,
+		},
+		State: state, Comparison: func() *api.Comparison { return status.LastComparison(n.comparer) },
+	}
+	notes := &status.Notes{
+		Subjects: subjects, AgreedLevel: agreedLevel(n.cfg), Misfit: n.misfit, Definitions: n.differences.Note,
+		Copies: n.copies.Note, Replaced: n.build.Programs.Replaced, Uncomputable: n.cron.Uncomputable,
+	}
+
+	remote := &survey.RemoteWorkers{
+		Members: n.inquiries, Deliveries: state.Remote,
+		Possible: func() bool { return state.Features().HasRemoteWorkers() },
+	}
+	n.status = &status.Document{
+		Node: n.identity(), Subjects: subjects, Notes: notes, Queues: queues, Times: times,
+		Current: current, RestartFor: n.current.RestartFor, Definitions: n.differences.Compare, CatchUp: n.catchUp,
+		RemoteWorkers: remote.List,
+	}
+	n.reports = &status.Reports{Node: n.identity(), Subjects: subjects, Notes: notes}
+}
