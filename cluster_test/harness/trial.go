@@ -164,6 +164,8 @@ type Trial struct {
 	Cut     func(*Node, *Loader, *rand.Rand) error // before the node is killed; nil: nothing. The node may fail of it
 	Restore func()                                 // before the next start; nil: nothing
 	Extra   func(*History) error                   // adds what others saw; nil: nothing
+
+	metPush bool // a round was cut with a push outstanding
 }
 
 // The load: more than 64 calls are outstanding at any time, although some wait for
@@ -189,7 +191,7 @@ func (tr *Trial) Run(t *testing.T, n *Node) (*Report, error) {
 		PHP: tr.PHP, Plain: tr.Plain, Outstanding: Outstanding, FastWay: n.FastWay,
 	})
 	var seen counts
-	for round := 1; round <= tr.Rounds; round++ {
+	for round := 1; tr.needs(round); round++ {
 		err := tr.round(t, n, l, r, round, &seen)
 		switch {
 		case errors.Is(err, errRefused):
@@ -214,6 +216,15 @@ func (tr *Trial) Run(t *testing.T, n *Node) (*Report, error) {
 	rep := tr.judge(n, l, failed, queues)
 	n.Stop()
 	return rep, drainErr
+}
+
+// spareRounds is how many rounds a trial may add.
+const spareRounds = 20
+
+// needs reports whether a round is to be played. A cut may come while each producer waits for its own record and none
+// for the node, above all if the node does not sync. So the rounds go on until a cut has met a push.
+func (tr *Trial) needs(round int) bool {
+	return round <= tr.Rounds || !tr.metPush && round <= tr.Rounds+spareRounds
 }
 
 // round starts the node, puts it under load and cuts it off. Now and then it is cut off
@@ -259,9 +270,15 @@ func (tr *Trial) end(n *Node, l *Loader, r *rand.Rand, round int) error {
 	}
 	n.Kill()
 	line, err := l.Ask(fmt.Sprint("killed 0 ", round), nil)
-	if err != nil || !strings.HasPrefix(line, "cut ") {
-		return errors.Join(err, errors.New(line))
+	if err != nil {
+		return err
 	}
+	var calls, pushes int
+	if _, err := fmt.Sscanf(line, "cut %d %d", &calls, &pushes); err != nil {
+		return errors.New(line)
+	}
+	tr.metPush = tr.metPush || round > 0 && pushes > 0
+
 	if tr.Restore != nil {
 		tr.Restore()
 	}
