@@ -17,6 +17,7 @@ import (
 	"pogod/kv"
 	"pogod/queue"
 	"pogod/raftfsm/disk"
+	"pogod/raftfsm/lastbackup"
 	"pogod/storage"
 )
 
@@ -67,6 +68,7 @@ type FSM struct {
 	cron        *cron.State  // likewise
 	kv          *kv.State    // likewise
 	lockWatcher kv.Watcher   // nil: there is none
+	backup      lastbackup.State
 	sessions    sessions
 	counter     uint64
 	now         int64 // cluster time of the last entry, unix milliseconds

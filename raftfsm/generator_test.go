@@ -82,6 +82,7 @@ var moves = []move{
 	{14, "", (*generator).changeValue},
 	{2, "", (*generator).setSecret},
 	{1, "", (*generator).compare},
+	{1, "", (*generator).noteBackup},
 }
 
 // play returns the steps up to the first difference, and that difference or nil.

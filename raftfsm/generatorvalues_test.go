@@ -1,8 +1,11 @@
 package raftfsm_test
 
-import "pogod/internal/command"
+import (
+	"pogod/internal/command"
+	"pogod/raftfsm/lastbackup"
+)
 
-// The moves that concern locks, values and secrets.
+// The moves that concern locks, values, secrets and backups.
 
 // keyed is a command with the fields that most of those for locks and values have.
 func (g *generator) keyed(op command.Op) command.Command {
@@ -46,6 +49,12 @@ func (g *generator) setSecret() []command.Command {
 		Op: command.SetSecret, Key: oneOf(g, "k", "k", "l", ""), Payload: oneOf(g, nil, []byte("v")),
 		Number: g.revision + oneOf[uint64](g, 0, 0, 0, 1),
 	})
+}
+
+func (g *generator) noteBackup() []command.Command {
+	backup := lastbackup.Record{Node: "a", File: "/b", Bytes: 7, Copied: g.oneIn(2), Regular: g.oneIn(3)}
+	payload := oneOf(g, backup.Encode(), backup.Encode(), []byte("no record"))
+	return only(command.Command{Op: command.NoteBackup, Payload: payload, Delay: g.delay()})
 }
 
 func (g *generator) compare() []command.Command {

@@ -12,7 +12,7 @@ import (
 // machines are the state machines, in the order of their levels. Every hook is called in this order, which is
 // therefore part of the replicated rules. A further state machine is one more registration here: replication, Ticks,
 // snapshots, backups and recovery follow from it.
-var machines = []machine{queues, schedules, locksAndValues, secrets}
+var machines = []machine{queues, schedules, locksAndValues, secrets, backups}
 
 // machine is the registration of a state machine.
 type machine struct {
@@ -58,6 +58,9 @@ type hooks struct {
 	readable  func(c *command.Command) error // fails for any command that its handler could not decode; see Recover
 	check     func(tx *storage.Tx) error     // compares the state with the file, after a migration
 }
+
+// alreadyInFile is a hook load or flush with nothing to do, of a machine that writes each change at once.
+func alreadyInFile(*storage.Tx) error { return nil }
 
 // Pushes reports whether a command adds jobs to its Queue. The leader reserves them in the same entry, and refuses the
 // command if its disk is nearly full.

@@ -1,6 +1,7 @@
 package raftfsm
 
 import (
+	"cmp"
 	"maps"
 	"math"
 	"slices"
@@ -25,6 +26,7 @@ func RegisterLocks(t *testing.T) {
 
 	open := func(f *FSM) hooks { return paired(t, openLocks(f)) }
 	machines = append(slices.Clone(before), machine{level: 2, commands: []command.Op{TakeLock}, open: open})
+	slices.SortStableFunc(machines, func(a, b machine) int { return cmp.Compare(a.level, b.level) })
 	machines[0].commands = slices.DeleteFunc(slices.Clone(queues.commands), func(op command.Op) bool {
 		return op == TakeLock
 	})

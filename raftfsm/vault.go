@@ -11,10 +11,9 @@ import (
 var secrets = machine{level: vault.Level, commands: []command.Op{command.SetSecret}, open: openVault}
 
 func openVault(f *FSM) hooks {
-	nothing := func(*storage.Tx) error { return nil }
 	return hooks{
 		apply: func(c *command.Command) (command.Result, error) { return vault.Apply(f.env.Tx, c) },
-		load:  nothing, flush: nothing,
+		load:  alreadyInFile, flush: alreadyInFile,
 	}
 }
 

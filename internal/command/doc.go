@@ -81,6 +81,7 @@
 //	ClearValues     key                    deletes values with that prefix; answers whether more is left
 //	Read                                   does nothing: a node that has applied it may read
 //	SetSecret       key, payload, number   only if the vault has that revision; no payload deletes the key
+//	NoteBackup      payload, delay         payload describes the last good backup, and delay is its age
 //
 // Numbers of commands and of fields are append-only. A node that finds an unknown command or field
 // in the log stops, because it must not guess. So the leader accepts none, and none above the

@@ -34,6 +34,7 @@ var opNames = map[Op]string{
 	Postpone: "Postpone", SetLimits: "SetLimits", SetSecret: "SetSecret", Rerun: "Rerun", Correct: "Correct",
 	KeepStep: "KeepStep", Sleep: "Sleep", WaitFor: "WaitFor", Signal: "Signal",
 	SweepOutbox: "SweepOutbox", ForgetReceipts: "ForgetReceipts", RemoveOutbox: "RemoveOutbox", Accept: "Accept",
+	NoteBackup: "NoteBackup",
 }
 
 // full holds each command with all its fields set.
@@ -114,6 +115,7 @@ var full = []Command{
 	{Op: ForgetReceipts, Outbox: "shop", To: math.MaxUint64},
 	{Op: RemoveOutbox, Outbox: "shop"},
 	{Op: Accept, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Worker: "pod-1:42", Delay: 60_000},
+	{Op: NoteBackup, Payload: []byte{4, 7}, Delay: 5000},
 }
 
 // described holds the commands with the fields that they got later.

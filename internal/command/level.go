@@ -130,6 +130,8 @@ var levels = []Features{
 			Tick:       bits(tagDelay),
 			Lock:       bits(tagLease),
 			ExtendLock: bits(tagLease),
+
+			NoteBackup: bits(tagPayload, tagDelay),
 		},
 		Options: bits(optionTakesKeyFrom),
 		Rules: bits(

@@ -77,6 +77,8 @@ const (
 	RemoveOutbox   Op = 58
 
 	Accept Op = 59
+
+	NoteBackup Op = 60
 )
 
 // names of the commands, for people.
@@ -140,7 +142,8 @@ var names = map[Op]string{
 	ClearValues: "clear values",
 	Read:        "read",
 
-	SetSecret: "store a secret",
+	SetSecret:  "store a secret",
+	NoteBackup: "note a backup",
 }
 
 type knownOp struct {
