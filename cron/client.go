@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -203,7 +204,19 @@ func (c *Client) Pause(ctx context.Context, name string) error {
 
 // Resume ends a Pause. The slots that passed meanwhile are not caught up. Errors as with Pause.
 func (c *Client) Resume(ctx context.Context, name string) error {
-	_, err := c.operate(ctx, name, command.Command{Op: command.ResumeSchedule})
+	x, err := c.find(ctx, name)
+	if err != nil {
+		return err
+	}
+
+	// A restore pauses the waiting runs together with their schedule. They come first, so that a call that was cut off
+	// can be repeated.
+	if x.paused && strings.HasPrefix(x.def.Queue, command.RunQueues) {
+		if _, err := c.proposer.Propose(ctx, &command.Command{Op: command.Resume, Queue: x.def.Queue}); err != nil {
+			return err
+		}
+	}
+	_, err = c.operate(ctx, name, command.Command{Op: command.ResumeSchedule})
 	return err
 }
 

@@ -235,10 +235,7 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 		return s.runOnce(env, x, c)
 
 	case command.PauseSchedule:
-		if !x.paused {
-			x.paused = true
-			s.changed(x)
-		}
+		s.pause(x)
 		return command.Result{Code: command.Accepted}, nil
 	case command.ResumeSchedule:
 		if x.paused {
@@ -249,6 +246,20 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 		return command.Result{Code: command.Accepted}, nil
 	}
 	return command.Result{}, fmt.Errorf("%w: command %d is not a schedule command", command.ErrUnknown, c.Op)
+}
+
+func (s *State) pause(x *schedule) {
+	if !x.paused {
+		x.paused = true
+		s.changed(x)
+	}
+}
+
+// PauseAll pauses all schedules of a data file that no node uses yet.
+func (s *State) PauseAll() {
+	for _, x := range slices.Clone(s.line) { // a pause reorders the line
+		s.pause(x)
+	}
 }
 
 // isNext reports whether a command is for the schedule's next slot, and names a later slot after it.

@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/cron"
+	"pogod/internal/command"
 	"pogod/storage"
 )
 
@@ -105,7 +106,10 @@ type keepingRuns struct {
 func (k keepingRuns) DropRuns(name string) error {
 	if k.f.queue.HasRuns(name) {
 		*k.kept = append(*k.kept, name)
-		return nil
+
+		// A restore may have paused it. Such a member adds the schedule without a pause, so nobody would resume it.
+		_, err := k.f.queue.Apply(&k.f.env, &command.Command{Op: command.Resume, Queue: name})
+		return err
 	}
 	return k.scheduleQueues.DropRuns(name)
 }

@@ -142,6 +142,13 @@ groups:
         annotations:
           summary: "A schedule does not fire while the node at {{ $labels.instance }} leads"
           next: "pogod doctor"
+      - alert: PogodBackupOverdue
+        expr: max(pogod_cluster_backup_overdue) == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "The last good backup is older than [notices] backup_age"
+          next: "pogod doctor"
       - alert: PogodQueuesDiffer
         expr: pogod_definitions_differ == 1
         for: 1h

@@ -26,6 +26,7 @@ tests:
       - series: 'pogod_cluster_queue_dropped_total{job="pogod", instance="node1:8082", queue="mail", reason="full"}'
         values: '0+1x2000'
       - { series: 'pogod_web_failures_total{job="pogod", instance="node1:8082"}', values: '0+10x2000' }
+      - { series: 'pogod_cluster_backup_overdue{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_disk_failed{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_disk_low_space{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_disk_slow{job="pogod", instance="node1:8082"}', values: '1x2000' }
@@ -154,6 +155,11 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="PogodScheduleUncomputable", alertstate="firing", severity="warning",
               job="pogod", instance="node1:8082"}'
+            value: 1
+      - expr: ALERTS{alertname="PogodBackupOverdue", alertstate="firing"}
+        eval_time: 3h
+        exp_samples:
+          - labels: 'ALERTS{alertname="PogodBackupOverdue", alertstate="firing", severity="critical"}'
             value: 1
       - expr: ALERTS{alertname="PogodQueuesDiffer", alertstate="firing"}
         eval_time: 3h

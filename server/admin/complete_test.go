@@ -13,6 +13,7 @@ import (
 	"pogod/internal/pinned"
 	"pogod/queue"
 	"pogod/queue/client"
+	"pogod/raftfsm/lastbackup"
 	"pogod/raftfsm/leader"
 	"pogod/server/admin/admintest"
 	"pogod/server/admin/handlers"
@@ -45,6 +46,10 @@ func (c *complete) Status(context.Context, api.StatusOptions) (*api.Status, erro
 
 func (c *complete) Backup() (io.ReadCloser, int64, error) {
 	return io.NopCloser(strings.NewReader("x")), 1, nil
+}
+
+func (c *complete) NoteBackup(context.Context, lastbackup.Record, time.Duration) error {
+	return c.did("note a backup")
 }
 
 func (c *complete) Job(context.Context, string, string) (*queue.Job, error) {

@@ -2,7 +2,7 @@ package api
 
 import "time"
 
-// The operations for cluster time, backups and "pogod bench". They also work on a single node.
+// The operations for cluster time and "pogod bench". They also work on a single node.
 var (
 	GetClock = get[Clock](v1+"/cluster/clock", Readers, Route{
 		ID: "getClock", Tag: "cluster", Summary: "Get cluster time and the nodes' clocks",
@@ -10,10 +10,6 @@ var (
 	ResetClock = post[Empty, ClockReset](v1+"/cluster/clock/reset", Admins, Route{
 		ID: "resetClock", Tag: "cluster", Summary: "Set cluster time back to the clocks",
 		Problems: []int{409},
-	})
-	CreateBackup = post[Empty, File](v1+"/cluster/backup", Admins, Route{
-		ID: "createBackup", Tag: "cluster", Summary: "Stream a backup",
-		Description: "If you save it yourself, check its length against Content-Length.",
 	})
 	ReadBench = get[NodeList](v1+"/cluster/bench", Readers, Route{
 		ID: "readBench", Tag: "cluster", Summary: "Read the members' usage for pogod bench",

@@ -51,6 +51,8 @@ type Overview struct {
 
 	Pages    traffic.RecentPages `json:"pages"`
 	Outboxes outboxes.List       `json:"outboxes"` // the first ten of them
+
+	Backup *Backup `json:"backup"` // the last good one; null before the first
 }
 
 // OverviewNode is the node that answers.

@@ -40,6 +40,7 @@ type Status struct {
 	RemoteWorkers RemoteWorkerList `json:"remote_workers"`
 
 	Comparison *Comparison `json:"comparison"` // of the members' states; null before the first
+	Backup     *Backup     `json:"backup"`     // the last good one; null before the first
 }
 
 // Read says whose state the document shows, and how old it may be.

@@ -149,3 +149,23 @@ func TestBackupThatIsNotWhole(t *testing.T) {
 		t.Errorf("%d %s", code, errs)
 	}
 }
+
+func TestBackupRefusesFlagsThatDoNotFit(t *testing.T) {
+	t.Parallel()
+	dir := filepath.Join(t.TempDir(), "backups")
+	for want, args := range map[string][]string{
+		"need --dir":                {"file", "--keep", "3"},
+		"--dir must not be empty":   {"--dir", ""},
+		"--copy needs quotes":       {"--dir", dir, "--copy", "rclone", "copy"},
+		"--force has no use":        {"--dir", dir, "--force"},
+		"--keep must be 1 or more":  {"--dir", dir, "--keep", "0"},
+		"--copy must be a command":  {"--dir", dir, "--copy", " "},
+		`but not "{{ file }}"`:      {"--dir", dir, "--copy", "cp {{ file }} /mnt"},
+		"name a file, or use --dir": {filepath.Dir(dir)},
+	} {
+		code, _, errs := run(Deps{}, append([]string{"backup", "--admin", dir + ".sock"}, args...)...)
+		if _, err := os.Stat(dir); code == 0 || err == nil || !strings.Contains(errs, want) {
+			t.Errorf("%q: %d %s", args, code, errs)
+		}
+	}
+}

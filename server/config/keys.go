@@ -237,6 +237,7 @@ func (s *Schedule) keys() []key {
 		row("processes", integer(&s.Processes, notSet, aProcessCount).optional(`1; 4 with overlap = "allow"`), Live,
 			"How many runs this node has at once."),
 		row("env", environment(&s.Env), Live, "Variables added to the environment of runs."),
+		row("voters_only", boolean(&s.VotersOnly, false), Live, "Worker nodes get none of its runs."),
 
 		// The options of its jobs.
 		row("timeout", duration(&s.Timeout, 0, aTimeLimit).optional(`"1h"`+orQueue), Live,
@@ -331,6 +332,8 @@ func (n *Notices) keys() []key {
 		row("queue_waits", queueWaits(&n.QueueWaits), Live, `Another wait for some queues, as { reports = "1h" }.`),
 		row("outbox_wait", duration(&n.OutboxWait, time.Minute, aWait), Live,
 			"A row that has waited in an outbox for longer than this causes a notice. 0s turns this off."),
+		row("backup_age", duration(&n.BackupAge, 36*time.Hour, lasting(0, year)), Live,
+			"Once \"pogod backup --dir\" has run, a last good backup older than this causes a notice. 0s turns this off."),
 		row("failures", integer(&n.Failures, 10, upToMillion), Live,
 			"This many failed jobs of one queue within failures_within cause a notice. 0 turns this off."),
 		row("page_failures", integer(&n.PageFailures, 10, upToMillion), Live,

@@ -33,6 +33,7 @@ type Schedule struct {
 	Script, Worker, Command string
 	Processes               int
 	Env                     map[string]string
+	VotersOnly              bool
 
 	// What it pushes otherwise. Queue is "" if it Runs.
 	Queue, Payload string
@@ -46,6 +47,9 @@ type Schedule struct {
 	Tags                          []string
 	AtMostOnce                    bool
 }
+
+// AdminOfRunEnv is the variable in which a run finds the admin socket of the node that has started it.
+const AdminOfRunEnv = "POGOD_RUN_ADMIN"
 
 // Runs reports whether the schedule runs something itself.
 func (s *Schedule) Runs() bool { return s.Script != "" || s.Worker != "" || s.Command != "" }
@@ -148,6 +152,8 @@ func (s *Schedule) misfit(t *value) (key, why string) {
 	switch {
 	case s.Runs() && len(actions) > 1:
 		return actions[1], "cannot be used with " + actions[0] + ": a schedule runs one thing, or pushes a job"
+	case !s.Runs() && s.VotersOnly:
+		return "voters_only", "needs a script, a worker or a command: a pushed job goes to any worker of its queue"
 	case !s.Runs() && len(ofRuns) > 0:
 		return ofRuns[0], "needs a script, a worker or a command: for a pushed job, set it in [[worker]]"
 	case !s.Runs() && s.Overlap == OverlapQueue:

@@ -23,6 +23,7 @@ type member struct {
 	cluster   *cluster.Cluster
 	questions *cluster.Questions // that of cluster; nil on a single node
 	clusterID string
+	isWorker  bool // it has joined as a worker node
 	tokens    *identity.Tokens
 	comparer  *compare.Comparer
 	forPeers  forPeers
@@ -51,6 +52,7 @@ func (n *node) openCluster(group *raftfsm.Config) error {
 	}
 
 	n.clusterID = id.Cluster
+	n.isWorker = id.Worker
 	n.tokens = identity.NewTokens(id, time.Now)
 	n.cluster, err = cluster.Open(cluster.Config{
 		Identity: id, Tokens: n.tokens, Listener: ln, Advertise: n.candidate.Address, Name: nodeName(n.cfg),

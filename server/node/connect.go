@@ -9,6 +9,7 @@ import (
 	"pogod/queue/outbox"
 	"pogod/queue/search"
 	"pogod/raftfsm"
+	"pogod/raftfsm/lastbackup"
 	"pogod/raftfsm/proposer"
 	"pogod/server/admin/handlers"
 	"pogod/server/cluster"
@@ -74,6 +75,7 @@ func (n *node) connectAdmin() {
 		Certificates: func() []notices.Certificate { return status.UrgentCertificates(catalog()) },
 		Pages:        pages.PagesWithin,
 		Outboxes:     n.outboxes.Last,
+		OldBackup:    subjects.Backups.Overdue,
 	})
 	n.benchQueues = &bench.QueueKeeper{
 		State: state, Edit: n.editor.Edit, Client: n.queue, Leading: n.leader.Leading,
@@ -105,6 +107,8 @@ func (n *node) connectAdmin() {
 		},
 		Reloader: n.reloader, Bench: n.benchQueues, Clock: subjects.Time.Clock, ResetClock: n.toLeader.ResetTime,
 		Backup: func() (io.ReadCloser, int64, error) { return n.group.Backup(about) },
+
+		NoteBackup: lastbackup.Client{Proposer: n.proposer, Replica: state}.Note,
 	}
 
 	if n.sockets.hub != nil {

@@ -39,6 +39,8 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 			Demand: demand, Cluster: n.members.Cluster, State: state, Queues: queues, InTouch: n.inTouch,
 			StartedAt: n.started, Log: n.log,
 		},
+		Backups: &status.Backups{Last: state.LastBackup, ClusterTime: state.Now, Current: current},
+
 		State: state, Comparison: func() *api.Comparison { return status.LastComparison(n.comparer) },
 	}
 	notes := &status.Notes{

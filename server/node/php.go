@@ -76,7 +76,10 @@ func (n *node) startPHP() (err error) {
 // plan returns what turns a configuration into this node's processes. php runs "pogod php".
 func (n *node) plan(php [2]string) *processes.Plan {
 	plan := &processes.Plan{
-		Alone: n.cluster == nil, HasPHP: n.build.hasPHP(), PHP: php, Launcher: n.build.Programs.Launcher,
+		Alone: n.cluster == nil, IsWorker: n.isWorker,
+		HasPHP: n.build.hasPHP(), PHP: php, Launcher: n.build.Programs.Launcher,
+		PogodFunction: n.build.Programs.PogodFunction(),
+
 		Web: n.web.files[0], Pages: n.web.files[1], Hub: hubOnWeb(n.cfg, &n.build),
 		Reloads: n.current.Reloads, Schedule: n.cron.ByID, Paused: n.group.FSM.Paused, Touch: n.queue.Touch,
 		PostNotice: func(ctx context.Context, payload []byte) error {

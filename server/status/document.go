@@ -82,6 +82,7 @@ func (d *Document) Status(ctx context.Context, o api.StatusOptions) (*api.Status
 	doc.Times = d.Times.doc()
 	doc.Pools = n.Processes.pools()
 	doc.Hub = n.Hub.doc()
+	doc.Backup = n.Backups.Doc()
 	doc.Web = n.Processes.web()
 	doc.PHP = n.Processes.php()
 

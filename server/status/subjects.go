@@ -13,6 +13,7 @@ type Subjects struct {
 	Processes    *Processes
 	Unserved     *Unserved
 	Certificates *Certificates
+	Backups      *Backups
 	Hub          Hub
 	State        State
 

@@ -69,6 +69,7 @@ type Situation struct {
 	Names     bool
 	Locks     bool
 	Limits    bool
+	Backup    *api.Backup
 }
 
 // Situation returns what the overview needs beyond queues and members. Call it after QueuesSeen.
@@ -82,6 +83,7 @@ func (v *Views) Situation() (Situation, error) {
 		Unserved: v.Status.Subjects.Unserved.List(), Schedules: schedules,
 		Names: v.State.Features().Follows(command.JobsDescribed), Locks: v.KV.Available() == nil,
 		Limits: v.State.Features().Commands[command.SetLimits] != 0,
+		Backup: v.Status.Subjects.Backups.Doc(),
 	}, err
 }
 

@@ -17,6 +17,7 @@ import (
 	"pogod/queue"
 	"pogod/raftfsm/clocks"
 	"pogod/raftfsm/disk"
+	"pogod/raftfsm/lastbackup"
 	"pogod/server/api"
 	"pogod/server/cluster"
 	"pogod/server/config"
@@ -72,6 +73,7 @@ func newWorld(t *testing.T) *world {
 
 		Processes:    &Processes{Current: current, Hosts: worldHosts{w: w}, Runners: w},
 		Certificates: &Certificates{Current: current},
+		Backups:      &Backups{Last: func() lastbackup.Record { return lastbackup.Record{} }},
 		Comparison:   func() *api.Comparison { return nil },
 	}
 	w.notes = &Notes{

@@ -1,11 +1,14 @@
 package handlers
 
 import (
+	"context"
+	"errors"
 	"io"
 	"net"
 	"sync/atomic"
 	"time"
 
+	"pogod/raftfsm/lastbackup"
 	"pogod/server/admin/call"
 	"pogod/server/api"
 )
@@ -13,15 +16,17 @@ import (
 // maxBackups limits concurrent backups, because the data file grows while one is read.
 const maxBackups = 2
 
-// backups sends backups.
+// backups sends backups, and takes the reports of good ones.
 type backups struct {
 	start   func() (r io.ReadCloser, size int64, err error)
+	note    func(context.Context, lastbackup.Record, time.Duration) error
 	reading atomic.Int32 // backups in progress
 }
 
 func (h *backups) handlers() []call.Handler {
 	return []call.Handler{
 		call.Raw(api.CreateBackup, h.backup),
+		call.WithBody(api.ReportBackup, h.report),
 	}
 }
 
@@ -40,6 +45,22 @@ func (h *backups) backup(c *call.Call) error {
 	c.HTTP.SetConnectionClose()
 	c.HTTP.SetBodyStream(&backupStream{r, c.HTTP.Conn(), &h.reading}, int(size))
 	return nil
+}
+
+// maxBackupAge is the greatest age with which a backup may be reported.
+const maxBackupAge = 365 * 24 * time.Hour
+
+func (h *backups) report(c *call.Call, r api.BackupReport) (api.BackupNoted, error) {
+	if r.Bytes < 0 || r.AgeMS < 0 || r.AgeMS > maxBackupAge.Milliseconds() {
+		return api.BackupNoted{}, call.BadRequest("bytes and age_ms must be 0 or more, and age_ms at most a year")
+	}
+
+	good := lastbackup.Record{Node: r.Node, File: r.File, Bytes: r.Bytes, Copied: r.Copied, Regular: r.Regular}
+	err := h.note(c.Ctx, good, time.Duration(r.AgeMS)*time.Millisecond)
+	if errors.Is(err, lastbackup.ErrRefused) {
+		return api.BackupNoted{}, call.BadArgument(err)
+	}
+	return api.BackupNoted{Noted: true}, refused("the report of the backup", err)
 }
 
 // backupStream is a backup that fasthttp sends. call.WriteTimeout applies to each part, not to the whole

@@ -7,10 +7,12 @@ import (
 	"io"
 	"log/slog"
 	"slices"
+	"time"
 
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/lists"
+	"pogod/raftfsm/lastbackup"
 	"pogod/raftfsm/leader"
 	"pogod/server/admin/call"
 	"pogod/server/api"
@@ -56,6 +58,7 @@ type Node struct {
 	Clock      func() api.Clock
 	ResetClock func(context.Context) (leader.Reset, error)
 	Backup     func() (r io.ReadCloser, size int64, err error) // of exactly size bytes; the caller closes it
+	NoteBackup func(ctx context.Context, good lastbackup.Record, age time.Duration) error
 }
 
 // QueueClient is what the handlers need of client.Client.
@@ -74,7 +77,7 @@ func (n *Node) Handlers() []call.Handler {
 		reloads{n.Reloader, n.Members, n.Cluster != nil}.handlers(),
 		members{n.Cluster}.handlers(),
 		clocks{n.Clock, n.ResetClock, n.Log}.handlers(),
-		(&backups{start: n.Backup}).handlers(),
+		(&backups{start: n.Backup, note: n.NoteBackup}).handlers(),
 		benches{n.Bench, n.Members}.handlers(),
 		certificates{n.Catalog, n.CatchUp}.handlers(),
 

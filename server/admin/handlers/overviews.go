@@ -98,7 +98,7 @@ func (h overviews) overview(c *call.Call) (call.JSON[api.Overview], error) {
 			At: time.Now().UTC(), Node: here.Node, Ready: true, Notes: lists.OrEmpty(h.notes()), Names: here.Names,
 			Locks: here.Locks, Limits: here.Limits, ReloadedAt: h.history.LastReload(),
 			Unserved: lists.OrEmpty(here.Unserved[:min(len(here.Unserved), mostNamed)]), Pages: pages,
-			Outboxes: h.outboxes.Last().First(mostNamed), RemoteWorkers: remote.RemoteCounts,
+			Outboxes: h.outboxes.Last().First(mostNamed), RemoteWorkers: remote.RemoteCounts, Backup: here.Backup,
 		}
 		if why := api.WithOutput(h.source.Ready()); why != nil { // all who share the view have a role
 			doc.Ready, doc.Reason = false, why.Error()

@@ -43,6 +43,7 @@ func (n *Node) Collect(to chan<- prometheus.Metric) {
 	out.php(st)
 	out.pages(n.Pages)
 	out.storage(&st.Storage)
+	out.backup(st.Backup)
 	out.former(st)
 
 	if st.Hub != nil {

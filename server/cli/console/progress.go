@@ -37,6 +37,13 @@ func (l *Line) End() {
 	}
 }
 
+// EraseLine erases a line of progress that is being shown, so that other output can take its place.
+func (con *Console) EraseLine() {
+	if con.IsTerminal(con.Stderr) {
+		fmt.Fprint(con.Stderr, "\r"+clearLine)
+	}
+}
+
 // While runs do. On a terminal it also calls show each second, unless show is nil.
 func (con *Console) While(do func() error, show func(l *Line)) error {
 	l := con.NewLine()

@@ -166,36 +166,6 @@ itself does not change. This also works for a paused schedule.`,
 	})
 }
 
-func pauseCommand(con *console.Console) *cobra.Command {
-	return pausingSchedule(con, &cobra.Command{
-		Use:   "pause SCHEDULE",
-		Short: "Stop pushing the jobs of a schedule",
-		Long: `pause stops a schedule from pushing jobs until you resume it. The pause applies to the
-whole cluster, and survives restarts. Slots that pass meanwhile are not run later. Jobs
-that were already pushed still run.`,
-		Example: `  pogod cron pause report`,
-	}, api.PauseSchedule, "paused")
-}
-
-func resumeCommand(con *console.Console) *cobra.Command {
-	return pausingSchedule(con, &cobra.Command{
-		Use:     "resume SCHEDULE",
-		Short:   "Push the jobs of a paused schedule again",
-		Long:    `resume ends a pause, from now on. A schedule that is not paused stays as it is.`,
-		Example: `  pogod cron resume report`,
-	}, api.ResumeSchedule, "resumed")
-}
-
-// pausingSchedule completes pause or resume.
-func pausingSchedule(
-	con *console.Console, cmd *cobra.Command, op api.Operation[api.Empty, api.SchedulePaused], done string,
-) *cobra.Command {
-	takes := []ask.Arg{scheduleArg}
-	return ask.Command(con, cmd, takes, func(ctx context.Context, q *ask.Question, args []string) error {
-		return ask.Change(ctx, q, onSchedule(op, args[0]), terminal.Line(args[0])+" is "+done)
-	})
-}
-
 func onSchedule[A any](op api.Operation[api.Empty, A], name string) remote.Call[api.Empty, A] {
 	return remote.To(op, name).About("schedule", name)
 }

@@ -5,16 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
-	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"pogod/internal/datadir"
 	"pogod/internal/terminal"
 	"pogod/raftfsm"
 	"pogod/raftfsm/disk"
@@ -22,11 +20,11 @@ import (
 	"pogod/server/cli/ask"
 	"pogod/server/cli/console"
 	"pogod/server/cli/remote"
-	"pogod/storage"
+	"pogod/server/config"
 )
 
-// silentFor is how long a node may send no data during a backup.
-const silentFor = 30 * time.Second
+// reportedWithin is how long a single backup waits to be noted. It must work without a leader too.
+const reportedWithin = 2 * time.Second
 
 // backupDoc is the JSON of backup and restore.
 type backupDoc struct {
@@ -35,9 +33,18 @@ type backupDoc struct {
 	raftfsm.BackupHeader
 }
 
+func (d *backupDoc) saved() string {
+	return fmt.Sprintf("saved entry %d of node %s to %s, %s", d.Index, terminal.Line(d.Node), d.File, disk.Size(d.Bytes))
+}
+
+func (d *backupDoc) report(age time.Duration) api.BackupReport {
+	return api.BackupReport{Node: d.Node, File: d.File, Bytes: d.Bytes, AgeMS: age.Milliseconds()}
+}
+
 // BackupCommand returns "pogod backup".
 func BackupCommand(con *console.Console) *cobra.Command {
 	var force bool
+	var next regular
 	cmd := &cobra.Command{
 		Use:   "backup FILE",
 		Short: "Save all jobs of a running node to a file",
@@ -48,46 +55,116 @@ the node lags behind the others, so does its backup.
 The backup is checked while it arrives, and again when it is complete. Only then does it
 get the name FILE. If FILE is -, the backup goes to standard output.
 
-The file holds the payloads of all jobs, so its mode is 0600. It does not hold the keys
-of the cluster or the configuration. If you use a token, it needs the role admin.
+The file holds the payloads of all jobs and the keys of automatic certificates, so its
+mode is 0600. It does not hold the keys of the cluster or the configuration. If you use
+a token, it needs the role admin.
 
 While a backup runs, the node reuses no freed pages, so its data file grows by what is
-written meanwhile. Two backups can run at once over the socket, and two at [admin] listen.`,
+written meanwhile. Two backups can run at once over the socket, and two at [admin] listen.
+
+With --dir in place of FILE, it makes the next backup of a series, as for a schedule:
+
+  [[schedule]]
+  name = "backup"
+  cron = "17 3 * * *"
+  command = "pogod backup --dir /var/backups/pogod --keep 7"
+  voters_only = true
+
+The node first catches up with its cluster. The file is named after the time and the
+node's id. It is refused unless twice [node] min_free_bytes stays free. Then the command
+of --copy runs, with the file's path in place of {{file}}, and its name in place of
+{{name}}. Only if all has gone well are this node's oldest files deleted, down to --keep.`,
 		Example: `  pogod backup pogod-monday.backup
   pogod backup --force /var/backups/pogod.backup
   pogod backup - | ssh vault 'cat > pogod.backup'
-  pogod backup pogod.backup --json | jq .index`,
+  pogod backup pogod.backup --json | jq .index
+  pogod backup --dir backups --keep 7 --copy 'rclone copy {{file}} vault:pogod'`,
 	}
 
 	ask.Command(con, cmd, []ask.Arg{{Name: "a file"}}, func(ctx context.Context, q *ask.Question, args []string) error {
-		if args[0] != "-" {
-			return backupTo(ctx, q, args[0], force)
+		switch {
+		case next.dir != "":
+			return next.run(ctx, q)
+		case args[0] == "-":
+			return backupToOutput(ctx, q)
 		}
-		if q.JSON {
-			return console.Usage("--json and the backup cannot both go to standard output: name a file")
-		}
-		if q.IsTerminal(q.Stdout) {
-			return console.Usage("a backup cannot be written to a terminal: name a file, or redirect standard output")
-		}
-		return con.Measured("backup", func(m *console.Meter) error {
-			_, err := receive(ctx, q, q.Stdout, m)
-			return err
-		})
+		return backupTo(ctx, q, args[0], force)
 	})
+
+	takesFile := cmd.Args
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if cmd.Flags().Changed("dir") {
+			return checkRegular(cmd, args, &next)
+		}
+		if cmd.Flags().Changed("keep") || cmd.Flags().Changed("copy") {
+			return console.Usage("--keep and --copy need --dir")
+		}
+		return takesFile(cmd, args)
+	}
+	cmd.PreRunE = askNodeOfRun
 
 	cmd.ValidArgsFunction = nil // files
 	cmd.Flags().BoolVar(&force, "force", false, "overwrite an existing file")
+	cmd.Flags().StringVar(&next.dir, "dir", "", "save a new file in this `directory`")
+	cmd.Flags().IntVar(&next.keep, "keep", 0, "with --dir: the `number` of this node's files to keep (default all)")
+	cmd.Flags().StringVar((*string)(&next.copy), "copy", "", "with --dir: a shell `command` that copies {{file}} away")
+	_ = cmd.MarkFlagDirname("dir") // fails only for a flag that does not exist
 	cmd.Flags().Lookup("json").Usage = "print a JSON document of what was saved"
 	return cmd
 }
 
+// checkRegular checks the arguments that go with --dir.
+func checkRegular(cmd *cobra.Command, args []string, r *regular) error {
+	given := cmd.Flags().Changed
+	switch {
+	case r.dir == "":
+		return console.Usage("--dir must not be empty")
+	case len(args) > 0:
+		return console.Usage("backup takes a file or --dir, but not both; a command for --copy needs quotes")
+	case given("force"):
+		return console.Usage("--force has no use with --dir, where each backup gets a new name")
+	case given("keep") && r.keep < 1:
+		return console.Usage("--keep must be 1 or more: leave it out to keep all")
+	case given("copy"):
+		return r.copy.check()
+	}
+	return nil
+}
+
+// askNodeOfRun makes the backup of a schedule ask the node that runs it, unless the command names another. The run
+// starts in the application's directory, whose pogod.toml may belong to another node.
+func askNodeOfRun(cmd *cobra.Command, _ []string) error {
+	given := cmd.Flags().Changed
+	socket := os.Getenv(config.AdminOfRunEnv)
+	namesNode := slices.ContainsFunc([]string{"admin", "config", "data"}, given)
+	if socket == "" || !given("dir") || namesNode {
+		return nil
+	}
+	return cmd.Flags().Set("admin", socket)
+}
+
+func backupToOutput(ctx context.Context, q *ask.Question) error {
+	if q.JSON {
+		return console.Usage("--json and the backup cannot both go to standard output: name a file")
+	}
+	if q.IsTerminal(q.Stdout) {
+		return console.Usage("a backup cannot be written to a terminal: name a file, or redirect standard output")
+	}
+	return q.Measured("backup", func(m *console.Meter) error {
+		_, err := receive(ctx, q, q.Stdout, m)
+		return err
+	})
+}
+
 // backupTo saves a backup at path, whole or not at all.
-func backupTo(ctx context.Context, q *ask.Question, path string, force bool) (err error) {
-	path, err = filepath.Abs(path)
+func backupTo(ctx context.Context, q *ask.Question, path string, force bool) error {
+	path, err := filepath.Abs(path)
 	if err != nil {
 		return err
 	}
 	switch st, err := os.Lstat(path); {
+	case err == nil && st.IsDir():
+		return fmt.Errorf("%s is a directory: name a file, or use --dir", path)
 	case err == nil && !force:
 		return fmt.Errorf("%s already exists: name another file, or overwrite it with --force", path)
 	case err == nil && !st.Mode().IsRegular():
@@ -100,94 +177,13 @@ func backupTo(ctx context.Context, q *ask.Question, path string, force bool) (er
 	if err != nil {
 		return err
 	}
-	defer func() {
-		_ = f.Close() // already closed on success
-		if err != nil {
-			_ = os.Remove(f.Name()) // the error says what is wrong
-		}
-	}()
-
-	doc := backupDoc{File: path}
-	err = q.Measured("backup", func(m *console.Meter) error {
-		doc.BackupHeader, err = receive(ctx, q, &storage.Steady{File: f}, m)
-		return err
-	})
+	began := q.Now()
+	doc, err := save(ctx, q, destination{file: f, path: path})
 	if err != nil {
 		return err
 	}
-	st, err := f.Stat()
-	if err != nil {
-		return err
-	}
-	doc.Bytes = st.Size()
 
-	err = q.Measured("check", func(m *console.Meter) error { return doc.Verify(f, m.Set) })
-	if err != nil {
-		return fmt.Errorf("the backup from the node at %s is damaged, and nothing was kept: %w; try another node",
-			q.Node, err)
-	}
-
-	// The file gets its name only when it is complete and synced.
-	if err := errors.Join(f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	if err := os.Rename(f.Name(), path); err != nil {
-		return err
-	}
-	if err := datadir.SyncDir(filepath.Dir(path)); err != nil {
-		return err
-	}
-
-	return q.Report(doc, "saved entry %d of node %s to %s, %s\n",
-		doc.Index, terminal.Line(doc.Node), path, disk.Size(doc.Bytes))
-}
-
-// receive writes the backup that the node sends to w, and checks it while it arrives.
-func receive(ctx context.Context, q *ask.Question, w io.Writer, m *console.Meter) (h raftfsm.BackupHeader, err error) {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	silent := time.AfterFunc(silentFor, func() { cancel(fmt.Errorf("it sent nothing for %s", silentFor)) })
-	defer silent.Stop()
-
-	r, err := remote.Send(ctx, q.Node, remote.To(api.CreateBackup).Request)
-	if err != nil {
-		return h, remote.Unanswered(q.Node, false, err)
-	}
-	defer func() { _ = r.Body.Close() }() // it was read to its end, or failed
-
-	if r.StatusCode != http.StatusOK {
-		body, _ := io.ReadAll(io.LimitReader(r.Body, remote.MaxAnswer)) // a partial body is enough
-		return h, remote.Refused(q.Node, r, body)
-	}
-
-	arrived := func(n int) {
-		silent.Reset(silentFor)
-		m.Done.Add(int64(n))
-	}
-	h, err = raftfsm.RelayBackup(w, arriving{r.Body, arrived}, m.Total.Store)
-	switch {
-	case err == nil:
-		return h, nil
-	case errors.Is(err, raftfsm.ErrNoBackup):
-		return h, fmt.Errorf("the server at %s is not pogod's admin endpoint: give its address with --admin", q.Node)
-	case errors.Is(context.Cause(ctx), context.Canceled):
-		return h, errors.New("interrupted: nothing was saved")
-	case ctx.Err() != nil:
-		err = context.Cause(ctx)
-	}
-	return h, fmt.Errorf("the backup from the node at %s broke off after %s, and nothing was kept: %w; "+
-		"try again, or try another node", q.Node, disk.Size(m.Done.Load()), err)
-}
-
-// arriving reports each read.
-type arriving struct {
-	io.Reader
-	onRead func(n int)
-}
-
-// Read implements io.Reader.
-func (a arriving) Read(p []byte) (int, error) {
-	n, err := a.Reader.Read(p)
-	a.onRead(n)
-	return n, err
+	report := remote.To(api.ReportBackup).Sending(doc.report(q.Now().Sub(began))).Within(reportedWithin)
+	_, _ = remote.Fetch(ctx, q.Node, report) // the backup is good even if the node is too old for this, or has no leader
+	return q.Report(doc, "%s\n", doc.saved())
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -28,12 +29,18 @@ type restored struct {
 	DryRun  bool   `json:"dry_run"`  // nothing was written
 
 	Migrated bool `json:"migrated"` // the backup has the first format
+	Paused   bool `json:"paused"`   // the node starts with its queues and schedules paused
+
+	AgeSeconds int64    `json:"age_seconds"`
+	Contents   contents `json:"contents"`
+
+	effects io.Writer // for what the restore repeats and loses
 }
 
 // RestoreCommand returns "pogod restore".
 func RestoreCommand(con *console.Console) *cobra.Command {
 	l := &local.Node{Console: con}
-	var dry bool
+	var dry, paused bool
 	cmd := &cobra.Command{
 		Use:   "restore FILE",
 		Short: "Make a new node from a backup",
@@ -42,8 +49,14 @@ directory must be empty. The whole backup is checked before anything is written.
 of an earlier format is migrated, and one of a newer pogod is refused. --dry-run restores
 into a temporary folder, so it needs as much space, and fails where the real run would.
 
-Delayed jobs keep their due time. Jobs that were running during the backup are ready
-again, and lose no attempt. Jobs that were acked after the backup run again.
+A restore turns back time, so it first says what it repeats and loses: the age of the
+backup, its jobs, and those with steps or awaited signals. Jobs and steps that were done
+after the backup run again. Jobs and signals that were sent after it are gone. Delayed
+jobs keep their due time. Jobs that were running are ready again, and lose no attempt.
+
+With --paused, the node starts with the backup's queues and schedules paused, so that
+you can delete jobs that must not run twice. "pogod queue resume --all" and
+"pogod cron resume --all" end that.
 
 At its first start, the node removes the schedules that its configuration lacks, before
 any can fire. Their jobs are kept. The other schedules continue where they were.
@@ -52,7 +65,7 @@ restore works on the data directory, so the node must be stopped. For a new clus
 restore on its first node, before or after "pogod cluster init". Then join the other
 nodes with empty directories. They get everything from the first node.`,
 		Example: `  pogod restore pogod.backup --dry-run       only checks the backup and the directory
-  pogod restore pogod.backup --config /etc/pogod/pogod.toml
+  pogod restore pogod.backup --paused --config /etc/pogod/pogod.toml
   pogod restore pogod.backup --data /srv/pogod --json`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 || args[0] == "" {
@@ -66,54 +79,58 @@ nodes with empty directories. They get everything from the first node.`,
 	local.Command(l, cmd, func(l *local.Node, args []string) (*restored, error) {
 		ctx, stop := console.Interruptible(cmd.Context())
 		defer stop()
-		return restoreFrom(ctx, l, args[0], dry)
+		doc := &restored{DryRun: dry, Paused: paused, DataDir: l.Config.Node.DataDir, effects: l.Stdout}
+		if cmd.Flags().Lookup("json").Value.String() == "true" {
+			doc.effects = io.Discard
+		}
+		return doc, restoreFrom(ctx, l, args[0], doc)
 	}, printRestored)
 
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "check the backup and the data directory, and change nothing")
+	cmd.Flags().BoolVar(&paused, "paused", false, "start with all queues and schedules paused")
 	return cmd
 }
 
-func restoreFrom(ctx context.Context, l *local.Node, path string, dry bool) (doc *restored, err error) {
-	doc = &restored{DryRun: dry, DataDir: l.Config.Node.DataDir}
+func restoreFrom(ctx context.Context, l *local.Node, path string, doc *restored) (err error) {
 	if doc.File, err = filepath.Abs(path); err != nil {
-		return nil, err
+		return err
 	}
 
 	f, err := os.Open(path)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer func() { _ = f.Close() }() // only read
 	st, err := f.Stat()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	doc.Bytes = st.Size()
 
 	if migrate.Unfinished(doc.DataDir) {
-		return nil, errUnfinished
+		return errUnfinished
 	}
 	if err := raftfsm.Vacant(doc.DataDir); errors.Is(err, raftfsm.ErrHasData) {
-		return nil, fmt.Errorf("%w; a backup is restored into an empty data directory: "+
+		return fmt.Errorf("%w; a backup is restored into an empty data directory: "+
 			"name another one with --data, and keep %s", err, doc.DataDir)
 	} else if err != nil {
-		return nil, err
+		return err
 	}
 	err = l.Measured("check", func(m *console.Meter) (err error) {
 		doc.BackupHeader, err = raftfsm.VerifyBackup(f, doc.Bytes, m.Set)
 		return err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w; nothing was changed", path, err)
+		return fmt.Errorf("%s: %w; nothing was changed", path, err)
 	}
 
 	switch {
 	case ctx.Err() != nil:
-		return nil, ctx.Err()
-	case dry:
-		return doc, tryRestore(ctx, l, doc, f)
+		return ctx.Err()
+	case doc.DryRun:
+		return tryRestore(ctx, l, doc, f)
 	}
-	return doc, withRestorable(doc.DataDir, func(dir *datadir.Dir) error { return restoreInto(ctx, l, dir, doc, f) })
+	return withRestorable(doc.DataDir, func(dir *datadir.Dir) error { return restoreInto(ctx, l, dir, doc, f) })
 }
 
 // tryRestore restores into a temporary folder, as near to the data directory as there is one, and removes it.
@@ -165,7 +182,10 @@ func restoreInto(ctx context.Context, l *local.Node, dir *datadir.Dir, doc *rest
 			doc.Migrated, err = migrate.File(ctx, path, func(done, total int64) {
 				m.Set(doc.Bytes/max(total, 1)*done, doc.Bytes)
 			})
-			return err
+			if err != nil {
+				return err
+			}
+			return prepare(l, doc, path)
 		})
 		return err
 	})
@@ -173,6 +193,25 @@ func restoreInto(ctx context.Context, l *local.Node, dir *datadir.Dir, doc *rest
 		return err
 	}
 	return dir.Accept() // all that it holds is new
+}
+
+// prepare says what the restore of a data file repeats and loses, and pauses it if that was asked for. The data
+// directory is still empty then.
+func prepare(l *local.Node, doc *restored, path string) error {
+	in, err := raftfsm.ReadContents(path, clock.System(), mostListed)
+	if err != nil {
+		return err
+	}
+	doc.Contents = contentsOf(&in)
+	doc.AgeSeconds = int64(max(l.Now().Sub(doc.TakenAt), 0).Seconds())
+
+	l.EraseLine()
+	printEffects(doc.effects, doc, l.Now(), l.Colours())
+
+	if !doc.Paused {
+		return nil
+	}
+	return raftfsm.PauseInFile(path, clock.System(), toPause(&in))
 }
 
 // printRestored says what the backup is, and what comes next.
@@ -185,6 +224,16 @@ func printRestored(l *local.Node, doc *restored) error {
 	if doc.DryRun {
 		return l.Printf("%s is intact: %s\n%s is empty: it can be restored there\n", doc.File, is, doc.DataDir)
 	}
+
+	err := printNextSteps(l, doc, is)
+	if err != nil || !doc.Paused {
+		return err
+	}
+	return l.Printf("\nits queues and schedules are paused, also those of backups; when you are ready:\n" +
+		"  pogod queue resume --all\n  pogod cron resume --all\n")
+}
+
+func printNextSteps(l *local.Node, doc *restored, is string) error {
 	if needsInit(l) {
 		return l.Printf("restored %s into %s\n\nnext, with all other nodes stopped:\n  %s\n  %s\n"+
 			"then let the others join with empty data directories\n", is, doc.DataDir,

@@ -10,6 +10,7 @@ import (
 	"pogod/server/api"
 	"pogod/server/cli/ask"
 	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
 )
 
 func pauseCommand(con *console.Console) *cobra.Command {
@@ -56,17 +57,46 @@ func resumeCommand(con *console.Console) *cobra.Command {
 		Long: `resume ends a pause, and a hold that a job has put on the queue. A queue that has neither
 stays as it is. The hold of a group ends only with --group.`,
 		Example: `  pogod queue resume mail
-  pogod queue resume mail --group acme`,
+  pogod queue resume mail --group acme
+  pogod queue resume --all`,
 	}
 
 	var group console.OnceFlag
+	var all bool
 	cmd.Flags().Var(&group, "group", "end only the hold of this `group`")
-	return ask.Command(con, cmd, []ask.Arg{queueArg}, func(ctx context.Context, q *ask.Question, args []string) error {
+	ask.Command(con, cmd, []ask.Arg{queueArg}, func(ctx context.Context, q *ask.Question, args []string) error {
+		if all && group != "" {
+			return console.Usage("--group needs a queue, and not --all")
+		}
+		if all {
+			return resumeAll(ctx, q)
+		}
+
 		c := onQueue(api.ResumeQueue, args[0])
 		if group != "" { // an older node takes no body
 			c = c.Sending(api.Resume{Group: api.GroupName(group)})
 		}
 		return ask.Change(ctx, q, c, queueOrGroup(args[0], group)+" is resumed")
+	})
+	ask.AllowAll(cmd, &all, "resume all paused queues")
+	return cmd
+}
+
+func resumeAll(ctx context.Context, q *ask.Question) error {
+	node, err := remote.Fetch(ctx, q.Node, remote.To(api.GetStatus).WithFlag("consistent", true))
+	if err != nil {
+		return err
+	}
+
+	var paused []string
+	for i := range node.Queues {
+		if node.Queues[i].Paused {
+			paused = append(paused, node.Queues[i].Queue)
+		}
+	}
+	return ask.ResumeEach(ctx, q, paused, func(ctx context.Context, name string) error {
+		_, err := remote.Fetch(ctx, q.Node, onQueue(api.ResumeQueue, name))
+		return err
 	})
 }
 

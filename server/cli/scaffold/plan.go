@@ -48,6 +48,8 @@ var (
 	firstWorker string
 	//go:embed files/front.php
 	frontPage string
+	//go:embed files/backup.toml
+	backupSchedule string
 )
 
 // Listen holds the addresses for a new configuration. "" leaves the default.
@@ -116,7 +118,7 @@ func Look(dir string, listen Listen, appEnv string) (*Plan, error) {
 		site.scripts = []string{site.index}
 	}
 	p.create(workerScript, j.script)
-	p.create(config.DefaultFile, p.configuration(site, listen)+j.tables)
+	p.create(config.DefaultFile, p.configuration(site, listen)+j.tables+backupSchedule)
 	if j.note != "" {
 		p.Notes = append(p.Notes, j.note)
 	}

@@ -21,6 +21,7 @@ func LookForRemote(dir, admin, tokenHash string) (*Plan, error) {
 	}
 
 	p.Kind = Remote
-	p.create(config.DefaultFile, fmt.Sprintf(remoteConfiguration, config.TOML(admin), config.TOML(tokenHash)))
+	text := fmt.Sprintf(remoteConfiguration, config.TOML(admin), config.TOML(tokenHash))
+	p.create(config.DefaultFile, text+backupSchedule)
 	return p, nil
 }

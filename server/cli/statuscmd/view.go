@@ -26,6 +26,7 @@ func printStatus(w io.Writer, s *api.Status, now time.Time, p view.Paint) {
 	}
 	raftLines(label, s, now, p)
 	storageLines(label, &s.Storage, now, p)
+	backupLine(label, s.Backup, p)
 
 	if r := s.Raft; len(r.Members) > 1 {
 		fmt.Fprintln(w)
@@ -106,6 +107,23 @@ func storageLines(label func(name, text string), st *api.Storage, now time.Time,
 	label("storage", fmt.Sprintf("file %s, %s of it free; %s; %s; %s free on disk",
 		disk.Size(st.FileBytes), disk.Size(st.FreeBytesInFile), log, snapshot, disk.Size(st.DiskFreeBytes)))
 	troubleLines(label, st, now, p)
+}
+
+func backupLine(label func(name, text string), last *api.Backup, p view.Paint) {
+	if last == nil {
+		return
+	}
+
+	age := view.Age(last.TakenAt.Add(time.Duration(last.AgeSeconds)*time.Second), &last.TakenAt) + " ago"
+	if last.Overdue {
+		age = p.In(view.Red, age+", overdue")
+	}
+	where := "not copied away"
+	if last.Copied {
+		where = "copied away"
+	}
+	label("backup", fmt.Sprintf("%s; %s, %s, of node %s; %s",
+		age, terminal.Line(last.File), disk.Size(last.Bytes), terminal.Line(last.Node), where))
 }
 
 func troubleLines(label func(name, text string), st *api.Storage, now time.Time, p view.Paint) {

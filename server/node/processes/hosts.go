@@ -48,7 +48,7 @@ func (p *Plan) Sets(cfg *config.Config) []hosts.Set {
 		add("worker/"+w.Name, w.Processes, w.MaxProcesses, spec)
 	}
 	for _, s := range cfg.Schedules {
-		if s.Worker != "" {
+		if s.Worker != "" && !p.leavesToVoters(&s) {
 			add(definitions.RunQueue(&s), s.Processes, 0, link.WorkerSpec{
 				Name: definitions.RunQueue(&s), Script: s.Worker, Env: p.runEnv(cfg, &s),
 			})

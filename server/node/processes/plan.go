@@ -17,9 +17,12 @@ import (
 // Plan holds what a node adds to a configuration to describe its processes. It does not change while the node runs.
 type Plan struct {
 	Alone    bool // the node is in no cluster
+	IsWorker bool // it is a worker node, which never votes
 	HasPHP   bool
 	PHP      [2]string // what runs "pogod php" for schedules
 	Launcher string    // the installed php that is connected to the node; "": none
+
+	PogodFunction string // what lets a line for the shell find pogod
 
 	Web, Pages *os.File      // the listeners of the front, and of the PHP hosts of pages
 	Hub        *link.HubSpec // how the front reaches the hub; nil: it does not

@@ -13,7 +13,7 @@ import (
 func (p *Plan) runWorkers(cfg *config.Config) (all []workers.Worker) {
 	for _, s := range cfg.Schedules {
 		lacksPHP := s.Command == "" && !p.HasPHP
-		if !s.Runs() || s.Processes == 0 || lacksPHP {
+		if !s.Runs() || s.Processes == 0 || lacksPHP || p.leavesToVoters(&s) {
 			continue
 		}
 
@@ -27,6 +27,8 @@ func (p *Plan) runWorkers(cfg *config.Config) (all []workers.Worker) {
 	return all
 }
 
+func (p *Plan) leavesToVoters(s *config.Schedule) bool { return s.VotersOnly && p.IsWorker }
+
 // program is what is started for each run of a script or a command.
 func (p *Plan) program(cfg *config.Config, s *config.Schedule) *workers.Program {
 	run := &workers.Program{Dir: cfg.PHP.App, Most: s.Processes, Stay: p.stay(s)}
@@ -35,7 +37,7 @@ func (p *Plan) program(cfg *config.Config, s *config.Schedule) *workers.Program 
 	}
 
 	// With a trap the shell waits for its program, so the program has time to clean up.
-	line := `trap "exit 143" TERM; ` + s.Command
+	line := `trap "exit 143" TERM; ` + p.PogodFunction + s.Command
 	switch php := p.PHP; {
 	case s.Script != "":
 		run.Args = []string{php[0], php[1], s.Script}
@@ -81,6 +83,7 @@ func (p *Plan) runEnv(cfg *config.Config, s *config.Schedule) map[string]string 
 	if p.Launcher != "" {
 		env["PHP_BINARY"] = p.Launcher
 	}
+	env[config.AdminOfRunEnv] = cfg.Admin.Socket
 	if s.AtMostOnce {
 		env["POGO_AT_MOST_ONCE"] = "1"
 	}

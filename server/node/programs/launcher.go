@@ -62,6 +62,11 @@ func (s *Set) WriteLauncher(bin Bin, name, socket string) ([2]string, error) {
 	return [2]string{"/bin/sh", path}, nil
 }
 
+// PogodFunction returns the beginning of a line for the shell. After it, "pogod" is this program if PATH has none.
+func (s *Set) PogodFunction() string {
+	return `command -v pogod >/dev/null || pogod() { ` + quote(s.StartedAs) + ` "$@"; }; `
+}
+
 // HoldsPHP reports whether the set has all that a launcher needs.
 func (s *Set) HoldsPHP() bool { return s.Host.FD != 0 && s.Extension.FD != 0 }
 

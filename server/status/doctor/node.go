@@ -42,6 +42,7 @@ func (p *patient) running(ctx context.Context) bool {
 	_, notReady := p.Get(ctx, p.cfg.Admin, api.Readiness.Route, "")
 	p.standing(ctx, &st, notReady)
 	p.failedPages(ctx)
+	p.backups(&st)
 	p.starting = st.Node.IsStarting()
 	return true
 }

@@ -20,6 +20,7 @@ const (
 	StateDiffers   Kind = "state_differs"
 
 	CertificateFailed Kind = "certificate_failed"
+	BackupOverdue     Kind = "backup_overdue"
 	PageFailures      Kind = "page_failures"
 	OutboxTrouble     Kind = "outbox_trouble"
 )
@@ -151,8 +152,11 @@ var titles = map[Kind]struct{ one, more string }{
 }
 
 func (t topic) title() string {
-	if t.Kind == PageFailures {
+	switch t.Kind {
+	case PageFailures:
 		return "the run of failed pages"
+	case BackupOverdue:
+		return "the wait for a good backup"
 	}
 	if t.Subject == "" {
 		return titles[t.Kind].more

@@ -77,7 +77,8 @@ func (t topic) link(dashboard string) string {
 
 	view, name := "", url.QueryEscape(t.Subject)
 	switch {
-	case t.Subject == "", t.Kind == StateDiffers, t.Kind == CertificateFailed, t.Kind == OutboxTrouble:
+	case t.Subject == "", t.Kind == StateDiffers, t.Kind == CertificateFailed, t.Kind == OutboxTrouble,
+		t.Kind == BackupOverdue:
 	case t.Kind == PageFailures:
 		view = "pages"
 	case t.Kind == Wait:

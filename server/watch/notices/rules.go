@@ -23,6 +23,7 @@ type sight struct {
 
 	differences  []Difference
 	certificates []Certificate
+	oldBackup    *OldBackup
 	pages        traffic.RecentPages
 	outboxes     []outboxes.Outbox
 }
@@ -128,6 +129,7 @@ func (m *memory) find(s *sight, rules *config.Notices) (found []finding) {
 	for _, c := range s.certificates {
 		add(uncertified(c, s.now))
 	}
+	add(overdue(s.oldBackup, s.now))
 	for i := range s.outboxes {
 		add(troubled(&s.outboxes[i], s.now))
 	}

@@ -26,6 +26,7 @@ type Config struct {
 	Certificates func() []Certificate
 	Pages        func(ctx context.Context, last time.Duration) traffic.RecentPages // of the whole cluster
 	Outboxes     func() outboxes.List
+	OldBackup    func() *OldBackup // nil: none is overdue
 }
 
 // Watcher finds incidents on one node. Only Open is safe for concurrent use.
@@ -76,6 +77,7 @@ func (w *Watcher) Check(ctx context.Context, rules *config.Notices, now time.Tim
 
 	s := &sight{now: now, counter: w.cfg.Counter(), parked: w.cfg.Parked, differences: w.cfg.Differences()}
 	s.certificates = w.cfg.Certificates()
+	s.oldBackup = w.cfg.OldBackup()
 	s.outboxes = w.cfg.Outboxes().Outboxes
 	if rules.PageFailures > 0 {
 		s.pages = w.cfg.Pages(ctx, rules.FailuresWithin)

@@ -33,6 +33,7 @@ type world struct {
 	rules     config.Notices
 	schedules []cron.Status
 	differing []Difference
+	oldBackup *OldBackup
 	domains   []Certificate
 	pages     traffic.RecentPages
 	outboxes  []outboxes.Outbox
@@ -102,6 +103,7 @@ func (w *world) restart() {
 		Parked: func(name string) bool { return name == "parked" }, Log: slog.New(slog.DiscardHandler),
 		Differences:  func() []Difference { return w.differing },
 		Certificates: func() []Certificate { return w.domains },
+		OldBackup:    func() *OldBackup { return w.oldBackup },
 		Pages:        func(context.Context, time.Duration) traffic.RecentPages { return w.pages },
 		Outboxes:     func() outboxes.List { return outboxes.List{Outboxes: w.outboxes} },
 	}

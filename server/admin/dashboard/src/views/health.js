@@ -6,6 +6,7 @@ import { seldom, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
 import { causeOf } from "../parts/waits.js";
+import { lastBackup, ofBackup } from "./backup.js";
 import { ofOutboxes } from "./outboxes.js";
 import { ofPages } from "./pages.js";
 import { countRemote } from "./remoteworkers.js";
@@ -38,7 +39,7 @@ export function Health({ overview }) {
 	return html`<section class="card health" aria-label="Health">
 		<header>
 			<h2 class=${tone}><${Icon} name=${tone} />${verdict}</h2>
-			<div class="aside">${nodes} · ${queues} · ${workersOf(overview)}</div>
+			<div class="aside">${nodes} · ${queues} · ${workersOf(overview)} · ${lastBackup(overview.backup)}</div>
 		</header>
 		${found.length > 0 && html`<ul>${items}</ul>`}
 		${found.length > atFirst && html`<footer>
@@ -78,6 +79,7 @@ function more(things, hints) {
 function findings(overview, notices, checks) {
 	const all = [
 		...ofCluster(overview),
+		...ofBackup(overview.backup),
 		...ofOutboxes(overview.outboxes),
 		...ofWork(overview, notices),
 		...ofDoctor(overview.notes, checks),
