@@ -96,7 +96,7 @@ var samples = map[string]string{
 	"[[schedule]] timeout": `"7s"`, "[[schedule]] retries": `7`, "[[schedule]] backoff": `["7s"]`,
 	"[[schedule]] max_crashes": `7`, "[[schedule]] expires": `"7s"`, "[[schedule]] priority": `7`,
 	"[[schedule]] unique_key": `"k"`, "[[schedule]] unique_for": `"7s"`, "[[schedule]] tags": `["t"]`,
-	"[[schedule]] at_most_once": `true`,
+	"[[schedule]] at_most_once": `true`, "[[schedule]] voters_only": `true`,
 
 	"[web] domains": "['shop.example']\nacme_directory = 'https://127.0.0.1:7'", "[web] acme_root": `"r"`,
 	"[web] acme_email": `"a@shop.example"`, "[web] acme_directory": `"https://127.0.0.1:7"`,

@@ -163,7 +163,7 @@ func backupTo(ctx context.Context, q *ask.Question, path string, force bool) err
 		return err
 	}
 	switch st, err := os.Lstat(path); {
-	case err == nil && st.IsDir():
+	case err == nil && st.IsDir() && !force:
 		return fmt.Errorf("%s is a directory: name a file, or use --dir", path)
 	case err == nil && !force:
 		return fmt.Errorf("%s already exists: name another file, or overwrite it with --force", path)

@@ -202,7 +202,7 @@ func TestKindsOfSymfonyApplications(t *testing.T) {
 		{"composer.json", `{"require": {"symfony/messenger": "*"}}`, firstWorker},
 		{"composer.lock", `{"packages": [{"name": "symfony/framework-bundle", "version": "v6.3.1"}]}`, firstWorker},
 		{"composer.lock", `{"packages": [{"name": "symfony/framework-bundle", "version": "v6.4.0"}]}`, messengerWorker},
-		{"composer.lock", `{"packages": [{"name": "symfony/scheduler"}]}`, "schedules 1"},
+		{"composer.lock", `{"packages": [{"name": "symfony/scheduler"}]}`, "schedules 2"},
 	} {
 		if got := initSymfony(t, map[string]string{c.file: c.text}); !strings.Contains(got, c.want) {
 			t.Errorf("%s: no %q in %s", c.text, c.want, got)

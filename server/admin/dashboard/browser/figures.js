@@ -56,6 +56,6 @@ async function byAPI({ page, url }) {
 		"Failed pages": `${pages.failed}, ${Math.floor((100 * pages.failed) / pages.requests)}% of them`,
 		"Page time p50": `${duration(pages.p50)}, half are quicker`,
 		"Page time p95": `${duration(pages.p95)}, 1 in 20 takes longer`,
-		Health: `${nodes.total} node · ${queues.total} queues · ${processes.total} worker processes`,
+		Health: `${nodes.total} node · ${queues.total} queues · ${processes.total} worker processes · no\u00a0backup\u00a0yet`,
 	};
 }
