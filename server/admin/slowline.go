@@ -2,6 +2,7 @@ package admin
 
 import (
 	"bytes"
+	"path"
 	"time"
 
 	"github.com/valyala/fasthttp"
@@ -18,10 +19,22 @@ const timePerMiB = 8 * time.Second
 // timeToCarry returns what a body of that many bytes may take beyond the usual time.
 func timeToCarry(size int) time.Duration { return time.Duration(max(size, 0)>>20) * timePerMiB }
 
-// timeForAnswer leaves the answer to an accept the time for the longest payload. fasthttp asks before the handler runs.
+// endsOfLongAnswers has the last part of the path of each route with a LongAnswer.
+var endsOfLongAnswers = func() (ends [][]byte) {
+	for _, route := range api.Routes() {
+		if route.LongAnswer {
+			ends = append(ends, []byte("/"+path.Base(route.Path)))
+		}
+	}
+	return ends
+}()
+
+// timeForAnswer leaves a long answer the time for the longest payload. fasthttp asks before the request is routed.
 func timeForAnswer(h *fasthttp.RequestHeader) fasthttp.RequestConfig {
-	if h.IsPost() && bytes.HasSuffix(h.RequestURI(), []byte("/accept")) {
-		return fasthttp.RequestConfig{WriteTimeout: call.WriteTimeout + timeToCarry(api.MaxPush)}
+	for _, end := range endsOfLongAnswers {
+		if bytes.HasSuffix(h.RequestURI(), end) {
+			return fasthttp.RequestConfig{WriteTimeout: call.WriteTimeout + timeToCarry(api.MaxPush)}
+		}
 	}
 	return fasthttp.RequestConfig{}
 }

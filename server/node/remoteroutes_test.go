@@ -217,7 +217,7 @@ func TestPollsLeaveRoomForOtherCalls(t *testing.T) {
 		_, _ = fmt.Fprintf(conn, "POST /api/v1/offers HTTP/1.1\r\nHost: localhost\r\n"+
 			"Content-Type: application/json\r\nContent-Length: %d\r\n\r\n%s", len(body), body)
 		if len(conns)%100 == 0 {
-			w.awaitPollers(len(conns))
+			until(t, "all workers poll", func() bool { return len(w.remote.Pollers()) >= len(conns) })
 		}
 	}
 	w.expect("GET /queues/mail", "", `"delayed":1`)
@@ -227,14 +227,6 @@ func TestPollsLeaveRoomForOtherCalls(t *testing.T) {
 	}
 	w.push(`{"payload":"b"}`)
 	w.accept(w.poll(), `"attempts":1`)
-}
-
-func (w remoteWorker) awaitPollers(want int) {
-	for end := time.Now().Add(20 * time.Second); len(w.remote.Pollers()) < want; time.Sleep(5 * time.Millisecond) {
-		if time.Now().After(end) {
-			w.t.Fatalf("%d of %d workers poll", len(w.remote.Pollers()), want)
-		}
-	}
 }
 
 func TestIdlePushersLeaveRoomForOthers(t *testing.T) {
