@@ -249,7 +249,10 @@ compile-race:
 	CGO_ENABLED=1 $(GO) list $(RACE_BUILD) -test -export $(TIMED) >/dev/null
 
 # What .ci/run does in the background. Nothing here may have a deadline, install a package or write to bin/.
-.PHONY: untimed
+.PHONY: prebuild untimed
+prebuild:
+	scripts/prebuild.sh
+
 untimed:
 	scripts/stages.sh compile-race lint vet-peers test-race-untimed
 
