@@ -25,6 +25,26 @@ use RuntimeException;
 #[Group(Workers::ANY)]
 final class TogetherTest extends OutboxTestCase
 {
+    /** A tracer puts its span into the payload, and ends that span at JobQueued. */
+    public function testJobsKeepTheTraceOfTheirDispatch(): void
+    {
+        $this->cover();
+        $begun = 0;
+        $ended = [];
+        Queue::createPayloadUsing(function () use (&$begun): array {
+            return ['span' => ++$begun];
+        });
+        Event::listen(function (JobQueued $event) use (&$ended): void {
+            $ended[] = $event->payload()['span'];
+        });
+
+        DB::transaction(fn () => Queue::push(new Step('row')));
+        Pogod::together(fn () => [Queue::push(new Step('held')), Queue::push(new Step('held too'))]);
+
+        $payloads = array_map(json_decode(...), array_column($this->jobs('ready', $this->queue), 'payload'));
+        $this->assertSame([[1, 2, 3], [1, 2, 3]], [array_column($payloads, 'span'), $ended]);
+    }
+
     #[TestWith([null])]
     #[TestWith(['sqlite'])]
     public function testJobsArePushedAtTheEnd(?string $outbox): void

@@ -8,7 +8,7 @@ use Illuminate\Support\Facades\Queue;
 use Pogod\Node\Script;
 
 /**
- * Stands for the connection in the loop of a worker script. The node chooses the next job and offers it. Until the
+ * Answers pop() in the loop of a worker script. The node chooses the next job and offers it. Until the
  * job is started it can go back, and keeps its id, its place and its tries.
  *
  * @internal
@@ -32,11 +32,6 @@ final class Deliveries
     /** @param list<string> $queues the names that the loop will ask for */
     public function __construct(private readonly PogodQueue $connection, private readonly array $queues)
     {
-    }
-
-    public function getConnectionName(): string
-    {
-        return $this->connection->getConnectionName();
     }
 
     /** Laravel asks for one queue after the other, and leaves out those that are paused. */
@@ -111,7 +106,7 @@ final class Deliveries
     private function holdFor(PogodJob $job): string
     {
         $isPaused = method_exists(Queue::getFacadeRoot(), 'isPaused')
-            && Queue::isPaused($this->getConnectionName(), $job->getQueue());
+            && Queue::isPaused($this->connection->getConnectionName(), $job->getQueue());
 
         return $isPaused && !$job instanceof NoticedJob ? 'queue' : '';
     }

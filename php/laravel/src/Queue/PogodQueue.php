@@ -40,6 +40,9 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
     private ?Polls $polls = null;
 
+    /** Set while the loop of a worker script asks for its next job. */
+    private ?Deliveries $deliveries = null;
+
     public function __construct(
         private readonly string $default,
         bool $afterCommit,
@@ -51,34 +54,12 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
     public function push($job, $data = '', $queue = null)
     {
-        return $this->later(null, $job, $data, $queue);
+        return $this->enqueue(null, $job, $data, $queue);
     }
 
     public function later($delay, $job, $data = '', $queue = null)
     {
-        $lock = new DispatchLock($this->container, $job);
-
-        try {
-            Connections::forgetFailedCommits();
-            $lock->beforePush();
-            $payload = $lock->describeIn($this->createPayload($job, $this->getQueue($queue), $data, $delay));
-
-            // At the rollback of a standby, Laravel itself would free the other job's lock.
-            if (Detour::isNeeded() || $lock->isOfStandby()) {
-                return $this->pushByDetour($job, $payload, $this->getQueue($queue), $delay, $lock);
-            }
-
-            $options = fn (): array => ['delay' => $this->delayInSeconds($delay)];
-            $push = is_object($job) && Stepped::is(Stepped::classOf($job))
-                ? fn (): string => $this->pushWithSteps($payload, $queue, $options(), $lock)
-                : fn (): string => $this->pushRaw($payload, $queue, $options());
-
-            return $this->enqueueUsing($job, $payload, $queue, $delay, fn () => DispatchLock::handOver([$lock], $push));
-        } catch (Throwable $e) {
-            $lock->free();
-
-            throw $e;
-        }
+        return $this->enqueue($delay, $job, $data, $queue);
     }
 
     /**
@@ -117,6 +98,10 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
     public function pop($queue = null): ?PogodJob
     {
+        if ($this->deliveries) {
+            return $this->deliveries->pop($queue);
+        }
+
         $queue = $this->getQueue($queue);
         if (!Extension::isLoaded()) {
             return $this->accept($queue);
@@ -136,6 +121,12 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         }
 
         return null;
+    }
+
+    /** @internal */
+    public function popFrom(?Deliveries $deliveries): void
+    {
+        $this->deliveries = $deliveries;
     }
 
     /** @internal */
@@ -226,6 +217,37 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         }
 
         return $payload + array_filter(['tags' => Tags::of($job), Key::MEMBER => Key::of($job)]);
+    }
+
+    /** Tracers make a span of each push(), later() and pushRaw(). As with Redis, only push() calls another of them. */
+    private function enqueue(mixed $delay, mixed $job, mixed $data, mixed $queue): mixed
+    {
+        $lock = new DispatchLock($this->container, $job);
+
+        try {
+            Connections::forgetFailedCommits();
+            $lock->beforePush();
+            $payload = $lock->describeIn($this->createPayload($job, $this->getQueue($queue), $data, $delay));
+
+            // At the rollback of a standby, Laravel itself would free the other job's lock.
+            if (Detour::isNeeded() || $lock->isOfStandby()) {
+                return $this->pushByDetour($job, $payload, $this->getQueue($queue), $delay, $lock);
+            }
+
+            $options = fn (): array => ['delay' => $this->delayInSeconds($delay)];
+            $hasSteps = is_object($job) && Stepped::is(Stepped::classOf($job));
+            $push = fn (): string => match (true) {
+                $hasSteps => $this->pushWithSteps($payload, $queue, $options(), $lock),
+                $delay === null => $this->pushRaw($payload, $queue, $options()),
+                default => $this->idOf($this->send($payload, $queue, $options()), $payload, $queue, $options()),
+            };
+
+            return $this->enqueueUsing($job, $payload, $queue, $delay, fn () => DispatchLock::handOver([$lock], $push));
+        } catch (Throwable $e) {
+            $lock->free();
+
+            throw $e;
+        }
     }
 
     /** @param array<string, mixed> $options */

@@ -26,6 +26,8 @@ use Throwable;
  *
  * In maintenance mode, and while a listener of Looping returns false or throws, jobs stay in their queue. SIGUSR2 is
  * ignored. Laravel's events name 60 seconds for a job without $timeout, but the queue's visibility_timeout counts.
+ *
+ * Tracers hook getNextJob() and process(), and would see an override as a second call. So this class has neither.
  */
 final class Worker extends LaravelWorker
 {
@@ -122,16 +124,15 @@ final class Worker extends LaravelWorker
     {
         $this->deliveries->beginRound();
 
-        return rescue(fn () => parent::daemonShouldRun($options, $connectionName, $queue), false);
-    }
+        $runs = rescue(fn () => parent::daemonShouldRun($options, $connectionName, $queue), false);
+        $this->popFrom($runs ? $this->deliveries : null);
 
-    protected function getNextJob($connection, $queue)
-    {
-        return parent::getNextJob($this->deliveries, $queue);
+        return $runs;
     }
 
     protected function runJob($job, $connectionName, WorkerOptions $options): void
     {
+        $this->popFrom(null);
         parent::runJob($job, $connectionName, $options);
         $this->deliveries->running = null;
 
@@ -140,11 +141,18 @@ final class Worker extends LaravelWorker
 
     public function sleep($seconds): void
     {
+        $this->popFrom(null);
         $this->deliveries->sleep((float) $seconds);
 
         if ($this->deliveries->ended && !$this->shouldQuit && !$this->queueShouldRestart($this->lastRestart)) {
             $this->quit();
         }
+    }
+
+    /** Tracers send the spans of a timed-out job in a hook on this. It kills nothing: pogod ends the script next. */
+    public function kill(mixed $status = 0, mixed ...$details): void
+    {
+        $this->stop($status, ...$details);
     }
 
     protected function getTimestampOfLastQueueRestart(): string
@@ -161,6 +169,12 @@ final class Worker extends LaravelWorker
     protected function supportsAsyncSignals(): bool
     {
         return false;
+    }
+
+    /** Only the loop gets the node's offers. A job that calls pop() reserves another job. */
+    private function popFrom(?Deliveries $deliveries): void
+    {
+        $this->manager->connection($this->connection)->popFrom($deliveries);
     }
 
     private function hearOfStop(): void
@@ -203,7 +217,7 @@ final class Worker extends LaravelWorker
 
         $reason = defined(WorkerStopReason::class . '::TimedOut') ? WorkerStopReason::TimedOut : null;
         $status = self::$timedOutExitCode ?? self::EXIT_ERROR;
-        $this->stop($status, $this->options, $reason, $this->connection, $this->queue);
+        $this->kill($status, $this->options, $reason, $this->connection, $this->queue);
 
         return false;
     }

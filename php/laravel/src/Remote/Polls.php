@@ -53,16 +53,20 @@ final class Polls
      * @param int                    $timeout that of queue:work, where 0 is no limit
      * @param (Closure(): bool)|null $stops   null if the worker does only one job
      */
-    public function round(int $timeout, ?Closure $stops, Closure $ask): mixed
+    public function beginRound(int $timeout, ?Closure $stops): void
     {
         $this->stops = $stops;
         $this->empty = [];
         $this->timeout = Options::timeout($timeout);
-        try {
-            return $ask();
-        } finally {
-            $this->timeout = null;
-        }
+    }
+
+    /** False: no round was open. */
+    public function endRound(): bool
+    {
+        $wasOpen = $this->timeout !== null;
+        $this->timeout = null;
+
+        return $wasOpen;
     }
 
     /** @return array<string, mixed>|null the delivery of a job that may run now */

@@ -8,6 +8,7 @@ use Closure;
 use Illuminate\Queue\Worker;
 use Illuminate\Queue\WorkerOptions;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\PogodQueue;
 use Pogod\Laravel\WithoutExtension;
 use Pogod\Remote\Deliveries;
@@ -25,17 +26,8 @@ final class RemoteWorker extends Worker
     /** Null on another connection. */
     private ?Polls $polls = null;
 
-    /** The seconds for a job without $timeout. */
-    private int $timeout = 0;
-
     /** False if the worker ends after a round without a job. */
     private bool $waitsForJobs = false;
-
-    /** Whether the loop is about to stop or pause. Null with --once. */
-    private ?Closure $stops = null;
-
-    /** True from a round without a job until its sleep. Laravel also sleeps in a pause, and for --rest. */
-    private bool $isIdle = false;
 
     /** A worker of the application or of another package stays. */
     public static function replace(object $stock): object
@@ -54,27 +46,31 @@ final class RemoteWorker extends Worker
 
     public function daemon(mixed $connectionName, mixed $queue, WorkerOptions $options): mixed
     {
-        $this->timeout = (int) $options->timeout;
         $this->waitsForJobs = !$options->stopWhenEmpty;
-        $this->stops = fn (): bool => $this->shouldQuit || $this->paused;
 
-        return parent::daemon($connectionName, $queue, $options);
+        try {
+            return parent::daemon($connectionName, self::queuesOf($connectionName, $queue), $options);
+        } finally {
+            $this->polls?->endRound();
+        }
     }
 
     public function runNextJob(mixed $connectionName, mixed $queue, WorkerOptions $options): mixed
     {
-        $this->timeout = WorkCommands::timeoutOfListener() ?? (int) $options->timeout;
         $this->waitsForJobs = false;
-        $this->stops = null;
+        $this->beginRound($connectionName, WorkCommands::timeoutOfListener() ?? (int) $options->timeout, null);
 
-        return parent::runNextJob($connectionName, $queue, $options);
+        try {
+            return parent::runNextJob($connectionName, self::queuesOf($connectionName, $queue), $options);
+        } finally {
+            $this->polls?->endRound();
+        }
     }
 
     public function sleep(mixed $seconds): void
     {
-        $wasIdle = $this->isIdle;
-        $this->isIdle = false;
-        if ($wasIdle && $this->waitsForJobs && $this->awaitOffer((float) $seconds)) {
+        $isIdle = $this->polls?->endRound(); // Laravel also sleeps in a pause, and for --rest
+        if ($isIdle && $this->waitsForJobs && $this->awaitOffer((float) $seconds)) {
             return;
         }
 
@@ -84,22 +80,20 @@ final class RemoteWorker extends Worker
         parent::sleep($seconds);
     }
 
-    protected function getNextJob(mixed $connection, mixed $queue): mixed
+    protected function daemonShouldRun(WorkerOptions $options, mixed $connectionName, mixed $queue): bool
     {
-        $this->polls = $connection instanceof PogodQueue ? $connection->polls() : null;
-        if ($this->polls === null) {
-            return parent::getNextJob($connection, $queue);
+        $runs = parent::daemonShouldRun($options, $connectionName, $queue);
+        if ($runs) {
+            $stops = fn (): bool => $this->shouldQuit || $this->paused;
+            $this->beginRound($connectionName, (int) $options->timeout, $stops);
         }
 
-        $queue = preg_replace('/\s*,\s*/', ',', trim((string) $queue)); // no queue has a space in its name
-        $job = $this->polls->round($this->timeout, $this->stops, fn () => parent::getNextJob($connection, $queue));
-        $this->isIdle = $job === null;
-
-        return $job;
+        return $runs;
     }
 
     protected function runJob(mixed $job, mixed $connectionName, WorkerOptions $options): void
     {
+        $this->polls?->endRound();
         parent::runJob($job, $connectionName, $options);
 
         if ($this->polls) {
@@ -117,6 +111,20 @@ final class RemoteWorker extends Worker
         if ($this->polls === null || !$e instanceof PogodException) {
             parent::stopWorkerIfLostConnection($e);
         }
+    }
+
+    /** No queue of pogod has a space in its name. */
+    private static function queuesOf(?string $connection, mixed $queue): mixed
+    {
+        return Connector::drives($connection) ? preg_replace('/\s*,\s*/', ',', trim((string) $queue)) : $queue;
+    }
+
+    /** The round ends with a job or a sleep. An override of getNextJob() would be a second call to a tracer. */
+    private function beginRound(?string $connectionName, int $timeout, ?Closure $stops): void
+    {
+        $connection = $this->manager->connection($connectionName);
+        $this->polls = $connection instanceof PogodQueue ? $connection->polls() : null;
+        $this->polls?->beginRound($timeout, $stops);
     }
 
     /** False: the worker is still to sleep. */

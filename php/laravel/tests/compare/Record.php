@@ -19,6 +19,15 @@ final class Record
         self::add("$name: " . (is_string($value) ? $value : json_encode($value, JSON_UNESCAPED_SLASHES)));
     }
 
+    /** Records the calls of these methods that are under way, on any object of the class. */
+    public static function calls(string $class, string ...$methods): void
+    {
+        $isHooked = fn (array $call): bool =>
+            ($call['object'] ?? null) instanceof $class && in_array($call['function'], $methods, true);
+
+        self::value('within', collect(debug_backtrace())->filter($isHooked)->pluck('function')->implode(', '));
+    }
+
     public static function exception(?Throwable $e): string
     {
         return $e ? class_basename($e) . "({$e->getMessage()})" : 'no exception';
