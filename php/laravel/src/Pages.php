@@ -10,7 +10,7 @@ use Illuminate\Foundation\Http\Events\RequestHandled;
 use Illuminate\Routing\Events\RouteMatched;
 use Illuminate\Routing\Route;
 use Illuminate\Routing\RouteCollectionInterface;
-use Pogod\Laravel\Dashboard\Controller;
+use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Queue\ExceptionText;
 use Pogod\Node\Page;
 use ReflectionFunction;
@@ -59,7 +59,7 @@ final class Pages
 
     private static function name(Route $route): void
     {
-        if (str_starts_with($route->getActionName(), Controller::class . '@')) {
+        if (Routes::has($route)) {
             Page::ignore(); // an open dashboard asks every second
         } elseif (!self::isMadeFromPath($route)) {
             Page::route($route->getDomain() . '/' . ltrim($route->uri(), '/'));

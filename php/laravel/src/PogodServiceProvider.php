@@ -23,8 +23,10 @@ use Illuminate\Queue\Events\QueuesResumed;
 use Illuminate\Queue\QueueManager;
 use Illuminate\Support\ServiceProvider;
 use Laravel\Octane\Events\RequestTerminated;
+use Laravel\Pulse\Pulse;
 use Pogod\Laravel\Cache\SchedulingMutex;
 use Pogod\Laravel\Cache\Stores;
+use Pogod\Laravel\Dashboard\Monitors;
 use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Install\InstallCommand;
 use Pogod\Laravel\Move\MoveCommand;
@@ -91,6 +93,8 @@ final class PogodServiceProvider extends ServiceProvider
         if (!$this->app->routesAreCached()) {
             Routes::register($this->app['router']);
         }
+        Monitors::filterTelescope();
+        $this->callAfterResolving(Pulse::class, Monitors::filterPulse(...));
     }
 
     private function bootOutbox(): void

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Dashboard;
 
+use Illuminate\Routing\Route;
 use Illuminate\Routing\Router;
 
 /**
@@ -35,6 +36,11 @@ final class Routes
                 ->where('rest', '.+')
                 ->middleware([InBackground::class, ...$guards]);
         });
+    }
+
+    public static function has(Route $route): bool
+    {
+        return str_starts_with($route->getActionName(), Controller::class . '@');
     }
 
     /** Without slashes at its ends. Empty if the dashboard has a domain to itself. */

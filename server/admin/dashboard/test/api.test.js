@@ -1,0 +1,24 @@
+import assert from "node:assert/strict";
+import { webcrypto } from "node:crypto";
+import test from "node:test";
+import { get, send } from "../src/api.js";
+
+globalThis.crypto ??= webcrypto; // for Node 18
+
+test("reads ask tracers not to sample them, and changes do not", async (t) => {
+	const sent = [];
+	t.mock.method(globalThis, "fetch", async (_, { headers }) => {
+		sent.push([headers.get("traceparent"), headers.get("sentry-trace")]);
+		return new Response("{}");
+	});
+
+	await get("status");
+	await get("status");
+	await send("POST", "queues/default/pause");
+
+	const [first, second, change] = sent;
+	assert.match(first[0], /^00-[0-9a-f]{32}-[0-9a-f]{16}-00$/);
+	assert.match(first[1], /^[0-9a-f]{32}-[0-9a-f]{16}-0$/);
+	assert.notDeepEqual(second, first);
+	assert.deepEqual(change, [null, null]);
+});
