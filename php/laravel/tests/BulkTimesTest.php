@@ -21,7 +21,7 @@ final class BulkTimesTest extends TestCase
 {
     public function testOneCommitHoldsAllOrNone(): void
     {
-        $this->serve(workers: 0, tomlChanges: ['[[schedule]]' => "[queue.small]\nmax_messages = 3\n[[schedule]]"]);
+        $this->serve(workers: 0, tomlChanges: ['[web]' => "[queue.small]\nmax_messages = 3\n[web]"]);
 
         $full = $this->thrownBy(fn () => Queue::bulk($this->mixed(), '', 'small'));
         $tooLate = $this->thrownBy(fn () => Queue::bulk([new Step('a'), new Step('b', delay: 1 << 30)], '', 'small'));

@@ -21,7 +21,7 @@ final class ClientTest extends TestCase
     public function testSameAnswersToChanges(): void
     {
         $small = 'max_messages = 1';
-        $this->serve(0, ['[[schedule]]' => "[queue.native-small]\n$small\n[queue.remote-small]\n$small\n[[schedule]]"]);
+        $this->serve(0, ['[web]' => "[queue.native-small]\n$small\n[queue.remote-small]\n$small\n[web]"]);
 
         $native = Calls::make(new Client(), $calls = $this->changes('native'));
         $remote = PlainPhp::call($this->changes('remote'));

@@ -181,8 +181,8 @@ final class DashboardTest extends DashboardTestCase
     public function testNodeAtAUrl(): void
     {
         $hash = hash('sha256', 'pogod_shop');
-        $this->serveSite(['[[schedule]]' => "[[admin.tokens]]\nname='shop'\nrole='operate'\nhash='sha256:$hash'\n"
-            . '[[schedule]]']);
+        $this->serveSite(['[web]' => "[[admin.tokens]]\nname='shop'\nrole='operate'\nhash='sha256:$hash'\n"
+            . '[web]']);
         $url = "http://{$this->server->host}:8082";
         $ada = $this->servePlainly("POGOD_SOCKET=gone.sock POGOD_URL=$url POGOD_TOKEN=pogod_shop");
         $this->assertSame(200, $ada->change('POST', 'schedules/laravel/pause'));

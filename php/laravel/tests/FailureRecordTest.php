@@ -103,7 +103,7 @@ final class FailureRecordTest extends TestCase
 
     public function testLateRecordThatTheQueueRefusesGoesToTheOtherProvider(): void
     {
-        $this->serve(workers: 0, tomlChanges: ['[[schedule]]' => "[queue.default]\nmax_messages = 1\n[[schedule]]"]);
+        $this->serve(workers: 0, tomlChanges: ['[web]' => "[queue.default]\nmax_messages = 1\n[web]"]);
         Queue::push(new Step('job'));
         $job = Queue::pop();
         $job->release(3600);

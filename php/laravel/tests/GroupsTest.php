@@ -30,8 +30,8 @@ final class GroupsTest extends TestCase
 {
     protected function setUp(): void
     {
-        $ordered = "[queue.ordered]\ngroup_concurrency = 1\n[[schedule]]";
-        $this->serve(workers: 0, tomlChanges: ['[[schedule]]' => $ordered]);
+        $ordered = "[queue.ordered]\ngroup_concurrency = 1\n[web]";
+        $this->serve(workers: 0, tomlChanges: ['[web]' => $ordered]);
     }
 
     public function testEveryKindOfJobHasItsGroup(): void

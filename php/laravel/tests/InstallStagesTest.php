@@ -34,7 +34,7 @@ final class InstallStagesTest extends TestCase
         $this->assertStringNotContainsString('crontab', $said);
         $first = $this->project->run(self::FILES);
         $this->assertStringStartsWith("QUEUE_CONNECTION=pogod\nBROADCAST_CONNECTION=log\nCACHE_STORE=file\n", $first);
-        $this->assertDoesNotMatchRegularExpression('/schedule|websocket/', $first);
+        $this->assertDoesNotMatchRegularExpression('/scheduler-worker|websocket/', $first);
 
         $this->install('--force');
         $this->assertSame($first, $this->project->run(self::FILES));

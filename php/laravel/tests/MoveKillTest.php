@@ -31,7 +31,7 @@ final class MoveKillTest extends MoveTestCase
     public function testDeathAtEachMoment(string $kind): void
     {
         $limit = "[queue.default]\nmax_payload_bytes = 1000\n";
-        $this->serveBeside($kind, tomlChanges: ['[[schedule]]' => $limit . '[[schedule]]']);
+        $this->serveBeside($kind, tomlChanges: ['[web]' => $limit . '[web]']);
         $store = $kind === 'redis' ? new RedisQueues('old') : new JobsTable('old');
         $old = Queue::connection('old');
         $old->bulk([new Traveller('a'), new Traveller('large', luggage: str_repeat('x', 1000)), new Traveller('b')]);

@@ -71,7 +71,7 @@ final class MoveTest extends MoveTestCase
     {
         $this->serveBeside($kind, tomlChanges: [
             'max_payload_bytes = 1048576' => 'max_payload_bytes = 1000', // "small" does not exist yet
-            '[[schedule]]' => "[queue.full]\nmax_messages = 2\n[[schedule]]",
+            '[web]' => "[queue.full]\nmax_messages = 2\n[web]",
         ]);
         $old = Queue::connection('old');
         foreach (['a', 'large 1', 'b', 'large 2'] as $name) {

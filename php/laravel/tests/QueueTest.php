@@ -30,7 +30,7 @@ final class QueueTest extends TestCase
 {
     protected function setUp(): void
     {
-        $this->serve(workers: 0, tomlChanges: ['[[schedule]]' => "[queue.small]\nmax_messages = 2\n[[schedule]]"]);
+        $this->serve(workers: 0, tomlChanges: ['[web]' => "[queue.small]\nmax_messages = 2\n[web]"]);
     }
 
     public function testJobThatIsReleasedAfterItsDeletionComesAgain(): void

@@ -85,7 +85,7 @@ final class WithoutExtensionTest extends TestCase
     public function testUrlWithTokenAndAuthority(): void
     {
         $token = '[[admin.tokens]]' . "\nname = 'shop'\nrole = 'app'\nhash = 'sha256:" . hash('sha256', self::TOKEN);
-        $this->serve(0, ['[[schedule]]' => "$token'\n[[schedule]]"]);
+        $this->serve(0, ['[web]' => "$token'\n[web]"]);
         $url = "https://{$this->server->host}:8082";
         $this->project->run('openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=node '
             . "-addext subjectAltName=IP:{$this->server->host} -keyout admin.key -out admin.crt");
