@@ -102,7 +102,9 @@ func pogoSO(t testing.TB) string {
 		}
 		args := []string{"-shared", "-fPIC", "-g", "-O2", "-Wall", "-Wextra", "-Wno-unused-parameter", "-Werror"}
 		args = append(args, strings.Fields(phpConfig(t, "--includes")+" "+os.Getenv("POGOD_SO_CFLAGS"))...)
-		args = append(args, fmt.Sprintf("-DPOGO_MACHINE_SOCKET=%q", filepath.Join(built.dir, "machine.sock")))
+		args = append(args, fmt.Sprintf("-DPOGO_MACHINE_SOCKET=%q", filepath.Join(built.dir, "machine.sock")),
+			fmt.Sprintf("-DPOGO_INSTANCES=%q", filepath.Join(built.dir, "instances")),
+			fmt.Sprintf("-DPOGO_RUN=%q", built.dir))
 		args = append(args, "-o", filepath.Join(built.dir, "pogo.so"))
 		for _, f := range sources {
 			args = append(args, filepath.Join("ext", f))

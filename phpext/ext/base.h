@@ -91,7 +91,7 @@ ZEND_BEGIN_MODULE_GLOBALS(pogo)
   pogo_tasks tasks;
   HashTable *collections; /* by fiber, see collect.c; request memory; NULL: none */
   bool serving; /* a page worker is inside a request, including its start-up */
-  char project_socket[MAXPATHLEN + 16]; /* in the last directory .pogod that this request found; "": none */
+  char project_socket[MAXPATHLEN + 16]; /* of the last instance or .pogod that this request found; "": none */
 ZEND_END_MODULE_GLOBALS(pogo)
 
 ZEND_EXTERN_MODULE_GLOBALS(pogo)

@@ -37,6 +37,7 @@
 //	1   interrupt.c   how an attempt is interrupted, and never the wrong one; the timer of the time limit
 //	1   jit.c         code that the JIT has compiled survives an interrupt
 //	1   process.c     what a host's process has: its node, its gate, its parent
+//	1   instance.c    which instance of pogod@.service an application has
 //	1   reason.c      why a worker script ended
 //	1   printed.c     a job that has printed nothing is not flushed
 //	1   fatal.c       which errors end a script

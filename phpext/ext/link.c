@@ -382,6 +382,11 @@ bool pogo_link_open(pogo_link *l, enum pogo_wait how, int64_t until) {
   struct sockaddr_un to = {.sun_family = AF_UNIX};
   pogo_socket_path(l->path, sizeof l->path);
   l->inherited = false;
+  if (!*l->path) {
+    char why[400];
+    pogo_socket_conflict(why, sizeof why);
+    return fail(l, "no node is reachable: %s", why);
+  }
   if (strlcpy(to.sun_path, l->path, sizeof to.sun_path) >= sizeof to.sun_path) {
     return fail(l, "no node is reachable: the path of its socket has more than %zu bytes", sizeof to.sun_path - 1);
   }

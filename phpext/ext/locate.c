@@ -3,15 +3,21 @@
 /* Which node a PHP talks to. The first of these counts:
  *
  *   1. in a PHP host, its node
- *   2. the setting pogo.socket
- *   3. the variable POGOD_SOCKET
- *   4. the nearest directory .pogod, from the working directory upwards, then from the script upwards
- *   5. the machine's node
+ *   2. the instance whose application has the script, or else the working directory
+ *   3. the setting pogo.socket
+ *   4. the variable POGOD_SOCKET
+ *   5. the nearest directory .pogod, from the working directory upwards, then from the script upwards
+ *   6. the instance whose user runs PHP
+ *   7. the machine's node
+ *
+ * If 3 or 4 names another node than 2, PHP talks to neither: the setting may be meant for another
+ * application, or be meant to keep a test's jobs away from this one's node.
  *
  * A directory .pogod counts even if its node is stopped, so that the jobs of a project in
  * development never go to the machine's node. */
 #include "base.h"
 
+#include "instance.h"
 #include "locate.h"
 #include "process.h"
 
@@ -69,17 +75,58 @@ static const char *project_socket(void) {
   return POGO_G(project_socket);
 }
 
-void pogo_socket_path(char *path, size_t cap) {
+/* Writes the socket that a setting or a variable names, or "". */
+static void named_socket(char *path, size_t cap) {
   char *of_request = NULL; /* a fastcgi_param */
-  const char *p = pogo_host_socket();
-  if (!p || !*p) p = INI_STR("pogo.socket");
+  const char *p = INI_STR("pogo.socket");
   if (!p || !*p) p = of_request = sapi_getenv(ZEND_STRL("POGOD_SOCKET"));
   if (!p || !*p) p = getenv("POGOD_SOCKET");
-  if (!p || !*p) p = project_socket();
-  if (!*p) p = POGO_MACHINE_SOCKET;
 
-  strlcpy(path, p, cap);
+  strlcpy(path, p ? p : "", cap);
   if (of_request) efree(of_request);
+}
+
+/* Finds the instance of the application. The script comes first, since a user who works on two
+ * applications may start the script of one in the directory of the other. */
+static bool own_instance(char name[NAME_MAX + 1]) {
+  char here[MAXPATHLEN];
+  const char *script = SG(request_info).path_translated;
+  return (script && *script == '/' && pogo_instance_at(script, name)) ||
+         (VCWD_GETCWD(here, sizeof here) && pogo_instance_at(here, name));
+}
+
+static bool same_file(const char *a, const char *b) {
+  struct stat of_a, of_b;
+  if (!strcmp(a, b)) return true;
+  return !stat(a, &of_a) && !stat(b, &of_b) && of_a.st_dev == of_b.st_dev && of_a.st_ino == of_b.st_ino;
+}
+
+void pogo_socket_path(char *path, size_t cap) {
+  const char *of_host = pogo_host_socket();
+  if (of_host && *of_host) {
+    strlcpy(path, of_host, cap);
+    return;
+  }
+
+  char instance[NAME_MAX + 1];
+  named_socket(path, cap);
+  if (own_instance(instance)) {
+    char *own = POGO_G(project_socket); /* so a script that leaves its application keeps the node */
+    pogo_instance_socket(instance, own, sizeof POGO_G(project_socket));
+    strlcpy(path, !*path || same_file(path, own) ? own : "", cap);
+    return;
+  }
+
+  if (!*path) strlcpy(path, project_socket(), cap);
+  if (!*path && pogo_instance_of_user(instance)) pogo_instance_socket(instance, path, cap);
+  if (!*path) strlcpy(path, POGO_MACHINE_SOCKET, cap);
+}
+
+void pogo_socket_conflict(char *why, size_t cap) {
+  char named[128];
+  named_socket(named, sizeof named);
+  snprintf(why, cap, "this application has its own node at %.128s, but pogo.socket or POGOD_SOCKET names %s: "
+                     "remove that setting", POGO_G(project_socket), named);
 }
 
 /* Says how this user gets access to a socket. The group is that of the socket, or of the directory
@@ -104,9 +151,12 @@ static void advise_access(const char *socket, char *advice, size_t cap) {
 }
 
 void pogo_socket_advice(const char *socket, int error, char *advice, size_t cap) {
+  char instance[NAME_MAX + 1];
   *advice = 0;
   if (error == EACCES) {
     advise_access(socket, advice, cap);
+  } else if (pogo_instance_of_socket(socket, instance)) {
+    snprintf(advice, cap, ": start this application's node with \"sudo systemctl start pogod@%.64s\"", instance);
   } else if (!strcmp(socket, POGO_G(project_socket))) {
     snprintf(advice, cap, ": start this project's node with \"pogod serve\", or name another in POGOD_SOCKET");
   } else if (!strcmp(socket, POGO_MACHINE_SOCKET)) {

@@ -157,6 +157,7 @@ final class WithoutExtensionTest extends TestCase
         $dir = $this->project->dir;
         $find = fn (string $code, string $options = '') => $this->server->run(PlainPhp::command() . " $options -r "
             . escapeshellarg('require "' . dirname(__DIR__, 2) . '/src/Http/Socket.php"; '
+                . 'require "' . dirname(__DIR__, 2) . '/src/Http/Instances.php"; '
                 . 'function find($in = null) { echo Pogod\Http\Socket::find($in), " "; } ' . $code));
         $this->server->kill();
         $this->project->run('rm .pogod/pogod.sock');

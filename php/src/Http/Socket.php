@@ -16,24 +16,51 @@ final class Socket
     /** The mode of a directory such as /tmp: sticky, and writable by all. */
     private const SHARED = 0o1002;
 
-    /** What the last search from the working directory found. It counts if a script then leaves its application. */
+    /** The socket that the last search from the working directory found. A script that leaves it keeps that. */
     private static ?string $found = null;
 
-    /** @param string|null $directory where to look first for .pogod; null: the working directory */
+    /**
+     * @param string|null $directory the application's; null: that of the script, or the working directory
+     *
+     * @throws Unsent if the application has an instance, and a setting names another node
+     */
     public static function find(?string $directory): string
     {
-        $named = get_cfg_var('pogo.socket') ?: getenv('POGOD_SOCKET');
-        if ($named) {
-            return $named;
-        }
+        return self::findAmong(new Instances(), $directory);
+    }
 
+    /** @throws Unsent */
+    public static function findAmong(Instances $instances, ?string $directory): string
+    {
         if ($directory !== null && !str_starts_with($directory, '/')) {
             $directory = getcwd() . "/$directory";
         }
-        $data = $directory === null ? self::ofScript() : self::nearest($directory, $directory);
 
-        // The directory decides, not its socket: the jobs of a node that has stopped must not go to the machine's.
-        return $data === null ? self::OF_MACHINE : "$data/pogod.sock";
+        $named = get_cfg_var('pogo.socket') ?: getenv('POGOD_SOCKET');
+        $own = $directory === null ? self::instanceOfScript($instances) : $instances->socketAt($directory);
+        if ($own !== null && $named && $named !== $own && @realpath($named) !== (@realpath($own) ?: $own)) {
+            throw new Unsent(
+                "no node is reachable: this application has its own node at $own, "
+                    . "but pogo.socket or POGOD_SOCKET names $named: remove that setting",
+                Unsent::BAD_SETTING,
+            );
+        }
+
+        return $own ?? ($named ?: self::ofProject($directory) ?? $instances->socketOfUser() ?? self::OF_MACHINE);
+    }
+
+    private static function instanceOfScript(Instances $instances): ?string
+    {
+        $ofScript = empty($_SERVER['SCRIPT_FILENAME']) ? null : $instances->socketAt(get_included_files()[0]);
+        $socket = $ofScript ?? $instances->socketAt((string) getcwd());
+        self::$found = $socket ?? self::$found;
+
+        return $socket;
+    }
+
+    private static function ofProject(?string $directory): ?string
+    {
+        return $directory === null ? self::ofScript() : self::nearest($directory, $directory);
     }
 
     private static function ofScript(): ?string
@@ -44,14 +71,18 @@ final class Socket
         return self::$found = self::nearest($working, $working) ?? self::nearest($script, $working) ?? self::$found;
     }
 
-    /** Anyone could put a .pogod into a directory such as /tmp, so only $own may be one of those. */
+    /**
+     * The socket in the nearest .pogod. Anyone could put one into a directory such as /tmp, so only $own may be one of
+     * those.
+     */
     private static function nearest(string $directory, string $own): ?string
     {
         clearstatcache();
         for ($below = ''; $directory !== $below; [$below, $directory] = [$directory, dirname($directory)]) {
             $data = rtrim($directory, '/') . '/.pogod';
             if (@is_dir($data) && ($directory === $own || (fileperms($directory) & self::SHARED) !== self::SHARED)) {
-                return $data;
+                // The directory decides, not its socket: the jobs of a stopped node must not go to the machine's.
+                return "$data/pogod.sock";
             }
         }
 
