@@ -107,6 +107,7 @@ development mode, with its data in ./.pogod.
 
 A command finds its node by the same --config and --data as "pogod serve". Without them,
 and with no pogod.toml or .pogod in the working directory, it uses /etc/pogod/pogod.toml.
+In the application of an instance (see "pogod instance"), it uses that instance's file.
 --admin names a node by its address or socket instead. The token comes from --token or
 --token-file, or else from POGOD_TOKEN, or else from POGOD_TOKEN_FILE. With a token and
 --config, a command asks at that file's [admin] listen, and accepts only the certificate
@@ -134,7 +135,7 @@ reachable. Output has colours only on a terminal, and never with NO_COLOR.`,
 		datacmd.BackupCommand(con), datacmd.RestoreCommand(con), datacmd.CompactCommand(con),
 		datacmd.MigrateCommand(con), p.serve(), p.php(), p.doctor(), p.version(), p.webHost(), queuecmd.Command(con),
 		statuscmd.Command(con), statuscmd.HistoryCommand(con), statuscmd.NamesCommand(con),
-		statuscmd.PagesCommand(con),
+		statuscmd.PagesCommand(con), instanceCommand(con),
 	)
 	readAsTyped(root)
 	return root

@@ -39,6 +39,7 @@ var update = flag.Bool("update", false, "write what the tests see into testdata"
 
 func TestMain(m *testing.M) {
 	local.MachineFile, local.MachineSocket = "/nonexistent/pogod.toml", "/nonexistent/pogod.sock"
+	local.InstanceRoot = "/nonexistent"
 	_ = os.Unsetenv("NO_COLOR") // a test's terminal has colours, whatever the developer's has
 	_ = os.Unsetenv("TERM")
 	goleak.VerifyTestMain(m,

@@ -91,7 +91,7 @@ delimiters. A start and a reload only warn of such a rule.`,
 			c, err := config.Check(named(o, args))
 			if c != nil {
 				con.Warn(c.Inert...)
-				err = errors.Join(err, c.Web.MistakesError())
+				err = errors.Join(err, c.Web.MistakesError(), local.CheckInstance(c))
 			}
 			if err != nil {
 				return noSuchFile(err)

@@ -45,10 +45,10 @@ exists. Run it as the user that the node runs as.
 			if o.App == "" {
 				o = local.OrMachine(o)
 			}
-			if o.File == local.MachineFile && isForeign(o) {
+			if service, ok := local.ServiceOf(o.File); ok && isForeign(o) {
 				return diagnosis(p.Console, []doctor.Finding{{
-					Check: "user", Level: doctor.Warning, Advice: `run "sudo -u pogod pogod doctor"`,
-					Text: "nothing was checked: the node of " + local.MachineFile + " belongs to another user",
+					Check: "user", Level: doctor.Warning, Advice: `run "sudo -u ` + service.User + ` pogod doctor"`,
+					Text: "nothing was checked: the node of " + o.File + " belongs to another user",
 				}}, asJSON)
 			}
 			return diagnosis(p.Console, p.examine(cmd, local.OrDefault(o)), asJSON)
@@ -86,8 +86,8 @@ func (p *program) examine(cmd *cobra.Command, o config.Options) []doctor.Finding
 		r.Query, r.Timeout = query, remote.ShortTimeout
 		return remote.FetchJSON(ctx, node, r)
 	}
-	if o.File == local.MachineFile {
-		opts.RuntimeDir = filepath.Dir(local.MachineSocket)
+	if service, ok := local.ServiceOf(o.File); ok {
+		opts.RuntimeDir = filepath.Dir(service.Socket)
 	}
 	if p.deps.HasPHP {
 		opts.PHP = p.runPHP

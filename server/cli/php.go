@@ -44,7 +44,8 @@ PHP processes that a script starts with it are connected too.
 
 Put the flags --config and --data before "php". Without them, POGOD_SOCKET names the
 node, or else pogod.toml in the working directory. If neither does, PHP uses the nearest
-directory .pogod, and without one this machine's node, /run/pogod/pogod.sock.`,
+directory .pogod, and without one this machine's node, /run/pogod/pogod.sock. An
+application that has an instance (see "pogod instance") reaches only that node.`,
 		Example: `  pogod php artisan migrate
   pogod php -r 'echo pogo_queue_status();'
   pogod --config /etc/pogod/pogod.toml php bin/console messenger:stats`,
@@ -109,11 +110,17 @@ func (p *program) becomePHP(o config.Options, args []string) error {
 // configuredEnv returns nodeEnv for the configuration that the flags name. It returns nothing where
 // that names no node, or cannot be read by this user. The extension then finds the node, as in any php.
 func configuredEnv(flags config.Options) ([]string, error) {
+	unnamed := flags.File == "" && flags.Data == ""
+	if unnamed && local.InstanceHere() != "" {
+		return nil, nil // a pogod.toml in a release may be meant for any node
+	}
+
 	c, err := local.LoadPart(local.OrDefault(flags))
-	unnamed, forbidden := flags.File == "" && flags.Data == "", errors.Is(err, fs.ErrPermission)
+	forbidden := errors.Is(err, fs.ErrPermission)
+	service, isService := local.ServiceOf(flags.File)
 	switch {
-	case forbidden && flags.File == local.MachineFile:
-		return []string{socketEnv + "=" + local.MachineSocket}, nil
+	case forbidden && isService:
+		return []string{socketEnv + "=" + service.Socket}, nil
 	case forbidden && unnamed:
 		return nil, nil
 	case err != nil:

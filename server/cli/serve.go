@@ -44,6 +44,9 @@ changes no stored data.`,
 			if err != nil {
 				return err
 			}
+			if err := local.CheckInstance(c); err != nil {
+				return err
+			}
 			p.Warn(c.Inert...)
 
 			if p.deps.Serve == nil {
@@ -52,12 +55,7 @@ changes no stored data.`,
 			// Containers inherit SIGQUIT as their stop signal from nginx and php-fpm.
 			ctx, stop := signal.NotifyContext(cmd.Context(), syscall.SIGINT, syscall.SIGTERM, syscall.SIGQUIT)
 			defer stop()
-			return p.deps.Serve(ctx, c, func() (*config.Config, error) {
-				if !p.deps.HasPHP { // it needs no application
-					return config.Load(o)
-				}
-				return config.Check(o)
-			})
+			return p.deps.Serve(ctx, c, func() (*config.Config, error) { return p.readAgain(o) })
 		},
 	}
 
@@ -65,6 +63,20 @@ changes no stored data.`,
 	local.AppFlag(cmd, &o)
 	local.InsecureFlag(cmd, &o)
 	return cmd
+}
+
+// readAgain reads and checks the configuration of a running node.
+func (p *program) readAgain(o config.Options) (*config.Config, error) {
+	read := config.Check
+	if !p.deps.HasPHP { // it needs no application
+		read = config.Load
+	}
+
+	c, err := read(o)
+	if err == nil {
+		err = local.CheckInstance(c)
+	}
+	return c, err
 }
 
 // webHost is the command that the node starts as its HTTP server.

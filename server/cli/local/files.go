@@ -22,18 +22,33 @@ var (
 	MachineSocket = "/run/pogod/pogod.sock"
 )
 
-// OrMachine chooses the configuration file if none was named. The file in the working directory comes
-// first. Next is MachineFile, unless a flag, a variable or a data directory here points to another
-// node. A working directory that this user cannot read, as after "sudo -u", counts as empty.
+// OrMachine chooses the configuration file if none was named. That of the application's instance comes first, since a
+// pogod.toml in a release may be meant for any node. Next is the file in the working directory. Last is that of a
+// service, unless a flag, a variable or a data directory here points to another node. A working directory that this
+// user cannot read, as after "sudo -u", counts as empty.
 func OrMachine(o config.Options) config.Options {
+	here := InstanceHere()
 	switch {
 	case o.File != "":
+	case o.Data == "" && here != "":
+		o.File = here.File()
 	case Exists(config.DefaultFile):
 		o.File = config.DefaultFile
-	case o.Data == "" && os.Getenv("POGOD_DATA_DIR") == "" && !Exists(".pogod") && Exists(MachineFile):
-		o.File = MachineFile
+	case o.Data == "" && os.Getenv("POGOD_DATA_DIR") == "" && !Exists(".pogod"):
+		o.File = serviceFile()
 	}
 	return o
+}
+
+// serviceFile returns the configuration of this user's instance, or else MachineFile, or "" if there is none.
+func serviceFile() string {
+	if i := instanceOfUser(); i != "" {
+		return i.File()
+	}
+	if Exists(MachineFile) {
+		return MachineFile
+	}
+	return ""
 }
 
 // Exists reports whether this user can see a file or directory.

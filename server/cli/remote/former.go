@@ -20,8 +20,9 @@ func (e *Endpoint) atDefaultAddress(cmd *cobra.Command) *Target {
 		return nil
 	}
 
-	// A user with a token has never needed to read the node's file.
-	if file := local.OrMachine(e.of).File; file != "" && (token == "" || !isForbidden(file)) {
+	// A user with a token has never needed to read the node's file. But an instance is never at that address.
+	file := local.OrMachine(e.of).File
+	if file != "" && (token == "" || !isForbidden(file) || local.InstanceOfFile(file) != "") {
 		return nil
 	}
 	c, err := local.LoadPart(config.Options{})

@@ -83,6 +83,10 @@ func (e *Endpoint) Target(cmd *cobra.Command) (*Target, error) {
 		address, from = e.admin, "--admin"
 	case address == "" || e.of.File != "" || e.of.Data != "":
 		return e.configured(cmd)
+	default:
+		if err := checkOwn(address); err != nil {
+			return nil, err
+		}
 	}
 	if path := strings.TrimPrefix(address, "unix:"); filepath.IsAbs(path) || isSocket(path) {
 		return overSocket(path), nil
@@ -105,6 +109,17 @@ func (e *Endpoint) Target(cmd *cobra.Command) (*Target, error) {
 	return t, err
 }
 
+// checkOwn refuses an address from the environment in the application of an instance, unless it is a socket of that
+// instance. The variable may have been set for another application.
+func checkOwn(address string) error {
+	here := local.InstanceHere()
+	if here == "" || local.InstanceOfSocket(strings.TrimPrefix(address, "unix:")) == here {
+		return nil
+	}
+	return console.Usage("this directory belongs to the instance %s, but the environment's %s names %q: "+
+		"remove that variable, or name the node with --admin", here, AdminEnv, address)
+}
+
 // configured returns how to ask the node of the configuration that the flags name.
 func (e *Endpoint) configured(cmd *cobra.Command) (*Target, error) {
 	if t := e.atDefaultAddress(cmd); t != nil {
@@ -113,11 +128,13 @@ func (e *Endpoint) configured(cmd *cobra.Command) (*Target, error) {
 
 	o := local.OrMachine(e.of)
 	c, err := local.LoadPart(o)
-	if errors.Is(err, fs.ErrPermission) && o.File == local.MachineFile && local.Exists(local.MachineSocket) {
-		return asApp(local.MachineSocket), nil
-	}
 	if errors.Is(err, fs.ErrPermission) {
-		return nil, fmt.Errorf(`%w: run this as the node's user, for example with "sudo -u pogod pogod ..."`, err)
+		service, isService := local.ServiceOf(o.File)
+		if isService && local.Exists(service.Socket) {
+			return asApp(service.Socket), nil
+		}
+		return nil, fmt.Errorf(`%w: run this as the node's user, for example with "sudo -u %s pogod ..."`,
+			err, service.User)
 	}
 	if err != nil {
 		return nil, err
@@ -187,7 +204,7 @@ func unconnected(socket string, err error) error {
 		which += " (this machine's: --config " + local.MachineFile + ")"
 	}
 
-	switch {
+	switch instance := local.InstanceOfSocket(socket); {
 	case errors.Is(err, fs.ErrPermission):
 		owner, me := cmp.Or(local.OwnerOf(socket), "its owner"), "this user"
 		if u, err := user.Current(); err == nil {
@@ -198,6 +215,8 @@ func unconnected(socket string, err error) error {
 		}
 		return fmt.Errorf(`%s may not use the node's socket %s: run this as %s, with "sudo -u %[3]s pogod ...", `+
 			`or give a group access with [admin] group and socket; or %s`, me, socket, owner, which)
+	case instance != "":
+		return console.NoNode(`no node answers at %s: start it with "sudo systemctl start %s"`, socket, instance.Unit())
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return console.NoNode(`no node answers at %s: the node that made this socket has exited; `+
 			`start it with "pogod serve", or %s`, socket, which)
