@@ -67,7 +67,7 @@ install_all() {
 
 uninstall_all() {
 	remove_own
-	writer rm -rf "$target"/{bin/pogod,lib/pogod,lib/systemd/system/pogod.service} \
+	writer rm -rf "$target"/{bin/pogod,lib/pogod,lib/systemd/system/pogod{,@}.service} \
 		"$target"/share/{bash-completion/completions/pogod,fish/vendor_completions.d/pogod.fish} \
 		"$target"/share/zsh/{site-functions,vendor-completions}/_pogod
 	say "Removed pogod from $target"

@@ -3,7 +3,7 @@
 #
 #   scripts/layout.sh DIRECTORY PREFIX      PREFIX is where the files will be used
 #
-# The programs find each other wherever they are. Only the unit, pogod.toml and pogo.ini name PREFIX.
+# The programs find each other wherever they are. Only the units, pogod.toml and pogo.ini name PREFIX.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 umask 022
@@ -23,12 +23,23 @@ with_prefix() {
 	printf '%s\n' "${text//\/usr\/local/"$prefix"}"
 }
 
+# as_template turns the machine's unit into that of an instance, whose name systemd puts in place of %i.
+as_template() {
+	echo '# The unit of one application, after "pogod instance add". Change it with "systemctl edit pogod@NAME".'
+	sed -E -e '1,/^\[Unit]/{/^#/d}' \
+		-e 's/^Description=.*/& (%i)/' \
+		-e 's/^(User|Group|StateDirectory|RuntimeDirectory)=pogod$/&-%i/' \
+		-e 's,/etc/pogod/pogod\.toml,/etc/pogod/instances/%i.toml,' \
+		-e 's,/etc/pogod/websocket,/etc/pogod/instances/%i-websocket,'
+}
+
 install -d "$out/bin" "$out/lib/pogod"
 install bin/{pogod,pogod-host,pogod-php} "$out/lib/pogod"
 install -m 644 bin/pogo.so "$out/lib/pogod"
 ln -s ../lib/pogod/pogod "$out/bin/pogod"
 
 with_prefix examples/systemd/pogod.service | put lib/systemd/system/pogod.service
+with_prefix examples/systemd/pogod.service | as_template | put lib/systemd/system/pogod@.service
 with_prefix packaging/pogod.toml | put share/pogod/pogod.toml
 with_prefix packaging/pogo.ini | put share/pogod/pogo.ini
 cp -R --no-preserve=mode packaging/welcome "$out/share/pogod"

@@ -100,11 +100,22 @@ check_files() {
 		fail "the package lacks the licence of FrankenPHP"
 	grep -q '^ExecStart=/usr/bin/pogod ' "$usr/lib/systemd/system/pogod.service" ||
 		fail "the unit starts another program"
-	dpkg-deb --info "$work"/dist/*.deb conffiles | grep -x /etc/pogod/pogod.toml >/dev/null ||
-		fail "an upgrade would replace the configuration"
+	check_template "$usr/lib/systemd/system"
+	[[ ! -e $work/deb/etc/pogod/pogod.toml ]] || fail "an upgrade would replace an unedited configuration"
 
 	diff <(files "$usr" | grep -v -e lintian -e changelog) <(files "$work/tar") || fail "the tarball has other files"
 	diff <(files "$work/tar") <(files "$work/prefix") || fail "make install has other files"
+}
+
+# check_template DIRECTORY: an instance has every setting of the machine's node, and none of its names.
+check_template() {
+	local shared
+	diff <(grep -o '^\w*=' "$1/pogod.service") <(grep -o '^\w*=' "$1/pogod@.service") ||
+		fail "the template has other settings than the unit"
+
+	shared=$(sed -E -e '/^(#|Description=|Documentation=)/d' -e 's,^ExecStart=/usr/bin/pogod ,,' \
+		-e 's,pogod(-|/instances/)%i,,g' "$1/pogod@.service")
+	[[ $shared != *pogod* ]] || fail "all instances would share this: $(grep pogod <<<"$shared")"
 }
 
 check_node() {

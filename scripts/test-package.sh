@@ -28,6 +28,7 @@ inside() { # SUITE [FILE]
 		deb=$(echo "$top"/builder/root/pogod/dist/*.deb)
 	fi
 	cp -R "$here/../packaging/testdata" "$root/srv/test"
+	cp "$here/../docs/several-applications.md" "$root/srv/test"
 	cp "$deb" "$root/srv/test/pogod.deb"
 	chmod -R a+rX "$root/srv/test"
 
@@ -35,6 +36,7 @@ inside() { # SUITE [FILE]
 	nspawn=(systemd-nspawn --quiet --register=no --keep-unit --directory "$root")
 	begin "lintian" lintian --allow-root --fail-on error "$deb"
 	begin "the next version" next_version
+	begin "a former version" former_version
 	begin "systemd" apt_there 'apt-get update && apt-get install --yes --no-install-recommends systemd systemd-sysv'
 	finish
 
@@ -42,7 +44,7 @@ inside() { # SUITE [FILE]
 	begin "downloads" apt_there 'apt-get install --yes --download-only /srv/test/pogod.deb'
 	finish
 	downloads=$((SECONDS - start))
-	begin "downloads for php-fpm" apt_there 'apt-get install --yes --download-only php-fpm'
+	begin "downloads for php-fpm" apt_there 'apt-get install --yes --download-only php-fpm libfcgi-bin'
 	finish
 	boot_and_test "$downloads"
 }
@@ -58,6 +60,16 @@ next_version() {
 	dpkg-deb --raw-extract "$root/srv/test/pogod.deb" "$root/srv/next"
 	sed -i '/^Version:/s/$/+next/' "$root/srv/next/DEBIAN/control"
 	dpkg-deb -Znone --build "$root/srv/next" "$root/srv/test/next.deb"
+}
+
+# former_version makes a package as those were that had pogod.toml among their files, without a schedule for backups.
+former_version() {
+	local former=$root/srv/former
+	dpkg-deb --raw-extract "$root/srv/test/pogod.deb" "$former"
+	sed '/^# The backups/,/^$/d' "$former/usr/share/pogod/pogod.toml" >"$former/etc/pogod/pogod.toml"
+	echo /etc/pogod/pogod.toml >>"$former/DEBIAN/conffiles"
+	sed -i '/^Version:/s/$/~former/' "$former/DEBIAN/control"
+	dpkg-deb -Znone --build "$former" "$root/srv/test/former.deb"
 }
 
 apt_there() {

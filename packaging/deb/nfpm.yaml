@@ -28,7 +28,8 @@ recommends:
 
 contents:
   - { src: usr, dst: /usr, type: tree }
-  - { src: usr/share/pogod/pogod.toml, dst: /etc/pogod/pogod.toml, type: config }
+  # pogod.toml is no file of the package, or an upgrade would replace an unedited one. postinst writes it, once.
+  - { dst: /etc/pogod, type: dir, file_info: { mode: 0755 } }
   - { src: usr/share/pogod/pogo.ini, dst: "/etc/php/${PHP}/mods-available/pogo.ini", type: config, expand: true }
 
 scripts:

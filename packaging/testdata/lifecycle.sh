@@ -3,6 +3,8 @@
 set -euo pipefail
 # shellcheck source=packaging/testdata/shop.sh
 . /srv/test/shop.sh
+# shellcheck source=packaging/testdata/instances.sh
+. /srv/test/instances.sh
 cd /
 
 config=/etc/pogod/pogod.toml
@@ -10,14 +12,14 @@ downloads=$1
 
 passed() { printf '  ok: %s\n' "$*"; }
 apt() { DEBIAN_FRONTEND=noninteractive apt-get --yes "$@" >>/srv/apt.log 2>&1 </dev/null; }
-unit() { systemctl show --value --property "$1" pogod; }
+unit() { systemctl show --value --property "$1" "${2:-pogod}"; }
 logged() { journalctl --unit pogod | grep "$1" >/dev/null; }
 is_stopping() { [ "$(unit ActiveState)" = deactivating ]; }
 push_as() { runuser -u "$1" -- php -r "echo pogo_queue_push('default', '$2');" 2>&1 || true; }
 
 show_logs() {
 	tail -n 30 /srv/apt.log
-	journalctl --no-pager --unit pogod --lines 30
+	journalctl --no-pager --unit pogod --unit 'pogod@*' --lines 30
 }
 
 first_job() {
@@ -34,6 +36,20 @@ first_job() {
 	[ "$(stat -c '%U %G %a' /var/lib/pogod $config | xargs)" = "pogod pogod 700 root pogod 640" ] ||
 		fail "others can read the data or the configuration"
 	systemctl --quiet is-enabled pogod || fail "the node would not start at boot"
+}
+
+has_file() { [ -n "$(find "$1" -type f -name '[!.]*' -size +0)" ]; }
+
+# has_backup DIRECTORY FLAG... runs a node's schedule, and waits for its file.
+has_backup() {
+	! has_file "$1" || fail "$1 has a backup before the first run"
+	pogod cron run backup "${@:2}" >/dev/null
+	wait_for "a backup in $1" has_file "$1"
+}
+
+first_backup() {
+	has_backup /var/backups/pogod
+	passed "a first installation has a schedule that makes backups"
 }
 
 own_application() {
@@ -64,15 +80,15 @@ other_users() {
 	wait_for "the job of the deploy user" acked deployed
 	passed "plain php pushes for a member of the group, and for nobody else"
 
-	apt install php-fpm
+	apt install php-fpm libfcgi-bin
 	"php-fpm$(phpquery -V)" -m | grep -x pogo >/dev/null || fail "a php-fpm that is installed later lacks pogo.so"
 	passed "php-fpm has pogo.so"
 }
 
 # upgrade has one job running and twenty waiting behind it. The first is let go when the node has begun to stop.
 upgrade() {
-	local node before apt n
-	node=$(unit MainPID) before=$(<$config)
+	local node instance before apt n
+	node=$(unit MainPID) instance=$(unit MainPID pogod@shop) before=$(<$config)
 	pogod queue push default held >/dev/null
 	wait_for "the job that runs during the upgrade" grep -qx held "$marks/started"
 	for n in {1..20}; do pogod queue push default "waiting-$n" >/dev/null; done
@@ -90,12 +106,18 @@ upgrade() {
 	[[ $(unit ActiveState) == active && $(unit MainPID) != "$node" ]] || fail "the node was not restarted"
 	[[ $(<$config) == "$before" && $(stat -c '%G %a' $config) == "pogod 640" ]] || fail "the configuration has changed"
 	passed "upgrade: the running job and 20 waiting ones were each done once"
+
+	[[ $(unit ActiveState pogod@shop) == active && $(unit MainPID pogod@shop) != "$instance" ]] ||
+		fail "the running instance was not restarted"
+	! systemctl --quiet is-active pogod@staging || fail "the stopped instance was started"
+	passed "upgrade: the running instance was restarted, and the stopped one was left alone"
 }
 
 removal() {
 	local answer
 	apt remove pogod
 	! systemctl --quiet is-active pogod || fail "the node outlives its package"
+	! systemctl --quiet is-active pogod@shop || fail "an instance outlives its package"
 	answer=$(php -r 'var_export(extension_loaded("pogo"));' 2>&1)
 	[ "$answer" = false ] || fail "after the removal php says: $answer"
 
@@ -104,20 +126,48 @@ removal() {
 	wait_for "a job with the configuration that was kept" acked again
 	passed "removal, and a new installation"
 
+	remove_instances
 	apt purge pogod
+	has_file /var/backups/pogod || fail "the purge has deleted the backups"
 	[ -z "$(find /etc -name 'pogod*' -o -name '*pogo.ini')" ] || fail "the purge has left files in /etc"
 	apt install /srv/test/pogod.deb
 	printf '\n[queue.mail]\n' >>$config
 	systemctl restart pogod
 	[[ $(pogod queue peek mail) == *kept* ]] || fail "the purge has lost a job"
-	passed "a purge keeps the jobs"
+	has_schedule || fail "an installation after a purge has no schedule for backups"
+	passed "a purge keeps the jobs and the backups"
+}
+
+has_schedule() { [[ $(pogod cron ls) == *backup* ]]; }
+
+# A question of dpkg would fail apt, which has no input here.
+former_configuration() {
+	local before next
+	apt purge pogod
+	rm -r /var/lib/pogod
+	apt install /srv/test/former.deb
+	before=$(<$config)
+	for next in pogod next; do
+		apt install "/srv/test/$next.deb"
+		[ "$(<$config)" = "$before" ] || fail "the upgrade has changed an unedited configuration"
+		pogod queue push hello world >/dev/null
+		! has_schedule || fail "the upgrade has begun to make backups"
+	done
+
+	apt purge pogod
+	[ ! -e /etc/pogod ] || fail "the purge has left the former configuration"
+	passed "an upgrade adds no schedule to the unedited file of a former package"
 }
 
 trap '[ $? -eq 0 ] || show_logs' EXIT
 systemctl is-system-running --wait >/dev/null || true # a unit that fails in a container is not ours
 first_job
+first_backup
 own_application
 other_users
+two_applications
+kept_apart
 upgrade
 removal
+former_configuration
 [ "$first_job_took" -le 60 ] || fail "the first job took more than a minute"
