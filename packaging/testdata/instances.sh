@@ -73,8 +73,8 @@ two_applications() {
 	deploy shop
 	deploy staging
 	systemctl daemon-reload
-	guide 1 >/dev/null
-	guide 2 >/dev/null
+	guide 1 &>>/srv/apt.log
+	guide 2 &>>/srv/apt.log
 	marks=/srv/shop/marks wait_for "the job of the guide" acked first
 	printf '[[worker]]\nscript = "queue-worker.php"\nprocesses = 1\n' >>$file
 	systemctl reload pogod@staging
@@ -100,7 +100,7 @@ kept_apart() {
 	local release=/srv/staging/current file=/etc/pogod/instances/staging.toml path
 	says "Permission denied" as pogod-shop / php $release/push.php staging-lost
 	says "may not use" as pogod-shop $release pogod queue push default staging-lost
-	says "no token" as pogod-shop / pogod queue push default staging-lost --admin 127.0.0.1:8102
+	says "answers 403" as pogod-shop / pogod queue push default staging-lost --admin 127.0.0.1:8102
 	for path in $file /var/{lib,backups}/pogod-staging/none; do
 		says "Permission denied" as pogod-shop / cat "$path"
 	done
@@ -126,7 +126,7 @@ kept_apart() {
 
 remove_instances() {
 	local name
-	guide 3 2>/dev/null
+	guide 3 &>>/srv/apt.log
 	systemctl --quiet disable --now pogod@shop
 	rm /etc/pogod/instances/shop.{toml,app}
 	for name in shop staging; do rm -r "/etc/systemd/system/pogod@$name.service.d"; done

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -10,6 +11,7 @@ import (
 
 	"pogod/server/cli/local"
 	"pogod/server/cli/remote"
+	"pogod/server/config"
 )
 
 const shop = local.Instance("shop")
@@ -126,5 +128,19 @@ func TestWhatAnInstanceRefuses(t *testing.T) { // not parallel: it changes the e
 				t.Errorf("%s with %s: %d %s%s", args[0], c.to, code, out, errs)
 			}
 		}
+	}
+}
+
+// The mode changes without a restart.
+func TestAReloadDoesNotOpenAnInstance(t *testing.T) { // not parallel: it changes the environment
+	withInstance(t)
+	reload := func(_ context.Context, _ *config.Config, again func() (*config.Config, error)) error {
+		configureShop(t, "[web]", "mode = \"development\"\n[web]")
+		_, err := again()
+		return err
+	}
+
+	if _, _, errs := run(Deps{Serve: reload}, "serve", "--config", shop.File()); !strings.Contains(errs, "a token") {
+		t.Error(errs)
 	}
 }
