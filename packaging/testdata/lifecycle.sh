@@ -38,7 +38,7 @@ first_job() {
 	systemctl --quiet is-enabled pogod || fail "the node would not start at boot"
 }
 
-has_file() { [ -n "$(find "$1" -type f -name '[!.]*' -size +0)" ]; }
+has_file() { compgen -G "$1/pogod-*.backup" >/dev/null; }
 
 # has_backup DIRECTORY FLAG... runs a node's schedule, and waits for its file.
 has_backup() {
