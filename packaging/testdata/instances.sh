@@ -52,6 +52,7 @@ push_everyhow() {
 	says "$ok" as deploy / php "$script" "$app-cron"
 	says "$ok" as deploy "$other" php "$script" "$app-astray"
 	says "$ok" as deploy "$other" php -n "$script" "$app-client"
+	says "$ok" as deploy / php -n -d "open_basedir=/srv/$app:/etc/pogod/instances" "$script" "$app-confined"
 	says "$ok" as root "$other" php "$script" "$app-root"
 	says "$ok" as "pogod-$app" / php /srv/test/shop/push.php "$app-user"
 	as deploy "$release" pogod queue push default "$app-command" >/dev/null
@@ -62,7 +63,7 @@ push_everyhow() {
 # has_only_own_jobs APPLICATION waits for all jobs of push_everyhow.
 has_only_own_jobs() {
 	local marks=/srv/$1/marks how
-	for how in page fpm deploy pogod-php cron astray client root user command sudo user-command; do
+	for how in page fpm deploy pogod-php cron astray client confined root user command sudo user-command; do
 		wait_for "the job $1-$how" acked "$1-$how"
 	done
 	! grep -v -e "^$1-" -e '^first$' "$marks/started" || fail "$1 has run the job of another"
@@ -90,7 +91,7 @@ two_applications() {
 	has_only_own_jobs staging
 	says '"ok":true' as deploy / php /srv/test/shop/push.php of-the-machine
 	wait_for "the job of the machine's application" acked of-the-machine
-	passed "two instances beside the machine's node: each of 25 jobs has reached its own node"
+	passed "two instances beside the machine's node: each of 27 jobs has reached its own node"
 
 	has_backup /var/backups/pogod-shop --config /etc/pogod/instances/shop.toml
 	passed "an instance makes its own backups"
@@ -100,6 +101,8 @@ kept_apart() {
 	local release=/srv/staging/current file=/etc/pogod/instances/staging.toml path
 	says "Permission denied" as pogod-shop / php $release/push.php staging-lost
 	says "may not use" as pogod-shop $release pogod queue push default staging-lost
+	says "/var/lib/pogod-shop" as pogod-shop / pogod doctor
+	says "only root" as deploy / pogod instance add other /srv/marks
 	says "answers 403" as pogod-shop / pogod queue push default staging-lost --admin 127.0.0.1:8102
 	for path in $file /var/{lib,backups}/pogod-staging/none; do
 		says "Permission denied" as pogod-shop / cat "$path"
