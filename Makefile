@@ -46,7 +46,7 @@ UNTIMED     := cron storage vault server/node/migrate server/web/traffic
 # of the packages that use them.
 SEQUENTIAL  := docs cron/slots internal/command queue queue/outbox queue/queuejson queue/reason \
 	server/config server/web/htaccess server/cli/scaffold server/api/generate workers/polls \
-	$(addprefix server/cli/,clustercmd queuecmd remote statuscmd)
+	$(addprefix server/cli/,clustercmd instance queuecmd remote statuscmd)
 # The other packages for the race detector.
 TIMED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,$(SEQUENTIAL) $(UNTIMED)))
 # Slow tests of raftfsm that apply their logs on one goroutine. The race detector does not see them either.

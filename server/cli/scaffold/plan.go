@@ -118,7 +118,7 @@ func Look(dir string, listen Listen, appEnv string) (*Plan, error) {
 		site.scripts = []string{site.index}
 	}
 	p.create(workerScript, j.script)
-	p.create(config.DefaultFile, p.configuration(site, listen)+j.tables+backupSchedule)
+	p.create(config.DefaultFile, p.configuration(site, listen)+backupSchedule+j.tables)
 	if j.note != "" {
 		p.Notes = append(p.Notes, j.note)
 	}
