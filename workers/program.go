@@ -15,9 +15,9 @@ import (
 	"syscall"
 	"time"
 
+	"pogod/internal/children"
 	"pogod/internal/clock"
 	"pogod/internal/command"
-	"pogod/internal/slack"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/workers/attempts"
@@ -190,10 +190,6 @@ func (w *lineWriter) pass(n int) {
 	}
 }
 
-// guardScript kills its process group when its input closes, which happens when the node exits. The
-// kernel's parent-death signal would reach the program, but not the program's children.
-const guardScript = `trap "" HUP TERM; read -r _; kill -KILL 0`
-
 // run runs the program and waits for it to exit. state is nil if it did not start. When ctx ends,
 // the process group gets SIGTERM, and then SIGKILL before the cluster may give the job to another
 // node. If the program exits by itself, its children keep running.
@@ -212,32 +208,24 @@ func (g *Program) run(
 		cmd.ExtraFiles = []*os.File{socket}
 	}
 
-	guard := exec.Command("/bin/sh", "-c", guardScript)
-	guard.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	if _, err := guard.StdinPipe(); err != nil { // open until Wait
+	group, err := children.NewGroup()
+	if err != nil {
 		return nil, err
 	}
-	if err := slack.Usual(guard.Start); err != nil {
-		return nil, err
-	}
-	group := guard.Process.Pid
+	defer group.Release()
 
 	cmd.Dir = g.Dir
 	cmd.Stdout, cmd.Stderr = output, output
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: group}
-	cmd.Cancel = func() error { return syscall.Kill(-group, syscall.SIGTERM) }
+	cmd.Cancel = func() error { return group.Signal(syscall.SIGTERM) }
 	cmd.WaitDelay = hosts.MinGrace
-	err = slack.Usual(cmd.Start)
+	err = group.Start(cmd)
 	if err == nil {
 		pid.Store(int64(cmd.Process.Pid))
 		err = cmd.Wait()
 	}
 
-	// These fail only for processes that have exited already.
 	if ctx.Err() != nil {
-		_ = syscall.Kill(-group, syscall.SIGKILL)
+		_ = group.Signal(syscall.SIGKILL) // it fails only if all have exited already
 	}
-	_ = guard.Process.Kill()
-	_ = guard.Wait()
 	return cmd.ProcessState, err
 }

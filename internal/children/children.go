@@ -1,4 +1,5 @@
-// Package children kills the processes that one attempt has started, and no others.
+// Package children kills the processes that one attempt has started, and no others. A Group does that for the command
+// of a schedule, and a Family for that of a daemon.
 //
 // A process group cannot tell them apart: it also holds what earlier jobs left running, and programs
 // such as timeout and setsid leave it. An environment variable is lost when a script passes its own.
@@ -13,7 +14,6 @@ import (
 	"bytes"
 	"os"
 	"strconv"
-	"strings"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -74,15 +74,7 @@ func markOf(pid int) uint64 {
 }
 
 // parentOf returns 0 for a process that has exited.
-func parentOf(pid int) int {
-	stat := read(pid, "stat")
-	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:])) // those after its name
-	if len(fields) < 2 || fields[0] == "Z" {
-		return 0
-	}
-	parent, _ := strconv.Atoi(fields[1])
-	return parent
-}
+func parentOf(pid int) int { return readProcess(pid).parent }
 
 // cleans reports whether a process is a cleaner. The environment reads as empty during an exec, so it
 // looks again for a moment.

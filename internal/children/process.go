@@ -1,0 +1,73 @@
+package children
+
+import (
+	"bytes"
+	"strconv"
+	"strings"
+)
+
+// process is what /proc/PID/stat says. Every user may read that.
+type process struct {
+	pid      int
+	runs     bool // it may hold files; the other fields are set only then
+	parent   int
+	group    int
+	rssLimit uint64 // in bytes
+}
+
+// The places of fields in /proc/PID/stat, counted from the first after the name.
+const (
+	stateField    = 0
+	parentField   = 1
+	groupField    = 2
+	threadsField  = 17
+	rssLimitField = 22
+)
+
+func readProcess(pid int) process {
+	p := process{pid: pid}
+	stat := read(pid, "stat")
+	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
+	if len(fields) <= rssLimitField {
+		return p
+	}
+
+	// A process is shown as a zombie once its first thread has ended. The others still hold its files.
+	if state := fields[stateField]; state == "X" || state == "Z" && fields[threadsField] == "1" {
+		return p
+	}
+
+	p.runs = true
+	p.parent, _ = strconv.Atoi(fields[parentField]) // the kernel writes numbers
+	p.group, _ = strconv.Atoi(fields[groupField])
+	p.rssLimit, _ = strconv.ParseUint(fields[rssLimitField], 10, 64)
+	return p
+}
+
+// mostListings bounds find on a machine where processes come and go all the time.
+const mostListings = 20
+
+// find returns the wanted processes that run. One that has exited since it was listed may have left a child, as in a
+// double fork. So find then lists the processes again.
+func find(wanted func(process) bool) (pids []int) {
+	seen := map[int]bool{}
+	for range mostListings {
+		exited := false
+		for _, pid := range processes() {
+			if seen[pid] {
+				continue
+			}
+			seen[pid] = true
+
+			if p := readProcess(pid); !p.runs {
+				exited = true
+			} else if wanted(p) {
+				pids = append(pids, pid)
+			}
+		}
+		if !exited {
+			break
+		}
+	}
+	return pids
+}
