@@ -31,21 +31,11 @@ func (p *Plan) leavesToVoters(s *config.Schedule) bool { return s.VotersOnly && 
 
 // program is what is started for each run of a script or a command.
 func (p *Plan) program(cfg *config.Config, s *config.Schedule) *workers.Program {
-	run := &workers.Program{Dir: cfg.PHP.App, Most: s.Processes, Stay: p.stay(s)}
-	for name, value := range p.runEnv(cfg, s) {
-		run.Env = append(run.Env, name+"="+value)
-	}
-
-	// With a trap the shell waits for its program, so the program has time to clean up.
-	line := `trap "exit 143" TERM; ` + p.PogodFunction + s.Command
-	switch php := p.PHP; {
-	case s.Script != "":
-		run.Args = []string{php[0], php[1], s.Script}
-	case p.HasPHP:
-		const ownPHP = `_php0=$1 _php1=$2; shift 2; php() { "$_php0" "$_php1" "$@"; }; `
-		run.Args = []string{"/bin/sh", "-c", ownPHP + line, "sh", php[0], php[1]}
-	default:
-		run.Args = []string{"/bin/sh", "-c", line}
+	run := &workers.Program{Dir: cfg.PHP.App, Env: assignments(p.runEnv(cfg, s)), Most: s.Processes, Stay: p.stay(s)}
+	if s.Script != "" {
+		run.Args = []string{p.PHP[0], p.PHP[1], s.Script}
+	} else {
+		run.Args = p.shell(s.Command)
 	}
 	return run
 }
@@ -76,14 +66,10 @@ func allowsStay(s *config.Schedule) bool {
 	return s.Overlap == config.OverlapSkip // otherwise each slot would stop it, or start another beside it
 }
 
-// runEnv returns the environment of runs. Frameworks start subprocesses with PHP_BINARY, and these
-// need the queue functions too.
+// runEnv returns the environment of runs.
 func (p *Plan) runEnv(cfg *config.Config, s *config.Schedule) map[string]string {
-	env := map[string]string{"APP_BASE_PATH": cfg.PHP.App, "POGO_SCHEDULE": s.Name, "POGOD_SOCKET": cfg.Node.Socket}
-	if p.Launcher != "" {
-		env["PHP_BINARY"] = p.Launcher
-	}
-	env[config.AdminOfRunEnv] = cfg.Admin.Socket
+	env := p.commandEnv(cfg)
+	env["POGO_SCHEDULE"] = s.Name
 	if s.AtMostOnce {
 		env["POGO_AT_MOST_ONCE"] = "1"
 	}
