@@ -116,7 +116,7 @@ func newBesieged(t *testing.T) *siege {
 				"every = '1s'\noverlap = 'replace'\ntags = ['t']\ncommand = 'sleep 0.8'") +
 			harness.Schedule(harness.RunsInOutage, fmt.Sprintf("%soverlap = 'allow'\ntimeout = '1m'\n"+
 				"command = 'while test -e %s; do sleep 0.5; done'", harness.ByHand, outageFile(c.Nodes[0]))) +
-			fileOf(i, 0)
+			harness.UnrulyDaemon("sleep 5") + fileOf(i, 0)
 		n.Start()
 	}
 
@@ -212,6 +212,8 @@ func (s *siege) overMore(ctx context.Context, o *ongoing) bool {
 			slowReads(n, 0, 0)
 		case o.kind == harness.FaultWipe && s.c.Leads() < 0:
 			return false // who would take it in?
+		case o.kind == harness.FaultWipe && n.UnrulyRuns():
+			return false // a node knows its earlier daemons by its data directory
 		case o.kind == harness.FaultWipe && (o.node >= voters || o.pick%2 == 0 && slices.Contains(n.Env, foundingSecret)):
 			wipeDisk(n)
 			n.Snapshot = 0

@@ -25,7 +25,8 @@ const longRun = 5 * time.Minute
 // their limits and their order, and spend no attempt on that. The nodes compare their states all the time, and must
 // find no difference but those that the test makes. A job that is retried again and again must stay one job. Jobs with
 // steps must do each of them, push each child once, and get the signals that were accepted. Each row of an outbox must
-// become one job. Remote workers must keep their leases and tied locks, and spend no attempt on an offer.
+// become one job. Remote workers must keep their leases and tied locks, and spend no attempt on an offer. A
+// daemon that leaves children must never run twice.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
 // are reloaded, members get twins, and states differ, too. There is a worker node then, and all nodes serve sockets,
@@ -57,6 +58,7 @@ func TestClusterFaults(t *testing.T) {
 			admitRemoteWorkers(n)
 			declareOutboxQueue(n)
 			declareBackfills(n)
+			n.PHP += harness.UnrulyDaemon("sleep 5")
 			n.FastWay = true
 		})
 	}
@@ -76,6 +78,11 @@ func TestClusterFaults(t *testing.T) {
 	}
 	r, err := s.besiege(seed, plan, pushRate)
 	s.comparisons.finish()
+	for _, n := range s.c.Nodes {
+		if len(n.UnrulyStarts()) == 0 {
+			t.Error("a daemon has never started")
+		}
+	}
 	r.Consistent(t, err)
 	r.RequireFastWay(t)
 	t.Logf("seed %d, %s of faults, %d pushes/s\n\n%s", seed, total, pushRate, r.Markdown())

@@ -36,6 +36,8 @@ type Status struct {
 	Storage   Storage     `json:"storage"`
 	Build     Build       `json:"build"`
 
+	Daemons []Daemon `json:"daemons,omitempty"` // of this node, sorted by name; absent if it has none
+
 	// Of the whole cluster. It lists the first 20, and none to a caller without a role.
 	RemoteWorkers RemoteWorkerList `json:"remote_workers"`
 
@@ -191,6 +193,26 @@ type Pool struct {
 	CurrentProcesses int `json:"current_processes" schema:"optional"` // that are ready now
 
 	ReloadRestarts int64 `json:"reload_restarts" schema:"optional"` // those of restarts that a reload has caused
+}
+
+// Daemon is one [[daemon]] of this node. Counters are since the node started.
+type Daemon struct {
+	Name      string     `json:"name"`
+	State     string     `json:"state"`      // "waiting", "running" or "stopping"
+	PID       int        `json:"pid"`        // of the shell that runs its command; 0 while it waits
+	StartedAt *time.Time `json:"started_at"` // of that process; null while it waits
+	Failing   bool       `json:"failing"`    // it has crashed three times in a row, or cannot be killed
+
+	Restarts   uint64     `json:"restarts"`     // after it exited by itself, or did not start; reloads do not count
+	LastExit   string     `json:"last_exit"`    // how the last of these ended; "" if none has
+	LastExitAt *time.Time `json:"last_exit_at"` // null if none has
+
+	DroppedLines uint64 `json:"dropped_lines"` // of its output, which were too many for the log
+}
+
+// Note is the note that goes with Failing.
+func (d *Daemon) Note() string {
+	return "daemon " + d.Name + ` keeps failing: "pogod status" and the log say why`
 }
 
 // Hub is this node's WebSocket hub. Counters are since the node started.

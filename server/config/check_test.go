@@ -22,6 +22,9 @@ func wantValid(t *testing.T, c *Config) {
 	for _, p := range c.Pools {
 		paths = append(paths, p.Script)
 	}
+	for _, d := range c.Daemons {
+		paths = append(paths, d.Directory)
+	}
 	for _, s := range c.Schedules {
 		if !s.Runs() {
 			queues = append(queues, s.Queue)

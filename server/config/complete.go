@@ -91,7 +91,7 @@ func (d *decoder) checkMemoryLimit() error {
 	return nil
 }
 
-// completeScripts completes the workers, the pools and the schedules.
+// completeScripts completes the workers, the pools, the schedules and the daemons.
 func (c *Config) completeScripts() {
 	// Without a file, the scripts with the default names run if they exist.
 	found := func(script string) bool {
@@ -118,6 +118,9 @@ func (c *Config) completeScripts() {
 		case s.Worker != "":
 			s.Worker = resolve(c.PHP.App, s.Worker)
 		}
+	}
+	for i := range c.Daemons {
+		c.Daemons[i].Directory = resolve(c.PHP.App, c.Daemons[i].Directory)
 	}
 }
 

@@ -55,6 +55,7 @@ type Config struct {
 	Workers   []Worker   // [[worker]], in the order of the file; empty: no worker runs
 	Pools     []Pool     // [[pool]], in the order of the file; empty: nothing can be dispatched
 	Schedules []Schedule // [[schedule]], in the order of the file
+	Daemons   []Daemon   // [[daemon]], in the order of the file
 	Websocket Websocket
 	Notices   Notices
 	Admin     Admin

@@ -43,7 +43,7 @@ func (d *decoder) document() error {
 
 // section decodes one entry at the top of the file.
 func (d *decoder) section(e *entry) error {
-	lists := map[string]func(*value) error{"worker": d.worker, "pool": d.pool, "schedule": d.schedule}
+	lists := map[string]func(*value) error{"worker": d.worker, "pool": d.pool, "schedule": d.schedule, "daemon": d.daemon}
 	if decodeOne, ok := lists[e.key]; ok {
 		if !e.val.isTables() {
 			return d.doc.fault(e.at, "%q is a list of tables, not %s: write [[%s]]", e.key, e.val.kind, e.key)
@@ -129,7 +129,7 @@ func (d *decoder) unknownKey(t table, e *entry) error {
 
 	// A schedule has common words, such as "timeout" and "command", that mean something else in another table.
 	advice := belongsIn(e.key, known)
-	if advice == "" || advice == "it belongs in "+scheduleTable {
+	if advice == "" || advice == "it belongs in "+scheduleTable || e.key == "command" { // a daemon has that one too
 		advice = hint(e.key, known, "the keys are")
 	}
 	return d.doc.fault(e.at, "unknown key %q in %s: %s", e.key, t.header, advice)

@@ -152,6 +152,8 @@ var details = map[string]string{
 	"[[schedule]] catch_up_window": "A job that a full queue or disk refuses is tried again within this time. " +
 		"After that, its slot is missed.",
 
+	"[[daemon]] name": "There may be 100 daemons. [The guide](../daemons.md) says when they start and stop.",
+
 	"[notices] webhook_url": "Notices wait in the queue pogod-notices. The leader's settings decide, so give all " +
 		"nodes the same. The JSON has id, kind, subject, state (open or over), since, link, and a text that Slack " +
 		"and Mattermost show. Beyond five of a kind, one notice with an empty subject stands for the rest. Up to " +

@@ -261,6 +261,21 @@ func (s *Schedule) keys() []key {
 	}
 }
 
+func (d *Daemon) keys() []key {
+	return []key{
+		row("name", text(&d.Name, "", aUniqueName), Live, "The name of the daemon in the status and the log."),
+		row("command", text(&d.Command, "", must("a line for /bin/sh", checkCommand)), Live,
+			"The command that the node keeps running. It must stay in the foreground."),
+		row("directory", text(&d.Directory, ".", aPath).within("a directory, relative to app"), Live,
+			"Where the command starts."),
+		row("env", environment(&d.Env), Live, "Variables added to the environment of the command."),
+		row("stop_signal", text(&d.StopSignal, "TERM", oneOf("TERM", "INT", "QUIT", "HUP", "USR1", "USR2")), Live,
+			"The signal that asks the command, and all that it has started, to stop."),
+		row("stop_timeout", duration(&d.StopTimeout, 10*time.Second, lasting(0, time.Hour)), Live,
+			"How long after that signal they are killed. When the node stops, shutdown_timeout limits this too."),
+	}
+}
+
 func (w *Websocket) keys() []key {
 	return []key{
 		row("listen", address(&w.Listen, "127.0.0.1:8081", aListener), Restart,

@@ -71,6 +71,7 @@ const (
 	workerTable   = "[[worker]]"
 	poolTable     = "[[pool]]"
 	scheduleTable = "[[schedule]]"
+	daemonTable   = "[[daemon]]"
 	appTable      = "[[websocket.app]]"
 	ruleTable     = "[[web.rule]]"
 )
@@ -99,6 +100,9 @@ func (c *Config) tables() []table {
 	for i, s := range c.Schedules {
 		all = append(all, table{scheduleTable, c.Schedules[i].keys(), i + 1, s.Name, Live})
 	}
+	for i, d := range c.Daemons {
+		all = append(all, table{daemonTable, c.Daemons[i].keys(), i + 1, d.Name, Live})
+	}
 
 	all = append(all, table{header: "[websocket]", keys: c.Websocket.keys()})
 	for i, a := range c.Websocket.Apps {
@@ -115,7 +119,7 @@ func (c *Config) fixedTables() []table { return slices.DeleteFunc(c.tables(), ta
 
 // schema returns one table of each kind, with its defaults.
 func schema() []table {
-	c := &Config{Workers: []Worker{{}}, Pools: []Pool{{}}, Schedules: []Schedule{{}}}
+	c := &Config{Workers: []Worker{{}}, Pools: []Pool{{}}, Schedules: []Schedule{{}}, Daemons: []Daemon{{}}}
 	c.Websocket.Apps = []WebsocketApp{{}}
 	appendNew(&c.Web.Rules)
 	c.setDefaults()

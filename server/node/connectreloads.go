@@ -32,6 +32,7 @@ func (n *node) connectReloads(plan *processes.Plan) {
 			}
 		},
 		Reloaded: func() {
+			n.daemons.Reload()
 			n.history.History.Pages.Reloaded(n.hosts.Generation())
 			n.history.History.Mark(history.Reload)
 		},

@@ -34,6 +34,7 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 		},
 		Processes: &status.Processes{
 			HasPHP: n.build.hasPHP(), Current: current, Hosts: n.hosts, Runners: n.runners, Tasks: n.tasks.Status,
+			Daemons: n.daemons.Status,
 		},
 		Unserved: &status.Unserved{
 			Demand: demand, Cluster: n.members.Cluster, State: state, Queues: queues, InTouch: n.inTouch,

@@ -39,6 +39,9 @@ func (n *node) startPHP() (err error) {
 	}
 
 	plan := n.plan(php)
+	if err := n.makeDaemons(plan); err != nil {
+		return err
+	}
 	times := status.NewTimes(n.queue)
 	n.queue.Remote.OnSettled = times.AddRemote
 	n.makeWorkers(plan, times)

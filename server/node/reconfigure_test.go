@@ -21,6 +21,7 @@ import (
 	"pogod/server/config/definitions"
 	"pogod/server/node/processes"
 	"pogod/workers"
+	"pogod/workers/daemons"
 	"pogod/workers/hosts"
 	"pogod/workers/tasks"
 )
@@ -34,6 +35,7 @@ func derived(t *testing.T, c *config.Config) string {
 		Fork        bool
 		Pools       []workers.Worker
 		Tasks       []tasks.TaskPool
+		Daemons     []daemons.Spec
 		Definitions queue.Definitions
 		Grace       time.Duration
 		Watch       bool
@@ -44,8 +46,8 @@ func derived(t *testing.T, c *config.Config) string {
 		HTTPS       config.HTTPS
 		Cluster     config.Cluster
 	}{
-		plan.Sets(c), c.PHP.Fork, plan.Workers(c), plan.TaskPools(c), definitions.Of(c), c.PHP.KillGrace, c.PHP.Watch,
-		c.Node, c.Admin.Tokens, c.Notices, c.Queue.IsParked("default"), c.Web.HTTPS, c.Cluster,
+		plan.Sets(c), c.PHP.Fork, plan.Workers(c), plan.TaskPools(c), plan.Daemons(c), definitions.Of(c),
+		c.PHP.KillGrace, c.PHP.Watch, c.Node, c.Admin.Tokens, c.Notices, c.Queue.IsParked("default"), c.Web.HTTPS, c.Cluster,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -98,6 +100,9 @@ var samples = map[string]string{
 	"[[schedule]] unique_key": `"k"`, "[[schedule]] unique_for": `"7s"`, "[[schedule]] tags": `["t"]`,
 	"[[schedule]] at_most_once": `true`, "[[schedule]] voters_only": `true`,
 
+	"[[daemon]] name": `"d"`, "[[daemon]] command": `"false"`, "[[daemon]] directory": `"sub"`,
+	"[[daemon]] env": `{ A = "7" }`, "[[daemon]] stop_signal": `"INT"`, "[[daemon]] stop_timeout": `"7s"`,
+
 	"[web] domains": "['shop.example']\nacme_directory = 'https://127.0.0.1:7'", "[web] acme_root": `"r"`,
 	"[web] acme_email": `"a@shop.example"`, "[web] acme_directory": `"https://127.0.0.1:7"`,
 
@@ -118,7 +123,7 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 	}
 	tables := []string{
 		"[node]", "[php]", "[web]", "[queue]", "[[worker]]", "[[pool]]", "[[schedule]]", "[notices]", "[admin]",
-		"[cluster]",
+		"[cluster]", "[[daemon]]",
 	}
 	text := func(key, beside string) string {
 		var b strings.Builder
@@ -126,6 +131,11 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 			b.WriteString(table + "\n")
 			if name, ok := strings.CutPrefix(key, table+" "); ok {
 				b.WriteString(name + " = " + samples[key] + "\n")
+			}
+			for _, required := range []string{"name", "command"} {
+				if table == "[[daemon]]" && key != table+" "+required {
+					b.WriteString(required + " = \"true\"\n")
+				}
 			}
 			if table == "[[schedule]]" { // which must have a name, and say when
 				b.WriteString(beside)
@@ -233,6 +243,7 @@ func startWith(t *testing.T, o config.Options, to slog.Handler) *node {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { // without a log nothing can be closed well, see serve
+		n.daemons.Drain(context.Background())()
 		n.cancel()
 		n.background.Wait()
 		n.link.Close()

@@ -95,6 +95,7 @@ func (n *node) abandon() {
 	n.leaving.Store(true)
 	n.hosts.Drain()
 	awaitHub := n.sockets.drain(ctx)
+	awaitDaemons := n.daemons.Drain(ctx)
 	now, cancel := context.WithCancel(ctx)
 	cancel()
 	n.runners.Drain(now)
@@ -102,6 +103,7 @@ func (n *node) abandon() {
 	n.tasks.CancelAll()
 	n.hosts.Stop(ctx)
 	n.link.Shutdown(ctx)
+	awaitDaemons()
 	awaitHub()
 }
 

@@ -34,6 +34,7 @@ import (
 	"pogod/server/status"
 	"pogod/server/watch/history"
 	"pogod/workers"
+	"pogod/workers/daemons"
 	"pogod/workers/hosts"
 	"pogod/workers/progress"
 	"pogod/workers/tasks"
@@ -76,6 +77,7 @@ type node struct {
 	remote    *workers.Remote
 	progress  *progress.Record // nil in a cluster
 	tasks     *tasks.Dispatch
+	daemons   *daemons.Daemons
 	owners    // see connect
 	link      *link.Server
 	admin     *endpoint

@@ -77,6 +77,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	if err := n.admin.serve(adminAccess, n.forAdmin.Handlers); err != nil {
 		return err
 	}
+	n.daemons.Start()
 	n.startBackground(n.life)
 	return nil
 }

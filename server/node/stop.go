@@ -65,7 +65,7 @@ func (n *node) stopWork(ctx context.Context) {
 	n.handOver() // it may have been elected meanwhile
 }
 
-// drainWork lets jobs, tasks and pages end, and stops PHP. The hub drains meanwhile.
+// drainWork lets jobs, tasks, pages and daemons end, and stops PHP. The hub drains meanwhile.
 func (n *node) drainWork(ctx context.Context) {
 	if n.hosts != nil {
 		n.hosts.Drain()
@@ -79,10 +79,12 @@ func (n *node) drainWork(ctx context.Context) {
 	}
 	awaitHub := n.sockets.drain(ctx)
 
-	if n.hosts != nil { // runners and tasks are created together with hosts
+	if n.hosts != nil { // runners, tasks and daemons are created together with hosts
+		awaitDaemons := n.daemons.Drain(ctx)
 		if !n.runners.Drain(ctx) {
 			n.interruptLate(ctx)
 		}
+		awaitDaemons() // they may dispatch tasks
 		n.drainTasks(ctx)
 		n.hosts.Stop(ctx)
 	}

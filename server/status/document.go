@@ -81,6 +81,7 @@ func (d *Document) Status(ctx context.Context, o api.StatusOptions) (*api.Status
 	doc.Workers = n.Processes.workers()
 	doc.Times = d.Times.doc()
 	doc.Pools = n.Processes.pools()
+	doc.Daemons = n.Processes.daemons()
 	doc.Hub = n.Hub.doc()
 	doc.Backup = n.Backups.Doc()
 	doc.Web = n.Processes.web()
@@ -101,7 +102,7 @@ func (d *Document) ForDoctor(queues []api.Queue) *api.Status {
 	php := n.Processes.php()
 	return &api.Status{
 		Node: d.node(), Notes: d.Notes.Notes(), Raft: api.Raft{Members: n.Members.List()}, Queues: queues,
-		Workers: n.Processes.workers(), Pools: n.Processes.pools(),
+		Workers: n.Processes.workers(), Pools: n.Processes.pools(), Daemons: n.Processes.daemons(),
 		PHP:     api.PHP{ReloadError: php.ReloadError, Hosts: php.Hosts},
 		Storage: api.Storage{Syncs: syncsDoc(n.Disk.Group.Syncs())},
 	}

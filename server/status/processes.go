@@ -13,6 +13,7 @@ import (
 	"pogod/server/config/definitions"
 	"pogod/server/watch/history"
 	"pogod/workers"
+	"pogod/workers/daemons"
 	"pogod/workers/hosts"
 	"pogod/workers/tasks"
 )
@@ -20,13 +21,14 @@ import (
 // stalledAfter is how long a worker may do nothing while its script starts again.
 const stalledAfter = 10 * time.Second
 
-// Processes shows the PHP hosts, and the pages, workers and pools that they serve.
+// Processes shows the PHP hosts, and the pages, workers and pools that they serve. It also shows the daemons.
 type Processes struct {
 	HasPHP  bool
 	Current func() *config.Config // the configuration in effect
 	Hosts   Hosts
 	Runners Runners
 	Tasks   func() []tasks.TaskPoolStatus
+	Daemons func() []daemons.Status
 
 	stalled atomic.Pointer[[]string] // the workers that do nothing; nil before the first check of a Watch
 }
@@ -84,7 +86,7 @@ func (ps *Processes) php() api.PHP {
 	return doc
 }
 
-// notes are those on a reload that has failed, and on workers that do nothing.
+// notes are those on a reload that has failed, on workers that do nothing, and on failing daemons.
 func (ps *Processes) notes() (all []string) {
 	if ps.Hosts.ReloadError() != "" {
 		all = append(all, api.NoteReload)
@@ -92,7 +94,7 @@ func (ps *Processes) notes() (all []string) {
 	if stalled := ps.stalled.Load(); stalled != nil {
 		all = append(all, lists.Map(*stalled, noteStalled)...)
 	}
-	return all
+	return append(all, ps.daemonNotes()...)
 }
 
 func noteStalled(worker string) string {

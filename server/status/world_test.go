@@ -23,6 +23,7 @@ import (
 	"pogod/server/config"
 	"pogod/server/config/configtest"
 	"pogod/workers"
+	"pogod/workers/daemons"
 )
 
 // world is the parts of a sound member, as this package reads them. A test spoils them through the fields.
@@ -45,6 +46,7 @@ type world struct {
 	differs     string
 	level       uint64
 	workers     []workers.WorkerStatus
+	daemons     []daemons.Status
 	outboxes    worldOutboxes
 
 	notes *Notes
@@ -71,7 +73,7 @@ func newWorld(t *testing.T) *world {
 		Disk:  &Disk{Path: dir, Group: w, State: w, Space: disk.NewSpace(dir, 0), Leading: leading, Failure: failure},
 		Store: &Store{Stats: func(context.Context) (kv.Stats, error) { return kv.Stats{}, nil }},
 
-		Processes:    &Processes{Current: current, Hosts: worldHosts{w: w}, Runners: w},
+		Processes:    &Processes{Current: current, Hosts: worldHosts{w: w}, Runners: w, Daemons: w.Daemons},
 		Certificates: &Certificates{Current: current},
 		Backups:      &Backups{Last: func() lastbackup.Record { return lastbackup.Record{} }},
 		Comparison:   func() *api.Comparison { return nil },
@@ -94,6 +96,7 @@ func (w *world) Syncs() disk.SyncStats            { return disk.SyncStats{Slow: 
 func (w *world) Session() uint64                  { return w.session }
 func (*world) Age(uint64) (time.Duration, bool)   { return 0, true }
 func (w *world) Status() []workers.WorkerStatus   { return w.workers }
+func (w *world) Daemons() []daemons.Status        { return w.daemons }
 func (*world) Activities() []workers.Activity     { return nil }
 func (*world) Seen(string) ([]queue.Stats, error) { return nil, nil }
 func (*world) Survey() error                      { return nil }
@@ -166,10 +169,13 @@ func TestNotesKeepTheirOrder(t *testing.T) {
 
 	w.slow = true
 	w.reloadError = "a parse error"
+	w.daemons = []daemons.Status{{Name: "pulse"}, {Name: "ssr", Failing: true}}
 	w.differs = "queues differ"
 	w.level = 1
 	w.notes.Misfit = "a misfit"
-	want := []string{"the disk is slow", api.NoteReload, "queues differ", "the cluster stays at 1", "a misfit"}
+	want := []string{
+		"the disk is slow", api.NoteReload, "daemon ssr keeps failing", "queues differ", "the cluster stays at 1", "a misfit",
+	}
 	if got := w.notes.Notes(); !slices.EqualFunc(got, want, strings.Contains) {
 		t.Errorf("%q", got)
 	}

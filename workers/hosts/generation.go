@@ -319,9 +319,9 @@ func resolved(s link.HostSpec, follow func(path string) string) link.HostSpec {
 	return s
 }
 
-// resolve follows the symlinks in the part of a path that exists. The code that uses the path
+// Resolve follows the symlinks in the part of a path that exists. The code that uses the path
 // reports a missing file.
-func resolve(path string) string {
+func Resolve(path string) string {
 	if path == "" {
 		return ""
 	}
@@ -329,7 +329,7 @@ func resolve(path string) string {
 		return real
 	}
 	if dir, base := filepath.Split(path); base != "" && dir != "" && dir != path {
-		return filepath.Join(resolve(filepath.Clean(dir)), base)
+		return filepath.Join(Resolve(filepath.Clean(dir)), base)
 	}
 	return path
 }

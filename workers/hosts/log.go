@@ -41,7 +41,7 @@ func (h *Hosts) output(pid int, worker string, lease uint64, text string) {
 
 	for text != "" {
 		line, rest, _ := strings.Cut(text, "\n")
-		level := phpLevel(line)
+		level := PHPLevel(line)
 		if level == slog.LevelError {
 			line, rest = text, "" // with its stack trace
 			if job.Unsettled || h.Starting(pid) || strings.Contains(line, "Stopped by pogod") {
@@ -56,8 +56,8 @@ func (h *Hosts) output(pid int, worker string, lease uint64, text string) {
 	}
 }
 
-// phpLevel is the level of a line that PHP may have written.
-func phpLevel(line string) slog.Level {
+// PHPLevel is the level of a line that PHP may have written.
+func PHPLevel(line string) slog.Level {
 	switch kind, _, _ := strings.Cut(line, ":  "); kind {
 	case "PHP Fatal error", "PHP Parse error":
 		return slog.LevelError
@@ -117,7 +117,7 @@ func parseLine(line string) (level slog.Level, message string, attrs []any) {
 	}
 	message, ok := record[slog.MessageKey].(string)
 	if !ok || level.UnmarshalText(fmt.Append(nil, record[slog.LevelKey])) != nil {
-		return phpLevel(line), line, nil
+		return PHPLevel(line), line, nil
 	}
 
 	for _, key := range slices.Sorted(maps.Keys(record)) {

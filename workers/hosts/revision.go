@@ -39,10 +39,10 @@ type code struct {
 
 func (c *code) outdated() bool { return c.moved || c.rejected }
 
-// follow is resolve, and remembers the answer.
+// follow is Resolve, and remembers the answer.
 func (c *code) follow(path string) string {
 	if _, ok := c.paths[path]; !ok {
-		c.paths[path] = resolve(path)
+		c.paths[path] = Resolve(path)
 	}
 	return c.paths[path]
 }
@@ -51,7 +51,7 @@ func (c *code) follow(path string) string {
 func (c *code) checkPaths() {
 	c.moved = false
 	for path, led := range c.paths {
-		c.moved = c.moved || resolve(path) != led
+		c.moved = c.moved || Resolve(path) != led
 	}
 }
 

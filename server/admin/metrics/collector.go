@@ -41,6 +41,7 @@ func (n *Node) Collect(to chan<- prometheus.Metric) {
 	out.store(st.KV)
 	out.outboxes(n.Outboxes)
 	out.php(st)
+	out.daemons(st.Daemons)
 	out.pages(n.Pages)
 	out.storage(&st.Storage)
 	out.backup(st.Backup)

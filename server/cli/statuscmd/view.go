@@ -50,6 +50,10 @@ func printStatus(w io.Writer, s *api.Status, now time.Time, p view.Paint) {
 		pools(w, s.Pools, now, p)
 		fmt.Fprintln(w)
 	}
+	if len(s.Daemons) > 0 {
+		daemons(w, s.Daemons, now, p)
+		fmt.Fprintln(w)
+	}
 	if h := s.Hub; h != nil {
 		fmt.Fprintf(w, "SOCKETS  %d at %s, %d channels, %d events published",
 			h.Connections, terminal.Line(h.Listen), h.Channels, h.Messages)

@@ -1,5 +1,5 @@
 // Package processes turns a configuration into the processes that it asks for: the front, the PHP hosts, the workers
-// and pools that they serve, and the programs that schedules run. It starts nothing: workers/ does.
+// and pools that they serve, and the programs of schedules and daemons. It starts nothing: workers/ does.
 package processes
 
 import (

@@ -67,6 +67,7 @@ func (p *patient) standing(ctx context.Context, st *api.Status, notReady error) 
 	for _, x := range st.Pools {
 		p.failing("pool "+x.Name, x.Waiting+x.Running, x.Processes, x.LastError)
 	}
+	p.daemons(check, st.Daemons)
 	for _, h := range st.PHP.Hosts {
 		if advice := whenHeldBy[h.HeldBy]; advice != "" {
 			p.warn(h.Name, advice, "work waits, but it stays at %d of at most %d processes because of %s",
@@ -93,6 +94,7 @@ func (p *patient) failing(check string, working, wanted int, lastError string) {
 func (p *patient) warnings(check string, st *api.Status) {
 	for _, note := range st.Notes {
 		switch {
+		case isDaemonNote(note, st.Daemons):
 		case note == api.NoteReload:
 			p.warn(check, `fix it, then run "pogod php reload"`,
 				"the last reload has failed, and the old PHP hosts keep running: %s", st.PHP.ReloadError)

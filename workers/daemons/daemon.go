@@ -1,0 +1,160 @@
+package daemons
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"sync"
+	"time"
+
+	"pogod/internal/children"
+	"pogod/internal/wake"
+	"pogod/workers/hosts"
+)
+
+// State is what a daemon does now.
+type State string
+
+// Values of State.
+const (
+	Waiting  State = "waiting" // for the node to serve, or for the end of the pause after an exit
+	Running  State = "running"
+	Stopping State = "stopping" // its process, or a descendant, has not ended yet
+)
+
+// Status is the status of a daemon. Counters are since the node started.
+type Status struct {
+	Name      string
+	State     State
+	PID       int       // 0 while it waits
+	StartedAt time.Time // zero while it waits
+	Failing   bool      // it keeps crashing, or cannot be killed
+
+	Restarts   uint64 // after exits that the node had not asked for, and failed starts
+	LastExit   string // how the last of these ended; "" if none has
+	LastExitAt time.Time
+	LastOutput string // the end of what it had printed by then
+
+	DroppedLines uint64 // that were not logged
+}
+
+// daemon is one name, through all its processes and reloads. Only its own goroutine calls next and run.
+type daemon struct {
+	name   string
+	owner  children.Owner
+	log    *slog.Logger
+	output *output
+
+	mu      sync.Mutex         // guards the rest
+	spec    *Spec              // nil: it is no longer wanted
+	outdate context.CancelFunc // ends the context that next has returned
+	shown   Status
+	crashes crashes
+}
+
+func newDaemon(name string, owner children.Owner, log *slog.Logger) *daemon {
+	log = log.With("daemon", name)
+	return &daemon{
+		name: name, owner: owner, log: log, output: &output{log: log, now: time.Now},
+		outdate: func() {}, shown: Status{Name: name, State: Waiting},
+	}
+}
+
+// want stops the process that runs. The next one starts from spec, unless that is nil.
+func (d *daemon) want(spec *Spec) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.spec = spec
+	d.outdate()
+}
+
+// next returns what is wanted now, and a context that ends at the next call of want.
+func (d *daemon) next() (spec *Spec, wanted context.Context) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.crashes = 0 // the reload may have brought the fix
+	wanted, d.outdate = context.WithCancel(context.Background())
+	return d.spec, wanted
+}
+
+// run runs one process until it exits or wanted ends, and returns the pause before the next. By then its descendants
+// are gone too, unless grace has ended and they cannot be killed.
+func (d *daemon) run(wanted, grace context.Context, spec *Spec) (pause time.Duration) {
+	p, err := start(d.owner, spec, d.output)
+	if err != nil {
+		return d.ended(exit{how: "it could not be started: " + err.Error()})
+	}
+	began := time.Now()
+	d.show(func(s *Status) { s.State, s.PID, s.StartedAt = Running, p.pid, began })
+	d.log.Info("a daemon was started", "pid", p.pid)
+
+	byItself := wake.Wait(wanted, p.exited)
+	lived := time.Since(began)
+	d.stop(grace, p, spec)
+	printed := p.release()
+	d.show(func(s *Status) { s.State, s.PID, s.StartedAt, s.Failing = Waiting, 0, time.Time{}, false })
+
+	if !byItself {
+		d.log.Info("a daemon was stopped", "pid", p.pid)
+		return 0
+	}
+	return d.ended(exit{how: hosts.ExitReason(p.state, ""), well: p.endedWell(), lived: lived, printed: printed})
+}
+
+// stop ends a process and its descendants: by the stop signal, and after the time-out by SIGKILL.
+func (d *daemon) stop(grace context.Context, p *process, spec *Spec) {
+	d.show(func(s *Status) { s.State = Stopping })
+	p.family.Signal(spec.StopSignal)
+
+	limited, cancel := context.WithTimeout(grace, spec.StopTimeout)
+	defer cancel()
+	if p.family.Wait(limited) {
+		return
+	}
+
+	limit := "its stop_timeout"
+	if grace.Err() != nil {
+		limit = "the node's time to stop"
+	}
+	d.log.Warn("a daemon has not stopped within "+limit+", and is killed", "pid", p.pid)
+	killUntilGone(grace, p.family.Kill, func(left []int) {
+		d.log.Error("processes of a daemon cannot be killed, and it does not start again before they end", "pids", left)
+		d.show(func(s *Status) {
+			s.Failing, s.LastExit, s.LastExitAt = true, fmt.Sprintf("process %d cannot be killed", left[0]), time.Now()
+		})
+	})
+}
+
+// ended records an exit that the node has not asked for, and returns the pause before the next start.
+func (d *daemon) ended(e exit) (pause time.Duration) {
+	d.mu.Lock()
+	d.crashes = d.crashes.after(e)
+	pause = d.crashes.pause()
+	d.shown.Restarts++
+	d.shown.LastExit, d.shown.LastExitAt, d.shown.LastOutput = e.how, time.Now(), e.printed
+	d.mu.Unlock()
+
+	if e.isCrash() {
+		d.log.Error("a daemon has crashed, and is restarted after a pause", "by", e.how, "pause", pause)
+	} else {
+		d.log.Info("a daemon has exited, and is restarted")
+	}
+	return pause
+}
+
+func (d *daemon) show(change func(*Status)) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	change(&d.shown)
+}
+
+func (d *daemon) status() Status {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	s := d.shown
+	s.DroppedLines = d.output.dropped.Load()
+
+	steady := !s.StartedAt.IsZero() && time.Since(s.StartedAt) >= steadyAfter
+	s.Failing = s.Failing || d.crashes >= manyCrashes && !steady
+	return s
+}
