@@ -35,7 +35,8 @@ func (p *Plan) program(cfg *config.Config, s *config.Schedule) *workers.Program 
 	if s.Script != "" {
 		run.Args = []string{p.PHP[0], p.PHP[1], s.Script}
 	} else {
-		run.Args = p.shell(s.Command)
+		// With a trap the shell waits for its program, so the program has time to clean up.
+		run.Args = p.shell(`trap "exit 143" TERM; ` + s.Command)
 	}
 	return run
 }

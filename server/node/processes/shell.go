@@ -10,8 +10,7 @@ import (
 
 // shell returns the program and the arguments that run a line of the configuration.
 func (p *Plan) shell(command string) []string {
-	// With a trap the shell waits for its program, so the program has time to clean up.
-	line := `trap "exit 143" TERM; ` + p.PogodFunction + command
+	line := p.PogodFunction + command
 	if !p.HasPHP {
 		return []string{"/bin/sh", "-c", line}
 	}
