@@ -49,7 +49,7 @@ func OwnerOf(dir string) (Owner, error) {
 
 // Kill kills all families of the owner, also those of its earlier starts. See Family.Kill.
 func (o Owner) Kill(ctx context.Context) (left []int) {
-	return killAll(ctx, func(p process) bool { return Owner(p.rssLimit/kibibyte>>guardBits) == o })
+	return killAll(ctx, func(p process) bool { return Owner(p.rssLimit/kibibyte>>guardBits) == o && p.isOurs() })
 }
 
 // Family is a program and all its descendants, also those that leave its process group or lose their parent. They are
@@ -115,7 +115,7 @@ func (f *Family) Release() { f.group.Release() }
 
 // has also knows a process that has changed its limit, as long as that stays in the group.
 func (f *Family) has(p process) bool {
-	return p.pid != f.group.id() && (p.rssLimit == f.mark*kibibyte || p.group == f.group.id())
+	return p.pid != f.group.id() && (p.group == f.group.id() || p.rssLimit == f.mark*kibibyte && p.isOurs())
 }
 
 func killAll(ctx context.Context, wanted func(process) bool) (left []int) {

@@ -2,8 +2,11 @@ package children
 
 import (
 	"bytes"
+	"errors"
 	"strconv"
 	"strings"
+
+	"golang.org/x/sys/unix"
 )
 
 // process is what /proc/PID/stat says. Every user may read that.
@@ -43,6 +46,10 @@ func readProcess(pid int) process {
 	p.rssLimit, _ = strconv.ParseUint(fields[rssLimitField], 10, 64)
 	return p
 }
+
+// isOurs reports whether this user may signal the process. Anybody can read a mark, so that of another user's process
+// proves nothing, and must not keep a daemon from starting.
+func (p process) isOurs() bool { return !errors.Is(unix.Kill(p.pid, 0), unix.EPERM) }
 
 // mostListings bounds find on a machine where processes come and go all the time.
 const mostListings = 20
