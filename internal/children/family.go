@@ -16,8 +16,8 @@ import (
 	"pogod/internal/wake"
 )
 
-// A daemon's processes carry a mark too, in RLIMIT_RSS, which Linux ignores as well. RLIMIT_LOCKS would not do: a daemon
-// that takes jobs overwrites that. The shell sets this limit in KiB, and a mark has 53 bits:
+// A daemon's processes carry a mark too, in RLIMIT_RSS, which Linux ignores as well. RLIMIT_LOCKS would not do: a
+// daemon that takes jobs overwrites that. The shell sets this limit in KiB, and a mark has 53 bits:
 //
 //	1 | the Owner, 30 bits | the process id of the family's guard, 22 bits
 //
@@ -35,7 +35,8 @@ const pollEvery = 10 * time.Millisecond
 // Owner identifies a node on its machine, through all its starts.
 type Owner uint64
 
-// OwnerOf returns the Owner of the node that has locked a directory. The path would not do: nodes in containers share it.
+// OwnerOf returns the Owner of the node that has locked a directory. It does not follow from the path, which nodes in
+// containers share.
 func OwnerOf(dir string) (Owner, error) {
 	var stat unix.Stat_t
 	if err := unix.Stat(dir, &stat); err != nil {

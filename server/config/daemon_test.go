@@ -32,7 +32,8 @@ func TestTheNumberOfDaemonsIsLimited(t *testing.T) {
 		fmt.Fprintf(&text, "[[daemon]]\nname = 'd%d'\ncommand = 'x'\n", i)
 	}
 
-	_, err := build(Options{File: "f", Dir: "/srv", Env: vars{}.lookup}, &document{name: "f", data: []byte(text.String())})
+	file := &document{name: "f", data: []byte(text.String())}
+	_, err := build(Options{File: "f", Dir: "/srv", Env: vars{}.lookup}, file)
 	if err == nil || !strings.HasPrefix(err.Error(), "f:301:3: there may be at most 100 [[daemon]] tables") {
 		t.Error(err)
 	}

@@ -43,7 +43,9 @@ func (d *decoder) document() error {
 
 // section decodes one entry at the top of the file.
 func (d *decoder) section(e *entry) error {
-	lists := map[string]func(*value) error{"worker": d.worker, "pool": d.pool, "schedule": d.schedule, "daemon": d.daemon}
+	lists := map[string]func(*value) error{
+		"worker": d.worker, "pool": d.pool, "schedule": d.schedule, "daemon": d.daemon,
+	}
 	if decodeOne, ok := lists[e.key]; ok {
 		if !e.val.isTables() {
 			return d.doc.fault(e.at, "%q is a list of tables, not %s: write [[%s]]", e.key, e.val.kind, e.key)

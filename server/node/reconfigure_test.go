@@ -47,7 +47,8 @@ func derived(t *testing.T, c *config.Config) string {
 		Cluster     config.Cluster
 	}{
 		plan.Sets(c), c.PHP.Fork, plan.Workers(c), plan.TaskPools(c), plan.Daemons(c), definitions.Of(c),
-		c.PHP.KillGrace, c.PHP.Watch, c.Node, c.Admin.Tokens, c.Notices, c.Queue.IsParked("default"), c.Web.HTTPS, c.Cluster,
+		c.PHP.KillGrace, c.PHP.Watch, c.Node, c.Admin.Tokens, c.Notices, c.Queue.IsParked("default"),
+		c.Web.HTTPS, c.Cluster,
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -174,7 +174,8 @@ func TestNotesKeepTheirOrder(t *testing.T) {
 	w.level = 1
 	w.notes.Misfit = "a misfit"
 	want := []string{
-		"the disk is slow", api.NoteReload, "daemon ssr keeps failing", "queues differ", "the cluster stays at 1", "a misfit",
+		"the disk is slow", api.NoteReload, "daemon ssr keeps failing", "queues differ",
+		"the cluster stays at 1", "a misfit",
 	}
 	if got := w.notes.Notes(); !slices.EqualFunc(got, want, strings.Contains) {
 		t.Errorf("%q", got)

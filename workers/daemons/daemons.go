@@ -5,7 +5,6 @@ import (
 	"log/slog"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -122,8 +121,8 @@ func (all *Daemons) Drain(ctx context.Context) (await func()) {
 func (all *Daemons) Status() []Status {
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	sorted := slices.SortedFunc(maps.Values(all.byName), func(a, b *daemon) int { return strings.Compare(a.name, b.name) })
-	return lists.Map(sorted, (*daemon).status)
+	names := slices.Sorted(maps.Keys(all.byName))
+	return lists.Map(names, func(name string) Status { return all.byName[name].status() })
 }
 
 // keep runs a daemon for as long as it is wanted.

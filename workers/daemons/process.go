@@ -51,7 +51,9 @@ func start(owner children.Owner, spec *Spec, out *output) (*process, error) {
 		return nil, errors.Join(err, r.Close())
 	}
 
-	p := &process{pid: cmd.Process.Pid, family: family, exited: make(chan struct{}), pipe: r, printed: make(chan string, 1)}
+	p := &process{
+		pid: cmd.Process.Pid, family: family, exited: make(chan struct{}), pipe: r, printed: make(chan string, 1),
+	}
 	go func() { p.printed <- out.copy(r) }() // ended by release
 
 	go func() { // ended with the command
