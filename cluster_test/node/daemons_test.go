@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -53,6 +55,17 @@ func linkRelease(t *testing.T, dir, name string) string {
 		t.Fatal(err)
 	}
 	return release
+}
+
+// asGuest returns the status that a caller without a token gets.
+func asGuest(t *testing.T, n *harness.Node) string {
+	t.Helper()
+	res, err := http.Get("http://" + n.Admin + "/status")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer res.Body.Close()
+	return string(harness.Must(io.ReadAll(res.Body)))
 }
 
 func sendSignal(t *testing.T, pid int, signal syscall.Signal) {
@@ -195,8 +208,9 @@ func TestAFailingDaemonIsPlainToSee(t *testing.T) {
 
 	doctor, _ := n.Command("doctor").Output() // it fails, for it finds problems
 	for shown, wanted := range map[string][]string{
-		n.Run("status"): {"daemon typo keeps failing", "DAEMON", "exit code 127", "later: no such file or directory"},
+		n.Run("status"): {"daemon typo keeps failing", "exit code 127", "no-such-program", "later: no such file"},
 		string(doctor):  {"daemon unruly keeps failing: exit code 3"},
+		string(harness.Must(n.Get(t.Context(), "/api/v1/nodes"))): {`"name":"typo"`, "no-such-program"},
 		string(harness.Must(n.Get(t.Context(), "/metrics"))): {
 			`pogod_daemon_failing{daemon="typo"} 1`, `pogod_daemon_running{daemon="lost"} 0`,
 		},
@@ -206,6 +220,10 @@ func TestAFailingDaemonIsPlainToSee(t *testing.T) {
 				t.Errorf("%q is not in\n%s", want, shown)
 			}
 		}
+	}
+
+	if !strings.Contains(asGuest(t, n), `"last_output":"(not shown without a token)"`) {
+		t.Error("a guest sees what a daemon has printed")
 	}
 
 	if err := os.Mkdir(filepath.Join(n.Home, "later"), 0o700); err != nil {

@@ -40,6 +40,8 @@ type Report struct {
 	Cut       bool           `json:"cut"` // there are more workers, processes or pools than a report can hold
 
 	Usage *Usage `json:"usage,omitempty"` // absent from an older node
+
+	Daemons []Daemon `json:"daemons,omitempty"` // sorted by name; absent if it has none
 }
 
 // StorageReport is a part of Storage.

@@ -34,6 +34,7 @@ func WithoutOutput(st *Status) *Status {
 	shown := *st
 	shown.Workers, shown.Pools = slices.Clone(st.Workers), slices.Clone(st.Pools)
 	shown.PHP.Hosts = slices.Clone(st.PHP.Hosts)
+	shown.Daemons = slices.Clone(st.Daemons)
 
 	for i := range shown.Workers {
 		hide(&shown.Workers[i].LastError)
@@ -43,6 +44,9 @@ func WithoutOutput(st *Status) *Status {
 	}
 	for i := range shown.PHP.Hosts {
 		hide(&shown.PHP.Hosts[i].LastExit)
+	}
+	for i := range shown.Daemons {
+		hide(&shown.Daemons[i].LastOutput)
 	}
 	hide(&shown.PHP.ReloadError)
 	hide(&shown.Web.LastError)

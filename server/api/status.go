@@ -206,6 +206,7 @@ type Daemon struct {
 	Restarts   uint64     `json:"restarts"`     // after it exited by itself, or did not start; reloads do not count
 	LastExit   string     `json:"last_exit"`    // how the last of these ended; "" if none has
 	LastExitAt *time.Time `json:"last_exit_at"` // null if none has
+	LastOutput string     `json:"last_output"`  // the last 2,000 bytes that it had printed; shown only with a role
 
 	DroppedLines uint64 `json:"dropped_lines"` // of its output, which were too many for the log
 }

@@ -11,7 +11,8 @@ func (ps *Processes) daemons() []api.Daemon { return lists.Map(ps.Daemons(), dae
 func daemonDoc(d daemons.Status) api.Daemon {
 	return api.Daemon{
 		Name: d.Name, State: string(d.State), PID: d.PID, StartedAt: timeOrNil(d.StartedAt), Failing: d.Failing,
-		Restarts: d.Restarts, LastExit: d.LastExit, LastExitAt: timeOrNil(d.LastExitAt), DroppedLines: d.DroppedLines,
+		Restarts: d.Restarts, LastExit: d.LastExit, LastExitAt: timeOrNil(d.LastExitAt), LastOutput: d.LastOutput,
+		DroppedLines: d.DroppedLines,
 	}
 }
 

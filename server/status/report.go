@@ -35,7 +35,7 @@ func (rs *Reports) Own() (*api.Report, error) {
 			LowSpace: s.LowSpace, SyncMedianMS: s.Syncs.MedianMS, Slow: s.Syncs.Slow,
 		},
 		Workers: n.Processes.workerReports(), Pools: n.Processes.pools(), Web: n.Processes.web(),
-		Hub:   n.Hub.doc(),
+		Hub: n.Hub.doc(), Daemons: n.Processes.daemons(),
 		Usage: bench.ReadUsage(time.Since(rs.Node.StartedAt), &s.Syncs),
 	}
 	if why := api.WithOutput(n.Readiness.Ready()); why != nil {
@@ -71,12 +71,13 @@ func encodeWithin(r *api.Report, bytes int) ([]byte, error) {
 	}
 }
 
-// mostListed is how many processes, workers, pools and notes a report lists, of each.
+// mostListed is how many processes, workers, pools, daemons and notes a report lists, of each.
 const mostListed = 1000
 
 func cutReport(r *api.Report, most int) {
 	r.Workers = firstOf(r.Workers, most, &r.Cut)
 	r.Pools = firstOf(r.Pools, most, &r.Cut)
+	r.Daemons = firstOf(r.Daemons, most, &r.Cut)
 	r.Notes = firstOf(r.Notes, most, &r.Cut)
 	for i := range r.Workers {
 		r.Workers[i].List = firstOf(r.Workers[i].List, most, &r.Cut)

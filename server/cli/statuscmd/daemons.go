@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"pogod/internal/terminal"
 	"pogod/server/api"
 	"pogod/server/cli/view"
 )
@@ -23,6 +24,12 @@ func daemons(w io.Writer, list []api.Daemon, now time.Time, p view.Paint) {
 		})
 	}
 	view.Table(w, p, []string{"DAEMON", "STATE", ">PID", ">UP", ">RESTARTS", "LAST EXIT"}, rows)
+
+	for _, d := range list {
+		if d.Failing {
+			lastError(w, "daemon "+terminal.Line(d.Name)+" printed", view.LastLine(d.LastOutput), d.LastExitAt, now, p)
+		}
+	}
 }
 
 func daemonState(d *api.Daemon) view.Cell {

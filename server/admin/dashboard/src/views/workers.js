@@ -7,6 +7,7 @@ import { html } from "../parts/html.js";
 import { Badge, Card, Empty, Heading, Match, Missing, Name, Note, When } from "../parts/layout.js";
 import { Table } from "../parts/table.js";
 import { titleOf } from "./cluster.js";
+import { Daemons } from "./daemons.js";
 import { countRemote, RemoteWorkers } from "./remoteworkers.js";
 import { ProcessPlots, scales, scalingOf } from "./scaling.js";
 
@@ -34,7 +35,8 @@ export function Workers({ params, overview }) {
 }
 
 /** @param {Api.NodeView} node @returns {boolean} */
-const runsNothing = ({ report }) => !!report && !report.web.mode && report.workers.length + report.pools.length === 0;
+const runsNothing = ({ report }) =>
+	!!report && !report.web.mode && !report.daemons && report.workers.length + report.pools.length === 0;
 
 /** @param {{node: Api.NodeView, withRemote: boolean}} props @returns {Drawn} */
 function OfNode({ node, withRemote }) {
@@ -62,6 +64,7 @@ function OfNode({ node, withRemote }) {
 			${steady.map((worker) => html`<${Worker} key=${worker.name} worker=${worker} />`)}
 		</div>
 		<${Others} report=${report} />
+		<${Daemons} daemons=${report.daemons} />
 		${passing.length > 0 && html`<${Card} title="Runs of schedules, and workers that pogod has not started">
 			<${Processes} label="Other processes" list=${passing} />
 		<//>`}
