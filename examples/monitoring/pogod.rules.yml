@@ -52,6 +52,13 @@ groups:
         annotations:
           summary: "Worker {{ $labels.worker }} at {{ $labels.instance }} does nothing"
           next: "pogod php status"
+      - alert: PogodDaemonFailing
+        expr: pogod_daemon_failing == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Daemon {{ $labels.daemon }} at {{ $labels.instance }} keeps crashing"
+          next: "pogod status"
       - alert: PogodQueueUnserved
         expr: max by (queue) (pogod_cluster_queue_unserved) == 1
         for: 1m

@@ -27,6 +27,7 @@ tests:
         values: '0+1x2000'
       - { series: 'pogod_web_failures_total{job="pogod", instance="node1:8082"}', values: '0+10x2000' }
       - { series: 'pogod_cluster_backup_overdue{job="pogod", instance="node1:8082"}', values: '1x2000' }
+      - { series: 'pogod_daemon_failing{job="pogod", instance="node1:8082", daemon="ssr"}', values: '1x2000' }
       - { series: 'pogod_disk_failed{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_disk_low_space{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_disk_slow{job="pogod", instance="node1:8082"}', values: '1x2000' }
@@ -85,6 +86,12 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="PogodWorkerStalled", alertstate="firing", severity="critical",
               job="pogod", instance="node1:8082", worker="mail"}'
+            value: 1
+      - expr: ALERTS{alertname="PogodDaemonFailing", alertstate="firing"}
+        eval_time: 3h
+        exp_samples:
+          - labels: 'ALERTS{alertname="PogodDaemonFailing", alertstate="firing", severity="warning",
+              job="pogod", instance="node1:8082", daemon="ssr"}'
             value: 1
       - expr: ALERTS{alertname="PogodQueueUnserved", alertstate="firing"}
         eval_time: 3h

@@ -45,10 +45,11 @@ func derived(t *testing.T, c *config.Config) string {
 		Parked      bool
 		HTTPS       config.HTTPS
 		Cluster     config.Cluster
+		OnWorker    []workers.Worker
 	}{
 		plan.Sets(c), c.PHP.Fork, plan.Workers(c), plan.TaskPools(c), plan.Daemons(c), definitions.Of(c),
 		c.PHP.KillGrace, c.PHP.Watch, c.Node, c.Admin.Tokens, c.Notices, c.Queue.IsParked("default"),
-		c.Web.HTTPS, c.Cluster,
+		c.Web.HTTPS, c.Cluster, (&processes.Plan{HasPHP: true, IsWorker: true}).Workers(c),
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -120,7 +121,7 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 	dir := t.TempDir()
 	needs := map[string]string{ // another key beside it
 		"[[schedule]] processes": "command = 'true'\n", "[[schedule]] env": "command = 'true'\n",
-		"[[schedule]] unique_for": "unique_key = 'k'\n",
+		"[[schedule]] unique_for": "unique_key = 'k'\n", "[[schedule]] voters_only": "command = 'true'\n",
 	}
 	tables := []string{
 		"[node]", "[php]", "[web]", "[queue]", "[[worker]]", "[[pool]]", "[[schedule]]", "[notices]", "[admin]",
