@@ -19,6 +19,7 @@ import (
 // constant, or the name of its type after a colon.
 var constants = map[string]string{
 	"cron":                      `:CatchUp|:Overlap|:Outcome|Slot`,
+	"cron/scheduled":            `:Kind|:Outcome`,
 	"server/cluster":            `:op|:class|\w+File`,
 	"server/cluster/identity":   `Proto\w+|\w+File|folder|unfinished|tokenPrefix`,
 	"internal/command":          `:Op|:Cause|:Lag|:Code|:Flags|tag[A-Z]\w*|RunQueues`,

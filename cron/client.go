@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"pogod/cron/scheduled"
 	"pogod/internal/command"
 )
 
@@ -65,6 +66,8 @@ type Status struct {
 	FailingSince time.Time // zero: no run has failed since the last successful one
 
 	Uncomputable string // why this node cannot compute the slots; "": it can
+
+	Tasks scheduled.Counts // only All sets it
 }
 
 // Delay is how long after each slot its job is due: a fixed fraction of the schedule's jitter.
@@ -107,7 +110,9 @@ func (s *State) All() []Status {
 	all := make([]Status, 0, len(s.byID))
 	byName := func(a, b *schedule) int { return cmp.Compare(a.name(), b.name()) }
 	for _, x := range slices.SortedFunc(slices.Values(s.line), byName) {
-		all = append(all, x.status())
+		status := x.status()
+		status.Tasks = s.Tasks.Counts(x.id)
+		all = append(all, status)
 	}
 	return all
 }

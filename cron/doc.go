@@ -1,6 +1,7 @@
 // Package cron has the schedules: a pure, deterministic state machine over a transaction (State),
 // the commands that a leader must propose for it (Planner), and the typed client of the node
-// (Client). The subpackage slots says when a schedule is due.
+// (Client). The subpackage slots says when a schedule is due, and scheduled has the tasks that a
+// framework runs inside a schedule.
 //
 // Each schedule has one next slot:
 //

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"pogod/cron/scheduled"
 	"pogod/internal/command"
 )
 
@@ -43,6 +44,9 @@ type Queues interface {
 // State is the state machine. It is not safe for concurrent use, except for Next: raftfsm calls it
 // under its lock. All schedules are in memory; Flush writes those that changed, before each commit.
 type State struct {
+	// Tasks is the state machine of the schedules' tasks, which a Status counts. Its registration sets it.
+	Tasks *scheduled.State
+
 	byID     map[string]*schedule
 	byNumber map[uint64]*schedule
 	line     line // all schedules, the next due one first
@@ -96,7 +100,7 @@ type miss struct {
 
 // NewState returns an empty state.
 func NewState() *State {
-	s := &State{}
+	s := &State{Tasks: scheduled.NewState(nil)}
 	s.reset()
 	return s
 }

@@ -117,6 +117,11 @@ func (g *generator) playEntry(e plannedEntry) {
 		commands = append(commands, g.move()...)
 	}
 
+	g.draw(e.seed + 3) // a report comes beside the moves, so that it takes no turn from the rare ones
+	if g.sometimes("scheduled tasks", 8) {
+		commands = append(commands, g.reportTasks()...)
+	}
+
 	g.draw(e.seed + 2)
 	if lag == command.EndsLag {
 		commands = append(commands, command.Command{Op: command.SetTime, Time: g.now + int64(g.below(20_000))})

@@ -88,6 +88,7 @@ func (f *FSM) fitSchedules(own map[string]string) (done fitting, err error) {
 		f.stopOnError(err) // or Close would commit half of it
 		return done, err
 	}
+	f.cron.Tasks.Prune()
 
 	d := f.queue.Definitions()
 	d.Schedules = next

@@ -12,7 +12,7 @@ import (
 // machines are the state machines, in the order of their levels. Every hook is called in this order, which is
 // therefore part of the replicated rules. A further state machine is one more registration here: replication, Ticks,
 // snapshots, backups and recovery follow from it.
-var machines = []machine{queues, schedules, locksAndValues, secrets, backups}
+var machines = []machine{queues, schedules, locksAndValues, secrets, backups, scheduledTasks}
 
 // machine is the registration of a state machine.
 type machine struct {
@@ -20,7 +20,7 @@ type machine struct {
 	// earlier pogod would lack.
 	level uint64
 
-	commands []command.Op // only this machine applies them; internal/command has their numbers and fields
+	commands []command.Op // a later machine that lists one too gets it if this one has accepted it
 	pushes   []command.Op // those of them that add jobs to their Queue; see Pushes
 
 	// open creates the empty state for an FSM, and returns the hooks that work on it.

@@ -75,6 +75,7 @@ var runOutcomes = map[queue.Outcome]cron.Outcome{
 // runEnded tells a schedule that its job has ended.
 func (f *FSM) runEnded(j *queue.Job, how queue.Outcome, startedAt int64) {
 	f.cron.Ended(j.Schedule, cron.Run{Job: j.ID, StartedAt: startedAt, EndedAt: f.now, Outcome: runOutcomes[how]})
+	f.endTasksOf(j, how)
 }
 
 // Schedules calls g with the schedules and the cluster time in unix milliseconds. g must be quick:

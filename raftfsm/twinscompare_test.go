@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"pogod/cron"
+	tasks "pogod/cron/scheduled"
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/kv"
@@ -128,10 +129,24 @@ func (r *replica) sights() []sight {
 	}
 	r.must(f.Schedules(func(s *cron.State, _ int64) { all = append(all, sight{"the status of schedules", s.All()}) }))
 
+	all = append(all, sight{"the list of scheduled tasks", r.scheduledTasks()})
+
 	for _, name := range comparedQueues {
 		all = append(all, r.sightsOfQueue(name)...)
 	}
 	return append(all, r.sightsOfLocks()...)
+}
+
+func (r *replica) scheduledTasks() (all []tasks.History) {
+	client := tasks.Client{Proposer: noProposer{}, Reader: r.fsm}
+	listed, _, err := client.Select(context.Background(), func(*tasks.Status) bool { return true })
+	r.must(err)
+	for _, t := range listed {
+		h, err := client.History(context.Background(), t.ID)
+		r.must(err)
+		all = append(all, h)
+	}
+	return all
 }
 
 func (r *replica) deliveries() (all []queue.Delivery) {

@@ -88,7 +88,7 @@ type Command struct {
 	To          uint64 // RetryAll: Result.To of the first command, 0 in that one; Fire, Skip: the next slot
 	Time        int64  // cluster time, unix milliseconds
 	Options     []byte // Options.Encode; aliases the entry when decoded
-	Items       []byte // a tagged list. PushMany: the payloads; others: ids, as text. Aliases the entry, too
+	Items       []byte // a tagged list. PushMany: payloads; ReportTasks: changes; others: ids. Aliases the entry
 	States      uint64 // DeleteMany: the states in which a job is deleted, a bit for each queue.JobState
 	Tag         string // RetryAll: a tag that the jobs have
 	Text        string // RetryAll: a part of their payloads

@@ -69,6 +69,7 @@
 //	ResumeSchedule  number
 //	RunSchedule     queue, number, from    one more job of a schedule, for that slot; 0: for now
 //	                to                     if set: only while that slot is missed, and this is the next
+//	ReportTasks     key, items             changes of the scheduled tasks of the schedule with that id
 //	Lock            key, payload, delay, number, origin, flags  payload is the owner, and number a ticket
 //	                lease                  if set: it ends with that remote lease
 //	Unlock          key, payload, number, count, flags  only the holder with that ticket or fence (count), unless 0

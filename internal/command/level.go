@@ -131,7 +131,8 @@ var levels = []Features{
 			Lock:       bits(tagLease),
 			ExtendLock: bits(tagLease),
 
-			NoteBackup: bits(tagPayload, tagDelay),
+			NoteBackup:  bits(tagPayload, tagDelay),
+			ReportTasks: bits(tagKey, tagItems),
 		},
 		Options: bits(optionTakesKeyFrom),
 		Rules: bits(

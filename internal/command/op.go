@@ -78,7 +78,8 @@ const (
 
 	Accept Op = 59
 
-	NoteBackup Op = 60
+	NoteBackup  Op = 60
+	ReportTasks Op = 61
 )
 
 // names of the commands, for people.
@@ -131,6 +132,7 @@ var names = map[Op]string{
 	PauseSchedule:  "pause a schedule",
 	ResumeSchedule: "resume a schedule",
 	RunSchedule:    "run a schedule",
+	ReportTasks:    "report scheduled tasks",
 
 	Lock:        "take a lock",
 	Unlock:      "release a lock",

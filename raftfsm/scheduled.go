@@ -1,0 +1,86 @@
+package raftfsm
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"pogod/cron/scheduled"
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/storage"
+)
+
+// scheduledTasks registers package scheduled. It also follows the two commands that resume a schedule, after their
+// own machines have accepted them.
+var scheduledTasks = machine{
+	level:    scheduled.Level,
+	commands: []command.Op{command.ReportTasks, command.ResumeSchedule, command.Resume},
+	open:     openScheduledTasks,
+}
+
+func openScheduledTasks(f *FSM) hooks {
+	s := scheduled.NewState(scheduledWorld{f})
+	f.cron.Tasks = s
+
+	return hooks{
+		apply: func(c *command.Command) (command.Result, error) {
+			if c.Op == command.ReportTasks {
+				return s.Apply(c), nil
+			}
+			s.Resumed(f.resumedBy(c))
+			return command.Result{Code: command.Accepted}, nil
+		},
+		load: s.Load, flush: s.Flush, unwritten: s.Unwritten,
+
+		define: func(*command.Command) (command.Result, error) {
+			s.Prune()
+			return command.Result{Code: command.Accepted}, nil
+		},
+		timeSet:    s.TimeMoved,
+		beginEntry: func(_ command.Lag, _ uint64, gained int64) { s.TimeMoved(gained) },
+	}
+}
+
+// resumedBy returns the id of the schedule whose runs a ResumeSchedule or a Resume lets go on, or "".
+func (f *FSM) resumedBy(c *command.Command) string {
+	if c.Op == command.ResumeSchedule {
+		return f.cron.IDOfNumber(c.Number)
+	}
+	if id, hasRuns := strings.CutPrefix(c.Queue, command.RunQueues); hasRuns && c.Key == "" {
+		return id
+	}
+	return ""
+}
+
+// endTasksOf tells the scheduled tasks that the job of a schedule has ended. Below their level there are none.
+func (f *FSM) endTasksOf(j *queue.Job, how queue.Outcome) {
+	slot, err := time.Parse(time.RFC3339, string(j.Payload))
+	if err != nil { // it is no run of a program
+		return
+	}
+
+	if how == queue.Acked {
+		f.cron.Tasks.RunSucceeded(j.Schedule, slot.UnixMilli())
+		return
+	}
+	why := scheduled.Text{Error: cmp.Or(j.CutOff(), j.Reason, "its run was stopped"), Output: j.Output}
+	f.cron.Tasks.RunFailed(j.Schedule, slot.UnixMilli(), why)
+}
+
+// scheduledWorld implements scheduled.World. mu is held.
+type scheduledWorld struct{ f *FSM }
+
+func (w scheduledWorld) Now() int64 { return w.f.now }
+
+func (w scheduledWorld) Schedule(id string) (name string, paused, ok bool) {
+	name, paused, ok = w.f.cron.Describe(id)
+	return name, paused || w.f.Paused(command.RunQueues+id), ok
+}
+
+func (w scheduledWorld) ScheduleID(name string) (id string, ok bool) { return w.f.cron.IDOfName(name) }
+
+// ViewScheduled implements scheduled.Reader.
+func (f *FSM) ViewScheduled(g func(s *scheduled.State, tx *storage.Tx) error) error {
+	return f.Inspect(func(_ *queue.State, tx *storage.Tx) error { return g(f.cron.Tasks, tx) })
+}
