@@ -14,7 +14,7 @@ import (
 	"pogod/server/api"
 )
 
-// The role app has a route for each PHP function, the list of locks, and no other.
+// The role app has a route for each PHP function, the list of locks, the report of scheduled tasks, and no other.
 func TestRoutesOfApp(t *testing.T) {
 	t.Parallel()
 	want := []string{
@@ -29,7 +29,7 @@ func TestRoutesOfApp(t *testing.T) {
 		"POST /locks/refresh", "GET /kv/value", "POST /kv/set", "POST /kv/add", "POST /kv/increment", "POST /kv/delete",
 		"POST /kv/extend", "POST /kv/clear",
 		"POST /pushes", "POST /outbox/check", "POST /outbox/look", "POST /outbox/push", "POST /outbox/sweep",
-		"POST /outbox/receipts", "POST /outbox/forget",
+		"POST /outbox/receipts", "POST /outbox/forget", "POST /schedules/{schedule}/tasks",
 		"POST /offers", "POST /queues/{queue}/offers/{offer}/accept", "POST /queues/{queue}/offers/{offer}/decline",
 		"GET /queues/{queue}/deliveries/{delivery}/steps", "GET /queues/{queue}/jobs/{job}/steps",
 	}

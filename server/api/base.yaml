@@ -102,6 +102,12 @@ components:
       required: true
       description: The name of a schedule.
       schema: {type: string}
+    task:
+      name: task
+      in: path
+      required: true
+      description: The id of a scheduled task, such as 5f2a90c41be7.
+      schema: {type: string}
     app:
       name: app
       in: path
@@ -124,7 +130,7 @@ components:
       content: &problem
         application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}
     NotFound:
-      description: There is no such queue, job, schedule, app or outbox.
+      description: There is no such queue, job, schedule, scheduled task, app or outbox.
       content: *problem
     Conflict:
       description: This is not possible in the present state. detail says why.
@@ -172,7 +178,7 @@ components:
       properties:
         kind:
           enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures,
-            outbox_trouble, backup_overdue]
+            outbox_trouble, backup_overdue, scheduled_task_trouble]
 
     # Members that have no fixed type in Go.
     Signal: {properties: {value: {type: [object, array, string, number, boolean, 'null']}}}

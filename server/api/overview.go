@@ -53,6 +53,8 @@ type Overview struct {
 	Outboxes outboxes.List       `json:"outboxes"` // the first ten of them
 
 	Backup *Backup `json:"backup"` // the last good one; null before the first
+
+	TroubledTasks TroubledTasks `json:"troubled_tasks"`
 }
 
 // OverviewNode is the node that answers.
@@ -136,7 +138,7 @@ type NoticeList struct {
 // Notice is an incident that is not over.
 type Notice struct {
 	Kind    string    `json:"kind"`
-	Subject string    `json:"subject"` // a queue, a schedule, a node or an outbox; "": the summary of those beyond five
+	Subject string    `json:"subject"` // such as a queue, a schedule or a node; "": the summary of those beyond five
 	Since   time.Time `json:"since"`
 	Text    string    `json:"text"` // plain text
 }

@@ -5,6 +5,7 @@ import (
 	"io"
 	"time"
 
+	"pogod/cron/scheduled"
 	"pogod/internal/clock"
 	"pogod/queue/outbox"
 	"pogod/queue/search"
@@ -68,6 +69,7 @@ func (n *node) connectAdmin() {
 		return https.Catalog{Settings: settings, Vault: vault.NewClient(n.proposer, state), Now: state.Now}
 	}
 	pages := &survey.Pages{Members: n.members.List, Own: n.history.History.Pages, Others: n.questions}
+	tasks := scheduled.Client{Proposer: n.proposer, Reader: state}
 	n.incidents = notices.NewWatcher(notices.Config{
 		Queues: n.queue, Schedules: n.cron.All, Counter: state.Counter, Leading: n.leader.Leading, Log: n.log,
 		Parked:       n.status.Queues.IsParked,
@@ -76,6 +78,8 @@ func (n *node) connectAdmin() {
 		Pages:        pages.PagesWithin,
 		Outboxes:     n.outboxes.Last,
 		OldBackup:    subjects.Backups.Overdue,
+
+		TroubledTasks: tasks.Troubled,
 	})
 	n.benchQueues = &bench.QueueKeeper{
 		State: state, Edit: n.editor.Edit, Client: n.queue, Leading: n.leader.Leading,
@@ -90,7 +94,7 @@ func (n *node) connectAdmin() {
 		Running: n.inquiries, OutboxCalls: outbox.New(n.queue), Outboxes: n.outboxes,
 		Polls: n.remote, Leases: n.queue.Remote, Steps: n.queue,
 
-		Cron: n.cron, Timetable: status.Timetable{Cron: n.cron, Jobs: n.queue},
+		Cron: n.cron, Timetable: status.Timetable{Cron: n.cron, Jobs: n.queue}, ScheduledTasks: tasks,
 		Store: n.kv, LockList: survey.Locks{Client: n.kv, Time: subjects.Time, Holders: n.inquiries},
 		Apps:    status.Apps{Hub: n.sockets.hub, AppIDs: appIDs(n.cfg)},
 		Catalog: func() handlers.Catalog { return catalog() },
@@ -98,7 +102,7 @@ func (n *node) connectAdmin() {
 		Shared: &handlers.Shared{}, Pages: pages, JobHistory: n.history.History,
 		Views: &status.Views{
 			Status: n.status, State: state, LastWrite: n.proposer.LastIndex, Jobs: n.queue, Cron: n.cron, KV: n.kv,
-			Incidents: n.incidents, Pages: pages.PagesWithin,
+			Tasks: tasks, Incidents: n.incidents, Pages: pages.PagesWithin,
 		},
 
 		Members: survey.Peers{

@@ -33,7 +33,7 @@ func ScheduleDoc(s cron.Status) api.Schedule {
 		LastMissed: timeOrNil(s.LastMissed), MissedReason: s.MissedReason,
 		ID: s.ID, JitterMS: s.Delay().Milliseconds(), Skipped: s.Skipped,
 		Failed: s.Failed, FailingSince: timeOrNil(s.FailingSince), Uncomputable: s.Uncomputable,
-		BackfillFrom: timeOrNil(s.Unfilled),
+		BackfillFrom: timeOrNil(s.Unfilled), Tasks: s.Tasks.Total, TroubledTasks: s.Tasks.Troubled,
 	}
 
 	if s.LastEnded.Outcome != cron.Open {

@@ -1,11 +1,13 @@
 package status
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
 
 	"pogod/cron"
+	"pogod/cron/scheduled"
 	"pogod/internal/command"
 	"pogod/internal/lists"
 	"pogod/kv"
@@ -29,6 +31,7 @@ type Views struct {
 	LastWrite func() uint64 // the entry of the last write of this node's own callers
 	Jobs      *client.Client
 	Cron      *cron.Client
+	Tasks     scheduled.Client
 	KV        *kv.Client
 	Incidents *notices.Watcher
 	Pages     func(ctx context.Context, last time.Duration) traffic.RecentPages
@@ -70,11 +73,14 @@ type Situation struct {
 	Locks     bool
 	Limits    bool
 	Backup    *api.Backup
+
+	TroubledTasks []scheduled.Status
 }
 
 // Situation returns what the overview needs beyond queues and members. Call it after QueuesSeen.
 func (v *Views) Situation() (Situation, error) {
 	schedules, err := Schedules(v.State)
+	troubled, tasksErr := v.Tasks.Troubled()
 	return Situation{
 		Node: api.OverviewNode{
 			ID: v.Status.Node.ID, Name: v.Status.Subjects.Members.Name(), Mode: v.Status.Current().Node.Mode,
@@ -83,8 +89,8 @@ func (v *Views) Situation() (Situation, error) {
 		Unserved: v.Status.Subjects.Unserved.List(), Schedules: schedules,
 		Names: v.State.Features().Follows(command.JobsDescribed), Locks: v.KV.Available() == nil,
 		Limits: v.State.Features().Commands[command.SetLimits] != 0,
-		Backup: v.Status.Subjects.Backups.Doc(),
-	}, err
+		Backup: v.Status.Subjects.Backups.Doc(), TroubledTasks: troubled,
+	}, cmp.Or(err, tasksErr)
 }
 
 // Upcoming says in which steps from a time on each schedule has a slot to come, sorted by name.

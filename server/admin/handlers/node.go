@@ -38,6 +38,8 @@ type Node struct {
 	Leases Leases
 	Steps  Steps
 
+	ScheduledTasks ScheduledTasks
+
 	Cron      Cron
 	Timetable Timetable
 	Store     Store
@@ -96,6 +98,7 @@ func (n *Node) Handlers() []call.Handler {
 		steps{n.Leases, n.Steps}.handlers(),
 
 		schedules{n.Cron, n.Timetable, n.Views, n.Shared}.handlers(),
+		scheduledTasks{n.ScheduledTasks}.handlers(),
 		backfills{n.Cron, n.Timetable, n.CatchUp}.handlers(),
 		(&locks{store: n.Store, held: n.LockList, leases: n.Leases, leaving: n.Leaving}).handlers(),
 		values{n.Store}.handlers(),

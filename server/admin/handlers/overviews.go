@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"pogod/cron/scheduled"
 	"pogod/internal/lists"
 	"pogod/server/admin/call"
 	"pogod/server/api"
@@ -106,6 +107,7 @@ func (h overviews) overview(c *call.Call) (call.JSON[api.Overview], error) {
 		countQueues(&doc, queues.byName)
 		countNodes(&doc, nodes.all)
 		countSchedules(&doc, here.Schedules)
+		countTasks(&doc, here.TroubledTasks)
 		return doc, freshFor, err
 	})
 }
@@ -183,4 +185,9 @@ func countSchedules(o *api.Overview, all []api.Schedule) {
 			o.Schedules.Failing = append(o.Schedules.Failing, all[i].Name)
 		}
 	}
+}
+
+func countTasks(o *api.Overview, troubled []scheduled.Status) {
+	first := troubled[:min(len(troubled), mostNamed)]
+	o.TroubledTasks = api.TroubledTasks{First: lists.Map(first, status.ScheduledTaskDoc), Total: len(troubled)}
 }

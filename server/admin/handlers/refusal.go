@@ -8,6 +8,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"pogod/cron"
+	"pogod/cron/scheduled"
 	"pogod/internal/command"
 	"pogod/kv"
 	"pogod/queue"
@@ -32,7 +33,8 @@ func refusal(subject string, err error) *call.Problem {
 	status, advice := fasthttp.StatusServiceUnavailable, ""
 	switch {
 	case isAny(err, queue.ErrUnknownQueue, queue.ErrUnknownJob, queue.ErrNoJob, cron.ErrUnknown),
-		isAny(err, queue.ErrNotCompleted, queue.ErrNotEnded, queue.ErrNoReceiver, queue.ErrNoOutbox):
+		isAny(err, queue.ErrNotCompleted, queue.ErrNotEnded, queue.ErrNoReceiver, queue.ErrNoOutbox),
+		isAny(err, scheduled.ErrUnknown, scheduled.ErrNoSchedule):
 		status = fasthttp.StatusNotFound
 	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused),
 		isAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate, outboxes.ErrInUse),
@@ -46,7 +48,7 @@ func refusal(subject string, err error) *call.Problem {
 	case isAny(err, queue.ErrPayloadTooLarge, client.ErrTooMany, command.ErrTooLarge, queue.ErrStepLimit),
 		isAny(err, client.ErrStepPushesTooMany):
 		status = fasthttp.StatusRequestEntityTooLarge
-	case isAny(err, queue.ErrPayloadNotUTF8, cron.ErrRange):
+	case isAny(err, queue.ErrPayloadNotUTF8, cron.ErrRange, scheduled.ErrInvalid):
 		status = fasthttp.StatusBadRequest
 
 	case isAny(err, command.ErrOutcomeUnknown):

@@ -30,8 +30,8 @@ node. Each schedule is defined by a [[schedule]] in pogod.toml.`,
   pogod cron run report`,
 	}
 
-	return console.Group(cmd, lsCommand(con), nextCommand(con), historyCommand(con),
-		runCommand(con), backfillCommand(con), pauseCommand(con), resumeCommand(con))
+	return console.Group(cmd, lsCommand(con), nextCommand(con), historyCommand(con), tasksCommand(con),
+		runCommand(con), backfillCommand(con), pauseCommand(con), resumeCommand(con), forgetTaskCommand(con))
 }
 
 func lsCommand(con *console.Console) *cobra.Command {
@@ -86,6 +86,10 @@ func PrintSchedules(w io.Writer, list []api.Schedule, now time.Time, p view.Pain
 		if s.FailingSince != nil {
 			const failing = `%s has been failing for %s: "pogod cron history %[1]s" says why`
 			p.Line(w, view.Red, failing, terminal.Line(s.Name), view.Age(now, s.FailingSince))
+		}
+		if s.TroubledTasks > 0 {
+			p.Line(w, view.Red, `%s has trouble with %d of its scheduled tasks: "pogod cron tasks" says which`,
+				terminal.Line(s.Name), s.TroubledTasks)
 		}
 		if s.LastMissed != nil {
 			p.Line(w, view.Yellow, "%s missed %s: %s", terminal.Line(s.Name), s.LastMissed.Format(time.RFC3339),

@@ -23,6 +23,8 @@ const (
 	BackupOverdue     Kind = "backup_overdue"
 	PageFailures      Kind = "page_failures"
 	OutboxTrouble     Kind = "outbox_trouble"
+
+	ScheduledTaskTrouble Kind = "scheduled_task_trouble"
 )
 
 // The states of a notice.
@@ -38,7 +40,7 @@ const maxNamed = 5
 // topic is what an incident is about. One incident at a time has it.
 type topic struct {
 	Kind    Kind   `json:"kind"`
-	Subject string `json:"subject"` // a queue, a schedule, a node, a domain, an outbox or "pages"; "": a summary
+	Subject string `json:"subject"` // such as a queue, a schedule, a node or "pages"; "": a summary
 }
 
 type incident struct {
@@ -149,6 +151,8 @@ var titles = map[Kind]struct{ one, more string }{
 
 	CertificateFailed: {"the trouble with the certificate of ", "troubles with more certificates"},
 	OutboxTrouble:     {"the trouble with outbox ", "troubles with more outboxes"},
+
+	ScheduledTaskTrouble: {"the trouble with the scheduled task ", "troubles with more scheduled tasks"},
 }
 
 func (t topic) title() string {

@@ -81,6 +81,8 @@ func (t topic) link(dashboard string) string {
 		t.Kind == BackupOverdue:
 	case t.Kind == PageFailures:
 		view = "pages"
+	case t.Kind == ScheduledTaskTrouble:
+		view = taskView(t.Subject)
 	case t.Kind == Wait:
 		view = "jobs?queue=" + name + "&state=ready"
 	case t.Kind == Failures:

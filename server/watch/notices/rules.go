@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/cron"
+	"pogod/cron/scheduled"
 	"pogod/queue"
 	"pogod/server/config"
 	"pogod/server/watch/outboxes"
@@ -20,6 +21,7 @@ type sight struct {
 	queues    []queue.Vitals
 	parked    func(queue string) bool
 	schedules []cron.Status
+	tasks     []scheduled.Status // those with trouble
 
 	differences  []Difference
 	certificates []Certificate
@@ -123,6 +125,9 @@ func (m *memory) find(s *sight, rules *config.Notices) (found []finding) {
 		}
 	}
 	m.missed = missed
+	for i := range s.tasks {
+		add(troubledTask(&s.tasks[i], s.now))
+	}
 	for _, d := range s.differences {
 		add(differing(d, s.now))
 	}

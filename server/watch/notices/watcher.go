@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"pogod/cron"
+	"pogod/cron/scheduled"
 	"pogod/server/config"
 	"pogod/server/watch/outboxes"
 	"pogod/server/web/traffic"
@@ -27,6 +28,8 @@ type Config struct {
 	Pages        func(ctx context.Context, last time.Duration) traffic.RecentPages // of the whole cluster
 	Outboxes     func() outboxes.List
 	OldBackup    func() *OldBackup // nil: none is overdue
+
+	TroubledTasks func() ([]scheduled.Status, error)
 }
 
 // Watcher finds incidents on one node. Only Open is safe for concurrent use.
@@ -86,6 +89,9 @@ func (w *Watcher) Check(ctx context.Context, rules *config.Notices, now time.Tim
 		return err
 	}
 	if s.schedules, err = w.cfg.Schedules(ctx); err != nil {
+		return err
+	}
+	if s.tasks, err = w.cfg.TroubledTasks(); err != nil {
 		return err
 	}
 	found := w.memory.find(s, rules)

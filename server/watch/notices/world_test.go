@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"pogod/cron"
+	"pogod/cron/scheduled"
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/client"
@@ -32,6 +33,7 @@ type world struct {
 	now       time.Time
 	rules     config.Notices
 	schedules []cron.Status
+	tasks     []scheduled.Status
 	differing []Difference
 	oldBackup *OldBackup
 	domains   []Certificate
@@ -106,6 +108,8 @@ func (w *world) restart() {
 		OldBackup:    func() *OldBackup { return w.oldBackup },
 		Pages:        func(context.Context, time.Duration) traffic.RecentPages { return w.pages },
 		Outboxes:     func() outboxes.List { return outboxes.List{Outboxes: w.outboxes} },
+
+		TroubledTasks: func() ([]scheduled.Status, error) { return w.tasks, nil },
 	}
 	w.nodes = []*Watcher{NewWatcher(cfg), NewWatcher(cfg)}
 }

@@ -9,6 +9,7 @@ import { free } from "./free.js";
 import { limits } from "./limits.js";
 import { locks } from "./locks.js";
 import { retry } from "./retry.js";
+import { scheduled } from "./scheduled.js";
 import { steps } from "./steps.js";
 import { trail } from "./trail.js";
 import { views } from "./views.js";
@@ -24,6 +25,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   free        VIEW... --worker NAME --job ID
   locks       --lock NAME
   limits      --queue NAME --group NAME
+  scheduled   --task NAME --reason TEXT
   views       VIEW... [--all] [--screenshots DIRECTORY]
   signed-out  VIEW... --secret TEXT
   link        VIEW --link LINK
@@ -41,6 +43,7 @@ const checks = {
 	free,
 	locks,
 	limits,
+	scheduled,
 	views,
 	"signed-out": signedOut,
 	link,
@@ -63,6 +66,7 @@ function readArguments() {
 			count: one,
 			job: one,
 			lock: one,
+			task: one,
 			worker: one,
 			queue: one,
 			group: one,
@@ -129,7 +133,7 @@ const options = readArguments();
 if (
 	!options.check ||
 	!options.url ||
-	(![retry, trail, locks, limits, foreign].includes(options.check) && options.views.length === 0)
+	(![retry, trail, locks, limits, scheduled, foreign].includes(options.check) && options.views.length === 0)
 ) {
 	console.error(usage);
 	process.exit(2);

@@ -20,6 +20,7 @@ import { Names, OneName } from "./views/names.js";
 import { Overview } from "./views/overview.js";
 import { Pages } from "./views/pages.js";
 import { OneQueue, Queues } from "./views/queues.js";
+import { OneScheduledTask } from "./views/scheduledtasks.js";
 import { OneSchedule, Schedules } from "./views/schedules.js";
 import { SignIn } from "./views/signin.js";
 import { Understood } from "./views/understood.js";
@@ -42,6 +43,7 @@ const views = new Map([
 	["batches", [Batches, "batches"]],
 	["schedules", [Schedules, "schedules"]],
 	["schedule", [OneSchedule, "schedules", "name"]],
+	["scheduled-task", [OneScheduledTask, "schedules", "id"]],
 	["locks", [Locks, "locks"]],
 	["workers", [Workers, "workers"]],
 	["channels", [Channels, "channels"]],

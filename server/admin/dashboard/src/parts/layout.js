@@ -129,10 +129,10 @@ export function Choice({ label, options, param, value }) {
 
 /**
  * Narrows a list while one types, by a parameter of the address.
- * @param {{label: string, param?: string, value?: string}} props
+ * @param {{label: string, param?: string, page?: string, value?: string}} props page holds the list's first row
  * @returns {Drawn}
  */
-export function Match({ label, param = "match", value = "" }) {
+export function Match({ label, param = "match", page = "from", value = "" }) {
 	const [typed, setTyped] = useState(value);
 	const timer = useRef(0);
 	useEffect(() => setTyped((old) => (old.trim() === value ? old : value)), [value]);
@@ -142,7 +142,7 @@ export function Match({ label, param = "match", value = "" }) {
 	function onInput({ currentTarget: { value: text } }) {
 		setTyped(text);
 		clearTimeout(timer.current);
-		timer.current = setTimeout(() => replace(here({ [param]: text.trim(), from: "" })), 150);
+		timer.current = setTimeout(() => replace(here({ [param]: text.trim(), [page]: "" })), 150);
 	}
 
 	return html`<input type="search" aria-label=${label} placeholder=${label} value=${typed} onInput=${onInput} />`;

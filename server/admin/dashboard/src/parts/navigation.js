@@ -20,6 +20,8 @@ export function Navigation({ entry, overview, away, onSignOut }) {
 		list.current?.scrollTo((current?.offsetLeft ?? 0) - 100, 0);
 	}, [entry]);
 
+	const troubledTasks = overview?.troubled_tasks?.total ?? 0;
+
 	/** @type {[string, string, number?, string?][]} a view, its title, and how many things are wrong there, and how */
 	const entries = [
 		["", "Overview"],
@@ -28,7 +30,7 @@ export function Navigation({ entry, overview, away, onSignOut }) {
 		["jobs", "Jobs", overview?.jobs.failed, "failed"],
 		["names", "Names"],
 		["batches", "Batches"],
-		["schedules", "Schedules", overview?.schedules.failing_total, "failing"],
+		["schedules", "Schedules", overview && overview.schedules.failing_total + troubledTasks, "failing"],
 		["locks", "Locks"],
 		["workers", "Workers"],
 		["channels", "Channels"],

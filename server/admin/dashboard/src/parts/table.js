@@ -64,8 +64,8 @@ export function firstRow(params) {
 	return /^\d{1,9}$/.test(params.from ?? "") ? Number(params.from) : 0;
 }
 
-/** @param {{from: number, total: number}} props @returns {Drawn} */
-export function Pages({ from, total }) {
+/** @param {{from: number, total: number, param?: string}} props param holds the first row @returns {Drawn} */
+export function Pages({ from, total, param = "from" }) {
 	if (total <= pageSize && from === 0) return null;
 
 	const end = Math.min(from + pageSize, total);
@@ -73,9 +73,9 @@ export function Pages({ from, total }) {
 		<span>${count(Math.min(from + 1, end))} to ${count(end)} of ${count(total)}</span>
 		<div class="actions">
 			${from > 0 && html`
-				<a class="button" href=${here({ from: Math.max(from - pageSize, 0) || "" })}>Previous</a>
+				<a class="button" href=${here({ [param]: Math.max(from - pageSize, 0) || "" })}>Previous</a>
 			`}
-			${end < total && html`<a class="button" href=${here({ from: end })}>Next</a>`}
+			${end < total && html`<a class="button" href=${here({ [param]: end })}>Next</a>`}
 		</div>
 	</footer>`;
 }

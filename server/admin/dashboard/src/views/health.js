@@ -10,6 +10,7 @@ import { lastBackup, ofBackup } from "./backup.js";
 import { ofOutboxes } from "./outboxes.js";
 import { ofPages } from "./pages.js";
 import { countRemote } from "./remoteworkers.js";
+import { ofScheduledTasks } from "./scheduledtasks.js";
 
 /** @typedef {{tone: "bad" | "warn" | "calm", text: string, advice?: string, href?: string}} Finding */
 
@@ -81,6 +82,7 @@ function findings(overview, notices, checks) {
 		...ofCluster(overview),
 		...ofBackup(overview.backup),
 		...ofOutboxes(overview.outboxes),
+		...ofScheduledTasks(overview.troubled_tasks),
 		...ofWork(overview, notices),
 		...ofDoctor(overview.notes, checks),
 	];

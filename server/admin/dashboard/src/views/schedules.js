@@ -9,6 +9,7 @@ import { firstRow, Pages, pageSize, Table } from "../parts/table.js";
 import { MissedSlots } from "./backfill.js";
 import { useNodeNames } from "./cluster.js";
 import { Output, Reason } from "./job.js";
+import { ScheduledTasks } from "./scheduledtasks.js";
 
 /** @type {Map<string, [string, import("../parts/layout.js").Tone]>} */
 const outcomes = new Map([
@@ -27,12 +28,16 @@ function rule({ cron, every, at, timezone }) {
 }
 
 /** @param {Api.Schedule} s @returns {boolean} */
-const troubled = (s) => !!(s.failing_since || s.refused || s.uncomputable);
+const failing = (s) => !!(s.failing_since || s.refused || s.uncomputable);
+
+/** @param {Api.Schedule} s @returns {boolean} */
+const troubled = (s) => failing(s) || s.troubled_tasks > 0;
 
 /** @param {{schedule: Api.Schedule}} props @returns {Drawn} */
 function ScheduleBadge({ schedule }) {
 	if (schedule.paused) return html`<${Badge} tone="warn">Paused<//>`;
-	return troubled(schedule) && html`<${Badge} tone="bad">Failing<//>`;
+	if (failing(schedule)) return html`<${Badge} tone="bad">Failing<//>`;
+	return troubled(schedule) && html`<${Badge} tone="bad">${plural(schedule.troubled_tasks, "task")} in trouble<//>`;
 }
 
 /** @param {{schedule: Api.Schedule, style?: string}} props @returns {Drawn} */
@@ -130,11 +135,13 @@ export function Schedules({ params }) {
 					id=${(/** @type {Api.Schedule} */ s) => s.name} />
 				<${Pages} from=${from} total=${found.length} />
 			`}
-		<//>`;
+		<//>
+		<${ScheduledTasks} params=${params} />`;
 }
 
 /** @param {ViewProps} props @returns {Drawn} */
-export function OneSchedule({ params: { name = "" } }) {
+export function OneSchedule({ params }) {
+	const { name = "" } = params;
 	/** @type {import("../poll.js").Polled<{schedules: Api.Schedule[]}>} */
 	const all = usePoll("schedules", calmly);
 	/** @type {import("../poll.js").Polled<{runs: Api.RunDetail[]}>} */
@@ -171,6 +178,7 @@ export function OneSchedule({ params: { name = "" } }) {
 		${(s.refused || s.uncomputable) && html`<${Note} tone="bad">${sentence(s.refused || s.uncomputable)}<//>`}
 		${s.paused && html`<${Note} tone="warn"><b>This schedule is paused.</b> Its slots get no job.<//>`}
 		<${MissedSlots} schedule=${s} />
+		${s.tasks > 0 && html`<${ScheduledTasks} schedule=${name} params=${params} />`}
 		<div class="job">
 			<${Card} title="Runs">
 				${!runs && html`<${Missing} of=${history} />`}

@@ -23,7 +23,7 @@ function knownIn({ view, params }) {
 		// A name is counted in all queues. Only the jobs without one stand under their queue.
 		["name", anyText(params.name ? "name" : "queue", "range")],
 		["batches", anyText("match", "from")],
-		["schedules", anyText("match", "from")],
+		["schedules", anyText("match", "from", "task", "tasks-from")],
 		["workers", anyText("match", "from", "range")],
 		["locks", anyText("prefix", "from")],
 		["channels", anyText("app", "match")],

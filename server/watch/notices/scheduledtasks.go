@@ -1,0 +1,42 @@
+package notices
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"pogod/cron/scheduled"
+	"pogod/internal/cut"
+	"pogod/internal/terminal"
+)
+
+// maxTaskName limits, in bytes, what a notice takes of a task's name. With more, a ledger could outgrow its job.
+const maxTaskName = 100
+
+// beforeTaskID is in a subject between the task's name and its id, because several tasks may have one name.
+const beforeTaskID = " #"
+
+// troubledTask finds the trouble of a scheduled task. Failing and staying out are one incident, which lasts until the
+// task runs well. The text leaves out the error, which may quote the application's data.
+func troubledTask(t *scheduled.Status, now time.Time) finding {
+	name := cut.First(terminal.Line(t.Name), maxTaskName)
+	what := "has failed, and not succeeded since"
+	since := time.UnixMilli(t.FailingSince)
+	if t.FailingSince == 0 {
+		since = time.UnixMilli(t.StayedOut)
+		what = fmt.Sprintf("was due at %s UTC, and has not run", since.UTC().Format(time.DateTime))
+	}
+
+	return finding{
+		topic: topic{ScheduledTaskTrouble, name + beforeTaskID + t.ID}, since: earlier(since, now),
+		begins: true, lasts: true,
+		text: func() string {
+			return fmt.Sprintf("The scheduled task %s of schedule %s %s.", quoted(name), quoted(t.Schedule), what)
+		},
+	}
+}
+
+// taskView returns the dashboard's view of the task that a subject names.
+func taskView(subject string) string {
+	return "scheduled-task?id=" + subject[strings.LastIndex(subject, "#")+1:]
+}
