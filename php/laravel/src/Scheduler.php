@@ -6,9 +6,12 @@ namespace Pogod\Laravel;
 
 use Illuminate\Contracts\Console\Kernel;
 use Pogod\Laravel\Queue\Node;
+use Pogod\Laravel\Schedule\Background;
+use Pogod\Laravel\Schedule\Reports;
 use Pogod\Laravel\Schedule\Tasks;
 use Pogod\Laravel\Schedule\Watch;
 use Pogod\Laravel\Schedule\WatchedMutex;
+use Pogod\Scheduled\Reporter;
 use RuntimeException;
 use Symfony\Component\Console\Input\ArrayInput;
 use Symfony\Component\Console\Output\StreamOutput;
@@ -29,6 +32,7 @@ final class Scheduler
         if (getenv(Watch::CLEANER)) {
             Console::boot($basePath);
             WatchedMutex::releaseAbandoned();
+            Background::sweep();
 
             return;
         }
@@ -38,12 +42,20 @@ final class Scheduler
             self::awaitSlot();
 
             $app = Console::boot($basePath);
+            $reporter = Reporter::ofThisRun();
+            $reports = new Reports($reporter);
             $app['events']->subscribe(new Tasks());
+            $app['events']->subscribe($reports);
             WatchedMutex::releaseAbandoned();
 
             $kernel = $app->make(Kernel::class);
             $input = new ArrayInput(['command' => 'schedule:run']);
             $status = $kernel->handle($input, new StreamOutput(fopen('php://output', 'w'), decorated: false));
+            if ($status === 0) {
+                $reports->noteRest();
+            }
+            $reporter->close();
+            rescue(Background::sweep(...));
             $kernel->terminate($input, $status);
 
             if ($status !== 0) {

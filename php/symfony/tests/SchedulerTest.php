@@ -67,6 +67,11 @@ final class SchedulerTest extends TestCase
         $this->assertSame(array_unique($begun), $begun);
         $this->assertNotContains($hung, $this->seconds('done'));
         $this->assertLessThan($faults, count(array_diff(range(min($begun), max($begun)), $begun)));
+
+        foreach (array_filter($nodes, fn (Server $node) => $node->process->isRunning()) as $node) {
+            $failed = fn () => json_decode($node->run('pogod cron tasks --json'), true)['tasks'][0]['failed'];
+            $this->project->await('each node shows the run that was cut off', $failed);
+        }
     }
 
     public function testOneProcessStaysUntilThereIsAReasonToEnd(): void
@@ -257,6 +262,43 @@ final class SchedulerTest extends TestCase
 
         $runs = json_decode($this->project->read('var/runs'), true);
         $this->assertSame(['07:55', '08:25', '08:55'], array_map(fn (string $run) => substr($run, 12, 5), $runs));
+    }
+
+    public function testEachRecurringMessageIsAScheduledTask(): void
+    {
+        $this->project = Project::installed('scheduler');
+        $this->project->write('run', <<<'PHP'
+            use Symfony\Component\{Console, Messenger, Scheduler, Scheduler\RecurringMessage as R};
+            $mixed = fn () => [new App\Task('bad', ['throw']), new App\Task('good')];
+            App\Trial::$schedule = (new Scheduler\Schedule())->add(
+                R::every(1, new Scheduler\Trigger\CallbackMessageProvider($mixed, uniqid(), 'mixed')),
+                R::every(1, new Messenger\Message\RedispatchMessage(new App\Task('sent'), 'async')),
+                R::every(1, new Console\Messenger\RunCommandMessage('help list')),
+                R::cron('0 0 1 1 *', new App\Task('yearly'), 'UTC'),
+                R::every(1, new App\Task('last', ['crash'])),
+            );
+            (new Symfony\Bundle\FrameworkBundle\Console\Application($kernel))
+                ->run(new Console\Input\StringInput('pogod:schedule trial'));
+            PHP);
+        $toml = "[[schedule]]\nname = 'symfony'\nevery = '365d'\ncommand = 'exec php evaluate.php <run'";
+        $this->project->write('pogod.toml', $toml);
+        $this->serveSchedule();
+        $this->server->run('pogod cron run symfony');
+        $this->project->await('it has crashed', fn () => $this->outcomes() === ['failed']);
+
+        $show = fn (string $what) => $this->server->run("pogod cron tasks $what");
+        $sum = fn (array $task) => "{$task['name']}: " . ($task['last_run']['outcome'] ?? $task['next_at']);
+        $this->assertEqualsCanonicalizing([
+            'mixed: failed',
+            'App\Task via async: ok',
+            'help list: ok',
+            'App\Task: ' . (gmdate('Y') + 1) . '-01-01T00:00:00Z',
+            'App\Task: cut_off',
+        ], array_map($sum, json_decode($show('--json'), true)['tasks']));
+
+        $this->assertStringContainsString('RuntimeException: bad went wrong', $show('mixed'));
+        $this->assertStringContainsString('Sent to async', $show('async'));
+        $this->assertStringContainsString('lists all commands', $show('help'));
     }
 
     public function testCommandNeedsARunButNoSchedule(): void

@@ -13,15 +13,12 @@ use Illuminate\Console\Scheduling\Schedule;
 use Illuminate\Contracts\Events\Dispatcher;
 
 /**
- * Watches the tasks of one schedule:run, so that a stop waits for them and none keeps its mutex.
+ * Watches the tasks of one schedule:run, so that none keeps its mutex.
  *
  * @internal
  */
 final class Tasks
 {
-    /** Of the background task that is starting, if it has no mutex to watch it. */
-    private ?Watch $background = null;
-
     public function subscribe(Dispatcher $events): void
     {
         $events->listen(CommandStarting::class, $this->commandStarting(...));
@@ -44,9 +41,6 @@ final class Tasks
         if (isset($task->releaseOnTerminationSignals)) {
             $task->releaseOnTerminationSignals = false; // the signals of a PHP host are pogod's
         }
-        if ($task->runInBackground && !$task->mutex instanceof WatchedMutex) {
-            $this->background = rescue(static fn (): Watch => Watch::begin());
-        }
     }
 
     private function finished(ScheduledTaskFinished|ScheduledTaskFailed $event): void
@@ -54,9 +48,6 @@ final class Tasks
         if ($event->task->mutex instanceof WatchedMutex) {
             $event->task->mutex->handOver();
         }
-
-        $this->background?->handOver();
-        $this->background = null;
     }
 
     /** sudo closes the descriptor of a watch, so the task of another user would seem to have ended. */

@@ -23,6 +23,10 @@ final class Watch
     /** Set in the environment of a cleaner. */
     public const CLEANER = 'POGO_CLEANUP';
 
+    /** The folders of the two kinds of notes. An earlier release sweeps the first, and could not read the others. */
+    public const OF_MUTEXES = 'pogod';
+    public const OF_RUNS = 'pogod-runs';
+
     /** Descriptor 3 is the file. The task may have ended in order, or have nothing to undo. */
     private const CLEANER_SCRIPT = <<<'SH'
         (flock 3 || exit; exec 3<&-; test -s "$1" && exec "$2" "$3"; rm -f "$1") &
@@ -32,14 +36,14 @@ final class Watch
     private const KEPT_SECONDS = 86_400;
 
     /** @param resource $lock */
-    private function __construct(private readonly string $path, private readonly mixed $lock)
+    private function __construct(public readonly string $path, private readonly mixed $lock)
     {
     }
 
     /** @param string $note what sweep() passes on, unless end() was called; '' for nothing */
-    public static function begin(string $note = ''): self
+    public static function begin(string $note = '', string $folder = self::OF_MUTEXES): self
     {
-        $path = self::directory() . '/' . self::prefix() . bin2hex(random_bytes(8));
+        $path = self::directory($folder) . '/' . self::prefix() . bin2hex(random_bytes(8));
         is_dir(dirname($path)) || @mkdir(dirname($path), recursive: true);
 
         // The cleaner must not inherit a lock, or it would wait for itself.
@@ -64,11 +68,14 @@ final class Watch
         fclose($this->lock);
     }
 
-    /** @param Closure(string): void $undo gets the note of each watch of this machine whose processes are gone */
-    public static function sweep(Closure $undo): void
+    /**
+     * @param Closure(string): ?bool $undo gets the note of each watch of this machine whose processes are gone. If it
+     *                                     returns false, the next sweep tries again
+     */
+    public static function sweep(Closure $undo, string $folder = self::OF_MUTEXES): void
     {
-        foreach (@scandir(self::directory()) ?: [] as $name) {
-            $path = self::directory() . "/$name";
+        foreach (@scandir(self::directory($folder)) ?: [] as $name) {
+            $path = self::directory($folder) . "/$name";
             $file = str_starts_with($name, self::prefix()) ? @fopen($path, 're') : false;
             if ($file === false || !flock($file, LOCK_EX | LOCK_NB)) {
                 continue;
@@ -76,8 +83,7 @@ final class Watch
 
             $note = (string) stream_get_contents($file);
             try {
-                if ($note !== '') {
-                    $undo($note);
+                if ($note !== '' && $undo($note) !== false) {
                     @unlink($path);
                 }
             } catch (Throwable $e) { // the next sweep tries again
@@ -88,6 +94,11 @@ final class Watch
             }
             fclose($file);
         }
+    }
+
+    public static function directory(string $folder): string
+    {
+        return storage_path("framework/cache/$folder");
     }
 
     /** @return resource */
@@ -119,11 +130,6 @@ final class Watch
         if ($shell !== false) {
             proc_close($shell);
         }
-    }
-
-    private static function directory(): string
-    {
-        return storage_path('framework/cache/pogod');
     }
 
     /** Machines may share the directory, and yet not see each other's locks. */

@@ -21,6 +21,7 @@ use Illuminate\Support\Facades\Cache;
 final class WatchedMutex extends CacheEventMutex
 {
     private ?Watch $watch = null;
+    private bool $wasTaken = false;
 
     /** Gives a task such a mutex, unless the application has its own kind, or the cache has no locks. */
     public static function attachTo(Event $task): void
@@ -69,7 +70,15 @@ final class WatchedMutex extends CacheEventMutex
         $free = $lock->get(static fn (): bool => true);
         $this->endWatch();
 
-        return !$free;
+        return $this->wasTaken = !$free;
+    }
+
+    /** Whether exists() has found the mutex taken since this was last asked. */
+    public function wasTaken(): bool
+    {
+        [$wasTaken, $this->wasTaken] = [$this->wasTaken, false];
+
+        return $wasTaken;
     }
 
     public function forget(Event $event): void

@@ -41,6 +41,7 @@ final class Messages implements MessageGeneratorInterface
         private readonly Span $span,
         private readonly int $mostTries,
         private readonly LoggerInterface $logger,
+        private readonly Reports $reports,
     ) {
     }
 
@@ -68,6 +69,16 @@ final class Messages implements MessageGeneratorInterface
         } finally {
             $lock?->release();
         }
+    }
+
+    /** @return array<Place> it takes the schedule over, unless it has already */
+    public function places(): array
+    {
+        if ($this->progress === null) {
+            $this->plan($this->span->now());
+        }
+
+        return $this->progress->places();
     }
 
     /** A worker that stops after a message does not come back for the next, so the generator cannot note this. */
@@ -98,6 +109,7 @@ final class Messages implements MessageGeneratorInterface
             $this->absentUntil = $now;
         } elseif ($this->schedule->shouldRestart()) {
             $this->progress->plan($this->schedule->getRecurringMessages());
+            $this->reports->list();
         }
         $this->schedule->setRestart(false);
     }
@@ -116,6 +128,8 @@ final class Messages implements MessageGeneratorInterface
             return;
         }
 
+        $this->reports->begin($this->record->name, $place, $next);
+
         // One try more than a message has is to skip it. If even that has not ended, the provider is at fault.
         if ($place->tries > $this->mostTries) {
             $this->logSkipped($place);
@@ -123,6 +137,7 @@ final class Messages implements MessageGeneratorInterface
             $context = new MessageContext($this->record->name, $place->message->getId(), $trigger, $place->next, $next);
             yield from $this->provide($place, $context);
         }
+        $this->reports->end();
         $this->progress->advance($place, $next);
         $this->progress->save();
     }
@@ -161,6 +176,7 @@ final class Messages implements MessageGeneratorInterface
 
     private function logSkipped(Place $place): void
     {
+        $this->reports->fail('a message was cut off, and is not tried again');
         $this->logger->critical('A message of the schedule {name} ({trigger}) is skipped: no try of it ended.', [
             'name' => $this->record->name,
             'trigger' => (string) $place->message->getTrigger(),

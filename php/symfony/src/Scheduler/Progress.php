@@ -70,6 +70,12 @@ final class Progress
         $this->place($messages, $this->entries());
     }
 
+    /** @return array<Place> in the order of the schedule */
+    public function places(): array
+    {
+        return $this->places;
+    }
+
     /** Returns the earliest that is due by then. */
     public function due(DateTimeImmutable $by): ?Place
     {

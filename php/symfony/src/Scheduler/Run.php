@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Scheduler;
 
+use Pogod\Scheduled\Reporter;
 use Pogod\Symfony\Lock\Folder;
 use Psr\Clock\ClockInterface;
 use Psr\Log\LoggerInterface;
@@ -27,9 +28,13 @@ final class Run implements TransportFactoryInterface
 
     private ?Span $span = null;
     private ?Worker $worker = null;
+    private ?Reports $reports = null;
 
     /** @var list<Messages> */
     private array $generators = [];
+
+    /** @var array<Messages|null> the first of them for each schedule that the worker consumes, by its name */
+    private array $consumed = [];
 
     public function __construct(
         private readonly ServiceProviderInterface $schedules,
@@ -45,15 +50,24 @@ final class Run implements TransportFactoryInterface
         return array_keys($this->schedules->getProvidedServices());
     }
 
-    /** @param int $every the seconds between two slots */
-    public function begin(int $every): void
+    /**
+     * @param list<int|string> $names of the schedules to run
+     * @param int              $every the seconds between two slots
+     */
+    public function begin(array $names, int $every): Reports
     {
         $this->span = new Span($this->clock, Stay::inherited(), $every);
+        $this->consumed = array_fill_keys($names, null);
+        $placesOf = static fn (?Messages $messages): array => $messages?->places() ?? [];
+        $this->reports = new Reports(Reporter::ofThisRun(), fn (): array => array_map($placesOf, $this->consumed));
+
+        return $this->reports;
     }
 
     public function onStarted(WorkerStartedEvent $event): void
     {
         $this->worker ??= $event->getWorker(); // a handler may run another
+        $this->reports->sendIfDue();
     }
 
     /** The worker has ended a message, or has found none. */
@@ -66,6 +80,7 @@ final class Run implements TransportFactoryInterface
         foreach ($this->generators as $messages) {
             $messages->messageEnded();
         }
+        $this->reports->sendIfDue();
 
         // Only an idle worker is stopped, so that one process handles all that a provider gives for one time.
         $this->span->renew();
@@ -76,6 +91,7 @@ final class Run implements TransportFactoryInterface
 
     public function close(): void
     {
+        $this->reports->close();
         foreach ($this->generators as $messages) {
             $messages->close();
         }
@@ -93,8 +109,12 @@ final class Run implements TransportFactoryInterface
         $name = (string) parse_url($dsn, PHP_URL_HOST);
         $schedule = $this->schedules->get($name)->getSchedule();
         $tries = getenv('POGO_AT_MOST_ONCE') === '1' ? 1 : self::MOST_TRIES;
-        $messages = new Messages($schedule, new Record($this->folder, $name), $this->span, $tries, $this->logger);
+        $record = new Record($this->folder, $name);
+        $messages = new Messages($schedule, $record, $this->span, $tries, $this->logger, $this->reports);
         $this->generators[] = $messages;
+        if (array_key_exists($name, $this->consumed)) {
+            $this->consumed[$name] ??= $messages;
+        }
 
         return new SchedulerTransport($messages);
     }

@@ -15,6 +15,8 @@ use Symfony\Component\Console\Input\InputOption;
 use Symfony\Component\Console\Output\NullOutput;
 use Symfony\Component\Console\Output\OutputInterface;
 use Symfony\Component\EventDispatcher\EventDispatcherInterface;
+use Symfony\Component\Messenger\Event\WorkerMessageFailedEvent;
+use Symfony\Component\Messenger\Event\WorkerMessageHandledEvent;
 use Symfony\Component\Messenger\Event\WorkerRunningEvent;
 use Symfony\Component\Messenger\Event\WorkerStartedEvent;
 
@@ -48,11 +50,15 @@ final class ScheduleCommand extends Command
         }
 
         $names = $input->getArgument('schedules') ?: $this->run->scheduleNames();
+        $reports = $this->run->begin($names, $every);
         if ($names === []) {
+            $reports->list();
+
             return self::SUCCESS;
         }
 
-        $this->run->begin($every);
+        $this->events->addListener(WorkerMessageHandledEvent::class, $reports->onHandled(...), 4096);
+        $this->events->addListener(WorkerMessageFailedEvent::class, $reports->onFailed(...), 4096);
         $this->events->addListener(WorkerStartedEvent::class, $this->run->onStarted(...), 4096);
         $this->events->addListener(WorkerRunningEvent::class, $this->run->onRunning(...), 4096);
         $consume = new ArrayInput([

@@ -1,0 +1,109 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Schedule;
+
+use Illuminate\Console\Events\ScheduledBackgroundTaskFinished;
+use Illuminate\Contracts\Events\Dispatcher;
+use Pogod\Scheduled\Reporter;
+use Pogod\Scheduled\Run;
+
+/**
+ * Follows a run with runInBackground(), which outlives the scheduler's process. A stop of the node waits for it.
+ *
+ * The run is the note of a Watch. schedule:finish reports its end, and deletes the note. So a note that is left when
+ * all its processes are gone is of a run that was cut off, or whose end the node has not confirmed.
+ *
+ * @internal
+ */
+final class Background
+{
+    /** Tells schedule:finish the path of the note. */
+    private const VARIABLE = 'POGO_TASK_NOTE';
+
+    private const JSON = JSON_INVALID_UTF8_SUBSTITUTE | JSON_THROW_ON_ERROR;
+
+    private function __construct(
+        private readonly string $schedule,
+        private readonly Run $run,
+        private readonly OutputFile $output,
+    ) {
+    }
+
+    /** For every process of the application, because any may be a schedule:finish. */
+    public static function listen(Dispatcher $events): void
+    {
+        $events->listen(ScheduledBackgroundTaskFinished::class, static function (object $event): void {
+            rescue(static fn () => self::finished((int) $event->task->exitCode));
+        });
+    }
+
+    /** Call it right before the command starts, and leave() when it has. */
+    public static function watch(string $schedule, Run $run, OutputFile $output): Watch
+    {
+        $watch = Watch::begin((new self($schedule, $run, $output))->note(), Watch::OF_RUNS);
+        $_ENV[self::VARIABLE] = $watch->path; // Symfony's Process passes that on
+
+        return $watch;
+    }
+
+    public static function leave(Watch $watch): void
+    {
+        unset($_ENV[self::VARIABLE]);
+        $watch->handOver();
+    }
+
+    /** Reports the runs of this machine whose notes are left. */
+    public static function sweep(): void
+    {
+        $isNodeAway = false; // then the others are left to the next sweep
+        Watch::sweep(static function (string $note) use (&$isNodeAway): bool {
+            $left = self::ofNote($note);
+            $run = $left->run->hasEnded()
+                ? $left->run
+                : $left->run->cutOff('its processes have ended without a result', $left->output->read());
+            $isNodeAway = $isNodeAway || !$left->report($run);
+
+            return !$isNodeAway;
+        }, Watch::OF_RUNS);
+
+        OutputFile::sweep();
+    }
+
+    private static function finished(int $exitCode): void
+    {
+        $path = (string) getenv(self::VARIABLE);
+        $note = is_file($path) ? (string) file_get_contents($path) : '';
+        if ($note === '') {
+            return;
+        }
+
+        $begun = self::ofNote($note);
+        $run = $begun->run->ended(Execution::errorOfExit($exitCode), $begun->output->read());
+        file_put_contents($path, (new self($begun->schedule, $run, $begun->output))->note());
+        if ($begun->report($run)) {
+            unlink($path);
+        }
+    }
+
+    private function report(Run $ended): bool
+    {
+        $reporter = new Reporter($this->schedule);
+        $reporter->end($ended);
+
+        return $reporter->close();
+    }
+
+    private function note(): string
+    {
+        return json_encode([$this->schedule, $this->run, $this->output->path, $this->output->from], self::JSON);
+    }
+
+    private static function ofNote(string $note): self
+    {
+        [$schedule, $run, $path, $from] = json_decode($note, true, flags: JSON_THROW_ON_ERROR);
+
+        return new self($schedule, new Run($run), new OutputFile($path, $from));
+    }
+}

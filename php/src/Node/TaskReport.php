@@ -1,0 +1,49 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Node;
+
+use Pogod\Http\Api;
+use Pogod\Http\Lost;
+use Pogod\Http\Refused;
+use Pogod\Http\Unsent;
+use ValueError;
+
+/**
+ * What has become of a report of scheduled tasks. It goes over the socket, for no native function takes one.
+ *
+ * @internal
+ */
+enum TaskReport
+{
+    case Recorded;
+
+    /** The node or its feature level is too old, or the schedule is gone. A repeat would not help. */
+    case Unwanted;
+
+    /** It may be recorded now, later or never. A repeat counts once. */
+    case Unconfirmed;
+
+    private const JSON = JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_INVALID_UTF8_SUBSTITUTE;
+
+    /** @param array<string, list<array<string, mixed>>> $report */
+    public static function send(string $schedule, array $report, float $seconds): self
+    {
+        $api = new Api(null, null, null, null, null, $seconds);
+        $path = 'schedules/' . Api::segment($schedule) . '/tasks';
+        try {
+            $api->request('POST', $path, 'left_out', (string) json_encode($report, self::JSON));
+
+            return self::Recorded;
+        } catch (Refused $e) {
+            return $e->isFinal() ? self::Unwanted : self::Unconfirmed;
+        } catch (Unsent $e) {
+            return in_array($e->getCode(), [400, 403, 404, 405, 413], true) ? self::Unwanted : self::Unconfirmed;
+        } catch (Lost) {
+            return self::Unconfirmed;
+        } catch (ValueError) {
+            return self::Unwanted;
+        }
+    }
+}

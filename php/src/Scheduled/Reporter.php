@@ -1,0 +1,175 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Scheduled;
+
+use DateTimeInterface;
+use Pogod\Http\Clock;
+use Pogod\Node\TaskReport;
+
+/**
+ * Tells the node of the scheduled tasks that one process runs. It never throws, and a task never waits long for it.
+ *
+ * What the node has not confirmed is sent again with the next report. A frequent task is reported every few seconds,
+ * with all its runs since, so that it does not fill the cluster's log.
+ *
+ * @internal
+ */
+final class Reporter
+{
+    /** Seconds to wait for the node: usually, after it has not answered in that time, and when no task follows. */
+    private const WAIT = 0.25;
+    private const WAIT_IN_OUTAGE = 0.01;
+    private const WAIT_AT_END = 3.0;
+
+    /** Seconds for which skips, and further runs of the same task, are gathered. */
+    private const GATHER = 10.0;
+
+    /** Seconds after which a list is not sent again, because a deployment may have outdated it. */
+    private const LIST_LASTS = 60.0;
+
+    /** Seconds without reports after the node did not want one. */
+    private const SILENCE = 60.0;
+
+    /** How many unconfirmed runs are kept. The oldest are dropped. */
+    private const MOST_RUNS = 200;
+
+    /** @var list<Task>|null */
+    private ?array $list = null;
+
+    /** @var array<string, Run> by id */
+    private array $runs = [];
+
+    /** @var array<string, array<string, int|string>> the last of each task */
+    private array $skips = [];
+
+    /** @var array<string, float> by key: when the node was last told that the task begins */
+    private array $announcedAt = [];
+
+    /** The id of the last run of whose beginning the node was told. Its end must follow at once. */
+    private ?string $announced = null;
+
+    private int $lastStart = 0;
+    private float $listedAt = -INF;
+    private float $sentAt = -INF;
+    private TaskReport $lastReport = TaskReport::Recorded;
+
+    /** @param int $slot of the schedule's run that this process is, in unix milliseconds */
+    public function __construct(public readonly string $schedule, private readonly int $slot = 0)
+    {
+    }
+
+    /** For a process that a [[schedule]] has started. */
+    public static function ofThisRun(): self
+    {
+        $variable = static fn (string $name): string => (string) ($_SERVER[$name] ?? getenv($name));
+
+        return new self($variable('POGO_SCHEDULE'), 1000 * (int) strtotime($variable('POGO_SCHEDULED_AT')));
+    }
+
+    /** @param list<Task> $tasks all that the application has; the node takes runs and skips only of these */
+    public function list(array $tasks): void
+    {
+        $this->list = $tasks;
+        $this->listedAt = Clock::now();
+        $this->send();
+    }
+
+    /** Begins a run that ends with this process at the latest. $next is when the task is due after it. */
+    public function begin(string $key, ?DateTimeInterface $next): Run
+    {
+        $run = $this->newRun($key, $next, []);
+        if (Clock::now() - ($this->announcedAt[$key] ?? -INF) >= self::GATHER) {
+            $this->announcedAt[$key] = Clock::now();
+            $this->announced = $run->id();
+            $this->keep($run);
+            $this->send();
+        }
+
+        return $run;
+    }
+
+    /** Begins a run whose end another process reports. */
+    public function beginInBackground(string $key, ?DateTimeInterface $next): Run
+    {
+        $run = $this->newRun($key, $next, ['background' => true]);
+        $this->keep($run);
+        $this->send();
+
+        return $run;
+    }
+
+    /** @param Run $run one that has ended */
+    public function end(Run $run): void
+    {
+        $this->keep($run);
+        $run->id() === $this->announced ? $this->send() : $this->sendIfDue();
+    }
+
+    public function skip(string $key, ?DateTimeInterface $next, string $reason): void
+    {
+        $this->skips[$key] = ['key' => $key, 'next' => Task::due($next), 'at' => Run::now(), 'reason' => $reason];
+        $this->sendIfDue();
+    }
+
+    /** Sends what was gathered, unless the last report is recent. */
+    public function sendIfDue(): void
+    {
+        if (Clock::now() - $this->sentAt >= self::GATHER) {
+            $this->send();
+        }
+    }
+
+    /** Sends all that is left. False: it may not have been recorded, and another try could help. */
+    public function close(): bool
+    {
+        $this->send(self::WAIT_AT_END);
+
+        return $this->lastReport !== TaskReport::Unconfirmed;
+    }
+
+    /** @param array<string, bool> $more */
+    private function newRun(string $key, ?DateTimeInterface $next, array $more): Run
+    {
+        $this->lastStart = max(Run::now(), $this->lastStart + 1); // the node tells runs apart by it
+
+        return new Run($more + [
+            'key' => $key,
+            'next' => Task::due($next),
+            'slot' => $this->slot,
+            'started_at' => $this->lastStart,
+            'outcome' => 'running',
+        ]);
+    }
+
+    private function keep(Run $run): void
+    {
+        $this->runs[$run->id()] = $run;
+        if (count($this->runs) > self::MOST_RUNS) {
+            array_shift($this->runs);
+        }
+    }
+
+    private function send(?float $wait = null): void
+    {
+        $report = array_filter(['runs' => array_values($this->runs), 'skips' => array_values($this->skips)]);
+        if ($this->list !== null && Clock::now() - $this->listedAt < self::LIST_LASTS) {
+            $report['tasks'] = $this->list;
+        }
+        $isSilent = $this->lastReport === TaskReport::Unwanted && Clock::now() - $this->sentAt < self::SILENCE;
+        if ($report === [] || $isSilent) {
+            return;
+        }
+
+        $isAway = $this->lastReport === TaskReport::Unconfirmed && Clock::now() - $this->sentAt < self::GATHER;
+        $wait ??= $isAway ? self::WAIT_IN_OUTAGE : self::WAIT;
+        $this->lastReport = TaskReport::send($this->schedule, $report, $wait);
+        $this->sentAt = Clock::now();
+
+        if ($this->lastReport !== TaskReport::Unconfirmed) {
+            $this->list = null;
+            $this->runs = $this->skips = [];
+        }
+    }
+}
