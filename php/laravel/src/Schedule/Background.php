@@ -20,7 +20,7 @@ use Pogod\Scheduled\Run;
 final class Background
 {
     /** Tells schedule:finish the path of the note. */
-    private const VARIABLE = 'POGO_TASK_NOTE';
+    private const VARIABLE = 'POGO_SCHEDULED_NOTE';
 
     private const JSON = JSON_INVALID_UTF8_SUBSTITUTE | JSON_THROW_ON_ERROR;
 
