@@ -149,6 +149,13 @@ groups:
         annotations:
           summary: "A schedule does not fire while the node at {{ $labels.instance }} leads"
           next: "pogod doctor"
+      - alert: PogodScheduledTasksTroubled
+        expr: max by (schedule) (pogod_cluster_schedule_troubled_tasks) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} scheduled tasks of {{ $labels.schedule }} fail, or have stayed out"
+          next: "pogod cron tasks"
       - alert: PogodBackupOverdue
         expr: max(pogod_cluster_backup_overdue) == 1
         for: 5m

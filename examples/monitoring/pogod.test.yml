@@ -28,6 +28,8 @@ tests:
       - { series: 'pogod_web_failures_total{job="pogod", instance="node1:8082"}', values: '0+10x2000' }
       - { series: 'pogod_cluster_backup_overdue{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_daemon_failing{job="pogod", instance="node1:8082", daemon="ssr"}', values: '1x2000' }
+      - series: 'pogod_cluster_schedule_troubled_tasks{job="pogod", instance="node1:8082", schedule="laravel"}'
+        values: '2x2000'
       - { series: 'pogod_disk_failed{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_disk_low_space{job="pogod", instance="node1:8082"}', values: '1x2000' }
       - { series: 'pogod_disk_slow{job="pogod", instance="node1:8082"}', values: '1x2000' }
@@ -162,6 +164,12 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="PogodScheduleUncomputable", alertstate="firing", severity="warning",
               job="pogod", instance="node1:8082"}'
+            value: 1
+      - expr: ALERTS{alertname="PogodScheduledTasksTroubled", alertstate="firing"}
+        eval_time: 3h
+        exp_samples:
+          - labels: 'ALERTS{alertname="PogodScheduledTasksTroubled", alertstate="firing", severity="warning",
+              schedule="laravel"}'
             value: 1
       - expr: ALERTS{alertname="PogodBackupOverdue", alertstate="firing"}
         eval_time: 3h

@@ -379,7 +379,8 @@ func TestDocument(t *testing.T) {
 	empty, err := json.Marshal(api.Status{})
 	if err != nil ||
 		strings.Contains(strings.NewReplacer(`_at":null`, "", `"age_ms":null`, "", `"time":null,"median":null`,
-			"", `"hub":null`, "", `"kv":null`, "", `"comparison":null`, "").Replace(string(empty)), "null") {
+			"", `"hub":null`, "", `"kv":null`, "", `"comparison":null`, "",
+			`"backup":null`, "").Replace(string(empty)), "null") {
 		t.Errorf("%s %v", empty, err)
 	}
 	if strings.Contains(string(empty), "state_hash") {

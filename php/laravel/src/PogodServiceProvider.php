@@ -47,6 +47,7 @@ use Pogod\Laravel\Queue\Settings;
 use Pogod\Laravel\Queue\UniqueLocks;
 use Pogod\Laravel\Remote\RemoteWorker;
 use Pogod\Laravel\Remote\WorkCommands;
+use Pogod\Laravel\Schedule\Background;
 use Pogod\Node\Extension;
 use Pogod\Pushes\Dropped;
 
@@ -86,6 +87,7 @@ final class PogodServiceProvider extends ServiceProvider
         $this->app['events']->listen(QueuesResumed::class, [PauseOfAll::class, 'end']);
         $this->app['events']->listen(CommandStarting::class, $this->checkWorker(...));
         $this->app['events']->listen(JobTimedOut::class, static fn () => Detour::close());
+        Background::listen($this->app['events']);
         if (Outboxes::areConfigured()) {
             $this->bootOutbox();
         }

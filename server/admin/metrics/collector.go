@@ -210,6 +210,7 @@ func (s sink) schedules(all []api.Schedule) {
 
 		s.put(scheduleSkipped, float64(x.Skipped), x.Name)
 		s.put(scheduleFailed, float64(x.Failed), x.Name)
+		s.put(scheduleTroubled, float64(x.TroubledTasks), x.Name)
 		if x.LastRun != nil {
 			s.put(scheduleTook, float64(x.LastRun.DurationMS)/1000, x.Name)
 		}

@@ -34,6 +34,9 @@ func troubleOf(s *api.Schedule) (text, advice string) {
 	case s.FailingSince != nil:
 		return "it has been failing since " + s.FailingSince.Format(time.RFC3339),
 			`"pogod cron history ` + s.Name + `" says why`
+	case s.TroubledTasks > 0:
+		return fmt.Sprintf("of its scheduled tasks, %d fail or have stayed out", s.TroubledTasks),
+			`"pogod cron tasks" says which`
 	case s.BackfillFrom != nil && isBehind(s):
 		return fmt.Sprintf("it has missed its slot of %s: %s", s.BackfillFrom.Format(time.RFC3339), s.MissedReason),
 			`if that work is still needed, run "pogod cron backfill ` + s.Name + ` --missed"`

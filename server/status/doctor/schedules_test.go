@@ -19,6 +19,7 @@ func TestSchedulesThatDoNotRunAreFindings(t *testing.T) {
 		{Name: "paused", Paused: true},
 		{Name: "broken", FailingSince: &slot},
 		{Name: "missed", BackfillFrom: &slot, MissedReason: "the disk is full"},
+		{Name: "laravel", TroubledTasks: 2},
 		{Name: "caught-up", BackfillFrom: &slot, LastSlot: &next},
 		{Name: "filled", LastMissed: &slot},
 	}) {
@@ -31,6 +32,7 @@ func TestSchedulesThatDoNotRunAreFindings(t *testing.T) {
 			`"pogod cron history broken" says why`,
 		`warning, schedule missed: it has missed its slot of 1970-01-01T01:00:00Z: the disk is full; ` +
 			`if that work is still needed, run "pogod cron backfill missed --missed"`,
+		`warning, schedule laravel: of its scheduled tasks, 2 fail or have stayed out; "pogod cron tasks" says which`,
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got:\n%s", strings.Join(got, "\n"))
