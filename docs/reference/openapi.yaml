@@ -215,6 +215,33 @@ paths:
       summary: Stream a backup
       tags: [cluster]
       x-roles: [admin]
+  /api/v1/cluster/backup/last:
+    post:
+      description: '"pogod backup" calls it once the file is saved and checked. The status then shows its age.'
+      operationId: reportBackup
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example: {age_ms: 900, bytes: 65536, file: /var/backups/pogod/monday.backup, node: 5f3a9c1e7b2d4a60}
+            schema: {$ref: '#/components/schemas/BackupReport'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupNoted'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Report a good backup
+      tags: [cluster]
+      x-roles: [admin]
   /api/v1/cluster/bench:
     get:
       description: The list of nodes, but never from a cache.
@@ -3148,6 +3175,83 @@ paths:
       summary: List the remote workers, with their jobs
       tags: [workers]
       x-roles: [read, operate, admin]
+  /api/v1/scheduled-tasks:
+    get:
+      operationId: listScheduledTasks
+      parameters:
+        - description: Only those of this schedule.
+          in: query
+          name: schedule
+          schema: {type: string}
+        - description: Only those whose name or detail contains this, in any case, or that have this id. At most 256 bytes.
+          in: query
+          name: match
+          schema: {type: string}
+        - description: The most tasks on a page. By default the list is whole.
+          in: query
+          name: limit
+          schema: {maximum: 1000, minimum: 1, type: integer}
+        - description: How many tasks to skip.
+          in: query
+          name: offset
+          schema: {default: 0, minimum: 0, type: integer}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ScheduledTaskList'}
+          description: The answer.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: List the scheduled tasks of Laravel and Symfony
+      tags: [schedules]
+      x-roles: [read, operate, admin]
+  /api/v1/scheduled-tasks/{task}:
+    delete:
+      description: If the application still has the task, it comes back with the next list.
+      operationId: forgetScheduledTask
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ForgottenTask'}
+          description: Done.
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "404": {$ref: '#/components/responses/NotFound'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Forget a scheduled task, its runs and its trouble
+      tags: [schedules]
+      x-roles: [operate, admin]
+    get:
+      operationId: getScheduledTask
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ScheduledTaskHistory'}
+          description: The answer.
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "404": {$ref: '#/components/responses/NotFound'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Get a scheduled task with its last runs
+      tags: [schedules]
+      x-roles: [read, operate, admin]
+    parameters:
+      - {$ref: '#/components/parameters/task'}
   /api/v1/schedules:
     get:
       operationId: listSchedules
@@ -3382,6 +3486,41 @@ paths:
       summary: Push the job of a schedule now
       tags: [schedules]
       x-roles: [operate, admin]
+  /api/v1/schedules/{schedule}/tasks:
+    parameters:
+      - {$ref: '#/components/parameters/schedule'}
+    post:
+      description: The packages of Laravel and Symfony call this. It needs feature level 4. A report may be repeated, and counts once. Times are unix milliseconds. Text beyond its limit is cut.
+      operationId: reportScheduledTasks
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example:
+              runs:
+                - {ended_at: 1798686000950, key: a, outcome: ok, started_at: 1798686000020}
+              tasks:
+                - {key: a, name: Prune, next: 1798772400000, rule: 0 3 * * *}
+            schema: {$ref: '#/components/schemas/TaskReport'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TaskReported'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "404": {$ref: '#/components/responses/NotFound'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Report the scheduled tasks of a schedule, and their runs
+      tags: [schedules]
+      x-roles: [app, operate, admin]
   /api/v1/schedules/upcoming:
     get:
       description: It says in which quarters of an hour each schedule is due, and how often in all. The node counts about 50,000 slots, an equal share for each schedule. If a schedule has more, its count is too low and more is true, but its quarters are still right.
@@ -3604,6 +3743,12 @@ components:
       name: schedule
       required: true
       schema: {type: string}
+    task:
+      description: The id of a scheduled task, such as 5f2a90c41be7.
+      in: path
+      name: task
+      required: true
+      schema: {type: string}
   requestBodies:
     Empty:
       content:
@@ -3636,7 +3781,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-      description: There is no such queue, job, schedule, app or outbox.
+      description: There is no such queue, job, schedule, scheduled task, app or outbox.
     OutcomeUnknown:
       content:
         application/problem+json:
@@ -3755,6 +3900,37 @@ components:
           type: array
         schedule: {type: string}
       required: [schedule, ids]
+      type: object
+    Backup:
+      properties:
+        age_seconds: {type: integer}
+        bytes: {type: integer}
+        copied: {description: a command has copied it away, type: boolean}
+        file: {description: on the machine that has saved it, type: string}
+        node: {description: the id of the node that has made it, type: string}
+        overdue:
+          description: regular backups were made, and the last is older than [notices] backup_age
+          type: boolean
+        taken_at: {description: in cluster time, format: date-time, type: string}
+      required: [taken_at, age_seconds, node, file, bytes, copied, overdue]
+      type: object
+    BackupNoted:
+      properties:
+        noted: {type: boolean}
+      required: [noted]
+      type: object
+    BackupReport:
+      additionalProperties: false
+      properties:
+        age_ms: {description: since it began, type: integer}
+        bytes: {type: integer}
+        copied: {description: it was copied away, type: boolean}
+        file: {description: where it was saved, type: string}
+        node: {description: the id of the node that has made it, type: string}
+        regular:
+          description: more will follow, so [notices] backup_age applies from now on
+          type: boolean
+      required: [node, file, bytes, age_ms]
       type: object
     BenchQueue:
       properties:
@@ -3929,6 +4105,30 @@ components:
         until: {description: 'the moment that is counted, for a change of these jobs', type: string}
       required: [count, scanned, total, next_cursor, until]
       type: object
+    Daemon:
+      properties:
+        dropped_lines: {description: 'of its output, which were too many for the log', type: integer}
+        failing: {description: 'it has crashed three times in a row, or cannot be killed', type: boolean}
+        last_exit: {description: how the last of these ended; "" if none has, type: string}
+        last_exit_at:
+          description: null if none has
+          format: date-time
+          type: [string, "null"]
+        last_output:
+          description: the last 2,000 bytes that it had printed; shown only with a role
+          type: string
+        name: {type: string}
+        pid: {description: of the shell that runs its command; 0 while it waits, type: integer}
+        restarts:
+          description: after it exited by itself, or did not start; reloads do not count
+          type: integer
+        started_at:
+          description: of that process; null while it waits
+          format: date-time
+          type: [string, "null"]
+        state: {description: '"waiting", "running" or "stopping"', type: string}
+      required: [name, state, pid, started_at, failing, restarts, last_exit, last_exit_at, last_output, dropped_lines]
+      type: object
     Definitions:
       properties:
         differ: {description: they differ in more than queues that a file only needs, type: boolean}
@@ -4101,6 +4301,11 @@ components:
           type: array
         result: {description: 'JSON, as text', type: string}
       required: [name, result]
+      type: object
+    ForgottenTask:
+      properties:
+        id: {type: string}
+      required: [id]
       type: object
     Formats:
       properties:
@@ -4874,11 +5079,11 @@ components:
     Notice:
       properties:
         kind:
-          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures, outbox_trouble]
+          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures, outbox_trouble, backup_overdue, scheduled_task_trouble]
           type: string
         since: {format: date-time, type: string}
         subject:
-          description: 'a queue, a schedule, a node or an outbox; "": the summary of those beyond five'
+          description: 'such as a queue, a schedule or a node; "": the summary of those beyond five'
           type: string
         text: {description: plain text, type: string}
       required: [kind, subject, since, text]
@@ -5084,6 +5289,11 @@ components:
     Overview:
       properties:
         at: {description: when it was made, format: date-time, type: string}
+        backup:
+          description: the last good one; null before the first
+          oneOf:
+            - {$ref: '#/components/schemas/Backup'}
+            - {type: "null"}
         jobs: {$ref: '#/components/schemas/OverviewJobs'}
         limits: {description: the feature level has groups and limits, type: boolean}
         locks: {description: the feature level has locks and values, type: boolean}
@@ -5107,11 +5317,12 @@ components:
         reloaded_at: {description: the last reload or start of the node that answers, format: date-time, type: string}
         remote_workers: {$ref: '#/components/schemas/RemoteCounts', description: they are not among the processes}
         schedules: {$ref: '#/components/schemas/OverviewSchedules'}
+        troubled_tasks: {$ref: '#/components/schemas/TroubledTasks'}
         unserved:
           description: the first queues with ready jobs that no worker takes
           items: {type: string}
           type: array
-      required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names, locks, limits, remote_workers, reloaded_at, pages, outboxes]
+      required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names, locks, limits, remote_workers, reloaded_at, pages, outboxes, backup, troubled_tasks]
       type: object
     OverviewJobs:
       properties:
@@ -5971,6 +6182,10 @@ components:
         cut:
           description: there are more workers, processes or pools than a report can hold
           type: boolean
+        daemons:
+          description: sorted by name; absent if it has none
+          items: {$ref: '#/components/schemas/Daemon'}
+          type: array
         hub:
           oneOf:
             - {$ref: '#/components/schemas/Hub'}
@@ -5993,6 +6208,41 @@ components:
           items: {$ref: '#/components/schemas/WorkerReport'}
           type: array
       required: [version, started_at, ready, reason, notes, storage, workers, processes, pools, web, hub, cut]
+      type: object
+    ReportedRun:
+      additionalProperties: false
+      properties:
+        background: {description: it may outlive the schedule's run, type: boolean}
+        ended_at: {type: integer}
+        error: {type: string}
+        key: {type: string}
+        next: {description: 'when the task is due after this run; 0: never', type: integer}
+        outcome:
+          enum: [running, ok, failed, cut_off, unknown]
+          type: string
+        output: {type: string}
+        slot: {description: 'of the schedule''s run, whose end cuts this one off', type: integer}
+        started_at: {description: it tells the runs of a task apart, type: integer}
+      required: [key, started_at, outcome]
+      type: object
+    ReportedSkip:
+      additionalProperties: false
+      properties:
+        at: {type: integer}
+        key: {type: string}
+        next: {description: 'when the task is due after this; 0: never', type: integer}
+        reason: {type: string}
+      required: [key, at]
+      type: object
+    ReportedTask:
+      additionalProperties: false
+      properties:
+        detail: {type: string}
+        key: {description: 'it tells the tasks of a schedule apart, and stays the same', type: string}
+        name: {type: string}
+        next: {description: 'when it is due; 0: never', type: integer}
+        rule: {type: string}
+      required: [key, name]
       type: object
     Resume:
       additionalProperties: false
@@ -6140,9 +6390,13 @@ components:
         queue: {description: that its jobs are pushed to, type: string}
         refused: {description: 'why the job of next_at was not pushed; "": it was not tried', type: string}
         skipped: {description: 'slots without a job, for overlap or a unique key', type: integer}
+        tasks: {description: the scheduled tasks that its runs have reported, type: integer}
         timezone: {type: string}
+        troubled_tasks:
+          description: those of them that fail or have stayed out; 0 while it is paused
+          type: integer
         uncomputable: {description: 'why this node cannot compute its slots; "": it can', type: string}
-      required: [name, cron, every, at, timezone, queue, paused, next_at, refused, fired, missed, last_slot, last_fired_at, last_job, late_ms, last_missed_at, missed_reason, id, jitter_ms, skipped, failed, failing_since, last_run, uncomputable, backfill_from]
+      required: [name, cron, every, at, timezone, queue, paused, next_at, refused, fired, missed, last_slot, last_fired_at, last_job, late_ms, last_missed_at, missed_reason, id, jitter_ms, skipped, failed, failing_since, last_run, uncomputable, backfill_from, tasks, troubled_tasks]
       type: object
     ScheduleHistory:
       properties:
@@ -6172,6 +6426,62 @@ components:
         id: {description: of the job that was pushed, type: string}
         schedule: {type: string}
       required: [schedule, id]
+      type: object
+    ScheduledTask:
+      properties:
+        detail: {description: such as its command; may be "", type: string}
+        failed: {description: those of them that failed or were cut off, type: integer}
+        failing_since:
+          description: 'null: no run has failed since the last success'
+          format: date-time
+          type: [string, "null"]
+        id: {type: string}
+        last_run:
+          description: 'the last that has ended, unless a newer one runs; null: none'
+          oneOf:
+            - {$ref: '#/components/schemas/TaskRun'}
+            - {type: "null"}
+        name: {description: several may have the same, type: string}
+        next_at:
+          description: 'past while it is due; null: never, not known yet, or it is paused'
+          format: date-time
+          type: [string, "null"]
+        paused: {description: 'its schedule is, so it causes no notice', type: boolean}
+        problem: {description: the first line of the last error since then, type: string}
+        rule: {description: 'when it is due, in the framework''s words', type: string}
+        runs: {description: that have ended, type: integer}
+        schedule: {description: the name of the schedule that runs it, type: string}
+        skip_reason: {description: why it did, type: string}
+        skipped_at:
+          description: 'when the application last chose not to run it; null: never'
+          format: date-time
+          type: [string, "null"]
+        stayed_out_at:
+          description: 'it was due then, and has had no run and no skip; null: it has'
+          format: date-time
+          type: [string, "null"]
+      required: [id, schedule, name, detail, rule, paused, next_at, failing_since, problem, stayed_out_at, runs, failed, last_run, skipped_at, skip_reason]
+      type: object
+    ScheduledTaskHistory:
+      properties:
+        runs:
+          description: 'the newest first: those that run, and 10 that have ended, with the last failure'
+          items: {$ref: '#/components/schemas/TaskRunDetail'}
+          type: array
+        task: {$ref: '#/components/schemas/ScheduledTask'}
+      required: [task, runs]
+      type: object
+    ScheduledTaskList:
+      properties:
+        full:
+          description: the cluster has 10,000 tasks, and leaves out any further ones
+          type: boolean
+        tasks:
+          description: those that fail or have stayed out first, then by name
+          items: {$ref: '#/components/schemas/ScheduledTask'}
+          type: array
+        total: {description: on all pages, type: integer}
+      required: [tasks, total, full]
       type: object
     Scrub:
       properties:
@@ -6245,6 +6555,11 @@ components:
       type: object
     Status:
       properties:
+        backup:
+          description: the last good one; null before the first
+          oneOf:
+            - {$ref: '#/components/schemas/Backup'}
+            - {type: "null"}
         build: {$ref: '#/components/schemas/Build'}
         clock: {$ref: '#/components/schemas/Clock'}
         comparison:
@@ -6252,6 +6567,10 @@ components:
           oneOf:
             - {$ref: '#/components/schemas/Comparison'}
             - {type: "null"}
+        daemons:
+          description: of this node, sorted by name; absent if it has none
+          items: {$ref: '#/components/schemas/Daemon'}
+          type: array
         definitions: {$ref: '#/components/schemas/Definitions', description: of the queues}
         hub:
           description: 'null: no [[websocket.app]] is configured'
@@ -6300,7 +6619,7 @@ components:
           description: in the order of the configuration
           items: {$ref: '#/components/schemas/Worker'}
           type: array
-      required: [read, node, notes, raft, clock, queues, unserved, definitions, workers, times, pools, schedules, kv, hub, web, php, storage, build, remote_workers, comparison]
+      required: [read, node, notes, raft, clock, queues, unserved, definitions, workers, times, pools, schedules, kv, hub, web, php, storage, build, remote_workers, comparison, backup]
       type: object
     Step:
       properties:
@@ -6425,6 +6744,58 @@ components:
         total_seconds: {description: that all of them took, type: number}
       required: [slow, recent, median_ms, longest_ms, count, total_seconds, buckets]
       type: object
+    TaskReport:
+      additionalProperties: false
+      properties:
+        runs:
+          description: in their order
+          items: {$ref: '#/components/schemas/ReportedRun'}
+          type: array
+        skips:
+          items: {$ref: '#/components/schemas/ReportedSkip'}
+          type: array
+        tasks:
+          description: All that the application has, so others are removed. Without it, the list stays as it is.
+          items: {$ref: '#/components/schemas/ReportedTask'}
+          type: [array, "null"]
+      type: object
+    TaskReported:
+      properties:
+        left_out:
+          description: tasks that found no room, and runs and skips of tasks that are not listed
+          type: integer
+      required: [left_out]
+      type: object
+    TaskRun:
+      properties:
+        duration_ms: {type: integer}
+        ended_at:
+          description: 'null: it runs'
+          format: date-time
+          type: [string, "null"]
+        outcome:
+          description: With unknown, its end was not reported, and nothing says that it has failed.
+          enum: [running, ok, failed, cut_off, unknown]
+          type: string
+        started_at: {format: date-time, type: string}
+      required: [outcome, started_at, ended_at, duration_ms]
+      type: object
+    TaskRunDetail:
+      properties:
+        duration_ms: {type: integer}
+        ended_at:
+          description: 'null: it runs'
+          format: date-time
+          type: [string, "null"]
+        error: {description: its first 2 KiB, type: string}
+        outcome:
+          description: With unknown, its end was not reported, and nothing says that it has failed.
+          enum: [running, ok, failed, cut_off, unknown]
+          type: string
+        output: {description: its last 4 KiB, type: string}
+        started_at: {format: date-time, type: string}
+      required: [outcome, started_at, ended_at, duration_ms, error, output]
+      type: object
     TimeBucket:
       properties:
         count: {type: integer}
@@ -6459,6 +6830,15 @@ components:
       properties:
         leader: {description: the id of the node that leads now, type: string}
       required: [leader]
+      type: object
+    TroubledTasks:
+      properties:
+        first:
+          description: at most ten, by name
+          items: {$ref: '#/components/schemas/ScheduledTask'}
+          type: array
+        total: {type: integer}
+      required: [first, total]
       type: object
     Unfinished:
       properties:

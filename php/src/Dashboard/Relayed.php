@@ -44,6 +44,8 @@ final class Relayed
             'queues/NAME/jobs/ID/output',
             'queues/NAME/jobs/ID/stack',
             'remote-workers',
+            'scheduled-tasks',
+            'scheduled-tasks/NAME',
             'schedules',
             'schedules/upcoming',
             'schedules/NAME/history',
@@ -74,6 +76,7 @@ final class Relayed
             'queues/NAME/failed/ID',
             'queues/NAME/jobs/ID',
             'queues/NAME/limits',
+            'scheduled-tasks/NAME',
         ],
     ];
 }

@@ -34,6 +34,11 @@ final class Deliveries
     {
     }
 
+    public function getConnectionName(): string
+    {
+        return $this->connection->getConnectionName();
+    }
+
     /** Laravel asks for one queue after the other, and leaves out those that are paused. */
     public function pop(string $queue): ?PogodJob
     {
@@ -106,7 +111,7 @@ final class Deliveries
     private function holdFor(PogodJob $job): string
     {
         $isPaused = method_exists(Queue::getFacadeRoot(), 'isPaused')
-            && Queue::isPaused($this->connection->getConnectionName(), $job->getQueue());
+            && Queue::isPaused($this->getConnectionName(), $job->getQueue());
 
         return $isPaused && !$job instanceof NoticedJob ? 'queue' : '';
     }

@@ -56,6 +56,29 @@ declare namespace Api {
 		schedule: string;
 	}
 
+	interface Backup {
+		age_seconds: number;
+		bytes: number;
+		copied: boolean;
+		file: string;
+		node: string;
+		overdue: boolean;
+		taken_at: Time;
+	}
+
+	interface BackupNoted {
+		noted: boolean;
+	}
+
+	interface BackupReport {
+		age_ms: number;
+		bytes: number;
+		copied?: boolean;
+		file: string;
+		node: string;
+		regular?: boolean;
+	}
+
 	interface BenchQueue {
 		queue: string;
 		socket: string;
@@ -159,6 +182,19 @@ declare namespace Api {
 		since?: Time;
 		total: number;
 		until: string;
+	}
+
+	interface Daemon {
+		dropped_lines: number;
+		failing: boolean;
+		last_exit: string;
+		last_exit_at: Time | null;
+		last_output: string;
+		name: string;
+		pid: number;
+		restarts: number;
+		started_at: Time | null;
+		state: string;
 	}
 
 	interface Definitions {
@@ -283,6 +319,10 @@ declare namespace Api {
 		name: string;
 		pushes?: Array<StepPush>;
 		result: string;
+	}
+
+	interface ForgottenTask {
+		id: string;
 	}
 
 	interface Formats {
@@ -780,7 +820,7 @@ declare namespace Api {
 	}
 
 	interface Notice {
-		kind: "wait" | "failures" | "schedule_failed" | "schedule_missed" | "state_differs" | "certificate_failed" | "page_failures" | "outbox_trouble";
+		kind: "wait" | "failures" | "schedule_failed" | "schedule_missed" | "state_differs" | "certificate_failed" | "page_failures" | "outbox_trouble" | "backup_overdue" | "scheduled_task_trouble";
 		since: Time;
 		subject: string;
 		text: string;
@@ -915,6 +955,7 @@ declare namespace Api {
 
 	interface Overview {
 		at: Time;
+		backup: Backup | null;
 		jobs: OverviewJobs;
 		limits: boolean;
 		locks: boolean;
@@ -932,6 +973,7 @@ declare namespace Api {
 		reloaded_at: Time;
 		remote_workers: RemoteCounts;
 		schedules: OverviewSchedules;
+		troubled_tasks: TroubledTasks;
 		unserved: Array<string>;
 	}
 
@@ -1384,6 +1426,7 @@ declare namespace Api {
 
 	interface Report {
 		cut: boolean;
+		daemons?: Array<Daemon>;
 		hub: Hub | null;
 		notes: Array<string>;
 		pools: Array<Pool>;
@@ -1396,6 +1439,33 @@ declare namespace Api {
 		version: string;
 		web: Web;
 		workers: Array<WorkerReport>;
+	}
+
+	interface ReportedRun {
+		background?: boolean;
+		ended_at?: number;
+		error?: string;
+		key: string;
+		next?: number;
+		outcome: "running" | "ok" | "failed" | "cut_off" | "unknown";
+		output?: string;
+		slot?: number;
+		started_at: number;
+	}
+
+	interface ReportedSkip {
+		at: number;
+		key: string;
+		next?: number;
+		reason?: string;
+	}
+
+	interface ReportedTask {
+		detail?: string;
+		key: string;
+		name: string;
+		next?: number;
+		rule?: string;
 	}
 
 	interface Resume {
@@ -1486,7 +1556,9 @@ declare namespace Api {
 		queue: string;
 		refused: string;
 		skipped: number;
+		tasks: number;
 		timezone: string;
+		troubled_tasks: number;
 		uncomputable: string;
 	}
 
@@ -1507,6 +1579,35 @@ declare namespace Api {
 	interface ScheduleRun {
 		id: string;
 		schedule: string;
+	}
+
+	interface ScheduledTask {
+		detail: string;
+		failed: number;
+		failing_since: Time | null;
+		id: string;
+		last_run: TaskRun | null;
+		name: string;
+		next_at: Time | null;
+		paused: boolean;
+		problem: string;
+		rule: string;
+		runs: number;
+		schedule: string;
+		skip_reason: string;
+		skipped_at: Time | null;
+		stayed_out_at: Time | null;
+	}
+
+	interface ScheduledTaskHistory {
+		runs: Array<TaskRunDetail>;
+		task: ScheduledTask;
+	}
+
+	interface ScheduledTaskList {
+		full: boolean;
+		tasks: Array<ScheduledTask>;
+		total: number;
 	}
 
 	interface Scrub {
@@ -1559,9 +1660,11 @@ declare namespace Api {
 	}
 
 	interface Status {
+		backup: Backup | null;
 		build: Build;
 		clock: Clock;
 		comparison: Comparison | null;
+		daemons?: Array<Daemon>;
 		definitions: Definitions;
 		hub: Hub | null;
 		kv: KVStatus | null;
@@ -1660,6 +1763,32 @@ declare namespace Api {
 		total_seconds: number;
 	}
 
+	interface TaskReport {
+		runs?: Array<ReportedRun>;
+		skips?: Array<ReportedSkip>;
+		tasks?: Array<ReportedTask> | null;
+	}
+
+	interface TaskReported {
+		left_out: number;
+	}
+
+	interface TaskRun {
+		duration_ms: number;
+		ended_at: Time | null;
+		outcome: "running" | "ok" | "failed" | "cut_off" | "unknown";
+		started_at: Time;
+	}
+
+	interface TaskRunDetail {
+		duration_ms: number;
+		ended_at: Time | null;
+		error: string;
+		outcome: "running" | "ok" | "failed" | "cut_off" | "unknown";
+		output: string;
+		started_at: Time;
+	}
+
 	interface TimeBucket {
 		count: number;
 		seconds: number;
@@ -1682,6 +1811,11 @@ declare namespace Api {
 
 	interface Transferred {
 		leader: string;
+	}
+
+	interface TroubledTasks {
+		first: Array<ScheduledTask>;
+		total: number;
 	}
 
 	interface Unfinished {
