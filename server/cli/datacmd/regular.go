@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"slices"
 
@@ -108,12 +107,7 @@ func saveNext(ctx context.Context, q *ask.Question, s *series, spare int64) (bac
 	if err != nil {
 		return backupDoc{}, err
 	}
-	return save(ctx, q, destination{
-		file: f, path: s.pathAt(q.Now()),
-		guard: func(w io.Writer, total func() int64) io.Writer {
-			return &leavingRoom{w: w, dir: s.dir, spare: spare, total: total}
-		},
-	})
+	return save(ctx, q, destination{file: f, path: s.pathAt(q.Now()), isRegular: true, spare: spare})
 }
 
 // setAside takes a backup out of its series, and returns the error that says why.

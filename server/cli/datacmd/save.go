@@ -29,8 +29,24 @@ type destination struct {
 	file *os.File // new and empty
 	path string   // the name that file gets at the end
 
-	// guard may refuse what is written. total returns the size of the backup. It may be nil.
-	guard func(w io.Writer, total func() int64) io.Writer
+	isRegular bool  // it is made gently
+	spare     int64 // of a regular backup: the bytes that must stay free
+}
+
+// writer returns what writes the file. total returns the size of the backup.
+func (d destination) writer(total func() int64) io.Writer {
+	if !d.isRegular {
+		return &storage.Steady{File: d.file}
+	}
+	return &leavingRoom{w: &gentleWriter{file: d.file}, dir: filepath.Dir(d.path), spare: d.spare, total: total}
+}
+
+// checking returns what the check of the file reports its progress to.
+func (d destination) checking(m *console.Meter) func(done, total int64) {
+	if !d.isRegular {
+		return m.Set
+	}
+	return gently(m.Set)
 }
 
 // save saves a backup whole, or not at all. It closes the file.
@@ -45,11 +61,7 @@ func save(ctx context.Context, q *ask.Question, to destination) (doc backupDoc, 
 
 	doc.File = to.path
 	err = q.Measured("backup", func(m *console.Meter) error {
-		var w io.Writer = &storage.Steady{File: f}
-		if to.guard != nil {
-			w = to.guard(w, m.Total.Load)
-		}
-		doc.BackupHeader, err = receive(ctx, q, w, m)
+		doc.BackupHeader, err = receive(ctx, q, to.writer(m.Total.Load), m)
 		return err
 	})
 	if err != nil {
@@ -61,7 +73,7 @@ func save(ctx context.Context, q *ask.Question, to destination) (doc backupDoc, 
 	}
 	doc.Bytes = st.Size()
 
-	err = q.Measured("check", func(m *console.Meter) error { return doc.Verify(f, m.Set) })
+	err = q.Measured("check", func(m *console.Meter) error { return doc.Verify(f, to.checking(m)) })
 	if err != nil {
 		return doc, fmt.Errorf("the backup from the node at %s is damaged, and nothing was kept: %w; try another node",
 			q.Node, err)

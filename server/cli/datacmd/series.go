@@ -103,7 +103,7 @@ func (s *series) prune(newest string, keep int) (deleted []string, err error) {
 	})
 	for _, e := range older[:max(len(older)-(keep-1), 0)] {
 		path := filepath.Join(s.dir, e.Name())
-		if err := removeIfThere(path); err != nil {
+		if err := removeGently(path); err != nil {
 			return deleted, err
 		}
 		deleted = append(deleted, path)

@@ -1,6 +1,8 @@
 package datacmd
 
 import (
+	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -55,5 +57,32 @@ func TestAPathStaysOneWordOfTheCopyCommand(t *testing.T) {
 				t.Errorf("%s gives %s, want %s: %v", spelt, &out, want, err)
 			}
 		}
+	}
+}
+
+// An upload, or a restore, may still read an old backup.
+func TestADeletedBackupStaysWholeForItsReaders(t *testing.T) {
+	t.Parallel()
+	dir, content := t.TempDir(), strings.Repeat("x", 3*deletedPiece)
+	unused, opened, linked := filepath.Join(dir, "unused"), filepath.Join(dir, "opened"), filepath.Join(dir, "linked")
+	for _, path := range []string{unused, opened, linked} {
+		if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	reader, err := os.Open(opened)
+	if err := errors.Join(err, os.Link(linked, linked+"2")); err != nil {
+		t.Fatal(err)
+	}
+	defer reader.Close()
+
+	if err := errors.Join(removeGently(unused), removeGently(opened), removeGently(linked)); err != nil {
+		t.Fatal(err)
+	}
+	read, _ := io.ReadAll(reader)
+	other, _ := os.ReadFile(linked + "2")
+	left, _ := os.ReadDir(dir)
+	if len(read) != len(content) || len(other) != len(content) || len(left) != 1 {
+		t.Errorf("the reader gets %d bytes, the other name has %d, and %v are left", len(read), len(other), left)
 	}
 }
