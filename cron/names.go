@@ -26,3 +26,19 @@ func (s *State) IDOfNumber(number uint64) string {
 	}
 	return ""
 }
+
+// SlotIsOver reports whether the schedule with that id remembers a run for a slot, and all of them have ended.
+func (s *State) SlotIsOver(id string, slot int64) (isOver bool) {
+	x := s.byID[id]
+	if x == nil {
+		return false
+	}
+
+	for _, r := range x.runs {
+		if r.Slot == slot && r.Outcome == Open {
+			return false
+		}
+		isOver = isOver || r.Slot == slot
+	}
+	return isOver
+}

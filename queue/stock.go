@@ -3,7 +3,9 @@ package queue
 import (
 	"cmp"
 	"slices"
+	"time"
 
+	"pogod/internal/command"
 	"pogod/storage"
 )
 
@@ -15,12 +17,13 @@ type Stock struct {
 
 	WithSteps uint64 // unfinished jobs that have kept a step, a sleep or a signal
 	Awaiting  uint64 // those of them that wait for a signal
+	TimedOut  uint64 // those of these whose wait has passed by now
 	First     []*Job // the first of those with steps, without their payloads
 }
 
 // TakeStock describes the queues that are declared or hold a job, and those of runs, sorted by name. It reads all
-// unfinished jobs of a queue that has steps, so it is for a data file that no node uses.
-func TakeStock(s *State, tx *storage.Tx, mostListed int) (all []Stock, err error) {
+// unfinished jobs of a queue that has steps, so it is for a data file that no node uses. now is in unix milliseconds.
+func TakeStock(s *State, tx *storage.Tx, now int64, mostListed int) (all []Stock, err error) {
 	for _, q := range s.queues.all {
 		if !q.declared && q.jobs() == 0 {
 			continue
@@ -32,8 +35,12 @@ func TakeStock(s *State, tx *storage.Tx, mostListed int) (all []Stock, err error
 			if j.Awaits.Kind == SignalStep {
 				stock.Awaiting++
 			}
+			if j.waitEndsBy(now) {
+				stock.TimedOut++
+			}
 			if len(stock.First) < mostListed {
-				stock.First = append(stock.First, &Job{ID: j.ID, Kept: j.Kept, Awaits: j.Awaits, options: j.options})
+				listed := &Job{ID: j.ID, Kept: j.Kept, Awaits: j.Awaits, DueAt: j.DueAt, options: j.options}
+				stock.First = append(stock.First, listed)
 			}
 		})
 		if err != nil {
@@ -44,6 +51,50 @@ func TakeStock(s *State, tx *storage.Tx, mostListed int) (all []Stock, err error
 
 	slices.SortFunc(all, func(a, b Stock) int { return cmp.Compare(a.Name, b.Name) })
 	return all, nil
+}
+
+func (j *Job) waitEndsBy(at int64) bool { return j.Awaits.Kind == SignalStep && j.DueAt <= at }
+
+// ExtendWaits lets no wait for a signal time out before a time, in unix milliseconds. It is for a data file that no
+// node uses: a pause alone would not keep a wait from timing out, and its signal would then be refused.
+func ExtendWaits(s *State, tx *storage.Tx, until int64) error {
+	for _, q := range s.queues.all {
+		var waiting []command.JobID
+		err := eachWithSteps(s, tx, q, func(j *Job) {
+			if j.waitEndsBy(until) {
+				waiting = append(waiting, j.ID)
+			}
+		})
+		if err != nil {
+			return err
+		}
+
+		for _, id := range waiting {
+			if err := q.extendWait(tx, id, until); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (q *queueState) extendWait(tx *storage.Tx, id command.JobID, until int64) error {
+	r, err := q.find(tx, id, IsDelayed)
+	if r.Job == nil {
+		return err
+	}
+	steps := q.steps(tx, r.Job)
+	wait, err := steps.find(r.Awaits)
+	if wait == nil {
+		return err
+	}
+
+	longer := *wait
+	longer.Lasts += time.Duration(until-r.DueAt) * time.Millisecond
+	if err := cmp.Or(steps.put(wait, &longer), q.remove(tx, r)); err != nil {
+		return err
+	}
+	return q.insert(tx, r.Job, IsDelayed, uint64(until))
 }
 
 // eachWithSteps calls f for the unfinished jobs of a queue that have kept anything.

@@ -1,6 +1,8 @@
 package raftfsm
 
 import (
+	"time"
+
 	"pogod/cron"
 	"pogod/internal/clock"
 	"pogod/internal/command"
@@ -22,7 +24,7 @@ func ReadContents(path string, c clock.Clock, mostListed int) (in Contents, err 
 	_, err = changeFile(path, c, func(f *FSM) error {
 		in.Schedules = f.cron.All()
 		return f.store.View(func(tx *storage.Tx) (err error) {
-			if in.Queues, err = queue.TakeStock(f.queue, tx, mostListed); err != nil {
+			if in.Queues, err = queue.TakeStock(f.queue, tx, c.Now().UnixMilli(), mostListed); err != nil {
 				return err
 			}
 			in.Outboxes, err = queue.Outboxes{Tx: tx}.All()
@@ -32,8 +34,8 @@ func ReadContents(path string, c clock.Clock, mostListed int) (in Contents, err 
 	return in, err
 }
 
-// PauseInFile pauses these queues and all schedules in a closed data file.
-func PauseInFile(path string, c clock.Clock, queues []string) error {
+// PauseInFile pauses these queues and all schedules in a closed data file. No wait for a signal times out within grace.
+func PauseInFile(path string, c clock.Clock, queues []string, grace time.Duration) error {
 	_, err := changeFile(path, c, func(f *FSM) error {
 		tx, err := f.store.Tx()
 		if err != nil {
@@ -47,7 +49,10 @@ func PauseInFile(path string, c clock.Clock, queues []string) error {
 			}
 		}
 		f.cron.PauseAll()
-		return nil
+
+		err = queue.ExtendWaits(f.queue, tx, c.Now().Add(grace).UnixMilli())
+		f.stopOnError(err) // or Close would commit half of it
+		return err
 	})
 	return err
 }

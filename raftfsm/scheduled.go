@@ -80,6 +80,8 @@ func (w scheduledWorld) Schedule(id string) (name string, paused, ok bool) {
 
 func (w scheduledWorld) ScheduleID(name string) (id string, ok bool) { return w.f.cron.IDOfName(name) }
 
+func (w scheduledWorld) SlotIsOver(id string, slot int64) bool { return w.f.cron.SlotIsOver(id, slot) }
+
 // ViewScheduled implements scheduled.Reader.
 func (f *FSM) ViewScheduled(g func(s *scheduled.State, tx *storage.Tx) error) error {
 	return f.Inspect(func(_ *queue.State, tx *storage.Tx) error { return g(f.cron.Tasks, tx) })

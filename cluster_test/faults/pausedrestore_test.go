@@ -4,12 +4,16 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"pogod/cluster_test/harness"
+	"pogod/internal/clock"
 	"pogod/internal/link"
+	"pogod/raftfsm"
 )
 
 // A backup that a schedule has made holds that very run, which would start again.
@@ -29,6 +33,9 @@ func TestAPausedRestoreSaysWhatItUndoesAndRunsNothing(t *testing.T) {
 	old.Up()
 	steps := keepSteps(old)
 	old.Caller(link.RoleTool, "test").MustPush(harness.QueueNow, "runs later")
+	v := visitForSteps(old)
+	hasty := v.take(v.must(pushingOnce(harness.QueueSteps, "hurries", "hasty", 0)).ID)
+	v.suspend(hasty.suspending(link.WaitFor, "paid", time.Hour))
 	old.Done("pause", harness.QueueLater)
 	if r := old.EndOf(t, "backup", old.Run("cron", "run", "backup")); r.Outcome != "ok" {
 		t.Fatal(r)
@@ -40,26 +47,31 @@ func TestAPausedRestoreSaysWhatItUndoesAndRunsNothing(t *testing.T) {
 	if err := n.Configure(); err != nil {
 		t.Fatal(err)
 	}
-	var doc struct {
-		Contents struct {
-			WithSteps int `json:"with_steps"`
-			Awaiting  int `json:"awaiting_signals"`
-		}
+	type counts struct {
+		WithSteps int `json:"with_steps"`
+		Awaiting  int `json:"awaiting_signals"`
+		TimedOut  int `json:"timed_out_waits"`
 	}
+	var doc struct{ Contents counts }
 	out := n.Run("restore", file, "--dry-run", "--json")
-	if err := json.Unmarshal([]byte(out), &doc); err != nil || doc.Contents.WithSteps != 2 || doc.Contents.Awaiting != 1 {
+	if err := json.Unmarshal([]byte(out), &doc); err != nil || doc.Contents != (counts{3, 2, 0}) {
 		t.Errorf("%s: %v", out, err)
 	}
 
 	out = n.Run("restore", file, "--paused")
 	effects, _, _ := strings.Cut(out, "restored entry")
 	for _, want := range []string{
-		"all that has happened since 20", "all later steps of 2 jobs", "which 1 job would wait for", steps.waiter, "go 1",
+		"all that has happened since 20", "all later steps of 3 jobs", "that 2 jobs would wait for", steps.waiter, "go 1",
+		"the unfinished runs of schedules: backup",
 		"already in the backup, queues: " + harness.QueueLater,
 	} {
 		if !strings.Contains(effects, want) {
 			t.Errorf("%q does not come before the restore:\n%s", want, out)
 		}
+	}
+
+	if soon, later := timedOutIn(n, 23*time.Hour), timedOutIn(n, 25*time.Hour); soon != 0 || later != 1 {
+		t.Errorf("%d waits time out within 23 hours, and %d within 25", soon, later)
 	}
 
 	if err := os.Remove(file); err != nil {
@@ -78,6 +90,11 @@ func TestAPausedRestoreSaysWhatItUndoesAndRunsNothing(t *testing.T) {
 		}
 	}
 	steps.areOn(n)
+	v = visitForSteps(n)
+	v.must(receiver{queue: harness.QueueSteps, key: "hasty"}.signalling("paid", "true"))
+	if a := v.must(v.take(hasty.Job.String()).suspending(link.WaitFor, "paid", time.Hour)); a.Result != "true" {
+		t.Errorf("%+v", a)
+	}
 	run := n.History(t, "backup")[0]
 	if run.Outcome != "waiting" || len(backupsIn(dir)) > 0 {
 		t.Errorf("the schedule is paused, but its run is %s", run)
@@ -89,4 +106,20 @@ func TestAPausedRestoreSaysWhatItUndoesAndRunsNothing(t *testing.T) {
 	if r := n.EndOf(t, "backup", run.Job); r.Outcome != "ok" {
 		t.Error(r)
 	}
+}
+
+// timedOutIn counts the waits of a stopped node that will have passed after a time.
+func timedOutIn(n *harness.Node, d time.Duration) (waits uint64) {
+	n.T.Helper()
+	path := filepath.Join(n.T.TempDir(), "copy")
+	harness.WriteFile(n.T, path, harness.ReadFile(n.T, filepath.Join(n.Dir, "state.db")))
+	in, err := raftfsm.ReadContents(path, clock.NewFake(time.Now().Add(d)), 0)
+	if err != nil {
+		n.T.Fatal(err)
+	}
+
+	for _, q := range in.Queues {
+		waits += q.TimedOut
+	}
+	return waits
 }

@@ -125,8 +125,8 @@ func TestRegularBackupsKeepTheNewest(t *testing.T) {
 	b.Stop()
 	b.PHP = strings.Replace(good, "cat {{file}}", "cat {{file}}.missing", 1)
 	b.Up()
-	b.fail("the command of --copy has failed")
-	b.fail("the command of --copy has failed")
+	b.fail("--copy has failed with exit status 1 (cat: ")
+	b.fail("--copy has failed")
 	if aside, _ := filepath.Glob(filepath.Join(b.dir, "not-copied-*")); len(aside) != 1 {
 		t.Errorf("set aside: %q", aside)
 	}

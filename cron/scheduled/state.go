@@ -16,6 +16,8 @@ type World interface {
 	Schedule(id string) (name string, paused, ok bool)
 	// ScheduleID returns the id of the schedule with that name.
 	ScheduleID(name string) (id string, ok bool)
+	// SlotIsOver reports whether the schedule with that id has had a run for a slot, and all of them have ended.
+	SlotIsOver(id string, slot int64) bool
 }
 
 // State is the state machine. It is not safe for concurrent use: raftfsm calls it under its lock. All tasks are in
@@ -110,6 +112,10 @@ func (s *State) note(t *task, r Run, text Text) {
 	case !t.isNews(r, s.world.Now()):
 	case r.Outcome != Running:
 		s.end(t, r, text)
+	case !r.Background && s.world.SlotIsOver(t.schedule, r.Slot):
+		// The report is late, and nothing would end this run. It may also be of a retry, whose own word will follow.
+		r.Outcome, r.EndedAt = Unknown, s.world.Now()
+		s.end(t, r, Text{})
 	default:
 		// A process runs one task at a time. So an earlier one was left by another attempt of the schedule's run.
 		s.endAll(t.schedule, r.Slot, CutOff, Text{Error: "its process has ended, and another has taken over"})

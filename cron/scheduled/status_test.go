@@ -87,3 +87,22 @@ func TestTheGraceBeginsAgainAfterAnOutage(t *testing.T) {
 	w.pass(Grace + time.Second)
 	w.expectStayedOut("during", start+minute, "long after it")
 }
+
+func TestABeginningThatComesAfterItsSlotHidesNoOtherTask(t *testing.T) {
+	w := newWorld(t)
+	w.list(listed("late", start), listed("left", start))
+	w.over = start
+	begun := w.begun("late")
+	w.report(begun)
+
+	w.pass(Grace + time.Minute)
+	w.expectStayedOut("left", start, "beside a run that nothing ends")
+	if last := w.history("late").Last; last.Outcome != Unknown {
+		t.Errorf("%+v", last)
+	}
+
+	w.report(w.ended(begun, Failed, "of the retry"))
+	if h := w.history("late"); h.Last.Outcome != Failed || h.Runs != 1 {
+		t.Errorf("%+v", h)
+	}
+}

@@ -15,6 +15,7 @@ type world struct {
 	t      *testing.T
 	now    int64
 	paused map[string]bool // has all schedules, whose names are their ids
+	over   int64           // a slot whose run has ended
 
 	state  *State
 	tx     *storage.Tx
@@ -63,6 +64,8 @@ func (w *world) ScheduleID(name string) (id string, ok bool) {
 	_, ok = w.paused[name]
 	return name, ok
 }
+
+func (w *world) SlotIsOver(_ string, slot int64) bool { return slot == w.over }
 
 func (w *world) Propose(_ context.Context, c *command.Command) (command.Result, error) {
 	_, err := c.Append(nil)

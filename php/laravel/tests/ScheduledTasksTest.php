@@ -21,6 +21,22 @@ final class ScheduledTasksTest extends TestCase
         parent::tearDown();
     }
 
+    public function testALoudTaskIsCutAndOneWithATimeInItsCommandStaysTheSame(): void
+    {
+        $this->prepare(<<<'PHP'
+            $cut = 'until [ $(stat -Lc %s /proc/$$/fd/1) -lt 9000 ]; do sleep 0.1; done';
+            $schedule->exec("timeout 120 sh -c 'seq 400000; $cut; echo cut'")->name('loud');
+            $schedule->exec('false', ['--since' => microtime(true)]);
+            PHP);
+        $this->server->start();
+        $this->runSchedule();
+        $this->runSchedule();
+
+        $this->assertLastRun('loud', 'ok', '', substr(implode("\n", range(399000, 400000)) . "\ncut\n", -4096));
+        $this->assertCount(2, $this->tasks());
+        $this->assertSame(2, $this->tasks()[0]['runs']);
+    }
+
     public function testEachKindOfTaskHasItsResultAndOutput(): void
     {
         $this->prepare(<<<'PHP'

@@ -8,7 +8,7 @@ use Pogod\Http\Api;
 use Pogod\Http\Lost;
 use Pogod\Http\Refused;
 use Pogod\Http\Unsent;
-use ValueError;
+use Throwable;
 
 /**
  * What has become of a report of scheduled tasks. It goes over the socket, for no native function takes one.
@@ -30,9 +30,9 @@ enum TaskReport
     /** @param array<string, list<array<string, mixed>>> $report */
     public static function send(string $schedule, array $report, float $seconds): self
     {
-        $api = new Api(null, null, null, null, null, $seconds);
-        $path = 'schedules/' . Api::segment($schedule) . '/tasks';
         try {
+            $api = new Api(null, null, null, null, null, $seconds);
+            $path = 'schedules/' . Api::segment($schedule) . '/tasks';
             $api->request('POST', $path, 'left_out', (string) json_encode($report, self::JSON));
 
             return self::Recorded;
@@ -42,7 +42,7 @@ enum TaskReport
             return in_array($e->getCode(), [400, 403, 404, 405, 413], true) ? self::Unwanted : self::Unconfirmed;
         } catch (Lost) {
             return self::Unconfirmed;
-        } catch (ValueError) {
+        } catch (Throwable) { // such as a function that is disabled
             return self::Unwanted;
         }
     }

@@ -53,7 +53,8 @@ statistics, and cluster time. Any node of a cluster will do, and it keeps runnin
 the node lags behind the others, so does its backup.
 
 The backup is checked while it arrives, and again when it is complete. Only then does it
-get the name FILE. If FILE is -, the backup goes to standard output.
+get the name FILE. If FILE is -, the backup goes to standard output. It then gets only
+the first check, and does not count as the last good backup.
 
 The file holds the payloads of all jobs and the keys of automatic certificates, so its
 mode is 0600. It does not hold the keys of the cluster or the configuration. If you use
@@ -136,7 +137,7 @@ func checkRegular(cmd *cobra.Command, args []string, r *regular) error {
 func askNodeOfRun(cmd *cobra.Command, _ []string) error {
 	given := cmd.Flags().Changed
 	socket := os.Getenv(config.AdminOfRunEnv)
-	namesNode := slices.ContainsFunc([]string{"admin", "config", "data"}, given)
+	namesNode := slices.ContainsFunc([]string{"admin", "config", "data"}, given) || os.Getenv(remote.AdminEnv) != ""
 	if socket == "" || !given("dir") || namesNode {
 		return nil
 	}

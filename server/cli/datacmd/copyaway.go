@@ -11,6 +11,8 @@ import (
 	"syscall"
 	"time"
 
+	"pogod/internal/cut"
+	"pogod/internal/terminal"
 	"pogod/server/cli/console"
 	"pogod/server/cli/view"
 )
@@ -21,8 +23,9 @@ type copyCommand string
 
 var placeholder = regexp.MustCompile(`\{\{[^{}]*\}\}`)
 
-// copyStopsWithin is how long the command has after SIGTERM, and how long its children may hold its output open.
-const copyStopsWithin = 5 * time.Second
+// copyStopsWithin is how long the command has after SIGTERM, and how long its children may hold its output open. A
+// schedule's run is killed two seconds after its time-out, and must have set its file aside by then.
+const copyStopsWithin = time.Second
 
 func (c copyCommand) check() error {
 	if strings.TrimSpace(string(c)) == "" {
@@ -50,14 +53,36 @@ const pipesFail = "(set -o pipefail) 2>/dev/null && set -o pipefail; "
 // run copies the file at path. All that the command prints goes to output.
 func (c copyCommand) run(ctx context.Context, path string, output io.Writer) error {
 	cmd := exec.CommandContext(ctx, shellWithPipefail(), "-c", pipesFail+c.line(path))
-	cmd.Stdout, cmd.Stderr = output, output
+	printed := &lastPrinted{w: output}
+	cmd.Stdout, cmd.Stderr = printed, printed
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	cmd.WaitDelay = copyStopsWithin
 
 	if err := cmd.Run(); err != nil && (cmd.ProcessState == nil || !cmd.ProcessState.Success()) {
-		return fmt.Errorf("the command of --copy has failed (%w)", err)
+		return fmt.Errorf("--copy has failed with %w%s", err, printed.quoted())
 	}
 	return nil
+}
+
+// lastPrinted passes output on, and keeps its end. A schedule's history shows only the last line of a run, which is
+// this program's error.
+type lastPrinted struct {
+	w   io.Writer
+	end string
+}
+
+// Write implements io.Writer.
+func (l *lastPrinted) Write(p []byte) (int, error) {
+	const kept = 300
+	l.end = cut.Last(l.end+string(p), kept)
+	return l.w.Write(p)
+}
+
+func (l *lastPrinted) quoted() string {
+	if line := view.LastLine(l.end); line != "" {
+		return " (" + terminal.Line(line) + ")"
+	}
+	return ""
 }
 
 // shellWithPipefail prefers bash, because the /bin/sh of Debian 12 lacks that option.

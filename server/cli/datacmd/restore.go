@@ -56,7 +56,8 @@ jobs keep their due time. Jobs that were running are ready again, and lose no at
 
 With --paused, the node starts with the backup's queues and schedules paused, so that
 you can delete jobs that must not run twice. "pogod queue resume --all" and
-"pogod cron resume --all" end that.
+"pogod cron resume --all" end that. No wait for a signal times out within the next
+24 hours, so that you can send the lost signals again.
 
 At its first start, the node removes the schedules that its configuration lacks, before
 any can fire. Their jobs are kept. The other schedules continue where they were.
@@ -104,6 +105,9 @@ func restoreFrom(ctx context.Context, l *local.Node, path string, doc *restored)
 	st, err := f.Stat()
 	if err != nil {
 		return err
+	}
+	if !st.Mode().IsRegular() {
+		return fmt.Errorf("%s is not a regular file: a backup is read twice, so save it to a file first", path)
 	}
 	doc.Bytes = st.Size()
 
@@ -202,7 +206,7 @@ func prepare(l *local.Node, doc *restored, path string) error {
 	if err != nil {
 		return err
 	}
-	doc.Contents = contentsOf(&in)
+	doc.Contents = contentsOf(&in, l.Now())
 	doc.AgeSeconds = int64(max(l.Now().Sub(doc.TakenAt), 0).Seconds())
 
 	l.EraseLine()
@@ -211,7 +215,7 @@ func prepare(l *local.Node, doc *restored, path string) error {
 	if !doc.Paused {
 		return nil
 	}
-	return raftfsm.PauseInFile(path, clock.System(), toPause(&in))
+	return raftfsm.PauseInFile(path, clock.System(), toPause(&in), signalGrace)
 }
 
 // printRestored says what the backup is, and what comes next.

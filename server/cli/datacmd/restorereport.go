@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"pogod/cron"
 	"pogod/internal/lists"
 	"pogod/internal/terminal"
 	"pogod/queue"
@@ -14,8 +15,13 @@ import (
 	"pogod/server/config"
 )
 
-// mostListed is how many jobs, and how many names of a kind, a restore lists.
-const mostListed = 20
+const (
+	mostListed  = 10_000 // jobs in the JSON
+	mostPrinted = 20     // jobs, and names of a kind, for people
+
+	// signalGrace is how long after a paused restore every lost signal can still be sent.
+	signalGrace = 24 * time.Hour
+)
 
 // contents is what a backup holds, as far as that decides what a restore repeats and loses.
 type contents struct {
@@ -26,7 +32,11 @@ type contents struct {
 
 	WithSteps uint64         `json:"with_steps"`       // unfinished jobs that have steps
 	Awaiting  uint64         `json:"awaiting_signals"` // those of them that wait for a signal
+	TimedOut  uint64         `json:"timed_out_waits"`  // those of these whose time-out has passed since
 	Jobs      []jobWithSteps `json:"jobs_with_steps"`  // the first of them
+
+	Runs       []string `json:"unfinished_runs"`       // the names of their schedules
+	CatchingUp []string `json:"catching_up_schedules"` // they have been due since, and make up for late slots
 
 	Outboxes        []string `json:"outboxes"`
 	PausedQueues    []string `json:"paused_queues"` // in the backup, like the next
@@ -37,24 +47,42 @@ type jobWithSteps struct {
 	Queue  string `json:"queue"`
 	ID     string `json:"id"`
 	Name   string `json:"name"`
-	Steps  uint64 `json:"steps"`  // with its sleeps and signals
+	Key    string `json:"unique_key"`
+	Steps  uint64 `json:"steps"`  // with its sleeps and waits
 	Awaits string `json:"awaits"` // the name of a signal, or ""
 }
 
-func contentsOf(in *raftfsm.Contents) contents {
-	c := contents{Jobs: []jobWithSteps{}, PausedQueues: []string{}, PausedSchedules: []string{}}
+func contentsOf(in *raftfsm.Contents, now time.Time) contents {
+	none := []string{}
+	c := contents{Jobs: []jobWithSteps{}, Runs: none, CatchingUp: none, PausedQueues: none, PausedSchedules: none}
+	hasRun := map[string]bool{}
 	for i := range in.Queues {
-		if q := &in.Queues[i]; !queue.HoldsRuns(q.Name) {
+		if q := &in.Queues[i]; queue.HoldsRuns(q.Name) {
+			hasRun[q.Name] = hasUnfinished(q)
+		} else {
 			c.add(q)
 		}
 	}
+
 	for i := range in.Schedules {
-		if s := &in.Schedules[i]; s.Paused {
+		s := &in.Schedules[i]
+		if hasRun[s.Definition.Queue] {
+			c.Runs = append(c.Runs, s.Name)
+		}
+		if s.Paused {
 			c.PausedSchedules = append(c.PausedSchedules, s.Name)
+		} else if catchesUp(s, now) {
+			c.CatchingUp = append(c.CatchingUp, s.Name)
 		}
 	}
 	c.Outboxes = lists.OrEmpty(lists.Map(in.Outboxes, func(o queue.Outbox) string { return o.Name }))
 	return c
+}
+
+func hasUnfinished(q *queue.Stock) bool { return q.Gauges.Ready+q.Gauges.Delayed+q.Gauges.Reserved > 0 }
+
+func catchesUp(s *cron.Status, now time.Time) bool {
+	return s.Definition.CatchUp != cron.CatchUpNone && !s.Next.IsZero() && s.Next.Before(now)
 }
 
 func (c *contents) add(q *queue.Stock) {
@@ -64,12 +92,15 @@ func (c *contents) add(q *queue.Stock) {
 	c.Failed += q.Gauges.Failed
 	c.WithSteps += q.WithSteps
 	c.Awaiting += q.Awaiting
+	c.TimedOut += q.TimedOut
 	if q.Paused {
 		c.PausedQueues = append(c.PausedQueues, q.Name)
 	}
 
 	for _, j := range q.First[:min(len(q.First), mostListed-len(c.Jobs))] {
-		listed := jobWithSteps{Queue: q.Name, ID: j.ID.String(), Name: j.Name(), Steps: j.Kept.Count}
+		listed := jobWithSteps{
+			Queue: q.Name, ID: j.ID.String(), Name: j.Name(), Key: j.Options().UniqueKey, Steps: j.Kept.Count,
+		}
 		if j.Awaits.Kind == queue.SignalStep {
 			listed.Awaits = j.Awaits.Name
 		}
@@ -82,7 +113,7 @@ func (c *contents) add(q *queue.Stock) {
 func toPause(in *raftfsm.Contents) (names []string) {
 	for i := range in.Queues {
 		q := &in.Queues[i]
-		hasNoRun := queue.HoldsRuns(q.Name) && q.Gauges.Ready+q.Gauges.Delayed+q.Gauges.Reserved == 0
+		hasNoRun := queue.HoldsRuns(q.Name) && !hasUnfinished(q)
 		if q.Name != config.NoticeQueue && !hasNoRun {
 			names = append(names, q.Name)
 		}
@@ -97,22 +128,13 @@ func printEffects(w io.Writer, doc *restored, now time.Time, p view.Paint) {
 	label("age", fmt.Sprintf("%s: all that has happened since %s is undone",
 		view.Age(now, &doc.TakenAt), doc.TakenAt.Format(time.RFC3339)))
 
-	unfinished := c.Ready + c.Delayed + c.Running
 	label("holds", fmt.Sprintf("%s (%d ready, %d delayed, %d running), and %d failed",
-		view.Counted(unfinished, "unfinished job"), c.Ready, c.Delayed, c.Running, c.Failed))
-	if unfinished > 0 {
-		label("repeats", "each of those jobs that has finished since")
+		view.Counted(c.unfinished(), "unfinished job"), c.Ready, c.Delayed, c.Running, c.Failed))
+	for _, text := range doc.repeats() {
+		label("repeats", text)
 	}
-	if c.WithSteps > 0 {
-		label("repeats", "all later steps of "+view.Counted(c.WithSteps, "job")+" with steps")
-	}
-
-	label("loses", "all jobs that were pushed since, and all changes of locks and values")
-	if c.Awaiting > 0 {
-		label("loses", "all later signals, which "+view.Counted(c.Awaiting, "job")+" would wait for: send them again")
-	}
-	if len(c.Outboxes) > 0 {
-		label("loses", "the jobs of outbox rows that were deleted since: "+named(c.Outboxes))
+	for _, text := range doc.loses() {
+		label("loses", text)
 	}
 
 	if len(c.PausedQueues) > 0 {
@@ -125,29 +147,65 @@ func printEffects(w io.Writer, doc *restored, now time.Time, p view.Paint) {
 	fmt.Fprintln(w)
 }
 
+func (c *contents) unfinished() uint64 { return c.Ready + c.Delayed + c.Running }
+
+func (r *restored) repeats() (all []string) {
+	c := &r.Contents
+	if c.unfinished() > 0 {
+		all = append(all, "each of those jobs that has finished since")
+	}
+	if c.WithSteps > 0 {
+		all = append(all, "all later steps of "+view.Counted(c.WithSteps, "job")+" with steps")
+	}
+	if len(c.Runs) > 0 {
+		all = append(all, "the unfinished runs of schedules: "+named(c.Runs))
+	}
+	if len(c.CatchingUp) > 0 && !r.Paused {
+		all = append(all, "later slots within their catch_up_window, of schedules: "+named(c.CatchingUp))
+	}
+	return all
+}
+
+func (r *restored) loses() []string {
+	c := &r.Contents
+	all := []string{"all jobs and signals that were sent since, and all changes of locks and values"}
+	if c.Awaiting > 0 {
+		all = append(all, "the later signals that "+view.Counted(c.Awaiting, "job")+" would wait for: send them again")
+	}
+	if c.TimedOut > 0 && !r.Paused {
+		all = append(all, "the chance of that for "+view.Counted(c.TimedOut, "wait")+
+			" whose time-out has passed: --paused gives you a day")
+	}
+	if len(c.Outboxes) > 0 {
+		all = append(all, "the jobs of outbox rows that were deleted since: "+named(c.Outboxes))
+	}
+	return all
+}
+
 func printJobsWithSteps(w io.Writer, c *contents, p view.Paint) {
 	if len(c.Jobs) == 0 {
 		return
 	}
 
 	const width = 40
+	first := c.Jobs[:min(len(c.Jobs), mostPrinted)]
 	fmt.Fprintln(w)
-	view.Table(w, p, []string{"QUEUE", "JOB", "NAME", "STEPS", "WAITS FOR SIGNAL"},
-		lists.Map(c.Jobs, func(j jobWithSteps) []view.Cell {
+	view.Table(w, p, []string{"QUEUE", "JOB", "NAME", "KEY", "STEPS", "WAITS FOR SIGNAL"},
+		lists.Map(first, func(j jobWithSteps) []view.Cell {
 			return []view.Cell{
-				view.Plain(j.Queue), view.Plain(j.ID), view.Excerpt(j.Name, width), view.Plain(fmt.Sprint(j.Steps)),
-				view.Excerpt(j.Awaits, width),
+				view.Plain(j.Queue), view.Plain(j.ID), view.Excerpt(j.Name, width), view.Excerpt(j.Key, width),
+				view.Plain(fmt.Sprint(j.Steps)), view.Excerpt(j.Awaits, width),
 			}
 		}))
-	if more := c.WithSteps - uint64(len(c.Jobs)); more > 0 {
-		fmt.Fprintf(w, "and %d more\n", more)
+	if more := c.WithSteps - uint64(len(first)); more > 0 {
+		fmt.Fprintf(w, "and %d more; --json lists up to %d\n", more, mostListed)
 	}
 }
 
 // named lists the first names.
 func named(names []string) string {
-	text := terminal.Line(strings.Join(names[:min(len(names), mostListed)], ", "))
-	if more := len(names) - mostListed; more > 0 {
+	text := terminal.Line(strings.Join(names[:min(len(names), mostPrinted)], ", "))
+	if more := len(names) - mostPrinted; more > 0 {
 		text += fmt.Sprintf(" and %d more", more)
 	}
 	return text

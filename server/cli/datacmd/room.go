@@ -42,6 +42,6 @@ func (r *leavingRoom) check() error {
 		return nil
 	}
 	return fmt.Errorf("%w: %s has %s free. The backup needs %s, and leaves %s (twice [node] min_free_bytes), so that "+
-		"pushes go on: free some space, lower --keep, or use another disk",
+		"pushes go on: delete older backups, free other space, or use another disk",
 		disk.ErrLow, r.dir, disk.Size(space.Free), disk.Size(rest), disk.Size(r.spare))
 }

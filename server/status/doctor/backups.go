@@ -1,8 +1,8 @@
 package doctor
 
 import (
+	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"pogod/raftfsm/lastbackup"
@@ -24,7 +24,7 @@ func (p *patient) backups(st *api.Status) {
 		if isScheduled {
 			p.ok(check, "none yet: a schedule will make the first")
 		} else if isNeeded {
-			p.warn(check, `add a schedule, as "pogod backup --help" shows`, "none was made, and no schedule makes any")
+			p.warn(check, `add a schedule, as "pogod backup --help" shows`, "none was saved to a file, and no schedule saves any")
 		}
 		return
 	}
@@ -42,4 +42,7 @@ func (p *patient) backups(st *api.Status) {
 	p.ok(check, "the last good one is %s old, and %s: %q of node %s", age, where, last.File, last.Node)
 }
 
-func makesBackups(s config.Schedule) bool { return strings.Contains(s.Command, "pogod backup") }
+// backupToFile does not match a backup to standard output, which is never reported.
+var backupToFile = regexp.MustCompile(`pogod backup +(--|[^-])`)
+
+func makesBackups(s config.Schedule) bool { return backupToFile.MatchString(s.Command) }

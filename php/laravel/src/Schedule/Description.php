@@ -34,8 +34,8 @@ final class Description
         $name = (string) $task->description ?: $detail;
         $rule = self::rule($task);
 
-        // A closure stays the same task when lines are added above it.
-        $key = $keys->next((string) $task->description ?: preg_replace('/(?<=\.php):\d+$/', '', $detail), $rule);
+        // A task stays the same when its argument is today's date, and a closure when lines are added above it.
+        $key = $keys->next((string) $task->description ?: preg_replace('/\d+/', '0', $detail), $rule);
 
         return new Task($key, $name, $name === $detail ? '' : $detail, $rule, self::dueFrom($task, 0));
     }

@@ -17,11 +17,19 @@ use Pogod\Scheduled\Run;
  */
 final class OutputFile
 {
-    /** Each minute, a temporary file that has grown beyond this is cut to its end. */
-    private const MOST_BYTES = 1 << 20;
+    /** Cuts the file $2 to its end when it has grown beyond 1 MiB. It looks each second, while the lock is held. */
+    private const TRIMMER_SCRIPT = <<<'SH'
+        until flock -n 3; do
+            [ $? = 1 ] && sleep 1 || exit
+            if [ "$(find "$2" -size +2048)" ]; then
+                end=$(tail -c "$3" "$2"; echo .)
+                printf %s "${end%.}" >"$2"
+            fi
+        done &
+        SH;
 
-    /** With less room, output is discarded as usual: a write that fails might fail the task. */
-    private const LEAST_FREE_BYTES = 256 << 20;
+    /** With less room, output is discarded as usual. What a task prints in a second must not fill the disk. */
+    private const LEAST_FREE_BYTES = 2 << 30;
 
     /** @var resource|null of a temporary file */
     private mixed $lock = null;
@@ -52,7 +60,7 @@ final class OutputFile
         return new self($path, $task->shouldAppendOutput && is_file($path) ? (int) filesize($path) : 0);
     }
 
-    /** Deletes this machine's temporary files that nobody writes to, and cuts the long ones. */
+    /** Deletes this machine's temporary files that nobody writes to. */
     public static function sweep(): void
     {
         $prefix = self::prefix();
@@ -87,7 +95,7 @@ final class OutputFile
         return (string) @file_get_contents($this->path, offset: $from, length: Run::OUTPUT_BYTES);
     }
 
-    /** Deletes or cuts a temporary file. */
+    /** Deletes a temporary file, unless a process may still write to it. */
     public function tidy(): void
     {
         $file = str_starts_with($this->path, self::prefix()) ? @fopen($this->path, 'r+e') : false;
@@ -97,10 +105,6 @@ final class OutputFile
 
         if (flock($file, LOCK_EX | LOCK_NB)) {
             @unlink($this->path);
-        } elseif (fstat($file)['size'] > self::MOST_BYTES) {
-            $end = $this->read();
-            ftruncate($file, 0);
-            @file_put_contents($this->path, $end, FILE_APPEND);
         }
         fclose($file);
     }
@@ -116,10 +120,23 @@ final class OutputFile
 
         // It gets its name only once it is locked, or another run's sweep might delete it.
         $draft = "$directory/new-" . basename($file->path);
-        $file->lock = @fopen($draft, 'x') ?: null;
-        $isReady = $file->lock !== null && flock($file->lock, LOCK_SH) && @chmod($draft, 0o600);
+        if ($file->prepare($draft) && @rename($draft, $file->path)) {
+            return $file;
+        }
+        @unlink($draft);
 
-        return $isReady && @rename($draft, $file->path) ? $file : null;
+        return null;
+    }
+
+    /** Makes and locks a temporary file, and starts its trimmer. That must not inherit the lock, unlike the command. */
+    private function prepare(string $draft): bool
+    {
+        $first = @fopen($draft, 'xe');
+        $isTrimmed = $first !== false && flock($first, LOCK_SH) && @chmod($draft, 0o600)
+            && Companion::start(self::TRIMMER_SCRIPT, $draft, [$this->path, (string) Run::OUTPUT_BYTES]);
+        $this->lock = $isTrimmed ? (@fopen($draft, 'r') ?: null) : null;
+
+        return $this->lock !== null && flock($this->lock, LOCK_SH);
     }
 
     private static function prefix(): string

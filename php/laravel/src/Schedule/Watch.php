@@ -112,24 +112,11 @@ final class Watch
         return $file;
     }
 
+    /** Without a cleaner, as under disable_functions, the next run sweeps. */
     private static function startCleaner(string $path): void
     {
-        if (!function_exists('proc_open')) { // disable_functions: the next run sweeps
-            return;
-        }
-
-        $nowhere = ['file', '/dev/null', 'r+'];
-        $script = get_included_files()[0];
-        $shell = proc_open(
-            ['/bin/sh', '-c', self::CLEANER_SCRIPT, 'sh', $path, (string) getenv('PHP_BINARY'), $script],
-            [$nowhere, $nowhere, $nowhere, fopen($path, 're')],
-            $pipes,
-            base_path(),
-            [self::CLEANER => '1'] + getenv(),
-        );
-        if ($shell !== false) {
-            proc_close($shell);
-        }
+        $sweeper = [(string) getenv('PHP_BINARY'), get_included_files()[0]];
+        Companion::start(self::CLEANER_SCRIPT, $path, $sweeper, [self::CLEANER => '1']);
     }
 
     /** Machines may share the directory, and yet not see each other's locks. */
