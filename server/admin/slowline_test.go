@@ -14,7 +14,7 @@ func TestOnlyAnAcceptGetsTimeForALongAnswer(t *testing.T) {
 	for _, route := range api.Routes() {
 		var h fasthttp.RequestHeader
 		h.SetMethod(route.Method)
-		h.SetRequestURI(route.At("a", "b", "c"))
+		h.SetRequestURI(route.Path)
 
 		got := timeForAnswer(&h).WriteTimeout
 		if isLong := got >= 2*time.Minute; isLong != (route == api.AcceptOffer.Route) {

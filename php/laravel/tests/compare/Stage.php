@@ -73,6 +73,16 @@ final class Stage
         return $output;
     }
 
+    /**
+     * A node may reserve a job for a worker that has just become busy, and gives it back a moment later. Until then, a
+     * more urgent job cannot overtake it.
+     */
+    public function awaitNoneReserved(): void
+    {
+        $reserved = fn () => collect(Node::status())->where('queue', '!=', 'gate')->sum('reserved');
+        $this->await('no job is reserved', fn () => !self::isPogod() || $reserved() === 0);
+    }
+
     private function play(Scenario $scenario): void
     {
         $steps = ($scenario->play)($this);

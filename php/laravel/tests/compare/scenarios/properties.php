@@ -23,7 +23,10 @@ return [
         ['ran a#1', 'ran b#1', 'ran c#1'],
     ),
     'the more urgent queue goes first' => new Scenario(
-        fn () => array_map(dispatch(...), [new Task('a'), (new Task('b'))->onQueue('high')]),
+        function (Stage $stage): void {
+            array_map(dispatch(...), [new Task('a'), (new Task('b'))->onQueue('high')]);
+            $stage->awaitNoneReserved();
+        },
         ['JobProcessing b#1 on high', 'ran a#1'],
     ),
     'a retry goes behind the jobs that wait' => new Scenario(
