@@ -80,7 +80,12 @@ func (w scheduledWorld) Schedule(id string) (name string, paused, ok bool) {
 
 func (w scheduledWorld) ScheduleID(name string) (id string, ok bool) { return w.f.cron.IDOfName(name) }
 
-func (w scheduledWorld) SlotIsOver(id string, slot int64) bool { return w.f.cron.SlotIsOver(id, slot) }
+// SlotIsOver also looks at the jobs that run, because a schedule does not remember the retry of a run.
+func (w scheduledWorld) SlotIsOver(id string, slot int64) bool {
+	payload := time.UnixMilli(slot).UTC().Format(time.RFC3339)
+	isRetry := func(j *queue.Job) bool { return j.Schedule == id && string(j.Payload) == payload }
+	return w.f.cron.SlotIsOver(id, slot) && len(w.f.queue.ReservedJobs(isRetry)) == 0
+}
 
 // ViewScheduled implements scheduled.Reader.
 func (f *FSM) ViewScheduled(g func(s *scheduled.State, tx *storage.Tx) error) error {

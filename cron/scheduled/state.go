@@ -113,7 +113,7 @@ func (s *State) note(t *task, r Run, text Text) {
 	case r.Outcome != Running:
 		s.end(t, r, text)
 	case !r.Background && s.world.SlotIsOver(t.schedule, r.Slot):
-		// The report is late, and nothing would end this run. It may also be of a retry, whose own word will follow.
+		// The report is late, and nothing would end this run.
 		r.Outcome, r.EndedAt = Unknown, s.world.Now()
 		s.end(t, r, Text{})
 	default:

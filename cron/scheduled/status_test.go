@@ -101,7 +101,7 @@ func TestABeginningThatComesAfterItsSlotHidesNoOtherTask(t *testing.T) {
 		t.Errorf("%+v", last)
 	}
 
-	w.report(w.ended(begun, Failed, "of the retry"))
+	w.report(w.ended(begun, Failed, "its own word"))
 	if h := w.history("late"); h.Last.Outcome != Failed || h.Runs != 1 {
 		t.Errorf("%+v", h)
 	}

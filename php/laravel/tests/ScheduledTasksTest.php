@@ -26,7 +26,7 @@ final class ScheduledTasksTest extends TestCase
         $this->prepare(<<<'PHP'
             $cut = 'until [ $(stat -Lc %s /proc/$$/fd/1) -lt 9000 ]; do sleep 0.1; done';
             $schedule->exec("timeout 120 sh -c 'seq 400000; $cut; echo cut'")->name('loud');
-            $schedule->exec('false', ['--since' => microtime(true)]);
+            $schedule->exec('false', ['--since' => now()->format('Y-m-d H:i:s.u')]);
             PHP);
         $this->server->start();
         $this->runSchedule();

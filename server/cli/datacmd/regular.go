@@ -42,7 +42,7 @@ func (r *regular) run(ctx context.Context, q *ask.Question) error {
 
 	began := q.Now()
 	doc := regularDoc{Copied: r.copy != "", Deleted: []string{}}
-	if doc.backupDoc, err = saveNext(ctx, q, s, 2*node.Storage.MinFreeBytes); err != nil {
+	if doc.backupDoc, err = saveNext(ctx, q, s, &node); err != nil {
 		return err
 	}
 	if !isCurrent {
@@ -101,13 +101,18 @@ func nodeToBackUp(ctx context.Context, q *ask.Question) (node api.Status, isCurr
 	return node, isCurrent, nil
 }
 
-// saveNext saves a backup in a series, and leaves so many bytes free.
-func saveNext(ctx context.Context, q *ask.Question, s *series, spare int64) (backupDoc, error) {
+// saveNext saves a backup in a series, and leaves the node its room.
+func saveNext(ctx context.Context, q *ask.Question, s *series, node *api.Status) (backupDoc, error) {
+	leave := room{floor: node.Storage.MinFreeBytes}
+	if q.Node.Socket != "" {
+		leave.dataDir = node.Node.DataDir
+	}
+
 	f, err := s.begin()
 	if err != nil {
 		return backupDoc{}, err
 	}
-	return save(ctx, q, destination{file: f, path: s.pathAt(q.Now()), isRegular: true, spare: spare})
+	return save(ctx, q, destination{file: f, path: s.pathAt(q.Now()), isRegular: true, room: leave})
 }
 
 // setAside takes a backup out of its series, and returns the error that says why.

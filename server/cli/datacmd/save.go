@@ -29,8 +29,8 @@ type destination struct {
 	file *os.File // new and empty
 	path string   // the name that file gets at the end
 
-	isRegular bool  // it is made gently
-	spare     int64 // of a regular backup: the bytes that must stay free
+	isRegular bool // it is made gently
+	room      room // of a regular backup
 }
 
 // writer returns what writes the file. total returns the size of the backup.
@@ -38,7 +38,7 @@ func (d destination) writer(total func() int64) io.Writer {
 	if !d.isRegular {
 		return &storage.Steady{File: d.file}
 	}
-	return &leavingRoom{w: &gentleWriter{file: d.file}, dir: filepath.Dir(d.path), spare: d.spare, total: total}
+	return &leavingRoom{w: &gentleWriter{file: d.file}, dir: filepath.Dir(d.path), room: d.room, total: total}
 }
 
 // checking returns what the check of the file reports its progress to.

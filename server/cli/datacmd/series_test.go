@@ -86,3 +86,14 @@ func TestADeletedBackupStaysWholeForItsReaders(t *testing.T) {
 		t.Errorf("the reader gets %d bytes, the other name has %d, and %v are left", len(read), len(other), left)
 	}
 }
+
+func TestABackupEndsWhenTheNodesOwnDiskIsNearlyFull(t *testing.T) {
+	t.Parallel()
+	const elsewhere = "/no/such/directory" // whose space is not known, and so not low
+	r := &leavingRoom{
+		room: room{floor: 1 << 60, dataDir: t.TempDir()}, w: io.Discard, dir: elsewhere, total: func() int64 { return 1 },
+	}
+	if _, err := r.Write([]byte("x")); err == nil || !strings.Contains(err.Error(), "the data file grows") {
+		t.Error(err)
+	}
+}

@@ -19,11 +19,12 @@ final class OutputFile
 {
     /** Cuts the file $2 to its end when it has grown beyond 1 MiB. It looks each second, while the lock is held. */
     private const TRIMMER_SCRIPT = <<<'SH'
+        for program in flock find tail sleep; do command -v $program || exit; done
         until flock -n 3; do
             [ $? = 1 ] && sleep 1 || exit
             if [ "$(find "$2" -size +2048)" ]; then
                 end=$(tail -c "$3" "$2"; echo .)
-                printf %s "${end%.}" >"$2"
+                printf %s "${end%.}" >/proc/self/fd/3
             fi
         done &
         SH;
