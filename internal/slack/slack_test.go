@@ -52,6 +52,9 @@ func TestChildrenGetTheSlackFromBefore(t *testing.T) {
 
 var startsProcess = regexp.MustCompile(`exec\.(Command|CommandContext|Cmd\{)|StartProcess|(syscall|unix)\.(Fork)?Exec`)
 
+// The groups and families of package children call Usual.
+var startsAsUsual = regexp.MustCompile(`slack\.Usual\(|\b(group|family)\.Start\(cmd\)`)
+
 func TestTheNodeStartsEveryProcessThroughUsual(t *testing.T) {
 	root := os.DirFS("../..")
 	check := func(path string, _ fs.DirEntry, err error) error {
@@ -63,13 +66,13 @@ func TestTheNodeStartsEveryProcessThroughUsual(t *testing.T) {
 		}
 
 		code, err := fs.ReadFile(root, path)
-		if len(startsProcess.FindAll(code, -1)) > strings.Count(string(code), "slack.Usual(") {
+		if len(startsProcess.FindAll(code, -1)) > len(startsAsUsual.FindAll(code, -1)) {
 			t.Errorf("%s starts a process without slack.Usual", path)
 		}
 		return err
 	}
 
-	for _, dir := range []string{"server", "workers"} {
+	for _, dir := range []string{"server", "workers", "internal/children"} {
 		if err := fs.WalkDir(root, dir, check); err != nil {
 			t.Error(err)
 		}
