@@ -22,6 +22,7 @@ type machine struct {
 
 	commands []command.Op // a later machine that lists one too gets it if this one has accepted it
 	pushes   []command.Op // those of them that add jobs to their Queue; see Pushes
+	follows  []command.Op // of earlier machines; it gets one after that machine has accepted it
 
 	// open creates the empty state for an FSM, and returns the hooks that work on it.
 	open func(f *FSM) hooks
@@ -34,7 +35,7 @@ type handler func(c *command.Command) (command.Result, error)
 // hooks are how the FSM drives a state machine. They run with FSM.mu held. They use no clock and no randomness, but
 // FSM.env: the transaction, cluster time, counter, live sessions and features.
 type hooks struct {
-	apply handler                    // one of machine.commands
+	apply handler                    // one of machine.commands or follows
 	load  func(tx *storage.Tx) error // replaces the state in memory: at a start, and after a received data file
 	flush func(tx *storage.Tx) error // writes what is only in memory, before each commit
 
@@ -104,7 +105,7 @@ func (o *opened) raise(tx *storage.Tx, level uint64) error {
 		o.running = o.all[:i+1]
 		o.handle(command.Tick, h.tick)
 		o.handle(command.Define, h.define)
-		for _, op := range machines[i].commands {
+		for _, op := range slices.Concat(machines[i].commands, machines[i].follows) {
 			o.handle(op, h.apply)
 		}
 	}

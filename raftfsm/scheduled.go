@@ -11,11 +11,11 @@ import (
 	"pogod/storage"
 )
 
-// scheduledTasks registers package scheduled. It also follows the two commands that resume a schedule, after their
-// own machines have accepted them.
+// scheduledTasks registers package scheduled. It follows the two commands that resume a schedule.
 var scheduledTasks = machine{
 	level:    scheduled.Level,
-	commands: []command.Op{command.ReportTasks, command.ResumeSchedule, command.Resume},
+	commands: []command.Op{command.ReportTasks},
+	follows:  []command.Op{command.ResumeSchedule, command.Resume},
 	open:     openScheduledTasks,
 }
 
