@@ -102,6 +102,7 @@ func (d *details) figures() map[string]any {
 		add("schedules.total", 1)
 		oneIf("schedules.paused", s.Paused)
 		oneIf("schedules.failing_total", s.FailingSince != nil)
+		add("troubled_tasks.total", uint64(s.TroubledTasks))
 	}
 	for _, w := range d.status.Workers {
 		add("processes.total", uint64(w.Waiting+w.Running))
