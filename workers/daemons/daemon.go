@@ -120,7 +120,9 @@ func (d *daemon) stop(grace context.Context, p *process, spec *Spec) {
 	killUntilGone(grace, p.family.Kill, func(left []int) {
 		d.log.Error("processes of a daemon cannot be killed, and it does not start again before they end", "pids", left)
 		d.show(func(s *Status) {
-			s.Failing, s.LastExit, s.LastExitAt = true, fmt.Sprintf("process %d cannot be killed", left[0]), time.Now()
+			s.Failing = true
+			s.LastExit = fmt.Sprintf("process %d cannot be killed", left[0])
+			s.LastExitAt = time.Now()
 		})
 	})
 }
@@ -131,7 +133,9 @@ func (d *daemon) ended(e exit) (pause time.Duration) {
 	d.crashes = d.crashes.after(e)
 	pause = d.crashes.pause()
 	d.shown.Restarts++
-	d.shown.LastExit, d.shown.LastExitAt, d.shown.LastOutput = e.how, time.Now(), e.printed
+	d.shown.LastExit = e.how
+	d.shown.LastExitAt = time.Now()
+	d.shown.LastOutput = e.printed
 	d.mu.Unlock()
 
 	if e.isCrash() {

@@ -231,7 +231,8 @@ func printFacts(w io.Writer, t *api.ScheduledTask, now time.Time, p view.Paint) 
 
 // printText prints the lines of an application's text, indented so that none can pass for pogod's own.
 func printText(w io.Writer, p view.Paint, title, text string) {
-	if text = strings.Trim(text, "\r\n"); text == "" {
+	text = strings.Trim(text, "\r\n")
+	if text == "" {
 		return
 	}
 
