@@ -29,7 +29,7 @@ func TestPinnedExtension(t *testing.T) {
 	pinned.Offered.Check(t, "php", strings.Split(strings.TrimSpace(out), "\n"))
 }
 
-// Internal classes are not offered, so "make pin" adds none of their names. Those that are listed must stay: a release
+// What is internal is not offered, so "make pin" adds none of its names. Those that are listed must stay: a release
 // has offered them. If a job or a cached configuration stores the name of a new one, add its line by hand.
 func TestPinnedPackages(t *testing.T) {
 	packages, err := filepath.Abs("../php")

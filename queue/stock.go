@@ -39,7 +39,7 @@ func TakeStock(s *State, tx *storage.Tx, now int64, mostListed int) (all []Stock
 				stock.TimedOut++
 			}
 			if len(stock.First) < mostListed {
-				listed := &Job{ID: j.ID, Kept: j.Kept, Awaits: j.Awaits, DueAt: j.DueAt, options: j.options}
+				listed := &Job{ID: j.ID, Kept: j.Kept, Awaits: j.Awaits, options: j.options}
 				stock.First = append(stock.First, listed)
 			}
 		})

@@ -1,7 +1,7 @@
 <?php
 
 // Prints what the Composer packages below a directory declare for others, one name a line. It reads tokens and loads
-// nothing, so it needs no framework. The names of a class that is marked internal begin with "internal ".
+// nothing, so it needs no framework. The names of what is marked internal begin with "internal ".
 
 declare(strict_types=1);
 
@@ -48,6 +48,13 @@ function method(string $class, array $tokens): Generator
 /** Lists a member of a class, given its tokens without the body of a method. */
 function member(string $class, array $tokens): Generator
 {
+    if ($tokens[0]->is(T_DOC_COMMENT)) {
+        foreach (member($class, array_slice($tokens, 1)) as $name) {
+            yield "internal $name";
+        }
+
+        return;
+    }
     if (texts($tokens, T_FUNCTION)) {
         yield from method($class, $tokens);
 
@@ -73,7 +80,8 @@ function declared(string $source): Generator
 {
     // A piece of a string may look like a bracket.
     $counts = fn (PhpToken $token) => !$token->isIgnorable() && !$token->is(T_ENCAPSED_AND_WHITESPACE);
-    $tokens = array_values(array_filter(PhpToken::tokenize($source), $counts));
+    $marks = fn (PhpToken $token) => $token->is(T_DOC_COMMENT) && str_contains($token->text, '@internal');
+    $tokens = array_values(array_filter(PhpToken::tokenize($source), fn ($token) => $counts($token) || $marks($token)));
 
     takeUntil($tokens, [T_NAMESPACE]);
     $namespace = $tokens[1]->text;
@@ -105,7 +113,7 @@ foreach (glob("$argv[1]/{,*/}composer.json", GLOB_BRACE) as $manifest) {
             $source = file_get_contents($path);
             $mark = preg_match('~^(?: \*|/\*\*) @internal\b~m', $source) ? 'internal ' : '';
             foreach (declared($source) as $name) {
-                echo "$mark$name\n";
+                echo str_starts_with($name, 'internal ') ? '' : $mark, "$name\n";
             }
         }
     }

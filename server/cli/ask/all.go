@@ -7,7 +7,9 @@ import (
 
 	"pogod/internal/lists"
 	"pogod/internal/terminal"
+	"pogod/server/api"
 	"pogod/server/cli/console"
+	"pogod/server/cli/remote"
 )
 
 // AllowAll gives a command the flag --all, which takes the place of its arguments. Call it after Command.
@@ -26,15 +28,24 @@ func AllowAll(cmd *cobra.Command, all *bool, usage string) {
 	}
 }
 
-// resumed is the JSON of ResumeEach.
+// resumed is the JSON of ResumeAll.
 type resumed struct {
 	Resumed []string `json:"resumed"`
 }
 
-// ResumeEach calls resume for each name, and says what it has done. After an error, the command may be repeated.
-func ResumeEach(ctx context.Context, q *Question, names []string, resume func(context.Context, string) error) error {
+// ResumeAll makes the call of resume for each name that paused finds in the status, and says what it has done. After
+// an error, the command may be repeated.
+func ResumeAll[B, A any](
+	ctx context.Context, q *Question, paused func(*api.Status) []string, resume func(name string) remote.Call[B, A],
+) error {
+	node, err := remote.Fetch(ctx, q.Node, remote.To(api.GetStatus).WithFlag("consistent", true))
+	if err != nil {
+		return err
+	}
+
+	names := paused(&node)
 	for _, name := range names {
-		if err := resume(ctx, name); err != nil {
+		if _, err := remote.Fetch(ctx, q.Node, resume(name)); err != nil {
 			return err
 		}
 		if !q.JSON {

@@ -40,28 +40,23 @@ func resumeCommand(con *console.Console) *cobra.Command {
 	var all bool
 	ask.Command(con, cmd, []ask.Arg{scheduleArg}, func(ctx context.Context, q *ask.Question, args []string) error {
 		if all {
-			return resumeAll(ctx, q)
+			return ask.ResumeAll(ctx, q, pausedSchedules, resumeOne)
 		}
-		return ask.Change(ctx, q, onSchedule(api.ResumeSchedule, args[0]), terminal.Line(args[0])+" is resumed")
+		return ask.Change(ctx, q, resumeOne(args[0]), terminal.Line(args[0])+" is resumed")
 	})
 	ask.AllowAll(cmd, &all, "resume all paused schedules")
 	return cmd
 }
 
-func resumeAll(ctx context.Context, q *ask.Question) error {
-	node, err := remote.Fetch(ctx, q.Node, remote.To(api.GetStatus).WithFlag("consistent", true))
-	if err != nil {
-		return err
-	}
-
-	var paused []string
+func pausedSchedules(node *api.Status) (names []string) {
 	for i := range node.Schedules {
 		if node.Schedules[i].Paused {
-			paused = append(paused, node.Schedules[i].Name)
+			names = append(names, node.Schedules[i].Name)
 		}
 	}
-	return ask.ResumeEach(ctx, q, paused, func(ctx context.Context, name string) error {
-		_, err := remote.Fetch(ctx, q.Node, onSchedule(api.ResumeSchedule, name))
-		return err
-	})
+	return names
+}
+
+func resumeOne(name string) remote.Call[api.Empty, api.SchedulePaused] {
+	return onSchedule(api.ResumeSchedule, name)
 }

@@ -179,7 +179,7 @@ func backupTo(ctx context.Context, q *ask.Question, path string, force bool) err
 		return err
 	}
 	began := q.Now()
-	doc, err := save(ctx, q, destination{file: f, path: path})
+	doc, err := save(ctx, q, destination{file: f, path: path}, atOnce{})
 	if err != nil {
 		return err
 	}

@@ -112,7 +112,7 @@ func saveNext(ctx context.Context, q *ask.Question, s *series, node *api.Status)
 	if err != nil {
 		return backupDoc{}, err
 	}
-	return save(ctx, q, destination{file: f, path: s.pathAt(q.Now()), isRegular: true, room: leave})
+	return save(ctx, q, destination{file: f, path: s.pathAt(q.Now())}, besideNode{leave})
 }
 
 // setAside takes a backup out of its series, and returns the error that says why.

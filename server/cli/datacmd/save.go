@@ -28,29 +28,33 @@ const silentFor = 30 * time.Second
 type destination struct {
 	file *os.File // new and empty
 	path string   // the name that file gets at the end
-
-	isRegular bool // it is made gently
-	room      room // of a regular backup
 }
 
-// writer returns what writes the file. total returns the size of the backup.
-func (d destination) writer(total func() int64) io.Writer {
-	if !d.isRegular {
-		return &storage.Steady{File: d.file}
-	}
-	return &leavingRoom{w: &gentleWriter{file: d.file}, dir: filepath.Dir(d.path), room: d.room, total: total}
+// manner is how a backup is written and checked.
+type manner interface {
+	// writer returns what writes the file. total returns the size of the backup.
+	writer(to destination, total func() int64) io.Writer
+	// checking returns what the check of the file reports its progress to.
+	checking(m *console.Meter) func(done, total int64)
 }
 
-// checking returns what the check of the file reports its progress to.
-func (d destination) checking(m *console.Meter) func(done, total int64) {
-	if !d.isRegular {
-		return m.Set
-	}
-	return gently(m.Set)
+// atOnce is the manner of a backup that somebody waits for.
+type atOnce struct{}
+
+func (atOnce) writer(to destination, _ func() int64) io.Writer   { return &storage.Steady{File: to.file} }
+func (atOnce) checking(m *console.Meter) func(done, total int64) { return m.Set }
+
+// besideNode is the manner of a regular backup: it is gentle, and leaves the node its room.
+type besideNode struct{ room room }
+
+func (b besideNode) writer(to destination, total func() int64) io.Writer {
+	return &leavingRoom{w: &gentleWriter{file: to.file}, dir: filepath.Dir(to.path), room: b.room, total: total}
 }
+
+func (besideNode) checking(m *console.Meter) func(done, total int64) { return gently(m.Set) }
 
 // save saves a backup whole, or not at all. It closes the file.
-func save(ctx context.Context, q *ask.Question, to destination) (doc backupDoc, err error) {
+func save(ctx context.Context, q *ask.Question, to destination, how manner) (doc backupDoc, err error) {
 	f := to.file
 	defer func() {
 		_ = f.Close() // already closed on success
@@ -61,7 +65,7 @@ func save(ctx context.Context, q *ask.Question, to destination) (doc backupDoc, 
 
 	doc.File = to.path
 	err = q.Measured("backup", func(m *console.Meter) error {
-		doc.BackupHeader, err = receive(ctx, q, to.writer(m.Total.Load), m)
+		doc.BackupHeader, err = receive(ctx, q, how.writer(to, m.Total.Load), m)
 		return err
 	})
 	if err != nil {
@@ -73,7 +77,7 @@ func save(ctx context.Context, q *ask.Question, to destination) (doc backupDoc, 
 	}
 	doc.Bytes = st.Size()
 
-	err = q.Measured("check", func(m *console.Meter) error { return doc.Verify(f, to.checking(m)) })
+	err = q.Measured("check", func(m *console.Meter) error { return doc.Verify(f, how.checking(m)) })
 	if err != nil {
 		return doc, fmt.Errorf("the backup from the node at %s is damaged, and nothing was kept: %w; try another node",
 			q.Node, err)

@@ -69,7 +69,7 @@ stays as it is. The hold of a group ends only with --group.`,
 			return console.Usage("--group needs a queue, and not --all")
 		}
 		if all {
-			return resumeAll(ctx, q)
+			return ask.ResumeAll(ctx, q, pausedQueues, resumeOne)
 		}
 
 		c := onQueue(api.ResumeQueue, args[0])
@@ -82,22 +82,17 @@ stays as it is. The hold of a group ends only with --group.`,
 	return cmd
 }
 
-func resumeAll(ctx context.Context, q *ask.Question) error {
-	node, err := remote.Fetch(ctx, q.Node, remote.To(api.GetStatus).WithFlag("consistent", true))
-	if err != nil {
-		return err
-	}
-
-	var paused []string
+func pausedQueues(node *api.Status) (names []string) {
 	for i := range node.Queues {
 		if node.Queues[i].Paused {
-			paused = append(paused, node.Queues[i].Queue)
+			names = append(names, node.Queues[i].Queue)
 		}
 	}
-	return ask.ResumeEach(ctx, q, paused, func(ctx context.Context, name string) error {
-		_, err := remote.Fetch(ctx, q.Node, onQueue(api.ResumeQueue, name))
-		return err
-	})
+	return names
+}
+
+func resumeOne(name string) remote.Call[api.Resume, api.Paused] {
+	return onQueue(api.ResumeQueue, name)
 }
 
 func queueOrGroup(name string, group console.OnceFlag) string {
