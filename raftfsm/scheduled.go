@@ -37,6 +37,10 @@ func openScheduledTasks(f *FSM) hooks {
 			s.Prune()
 			return command.Result{Code: command.Accepted}, nil
 		},
+		endSession: func() error {
+			s.SessionEnded()
+			return nil
+		},
 		timeSet:    s.TimeMoved,
 		beginEntry: func(_ command.Lag, _ uint64, gained int64) { s.TimeMoved(gained) },
 	}
@@ -71,7 +75,9 @@ func (f *FSM) endTasksOf(j *queue.Job, how queue.Outcome) {
 // scheduledWorld implements scheduled.World. mu is held.
 type scheduledWorld struct{ f *FSM }
 
-func (w scheduledWorld) Now() int64 { return w.f.now }
+func (w scheduledWorld) Now() int64                 { return w.f.now }
+func (w scheduledWorld) Sender() uint64             { return w.f.batchSession }
+func (w scheduledWorld) IsLive(session uint64) bool { return w.f.sessions.live(session) }
 
 func (w scheduledWorld) Schedule(id string) (name string, paused, ok bool) {
 	name, paused, ok = w.f.cron.Describe(id)

@@ -73,6 +73,8 @@ type Run struct {
 	EndedAt    int64
 	Outcome    Outcome
 	Background bool // it may outlive the schedule's run
+
+	session uint64 // of the node that has reported its beginning; only while it runs in the background
 }
 
 // Text is what a run has left to read.

@@ -18,6 +18,10 @@ type World interface {
 	ScheduleID(name string) (id string, ok bool)
 	// SlotIsOver reports whether the schedule with that id has had a run for a slot, and all of them have ended.
 	SlotIsOver(id string, slot int64) bool
+	// Sender returns the session whose command is being applied.
+	Sender() uint64
+	// IsLive reports whether a session has not ended.
+	IsLive(session uint64) bool
 }
 
 // State is the state machine. It is not safe for concurrent use: raftfsm calls it under its lock. All tasks are in
@@ -120,11 +124,14 @@ func (s *State) note(t *task, r Run, text Text) {
 		// A process runs one task at a time. So an earlier one was left by another attempt of the schedule's run.
 		s.endAll(t.schedule, r.Slot, CutOff, Text{Error: "its process has ended, and another has taken over"})
 		s.giveUp(t)
+		if r.Background {
+			r.session = s.world.Sender()
+		}
 		t.begin(r)
 	}
 }
 
-// longestRun is how long the end of a run is awaited once another begins. Its machine may never come back.
+// longestRun is how long the end of a run is awaited once another begins. Its report may be lost for good.
 const longestRun = 24 * time.Hour
 
 func (s *State) giveUp(t *task) {
@@ -139,6 +146,7 @@ func (s *State) giveUp(t *task) {
 
 func (s *State) end(t *task, r Run, text Text) {
 	r.EndedAt = max(r.EndedAt, r.StartedAt)
+	r.session = 0
 	t.end(r, text.Error)
 	s.unwritten.setText(t.id, r, text)
 	if old, ok := t.trim(s.world.Now()); ok {
@@ -148,9 +156,19 @@ func (s *State) end(t *task, r Run, text Text) {
 
 // endAll ends the runs that a schedule's run has in its own process.
 func (s *State) endAll(schedule string, slot int64, how Outcome, text Text) {
+	s.endEach(how, text, func(t *task, r Run) bool { return t.schedule == schedule && r.Slot == slot && !r.Background })
+}
+
+// SessionEnded cuts off the runs in the background whose nodes have gone. Only their own machines could report them.
+func (s *State) SessionEnded() {
+	why := Text{Error: "its node has stopped, or has lost touch with the cluster"}
+	s.endEach(CutOff, why, func(_ *task, r Run) bool { return r.session != 0 && !s.world.IsLive(r.session) })
+}
+
+func (s *State) endEach(how Outcome, text Text, isOver func(*task, Run) bool) {
 	for _, t := range s.running { // in any order, for no task depends on another
 		for _, r := range slices.Clone(t.running) {
-			if t.schedule == schedule && r.Slot == slot && !r.Background {
+			if isOver(t, r) {
 				r.Outcome, r.EndedAt = how, s.world.Now()
 				s.end(t, r, text)
 				s.changed(t)

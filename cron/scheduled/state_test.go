@@ -101,6 +101,30 @@ func TestTheEndOfTheSchedulesRunEndsItsTask(t *testing.T) {
 	}
 }
 
+func TestTheEndOfItsNodeCutsOffARunInTheBackground(t *testing.T) {
+	w := newWorld(t)
+	w.list(listed("lost", start), listed("elsewhere", start))
+	lost, elsewhere := w.begun("lost"), w.begun("elsewhere")
+	lost.Run.Background, elsewhere.Run.Background = true, true
+	w.sender = 1
+	w.report(lost)
+	w.sender = 2
+	w.report(elsewhere)
+	w.restart()
+
+	w.state.SessionEnded()
+	w.restart()
+	if a, b := w.history("lost"), w.history("elsewhere"); !a.HasTrouble() || b.Last.Outcome != Running {
+		t.Errorf("%+v\n%+v", a, b)
+	}
+
+	// Its node was only out of touch.
+	w.report(lost, w.ended(lost, OK, ""))
+	if h := w.history("lost"); h.HasTrouble() || h.Runs != 1 || h.Failed != 0 {
+		t.Errorf("%+v", h)
+	}
+}
+
 func TestAnotherAttemptCutsOffWhatTheFirstWasRunning(t *testing.T) {
 	w := newWorld(t)
 	w.list(listed("a", start), listed("b", start))

@@ -138,7 +138,9 @@ func (o *outage) fields() tagged.Fields { return tagged.Fields{1: &o.from, 2: &o
 func (t *Text) fields() tagged.Fields   { return tagged.Fields{1: &t.Error, 2: &t.Output} }
 
 func (r *Run) fields() tagged.Fields {
-	return tagged.Fields{1: &r.Slot, 2: &r.StartedAt, 3: &r.EndedAt, 4: (*uint8)(&r.Outcome), 5: &r.Background}
+	return tagged.Fields{
+		1: &r.Slot, 2: &r.StartedAt, 3: &r.EndedAt, 4: (*uint8)(&r.Outcome), 5: &r.Background, 6: &r.session,
+	}
 }
 
 // running and ended are tagged lists of runs.

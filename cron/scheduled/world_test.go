@@ -16,6 +16,7 @@ type world struct {
 	now    int64
 	paused map[string]bool // has all schedules, whose names are their ids
 	over   int64           // a slot whose run has ended
+	sender uint64          // the session of reports; only later ones are live too
 
 	state  *State
 	tx     *storage.Tx
@@ -51,6 +52,8 @@ func (w *world) ok(err error) {
 }
 
 func (w *world) Now() int64                                            { return w.now }
+func (w *world) Sender() uint64                                        { return w.sender }
+func (w *world) IsLive(session uint64) bool                            { return session >= w.sender }
 func (w *world) LastIndex() uint64                                     { return 0 }
 func (w *world) WaitApplied(context.Context, uint64) error             { return nil }
 func (w *world) ViewScheduled(f func(*State, *storage.Tx) error) error { return f(w.state, w.tx) }

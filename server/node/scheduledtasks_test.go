@@ -95,6 +95,21 @@ func TestScheduledTasksAreShownAndOutliveARestart(t *testing.T) {
 	n.expect(reportTasks, report, `"status":404`)
 }
 
+func TestATaskInTheBackgroundIsCutOffWithItsNode(t *testing.T) {
+	t.Parallel()
+	f := newFounder(t, "", quickNotices+appSchedule)
+	n := f.overHTTP()
+	n.expect(reportTasks, fmt.Sprintf(`{"tasks":[{"key":"a","name":"Import"}],
+		"runs":[{"key":"a","background":true,"started_at":%d,"outcome":"running"}]}`, time.Now().UnixMilli()))
+	n.expect("GET /scheduled-tasks", "", `"outcome":"running"`)
+
+	f.down()
+	f.up()
+	n = f.overHTTP()
+	n.expect("GET /scheduled-tasks", "", `"outcome":"cut_off"`, "its node has stopped")
+	n.awaitTaskNotices(1)
+}
+
 func TestABadReportOfScheduledTasksChangesNothing(t *testing.T) {
 	t.Parallel()
 	n := newFounder(t, "", appSchedule).overHTTP()

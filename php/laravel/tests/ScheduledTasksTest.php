@@ -83,10 +83,13 @@ final class ScheduledTasksTest extends TestCase
         $this->runSchedule();
         $this->assertSame(['the application is in maintenance mode'], array_column($this->tasks(), 'skip_reason'));
         $this->assertSame(1, $this->task('long')['failed']);
-        $this->project->await('no file is left', function (): bool {
+        $runs = storage_path('framework/cache/pogod-runs');
+        touch("$runs/lost-machine@1", strtotime('-8 days'));
+        touch("$runs/other-machine@1", strtotime('-2 days'));
+        $this->project->await('only the file of the other machine is left', function () use ($runs): bool {
             $this->runSchedule();
 
-            return glob(storage_path('framework/cache/pogod-runs/*')) === [];
+            return glob("$runs/*") === ["$runs/other-machine@1"];
         });
     }
 

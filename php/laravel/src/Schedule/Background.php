@@ -22,6 +22,9 @@ final class Background
     /** Tells schedule:finish the path of the note. */
     private const VARIABLE = 'POGO_SCHEDULED_NOTE';
 
+    /** Seconds after which the file of another machine is deleted. */
+    private const LOST_AFTER = 7 * 86_400;
+
     private const JSON = JSON_INVALID_UTF8_SUBSTITUTE | JSON_THROW_ON_ERROR;
 
     private function __construct(
@@ -69,6 +72,19 @@ final class Background
         }, Watch::OF_RUNS);
 
         OutputFile::sweep();
+        self::sweepLostMachines();
+    }
+
+    /** A machine that shares the folder may never come back, and its locks cannot be seen from here. */
+    private static function sweepLostMachines(): void
+    {
+        $folder = Watch::directory(Watch::OF_RUNS);
+        foreach (@scandir($folder) ?: [] as $name) {
+            $isOwn = str_contains($name, gethostname() . '@');
+            if (!$isOwn && is_file("$folder/$name") && @filemtime("$folder/$name") < time() - self::LOST_AFTER) {
+                @unlink("$folder/$name");
+            }
+        }
     }
 
     private static function finished(int $exitCode): void
