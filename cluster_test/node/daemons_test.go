@@ -193,7 +193,8 @@ func TestAFailingDaemonIsPlainToSee(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
-	n.PHP = "[[daemon]]\nname = 'typo'\ncommand = 'no-such-program'\n" +
+	n.PHP = "[notices]\nover_after = '1s'\n" +
+		"[[daemon]]\nname = 'typo'\ncommand = 'no-such-program'\n" +
 		"[[daemon]]\nname = 'lost'\ncommand = 'sleep 900'\ndirectory = 'later'\n" +
 		harness.UnrulyDaemon("exit 3")
 	n.Up()
@@ -222,6 +223,9 @@ func TestAFailingDaemonIsPlainToSee(t *testing.T) {
 		}
 	}
 
+	harness.Eventually(t, "each has a notice", func() bool {
+		return strings.Count(string(harness.Must(n.Get(t.Context(), "/api/v1/notices"))), "daemon_failing") == 3
+	})
 	if !strings.Contains(asGuest(t, n), `"last_output":"(not shown without a token)"`) {
 		t.Error("a guest sees what a daemon has printed")
 	}

@@ -5,14 +5,17 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
 	"pogod/internal/link"
 	"pogod/kv"
 	"pogod/queue"
+	"pogod/server/api"
 	"pogod/server/cluster"
 	"pogod/server/status"
 	"pogod/workers"
+	"pogod/workers/daemons"
 )
 
 // How long a node has for an answer. A host may need half a second for a stack, and is given up after three.
@@ -25,10 +28,11 @@ const (
 // inquiry is a question about what a node's workers do now. One field is set. Nodes send it and its finding to each
 // other as JSON, so both only ever gain fields.
 type inquiry struct {
-	Output uint64   `json:"output,omitempty"` // a lease
-	Stack  uint64   `json:"stack,omitempty"`  // likewise
-	Takers [][]byte `json:"takers,omitempty"` // of locks
-	Polls  bool     `json:"polls,omitempty"`  // of remote workers
+	Output  uint64   `json:"output,omitempty"`  // a lease
+	Stack   uint64   `json:"stack,omitempty"`   // likewise
+	Takers  [][]byte `json:"takers,omitempty"`  // of locks
+	Polls   bool     `json:"polls,omitempty"`   // of remote workers
+	Daemons bool     `json:"daemons,omitempty"` // those that are failing
 }
 
 type finding struct {
@@ -36,6 +40,7 @@ type finding struct {
 	Stack       link.Stack       `json:"stack,omitzero"`
 	Holders     []kv.HolderState `json:"holders,omitempty"`
 	Polls       polls            `json:"polls,omitzero"`
+	Daemons     []string         `json:"daemons,omitempty"`
 	Unavailable string           `json:"unavailable,omitempty"` // why there is no output or stack
 }
 
@@ -53,6 +58,8 @@ type Inquiries struct {
 	Judge func(ctx context.Context, takers [][]byte) []kv.HolderState
 	// Pollers lists the remote workers that have lately polled this node.
 	Pollers func() []workers.Poller
+	// Daemons lists those of this node.
+	Daemons func() []daemons.Status
 	// Inquire passes a question to AnswerInquiry of another member. It is nil on a single node.
 	Inquire func(ctx context.Context, node string, question []byte) ([]byte, error)
 }
@@ -88,6 +95,8 @@ func (in Inquiries) find(ctx context.Context, q inquiry) (found finding) {
 		found.Stack, err = in.Attempts.Stack(ctx, q.Stack)
 	case q.Polls:
 		found.Polls = pollsOf(in.Pollers())
+	case q.Daemons:
+		found.Daemons = namesOfFailing(in.Daemons())
 	default:
 		ctx, cancel := context.WithTimeout(ctx, judgeWithin)
 		defer cancel()
@@ -115,6 +124,30 @@ func (in Inquiries) ask(ctx context.Context, node string, q inquiry, within time
 		return found, errors.New(found.Unavailable)
 	}
 	return found, nil
+}
+
+// reply is what one member has found. err says why it has found nothing.
+type reply struct {
+	member api.Member
+	finding
+	err error
+}
+
+// askAll asks the members that are up, and waits only a moment for them.
+func (in Inquiries) askAll(ctx context.Context, q inquiry) (all []reply) {
+	for _, m := range in.Members.List() {
+		if m.Up {
+			all = append(all, reply{member: m})
+		}
+	}
+
+	var asking sync.WaitGroup
+	for i := range all {
+		r := &all[i]
+		asking.Go(func() { r.finding, r.err = in.ask(ctx, r.member.ID, q, patienceWith(&r.member)) }) // ended by that
+	}
+	asking.Wait()
+	return all
 }
 
 func (in Inquiries) askOther(ctx context.Context, node string, q inquiry) (found finding, err error) {

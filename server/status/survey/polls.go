@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"sync"
 	"time"
 
 	"pogod/internal/lists"
@@ -53,26 +52,9 @@ func pollsOf(pollers []workers.Poller) polls {
 
 // gatherPolls asks the members that are up. The workers of one that is down have to poll another.
 func (in Inquiries) gatherPolls(ctx context.Context) (all polls) {
-	members := in.Members.List()
-	answers := make([]polls, len(members))
-	var asking sync.WaitGroup
-	for i, m := range members {
-		if !m.Up {
-			continue
-		}
-		asking.Go(func() { // one for each member; ended by its time limit
-			found, err := in.ask(ctx, m.ID, inquiry{Polls: true}, patienceWith(&m))
-			if err != nil {
-				found.Polls = polls{Incomplete: true}
-			}
-			answers[i] = found.Polls
-		})
-	}
-	asking.Wait()
-
-	for _, answer := range answers {
-		all.Last = append(all.Last, answer.Last...)
-		all.Incomplete = all.Incomplete || answer.Incomplete
+	for _, r := range in.askAll(ctx, inquiry{Polls: true}) {
+		all.Last = append(all.Last, r.Polls.Last...)
+		all.Incomplete = all.Incomplete || r.Polls.Incomplete || r.err != nil
 	}
 	return all
 }

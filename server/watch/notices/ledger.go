@@ -23,6 +23,7 @@ const (
 	BackupOverdue     Kind = "backup_overdue"
 	PageFailures      Kind = "page_failures"
 	OutboxTrouble     Kind = "outbox_trouble"
+	DaemonFailing     Kind = "daemon_failing"
 
 	ScheduledTaskTrouble Kind = "scheduled_task_trouble"
 )
@@ -151,6 +152,7 @@ var titles = map[Kind]struct{ one, more string }{
 
 	CertificateFailed: {"the trouble with the certificate of ", "troubles with more certificates"},
 	OutboxTrouble:     {"the trouble with outbox ", "troubles with more outboxes"},
+	DaemonFailing:     {"the failures of daemon ", "failures of more daemons"},
 
 	ScheduledTaskTrouble: {"the trouble with the scheduled task ", "troubles with more scheduled tasks"},
 }

@@ -81,6 +81,8 @@ func (t topic) link(dashboard string) string {
 		t.Kind == BackupOverdue:
 	case t.Kind == PageFailures:
 		view = "pages"
+	case t.Kind == DaemonFailing:
+		view = "workers"
 	case t.Kind == ScheduledTaskTrouble:
 		view = taskView(t.Subject)
 	case t.Kind == Wait:

@@ -3,6 +3,7 @@ package notices
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -28,6 +29,7 @@ type sight struct {
 	oldBackup    *OldBackup
 	pages        traffic.RecentPages
 	outboxes     []outboxes.Outbox
+	daemons      map[string][]string // as Config.FailingDaemons has them
 }
 
 // finding is a sign of trouble at one check.
@@ -137,6 +139,9 @@ func (m *memory) find(s *sight, rules *config.Notices) (found []finding) {
 	add(overdue(s.oldBackup, s.now))
 	for i := range s.outboxes {
 		add(troubled(&s.outboxes[i], s.now))
+	}
+	for _, name := range slices.Sorted(maps.Keys(s.daemons)) {
+		add(failingDaemon(name, s.daemons[name], s.now))
 	}
 	add(failingPages(&s.pages, s.now, rules))
 

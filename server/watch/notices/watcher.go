@@ -29,7 +29,8 @@ type Config struct {
 	Outboxes     func() outboxes.List
 	OldBackup    func() *OldBackup // nil: none is overdue
 
-	TroubledTasks func() ([]scheduled.Status, error)
+	TroubledTasks  func() ([]scheduled.Status, error)
+	FailingDaemons func(ctx context.Context) map[string][]string // by a daemon's name: the nodes where it fails
 }
 
 // Watcher finds incidents on one node. Only Open is safe for concurrent use.
@@ -82,6 +83,7 @@ func (w *Watcher) Check(ctx context.Context, rules *config.Notices, now time.Tim
 	s.certificates = w.cfg.Certificates()
 	s.oldBackup = w.cfg.OldBackup()
 	s.outboxes = w.cfg.Outboxes().Outboxes
+	s.daemons = w.cfg.FailingDaemons(ctx)
 	if rules.PageFailures > 0 {
 		s.pages = w.cfg.Pages(ctx, rules.FailuresWithin)
 	}

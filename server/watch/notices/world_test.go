@@ -34,6 +34,7 @@ type world struct {
 	rules     config.Notices
 	schedules []cron.Status
 	tasks     []scheduled.Status
+	daemons   map[string][]string
 	differing []Difference
 	oldBackup *OldBackup
 	domains   []Certificate
@@ -109,7 +110,8 @@ func (w *world) restart() {
 		Pages:        func(context.Context, time.Duration) traffic.RecentPages { return w.pages },
 		Outboxes:     func() outboxes.List { return outboxes.List{Outboxes: w.outboxes} },
 
-		TroubledTasks: func() ([]scheduled.Status, error) { return w.tasks, nil },
+		TroubledTasks:  func() ([]scheduled.Status, error) { return w.tasks, nil },
+		FailingDaemons: func(context.Context) map[string][]string { return w.daemons },
 	}
 	w.nodes = []*Watcher{NewWatcher(cfg), NewWatcher(cfg)}
 }

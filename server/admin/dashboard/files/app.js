@@ -1415,9 +1415,9 @@ includes(a):t.missed.length>0)?"Back-fill it, if that work is still needed.":"It
 iled.`;yield{tone:"warn",href:T("jobs",{state:"failed"}),text:r,advice:"Look at the reasons, then retry or delete."}}if(n.paused_total===1){let[r]=n.paused;yield{tone:"calm",href:T("queue",{name:r}),text:`\
 The queue ${r} is paused.`,advice:"Its jobs wait until you resume it."}}else if(n.paused_total>1){let r=n.paused.join(", ")+(n.paused_total>n.paused.length?", \u2026":".");yield{tone:"calm",href:T("qu\
 eues"),text:`${K(n.paused_total,"queue")} are paused:`,advice:r}}}var Md=/^(?:member .* cannot be reached|process \d+ is not ready|no worker |\w+ outbox(?:es)? ha)/;function*Cg(e,t){for(let{check:n,level:o,
-text:s,advice:r}of t)if(!(o==="ok"||/^queues?\b/.test(n)||n==="failed pages")&&!(Md.test(s)||r==="do what the line says"))if(n==="node")yield{tone:o==="problem"?"bad":"warn",text:$e(s),advice:$e(r)};else{
-let a=`${n[0].toUpperCase()}${n.slice(1)}:`;yield{tone:o==="problem"?"bad":"calm",text:a,advice:`${s}. ${$e(r)}`}}for(let n of e.filter(o=>!Md.test(o))){let[,o=n,s=""]=/^(.{12,}?)[:.] (.*)$/s.exec(n)??
-[];t.some(r=>r.text.startsWith(o)&&r.text!==n)||(yield{tone:"warn",text:$e(o),advice:$e(s)})}}function Od({params:e,overview:t}){let n=jn(e),o=gs(n),s=I(n==="hour"?"":"history?range=hour",Se*5),r=o.data?.step===10?o.data:s.data,a=I("queues?order=load&limit=6",Se*2),i=eo({}),{jobs:u,oldest:f}=t,
+text:s,advice:r}of t)if(!(o==="ok"||/^queues?\b/.test(n)||n==="failed pages")&&!(Md.test(s)||r==="do what the line says"))if(n==="node"){let a=s.startsWith("daemon ")?T("workers"):void 0;yield{tone:o===
+"problem"?"bad":"warn",href:a,text:$e(s),advice:$e(r)}}else{let a=`${n[0].toUpperCase()}${n.slice(1)}:`;yield{tone:o==="problem"?"bad":"calm",text:a,advice:`${s}. ${$e(r)}`}}for(let n of e.filter(o=>!Md.
+test(o))){let[,o=n,s=""]=/^(.{12,}?)[:.] (.*)$/s.exec(n)??[];t.some(r=>r.text.startsWith(o)&&r.text!==n)||(yield{tone:"warn",text:$e(o),advice:$e(s)})}}function Od({params:e,overview:t}){let n=jn(e),o=gs(n),s=I(n==="hour"?"":"history?range=hour",Se*5),r=o.data?.step===10?o.data:s.data,a=I("queues?order=load&limit=6",Se*2),i=eo({}),{jobs:u,oldest:f}=t,
 p=t.processes.total+Co(t);return l`<${ce} title="Overview"><${In} range=${n} /><//>
 		<${Pd} overview=${t} />
 		<div class="figures">

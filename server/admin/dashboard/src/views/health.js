@@ -207,7 +207,8 @@ function* ofDoctor(notes, checks) {
 		if (saidAbove.test(text) || advice === "do what the line says") continue;
 
 		if (check === "node") {
-			yield { tone: level === "problem" ? "bad" : "warn", text: sentence(text), advice: sentence(advice) };
+			const href = text.startsWith("daemon ") ? to("workers") : undefined;
+			yield { tone: level === "problem" ? "bad" : "warn", href, text: sentence(text), advice: sentence(advice) };
 		} else {
 			// A warning about the machine is advice: it lasts, and must not hide what has just gone wrong.
 			const about = `${check[0].toUpperCase()}${check.slice(1)}:`;
