@@ -14,6 +14,7 @@ type Delivery struct {
 	Job        command.JobID
 	Name       string // of the job
 	Group      string // likewise
+	Priority   uint64 // likewise
 	Lease      uint64
 	Worker     string
 	Payload    []byte        // must not be changed
@@ -52,7 +53,7 @@ func ParseDeliveryID(s string) (id command.JobID, lease uint64, ok bool) {
 func (j *Job) delivery() Delivery {
 	return Delivery{
 		Queue: j.queue.name, Job: j.ID, Lease: j.Lease, Worker: j.Worker, Payload: j.Payload, Name: j.Name(),
-		Group: j.Group(), Attempts: j.Attempts, ReservedAt: j.ReservedAt, Timeout: j.timeout(),
+		Group: j.Group(), Priority: j.Priority(), Attempts: j.Attempts, ReservedAt: j.ReservedAt, Timeout: j.timeout(),
 		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping, Unfinished: j.unfinished(),
 		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(), Retried: j.FirstID() != j.ID,
 		Backoff: time.Duration(j.backoff()) * time.Millisecond, Attached: j.attached(),

@@ -573,6 +573,7 @@ func (p *pair) compareReserved(session uint64, got []queue.Delivery) {
 			Name: j.options.Name, Group: j.options.Group, Retried: j.first != j.id,
 			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts, Unfinished: j.unfinished(),
 			Attached: j.steps.weight() + j.trailWeight(), Extra: d.Extra,
+			Priority: j.options.Priority.Or(queue.DefaultPriority),
 		}
 		if d.LeaseEnd() != j.deadline {
 			p.Fatalf("the lease of %s ends at %d, want %d", d.ID(), d.LeaseEnd(), j.deadline)

@@ -115,6 +115,9 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 	if head := &q.heads[state]; string(key) < string(*head) {
 		*head = key
 	}
+	if state == IsReady {
+		q.newest.add(j.rank(), place)
+	}
 	if state == IsFailed {
 		q.lastFailed = place
 	}
@@ -137,6 +140,9 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 
 // remove undoes insert.
 func (q *queueState) remove(tx *storage.Tx, r Record) error {
+	if r.State == IsReady {
+		q.newest.remove(r.rank(), r.Place())
+	}
 	*q.gauges.of(r.State)--
 	q.dirty = true
 	q.show()

@@ -23,7 +23,7 @@ type tableSettings struct {
 	maxBytes   uint64
 }
 
-// tableEntry is replaced when a queue changes. Only ready and gate change in place.
+// tableEntry is replaced when a queue changes. Only its last three fields change in place.
 type tableEntry struct {
 	id             uint32
 	declared       bool
@@ -33,6 +33,7 @@ type tableEntry struct {
 	maxBytes       uint64
 	ready          *atomic.Uint64        // the queue's own
 	gate           *atomic.Pointer[Gate] // likewise
+	newest         *newestReady          // likewise
 }
 
 func newTable() *Table {
@@ -165,7 +166,7 @@ func (q *queueState) mayReserve(n uint64) uint64 {
 func (s *State) publish(q *queueState) {
 	entry := &tableEntry{
 		q.id, q.declared, q.paused, q.def.MaxCompleted > 0, q.def.MaxPayloadBytes, q.def.MaxBytes,
-		&q.readyNow, &q.gateNow,
+		&q.readyNow, &q.gateNow, &q.newest,
 	}
 	s.filling.queues.Store(q.name, entry)
 }

@@ -43,6 +43,9 @@ func (f *FSM) Now() int64 { return f.clockBase.Load() + f.clock.Mono().Milliseco
 // Paused reports whether nothing is reserved from a queue, without waiting for the lock.
 func (f *FSM) Paused(name string) bool { return f.Queues().Paused(name) }
 
+// IsOvertaken is queue.Table.IsOvertaken. It does not wait for the lock.
+func (f *FSM) IsOvertaken(d *queue.Delivery) bool { return f.Queues().IsOvertaken(d) }
+
 // Inspect calls g with the state and the open transaction. g must be quick: nothing is applied
 // while it runs.
 func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {

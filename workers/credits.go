@@ -44,9 +44,16 @@ func (m *matcher) beginSettling(a *attempts.Attempt, now time.Time) (almostFree 
 	state := m.attempts.MarkSettled(a, now)
 	r := runnerOf(a)
 	m.reservers.uncount(r)
+	mayGoOn := r.running == a && state.Interrupted == nil && m.seen.isFresh()
 
-	comesBack := r.running == a && r.quick && state.Interrupted == nil
-	r.almostFree = comesBack && !m.loops.mustLeave(r) && m.seen.isFresh()
+	if res := r.reserver; res != nil {
+		if mayGoOn && res.holding.jobs == 0 {
+			res.next.settles(now)
+		}
+		return res.next.isExpected(now)
+	}
+
+	r.almostFree = mayGoOn && r.quick && !m.loops.mustLeave(r)
 	r.settledAt = now
 	return r.almostFree
 }
@@ -65,7 +72,7 @@ func (m *matcher) credits(now time.Time) leader.Credits {
 		}
 	}
 	if takesJobs {
-		all = m.reservers.appendCredits(all, m.pending)
+		all = m.reservers.appendCredits(all, m.pending, now)
 		all = m.polls.AppendCredits(all)
 	}
 

@@ -73,6 +73,7 @@ type fakeState struct {
 	commit sync.Mutex // held while the data file is committed: Reserved waits
 
 	paused     atomic.Bool                // all queues are
+	overtaken  atomic.Bool                // all deliveries are
 	gate       atomic.Pointer[queue.Gate] // of all queues
 	posted     []posted
 	onTheirWay []queue.Delivery // CatchUp reserves them
@@ -305,6 +306,8 @@ func (s *fakeState) Ready(queue string) uint64 {
 func (s *fakeState) Paused(queue string) bool { return queue == "paused" || s.paused.Load() }
 
 func (s *fakeState) Gate(string) *queue.Gate { return s.gate.Load() }
+
+func (s *fakeState) IsOvertaken(*queue.Delivery) bool { return s.overtaken.Load() }
 
 func (s *fakeState) Now() int64 { return 0 }
 

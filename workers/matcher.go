@@ -100,7 +100,7 @@ func (m *matcher) takesJobs() bool { return m.seen.isFresh() && !m.roster.isDrai
 
 // runnerMayCome reports whether a job that has no runner may still get one.
 func (m *matcher) runnerMayCome(d *queue.Delivery) bool {
-	return !m.roster.isDraining() && !m.reservers.callHasEnded(d)
+	return !m.roster.isDraining() && !m.reservers.callHasEnded(d, m.clock.Now())
 }
 
 // start begins an attempt of d, and reports whether there was a runner for it.

@@ -43,7 +43,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	// Find the calls that will get no job before reading the reservations. In the other order, a job that is reserved
 	// in between would look neither ready nor reserved, and its call would be answered "no job".
 	rs.mu.Lock()
-	emptyReserves := rs.reservers.callsWithoutJobs(rs.cfg.Reservations)
+	emptyReserves := rs.reservers.callsWithoutJobs(rs.cfg.Reservations, rs.pending)
 	emptyWaits := rs.loops.callsWithoutJobs()
 	rs.polls.BeginRound(func(queues []string) bool { return anyReady(rs.cfg.Reservations, queues) })
 	rs.mu.Unlock()

@@ -6,6 +6,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/workers/attempts"
 )
 
 // pogo_queue_reserve is for scripts that have their own loop. A connection may ask for a delivery at any time, and
@@ -29,7 +30,7 @@ var nothing = []byte("null")
 func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error {
 	rs.endWork(c)
 
-	noWait := wait <= 0
+	worker, noWait := reserveWorker(queues), wait <= 0
 	empty := noWait && !anyReady(rs.cfg.Reservations, queues)
 	if noWait {
 		wait = noWaitLimit
@@ -37,16 +38,24 @@ func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, mo
 
 	rs.mu.Lock()
 	res := rs.reservers.beginCall(c)
+	empty = empty && !rs.matcher.mayHaveAhead(res, worker)
+	res.next.calls(worker, rs.cfg.Clock.Now())
 	settled := res.takeSettled()
 	refusal := rs.reservers.refusal(res, rs.cfg.Clock.Mono())
 	draining := rs.roster.isDraining()
+	var next *attempts.Attempt
 	if refusal == nil && !draining && !empty {
-		r := &runner{conn: c, worker: reserveWorker(queues), waiting: true, reserver: res}
+		r := &runner{conn: c, worker: worker, waiting: true, reserver: res}
 		res.waiting = r
 		res.queues = queues
 		res.noWait = noWait
 		res.most = min(most, rs.reservers.room(res))
-		res.timer = rs.cfg.Clock.AfterFunc(wait, func() { rs.answerNothing(r) })
+		if most == 0 {
+			next = rs.matcher.startPending(r)
+		}
+		if next == nil {
+			res.timer = rs.cfg.Clock.AfterFunc(wait, func() { rs.answerNothing(r) })
+		}
 	}
 	rs.mu.Unlock()
 
@@ -58,9 +67,19 @@ func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, mo
 		return c.Answer(0, nothing)
 	case empty:
 		return c.Answer(1, nothing)
+	case next != nil:
+		rs.deliver(next)
+	default:
+		rs.signal()
 	}
-	rs.signal()
 	return nil
+}
+
+// mayHaveAhead reports whether a job may have been reserved ahead that a call for the worker could still get. Such a
+// job is not ready, so its queue may look empty.
+func (m *matcher) mayHaveAhead(res *reserver, worker string) bool {
+	hasAsked := res.next.worker == worker && res.next.isQuick
+	return hasAsked || m.pending.Len(worker) > 0 || m.pending.IsReturning(worker)
 }
 
 // endWork frees the locks of a script that asks again, if it is done with its earlier jobs.
@@ -99,7 +118,7 @@ func (rs *Runners) releaseHeld(c *link.Conn, reason string) {
 	}
 	delete(rs.reservers.byConn, c)
 	waited := res.endCall(res.waiting)
-	holds := len(res.held) > 0
+	holds := len(res.held) > 0 || res.next.isQuick
 	handler := res.handling.take()
 	rs.mu.Unlock()
 

@@ -30,6 +30,7 @@ type reserver struct {
 	noWait  bool // that call has a wait of 0: it takes only a job that is ready now
 	timer   clock.Timer
 	last    reserveCall
+	next    comeback
 
 	held       map[uint64]*attempts.Attempt // by lease
 	holding    holding                      // those that count against the limits (held.go)
@@ -51,6 +52,8 @@ type reserver struct {
 const reservePrefix = "reserve/"
 
 func reserveWorker(queues []string) string { return reservePrefix + strings.Join(queues, "/") }
+
+func isReserveWorker(worker string) bool { return strings.HasPrefix(worker, reservePrefix) }
 
 // ReservedFrom returns the queues of a worker that stands for calls of pogo_queue_reserve, and nil for any other.
 func ReservedFrom(worker string) []string {
@@ -117,50 +120,57 @@ func (all *reservers) addFree(free map[string][]*runner) {
 }
 
 // callsWithoutJobs returns the calls with a wait of 0 whose queues have no ready job.
-func (all *reservers) callsWithoutJobs(state Reservations) (calls []*runner) {
+func (all *reservers) callsWithoutJobs(state Reservations, pending *ahead.Pending) (calls []*runner) {
 	for _, res := range all.byConn {
-		if res.waiting != nil && res.noWait && !anyReady(state, res.queues) {
-			calls = append(calls, res.waiting)
+		r := res.waiting
+		if r != nil && res.noWait && !anyReady(state, res.queues) && !pending.IsReturning(r.worker) {
+			calls = append(calls, r)
 		}
 	}
 	return calls
 }
 
-// callHasEnded reports whether d was reserved for a call of pogo_queue_reserve that no longer waits.
-func (all *reservers) callHasEnded(d *queue.Delivery) bool {
-	if !strings.HasPrefix(d.Worker, reservePrefix) {
+// callHasEnded reports whether d was reserved for a call of pogo_queue_reserve that neither waits nor is expected.
+func (all *reservers) callHasEnded(d *queue.Delivery, now time.Time) bool {
+	if !isReserveWorker(d.Worker) {
 		return false
 	}
 	for _, res := range all.byConn {
 		if res.waiting != nil && res.waiting.worker == d.Worker {
 			return false
 		}
+		if res.next.worker == d.Worker && res.next.isExpected(now) {
+			return false
+		}
 	}
 	return true
 }
 
-// appendCredits appends the waiting calls to credits, as workers.
-func (all *reservers) appendCredits(credits []leader.Worker, pending *ahead.Pending) []leader.Worker {
+// appendCredits appends the calls that wait or are expected to credits, as workers.
+func (all *reservers) appendCredits(credits []leader.Worker, pending *ahead.Pending, now time.Time) []leader.Worker {
 	if len(all.byConn) == 0 {
 		return credits
 	}
 
 	calls := map[string]leader.Worker{}
 	for _, res := range all.byConn {
-		if res.waiting == nil {
-			continue
+		switch {
+		case res.waiting != nil:
+			w := calls[res.waiting.worker]
+			w.Free += max(res.most, 1)
+			w.Batches = w.Batches || res.most > 1
+			calls[res.waiting.worker] = w
+		case res.next.isExpected(now):
+			w := calls[res.next.worker]
+			w.Ahead++
+			calls[res.next.worker] = w
 		}
-		name := res.waiting.worker
-		w := calls[name]
-		w.Name, w.Queues = name, res.queues
-		w.Free += max(res.most, 1)
-		w.Batches = w.Batches || res.most > 1
-		calls[name] = w
 	}
 
 	for _, name := range slices.Sorted(maps.Keys(calls)) {
 		w := calls[name]
-		w.Free = max(w.Free-pending.Len(name), 0)
+		w.Name, w.Queues = name, ReservedFrom(name)
+		w.Free, w.Ahead = pending.Credits(name, w.Free, w.Ahead)
 		credits = append(credits, w)
 	}
 	return credits
@@ -184,7 +194,9 @@ func (res *reserver) endCall(r *runner) bool {
 	}
 	res.waiting = nil
 	r.waiting = false
-	res.timer.Stop()
+	if res.timer != nil {
+		res.timer.Stop()
+	}
 	return true
 }
 
@@ -196,6 +208,12 @@ func (res *reserver) took(r *runner) {
 		res.firstLease = r.running.Delivery.Lease
 	}
 	res.working = true
+
+	if len(res.queues) == 1 && res.most == 0 {
+		res.next.took(r.worker)
+	} else {
+		res.next.took("")
+	}
 }
 
 // takeSettled returns the deliveries that were settled, and forgets them.

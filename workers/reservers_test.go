@@ -28,13 +28,13 @@ func TestCallsForTheSameQueuesAreOneWorker(t *testing.T) {
 	waitFor(&all, 3)
 	d := &queue.Delivery{Worker: "reserve/q"}
 
-	credits := all.appendCredits(nil, pending)
-	if len(credits) != 1 || credits[0].Free != 4 || !credits[0].Batches || all.callHasEnded(d) {
+	credits := all.appendCredits(nil, pending, time.Time{})
+	if len(credits) != 1 || credits[0].Free != 4 || !credits[0].Batches || all.callHasEnded(d, time.Time{}) {
 		t.Errorf("%+v", credits)
 	}
 
 	ended := all.endCalls()
-	if len(ended) != 2 || len(all.appendCredits(nil, pending)) != 0 || !all.callHasEnded(d) {
+	if len(ended) != 2 || len(all.appendCredits(nil, pending, time.Time{})) != 0 || !all.callHasEnded(d, time.Time{}) {
 		t.Errorf("%d calls have ended, and some still count", len(ended))
 	}
 }

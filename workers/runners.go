@@ -34,6 +34,8 @@ type Reservations interface {
 	Paused(queue string) bool
 	// Gate is nil unless a queue has limits, or it or one of its groups is held.
 	Gate(queue string) *queue.Gate
+	// IsOvertaken reports whether a more urgent job has become ready since d was reserved, and still waits.
+	IsOvertaken(d *queue.Delivery) bool
 	// Now estimates cluster time, in unix milliseconds.
 	Now() int64
 }
@@ -159,7 +161,10 @@ func NewRunners(cfg Config) *Runners {
 	rs.loops = newLoops(&rs.roster, cfg.Reservations)
 	rs.reservers = newReservers()
 	rs.polls = polls.New()
-	rs.pending = ahead.New(ahead.Config{Queues: cfg.Reservations, WorksAhead: rs.roster.worksAhead, Alone: cfg.Alone})
+	rs.pending = ahead.New(ahead.Config{
+		Queues: cfg.Reservations, Alone: cfg.Alone, KeepsPriorities: isReserveWorker,
+		WorksAhead: func(worker string) bool { return rs.roster.worksAhead(worker) || isReserveWorker(worker) },
+	})
 	rs.matcher = matcher{
 		state: cfg.Reservations, session: cfg.Session, clock: cfg.Clock, roster: &rs.roster,
 		loops: &rs.loops, reservers: &rs.reservers, programs: rs.programs, polls: rs.polls,

@@ -47,7 +47,7 @@ func (p *Pace) Needs() int {
 // Credits returns how many jobs to ask for, for a worker that has so many free processes and needs so many jobs
 // ahead. Its pending jobs fill both, in that order.
 func (p *Pending) Credits(worker string, free, needs int) (now, ahead int) {
-	if p.isReturning(worker) {
+	if p.IsReturning(worker) {
 		return 0, 0
 	}
 

@@ -22,12 +22,16 @@ type node struct {
 
 func newNode() *node {
 	n := &node{now: time.UnixMilli(1_000_000)}
-	n.Pending = New(Config{Queues: n, WorksAhead: func(worker string) bool { return worker == "ahead" }})
+	n.Pending = New(Config{
+		Queues: n, WorksAhead: func(worker string) bool { return worker == "ahead" },
+		KeepsPriorities: func(string) bool { return false },
+	})
 	return n
 }
 
-func (n *node) Paused(string) bool      { return n.paused }
-func (n *node) Gate(string) *queue.Gate { return n.gate }
+func (n *node) Paused(string) bool               { return n.paused }
+func (n *node) Gate(string) *queue.Gate          { return n.gate }
+func (n *node) IsOvertaken(*queue.Delivery) bool { return true }
 
 // reserve adds a job. Leases count from 1.
 func (n *node) reserve(d queue.Delivery) {

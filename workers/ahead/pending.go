@@ -25,6 +25,8 @@ type Queues interface {
 	Paused(queue string) bool
 	// Gate is nil unless a queue has limits, or it or one of its groups is held.
 	Gate(queue string) *queue.Gate
+	// IsOvertaken reports whether a more urgent job has become ready since d was reserved, and still waits.
+	IsOvertaken(d *queue.Delivery) bool
 }
 
 // Config of Pending.
@@ -32,6 +34,9 @@ type Config struct {
 	Queues     Queues
 	WorksAhead func(worker string) bool
 	Alone      bool // the node is in no cluster
+
+	// KeepsPriorities says that a job of the worker goes back if a more urgent one overtakes it.
+	KeepsPriorities func(worker string) bool
 }
 
 // Pending decides for each reservation of a session whether it starts, waits or goes back. It starts or gives back
@@ -86,8 +91,8 @@ func (p *Pending) Match(
 		}
 		r.hurry(now.Add(p.timeToStart(d, now)))
 
-		overtakes := slices.Contains(returned, d.Worker) || p.isReturning(d.Worker)
-		mayStart := !d.Stopping && !overtakes && !r.tooOld(now) && !p.queueHasStopped(r)
+		overtakes := slices.Contains(returned, d.Worker) || p.IsReturning(d.Worker)
+		mayStart := !d.Stopping && !overtakes && !r.tooOld(now) && !p.mustYield(r)
 		taken := mayStart && start(d)
 		if taken {
 			p.handled[d.Lease] = started
@@ -125,7 +130,7 @@ func (p *Pending) Take(worker string, now time.Time) *queue.Delivery {
 		return nil
 	}
 	r := jobs[0]
-	if p.waitLeft(r, now) <= 0 || r.tooOld(now) || p.queueHasStopped(r) {
+	if p.waitLeft(r, now) <= 0 || r.tooOld(now) || p.mustYield(r) {
 		return nil
 	}
 
@@ -161,6 +166,13 @@ func (p *Pending) waitLeft(r *reservation, now time.Time) time.Duration {
 	return MaxWait - now.Sub(r.since)
 }
 
+// mustYield reports whether the state would no longer reserve the job, and its worker follows that.
+func (p *Pending) mustYield(r *reservation) bool {
+	d := &r.delivery
+	isOvertaken := !r.gated && p.cfg.KeepsPriorities(d.Worker) && p.cfg.Queues.IsOvertaken(d)
+	return isOvertaken || p.queueHasStopped(r)
+}
+
 // queueHasStopped reports whether a job that was reserved ahead must go back, because its queue has been paused, held
 // or limited since.
 func (p *Pending) queueHasStopped(r *reservation) bool {
@@ -171,9 +183,10 @@ func (p *Pending) queueHasStopped(r *reservation) bool {
 }
 
 func (p *Pending) markReturning(worker string) {
-	if p.cfg.WorksAhead(worker) && !p.isReturning(worker) {
+	if p.cfg.WorksAhead(worker) && !p.IsReturning(worker) {
 		p.returning = append(p.returning, worker)
 	}
 }
 
-func (p *Pending) isReturning(worker string) bool { return slices.Contains(p.returning, worker) }
+// IsReturning reports whether a job of a worker that works ahead is on its way back.
+func (p *Pending) IsReturning(worker string) bool { return slices.Contains(p.returning, worker) }

@@ -53,7 +53,7 @@ function measure(Way $way, Options $options, string $disk): array
 function observe(Deployment $deployment, int $seconds): ?array
 {
     [$servers, $php] = [$deployment->servers(), $deployment->php()];
-    $read = fn () => [
+    $read = fn () => $deployment->log() + [
         'jobs' => Queue::size(),
         'time' => hrtime(true),
         'servers' => $servers->seconds(),
@@ -73,6 +73,8 @@ function observe(Deployment $deployment, int $seconds): ?array
         'rate' => $done * 1e9 / ($after['time'] - $before['time']),
         'servers' => ($after['servers'] - $before['servers']) * 1e6 / $done,
         'php' => ($after['php'] - $before['php']) * 1e6 / $done,
+        'entries' => ($after['entries'] - $before['entries']) / $done,
+        'syncs' => ($after['syncs'] - $before['syncs']) / $done,
         'mb' => $servers->megabytes() + $php->megabytes(),
     ];
 }
@@ -92,8 +94,8 @@ function describe(Options $options): void
 
 function show(Way $way, array $figures): void
 {
-    $format = "  %-26s %6.0f jobs/s   CPU a job: server %4.0f µs, PHP %4.0f µs   %4.0f MB\n";
-    printf($format, $way->title(), $figures['rate'], $figures['servers'], $figures['php'], $figures['mb']);
+    $format = "  %-26s %6.0f jobs/s   a job: server %4.0f µs, PHP %4.0f µs, %.2f entries, %.2f syncs   %4.0f MB\n";
+    printf($format, $way->title(), ...array_values($figures));
 }
 
 /** @param list<Way> $ways */

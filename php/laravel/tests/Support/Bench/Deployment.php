@@ -24,6 +24,9 @@ final class Deployment
     /** @var list<int> process ids */
     private array $servers = [];
 
+    /** @var list<Server> */
+    private array $nodes = [];
+
     /** @var list<int> process ids of queue:work */
     private array $workers = [];
 
@@ -70,6 +73,15 @@ final class Deployment
         return new Processes([...$this->workers, ...Processes::below($parents)]);
     }
 
+    /** @return array{entries: int, syncs: int} of the log so far; the syncs are those of all nodes, and Redis has none */
+    public function log(): array
+    {
+        $ask = fn (Server $node) => json_decode(file_get_contents("http://{$node->env['POGOD_ADMIN_LISTEN']}/status"));
+        $all = collect($this->nodes)->map($ask);
+
+        return ['entries' => (int) $all->max('raft.commit_index'), 'syncs' => $all->sum('storage.syncs.count')];
+    }
+
     /** Leaves nothing for the disk to write during the next measurement. */
     public function close(): void
     {
@@ -113,6 +125,7 @@ final class Deployment
     {
         $count = $this->options->nodes;
         $nodes = array_map(fn ($i) => new Server($this->project, "data/$i", self::FIRST_PORT), range(0, $count - 1));
+        $this->nodes = $nodes;
         $first = $nodes[0];
         $first->run("$this->pogod config check"); // a build may not know a key
 
@@ -155,8 +168,8 @@ final class Deployment
     private function startQueueWork(int $worker): int
     {
         $node = $worker % $this->options->nodes;
-        $php = $this->way->usesTcp() ? PlainPhp::command() . ' -d opcache.enable_cli=1' : "$this->pogod php";
-        $command = "$php artisan queue:work --quiet --sleep=.05 " . config('queue.default');
+        $php = $this->way->usesTcp() ? PlainPhp::command() : "$this->pogod php";
+        $command = "$php -d opcache.enable_cli=1 artisan queue:work --quiet --sleep=.05 " . config('queue.default');
 
         return $this->project->start($command, ['POGOD_SOCKET' => "$this->data/$node/pogod.sock"])->getPid();
     }

@@ -17,7 +17,7 @@ final class Options
           --seconds N   how long each way is measured in a round; 2 by default
           --backlog N   the jobs that wait at the start; it is doubled if they run out
           --other DIR   a built checkout of another commit, as one more way
-          --nodes 3     a cluster on this machine, with the workers spread over it; pogod's ways only
+          --nodes 3     a cluster on this machine, with the workers spread over it; Redis stays alone
           --sync 5ms    delay each sync of the servers by this time; needs root and FUSE
 
         TEXT;
@@ -93,7 +93,6 @@ final class Options
     {
         $ways = collect(Way::cases())
             ->reject(fn (Way $way) => $way === Way::Other && $this->other === null)
-            ->reject(fn (Way $way) => $way->usesRedis() && $this->nodes > 1)
             ->reject(fn (Way $way) => in_array($way->value, $this->without, true))
             ->keyBy(fn (Way $way) => $way->value);
 

@@ -37,7 +37,7 @@ enum Way: string
         return in_array($this, [self::Redis, self::RedisAlways, self::RedisTcp], true);
     }
 
-    /** Its workers have OPcache, and no pogo.so. */
+    /** Its workers have no pogo.so. */
     public function usesTcp(): bool
     {
         return $this === self::Remote || $this === self::RedisTcp;

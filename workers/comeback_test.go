@@ -1,0 +1,132 @@
+package workers
+
+import (
+	"testing"
+	"time"
+
+	"pogod/queue"
+	"pogod/raftfsm/leader"
+	"pogod/workers/ahead"
+)
+
+// creditsWith returns what the node asks of queue "q" when the script begins to settle a job.
+func (b *bench) creditsWith(settled queue.Delivery) (asked leader.Worker) {
+	b.reconciled()
+	b.beginSettling(settled.Lease)
+	for _, w := range b.state.seen().credits.Workers {
+		if w.Name == "reserve/q" {
+			asked = w
+		}
+	}
+	b.state.settle(settled.Lease)
+	return asked
+}
+
+// withNextJob has a script that has just settled its second job. That entry has reserved the third.
+func withNextJob(t *testing.T) (b *bench, k *caller, next queue.Delivery) {
+	t.Helper()
+	b = newBench(t)
+	k = b.runner("")
+	if asked := b.creditsWith(b.holds(k)); asked.Ahead != 0 {
+		t.Fatalf("before the script was ever quick, the node asks for %+v", asked)
+	}
+	if asked := b.creditsWith(b.holds(k)); asked.Ahead != 1 || asked.Free != 0 {
+		t.Fatalf("the node asks for %+v", asked)
+	}
+
+	next = b.state.reserve(job("reserve/q", "q", "next"))
+	b.reconciled()
+	return b, k, next
+}
+
+func TestASettleAsksForTheNextJobOfAQuickScript(t *testing.T) {
+	t.Parallel()
+	b, k, next := withNextJob(t)
+	if a := get(t, k.reserve("urgent", 0)); a.msg != "null" {
+		t.Errorf("%+v", a)
+	}
+
+	// Its queue has no ready job any more.
+	if a := get(t, k.reserve("q", 0)); a.msg != messageOf(next) {
+		t.Errorf("%+v", a)
+	}
+	if asked := b.creditsWith(next); asked.Ahead != 1 || len(b.state.seen().gaveBack) != 0 {
+		t.Errorf("the node asks for %+v, and has given back %+v", asked, b.state.seen().gaveBack)
+	}
+}
+
+func TestAnotherScriptMayTakeTheNextJob(t *testing.T) {
+	t.Parallel()
+	b, _, next := withNextJob(t)
+	if a := get(t, b.runner("").reserve("q", 0)); a.msg != messageOf(next) {
+		t.Errorf("%+v", a)
+	}
+}
+
+func TestTheNextJobGoesBackWithoutAnAttempt(t *testing.T) {
+	t.Parallel()
+	for name, happens := range map[string]func(*bench, *caller){
+		"the script ends":   func(_ *bench, k *caller) { k.c.Close() },
+		"the script sleeps": func(b *bench, _ *caller) { b.clock.Advance(ahead.MaxWaitAhead) },
+		"the script gets a job of another queue": func(b *bench, k *caller) {
+			c := k.reserve("urgent", time.Minute)
+			b.state.await(b.t, "a credit", func() bool { return b.state.free("reserve/urgent") == 1 })
+			b.state.reserve(job("reserve/urgent", "urgent", "x"))
+			get(b.t, c)
+			b.reconciled()
+		},
+		"a more urgent job comes": func(b *bench, k *caller) {
+			b.state.overtaken.Store(true)
+			k.reserve("q", time.Minute)
+		},
+		"the queue is paused": func(b *bench, k *caller) {
+			b.state.paused.Store(true)
+			k.reserve("q", 0)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			b, k, next := withNextJob(t)
+			happens(b, k)
+			b.state.await(t, "it goes back", func() bool { return len(b.state.gaveBack) == 1 })
+			if now := b.state.seen(); now.gaveBack[0].Lease != next.Lease || len(now.ends) != 0 {
+				t.Errorf("%+v", now)
+			}
+		})
+	}
+}
+
+func TestNoJobIsAskedForASlowScript(t *testing.T) {
+	t.Parallel()
+	b := newBench(t)
+	k := b.runner("")
+	for range 3 {
+		if asked := b.creditsWith(b.holds(k)); asked.Ahead != 0 {
+			t.Fatalf("the node asks for %+v", asked)
+		}
+		b.clock.Advance(quickReturn)
+	}
+}
+
+// Otherwise the queue would look empty, and a later job could pass the one that goes back.
+func TestACallWaitsForTheJobThatGoesBack(t *testing.T) {
+	t.Parallel()
+	b, k, next := withNextJob(t)
+	s := b.state
+	s.change(func() { s.slow = true })
+	b.clock.Advance(ahead.MaxWaitAhead)
+	s.await(t, "it goes back", func() bool { return len(s.gaveBack) == 1 })
+
+	c := k.reserve("q", 0)
+	s.await(t, "the call waits, and asks for nothing", func() bool { return s.free("reserve/q") == 0 })
+	b.reconciled()
+	s.apply(func() {
+		s.dropLocked(next.Lease)
+		s.ready["q"] = 1
+	})
+	s.await(t, "it asks", func() bool { return s.free("reserve/q") == 1 })
+	again := s.reserve(job("reserve/q", "q", "next"))
+	if a := get(t, c); a.msg != messageOf(again) {
+		t.Errorf("%+v", a)
+	}
+}
