@@ -47,8 +47,8 @@ type runner struct {
 func runnerOf(a *attempts.Attempt) *runner { return a.Owner.(*runner) }
 
 // quickReturn is how soon after it began to settle its job a handler must be back in Next to count as
-// quick: one sync of the log, and a little more.
-const quickReturn = 20 * time.Millisecond
+// quick: the wait for other workers, one sync of the log, and a little more.
+const quickReturn = 40 * time.Millisecond
 
 // wantsJob reports whether the runner waits for a job.
 func (r *runner) wantsJob() bool { return r.waiting && (r.limit == nil || r.limit.take) }

@@ -21,6 +21,7 @@ type call struct {
 	push     string // the queue that it pushes to, or ""
 	ready    int    // jobs that it makes ready there
 	records  int
+	settles  bool // its first command ends an attempt
 	alone    bool // it gets its own batch, because a batch with it was refused
 	posted   bool // nobody waits for it
 	lingers  bool // it starts no batch yet; guarded by mu
@@ -139,6 +140,7 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 	}
 
 	k.commands = len(all)
+	k.settles = len(all) > 0 && all[0].Op.Settles()
 	for _, c := range all {
 		if features != nil {
 			c = c.Within(features)
@@ -197,7 +199,8 @@ func (p *Proposer) enqueue(k *call) error {
 		p.sweeping = true
 		p.cfg.Clock.AfterFunc(sweepEvery, p.sweep)
 	}
-	if p.flying == nil && (first || len(p.waiting) == p.target) {
+	endsGathering := len(p.waiting) == p.target || p.settledOnly && !k.settles
+	if p.flying == nil && (first || endsGathering) {
 		p.cond.Broadcast()
 	}
 	return nil

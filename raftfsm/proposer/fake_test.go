@@ -236,11 +236,15 @@ type proposed struct {
 // the call is with the proposer.
 func (b *proposerBench) propose(queue string, payload int) <-chan proposed {
 	b.t.Helper()
+	return b.begin(&command.Command{Op: command.Push, Queue: queue, Payload: make([]byte, payload)})
+}
+
+// begin is propose for any command.
+func (b *proposerBench) begin(cmd *command.Command) <-chan proposed {
+	b.t.Helper()
 	c := make(chan proposed, 1)
 	go func() { // ended by the answer
-		r, err := b.Propose(b.t.Context(), &command.Command{
-			Op: command.Push, Queue: queue, Payload: make([]byte, payload),
-		})
+		r, err := b.Propose(b.t.Context(), cmd)
 		c <- proposed{r, err}
 	}()
 	b.clock.await(b.t, timeout, 1)

@@ -80,19 +80,34 @@ func (p *Proposer) gather() {
 		return
 	}
 
-	longest := p.patience.next(target, p.took)
-	over, t := p.alarm(longest)
-	defer t.Stop()
-	for !*over && !p.quit && len(p.waiting) < target {
-		p.cond.Wait()
+	if p.settledOnly && onlySettle(p.waiting) {
+		isComplete := func() bool { return len(p.waiting) >= target || !onlySettle(p.waiting) }
+		p.await(isComplete, worthWaiting(p.took, forWorkers))
+	} else {
+		longest := p.patience.next(target, p.took)
+		if !p.await(func() bool { return len(p.waiting) >= target }, longest) {
+			p.patience.missed(longest)
+		}
 	}
 
-	if len(p.waiting) < target {
-		p.patience.missed(longest)
-	}
 	if len(p.waiting) == before {
 		p.skipGather = gatherAgain
 	}
+}
+
+// await waits until the calls that wait are complete, and reports whether they are. mu is held, and is released
+// meanwhile.
+func (p *Proposer) await(isComplete func() bool, longest time.Duration) bool {
+	over, t := p.alarm(longest)
+	defer t.Stop()
+	for !*over && !p.quit && !isComplete() {
+		p.cond.Wait()
+	}
+	return isComplete()
+}
+
+func onlySettle(calls []*call) bool {
+	return !slices.ContainsFunc(calls, func(k *call) bool { return !k.settles })
 }
 
 // alarm sets over after d, under mu, and wakes the goroutines that wait on cond.
@@ -361,6 +376,7 @@ func (p *Proposer) finish(f *flight, results []command.Result, err error) {
 	p.mu.Lock()
 	callers := len(p.waiting) + f.callers
 	p.target = min(callers, mostGathered)
+	p.settledOnly = onlySettle(f.calls)
 	p.took += (took - p.took) / 8
 	p.mu.Unlock()
 

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/raftfsm/proposer"
 )
 
@@ -66,6 +67,43 @@ func TestALoneCallerIsNotKeptWaiting(t *testing.T) {
 	for range 3 {
 		c := b.propose("1", 0)
 		b.batch().applied()
+		b.want(c, nil)
+	}
+}
+
+func TestAcksWaitLongerForEachOtherUntilAPushComes(t *testing.T) {
+	t.Parallel()
+	const took = 8 * time.Millisecond // an eighth of it enters the average
+	b := prepareWith(t, 0, proposer.Config{Gather: gather})
+	<-b.Confirmed()
+	ack := func(queue string) <-chan proposed { return b.begin(&command.Command{Op: command.Ack, Queue: queue}) }
+
+	first := ack("1")
+	x := b.batch()
+	others := []<-chan proposed{ack("2")}
+	b.clock.Advance(took)
+	x.applied()
+	b.want(first, nil)
+
+	b.clock.await(t, took/4, 1)
+	b.clock.Advance(took / 8)
+	b.nothing("the first worker runs a job")
+	others = append(others, ack("1"))
+	x = b.batch()
+	if x.names() != "21" {
+		t.Error("the two did not meet:", x.names())
+	}
+
+	// Three workers are expected now.
+	others = append(others, ack("3"))
+	x.applied()
+	b.clock.await(t, took/4*7/8, 1)
+	others = append(others, b.propose("4", 0))
+	if x = b.batch(); x.names() != "34" {
+		t.Error("the push has waited:", x.names())
+	}
+	x.applied()
+	for _, c := range others {
 		b.want(c, nil)
 	}
 }

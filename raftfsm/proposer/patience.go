@@ -10,6 +10,10 @@ const (
 	impatientFor = 8
 )
 
+// forWorkers is the longest wait of a batch that only settles jobs. Each of its callers runs a job before it calls again,
+// and no visitor waits for an ack. Any other call ends that wait.
+const forWorkers = 10 * time.Millisecond
+
 // patience limits how long a batch waits for more calls.
 type patience struct {
 	usual     time.Duration // Config.Gather
@@ -23,6 +27,11 @@ func (p *patience) next(calls int, took time.Duration) time.Duration {
 		p.impatient--
 		longest = p.usual
 	}
+	return worthWaiting(took, longest)
+}
+
+// worthWaiting returns how long it pays to wait for more calls, if a batch takes took.
+func worthWaiting(took, longest time.Duration) time.Duration {
 	return min(max(2*took, leastGather), longest)
 }
 

@@ -103,6 +103,7 @@ type Proposer struct {
 	target       int           // calls that the next batch waits for, see gather
 	skipGather   int           // how many batches will not wait for them
 	patience     patience      // how long the others wait
+	settledOnly  bool          // all calls of the last batch have settled jobs, see forWorkers
 	took         time.Duration // moving average of the time that a batch takes
 	blocked      bool          // there was no leader: wait for retryPause
 	noSpace      error         // why the leader refused pushes at noSpaceAt
