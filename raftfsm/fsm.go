@@ -28,6 +28,13 @@ const (
 	commitDelay    = 100 * time.Millisecond
 )
 
+// Nothing is applied during a commit. But right after an entry the state machine is idle anyway, until the next batch
+// is gathered and synced. So a commit that is nearly due begins then.
+const (
+	nearlyCommands = commitCommands * 7 / 8
+	nearlyDelay    = commitDelay * 7 / 8
+)
+
 // Status says what the state machine did with a batch.
 type Status uint8
 
@@ -74,12 +81,13 @@ type FSM struct {
 	now         int64 // cluster time of the last entry, unix milliseconds
 	applied     position
 	history     history
-	epoch       []byte      // of the file's content: new when it is made or rebased
-	confIdx     uint64      // of the last raft configuration
-	cmds        int         // commands since the last commit
-	inspected   int         // buckets that Inspect opened since then; each counts like a command
-	commitTimer clock.Timer // commits after commitDelay; nil when nothing is open
-	err         error       // the first error that stops the state machine
+	epoch       []byte        // of the file's content: new when it is made or rebased
+	confIdx     uint64        // of the last raft configuration
+	cmds        int           // commands since the last commit
+	inspected   int           // buckets that Inspect opened since then; each counts like a command
+	commitTimer clock.Timer   // commits after commitDelay; nil when nothing is open
+	openedAt    time.Duration // by Clock.Mono: when that timer was set
+	err         error         // the first error that stops the state machine
 
 	batchSession uint64         // whose batch is being applied; 0: nobody's
 	handedOut    bool           // since the last announce, a job was reserved or accepted, or an awaited lock freed
@@ -151,6 +159,9 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 	f.lastIndex.Store(f.applied.index)
 	index, urgent := f.applied.index, f.handedOut
 	f.handedOut = false
+	if !urgent && f.commitIsNearlyDue() { // otherwise those who deliver the jobs need the lock first
+		f.commitTimer.Reset(0)
+	}
 	f.mu.Unlock()
 
 	// Outside the lock: wake this node's readers and, on the leader, tell the followers of the commit.
@@ -187,6 +198,7 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	}
 	if f.commitTimer == nil {
 		f.commitTimer = f.clock.AfterFunc(commitDelay, f.flush)
+		f.openedAt = f.clock.Mono()
 	}
 
 	switch l.Type {

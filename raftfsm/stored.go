@@ -169,7 +169,12 @@ func (f *FSM) write() error {
 	return nil
 }
 
-// flush commits when commitDelay has passed.
+// commitIsNearlyDue reports whether the open transaction is about to reach its age or its size. mu is held.
+func (f *FSM) commitIsNearlyDue() bool {
+	return f.commitTimer != nil && (f.cmds >= nearlyCommands || f.clock.Mono()-f.openedAt >= nearlyDelay)
+}
+
+// flush commits when commitTimer fires.
 func (f *FSM) flush() {
 	f.mu.Lock()
 	defer f.mu.Unlock()

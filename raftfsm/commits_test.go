@@ -1,0 +1,39 @@
+package raftfsm_test
+
+import (
+	"path/filepath"
+	"testing"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+func TestACommitThatIsNearlyDueFollowsAnEntryAtOnce(t *testing.T) {
+	t.Parallel()
+	a := newApplier(t, filepath.Join(t.TempDir(), "state"))
+	defer func() { _ = a.fsm.Close() }()
+	expect := func(isCommitted bool, when string) {
+		t.Helper()
+		a.clock.Advance(0)
+		if applied, committed := a.fsm.Indexes(); (applied == committed) != isCommitted {
+			t.Errorf("%s, entry %d is applied, and %d is committed", when, applied, committed)
+		}
+	}
+
+	definitions, hash := (&queue.Definitions{AutoCreate: true}).Encode()
+	a.leader(command.Command{Op: command.Define, Definitions: definitions, Hash: hash})
+	session := a.leader(command.Command{Op: command.OpenSession, Node: "n", Number: 1}).Session
+	a.clock.Advance(80 * time.Millisecond)
+	a.batch(session, 1, 0, "a")
+	expect(false, "long before the commit")
+
+	a.clock.Advance(10 * time.Millisecond)
+	a.leader(command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: 1})
+	expect(false, "while a job is to be delivered")
+	a.batch(session, 2, 1, "b")
+	expect(true, "after a push")
+
+	a.batch(session, 3, 2, make([]string, 4000)...)
+	expect(true, "after many commands")
+}
