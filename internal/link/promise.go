@@ -28,14 +28,13 @@ func (p Promise) Answer(code int32, body []byte) error {
 		return nil
 	}
 
-	c.out, c.sent = appendAnswer(c.out[:0], code, body), 0
-	_ = c.raw.Control(c.sender) // after an error, the write below fails too
-	if c.sent == len(c.out) {
+	rest := c.beginAnswer(code, body)
+	if len(rest) == 0 {
 		p.kept()
 		return nil
 	}
 	go func() { // ended when the peer reads, or by Close
-		_ = c.write(c.out[c.sent:])
+		_ = c.write(rest)
 		p.kept()
 	}()
 	return nil
@@ -44,11 +43,4 @@ func (p Promise) Answer(code int32, body []byte) error {
 func (p Promise) kept() {
 	p.c.wmu.Unlock()
 	p.c.promised.Done()
-}
-
-// sendNow writes as much of out as the socket takes at once. wmu is held.
-func (c *Conn) sendNow(fd uintptr) {
-	if n, err := sendAtOnce(fd, c.out); err == nil {
-		c.sent = n
-	}
 }

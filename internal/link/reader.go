@@ -42,16 +42,17 @@ func newReader(c *Conn) *reader {
 
 // Read implements io.Reader.
 func (r *reader) Read(b []byte) (n int, err error) {
-	if r.expectsNothing() {
-		n, err = r.waitAndRead(b)
-	} else {
-		n, err = r.c.nc.Read(b)
+	r.waits = r.expectsNothing()
+	if r.waits && !r.timed {
+		r.timed = true
+		_ = r.c.nc.SetReadDeadline(time.Now().Add(lookAgain)) // after an error, the read fails too
 	}
 
+	n, err = r.read(b)
 	if r.timed && errors.Is(err, os.ErrDeadlineExceeded) {
 		r.timed = false
 		_ = r.c.nc.SetReadDeadline(time.Time{}) // after an error, the read fails too
-		n, err = r.c.nc.Read(b)
+		n, err = r.read(b)
 	}
 	r.drained = n < len(b)
 	return n, err
@@ -62,15 +63,14 @@ func (r *reader) expectsNothing() bool {
 	return r.drained && !r.c.Peer.Guest && r.c.owes.Load() && r.c.promises.Load() >= manyPromises
 }
 
-func (r *reader) waitAndRead(b []byte) (int, error) {
-	if !r.timed {
-		r.timed = true
-		_ = r.c.nc.SetReadDeadline(time.Now().Add(lookAgain)) // after an error, the read fails too
+func (r *reader) read(b []byte) (int, error) {
+	if len(b) == 0 {
+		return 0, nil
 	}
 
-	r.into, r.waits = b, true
+	r.into = b
 	err := r.c.raw.Read(r.attempt)
-	r.into = nil
+	r.into, r.waits = nil, false
 	switch {
 	case err != nil:
 		return 0, err

@@ -83,12 +83,29 @@ func (c *Conn) Answer(code int32, body []byte) error {
 	}
 	c.wmu.Lock()
 	defer c.wmu.Unlock()
-	c.out = appendAnswer(c.out[:0], code, body)
-	err := c.write(c.out)
+
+	var err error
+	if rest := c.beginAnswer(code, body); len(rest) > 0 {
+		err = c.write(rest)
+	}
 	if cap(c.out) > 1<<20 {
 		c.out = nil // do not keep the buffer of one large answer
 	}
 	return err
+}
+
+// beginAnswer sends as much of an answer as the socket takes at once, and returns the rest. wmu is held.
+func (c *Conn) beginAnswer(code int32, body []byte) (rest []byte) {
+	c.out, c.sent = appendAnswer(c.out[:0], code, body), 0
+	_ = c.raw.Control(c.sender) // after an error, writing the rest fails too
+	return c.out[c.sent:]
+}
+
+// sendNow writes as much of out as the socket takes at once. wmu is held.
+func (c *Conn) sendNow(fd uintptr) {
+	if n, err := sendAtOnce(fd, c.out); err == nil {
+		c.sent = n
+	}
 }
 
 // Send sends a frame without an answer: control connections only.

@@ -98,6 +98,7 @@ type Server struct {
 	ready   func() bool
 	tasks   Tasks
 	hub     Hub // nil: there is none
+	options knownOptions
 }
 
 // New returns a server. When ctx ends, calls in progress end too. ready is reported by pogo_queue_status.

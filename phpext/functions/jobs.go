@@ -27,7 +27,7 @@ func (s *Server) pushWith(c *link.Conn, f *link.Fields) error {
 	if err := f.Done(); err != nil {
 		return err
 	}
-	o, err := client.ReadOptions(options)
+	o, err := s.options.read(options)
 	if err != nil {
 		return s.refuse(c, err)
 	}

@@ -131,6 +131,10 @@ func (soft *softState) credit(s *session, c Credits) {
 	soft.queues.sweep(soft.sessions)
 }
 
+func (s *session) hasFreeProcess() bool {
+	return slices.ContainsFunc(s.workers, func(w worker) bool { return w.free > w.spent })
+}
+
 // hear notes a sign of life.
 func (s *session) hear(mono time.Duration) {
 	s.counts, s.heard = true, mono
@@ -177,8 +181,9 @@ func (l *Leader) Offer(c Credits) {
 		return // these credits are out of date
 	}
 	l.soft.credit(s, c)
+	wantsEntry := !c.Follows && s.hasFreeProcess()
 	l.mu.Unlock()
-	if !c.Follows {
+	if wantsEntry {
 		l.signal()
 	}
 }
