@@ -575,6 +575,10 @@ func (p *pair) compareReserved(session uint64, got []queue.Delivery) {
 			Attached: j.steps.weight() + j.trailWeight(), Extra: d.Extra,
 			Priority: j.options.Priority.Or(queue.DefaultPriority),
 		}
+		isMoreUrgent := func(other *modelJob) bool { return other.options.Priority.Or(queue.DefaultPriority) > d.Priority }
+		if p.m.State.Table().IsOvertaken(d) && !slices.ContainsFunc(p.model.in(j.queue, isReady), isMoreUrgent) {
+			p.Fatalf("%s is overtaken, but no more urgent job waits", d.ID())
+		}
 		if d.LeaseEnd() != j.deadline {
 			p.Fatalf("the lease of %s ends at %d, want %d", d.ID(), d.LeaseEnd(), j.deadline)
 		}

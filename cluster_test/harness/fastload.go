@@ -210,7 +210,7 @@ func (k *consumer) keep(c *client, d *Delivery) bool {
 	return ok
 }
 
-// runBatches takes and settles many jobs at a time, until finish.
+// runBatches takes and settles many jobs at a time, and then some one by one, until finish.
 func (k *consumer) runBatches() {
 	l := k.l
 	for {
@@ -220,11 +220,34 @@ func (k *consumer) runBatches() {
 		}
 		stop := context.AfterFunc(l.ctx, c.Close)
 		for connected := true; connected; {
-			connected = k.takeBatch(c)
+			connected = k.takeBatch(c) && k.takeSingly(c)
 		}
 		stop()
 		l.noteLoss(c, "batch")
 	}
+}
+
+// takeSingly works as queue:work does, so that its settles ask for the next job. It stops at any point, and leaves that
+// job to the next batch or to nobody. False means that the connection was lost.
+func (k *consumer) takeSingly(c *client) bool {
+	for range k.rand.IntN(6) {
+		asked := k.l.rec.now()
+		code, body, ok := k.l.call(c, "reserve", link.Request(nil, link.Reserve).String(queueBatched).Int(0))
+		if code != 1 || string(body) == "null" {
+			return ok
+		}
+
+		d := &Delivery{}
+		if err := json.Unmarshal(body, d); err != nil {
+			panic(fmt.Sprintf("a call for a job was answered %.500q: %v", body, err))
+		}
+		_, d.Lease, _ = jobs.ParseDeliveryID(d.ID)
+		k.got(d, asked)
+		if !k.settleMany(c, []*Delivery{d}) {
+			return false
+		}
+	}
+	return true
 }
 
 // takeBatch asks for one batch, and settles it; false means that the connection was lost.

@@ -12,6 +12,8 @@ use Redis;
 /** A fresh application with the server of one way of the benchmark. Nothing is handled before work(). */
 final class Deployment
 {
+    private const PHP = 'pogod php -d opcache.enable_cli=1';
+
     public readonly Project $project;
     private ?Redis $redis = null;
     private string $dsn = 'pogod://default';
@@ -37,7 +39,7 @@ final class Deployment
             }
 
             return $sent / $took;
-            PHP, ['MESSENGER_TRANSPORT_DSN' => $this->dsn]);
+            PHP, ['MESSENGER_TRANSPORT_DSN' => $this->dsn], self::PHP);
     }
 
     /** Copies a dispatched message until so many wait. */
@@ -68,7 +70,8 @@ final class Deployment
 
         foreach (range(1, $this->workers) as $i) {
             $env = ['MESSENGER_TRANSPORT_DSN' => "$this->dsn&consumer=worker$i"];
-            $this->consumers[] = $this->project->start('pogod php bin/console messenger:consume async', $env)->getPid();
+            $consumer = $this->project->start(self::PHP . ' bin/console messenger:consume async', $env);
+            $this->consumers[] = $consumer->getPid();
         }
         $consumers = fn () => $this->redis->xInfo('CONSUMERS', 'messages', 'symfony');
         $this->project->await('all work', fn () => count($consumers()) === $this->workers);

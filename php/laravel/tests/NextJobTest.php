@@ -1,0 +1,121 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use App\Ledger;
+use App\Step;
+use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\Tests\Support\TestCase;
+
+/** Under a backlog, the ack of queue:work reserves its next job. KILLS says how often it is killed. */
+final class NextJobTest extends TestCase
+{
+    private const WORK = 'pogod php artisan queue:work --quiet --tries=1 --queue=high,default';
+
+    private int $pushed = 0;
+
+    protected function setUp(): void
+    {
+        $this->serve(0);
+    }
+
+    public function testAJobCostsOneEntryAndTheLastOneGoesBack(): void
+    {
+        $this->push(300);
+        $entries = fn (): int => json_decode($this->server->run('pogod status --json'))->raft->commit_index;
+        $before = $entries();
+        $this->server->run(self::WORK . ' --max-jobs=200');
+
+        $this->assertLessThan(300, $entries() - $before);
+        $this->project->await('no job is reserved', fn () => $this->jobs('reserved') === []);
+        $this->server->run(self::WORK . ' --stop-when-empty');
+        $this->assertSame(array_map(fn (int $n) => "job $n", range(1, 300)), array_keys(Ledger::all()));
+        $this->assertSame([], $this->jobs('failed'));
+    }
+
+    public function testAMoreUrgentJobThatComesAfterTheAckIsNotPassedOver(): void
+    {
+        $this->afterEachAck(<<<'PHP'
+            $raw = fn (string $name) => json_encode([
+                'job' => 'Illuminate\Queue\CallQueuedHandler@call',
+                'data' => ['command' => serialize(new App\Step($name))],
+            ]);
+            match (array_key_last(App\Ledger::all())) {
+                'job 5' => Queue::pushRaw($raw('of another queue'), 'high'),
+                'job 10' => Queue::pushRaw($raw('of a higher priority'), 'default', ['priority' => 9]),
+                default => null,
+            };
+            PHP);
+        $this->push(60);
+        $this->server->run(self::WORK . ' --stop-when-empty');
+
+        $order = array_map(fn (int $n) => "job $n", range(1, 60));
+        array_splice($order, 10, 0, 'of a higher priority');
+        array_splice($order, 5, 0, 'of another queue');
+        $this->assertSame($order, array_keys(Ledger::all()));
+        $this->assertSame([], $this->jobs('failed'));
+    }
+
+    /** The worker or its node is killed between two jobs, or within one. */
+    public function testOnlyJobsThatTheApplicationWasGivenFailAtAKill(): void
+    {
+        $this->afterEachAck(<<<'PHP'
+            static $acks = 0;
+            if (++$acks === (int) getenv('KILL_AFTER')) {
+                $reserved = json_decode(pogo_queue_status('default'))->queues[0]->reserved;
+                App\Ledger::add('reserved at a kill', "$reserved");
+                posix_kill((int) getenv('VICTIM') ?: getmypid(), 9);
+                posix_kill(getmypid(), 9);
+            }
+            PHP);
+
+        $crashes = 0;
+        for ($kill = 0; $kill < (int) (getenv('KILLS') ?: 6); $kill++) {
+            $this->push(40 - Queue::size());
+            $env = ['KILL_AFTER' => random_int(5, 12)];
+            if ($kill % 3 === 1) {
+                $env['VICTIM'] = $this->server->process->getPid();
+            } elseif ($kill % 3 === 2) {
+                Queue::push(new Step('crash ' . ++$crashes, 'crash'), '', 'high');
+            }
+
+            $this->project->run(self::WORK . ' || true', $env + $this->server->env);
+            if (isset($env['VICTIM'])) {
+                $this->project->await('the node has ended', fn () => !$this->server->process->isRunning());
+                $this->server->start()->connect();
+            }
+            $this->project->await('no job is reserved', fn () => array_sum($this->figures('reserved')) === 0);
+        }
+        $this->server->run(self::WORK . ' --stop-when-empty');
+
+        $ledger = Ledger::all();
+        $this->assertContains('1', $ledger['reserved at a kill'], 'No kill has met a job that was reserved ahead.');
+        $this->assertSame(['high' => $crashes], array_filter($this->figures('failed')));
+        foreach (range(1, $this->pushed) as $number) {
+            $this->assertSame(['succeed'], $ledger["job $number"]);
+        }
+    }
+
+    private function push(int $jobs): void
+    {
+        for ($all = []; count($all) < $jobs;) {
+            $all[] = new Step('job ' . ++$this->pushed);
+        }
+        Queue::bulk($all);
+    }
+
+    /** @return array<string, int> by queue */
+    private function figures(string $name): array
+    {
+        return array_column(json_decode(pogo_queue_status(), true)['queues'], $name, 'queue');
+    }
+
+    private function afterEachAck(string $code): void
+    {
+        $listener = "Queue::after(function () {\n$code\n});\n";
+        $routes = $this->project->read('routes/web.php');
+        $this->project->write('routes/web.php', $routes . str_replace('Queue::', Queue::class . '::', $listener));
+    }
+}
