@@ -251,8 +251,7 @@ function pogo_queue_purge_failed(string $queue): string {}
  * - Without a wait, the call takes what is ready now, including what its script has pushed. That takes as long as a
  *   push. If nothing is ready it returns `null` at once, and it also does if another worker gets the job first.
  * - A job that waits for a limit or a hold is not ready in this sense. A wait gets it as soon as it may start.
- * - If a script takes one job after another from a backlog, each settle
- *   [reserves its next job](../php-api.md#how-do-i-write-my-own-worker-loop).
+ * - If a script takes one job after another from a backlog in one queue, each settle also reserves its next job.
  * - During the wait, `pcntl_signal` handlers run if `pcntl_async_signals(true)` is set, and then the wait continues. A
  *   handler that throws ends it, and so does a PHP time limit.
  * - If there is no node, the call retries until `$wait` is over. On the command line it also does so while the node
