@@ -110,6 +110,7 @@ type queueState struct {
 	readyNow atomic.Uint64        // how many may be reserved, for Table
 	gateNow  atomic.Pointer[Gate] // likewise; nil while nothing limits the queue
 	newest   newestReady          // likewise
+	inTurns  atomic.Bool          // likewise: it has groups
 
 	set  *queueSet // the set that it is in
 	slot int       // its place there

@@ -23,7 +23,7 @@ type tableSettings struct {
 	maxBytes   uint64
 }
 
-// tableEntry is replaced when a queue changes. Only its last three fields change in place.
+// tableEntry is replaced when a queue changes. Only what it points to changes in place.
 type tableEntry struct {
 	id             uint32
 	declared       bool
@@ -34,6 +34,7 @@ type tableEntry struct {
 	ready          *atomic.Uint64        // the queue's own
 	gate           *atomic.Pointer[Gate] // likewise
 	newest         *newestReady          // likewise
+	inTurns        *atomic.Bool          // likewise
 }
 
 func newTable() *Table {
@@ -70,6 +71,12 @@ func (t *Table) Gate(name string) *Gate {
 func (t *Table) Paused(name string) bool {
 	q := t.find(name)
 	return q != nil && q.paused
+}
+
+// HasGroups reports whether the jobs of a queue take turns, as of its last change.
+func (t *Table) HasGroups(name string) bool {
+	q := t.find(name)
+	return q != nil && q.inTurns.Load()
 }
 
 // Declared reports whether the queue accepts pushes, and its largest payload in bytes. 0 means that
@@ -136,6 +143,7 @@ func (s *State) Table() *Table { return s.table.Load() }
 
 // show tells the Table how many may be reserved.
 func (q *queueState) show() {
+	q.inTurns.Store(q.groups.count > 0)
 	if q.gated() {
 		gate := q.gate()
 		q.readyNow.Store(q.mayReserve(gate.supplyAt(math.MaxInt64)))
@@ -166,7 +174,7 @@ func (q *queueState) mayReserve(n uint64) uint64 {
 func (s *State) publish(q *queueState) {
 	entry := &tableEntry{
 		q.id, q.declared, q.paused, q.def.MaxCompleted > 0, q.def.MaxPayloadBytes, q.def.MaxBytes,
-		&q.readyNow, &q.gateNow, &q.newest,
+		&q.readyNow, &q.gateNow, &q.newest, &q.inTurns,
 	}
 	s.filling.queues.Store(q.name, entry)
 }

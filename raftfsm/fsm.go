@@ -159,8 +159,8 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 	f.lastIndex.Store(f.applied.index)
 	index, urgent := f.applied.index, f.handedOut
 	f.handedOut = false
-	if !urgent && f.commitIsNearlyDue() { // otherwise those who deliver the jobs need the lock first
-		f.commitTimer.Reset(0)
+	if !urgent { // otherwise those who deliver the jobs need the lock first
+		f.hastenCommit()
 	}
 	f.mu.Unlock()
 

@@ -43,6 +43,9 @@ func (f *FSM) Now() int64 { return f.clockBase.Load() + f.clock.Mono().Milliseco
 // Paused reports whether nothing is reserved from a queue, without waiting for the lock.
 func (f *FSM) Paused(name string) bool { return f.Queues().Paused(name) }
 
+// HasGroups reports whether the jobs of a queue take turns, without waiting for the lock.
+func (f *FSM) HasGroups(name string) bool { return f.Queues().HasGroups(name) }
+
 // IsOvertaken is queue.Table.IsOvertaken. It does not wait for the lock.
 func (f *FSM) IsOvertaken(d *queue.Delivery) bool { return f.Queues().IsOvertaken(d) }
 

@@ -169,9 +169,14 @@ func (f *FSM) write() error {
 	return nil
 }
 
-// commitIsNearlyDue reports whether the open transaction is about to reach its age or its size. mu is held.
-func (f *FSM) commitIsNearlyDue() bool {
-	return f.commitTimer != nil && (f.cmds >= nearlyCommands || f.clock.Mono()-f.openedAt >= nearlyDelay)
+// hastenCommit lets the commit begin now, if the open transaction is about to reach its age or its size. mu is held.
+func (f *FSM) hastenCommit() {
+	if f.commitTimer == nil || f.cmds < nearlyCommands && f.clock.Mono()-f.openedAt < nearlyDelay {
+		return
+	}
+	if hadNotFired := f.commitTimer.Stop(); hadNotFired {
+		f.commitTimer.Reset(0)
+	}
 }
 
 // flush commits when commitTimer fires.

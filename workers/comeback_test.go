@@ -9,6 +9,16 @@ import (
 	"pogod/workers/ahead"
 )
 
+// newSingleBench is alone only for the matcher, so that its jobs need no times.
+func newSingleBench(t *testing.T) *bench {
+	t.Helper()
+	b := newBench(t)
+	b.runners.mu.Lock()
+	defer b.runners.mu.Unlock()
+	b.runners.matcher.alone = true
+	return b
+}
+
 // creditsWith returns what the node asks of queue "q" when the script begins to settle a job.
 func (b *bench) creditsWith(settled queue.Delivery) (asked leader.Worker) {
 	b.reconciled()
@@ -25,7 +35,7 @@ func (b *bench) creditsWith(settled queue.Delivery) (asked leader.Worker) {
 // withNextJob has a script that has just settled its second job. That entry has reserved the third.
 func withNextJob(t *testing.T) (b *bench, k *caller, next queue.Delivery) {
 	t.Helper()
-	b = newBench(t)
+	b = newSingleBench(t)
 	k = b.runner("")
 	if asked := b.creditsWith(b.holds(k)); asked.Ahead != 0 {
 		t.Fatalf("before the script was ever quick, the node asks for %+v", asked)
@@ -79,6 +89,13 @@ func TestTheNextJobGoesBackWithoutAnAttempt(t *testing.T) {
 			b.state.overtaken.Store(true)
 			k.reserve("q", time.Minute)
 		},
+		"the job is deleted, and reconcile has not heard of it": func(b *bench, k *caller) {
+			b.state.change(func() {
+				b.state.held[0].Stopping = true
+				b.state.applied++
+			})
+			k.reserve("q", 0)
+		},
 		"the queue is paused": func(b *bench, k *caller) {
 			b.state.paused.Store(true)
 			k.reserve("q", 0)
@@ -96,15 +113,21 @@ func TestTheNextJobGoesBackWithoutAnAttempt(t *testing.T) {
 	}
 }
 
-func TestNoJobIsAskedForASlowScript(t *testing.T) {
+func TestWhenNoJobIsAskedAhead(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
-	k := b.runner("")
-	for range 3 {
-		if asked := b.creditsWith(b.holds(k)); asked.Ahead != 0 {
-			t.Fatalf("the node asks for %+v", asked)
+	grouped := newSingleBench(t)
+	grouped.state.grouped.Store(true)
+	for name, c := range map[string]struct {
+		*bench
+		pause time.Duration
+	}{"a slow script": {newSingleBench(t), quickReturn}, "groups": {grouped, 0}, "a cluster": {newBench(t), 0}} {
+		k := c.runner("")
+		for range 3 {
+			if asked := c.creditsWith(c.holds(k)); asked.Ahead != 0 {
+				t.Errorf("%s: the node asks for %+v", name, asked)
+			}
+			c.clock.Advance(c.pause)
 		}
-		b.clock.Advance(quickReturn)
 	}
 }
 
@@ -129,4 +152,40 @@ func TestACallWaitsForTheJobThatGoesBack(t *testing.T) {
 	if a := get(t, c); a.msg != messageOf(again) {
 		t.Errorf("%+v", a)
 	}
+}
+
+func TestAnotherKindOfCallWaitsUntilTheNextJobIsBack(t *testing.T) {
+	t.Parallel()
+	b, k, next := withNextJob(t)
+	s := b.state
+	s.change(func() { s.slow = true })
+	c := k.reserve("q\nlow", 0)
+	s.await(t, "it goes back", func() bool { return len(s.gaveBack) == 1 })
+	b.reconciled()
+	if _, free := s.offered("reserve/q/low"); free > 0 {
+		t.Error("it asks for a later job")
+	}
+
+	s.apply(func() {
+		s.dropLocked(next.Lease)
+		s.ready["q"] = 1
+	})
+	s.await(t, "it asks", func() bool { return s.free("reserve/q/low") == 1 })
+	again := s.reserve(job("reserve/q/low", "q", "next"))
+	if a := get(t, c); a.msg != messageOf(again) {
+		t.Errorf("%+v", a)
+	}
+
+	b.runners.mu.Lock()
+	defer b.runners.mu.Unlock()
+	if left := b.runners.reservers.comebacks; len(left) > 0 {
+		t.Error(left)
+	}
+}
+
+func TestAJobForACallThatWaitsIsNotOvertaken(t *testing.T) {
+	t.Parallel()
+	b := newSingleBench(t)
+	b.state.overtaken.Store(true)
+	b.holds(b.runner(""))
 }

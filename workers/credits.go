@@ -47,10 +47,8 @@ func (m *matcher) beginSettling(a *attempts.Attempt, now time.Time) (almostFree 
 	mayGoOn := r.running == a && state.Interrupted == nil && m.seen.isFresh()
 
 	if res := r.reserver; res != nil {
-		if mayGoOn && res.holding.jobs == 0 {
-			res.next.settles(now)
-		}
-		return res.next.isExpected(now)
+		mayAsk := m.alone && res.holding.jobs == 0 && !m.state.HasGroups(a.Delivery.Queue) // comeback.go says why
+		return mayGoOn && mayAsk && m.reservers.comebacks.settles(&res.next, now)
 	}
 
 	r.almostFree = mayGoOn && r.quick && !m.loops.mustLeave(r)

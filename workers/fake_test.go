@@ -73,6 +73,7 @@ type fakeState struct {
 	commit sync.Mutex // held while the data file is committed: Reserved waits
 
 	paused     atomic.Bool                // all queues are
+	grouped    atomic.Bool                // all queues have groups
 	overtaken  atomic.Bool                // all deliveries are
 	gate       atomic.Pointer[queue.Gate] // of all queues
 	posted     []posted
@@ -201,6 +202,12 @@ func (s *fakeState) Reserved(buf []queue.Delivery, session uint64) ([]queue.Deli
 	return buf, s.applied
 }
 
+func (s *fakeState) Applied() uint64 {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.applied
+}
+
 func (s *fakeState) Watch() <-chan struct{} {
 	c := make(chan struct{}, 1)
 	s.change(func() { s.watchers = append(s.watchers, c) })
@@ -306,6 +313,8 @@ func (s *fakeState) Ready(queue string) uint64 {
 func (s *fakeState) Paused(queue string) bool { return queue == "paused" || s.paused.Load() }
 
 func (s *fakeState) Gate(string) *queue.Gate { return s.gate.Load() }
+
+func (s *fakeState) HasGroups(string) bool { return s.grouped.Load() }
 
 func (s *fakeState) IsOvertaken(*queue.Delivery) bool { return s.overtaken.Load() }
 

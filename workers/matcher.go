@@ -24,6 +24,7 @@ type matcher struct {
 	session Session
 	clock   clock.Clock
 	roster  *roster
+	alone   bool // the node is in no cluster
 
 	// Those who take jobs.
 	loops     *loops
@@ -75,6 +76,7 @@ func (m *matcher) match(reserved []queue.Delivery, seen observation, now time.Ti
 
 	start := func(d *queue.Delivery) bool { return m.start(&todo, d) }
 	todo.late, todo.again = m.pending.Match(reserved, now, start, m.runnerMayCome)
+	m.reservers.noteReturned(m.pending, seen.applied)
 
 	lateOffers, again := m.polls.Match(reserved, now)
 	todo.late = append(todo.late, lateOffers...)
@@ -112,7 +114,7 @@ func (m *matcher) start(todo *plan, d *queue.Delivery) bool {
 		todo.free = make(map[string][]*runner, len(m.roster.workers()))
 		todo.filling = map[string]*deliveryList{}
 		m.loops.addFree(todo.free)
-		m.reservers.addFree(todo.free)
+		m.reservers.addFree(todo.free, m.seen.applied)
 	}
 
 	if list := todo.filling[d.Worker]; list != nil && list.hasRoomFor(d) {
@@ -187,6 +189,7 @@ func (m *matcher) begin(r *runner, d *queue.Delivery) *attempts.Attempt {
 		m.attempts.Hold(a)
 		m.reservers.hold(r)
 		r.reserver.took(r)
+		m.reservers.comebacks.took(&r.reserver.next, r.reserver.queues, r.reserver.most)
 	case r.limit != nil && r.limit.wait > 0: // the job ends a sleep
 		m.attempts.Offer(a)
 		r.limit.offers = true

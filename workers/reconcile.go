@@ -2,6 +2,7 @@ package workers
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"pogod/internal/command"
@@ -56,6 +57,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	rs.mu.Lock()
 	todo := rs.matcher.match(reserved, seen, now)
 	credits := rs.matcher.credits(now)
+	emptyReserves = slices.DeleteFunc(emptyReserves, func(r *runner) bool { return anyAhead(rs.pending, r.reserver.queues) })
 	rs.mu.Unlock()
 
 	if session != 0 {

@@ -30,29 +30,29 @@ var nothing = []byte("null")
 func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error {
 	rs.endWork(c)
 
-	worker, noWait := reserveWorker(queues), wait <= 0
-	empty := noWait && !anyReady(rs.cfg.Reservations, queues)
+	noWait := wait <= 0
 	if noWait {
 		wait = noWaitLimit
 	}
 
 	rs.mu.Lock()
 	res := rs.reservers.beginCall(c)
-	empty = empty && !rs.matcher.mayHaveAhead(res, worker)
-	res.next.calls(worker, rs.cfg.Clock.Now())
 	settled := res.takeSettled()
 	refusal := rs.reservers.refusal(res, rs.cfg.Clock.Mono())
 	draining := rs.roster.isDraining()
+	returns := res.next.calls(queues, most, rs.cfg.Clock.Now())
+	empty := noWait && !res.next.mayBeAhead(queues) && !anyAhead(rs.pending, queues) &&
+		!anyReady(rs.cfg.Reservations, queues)
+
 	var next *attempts.Attempt
 	if refusal == nil && !draining && !empty {
-		r := &runner{conn: c, worker: worker, waiting: true, reserver: res}
+		r := &runner{conn: c, worker: reserveWorker(queues), waiting: true, reserver: res}
 		res.waiting = r
 		res.queues = queues
 		res.noWait = noWait
 		res.most = min(most, rs.reservers.room(res))
-		if most == 0 {
-			next = rs.matcher.startPending(r)
-		}
+		res.needs, res.returns = rs.cfg.Reservations.Applied(), returns
+		next = rs.matcher.startNext(res)
 		if next == nil {
 			res.timer = rs.cfg.Clock.AfterFunc(wait, func() { rs.answerNothing(r) })
 		}
@@ -75,11 +75,12 @@ func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration, mo
 	return nil
 }
 
-// mayHaveAhead reports whether a job may have been reserved ahead that a call for the worker could still get. Such a
-// job is not ready, so its queue may look empty.
-func (m *matcher) mayHaveAhead(res *reserver, worker string) bool {
-	hasAsked := res.next.worker == worker && res.next.isQuick
-	return hasAsked || m.pending.Len(worker) > 0 || m.pending.IsReturning(worker)
+// startNext is startPending for a call of Reserve. A newer state may have deleted the job, so that needs a reconcile.
+func (m *matcher) startNext(res *reserver) *attempts.Attempt {
+	if !res.wantsJob() || res.most > 0 || res.needs > m.seen.applied {
+		return nil
+	}
+	return m.startPending(res.waiting)
 }
 
 // endWork frees the locks of a script that asks again, if it is done with its earlier jobs.
@@ -98,7 +99,11 @@ func (rs *Runners) endWork(c *link.Conn) {
 // answerNothing ends a call that got no job. A job that arrives for it later is given back.
 func (rs *Runners) answerNothing(r *runner) {
 	rs.mu.Lock()
-	waited := r.reserver.endCall(r)
+	res := r.reserver
+	waited := res.endCall(r)
+	if waited && res.next.mayBeAhead(res.queues) {
+		rs.reservers.comebacks.forget(&res.next)
+	}
 	rs.mu.Unlock()
 
 	if waited {
@@ -118,7 +123,9 @@ func (rs *Runners) releaseHeld(c *link.Conn, reason string) {
 	}
 	delete(rs.reservers.byConn, c)
 	waited := res.endCall(res.waiting)
-	holds := len(res.held) > 0 || res.next.isQuick
+	holds := len(res.held) > 0 || res.next.hasAsked
+	rs.reservers.comebacks.forget(&res.next)
+	res.next = comeback{} // a settle that is still under way must not ask again
 	handler := res.handling.take()
 	rs.mu.Unlock()
 

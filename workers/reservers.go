@@ -18,6 +18,7 @@ import (
 // lock: a call must stop waiting in the same step in which it gets a job, so its owner guards both.
 type reservers struct {
 	byConn     map[*link.Conn]*reserver
+	comebacks  comebacks
 	holding    holding       // what all scripts hold together, with the jobs that workers keep
 	quietUntil time.Duration // no refusal is logged before, by Clock.Mono
 }
@@ -26,11 +27,15 @@ type reservers struct {
 type reserver struct {
 	waiting *runner // of the call that waits; nil: none does
 	queues  []string
-	most    int  // of that call, see Reserve
-	noWait  bool // that call has a wait of 0: it takes only a job that is ready now
+	most    int    // of that call, see Reserve
+	noWait  bool   // that call has a wait of 0: it takes only a job that is ready now
+	needs   uint64 // the last entry that was applied when it came; it gets no job of an older state
+	returns string // a worker whose job was reserved ahead for this script, and must go back first; "": none
 	timer   clock.Timer
 	last    reserveCall
 	next    comeback
+
+	returned chan struct{} // closed when returns becomes ""; nil: nobody waits in ReturnNext
 
 	held       map[uint64]*attempts.Attempt // by lease
 	holding    holding                      // those that count against the limits (held.go)
@@ -53,8 +58,6 @@ const reservePrefix = "reserve/"
 
 func reserveWorker(queues []string) string { return reservePrefix + strings.Join(queues, "/") }
 
-func isReserveWorker(worker string) bool { return strings.HasPrefix(worker, reservePrefix) }
-
 // ReservedFrom returns the queues of a worker that stands for calls of pogo_queue_reserve, and nil for any other.
 func ReservedFrom(worker string) []string {
 	if queues, ok := strings.CutPrefix(worker, reservePrefix); ok {
@@ -63,7 +66,9 @@ func ReservedFrom(worker string) []string {
 	return nil
 }
 
-func newReservers() reservers { return reservers{byConn: map[*link.Conn]*reserver{}} }
+func newReservers() reservers {
+	return reservers{byConn: map[*link.Conn]*reserver{}, comebacks: comebacks{}}
+}
 
 func newReserver() *reserver { return &reserver{held: map[uint64]*attempts.Attempt{}} }
 
@@ -110,11 +115,25 @@ func (all *reservers) dropSettled(a *attempts.Attempt) {
 	r.reserver.settled = append(r.reserver.settled, a.Delivery)
 }
 
-// addFree adds the calls that wait to free, by worker.
-func (all *reservers) addFree(free map[string][]*runner) {
+// addFree adds the calls that may get a job of the state at that entry to free, by worker.
+func (all *reservers) addFree(free map[string][]*runner, applied uint64) {
 	for _, res := range all.byConn {
-		if r := res.waiting; r != nil {
+		if r := res.waiting; res.wantsJob() && res.needs <= applied {
 			free[r.worker] = append(free[r.worker], r)
+		}
+	}
+}
+
+// noteReturned lets the calls go on that have waited for a job to go back. pending is of the state at that entry.
+func (all *reservers) noteReturned(pending *ahead.Pending, applied uint64) {
+	for _, res := range all.byConn {
+		if res.returns == "" || res.needs > applied || pending.IsReturning(res.returns) {
+			continue
+		}
+		res.returns = ""
+		if res.returned != nil {
+			close(res.returned)
+			res.returned = nil
 		}
 	}
 }
@@ -122,9 +141,8 @@ func (all *reservers) addFree(free map[string][]*runner) {
 // callsWithoutJobs returns the calls with a wait of 0 whose queues have no ready job.
 func (all *reservers) callsWithoutJobs(state Reservations, pending *ahead.Pending) (calls []*runner) {
 	for _, res := range all.byConn {
-		r := res.waiting
-		if r != nil && res.noWait && !anyReady(state, res.queues) && !pending.IsReturning(r.worker) {
-			calls = append(calls, r)
+		if res.waiting != nil && res.noWait && !anyReady(state, res.queues) && !anyAhead(pending, res.queues) {
+			calls = append(calls, res.waiting)
 		}
 	}
 	return calls
@@ -132,11 +150,11 @@ func (all *reservers) callsWithoutJobs(state Reservations, pending *ahead.Pendin
 
 // callHasEnded reports whether d was reserved for a call of pogo_queue_reserve that neither waits nor is expected.
 func (all *reservers) callHasEnded(d *queue.Delivery, now time.Time) bool {
-	if !isReserveWorker(d.Worker) {
+	if !strings.HasPrefix(d.Worker, reservePrefix) {
 		return false
 	}
 	for _, res := range all.byConn {
-		if res.waiting != nil && res.waiting.worker == d.Worker {
+		if res.wantsJob() && res.waiting.worker == d.Worker {
 			return false
 		}
 		if res.next.worker == d.Worker && res.next.isExpected(now) {
@@ -155,7 +173,7 @@ func (all *reservers) appendCredits(credits []leader.Worker, pending *ahead.Pend
 	calls := map[string]leader.Worker{}
 	for _, res := range all.byConn {
 		switch {
-		case res.waiting != nil:
+		case res.wantsJob():
 			w := calls[res.waiting.worker]
 			w.Free += max(res.most, 1)
 			w.Batches = w.Batches || res.most > 1
@@ -187,6 +205,9 @@ func (all *reservers) endCalls() (calls []*runner) {
 	return calls
 }
 
+// wantsJob reports whether a call waits, and not first for a job to go back.
+func (res *reserver) wantsJob() bool { return res.waiting != nil && res.returns == "" }
+
 // endCall ends the call of r without an answer, and reports whether it still waited.
 func (res *reserver) endCall(r *runner) bool {
 	if r == nil || res.waiting != r {
@@ -208,12 +229,6 @@ func (res *reserver) took(r *runner) {
 		res.firstLease = r.running.Delivery.Lease
 	}
 	res.working = true
-
-	if len(res.queues) == 1 && res.most == 0 {
-		res.next.took(r.worker)
-	} else {
-		res.next.took("")
-	}
 }
 
 // takeSettled returns the deliveries that were settled, and forgets them.

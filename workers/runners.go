@@ -26,6 +26,8 @@ type Reservations interface {
 	// Reserved appends the deliveries of a session to buf, oldest lease first, and returns the
 	// index of the last applied entry.
 	Reserved(buf []queue.Delivery, session uint64) (deliveries []queue.Delivery, applied uint64)
+	// Applied returns that index without waiting.
+	Applied() uint64
 	// Watch gets a signal after entries were applied.
 	Watch() <-chan struct{}
 	// Ready returns how many jobs of a queue wait.
@@ -34,6 +36,8 @@ type Reservations interface {
 	Paused(queue string) bool
 	// Gate is nil unless a queue has limits, or it or one of its groups is held.
 	Gate(queue string) *queue.Gate
+	// HasGroups reports whether the jobs of a queue take turns.
+	HasGroups(queue string) bool
 	// IsOvertaken reports whether a more urgent job has become ready since d was reserved, and still waits.
 	IsOvertaken(d *queue.Delivery) bool
 	// Now estimates cluster time, in unix milliseconds.
@@ -161,12 +165,13 @@ func NewRunners(cfg Config) *Runners {
 	rs.loops = newLoops(&rs.roster, cfg.Reservations)
 	rs.reservers = newReservers()
 	rs.polls = polls.New()
+	comesBack := rs.reservers.comebacks.worksAhead
 	rs.pending = ahead.New(ahead.Config{
-		Queues: cfg.Reservations, Alone: cfg.Alone, KeepsPriorities: isReserveWorker,
-		WorksAhead: func(worker string) bool { return rs.roster.worksAhead(worker) || isReserveWorker(worker) },
+		Queues: cfg.Reservations, Alone: cfg.Alone, KeepsPriorities: comesBack,
+		WorksAhead: func(worker string) bool { return rs.roster.worksAhead(worker) || comesBack(worker) },
 	})
 	rs.matcher = matcher{
-		state: cfg.Reservations, session: cfg.Session, clock: cfg.Clock, roster: &rs.roster,
+		state: cfg.Reservations, session: cfg.Session, clock: cfg.Clock, roster: &rs.roster, alone: cfg.Alone,
 		loops: &rs.loops, reservers: &rs.reservers, programs: rs.programs, polls: rs.polls,
 		pending: rs.pending, attempts: rs.attempts, owed: rs.owed,
 	}

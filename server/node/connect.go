@@ -79,7 +79,7 @@ func (n *node) connectAdmin() {
 		Outboxes:     n.outboxes.Last,
 		OldBackup:    subjects.Backups.Overdue,
 
-		TroubledTasks: tasks.Troubled, FailingDaemons: n.inquiries.FailingDaemons,
+		TroubledTasks: tasks.Troubled, FailingDaemons: (&survey.Daemons{Inquiries: n.inquiries}).Failing,
 	})
 	n.benchQueues = &bench.QueueKeeper{
 		State: state, Edit: n.editor.Edit, Client: n.queue, Leading: n.leader.Leading,

@@ -58,6 +58,28 @@ final class NextJobTest extends TestCase
         $this->assertSame([], $this->jobs('failed'));
     }
 
+    public function testAClearBetweenTwoJobsLeavesNone(): void
+    {
+        $this->afterEachAck('count(App\Ledger::all()) === 10 && Queue::clear();');
+        $this->push(60);
+        $this->server->run(self::WORK . ' --stop-when-empty');
+
+        $this->assertCount(10, Ledger::all());
+        $this->assertSame(0, Queue::size());
+    }
+
+    public function testGroupsKeepTheirTurnsWhenWorkersEnd(): void
+    {
+        foreach (range(1, 20) as $number) {
+            Queue::bulk([new Step("a$number", messageGroup: 'a'), new Step("b$number", messageGroup: 'b')]);
+        }
+        foreach (range(1, 4) as $_) {
+            $this->server->run(self::WORK . ' --max-jobs=3');
+        }
+
+        $this->assertSame('a1 b1 a2 b2 a3 b3 a4 b4 a5 b5 a6 b6', implode(' ', array_keys(Ledger::all())));
+    }
+
     /** The worker or its node is killed between two jobs, or within one. */
     public function testOnlyJobsThatTheApplicationWasGivenFailAtAKill(): void
     {

@@ -14,6 +14,7 @@ use Illuminate\Queue\Worker as LaravelWorker;
 use Illuminate\Queue\WorkerOptions;
 use Illuminate\Queue\WorkerStopReason;
 use Pogod\Laravel\Console;
+use Pogod\Laravel\Schedule\Background;
 use Pogod\Laravel\SharedCode;
 use Pogod\Node\Extension;
 use Pogod\Node\Script;
@@ -108,6 +109,7 @@ final class Worker extends LaravelWorker
         Script::onSignal(fn (string $signal) => $signal === 'timeout' ? $this->timeOut() : $this->hearOfStop());
 
         if (Script::sleep(0)) {
+            rescue(Background::sweep(...)); // a scheduled task may have ended while the node was away
             $this->lastRestart = $this->restart->check();
             if (!$this->restart->outdated) {
                 $status = $this->daemon($this->connection, $this->queue, $this->options);
