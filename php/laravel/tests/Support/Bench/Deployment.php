@@ -58,6 +58,7 @@ final class Deployment
 
         if (!$this->way->usesScript()) {
             $this->workers = array_map($this->startQueueWork(...), range(0, $this->options->workers - 1));
+            $this->project->await('all workers have booted', (new Processes($this->workers))->areInLaravelsLoop(...));
         }
     }
 
@@ -73,7 +74,7 @@ final class Deployment
         return new Processes([...$this->workers, ...Processes::below($parents)]);
     }
 
-    /** @return array{entries: int, syncs: int} of the log so far; the syncs are those of all nodes, and Redis has none */
+    /** @return array{entries: int, syncs: int} of the log so far, on all nodes; 0 for Redis */
     public function log(): array
     {
         $ask = fn (Server $node) => json_decode(file_get_contents("http://{$node->env['POGOD_ADMIN_LISTEN']}/status"));

@@ -34,6 +34,16 @@ final class Processes
         });
     }
 
+    /** queue:work begins to handle SIGCONT when it enters its loop. */
+    public function areInLaravelsLoop(): bool
+    {
+        return collect($this->pids)->every(function (int $pid) {
+            preg_match('/^SigCgt:\s+\w*(\w{8})$/m', self::read($pid, 'status'), $caught);
+
+            return hexdec($caught[1]) & 1 << (SIGCONT - 1);
+        });
+    }
+
     /** The proportional set size. */
     public function megabytes(): float
     {
