@@ -108,6 +108,7 @@ type FSM struct {
 	halting   sync.Once
 	committed atomic.Uint64   // the index that the file holds durably
 	lastIndex atomic.Uint64   // applied.index, without the lock
+	hasRemote atomic.Bool     // a remote worker holds a delivery
 	clockBase atomic.Int64    // now less the monotonic clock when it was set, milliseconds
 	level     atomic.Uint64   // the cluster's feature level; written under mu
 	env       queue.Env       // reused for every command, under mu
@@ -156,7 +157,7 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 	if f.now != before {
 		f.clockBase.Store(f.now - f.clock.Mono().Milliseconds())
 	}
-	f.lastIndex.Store(f.applied.index)
+	f.showApplied()
 	index, urgent := f.applied.index, f.handedOut
 	f.handedOut = false
 	if !urgent { // otherwise those who deliver the jobs need the lock first
@@ -173,6 +174,12 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 		f.announce(index, urgent)
 	}
 	return out
+}
+
+// showApplied sets what is read without the lock. mu is held.
+func (f *FSM) showApplied() {
+	f.hasRemote.Store(f.queue.Remote().Len() > 0)
+	f.lastIndex.Store(f.applied.index)
 }
 
 // applyEntry applies one entry to the open transaction, and commits that when it has grown large. mu is held.

@@ -130,12 +130,8 @@ func (f *FSM) Remote() []queue.Delivery {
 	return f.queue.Remote().All()
 }
 
-// HasRemote reports whether a remote worker holds a delivery.
-func (f *FSM) HasRemote() bool {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return f.queue.Remote().Len() > 0
-}
+// HasRemote reports whether a remote worker holds a delivery, without waiting for the lock.
+func (f *FSM) HasRemote() bool { return f.hasRemote.Load() }
 
 // NextTick returns when the next Tick is due for any state machine, and the cluster time, both
 // in unix milliseconds.

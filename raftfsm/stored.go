@@ -118,7 +118,7 @@ func (f *FSM) load() error {
 		return err
 	}
 	f.committed.Store(f.applied.index)
-	f.lastIndex.Store(f.applied.index)
+	f.showApplied()
 	f.env = queue.Env{
 		Counter: &f.counter, Live: f.sessions.live, Node: f.sessions.node, Ended: f.runEnded,
 		Features: f.Features(),
