@@ -2,17 +2,17 @@ package workers
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"time"
 
-	"pogod/internal/link"
 	"pogod/internal/wake"
 	"pogod/workers/ahead"
 )
 
-// A script with its own loop, such as Laravel's queue:work, settles a job and then calls pogo_queue_reserve again. If it
-// did so quickly last time, the node asks for one job ahead while the script settles. One entry then settles this job
-// and reserves the next, which is pending until the call comes.
+// A script with its own loop, such as Laravel's queue:work, settles a job and then calls pogo_queue_reserve again. If
+// it did so quickly last time, the node asks for one job ahead while the script settles. One entry then settles this
+// job and reserves the next, which is pending until the call comes.
 //
 // The leader reserves ahead only from a backlog, and not from a queue with limits. Package ahead gives the job back if
 // the call stays out, or if a more urgent job has come. There are two more exceptions:
@@ -20,24 +20,67 @@ import (
 //   - In a queue with groups, a job that goes back would cost its group a turn.
 //   - A cluster counts an attempt for each job of a node that dies. Only a single node knows which had not begun.
 
-// ReturnNext gives back the job that may have been reserved ahead for a connection, and waits until it is in its queue
-// again. So a script that clears that queue deletes this job too. No call of that connection waits meanwhile.
-func (rs *Runners) ReturnNext(ctx context.Context, c *link.Conn) {
+// ReturnAhead gives back the jobs of a queue that were reserved for expected calls, and waits until they are ready
+// again. So a clear of that queue deletes them too.
+func (rs *Runners) ReturnAhead(ctx context.Context, queue string) {
 	rs.mu.Lock()
-	res := rs.reservers.byConn[c]
-	if res == nil || !res.next.hasAsked {
-		rs.mu.Unlock()
+	returned := rs.reservers.recall(reservePrefix+queue, rs.cfg.Reservations.Applied())
+	rs.mu.Unlock()
+	if returned == nil {
 		return
 	}
-	returned := make(chan struct{})
-	res.next.isQuick = false
-	res.needs, res.returns, res.returned = rs.cfg.Reservations.Applied(), res.next.worker, returned
-	rs.mu.Unlock()
 
 	rs.signal()
 	ctx, cancel := context.WithTimeout(ctx, noWaitLimit)
 	defer cancel()
 	wake.Wait(ctx, returned)
+}
+
+// recall waits until the jobs of a worker are back.
+type recall struct {
+	worker   string
+	needs    uint64 // the state must have this entry
+	returned chan struct{}
+}
+
+// recall stops expecting calls for a worker. It returns nil if no job can be ahead for it.
+func (all *reservers) recall(worker string, applied uint64) <-chan struct{} {
+	if !all.comebacks.worksAhead(worker) {
+		return nil
+	}
+	for _, res := range all.byConn {
+		if res.next.worker == worker {
+			res.next.isQuick = false
+		}
+	}
+
+	r := recall{worker, applied, make(chan struct{})}
+	all.recalls = append(all.recalls, r)
+	return r.returned
+}
+
+// noteReturns follows a match of the state at that entry. It lets those go on that have waited for a job to go back,
+// and forgets the calls that have stayed out.
+func (all *reservers) noteReturns(pending *ahead.Pending, applied uint64, now time.Time) {
+	isBack := func(worker string, needs uint64) bool { return needs <= applied && !pending.IsReturning(worker) }
+	all.recalls = slices.DeleteFunc(all.recalls, func(r recall) bool {
+		isOver := isBack(r.worker, r.needs)
+		if isOver {
+			close(r.returned)
+		}
+		return isOver
+	})
+
+	for _, res := range all.byConn {
+		if res.returns != "" && isBack(res.returns, res.needs) {
+			res.returns = ""
+		}
+		if res.waiting == nil && !res.next.isExpected(now) {
+			all.comebacks.forget(&res.next)
+		}
+	}
+	isUnused := func(worker string, asking int) bool { return asking == 0 && !isAhead(pending, worker) }
+	maps.DeleteFunc(all.comebacks, isUnused)
 }
 
 // comeback predicts the next call of a reserver. The zero value expects none.
@@ -50,6 +93,7 @@ type comeback struct {
 }
 
 // comebacks counts, by worker, the reservers for which a job may have been reserved ahead. It changes their comebacks.
+// A worker stays in it until the last such job has started or is back.
 type comebacks map[string]int
 
 // settles records that a script begins to settle its last job, and reports whether to ask for its next one.
@@ -74,20 +118,19 @@ func (all comebacks) took(c *comeback, queues []string, most int) {
 	}
 }
 
-// forget records that no job is ahead for a script any more.
+// forget records that a script will not come for a job that was reserved ahead.
 func (all comebacks) forget(c *comeback) {
-	if !c.hasAsked {
-		return
-	}
-	c.hasAsked = false
-	all[c.worker]--
-	if all[c.worker] == 0 {
-		delete(all, c.worker)
+	if c.hasAsked {
+		c.hasAsked = false
+		all[c.worker]--
 	}
 }
 
 // worksAhead reports whether a job of the worker may be one that was reserved ahead.
-func (all comebacks) worksAhead(worker string) bool { return all[worker] > 0 }
+func (all comebacks) worksAhead(worker string) bool {
+	_, has := all[worker]
+	return has
+}
 
 // calls records a call. One that leaves out the queue changes nothing, because a script first looks at its more urgent
 // ones. For any other call than the expected one, calls returns the worker whose job must first go back, or "".
@@ -125,8 +168,9 @@ func (c *comeback) mayBeAhead(queues []string) bool {
 // anyAhead reports whether a job of one of the queues waits in the node for an expected call, or is on its way back.
 // Such a job is not ready, so its queue may look empty.
 func anyAhead(pending *ahead.Pending, queues []string) bool {
-	return slices.ContainsFunc(queues, func(queue string) bool {
-		worker := reservePrefix + queue
-		return pending.Len(worker) > 0 || pending.IsReturning(worker)
-	})
+	return slices.ContainsFunc(queues, func(queue string) bool { return isAhead(pending, reservePrefix+queue) })
+}
+
+func isAhead(pending *ahead.Pending, worker string) bool {
+	return pending.Len(worker) > 0 || pending.IsReturning(worker)
 }

@@ -49,6 +49,13 @@ func withNextJob(t *testing.T) (b *bench, k *caller, next queue.Delivery) {
 	return b, k, next
 }
 
+func (b *bench) takesUrgent(k *caller) {
+	c := k.reserve("urgent", time.Minute)
+	b.state.await(b.t, "a credit", func() bool { return b.state.free("reserve/urgent") == 1 })
+	b.state.reserve(job("reserve/urgent", "urgent", "x"))
+	get(b.t, c)
+}
+
 func TestASettleAsksForTheNextJobOfAQuickScript(t *testing.T) {
 	t.Parallel()
 	b, k, next := withNextJob(t)
@@ -79,10 +86,7 @@ func TestTheNextJobGoesBackWithoutAnAttempt(t *testing.T) {
 		"the script ends":   func(_ *bench, k *caller) { k.c.Close() },
 		"the script sleeps": func(b *bench, _ *caller) { b.clock.Advance(ahead.MaxWaitAhead) },
 		"the script gets a job of another queue": func(b *bench, k *caller) {
-			c := k.reserve("urgent", time.Minute)
-			b.state.await(b.t, "a credit", func() bool { return b.state.free("reserve/urgent") == 1 })
-			b.state.reserve(job("reserve/urgent", "urgent", "x"))
-			get(b.t, c)
+			b.takesUrgent(k)
 			b.reconciled()
 		},
 		"a more urgent job comes": func(b *bench, k *caller) {
@@ -137,7 +141,8 @@ func TestACallWaitsForTheJobThatGoesBack(t *testing.T) {
 	b, k, next := withNextJob(t)
 	s := b.state
 	s.change(func() { s.slow = true })
-	b.clock.Advance(ahead.MaxWaitAhead)
+	b.takesUrgent(k)
+	b.reconciled()
 	s.await(t, "it goes back", func() bool { return len(s.gaveBack) == 1 })
 
 	c := k.reserve("q", 0)
@@ -176,6 +181,7 @@ func TestAnotherKindOfCallWaitsUntilTheNextJobIsBack(t *testing.T) {
 		t.Errorf("%+v", a)
 	}
 
+	b.reconciled()
 	b.runners.mu.Lock()
 	defer b.runners.mu.Unlock()
 	if left := b.runners.reservers.comebacks; len(left) > 0 {
@@ -185,7 +191,42 @@ func TestAnotherKindOfCallWaitsUntilTheNextJobIsBack(t *testing.T) {
 
 func TestAJobForACallThatWaitsIsNotOvertaken(t *testing.T) {
 	t.Parallel()
-	b := newSingleBench(t)
+	b, _, _ := withNextJob(t)
+	b.clock.Advance(time.Minute)
+	b.state.await(t, "it goes back", func() bool { return len(b.state.gaveBack) == 1 })
+	b.reconciled()
+
 	b.state.overtaken.Store(true)
 	b.holds(b.runner(""))
+}
+
+func TestACallEndsWhenTheJobThatWentBackIsGone(t *testing.T) {
+	t.Parallel()
+	b, k, next := withNextJob(t)
+	s := b.state
+	s.change(func() { s.slow = true })
+	b.clock.Advance(ahead.MaxWaitAhead)
+	s.await(t, "it goes back", func() bool { return len(s.gaveBack) == 1 })
+
+	c := k.reserve("q", 0)
+	s.await(t, "the call waits", func() bool { return s.free("reserve/q") == 0 })
+	b.reconciled()
+	s.apply(func() { s.dropLocked(next.Lease) })
+	if a := get(t, c); a.msg != "null" {
+		t.Errorf("%+v", a)
+	}
+}
+
+func TestAClearFindsTheNextJobInItsQueue(t *testing.T) {
+	t.Parallel()
+	for _, hasMovedOn := range []bool{false, true} {
+		b, k, _ := withNextJob(t)
+		if hasMovedOn {
+			b.takesUrgent(k)
+		}
+		b.runners.ReturnAhead(t.Context(), "q")
+		if back := b.state.seen().gaveBack; len(back) != 1 {
+			t.Errorf("the script has moved on: %t; given back: %+v", hasMovedOn, back)
+		}
+	}
 }

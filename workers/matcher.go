@@ -76,7 +76,7 @@ func (m *matcher) match(reserved []queue.Delivery, seen observation, now time.Ti
 
 	start := func(d *queue.Delivery) bool { return m.start(&todo, d) }
 	todo.late, todo.again = m.pending.Match(reserved, now, start, m.runnerMayCome)
-	m.reservers.noteReturned(m.pending, seen.applied)
+	m.reservers.noteReturns(m.pending, seen.applied, now)
 
 	lateOffers, again := m.polls.Match(reserved, now)
 	todo.late = append(todo.late, lateOffers...)

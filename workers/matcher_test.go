@@ -24,7 +24,9 @@ func newMatcher(t *testing.T) (*matcher, *runner) {
 		polls: polls.New(),
 		state: state, session: state, clock: now, roster: roster,
 		loops: new(newLoops(roster, state)), reservers: new(newReservers()), programs: &programs{roster: roster},
-		pending:  ahead.New(ahead.Config{Queues: state, WorksAhead: roster.worksAhead, KeepsPriorities: comebacks{}.worksAhead}),
+		pending: ahead.New(ahead.Config{
+			Queues: state, WorksAhead: roster.worksAhead, KeepsPriorities: comebacks{}.worksAhead,
+		}),
 		attempts: attempts.New(attempts.Config{Queue: state, Clock: now, Log: log}),
 		owed:     owed.New(owed.Config{Queue: state, Clock: now, Log: log}),
 	}

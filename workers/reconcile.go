@@ -2,7 +2,6 @@ package workers
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"pogod/internal/command"
@@ -57,7 +56,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	rs.mu.Lock()
 	todo := rs.matcher.match(reserved, seen, now)
 	credits := rs.matcher.credits(now)
-	emptyReserves = slices.DeleteFunc(emptyReserves, func(r *runner) bool { return anyAhead(rs.pending, r.reserver.queues) })
+	emptyReserves, hasMore := rs.reservers.stillWithoutJobs(emptyReserves, rs.cfg.Reservations, rs.pending)
 	rs.mu.Unlock()
 
 	if session != 0 {
@@ -66,6 +65,9 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	rs.carryOut(&todo)
 	for _, r := range emptyReserves {
 		rs.answerNothing(r)
+	}
+	if hasMore {
+		rs.signal()
 	}
 
 	// Find the sleepers to wake after the match, because a job that it has left pending wakes them too.

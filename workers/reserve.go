@@ -99,11 +99,7 @@ func (rs *Runners) endWork(c *link.Conn) {
 // answerNothing ends a call that got no job. A job that arrives for it later is given back.
 func (rs *Runners) answerNothing(r *runner) {
 	rs.mu.Lock()
-	res := r.reserver
-	waited := res.endCall(r)
-	if waited && res.next.mayBeAhead(res.queues) {
-		rs.reservers.comebacks.forget(&res.next)
-	}
+	waited := r.reserver.endCall(r)
 	rs.mu.Unlock()
 
 	if waited {

@@ -19,6 +19,7 @@ import (
 type reservers struct {
 	byConn     map[*link.Conn]*reserver
 	comebacks  comebacks
+	recalls    []recall      // at most one for each clear that is under way
 	holding    holding       // what all scripts hold together, with the jobs that workers keep
 	quietUntil time.Duration // no refusal is logged before, by Clock.Mono
 }
@@ -34,8 +35,6 @@ type reserver struct {
 	timer   clock.Timer
 	last    reserveCall
 	next    comeback
-
-	returned chan struct{} // closed when returns becomes ""; nil: nobody waits in ReturnNext
 
 	held       map[uint64]*attempts.Attempt // by lease
 	holding    holding                      // those that count against the limits (held.go)
@@ -124,20 +123,6 @@ func (all *reservers) addFree(free map[string][]*runner, applied uint64) {
 	}
 }
 
-// noteReturned lets the calls go on that have waited for a job to go back. pending is of the state at that entry.
-func (all *reservers) noteReturned(pending *ahead.Pending, applied uint64) {
-	for _, res := range all.byConn {
-		if res.returns == "" || res.needs > applied || pending.IsReturning(res.returns) {
-			continue
-		}
-		res.returns = ""
-		if res.returned != nil {
-			close(res.returned)
-			res.returned = nil
-		}
-	}
-}
-
 // callsWithoutJobs returns the calls with a wait of 0 whose queues have no ready job.
 func (all *reservers) callsWithoutJobs(state Reservations, pending *ahead.Pending) (calls []*runner) {
 	for _, res := range all.byConn {
@@ -146,6 +131,16 @@ func (all *reservers) callsWithoutJobs(state Reservations, pending *ahead.Pendin
 		}
 	}
 	return calls
+}
+
+// stillWithoutJobs takes what callsWithoutJobs has returned before a match, and keeps what it returns after it too.
+// The match may have sent a job back, or have seen one arrive. hasMore says that there are others for the next round.
+func (all *reservers) stillWithoutJobs(
+	before []*runner, state Reservations, pending *ahead.Pending,
+) (calls []*runner, hasMore bool) {
+	after := all.callsWithoutJobs(state, pending)
+	calls = slices.DeleteFunc(before, func(r *runner) bool { return !slices.Contains(after, r) })
+	return calls, len(after) > len(calls)
 }
 
 // callHasEnded reports whether d was reserved for a call of pogo_queue_reserve that neither waits nor is expected.

@@ -158,7 +158,7 @@ func (f *fakeRunners) Handling(*link.Conn) context.Context {
 
 func (f *fakeRunners) CallOff(*link.Conn) {}
 
-func (f *fakeRunners) ReturnNext(context.Context, *link.Conn) {}
+func (f *fakeRunners) ReturnAhead(context.Context, string) {}
 
 func (f *fakeRunners) Closed(*link.Conn) { f.closed <- struct{}{} }
 

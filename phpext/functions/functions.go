@@ -61,7 +61,7 @@ type Runners interface {
 	Accept(c *link.Conn, lease uint64) error
 	Keep(c *link.Conn, lease uint64) error
 	Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error
-	ReturnNext(ctx context.Context, c *link.Conn)
+	ReturnAhead(ctx context.Context, queue string)
 	AckAsync(c *link.Conn, lease uint64)
 	CallOff(c *link.Conn)
 	Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error
@@ -179,10 +179,7 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.delete(c, f)
 	case link.RetryFailed, link.RestartFailed, link.ForgetFailed:
 		return s.onFailedJob(c, op, f)
-	case link.Clear:
-		s.runners.ReturnNext(s.ctx, c)
-		return s.onQueue(c, op, f)
-	case link.PurgeFailed, link.Resume:
+	case link.PurgeFailed, link.Clear, link.Resume:
 		return s.onQueue(c, op, f)
 	case link.Pause:
 		return s.pause(c, f)

@@ -10,8 +10,8 @@ const (
 	impatientFor = 8
 )
 
-// forWorkers is the longest wait of a batch that only settles jobs. Each of its callers runs a job before it calls again,
-// and no visitor waits for an ack. Any other call ends that wait.
+// forWorkers is the longest wait of a batch that only settles jobs. Each of its callers runs a job before it calls
+// again, and no visitor waits for an ack. Any other call ends that wait.
 const forWorkers = 10 * time.Millisecond
 
 // patience limits how long a batch waits for more calls.

@@ -107,6 +107,27 @@ final class ScheduledTasksTest extends TestCase
         $this->assertStringContainsString('Allowed memory size', $this->server->run('pogod cron tasks greedy'));
     }
 
+    public function testAWorkerReportsATaskThatEndedWhileTheNodeWasAway(): void
+    {
+        $this->prepare(<<<'PHP'
+            $schedule->exec('timeout 120 sh -c "until test -e gate; do sleep .05; done; echo done"')
+                ->name('background')->runInBackground();
+            PHP);
+        $this->server->start();
+        $this->runSchedule();
+        $this->server->kill();
+
+        $this->project->write('gate', '');
+        $notes = fn (): string => $this->project->run('cat storage/framework/cache/pogod-runs/*');
+        $this->project->await('the task has ended', fn () => str_contains($notes(), 'ended_at'));
+        $this->project->replace('pogod.toml', 'processes = 0', 'processes = 1');
+        $this->server->start();
+
+        $outcome = fn (): string => $this->task('background')['last_run']['outcome'];
+        $this->project->await('its result has come', fn () => $outcome() === 'ok');
+        $this->assertLastRun('background', 'ok', '', "done\n");
+    }
+
     /** The application's clock jumps a second with each run, until the minute is over. */
     public function testASubMinuteTaskIsCountedWithFewReports(): void
     {

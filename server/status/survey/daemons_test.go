@@ -22,13 +22,18 @@ func TestADaemonStaysFailingWhileItsNodeIsSilent(t *testing.T) {
 	peers.Members.Cluster = &twoMembers{}
 	var answer string
 	d := Daemons{Inquiries: Inquiries{
-		Members: peers.Members,
+		Members: peers.Members, Leaving: func() bool { return false },
 		Daemons: func() []daemons.Status { return []daemons.Status{{Name: "ssr", Failing: true}, {Name: "well"}} },
 		Inquire: func(context.Context, string, []byte) ([]byte, error) { return []byte(answer), nil },
 	}}
 
+	ofLeaving, _ := Inquiries{Leaving: func() bool { return true }}.AnswerInquiry(t.Context(), []byte(`{"daemons":true}`))
+
 	for _, step := range [][2]string{
-		{`{"daemons":["ssr"]}`, "map[ssr:[self sound]]"}, {"", "map[ssr:[self sound]]"}, {"{}", "map[ssr:[self]]"},
+		{`{"daemons":["ssr"]}`, "map[ssr:[self sound]]"},
+		{"", "map[ssr:[self sound]]"},
+		{string(ofLeaving), "map[ssr:[self sound]]"},
+		{"{}", "map[ssr:[self]]"},
 	} {
 		answer = step[0]
 		if got := fmt.Sprint(d.Failing(t.Context())); got != step[1] {

@@ -60,6 +60,8 @@ type Inquiries struct {
 	Pollers func() []workers.Poller
 	// Daemons lists those of this node.
 	Daemons func() []daemons.Status
+	// Leaving reports whether this node is stopping.
+	Leaving func() bool
 	// Inquire passes a question to AnswerInquiry of another member. It is nil on a single node.
 	Inquire func(ctx context.Context, node string, question []byte) ([]byte, error)
 }
@@ -95,6 +97,8 @@ func (in Inquiries) find(ctx context.Context, q inquiry) (found finding) {
 		found.Stack, err = in.Attempts.Stack(ctx, q.Stack)
 	case q.Polls:
 		found.Polls = pollsOf(in.Pollers())
+	case q.Daemons && in.Leaving():
+		err = errors.New("it has stopped its daemons")
 	case q.Daemons:
 		found.Daemons = namesOfFailing(in.Daemons())
 	default:

@@ -109,7 +109,7 @@ final class Worker extends LaravelWorker
         Script::onSignal(fn (string $signal) => $signal === 'timeout' ? $this->timeOut() : $this->hearOfStop());
 
         if (Script::sleep(0)) {
-            rescue(Background::sweep(...)); // a scheduled task may have ended while the node was away
+            rescue(Background::sweep(...), report: false); // a task may have ended while the node was away
             $this->lastRestart = $this->restart->check();
             if (!$this->restart->outdated) {
                 $status = $this->daemon($this->connection, $this->queue, $this->options);

@@ -71,7 +71,9 @@ final class Background
             return !$isNodeAway;
         }, Watch::OF_RUNS);
 
-        OutputFile::sweep();
+        if (!$isNodeAway) { // the notes that are left need their output
+            OutputFile::sweep();
+        }
         self::sweepLostMachines();
     }
 

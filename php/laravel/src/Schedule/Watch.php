@@ -82,14 +82,13 @@ final class Watch
             }
 
             $note = (string) stream_get_contents($file);
+            $isOver = @filemtime($path) < time() - self::KEPT_SECONDS;
             try {
-                if ($note !== '' && $undo($note) !== false) {
-                    @unlink($path);
-                }
+                $isOver = $note === '' ? $isOver : $undo($note) !== false;
             } catch (Throwable $e) { // the next sweep tries again
                 report($e);
             }
-            if (@filemtime($path) < time() - self::KEPT_SECONDS) {
+            if ($isOver) {
                 @unlink($path);
             }
             fclose($file);
