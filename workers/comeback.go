@@ -1,13 +1,8 @@
 package workers
 
 import (
-	"context"
-	"maps"
 	"slices"
 	"time"
-
-	"pogod/internal/wake"
-	"pogod/workers/ahead"
 )
 
 // A script with its own loop, such as Laravel's queue:work, settles a job and then calls pogo_queue_reserve again. If
@@ -19,69 +14,6 @@ import (
 //
 //   - In a queue with groups, a job that goes back would cost its group a turn.
 //   - A cluster counts an attempt for each job of a node that dies. Only a single node knows which had not begun.
-
-// ReturnAhead gives back the jobs of a queue that were reserved for expected calls, and waits until they are ready
-// again. So a clear of that queue deletes them too.
-func (rs *Runners) ReturnAhead(ctx context.Context, queue string) {
-	rs.mu.Lock()
-	returned := rs.reservers.recall(reservePrefix+queue, rs.cfg.Reservations.Applied())
-	rs.mu.Unlock()
-	if returned == nil {
-		return
-	}
-
-	rs.signal()
-	ctx, cancel := context.WithTimeout(ctx, noWaitLimit)
-	defer cancel()
-	wake.Wait(ctx, returned)
-}
-
-// recall waits until the jobs of a worker are back.
-type recall struct {
-	worker   string
-	needs    uint64 // the state must have this entry
-	returned chan struct{}
-}
-
-// recall stops expecting calls for a worker. It returns nil if no job can be ahead for it.
-func (all *reservers) recall(worker string, applied uint64) <-chan struct{} {
-	if !all.comebacks.worksAhead(worker) {
-		return nil
-	}
-	for _, res := range all.byConn {
-		if res.next.worker == worker {
-			res.next.isQuick = false
-		}
-	}
-
-	r := recall{worker, applied, make(chan struct{})}
-	all.recalls = append(all.recalls, r)
-	return r.returned
-}
-
-// noteReturns follows a match of the state at that entry. It lets those go on that have waited for a job to go back,
-// and forgets the calls that have stayed out.
-func (all *reservers) noteReturns(pending *ahead.Pending, applied uint64, now time.Time) {
-	isBack := func(worker string, needs uint64) bool { return needs <= applied && !pending.IsReturning(worker) }
-	all.recalls = slices.DeleteFunc(all.recalls, func(r recall) bool {
-		isOver := isBack(r.worker, r.needs)
-		if isOver {
-			close(r.returned)
-		}
-		return isOver
-	})
-
-	for _, res := range all.byConn {
-		if res.returns != "" && isBack(res.returns, res.needs) {
-			res.returns = ""
-		}
-		if res.waiting == nil && !res.next.isExpected(now) {
-			all.comebacks.forget(&res.next)
-		}
-	}
-	isUnused := func(worker string, asking int) bool { return asking == 0 && !isAhead(pending, worker) }
-	maps.DeleteFunc(all.comebacks, isUnused)
-}
 
 // comeback predicts the next call of a reserver. The zero value expects none.
 type comeback struct {
@@ -163,14 +95,4 @@ func (c *comeback) hasJustSettled(now time.Time) bool {
 // not seen yet.
 func (c *comeback) mayBeAhead(queues []string) bool {
 	return c.hasAsked && slices.Contains(queues, c.queue)
-}
-
-// anyAhead reports whether a job of one of the queues waits in the node for an expected call, or is on its way back.
-// Such a job is not ready, so its queue may look empty.
-func anyAhead(pending *ahead.Pending, queues []string) bool {
-	return slices.ContainsFunc(queues, func(queue string) bool { return isAhead(pending, reservePrefix+queue) })
-}
-
-func isAhead(pending *ahead.Pending, worker string) bool {
-	return pending.Len(worker) > 0 || pending.IsReturning(worker)
 }
