@@ -23,8 +23,9 @@ func TestCostOfABackup(t *testing.T) {
 
 	payload := strings.Repeat("x", 256)
 	filler := n.Caller(link.RoleTool, "")
+	filler.MustPush("default", payload) // the answer to a batch would not show a refusal in its code
 	for range 1000 {
-		if code, body := filler.Call(harness.PushEachRequest("backlog", slices.Repeat([]string{payload}, 1000))); code != 1 {
+		if code, body := filler.Call(harness.PushEachRequest("default", slices.Repeat([]string{payload}, 1000))); code != 1 {
 			t.Fatalf("a push was answered %d %s", code, body)
 		}
 	}
@@ -51,7 +52,7 @@ func p99OfPushes(n *harness.Node, payload string, during func()) time.Duration {
 		k := n.Caller(link.RoleTool, "")
 		pushing.Go(func() {
 			for ctx.Err() == nil && !n.T.Failed() {
-				answer := k.Push("backlog", payload)
+				answer := k.Push("default", payload)
 				if answer.Code != 1 {
 					n.T.Errorf("a push was answered %+v", answer)
 				}
