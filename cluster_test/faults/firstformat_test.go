@@ -58,7 +58,7 @@ func hasPayloads(n *harness.Node, want ...string) {
 	}
 }
 
-// goBack does what docs/upgrading-from-0.1.md says, after a migration.
+// goBack does what docs/release-notes.md says, after a migration.
 func goBack(n *harness.Node, release string) {
 	n.T.Helper()
 	n.Kill()

@@ -73,7 +73,7 @@ func (r *Report) rows() (rows [][2]string) {
 	return rows
 }
 
-// Markdown is the table, for docs/reliability.md.
+// Markdown is the table, for cluster_test/DESIGN.md.
 func (r *Report) Markdown() string {
 	var b strings.Builder
 	b.WriteString("| what | count |\n|---|---|\n")

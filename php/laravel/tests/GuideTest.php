@@ -15,7 +15,12 @@ final class GuideTest extends TestCase
     {
         $guide = new Guide($this->project = new Project(), PlainPhp::command());
         $guide->follow('laravel.md');
+        $guide->follow('cluster.md', 'How do I do it by hand?');
 
-        $this->assertCount(3, $guide->nodes['node3']->members());
+        ['node2' => $second, 'node3' => $third] = $guide->nodes;
+        $this->assertCount(3, $third->members());
+        $third->run("curl http://$third->host:8080/greet/Grace");
+        $completed = fn (): string => $second->run('pogod queue peek default --state completed --json');
+        $this->project->await('the job is completed', fn () => str_contains($completed(), 'Grace'));
     }
 }

@@ -56,7 +56,7 @@ final class MovingGuideTest extends MoveTestCase
         $this->project->write('.env', self::ENV);
         $this->project->write('config/queue.php', $queues);
         $this->server->start();
-        $this->follow('How do I take the queue back?');
+        $this->follow('How do I go back to Redis?');
         $work = 'Queue::pop("unserved")->fire();';
         $this->evaluate($work); // the rest of the chain is back in pogod
 

@@ -13,7 +13,7 @@ use Pogod\Laravel\Tests\Support\StepsTestCase;
 use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Tests\Guide;
 
-/** Runs the classes of docs/steps-recipes.md. */
+/** Runs the classes of docs/laravel-steps.md. */
 #[Group(Workers::ANY)]
 final class StepsRecipesTest extends StepsTestCase
 {
@@ -30,7 +30,7 @@ final class StepsRecipesTest extends StepsTestCase
     protected function setUp(): void
     {
         $this->serve(workers: 1);
-        (new Guide($this->project, 'php'))->follow('steps-recipes.md');
+        (new Guide($this->project, 'php'))->follow('laravel-steps.md');
         foreach (self::OTHERS as $class => $code) {
             $this->project->write("app/$class.php", "<?php namespace App; class $class $code");
         }

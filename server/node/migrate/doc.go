@@ -1,5 +1,5 @@
 // Package migrate turns data of the first format (release 0.1) into the second, so that the state machines know
-// only one. docs/upgrading-from-0.1.md has the operator's view.
+// only one. docs/release-notes.md has the operator's view.
 //
 // The old files are only read. Entries that the data file lacks are applied by the rules of their own release
 // (state.go, rules.go, operate.go), in a transaction that is never committed: today's rules would number leases
