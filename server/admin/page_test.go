@@ -137,6 +137,21 @@ func TestFiftyDashboardsFromOneAddress(t *testing.T) {
 	t.Parallel()
 	s, headers := serveComplete(t, newComplete(false, nil), io.Discard)
 	session := signedIn(t, s, "token", tokenIn(headers[api.RoleRead]))
+	ask := func(i int, c net.Conn, sent string) {
+		t.Helper()
+		_ = c.SetDeadline(time.Now().Add(time.Minute))
+		fmt.Fprint(c, sent)
+		if r, body := answerOn(t, c); r.StatusCode != 200 {
+			t.Fatal(i, r.StatusCode, body)
+		}
+	}
+	othersAreServed := func() {
+		t.Helper()
+		expect(t, s, 200, "GET", "/readyz", "", "")
+		expect(t, s, 200, "GET", "/status", headers[api.RoleAdmin], "")
+	}
+
+	// A new connection may be silent only for readTimeout, so each asks before the next is opened.
 	conns := make([]net.Conn, 50*6)
 	for i := range conns {
 		c, err := net.Dial("tcp", s.Addr().String())
@@ -144,20 +159,15 @@ func TestFiftyDashboardsFromOneAddress(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer c.Close()
-		_ = c.SetDeadline(time.Now().Add(time.Minute))
 		conns[i] = c
+		ask(i, c, request("GET", "/assets/1/app.js", acceptsGzip, ""))
 	}
+	othersAreServed()
 
-	for _, sent := range []string{get("/assets/1/app.js"), request("GET", api.OpenSession.Path, session, "")} {
-		for i, c := range conns {
-			fmt.Fprint(c, sent)
-			if r, body := answerOn(t, c); r.StatusCode != 200 {
-				t.Fatal(i, r.StatusCode, body)
-			}
-		}
-		expect(t, s, 200, "GET", "/readyz", "", "")
-		expect(t, s, 200, "GET", "/status", headers[api.RoleAdmin], "")
+	for i, c := range conns {
+		ask(i, c, request("GET", api.OpenSession.Path, session, ""))
 	}
+	othersAreServed()
 }
 
 func TestDashboardURL(t *testing.T) {
