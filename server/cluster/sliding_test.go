@@ -7,9 +7,25 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// An entry as large as they may be reaches a member over a line of 2 MiB/s, which takes
-// longer than an RPC may. Other members get theirs meanwhile, and one that takes nothing any
-// more is given up as before.
+// largeAppend has an entry as large as they may be. raft's decoder grows it by 256 KiB at a time, and so copies 450 MiB.
+// Under the race detector on a busy machine, it is still at work raftTimeout after the last byte has crossed the line.
+// That run is -short, and sends the same bytes in one RPC of entries that need not grow.
+func largeAppend() *raft.AppendEntriesRequest {
+	const whole = 15 << 20
+	each := whole
+	if testing.Short() {
+		each = 256 << 10
+	}
+
+	args := new(raft.AppendEntriesRequest)
+	for i := range uint64(whole / each) {
+		args.Entries = append(args.Entries, &raft.Log{Index: i + 1, Term: 1, Data: make([]byte, each)})
+	}
+	return args
+}
+
+// The largest entry reaches a member over a line of 2 MiB/s, which takes longer than raftTimeout.
+// A member that takes no more bytes is given up.
 func TestALargeEntryOverASlowLine(t *testing.T) {
 	t.Parallel()
 	a, b := raftPair(t)
@@ -25,8 +41,8 @@ func TestALargeEntryOverASlowLine(t *testing.T) {
 		}
 	}()
 	b.way.slow(2 << 20)
+	args := largeAppend()
 	append15 := func() error {
-		args := &raft.AppendEntriesRequest{Entries: []*raft.Log{{Index: 1, Term: 1, Data: make([]byte, 15<<20)}}}
 		return a.Transport().AppendEntries(raft.ServerID(b.id), raft.ServerAddress(b.id), args,
 			new(raft.AppendEntriesResponse))
 	}
