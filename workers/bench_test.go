@@ -180,7 +180,9 @@ func get(t testing.TB, c <-chan answer) answer {
 
 // job of a queue for a worker.
 func job(worker, name, payload string) queue.Delivery {
-	return queue.Delivery{Queue: name, Worker: worker, Payload: []byte(payload), Timeout: 90 * time.Second}
+	return queue.Delivery{
+		Queue: name, Worker: worker, Payload: []byte(payload), Timeout: 90 * time.Second, ReservedAt: clockStart,
+	}
 }
 
 // deliver lets k run a job.

@@ -9,13 +9,11 @@ import (
 	"pogod/workers/ahead"
 )
 
-// newSingleBench is alone only for the matcher, so that its jobs need no times.
+// newSingleBench is a node in no cluster.
 func newSingleBench(t *testing.T) *bench {
 	t.Helper()
-	b := newBench(t)
-	b.runners.mu.Lock()
-	defer b.runners.mu.Unlock()
-	b.runners.matcher.alone = true
+	b := &bench{t: t, state: newFakeState(), clock: newSpyClock(), alone: true}
+	b.start(nil)
 	return b
 }
 
@@ -192,7 +190,7 @@ func TestAnotherKindOfCallWaitsUntilTheNextJobIsBack(t *testing.T) {
 func TestAJobForACallThatWaitsIsNotOvertaken(t *testing.T) {
 	t.Parallel()
 	b, _, _ := withNextJob(t)
-	b.clock.Advance(time.Minute)
+	b.clock.Advance(ahead.MaxWaitAhead)
 	b.state.await(t, "it goes back", func() bool { return len(b.state.gaveBack) == 1 })
 	b.reconciled()
 

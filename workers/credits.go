@@ -47,7 +47,8 @@ func (m *matcher) beginSettling(a *attempts.Attempt, now time.Time) (almostFree 
 	mayGoOn := r.running == a && state.Interrupted == nil && m.seen.isFresh()
 
 	if res := r.reserver; res != nil {
-		mayAsk := m.alone && res.holding.jobs == 0 && !m.state.HasGroups(a.Delivery.Queue) // comeback.go says why
+		// comeback.go says why.
+		mayAsk := m.pending.IsAlone() && res.holding.jobs == 0 && !m.state.HasGroups(a.Delivery.Queue)
 		return mayGoOn && mayAsk && m.reservers.comebacks.settles(&res.next, now)
 	}
 

@@ -27,8 +27,11 @@ const patience = 20 * time.Second
 // spyClock is a clock.Spy that fails the test.
 type spyClock struct{ *clock.Spy }
 
+// clockStart is the time of a new spyClock, in unix milliseconds.
+const clockStart = 1_763_849_472_123
+
 func newSpyClock() *spyClock {
-	return &spyClock{clock.NewSpy(time.UnixMilli(1_763_849_472_123))}
+	return &spyClock{clock.NewSpy(time.UnixMilli(clockStart))}
 }
 
 // await waits until a timer of d was set.

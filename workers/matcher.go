@@ -24,7 +24,6 @@ type matcher struct {
 	session Session
 	clock   clock.Clock
 	roster  *roster
-	alone   bool // the node is in no cluster
 
 	// Those who take jobs.
 	loops     *loops

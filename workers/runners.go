@@ -171,7 +171,7 @@ func NewRunners(cfg Config) *Runners {
 		WorksAhead: func(worker string) bool { return rs.roster.worksAhead(worker) || comesBack(worker) },
 	})
 	rs.matcher = matcher{
-		state: cfg.Reservations, session: cfg.Session, clock: cfg.Clock, roster: &rs.roster, alone: cfg.Alone,
+		state: cfg.Reservations, session: cfg.Session, clock: cfg.Clock, roster: &rs.roster,
 		loops: &rs.loops, reservers: &rs.reservers, programs: rs.programs, polls: rs.polls,
 		pending: rs.pending, attempts: rs.attempts, owed: rs.owed,
 	}

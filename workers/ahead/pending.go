@@ -119,6 +119,9 @@ func (p *Pending) Forget(find func(lease uint64) *queue.Delivery) {
 	maps.DeleteFunc(p.handled, func(lease uint64, _ outcome) bool { return find(lease) == nil })
 }
 
+// IsAlone reports whether the node is in no cluster.
+func (p *Pending) IsAlone() bool { return p.cfg.Alone }
+
 // Len returns how many jobs of a worker are pending.
 func (p *Pending) Len(worker string) int { return len(p.lines[worker].jobs) }
 
