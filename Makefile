@@ -97,6 +97,10 @@ uninstall: ## remove what make install has put there; configuration and data sta
 dist: build ## a Debian package and a tarball for this distribution, the node alone, Composer's archives, in dist/
 	scripts/dist.sh "$(VERSION)" dist
 
+.PHONY: site
+site: ## the manual as a website with search, in dist/site; it opens without a web server
+	scripts/site.sh dist/site
+
 .PHONY: clean
 clean: ## remove what was built here (the cache outside the checkout stays)
 	rm -rf bin dist
@@ -228,6 +232,10 @@ test-dashboard: build setup-tests ## the dashboard in Chromium; not a part of ma
 	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m ./cluster_test/node -run '^Test(Browser|Demo)' \
 		-dashboard -screenshots "$(abspath $(SCREENSHOTS))"
 
+.PHONY: test-site
+test-site: site setup-tests ## the links and the search of the manual's website, in Chromium; not a part of make test
+	$(GO) test -count=1 -vet=off -timeout 10m ./cluster_test/node -run '^TestSite' -site "$(CURDIR)/dist/site"
+
 # The race detector's reports need no data for a debugger, and Go compiles faster without it.
 RACE_BUILD := -race -gcflags=all=-dwarf=false
 
@@ -289,6 +297,10 @@ docs: ## write the generated pages of docs/reference anew
 dashboard: ## bundle server/admin/dashboard/src into the files that pogod embeds (needs npm)
 	scripts/dashboard.sh files
 
+.PHONY: address
+address: ## write the repository's address into the documents and packages (URL=https://github.com/OWNER/pogod)
+	scripts/address.sh "$${URL:-}"
+
 .PHONY: fixtures
 fixtures: ## save data of a released commit, which every later one must open (RELEASE=commit; needs root)
 	test -n "$(RELEASE)" || { echo "Name the commit: make fixtures RELEASE=COMMIT" >&2; exit 2; }
@@ -306,7 +318,7 @@ setup-lint:
 	scripts/linters.sh
 
 .PHONY: lint
-lint: ## check Go code, with and without PHP, PHP code, JavaScript and shell scripts
+lint: ## check Go code, with and without PHP, PHP code, JavaScript, shell scripts and workflows
 	scripts/lint.sh
 
 .PHONY: fmt

@@ -1,6 +1,7 @@
 package docs
 
 import (
+	"cmp"
 	"io/fs"
 	"os"
 	"path"
@@ -15,21 +16,26 @@ var repository = os.DirFS("..")
 
 // documents returns the text of every Markdown file, by its path in the repository.
 func documents(t *testing.T) map[string]string {
+	return files(t, regexp.MustCompile(`\.md$`))
+}
+
+// files returns the text of the repository's own files whose paths match.
+func files(t *testing.T, wanted *regexp.Regexp) map[string]string {
 	foreign := regexp.MustCompile(`^(\..+|_artifacts|bin|dist|node_modules|vendor)$`)
 	all := map[string]string{}
 	err := fs.WalkDir(repository, ".", func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err == nil && d.IsDir() && foreign.MatchString(d.Name()):
 			return fs.SkipDir
-		case err != nil || path.Ext(name) != ".md":
+		case err != nil || !wanted.MatchString(name):
 			return err
 		}
 		text, err := fs.ReadFile(repository, name)
 		all[name] = string(text)
 		return err
 	})
-	if err != nil || all["README.md"] == "" {
-		t.Fatalf("%d documents, %v", len(all), err)
+	if err != nil || len(all) == 0 {
+		t.Fatalf("%d files, %v", len(all), err)
 	}
 	return all
 }
@@ -73,6 +79,8 @@ func TestLinksLeadSomewhere(t *testing.T) {
 			}
 			if _, err := fs.Stat(repository, target); err != nil {
 				t.Errorf("%s: %s leads to no file", name, m[1])
+			} else if moved.MatchString(all[target]) {
+				t.Errorf("%s: %s leads to a page that has moved", name, m[1])
 			} else if anchor != "" && !slices.Contains(headings[target], anchor) {
 				t.Errorf("%s: %s leads to no heading", name, m[1])
 			}
@@ -93,6 +101,9 @@ func TestNamedFilesExist(t *testing.T) {
 	}
 }
 
+// Nobody reads the benchmarks or the release notes from end to end, so each of those is one longer page.
+var ownLimits = map[string]int{"README.md": 1200, "docs/benchmarks.md": 3500, "docs/release-notes.md": 3500}
+
 // Each page has a limit. The whole manual has none, because such a limit makes writers squeeze their sentences.
 func TestEachPageIsShort(t *testing.T) {
 	for name, text := range documents(t) {
@@ -103,12 +114,9 @@ func TestEachPageIsShort(t *testing.T) {
 			continue
 		}
 
-		words := len(strings.Fields(text))
-		if name == "README.md" && words > 1200 {
-			t.Errorf("the README has %d words, and may have 1,200", words)
-		}
-		if path.Base(name) != "DESIGN.md" && words > 2000 {
-			t.Errorf("%s has %d words, and may have 2,000: split it, or leave out what few need", name, words)
+		limit := cmp.Or(ownLimits[name], 2000)
+		if words := len(strings.Fields(text)); path.Base(name) != "DESIGN.md" && words > limit {
+			t.Errorf("%s has %d words, and may have %d: split it, or leave out what few need", name, words, limit)
 		}
 	}
 }

@@ -37,7 +37,7 @@ bundle() { # DIRECTORY
 }
 
 lint() {
-	local status=0
+	local status=0 site_script=$here/../docs/site/theme/search.js
 	copy=$(mktemp -d)
 	trap 'rm -rf "$copy"' EXIT
 	bundle "$copy"
@@ -46,6 +46,9 @@ lint() {
 
 	node_modules/.bin/eslint --max-warnings 0 . || status=$?
 	node_modules/.bin/prettier --log-level warn --check . || status=$?
+	# The manual's website has one script, which follows the same rules. tsconfig.json names it too.
+	node_modules/.bin/eslint --max-warnings 0 --stdin --stdin-filename src/search.js <"$site_script" || status=$?
+	node_modules/.bin/prettier --stdin-filepath src/search.js <"$site_script" | diff "$site_script" - || status=$?
 	node_modules/.bin/tsc || status=$?
 	return "$status"
 }

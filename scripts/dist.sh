@@ -79,6 +79,7 @@ make_node() {
 	local name=pogod-node-$version-linux-$ARCH
 	install -D --strip -t "$work/$name" bin/pogod
 	install -m 644 -t "$work/$name" LICENSE bin/share/third-party-licenses
+	"$here/manual.sh" "$work/$name"
 	mkdir "$work/out/node"
 	pack "$name" "$work/out/node"
 }

@@ -52,6 +52,7 @@ bin/pogod completion bash | put share/bash-completion/completions/pogod
 bin/pogod completion zsh | put "share/zsh/$zsh/_pogod"
 bin/pogod completion fish | put share/fish/vendor_completions.d/pogod.fish
 
+scripts/manual.sh "$out/share/doc/pogod"
 install -D -m 644 -t "$out/share/man/man1" bin/share/man/*
 gzip -9 --no-name "$out"/share/man/man1/*
 {

@@ -91,7 +91,8 @@ check_files() {
 	local usr=$work/deb/usr file
 	(cd "$work/dist" && sha256sum --check --quiet SHA256SUMS)
 	for file in man/man1/pogod-queue-push.1.gz bash-completion/completions/pogod zsh/vendor-completions/_pogod \
-		fish/vendor_completions.d/pogod.fish doc/pogod/copyright; do
+		fish/vendor_completions.d/pogod.fish doc/pogod/{copyright,docs/{README,moving,reference/commands}.md} \
+		doc/pogod/examples/monitoring/pogod.rules.yml; do
 		[ -s "$usr/share/$file" ] || fail "the package lacks $file"
 	done
 	tar --list --file "$usr"/share/pogod/composer/pogod-pogod-*.tar.gz pogod/php/{laravel/src,symfony/{src,config}} \
@@ -122,6 +123,7 @@ check_node() {
 	local headers
 	grep -q ' node/pogod-node-' "$work/dist/SHA256SUMS" || fail "the node alone has no checksum"
 	[ -s "$work/node/third-party-licenses" ] || fail "the node alone lacks the licences"
+	[ -s "$work/node/docs/upgrading.md" ] || fail "the node alone lacks the manual"
 
 	headers=$(readelf --program-headers "$work/node/pogod")
 	[[ ! $headers =~ INTERP|DYNAMIC ]] || fail "the node is not static"

@@ -4,6 +4,7 @@ version: ${DEB_VERSION}
 version_schema: none
 arch: ${ARCH}
 maintainer: ${MAINTAINER}
+homepage: https://git.example/pogod
 section: httpd
 priority: optional
 description: |-

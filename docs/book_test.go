@@ -1,0 +1,98 @@
+package docs
+
+import (
+	"io/fs"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// moved matches all that is left of a page whose text is now on another. scripts/site.sh makes a redirect of it.
+var moved = regexp.MustCompile(`^This page has moved to \[.+\]\([^)]+\)\.\n$`)
+
+func read(t *testing.T, name string) string {
+	t.Helper()
+	text, err := fs.ReadFile(repository, name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+// firstGroups returns what the first group of an expression matches, for each match in text.
+func firstGroups(expression, text string) (all []string) {
+	for _, m := range regexp.MustCompile(expression).FindAllStringSubmatch(text, -1) {
+		all = append(all, m[1])
+	}
+	return all
+}
+
+// navigation returns the pages of the site in their order, without the index and the repository's README.
+func navigation(t *testing.T) []string {
+	pages := firstGroups(`(?m)^ +- .+: (\S+\.md)$`, read(t, "docs/site/mkdocs.yml"))
+	return slices.DeleteFunc(pages, func(page string) bool { return page == "docs/README.md" || page == "about.md" })
+}
+
+func TestEachPageIsInTheNavigation(t *testing.T) {
+	pages := navigation(t)
+	for name, text := range documents(t) {
+		if !strings.HasPrefix(name, "docs/") || name == "docs/README.md" {
+			continue
+		}
+
+		if listed := slices.Contains(pages, name); moved.MatchString(text) && listed {
+			t.Errorf("%s has moved, but docs/site/mkdocs.yml lists it", name)
+		} else if !moved.MatchString(text) && !listed {
+			t.Errorf("%s is not in the navigation of docs/site/mkdocs.yml", name)
+		}
+	}
+}
+
+func TestTheIndexFollowsTheNavigation(t *testing.T) {
+	var index []string
+	for _, link := range firstGroups(`(?m)^- \[.+\]\((\S+\.md)\)`, read(t, "docs/README.md")) {
+		index = append(index, path.Join("docs", link))
+	}
+
+	if pages := navigation(t); !slices.Equal(index, pages) {
+		t.Errorf("docs/README.md lists\n%v\nbut docs/site/mkdocs.yml has\n%v", index, pages)
+	}
+}
+
+func TestTheGlossaryHasAtMostADozenWords(t *testing.T) {
+	words := firstGroups(`(?m)^\| \*\*(.+?)\*\*`, read(t, "docs/README.md"))
+	if len(words) == 0 || len(words) > 12 {
+		t.Errorf("the glossary has %d words: %v", len(words), words)
+	}
+}
+
+// Messages of released programs, and other people's links, name these files.
+func TestReleasedPathsStay(t *testing.T) {
+	for _, name := range strings.Fields(read(t, "docs/testdata/released.txt")) {
+		if _, err := fs.Stat(repository, name); err != nil {
+			t.Errorf("a release has had %s, so keep a page there that says where its text is now", name)
+		}
+	}
+}
+
+func TestSourcesNamePagesThatExist(t *testing.T) {
+	all, named := documents(t), 0
+	source := regexp.MustCompile(`(\.(go|php|sh|js|h|c|toml|ya?ml|service)|Dockerfile)$`)
+	for name, text := range files(t, source) {
+		if strings.HasPrefix(name, "docs/") || strings.HasPrefix(name, "cluster_test/testdata/") {
+			continue
+		}
+
+		for _, page := range firstGroups(`\b(docs/[\w./-]+\.md)\b`, text) {
+			named++
+			if all[page] == "" || moved.MatchString(all[page]) {
+				t.Errorf("%s names %s, which is gone or has moved", name, page)
+			}
+		}
+	}
+	if named < 30 {
+		t.Errorf("only %d pages are named", named)
+	}
+}

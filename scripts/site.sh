@@ -1,0 +1,64 @@
+#!/usr/bin/env bash
+# Builds the manual as a website with search, which needs neither a network nor a web server:
+#
+#   scripts/site.sh DIRECTORY      an earlier site there is replaced
+set -euo pipefail
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+cd "$here/.."
+# shellcheck source=scripts/progress.sh
+. "$here/progress.sh"
+# shellcheck source=scripts/apt.sh
+. "$here/apt.sh"
+
+# redirect PAGE TARGET writes a page of the site that leads on to another. Both are named as Markdown files.
+redirect() {
+	local page=$work/site/$1 target=${2/README.md/index.md}
+	page=${page/README.md/index.md}
+	target=${target/.md/.html}
+	mkdir -p "${page%/*}"
+	printf '<!doctype html><meta http-equiv="refresh" content="0; url=%s"><a href="%s">This page has moved.</a>\n' \
+		"$target" "$target" >"${page%.md}.html"
+}
+
+lay_out() {
+	cp -R docs/site/. "$work"
+	cp server/admin/dashboard/src/icon.svg "$work/theme"
+	"$here/manual.sh" "$work/pages"
+
+	# Behind its language, a block of code may name its file, or say how a test runs it. MkDocs knows neither.
+	find "$work/pages" -name '*.md' -exec sed -i -E -e 's/^(```\w+) (\S+\.\w+)$/\1 title="\2"/' \
+		-e 's/^(```\w+) \w+$/\1/' {} +
+
+	# The site opens at the manual's index, so the repository's README needs another name.
+	mv "$work/pages"/{README,about}.md
+	sed -i 's,](\.\./README\.md,](../about.md,' "$work/pages"/docs/*.md
+}
+
+# offline_search prints the script that docs/site/theme/search.js loads.
+offline_search() {
+	printf 'var __index = %s;\n' "$(<"$work/site/search/search_index.json")"
+	printf 'var __worker = %s;\n' "$(jq --raw-input --slurp . "$work"/site/assets/javascripts/workers/search.*.js)"
+}
+
+[ $# -eq 1 ] || die "usage: scripts/site.sh DIRECTORY"
+out=$1
+[[ ! -e $out || -e $out/search/search_index.js || -z $(ls -A "$out") ]] || die "$out has other files than a site"
+need "the site" mkdocs mkdocs-material jq
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+lay_out
+mapfile -t moved < <(grep -rl '^This page has moved to ' docs --include '*.md')
+(cd "$work/pages" && rm "${moved[@]}")
+/usr/bin/mkdocs build --strict --config-file "$work/mkdocs.yml"
+
+redirect README.md docs/README.md
+for page in "${moved[@]}"; do
+	redirect "$page" "$(grep -oP '\]\(\K[^)]+' "$page")"
+done
+offline_search >"$work/site/search/search_index.js"
+
+rm -rf "$out"
+mkdir -p "$(dirname "$out")"
+mv "$work/site" "$out"
+say "Built the manual. Open $out/index.html"
