@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks shell scripts, PHP, JavaScript and Go. Go is checked as it is built without PHP, and as it is built with it.
+# Checks shell scripts, workflows, PHP, JavaScript and Go. Go is checked as it is built without PHP, and with it.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/.."
@@ -7,6 +7,8 @@ cd "$here/.."
 "$here/linters.sh"
 shellcheck --external-sources --source-path=SCRIPTDIR/.. scripts/*.sh .ci/run packaging/deb/{postinst,prerm,postrm} \
 	packaging/testdata/*.sh packaging/container/pogod-health examples/remote/*.sh
+actionlint=$("$here/tool.sh" actionlint)
+"$actionlint" .github/workflows/*.yml
 "$here/lint-php.sh"
 "$here/dashboard.sh" lint
 

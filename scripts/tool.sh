@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Prints the path of a development tool, built once at the version that a go.mod in tools/ pins and kept in the cache:
 #
-#   scripts/tool.sh golangci-lint | gofumpt | benchstat | govulncheck | nfpm
+#   scripts/tool.sh golangci-lint | gofumpt | benchstat | govulncheck | nfpm | actionlint
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/progress.sh
 . "$here/progress.sh"
 
-# nfpm has a go.mod of its own, so that its libraries do not change those of the linter.
+# nfpm and actionlint each have a go.mod of their own, so that their libraries do not change those of the linter.
 pins=tools
 case ${1:-} in
 golangci-lint) module=github.com/golangci/golangci-lint/v2 command=/cmd/golangci-lint expected="2 to 4 minutes" ;;
@@ -15,7 +15,8 @@ gofumpt) module=mvdan.cc/gofumpt command="" expected="a few seconds" ;;
 benchstat) module=golang.org/x/perf command=/cmd/benchstat expected="a few seconds" ;;
 govulncheck) module=golang.org/x/vuln command=/cmd/govulncheck expected="about 20 s" ;;
 nfpm) module=github.com/goreleaser/nfpm/v2 command=/cmd/nfpm expected="about 30 s" pins=tools/nfpm ;;
-*) die "usage: scripts/tool.sh golangci-lint | gofumpt | benchstat | govulncheck | nfpm" ;;
+actionlint) module=github.com/rhysd/actionlint command=/cmd/actionlint expected="about 10 s" pins=tools/actionlint ;;
+*) die "usage: scripts/tool.sh golangci-lint | gofumpt | benchstat | govulncheck | nfpm | actionlint" ;;
 esac
 
 cd "$(dirname "$here")/$pins"

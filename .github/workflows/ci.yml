@@ -1,0 +1,53 @@
+# Runs the stages of .ci/run side by side, each on a bare Debian. To add a stage, change only that script.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    outputs:
+      stages: ${{ steps.list.outputs.stages }}
+    steps:
+      - uses: actions/checkout@v6
+      - id: list
+        run: |
+          stages=$(.ci/run --list)
+          echo "stages=$stages" >>"$GITHUB_OUTPUT"
+
+  stage:
+    name: ${{ matrix.stage }}
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: ${{ fromJSON(needs.list.outputs.stages) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container:
+      image: debian:12
+      # The tests make network namespaces, mount loop devices that appear later, and leave orphans to be reaped.
+      options: --privileged --init --volume /dev:/dev
+    steps:
+      - name: Install git, without which the checkout has no history
+        run: apt-get update && apt-get install --yes --no-install-recommends git ca-certificates
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0 # the tests of upgrades build the releases
+          persist-credentials: false
+      - name: Take the checkout over from the runner's user
+        run: chown -R root:root .
+      - run: .ci/run "$STAGE"
+        env:
+          STAGE: ${{ matrix.stage }}
