@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/raftfsm/leader"
 	"pogod/workers/ahead"
@@ -226,5 +227,38 @@ func TestAClearFindsTheNextJobInItsQueue(t *testing.T) {
 		if back := b.state.seen().gaveBack; len(back) != 1 {
 			t.Errorf("the script has moved on: %t; given back: %+v", hasMovedOn, back)
 		}
+	}
+}
+
+// On a slow disk the script is no longer expected when its ack commits. That entry still reserves the next job.
+func TestAClearWaitsForTheJobThatASlowAckHasReserved(t *testing.T) {
+	t.Parallel()
+	b, k, last := withNextJob(t)
+	s := b.state
+	get(t, k.reserve("q", 0))
+	b.beginSettling(last.Lease)
+	b.clock.Advance(quickReturn)
+	b.reconciled()
+
+	var next queue.Delivery
+	s.apply(func() {
+		s.slow = true
+		s.dropLocked(last.Lease)
+		next = s.reserveLocked(job("reserve/q", "q", "next"))
+	})
+	s.await(t, "it goes back", func() bool { return len(s.gaveBack) == 1 })
+
+	b.runners.mu.Lock()
+	returned := b.runners.reservers.recall("reserve/q", 0)
+	b.runners.mu.Unlock()
+	b.reconciled()
+	if returned == nil || wake.Closed(returned) {
+		t.Fatal("a clear does not wait")
+	}
+
+	s.apply(func() { s.dropLocked(next.Lease) })
+	b.reconciled()
+	if !wake.Closed(returned) {
+		t.Error("a clear still waits")
 	}
 }

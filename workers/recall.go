@@ -67,7 +67,8 @@ func (all *reservers) noteReturns(pending *ahead.Pending, applied uint64, now ti
 		if res.returns != "" && isBack(res.returns, res.needs) {
 			res.returns = ""
 		}
-		if res.waiting == nil && !res.next.isExpected(now) {
+		// Until its last job is settled, the entry that does so may still reserve the next.
+		if res.waiting == nil && len(res.held) == 0 && !res.next.isExpected(now) {
 			all.comebacks.forget(&res.next)
 		}
 	}
