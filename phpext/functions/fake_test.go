@@ -158,8 +158,6 @@ func (f *fakeRunners) Handling(*link.Conn) context.Context {
 
 func (f *fakeRunners) CallOff(*link.Conn) {}
 
-func (f *fakeRunners) ReturnAhead(context.Context, string) {}
-
 func (f *fakeRunners) Closed(*link.Conn) { f.closed <- struct{}{} }
 
 func (f *fakeRunners) Serve(_ *link.Conn, op link.Op, _ *link.Fields) error {

@@ -61,7 +61,6 @@ type Runners interface {
 	Accept(c *link.Conn, lease uint64) error
 	Keep(c *link.Conn, lease uint64) error
 	Reserve(c *link.Conn, queues []string, wait time.Duration, most int) error
-	ReturnAhead(ctx context.Context, queue string)
 	AckAsync(c *link.Conn, lease uint64)
 	CallOff(c *link.Conn)
 	Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error

@@ -131,7 +131,6 @@ func (s *Server) onQueue(c *link.Conn, op link.Op, f *link.Fields) (err error) {
 	case link.PurgeFailed:
 		n, err = s.queue.PurgeFailed(s.ctx, name)
 	case link.Clear:
-		s.runners.ReturnAhead(s.ctx, name)
 		n, err = s.queue.Clear(s.ctx, name)
 	default:
 		err = s.queue.Resume(s.ctx, name)

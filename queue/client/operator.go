@@ -13,6 +13,10 @@ import (
 
 // Operator does what people ask of a queue: it pauses, limits, retries and deletes.
 type Operator struct {
+	// ReturnAhead makes the jobs of a queue ready again that this node has reserved for calls which have not come. Clear
+	// and DeleteThose call it first. By default it does nothing. Set it before the first call.
+	ReturnAhead func(ctx context.Context, queue string)
+
 	replica    *Replica
 	statistics *Statistics
 	lister     *search.Lister
@@ -67,6 +71,7 @@ func (o *Operator) PurgeFailed(ctx context.Context, name string) (n uint64, err 
 // many, also with an error. Reserved and failed jobs stay. Jobs that are pushed meanwhile may or
 // may not be deleted, and do not prolong the call. Errors as with Pause.
 func (o *Operator) Clear(ctx context.Context, name string) (n uint64, err error) {
+	o.ReturnAhead(ctx, name)
 	before, err := o.statistics.Seen(name)
 	if err != nil || name == "" {
 		return 0, cmp.Or(err, queue.Unknown(name))
@@ -153,6 +158,10 @@ func (o *Operator) Delete(ctx context.Context, name, id string) (running bool, e
 // Only this node searches, and the log gets the ids. A job that has left the selected states by
 // then stays. Errors as with Pause.
 func (o *Operator) DeleteThose(ctx context.Context, name string, which ...search.Selection) (n uint64, err error) {
+	if slices.ContainsFunc(which, func(w search.Selection) bool { return w.State == queue.IsReady }) {
+		o.ReturnAhead(ctx, name)
+	}
+
 	var ids []command.JobID
 	var states uint64
 	for _, w := range which {
