@@ -1,0 +1,92 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"os"
+	"strings"
+	"syscall"
+	"testing"
+
+	"pogod/server/config"
+)
+
+func TestWebHost(t *testing.T) {
+	t.Parallel()
+	if code, _, errs := run(Deps{}, "web-host"); code != ExitFailed || errs != "pogod: this binary has no server\n" {
+		t.Error(code, errs)
+	}
+	d := Deps{WebHost: func(context.Context) error { return errors.New("no listener") }}
+	if code, _, errs := run(d, "web-host"); code != ExitFailed || errs != "pogod: no listener\n" {
+		t.Error(code, errs)
+	}
+}
+
+func TestServe(t *testing.T) { // not parallel: it changes the working directory
+	dir := t.TempDir()
+	t.Chdir(dir)
+	for _, v := range []string{
+		"POGOD_DATA_DIR", "POGOD_LOG_LEVEL", "POGOD_WEB_LISTEN", "POGOD_ADMIN_LISTEN", "POGOD_CLUSTER_LISTEN",
+		"POGOD_CLUSTER_ADVERTISE",
+	} {
+		t.Setenv(v, "")
+	}
+	var got *config.Config
+	d := Deps{Serve: func(_ context.Context, c *config.Config, _ func() (*config.Config, error)) error {
+		got = c
+		return nil
+	}}
+	code, out, errs := run(d, "serve")
+	if code != 0 || out+errs != "" || got.File != "" || got.Node.Mode != config.ModeDevelopment {
+		t.Error(code, out, errs, got)
+	}
+
+	code, _, errs = run(d, "serve", "--app", "shop", "--data", "d")
+	if code != 0 || got.PHP.App != dir+"/shop" || got.Node.DataDir != dir+"/d" {
+		t.Error(code, errs, got)
+	}
+
+	code, _, errs = run(d, "serve", "--config", "nowhere.toml")
+	if code != ExitFailed || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, "nowhere.toml: no such file") {
+		t.Error(code, errs)
+	}
+	const text = "[admin]\ndashboard = true\n[web]\nprocesses = 3\n"
+	if err := os.WriteFile("pogod.toml", []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if code, out, errs := run(d, "serve"); code != 0 || out != "" || got.Web.Processes != 3 ||
+		errs != "pogod: pogod.toml:2: [admin] dashboard is not built yet and has no effect\n" {
+		t.Error(code, out, errs, got)
+	}
+	if err := os.WriteFile("other.toml", []byte("[web]\nprocess = 3\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	want := "pogod: other.toml:2:1: unknown key \"process\" in [web]: did you mean \"processes\"?\n" +
+		"  2 | process = 3\n    | ^^^^^^^\n"
+	if code, out, errs := run(d, "serve", "--config", "other.toml"); code != ExitFailed || out != "" || errs != want {
+		t.Error(code, out, errs)
+	}
+	d.Serve = func(context.Context, *config.Config, func() (*config.Config, error)) error {
+		return errors.New("the data directory is locked by process 7")
+	}
+
+	code, _, errs = run(d, "serve")
+	if code != ExitFailed || !strings.HasSuffix(errs, "pogod: the data directory is locked by process 7\n") {
+		t.Error(code, errs)
+	}
+	if code, _, errs := run(Deps{}, "serve"); code != ExitFailed || !strings.Contains(errs, "no server in it") {
+		t.Error(code, errs)
+	}
+
+	// SIGTERM ends the context, and a server that then returns nil is done.
+	d.Serve = func(ctx context.Context, _ *config.Config, _ func() (*config.Config, error)) error {
+		if err := syscall.Kill(os.Getpid(), syscall.SIGTERM); err != nil {
+			return err
+		}
+		<-ctx.Done()
+		return nil
+	}
+	if code, _, errs := run(d, "serve"); code != 0 {
+		t.Error(code, errs)
+	}
+}
