@@ -48,7 +48,7 @@ lint() {
 	node_modules/.bin/prettier --log-level warn --check . || status=$?
 	# The manual's website has one script, which follows the same rules. tsconfig.json names it too.
 	node_modules/.bin/eslint --max-warnings 0 --stdin --stdin-filename src/search.js <"$site_script" || status=$?
-	node_modules/.bin/prettier --stdin-filepath src/search.js <"$site_script" | diff "$site_script" - || status=$?
+	node_modules/.bin/prettier --check --stdin-filepath src/search.js <"$site_script" || status=$?
 	node_modules/.bin/tsc || status=$?
 	return "$status"
 }

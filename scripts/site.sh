@@ -34,6 +34,18 @@ lay_out() {
 	sed -i 's,](\.\./README\.md,](../about.md,' "$work/pages"/docs/*.md
 }
 
+# tune_search makes a typed question find the heading that asks it. The API's documents are left out, because a name
+# such as RunDetail would win for "run". From its version 9 on, the theme also lets words such as "my" and "not" count,
+# and lets a heading weigh as much as a page's title.
+tune_search() {
+	local index=$work/site/search/search_index.json
+	jq --compact-output '
+		del(.docs[] | select(.location | contains("/api.html#")) | select(.title | test("^\\w+$")))
+		| .config.pipeline = []
+		| (.docs[] | select(.location | contains("#")) | .boost) = 2' "$index" >"$work/index"
+	mv "$work/index" "$index"
+}
+
 # offline_search prints the script that docs/site/theme/search.js loads.
 offline_search() {
 	printf 'var __index = %s;\n' "$(<"$work/site/search/search_index.json")"
@@ -56,6 +68,7 @@ redirect README.md docs/README.md
 for page in "${moved[@]}"; do
 	redirect "$page" "$(grep -oP '\]\(\K[^)]+' "$page")"
 done
+tune_search
 offline_search >"$work/site/search/search_index.js"
 
 rm -rf "$out"

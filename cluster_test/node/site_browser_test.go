@@ -128,8 +128,9 @@ func TestSiteAnswersQuestions(t *testing.T) {
 	}
 }
 
-// awaitSearch returns when the search has read its index.
+// awaitSearch opens the search, and returns when that has read its index.
 func awaitSearch(b *browser) {
+	b.eval(`document.querySelector('.md-search__icon').click() ?? null`, new(any))
 	harness.Eventually(b.t, "the search is ready", func() (ready bool) {
 		b.eval(`document.querySelector('.md-search-result__meta').textContent.includes('Type to start')`, &ready)
 		return ready

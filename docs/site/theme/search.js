@@ -9,7 +9,7 @@
 const page = /** @type {Window & typeof globalThis & SearchGlobals} */ (window);
 
 // The search reads these characters as operators. Here they are parts of a name, as in "queue:work --once".
-page.__search = { transform: (query) => query.replace(/[:?^~"]|(^|\s)[+-]+/g, " ").trim() };
+page.__search = { transform: (/** @type {string} */ query) => query.replace(/[:?^~"]|(^|\s)[+-]+/g, " ").trim() };
 
 // A page from a disk may load scripts, but may neither fetch the index nor start a worker from a file.
 if (location.protocol === "file:") {
