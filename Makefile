@@ -53,7 +53,8 @@ TIMED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,$(SEQ
 REPLAYS     := ^TestTwins|GeneratedLog|^TestTheStateStopsGrowing|^TestAnEntryDoesNotRewrite
 # Packages of which the race detector's run leaves something out: they have other code there, a test that is skipped
 # with C, or property tests, which -short gives fewer cases.
-RACE_LACKS  := internal/link internal/slack internal/typed raftfsm/leader server/web/rules workers/progress
+RACE_LACKS  := internal/link internal/slack internal/typed raftfsm/leader server/cluster server/web/rules \
+	workers/progress
 # The packages whose tests all run under the race detector, apart from REPLAYS.
 RACED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,$(SEQUENTIAL) $(RACE_LACKS)))
 
