@@ -1,18 +1,29 @@
 package queue
 
 // Observer is told what happens to jobs, except to the runs of schedules. It gets only values and returns nothing, so
-// it cannot change the state. It is called while an entry is applied, and must be quick. name is the job's, or "".
+// it cannot change the state. It is called while an entry is applied, and must be quick.
 type Observer interface {
 	// Pushed reports a new job, also one that a retry has made.
-	Pushed(queue, name string)
+	Pushed(job Observed)
 	// Started reports a reservation. waited is the time since Job.ReadySince, in milliseconds. Below the rule
 	// DelayEndsKept that may include a delay. So if place is not 0, the job was not ready before the state's counter
 	// reached that value.
-	Started(queue, name string, waited int64, place uint64)
+	Started(job Observed, waited int64, place uint64)
 	// Ended reports the end of an attempt that ran for so many milliseconds, or UnknownTime.
-	Ended(queue, name string, how Outcome, ran int64)
+	Ended(job Observed, how Outcome, ran int64)
 	// Failed reports that a job has become a failed job, by an attempt or because it expired.
-	Failed(queue, name string)
+	Failed(job Observed)
+}
+
+// Observed is what an Observer knows of a job.
+type Observed struct {
+	Queue        string
+	Name         string // "": it has none
+	IsDeadLetter bool
+}
+
+func (q *queueState) observed(j *Job) Observed {
+	return Observed{Queue: q.name, Name: j.Name(), IsDeadLetter: j.isDeadLetter}
 }
 
 // UnknownTime is for an attempt that a node has acked only at its next start. Its time would include the outage.
@@ -22,7 +33,7 @@ func (e *Env) observes(q *queueState) bool { return e.Observer != nil && !HoldsR
 
 func (e *Env) reportPushed(q *queueState, j *Job) {
 	if e.observes(q) {
-		e.Observer.Pushed(q.name, j.Name())
+		e.Observer.Pushed(q.observed(j))
 	}
 }
 
@@ -36,7 +47,7 @@ func (e *Env) reportStarted(j *Job) {
 	if place == j.ID.Seq { // it has the place that its push gave it
 		place = 0
 	}
-	e.Observer.Started(j.queue.name, j.Name(), e.Now-j.ReadySince(), place)
+	e.Observer.Started(j.queue.observed(j), e.Now-j.ReadySince(), place)
 }
 
 // reportEnded is for a job that is still reserved.
@@ -49,12 +60,12 @@ func (e *Env) reportEnded(j *Job, how Outcome) {
 	if how == Acked && e.ByLeader {
 		ran = UnknownTime
 	}
-	e.Observer.Ended(j.queue.name, j.Name(), how, ran)
+	e.Observer.Ended(j.queue.observed(j), how, ran)
 }
 
 func (e *Env) reportFailed(q *queueState, j *Job) {
 	if e.observes(q) {
-		e.Observer.Failed(q.name, j.Name())
+		e.Observer.Failed(q.observed(j))
 	}
 }
 

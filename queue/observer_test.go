@@ -16,12 +16,14 @@ import (
 // diary is an Observer that writes everything down.
 type diary []string
 
-func (d *diary) note(what ...any)      { *d = append(*d, strings.TrimSpace(fmt.Sprintln(what...))) }
-func (d *diary) Pushed(q, name string) { d.note("pushed", q, name) }
-func (d *diary) Failed(q, name string) { d.note("failed", q, name) }
+func (d *diary) note(what ...any)        { *d = append(*d, strings.TrimSpace(fmt.Sprintln(what...))) }
+func (d *diary) Pushed(j queue.Observed) { d.note("pushed", j.Queue, j.Name) }
+func (d *diary) Failed(j queue.Observed) { d.note("failed", j.Queue, j.Name) }
 
-func (d *diary) Started(_, _ string, waited int64, place uint64) { d.note("waited", waited, place > 0) }
-func (d *diary) Ended(_, _ string, how queue.Outcome, ran int64) { d.note(how, ran) }
+func (d *diary) Started(_ queue.Observed, waited int64, place uint64) {
+	d.note("waited", waited, place > 0)
+}
+func (d *diary) Ended(_ queue.Observed, how queue.Outcome, ran int64) { d.note(how, ran) }
 
 func TestObserver(t *testing.T) {
 	t.Parallel()
@@ -75,4 +77,36 @@ func TestObserver(t *testing.T) {
 		t.Error(got)
 	}
 	apply(time.Hour.Milliseconds(), command.Command{Op: command.Tick}, "failed mail Send")
+}
+
+// pushes is a diary that keeps all that it is told of a new job.
+type pushes struct {
+	diary
+	jobs []queue.Observed
+}
+
+func (p *pushes) Pushed(j queue.Observed) { p.jobs = append(p.jobs, j) }
+
+func TestAnObserverCanTellADeadLetter(t *testing.T) {
+	t.Parallel()
+	m := queuetest.NewMachine(t, filepath.Join(t.TempDir(), "data"))
+	defer m.Close()
+	m.Define(&queue.Definitions{Queues: map[string]queue.Definition{"mail": {FailedTo: "failures"}, "failures": {}}})
+
+	var got pushes
+	expires := command.Options{Expires: time.Second}
+	push := command.Command{Op: command.Push, Queue: "mail", Options: expires.Encode()}
+	for _, c := range []command.Command{push, {Op: command.Tick}} {
+		env := m.Env()
+		env.Observer = &got
+		if _, err := m.State.Apply(env, &c); err != nil {
+			t.Fatal(err)
+		}
+		m.Now += time.Minute.Milliseconds()
+	}
+
+	want := []queue.Observed{{Queue: "mail"}, {Queue: "failures", IsDeadLetter: true}}
+	if !slices.Equal(got.jobs, want) {
+		t.Errorf("got %v, want %v", got.jobs, want)
+	}
 }

@@ -22,7 +22,7 @@ func (p *pushCounter) Loaded(log string, applied, _ uint64) {
 }
 
 func (p *pushCounter) BeginEntry(uint64, int64, uint64) bool { return !p.refuses.Load() }
-func (p *pushCounter) Pushed(_, _ string)                    { p.pushes.Add(1) }
+func (p *pushCounter) Pushed(queue.Observed)                 { p.pushes.Add(1) }
 func (p *pushCounter) SetTime(int64, uint64)                 {}
 func (p *pushCounter) EndEntry()                             {}
 

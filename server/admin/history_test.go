@@ -15,8 +15,8 @@ func (c *complete) JobHistory() *history.History {
 	h := history.New(clock.System())
 	if c.full && h.BeginEntry(1, 1e12, 0) {
 		for _, name := range []string{"Send", "Send", ""} {
-			h.Started("mail", name, 1, 0)
-			h.Ended("mail", name, queue.Acked, 1)
+			h.Started(queue.Observed{Queue: "mail", Name: name}, 1, 0)
+			h.Ended(queue.Observed{Queue: "mail", Name: name}, queue.Acked, 1)
 		}
 		h.EndEntry()
 		h.Sample(nil)

@@ -26,10 +26,10 @@ func TestHistoryAndNames(t *testing.T) {
 		c.Advance(time.Minute)
 		h.BeginEntry(uint64(i+1), c.Now().UnixMilli(), 0)
 		for range jobs {
-			h.Started("mail", "Send\x1b", 12, 0)
-			h.Ended("mail", "Send\x1b", queue.Acked, 2540)
+			h.Started(queue.Observed{Queue: "mail", Name: "Send\x1b"}, 12, 0)
+			h.Ended(queue.Observed{Queue: "mail", Name: "Send\x1b"}, queue.Acked, 2540)
 		}
-		h.Failed("video", "")
+		h.Failed(queue.Observed{Queue: "video"})
 		h.EndEntry()
 		h.Sample([]queue.Backlog{{Queue: "mail", Ready: uint64(jobs)}})
 	}
@@ -37,10 +37,10 @@ func TestHistoryAndNames(t *testing.T) {
 
 	for args, wants := range map[string][]string{
 		"history": {
-			"since 2026-03-02T11:03:10Z, 1m a character", "done 9 " + strings.Repeat("·", 57) + "█▁▃",
-			"most waiting 7", "worst run p95 2.5s",
+			"since 2026-03-02T11:03:10Z, 1m a character", "completed 9 " + strings.Repeat("·", 57) + "█▁▃",
+			"most ready 7", "worst run p95 2.5s",
 		},
-		"history --queue video --range 7d": {"3h a character", "done 0", "failed 3"},
+		"history --queue video --range 7d": {"3h a character", "completed 0", "failed 3"},
 		"history --name Nothing":           {"no history"},
 		"history --json":                   {`"step":10,`},
 		"history --queue a --name b":       {"not both"},

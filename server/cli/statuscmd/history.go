@@ -28,10 +28,13 @@ func HistoryCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "history",
 		Short: "Plot the jobs or pages of the last hour, day or week",
-		Long: `history plots how many jobs were pushed, done, failed and released, how many waited,
-and how long they waited and ran. It covers the whole cluster, without the runs of
+		Long: `history plots how many jobs were pushed, completed, failed and released, how many were
+ready, and how long they waited and ran. It covers the whole cluster, without the runs of
 schedules. A dot means that the node has no record of that time. Only the 200 busiest
 queues and names have a history of their own, and the rest count as "other".
+
+Dead letters, notices and webhooks are pushed by pogod itself. They show only in the plots
+of their own queues, and among the ready jobs.
 
 Percentiles come from histograms: they are usually within a few percent, and at worst
 off by half. Times above 3.5 hours share a bucket.
@@ -84,7 +87,9 @@ func NamesCommand(con *console.Console) *cobra.Command {
 		Short: "Count the jobs of each name, with their wait and run times",
 		Long: `names lists the kinds of jobs in the cluster, the busiest first. Jobs without a name are
 listed under their queue. WAIT is the time from when a job was ready until it started, so
-a delay does not count. Half of the attempts took at most P50, and 95% at most P95.`,
+a delay does not count. Half of the attempts took at most P50, and 95% at most P95.
+
+Dead letters, notices and webhooks show only with --queues, and are not in the total.`,
 		Example: `  pogod names
   pogod names --queues --range week
   pogod names --json | jq '.rows[] | select(.failed > 0)'`,
@@ -138,14 +143,14 @@ func plots(w io.Writer, doc *history.Plot, _ time.Time, p view.Paint) {
 
 	rows := newPlotRows(len(doc.Pushed))
 	rows.counts("pushed", doc.Pushed, "")
-	rows.counts("done", doc.Done, "")
+	rows.counts("completed", doc.Done, "")
 	rows.counts("failed", doc.Failed, view.Red)
 	rows.counts("released", doc.Released, view.Yellow)
 	if slices.ContainsFunc(doc.Postponed, func(n *uint64) bool { return n != nil && *n > 0 }) {
 		rows.counts("postponed", doc.Postponed, "")
 	}
 	if waiting := condense(doc.Waiting, rows.steps, larger); highest(waiting) != nil {
-		rows.add("most waiting", view.Count(*highest(waiting), ""), bars(waiting))
+		rows.add("most ready", view.Count(*highest(waiting), ""), bars(waiting))
 	}
 	rows.times("worst wait p95", doc.WaitP95)
 	rows.times("worst run p95", doc.RunP95)
@@ -267,6 +272,8 @@ func busiest(w io.Writer, t *history.Table, heading string, p view.Paint) {
 	}
 	add(view.Styled("(total)", view.Dim), &t.Total)
 
-	header := []string{heading, ">PUSHED", ">DONE", ">FAILED", ">RELEASED", ">WAIT P50", ">P95", ">RUN P50", ">P95"}
+	header := []string{
+		heading, ">PUSHED", ">COMPLETED", ">FAILED", ">RELEASED", ">WAIT P50", ">P95", ">RUN P50", ">P95",
+	}
 	view.Table(w, p, header, rows)
 }

@@ -2,6 +2,9 @@
 // total, by queue and by name. It also samples the processes of this node, for up to 64 hosts (processes.go).
 // And it keeps the figures of this node's pages (pages.go), which package traffic describes.
 //
+// The jobs that pogod itself pushes count only for their queues: dead letters, notices and webhooks. Otherwise each
+// failure would add a completed job to the total.
+//
 // It is outside Raft. Every node applies every entry, so each records the whole cluster by itself:
 //
 //	state machine ──► recorder ──► Collect, each second ──► rings ──► answers

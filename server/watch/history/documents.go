@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Query selects a Plot. Without Queue and Name it is for all jobs.
+// Query selects a Plot. Without Queue and Name it is for all jobs of the application.
 type Query struct {
 	Range   Range
 	Queue   string
@@ -24,7 +24,7 @@ type Plot struct {
 	Done      []*uint64  `json:"done"`      // acked jobs
 	Failed    []*uint64  `json:"failed"`    // jobs that failed or expired
 	Released  []*uint64  `json:"released"`  // attempts that ended without ack or fail
-	Postponed []*uint64  `json:"postponed"` // deliveries that spent no attempt
+	Postponed []*uint64  `json:"postponed"` // postponements, sleeps and waits: they spend no attempt
 	Waiting   []*uint64  `json:"waiting"`   // the most ready jobs in a sample; null for a name
 	WaitP50   []*float64 `json:"wait_p50"`  // the median of the seconds from ready to started
 	WaitP95   []*float64 `json:"wait_p95"`  // their 95th percentile
@@ -37,9 +37,9 @@ type Plot struct {
 // Table has the sums of a range, by queue or by name.
 type Table struct {
 	Seconds uint64 `json:"seconds"` // of the range that the node has recorded
-	Total   Row    `json:"total"`
-	Other   *Row   `json:"other"` // all that has no row; null: there is nothing
-	Rows    []Row  `json:"rows"`  // the busiest first
+	Total   Row    `json:"total"`   // without dead letters, notices and webhooks
+	Other   *Row   `json:"other"`   // all that has no row; null: there is nothing
+	Rows    []Row  `json:"rows"`    // the busiest first
 }
 
 // Row is a line of a Table. A row for jobs without a name has their queue instead.
@@ -50,7 +50,7 @@ type Row struct {
 	Done      uint64   `json:"done"`      // acked jobs
 	Failed    uint64   `json:"failed"`    // jobs that failed or expired
 	Released  uint64   `json:"released"`  // attempts that ended without ack or fail
-	Postponed uint64   `json:"postponed"` // deliveries that spent no attempt
+	Postponed uint64   `json:"postponed"` // postponements, sleeps and waits: they spend no attempt
 	WaitP50   *float64 `json:"wait_p50"`  // the median of the seconds from ready to started; null: there was no attempt
 	WaitP95   *float64 `json:"wait_p95"`  // their 95th percentile
 	RunP50    *float64 `json:"run_p50"`   // the median of the seconds that an attempt ran

@@ -11,6 +11,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/datadir"
+	"pogod/queue"
 )
 
 func openDir(t *testing.T) *datadir.Dir {
@@ -98,7 +99,7 @@ func TestWhenAJobBecameReadyIsKept(t *testing.T) {
 
 		n.clock.Advance(3 * time.Second)
 		n.restart(t, dir, "log", applied)
-		n.entry(func() { n.Started("mail", "", 60_000, 1) })
+		n.entry(func() { n.Started(queue.Observed{Queue: "mail"}, 60_000, 1) })
 		n.Collect()
 		equalJSON(t, n.table(ofQueue, Hour, 1).Total.WaitP50, want)
 	}

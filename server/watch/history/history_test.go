@@ -11,6 +11,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/queue"
+	"pogod/server/config"
 )
 
 var noon = time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
@@ -44,9 +45,9 @@ func (n *node) entry(events func()) {
 func (n *node) jobs(count int, queueName, name string) {
 	n.entry(func() {
 		for range count {
-			n.Pushed(queueName, name)
-			n.Started(queueName, name, 5, 0)
-			n.Ended(queueName, name, queue.Acked, 100)
+			n.Pushed(queue.Observed{Queue: queueName, Name: name})
+			n.Started(queue.Observed{Queue: queueName, Name: name}, 5, 0)
+			n.Ended(queue.Observed{Queue: queueName, Name: name}, queue.Acked, 100)
 		}
 	})
 }
@@ -72,9 +73,9 @@ func TestStepsHolesAndMarks(t *testing.T) {
 	n.Mark(Start)
 	n.jobs(3, "mail", "Send")
 	n.entry(func() {
-		n.Ended("mail", "", queue.Broke, 20)
-		n.Ended("video", "", queue.Interrupted, 9000)
-		n.Failed("video", "")
+		n.Ended(queue.Observed{Queue: "mail"}, queue.Broke, 20)
+		n.Ended(queue.Observed{Queue: "video"}, queue.Interrupted, 9000)
+		n.Failed(queue.Observed{Queue: "video"})
 	})
 	n.pass(queue.Backlog{Queue: "mail", Ready: 4}, queue.Backlog{Queue: "stalled", Ready: 7})
 	n.pass()
@@ -282,9 +283,9 @@ func BenchmarkCycle(b *testing.B) {
 			b.ReportAllocs()
 			n.entry(func() {
 				for i := 0; b.Loop(); i++ {
-					n.Pushed("mail", names[i%count])
-					n.Started("mail", names[(i+1)%count], 5, 0)
-					n.Ended("mail", names[(i+2)%count], queue.Acked, 100)
+					n.Pushed(queue.Observed{Queue: "mail", Name: names[i%count]})
+					n.Started(queue.Observed{Queue: "mail", Name: names[(i+1)%count]}, 5, 0)
+					n.Ended(queue.Observed{Queue: "mail", Name: names[(i+2)%count]}, queue.Acked, 100)
 				}
 			})
 		})
@@ -311,7 +312,7 @@ func TestAPostponedJobHasNotEnded(t *testing.T) {
 	t.Parallel()
 	n := newNode()
 	for range 2 {
-		n.entry(func() { n.Ended("mail", "Send", queue.Postponed, 20) })
+		n.entry(func() { n.Ended(queue.Observed{Queue: "mail", Name: "Send"}, queue.Postponed, 20) })
 		n.pass()
 	}
 	n.Collect()
@@ -319,4 +320,29 @@ func TestAPostponedJobHasNotEnded(t *testing.T) {
 	equalJSON(t, tail(n.plot(Query{Queue: "mail"}).Postponed, 3)[:2], `[1,1]`)
 	equalJSON(t, n.table(ofName, Day, 1).Rows, `[{"name":"Send","queue":"","pushed":0,"done":0,"failed":0,`+
 		`"released":0,"postponed":2,"wait_p50":null,"wait_p95":null,"run_p50":null,"run_p95":null}]`)
+}
+
+func TestPogodsOwnJobsCountOnlyForTheirQueues(t *testing.T) {
+	t.Parallel()
+	n := newNode()
+	n.jobs(2, "failures", "Send")
+	n.jobs(1, config.NoticeQueue, "")
+	n.jobs(1, config.WebhookQueue, "")
+	n.entry(func() {
+		letter := queue.Observed{Queue: "failures", IsDeadLetter: true}
+		n.Pushed(letter)
+		n.Ended(letter, queue.Acked, 1)
+	})
+	n.pass()
+	n.Collect()
+
+	counts := map[string]string{"": "2", "failures": "3", config.NoticeQueue: "1", config.WebhookQueue: "1"}
+	for name, want := range counts {
+		plot := n.plot(Query{Queue: name})
+		equalJSON(t, tail(plot.Pushed, 2)[0], want)
+		equalJSON(t, tail(plot.Done, 2)[0], want)
+	}
+	if names := n.table(ofName, Hour, MaxRows); len(names.Rows) != 1 || names.Total.Done != 2 {
+		t.Errorf("the names are %+v", names)
+	}
 }

@@ -48,8 +48,8 @@ type series struct {
 	since int64 // when it took another's place, unix milliseconds; 0: it has had a place from its first job on
 
 	// These change, under recorder.mu.
-	score uint64 // its events, halved each hour
-	open  *cell  // of the current tally; nil: it has none yet
+	score uint64         // its events, halved each hour
+	open  [sources]*cell // of the current tally; nil: it has none yet
 }
 
 // places are the series of one kind.

@@ -5,6 +5,7 @@ import (
 
 	"pogod/internal/wake"
 	"pogod/queue"
+	"pogod/server/config"
 )
 
 // What waits for Collect is bounded, because a node that catches up may apply days of entries in a moment.
@@ -21,9 +22,26 @@ type tally struct {
 	cells   []*cell
 }
 
-// cell is a series' part of a tally.
+// source says who has made a job.
+type source uint8
+
+const (
+	fromApplication source = iota
+	fromPogod              // a dead letter, a notice or a webhook: it counts for its queue, but for no name or total
+	sources
+)
+
+func sourceOf(job queue.Observed) source {
+	if job.IsDeadLetter || config.IsOwnQueue(job.Queue) {
+		return fromPogod
+	}
+	return fromApplication
+}
+
+// cell is a series' part of a tally, for the jobs of one source.
 type cell struct {
-	of *series
+	of   *series
+	from source
 	figures
 }
 
@@ -43,7 +61,7 @@ type recorder struct {
 	tallies  []tally // the last is the current one
 	cells    int     // in tallies
 	spare    []*cell
-	ignored  figures // never read: the jobs of "pogod bench" would dwarf the application's
+	ignored  figures // never read: it takes the events that do not count
 }
 
 // Loaded says that the state has been read from a data file, which has a log's entries up to applied. The entries up
@@ -107,20 +125,20 @@ func (r *recorder) cover(second int64) {
 func (r *recorder) closeTally() {
 	if n := len(r.tallies); n > 0 {
 		for _, c := range r.tallies[n-1].cells {
-			c.of.open = nil
+			c.of.open[c.from] = nil
 		}
 	}
 }
 
 // Pushed implements queue.Observer.
-func (r *recorder) Pushed(queue, name string) {
-	q, n := r.figuresOf(queue, name)
+func (r *recorder) Pushed(job queue.Observed) {
+	q, n := r.figuresOf(job)
 	q.pushed++
 	n.pushed++
 }
 
 // Started implements queue.Observer.
-func (r *recorder) Started(queue, name string, waited int64, place uint64) {
+func (r *recorder) Started(job queue.Observed, waited int64, place uint64) {
 	if place != 0 {
 		readyAt, known := r.timeline.when(place)
 		if !known {
@@ -129,14 +147,14 @@ func (r *recorder) Started(queue, name string, waited int64, place uint64) {
 		waited = min(waited, r.now-readyAt)
 	}
 
-	q, n := r.figuresOf(queue, name)
+	q, n := r.figuresOf(job)
 	q.wait.add(waited)
 	n.wait.add(waited)
 }
 
 // Ended implements queue.Observer.
-func (r *recorder) Ended(queueName, name string, how queue.Outcome, ran int64) {
-	q, n := r.figuresOf(queueName, name)
+func (r *recorder) Ended(job queue.Observed, how queue.Outcome, ran int64) {
+	q, n := r.figuresOf(job)
 	if how == queue.Postponed { // it was no attempt, so its time says nothing about the job
 		q.postponed++
 		n.postponed++
@@ -159,43 +177,50 @@ func (r *recorder) Ended(queueName, name string, how queue.Outcome, ran int64) {
 }
 
 // Failed implements queue.Observer.
-func (r *recorder) Failed(queue, name string) {
-	q, n := r.figuresOf(queue, name)
+func (r *recorder) Failed(job queue.Observed) {
+	q, n := r.figuresOf(job)
 	q.failed++
 	n.failed++
 }
 
 // figuresOf returns where an event is counted: for its queue, and for its name.
-func (r *recorder) figuresOf(in, name string) (q, n *figures) {
-	if queue.IsBench(in) {
+func (r *recorder) figuresOf(job queue.Observed) (q, n *figures) {
+	if queue.IsBench(job.Queue) { // its jobs would dwarf the application's
 		return &r.ignored, &r.ignored
 	}
-	return r.figuresIn(&r.places[ofQueue], Subject{Queue: in}), r.figuresIn(&r.places[ofName], nameOf(in, name))
+
+	from := sourceOf(job)
+	q = r.figuresIn(&r.places[ofQueue], Subject{Queue: job.Queue}, from)
+	if from == fromPogod {
+		return q, &r.ignored
+	}
+	return q, r.figuresIn(&r.places[ofName], nameOf(job.Queue, job.Name), from)
 }
 
-func (r *recorder) figuresIn(p *places, of Subject) *figures {
+func (r *recorder) figuresIn(p *places, of Subject, from source) *figures {
 	s := p.find(of)
 	s.score++
-	if s.open == nil && r.cells >= maxCells {
+	if s.open[from] == nil && r.cells >= maxCells {
 		s = &p.other
 	}
-	if s.open == nil {
-		r.openCell(s)
+	if s.open[from] == nil {
+		s.open[from] = r.openCell(s, from)
 	}
-	return &s.open.figures
+	return &s.open[from].figures
 }
 
-func (r *recorder) openCell(s *series) {
+func (r *recorder) openCell(s *series, from source) (c *cell) {
 	if n := len(r.spare); n > 0 {
-		s.open, r.spare = r.spare[n-1], r.spare[:n-1]
+		c, r.spare = r.spare[n-1], r.spare[:n-1]
 	} else {
-		s.open = &cell{}
+		c = &cell{}
 	}
 
-	s.open.of = s
+	c.of, c.from = s, from
 	t := &r.tallies[len(r.tallies)-1]
-	t.cells = append(t.cells, s.open)
+	t.cells = append(t.cells, c)
 	r.cells++
+	return c
 }
 
 // take removes the tallies. mu is held.

@@ -153,7 +153,7 @@ func (r *ring) add(t *tally, who *roster) {
 	r.open.seconds += t.seconds
 	for _, c := range t.cells {
 		r.sums.of(who.heir(c.of.id)).merge(&c.figures)
-		if kindOf(c.of.id) == ofQueue {
+		if kindOf(c.of.id) == ofQueue && c.from == fromApplication {
 			r.sums.of(totalID).merge(&c.figures)
 		}
 	}
