@@ -24,6 +24,9 @@ func stillShop(t *testing.T) *site {
 	t.Helper()
 	s := newSite(t, inApp(t, "../counted"), "[queue]\nmax_attempts = 1\nvisibility_timeout = '1h'\n"+
 		"[queue.paused]\n[queue.limited]\nconcurrency = 1\n"+dashboardWorker(t, "shop", "mail", "limited")+
+		dashboardWorker(t, "outbox", "pogod-outbox")+
+		harness.Schedule("scheduler",
+			fmt.Sprintf("at = '2099-01-01 00:00'\nworker = %q", inApp(t, "../dashboard/steps.php")))+
 		harness.Schedule("paused", "at = '2099-01-01 00:00'\nqueue = 'mail'")+
 		harness.Schedule("waiting", "at = '2099-01-01 00:00'\nqueue = 'mail'")+
 		harness.Schedule("failing", "at = '2099-01-01 00:00'\nqueue = 'mail'\npayload = '{\"fail\":\"no\"}'"),
@@ -105,6 +108,9 @@ func (d *details) figures() map[string]any {
 		add("troubled_tasks.total", uint64(s.TroubledTasks))
 	}
 	for _, w := range d.status.Workers {
+		if w.Name != "shop" { // neither the sweeper nor the scheduler takes jobs
+			continue
+		}
 		add("processes.total", uint64(w.Waiting+w.Running))
 		add("processes.running", uint64(w.Running))
 	}
@@ -180,7 +186,7 @@ func (s *site) awaitOverview(t *testing.T) (got map[string]any) {
 	want := map[string]float64{
 		"jobs.ready": 8, "jobs.delayed": 6, "jobs.reserved": 1, "jobs.failed": 4, "jobs.completed": 5,
 		"queues.paused_total": 1, "queues.limited_total": 1, "nodes.total": 1,
-		"schedules.total": 3, "schedules.paused": 1, "schedules.failing_total": 1,
+		"schedules.total": 4, "schedules.paused": 1, "schedules.failing_total": 1,
 		"processes.total": 2, "processes.running": 1, "pages.requests": 9, "pages.failed": 2,
 	}
 	defer func() { t.Log("the overview has", got) }()
@@ -216,6 +222,11 @@ func TestE2EOverviewAgreesWithTheAPIAndTheCommands(t *testing.T) {
 		if sumOfColumn(table, i-6) != overview[path] {
 			t.Errorf("queue ls has another sum for %s:\n%s", path, table)
 		}
+	}
+
+	if _, others, _ := strings.Cut(s.Run("status"), "\nOTHER "); !strings.Contains(others, "\noutbox ") ||
+		!strings.Contains(others, "\nschedule/scheduler ") || strings.Contains(others, "\nshop ") {
+		t.Errorf("status does not tell the workers from the other processes:\n%s", others)
 	}
 
 	// The job that is next became ready when its delay was over.

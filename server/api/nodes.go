@@ -64,6 +64,8 @@ type WorkerReport struct {
 	Kind     string     `json:"kind"`     // "worker", "schedule", "reserve" (pogo_queue_reserve) or "node"
 	Schedule string     `json:"schedule"` // its name, for that kind
 	List     []Activity `json:"list"`     // sorted by pid
+
+	Sweeper bool `json:"sweeper,omitempty"` // it takes no job, but sweeps the outboxes
 }
 
 // Activity is what one process does now.
@@ -82,7 +84,7 @@ type RunningJob struct {
 	Since   time.Time `json:"since"`
 }
 
-// Processes counts the processes of workers.
+// Processes counts the processes of workers. Those of schedules and of the outboxes' sweeper are not among them.
 type Processes struct {
 	Total   int `json:"total"`
 	Running int `json:"running"` // those in an attempt

@@ -45,7 +45,8 @@ func (ps *Processes) workerReports() []api.WorkerReport {
 		slices.SortFunc(list, byProcess)
 		w.Queues = append([]string{}, w.Queues...)
 		return api.WorkerReport{
-			WorkerFields: api.WorkerFields(w), Kind: workerKind(w.Name), Schedule: schedules[w.Name], List: list,
+			WorkerFields: api.WorkerFields(w), Kind: workerKind(w), Schedule: schedules[w.Name], List: list,
+			Sweeper: w.IsSweeper(),
 		}
 	})
 }
@@ -94,13 +95,13 @@ func transientWorker(name string, list []api.Activity) api.Worker {
 	return w
 }
 
-func workerKind(name string) string {
+func workerKind(w api.Worker) string {
 	switch {
-	case strings.HasPrefix(name, command.RunQueues):
+	case strings.HasPrefix(w.Name, command.RunQueues):
 		return "schedule"
-	case workers.ReservedFrom(name) != nil:
+	case workers.ReservedFrom(w.Name) != nil:
 		return "reserve"
-	case strings.Contains(name, "/"): // which no [[worker]] has in its name
+	case w.IsBuiltIn():
 		return "node"
 	}
 	return "worker"
@@ -114,10 +115,18 @@ func byProcess(a, b api.Activity) int {
 	return strings.Compare(a.Job.ID, b.Job.ID)
 }
 
-// countProcesses counts a process once, however many jobs it holds.
+// takesJobs reports whether w takes the application's jobs.
+func takesJobs(w *api.WorkerReport) bool {
+	return !w.Sweeper && w.Kind != "schedule" && w.Kind != "node"
+}
+
+// countProcesses counts the processes that take jobs. It counts each once, however many jobs it holds.
 func countProcesses(all []api.WorkerReport) api.Processes {
 	total, running := map[int]bool{}, map[int]bool{}
 	for _, w := range all {
+		if !takesJobs(&w) {
+			continue
+		}
 		for _, p := range w.List {
 			id := cmp.Or(p.PID, -1-len(total)) // a process without a pid gets an id of its own
 			total[id] = true

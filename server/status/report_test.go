@@ -49,3 +49,25 @@ func TestHostsThatStartOrDrainAreListed(t *testing.T) {
 		t.Errorf("%+v", n)
 	}
 }
+
+func TestOnlyProcessesThatTakeJobsAreCounted(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name, queue string
+		want        int
+	}{
+		{"mail", "mail", 1},
+		{"outbox", "mail", 1},
+		{"outbox", "pogod-outbox", 0},
+		{"schedule/laravel", "schedule/laravel", 0},
+		{"node/notices", "pogod-notices", 0},
+		{"hub/webhooks", "pogod-webhooks", 0},
+	} {
+		w := api.Worker{Name: c.name, Queues: []string{c.queue}}
+		busy := []api.Activity{{PID: 7, Job: &api.RunningJob{}}}
+		got := countProcesses([]api.WorkerReport{{Kind: workerKind(w), Sweeper: w.IsSweeper(), List: busy}})
+		if got != (api.Processes{Total: c.want, Running: c.want}) {
+			t.Errorf("%s of %s counts as %+v", c.name, c.queue, got)
+		}
+	}
+}

@@ -56,7 +56,9 @@ that are finishing their work are shown beside the new ones.`,
 			web(con.Stdout, &v.Web, now, paint)
 			fmt.Fprintln(con.Stdout)
 		}
-		workers(con.Stdout, v.Workers, now, paint)
+		own, others := splitWorkers(v.Workers)
+		workers(con.Stdout, "WORKER", own, now, paint)
+		otherProcesses(con.Stdout, others, now, paint)
 		return nil
 	})
 

@@ -26,7 +26,9 @@ The numbers of a queue count jobs: ready, delayed, reserved by a running attempt
 failed, and acked since the queue was first used. OLDEST is how long the oldest ready
 job has waited. The numbers of a pool count tasks since the node started. WAIT and RUN
 are averages. SOCKETS is the WebSocket hub. The remote workers are those of the whole
-cluster, as in "pogod queue workers".
+cluster, as in "pogod queue workers". OTHER lists what takes none of the application's
+jobs: the processes of schedules, the outbox's sweeper, and the posting of notices and
+webhooks.
 
 In a cluster each node shows its own view. The line "state" says whose view it is, and
 how old it may be. --consistent waits until the node has caught up with the leader.`,

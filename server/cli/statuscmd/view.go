@@ -205,14 +205,15 @@ func stateAge(r *api.Read, now time.Time, p view.Paint) string {
 
 // allWorkers prints the node's own workers, and the remote ones of its cluster.
 func allWorkers(w io.Writer, s *api.Status, now time.Time, p view.Paint) {
+	own, others := splitWorkers(s.Workers)
 	remote := &s.RemoteWorkers
 	switch {
-	case len(s.Workers) > 0 && remote.Total > 0:
-		workers(w, s.Workers, now, p)
+	case len(own) > 0 && remote.Total > 0:
+		workers(w, "WORKER", own, now, p)
 		fmt.Fprintln(w)
 		queuecmd.PrintRemoteWorkers(w, remote, now, p)
-	case len(s.Workers) > 0:
-		workers(w, s.Workers, now, p)
+	case len(own) > 0:
+		workers(w, "WORKER", own, now, p)
 	case remote.Total > 0 || !s.Build.PHP:
 		queuecmd.PrintRemoteWorkers(w, remote, now, p)
 	default:
@@ -222,9 +223,30 @@ func allWorkers(w io.Writer, s *api.Status, now time.Time, p view.Paint) {
 	if len(remote.Workers) < remote.Total {
 		p.Line(w, view.Dim, `"pogod queue workers" lists all of them`)
 	}
+	otherProcesses(w, others, now, p)
 }
 
-func workers(w io.Writer, list []api.Worker, now time.Time, p view.Paint) {
+// splitWorkers tells the workers that take the application's jobs from the others.
+func splitWorkers(all []api.Worker) (own, others []api.Worker) {
+	for _, k := range all {
+		if k.IsBuiltIn() || k.IsSweeper() {
+			others = append(others, k)
+		} else {
+			own = append(own, k)
+		}
+	}
+	return own, others
+}
+
+// otherProcesses prints those of schedules, the sweeper, notices and webhooks, after an empty line.
+func otherProcesses(w io.Writer, list []api.Worker, now time.Time, p view.Paint) {
+	if len(list) > 0 {
+		fmt.Fprintln(w)
+		workers(w, "OTHER", list, now, p)
+	}
+}
+
+func workers(w io.Writer, heading string, list []api.Worker, now time.Time, p view.Paint) {
 	var rows [][]view.Cell
 	for _, k := range list {
 		rows = append(rows, []view.Cell{
@@ -233,7 +255,7 @@ func workers(w io.Writer, list []api.Worker, now time.Time, p view.Paint) {
 			view.Count(k.Restarts, view.Yellow),
 		})
 	}
-	view.Table(w, p, []string{"WORKER", "SCRIPT", "QUEUES", ">PROCESSES", ">WAITING", ">RUNNING", ">RESTARTS"}, rows)
+	view.Table(w, p, []string{heading, "SCRIPT", "QUEUES", ">PROCESSES", ">WAITING", ">RUNNING", ">RESTARTS"}, rows)
 
 	for _, k := range list {
 		lastError(w, terminal.Line(k.Name)+" failed", k.LastError, k.LastErrorAt, now, p)
