@@ -47,7 +47,7 @@ func testPauseSurvivesAKill(t *testing.T, n *harness.Node) *harness.Caller {
 		t.Errorf("%+v", d)
 	}
 
-	if out := n.Done("show", harness.QueueNow); !strings.Contains(out, "now (paused: no job is delivered)") ||
+	if out := n.Done("show", harness.QueueNow); !strings.Contains(out, "now (paused: no job starts)") ||
 		!strings.Contains(out, "1 ready") {
 		t.Error(out)
 	}

@@ -36,7 +36,7 @@ func (as *Attempts) End(
 	case a.unheard || a.verdict.open != nil:
 		as.rememberUnheard(a)
 	case !asked && cause != command.Unstarted:
-		output = a.printed.text()
+		output = a.printed.textFor(reason)
 	}
 	as.mu.Unlock()
 

@@ -2,6 +2,7 @@ package client
 
 import (
 	"pogod/internal/cut"
+	"pogod/queue"
 )
 
 // MaxOutput is how many bytes from the end of an attempt's output are kept with its job. They travel
@@ -32,6 +33,15 @@ func (t *tail) text() string {
 		return ""
 	}
 	return cut.LastValid(string(t.b), MaxOutput)
+}
+
+// textFor is text for an attempt that ends with that reason. If it has none, the end of its output may say what went
+// wrong, and nothing may displace that.
+func (t *tail) textFor(reason string) string {
+	if reason == "" {
+		return t.text()
+	}
+	return cut.LastValid(queue.KeepingFailedStep(string(t.b)), MaxOutput)
 }
 
 // Printed receives output of the attempt with that lease. The output is stored with the job when

@@ -98,3 +98,38 @@ func TestOutputIsBounded(t *testing.T) {
 		}
 	}
 }
+
+// The history keeps only the last KiB of an output, and a stack trace follows the line that names the step.
+func TestAnAttemptKeepsItsFailedStep(t *testing.T) {
+	t.Parallel()
+	const thrown = `step "buy "label"" has thrown App\Declined, and is not finished` + "\n"
+	earlier := strings.Replace(thrown, "buy", "sell", 1)
+	trace := strings.Repeat("#1 a frame\n", 200)
+
+	for _, c := range []struct {
+		name, output, reason, step string
+		grows                      bool
+	}{
+		{name: "at the end", output: trace + earlier + thrown, reason: "no", step: `buy "label"`},
+		{name: "before a trace", output: thrown + trace, reason: "no", step: `buy "label"`, grows: true},
+		{name: "the output is the reason", output: thrown + trace},
+		{name: "no step", output: trace, reason: "no"},
+	} {
+		for _, byHandler := range []bool{true, false} {
+			q, n, session := queuetest.NewClient(t, queue.Definition{MaxAttempts: 1})
+			d := n.Deliver(session)
+			q.Begin(d, nil)
+			q.Printed(d.Lease, c.output)
+			if byHandler {
+				queuetest.Want(t, "fail", q.Fail(t.Context(), "q", d.ID(), c.reason), nil)
+			}
+			_, err := q.End(t.Context(), d, command.Broke, c.reason)
+			queuetest.Want(t, "end", err, nil)
+
+			job := n.Machine.Failed("q", 1)[0]
+			if got := job.History[0].FailedStep(); got != c.step || (job.Output != c.output) != c.grows {
+				t.Errorf("%s: the step is %q, and %d bytes became %d", c.name, got, len(c.output), len(job.Output))
+			}
+		}
+	}
+}

@@ -180,7 +180,7 @@ func (a *attempt) adopt(cmd *command.Command, keepsCompleted bool) {
 		cmd.Moves = max(cmd.Moves, len(a.delivery.Payload))
 	}
 	if cmd.Op != command.Ack || keepsCompleted {
-		cmd.Output = a.printed.text()
+		cmd.Output = a.printed.textFor(cmd.Reason)
 	}
 	a.verdict = verdictOf(cmd, a.delivery)
 }

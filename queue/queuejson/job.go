@@ -30,6 +30,9 @@ type JobStatus struct {
 	OriginalID   string     `json:"original_id"`   // the first of its chain of retries
 	PayloadBytes uint64     `json:"payload_bytes"` // a completed job may have kept fewer
 
+	// Those of its attempts that crashed or were interrupted. They do not count against max_attempts.
+	UncountedAttempts uint64 `json:"uncounted_attempts,omitempty"`
+
 	// Only while a remote worker holds it: when the attempt times out, unless the worker touches the job.
 	LeaseEndsAt *time.Time `json:"lease_ends_at,omitempty"`
 
@@ -67,6 +70,9 @@ type AttemptStatus struct {
 	Outcome   string    `json:"outcome"`
 	Reason    string    `json:"reason"`
 	Output    string    `json:"output"`
+
+	// The step that has thrown, as the PHP package names it in the output. A crash or a time-out names none.
+	FailedStep string `json:"failed_step,omitempty"`
 }
 
 // OfJob turns a job of a queue into its JSON.
@@ -79,7 +85,7 @@ func OfJob(j *queue.Job, name string) JobStatus {
 		PushedAt: utc(j.ID.Millis), DueAt: Moment(j.DueAt), EndedAt: Moment(j.EndedAt),
 		ReservedAt: Moment(j.ReservedAt), ReservedBy: j.Node, Worker: j.Worker, Stopping: j.Stopping,
 		Attempts: j.Attempts, Reason: j.Reason, Output: j.Output, History: ofAttempts(j.History), Stopped: j.Stopped,
-		StepCount: j.Kept.Count, Awaits: awaitedBy(j),
+		StepCount: j.Kept.Count, Awaits: awaitedBy(j), UncountedAttempts: j.Attempts - j.Spent(),
 
 		Priority: j.Priority(), Tags: append([]string{}, o.Tags...), ExpiresAt: Moment(j.ExpiresAt()),
 		MaxAttempts: number(o.MaxAttempts), MaxCrashes: number(o.MaxCrashes), Timeout: o.Timeout.Seconds(),
@@ -100,6 +106,7 @@ func ofAttempts(history []queue.Attempt) []AttemptStatus {
 	for _, a := range history {
 		all = append(all, AttemptStatus{
 			a.Number, utc(a.StartedAt), utc(a.EndedAt), a.Node, a.Worker, a.Outcome.String(), a.Reason, a.Output,
+			a.FailedStep(),
 		})
 	}
 	return all
@@ -113,7 +120,7 @@ func JobSize(j *queue.Job) int {
 	n := QuotedSize(j.Payload) + size(j.Reason, j.Output, j.Worker, j.Options().UniqueKey) + size(j.Options().Tags...)
 	n += size(j.Name(), j.Group(), j.PushedBy, j.Awaits.Name)
 	for _, a := range j.History {
-		n += size(a.Reason, a.Output, a.Worker)
+		n += size(a.Reason, a.Output, a.Worker, a.FailedStep())
 	}
 	return n
 }

@@ -122,6 +122,9 @@ type FoundJob struct {
 
 	StepCount uint64             `json:"step_count"`
 	Awaits    *queuejson.Awaited `json:"awaits"` // the sleep or the signal for which it is delayed
+
+	// Those of its attempts that crashed or were interrupted. They do not count against max_attempts.
+	UncountedAttempts uint64 `json:"uncounted_attempts,omitempty"`
 }
 
 // CountedJobs is the answer of one request of a count.

@@ -16,6 +16,7 @@ use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Tests\Support\StepsTestCase;
 use Pogod\Laravel\Tests\Support\Workers;
+use RuntimeException;
 
 /** No way to retry a job does its finished steps again, unless it is asked to. */
 #[Group(Workers::ANY)]
@@ -36,6 +37,19 @@ final class StepsRetryTest extends StepsTestCase
             count($this->jobs('failed')),
             count(app('queue.failer')->all()),
         ]);
+    }
+
+    public function testEachAttemptNamesTheStepThatHasThrown(): void
+    {
+        $this->serve(workers: 1);
+        $handler = static function (Journey $job): void {
+            $job->step('charge', static fn () => throw new RuntimeException('declined'));
+        };
+        dispatch(new Journey($handler, tries: 2));
+
+        $this->project->await('the job has failed', fn () => $this->jobs('failed') !== []);
+        $history = $this->jobs('failed')[0]['history'];
+        $this->assertSame(['charge', 'charge'], array_column($history, 'failed_step'));
     }
 
     public function testRetryIsRefusedWhereOnlyACopyIsPossible(): void

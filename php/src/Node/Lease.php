@@ -80,6 +80,13 @@ final class Lease
         return $code === Code::UNMET || $code === Code::UNAVAILABLE ? null : $code;
     }
 
+    /** Logs a line, which pogod keeps in the attempt's output. Of a remote worker it keeps only the last one. */
+    public function log(string $line): void
+    {
+        error_log($line);
+        $this->remote?->setOutput($line);
+    }
+
     /** @param int $seconds 0: the job's whole time-out */
     public function touch(int $seconds = 0): int
     {

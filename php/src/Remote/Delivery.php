@@ -39,6 +39,9 @@ final class Delivery implements RunningJob
     private readonly Deadline $deadline;
     private ?Verdict $verdict = null;
 
+    /** @var array{output?: string} what a release or a fail sends as the attempt's output */
+    private array $output = [];
+
     /** When it was accepted, or awaitNode() last had an answer. */
     private float $heardAt;
 
@@ -58,6 +61,11 @@ final class Delivery implements RunningJob
     public function origin(): string
     {
         return $this->origin;
+    }
+
+    public function setOutput(string $line): void
+    {
+        $this->output = ['output' => self::cut($line) . "\n"];
     }
 
     /** Any answer to a touch shows that a leader takes changes, also after the lease has ended. */
@@ -88,6 +96,9 @@ final class Delivery implements RunningJob
         }
         if (isset($members['reason'])) {
             $members['reason'] = self::cut($members['reason']);
+        }
+        if ($verb === 'release' || $verb === 'fail') {
+            $members += $this->output;
         }
 
         return Alarm::suspendDuring(
@@ -185,7 +196,8 @@ final class Delivery implements RunningJob
             $reason = $e->getMessage();
         }
         if ($this->verdict === null) {
-            $this->decide(new Verdict('release', ['cause' => $cause, 'reason' => self::cut($reason)]), $call);
+            $members = ['cause' => $cause, 'reason' => self::cut($reason)] + $this->output;
+            $this->decide(new Verdict('release', $members), $call);
         }
     }
 

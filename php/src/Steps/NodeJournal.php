@@ -45,7 +45,8 @@ final class NodeJournal implements Journal
                 $result = $work();
             });
         } catch (Throwable $e) {
-            error_log("$what has thrown " . $e::class . ', and is not finished'); // for the attempt's output
+            // pogod finds the failed step of an attempt by these words.
+            $this->lease->log("$what has thrown " . $e::class . ', and is not finished');
 
             throw $e;
         }

@@ -204,6 +204,17 @@ final class StepsTest extends TestCase
         $this->assertCount(1, $this->jobs('ready', 'failed'));
     }
 
+    public function testFailedAttemptNamesTheStepThatHasThrown(): void
+    {
+        $this->serve();
+        $this->evaluate(<<<'PHP'
+            $send(new Script('$steps->step("charge", fn () => throw new \RuntimeException("declined"));'));
+            PHP);
+
+        $history = $this->awaitJobs(1, 'failed')[0]['history'];
+        $this->assertSame('charge', end($history)['failed_step'] ?? null);
+    }
+
     public function testSkippedCopyStillGoesOnFromItsStep(): void
     {
         if (!Project::hasSymfony7()) {

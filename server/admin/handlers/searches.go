@@ -137,7 +137,7 @@ func foundJob(f search.Found) api.FoundJob {
 		PushedAt: j.PushedAt, DueAt: j.DueAt, ReservedAt: j.ReservedAt, EndedAt: j.EndedAt,
 		Attempts: j.Attempts, MaxAttempts: f.MaxAttempts, Reason: reason.Line(j.Reason), Stopping: j.Stopping,
 		Group: j.Group, WaitsFor: j.WaitsFor, Stopped: j.Stopped, OriginalID: j.OriginalID,
-		StepCount: j.StepCount, Awaits: j.Awaits, Worker: j.Worker,
+		StepCount: j.StepCount, Awaits: j.Awaits, Worker: j.Worker, UncountedAttempts: j.UncountedAttempts,
 	}
 }
 

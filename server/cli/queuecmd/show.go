@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -42,17 +43,17 @@ The counters of --json add up: enqueued = pending + delayed + reserved + acked +
 failed_total + deleted, and failed_total = failed + purged + retried + trimmed. In a queue
 that is older than the last three, they cover only the time since the upgrade.
 
-An attempt is acked, released or failed if its handler settled it that way. Otherwise
+An attempt is acked, released or failed if its handler ended it that way. Otherwise
 its outcome is one of these:
 
-- unsettled: it ended without being settled.
+- unsettled: it ended without an ack, a release or a fail.
 - error: it threw, exited or ran out of memory.
 - timed_out: it ran past its time-out.
 - crashed: it ended its PHP process.
 - interrupted: it lost its node or its script on the command line, or an operator freed
   the job. It is not counted.
-- postponed: its handler put it back, or began a sleep or a wait. It is not counted, and
-  only the last of several is listed.
+- postponed: its handler put it back, or began a sleep or a wait. That spends no
+  attempt, so it has no number. Only the last of several is listed.
 - stopped: the job was deleted while it ran.`,
 		Example: `  pogod queue show mail
   pogod queue show mail --json | jq .pending
@@ -89,7 +90,7 @@ func printQueue(w io.Writer, q *api.Queue, now time.Time, p view.Paint) {
 		name += p.In(view.Yellow, " (not ready)")
 	}
 	if q.Paused || q.HeldUntil != nil {
-		name += p.In(view.Yellow, " ("+whyHeldBack(q, now)+": no job is delivered)")
+		name += p.In(view.Yellow, " ("+whyHeldBack(q, now)+": no job starts)")
 	}
 	label("queue", name)
 
@@ -104,7 +105,7 @@ func printQueue(w io.Writer, q *api.Queue, now time.Time, p view.Paint) {
 	label("now", fmt.Sprintf("%s, %d delayed, %d reserved, %s", ready, q.Delayed, q.Reserved, failed))
 	limitLines(label, q, now)
 
-	label("so far", fmt.Sprintf("%d pushed, %d delivered, %d acked, %d released, %d failed",
+	label("so far", fmt.Sprintf("%d pushed, %d reserved, %d acked, %d released, %d failed",
 		q.Enqueued, q.ReservedTotal, q.Acked, q.Released, q.FailedTotal))
 	if q.Postponed > 0 {
 		label("", fmt.Sprintf("%d postponed", q.Postponed))
@@ -219,7 +220,7 @@ func printJob(w io.Writer, job *api.JobWithTrail, now time.Time, p view.Paint) {
 	label("reason", j.Reason)
 	label("output", j.Output)
 
-	if len(job.Steps) > 0 {
+	if hasTimeLine(job) {
 		printTimeLine(w, job, now, p)
 		return
 	}
@@ -234,11 +235,21 @@ func printJob(w io.Writer, job *api.JobWithTrail, now time.Time, p view.Paint) {
 	}
 }
 
+// hasTimeLine reports whether a job has steps. If its first one has thrown, only an attempt tells of that.
+func hasTimeLine(job *api.JobWithTrail) bool {
+	namesStep := func(a queuejson.AttemptStatus) bool { return a.FailedStep != "" }
+	return len(job.Steps) > 0 || slices.ContainsFunc(job.History, namesStep)
+}
+
 var attemptColumns = []string{">ATTEMPT", ">STARTED", ">TOOK", "NODE", "WORKER", "OUTCOME", "REASON", "LAST LINE"}
 
 func attemptRow(a *queuejson.AttemptStatus, now time.Time) []view.Cell {
+	number := view.Count(a.Attempt, "")
+	if wasPostponed(a) {
+		number = view.Plain("-")
+	}
 	return []view.Cell{
-		view.Count(a.Attempt, ""), view.Plain(view.Age(now, &a.StartedAt) + " ago"),
+		number, view.Plain(view.Age(now, &a.StartedAt) + " ago"),
 		view.Plain(a.EndedAt.Sub(a.StartedAt).String()),
 		view.Plain(view.Dash(a.Node)), view.Plain(a.Worker), view.Plain(a.Outcome), view.Excerpt(a.Reason, 50),
 		view.Excerpt(view.LastLine(a.Output), 40),

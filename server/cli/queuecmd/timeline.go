@@ -83,15 +83,28 @@ func (l *timeLine) addAttempts(attempts []queuejson.AttemptStatus, whose string)
 		took := a.EndedAt.Sub(a.StartedAt)
 		details := []string{fmt.Sprintf("%s after %s, node %s, worker %s", a.Outcome, took, view.Dash(a.Node),
 			view.Dash(a.Worker))}
+		if a.FailedStep != "" {
+			details = append(details, "step "+quotedName(a.FailedStep)+" has thrown")
+		}
 		if a.Reason != "" {
 			details = append(details, terminal.Cut(terminal.Line(a.Reason), resultWidth))
 		}
-		if last := view.LastLine(a.Output); last != "" {
+		if last := view.LastLine(a.Output); last != "" && a.FailedStep == "" {
 			details = append(details, "last line: "+terminal.Cut(terminal.Line(last), resultWidth))
 		}
-		l.add(a.EndedAt, a.Attempt, fmt.Sprintf("attempt %d%s", a.Attempt, whose), details...)
+		l.add(a.EndedAt, a.Attempt, titleOf(&a, whose), details...)
 	}
 }
+
+// titleOf numbers only an attempt that was spent. The next one would have the same number.
+func titleOf(a *queuejson.AttemptStatus, whose string) string {
+	if wasPostponed(a) {
+		return "no attempt" + whose + " spent"
+	}
+	return fmt.Sprintf("attempt %d%s", a.Attempt, whose)
+}
+
+func wasPostponed(a *queuejson.AttemptStatus) bool { return a.Outcome == queue.Postponed.String() }
 
 func (l *timeLine) rows() (rows [][]view.Cell) {
 	slices.SortStableFunc(l.events, func(a, b jobEvent) int {

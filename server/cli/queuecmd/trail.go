@@ -103,7 +103,7 @@ func earlierJobs(w io.Writer, j *api.JobWithTrail, now time.Time, p view.Paint) 
 	if j.TrailOmitted > 0 {
 		p.Line(w, view.Dim, "%s before these: not kept", view.Counted(j.TrailOmitted, "job"))
 	}
-	if len(attempts) > 0 && len(j.Steps) == 0 { // otherwise the time line has them
+	if len(attempts) > 0 && !hasTimeLine(j) { // otherwise the time line has them
 		fmt.Fprintln(w)
 		view.Table(w, p, append([]string{"EARLIER JOB"}, attemptColumns...), attempts)
 	}

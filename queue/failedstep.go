@@ -1,0 +1,52 @@
+package queue
+
+import "strings"
+
+// The node does not know which step is at work. When one throws, the PHP package prints a line that names it:
+//
+//	step "charge" has thrown RuntimeException, and is not finished
+const (
+	beforeStepName = `step "`
+	afterStepName  = `" has thrown `
+	stepLineEnd    = ", and is not finished"
+)
+
+// failedStepIn returns the last such line of an output, and the name in it. Both are "" if it has none.
+func failedStepIn(output string) (line, name string) {
+	for text := range strings.Lines(output) {
+		text = strings.TrimSuffix(text, "\n")
+		if !strings.HasSuffix(text, stepLineEnd) {
+			continue
+		}
+
+		_, rest, _ := strings.Cut(text, beforeStepName) // the job may have left its own line open
+		if end := strings.LastIndex(rest, afterStepName); end > 0 {
+			line, name = beforeStepName+rest, rest[:end]
+		}
+	}
+	return line, name
+}
+
+// FailedStep returns the name of the step that has last thrown in the attempt, or "" if none is known to have. It is
+// also "" if the handler went on to an ack, a sleep or a wait.
+func (a *Attempt) FailedStep() string {
+	if a.Outcome == Acked || a.Outcome == Postponed {
+		return ""
+	}
+	_, name := failedStepIn(a.Output)
+	return name
+}
+
+// KeepingFailedStep returns an output whose end still names the step that has thrown. A job's history keeps only that
+// end, and a stack trace may fill it. Then the step's line is repeated.
+func KeepingFailedStep(output string) string {
+	if len(output) <= keptText {
+		return output
+	}
+
+	line, _ := failedStepIn(output)
+	if strings.Contains(output[len(output)-keptText:], line) {
+		return output
+	}
+	return strings.TrimSuffix(output, "\n") + "\n" + line + "\n"
+}
