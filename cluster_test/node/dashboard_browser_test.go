@@ -82,6 +82,7 @@ func TestBrowserViews(t *testing.T) {
 	s := newDashboardSite(t, "[queue]\nmax_attempts = 2\nbackoff = []\nvisibility_timeout = \"1h\"\n[queue."+long+"]\n"+
 		fmt.Sprintf("[queue.%q]\nconcurrency = 1\ngroup_rate = '100/m burst 20'\n", limited)+
 		dashboardWorker(t, worker, queue, limited)+"max_processes = 5\n"+
+		"[[daemon]]\nname = 'ssr'\ncommand = 'exit 3'\n"+
 		withApp+"ping = '1h'\n"+ // the test's socket answers none
 		harness.Schedule(schedule, fmt.Sprintf("cron = '0 3 * * *'\nqueue = %q\npayload = %q\ntags = [%q]",
 			queue, asJSON(t, plan{"print": output, "fail": reason}), tag))+
@@ -127,11 +128,11 @@ func TestBrowserViews(t *testing.T) {
 	}))
 
 	args := slices.Concat(
-		view("#/", reason, script("outbox"), script("sweeper"), script("refusal")),
+		view("#/", "Daemon ssr keeps failing", reason, script("outbox"), script("sweeper"), script("refusal")),
 		view("#/queues", queue, long, "Concurrency limit"),
 		view("#/queue?"+query("name", queue), queue, reason),
 		view("#/queue?"+query("name", limited), group, long, "Held for", "100/m burst 20", "Reached"),
-		view("#/job?"+query("queue", limited, "id", postponed), group, "was postponed", "Waits for the"),
+		view("#/job?"+query("queue", limited, "id", postponed), group, "spent no attempt", "Waits for the"),
 		view("#/jobs", group, name, queue, reason),
 		view("#/jobs?"+query("queue", queue, "state", "failed", "name", name, "tag", tag, "q", payload[:20]), name),
 		view("#/jobs?state=delayed", name),
@@ -150,7 +151,7 @@ func TestBrowserViews(t *testing.T) {
 		view("#/locks", script("lock"), name, node, "Job without overlapping", "with its job", "Still runs",
 			long+long, script("owner"), "in 2 h"),
 		view("#/locks?"+query("prefix", markup("nothing")), "No lock name"),
-		view("#/workers", worker, name, "2 to 5 processes", "Least 2", "Most 5"),
+		view("#/workers", "Daemon ssr keeps failing", worker, name, "2 to 5 processes", "Least 2", "Most 5"),
 		view("#/channels", long),
 		view("#/cluster", node),
 		view("#/batches"),

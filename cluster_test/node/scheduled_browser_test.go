@@ -35,8 +35,8 @@ func TestBrowserFindsAFailingScheduledTask(t *testing.T) {
 	}
 
 	inBrowser(t, "views", s.dashboardURL(), slices.Concat(
-		view("#/", name+"” is failing", problem, "has stayed out"),
-		view("#/schedules", "2 tasks in trouble", name, problem, "Stayed out"),
+		view("#/", name+"” is failing", problem, "is overdue"),
+		view("#/schedules", "2 tasks in trouble", name, problem, "Overdue"),
 		view("#/scheduled-task?id="+scheduled.ID("app", "a"), problem, output, script("skip")),
 	)...)
 	inBrowser(t, "scheduled", s.dashboardURL(), "--task", name, "--reason", output)

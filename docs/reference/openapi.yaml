@@ -3867,6 +3867,9 @@ components:
       properties:
         attempt: {type: integer}
         ended_at: {format: date-time, type: string}
+        failed_step:
+          description: The step that has thrown, as the PHP package names it in the output. A crash or a time-out names none.
+          type: string
         node: {description: '"" for a remote worker', type: string}
         outcome: {type: string}
         output: {type: string}
@@ -4350,6 +4353,9 @@ components:
         tags:
           items: {type: string}
           type: array
+        uncounted_attempts:
+          description: Those of its attempts that crashed or were interrupted. They do not count against max_attempts.
+          type: integer
         waits_for:
           description: why a ready job may not start. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
           type: string
@@ -4419,7 +4425,7 @@ components:
         done: {description: acked jobs, type: integer}
         failed: {description: jobs that failed or expired, type: integer}
         name: {type: string}
-        postponed: {description: deliveries that spent no attempt, type: integer}
+        postponed: {description: 'postponements, sleeps and waits: they spend no attempt', type: integer}
         pushed: {description: new jobs and retries of failed ones, type: integer}
         queue: {description: empty for a name, type: string}
         released: {description: attempts that ended without ack or fail, type: integer}
@@ -4449,7 +4455,7 @@ components:
           items: {$ref: '#/components/schemas/HistoryRow'}
           type: array
         seconds: {description: of the range that the node has recorded, type: integer}
-        total: {$ref: '#/components/schemas/HistoryRow'}
+        total: {$ref: '#/components/schemas/HistoryRow', description: 'without dead letters, notices and webhooks'}
       required: [seconds, total, other, rows]
       type: object
     Host:
@@ -4578,6 +4584,9 @@ components:
           items: {$ref: '#/components/schemas/EarlierJob'}
           type: array
         trail_omitted: {description: 'Jobs before those, which are no longer kept.', type: integer}
+        uncounted_attempts:
+          description: Those of its attempts that crashed or were interrupted. They do not count against max_attempts.
+          type: integer
         unique_for: {description: seconds, type: number}
         unique_key: {type: string}
         waits_for:
@@ -5545,7 +5554,7 @@ components:
           items: {$ref: '#/components/schemas/Mark'}
           type: array
         postponed:
-          description: deliveries that spent no attempt
+          description: 'postponements, sleeps and waits: they spend no attempt'
           items:
             type: [integer, "null"]
           type: array
@@ -6392,9 +6401,7 @@ components:
         skipped: {description: 'slots without a job, for overlap or a unique key', type: integer}
         tasks: {description: the scheduled tasks that its runs have reported, type: integer}
         timezone: {type: string}
-        troubled_tasks:
-          description: those of them that fail or have stayed out; 0 while it is paused
-          type: integer
+        troubled_tasks: {description: those of them that fail or are overdue; 0 while it is paused, type: integer}
         uncomputable: {description: 'why this node cannot compute its slots; "": it can', type: string}
       required: [name, cron, every, at, timezone, queue, paused, next_at, refused, fired, missed, last_slot, last_fired_at, last_job, late_ms, last_missed_at, missed_reason, id, jitter_ms, skipped, failed, failing_since, last_run, uncomputable, backfill_from, tasks, troubled_tasks]
       type: object
@@ -6457,7 +6464,7 @@ components:
           format: date-time
           type: [string, "null"]
         stayed_out_at:
-          description: 'it was due then, and has had no run and no skip; null: it has'
+          description: 'it is overdue: it was due then, and was neither run nor skipped'
           format: date-time
           type: [string, "null"]
       required: [id, schedule, name, detail, rule, paused, next_at, failing_since, problem, stayed_out_at, runs, failed, last_run, skipped_at, skip_reason]
@@ -6477,7 +6484,7 @@ components:
           description: the cluster has 10,000 tasks, and leaves out any further ones
           type: boolean
         tasks:
-          description: those that fail or have stayed out first, then by name
+          description: those that fail or are overdue first, then by name
           items: {$ref: '#/components/schemas/ScheduledTask'}
           type: array
         total: {description: on all pages, type: integer}
@@ -7046,6 +7053,7 @@ components:
         schedule: {description: 'its name, for that kind', type: string}
         script: {description: absolute path, type: string}
         stalled: {description: its script has not asked for a job for 10 s, type: boolean}
+        sweeper: {description: 'it takes no job, but sweeps the outboxes', type: boolean}
         waiting: {description: processes that wait for a job, type: integer}
       required: [name, script, queues, processes, waiting, running, restarts, last_error, last_error_at, stalled, kind, schedule, list]
       type: object

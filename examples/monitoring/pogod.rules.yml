@@ -154,7 +154,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value }} scheduled tasks of {{ $labels.schedule }} fail, or have stayed out"
+          summary: "{{ $value }} scheduled tasks of {{ $labels.schedule }} fail, or are overdue"
           next: "pogod cron tasks"
       - alert: PogodBackupOverdue
         expr: max(pogod_cluster_backup_overdue) == 1

@@ -46,7 +46,7 @@ type ScheduledTask struct {
 
 	FailingSince *time.Time `json:"failing_since"` // null: no run has failed since the last success
 	Problem      string     `json:"problem"`       // the first line of the last error since then
-	StayedOutAt  *time.Time `json:"stayed_out_at"` // it was due then, and has had no run and no skip; null: it has
+	StayedOutAt  *time.Time `json:"stayed_out_at"` // it is overdue: it was due then, and was neither run nor skipped
 
 	Runs       uint64     `json:"runs"`        // that have ended
 	Failed     uint64     `json:"failed"`      // those of them that failed or were cut off
@@ -73,7 +73,7 @@ type TaskRunDetail struct {
 
 // ScheduledTaskList is the answer of ListScheduledTasks.
 type ScheduledTaskList struct {
-	Tasks []ScheduledTask `json:"tasks"` // those that fail or have stayed out first, then by name
+	Tasks []ScheduledTask `json:"tasks"` // those that fail or are overdue first, then by name
 	Total int             `json:"total"` // on all pages
 	Full  bool            `json:"full"`  // the cluster has 10,000 tasks, and leaves out any further ones
 }
@@ -132,7 +132,7 @@ type TaskReported struct {
 	LeftOut int `json:"left_out"` // tasks that found no room, and runs and skips of tasks that are not listed
 }
 
-// TroubledTasks names the scheduled tasks that fail or have stayed out, unless their schedule is paused.
+// TroubledTasks names the scheduled tasks that fail or are overdue, unless their schedule is paused.
 type TroubledTasks struct {
 	First []ScheduledTask `json:"first"` // at most ten, by name
 	Total int             `json:"total"`

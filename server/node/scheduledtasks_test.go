@@ -72,7 +72,7 @@ func TestScheduledTasksAreShownAndOutliveARestart(t *testing.T) {
 	n.awaitTaskNotices(2)
 
 	n.says("cron ls", "app has trouble with 2 of its scheduled tasks")
-	n.says("cron tasks", "stayed out", "failing", "broken", "skipped", "no run yet")
+	n.says("cron tasks", "overdue", "failing", "broken", "skipped", "no run yet")
 	n.says("cron tasks invoices", "1, of which 1 failed", "\n  trace\n", "[2Jtwo\n")
 	n.says("cron tasks Twin", "2 scheduled tasks are called")
 	n.says("cron tasks "+scheduled.ID("app", "c"), "asleep")

@@ -1,7 +1,7 @@
 <?php
 
 // A job with steps. Its payload has a "name" for its first step and its signal. It may ask for "more" steps and a
-// large result, or to "fail" after them.
+// large result, or to "fail" in a step after them.
 
 declare(strict_types=1);
 
@@ -23,9 +23,8 @@ Pogod\Worker::run(function (Pogod\Job $job): void {
         $job->step("page $n", fn () => $n === 1 ? str_repeat('x', 1_000_000) : $n);
     }
     if (isset($plan['fail'])) {
-        pogo_queue_fail($job->queue, $job->id, $plan['fail']);
-
-        return;
+        // The message is longer than what the history keeps of an output.
+        $job->step('label', fn () => throw new RuntimeException(str_pad($plan['fail'], 1100, ' !')));
     }
 
     $job->waitFor($plan['name']);

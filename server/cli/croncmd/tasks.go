@@ -24,7 +24,7 @@ func tasksCommand(con *console.Console) *cobra.Command {
 		Use:   "tasks [TASK]",
 		Short: "List the scheduled tasks of Laravel and Symfony, or show the runs of one",
 		Long: `tasks lists the tasks of Laravel's scheduler and the recurring messages of Symfony's.
-Those that fail or have stayed out come first.
+Those that fail or are overdue come first.
 
 With TASK it shows the last runs of one, and the error and output of the last that has
 failed, or else of the newest. --json has those of all runs. TASK is an id, a name, or a
@@ -155,7 +155,7 @@ func stateOf(t *api.ScheduledTask) view.Cell {
 	case t.FailingSince != nil:
 		return view.Styled("failing", view.Red)
 	case t.StayedOutAt != nil:
-		return view.Styled("stayed out", view.Red)
+		return view.Styled("overdue", view.Red)
 	case t.LastRun != nil && (t.SkippedAt == nil || t.LastRun.EndedAt == nil || t.SkippedAt.Before(t.LastRun.StartedAt)):
 		return outcomeOf(t.LastRun)
 	case t.SkippedAt != nil:
@@ -205,7 +205,7 @@ func printTask(w io.Writer, doc *api.ScheduledTaskHistory, now time.Time, p view
 }
 
 func printFacts(w io.Writer, t *api.ScheduledTask, now time.Time, p view.Paint) {
-	label := view.Labels(w, p, len("stayed out"))
+	label := view.Labels(w, p, len("schedule"))
 	label("task", terminal.Line(t.Name+" ("+t.ID+")"))
 	if t.Detail != "" {
 		label("detail", terminal.Line(t.Detail))
@@ -222,7 +222,7 @@ func printFacts(w io.Writer, t *api.ScheduledTask, now time.Time, p view.Paint) 
 		label("failing", p.In(view.Red, "for "+view.Age(now, t.FailingSince)))
 	}
 	if t.StayedOutAt != nil {
-		label("stayed out", p.In(view.Red, "it was due at "+t.StayedOutAt.Format(time.RFC3339)))
+		label("overdue", p.In(view.Red, "it was due at "+t.StayedOutAt.Format(time.RFC3339)))
 	}
 	if t.SkippedAt != nil {
 		label("skipped", view.Age(now, t.SkippedAt)+" ago: "+terminal.Line(t.SkipReason))

@@ -228,10 +228,10 @@ func (p *patient) queues(ctx context.Context, all []api.Queue, now time.Time) {
 		}
 		switch waits := waited > longWait; {
 		case waits && q.PausedUntil != nil:
-			p.warn(check, "\"pogod queue resume "+q.Queue+"\" delivers them sooner",
+			p.warn(check, "\"pogod queue resume "+q.Queue+"\" lets them start sooner",
 				"it is paused until %s, and %d of its jobs wait", q.PausedUntil.Format(time.RFC3339), q.Pending)
 		case waits && q.Paused:
-			p.warn(check, "\"pogod queue resume "+q.Queue+"\" delivers them again",
+			p.warn(check, "\"pogod queue resume "+q.Queue+"\" lets them start again",
 				"it is paused, and %d of its jobs wait", q.Pending)
 		case waits && q.WaitsFor != "":
 			p.warn(check, "more processes do not help: \"pogod queue show "+q.Queue+"\" shows its limits and holds",

@@ -30,15 +30,15 @@ func ofSchedules(all []api.Schedule) (found []Finding) {
 func troubleOf(s *api.Schedule) (text, advice string) {
 	switch {
 	case s.Paused:
-		return "it is paused, so its slots get no job", `"pogod cron resume ` + s.Name + `" fires it again`
+		return "it is paused, so it starts no run", `"pogod cron resume ` + s.Name + `" fires it again`
 	case s.FailingSince != nil:
 		return "it has been failing since " + s.FailingSince.Format(time.RFC3339),
 			`"pogod cron history ` + s.Name + `" says why`
 	case s.TroubledTasks > 0:
-		return fmt.Sprintf("of its scheduled tasks, %d fail or have stayed out", s.TroubledTasks),
+		return fmt.Sprintf("of its scheduled tasks, %d fail or are overdue", s.TroubledTasks),
 			`"pogod cron tasks" says which`
 	case s.BackfillFrom != nil && isBehind(s):
-		return fmt.Sprintf("it has missed its slot of %s: %s", s.BackfillFrom.Format(time.RFC3339), s.MissedReason),
+		return fmt.Sprintf("it has missed its run of %s: %s", s.BackfillFrom.Format(time.RFC3339), s.MissedReason),
 			`if that work is still needed, run "pogod cron backfill ` + s.Name + ` --missed"`
 	}
 	return "", ""

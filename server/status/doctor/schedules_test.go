@@ -27,12 +27,12 @@ func TestSchedulesThatDoNotRunAreFindings(t *testing.T) {
 	}
 
 	want := []string{
-		`warning, schedule paused: it is paused, so its slots get no job; "pogod cron resume paused" fires it again`,
+		`warning, schedule paused: it is paused, so it starts no run; "pogod cron resume paused" fires it again`,
 		`warning, schedule broken: it has been failing since 1970-01-01T01:00:00Z; ` +
 			`"pogod cron history broken" says why`,
-		`warning, schedule missed: it has missed its slot of 1970-01-01T01:00:00Z: the disk is full; ` +
+		`warning, schedule missed: it has missed its run of 1970-01-01T01:00:00Z: the disk is full; ` +
 			`if that work is still needed, run "pogod cron backfill missed --missed"`,
-		`warning, schedule laravel: of its scheduled tasks, 2 fail or have stayed out; "pogod cron tasks" says which`,
+		`warning, schedule laravel: of its scheduled tasks, 2 fail or are overdue; "pogod cron tasks" says which`,
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got:\n%s", strings.Join(got, "\n"))

@@ -147,7 +147,7 @@ var titles = map[Kind]struct{ one, more string }{
 	Wait:           {"the long wait in queue ", "long waits in more queues"},
 	Failures:       {"the run of failures in queue ", "runs of failures in more queues"},
 	ScheduleFailed: {"the failures of schedule ", "failures of more schedules"},
-	ScheduleMissed: {"the missed slots of schedule ", "missed slots of more schedules"},
+	ScheduleMissed: {"the missed runs of schedule ", "missed runs of more schedules"},
 	StateDiffers:   {"the differing state of node ", "differing states of more nodes"},
 
 	CertificateFailed: {"the trouble with the certificate of ", "troubles with more certificates"},

@@ -264,7 +264,7 @@ func missing(x *cron.Status, now time.Time, again bool) finding {
 		f.missed = x.LastMissed
 	}
 	f.text = func() string {
-		return fmt.Sprintf("Schedule %s has missed its slot of %s UTC: %s.",
+		return fmt.Sprintf("Schedule %s has missed its run of %s UTC: %s.",
 			quoted(x.Name), x.LastMissed.UTC().Format(time.DateTime), x.MissedReason)
 	}
 	return f

@@ -16,7 +16,7 @@ const maxTaskName = 100
 // beforeTaskID is in a subject between the task's name and its id, because several tasks may have one name.
 const beforeTaskID = " #"
 
-// troubledTask finds the trouble of a scheduled task. Failing and staying out are one incident, which lasts until the
+// troubledTask finds the trouble of a scheduled task. Failing and being overdue are one incident, which lasts until the
 // task runs well. The text leaves out the error, which may quote the application's data.
 func troubledTask(t *scheduled.Status, now time.Time) finding {
 	name := cut.First(terminal.Line(t.Name), maxTaskName)
@@ -24,7 +24,7 @@ func troubledTask(t *scheduled.Status, now time.Time) finding {
 	since := time.UnixMilli(t.FailingSince)
 	if t.FailingSince == 0 {
 		since = time.UnixMilli(t.StayedOut)
-		what = fmt.Sprintf("was due at %s UTC, and has not run", since.UTC().Format(time.DateTime))
+		what = fmt.Sprintf("is overdue: it was due at %s UTC, and has not run", since.UTC().Format(time.DateTime))
 	}
 
 	return finding{

@@ -30,7 +30,7 @@ func TestTheTroubleOfAScheduledTask(t *testing.T) {
 	w.restart()
 	w.hears(5 * minute)
 	open := w.nodes[0].Open()
-	if !strings.HasSuffix(open[0].Text, "was due at 2027-01-15 08:00:00 UTC, and has not run.") {
+	if !strings.HasSuffix(open[0].Text, "is overdue: it was due at 2027-01-15 08:00:00 UTC, and has not run.") {
 		t.Error(open)
 	}
 

@@ -14,7 +14,7 @@ export async function figures(visit, { views: [{ view, shows }] }) {
 	let shown, wanted;
 	const agree = async () => {
 		[shown, wanted] = await Promise.all([onPage(visit.page), byAPI(visit)]);
-		return isDeepStrictEqual(shown, wanted) && !wanted.In.startsWith("–");
+		return isDeepStrictEqual(shown, wanted) && !wanted.Pushed.startsWith("–");
 	};
 	if (!(await eventually(agree))) {
 		visit.fault(`the page has ${JSON.stringify(shown)}, and the API ${JSON.stringify(wanted)}`);
@@ -46,11 +46,11 @@ async function byAPI({ page, url }) {
 	const waited = Math.floor((Date.now() - Date.parse(oldest.since)) / 1000);
 
 	return {
-		In: `${aMinute(hour.pushed)}, jobs a minute`,
-		Done: `${aMinute(hour.done)}, jobs a minute`,
+		Pushed: `${aMinute(hour.pushed)}, jobs a minute`,
+		Completed: `${aMinute(hour.done)}, jobs a minute`,
 		Ready: `${jobs.ready}, and ${jobs.delayed} delayed`,
 		"Oldest wait": `${span(waited)}, in ${oldest.queue}`,
-		Running: `${jobs.reserved}, on ${processes.total} processes`,
+		Reserved: `${jobs.reserved}, on ${processes.total} processes`,
 		Failed: `${jobs.failed}, ${aMinute(hour.failed)} more a minute`,
 		Pages: `${pages.requests}, in the last 5 minutes`,
 		"Failed pages": `${pages.failed}, ${Math.floor((100 * pages.failed) / pages.requests)}% of them`,

@@ -45,7 +45,7 @@ async function withOlderNode(visit, view) {
 	});
 
 	await visit.open(view);
-	assert.deepEqual(await titlesOf(page), ["Pushed", "Attempt 1 was postponed", "Due"]);
+	assert.deepEqual(await titlesOf(page), ["Pushed", "Postponed", "Due"]);
 	assert.equal(await button(page, "Send a signal…").count(), 0);
 	await page.unrouteAll({ behavior: "ignoreErrors" });
 }
@@ -78,7 +78,7 @@ async function signalAndWake(visit, view) {
 		"Step receipts",
 		"Signal early",
 		"Signal ",
-		"Attempt 1 went to sleep",
+		"Went to sleep",
 		"Sleeps at nap",
 	]);
 
@@ -122,7 +122,9 @@ async function retryInBothWays(visit, resumed, restarted) {
 	await checkWithAxe(visit);
 	await choose(page, button(dialog, "Retry"));
 	await page.getByRole("heading", { name: "Retried" }).waitFor();
-	assert.deepEqual((await titlesOf(page)).slice(2, 6), ["Step receipts", "Attempt 1 failed", "Given up", "Retried"]);
+	const titles = (await titlesOf(page)).slice(2, 6);
+	assert.deepEqual(titles, ["Step receipts", "Attempt 1 threw an error", "The job failed", "Retried"]);
+	await visit.shows("The step label has thrown.");
 
 	await visit.open(restarted);
 	await button(page, "Retry…").click();

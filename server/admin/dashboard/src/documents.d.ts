@@ -33,6 +33,7 @@ declare namespace Api {
 	interface Attempt {
 		attempt: number;
 		ended_at: Time;
+		failed_step?: string;
 		node: string;
 		outcome: string;
 		output: string;
@@ -354,6 +355,7 @@ declare namespace Api {
 		stopped: boolean;
 		stopping: boolean;
 		tags: Array<string>;
+		uncounted_attempts?: number;
 		waits_for: string;
 		worker: string;
 	}
@@ -486,6 +488,7 @@ declare namespace Api {
 		timeout?: number;
 		trail?: Array<EarlierJob>;
 		trail_omitted?: number;
+		uncounted_attempts?: number;
 		unique_for?: number;
 		unique_key?: string;
 		waits_for: string;
@@ -1958,6 +1961,7 @@ declare namespace Api {
 		schedule: string;
 		script: string;
 		stalled: boolean;
+		sweeper?: boolean;
 		waiting: number;
 	}
 }

@@ -90,6 +90,8 @@ function member(value, key) {
 	return value?.members?.find(([name]) => name === key)?.[1];
 }
 
+const laravelTries = /^\{"uuid":.{0,1000}?,"maxTries":(\d+),/;
+
 /**
  * The most attempts that a job gets; 0 if nobody here knows of a limit. Laravel counts its tries itself, and gives the
  * node one more, in which the job is only failed.
@@ -97,9 +99,12 @@ function member(value, key) {
  * @returns {number}
  */
 export function mostAttempts({ payload, attempts, max_attempts: most = 0 }) {
-	const tries = /^\{"uuid":.{0,1000}?,"maxTries":(\d+),/.exec(payload)?.[1];
+	const tries = laravelTries.exec(payload)?.[1];
 	return most === Number(tries) + 1 && attempts < most ? most - 1 : most;
 }
+
+/** @param {string} payload @returns {boolean} whether Laravel limits the job's attempts, by its own count */
+export const countsOwnTries = (payload) => laravelTries.test(payload);
 
 /** What Laravel's traits put into every job. */
 const plumbing = new RegExp(

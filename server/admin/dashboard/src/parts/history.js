@@ -109,8 +109,8 @@ export function CountPlots({ history, backlog = true }) {
 
 	const shared = { times: s.times, marks: data.marks, format: amount, tick: compact };
 	const rates = [
-		{ label: "In", colour: "faint", values: s.pushed },
-		{ label: "Done", colour: "accent", values: s.done, filled: true },
+		{ label: "Pushed", colour: "faint", values: s.pushed },
+		{ label: "Completed", colour: "accent", values: s.done, filled: true },
 		{ label: "Failed", colour: "bad", values: s.failed },
 		...(s.postponed.some(Boolean) ? [{ label: "Postponed", colour: "warn", values: s.postponed }] : []),
 	];

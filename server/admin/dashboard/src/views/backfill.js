@@ -1,4 +1,4 @@
-// Missed slots get their own jobs. "Run now" would give a job the present time as its slot.
+// Each missed run gets its own job, with its slot. "Run now" would give a job the present time.
 import { mayOperate, pathOf, send, withQuery } from "../api.js";
 import { moment, plural, unix } from "../format.js";
 import { calmly, usePoll } from "../poll.js";
@@ -13,7 +13,7 @@ export function MissedSlots({ schedule: { name, backfill_from, missed_reason } }
 	const [from, to] = [data?.slots[0], data?.slots.at(-1)];
 	if (!data || !from || !to) return null;
 
-	const slots = plural(data.slots.length, "slot");
+	const runs = plural(data.slots.length, "run");
 	const when = from === to ? `of ${moment(unix(from))}` : `from ${moment(unix(from))} to ${moment(unix(to))}`;
 
 	const act = async () => {
@@ -21,12 +21,12 @@ export function MissedSlots({ schedule: { name, backfill_from, missed_reason } }
 		const { ids } = await send("POST", withQuery(pathOf("schedules", name, "backfill-missed"), { from, to }));
 		return { text: `Pushed ${plural(ids.length, "job")} of ${name}.` };
 	};
-	const ask = [`Back-fill ${slots} of ${name}?`, `Each slot ${when} gets a job, the oldest first.`, "Cancel"];
-	const button = html`<${Action} verb="Back-fill ${slots}" act=${act} ask=${ask} style="primary" />`;
+	const ask = [`Back-fill ${runs} of ${name}?`, `Each run ${when} is pushed now, the oldest first.`, "Cancel"];
+	const button = html`<${Action} verb="Back-fill ${runs}" act=${act} ask=${ask} style="primary" />`;
 
-	return html`<${Card} title="Missed slots" aside=${mayOperate() && button}>
+	return html`<${Card} title="Missed runs" aside=${mayOperate() && button}>
 		<p class="inside">
-			${data.more ? "The first " : ""}${slots} ${when} got no job: ${missed_reason}.${" "}
+			${data.more ? "The first " : ""}${runs} ${when} did not take place: ${missed_reason}.${" "}
 			<span class="muted">Back-fill only if that work is still needed.</span>
 		</p>
 	<//>`;

@@ -21,7 +21,7 @@ function Cancel({ batch: { id, name, cancelled_at, finished_at } }) {
 		await send("POST", pathOf("batches", id, "cancel"));
 		return { text: "Cancelled the batch." };
 	};
-	const ask = [`Cancel the batch ${name || id}?`, "Its jobs are still delivered, and can see that it is cancelled."];
+	const ask = [`Cancel the batch ${name || id}?`, "Its jobs still start, and can see that it is cancelled."];
 
 	return !cancelled_at && !finished_at && html`
 		<${Action} verb="Cancel" of="the batch ${name || id}" style="small" act=${act} ask=${ask} />
@@ -49,9 +49,9 @@ export function Batches({ params }) {
 		{
 			title: "Progress",
 			style: "w11 medium",
-			cell: (b) => html`<progress aria-label="${b.progress}% done" max="100" value=${b.progress}></progress>`,
+			cell: (b) => html`<progress aria-label="Progress" max="100" value=${b.progress}></progress>`,
 		},
-		{ title: "Done", style: "number w8", cell: (b) => `${count(b.total - b.pending)} of ${count(b.total)}` },
+		{ title: "Completed", style: "number w8", cell: (b) => `${count(b.total - b.pending)} of ${count(b.total)}` },
 		{
 			title: "Failed",
 			style: "number w5",

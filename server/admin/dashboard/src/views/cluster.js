@@ -43,13 +43,13 @@ function Standing({ nodes }) {
 		: `All ${nodes.length} nodes are up.`;
 	if (spare < 0 || !nodes.some((node) => node.leader)) {
 		return html`<${Note} tone="bad">
-			<b>${lead}</b> There is no leader, and nothing can change until most voters reach each other.
+			<b>${lead}</b> There is no leader, and nothing can change until most voting nodes reach each other.
 		<//>`;
 	}
 
 	const margin = spare
-		? `${plural(spare, down.length ? "more voter" : "voter")} may fail.`
-		: "It stops if a further voter fails.";
+		? `${plural(spare, down.length ? "more voting node" : "voting node")} may fail.`
+		: "It stops if a further voting node fails.";
 	return html`<${Note} tone=${down.length ? "warn" : "good"}>
 		<b>${lead}</b> ${down.length > 0 && "The cluster goes on. "}${margin}
 	<//>`;
@@ -82,7 +82,7 @@ function Node({ node }) {
 		["Free disk", disk && marked(disk.low_space, bytes(disk.disk_free_bytes))],
 		["Data and log", disk && `${bytes(disk.file_bytes)} and ${bytes(disk.log_bytes)}`],
 		["A sync takes", disk && marked(disk.slow, disk.sync_median_ms ? duration(disk.sync_median_ms / 1000) : none)],
-		["Sockets", report?.hub && count(report.hub.connections)],
+		["WebSockets", report?.hub && count(report.hub.connections)],
 		["Up for", report && age(report.started_at)],
 		["Version", report?.version],
 		["Address", node.address],

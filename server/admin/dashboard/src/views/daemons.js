@@ -3,6 +3,7 @@ import { age, count, none } from "../format.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Note, Text, When } from "../parts/layout.js";
 import { Table } from "../parts/table.js";
+import { titleOf } from "./cluster.js";
 
 /** @type {import("../parts/table.js").Column<Api.Daemon>[]} */
 const columns = [
@@ -19,10 +20,30 @@ export function Daemons({ daemons = [] }) {
 	return daemons.length > 0 && html`<${Card}>
 		<${Table} label="Daemons" columns=${columns} rows=${daemons}
 			id=${(/** @type {Api.Daemon} */ row) => row.name} />
-		${daemons.filter(({ failing }) => failing).map((daemon) => html`
-			<${Note} tone="bad"><b><bdi>${daemon.name}</bdi> keeps failing.</b> Last exit ${lastExit(daemon)}<//>
-			${daemon.last_output && html`<${Text} label="Last output of ${daemon.name}">${daemon.last_output}<//>`}
-		`)}
+	<//>`;
+}
+
+/**
+ * The overview links to the top of the view, so these stand there.
+ * @param {{nodes: Api.NodeView[]}} props
+ * @returns {Drawn}
+ */
+export function FailingDaemons({ nodes }) {
+	return nodes.flatMap((node) => {
+		const where = nodes.length > 1 ? ` on ${titleOf(node)}` : "";
+		const failing = node.report?.daemons?.filter((daemon) => daemon.failing) ?? [];
+		return failing.map((daemon) => html`
+			<${Failing} key="${node.id} ${daemon.name}" daemon=${daemon} where=${where} />
+		`);
+	});
+}
+
+/** @param {{daemon: Api.Daemon, where: string}} props @returns {Drawn} */
+function Failing({ daemon, where }) {
+	const { name, last_output: output } = daemon;
+	return html`<${Card}>
+		<${Note} tone="bad"><b>Daemon <bdi>${name}</bdi> keeps failing${where}.</b> Last exit ${lastExit(daemon)}<//>
+		${output && html`<${Text} label="Last output of ${name}${where}">${output}<//>`}
 	<//>`;
 }
 

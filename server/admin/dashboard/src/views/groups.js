@@ -63,9 +63,9 @@ function GroupTable({ queue, groups }) {
 				href=${to("jobs", { queue, group, state: "ready" })} />`,
 		},
 		{
-			title: "Running",
+			title: "Reserved",
 			style: "number w6 small",
-			cell: ({ group, reserved }) => html`<${CountLink} n=${reserved} label="running in ${group}"
+			cell: ({ group, reserved }) => html`<${CountLink} n=${reserved} label="reserved in ${group}"
 				href=${to("jobs", { queue, group, state: "reserved" })} />`,
 		},
 		mayOperate() && {

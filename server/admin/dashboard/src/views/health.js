@@ -98,7 +98,7 @@ function* ofCluster({ nodes, ready, reason, names }) {
 			tone: "bad",
 			href,
 			text: "The cluster has no leader.",
-			advice: "Nothing can change until most of its voters are up.",
+			advice: "Nothing can change until most of its voting nodes are up.",
 		};
 	} else if (!ready) {
 		yield { tone: "bad", href, text: "This node is not ready.", advice: sentence(reason) };
@@ -142,7 +142,7 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 			tone: "warn",
 			href: to("schedule", { name }),
 			text: `The schedule ${name} is paused.`,
-			advice: "Its slots get no job until you resume it.",
+			advice: "It starts no run until you resume it.",
 		};
 	}
 
@@ -167,7 +167,7 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 		} else if (kind === "schedule_missed") {
 			const href = to(subject ? "schedule" : "schedules", { name: subject });
 			const canFill = subject ? schedules.missed.includes(subject) : schedules.missed.length > 0;
-			const advice = canFill ? "Back-fill it, if that work is still needed." : "It goes on with its next slot.";
+			const advice = canFill ? "Back-fill it, if that work is still needed." : "It goes on with its next run.";
 			yield { ...said, href, advice };
 		}
 	}

@@ -2,8 +2,9 @@
 import { useMemo, useState } from "preact/hooks";
 import { replace, to } from "../address.js";
 import { pathOf } from "../api.js";
+import { attemptsOf, howPostponed, lastFinished } from "../attempts.js";
 import { age, bytes, duration, plural, span, stateNames, unix, withException } from "../format.js";
-import { mostAttempts, parse } from "../payload.js";
+import { parse } from "../payload.js";
 import { calmly, often, seldom, usePoll } from "../poll.js";
 import { inGaps } from "../steps.js";
 import { Event, Origin } from "../parts/event.js";
@@ -15,7 +16,7 @@ import { causeOf } from "../parts/waits.js";
 import { useNodeNames } from "./cluster.js";
 import { JobActions, RunAgain, StateBadge } from "./jobactions.js";
 import { Running } from "./running.js";
-import { Awaits, Steps, Until } from "./steps.js";
+import { Awaits, StepName, Steps, Until } from "./steps.js";
 
 /** A larger job is not fetched every few seconds. */
 const largePayload = 64 << 10;
@@ -96,7 +97,7 @@ function Details({ job }) {
 		`],
 		["Tags", job.tags.length > 0 && html`<div class="tags"><${Tags} tags=${job.tags} /></div>`],
 		["Priority", job.priority],
-		["Attempts", mostAttempts(job) ? `${job.attempts} of ${mostAttempts(job)}` : job.attempts],
+		[job.original_id === job.id ? "Attempts" : "Attempts of this retry", attemptsOf(job)],
 		["At most once", job.at_most_once && "yes"],
 		["Time-out", job.timeout && duration(job.timeout)],
 		["Back-off", job.backoff?.map(duration).join(", ")],
@@ -123,13 +124,12 @@ function Payload({ job: { payload, payload_bytes: size }, kept }) {
 
 /** @type {Map<string, [string, import("../parts/layout.js").Tone]>} */
 const outcomes = new Map([
-	["acked", ["succeeded", "good"]],
+	["acked", ["was acked", "good"]],
 	["failed", ["failed", "bad"]],
 	["error", ["threw an error", "bad"]],
 	["timed_out", ["timed out", "bad"]],
 	["crashed", ["crashed its process", "bad"]],
 	["released", ["was released", "warn"]],
-	["postponed", ["was postponed", "calm"]],
 	["unsettled", ["ended without an ack", "warn"]],
 	["interrupted", ["was interrupted", "warn"]],
 	["stopped", ["was stopped", "warn"]],
@@ -197,7 +197,7 @@ function ownEntries(job, context) {
 	}
 
 	if (state === "failed" && ended) {
-		entries.push([unix(ended), html`<${Event} title="Given up" at=${ended} tone="bad">
+		entries.push([unix(ended), html`<${Event} title="The job failed" at=${ended} tone="bad">
 			${!ownReason && html`<${Reason} text=${job.reason} open />`}
 		<//>`]);
 	}
@@ -223,7 +223,7 @@ function Present({ job, nameOf }) {
 			<p class="muted">
 				for ${age(job.reserved_at ?? job.pushed_at)}, in ${placeOf(job.worker, job.reserved_by, nameOf)}
 			</p>
-			${job.lease_ends_at && html`<p class="muted">Its lease ends <${When} at=${job.lease_ends_at} />.</p>`}
+			${job.lease_ends_at && html`<p class="muted">It times out <${When} at=${job.lease_ends_at} />.</p>`}
 		<//>
 	`;
 }
@@ -269,7 +269,7 @@ function earlierEntries(earlier, context) {
 	}
 
 	if (earlier.outcome === "failed") {
-		entries.push([unix(earlier.ended_at), html`<${Event} title="Given up" at=${earlier.ended_at} tone="bad">
+		entries.push([unix(earlier.ended_at), html`<${Event} title="The job failed" at=${earlier.ended_at} tone="bad">
 			${!saidAlready && html`<${Reason} text=${reason} />`}
 		<//>`]);
 	}
@@ -286,21 +286,32 @@ function Attempt({ attempt: a, after, open, nameOf, steps }) {
 	const { reason, output } = thrown?.reason ? thrown : a;
 	const [ended, tone] = outcomes.get(thrown?.reason ? "error" : a.outcome) ?? [a.outcome, "calm"];
 	const ran = duration(unix(a.ended_at) - unix(a.started_at));
-	const free = a.outcome === "postponed" && ", and does not count";
+	const free = a.outcome === "postponed" && ", and spent no attempt";
+	const title = free ? howPostponed(a, steps) : `Attempt ${a.attempt} ${ended}`;
 
-	const begun = free && steps.find((step) => step.started_at === a.ended_at);
-	const how = begun ? (begun.kind === "sleep" ? "went to sleep" : "began to wait") : ended;
 	// Of attempts that were postponed one after another only the last is kept. The time before it is no wait then.
 	const waited = after && !steps.some((step) => step.started_at) ? unix(a.started_at) - unix(after) : 0;
 
-	return html`<${Event} title="Attempt ${a.attempt} ${how}" at=${steps.length ? a.ended_at : a.started_at}
-			tone=${tone}>
+	return html`<${Event} title=${title} at=${steps.length ? a.ended_at : a.started_at} tone=${tone}>
 		<p class="muted">
 			${waited >= 1 && `began ${span(waited)} later, `}ran ${ran} in ${placeOf(a.worker, a.node, nameOf)}${free}
 		</p>
+		${!free && a.outcome !== "acked" && html`<${HowFar} attempt=${a} steps=${steps} />`}
 		<${Reason} text=${reason} open=${open} />
 		<${Output} text=${output} open=${open} />
 	<//>`;
+}
+
+/**
+ * The step at which an attempt has ended. Only an exception names it: a crash or a time-out does not.
+ * @param {{attempt: Api.Attempt, steps: Api.Step[]}} props
+ * @returns {Drawn}
+ */
+function HowFar({ attempt, steps }) {
+	if (attempt.failed_step) return html`<p>The step <${StepName} name=${attempt.failed_step} /> has thrown.</p>`;
+
+	const last = lastFinished(attempt, steps);
+	return last && html`<p class="muted">The last finished step was <${StepName} name=${last.name} />.</p>`;
 }
 
 /**

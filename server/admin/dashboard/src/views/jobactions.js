@@ -36,7 +36,7 @@ export function RunAgain({ job, onGone }) {
 
 	const effect = stopped
 		? "It starts from the beginning, and repeats what it did before it was stopped."
-		: "It has succeeded, and will do all its work a second time. It also counts again for a batch or a chain.";
+		: "It is completed, and will do all its work a second time. It also counts again for a batch or a chain.";
 	const steps = hasProgress(job) ? " All its steps run again, and push their jobs again. It keeps its signals." : "";
 	return html`<${Action} verb="Run again" act=${act} ask=${[`Run job ${id} again?`, effect + steps, "Cancel"]} />`;
 }

@@ -2,8 +2,9 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { go, here, to, toJob } from "../address.js";
 import { mayOperate, pathOf, problemOf, withQuery } from "../api.js";
+import { attemptsInBrief, attemptsOf } from "../attempts.js";
 import { count, headline, plural, sentence, stateNames } from "../format.js";
-import { mostAttempts, summary } from "../payload.js";
+import { summary } from "../payload.js";
 import { often, seldom, usePoll } from "../poll.js";
 import { waitsForever } from "../steps.js";
 import { html } from "../parts/html.js";
@@ -147,7 +148,7 @@ function Results({ results, state = "", narrowed }) {
 		{
 			title: "Attempts",
 			style: "number w6 large muted",
-			cell: (job) => (mostAttempts(job) ? `${job.attempts}/${mostAttempts(job)}` : job.attempts),
+			cell: (job) => html`<span title=${attemptsOf(job)}>${attemptsInBrief(job)}</span>`,
 		},
 		{
 			title: timeTitles.get(state) ?? "When",
@@ -219,12 +220,12 @@ function About({ job, withState }) {
 }
 
 const whenEmpty = new Map([
-	["ready", ["No job is waiting", "Each job has found a free process."]],
+	["ready", ["No job is ready", "Each job has found a free process."]],
 	[
 		"delayed",
 		["No job is delayed", "Jobs show here while they wait for their time, their next attempt or a signal."],
 	],
-	["reserved", ["No job is running", "This list follows the workers, and fills when they have work."]],
+	["reserved", ["No job is reserved", "A job shows here while a worker runs it."]],
 	["failed", ["No failed jobs", "A job that has used up its attempts is kept here, until you retry or delete it."]],
 	["completed", ["No completed jobs", "Each queue keeps its latest ones: max_completed says how many."]],
 ]);

@@ -66,7 +66,7 @@ export function Names({ params, overview }) {
 						: html`<span class="muted">Unnamed in </span>${row.queue}`}
 				</a>`,
 		},
-		{ title: "Done", order: "done", style: "number w6", cell: (row) => count(row.done) },
+		{ title: "Completed", order: "done", style: "number w7", cell: (row) => count(row.done) },
 		{ title: "A minute", style: "number w6 large", cell: (row) => rate(row, seconds) },
 		{
 			title: "Failed",
@@ -120,7 +120,7 @@ export function OneName({ params }) {
 			<${RangeChoice} range=${range} />
 		<//>
 		<div class="figures">
-			<${Figure} label="Done" value=${row ? count(row.done) : none}
+			<${Figure} label="Completed" value=${row ? count(row.done) : none}
 				note="${row && data ? rate(row, data.seconds) : 0} a minute"
 				href=${to("jobs", { state: "completed", ...filter })} />
 			<${Figure} label="Failed" value=${row ? count(row.failed) : none}

@@ -23,22 +23,21 @@ export function Overview({ params, overview }) {
 	const queues = usePoll("queues?order=load&limit=6", often * 2);
 	const reasons = useReasons({});
 	const { jobs, oldest } = overview;
-	const processes = overview.processes.total + countRemote(overview);
 
 	return html`<${Heading} title="Overview"><${RangeChoice} range=${range} /><//>
 		<${Health} overview=${overview} />
 		<div class="figures">
-			<${Figure} label="In" value=${amount(lastMinute(hour, "pushed"))}
+			<${Figure} label="Pushed" value=${amount(lastMinute(hour, "pushed"))}
 				note="jobs a minute" href=${to("names")} />
-			<${Figure} label="Done" value=${amount(lastMinute(hour, "done"))}
+			<${Figure} label="Completed" value=${amount(lastMinute(hour, "done"))}
 				note="jobs a minute" href=${to("jobs", { state: "completed" })} />
 			<${Figure} label="Ready" value=${count(jobs.ready)}
 				note="and ${count(jobs.delayed)} delayed" href=${to("jobs", { state: "ready" })} />
 			<${Figure} label="Oldest wait" value=${oldest ? age(oldest.since) : none}
 				note=${oldest ? `in ${oldest.queue}` : jobs.ready ? "all are paused or parked" : "no job waits"}
 				href=${oldest ? to("queue", { name: oldest.queue }) : to("queues")} />
-			<${Figure} label="Running" value=${count(jobs.reserved)}
-				note="on ${plural(processes, "process", "processes")}" href=${to("workers")} />
+			<${Figure} label="Reserved" value=${count(jobs.reserved)}
+				note="on ${takersOf(overview)}" href=${to("workers")} />
 			<${Figure} label="Failed" value=${count(jobs.failed)} tone=${jobs.failed ? "bad" : undefined}
 				note="${amount(lastMinute(hour, "failed"))} more a minute" href=${to("jobs", { state: "failed" })} />
 		</div>
@@ -56,4 +55,12 @@ export function Overview({ params, overview }) {
 			<//>
 		</div>
 		<${TimePlots} history=${history} />`;
+}
+
+/** @param {Api.Overview} overview @returns {string} what can take a job */
+function takersOf(overview) {
+	const own = plural(overview.processes.total, "process", "processes");
+	const remote = countRemote(overview);
+	if (remote === 0) return own;
+	return overview.processes.total > 0 ? `${own}, ${count(remote)} remote` : plural(remote, "remote worker");
 }

@@ -114,14 +114,14 @@ export function QueueTable({ queues, unserved, hour, brief }) {
 		},
 		jobs("Ready", "ready", ""),
 		!brief && jobs("Delayed", "delayed", "medium"),
-		!brief && jobs("Running", "reserved", "medium"),
+		!brief && jobs("Reserved", "reserved", "medium"),
 		jobs("Failed", "failed", ""),
 		{
 			title: "Oldest wait",
 			style: "number w7 small",
 			cell: (q) => (q.waiting_since ? age(q.waiting_since) : html`<span class="faint">${none}</span>`),
 		},
-		!brief && { title: "Done a minute", style: "number w8 large", cell: rate },
+		!brief && { title: "Completed/min", style: "number w8 large", cell: rate },
 		!brief && {
 			title: "Run p95",
 			style: "number w7 large",
@@ -170,7 +170,7 @@ export function OneQueue({ params, overview }) {
 			<${Figure} label="Oldest wait" value=${data.waiting_since ? age(data.waiting_since) : none}
 				note="of those" />
 			<${Figure} label="Delayed" ...${jobs("delayed")} note="are not due yet" />
-			<${Figure} label="Running" ...${jobs("reserved")} note="now" />
+			<${Figure} label="Reserved" ...${jobs("reserved")} note="by workers" />
 			<${Figure} label="Failed" ...${jobs("failed")} note="wait for you"
 				tone=${data.failed ? "bad" : undefined} />
 			<${Figure} label="Completed" ...${jobs("completed")} note="are kept" />

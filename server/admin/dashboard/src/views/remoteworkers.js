@@ -49,7 +49,7 @@ function WorkerTable({ workers }) {
 		{ title: "Job", cell: (row) => html`<${Work} ...${row} />` },
 		{ title: "Running", style: "number w6 small", cell: ({ job }) => job && age(job.since) },
 		{
-			title: "Lease ends",
+			title: "Times out",
 			style: "number w8 medium",
 			cell: ({ job }) => job && html`<${When} at=${job.lease_ends_at} />`,
 		},

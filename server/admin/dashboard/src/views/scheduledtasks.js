@@ -25,7 +25,7 @@ const toTask = ({ id }) => to("scheduled-task", { id });
 function TaskBadge({ task }) {
 	if (task.paused) return html`<${Badge} tone="warn">Paused<//>`;
 	if (task.failing_since) return html`<${Badge} tone="bad">Failing<//>`;
-	return task.stayed_out_at && html`<${Badge} tone="bad">Stayed out<//>`;
+	return task.stayed_out_at && html`<${Badge} tone="bad">Overdue<//>`;
 }
 
 /**
@@ -123,7 +123,7 @@ export function OneScheduledTask({ params: { id = "" } }) {
 			<${Forget} task=${task} />
 		<//>
 		${task.stayed_out_at && html`<${Note} tone="bad">
-			<b>It was due at ${moment(unix(task.stayed_out_at))}, and has not run.</b>${" "}
+			<b>It is overdue: it was due at ${moment(unix(task.stayed_out_at))}, and has not run.</b>${" "}
 			<a href=${toSchedule}>The runs of its schedule</a> may show why.
 		<//>`}
 		<div class="job">
@@ -176,7 +176,7 @@ export function* ofScheduledTasks(troubled) {
 	for (const task of first) {
 		const [what, advice] = task.failing_since
 			? ["is failing", task.problem]
-			: ["has stayed out", `It was due ${relative(task.stayed_out_at ?? "")}.`];
+			: ["is overdue", `It was due ${relative(task.stayed_out_at ?? "")}.`];
 		yield { tone: "warn", href: toTask(task), text: `The scheduled task “${task.name}” ${what}.`, advice };
 	}
 

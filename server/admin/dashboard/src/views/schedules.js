@@ -176,7 +176,7 @@ export function OneSchedule({ params }) {
 
 	return html`${heading}
 		${(s.refused || s.uncomputable) && html`<${Note} tone="bad">${sentence(s.refused || s.uncomputable)}<//>`}
-		${s.paused && html`<${Note} tone="warn"><b>This schedule is paused.</b> Its slots get no job.<//>`}
+		${s.paused && html`<${Note} tone="warn"><b>This schedule is paused.</b> It starts no run.<//>`}
 		<${MissedSlots} schedule=${s} />
 		${s.tasks > 0 && html`<${ScheduledTasks} schedule=${name} params=${params} />`}
 		<div class="job">

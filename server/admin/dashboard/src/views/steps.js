@@ -17,7 +17,7 @@ const shortResult = 100;
 const longResult = 4096;
 
 /** @param {{name: string}} props @returns {Drawn} */
-function StepName({ name }) {
+export function StepName({ name }) {
 	return html`<bdi class="step-name">${name}</bdi>`;
 }
 

@@ -7,7 +7,7 @@ import { html } from "../parts/html.js";
 import { Badge, Card, Empty, Heading, Match, Missing, Name, Note, When } from "../parts/layout.js";
 import { Table } from "../parts/table.js";
 import { titleOf } from "./cluster.js";
-import { Daemons } from "./daemons.js";
+import { Daemons, FailingDaemons } from "./daemons.js";
 import { countRemote, RemoteWorkers } from "./remoteworkers.js";
 import { ProcessPlots, scales, scalingOf } from "./scaling.js";
 
@@ -25,6 +25,7 @@ export function Workers({ params, overview }) {
 			${withRemote && html`<${Match} label="Find a remote worker" value=${params.match} />`}
 			${scaling.length > 0 && html`<${RangeChoice} range=${range} />`}
 		<//>
+		${nodes && html`<${FailingDaemons} nodes=${nodes} />`}
 		${withRemote && html`<${RemoteWorkers} params=${params} />`}
 		${!nodes && html`<${Missing} of=${polled} />`}
 		${shown?.map((node) => html`
@@ -49,10 +50,12 @@ function OfNode({ node, withRemote }) {
 
 	// Those without processes of their own come and go. They share a card, so that the others stay where they are.
 	const steady = report.workers.filter((worker) => worker.processes > 0);
+	const own = steady.filter(takesJobs);
+	const others = steady.filter((worker) => !takesJobs(worker));
 	const passing = report.workers.filter((worker) => worker.processes === 0).flatMap((worker) => worker.list);
 
 	return html`
-		${steady.length === 0 && !withRemote && html`<${Card}>
+		${own.length === 0 && !withRemote && html`<${Card}>
 			<${Empty} title="No workers here">
 				${report.web.mode
 					? html`Add a <code>[[worker]]</code> with a script and its queues to pogod.toml,
@@ -60,15 +63,24 @@ function OfNode({ node, withRemote }) {
 					: html`Start a remote worker, with <code>POGOD_URL</code> and <code>POGOD_TOKEN</code>.`}
 			<//>
 		<//>`}
-		<div class="workers">
-			${steady.map((worker) => html`<${Worker} key=${worker.name} worker=${worker} />`)}
-		</div>
+		<${Cards} workers=${own} />
 		<${Others} report=${report} />
+		<${Cards} workers=${others} />
 		<${Daemons} daemons=${report.daemons} />
-		${passing.length > 0 && html`<${Card} title="Runs of schedules, and workers that pogod has not started">
+		${passing.length > 0 && html`<${Card} title="Runs of schedules, and other processes">
 			<${Processes} label="Other processes" list=${passing} />
 		<//>`}
 	`;
+}
+
+/** @param {Api.WorkerReport} worker @returns {boolean} */
+const takesJobs = ({ kind, sweeper }) => kind !== "schedule" && !sweeper;
+
+/** @param {{workers: Api.WorkerReport[]}} props @returns {Drawn} */
+function Cards({ workers }) {
+	return html`<div class="workers">
+		${workers.map((worker) => html`<${Worker} key=${worker.name} worker=${worker} />`)}
+	</div>`;
 }
 
 const stateWords = new Map([
@@ -110,17 +122,13 @@ function Processes({ label, list }) {
 
 /** @param {{worker: Api.WorkerReport}} props @returns {Drawn} */
 function Worker({ worker }) {
-	const title = html`${worker.name} ${worker.stalled && html`<${Badge} tone="bad">Stalled<//>`}`;
+	const name = worker.schedule ? `Schedule ${worker.schedule}` : worker.name;
+	const title = html`${name} ${worker.stalled && html`<${Badge} tone="bad">Stalled<//>`}`;
 	const processes = Math.max(worker.processes, worker.list.length);
 	const bounds = scales(worker) ? ` · ${boundsOf(worker)} processes` : "";
 
 	return html`<${Card} title=${title} aside="${worker.running} of ${processes} busy${bounds}">
-		<div class="tags inside">
-			${worker.queues.slice(0, 12).map((name) => html`<a class="tag" href=${to("queue", { name })}>${name}</a>`)}
-			${worker.queues.length > 12 && html`
-				<span class="muted">and ${plural(worker.queues.length - 12, "more queue")}</span>
-			`}
-		</div>
+		<div class="tags inside"><${Serves} worker=${worker} /></div>
 		<${Processes} label="Processes of ${worker.name}" list=${worker.list} />
 		${worker.last_error && html`
 			<footer class=${worker.stalled ? "stalled" : "last-error"} title=${worker.last_error}>
@@ -128,6 +136,15 @@ function Worker({ worker }) {
 			</footer>
 		`}
 	<//>`;
+}
+
+/** @param {{worker: Api.WorkerReport}} props @returns {Drawn} */
+function Serves({ worker: { schedule, sweeper, queues } }) {
+	if (sweeper) return html`<span class="muted">It sweeps the outbox, and takes no job.</span>`;
+	if (schedule) return html`<a class="tag" href=${to("schedule", { name: schedule })}>Its runs</a>`;
+
+	return html`${queues.slice(0, 12).map((name) => html`<a class="tag" href=${to("queue", { name })}>${name}</a>`)}
+		${queues.length > 12 && html`<span class="muted">and ${plural(queues.length - 12, "more queue")}</span>`}`;
 }
 
 /** @param {Api.Sized} sized @returns {string} */
