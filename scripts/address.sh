@@ -25,5 +25,5 @@ old="${address//./\\.}([^A-Za-z0-9._~/-]|\.?\s|\.?$)"
 mapfile -d '' files < <(git grep -lzE "$old")
 [ ${#files[@]} -gt 0 ] || die "git finds no file that names $address. Run this in a clone"
 
-sed -i -E -e "\,$old,s, +# a placeholder: .*,," -e "s,$old,$new\1,g" "${files[@]}"
+sed -i -E -e "\,$old,s, +# a placeholder: [a-z ]*,," -e "s,$old,$new\1,g" "${files[@]}"
 say "Wrote $new into: ${files[*]}"

@@ -115,7 +115,10 @@ that the file names.
 
 An error is one line on standard error. The exit code is 0 when done, 1 when the node
 refuses or does not answer a change, 2 for a wrong command line, and 3 when no node is
-reachable. Output has colours only on a terminal, and never with NO_COLOR.`,
+reachable. Output has colours only on a terminal, and never with NO_COLOR.
+
+The manual begins at docs/README.md. That is in /usr/share/doc/pogod, or after "make install"
+in /usr/local/share/doc/pogod.`,
 		Example: `  pogod init             prepare this directory
   pogod serve            serve the application in this directory
   pogod status --watch   see its queues and workers at work`,

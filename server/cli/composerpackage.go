@@ -14,9 +14,12 @@ import (
 	"pogod/server/cli/scaffold"
 )
 
+// gitAddress is written by scripts/address.sh.
+const gitAddress = "https://git.example/pogod   # a placeholder: use the address where you found pogod"
+
 const (
 	addArchive     = `composer config repositories.pogod "$(pogod composer-package)"`
-	addGit         = "composer config repositories.pogod vcs URL   # URL is pogod's git address"
+	addGit         = "composer config repositories.pogod vcs " + gitAddress
 	requirePackage = "composer require pogod/pogod:@dev"
 )
 
@@ -48,7 +51,7 @@ package.`,
 func copyPackage(con *console.Console, archives string) error {
 	if archives == "" {
 		return errors.New(`this pogod is not installed, so it has no archive: run "make install", ` +
-			`or use git with "composer config repositories.pogod vcs URL"`)
+			"or use git: " + addGit)
 	}
 
 	file, repository, err := scaffold.CopyArchive(archives, ".")

@@ -20,7 +20,7 @@ func TestComposerPackageRefusesWithoutACopy(t *testing.T) { // not parallel: it 
 		}
 	}
 
-	refuses("vcs URL")
+	refuses("vcs https://")
 	refuses("in the directory of your application", "--from", ".")
 
 	err := errors.Join(os.WriteFile("composer.json", nil, 0o600), os.WriteFile("pogod-pogod-1.tar.gz", nil, 0o600))

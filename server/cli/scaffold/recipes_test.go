@@ -19,15 +19,17 @@ import (
 // users is an htpasswd file.
 const users = "ann:{SHA}W6ph5Mm5Pz8GgiULbPgzG37mj9g=\n"
 
-// guideBlocks returns the TOML of the guide.
+// guideBlocks returns the TOML of the guides.
 func guideBlocks(t *testing.T) (all []string) {
 	t.Helper()
-	guide, err := os.ReadFile("../../../docs/recipes.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, m := range regexp.MustCompile("(?s)```toml\n(.*?)```").FindAllStringSubmatch(string(guide), -1) {
-		all = append(all, m[1])
+	for _, page := range []string{"../../../docs/recipes.md", "../../../docs/several-applications.md"} {
+		guide, err := os.ReadFile(page)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range regexp.MustCompile("(?s)```toml\n(.*?)```").FindAllStringSubmatch(string(guide), -1) {
+			all = append(all, m[1])
+		}
 	}
 	return all
 }
