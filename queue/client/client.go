@@ -1,8 +1,6 @@
 package client
 
 import (
-	"context"
-
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/queue/search"
@@ -37,17 +35,13 @@ func New(p Proposer, r Reader) *Client {
 	statistics := &Statistics{replica: replica, refused: refused}
 	pusher := &Pusher{replica: replica, refused: refused}
 	attempts := &Attempts{replica: replica, refused: refused, running: map[uint64]*attempt{}}
-	operator := &Operator{
-		ReturnAhead: func(context.Context, string) {},
-		replica:     replica, statistics: statistics, lister: lister, retrier: retrier,
-	}
 
 	return &Client{
 		Replica:    replica,
 		Pusher:     pusher,
 		Attempts:   attempts,
 		Stepper:    &Stepper{replica: replica, pusher: pusher, attempts: attempts},
-		Operator:   operator,
+		Operator:   &Operator{replica: replica, statistics: statistics, lister: lister, retrier: retrier},
 		Retrier:    retrier,
 		Statistics: statistics,
 		Lister:     lister,

@@ -13,9 +13,8 @@ import (
 
 // Operator does what people ask of a queue: it pauses, limits, retries and deletes.
 type Operator struct {
-	// ReturnAhead makes the jobs of a queue ready again that this node has reserved for calls which have not come. Clear
-	// and DeleteThose call it first. By default it does nothing. Set it before the first call.
-	ReturnAhead func(ctx context.Context, queue string)
+	// Recall does the work of ReturnAhead. It is nil if nothing is reserved ahead. Set it before the first call.
+	Recall func(ctx context.Context, queue string)
 
 	replica    *Replica
 	statistics *Statistics
@@ -65,6 +64,14 @@ func (o *Operator) ForgetFailed(ctx context.Context, name, id string) (uint64, e
 // command.MaxRecords at a time. Jobs that fail meanwhile may be deleted too.
 func (o *Operator) PurgeFailed(ctx context.Context, name string) (n uint64, err error) {
 	return o.repeat(ctx, command.Command{Op: command.PurgeFailed, Queue: name})
+}
+
+// ReturnAhead makes the jobs of a queue ready again that this node has reserved for calls which have not come. Clear
+// and DeleteThose call it first.
+func (o *Operator) ReturnAhead(ctx context.Context, name string) {
+	if o.Recall != nil {
+		o.Recall(ctx, name)
+	}
 }
 
 // Clear deletes the ready and delayed jobs of a queue, command.MaxRecords at a time. It returns how

@@ -19,6 +19,7 @@ type Changer interface {
 	RestartThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error)
 	DeleteThese(ctx context.Context, name string, states uint64, ids []command.JobID) (n uint64, err error)
 	RunNow(ctx context.Context, name string, ids []command.JobID) (n uint64, err error)
+	ReturnAhead(ctx context.Context, name string)
 }
 
 // Action is what Change does to jobs.
@@ -49,6 +50,12 @@ const (
 // It leaves jobs that entered that state after from.Until, so the same call may be made again if its outcome is
 // unknown. The counts are also valid with an error, which may also be ErrFull or one of client.Proposer.
 func (s *Searcher) Change(ctx context.Context, a Action, q Query, from *Cursor) (c Changed, p Progress, err error) {
+	if a == DeleteJobs && q.States[0] == queue.IsReady {
+		if err = s.returnAhead(ctx, q); err != nil {
+			return c, p, err
+		}
+	}
+
 	sl, err := s.begin(ctx, q, from)
 	if err != nil {
 		return c, p, err
@@ -72,6 +79,23 @@ func (s *Searcher) Change(ctx context.Context, a Action, q Query, from *Cursor) 
 
 	c, err = s.changeAll(ctx, a, q.States[0], chosen)
 	return c, sl.Progress, err
+}
+
+// returnAhead makes the jobs of q's queues ready again that were reserved for calls which have not come.
+func (s *Searcher) returnAhead(ctx context.Context, q Query) error {
+	var names []string
+	err := s.marker.Marked(func(state *queue.State, _ queue.Mark) {
+		for in := range state.Summaries() {
+			if q.looksIn(in.Name) && in.Gauges.In(queue.IsReserved) > 0 {
+				names = append(names, in.Name)
+			}
+		}
+	})
+
+	for _, name := range names {
+		s.backend.ReturnAhead(ctx, name)
+	}
+	return err
 }
 
 // changeAll changes the listed jobs of each queue. An error in one queue does not hold up the others.

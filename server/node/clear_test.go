@@ -48,9 +48,13 @@ func TestAClearDeletesTheJobThatWasReservedAhead(t *testing.T) {
 		must(t, err)
 		return countIn(body)
 	}
+	bySearch := func(body string) func(*link.Client, string) uint64 {
+		return func(*link.Client, string) uint64 { return countIn(n.expect("POST /jobs/delete", body)) }
+	}
 
 	for name, clearQueue := range map[string]func(*link.Client, string) uint64{
 		"php": fromPHP, "all": overHTTP(""), "ready": overHTTP("?state=ready"), "named": overHTTP("?name=Send"),
+		"found": bySearch(`{"state":"ready","queue":"found"}`), "anywhere": bySearch(`{"state":"ready"}`),
 	} {
 		n.push(name, pushed, "job", map[string]any{"name": "Send"})
 		script := n.workLoop(name, done)

@@ -45,7 +45,7 @@ func (n *node) startPHP() (err error) {
 	times := status.NewTimes(n.queue)
 	n.queue.Remote.OnSettled = times.AddRemote
 	n.makeWorkers(plan, times)
-	n.queue.ReturnAhead = n.runners.ReturnAhead
+	n.queue.Recall = n.runners.ReturnAhead
 	n.remote = workers.NewRemote(n.runners, workers.RemoteConfig{
 		InTouch: n.inTouch, Held: n.group.FSM.Remote, Leading: n.leader.Leading, AwaitOwnWrites: n.queue.AwaitOwnWrites,
 	})
