@@ -28,13 +28,15 @@ func failedStepIn(output string) (line, name string) {
 }
 
 // FailedStep returns the name of the step that has last thrown in the attempt, or "" if none is known to have. It is
-// also "" if the handler went on to an ack, a sleep or a wait.
+// also "" if the attempt ended in a way that no exception explains, such as an ack, a sleep or a time-out.
 func (a *Attempt) FailedStep() string {
-	if a.Outcome == Acked || a.Outcome == Postponed {
+	switch a.Outcome {
+	case Failed, Released, Unsettled, Broke:
+		_, name := failedStepIn(a.Output)
+		return name
+	default:
 		return ""
 	}
-	_, name := failedStepIn(a.Output)
-	return name
 }
 
 // KeepingFailedStep returns an output whose end still names the step that has thrown. A job's history keeps only that

@@ -99,6 +99,23 @@ func TestOutputIsBounded(t *testing.T) {
 	}
 }
 
+// The handler has caught the step's exception, and something else has ended the attempt.
+func TestATimeOutOrACrashNamesNoStep(t *testing.T) {
+	t.Parallel()
+	for _, cause := range []command.Cause{command.TimedOut, command.Crashed} {
+		q, n, session := queuetest.NewClient(t, queue.Definition{MaxAttempts: 1, MaxCrashes: 1})
+		d := n.Deliver(session)
+		q.Begin(d, nil)
+		q.Printed(d.Lease, `step "charge" has thrown Declined, and is not finished`+"\n")
+		_, err := q.End(t.Context(), d, cause, "no")
+		queuetest.Want(t, "end", err, nil)
+
+		if a := n.Machine.Failed("q", 1)[0].History[0]; a.FailedStep() != "" || a.Output == "" {
+			t.Errorf("%s: the step is %q, and the output %q", a.Outcome, a.FailedStep(), a.Output)
+		}
+	}
+}
+
 // The history keeps only the last KiB of an output, and a stack trace follows the line that names the step.
 func TestAnAttemptKeepsItsFailedStep(t *testing.T) {
 	t.Parallel()

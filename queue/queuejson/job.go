@@ -71,7 +71,7 @@ type AttemptStatus struct {
 	Reason    string    `json:"reason"`
 	Output    string    `json:"output"`
 
-	// The step that has thrown, as the PHP package names it in the output. A crash or a time-out names none.
+	// The last step that has thrown, as the PHP package names it in the output. A crash or a time-out names none.
 	FailedStep string `json:"failed_step,omitempty"`
 }
 

@@ -45,8 +45,9 @@ final class NodeJournal implements Journal
                 $result = $work();
             });
         } catch (Throwable $e) {
-            // pogod finds the failed step of an attempt by these words.
-            $this->lease->log("$what has thrown " . $e::class . ', and is not finished');
+            // pogod finds the failed step of an attempt by these words, which must be in one line.
+            $line = "$what has thrown " . get_debug_type($e) . ', and is not finished';
+            $this->lease->log(strtr($line, "\0\n", '  '));
 
             throw $e;
         }

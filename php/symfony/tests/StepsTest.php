@@ -208,11 +208,11 @@ final class StepsTest extends TestCase
     {
         $this->serve();
         $this->evaluate(<<<'PHP'
-            $send(new Script('$steps->step("charge", fn () => throw new \RuntimeException("declined"));'));
+            $send(new Script('$steps->step("charge\ncard", fn () => throw new class extends \RuntimeException {});'));
             PHP);
 
         $history = $this->awaitJobs(1, 'failed')[0]['history'];
-        $this->assertSame('charge', end($history)['failed_step'] ?? null);
+        $this->assertSame('charge card', end($history)['failed_step'] ?? null);
     }
 
     public function testSkippedCopyStillGoesOnFromItsStep(): void
