@@ -310,7 +310,7 @@ kind==="list"?`[${r}]`:`{${r}}`}function Dc(e){let t=Ac(e),n=t&&!Rc(e.payload)?e
 d ${o} that ${o===1?"does":"do"} not count`:`${t} of ${n}`:`${t}`}function qc(e){let{spent:t,most:n,uncounted:o}=Dc(e);return n?o?`${t}/${n} +${o}`:`${t}/${n}`:`${t}`}function Ic({ended_at:e},t){let n=t.
 find(o=>o.started_at===e);return n?n.kind==="sleep"?"Went to sleep":"Began to wait":"Postponed"}function jc({ended_at:e},t){return t.findLast(n=>n.kind==="step"&&!!n.ended_at&&j(n.ended_at)<=j(e))}var $p=10*365*86400;function Er({awaits:e,due_at:t,pushed_at:n}){return e?.kind==="signal"&&!!t&&j(t)-j(n)>=$p}function sa(e){return e.filter(t=>t.ended_at&&(t.kind!=="signal"||t.timed_out))}function Wc(e){
 let n=e.slice(0,5).map(({name:o})=>`\u201C${o}\u201D`);return e.length>5&&n.push(`${C(e.length-5)} more`),new Intl.ListFormat("en-GB").format(n)}var qs=e=>e.ended_at??e.started_at??"";function Bc(e,t){
-let n=Array.from({length:t.length+1},()=>[]);for(let o of e.toSorted((s,r)=>j(qs(s))-j(qs(r)))){let s=j(qs(o)),r=t.findIndex(a=>o.ended_at?a>=s:a>s);n[r<0?t.length:r].push(o)}return n}function jt({title:e,at:t,tone:n="calm",children:o}){return l`<li class="event-${n}">
+let n=Array.from({length:t.length+1},()=>[]);for(let o of[...e].sort((s,r)=>j(qs(s))-j(qs(r)))){let s=j(qs(o)),r=t.findIndex(a=>o.ended_at?a>=s:a>s);n[r<0?t.length:r].push(o)}return n}function jt({title:e,at:t,tone:n="calm",children:o}){return l`<li class="event-${n}">
 		<header>
 			<h3>${e}</h3>
 			${t&&l`<span class="muted">${Ae(j(t))} · <${de} at=${t} /></span>`}

@@ -51,7 +51,7 @@ export function inGaps(steps, times) {
 	/** @type {Api.Step[][]} */
 	const gaps = Array.from({ length: times.length + 1 }, () => []);
 
-	for (const step of steps.toSorted((a, b) => unix(timeOf(a)) - unix(timeOf(b)))) {
+	for (const step of [...steps].sort((a, b) => unix(timeOf(a)) - unix(timeOf(b)))) {
 		// Within one millisecond, a step ends before its attempt does, and a sleep or a wait begins after that.
 		const at = unix(timeOf(step));
 		const next = times.findIndex((time) => (step.ended_at ? time >= at : time > at));
