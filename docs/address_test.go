@@ -59,6 +59,7 @@ func TestOneCommandFillsInTheAddress(t *testing.T) {
 	for _, step := range []struct{ typed, want string }{
 		{"https://host.example/shop/pogod.git", "https://host.example/shop/pogod"},
 		{"git@host.example:shop/pogod-2.git", "https://host.example/shop/pogod-2"},
+		{"ssh://git@host.example:2222/shop/pogod-3.git", "https://host.example/shop/pogod-3"},
 		{"https://host.example:8443/a/b/pogod/", "https://host.example:8443/a/b/pogod"},
 	} {
 		if said, err := c.run("scripts/address.sh", step.typed); err != nil {

@@ -16,7 +16,8 @@ if [ $# -eq 0 ]; then
 fi
 
 # What a git host offers for cloning becomes the address of its pages.
-new=$(sed -E -e 's,^(ssh://)?git@([^:/]+)[:/],https://\2/,' -e 's,/+$,,' -e 's,\.git$,,' <<<"$1")
+new=$(sed -E -e 's,^ssh://git@([^:/]+)(:[0-9]+)?/,https://\1/,' -e 's,^git@([^:/]+):,https://\1/,' \
+	-e 's,/+$,,' -e 's,\.git$,,' <<<"$1")
 [[ $# -eq 1 && $new =~ ^https://[A-Za-z0-9.-]+(:[0-9]+)?(/[A-Za-z0-9._~-]+)+$ ]] ||
 	die "\"$*\" is no address of a repository. Write it as https://HOST/OWNER/NAME"
 

@@ -27,6 +27,8 @@ jobs:
       - name: Take the checkout over from the runner's user
         run: chown -R root:root .
       - name: Build the package and the tarball
+        env:
+          DEBEMAIL: ${{ vars.DEBEMAIL }}
         run: |
           make dist VERSION="${GITHUB_REF_NAME#v}"
           mkdir release
