@@ -111,6 +111,9 @@ func (j *Job) Name() string { return j.Options().Name }
 // Group returns the name of its group, or "".
 func (j *Job) Group() string { return j.Options().Group }
 
+// IsDeadLetter reports whether the job tells of a failed job.
+func (j *Job) IsDeadLetter() bool { return j.isDeadLetter }
+
 // Priority is from 0 to 9, larger first.
 func (j *Job) Priority() uint64 { return j.Options().Priority.Or(DefaultPriority) }
 

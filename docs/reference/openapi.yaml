@@ -4326,6 +4326,7 @@ components:
           oneOf:
             - {$ref: '#/components/schemas/Awaited'}
             - {type: "null"}
+        dead_letter: {description: pogod has pushed it to report a failed job, type: boolean}
         due_at:
           format: date-time
           type: [string, "null"]
@@ -4529,6 +4530,7 @@ components:
           description: seconds
           items: {type: number}
           type: array
+        dead_letter: {description: pogod has pushed it to report a failed job, type: boolean}
         due_at:
           format: date-time
           type: [string, "null"]

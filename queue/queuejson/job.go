@@ -33,6 +33,8 @@ type JobStatus struct {
 	// Those of its attempts that crashed or were interrupted. They do not count against max_attempts.
 	UncountedAttempts uint64 `json:"uncounted_attempts,omitempty"`
 
+	DeadLetter bool `json:"dead_letter,omitempty"` // pogod has pushed it to report a failed job
+
 	// Only while a remote worker holds it: when the attempt times out, unless the worker touches the job.
 	LeaseEndsAt *time.Time `json:"lease_ends_at,omitempty"`
 
@@ -86,6 +88,7 @@ func OfJob(j *queue.Job, name string) JobStatus {
 		ReservedAt: Moment(j.ReservedAt), ReservedBy: j.Node, Worker: j.Worker, Stopping: j.Stopping,
 		Attempts: j.Attempts, Reason: j.Reason, Output: j.Output, History: ofAttempts(j.History), Stopped: j.Stopped,
 		StepCount: j.Kept.Count, Awaits: awaitedBy(j), UncountedAttempts: j.Attempts - j.Spent(),
+		DeadLetter: j.IsDeadLetter(),
 
 		Priority: j.Priority(), Tags: append([]string{}, o.Tags...), ExpiresAt: Moment(j.ExpiresAt()),
 		MaxAttempts: number(o.MaxAttempts), MaxCrashes: number(o.MaxCrashes), Timeout: o.Timeout.Seconds(),

@@ -125,6 +125,8 @@ type FoundJob struct {
 
 	// Those of its attempts that crashed or were interrupted. They do not count against max_attempts.
 	UncountedAttempts uint64 `json:"uncounted_attempts,omitempty"`
+
+	DeadLetter bool `json:"dead_letter,omitempty"` // pogod has pushed it to report a failed job
 }
 
 // CountedJobs is the answer of one request of a count.

@@ -99,6 +99,30 @@ func TestCommandsSearchAndRunJobs(t *testing.T) {
 	n.command(`clear mail --name App\Jobs\Send`, "600 jobs deleted")
 }
 
+func TestADeadLetterSaysWhatItIs(t *testing.T) {
+	t.Parallel()
+	started, _ := startNode(t, short(t), "[queue]\nauto_create = true\nfailed_to = \"failures\"\n")
+	started.admin.tcp.SetAccess(admin.Access{Open: true})
+	n := searchedNode{started, t}
+	n.push("mail", 1, "job", map[string]any{"expires": 0.001})
+
+	var found api.FoundJobs
+	for deadline := time.Now().Add(time.Minute); len(found.Jobs) < 2; time.Sleep(10 * time.Millisecond) {
+		n.ask("GET", "", "", &found)
+		if time.Now().After(deadline) {
+			t.Fatalf("%+v", found)
+		}
+	}
+
+	for _, job := range found.Jobs {
+		isLetter := job.Queue == "failures"
+		page := n.expect("GET /queues/"+job.Queue+"/jobs/"+job.ID, "")
+		if job.DeadLetter != isLetter || bytes.Contains(page, []byte(`"dead_letter":true`)) != isLetter {
+			t.Errorf("in the list %+v, and alone %s", job, page)
+		}
+	}
+}
+
 func TestFailedJobsOfOneReasonAreDeleted(t *testing.T) {
 	t.Parallel()
 	n := newSearchedNode(t)

@@ -31,6 +31,16 @@ export function attemptsInBrief(job) {
 }
 
 /**
+ * The seconds between a job's attempts. After its last try, a job of Laravel has a wait of 0, and is then only failed.
+ * @param {Pick<Api.Job, "payload" | "backoff">} job
+ * @returns {number[]}
+ */
+export function backoffOf({ payload, backoff }) {
+	const waits = backoff ?? [];
+	return countsOwnTries(payload) && waits.at(-1) === 0 ? waits.slice(0, -1) : waits;
+}
+
+/**
  * The title of what has spent no attempt. It has no number, because the next attempt would have the same.
  * @param {Api.Attempt} postponed
  * @param {Api.Step[]} steps

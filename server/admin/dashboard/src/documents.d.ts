@@ -336,6 +336,7 @@ declare namespace Api {
 	interface FoundJob {
 		attempts: number;
 		awaits: Awaited | null;
+		dead_letter?: boolean;
 		due_at: Time | null;
 		ended_at: Time | null;
 		group: string;
@@ -457,6 +458,7 @@ declare namespace Api {
 		attempts: number;
 		awaits: Awaited | null;
 		backoff?: Array<number>;
+		dead_letter?: boolean;
 		due_at: Time | null;
 		ended_at: Time | null;
 		expires_at?: Time;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { attemptsInBrief, attemptsOf, howPostponed, lastFinished } from "../src/attempts.js";
+import { attemptsInBrief, attemptsOf, backoffOf, howPostponed, lastFinished } from "../src/attempts.js";
 
 const at = (seconds) => new Date(seconds * 1000).toISOString();
 
@@ -16,6 +16,12 @@ test("crashes stand beside the attempts that count against the limit", () => {
 test("Laravel counts a crash as a try", () => {
 	const payload = '{"uuid":"1","maxTries":5,"data":{}}';
 	assert.equal(attemptsOf({ payload, attempts: 3, max_attempts: 6, uncounted_attempts: 2 }), "3 of 5");
+});
+
+test("no wait follows Laravel's last try", () => {
+	assert.deepEqual(backoffOf({ payload: '{"uuid":"1","maxTries":3,"data":{}}', backoff: [1, 1, 0] }), [1, 1]);
+	assert.deepEqual(backoffOf({ payload: "{}", backoff: [1, 0] }), [1, 0]);
+	assert.deepEqual(backoffOf({ payload: "{}" }), []);
 });
 
 test("what spends no attempt has no number", () => {

@@ -2,7 +2,7 @@
 import { useMemo, useState } from "preact/hooks";
 import { replace, to } from "../address.js";
 import { pathOf } from "../api.js";
-import { attemptsOf, howPostponed, lastFinished } from "../attempts.js";
+import { attemptsOf, backoffOf, howPostponed, lastFinished } from "../attempts.js";
 import { age, bytes, duration, plural, span, stateNames, unix, withException } from "../format.js";
 import { parse } from "../payload.js";
 import { calmly, often, seldom, usePoll } from "../poll.js";
@@ -71,6 +71,9 @@ export function Job({ params: { queue = "", id = "", stack } }) {
 		${job.id !== id && html`<${Note} tone="calm">
 			Job <code>${id}</code> was retried. This is its newest job, <code>${job.id}</code>.
 		<//>`}
+		${job.dead_letter && html`<${Note} tone="calm">
+			pogod has pushed this job to report a failed job. Its payload says which one.
+		<//>`}
 		${job.awaits && html`<${Note} tone="calm"><${Awaits} awaits=${job.awaits} /> <${Until} job=${job} />.<//>`}
 		${job.state === "reserved" && html`
 			<${Running} key="${job.id} ${job.reserved_at}" job=${job} take=${!!stack} />
@@ -100,7 +103,7 @@ function Details({ job }) {
 		[job.original_id === job.id ? "Attempts" : "Attempts of this retry", attemptsOf(job)],
 		["At most once", job.at_most_once && "yes"],
 		["Time-out", job.timeout && duration(job.timeout)],
-		["Back-off", job.backoff?.map(duration).join(", ")],
+		["Back-off", backoffOf(job).map(duration).join(", ")],
 		["Expires", job.expires_at && html`<${When} at=${job.expires_at} />`],
 		["Unique key", job.unique_key],
 	]} />`;
