@@ -100,10 +100,10 @@ func (p *program) execute(ctx context.Context, args []string) int {
 func (p *program) root() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "pogod",
-		Short: "A server for PHP applications, with a durable job queue",
-		Long: `pogod runs a PHP application and its jobs. It replaces a queue server, a worker
-supervisor and a web server. Without a configuration file it runs as a single node in
-development mode, with its data in ./.pogod.
+		Short: "A durable job queue for PHP that needs no other server",
+		Long: `pogod is a durable job queue for PHP. It can also run your workers, schedules and pages.
+Without a configuration file it runs as a single node in development mode, with its data
+in ./.pogod.
 
 A command finds its node by the same --config and --data as "pogod serve". Without them,
 and with no pogod.toml or .pogod in the working directory, it uses /etc/pogod/pogod.toml.
@@ -118,7 +118,7 @@ refuses or does not answer a change, 2 for a wrong command line, and 3 when no n
 reachable. Output has colours only on a terminal, and never with NO_COLOR.
 
 The manual begins at docs/README.md. That is in /usr/share/doc/pogod, or after "make install"
-in /usr/local/share/doc/pogod.`,
+in PREFIX/share/doc/pogod. PREFIX is /usr/local unless you have chosen another.`,
 		Example: `  pogod init             prepare this directory
   pogod serve            serve the application in this directory
   pogod status --watch   see its queues and workers at work`,

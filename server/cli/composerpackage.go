@@ -50,8 +50,8 @@ package.`,
 
 func copyPackage(con *console.Console, archives string) error {
 	if archives == "" {
-		return errors.New(`this pogod is not installed, so it has no archive: run "make install", ` +
-			"or use git: " + addGit)
+		return errors.New(`this pogod has no archive of the package, because it is the node alone or is not installed: ` +
+			`run "make install", or use git: ` + addGit)
 	}
 
 	file, repository, err := scaffold.CopyArchive(archives, ".")

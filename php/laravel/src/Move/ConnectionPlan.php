@@ -72,7 +72,7 @@ final class ConnectionPlan implements Plan
         }
 
         return "A chain, a batch or a failed job that names the connection [$this->from] still dispatches to it. "
-            . 'docs/moving.md shows how to give that name to the new place.';
+            . 'docs/moving.md shows how to make that name lead to the moved jobs.';
     }
 
     private function routeOf(string $name): Route
