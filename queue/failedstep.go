@@ -5,16 +5,23 @@ import "strings"
 // The node does not know which step is at work. When one throws, the PHP package prints a line that names it:
 //
 //	step "charge" has thrown RuntimeException, and is not finished
+//
+// If the job then begins a step, it has caught the exception, and the package prints caughtLine.
 const (
 	beforeStepName = `step "`
 	afterStepName  = `" has thrown `
 	stepLineEnd    = ", and is not finished"
+	caughtLine     = "a step's exception was caught, and the job goes on"
 )
 
-// failedStepIn returns the last such line of an output, and the name in it. Both are "" if it has none.
+// failedStepIn returns the last line of an output that names a step, and that name. Both are "" if it has none, or if
+// the exception was caught.
 func failedStepIn(output string) (line, name string) {
 	for text := range strings.Lines(output) {
 		text = strings.TrimSuffix(text, "\n")
+		if strings.HasSuffix(text, caughtLine) {
+			line, name = "", ""
+		}
 		if !strings.HasSuffix(text, stepLineEnd) {
 			continue
 		}

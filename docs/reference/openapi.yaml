@@ -3868,7 +3868,7 @@ components:
         attempt: {type: integer}
         ended_at: {format: date-time, type: string}
         failed_step:
-          description: The last step that has thrown, as the PHP package names it in the output. A crash or a time-out names none.
+          description: The step that has thrown, if the job began no step after it. The PHP package names it in the output.
           type: string
         node: {description: '"" for a remote worker', type: string}
         outcome: {type: string}

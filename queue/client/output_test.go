@@ -130,6 +130,7 @@ func TestAnAttemptKeepsItsFailedStep(t *testing.T) {
 		{name: "at the end", output: trace + earlier + thrown, reason: "no", step: `buy "label"`},
 		{name: "before a trace", output: thrown + trace, reason: "no", step: `buy "label"`, grows: true},
 		{name: "the output is the reason", output: thrown + trace},
+		{name: "caught", output: thrown + "a step's exception was caught, and the job goes on\n", reason: "no"},
 		{name: "no step", output: trace, reason: "no"},
 	} {
 		for _, byHandler := range []bool{true, false} {

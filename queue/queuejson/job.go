@@ -73,7 +73,7 @@ type AttemptStatus struct {
 	Reason    string    `json:"reason"`
 	Output    string    `json:"output"`
 
-	// The last step that has thrown, as the PHP package names it in the output. A crash or a time-out names none.
+	// The step that has thrown, if the job began no step after it. The PHP package names it in the output.
 	FailedStep string `json:"failed_step,omitempty"`
 }
 

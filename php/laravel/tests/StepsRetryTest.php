@@ -52,6 +52,23 @@ final class StepsRetryTest extends StepsTestCase
         $this->assertSame(['charge', 'charge'], array_column($history, 'failed_step'));
     }
 
+    public function testNeitherAReleaseNorACaughtExceptionNamesAStep(): void
+    {
+        $this->serve(workers: 1);
+        $handler = static function (Journey $job): void {
+            rescue(static fn () => $job->step('optional', static fn () => throw new RuntimeException('no')));
+            $job->step('ship', static fn () => $job->attempts() === 1 ? $job->release() : null);
+
+            throw new RuntimeException('outside any step');
+        };
+        dispatch(new Journey($handler, tries: 2));
+
+        $this->project->await('the job has failed', fn () => $this->jobs('failed') !== []);
+        $history = $this->jobs('failed')[0]['history'];
+        $this->assertSame(['released', 'failed'], array_column($history, 'outcome'));
+        $this->assertSame([], array_column($history, 'failed_step'));
+    }
+
     public function testRetryIsRefusedWhereOnlyACopyIsPossible(): void
     {
         $this->failOnce(isDefault: false);

@@ -22,6 +22,9 @@ final class NodeJournal implements Journal
 {
     private readonly Kept $kept;
 
+    /** Whether the output names a step that has thrown, and the job has begun no step since. */
+    private bool $hasNamedStep = false;
+
     /** @param Closure|null $beforeKeeping gets Collector::keyed(), each time before the node is asked to keep a step */
     public function __construct(private readonly Lease $lease, private readonly ?Closure $beforeKeeping = null)
     {
@@ -30,6 +33,8 @@ final class NodeJournal implements Journal
 
     public function step(string $name, callable $work): string
     {
+        $this->tellOfCatch();
+
         // Whatever would refuse the step is found out before its work is done.
         $what = "step \"$name\"";
         if ($this->kept->has('step', $name)) {
@@ -45,9 +50,7 @@ final class NodeJournal implements Journal
                 $result = $work();
             });
         } catch (Throwable $e) {
-            // pogod finds the failed step of an attempt by these words, which must be in one line.
-            $line = "$what has thrown " . get_debug_type($e) . ', and is not finished';
-            $this->lease->log(strtr($line, "\0\n", '  '));
+            $this->tellOfThrow($what, $e);
 
             throw $e;
         }
@@ -81,6 +84,27 @@ final class NodeJournal implements Journal
     public function results(): array
     {
         return $this->kept->results();
+    }
+
+    /** pogod finds the failed step of an attempt by these words, which must be in one line. */
+    private function tellOfThrow(string $what, Throwable $e): void
+    {
+        if ($e instanceof Suspended) { // it only ends the handler, as after a release
+            return;
+        }
+
+        $line = "$what has thrown " . get_debug_type($e) . ', and is not finished';
+        $this->lease->log(strtr($line, "\0\n", '  '));
+        $this->hasNamedStep = true;
+    }
+
+    /** After these words, pogod no longer takes the step that has thrown for the attempt's failed step. */
+    private function tellOfCatch(): void
+    {
+        if ($this->hasNamedStep) {
+            $this->lease->log("a step's exception was caught, and the job goes on");
+            $this->hasNamedStep = false;
+        }
     }
 
     /** @param array<int, array<string, mixed>> $keyed see Collector */
