@@ -138,9 +138,9 @@ current?.open||o(void 0)}>${n?.content(r)}</dialog>
 		<span class="label">${e}</span>
 		<span class="value ${s??""}">${t}</span>
 		<span class="note">${n}</span>
-	<//>`}function de({tone:e="calm",children:t}){return l`<span class="badge ${e}">${t}</span>`}function ne({title:e,children:t}){return l`<div class="empty"><strong>${e}</strong><p>${t}</p></div>`}function X({
+	<//>`}function pe({tone:e="calm",children:t}){return l`<span class="badge ${e}">${t}</span>`}function ne({title:e,children:t}){return l`<div class="empty"><strong>${e}</strong><p>${t}</p></div>`}function X({
 tone:e,children:t}){return l`<div class="callout ${e}"><${jt} name=${e} /><div>${t}</div></div>`}function se({of:e}){return e.problem?l`<${X} tone="bad">${$e(e.problem.message)}<//>`:l`<div class="loading"></div>`}
-function me({at:e}){return e?l`<time datetime=${e} title=${Ae(I(e))}>${Kn(e)}</time>`:fe}function Pt({name:e}){let t=/^[\w\\]+$/.test(e)?e.lastIndexOf("\\")+1:0;return l`<bdi><span class="namespace">${e.
+function de({at:e}){return e?l`<time datetime=${e} title=${Ae(I(e))}>${Kn(e)}</time>`:fe}function Pt({name:e}){let t=/^[\w\\]+$/.test(e)?e.lastIndexOf("\\")+1:0;return l`<bdi><span class="namespace">${e.
 slice(0,t)}</span>${e.slice(t)}</bdi>`}function yc({tags:e}){return e.map(t=>l`<a class="tag" href=${S("jobs",{tag:t})}>${t}</a>`)}function Ln({n:e,href:t,label:n,tone:o}){return e===0?l`<span class="faint">0</span>`:
 l`<a class="count ${o??""}" href=${t} aria-label="${C(e)} ${n}">${C(e)}</a>`}function Jt({rows:e}){let t=e.filter(([,n])=>n||n===0);return l`<dl class="facts">${t.map(([n,o])=>l`<dt>${n}</dt><dd>${o}</dd>`)}</dl>`}
 function Xo({label:e,children:t}){return l`<pre tabindex="0" role="group" aria-label=${e}>${t}</pre>`}function Yn({label:e,options:t,param:n,value:o}){return l`<div class="choice" role="group" aria-label=${e}>
@@ -211,10 +211,10 @@ finished_at:o}}){let s=async()=>(await ke("POST",ae("batches",e,"cancel")),{text
 		<${st} verb="Cancel" of="the batch ${t||e}" style="small" act=${s} ask=${r} />
 	`}function Tc({params:e}){let t=W(Ve.batches?he("batches",{match:e.match,cursor:e.from}):"",Re),{batches:n,next_cursor:o}=t.data??{},s=[{title:"Batch",cell:a=>l`<div class="with-badge">
 				<a class="row" href=${S("jobs",{tag:a.tag})}>${a.name||a.id}</a>
-				<${de} tone=${Sc(a)[1]}>${Sc(a)[0]}<//>
+				<${pe} tone=${Sc(a)[1]}>${Sc(a)[0]}<//>
 			</div>`},{title:"Progress",style:"w11 medium",cell:a=>l`<progress aria-label="Progress" max="100" value=${a.progress}></progress>`},{title:"Completed",style:"number w8",cell:a=>`${C(a.total-a.pending)}\
  of ${C(a.total)}`},{title:"Failed",style:"number w5",cell:a=>l`<${Ln} n=${a.failed} tone="bad" label="failed"
-				href=${S("jobs",{state:"failed",tag:a.tag})} />`},{title:"Created",style:"number w8 small muted",cell:a=>l`<${me} at=${a.created_at} />`},Ze()&&{title:"Actions",style:"buttons w7 small",cell:a=>l`<${ap} batch=${a} />`}];
+				href=${S("jobs",{state:"failed",tag:a.tag})} />`},{title:"Created",style:"number w8 small muted",cell:a=>l`<${de} at=${a.created_at} />`},Ze()&&{title:"Actions",style:"buttons w7 small",cell:a=>l`<${ap} batch=${a} />`}];
 if(!Ve.batches)return l`<${ce} title="Batches" />
 			<${q}>
 				<${ne} title="Batches belong to Laravel">
@@ -280,7 +280,7 @@ C(e)},{title:"Subscribers",style:"number w7",cell:({subscribers:e})=>C(e)}];func
 		<//>`;let r=o?`${J(o,n.length?"more voting node":"voting node")} may fail.`:"It stops if a further voting node fails.";return l`<${X} tone=${n.length?"warn":"good"}>
 		<b>${s}</b> ${n.length>0&&"The cluster goes on. "}${r}
 	<//>`}var ta=(e,t)=>l`<span class=${e?"bad":""}>${t}</span>`;function up(e){return e===null?fe:ta(Math.abs(e)>=1e3,Math.abs(e)<1?"in step":`${we(Math.abs(e)/1e3)} ${e>0?"ahead":"behind"}`)}function fp({
-node:e}){let{report:t,up:n}=e,o=e.leader?"Leader":e.voter?"Follower":"No vote",s=l`<${de} tone=${n?e.leader?"accent":"calm":"bad"}>${n?o:"Down"}<//>`,r=t?.storage,a=[["Last heard",!n&&l`<${me} at=${e.
+node:e}){let{report:t,up:n}=e,o=e.leader?"Leader":e.voter?"Follower":"No vote",s=l`<${pe} tone=${n?e.leader?"accent":"calm":"bad"}>${n?o:"Down"}<//>`,r=t?.storage,a=[["Last heard",!n&&l`<${de} at=${e.
 last_heard_at} />`],["Lag",e.lag?J(e.lag,"entry","entries"):"none"],["Clock",n&&up(e.clock_offset_ms)],["Round trip",n&&!e.self&&we(e.round_trip_ms/1e3)],["Free disk",r&&ta(r.low_space,Ut(r.disk_free_bytes))],
 ["Data and log",r&&`${Ut(r.file_bytes)} and ${Ut(r.log_bytes)}`],["A sync takes",r&&ta(r.slow,r.sync_median_ms?we(r.sync_median_ms/1e3):fe)],["WebSockets",t?.hub&&C(t.hub.connections)],["Up for",t&&Tt(
 t.started_at)],["Version",t?.version],["Address",e.address],["Id",l`<code>${e.id}</code>`]];return l`<${q} title=${l`${yo(e)} ${s}`} aside=${e.self&&"shows this page"}>
@@ -307,14 +307,14 @@ vo(t,"data"),"command"),s=(n?(ko(n).members??[]).filter(([r])=>!hp.test(r)):t.me
 o)?`${o}: ${Mr}`:/^\d+$/.test(o)?oa(ko(s),t):`${o}: ${oa(ko(s),t)}`).join(", ")+(e.length>8?", \u2026":"")}function oa(e,t){let n=a=>a.slice(a.lastIndexOf("\\")+1);if(!e.members)return Or(e.text.slice(
 0,400)).slice(0,80);let[o,s]=[vo(e,"class"),vo(e,"id")];if(e.text.endsWith("\\ModelIdentifier")&&o&&s)return`${n(o.text)} ${oa(s,t)}`;if(e.text)return n(e.text);let r=t<2?Fc(e.members,t+1):"\u2026";return e.
 kind==="list"?`[${r}]`:`{${r}}`}function Dc(e){let t=Rc(e),n=t&&!sa(e.payload)?e.uncounted_attempts??0:0;return{spent:e.attempts-n,most:t,uncounted:n}}function Cr(e){let{spent:t,most:n,uncounted:o}=Dc(e);return n?o?`${t} of ${n}, an\
-d ${o} that ${o===1?"does":"do"} not count`:`${t} of ${n}`:`${t}`}function qc(e){let{spent:t,most:n,uncounted:o}=Dc(e);return n?o?`${t}/${n} +${o}`:`${t}/${n}`:`${t}`}function jc({payload:e,backoff:t}){
-let n=t??[];return sa(e)&&n.at(-1)===0?n.slice(0,-1):n}function Ic({ended_at:e},t){let n=t.find(o=>o.started_at===e);return n?n.kind==="sleep"?"Went to sleep":"Began to wait":"Postponed"}function Wc({
-ended_at:e},t){return t.findLast(n=>n.kind==="step"&&!!n.ended_at&&I(n.ended_at)<=I(e))}var gp=10*365*86400;function Er({awaits:e,due_at:t,pushed_at:n}){return e?.kind==="signal"&&!!t&&I(t)-I(n)>=gp}function ra(e){return e.filter(t=>t.ended_at&&(t.kind!=="signal"||t.timed_out))}function Bc(e){
+d ${o} that ${o===1?"does":"do"} not count`:`${t} of ${n}`:`${t}`}function qc(e){let{spent:t,most:n,uncounted:o}=Dc(e);return n?o?`${t}/${n} +${o}`:`${t}/${n}`:`${t}`}function jc({payload:e,backoff:t,
+max_attempts:n}){let o=t??[];return sa(e)&&o.length+1===n&&o.at(-1)===0?o.slice(0,-1):o}function Ic({ended_at:e},t){let n=t.find(o=>o.started_at===e);return n?n.kind==="sleep"?"Went to sleep":"Began t\
+o wait":"Postponed"}function Wc({ended_at:e},t){return t.findLast(n=>n.kind==="step"&&!!n.ended_at&&I(n.ended_at)<=I(e))}var gp=10*365*86400;function Er({awaits:e,due_at:t,pushed_at:n}){return e?.kind==="signal"&&!!t&&I(t)-I(n)>=gp}function ra(e){return e.filter(t=>t.ended_at&&(t.kind!=="signal"||t.timed_out))}function Bc(e){
 let n=e.slice(0,5).map(({name:o})=>`\u201C${o}\u201D`);return e.length>5&&n.push(`${C(e.length-5)} more`),new Intl.ListFormat("en-GB").format(n)}var qs=e=>e.ended_at??e.started_at??"";function Hc(e,t){
 let n=Array.from({length:t.length+1},()=>[]);for(let o of[...e].sort((s,r)=>I(qs(s))-I(qs(r)))){let s=I(qs(o)),r=t.findIndex(a=>o.ended_at?a>=s:a>s);n[r<0?t.length:r].push(o)}return n}function It({title:e,at:t,tone:n="calm",children:o}){return l`<li class="event-${n}">
 		<header>
 			<h3>${e}</h3>
-			${t&&l`<span class="muted">${Ae(I(t))} · <${me} at=${t} /></span>`}
+			${t&&l`<span class="muted">${Ae(I(t))} · <${de} at=${t} /></span>`}
 		</header>
 		${o}
 	</li>`}function Nr({origin:e}){if(!e)return null;let{kind:t,name:n}=e;return t==="job"?l`by the job <a href=${ft(e)}>${n?l`<${Pt} name=${n} />`:e.id}</a>`:t==="schedule"?l`by the schedule <a href=${S(
@@ -387,8 +387,8 @@ shed";return l`<${Xn} label="Retry…" of="job ${e}" style=${o} title="Retry job
 			</label>
 		</div>
 	<//>`}function Qc({kind:e,name:t}){return e==="sleep"?["End the sleep now?",`The sleep \u201C${t}\u201D ends, and the job goes on.`,"Cancel"]:["Time the wait out now?",`The wait for \u201C${t}\u201D times\
- out. The job goes on without that signal, and refuses it if it comes.`,"Cancel"]}var kp={ready:"calm",delayed:"calm",reserved:"accent",failed:"bad",completed:"good"};function Lr({job:{state:e,stopping:t,stopped:n,worker:o}}){return t||n?l`<${de} tone="warn">${n?"Stopped":"Stopping"}<//>`:
-os(o)?l`<${de} tone="calm">Offered<//>`:l`<${de} tone=${kp[e]}>${Rn[e]}<//>`}function Kc({job:e,onGone:t}){let{id:n,queue:o,stopped:s}=e,r=async()=>(t(ft(await ke("POST",ae("queues",o,"jobs",n,"rerun")))),
+ out. The job goes on without that signal, and refuses it if it comes.`,"Cancel"]}var kp={ready:"calm",delayed:"calm",reserved:"accent",failed:"bad",completed:"good"};function Lr({job:{state:e,stopping:t,stopped:n,worker:o}}){return t||n?l`<${pe} tone="warn">${n?"Stopped":"Stopping"}<//>`:
+os(o)?l`<${pe} tone="calm">Offered<//>`:l`<${pe} tone=${kp[e]}>${Rn[e]}<//>`}function Kc({job:e,onGone:t}){let{id:n,queue:o,stopped:s}=e,r=async()=>(t(ft(await ke("POST",ae("queues",o,"jobs",n,"rerun")))),
 {text:"It runs again, as a new job."}),a=s?"It starts from the beginning, and repeats what it did before it was stopped.":"It is completed, and will do all its work a second time. It also counts again\
  for a batch or a chain.",i=aa(e)?" All its steps run again, and push their jobs again. It keeps its signals.":"";return l`<${st} verb="Run again" act=${r} ask=${[`Run job ${n} again?`,a+i,"Cancel"]} />`}
 function Fr({job:e,inRow:t,onGone:n}){let{id:o,queue:s,state:r,stopping:a,awaits:i}=e,u=r==="reserved"&&ns(e.worker),f=async(M="retry")=>{let V=await ke("POST",ae("queues",s,"failed",o,M));return n?.(
@@ -425,7 +425,7 @@ r({request:n,problem:lt(b).message})),()=>m.abort()},[e,n]);let{stack:a,problem:
 		${a&&!f&&l`<${Tp} stack=${a} />`}
 	<//>`}var Zc=({file:e})=>e!==""&&!e.includes("/vendor/");function Sp({stack:{frames:e,at:t,approximate:n}}){let o=e.find(Zc)??e.find(({file:r})=>r),s=o&&l`${o===e[0]?" at ":", called from "}
 		<b><bdi>${o.file.split("/").at(-1)}</bdi>, line ${o.line}</b>`;return l`<p class="place">In <code>${e[0].function}</code>${s}</p>
-		<p class="muted">Seen <${me} at=${t} />.${n&&" The job may be further on than this line."}</p>`}function Tp({stack:{frames:e,cut:t}}){return l`<div class="inside"><div class="frames" tabindex="0" role="group" aria-label="Stack">
+		<p class="muted">Seen <${de} at=${t} />.${n&&" The job may be further on than this line."}</p>`}function Tp({stack:{frames:e,cut:t}}){return l`<div class="inside"><div class="frames" tabindex="0" role="group" aria-label="Stack">
 		<ol>
 			${e.map(n=>l`<li class=${Zc(n)?"own":""}>
 				<bdi>${n.function}</bdi>
@@ -438,7 +438,7 @@ r({request:n,problem:lt(b).message})),()=>m.abort()},[e,n]);let{stack:a,problem:
 		${o?l`<pre ref=${s} onScroll=${a} tabindex="0" role="group"
 				aria-label="Output so far">${o}</pre>`:l`<p class="muted">${i?$e(i):t&&"It has printed nothing yet."}</p>`}
 	</div><//>`}var Bs=5,Pp=100,Cp=4096;function Hs({name:e}){return l`<bdi class="step-name">${e}</bdi>`}function zs({awaits:{kind:e,name:t}}){return l`${e==="sleep"?"Sleeps at":"Waits for the signal"} <${Hs} name=${t} />`}
-function ia({job:e}){return!e.due_at||Er(e)?"without a time-out":l`until ${Ae(I(e.due_at))} (<${me} at=${e.due_at} />)`}function Xc({steps:e}){let[t,n]=G(!1),o=a=>a.map(i=>l`<${Ep} key="${i.kind} ${i.
+function ia({job:e}){return!e.due_at||Er(e)?"without a time-out":l`until ${Ae(I(e.due_at))} (<${de} at=${e.due_at} />)`}function Xc({steps:e}){let[t,n]=G(!1),o=a=>a.map(i=>l`<${Ep} key="${i.kind} ${i.
 name}" step=${i} />`),s=e.length>3*Bs,r=e.slice(Bs);return l`${o(e.slice(0,Bs))}
 		${s&&l`<li class="fold">
 			<button class="link" aria-expanded=${t} onClick=${()=>n(!t)}>
@@ -499,7 +499,7 @@ T=O=>{location.hash===y&&bo(O??p)};return l`<${ce} title=${i.name||`Job ${i.id}`
 an admin"],["Name",e.name&&l`<a href=${S("name",{name:e.name})}><${Pt} name=${e.name} /></a>`],["Queue",l`<a href=${S("queue",{name:e.queue})}>${e.queue}</a>`],["Group",e.group&&l`
 			<a href=${S("jobs",{queue:e.queue,group:e.group})}><bdi>${e.group}</bdi></a>
 		`],["Tags",e.tags.length>0&&l`<div class="tags"><${yc} tags=${e.tags} /></div>`],["Priority",e.priority],[e.original_id===e.id?"Attempts":"Attempts of this retry",Cr(e)],["At most once",e.at_most_once&&
-"yes"],["Time-out",e.timeout&&we(e.timeout)],["Back-off",jc(e).map(we).join(", ")],["Expires",e.expires_at&&l`<${me} at=${e.expires_at} />`],["Unique key",e.unique_key]]} />`}function Ip({job:{payload:e,
+"yes"],["Time-out",e.timeout&&we(e.timeout)],["Back-off",jc(e).map(we).join(", ")],["Expires",e.expires_at&&l`<${de} at=${e.expires_at} />`],["Unique key",e.unique_key]]} />`}function Ip({job:{payload:e,
 payload_bytes:t},kept:n}){let[o,s]=G(!1),r=wt(()=>Ds(e),[e]),a=l`${n<t?`the first ${Ut(n)} of ${Ut(t)}`:Ut(t)}
 		<button class="link" onClick=${()=>s(!o)}>${o?"Show as a tree":"Show as text"}</button>`;return l`<${q} title="Payload" aside=${a}>
 		${n<t&&l`<${X} tone="calm">The rest was not kept, so this job cannot run again as it is.<//>`}
@@ -524,7 +524,7 @@ n==="reserved"&&l`
 			<p class="muted">
 				for ${Tt(e.reserved_at??e.pushed_at)}, in ${ou(e.worker,e.reserved_by,t)}
 			</p>
-			${e.lease_ends_at&&l`<p class="muted">It times out <${me} at=${e.lease_ends_at} />.</p>`}
+			${e.lease_ends_at&&l`<p class="muted">It times out <${de} at=${e.lease_ends_at} />.</p>`}
 		<//>
 	`}function ou(e,t,n){let o=ns(e);return o?l`the remote worker <bdi>${o}</bdi>`:`${e} on ${n(t)}`}function Up({job:e,of:{id:t,pushed_at:n},before:o}){let s=l`as job <code>${t}</code> `;if(t===e.original_id)
 return l`<${It} title="Pushed" at=${n}>
@@ -559,7 +559,7 @@ name} />.</p>`}function xo({text:e,open:t}){let[n,...o]=e.replace(/^Laravel: /,"
 {reasons:r=[],complete:a=!0,other:i=0}=e.data??{},u=[{title:"Reason",cell:({key:p,label:$})=>l`<a class="row two-lines whole" title=${pn($)}
 					href=${S("jobs",{state:"failed",...t,reason:p})}>
 				${pn($)||"No reason was given"}
-			</a>`},{title:"Latest",style:"number w8 medium muted",cell:p=>l`<${me} at=${p.newest_at} />`},{title:"Jobs",style:"number w6",cell:p=>l`<b class="bad">${C(p.count)}</b>`}],f=r.length>n&&l`<button class="link" onClick=${()=>s(
+			</a>`},{title:"Latest",style:"number w8 medium muted",cell:p=>l`<${de} at=${p.newest_at} />`},{title:"Jobs",style:"number w6",cell:p=>l`<b class="bad">${C(p.count)}</b>`}],f=r.length>n&&l`<button class="link" onClick=${()=>s(
 !o)}>
 		${o?"Show fewer":`Show all ${J(r.length,"reason")}`}
 	</button>`;return l`<${q} title="Failures by reason" aside=${a?f:"Still counting\u2026"}>
@@ -818,9 +818,9 @@ o.width,o.height),tr=!0)}}function im({width:c,height:d}){al(c,d)}o.setSize=im;f
 labelSize:0,F=x+L;F>0&&(E?(le-=F,k==3?(je+=F,g=!0):h=!0):(D-=F,k==0?(ut+=F,c=!0):d=!0))}}),uo[0]=c,uo[1]=h,uo[2]=d,uo[3]=g,le-=Hn[1]+Hn[3],je+=Hn[3],D-=Hn[2]+Hn[0],ut+=Hn[0]}function um(){let c=je+le,
 d=ut+D,h=je,g=ut;function _(w,k){switch(w){case 1:return c+=k,c-k;case 2:return d+=k,d-k;case 3:return h-=k,h+k;case 0:return g-=k,g+k}}P.forEach((w,k)=>{if(w.show&&w._show){let x=w.side;w._pos=_(x,w.
 _size),w.label!=null&&(w._lpos=_(x,w.labelSize))}})}if(H.dataIdx==null){let c=H.hover,d=c.skip=new Set(c.skip??[]);d.add(void 0);let h=c.prox=ge(c.prox),g=c.bias??=0;H.dataIdx=(_,w,k,x)=>{if(w==0)return k;
-let E=k,L=h(_,w,k,x)??De,F=L>=0&&L<De,j=N.ori==0?le:D,te=H.left,Oe=t[0],ve=t[w];if(d.has(ve[k])){E=null;let pe=null,Z=null,z;if(g==0||g==-1)for(z=k;pe==null&&z-- >0;)d.has(ve[z])||(pe=z);if(g==0||g==1)
-for(z=k;Z==null&&z++<ve.length;)d.has(ve[z])||(Z=z);if(pe!=null||Z!=null)if(F){let ze=pe==null?-1/0:B(Oe[pe],N,j,0),tt=Z==null?1/0:B(Oe[Z],N,j,0),_t=te-ze,Fe=tt-te;_t<=Fe?_t<=L&&(E=pe):Fe<=L&&(E=Z)}else
-E=Z==null?pe:pe==null?Z:k-pe<=Z-k?pe:Z}else F&&mt(te-B(Oe[k],N,j,0))>L&&(E=null);return E}}let co=c=>{H.event=c};H.idxs=Le,H._lock=!1;let Mt=H.points;Mt.show=ge(Mt.show),Mt.size=ge(Mt.size),Mt.stroke=
+let E=k,L=h(_,w,k,x)??De,F=L>=0&&L<De,j=N.ori==0?le:D,te=H.left,Oe=t[0],ve=t[w];if(d.has(ve[k])){E=null;let me=null,Z=null,z;if(g==0||g==-1)for(z=k;me==null&&z-- >0;)d.has(ve[z])||(me=z);if(g==0||g==1)
+for(z=k;Z==null&&z++<ve.length;)d.has(ve[z])||(Z=z);if(me!=null||Z!=null)if(F){let ze=me==null?-1/0:B(Oe[me],N,j,0),tt=Z==null?1/0:B(Oe[Z],N,j,0),_t=te-ze,Fe=tt-te;_t<=Fe?_t<=L&&(E=me):Fe<=L&&(E=Z)}else
+E=Z==null?me:me==null?Z:k-me<=Z-k?me:Z}else F&&mt(te-B(Oe[k],N,j,0))>L&&(E=null);return E}}let co=c=>{H.event=c};H.idxs=Le,H._lock=!1;let Mt=H.points;Mt.show=ge(Mt.show),Mt.size=ge(Mt.size),Mt.stroke=
 ge(Mt.stroke),Mt.width=ge(Mt.width),Mt.fill=ge(Mt.fill);let wn=o.focus=it({},e.focus||{alpha:.3},H.focus),Do=wn.prox>=0,qo=Do&&Mt.one,tn=[],jo=[],Io=[];function oi(c,d){let h=Mt.show(o,d);if(h instanceof
 HTMLElement)return Qt(h,$h),Qt(h,c.class),Tn(h,-10,-10,le,D),y.insertBefore(h,tn[d]),h}function si(c,d){if(s==1||d>0){let h=s==1&&M[c.scale].time,g=c.value;c.value=h?qu(g)?Vu(be,zu(g,U)):g||ye:g||C$,c.
 label=c.label||(h?v$:y$)}if(qo||d>0){c.width=c.width==null?1:c.width,c.paths=c.paths||z$||Rh,c.fillTo=ge(c.fillTo||L$),c.pxAlign=+Me(c.pxAlign,T),c.pxRound=ef(c.pxAlign),c.stroke=ge(c.stroke||null),c.
@@ -854,25 +854,25 @@ globalAlpha=qt=wn.alpha),v.forEach((d,h)=>{if(h>0&&d.show&&(ui(h,!1),ui(h,!0),d.
 o,h,_[0],_[1]),qt!=g&&($.globalAlpha=qt=g)}}),v.forEach((d,h)=>{if(h>0&&d.show){let g=qt;qt!=d.alpha&&($.globalAlpha=qt=d.alpha),d._paths!=null&&fi(h,!1);{let _=d._paths!=null?d._paths.gaps:null,w=d.points.
 show(o,h,pt,ht,_),k=d.points.filter(o,h,w,_);(w||k)&&(d.points._paths=d.points.paths(o,h,pt,ht,k),fi(h,!0))}qt!=g&&($.globalAlpha=qt=g),bt("drawSeries",h)}}),c&&($.globalAlpha=qt=1)}}function ui(c,d){
 let h=d?v[c].points:v[c];h._stroke=h.stroke(o,c),h._fill=h.fill(o,c)}function fi(c,d){let h=d?v[c].points:v[c],{stroke:g,fill:_,clip:w,flags:k,_stroke:x=h._stroke,_fill:E=h._fill,_width:L=h.width}=h._paths;
-L=qe(L*Pe,3);let F=null,j=L%2/2;d&&E==null&&(E=L>0?"#fff":x);let te=h.pxAlign==1&&j>0;if(te&&$.translate(j,j),!d){let Oe=Bt-L/2,ve=Xt-L/2,pe=Dt+L,Z=un+L;F=new Path2D,F.rect(Oe,ve,pe,Z)}d?gl(x,L,h.dash,
-h.cap,E,g,_,k,w):gm(c,x,L,h.dash,h.cap,E,g,_,k,F,w),te&&$.translate(-j,-j)}function gm(c,d,h,g,_,w,k,x,E,L,F){let j=!1;E!=0&&V.forEach((te,Oe)=>{if(te.series[0]==c){let ve=v[te.series[1]],pe=t[te.series[1]],
-Z=(ve._paths||Zs).band;no(Z)&&(Z=te.dir==1?Z[0]:Z[1]);let z,ze=null;ve.show&&Z&&Ch(pe,pt,ht)?(ze=te.fill(o,Oe)||w,z=ve._paths.clip):Z=null,gl(d,h,g,_,ze,k,x,E,L,F,z,Z),j=!0}}),j||gl(d,h,g,_,w,k,x,E,L,
+L=qe(L*Pe,3);let F=null,j=L%2/2;d&&E==null&&(E=L>0?"#fff":x);let te=h.pxAlign==1&&j>0;if(te&&$.translate(j,j),!d){let Oe=Bt-L/2,ve=Xt-L/2,me=Dt+L,Z=un+L;F=new Path2D,F.rect(Oe,ve,me,Z)}d?gl(x,L,h.dash,
+h.cap,E,g,_,k,w):gm(c,x,L,h.dash,h.cap,E,g,_,k,F,w),te&&$.translate(-j,-j)}function gm(c,d,h,g,_,w,k,x,E,L,F){let j=!1;E!=0&&V.forEach((te,Oe)=>{if(te.series[0]==c){let ve=v[te.series[1]],me=t[te.series[1]],
+Z=(ve._paths||Zs).band;no(Z)&&(Z=te.dir==1?Z[0]:Z[1]);let z,ze=null;ve.show&&Z&&Ch(me,pt,ht)?(ze=te.fill(o,Oe)||w,z=ve._paths.clip):Z=null,gl(d,h,g,_,ze,k,x,E,L,F,z,Z),j=!0}}),j||gl(d,h,g,_,w,k,x,E,L,
 F)}let di=fs|Pa;function gl(c,d,h,g,_,w,k,x,E,L,F,j){ai(c,d,h,g,_),(E||L||j)&&($.save(),E&&$.clip(E),L&&$.clip(L)),j?(x&di)==di?($.clip(j),F&&$.clip(F),lr(_,k),rr(c,w,d)):x&Pa?(lr(_,k),$.clip(j),rr(c,
 w,d)):x&fs&&($.save(),$.clip(j),F&&$.clip(F),lr(_,k),$.restore(),rr(c,w,d)):(lr(_,k),rr(c,w,d)),(E||L||j)&&$.restore()}function rr(c,d,h){h>0&&(d instanceof Map?d.forEach((g,_)=>{$.strokeStyle=sr=_,$.
 stroke(g)}):d!=null&&c&&$.stroke(d))}function lr(c,d){d instanceof Map?d.forEach((h,g)=>{$.fillStyle=Wo=g,$.fill(h)}):d!=null&&c&&$.fill(d)}function bm(c,d,h,g){let _=P[c],w;if(g<=0)w=[0,0];else{let k=_.
 _space=_.space(o,c,d,h,g),x=_._incrs=_.incrs(o,c,d,h,g,k);w=Y$(d,h,x,g,k)}return _._found=w}function bl(c,d,h,g,_,w,k,x,E,L){let F=k%2/2;T==1&&$.translate(F,F),ai(x,k,E,L,x),$.beginPath();let j,te,Oe,
-ve,pe=_+(g==0||g==3?-w:w);h==0?(te=_,ve=pe):(j=_,Oe=pe);for(let Z=0;Z<c.length;Z++)d[Z]!=null&&(h==0?j=Oe=c[Z]:te=ve=c[Z],$.moveTo(j,te),$.lineTo(Oe,ve));$.stroke(),T==1&&$.translate(-F,-F)}function _m(c){
+ve,me=_+(g==0||g==3?-w:w);h==0?(te=_,ve=me):(j=_,Oe=me);for(let Z=0;Z<c.length;Z++)d[Z]!=null&&(h==0?j=Oe=c[Z]:te=ve=c[Z],$.moveTo(j,te),$.lineTo(Oe,ve));$.stroke(),T==1&&$.translate(-F,-F)}function _m(c){
 let d=!0;return P.forEach((h,g)=>{if(!h.show)return;let _=M[h.scale];if(_.min==null){h._show&&(d=!1,h._show=!1,Bo(!1));return}else h._show||(d=!1,h._show=!0,Bo(!1));let w=h.side,k=w%2,{min:x,max:E}=_,
-[L,F]=bm(g,x,E,k==0?le:D);if(F==0)return;let j=_.distr==2,te=h._splits=h.splits(o,g,x,E,L,F,j),Oe=_.distr==2?te.map(z=>fn[z]):te,ve=_.distr==2?fn[te[1]]-fn[te[0]]:L,pe=h._values=h.values(o,h.filter(o,
-Oe,g,F,ve),g,F,ve);h._rotate=w==2?h.rotate(o,pe,g,F):0;let Z=h._size;h._size=an(h.size(o,pe,g,c)),Z!=null&&h._size!=Z&&(d=!1)}),d}function wm(c){let d=!0;return ri.forEach((h,g)=>{let _=h(o,g,uo,c);_!=
+[L,F]=bm(g,x,E,k==0?le:D);if(F==0)return;let j=_.distr==2,te=h._splits=h.splits(o,g,x,E,L,F,j),Oe=_.distr==2?te.map(z=>fn[z]):te,ve=_.distr==2?fn[te[1]]-fn[te[0]]:L,me=h._values=h.values(o,h.filter(o,
+Oe,g,F,ve),g,F,ve);h._rotate=w==2?h.rotate(o,me,g,F):0;let Z=h._size;h._size=an(h.size(o,me,g,c)),Z!=null&&h._size!=Z&&(d=!1)}),d}function wm(c){let d=!0;return ri.forEach((h,g)=>{let _=h(o,g,uo,c);_!=
 Hn[g]&&(d=!1),Hn[g]=_}),d}function ym(){for(let c=0;c<P.length;c++){let d=P[c];if(!d.show||!d._show)continue;let h=d.side,g=h%2,_,w,k=d.stroke(o,c),x=h==0||h==3?-1:1,[E,L]=d._found;if(d.label!=null){let At=d.
 labelGap*x,Vt=dt((d._lpos+At)*Pe);ii(d.labelFont[0],k,"center",h==2?"top":wu),$.save(),g==1?(_=w=0,$.translate(Vt,dt(Xt+un/2)),$.rotate((h==3?-Hr:Hr)/2)):(_=dt(Bt+Dt/2),w=Vt);let po=uf(d.label)?d.label(
-o,c,E,L):d.label;$.fillText(po,_,w),$.restore()}if(L==0)continue;let F=M[d.scale],j=g==0?Dt:un,te=g==0?Bt:Xt,Oe=d._splits,ve=F.distr==2?Oe.map(At=>fn[At]):Oe,pe=F.distr==2?fn[Oe[1]]-fn[Oe[0]]:E,Z=d.ticks,
+o,c,E,L):d.label;$.fillText(po,_,w),$.restore()}if(L==0)continue;let F=M[d.scale],j=g==0?Dt:un,te=g==0?Bt:Xt,Oe=d._splits,ve=F.distr==2?Oe.map(At=>fn[At]):Oe,me=F.distr==2?fn[Oe[1]]-fn[Oe[0]]:E,Z=d.ticks,
 z=d.border,ze=Z.show?Z.size:0,tt=dt(ze*Pe),_t=dt((d.alignTo==2?d._size-ze-d.gap:d.gap)*Pe),Fe=d._rotate*-Hr/180,nt=O(d._pos*Pe),Ht=(tt+_t)*x,Nt=nt+Ht;w=g==0?Nt:0,_=g==1?Nt:0;let nn=d.font[0],dn=d.align==
 1?rs:d.align==2?ha:Fe>0?rs:Fe<0?ha:g==0?"center":h==3?ha:rs,kn=Fe||g==1?"middle":h==2?"top":wu;ii(nn,k,dn,kn);let zt=d.font[1]*d.lineGap,on=Oe.map(At=>O(i(At,F,j,te))),mn=d._values;for(let At=0;At<mn.
 length;At++){let Vt=mn[At];if(Vt!=null){g==0?_=on[At]:w=on[At],Vt=""+Vt;let po=Vt.indexOf(`
 `)==-1?[Vt]:Vt.split(/\n/gm);for(let Rt=0;Rt<po.length;Rt++){let Ei=po[Rt];Fe?($.save(),$.translate(_,w+Rt*zt),$.rotate(Fe),$.fillText(Ei,0,0),$.restore()):$.fillText(Ei,_,w+Rt*zt)}}}Z.show&&bl(on,Z.filter(
-o,ve,c,L,pe),g,h,nt,tt,qe(Z.width*Pe,3),Z.stroke(o,c),Z.dash,Z.cap);let xn=d.grid;xn.show&&bl(on,xn.filter(o,ve,c,L,pe),g,g==0?2:1,g==0?Xt:Bt,g==0?un:Dt,qe(xn.width*Pe,3),xn.stroke(o,c),xn.dash,xn.cap),
+o,ve,c,L,me),g,h,nt,tt,qe(Z.width*Pe,3),Z.stroke(o,c),Z.dash,Z.cap);let xn=d.grid;xn.show&&bl(on,xn.filter(o,ve,c,L,me),g,g==0?2:1,g==0?Xt:Bt,g==0?un:Dt,qe(xn.width*Pe,3),xn.stroke(o,c),xn.dash,xn.cap),
 z.show&&bl([nt],[1],g==0?1:0,g==0?1:2,g==1?Xt:Bt,g==1?un:Dt,qe(z.width*Pe,3),z.stroke(o,c),z.dash,z.cap)}bt("drawAxes")}function Bo(c){v.forEach((d,h)=>{h>0&&(d._paths=null,c&&(s==1?(d.min=null,d.max=
 null):d.facets.forEach(g=>{g.min=null,g.max=null})))})}let ar=!1,_l=!1,xs=[];function vm(){_l=!1;for(let c=0;c<xs.length;c++)bt(...xs[c]);xs.length=0}function Ho(){ar||(zh(mi),ar=!0)}function km(c,d=!1){
 ar=!0,_l=d,c(o),mi(),d&&xs.length>0&&queueMicrotask(vm)}o.batch=km;function mi(){if(ll&&(pm(),ll=!1),Fo&&(am(),Fo=!1),tr){if(Ue(b,rs,je),Ue(b,"top",ut),Ue(b,Js,le),Ue(b,Qs,D),Ue(y,rs,je),Ue(y,"top",ut),
@@ -898,26 +898,26 @@ if(c!=null&&(c.idxs?c.idxs.forEach((h,g)=>{Le[g]=h}):Fh(c.idx)||Le.fill(c.idx),u
 setLegend=kl;function Nm(c,d){let h=v[c],g=c==0&&ie==2?fn:t[c],_;Zt?_=h.values(o,c,d)??Bn:(_=h.value(o,d==null?null:g[d],c,d),_=_==null?Bn:{_}),ue.values[c]=_}function mo(c,d,h){$i=Be,gi=Qe,[Be,Qe]=H.
 move(o,Be,Qe),H.left=Be,H.top=Qe,Ct&&(zo&&Tn(zo,dt(Be),0,le,D),Vo&&Tn(Vo,0,dt(Qe),le,D));let g,_=pt>ht;Cn=De,Un=null;let w=N.ori==0?le:D,k=N.ori==1?le:D;if(Be<0||xt==0||_){g=H.idx=null;for(let x=0;x<v.
 length;x++){let E=tn[x];E!=null&&Tn(E,-10,-10,le,D)}Do&&yn(null,Qo,!0,c==null&&at.setSeries),ue.live&&(Le.fill(g),en=!0)}else{let x,E,L;s==1&&(x=N.ori==0?Be:Qe,E=vn(x,R),g=H.idx=$n(E,t[0],pt,ht),L=B(t[0][g],
-N,w,0));let F=-10,j=-10,te=0,Oe=0,ve=!0,pe="",Z="";for(let z=s==2?1:0;z<v.length;z++){let ze=v[z],tt=Le[z],_t=tt==null?null:s==1?t[z][tt]:t[z][1][tt],Fe=H.dataIdx(o,z,g,E),nt=Fe==null?null:s==1?t[z][Fe]:
+N,w,0));let F=-10,j=-10,te=0,Oe=0,ve=!0,me="",Z="";for(let z=s==2?1:0;z<v.length;z++){let ze=v[z],tt=Le[z],_t=tt==null?null:s==1?t[z][tt]:t[z][1][tt],Fe=H.dataIdx(o,z,g,E),nt=Fe==null?null:s==1?t[z][Fe]:
 t[z][1][Fe];if(en=en||nt!=_t||Fe!=tt,Le[z]=Fe,z>0&&ze.show){let Ht=Fe==null?-10:Fe==g?L:B(s==1?t[0][Fe]:t[z][0][Fe],N,w,0),Nt=nt==null?-10:ee(nt,s==1?M[ze.scale]:M[ze.facets[1].scale],k,0);if(Do&&nt!=
 null){let nn=N.ori==1?Be:Qe,dn=mt(wn.dist(o,z,Fe,Nt,nn));if(dn<Cn){let kn=wn.bias;if(kn!=0){let zt=vn(nn,ze.scale),on=nt>=0?1:-1,mn=zt>=0?1:-1;mn==on&&(mn==1?kn==1?nt>=zt:nt<=zt:kn==1?nt<=zt:nt>=zt)&&
 (Cn=dn,Un=z)}else Cn=dn,Un=z}}if(en||qo){let nn,dn;N.ori==0?(nn=Ht,dn=Nt):(nn=Nt,dn=Ht);let kn,zt,on,mn,xn,At,Vt=!0,po=Mt.bbox;if(po!=null){Vt=!1;let Rt=po(o,z);on=Rt.left,mn=Rt.top,kn=Rt.width,zt=Rt.
-height}else on=nn,mn=dn,kn=zt=Mt.size(o,z);if(At=Mt.fill(o,z),xn=Mt.stroke(o,z),qo)z==Un&&Cn<=wn.prox&&(F=on,j=mn,te=kn,Oe=zt,ve=Vt,pe=At,Z=xn);else{let Rt=tn[z];Rt!=null&&(jo[z]=on,Io[z]=mn,Eu(Rt,kn,
-zt,Vt),Pu(Rt,At,xn),Tn(Rt,an(on),an(mn),le,D))}}}}if(qo){let z=wn.prox,ze=fo==null?Cn<=z:Cn>z||Un!=fo;if(en||ze){let tt=tn[0];tt!=null&&(jo[0]=F,Io[0]=j,Eu(tt,te,Oe,ve),Pu(tt,pe,Z),Tn(tt,an(F),an(j),le,
-D))}}}if(He.show&&zn)if(c!=null){let[x,E]=at.scales,[L,F]=at.match,[j,te]=c.cursor.sync.scales,Oe=c.cursor.drag;if($t=Oe._x,gt=Oe._y,$t||gt){let{left:ve,top:pe,width:Z,height:z}=c.select,ze=c.scales[j].
-ori,tt=c.posToVal,_t,Fe,nt,Ht,Nt,nn=x!=null&&L(x,j),dn=E!=null&&F(E,te);nn&&$t?(ze==0?(_t=ve,Fe=Z):(_t=pe,Fe=z),nt=M[x],Ht=B(tt(_t,j),nt,w,0),Nt=B(tt(_t+Fe,j),nt,w,0),Ss(gn(Ht,Nt),mt(Nt-Ht))):Ss(0,w),
-dn&&gt?(ze==1?(_t=ve,Fe=Z):(_t=pe,Fe=z),nt=M[E],Ht=ee(tt(_t,te),nt,k,0),Nt=ee(tt(_t+Fe,te),nt,k,0),Ts(gn(Ht,Nt),mt(Nt-Ht))):Ts(0,k)}else Tl()}else{let x=mt($i-pi),E=mt(gi-hi);if(N.ori==1){let te=x;x=E,
+height}else on=nn,mn=dn,kn=zt=Mt.size(o,z);if(At=Mt.fill(o,z),xn=Mt.stroke(o,z),qo)z==Un&&Cn<=wn.prox&&(F=on,j=mn,te=kn,Oe=zt,ve=Vt,me=At,Z=xn);else{let Rt=tn[z];Rt!=null&&(jo[z]=on,Io[z]=mn,Eu(Rt,kn,
+zt,Vt),Pu(Rt,At,xn),Tn(Rt,an(on),an(mn),le,D))}}}}if(qo){let z=wn.prox,ze=fo==null?Cn<=z:Cn>z||Un!=fo;if(en||ze){let tt=tn[0];tt!=null&&(jo[0]=F,Io[0]=j,Eu(tt,te,Oe,ve),Pu(tt,me,Z),Tn(tt,an(F),an(j),le,
+D))}}}if(He.show&&zn)if(c!=null){let[x,E]=at.scales,[L,F]=at.match,[j,te]=c.cursor.sync.scales,Oe=c.cursor.drag;if($t=Oe._x,gt=Oe._y,$t||gt){let{left:ve,top:me,width:Z,height:z}=c.select,ze=c.scales[j].
+ori,tt=c.posToVal,_t,Fe,nt,Ht,Nt,nn=x!=null&&L(x,j),dn=E!=null&&F(E,te);nn&&$t?(ze==0?(_t=ve,Fe=Z):(_t=me,Fe=z),nt=M[x],Ht=B(tt(_t,j),nt,w,0),Nt=B(tt(_t+Fe,j),nt,w,0),Ss(gn(Ht,Nt),mt(Nt-Ht))):Ss(0,w),
+dn&&gt?(ze==1?(_t=ve,Fe=Z):(_t=me,Fe=z),nt=M[E],Ht=ee(tt(_t,te),nt,k,0),Nt=ee(tt(_t+Fe,te),nt,k,0),Ts(gn(Ht,Nt),mt(Nt-Ht))):Ts(0,k)}else Tl()}else{let x=mt($i-pi),E=mt(gi-hi);if(N.ori==1){let te=x;x=E,
 E=te}$t=St.x&&x>=St.dist,gt=St.y&&E>=St.dist;let L=St.uni;L!=null?$t&&gt&&($t=x>=L,gt=E>=L,!$t&&!gt&&(E>x?gt=!0:$t=!0)):St.x&&St.y&&($t||gt)&&($t=gt=!0);let F,j;$t&&(N.ori==0?(F=Uo,j=Be):(F=Go,j=Qe),Ss(
 gn(F,j),mt(j-F)),gt||Ts(0,k)),gt&&(N.ori==1?(F=Uo,j=Be):(F=Go,j=Qe),Ts(gn(F,j),mt(j-F)),$t||Ss(0,w)),!$t&&!gt&&(Ss(0,0),Ts(0,0))}if(St._x=$t,St._y=gt,c==null){if(h){if(Ci!=null){let[x,E]=at.scales;at.
 values[0]=x!=null?vn(N.ori==0?Be:Qe,x):null,at.values[1]=E!=null?vn(N.ori==1?Be:Qe,E):null}Os($a,o,Be,Qe,le,D,g)}if(Do){let x=h&&at.setSeries,E=wn.prox;fo==null?Cn<=E&&yn(Un,Qo,!0,x):Cn>E?yn(null,Qo,!0,
 x):Un!=fo&&yn(Un,Qo,!0,x)}}en&&(ue.idx=g,kl()),d!==!1&&bt("setCursor")}let Gn=null;Object.defineProperty(o,"rect",{get(){return Gn==null&&Ms(!1),Gn}});function Ms(c=!1){c?Gn=null:(Gn=y.getBoundingClientRect(),
 bt("syncRect",Gn))}function wi(c,d,h,g,_,w,k){H._lock||zn&&c!=null&&c.movementX==0&&c.movementY==0||(xl(c,d,h,g,_,w,k,!1,c!=null),c!=null?mo(null,!0,!0):mo(d,!0,!1))}function xl(c,d,h,g,_,w,k,x,E){if(Gn==
-null&&Ms(!1),co(c),c!=null)h=c.clientX-Gn.left,g=c.clientY-Gn.top;else{if(h<0||g<0){Be=-10,Qe=-10;return}let[L,F]=at.scales,j=d.cursor.sync,[te,Oe]=j.values,[ve,pe]=j.scales,[Z,z]=at.match,ze=d.axes[0].
-side%2==1,tt=N.ori==0?le:D,_t=N.ori==1?le:D,Fe=ze?w:_,nt=ze?_:w,Ht=ze?g:h,Nt=ze?h:g;if(ve!=null?h=Z(L,ve)?i(te,M[L],tt,0):-10:h=tt*(Ht/Fe),pe!=null?g=z(F,pe)?i(Oe,M[F],_t,0):-10:g=_t*(Nt/nt),N.ori==1){
+null&&Ms(!1),co(c),c!=null)h=c.clientX-Gn.left,g=c.clientY-Gn.top;else{if(h<0||g<0){Be=-10,Qe=-10;return}let[L,F]=at.scales,j=d.cursor.sync,[te,Oe]=j.values,[ve,me]=j.scales,[Z,z]=at.match,ze=d.axes[0].
+side%2==1,tt=N.ori==0?le:D,_t=N.ori==1?le:D,Fe=ze?w:_,nt=ze?_:w,Ht=ze?g:h,Nt=ze?h:g;if(ve!=null?h=Z(L,ve)?i(te,M[L],tt,0):-10:h=tt*(Ht/Fe),me!=null?g=z(F,me)?i(Oe,M[F],_t,0):-10:g=_t*(Nt/nt),N.ori==1){
 let nn=h;h=g,g=nn}}E&&(d==null||d.cursor.event.type==$a)&&((h<=1||h>=le-1)&&(h=So(h,le)),(g<=1||g>=D-1)&&(g=So(g,D))),x?(pi=h,hi=g,[Uo,Go]=H.move(o,h,g)):(Be=h,Qe=g)}let Sl={width:0,height:0,left:0,top:0};
 function Tl(){ir(Sl,!1)}let yi,vi,ki,xi;function Si(c,d,h,g,_,w,k){zn=!0,$t=gt=St._x=St._y=!1,xl(c,d,h,g,_,w,k,!0,!1),c!=null&&(Et(ga,va,Ti,!1),Os(vu,o,Uo,Go,le,D,null));let{left:x,top:E,width:L,height:F}=He;
 yi=x,vi=E,ki=L,xi=F}function Ti(c,d,h,g,_,w,k){zn=St._x=St._y=!1,xl(c,d,h,g,_,w,k,!1,!0);let{left:x,top:E,width:L,height:F}=He,j=L>0||F>0,te=yi!=x||vi!=E||ki!=L||xi!=F;if(j&&te&&ir(He),St.setScale&&j&&
-te){let Oe=x,ve=L,pe=E,Z=F;if(N.ori==1&&(Oe=E,ve=F,pe=x,Z=L),$t&&Vn(R,vn(Oe,R),vn(Oe+ve,R)),gt)for(let z in M){let ze=M[z];z!=R&&ze.from==null&&ze.min!=De&&Vn(z,vn(pe+Z,z),vn(pe,z))}Tl()}else H.lock&&
+te){let Oe=x,ve=L,me=E,Z=F;if(N.ori==1&&(Oe=E,ve=F,me=x,Z=L),$t&&Vn(R,vn(Oe,R),vn(Oe+ve,R)),gt)for(let z in M){let ze=M[z];z!=R&&ze.from==null&&ze.min!=De&&Vn(z,vn(me+Z,z),vn(me,z))}Tl()}else H.lock&&
 (H._lock=!H._lock,mo(d,!0,c!=null));c!=null&&(Ro(ga,va),Os(ga,o,Be,Qe,le,D,null))}function Am(c,d,h,g,_,w,k){if(H._lock)return;co(c);let x=zn;if(zn){let E=!0,L=!0,F=10,j,te;N.ori==0?(j=$t,te=gt):(j=gt,
 te=$t),j&&te&&(E=Be<=F||Be>=le-F,L=Qe<=F||Qe>=D-F),j&&E&&(Be=Be<Uo?0:le),te&&L&&(Qe=Qe<Go?0:D),mo(null,!0,!0),zn=!1}Be=-10,Qe=-10,Le.fill(null),mo(null,!0,!0),x&&(zn=x)}function Mi(c,d,h,g,_,w,k){H._lock||
 (co(c),il(),Tl(),c!=null&&Os(Su,o,Be,Qe,le,D,null))}function Oi(){P.forEach(Z$),al(o.width,o.height,!0)}Oo(zr,as,Oi);let Ko={};Ko.mousedown=Si,Ko.mousemove=wi,Ko.mouseup=Ti,Ko.dblclick=Mi,Ko.setSeries=
@@ -969,11 +969,11 @@ values:o.failed},...o.postponed.some(Boolean)?[{label:"Postponed",colour:"warn",
 in order":""}`:"no limit"}function Yf({queue:e}){let{limits:t,configured_limits:n,override_until:o}=e,s=Ja.filter(i=>t[i]||n[i]);if(s.length===0&&!o)return null;let r=s.map(i=>[Is(i),l`<div class="limit">
 		<b>${Kf(t,i)}</b>
 		${t[i]!==n[i]&&l`<span class="muted">in place of ${Kf(n,i)}</span>`}
-		${e.waits_for===i&&l`<${de} tone="accent">Reached<//>`}
+		${e.waits_for===i&&l`<${pe} tone="accent">Reached<//>`}
 	</div>`]);return l`<${q} title="Limits" aside="for the whole cluster">
 		<${Jt} rows=${r} />
 		${o&&l`<footer>
-			<span>The override ends <${me} at=${o} /></span>
+			<span>The override ends <${de} at=${o} /></span>
 			<${st} verb="End override" act=${async()=>(await ke("DELETE",ae("queues",e.queue,"limits")),{text:`The configured limits of ${e.queue} apply again.`})} style="small" />
 		</footer>`}
 	<//>`}function Zf({queue:{queue:e,limits:t,configured_limits:n}}){let o=async r=>{let a=Ja.filter(u=>r[u]!=="").map(u=>[u,Qf(u)?r[u].replace(/^0$/,""):Number(r[u])]),i=Number(r.for);return await ke("\
@@ -993,7 +993,7 @@ POST",ae("queues",e,"limits"),{for:i,...Object.fromEntries(a)}),`The limits of $
 d ${e} for ${Xe(Number(n.for))}.`)}>
 		<p>What runs now will finish. The queue resumes by itself.</p>
 		<${Ws} />
-	<//>`}function ed({queue:{paused:e,paused_until:t,held_until:n}}){if(e&&!t)return null;let o=t&&n&&Date.parse(n)>Date.parse(t)?n:t??n;return o&&l`<span class="muted">resumes <${me} at=${o} /></span>`}function nl({pending:e,delayed:t,reserved:n,failed:o,completed:s}){return{ready:e,delayed:t,reserved:n,failed:o,completed:s}}function td({params:e,overview:t}){let n=e.order==="name"?"name":"load",o=sn(
+	<//>`}function ed({queue:{paused:e,paused_until:t,held_until:n}}){if(e&&!t)return null;let o=t&&n&&Date.parse(n)>Date.parse(t)?n:t??n;return o&&l`<span class="muted">resumes <${de} at=${o} /></span>`}function nl({pending:e,delayed:t,reserved:n,failed:o,completed:s}){return{ready:e,delayed:t,reserved:n,failed:o,completed:s}}function td({params:e,overview:t}){let n=e.order==="name"?"name":"load",o=sn(
 e),s=W(he("queues",{match:e.match,order:n,limit:et,offset:o||""}),Se),r=W("history/queues?range=hour",ot),{data:a}=s,i=[["load","Fullest"],["name","A to Z"]],u=e.match?l`<${ne} title="No queue has such a name">Try a shorter part of it.<//>`:
 l`<${Qa} />`;return l`<${ce} title="Queues">
 			<${vt} label="Find a queue" value=${e.match} />
@@ -1009,7 +1009,7 @@ l`<${Qa} />`;return l`<${ce} title="Queues">
 		<//>`}function Qa(){return l`<${ne} title="No queues yet">
 		Add a <code>[[worker]]</code> with its queues to pogod.toml, or a <code>[queue.NAME]</code> for remote workers.
 		Then push a job.
-	<//>`}function ol({queue:e,unserved:t}){if(e.paused)return l`<${de} tone="warn">Paused<//>`;if(t.includes(e.queue))return l`<${de} tone="bad">No worker<//>`;if(e.held_until)return l`<${de} tone="warn">Held<//>`;
+	<//>`}function ol({queue:e,unserved:t}){if(e.paused)return l`<${pe} tone="warn">Paused<//>`;if(t.includes(e.queue))return l`<${pe} tone="bad">No worker<//>`;if(e.held_until)return l`<${pe} tone="warn">Held<//>`;
 let n=e.waits_for;return n&&l`<span class="badge accent" title="Its jobs wait for ${Zn(n)}">
 		${Rr(n)}
 	</span>`}var nd=e=>e.paused||!!e.held_until;function Ka({queues:e,unserved:t,hour:n,brief:o}){let s=new Map(n?.rows.map(u=>[u.queue,u])),r=(u,f,p)=>({title:u,style:`number w6 ${p}`,cell:$=>l`<${Ln} n=${nl(
@@ -1091,7 +1091,7 @@ limit:20}):"",ot);function a(i){i.preventDefault();let{field:u,words:f}=i.target
 		<button>Search</button>
 	</form>`}var rg=new Map([["ready","Pushed"],["delayed","Due"],["reserved","Started"],["failed","Failed"],["completed","Ended"]]);function lg({results:e,state:t="",narrowed:n}){let{jobs:o,searching:s,
 cursor:r,scanned:a,total:i,requests:u,problem:f}=e,p=[{title:"Job",cell:b=>l`<${ag} job=${b} withState=${!t} />`},{title:"Queue",style:"w9 medium",cell:b=>l`<a class="quiet" href=${xe({queue:b.queue})}>${b.
-queue}</a>`},{title:"Attempts",style:"number w6 large muted",cell:b=>l`<span title=${Cr(b)}>${qc(b)}</span>`},{title:rg.get(t)??"When",style:"number w7 muted",cell:b=>Er(b)?"no time-out":l`<${me} at=${b.
+queue}</a>`},{title:"Attempts",style:"number w6 large muted",cell:b=>l`<span title=${Cr(b)}>${qc(b)}</span>`},{title:rg.get(t)??"When",style:"number w7 muted",cell:b=>Er(b)?"no time-out":l`<${de} at=${b.
 ended_at??b.reserved_at??b.due_at??b.pushed_at} />`},Ze()&&t!=="completed"&&{title:"Actions",style:"buttons w9 small",cell:b=>l`<${Fr} job=${b} inRow />`}],$=u>0&&r!==null,m=n?`${J(o.length,"job")} fo\
 und in ${C(a)} of ${C(Math.max(i,a))}`:`${C(o.length)} of ${C(i)}`;return l`<${q}>
 		${f&&(lt(f).status===404?l`<${ne} title="No queue has this name">
@@ -1118,9 +1118,9 @@ und in ${C(a)} of ${C(Math.max(i,a))}`:`${C(o.length)} of ${C(i)}`;return l`<${q
 	<//>`}function ag({job:e,withState:t}){let n=wt(()=>Pr(e.payload),[e.payload]),o=e.waits_for&&e.waits_for!=="pause"&&`Waits for ${Zn(e.waits_for)}`;return l`<div class="with-badge">
 			<a class="row" href=${ft(e)}>${e.name?l`<${Pt} name=${e.name} />`:e.id}</a>
 			${(t||e.stopping||e.stopped)&&l`<${Lr} job=${e} />`}
-			${e.original_id!==e.id&&l`<${de}>Retried<//>`}
-			${e.dead_letter&&l`<${de}>Report of a failed job<//>`}
+			${e.original_id!==e.id&&l`<${pe}>Retried<//>`}
 		</div>
+		${e.dead_letter&&l`<p class="muted">Report of a failed job</p>`}
 		${n&&l`<p class="arguments">${n}</p>`}
 		${e.awaits&&l`<p class="muted"><${zs} awaits=${e.awaits} /></p>`}
 		${(e.group||o)&&l`<p class="grouped muted">
@@ -1186,7 +1186,7 @@ let{kind:t,name:n,id:o}=e,s=t==="job"?ft(e):t==="schedule"&&S("schedule",{name:n
 		${s?l`<a href=${s}>${r}</a>`:r}
 	</div>`}var ad={running:{text:"Still runs",tone:"good",hint:"What took this lock has not ended."},ended:{text:"Has ended",tone:"warn",hint:"It did not release the lock. That may be intended, as for a\
  unique job that waits."},unknown:{text:"Not known if it runs",tone:"calm",hint:"Its node does not answer, or cannot see it: a page of php-fpm, a remote worker, or an HTTP client."}};function $g({state:e="\
-unknown",name:t}){let{text:n,tone:o,hint:s}=ad[e]??ad.unknown,r=e==="ended"&&t.includes(cd);return l`<p class="holder-state" title=${s}><${de} tone=${r?"calm":o}>${n}<//></p>`}function gg({lock:{expires_in:e,
+unknown",name:t}){let{text:n,tone:o,hint:s}=ad[e]??ad.unknown,r=e==="ended"&&t.includes(cd);return l`<p class="holder-state" title=${s}><${pe} tone=${r?"calm":o}>${n}<//></p>`}function gg({lock:{expires_in:e,
 tied:t},at:n}){let o=I(n)+(e??0),s=o-Gt()<1?"now":`in ${Xe(o-Gt())}`;return l`${e!==null&&l`<span title=${Ae(o)}>${s}</span>`}
 		${e===null&&(t?"with its job":"never")}
 		${e!==null&&t&&l`<p class="muted">or with its job</p>`}`}function bg({lock:{name:e,owner:t,fence:n,holder:o}}){let s=async()=>{let a=await ke("POST","locks/force-release",{name:e,fence:n});return a.
@@ -1247,7 +1247,7 @@ C(o)],["Oldest row",r===null?fe:Xe(r)],["Receipts",C(u)]];return l`<li>
 		<div>
 			<div class="name">
 				<bdi>${t}</bdi>
-				${f&&l`<${de} tone="warn">${wg[f]??f}<//>`}
+				${f&&l`<${pe} tone="warn">${wg[f]??f}<//>`}
 			</div>
 			<p class="muted"><${vg} outbox=${e} /></p>
 		</div>
@@ -1301,9 +1301,9 @@ guessed:!1});let a=[{title:"Route",cell:i=>i.route?l`<${Od} route=${i} />`:l`<sp
 		<ul class="page-errors" ref=${o}>
 			${(t?s.current:s.current.slice(0,wd)).map(a=>l`<li>
 				<div>
-					<${de} tone="bad">${a.status}${a.status<500&&", cut off"}<//>
+					<${pe} tone="bad">${a.status}${a.status<500&&", cut off"}<//>
 					<${Od} route=${a} />
-					<span class="muted"><${me} at=${a.at} /> on <bdi>${a.node}</bdi></span>
+					<span class="muted"><${de} at=${a.at} /> on <bdi>${a.node}</bdi></span>
 				</div>
 				<p class=${a.message?"":"muted"}>${a.message||"The page gave no reason."}</p>
 			</li>`)}
@@ -1313,7 +1313,7 @@ Ga(o,o.requests),[o]);if(!o||!s)return l`<div class="plots absent"><${se} of=${n
 {label:"Failed",colour:"bad",values:s.perMinute(o.failed)}],i=[{label:"p95",colour:"faint",values:s.cut(o.p95)},{label:"p50",colour:"accent",values:s.cut(o.p50)}];return l`<div class="plots">
 		<${Mn} ...${r} title="Pages a minute" lines=${a} format=${yt} tick=${An} />
 		<${Mn} ...${r} title="Page time" lines=${i} format=${we} tick=${we} log />
-	</div>`}function Pg({nodes:e}){let t=[{title:"Node",cell:n=>l`<bdi>${n.node}</bdi>`},{title:"Since",style:"number w8 large muted",cell:n=>l`<${me} at=${n.since} />`},...Md.map(n=>({...n,order:void 0}))];
+	</div>`}function Pg({nodes:e}){let t=[{title:"Node",cell:n=>l`<bdi>${n.node}</bdi>`},{title:"Since",style:"number w8 large muted",cell:n=>l`<${de} at=${n.since} />`},...Md.map(n=>({...n,order:void 0}))];
 return l`<${q} title="By node">
 		<${Ee} label="Pages by node" columns=${t} rows=${e}
 			id=${n=>n.node} />
@@ -1332,23 +1332,23 @@ return l`<${q} title="By node">
 		`}
 	<//>`}function Cg({workers:e}){let t=[{title:"Worker and queues",style:"remote-worker",cell:({worker:{name:s,queues:r}})=>l`<bdi>${s}</bdi>
 				<p class="muted" title=${r.join(", ")}>${r.join(", ")}</p>`},{title:"Job",cell:s=>l`<${Eg} ...${s} />`},{title:"Running",style:"number w6 small",cell:({job:s})=>s&&Tt(s.since)},{title:"Times out",
-style:"number w8 medium",cell:({job:s})=>s&&l`<${me} at=${s.lease_ends_at} />`},Ze()&&{title:"Actions",style:"buttons w7",cell:({worker:s,job:r})=>r&&l`<${Ar} job=${r} worker=${s.name} inRow />`}],n=s=>s.
+style:"number w8 medium",cell:({job:s})=>s&&l`<${de} at=${s.lease_ends_at} />`},Ze()&&{title:"Actions",style:"buttons w7",cell:({worker:s,job:r})=>r&&l`<${Ar} job=${r} worker=${s.name} inRow />`}],n=s=>s.
 jobs.length?s.jobs.map(r=>({worker:s,job:r})):[{worker:s}],o=({worker:s,job:r})=>`${r?s.jobs.indexOf(r):0} ${s.name}`;return l`<${Ee} label="Remote workers" columns=${t} rows=${e.flatMap(n)} id=${o} />`}
-function Eg({worker:e,job:t}){if(!t)return l`None<p class="muted">polled <${me} at=${e.polled_at} /></p>`;let n=t===e.jobs.at(-1)?e.job_count-e.jobs.length:0;return l`<a href=${ft(t)}>${t.name?l`<${Pt} name=${t.
+function Eg({worker:e,job:t}){if(!t)return l`None<p class="muted">polled <${de} at=${e.polled_at} /></p>`;let n=t===e.jobs.at(-1)?e.job_count-e.jobs.length:0;return l`<a href=${ft(t)}>${t.name?l`<${Pt} name=${t.
 name} />`:t.id}</a>
 		<p class="muted">
 			of ${t.queue}${t.attempt>1&&`, attempt ${t.attempt}`}
 			${n>0&&`, and ${J(n,"more job")}`}
 		</p>`}var Cd={running:["Running","accent"],ok:["Succeeded","good"],failed:["Failed","bad"],cut_off:["Cut off","bad"],unknown:["Result unknown","calm"]},Ed=({id:e})=>S("scheduled-task",{id:e});function Nd({task:e}){
-return e.paused?l`<${de} tone="warn">Paused<//>`:e.failing_since?l`<${de} tone="bad">Failing<//>`:e.stayed_out_at&&l`<${de} tone="bad">Overdue<//>`}function Ng({task:{last_run:e,skipped_at:t}}){if(t&&
-(!e||e.ended_at&&I(t)>I(e.started_at)))return l`Skipped<p class="muted"><${me} at=${t} /></p>`;if(!e)return l`<span class="faint">${fe}</span>`;let[n,o]=Cd[e.outcome];return l`<span class=${o}>${n}</span><p class="muted"><${me} at=${e.
+return e.paused?l`<${pe} tone="warn">Paused<//>`:e.failing_since?l`<${pe} tone="bad">Failing<//>`:e.stayed_out_at&&l`<${pe} tone="bad">Overdue<//>`}function Ng({task:{last_run:e,skipped_at:t}}){if(t&&
+(!e||e.ended_at&&I(t)>I(e.started_at)))return l`Skipped<p class="muted"><${de} at=${t} /></p>`;if(!e)return l`<span class="faint">${fe}</span>`;let[n,o]=Cd[e.outcome];return l`<span class=${o}>${n}</span><p class="muted"><${de} at=${e.
 started_at} /></p>`}var Ag=[{title:"Task",cell:e=>l`<div class="with-badge">
 				<a class="row" href=${Ed(e)}><${Pt} name=${e.name} /></a>
 				<${Nd} task=${e} />
 			</div>
 			<p class="arguments"><bdi>${e.rule}</bdi></p>
 			${e.problem&&l`<p class="arguments"><bdi class="bad">${e.problem}</bdi></p>`}`},{title:"Last run",style:"w8 medium",cell:e=>l`<${Ng} task=${e} />`},{title:"Took",style:"number w6 large",cell:({last_run:e})=>e?.
-ended_at?we(e.duration_ms/1e3):fe},{title:"Next",style:"number w8",cell:({next_at:e})=>e&&I(e)<=Gt()?"due":l`<${me} at=${e} />`}];function Xa({schedule:e,params:t}){let n=sn({from:t["tasks-from"]??""}),
+ended_at?we(e.duration_ms/1e3):fe},{title:"Next",style:"number w8",cell:({next_at:e})=>e&&I(e)<=Gt()?"due":l`<${de} at=${e} />`}];function Xa({schedule:e,params:t}){let n=sn({from:t["tasks-from"]??""}),
 o={schedule:e,match:t.task,limit:et,offset:n||""},s=W(he("scheduled-tasks",o),Re),r=s.data;if(!s.problem&&!r?.total&&!t.task)return null;let a=l`<${vt} label="Find a task" param="task" page="tasks-from" value=${t.
 task} />`;return l`<${q} title="Scheduled tasks" aside=${a}>
 		${!r&&l`<${se} of=${s} />`}
@@ -1467,7 +1467,7 @@ p}>
 		</p>
 	<//>`}var jd=new Map([["ok",["Succeeded","good"]],["failed",["Failed","bad"]],["running",["Running","accent"]],["waiting",["Waiting","calm"]],["stopped",["Stopped","warn"]],["deleted",["Deleted","warn"]]]);
 function Id({cron:e,every:t,at:n,timezone:o}){return t?`every ${t.replace(/(?<=[hm])0[ms]/g,"")}`:e?`${e} (${o})`:`once, at ${n} (${o})`}var Wd=e=>!!(e.failing_since||e.refused||e.uncomputable),ei=e=>Wd(
-e)||e.troubled_tasks>0;function Bd({schedule:e}){return e.paused?l`<${de} tone="warn">Paused<//>`:Wd(e)?l`<${de} tone="bad">Failing<//>`:ei(e)&&l`<${de} tone="bad">${J(e.troubled_tasks,"task")} in trouble<//>`}
+e)||e.troubled_tasks>0;function Bd({schedule:e}){return e.paused?l`<${pe} tone="warn">Paused<//>`:Wd(e)?l`<${pe} tone="bad">Failing<//>`:ei(e)&&l`<${pe} tone="bad">${J(e.troubled_tasks,"task")} in trouble<//>`}
 function Hd({schedule:{name:e,queue:t,paused:n},style:o}){return l`<${st} verb="Run now" of=${e} act=${async()=>{let{id:r}=await ke("POST",ae("schedules",e,"run"));return{text:`Pushed the job of ${e}.`,
 href:ft({queue:t,id:r})}}} style=${o??"primary"} />
 		<${Ls} kind="schedules" name=${e} paused=${n} style=${o} />`}function zd({upcoming:e,name:t}){let n=e?.schedules.find(r=>r.name===t);if(!e||!n)return null;let o=`${n.more?"At least ":""}${J(n.count,
@@ -1481,7 +1481,7 @@ cell:u=>l`<div class="with-badge">
 					<${Bd} schedule=${u} />
 				</div>
 				<p class="arguments">${Id(u)}</p>`},{title:"Last run",style:"w8 large",cell:({last_run:u})=>{let[f,p]=jd.get(u?.outcome??"")??[fe,"faint"];return l`<span class=${p}>${f}</span>
-			${u&&l`<p class="muted"><${me} at=${u.ended_at} /></p>`}`}},{title:"Next",style:"number w8",cell:u=>l`<${me} at=${u.next_at} />`},{title:l`<${Vd} upcoming=${n.data} />`,style:"quarter medium",cell:u=>l`<${zd} upcoming=${n.
+			${u&&l`<p class="muted"><${de} at=${u.ended_at} /></p>`}`}},{title:"Next",style:"number w8",cell:u=>l`<${de} at=${u.next_at} />`},{title:l`<${Vd} upcoming=${n.data} />`,style:"quarter medium",cell:u=>l`<${zd} upcoming=${n.
 data} name=${u.name} />`},Ze()&&{title:"Actions",style:"buttons w11 medium",cell:u=>l`<${Hd} schedule=${u} style="small" />`}],i=e.match?"No schedule has such a name":"No schedules yet";return l`<${ce} title="Schedules"><${vt} label="Find a schedule" value=${e.
 match} /><//>
 		<${q}>
@@ -1500,7 +1500,7 @@ a=ts(),i=n.data?.schedules.find(b=>b.name===t),u=i&&l`<${Bd} schedule=${i} />`,f
 		${i&&l`<${Hd} schedule=${i} />`}
 	<//>`;if(!i)return l`${f}<${se} of=${n.data?o:n} />`;let p=o.data?.runs,$=[["Rule",l`<code>${Id(i)}</code>`],["Queue",l`<a href=${S("jobs",{queue:i.queue})}>${i.queue}</a>`],["Fired",C(i.fired)],["Fa\
 iled",i.failed>0&&C(i.failed)],["Failing since",i.failing_since&&Ae(I(i.failing_since))],["Skipped",i.skipped>0&&`${C(i.skipped)}, because a run was not over`],["Missed",i.last_missed_at&&`${C(i.missed)}\
-, the last ${Kn(i.last_missed_at)}: ${i.missed_reason}`]],m=s.data?.next.map(b=>[Ae(I(b)),l`<${me} at=${b} />`])??[];return l`${f}
+, the last ${Kn(i.last_missed_at)}: ${i.missed_reason}`]],m=s.data?.next.map(b=>[Ae(I(b)),l`<${de} at=${b} />`])??[];return l`${f}
 		${(i.refused||i.uncomputable)&&l`<${X} tone="bad">${$e(i.refused||i.uncomputable)}<//>`}
 		${i.paused&&l`<${X} tone="warn"><b>This schedule is paused.</b> It starts no run.<//>`}
 		<${qd} schedule=${i} />
@@ -1581,8 +1581,8 @@ return e.length>0&&l`<${q}>
 		`)})}function Yg({daemon:e,where:t}){let{name:n,last_output:o}=e;return l`<${q}>
 		<${X} tone="bad"><b>Daemon <bdi>${n}</bdi> keeps failing${t}.</b> Last exit ${Zd(e)}<//>
 		${o&&l`<${Xo} label="Last output of ${n}${t}">${o}<//>`}
-	<//>`}function Zg({state:e,failing:t}){return t?l`<${de} tone="bad">Failing<//>`:e==="running"?l`<${de} tone="good">Running<//>`:l`<${de} tone="warn">${e==="stopping"?"Stopping":"Waiting"}<//>`}function Zd({
-last_exit:e,last_exit_at:t}){return l`<${me} at=${t} />: ${e}`}var ws=e=>e.max_processes>e.processes;function Xd(e){return e?[...e.workers.map(t=>({...t,host:`worker/${t.name}`,title:`Worker ${t.name}`})),{...e.web,host:"pages",title:"Pages"},...e.pools.map(t=>({
+	<//>`}function Zg({state:e,failing:t}){return t?l`<${pe} tone="bad">Failing<//>`:e==="running"?l`<${pe} tone="good">Running<//>`:l`<${pe} tone="warn">${e==="stopping"?"Stopping":"Waiting"}<//>`}function Zd({
+last_exit:e,last_exit_at:t}){return l`<${de} at=${t} />: ${e}`}var ws=e=>e.max_processes>e.processes;function Xd(e){return e?[...e.workers.map(t=>({...t,host:`worker/${t.name}`,title:`Worker ${t.name}`})),{...e.web,host:"pages",title:"Pages"},...e.pools.map(t=>({
 ...t,host:`pool/${t.name}`,title:`Pool ${t.name}`}))].filter(ws):[]}function em({scaling:e,range:t}){let n=W(he("history/processes",{range:t}),t==="hour"?Re*2:ot),{data:o}=n;return o?l`<div class="plots">
 		${e.map(s=>l`<${Xg} key=${s.host} of=${s} history=${o} />`)}
 	</div>`:l`<div class="plots absent"><${se} of=${n} /></div>`}function Xg({of:{host:e,title:t,processes:n,max_processes:o},history:s}){let r=wt(()=>{let i=s.hosts.find(({name:$})=>$===e);if(!i)return;
@@ -1622,16 +1622,16 @@ w6 muted",cell:({pid:s})=>s||fe},{title:"Job",cell:({job:s,state:r})=>s?l`<div c
 					<a class="row" href=${ft(s)}>
 						${s.name?l`<${Pt} name=${s.name} />`:`${s.id} of ${s.queue}`}
 					</a>
-					${s.attempt>1&&l`<${de} tone="warn">Attempt ${s.attempt}<//>`}
+					${s.attempt>1&&l`<${pe} tone="warn">Attempt ${s.attempt}<//>`}
 				</div>`:l`<span class="muted">${n0.get(r)??r}</span>`},{title:"Running",style:"number w6",cell:({job:s})=>s&&Tt(s.since)},{title:"Stack",style:"buttons to-stack",cell:({job:s})=>s&&l`<a aria-label="Stack of job ${s.
 id}"
 				href=${S("job",{queue:s.queue,id:s.id,stack:"1"})}>Stack</a>`}]} rows=${t} id=${s=>`${s.pid} ${t.indexOf(s)}`} />`}function o0({worker:e}){let t=e.schedule?`Schedule ${e.schedule}`:e.name,n=l`${t} ${e.
-stalled&&l`<${de} tone="bad">Stalled<//>`}`,o=Math.max(e.processes,e.list.length),s=ws(e)?` \xB7 ${rm(e)} processes`:"";return l`<${q} title=${n} aside="${e.running} of ${o} busy${s}">
+stalled&&l`<${pe} tone="bad">Stalled<//>`}`,o=Math.max(e.processes,e.list.length),s=ws(e)?` \xB7 ${rm(e)} processes`:"";return l`<${q} title=${n} aside="${e.running} of ${o} busy${s}">
 		<div class="tags inside"><${s0} worker=${e} /></div>
 		<${sm} label="Processes of ${e.name}" list=${e.list} />
 		${e.last_error&&l`
 			<footer class=${e.stalled?"stalled":"last-error"} title=${e.last_error}>
-				<p>Last error <${me} at=${e.last_error_at} />: ${pn(e.last_error)}</p>
+				<p>Last error <${de} at=${e.last_error_at} />: ${pn(e.last_error)}</p>
 			</footer>
 		`}
 	<//>`}function s0({worker:{schedule:e,sweeper:t,queues:n}}){return t?l`<span class="muted">It sweeps the outbox, and takes no job.</span>`:e?l`<a class="tag" href=${S("schedule",{name:e})}>Its runs</a>`:

@@ -32,12 +32,13 @@ export function attemptsInBrief(job) {
 
 /**
  * The seconds between a job's attempts. After its last try, a job of Laravel has a wait of 0, and is then only failed.
- * @param {Pick<Api.Job, "payload" | "backoff">} job
+ * @param {Pick<Api.Job, "payload" | "backoff" | "max_attempts">} job
  * @returns {number[]}
  */
-export function backoffOf({ payload, backoff }) {
+export function backoffOf({ payload, backoff, max_attempts: most }) {
 	const waits = backoff ?? [];
-	return countsOwnTries(payload) && waits.at(-1) === 0 ? waits.slice(0, -1) : waits;
+	const hasOnePerTry = countsOwnTries(payload) && waits.length + 1 === most;
+	return hasOnePerTry && waits.at(-1) === 0 ? waits.slice(0, -1) : waits;
 }
 
 /**

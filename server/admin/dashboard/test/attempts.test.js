@@ -19,7 +19,9 @@ test("Laravel counts a crash as a try", () => {
 });
 
 test("no wait follows Laravel's last try", () => {
-	assert.deepEqual(backoffOf({ payload: '{"uuid":"1","maxTries":3,"data":{}}', backoff: [1, 1, 0] }), [1, 1]);
+	const laravel = (tries) => `{"uuid":"1","maxTries":${tries},"data":{}}`;
+	assert.deepEqual(backoffOf({ payload: laravel(3), max_attempts: 4, backoff: [1, 1, 0] }), [1, 1]);
+	assert.deepEqual(backoffOf({ payload: laravel(0), max_attempts: 0, backoff: [5, 0] }), [5, 0]);
 	assert.deepEqual(backoffOf({ payload: "{}", backoff: [1, 0] }), [1, 0]);
 	assert.deepEqual(backoffOf({ payload: "{}" }), []);
 });

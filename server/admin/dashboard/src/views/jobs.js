@@ -205,8 +205,8 @@ function About({ job, withState }) {
 			<a class="row" href=${toJob(job)}>${job.name ? html`<${Name} name=${job.name} />` : job.id}</a>
 			${(withState || job.stopping || job.stopped) && html`<${StateBadge} job=${job} />`}
 			${job.original_id !== job.id && html`<${Badge}>Retried<//>`}
-			${job.dead_letter && html`<${Badge}>Report of a failed job<//>`}
 		</div>
+		${job.dead_letter && html`<p class="muted">Report of a failed job</p>`}
 		${line && html`<p class="arguments">${line}</p>`}
 		${job.awaits && html`<p class="muted"><${Awaits} awaits=${job.awaits} /></p>`}
 		${(job.group || waits) && html`<p class="grouped muted">
