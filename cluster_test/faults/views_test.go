@@ -50,7 +50,8 @@ func TestViewsGoOnWhileNodesFail(t *testing.T) {
 		fmt.Sprintf(`{"pid":%d,"state":"running","job":{"queue":"mail","id":%q,"name":"SendMail","attempt":1,`,
 			os.Getpid(), pushed.ID),
 		`"kind":"schedule","schedule":"nap","list":[{"pid":`)
-	shows(bee, api.GetOverview.Path, `"down":[],"silent":[]`, `"processes":{"total":2,"running":2}`, `"names":true`)
+	// The schedule's process is no worker.
+	shows(bee, api.GetOverview.Path, `"down":[],"silent":[]`, `"processes":{"total":1,"running":1}`, `"names":true`)
 	shows(bee, api.ListApps.Path, `{"apps":[{"id":"shop","connections":0,"channels":0,`, `"unanswered":[]}`)
 	shows(bee, api.ListUpcomingSlots.Path, `"step":900,"schedules":[{"name":"nap",`)
 	shows(bee, api.GetPages.Path+"?since=reload", `{"node":"ant","since":`, `{"node":"cat","since":`, `"missing":[]`)
