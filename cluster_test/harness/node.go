@@ -126,14 +126,11 @@ func (n *Node) Config() string { return filepath.Join(n.Home, "pogod.toml") }
 // that has no network of its own.
 func (n *Node) Configure() error {
 	if n.Space == nil {
-		ln, err := net.Listen("tcp", "127.0.0.1:0")
+		address, err := keepAddress(n.T)
 		if err != nil {
 			return err
 		}
-		n.Admin = ln.Addr().String()
-		if err := ln.Close(); err != nil {
-			return err
-		}
+		n.Admin = address
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "[node]\ndata_dir = %q\nsocket = %q\n%s\n[admin]\nlisten = %q\n",
@@ -333,17 +330,6 @@ func (n *Node) showLog() {
 	})
 	const show = 60
 	n.T.Logf("the last lines of the node's log:\n%s", strings.Join(lines[max(0, len(lines)-show):], "\n"))
-}
-
-// FreeAddress is one that nothing listens on.
-func FreeAddress(t *testing.T) string {
-	t.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer ln.Close()
-	return ln.Addr().String()
 }
 
 // Reconfigured writes more into the configuration, before the first section that is not
