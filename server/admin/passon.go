@@ -34,8 +34,7 @@ func (g *guard) passOn(sender call.Caller, h *fasthttp.RequestHeader) (call.Call
 	trusted := g.place == onNodeSocket || sender.Session == nil && sender.Role.Includes(role)
 	if !trusted {
 		return sender, call.Fail(fasthttp.StatusForbidden, "passing on the role %s needs the node's socket, "+
-			`or a token with at least that role: make one with "pogod admin token NAME --role %[1]s", `+
-			"and give it to the application as POGOD_TOKEN", role)
+			"or a token with at least that role", role)
 	}
 	user := api.Bearer{Name: call.PlainText(name, maxName), Role: role}
 	return call.Caller{Bearer: user, PassedOnBy: sender.Name}, nil
