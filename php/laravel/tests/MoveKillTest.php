@@ -59,9 +59,9 @@ final class MoveKillTest extends MoveTestCase
         $this->serveBeside($kind, workers: 2);
 
         foreach ([['old', 'pogod'], ['pogod', 'old']] as [$from, $to]) {
-            Queue::pause();
+            Queue::connection()->pause();
             $names = $this->fill($from, $count);
-            Queue::resume();
+            Queue::connection()->resume();
             $workers ??= array_map(fn () => $this->startArtisan('queue:work old --sleep=0.1'), range(1, 2));
 
             $kills = $this->moveUnderKills($from, $to, $random);

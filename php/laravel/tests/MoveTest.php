@@ -105,7 +105,7 @@ final class MoveTest extends MoveTestCase
         $this->artisan('queue:work --once');
         dispatch(new Journey());
         Bus::batch(array_map(fn (int $n) => new Traveller("in parts $n"), range(1, 1001)))->onQueue('bulk')->dispatch();
-        Queue::pause('bulk');
+        Queue::connection()->pause('bulk');
 
         [$status, $said] = $this->move('pogod old');
         $this->assertSame(1, $status);
