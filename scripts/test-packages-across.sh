@@ -34,7 +34,7 @@ run() {
 
 status=0
 say "These packages, with the node of $1:"
-run . "$release" || status=1
+RELEASED_NODE=yes run . "$release" || status=1
 say "The packages of $1, with this node:"
 run "$release" . || status=1
 exit "$status"

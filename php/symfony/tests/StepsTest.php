@@ -206,6 +206,7 @@ final class StepsTest extends TestCase
 
     public function testFailedAttemptNamesTheStepThatHasThrown(): void
     {
+        getenv('RELEASED_NODE') && $this->markTestSkipped('That node names no failed step.');
         $this->serve();
         $this->evaluate(<<<'PHP'
             $send(new Script('$steps->step("charge\ncard", fn () => throw new class extends \RuntimeException {});'));
