@@ -136,7 +136,8 @@ final class WithoutExtensionTest extends TestCase
             echo app("queue")->size();', '-u POGOD_SOCKET'));
         $this->assertSame([7], $browser->expect('made'));
 
-        $artisan('queue:work --once');
+        $work = getenv('RELEASED_NODE') ? $this->artisan(...) : $artisan; // that node has no remote workers
+        $work('queue:work --once');
         $this->assertStringContainsString('App\Step', $artisan('queue:failed'));
         $artisan('queue:retry all');
         $this->assertSame([], $this->jobs('failed'));
