@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"pogod/queue/client"
 	"pogod/server/admin"
@@ -107,12 +106,10 @@ func TestADeadLetterSaysWhatItIs(t *testing.T) {
 	n.push("mail", 1, "job", map[string]any{"expires": 0.001})
 
 	var found api.FoundJobs
-	for deadline := time.Now().Add(time.Minute); len(found.Jobs) < 2; time.Sleep(10 * time.Millisecond) {
+	until(t, "the failed job and its dead letter are found", func() bool {
 		n.ask("GET", "", "", &found)
-		if time.Now().After(deadline) {
-			t.Fatalf("%+v", found)
-		}
-	}
+		return len(found.Jobs) >= 2
+	})
 
 	for _, job := range found.Jobs {
 		isLetter := job.Queue == "failures"
@@ -134,15 +131,10 @@ func TestFailedJobsOfOneReasonAreDeleted(t *testing.T) {
 	var doc api.JobReasons
 	awaitReasons := func(count uint64) {
 		t.Helper()
-		for deadline := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) {
+		until(t, fmt.Sprintf("one reason has %d jobs", count), func() bool {
 			n.ask("GET", "/reasons", "", &doc)
-			if doc.Complete && len(doc.Reasons) == 1 && doc.Reasons[0].Count == count {
-				return
-			}
-			if time.Now().After(deadline) {
-				t.Fatalf("%+v, not %d jobs", doc, count)
-			}
-		}
+			return doc.Complete && len(doc.Reasons) == 1 && doc.Reasons[0].Count == count
+		})
 	}
 	awaitReasons(6)
 	n.command("failed sms", "NAME", "Send")
