@@ -16,7 +16,11 @@ var repository = os.DirFS("..")
 
 // documents returns the text of every Markdown file, by its path in the repository.
 func documents(t *testing.T) map[string]string {
-	return files(t, regexp.MustCompile(`\.md$`))
+	all := files(t, regexp.MustCompile(`\.md$`))
+	if all["README.md"] == "" {
+		t.Fatalf("the README is not among %d documents", len(all))
+	}
+	return all
 }
 
 // files returns the text of the repository's own files whose paths match.
