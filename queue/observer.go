@@ -22,7 +22,7 @@ type Observed struct {
 	IsDeadLetter bool
 }
 
-func (q *queueState) observed(j *Job) Observed {
+func observed(q *queueState, j *Job) Observed {
 	return Observed{Queue: q.name, Name: j.Name(), IsDeadLetter: j.isDeadLetter}
 }
 
@@ -33,7 +33,7 @@ func (e *Env) observes(q *queueState) bool { return e.Observer != nil && !HoldsR
 
 func (e *Env) reportPushed(q *queueState, j *Job) {
 	if e.observes(q) {
-		e.Observer.Pushed(q.observed(j))
+		e.Observer.Pushed(observed(q, j))
 	}
 }
 
@@ -47,7 +47,7 @@ func (e *Env) reportStarted(j *Job) {
 	if place == j.ID.Seq { // it has the place that its push gave it
 		place = 0
 	}
-	e.Observer.Started(j.queue.observed(j), e.Now-j.ReadySince(), place)
+	e.Observer.Started(observed(j.queue, j), e.Now-j.ReadySince(), place)
 }
 
 // reportEnded is for a job that is still reserved.
@@ -60,12 +60,12 @@ func (e *Env) reportEnded(j *Job, how Outcome) {
 	if how == Acked && e.ByLeader {
 		ran = UnknownTime
 	}
-	e.Observer.Ended(j.queue.observed(j), how, ran)
+	e.Observer.Ended(observed(j.queue, j), how, ran)
 }
 
 func (e *Env) reportFailed(q *queueState, j *Job) {
 	if e.observes(q) {
-		e.Observer.Failed(q.observed(j))
+		e.Observer.Failed(observed(q, j))
 	}
 }
 
