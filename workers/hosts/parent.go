@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -222,9 +221,4 @@ func (p *parent) end() {
 			_ = p.control.Close()
 		}
 	}()
-}
-
-// Environment returns this process's variables, without pogod's own.
-func Environment() []string {
-	return slices.DeleteFunc(os.Environ(), func(kv string) bool { return strings.HasPrefix(kv, "POGOD_") })
 }

@@ -1,0 +1,29 @@
+package hosts
+
+import (
+	"os"
+	"slices"
+	"strings"
+)
+
+// PackageSettings are the variables with which an application sets up pogod's PHP packages. They must mean the same in
+// the node's children as in any other PHP of that application.
+var PackageSettings = []string{
+	"POGOD_AFTER_COMMIT",
+	"POGOD_CACHE_VALUES",
+	"POGOD_DEFAULT_QUEUE",
+	"POGOD_OUTBOX",
+	"POGOD_OUTBOX_FALLBACK",
+	"POGOD_OUTBOX_STRICT",
+	"POGOD_QUEUES",
+	"POGOD_WORKER_NAME",
+}
+
+// Environment returns this process's variables for a child. Of those that begin with POGOD_, it has only
+// PackageSettings. The others may hold the node's secrets, or lead the child to another node.
+func Environment() []string {
+	return slices.DeleteFunc(os.Environ(), func(variable string) bool {
+		name, _, _ := strings.Cut(variable, "=")
+		return strings.HasPrefix(name, "POGOD_") && !slices.Contains(PackageSettings, name)
+	})
+}
