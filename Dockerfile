@@ -9,7 +9,7 @@ WORKDIR /src
 
 # The compiler and PHP's headers have a layer of their own, which a change of the sources leaves alone.
 COPY scripts/php-config.sh scripts/apt.sh scripts/progress.sh scripts/
-RUN scripts/php-config.sh
+RUN scripts/php-config.sh --frameworks
 
 COPY . .
 ARG VERSION=""

@@ -14,7 +14,7 @@ void *dlopen(const char *file, int flags) {
 }
 END
 
-sed 's|^// #cgo CFLAGS:|// #cgo LDFLAGS: -fsanitize=address\n& -fsanitize=address|' phpext/ext/ext.go >"$tmp/ext.go"
+sed 's|^// #cgo CFLAGS:|// #cgo LDFLAGS: -fsanitize=address\n& -g -fsanitize=address|' phpext/ext/ext.go >"$tmp/ext.go"
 printf '{"Replace":{"phpext/ext/ext.go":"%s"}}' "$tmp/ext.go" >"$tmp/overlay.json"
 settings=(
 	"LD_PRELOAD=$tmp/shallow.so:$(cc -print-file-name=libasan.so)" POGOD_SO_CFLAGS=-fsanitize=address

@@ -7,6 +7,7 @@
 #   share/       the man pages, and the licences of what is linked
 #
 #   scripts/build.sh VERSION
+#   scripts/build.sh VERSION --programs    without share/, and without the extensions of PHP that frameworks need
 #
 # Packages come from the network while Go compiles.
 set -euo pipefail
@@ -18,11 +19,19 @@ cd "$here/.."
 . "$here/apt.sh"
 
 version=$1
+is_whole=yes
+php_config=("$here/php-config.sh" --frameworks)
+if [ "${2:-}" = --programs ]; then
+	is_whole=no
+	php_config=("$here/php-config.sh")
+fi
 
-# link OUTPUT PACKAGE [--php] builds a program.
+# link OUTPUT PACKAGE [--php] builds a program. Its flags replace those that env.sh gives the linker.
 link() {
+	local no_dwarf=-w
+	[ -z "${POGOD_DEBUGGER:-}" ] || no_dwarf=''
 	"$here/env.sh" "${@:3}" go build -buildvcs=false \
-		-ldflags "-X main.version=$version -X main.phpBinary=$php" -o "$1" "$2"
+		-ldflags "$no_dwarf -X main.version=$version -X main.phpBinary=$php" -o "$1" "$2"
 }
 
 # documents makes what an installation needs Go for, so that root can install without it.
@@ -33,7 +42,7 @@ documents() {
 	"$here/licenses.sh" >bin/share/third-party-licenses
 }
 
-missing=$("$here/php-config.sh" --missing)
+missing=$("${php_config[@]}" --missing)
 missing=${missing//$'\n'/ }
 if lacks_certificates; then
 	root_to_install "the build" "ca-certificates $missing"
@@ -42,7 +51,7 @@ fi
 if [ -n "$missing" ]; then
 	root_to_install "the build" "$missing"
 	say "Installing $missing"
-	begin "packages for PHP" "$here/php-config.sh"
+	begin "packages for PHP" "${php_config[@]}"
 fi
 if [ ! -e bin/pogod ]; then # later there is little to compile
 	begin "Go" "$here/go.sh"
@@ -55,7 +64,8 @@ php=$("$("$here/php-config.sh")" --php-binary)
 begin "bin/pogod" link bin/pogod .
 begin "bin/pogod-host" link bin/pogod-host ./phpext/pogod-host --php
 begin "bin/pogo.so" "$here/pogo-so.sh"
-begin "bin/share" documents
+[ "$is_whole" = no ] || begin "bin/share" documents
 finish
 install scripts/pogod-php.sh bin/pogod-php
+[ "$is_whole" = no ] || touch bin/share/built
 say "Built in $SECONDS s"

@@ -4,10 +4,11 @@
 #   scripts/env.sh go test ./queue
 #   scripts/env.sh --php go test ./phpext/...
 #
-# The build tags are set here, so that what is compiled for one command serves the others. Without --php there is no C,
-# unless CGO_ENABLED=1 is given. Go and PHP are found, or installed, by go.sh and php-config.sh.
+# The flags and build tags are set here, so that what is compiled for one command serves the others, in any checkout.
+# POGOD_TAGS adds build tags, with commas between them. Without --php there is no C, unless CGO_ENABLED=1 is given. Go
+# and PHP are found, or installed, by go.sh and php-config.sh.
 #
-# POGOD_COMPILER_GOGC is GOGC for Go's compiler and linker alone, and not for tests or nodes.
+# Data for a debugger takes time to compile, so there is none unless POGOD_DEBUGGER=yes is given.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/progress.sh
@@ -34,7 +35,7 @@ add_php() {
 	config=$("$here/php-config.sh")
 	dir=$(library_folder "$config")
 	CGO_ENABLED=1
-	CGO_CFLAGS="-g -O2 $("$config" --includes)"
+	CGO_CFLAGS="${POGOD_DEBUGGER:+-g }-O2 $("$config" --includes)"
 	CGO_LDFLAGS="$("$config" --ldflags) -L$dir"
 	[ "$dir" = /usr/lib ] || CGO_LDFLAGS+=" -Wl,-rpath,$dir"
 	POGOD_PHP_CONFIG=$config
@@ -50,8 +51,9 @@ if [ "${1:-}" = --php ]; then
 fi
 [ $# -gt 0 ] || die "usage: scripts/env.sh [--php] COMMAND..."
 PATH=$("$here/go.sh"):$PATH
-GOFLAGS="$(go env GOFLAGS) -tags=$tags"
-[ -z "${POGOD_COMPILER_GOGC:-}" ] || GOFLAGS+=$(printf " '-toolexec=env GOGC=%s'" "$POGOD_COMPILER_GOGC")
+GOFLAGS="$(go env GOFLAGS) -tags=$tags${POGOD_TAGS:+,$POGOD_TAGS}"
+[ -n "${POGOD_DEBUGGER:-}" ] || GOFLAGS+=" -trimpath -gcflags=all=-dwarf=false -ldflags=-w"
+GOFLAGS+=" '-toolexec=env GOGC=400'" # the compiler is faster with more memory; tests and nodes keep theirs
 CGO_ENABLED=${CGO_ENABLED:-0}
 RAPID_SEED=${RAPID_SEED:-1} # the property tests have the same cases in each run; 0 asks for new ones
 export PATH GOFLAGS CGO_ENABLED RAPID_SEED

@@ -12,9 +12,9 @@ cd "$here/.."
 # shellcheck source=scripts/apt.sh
 . "$here/apt.sh"
 
-# is_built succeeds if no source has changed since the last build, whose last file is pogod-php.
+# is_built succeeds if no source has changed since the last whole build.
 is_built() {
-	[ -e bin/pogod-php ] && [ -d bin/share ] && [ -z "$(find . -name '.?*' -prune -o -type f -newer bin/pogod-php \
+	[ -e bin/share/built ] && [ -z "$(find . -name '.?*' -prune -o -type f -newer bin/share/built \
 		\( -name '*.go' -o -name '*.[ch]' -o -name go.mod -o -path './server/*' \) -print -quit)" ]
 }
 
@@ -26,7 +26,7 @@ build() {
 		"$here/build.sh" "$version"
 	elif ! is_built; then
 		need_certificates
-		"$here/php-config.sh" >/dev/null
+		"$here/php-config.sh" --frameworks >/dev/null
 		runuser -u "$owner" -- env -u XDG_CACHE_HOME "$here/build.sh" "$version"
 	fi
 }

@@ -2,10 +2,11 @@
 # Prints the path of the php-config of the PHP that pogod is built for, and installs that PHP where it is missing:
 #
 #   scripts/php-config.sh
+#   scripts/php-config.sh --frameworks   also installs the extensions that Laravel and Symfony need
 #   scripts/php-config.sh --missing      installs nothing, and prints the packages that it would install
 #
-# It is the one that PHP_CONFIG names; else the distribution's, by packages, with what Laravel and Symfony need;
-# else, on a system without apt, the one on PATH. Everything but the answer goes to standard error.
+# It is the one that PHP_CONFIG names; else the distribution's, by packages; else, on a system without apt, the one on
+# PATH. Everything but the answer goes to standard error.
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/progress.sh
@@ -15,10 +16,19 @@ here=$(dirname "${BASH_SOURCE[0]}")
 
 least=80200 # FrankenPHP's
 
+extensions=() lists_missing=no
+for option; do
+	case $option in
+	--frameworks) extensions=(bcmath curl gd intl mbstring mysql pgsql sqlite3 xml zip) ;;
+	--missing) lists_missing=yes ;;
+	*) die "usage: scripts/php-config.sh [--frameworks] [--missing]" ;;
+	esac
+done
+
 # packages_of VERSION names the distribution's packages. php-common has iconv, fileinfo, sockets, posix, exif and
 # the like. Without a version, the names stand for the distribution's default PHP.
 packages_of() {
-	printf "php$1-%s\n" cli dev bcmath curl gd intl mbstring mysql pgsql sqlite3 xml zip
+	printf "php$1-%s\n" cli dev "${extensions[@]}"
 	printf 'libphp%s-embed\n' "$1"
 	# It is a part of PHP itself from 8.5 on.
 	[ -z "$1" ] || [ "${1#8.}" -ge 5 ] || printf 'php%s-opcache\n' "$1"
@@ -54,7 +64,7 @@ main() {
 		mapfile -t -O ${#packages[@]} packages < <(packages_of "$version")
 		config=/usr/bin/php-config$version
 	fi
-	if [ "${1:-}" = --missing ]; then
+	if [ "$lists_missing" = yes ]; then
 		[ ${#packages[@]} -eq 0 ] || missing "${packages[@]}"
 		return
 	fi
@@ -66,4 +76,4 @@ main() {
 	command -v "$config"
 }
 
-main "$@"
+main

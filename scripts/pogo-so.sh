@@ -10,13 +10,13 @@ config=$("$here/php-config.sh")
 # config.m4 is for phpize; its list of files is the one that counts.
 read -ra sources < <(sed -nE 's/^ *PHP_NEW_EXTENSION\(\[pogo\], \[([^]]+)\].*/\1/p' config.m4)
 read -ra includes < <("$config" --includes)
-stamp=$({ printf '%s\n' "$("$config" --version)" "${includes[@]}" && sha256sum -- *.[ch] config.m4; } | sha256sum)
+flags=(${POGOD_DEBUGGER:+-g} -O2 -Wall -Wextra -Wno-unused-parameter "${includes[@]}")
+stamp=$({ printf '%s\n' "$("$config" --version)" "${flags[@]}" && sha256sum -- *.[ch] config.m4; } | sha256sum)
 if [ -e "$bin/pogo.so" ] && [ "$(cat "$bin/pogo.so.stamp" 2>/dev/null)" = "$stamp" ]; then
 	exit
 fi
 
 mkdir -p "$bin"
-"${CC:-cc}" -shared -fPIC -g -O2 -Wall -Wextra -Wno-unused-parameter \
-	"${includes[@]}" -o "$bin/pogo.so.new" "${sources[@]}"
+"${CC:-cc}" -shared -fPIC "${flags[@]}" -o "$bin/pogo.so.new" "${sources[@]}"
 mv "$bin/pogo.so.new" "$bin/pogo.so"
 printf '%s\n' "$stamp" >"$bin/pogo.so.stamp"

@@ -55,7 +55,7 @@ fi
 git cat-file -e "$commit:phpext/pogod-host" 2>/dev/null || php=no
 
 version=${commit:0:7}
-ldflags="-X main.version=$version"
+ldflags="-w -X main.version=$version"
 cache=$(cache_dir)
 release=$cache/release-$version-$("$here/env.sh" go env GOVERSION)-raft${raft##*@v}
 if [ "$php" = yes ]; then
