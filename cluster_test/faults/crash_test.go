@@ -13,21 +13,13 @@ func TestCrash(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
 	tr := harness.Trial{Rounds: harness.EnvInt(t, "POGOD_CRASH_ROUNDS", 5), Seed: harness.NewSeed(t)}
+	n := harness.NewNode(t, harness.Build(t, ""), "")
+	n.FastWay = true
 
-	// A node reserves ahead only once its jobs have been short for a while. On a busy machine, all rounds may end before.
-	const trials = 4
-	var r *harness.Report
-	for range trials {
-		n := harness.NewNode(t, harness.Build(t, ""), "")
-		n.FastWay = true
-		var err error
-		if r, err = tr.Run(t, n); err != nil {
-			t.Error(err)
-		}
-		r.Require(t)
-		if t.Failed() || r.UsedFastWay() {
-			break
-		}
+	r, err := tr.Run(t, n)
+	if err != nil {
+		t.Error(err)
 	}
+	r.Require(t)
 	r.RequireFastWay(t)
 }

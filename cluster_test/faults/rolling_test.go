@@ -19,6 +19,7 @@ func TestClusterRollingRestart(t *testing.T) {
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) { n.FastWay = true })
 	l := c.UsualLoad(pushRate)
+	l.AwaitFastWay()
 	term := c.Term()
 	var took []time.Duration
 	round, leaders := 0, 0

@@ -1,6 +1,7 @@
 package harness
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"slices"
@@ -13,6 +14,8 @@ type fastUse struct {
 	reservedAhead    int // deliveries for which the record proves it
 	batches, batched int // answers with more than one job, and their jobs
 }
+
+func (u fastUse) isComplete() bool { return min(u.asyncAcks, u.reservedAhead, u.batches) > 0 }
 
 // noteLease counts a delivery as reserved ahead if its lease existed while its node had yet to start more jobs than
 // it has consumers. Leases rise, so one exists once the load has seen a higher one.
@@ -181,15 +184,27 @@ func (r *Report) fastRows() (rows [][2]string) {
 	return rows
 }
 
-// UsedFastWay reports whether each part of the fast way was used.
-func (r *Report) UsedFastWay() bool {
-	return min(r.use.asyncAcks, r.use.reservedAhead, r.use.batches) > 0
+// AwaitFastWay waits until the record shows each part of the fast way in use. A node reserves ahead only once its jobs
+// have been short for a while, which takes longer on a busy machine.
+func (l *Loader) AwaitFastWay() {
+	l.t.Helper()
+	Eventually(l.t, "the load uses the fast way", func() bool {
+		Pause(l.t.Context(), fastPause/4) // reading the record competes with the load
+		record := ReadFile(l.t, l.record)
+		wholeLines := record[:bytes.LastIndexByte(record, '\n')+1]
+
+		h := newHistory(allRules)
+		if err := h.read(bytes.NewReader(wholeLines)); err != nil {
+			l.t.Fatalf("the record: %v", err)
+		}
+		return h.use.isComplete()
+	})
 }
 
-// RequireFastWay fails the test unless UsedFastWay.
+// RequireFastWay fails the test unless each part of the fast way was used.
 func (r *Report) RequireFastWay(t *testing.T) {
 	t.Helper()
-	if !r.UsedFastWay() {
+	if !r.use.isComplete() {
 		t.Fatalf("the fast way was not used: %+v", r.use)
 	}
 }

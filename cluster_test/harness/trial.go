@@ -251,6 +251,9 @@ func (tr *Trial) round(t *testing.T, n *Node, l *Loader, r *rand.Rand, round int
 			return errors.Join(err, errors.New(line))
 		}
 	}
+	if n.FastWay && round == 1 {
+		l.AwaitFastWay()
+	}
 	Pause(t.Context(), time.Duration(r.IntN(most))*time.Millisecond)
 	select {
 	case <-n.Exited:
