@@ -12,10 +12,10 @@ import (
 	"time"
 )
 
-// Cluster is nodes, three as a rule, each in a network namespace of its own.
+// Cluster is nodes, three as a rule.
 type Cluster struct {
 	T     *testing.T
-	LAN   *LAN
+	LAN   *LAN // gives each node a network namespace; nil: all are on loopback
 	Nodes []*Node
 
 	Workers int // how many of the last nodes have no vote
@@ -25,8 +25,19 @@ type Cluster struct {
 // node's first start; nil: nothing.
 func NewCluster(t *testing.T, bin string, prepare func(n *Node)) *Cluster {
 	t.Helper()
-	c := &Cluster{T: t, LAN: NewLAN(t, 3)}
-	for i := range c.LAN.Hosts {
+	return newCluster(t, NewLAN(t, 3), bin, prepare)
+}
+
+// NewLoopbackCluster is NewCluster without a LAN, so it needs no root.
+func NewLoopbackCluster(t *testing.T, bin string, prepare func(n *Node)) *Cluster {
+	t.Helper()
+	return newCluster(t, nil, bin, prepare)
+}
+
+func newCluster(t *testing.T, lan *LAN, bin string, prepare func(n *Node)) *Cluster {
+	t.Helper()
+	c := &Cluster{T: t, LAN: lan}
+	for i := range 3 {
 		c.Add(bin, i, prepare)
 	}
 	c.Whole()
@@ -39,7 +50,11 @@ func (c *Cluster) Add(bin string, host int, prepare func(n *Node), token ...stri
 	t := c.T
 	t.Helper()
 	n := NewNode(t, bin, "")
-	n.Enter(c.LAN, host)
+	if c.LAN != nil {
+		n.Enter(c.LAN, host)
+	} else {
+		n.Addr = FreeAddress(t)
+	}
 	if prepare != nil {
 		prepare(n)
 	}

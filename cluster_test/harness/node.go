@@ -135,7 +135,7 @@ func (n *Node) Configure() error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "[node]\ndata_dir = %q\nsocket = %q\n%s\n[admin]\nlisten = %q\n",
 		n.Dir, n.Socket(), n.Settings, n.Admin)
-	if n.Space != nil {
+	if n.Addr != "" {
 		fmt.Fprintf(&b, "\n[cluster]\nlisten = %q\n%s", n.Addr, n.Cluster)
 	}
 	b.WriteString(n.declarations())

@@ -1,0 +1,5 @@
+<?php
+
+declare(strict_types=1);
+
+echo pogo_queue_push('default', $_GET['payload']);
