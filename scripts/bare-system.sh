@@ -18,7 +18,7 @@ with_system() {
 
 outside() { # SUITE [ARGUMENT...]
 	[ "$(id -u)" -eq 0 ] || die "only root can make a system in a folder"
-	need "a bare system" debootstrap util-linux
+	need "a bare system" debootstrap util-linux curl
 	root=$(mktemp -d -t "pogod-$1.XXXXXX")
 	chmod 755 "$root" # it is / to the users in it
 	trap clean_up EXIT

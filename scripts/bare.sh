@@ -3,6 +3,7 @@
 #
 #   scripts/bare.sh bookworm           debootstrap with git and make, then git clone and make run, timed
 #   scripts/bare.sh trixie test        and make test; further arguments are make's too
+#   AS=user scripts/bare.sh bookworm   as a user with sudo, from an archive without .git
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/progress.sh
@@ -16,17 +17,32 @@ inside() { # SUITE [ARGUMENT...]
 	begin "debootstrap $1" install_system "$1"
 	finish
 	prepare_to_build
+	git clone --quiet "$here/.." "$root/root/pogod"
+	[ "${AS:-}" != user ] || become_user
 
 	local start=$SECONDS
-	git clone --quiet "$here/.." "$root/root/pogod"
 	first_page "$1" "$start"
 	[ $# -eq 1 ] || "${enter[@]}" make "${@:2}"
 }
 
-# first_page SUITE START returns when make run has answered a request. Its ports are free ones, since the network
-# is this machine's.
+# become_user gives the sources to a new user, without their history, and lets enter run as that user.
+become_user() {
+	begin "a user with sudo" "${enter[@]}" DEBIAN_FRONTEND=noninteractive sh -ec '
+		apt-get install --yes --no-install-recommends sudo
+		apt-get remove --yes git
+		useradd --create-home ada
+		echo "ada ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/ada
+		rm -rf .git
+		cp -r . /home/ada/pogod
+		chown -R ada: /home/ada'
+	finish
+	enter+=(setpriv --reuid ada --regid ada --init-groups env -C /home/ada/pogod HOME=/home/ada PATH=/usr/bin:/bin)
+}
+
+# first_page SUITE START returns when make run has served a page, and has run a job of it. Its ports are free ones, since
+# the network is this machine's.
 first_page() {
-	local log=$root/run.log run url='' answer
+	local log=$root/run.log run url=''
 	"${enter[@]}" POGOD_WEB_LISTEN=127.0.0.1:0 POGOD_ADMIN_LISTEN=127.0.0.1:0 make run > >(tee "$log") 2>&1 &
 	run=$!
 	while [ -z "$url" ]; do
@@ -34,12 +50,18 @@ first_page() {
 		sleep 0.1
 		url=$(sed -nE 's,^ *pages +http://([^ ]+).*,\1,p' "$log")
 	done
-	exec 3<>"/dev/tcp/${url%:*}/${url#*:}"
-	printf 'GET / HTTP/1.0\r\n\r\n' >&3
-	read -r answer <&3
-	exec 3>&-
-	[[ $answer == *" 200 "* ]] || die "the first page is not there: $answer"
-	say "$1: a page was served $((SECONDS - $2)) s after the start of git clone"
+
+	local visit=(curl --silent --show-error --fail --noproxy '*' --max-time 60 --output /dev/null "$url")
+	"${visit[@]}" || die "the first page is not there"
+	say "$1: a page was served $((SECONDS - $2)) s after the start of make run"
+
+	"${visit[@]}" --header 'X-Requested-With: hello' --data '{"do": "push", "name": "bare system"}'
+	local deadline=$((SECONDS + 60))
+	until grep -q 'hello, bare system' "$log"; do
+		[ "$SECONDS" -lt "$deadline" ] || die "the page's job has not run"
+		sleep 0.1
+	done
+
 	kill -TERM "$run"
 	wait "$run" || true
 }
