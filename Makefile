@@ -25,48 +25,27 @@ SCREENSHOTS ?=
 
 GO          := scripts/env.sh go
 GO_PHP      := scripts/env.sh --php go
-# The packages that need no C and start no nodes. compatibility is left out: it only reads the sources.
-UNITS        = $$($(GO) list ./... | grep -Ev '^pogod$$|/(compatibility|cluster_test|phpext/ext)(/|$$)')
-# The tests that run a released pogod beside this one, and so must build it.
-UPGRADES    := ^Test(RollingUpgrade|DataFilesCrossVersions|SingleNodeUpgrade|TheRulesAreThoseOfTheRelease)
-UPGRADES    := $(UPGRADES)|^Test(NameAndOriginWaitForTheirLevel|E2EExtensionOfAnotherVersion|E2EReloadCountsRestarts)
-UPGRADES    := $(UPGRADES)|^Test(E2EReplacedPrograms|E2EReleasedNodeRunsTheseHosts)
-UPGRADES    := $(UPGRADES)|^Test(EachRoleGetsTheAnswerOfTheRelease|CommandsNameAnOlderNode)
-# The tests of cluster_test/faults that make test runs, for the guarantees of the README.
-GUARANTEES  := ^Test(Crash|PowerCut|ClusterRollingRestart|SchedulesWhileLeadersAreKilled|FixturesOpen)$$
-# The long runs under faults, which no other test may slow down. With PHP, TestClusterFaults has all kinds of faults.
-LONG_RUNS   := ^Test(ClusterFaults|CrashPHP)$$
-# The large tables, whose many clusters need the machine for themselves. Each has a target that runs all its cells.
-MEMBERS     := ^TestWaysOfJoining
-REPAIRS     := ^TestRepairs$$
-TABLES      := $(MEMBERS)|$(REPAIRS)
-# Packages whose tests have no deadline, not even goleak's, so they pass however little processor time they get.
-UNTIMED     := cron storage vault server/node/migrate server/web/traffic
-# Slow packages in which neither the code nor a test starts a goroutine. The race detector sees them only in the tests
-# of the packages that use them.
-SEQUENTIAL  := docs cron/slots internal/command queue queue/outbox queue/queuejson queue/reason \
-	server/config server/web/htaccess server/cli/scaffold server/api/generate workers/polls \
-	$(addprefix server/cli/,clustercmd instance queuecmd remote statuscmd)
-# The other packages for the race detector.
-TIMED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,$(SEQUENTIAL) $(UNTIMED)))
-# Slow tests of raftfsm that apply their logs on one goroutine. The race detector does not see them either.
-REPLAYS     := ^TestTwins|GeneratedLog|^TestTheStateStopsGrowing|^TestAnEntryDoesNotRewrite
-# Packages of which the race detector's run leaves something out: they have other code there, a test that is skipped
-# with C, or property tests, which -short gives fewer cases.
-RACE_LACKS  := internal/link internal/slack internal/typed raftfsm/leader server/cluster server/web/rules \
-	workers/progress
-# The packages whose tests all run under the race detector, apart from REPLAYS.
-RACED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,$(SEQUENTIAL) $(RACE_LACKS)))
+
+# A test's folder or build tag says which target runs it; see CONTRIBUTING.md. Tests start programs that Go's cache of
+# results knows nothing of, so nothing is taken from it. go vet is left to make lint.
+ONCE        := -count=1 -vet=off -timeout 30m
+TAGGED      := scripts/test-tag.sh --php
+# The packages that start no nodes.
+UNITS        = $$($(GO) list ./... | grep -v /cluster_test)
+# Of those, queue starts no goroutine, and docs and compatibility only read the sources.
+RACED        = $$(printf '%s\n' $(UNITS) | grep -Evx 'pogod/(queue|docs|compatibility)')
+# The first example needs no extension of PHP. Any other application may.
+FOR_APP     := $(if $(filter examples/hello,$(APP)),programs,build)
 
 .PHONY: help
 help: ## list the targets
 	awk -F ':.*## ' '/^##@ / { printf "\n%s\n", substr($$0, 5) } \
-		/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+		/^[a-z-]+:.*## / { printf "  make %-20s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 ##@ Use
 
 .PHONY: run
-run: build ## install what is needed, build, and serve an example application (APP=examples/chat)
+run: $(FOR_APP) ## install what is needed, build, and serve an example application (APP=examples/chat)
 	exec bin/pogod serve --app $(APP) $(if $(wildcard $(APP)/pogod.toml),--config $(APP)/pogod.toml)
 
 .PHONY: demo
@@ -74,12 +53,17 @@ demo: build ## a shop under a light load, to see the dashboard (PORT=8080 and th
 	exec scripts/demo.sh "$(PORT)" "$(DATA)"
 
 .PHONY: cluster
-cluster: build ## three nodes on loopback, each with the example application; data in .cluster/ (APP=directory)
+cluster: $(FOR_APP) ## three nodes on loopback, each with the example application; data in .cluster/ (APP=directory)
 	exec scripts/cluster.sh $(APP)
 
 .PHONY: build
 build: ## bin/pogod, the PHP host beside it, and what the php command line loads
 	scripts/build.sh $(VERSION)
+
+# What a first page needs.
+.PHONY: programs
+programs:
+	scripts/build.sh $(VERSION) --programs
 
 .PHONY: node
 node: ## only the node, for remote workers: the static program bin/node/pogod; needs neither PHP nor C
@@ -116,15 +100,17 @@ check: ## before a commit: lint, and the tests that start no nodes; under three 
 # so more packages run at once than there are cores.
 .PHONY: test-quick
 test-quick:
-	$(GO) test -short -p 4 ./compatibility $(UNITS)
-	$(GO) test -count=1 ./cluster_test/controls ./cluster_test/harness
+	$(GO) test -short -p 4 $(UNITS)
+	$(GO) test -count=1 ./cluster_test ./cluster_test/controls ./cluster_test/harness
 
 .PHONY: test
-test: ## install what is needed, build, and test the server; shows the seconds of each stage
-	scripts/stages.sh build setup-tests test-go test-php
+test: programs ## install what is needed, build, and see that pogod works; .ci/run has all other tests
+	echo "Testing. This takes a few minutes."
+	$(GO_PHP) test $(ONCE) ./cluster_test/smoke ./phpext ./queue ./cron ./kv ./vault
+	echo "Passed: the state machines, the PHP functions, one node, three nodes and a kill."
 
 .PHONY: test-bare
-test-bare: ## from git clone to a page on a bare system (SUITE=bookworm, trixie; TEST=yes: make test too; needs root)
+test-bare: ## make run on a bare system (SUITE=bookworm, trixie; TEST=yes: make test too; AS=user; needs root)
 	scripts/bare.sh $(SUITE) $(if $(TEST),test)
 
 .PHONY: test-dist
@@ -143,64 +129,36 @@ test-image: ## build the container image with buildah, and run an application in
 setup-tests:
 	scripts/system.sh
 
-# Tests start programs that Go's cache of results knows nothing of, so nothing is taken from it. Those of nodes mostly
-# wait, so they begin first, and several run beside each other. Those under faults measure time, so no other package
-# runs then. go vet is left to make lint.
-
-PLAIN = $$($(GO) list ./... | grep -Ev '/cluster_test/(controls|faults|node)$$')
-
-# With POGOD_CI, what test-race runs is left to it.
-.PHONY: test-go
-test-go: ## the tests without PHP and without C
-ifdef POGOD_CI
-	$(GO) test -count=1 -vet=off -p 3 -parallel 4 -timeout 20m -skip '$(UPGRADES)' \
-		./cluster_test/node $$(printf '%s\n' $(PLAIN) | grep -Fvx -e "$(RACED)")
-	$(GO) test -count=1 -vet=off -timeout 20m -run '$(REPLAYS)' ./raftfsm
-else
-	$(GO) test -count=1 -vet=off -p 3 -parallel 4 -timeout 20m -skip '$(UPGRADES)' ./cluster_test/node $(PLAIN)
-endif
-	$(GO) test -count=1 -vet=off -parallel 4 -timeout 20m -run '$(GUARANTEES)' ./cluster_test/faults
-
-.PHONY: test-php
-test-php: build ## the tests with PHP
-	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 30m -skip '$(UPGRADES)' \
-		./cluster_test/node ./phpext ./cluster_test/phphost
+# Tests of nodes mostly wait, so more run at once than there are cores.
+.PHONY: test-node
+test-node: build setup-tests ## one node from outside: its commands, pages, workers and sockets
+	$(GO_PHP) test $(ONCE) -parallel 4 $$($(GO_PHP) list ./cluster_test/... | grep -Ev '/(smoke|faults)$$')
 
 .PHONY: test-faults
-test-faults: build setup-tests ## the other tests under faults, and the deliberate bugs; not a part of make test
-	$(GO) test -count=1 -vet=off ./cluster_test/controls
-	$(GO) test -count=1 -vet=off -timeout 20m -run '$(LONG_RUNS)' ./cluster_test/faults
-	$(GO) test -count=1 -vet=off -parallel 4 -timeout 20m -skip '$(GUARANTEES)|$(LONG_RUNS)|$(UPGRADES)|$(TABLES)' \
-		./cluster_test/faults
-	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m -run '$(LONG_RUNS)' ./cluster_test/faults
-	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m -skip '$(GUARANTEES)|$(LONG_RUNS)|$(UPGRADES)' \
-		./cluster_test/faults
+test-faults: build setup-tests ## kills, partitions, failing disks and the deliberate bugs (needs root)
+	$(GO_PHP) test $(ONCE) -parallel 4 ./cluster_test/faults
 
 .PHONY: test-members
-test-members: setup-tests ## each way of joining meets restart, wipe, clone and more; not a part of make test
-	POGOD_CELLS=all $(GO) test -count=1 -vet=off -timeout 20m -run '$(MEMBERS)' ./cluster_test/faults
+test-members: setup-tests ## each way of joining meets restart, wipe, clone and more
+	POGOD_CELLS=all $(TAGGED) samples $(ONCE) -run '^TestWaysOfJoining$$'
 
 .PHONY: test-repairs
 test-repairs: setup-tests ## each stage of a repair meets a restart, a kill, a full disk, a lagging node and a leave
-	POGOD_CELLS=all $(GO) test -count=1 -vet=off -timeout 20m -run '$(REPAIRS)' ./cluster_test/faults
+	POGOD_CELLS=all $(TAGGED) samples $(ONCE) -run '^TestRepairs$$'
 
 # Without -v, a run that passes would not show its seed and its cells.
 .PHONY: test-samples
 test-samples: setup-tests ## of each large table, a cell in each row and each column (POGOD_SEED=n repeats the choice)
-	$(GO) test -count=1 -vet=off -timeout 20m -v -run '$(TABLES)' ./cluster_test/faults
+	$(TAGGED) samples $(ONCE) -v
 
-# A rolling upgrade keeps a core busy, so only two run at once, and only one with PHP.
-# With an empty POGOD_CELLS, only a sample of them runs.
+# A rolling upgrade keeps a core busy, so only two run at once. With an empty POGOD_CELLS, only a sample of them runs.
 .PHONY: test-upgrade
 test-upgrade: export POGOD_CELLS ?= all
-test-upgrade: build setup-tests ## upgrades from the releases, which it builds; not a part of make test
-	$(GO) test -count=1 -vet=off -parallel 2 -timeout 20m -run '$(UPGRADES)' \
-		./cluster_test/faults ./cluster_test/node ./server/node/migrate
-	$(GO_PHP) test -count=1 -vet=off -parallel 1 -timeout 20m -run '$(UPGRADES)' ./cluster_test/faults
-	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m -run '$(UPGRADES)' ./cluster_test/node
+test-upgrade: build setup-tests ## upgrades from the releases, which it builds
+	$(TAGGED) upgrade $(ONCE) -parallel 2
 
 .PHONY: test-laravel
-test-laravel: build ## the Laravel package, with Debian 13's Laravel; not a part of make test (LARAVEL_SUITE=sid)
+test-laravel: build ## the Laravel package, with Debian 13's Laravel (LARAVEL_SUITE=sid)
 	scripts/test-laravel.sh
 
 # Debian's sid moves, so this is no part of .ci/run. It tests the last commit.
@@ -209,7 +167,7 @@ test-laravel-newest: ## the same with the Laravel of sid, on a bare Debian 13 wi
 	scripts/bare.sh trixie test-laravel LARAVEL_SUITE=sid
 
 .PHONY: test-symfony
-test-symfony: build ## the Symfony bundle, with Debian's Symfony 6.4 and 7.4; not a part of make test
+test-symfony: build ## the Symfony bundle, with Debian's Symfony 6.4 and 7.4
 	scripts/test-symfony.sh
 
 .PHONY: test-packages-across
@@ -217,45 +175,42 @@ test-packages-across: build ## both packages with the node of release 0.4, and i
 	scripts/test-packages-across.sh e6627353
 
 .PHONY: test-pages
-test-pages: build ## pages beside nginx with php-fpm, with Xdebug, and with Symfony's runner; not a part of make test
+test-pages: build ## pages beside nginx with php-fpm, with Xdebug, and with Symfony's runner
 	root=$$(scripts/fpm.sh); symfony=$$(scripts/framework.sh symfony forky); \
-		$(GO_PHP) test -count=1 -vet=off -timeout 10m ./cluster_test/node -run '^Test(FPM|Xdebug|SymfonyRunner)' \
-		-fpm "$$root" -symfony "$$symfony"
+		$(TAGGED) pages $(ONCE) -fpm "$$root" -symfony "$$symfony"
 
 .PHONY: test-https
-test-https: build setup-tests ## automatic certificates from pebble; not a part of make test (needs root)
-	$(GO_PHP) test -count=1 -vet=off -timeout 10m ./cluster_test/node -run '^TestDomains' -pebble
+test-https: build setup-tests ## automatic certificates from pebble (needs root)
+	$(TAGGED) https $(ONCE) -parallel 4
 
 .PHONY: test-dashboard
-test-dashboard: build setup-tests ## the dashboard in Chromium; not a part of make test (SCREENSHOTS=directory)
+test-dashboard: build setup-tests ## the dashboard in Chromium (SCREENSHOTS=directory)
 	scripts/dashboard.sh install
 	node --test server/admin/dashboard/test/*.test.js
-	$(GO_PHP) test -count=1 -vet=off -parallel 3 -timeout 20m ./cluster_test/node -run '^Test(Browser|Demo)' \
-		-dashboard -screenshots "$(abspath $(SCREENSHOTS))"
+	$(TAGGED) dashboard $(ONCE) -parallel 3 -screenshots "$(abspath $(SCREENSHOTS))"
 
 .PHONY: test-site
-test-site: site setup-tests ## the links and the search of the manual's website, in Chromium; not a part of make test
-	$(GO) test -count=1 -vet=off -timeout 10m ./cluster_test/node -run '^TestSite' -site "$(CURDIR)/dist/site"
+test-site: site setup-tests ## the links and the search of the manual's website, in Chromium
+	$(TAGGED) site $(ONCE) -site "$(CURDIR)/dist/site"
 
-# The race detector's reports need no data for a debugger, and Go compiles faster without it.
-RACE_BUILD := -race -gcflags=all=-dwarf=false
-
-# The one test of upgrades among these packages has a deadline and starts no goroutine, so it is left to test-upgrade.
-RACE := CGO_ENABLED=1 $(GO) test $(RACE_BUILD) -short -vet=off -timeout 30m -skip '$(UPGRADES)|$(REPLAYS)'
-
-.PHONY: test-race test-race-timed test-race-untimed compile-race
-test-race: test-race-timed test-race-untimed ## the packages without C under the race detector
+.PHONY: test-benchmarks
+test-benchmarks: build setup-tests ## each benchmark in each of its ways, for a moment
+	scripts/test-benchmarks.sh
 
 # raftfsm takes longest, so it begins first. Many tests wait, so more packages run at once than there are cores.
-test-race-timed:
-	$(RACE) -p 3 pogod/raftfsm $(TIMED)
+.PHONY: test-race
+test-race: ## the packages that start no nodes, under the race detector
+	CGO_ENABLED=1 $(GO) test -race $(ONCE) -p 3 pogod/raftfsm $(RACED)
 
-test-race-untimed:
-	$(RACE) $(addprefix ./,$(UNTIMED))
+.PHONY: test-norace
+test-norace: setup-tests ## the documents, the released names, and the tests that are too slow for the race detector
+	$(GO) test $(ONCE) ./docs ./compatibility
+	scripts/test-tag.sh '!race' $(ONCE) -p 3
 
 # This fills Go's cache with the packages and their tests. It links nothing, because Go would not keep that.
+.PHONY: compile-race
 compile-race:
-	CGO_ENABLED=1 $(GO) list $(RACE_BUILD) -test -export $(TIMED) >/dev/null
+	CGO_ENABLED=1 $(GO) list -race -test -export $(RACED) >/dev/null
 
 # What .ci/run does in the background. Nothing here may have a deadline, install a package or write to bin/.
 .PHONY: prebuild untimed
@@ -263,7 +218,7 @@ prebuild:
 	scripts/prebuild.sh
 
 untimed:
-	scripts/stages.sh compile-race lint vet-peers test-race-untimed
+	scripts/stages.sh compile-race lint
 
 .PHONY: test-asan
 test-asan: ## the tests of the C extension under AddressSanitizer
@@ -354,11 +309,6 @@ bench-symfony: build ## Messenger beside redis-server with php-redis, which are 
 .PHONY: bench-remote
 bench-remote: setup-tests ## what idle and busy remote workers cost the leader of three nodes
 	POGOD_MEASURE=1 $(GO) test -count=1 -vet=off -v -run '^TestCostOfRemoteWorkers$$' ./cluster_test/faults
-
-# It is a module of its own, which ./... does not reach.
-.PHONY: vet-peers
-vet-peers: ## see that the comparison with NATS and centrifuge, bench/peers, still compiles
-	$(GO) -C bench/peers vet ./...
 
 .PHONY: bench-web
 bench-web: build ## pages in both modes beside nginx with php-fpm, interleaved (ROUNDS=5)

@@ -309,7 +309,7 @@ func cNever(text string) check {
 
 // ---- behaviour ----
 
-// testedBy names a test of make test that runs FrankenPHP, and fails without the assumption. Here it must only exist.
+// testedBy names a test that runs FrankenPHP, and fails without the assumption. Here it must only exist.
 func testedBy(test string) check {
 	return func(s *frankenSource) error {
 		if !strings.Contains(s.ourTests, "\nfunc "+test+"(") {

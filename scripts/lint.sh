@@ -12,6 +12,9 @@ actionlint=$("$here/tool.sh" actionlint)
 "$here/lint-php.sh"
 "$here/dashboard.sh" lint
 
+# The tests of all stages are checked together.
+POGOD_TAGS=$(.ci/run --list | grep -oP '"test-\K\w+' | grep -vx race | paste -sd ,)
+export POGOD_TAGS
 golangci_lint=$("$here/tool.sh" golangci-lint)
 status=0
 "$here/env.sh" "$golangci_lint" run ./... || status=$?

@@ -15,7 +15,7 @@ func phpBin(t *testing.T) string {
 	t.Helper()
 	bin := os.Getenv("POGOD_BIN")
 	if bin == "" {
-		t.Skip("needs POGOD_BIN, a pogod with PHP: make test-php sets it")
+		t.Skip("needs POGOD_BIN, a pogod with PHP: scripts/env.sh --php sets it")
 	}
 	return bin
 }

@@ -1,7 +1,8 @@
+//go:build samples
+
 package faults_test
 
 import (
-	"context"
 	"fmt"
 	"regexp"
 	"slices"
@@ -179,24 +180,6 @@ func (c *cell) run(nodes []*harness.Node, patience time.Duration) {
 			}
 		})
 	}
-}
-
-// awaitFirstReady returns the node's status at its first 200, or nil if there is none.
-func awaitFirstReady(ctx context.Context, n *harness.Node, patience time.Duration) *harness.StatusDoc {
-	end, answered := time.Now().Add(harness.ReadyWithin), false
-	for time.Now().Before(end) && !hasEnded(n) && harness.Pause(ctx, 8*harness.PollPause) {
-		body, err := n.Get(ctx, "/readyz")
-		if body != nil && !answered {
-			end, answered = time.Now().Add(patience), true
-		}
-		if err != nil {
-			continue
-		}
-		if doc, err := n.Document(ctx, ""); err == nil {
-			return doc
-		}
-	}
-	return nil
 }
 
 // requireEnded requires that a node which is no member ends by itself, with an error.

@@ -14,6 +14,14 @@ import (
 	"pogod/internal/link"
 )
 
+// The stages of a repair, at which a node can be held.
+var repairStages = []string{
+	"told",       // its data file is marked, and it may still lead
+	"draining",   // its work ends
+	"fetching",   // it has restarted, and a sound file begins to arrive
+	"installing", // its own file is moved aside, and the sound one does not have that name yet
+}
+
 // repairLogBytes is the size of the logs in a repair's cluster, so that a node soon lags behind them.
 const repairLogBytes = 256 << 10
 

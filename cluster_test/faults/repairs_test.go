@@ -1,3 +1,5 @@
+//go:build samples
+
 package faults_test
 
 import (
@@ -8,14 +10,6 @@ import (
 
 	"pogod/cluster_test/harness"
 )
-
-// The stages of a repair, at which a node can be held.
-var repairStages = []string{
-	"told",       // its data file is marked, and it may still lead
-	"draining",   // its work ends
-	"fetching",   // it has restarted, and a sound file begins to arrive
-	"installing", // its own file is moved aside, and the sound one does not have that name yet
-}
 
 // What happens while the node is held. Each releases it.
 var repairEvents = []struct {

@@ -1,4 +1,4 @@
-//go:build php
+//go:build php && dashboard
 
 package node_test
 
@@ -81,7 +81,7 @@ func TestBrowserActsBehindAPrefix(t *testing.T) {
 
 // A page of another origin changes nothing: not where the browser is signed in, and not where no token is needed.
 func TestBrowserRefusesOtherOrigins(t *testing.T) {
-	needDashboard(t)
+	t.Parallel()
 	other := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.WriteString(w, `<!DOCTYPE html><title>Another site</title><link rel="icon" href="data:,">`)
 	}))
@@ -113,7 +113,7 @@ func TestBrowserRefusesOtherOrigins(t *testing.T) {
 
 // With one of three nodes killed, the page names it, and an action still works.
 func TestBrowserWithANodeDown(t *testing.T) {
-	needDashboard(t)
+	t.Parallel()
 	var sites []*site
 	var tokens map[string]string
 	for i, name := range []string{"lisbon", "porto", "faro"} {

@@ -1,4 +1,4 @@
-//go:build php
+//go:build php && dashboard
 
 package node_test
 
@@ -19,19 +19,7 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-var (
-	withDashboard = flag.Bool("dashboard", false, "test the dashboard in a browser (scripts/dashboard.sh install)")
-	screenshots   = flag.String("screenshots", "", "see each view on every screen, and save it in this `directory`")
-)
-
-const developmentMode = `mode = "development"`
-
-// The overview leads to the failed jobs of one reason, and the keyboard alone retries them.
-func TestBrowserRetriesByKeyboard(t *testing.T) {
-	s := newDashboardSite(t, shopQueues(t), developmentMode)
-	s.serve(t)
-	retryInBrowser(t, s, s.dashboardURL())
-}
+var screenshots = flag.String("screenshots", "", "see each view on every screen, and save it in this `directory`")
 
 // The keyboard alone releases a lock, but never that of a later holder.
 func TestBrowserReleasesALock(t *testing.T) {
@@ -186,29 +174,8 @@ func subscribeToMarkup(t *testing.T, s *site, channel string) {
 // newDashboardSite makes a site that is not started yet. The test runs beside the others, or not at all.
 func newDashboardSite(t *testing.T, settings string, nodeKeys ...string) *site {
 	t.Helper()
-	needDashboard(t)
-	return dashboardNode(t, settings, nodeKeys...)
-}
-
-func needDashboard(t *testing.T) {
-	t.Helper()
-	if !*withDashboard {
-		t.Skip("make test-dashboard runs it")
-	}
 	t.Parallel()
-}
-
-func dashboardNode(t *testing.T, settings string, nodeKeys ...string) *site {
-	t.Helper()
-	s := newSite(t, inApp(t, ""), settings, nodeKeys...)
-	s.Env = []string{"POGOD_WEB_PROCESSES=1", "POGOD_PHP_WATCH=false"}
-	return s
-}
-
-func dashboardWorker(t *testing.T, name string, queues ...string) string {
-	t.Helper()
-	return fmt.Sprintf("\n[[worker]]\nname = %q\nqueues = %s\nscript = %q\nprocesses = 2\n",
-		name, asJSON(t, queues), inApp(t, "../dashboard/worker.php"))
+	return dashboardNode(t, settings, nodeKeys...)
 }
 
 // shopQueues declares what retryInBrowser needs.
@@ -270,33 +237,6 @@ func query(pairs ...string) string {
 
 func (s *site) dashboardURL() string { return "http://" + s.Admin + "/" }
 
-// plan is a JSON object: what testdata/dashboard/worker.php is to do, or the options of a push.
-type plan map[string]any
-
-// asJSON leaves markup as it is, as PHP does.
-func asJSON(t *testing.T, value any) string {
-	t.Helper()
-	var text strings.Builder
-	encoder := json.NewEncoder(&text)
-	encoder.SetEscapeHTML(false)
-	if err := encoder.Encode(value); err != nil {
-		t.Fatal(err)
-	}
-	return strings.TrimSpace(text.String())
-}
-
-// pushPlan pushes a job, and returns its id.
-func (s *site) pushPlan(t *testing.T, queue string, options, payload plan) string {
-	t.Helper()
-	options["payload"] = asJSON(t, payload)
-	status, body := s.Ask(http.MethodPost, "/api/v1/queues/"+url.PathEscape(queue)+"/jobs", asJSON(t, options))
-	var pushed struct{ ID string }
-	if err := json.Unmarshal([]byte(body), &pushed); err != nil || pushed.ID == "" {
-		t.Fatalf("a push was answered %d %s", status, body)
-	}
-	return pushed.ID
-}
-
 func (s *site) holdLock(t *testing.T, request plan) {
 	t.Helper()
 	status, body := s.Ask(http.MethodPost, "/api/v1/locks/acquire", asJSON(t, request))
@@ -304,32 +244,4 @@ func (s *site) holdLock(t *testing.T, request plan) {
 	if err := json.Unmarshal([]byte(body), &answer); err != nil || !answer.OK {
 		t.Fatalf("a lock was answered %d %s", status, body)
 	}
-}
-
-// firstIDs returns the sorted ids that the jobs of a state had before any retry.
-func (s *site) firstIDs(t *testing.T, queue, state string) []string {
-	t.Helper()
-	status, body := s.Ask(http.MethodGet, "/api/v1/queues/"+url.PathEscape(queue)+"/jobs?state="+state, "")
-	var page struct {
-		Jobs []struct {
-			OriginalID string `json:"original_id"`
-		}
-	}
-	if err := json.Unmarshal([]byte(body), &page); err != nil || status != http.StatusOK {
-		t.Fatalf("the %s jobs of %s: %d %s", state, queue, status, body)
-	}
-
-	var ids []string
-	for _, job := range page.Jobs {
-		ids = append(ids, job.OriginalID)
-	}
-	slices.Sort(ids)
-	return ids
-}
-
-func (s *site) awaitJobs(t *testing.T, queue, state string, count int) {
-	t.Helper()
-	harness.Eventually(t, fmt.Sprintf("%s has %d %s jobs", queue, count, state), func() bool {
-		return len(s.firstIDs(t, queue, state)) >= count
-	})
 }

@@ -1,4 +1,4 @@
-//go:build php
+//go:build php && pages
 
 package node_test
 
@@ -49,9 +49,7 @@ func debugger(t *testing.T, hold time.Duration) (port int, held <-chan struct{})
 
 // Xdebug turns the time limit off while it is connected, as under php-fpm. Other pages keep theirs.
 func TestXdebugOutlastsTheTimeLimit(t *testing.T) {
-	if *fpmRoot == "" {
-		t.Skip("make test-pages runs it")
-	}
+	needFPM(t)
 	t.Parallel()
 	extension, _ := filepath.Glob(filepath.Join(*fpmRoot, "usr/lib/php/*/xdebug.so"))
 	if len(extension) != 1 {

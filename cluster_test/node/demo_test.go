@@ -1,4 +1,4 @@
-//go:build php
+//go:build php && dashboard
 
 package node_test
 
@@ -16,7 +16,7 @@ import (
 
 // The shop of make demo works: its visitors order and listen, jobs push jobs, its schedules run, and it holds locks.
 func TestDemoShop(t *testing.T) {
-	needDashboard(t)
+	t.Parallel()
 	app, err := filepath.Abs("../../examples/demo")
 	if err != nil {
 		t.Fatal(err)

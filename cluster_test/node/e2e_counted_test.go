@@ -92,18 +92,3 @@ func testPagesAreCounted(t *testing.T, s *site) {
 	routes, _ = s.countedPages(t, "reload", 1)
 	requireEqual(t, "the routes since the reload", routes, []string{"/new 1/1"})
 }
-
-// The overview leads to the route that fails, and a route stays text.
-func TestBrowserShowsFailedPages(t *testing.T) {
-	needDashboard(t)
-	s := countedSite(t, "", developmentMode)
-	route := script("route") + strings.Repeat("Unbroken", 10)
-	s.page(t, "/?do=throw&"+query("route", route))
-	s.page(t, "/orders/7")
-	s.countedPages(t, "reload", 2)
-
-	inBrowser(t, "views", s.dashboardURL(), slices.Concat(
-		view("#/", "1 of 2 pages failed", route),
-		view("#/pages?since=reload", route, "LogicException: <b>no</b> database", "/orders/*"),
-	)...)
-}

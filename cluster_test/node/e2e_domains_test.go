@@ -1,4 +1,4 @@
-//go:build php
+//go:build php && https
 
 package node_test
 
@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/x509"
-	"flag"
 	"fmt"
 	"net"
 	"net/http"
@@ -24,8 +23,6 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-var withPebble = flag.Bool("pebble", false, "order certificates from pebble, which must be installed")
-
 const shopDomain = "shop.test"
 
 // shop is nodes with [web] domains, and their authority.
@@ -39,9 +36,6 @@ type shop struct {
 // newShop returns nodes that have yet to start. Their certificates last so many seconds.
 func newShop(t *testing.T, nodes, seconds int) *shop {
 	t.Helper()
-	if !*withPebble {
-		t.Skip("run make test-https")
-	}
 	lan := harness.NewLAN(t, nodes+1)
 	s := &shop{Cluster: &harness.Cluster{T: t, LAN: lan}, app: t.TempDir()}
 	s.ca = harness.StartPebble(t, lan, seconds, s.askAll)

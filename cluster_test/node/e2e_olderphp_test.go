@@ -1,28 +1,17 @@
-//go:build php
+//go:build php && upgrade
 
 package node_test
 
 import (
 	"bufio"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 
 	"pogod/cluster_test/harness"
 )
-
-func phpConfig(t *testing.T, question string) string {
-	t.Helper()
-	out, err := exec.CommandContext(t.Context(), os.Getenv("POGOD_PHP_CONFIG"), question).Output()
-	if err != nil {
-		t.Fatalf("php-config %s: %v: run the tests by scripts/env.sh --php", question, err)
-	}
-	return strings.TrimSpace(string(out))
-}
 
 // firstExtension compiles the pogo.so of the first release, whose own scripts would build a thread-safe PHP for it.
 func firstExtension(t *testing.T) string {
@@ -40,25 +29,6 @@ func firstExtension(t *testing.T) string {
 		t.Fatalf("%v: %s", err, out)
 	}
 	return so
-}
-
-// plainPHP is the system's php with an extension, running a script of the application.
-func (s *site) plainPHP(t *testing.T, extension, script string, env ...string) *exec.Cmd {
-	t.Helper()
-	cmd := exec.CommandContext(t.Context(), phpConfig(t, "--php-binary"), "-n", "-d", "extension="+extension,
-		"-d", "pogo.socket="+s.Socket(), inApp(t, script))
-	cmd.Env = append(cmd.Environ(), append(env, "E2E_RECORD="+s.record)...)
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	return cmd
-}
-
-// startPHP starts a process that ends with the test.
-func startPHP(t *testing.T, cmd *exec.Cmd) {
-	t.Helper()
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = cmd.Wait() }) // its context has killed it
 }
 
 // TestE2EExtensionOfAnotherVersion has one PHP process live through the upgrade of its node. Workers with the same

@@ -4,7 +4,6 @@ package node_test
 
 import (
 	"fmt"
-	"net/http"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -75,32 +74,5 @@ func TestE2EOriginsInWorkerMode(t *testing.T) {
 	for _, name := range []string{"first", "second"} {
 		s.page(t, fmt.Sprintf("/%s?payload=%[1]s", name))
 		s.wantOrigin(t, name, "page GET /"+name)
-	}
-}
-
-// php-fpm knows only the script as the request's URI, and has the one that was asked for in a variable.
-func TestFPMOrigins(t *testing.T) {
-	if *fpmRoot == "" {
-		t.Skip("make test-pages runs it")
-	}
-	s, app := originSite(t, "")
-	t.Setenv("POGOD_SOCKET", s.Socket())
-	t.Setenv("E2E_PACKAGE", filepath.Join(app, "../../../php/src"))
-
-	for name, settings := range map[string][][2]string{
-		"extension": {{"extension", filepath.Join(filepath.Dir(s.Bin), "pogo.so")}},
-		"http":      nil,
-	} {
-		usual := pageSettings
-		pageSettings = slices.Concat(usual, settings)
-		nginx := startNginx(t, *fpmRoot, app, "nginx.conf")
-		pageSettings = usual
-
-		res, err := s.client.Post("http://"+nginx.address+"/orders/12?payload="+name, "text/plain", http.NoBody)
-		if err != nil {
-			t.Fatal(err)
-		}
-		res.Body.Close()
-		s.wantOrigin(t, name, "page POST /orders/12")
 	}
 }

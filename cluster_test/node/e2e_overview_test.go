@@ -247,11 +247,3 @@ func sumOfColumn(table string, column int) (sum float64) {
 	}
 	return sum
 }
-
-// The page shows the numbers of the API.
-func TestBrowserShowsTheFiguresOfTheAPI(t *testing.T) {
-	needDashboard(t)
-	s := stillShop(t)
-	s.awaitOverview(t)
-	inBrowser(t, "figures", s.dashboardURL(), view("#/", "The schedule paused is paused.", "2 of 9 pages failed")...)
-}

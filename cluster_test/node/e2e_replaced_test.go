@@ -176,59 +176,6 @@ func (in *installation) programsRun(t *testing.T) map[uint64]string {
 
 const restartAdvice = "Restart it to use the new version"
 
-// TestE2EReplacedPrograms takes the programs away from under a node, which goes on with those that it started with.
-func TestE2EReplacedPrograms(t *testing.T) {
-	t.Parallel()
-	remove := func(t *testing.T, in *installation) {
-		if err := os.RemoveAll(in.dir); err != nil {
-			t.Fatal(err)
-		}
-	}
-	for name, c := range map[string]struct {
-		keys    string // of [php]
-		replace func(*testing.T, *installation)
-	}{
-		"broken":           {"", func(t *testing.T, in *installation) { installBroken(t, in.dir) }},
-		"removed":          {"", remove},
-		"removed, no fork": {"fork = false\n", remove},
-		"another version": {"", func(t *testing.T, in *installation) {
-			first := harness.ReadFile(t, filepath.Join(harness.Released(t, harness.FirstRelease), "pogod"))
-			installFile(t, filepath.Join(in.dir, "pogod"), first)
-		}},
-		"another release": {"", func(t *testing.T, in *installation) {
-			next := filepath.Join(in.Home, "2")
-			installBroken(t, next)
-			if err := errors.Join(os.Remove(in.current), os.Symlink(next, in.current)); err != nil {
-				t.Fatal(err)
-			}
-		}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			in := newInstallation(t, filepath.Dir(pogod(t)))
-			in.rewrite(t, "[php]\n", "[php]\n"+c.keys)
-			in.serve(t)
-			before := in.programsRun(t)
-			status, err := in.Get(t.Context(), "/status")
-			if err != nil || strings.Contains(string(status), restartAdvice) {
-				t.Errorf("before anything was replaced: %v %s", err, status)
-			}
-
-			c.replace(t, in)
-			in.survives(t)
-
-			if after := in.programsRun(t); !maps.Equal(after, before) {
-				t.Errorf("the programs are %v, and were %v", after, before)
-			}
-			harness.Eventually(t, "the log says so", func() bool { return strings.Contains(in.log(t), restartAdvice) })
-			_, out, _ := ran(t, in.Command("doctor"))
-			if !strings.Contains(strings.Join(strings.Fields(out), " "), restartAdvice) {
-				t.Errorf("the doctor does not advise a restart:\n%s", out)
-			}
-		})
-	}
-}
-
 // TestE2ERestartKeepsThePrograms has a node whose programs are gone restart itself after its disk has failed.
 func TestE2ERestartKeepsThePrograms(t *testing.T) {
 	t.Parallel()
@@ -266,26 +213,5 @@ func TestE2ELauncherOutlivesItsNode(t *testing.T) {
 	cmd := s.Command("-r", `echo pogo_queue('x');`, "--")
 	if code, out, errs := ran(t, cmd); code != 0 || out != "2" {
 		t.Errorf("%d %q %s", code, out, errs)
-	}
-}
-
-// TestE2EReleasedNodeRunsTheseHosts installs today's programs under a released node, which starts whatever is on the
-// disk.
-func TestE2EReleasedNodeRunsTheseHosts(t *testing.T) {
-	t.Parallel()
-	in := newInstallation(t, harness.Released(t, harness.SecondRelease))
-	in.serve(t)
-	before := in.programsRun(t)
-
-	install(t, filepath.Dir(pogod(t)), in.dir)
-	in.survives(t)
-
-	after := in.programsRun(t)
-	maps.DeleteFunc(after, func(file uint64, _ string) bool { return before[file] == "pogod" })
-	if names := slices.Sorted(maps.Values(after)); !slices.Equal(names, []string{"pogod", "pogod-host"}) {
-		t.Errorf("beside the node run %v", names)
-	}
-	if log := in.log(t); strings.Contains(log, "link: ") {
-		t.Errorf("the node did not understand something:\n%s", log)
 	}
 }

@@ -1,4 +1,4 @@
-//go:build php
+//go:build php && https
 
 package node_test
 

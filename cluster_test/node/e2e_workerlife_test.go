@@ -3,7 +3,6 @@
 package node_test
 
 import (
-	"flag"
 	"fmt"
 	"maps"
 	"net/http"
@@ -18,8 +17,6 @@ import (
 
 	"pogod/cluster_test/harness"
 )
-
-var symfonyRoot = flag.String("symfony", "", "run the worker mode of the Symfony in this `directory` (scripts/framework.sh)")
 
 // lifeSite serves a worker script of testdata/life.
 func lifeSite(t *testing.T, script, webKeys string, env ...string) *site {
@@ -116,14 +113,6 @@ func outliveReloads(t *testing.T, s *site) {
 func TestE2EPageWorkersOutliveReloads(t *testing.T) {
 	t.Parallel()
 	outliveReloads(t, lifeSite(t, "loop.php", "processes = 4"))
-}
-
-func TestSymfonyRunnerOutlivesReloads(t *testing.T) {
-	if *symfonyRoot == "" {
-		t.Skip("make test-pages runs it")
-	}
-	t.Parallel()
-	outliveReloads(t, lifeSite(t, "symfony.php", "processes = 4", "SYMFONY="+*symfonyRoot))
 }
 
 func TestE2EPageWorkerThatStartsAgainGetsNoRequest(t *testing.T) {

@@ -1,4 +1,4 @@
-//go:build php
+//go:build php && pages
 
 package node_test
 
@@ -62,7 +62,7 @@ func TestFPMSameAnswers(t *testing.T) {
 func needFPM(t *testing.T) {
 	t.Helper()
 	if *fpmRoot == "" {
-		t.Skip("make test-pages runs it")
+		t.Fatal("needs -fpm, which make test-pages gives")
 	}
 	if _, err := os.Stat(os.Getenv("POGOD_BIN")); err != nil {
 		t.Fatalf("POGOD_BIN: %v", err)

@@ -1,4 +1,4 @@
-//go:build php
+//go:build php && pages
 
 package node_test
 

@@ -1,5 +1,3 @@
-//go:build !php
-
 package node_test
 
 import (

@@ -1,3 +1,5 @@
+//go:build site
+
 package node_test
 
 import (
@@ -20,7 +22,7 @@ var siteRoot = flag.String("site", "", "test the manual's website in this `direc
 
 func builtSite(t *testing.T) fs.FS {
 	if *siteRoot == "" {
-		t.Skip("needs -site: make test-site")
+		t.Fatal("needs -site, which make test-site gives")
 	}
 	return os.DirFS(*siteRoot)
 }

@@ -1,3 +1,5 @@
+//go:build !race
+
 package slots_test
 
 import (

@@ -7,27 +7,26 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// largeAppend has an entry as large as they may be. raft's decoder grows it by 256 KiB at a time, and so copies 450 MiB.
-// Under the race detector on a busy machine, it is still at work raftTimeout after the last byte has crossed the line.
-// That run is -short, and sends the same bytes in one RPC of entries that need not grow.
-func largeAppend() *raft.AppendEntriesRequest {
-	const whole = 15 << 20
-	each := whole
-	if testing.Short() {
-		each = 256 << 10
-	}
+// largestEntry is the size in bytes that an entry may have.
+const largestEntry = 15 << 20
 
+// largeAppend has as many bytes as the largest entry, in entries of one size.
+func largeAppend(each int) *raft.AppendEntriesRequest {
 	args := new(raft.AppendEntriesRequest)
-	for i := range uint64(whole / each) {
+	for i := range uint64(largestEntry / each) {
 		args.Entries = append(args.Entries, &raft.Log{Index: i + 1, Term: 1, Data: make([]byte, each)})
 	}
 	return args
 }
 
-// The largest entry reaches a member over a line of 2 MiB/s, which takes longer than raftTimeout.
-// A member that takes no more bytes is given up.
-func TestALargeEntryOverASlowLine(t *testing.T) {
+func TestManyEntriesOverASlowLine(t *testing.T) {
 	t.Parallel()
+	appendOverASlowLine(t, largeAppend(256<<10))
+}
+
+// The entries reach a member over a line of 2 MiB/s, which takes longer than raftTimeout.
+// A member that takes no more bytes is given up.
+func appendOverASlowLine(t *testing.T, args *raft.AppendEntriesRequest) {
 	a, b := raftPair(t)
 	trans := b.Transport()
 	go func() { // ended by Close
@@ -41,7 +40,6 @@ func TestALargeEntryOverASlowLine(t *testing.T) {
 		}
 	}()
 	b.way.slow(2 << 20)
-	args := largeAppend()
 	append15 := func() error {
 		return a.Transport().AppendEntries(raft.ServerID(b.id), raft.ServerAddress(b.id), args,
 			new(raft.AppendEntriesResponse))

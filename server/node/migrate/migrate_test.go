@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
+	"fmt"
 	"io/fs"
 	"maps"
 	"os"
@@ -11,7 +12,9 @@ import (
 	"slices"
 	"testing"
 
+	"pogod/internal/datadir"
 	"pogod/raftfsm"
+	"pogod/storage"
 )
 
 // files returns the digests of the files below a directory, without its lock.
@@ -113,5 +116,53 @@ func TestChoose(t *testing.T) {
 		if chosen.Node != c.chosen || !slices.Equal(silent, c.silent) || !errors.Is(err, c.err) {
 			t.Errorf("%s: %+v, silent %v, %v", name, chosen, silent, err)
 		}
+	}
+}
+
+func open(t *testing.T, path string) (*datadir.Dir, *Migration, error) {
+	t.Helper()
+	dir, err := datadir.Open(path)
+	must(t, err)
+	m, err := Open(dir)
+	return dir, m, err
+}
+
+func noProgress(int64, int64) {}
+
+// run migrates a directory that needs it.
+func run(t *testing.T, path string) Result {
+	t.Helper()
+	dir, m, err := open(t, path)
+	if m == nil {
+		t.Fatal("it is not taken for the first format:", err)
+	}
+	r, err := m.Run(t.Context(), Options{Progress: noProgress})
+	must(t, err, m.Close(), dir.Close())
+	return r
+}
+
+// records returns all that a data file holds but its epoch.
+func records(t *testing.T, dir string) map[string]string {
+	t.Helper()
+	all := map[string]string{}
+	must(t, storage.Peek(filepath.Join(dir, "state.db"), func(tx *storage.Tx) error {
+		return tx.Walk(func(path [][]byte, key, value []byte) {
+			if string(key) != "epoch" {
+				all[fmt.Sprintf("%q %q", path, key)] = string(value)
+			}
+		})
+	}))
+	return all
+}
+
+func sameRecords(t *testing.T, want, got map[string]string) {
+	t.Helper()
+	for key, value := range want {
+		if other, ok := got[key]; !ok || other != value {
+			t.Fatalf("%s is %.200q, not %.200q", key, other, value)
+		}
+	}
+	if len(got) != len(want) {
+		t.Fatalf("%d records, not %d", len(got), len(want))
 	}
 }

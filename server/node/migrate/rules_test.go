@@ -1,3 +1,5 @@
+//go:build upgrade
+
 package migrate
 
 import (
@@ -13,9 +15,6 @@ import (
 	"syscall"
 	"testing"
 	"time"
-
-	"pogod/internal/datadir"
-	"pogod/storage"
 )
 
 // The release itself applies a random log. Its data file must migrate to exactly what the log alone migrates to.
@@ -64,53 +63,5 @@ func serve(t *testing.T, pogod, dir string) {
 	}
 	if err := cmd.Wait(); err != nil {
 		t.Fatalf("%v\n%s", err, &said)
-	}
-}
-
-func open(t *testing.T, path string) (*datadir.Dir, *Migration, error) {
-	t.Helper()
-	dir, err := datadir.Open(path)
-	must(t, err)
-	m, err := Open(dir)
-	return dir, m, err
-}
-
-func noProgress(int64, int64) {}
-
-// run migrates a directory that needs it.
-func run(t *testing.T, path string) Result {
-	t.Helper()
-	dir, m, err := open(t, path)
-	if m == nil {
-		t.Fatal("it is not taken for the first format:", err)
-	}
-	r, err := m.Run(t.Context(), Options{Progress: noProgress})
-	must(t, err, m.Close(), dir.Close())
-	return r
-}
-
-// records returns all that a data file holds but its epoch.
-func records(t *testing.T, dir string) map[string]string {
-	t.Helper()
-	all := map[string]string{}
-	must(t, storage.Peek(filepath.Join(dir, "state.db"), func(tx *storage.Tx) error {
-		return tx.Walk(func(path [][]byte, key, value []byte) {
-			if string(key) != "epoch" {
-				all[fmt.Sprintf("%q %q", path, key)] = string(value)
-			}
-		})
-	}))
-	return all
-}
-
-func sameRecords(t *testing.T, want, got map[string]string) {
-	t.Helper()
-	for key, value := range want {
-		if other, ok := got[key]; !ok || other != value {
-			t.Fatalf("%s is %.200q, not %.200q", key, other, value)
-		}
-	}
-	if len(got) != len(want) {
-		t.Fatalf("%d records, not %d", len(got), len(want))
 	}
 }
