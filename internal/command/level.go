@@ -139,6 +139,7 @@ var levels = []Features{
 			OutboxesIndependent, LargeValuesApart, KeyLeadsToLastJob, RetriesOverfill, ErasingBudgeted,
 			DuplicatesMarked, OffersUncharged),
 	},
+	{},
 }
 
 // Rule is a change of what a state machine does with the same command. Numbers are append-only.
