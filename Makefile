@@ -171,8 +171,9 @@ test-symfony: build ## the Symfony bundle, with Debian's Symfony 6.4 and 7.4
 	scripts/test-symfony.sh
 
 .PHONY: test-packages-across
-test-packages-across: build ## both packages with the node of release 0.4, and its packages with this node
-	scripts/test-packages-across.sh e6627353
+test-packages-across: build ## both packages with the nodes of 0.5 and 0.4, and their packages with this node
+	scripts/test-packages-across.sh 0.5 42a18d2c
+	scripts/test-packages-across.sh 0.4 e6627353
 
 .PHONY: test-pages
 test-pages: build ## pages beside nginx with php-fpm, with Xdebug, and with Symfony's runner

@@ -2,14 +2,16 @@
 # Runs the main tests of this checkout's PHP packages against the node and the extension of a release, and those of the
 # release against bin/:
 #
-#   scripts/test-packages-across.sh COMMIT
+#   scripts/test-packages-across.sh VERSION COMMIT
+#
+# VERSION is the number of the release, such as 0.5. The tests get it as RELEASED_NODE, and avoid what that node lacks.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
 . scripts/progress.sh
 
-[ $# -eq 1 ] || die "usage: scripts/test-packages-across.sh COMMIT"
-release=$(dirname "$(scripts/release.sh --php "$1")")
+[ $# -eq 2 ] || die "usage: scripts/test-packages-across.sh VERSION COMMIT"
+release=$(dirname "$(scripts/release.sh --php "$2")")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -34,7 +36,7 @@ run() {
 
 status=0
 say "These packages, with the node of $1:"
-RELEASED_NODE=yes run . "$release" || status=1
+RELEASED_NODE=$1 run . "$release" || status=1
 say "The packages of $1, with this node:"
 run "$release" . || status=1
 exit "$status"

@@ -206,7 +206,10 @@ final class StepsTest extends TestCase
 
     public function testFailedAttemptNamesTheStepThatHasThrown(): void
     {
-        getenv('RELEASED_NODE') && $this->markTestSkipped('That node names no failed step.');
+        if (getenv('RELEASED_NODE') === '0.4') {
+            $this->markTestSkipped('That node names no failed step.');
+        }
+
         $this->serve();
         $this->evaluate(<<<'PHP'
             $send(new Script('$steps->step("charge\ncard", fn () => throw new class extends \RuntimeException {});'));

@@ -75,7 +75,7 @@ final class Project extends Directory
     /** A node that starts no PHP for pages and for the scheduler costs half as much. */
     public function onlyForJobs(): self
     {
-        if (!getenv('RELEASED_NODE')) { // which does not know the key
+        if (getenv('RELEASED_NODE') !== '0.4') { // which does not know the key
             $this->replace('pogod.toml', "[web]\n", "[web]\nenabled = false\n");
         }
 
