@@ -38,7 +38,8 @@ var stagings = []staging{
 	{3, stageStalledPusher},
 	{4, stageSuccessor},
 	{4, stageRemoteWorker},
-	{1, stageRise}, // the last, because a run that rises has the highest level afterwards
+	{2, stageUnlockByFence},
+	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }
 
 func (st *staging) playIfPossible(g *generator) {
@@ -219,6 +220,14 @@ func stageStalledPusher(g *generator) {
 	g.now += queue.RoundsRemembered.Milliseconds()
 	s.beginRound("other")
 	s.pushRow("too late", readIn)
+}
+
+// stageUnlockByFence releases a lock that is named by its owner and its fence.
+func stageUnlockByFence(g *generator) {
+	s := newStage(g, queue.Definition{})
+	owner := []byte("me")
+	s.play(command.Command{Op: command.Lock, Key: s.key, Payload: owner})
+	s.play(command.Command{Op: command.Unlock, Key: s.key, Payload: owner, Count: g.fence, Flags: command.IfEqual})
 }
 
 // stageRise stores steps, failed keys and receipts at level 3, and uses them at level 4. A later job takes the failed
