@@ -8,10 +8,12 @@ import (
 )
 
 // awaitOffer polls until a job of QueueRemote is offered.
-func awaitOffer(k *remoteCaller) remoteID {
+func awaitOffer(k *remoteCaller) remoteID { return awaitOfferFrom(harness.QueueRemote, k) }
+
+func awaitOfferFrom(queue string, k *remoteCaller) remoteID {
 	var offer *remoteID
 	harness.Eventually(k.nodes[0].T, "a job is offered", func() bool {
-		offer = k.must(polling("test", time.Second, harness.QueueRemote)).Offer
+		offer = k.must(polling("test", time.Second, queue)).Offer
 		return offer != nil
 	})
 	return *offer
@@ -19,11 +21,15 @@ func awaitOffer(k *remoteCaller) remoteID {
 
 // takeRemote polls through one caller and accepts through another. On a busy machine an offer may be gone by then.
 func takeRemote(polls, accepts *remoteCaller, timeout time.Duration) (id remoteID, got remoteAnswer) {
+	return takeRemoteFrom(harness.QueueRemote, polls, accepts, timeout)
+}
+
+func takeRemoteFrom(queue string, polls, accepts *remoteCaller, timeout time.Duration) (id remoteID, got remoteAnswer) {
 	harness.Until(polls.nodes[0].T, func() bool {
-		got = accepts.await(awaitOffer(polls).accepting("test", timeout))
+		got = accepts.await(awaitOfferFrom(queue, polls).accepting("test", timeout))
 		return got.accepted()
 	}, func() string { return "an accept is answered " + got.String() })
-	return remoteID{harness.QueueRemote, got.ID}, got
+	return remoteID{queue, got.ID}, got
 }
 
 // runningRemoteJob is a job that a remote worker runs under a tied lock.

@@ -15,7 +15,7 @@ const (
 	firstLevel  = 1
 	limitsLevel = 2 // it adds groups and limits, and locks and values
 	stepsLevel  = 3 // it adds steps, trails and outboxes
-	remoteLevel = 4 // it adds remote workers
+	remoteLevel = 4 // it adds remote workers, scheduled tasks and the last backup
 )
 
 // oldRelease is a release that can be replaced one node at a time.
@@ -25,7 +25,10 @@ type oldRelease struct {
 }
 
 var oldReleases = []oldRelease{
-	{harness.FourthRelease, stepsLevel}, {harness.ThirdRelease, limitsLevel}, {harness.SecondRelease, firstLevel},
+	{harness.FifthRelease, remoteLevel},
+	{harness.FourthRelease, stepsLevel},
+	{harness.ThirdRelease, limitsLevel},
+	{harness.SecondRelease, firstLevel},
 }
 
 // fromEachRelease runs a test for each.
@@ -51,11 +54,12 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 // may fail and nothing may be lost. Locks, values, groups and limits are under load from the level
 // that has them. Below it, the first two are refused, and the others ignored. Steps and outboxes are under load if
 // the release has them. Otherwise they are refused until the level has risen, and then a job that the release has
-// pushed does its steps. Remote workers are refused until then too. At the end the release is refused.
+// pushed does its steps. Remote workers too are either under load or refused until then. If the release has them, one
+// keeps its lease and its tied lock through the whole upgrade. At the end the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	releases := slices.Concat(oldReleases[:1], harness.OneOf(t, oldReleases[1:])) // the newest is in every sample
+	releases := slices.Concat(oldReleases[:2], harness.OneOf(t, oldReleases[2:])) // each sample has the newest two
 	fromEachRelease(t, releases, func(t *testing.T, from oldRelease) {
 		u := newUpgrade(t, from, harness.Build(t, ""), func(*harness.Node) {})
 		u.startLoads(harness.LoadSpec{Consumers: 60, Late: 4})
@@ -88,7 +92,10 @@ type upgrade struct {
 	rows    *outboxLoad
 	steps   *keptSteps
 
-	remote earlyRemoteJob
+	// A release with remoteLevel has the load and the lease, and any other has the job that waits for that level.
+	workers *remoteLoad
+	lease   *keptLease
+	remote  earlyRemoteJob
 }
 
 // newUpgrade starts three nodes of the release. prepare is as for NewCluster.
@@ -99,7 +106,12 @@ func newUpgrade(t *testing.T, from oldRelease, current string, prepare func(*har
 		prepare(n)
 		declareOptionQueues(n)
 		declareStepQueues(n)
-		declareRemoteQueues(n)
+		if from.level >= remoteLevel {
+			admitRemoteWorkers(n)
+			declareLeaseQueue(n)
+		} else {
+			declareRemoteQueues(n)
+		}
 		if from.level >= stepsLevel {
 			declareOutboxQueue(n)
 		}
@@ -123,11 +135,23 @@ func (u *upgrade) startLoads(spec harness.LoadSpec) {
 	if u.from.level >= limitsLevel {
 		u.startLimitsAndKeys(5 * time.Second)
 	}
+
+	stepQueues := []string{harness.QueueSteps}
+	if u.from.level >= remoteLevel {
+		stepQueues = append(stepQueues, harness.QueueStepsRemote)
+	}
 	if u.from.level >= stepsLevel {
-		u.stepped = startStepLoad(u.Cluster, spec.Seed, stepPace/2, []string{harness.QueueSteps})
+		u.stepped = startStepLoad(u.Cluster, spec.Seed, stepPace/2, stepQueues)
 		u.rows = startOutboxLoad(u.Cluster, spec.Seed, transactionPace)
 	} else {
 		u.steps = pushForSteps(u.Nodes[0])
+	}
+
+	if u.from.level >= remoteLevel {
+		u.lease = keepLease(u.Nodes[0])
+		u.workers = startRemoteLoad(u.stepped, remotePace)
+	} else {
+		u.remote = pushForRemote(u.Nodes[0])
 	}
 }
 
@@ -142,7 +166,6 @@ func (u *upgrade) startLimitsAndKeys(lasts time.Duration) {
 // roll takes the cluster through the upgrade. Each version leads in each mixture.
 func (u *upgrade) roll() {
 	level := u.from.level
-	u.remote = pushForRemote(u.Nodes[0])
 	u.replace(0, u.current)
 	u.worksUnder(level, 1, 0)
 	u.replace(1, u.current)
@@ -172,7 +195,11 @@ func (u *upgrade) roll() {
 	if level < stepsLevel {
 		u.beginStepsAndOutboxes()
 	}
-	u.remote.runsOn(u.Nodes...)
+	if level < remoteLevel {
+		u.remote.runsOn(u.Nodes...)
+	} else {
+		u.lease.endsOn(u.Nodes[1])
+	}
 }
 
 // beginStepsAndOutboxes uses what was refused before the level rose.
@@ -214,6 +241,9 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 		makeLeader(u.Cluster, leader)
 		u.hub.reachesAll()
 		firesAgain(t, u.Nodes[leader])
+		if u.workers != nil {
+			u.workers.deliversAgain()
+		}
 
 		for _, n := range u.Nodes {
 			n.Done("push", harness.QueueRanked, "with options", "--priority", "9", "--tag", "t", "--max-attempts", "5")
@@ -228,6 +258,9 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 			}
 			if n.Bin == u.current && level < remoteLevel {
 				u.remote.isRefusedOn(n)
+			}
+			if u.lease != nil {
+				u.lease.isOn(n)
 			}
 			if u.kept != nil {
 				u.kept.areOn(n)
@@ -289,12 +322,18 @@ func makeLeader(c *harness.Cluster, i int) {
 func (u *upgrade) judge(extra func(*harness.History) error) {
 	t := u.T
 	t.Helper()
+	if u.workers != nil {
+		u.workers.calmDown()
+	}
 	u.compares.finish()
 	u.hub.judge()
 
 	found := slices.Concat(u.options.finish(), u.limits.finish(), u.keys.finish(), finishSchedules(u.Cluster, u.begin))
 	if u.from.level >= stepsLevel {
 		found = slices.Concat(found, u.stepped.finish(), u.rows.finish())
+	}
+	if u.workers != nil {
+		found = append(found, u.workers.finish()...)
 	}
 	if u.options.duplicates == 0 || u.options.rounds == 0 {
 		t.Error("the load of options was too thin")

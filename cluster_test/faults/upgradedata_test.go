@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -18,7 +19,11 @@ import (
 func TestDataFilesCrossVersions(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
-	fromEachRelease(t, oldReleases, testDataFilesCrossVersions)
+	releases := slices.Clone(oldReleases)
+	if !harness.RunsAllCells(t) { // it is slow, and TestSingleNodeUpgrade also takes a data file to that release and back
+		releases = slices.DeleteFunc(releases, func(r oldRelease) bool { return r.commit == harness.FifthRelease })
+	}
+	fromEachRelease(t, releases, testDataFilesCrossVersions)
 }
 
 func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
@@ -41,6 +46,10 @@ func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
 	if from.level >= stepsLevel {
 		steps = keepSteps(current)
 	}
+	var lease *keptLease
+	if from.level >= remoteLevel {
+		lease = keepLease(current)
+	}
 	hasAll := func(n *harness.Node) {
 		t.Helper()
 		hasStocked(n, want)
@@ -56,6 +65,10 @@ func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
 	hasAll(old)
 	sendFile(u.Cluster, 1, 0)
 	hasAll(current)
+	if lease != nil {
+		lease.isOn(old)
+		lease.isOn(current)
+	}
 
 	file := filepath.Join(t.TempDir(), "b")
 	backup(current, file)
@@ -118,7 +131,8 @@ func firstEntry(n *harness.Node) uint64 {
 }
 
 // TestSingleNodeUpgrade upgrades a node that holds its level, uses it, kills it, and takes it
-// back to the release. Then it is upgraded for good. All jobs stay, with their steps, and each slot fires once.
+// back to the release. Then it is upgraded for good. All jobs stay, with their steps and remote leases, and each slot
+// fires once.
 func TestSingleNodeUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
@@ -131,6 +145,7 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 	n.PHP = eachSecond()
 	declareStepQueues(n)
 	declareRemoteQueues(n)
+	declareLeaseQueue(n)
 	n.Up()
 	begin := time.Now()
 	reaches(n, from.level)
@@ -140,6 +155,10 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 	var steps *keptSteps
 	if from.level >= stepsLevel {
 		steps = keepSteps(n)
+	}
+	var lease *keptLease
+	if from.level >= remoteLevel {
+		lease = keepLease(n)
 	}
 
 	var keys *keptKeys
@@ -157,6 +176,9 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 		}
 		if steps != nil {
 			steps.areOn(n)
+		}
+		if lease != nil {
+			lease.isOn(n)
 		}
 	}
 
@@ -183,6 +205,9 @@ func testSingleNodeUpgrade(t *testing.T, from oldRelease) {
 	// A level that has risen stays, whatever the setting says.
 	replace(func() { n.Stop(); refusesTheRelease(n, from) }, current, currentLevel, hold)
 	hasNoEarlyKeys(n)
+	if lease != nil {
+		lease.endsOn(n)
+	}
 	if found := finishSchedules((&harness.Cluster{T: t, Nodes: []*harness.Node{n}}), begin); len(found) > 0 {
 		t.Error(found)
 	}

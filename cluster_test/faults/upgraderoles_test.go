@@ -79,14 +79,14 @@ func (c apiCaller) send(n *harness.Node, request string) apiAnswer {
 	return answer
 }
 
-// newerMembers removes, from an error that lists the members of a body, those that were added since the release.
+// newerMembers removes, from an error that lists the members of a body, those that were added since 0.4.
 var newerMembers = strings.NewReplacer(", delivery (optional)", "", ", untie (optional)", "")
 
 // keeps says whether an answer has the status and the members of an earlier one. An error also keeps their values.
 func (a apiAnswer) keeps(earlier apiAnswer) bool {
 	for name, value := range earlier.doc {
 		now, has := a.doc[name]
-		if text, is := now.(string); is {
+		if text, is := now.(string); is && now != value {
 			now = newerMembers.Replace(text)
 		}
 		if !has || a.status != http.StatusOK && now != value {
@@ -118,20 +118,29 @@ func TestEachRoleGetsTheAnswerOfTheRelease(t *testing.T) {
 		}
 	}
 
-	t.Run("with tokens", func(t *testing.T) { compareAnswers(t, tokens.String(), callers) })
-	t.Run("without tokens", func(t *testing.T) { compareAnswers(t, "", callers[:1]) })
+	compare := func(t *testing.T, commit string) {
+		t.Run("with tokens", func(t *testing.T) { compareAnswers(t, commit, tokens.String(), callers) })
+		t.Run("without tokens", func(t *testing.T) { compareAnswers(t, commit, "", callers[:1]) })
+	}
+	compare(t, harness.FourthRelease)
+	if harness.RunsAllCells(t) { // most routes are the same in both releases
+		t.Run(harness.FifthRelease, func(t *testing.T) { compare(t, harness.FifthRelease) })
+	}
 }
 
+// routesOfRelease says how many routes each release has.
+var routesOfRelease = map[string]int{harness.FourthRelease: 102, harness.FifthRelease: 122}
+
 // compareAnswers sends the same requests to both versions in the same order, so that their states stay alike.
-func compareAnswers(t *testing.T, tokens string, callers []apiCaller) {
+func compareAnswers(t *testing.T, commit, tokens string, callers []apiCaller) {
 	start := func(bin string) *harness.Node {
 		n := harness.NewNode(t, bin, "")
 		n.PHP = tokens + "[queue.mail]\n[[schedule]]\nname = 'mail'\nat = '2099-01-01 00:00'\nqueue = 'mail'\n"
 		n.Up()
-		hasAtLeast(n, stepsLevel)
+		hasAtLeast(n, levelOfRelease(t, commit))
 		return n
 	}
-	release, current := start(oldRelease{commit: harness.FourthRelease}.pogod(t)), start(harness.Build(t, ""))
+	release, current := start(oldRelease{commit: commit}.pogod(t)), start(harness.Build(t, ""))
 
 	compared := 0
 	for _, route := range api.Routes() {
@@ -159,8 +168,7 @@ func compareAnswers(t *testing.T, tokens string, callers []apiCaller) {
 		}
 	}
 
-	const routesOfTheRelease = 102
-	if compared != routesOfTheRelease {
+	if compared != routesOfRelease[commit] {
 		t.Errorf("%d routes were compared", compared)
 	}
 }

@@ -13,6 +13,7 @@ const (
 	SecondRelease = "187a82e"
 	ThirdRelease  = "cb473ce"
 	FourthRelease = "e662735"
+	FifthRelease  = "42a18d2"
 )
 
 // noHistory is the exit status of scripts/release.sh where the checkout lacks the commit.

@@ -37,6 +37,7 @@ func TestE2EExtensionOfAnotherVersion(t *testing.T) {
 	t.Parallel()
 	today, second := filepath.Dir(pogod(t)), harness.Released(t, harness.SecondRelease)
 	third, fourth := harness.Released(t, harness.ThirdRelease), harness.Released(t, harness.FourthRelease)
+	fifth := harness.Released(t, harness.FifthRelease)
 	for name, c := range map[string]struct {
 		extension string
 		nodes     []string
@@ -46,7 +47,8 @@ func TestE2EExtensionOfAnotherVersion(t *testing.T) {
 		harness.SecondRelease: {filepath.Join(second, "pogo.so"), []string{second, today}, 26},
 		harness.ThirdRelease:  {filepath.Join(third, "pogo.so"), []string{third, today}, 26},
 		harness.FourthRelease: {filepath.Join(fourth, "pogo.so"), []string{fourth, today}, 26},
-		"today":               {filepath.Join(today, "pogo.so"), []string{second, third, fourth, today}, 26},
+		harness.FifthRelease:  {filepath.Join(fifth, "pogo.so"), []string{fifth, today}, 26},
+		"today":               {filepath.Join(today, "pogo.so"), []string{second, third, fourth, fifth, today}, 26},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
