@@ -56,6 +56,11 @@ type account struct {
 	Rows       []pushedRow       `json:"rows,omitempty"`
 	Missed     []string          `json:"missed,omitempty"`     // slots; the first has got its job since
 	Comparison fields            `json:"comparison,omitempty"` // the last one that the third member knows of
+
+	// From remoteLevel on.
+	Remote *remoteWork       `json:"remote,omitempty"`
+	Tasks  map[string]fields `json:"tasks,omitempty"`  // the scheduled tasks with their runs, by name
+	Backup fields            `json:"backup,omitempty"` // the last one
 }
 
 // takenKey is a push with a unique or idempotency key, which must not make another job.

@@ -24,6 +24,7 @@ const (
 var storePaths = []string{
 	storePath,
 	lockPath + "lasting", lockPath + briefLock, lockPath + tiedLock, lockPath + "released", lockPath + "forced",
+	lockPath + leaseLock, lockPath + untiedLock,
 	valuePath + "text", valuePath + briefValue, valuePath + "count", valuePath + "deleted", valuePath + "cleared/1",
 }
 
@@ -94,14 +95,23 @@ func withExpiry(doc fields, clock float64) {
 
 func isHeld(n *harness.Node, path string) bool { return askAPI(n, "GET", path, "")["ok"] == true }
 
-// storeAfterRestart returns the answers of the account, except that a tied lock has ended with its node.
-func (a *account) storeAfterRestart() map[string]fields {
-	want := maps.Clone(a.Store)
-	if want[lockPath+tiedLock]["ok"] != true {
-		return want
+// storeAfterRestart returns the answers of the account, except that a tied lock has ended with its node or its lease.
+func (o *opening) storeAfterRestart() map[string]fields {
+	want := maps.Clone(o.Store)
+	orphanLock(want, tiedLock)
+	if o.isRestored() {
+		orphanLock(want, leaseLock)
+	}
+	return want
+}
+
+// orphanLock ends a tied lock in the answers, if it is held there.
+func orphanLock(want map[string]fields, name string) {
+	if want[lockPath+name]["ok"] != true {
+		return
 	}
 
-	want[lockPath+tiedLock] = fields{"ok": false}
+	want[lockPath+name] = fields{"ok": false}
 	store := maps.Clone(want[storePath])
 	locks := store["locks"].(map[string]any)
 	totals := maps.Clone(store["totals"].(map[string]any))
@@ -109,7 +119,6 @@ func (a *account) storeAfterRestart() map[string]fields {
 	totals["orphaned"] = fields(totals).number("orphaned") + 1
 	store["totals"] = totals
 	want[storePath] = store
-	return want
 }
 
 // hasStore compares a node's locks and values with the account.

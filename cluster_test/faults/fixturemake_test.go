@@ -85,12 +85,21 @@ func (m *fixtureMaker) single() {
 	empty := readFiles(m.t, s.Dir)
 	m.save("empty", empty)
 
+	if s.level >= remoteLevel {
+		s.standStill()
+	}
 	m.firstLives(s)
 	s.begin(s.Config)
 	s.past()
 	s.present()
+	s.askWhole()
+	s.openOffer()
 	killed := s.cutShort()
-	m.saveAccount("killed", s.told())
+	s.askAgain("made", offersQueue)
+	backup := s.takeBackup()
+	s.requireOffer()
+	m.saveAccount("killed", s.account)
+	m.save("backup", backup)
 	m.save("killed", killed)
 
 	// With the data file of the empty node, every command of the story is applied again.
@@ -102,9 +111,6 @@ func (m *fixtureMaker) single() {
 		}
 	}
 	m.save("replayed", replayed)
-
-	backup := s.takeBackup()
-	m.save("backup", backup)
 
 	s.letGo()
 	s.ask()
@@ -178,20 +184,28 @@ func (m *fixtureMaker) members(network *harness.LAN) {
 	members[2].Kill()
 	s.present()
 	s.push("made", lastPayload, 0)
-	told := s.told()
-	var differ []string
-	harness.Until(m.t, func() bool {
-		differ = told.Lists.differences(members[1].Node)
-		return differ == nil
-	}, func() string { return fmt.Sprint("the second member does not say the same: ", differ) })
+	s.askWhole()
+	s.Lists.awaitOn(members[1].Node)
+	s.openOffer()
+	s.askAgain(offersQueue).awaitOn(members[1].Node)
+	s.requireOffer()
 
 	// The second member goes first, so that no quorum sees the hosts of the first one end.
 	members[1].Kill()
 	s.Kill()
-	m.saveAccount("members", told)
+	m.saveAccount("members", s.account)
 	for i, n := range members {
 		m.save(fmt.Sprint("member", i+1), readFiles(m.t, n.Dir))
 	}
+}
+
+// awaitOn waits until another member has these lists.
+func (l listings) awaitOn(member *harness.Node) {
+	var differ []string
+	harness.Until(member.T, func() bool {
+		differ = l.differences(member)
+		return differ == nil
+	}, func() string { return fmt.Sprint("the member does not say the same: ", differ) })
 }
 
 // cutShort pushes a last job, and returns the node's files as a kill leaves them before the data file
@@ -248,10 +262,27 @@ func (s *story) ask() {
 		s.Details = detailsOf(s.Node, s.Lists)
 		s.Outboxes = outboxAnswers(s.Node)
 	}
+	if s.level >= remoteLevel {
+		s.Tasks = taskAnswers(s.Node)
+	}
 }
 
-// told returns the account of the whole story. It fails if two figures of "mail" could be mixed up unseen.
-func (s *story) told() account {
+// askAgain renews the account's lists of these queues, and returns them. Asking for all may outlast an offer.
+func (s *story) askAgain(queues ...string) listings {
+	renewed := listings{"queues": listed(s.Node, "queues")}
+	for _, name := range queues {
+		for path := range s.Lists {
+			if strings.HasPrefix(path, queuePath(name)+"/") {
+				renewed[path] = listed(s.Node, path)
+			}
+		}
+	}
+	maps.Copy(s.Lists, renewed)
+	return renewed
+}
+
+// askWhole is ask at the end of the story. It fails if two figures of "mail" could be mixed up unseen.
+func (s *story) askWhole() {
 	s.ask()
 	mail := askAPI(s.Node, "GET", "queues/mail", "")
 	if !s.first {
@@ -267,7 +298,6 @@ func (s *story) told() account {
 			names[n] = name
 		}
 	}
-	return s.account
 }
 
 func (m *fixtureMaker) save(name string, files fixtureFiles) {

@@ -26,7 +26,7 @@ func TestFixturesOpen(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, commit := range []string{
-		harness.FirstRelease, harness.SecondRelease, harness.ThirdRelease, harness.FourthRelease,
+		harness.FirstRelease, harness.SecondRelease, harness.ThirdRelease, harness.FourthRelease, harness.FifthRelease,
 	} {
 		if !slices.Contains(releases, filepath.Join(fixturesDir, commit)) {
 			t.Errorf("the fixtures of %s are missing", commit)
@@ -130,9 +130,12 @@ func (o *opening) members() {
 	o.Whole()
 }
 
+// level returns the feature level of the release.
+func (o *opening) level() int { return levelOfRelease(o.T, filepath.Base(o.dir)) }
+
 // interruption returns the reason of the jobs that were reserved. No record says which had begun.
 func (o *opening) interruption() string {
-	restoredAsLost := o.name == "restored" && levelOfRelease(o.T, filepath.Base(o.dir)) < stepsLevel // before 0.4
+	restoredAsLost := o.name == "restored" && o.level() < stepsLevel // before 0.4
 
 	if o.name == "members" || restoredAsLost { // a cluster ends the session, or the release has
 		return lostNodeReason
@@ -142,13 +145,13 @@ func (o *opening) interruption() string {
 
 // check compares every node with the account, and then uses the last one. The level has risen by then.
 func (o *opening) check() {
-	want := o.afterRestart(o.T, o.interruption())
+	want := o.afterRestart()
 	for i, n := range o.Nodes {
 		reaches(n, currentLevel)
-		harness.Eventually(o.T, "no job is reserved", func() bool {
+		harness.Eventually(o.T, "only remote workers hold jobs", func() bool {
 			doc, err := n.Document(o.T.Context(), "?consistent=1")
 			return err == nil && !slices.ContainsFunc(doc.Queues, func(q harness.QueueStatus) bool {
-				return q.Reserved > 0
+				return q.Reserved > len(want[jobsPath(q.Queue, "reserved")])
 			})
 		})
 		for _, difference := range want.differences(n) {
@@ -157,6 +160,8 @@ func (o *opening) check() {
 		o.hasStore(n)
 		o.hasDetails(n)
 		o.hasOutboxes(n)
+		o.hasTasks(n)
+		o.hasLastBackup(n)
 	}
 	o.equalHashes()
 	if o.T.Failed() {
@@ -168,6 +173,9 @@ func (o *opening) check() {
 	o.keysRefuse(n)
 	o.rowsStayOneJob(n)
 	o.comparesAgain(n)
+	o.refusesEndedLeases(n)
+	o.reusedKeyLeadsNowhere(n)
+	o.tasksGoOn(n)
 	now, later := o.queuesByTime(want)
 	o.deliver(n, want, now, "ready")
 	o.signalsArrive(n, want)
@@ -183,6 +191,7 @@ func (o *opening) check() {
 	o.deliver(n, want, want["queues"], "delayed")
 	o.deliver(n, want, later, "ready")
 	o.storeGoesOn(n)
+	o.remoteLeaseGoesOn(n)
 
 	for _, q := range listed(n, "queues") {
 		if q.number("pending")+q.number("delayed")+q.number("reserved") > 0 {

@@ -53,6 +53,17 @@ func (s *story) options() {
 		`"backoff":[1.5,60],"expires":86400,"unique_key":"all","unique_for":7200,"tags":["a","b","ü"]}`)
 }
 
+// successor leaves a job that has taken its unique key from another, which still waits.
+func (s *story) successor() {
+	const push = `{"payload":"hands its key over","unique_key":"relay"}`
+	first := s.pushWith("relay", push)
+	next := s.pushWith("relay", asJSON(fields{"payload": "takes it", "unique_key": "relay", "takes_key_from": first}))
+	if next == first {
+		s.T.Fatal("the successor was dropped as a duplicate")
+	}
+	s.Keys = append(s.Keys, takenKey{"relay", push, next})
+}
+
 // storySchedules takes the month of the yearly ones, which is far from now.
 const storySchedules = `[queue.ticks]
 [queue.reports]

@@ -137,9 +137,21 @@ func (o *opening) rowsStayOneJob(n *harness.Node) {
 		o.T.Errorf("rows that were pushed again have made %d jobs", more)
 	}
 
+	if o.level() >= remoteLevel && !o.isRestored() {
+		o.remembersRounds(outboxOn{n, "new"})
+	}
 	for _, box := range o.Outboxes {
 		o.outboxGoesOn(outboxOn{n, box.text("name")}, box.number("receipts"))
 	}
+}
+
+// remembersRounds pushes a new row that was read in a round which has ended under the release.
+func (o *opening) remembersRounds(b outboxOn) {
+	pushed := b.push(b.round()-1, "read in the round before", fields{})
+	if pushed["ok"] != true {
+		o.T.Fatalf("a row of a remembered round was answered %v", pushed)
+	}
+	askAPI(b.node, "DELETE", jobPath(harness.QueueRows, pushed.text("id")), "")
 }
 
 // outboxGoesOn pushes a new row, and forgets its receipt with those of the release.

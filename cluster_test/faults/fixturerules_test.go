@@ -9,22 +9,23 @@ import (
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/command"
+	"pogod/queue"
 )
 
 // lostNodeReason is why an attempt ends whose node was killed.
 const lostNodeReason = "the node that ran it was lost"
 
 // afterRestart returns the lists that a node must show when it has opened a fixture. They are those
-// of the account, with two changes: a suspect is an ordinary job, and a reserved job was interrupted.
-// Both are ready, in the place that they had in line.
-func (a *account) afterRestart(t *testing.T, reason string) listings {
-	t.Helper()
+// of the account, with three changes: a suspect is an ordinary job, an offer has gone back, and a reserved job was
+// interrupted. All are ready, in the place that they had in line. Only a restore interrupts a remote worker.
+func (o *opening) afterRestart() listings {
+	o.T.Helper()
 	want := listings{}
-	for path, items := range a.Lists {
+	for path, items := range o.Lists {
 		want[path] = []fields{}
 		for _, item := range items {
 			known := fields{}
-			maps.Copy(known, a.Unlisted[item.text("id")])
+			maps.Copy(known, o.Unlisted[item.text("id")])
 			maps.Copy(known, item)
 			want[path] = append(want[path], known)
 		}
@@ -33,25 +34,49 @@ func (a *account) afterRestart(t *testing.T, reason string) listings {
 	for _, q := range want["queues"] {
 		name := q.text("queue")
 		ready, reserved, suspects := jobsPath(name, "ready"), jobsPath(name, "reserved"), jobsPath(name, "suspect")
+		var held, freed []fields
 		for _, job := range want[reserved] {
-			began := interrupt(t, job, reason)
-			if q["waiting_since"] == nil { // or else another job has waited for longer
-				replaceTold(q, fields{"waiting_since": laterThan(began)})
+			switch {
+			case runsRemotely(job) && !o.isRestored():
+				held = append(held, job)
+				continue
+			case queue.IsOffer(job.text("worker")):
+				takeOfferBack(q, job)
+			default:
+				began := interrupt(o.T, job, o.interruption())
+				if q["waiting_since"] == nil { // or else another job has waited for longer
+					replaceTold(q, fields{"waiting_since": laterThan(began)})
+				}
+				q["released"] = q.number("released") + 1
 			}
-			q["reserved"], q["pending"] = q.number("reserved")-1, q.number("pending")+1
-			q["released"] = q.number("released") + 1
+			q["reserved"] = q.number("reserved") - 1
+			q["pending"] = q.number("pending") + 1
+			freed = append(freed, job)
 		}
 
-		for _, job := range slices.Concat(want[reserved], want[suspects]) {
+		for _, job := range slices.Concat(freed, want[suspects]) {
 			job["state"] = "ready"
 			want[ready] = inLine(want[ready], job)
 			q["oldest_pending_at"] = want[ready][0]["pushed_at"]
 		}
-		want[reserved] = nil
+		want[reserved] = held
 		delete(want, suspects)
 		replaceTold(q, fields{"suspects": 0.0})
 	}
+
+	for _, schedule := range want["schedules"] {
+		if o.Tasks != nil && schedule.text("name") == "report" { // its task in the background was cut off
+			schedule["troubled_tasks"] = schedule.number("troubled_tasks") + 1
+		}
+	}
 	return want
+}
+
+// takeOfferBack ends the offer of a queue's only job. That spends no attempt.
+func takeOfferBack(q, job fields) {
+	job["attempts"] = job.number("attempts") - 1
+	replaceTold(job, fields{"reserved_at": nil, "reserved_by": "", "worker": ""})
+	q["waiting_since"] = job["pushed_at"]
 }
 
 // interrupt ends the attempt of a reserved job, and returns when that began. Its number of attempts stays.
@@ -71,6 +96,8 @@ func interrupt(t *testing.T, job fields, reason string) time.Time {
 	}
 	job["reason"], job["output"] = reason, ""
 	replaceTold(job, fields{"reserved_at": nil, "reserved_by": "", "worker": ""})
+	replaceTold(job, fields{"uncounted_attempts": job.number("uncounted_attempts") + 1})
+	delete(job, "lease_ends_at")
 	return began
 }
 

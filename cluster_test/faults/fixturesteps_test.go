@@ -162,6 +162,20 @@ func (p stepStory) runningJob() {
 	p.must(receiver{queue: runningSteps, id: id}.signalling("early", `"while it ran"`))
 }
 
+// lateDuplicate leaves a step with duplicates beyond the 20 jobs that it lists.
+func (s *story) lateDuplicate() {
+	var pushes []byte
+	for range 22 {
+		for _, field := range []string{"fan-out", string(appendField(nil, "child")), `{"unique_key":"only child"}`} {
+			pushes = appendField(pushes, field)
+		}
+	}
+
+	d := s.running("fan-out", "pushes one child many times")
+	s.link.must(1, deliveryOf(d).request(link.KeepStep).String("fan out").String("null").Bytes(pushes))
+	s.link.must(1, releaseFrame(d, 0))
+}
+
 func deliveryOf(taken *harness.Delivery) *stepDelivery {
 	d := &stepDelivery{Delivery: queue.Delivery{Queue: taken.Queue}}
 	d.Job, d.Lease, _ = queue.ParseDeliveryID(taken.ID) // parseTaken has read it
@@ -249,6 +263,18 @@ func (o *opening) signalsArrive(n *harness.Node, want listings) {
 		if code, _ := v.call(d.request(link.Ack)); code != command.Accepted {
 			o.T.Fatalf("the ack of job %s was answered %d", id, code)
 		}
+	}
+}
+
+// reusedKeyLeadsNowhere checks that a signal does not reach the failed job whose key a later job has had.
+func (o *opening) reusedKeyLeadsNowhere(n *harness.Node) {
+	if o.Addressees == nil || o.level() < remoteLevel {
+		return
+	}
+	v := visitForSteps(n)
+	defer v.close()
+	if a := v.ask(receiver{queue: harness.QueueSteps, key: "done"}.signalling(storySignal, laterValue)); !a.Gone {
+		o.T.Errorf("the signal for a job that is done was answered %+v", a)
 	}
 }
 

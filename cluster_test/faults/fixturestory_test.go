@@ -20,6 +20,7 @@ type story struct {
 
 	holder  *releasedLink // has jobs reserved
 	suspect func()        // acks the suspect that is reserved; nil: there is none
+	outage  time.Time     // when standStill has stopped the node; zero: it has not
 }
 
 // storyDelay is the delay of all delayed jobs. Nothing else comes due for some hours after it.
@@ -39,6 +40,9 @@ func newStory(n *releasedNode) *story {
 		schedules += fmt.Sprintf(storyLimits, month)
 	}
 	s.Config = fmt.Sprintf(storyQueues, mail) + schedules
+	if n.level >= remoteLevel {
+		s.Config += overfilledQueue
+	}
 	return s
 }
 
@@ -227,6 +231,16 @@ func (s *story) present() {
 		s.outboxes()
 		s.halfFilled()
 	}
+	if s.level >= remoteLevel {
+		s.largeValues()
+		s.lateDuplicate()
+		s.successor()
+		s.overfilled()
+		s.scheduledTasks()
+		s.reportBackup()
+		s.remoteLease()
+		s.push(offersQueue, "is only offered", 0)
+	}
 }
 
 func (s *story) otherQueues() {
@@ -245,6 +259,23 @@ func (s *story) otherQueues() {
 	s.push("held", "waits in a paused queue", 0)
 }
 
+// largeValues leaves a payload and a step that the data file stores apart from their neighbours.
+func (s *story) largeValues() {
+	d := s.running("large", strings.Repeat("a payload apart ", 520))
+	s.link.must(1, deliveryOf(d).keepingAlone("large", asJSON(strings.Repeat("a step apart ", 640))))
+	s.link.must(1, releaseFrame(d, 0))
+	s.push("large", "its small neighbour", 0)
+}
+
+const overfilledQueue = "[queue.overfilled]\nmax_payload_bytes = 200\nmax_bytes = 300\n"
+
+// overfilled leaves a queue that a retry has taken beyond its max_bytes.
+func (s *story) overfilled() {
+	id := s.failed("overfilled", strings.Repeat("a", 200), "to be retried")
+	s.push("overfilled", strings.Repeat("b", 200), 0)
+	s.replace("overfilled", "failed/"+id+"/retry", "")
+}
+
 // tries leaves a job that has used up its attempts, and one that runs after it was released once and
 // interrupted once. Interruptions are not listed, but they show in how many attempts are left.
 func (s *story) tries() {
@@ -260,7 +291,7 @@ func (s *story) tries() {
 	s.LastAttempts[s.holder.take("tries").Job] = 3 + 2 // max_attempts, that interruption and the next
 }
 
-// letGo ends all attempts, as a node does before it stops.
+// letGo ends all attempts but the remote one, as a node does before it stops.
 func (s *story) letGo() {
 	if s.suspect != nil {
 		s.suspect()
@@ -273,6 +304,9 @@ func (s *story) letGo() {
 	}
 	if s.level >= stepsLevel {
 		s.await(runningSteps, "reserved", 0)
+	}
+	if s.level >= remoteLevel {
+		s.await(offersQueue, "reserved", 0)
 	}
 }
 
