@@ -19,7 +19,7 @@ final class Server
         private readonly string $data = '.pogod',
         int $firstPort = 8080,
     ) {
-        $this->host = '127.' . random_int(1, 254) . '.' . random_int(1, 254) . '.' . random_int(1, 254);
+        $this->host = self::newHost();
         $this->env = [
             'POGOD_SOCKET' => false,
             'POGOD_DATA_DIR' => $data,
@@ -30,6 +30,12 @@ final class Server
             'POGOD_ADMIN_LISTEN' => "$this->host:" . ($firstPort + 2),
             'POGOD_CLUSTER_LISTEN' => "$this->host:" . ($firstPort + 3),
         ];
+    }
+
+    /** A loopback address whose ports are free. */
+    public static function newHost(): string
+    {
+        return '127.' . random_int(1, 254) . '.' . random_int(1, 254) . '.' . random_int(1, 254);
     }
 
     public function start(string $command = 'pogod serve'): self

@@ -16,10 +16,12 @@ final class Deployment
 {
     private const FIRST_PORT = 23080;
     private const REDIS_PORT = 23079;
+    private const READ_TOKEN = 'pogod_of-the-benchmark';
 
     public readonly Project $project;
     private readonly string $pogod;
     private readonly string $data;
+    private readonly string $redisHost;
 
     /** @var list<int> process ids */
     private array $servers = [];
@@ -35,6 +37,7 @@ final class Deployment
     {
         $this->project = Project::withPackage();
         $this->pogod = escapeshellarg($options->checkout($way) . '/bin/pogod');
+        $this->redisHost = Server::newHost();
 
         mkdir($this->data = "$disk/" . uniqid());
         symlink($this->data, "{$this->project->dir}/data");
@@ -77,8 +80,7 @@ final class Deployment
     /** @return array{entries: int, syncs: int} of the log so far, on all nodes; 0 for Redis */
     public function log(): array
     {
-        $ask = fn (Server $node) => json_decode(file_get_contents("http://{$node->env['POGOD_ADMIN_LISTEN']}/status"));
-        $all = collect($this->nodes)->map($ask);
+        $all = collect($this->nodes)->map($this->status(...));
 
         return ['entries' => (int) $all->max('raft.commit_index'), 'syncs' => $all->sum('storage.syncs.count')];
     }
@@ -88,6 +90,15 @@ final class Deployment
     {
         $this->project->close();
         $this->project->run('rm -rf ' . escapeshellarg($this->data) . ' && sync --file-system .');
+    }
+
+    /** A node that has a token, as for remote workers, shows its status only to the role "read" and above. */
+    private function status(Server $node): object
+    {
+        $headers = $this->way === Way::Remote ? ['Authorization: Bearer ' . self::READ_TOKEN] : [];
+        $context = stream_context_create(['http' => ['header' => $headers]]);
+
+        return json_decode(file_get_contents(Workers::urlOf($node) . '/status', context: $context));
     }
 
     /** Installs the package of the way's checkout, without a scheduler. */
@@ -103,10 +114,18 @@ final class Deployment
 
         if ($this->way === Way::Remote) {
             Workers::addToken($this->project);
+            $this->addReadToken();
         } elseif ($this->way === Way::RedisTcp) {
-            $address = "'127.0.0.1', 'port' => " . self::REDIS_PORT;
+            $address = "'$this->redisHost', 'port' => " . self::REDIS_PORT;
             $this->project->replace('config/database.php', "storage_path('redis.sock'), 'port' => 0", $address);
         }
+    }
+
+    private function addReadToken(): void
+    {
+        $hash = hash('sha256', self::READ_TOKEN);
+        $table = "\n[[admin.tokens]]\nname = 'benchmark'\nrole = 'read'\nhash = 'sha256:$hash'\n";
+        $this->project->write('pogod.toml', $this->project->read('pogod.toml') . $table);
     }
 
     private function startRedis(): void
@@ -114,7 +133,7 @@ final class Deployment
         $socket = storage_path('redis.sock');
         $sync = $this->way === Way::Redis ? '' : '--appendonly yes --appendfsync always';
         $port = $this->way->usesTcp() ? self::REDIS_PORT : 0;
-        $command = "redis-server --bind 127.0.0.1 --port $port --dir data $sync --unixsocket "
+        $command = "redis-server --bind $this->redisHost --port $port --dir data $sync --unixsocket "
             . escapeshellarg($socket);
 
         $this->servers[] = $this->project->start($command)->getPid();
