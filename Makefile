@@ -293,18 +293,18 @@ bench: ## run benchmarks six times and summarize them (BENCH=regexp); keeps bin/
 	"$$(scripts/tool.sh benchstat)" bin/bench-$(VERSION).txt
 
 .PHONY: bench-php
-bench-php: build ## pushes, job cycles, dispatches and events from PHP, beside the disk, interleaved (ROUNDS=5)
+bench-php: build setup-tests ## pushes, job cycles, dispatches and events from PHP, beside the disk (ROUNDS=5)
 	$(GO_PHP) test -c -o bin/bench.test ./cluster_test/node
 	cd cluster_test/node && POGOD_BIN=$(CURDIR)/bin/pogod ../../scripts/rounds.sh $(ROUNDS) ../../bin/bench.test \
 		| tee ../../bin/bench-php-$(VERSION).txt
 	"$$(scripts/tool.sh benchstat)" bin/bench-php-$(VERSION).txt
 
 .PHONY: bench-laravel
-bench-laravel: build ## Laravel's jobs beside redis-server with php-redis, which are to be installed (ROUNDS=5)
+bench-laravel: build ## Laravel's jobs beside Redis (ROUNDS=5)
 	scripts/test-laravel.sh bench $(ROUNDS)
 
 .PHONY: bench-symfony
-bench-symfony: build ## Messenger beside redis-server with php-redis, which are to be installed (ROUNDS=5)
+bench-symfony: build ## Messenger beside Redis (ROUNDS=5)
 	scripts/test-symfony.sh bench $(ROUNDS)
 
 .PHONY: bench-remote

@@ -6,10 +6,10 @@
 #   WORKERS=remote scripts/test-laravel.sh          only the tests of jobs, with remote workers and without pogo.so
 #   LARAVEL_SUITE=sid scripts/test-laravel.sh       with the Laravel of another Debian suite, see framework.sh
 #   JOB_SECONDS=90 scripts/test-laravel.sh --filter BalancerTest   jobs so long behind HAProxy, while nodes die
-#   scripts/test-laravel.sh bench 5                 five rounds; needs redis-server and php-redis
+#   scripts/test-laravel.sh bench 5                 five rounds of jobs, beside Redis
 #   scripts/test-laravel.sh bench 5 --nodes 3       --help lists the options
-#   scripts/test-laravel.sh bench-locks 5           needs mariadb-server and php-mysql too
-#   scripts/test-laravel.sh bench-outbox 5          the outbox and together(); needs Redis too
+#   scripts/test-laravel.sh bench-locks 5           locks, beside SQLite, MariaDB and Redis
+#   scripts/test-laravel.sh bench-outbox 5          the outbox and together()
 #   scripts/test-laravel.sh bench-move 100000       pogod:move with so many jobs
 #
 # REMOTE_PHP may name another php command for WORKERS=remote.
@@ -24,7 +24,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/quick-php.sh
 . scripts/quick-php.sh
 
-need "the tests" curl ca-certificates git openssl chromium e2fsprogs mount
+need "the tests" curl ca-certificates git
+[[ ${1:-} == bench* ]] || need "the tests" openssl chromium e2fsprogs mount
 [ -n "${PHP_CONFIG:-}" ] || need "the tests" php-redis
 [ -z "${JOB_SECONDS:-}" ] || need "the tests" haproxy
 DISTRIBUTION=$(scripts/framework.sh laravel "${LARAVEL_SUITE:-trixie}")
@@ -100,6 +101,7 @@ test_files() {
 }
 
 if [[ ${1:-} =~ ^bench(-locks|-outbox|-move)?$ ]]; then
+	PATH+=:$DATABASES/usr/bin # for redis-server
 	run_php "php/laravel/tests/$1.php" "${@:2}"
 	exit
 fi

@@ -6,7 +6,7 @@
 #   SYMFONY_SUITES=forky scripts/test-symfony.sh    with the Symfony of these Debian suites, see framework.sh
 #   WORKERS=remote scripts/test-symfony.sh          only with remote workers, or only with "local" ones
 #   REMOTE_PHP=/opt/bin/php scripts/test-symfony.sh the remote workers run on that PHP
-#   scripts/test-symfony.sh bench 5                 five rounds with the last suite; needs redis-server and php-redis
+#   scripts/test-symfony.sh bench 5                 five rounds with the last suite, beside Redis
 #   scripts/test-symfony.sh bench-outbox 5          the same for the outbox and together()
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -59,6 +59,8 @@ start_local() {
 
 read -ra suites <<<"${SYMFONY_SUITES:-trixie forky}"
 if [[ ${1:-} =~ ^bench(-outbox)?$ ]]; then
+	[ -n "${PHP_CONFIG:-}" ] || need "the benchmarks" php-redis
+	PATH+=:$DATABASES/usr/bin # for redis-server
 	php_with "${suites[-1]}" local "php/symfony/tests/$1.php" "${@:2}"
 	exit
 fi

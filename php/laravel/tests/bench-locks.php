@@ -77,12 +77,14 @@ function startSqlite(Project $project): PDO
 function startMariaDb(Project $project): void
 {
     $socket = "$project->dir/storage/mariadb.sock";
-    $options = '--no-defaults --datadir=' . escapeshellarg("$project->dir/storage/mariadb");
+    $data = "$project->dir/storage/mariadb";
+    $base = escapeshellarg(getenv('DATABASES') . '/usr');
+    $options = "--no-defaults --basedir=$base --skip-grant-tables --datadir=" . escapeshellarg($data);
     $user = posix_geteuid() === 0 ? '--user=root' : '';
 
-    $project->run("mariadb-install-db $options --auth-root-authentication-method=normal --skip-test-db");
+    mkdir($data);
     $project->start(
-        "/usr/sbin/mariadbd $options $user --skip-networking --innodb-flush-log-at-trx-commit=1 --socket="
+        "$base/sbin/mariadbd $options $user --skip-networking --innodb-flush-log-at-trx-commit=1 --socket="
         . escapeshellarg($socket),
     );
     $project->await('MariaDB listens', fn () => @stream_socket_client("unix://$socket"));
@@ -134,6 +136,7 @@ function measure(array $takers, string $store, bool $shared, float $seconds): ar
     $times = $answers->pluck('times')->collapse()->sort()->values();
     $mayRefuse = $shared || $store === 'mariadb'; // Laravel takes a failed insert for a refusal
     throw_if(!$mayRefuse && $answers->sum('refused') > 0, "$store has refused a lock that was free.");
+    throw_if($times->isEmpty(), "$store has granted no lock.");
 
     return [
         'rate' => $times->count() * 1e9 / ($answers->max('ended') - $from),
@@ -178,7 +181,7 @@ startRedis($project);
 $takers = array_map(fn () => startTaker($project), range(1, 16));
 array_map(answerOf(...), $takers);
 foreach (STORES as $store) {
-    measure($takers, $store, false, 0.5);
+    measure($takers, $store, false, min(0.5, $seconds));
 }
 
 [$results, $probes] = [[], []];

@@ -39,6 +39,9 @@ $bench = new class ('bench') extends MoveTestCase {
 
         $rate = $count / (microtime(true) - $began);
         printf("%s: %d of %d jobs, %d a second, %.1f MiB\n", $arguments, $arrived(), $count, $rate, $peak / 1024);
+
+        $log = $this->project->read('storage/logs/processes.log');
+        throw_unless($mover->isSuccessful() && $arrived() === $count, "The move has failed:\n$log");
     }
 };
 

@@ -1,6 +1,7 @@
 <?php
 
-// What the outbox and together() cost, with the rivals taking turns: `scripts/test-laravel.sh bench-outbox ROUNDS`.
+// What the outbox and together() cost, with the rivals taking turns:
+// `scripts/test-laravel.sh bench-outbox [ROUNDS [TURNS]]`.
 
 declare(strict_types=1);
 
@@ -122,7 +123,7 @@ function hundred(string $title, string $connection, ?string $outbox): array
 }
 
 /** @return array<string, float> the median of each figure, in microseconds */
-function measure(mixed $reports): array
+function measure(mixed $reports, int $turns): array
 {
     $ways = [fn () => plainPush($reports)];
     foreach (DatabaseServer::KINDS as $kind) {
@@ -135,16 +136,17 @@ function measure(mixed $reports): array
         fn () => hundred('together, outbox', 'unserved', 'sqlite'),
     ];
 
+    $warm = min(WARM_TURNS, $turns);
     $times = [];
     foreach ([$ways, $bulkWays] as $rivals) {
-        for ($turn = -WARM_TURNS; $turn < TURNS; $turn++) {
+        for ($turn = -$warm; $turn < $turns; $turn++) {
             foreach (array_merge(...array_map(fn (Closure $way): array => $way(), $rivals)) as $figure => $time) {
                 $times[$figure][] = $time / 1e3;
             }
         }
     }
 
-    return array_map(fn (array $all): float => collect($all)->skip(WARM_TURNS)->median(), $times);
+    return array_map(fn (array $all): float => collect($all)->skip($warm)->median(), $times);
 }
 
 /** @param array<string, float> $figures */
@@ -161,8 +163,9 @@ function show(array $figures): void
 }
 
 $count = filter_var($argv[1] ?? 3, FILTER_VALIDATE_INT, ['options' => ['min_range' => 1]]);
-if ($count === false) {
-    fwrite(STDERR, "usage: scripts/test-laravel.sh bench-outbox [ROUNDS]\n");
+$turns = filter_var($argv[2] ?? TURNS, FILTER_VALIDATE_INT, ['options' => ['min_range' => 1]]);
+if ($count === false || $turns === false) {
+    fwrite(STDERR, "usage: scripts/test-laravel.sh bench-outbox [ROUNDS [TURNS]]\n");
     exit(2);
 }
 
@@ -178,7 +181,7 @@ try {
     $rounds = collect();
     foreach (range(1, $count) as $round) {
         printf("\nRound %d, a sync takes %.0f µs\n", $round, Disk::probe(getenv('SCRATCH')));
-        show($rounds[] = measure($reports));
+        show($rounds[] = measure($reports, $turns));
     }
 
     echo "\nMedians of the rounds\n";

@@ -28,14 +28,15 @@ const SPARE_JOBS = 1000;
 function measure(Way $way, Options $options, string $disk): array
 {
     static $jobs;
-    $jobs ??= $options->backlog ?? JOBS_A_SECOND * (WARM_SECONDS + $options->seconds);
+    $warm = $options->shorten(WARM_SECONDS);
+    $jobs ??= $options->backlog ?? SPARE_JOBS + (int) (JOBS_A_SECOND * ($warm + $options->seconds));
 
     while (true) {
         $deployment = new Deployment($way, $options, $disk);
         try {
             $deployment->start($jobs);
             $deployment->project->await('the work begins', fn () => Queue::size() < $jobs);
-            sleep(WARM_SECONDS);
+            usleep((int) ($warm * 1e6));
             $result = observe($deployment, $options->seconds);
             throw_if($errors = $deployment->project->read('storage/logs/laravel.log'), $errors);
         } finally {
@@ -49,8 +50,8 @@ function measure(Way $way, Options $options, string $disk): array
     }
 }
 
-/** Asks the server nothing between the beginning and the end. Null: there were too few jobs. */
-function observe(Deployment $deployment, int $seconds): ?array
+/** Asks the server nothing for so long, and then waits until a job is done. Null: there were too few jobs. */
+function observe(Deployment $deployment, float $seconds): ?array
 {
     [$servers, $php] = [$deployment->servers(), $deployment->php()];
     $read = fn () => $deployment->log() + [
@@ -61,7 +62,8 @@ function observe(Deployment $deployment, int $seconds): ?array
     ];
 
     $before = $read();
-    sleep($seconds);
+    usleep((int) ($seconds * 1e6));
+    $deployment->project->await('a job is done', fn (): bool => Queue::size() < max($before['jobs'], SPARE_JOBS));
     $after = $read();
     if ($after['jobs'] < SPARE_JOBS) {
         return null;
@@ -83,7 +85,7 @@ function describe(Options $options): void
 {
     printf("Laravel %s, PHP %s, %d cores for all processes\n", Application::VERSION, PHP_VERSION, exec('nproc'));
     printf('workers: %d, nodes: %d, delay of a sync: %s', $options->workers, $options->nodes, $options->sync ?? 'none');
-    printf("; %d s are measured, after %d s of warming up\n", $options->seconds, WARM_SECONDS);
+    printf("; %g s are measured, after %g s of warming up\n", $options->seconds, $options->shorten(WARM_SECONDS));
 
     foreach ($options->ways as $way) {
         $pogod = escapeshellarg($options->checkout($way) . '/bin/pogod');

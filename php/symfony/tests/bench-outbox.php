@@ -1,6 +1,6 @@
 <?php
 
-// What the outbox and together() cost: `scripts/test-symfony.sh bench-outbox ROUNDS`.
+// What the outbox and together() cost: `scripts/test-symfony.sh bench-outbox [ROUNDS [TURNS]]`.
 
 declare(strict_types=1);
 
@@ -28,7 +28,7 @@ const TO_HANDLER = <<<'PHP'
         return $began;
     };
 
-    for ($i = 0; $i < 100; $i++) {
+    for ($i = 0; $i < $turns; $i++) {
         $began = hrtime(true);
         $bus->dispatch($ping);
         $times['plain push'][] = $await() - $began;
@@ -56,7 +56,7 @@ const HUNDRED = <<<'PHP'
     $ways['Redis'] = fn () => $hundred('redis');
     $ways['together()'] = fn () => $pogod->together(fn () => $hundred('held'));
 
-    for ($i = 0; $i < 30; $i++) {
+    for ($i = 0; $i < min($turns, 30); $i++) {
         foreach ($ways as $name => $way) {
             $began = hrtime(true);
             $way();
@@ -78,8 +78,9 @@ function show(string $title, array $medians): void
 }
 
 $rounds = filter_var($argv[1] ?? 5, FILTER_VALIDATE_INT, ['options' => ['min_range' => 1]]);
-if (!$rounds || !extension_loaded('redis')) {
-    fwrite(STDERR, "Usage: scripts/test-symfony.sh bench-outbox [ROUNDS]\nIt needs redis-server and php-redis.\n");
+$turns = filter_var($argv[2] ?? 100, FILTER_VALIDATE_INT, ['options' => ['min_range' => 1]]);
+if (!$rounds || !$turns || !extension_loaded('redis')) {
+    fwrite(STDERR, "Usage: scripts/test-symfony.sh bench-outbox [ROUNDS [TURNS]]\nIt needs php-redis.\n");
     exit(2);
 }
 
@@ -109,7 +110,8 @@ $results = [];
 foreach (range(1, $rounds) as $round) {
     printf("\nRound %d, a sync takes %.0f µs\n", $round, Disk::probe());
     foreach ($measurements as $title => [$application, $code, $env]) {
-        $medians = array_map(fn (array $times) => collect($times)->median(), $application->evaluate($code, $env));
+        $byWay = $application->evaluate("\$turns = $turns; $code", $env);
+        $medians = array_map(fn (array $times) => collect($times)->median(), $byWay);
         $results[$title][] = $medians;
         show($title, $medians);
     }

@@ -28,14 +28,15 @@ const SPARE_MESSAGES = 1000;
 function measure(Way $way, Options $options): array
 {
     static $backlog;
-    $backlog ??= $options->backlog ?? (int) (MESSAGES_A_SECOND * (WARM_SECONDS + $options->seconds));
+    $warm = $options->shorten(WARM_SECONDS);
+    $backlog ??= $options->backlog ?? SPARE_MESSAGES + (int) (MESSAGES_A_SECOND * ($warm + $options->seconds));
 
     $deployment = new Deployment($way, $options->workers);
     try {
-        $dispatched = $deployment->dispatch(DISPATCH_SECONDS);
+        $dispatched = $deployment->dispatch($options->shorten(DISPATCH_SECONDS));
         $deployment->fill($backlog);
         $deployment->work();
-        usleep((int) (WARM_SECONDS * 1e6));
+        usleep((int) ($warm * 1e6));
 
         [$before, $after] = observe($deployment, $options->seconds);
         $log = $deployment->project->read('var/log/processes.log');
@@ -59,8 +60,8 @@ function measure(Way $way, Options $options): array
     ];
 }
 
-/** Returns the counters before and after. It asks the server nothing in between. */
-function observe(Deployment $deployment, int $seconds): array
+/** Returns the counters before and after. It asks the server nothing for so long, then waits until one is handled. */
+function observe(Deployment $deployment, float $seconds): array
 {
     [$server, $php] = [$deployment->server(), $deployment->php()];
     $read = fn () => [
@@ -71,7 +72,9 @@ function observe(Deployment $deployment, int $seconds): array
     ];
 
     $before = $read();
-    sleep($seconds);
+    usleep((int) ($seconds * 1e6));
+    $limit = max($before['messages'], SPARE_MESSAGES);
+    $deployment->project->await('a message is handled', fn (): bool => $deployment->count() < $limit);
 
     return [$before, $read()];
 }
@@ -108,7 +111,7 @@ try {
 echo Project::installed('bench')->run('pogod php bin/console --version && pogod version && redis-server --version');
 printf("PHP %s, %d cores for all processes\n", PHP_VERSION, exec('nproc'));
 printf('workers: %d; ', $options->workers);
-printf("%d s are measured, after %.1f s of warming up\n", $options->seconds, WARM_SECONDS);
+printf("%g s are measured, after %g s of warming up\n", $options->seconds, $options->shorten(WARM_SECONDS));
 
 [$results, $probes] = [[], []];
 foreach (range(1, $options->rounds) as $round) {

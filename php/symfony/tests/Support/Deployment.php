@@ -34,8 +34,11 @@ final class Deployment
     {
         return $this->project->evaluate("\$seconds = $seconds;" . <<<'PHP'
             $bus->dispatch($message = new App\Nothing(str_repeat('x', 256)));
-            for ([$sent, $began] = [0, hrtime(true)]; ($took = (hrtime(true) - $began) / 1e9) < $seconds; $sent++) {
+            $began = hrtime(true);
+            $took = 0;
+            for ($sent = 0; $took < $seconds; $sent++) {
                 $bus->dispatch($message);
+                $took = (hrtime(true) - $began) / 1e9;
             }
 
             return $sent / $took;

@@ -12,9 +12,9 @@ final class Options
     public const USAGE = <<<'TEXT'
         Usage: scripts/test-laravel.sh bench [ROUNDS [WORKERS]] [OPTIONS]    5 rounds and 4 workers by default
 
-          --ways LIST   some of installed,ahead,script,work,remote,redis-tcp,redis-always,redis;
+          --ways LIST   some of installed,ahead,script,work,remote,redis-tcp,redis-always,redis, or all;
                         all but "ahead" by default
-          --seconds N   how long each way is measured in a round; 2 by default
+          --seconds N   how long each way is measured in a round, such as 0.5; 2 by default
           --backlog N   the jobs that wait at the start; it is doubled if they run out
           --other DIR   a built checkout of another commit, as one more way
           --nodes 3     a cluster on this machine, with the workers spread over it; Redis stays alone
@@ -25,11 +25,9 @@ final class Options
     public const USAGE_OF_SYMFONY = <<<'TEXT'
         Usage: scripts/test-symfony.sh bench [ROUNDS [WORKERS]] [OPTIONS]    5 rounds and 4 workers by default
 
-          --ways LIST   some of installed,ahead,script,redis-always,redis; all but "ahead" by default
-          --seconds N   how long each way is measured in a round; 2 by default
+          --ways LIST   some of installed,ahead,script,redis-always,redis, or all; all but "ahead" by default
+          --seconds N   how long each way is measured in a round, such as 0.5; 2 by default
           --backlog N   the messages that wait at the start; it is doubled if they run out
-
-        It needs redis-server and php-redis.
 
         TEXT;
 
@@ -44,7 +42,7 @@ final class Options
 
     public readonly int $rounds;
     public readonly int $workers;
-    public readonly int $seconds;
+    public readonly float $seconds;
     public readonly ?int $backlog;
     public readonly int $nodes;
     public readonly ?string $other;
@@ -76,11 +74,17 @@ final class Options
         self::check($other === null || is_executable("$other/bin/pogod"), "$other has no bin/pogod.");
 
         [$this->rounds, $this->workers] = $numbers + [5, 4];
-        $this->seconds = self::number('--seconds', $named['--seconds']);
+        $this->seconds = self::seconds($named['--seconds']);
         $this->backlog = $named['--backlog'] === null ? null : self::number('--backlog', $named['--backlog']);
         $this->nodes = (int) $nodes;
         $this->other = $other === null ? null : realpath($other);
         $this->ways = $this->chooseWays($ways);
+    }
+
+    /** The seconds of another phase, such as warming up. None is longer than the measurement. */
+    public function shorten(float $usual): float
+    {
+        return min($usual, $this->seconds);
     }
 
     /** The directory with the server and the Laravel package of a way. */
@@ -96,7 +100,11 @@ final class Options
             ->reject(fn (Way $way) => in_array($way->value, $this->without, true))
             ->keyBy(fn (Way $way) => $way->value);
 
-        $names = $list === null ? $ways->except(Way::WorkAhead->value)->keys()->all() : explode(',', $list);
+        $names = match ($list) {
+            null => $ways->except(Way::WorkAhead->value)->keys()->all(),
+            'all' => $ways->keys()->all(),
+            default => explode(',', $list),
+        };
         self::check($ways->has($names), 'With these options, the ways are ' . $ways->keys()->join(',') . '.');
 
         return $ways->only([...$names, Way::Other->value])->values()->all();
@@ -107,6 +115,13 @@ final class Options
         self::check(ctype_digit($value) && $value > 0, "$option needs a whole number above 0.");
 
         return (int) $value;
+    }
+
+    private static function seconds(string $value): float
+    {
+        self::check(is_numeric($value) && $value > 0, '--seconds needs a number above 0.');
+
+        return (float) $value;
     }
 
     private static function check(bool $condition, string $message): void
