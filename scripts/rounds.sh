@@ -3,18 +3,32 @@
 # them all alike:
 #
 #   scripts/rounds.sh 5 bin/bench.test
+#   scripts/rounds.sh 1 bin/bench.test 1x    each with this -benchtime, in place of its own
 set -euo pipefail
 rounds=$1
 binary=$2
+benchtime=${3:-}
+
+# bench NAME BENCHTIME fails without a figure. Go itself passes if a benchmark is skipped or does not exist.
+bench() {
+	"$binary" -test.run '^$' -test.bench "^Benchmark$1\$" -test.benchtime "${benchtime:-$2}" | awk -v name="$1" '
+		{ print }
+		/^Benchmark/ && $2 > 0 { measured = 1 }
+		END {
+			if (!measured) print "error: Benchmark" name " has measured nothing" >"/dev/stderr"
+			exit !measured
+		}'
+}
+
 for ((i = 0; i < rounds; i++)); do
-	"$binary" -test.run '^$' -test.bench '^BenchmarkDisk$' -test.benchtime 1000x
-	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPPush$' -test.benchtime 16000x
-	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPCycle$' -test.benchtime 16000x
-	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPSteps$' -test.benchtime 10x
-	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPLock$' -test.benchtime 8000x
-	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPLockHandOver$' -test.benchtime 1000x
-	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPDispatch$' -test.benchtime 30000x
-	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPPublish$' -test.benchtime 100000x
-	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPProcesses$' -test.benchtime 3200x
-	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPMemory$' -test.benchtime 1x
+	bench Disk 1000x
+	bench PHPPush 16000x
+	bench PHPCycle 16000x
+	bench PHPSteps 10x
+	bench PHPLock 8000x
+	bench PHPLockHandOver 1000x
+	bench PHPDispatch 30000x
+	bench PHPPublish 100000x
+	bench PHPProcesses 3200x
+	bench PHPMemory 1x
 done

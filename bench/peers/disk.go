@@ -35,14 +35,14 @@ func newDisk(dir string) (*disk, error) {
 func (d *disk) close() { _ = d.f.Close() }
 
 // probe appends and syncs 4 KiB, one after the other, and returns the median in microseconds.
-func (d *disk) probe() (float64, error) { return d.median(1000, 0) }
+func (d *disk) probe(scale float64) (float64, error) { return d.median(int(1000*scale), 0) }
 
 // paced is what one such sync takes when the last one was a while ago, as in the wake-ups: disks and processors doze.
-func (d *disk) paced() (float64, error) { return d.median(40, wakeEvery) }
+func (d *disk) paced(scale float64) (float64, error) { return d.median(int(40*scale), wakeEvery) }
 
 func (d *disk) median(n int, pause time.Duration) (float64, error) {
 	block := make([]byte, 4096)
-	took := make([]time.Duration, n)
+	took := make([]time.Duration, max(n, 1))
 	for i := range took {
 		time.Sleep(pause)
 		begin := time.Now()

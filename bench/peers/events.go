@@ -54,6 +54,7 @@ type publishers struct {
 	web     string // their address
 	echo    string // a socket that answers them at once: the least that a call can cost on this machine
 	seconds time.Duration
+	warmFor time.Duration
 }
 
 // runEvents measures events from PHP on one node to sockets on another, and prints a table.
@@ -86,7 +87,8 @@ func runEvents(ctx context.Context, o *options, dir string) error {
 	defer echo.Close()
 	go answerLines(echo, func(string, string) error { return nil }) // ended by Close
 
-	return compareHubs(ctx, o, publishers{c.nodes[0].web, echo.Addr().String(), o.seconds}, ours, theirs)
+	pages := publishers{c.nodes[0].web, echo.Addr().String(), o.seconds, o.shorten(eventsWarm)}
+	return compareHubs(ctx, o, pages, ours, theirs)
 }
 
 // compareHubs measures both sides in interleaved rounds.
@@ -134,7 +136,7 @@ func compareHubs(ctx context.Context, o *options, pages publishers, ours, theirs
 func (h *hub) measure(ctx context.Context, o *options, pages publishers, p pace, round int) ([]float64, error) {
 	ctx, cancel := context.WithTimeout(ctx, 2*o.seconds+20*time.Second)
 	defer cancel()
-	echoes, err := pages.publish(ctx, p, pages.echo, time.Now().Add(eventsWarm))
+	echoes, err := pages.publish(ctx, p, pages.echo, time.Now().Add(pages.warmFor))
 	if err != nil {
 		return nil, err
 	}
@@ -155,8 +157,8 @@ func (h *hub) measure(ctx context.Context, o *options, pages publishers, p pace,
 		defer stop()
 	}
 
-	warm, before := time.Now().Add(eventsWarm), make(chan float64, 1)
-	time.AfterFunc(eventsWarm, func() { before <- h.cpu() })
+	warm, before := time.Now().Add(pages.warmFor), make(chan float64, 1)
+	time.AfterFunc(pages.warmFor, func() { before <- h.cpu() })
 	calls, err := pages.publish(ctx, p, h.socket, warm)
 	if err != nil {
 		return nil, err
@@ -184,7 +186,7 @@ func (h *hub) measure(ctx context.Context, o *options, pages publishers, p pace,
 // publish runs the pages, and returns the sorted microseconds of their calls after the time warm.
 func (s publishers) publish(ctx context.Context, p pace, socket string, warm time.Time) ([]float64, error) {
 	var pages sync.WaitGroup
-	first, gap := warm.Add(-eventsWarm).UnixMicro(), 1_000_000/p.rate
+	first, gap := warm.Add(-s.warmFor).UnixMicro(), 1_000_000/p.rate
 	took, errs := make([][]float64, p.pages), make([]error, p.pages)
 	for i := range p.pages {
 		page := fmt.Sprintf("http://%s/?first=%d&every=%d&warm=%d&end=%d&channels=%d&socket=%s", s.web,

@@ -1,5 +1,5 @@
 <?php
-// One publisher of events.go. It answers the microseconds of each call after the warming up.
+// One publisher of events.go. It answers the microseconds of each call after the warming up, at least one.
 ['first' => $due, 'every' => $every, 'warm' => $warm, 'end' => $end, 'channels' => $channels] = $_GET;
 
 $publish = fn ($channel, $data) => pogo_websocket_publish('bench', $channel, 'e', $data) === 0;
@@ -10,7 +10,7 @@ if ($_GET['socket'] !== '') {
 
 $took = [];
 $text = str_repeat('x', 236); // 256 bytes in all
-for (; max($due, $now = microtime(true) * 1e6) < $end; $due += $every) {
+for (; max($due, $now = microtime(true) * 1e6) < $end || $took === []; $due += $every) {
     if ($due > $now) {
         usleep((int) ($due - $now));
     }

@@ -28,6 +28,7 @@ type loadSpec struct {
 	Pinned   bool
 	Plain    bool
 	Prefetch int
+	Warm     time.Duration
 	Length   time.Duration
 }
 
@@ -103,7 +104,7 @@ func runLoad(spec string) error {
 	if err := l.begin(newClient(&l.spec)); err != nil {
 		return err
 	}
-	if err := l.wait(warmFor); err != nil {
+	if err := l.wait(l.spec.Warm); err != nil {
 		return err
 	}
 
@@ -112,6 +113,9 @@ func runLoad(spec string) error {
 	begin := time.Now()
 	l.on.Store(true)
 	err := l.wait(l.spec.Length)
+	if err == nil {
+		err = l.awaitFirst()
+	}
 	l.on.Store(false)
 	r := loadResult{Seconds: time.Since(begin).Seconds()}
 	fmt.Println(lineEnd)
@@ -148,6 +152,23 @@ func (l *load) wait(d time.Duration) error {
 	case err := <-l.fail:
 		return err
 	}
+}
+
+// awaitFirst prolongs a measurement until it has an operation.
+func (l *load) awaitFirst() error {
+	for begin := time.Now(); time.Since(begin) < startWithin; {
+		l.mu.Lock()
+		ops := l.ops
+		l.mu.Unlock()
+		if ops > 0 {
+			return nil
+		}
+
+		if err := l.wait(10 * time.Millisecond); err != nil {
+			return err
+		}
+	}
+	return fmt.Errorf("nothing was done within %s", startWithin)
 }
 
 // failed ends the load. Only the first error is told.

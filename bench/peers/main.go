@@ -40,6 +40,13 @@ type options struct {
 	perf        string
 }
 
+// scale is the factor for all that prepares a measurement. It is below 1 if -for is under a second.
+func (o *options) scale() float64 { return min(1, o.seconds.Seconds()) }
+
+func (o *options) shorten(usual time.Duration) time.Duration {
+	return time.Duration(float64(usual) * o.scale())
+}
+
 func main() {
 	if s := os.Getenv(loadEnv); s != "" {
 		exit(runLoad(s))
@@ -212,20 +219,20 @@ func turn(ctx context.Context, o *options, c cluster, side string, round int, g 
 		}
 
 		nodes, err := c.prepare(ctx, w)
-		if errors.Is(err, errors.ErrUnsupported) {
+		if side == "other" && errors.Is(err, errors.ErrUnsupported) {
 			fmt.Printf("# %s leaves out %q: %v\n", side, w.name, err)
 			continue
 		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", w.name, err)
 		}
-		if !sleep(ctx, settleFor) {
+		if !sleep(ctx, o.shorten(settleFor)) {
 			return ctx.Err()
 		}
 
 		s := &sample{round: round, side: side, work: w}
-		if s.probe, err = d.probe(); err == nil && w.kind == kindWake {
-			s.paced, err = d.paced()
+		if s.probe, err = d.probe(o.scale()); err == nil && w.kind == kindWake {
+			s.paced, err = d.paced(o.scale())
 		}
 		if err != nil {
 			return err

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"net"
 	"net/http"
 	"os"
@@ -119,7 +120,7 @@ func measure(ctx context.Context, o *options, c cluster, w *work, nodes []node, 
 	spec := loadSpec{
 		Side: s.side, ID: w.id, Kind: w.kind, Conns: w.conns, Depth: w.depth, Many: w.many, From: w.from,
 		To: w.to, Pinned: w.pinned,
-		Batch: w.batch, Plain: w.plain, Prefetch: o.prefetch, Length: w.length,
+		Batch: w.batch, Plain: w.plain, Prefetch: o.prefetch, Warm: o.shorten(warmFor), Length: w.length,
 	}
 	for _, n := range nodes {
 		spec.Nodes = append(spec.Nodes, n.address)
@@ -190,10 +191,11 @@ func withLoad(ctx context.Context, spec *loadSpec, f func(lines *bufio.Scanner) 
 	return err
 }
 
-// freeAddresses sets each to an address of this machine that nobody listens at now.
+// freeAddresses sets each to an address of this machine that nobody listens at now. Each has a loopback host of its
+// own, because the kernel may give out a port again before its server has started.
 func freeAddresses(all ...*string) error {
 	for _, address := range all {
-		ln, err := net.Listen("tcp", "127.0.0.1:0")
+		ln, err := net.Listen("tcp", fmt.Sprintf("127.%d.%d.1:0", 1+rand.N(254), rand.N(256)))
 		if err != nil {
 			return err
 		}

@@ -37,7 +37,7 @@ func run() error {
 		pogod       = flag.String("pogod", "bin/pogod", "the program to compare")
 		fpmRoot     = flag.String("fpm", "/", "where nginx and php-fpm are installed, or what scripts/fpm.sh prints")
 		app         = flag.String("app", "bench/web/app", "the application")
-		servers     = flag.String("servers", "fpm,classic,worker", "comma-separated; ratios are relative to the first")
+		servers     = flag.String("servers", "fpm,classic,worker", `with commas, or "all"; ratios are to the first`)
 		pages       = flag.String("pages", "hello,rows=150&name=somebody,work=5", "queries for index.php, with commas")
 		rounds      = flag.Int("rounds", 5, "rounds")
 		lasting     = flag.Duration("for", 4*time.Second, "how long each server is loaded in a round")
@@ -64,7 +64,11 @@ func run() error {
 		pogod: *pogod, fpmRoot: *fpmRoot, app: root, encoding: *encoding,
 		processes: *processes, connections: *connections, lasting: *lasting, settle: *settle,
 	}
-	return b.compare(strings.Split(*servers, ","), strings.Split(*pages, ","), *rounds)
+	names := strings.Split(*servers, ",")
+	if *servers == "all" {
+		names = allServers
+	}
+	return b.compare(names, strings.Split(*pages, ","), *rounds)
 }
 
 type bench struct {

@@ -6,17 +6,21 @@ import (
 	"cmp"
 	_ "embed"
 	"fmt"
+	"math/rand/v2"
 	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
 
 	"github.com/dunglas/frankenphp"
 )
+
+var allServers = []string{"fpm", "bare", "classic", "worker", "classic+rules", "worker+rules"}
 
 // start starts a server, and returns its address when it answers pages.
 func (b *bench) start(name string) (addr string, err error) {
@@ -31,15 +35,16 @@ func (b *bench) start(name string) (addr string, err error) {
 
 	var commands []*exec.Cmd
 	name, pogod, _ := strings.Cut(name, "=")
+	if !slices.Contains(allServers, name) {
+		return "", fmt.Errorf("there is no such server, only %s", strings.Join(allServers, ", "))
+	}
 	switch name {
 	case "fpm":
 		commands, err = b.fpm(home, addr)
 	case "bare":
 		commands = []*exec.Cmd{exec.Command(os.Args[0], "-as", "bare", "-app", b.app, "-addr", addr)}
-	case "classic", "worker", "classic+rules", "worker+rules":
-		commands, err = b.own(cmp.Or(pogod, b.pogod), home, addr, name)
 	default:
-		err = fmt.Errorf("there is no such server")
+		commands, err = b.own(cmp.Or(pogod, b.pogod), home, addr, name)
 	}
 	if err != nil {
 		return "", err
@@ -70,8 +75,9 @@ func (b *bench) stop() {
 	}
 }
 
+// freeAddress has a loopback host of its own, so no other server takes the port before it is used.
 func freeAddress() (string, error) {
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	ln, err := net.Listen("tcp", fmt.Sprintf("127.%d.%d.1:0", 1+rand.N(254), rand.N(256)))
 	if err != nil {
 		return "", err
 	}
