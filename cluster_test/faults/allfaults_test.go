@@ -224,10 +224,14 @@ func (s *siege) overMore(ctx context.Context, o *ongoing) bool {
 		case o.kind == harness.FaultFlip:
 			if st, err := os.Stat(filepath.Join(n.Dir, "state.db")); err == nil && st.Size() <= verifiedAtStart {
 				s.c.T.Logf("fault %d: %s", o.number, flip(n, rand.New(rand.NewPCG(uint64(o.pick), 0)), "state.db"))
+				s.tally.add(o.kind)
 			}
 			n.Start()
 		default:
 			s.disks[o.node].Heal()
+			if mayMiss(o.kind) && s.disks[o.node].Struck.Load() > 0 {
+				s.tally.add(o.kind)
+			}
 		}
 		o.starting = true
 		return false

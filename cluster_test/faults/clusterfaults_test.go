@@ -32,6 +32,9 @@ const longRun = 5 * time.Minute
 // are reloaded, members get twins, and states differ, too. There is a worker node then, and all nodes serve sockets,
 // and pages over HTTPS. That needs the build with PHP, where it is the default. POGOD_FAULTS can also name kinds of
 // faults. POGOD_CLUSTER_SECONDS says how long the run takes.
+//
+// A long run fails unless each of its kinds has struck, and so does a run with named kinds. Those that the plan has not
+// reached come after it.
 func TestClusterFaults(t *testing.T) {
 	t.Parallel()
 	total := time.Duration(harness.EnvInt(t, "POGOD_CLUSTER_SECONDS", 35)) * time.Second
@@ -76,6 +79,9 @@ func TestClusterFaults(t *testing.T) {
 	if total >= longRun {
 		s.cutAfter = total
 	}
+	if total >= longRun || names != "" && names != "all" {
+		s.tally.required = kinds
+	}
 	r, err := s.besiege(seed, plan, pushRate)
 	s.comparisons.finish()
 	for _, n := range s.c.Nodes {
@@ -102,8 +108,14 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	})
 	options := startOptionLoad(c, seed)
 	term, begin := c.Term(), time.Now()
-	if err := s.run(c.T.Context(), plan); err != nil {
+	run := func(plan []strike) error { return s.run(c.T.Context(), plan) }
+	if err := s.tally.complete(seed, plan, run); err != nil {
 		c.T.Fatal(err)
+	}
+
+	c.T.Logf("faults that have struck:\n%s", listSigns(s.tally.counts))
+	if err := s.tally.verdict(); err != nil {
+		c.T.Error(err)
 	}
 
 	if s.limits != nil {

@@ -51,6 +51,9 @@ func (s *siege) makeDiffer(ctx context.Context, o *ongoing) error {
 
 	s.comparisons.expectDifferences()
 	d.begin()
+	if len(d.odd) > 0 {
+		s.tally.add(o.kind)
+	}
 	d.await("a repair has begun", func() bool { return len(d.odd) == 0 || hasBegunRepair(s.c.Nodes[d.odd[0]]) })
 	if err := d.disturb(ctx); err != nil {
 		return err

@@ -42,6 +42,19 @@ var strikeKinds = []strikeKind{
 	{harness.FaultOneWay, 3, time.Second, 12 * time.Second},
 }
 
+// draw plans a fault of this kind. Most are short.
+func (k strikeKind) draw(r *rand.Rand, at time.Duration) strike {
+	long := r.Float64()
+	return strike{
+		at:     at,
+		lasts:  k.least + time.Duration(float64(k.most-k.least)*long*long),
+		kind:   k.kind,
+		leader: r.IntN(2) == 0 || k.kind == harness.FaultStop,
+		pick:   r.IntN(1 << 30),
+		again:  r.IntN(5) == 0,
+	}
+}
+
 // newStrikes draws faults of these kinds for so long. Mostly there is one at a time; now and then the next
 // begins while one lasts, and with both there may be no quorum.
 func newStrikes(r *rand.Rand, total time.Duration, kinds []strikeKind) (plan []strike) {
@@ -53,19 +66,15 @@ func newStrikes(r *rand.Rand, total time.Duration, kinds []strikeKind) (plan []s
 	for at < total {
 		left := r.IntN(shares)
 		k := kinds[slices.IndexFunc(kinds, func(k strikeKind) bool { left -= k.share; return left < 0 })]
-		long := r.Float64()
-		lasts := min(k.least+time.Duration(float64(k.most-k.least)*long*long), total-at) // most are short
-		plan = append(plan, strike{
-			at: at, lasts: lasts, kind: k.kind, leader: r.IntN(2) == 0 || k.kind == harness.FaultStop,
-			pick:  r.IntN(1 << 30),
-			again: r.IntN(5) == 0,
-		})
+		p := k.draw(r, at)
+		p.lasts = min(p.lasts, total-at)
+		plan = append(plan, p)
 		if n := r.IntN(3); k.kind == harness.FaultStop && n > 0 {
 			plan = append(plan[:len(plan)-1], succession(r, plan[len(plan)-1], n+1, total)...)
 		}
-		next := lasts
+		next := p.lasts
 		if r.IntN(6) == 0 || beside(k.kind) && r.IntN(3) > 0 {
-			next = time.Duration(r.Float64() * float64(lasts))
+			next = time.Duration(r.Float64() * float64(p.lasts))
 		} else {
 			next += 300*time.Millisecond + time.Duration(r.IntN(3000))*time.Millisecond
 		}
@@ -131,6 +140,7 @@ type siege struct {
 	comparisons *compareLoad // nil: no state is made to differ
 
 	cutAfter time.Duration // then only the last fault of the plan still comes; 0: all do
+	tally    tally
 
 	overlap bool // see harness.LoadSpec
 }
@@ -275,6 +285,9 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 	}
 
 	s.struck, s.since = o.node, time.Now()
+	if !mayMiss(p.kind) {
+		s.tally.add(p.kind)
+	}
 	if steps := s.steps(p.kind); steps != nil {
 		return errors.Join(steps(ctx, o), s.heal(o.number))
 	}

@@ -116,9 +116,13 @@ func (s *siege) reload(ctx context.Context, o *ongoing) error {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 
+	before := s.reloads.taken
 	s.reloads.strike(ctx, o.node, o.pick)
 	if o.node != harness.NeedyNode && len(s.ongoing) == 0 {
 		s.reloads.strike(ctx, harness.NeedyNode, o.pick)
+	}
+	if s.reloads.taken > before {
+		s.tally.add(o.kind)
 	}
 	return nil
 }
