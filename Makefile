@@ -134,6 +134,10 @@ setup-tests:
 test-node: build setup-tests ## one node from outside: its commands, pages, workers and sockets
 	$(GO_PHP) test $(ONCE) -parallel 4 $$($(GO_PHP) list ./cluster_test/... | grep -Ev '/(smoke|faults)$$')
 
+.PHONY: test-extension
+test-extension: ## the C extension under valgrind and under thousands of interrupts, and the order of its files
+	$(TAGGED) extension $(ONCE)
+
 .PHONY: test-faults
 test-faults: build setup-tests ## kills, partitions, failing disks and the deliberate bugs (needs root)
 	$(GO_PHP) test $(ONCE) -parallel 4 ./cluster_test/faults

@@ -1,4 +1,4 @@
-//go:build php
+//go:build php && extension
 
 package phpext
 

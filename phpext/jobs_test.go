@@ -101,30 +101,6 @@ func TestAttemptsEnd(t *testing.T) {
 	}
 }
 
-// Interrupted: a loop, a sleep (also when it is only about to begin), and a job that resets its
-// time limit all the time.
-func TestInterrupt(t *testing.T) {
-	n := newNode(t)
-	keepHosts(t, n, worker(t, "ways.php"), 1)
-	for _, how := range []struct {
-		payload, says string
-		rounds        int
-	}{{"loop", "looping", 20}, {"sleep", "sleeping", 300}, {"limit", "limiting", 300}} {
-		for range how.rounds {
-			n.push("q", how.payload)
-			n.printed(t, n.nextLease(), how.says)
-			_, lease := n.current()
-			n.interrupt(lease + 100) // not this one
-			n.interrupt(lease)
-			if e := n.event(t, "ended"); e.lease != lease || !strings.HasPrefix(e.reason, "Stopped by pogod in ") {
-				t.Fatalf("%s: %+v", how.payload, e)
-			}
-		}
-	}
-	n.push("q", "ack")
-	n.event(t, "ack")
-}
-
 // An interrupt that overtakes its delivery stops the attempt as it begins.
 func TestInterruptBeforeDelivery(t *testing.T) {
 	n := newNode(t)

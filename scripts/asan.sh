@@ -22,6 +22,7 @@ settings=(
 	USE_ZEND_ALLOC=0 USE_TRACKED_ALLOC=1
 )
 
+export POGOD_TAGS=extension
 status=0
 scripts/env.sh --php go test -overlay "$tmp/overlay.json" -exec "env ${settings[*]}" -short ./phpext ./cluster_test/phphost \
 	"$@" || status=$?
