@@ -217,7 +217,7 @@ test-norace: setup-tests ## the documents, the released names, and the tests tha
 compile-race:
 	CGO_ENABLED=1 $(GO) list -race -test -export $(RACED) >/dev/null
 
-# What .ci/run does in the background. Nothing here may have a deadline, install a package or write to bin/.
+# What .ci/run does in the background. Nothing here may have a deadline, install a package or replace bin/pogod.
 .PHONY: prebuild untimed
 prebuild:
 	scripts/prebuild.sh

@@ -16,3 +16,4 @@ done
 "$here/framework.sh" symfony forky
 "$here/tool.sh" nfpm
 "$here/tool.sh" golangci-lint
+"$here/test-benchmarks.sh" --compile

@@ -40,7 +40,6 @@ func backup(n *harness.Node, file string) (doc saved) {
 // steps, sleeps and signals. The job of a remote worker is ready again.
 // POGOD_BACKUP_JOBS says how many jobs there are, 2,000 without.
 func TestBackupAndRestore(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "b")
 	jobs := harness.EnvInt(t, "POGOD_BACKUP_JOBS", 2000)
@@ -198,7 +197,6 @@ func refusedCommand(n *harness.Node, want string, args ...string) {
 // TestRestoreRefusals restores what cannot be, and where it cannot be: nothing is changed.
 func TestRestoreRefusals(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.Up()
 	n.Done("push", harness.QueueNow, "kept")
@@ -249,7 +247,6 @@ func TestRestoreRefusals(t *testing.T) {
 // that it has, and the others come back as new nodes. Started on their old data they do it no
 // harm.
 func TestClusterRecover(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)
 	pushOnAll(c, 300)
@@ -356,7 +353,6 @@ func tokenOf(n *harness.Node) string {
 // TestCompact makes the data file of a node small again from which most jobs are gone.
 func TestCompact(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.Up()
 	k := n.Caller(link.RoleTool, "test")

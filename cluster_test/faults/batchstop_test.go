@@ -15,7 +15,6 @@ import (
 // TestStopCostsBatchesNoAttempt stops a follower without work_ahead, while a script works a backlog in batches. Jobs
 // that are on their way to it must go back uncounted. POGOD_ROLLS times 5 is the number of stops.
 func TestStopCostsBatchesNoAttempt(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)
 	payloads := slices.Repeat(appendField(nil, "x"), 1000)

@@ -67,7 +67,6 @@ func longBench(n *harness.Node) (cmd *exec.Cmd, endsWith func(text string)) {
 
 func TestBenchLeavesANodeAsItWas(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.PHP = strictDefaults
 	n.Up()
@@ -99,7 +98,6 @@ func TestBenchLeavesANodeAsItWas(t *testing.T) {
 
 func TestBenchOnAFollower(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) { n.PHP = strictDefaults })
 
 	var r bench.Result

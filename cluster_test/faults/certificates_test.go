@@ -129,7 +129,6 @@ func turnsAway(n *harness.Node, c tls.Certificate, why string) {
 // fails for it, and there is no election. Who shows a certificate that has ended, or one of
 // elsewhere, is refused by the others, who say why.
 func TestClusterCertificatesAreRenewedWithoutAStop(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 
 	// A busy machine causes an election now and then. One that the certificates cause comes in every cluster.

@@ -26,7 +26,6 @@ type churn struct {
 // TestWorkerNodesComeAndGo replaces disposable nodes with empty ones under load, and then revokes a credential.
 // With POGOD_CHURN_SECONDS there are twelve of them, and one is replaced every five seconds.
 func TestWorkerNodesComeAndGo(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	workers, rounds, every := 3, 3, time.Second
 	if seconds := harness.EnvInt(t, "POGOD_CHURN_SECONDS", 0); seconds > 0 {

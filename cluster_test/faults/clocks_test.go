@@ -127,7 +127,6 @@ func worksThrough(c *harness.Cluster, what string, at *harness.Node, happens fun
 // clock that is wrong, which leads or does not: half of all cases, and with POGOD_CLOCKS=all
 // all.
 func TestClocksOfNodesThatAreWrong(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, "seeded"), func(n *harness.Node) {
 		n.Env = []string{harness.SkewEnv + "=" + n.SkewFile()}
@@ -187,7 +186,6 @@ func readyNote(n *harness.Node) string {
 // TestControlWallClock takes nodes whose state machines take the time from their own clocks,
 // one of which is wrong: their states must be found to differ.
 func TestControlWallClock(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, "seeded"), func(n *harness.Node) {
 		n.Env = []string{harness.SkewEnv + "=" + n.SkewFile(), bugEnv + "=" + bugWallClock}

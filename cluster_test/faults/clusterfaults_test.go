@@ -1,7 +1,6 @@
 package faults_test
 
 import (
-	"cmp"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -30,21 +29,26 @@ const longRun = 5 * time.Minute
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
 // are reloaded, members get twins, and states differ, too. There is a worker node then, and all nodes serve sockets,
-// and pages over HTTPS. That needs the build with PHP, where it is the default. POGOD_FAULTS can also name kinds of
-// faults. POGOD_CLUSTER_SECONDS says how long the run takes.
+// and pages over HTTPS. That needs the build with PHP. POGOD_FAULTS can also name kinds of faults.
+// POGOD_CLUSTER_SECONDS says how long the run takes.
 //
 // A long run fails unless each of its kinds has struck, and so does a run with named kinds. Those that the plan has not
 // reached come after it.
 func TestClusterFaults(t *testing.T) {
-	t.Parallel()
-	total := time.Duration(harness.EnvInt(t, "POGOD_CLUSTER_SECONDS", 35)) * time.Second
-	seed, names := uint64(1), os.Getenv("POGOD_FAULTS")
+	seed := uint64(1)
 	if os.Getenv("POGOD_SEED") != "" {
 		seed = harness.NewSeed(t)
-	} else if os.Getenv("POGOD_BIN") != "" {
-		seed, names = 195, cmp.Or(names, "all") // its short plan has a kill, partitions, and faults of disks and clocks
 	}
+	runFaults(t, seed, os.Getenv("POGOD_FAULTS"))
+}
 
+// TestFaultsOfAllKinds is TestClusterFaults with POGOD_FAULTS=all. Its short plan has a kill, partitions, and faults of
+// disks and clocks.
+func TestFaultsOfAllKinds(t *testing.T) { runFaults(t, 195, "all") }
+
+// runFaults needs the machine for itself, so its tests are not parallel.
+func runFaults(t *testing.T, seed uint64, names string) {
+	total := time.Duration(harness.EnvInt(t, "POGOD_CLUSTER_SECONDS", 35)) * time.Second
 	s, kinds := &siege{}, strikeKinds
 	stepQueues := []string{harness.QueueSteps, harness.QueueStepsRemote}
 	if names != "" {
@@ -196,7 +200,6 @@ func TestControlLeaseCheck(t *testing.T) {
 // control requires that a bug is found within some runs.
 func control(t *testing.T, bug string, plan []strike, want harness.Kind) {
 	t.Helper()
-	harness.NotTwice(t)
 	t.Parallel()
 	bin := harness.Build(t, "seeded")
 	for run := range controlRounds {

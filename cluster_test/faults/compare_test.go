@@ -30,7 +30,6 @@ func newOddCluster(t *testing.T, odd int, prepare func(n *harness.Node)) *harnes
 
 // The leader differs, which is the worst case: it has answered with ids that the others lack.
 func TestANodeThatDiffersIsFoundToldOfAndRepaired(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := newOddCluster(t, 1, func(n *harness.Node) {
 		n.PHP = "[notices]\nwebhook_url = 'http://127.0.0.1:9000/'\nover_after = '400ms'\n"
@@ -101,7 +100,6 @@ func TestANodeThatDiffersIsFoundToldOfAndRepaired(t *testing.T) {
 
 // Nobody asks for these comparisons.
 func TestWithoutAMajorityTheOperatorDecides(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := newOddCluster(t, 2, func(n *harness.Node) { n.Cluster = "compare_every = '1s'\n" })
 	right := c.Nodes[2]

@@ -31,7 +31,6 @@ const controlRounds = 3
 // TestControlAnswerBeforeCommit takes a node that answers a push before it has submitted
 // it: TestCrash's trial must find lost jobs.
 func TestControlAnswerBeforeCommit(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	// It accepts even what the state machine refuses then: these are not the jobs that
 	// are looked for.
@@ -45,7 +44,6 @@ func TestControlAnswerBeforeCommit(t *testing.T) {
 // TestControlNoLogFsync takes a node that does not sync its log. A kill loses nothing,
 // for the page cache outlives the process; TestPowerCut's trial must find lost jobs.
 func TestControlNoLogFsync(t *testing.T) {
-	harness.NotTwice(t)
 	bin, bug := harness.Build(t, "seeded"), []string{bugEnv + "=" + bugNoLogFsync}
 	t.Run("kill", func(t *testing.T) {
 		tr := harness.Trial{Rounds: 1, Seed: harness.NewSeed(t), Plain: true}
@@ -73,7 +71,6 @@ func TestControlNoLogFsync(t *testing.T) {
 
 // TestControlDroppedAsyncAck takes a node that drops some acks that it owes. Its kill must not excuse the repeats.
 func TestControlDroppedAsyncAck(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	for range controlRounds {
 		tr := harness.Trial{Rounds: 1, Seed: harness.NewSeed(t), Plain: true}

@@ -10,7 +10,6 @@ import (
 // lost, none invented, none repeated without a reason. POGOD_CRASH_ROUNDS and
 // POGOD_SEED set the rounds and the seed.
 func TestCrash(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	tr := harness.Trial{Rounds: harness.EnvInt(t, "POGOD_CRASH_ROUNDS", 5), Seed: harness.NewSeed(t)}
 	n := harness.NewNode(t, harness.Build(t, ""), "")

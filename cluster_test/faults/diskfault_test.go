@@ -50,7 +50,6 @@ func hasFailed(n *harness.Node) string {
 // back by itself, as the same process, and nothing that was accepted is lost.
 func TestADiskThatFailsStopsTheNodeUntilItCanBeWritten(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	t.Run("three nodes", testFailingDiskInACluster)
 	t.Run("a node alone", testFailingDiskOfASingleNode)
 }
@@ -134,7 +133,6 @@ func testFailingDiskOfASingleNode(t *testing.T) {
 // they may. Another node leads, the others go on, and the node is back when its disk answers.
 func TestAnotherNodeLeadsWhenTheLeadersDiskHangs(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	c, disks := onFaultyDisks(t)
 	i := c.Leader()
 	other := c.Nodes[(i+1)%3]
@@ -197,7 +195,6 @@ func outlives(n *harness.Node, d *harness.FaultyDisk, f harness.DiskFault, k *ha
 // by itself. The first start of all ends with the reason instead.
 func TestAStartThatTheDiskRefusesIsTriedAgain(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	for _, f := range diskFaults {
 		t.Run(f.name, func(t *testing.T) {
 			t.Parallel()
@@ -247,7 +244,6 @@ func diskSays(f harness.DiskFault) string { return cmp.Or(f.Sync, f.Write).Error
 // itself or after it was killed, and accepts more. Then the page cache is gone.
 func TestTheEndOfTheLogIsRewrittenAfterASyncThatFailed(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	lost := harness.DiskFault{Files: "data/log/", Sync: syscall.EIO, Lose: true}
 	for name, survive := range map[string]func(n *harness.Node, d *harness.FaultyDisk){
 		"by itself": func(n *harness.Node, d *harness.FaultyDisk) {
@@ -300,7 +296,6 @@ func TestTheEndOfTheLogIsRewrittenAfterASyncThatFailed(t *testing.T) {
 // there is room for the log, and not before.
 func TestAFullDiskStopsTheNodeUntilThereIsRoom(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	c, disks := onSmallDisks(t, 0)
 	l := c.UsualLoad(pushRate)
 	for number := range 2 {

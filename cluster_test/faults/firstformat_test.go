@@ -74,7 +74,6 @@ func goBack(n *harness.Node, release string) {
 
 // A newer node changes nothing in a cluster of the first release. Once all are newer, the newest log counts.
 func TestANewerNodeAmongThoseOfTheFirstFormat(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c, current := firstCluster(t)
 	a, b, early := c.Nodes[0], c.Nodes[1], c.Nodes[2]
@@ -114,7 +113,6 @@ func TestANewerNodeAmongThoseOfTheFirstFormat(t *testing.T) {
 
 // Two members go back after the migration, and accept a job. They neither harm the third nor give up that job.
 func TestMembersThatWentBackToTheFirstFormat(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c, current := firstCluster(t)
 	a, b, stays, release := c.Nodes[0], c.Nodes[1], c.Nodes[2], c.Nodes[0].Bin
@@ -164,7 +162,6 @@ func TestMembersThatWentBackToTheFirstFormat(t *testing.T) {
 
 // The request to join does not tell the first release from the second, so it is refused at level 1 too.
 func TestANodeOfTheFirstFormatCannotJoin(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	release := filepath.Join(harness.Released(t, harness.FirstRelease), "pogod")
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) { n.Env = []string{holdLevel(firstLevel)} })
@@ -180,7 +177,6 @@ func TestANodeOfTheFirstFormatCannotJoin(t *testing.T) {
 }
 
 func TestANodeOfTheFirstFormatThatLostItsLog(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := newReleasedNode(t, harness.FirstRelease, filepath.Join(harness.Released(t, harness.FirstRelease), "pogod"))
 	n.Up()

@@ -19,7 +19,6 @@ import (
 // TestFixturesOpen opens what each release has stored. The node must say all that the released
 // node said, and the jobs must run. POGOD_SEEDED_BUG gives the nodes a deliberate bug.
 func TestFixturesOpen(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	releases, err := filepath.Glob(filepath.Join(fixturesDir, "[0-9a-f]*"))
 	if err != nil {

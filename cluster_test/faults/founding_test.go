@@ -87,7 +87,6 @@ func pushAndCount(c *harness.Cluster, want int) {
 // TestClusterFormsItself starts three empty nodes at random times, amid partitions and kills. Then it wipes one, and
 // then two.
 func TestClusterFormsItself(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	seed := harness.NewSeed(t)
 	for round := range harness.EnvInt(t, "POGOD_FOUNDINGS", 1) {
@@ -155,7 +154,6 @@ func startAmidFaults(c *harness.Cluster, r *rand.Rand) {
 
 // TestClusterAroundANodeWithJobs has a single node become the first voter, and a worker node that comes and goes.
 func TestClusterAroundANodeWithJobs(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := emptyNodes(t, 1)
 	first, voters := c.Nodes[0], c.Nodes

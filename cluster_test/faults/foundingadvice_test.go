@@ -8,7 +8,6 @@ import (
 )
 
 func TestTwoClustersInOneJoinAreTold(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := emptyNodes(t, 1)
 	for _, n := range c.Nodes[:2] {
@@ -29,7 +28,6 @@ func TestTwoClustersInOneJoinAreTold(t *testing.T) {
 
 // The node has a leader and misses nobody, and the name's first address is its own.
 func TestTwoClustersBehindOneNameAreTold(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := emptyNodes(t, 1)
 	dns, publish := startNameServer(c, voters)
@@ -54,7 +52,6 @@ func TestTwoClustersBehindOneNameAreTold(t *testing.T) {
 }
 
 func TestDoctorAtASingleNodeThatExpectsOthers(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.PHP = "[cluster]\nbootstrap_expect = 3\n"
@@ -68,7 +65,6 @@ func TestDoctorAtASingleNodeThatExpectsOthers(t *testing.T) {
 }
 
 func TestDoctorAtAMemberWithoutItsSecret(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := emptyNodes(t, 1)
 	n := c.Nodes[0]
@@ -84,7 +80,6 @@ func TestDoctorAtAMemberWithoutItsSecret(t *testing.T) {
 }
 
 func TestDoctorAtAWaitingNodeWithoutItsSecret(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := emptyNodes(t, 1).Nodes[0]
 	n.Start()

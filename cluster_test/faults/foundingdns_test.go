@@ -16,7 +16,6 @@ import (
 // TestClusterBehindOneName has the nodes find each other by one DNS name, whose addresses appear one by one. Then all
 // voters move at once, as pods do, while a worker node runs on.
 func TestClusterBehindOneName(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := emptyNodes(t, 2)
 	dns, publish := startNameServer(c, voters+1)

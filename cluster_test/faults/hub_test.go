@@ -22,7 +22,6 @@ const hubApp = "[[websocket.app]]\nid = \"shop\"\nkey = \"app-key\"\nsecret = \"
 // newHubs makes a cluster with the app "shop", which has these settings too.
 func newHubs(t *testing.T, app string) *harness.Cluster {
 	t.Helper()
-	harness.NotTwice(t)
 	names := []string{"ant", "bee", "cat"}
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 		n.Settings, names = fmt.Sprintf("name = %q\n", names[0]), names[1:]

@@ -104,7 +104,6 @@ func hasNoEarlyKeys(n *harness.Node) {
 // TestNoStaleReadAfterAFailedCommit counts on a single node until a commit of its data file fails. The file then lacks
 // increments that the log has, and that were answered. A read may fail, but must not miss them.
 func TestNoStaleReadAfterAFailedCommit(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	disk := onFaultyDisk(n)

@@ -253,7 +253,6 @@ func (l *keyLoad) requireEnough() {
 // TestControlLocalRead takes nodes that answer a read from their own copy. One that is cut off then shows a lock and a
 // counter as they were, after the others have changed them.
 func TestControlLocalRead(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, "seeded"), func(n *harness.Node) {
 		n.Env = []string{bugEnv + "=" + bugLocalRead}

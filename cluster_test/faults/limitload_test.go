@@ -370,7 +370,6 @@ func (l *limitLoad) finish() []harness.Violation {
 
 // TestControlLimits takes a node that gets a limit wrong: the load must find each, for queues and for groups.
 func TestControlLimits(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	for _, c := range []struct {
 		bug   string

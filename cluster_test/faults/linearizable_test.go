@@ -19,7 +19,6 @@ import (
 // nodes, while one leader after the other is cut off or killed: what is read must fit one
 // order of all calls, each between its beginning and its end.
 func TestConsistentStatusIsLinearizable(t *testing.T) {
-	harness.NotTwice(t)
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)
 	w := &watcher{begin: time.Now()}
 	ctx, stop := context.WithCancel(t.Context())

@@ -21,7 +21,6 @@ import (
 // how long pushes wait while the nodes compare their states, and while a tenth of the jobs is deleted. It prints
 // times and judges counts alone.
 func TestManyTaggedJobs(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	jobs := harness.EnvInt(t, "POGOD_TAGGED_JOBS", 5000)
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)

@@ -53,7 +53,6 @@ const cellsAtOnce = 10
 // TestWaysOfJoining crosses each way of joining with each event, and asks the same four questions of each cell.
 // It runs a sample of the cells, and make test-members runs all.
 func TestWaysOfJoining(t *testing.T) {
-	harness.NotTwice(t)
 	sample := harness.NewSample(t, len(memberEvents), len(ways))
 	var cells sync.WaitGroup
 	defer cells.Wait()

@@ -24,7 +24,6 @@ const (
 // TestAMigrationThatIsKilledFinishes kills the migration of one data directory of the first release
 // again and again, each time at a later point. Then the node must have every job.
 func TestAMigrationThatIsKilledFinishes(t *testing.T) {
-	harness.NotTwice(t)
 	// Not parallel: each run ends a thread, and Linux kills the nodes that another test has started from it.
 	old := newReleasedNode(t, harness.FirstRelease, filepath.Join(harness.Released(t, harness.FirstRelease), "pogod"))
 	serveWith(old.Node, "")

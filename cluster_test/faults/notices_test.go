@@ -15,7 +15,6 @@ import (
 
 // An incident is told once, although its leader dies. The next leader says that it is over.
 func TestNoticesOutliveTheLeader(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 		n.PHP = "[queue.stalled]\n[notices]\nwebhook_url = 'http://127.0.0.1:9000/hush'\n" +

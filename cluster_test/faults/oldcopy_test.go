@@ -69,7 +69,6 @@ func (f forgetful) all(n *harness.Node) {
 // TestAnOlderCopyOfADataDirectoryIsRefused: together with the node that was away it would be a
 // majority that knows nothing of the jobs.
 func TestAnOlderCopyOfADataDirectoryIsRefused(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	f := newForgetful(t)
 	f.away.Start()
@@ -101,7 +100,6 @@ func TestAnOlderCopyOfADataDirectoryIsRefused(t *testing.T) {
 // TestMembersFindAnOlderCopy: that it is one cannot be seen on its disk, as when a snapshot of
 // the whole disk was put back.
 func TestMembersFindAnOlderCopy(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	f := newForgetful(t)
 	f.old.Run("cluster", "moved")
@@ -129,7 +127,6 @@ func TestMembersFindAnOlderCopy(t *testing.T) {
 // TestTheOnlyCopyIsKept: the others go on without accepted jobs, because somebody has insisted
 // on an older copy. The node that has them does not give them up, and they can be had.
 func TestTheOnlyCopyIsKept(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	f := newForgetful(t)
 	if out := f.old.Run("cluster", "moved"); !strings.Contains(out, "now accepts") {
@@ -164,7 +161,6 @@ func TestTheOnlyCopyIsKept(t *testing.T) {
 
 // TestACopyCannotBeToldWithoutBirthTimes: then it is not refused, and pogod doctor says so.
 func TestACopyCannotBeToldWithoutBirthTimes(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	d := harness.NewDisk(t, "-I", "128")
 	n := harness.NewNode(t, harness.Build(t, ""), d.Data())

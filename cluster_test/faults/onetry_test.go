@@ -174,7 +174,6 @@ func (o *oneTry) kill() { _ = o.Cmd.Process.Kill(); <-o.Exited }
 
 // TestCrashFailsOnlyRunningJobs goes on until a start has both acked jobs and given some back.
 func TestCrashFailsOnlyRunningJobs(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	o, least, rounds := newOneTry(t, "", ""), harness.EnvInt(t, "POGOD_CRASH_ROUNDS", 3), 0
 	settled := regexp.MustCompile(`acked=[1-9]\d* given_back=[1-9]`)
@@ -193,7 +192,6 @@ func TestCrashFailsOnlyRunningJobs(t *testing.T) {
 }
 
 func TestCrashBeforeClusterInitFailsOnlyRunningJobs(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	o := newOneTry(t, "", "")
 	o.PHP += fmt.Sprintf("[cluster]\nlisten = %q\n", harness.FreeAddress(t))
@@ -211,7 +209,6 @@ func TestCrashBeforeClusterInitFailsOnlyRunningJobs(t *testing.T) {
 }
 
 func TestCrashWithAnOldRecordLeavesJobsInDoubt(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	o := newOneTry(t, "", "")
 	path := filepath.Join(o.Dir, progress.File)
@@ -226,7 +223,6 @@ func TestCrashWithAnOldRecordLeavesJobsInDoubt(t *testing.T) {
 
 // TestPowerCutLeavesJobsInDoubt leaves a record on the disk that is whole and of this boot, but out of date.
 func TestPowerCutLeavesJobsInDoubt(t *testing.T) {
-	harness.NotTwice(t)
 	d := harness.NewDisk(t)
 	o := newOneTry(t, "", d.Data())
 	d.Users = o.Kill
@@ -253,7 +249,6 @@ func TestPowerCutLeavesJobsInDoubt(t *testing.T) {
 
 // TestControlBegunNotRecorded takes a node that delivers jobs without recording it.
 func TestControlBegunNotRecorded(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	o := newOneTry(t, "seeded", "")
 	o.Env = []string{bugEnv + "=begun-not-recorded"}

@@ -10,7 +10,6 @@ import (
 
 // A pause holds on all nodes, whoever leads, until a resumption on any.
 func TestPauseInACluster(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)
 	delivered := make(chan *harness.Delivery, 100)

@@ -285,7 +285,6 @@ func (l *optionLoad) drain(k *optionClient) (empty bool) {
 
 // TestControlOptions takes nodes that get an option wrong: the load must find each.
 func TestControlOptions(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	bugs := map[string]harness.Kind{
 		"unique-freed-early": harness.UniqueTwice, "starving-priority": harness.Overtaken,

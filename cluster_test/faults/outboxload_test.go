@@ -286,7 +286,6 @@ func (p *outboxProcess) work() {
 
 // TestControlOutboxes takes a node that gets outboxes wrong: the load must find each bug.
 func TestControlOutboxes(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	for bug, want := range map[string]harness.Kind{
 		"no-receipt": harness.RowTwice, "round-unchecked": harness.RowTwice, "row-overtakes": harness.OutOfOrder,

@@ -18,7 +18,6 @@ import (
 
 // A backup that a schedule has made holds that very run, which would start again.
 func TestAPausedRestoreSaysWhatItUndoesAndRunsNothing(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	dir := t.TempDir()
 	schedules := backupSchedule(dir, t.TempDir()) + harness.Schedule("tick", "every = '1s'\nqueue = 'ticks'")

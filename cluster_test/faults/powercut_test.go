@@ -10,7 +10,6 @@ import (
 // image is shut down without flushing its journal, so that what was not synced is gone,
 // and is mounted again. POGOD_POWERCUT_ROUNDS and POGOD_SEED set the rounds and the seed.
 func TestPowerCut(t *testing.T) {
-	harness.NotTwice(t)
 	d := harness.NewDisk(t)
 	n := harness.NewNode(t, harness.Build(t, ""), d.Data())
 	tr := harness.Trial{

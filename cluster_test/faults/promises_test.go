@@ -64,7 +64,6 @@ func freed(t *testing.T, f func(n *harness.Node)) time.Duration {
 
 // TestRestartedNodesJobsAreFreeAtOnce restarts a node long before its session would end.
 func TestRestartedNodesJobsAreFreeAtOnce(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	took := freed(t, (*harness.Node).Start)
 	t.Logf("free %s after the kill", took.Round(time.Millisecond))
@@ -75,7 +74,6 @@ func TestRestartedNodesJobsAreFreeAtOnce(t *testing.T) {
 
 // TestDeadNodesJobsAreFreeWhenItsSessionEnds leaves a node dead.
 func TestDeadNodesJobsAreFreeWhenItsSessionEnds(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	took := freed(t, func(*harness.Node) {})
 	t.Logf("free %s after the kill", took.Round(time.Millisecond))
@@ -87,7 +85,6 @@ func TestDeadNodesJobsAreFreeWhenItsSessionEnds(t *testing.T) {
 // TestAllThreePausedForAMinute stops all nodes at the same time. Nobody is to blame then:
 // no session ends, what runs goes on. POGOD_PAUSE is how long, 15s without.
 func TestAllThreePausedForAMinute(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	long, err := time.ParseDuration(cmp.Or(os.Getenv("POGOD_PAUSE"), "15s"))
 	if err != nil {
@@ -128,7 +125,6 @@ func TestAllThreePausedForAMinute(t *testing.T) {
 // TestReadsOfOnesOwnWritesOnAFollower asks for status right after each push, on the same
 // connection.
 func TestReadsOfOnesOwnWritesOnAFollower(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)
 	k := c.Nodes[(c.Leader()+1)%3].Caller(link.RoleTool, "test")
@@ -196,7 +192,6 @@ func takeAll(c *harness.Cluster) map[string]int {
 
 // TestPushesDuringAnElectionWaitAndSucceed kills the leader and pushes on the others.
 func TestPushesDuringAnElectionWaitAndSucceed(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)
 	leader := c.Leader()
@@ -226,7 +221,6 @@ func TestPushesDuringAnElectionWaitAndSucceed(t *testing.T) {
 // TestPushesWithoutAQuorumAreUnknownOrRefusedAfterPushTimeout leaves one node alone: the
 // leader, and then another one. What it says of a push must be true.
 func TestPushesWithoutAQuorumAreUnknownOrRefusedAfterPushTimeout(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	const timeout = 2 * time.Second
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
@@ -275,7 +269,6 @@ func TestPushesWithoutAQuorumAreUnknownOrRefusedAfterPushTimeout(t *testing.T) {
 // TestChangedAddressesSurvive gives one node after the other a new address, and starts
 // them all again.
 func TestChangedAddressesSurvive(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)
 	for i, n := range c.Nodes {
@@ -313,7 +306,6 @@ func TestChangedAddressesSurvive(t *testing.T) {
 // TestConsistentStatus asks a node for what another one was just answered, and one that
 // is alone: it must not answer, while plain status says how old it is.
 func TestConsistentStatus(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)
 	callers := make([]*harness.Caller, 3)

@@ -10,7 +10,6 @@ import (
 // TestQueueCommandsWithoutAQuorum asks a node whose two others are dead: each change says
 // that it was not done, or that it may be.
 func TestQueueCommandsWithoutAQuorum(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) { n.Settings = "push_timeout = \"2s\"\n" })
 	leader := c.Leader()

@@ -13,7 +13,6 @@ import (
 // after the other: each node asks for what is new in its own, and takes nothing back that
 // the others have.
 func TestQueuesOfFilesThatChange(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)
 	a, b, old := c.Nodes[0], c.Nodes[1], c.Nodes[2]

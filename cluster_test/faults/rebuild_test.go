@@ -97,7 +97,6 @@ func requireSameState(c *harness.Cluster) {
 // TestFollowerWipedUnderLoad takes a follower's data away while jobs are pushed and worked
 // off. It comes back as a new node, from a stream, which also brings locks, values, steps, sleeps and signals.
 func TestFollowerWipedUnderLoad(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := newShortLog(t)
 	keys, steps := keepKeys(c.Nodes[0]), keepSteps(c.Nodes[0])
@@ -141,7 +140,6 @@ func TestFollowerWipedUnderLoad(t *testing.T) {
 
 // TestFollowerPausedPastTheLog pauses a follower while more is written than the log keeps.
 func TestFollowerPausedPastTheLog(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := newShortLog(t)
 	i := (c.Leader() + 1) % 3
@@ -165,7 +163,6 @@ func TestFollowerPausedPastTheLog(t *testing.T) {
 // entry is gone, the other one was wiped and kept its id. Together with the third it could
 // elect a leader that has never seen the entry.
 func TestAWipedNodeDoesNotHelpElectALeaderWithoutAnAcceptedEntry(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	for name, spoil := range map[string][]string{
 		"all but its id": {"log", "state.db", "snapshot.json"},
@@ -246,7 +243,6 @@ func refuses(n *harness.Node, text string) {
 // other: the node finds it and is made good again, or nothing is lost by it. POGOD_FLIPS
 // says at how many places each, 6 without. Many places are harmless, so it goes on until one is not.
 func TestFlippedBits(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	const mostFlips = 60
 	places := harness.EnvInt(t, "POGOD_FLIPS", 6)

@@ -105,7 +105,6 @@ func backupsIn(dir string) []string {
 }
 
 func TestRegularBackupsKeepTheNewest(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	b := newBackingUp(harness.NewNode(t, harness.Build(t, ""), ""), filepath.Join(t.TempDir(), "my backups"))
 	for range 3 {
@@ -147,7 +146,6 @@ func TestRegularBackupsKeepTheNewest(t *testing.T) {
 }
 
 func TestAnOldBackupIsSeen(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	b := newBackingUp(harness.NewNode(t, harness.Build(t, ""), ""), t.TempDir())
 	report := func(body string) {
@@ -187,7 +185,6 @@ func TestAnOldBackupIsSeen(t *testing.T) {
 }
 
 func TestABackupLeavesRoomForPushes(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	const floor = 8 << 20
 	d := newSmallDisk(t)
@@ -204,7 +201,6 @@ func TestABackupLeavesRoomForPushes(t *testing.T) {
 }
 
 func TestADamagedBackupIsNotKept(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	b := newBackingUp(harness.NewNode(t, harness.Build(t, ""), ""), t.TempDir())
 
@@ -229,7 +225,6 @@ func TestADamagedBackupIsNotKept(t *testing.T) {
 
 // The run waits for a voter, although a worker node has the schedule and is idle. All nodes show its backup.
 func TestOnlyVotersMakeBackups(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	bin, schedule := harness.Build(t, ""), backupSchedule(t.TempDir(), t.TempDir())
 	c := &harness.Cluster{T: t, LAN: harness.NewLAN(t, 2)}

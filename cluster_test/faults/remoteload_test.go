@@ -164,7 +164,6 @@ func (l *remoteLoad) finish() []harness.Violation {
 
 // TestControlRemoteWorkers takes a node that gets accepts wrong: the load must find each bug.
 func TestControlRemoteWorkers(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	for bug, want := range map[string]harness.Kind{
 		"accept-keeps-lease": harness.LeaseOfOffer, "repeated-accept-refused": harness.LeaseLost,

@@ -21,7 +21,6 @@ var (
 
 // TestRemoteJobsOutliveNodes plays scenes in which nodes go away. Those with a deliberate bug must find it.
 func TestRemoteJobsOutliveNodes(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 
 	// The scenes mostly wait, so together they take only one of the places of -parallel.

@@ -55,7 +55,6 @@ func routeShows(n *harness.Node, path string, parts ...string) {
 
 // One worker polls all nodes, and one only a single node. The third takes a job, and is never heard of again.
 func TestRemoteWorkersAreSeenOnceAndFreed(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 		n.PHP = "[queue.mail]\n[queue.sms]\n[queue.urgent]\n[queue.forgotten]\n"

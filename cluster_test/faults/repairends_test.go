@@ -12,7 +12,6 @@ import (
 )
 
 func TestAnUndecidedStateIsKeptWhenRaftReplacesIt(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	r := newRepair(t, 1)
 	behind := r.subject
@@ -33,7 +32,6 @@ func TestAnUndecidedStateIsKeptWhenRaftReplacesIt(t *testing.T) {
 
 // Only the sender of a file keeps its log for the receiver.
 func TestARepairEndsIfTheLeadersLogOutrunsTheFetchedFile(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	r := newRepair(t, 1)
 	r.holdAt("fetching")
@@ -58,7 +56,6 @@ func TestARepairEndsIfTheLeadersLogOutrunsTheFetchedFile(t *testing.T) {
 }
 
 func TestAStateThatWasNeverComparedIsKeptAfterTheDifference(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	r := newRepair(t, 2)
 	harness.Eventually(t, "it has the jobs", func() bool { return slices.Equal(payloadsOn(r.sound), rightPayloads) })
@@ -85,7 +82,6 @@ func TestAStateThatWasNeverComparedIsKeptAfterTheDifference(t *testing.T) {
 }
 
 func TestARepairThatWaitsForSpaceHoldsNoLogAndEndsWithItsMember(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	r := newRepair(t, 1)
 	id := r.subject.ID()
@@ -111,7 +107,6 @@ func TestARepairThatWaitsForSpaceHoldsNoLogAndEndsWithItsMember(t *testing.T) {
 }
 
 func TestANodeThatCannotMarkItsFileStopsServing(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	r := newRepair(t, 1)
 	r.disk.Strike(harness.DiskFault{Files: "state.db.differs", Write: syscall.ENOSPC})
@@ -122,7 +117,6 @@ func TestANodeThatCannotMarkItsFileStopsServing(t *testing.T) {
 }
 
 func TestOddNodesDoNotLeadAndTheTrustedOneCannotLeave(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	r := newRepair(t, 2)
 	hold(r.odd[0], "draining")
@@ -152,7 +146,6 @@ func TestOddNodesDoNotLeadAndTheTrustedOneCannotLeave(t *testing.T) {
 
 // The other odd node restarts after the leave was checked, so the remaining voters would have no majority.
 func TestARepairGoesOnAfterALeaveThatFails(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	r := newRepair(t, 2)
 	other := r.odd[1]
@@ -175,7 +168,6 @@ func TestARepairGoesOnAfterALeaveThatFails(t *testing.T) {
 }
 
 func TestTheOperatorCallsARepairOff(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	r := newRepair(t, 2)
 	r.holdAt("told")

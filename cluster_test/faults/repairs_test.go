@@ -35,7 +35,6 @@ const repairsAtOnce = 4
 // TestRepairs crosses each stage of a repair with each event. Each cell must end with the right state on all members,
 // and with a copy of every other state. It runs a sample of the cells, and make test-repairs runs all.
 func TestRepairs(t *testing.T) {
-	harness.NotTwice(t)
 	sample := harness.NewSample(t, len(repairStages)*len(repairDeciders), len(repairEvents))
 	var cells sync.WaitGroup
 	defer cells.Wait()

@@ -15,7 +15,6 @@ import (
 // one that comes to the node that leaves, and no job is delivered again for it. The node
 // that has left does not start again, and comes back as a new one.
 func TestClusterReplacingANode(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	bin := harness.Build(t, "")
 	c := &harness.Cluster{T: t, LAN: harness.NewLAN(t, 4)}
@@ -81,7 +80,6 @@ func TestClusterReplacingANode(t *testing.T) {
 // TestClusterRemovingADeadNode removes a node that was killed, by its id. When it is started
 // again the others tell it, and it ends.
 func TestClusterRemovingADeadNode(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)
 	dead := c.Nodes[2]

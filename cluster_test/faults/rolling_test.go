@@ -15,7 +15,6 @@ import (
 // again for the node's sake. How long the queue stood still is told. POGOD_ROLLS says how
 // often each node is restarted.
 func TestClusterRollingRestart(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) { n.FastWay = true })
 	l := c.UsualLoad(pushRate)

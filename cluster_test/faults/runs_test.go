@@ -11,7 +11,6 @@ import (
 
 // Two of three nodes can run a command, each its own. The one that does is killed.
 func TestARunWhoseNodeIsKilled(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	dir, nth := t.TempDir(), 0
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {

@@ -15,7 +15,6 @@ import (
 // Fifty schedules are due each second while the node that leads is killed again and again. The
 // jobs tell: each slot of each schedule has one. POGOD_SCHEDULE_SECONDS says for how long.
 func TestSchedulesWhileLeadersAreKilled(t *testing.T) {
-	harness.NotTwice(t)
 	seconds := harness.EnvInt(t, "POGOD_SCHEDULE_SECONDS", 15)
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) { n.PHP = eachSecond() })
 
@@ -76,7 +75,6 @@ func finishSchedules(c *harness.Cluster, begin time.Time) (found []harness.Viola
 
 // The leader's clock is ten minutes ahead, and then behind.
 func TestSchedulesBesideAWrongClock(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, "seeded"), func(n *harness.Node) {
 		n.PHP, n.Env = eachSecond(), []string{harness.SkewEnv + "=" + n.SkewFile()}
@@ -101,7 +99,6 @@ func firesAgain(t *testing.T, n *harness.Node) {
 
 // By its clock a node was down for an hour. Then the clock and cluster time are set back.
 func TestSchedulesAfterAnHourAndBack(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, "seeded"), "")
 	n.Env = []string{harness.SkewEnv + "=" + n.SkewFile()}
@@ -165,7 +162,6 @@ func judgeSlots(slots map[string][]int64) (twice, none int64) {
 
 // TestControlSlotTwice takes a node that accepts some slots twice: the jobs must tell.
 func TestControlSlotTwice(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, "seeded"), "")
 	n.Env, n.PHP = []string{bugEnv + "=" + bugSlotTwice}, eachSecond()

@@ -18,7 +18,6 @@ import (
 // slow, with figures.
 func TestASlowDiskIsToldAndStartsNoElection(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	c, disks := onFaultyDisks(t)
 	l := c.UsualLoad(pushRate)
 	term := c.Term()

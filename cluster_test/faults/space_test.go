@@ -116,7 +116,6 @@ func lowOnSpace(n *harness.Node) (low bool, note string) {
 // so, and nothing else changes.
 func TestPushesAreRefusedBelowTheFloorOfFreeSpace(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	c, disks := onSmallDisks(t, smallFloor)
 	l := c.UsualLoad(pushRate)
 	leader := c.Leader()
@@ -183,7 +182,6 @@ func TestPushesAreRefusedBelowTheFloorOfFreeSpace(t *testing.T) {
 // load: another node leads before a push is refused.
 func TestALeaderWithLittleRoomHandsOver(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	c, disks := onSmallDisks(t, smallFloor)
 	l := c.UsualLoad(pushRate)
 	former := c.Leader()

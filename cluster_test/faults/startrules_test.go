@@ -17,7 +17,6 @@ import (
 // TestWipedJoinFoundsNoSecondCluster has five voters, of which [cluster] join names three. Those start without their
 // volumes. The other two have no join by then.
 func TestWipedJoinFoundsNoSecondCluster(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := emptyNodes(t, 2)
 	named := c.Nodes[:3]
@@ -66,7 +65,6 @@ func TestWipedJoinFoundsNoSecondCluster(t *testing.T) {
 }
 
 func TestJoinWithoutASecretAndRestoreWithOne(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.Up()
@@ -95,7 +93,6 @@ func TestJoinWithoutASecretAndRestoreWithOne(t *testing.T) {
 
 // TestWorkerNodeRejoinsWhenItsCertificateExpires cuts it off meanwhile, so that no voter renews it.
 func TestWorkerNodeRejoinsWhenItsCertificateExpires(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := emptyNodes(t, 1)
 	voter := c.Nodes[0]

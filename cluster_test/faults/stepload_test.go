@@ -359,7 +359,6 @@ func (l *stepLoad) drain() (left []harness.Violation) {
 
 // TestControlSteps takes a node that gets steps wrong: the load must find each bug.
 func TestControlSteps(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	for bug, want := range map[string]harness.Kind{
 		"stale-step-kept": harness.StepStale, "step-pushes-again": harness.ChildTwice,

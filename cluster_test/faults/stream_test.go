@@ -16,7 +16,6 @@ import (
 // TestControlSnapshotRace takes nodes that name a stream by their last snapshot and not by
 // what it holds: no member gets in by it.
 func TestControlSnapshotRace(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := newShortLog(t, bugEnv+"="+bugSnapshotRace)
 	n, pause := lagging(c)
@@ -31,7 +30,6 @@ func TestControlSnapshotRace(t *testing.T) {
 // TestControlRestoreSkipped takes nodes that do not use the data file that they received:
 // their states differ from then on.
 func TestControlRestoreSkipped(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := newShortLog(t, bugEnv+"="+bugRestoreSkipped)
 	n, pause := lagging(c)
@@ -52,7 +50,6 @@ func TestControlRestoreSkipped(t *testing.T) {
 // it has been started it cannot have a vote.
 func TestANodeThatJoinsHasNoVoteBeforeItsData(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	c := harness.NewCluster(t, harness.Build(t, ""), nil)
 	if voter := emptyVoter(c); voter != "" {
 		t.Errorf("node %s has a vote, and no data", voter)
@@ -68,7 +65,6 @@ func TestANodeThatJoinsHasNoVoteBeforeItsData(t *testing.T) {
 // TestControlEarlyPromotion takes nodes that give a member its vote before it has the data.
 func TestControlEarlyPromotion(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	bin := harness.Build(t, "seeded")
 	for range controlRounds {
 		c := harness.NewCluster(t, bin, func(n *harness.Node) { n.Env = []string{bugEnv + "=" + bugEarlyPromotion} })
@@ -138,7 +134,6 @@ func lagging(c *harness.Cluster) (n *harness.Node, goOn func()) {
 // it the receiver is killed, the sender is, or the sender is paused until another node
 // leads. What was accepted is there in the end, on all.
 func TestStreamsThatAreCutOff(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := newShortLog(t)
 	s := &cutOff{c: c}
@@ -236,7 +231,6 @@ func (s *cutOff) outgrow(n *harness.Node) {
 // TestADiskThatFailsUnderAReceivedFile has the first sync fail of a data file that a follower was
 // sent. It waits for its disk as at any other time, and does not end.
 func TestADiskThatFailsUnderAReceivedFile(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	disks := map[*harness.Node]*harness.FaultyDisk{}
 	c := harness.NewCluster(t, harness.Build(t, "seeded"), func(n *harness.Node) {

@@ -16,7 +16,6 @@ import (
 // 5,000 without, while others push, and what their pushes take before it and meanwhile. It
 // prints figures and judges the states alone.
 func TestStreamOfManyJobs(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	jobs := harness.EnvInt(t, "POGOD_STREAM_JOBS", 5000)
 	var c *harness.Cluster

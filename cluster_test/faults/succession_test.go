@@ -65,7 +65,6 @@ func TestControlEarlyCommit(t *testing.T) { leftAlone.makesDiffer(t, bugEarlyCom
 // POGOD_SUCCESSIONS says how often.
 func TestLeadersThatSucceedEachOther(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	times := harness.EnvInt(t, "POGOD_SUCCESSIONS", 3)
 	for name, h := range map[string]trouble{
 		"a heartbeat in between": heartbeatInBetween, "entries that nobody else got": leftAlone,
@@ -97,7 +96,6 @@ const (
 func (h trouble) makesDiffer(t *testing.T, bug string) {
 	t.Helper()
 	t.Parallel()
-	harness.NotTwice(t)
 	for run := range differRuns {
 		s := h.siege(t, bugEnv+"="+bug)
 		err := s.again(successions, h)
@@ -178,4 +176,17 @@ func (s *siege) succeed(ctx context.Context, more time.Duration) error {
 	err := s.watch(ctx, electedWithin, func() bool { i := s.leader(); return i >= 0 && i != old })
 	harness.Pause(ctx, more)
 	return errors.Join(err, s.c.Nodes[old].Cmd.Process.Signal(unix.SIGCONT))
+}
+
+// makeLeader makes a node the leader.
+func makeLeader(c *harness.Cluster, i int) {
+	c.T.Helper()
+	var said string
+	harness.Until(c.T, func() bool { // an election can fail a transfer, or undo it
+		leader := c.Leader()
+		if leader != i {
+			said, _ = c.Nodes[leader].Try("cluster", "transfer", c.Nodes[i].ID())
+		}
+		return leader == i
+	}, func() string { return fmt.Sprintf("node %d does not lead; the last transfer said: %s", i, said) })
 }

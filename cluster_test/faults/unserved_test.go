@@ -38,7 +38,6 @@ func waitsFor(n *harness.Node, queue string) {
 
 // The queue that nobody serves gets its job last. So when it is reported, the others would have been too.
 func TestAQueueWithoutAWorkerIsReported(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c := harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 		n.PHP = "[queue.busy]\n[queue.paused]\n[queue.later_on]\n[queue.forgotten]\n[queue.kept]\nparked = true\n"

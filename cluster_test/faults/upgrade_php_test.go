@@ -1,23 +1,26 @@
-//go:build php
+//go:build php && upgrade
 
 package faults_test
 
 import (
+	"path/filepath"
 	"testing"
 
 	"pogod/cluster_test/harness"
 )
 
 // TestRollingUpgradePHP is TestRollingUpgrade with PHP workers. Each node runs the host of its
-// own version.
+// own version. It needs the machine for itself.
 func TestRollingUpgradePHP(t *testing.T) {
-	t.Parallel()
-	fromEachRelease(t, harness.OneOf(t, oldReleases), testRollingUpgradePHP)
+	for _, from := range harness.OneOf(t, oldReleases) {
+		t.Run(from.commit, func(t *testing.T) { testRollingUpgradePHP(t, from) })
+	}
 }
 
 func testRollingUpgradePHP(t *testing.T, from oldRelease) {
 	var records []string
-	u := newUpgrade(t, from, phpBin(t), func(n *harness.Node) { records = append(records, runPHP(n)) })
+	release := filepath.Join(harness.ReleasedWithPHP(t, from.commit), "pogod")
+	u := newUpgrade(t, from, release, phpBin(t), func(n *harness.Node) { records = append(records, runPHP(n)) })
 	u.startLoads(harness.LoadSpec{Consumers: 60, PHP: 50, Plain: true})
 	u.roll()
 

@@ -1,3 +1,5 @@
+//go:build upgrade
+
 package faults_test
 
 import (
@@ -10,26 +12,6 @@ import (
 
 	"pogod/cluster_test/harness"
 )
-
-const (
-	firstLevel  = 1
-	limitsLevel = 2 // it adds groups and limits, and locks and values
-	stepsLevel  = 3 // it adds steps, trails and outboxes
-	remoteLevel = 4 // it adds remote workers, scheduled tasks and the last backup
-)
-
-// oldRelease is a release that can be replaced one node at a time.
-type oldRelease struct {
-	commit string
-	level  int // the highest that it knows
-}
-
-var oldReleases = []oldRelease{
-	{harness.FifthRelease, remoteLevel},
-	{harness.FourthRelease, stepsLevel},
-	{harness.ThirdRelease, limitsLevel},
-	{harness.SecondRelease, firstLevel},
-}
 
 // fromEachRelease runs a test for each.
 func fromEachRelease(t *testing.T, releases []oldRelease, test func(*testing.T, oldRelease)) {
@@ -57,11 +39,10 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 // pushed does its steps. Remote workers too are either under load or refused until then. If the release has them, one
 // keeps its lease and its tied lock through the whole upgrade. At the end the release is refused.
 func TestRollingUpgrade(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	releases := slices.Concat(oldReleases[:2], harness.OneOf(t, oldReleases[2:])) // each sample has the newest two
 	fromEachRelease(t, releases, func(t *testing.T, from oldRelease) {
-		u := newUpgrade(t, from, harness.Build(t, ""), func(*harness.Node) {})
+		u := newUpgrade(t, from, from.pogod(t), harness.Build(t, ""), func(*harness.Node) {})
 		u.startLoads(harness.LoadSpec{Consumers: 60, Late: 4})
 		u.roll()
 		u.judge(nil)
@@ -98,10 +79,10 @@ type upgrade struct {
 	remote  earlyRemoteJob
 }
 
-// newUpgrade starts three nodes of the release. prepare is as for NewCluster.
-func newUpgrade(t *testing.T, from oldRelease, current string, prepare func(*harness.Node)) *upgrade {
+// newUpgrade starts three nodes of the release. It takes the paths of both pogods, and prepare as NewCluster does.
+func newUpgrade(t *testing.T, from oldRelease, release, current string, prepare func(*harness.Node)) *upgrade {
 	t.Helper()
-	u := &upgrade{from: from, release: from.pogod(t), current: current}
+	u := &upgrade{from: from, release: release, current: current}
 	u.Cluster = harness.NewCluster(t, u.release, func(n *harness.Node) {
 		prepare(n)
 		declareOptionQueues(n)
@@ -277,21 +258,6 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 	harness.Until(t, func() bool { return u.hub.presenceDiffers() == "" }, u.hub.presenceDiffers)
 }
 
-// reaches waits until a node has that feature level, and not a higher one.
-func reaches(n *harness.Node, level int) {
-	n.T.Helper()
-	hasAtLeast(n, level)
-	if got := levelOf(n); got != level {
-		n.T.Fatalf("the level has risen to %d, and should stay at %d", got, level)
-	}
-}
-
-// hasAtLeast waits until a node has that feature level, or a higher one.
-func hasAtLeast(n *harness.Node, level int) {
-	n.T.Helper()
-	harness.Eventually(n.T, fmt.Sprint("the level rises to ", level), func() bool { return levelOf(n) >= level })
-}
-
 // String names the version of each node.
 func (u *upgrade) String() string {
 	var versions []string
@@ -303,19 +269,6 @@ func (u *upgrade) String() string {
 		versions = append(versions, version)
 	}
 	return strings.Join(versions, ", ")
-}
-
-// makeLeader makes a node the leader.
-func makeLeader(c *harness.Cluster, i int) {
-	c.T.Helper()
-	var said string
-	harness.Until(c.T, func() bool { // an election can fail a transfer, or undo it
-		leader := c.Leader()
-		if leader != i {
-			said, _ = c.Nodes[leader].Try("cluster", "transfer", c.Nodes[i].ID())
-		}
-		return leader == i
-	}, func() string { return fmt.Sprintf("node %d does not lead; the last transfer said: %s", i, said) })
 }
 
 // judge ends the loads and checks what each has seen. extra is as for cluster.judge.

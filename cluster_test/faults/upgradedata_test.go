@@ -1,3 +1,5 @@
+//go:build upgrade
+
 package faults_test
 
 import (
@@ -5,7 +7,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"reflect"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -17,17 +18,12 @@ import (
 // TestDataFilesCrossVersions lets a member lag behind the log of a leader of the other version,
 // in both directions. Then the release restores a backup that this version has made.
 func TestDataFilesCrossVersions(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
-	releases := slices.Clone(oldReleases)
-	if !harness.RunsAllCells(t) { // it is slow, and TestSingleNodeUpgrade also takes a data file to that release and back
-		releases = slices.DeleteFunc(releases, func(r oldRelease) bool { return r.commit == harness.FifthRelease })
-	}
-	fromEachRelease(t, releases, testDataFilesCrossVersions)
+	fromEachRelease(t, oldReleases, testDataFilesCrossVersions)
 }
 
 func testDataFilesCrossVersions(t *testing.T, from oldRelease) {
-	u := newUpgrade(t, from, harness.Build(t, ""), func(*harness.Node) {})
+	u := newUpgrade(t, from, from.pogod(t), harness.Build(t, ""), func(*harness.Node) {})
 	current, old := u.Nodes[0], u.Nodes[1]
 	stock(old, "old")
 	current.Stop()
@@ -134,7 +130,6 @@ func firstEntry(n *harness.Node) uint64 {
 // back to the release. Then it is upgraded for good. All jobs stay, with their steps and remote leases, and each slot
 // fires once.
 func TestSingleNodeUpgrade(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	fromEachRelease(t, oldReleases, testSingleNodeUpgrade)
 }

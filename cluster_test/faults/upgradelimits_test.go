@@ -1,3 +1,5 @@
+//go:build upgrade
+
 package faults_test
 
 import (

@@ -1,3 +1,5 @@
+//go:build upgrade
+
 package faults_test
 
 import (
@@ -97,7 +99,6 @@ func (a apiAnswer) keeps(earlier apiAnswer) bool {
 }
 
 func TestEachRoleGetsTheAnswerOfTheRelease(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	callers := []apiCaller{
 		{name: "nobody"},

@@ -89,7 +89,6 @@ func pushProbe(n *harness.Node) uint64 {
 // back until the last one knows them, and used then. Nothing is lost, and there is no way back: an older
 // version starts no more, and cannot join.
 func TestVersionsSideBySide(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	bin := harness.Build(t, "seeded")
 	c := harness.NewCluster(t, bin, func(n *harness.Node) { n.Settings = "[queue." + harness.QueueProbed + "]\n" })

@@ -14,7 +14,6 @@ import (
 // majority: with it and a voter dead the other two go on, and with two voters dead it helps
 // nobody. It cannot lead, and leaves as any node does.
 func TestClusterWorkerNode(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	bin := harness.Build(t, "")
 	c := &harness.Cluster{T: t, LAN: harness.NewLAN(t, 4)}

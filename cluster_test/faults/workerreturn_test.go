@@ -31,7 +31,6 @@ func withWorkerNode(t *testing.T, timeout string) (c, voters *harness.Cluster, w
 
 // TestRemovedWorkerNodeReturnsWithoutItsDataFile has it need a data file from members that no longer know it.
 func TestRemovedWorkerNodeReturnsWithoutItsDataFile(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c, voters, w := withWorkerNode(t, "3s")
 	w.Kill()
@@ -44,7 +43,6 @@ func TestRemovedWorkerNodeReturnsWithoutItsDataFile(t *testing.T) {
 // TestWorkerNodeKeepsTheOnlyCopy rolls the disks of all voters back, as "moved" imitates. Only the worker node has the
 // later jobs.
 func TestWorkerNodeKeepsTheOnlyCopy(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c, voters, w := withWorkerNode(t, "1m")
 	all := func(do func(n *harness.Node)) {
@@ -88,7 +86,6 @@ func TestWorkerNodeKeepsTheOnlyCopy(t *testing.T) {
 
 // TestNewWorkerNodeRevivesNoSchedule starts one from the former file, as an autoscaler does during a deployment.
 func TestNewWorkerNodeRevivesNoSchedule(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	c, billing := emptyNodes(t, 1), harness.Schedule("billing", "every = '1s'\ncommand = 'true'")
 	for _, n := range c.Nodes {

@@ -19,20 +19,16 @@ const (
 // noHistory is the exit status of scripts/release.sh where the checkout lacks the commit.
 const noHistory = 3
 
-// Released returns the directory with the programs of a released commit: pogod and, in a
-// build with PHP, pogod-host and pogo.so, if the commit has them. Its sources are in the
-// directory above. A node runs that pogod from its next start if it is the node's bin.
+// Released returns the directory with the pogod of a released commit. Its sources are in the directory above.
+// A node runs that pogod from its next start if it is the node's bin.
 //
 // The test is skipped where the checkout does not have the commit.
 func Released(t *testing.T, commit string) string {
 	t.Helper()
-	if withPHP {
-		return ReleasedWithPHP(t, commit)
-	}
 	return buildRelease(t, commit)
 }
 
-// ReleasedWithPHP is Released as in a build with PHP.
+// ReleasedWithPHP is Released, but the directory also has pogod-host and pogo.so, if the commit has them.
 func ReleasedWithPHP(t *testing.T, commit string) string {
 	t.Helper()
 	return buildRelease(t, commit, "--php")

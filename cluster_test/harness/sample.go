@@ -17,7 +17,7 @@ type Sample struct {
 // cells if POGOD_CELLS is "all". It also has all if -run names subtests, so that a cell that is asked for always runs.
 func NewSample(t *testing.T, rows, columns int) Sample {
 	t.Helper()
-	if RunsAllCells(t) {
+	if runsAllCells(t) {
 		return Sample{}
 	}
 
@@ -30,14 +30,13 @@ func NewSample(t *testing.T, rows, columns int) Sample {
 // OneOf is the sample of a list: one of its items, or all of them as for NewSample.
 func OneOf[T any](t *testing.T, items []T) []T {
 	t.Helper()
-	if RunsAllCells(t) {
+	if runsAllCells(t) {
 		return items
 	}
 	return []T{items[NewSeed(t)%uint64(len(items))]}
 }
 
-// RunsAllCells reports whether the run is a whole one, and not a sample. NewSample says when that is.
-func RunsAllCells(t *testing.T) bool {
+func runsAllCells(t *testing.T) bool {
 	t.Helper()
 	asked := os.Getenv("POGOD_CELLS")
 	if asked != "" && asked != "all" {

@@ -33,15 +33,6 @@ func EnvInt(t *testing.T, name string, otherwise int) int {
 	return n
 }
 
-// NotTwice skips a test of a node without PHP in a build with PHP, unless rounds are
-// asked for: the build without PHP runs it too.
-func NotTwice(t *testing.T) {
-	t.Helper()
-	if withPHP && os.Getenv("POGOD_CRASH_ROUNDS") == "" {
-		t.Skip("the build without PHP runs it")
-	}
-}
-
 // NewSeed is POGOD_SEED, or a random one, which is printed.
 func NewSeed(t *testing.T) uint64 {
 	t.Helper()

@@ -18,7 +18,6 @@ import (
 // A real node serves its admin endpoint over TLS to clients with a token. The command line
 // makes and uses the tokens. A renewed certificate needs no restart.
 func TestAdminWithTLSAndTokens(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	cert, key := filepath.Join(n.Home, "a.crt"), filepath.Join(n.Home, "a.key")

@@ -10,7 +10,6 @@ import (
 // TestPusherClients is a node with what an application has that knows nothing of it: pusher-js,
 // Laravel Echo and Pusher's server SDK, as npm has them.
 func TestPusherClients(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	harness.NeedPusherJS(t)
 	n := harness.NewNode(t, harness.Build(t, ""), "")

@@ -79,7 +79,6 @@ func sendSignal(t *testing.T, pid int, signal syscall.Signal) {
 }
 
 func TestADaemonThroughDeployments(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	table := harness.UnrulyDaemon("wait")
@@ -123,7 +122,6 @@ func TestADaemonThroughDeployments(t *testing.T) {
 }
 
 func TestADaemonThroughKillsOfItsNode(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.PHP = harness.UnrulyDaemon("wait")
@@ -163,7 +161,6 @@ func TestADaemonThroughKillsOfItsNode(t *testing.T) {
 
 // The node must take a daemon's first call and its last, and must not wait for one beyond shutdown_timeout.
 func TestADaemonLivesWithinItsNode(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	const pusher = `push() { curl -sSf --unix-socket "$POGOD_SOCKET" -o /dev/null -d '{"payload":"x"}' \
@@ -190,7 +187,6 @@ func TestADaemonLivesWithinItsNode(t *testing.T) {
 }
 
 func TestAFailingDaemonIsPlainToSee(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.PHP = "[notices]\nover_after = '1s'\n" +

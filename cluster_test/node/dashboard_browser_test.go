@@ -21,6 +21,13 @@ import (
 
 var screenshots = flag.String("screenshots", "", "see each view on every screen, and save it in this `directory`")
 
+// The overview leads to the failed jobs of one reason, and the keyboard alone retries them.
+func TestBrowserRetriesByKeyboard(t *testing.T) {
+	s := newDashboardSite(t, shopQueues(t), developmentMode)
+	s.serve(t)
+	retryInBrowser(t, s, s.dashboardURL())
+}
+
 // The keyboard alone releases a lock, but never that of a later holder.
 func TestBrowserReleasesALock(t *testing.T) {
 	s := newDashboardSite(t, "", developmentMode)

@@ -40,7 +40,6 @@ func askWith(t *testing.T, network, address, line, body string, headers ...strin
 
 // A link from the admin socket works at the port of a real node. A reload ends the session of a removed token.
 func TestSigningInToARealNode(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	tokens, entries := makeAdminTokens(t, n)

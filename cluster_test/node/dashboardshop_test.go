@@ -16,13 +16,6 @@ import (
 
 const developmentMode = `mode = "development"`
 
-// The overview leads to the failed jobs of one reason, and the keyboard alone retries them.
-func TestBrowserRetriesByKeyboard(t *testing.T) {
-	s := newDashboardSite(t, shopQueues(t), developmentMode)
-	s.serve(t)
-	retryInBrowser(t, s, s.dashboardURL())
-}
-
 func dashboardNode(t *testing.T, settings string, nodeKeys ...string) *site {
 	t.Helper()
 	s := newSite(t, inApp(t, ""), settings, nodeKeys...)

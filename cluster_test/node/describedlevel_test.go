@@ -13,7 +13,6 @@ import (
 
 // A node at level 1 accepts the same pushes as one at level 2, and the release that has only level 1 reads its data.
 func TestNameAndOriginWaitForTheirLevel(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	today := harness.Build(t, "")
 	n := harness.NewNode(t, today, "")

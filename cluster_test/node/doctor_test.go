@@ -11,7 +11,6 @@ import (
 // TestDoctor asks about a node that runs, in good health and with this and that broken.
 func TestDoctor(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.Up()
 	if found, code := harness.Doctor(t, n.Command("doctor")); code != 0 {

@@ -14,7 +14,7 @@ import (
 func TestE2EExtensionOfAnotherVersionInBatches(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, inApp(t, ""), "[queue.first]\n")
-	s.Bin = filepath.Join(harness.Released(t, harness.SecondRelease), "pogod")
+	s.Bin = filepath.Join(harness.ReleasedWithPHP(t, harness.SecondRelease), "pogod")
 	s.serve(t)
 
 	const want = "taken=[] settled=2 codes=null acked=1 warnings=2"

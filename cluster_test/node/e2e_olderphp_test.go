@@ -24,7 +24,7 @@ func firstExtension(t *testing.T) string {
 	}
 
 	cmd := exec.CommandContext(t.Context(), "cc", args...)
-	cmd.Dir = filepath.Join(harness.Released(t, harness.FirstRelease), "..", "phpext", "ext")
+	cmd.Dir = filepath.Join(harness.ReleasedWithPHP(t, harness.FirstRelease), "..", "phpext", "ext")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
@@ -35,9 +35,9 @@ func firstExtension(t *testing.T) string {
 // extension, and today's package, run on both nodes.
 func TestE2EExtensionOfAnotherVersion(t *testing.T) {
 	t.Parallel()
-	today, second := filepath.Dir(pogod(t)), harness.Released(t, harness.SecondRelease)
-	third, fourth := harness.Released(t, harness.ThirdRelease), harness.Released(t, harness.FourthRelease)
-	fifth := harness.Released(t, harness.FifthRelease)
+	today, second := filepath.Dir(pogod(t)), harness.ReleasedWithPHP(t, harness.SecondRelease)
+	third, fourth := harness.ReleasedWithPHP(t, harness.ThirdRelease), harness.ReleasedWithPHP(t, harness.FourthRelease)
+	fifth := harness.ReleasedWithPHP(t, harness.FifthRelease)
 	for name, c := range map[string]struct {
 		extension string
 		nodes     []string

@@ -30,7 +30,7 @@ func TestE2EReplacedPrograms(t *testing.T) {
 		"removed":          {"", remove},
 		"removed, no fork": {"fork = false\n", remove},
 		"another version": {"", func(t *testing.T, in *installation) {
-			first := harness.ReadFile(t, filepath.Join(harness.Released(t, harness.FirstRelease), "pogod"))
+			first := harness.ReadFile(t, filepath.Join(harness.ReleasedWithPHP(t, harness.FirstRelease), "pogod"))
 			installFile(t, filepath.Join(in.dir, "pogod"), first)
 		}},
 		"another release": {"", func(t *testing.T, in *installation) {
@@ -71,7 +71,7 @@ func TestE2EReplacedPrograms(t *testing.T) {
 // disk.
 func TestE2EReleasedNodeRunsTheseHosts(t *testing.T) {
 	t.Parallel()
-	in := newInstallation(t, harness.Released(t, harness.SecondRelease))
+	in := newInstallation(t, harness.ReleasedWithPHP(t, harness.SecondRelease))
 	in.serve(t)
 	before := in.programsRun(t)
 

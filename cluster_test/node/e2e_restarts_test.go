@@ -17,7 +17,7 @@ func TestE2EReloadCountsRestarts(t *testing.T) {
 	t.Parallel()
 	t.Run(harness.SecondRelease, func(t *testing.T) {
 		t.Parallel()
-		s := reloadedSite(t, filepath.Join(harness.Released(t, harness.SecondRelease), "pogod"))
+		s := reloadedSite(t, filepath.Join(harness.ReleasedWithPHP(t, harness.SecondRelease), "pogod"))
 		s.counts(t, "restarts", 3, 2)
 	})
 	t.Run("today", func(t *testing.T) {

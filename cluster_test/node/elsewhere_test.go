@@ -60,7 +60,6 @@ var attacks = map[string]string{
 // A page of elsewhere, in a browser on the node's machine, changes nothing and reads nothing:
 // neither across origins, nor under a name that is rebound to the node's address.
 func TestPagesOfElsewhereAreKeptOut(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.Up()

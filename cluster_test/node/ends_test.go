@@ -11,7 +11,6 @@ import (
 
 // TestThingsEnd has a real node keep two failed jobs of many, and removes queues.
 func TestThingsEnd(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.Settings = "\n[queue]\nauto_create = true\nmax_failed = 2\n"

@@ -15,7 +15,6 @@ import (
 
 // A node has read its history before it answers, so a restart is also how this test gets a fresh answer.
 func TestHistorySurvives(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	file, state := filepath.Join(n.Dir, "history"), filepath.Join(n.Dir, "state.db")

@@ -48,7 +48,6 @@ func serves(n *harness.Node, op link.Op, fields uint8) bool {
 
 // The extension relies on the greeting: it sends all that is listed there, and nothing else.
 func TestTheGreetingListsWhatIsServed(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.Up()

@@ -17,7 +17,6 @@ import (
 
 // Locks through the HTTP API and the commands, on a real node.
 func TestLocksOverHTTP(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 

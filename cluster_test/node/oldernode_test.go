@@ -13,7 +13,6 @@ import (
 )
 
 func TestCommandsNameAnOlderNode(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	sinceSteps := []string{
 		"queue signal later 1-2 paid", "queue retry later 1-2 --from-start", "outbox ls",

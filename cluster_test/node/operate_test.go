@@ -13,7 +13,6 @@ import (
 // TestQueueOperations does to the queues of a real node what an operator does, with the
 // command line.
 func TestQueueOperations(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.Up()

@@ -40,7 +40,6 @@ func failedPage(n *harness.Node, query string) (payloads, ids []string, next str
 
 // TestQueueCommands does to a real node what a person does to a queue.
 func TestQueueCommands(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	if err := n.Configure(); err != nil {

@@ -12,7 +12,6 @@ import (
 
 // TestJobsByFilter pushes with options, finds jobs and changes them by filter, on a real node.
 func TestJobsByFilter(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	if err := n.Configure(); err != nil {
@@ -61,7 +60,6 @@ func TestJobsByFilter(t *testing.T) {
 
 // TestDownTimeSpendsNoAttempt has a node be down until the lease of a job's only attempt has ended.
 func TestDownTimeSpendsNoAttempt(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, "seeded"), "")
 	n.Env = []string{harness.SkewEnv + "=" + n.SkewFile()}

@@ -17,7 +17,6 @@ import (
 // plainNode is a node whose configuration is the test's own.
 func plainNode(t *testing.T) *harness.Node {
 	t.Helper()
-	harness.NotTwice(t)
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.Up()
 	return n

@@ -18,7 +18,6 @@ func runNow(t *testing.T, n *harness.Node, name string) harness.RunDoc {
 // TestCommandsOnSchedule has runs that fail, hang and outlive their node. The history must show that, and no client may
 // get at the runs.
 func TestCommandsOnSchedule(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.Settings = `shutdown_timeout = "100ms"`
@@ -95,7 +94,6 @@ func testBackfillAndRename(t *testing.T, n *harness.Node) {
 }
 
 func TestARunAtMostOnce(t *testing.T) {
-	harness.NotTwice(t)
 	t.Parallel()
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	n.PHP = fmt.Sprintf("[php]\napp = %q\n", n.Home) +

@@ -10,7 +10,6 @@ import (
 
 // What operators do with a schedule, over a reload and a restart.
 func TestCronCommands(t *testing.T) {
-	harness.NotTwice(t)
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	const yearly, often = "\n[[schedule]]\nname = \"report\"\ncron = \"0 9 1 1 *\"\ntimezone = \"Europe/Lisbon\"\n" +
 		"queue = \"ticks\"\npayload = \"report\"\n",

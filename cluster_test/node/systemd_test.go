@@ -16,7 +16,6 @@ import (
 // TestSystemd has a node tell a service manager of its start, its reloads and its end.
 func TestSystemd(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	n := harness.NewNode(t, harness.Build(t, ""), "")
 	m := harness.NewManager(t, n)
 	n.Start()
@@ -49,7 +48,6 @@ func TestSystemd(t *testing.T) {
 // TestWatchdog has the node's disk hang: while the log cannot be written the watchdog hears
 // nothing, and the node is alive again with its disk.
 func TestWatchdog(t *testing.T) {
-	harness.NotTwice(t)
 	d := harness.NewDisk(t)
 	n := harness.NewNode(t, harness.Build(t, ""), d.Data())
 	d.Users = n.Kill
@@ -93,7 +91,6 @@ func TestWatchdog(t *testing.T) {
 // TestUnitFile has systemd read the example.
 func TestUnitFile(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	tool, err := exec.LookPath("systemd-analyze")
 	if err != nil {
 		t.Skip("needs systemd-analyze (Debian: systemd): ", err)

@@ -28,7 +28,6 @@ func TestWhoMayAskANode(t *testing.T) {
 	if os.Geteuid() != 0 {
 		t.Skip("it takes root to run commands as others")
 	}
-	harness.NotTwice(t)
 	t.Parallel()
 
 	n := harness.NewNode(t, harness.Build(t, ""), "")

@@ -22,7 +22,6 @@ import (
 // Most of its length is the messages, which are spelled out as the user sees them.
 func TestWrongConfiguration(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	bin := harness.Build(t, "")
 	for name, c := range map[string]struct {
 		file, env string
@@ -115,7 +114,6 @@ func TestWrongConfiguration(t *testing.T) {
 // nothing that is stored.
 func TestWrongSituation(t *testing.T) {
 	t.Parallel()
-	harness.NotTwice(t)
 	bin := harness.Build(t, "")
 	for name, test := range map[string]func(*testing.T, string){
 		"data directory in use":    testDataDirInUse,

@@ -1,5 +1,0 @@
-//go:build php
-
-package harness
-
-const withPHP = true
