@@ -14,6 +14,7 @@ done
 "$here/framework.sh" laravel
 "$here/framework.sh" symfony
 "$here/framework.sh" symfony forky
+"$here/framework.sh" dbal bookworm
 "$here/tool.sh" nfpm
 "$here/tool.sh" golangci-lint
 "$here/test-benchmarks.sh" --compile

@@ -119,13 +119,9 @@ func TestEachRoleGetsTheAnswerOfTheRelease(t *testing.T) {
 		}
 	}
 
-	compare := func(t *testing.T, commit string) {
-		t.Run("with tokens", func(t *testing.T) { compareAnswers(t, commit, tokens.String(), callers) })
-		t.Run("without tokens", func(t *testing.T) { compareAnswers(t, commit, "", callers[:1]) })
-	}
-	compare(t, harness.FourthRelease)
-	if harness.RunsAllCells(t) { // most routes are the same in both releases
-		t.Run(harness.FifthRelease, func(t *testing.T) { compare(t, harness.FifthRelease) })
+	for commit := range routesOfRelease {
+		t.Run(commit+" with tokens", func(t *testing.T) { compareAnswers(t, commit, tokens.String(), callers) })
+		t.Run(commit+" without tokens", func(t *testing.T) { compareAnswers(t, commit, "", callers[:1]) })
 	}
 }
 
