@@ -19,7 +19,6 @@ import (
 const (
 	idleWorkers = 200
 	longestPoll = 20 * time.Second
-	costRounds  = 5
 	costPayload = 256 // bytes
 )
 
@@ -28,7 +27,7 @@ const (
 func TestCostOfRemoteWorkers(t *testing.T) {
 	measurement(t)
 	c := nodesForRemote(t, voters, "")
-	m := &remoteCost{c: c, leader: c.Leader(), figures: map[string][]float64{}}
+	m := &remoteCost{c: c, leader: c.Leader(), rounds: 5, shortBy: 1, figures: map[string][]float64{}}
 	term := c.Term()
 
 	m.measureIdle()
@@ -43,9 +42,24 @@ func TestCostOfRemoteWorkers(t *testing.T) {
 	}
 }
 
+// It runs for a moment beside other tests, so its figures mean nothing.
+func TestTheCostOfRemoteWorkersCanBeMeasured(t *testing.T) {
+	t.Parallel()
+	c := nodesForRemote(t, voters, "")
+	m := &remoteCost{c: c, leader: c.Leader(), rounds: 1, shortBy: 30, figures: map[string][]float64{}}
+
+	m.measureIdle()
+	m.measureBusy()
+	if len(m.figures["busy, workers=12: jobs/s"]) == 0 {
+		t.Error("it has measured no work:", m.figures)
+	}
+}
+
 type remoteCost struct {
 	c       *harness.Cluster
 	leader  int
+	rounds  int
+	shortBy int                  // divides the times of measuring, and the numbers of jobs
 	figures map[string][]float64 // of each round
 }
 
@@ -87,7 +101,7 @@ func ackAll(k *remoteCaller, name string, handle func()) {
 func (m *remoteCost) spend(d time.Duration) (leader, workers time.Duration) {
 	t, pid := m.c.T, m.c.Nodes[m.leader].Cmd.Process.Pid
 	leader, workers = harness.ProcessorTime(t, pid), harness.ProcessorTime(t, os.Getpid())
-	harness.Pause(t.Context(), d)
+	harness.Pause(t.Context(), d/time.Duration(m.shortBy))
 	return harness.ProcessorTime(t, pid) - leader, harness.ProcessorTime(t, os.Getpid()) - workers
 }
 
@@ -104,7 +118,7 @@ func (m *remoteCost) measureIdle() {
 	defer stop()
 	m.add("idle, 200 workers: leader's % of a core", share(longestPoll)) // each polls again once
 
-	for range costRounds {
+	for range m.rounds {
 		m.add("idle: disk's ms for a sync", m.probeDisk())
 		var took []time.Duration
 		for node := range voters {
@@ -121,7 +135,7 @@ func (m *remoteCost) timePushes(node int, delivered <-chan time.Time) (took []ti
 	defer k.close()
 	push := posting(jsonObject{"payload": fmt.Sprintf("%*d", costPayload, 0)}, "queues", harness.QueueRemote, "jobs")
 
-	for range 34 {
+	for range 34 / m.shortBy {
 		begin := time.Now()
 		k.must(push)
 		select {
@@ -140,7 +154,7 @@ func (m *remoteCost) measureBusy() {
 	m.fillBacklog()
 	var disks []float64
 	var rounds [][2]backlogCost
-	for range costRounds {
+	for range m.rounds {
 		disks = append(disks, m.probeDisk())
 		rounds = append(rounds, [2]backlogCost{m.workBacklog(1), m.workBacklog(12)})
 	}
@@ -148,7 +162,7 @@ func (m *remoteCost) measureBusy() {
 		m.c.T.Fatal("the backlog was too short for this machine")
 	}
 
-	usual := slices.Sorted(slices.Values(disks))[costRounds/2]
+	usual := slices.Sorted(slices.Values(disks))[m.rounds/2]
 	for i, round := range rounds {
 		if disks[i] < usual*.75 || disks[i] > usual*1.25 {
 			m.c.T.Logf("round %d is left out: a sync took %.2f ms, and usually %.2f ms", i+1, disks[i], usual)
@@ -179,6 +193,7 @@ func (m *remoteCost) workBacklog(workers int) backlogCost {
 		var handled atomic.Int64
 		stop := m.startWorkers(workers, first, func() { handled.Add(1) })
 		leader, own := m.spend(onEachNode)
+		harness.Eventually(m.c.T, "a job is delivered", func() bool { return handled.Load() > 0 })
 		jobs += float64(handled.Load())
 		stop()
 
@@ -186,9 +201,6 @@ func (m *remoteCost) workBacklog(workers int) backlogCost {
 		ofWorkers += float64(own.Microseconds())
 	}
 
-	if jobs == 0 {
-		m.c.T.Fatal("no job was delivered")
-	}
 	return backlogCost{workers, jobs / (voters * onEachNode).Seconds(), ofLeader / jobs, ofWorkers / jobs}
 }
 
@@ -199,7 +211,7 @@ func (m *remoteCost) fillBacklog() {
 	defer k.close()
 
 	payloads := slices.Repeat([]string{fmt.Sprintf("%*d", costPayload, 0)}, batch)
-	for range backlog / batch {
+	for range backlog / batch / m.shortBy {
 		k.must(posting(jsonObject{"payloads": payloads}, "queues", harness.QueueRemote, "jobs/batch"))
 	}
 	harness.Pause(k.ctx, 2*time.Second)
