@@ -87,7 +87,9 @@ func (j earlyRemoteJob) runsOn(nodes ...*harness.Node) {
 func (l *remoteLoad) deliversAgain() {
 	l.c.T.Helper()
 	before := l.signsSoFar()[signDelivered]
-	harness.Eventually(l.c.T, "a remote worker gets a job", func() bool { return l.signsSoFar()[signDelivered] > before })
+	harness.Eventually(l.c.T, "a remote worker gets a job", func() bool {
+		return l.signsSoFar()[signDelivered] > before
+	})
 }
 
 // keptLease is a remote attempt with a tied lock, which lasts while nodes change their version.
