@@ -98,18 +98,15 @@ type keptLease struct {
 	fence uint64
 }
 
-const (
-	keptLeaseQueue = "kept-lease" // no load takes its jobs
-	keptLeaseLock  = "of a kept lease"
-)
+const keptLeaseLock = "of a kept lease"
 
-func declareLeaseQueue(n *harness.Node) { n.PHP += "\n[queue." + keptLeaseQueue + "]\n" }
+func declareLeaseQueue(n *harness.Node) { n.PHP += "\n[queue." + harness.QueueKeptLease + "]\n" }
 
 func keepLease(n *harness.Node) *keptLease {
 	n.T.Helper()
-	n.Done("push", keptLeaseQueue, "outlasts the upgrade")
+	n.Done("push", harness.QueueKeptLease, "outlasts the upgrade")
 	k := remoteCallerAt(n)
-	id, _ := takeRemoteFrom(keptLeaseQueue, k, k, longTimeout)
+	id, _ := takeRemoteFrom(harness.QueueKeptLease, k, k, longTimeout)
 	return &keptLease{id, k.must(id.locking(keptLeaseLock)).Fence}
 }
 

@@ -248,6 +248,7 @@ const (
 const (
 	QueueRemote      = "remote"
 	QueueStepsRemote = "steps-remote" // their share of the jobs of stepLoad
+	QueueKeptLease   = "kept-lease"   // for one job that runs through an upgrade
 )
 
 // QueueRows gets the rows of outboxLoad.
