@@ -3,7 +3,6 @@ package node
 import (
 	"encoding/json"
 	"fmt"
-	"strings"
 	"testing"
 
 	"pogod/server/api"
@@ -23,20 +22,12 @@ func (n searchedNode) fail(name string, jobs int, payload string, options map[st
 	})
 }
 
-// reloadAfterTheFailures marks a reload that is later than every failure so far.
-func (n searchedNode) reloadAfterTheFailures() {
-	n.t.Helper()
-	until(n.t, "no job has failed since the last reload", func() bool {
-		n.history.History.Mark(history.Reload)
-		return strings.Contains(n.command("failed --all-queues --since reload"), "no job found")
-	})
-}
-
 func TestCommandsTakeFailedJobsOfAllQueues(t *testing.T) {
 	t.Parallel()
 	n := newSearchedNode(t)
 	n.fail("mail", 3, `{"order":12345}`, map[string]any{"name": `App\SendInvoice`}, 3)
-	n.reloadAfterTheFailures()
+	n.history.History.Mark(history.Reload)
+	n.command("failed --all-queues --since reload", "no job found")
 
 	n.fail("mail", 1, `{"order":1234}`, map[string]any{"name": `App\SendInvoice`, "group": "acme"}, 4)
 	n.fail("sms", 2, `{"order":7}`, map[string]any{"name": `App\SendCode`}, 6)

@@ -18,6 +18,7 @@ import (
 	"pogod/server/node/programs"
 	"pogod/server/node/reload"
 	"pogod/server/status"
+	"pogod/server/watch/history"
 	"pogod/server/watch/notices"
 	"pogod/workers"
 	"pogod/workers/hosts"
@@ -72,6 +73,8 @@ func (n *node) startPHP() (err error) {
 	if n.link, err = socket.Listen(earlyCalls{handler, n.proposals}, n.log); err != nil {
 		return err
 	}
+
+	n.history.History.Mark(history.Start) // before PHP runs a job, and before anything can reload
 	n.hosts.Start()
 	n.forPeers.owners.Store(&n.owners)
 	return nil

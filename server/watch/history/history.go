@@ -14,6 +14,9 @@ const (
 	promoteEvery = 10 * time.Second
 	fadeEvery    = time.Hour
 	maxMarks     = 500 // the oldest are dropped
+
+	// startTolerance is how far two estimates of cluster time may differ only because entries take time to apply.
+	startTolerance = time.Second
 )
 
 // Mark is something that happened to this node.
@@ -34,7 +37,6 @@ type History struct {
 
 	Pages *Pages // of this node
 
-	clock   clock.Clock
 	answers answers
 
 	// kept guards the rest. Whoever needs recorder.mu too takes kept first.
@@ -42,8 +44,10 @@ type History struct {
 	rings        [len(ranges)]ring
 	roster       *roster
 	marks        []Mark
-	markedAt     int64 // when this process made the last mark, in unix milliseconds
-	markedBefore int64 // and the one before it; 0: there was none
+	markedAt     int64         // when this process made the last mark, in unix milliseconds
+	markedBefore int64         // and the one before it; 0: there was none
+	markedBoot   time.Duration // when it made the last mark, by Boot
+	startUnsure  bool          // the last mark is a Start, and the node has not been up to date since
 	hosts        map[string]*hostPeaks
 	lastTime     int64         // the last cluster time that an entry had, unix milliseconds; 0: there was none
 	timedAt      time.Duration // when that was, by Boot
@@ -53,7 +57,8 @@ type History struct {
 
 // New returns an empty history.
 func New(c clock.Clock) *History {
-	h := &History{clock: c, roster: &roster{}, hosts: map[string]*hostPeaks{}, promoted: c.Boot(), faded: c.Boot()}
+	h := &History{roster: &roster{}, hosts: map[string]*hostPeaks{}, promoted: c.Boot(), faded: c.Boot()}
+	h.clock = c
 	h.crowded, h.answers.all = make(chan struct{}, 1), map[any]*answer{}
 	h.Pages = newPages(h)
 	h.places = [kinds]places{newPlaces(ofQueue), newPlaces(ofName)}
@@ -88,6 +93,7 @@ func (h *History) Sample(backlogs []queue.Backlog) {
 			h.places[ofQueue].find(s)
 		}
 	})
+	h.correctStart()
 
 	waiting := map[uint64]uint64{}
 	for _, b := range backlogs {
@@ -115,9 +121,7 @@ func (h *History) newcomers(backlogs []queue.Backlog) (all []Subject) {
 // collect moves the tallies into the rings. It calls before just before it takes them, with no entry in between.
 func (h *History) collect(before func()) {
 	h.mu.Lock()
-	if h.timed {
-		h.lastTime, h.timedAt, h.timed = h.now, h.clock.Boot(), false
-	}
+	h.lastTime, h.timedAt = h.now, h.nowAt
 	before()
 	tallies, replaced := h.take(), h.review()
 	placed, changed := h.copyPlaces()
@@ -185,14 +189,34 @@ func (h *History) present() time.Time {
 // Marks returns the marks within a range.
 func (h *History) Marks(r Range) []Mark { return h.view(r).marks }
 
-// Mark notes that a Start or a Reload happens now.
+// Mark notes that a Start or a Reload happens now. The mark is later than every entry that was applied before it.
 func (h *History) Mark(kind string) {
 	h.kept.Lock()
 	defer h.kept.Unlock()
+	h.collect(func() {}) // for the time of the last entry
+
 	h.markedBefore = h.markedAt
-	h.markedAt = h.clusterTime()
+	h.markedAt = max(h.clusterTime(), h.lastTime+1)
+	h.markedBoot = h.clock.Boot()
+	h.startUnsure = kind == Start
+
 	h.marks = append(h.marks, Mark{h.markedAt / 1000, kind})
 	h.marks = slices.Delete(h.marks, 0, max(len(h.marks)-maxMarks, 0))
+}
+
+// correctStart dates the Start again when the node is first up to date. Until then the node knows only its own clock,
+// or entries from the time when it was down. kept is held.
+func (h *History) correctStart() {
+	if !h.startUnsure {
+		return
+	}
+	h.startUnsure = false
+
+	startedAt := time.UnixMilli(h.clusterTime()).Add(h.markedBoot - h.clock.Boot())
+	if startedAt.Sub(time.UnixMilli(h.markedAt)).Abs() > startTolerance {
+		h.markedAt = startedAt.UnixMilli()
+		h.marks[len(h.marks)-1].At = startedAt.Unix()
+	}
 }
 
 // LastReload returns the cluster time of the last Start or Reload: this node has run its present code since then.

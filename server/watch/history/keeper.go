@@ -53,8 +53,6 @@ func Open(dir *datadir.Dir, c clock.Clock, log *slog.Logger) *Keeper {
 // Run samples the queues and processes each second, and saves the history now and then, until life ends.
 func (k *Keeper) Run(life context.Context, from Source) {
 	h := k.History
-	h.Collect() // so that the mark gets cluster time
-	h.Mark(Start)
 
 	saved := make(chan struct{})
 	defer func() { <-saved }()

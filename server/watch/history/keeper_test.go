@@ -57,3 +57,18 @@ func TestSavesThatFailInARowAreLoggedOnce(t *testing.T) {
 		k.Save()
 	}
 }
+
+func TestAKeeperThatBeginsLateLeavesTheLastReloadAlone(t *testing.T) {
+	t.Parallel()
+	c := clock.NewFake(noon)
+	k := Open(openDir(t), c, slog.New(slog.DiscardHandler))
+	k.History.Mark(Reload)
+	c.Advance(time.Second)
+
+	life, cancel := context.WithCancel(t.Context())
+	cancel()
+	k.Run(life, Source{})
+	if got := k.History.LastReload(); !got.Equal(noon) {
+		t.Errorf("a reload at %s is dated %s", noon, got)
+	}
+}

@@ -2,7 +2,9 @@ package history
 
 import (
 	"sync"
+	"time"
 
+	"pogod/internal/clock"
 	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/server/config"
@@ -47,15 +49,16 @@ type cell struct {
 
 // recorder is the part of History that runs while entries are applied. It implements raftfsm.Observer.
 type recorder struct {
+	clock   clock.Clock
 	crowded chan struct{} // holds one signal: Collect should come early
 
 	// mu guards the rest. It is held from BeginEntry to EndEntry, so an event needs no lock of its own.
 	mu       sync.Mutex
-	log      string // the id of the log that index belongs to
-	index    uint64 // of the last entry that was counted
-	now      int64  // cluster time, unix milliseconds
-	timed    bool   // an entry has set now since the last Collect
-	second   int64  // the last that was counted as recorded
+	log      string        // the id of the log that index belongs to
+	index    uint64        // of the last entry that was counted
+	now      int64         // cluster time, unix milliseconds
+	nowAt    time.Duration // when an entry set now, by Boot
+	second   int64         // the last that was counted as recorded
 	timeline timeline
 	places   [kinds]places
 	tallies  []tally // the last is the current one
@@ -90,7 +93,8 @@ func (r *recorder) BeginEntry(index uint64, now int64, counter uint64) bool {
 
 // SetTime dates the following events of an entry.
 func (r *recorder) SetTime(now int64, counter uint64) {
-	r.now, r.timed = now, true
+	r.now = now
+	r.nowAt = r.clock.Boot()
 	r.timeline.note(counter, now)
 	r.cover(now / 1000)
 }

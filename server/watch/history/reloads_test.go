@@ -30,3 +30,59 @@ func TestTheLastTwoReloadsAreKnown(t *testing.T) {
 		t.Errorf("after a restart, the reload before was at %s", before)
 	}
 }
+
+func TestAReloadIsDatedFromWhenTheLastEntryWasApplied(t *testing.T) {
+	t.Parallel()
+	n := newNode()
+	n.jobs(1, "mail", "Send")
+	n.clock.Advance(900 * time.Millisecond)
+	n.Collect()
+	n.clock.Advance(50 * time.Millisecond)
+
+	n.Mark(Reload)
+	if got, want := n.LastReload(), n.clock.Now(); !got.Equal(want) {
+		t.Errorf("a reload at %s is dated %s", want, got)
+	}
+}
+
+func TestAReloadIsLaterThanEveryEntryBeforeIt(t *testing.T) {
+	t.Parallel()
+	for _, ahead := range []time.Duration{0, time.Hour, -time.Hour} {
+		n := newNode()
+		n.ahead = ahead
+		n.jobs(1, "mail", "Send")
+
+		n.Mark(Reload)
+		if after := n.LastReload().Sub(noon.Add(ahead)); after != time.Millisecond {
+			t.Errorf("with cluster time ahead by %s, the reload is dated %s after the entry", ahead, after)
+		}
+	}
+}
+
+func TestAStartIsDatedAgainWhenTheNodeHasCaughtUp(t *testing.T) {
+	t.Parallel()
+	for name, beforeTheStart := range map[string]func(*node){
+		"its clock is ahead": func(n *node) { n.ahead = -time.Hour },
+		"it applies an old entry": func(n *node) {
+			n.ahead = -time.Hour
+			n.jobs(1, "mail", "Send")
+			n.Collect()
+			n.ahead = 0
+		},
+	} {
+		n := newNode()
+		beforeTheStart(n)
+		n.Mark(Start)
+		want := noon.Add(n.ahead)
+
+		for range 2 {
+			n.clock.Advance(time.Minute)
+			n.jobs(1, "mail", "Send")
+			n.Sample(nil)
+			if got := n.LastReload(); !got.Equal(want) || n.marks[0].At != want.Unix() {
+				t.Errorf("%s: a start at %s is dated %s, with the marks %v", name, want, got, n.marks)
+			}
+			n.ahead += time.Minute // a later leap of cluster time does not move the start
+		}
+	}
+}
