@@ -54,7 +54,8 @@ func (h filters) readInstant(text string) (int64, error) {
 // readUpperBound reads "before". An age stays an age, and a time stays a time.
 func (h filters) readUpperBound(text string, f *queue.Filter) (err error) {
 	if api.ReloadWord(text) != "" {
-		f.Before, err = h.readInstant(text)
+		reloadedAt, err := h.readInstant(text)
+		f.Before = reloadedAt - 1 // the millisecond of the reload belongs to "since"
 		return err
 	}
 

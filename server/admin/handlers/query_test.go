@@ -1,10 +1,14 @@
 package handlers
 
 import (
+	"net/url"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
+
+	"pogod/internal/clock"
+	"pogod/server/watch/history"
 )
 
 func TestBeforeAsTyped(t *testing.T) {
@@ -28,6 +32,21 @@ func TestBeforeAsTyped(t *testing.T) {
 	} {
 		if _, err := readBefore(text); err == nil || !strings.Contains(err.Error(), cause) {
 			t.Errorf("%s: %v", text, err)
+		}
+	}
+}
+
+func TestAJobIsEitherBeforeAReloadOrSinceIt(t *testing.T) {
+	t.Parallel()
+	const reloadedAt = 1_700_000_000_250
+	h := filters{history.New(clock.NewFake(time.UnixMilli(reloadedAt)))}
+	h.history.Mark(history.Reload)
+
+	for bound, want := range map[string][2]bool{"before": {true, false}, "since": {false, true}} {
+		f, err := h.filterOf(url.Values{bound: {"reload"}})
+		got := [2]bool{f.MatchesTime(reloadedAt-1, reloadedAt), f.MatchesTime(reloadedAt, reloadedAt)}
+		if err != nil || got != want {
+			t.Errorf("%s selects the millisecond before the reload, and that of the reload: %v, %v", bound, got, err)
 		}
 	}
 }
