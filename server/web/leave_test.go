@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"crypto/tls"
 	"errors"
 	"io"
@@ -8,8 +9,10 @@ import (
 	"net/http"
 	"path/filepath"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"pogod/internal/bubble"
 	"pogod/internal/certificate"
 	"pogod/internal/certificate/certtest"
 )
@@ -93,39 +96,39 @@ func TestLeaveHTTP2(t *testing.T) {
 // A connection that is idle over HTTP/2 is closed as one over HTTP/1.1.
 func TestLeaveIdleHTTP2(t *testing.T) {
 	t.Parallel()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	cert, key := pemFiles(t.TempDir())
-	roots := certtest.Issue(t, 1, cert, key)
-	c, err := certificate.Load("the web server", cert, key, discard())
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := NewServer(http.NotFoundHandler(), discard())
-	ended := make(chan error, 1)
-	go func() { ended <- s.ServeTLS(ln, c) }() // ended by Leave
-	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, ForceAttemptHTTP2: true}
-	defer transport.CloseIdleConnections()
-	res, err := (&http.Client{Transport: transport, Timeout: patience}).Get("https://" + ln.Addr().String())
-	if err != nil {
-		t.Fatal(err)
-	}
-	_ = res.Body.Close()
-	left := make(chan struct{})
-	go func() { // ended by the last connection
-		s.Leave(ln, nil, nil)
-		close(left)
-	}()
-	select {
-	case <-left:
-	case <-time.After(patience):
-		t.Fatal("it does not leave")
-	}
-	if err := <-ended; !errors.Is(err, net.ErrClosed) && !errors.Is(err, http.ErrServerClosed) {
-		t.Error(err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		ln := bubble.Listen()
+		cert, key := pemFiles(t.TempDir())
+		roots := certtest.Issue(t, 1, cert, key)
+		c, err := certificate.Load("the web server", cert, key, discard())
+		if err != nil {
+			t.Fatal(err)
+		}
+		s := NewServer(http.NotFoundHandler(), discard())
+		ended := make(chan error, 1)
+		go func() { ended <- s.ServeTLS(ln, c) }() // ended by Leave
+		transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, ForceAttemptHTTP2: true}
+		transport.DialContext = func(context.Context, string, string) (net.Conn, error) { return ln.Dial() }
+		defer transport.CloseIdleConnections()
+		res, err := (&http.Client{Transport: transport, Timeout: patience}).Get("https://127.0.0.1")
+		if err != nil {
+			t.Fatal(err)
+		}
+		_ = res.Body.Close()
+		left := make(chan struct{})
+		go func() { // ended by the last connection
+			s.Leave(ln, nil, nil)
+			close(left)
+		}()
+		select {
+		case <-left:
+		case <-time.After(patience):
+			t.Fatal("it does not leave")
+		}
+		if err := <-ended; !errors.Is(err, net.ErrClosed) && !errors.Is(err, http.ErrServerClosed) {
+			t.Error(err)
+		}
+	})
 }
 
 // serveHTTP2 starts s, and returns a transport for it and what Serve will return.

@@ -11,7 +11,10 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
+
+	"pogod/internal/bubble"
 )
 
 // patience bounds a wait in a test that fails.
@@ -20,13 +23,14 @@ const patience = 20 * time.Second
 // running is a server that answers "hello", and at /slow when it is let.
 type running struct {
 	*Server
-	ln    net.Listener
-	slow  chan struct{} // a value lets one request to /slow end
-	began chan struct{} // a value for each request to /slow
-	ended chan error    // what Serve returned
-	last  chan struct{}
-	hurry chan struct{}
-	left  chan struct{} // closed when Leave has returned
+	ln      net.Listener
+	connect func() (net.Conn, error)
+	slow    chan struct{} // a value lets one request to /slow end
+	began   chan struct{} // a value for each request to /slow
+	ended   chan error    // what Serve returned
+	last    chan struct{}
+	hurry   chan struct{}
+	left    chan struct{} // closed when Leave has returned
 }
 
 func serve(t *testing.T) *running {
@@ -37,8 +41,19 @@ func serve(t *testing.T) *running {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return serveOn(ln, func() (net.Conn, error) { return net.Dial("tcp", ln.Addr().String()) })
+}
+
+// serveInBubble is serve for a test under synctest.
+func serveInBubble() *running {
+	ln := bubble.Listen()
+	return serveOn(ln, ln.Dial)
+}
+
+func serveOn(ln net.Listener, connect func() (net.Conn, error)) *running {
 	r := &running{
-		ln: ln, slow: make(chan struct{}), began: make(chan struct{}, 1), ended: make(chan error, 1),
+		ln: ln, connect: connect,
+		slow: make(chan struct{}), began: make(chan struct{}, 1), ended: make(chan error, 1),
 		last: make(chan struct{}), hurry: make(chan struct{}), left: make(chan struct{}),
 	}
 	r.Server = NewServer(http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
@@ -79,7 +94,7 @@ type client struct {
 
 func (r *running) dial(t *testing.T) *client {
 	t.Helper()
-	c, err := net.Dial("tcp", r.ln.Addr().String())
+	c, err := r.connect()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -112,70 +127,74 @@ func (c *client) answer(t *testing.T) (last bool) {
 // the word that it was the last.
 func TestKeptConnectionIsAnsweredOnceMore(t *testing.T) {
 	t.Parallel()
-	r := serve(t)
-	kept, running, idle := r.dial(t), r.dial(t), r.dial(t)
-	for _, c := range []*client{kept, idle} {
-		c.ask(t, "/")
-		if c.answer(t) {
-			t.Error("closed before it leaves")
+	synctest.Test(t, func(t *testing.T) {
+		r := serveInBubble()
+		kept, running, idle := r.dial(t), r.dial(t), r.dial(t)
+		for _, c := range []*client{kept, idle} {
+			c.ask(t, "/")
+			if c.answer(t) {
+				t.Error("closed before it leaves")
+			}
 		}
-	}
-	running.ask(t, "/slow")
-	<-r.began
-	begin := time.Now()
-	r.leave()
-	if err := <-r.ended; !errors.Is(err, net.ErrClosed) {
-		t.Error(err)
-	}
-	r.ended <- net.ErrClosed // for gone
-	kept.ask(t, "/")
-	if !kept.answer(t) {
-		t.Error("the client is not told that the connection ends")
-	}
-	if _, err := kept.r.ReadByte(); !errors.Is(err, io.EOF) {
-		t.Error(err)
-	}
-	r.slow <- struct{}{}
-	running.answer(t) // it began before: its connection is kept, and one more request answered
-	running.ask(t, "/")
-	if !running.answer(t) {
-		t.Error("the client is not told that the connection ends")
-	}
-	// The idle one has a while.
-	if _, err := idle.r.ReadByte(); !errors.Is(err, io.EOF) {
-		t.Error(err)
-	}
-	if waited := time.Since(begin); waited < leaveIdle {
-		t.Errorf("closed after %s", waited)
-	}
-	r.gone(t)
+		running.ask(t, "/slow")
+		<-r.began
+		begin := time.Now()
+		r.leave()
+		if err := <-r.ended; !errors.Is(err, net.ErrClosed) {
+			t.Error(err)
+		}
+		r.ended <- net.ErrClosed // for gone
+		kept.ask(t, "/")
+		if !kept.answer(t) {
+			t.Error("the client is not told that the connection ends")
+		}
+		if _, err := kept.r.ReadByte(); !errors.Is(err, io.EOF) {
+			t.Error(err)
+		}
+		r.slow <- struct{}{}
+		running.answer(t) // it began before: its connection is kept, and one more request answered
+		running.ask(t, "/")
+		if !running.answer(t) {
+			t.Error("the client is not told that the connection ends")
+		}
+		// The idle one has a while.
+		if _, err := idle.r.ReadByte(); !errors.Is(err, io.EOF) {
+			t.Error(err)
+		}
+		if waited := time.Since(begin); waited < leaveIdle {
+			t.Errorf("closed after %s", waited)
+		}
+		r.gone(t)
+	})
 }
 
 func TestHurryClosesIdleConnectionsAlone(t *testing.T) {
 	t.Parallel()
-	r := serve(t)
-	idle, running := r.dial(t), r.dial(t)
-	idle.ask(t, "/")
-	idle.answer(t)
-	running.ask(t, "/slow")
-	<-r.began
-	begin := time.Now()
-	r.leave()
-	close(r.hurry)
-	if _, err := idle.r.ReadByte(); !errors.Is(err, io.EOF) {
-		t.Error(err)
-	}
-	if waited := time.Since(begin); waited >= leaveIdle {
-		t.Errorf("closed after %s", waited)
-	}
-	select {
-	case <-r.left:
-		t.Error("it did not wait for the request")
-	default:
-	}
-	r.slow <- struct{}{}
-	running.answer(t)
-	r.gone(t)
+	synctest.Test(t, func(t *testing.T) {
+		r := serveInBubble()
+		idle, running := r.dial(t), r.dial(t)
+		idle.ask(t, "/")
+		idle.answer(t)
+		running.ask(t, "/slow")
+		<-r.began
+		begin := time.Now()
+		r.leave()
+		close(r.hurry)
+		if _, err := idle.r.ReadByte(); !errors.Is(err, io.EOF) {
+			t.Error(err)
+		}
+		if waited := time.Since(begin); waited >= leaveIdle {
+			t.Errorf("closed after %s", waited)
+		}
+		select {
+		case <-r.left:
+			t.Error("it did not wait for the request")
+		default:
+		}
+		r.slow <- struct{}{}
+		running.answer(t)
+		r.gone(t)
+	})
 }
 
 // Two servers on one socket, one after the other, as two processes have them: what the
@@ -259,28 +278,30 @@ func TestLastServerResetsNobody(t *testing.T) {
 // The last server's kept connections are told too, and do not hold it up for long.
 func TestLastServerWaitsLessForIdleOnes(t *testing.T) {
 	t.Parallel()
-	r := serve(t)
-	kept, idle := r.dial(t), r.dial(t)
-	for _, c := range []*client{kept, idle} {
-		c.ask(t, "/")
-		c.answer(t)
-	}
-	begin := time.Now()
-	r.leave()
-	if err := <-r.ended; !errors.Is(err, net.ErrClosed) {
-		t.Error(err)
-	}
-	close(r.last) // it comes to leaving ones, too
-	r.ended <- net.ErrClosed
-	kept.ask(t, "/")
-	if !kept.answer(t) {
-		t.Error("the client is not told that the connection ends")
-	}
-	if _, err := idle.r.ReadByte(); !errors.Is(err, io.EOF) {
-		t.Error(err)
-	}
-	if waited := time.Since(begin); waited < lastIdle || waited >= leaveIdle {
-		t.Errorf("closed after %s", waited)
-	}
-	r.gone(t)
+	synctest.Test(t, func(t *testing.T) {
+		r := serveInBubble()
+		kept, idle := r.dial(t), r.dial(t)
+		for _, c := range []*client{kept, idle} {
+			c.ask(t, "/")
+			c.answer(t)
+		}
+		begin := time.Now()
+		r.leave()
+		if err := <-r.ended; !errors.Is(err, net.ErrClosed) {
+			t.Error(err)
+		}
+		close(r.last) // it comes to leaving ones, too
+		r.ended <- net.ErrClosed
+		kept.ask(t, "/")
+		if !kept.answer(t) {
+			t.Error("the client is not told that the connection ends")
+		}
+		if _, err := idle.r.ReadByte(); !errors.Is(err, io.EOF) {
+			t.Error(err)
+		}
+		if waited := time.Since(begin); waited < lastIdle || waited >= leaveIdle {
+			t.Errorf("closed after %s", waited)
+		}
+		r.gone(t)
+	})
 }

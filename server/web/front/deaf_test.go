@@ -4,49 +4,29 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"pogod/internal/bubble"
 	"pogod/server/web"
 )
-
-// pipes is a listener whose connections are in memory, so that synctest can move their time.
-type pipes struct {
-	conns chan net.Conn
-	once  sync.Once
-}
-
-func (p *pipes) Accept() (net.Conn, error) {
-	if c, ok := <-p.conns; ok {
-		return c, nil
-	}
-	return nil, net.ErrClosed
-}
-
-func (p *pipes) Close() error {
-	p.once.Do(func() { close(p.conns) })
-	return nil
-}
-
-func (*pipes) Addr() net.Addr { return &net.TCPAddr{} }
 
 // piped serves one client, who has sent request.
 func piped(t *testing.T, h http.Handler, request string) net.Conn {
 	t.Helper()
-	client, server := net.Pipe()
-	ln := &pipes{conns: make(chan net.Conn, 1)}
-	ln.conns <- server
+	ln := bubble.Listen()
 	srv := web.NewServer(h, discard())
 	go func() { _ = srv.Serve(ln) }() // ended by Close
+	client, err := ln.Dial()
+	noError(t, err)
 	t.Cleanup(func() {
 		_ = client.Close()
 		srv.Close()
 		time.Sleep(time.Minute) // of synctest: the server lingers before it closes
 	})
 
-	_, err := io.WriteString(client, request)
+	_, err = io.WriteString(client, request)
 	noError(t, err)
 	return client
 }

@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"pogod/internal/link"
@@ -196,26 +197,28 @@ func TestReaderLeaves(t *testing.T) {
 // Who moves bytes too slowly is cut off; who has none to move is not.
 func TestPace(t *testing.T) {
 	t.Parallel()
-	cuts := make(chan struct{}, 1)
-	p := newPace(2*time.Second, func() { cuts <- struct{}{} })
-	p.left = time.Second
-	_, _ = move(p, func() (int64, error) { return 50, nil }) // worth half a second
-	if p.left <= time.Second || p.left > 1500*time.Millisecond {
-		t.Errorf("%s are left", p.left)
-	}
-	time.Sleep(p.left + 20*time.Millisecond) // a script thinks
-	select {
-	case <-cuts:
-		t.Fatal("it was cut off while there was nothing to move")
-	default:
-	}
-	_, _ = move(p, func() (int64, error) { // a client that hangs
+	synctest.Test(t, func(t *testing.T) {
+		cuts := make(chan struct{}, 1)
+		p := newPace(2*time.Second, func() { cuts <- struct{}{} })
+		p.left = time.Second
+		_, _ = move(p, func() (int64, error) { return 50, nil }) // worth half a second
+		if p.left <= time.Second || p.left > 1500*time.Millisecond {
+			t.Errorf("%s are left", p.left)
+		}
+		time.Sleep(p.left + 20*time.Millisecond) // a script thinks
 		select {
 		case <-cuts:
-		case <-time.After(within):
-			t.Error("it is not cut off")
+			t.Fatal("it was cut off while there was nothing to move")
+		default:
 		}
-		return 0, nil
+		_, _ = move(p, func() (int64, error) { // a client that hangs
+			select {
+			case <-cuts:
+			case <-time.After(within):
+				t.Error("it is not cut off")
+			}
+			return 0, nil
+		})
 	})
 }
 
