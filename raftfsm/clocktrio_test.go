@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"pogod/internal/bubble"
 	"pogod/internal/clock"
 	"pogod/queue"
 	"pogod/raftfsm/clocks"
@@ -68,11 +69,10 @@ func (m *member) voters() (ids []string) {
 	return ids
 }
 
-// clocked gives a member a clock that the test sets, and the clocks of the others.
-func (m *member) clocked(skew time.Duration) {
-	s := &clock.Skewed{}
-	s.Set(skew)
-	m.clock = s
+// clocked gives a member a clock of its own, and the clocks of the others.
+func (m *member) clocked(own clock.Clock) {
+	m.clock = own
+	m.compares = true
 }
 
 // now is cluster time, as the member has applied it.
@@ -188,10 +188,11 @@ const (
 	grain = 2 * time.Millisecond // cluster time counts milliseconds, and clocks that agree to one are equal
 )
 
-// Clocks that are set while the nodes run, of the one that leads and of one that does not.
+// Clocks that are set while the nodes run, of the one that leads and of one that does not. It runs in real time,
+// because only there can the wall clock be set apart from the monotonic one.
 func TestAClockThatIsSetWhileItRuns(t *testing.T) {
 	t.Parallel()
-	c := newTrioWith(t, 0, func(i int, m *member) { m.clocked(0) })
+	c := newTrioWith(t, 0, func(i int, m *member) { m.clocked(&clock.Skewed{}) })
 	c.measure()
 	for _, skew := range skews {
 		for _, leads := range []bool{true, false} {
@@ -219,19 +220,21 @@ func TestAClockThatIsWrongFromTheStart(t *testing.T) {
 			}
 			t.Run(fmt.Sprintf("skew=%s/member=%d", skew, wrong), func(t *testing.T) {
 				t.Parallel()
-				c := newTrioWith(t, 0, func(i int, m *member) {
-					m.clocked(0)
-					if i == wrong {
-						m.clocked(skew)
+				bubble.Test(t, func(t *testing.T) {
+					c := newTrioWith(t, 0, func(i int, m *member) {
+						m.clocked(bubble.Clock{})
+						if i == wrong {
+							m.clocked(bubble.Clock{Skew: skew})
+						}
+					})
+					c.measure()
+					c.works("before it leads", func() {})
+					if wrong > 0 {
+						c.works("while it comes to lead", func() { c.lead(c.members[wrong]) })
 					}
+					c.works("while another comes to lead", func() { c.lead(c.members[(wrong+1)%3]) })
+					c.equal()
 				})
-				c.measure()
-				c.works("before it leads", func() {})
-				if wrong > 0 {
-					c.works("while it comes to lead", func() { c.lead(c.members[wrong]) })
-				}
-				c.works("while another comes to lead", func() { c.lead(c.members[(wrong+1)%3]) })
-				c.equal()
 			})
 		}
 	}
@@ -243,62 +246,64 @@ func TestAClockThatIsWrongFromTheStart(t *testing.T) {
 func TestTimeThatIsAheadIsSetBackByWhoLeads(t *testing.T) {
 	t.Parallel()
 	for _, skew := range []time.Duration{10 * time.Minute, year} {
-		c := newTrioWith(t, 0, func(i int, m *member) {
-			m.clocked(0)
-			if i == 0 {
-				m.clocked(skew)
+		bubble.Test(t, func(t *testing.T) {
+			c := newTrioWith(t, 0, func(i int, m *member) {
+				m.clocked(bubble.Clock{})
+				if i == 0 {
+					m.clocked(bubble.Clock{Skew: skew})
+				}
+			})
+			c.measure()
+			m := c.members[1]
+			if _, err := m.queue.Push(t.Context(), "q", []byte("runs"), 0); err != nil {
+				t.Fatal(err)
 			}
+			running := c.taken(m, 1)[0]
+			first, begun := m.now(), time.Now()
+			if ahead := time.Until(first); ahead < skew-time.Minute {
+				t.Fatalf("time is %s ahead", ahead)
+			}
+			if _, err := m.queue.Push(t.Context(), "q", []byte("later"), 100*time.Millisecond); err != nil {
+				t.Fatal(err)
+			}
+			later := c.taken(m, 2)[1]
+			passed, stood := time.Since(begun), m.now().Sub(first)
+			if stood < 100*time.Millisecond-grain || stood > passed/2+time.Second {
+				t.Errorf("time went on by %s in %s: that is not half speed", stood, passed)
+			}
+			if _, err := m.queue.Push(t.Context(), "q", []byte("waits for its time"), time.Second); err != nil {
+				t.Fatal(err)
+			}
+			r, err := c.leading().leader.ResetTime(t.Context())
+			if err != nil || r.Back < skew-time.Minute || r.Back > skew+time.Minute {
+				t.Errorf("set back by %s: %v", r.Back, err)
+			}
+			if _, err := m.queue.Push(t.Context(), "q", []byte("behind it"), 0); err != nil {
+				t.Fatal(err)
+			}
+			if err := m.group.FSM.WaitApplied(t.Context(), c.leading().group.FSM.Applied()); err != nil {
+				t.Fatal(err)
+			}
+			if off := time.Since(m.now()); off < -grain || off > patience {
+				t.Errorf("time is %s behind the clocks", off)
+			}
+			got := c.taken(m, 3)
+			if got[0].Lease != running.Lease || got[1].Lease != later.Lease || string(got[2].Payload) != "behind it" {
+				t.Errorf("%+v", got)
+			}
+			if st, err := m.queue.Stats(t.Context(), "q"); err != nil || st[0].Gauges.Delayed != 1 {
+				t.Errorf("%+v %v", st, err)
+			}
+			for _, d := range got {
+				if err := m.queue.Ack(t.Context(), "q", d.ID()); err != nil {
+					t.Error(err)
+				}
+			}
+			if _, err := c.leading().leader.ResetTime(t.Context()); err == nil {
+				t.Error("time was set back twice")
+			}
+			c.equal()
 		})
-		c.measure()
-		m := c.members[1]
-		if _, err := m.queue.Push(t.Context(), "q", []byte("runs"), 0); err != nil {
-			t.Fatal(err)
-		}
-		running := c.taken(m, 1)[0]
-		first, begun := m.now(), time.Now()
-		if ahead := time.Until(first); ahead < skew-time.Minute {
-			t.Fatalf("time is %s ahead", ahead)
-		}
-		if _, err := m.queue.Push(t.Context(), "q", []byte("later"), 100*time.Millisecond); err != nil {
-			t.Fatal(err)
-		}
-		later := c.taken(m, 2)[1]
-		passed, stood := time.Since(begun), m.now().Sub(first)
-		if stood < 100*time.Millisecond-grain || stood > passed/2+time.Second {
-			t.Errorf("time went on by %s in %s: that is not half speed", stood, passed)
-		}
-		if _, err := m.queue.Push(t.Context(), "q", []byte("waits for its time"), time.Second); err != nil {
-			t.Fatal(err)
-		}
-		r, err := c.leading().leader.ResetTime(t.Context())
-		if err != nil || r.Back < skew-time.Minute || r.Back > skew+time.Minute {
-			t.Errorf("set back by %s: %v", r.Back, err)
-		}
-		if _, err := m.queue.Push(t.Context(), "q", []byte("behind it"), 0); err != nil {
-			t.Fatal(err)
-		}
-		if err := m.group.FSM.WaitApplied(t.Context(), c.leading().group.FSM.Applied()); err != nil {
-			t.Fatal(err)
-		}
-		if off := time.Since(m.now()); off < -grain || off > patience {
-			t.Errorf("time is %s behind the clocks", off)
-		}
-		got := c.taken(m, 3)
-		if got[0].Lease != running.Lease || got[1].Lease != later.Lease || string(got[2].Payload) != "behind it" {
-			t.Errorf("%+v", got)
-		}
-		if st, err := m.queue.Stats(t.Context(), "q"); err != nil || st[0].Gauges.Delayed != 1 {
-			t.Errorf("%+v %v", st, err)
-		}
-		for _, d := range got {
-			if err := m.queue.Ack(t.Context(), "q", d.ID()); err != nil {
-				t.Error(err)
-			}
-		}
-		if _, err := c.leading().leader.ResetTime(t.Context()); err == nil {
-			t.Error("time was set back twice")
-		}
-		c.equal()
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/bubble"
 	"pogod/queue"
 )
 
@@ -35,34 +36,36 @@ func (c *trio) inForce(what, hash string, differ ...bool) {
 // his file says.
 func TestDefinitionsDoNotFlipWhenLeadershipMoves(t *testing.T) {
 	t.Parallel()
-	c := newTrio(t)
-	c.lead(c.members[0])
-	_, old := definitions.Encode()
-	changed := definitions
-	changed.Queues = map[string]queue.Definition{"q": definitions.Queues["q"], "more": definitions.Queues["q"]}
-	encoded, hash := changed.Encode()
-	c.inForce("at first", old, false, false, false)
+	bubble.Test(t, func(t *testing.T) {
+		c := newTrioInBubble(t)
+		c.lead(c.members[0])
+		_, old := definitions.Encode()
+		changed := definitions
+		changed.Queues = map[string]queue.Definition{"q": definitions.Queues["q"], "more": definitions.Queues["q"]}
+		encoded, hash := changed.Encode()
+		c.inForce("at first", old, false, false, false)
 
-	// A follower's file is changed, and it asks for that.
-	c.members[1].leader.SetOwn(encoded, hash)
-	c.inForce("it has not asked", old, false, true, false)
-	if err := c.members[0].leader.Redefine(t.Context(), encoded, hash, old); err != nil {
-		t.Fatal(err)
-	}
-	c.inForce("it has", hash, true, false, true)
-	for range 2 {
-		for _, m := range []*member{c.members[2], c.members[1], c.members[0]} {
-			c.lead(m)
-			if _, err := m.queue.Push(t.Context(), "more", nil, 0); err != nil {
-				t.Error("a push at the leader:", err)
+		// A follower's file is changed, and it asks for that.
+		c.members[1].leader.SetOwn(encoded, hash)
+		c.inForce("it has not asked", old, false, true, false)
+		if err := c.members[0].leader.Redefine(t.Context(), encoded, hash, old); err != nil {
+			t.Fatal(err)
+		}
+		c.inForce("it has", hash, true, false, true)
+		for range 2 {
+			for _, m := range []*member{c.members[2], c.members[1], c.members[0]} {
+				c.lead(m)
+				if _, err := m.queue.Push(t.Context(), "more", nil, 0); err != nil {
+					t.Error("a push at the leader:", err)
+				}
+				c.inForce("another leads", hash, true, false, true)
 			}
-			c.inForce("another leads", hash, true, false, true)
 		}
-	}
-	for _, m := range c.members {
-		if got, _ := m.group.FSM.Definitions(); len(got.Differences(changed)) > 0 {
-			t.Errorf("%+v", got)
+		for _, m := range c.members {
+			if got, _ := m.group.FSM.Definitions(); len(got.Differences(changed)) > 0 {
+				t.Errorf("%+v", got)
+			}
 		}
-	}
-	c.equal()
+		c.equal()
+	})
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/bubble"
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/kv"
@@ -46,8 +47,13 @@ func kvClient(t *testing.T, p kv.Proposer, f *raftfsm.FSM, alone bool) *kv.Clien
 }
 
 // startKV starts a single node that has locks.
-func startKV(t *testing.T) (*node, *deaf, *kv.Client) {
-	n := start(t, t.TempDir())
+func startKV(t *testing.T) (*node, *deaf, *kv.Client) { return startKVWithClock(t, clock.System()) }
+
+func startKVWithClock(t *testing.T, c clock.Clock) (*node, *deaf, *kv.Client) {
+	n, err := startWithClock(t, t.TempDir(), c)
+	if err != nil {
+		t.Fatal(err)
+	}
 	t.Cleanup(func() { n.stop(t) })
 	if err := n.leader.Raise(kv.Level); err != nil {
 		t.Fatal(err)
@@ -225,31 +231,32 @@ func TestTheNodeNeverFreesALaterLockOfTheSameOwner(t *testing.T) {
 
 func TestASingleNodeReadsAndRefusesHitsWithoutWriting(t *testing.T) {
 	t.Parallel()
-	n, _, c := startKV(t)
-	ctx, limit := t.Context(), new(int64(2))
-	time.Sleep(25 * time.Millisecond) // the proposer notes no batch that follows its session's opening at once
-	for range 2 {
-		if _, err := c.Increment(ctx, "hits", 1, time.Hour, limit); err != nil {
+	bubble.Test(t, func(t *testing.T) {
+		n, _, c := startKVWithClock(t, bubble.Clock{})
+		ctx, limit := t.Context(), new(int64(2))
+		for range 2 {
+			if _, err := c.Increment(ctx, "hits", 1, time.Hour, limit); err != nil {
+				t.Fatal(err)
+			}
+		}
+
+		before := n.group.FSM.Applied()
+		a, refused := c.Increment(ctx, "hits", 1, time.Hour, limit)
+		_, absent := c.Get(ctx, "other")
+		if !errors.Is(refused, kv.ErrOverLimit) || a.Count != 2 || a.ExpiresIn() <= 0 || !errors.Is(absent, kv.ErrAbsent) ||
+			n.group.FSM.Applied() != before {
+			t.Errorf("%+v, %v, %v, and %d entries", a, refused, absent, n.group.FSM.Applied()-before)
+		}
+
+		// No entry says that the time has passed.
+		if _, err := c.Extend(ctx, "hits", time.Millisecond, nil); err != nil {
 			t.Fatal(err)
 		}
-	}
-
-	before := n.group.FSM.Applied()
-	a, refused := c.Increment(ctx, "hits", 1, time.Hour, limit)
-	_, absent := c.Get(ctx, "other")
-	if !errors.Is(refused, kv.ErrOverLimit) || a.Count != 2 || a.ExpiresIn() <= 0 || !errors.Is(absent, kv.ErrAbsent) ||
-		n.group.FSM.Applied() != before {
-		t.Errorf("%+v, %v, %v, and %d entries", a, refused, absent, n.group.FSM.Applied()-before)
-	}
-
-	// No entry says that the time has passed.
-	if _, err := c.Extend(ctx, "hits", time.Millisecond, nil); err != nil {
-		t.Fatal(err)
-	}
-	time.Sleep(5 * time.Millisecond)
-	if v, err := c.Get(ctx, "hits"); !errors.Is(err, kv.ErrAbsent) {
-		t.Errorf("after its expiry: %+v, %v", v, err)
-	}
+		time.Sleep(5 * time.Millisecond)
+		if v, err := c.Get(ctx, "hits"); !errors.Is(err, kv.ErrAbsent) {
+			t.Errorf("after its expiry: %+v, %v", v, err)
+		}
+	})
 }
 
 func TestABackupHasValuesAndTheLocksThatAreNotTied(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/internal/clock"
+	"pogod/internal/bubble"
 	"pogod/internal/command"
 	"pogod/queue/client"
 )
@@ -161,30 +161,32 @@ func TestADelayIsKeptWhenTheThirdClockComesBack(t *testing.T) {
 	for _, skew := range []time.Duration{-year, year} {
 		t.Run(skew.String(), func(t *testing.T) {
 			t.Parallel()
-			c := newTrioWith(t, 0, func(_ int, m *member) { m.clocked(0) })
-			c.measure()
-			for _, m := range c.members {
-				c.separate(m)
-			}
-			for _, m := range c.members {
-				m.shut()
-			}
-			for i, off := range []time.Duration{time.Hour, skew, time.Hour} {
-				c.members[i].clock.(*clock.Skewed).Set(off)
-			}
-			c.members[0].back()
-			c.members[1].back()
+			bubble.Test(t, func(t *testing.T) {
+				c := newTrioWith(t, 0, func(_ int, m *member) { m.clocked(bubble.Clock{}) })
+				c.measure()
+				for _, m := range c.members {
+					c.separate(m)
+				}
+				for _, m := range c.members {
+					m.shut()
+				}
+				for i, off := range []time.Duration{time.Hour, skew, time.Hour} {
+					c.members[i].clocked(bubble.Clock{Skew: off})
+				}
+				c.members[0].back()
+				c.members[1].back()
 
-			const wait = 2 * time.Second
-			m, begun := c.leading(), time.Now()
-			if _, err := m.queue.Push(t.Context(), "q", []byte("later"), wait); err != nil {
-				t.Fatal(err)
-			}
-			c.members[2].back()
-			c.until("the job is ready", func() bool { return m.group.FSM.Ready("q") == 1 })
-			if passed := time.Since(begun); passed < wait-grain {
-				t.Errorf("a job with a delay of %s was ready after %s", wait, passed)
-			}
+				const wait = 2 * time.Second
+				m, begun := c.leading(), time.Now()
+				if _, err := m.queue.Push(t.Context(), "q", []byte("later"), wait); err != nil {
+					t.Fatal(err)
+				}
+				c.members[2].back()
+				c.until("the job is ready", func() bool { return m.group.FSM.Ready("q") == 1 })
+				if passed := time.Since(begun); passed < wait-grain {
+					t.Errorf("a job with a delay of %s was ready after %s", wait, passed)
+				}
+			})
 		})
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
+	"pogod/internal/bubble"
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/datadir"
@@ -30,10 +31,12 @@ type lan struct {
 	t        *testing.T
 	logBytes int64
 	diskLook time.Duration
+	clock    clock.Clock
+	listen   func(*testing.T) (net.Listener, dialer)
 	nodes    []*host
 
 	mu   sync.Mutex // guards what follows
-	at   map[raft.ServerAddress]string
+	at   map[raft.ServerAddress]dialer
 	down map[raft.ServerAddress]bool // reach nobody, and nobody reaches them
 }
 
@@ -54,8 +57,8 @@ type host struct {
 func newLAN(t *testing.T, logBytes int64, diskLook time.Duration) *lan {
 	t.Helper()
 	n := &lan{
-		t: t, logBytes: logBytes, diskLook: diskLook, at: map[raft.ServerAddress]string{},
-		down: map[raft.ServerAddress]bool{},
+		t: t, logBytes: logBytes, diskLook: diskLook, clock: clock.System(), listen: listenOnTCP,
+		at: map[raft.ServerAddress]dialer{}, down: map[raft.ServerAddress]bool{},
 	}
 	path := t.TempDir()
 	for i := range 3 {
@@ -87,7 +90,7 @@ func (h *host) open(joins bool) {
 	h.disk, h.wire, h.halted = waltest.NewDisk(), h.lan.wire(h.id), false
 	var err error
 	h.group, err = Open(t.Context(), Config{
-		Dir: h.dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler),
+		Dir: h.dir, Clock: h.lan.clock, Log: slog.New(slog.DiscardHandler),
 		Transport: h.wire.transport(), Joins: joins, Worker: h.worker, Peers: h.peers, HeadStart: h.peers != nil,
 		LogBytes: h.lan.logBytes, logDisk: h.disk, diskLook: h.lan.diskLook,
 		OtherWrites: map[string]*disk.Pending{"other": {}},
@@ -213,15 +216,28 @@ type wire struct {
 	conns []net.Conn
 }
 
-// wire listens for a node, and is where it is from now on.
-func (n *lan) wire(id raft.ServerAddress) *wire {
+// dialer connects to one listener.
+type dialer func(within time.Duration) (net.Conn, error)
+
+func listenOnTCP(t *testing.T) (net.Listener, dialer) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
-		n.t.Fatal(err)
+		t.Fatal(err)
 	}
+	return l, func(within time.Duration) (net.Conn, error) { return net.DialTimeout("tcp", l.Addr().String(), within) }
+}
+
+func listenInBubble(*testing.T) (net.Listener, dialer) {
+	l := bubble.Listen()
+	return l, func(time.Duration) (net.Conn, error) { return l.Dial() }
+}
+
+// wire listens for a node, and is where it is from now on.
+func (n *lan) wire(id raft.ServerAddress) *wire {
+	l, dial := n.listen(n.t)
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.at[id] = l.Addr().String()
+	n.at[id] = dial
 	return &wire{Listener: l, lan: n, id: id, closed: make(chan struct{})}
 }
 
@@ -240,13 +256,13 @@ func (w *wire) Addr() net.Addr { return wireAddr(w.id) }
 
 func (w *wire) Dial(to raft.ServerAddress, within time.Duration) (net.Conn, error) {
 	w.lan.mu.Lock()
-	at := w.lan.at[to]
+	dial := w.lan.at[to]
 	off := w.lan.down[w.id] || w.lan.down[to]
 	w.lan.mu.Unlock()
-	if off {
+	if off || dial == nil {
 		return nil, errors.New("there is no way to it")
 	}
-	return w.keep(net.DialTimeout("tcp", at, within))
+	return w.keep(dial(within))
 }
 
 func (w *wire) Accept() (net.Conn, error) { return w.keep(w.Listener.Accept()) }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"pogod/internal/bubble"
 	"pogod/internal/command"
 	"pogod/internal/datadir"
 )
@@ -22,7 +23,8 @@ const (
 	withMarks    = 3
 )
 
-// pool is one voter, whose disk can be rolled back, and its worker nodes.
+// pool is one voter, whose disk can be rolled back, and its worker nodes. It runs in a bubble, because each
+// restart waits for an election.
 type pool struct {
 	*lan
 	voter *host
@@ -30,7 +32,8 @@ type pool struct {
 
 func newPool(t *testing.T, level uint64) *pool {
 	p := &pool{lan: &lan{
-		t: t, logBytes: 64 << 10, at: map[raft.ServerAddress]string{}, down: map[raft.ServerAddress]bool{},
+		t: t, logBytes: 64 << 10, clock: bubble.Clock{}, listen: listenInBubble,
+		at: map[raft.ServerAddress]dialer{}, down: map[raft.ServerAddress]bool{},
 	}}
 	p.voter = p.newHost()
 	p.nodes = []*host{p.voter}
@@ -178,27 +181,29 @@ func TestProofOfACopy(t *testing.T) {
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
-			p := newPool(t, tt.level)
-			w := p.join(nil)
-			kill := p.lazily(w)
-			rollBack := p.snapshot()
-			p.share(w, 5)
-			if tt.killed {
-				kill()
-			}
-			c := p.leave(w)
+			bubble.Test(t, func(t *testing.T) {
+				p := newPool(t, tt.level)
+				w := p.join(nil)
+				kill := p.lazily(w)
+				rollBack := p.snapshot()
+				p.share(w, 5)
+				if tt.killed {
+					kill()
+				}
+				c := p.leave(w)
 
-			if tt.rolledBack {
-				rollBack()
-			}
-			p.commitMany()
-			p.restart()
-			if tt.trimmed {
-				p.trim()
-			}
-			if got := p.judge(c); got != tt.want {
-				t.Errorf("the verdict is %d", got)
-			}
+				if tt.rolledBack {
+					rollBack()
+				}
+				p.commitMany()
+				p.restart()
+				if tt.trimmed {
+					p.trim()
+				}
+				if got := p.judge(c); got != tt.want {
+					t.Errorf("the verdict is %d", got)
+				}
+			})
 		})
 	}
 }
@@ -206,15 +211,17 @@ func TestProofOfACopy(t *testing.T) {
 // A node that is stopped after its head start has a data file, and no entry.
 func TestProofOfACopyWithoutALog(t *testing.T) {
 	t.Parallel()
-	p := newPool(t, withoutMarks)
-	w := p.newHost()
-	w.worker, w.peers = true, p
-	p.commit(0)
-	w.open(true)
-	c := p.leave(w)
-	if c.entry != nil || c.IsEmpty() || p.judge(c) != Proved {
-		t.Errorf("%+v is not proved", c)
-	}
+	bubble.Test(t, func(t *testing.T) {
+		p := newPool(t, withoutMarks)
+		w := p.newHost()
+		w.worker, w.peers = true, p
+		p.commit(0)
+		w.open(true)
+		c := p.leave(w)
+		if c.entry != nil || c.IsEmpty() || p.judge(c) != Proved {
+			t.Errorf("%+v is not proved", c)
+		}
+	})
 }
 
 func TestWorkerNodeKeepsWhatTheVotersHaveLost(t *testing.T) {
@@ -233,71 +240,77 @@ func TestWorkerNodeKeepsWhatTheVotersHaveLost(t *testing.T) {
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
-			p := newPool(t, tt.level)
-			w := p.join(nil)
-			kill := p.lazily(w)
-			rollBack := p.snapshot()
-			p.share(w, 5)
-			had := w.group.FSM.extent()
+			bubble.Test(t, func(t *testing.T) {
+				p := newPool(t, tt.level)
+				w := p.join(nil)
+				kill := p.lazily(w)
+				rollBack := p.snapshot()
+				p.share(w, 5)
+				had := w.group.FSM.extent()
 
-			w.separate(true)
-			if tt.killed {
-				kill()
-				w.open(true)
-			}
-			rollBack()
-			p.commitMany()
-			tt.then(p)
-			w.separate(false)
+				w.separate(true)
+				if tt.killed {
+					kill()
+					w.open(true)
+				}
+				rollBack()
+				p.commitMany()
+				tt.then(p)
+				w.separate(false)
 
-			p.until("the worker node stops", func() bool { return w.group.Err() != nil })
-			if err := w.dir.Refused(); !errors.Is(err, datadir.ErrOvertaken) {
-				t.Errorf("its directory is refused with %v", err)
-			}
-			if c := p.leave(w); c.position != had.position {
-				t.Errorf("it had %v, and has %v", had.position, c.position)
-			}
+				p.until("the worker node stops", func() bool { return w.group.Err() != nil })
+				if err := w.dir.Refused(); !errors.Is(err, datadir.ErrOvertaken) {
+					t.Errorf("its directory is refused with %v", err)
+				}
+				if c := p.leave(w); c.position != had.position {
+					t.Errorf("it had %v, and has %v", had.position, c.position)
+				}
+			})
 		})
 	}
 }
 
 func TestAnOlderFileStopsNobody(t *testing.T) {
 	t.Parallel()
-	p := newPool(t, withMarks)
-	w := p.join(nil)
-	p.stop(p.voter)
-	older := filepath.Join(t.TempDir(), stateFile)
-	file, err := os.ReadFile(p.voter.dir.File(stateFile))
-	p.must(errors.Join(err, os.WriteFile(older, file, 0o600)))
-	p.restart()
-	p.share(w, 3)
+	bubble.Test(t, func(t *testing.T) {
+		p := newPool(t, withMarks)
+		w := p.join(nil)
+		p.stop(p.voter)
+		older := filepath.Join(t.TempDir(), stateFile)
+		file, err := os.ReadFile(p.voter.dir.File(stateFile))
+		p.must(errors.Join(err, os.WriteFile(older, file, 0o600)))
+		p.restart()
+		p.share(w, 3)
 
-	if err := w.group.Proof.mayInstall(older); !errors.Is(err, errFileBehind) || w.dir.Refused() != nil {
-		t.Error(err, w.dir.Refused())
-	}
-	p.share(w, 1)
+		if err := w.group.Proof.mayInstall(older); !errors.Is(err, errFileBehind) || w.dir.Refused() != nil {
+			t.Error(err, w.dir.Refused())
+		}
+		p.share(w, 1)
+	})
 }
 
 // The entries after the last applied one may have been committed without the node's knowledge.
 func TestCallsAtTheEndOfALogCount(t *testing.T) {
 	t.Parallel()
-	p := newPool(t, withMarks)
-	w := p.join(nil)
-	applied := w.group.FSM.extent()
-	p.stop(p.voter)
+	bubble.Test(t, func(t *testing.T) {
+		p := newPool(t, withMarks)
+		w := p.join(nil)
+		applied := w.group.FSM.extent()
+		p.stop(p.voter)
 
-	push, err := (&command.Command{Op: command.Push, Queue: "q"}).Append(nil)
-	p.must(err)
-	for i, commands := range [][]byte{nil, push, nil} {
-		batch := command.AppendBatch(nil, command.Batch{Session: 1, Number: 1, Commands: commands})
-		p.must(w.group.log.StoreLog(&raft.Log{
-			Index: applied.index + 1 + uint64(i), Term: applied.term,
-			Data: command.AppendEntry(nil, command.Entry{Batch: batch}),
-		}))
-	}
-	if c := p.leave(w); c.Index() != applied.index+2 {
-		t.Errorf("it has applied entry %d, and its copy ends at %d", applied.index, c.Index())
-	}
+		push, err := (&command.Command{Op: command.Push, Queue: "q"}).Append(nil)
+		p.must(err)
+		for i, commands := range [][]byte{nil, push, nil} {
+			batch := command.AppendBatch(nil, command.Batch{Session: 1, Number: 1, Commands: commands})
+			p.must(w.group.log.StoreLog(&raft.Log{
+				Index: applied.index + 1 + uint64(i), Term: applied.term,
+				Data: command.AppendEntry(nil, command.Entry{Batch: batch}),
+			}))
+		}
+		if c := p.leave(w); c.Index() != applied.index+2 {
+			t.Errorf("it has applied entry %d, and its copy ends at %d", applied.index, c.Index())
+		}
+	})
 }
 
 func TestHistoryIsBounded(t *testing.T) {

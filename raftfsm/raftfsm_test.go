@@ -57,7 +57,7 @@ func tryStart(t testing.TB, path string) (*node, error) {
 	return startWithClock(t, path, clock.System())
 }
 
-// startWithClock starts a node that takes cluster time from c.
+// startWithClock starts a node whose parts all use the clock c.
 func startWithClock(t testing.TB, path string, c clock.Clock) (*node, error) {
 	t.Helper()
 	log := slog.New(slog.DiscardHandler)
@@ -67,7 +67,7 @@ func startWithClock(t testing.TB, path string, c clock.Clock) (*node, error) {
 		return nil, err
 	}
 	if n.group, err = raftfsm.Open(t.Context(),
-		raftfsm.Config{Dir: n.dir, Clock: clock.System(), Log: log}); err != nil {
+		raftfsm.Config{Dir: n.dir, Clock: c, Log: log}); err != nil {
 		return nil, errors.Join(err, n.dir.Close())
 	}
 	encoded, hash := definitions.Encode()
@@ -78,7 +78,7 @@ func startWithClock(t testing.TB, path string, c clock.Clock) (*node, error) {
 		t.Fatal(err)
 	}
 	n.proposer = proposer.New(proposer.Config{
-		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.leader, Clock: clock.System(),
+		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.leader, Clock: c,
 		Gather: time.Millisecond, Timeout: 10 * time.Second, Log: log,
 	})
 	n.queue = client.New(n.proposer, n.group.FSM)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"pogod/cron"
+	"pogod/internal/bubble"
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/client"
@@ -60,48 +61,50 @@ func slotsOf(t *testing.T, c *client.Client) map[string]map[int64]int {
 func TestEachSlotGivesOneJobWhileLeadersEnd(t *testing.T) {
 	t.Parallel()
 	const schedules, rounds = 50, 4
-	c := newTrio(t)
-	encoded, hash := scheduled(schedules)
-	_, base := definitions.Encode()
-	if err := c.leading().leader.Redefine(t.Context(), encoded, hash, base); err != nil {
-		t.Fatal(err)
-	}
-	for round := range rounds {
-		old := c.leading()
-		c.fires(old, 2)
-		if round%2 == 0 {
-			c.separate(old) // with entries that nobody else has
+	bubble.Test(t, func(t *testing.T) {
+		c := newTrioInBubble(t)
+		encoded, hash := scheduled(schedules)
+		_, base := definitions.Encode()
+		if err := c.leading().leader.Redefine(t.Context(), encoded, hash, base); err != nil {
+			t.Fatal(err)
+		}
+		for round := range rounds {
+			old := c.leading()
+			c.fires(old, 2)
+			if round%2 == 0 {
+				c.separate(old) // with entries that nobody else has
+				c.fires(c.leading(), 2)
+				c.connect(old)
+				continue
+			}
+			c.separate(old)
+			old.shut()
 			c.fires(c.leading(), 2)
-			c.connect(old)
-			continue
+			old.back()
 		}
-		c.separate(old)
-		old.shut()
-		c.fires(c.leading(), 2)
-		old.back()
-	}
-	c.fires(c.leading(), 1)
+		c.fires(c.leading(), 1)
 
-	all := slotsOf(t, c.leading().queue)
-	if len(all) != schedules {
-		t.Errorf("%d schedules fired, not %d", len(all), schedules)
-	}
-	for name, slots := range all {
-		first, last := int64(0), int64(0)
-		for slot, times := range slots {
-			if times != 1 {
-				t.Errorf("schedule %s: the slot %d gave %d jobs", name, slot, times)
-			}
-			if first == 0 || slot < first {
-				first = slot
-			}
-			last = max(last, slot)
+		all := slotsOf(t, c.leading().queue)
+		if len(all) != schedules {
+			t.Errorf("%d schedules fired, not %d", len(all), schedules)
 		}
-		if int64(len(slots)) != last-first+1 {
-			t.Errorf("schedule %s: %d jobs for the %d seconds from %d on", name, len(slots), last-first+1, first)
+		for name, slots := range all {
+			first, last := int64(0), int64(0)
+			for slot, times := range slots {
+				if times != 1 {
+					t.Errorf("schedule %s: the slot %d gave %d jobs", name, slot, times)
+				}
+				if first == 0 || slot < first {
+					first = slot
+				}
+				last = max(last, slot)
+			}
+			if int64(len(slots)) != last-first+1 {
+				t.Errorf("schedule %s: %d jobs for the %d seconds from %d on", name, len(slots), last-first+1, first)
+			}
 		}
-	}
-	c.equal()
+		c.equal()
+	})
 }
 
 // fires waits until all schedules have fired so many times more, as a member shows it.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"pogod/internal/bubble"
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/datadir"
@@ -45,6 +46,7 @@ type member struct {
 	dir       *datadir.Dir
 	transport *raft.InmemTransport
 	clock     clock.Clock
+	compares  bool           // its clock with those of the others
 	clocks    *clocks.Clocks // nil: its own clock is all
 	observer  raftfsm.Observer
 	group     *raftfsm.Group
@@ -57,6 +59,13 @@ type member struct {
 }
 
 func newTrio(t *testing.T) *trio { t.Helper(); return newTrioWith(t, 0, nil) }
+
+// newTrioInBubble is newTrio for a test in a bubble. Separate a member before it is shut: the leader may otherwise wait
+// for it under a mutex, which stops the bubble's time.
+func newTrioInBubble(t *testing.T) *trio {
+	t.Helper()
+	return newTrioWith(t, 0, func(_ int, m *member) { m.clock = bubble.Clock{} })
+}
 
 // newTrioOf is newTrio with other bounds of the log; 0: those of always.
 func newTrioOf(t *testing.T, logBytes int64) *trio { t.Helper(); return newTrioWith(t, logBytes, nil) }
@@ -117,7 +126,7 @@ func (m *member) open(joins bool) {
 		t.Fatal(err)
 	}
 	var all leader.Clocks
-	if _, ok := m.clock.(*clock.Skewed); ok {
+	if m.compares {
 		m.clocks = m.newClocks(log)
 		all = m.clocks
 	}
