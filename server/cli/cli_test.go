@@ -57,6 +57,14 @@ func run(d Deps, args ...string) (code int, stdout, stderr string) {
 	return runOn(screens{}, d, args...)
 }
 
+// runAsInstalled is run with the clock and the time limits that users have.
+func runAsInstalled(d Deps, args ...string) (code int, stdout, stderr string) {
+	var out, errs bytes.Buffer
+	d.Stdout, d.Stderr = &out, &errs
+	code = Execute(d, args)
+	return code, out.String(), errs.String()
+}
+
 // screens says what is a terminal.
 type screens struct{ stdout, stderr bool }
 
@@ -66,6 +74,7 @@ func runOn(on screens, d Deps, args ...string) (code int, stdout, stderr string)
 	d.Stdout, d.Stderr = &out, &errs
 	p := newProgram(d)
 	p.Now = func() time.Time { return noon }
+	p.CompleteWithin = time.Minute // a busy machine may take longer than a shell waits
 	p.IsTerminal = func(w io.Writer) bool { return w == &out && on.stdout || w == &errs && on.stderr }
 	code = p.execute(context.Background(), args)
 	return code, out.String(), errs.String()

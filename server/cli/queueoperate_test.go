@@ -212,8 +212,13 @@ func TestQueueCompletion(t *testing.T) {
 		{"queue peek mail --state |", "completed delayed failed ready reserved"},
 	} {
 		before, typed, _ := strings.Cut(c.args, "|")
+		complete := run
+		if strings.Contains(before, silent) {
+			complete = runAsInstalled
+		}
+
 		begin := time.Now()
-		code, out, errs := run(Deps{},
+		code, out, errs := complete(Deps{},
 			append(append([]string{"__completeNoDesc"}, strings.Fields(before)...), typed)...)
 		if waited := time.Since(begin); waited >= remote.ShortTimeout { // as long as commands wait
 			t.Errorf("%s took %s", c.args, waited)

@@ -239,7 +239,7 @@ func TestWakingAJob(t *testing.T) {
 	for before, want := range map[string]string{"q": id, "q " + id: "paid", "q --unique-key k": ":4"} {
 		args := strings.Fields("__complete queue signal --admin " + n.commands.address + " " + before)
 		_, out, _ := run(Deps{}, append(args, "")...)
-		if !strings.HasPrefix(out, want+"\n") && out != ":4\n" { // nothing is offered if the node is slow
+		if !strings.HasPrefix(out, want+"\n") {
 			t.Errorf("after %q: %q", before, out)
 		}
 	}

@@ -3,7 +3,6 @@ package ask
 import (
 	"context"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -11,10 +10,6 @@ import (
 	"pogod/server/cli/console"
 	"pogod/server/cli/remote"
 )
-
-// completeWithin is how long a shell waits for names. If no node answers in time, nothing is
-// offered.
-const completeWithin = 300 * time.Millisecond
 
 // Arg is a positional argument of a command.
 type Arg struct {
@@ -38,7 +33,7 @@ func (q *Question) completes(what []Arg) cobra.CompletionFunc {
 			return nil, d
 		}
 
-		ctx, cancel := context.WithTimeout(cmd.Context(), completeWithin)
+		ctx, cancel := context.WithTimeout(cmd.Context(), q.CompleteWithin)
 		defer cancel()
 		for _, list := range what[len(args)].Offers {
 			for _, name := range list(ctx, t, args) {

@@ -31,6 +31,9 @@ type Console struct {
 	Now        func() time.Time
 	Tick       func() (ticks <-chan time.Time, stop func()) // each second
 	IsTerminal func(io.Writer) bool
+
+	// CompleteWithin is how long a shell waits for names. If no node answers in time, nothing is offered.
+	CompleteWithin time.Duration
 }
 
 // New returns a console with the system's clock. A stream that is nil is that of the process.
@@ -43,6 +46,8 @@ func New(version string, stdin io.Reader, stdout, stderr io.Writer) *Console {
 		Now:        time.Now,
 		Tick:       eachSecond,
 		IsTerminal: isTerminal,
+
+		CompleteWithin: 300 * time.Millisecond,
 	}
 }
 
