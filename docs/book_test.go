@@ -84,6 +84,9 @@ func TestSourcesNamePagesThatExist(t *testing.T) {
 		if strings.HasPrefix(name, "docs/") || strings.HasPrefix(name, "cluster_test/testdata/") {
 			continue
 		}
+		if !strings.Contains(text, "docs/") { // much quicker than the expression
+			continue
+		}
 
 		for _, page := range firstGroups(`\b(docs/[\w./-]+\.md)\b`, text) {
 			named++

@@ -78,12 +78,15 @@ func TestAppendRefusesWhatDecodeRefuses(t *testing.T) {
 			t.Errorf("%s was written: %x %v", name, b, err)
 		}
 	}
-	for op := range fieldsOf {
-		for tag := range uint64(64) {
-			c := Command{Op: op}
-			if setField(&c, tag); reflect.DeepEqual(c, Command{Op: op}) {
-				continue
-			}
+	for tag := range uint64(64) {
+		var c Command
+		setField(&c, tag)
+		if reflect.DeepEqual(c, Command{}) {
+			continue
+		}
+
+		for op := range fieldsOf {
+			c.Op = op
 			_, err := c.Append(nil)
 			if allowed := fieldsOf[op]&(1<<tag) != 0; allowed != (err == nil) {
 				t.Errorf("field %d of %s: %v", tag, opNames[op], err)
