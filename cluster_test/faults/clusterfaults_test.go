@@ -136,7 +136,8 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	if line, err := s.l.Ask("stop", nil); err != nil || line != "stopped" {
 		c.T.Fatal(line, err)
 	}
-	found := slices.Concat(options.finish(), s.fills.finish(), s.found)
+	options.stop()
+	found := slices.Concat(s.fills.finish(), s.found)
 	if s.keys != nil {
 		found = append(found, s.keys.finish()...)
 	}
@@ -159,6 +160,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	if s.pages != nil {
 		found = slices.Concat(found, s.hub.finish(), s.pages.finish())
 	}
+
+	// It drains by calls that do not wait. On a busy machine, those give up while the other loads still run.
+	found = append(found, options.finish()...)
 	if err := s.awaitFree(c.T.Context()); err != nil {
 		c.T.Fatal(err)
 	}

@@ -240,7 +240,9 @@ func (l *optionLoad) finish() []harness.Violation {
 		l.visit(r, func(k *optionClient) { empty = l.drain(k) })
 		return empty
 	}, func() string {
-		return fmt.Sprint(harness.UniqueStuck, ": no new job gets it, or jobs with options are left")
+		n := l.c.Nodes[0]
+		return fmt.Sprintf("%s: no new job gets it, or jobs with options are left:\n%+v\n%+v",
+			harness.UniqueStuck, n.Figures(harness.QueueUnique), n.Figures(harness.QueueRanked))
 	})
 
 	harness.Until(l.c.T, func() (settled bool) {

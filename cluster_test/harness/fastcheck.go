@@ -185,9 +185,13 @@ func (r *Report) fastRows() (rows [][2]string) {
 }
 
 // AwaitFastWay waits until the record shows each part of the fast way in use. A node reserves ahead only once its jobs
-// have been short for a while, which takes longer on a busy machine.
+// have been short for a while. On a busy machine they never are under the whole load, so the rest of it waits.
 func (l *Loader) AwaitFastWay() {
 	l.t.Helper()
+	if err := l.Tell("hold"); err != nil {
+		l.t.Fatal(err)
+	}
+
 	Eventually(l.t, "the load uses the fast way", func() bool {
 		Pause(l.t.Context(), fastPause/4) // reading the record competes with the load
 		record := ReadFile(l.t, l.record)
@@ -199,6 +203,10 @@ func (l *Loader) AwaitFastWay() {
 		}
 		return h.use.isComplete()
 	})
+
+	if err := l.Tell("resume"); err != nil {
+		l.t.Fatal(err)
+	}
 }
 
 // RequireFastWay fails the test unless each part of the fast way was used.

@@ -50,6 +50,8 @@ const (
 //	loaded        enough calls are outstanding, and a push was accepted since the last cut
 //	light         few payloads are large
 //	heavy         many are
+//	hold          only the producers of the fast way push
+//	resume        all do again
 //	dark          the power is about to be cut: what comes from now on is marked
 //	burst         for BurstFor there is no rate: much is under way
 //	killed n r    node n is dead: "cut calls pushes", when all that was outstanding there ended
@@ -77,6 +79,7 @@ type load struct {
 	next     time.Time // when the next push is due, with a rate
 	burst    time.Time // end of the last burst
 	dark     bool      // from dark to killed
+	isHeld   bool      // from hold to resume
 
 	fastBacklog map[string]int // by queue, since the last cut
 }
@@ -160,6 +163,12 @@ func (l *load) obey(stop, finish func(), producers, consumers *sync.WaitGroup) e
 			if l.large = largeLight; command == "heavy" {
 				l.large = largeHeavy
 			}
+			l.mu.Unlock()
+			fmt.Println(command)
+		case "hold", "resume":
+			l.mu.Lock()
+			l.isHeld = command == "hold"
+			l.cond.Broadcast()
 			l.mu.Unlock()
 			fmt.Println(command)
 		case "dark":
@@ -365,8 +374,8 @@ func (l *load) due() bool {
 // it is time to stop.
 func (l *load) push(c *client, r *rand.Rand, answers *ahead) bool {
 	l.await(func() bool {
-		return l.backlog < maxBacklog && (l.large == largeLight || l.backlog < maxBacklogHeavy) ||
-			l.pushing.Err() != nil
+		hasRoom := l.backlog < maxBacklog && (l.large == largeLight || l.backlog < maxBacklogHeavy)
+		return hasRoom && !l.isHeld || l.pushing.Err() != nil
 	})
 	if l.pushing.Err() != nil || !l.due() {
 		return false

@@ -237,13 +237,13 @@ func (tr *Trial) round(t *testing.T, n *Node, l *Loader, r *rand.Rand, round int
 		return fmt.Errorf("%w: %w", errRefused, err)
 	}
 	seen.check(n)
+	if n.FastWay && round == 1 {
+		l.AwaitFastWay()
+	}
 	for _, command := range []string{weight, "loaded"} {
 		if line, err := l.Ask(command, n); err != nil || line != command {
 			return errors.Join(err, errors.New(line))
 		}
-	}
-	if n.FastWay && round == 1 {
-		l.AwaitFastWay()
 	}
 	Pause(t.Context(), time.Duration(r.IntN(most))*time.Millisecond)
 	select {
