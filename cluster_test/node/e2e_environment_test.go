@@ -14,11 +14,12 @@ import (
 )
 
 // seenVariables prints pogod's variables as getenv() has them, and then as $_SERVER does. Frameworks read both.
+// It leaves out the two that the node sets itself.
 const seenVariables = `<?php
 foreach ([getenv(), $_SERVER] as $variables) {
     ksort($variables);
     echo '(';
-    foreach (preg_grep('/^POGOD_(?!SOCKET$)/', array_keys($variables)) as $name) {
+    foreach (preg_grep('/^POGOD_(?!SOCKET$|RUN_ADMIN$)/', array_keys($variables)) as $name) {
         echo "$name=$variables[$name];";
     }
     echo ')';

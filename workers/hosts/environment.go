@@ -23,7 +23,10 @@ var PackageSettings = []string{
 // PackageSettings. The others may hold the node's secrets, or lead the child to another node.
 func Environment() []string {
 	return slices.DeleteFunc(os.Environ(), func(variable string) bool {
-		name, _, _ := strings.Cut(variable, "=")
-		return strings.HasPrefix(name, "POGOD_") && !slices.Contains(PackageSettings, name)
+		name, value, _ := strings.Cut(variable, "=")
+		if slices.Contains(PackageSettings, name) {
+			return value == "" // it counts as not set, and so must not hide a value in .env
+		}
+		return strings.HasPrefix(name, "POGOD_")
 	})
 }
