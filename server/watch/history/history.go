@@ -14,9 +14,6 @@ const (
 	promoteEvery = 10 * time.Second
 	fadeEvery    = time.Hour
 	maxMarks     = 500 // the oldest are dropped
-
-	// startTolerance is how far two estimates of cluster time may differ only because entries take time to apply.
-	startTolerance = time.Second
 )
 
 // Mark is something that happened to this node.
@@ -44,10 +41,10 @@ type History struct {
 	rings        [len(ranges)]ring
 	roster       *roster
 	marks        []Mark
-	markedAt     int64         // when this process made the last mark, in unix milliseconds
-	markedBefore int64         // and the one before it; 0: there was none
-	markedBoot   time.Duration // when it made the last mark, by Boot
-	startUnsure  bool          // the last mark is a Start, and the node has not been up to date since
+	markedAt     int64      // when this process made the last mark, in unix milliseconds
+	markedBefore int64      // and the one before it; 0: there was none
+	early        *earlyMark // the last mark, if it is still to be dated again
+	wasUpToDate  bool       // at some time since the start
 	hosts        map[string]*hostPeaks
 	lastTime     int64         // the last cluster time that an entry had, unix milliseconds; 0: there was none
 	timedAt      time.Duration // when that was, by Boot
@@ -76,6 +73,9 @@ func (h *History) Collect() {
 	h.kept.Lock()
 	defer h.kept.Unlock()
 	h.collect(func() {})
+	if h.early != nil {
+		h.early.boot = h.clock.Boot()
+	}
 }
 
 // Sample is Collect for a node whose state is up to date. The present then is no hole, even if nothing happens. Call
@@ -93,7 +93,7 @@ func (h *History) Sample(backlogs []queue.Backlog) {
 			h.places[ofQueue].find(s)
 		}
 	})
-	h.correctStart()
+	h.noteUpToDate()
 
 	waiting := map[uint64]uint64{}
 	for _, b := range backlogs {
@@ -197,26 +197,12 @@ func (h *History) Mark(kind string) {
 
 	h.markedBefore = h.markedAt
 	h.markedAt = max(h.clusterTime(), h.lastTime+1)
-	h.markedBoot = h.clock.Boot()
-	h.startUnsure = kind == Start
+	if !h.wasUpToDate {
+		h.early = &earlyMark{boot: h.clock.Boot(), notBefore: h.lastTime + 1}
+	}
 
 	h.marks = append(h.marks, Mark{h.markedAt / 1000, kind})
 	h.marks = slices.Delete(h.marks, 0, max(len(h.marks)-maxMarks, 0))
-}
-
-// correctStart dates the Start again when the node is first up to date. Until then the node knows only its own clock,
-// or entries from the time when it was down. kept is held.
-func (h *History) correctStart() {
-	if !h.startUnsure {
-		return
-	}
-	h.startUnsure = false
-
-	startedAt := time.UnixMilli(h.clusterTime()).Add(h.markedBoot - h.clock.Boot())
-	if startedAt.Sub(time.UnixMilli(h.markedAt)).Abs() > startTolerance {
-		h.markedAt = startedAt.UnixMilli()
-		h.marks[len(h.marks)-1].At = startedAt.Unix()
-	}
 }
 
 // LastReload returns the cluster time of the last Start or Reload: this node has run its present code since then.

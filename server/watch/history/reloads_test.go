@@ -86,3 +86,34 @@ func TestAStartIsDatedAgainWhenTheNodeHasCaughtUp(t *testing.T) {
 		}
 	}
 }
+
+func TestAStartIsNotDatedBeforeAnOutage(t *testing.T) {
+	t.Parallel()
+	n := newNode()
+	n.Mark(Start)
+	n.clock.Advance(time.Hour)
+	n.Collect()
+
+	n.ahead = -time.Hour // cluster time has stood still
+	n.jobs(1, "mail", "Send")
+	n.Sample(nil)
+	if got := n.LastReload(); !got.Equal(noon) {
+		t.Errorf("a start at %s is dated %s", noon, got)
+	}
+}
+
+func TestAReloadIsDatedAgainWhenTheNodeHasCaughtUp(t *testing.T) {
+	t.Parallel()
+	n := newNode()
+	n.Mark(Start)
+	n.ahead = -time.Hour
+	n.jobs(1, "mail", "Send")
+	n.Mark(Reload)
+
+	n.ahead = 0
+	n.jobs(1, "mail", "Send")
+	n.Sample(nil)
+	if got := n.LastReload(); !got.Equal(noon) {
+		t.Errorf("a reload at %s is dated %s", noon, got)
+	}
+}
