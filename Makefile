@@ -135,7 +135,7 @@ test-node: build setup-tests ## one node from outside: its commands, pages, work
 	$(GO_PHP) test $(ONCE) -parallel 4 $$($(GO_PHP) list ./cluster_test/... | grep -Ev '/(smoke|faults)$$')
 
 .PHONY: test-extension
-test-extension: ## the C extension under valgrind and under thousands of interrupts, and the order of its files
+test-extension: setup-tests ## the C extension under valgrind and under thousands of interrupts, and the order of its files
 	$(TAGGED) extension $(ONCE)
 
 .PHONY: test-faults
@@ -199,7 +199,7 @@ test-site: site setup-tests ## the links and the search of the manual's website,
 	$(TAGGED) site $(ONCE) -site "$(CURDIR)/dist/site"
 
 .PHONY: test-benchmarks
-test-benchmarks: build setup-tests ## each benchmark in each of its ways, for a moment
+test-benchmarks: build setup-tests ## each benchmark script in each of its ways, for a moment
 	scripts/test-benchmarks.sh
 
 # raftfsm takes longest, so it begins first. Many tests wait, so more packages run at once than there are cores.

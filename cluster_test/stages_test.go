@@ -2,7 +2,6 @@
 package cluster_test
 
 import (
-	"encoding/json"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -13,7 +12,9 @@ import (
 )
 
 var (
-	buildLine = regexp.MustCompile(`(?m)^//go:build (.+)`)
+	buildLine     = regexp.MustCompile(`(?m)^//go:build (.+)`)
+	taggedRun     = regexp.MustCompile(`test-tag\.sh --php (\w+)`)
+	foreignFolder = regexp.MustCompile(`^(\..+|_artifacts|bin|dist|node_modules)$`)
 
 	// builtWithPHP matches the files of the packages that stages build with the tag php.
 	builtWithPHP = regexp.MustCompile(`^cluster_test/|^phpext/[^/]+$`)
@@ -21,22 +22,20 @@ var (
 
 // A test whose tags no stage sets would never run, and nothing else would say so.
 func TestAStageRunsEachTaggedTest(t *testing.T) {
-	listed, err := exec.CommandContext(t.Context(), "../.ci/run", "--list").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	var stages []string
-	if err := json.Unmarshal(listed, &stages); err != nil {
-		t.Fatal(err)
-	}
-
+	ofStages := tagsOfStages(t)
 	checkout := os.DirFS("..")
-	err = fs.WalkDir(checkout, ".", func(path string, _ fs.DirEntry, err error) error {
-		if err != nil || !strings.HasSuffix(path, "_test.go") || strings.Contains(path, "node_modules") {
+	err := fs.WalkDir(checkout, ".", func(path string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
 			return err
+		case entry.IsDir() && foreignFolder.MatchString(entry.Name()) && path != ".":
+			return fs.SkipDir
+		case !strings.HasSuffix(path, "_test.go"):
+			return nil
 		}
+
 		source, err := fs.ReadFile(checkout, path)
-		if line := buildLine.FindSubmatch(source); line != nil && !hasStage(path, string(line[1]), stages) {
+		if line := buildLine.FindSubmatch(source); line != nil && !hasStage(path, string(line[1]), ofStages) {
 			t.Errorf("no stage of .ci/run runs %s, which has %q: see CONTRIBUTING.md", path, line[0])
 		}
 		return err
@@ -46,12 +45,28 @@ func TestAStageRunsEachTaggedTest(t *testing.T) {
 	}
 }
 
-func hasStage(path, tags string, stages []string) bool {
+// tagsOfStages returns the tags whose tests the stages of .ci/run ask for.
+func tagsOfStages(t *testing.T) (tags []string) {
+	t.Helper()
+	dryRun := exec.CommandContext(t.Context(), "sh", "-c", `make --dry-run $(.ci/run --list | tr '[",]' ' ')`)
+	dryRun.Dir = ".."
+	commands, err := dryRun.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v\n%s", err, commands)
+	}
+
+	for _, call := range taggedRun.FindAllSubmatch(commands, -1) {
+		tags = append(tags, string(call[1]))
+	}
+	return tags
+}
+
+func hasStage(path, tags string, ofStages []string) bool {
 	switch tags {
 	case "php":
 		return builtWithPHP.MatchString(path)
 	case "!race":
 		return true
 	}
-	return slices.Contains(stages, "test-"+strings.TrimPrefix(tags, "php && "))
+	return slices.Contains(ofStages, strings.TrimPrefix(tags, "php && "))
 }

@@ -65,7 +65,6 @@ if [ "$php" = yes ]; then
 	release+=-php$("$config" --version)-$("$config" --includes | sha256sum | cut -c 1-8)
 fi
 
-# Go's cache knows a package by its path. So both builds of a release are made in one place, and share most packages.
 work=$cache/release-$version.new
 if [ ! -d "$release" ]; then
 	mkdir -p "$cache"
