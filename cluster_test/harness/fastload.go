@@ -75,7 +75,7 @@ func (l *load) produceMany(conn, node int, queue string, r *rand.Rand) {
 func (l *load) manyDue(queue string) bool {
 	for since := time.Now(); Pause(l.pushing, fastBurstPause); {
 		l.mu.Lock()
-		due := l.spec.Rate == 0 || time.Now().Before(l.burst) || time.Since(since) >= fastPause
+		due := l.spec.Rate == 0 || l.isHeld || time.Now().Before(l.burst) || time.Since(since) >= fastPause
 		room := l.fastBacklog[queue] < maxFastBacklog
 		l.mu.Unlock()
 		if due && room {

@@ -50,7 +50,7 @@ const (
 //	loaded        enough calls are outstanding, and a push was accepted since the last cut
 //	light         few payloads are large
 //	heavy         many are
-//	hold          only the producers of the fast way push
+//	hold          only the producers of the fast way push, and they do so without a rate
 //	resume        all do again
 //	dark          the power is about to be cut: what comes from now on is marked
 //	burst         for BurstFor there is no rate: much is under way
