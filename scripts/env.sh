@@ -53,7 +53,7 @@ fi
 PATH=$("$here/go.sh"):$PATH
 GOFLAGS="$(go env GOFLAGS) -tags=$tags${POGOD_TAGS:+,$POGOD_TAGS}"
 [ -n "${POGOD_DEBUGGER:-}" ] || GOFLAGS+=" -trimpath -gcflags=all=-dwarf=false -ldflags=-w"
-GOFLAGS+=" '-toolexec=env GOGC=400'" # the compiler is faster with more memory; tests and nodes keep theirs
+GOFLAGS+=$(printf " '%s'" "-toolexec=env GOGC=400") # the compiler is faster with more memory; tests keep their GOGC
 CGO_ENABLED=${CGO_ENABLED:-0}
 RAPID_SEED=${RAPID_SEED:-1} # the property tests have the same cases in each run; 0 asks for new ones
 export PATH GOFLAGS CGO_ENABLED RAPID_SEED
