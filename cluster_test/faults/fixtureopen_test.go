@@ -32,6 +32,7 @@ func TestFixturesOpen(t *testing.T) {
 		}
 	}
 
+	harness.Build(t, "seeded") // first, so that this time does not pass on the clocks of a fixture
 	for _, dir := range releases {
 		run := func(name, account string, test func(*opening)) {
 			t.Run(filepath.Base(dir)+"/"+name, func(t *testing.T) {
@@ -40,6 +41,7 @@ func TestFixturesOpen(t *testing.T) {
 				if err := json.Unmarshal(text, &o.account); err != nil {
 					t.Fatal(err)
 				}
+				o.skew = time.Until(o.At.Add(time.Minute))
 				test(o)
 				o.check()
 			})
@@ -59,6 +61,9 @@ type opening struct {
 	harness.Cluster
 	account
 	dir, name string
+
+	// skew is the same for all nodes. Otherwise cluster time could leap when the last one starts, and holds would move.
+	skew time.Duration
 }
 
 // files leaves out a single node's record of which jobs have begun. That counts only until its machine boots again, so
@@ -74,7 +79,7 @@ func (o *opening) files(name string) fixtureFiles {
 func (o *opening) newNode() *harness.Node {
 	n := harness.NewNode(o.T, harness.Build(o.T, "seeded"), "")
 	n.Env = []string{harness.SkewEnv + "=" + n.SkewFile(), bugEnv + "=" + os.Getenv(bugEnv)}
-	n.Skew(time.Until(o.At.Add(time.Minute)))
+	n.Skew(o.skew)
 	o.Nodes = append(o.Nodes, n)
 	return n
 }
@@ -219,8 +224,9 @@ func (o *opening) queuesByTime(want listings) (now, later []fields) {
 func (o *opening) passDelay() {
 	due := o.At.Add(storyDelay + time.Second)
 	setClocks := func() {
+		o.skew = time.Until(due.Add(time.Minute))
 		for _, n := range o.Nodes {
-			n.Skew(time.Until(due.Add(time.Minute)))
+			n.Skew(o.skew)
 		}
 	}
 	if o.Later == nil {
