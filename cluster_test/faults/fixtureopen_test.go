@@ -36,6 +36,7 @@ func TestFixturesOpen(t *testing.T) {
 	for _, dir := range releases {
 		run := func(name, account string, test func(*opening)) {
 			t.Run(filepath.Base(dir)+"/"+name, func(t *testing.T) {
+				t.Parallel()
 				o := &opening{Cluster: harness.Cluster{T: t}, dir: dir, name: name}
 				text := harness.ReadFile(t, filepath.Join(dir, account+".json"))
 				if err := json.Unmarshal(text, &o.account); err != nil {
