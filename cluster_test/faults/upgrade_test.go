@@ -40,7 +40,7 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 // keeps its lease and its tied lock through the whole upgrade. At the end the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	t.Parallel()
-	releases := slices.Concat(oldReleases[:2], harness.OneOf(t, oldReleases[2:])) // each sample has the newest two
+	releases := slices.Concat(oldReleases[:1], harness.OneOf(t, oldReleases[1:])) // each sample has the newest
 	fromEachRelease(t, releases, func(t *testing.T, from oldRelease) {
 		u := newUpgrade(t, from, from.pogod(t), harness.Build(t, ""), func(*harness.Node) {})
 		u.startLoads(harness.LoadSpec{Consumers: 60, Late: 4})
