@@ -1,4 +1,4 @@
-# golangci-lint v2. `make lint` runs it twice: without build tags, and with those of the build with PHP.
+# golangci-lint v2. `make lint` runs it with the build tags of PHP and of all stages.
 version: "2"
 
 run:

@@ -279,7 +279,7 @@ setup-lint:
 	scripts/linters.sh
 
 .PHONY: lint
-lint: ## check Go code, with and without PHP, PHP code, JavaScript, shell scripts and workflows
+lint: ## check Go code, PHP code, JavaScript, shell scripts and workflows
 	scripts/lint.sh
 
 .PHONY: fmt

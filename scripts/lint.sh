@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks shell scripts, workflows, PHP, JavaScript and Go. Go is checked as it is built without PHP, and with it.
+# Checks shell scripts, workflows, PHP, JavaScript and Go.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/.."
@@ -12,11 +12,10 @@ actionlint=$("$here/tool.sh" actionlint)
 "$here/lint-php.sh"
 "$here/dashboard.sh" lint
 
-# The tests of all stages are checked together.
-POGOD_TAGS=$(.ci/run --list | grep -oP '"test-\K\w+' | grep -vx race | paste -sd ,)
-export POGOD_TAGS
+# The build with PHP and with the tags of all stages has every file of the other builds.
 golangci_lint=$("$here/tool.sh" golangci-lint)
-status=0
-"$here/env.sh" "$golangci_lint" run ./... || status=$?
-"$here/env.sh" --php "$golangci_lint" run ./... || status=$?
-exit "$status"
+tags=$(.ci/run --list | grep -oP '"test-\K\w+' | grep -vx race | paste -sd ,)
+POGOD_TAGS=$tags "$here/env.sh" --php "$golangci_lint" run ./...
+
+# The stages build these tests with PHP. The manual also runs some without it.
+"$here/env.sh" go list -test -export ./cluster_test/... >/dev/null
