@@ -36,6 +36,8 @@ UNITS        = $$($(GO) list ./... | grep -v /cluster_test)
 RACED        = $$(printf '%s\n' $(UNITS) | grep -Evx 'pogod/(queue|docs|compatibility)')
 # The first example needs no extension of PHP. Any other application may.
 FOR_APP     := $(if $(filter examples/hello,$(APP)),programs,build)
+# Not every shell expands the ~ of APP=~/shop.
+APP_DIR     := $(patsubst ~/%,$(HOME)/%,$(APP))
 
 .PHONY: help
 help: ## list the targets
@@ -45,16 +47,21 @@ help: ## list the targets
 ##@ Use
 
 .PHONY: run
-run: $(FOR_APP) ## install what is needed, build, and serve an example application (APP=examples/chat)
-	exec bin/pogod serve --app $(APP) $(if $(wildcard $(APP)/pogod.toml),--config $(APP)/pogod.toml)
+run: find-app $(FOR_APP) ## install what is needed, build, and serve an example application (APP=directory for another)
+	[ ! -e "$(APP_DIR)/pogod.toml" ] || config=(--config "$(APP_DIR)/pogod.toml"); \
+		exec bin/pogod serve --app "$(APP_DIR)" "$${config[@]}"
+
+.PHONY: find-app
+find-app:
+	test -d "$(APP_DIR)" || { echo "APP names $(APP_DIR), which is no directory" >&2; exit 2; }
 
 .PHONY: demo
 demo: build ## a shop under a light load, to see the dashboard (PORT=8080 and the next two; DATA=directory to keep)
 	exec scripts/demo.sh "$(PORT)" "$(DATA)"
 
 .PHONY: cluster
-cluster: $(FOR_APP) ## three nodes on loopback, each with the example application; data in .cluster/ (APP=directory)
-	exec scripts/cluster.sh $(APP)
+cluster: find-app $(FOR_APP) ## three nodes on loopback, each with the example; data in .cluster/ (APP=directory)
+	exec scripts/cluster.sh "$(APP_DIR)"
 
 .PHONY: build
 build: ## bin/pogod, the PHP host beside it, and what the php command line loads
@@ -104,7 +111,7 @@ test-quick:
 	$(GO) test -count=1 ./cluster_test ./cluster_test/controls ./cluster_test/harness
 
 .PHONY: test
-test: programs ## install what is needed, build, and see that pogod works; .ci/run has all other tests
+test: programs ## install what is needed, build, and see that pogod works; .ci/run tests much more
 	echo "Testing. This takes a few minutes."
 	$(GO_PHP) test $(ONCE) ./cluster_test/smoke ./phpext ./queue ./cron ./kv ./vault
 	echo "Passed: the state machines, the PHP functions, one node, three nodes and a kill."
@@ -245,6 +252,8 @@ test-cluster: build setup-tests ## a cluster under faults (SEED=1 FOR=600 KILLS=
 	POGOD_SEED=$(SEED) POGOD_ROLLS=$(ROLLS) \
 		$(GO) test ./cluster_test/faults -run 'TestClusterRollingRestart' -count=1 -timeout 60m -v
 
+##@ Maintain
+
 .PHONY: pin
 pin: ## add new names and stored fields to the lists in compatibility/; never removes a line
 	UPDATE_GOLDEN=1 $(GO_PHP) test -count=1 -run Pinned $$(find . -name pinned_test.go -printf '%h\n')
@@ -289,6 +298,8 @@ fmt: ## format Go code
 .PHONY: vuln
 vuln: ## look for known vulnerabilities (asks a database on the network)
 	scripts/env.sh --php "$$(scripts/tool.sh govulncheck)" ./...
+
+##@ Measure
 
 .PHONY: bench
 bench: ## run benchmarks six times and summarize them (BENCH=regexp); keeps bin/bench-VERSION.txt to compare

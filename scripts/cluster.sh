@@ -93,8 +93,8 @@ for i in 2 3; do
 done
 for i in 1 2 3; do
 	leader "$i"
-	printf 'node %d  page http://127.0.0.1:%d  status http://127.0.0.1:%d/status  log %s\n' \
-		"$i" $((7980 + 100 * i)) $((7982 + 100 * i)) "${base#"$PWD"/}/$i/log"
+	printf 'node %d  page http://127.0.0.1:%d  status http://127.0.0.1:%d/status  pid %d  log %s\n' \
+		"$i" $((7980 + 100 * i)) $((7982 + 100 * i)) "${pids[i - 1]}" "${base#"$PWD"/}/$i/log"
 done
 printf 'who leads: bin/pogod cluster members --config .cluster/1/pogod.toml; end them with Ctrl-C\n'
 wait
