@@ -32,9 +32,9 @@ func TestEachVariableOfThePackagesIsPassedOnOrWithheld(t *testing.T) {
 
 func TestTheManualNamesWhatIsPassedOn(t *testing.T) {
 	t.Parallel()
-	sentence := declaredIn(t, "docs/configuration.md", `settings of the PHP packages:([^.]+)\.`)
+	table := declaredIn(t, "docs/configuration.md", `\| Variable \| Sets \|\n((?:\|.*\n)+)`)
 
-	if named := variableName.FindAllString(sentence, -1); !slices.Equal(named, hosts.PackageSettings) {
+	if named := variableName.FindAllString(table, -1); !slices.Equal(named, hosts.PackageSettings) {
 		t.Errorf("docs/configuration.md names %v, but the node passes on %v", named, hosts.PackageSettings)
 	}
 }
