@@ -225,12 +225,12 @@ compile-race:
 	CGO_ENABLED=1 $(GO) list -race -test -export $(RACED) >/dev/null
 
 # What .ci/run does in the background. Nothing here may have a deadline, install a package or replace bin/pogod.
-.PHONY: prebuild untimed
+.PHONY: background prebuild
+background:
+	scripts/stages.sh prebuild compile-race lint
+
 prebuild:
 	scripts/prebuild.sh
-
-untimed:
-	scripts/stages.sh compile-race lint
 
 .PHONY: test-asan
 test-asan: ## the tests of the C extension under AddressSanitizer
@@ -286,6 +286,7 @@ fuzz: ## every fuzz target for 30 s each (FUZZTIME=30s)
 .PHONY: setup-lint
 setup-lint:
 	scripts/linters.sh
+	scripts/dashboard.sh install
 
 .PHONY: lint
 lint: ## check Go code, PHP code, JavaScript, shell scripts and workflows
