@@ -198,7 +198,7 @@ func (h *History) Mark(kind string) {
 	h.markedBefore = h.markedAt
 	h.markedAt = max(h.clusterTime(), h.lastTime+1)
 	if !h.wasUpToDate {
-		h.early = &earlyMark{boot: h.clock.Boot(), notBefore: h.lastTime + 1}
+		h.noteEarlyMark()
 	}
 
 	h.marks = append(h.marks, Mark{h.markedAt / 1000, kind})

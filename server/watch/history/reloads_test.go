@@ -105,9 +105,9 @@ func TestAStartIsNotDatedBeforeAnOutage(t *testing.T) {
 func TestAReloadIsDatedAgainWhenTheNodeHasCaughtUp(t *testing.T) {
 	t.Parallel()
 	n := newNode()
-	n.Mark(Start)
 	n.ahead = -time.Hour
 	n.jobs(1, "mail", "Send")
+	n.Mark(Start)
 	n.Mark(Reload)
 
 	n.ahead = 0
@@ -115,5 +115,8 @@ func TestAReloadIsDatedAgainWhenTheNodeHasCaughtUp(t *testing.T) {
 	n.Sample(nil)
 	if got := n.LastReload(); !got.Equal(noon) {
 		t.Errorf("a reload at %s is dated %s", noon, got)
+	}
+	if got, _ := n.PreviousReload(); !got.Equal(noon) || n.marks[0].At != noon.Unix() {
+		t.Errorf("the start before it is dated %s, with the marks %v", got, n.marks)
 	}
 }
