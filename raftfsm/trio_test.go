@@ -179,6 +179,7 @@ func (c *trio) close() {
 	cancel()
 	for _, m := range c.members {
 		_ = m.proposer.Close(over) // what is under way is of no interest
+		c.separate(m)
 	}
 	for _, m := range c.members {
 		m.leader.Close()

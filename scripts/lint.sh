@@ -12,7 +12,7 @@ actionlint=$("$here/tool.sh" actionlint)
 "$here/lint-php.sh"
 "$here/dashboard.sh" lint
 
-# The build with PHP and with the tags of all stages has every file of the other builds.
+# The build with PHP and with the tags of all stages has every file of the build without them.
 golangci_lint=$("$here/tool.sh" golangci-lint)
 tags=$(.ci/run --list | grep -oP '"test-\K\w+' | grep -vx race | paste -sd ,)
 POGOD_TAGS=$tags "$here/env.sh" --php "$golangci_lint" run ./...

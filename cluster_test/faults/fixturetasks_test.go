@@ -101,6 +101,7 @@ func (o *opening) taskEndedAs(task, outcome string) fields {
 }
 
 // hasTasks compares a node's tasks with the account. The run in the background has ended with its node.
+// The outage excuses a task for only about two more minutes after the fixture is opened.
 func (o *opening) hasTasks(n *harness.Node) {
 	if o.Tasks == nil {
 		return
