@@ -7,9 +7,10 @@ namespace Pogod;
 use Pogod\Http\Api;
 use Pogod\Http\Setting;
 use Pogod\Node\Gateway;
-use Pogod\Pushes\Block;
 use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\Push;
+use Pogod\Scopes\BlockScope;
+use Pogod\Scopes\Scopes;
 use SensitiveParameter;
 use ValueError;
 
@@ -66,7 +67,7 @@ final class Client
         // A script may have required this file without an autoloader.
         class_exists(Gateway::class) || require_once __DIR__ . '/autoload.php';
 
-        $this->node = new Gateway(static fn (): Api => new Api(
+        $this->node = new Gateway(new Api(
             Setting::of($url, 'POGOD_URL'),
             $tokenFile && !$token ? null : Setting::of($token, 'POGOD_TOKEN'),
             Setting::of($tokenFile, 'POGOD_TOKEN_FILE'),
@@ -89,13 +90,9 @@ final class Client
      */
     public function push(string $queue, string $payload, array $options = []): string
     {
-        if (!Block::isOpen()) {
-            return $this->node->call('queue_push_with', $queue, $payload, $options);
-        }
+        $held = Scopes::holder()?->hold(new NodeSender($this->node), new Push($queue, $payload, $options));
 
-        Block::hold(NodeSender::of($this->node), new Push($queue, $payload, $options));
-
-        return '{"ok":true,"id":"","collected":true,"code":1}';
+        return ($held ?? $this->node->push($queue, $payload, $options))->json();
     }
 
     /**
@@ -114,7 +111,7 @@ final class Client
      */
     public function together(callable $work): mixed
     {
-        return Block::run($work);
+        return BlockScope::run($work);
     }
 
     /**
@@ -124,9 +121,9 @@ final class Client
      */
     public function pushEach(array $pushes): string
     {
-        Block::flush();
+        Scopes::flush();
 
-        return $this->node->call('queue_push_each', $pushes);
+        return (Scopes::step()?->holdEach($pushes) ?? $this->node->pushEach($pushes))->json();
     }
 
     /**
@@ -136,7 +133,7 @@ final class Client
      */
     public function outbox(string $call, array $arguments): string
     {
-        return $this->node->call('outbox', $call, $arguments, min($this->timeout, self::LONGEST_OUTBOX_CALL));
+        return $this->node->outbox($call, $arguments, min($this->timeout, self::LONGEST_OUTBOX_CALL))->json();
     }
 
     /**
@@ -147,91 +144,90 @@ final class Client
      */
     public function pushMany(string $queue, array $payloads, array $options = []): string
     {
-        Block::flush();
+        Scopes::flush();
+        $held = Scopes::step()?->holdMany($queue, $payloads, $options);
 
-        return $this->node->call('queue_push_many', $queue, $payloads, $options);
+        return ($held ?? $this->node->pushMany($queue, $payloads, $options))->json();
     }
 
     /** Stands for `pogo_queue_status`. */
     public function status(?string $queue = null): string
     {
-        return $this->node->call('queue_status', $queue);
+        return $this->node->status($queue)->json();
     }
 
     /** Stands for `pogo_queue_list`. */
     public function list(string $queue, string $state, int $limit = 100, string $cursor = ''): string
     {
-        return $this->node->call('queue_list', $queue, $state, $limit, $cursor);
+        return $this->node->list($queue, $state, $limit, $cursor)->json();
     }
 
     /** Stands for `pogo_queue_failed`. */
     public function failed(string $queue, int $limit = 100): string
     {
-        return $this->node->call('queue_failed', $queue, $limit);
+        return $this->node->failed($queue, $limit)->json();
     }
 
     /** Stands for `pogo_queue_retry_failed`. */
     public function retryFailed(string $queue, string $failedId): string
     {
-        return $this->node->call('queue_retry_failed', $queue, $failedId);
+        return $this->node->retryFailed($queue, $failedId)->json();
     }
 
     /** Stands for `pogo_queue_restart_failed`. */
     public function restartFailed(string $queue, string $failedId): string
     {
-        return $this->node->call('queue_restart_failed', $queue, $failedId);
+        return $this->node->restartFailed($queue, $failedId)->json();
     }
 
     /** Stands for `pogo_queue_signal`. */
     public function signal(string $queue, string $jobId, string $name, string $value = 'true'): string
     {
-        return $this->node->call('queue_signal', $queue, $jobId, $name, $value);
+        return $this->node->signal($queue, $jobId, $name, $value)->json();
     }
 
     /** Stands for `pogo_queue_signal_key`. */
     public function signalKey(string $queue, string $uniqueKey, string $name, string $value = 'true'): string
     {
-        Block::flush();
+        Scopes::flush();
 
-        return $this->node->call('queue_signal_key', $queue, $uniqueKey, $name, $value);
+        return $this->node->signalKey($queue, $uniqueKey, $name, $value)->json();
     }
 
     /** Stands for `pogo_queue_forget_failed`. */
     public function forgetFailed(string $queue, string $failedId): string
     {
-        return $this->node->call('queue_forget_failed', $queue, $failedId);
+        return $this->node->forgetFailed($queue, $failedId)->json();
     }
 
     /** Stands for `pogo_queue_purge_failed`. */
     public function purgeFailed(string $queue): string
     {
-        return $this->node->call('queue_purge_failed', $queue);
+        return $this->node->purgeFailed($queue)->json();
     }
 
     /** Stands for `pogo_queue_delete`. */
     public function delete(string $queue, string $jobId): int
     {
-        return $this->node->call('queue_delete', $queue, $jobId);
+        return $this->node->delete($queue, $jobId);
     }
 
     /** Stands for `pogo_queue_clear`. */
     public function clear(string $queue): string
     {
-        return $this->node->call('queue_clear', $queue);
+        return $this->node->clear($queue)->json();
     }
 
     /** Stands for `pogo_queue_pause`. */
     public function pause(string $queue, float $seconds = 0.0): string
     {
-        return $seconds === 0.0
-            ? $this->node->call('queue_pause', $queue)
-            : $this->node->call('queue_pause', $queue, $seconds);
+        return ($seconds === 0.0 ? $this->node->pause($queue) : $this->node->pauseFor($queue, $seconds))->json();
     }
 
     /** Stands for `pogo_queue_resume`. */
     public function resume(string $queue): string
     {
-        return $this->node->call('queue_resume', $queue);
+        return $this->node->resume($queue)->json();
     }
 
     /**
@@ -244,7 +240,7 @@ final class Client
      */
     public function publish(string $appId, array $channels, string $event, string $data, array $options = []): int
     {
-        return $this->node->call('websocket_publish_with', $appId, $channels, $event, $data, $options);
+        return $this->node->publish($appId, $channels, $event, $data, $options);
     }
 
     /**
@@ -255,73 +251,73 @@ final class Client
      */
     public function lockAcquire(string $name, string $owner, float $seconds = 0.0, array $options = []): string
     {
-        return $this->node->call('lock_acquire', $name, $owner, $seconds, $options);
+        return $this->node->lockAcquire($name, $owner, $seconds, $options)->json();
     }
 
     /** Stands for `pogo_lock_release`. */
     public function lockRelease(string $name, string $owner): string
     {
-        return $this->node->call('lock_release', $name, $owner);
+        return $this->node->lockRelease($name, $owner)->json();
     }
 
     /** Stands for `pogo_lock_force_release`. */
     public function lockForceRelease(string $name): string
     {
-        return $this->node->call('lock_force_release', $name);
+        return $this->node->lockForceRelease($name)->json();
     }
 
     /** Stands for `pogo_lock_refresh`. */
     public function lockRefresh(string $name, string $owner, float $seconds): string
     {
-        return $this->node->call('lock_refresh', $name, $owner, $seconds);
+        return $this->node->lockRefresh($name, $owner, $seconds)->json();
     }
 
     /** Stands for `pogo_lock_get`. */
     public function lockGet(string $name): string
     {
-        return $this->node->call('lock_get', $name);
+        return $this->node->lockGet($name)->json();
     }
 
     /** Stands for `pogo_kv_get`. */
     public function kvGet(string $key): string
     {
-        return $this->node->call('kv_get', $key);
+        return $this->node->kvGet($key)->json();
     }
 
     /** Stands for `pogo_kv_set`. */
     public function kvSet(string $key, string $value, float $seconds = 0.0): string
     {
-        return $this->node->call('kv_set', $key, $value, $seconds);
+        return $this->node->kvSet($key, $value, $seconds)->json();
     }
 
     /** Stands for `pogo_kv_add`. */
     public function kvAdd(string $key, string $value, float $seconds = 0.0): string
     {
-        return $this->node->call('kv_add', $key, $value, $seconds);
+        return $this->node->kvAdd($key, $value, $seconds)->json();
     }
 
     /** Stands for `pogo_kv_increment`. */
     public function kvIncrement(string $key, int $by = 1, float $seconds = 0.0, ?int $limit = null): string
     {
-        return $this->node->call('kv_increment', $key, $by, $seconds, $limit);
+        return $this->node->kvIncrement($key, $by, $seconds, $limit)->json();
     }
 
     /** Stands for `pogo_kv_delete`. */
     public function kvDelete(string $key, ?string $expected = null): string
     {
-        return $this->node->call('kv_delete', $key, $expected);
+        return $this->node->kvDelete($key, $expected)->json();
     }
 
     /** Stands for `pogo_kv_extend`. */
     public function kvExtend(string $key, float $seconds, ?string $expected = null): string
     {
-        return $this->node->call('kv_extend', $key, $seconds, $expected);
+        return $this->node->kvExtend($key, $seconds, $expected)->json();
     }
 
     /** Stands for `pogo_kv_clear`. */
     public function kvClear(string $prefix = ''): string
     {
-        return $this->node->call('kv_clear', $prefix);
+        return $this->node->kvClear($prefix)->json();
     }
 
     /** @internal */

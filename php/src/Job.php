@@ -7,7 +7,9 @@ namespace Pogod;
 use ArrayObject;
 use DateInterval;
 use DateTimeInterface;
-use Pogod\Node\Lease;
+use Pogod\Attempts\Attempt;
+use Pogod\Attempts\Outcome;
+use Pogod\Remote\OpenAttempts;
 use Pogod\Steps\NodeJournal;
 use ValueError;
 
@@ -34,7 +36,7 @@ final readonly class Job
         public string $group = '',
     ) {
         // A script may have required this file without an autoloader.
-        class_exists(Lease::class) || require_once __DIR__ . '/autoload.php';
+        class_exists(Attempt::class) || require_once __DIR__ . '/autoload.php';
 
         $this->marks = new ArrayObject();
     }
@@ -66,27 +68,27 @@ final readonly class Job
     public function postpone(float $seconds = 0.0, string $hold = ''): int
     {
         $this->marks['postponed'] = true;
-        $lease = new Lease($this->queue, $this->id);
+        $answer = $this->attempt()->end(Outcome::postpone($seconds, $hold));
 
-        return $lease->postpone($seconds, $hold) ?? $lease->release((int) ceil($seconds));
+        return $answer->leavesLease() ? $this->release((int) ceil($seconds)) : $answer->code;
     }
 
     /** Puts the job back, as `pogo_queue_release` does, and returns its code. It needs no extension. */
     public function release(int $seconds = 0): int
     {
-        return (new Lease($this->queue, $this->id))->release($seconds);
+        return $this->attempt()->end(Outcome::release($seconds))->code;
     }
 
     /** Gives the job up, as `pogo_queue_fail` does, and returns its code. It needs no extension. */
     public function fail(string $reason = ''): int
     {
-        return (new Lease($this->queue, $this->id))->fail($reason);
+        return $this->attempt()->end(Outcome::fail($reason))->code;
     }
 
     /** Gives the attempt more time, as `pogo_queue_touch` does, and returns its code. It needs no extension. */
     public function touch(int $seconds = 0): int
     {
-        return (new Lease($this->queue, $this->id))->touch($seconds);
+        return $this->attempt()->lease->touch($seconds);
     }
 
     /** Whether postpone() was called, or sleep() or waitFor() has ended the attempt. */
@@ -120,7 +122,7 @@ final readonly class Job
     /** The steps of this delivery, for code that needs nothing else of it. */
     public function steps(): Steps
     {
-        return $this->marks['steps'] ??= new Steps(new NodeJournal(new Lease($this->queue, $this->id)));
+        return $this->marks['steps'] ??= new Steps(new NodeJournal($this->attempt()));
     }
 
     /** A copy for a unit test, such as within Fake::run(). */
@@ -130,5 +132,11 @@ final readonly class Job
         $job->marks['steps'] = $steps;
 
         return $job;
+    }
+
+    /** @internal */
+    public function attempt(): Attempt
+    {
+        return $this->marks['attempt'] ??= OpenAttempts::find($this->queue, $this->id);
     }
 }

@@ -4,10 +4,10 @@ declare(strict_types=1);
 
 namespace Pogod;
 
+use Pogod\Attempts\Outcome;
 use Pogod\Node\Code;
-use Pogod\Node\Extension;
-use Pogod\Node\Lease;
-use Pogod\Remote\Loop;
+use Pogod\Node\Gateway;
+use Pogod\Remote\PlainWorker;
 use Pogod\Steps\Suspended;
 use Throwable;
 
@@ -45,12 +45,12 @@ final class Worker
      */
     public static function run(callable $handler, array|string|null $queues = null): void
     {
-        if (!class_exists(Extension::class)) { // a script may have required this file without an autoloader
+        if (!class_exists(Gateway::class)) { // a script may have required this file without an autoloader
             require_once __DIR__ . '/autoload.php';
         }
 
-        if (!Extension::isLoaded()) {
-            (new Loop((new Client())->node()->poller(), $queues, self::attempt(...)))->run($handler);
+        if (Gateway::isRemote()) {
+            (new PlainWorker((new Client())->node()->poller(), $queues, self::attempt(...)))->run($handler);
 
             return;
         }
@@ -64,7 +64,6 @@ final class Worker
 
     private static function attempt(callable $handler, Job $job): void
     {
-        $lease = new Lease($job->queue, $job->id);
         try {
             $handler($job);
         } catch (Suspended $e) {
@@ -75,16 +74,16 @@ final class Worker
             return;
         } catch (Throwable $e) {
             if ($job->steps()->forbidsRetry($e)) {
-                $lease->fail($e::class . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}");
+                $job->fail($e::class . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}");
             }
 
             throw $e;
         }
-        if ($job->isPostponed()) { // on an older node, an ack would replace a call that got no quorum
+        if ($job->isPostponed()) { // even if the node has refused that, the job is not done
             return;
         }
 
-        $code = $lease->ackSoon();
+        $code = $job->attempt()->end(Outcome::ack(mayLag: true))->code;
         if ($code !== Code::ACCEPTED && $code !== Code::FAILED) { // failed: it was settled, or its time was up
             $name = "job {$job->job} of queue {$job->queue}";
             trigger_error("$name was done, but its ack was answered {$code}: it will run again", E_USER_WARNING);

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel;
 
+use Illuminate\Bus\UniqueLock;
+use Illuminate\Contracts\Cache\Store;
 use Illuminate\Foundation\Bus\PendingDispatch;
 use Illuminate\Queue\Jobs\Job;
 
@@ -39,15 +41,14 @@ final class Caller
         return in_array($class, array_column(self::frames(), 'class'), true);
     }
 
-    /**
-     * The first argument of a method that runs a few calls further up, or null.
-     *
-     * @param class-string $class
-     */
-    public static function argumentOf(string $class, string $method): mixed
+    /** The job whose unique lock is asked for. Null also if a store such as "failover" only passes that call on. */
+    public static function jobToLock(): ?object
     {
-        foreach (debug_backtrace(0, self::NEAR) as $frame) {
-            if ($frame['function'] === $method && ($frame['class'] ?? null) === $class) {
+        foreach (debug_backtrace(DEBUG_BACKTRACE_PROVIDE_OBJECT, self::NEAR) as $frame) {
+            if (($frame['object'] ?? null) instanceof Store) {
+                return null;
+            }
+            if ($frame['function'] === 'acquire' && ($frame['class'] ?? null) === UniqueLock::class) {
                 return $frame['args'][0] ?? null;
             }
         }

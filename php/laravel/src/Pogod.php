@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel;
 
-use Pogod\Pushes\Block;
+use Pogod\Scopes\BlockScope;
 
 /** What Laravel's queue has no method for. */
 final class Pogod
@@ -23,6 +23,6 @@ final class Pogod
      */
     public static function together(callable $work): mixed
     {
-        return Block::run($work);
+        return BlockScope::run($work);
     }
 }

@@ -45,8 +45,8 @@ final class PogodBroadcaster extends Broadcaster
 
         $options = array_filter(['except' => Arr::pull($payload, 'socket')]);
         $data = json_encode($payload, JSON_THROW_ON_ERROR);
-        $node = WithoutExtension::node();
-        $code = $node->call('websocket_publish_with', $this->appId, $channels, $event, $data, $options);
+        $node = Node::gateway();
+        $code = $node->publish($this->appId, $channels, $event, $data, $options);
         if ($code !== HubCode::PUBLISHED) {
             $why = $code === HubCode::UNAVAILABLE ? $node->lastError() : null;
             $why ??= self::REFUSALS[$code] ?? "code $code";

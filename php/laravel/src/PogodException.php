@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel;
 
 use Pogod\Node\Answer;
-use Pogod\Node\Extension;
+use Pogod\Node\Gateway;
 use RuntimeException;
 
 /** pogod has refused a call, or could not be asked. getCode() is one of the constants. */
@@ -30,7 +30,7 @@ final class PogodException extends RuntimeException
     /** Throws unless this PHP has pogod's extension. Another one may have the same name. */
     public static function unlessExtensionIsLoaded(): void
     {
-        if (!Extension::has('queue_push_with')) {
+        if (!Gateway::isLinked()) {
             throw new self(
                 'This PHP has no pogo.so of pogod. Run `pogod php artisan queue:work` on the machine of a node, '
                     . 'or `php artisan queue:work` with POGOD_URL in a PHP that has no extension named pogo.',

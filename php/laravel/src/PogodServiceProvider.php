@@ -28,6 +28,8 @@ use Pogod\Laravel\Cache\SchedulingMutex;
 use Pogod\Laravel\Cache\Stores;
 use Pogod\Laravel\Dashboard\Monitors;
 use Pogod\Laravel\Dashboard\Routes;
+use Pogod\Laravel\Dispatch\DroppedJob;
+use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\Install\InstallCommand;
 use Pogod\Laravel\Move\MoveCommand;
 use Pogod\Laravel\Outbox\OutboxCommand;
@@ -35,8 +37,6 @@ use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Outbox\ReturnedDispatch;
 use Pogod\Laravel\Outbox\Unprotected;
 use Pogod\Laravel\Queue\Connector;
-use Pogod\Laravel\Queue\Detour;
-use Pogod\Laravel\Queue\DroppedJob;
 use Pogod\Laravel\Queue\FailedJobs;
 use Pogod\Laravel\Queue\ListenStandIn;
 use Pogod\Laravel\Queue\PauseOfAll;
@@ -44,11 +44,11 @@ use Pogod\Laravel\Queue\Pauses;
 use Pogod\Laravel\Queue\RestartCommand;
 use Pogod\Laravel\Queue\RetryCommand;
 use Pogod\Laravel\Queue\Settings;
-use Pogod\Laravel\Queue\UniqueLocks;
 use Pogod\Laravel\Remote\RemoteWorker;
 use Pogod\Laravel\Remote\WorkCommands;
 use Pogod\Laravel\Schedule\Background;
-use Pogod\Node\Extension;
+use Pogod\Laravel\Unique\UniqueLocks;
+use Pogod\Node\Gateway;
 use Pogod\Pushes\Dropped;
 
 /**
@@ -61,15 +61,16 @@ final class PogodServiceProvider extends ServiceProvider
     {
         SharedCode::load();
 
-        $this->setDefaults('services.pogod', WithoutExtension::settings());
+        $this->setDefaults('services.pogod', Node::settings());
         $this->setDefaults('services.pogod.dashboard', Routes::DEFAULTS);
         $this->registerQueue();
         $this->registerBroadcaster();
         $this->registerCache();
         SqliteTransactions::register($this->app['events']);
 
-        if (!Extension::isLoaded()) {
-            $this->app->extend('queue.worker', static fn (object $stock): object => RemoteWorker::replace($stock));
+        if (Gateway::isRemote()) {
+            $this->app->extend('queue.worker', static fn (object $stock): object =>
+                Connector::drives(config('queue.default')) ? RemoteWorker::replace($stock) : $stock);
             $this->app['events']->listen(JobTimedOut::class, static fn () => WorkCommands::timedOut());
         }
         if (Pages::areCounted()) {
@@ -86,7 +87,7 @@ final class PogodServiceProvider extends ServiceProvider
         $this->app['events']->listen(QueuesPaused::class, [PauseOfAll::class, 'begin']);
         $this->app['events']->listen(QueuesResumed::class, [PauseOfAll::class, 'end']);
         $this->app['events']->listen(CommandStarting::class, $this->checkWorker(...));
-        $this->app['events']->listen(JobTimedOut::class, static fn () => Detour::close());
+        $this->app['events']->listen(JobTimedOut::class, static fn () => Router::close());
         Background::listen($this->app['events']);
         if (Outboxes::areConfigured()) {
             $this->bootOutbox();
@@ -120,10 +121,10 @@ final class PogodServiceProvider extends ServiceProvider
         }
 
         ListenStandIn::offer($event);
-        if (Extension::isLoaded()) {
-            PogodException::unlessExtensionIsLoaded();
-        } else {
+        if (Gateway::isRemote()) {
             WorkCommands::starting($event);
+        } else {
+            PogodException::unlessExtensionIsLoaded();
         }
     }
 
@@ -141,8 +142,8 @@ final class PogodServiceProvider extends ServiceProvider
         $this->app->instance(Outboxes::class, new Outboxes());
         Dropped::$listener = static fn (mixed ...$dropped) => DroppedJob::handle(...$dropped);
         $this->app['events']->listen(TransactionBeginning::class, static function (TransactionBeginning $event): void {
-            if (Connector::drives(config('queue.default'))) {
-                Connections::forgetFailedCommitBefore($event->connection);
+            if (Connector::drives(config('queue.default')) || Outboxes::areConfigured()) {
+                Databases::forgetFailedCommitBefore($event->connection);
             }
         });
         $this->callAfterResolving('cache', static fn () => UniqueLocks::watch());

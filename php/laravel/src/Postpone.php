@@ -42,7 +42,7 @@ final class Postpone
             return;
         }
 
-        $postponement = new Postponement($seconds, $hold); // a wrong hold is to show in tests too
+        $postponement = Postponement::of($seconds, $hold); // a wrong hold is to show in tests too
         if ($queued instanceof Job && !$queued->isDeletedOrReleased()) {
             $queued->release($postponement->wholeSeconds());
         }

@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Laravel;
 
 use Illuminate\Contracts\Console\Kernel;
-use Pogod\Laravel\Queue\Node;
 use Pogod\Laravel\Schedule\Background;
 use Pogod\Laravel\Schedule\Reports;
 use Pogod\Laravel\Schedule\Tasks;

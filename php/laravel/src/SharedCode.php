@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel;
 
 use Illuminate\Filesystem\Filesystem;
-use Pogod\Node\Driver;
+use Pogod\Scopes\Scope;
 use RuntimeException;
 
 /**
@@ -17,7 +17,7 @@ final class SharedCode
 {
     public static function load(): void
     {
-        if (interface_exists(Driver::class)) {
+        if (class_exists(Scope::class)) {
             return;
         }
 
@@ -30,7 +30,7 @@ final class SharedCode
 
     private static function firstOf(string ...$directories): ?string
     {
-        return current(array_filter($directories, static fn (string $in) => is_file("$in/Node/Driver.php"))) ?: null;
+        return current(array_filter($directories, static fn (string $in) => is_file("$in/Scopes/Scope.php"))) ?: null;
     }
 
     /**

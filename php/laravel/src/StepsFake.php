@@ -62,7 +62,7 @@ final class StepsFake
 
         return $this->of($job::class, $key)->run(static function (CoreSteps $steps) use ($job, $arguments): void {
             $copy = clone $job; // what an attempt changes in the job's properties is lost
-            Handler::give($copy, $steps->refuseWithin(Connections::watch()));
+            Handler::give($copy, $steps->refuseWithin(Databases::watch()));
             $arguments ? $copy->handle(...$arguments) : app()->call([$copy, 'handle']);
         });
     }
@@ -148,7 +148,7 @@ final class StepsFake
     {
         $steps = $this->resumed ?? throw new LogicException('No attempt has begun.');
         $this->resumed = null;
-        Handler::give($command, $steps->refuseWithin(Connections::watch()));
+        Handler::give($command, $steps->refuseWithin(Databases::watch()));
 
         try {
             $next($command);

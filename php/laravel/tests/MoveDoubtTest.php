@@ -20,7 +20,7 @@ use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Move\ConnectionPlan;
 use Pogod\Laravel\Move\JobsTable;
 use Pogod\Laravel\Move\RedisQueues;
-use Pogod\Laravel\Queue\Node;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Tests\Support\DyingStore;
 use Pogod\Laravel\Tests\Support\LostAnswer;
 use Pogod\Laravel\Tests\Support\MoveTestCase;

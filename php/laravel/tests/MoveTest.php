@@ -15,7 +15,7 @@ use Illuminate\Support\Facades\Redis;
 use PHPUnit\Framework\Attributes\DataProvider;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Move\RedisQueues;
-use Pogod\Laravel\Queue\Node;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Tests\Support\MoveTestCase;
 use Pogod\Move\Token;
 

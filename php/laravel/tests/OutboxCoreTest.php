@@ -14,9 +14,9 @@ use Pogod\Node\Answer;
 use Pogod\Outbox\Complaints;
 use Pogod\Outbox\DirectSender;
 use Pogod\Outbox\Keys;
-use Pogod\Outbox\Node;
 use Pogod\Outbox\NodeAway;
 use Pogod\Outbox\Outbox;
+use Pogod\Outbox\OutboxCalls;
 use Pogod\Outbox\Receipts;
 use Pogod\Outbox\Relay;
 use Pogod\Outbox\Row;
@@ -386,7 +386,7 @@ final class OutboxCoreTest extends TestCase
         $this->leaveBehind('a');
         $this->db->pdo->exec('pragma query_only = 1'); // as a primary that has become a replica
         $calls = 0;
-        $node = new Node(function (string $call, array $arguments) use (&$calls): string {
+        $node = new OutboxCalls(function (string $call, array $arguments) use (&$calls): string {
             $calls++;
 
             return pogo_outbox($call, $arguments);
@@ -455,9 +455,9 @@ final class OutboxCoreTest extends TestCase
         $this->logged[] = $e->getMessage();
     }
 
-    private function node(bool $losesAnswers = false): Node
+    private function node(bool $losesAnswers = false): OutboxCalls
     {
-        return new Node($losesAnswers ? self::losing(pogo_outbox(...)) : pogo_outbox(...), $this->db);
+        return new OutboxCalls($losesAnswers ? self::losing(pogo_outbox(...)) : pogo_outbox(...), $this->db);
     }
 
     /** The node makes each push, and its answer is lost on the way. */

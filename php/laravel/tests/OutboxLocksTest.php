@@ -22,9 +22,9 @@ use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Pogod;
-use Pogod\Laravel\Queue\ProvisionalLock;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
 use Pogod\Laravel\Tests\Support\Workers;
+use Pogod\Laravel\Unique\ProvisionalLock;
 
 /** A unique or debounced job displaces others only once it is sure to exist. */
 #[Group(Workers::ANY)]
@@ -45,7 +45,7 @@ final class OutboxLocksTest extends OutboxTestCase
         dispatch(new UniqueStep('again'));
         dispatch(new UniqueStep('twin'))->chain([new Step('rest')]);
         $this->work();
-        $this->assertSame(['ok', [], 2], [$said, Ledger::all(), Queue::size()]);
+        $this->assertSame(['ok', [], 1], [$said, Ledger::all(), Queue::size()]);
 
         Carbon::withTestNow(now()->addMinute(), $this->workAgain(...));
         $this->assertCount(1, array_intersect(['again', 'twin'], array_keys(Ledger::all())));
@@ -66,7 +66,7 @@ final class OutboxLocksTest extends OutboxTestCase
         dispatch(new UniqueStep('slow twin'));
         $this->elsewhere('dispatch(new App\UniqueStep("quick")); dispatch(new App\UniqueStep("quick"));');
         $this->work();
-        $this->assertSame([1, [], 2], [$this->rows(), Ledger::all(), Queue::size()]);
+        $this->assertSame([1, [], 1], [$this->rows(), Ledger::all(), Queue::size()]);
 
         DB::$end();
         $this->work();

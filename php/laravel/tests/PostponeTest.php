@@ -19,8 +19,8 @@ use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
 use InvalidArgumentException;
 use PHPUnit\Framework\Attributes\Group;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Postpone;
-use Pogod\Laravel\Queue\Node;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Laravel\Tests\Support\Workers;
 

@@ -17,9 +17,10 @@ use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\Group;
+use Pogod\Attempts\Outcome;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\FailureNotice;
-use Pogod\Laravel\Queue\Node;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Laravel\Tests\Support\Workers;
 use RuntimeException;
@@ -229,7 +230,7 @@ final class QueueTest extends TestCase
         Queue::createPayloadUsing(fn () => ['tenant' => 'acme']);
         Queue::before(fn (JobProcessing $event) => Ledger::add('job', $event->job->payload()['tenant']));
         Queue::push(new Step('job'));
-        Workers::leaseOf(Queue::pop())->fail('crashed');
+        Workers::settle(Queue::pop(), Outcome::fail('crashed'));
         app('queue.worker')->runNextJob('pogod', 'failures', new WorkerOptions());
 
         $this->assertSame(['acme', 'MaxAttemptsExceededException'], Ledger::of('job'));
@@ -240,7 +241,7 @@ final class QueueTest extends TestCase
     {
         Queue::before(fn () => throw new RuntimeException());
         Queue::push(new Step('job', tries: 5));
-        Workers::leaseOf(Queue::pop())->fail('timed out after 1s');
+        Workers::settle(Queue::pop(), Outcome::fail('timed out after 1s'));
         $this->assertTrue(Queue::pop('failures')->postpone(0));
         app('queue.worker')->runNextJob('pogod', 'failures', new WorkerOptions());
 

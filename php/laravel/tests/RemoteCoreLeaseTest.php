@@ -4,8 +4,9 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
+use Pogod\Attempts\Attempt;
 use Pogod\Laravel\Tests\Support\RemoteCoreTestCase;
-use Pogod\Node\Lease;
+use Pogod\Node\ReservingSource;
 
 /** What the packages call to take and settle jobs without the extension. */
 final class RemoteCoreLeaseTest extends RemoteCoreTestCase
@@ -31,10 +32,16 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
                 $scenes[] = [$step, $step, ["ack"]];
             }
             foreach ($scenes as $i => $calls) {
-                $lease = $begin("q");
+                $attempt = $begin("q");
                 foreach ($calls as $call) {
                     try {
-                        $said = $lease->{$call[0]}(...array_slice($call, 1));
+                        $arguments = array_slice($call, 1);
+                        $said = match ($call[0]) {
+                            "touch", "steps", "keepStep" => $attempt->lease->{$call[0]}(...$arguments),
+                            "sleep", "waitFor" => $attempt->end(Outcome::{$call[0]}(...$arguments)),
+                            "failAs" => $attempt->end(Outcome::fail($call[2], $call[1]))->code,
+                            default => $attempt->end(Outcome::{$call[0]}(...$arguments))->code,
+                        };
                     } catch (ValueError) {
                         $said = "ValueError";
                     }
@@ -47,12 +54,12 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
         $note = function (string $line) use (&$native): void {
             $native[] = $line;
         };
-        $begin = function (string $queue): Lease {
+        $begin = function (string $queue): Attempt {
             pogo_queue_push($queue, 'job');
 
-            return new Lease($queue, Lease::reserve($queue)['id']);
+            return (new ReservingSource())->take($queue)->attempt;
         };
-        eval($code);
+        eval('use Pogod\Attempts\Outcome;' . $code);
 
         $this->assertSame($native, $this->evaluate($code));
     }
@@ -64,9 +71,9 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
 
         $order = $this->evaluate('for ($i = 1; $i <= 40; $i++) {
             $job = $poller->take("high", 20) ?? $poller->take("low", 20);
-            $note($job["payload"]);
+            $note($job->payload);
             $i === 10 && $pogod->push("high", "before the ack");
-            (new Lease($job["queue"], $job["id"]))->ack();
+            $job->attempt->end(Outcome::ack());
             $i === 20 && $pogod->push("high", "after the ack");
         }');
 
@@ -80,7 +87,7 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
     {
         $this->serve();
         $this->start('foreach (["high", "low", "high", "low"] as $queue) {
-            $note($poller->take($queue, 20)["payload"] ?? null);
+            $note($poller->take($queue, 20)->payload ?? null);
         }');
         $this->dir->await('it waits', fn () => $this->seen('POST-offers') === 3);
 
@@ -95,20 +102,20 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
         $this->serve();
         $this->dir->write('deny-POST-fail', '');
         $script = $this->start('
-            $lease = $begin("q");
+            $attempt = $begin("q");
             pcntl_async_signals(true);
-            pcntl_signal(SIGUSR1, fn () => throw new DomainException((string) $lease->ack()));
+            pcntl_signal(SIGUSR1, fn () => throw new DomainException((string) $attempt->end(Outcome::ack())->code));
             try {
-                $lease->fail("first");
+                $attempt->end(Outcome::fail("first"));
             } catch (DomainException $e) {
                 unlink("deny-POST-fail");
                 $note($e->getMessage(), $poller->take("q"), json_decode($pogod->failed("q"))->failed[0]->reason);
-                $note($lease->fail("second"));
+                $note($attempt->end(Outcome::fail("second"))->code);
             }
 
-            $lease = $begin("q");
+            $attempt = $begin("q");
             touch("drop-POST-ack");
-            $note($lease->ack());');
+            $note($attempt->end(Outcome::ack())->code);');
 
         $this->dir->await('it repeats the call', fn () => $this->seen('POST-fail') > 2);
         $script->signal(SIGUSR1);
@@ -121,11 +128,11 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
         $this->serve();
         $this->dir->write('deny-GET-steps', '');
         $script = $this->start('
-            $lease = $begin("q");
+            $attempt = $begin("q");
             pcntl_async_signals(true);
             pcntl_signal(SIGALRM, fn () => exit(9));
             pcntl_alarm(1);
-            $note($lease->steps()->code, pcntl_alarm(0) > 0);');
+            $note($attempt->lease->steps()->code, pcntl_alarm(0) > 0);');
 
         $this->dir->await('over a second of tries', fn () => $this->seen('GET-steps') >= 8 || !$script->isRunning());
         unlink("{$this->dir->dir}/deny-GET-steps");
@@ -140,10 +147,10 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
 
         [$running, $settled, $late, $ended, $lateEnded] = $this->evaluate('
             $lock = fn (string $name) => json_decode($pogod->lockGet($name))->lock ?? null;
-            $lease = $begin("q", ["timeout" => 600]);
+            $attempt = $begin("q", ["timeout" => 600]);
             $pogod->lockAcquire("early", "me", 0, ["tied" => true]);
             $note($lock("early"));
-            $lease->ack();
+            $attempt->end(Outcome::ack());
             $pogod->lockAcquire("late", "me", 300, ["tied" => true]);
             $note($lock("early"), $lock("late"));
             $poller->take("q");
@@ -161,13 +168,13 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
         $this->serve();
         $this->dir->write('token', self::TOKEN);
         $script = $this->start('
-            $lease = $begin("q");
+            $attempt = $begin("q");
             $pogod->lockAcquire("l", "me", 0, ["tied" => true]);
             rename("token", "away");
-            $note($lease->keepStep("s", "1", [])->code, $lease->ack());
+            $note($attempt->lease->keepStep("s", "1", [])->code, $attempt->end(Outcome::ack())->code);
 
             rename("token", "away");
-            Pogod\Remote\Deliveries::endHandler();
+            Pogod\Remote\OpenAttempts::endHandler();
             rename("away", "token");
             $note(json_decode($pogod->lockGet("l"))->ok, $poller->take("q"), json_decode($pogod->lockGet("l"))->ok);
         ', ['POGOD_TOKEN' => '', 'POGOD_TOKEN_FILE' => 'token']);
@@ -202,7 +209,7 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
     {
         $this->serve();
         $script = $this->start('
-            $note($begin("q")->id);
+            $note($begin("q")->lease->id);
             touch("deny-POST-touch");
             sleep(1);
             pcntl_async_signals(true);
@@ -220,11 +227,11 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
     public function testLostLeaseIsLogged(): void
     {
         $this->serve();
-        $script = $this->start('$lease = $begin("q"); $note($lease->id);
-            while ($lease->steps()->isAccepted()) {
+        $script = $this->start('$attempt = $begin("q"); $note($attempt->lease->id);
+            while ($attempt->lease->steps()->isAccepted()) {
                 usleep(20_000);
             }
-            $note($lease->ack());');
+            $note($attempt->end(Outcome::ack())->code);');
         $this->dir->run('pogod queue free q ' . strtok($this->notes(1)[0], ':'));
 
         $this->assertExits(0, $script);
@@ -264,10 +271,11 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
         $this->serve();
 
         $collected = $this->evaluate('
-            $step = new Fiber(fn () => Collector::of(function () use ($pogod) {
+            $scope = new StepScope("s");
+            $step = new Fiber(fn () => $scope->run(function () use ($pogod) {
                 $pogod->push("q", "own");
                 (new Fiber(fn () => $pogod->pushEach([["queue" => "q", "payload" => "inner fiber"]])))->start();
-                Collector::bypass(fn () => $pogod->push("q", "bypass"));
+                Scopes::outsideStep(fn () => $pogod->push("q", "bypass"));
                 Fiber::suspend();
                 if (pcntl_fork() === 0) {
                     exit($pogod->push("q", "child"));
@@ -277,10 +285,10 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
             $step->start();
             $pogod->push("q", "meanwhile");
             $step->resume();
-            $note(...array_column($step->getReturn()->pushes(), "payload"));
+            $note(...array_column($scope->pushes(), "payload"));
 
             register_shutdown_function(fn () => $pogod->push("q", "shutdown"));
-            Collector::of(fn () => exit($pogod->push("q", "dropped")));');
+            (new StepScope("t"))->run(fn () => exit($pogod->push("q", "dropped")));');
 
         $this->assertSame(['own', 'inner fiber'], $collected);
         $this->assertSame(['bypass', 'meanwhile', 'child', 'shutdown'], array_column($this->jobs('q'), 'payload'));

@@ -74,7 +74,7 @@ final class RemoteCoreWorkerTest extends RemoteCoreTestCase
 
         $worker = $this->start('Worker::run(function (Job $job) use ($note) {
             while ($job->payload === "endless") {
-                (new Lease($job->queue, $job->id))->steps(); // each call suspends the alarm
+                $job->attempt()->lease->steps(); // each call suspends the alarm
                 usleep(20_000);
             }
             $job->payload === "throws" ? throw new DomainException("no \xff") : $note($job->payload);

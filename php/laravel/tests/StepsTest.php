@@ -28,7 +28,8 @@ use Illuminate\Support\Facades\Queue;
 use LogicException;
 use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
-use Pogod\Laravel\Queue\Node;
+use Pogod\Attempts\Outcome;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\SignalRefused;
 use Pogod\Laravel\Steps;
@@ -111,7 +112,7 @@ final class StepsTest extends StepsTestCase
         dispatch((new Journey(static function (Journey $job): void {
             $job->step('lose', static function () use ($job): void {
                 dispatch(new UniqueStep('child'));
-                Workers::leaseOf($job->job)->postpone(3600);
+                Workers::settle($job->job, Outcome::postpone(3600));
             });
             Ledger::add('went', 'on');
         }, tries: 1))->chain([new Step('next')]));
@@ -249,7 +250,7 @@ final class StepsTest extends StepsTestCase
         $this->serve(workers: 0);
         config(['cache.default' => $store]);
         dispatch(new Journey(static fn (Journey $job) => $job->step('lose', static function () use ($job): void {
-            Workers::leaseOf($job->job)->postpone(3600);
+            Workers::settle($job->job, Outcome::postpone(3600));
             try {
                 dispatch(new UniqueStep('child'));
             } finally {

@@ -11,6 +11,7 @@ use PHPUnit\Framework\Attributes\TestWith;
 use PHPUnit\Framework\TestCase;
 use Pogod\Client;
 use Pogod\Laravel\Tests\Support\PlainPhp;
+use Pogod\Node\Answer;
 use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\Push;
 use Pogod\PushesFailed;
@@ -190,8 +191,8 @@ final class TogetherClientTest extends TestCase
     public function testANodeThatLacksTheCallGetsOnePushAfterAnother(): void
     {
         $sender = new NodeSender(
-            fn (): string => '{"ok":false,"code":2,"message":"the node is older than this pogo extension"}',
-            fn (Push $push): string => pogo_queue_push_with($push->queue, $push->payload, $push->options),
+            (new Client())->node(),
+            fn (): Answer => new Answer(2, 'the node is older than this pogo extension'),
         );
 
         $answers = $sender->send([

@@ -21,10 +21,10 @@ use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\Group;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\Queue\DispatchLock;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Laravel\Tests\Support\Workers;
+use Pogod\Laravel\Unique\DispatchLock;
 use RuntimeException;
 
 /** A unique job keeps its lock exactly if its push may have stored it. */
@@ -105,7 +105,7 @@ final class UniqueLockTest extends TestCase
         }
 
         $unknown = fn () => throw new PogodException('the outcome is unknown', PogodException::FAILED);
-        $this->thrownBy(fn () => DispatchLock::handOver([new DispatchLock(app(), $this->locked())], $unknown));
+        $this->thrownBy(fn () => (new DispatchLock(app(), $this->locked()))->handOver($unknown));
         $this->assertTrue($this->isLocked());
     }
 

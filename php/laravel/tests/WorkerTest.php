@@ -13,7 +13,7 @@ use Illuminate\Queue\QueueManager;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\Group;
-use Pogod\Laravel\Queue\Node;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Laravel\Tests\Support\Workers;

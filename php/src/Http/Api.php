@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Http;
 
 use Closure;
+use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use SensitiveParameter;
 use SensitiveParameterValue;
@@ -46,6 +47,15 @@ final class Api
         $this->token = new SensitiveParameterValue($token);
     }
 
+    /** A copy for no job. */
+    public function copy(?float $timeout = null, bool $overSocket = false): self
+    {
+        $url = $overSocket ? null : $this->url;
+        $timeout ??= $this->timeout;
+
+        return new self($url, $this->token->getValue(), $this->tokenFile, $this->authority, $this->directory, $timeout);
+    }
+
     /** A copy that may read what the application's dashboard may. */
     public function asReader(): self
     {
@@ -69,16 +79,12 @@ final class Api
         return hash('sha256', serialize($settings));
     }
 
-    /** Returns the result of $calls. Its requests name a remote job as their origin, and sit out an outage. */
-    public function forJob(RunningJob $job, Closure $calls): mixed
+    /** From now on, its requests name this remote job as their origin, and sit out an outage. */
+    public function forJob(?RunningJob $job): self
     {
-        $before = $this->job;
         $this->job = $job;
-        try {
-            return $calls();
-        } finally {
-            $this->job = $before;
-        }
+
+        return $this;
     }
 
     public function isForJob(): bool
@@ -106,14 +112,16 @@ final class Api
         return $this->ask($this->prepare($method, $path, $body, $longer, $repeat), $expected)[0];
     }
 
-    /**
-     * As request(), but returns the node's own JSON.
-     *
-     * @throws Refused|Unsent|Lost|ValueError
-     */
-    public function document(string $method, string $path, string $expected, string $body, float $longer): string
+    /** Is request() for a question. The answer says "gone" after a 404. */
+    public function read(string $path, string $expected): Answer
     {
-        return $this->ask($this->prepare($method, $path, $body, $longer), $expected)[1];
+        try {
+            return new Answer(Code::ACCEPTED, fields: $this->request('GET', $path, $expected));
+        } catch (Refused | Unsent | Lost $e) {
+            $status = $e instanceof Refused ? $e->status : $e->getCode();
+
+            return Answer::of($this->failure($e) + ($status === 404 ? ['gone' => true] : []));
+        }
     }
 
     /**
@@ -202,33 +210,6 @@ final class Api
         return $this->exchange($request, static fn (Address $address, int|string ...$answer): array => $answer);
     }
 
-    /**
-     * Is relay() to one address. Like address(), it stays because it was released.
-     *
-     * @return array{int, string, string}
-     *
-     * @throws Unsent|Lost
-     */
-    public function send(
-        Address $address,
-        string $method,
-        string $target,
-        string $body = '',
-        string $headers = '',
-        int $atLeast = 0,
-    ): array {
-        $copy = clone $this;
-        $copy->addresses = [$address];
-
-        return $copy->relay($method, $target, $body, $headers, $atLeast);
-    }
-
-    /** @throws Unsent */
-    public function address(): Address
-    {
-        return $this->addresses()[0];
-    }
-
     /** Makes a part of a path. A proxy would take "." and ".." for steps between directories. */
     public static function segment(string $name): string
     {
@@ -256,7 +237,7 @@ final class Api
     private function addresses(): array
     {
         if ($this->url === null) {
-            return $this->addresses ?? [Address::ofSocket(Socket::find($this->directory))];
+            return [Address::ofSocket(Socket::find($this->directory))];
         }
 
         return $this->addresses ??= Address::ofUrls($this->url);

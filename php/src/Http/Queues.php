@@ -31,6 +31,11 @@ final class Queues
 
     private const JSON = JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR;
 
+    private const OUTBOX_CALLS = ['check', 'look', 'push', 'sweep', 'receipts', 'forget'];
+
+    /** When this process has last pushed. What it knew of empty queues before that is outdated. */
+    public static float $pushedAt = -INF;
+
     public function __construct(private readonly Api $api)
     {
     }
@@ -63,6 +68,22 @@ final class Queues
         });
     }
 
+    /** @param array<mixed> $pushes */
+    public function pushEach(array $pushes): string
+    {
+        return array_is_list($pushes)
+            ? $this->postPushes('pushes', ['pushes' => $pushes])
+            : throw new ValueError('the pushes must be a list');
+    }
+
+    /** @param array<string, mixed> $arguments */
+    public function outbox(string $call, array $arguments): string
+    {
+        return in_array($call, self::OUTBOX_CALLS, true)
+            ? $this->postPushes("outbox/$call", $arguments)
+            : throw new ValueError('unknown call: the calls are ' . implode(', ', self::OUTBOX_CALLS));
+    }
+
     public static function checkPayloads(array $payloads): void
     {
         foreach ($payloads as $payload) {
@@ -70,6 +91,23 @@ final class Queues
                 throw new TypeError('payloads must be strings, not ' . get_debug_type($payload));
             }
         }
+    }
+
+    /**
+     * @param array<string, mixed> $arguments
+     *
+     * @throws Unsent|ValueError
+     */
+    public static function document(array $arguments): string
+    {
+        try {
+            $body = json_encode($arguments, self::JSON);
+        } catch (JsonException $e) {
+            throw new ValueError("the arguments cannot be sent: {$e->getMessage()}");
+        }
+        self::checkSize(strlen($body));
+
+        return $body;
     }
 
     public function status(?string $queue): string
@@ -198,9 +236,22 @@ final class Queues
 
     private function sendPush(string $path, string $expected, string $body, array $options): array
     {
+        self::$pushedAt = Clock::now();
         $repeat = ($options['idempotency_key'] ?? '') === '' ? Repeat::Never : Repeat::Always;
 
         return $this->api->request('POST', $path, $expected, $body, repeat: $repeat);
+    }
+
+    /**
+     * For the calls whose arguments and answers are the same JSON over HTTP.
+     *
+     * @param array<string, mixed> $arguments
+     */
+    private function postPushes(string $path, array $arguments): string
+    {
+        self::$pushedAt = Clock::now();
+
+        return $this->answer(fn (): array => $this->api->request('POST', $path, 'code', self::document($arguments)));
     }
 
     /**
@@ -258,12 +309,7 @@ final class Queues
             throw new ValueError("there is no option \"$name\"");
         }
 
-        $bytes = array_sum(array_map(strlen(...), $payloads));
-        if ($bytes > self::MOST_BYTES) {
-            $limit = self::MOST_BYTES;
-
-            throw new Unsent("the request has $bytes bytes and the limit is $limit: the payload is too large", 413);
-        }
+        self::checkSize(array_sum(array_map(strlen(...), $payloads)));
 
         try {
             $members = $options + $place(array_map(base64_encode(...), $payloads)) + ['base64' => true];
@@ -271,6 +317,14 @@ final class Queues
             return json_encode($members, self::JSON);
         } catch (JsonException $e) {
             throw new ValueError("options cannot be sent: {$e->getMessage()}");
+        }
+    }
+
+    private static function checkSize(int $bytes): void
+    {
+        $limit = self::MOST_BYTES;
+        if ($bytes > $limit) {
+            throw new Unsent("the request has $bytes bytes and the limit is $limit: the payload is too large", 413);
         }
     }
 

@@ -73,10 +73,29 @@ final class Store
         return $answer;
     }
 
-    /** @param array<string, string> $query */
-    public function read(string $path, array $query): string
+    public function release(string $name, string $owner): string
     {
-        return $this->call('GET', $path, $query);
+        return $this->change('locks/release', compact('name', 'owner'));
+    }
+
+    public function forceRelease(string $name): string
+    {
+        return $this->change('locks/force-release', compact('name'));
+    }
+
+    public function refresh(string $name, string $owner, float $ttl): string
+    {
+        return $this->change('locks/refresh', compact('name', 'owner', 'ttl'));
+    }
+
+    public function holder(string $name): string
+    {
+        return $this->call('GET', 'locks/holder', compact('name'));
+    }
+
+    public function get(string $key): string
+    {
+        return $this->call('GET', 'kv/value', compact('key'));
     }
 
     /** @param array<string, string|int|float|null> $members those that are null are left out */

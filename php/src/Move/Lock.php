@@ -35,12 +35,12 @@ final class Lock
 
     public function take(): void
     {
-        $holder = $this->node->ask('lock_get', self::NAME)->fields['lock']['owner'] ?? null;
+        $holder = $this->node->lockGet(self::NAME)->fields['lock']['owner'] ?? null;
         if ($holder !== null && $this->isDead($holder)) {
-            $this->node->ask('lock_release', self::NAME, $holder);
+            $this->node->lockRelease(self::NAME, $holder);
         }
 
-        $answer = $this->node->ask('lock_acquire', self::NAME, $this->owner, self::SECONDS);
+        $answer = $this->node->lockAcquire(self::NAME, $this->owner, self::SECONDS);
         if ($answer->code === Code::UNMET && !$answer->isTooNew()) {
             throw new RuntimeException('Another pogod:move runs. If it was killed, try again in a minute.');
         }
@@ -56,7 +56,7 @@ final class Lock
             return true;
         }
 
-        $answer = $this->node->ask('lock_refresh', self::NAME, $this->owner, self::SECONDS);
+        $answer = $this->node->lockRefresh(self::NAME, $this->owner, self::SECONDS);
         if ($answer->code === Code::UNMET) {
             $this->losses++;
             $this->take();
@@ -72,7 +72,7 @@ final class Lock
     /** If the node is away, the lock runs out. */
     public function release(): void
     {
-        $this->node->ask('lock_release', self::NAME, $this->owner);
+        $this->node->lockRelease(self::NAME, $this->owner);
     }
 
     /** Only a process that shares our process ids can be looked at. */

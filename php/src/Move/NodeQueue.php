@@ -9,6 +9,7 @@ use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use Pogod\Node\Gateway;
 use Pogod\Node\Limits;
+use Pogod\Pushes\NodeSender;
 use RuntimeException;
 
 /**
@@ -23,11 +24,9 @@ final class NodeQueue
 
     public readonly Pause $pause;
 
-    /** @param string $directory the application's */
     public function __construct(
         private readonly Gateway $node,
         public readonly string $name,
-        private readonly string $directory,
     ) {
         $this->pause = new Pause($node, $name);
     }
@@ -50,7 +49,7 @@ final class NodeQueue
     /** A queue that does not exist yet is likely to get the limit of "default". */
     public function likelyMostBytes(): int
     {
-        $default = new self($this->node, 'default', $this->directory);
+        $default = new self($this->node, 'default');
 
         return $this->mostBytes() ?? $default->mostBytes() ?? Limits::MOST_PAYLOAD_BYTES;
     }
@@ -64,8 +63,8 @@ final class NodeQueue
     public function push(array $payloads, array $each, Token $token): Answer
     {
         $options = ['idempotency_key' => "pogod:move:$token->text", 'each' => $each];
-        $tooOld = '{"code":5,"held_back":true,"message":"not all nodes are upgraded yet"}';
-        $push = fn (): string => $this->node->pushMany($this->name, $payloads, $options) ?? $tooOld;
+        $tooOld = new Answer(Code::FAILED, 'not all nodes are upgraded yet', ['held_back' => true]);
+        $push = fn (): Answer => (new NodeSender($this->node))->pushMany($this->name, $payloads, $options) ?? $tooOld;
 
         $inDoubt = null;
         for ($until = time() + self::PATIENCE;; usleep(250_000)) {
@@ -94,11 +93,11 @@ final class NodeQueue
     public function delete(string $queue, string $id): bool
     {
         for ($until = time() + self::PATIENCE; time() < $until; usleep(250_000)) {
-            if ($this->node->call('queue_delete', $queue, $id) === Code::ACCEPTED) {
+            if ($this->node->delete($queue, $id) === Code::ACCEPTED) {
                 return true;
             }
 
-            $job = $this->node->job($queue, $id, $this->directory);
+            $job = $this->node->job($queue, $id);
             if ($job->says('gone') || ($job->isAccepted() && $job->fields['state'] === 'completed')) {
                 return $job->says('gone');
             }

@@ -4,7 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Move;
 
-use Pogod\Node\Code;
+use Pogod\Node\Answer;
+use Pogod\Node\CheckedStore;
 use Pogod\Node\Gateway;
 use RuntimeException;
 
@@ -17,18 +18,20 @@ use RuntimeException;
 final class Pause
 {
     private readonly string $key;
+    private readonly CheckedStore $store;
 
     public function __construct(private readonly Gateway $node, private readonly string $queue)
     {
         $this->key = "pogod:move:paused:$queue";
+        $this->store = new CheckedStore($node);
     }
 
     /** @param string $place where the jobs go */
     public function begin(string $place): void
     {
         $mark = ['place' => $place, 'before' => $this->now()];
-        $this->change('kv_set', $this->key, json_encode($mark, JSON_THROW_ON_ERROR));
-        $this->change('queue_pause', $this->queue);
+        $this->store->set($this->key, json_encode($mark, JSON_THROW_ON_ERROR));
+        $this->expect($this->node->pause($this->queue));
     }
 
     /** A pause for a time does not count, because it may end at any moment. */
@@ -53,11 +56,11 @@ final class Pause
 
         $seconds = is_int($before) ? $before - time() : 0;
         if ($seconds > 0) {
-            $this->change('queue_pause', $this->queue, (float) $seconds);
+            $this->expect($this->node->pauseFor($this->queue, $seconds));
         } elseif ($before !== true) {
-            $this->change('queue_resume', $this->queue);
+            $this->expect($this->node->resume($this->queue));
         }
-        $this->change('kv_delete', $this->key);
+        $this->store->delete($this->key);
     }
 
     /** Whether the queue is paused, or until when. */
@@ -72,14 +75,11 @@ final class Pause
     /** @return array{place: string, before: bool|int}|null */
     private function mark(): ?array
     {
-        $answer = $this->node->ask('kv_get', $this->key);
-        $fields = $answer->expect('read its store', RuntimeException::class, Code::UNMET);
-
-        return json_decode($fields['value'] ?? 'null', true);
+        return json_decode($this->store->get($this->key) ?? 'null', true);
     }
 
-    private function change(string $call, string|float ...$arguments): void
+    private function expect(Answer $answer): void
     {
-        $this->node->ask($call, ...$arguments)->expect("pause or resume $this->queue", RuntimeException::class);
+        $answer->expect("pause or resume $this->queue", RuntimeException::class);
     }
 }

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Node;
 
 use Closure;
+use Pogod\Http\Clock;
 use Throwable;
 use ValueError;
 use WeakMap;
@@ -29,6 +30,7 @@ final class Answer
         public readonly int $code,
         public readonly string $message = '',
         public readonly array $fields = [],
+        private readonly ?string $json = null,
     ) {
         $this->id = $fields['id'] ?? '';
         $this->isDuplicate = $fields['duplicate'] ?? false;
@@ -36,33 +38,66 @@ final class Answer
 
     public static function decode(string $json): self
     {
-        return self::of(json_decode($json, true, flags: JSON_THROW_ON_ERROR));
+        return self::of(json_decode($json, true, flags: JSON_THROW_ON_ERROR), $json);
     }
 
     /** @param array<string, mixed> $said */
-    public static function of(array $said): self
+    public static function of(array $said, ?string $json = null): self
     {
-        return new self($said['code'] ?? Code::ACCEPTED, $said['message'] ?? '', $said);
+        return new self($said['code'] ?? Code::ACCEPTED, $said['message'] ?? '', $said, $json);
     }
 
     /**
      * Makes a call for which a wrong argument is an answer too.
      *
-     * @param Closure(): string $call
+     * @param Closure(): self $call
      */
     public static function to(Closure $call): self
     {
         try {
-            return self::decode($call());
+            return $call();
         } catch (ValueError $e) {
             return self::invalid($e->getMessage());
         }
     }
 
-    /** The push is in a row or in a block, and its job does not exist yet. */
+    /**
+     * Repeats a call about steps for a minute while the cluster does not answer. Work that is done is worth that wait.
+     *
+     * @param Closure(): self $call
+     */
+    public static function patiently(Closure $call): self
+    {
+        $end = Clock::now() + 60;
+        while (true) {
+            $answer = $call();
+            if (!$answer->isWorthRepeating() || Clock::now() > $end) {
+                return $answer;
+            }
+            usleep(200_000);
+        }
+    }
+
+    /** An outcome has had no answer. "Unavailable" would say that it is forgotten. */
+    public static function owed(string $why): self
+    {
+        return new self(Code::FAILED, $why, ['owed' => true]);
+    }
+
+    /** The push is a row of an outbox, and its job does not exist yet. */
     public static function later(): self
     {
         return new self(Code::ACCEPTED);
+    }
+
+    /**
+     * A scope holds the push. The extension answers the same within a step.
+     *
+     * @param array<string, mixed> $ids the members that would name the jobs
+     */
+    public static function held(array $ids = ['id' => '']): self
+    {
+        return self::of(['ok' => true] + $ids + ['collected' => true, 'code' => Code::ACCEPTED]);
     }
 
     /** An option is wrong, or the payload is not UTF-8. */
@@ -112,6 +147,17 @@ final class Answer
     public function isAccepted(): bool
     {
         return $this->code === Code::ACCEPTED;
+    }
+
+    public function isHeld(): bool
+    {
+        return $this->says('collected');
+    }
+
+    /** As the native function answers. */
+    public function json(): string
+    {
+        return $this->json ?? json_encode($this->fields, JSON_THROW_ON_ERROR);
     }
 
     /** Whether it has a mark, such as "gone". */
@@ -164,6 +210,14 @@ final class Answer
     public function isDecided(): bool
     {
         return $this->isAccepted() || $this->blamesPush() || $this->blamesQueue();
+    }
+
+    /** For an outcome: the node has refused it, or the sleep or the wait was over already. */
+    public function leavesLease(): bool
+    {
+        return $this->code === Code::ACCEPTED
+            ? ($this->fields['suspended'] ?? true) === false
+            : !$this->says('not_held') && !$this->says('owed');
     }
 
     /** For a signal. A queue is made by its first push, so one that is unknown has no such job. */

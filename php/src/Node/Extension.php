@@ -5,40 +5,38 @@ declare(strict_types=1);
 namespace Pogod\Node;
 
 /**
- * The way through pogo.so, which may be older than this package.
+ * What pogo.so can do. It may be missing, or older than this package.
  *
  * @internal
  */
-final class Extension implements Driver
+final class Extension
 {
+    /** Another extension may have the same name. */
     public static function isLoaded(): bool
     {
         return extension_loaded('pogo');
     }
 
-    /** Whether no call needs HTTP. */
-    public static function isComplete(): bool
+    public static function isOfPogod(): bool
     {
-        return self::has('lock_acquire') && self::has('outbox');
+        return function_exists('pogo_websocket_publish_with') && self::isLoaded();
     }
 
-    public static function has(string $name): bool
+    /** The options of a push came with the calls that list, delete and pause. */
+    public static function hasOptions(): bool
     {
-        return function_exists("pogo_$name") && self::isLoaded();
+        return function_exists('pogo_queue_push_with') && self::isLoaded();
     }
 
-    /** @param list<mixed> $arguments */
-    public static function takes(string $name, array $arguments): bool
+    /** Locks and values came with postponing, timed pauses, and the calls of a framework's worker. */
+    public static function hasStore(): bool
     {
-        $isPauseWithEnd = $name === 'queue_pause' && count($arguments) > 1;
-
-        return self::has($isPauseWithEnd ? 'queue_postpone' : $name); // these two came together
+        return function_exists('pogo_lock_acquire') && self::isLoaded();
     }
 
-    public function call(string $name, array $arguments): string|int
+    /** Steps came with signals, the outbox, and the calls of a page. */
+    public static function hasSteps(): bool
     {
-        Collector::noteCall($name, $arguments);
-
-        return ("pogo_$name")(...$arguments);
+        return function_exists('pogo_queue_step') && self::isLoaded();
     }
 }

@@ -4,104 +4,254 @@ declare(strict_types=1);
 
 namespace Pogod\Node;
 
-use Closure;
 use Generator;
-use LogicException;
 use Pogod\Http\Api;
+use Pogod\Http\Events;
+use Pogod\Http\Queues;
+use Pogod\Http\Store;
+use Pogod\Remote\OpenAttempts;
 use Pogod\Remote\Poller;
+use Pogod\Remote\TiedLocks;
 use Throwable;
-use ValueError;
 
 /**
- * All that a script asks of its node, other than about a delivery. Each call takes the extension if that has it, and
- * HTTP otherwise. Nothing here is held by together().
+ * All that a script asks of its node, other than about a delivery. A call takes its native function if pogo.so has
+ * that, and HTTP otherwise. An older node causes no warning, because the answer tells of it.
+ * No scope holds these calls.
  *
  * @internal
  */
 final class Gateway
 {
-    /** The options of a push that only describe its job, so an older node may do without them. */
-    public const DESCRIBING = ['name', 'group', 'tags'];
-
     /** Every node reloads PHP when this value changes. */
     private const RESTART_KEY = 'pogod:restart';
 
-    private readonly Extension $extension;
-    private readonly ?Http $http;
+    private const SECONDS_TO_READ = 10;
 
-    /** @param Closure(): Api $api is not called if the extension has all calls */
-    public function __construct(Closure $api)
+    public function __construct(private readonly Api $api)
     {
-        $this->extension = new Extension();
-        $this->http = Extension::isComplete() ? null : new Http($api());
     }
 
-    /** Answers as the native function "pogo_$name" does. */
-    public function call(string $name, mixed ...$arguments): string|int
+    /** @param array<string, mixed> $options */
+    public function push(string $queue, string $payload, array $options): Answer
     {
-        $driver = $this->http === null || Extension::takes($name, $arguments) ? $this->extension : $this->http;
-
-        return $driver->call($name, $arguments);
-    }
-
-    /** Is call() for a function that answers JSON. An older node causes no warning, because the answer tells of it. */
-    public function ask(string $name, mixed ...$arguments): Answer
-    {
-        return Answer::decode(@$this->call($name, ...$arguments));
-    }
-
-    /** Takes jobs for a PHP without the extension. */
-    public function poller(): Poller
-    {
-        return Poller::of($this->http->api ?? throw new LogicException('A PHP with pogo.so is no remote worker.'));
-    }
-
-    /** Why the last call over HTTP failed, or null. */
-    public function lastError(): ?string
-    {
-        return $this->http?->api->error;
-    }
-
-    /** With the extension, all instances have the same node. */
-    public function isSameAs(self $other): bool
-    {
-        return $this->http === $other->http;
+        return Answer::decode(Extension::hasOptions()
+            ? pogo_queue_push_with($queue, $payload, $options)
+            : $this->queues()->push($queue, $payload, $options));
     }
 
     /**
-     * Answers as pogo_queue_push_with. An older node gets the job without the options that only describe it.
-     *
+     * @param string[]             $payloads
      * @param array<string, mixed> $options
      */
-    public function push(string $queue, string $payload, array $options): string
+    public function pushMany(string $queue, array $payloads, array $options): Answer
     {
-        return $this->pushEvenIfOlder('queue_push_with', $queue, $payload, $options);
+        return Answer::decode(Extension::hasOptions()
+            ? pogo_queue_push_many($queue, $payloads, $options)
+            : $this->queues()->pushMany($queue, $payloads, $options));
+    }
+
+    /** @param list<array<string, mixed>> $pushes */
+    public function pushEach(array $pushes): Answer
+    {
+        return Answer::decode(Extension::hasSteps()
+            ? @pogo_queue_push_each($pushes)
+            : $this->queues()->pushEach($pushes));
+    }
+
+    /** @param array<string, mixed> $arguments */
+    public function outbox(string $call, array $arguments, float $timeout): Answer
+    {
+        return Answer::decode(Extension::hasSteps()
+            ? @pogo_outbox($call, $arguments, $timeout)
+            : $this->queues()->outbox($call, $arguments));
+    }
+
+    public function status(?string $queue): Answer
+    {
+        return Answer::decode(Extension::isOfPogod() ? pogo_queue_status($queue) : $this->queues()->status($queue));
+    }
+
+    public function list(string $queue, string $state, int $limit, string $cursor): Answer
+    {
+        return Answer::decode(Extension::hasOptions()
+            ? pogo_queue_list($queue, $state, $limit, $cursor)
+            : $this->queues()->list($queue, $state, $limit, $cursor));
+    }
+
+    public function failed(string $queue, int $limit): Answer
+    {
+        return Answer::decode(Extension::isOfPogod()
+            ? pogo_queue_failed($queue, $limit)
+            : $this->queues()->failed($queue, $limit));
+    }
+
+    public function retryFailed(string $queue, string $id): Answer
+    {
+        return Answer::decode(Extension::isOfPogod()
+            ? pogo_queue_retry_failed($queue, $id)
+            : $this->queues()->retryFailed($queue, $id));
+    }
+
+    public function restartFailed(string $queue, string $id): Answer
+    {
+        return Answer::decode(Extension::hasSteps()
+            ? @pogo_queue_restart_failed($queue, $id)
+            : $this->queues()->retryFailed($queue, $id, 'restart'));
+    }
+
+    public function forgetFailed(string $queue, string $id): Answer
+    {
+        return Answer::decode(Extension::isOfPogod()
+            ? pogo_queue_forget_failed($queue, $id)
+            : $this->queues()->forgetFailed($queue, $id));
+    }
+
+    public function purgeFailed(string $queue): Answer
+    {
+        return Answer::decode(Extension::isOfPogod()
+            ? pogo_queue_purge_failed($queue)
+            : $this->queues()->empty($queue, 'failed'));
+    }
+
+    public function signal(string $queue, string $id, string $name, string $value): Answer
+    {
+        return Answer::decode(Extension::hasSteps()
+            ? @pogo_queue_signal($queue, $id, $name, $value)
+            : $this->queues()->signal($queue, $id, $name, $value));
+    }
+
+    public function signalKey(string $queue, string $key, string $name, string $value): Answer
+    {
+        return Answer::decode(Extension::hasSteps()
+            ? @pogo_queue_signal_key($queue, $key, $name, $value)
+            : $this->queues()->signalKey($queue, $key, $name, $value));
+    }
+
+    /** @return int a Code */
+    public function delete(string $queue, string $id): int
+    {
+        return Extension::hasOptions() ? pogo_queue_delete($queue, $id) : $this->queues()->delete($queue, $id);
+    }
+
+    public function clear(string $queue): Answer
+    {
+        return Answer::decode(Extension::hasOptions()
+            ? pogo_queue_clear($queue)
+            : $this->queues()->empty($queue, 'jobs'));
+    }
+
+    public function pause(string $queue): Answer
+    {
+        return Answer::decode(Extension::hasOptions()
+            ? pogo_queue_pause($queue)
+            : $this->queues()->switch($queue, 'pause'));
+    }
+
+    public function pauseFor(string $queue, float $seconds): Answer
+    {
+        return Answer::decode(Extension::hasStore()
+            ? @pogo_queue_pause($queue, $seconds)
+            : $this->queues()->pauseFor($queue, $seconds));
+    }
+
+    public function resume(string $queue): Answer
+    {
+        return Answer::decode(Extension::hasOptions()
+            ? pogo_queue_resume($queue)
+            : $this->queues()->switch($queue, 'resume'));
     }
 
     /**
-     * Is push() for a successor. Null: nothing was pushed, because the node or its feature level is too old for one.
-     *
+     * @param string[]             $channels
      * @param array<string, mixed> $options
+     *
+     * @return int a HubCode
      */
-    public function pushUnlessOlder(string $queue, string $payload, array $options): ?string
+    public function publish(string $app, array $channels, string $event, string $data, array $options): int
     {
-        return $this->unlessOlder('queue_push_with', $queue, $payload, $options);
+        return Extension::isOfPogod()
+            ? pogo_websocket_publish_with($app, $channels, $event, $data, $options)
+            : (new Events($this->api()))->publish($app, $channels, $event, $data, $options);
     }
 
-    /**
-     * Is push() for pogo_queue_push_many. Null: nothing was pushed, because `each` does more than describe jobs, and
-     * the node or its feature level is too old for that.
-     *
-     * @param list<string>         $payloads
-     * @param array<string, mixed> $options
-     */
-    public function pushMany(string $queue, array $payloads, array $options): ?string
+    /** @param array<string, mixed> $options */
+    public function lockAcquire(string $name, string $owner, float $seconds, array $options = []): Answer
     {
-        $own = array_keys(array_merge(...$options['each'] ?? []));
+        return Answer::decode(Extension::hasStore()
+            ? @pogo_lock_acquire($name, $owner, $seconds, $options)
+            : $this->locks()->acquire($name, $owner, $seconds, $options));
+    }
 
-        return array_diff($own, self::DESCRIBING) === []
-            ? $this->pushEvenIfOlder('queue_push_many', $queue, $payloads, $options)
-            : $this->unlessOlder('queue_push_many', $queue, $payloads, $options);
+    public function lockRelease(string $name, string $owner): Answer
+    {
+        return Answer::decode(Extension::hasStore()
+            ? @pogo_lock_release($name, $owner)
+            : $this->locks()->release($name, $owner));
+    }
+
+    public function lockForceRelease(string $name): Answer
+    {
+        return Answer::decode(Extension::hasStore()
+            ? @pogo_lock_force_release($name)
+            : $this->locks()->forceRelease($name));
+    }
+
+    public function lockRefresh(string $name, string $owner, float $seconds): Answer
+    {
+        return Answer::decode(Extension::hasStore()
+            ? @pogo_lock_refresh($name, $owner, $seconds)
+            : $this->locks()->refresh($name, $owner, $seconds));
+    }
+
+    public function lockGet(string $name): Answer
+    {
+        return Answer::decode(Extension::hasStore() ? @pogo_lock_get($name) : $this->store()->holder($name));
+    }
+
+    public function kvGet(string $key): Answer
+    {
+        return Answer::decode(Extension::hasStore() ? @pogo_kv_get($key) : $this->store()->get($key));
+    }
+
+    public function kvSet(string $key, string $value, float $ttl = 0.0): Answer
+    {
+        return Answer::decode(Extension::hasStore()
+            ? @pogo_kv_set($key, $value, $ttl)
+            : $this->store()->change('kv/set', compact('key', 'value', 'ttl')));
+    }
+
+    public function kvAdd(string $key, string $value, float $ttl): Answer
+    {
+        return Answer::decode(Extension::hasStore()
+            ? @pogo_kv_add($key, $value, $ttl)
+            : $this->store()->change('kv/add', compact('key', 'value', 'ttl')));
+    }
+
+    public function kvIncrement(string $key, int $by, float $ttl, ?int $limit): Answer
+    {
+        return Answer::decode(Extension::hasStore()
+            ? @pogo_kv_increment($key, $by, $ttl, $limit)
+            : $this->store()->change('kv/increment', compact('key', 'by', 'ttl', 'limit')));
+    }
+
+    public function kvDelete(string $key, ?string $expected): Answer
+    {
+        return Answer::decode(Extension::hasStore()
+            ? @pogo_kv_delete($key, $expected)
+            : $this->store()->change('kv/delete', compact('key', 'expected')));
+    }
+
+    public function kvExtend(string $key, float $ttl, ?string $expected): Answer
+    {
+        return Answer::decode(Extension::hasStore()
+            ? @pogo_kv_extend($key, $ttl, $expected)
+            : $this->store()->change('kv/extend', compact('key', 'ttl', 'expected')));
+    }
+
+    public function kvClear(string $prefix): Answer
+    {
+        return Answer::decode(Extension::hasStore() ? @pogo_kv_clear($prefix) : $this->store()->clear($prefix));
     }
 
     /**
@@ -111,7 +261,7 @@ final class Gateway
      */
     public function figures(?string $queue, string $exception): array
     {
-        $queues = $this->ask('queue_status', $queue)->fields['queues'];
+        $queues = $this->status($queue)->fields['queues'];
         if ($queues !== []) {
             return $queues;
         }
@@ -125,80 +275,95 @@ final class Gateway
     public function pages(string $queue, string $state, int $size, string $cursor = ''): Generator
     {
         do {
-            $page = $this->ask('queue_list', $queue, $state, $size, $cursor);
+            $page = $this->list($queue, $state, $size, $cursor);
             yield $cursor => $page;
             $cursor = $page->fields['cursor'] ?? '';
         } while ($cursor !== '');
     }
 
-    /** As Http::job(). */
-    public function job(string $queue, string $id, string $directory): Answer
-    {
-        return $this->http($directory)->job($queue, $id);
-    }
-
-    /** For what no native function reads. With the extension, it goes to the socket of the node of this directory. */
-    public function http(string $directory): Http
-    {
-        return $this->http ?? new Http(new Api(null, null, null, null, $directory, Http::SECONDS_TO_READ));
-    }
-
     /** Makes all nodes reload PHP. $revision is the framework's own signal for that. */
     public function askForRestart(string $revision): Answer
     {
-        return $this->ask('kv_set', self::RESTART_KEY, bin2hex(random_bytes(8)) . " $revision");
+        return $this->kvSet(self::RESTART_KEY, bin2hex(random_bytes(8)) . " $revision");
     }
 
     /** Its `value` changes with each askForRestart(). */
     public function lastRestart(): Answer
     {
-        return $this->ask('kv_get', self::RESTART_KEY);
+        return $this->kvGet(self::RESTART_KEY);
     }
 
-    private function unlessOlder(string $name, mixed ...$arguments): ?string
+    /** A job with its `payload` and `steps`, in any state. */
+    public function job(string $queue, string $id): Answer
     {
-        try {
-            $json = $this->call($name, ...$arguments);
-        } catch (ValueError $e) {
-            return Wording::refusesNames($e) || Wording::refusesSuccessors($e) ? null : throw $e;
-        }
+        $api = $this->http(self::SECONDS_TO_READ);
+        $path = 'queues/' . Api::segment($queue) . '/jobs/' . Api::segment($id);
+        $answer = $api->forJob(OpenAttempts::runningAt($api))->read("$path/steps", 'id');
 
-        return Answer::decode($json)->says('held_back') ? null : $json;
+        // An older node shows a job only to a reader. Its 404 for the path has no code.
+        $lacksRoute = $answer->says('gone') && $answer->code === Code::UNAVAILABLE;
+
+        return $lacksRoute ? $api->asReader()->read($path, 'id') : $answer;
     }
 
-    /**
-     * A node that refuses an option has pushed nothing. That is not remembered, for it may be upgraded next.
-     *
-     * @param string|list<string>  $payloads
-     * @param array<string, mixed> $options
-     */
-    private function pushEvenIfOlder(string $name, string $queue, string|array $payloads, array $options): string
+    /** For what no native function does. It leads to the node that a push would reach. */
+    public function http(float $timeout): Api
     {
-        try {
-            return $this->call($name, $queue, $payloads, $options);
-        } catch (ValueError $e) {
-            $older = match (true) {
-                Wording::refusesGroups($e) => self::withoutGroups($options),
-                Wording::refusesNames($e) => array_diff_key($options, array_flip(['name', 'group', 'each'])),
-                default => $options,
-            };
-
-            return $older === $options ? throw $e : $this->pushEvenIfOlder($name, $queue, $payloads, $older);
-        }
+        return $this->api->copy($timeout, overSocket: Extension::isLoaded());
     }
 
-    /**
-     * @param array<string, mixed> $options
-     *
-     * @return array<string, mixed>
-     */
-    private static function withoutGroups(array $options): array
+    /** Whether a worker in this PHP polls over HTTP. */
+    public static function isRemote(): bool
     {
-        $without = static fn (mixed $some): array => array_diff_key((array) $some, ['group' => true]);
-        if (is_array($options['each'] ?? null)) {
-            $options['each'] = array_map($without, $options['each']);
-        }
+        return !Extension::isLoaded();
+    }
 
-        return $without($options);
+    /** Whether a worker in this PHP reserves through pogo.so. With another extension of that name, it gets no job. */
+    public static function isLinked(): bool
+    {
+        return Extension::hasOptions();
+    }
+
+    /** For any script but that of a [[worker]]. */
+    public function source(): ReservingSource|Poller
+    {
+        return self::isRemote() ? $this->poller() : new ReservingSource();
+    }
+
+    public function poller(): Poller
+    {
+        return Poller::of($this->api);
+    }
+
+    /** Why the last call over HTTP failed, or null. */
+    public function lastError(): ?string
+    {
+        return $this->api->error;
+    }
+
+    /** With the extension, all instances have the same node. */
+    public function isSameAs(self $other): bool
+    {
+        return $this === $other || Extension::hasSteps();
+    }
+
+    private function api(): Api
+    {
+        return $this->api->forJob(OpenAttempts::runningAt($this->api));
+    }
+
+    private function queues(): Queues
+    {
+        return new Queues($this->api());
+    }
+
+    private function store(): Store
+    {
+        return new Store($this->api());
+    }
+
+    private function locks(): Store|TiedLocks
+    {
+        return OpenAttempts::runningAt($this->api)?->locks->through($this->store()) ?? $this->store();
     }
 }

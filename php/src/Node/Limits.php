@@ -16,4 +16,10 @@ final class Limits
 
     /** The highest max_payload_bytes. */
     public const MOST_PAYLOAD_BYTES = 15 << 20;
+
+    /** Brings a time into the node's range. */
+    public static function seconds(mixed $seconds): float
+    {
+        return max(0.0, min((float) $seconds, self::MOST_SECONDS));
+    }
 }

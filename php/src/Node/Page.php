@@ -13,7 +13,7 @@ final class Page
 {
     public static function isCounted(): bool
     {
-        return PHP_SAPI === 'frankenphp' && Extension::has('page_route');
+        return PHP_SAPI === 'frankenphp' && Extension::hasSteps();
     }
 
     public static function route(string $pattern): void

@@ -24,7 +24,7 @@ final class DirectSender implements Sender
 
     public function __construct(
         private readonly Database $database,
-        private readonly Node $node,
+        private readonly OutboxCalls $node,
         private readonly Complaints $complaints,
     ) {
     }
@@ -48,6 +48,11 @@ final class DirectSender implements Sender
         }
 
         return array_values($answers);
+    }
+
+    public function joins(Sender $other): bool
+    {
+        return $other === $this;
     }
 
     /**

@@ -9,10 +9,10 @@ use InvalidArgumentException;
 use LogicException;
 use Pogod\Client;
 use Pogod\Node\Answer;
-use Pogod\Pushes\Block;
 use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Push;
 use Pogod\Pushes\Succession;
+use Pogod\Scopes\Scopes;
 use Throwable;
 
 /**
@@ -27,7 +27,7 @@ final class Outbox
     public readonly Sweeper $sweeper;
     public readonly Warnings $warnings;
 
-    private readonly Node $node;
+    private readonly OutboxCalls $node;
     private readonly Complaints $complaints;
     private readonly DirectSender $direct;
 
@@ -41,9 +41,9 @@ final class Outbox
     {
         $this->table = new Table($database);
         $this->complaints = new Complaints($log);
-        $this->node = new Node((new Impatience($client->outbox(...)))->call(...), $database);
+        $this->node = new OutboxCalls((new Impatience($client->outbox(...)))->call(...), $database);
         $this->direct = new DirectSender($database, $this->node, $this->complaints);
-        $this->sweeper = new Sweeper($database, new Node($client->outbox(...), $database), $this->complaints);
+        $this->sweeper = new Sweeper($database, new OutboxCalls($client->outbox(...), $database), $this->complaints);
         $this->warnings = new Warnings($database, $this->node, $client);
     }
 
@@ -77,8 +77,8 @@ final class Outbox
     }
 
     /**
-     * Makes a push in the way that fits: as a row of the open transaction, with the open Block, or at once. The answer
-     * has no id unless the job exists. A push that a step is to keep must not come here.
+     * Makes a push a row of the open transaction, gives it to another scope, or makes it at once. The answer has no id
+     * unless the job exists.
      *
      * @throws Throwable as write() does
      */
@@ -87,13 +87,9 @@ final class Outbox
         if ($this->database->inTransaction()) {
             return $this->write([$push]);
         }
-        if (Block::isOpen()) {
-            Block::hold($this->direct, $push);
 
-            return Answer::later();
-        }
-
-        return $push->explain(Succession::send($this->direct, [$push->succeeding()])[0]);
+        return Scopes::holder()?->hold($this->direct, $push)
+            ?? $push->explain(Succession::send($this->direct, [$push->succeeding()])[0]);
     }
 
     /**
@@ -136,7 +132,7 @@ final class Outbox
         }
 
         try {
-            Block::flush();
+            Scopes::flush();
             (new Relay($this->table, $this->node, $keys->span()))->run();
         } catch (Throwable $e) {
             $this->complaints->add($e);

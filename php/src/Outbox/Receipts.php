@@ -22,7 +22,7 @@ final class Receipts
     /** @param float $kept the seconds for which a receipt is kept at least */
     public function __construct(
         private readonly Table $table,
-        private readonly Node $node,
+        private readonly OutboxCalls $node,
         private readonly float $kept = self::KEPT,
     ) {
         $this->pause = new Pause();

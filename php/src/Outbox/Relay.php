@@ -32,8 +32,11 @@ final class Relay
     private array $takes = [];
 
     /** @param Span $span the rows to push */
-    public function __construct(private readonly Table $table, private readonly Node $node, private readonly Span $span)
-    {
+    public function __construct(
+        private readonly Table $table,
+        private readonly OutboxCalls $node,
+        private readonly Span $span,
+    ) {
         $this->now = Row::now();
     }
 

@@ -25,7 +25,7 @@ final class SecondLook
 
     public function __construct(
         private readonly Database $database,
-        private readonly Node $node,
+        private readonly OutboxCalls $node,
         private readonly Complaints $complaints,
         private readonly float $secondsBetween,
     ) {

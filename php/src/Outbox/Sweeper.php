@@ -46,7 +46,7 @@ final class Sweeper
     /** The last two are seconds. */
     public function __construct(
         private readonly Database $database,
-        private readonly Node $node,
+        private readonly OutboxCalls $node,
         private readonly Complaints $complaints,
         float $receiptsKept = Receipts::KEPT,
         float $betweenSecondLooks = SecondLook::SECONDS_BETWEEN,

@@ -23,7 +23,7 @@ final class Warnings
 
     public function __construct(
         private readonly Database $database,
-        private readonly Node $node,
+        private readonly OutboxCalls $node,
         private readonly Client $client,
     ) {
     }
@@ -62,10 +62,10 @@ final class Warnings
         }
 
         $key = 'pogod:outbox-warning:' . hash('xxh64', $this->database->name() . $why);
-        if ($this->client->node()->ask('kv_get', $key)->says('value')) {
+        if ($this->client->node()->kvGet($key)->says('value')) {
             return false;
         }
-        $this->client->node()->ask('kv_set', $key, '', self::SECONDS_BETWEEN);
+        $this->client->node()->kvSet($key, '', self::SECONDS_BETWEEN);
 
         return true;
     }

@@ -7,56 +7,53 @@ namespace Pogod\Pushes;
 use Closure;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
-use Pogod\Node\Collector;
 use Pogod\Node\Gateway;
+use Pogod\Node\Wording;
+use Pogod\Scopes\Scopes;
+use ValueError;
 
 /**
- * Sends pushes straight to the node, in few commits.
+ * Sends pushes straight to the node. An older node gets them without the options that it can do without.
  *
  * @internal
  */
 final class NodeSender implements Sender
 {
-    /** @var array{Gateway, self}|null */
-    private static ?array $last = null;
+    /** The options of a push that only describe its job. */
+    public const DESCRIBING = ['name', 'group', 'tags'];
 
-    /**
-     * @param Closure(list<array<string, mixed>>): string $pushEach stands for pogo_queue_push_each
-     * @param Closure(Push): string                       $pushOne  stands for pogo_queue_push_with
-     */
-    public function __construct(private readonly Closure $pushEach, private readonly Closure $pushOne)
+    /** @param Closure|null $pushEach stands for Gateway::pushEach() */
+    public function __construct(private readonly Gateway $node, private readonly ?Closure $pushEach = null)
     {
     }
 
-    /** Pushes that follow each other share a commit only if they have the same sender. */
-    public static function of(Gateway $node): self
+    /** Gives a push to the step or the block that is open, or else makes it. */
+    public function push(Push $push): Answer
     {
-        if (self::$last === null || !self::$last[0]->isSameAs($node)) {
-            self::$last = [$node, new self(
-                static fn (array $entries): string => $node->call('queue_push_each', $entries),
-                static fn (Push $push): string => $node->push($push->queue, $push->payload, $push->options),
-            )];
-        }
+        return Scopes::holder()?->hold($this, $push) ?? $this->pushNow($push);
+    }
 
-        return self::$last[1];
+    /** Is push() for one that no block may hold. */
+    public function pushPastBlock(Push $push): Answer
+    {
+        return Scopes::step()?->hold($this, $push) ?? $this->pushNow($push);
     }
 
     /**
-     * Pushes one job past together(), after those that it holds, and answers as pogo_queue_push_with.
+     * Is pushPastBlock() for all jobs or none. Null: nothing was pushed, because `each` does more than describe jobs,
+     * and the node or its feature level is too old for that.
      *
+     * @param list<string>         $payloads
      * @param array<string, mixed> $options
      */
-    public static function pushNow(Gateway $node, string $queue, string $payload, array $options): string
+    public function pushMany(string $queue, array $payloads, array $options): ?Answer
     {
-        if (Collector::isActive()) {
-            return $node->push($queue, $payload, $options);
-        }
+        Scopes::flush();
+        $call = fn (array $options): Answer => Scopes::step()?->holdMany($queue, $payloads, $options)
+            ?? $this->node->pushMany($queue, $payloads, $options);
+        $onlyDescribes = array_diff(array_keys(array_merge(...$options['each'] ?? [])), self::DESCRIBING) === [];
 
-        Block::flush();
-        $asSuccessor = Succession::complete($queue, $options);
-
-        return ($asSuccessor === $options ? null : $node->pushUnlessOlder($queue, $payload, $asSuccessor))
-            ?? $node->push($queue, $payload, $options);
+        return $onlyDescribes ? self::evenIfOlder($call, $options) : self::unlessOlder($call, $options);
     }
 
     public function send(array $pushes): array
@@ -64,7 +61,7 @@ final class NodeSender implements Sender
         $answers = [];
         while (count($answers) < count($pushes)) {
             $rest = array_slice($pushes, count($answers));
-            $some = @Portion::send($rest, $this->pushEach); // an older node warns
+            $some = Portion::send($rest, $this->pushEach ?? $this->node->pushEach(...));
             if ($some[0]->code === Code::UNAVAILABLE) {
                 return [...$answers, ...$this->sendOneByOne($rest)];
             }
@@ -72,6 +69,20 @@ final class NodeSender implements Sender
         }
 
         return $answers;
+    }
+
+    public function joins(Sender $other): bool
+    {
+        return $other instanceof self && $other->node->isSameAs($this->node);
+    }
+
+    private function pushNow(Push $push): Answer
+    {
+        Scopes::flush();
+        $successor = $push->succeeding();
+        $answer = $successor === $push ? null : self::unlessOlder($this->callFor($push), $successor->options);
+
+        return $answer ?? self::evenIfOlder($this->callFor($push), $push->options);
     }
 
     /**
@@ -86,15 +97,64 @@ final class NodeSender implements Sender
         $answers = [];
         $last = null;
         foreach ($pushes as $push) {
-            $last = $last?->code === Code::UNAVAILABLE ? $last : $this->sendOne($push);
+            $send = fn (): Answer => self::evenIfOlder($this->callFor($push), $push->options);
+            $last = $last?->code === Code::UNAVAILABLE ? $last : Answer::to($send);
             $answers[] = $last;
         }
 
         return $answers;
     }
 
-    private function sendOne(Push $push): Answer
+    /** @return Closure(array<string, mixed>): Answer makes the push with these options */
+    private function callFor(Push $push): Closure
     {
-        return Answer::to(fn (): string => ($this->pushOne)($push));
+        return fn (array $options): Answer => $this->node->push($push->queue, $push->payload, $options);
+    }
+
+    /** @param array<string, mixed> $options */
+    private static function unlessOlder(Closure $call, array $options): ?Answer
+    {
+        try {
+            $answer = $call($options);
+        } catch (ValueError $e) {
+            return Wording::refusesNames($e) || Wording::refusesSuccessors($e) ? null : throw $e;
+        }
+
+        return $answer->says('held_back') ? null : $answer;
+    }
+
+    /**
+     * A node that refuses an option has pushed nothing. That is not remembered, for it may be upgraded next.
+     *
+     * @param array<string, mixed> $options
+     */
+    private static function evenIfOlder(Closure $call, array $options): Answer
+    {
+        try {
+            return $call($options);
+        } catch (ValueError $e) {
+            $older = match (true) {
+                Wording::refusesGroups($e) => self::withoutGroups($options),
+                Wording::refusesNames($e) => array_diff_key($options, array_flip(['name', 'group', 'each'])),
+                default => $options,
+            };
+
+            return $older === $options ? throw $e : self::evenIfOlder($call, $older);
+        }
+    }
+
+    /**
+     * @param array<string, mixed> $options
+     *
+     * @return array<string, mixed>
+     */
+    private static function withoutGroups(array $options): array
+    {
+        $without = static fn (mixed $some): array => array_diff_key((array) $some, ['group' => true]);
+        if (is_array($options['each'] ?? null)) {
+            $options['each'] = array_map($without, $options['each']);
+        }
+
+        return $without($options);
     }
 }

@@ -25,7 +25,7 @@ final class Portion
      * Makes one commit for the first of the pushes.
      *
      * @param non-empty-list<Push>                                  $pushes
-     * @param Closure(non-empty-list<array<string, mixed>>): string $call   answers and throws as pogo_queue_push_each
+     * @param Closure(non-empty-list<array<string, mixed>>): Answer $call   answers and throws as pogo_queue_push_each
      *
      * @return non-empty-list<Answer> for as many pushes as it took
      */
@@ -33,7 +33,7 @@ final class Portion
     {
         $entries = self::entries($pushes);
         while (true) {
-            $answer = Answer::to(static fn (): string => $call($entries));
+            $answer = Answer::to(static fn (): Answer => $call($entries));
             if ($answer->says('results')) {
                 return $answer->results();
             }

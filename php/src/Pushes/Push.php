@@ -5,13 +5,13 @@ declare(strict_types=1);
 namespace Pogod\Pushes;
 
 use Closure;
+use Pogod\Http\Clock;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
-use Pogod\Node\Delay;
 use Pogod\Node\Limits;
 
 /**
- * The arguments of a push that is not made at once.
+ * The arguments of a push.
  *
  * @internal
  */
@@ -20,9 +20,11 @@ final class Push
     /** Its option takes_key_from is from succeeding(), not from the application. */
     private bool $isSuccessor = false;
 
+    private float $madeAt;
+
     /**
      * @param array<string, mixed>         $options as for pogo_queue_push_with
-     * @param (Closure(Answer): void)|null $then    gets the answer, if a Block has held the push
+     * @param (Closure(Answer): void)|null $then    gets the answer, if a block has held the push
      */
     public function __construct(
         public readonly string $queue,
@@ -30,12 +32,41 @@ final class Push
         public readonly array $options = [],
         public readonly ?Closure $then = null,
     ) {
+        $this->madeAt = Clock::now();
+    }
+
+    /**
+     * A delay counts from the dispatch, also if the push is made later. A wrong one stays, for the node to refuse.
+     *
+     * @param array<string, mixed> $options of a push
+     *
+     * @return array<string, mixed> the same after so many seconds
+     */
+    public static function shortenDelay(array $options, float $seconds): array
+    {
+        $delay = $options['delay'] ?? null;
+        if ((is_int($delay) || is_float($delay)) && $delay > 0) {
+            $options['delay'] = max(0, $delay - max(0, $seconds));
+        }
+
+        if (is_array($options['each'] ?? null)) {
+            $shorten = static fn (mixed $own): mixed => is_array($own) ? self::shortenDelay($own, $seconds) : $own;
+            $options['each'] = array_map($shorten, $options['each']);
+        }
+
+        return $options;
+    }
+
+    /** The same push, for a scope that has held it until now. */
+    public function now(): self
+    {
+        return $this->after(Clock::now() - $this->madeAt);
     }
 
     /** The same push when it has waited for so many seconds. */
     public function after(float $seconds): self
     {
-        return $this->with(Delay::shorten($this->options, $seconds));
+        return $this->with(self::shortenDelay($this->options, $seconds));
     }
 
     /** The same push, which takes its key over if it is the successor of the running job. */
@@ -108,6 +139,7 @@ final class Push
 
         $push = new self($this->queue, $this->payload, $options, $this->then);
         $push->isSuccessor = $this->isSuccessor;
+        $push->madeAt = $this->madeAt;
 
         return $push;
     }

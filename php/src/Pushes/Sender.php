@@ -7,7 +7,7 @@ namespace Pogod\Pushes;
 use Pogod\Node\Answer;
 
 /**
- * Makes the pushes that a Block has held.
+ * Makes the pushes that a block has held.
  *
  * @internal
  */
@@ -21,4 +21,7 @@ interface Sender
      * @return non-empty-list<Answer> one for each push
      */
     public function send(array $pushes): array;
+
+    /** Whether its pushes may share a commit with those of another. */
+    public function joins(self $other): bool;
 }

@@ -79,6 +79,26 @@ final class Alarm
         }
     }
 
+    /**
+     * Is allow() for the alarm of a framework, if the job's lease can be made as long.
+     *
+     * @param Closure(int): bool $touch asks the node for those seconds
+     */
+    public static function extendForeign(int $seconds, Closure $touch): bool
+    {
+        if (!$touch($seconds)) {
+            return false;
+        }
+
+        $left = self::isAvailable() ? pcntl_alarm(0) : 0;
+        if ($left > 0) {
+            pcntl_alarm(max($left, $seconds));
+        }
+
+        // Reading the alarm rounds it, so it could otherwise drift past the end of the lease.
+        return $left <= $seconds || $touch($left);
+    }
+
     public static function cancel(): void
     {
         if (self::$deadline !== null) {

@@ -5,6 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Remote;
 
 use Closure;
+use Pogod\Attempts\Delivery;
+use Pogod\Attempts\Outcome;
+use Pogod\Attempts\Source;
 use Pogod\Http\Api;
 use Pogod\Http\Clock;
 use Pogod\Http\Interrupted;
@@ -19,7 +22,7 @@ use ValueError;
  *
  * @internal
  */
-final class Poller
+final class Poller implements Source
 {
     /** The limits of a poll. */
     public const MOST_QUEUES = 64;
@@ -61,7 +64,7 @@ final class Poller
 
     public static function of(Api $api): self
     {
-        return self::$all[(int) getmypid()][$api->identity()] ??= new self(new Cluster(clone $api));
+        return self::$all[(int) getmypid()][$api->identity()] ??= new self(new Cluster($api->copy()));
     }
 
     /** @return array<string, self> those of this process */
@@ -74,11 +77,9 @@ final class Poller
      * @param float      $block   seconds to wait after an empty round; any signal ends the wait
      * @param float|null $timeout for a job without its own, in place of its queue's
      *
-     * @return array<string, mixed>|null as Lease::reserve(), and with `timeout`
-     *
      * @throws PollFailed|ValueError
      */
-    public function take(string $queue, float $block = 0.0, ?float $timeout = null): ?array
+    public function take(string $queue, float $block = 0.0, ?float $timeout = null): ?Delivery
     {
         $this->finishEarlierWork();
 
@@ -180,7 +181,7 @@ final class Poller
             $this->settledAt = null;
         }
 
-        Deliveries::tidyUp();
+        OpenAttempts::tidyUp();
     }
 
     /** @return list<string> the queues of the empty round that has just ended, if one has */
@@ -213,8 +214,7 @@ final class Poller
         }
     }
 
-    /** @return array<string, mixed>|null */
-    private function takeNow(string $queue, ?float $timeout): ?array
+    private function takeNow(string $queue, ?float $timeout): ?Delivery
     {
         while (!$this->isInterrupted && !$this->stops()) {
             $offer = $this->offerOf($queue);
@@ -222,12 +222,12 @@ final class Poller
                 return null;
             }
 
-            $message = $this->accept($offer, $timeout);
-            if ($message !== null) {
+            $delivery = $this->accept($offer, $timeout);
+            if ($delivery !== null) {
                 $this->wanted = $this->round;
                 $this->round = [];
 
-                return $message;
+                return $delivery;
             }
         }
         $this->decline();
@@ -255,8 +255,8 @@ final class Poller
         return $offer;
     }
 
-    /** @return array<string, mixed>|null null: the offer has gone */
-    private function accept(Offer $offer, ?float $timeout): ?array
+    /** Null: the offer has gone. */
+    private function accept(Offer $offer, ?float $timeout): ?Delivery
     {
         $members = ['worker' => WorkerName::get()] + ($timeout === null ? [] : ['timeout' => $timeout]);
         $call = fn (): Reply => $this->cluster->insist($offer->path('accept'), $members, expected: 'id');
@@ -268,17 +268,16 @@ final class Poller
         if (!$answer->isAccepted()) {
             throw new PollFailed($answer->message, $answer->code);
         }
-        $delivery = new Delivery($this, $answer->fields);
-        Deliveries::add($delivery);
+        $attempt = OpenAttempts::begin(new RemoteLease($this, $answer->fields));
 
         // The lease has run while the job was on its way.
-        if (Clock::now() - $start > self::SLOW_ACCEPT && $delivery->touch(0) !== Code::ACCEPTED) {
-            $delivery->settle('postpone');
+        if (Clock::now() - $start > self::SLOW_ACCEPT && $attempt->lease->touch() !== Code::ACCEPTED) {
+            $attempt->end(Outcome::postpone());
 
             return null;
         }
 
-        return $answer->fields;
+        return new Delivery($answer->fields, $attempt);
     }
 
     private function stops(): bool

@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Remote;
 
-use Pogod\Pushes\WhenFreed;
+use Pogod\Scopes\WhenFreed;
 
 /**
  * Releases a remote worker's jobs when its script ends, in whatever way. No node would notice before their time-outs.
@@ -55,6 +55,6 @@ final class Shutdown
     private static function release(string $reason = 'the script has ended without settling the job'): void
     {
         self::$lastResort->cancel();
-        Deliveries::abandon(Deliveries::$causeAtExit, $reason);
+        OpenAttempts::abandon(OpenAttempts::$causeAtExit, $reason);
     }
 }

@@ -4,73 +4,64 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
-use Closure;
-use Pogod\Node\Lease;
+use Pogod\Attempts\Attempt;
+use Pogod\Attempts\Outcome;
 use Pogod\Pushes\Succession;
+use Pogod\Scopes\StepScope;
 use Throwable;
 
 /**
- * The steps of a delivery in a framework. It leaves the handler at a sleep or a wait, but tells pogod only in
- * suspend(). So the job is still this worker's while its middleware finishes, and holds its locks.
+ * The steps of an attempt in a framework. It leaves the handler at a sleep or a wait, but tells pogod only in
+ * endAttempt(). So the job is still this worker's while its middleware finishes, and holds its locks.
  *
  * @internal
  */
-final class DeferringJournal implements Journal
+class DeferringJournal extends NodeJournal
 {
-    private readonly NodeJournal $node;
+    /** @var array{string, string, Outcome}|null the sleep or the wait, unless the node has refused it */
+    protected ?array $deferred = null;
 
-    /** The sleep or the wait that the node is yet to be told of. */
-    private ?Closure $deferred = null;
-
-    /**
-     * @param Succession   $succession    for what a step pushes through an outbox
-     * @param Closure|null $beforeKeeping see NodeJournal
-     */
-    public function __construct(Lease $lease, private readonly Succession $succession, ?Closure $beforeKeeping = null)
+    /** @param Succession $succession for what a step pushes through an outbox */
+    public function __construct(Attempt $attempt, private readonly Succession $succession)
     {
-        $this->node = new NodeJournal($lease, $beforeKeeping);
-    }
-
-    public function step(string $name, callable $work): string
-    {
-        return $this->node->step($name, fn (): string => $this->succession->during($work));
-    }
-
-    public function sleep(string $name, float $seconds): void
-    {
-        $this->defer('sleep', $name, fn () => $this->node->sleep($name, $seconds));
-    }
-
-    public function waitFor(string $name, ?float $timeout): ?string
-    {
-        return $this->defer('signal', $name, fn (): ?string => $this->node->waitFor($name, $timeout));
-    }
-
-    public function hasEnded(string $kind, string $name): bool
-    {
-        return $this->node->hasEnded($kind, $name);
-    }
-
-    public function results(): array
-    {
-        return $this->node->results();
-    }
-
-    /** Whether the handler has left at a sleep or a wait, and the node has not refused that. */
-    public function hasDeferred(): bool
-    {
-        return $this->deferred !== null;
+        parent::__construct($attempt);
     }
 
     /**
-     * Tells the node. Null: the job is still to be put back, as when its signal has come meanwhile.
+     * For a handler that has left by a suspension. Returns how the attempt has ended.
      *
-     * @throws StepException if the node refuses
+     * @throws StepException if the node refuses, and the attempt goes on
      */
-    public function suspend(): ?Suspended
+    public function endAttempt(Suspended $left): Suspended
+    {
+        $end = $left->isLost ? $left : $this->reportDeferred();
+        if ($end->isLost) { // a cancelled job stays reserved until its remote worker lets it go
+            $this->attempt->end(Outcome::abandon($end->getMessage()));
+        }
+
+        return $end;
+    }
+
+    protected function work(StepScope $step, callable $work): string
+    {
+        return parent::work($step, fn (): string => $this->succession->during($work));
+    }
+
+    protected function suspend(string $kind, string $name, Outcome $outcome): ?string
+    {
+        if ($this->kept->has($kind, $name)) {
+            return $this->kept->result($kind, $name);
+        }
+
+        $this->deferred = [$kind, $name, $outcome];
+
+        throw new Suspended("$kind \"$name\": the job goes on later");
+    }
+
+    private function reportDeferred(): Suspended
     {
         try {
-            $this->deferred?->__invoke();
+            parent::suspend(...$this->deferred);
         } catch (Suspended $e) {
             return $e;
         } catch (Throwable $e) {
@@ -79,17 +70,9 @@ final class DeferringJournal implements Journal
             throw $e;
         }
 
-        return null;
-    }
+        // The handler is left already, so the job begins again.
+        $answer = $this->attempt->end(Outcome::postpone());
 
-    private function defer(string $kind, string $name, Closure $call): ?string
-    {
-        if ($this->node->hasEnded($kind, $name)) {
-            return $call();
-        }
-
-        $this->deferred = $call;
-
-        throw new Suspended("$kind \"$name\": the job goes on later");
+        return new Suspended('its wait, whose signal has come meanwhile', isLost: !$answer->isAccepted());
     }
 }

@@ -5,9 +5,10 @@ declare(strict_types=1);
 namespace Pogod\Steps;
 
 use Closure;
+use Pogod\Attempts\Attempt;
 use Pogod\Node\Answer;
-use Pogod\Node\Http;
-use Pogod\Node\Lease;
+use Pogod\Node\Gateway;
+use Pogod\Node\Wording;
 
 /**
  * The steps, sleeps and waits that a job has finished. The node is asked once, at the first question.
@@ -27,12 +28,12 @@ final class Kept
     }
 
     /** For a job that fails, and may have lost its lease already. */
-    public static function ofFailed(?Lease $lease, Http $http, string $queue, string $job): self
+    public static function ofFailed(Attempt $attempt, Gateway $node, string $queue, string $job): self
     {
-        return new self(static function () use ($lease, $http, $queue, $job): Answer {
-            $answer = $lease?->steps();
+        return new self(static function () use ($attempt, $node, $queue, $job): Answer {
+            $answer = $attempt->hasEnded() ? null : $attempt->lease->steps();
 
-            return $answer && !$answer->says('not_held') ? $answer : $http->job($queue, $job);
+            return $answer && !$answer->says('not_held') ? $answer : $node->job($queue, $job);
         });
     }
 
@@ -45,6 +46,26 @@ final class Kept
         }
 
         return $kept;
+    }
+
+    /**
+     * @param string $what the step, for a message
+     *
+     * @return array<string, mixed> the answer's fields
+     *
+     * @throws Suspended|StepException
+     */
+    public static function expect(string $what, Answer $answer): array
+    {
+        if ($answer->isAccepted()) {
+            return $answer->fields;
+        }
+
+        $message = Wording::namesStep($answer->message) ? $answer->message : "$what: $answer->message";
+
+        throw $answer->says('not_held')
+            ? new Suspended($message, isLost: true)
+            : new StepException($message, $answer->code);
     }
 
     public function has(string $kind, string $name): bool
@@ -95,7 +116,7 @@ final class Kept
             return;
         }
 
-        $listed = StepRequest::expect($what, StepRequest::patiently($this->list)) + ['steps' => [], 'max_steps' => 0];
+        $listed = self::expect($what, Answer::patiently($this->list)) + ['steps' => [], 'max_steps' => 0];
         $this->list = null;
         foreach ($listed['steps'] as $step) {
             if ($step['ended_at'] !== null) {

@@ -4,31 +4,30 @@ declare(strict_types=1);
 
 namespace Pogod\Steps;
 
-use Closure;
+use Pogod\Attempts\Attempt;
+use Pogod\Attempts\Outcome;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
-use Pogod\Node\Collector;
-use Pogod\Node\Lease;
 use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Push;
+use Pogod\Scopes\StepScope;
 use Throwable;
 
 /**
- * The steps of one delivery, as pogod keeps them.
+ * The steps of one attempt, as pogod keeps them.
  *
  * @internal
  */
-final class NodeJournal implements Journal
+class NodeJournal implements Journal
 {
-    private readonly Kept $kept;
+    protected readonly Kept $kept;
 
     /** Whether the output names a step that has thrown, and the job has begun no step since. */
     private bool $hasNamedStep = false;
 
-    /** @param Closure|null $beforeKeeping gets Collector::keyed(), each time before the node is asked to keep a step */
-    public function __construct(private readonly Lease $lease, private readonly ?Closure $beforeKeeping = null)
+    public function __construct(protected readonly Attempt $attempt)
     {
-        $this->kept = new Kept($lease->steps(...));
+        $this->kept = $this->keptNow();
     }
 
     public function step(string $name, callable $work): string
@@ -44,36 +43,29 @@ final class NodeJournal implements Journal
             throw new StepException("$what: a job keeps at most 1,000 steps, sleeps and signals", Code::TOO_LARGE);
         }
 
-        $result = '';
+        $step = new StepScope($name);
         try {
-            $collector = Collector::of(static function () use ($work, &$result): void {
-                $result = $work();
-            });
+            $answer = $this->keep($step, $this->work($step, $work));
+            $this->kept->add($name, Kept::expect($what, $answer)['result']);
         } catch (Throwable $e) {
-            $this->tellOfThrow($what, $e);
+            $step->drop();
 
             throw $e;
         }
-
-        $answer = StepRequest::patiently(function () use ($name, $result, $collector): Answer {
-            $this->beforeKeeping?->__invoke($collector->keyed());
-
-            return $this->lease->keepStep($name, $result, $collector->pushes());
-        });
-        $this->kept->add($name, StepRequest::expect($what, $answer)['result']);
-        $this->tellOfDuplicates($name, $collector->keyed());
+        $this->tellOfDuplicates($name, $step->keyed());
+        $step->keep();
 
         return $this->kept->result('step', $name);
     }
 
     public function sleep(string $name, float $seconds): void
     {
-        $this->suspend('sleep', $name, fn (): Answer => $this->lease->sleep($name, $seconds));
+        $this->suspend('sleep', $name, Outcome::sleep($name, $seconds));
     }
 
     public function waitFor(string $name, ?float $timeout): ?string
     {
-        return $this->suspend('signal', $name, fn (): Answer => $this->lease->waitFor($name, $timeout));
+        return $this->suspend('signal', $name, Outcome::waitFor($name, $timeout));
     }
 
     public function hasEnded(string $kind, string $name): bool
@@ -86,6 +78,54 @@ final class NodeJournal implements Journal
         return $this->kept->results();
     }
 
+    /** Asks the node anew. A question about it throws Suspended if the attempt has lost its job. */
+    protected function keptNow(): Kept
+    {
+        return new Kept($this->attempt->lease->steps(...));
+    }
+
+    /** @param callable(): string $work */
+    protected function work(StepScope $step, callable $work): string
+    {
+        try {
+            return $step->run($work);
+        } catch (Throwable $e) {
+            $this->tellOfThrow("step \"$step->name\"", $e);
+
+            throw $e;
+        }
+    }
+
+    /** Returns only if the sleep or the wait is over. */
+    protected function suspend(string $kind, string $name, Outcome $outcome): ?string
+    {
+        if ($this->kept->has($kind, $name)) {
+            return $this->kept->result($kind, $name);
+        }
+
+        $what = "$kind \"$name\"";
+        $answer = $this->attempt->end($outcome);
+        if ($answer->isWorthRepeating()) {
+            throw new Suspended("$what: $answer->message", isLost: true);
+        }
+
+        $said = Kept::expect($what, $answer);
+
+        return $said['suspended'] ? throw new Suspended("$what: the job goes on later") : $said['result'];
+    }
+
+    private function keep(StepScope $step, string $result): Answer
+    {
+        return Answer::patiently(function () use ($step, $result): Answer {
+            $wasInDoubt = $step->isInDoubt;
+            $step->isInDoubt = true;
+            $answer = $this->attempt->lease->keepStep($step->name, $result, $step->pushes());
+            $step->isInDoubt = $wasInDoubt || $answer->isAccepted() || $answer->isWorthRepeating();
+
+            return $answer;
+        });
+    }
+
     /** pogod finds the failed step of an attempt by these words, which must be in one line. */
     private function tellOfThrow(string $what, Throwable $e): void
     {
@@ -94,7 +134,7 @@ final class NodeJournal implements Journal
         }
 
         $line = "$what has thrown " . get_debug_type($e) . ', and is not finished';
-        $this->lease->log(strtr($line, "\0\n", '  '));
+        $this->attempt->lease->log(strtr($line, "\0\n", '  '));
         $this->hasNamedStep = true;
     }
 
@@ -102,16 +142,16 @@ final class NodeJournal implements Journal
     private function tellOfCatch(): void
     {
         if ($this->hasNamedStep) {
-            $this->lease->log("a step's exception was caught, and the job goes on");
+            $this->attempt->lease->log("a step's exception was caught, and the job goes on");
             $this->hasNamedStep = false;
         }
     }
 
-    /** @param array<int, array<string, mixed>> $keyed see Collector */
+    /** @param array<int, array<string, mixed>> $keyed see StepScope */
     private function tellOfDuplicates(string $name, array $keyed): void
     {
         try {
-            $places = $keyed === [] ? [] : (new Kept($this->lease->steps(...)))->duplicatesOf($name);
+            $places = $keyed === [] ? [] : $this->keptNow()->duplicatesOf($name);
         } catch (StepException | Suspended $e) { // the step is kept all the same
             error_log("it is not known whether all jobs of a step had their keys: {$e->getMessage()}");
 
@@ -121,23 +161,5 @@ final class NodeJournal implements Journal
         foreach (array_intersect_key($keyed, array_flip($places)) as $push) {
             Dropped::asDuplicate(new Push($push['queue'], $push['payload'], $push['options']));
         }
-    }
-
-    /** @param Closure(): Answer $call */
-    private function suspend(string $kind, string $name, Closure $call): ?string
-    {
-        if ($this->kept->has($kind, $name)) {
-            return $this->kept->result($kind, $name);
-        }
-
-        $what = "$kind \"$name\"";
-        $answer = StepRequest::patiently($call);
-        if ($answer->isWorthRepeating()) { // the node goes on trying, and takes no other outcome of this attempt
-            throw new Suspended("$what: $answer->message", isLost: true);
-        }
-
-        $said = StepRequest::expect($what, $answer);
-
-        return $said['suspended'] ? throw new Suspended("$what: the job goes on later") : $said['result'];
     }
 }

@@ -44,11 +44,7 @@ return static function (ContainerConfigurator $container): void {
         ->tag('console.command');
 
     $services->set(MoveCommand::class)
-        ->args([
-            service(Client::class),
-            service('messenger.receiver_locator')->nullOnInvalid(),
-            param('kernel.project_dir'),
-        ])
+        ->args([service(Client::class), service('messenger.receiver_locator')->nullOnInvalid()])
         ->tag('console.command');
 
     $services->set(RetryGuard::class)

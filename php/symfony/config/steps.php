@@ -27,7 +27,7 @@ return static function (ContainerConfigurator $container): void {
     $services->set(Running::class)
         ->args([true, service(Connections::class)->nullOnInvalid(), service(Unsaved::class)->nullOnInvalid()]);
     $services->set(FailureListener::class)
-        ->args([service(Running::class), service(Client::class), param('kernel.project_dir')])
+        ->args([service(Running::class), service(Client::class)])
         ->tag('kernel.event_subscriber');
     $services->set(DispatchMiddleware::class)->args([service(Running::class)]);
     $services->set(JobMiddleware::class)->args([service(Deliveries::class), service(FailedJobs::class)]);

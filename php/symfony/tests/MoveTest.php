@@ -81,7 +81,7 @@ final class MoveTest extends TestCase
         $said = $this->evaluate(<<<'PHP'
             $send('async', new App\Traveller('a'));
             $ends = [$transports->get('async'), $transports->get('old')];
-            $plan = new Pogod\Symfony\Move\TransportPlan((new Pogod\Client())->node(), ...$ends, directory: getcwd());
+            $plan = new Pogod\Symfony\Move\TransportPlan((new Pogod\Client())->node(), ...$ends);
             $database = (fn () => $this->database)->call($plan->routes()[0]->store);
             $reader = new PDO('sqlite:' . $database->getParams()['path']);
             $pdo = $database->getNativeConnection();

@@ -151,13 +151,13 @@ final class SchedulerTest extends TestCase
             };
             $frozen->take();
             $frozen->save(['at' => 1]);
-            $late = $folder->call('kvGet', 'a')['value'];
+            $late = $folder->store()->get('a');
             $seen = [$successor->take()['at'], $try($frozen->confirm(...))];
 
             $successor->save(['at' => 2]);
             $seen[] = $try(fn () => $frozen->save(['at' => 3]));
 
-            $folder->call('kvSet', 'a', $late); // it had passed its check when it froze
+            $folder->store()->set('a', $late); // it had passed its check when it froze
             $seen[] = $try(fn () => $successor->save(['at' => 4]));
 
             return [...$seen, $try($successor->confirm(...)), $frozen->take()['at']];

@@ -6,8 +6,8 @@ namespace Pogod\Tests\Outbox;
 
 use PDOException;
 use Pogod\Client;
-use Pogod\Outbox\Node;
 use Pogod\Outbox\NodeAway;
+use Pogod\Outbox\OutboxCalls;
 use Pogod\Outbox\Receipts;
 use Pogod\Outbox\Table;
 use Pogod\Tests\DatabaseServer;
@@ -49,7 +49,7 @@ final class Shop
     /** Lets receipts go as early as it can, where a sweeper waits for minutes. */
     public function forgetReceipts(): void
     {
-        $node = new Node((new Client())->outbox(...), $this->connection());
+        $node = new OutboxCalls((new Client())->outbox(...), $this->connection());
         try {
             $found = $node->receipts(0)['keys'] !== [];
             (new Receipts(new Table($this->connection()), $node, 0))->step();

@@ -5,6 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Cache;
 
 use Closure;
+use Pogod\Laravel\Node;
+use Pogod\Node\Limits;
 
 /**
  * The counters of job limiters. Each is one value in pogod, whose time to live is the rest of its window.
@@ -72,7 +74,7 @@ final class Counters
 
     public function clear(string $key): bool
     {
-        return Call::make('reset the limiter', 'kv_delete', $this->name($key))['ok'];
+        return Node::store()->delete($this->name($key));
     }
 
     /** @param list<array{string, float}> $taken each a key, and when its window ends at the earliest */
@@ -98,7 +100,7 @@ final class Counters
     /** @return array<string, mixed> */
     private function increment(string $key, int $by, float $seconds, ?int $most): array
     {
-        return Call::make('count a hit of', 'kv_increment', $this->name($key), $by, Call::seconds($seconds), $most);
+        return Node::store()->increment($this->name($key), $by, Limits::seconds($seconds), $most);
     }
 
     private function name(string $key): string

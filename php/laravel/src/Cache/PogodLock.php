@@ -10,8 +10,9 @@ use Illuminate\Contracts\Cache\LockProvider;
 use Illuminate\Contracts\Cache\LockTimeoutException;
 use Illuminate\Database\Connection;
 use Illuminate\Support\Sleep;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\Steps\ChildLocks;
+use Pogod\Node\Limits;
 
 /** A lock of Cache::lock(). A call that pogod cannot answer throws PogodException. */
 final class PogodLock extends Lock
@@ -85,7 +86,7 @@ final class PogodLock extends Lock
     public function release(): bool
     {
         try {
-            $released = Call::make('release the lock', 'lock_release', $this->key, Names::owner($this->owner))['ok'];
+            $released = Node::store()->release($this->key, Names::owner($this->owner));
         } catch (PogodException $e) {
             // A job that has done its work must not fail for a lock that ends with it anyway.
             throw_unless($this->tied, $e);
@@ -100,7 +101,7 @@ final class PogodLock extends Lock
 
     public function forceRelease(): void
     {
-        Call::make('release the lock', 'lock_force_release', $this->key);
+        Node::store()->forceRelease($this->key);
         $this->taken = $this->tied = false;
         $this->inFormer(fn () => $this->former->lock($this->name)->forceRelease());
     }
@@ -108,9 +109,9 @@ final class PogodLock extends Lock
     /** Gives the lock a new time to live, by default the one that it was made with. False if it is not the owner's. */
     public function refresh(mixed $seconds = null): bool
     {
-        $seconds = Call::seconds($seconds ?? $this->seconds);
+        $seconds = Limits::seconds($seconds ?? $this->seconds);
 
-        return Call::make('refresh the lock', 'lock_refresh', $this->key, Names::owner($this->owner), $seconds)['ok'];
+        return Node::store()->refresh($this->key, Names::owner($this->owner), $seconds);
     }
 
     public function isLocked(): bool
@@ -131,7 +132,7 @@ final class PogodLock extends Lock
     /** Returns the owner as pogod has it. */
     protected function getCurrentOwner(): ?string
     {
-        return Call::make('read the lock', 'lock_get', $this->key)['lock']['owner'] ?? null;
+        return Node::store()->ownerOf($this->key);
     }
 
     /** That store may be a database without a table for locks, and an error would abort its open transaction. */
@@ -145,12 +146,11 @@ final class PogodLock extends Lock
 
     private function take(float $wait): bool
     {
-        $arguments = [$this->key, Names::owner($this->owner), Call::seconds($this->seconds)];
+        $owner = Names::owner($this->owner);
         $options = ['wait' => $wait, 'tied' => str_starts_with($this->name, self::TIED)];
-        ChildLocks::noteAhead($this->name, $this->key, Names::owner($this->owner));
 
         try {
-            $answer = Call::make('take the lock', 'lock_acquire', ...[...$arguments, $options]);
+            $answer = Node::store()->acquire($this->key, $owner, Limits::seconds($this->seconds), $options);
         } catch (PogodException $e) {
             // If only the answer was lost, nobody else would ever release it.
             if ($e->mayHaveTakenPlace() && !$this->taken && !$this->ownerIsShared) {

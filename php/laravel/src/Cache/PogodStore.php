@@ -6,9 +6,9 @@ namespace Pogod\Laravel\Cache;
 
 use Illuminate\Cache\RetrievesMultipleKeys;
 use Illuminate\Cache\TaggableStore;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\WithoutExtension;
-use Pogod\Node\Http;
+use Pogod\Node\Limits;
 
 /**
  * The cache store "pogod": values and locks in pogod. It answers as Laravel's store for Redis does, so a number comes
@@ -37,7 +37,7 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
     public function get(mixed $key): mixed
     {
         $name = $this->names->of($key);
-        $read = static fn (): ?string => Call::make('read', 'kv_get', $name)['value'] ?? null;
+        $read = static fn (): ?string => Node::store()->get($name);
         $text = Signals::include($key) ? $this->signals->remember($name, $read) : $read();
 
         return $text === null ? null : $this->decode($text);
@@ -45,22 +45,22 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
 
     public function put(mixed $key, mixed $value, mixed $seconds): bool
     {
-        return $this->change('store', 'kv_set', $key, self::encode($value), self::seconds($seconds))['ok'];
+        return Node::store()->set($this->changing($key), self::encode($value), self::seconds($seconds));
     }
 
     public function add(mixed $key, mixed $value, mixed $seconds): bool
     {
-        return $this->change('store', 'kv_add', $key, self::encode($value), self::seconds($seconds))['ok'];
+        return Node::store()->add($this->changing($key), self::encode($value), self::seconds($seconds));
     }
 
     public function forever(mixed $key, mixed $value): bool
     {
-        return $this->change('store', 'kv_set', $key, self::encode($value))['ok'];
+        return Node::store()->set($this->changing($key), self::encode($value));
     }
 
     public function increment(mixed $key, mixed $value = 1): int
     {
-        return $this->change('increment', 'kv_increment', $key, (int) $value)['count'];
+        return Node::store()->increment($this->changing($key), (int) $value)['count'];
     }
 
     public function decrement(mixed $key, mixed $value = 1): int
@@ -70,12 +70,12 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
 
     public function touch(mixed $key, mixed $seconds): bool
     {
-        return $this->change('extend', 'kv_extend', $key, self::seconds($seconds))['ok'];
+        return Node::store()->extend($this->changing($key), self::seconds($seconds));
     }
 
     public function forget(mixed $key): bool
     {
-        return $this->change('delete', 'kv_delete', $key)['ok'];
+        return Node::store()->delete($this->changing($key));
     }
 
     /** Deletes the values of this prefix, and no lock. */
@@ -83,7 +83,7 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
     {
         $this->signals->forget();
 
-        return Call::make('clear', 'kv_clear', $this->names->folder)['ok'];
+        return Node::store()->clear($this->names->folder);
     }
 
     public function getPrefix(): string
@@ -109,13 +109,14 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
     /** Frees the locks of this prefix. Only HTTP can list them. */
     public function flushLocks(): bool
     {
-        $http = new Http(WithoutExtension::api(self::LIST_TIMEOUT));
+        $http = Node::gateway()->http(self::LIST_TIMEOUT);
         $cursor = '';
 
         do {
-            $page = $http->locks($this->names->folder, $cursor)->expect('list the locks', PogodException::class);
+            $query = http_build_query(['prefix' => $this->names->folder, 'cursor' => $cursor], '', '&');
+            $page = $http->read("locks?$query", 'locks')->expect('list the locks', PogodException::class);
             foreach ($page['locks'] as $lock) {
-                Call::make('release the lock', 'lock_force_release', $lock['name']);
+                Node::store()->forceRelease($lock['name']);
             }
             $cursor = $page['cursor'];
         } while ($cursor !== '');
@@ -134,19 +135,19 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
         return new Counters(fn (string $key): string => $this->names->of($key));
     }
 
-    /** @return array<string, mixed> */
-    private function change(string $what, string $function, mixed $key, mixed ...$arguments): array
+    /** pogod's name for a key that is about to change. */
+    private function changing(mixed $key): string
     {
         if (Signals::include($key)) {
             $this->signals->forget();
         }
 
-        return Call::make($what, $function, $this->names->of($key), ...$arguments);
+        return $this->names->of($key);
     }
 
     private static function seconds(mixed $seconds): float
     {
-        return Call::seconds(max(1, (int) $seconds));
+        return Limits::seconds(max(1, (int) $seconds));
     }
 
     /** Numbers stay plain, so that they can be incremented. */

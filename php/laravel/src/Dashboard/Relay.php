@@ -6,8 +6,7 @@ namespace Pogod\Laravel\Dashboard;
 
 use Closure;
 use Pogod\Dashboard\Relay as Shared;
-use Pogod\Laravel\SharedCode;
-use Pogod\Laravel\WithoutExtension;
+use Pogod\Laravel\Node;
 use Symfony\Component\HttpFoundation\Response;
 
 /**
@@ -21,16 +20,10 @@ final class Relay
     {
     }
 
-    /** Pogod\Dashboard comes with the client, which Composer does not know if this package is installed alone. */
-    public static function loadShared(): void
-    {
-        SharedCode::load();
-    }
-
     /** @param Closure(Shared): Response $question */
     public function answer(Closure $question): Response
     {
-        $api = WithoutExtension::api(Shared::SECONDS_TO_READ);
+        $api = Node::gateway()->http(Shared::SECONDS_TO_READ);
         $node = new Shared($api, request(), $this->visitor->role, $this->visitor->name);
 
         return Problem::unlessRefused(fn () => $question($node));

@@ -4,8 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Move;
 
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Queue\Connector;
-use Pogod\Laravel\WithoutExtension;
 use Pogod\Move\Lock;
 use Pogod\Move\NodeQueue;
 use Pogod\Move\Plan;
@@ -35,7 +35,7 @@ final class ConnectionPlan implements Plan
 
     public function node(): Gateway
     {
-        return WithoutExtension::node();
+        return Node::gateway();
     }
 
     public function goesIn(): bool
@@ -77,6 +77,6 @@ final class ConnectionPlan implements Plan
 
     private function routeOf(string $name): Route
     {
-        return new Route($this->store, $name, new NodeQueue($this->node(), $name, base_path()), $this->payloads);
+        return new Route($this->store, $name, new NodeQueue($this->node(), $name), $this->payloads);
     }
 }

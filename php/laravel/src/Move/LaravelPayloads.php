@@ -4,11 +4,11 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Move;
 
-use Pogod\Laravel\Queue\Bulk;
-use Pogod\Laravel\Queue\BulkState;
+use Pogod\Laravel\Dispatch\Bulk;
+use Pogod\Laravel\Dispatch\BulkState;
 use Pogod\Laravel\Queue\Options;
-use Pogod\Laravel\Queue\Standby;
 use Pogod\Laravel\Steps\Stepped;
+use Pogod\Laravel\Unique\Standby;
 use Pogod\Move\Payloads;
 use Pogod\Move\Unfit;
 

@@ -13,7 +13,7 @@ use Illuminate\Support\Str;
 use InvalidArgumentException;
 use PDO;
 use PDOException;
-use Pogod\Laravel\Connections;
+use Pogod\Laravel\Databases;
 use Pogod\Outbox\Database;
 
 /**
@@ -117,7 +117,7 @@ final class LaravelDatabase implements Database
     /** Whether a row that is written now would be committed at once. */
     public function commitsAtOnce(): bool
     {
-        return !$this->inTransaction() && !Connections::hasUncounted($this->connection());
+        return !$this->inTransaction() && !Databases::hasUncounted($this->connection());
     }
 
     public function select(string $sql, array $values): array

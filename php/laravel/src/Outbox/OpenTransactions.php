@@ -5,6 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Outbox;
 
 use Illuminate\Database\DatabaseTransactionRecord;
+use Pogod\Scopes\TransactionScope;
+use Pogod\Scopes\WhenFreed;
+use WeakMap;
 
 /**
  * The transactions that a job can wait for. The one that RefreshDatabase puts around a test is not among them.
@@ -13,6 +16,9 @@ use Illuminate\Database\DatabaseTransactionRecord;
  */
 final class OpenTransactions
 {
+    /** @var WeakMap<DatabaseTransactionRecord, array{string, TransactionScope}>|null each with its connection */
+    private static ?WeakMap $scopes = null;
+
     /** @return array<string, DatabaseTransactionRecord> the innermost of each connection, as they have begun */
     public static function now(): array
     {
@@ -34,6 +40,30 @@ final class OpenTransactions
         return $open;
     }
 
+    /** The scope of a connection's innermost transaction. It is kept when the outermost one commits. */
+    public static function scope(string $connection): TransactionScope
+    {
+        $record = self::now()[$connection];
+        self::$scopes ??= new WeakMap();
+        self::$scopes[$record] ??= [$connection, self::follow($record, $connection)];
+
+        return self::$scopes[$record][1];
+    }
+
+    /** @return list<TransactionScope> all that wait for the commit of a connection */
+    public static function scopesOf(string $connection): array
+    {
+        $all = iterator_to_array(self::$scopes ?? [], preserve_keys: false);
+
+        return array_column(array_filter($all, static fn (array $one): bool => $one[0] === $connection), 1);
+    }
+
+    /** Laravel also runs the callbacks when another connection of the same name commits, such as "mysql::write". */
+    public static function haveEnded(string $connection): bool
+    {
+        return self::isOutside((app('db')->getConnections()[$connection] ?? null)?->transactionLevel() ?? 0);
+    }
+
     /** The transaction around a nested one whose commit runs the callbacks. */
     public static function outermost(DatabaseTransactionRecord $record): DatabaseTransactionRecord
     {
@@ -48,6 +78,24 @@ final class OpenTransactions
     public static function isOutside(int $level): bool
     {
         return $level === 0 || app('db.transactions')->afterCommitCallbacksShouldBeExecuted($level);
+    }
+
+    /** Laravel 10 has no callbacks for a rollback, but it lets go of those for the commit. */
+    private static function follow(DatabaseTransactionRecord $record, string $connection): TransactionScope
+    {
+        $scope = new TransactionScope();
+        $guard = new WhenFreed($scope->drop(...));
+        $record->addCallback(static function () use ($scope, $guard, $connection): void {
+            if (self::haveEnded($connection)) {
+                $guard->cancel();
+                $scope->keep();
+            }
+        });
+        if (method_exists($record, 'addCallbackForRollback')) {
+            $record->addCallbackForRollback($scope->drop(...));
+        }
+
+        return $scope;
     }
 
     /** Null if the transaction has ended. A record does not tell "mysql" from "mysql::write", which has its own. */

@@ -4,8 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Outbox;
 
-use Illuminate\Database\Events\ConnectionEvent;
-use Illuminate\Database\Events\TransactionBeginning;
 use Illuminate\Database\Events\TransactionCommitted;
 use Illuminate\Database\Events\TransactionCommitting;
 use Illuminate\Database\Events\TransactionRolledBack;
@@ -13,6 +11,7 @@ use Illuminate\Foundation\Http\Events\RequestHandled;
 use Illuminate\Support\Facades\Config;
 use InvalidArgumentException;
 use LogicException;
+use Pogod\Laravel\Databases;
 use Pogod\Outbox\Sweeper;
 
 /**
@@ -94,8 +93,8 @@ final class Outboxes
     /** For a worker between two jobs. A wrong setting stops no worker: each dispatch tells of it. */
     public function standIn(): void
     {
+        Databases::forgetFailedCommits();
         foreach (rescue($this->chosen(...), [], report: false) as $covered) {
-            $covered->catchUp();
             $covered->outbox->sweeper->standIn();
         }
     }
@@ -107,7 +106,7 @@ final class Outboxes
         foreach (array_intersect_key(OpenTransactions::now(), $all) as $name => $record) {
             $all[$name]->database->connection()->rollBack(OpenTransactions::outermost($record)->level - 1);
         }
-        $this->catchUp();
+        Databases::forgetFailedCommits();
     }
 
     /** Under Octane, an open transaction would swallow the jobs of all later requests. */
@@ -119,14 +118,6 @@ final class Outboxes
         $this->rollBack();
     }
 
-    /** Frees the locks of the commits that have failed. */
-    public function catchUp(): void
-    {
-        foreach ($this->used as $covered) {
-            $covered->catchUp();
-        }
-    }
-
     /** Each dispatch asks, and a key with dots takes three times as long. */
     private static function setting(): mixed
     {
@@ -136,27 +127,9 @@ final class Outboxes
     private function cover(string $name): Covered
     {
         $covered = new Covered(new LaravelDatabase($name));
-
-        $events = [
-            TransactionBeginning::class,
-            TransactionCommitting::class,
-            TransactionCommitted::class,
-            TransactionRolledBack::class,
-        ];
-        app('events')->listen($events, static function (ConnectionEvent $event) use ($name, $covered): void {
-            if ($event->connection !== (app('db')->getConnections()[$name] ?? null)) {
-                return;
-            }
-
-            $level = $event->connection->transactionLevel();
-            match (true) {
-                $event instanceof TransactionCommitting => $covered->committing(),
-                $event instanceof TransactionCommitted => $covered->committedTo($level),
-                $event instanceof TransactionRolledBack => $covered->rolledBackTo($level),
-                default => $covered->rolledBackTo($level - 1), // a failed commit or a lost connection has no event
-            };
-        });
-        app('events')->listen(RequestHandled::class, static fn () => $covered->catchUp()); // for Octane
+        $ends = [TransactionCommitting::class, TransactionCommitted::class, TransactionRolledBack::class];
+        app('events')->listen($ends, $covered->hear(...));
+        app('events')->listen(RequestHandled::class, static fn () => Databases::forgetFailedCommits()); // for Octane
 
         return $covered;
     }

@@ -15,8 +15,8 @@ use Illuminate\Foundation\Bus\PendingDispatch;
 use Illuminate\Support\Collection;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Steps\Destination;
-use Pogod\Node\Collector;
 use Pogod\Outbox\Warnings;
+use Pogod\Scopes\Scopes;
 
 /**
  * Finds the job of `DB::transaction(fn () => Job::dispatch())` before the commit. Laravel dispatches it when the result
@@ -48,7 +48,7 @@ final class ReturnedDispatch
 
         $job = self::jobIn($result);
         $isOutermost = $job !== null && OpenTransactions::isOutside($connection->transactionLevel() - 1);
-        if (!$isOutermost || Collector::isActive() || !in_array($name, Outboxes::inTransaction(), true)) {
+        if (!$isOutermost || Scopes::step() || !in_array($name, Outboxes::inTransaction(), true)) {
             return $result;
         }
 

@@ -7,7 +7,7 @@ namespace Pogod\Laravel\Outbox;
 use Illuminate\Database\DatabaseTransactionRecord;
 use Illuminate\Database\Events\TransactionCommitted;
 use Pogod\Laravel\Caller;
-use Pogod\Laravel\Connections;
+use Pogod\Laravel\Databases;
 
 /**
  * Finds the dispatches that look like a part of a transaction, and are not. Each reason completes "because ...".
@@ -48,7 +48,7 @@ final class Unprotected
         if ($connection === null) {
             return null;
         }
-        if (Connections::hasUncounted($connection) || !OpenTransactions::isOutside($connection->transactionLevel())) {
+        if (Databases::hasUncounted($connection) || !OpenTransactions::isOutside($connection->transactionLevel())) {
             return self::UNKNOWN;
         }
 

@@ -7,7 +7,7 @@ namespace Pogod\Laravel\Queue;
 use Closure;
 use Illuminate\Auth\SessionGuard;
 use Illuminate\Foundation\Application;
-use Pogod\Laravel\Connections;
+use Pogod\Laravel\Databases;
 use Pogod\Transactions\Watch;
 
 /**
@@ -31,7 +31,7 @@ final class CleanSlate
     {
         $restores = filter_var(Settings::get('restore_config'), FILTER_VALIDATE_BOOL);
         $this->config = $restores ? $app['config']->all() : null;
-        $this->transactions = Connections::watch();
+        $this->transactions = Databases::watch();
     }
 
     public function restoreAfter(PogodJob $job): void
@@ -46,7 +46,7 @@ final class CleanSlate
     /** An open transaction would swallow the writes of all later jobs, and their pushes after commit. */
     public function rollBackTransactions(PogodJob $job): void
     {
-        Connections::rollBackAfter($job, $this->transactions);
+        Databases::rollBackAfter($job, $this->transactions);
     }
 
     /** The guards themselves stay where they can, for singletons hold them and providers have set them up. */

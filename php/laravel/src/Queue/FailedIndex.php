@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Pogod\Laravel\Node;
+
 /**
  * Finds failed jobs of one queue by id or UUID. The node has no index of UUIDs, so this remembers where it has seen
  * them, and many searches together read the list once.

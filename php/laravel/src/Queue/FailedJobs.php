@@ -10,8 +10,8 @@ use Illuminate\Queue\Failed\CountableFailedJobProvider;
 use Illuminate\Queue\Failed\FailedJobProviderInterface;
 use Illuminate\Queue\Failed\PrunableFailedJobProvider;
 use Illuminate\Support\Carbon;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\WithoutExtension;
 use Throwable;
 
 /**
@@ -89,7 +89,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
             return false;
         }
 
-        $answer = WithoutExtension::node()->ask('queue_retry_failed', $job['queue'], $job['id']);
+        $answer = Node::gateway()->retryFailed($job['queue'], $job['id']);
         if ($answer->says('key_taken')) {
             return false; // a copy has no unique key
         }
@@ -214,7 +214,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
 
     private function remove(array $job): bool
     {
-        $answer = WithoutExtension::node()->ask('queue_forget_failed', $job['queue'], $job['id']);
+        $answer = Node::gateway()->forgetFailed($job['queue'], $job['id']);
 
         return $answer->expect("forget job {$job['id']}", PogodException::class)['count'] > 0;
     }
@@ -223,8 +223,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     private function record(array $job): object
     {
         $payload = LateFailure::unmarked($job['payload']);
-        $delivery = ['id' => null, 'job' => $job['id']] + $job;
-        $laravelJob = new PogodJob(app(), $this->connection, compact('payload') + $delivery);
+        $laravelJob = new PogodJob(app(), $this->connection, ['id' => null, 'job' => $job['id']] + $job);
         $hasName = is_string($laravelJob->payload()['job'] ?? null); // a notice has none
 
         return (object) [

@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\Events\JobProcessing;
-use Illuminate\Support\Str;
+use Pogod\Laravel\Node;
 use RuntimeException;
 
 /**
@@ -43,19 +43,7 @@ final class FailureNotice
         return new NoticedJob($carrier, ['payload' => $payload] + $notice);
     }
 
-    /** The payload of a job that calls handle(). */
-    public static function asJob(array $notice): string
-    {
-        return json_encode([
-            'uuid' => (string) Str::uuid(),
-            'displayName' => self::class,
-            'job' => self::class . '@handle',
-            'maxTries' => 3,
-            'data' => $notice + ['commandName' => self::class], // which listeners expect of every job
-        ], JSON_THROW_ON_ERROR);
-    }
-
-    /** Does a stored job whose payload is that of asJob(). */
+    /** Stored jobs name this method, and have a notice as their data. */
     public function handle(PogodJob $carrier, array $notice): void
     {
         if ($job = self::jobOf($carrier, $notice)) {

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\Jobs\InspectedJob;
 use Illuminate\Support\Collection;
+use Pogod\Laravel\Node;
 
 /** The part of PogodQueue that counts and lists jobs, in the whole cluster. The lists need Laravel 13. */
 trait InspectsJobs

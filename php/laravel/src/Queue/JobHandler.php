@@ -13,6 +13,9 @@ use Illuminate\Queue\Middleware\ThrottlesExceptions;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
 use Illuminate\Support\Facades\Log;
 use Pogod\Laravel\Steps\Boundary;
+use Pogod\Laravel\Unique\Debounce;
+use Pogod\Laravel\Unique\LockNote;
+use Pogod\Laravel\Unique\Verdict;
 use WeakReference;
 
 /**

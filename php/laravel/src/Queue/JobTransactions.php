@@ -8,7 +8,7 @@ use Closure;
 use Illuminate\Contracts\Queue\Job;
 use Illuminate\Database\Events\TransactionCommitted;
 use Illuminate\Database\Events\TransactionRolledBack;
-use Pogod\Laravel\Connections;
+use Pogod\Laravel\Databases;
 use Pogod\Transactions\Watch;
 
 /**
@@ -30,7 +30,7 @@ final class JobTransactions
 
     public function __construct()
     {
-        $this->watch = Connections::watch();
+        $this->watch = Databases::watch();
     }
 
     /** A rollback must not take what failed() and the job's batch write. False: none is open, so nothing waits. */
@@ -53,12 +53,12 @@ final class JobTransactions
     /** Rolls back those that are open, and then fails the job if that has waited. */
     public function end(Job $job): void
     {
-        if (Connections::areNone() && $this->failure === null) {
+        if (Databases::areNone() && $this->failure === null) {
             return;
         }
 
-        Connections::rollBackAfter($job, $this->watch);
-        Connections::forgetFailedCommits();
+        Databases::rollBackAfter($job, $this->watch);
+        Databases::forgetFailedCommits();
         $this->failIfDue();
     }
 

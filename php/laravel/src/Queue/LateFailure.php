@@ -5,7 +5,10 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Support\Facades\Cache;
+use Pogod\Attempts\Delivery;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
+use Pogod\Pushes\Push;
 use Throwable;
 
 /**
@@ -28,12 +31,12 @@ final class LateFailure
     private const REMEMBER_FOR = 7 * 24 * 3600;
 
     /** @throws PogodException if the queue does not take the copy */
-    public static function record(PogodJob $job, string $reason): void
+    private static function record(PogodJob $job, string $reason): void
     {
         $payload = trim($job->getRawBody());
         $copy = self::mark($reason) . substr($payload, 1, -1) . self::END;
         $options = ['priority' => self::PRIORITY, 'group' => $job->group()] + Options::of($payload);
-        $answer = Node::push($job->getQueue(), $copy, $options);
+        $answer = Node::sender()->pushPastBlock(new Push($job->getQueue(), $copy, $options));
 
         Node::expect("record the failure of job {$job->getJobId()}", $answer);
 
@@ -85,20 +88,16 @@ final class LateFailure
         return false;
     }
 
-    /**
-     * The reason to fail a delivery with. Null for any other job, and for a copy that `pogod queue retry` has sent.
-     *
-     * @param array{job: string, queue: string, payload: string} $delivery
-     */
-    public static function reasonOf(array $delivery): ?string
+    /** The reason to fail a delivery with. Null for any other job, and for a copy that `pogod queue retry` sent. */
+    public static function reasonOf(Delivery $delivery): ?string
     {
-        $reason = self::reasonIn($delivery['payload']);
+        $reason = self::reasonIn($delivery->payload);
         if ($reason === null) {
             return null;
         }
 
-        foreach (Node::jobs($delivery['queue'], 'reserved') as $job) {
-            if ($job['id'] === $delivery['job'] && $job['original_id'] !== $job['id']) {
+        foreach (Node::jobs($delivery->queue, 'reserved') as $job) {
+            if ($job['id'] === $delivery->job && $job['original_id'] !== $job['id']) {
                 return null;
             }
         }

@@ -6,8 +6,9 @@ namespace Pogod\Laravel\Queue;
 
 use Illuminate\Console\Events\CommandStarting;
 use Pogod\Laravel\Install\Installation;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\OuterEnvironment;
-use Pogod\Node\Extension;
+use Pogod\Node\Gateway;
 use Symfony\Component\Console\Output\OutputInterface;
 use Symfony\Component\Process\ExecutableFinder;
 use Symfony\Component\Process\Process;
@@ -23,7 +24,7 @@ final class ListenStandIn
     /** Does not return if it stands in. */
     public static function offer(CommandStarting $event): void
     {
-        if ($event->command !== 'queue:listen' || Extension::has('queue_push_with') || !app()->isLocal()) {
+        if ($event->command !== 'queue:listen' || Gateway::isLinked() || !app()->isLocal()) {
             return;
         }
 

@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Support\Arr;
-use Pogod\Node\Gateway;
+use Pogod\Pushes\NodeSender;
 
 /**
  * Turns what a Laravel payload says into the options of a push. They let the node act for a job whose PHP is gone.
@@ -14,9 +14,6 @@ use Pogod\Node\Gateway;
  */
 final class Options
 {
-    /** The options that an older node may drop. */
-    public const DESCRIBING = Gateway::DESCRIBING;
-
     /** Where the node is not told the tries, the worker counts them: the queue's limit must not come first. */
     private const DEFAULTS = ['max_attempts' => 0];
 
@@ -91,7 +88,7 @@ final class Options
             $shared['max_crashes'] ??= 0; // their tries differ, so the worker counts
         }
 
-        return array_map(fn (array $options): array => Arr::only($options, self::DESCRIBING) + $shared, $all);
+        return array_map(fn (array $options): array => Arr::only($options, NodeSender::DESCRIBING) + $shared, $all);
     }
 
     private static function name(array $job): ?string

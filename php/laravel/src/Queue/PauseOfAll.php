@@ -5,9 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Support\Facades\Cache;
-use Pogod\Laravel\Cache\Call;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\WithoutExtension;
+use Pogod\Node\Answer;
 use Pogod\Node\Code;
 
 /**
@@ -31,7 +31,7 @@ final class PauseOfAll
         $running = collect(Node::status())->where('paused', false)->pluck('queue')->all();
         $this->remember(...$running);
         foreach ($running as $queue) {
-            self::change('pause', $queue);
+            self::expect("pause [$queue]", Node::gateway()->pause($queue));
         }
     }
 
@@ -43,10 +43,10 @@ final class PauseOfAll
 
         foreach ($this->queues() as $queue) {
             if (!Pauses::isPausedAlone($queue)) {
-                self::change('resume', $queue);
+                self::expect("resume [$queue]", Node::gateway()->resume($queue));
             }
         }
-        Call::make('forget the paused queues', 'kv_delete', self::KEY);
+        Node::store()->delete(self::KEY);
     }
 
     /** For a queue whose own pause ends. True: it stays paused with all others. */
@@ -63,18 +63,17 @@ final class PauseOfAll
     private function remember(string ...$queues): void
     {
         $all = array_values(array_unique([...$this->queues(), ...$queues]));
-        Call::make('note the paused queues', 'kv_set', self::KEY, json_encode($all, JSON_THROW_ON_ERROR));
+        Node::store()->set(self::KEY, json_encode($all, JSON_THROW_ON_ERROR));
     }
 
     /** @return list<string> */
     private function queues(): array
     {
-        return json_decode(Call::make('read the paused queues', 'kv_get', self::KEY)['value'] ?? '[]');
+        return json_decode(Node::store()->get(self::KEY) ?? '[]');
     }
 
-    private static function change(string $verb, string $queue): void
+    private static function expect(string $what, Answer $answer): void
     {
-        WithoutExtension::node()->ask("queue_$verb", $queue)
-            ->expect("$verb [$queue]", PogodException::class, harmless: Code::UNKNOWN_QUEUE);
+        $answer->expect($what, PogodException::class, harmless: Code::UNKNOWN_QUEUE);
     }
 }

@@ -8,6 +8,7 @@ use Illuminate\Queue\Events\QueuePaused;
 use Illuminate\Queue\Events\QueueResumed;
 use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
 
 /**

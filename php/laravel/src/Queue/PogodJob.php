@@ -11,27 +11,32 @@ use Illuminate\Container\Container;
 use Illuminate\Contracts\Queue\Job as JobContract;
 use Illuminate\Queue\Jobs\Job;
 use Illuminate\Queue\ManuallyFailedException;
+use Illuminate\Queue\MaxAttemptsExceededException;
 use Illuminate\Queue\TimeoutExceededException;
-use Pogod\Laravel\Connections;
+use Pogod\Attempts\Attempt;
+use Pogod\Attempts\Delivery;
+use Pogod\Attempts\Outcome;
+use Pogod\Laravel\Databases;
+use Pogod\Laravel\Dispatch\Router;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Outbox\Outboxes;
-use Pogod\Laravel\Remote\JobAlarm;
-use Pogod\Laravel\Steps\Attempt;
-use Pogod\Laravel\Steps\ChildJobs;
-use Pogod\Laravel\Steps\ChildLocks;
+use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Steps\JobSteps;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
-use Pogod\Laravel\WithoutExtension;
+use Pogod\Laravel\Unique\Standby;
 use Pogod\Node\Answer;
-use Pogod\Node\Extension;
-use Pogod\Node\Http;
-use Pogod\Node\Lease;
+use Pogod\Node\Code;
+use Pogod\Pushes\Push;
 use Pogod\Pushes\Succession;
+use Pogod\Remote\Alarm;
+use Pogod\Remote\OpenAttempts;
 use Pogod\Steps\Kept;
 use Pogod\Transactions\Watch;
 use Throwable;
 
 /**
- * One delivery of a job. It is settled once: acked, released, postponed or failed.
+ * One delivery of a job. delete(), release(), postpone() and fail() choose its outcome, and settle() reports that.
  *
  * A job with steps is acked or released only when it has returned. So it can still keep a step, and never needs a copy,
  * which would not have its steps.
@@ -41,69 +46,55 @@ class PogodJob extends Job implements JobContract
     /** How many more deliveries a job gets for a failed() that did not come back. */
     private const CALLS_OF_FAILED = 10;
 
-    private readonly Hold $hold;
-
-    private bool $failing = false;
-
-    /** True from the job's start until it returns. It stays so if the job throws. */
-    private bool $running = false;
-
-    /** True while the job and its middleware run. */
-    private bool $firing = false;
-
-    /** True if the job was released or deleted, and has no record of a failure. */
-    private bool $leftEarly = false;
-
-    /** Once it is set, only fail() changes what becomes of the job. */
-    private ?Postponement $postponement = null;
-
-    /** Set when a job with steps begins. */
-    private ?Attempt $attempt = null;
-
-    private ?ChildLocks $childLocks = null;
+    private readonly Delivery $delivery;
+    private readonly Attempt $attempt;
 
     /** No step may run within these transactions. */
     private readonly Watch $sinceDelivery;
 
-    /** Set when the job begins. */
+    private Phase $phase = Phase::Delivered;
+
+    /** The outcome that the job has chosen. Only fail() replaces a postponement. */
+    private ?Outcome $outcome = null;
+
+    private bool $hasCalledFailed = false;
+
+    /** These two are set when the job begins. */
     private ?JobTransactions $transactions = null;
+    private ?JobSteps $steps = null;
 
+    /** These three are found out once. */
     private ?Kept $kept = null;
-
-    /** The delay with which a job with steps has released itself. */
-    private ?int $releaseAfter = null;
-
-    /** What retryUntil() has found for a job that the node has retried. */
     private mixed $deadline = null;
+    private ?bool $isAdmitted = null;
 
     /**
-     * @param array{id: ?string, job: string, queue: string, payload: string, attempts: int, retried?: bool,
-     *     group?: string, timeout?: int|float} $delivery
-     * @param array<string, mixed>|null $decoded its payload, if the caller has decoded that already
+     * @param Delivery|array<string, mixed> $delivery an array as pogo_queue_reserve has it; its id may be null
+     * @param array<string, mixed>|null     $decoded  its payload, if the caller has decoded that already
      */
     public function __construct(
         Container $container,
         string $connectionName,
-        private readonly array $delivery,
+        Delivery|array $delivery,
         private ?array $decoded = null,
     ) {
         $this->container = $container;
         $this->connectionName = $connectionName;
-        $this->queue = $delivery['queue'];
-        $lease = $delivery['id'] === null ? null : new Lease($this->queue, $delivery['id']);
-        $this->hold = new Hold($delivery['job'], $lease);
-        $this->sinceDelivery = Connections::watch();
+        $this->delivery = is_array($delivery) ? new Delivery($delivery, self::attemptOf($delivery)) : $delivery;
+        $this->attempt = $this->delivery->attempt;
+        $this->queue = $this->delivery->queue;
+        $this->sinceDelivery = Databases::watch();
     }
 
     /** The id that `pogod queue show` takes. */
     public function getJobId(): string
     {
-        return $this->delivery['job'];
+        return $this->delivery->job;
     }
 
     public function getRawBody(): string
     {
-        return $this->delivery['payload'];
+        return LateFailure::unmarked($this->delivery->payload);
     }
 
     public function payload(): array
@@ -114,13 +105,13 @@ class PogodJob extends Job implements JobContract
     /** Null for a job without one. A node below feature level 2 knows of none, but the payload does. */
     public function group(): ?string
     {
-        return Group::name($this->delivery['group'] ?? null) ?? Group::name($this->payload()[Group::KEY] ?? null);
+        return Group::name($this->delivery->group) ?? Group::name($this->payload()[Group::KEY] ?? null);
     }
 
     /** Every delivery counts, also one that lost its node: a job with one try never runs twice. */
     public function attempts(): int
     {
-        return $this->delivery['attempts'] + ($this->isRetried() ? 0 : $this->payload()['attempts'] ?? 0);
+        return $this->delivery->attempts + ($this->isRetried() ? 0 : $this->payload()['attempts'] ?? 0);
     }
 
     /** The worker asks after JobProcessing, whose listeners may have to restore the tenant of the job's models. */
@@ -134,21 +125,23 @@ class PogodJob extends Job implements JobContract
     /** True if the node has made this job of one that had ended. */
     public function isRetried(): bool
     {
-        return $this->delivery['retried'] ?? false;
+        return $this->delivery->isRetried;
     }
 
     /** True while the job only waits for the node to take its outcome. */
     public function isSettling(): bool
     {
-        return $this->hold->isSettling();
+        return $this->attempt->isReporting();
     }
 
     /** Lets the attempt run for so many seconds from now on. False: the job was cancelled, or is another's. */
     public function touch(int $seconds): bool
     {
-        return Extension::isLoaded()
-            ? $this->hold->touch($seconds)
-            : JobAlarm::extend($seconds ?: (int) ($this->delivery['timeout'] ?? 0), $this->hold->touch(...));
+        $lease = $this->attempt->hasEnded() ? null : $this->attempt->lease;
+        $touch = static fn (int $seconds): bool => $lease?->touch($seconds) === Code::ACCEPTED;
+        $timeout = $this->delivery->timeout;
+
+        return $timeout === null ? $touch($seconds) : Alarm::extendForeign($seconds ?: (int) $timeout, $touch);
     }
 
     /**
@@ -156,9 +149,9 @@ class PogodJob extends Job implements JobContract
      *
      * @internal
      */
-    public function attempt(): ?Attempt
+    public function attempt(): ?JobSteps
     {
-        return $this->firing ? $this->attempt : null;
+        return $this->phase === Phase::Running ? $this->steps : null;
     }
 
     /**
@@ -168,15 +161,13 @@ class PogodJob extends Job implements JobContract
      */
     public function keptSteps(): Kept
     {
-        $http = new Http(WithoutExtension::api(Http::SECONDS_TO_READ));
-
-        return $this->kept ??= Kept::ofFailed($this->hold->lease(), $http, $this->queue, $this->getJobId());
+        return $this->kept ??= Kept::ofFailed($this->attempt, Node::gateway(), $this->queue, $this->getJobId());
     }
 
     /** @internal */
     public function succession(): Succession
     {
-        $key = $this->hold->hasEnded() ? null : $this->payload()[Key::MEMBER] ?? null;
+        $key = $this->attempt->hasEnded() ? null : $this->payload()[Key::MEMBER] ?? null;
 
         return new Succession($this->queue, $this->getJobId(), $key);
     }
@@ -193,34 +184,24 @@ class PogodJob extends Job implements JobContract
 
     public function fire(): void
     {
-        if ($this->postponement) { // by a listener of JobProcessing
+        // A listener of JobProcessing may have postponed it, or released it so that its steps are out of reach.
+        if ($this->outcome !== null && ($this->isPostponed() || $this->hasSteps())) {
             return;
         }
-        if ($this->hold->hasEnded() && $this->hasSteps()) {
-            return; // a listener has released it, and its steps are out of reach
-        }
 
-        $this->running = $this->firing = true;
-        $this->transactions = new JobTransactions();
+        $this->phase = Phase::Running;
         try {
-            $this->beginSteps();
-            if (!isset($this->decoded[Standby::MEMBER]) || Standby::admits($this)) {
-                parent::fire();
-            }
-            $this->transactions->end($this);
+            $this->run();
+            $this->phase = Phase::Returned;
+            $this->steps?->finish();
         } catch (Throwable $e) {
-            $this->transactions->end($this);
-            $this->handleException($e);
-        } finally {
-            $this->firing = false;
-        }
-        $this->running = false;
+            $this->leaveToWorker();
 
-        if ($this->attempt && $this->endSteps($this->attempt)) {
-            return;
+            throw $e;
         }
-        if ($this->postponement && !$this->putBack()) {
-            $this->leave(fn (Lease $lease): int => $lease->release($this->postponement->wholeSeconds()));
+
+        if (!$this->settle()) {
+            $this->choose(Outcome::release($this->outcome->wholeSeconds()));
         }
     }
 
@@ -232,80 +213,62 @@ class PogodJob extends Job implements JobContract
 
         parent::delete();
 
-        if ($this->postponement || ($this->attempt && $this->firing && !$this->hasFailed())) {
-            return;
-        }
-        if (!$this->hasFailed()) {
-            $this->leave(static fn (Lease $lease): int => $lease->ackSoon());
-        } elseif (!$this->failing) {
-            $this->hold->settle(fn (Lease $lease): int => $lease->fail(Reason::of(null)));
+        if ($this->failed && !$this->isPostponed()) {
+            $this->choose(Outcome::fail(Reason::of(null)));
+        } elseif (!$this->released) {
+            $this->choose(Outcome::ack(mayLag: true));
         }
     }
 
     /** A job that was deleted, failed or released before comes again too, as with Laravel's own drivers. */
     public function release($delay = 0): void
     {
-        if ($this->postponement || $this->transactions?->defersFailure()) {
+        if ($this->isPostponed() || $this->transactions?->defersFailure()) {
             return;
         }
 
-        $seconds = $this->releaseAfter ?? max(0, $this->secondsUntil($delay));
-        $isGone = $this->isDeletedOrReleased();
+        $seconds = max(0, $this->secondsUntil($delay));
+        $isGone = $this->isDeletedOrReleased() && $this->attempt() === null;
         parent::release($delay);
 
-        if ($this->attempt && ($this->firing || $isGone)) {
-            $this->releaseAfter = $seconds;
-        } elseif ($isGone && $this->hasSteps()) {
-            report_if($this->isDeleted(), "Job {$this->getJobId()} has steps and has ended, so it cannot be released.");
-        } elseif ($isGone) {
+        if (!$isGone) {
+            $this->choose($this->outcome?->verb === 'release' ? $this->outcome : Outcome::release($seconds));
+        } elseif (!$this->hasSteps()) {
             Node::expect("release job {$this->getJobId()}", $this->pushCopy($this->attempts(), $seconds));
-        } else {
-            $this->leave(fn (Lease $lease): int => $lease->release($seconds));
+        } elseif ($this->steps === null && $this->isDeleted()) {
+            report("Job {$this->getJobId()} has steps and has ended, so it cannot be released.");
         }
     }
 
     /** The node is told last. So if PHP ends before failed() has returned, the job or its notice comes again. */
     public function fail($e = null): void
     {
-        if ($this->attempt?->hasLeft()) { // as by a handler that catches Throwable
+        if ($this->steps?->hasLeft()) { // as by a handler that catches Throwable
+            return;
+        }
+        if ($e instanceof MaxAttemptsExceededException && !$this->isAdmitted()) {
             return;
         }
 
         if ($e instanceof TimeoutExceededException) { // queue:work calls this in the middle of the job
             $this->transactions?->end($this);
-            Detour::close();
+            Router::close();
         }
-        if ($this->firing && !$this->isDeletedOrReleased() && $this->transactions->defer(fn () => $this->fail($e))) {
+
+        $mayWait = $this->phase === Phase::Running && !$this->isDeletedOrReleased();
+        if ($mayWait && $this->transactions->defer(fn () => $this->fail($e))) {
             $this->markAsFailed();
 
             return;
         }
 
-        $this->postponement = null;
-        $cause = $e ?? new ManuallyFailedException();
-        $isRecorded = rescue(fn () => LateFailure::isRecorded($this), false, report: false);
-
-        // A job that is done, or that a listener has deleted before its start, has not failed: nobody is to retry it.
-        // A late record is a copy, whose retry would do all steps again.
-        if ($this->leftEarly && !$isRecorded && ($this->running || !$this->isDeleted()) && !$this->hasSteps()) {
-            $this->leftEarly = false;
-            rescue(fn () => LateFailure::recordAnywhere($this, $cause));
-        }
-
-        $tellNode = fn () => $isRecorded
-            ? $this->hold->settle(static fn (Lease $lease): int => $lease->ack())
-            : $this->hold->settle(fn (Lease $lease): int => $lease->fail(Reason::of($cause)));
-        if ($this->keepsComingBack()) {
-            $tellNode();
-        }
-
-        $this->failing = true;
+        $this->chooseFailure($e ?? new ManuallyFailedException());
         $ofFailed = new JobTransactions();
         try {
             $this->hasSteps() ? $this->failWithSteps(fn () => parent::fail($e)) : parent::fail($e);
         } finally {
             $ofFailed->end($this);
-            $tellNode();
+            $this->settle();
         }
     }
 
@@ -319,15 +282,14 @@ class PogodJob extends Job implements JobContract
      */
     public function postpone(DateTimeInterface|DateInterval|int|float $seconds = 0, string $hold = ''): bool
     {
-        $postponement = new Postponement($seconds, $hold);
-        $hasOutcome = $this->hasFailed() || (!$this->postponement && $this->isDeletedOrReleased());
-        if ($this->hold->hasEnded() || $hasOutcome) {
+        $postponement = Postponement::of($seconds, $hold);
+        $hasOutcome = $this->hasFailed() || (!$this->isPostponed() && $this->isDeletedOrReleased());
+        if ($this->attempt->hasEnded() || $hasOutcome) {
             return false;
         }
 
-        $this->postponement = $postponement;
-        if (!$this->firing && !$this->putBack()) {
-            $this->postponement = null;
+        if (!$this->choose($postponement)) {
+            $this->outcome = null;
 
             return false;
         }
@@ -338,7 +300,7 @@ class PogodJob extends Job implements JobContract
     /** @return array{outcome: string, reason: string}|null the attempt before this one, as the node has kept it */
     public function previousAttempt(): ?array
     {
-        if ($this->delivery['attempts'] === 1) {
+        if ($this->delivery->attempts === 1) {
             return null;
         }
 
@@ -356,13 +318,131 @@ class PogodJob extends Job implements JobContract
         return JobHandler::replace(parent::resolve($class), $this);
     }
 
-    /** Takes back what a step has left half done, and calls failed() apart from that step. */
+    /** @param array<string, mixed> $delivery */
+    private static function attemptOf(array $delivery): Attempt
+    {
+        return $delivery['id'] === null
+            ? tap(new Attempt(null))->end(Outcome::fail(''))
+            : OpenAttempts::find($delivery['queue'], $delivery['id']);
+    }
+
+    /** Throws only what the worker is to count against tries and maxExceptions. */
+    private function run(): void
+    {
+        $this->transactions = new JobTransactions();
+        try {
+            if (Stepped::isIn($this->payload()) && !$this->attempt->hasEnded()) {
+                $this->steps = new JobSteps($this, $this->attempt, $this->sinceDelivery);
+            }
+            if ($this->isAdmitted()) {
+                parent::fire();
+            }
+            $this->transactions->end($this);
+        } catch (Throwable $e) {
+            $this->transactions->end($this);
+            $this->steps?->failIfHopeless($e);
+            if (!$this->steps?->absorbs($e)) {
+                $this->isPostponed() ? report($e) : throw $e;
+            }
+        }
+    }
+
+    /** After an exception, the worker fails or releases the job, unless that has deleted itself. */
+    private function leaveToWorker(): void
+    {
+        $this->phase = Phase::Thrown;
+        if ($this->isReleased() && !$this->attempt->hasEnded()) {
+            $this->outcome = $this->isPostponed() ? null : $this->outcome; // a release keeps its delay
+            $this->released = false;
+            $this->deleted = false;
+        } else {
+            $this->settle();
+        }
+
+        // A transaction that the job has left open would swallow what failed() and the listeners dispatch.
+        rescue(app(Outboxes::class)->rollBack(...));
+    }
+
+    /** Settles the job, unless that has to wait until the job has returned. See settle() for the result. */
+    private function choose(Outcome $outcome): bool
+    {
+        if ($this->hasCalledFailed) {
+            return true;
+        }
+
+        $this->outcome = $outcome;
+        $mayWait = $outcome->verb === 'postpone' || ($this->steps !== null && $outcome->verb !== 'fail');
+
+        return ($mayWait && $this->phase === Phase::Running) || $this->settle();
+    }
+
+    private function chooseFailure(Throwable $cause): void
+    {
+        $isRecorded = rescue(fn () => LateFailure::isRecorded($this), false, report: false);
+
+        // A job that is done, or that a listener has deleted before its start, has not failed: nobody is to retry it.
+        // A late record is a copy, whose retry would do all steps again.
+        $isLate = !$this->hasCalledFailed && !in_array($this->attempt->verb(), [null, 'fail'], true);
+        $isDone = $this->isDeleted() && ($this->phase === Phase::Delivered || $this->phase === Phase::Returned);
+        if ($isLate && !$isRecorded && !$isDone && !$this->hasSteps()) {
+            rescue(fn () => LateFailure::recordAnywhere($this, $cause));
+        }
+
+        $this->outcome = $isRecorded ? Outcome::ack() : Outcome::fail(Reason::of($cause));
+        $this->hasCalledFailed = true;
+        if ($this->keepsComingBack()) {
+            $this->settle();
+        }
+    }
+
+    /**
+     * Reports the outcome. A refusal is not thrown: Laravel would take it for an error of the job.
+     *
+     * Where pogod cannot postpone, a copy takes the job's place. False: it has steps, or the copy was refused.
+     */
+    private function settle(): bool
+    {
+        if ($this->outcome === null || $this->attempt->hasEnded()) {
+            return true;
+        }
+
+        $answer = $this->attempt->end($this->outcome);
+        if ($this->outcome->verb === 'postpone' && $answer->leavesLease()) {
+            $seconds = $this->outcome->wholeSeconds();
+            if ($this->hasSteps() || !$this->pushCopy($this->attempts() - 1, $seconds)->isAccepted()) {
+                return false;
+            }
+            $answer = $this->attempt->end(Outcome::ack());
+        }
+
+        if ($answer->code !== Code::ACCEPTED) {
+            report(new PogodException(
+                "pogod did not take the outcome of job {$this->getJobId()} of [$this->queue], code $answer->code: "
+                . 'its time was up, its node was lost, or the cluster did not answer in time. '
+                . 'The outcome may still take effect, or the job may be delivered again.',
+                $answer->code,
+            ));
+        }
+
+        return true;
+    }
+
+    private function isPostponed(): bool
+    {
+        return $this->outcome?->verb === 'postpone';
+    }
+
+    /** A standby that is not admitted has deleted or postponed itself. */
+    private function isAdmitted(): bool
+    {
+        return $this->isAdmitted ??= !isset($this->payload()[Standby::MEMBER]) || Standby::admits($this);
+    }
+
+    /** Calls failed() apart from the step that it may interrupt. */
     private function failWithSteps(Closure $fail): void
     {
-        rescue(fn () => $this->childLocks()->freeAll(), report: false);
-        rescue(fn () => $this->newChildJobs()->settle($this->keptSteps()));
-
-        $this->succession()->during(fn () => $this->attempt ? $this->attempt->aside($fail) : $fail());
+        JobSteps::takeBack($this);
+        $this->succession()->during(fn () => $this->steps ? $this->steps->aside($fail) : $fail());
     }
 
     /** False also if its class cannot be loaded. Such a job must still be settled. */
@@ -371,113 +451,13 @@ class PogodJob extends Job implements JobContract
         return rescue(fn () => Stepped::isIn($this->payload()), false, report: false);
     }
 
-    private function beginSteps(): void
-    {
-        if (Stepped::isIn($this->payload()) && !$this->hold->hasEnded()) {
-            $this->attempt = new Attempt(
-                $this,
-                $this->hold->lease(),
-                $this->childLocks(),
-                $this->newChildJobs(),
-                $this->sinceDelivery,
-            );
-        }
-    }
-
-    /** Returns only if the worker is not to count the exception against tries and maxExceptions. */
-    private function handleException(Throwable $e): void
-    {
-        $this->attempt?->failIfHopeless($e);
-        if ($this->attempt?->absorbs($e)) {
-            return;
-        }
-        if ($this->postponement) {
-            report($e);
-
-            return;
-        }
-
-        if ($this->releaseAfter !== null && !$this->hasFailed()) {
-            $this->released = $this->deleted = false; // the worker fails the job, or releases it with that delay
-        } elseif ($this->attempt && $this->isDeleted()) {
-            $this->hold->settle(static fn (Lease $lease): int => $lease->ack());
-        }
-
-        // A transaction that the job has left open would swallow what failed() and the listeners dispatch.
-        rescue(app(Outboxes::class)->rollBack(...));
-
-        throw $e;
-    }
-
-    /** Tells the node what a job with steps has asked for. False: the job is still to be put back. */
-    private function endSteps(Attempt $attempt): bool
-    {
-        if (!$this->postponement) {
-            if ($this->releaseAfter !== null) {
-                $this->hold->settle(fn (Lease $lease): int => $lease->release($this->releaseAfter));
-            } elseif ($this->isDeleted()) {
-                $attempt->tidyUp();
-                $this->delete();
-            }
-
-            return true;
-        }
-
-        try {
-            return $this->hold->suspend($attempt->suspend(...));
-        } catch (Throwable $e) {
-            $this->postponement = null;
-            $this->released = $this->deleted = false;
-
-            throw $e;
-        }
-    }
-
-    private function childLocks(): ChildLocks
-    {
-        return $this->childLocks ??= new ChildLocks($this->uuid() ?? $this->getJobId());
-    }
-
-    private function newChildJobs(): ChildJobs
-    {
-        return new ChildJobs($this->uuid() ?? $this->getJobId());
-    }
-
-    /** Where pogod cannot postpone, a copy takes the job's place. False: it has steps, or the copy was refused. */
-    private function putBack(): bool
-    {
-        $code = $this->postponement->send($this->queue, $this->hold->lease()->id);
-        if ($code !== null) {
-            $this->leave(fn () => $code);
-
-            return true;
-        }
-
-        if ($this->hasSteps()) {
-            return false;
-        }
-        $answer = $this->pushCopy($this->attempts() - 1, $this->postponement->wholeSeconds());
-        if (!Answer::decode($answer)->isAccepted()) {
-            return false;
-        }
-        $this->leave(static fn (Lease $lease): int => $lease->ack());
-
-        return true;
-    }
-
-    private function pushCopy(int $attempts, int $delay): string
+    private function pushCopy(int $attempts, int $delay): Answer
     {
         $changes = ['attempts' => $attempts] + ($this->isRetried() ? ['retryUntil' => $this->retryUntil()] : []);
         $copy = json_encode($changes + $this->payload(), JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
+        $options = ['delay' => $delay, 'group' => $this->group()] + Options::of($copy);
 
-        return Node::push($this->queue, $copy, ['delay' => $delay, 'group' => $this->group()] + Options::of($copy));
-    }
-
-    /** Settles a job that may yet throw or call fail(). */
-    private function leave(Closure $call): void
-    {
-        $this->leftEarly = $this->leftEarly || !$this->hold->hasEnded();
-        $this->hold->settle($call);
+        return Node::sender()->pushPastBlock(new Push($this->queue, $copy, $options));
     }
 
     /** True for a job that is delivered again and again only to be failed: its failed() may be what ends PHP. */

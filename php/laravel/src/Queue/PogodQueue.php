@@ -9,16 +9,24 @@ use DateInterval;
 use DateTimeInterface;
 use Illuminate\Contracts\Queue\ClearableQueue;
 use Illuminate\Contracts\Queue\Queue as QueueContract;
+use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Queue;
-use Pogod\Laravel\Connections;
-use Pogod\Laravel\PogodException;
+use Pogod\Attempts\Delivery;
+use Pogod\Attempts\Outcome;
+use Pogod\Attempts\Source;
+use Pogod\Laravel\Databases;
+use Pogod\Laravel\Dispatch\BulkGate;
+use Pogod\Laravel\Dispatch\Dispatch;
+use Pogod\Laravel\Dispatch\Router;
+use Pogod\Laravel\Dispatch\Timing;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Remote\Polls;
 use Pogod\Laravel\Steps\FailedJob;
 use Pogod\Laravel\Steps\Key;
 use Pogod\Laravel\Steps\Stepped;
-use Pogod\Node\Answer;
-use Pogod\Node\Extension;
-use Pogod\Node\Lease;
+use Pogod\Laravel\Unique\DispatchLock;
+use Pogod\Node\Gateway;
+use Pogod\Node\ReservingSource;
 use Pogod\Pushes\Push;
 use Throwable;
 use UnitEnum;
@@ -28,20 +36,16 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 {
     use InspectsJobs;
     use PushesInBulk;
-    use TakesDetours;
 
     /** Seconds that queue:work gets after a job's time-out to fail the job, before the node takes it back. */
     private const TIME_TO_FAIL = 10;
 
-    /** How often pop() asks again after another worker was quicker. */
-    private const LOST_RACES = 20;
-
     private readonly BulkGate $gate;
 
-    private ?Polls $polls = null;
+    private ?Source $source = null;
 
     /** Set while the loop of a worker script asks for its next job. */
-    private ?Deliveries $deliveries = null;
+    private ?Offers $offers = null;
 
     public function __construct(
         private readonly string $default,
@@ -73,7 +77,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     {
         FailedJob::refuseCopy($this->getQueue($queue), $payload);
 
-        return $this->idOf($this->send($payload, $queue, $options), $payload, $queue, $options);
+        return $this->pushNow($payload, $queue, $options);
     }
 
     /**
@@ -86,37 +90,23 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
      */
     public function send(string $payload, mixed $queue, array $options = []): array
     {
-        $queue = $this->getQueue($queue);
+        $push = $this->pushOf($payload, $queue, $options);
+        $answer = Node::sender()->pushPastBlock($push);
 
-        $options += self::optionsOf($payload);
-        $answer = Answer::decode(Node::push($queue, $payload, $options));
-
-        return $answer->isAccepted()
-            ? $answer->fields
-            : throw Node::refusal(new Push($queue, $payload, $options), $answer);
+        return $answer->isAccepted() ? $answer->fields : throw Node::refusal($push, $answer);
     }
 
     public function pop($queue = null): ?PogodJob
     {
-        if ($this->deliveries) {
-            return $this->deliveries->pop($queue);
+        if ($this->offers) {
+            return $this->offers->pop($queue);
         }
 
-        $queue = $this->getQueue($queue);
-        if (!Extension::isLoaded()) {
-            return $this->accept($queue);
-        }
-        PogodException::unlessExtensionIsLoaded();
+        while ($delivery = $this->source()->take($this->getQueue($queue))) {
+            if ($job = $this->jobOf($delivery)) {
+                self::fitLease($job, $delivery);
 
-        // Null must mean that no job may run: queue:work then sleeps, stops or turns to a less urgent queue.
-        for ($race = 0; $race <= self::LOST_RACES; $race++) {
-            if ($job = $this->reserve($queue)) {
                 return $job;
-            }
-
-            $status = Node::status($queue)[0]; // throws without a node, which would look like an empty queue
-            if ($status['pending'] === 0 || $status['paused'] || !empty($status['waits_for'])) {
-                break;
             }
         }
 
@@ -124,15 +114,15 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     }
 
     /** @internal */
-    public function popFrom(?Deliveries $deliveries): void
+    public function popFrom(?Offers $deliveries): void
     {
-        $this->deliveries = $deliveries;
+        $this->offers = $deliveries;
     }
 
     /** @internal */
     public function polls(): Polls
     {
-        return $this->polls ??= new Polls($this->blockFor);
+        return $this->source();
     }
 
     /**
@@ -140,23 +130,22 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
      *
      * @internal
      */
-    public function jobOf(array $delivery): ?PogodJob
+    public function jobOf(Delivery $delivery): ?PogodJob
     {
         if ($reason = LateFailure::reasonOf($delivery)) {
-            (new Lease($delivery['queue'], $delivery['id']))->fail($reason);
+            $delivery->attempt->end(Outcome::fail($reason));
 
             return null;
         }
 
-        $delivery['payload'] = LateFailure::unmarked($delivery['payload']);
-        $payload = json_decode($delivery['payload'], true);
+        $payload = json_decode(LateFailure::unmarked($delivery->payload), true);
         $job = new PogodJob($this->container, $this->connectionName, $delivery, is_array($payload) ? $payload : null);
 
         if (FailureNotice::is($payload)) {
             return tap(FailureNotice::jobOf($job, $payload), fn (?PogodJob $noticed) => $noticed ?? $job->delete());
         }
         if (!is_string($payload['job'] ?? null)) {
-            (new Lease($delivery['queue'], $delivery['id']))->fail('the payload is not a Laravel job');
+            $delivery->attempt->end(Outcome::fail('the payload is not a Laravel job'));
 
             return null;
         }
@@ -173,25 +162,30 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     /** Deletes the jobs that wait, and counts them. Those that run go on. */
     public function clear($queue = null): int
     {
+        $name = $this->getQueue($queue);
+
         // A queue that no push has made yet is empty too.
-        return $this->size($queue) === 0 ? 0 : Node::change('clear', $this->getQueue($queue));
+        return $this->size($queue) === 0 ? 0 : Node::expect("clear [$name]", Node::gateway()->clear($name))['count'];
     }
 
     /** Stops the queue's deliveries on all nodes. It still takes pushes. */
     public function pause($queue = null): void
     {
-        Node::change('pause', $this->getQueue($queue));
+        Node::expect("pause [{$this->getQueue($queue)}]", Node::gateway()->pause($this->getQueue($queue)));
     }
 
     /** Pauses the queue for a time, in place of any pause before. False: pogod is too old, and nothing has changed. */
     public function pauseFor(DateTimeInterface|DateInterval|int|float $time, string|UnitEnum|null $queue = null): bool
     {
-        return Node::pauseFor($this->getQueue($queue), max(0.001, Postponement::secondsOf($time)));
+        $name = $this->getQueue($queue);
+        $seconds = max(0.001, Postponement::secondsOf($time));
+
+        return Node::expectUnlessOlder("pause [$name]", Node::gateway()->pauseFor($name, $seconds));
     }
 
     public function resume($queue = null): void
     {
-        Node::change('resume', $this->getQueue($queue));
+        Node::expect("resume [{$this->getQueue($queue)}]", Node::gateway()->resume($this->getQueue($queue)));
     }
 
     public function getQueue($queue): string
@@ -225,24 +219,22 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         $lock = new DispatchLock($this->container, $job);
 
         try {
-            Connections::forgetFailedCommits();
+            Databases::forgetFailedCommits();
             $lock->beforePush();
             $payload = $lock->describeIn($this->createPayload($job, $this->getQueue($queue), $data, $delay));
 
             // At the rollback of a standby, Laravel itself would free the other job's lock.
-            if (Detour::isNeeded() || $lock->isOfStandby()) {
-                return $this->pushByDetour($job, $payload, $this->getQueue($queue), $delay, $lock);
+            if (Router::isNeeded() || $lock->standby()) {
+                return (new Router())->push($this->dispatchOf($lock, $payload, $this->getQueue($queue), $delay));
             }
 
             $options = fn (): array => ['delay' => $this->delayInSeconds($delay)];
             $hasSteps = is_object($job) && Stepped::is(Stepped::classOf($job));
-            $push = fn (): string => match (true) {
-                $hasSteps => $this->pushWithSteps($payload, $queue, $options(), $lock),
-                $delay === null => $this->pushRaw($payload, $queue, $options()),
-                default => $this->idOf($this->send($payload, $queue, $options()), $payload, $queue, $options()),
-            };
+            $push = fn (): string => $delay === null && !$hasSteps
+                ? $this->pushRaw($payload, $queue, $options())
+                : $this->pushNow($payload, $queue, $options(), $lock);
 
-            return $this->enqueueUsing($job, $payload, $queue, $delay, fn () => DispatchLock::handOver([$lock], $push));
+            return $this->enqueueUsing($job, $payload, $queue, $delay, fn () => $lock->handOver($push));
         } catch (Throwable $e) {
             $lock->free();
 
@@ -251,66 +243,64 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     }
 
     /** @param array<string, mixed> $options */
-    private function pushWithSteps(string $payload, mixed $queue, array $options, DispatchLock $lock): string
+    private function pushNow(string $payload, mixed $queue, array $options, ?DispatchLock $lock = null): string
     {
-        $answer = $this->send($payload, $queue, $options);
+        $push = $this->pushOf($payload, $queue, $options);
+        $answer = Node::sender()->pushPastBlock($push);
+        $lock?->settle($answer, hasKey: isset($push->options['unique_key']));
 
-        // Another job has its signalKey(). Within a step that is not known, and a lock is freed in doubt.
-        if (isset($answer['duplicate']) || (isset($answer['collected']) && Key::in($payload) !== null)) {
-            $lock->free();
-        }
-
-        return $this->idOf($answer, $payload, $queue, $options);
+        return Dispatch::idOf($push, $answer);
     }
 
-    /**
-     * @param array<string, mixed> $answer  to a push
-     * @param array<string, mixed> $options
-     */
-    private function idOf(array $answer, string $payload, mixed $queue, array $options): string
+    /** @param array<string, mixed> $options */
+    private function pushOf(string $payload, mixed $queue, array $options): Push
     {
-        if (isset($answer['duplicate'])) {
-            $push = new Push($this->getQueue($queue), $payload, $options + self::optionsOf($payload));
-            DroppedJob::atDispatch($push, $answer['id']);
-        }
+        $options += Options::of($payload) + array_filter(['unique_key' => Key::in($payload)]);
 
-        return $answer['id'];
+        return new Push($this->getQueue($queue), $payload, $options);
     }
 
-    /** @return array<string, mixed> */
-    private static function optionsOf(string $payload): array
+    private function dispatchOf(DispatchLock $lock, string $payload, string $queue, mixed $delay): Dispatch
     {
-        return Options::of($payload) + array_filter(['unique_key' => Key::in($payload)]);
+        $job = $lock->job;
+        $isLaravel10 = !property_exists(JobQueued::class, 'queue');
+        $timing = match (true) {
+            $this->shouldDispatchAfterCommit($job) && $this->container->bound('db.transactions') => Timing::AfterCommit,
+            is_object($job) && ($job->afterCommit ?? null) === false => Timing::BeforeCommit,
+            default => Timing::Unsaid,
+        };
+
+        return new Dispatch(
+            $queue,
+            $payload,
+            ['delay' => $this->delayInSeconds($delay)] + Options::of($payload),
+            $lock,
+            $timing,
+            queueing: fn () => $isLaravel10
+                ? $this->raiseJobQueueingEvent($job, $payload)
+                : $this->raiseJobQueueingEvent($queue, $job, $payload, $delay),
+            queued: fn (string $id) => $isLaravel10
+                ? $this->raiseJobQueuedEvent($id, $job, $payload)
+                : $this->raiseJobQueuedEvent($queue, $id, $job, $payload, $delay),
+        );
     }
 
-    private function reserve(string $queue): ?PogodJob
+    private function source(): Source
     {
-        while ($delivery = Lease::reserve($queue)) {
-            $job = $this->jobOf($delivery);
-            if ($job?->timeout() > 0) {
-                $job->touch(Options::seconds($job->timeout()) + self::TIME_TO_FAIL);
-            }
-            if ($job) {
-                return $job;
-            }
-        }
-
-        return null;
+        return $this->source ??= Gateway::isRemote()
+            ? new Polls($this->blockFor)
+            : new Reservations(new ReservingSource());
     }
 
-    /** Is reserve() for a remote worker. The node mostly knows a job's time-out from its push, which saves a call. */
-    private function accept(string $queue): ?PogodJob
+    /** A remote lease has its own time to fail the job, and mostly has the job's time-out from the push already. */
+    private static function fitLease(PogodJob $job, Delivery $delivery): void
     {
-        do {
-            $delivery = $this->polls()->take($queue);
-            $job = $delivery ? $this->jobOf($delivery) : null;
-        } while ($delivery && !$job);
-
-        if ($job?->timeout() !== null && Options::timeout($job->timeout()) > $delivery['timeout']) {
-            $job->touch(Options::timeout($job->timeout()));
+        $timeout = $job->timeout();
+        if ($delivery->timeout === null && $timeout > 0) {
+            $job->touch(Options::seconds($timeout) + self::TIME_TO_FAIL);
+        } elseif ($timeout !== null && Options::timeout($timeout) > ($delivery->timeout ?? INF)) {
+            $job->touch(Options::timeout($timeout));
         }
-
-        return $job;
     }
 
     private function delayInSeconds($delay): int

@@ -8,7 +8,7 @@ use DateInterval;
 use DateTimeInterface;
 use Illuminate\Support\Carbon;
 use InvalidArgumentException;
-use Pogod\Node\Lease;
+use Pogod\Attempts\Outcome;
 use Pogod\Node\Limits;
 
 /**
@@ -18,15 +18,13 @@ use Pogod\Node\Limits;
  */
 final class Postponement
 {
-    private readonly float $seconds;
-
-    public function __construct(DateTimeInterface|DateInterval|int|float $seconds, private readonly string $hold)
+    public static function of(DateTimeInterface|DateInterval|int|float $seconds, string $hold): Outcome
     {
         if (!in_array($hold, ['', 'group', 'queue'], true)) {
             throw new InvalidArgumentException("A postponed job can hold its 'group' or its 'queue', not '$hold'.");
         }
 
-        $this->seconds = self::secondsOf($seconds);
+        return Outcome::postpone(self::secondsOf($seconds), $hold);
     }
 
     /** The seconds from now, within what the node takes. A time that has passed gives 0. */
@@ -37,16 +35,5 @@ final class Postponement
         $seconds = is_object($time) ? (float) $time->format('U.u') - (float) $now->format('U.u') : $time;
 
         return $seconds > 0 ? min(round($seconds, 3), Limits::MOST_SECONDS) : 0;
-    }
-
-    public function wholeSeconds(): int
-    {
-        return (int) ceil($this->seconds);
-    }
-
-    /** The code of pogo_queue_postpone. Null if pogod cannot postpone: the delivery is then still to be settled. */
-    public function send(string $queue, string $lease): ?int
-    {
-        return (new Lease($queue, $lease))->postpone($this->seconds, $this->hold);
     }
 }

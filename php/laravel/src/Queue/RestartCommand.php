@@ -7,8 +7,8 @@ namespace Pogod\Laravel\Queue;
 use Illuminate\Queue\Console\RestartCommand as LaravelCommand;
 use Illuminate\Support\Facades\Cache;
 use Pogod\Laravel\Cache\Stores;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\WithoutExtension;
 use Throwable;
 
 /**
@@ -63,7 +63,7 @@ final class RestartCommand extends LaravelCommand
     {
         try {
             $revision = $this->cache->get(self::KEY);
-            WithoutExtension::node()->askForRestart((string) $revision)->expect('store it', PogodException::class);
+            Node::gateway()->askForRestart((string) $revision)->expect('store it', PogodException::class);
         } catch (Throwable $e) {
             if (Connector::drives(config('queue.default'))) {
                 $this->warn("pogod will reload PHP only when one of its workers is free: {$e->getMessage()}");

@@ -58,7 +58,7 @@ final class RetryCommand extends LaravelCommand
         $failed = FailedJob::find($index, $record->queue, (string) $id);
 
         if ($failed?->has($record->payload)) {
-            $this->option('from-start') ? $failed->restart() : $failed->retry();
+            $failed->retry($this->option('from-start'));
         } elseif ($this->option('from-start')) {
             $this->pushCopy($record);
         } elseif ($failed) {

@@ -14,9 +14,10 @@ use Illuminate\Queue\Worker as LaravelWorker;
 use Illuminate\Queue\WorkerOptions;
 use Illuminate\Queue\WorkerStopReason;
 use Pogod\Laravel\Console;
+use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\Schedule\Background;
 use Pogod\Laravel\SharedCode;
-use Pogod\Node\Extension;
+use Pogod\Node\HostedSource;
 use Pogod\Node\Script;
 use RuntimeException;
 use Throwable;
@@ -48,7 +49,7 @@ final class Worker extends LaravelWorker
 
     private readonly WorkerOptions $options;
     private readonly CleanSlate $slate;
-    private readonly Deliveries $deliveries;
+    private readonly Offers $offers;
     private readonly RestartSignal $restart;
     private string $lastRestart;
 
@@ -56,8 +57,9 @@ final class Worker extends LaravelWorker
     public static function run(string $basePath): void
     {
         SharedCode::load();
-        if (Extension::isLoaded() && !Extension::has('worker_wait')) {
-            throw new RuntimeException('The package pogod/laravel is newer than pogod: upgrade pogod, and restart it.');
+        $obstacle = Script::obstacle('pogod/laravel', 'php artisan queue:work');
+        if ($obstacle !== null) {
+            throw new RuntimeException($obstacle);
         }
 
         Console::actAs('queue:work');
@@ -99,7 +101,7 @@ final class Worker extends LaravelWorker
         $this->setName($this->options->name)->setCache($app['cache.store']);
 
         $this->slate = new CleanSlate($app, null);
-        $this->deliveries = new Deliveries($connection, explode(',', $this->queue));
+        $this->offers = new Offers(new HostedSource(), $connection, explode(',', $this->queue));
         $this->restart = new RestartSignal(fn () => parent::getTimestampOfLastQueueRestart());
     }
 
@@ -127,10 +129,10 @@ final class Worker extends LaravelWorker
     /** A listener of Looping that throws pauses the worker, which would otherwise be started again without end. */
     protected function daemonShouldRun(WorkerOptions $options, $connectionName, $queue): bool
     {
-        $this->deliveries->beginRound();
+        $this->offers->beginRound();
 
         $runs = rescue(fn () => parent::daemonShouldRun($options, $connectionName, $queue), false);
-        $this->popFrom($runs ? $this->deliveries : null);
+        $this->popFrom($runs ? $this->offers : null);
 
         return $runs;
     }
@@ -139,7 +141,7 @@ final class Worker extends LaravelWorker
     {
         $this->popFrom(null);
         parent::runJob($job, $connectionName, $options);
-        $this->deliveries->running = null;
+        $this->offers->running = null;
 
         $this->slate->restoreAfter($job);
     }
@@ -147,9 +149,9 @@ final class Worker extends LaravelWorker
     public function sleep($seconds): void
     {
         $this->popFrom(null);
-        $this->deliveries->sleep((float) $seconds);
+        $this->offers->sleep((float) $seconds);
 
-        if ($this->deliveries->ended && !$this->shouldQuit && !$this->queueShouldRestart($this->lastRestart)) {
+        if ($this->offers->ended && !$this->shouldQuit && !$this->queueShouldRestart($this->lastRestart)) {
             $this->quit();
         }
     }
@@ -177,14 +179,14 @@ final class Worker extends LaravelWorker
     }
 
     /** Only the loop gets the node's offers. A job that calls pop() reserves another job. */
-    private function popFrom(?Deliveries $deliveries): void
+    private function popFrom(?Offers $offers): void
     {
-        $this->manager->connection($this->connection)->popFrom($deliveries);
+        $this->manager->connection($this->connection)->popFrom($offers);
     }
 
     private function hearOfStop(): void
     {
-        if (!$this->deliveries->ended) { // otherwise the loop has heard first
+        if (!$this->offers->ended) { // otherwise the loop has heard first
             $this->quit();
         }
     }
@@ -205,13 +207,13 @@ final class Worker extends LaravelWorker
     /** What queue:work does at SIGALRM. True: the job has ended already, and the script goes on. */
     private function timeOut(): bool
     {
-        $job = $this->deliveries->running;
+        $job = $this->offers->running;
         if (!$job || $job->isSettling()) {
             return true;
         }
 
         rescue(fn () => $this->slate->rollBackTransactions($job));
-        Detour::close();
+        Router::close();
         rescue(function () use ($job): void {
             [$connection, $e] = [$this->connection, $this->timeoutExceededException($job)];
             $this->markJobAsFailedIfWillExceedMaxAttempts($connection, $job, (int) $this->options->maxTries, $e);

@@ -5,25 +5,24 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Remote;
 
 use Closure;
+use Pogod\Attempts\Delivery;
+use Pogod\Attempts\Source;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Options;
-use Pogod\Laravel\WithoutExtension;
 use Pogod\Remote\Poller;
 use Pogod\Remote\PollFailed;
 use Throwable;
 use ValueError;
 
 /**
- * How a queue connection gets its deliveries in a PHP without pogo.so.
+ * The source of a queue connection in a PHP without pogo.so.
  *
  * @internal
  */
-final class Polls
+final class Polls implements Source
 {
-    /** The longest wait of the node, in seconds. */
-    private const LONGEST = 20.0;
-
     /** A worker sweeps the outbox between its polls, so these must be shorter. */
     private const LONGEST_WITH_OUTBOX = 3.0;
 
@@ -44,7 +43,7 @@ final class Polls
     /** @param float|null $blockFor the connection's block_for. As with Redis, 0 is as long as possible. */
     public function __construct(?float $blockFor)
     {
-        $this->blockFor = $blockFor === null || $blockFor > 0 ? $blockFor : self::LONGEST;
+        $this->blockFor = $blockFor === null || $blockFor > 0 ? $blockFor : Poller::LONGEST_WAIT;
     }
 
     /**
@@ -69,13 +68,12 @@ final class Polls
         return $wasOpen;
     }
 
-    /** @return array<string, mixed>|null the delivery of a job that may run now */
-    public function take(string $queue): ?array
+    public function take(string $queue): ?Delivery
     {
         $isInRound = $this->timeout !== null;
         $wait = $isInRound ? 0.0 : $this->secondsToWait(0.0);
 
-        $delivery = $this->poll(fn (Poller $poller): ?array => $poller->take($queue, $wait, $this->timeout));
+        $delivery = $this->poll(fn (Poller $poller): ?Delivery => $poller->take($queue, $wait, $this->timeout));
         if ($delivery === null && $isInRound) {
             $this->empty[] = $queue;
         }
@@ -105,13 +103,13 @@ final class Polls
 
     private function secondsToWait(float $default): float
     {
-        return min($this->blockFor ?? $default, Outboxes::areConfigured() ? self::LONGEST_WITH_OUTBOX : self::LONGEST);
+        return min($this->blockFor ?? $default, Outboxes::areConfigured() ? self::LONGEST_WITH_OUTBOX : INF);
     }
 
     /** @param Closure(Poller): mixed $call */
     private function poll(Closure $call): mixed
     {
-        $poller = WithoutExtension::node()->poller();
+        $poller = Node::gateway()->poller();
         $poller->stopWhen($this->stops ?? static fn (): bool => false);
         try {
             $result = $call($poller);

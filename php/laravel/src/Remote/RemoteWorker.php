@@ -7,11 +7,11 @@ namespace Pogod\Laravel\Remote;
 use Closure;
 use Illuminate\Queue\Worker;
 use Illuminate\Queue\WorkerOptions;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\PogodQueue;
-use Pogod\Laravel\WithoutExtension;
-use Pogod\Remote\Deliveries;
+use Pogod\Remote\OpenAttempts;
 
 /**
  * The worker of queue:work in a PHP without pogo.so. On other connections than pogod's, it is Laravel's own.
@@ -75,7 +75,7 @@ final class RemoteWorker extends Worker
         }
 
         if ($this->polls) {
-            WithoutExtension::node()->poller()->decline();
+            Node::gateway()->poller()->decline();
         }
         parent::sleep($seconds);
     }
@@ -97,7 +97,7 @@ final class RemoteWorker extends Worker
         parent::runJob($job, $connectionName, $options);
 
         if ($this->polls) {
-            Deliveries::endHandler();
+            OpenAttempts::endHandler();
         }
     }
 

@@ -6,12 +6,13 @@ namespace Pogod\Laravel\Remote;
 
 use Illuminate\Console\Events\CommandStarting;
 use Illuminate\Foundation\Bootstrap\HandleExceptions;
+use Illuminate\Queue\Console\WorkCommand;
 use Illuminate\Queue\Events\WorkerStopping;
+use Illuminate\Queue\Worker;
 use Illuminate\Support\Facades\Event;
-use Pogod\Laravel\Queue\Node;
-use Pogod\Laravel\WithoutExtension;
+use Pogod\Laravel\Node;
 use Pogod\Remote\Alarm;
-use Pogod\Remote\Deliveries;
+use Pogod\Remote\OpenAttempts;
 use Symfony\Component\Console\Output\ConsoleOutputInterface;
 use Symfony\Component\Console\Output\OutputInterface;
 
@@ -30,11 +31,16 @@ final class WorkCommands
 
     public static function starting(CommandStarting $event): void
     {
+        // If pogod is not the default connection, the command was made with Laravel's own worker.
+        $worker = app()->instance('queue.worker', RemoteWorker::replace(app('queue.worker')));
+        (fn () => $this->worker = $this->worker::class === Worker::class ? $worker : $this->worker)
+            ->call(app(WorkCommand::class));
+
         // Laravel frees this to report a lack of memory. If that report ran out too, no job would be given back.
         HandleExceptions::$reservedMemory = str_repeat(' ', self::SPARE_BYTES);
 
         // The job then waits for its back-off. After "crashed" the node might fail it, without a call of failed().
-        Deliveries::$causeAtExit = 'error';
+        OpenAttempts::$causeAtExit = 'error';
 
         if (self::timeoutOfListener() !== null) {
             return; // queue:listen has warned already
@@ -48,7 +54,7 @@ final class WorkCommands
 
         // Laravel only logs what a poll throws, so the worker would seem to be idle.
         if (!Node::answers('default')) {
-            $why = WithoutExtension::node()->lastError();
+            $why = Node::gateway()->lastError();
             self::warn($event->output, "pogod gives this worker no jobs yet: $why. Check POGOD_URL and POGOD_TOKEN.");
         }
     }
@@ -64,7 +70,7 @@ final class WorkCommands
     /** The worker is about to kill itself, so no shutdown function will give its job back. */
     public static function timedOut(): void
     {
-        Event::listen(WorkerStopping::class, static fn () => Deliveries::abandon('timed_out', 'timed out'));
+        Event::listen(WorkerStopping::class, static fn () => OpenAttempts::abandon('timed_out', 'timed out'));
     }
 
     private static function warn(OutputInterface $output, ?string $warning): void

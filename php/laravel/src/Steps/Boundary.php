@@ -6,7 +6,7 @@ namespace Pogod\Laravel\Steps;
 
 use Closure;
 use Illuminate\Bus\Dispatcher;
-use Pogod\Laravel\Connections;
+use Pogod\Laravel\Databases;
 use Pogod\Laravel\Queue\PogodJob;
 use Throwable;
 
@@ -39,7 +39,7 @@ final class Boundary
             return $next($command);
         }
 
-        $transactions = Connections::watch();
+        $transactions = Databases::watch();
         try {
             return $next($command);
         } catch (Throwable $e) {
@@ -47,7 +47,7 @@ final class Boundary
 
             return $job->attempt()?->absorbs($e) ? null : throw $e;
         } finally {
-            Connections::rollBackAfter($job, $transactions);
+            Databases::rollBackAfter($job, $transactions);
             $job->transactions()?->failIfDue(); // middleware may have chosen a tenant for it
         }
     }

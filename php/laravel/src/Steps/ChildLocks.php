@@ -10,12 +10,14 @@ use Illuminate\Cache\Lock;
 use Illuminate\Cache\NoLock;
 use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\Log;
-use Pogod\Laravel\Cache\Call;
 use Pogod\Laravel\Cache\PogodLock;
-use Pogod\Laravel\Caller;
-use Pogod\Laravel\Queue\ProvisionalLock;
-use Pogod\Laravel\Queue\UniqueLocks;
-use Throwable;
+use Pogod\Laravel\Node;
+use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Laravel\Unique\ProvisionalLock;
+use Pogod\Laravel\Unique\UniqueLocks;
+use Pogod\Scopes\Scopes;
+use Pogod\Scopes\StepScope;
+use Pogod\Steps\Kept;
 
 /**
  * The locks of the unique jobs that a step dispatches. Laravel takes them at once, but the jobs are pushed only with
@@ -24,46 +26,41 @@ use Throwable;
  * So each lock is noted in pogod's store until the result is kept. If the step is cut off, the next attempt frees them.
  * In doubt a lock is freed: that may let a second job in, but loses none.
  *
- * @phpstan-type Note array{name: string, owner: ?string, store?: ?string, key?: string}
+ * @phpstan-type Note array{name: string, owner: ?string, store?: ?string, key?: ?string}
  *
  * @internal
  */
 final class ChildLocks
 {
-    /** Those of the step that runs in this process. */
-    private static ?self $current = null;
-
     private readonly Notes $notes;
 
-    /** @var list<Closure> */
-    private array $whenKept = [];
+    /** @var array<string, true> the owners of the locks whose jobs are stored, whatever becomes of the step */
+    private array $spared = [];
 
-    /** Throws if the attempt has lost its job. Null before its first step. */
-    private ?Closure $fence = null;
-
-    /** @param string $uuid the job's, which a retry keeps */
-    public function __construct(string $uuid)
+    /** @param Closure(): Kept $kept asks the node anew */
+    public function __construct(private readonly PogodJob $job, private readonly Closure $kept)
     {
-        $this->notes = new Notes("pogod:step-locks:$uuid:");
+        $this->notes = new Notes('step-locks', $job);
     }
 
-    /** A lock of pogod's own store is noted before it is taken, so that no crash can come between the two. */
-    public static function noteAhead(string $name, string $key, string $owner): void
+    public static function ofRunningStep(): ?self
     {
-        if (self::$current && str_starts_with($name, UniqueLocks::PREFIX)) {
-            self::$current->add(['name' => bin2hex($name), 'owner' => $owner, 'key' => $key]);
-        }
+        return Scopes::step()?->subscriber(self::class);
     }
 
-    /** For the lock of a unique job in any store. Returns the lock that is to be taken. */
-    public static function beforeTaking(object $job, Lock $lock): Lock
+    public function subscribeTo(StepScope $step): void
     {
-        if (!self::$current || !Destination::isPogod($job)) { // another queue gets its job at once
-            return $lock;
-        }
+        $this->freeAll();
+        $step->attach($this);
+        $step->onKept(fn () => rescue($this->notes->clear(...)));
+        $step->onDropped(fn () => rescue($this->freeAll(...)));
+    }
 
+    /** Notes a lock first, so that no crash can come between the two. Returns the lock that is to be taken. */
+    public function beforeTaking(object $job, Lock $lock): Lock
+    {
         // The running job may have this very lock. Its key keeps other jobs out, and passes to its successor.
-        $running = Caller::now()->job?->payload();
+        $running = $this->job->payload();
         if (isset($running[Key::MEMBER]) && $running[Key::MEMBER] === Key::of($job)) {
             return new NoLock('', 0);
         }
@@ -72,83 +69,40 @@ final class ChildLocks
                 . 'A unique job needs a signalKey() to dispatch its successor.');
         }
 
-        if (!$lock instanceof PogodLock) {
-            self::noteHeldBy($job, $lock->owner());
-        }
+        $this->note($job, $lock->owner(), $lock instanceof PogodLock ? $lock->key() : null);
 
         return $lock;
     }
 
-    /** @param string|null $owner null if it is not known */
-    public static function noteHeldBy(object $job, ?string $owner): void
-    {
-        if (!self::$current) {
-            return;
-        }
-
-        $name = bin2hex((fn () => $this->getKey($job))->call(app(UniqueLock::class)));
-        $via = method_exists($job, 'uniqueVia') ? $job->uniqueVia() : null;
-        self::$current->add(['name' => $name, 'owner' => $owner, 'store' => UniqueLocks::nameOf($via)]);
-    }
-
-    /** Calls $act when the running step is kept, or else at once. */
-    public static function whenKept(Closure $act): void
-    {
-        if (self::$current) {
-            self::$current->whenKept[] = $act;
-        } else {
-            $act();
-        }
-    }
-
-    /** Calls code whose locks are not those of the step. */
-    public static function without(Closure $code): void
-    {
-        self::with(null, $code);
-    }
-
     /**
-     * @param Closure(): string $step  does a step's work, and keeps its result
-     * @param Closure(): mixed  $fence throws if the attempt has lost its job
+     * @param string|null $owner null if it is not known
+     * @param string|null $key   pogod's name for the lock, if pogod has it
      */
-    public function around(Closure $step, Closure $fence): string
+    public function note(object $job, ?string $owner, ?string $key = null): void
     {
-        $this->fence = $fence;
-        $this->freeAll();
+        $name = bin2hex((fn () => $this->getKey($job))->call(app(UniqueLock::class)));
+        $store = UniqueLocks::nameOf(method_exists($job, 'uniqueVia') ? $job->uniqueVia() : null);
+        $this->notes->add(compact('name', 'owner', 'store', 'key'));
 
-        try {
-            $result = self::with($this, $step);
-        } catch (Throwable $e) {
-            rescue($this->freeAll(...));
+        // This throws if the job is another attempt's. That may have read the notes, and would find the lock taken.
+        ($this->kept)()->has('step', Scopes::step()->name);
+    }
 
-            throw $e;
-        } finally {
-            $acts = $this->whenKept;
-            $this->whenKept = [];
-        }
-
-        rescue($this->notes->clear(...));
-        foreach ($acts as $act) {
-            $act();
-        }
-
-        return $result;
+    /** For a job that a transaction within the step has stored. */
+    public function spare(string $owner): void
+    {
+        $this->spared[$owner] = true;
     }
 
     /** Frees the locks of the step that is not finished, also if an earlier attempt has taken them. */
     public function freeAll(): void
     {
-        array_map(self::free(...), $this->notes->all());
+        foreach ($this->notes->all() as $note) {
+            if (!isset($this->spared[$note['owner'] ?? ''])) {
+                self::free($note);
+            }
+        }
         $this->notes->clear();
-    }
-
-    /** @param Note $note */
-    private function add(array $note): void
-    {
-        $this->notes->add($note);
-
-        // The next attempt may have read the notes already. It would find the lock taken, and drop its job.
-        ($this->fence)();
     }
 
     private static function isTaken(Lock $lock): bool
@@ -160,23 +114,12 @@ final class ChildLocks
     private static function free(array $note): void
     {
         if (isset($note['key'])) {
-            Call::make('release the lock', 'lock_release', $note['key'], $note['owner']);
+            Node::store()->release($note['key'], $note['owner']);
 
             return;
         }
 
         $lock = Cache::store($note['store'] ?? null)->lock(hex2bin($note['name']), 0, $note['owner']);
         $note['owner'] === null ? $lock->forceRelease() : $lock->release();
-    }
-
-    private static function with(?self $locks, Closure $code): mixed
-    {
-        $before = self::$current;
-        self::$current = $locks;
-        try {
-            return $code();
-        } finally {
-            self::$current = $before;
-        }
     }
 }

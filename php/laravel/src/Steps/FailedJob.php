@@ -5,11 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Steps;
 
 use Illuminate\Support\Arr;
-use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Queue\FailedIndex;
 use Pogod\Laravel\Queue\Group;
-use Pogod\Laravel\Queue\Node;
-use Pogod\Laravel\WithoutExtension;
 use RuntimeException;
 
 /**
@@ -58,23 +56,16 @@ final class FailedJob
         return $read($payload) === $read($this->listed['payload']);
     }
 
-    public function retry(): void
-    {
-        $this->ask('queue_retry_failed');
-    }
-
-    public function restart(): void
+    /** If the job is gone, somebody else has retried or deleted it meanwhile. */
+    public function retry(bool $fromStart): void
     {
         // Without steps the two are the same, and an older node can do the second too.
-        $this->ask(($this->listed['step_count'] ?? 0) > 0 ? 'queue_restart_failed' : 'queue_retry_failed');
-    }
+        $answer = $fromStart && ($this->listed['step_count'] ?? 0) > 0
+            ? Node::gateway()->restartFailed($this->queue, $this->listed['id'])
+            : Node::gateway()->retryFailed($this->queue, $this->listed['id']);
 
-    /** If the job is gone, somebody else has retried or deleted it meanwhile. */
-    private function ask(string $call): void
-    {
-        $answer = WithoutExtension::node()->ask($call, $this->queue, $this->listed['id']);
         if (!$answer->says('gone')) {
-            $answer->expect("retry job {$this->listed['id']}", PogodException::class);
+            Node::expect("retry job {$this->listed['id']}", $answer);
         }
     }
 }

@@ -4,7 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Steps;
 
-use Pogod\Laravel\Cache\Call;
+use Pogod\Laravel\Node;
+use Pogod\Laravel\Queue\PogodJob;
 
 /**
  * A list in pogod's store, by which a step tells the job's next attempt what it has left half done.
@@ -16,22 +17,26 @@ final class Notes
     /** Seconds for which a note waits for the next attempt. */
     public const REMEMBER_FOR = 30 * 86400;
 
+    /** The notes have this, and a number from 0 on, as their keys. */
+    private readonly string $prefix;
+
     /** @var list<array<string, mixed>> */
     private array $notes = [];
 
     private int $next = 0;
     private bool $isRead = false;
 
-    /** @param string $prefix the notes have this, and a number from 0 on, as their keys */
-    public function __construct(private readonly string $prefix)
+    /** They are under the job's UUID, which a retry keeps. */
+    public function __construct(string $kind, PogodJob $job)
     {
+        $this->prefix = "pogod:$kind:" . ($job->uuid() ?? $job->getJobId()) . ':';
     }
 
     /** @return list<array<string, mixed>> those of earlier attempts, and then those of this one */
     public function all(): array
     {
         while (!$this->isRead) {
-            $text = Call::make('read the notes of a step', 'kv_get', $this->prefix . $this->next)['value'] ?? null;
+            $text = Node::store()->get($this->prefix . $this->next);
             $this->isRead = $text === null;
             if ($text !== null) {
                 $this->notes[] = json_decode($text, true);
@@ -53,9 +58,9 @@ final class Notes
         $text = json_encode($note, JSON_THROW_ON_ERROR);
         do {
             $key = $this->prefix . $this->next;
-            $answer = Call::make('keep the note of a step', 'kv_add', $key, $text, self::REMEMBER_FOR);
+            $isAdded = Node::store()->add($key, $text, self::REMEMBER_FOR);
             $this->next++;
-        } while (!$answer['ok']);
+        } while (!$isAdded);
     }
 
     public function clear(): void
@@ -63,7 +68,7 @@ final class Notes
         if ($this->notes) {
             $this->notes = [];
             $this->next = 0;
-            Call::make('forget the notes of a step', 'kv_clear', $this->prefix);
+            Node::store()->clear($this->prefix);
         }
     }
 }

@@ -5,14 +5,15 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Steps;
 
 use BackedEnum;
+use Closure;
 use LogicException;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\PogodQueue;
 use Pogod\Laravel\SharedCode;
 use Pogod\Laravel\SignalRefused;
 use Pogod\Laravel\StepsFake;
-use Pogod\Laravel\WithoutExtension;
-use Pogod\Pushes\Block;
+use Pogod\Scopes\Scopes;
 use Pogod\Steps\Value;
 use UnitEnum;
 
@@ -44,27 +45,27 @@ final class Signal
 
     public function sendToKey(string $key, string|UnitEnum|null $queue, string|UnitEnum|null $connection): bool
     {
-        return $this->send($key, $queue, $connection, 'queue_signal_key');
+        return $this->send($key, $queue, $connection, Node::gateway()->signalKey(...));
     }
 
     public function sendToId(string $id, string|UnitEnum|null $queue, ?string $connection): bool
     {
-        return $this->send($id, $queue, $connection, 'queue_signal');
+        return $this->send($id, $queue, $connection, Node::gateway()->signal(...));
     }
 
     private function send(
         string $receiver,
         string|UnitEnum|null $queue,
         string|UnitEnum|null $connection,
-        string $call,
+        Closure $call,
     ): bool {
         if (app()->bound(StepsFake::class)) {
             return app(StepsFake::class)->receive($receiver, $this->name, Value::decode($this->value));
         }
 
         $queue = $this->connection($connection)->getQueue($queue);
-        Block::flush();
-        $answer = WithoutExtension::node()->ask($call, $queue, $receiver, $this->name, $this->value);
+        Scopes::flush();
+        $answer = $call($queue, $receiver, $this->name, $this->value);
         $what = "signal [$this->name] to job [$receiver] of [$queue]";
 
         if ($answer->lacksJob()) {

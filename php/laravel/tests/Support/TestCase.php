@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests\Support;
 
 use Illuminate\Support\Facades\Queue;
-use Pogod\Laravel\Queue\Node;
+use Pogod\Laravel\Node;
 use Pogod\Tests\Server;
 use Throwable;
 

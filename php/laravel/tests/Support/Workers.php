@@ -4,11 +4,11 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests\Support;
 
+use Pogod\Attempts\Outcome;
 use Pogod\Client;
 use Pogod\Laravel\Install\Toml;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Queue\PogodJob;
-use Pogod\Laravel\WithoutExtension;
-use Pogod\Node\Lease;
 use Pogod\Tests\Server;
 use Symfony\Component\Process\Process;
 
@@ -39,13 +39,13 @@ final class Workers
     /** It reaches the node as the application does. */
     public static function client(): Client
     {
-        return WithoutExtension::newClient();
+        return Node::client();
     }
 
-    /** For calls behind a job's back. */
-    public static function leaseOf(PogodJob $job): Lease
+    /** Settles a job behind its back. */
+    public static function settle(PogodJob $job, Outcome $outcome): void
     {
-        return (fn (): Lease => $this->hold->lease())->call($job);
+        (fn () => $this->attempt->lease->report($outcome, null))->call($job);
     }
 
     /** Starts the project's node, and the workers that its pogod.toml asks for. */

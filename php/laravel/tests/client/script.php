@@ -17,10 +17,10 @@ $note = static function (mixed ...$values): void {
 };
 
 // Pushes a job, and takes it.
-$begin = static function (string $queue, array $options = []) use ($pogod, $poller): Pogod\Node\Lease {
+$begin = static function (string $queue, array $options = []) use ($pogod, $poller): Pogod\Attempts\Attempt {
     $pogod->push($queue, 'job', $options);
 
-    return new Pogod\Node\Lease($queue, $poller->take($queue)['id']);
+    return $poller->take($queue)->attempt;
 };
 
-eval('use Pogod\{Client, Job, Worker, Node\Collector, Node\Lease};' . file_get_contents($argv[1]));
+eval('use Pogod\{Attempts\Outcome, Client, Job, Scopes\Scopes, Scopes\StepScope, Worker};' . file_get_contents($argv[1]));

@@ -10,8 +10,8 @@ use Generator;
 use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\DB;
 use Pogod\Client;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\Queue\Node;
 use RuntimeException;
 use Symfony\Component\Process\Process;
 

@@ -4,11 +4,10 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Dashboard;
 
+use Pogod\Client;
 use Pogod\Dashboard\Guard;
 use Pogod\Dashboard\Refusal;
 use Pogod\Dashboard\Relay;
-use Pogod\Http\Api;
-use Pogod\Node\Extension;
 use Symfony\Component\HttpFoundation\Request;
 use Symfony\Component\HttpFoundation\Response;
 
@@ -75,23 +74,8 @@ final class Controller
             $guard->checkToken($this->sessions->csrfToken($request));
         }
 
-        return new Relay($this->node(), $request, $role, $this->visitors->name($request));
-    }
+        $api = (new Client(directory: $this->directory))->node()->http(Relay::SECONDS_TO_READ);
 
-    /** The node that a push would reach. The extension knows only the socket. */
-    private function node(): Api
-    {
-        $setting = fn (string $name): ?string => Extension::isLoaded()
-            ? null
-            : (trim((string) ($_ENV[$name] ?? $_SERVER[$name] ?? getenv($name))) ?: null);
-
-        return new Api(
-            $setting('POGOD_URL'),
-            $setting('POGOD_TOKEN'),
-            $setting('POGOD_TOKEN_FILE'),
-            $setting('POGOD_ADMIN_CA'),
-            $this->directory,
-            Relay::SECONDS_TO_READ,
-        );
+        return new Relay($api, $request, $role, $this->visitors->name($request));
     }
 }

@@ -5,10 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Lock;
 
 use Pogod\Client;
-use Pogod\Node\Answer;
-use Pogod\Node\Code;
-use Pogod\Node\Limits;
+use Pogod\Node\CheckedStore;
 use RuntimeException;
+use Throwable;
 
 /**
  * The locks and values whose names begin with "PREFIX/". It needs none of Symfony's components.
@@ -24,24 +23,15 @@ final class Folder
     }
 
     /**
-     * Calls a method of the client. The name may be any bytes.
+     * Its names may be any bytes.
      *
-     * @return array<string, mixed> the answer, whose "ok" says whether the condition held
-     *
-     * @throws RuntimeException with pogod's code. A failure that is taken for "held" would drop a message.
+     * @param class-string<Throwable> $exception
      */
-    public function call(string $method, string $name, mixed ...$arguments): array
+    public function store(string $exception = RuntimeException::class): CheckedStore
     {
-        $name = self::fit("$this->prefix/$name");
+        $nameOf = fn (string $name): string => self::fit("$this->prefix/$name");
 
-        return Answer::decode($this->client->$method($name, ...$arguments))
-            ->expect("do $method for \"$name\"", RuntimeException::class, harmless: Code::UNMET);
-    }
-
-    /** Shortens a time to live to pogod's longest. */
-    public static function seconds(float $seconds): float
-    {
-        return min($seconds, Limits::MOST_SECONDS);
+        return new CheckedStore($this->client->node(), $exception, $nameOf);
     }
 
     private static function fit(string $name): string

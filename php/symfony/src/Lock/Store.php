@@ -4,8 +4,9 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Lock;
 
+use Pogod\Node\CheckedStore;
 use Pogod\Node\Code;
-use RuntimeException;
+use Pogod\Node\Limits;
 use Symfony\Component\Lock\BlockingStoreInterface;
 use Symfony\Component\Lock\Exception\InvalidTtlException;
 use Symfony\Component\Lock\Exception\LockConflictedException;
@@ -55,7 +56,7 @@ final class Store implements BlockingStoreInterface
         if (!($ttl > 0)) {
             throw new InvalidTtlException("A lock's time to live must be greater than 0.");
         }
-        if (!$this->refresh($key, Folder::seconds($ttl))) {
+        if (!$this->refresh($key, Limits::seconds($ttl))) {
             throw new LockConflictedException();
         }
         $this->checkNotExpired($key);
@@ -64,7 +65,7 @@ final class Store implements BlockingStoreInterface
     public function delete(Key $key): void
     {
         if ($key->hasState($this->state)) {
-            $this->call('lockRelease', $key, $key->getState($this->state));
+            $this->locks()->release((string) $key, $key->getState($this->state));
             $key->removeState($this->state);
         }
     }
@@ -72,14 +73,14 @@ final class Store implements BlockingStoreInterface
     public function exists(Key $key): bool
     {
         return $key->hasState($this->state)
-            && ($this->call('lockGet', $key)['lock']['owner'] ?? null) === $key->getState($this->state);
+            && $this->locks()->ownerOf((string) $key) === $key->getState($this->state);
     }
 
     private function take(Key $key, float $wait): bool
     {
         $owner = bin2hex(random_bytes(16));
         try {
-            $answer = $this->call('lockAcquire', $key, $owner, $this->initialTtl, ['wait' => $wait]);
+            $answer = $this->locks()->acquire((string) $key, $owner, $this->initialTtl, ['wait' => $wait]);
         } catch (LockStorageException $e) {
             if ($e->getCode() === Code::FAILED) {
                 $this->giveBack($key, $owner);
@@ -100,7 +101,7 @@ final class Store implements BlockingStoreInterface
     private function giveBack(Key $key, string $owner): void
     {
         try {
-            $this->call('lockRelease', $key, $owner);
+            $this->locks()->release((string) $key, $owner);
         } catch (LockStorageException) {
             // Its time to live frees it.
         }
@@ -110,7 +111,7 @@ final class Store implements BlockingStoreInterface
     {
         $asked = hrtime(true);
         $held = $key->hasState($this->state)
-            && $this->call('lockRefresh', $key, $key->getState($this->state), $ttl)['ok'];
+            && $this->locks()->refresh((string) $key, $key->getState($this->state), $ttl);
         if ($held) {
             $key->reduceLifetime($ttl - (hrtime(true) - $asked) / 1e9);
         }
@@ -118,13 +119,8 @@ final class Store implements BlockingStoreInterface
         return $held;
     }
 
-    /** @return array<string, mixed> */
-    private function call(string $method, Key $key, mixed ...$arguments): array
+    private function locks(): CheckedStore
     {
-        try {
-            return $this->folder->call($method, (string) $key, ...$arguments);
-        } catch (RuntimeException $e) {
-            throw new LockStorageException($e->getMessage(), $e->getCode(), $e);
-        }
+        return $this->folder->store(LockStorageException::class);
     }
 }

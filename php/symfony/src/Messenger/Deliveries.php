@@ -4,21 +4,21 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Attempts\Attempt;
+use Pogod\Attempts\Delivery;
+use Pogod\Attempts\Source;
 use Pogod\Client;
+use Pogod\Http\Clock;
 use Pogod\Node\Code;
-use Pogod\Node\Extension;
-use Pogod\Node\Lease;
-use Pogod\Node\Script;
+use Pogod\Node\Limits;
+use Pogod\Node\ReservingSource;
 use Pogod\Remote\PollFailed;
-use Pogod\Symfony\Lock\Folder;
-use Pogod\Symfony\Remote\Polling;
 use Psr\Log\LoggerInterface;
 use Symfony\Component\Messenger\Exception\TransportException;
 use ValueError;
 
 /**
- * Brings jobs to the transports of this process. The node offers a worker script its next job, keeps its time, and
- * knows of its crash. Any other script reserves jobs itself, or polls for them if it lacks the extension.
+ * Brings jobs to the transports of this process, and sees to it that none waits in a batch for too long.
  *
  * @internal
  */
@@ -30,16 +30,10 @@ final class Deliveries
     /** Seconds from the end of a limiter's wait to the handler. The worker asks the limiter once more in them. */
     private const AFTER_WAIT = 10.0;
 
-    /** @var list<string> the queues of the [[worker]], if this is its script */
-    public array $offered = [];
+    /** @var array<string, Source> of the worker's own queues */
+    private array $sources = [];
 
-    /** It is set while messenger:consume runs as a remote worker. */
-    public ?Polling $polling = null;
-
-    /** The delivery that was taken last, until it is settled or kept for a batch. */
-    private ?string $running = null;
-
-    /** @var array<string, array{queue: string, flushAt: float}> by unsettled delivery, until its batch is flushed */
+    /** @var array<string, array{attempt: Attempt, flushAt: float}> by unsettled job, until its batch is flushed */
     private array $held = [];
 
     private bool $limited = false;
@@ -51,54 +45,46 @@ final class Deliveries
     {
     }
 
-    public static function needExtension(): void
+    /** @param list<string> $queues */
+    public function takeFrom(?Source $source, array $queues = []): void
     {
-        if (!Extension::has('worker_keep')) {
-            throw new TransportException(Extension::isLoaded()
-                ? 'The package pogod/pogod is newer than pogod: upgrade pogod, and restart it.'
-                : 'This script is for a [[worker]] of pogod.toml. Elsewhere, run "bin/console messenger:consume".');
-        }
+        $this->sources = array_fill_keys($queues, $source);
     }
 
-    /** @return array<string, mixed>|null a job that is ready now, as pogo_queue_reserve has it */
-    public function take(Settings $from): ?array
+    public function take(Settings $from): ?Delivery
     {
-        [$queue, $now] = [$from->queue, hrtime(true) / 1e9];
-        if ($this->held && min(array_column($this->held, 'flushAt')) <= $now) {
-            [$this->held, $this->flushing] = [[], []];
+        if ($this->held && min(array_column($this->held, 'flushAt')) <= Clock::now()) {
+            $this->held = [];
+            $this->flushing = [];
         }
-        if ($this->flushing !== null && !isset($this->flushing[$queue])) {
-            $this->flushing[$queue] = true;
+        if ($this->flushing !== null && !isset($this->flushing[$from->queue])) {
+            $this->flushing[$from->queue] = true;
 
             return null;
         }
 
-        $job = in_array($queue, $this->offered, true) ? $this->startOffer($queue) : $this->reserve($queue);
-        if ($job !== null) {
-            [$this->running, $this->flushing] = [$job['id'], null];
+        $delivery = $this->ask($from->queue);
+        if ($delivery !== null) {
             // It may be what has crashed its last batch. If it ends its next one, it takes fewer others with it.
-            $timeout = $job['timeout'] ?? $from->timeout ?? INF;
-            $patience = isset($job['unfinished']) ? 0 : min(self::LONGEST_IN_BATCH, $timeout / 3);
-            $this->held[$job['id']] = ['queue' => $queue, 'flushAt' => hrtime(true) / 1e9 + $patience];
+            $timeout = $delivery->timeout ?? $from->timeout ?? INF;
+            $patience = $delivery->unfinished ? 0 : min(self::LONGEST_IN_BATCH, $timeout / 3);
+            $this->held[$delivery->job] = ['attempt' => $delivery->attempt, 'flushAt' => Clock::now() + $patience];
+            $this->flushing = null;
         }
 
-        return $job;
+        return $delivery;
     }
 
-    /** In a worker script: sleeps until a job is offered. False: the script is to end. */
-    public function await(float $seconds): bool
+    public function hasBatch(): bool
     {
-        $this->keepRunning();
-        $this->running = null;
-
-        return Script::awaitOffer($seconds);
+        return $this->held !== [];
     }
 
     /** Keeps the running delivery, and those in a batch, from timing out while the worker waits for a limiter. */
     public function allowWait(float $seconds): void
     {
         $this->limited = true;
-        $this->touchAll((int) ceil(Folder::seconds($seconds + self::AFTER_WAIT)));
+        $this->touchAll((int) ceil(Limits::seconds($seconds + self::AFTER_WAIT)));
     }
 
     /** After such a wait, the handlers get their whole time-out. */
@@ -110,39 +96,30 @@ final class Deliveries
         }
     }
 
-    /** Notes the answer to a call that settles. A worker goes on after any: the node repeats the call, or the job. */
-    public function settled(string $id, int $code): void
+    /** Notes the answer to an outcome. A worker goes on after any: the node repeats the call, or the job. */
+    public function settled(string $job, int $code): void
     {
-        unset($this->held[$id]);
-        if ($id === $this->running) {
-            $this->running = null;
-        }
+        unset($this->held[$job]);
         if ($code !== Code::ACCEPTED) {
             $this->logger->error(
-                'pogod answered {code} for delivery {id}: it has timed out, was deleted, or the cluster does not '
-                . 'answer. The message may be handled again.',
-                ['code' => $code, 'id' => $id],
+                'pogod answered {code} for job {id}: it has timed out, was deleted, or the cluster does '
+                . 'not answer. The message may be handled again.',
+                ['code' => $code, 'id' => $job],
             );
         }
     }
 
     private function touchAll(int $seconds): void
     {
-        foreach ($this->held as $id => ['queue' => $queue]) {
-            (new Lease($queue, $id))->touch($seconds);
+        foreach ($this->held as ['attempt' => $attempt]) {
+            $attempt->lease->touch($seconds);
         }
     }
 
-    /** @return array<string, mixed>|null */
-    private function reserve(string $queue): ?array
+    private function ask(string $queue): ?Delivery
     {
         try {
-            if (!Extension::isLoaded()) {
-                return $this->poll($queue);
-            }
-            self::needExtension();
-
-            return Lease::reserve($queue);
+            return ($this->sources[$queue] ?? $this->ownSource())->take($queue);
         } catch (ValueError $e) {
             throw new TransportException($e->getMessage(), Code::UNKNOWN_QUEUE, $e);
         } catch (PollFailed $e) {
@@ -150,40 +127,13 @@ final class Deliveries
         }
     }
 
-    /** @return array<string, mixed>|null */
-    private function poll(string $queue): ?array
+    private function ownSource(): Source
     {
-        if (!$this->polling?->covers($queue)) {
-            return $this->client->node()->poller()->take($queue);
+        $source = $this->client->node()->source();
+        if ($source instanceof ReservingSource) {
+            Loop::checkExtension();
         }
 
-        // Messenger flushes its batches after an empty round, so they would wait as long as the poll.
-        return $this->polling->take($queue, atMost: $this->held === [] ? INF : 0.0);
-    }
-
-    /** @return array<string, mixed>|null */
-    private function startOffer(string $queue): ?array
-    {
-        if (!$this->keepRunning()) {
-            return null;
-        }
-
-        $job = Script::offer();
-        if (!$job || $job['queue'] !== $queue) { // the offer stays, for the transport of its queue
-            return null;
-        }
-        Script::start();
-
-        return $job;
-    }
-
-    /** An unsettled job is in a batch. False: the script may hold no more. */
-    private function keepRunning(): bool
-    {
-        if ($this->running !== null && Script::keep()) {
-            $this->running = null;
-        }
-
-        return $this->running === null;
+        return $source;
     }
 }

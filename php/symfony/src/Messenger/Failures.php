@@ -56,37 +56,37 @@ final class Failures implements EventSubscriberInterface
 
     public function noteReason(WorkerMessageFailedEvent $event): void
     {
-        if ($delivery = $event->getEnvelope()->last(Delivery::class)) {
-            $delivery->reason = self::reasonOf($event->getThrowable());
-            $delivery->retries = RedeliveryStamp::getRetryCountFromEnvelope($event->getEnvelope());
+        if ($stamp = $event->getEnvelope()->last(JobStamp::class)) {
+            $retries = RedeliveryStamp::getRetryCountFromEnvelope($event->getEnvelope());
+            $event->addStamps($stamp->with(reason: self::reasonOf($event->getThrowable()), retries: $retries));
         }
     }
 
     /** Runs just before Messenger sends to the failure transport. If that throws, the job is not settled. */
     public function noteHandOver(WorkerMessageFailedEvent $event): void
     {
-        [$delivery, $from] = [$event->getEnvelope()->last(Delivery::class), $event->getReceiverName()];
-        if (!$delivery || $event->willRetry() || !$this->failureSenders?->has($from)) {
+        [$stamp, $from] = [$event->getEnvelope()->last(JobStamp::class), $event->getReceiverName()];
+        if (!$stamp || $event->willRetry() || !$this->failureSenders?->has($from)) {
             return;
         }
 
-        if ($stamp = $this->failedJobs->stampFor($event->getEnvelope(), $delivery)) {
+        if ($failedJob = $this->failedJobs->stampFor($event->getEnvelope(), $stamp)) {
             $before = $event->getEnvelope()->last(FailureCountStamp::class)?->count ?? 0;
-            $event->addStamps($stamp, new FailureCountStamp($before + 1));
+            $event->addStamps($failedJob, new FailureCountStamp($before + 1));
         } else {
-            $delivery->handedOver = !$this->isOnPogod($this->failureSenders->get($from));
+            $event->addStamps($stamp->with(isHandedOver: !$this->isOnPogod($this->failureSenders->get($from))));
         }
     }
 
     /** For messenger:failed:retry, which has only listed the message. It runs after the command's question. */
     public function dropSecondRetry(WorkerMessageReceivedEvent $event): void
     {
-        [$delivery, $transport] = [$event->getEnvelope()->last(Delivery::class), $event->getReceiverName()];
-        if ($delivery === null || !$event->shouldHandle() || !$this->receivers?->has($transport)) {
+        [$stamp, $transport] = [$event->getEnvelope()->last(JobStamp::class), $event->getReceiverName()];
+        if ($stamp === null || !$event->shouldHandle() || !$this->receivers?->has($transport)) {
             return;
         }
 
-        if (!$this->retries->claim($delivery)) {
+        if (!$this->retries->claim($stamp)) {
             $event->shouldHandle(false);
             $this->receivers->get($transport)->reject($event->getEnvelope());
         }
@@ -96,7 +96,7 @@ final class Failures implements EventSubscriberInterface
     public function giveUp(WorkerMessageReceivedEvent $event, string $name, EventDispatcherInterface $events): void
     {
         [$envelope, $transport] = [$event->getEnvelope(), $event->getReceiverName()];
-        $why = $envelope->last(Delivery::class)?->givenUp;
+        $why = $envelope->last(JobStamp::class)?->givenUp;
         if ($why === null || !$event->shouldHandle() || !$this->receivers?->has($transport)) {
             return;
         }

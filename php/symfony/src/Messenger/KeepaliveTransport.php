@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Messenger;
 
 use Pogod\Node\Code;
-use Pogod\Remote\Deliveries as RemoteDeliveries;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
 use Symfony\Component\Messenger\Transport\Receiver\KeepaliveReceiverInterface;
@@ -20,16 +19,10 @@ final class KeepaliveTransport extends Transport implements KeepaliveReceiverInt
     /** Gives the attempt its whole time-out again. */
     public function keepalive(Envelope $envelope, ?int $seconds = null): void
     {
-        $delivery = Delivery::of($envelope);
-        if ($delivery->id === null || $delivery->settled) {
-            return;
-        }
-
-        $code = $delivery->timeout === null
-            ? $delivery->lease()->touch()
-            : RemoteDeliveries::find($delivery->queue, $delivery->id)->keepAlive();
+        $stamp = JobStamp::of($envelope);
+        $code = $stamp->isRunning() ? $stamp->attempt->lease->keepAlive() : null;
         if ($code !== null && $code !== Code::ACCEPTED) {
-            throw new TransportException("pogod could not give job $delivery->job more time.", $code);
+            throw new TransportException("pogod could not give job $stamp->job more time.", $code);
         }
     }
 }

@@ -4,14 +4,16 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Node\HostedSource;
 use Pogod\Node\Script;
-use Pogod\Pushes\Block;
+use Pogod\Scopes\Scopes;
 use Psr\Cache\CacheItemPoolInterface;
 use Symfony\Component\EventDispatcher\EventDispatcherInterface;
 use Symfony\Component\Messenger\Event\WorkerRunningEvent;
 use Symfony\Component\Messenger\Event\WorkerStartedEvent;
 use Symfony\Component\Messenger\EventListener\StopWorkerOnRestartSignalListener as RestartSignal;
 use Symfony\Component\Messenger\Exception\LogicException;
+use Symfony\Component\Messenger\Exception\TransportException;
 use Symfony\Component\Messenger\Worker;
 
 /**
@@ -32,7 +34,16 @@ final class Loop
         private readonly Deliveries $deliveries,
         private readonly EventDispatcherInterface $events,
         private readonly ?CacheItemPoolInterface $restarts,
+        private readonly HostedSource $source = new HostedSource(),
     ) {
+    }
+
+    public static function checkExtension(): void
+    {
+        $obstacle = Script::obstacle('pogod/pogod', 'bin/console messenger:consume');
+        if ($obstacle !== null) {
+            throw new TransportException($obstacle);
+        }
     }
 
     /**
@@ -41,9 +52,10 @@ final class Loop
      */
     public function run(?array $queues, callable $consume): int
     {
-        Deliveries::needExtension();
+        self::checkExtension();
         $names = $this->namesByQueue();
-        $this->deliveries->offered = $queues ??= array_map(strval(...), array_keys($names));
+        $queues ??= array_map(strval(...), array_keys($names));
+        $this->deliveries->takeFrom($this->source, $queues);
         $receivers = array_map(static fn (string $queue): string => self::only($names[$queue] ?? [], $queue), $queues);
 
         $this->events->addListener(WorkerStartedEvent::class, $this->start(...), 4096);
@@ -107,7 +119,7 @@ final class Loop
 
     private function sleep(WorkerRunningEvent $event): void
     {
-        if ($event->isWorkerIdle() && $event->getWorker() === $this->worker && !$this->deliveries->await(self::IDLE)) {
+        if ($event->isWorkerIdle() && $event->getWorker() === $this->worker && !$this->source->await(self::IDLE)) {
             $this->worker->stop();
         }
     }
@@ -118,7 +130,7 @@ final class Loop
         if ($signal === 'stop') {
             $this->worker?->stop();
         } else {
-            Block::stopHolding();
+            Scopes::stopHolding();
         }
     }
 }

@@ -11,13 +11,14 @@ use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use Pogod\Node\Gateway;
 use Pogod\Node\Limits;
-use Pogod\Pushes\Block;
 use Pogod\Pushes\Dropped;
 use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\Push;
+use Pogod\Scopes\Scopes;
 use Pogod\Symfony\Outbox\Fallback;
 use Pogod\Symfony\Outbox\Store;
 use Pogod\Symfony\Outbox\Stores;
+use Pogod\Symfony\Stamp\DuplicateStamp;
 use Pogod\Symfony\Stamp\GroupStamp;
 use Pogod\Symfony\Stamp\OutboxStamp;
 use Pogod\Symfony\Stamp\PriorityStamp;
@@ -27,6 +28,8 @@ use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
 use Symfony\Component\Messenger\Stamp\DelayStamp;
 use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
+use Symfony\Component\Messenger\Stamp\StampInterface;
+use Symfony\Component\Messenger\Stamp\TransportMessageIdStamp;
 use Throwable;
 use ValueError;
 
@@ -58,27 +61,58 @@ final class Queue
     }
 
     /**
-     * Sends a message of the application. The id is empty if a step, a block or an outbox pushes the job later.
+     * Sends a message of the application. The lock of its DeduplicateStamp is released unless the message is stored.
      *
-     * @return array{id: string, duplicate?: bool, outbox?: OutboxStamp}
+     * @return list<StampInterface> they have no id if a scope or an outbox pushes the job later
      */
     public function send(Envelope $envelope, Payload $payload): array
     {
         $release = $this->deduplication?->releaseOf($envelope);
+        $then = static fn (Answer $said) => $said->isAccepted() && !$said->isDuplicate ? null : $release?->__invoke();
+        $store = $this->outboxes?->current();
+        $transaction = $release ? $store?->transaction() : null;
+        try {
+            if ($transaction) {
+                $store->tellOfUnprotected(get_debug_type($envelope->getMessage()), Deduplication::WARNING);
+            }
+            $push = $this->pushOf($envelope, $payload, $then);
+            $answer = $this->route($push, $store);
+        } catch (Throwable $e) {
+            $release?->__invoke();
 
-        return $release
-            ? $this->sendLocked($envelope, $payload, $release)
-            : $this->route($this->pushOf($envelope, $payload));
+            throw $e;
+        }
+
+        $then($answer);
+        $stamps = $this->stampsOf($push->explain($answer), $store);
+        if ($answer->isDuplicate) {
+            Dropped::asDuplicate($push, $answer->id);
+        } elseif ($transaction) {
+            $transaction->onDropped($release);
+        } elseif ($release) {
+            Scopes::flush(); // in a block, the lock would outlive a kill
+        }
+
+        return $stamps;
     }
 
-    /**
-     * For a retry or a failed message, which needs the node's own answer. No block and no outbox holds it.
-     *
-     * @return array{id: string, duplicate?: bool}
-     */
-    public function push(Envelope $envelope, Payload $payload): array
+    /** @return list<StampInterface> as send(), but by push() */
+    public function sendNow(Envelope $envelope, Payload $payload): array
     {
-        return $this->pushNow($this->pushOf($envelope, $payload));
+        return $this->stampsOf($this->push($envelope, $payload), null);
+    }
+
+    /** For a retry or a failed message, which needs the node's own answer. No block and no outbox holds it. */
+    public function push(Envelope $envelope, Payload $payload): Answer
+    {
+        $push = $this->pushOf($envelope, $payload);
+
+        return $push->explain(Answer::to(fn (): Answer => (new NodeSender($this->node))->pushPastBlock($push)));
+    }
+
+    public function refusal(Answer $answer, ?Throwable $cause = null): TransportException
+    {
+        return $answer->toException("push to \"$this->name\"", TransportException::class, $cause);
     }
 
     public function countReady(): int
@@ -118,7 +152,7 @@ final class Queue
     /** A job that is gone already is no error. */
     public function delete(string $id): void
     {
-        $code = $this->node->call('queue_delete', $this->name, $id);
+        $code = $this->node->delete($this->name, $id);
         if ($code !== Code::ACCEPTED && $this->find($id) !== null) {
             throw new TransportException("pogod could not delete job $id of \"$this->name\".", $code);
         }
@@ -137,59 +171,40 @@ final class Queue
             return false;
         }
 
-        return $this->node->call('queue_delete', $this->name, $id) === Code::ACCEPTED;
+        return $this->node->delete($this->name, $id) === Code::ACCEPTED;
     }
 
-    /** @return array{id: string, duplicate?: bool, outbox?: OutboxStamp} */
-    private function route(Push $push): array
+    private function route(Push $push, ?Store $store): Answer
     {
-        $store = $this->outboxes?->current();
+        $name = $push->options['name'] ?? 'A message';
         $fallback = $store?->fallback();
-        if ($fallback && $store->database->inTransaction()) {
-            return $this->holdForCommit($store, $fallback, $push);
+        if ($fallback && $store->transaction()) {
+            $store->tellOfUnprotected($name, Fallback::WARNING);
+
+            return $fallback->hold($push);
+        }
+        if (!$store || $fallback) { // without its table, no sweeper would let a push's receipt go
+            return Answer::to(fn (): Answer => (new NodeSender($this->node))->push($push));
         }
 
-        $store = $fallback ? null : $store; // without its table, no sweeper would let a push's receipt go
-        if (!$store && Block::isOpen()) {
-            Block::hold(NodeSender::of($this->node), $push);
-
-            return ['id' => ''];
+        $this->outboxes->tellIfUnprotected($name);
+        try {
+            return $store->outbox->push($push);
+        } catch (Exception | ValueError $e) {
+            throw $this->refusal(new Answer(Code::FAILED, $e->getMessage()), $e);
         }
-
-        $pushed = $store ? $this->pushToOutbox($store, $push) : $this->pushNow($push);
-        if ($pushed['duplicate'] ?? false) {
-            Dropped::asDuplicate($push, $pushed['id']);
-        }
-
-        return $pushed;
     }
 
-    /**
-     * For a message with a DeduplicateStamp. Its lock is released unless the message is stored.
-     *
-     * @return array{id: string, duplicate?: bool, outbox?: OutboxStamp}
-     */
-    private function sendLocked(Envelope $envelope, Payload $payload, Closure $release): array
+    /** @return list<StampInterface> */
+    private function stampsOf(Answer $answer, ?Store $store): array
     {
-        $then = static fn (Answer $answer) => $answer->isAccepted() && !$answer->isDuplicate ? null : $release();
-        $store = $this->outboxes?->current();
-        $taker = $store?->database->inTransaction() ? $store : null;
-        try {
-            $taker?->tellOfUnprotected(get_debug_type($envelope->getMessage()), Deduplication::WARNING);
-            $sent = $this->route($this->pushOf($envelope, $payload, $then));
-        } catch (Throwable $e) {
-            $release();
-
-            throw $e;
-        }
-
-        match (true) {
-            $sent['duplicate'] ?? false => $release(),
-            $taker !== null => $taker->releaseAtRollback($release),
-            default => Block::flush(), // in a block, the lock would outlive a kill
+        return match (true) {
+            !$answer->isAccepted() => throw $this->refusal($answer),
+            $answer->isHeld() => [],
+            $answer->id === '' => [new OutboxStamp($store->name)],
+            $answer->isDuplicate => [new TransportMessageIdStamp($answer->id), new DuplicateStamp()],
+            default => [new TransportMessageIdStamp($answer->id)],
         };
-
-        return $sent;
     }
 
     /** @param (Closure(Answer): void)|null $then see Push */
@@ -218,48 +233,10 @@ final class Queue
         return new Push($this->name, $payload->text(), $given, $then);
     }
 
-    /** @return array{id: string, duplicate?: bool} */
-    private function pushNow(Push $push): array
-    {
-        $answer = Answer::to(fn () => NodeSender::pushNow($this->node, $push->queue, $push->payload, $push->options));
-
-        return $answer->isAccepted() ? $answer->fields : throw $this->refusal($push->explain($answer));
-    }
-
-    /** @return array{id: string, duplicate?: bool, outbox?: OutboxStamp} */
-    private function pushToOutbox(Store $store, Push $push): array
-    {
-        $this->outboxes->tellIfUnprotected($push->options['name'] ?? 'A message');
-
-        $isHeld = Block::isOpen() && !$store->database->inTransaction();
-        try {
-            $answer = $store->outbox->push($push);
-        } catch (Exception | ValueError $e) {
-            throw $this->refusal(new Answer(Code::FAILED, $e->getMessage()), $e);
-        }
-
-        if (!$answer->isAccepted()) {
-            throw $this->refusal($answer);
-        }
-
-        return $answer->id === '' && !$isHeld
-            ? ['id' => '', 'outbox' => new OutboxStamp($store->name)]
-            : ['id' => $answer->id, 'duplicate' => $answer->isDuplicate];
-    }
-
-    /** @return array{id: string} */
-    private function holdForCommit(Store $store, Fallback $fallback, Push $push): array
-    {
-        $store->tellOfUnprotected($push->options['name'] ?? 'A message', Fallback::WARNING);
-        $answer = $fallback->hold($push);
-
-        return $answer->isAccepted() ? ['id' => ''] : throw $this->refusal($push->explain($answer));
-    }
-
     private function keyOf(Envelope $envelope, Payload $payload): ?string
     {
         // One copy, even if a worker dies before it has failed the job.
-        $from = $envelope->last(Delivery::class);
+        $from = $envelope->last(JobStamp::class);
         if ($payload->record) {
             return "failed:{$payload->record[1]}";
         }
@@ -268,15 +245,11 @@ final class Queue
         }
 
         // The job that it came from has the key until it ends, and several failed messages may have had one key.
-        if (($from?->queue === $this->name && !$from->settled) || $envelope->last(SentToFailureTransportStamp::class)) {
+        $hasKey = $from?->queue === $this->name && $from->isQueued();
+        if ($hasKey || $envelope->last(SentToFailureTransportStamp::class)) {
             return null;
         }
 
         return $envelope->last(UniqueKeyStamp::class)?->key;
-    }
-
-    private function refusal(Answer $answer, ?Throwable $cause = null): TransportException
-    {
-        return $answer->toException("push to \"$this->name\"", TransportException::class, $cause);
     }
 }

@@ -4,11 +4,14 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Attempts\Attempt;
 use Pogod\Client;
+use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use Pogod\Symfony\Lock\Folder;
 use Psr\Log\LoggerInterface;
 use RuntimeException;
+use WeakMap;
 
 /**
  * A message in a failure transport on pogod is two jobs: the failed one, which is the record, and its copy. Either can
@@ -26,15 +29,35 @@ final class RetryGuard
 
     private readonly Folder $marks;
 
+    /** @var WeakMap<Attempt, bool> what claim() has said */
+    private readonly WeakMap $claims;
+
+    /** @var WeakMap<Attempt, array{string, Answer}> the queue that the message was sent on to, and its answer */
+    private readonly WeakMap $copies;
+
     public function __construct(private readonly Client $client, private readonly LoggerInterface $logger)
     {
         $this->marks = new Folder($client, 'symfony:retried');
+        $this->claims = new WeakMap();
+        $this->copies = new WeakMap();
     }
 
     /** Says whether the job may run, and if so removes the other. If not, the caller must remove the job. */
-    public function claim(Delivery $delivery): bool
+    public function claim(JobStamp $stamp): bool
     {
-        return $delivery->isFirst ??= $this->decide($delivery);
+        return $this->claims[$stamp->attempt] ??= $this->decide($stamp);
+    }
+
+    /** Messenger sends a copy through one transport, and then rejects the message through another. */
+    public function noteCopy(JobStamp $from, string $queue, Answer $answer): void
+    {
+        $this->copies[$from->attempt] = [$queue, $answer];
+    }
+
+    /** @return array{string, Answer}|null */
+    public function copyOf(JobStamp $from): ?array
+    {
+        return $this->copies[$from->attempt] ?? null;
     }
 
     public function removeOther(Payload $payload): void
@@ -50,7 +73,7 @@ final class RetryGuard
     /** True: it was still a failed job, and is none now. */
     public function forget(string $queue, string $id): bool
     {
-        $answer = $this->client->node()->ask('queue_forget_failed', $queue, $id);
+        $answer = $this->client->node()->forgetFailed($queue, $id);
         if (!$answer->isAccepted()) {
             $this->logger->warning('The failed job {1} of "{0}" was not removed. Do not retry it.', [$queue, $id]);
         }
@@ -58,12 +81,12 @@ final class RetryGuard
         return $answer->isAccepted() && $answer->fields['count'] > 0;
     }
 
-    private function decide(Delivery $delivery): bool
+    private function decide(JobStamp $stamp): bool
     {
-        $payload = $delivery->payload;
+        $payload = $stamp->payload;
         if ($payload->record) {
             // A record that was still there can never be retried, so it needs no mark.
-            return $this->forget(...$payload->record) || $this->mark($delivery->job, 'copy');
+            return $this->forget(...$payload->record) || $this->mark($stamp->job, 'copy');
         }
         if (!$payload->copy) {
             return true;
@@ -85,8 +108,8 @@ final class RetryGuard
     private function mark(string $copyId, string $which): bool
     {
         try {
-            $isNew = $this->marks->call('kvAdd', $copyId, $which, self::MARK_SECONDS)['ok'];
-            $first = $isNew ? $which : ($this->marks->call('kvGet', $copyId)['value'] ?? $which);
+            $isNew = $this->marks->store()->add($copyId, $which, self::MARK_SECONDS);
+            $first = $isNew ? $which : ($this->marks->store()->get($copyId) ?? $which);
         } catch (RuntimeException $e) {
             $this->logger->notice('The failed message {0} may be retried twice: {1}', [$copyId, $e->getMessage()]);
 

@@ -4,14 +4,15 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Pogod\Attempts\Attempt;
+use Pogod\Attempts\Delivery;
+use Pogod\Attempts\Outcome;
+use Pogod\Node\Answer;
 use Pogod\Node\Code;
-use Pogod\Node\Lease;
-use Pogod\Symfony\Stamp\DuplicateStamp;
 use Pogod\Symfony\Stamp\OutboxStamp;
 use Pogod\Symfony\Steps\FailedJobStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\MessageDecodingFailedException;
-use Symfony\Component\Messenger\Exception\TransportException;
 use Symfony\Component\Messenger\Stamp\HandledStamp;
 use Symfony\Component\Messenger\Stamp\RedeliveryStamp;
 use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
@@ -26,8 +27,8 @@ use Throwable;
 /**
  * A queue of pogod as a transport of Messenger.
  *
- * For a retry, Messenger sends a changed envelope, and then acks or rejects the first. Here the two calls become one
- * release with a new payload. So the message stays one job, with its history and its place in an ordered group.
+ * For a retry, Messenger sends a changed envelope, and then acks or rejects the first. Here that send is a release
+ * with a new payload. So the message stays one job, with its history and its place in an ordered group.
  *
  * @internal
  */
@@ -50,17 +51,18 @@ class Transport implements
 
     public function send(Envelope $envelope): Envelope
     {
-        $from = $envelope->last(Delivery::class);
+        $from = $envelope->last(JobStamp::class);
         if ($from?->payload->record && !$this->retries->claim($from)) {
             return $envelope; // such as a "skip" in messenger:failed:retry, of a message that has run meanwhile
         }
 
-        $isFailing = $from?->id !== null && $from->reason !== null && !$from->settled;
+        $isFailing = $from?->reason !== null && $from->isRunning();
         $retries = RedeliveryStamp::getRetryCountFromEnvelope($envelope);
         $isRetry = $isFailing && $retries > $from->retries;
 
-        if ($isRetry && $from->queue === $this->queue->name && $from->retry === null) {
-            [$from->retry, $id] = [$envelope, $from->job];
+        if ($isRetry && $from->queue === $this->queue->name) {
+            $this->deliveries->settled($from->job, $this->retry($envelope, $from));
+            $id = $from->job;
         } elseif ($isFailing && $retries === 0 && $envelope->last(SentToFailureTransportStamp::class)) {
             $id = $this->pushCopy($envelope, $from);
         } else {
@@ -70,38 +72,41 @@ class Transport implements
         return $envelope->with(new TransportMessageIdStamp($id));
     }
 
-    /** @return list<Envelope> */
-    public function get(): iterable
+    /**
+     * @param int $fetchSize only a hint: the time of a second job would run while the first is handled
+     *
+     * @return list<Envelope>
+     */
+    public function get(int $fetchSize = 1): iterable
     {
         $job = $this->deliveries->take($this->queue->settings);
         if ($job === null) {
             return [];
         }
 
-        $unfinished = $job['unfinished'] ?? ['attempts' => 0];
-        $beyond = $unfinished['attempts'] - $this->queue->settings->maxUnfinished;
+        $beyond = ($job->unfinished['attempts'] ?? 0) - $this->queue->settings->maxUnfinished;
         if ($beyond >= self::TRIES_TO_GIVE_UP) {
-            $this->failUnread($job['id'], $unfinished['reason']);
+            $this->failUnread($job, $job->unfinished['reason']);
 
             return [];
         }
 
+        $payload = Payload::read($job->payload);
+        $givenUp = $beyond >= 0 ? "The handler did not finish: {$job->unfinished['reason']}" : null;
+        $stamp = new JobStamp($job->queue, $job->job, $payload, $job->attempt, $job->timeout, $givenUp);
         try {
-            $envelope = $this->decode($job['job'], $job['payload'], $job['id']);
+            $envelope = $this->decode($stamp);
         } catch (MessageDecodingFailedException $e) {
-            $this->failUnread($job['id'], Failures::reasonOf($e));
+            $this->failUnread($job, Failures::reasonOf($e));
 
             throw $e;
         }
 
-        $delivery = Delivery::of($envelope);
-        if (!$this->retries->claim($delivery)) {
+        if (!$this->retries->claim($stamp)) {
             $this->ack($envelope);
 
             return [];
         }
-        $delivery->timeout = $job['timeout'] ?? null;
-        $delivery->givenUp = $beyond >= 0 ? "The handler did not finish: {$unfinished['reason']}" : null;
 
         return [$envelope];
     }
@@ -111,41 +116,36 @@ class Transport implements
      *
      * @return list<Envelope>
      */
-    public function getFromQueues(array $queueNames): iterable
+    public function getFromQueues(array $queueNames, int $fetchSize = 1): iterable
     {
         return in_array($this->queue->name, $queueNames, true) ? $this->get() : [];
     }
 
     public function ack(Envelope $envelope): void
     {
-        $this->settle($envelope, function (Delivery $d): int {
-            $code = $d->lease()->ackSoon();
+        $this->settle($envelope, function (JobStamp $stamp): int {
+            $code = $stamp->attempt->end(Outcome::ack(mayLag: true))->code;
 
-            return $code === Code::FAILED && $this->queue->deleteUnlessRunning($d->job) ? Code::ACCEPTED : $code;
+            return $code === Code::FAILED && $this->queue->deleteUnlessRunning($stamp->job) ? Code::ACCEPTED : $code;
         });
     }
 
     public function reject(Envelope $envelope): void
     {
         // A command has deleted the copy of a message with steps, so its failed job goes too.
-        $delivery = Delivery::of($envelope);
+        $stamp = JobStamp::of($envelope);
         $failed = $envelope->last(FailedJobStamp::class);
-        if ($failed && $delivery->reason === null && !$delivery->isSentAgain && !$delivery->settled) {
+        if ($failed && $stamp->reason === null && !$this->retries->copyOf($stamp) && !$stamp->attempt->hasEnded()) {
             $this->retries->forget($failed->queue, $failed->job);
         }
 
-        $this->settle($envelope, function (Delivery $d) use ($envelope): int {
+        $this->settle($envelope, function (JobStamp $stamp) use ($envelope): int {
             // A command has deleted or skipped it in a failure transport that it cannot list. That is no new failure.
-            if ($d->reason === null && $envelope->last(SentToFailureTransportStamp::class)) {
-                return $d->lease()->ack();
+            if ($stamp->reason === null && $envelope->last(SentToFailureTransportStamp::class)) {
+                return $stamp->attempt->end(Outcome::ack())->code;
             }
 
-            $code = $this->fail($d, $envelope);
-            if ($d->handedOver) {
-                $this->retries->forget($d->queue, $d->job);
-            }
-
-            return $code;
+            return $this->fail($envelope, $stamp);
         });
     }
 
@@ -178,8 +178,9 @@ class Transport implements
     /** @param array<string, mixed> $job */
     private function decodeListed(array $job): Envelope
     {
+        $payload = Payload::read($job['payload']);
         try {
-            return $this->decode($job['id'], $job['payload']);
+            return $this->decode(new JobStamp($job['queue'], $job['id'], $payload, new Attempt(null)));
         } catch (MessageDecodingFailedException $e) {
             $remedy = "To remove it, run \"pogod queue delete {$job['queue']} {$job['id']}\".";
 
@@ -187,10 +188,10 @@ class Transport implements
         }
     }
 
-    private function decode(string $job, string $text, ?string $deliveryId = null): Envelope
+    private function decode(JobStamp $stamp): Envelope
     {
-        $payload = Payload::read($text);
-        $stamps = [new Delivery($this->queue->name, $job, $payload, $deliveryId), new TransportMessageIdStamp($job)];
+        $payload = $stamp->payload;
+        $stamps = [$stamp, new TransportMessageIdStamp($stamp->job)];
         foreach ($payload->handled as $name) {
             $stamps[] = new HandledStamp(null, $name);
         }
@@ -207,120 +208,113 @@ class Transport implements
     private function encode(Envelope $envelope, ?array $record = null): Payload
     {
         $failed = $envelope->last(FailedJobStamp::class);
-        $encoded = $this->serializer->encode($envelope->withoutAll(FailedJobStamp::class));
+        $encoded = $this->serializer->encode($envelope->withoutAll(FailedJobStamp::class)->withoutAll(JobStamp::class));
 
         return $failed
             ? new Payload($encoded, resumes: [$failed->queue, $failed->job])
             : new Payload($encoded, record: $record);
     }
 
-    private function push(Envelope $envelope, ?Delivery $from): Envelope
+    private function push(Envelope $envelope, ?JobStamp $from): Envelope
     {
         // A message that has failed is removed from its queue next, so no rollback may take this push back.
-        $hasFailed = ($from?->reason !== null && !$from->settled)
+        $hasFailed = ($from?->reason !== null && $from->isQueued())
             || $envelope->last(SentToFailureTransportStamp::class);
         $payload = $this->encode($envelope);
-        $pushed = $hasFailed ? $this->queue->push($envelope, $payload) : $this->queue->send($envelope, $payload);
-        if ($from) {
-            $from->isSentAgain = true;
+        $stamps = $hasFailed ? $this->queue->sendNow($envelope, $payload) : $this->queue->send($envelope, $payload);
+        if ($from && $from->reason === null) {
+            $this->retries->noteCopy($from, $this->queue->name, Answer::later());
         }
 
-        $envelope = $envelope->withoutAll(OutboxStamp::class);
-        if ($pushed['id'] === '') {
-            $envelope = $envelope->withoutAll(TransportMessageIdStamp::class);
-
-            return isset($pushed['outbox']) ? $envelope->with($pushed['outbox']) : $envelope;
-        }
-        $envelope = $envelope->with(new TransportMessageIdStamp($pushed['id']));
-
-        return ($pushed['duplicate'] ?? false) ? $envelope->with(new DuplicateStamp()) : $envelope;
+        return $envelope->withoutAll(OutboxStamp::class)->withoutAll(TransportMessageIdStamp::class)->with(...$stamps);
     }
 
     /** If this failure transport has no room for the copy, the failed job alone keeps the message. */
-    private function pushCopy(Envelope $envelope, Delivery $from): string
+    private function pushCopy(Envelope $envelope, JobStamp $from): string
     {
-        $payload = $this->encode($envelope, [$from->queue, $from->job]);
-        $from->handedOver = false;
-        try {
-            $from->copy = [$this->queue->name, $this->queue->push($envelope, $payload)['id']];
-        } catch (TransportException $e) {
-            if (!in_array($e->getCode(), [Code::FULL, Code::TOO_LARGE, Code::UNKNOWN_QUEUE], true)) {
-                throw $e;
-            }
-            $from->reason = "Not in the failure transport, because {$e->getMessage()}\n$from->reason";
+        $answer = $this->queue->push($envelope, $this->encode($envelope, [$from->queue, $from->job]));
+        if (!$answer->isDecided() || $answer->says('invalid')) {
+            throw $this->queue->refusal($answer);
         }
+        $this->retries->noteCopy($from, $this->queue->name, $answer);
 
-        return $from->copy[1] ?? $from->job;
+        return $answer->id ?: $from->job;
     }
 
-    /** @param callable(Delivery): int $end settles a delivery that is not retried */
+    /** @param callable(JobStamp): int $end ends the attempt of a job that was delivered */
     private function settle(Envelope $envelope, callable $end): void
     {
-        $delivery = Delivery::of($envelope);
-        if ($delivery->settled) {
-            return;
+        $stamp = JobStamp::of($envelope);
+        if ($stamp->isRunning()) {
+            $this->deliveries->settled($stamp->job, $end($stamp));
+        } elseif (!$stamp->attempt->hasEnded()) {
+            $this->queue->delete($stamp->job);
+            $this->retries->removeOther($stamp->payload);
+            $stamp->attempt->end(Outcome::ack());
         }
-
-        if ($delivery->id === null) {
-            $this->queue->delete($delivery->job);
-            $this->retries->removeOther($delivery->payload);
-        } else {
-            $this->deliveries->settled($delivery->id, $delivery->retry ? $this->retry($delivery) : $end($delivery));
-        }
-        [$delivery->settled, $delivery->retry] = [true, null];
     }
 
-    private function retry(Delivery $d): int
+    private function retry(Envelope $retry, JobStamp $from): int
     {
-        $payload = $this->encode($d->retry);
-        $code = $d->lease()->releaseAs($payload->text(), Queue::delayOf($d->retry), $d->reason);
-
-        if ($code === Code::UNMET) {
-            $code = $this->retryAsNewJob($d, $payload);
+        $payload = $this->encode($retry);
+        $delay = Queue::delayOf($retry);
+        $answer = $from->attempt->end(Outcome::releaseAs($payload->text(), $delay, $from->reason));
+        if (!$answer->leavesLease()) {
+            return $answer->code;
         }
 
-        return $code === Code::TOO_LARGE
-            ? $d->lease()->fail("Not retried, because it has outgrown max_payload_bytes\n$d->reason")
-            : $code;
+        // Feature level 1 needs a new job. Without room for that, the old one goes back, with its old count.
+        $answer = $answer->code === Code::UNMET ? $this->queue->push($retry, $payload) : $answer;
+
+        return $from->attempt->end(match ($answer->code) {
+            Code::ACCEPTED => Outcome::ack(),
+            Code::TOO_LARGE => Outcome::fail("Not retried, because it has outgrown max_payload_bytes\n$from->reason"),
+            default => Outcome::release(max(1, (int) $delay)),
+        })->code;
     }
 
-    /** At feature level 1. If the queue takes no new job, the old one goes back, and this retry is not counted. */
-    private function retryAsNewJob(Delivery $d, Payload $payload): int
+    private function fail(Envelope $envelope, JobStamp $stamp): int
+    {
+        $reason = $stamp->reason ?? 'rejected by the application';
+        [$queue, $sent] = $this->retries->copyOf($stamp) ?? [null, Answer::later()];
+        if (!$sent->isAccepted()) {
+            $why = "pogod could not push to \"$queue\": $sent->message";
+            $reason = "Not in the failure transport, because $why\n$reason";
+        }
+
+        // No failed job may stay for a message that runs elsewhere without its knowledge.
+        $isHandedOver = $stamp->isHandedOver && $sent->isAccepted() && $sent->id === '';
+        $copy = $sent->id === '' ? null : [$queue, $sent->id];
+        $answer = $stamp->attempt->end(Outcome::fail($reason, $this->failedPayload($envelope, $stamp, $copy)));
+        if ($answer->leavesLease()) {
+            $isHandedOver = $isHandedOver || ($copy !== null && !$envelope->last(FailedJobStamp::class));
+            $answer = $stamp->attempt->end(Outcome::fail($reason));
+        }
+        if ($isHandedOver) {
+            $this->retries->forget($stamp->queue, $stamp->job);
+        }
+
+        return $answer->code;
+    }
+
+    /**
+     * The job keeps what a retry in the dashboard needs: which handlers are done, and a count of retries from 0.
+     *
+     * @param array{string, string}|null $copy
+     */
+    private function failedPayload(Envelope $envelope, JobStamp $stamp, ?array $copy): ?string
     {
         try {
-            $this->queue->push($d->retry, $payload);
-        } catch (TransportException $e) {
-            return $e->getCode() === Code::TOO_LARGE
-                ? Code::TOO_LARGE
-                : $d->lease()->release(max(1, (int) Queue::delayOf($d->retry)));
-        }
+            $encoded = $this->encode($envelope->with(new RedeliveryStamp(0)))->encoded;
 
-        return $d->lease()->ack();
-    }
-
-    /** The job keeps what a retry in the dashboard needs: which handlers are done, and a count of retries from 0. */
-    private function fail(Delivery $d, Envelope $envelope): int
-    {
-        $reason = $d->reason ?? 'rejected by the application';
-        $resumed = $envelope->last(FailedJobStamp::class);
-        $kept = $envelope->withoutAll(FailedJobStamp::class)->with(new RedeliveryStamp(0));
-        try {
-            $text = (new Payload($this->serializer->encode($kept), $d->copy, resumes: $d->payload->resumes))->text();
+            return (new Payload($encoded, $copy, resumes: $stamp->payload->resumes))->text();
         } catch (Throwable) { // the handler has put something into its message that cannot be serialized
-            return $d->lease()->fail($reason);
+            return null;
         }
-
-        $code = $d->lease()->failAs($text, $reason);
-        if ($code !== Code::UNMET && $code !== Code::TOO_LARGE) {
-            return $code;
-        }
-        $d->handedOver = $d->handedOver || ($d->copy !== null && !$resumed); // the job cannot name its copy
-
-        return $d->lease()->fail($reason);
     }
 
-    private function failUnread(string $deliveryId, string $reason): void
+    private function failUnread(Delivery $job, string $reason): void
     {
-        $this->deliveries->settled($deliveryId, (new Lease($this->queue->name, $deliveryId))->fail($reason));
+        $this->deliveries->settled($job->job, $job->attempt->end(Outcome::fail($reason))->code);
     }
 }

@@ -18,7 +18,6 @@ final class MoveCommand extends SharedCommand
     public function __construct(
         private readonly Client $client,
         private readonly ?ContainerInterface $transports,
-        private readonly string $directory,
     ) {
         parent::__construct();
     }
@@ -27,7 +26,7 @@ final class MoveCommand extends SharedCommand
     {
         $node = $this->client->node();
 
-        return new TransportPlan($node, $this->transport($from), $this->transport($to), $this->directory);
+        return new TransportPlan($node, $this->transport($from), $this->transport($to));
     }
 
     private function transport(string $name): object

@@ -25,7 +25,7 @@ final class TransportPlan implements Plan
 
     private readonly bool $goesIn;
 
-    public function __construct(private readonly Gateway $node, object $from, object $to, string $directory)
+    public function __construct(private readonly Gateway $node, object $from, object $to)
     {
         $this->goesIn = $to instanceof Transport;
         [$ours, $other] = $this->goesIn ? [$to, $from] : [$from, $to];
@@ -35,7 +35,7 @@ final class TransportPlan implements Plan
         }
 
         $table = new MessagesTable($other);
-        $queue = new NodeQueue($node, $ours->settings()->queue, $directory);
+        $queue = new NodeQueue($node, $ours->settings()->queue);
         $this->route = new Route($table, $table->queueName, $queue, new MessengerPayloads($ours->settings()->timeout));
     }
 

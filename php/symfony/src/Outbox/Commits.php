@@ -5,8 +5,10 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Outbox;
 
 use Doctrine\DBAL\Driver\Connection;
-use Pogod\Node\Collector;
 use Pogod\Outbox\Outbox;
+use Pogod\Scopes\Scopes;
+use Pogod\Scopes\TransactionScope;
+use Pogod\Symfony\Transactions\Savepoint;
 
 /**
  * Tells an outbox of its connection's transactions. DBAL's driver sees only the outermost of them.
@@ -21,20 +23,37 @@ final class Commits
     /** Null also without pogod.outbox_fallback. */
     public ?Fallback $fallback = null;
 
-    public readonly RowLocks $locks;
-
+    private ?TransactionScope $scope = null;
     private ?Connection $finishing = null;
     private bool $hasBegunInStep = false;
 
-    public function __construct()
+    /** That of the open transaction. */
+    public function scope(): TransactionScope
     {
-        $this->locks = new RowLocks();
+        return $this->scope ??= new TransactionScope();
+    }
+
+    /** Whether pushes wait for the commit in memory. */
+    public function holdsPushes(): bool
+    {
+        return (bool) $this->scope?->isAwaited();
+    }
+
+    /** Takes a statement that has run. */
+    public function follow(string $sql): void
+    {
+        $savepoint = $this->scope ? Savepoint::in($sql) : null;
+        if ($savepoint?->isRollback) {
+            $this->scope->rollBackTo($savepoint->name);
+        } elseif ($savepoint) {
+            $this->scope->addSavepoint($savepoint->name);
+        }
     }
 
     public function begun(): void
     {
-        $this->hasBegunInStep = Collector::isActive();
-        $this->locks->rolledBack(); // those of a connection that was closed within its transaction
+        $this->hasBegunInStep = Scopes::step() !== null;
+        $this->takeScope()?->drop(); // that of a connection that was closed within its transaction
     }
 
     public function hasBegunInStep(): bool
@@ -47,7 +66,7 @@ final class Commits
     {
         $isCommitted = false;
         try {
-            if ($this->fallback?->isDoomed($connection)) {
+            if ($this->holdsPushes() && $this->fallback->isDoomed($connection)) {
                 $this->rolledBack();
             }
             $isCommitted = $connection->commit() !== false;
@@ -76,12 +95,10 @@ final class Commits
 
     private function committed(Connection $connection): void
     {
-        $this->locks->committed();
-
         $outer = $this->finishing;
         $this->finishing = $connection;
         try {
-            $this->fallback?->committed();
+            $this->holdsPushes() ? $this->fallback->commit($this->takeScope()) : $this->takeScope()?->keep();
             $this->outbox?->committed();
         } finally {
             $this->finishing = $outer;
@@ -92,6 +109,14 @@ final class Commits
     private function rolledBack(): void
     {
         $this->outbox?->rolledBack();
-        $this->locks->rolledBack();
+        $this->takeScope()?->drop();
+    }
+
+    private function takeScope(): ?TransactionScope
+    {
+        $scope = $this->scope;
+        $this->scope = null;
+
+        return $scope;
     }
 }

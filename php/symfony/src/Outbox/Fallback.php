@@ -9,11 +9,12 @@ use Doctrine\DBAL\Driver;
 use Pogod\Client;
 use Pogod\Node\Answer;
 use Pogod\Outbox\Complaints;
-use Pogod\Outbox\Node;
+use Pogod\Outbox\OutboxCalls;
 use Pogod\Outbox\Pause;
-use Pogod\Pushes\Block;
 use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\Push;
+use Pogod\Scopes\BlockScope;
+use Pogod\Scopes\TransactionScope;
 use Throwable;
 
 /**
@@ -28,33 +29,27 @@ final class Fallback
 
     private const SECONDS_BETWEEN_LOOKS = 5;
 
-    private readonly Node $node;
+    private readonly OutboxCalls $node;
     private readonly Pause $untilLook;
 
     /** Null while that is not known. */
     private ?bool $hasTable = null;
 
-    /** @var array<int, array{Push, float}> each with the time of its dispatch */
-    private array $held = [];
-
-    /**
-     * @param RowLocks                 $rollbacks follows the savepoints
-     * @param Closure(Throwable): void $log
-     */
+    /** @param Closure(Throwable): void $log */
     public function __construct(
         private readonly DbalDatabase $database,
-        private readonly RowLocks $rollbacks,
+        private readonly Commits $commits,
         private readonly Client $client,
         private readonly Closure $log,
     ) {
-        $this->node = new Node($client->outbox(...), $database);
+        $this->node = new OutboxCalls($client->outbox(...), $database);
         $this->untilLook = new Pause();
     }
 
     /** While it holds a push, no row may overtake that. */
     public function isNeeded(): bool
     {
-        $mayHaveChanged = $this->hasTable === false && $this->held === [] && $this->untilLook->isOver();
+        $mayHaveChanged = $this->hasTable === false && !$this->commits->holdsPushes() && $this->untilLook->isOver();
         if ($this->hasTable === null || $mayHaveChanged) {
             $this->untilLook->begin(self::SECONDS_BETWEEN_LOOKS);
             $this->hasTable = $this->database->hasTable();
@@ -67,17 +62,9 @@ final class Fallback
     public function hold(Push $push): Answer
     {
         $answer = $this->node->check([$push])[0];
-        if (!$answer->isAccepted()) {
-            return $answer;
-        }
+        $sender = new NodeSender($this->client->node());
 
-        $this->held[] = [$push, Pause::clock()];
-        $place = array_key_last($this->held);
-        $this->rollbacks->add(function () use ($place): void {
-            unset($this->held[$place]);
-        });
-
-        return Answer::later();
+        return $answer->isAccepted() ? $this->commits->scope()->hold($sender, $push) : $answer;
     }
 
     /**
@@ -86,10 +73,6 @@ final class Fallback
      */
     public function isDoomed(Driver\Connection $connection): bool
     {
-        if ($this->held === []) {
-            return false;
-        }
-
         try {
             $connection->query('SELECT 1')->free();
         } catch (Driver\Exception) {
@@ -100,20 +83,10 @@ final class Fallback
     }
 
     /** Makes the pushes that no rollback has taken away, and does not throw. */
-    public function committed(): void
+    public function commit(TransactionScope $transaction): void
     {
-        $held = $this->held;
-        $this->held = [];
-        if ($held === []) {
-            return;
-        }
-
         try {
-            Block::run(function () use ($held): void {
-                foreach ($held as [$push, $since]) {
-                    Block::hold(NodeSender::of($this->client->node()), $push->after(Pause::clock() - $since));
-                }
-            });
+            BlockScope::run($transaction->keep(...));
         } catch (Throwable $e) {
             (new Complaints($this->log))->add($e); // a new one, because each loss must be logged
         }

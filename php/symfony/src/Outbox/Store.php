@@ -4,12 +4,12 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Outbox;
 
-use Closure;
 use Doctrine\DBAL\Connection;
 use LogicException;
 use Pogod\Client;
 use Pogod\Outbox\Outbox;
 use Pogod\Outbox\Warnings;
+use Pogod\Scopes\TransactionScope;
 use Psr\Log\LoggerInterface;
 use Throwable;
 
@@ -41,7 +41,7 @@ final class Store
 
         $this->database = new DbalDatabase($name, $connection, $commits);
         $this->outbox = new Outbox($this->database, $client, $log);
-        $this->fallback = $hasFallback ? new Fallback($this->database, $commits->locks, $client, $log) : null;
+        $this->fallback = $hasFallback ? new Fallback($this->database, $commits, $client, $log) : null;
         $commits->outbox = $this->outbox;
         $commits->fallback = $this->fallback;
     }
@@ -74,10 +74,10 @@ final class Store
         $this->outbox->warnings->add($class, $why, $this->logger->warning(...));
     }
 
-    /** For the lock of a message that has become a row. */
-    public function releaseAtRollback(Closure $release): void
+    /** Null if none is open. */
+    public function transaction(): ?TransactionScope
     {
-        $this->commits->locks->add($release);
+        return $this->database->inTransaction() ? $this->commits->scope() : null;
     }
 
     /** For a process that runs none of the application's work. Without auto-commit, it could never sweep. */

@@ -6,7 +6,7 @@ namespace Pogod\Symfony\Outbox;
 
 use Doctrine\ORM\UnitOfWork;
 use InvalidArgumentException;
-use Pogod\Node\Collector;
+use Pogod\Scopes\Scopes;
 
 /**
  * The outboxes of the application, in the order of the setting.
@@ -31,7 +31,7 @@ final class Stores
      */
     public function current(): ?Store
     {
-        $isInStep = Collector::isActive();
+        $isInStep = Scopes::step() !== null;
         foreach ($this->all as $store) {
             if ($isInStep ? $store->hasTransactionOfStep() : $store->database->inTransaction()) {
                 return $store;

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\RateLimiter;
 
+use Pogod\Node\Limits;
 use Pogod\Symfony\Lock\Folder;
 use Symfony\Component\RateLimiter\LimiterStateInterface;
 use Symfony\Component\RateLimiter\Storage\StorageInterface;
@@ -23,21 +24,21 @@ final class Storage implements StorageInterface
     {
         // Symfony rounds down, and to pogod 0 means for ever.
         $left = $limiterState->getExpirationTime();
-        $seconds = $left === null ? 0.0 : Folder::seconds(max(0, $left) + 1);
+        $seconds = $left === null ? 0.0 : Limits::seconds(max(0, $left) + 1);
 
-        $this->folder->call('kvSet', $limiterState->getId(), base64_encode(serialize($limiterState)), $seconds);
+        $this->folder->store()->set($limiterState->getId(), base64_encode(serialize($limiterState)), $seconds);
     }
 
     public function fetch(string $limiterStateId): ?LimiterStateInterface
     {
-        $answer = $this->folder->call('kvGet', $limiterStateId);
+        $text = $this->folder->store()->get($limiterStateId);
 
-        return $answer['ok'] ? self::read(base64_decode($answer['value'])) : null;
+        return $text === null ? null : self::read(base64_decode($text));
     }
 
     public function delete(string $limiterStateId): void
     {
-        $this->folder->call('kvDelete', $limiterStateId);
+        $this->folder->store()->delete($limiterStateId);
     }
 
     /** Makes a state of any policy, and no other object. As in Symfony's cache, what is no state counts as none. */

@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Remote;
 
-use Pogod\Node\Extension;
+use Pogod\Node\Gateway;
 use Symfony\Component\Console\Event\ConsoleCommandEvent;
 
 /**
@@ -18,7 +18,7 @@ final class CommandListener
 
     public function __invoke(ConsoleCommandEvent $event): void
     {
-        if (!Extension::isLoaded() && $event->getCommand()?->getName() === 'messenger:consume') {
+        if (Gateway::isRemote() && $event->getCommand()?->getName() === 'messenger:consume') {
             $this->consume = $event;
         }
     }

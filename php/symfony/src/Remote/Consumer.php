@@ -6,7 +6,7 @@ namespace Pogod\Symfony\Remote;
 
 use Pogod\Client;
 use Pogod\Remote\Alarm;
-use Pogod\Remote\Deliveries as RemoteDeliveries;
+use Pogod\Remote\OpenAttempts;
 use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Messenger\TransportFactory;
 use Psr\Log\LoggerInterface;
@@ -61,7 +61,8 @@ final class Consumer implements EventSubscriberInterface
         $this->timeouts = new Timeouts($this->logger);
         $poller = $this->client->node()->poller();
         $timeLimit = (float) ($command->getInput()->getOption('time-limit') ?? INF);
-        $this->deliveries->polling = new Polling($poller, $transports, $timeLimit, $this->timeouts, $this->logger);
+        $polling = new Polling($poller, $this->deliveries, $transports, $timeLimit, $this->timeouts, $this->logger);
+        $this->deliveries->takeFrom($polling, $polling->queues);
 
         $this->restart = new RestartWatch($this->client->node());
         $this->events->addListener(WorkerRunningEvent::class, [$this, 'afterRound']);
@@ -72,7 +73,7 @@ final class Consumer implements EventSubscriberInterface
         }
 
         // As in a [[worker]], the job then keeps PHP's error as its reason.
-        RemoteDeliveries::$causeAtExit = 'crashed';
+        OpenAttempts::$causeAtExit = 'crashed';
         self::reserveMemory();
 
         $warning = Alarm::warning();
@@ -87,7 +88,7 @@ final class Consumer implements EventSubscriberInterface
             return;
         }
 
-        RemoteDeliveries::endHandler();
+        OpenAttempts::endHandler();
         if ($this->restart->hasChanged()) {
             $this->worker->stop();
         }
@@ -104,8 +105,8 @@ final class Consumer implements EventSubscriberInterface
         $this->timeouts->suspend();
 
         $this->client->node()->poller()->decline();
-        RemoteDeliveries::$causeAtExit = 'abandoned';
-        $this->deliveries->polling = null;
+        OpenAttempts::$causeAtExit = 'abandoned';
+        $this->deliveries->takeFrom(null);
         $this->worker = null;
     }
 

@@ -4,9 +4,12 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Remote;
 
+use Pogod\Attempts\Delivery;
+use Pogod\Attempts\Source;
 use Pogod\Outbox\Pause;
 use Pogod\Remote\Poller;
 use Pogod\Remote\PollFailed;
+use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Messenger\Settings;
 use Psr\Log\LoggerInterface;
 
@@ -15,12 +18,12 @@ use Psr\Log\LoggerInterface;
  *
  * @internal
  */
-final class Polling
+final class Polling implements Source
 {
     private const SECONDS_BETWEEN_ERRORS = 60;
 
     /** @var list<string> */
-    private readonly array $queues;
+    public readonly array $queues;
 
     /** Seconds for which a poll may wait. */
     private readonly float $blockFor;
@@ -33,6 +36,7 @@ final class Polling
     /** @param list<Settings|null> $transports the worker's, in its order; null for one that is not pogod's */
     public function __construct(
         private readonly Poller $poller,
+        private readonly Deliveries $deliveries,
         array $transports,
         float $timeLimit,
         private readonly Timeouts $timeouts,
@@ -45,23 +49,14 @@ final class Polling
         $poller->expect($this->queues);
     }
 
-    public function covers(string $queue): bool
+    /** @throws PollFailed if waiting will not help, as with a wrong token */
+    public function take(string $queue): ?Delivery
     {
-        return in_array($queue, $this->queues, true);
-    }
-
-    /**
-     * @param float $atMost seconds that the caller can wait
-     *
-     * @return array<string, mixed>|null a delivery
-     *
-     * @throws PollFailed if waiting will not help, as with a wrong token
-     */
-    public function take(string $queue, float $atMost): ?array
-    {
+        // Messenger flushes its batches after an empty round, so they would wait as long as the poll.
+        $atMost = $this->deliveries->hasBatch() ? 0.0 : INF;
         $seconds = max(0.0, min($this->blockFor, $atMost, $this->endsAt - Pause::clock()));
         try {
-            return $this->timeouts->suspendFor(fn (): ?array => $this->poller->take($queue, $seconds));
+            return $this->timeouts->suspendFor(fn (): ?Delivery => $this->poller->take($queue, $seconds));
         } catch (PollFailed $e) {
             if ($e->isPermanent) {
                 throw $e;

@@ -5,11 +5,10 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Remote;
 
 use Closure;
-use Pogod\Node\Collector;
-use Pogod\Pushes\Block;
 use Pogod\Remote\Alarm;
-use Pogod\Remote\Deliveries;
-use Pogod\Symfony\Messenger\Delivery;
+use Pogod\Remote\OpenAttempts;
+use Pogod\Scopes\Scopes;
+use Pogod\Symfony\Messenger\JobStamp;
 use Psr\Log\LoggerInterface;
 use Symfony\Component\EventDispatcher\EventSubscriberInterface;
 use Symfony\Component\Messenger\Event\WorkerMessageFailedEvent;
@@ -28,7 +27,7 @@ use Symfony\Component\Messenger\Event\WorkerRunningEvent;
  */
 final class Timeouts implements EventSubscriberInterface
 {
-    /** @var array<string, float> the time-out of each delivery that a handler has got and not finished */
+    /** @var array<string, float> the time-out of each job that a handler has got and not finished */
     private array $open = [];
 
     public function __construct(private readonly LoggerInterface $logger)
@@ -50,17 +49,17 @@ final class Timeouts implements EventSubscriberInterface
     {
         $this->suspend();
 
-        $delivery = $event->getEnvelope()->last(Delivery::class);
-        if ($delivery?->timeout !== null && $event->shouldHandle()) {
-            $this->open[$delivery->id] = $delivery->timeout;
-            $this->watch($delivery->timeout);
+        $stamp = $event->getEnvelope()->last(JobStamp::class);
+        if ($stamp?->timeout !== null && $event->shouldHandle()) {
+            $this->open[$stamp->job] = $stamp->timeout;
+            $this->watch($stamp->timeout);
         }
     }
 
     public function end(WorkerMessageHandledEvent|WorkerMessageFailedEvent $event): void
     {
         $this->suspend();
-        unset($this->open[$event->getEnvelope()->last(Delivery::class)?->id ?? '']);
+        unset($this->open[$event->getEnvelope()->last(JobStamp::class)?->job ?? '']);
     }
 
     public function suspend(): void
@@ -103,10 +102,10 @@ final class Timeouts implements EventSubscriberInterface
     private function endProcess(string $reason): never
     {
         try {
-            Collector::bypass(Block::stopHolding(...));
+            Scopes::stopHolding();
             $this->logger->critical('The worker ends, because a handler has {reason}.', ['reason' => $reason]);
         } finally {
-            Deliveries::abandon('timed_out', $reason);
+            OpenAttempts::abandon('timed_out', $reason);
 
             exit(1);
         }

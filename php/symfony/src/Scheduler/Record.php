@@ -35,7 +35,7 @@ final class Record
     /** @return array<string, mixed>|null null if nothing was ever saved */
     public function take(): ?array
     {
-        $this->turn = self::retry(fn (): int => $this->folder->call('kvIncrement', "$this->name/turn")['count']);
+        $this->turn = self::retry(fn (): int => $this->folder->store()->increment("$this->name/turn")['count']);
         $this->stored = self::retry(fn (): ?string => $this->read($this->name));
 
         return self::decode($this->stored);
@@ -51,7 +51,7 @@ final class Record
             if ($found !== $this->stored && $found !== $value && !$this->isOfEarlierTurn($found)) {
                 throw $this->takenOver();
             }
-            $this->folder->call('kvSet', $this->name, $value);
+            $this->folder->store()->set($this->name, $value);
         });
         $this->stored = $value;
     }
@@ -72,9 +72,7 @@ final class Record
 
     private function read(string $key): ?string
     {
-        $answer = $this->folder->call('kvGet', $key);
-
-        return $answer['ok'] ? $answer['value'] : null;
+        return $this->folder->store()->get($key);
     }
 
     private function takenOver(): RuntimeException

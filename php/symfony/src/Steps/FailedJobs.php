@@ -5,8 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Symfony\Steps;
 
 use Closure;
+use Pogod\Attempts\Attempt;
 use Pogod\Client;
-use Pogod\Symfony\Messenger\Delivery;
+use Pogod\Symfony\Messenger\JobStamp;
 use Pogod\Symfony\Steps;
 use Psr\Container\ContainerInterface;
 use Psr\Log\LoggerInterface;
@@ -20,6 +21,7 @@ use Symfony\Component\Messenger\Stamp\ReceivedStamp;
 use Symfony\Component\Messenger\Stamp\RedeliveryStamp;
 use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
 use Throwable;
+use WeakMap;
 
 /**
  * A failure transport gets a copy of a message, but the steps stay with the failed job. So such a copy is never
@@ -29,6 +31,9 @@ use Throwable;
  */
 final class FailedJobs
 {
+    /** @var WeakMap<Attempt, true> those in which a handler has asked for a step, a sleep or a signal */
+    private readonly WeakMap $stepped;
+
     /**
      * @param Closure(): Client                  $client     every bus has this service, also one that never meets pogod
      * @param iterable<HandlersLocatorInterface> $locators   one for each bus, or none if no handler takes Steps
@@ -40,6 +45,7 @@ final class FailedJobs
         private readonly LoggerInterface $logger,
         private readonly ?ContainerInterface $strategies,
     ) {
+        $this->stepped = new WeakMap();
     }
 
     /** @param ReflectionClass<object> $handler */
@@ -55,24 +61,29 @@ final class FailedJobs
     }
 
     /** Whether the delivery is of the message's own job, and not of a copy. Only that may have steps. */
-    public static function isOriginal(Envelope $envelope, Delivery $delivery): bool
+    public static function isOriginal(Envelope $envelope, JobStamp $stamp): bool
     {
-        return $delivery->id !== null
-            && $delivery->payload->record === null
+        return $stamp->attempt->lease !== null
+            && $stamp->payload->record === null
             && !$envelope->last(FailedJobStamp::class)
             && !$envelope->last(SentToFailureTransportStamp::class);
     }
 
-    /** For a message that has failed for good. Null: it has nothing to do with steps, and its copy can run. */
-    public function stampFor(Envelope $envelope, Delivery $delivery): ?FailedJobStamp
+    public function noteSteps(Attempt $attempt): void
     {
-        if (!self::isOriginal($envelope, $delivery)) {
+        $this->stepped[$attempt] = true;
+    }
+
+    /** For a message that has failed for good. Null: it has nothing to do with steps, and its copy can run. */
+    public function stampFor(Envelope $envelope, JobStamp $stamp): ?FailedJobStamp
+    {
+        if (!self::isOriginal($envelope, $stamp)) {
             return null;
         }
 
         // It may have failed before its first step, or by a crash, of which this process knows nothing.
-        return $delivery->usesSteps || $this->hasHandlerWithSteps($envelope) || self::hasKeptAny($delivery)
-            ? new FailedJobStamp($delivery->queue, $delivery->job)
+        return isset($this->stepped[$stamp->attempt]) || $this->hasHandlerWithSteps($envelope) || self::hasKept($stamp)
+            ? new FailedJobStamp($stamp->queue, $stamp->job)
             : null;
     }
 
@@ -86,7 +97,7 @@ final class FailedJobs
             );
         }
 
-        $answer = ($this->client)()->node()->ask('queue_retry_failed', $failed->queue, $failed->job);
+        $answer = ($this->client)()->node()->retryFailed($failed->queue, $failed->job);
         if (!$answer->isAccepted()) {
             $why = $answer->says('gone')
                 ? 'it was retried already, or was removed. To do all steps again, dispatch the message anew.'
@@ -125,7 +136,7 @@ final class FailedJobs
     {
         try {
             foreach ($this->locators as $locator) {
-                foreach ($locator->getHandlers($envelope->withoutAll(Attempt::class)) as $handler) {
+                foreach ($locator->getHandlers($envelope->withoutAll(HandlerSteps::class)) as $handler) {
                     $service = (new ReflectionFunction($handler->getHandler()))->getClosureThis();
                     if ($service && self::takesSteps(new ReflectionClass($service))) {
                         return true;
@@ -139,8 +150,8 @@ final class FailedJobs
         return false;
     }
 
-    private static function hasKeptAny(Delivery $delivery): bool
+    private static function hasKept(JobStamp $stamp): bool
     {
-        return !empty($delivery->lease()->steps()->fields['steps']);
+        return !empty($stamp->attempt->lease->steps()->fields['steps']);
     }
 }

@@ -7,7 +7,7 @@ namespace Pogod\Symfony\Steps;
 use Pogod\Client;
 use Pogod\Pushes\Succession;
 use Pogod\Steps\Kept;
-use Pogod\Symfony\Messenger\Delivery;
+use Pogod\Symfony\Messenger\JobStamp;
 use Symfony\Component\EventDispatcher\EventSubscriberInterface;
 use Symfony\Component\Messenger\Event\WorkerMessageFailedEvent;
 use Symfony\Component\Messenger\Event\WorkerMessageReceivedEvent;
@@ -23,11 +23,8 @@ final class FailureListener implements EventSubscriberInterface
     /** Messenger decides on a retry at 100. */
     private const AFTER_DECISION = 99;
 
-    public function __construct(
-        private readonly Running $running,
-        private readonly Client $client,
-        private readonly string $directory,
-    ) {
+    public function __construct(private readonly Running $running, private readonly Client $client)
+    {
     }
 
     public static function getSubscribedEvents(): array
@@ -44,18 +41,17 @@ final class FailureListener implements EventSubscriberInterface
 
     public function begin(WorkerMessageFailedEvent $event): void
     {
-        $delivery = $event->getEnvelope()->last(Delivery::class);
-        $http = $this->client->node()->http($this->directory);
+        $stamp = $event->getEnvelope()->last(JobStamp::class);
 
-        $this->running->failed = $delivery?->id === null
+        $this->running->failed = $stamp?->attempt->lease === null
             ? Kept::ofResults([])
-            : Kept::ofFailed($delivery->lease(), $http, $delivery->queue, $delivery->job);
+            : Kept::ofFailed($stamp->attempt, $this->client->node(), $stamp->queue, $stamp->job);
     }
 
     public function allowSuccessor(WorkerMessageFailedEvent $event): void
     {
         $envelope = $event->getEnvelope();
-        Succession::$current = $event->willRetry() ? null : $envelope->last(Delivery::class)?->succession($envelope);
+        Succession::$current = $event->willRetry() ? null : $envelope->last(JobStamp::class)?->succession($envelope);
     }
 
     public function end(): void

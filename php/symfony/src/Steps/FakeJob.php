@@ -37,7 +37,7 @@ final class FakeJob
 
     public function call(callable $handle): void
     {
-        $this->run(fn (Attempt $attempt): mixed => $this->running->within($attempt, $handle));
+        $this->run(fn (HandlerSteps $attempt): mixed => $this->running->within($attempt, $handle));
     }
 
     public function dispatch(MessageBusInterface $bus, Envelope $envelope): void
@@ -47,7 +47,7 @@ final class FakeJob
         // Each attempt dispatches the message again, and the lock of the first would drop the others.
         $envelope = $envelope->withoutAll(DeduplicateStamp::class)->with(new TransportNamesStamp([]));
 
-        $this->run(function (Attempt $attempt) use ($bus, $envelope): void {
+        $this->run(function (HandlerSteps $attempt) use ($bus, $envelope): void {
             try {
                 $bus->dispatch($envelope->with($attempt, ...$this->handled));
             } finally {
@@ -82,13 +82,13 @@ final class FakeJob
         return SignalOutcome::Accepted;
     }
 
-    /** @param callable(Attempt): mixed $handle */
+    /** @param callable(HandlerSteps): mixed $handle */
     private function run(callable $handle): void
     {
         $this->running->faked = $this;
         $this->fake->run(function (Steps $steps) use ($handle): void {
             $this->attempts++;
-            $handle(new Attempt($steps->refuseWithin($this->running->watchTransactions())));
+            $handle(new HandlerSteps($steps->refuseWithin($this->running->watchTransactions())));
         });
     }
 }

@@ -20,7 +20,7 @@ final class HandlersLocator implements HandlersLocatorInterface
 
     public function getHandlers(Envelope $envelope): iterable
     {
-        return $envelope->last(Attempt::class)?->follow(fn (): iterable => $this->inner->getHandlers($envelope))
+        return $envelope->last(HandlerSteps::class)?->follow(fn (): iterable => $this->inner->getHandlers($envelope))
             ?? $this->inner->getHandlers($envelope);
     }
 }

@@ -32,39 +32,39 @@ final class HandlersMiddleware implements MiddlewareInterface
     {
         $handle = static fn (): Envelope => $stack->next()->handle($envelope, $stack);
 
-        $attempt = $envelope->last(Attempt::class);
-        if ($attempt === null) {
+        $steps = $envelope->last(HandlerSteps::class);
+        if ($steps === null) {
             $isQueued = $envelope->last(ConsumedByWorkerStamp::class) !== null;
             $journal = $isQueued ? new RefusingJournal($envelope) : new InlineJournal();
 
             return $this->running->within(new Steps($journal), $handle);
         }
 
-        $attempt->isInTransaction = $this->isInTransaction;
+        $steps->isInTransaction = $this->isInTransaction;
         if ($this->isInTransaction) { // that one commits at a sleep or a wait, as the handlers seem to have returned
-            $attempt->refuseWithin($this->running->watchTransactions());
+            $steps->refuseWithin($this->running->watchTransactions());
         }
         try {
-            $handled = $this->running->within($attempt, $handle);
+            $handled = $this->running->within($steps, $handle);
         } catch (HandlerFailedException $e) {
-            if (!$attempt->usesSteps()) {
+            if (!$steps->usesSteps()) {
                 throw $e;
             }
 
             $handled = $e->getEnvelope();
-            if ($failures = $attempt->failuresAmong($e->getWrappedExceptions())) {
-                throw new HandlerFailedException(self::unfinished($handled, $attempt), $failures);
+            if ($failures = $steps->failuresAmong($e->getWrappedExceptions())) {
+                throw new HandlerFailedException(self::unfinished($handled, $steps), $failures);
             }
         }
 
-        return $attempt->suspension() ? self::suspended(self::unfinished($handled, $attempt)) : $handled;
+        return $steps->suspension() ? self::suspended(self::unfinished($handled, $steps)) : $handled;
     }
 
-    private static function unfinished(Envelope $envelope, Attempt $attempt): Envelope
+    private static function unfinished(Envelope $envelope, HandlerSteps $steps): Envelope
     {
-        $attempt->noteHandled($envelope->all(HandledStamp::class));
+        $steps->noteHandled($envelope->all(HandledStamp::class));
 
-        return $envelope->withoutAll(HandledStamp::class)->with(...$attempt->handled);
+        return $envelope->withoutAll(HandledStamp::class)->with(...$steps->handled);
     }
 
     private static function suspended(Envelope $envelope): Envelope

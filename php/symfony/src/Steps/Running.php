@@ -27,7 +27,7 @@ final class Running
     /** What the message has finished whose failure the listeners handle now. */
     public ?Kept $failed = null;
 
-    /** @var list<Attempt|Steps> the last is that of the innermost dispatch */
+    /** @var list<HandlerSteps|Steps> the last is that of the innermost dispatch */
     private array $stack = [];
 
     /** @param bool $isOnBuses false if the buses lack the middleware that tells of their messages */
@@ -38,7 +38,7 @@ final class Running
     ) {
     }
 
-    public function steps(): Attempt|Steps
+    public function steps(): HandlerSteps|Steps
     {
         if (!$this->stack && !$this->isOnBuses) {
             throw new LogicException('Steps are kept only if their service is injected, not taken from the container.');
@@ -48,9 +48,9 @@ final class Running
     }
 
     /** Calls $handle with these steps, and returns its result. */
-    public function within(Attempt|Steps $steps, callable $handle): mixed
+    public function within(HandlerSteps|Steps $steps, callable $handle): mixed
     {
-        if ($steps instanceof Attempt) {
+        if ($steps instanceof HandlerSteps) {
             $steps->unsaved = $this->unsaved;
         }
 
@@ -66,7 +66,7 @@ final class Running
     public function isInStep(): bool
     {
         foreach ($this->stack as $steps) {
-            if ($steps instanceof Attempt && $steps->isInStep) {
+            if ($steps instanceof HandlerSteps && $steps->isInStep) {
                 return true;
             }
         }

@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Transactions;
 
-use Pogod\Symfony\Messenger\Delivery;
+use Pogod\Symfony\Messenger\JobStamp;
 use Pogod\Transactions\Connections;
 use Pogod\Transactions\Watch;
 use Psr\Log\LoggerInterface;
@@ -47,8 +47,8 @@ final class LeftOpen implements EventSubscriberInterface
 
     public function received(WorkerMessageReceivedEvent $event): void
     {
-        if ($delivery = $event->getEnvelope()->last(Delivery::class)) {
-            $delivery->transactions = new Watch($this->connections);
+        if ($stamp = $event->getEnvelope()->last(JobStamp::class)) {
+            $event->addStamps($stamp->with(transactions: new Watch($this->connections)));
         }
     }
 
@@ -59,14 +59,14 @@ final class LeftOpen implements EventSubscriberInterface
 
     public function afterHandlers(AbstractWorkerMessageEvent $event): void
     {
-        if ($event->getEnvelope()->last(Delivery::class)) {
+        if ($event->getEnvelope()->last(JobStamp::class)) {
             $this->rollBack($this->ofHandlers, $event);
         }
     }
 
     public function afterListeners(AbstractWorkerMessageEvent $event): void
     {
-        $this->rollBack($event->getEnvelope()->last(Delivery::class)?->transactions, $event);
+        $this->rollBack($event->getEnvelope()->last(JobStamp::class)?->transactions, $event);
     }
 
     private function rollBack(?Watch $transactions, AbstractWorkerMessageEvent $event): void

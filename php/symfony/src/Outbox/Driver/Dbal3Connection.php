@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Outbox\Driver;
 
-use Doctrine\DBAL;
 use Doctrine\DBAL\Driver\Middleware\AbstractConnectionMiddleware;
 use Pogod\Symfony\Outbox\Commits;
 
@@ -40,7 +39,7 @@ final class Dbal3Connection extends AbstractConnectionMiddleware
     public function exec(string $sql): int
     {
         $rows = parent::exec($sql);
-        $this->commits->locks->follow($sql);
+        $this->commits->follow($sql);
 
         return $rows;
     }

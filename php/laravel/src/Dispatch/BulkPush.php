@@ -1,0 +1,258 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Dispatch;
+
+use Generator;
+use Illuminate\Support\Collection;
+use Illuminate\Support\LazyCollection;
+use Pogod\Laravel\Node;
+use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Queue\Options;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
+use Pogod\Pushes\Push;
+use Pogod\Scopes\Scopes;
+use RuntimeException;
+use Throwable;
+
+/**
+ * Sends the commits of one bulk(), and takes them back if one fails.
+ *
+ * A Bulk keeps the jobs from running meanwhile, and also if nobody is left to take them back. An older pogod has none.
+ *
+ * @internal
+ */
+final class BulkPush
+{
+    // The limits of pogo_queue_push_many. Quoting can double the bytes.
+    private const JOBS_IN_COMMIT = 1000;
+    private const TAGS_IN_COMMIT = 4000;
+    private const BYTES_IN_COMMIT = 7 << 20;
+    private const OWN_BYTES_IN_COMMIT = 240 << 10; // of the option `each`, as JSON
+
+    /** Each job takes a commit to delete. Workers skip those for which this many seconds were not enough. */
+    private const SECONDS_TO_DELETE = 30;
+
+    private ?Bulk $bulk = null;
+
+    /** @var array<int, string|null> the jobs that pogod may have, by their place; null if the answer was lost */
+    private array $ids = [];
+
+    /** @param array<int, Dispatch> $pushes */
+    private function __construct(private readonly string $queue, private readonly array $pushes)
+    {
+    }
+
+    /** @param array<int, Dispatch> $pushes to one queue */
+    public static function send(array $pushes): void
+    {
+        foreach ($pushes as $push) {
+            ($push->queueing)();
+        }
+
+        $ids = $pushes === [] ? [] : (new self(reset($pushes)->queue, $pushes))->sendAll();
+
+        foreach ($pushes as $i => $push) {
+            ($push->queued)($ids[$i]);
+        }
+    }
+
+    /** @return array<int, string> the id of each push */
+    private function sendAll(): array
+    {
+        $commits = [...$this->splitIntoCommits()];
+        try {
+            if (count($commits) > 1) {
+                $this->checkSizes();
+                $this->bulk = Bulk::open(collect($this->pushes)->max('options.delay'));
+            }
+            $state = $this->commitAll($commits);
+        } catch (Throwable $e) {
+            $this->takeBack();
+
+            throw $e;
+        }
+
+        $this->settleLocks(mayRun: $this->ids);
+
+        return $state === BulkState::Whole
+            ? $this->ids
+            : throw $this->failure('the outcome is unknown, and either all of its jobs run, or none');
+    }
+
+    /** @return Generator<non-empty-array<int, Dispatch>> with the keys of the pushes */
+    private function splitIntoCommits(): Generator
+    {
+        $shared = Options::shared(array_column($this->pushes, 'options')); // each commit's jobs share at least these
+        $empty = [
+            self::JOBS_IN_COMMIT,
+            self::TAGS_IN_COMMIT,
+            self::BYTES_IN_COMMIT,
+            self::OWN_BYTES_IN_COMMIT,
+        ];
+        $less = fn (array $room, array $needs) => array_map(fn (int $has, int $need) => $has - $need, $room, $needs);
+
+        [$commit, $room] = [[], $empty];
+        foreach ($this->pushes as $i => $push) {
+            $own = Options::own($push->options, $shared);
+            $needs = [
+                $push->key === null ? 1 : self::JOBS_IN_COMMIT, // only a single push takes a unique key
+                count($push->options['tags']),
+                strlen($push->payload),
+                strlen(json_encode($own)) + 1,
+            ];
+            if ($commit && min($less($room, $needs)) < 0) {
+                yield $commit;
+                [$commit, $room] = [[], $empty];
+            }
+            $commit[$i] = $push;
+            $room = $less($room, $needs);
+        }
+
+        yield $commit;
+    }
+
+    /** The most common refusal is known beforehand, unless the queue is yet to be made. */
+    private function checkSizes(): void
+    {
+        $limit = Node::status($this->queue)[0]['max_payload_bytes'];
+        foreach ($this->pushes as $i => $push) {
+            if ($limit > 0 && strlen($push->payload) > $limit) {
+                $why = "payload $i is over the queue's max_payload_bytes of $limit";
+
+                throw $push->refusal(new Answer(Code::TOO_LARGE, $why));
+            }
+        }
+    }
+
+    /**
+     * @param non-empty-list<non-empty-array<int, Dispatch>> $commits
+     * @return BulkState Whole, or Open if the outcome is unknown
+     */
+    private function commitAll(array $commits): BulkState
+    {
+        $dropped = 'it was interrupted for too long, and none of its jobs runs';
+
+        foreach ($commits as $i => $commit) {
+            if ($i > 0 && $this->bulk?->keepOpen() === false) {
+                throw $this->failure($dropped);
+            }
+            if (!$this->commit($commit, array_column($commit, 'options'))) {
+                foreach (self::splitByTimes($commit) as $part) {
+                    $this->commit($part->all(), Options::alike($part->pluck('options')->all()));
+                }
+            }
+        }
+
+        $state = $this->bulk?->close() ?? BulkState::Whole;
+
+        return $state === BulkState::Dropped ? throw $this->failure($dropped) : $state;
+    }
+
+    /**
+     * False: nothing was pushed, because the jobs differ in their times or tries, and the node is too old for that.
+     *
+     * @param non-empty-array<int, Dispatch> $pushes
+     * @param non-empty-list<array<string, mixed>> $all the options of each push
+     */
+    private function commit(array $pushes, array $all): bool
+    {
+        $options = Options::shared($all);
+        $each = array_map(fn (array $one): array => Options::own($one, $options), $all);
+        $options += array_filter($each) ? ['each' => $each] : [];
+
+        $payloads = array_column($pushes, 'payload');
+        $payloads = $this->bulk ? array_map($this->bulk->mark(...), $payloads) : $payloads;
+        $key = reset($pushes)->key;
+        $answer = $key === null
+            ? Node::sender()->pushMany($this->queue, $payloads, $options)
+            : Node::sender()->pushPastBlock(new Push($this->queue, $payloads[0], ['unique_key' => $key] + $all[0]));
+        if ($answer === null) {
+            return false;
+        }
+
+        if (!$answer->isAccepted()) {
+            $this->ids += $answer->mayHaveTakenPlace() ? array_fill_keys(array_keys($pushes), null) : [];
+
+            throw self::blamed($pushes, $answer)->refusal($answer);
+        }
+
+        if ($answer->isDuplicate) { // a batch would wait for that job for ever
+            throw new RuntimeException("No job of the bulk was queued: [$this->queue] has a job with the key [$key].");
+        }
+        $this->ids += array_combine(array_keys($pushes), $answer->fields['ids'] ?? [$answer->id]);
+
+        return true;
+    }
+
+    /**
+     * The jobs of each part share their delay and time-out, so any node takes them. Jobs of one delay keep their order.
+     *
+     * @param array<int, Dispatch> $pushes
+     * @return Collection<int, Collection>
+     */
+    private static function splitByTimes(array $pushes): Collection
+    {
+        $timeout = fn (Dispatch $push): ?int => $push->options['timeout'] ?? null;
+        $sameTimeout = fn (Dispatch $push, int $i, Collection $run) => $timeout($push) === $timeout($run->first());
+
+        return collect($pushes)
+            ->groupBy('options.delay', preserveKeys: true)
+            ->flatMap(fn (Collection $all): Collection => $all->chunkWhile($sameTimeout));
+    }
+
+    /** Its own errors are left out, for they have the cause of the push's. The bulk is never closed anyway. */
+    private function takeBack(): void
+    {
+        rescue(fn () => $this->ids ? $this->bulk?->drop() : $this->bulk?->forget(), report: false);
+
+        // Workers begin with the oldest.
+        $end = hrtime(true) + self::SECONDS_TO_DELETE * 1e9;
+        foreach (array_reverse(array_filter($this->ids), preserve_keys: true) as $i => $id) {
+            $mayDelete = hrtime(true) < $end && !$this->mayHaveBegun($id);
+            if ($mayDelete && Node::gateway()->delete($this->queue, $id) === Code::ACCEPTED) {
+                unset($this->ids[$i]);
+            }
+        }
+
+        $this->settleLocks(mayRun: $this->bulk ? [] : $this->ids);
+    }
+
+    /** Without a Bulk, workers may be at a job already. To delete it would interrupt it, and leave no record. */
+    private function mayHaveBegun(string $id): bool
+    {
+        $isReserved = fn (): bool => LazyCollection::make(fn () => yield from Node::jobs($this->queue, 'reserved'))
+            ->containsStrict('id', $id);
+
+        return !$this->bulk && rescue($isReserved, true, report: false);
+    }
+
+    /** @param array<int, mixed> $mayRun has the places of the jobs that keep their locks */
+    private function settleLocks(array $mayRun): void
+    {
+        $step = Scopes::step();
+        foreach ($this->pushes as $i => $push) {
+            array_key_exists($i, $mayRun) ? $push->lock->follow($step) : $push->lock->free();
+        }
+    }
+
+    /**
+     * The push that the node names as its "step", or else the largest.
+     *
+     * @param non-empty-array<int, Dispatch> $pushes of one commit
+     */
+    private static function blamed(array $pushes, Answer $refusal): Dispatch
+    {
+        sscanf($refusal->fields['step'] ?? '', 'push.%d', $place);
+
+        return array_values($pushes)[$place ?? -1]
+            ?? collect($pushes)->sortBy(fn (Dispatch $push): int => strlen($push->payload))->last();
+    }
+
+    private function failure(string $why): PogodException
+    {
+        return new PogodException("pogod could not finish the bulk for [$this->queue]: $why", PogodException::FAILED);
+    }
+}

@@ -1,0 +1,140 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel;
+
+use Generator;
+use Pogod\Client;
+use Pogod\Node\Answer;
+use Pogod\Node\CheckedStore;
+use Pogod\Node\Code;
+use Pogod\Node\Gateway;
+use Pogod\Pushes\NodeSender;
+use Pogod\Pushes\Push;
+use Pogod\Scopes\Scopes;
+
+/**
+ * The application's node. Every refusal that it checks becomes a PogodException.
+ *
+ * For a PHP without pogo.so, services.pogod has the client's url, token, token_file, authority and timeout. Files are
+ * relative to the application.
+ *
+ * @internal
+ */
+final class Node
+{
+    /** The most jobs in a page of a list. */
+    public const PAGE = 50;
+
+    /** @var array{mixed, Client}|null the last one, with the settings that it was made of */
+    private static ?array $client = null;
+
+    /** @return array<string, string|null> what the environment says, for the configuration: config:cache hides .env */
+    public static function settings(): array
+    {
+        return [
+            'url' => env('POGOD_URL'),
+            'token' => env('POGOD_TOKEN'),
+            'token_file' => env('POGOD_TOKEN_FILE'),
+            'authority' => env('POGOD_ADMIN_CA'),
+        ];
+    }
+
+    public static function client(): Client
+    {
+        // The scheduler asks before the application has booted.
+        $settings = app()->bound('config') ? [config('services.pogod'), base_path()] : null;
+        if (self::$client === null || self::$client[0] !== $settings) {
+            self::$client = [$settings, $settings === null ? new Client() : self::newClient()];
+        }
+
+        return self::$client[1];
+    }
+
+    public static function gateway(): Gateway
+    {
+        return self::client()->node();
+    }
+
+    public static function sender(): NodeSender
+    {
+        return new NodeSender(self::gateway());
+    }
+
+    public static function store(): CheckedStore
+    {
+        return new CheckedStore(self::gateway(), PogodException::class);
+    }
+
+    /**
+     * @param string $what completes "pogod could not ..."
+     *
+     * @return array<string, mixed>
+     */
+    public static function expect(string $what, Answer $answer): array
+    {
+        return $answer->expect($what, PogodException::class);
+    }
+
+    /** False: the node, its feature level or the extension is too old for the call. */
+    public static function expectUnlessOlder(string $what, Answer $answer): bool
+    {
+        if ($answer->isTooNew() || $answer->code === Code::UNAVAILABLE) {
+            self::status('default'); // throws if the reason is that there is no node
+
+            return false;
+        }
+
+        return self::expect($what, $answer)['ok'];
+    }
+
+    public static function refusal(Push $push, Answer $answer): PogodException
+    {
+        return $push->explain($answer)->toException("push to [$push->queue]", PogodException::class);
+    }
+
+    /** @return list<array<string, mixed>> the figures of one queue, or of all */
+    public static function status(?string $queue = null): array
+    {
+        Scopes::flush();
+
+        return self::gateway()->figures($queue, PogodException::class);
+    }
+
+    /** It leaves held jobs alone. Within a transaction, they could not become rows if the node is away. */
+    public static function answers(string $queue): bool
+    {
+        return rescue(fn () => (bool) self::gateway()->figures($queue, PogodException::class), false, report: false);
+    }
+
+    /** @return Generator<string, array> the jobs of a state, each under the cursor of its page */
+    public static function jobs(string $queue, string $state, string $cursor = '', int $size = self::PAGE): Generator
+    {
+        foreach (self::gateway()->pages($queue, $state, $size, $cursor) as $at => $page) {
+            foreach ($page->expect("list the $state jobs of [$queue]", PogodException::class)['jobs'] as $job) {
+                yield $at => $job;
+            }
+        }
+    }
+
+    private static function newClient(): Client
+    {
+        $config = config('services.pogod');
+
+        return new Client(
+            $config['url'] ?? null,
+            $config['token'] ?? null,
+            self::path($config['token_file'] ?? null),
+            self::path($config['authority'] ?? null),
+            base_path(),
+            (float) ($config['timeout'] ?? 30),
+        );
+    }
+
+    /** Pages and commands have different working directories. */
+    private static function path(?string $file): ?string
+    {
+        return !$file || preg_match('~^([a-z]:)?[/\\\\]~i', $file) ? $file : base_path($file);
+    }
+}

@@ -1,0 +1,210 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Steps;
+
+use Closure;
+use Illuminate\Support\Facades\Log;
+use Pogod\Attempts\Attempt;
+use Pogod\Attempts\Outcome;
+use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Node\Answer;
+use Pogod\Scopes\Scopes;
+use Pogod\Scopes\StepScope;
+use Pogod\Steps;
+use Pogod\Steps\DeferringJournal;
+use Pogod\Steps\Kept;
+use Pogod\Steps\Suspended;
+use Pogod\Transactions\Watch;
+use Throwable;
+
+/**
+ * The steps of a job's attempt on pogod. To Laravel, a job that sleeps or waits is postponed.
+ *
+ * @internal
+ */
+final class JobSteps extends DeferringJournal
+{
+    private readonly Steps $steps;
+    private readonly ChildLocks $locks;
+    private readonly ChildJobs $children;
+
+    /** Code runs that is no part of the handler, such as failed(). */
+    private bool $isAside = false;
+
+    /** Set once the job was deleted from outside, or is another worker's. */
+    private ?Suspended $loss = null;
+
+    /** @param Watch $transactions no step may run within these */
+    public function __construct(private readonly PogodJob $job, Attempt $attempt, private readonly Watch $transactions)
+    {
+        parent::__construct($attempt, $job->succession());
+        $this->steps = (new Steps($this))->refuseWithin($transactions);
+        $this->locks = new ChildLocks($job, $this->keptNow(...));
+        $this->children = new ChildJobs($job, $this->keptNow(...));
+        Boundary::addToBus(new Boundary());
+    }
+
+    /** For a job that fails: takes back what a step of any attempt has left half done. */
+    public static function takeBack(PogodJob $job): void
+    {
+        rescue((new ChildLocks($job, $job->keptSteps(...)))->freeAll(...), report: false);
+        rescue((new ChildJobs($job, $job->keptSteps(...)))->settle(...));
+    }
+
+    /** Null for code that is no part of the handler. */
+    public function steps(): ?Steps
+    {
+        return $this->isAside ? null : $this->steps;
+    }
+
+    public function step(string $name, callable $work): string
+    {
+        return $this->ask(function () use ($name, $work): string {
+            if ($this->kept->has('step', $name)) {
+                $this->settleChildren();
+            }
+
+            return parent::step($name, $work);
+        });
+    }
+
+    public function hasEnded(string $kind, string $name): bool
+    {
+        return $this->ask(fn (): bool => parent::hasEnded($kind, $name));
+    }
+
+    /** Whether an earlier attempt has got into the handler, and has finished a step, slept or waited. */
+    public function isResumed(): bool
+    {
+        $answer = Answer::patiently($this->attempt->lease->steps(...));
+        $hasNone = $answer->isTooNew() || $answer->says('not_held');
+        $steps = $hasNone ? [] : Kept::expect('the finished steps', $answer)['steps'];
+
+        return array_filter(array_column($steps, 'attempt')) !== [];
+    }
+
+    /** Fails the job for a step that no attempt can keep. */
+    public function failIfHopeless(Throwable $e): void
+    {
+        if ($this->steps->forbidsRetry($e) && !$this->job->hasFailed()) {
+            $this->job->fail($e);
+        }
+    }
+
+    /** True if the job sleeps, waits or is lost. Nothing that its handler does can change that. */
+    public function hasLeft(): bool
+    {
+        return $this->deferred !== null || $this->loss !== null;
+    }
+
+    /** True if the attempt was over before the exception, which then counts for nothing. */
+    public function absorbs(Throwable $e): bool
+    {
+        $isOver = $this->steps->suspension() !== null;
+        if ($isOver && !$e instanceof Suspended) {
+            report($e);
+        }
+
+        return $isOver;
+    }
+
+    /**
+     * Call it when the job and its middleware have returned. It ends the attempt if the handler has left.
+     *
+     * @throws \Pogod\Steps\StepException if the node refuses the sleep or the wait
+     */
+    public function finish(): void
+    {
+        $isDone = $this->job->isDeleted() && !$this->job->isReleased();
+        if ($this->hasLeft()) {
+            $this->noteLoss($this->endAttempt($this->loss ?? $this->steps->suspension()));
+        } elseif ($isDone && ($this->job->attempts() > 1 || $this->job->isRetried())) {
+            // An earlier attempt may have died in a step that this one has not reached.
+            rescue($this->locks->freeAll(...));
+            rescue($this->settleChildren(...));
+        }
+    }
+
+    /** Calls code whose pushes do not belong to the step that it may interrupt. */
+    public function aside(Closure $code): void
+    {
+        $before = $this->isAside;
+        $this->isAside = true;
+        try {
+            Scopes::outsideStep($code);
+        } finally {
+            $this->isAside = $before;
+        }
+    }
+
+    protected function work(StepScope $step, callable $work): string
+    {
+        $this->locks->subscribeTo($step);
+        $this->children->subscribeTo($step);
+
+        $result = parent::work($step, fn (): string => $this->withAlarmAside($work));
+        if ($this->job->hasFailed() || $this->job->isReleased()) {
+            throw new Suspended("step \"$step->name\" has failed or released its job, and is not finished");
+        }
+        rescue(fn () => $this->children->noteKeyed($step)); // an error must not make the step's work run again
+
+        return $result;
+    }
+
+    protected function suspend(string $kind, string $name, Outcome $outcome): ?string
+    {
+        return $this->ask(fn (): ?string => parent::suspend($kind, $name, $outcome));
+    }
+
+    /** queue:work handles a time-out in the middle of the step, and then ends the process. */
+    private function withAlarmAside(callable $work): string
+    {
+        $onAlarm = function_exists('pcntl_signal') ? pcntl_signal_get_handler(SIGALRM) : null;
+        if (!$onAlarm instanceof Closure) {
+            return $work();
+        }
+
+        pcntl_signal(SIGALRM, fn (mixed ...$signal) => $this->aside(fn () => $onAlarm(...$signal)), true);
+        try {
+            return $work();
+        } finally {
+            pcntl_signal(SIGALRM, $onAlarm, true);
+        }
+    }
+
+    private function ask(Closure $question): mixed
+    {
+        if ($this->job->isDeletedOrReleased() || $this->job->hasFailed()) {
+            throw new Suspended('the job has failed, or was released or deleted, so its handler ends here');
+        }
+
+        try {
+            return $question();
+        } catch (Suspended $e) {
+            $this->noteLoss($e);
+            if ($this->hasLeft()) {
+                $this->job->postpone();
+            }
+
+            throw $e;
+        }
+    }
+
+    private function noteLoss(Suspended $e): void
+    {
+        if ($e->isLost && $this->loss === null) {
+            $this->loss = $e;
+            Log::warning("Job {$this->job->getJobId()} of [{$this->job->getQueue()}] stops at {$e->getMessage()}");
+        }
+    }
+
+    /** The attempt that has kept the last step may have died just after that. */
+    private function settleChildren(): void
+    {
+        if ($this->transactions->open() === []) {
+            $this->children->settle();
+        }
+    }
+}

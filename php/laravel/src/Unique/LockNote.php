@@ -1,0 +1,37 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Unique;
+
+use Pogod\Laravel\Cache\Names;
+use Pogod\Laravel\Cache\PogodLock;
+use Pogod\Laravel\Cache\Stores;
+use Pogod\Laravel\Node;
+use Pogod\Laravel\Queue\Payload;
+use Pogod\Laravel\Queue\PogodJob;
+
+/**
+ * Says in a unique job's payload that its lock is in pogod. Laravel frees the lock in the worker's own cache store,
+ * which may be another around a switch of stores. The lock would then stay, and drop every later dispatch.
+ *
+ * @internal
+ */
+final class LockNote
+{
+    private const MEMBER = 'pogodLock';
+
+    public static function addTo(string $payload, PogodLock $lock, string $owner): string
+    {
+        return Payload::with($payload, self::MEMBER, [$lock->key(), Names::owner($owner)]);
+    }
+
+    /** Frees the lock of a job, unless the worker's own store does that. */
+    public static function release(PogodJob $job): void
+    {
+        $note = $job->payload()[self::MEMBER] ?? null;
+        if ($note !== null && !Stores::isOurs(config('cache.default'))) {
+            Node::store()->release(...$note);
+        }
+    }
+}

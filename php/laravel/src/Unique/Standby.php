@@ -1,0 +1,151 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Unique;
+
+use Exception;
+use Illuminate\Contracts\Cache\Store;
+use Illuminate\Support\Facades\Cache;
+use Illuminate\Support\Facades\Log;
+use Pogod\Laravel\Node;
+use Pogod\Laravel\Queue\Payload;
+use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Node\Code;
+use Pogod\Outbox\Report;
+
+/**
+ * A unique job that has met a provisional lock at its dispatch. Laravel would have dropped it. It is queued instead,
+ * and runs only if the job of that lock never comes.
+ *
+ * @internal
+ */
+final class Standby
+{
+    /** Where a payload has the arguments of the constructor. */
+    public const MEMBER = 'pogodStandby';
+
+    /** A payload without this member has no record of its admission. Its second attempt is taken for proof of that. */
+    private const RECORDS_ADMISSION = 'pogodAdmission';
+
+    private const KEY_PREFIX = 'pogod:standby:';
+    private const SECONDS_AFTER_ERROR = 3;
+
+    /**
+     * @param string $store   the name of the cache store
+     * @param string $lock    the name of the unique lock
+     * @param int    $seconds how long that lasts
+     * @param int    $since   the unix time at which $owner has taken it
+     */
+    public function __construct(
+        public readonly string $store,
+        public readonly string $lock,
+        public readonly int $seconds,
+        public readonly string $owner,
+        public readonly int $since,
+    ) {
+    }
+
+    /** False: the standby is dropped, or waits. One that was admitted once is never dropped. */
+    public static function admits(PogodJob $job): bool
+    {
+        try {
+            $verdict = (new self(...$job->payload()[self::MEMBER]))->decide($job);
+        } catch (Exception $e) {
+            report($e);
+            $job->postpone(self::SECONDS_AFTER_ERROR);
+
+            return false;
+        }
+
+        if ($verdict === Verdict::Wait) {
+            $job->postpone(Verdict::ASKS_AGAIN_AFTER);
+        } elseif ($verdict === Verdict::Drop) {
+            $name = Report::plain($job->resolveName());
+            Log::info("pogod has dropped $name as a duplicate: another job had its lock.");
+            $job->delete();
+        }
+
+        return $verdict === Verdict::Run;
+    }
+
+    public function addTo(string $payload): string
+    {
+        return Payload::with(Payload::with($payload, self::MEMBER, $this), self::RECORDS_ADMISSION, true);
+    }
+
+    /** With this unique key, a queue keeps one standby of a lock, however many duplicates come. */
+    public function key(): string
+    {
+        return self::KEY_PREFIX . hash('xxh128', "$this->lock $this->owner");
+    }
+
+    /** @param array<string, mixed> $options of a push */
+    public static function hasKeyIn(array $options): bool
+    {
+        return str_starts_with($options['unique_key'] ?? '', self::KEY_PREFIX);
+    }
+
+    /** pogod keeps the admission under the job's UUID, so that its retries and copies have it too. */
+    private function decide(PogodJob $job): Verdict
+    {
+        $key = "pogod:admitted:{$job->uuid()}";
+        if (now()->getTimestamp() >= $this->since + ProvisionalLock::KEPT_FOR || self::wasAdmitted($job, $key)) {
+            return Verdict::Run;
+        }
+
+        $verdict = $this->verdict((string) $job->uuid());
+        if ($verdict === Verdict::Run) {
+            Node::expectUnlessOlder('admit a standby', Node::gateway()->kvSet($key, '', ProvisionalLock::KEPT_FOR));
+        }
+
+        return $verdict;
+    }
+
+    private static function wasAdmitted(PogodJob $job, string $key): bool
+    {
+        $record = isset($job->payload()[self::RECORDS_ADMISSION]) ? Node::gateway()->kvGet($key) : null;
+        if ($record && ($record->code === Code::UNMET || Node::expectUnlessOlder('read an admission', $record))) {
+            return $record->isAccepted();
+        }
+
+        return $job->attempts() > 1 || $job->isRetried() || $job->attempt()?->isResumed();
+    }
+
+    private function verdict(string $uuid): Verdict
+    {
+        $store = Cache::store($this->store)->getStore();
+        $awaited = new ProvisionalLock($store, $this->owner);
+        $heir = $awaited->heir();
+        $verdict = $heir === null ? $this->verdictOfHolder($store) : null;
+        if ($verdict !== null) {
+            return $verdict;
+        }
+        if ($heir !== $uuid && !($awaited->hasStandbys() && $awaited->makeHeir($uuid))) {
+            return Verdict::Drop;
+        }
+
+        // The job releases the lock under this owner. After a kill, it is still taken.
+        $store->lock($this->lock, $this->seconds, $this->owner)->get();
+        $awaited->end();
+
+        return Verdict::Run;
+    }
+
+    /** Null if the lock is free, or if its holder is dead. */
+    private function verdictOfHolder(Store $store): ?Verdict
+    {
+        $lock = $store->lock($this->lock);
+        $holder = ProvisionalLock::holderOf($lock);
+        if ($holder === null) {
+            return null;
+        }
+
+        $since = (new ProvisionalLock($store, $holder))->since();
+        if ($since === null) {
+            return ProvisionalLock::holderOf($lock) === $holder ? Verdict::Drop : Verdict::Wait;
+        }
+
+        return Verdict::isAbandoned($since) ? null : Verdict::Wait;
+    }
+}

@@ -1,0 +1,183 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Unique;
+
+use Closure;
+use Illuminate\Cache\Lock;
+use Illuminate\Cache\Repository;
+use Illuminate\Contracts\Cache\Store;
+use Pogod\Laravel\Cache\PogodLock;
+use Pogod\Laravel\Dispatch\Router;
+use Pogod\Laravel\Steps\ChildLocks;
+use Pogod\Laravel\Steps\Key;
+use Pogod\Scopes\WhenFreed;
+use Throwable;
+
+/**
+ * The lock of one dispatch of a unique job. It is provisional while the push waits for a commit, a step or
+ * together(). A dispatch that meets a provisional lock becomes a Standby.
+ *
+ * @internal
+ */
+final class UniqueClaim
+{
+    /** How often the lock may change hands while a dispatch looks at it. */
+    private const MOST_LOOKS = 5;
+
+    /** @var array<string, string> what the provisional locks of this process wait for, by their owners */
+    private static array $provisional = [];
+
+    private readonly Store $store;
+
+    /** Ends the lock's time as a provisional one. */
+    private ?WhenFreed $end = null;
+
+    private ?Standby $standby = null;
+
+    /** The class of the scope that holds the push, or null. */
+    private ?string $wait = null;
+
+    /** @param int $seconds how long the lock lasts */
+    public function __construct(
+        private readonly Repository $cache,
+        private readonly Lock $lock,
+        private readonly string $name,
+        private readonly int $seconds,
+    ) {
+        $this->store = $cache->getStore();
+    }
+
+    /** False: the dispatch is a duplicate. */
+    public function take(object $job): bool
+    {
+        // Such a lock is a row that no other process sees before the commit.
+        if (UniqueLocks::connectionOf($this->lock)?->transactionLevel() > 0) {
+            return (bool) $this->lock->get();
+        }
+
+        $scope = Router::scopeOf($job);
+        $this->wait = $scope ? $scope::class : null;
+
+        // A job with a signalKey() gives its lock up when it has to wait.
+        $willWait = $this->wait !== null && Key::of($job) === null;
+        for ($looks = 0; $looks < self::MOST_LOOKS; $looks++) {
+            $isQueued = ($willWait ? $this->takeProvisionally() : $this->lock->get()) ?: $this->meetHolder();
+            if ($isQueued !== null) {
+                return $isQueued;
+            }
+        }
+
+        return false;
+    }
+
+    public function owner(): string
+    {
+        return $this->standby->owner ?? (string) $this->lock->owner();
+    }
+
+    /** Null if the lock is this dispatch's own. */
+    public function standby(): ?Standby
+    {
+        return $this->standby;
+    }
+
+    public function describeIn(string $payload): string
+    {
+        $payload = $this->standby?->addTo($payload) ?? $payload;
+
+        return $this->lock instanceof PogodLock ? LockNote::addTo($payload, $this->lock, $this->owner()) : $payload;
+    }
+
+    /** The job is stored. It does not throw. */
+    public function confirm(): void
+    {
+        ChildLocks::ofRunningStep()?->spare($this->owner());
+        if ($this->end) {
+            // After a restart of the store, the first call finds its connection gone.
+            rescue(fn () => retry(2, (new ProvisionalLock($this->store, $this->owner()))->confirm(...)));
+            $this->forget();
+        }
+    }
+
+    public function release(): void
+    {
+        $this->change($this->lock->release(...));
+        $this->end = null;
+    }
+
+    /** No other process must see the lock before it is provisional. Most duplicates are spared that work. */
+    private function takeProvisionally(): bool
+    {
+        $this->end = ProvisionalLock::holderOf($this->lock) === null ? $this->begin() : null;
+        $isTaken = (bool) $this->change($this->lock->get(...));
+        $this->end = $isTaken ? $this->end ?? $this->begin() : null;
+
+        return $isTaken;
+    }
+
+    /** After an error the lock may be taken, and has no job. So it stays provisional, like that of a killed process. */
+    private function change(Closure $call): mixed
+    {
+        try {
+            return $call();
+        } catch (Throwable $e) {
+            $this->forget();
+
+            throw $e;
+        }
+    }
+
+    /** Leaves the facts in the store as they are. */
+    private function forget(): void
+    {
+        $this->end?->cancel();
+        $this->end = null;
+        unset(self::$provisional[$this->owner()]);
+    }
+
+    private function begin(): WhenFreed
+    {
+        $provisional = new ProvisionalLock($this->store, $this->owner());
+        $provisional->begin();
+        self::$provisional[$provisional->owner] = $this->wait;
+
+        return new WhenFreed(static function () use ($provisional): void {
+            unset(self::$provisional[$provisional->owner]);
+            try {
+                $provisional->end();
+            } catch (Throwable) {
+                // It then looks like the lock of a killed process, so at worst a second job runs.
+            }
+        });
+    }
+
+    /** Whether the job is queued as a standby. Null: the lock has changed meanwhile. */
+    private function meetHolder(): ?bool
+    {
+        $holder = ProvisionalLock::holderOf($this->lock);
+        if ($holder === null) {
+            return null;
+        }
+
+        $provisional = new ProvisionalLock($this->store, $holder);
+        $since = $provisional->since();
+        if ($since === null) {
+            return ProvisionalLock::holderOf($this->lock) === $holder ? false : null;
+        }
+
+        // Two jobs of this process that wait for the same end are stored or undone together.
+        $isTwin = isset(self::$provisional[$holder]) && self::$provisional[$holder] === $this->wait;
+        $store = UniqueLocks::nameOf($this->cache);
+        if ($isTwin || $store === null) {
+            return false;
+        }
+        if (!$provisional->addStandby()) {
+            return null;
+        }
+        $this->standby = new Standby($store, $this->name, $this->seconds, $holder, (int) $since);
+
+        return true;
+    }
+}

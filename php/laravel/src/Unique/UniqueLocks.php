@@ -1,0 +1,102 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Unique;
+
+use Illuminate\Cache\DatabaseLock;
+use Illuminate\Cache\Lock;
+use Illuminate\Cache\NoLock;
+use Illuminate\Cache\Repository;
+use Illuminate\Contracts\Queue\ShouldQueue;
+use Illuminate\Database\ConnectionInterface;
+use Pogod\Laravel\Caller;
+use Pogod\Laravel\Databases;
+use Pogod\Laravel\Steps\ChildLocks;
+use Pogod\Laravel\Steps\Destination;
+use WeakMap;
+
+/**
+ * Takes the lock of a unique job that goes to pogod, in any cache store. Laravel has no event before that, but a
+ * cache passes lock() to a macro of that name. If the application has its own, no lock is seen.
+ *
+ * @internal
+ */
+final class UniqueLocks
+{
+    public const PREFIX = 'laravel_unique_job:';
+
+    /** @var WeakMap<object, UniqueClaim>|null for each job that is yet to be pushed */
+    private static ?WeakMap $claims = null;
+
+    public static function watch(): void
+    {
+        if (Repository::hasMacro('lock')) {
+            return;
+        }
+
+        Repository::macro('lock', function (mixed ...$arguments): mixed {
+            $lock = $this->getStore()->lock(...$arguments);
+            $name = $arguments[0] ?? null;
+            $isUnique = $lock instanceof Lock && is_string($name) && str_starts_with($name, UniqueLocks::PREFIX);
+            $job = $isUnique ? Caller::jobToLock() : null;
+
+            return $job ? UniqueLocks::take($job, $this, $lock, $name, (int) ($arguments[1] ?? 0)) : $lock;
+        });
+    }
+
+    /** Returns a lock that only tells Laravel the outcome, or Laravel's own for a job that goes elsewhere. */
+    public static function take(object $job, Repository $cache, Lock $lock, string $name, int $seconds): Lock
+    {
+        if (!Destination::isPogod($job) || Caller::dispatchesAfterResponse()) {
+            return $lock;
+        }
+
+        Databases::forgetFailedCommits(); // such a commit may still have this lock
+        $lock = ChildLocks::ofRunningStep()?->beforeTaking($job, $lock) ?? $lock;
+        if (!$job instanceof ShouldQueue) { // an event, for which Laravel pushes another object
+            return $lock;
+        }
+
+        $claim = new UniqueClaim($cache, $lock, $name, $seconds);
+        if (!$claim->take($job)) {
+            return self::refusal();
+        }
+
+        self::$claims ??= new WeakMap();
+        self::$claims[$job] = $claim;
+
+        return new NoLock('', 0, $claim->owner());
+    }
+
+    /** Null unless a lock was taken for the job since its last push. */
+    public static function claimOf(object $job): ?UniqueClaim
+    {
+        $claim = self::$claims[$job] ?? null;
+        unset(self::$claims[$job]);
+
+        return $claim;
+    }
+
+    /** Null for a cache that is no store of config/cache.php. */
+    public static function nameOf(?object $cache): ?string
+    {
+        return (string) array_search($cache, (fn (): array => $this->stores ?? [])->call(app('cache')), true) ?: null;
+    }
+
+    /** The database connection of a lock that is a row, or null. */
+    public static function connectionOf(Lock $lock): ?ConnectionInterface
+    {
+        return $lock instanceof DatabaseLock ? (fn (): ConnectionInterface => $this->connection)->call($lock) : null;
+    }
+
+    private static function refusal(): Lock
+    {
+        return new class ('', 0) extends NoLock {
+            public function acquire(): bool
+            {
+                return false;
+            }
+        };
+    }
+}

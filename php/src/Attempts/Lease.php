@@ -1,0 +1,40 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Attempts;
+
+use Pogod\Node\Answer;
+
+/**
+ * The calls about one delivery. They answer and throw as the native functions do.
+ *
+ * @internal
+ */
+interface Lease
+{
+    /**
+     * Only Attempt calls it. The answer says "owed" if the outcome may yet take effect.
+     *
+     * @param float|null $patience the most seconds to wait for a node, once the handler has gone
+     */
+    public function report(Outcome $outcome, ?float $patience): Answer;
+
+    /**
+     * @param int $seconds 0: the job's whole time-out
+     *
+     * @return int a Code
+     */
+    public function touch(int $seconds = 0): int;
+
+    /** Is touch() for a timer, which must not hold the handler up. Null: no node answers, and the lease goes on. */
+    public function keepAlive(): ?int;
+
+    public function steps(): Answer;
+
+    /** @param list<array<string, mixed>> $pushes */
+    public function keepStep(string $name, string $result, array $pushes): Answer;
+
+    /** Logs a line, which pogod keeps in the attempt's output. Of a remote worker it keeps only the last one. */
+    public function log(string $line): void;
+}

@@ -1,0 +1,105 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Node;
+
+use Pogod\Attempts\Attempt;
+use Pogod\Attempts\Delivery;
+use Pogod\Attempts\Lease;
+use Pogod\Attempts\Outcome;
+
+/**
+ * The lease of a worker that has pogo.so. Its node repeats an outcome until the cluster takes it.
+ *
+ * @internal
+ */
+final class NativeLease implements Lease
+{
+    public function __construct(private readonly string $queue, private readonly string $id)
+    {
+    }
+
+    /** @param string $json a native function's delivery, or that there is none */
+    public static function deliver(string $json): ?Delivery
+    {
+        $message = json_decode($json, true);
+
+        return $message ? new Delivery($message, new Attempt(new self($message['queue'], $message['id']))) : null;
+    }
+
+    public function report(Outcome $outcome, ?float $patience): Answer
+    {
+        if ($outcome->verb === 'sleep' || $outcome->verb === 'wait') {
+            $answer = Answer::patiently(fn (): Answer => $this->suspend(...$outcome->members));
+
+            return $answer->isWorthRepeating() ? Answer::owed($answer->message) : $answer;
+        }
+
+        $code = match ($outcome->verb) {
+            'ack' => $outcome->mayLag && function_exists('pogo_queue_ack_async')
+                ? pogo_queue_ack_async($this->queue, $this->id)
+                : pogo_queue_ack($this->queue, $this->id),
+            'release' => isset($outcome->members['delay']) ? $this->release(...$outcome->members) : Code::ACCEPTED,
+            'fail' => $this->fail(...$outcome->members),
+            'postpone' => $this->postpone(...$outcome->members),
+        };
+
+        return $code === Code::FAILED && !$outcome->isBinary() ? Answer::owed('') : new Answer($code);
+    }
+
+    public function touch(int $seconds = 0): int
+    {
+        return pogo_queue_touch($this->queue, $this->id, $seconds);
+    }
+
+    public function keepAlive(): int
+    {
+        return $this->touch();
+    }
+
+    public function steps(): Answer
+    {
+        return Extension::hasSteps()
+            ? Answer::decode(@pogo_queue_steps($this->queue, $this->id)) // an older node warns
+            : new Answer(Code::UNAVAILABLE, 'this pogo.so is too old for steps: upgrade it', ['node_older' => true]);
+    }
+
+    public function keepStep(string $name, string $result, array $pushes): Answer
+    {
+        return Answer::decode(pogo_queue_step($this->queue, $this->id, $name, $result, $pushes));
+    }
+
+    public function log(string $line): void
+    {
+        error_log($line);
+    }
+
+    private function release(int|float $delay, ?string $payload = null, string $reason = ''): int
+    {
+        return $payload === null
+            ? pogo_queue_release($this->queue, $this->id, $delay)
+            : pogo_queue_release_as($this->queue, $this->id, $payload, $delay, $reason);
+    }
+
+    private function fail(?string $payload, string $reason): int
+    {
+        return $payload === null
+            ? pogo_queue_fail($this->queue, $this->id, $reason)
+            : pogo_queue_fail_as($this->queue, $this->id, $payload, $reason);
+    }
+
+    private function postpone(float $delay, ?string $hold): int
+    {
+        return function_exists('pogo_queue_postpone')
+            ? @pogo_queue_postpone($this->queue, $this->id, $delay, $hold ?? '') // an older node warns
+            : Code::UNMET;
+    }
+
+    private function suspend(string $name, ?float $delay = null, ?float $timeout = null): Answer
+    {
+        return Answer::decode($delay === null
+            ? pogo_queue_wait_for($this->queue, $this->id, $name, $timeout)
+            : pogo_queue_sleep($this->queue, $this->id, $name, $delay));
+    }
+}

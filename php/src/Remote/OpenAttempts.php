@@ -1,0 +1,137 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Remote;
+
+use Pogod\Attempts\Attempt;
+use Pogod\Attempts\Outcome;
+use Pogod\Http\Api;
+use Pogod\Http\Clock;
+use Pogod\Node\Answer;
+use Pogod\Node\NativeLease;
+
+/**
+ * The remote attempts of this process. It does for them what a node does when a handler or a script ends.
+ *
+ * @internal
+ */
+final class OpenAttempts
+{
+    /** Seconds for which a process that ends waits for a node. */
+    private const PATIENCE_AT_END = 10.0;
+
+    /** How an exit or a fatal error releases a job. */
+    public static string $causeAtExit = 'abandoned';
+
+    /** @var array<int, array<string, Attempt>> by process id, so that a forked child ends none of its parent's */
+    private static array $open = [];
+
+    /** That of the handler which runs. It may have ended already. */
+    private static ?RemoteLease $running = null;
+
+    public static function begin(RemoteLease $lease): Attempt
+    {
+        self::$running = $lease;
+
+        return self::$open[(int) getmypid()]["$lease->queue $lease->id"] = new Attempt($lease);
+    }
+
+    /** For a delivery that the application names by its id. Unless this process has polled, it is a native one. */
+    public static function find(string $queue, string $id): Attempt
+    {
+        $known = array_column(self::$open, "$queue $id");
+        $poller = current(Poller::all());
+        $message = ['queue' => $queue, 'id' => $id, 'job' => '', 'timeout' => 0];
+
+        return $known[0] ?? new Attempt($poller ? new RemoteLease($poller, $message) : new NativeLease($queue, $id));
+    }
+
+    /** The lease of the handler that runs, if it came from those nodes. */
+    public static function runningAt(Api $api): ?RemoteLease
+    {
+        $running = self::running();
+
+        return $running !== null && $running->cluster->destination === $api->destination() ? $running : null;
+    }
+
+    /** Frees the tied locks of the handler that has run. */
+    public static function endHandler(): void
+    {
+        self::running()?->locks->free();
+        self::$running = null;
+    }
+
+    /** Before a poll: ends the handlers that have given their verdicts, and repeats the outcomes that are owed. */
+    public static function tidyUp(): void
+    {
+        self::$running = null;
+        foreach (self::own() as $key => $attempt) {
+            $lease = $attempt->lease;
+            if (!$attempt->hasEnded() && !$lease->hasRunOut()) {
+                self::$running = $lease;
+                continue;
+            }
+
+            $areLocksFree = $lease->locks->free();
+            $why = 'its handler has ended while no node answered';
+            $answer = $attempt->owed() ? self::finish($attempt, 'abandoned', $why, Clock::now()) : null;
+            if ($attempt->owed()) {
+                throw new PollFailed("delivery $lease->id is not settled yet: $answer->message");
+            }
+            if ($areLocksFree) {
+                unset(self::$open[(int) getmypid()][$key]);
+            }
+        }
+    }
+
+    /**
+     * Gives back all that this process holds. A signal handler may call it.
+     *
+     * @param 'abandoned'|'crashed'|'timed_out'|'error' $cause
+     */
+    public static function abandon(string $cause = 'abandoned', string $reason = ''): void
+    {
+        self::$running = null;
+        Alarm::suspendDuring(static function () use ($cause, $reason): void {
+            $until = Clock::now() + self::PATIENCE_AT_END;
+            foreach (self::own() as $attempt) {
+                $lease = $attempt->lease;
+                $lease->locks->free();
+                self::finish($attempt, $cause, $reason, $until);
+                if ($attempt->owed()) {
+                    error_log("pogod: no node has taken the outcome of delivery $lease->id of queue "
+                        . "$lease->queue. Unsettled jobs of this worker run again after their time-outs.");
+
+                    return;
+                }
+            }
+
+            foreach (Poller::all() as $poller) {
+                $poller->decline();
+            }
+        });
+    }
+
+    /** Sends the outcome that is owed, or else releases the job. Null: neither was needed. */
+    private static function finish(Attempt $attempt, string $cause, string $reason, float $until): ?Answer
+    {
+        $end = static fn (Outcome $outcome): Answer => $attempt->end($outcome, max(0.0, $until - Clock::now()));
+        $answer = $attempt->owed() ? Answer::to(static fn (): Answer => $end($attempt->owed())) : null;
+
+        return $attempt->hasEnded() ? $answer : $end(Outcome::abandon($answer?->message ?: $reason, $cause));
+    }
+
+    private static function running(): ?RemoteLease
+    {
+        $running = self::$running;
+
+        return $running !== null && isset(self::own()["$running->queue $running->id"]) ? $running : null;
+    }
+
+    /** @return array<string, Attempt> */
+    private static function own(): array
+    {
+        return self::$open[(int) getmypid()] ?? [];
+    }
+}

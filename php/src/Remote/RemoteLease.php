@@ -1,0 +1,243 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Remote;
+
+use Pogod\Attempts\Lease;
+use Pogod\Attempts\Outcome;
+use Pogod\Http\Api;
+use Pogod\Http\Clock;
+use Pogod\Http\RunningJob;
+use Pogod\Node\Answer;
+use ValueError;
+
+/**
+ * The lease of a remote worker. It keeps the attempt's time and its tied locks, as a node does for its own workers.
+ *
+ * @internal
+ */
+final class RemoteLease implements Lease, RunningJob
+{
+    /** The node keeps no more. */
+    private const MOST_REASON_BYTES = 8 << 10;
+
+    /** The lease of a job without a time-out. */
+    private const YEAR = 365 * 86400;
+
+    /** Seconds for which a node that has answered counts as reachable. */
+    private const HEARD_FOR = 1.0;
+
+    public readonly string $queue;
+    public readonly string $id;
+
+    public readonly Cluster $cluster;
+    public readonly TiedLocks $locks;
+
+    private readonly string $origin;
+    private readonly float $timeout;
+    private readonly Deadline $deadline;
+
+    /** An outcome was sent, and was not refused. */
+    private bool $isEnding = false;
+
+    /** A try of that may have taken effect. That includes one which a signal handler has interrupted. */
+    private bool $mayHaveEnded = false;
+
+    /** @var array{output?: string} what a release or a fail sends as the attempt's output */
+    private array $output = [];
+
+    /** When it was accepted, or awaitNode() last had an answer. */
+    private float $heardAt;
+
+    /** @param array<string, mixed> $message the answer to its accept */
+    public function __construct(private readonly Poller $poller, array $message)
+    {
+        $this->queue = $message['queue'];
+        $this->id = $message['id'];
+        $this->origin = "job $this->queue {$message['job']} " . ($message['name'] ?? '');
+        $this->cluster = $poller->cluster;
+        $this->timeout = $message['timeout'] ?: self::YEAR;
+        $this->deadline = new Deadline($this->timeout);
+        $this->locks = new TiedLocks($this->cluster, $this->deadline, $message['job'], $this->id);
+        $this->heardAt = Clock::now();
+    }
+
+    public function origin(): string
+    {
+        return $this->origin;
+    }
+
+    public function log(string $line): void
+    {
+        error_log($line);
+        $this->output = ['output' => self::cut($line) . "\n"];
+    }
+
+    /** Any answer to a touch shows that a leader takes changes, also after the lease has ended. */
+    public function awaitNode(): void
+    {
+        if (Clock::now() - $this->heardAt < self::HEARD_FOR) {
+            return;
+        }
+
+        $touch = fn (): Reply => $this->cluster->insist($this->path('touch'), ['timeout' => 0.001]);
+        Alarm::suspendDuring($touch, $this->makeUpFor(...));
+        $this->heardAt = Clock::now();
+    }
+
+    public function report(Outcome $outcome, ?float $patience): Answer
+    {
+        if (($outcome->members['payload'] ?? null) === '') {
+            throw new ValueError('the payload must not be empty');
+        }
+        if ($outcome->isBinary()) {
+            return Answer::invalid('the payload is not UTF-8');
+        }
+
+        $end = fn (): Answer => $this->end($outcome, $patience);
+
+        return Alarm::suspendDuring($end, $patience === null ? $this->makeUpFor(...) : null);
+    }
+
+    public function touch(int $seconds = 0): int
+    {
+        $timeout = $seconds ?: $this->timeout; // the node does not remember the one of the accept
+
+        return Alarm::suspendDuring(function () use ($timeout): int {
+            $start = Clock::now();
+            $answer = $this->cluster->insist($this->path('touch'), ['timeout' => $timeout])->answer;
+            if ($answer->isAccepted()) {
+                $this->deadline->allow($timeout - (Clock::now() - $start)); // makeUpFor() adds a pause
+                Alarm::allow($timeout);
+            }
+
+            return $answer->code;
+        }, $this->makeUpFor(...));
+    }
+
+    public function keepAlive(): ?int
+    {
+        $reply = $this->cluster->call($this->path('touch'), ['timeout' => $this->timeout], patience: 0.0);
+        if ($reply->answer->isAccepted()) {
+            $this->deadline->allow($this->timeout);
+        }
+
+        return $reply->isFinal ? $reply->answer->code : null;
+    }
+
+    public function steps(): Answer
+    {
+        return $this->callSteps(null);
+    }
+
+    public function keepStep(string $name, string $result, array $pushes): Answer
+    {
+        return $this->callSteps(['name' => $name, 'result' => $result, 'pushes' => $pushes]);
+    }
+
+    public function hasRunOut(): bool
+    {
+        return $this->deadline->leftWithGrace() <= 0;
+    }
+
+    private function end(Outcome $outcome, ?float $patience): Answer
+    {
+        $isRepeat = $this->mayHaveEnded;
+        $this->isEnding = true;
+        $this->locks->untie();
+        $this->mayHaveEnded = true;
+        try {
+            $reply = $this->send($outcome, $patience);
+        } catch (ValueError $e) {
+            $this->goOn();
+
+            throw $e;
+        }
+        $this->mayHaveEnded = $isRepeat || $reply->wasInDoubt || $reply->answer->isAccepted();
+
+        $answer = $reply->isFinal ? $reply->answer : Answer::owed($reply->answer->message);
+        if ($answer->leavesLease()) {
+            $this->goOn();
+        }
+        if (!$answer->says('not_held')) {
+            return $answer;
+        }
+
+        if (!$this->mayHaveEnded || $this->hasRunOut()) {
+            error_log("pogod: the $outcome->verb of delivery $this->id of queue $this->queue has found its lease gone. "
+                . 'If that has timed out or was freed, the job may run again, or have failed.');
+        }
+
+        // A repeat finds the lease gone that its first try has ended.
+        return $this->mayHaveEnded ? Answer::of(['suspended' => true, 'result' => null]) : $answer;
+    }
+
+    private function send(Outcome $outcome, ?float $patience): Reply
+    {
+        $path = $this->path($outcome->verb);
+        $members = array_filter($outcome->members, static fn (mixed $value): bool => $value !== null);
+        if (isset($members['reason'])) {
+            $members['reason'] = self::cut($members['reason']);
+        }
+        if ($outcome->verb === 'release' || $outcome->verb === 'fail') {
+            $members += $this->output;
+        }
+
+        return match (true) {
+            $patience !== null => $this->cluster->call($path, $members, $patience),
+            $outcome->verb === 'sleep', $outcome->verb === 'wait' => $this->cluster->insist($path, $members),
+            default => $this->poller->settle($path, $members),
+        };
+    }
+
+    private function goOn(): void
+    {
+        $this->isEnding = false;
+        $this->mayHaveEnded = false;
+        $this->locks->tieNewOnesTo($this->id);
+    }
+
+    /** @param array<string, mixed>|null $members */
+    private function callSteps(?array $members): Answer
+    {
+        $call = fn (): Answer => $this->cluster->insist($this->path('steps'), $members)->answer;
+
+        return Alarm::suspendDuring($call, $this->makeUpFor(...));
+    }
+
+    /**
+     * Gives the job the time of a pause back, if its lease can last that much longer. If only this worker was cut off,
+     * another may have the job by now.
+     *
+     * @return float the seconds that it has left
+     */
+    private function makeUpFor(float $pause): float
+    {
+        $left = $this->deadline->left() + $pause;
+        if ($left <= 0) {
+            return 0.0;
+        }
+
+        if (!$this->isEnding) {
+            $touched = $this->cluster->insist($this->path('touch'), ['timeout' => ceil($left)])->answer;
+            if (!$touched->isAccepted()) {
+                return 0.0;
+            }
+        }
+        $this->deadline->allow($left);
+
+        return $left;
+    }
+
+    private function path(string $verb): string
+    {
+        return 'queues/' . Api::segment($this->queue) . '/deliveries/' . Api::segment($this->id) . "/$verb";
+    }
+
+    /** A reason may be any bytes, and a request carries only UTF-8. */
+    private static function cut(string $text): string
+    {
+        return json_decode(json_encode(substr($text, 0, self::MOST_REASON_BYTES + 3), JSON_INVALID_UTF8_SUBSTITUTE));
+    }
+}
