@@ -181,6 +181,10 @@ test-laravel-newest: ## the same with the Laravel of sid, on a bare Debian 13 wi
 test-symfony: build ## the Symfony bundle, with Debian's Symfony 6.4 and 7.4
 	scripts/test-symfony.sh
 
+.PHONY: test-symfony-newest
+test-symfony-newest: ## the same with the Symfony of experimental, on a bare Debian 13 with its PHP (needs root)
+	scripts/bare.sh trixie test-symfony SYMFONY_SUITES=experimental
+
 .PHONY: test-packages-across
 test-packages-across: build ## both packages with the nodes of 0.5 and 0.4, and their packages with this node
 	scripts/test-packages-across.sh 0.5 42a18d2c

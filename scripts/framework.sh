@@ -5,6 +5,7 @@
 #   scripts/framework.sh laravel sid      the newest, which wants a newer PHP than Debian 12 has
 #   scripts/framework.sh symfony          Debian 13: Symfony 6.4
 #   scripts/framework.sh symfony forky    Debian 14: Symfony 7.4
+#   scripts/framework.sh symfony experimental   the newest, which wants PHP 8.4
 #   scripts/framework.sh dbal bookworm    Debian 12: Doctrine DBAL 3
 #
 # They are plain PHP, so they run with the PHP of another suite. Nothing is installed on the machine.
@@ -24,6 +25,7 @@ symfony)
 		php-symfony-{serializer,property-access,property-info} php-dragonmantank-cron-expression
 		php-symfony-{doctrine-bridge,notifier} php-doctrine-orm)
 	[ "$suite" = trixie ] || wanted+=(php-symfony-polyfill-php{83,84}) # Debian's own PHP does not need them
+	[ "$suite" != experimental ] || wanted+=(php-symfony-polyfill-php85)
 	;;
 dbal) wanted=(php-doctrine-dbal) ;;
 *) die "name a framework: laravel, symfony or dbal" ;;
@@ -34,7 +36,13 @@ dir=$(cache_dir)/$framework-$suite-${list%% *}
 unpack() {
 	local work=$dir.new packages deb bare=(-o Dir::State::status=/dev/null)
 	rm -rf "$work"
-	private_root "$work" "$(main_archive) $suite"
+	if [ "$suite" = experimental ]; then # it has only what is newer than in sid
+		private_root "$work" "$(main_archive) "{sid,experimental}
+		printf 'Package: php-symfony-*\nPin: release a=experimental\nPin-Priority: 600\n' >"$work/preferences"
+		bare+=(-o "Dir::Etc::preferences=$work/preferences")
+	else
+		private_root "$work" "$(main_archive) $suite"
+	fi
 
 	# Of all that a bare system would install, the libraries in PHP.
 	mapfile -t packages < <(

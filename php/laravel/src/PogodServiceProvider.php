@@ -47,6 +47,8 @@ use Pogod\Laravel\Queue\Settings;
 use Pogod\Laravel\Remote\RemoteWorker;
 use Pogod\Laravel\Remote\WorkCommands;
 use Pogod\Laravel\Schedule\Background;
+use Pogod\Laravel\Steps\EncryptedResults;
+use Pogod\Laravel\Steps\Handler;
 use Pogod\Laravel\Unique\UniqueLocks;
 use Pogod\Node\Gateway;
 use Pogod\Pushes\Dropped;
@@ -138,6 +140,8 @@ final class PogodServiceProvider extends ServiceProvider
             'outbox' => env(Outboxes::VARIABLE),
             'outbox_strict' => env(Outboxes::STRICT_VARIABLE, false),
             'outbox_fallback' => env(Outboxes::FALLBACK_VARIABLE, false),
+            'steps_strict' => env(Handler::STRICT_VARIABLE, false),
+            'steps_encrypt' => env(EncryptedResults::VARIABLE, false),
         ]);
         $this->app->instance(Outboxes::class, new Outboxes());
         Dropped::$listener = static fn (mixed ...$dropped) => DroppedJob::handle(...$dropped);

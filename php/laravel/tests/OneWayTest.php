@@ -19,6 +19,7 @@ final class OneWayTest extends TestCase
 
     private const RULES = [
         'calls the extension' => '/(?<![\w"])pogo_\w+\(|[\'"]\\\\?pogo(_\w*)?[\'"$]/',
+        'tests for the extension' => '/\bExtension::/',
         'declares a code' => '/const (FULL|ACCEPTED|UNAVAILABLE|TOO_LARGE|FAILED|UNKNOWN\w*|UNMET|NOT_YET) = \d/',
         'matches a message' => '/' . self::SEARCH . '\([^;\n]*' . self::TEXT . '|' . self::TEXT . '\S* [=!]== \'\w/',
     ];

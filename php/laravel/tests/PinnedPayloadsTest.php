@@ -14,7 +14,7 @@ final class PinnedPayloadsTest extends TestCase
 
     /** How the source spells a member, by a pattern for its files below php/. */
     private const SPELLINGS = [
-        '~^laravel/src/~' => '/const (?:MEMBER|KEY) = \'(\w+)\'/',
+        '~^laravel/src/~' => '/const (?:\w*MEMBER|KEY) = \'(\w+)\'/',
         '~^laravel/src/Queue/Bulk\.php$~' => '/\$mark\[\'(\w+)\'\]/',
         '~^laravel/src/Queue/Standby\.php$~' => '/public readonly \S+ \$(\w+)/',
         '~^symfony/src/Messenger/Payload\.php$~' => '/\$fields\[\'(\w+)\'\]/',

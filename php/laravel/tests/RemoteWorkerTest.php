@@ -50,6 +50,21 @@ final class RemoteWorkerTest extends TestCase
         $this->awaitEmptyQueues();
     }
 
+    public function testOnlyAWorkerOnPogodIsReplaced(): void
+    {
+        dispatch(new Step('job', 'wait'));
+        $this->project->replace('.env', 'QUEUE_CONNECTION=pogod', 'QUEUE_CONNECTION=sync');
+        $this->project->write('worker.php', '<?php require "vendor/autoload.php";
+            (require "bootstrap/app.php")->make(Illuminate\Contracts\Console\Kernel::class)->bootstrap();
+            echo app("queue.worker")::class;');
+        $this->assertSame('Illuminate\Queue\Worker', $this->project->run(PlainPhp::command() . ' worker.php'));
+
+        $this->start('queue:work pogod --timeout=5000');
+        $this->project->await('the job runs', fn () => Ledger::of('job'));
+
+        $this->assertEqualsWithDelta(5000, $this->secondsOfLease(), 200);
+    }
+
     public function testLeaseFollowsATimeoutThatOnlyThePayloadHas(): void
     {
         Queue::pushOn('aside', new Step('job', 'wait', timeout: 5000));

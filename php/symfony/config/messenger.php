@@ -8,6 +8,7 @@ use Pogod\Client;
 use Pogod\Symfony\Messenger\Deduplication;
 use Pogod\Symfony\Messenger\Deliveries;
 use Pogod\Symfony\Messenger\Failures;
+use Pogod\Symfony\Messenger\FlushMiddleware;
 use Pogod\Symfony\Messenger\Loop;
 use Pogod\Symfony\Messenger\RestartSignal;
 use Pogod\Symfony\Messenger\RetryGuard;
@@ -28,6 +29,8 @@ return static function (ContainerConfigurator $container): void {
         ->args([service(Client::class), service('logger')])
         ->tag('kernel.event_listener', ['method' => 'onReceived', 'event' => WorkerMessageReceivedEvent::class])
         ->tag('monolog.logger', ['channel' => 'messenger']);
+
+    $services->set(FlushMiddleware::class)->args([service(Deliveries::class)]);
 
     $services->set(TransportFactory::class)
         ->args([

@@ -62,6 +62,9 @@ final class PogodSymfonyBundle extends AbstractBundle
 
         $fallback = $definition->rootNode()->children()->booleanNode('outbox_fallback')->defaultFalse();
         $fallback->info('Whether a message waits in memory for the commit while the outbox has no table.');
+
+        $steps = $definition->rootNode()->children()->booleanNode('steps_strict')->defaultFalse();
+        $steps->info('Whether a step fails that returns with changes that are not flushed or committed.');
     }
 
     /** @param array<string, mixed> $config */
@@ -81,9 +84,10 @@ final class PogodSymfonyBundle extends AbstractBundle
             $container->import('../config/steps.php');
         }
 
-        // They are set without an outbox too, because Symfony refuses an environment variable that nothing uses.
+        // They are always set, because Symfony refuses an environment variable that nothing uses.
         $builder->setParameter(OutboxesPass::STRICT, $config['outbox_strict']);
         $builder->setParameter(OutboxesPass::FALLBACK, $config['outbox_fallback']);
+        $builder->setParameter('pogod.steps_strict', $config['steps_strict']);
         if ($config['outbox'] !== []) {
             $builder->setParameter(OutboxesPass::PARAMETER, array_unique($config['outbox']));
             $container->import('../config/outbox.php');

@@ -76,10 +76,11 @@ final class TransactionsTest extends TestCase
         $this->assertStringStartsWith('sleep "inside" is within a transaction on [default]', $outcomes[1]);
     }
 
-    public function testAStepIsKeptOnlyWithItsRows(): void
+    public function testAStrictStepIsKeptOnlyWithItsRows(): void
     {
         $this->project = Project::installed('outbox');
         $env = ['DATABASE_PLAIN' => json_encode(Databases::create('sqlite') + ['auto_commit' => false])];
+        $env['STEPS_STRICT'] = '1';
 
         [$outcomes, $rows] = $this->project->evaluate(<<<'PHP'
             $shop = $container->get('shop');
@@ -140,5 +141,34 @@ final class TransactionsTest extends TestCase
         $this->assertSame($kept, $with('/^$/'), json_encode($outcomes));
         $this->assertSame([['write', 'write in a savepoint', 'write again'], 1], [$with('/not committed/'), $rows]);
         $this->assertCount(10, $with('/not flushed its change of App.Entity.Purchase/'));
+    }
+
+    public function testAHandlerMayFlushAndCommitAfterItsStep(): void
+    {
+        $this->project = Project::installed('outbox');
+        $env = ['DATABASE_PLAIN' => json_encode(Databases::create('sqlite') + ['auto_commit' => false])];
+
+        $outcome = $this->project->evaluate(<<<'PHP'
+            ini_set('error_log', 'warnings.log');
+            $shop = $container->get('shop');
+            $shop->migrate();
+            $shop->plain->executeStatement('create table t (n)');
+            $shop->plain->commit();
+
+            $fake = $shop->steps->fake(function () use ($shop) {
+                $shop->steps->step('charge', fn () => $shop->entities->persist(new App\Entity\Purchase('paid')));
+                $shop->entities->flush();
+                $shop->steps->step('count', fn () => $shop->plain->insert('t', ['n' => 7]));
+                $shop->plain->commit();
+            });
+
+            $rows = [$shop->db->fetchOne('select name from Purchase'), $shop->plain->fetchOne('select n from t')];
+
+            return [...array_keys($fake->results()), ...$rows];
+            PHP, $env);
+
+        $this->assertEquals(['charge', 'count', 'paid', 7], $outcome);
+        $warnings = '/"charge" is kept, but has not flushed.*\n.*"count" is kept, but has not committed/';
+        $this->assertMatchesRegularExpression($warnings, $this->project->read('warnings.log'));
     }
 }

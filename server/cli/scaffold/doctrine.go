@@ -33,7 +33,7 @@ func (p *Plan) KeepTransactions() {
 
 	// An application with a pogod.toml may be on its server, where the DSN is a variable of the environment.
 	// Without a bundle that knows the setting, Symfony would not boot.
-	if p.Has(config.DefaultFile) || !p.bundleHasFallback() {
+	if p.Has(config.DefaultFile) || !p.bundleKnows(fallbackKey) {
 		p.OutboxCommand = "pogod init --outbox=" + connections[0]
 		p.note("%s. Add it with %q before you change the DSN.", why, p.OutboxCommand)
 		if len(connections) > 1 {
@@ -93,8 +93,8 @@ func isOfBroker(dsn string) bool {
 	return isKnown && !ourDSN.MatchString(dsn) && kind != "sync" && kind != "in-memory"
 }
 
-// bundleHasFallback reports whether Composer has installed a bundle that knows fallbackKey.
-func (p *Plan) bundleHasFallback() bool {
+// bundleKnows reports whether Composer has installed a bundle that has this setting.
+func (p *Plan) bundleKnows(key string) bool {
 	const class = "symfony/src/PogodSymfonyBundle.php"
-	return strings.Contains(p.read("vendor/pogod/pogod/php/"+class)+p.read("vendor/pogod/pogod/"+class), fallbackKey)
+	return strings.Contains(p.read("vendor/pogod/pogod/php/"+class)+p.read("vendor/pogod/pogod/"+class), key)
 }

@@ -76,3 +76,25 @@ func TestDoctrinesTransportBringsTheOutbox(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyANewInstallationGetsStrictSteps(t *testing.T) {
+	t.Parallel()
+	const bundle = "vendor/pogod/pogod/php/symfony/src/PogodSymfonyBundle.php"
+	for name, all := range map[string]files{
+		"new":          {bundle: "steps_strict"},
+		"older bundle": {bundle: fallbackKey},
+		"installed":    {bundle: "steps_strict", config.DefaultFile: ""},
+	} {
+		p := lookAtShop(t, all)
+		for _, change := range p.Changes {
+			if err := change.Write(p.Dir); err != nil {
+				t.Fatal(err)
+			}
+		}
+
+		setting := p.read(packagesDir + "/pogod_steps.yaml")
+		if strings.Contains(setting, "steps_strict: true") != (name == "new") {
+			t.Errorf("%s: the setting is %q", name, setting)
+		}
+	}
+}

@@ -131,7 +131,7 @@ func (p *Plan) setOutbox(connections []string) (hasFallback bool) {
 	}
 	text := "pogod:\n    outbox: " + names + " # a dispatch is part of this connection's transaction\n"
 
-	hasFallback = p.bundleHasFallback() // an older bundle would refuse the key
+	hasFallback = p.bundleKnows(fallbackKey) // an older bundle would refuse the key
 	if hasFallback {
 		text += "    " + fallbackKey + ": true # without the table, a message waits for the commit in memory\n"
 	}

@@ -52,6 +52,8 @@ func (p *Plan) symfonyJobs() jobs {
 		p.Edits = append(p.Edits, "add to "+bundlesFile+": "+bundleClass+"::class => ['all' => true],")
 	}
 
+	p.setStrictSteps()
+
 	j := jobs{
 		script: strings.ReplaceAll(messengerWorker, usualKernel, p.kernelClass()),
 		tables: messengerTables(p.messengerQueues()),
@@ -65,6 +67,15 @@ func (p *Plan) symfonyJobs() jobs {
 			`rename it and pogod.toml, and run "pogod init" again.`)
 	}
 	return j
+}
+
+// setStrictSteps lets the tests of a new installation find the steps that leave changes unsaved.
+func (p *Plan) setStrictSteps() {
+	const file, key = packagesDir + "/pogod_steps.yaml", "steps_strict"
+	if p.Has(config.DefaultFile) || p.Has(file) || !p.bundleKnows(key) {
+		return
+	}
+	p.create(file, "when@test:\n    pogod:\n        "+key+": true # a step must flush and commit its own changes\n")
 }
 
 func messengerTables(q queues) string {

@@ -7,6 +7,8 @@ namespace Pogod\Laravel\Install;
 use InvalidArgumentException;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\Settings;
+use Pogod\Laravel\Steps\EncryptedResults;
+use Pogod\Laravel\Steps\Handler;
 
 /**
  * Makes pogod the default connection, and keeps what the application relies on in the former one.
@@ -48,6 +50,10 @@ final class QueueConnection
         self::keepQueueName($plan, $former);
         self::keepTransactions($plan, $former);
         self::mentionWaitingJobs($plan, $former);
+        if (!(new Installation())->exists()) { // no older worker and no older code depends on the defaults
+            $plan->choose(Handler::STRICT_VARIABLE, true, Handler::STRICT_SETTING);
+            $plan->choose(EncryptedResults::VARIABLE, true, EncryptedResults::SETTING);
+        }
 
         if (!$plan->isRemote) {
             $plan->notes[] = 'In the environment local, queue:listen now starts a node unless one runs. '

@@ -13,6 +13,7 @@ use Illuminate\Foundation\Bus\PendingDispatch;
 use Illuminate\Notifications\Notification;
 use Illuminate\Queue\Jobs\FakeJob;
 use Illuminate\Queue\Jobs\SyncJob;
+use Illuminate\Support\Facades\Log;
 use Pogod\Laravel\Caller;
 use Pogod\Laravel\Queue\PogodJob;
 use Pogod\Laravel\Queue\Postponement;
@@ -32,10 +33,13 @@ use WeakMap;
  */
 final class Handler
 {
+    public const STRICT_VARIABLE = 'POGOD_STEPS_STRICT';
+    public const STRICT_SETTING = 'queue.connections.pogod.steps_strict';
+
     /** @var WeakMap<object, Steps>|null of jobs that run without pogod */
     private static ?WeakMap $local = null;
 
-    private function __construct(private readonly Steps $steps)
+    private function __construct(private readonly Steps $steps, private readonly ?object $job)
     {
     }
 
@@ -49,13 +53,11 @@ final class Handler
         $isQueued = in_array($handler::class, [$payload['displayName'] ?? '', $payload['data']['commandName'] ?? '']);
         $isMessage = $isQueued && ($handler instanceof Mailable || $handler instanceof Notification);
 
-        return new self(match (true) {
+        $steps = match (true) {
             $caller->isFailing && $isQueued => self::closed($caller->job),
             !$caller->job && Caller::isFailedOf($handler) && app()->bound(StepsFake::class) =>
                 new Steps(new ClosedJournal(Kept::ofResults(app(StepsFake::class)->of($handler)->results()))),
-            $isMessage && $caller->job instanceof PogodJob => throw new StepException(
-                $handler::class . ' has steps, which only a job or a listener can keep. Send it from a step of a job.',
-            ),
+            $isMessage && $caller->job instanceof PogodJob => self::ofMessage($handler),
             isset(self::$local[$job ?? $handler]) => self::$local[$job ?? $handler],
             $job instanceof PogodJob => self::kept($handler, $job),
 
@@ -67,7 +69,9 @@ final class Handler
                 $handler::class . " has steps, which the connection [{$job->getConnectionName()}] cannot keep: "
                     . 'dispatch it to a connection of pogod.',
             ),
-        });
+        };
+
+        return new self($steps, $job ?? $caller->job);
     }
 
     public static function give(object $handler, Steps $steps): Steps
@@ -80,12 +84,14 @@ final class Handler
     /** @param callable(): mixed $work */
     public function step(string $name, callable $work): mixed
     {
-        return $this->steps->step($name, static function () use ($work): mixed {
+        $kept = $this->steps->step($name, static function () use ($work): mixed {
             $result = $work();
 
             // These do their work in their destructor, as this function returns.
             return $result instanceof PendingDispatch || $result instanceof PendingBroadcast ? null : $result;
         });
+
+        return EncryptedResults::open($this->job, $kept);
     }
 
     public function sleep(string $name, DateTimeInterface|DateInterval|int|float $until): void
@@ -101,7 +107,7 @@ final class Handler
     /** @return array<string, mixed> */
     public function finished(): array
     {
-        return $this->steps->finished();
+        return array_map(fn (mixed $kept) => EncryptedResults::open($this->job, $kept), $this->steps->finished());
     }
 
     private static function kept(object $handler, PogodJob $job): Steps
@@ -111,6 +117,18 @@ final class Handler
         }
 
         return $job->attempt()?->steps() ?? self::closed($job);
+    }
+
+    /** The steps of a queued mail or notification simply run, and a retry runs them again. */
+    private static function ofMessage(object $message): Steps
+    {
+        $why = $message::class . ' has steps, which only a job or a listener can keep. Send it from a step of a job.';
+        if (filter_var(config(self::STRICT_SETTING), FILTER_VALIDATE_BOOL)) {
+            throw new StepException($why);
+        }
+        Log::warning($why);
+
+        return self::inline();
     }
 
     /** Once the handler has ended, no step runs. */

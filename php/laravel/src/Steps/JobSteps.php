@@ -150,7 +150,7 @@ final class JobSteps extends DeferringJournal
         }
         rescue(fn () => $this->children->noteKeyed($step)); // an error must not make the step's work run again
 
-        return $result;
+        return EncryptedResults::seal($this->job, $result);
     }
 
     protected function suspend(string $kind, string $name, Outcome $outcome): ?string

@@ -26,7 +26,7 @@ final class Standby
     public const MEMBER = 'pogodStandby';
 
     /** A payload without this member has no record of its admission. Its second attempt is taken for proof of that. */
-    private const RECORDS_ADMISSION = 'pogodAdmission';
+    private const ADMISSION_MEMBER = 'pogodAdmission';
 
     private const KEY_PREFIX = 'pogod:standby:';
     private const SECONDS_AFTER_ERROR = 3;
@@ -71,7 +71,7 @@ final class Standby
 
     public function addTo(string $payload): string
     {
-        return Payload::with(Payload::with($payload, self::MEMBER, $this), self::RECORDS_ADMISSION, true);
+        return Payload::with(Payload::with($payload, self::MEMBER, $this), self::ADMISSION_MEMBER, true);
     }
 
     /** With this unique key, a queue keeps one standby of a lock, however many duplicates come. */
@@ -104,7 +104,7 @@ final class Standby
 
     private static function wasAdmitted(PogodJob $job, string $key): bool
     {
-        $record = isset($job->payload()[self::RECORDS_ADMISSION]) ? Node::gateway()->kvGet($key) : null;
+        $record = isset($job->payload()[self::ADMISSION_MEMBER]) ? Node::gateway()->kvGet($key) : null;
         if ($record && ($record->code === Code::UNMET || Node::expectUnlessOlder('read an admission', $record))) {
             return $record->isAccepted();
         }

@@ -26,6 +26,9 @@ final class UniqueClaim
     /** How often the lock may change hands while a dispatch looks at it. */
     private const MOST_LOOKS = 5;
 
+    /** Of a call at the end of a scope. After a restart of the store, the first finds its connection gone. */
+    private const TRIES = 2;
+
     /** @var array<string, string> what the provisional locks of this process wait for, by their owners */
     private static array $provisional = [];
 
@@ -95,15 +98,14 @@ final class UniqueClaim
     {
         ChildLocks::ofRunningStep()?->spare($this->owner());
         if ($this->end) {
-            // After a restart of the store, the first call finds its connection gone.
-            rescue(fn () => retry(2, (new ProvisionalLock($this->store, $this->owner()))->confirm(...)));
+            rescue(fn () => retry(self::TRIES, (new ProvisionalLock($this->store, $this->owner()))->confirm(...)));
             $this->forget();
         }
     }
 
     public function release(): void
     {
-        $this->change($this->lock->release(...));
+        $this->change(fn () => retry(self::TRIES, fn () => $this->lock->release()));
         $this->end = null;
     }
 

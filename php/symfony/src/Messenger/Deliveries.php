@@ -80,6 +80,11 @@ final class Deliveries
         return $this->held !== [];
     }
 
+    public function isFlushing(): bool
+    {
+        return $this->flushing !== null;
+    }
+
     /** Keeps the running delivery, and those in a batch, from timing out while the worker waits for a limiter. */
     public function allowWait(float $seconds): void
     {

@@ -4,12 +4,13 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Steps;
 
+use Pogod\Symfony\Messenger\FlushMiddleware;
 use Symfony\Component\DependencyInjection\Compiler\CompilerPassInterface;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
 use Symfony\Component\DependencyInjection\Reference;
 
 /**
- * Adds what steps need to each bus. It runs before Messenger's own pass, which reads the lists of middleware.
+ * Adds what steps and batches need to each bus. It runs before Messenger's own pass, which reads the middleware.
  *
  * @internal
  */
@@ -58,6 +59,9 @@ final class BusesPass implements CompilerPassInterface
         // Not at the very front, because a message gets its default stamps there.
         $front = min($places['dispatch_after_current_bus'] ?? 0, $handlers);
         array_splice($list, $front, 0, [['id' => DispatchMiddleware::class], ['id' => JobMiddleware::class]]);
+        if (FlushMiddleware::isNeeded()) {
+            array_unshift($list, ['id' => FlushMiddleware::class]);
+        }
 
         $container->setParameter("$bus.middleware", $list);
     }

@@ -151,7 +151,7 @@ final class HandlerSteps implements NonSendableStampInterface
 
         $this->isInStep = true;
         try {
-            return $this->unsaved ? $this->unsaved->check($work, $refuse) : $work();
+            return $this->unsaved ? $this->unsaved->check($name, $work, $refuse) : $work();
         } finally {
             $this->isInStep = false;
         }

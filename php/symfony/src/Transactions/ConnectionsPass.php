@@ -57,6 +57,6 @@ final class ConnectionsPass implements CompilerPassInterface
 
         $doctrine = new Reference('doctrine', ContainerBuilder::NULL_ON_INVALID_REFERENCE);
         $container->register(Unsaved::class, Unsaved::class)
-            ->setArguments([new IteratorArgument($connections), $writes, $doctrine]);
+            ->setArguments([new IteratorArgument($connections), $writes, $doctrine, '%pogod.steps_strict%']);
     }
 }

@@ -7,10 +7,13 @@ namespace Pogod\Symfony\Transactions;
 use Closure;
 use Doctrine\DBAL\Connection;
 use Doctrine\Persistence\ManagerRegistry;
+use Pogod\Outbox\Report;
 
 /**
  * Finds the rows that a step has not saved, although it has begun no transaction. A later flush or commit may never
  * come, and a step that is kept does not run again.
+ *
+ * The step has had its effects by then, and a retry would repeat them. So only pogod.steps_strict refuses it.
  *
  * @internal
  */
@@ -24,6 +27,7 @@ final class Unsaved
         private readonly iterable $connections,
         private readonly array $writes,
         private readonly ?ManagerRegistry $doctrine,
+        private readonly bool $isStrict = false,
     ) {
     }
 
@@ -32,7 +36,7 @@ final class Unsaved
      *
      * @param Closure(string): never $refuse gets what the step has left
      */
-    public function check(callable $work, Closure $refuse): mixed
+    public function check(string $step, callable $work, Closure $refuse): mixed
     {
         foreach ($this->writes as $writes) {
             $writes->forget();
@@ -48,28 +52,32 @@ final class Unsaved
             array_map(static fn (EntityChanges $some) => $some->stop(), $changes);
         }
 
-        foreach ($this->rollBackUncommitted() as $name) {
-            $refuse("has not committed its writes to [$name]: rolled back. Call commit() inside the step");
+        $warn = static fn (string $why) => error_log(Report::plain("warning: step \"$step\" is kept, but $why."));
+        $tell = $this->isStrict ? $refuse : $warn;
+        foreach ($this->uncommitted() as $name) {
+            $tell("has not committed its writes to [$name]. Call commit() inside the step");
         }
         foreach ($changes as $some) {
             $class = $some->unflushed();
             if ($class !== null) {
-                $refuse("has not flushed its change of $class. Call flush() inside the step, or refresh() to undo it");
+                $tell("has not flushed its change of $class. Call flush() inside the step, or refresh() to undo it");
             }
         }
 
         return $result;
     }
 
-    /** @return list<string> the connections; a nested transaction is left to Watch */
-    private function rollBackUncommitted(): array
+    /** @return list<string> the connections, rolled back if the step is refused; Watch finds nested transactions */
+    private function uncommitted(): array
     {
         $names = [];
         foreach ($this->connections as $name => $connection) {
             $needsCommit = !$connection->isAutoCommit() && $connection->getTransactionNestingLevel() === 1;
             if ($needsCommit && $this->writes[$name]->arePending() && self::isOpen($connection)) {
-                $connection->rollBack();
                 $names[] = (string) $name;
+                if ($this->isStrict) {
+                    $connection->rollBack();
+                }
             }
         }
 

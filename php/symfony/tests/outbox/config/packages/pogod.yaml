@@ -1,2 +1,3 @@
 pogod:
     outbox: [default, second]
+    steps_strict: '%env(bool:default::STEPS_STRICT)%'

@@ -1,0 +1,44 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Steps;
+
+use Illuminate\Support\Facades\Crypt;
+use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Steps\Value;
+
+/**
+ * The step results of a job with ShouldBeEncrypted. Both the plain and the encrypted form are always read.
+ *
+ * @internal
+ */
+final class EncryptedResults
+{
+    public const VARIABLE = 'POGOD_STEPS_ENCRYPT';
+    public const SETTING = 'queue.connections.pogod.steps_encrypt';
+
+    private const MEMBER = 'pogodEncrypted';
+
+    /** The JSON that pogod is to keep for that of a result. */
+    public static function seal(PogodJob $job, string $result): string
+    {
+        $encrypts = self::isEncrypted($job) && filter_var(config(self::SETTING), FILTER_VALIDATE_BOOL);
+
+        return $encrypts ? Value::encode([self::MEMBER => Crypt::encrypt($result, serialize: false)]) : $result;
+    }
+
+    /** The result for a decoded value that pogod has kept. */
+    public static function open(?object $job, mixed $kept): mixed
+    {
+        $isSealed = is_array($kept) && array_keys($kept) === [self::MEMBER] && self::isEncrypted($job);
+
+        return $isSealed ? Value::decode(Crypt::decrypt($kept[self::MEMBER], unserialize: false)) : $kept;
+    }
+
+    /** As for Laravel, the payload says so, and not the class. */
+    private static function isEncrypted(?object $job): bool
+    {
+        return $job instanceof PogodJob && !str_starts_with($job->payload()['data']['command'] ?? 'O:', 'O:');
+    }
+}
