@@ -24,8 +24,8 @@ use Illuminate\Queue\QueueManager;
 use Illuminate\Support\ServiceProvider;
 use Laravel\Octane\Events\RequestTerminated;
 use Laravel\Pulse\Pulse;
+use Pogod\Laravel\Cache\CacheStores;
 use Pogod\Laravel\Cache\SchedulingMutex;
-use Pogod\Laravel\Cache\Stores;
 use Pogod\Laravel\Dashboard\Monitors;
 use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Dispatch\DroppedJob;
@@ -186,16 +186,16 @@ final class PogodServiceProvider extends ServiceProvider
     private function registerCache(): void
     {
         $former = env('POGOD_CACHE_VALUES');
-        $this->setDefaults('cache.stores.pogod', ['driver' => Stores::ALL, 'limiter' => $former]);
-        $this->setDefaults('cache.stores.pogod-locks', ['driver' => Stores::LOCKS, 'store' => $former]);
+        $this->setDefaults('cache.stores.pogod', ['driver' => CacheStores::ALL, 'limiter' => $former]);
+        $this->setDefaults('cache.stores.pogod-locks', ['driver' => CacheStores::LOCKS, 'store' => $former]);
 
         // stancl/tenancy replaces the manager for each tenant, and has a second one for the central application.
-        $this->callAfterResolving('cache', Stores::addDrivers(...));
-        $this->callAfterResolving('globalCache', Stores::addDrivers(...));
-        $this->app->rebinding('cache', static fn ($app, mixed $cache) => Stores::addDrivers($cache));
+        $this->callAfterResolving('cache', CacheStores::addDrivers(...));
+        $this->callAfterResolving('globalCache', CacheStores::addDrivers(...));
+        $this->app->rebinding('cache', static fn ($app, mixed $cache) => CacheStores::addDrivers($cache));
 
-        $this->app->afterResolving(PruneStaleTagsCommand::class, Stores::pruneValues(...));
-        $this->app->extend(RateLimiter::class, Stores::limiter(...));
+        $this->app->afterResolving(PruneStaleTagsCommand::class, CacheStores::pruneValues(...));
+        $this->app->extend(RateLimiter::class, CacheStores::limiter(...));
         $this->app->extend(CacheSchedulingMutex::class, SchedulingMutex::replace(...));
     }
 

@@ -6,9 +6,9 @@ namespace Pogod\Laravel;
 
 use Illuminate\Contracts\Console\Kernel;
 use Pogod\Laravel\Schedule\Background;
-use Pogod\Laravel\Schedule\Reports;
+use Pogod\Laravel\Schedule\ExitWatch;
+use Pogod\Laravel\Schedule\TaskReports;
 use Pogod\Laravel\Schedule\Tasks;
-use Pogod\Laravel\Schedule\Watch;
 use Pogod\Laravel\Schedule\WatchedMutex;
 use Pogod\Scheduled\Reporter;
 use RuntimeException;
@@ -28,7 +28,7 @@ final class Scheduler
     {
         Console::actAs('schedule:run');
 
-        if (getenv(Watch::CLEANER)) {
+        if (getenv(ExitWatch::CLEANER)) {
             Console::boot($basePath);
             WatchedMutex::releaseAbandoned();
             Background::sweep();
@@ -42,7 +42,7 @@ final class Scheduler
 
             $app = Console::boot($basePath);
             $reporter = Reporter::ofThisRun();
-            $reports = new Reports($reporter);
+            $reports = new TaskReports($reporter);
             $app['events']->subscribe(new Tasks());
             $app['events']->subscribe($reports);
             WatchedMutex::releaseAbandoned();

@@ -6,7 +6,7 @@ namespace Pogod\Laravel\Tests;
 
 use Pogod\Client;
 use Pogod\Http\Api;
-use Pogod\Http\Store;
+use Pogod\Http\StoreCalls;
 use Pogod\Laravel\Tests\Support\Browser;
 use Pogod\Laravel\Tests\Support\Calls;
 use Pogod\Laravel\Tests\Support\PlainPhp;
@@ -139,7 +139,7 @@ final class ClientTest extends TestCase
 
     public function testSameErrorsForLocksAndValues(): void
     {
-        $store = new Store(new Api(null, null, null, null, null, 1.0));
+        $store = new StoreCalls(new Api(null, null, null, null, null, 1.0));
         $acquire = fn (float $seconds, array $options): array => [
             fn () => pogo_lock_acquire('n', 'o', $seconds, $options),
             fn () => $store->acquire('n', 'o', $seconds, $options),

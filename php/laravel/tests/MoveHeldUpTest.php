@@ -23,7 +23,7 @@ use Pogod\Laravel\Node;
 use Pogod\Laravel\Tests\Support\DyingStore;
 use Pogod\Laravel\Tests\Support\MoveTestCase;
 use Pogod\Move\Mover;
-use Pogod\Move\Store;
+use Pogod\Move\OtherQueue;
 use RedisException;
 use ReflectionProperty;
 
@@ -177,7 +177,7 @@ final class MoveHeldUpTest extends MoveTestCase
         $this->assertCount(3, array_filter($slow->owners));
     }
 
-    private function moveOut(Store $store, array $only = []): void
+    private function moveOut(OtherQueue $store, array $only = []): void
     {
         $mover = new Mover(new ConnectionPlan('pogod', 'old', $store), $only, false);
         $mover->alone(fn () => $mover->drain(fn () => true));

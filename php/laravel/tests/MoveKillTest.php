@@ -19,7 +19,7 @@ use Pogod\Laravel\Node;
 use Pogod\Laravel\Tests\Support\DyingStore;
 use Pogod\Laravel\Tests\Support\MoveTestCase;
 use Pogod\Move\Mover;
-use Pogod\Move\Store;
+use Pogod\Move\OtherQueue;
 use Random\Engine\Mt19937;
 use Random\Randomizer;
 
@@ -82,7 +82,7 @@ final class MoveKillTest extends MoveTestCase
     }
 
     /** False: the mover has died. */
-    private function pass(Store $store, string $from, string $to): bool
+    private function pass(OtherQueue $store, string $from, string $to): bool
     {
         try {
             $mover = new Mover(new ConnectionPlan($from, $to, $store), [], isForced: false);

@@ -13,14 +13,14 @@ use Pogod\Client;
 use Pogod\Node\Answer;
 use Pogod\Outbox\Complaints;
 use Pogod\Outbox\DirectSender;
-use Pogod\Outbox\Keys;
 use Pogod\Outbox\NodeAway;
 use Pogod\Outbox\Outbox;
 use Pogod\Outbox\OutboxCalls;
 use Pogod\Outbox\Receipts;
-use Pogod\Outbox\Relay;
 use Pogod\Outbox\Row;
-use Pogod\Outbox\Span;
+use Pogod\Outbox\RowKeys;
+use Pogod\Outbox\RowPass;
+use Pogod\Outbox\RowSet;
 use Pogod\Outbox\Summary;
 use Pogod\Outbox\Sweeper;
 use Pogod\Pushes\Dropped;
@@ -122,7 +122,7 @@ final class OutboxCoreTest extends TestCase
         $this->push('begun first');
         $other->pdo->beginTransaction();
         $quick->write(array_fill(0, 30, new Push($this->queue, 'quick')));
-        $this->outbox->table->insert([(new Keys())->next() => new Push($this->queue, 'begun later')]);
+        $this->outbox->table->insert([(new RowKeys())->next() => new Push($this->queue, 'begun later')]);
         $other->pdo->commit();
         $quick->committed();
         $quick->sweeper->sweepAll();
@@ -168,7 +168,7 @@ final class OutboxCoreTest extends TestCase
         $this->leaveBehind('a', 'b');
 
         try {
-            (new Relay($this->outbox->table, $this->node(losesAnswers: true), Span::all()))->run();
+            (new RowPass($this->outbox->table, $this->node(losesAnswers: true), RowSet::all()))->run();
             $this->fail('The relay has got its answer.');
         } catch (NodeAway) {
         }
@@ -331,7 +331,7 @@ final class OutboxCoreTest extends TestCase
     {
         $this->open();
         $this->insert(new Push($this->queue, 'old'));
-        $this->outbox->table->insert([Keys::at(microtime(true) + 3600) => new Push($this->queue, 'clock ahead')]);
+        $this->outbox->table->insert([RowKeys::at(microtime(true) + 3600) => new Push($this->queue, 'clock ahead')]);
 
         $this->db->pdo->beginTransaction();
         $this->outbox->sweeper->sweep();
@@ -350,7 +350,7 @@ final class OutboxCoreTest extends TestCase
     {
         $this->open();
         $this->leaveBehind('in a year', 'in a minute');
-        [[$far, $near]] = $this->outbox->table->page(Span::all());
+        [[$far, $near]] = $this->outbox->table->page(RowSet::all());
         $this->outbox->table->refuse($far, 'too large', Row::now() + 365 * 86_400_000);
         $this->outbox->table->refuse($near, 'too large', Row::now() + 60_000);
 
@@ -489,7 +489,7 @@ final class OutboxCoreTest extends TestCase
     /** As a process has left them a minute ago, while the node was away. */
     private function insert(Push ...$pushes): void
     {
-        $keys = array_map(fn (int $i) => Keys::at(microtime(true) - 60 + $i), array_keys($pushes));
+        $keys = array_map(fn (int $i) => RowKeys::at(microtime(true) - 60 + $i), array_keys($pushes));
         $this->outbox->table->insert(array_combine($keys, $pushes));
     }
 }

@@ -15,8 +15,8 @@ final class PinnedPayloadsTest extends TestCase
     /** How the source spells a member, by a pattern for its files below php/. */
     private const SPELLINGS = [
         '~^laravel/src/~' => '/const (?:\w*MEMBER|KEY) = \'(\w+)\'/',
-        '~^laravel/src/Queue/Bulk\.php$~' => '/\$mark\[\'(\w+)\'\]/',
-        '~^laravel/src/Queue/Standby\.php$~' => '/public readonly \S+ \$(\w+)/',
+        '~^laravel/src/Dispatch/Bulk\.php$~' => '/\$mark\[\'(\w+)\'\]/',
+        '~^laravel/src/Unique/Standby\.php$~' => '/public readonly \S+ \$(\w+)/',
         '~^symfony/src/Messenger/Payload\.php$~' => '/\$fields\[\'(\w+)\'\]/',
     ];
 

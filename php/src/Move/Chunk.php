@@ -17,7 +17,7 @@ final class Chunk
     /** Of its payloads. A job that is larger is a chunk by itself. */
     public const MOST_BYTES = 2 << 20;
 
-    /** @param list<Job> $jobs in the order in which workers would take them */
+    /** @param list<MovedJob> $jobs in the order in which workers would take them */
     public function __construct(public readonly Token $token, public readonly array $jobs)
     {
     }

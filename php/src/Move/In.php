@@ -101,7 +101,7 @@ final class In implements Direction
     /** The size of the largest payload that was part of its push. */
     private static function largestOf(Chunk $chunk): int
     {
-        $sizes = array_map(static fn (Job $job): int => strlen($job->payload), $chunk->jobs);
+        $sizes = array_map(static fn (MovedJob $job): int => strlen($job->payload), $chunk->jobs);
 
         return max(array_filter($sizes, static fn (int $size): bool => $size <= $chunk->token->mostBytes));
     }
@@ -167,7 +167,7 @@ final class In implements Direction
     }
 
     /** @return array<string, mixed>|null null for a job that stays, which it notes */
-    private function optionsOf(Job $job, int $mostBytes): ?array
+    private function optionsOf(MovedJob $job, int $mostBytes): ?array
     {
         $options = [];
         $size = '';

@@ -29,7 +29,7 @@ abstract class MoveCommand extends Command
     private bool $isStopping = false;
 
     /** @throws InvalidArgumentException if no jobs can be moved between these two */
-    abstract protected function plan(string $from, string $to): Plan;
+    abstract protected function plan(string $from, string $to): MovePlan;
 
     protected function configure(): void
     {
@@ -73,7 +73,7 @@ abstract class MoveCommand extends Command
         }
 
         $source = $input->getArgument('from') . ($queues ? ' (' . implode(', ', $queues) . ')' : '');
-        $summary = new Summary($mover->tallies, $source, $isDryRun);
+        $summary = new MoveReport($mover->tallies, $source, $isDryRun);
         $summary->print($output);
         if ($mover->countMoved() > 0) {
             $this->remark($plan->advice());

@@ -32,7 +32,7 @@ final class Mover
 
     /** @param list<string> $only the names of pogod's queues; empty: all */
     public function __construct(
-        private readonly Plan $plan,
+        private readonly MovePlan $plan,
         private readonly array $only,
         private readonly bool $isForced,
     ) {

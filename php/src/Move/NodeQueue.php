@@ -22,13 +22,13 @@ final class NodeQueue
     /** How long a call is repeated, as during the election of a leader. */
     private const PATIENCE = 20;
 
-    public readonly Pause $pause;
+    public readonly QueuePause $pause;
 
     public function __construct(
         private readonly Gateway $node,
         public readonly string $name,
     ) {
-        $this->pause = new Pause($node, $name);
+        $this->pause = new QueuePause($node, $name);
     }
 
     /** @return array<string, mixed> as pogo_queue_status has them */

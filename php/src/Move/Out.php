@@ -143,7 +143,7 @@ final class Out implements Direction
     /**
      * @param list<array<string, mixed>> $page
      *
-     * @return array<int, Job> by their places in the page, without those that stay, which it notes
+     * @return array<int, MovedJob> by their places in the page, without those that stay, which it notes
      */
     private function export(array $page): array
     {
@@ -154,7 +154,7 @@ final class Out implements Direction
                     throw new Unfit('it has steps, which only pogod can run');
                 }
                 $dueAt = $listed['state'] === 'delayed' ? (new DateTimeImmutable($listed['due_at']))->format('U.u') : 0;
-                $jobs[$index] = new Job($listed['id'], $this->route->payloads->export($listed), (float) $dueAt);
+                $jobs[$index] = new MovedJob($listed['id'], $this->route->payloads->export($listed), (float) $dueAt);
             } catch (Unfit $e) {
                 $this->tally->stays($e->getMessage(), trim("{$listed['name']} {$listed['id']}"));
             }

@@ -12,7 +12,7 @@ namespace Pogod\Move;
 final class Route
 {
     public function __construct(
-        public readonly Store $store,
+        public readonly OtherQueue $store,
         public readonly string $other,
         public readonly NodeQueue $pogod,
         public readonly Payloads $payloads,

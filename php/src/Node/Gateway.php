@@ -7,8 +7,8 @@ namespace Pogod\Node;
 use Generator;
 use Pogod\Http\Api;
 use Pogod\Http\Events;
-use Pogod\Http\Queues;
-use Pogod\Http\Store;
+use Pogod\Http\QueueCalls;
+use Pogod\Http\StoreCalls;
 use Pogod\Remote\OpenAttempts;
 use Pogod\Remote\Poller;
 use Pogod\Remote\TiedLocks;
@@ -352,17 +352,17 @@ final class Gateway
         return $this->api->forJob(OpenAttempts::runningAt($this->api));
     }
 
-    private function queues(): Queues
+    private function queues(): QueueCalls
     {
-        return new Queues($this->api());
+        return new QueueCalls($this->api());
     }
 
-    private function store(): Store
+    private function store(): StoreCalls
     {
-        return new Store($this->api());
+        return new StoreCalls($this->api());
     }
 
-    private function locks(): Store|TiedLocks
+    private function locks(): StoreCalls|TiedLocks
     {
         return OpenAttempts::runningAt($this->api)?->locks->through($this->store()) ?? $this->store();
     }

@@ -31,7 +31,7 @@ final class DirectSender implements Sender
 
     public function send(array $pushes): array
     {
-        $keys = new Keys();
+        $keys = new RowKeys();
         $open = [];
         foreach ($pushes as $push) {
             $open[$keys->next()] = $push;

@@ -32,7 +32,7 @@ final class Outbox
     private readonly DirectSender $direct;
 
     /** Of the rows that were written since the last transaction ended. */
-    private ?Keys $keys = null;
+    private ?RowKeys $keys = null;
 
     private bool $looksAtShutdown = false;
 
@@ -109,7 +109,7 @@ final class Outbox
         }
 
         $this->lookAtShutdown();
-        $this->keys ??= new Keys();
+        $this->keys ??= new RowKeys();
         $rows = [];
         foreach ($pushes as $push) {
             $rows[$this->keys->next()] = $push;
@@ -133,7 +133,7 @@ final class Outbox
 
         try {
             Scopes::flush();
-            (new Relay($this->table, $this->node, $keys->span()))->run();
+            (new RowPass($this->table, $this->node, $keys->span()))->run();
         } catch (Throwable $e) {
             $this->complaints->add($e);
         }

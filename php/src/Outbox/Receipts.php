@@ -59,7 +59,7 @@ final class Receipts
     private function tellOfDuplicates(array $keys): void
     {
         foreach (array_chunk($keys, Table::KEYS_IN_STATEMENT) as $some) {
-            (new Relay($this->table, $this->node, Span::of($some)))->run();
+            (new RowPass($this->table, $this->node, RowSet::of($some)))->run();
         }
     }
 }

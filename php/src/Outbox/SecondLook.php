@@ -21,7 +21,7 @@ final class SecondLook
     /** The key of the first row at the last look. */
     private ?string $first = null;
 
-    private ?Relay $pass = null;
+    private ?RowPass $pass = null;
 
     public function __construct(
         private readonly Database $database,
@@ -63,7 +63,7 @@ final class SecondLook
             ));
         }
 
-        return $this->push(new Relay($table, $this->node, Span::leftBehind(microtime(true))->dueAt(Row::now())));
+        return $this->push(new RowPass($table, $this->node, RowSet::leftBehind(microtime(true))->dueAt(Row::now())));
     }
 
     /** After an outage, an old row says nothing about the holder. */
@@ -73,7 +73,7 @@ final class SecondLook
         $this->pass = null;
     }
 
-    private function push(Relay $pass): bool
+    private function push(RowPass $pass): bool
     {
         $this->pass = $pass->step() ? $pass : null;
 

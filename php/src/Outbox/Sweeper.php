@@ -41,7 +41,7 @@ final class Sweeper
     private int $failures = 0;
 
     /** The pass that the last sweep had no time to finish. */
-    private ?Relay $pass = null;
+    private ?RowPass $pass = null;
 
     /** The last two are seconds. */
     public function __construct(
@@ -113,7 +113,7 @@ final class Sweeper
 
         while ($this->receipts->step()) {
         }
-        (new Relay($this->table, $this->node, Span::all()))->run();
+        (new RowPass($this->table, $this->node, RowSet::all()))->run();
         $this->node->sweep(self::name(), $this->table->summary());
     }
 
@@ -211,11 +211,11 @@ final class Sweeper
     }
 
     /** Receipts come first, because at their limit no row is pushed. True: more is to be done. */
-    private function work(?Relay $pass): bool
+    private function work(?RowPass $pass): bool
     {
         $moreReceipts = self::repeat($this->receipts->step(...));
 
-        $pass ??= new Relay($this->table, $this->node, Span::leftBehind(microtime(true))->dueAt(Row::now()));
+        $pass ??= new RowPass($this->table, $this->node, RowSet::leftBehind(microtime(true))->dueAt(Row::now()));
         $moreRows = self::repeat($pass->step(...));
         $this->pass = $moreRows ? $pass : null;
 

@@ -93,7 +93,7 @@ final class Table
      *
      * @return array{list<Row>, bool} the rows, and whether more may follow
      */
-    public function page(Span $span): array
+    public function page(RowSet $span): array
     {
         // The application's connection may read uncommitted rows. This holds for the next statement only.
         if (!$span->hasEnded && $this->database->isMySql()) {
@@ -231,7 +231,7 @@ final class Table
             return "DELETE FROM $table WHERE id = ?";
         }
         if (!$this->database->isMySql()) {
-            return "DELETE FROM $table WHERE id IN " . Span::marks($keys);
+            return "DELETE FROM $table WHERE id IN " . RowSet::marks($keys);
         }
 
         $list = implode(' UNION ALL ', array_fill(0, count($keys), 'SELECT CONVERT(? USING ascii) AS id'));
@@ -245,7 +245,7 @@ final class Table
         $lastId = new LastInsertId($this->database);
         $this->database->execute(
             "INSERT INTO {$this->database->table()} (id, queue_hash, push, bytes, created_at) VALUES "
-                . implode(', ', array_map(Span::marks(...), $rows)),
+                . implode(', ', array_map(RowSet::marks(...), $rows)),
             array_merge(...$rows),
         );
         $lastId->restore();
@@ -281,7 +281,7 @@ final class Table
     {
         $found = [];
         foreach (array_chunk($keys, self::KEYS_IN_STATEMENT) as $some) {
-            $sql = "SELECT $columns FROM {$this->database->table()} WHERE id IN " . Span::marks($some);
+            $sql = "SELECT $columns FROM {$this->database->table()} WHERE id IN " . RowSet::marks($some);
             array_push($found, ...$this->database->select($sql, $some));
         }
 

@@ -8,7 +8,7 @@ use Closure;
 use Pogod\Http\Api;
 use Pogod\Http\Interrupted;
 use Pogod\Http\Lost;
-use Pogod\Http\Queues;
+use Pogod\Http\QueueCalls;
 use Pogod\Http\Refused;
 use Pogod\Http\Repeat;
 use Pogod\Http\Request;
@@ -127,7 +127,7 @@ final class Cluster
     private static function request(string $path, ?array $members, float $patience, ?Closure $stops = null): Request
     {
         $method = $members === null ? 'GET' : 'POST';
-        $body = $members ? Queues::document($members) : '';
+        $body = $members ? QueueCalls::document($members) : '';
         $timeout = Request::SHORT_TRY + ($members['wait'] ?? 0) + (strlen($body) >> 20); // a second for each MiB
 
         return new Request($method, "/api/v1/$path", $body, '', $timeout, Repeat::Always, $patience, $stops);

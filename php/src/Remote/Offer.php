@@ -6,7 +6,7 @@ namespace Pogod\Remote;
 
 use Pogod\Http\Api;
 use Pogod\Http\Clock;
-use Pogod\Http\Queues;
+use Pogod\Http\QueueCalls;
 
 /**
  * A job that a node holds for this worker for five seconds.
@@ -61,6 +61,6 @@ final class Offer
     /** Whether the more urgent queues still count as empty. */
     public function isFresh(): bool
     {
-        return Clock::now() - $this->madeAt < self::FRESH_FOR && Queues::$pushedAt < $this->madeAt;
+        return Clock::now() - $this->madeAt < self::FRESH_FOR && QueueCalls::$pushedAt < $this->madeAt;
     }
 }

@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Remote;
 
 use Pogod\Http\Clock;
-use Pogod\Http\Store;
+use Pogod\Http\StoreCalls;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
 
@@ -30,7 +30,7 @@ final class TiedLocks
     /** The highest fence that the handler has got. A lock with a higher one was taken later. */
     private int $fence = 0;
 
-    private Store $store;
+    private StoreCalls $store;
 
     /** @param string|null $delivery null once its lease is about to end */
     public function __construct(
@@ -42,7 +42,7 @@ final class TiedLocks
     }
 
     /** Call it before each call of the handler, whose client has its own token and time-out. */
-    public function through(Store $store): self
+    public function through(StoreCalls $store): self
     {
         $this->store = $store;
 

@@ -34,7 +34,7 @@ final class Printed
 
     private function note(string $chunk, int $phase): string
     {
-        $this->text = substr($this->text . substr($chunk, -Run::OUTPUT_BYTES), -Run::OUTPUT_BYTES);
+        $this->text = substr($this->text . substr($chunk, -TaskRun::OUTPUT_BYTES), -TaskRun::OUTPUT_BYTES);
         if ($phase & PHP_OUTPUT_HANDLER_FINAL) {
             $this->level = null;
         }

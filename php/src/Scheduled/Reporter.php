@@ -38,7 +38,7 @@ final class Reporter
     /** @var list<Task>|null */
     private ?array $list = null;
 
-    /** @var array<string, Run> by id */
+    /** @var array<string, TaskRun> by id */
     private array $runs = [];
 
     /** @var array<string, array<string, int|string>> the last of each task */
@@ -77,7 +77,7 @@ final class Reporter
     }
 
     /** Begins a run that ends with this process at the latest. $next is when the task is due after it. */
-    public function begin(string $key, ?DateTimeInterface $next): Run
+    public function begin(string $key, ?DateTimeInterface $next): TaskRun
     {
         $run = $this->newRun($key, $next, []);
         if (Clock::now() - ($this->announcedAt[$key] ?? -INF) >= self::GATHER) {
@@ -91,7 +91,7 @@ final class Reporter
     }
 
     /** Begins a run whose end another process reports. */
-    public function beginInBackground(string $key, ?DateTimeInterface $next): Run
+    public function beginInBackground(string $key, ?DateTimeInterface $next): TaskRun
     {
         $run = $this->newRun($key, $next, ['background' => true]);
         $this->keep($run);
@@ -100,8 +100,8 @@ final class Reporter
         return $run;
     }
 
-    /** @param Run $run one that has ended */
-    public function end(Run $run): void
+    /** @param TaskRun $run one that has ended */
+    public function end(TaskRun $run): void
     {
         $this->keep($run);
         $run->id() === $this->announced ? $this->send() : $this->sendIfDue();
@@ -109,7 +109,7 @@ final class Reporter
 
     public function skip(string $key, ?DateTimeInterface $next, string $reason): void
     {
-        $this->skips[$key] = ['key' => $key, 'next' => Task::due($next), 'at' => Run::now(), 'reason' => $reason];
+        $this->skips[$key] = ['key' => $key, 'next' => Task::due($next), 'at' => TaskRun::now(), 'reason' => $reason];
         $this->sendIfDue();
     }
 
@@ -130,11 +130,11 @@ final class Reporter
     }
 
     /** @param array<string, bool> $more */
-    private function newRun(string $key, ?DateTimeInterface $next, array $more): Run
+    private function newRun(string $key, ?DateTimeInterface $next, array $more): TaskRun
     {
-        $this->lastStart = max(Run::now(), $this->lastStart + 1); // the node tells runs apart by it
+        $this->lastStart = max(TaskRun::now(), $this->lastStart + 1); // the node tells runs apart by it
 
-        return new Run($more + [
+        return new TaskRun($more + [
             'key' => $key,
             'next' => Task::due($next),
             'slot' => $this->slot,
@@ -143,7 +143,7 @@ final class Reporter
         ]);
     }
 
-    private function keep(Run $run): void
+    private function keep(TaskRun $run): void
     {
         $this->runs[$run->id()] = $run;
         if (count($this->runs) > self::MOST_RUNS) {

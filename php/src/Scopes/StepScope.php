@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Scopes;
 
 use Pogod\Http\Clock;
-use Pogod\Http\Queues;
+use Pogod\Http\QueueCalls;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use Pogod\Node\Collector;
@@ -61,7 +61,7 @@ final class StepScope extends Scope
      */
     public function holdMany(string $queue, array $payloads, array $options): Answer
     {
-        Queues::checkPayloads($payloads);
+        QueueCalls::checkPayloads($payloads);
         $copies = array_map(strval(...), array_values($payloads)); // the script may change what a reference holds
         $this->add(['queue' => $queue, 'payloads' => $copies, 'options' => $options]);
 

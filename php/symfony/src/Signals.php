@@ -8,7 +8,7 @@ use JsonException;
 use Pogod\Client;
 use Pogod\Node\Answer;
 use Pogod\Steps\Value;
-use Pogod\Symfony\Messenger\Settings;
+use Pogod\Symfony\Messenger\Dsn;
 use Pogod\Symfony\Steps\Running;
 use Symfony\Component\Messenger\Exception\InvalidArgumentException;
 use Symfony\Component\Messenger\Exception\TransportException;
@@ -61,14 +61,14 @@ final class Signals
             "Messenger has no transport \"$transport\", only " . implode(', ', array_keys($this->transports)) . '.',
         );
 
-        $dsn = Settings::unwrap($dsn);
-        if (!str_starts_with($dsn, Settings::SCHEME)) {
+        $dsn = Dsn::unwrap($dsn);
+        if (!str_starts_with($dsn, Dsn::SCHEME)) {
             throw new InvalidArgumentException(
                 "The transport \"$transport\" is not on pogod, so it takes no signals. In a test, fake the steps.",
             );
         }
 
-        return (new Settings($dsn, $options))->queue;
+        return (new Dsn($dsn, $options))->queue;
     }
 
     private static function outcome(string $name, string $json): SignalOutcome

@@ -190,7 +190,7 @@ final class TransportTest extends TestCase
     public function testOptionsOfOtherTransportsAreIgnored(): void
     {
         $this->project = Project::installed();
-        $seen = $this->project->evaluate('use Pogod\Symfony\Messenger\Settings;
+        $seen = $this->project->evaluate('use Pogod\Symfony\Messenger\Dsn;
             use Symfony\Component\Messenger\Bridge\{Doctrine, Redis};
             $defaults = fn (string $class) => (new ReflectionClassConstant($class, "DEFAULT_OPTIONS"))->getValue();
             $stock = [
@@ -214,7 +214,7 @@ final class TransportTest extends TestCase
     public function testMistakesAreNamedAndPushNothing(): void
     {
         $this->serve(0);
-        $said = $this->project->evaluate('use Pogod\Symfony\Messenger\Settings;
+        $said = $this->project->evaluate('use Pogod\Symfony\Messenger\Dsn;
             return array_map(function ($try) { try { return $try(); } catch (Exception $e) { return "$e"; } }, [
                 fn () => new Settings("pogod://a?retries=3", []),
                 fn () => new Settings("pogod://a", ["queueName" => "b"]),

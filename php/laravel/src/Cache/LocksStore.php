@@ -18,7 +18,7 @@ class LocksStore implements HasPogodLocks, Store
 {
     /** What the keys of those values begin with. */
     private const SHARED = [
-        ...Signals::KEYS,
+        ...WorkerMarks::KEYS,
         'illuminate:schedule:',
         'job-exceptions:',
         'laravel_debounced_job:',
@@ -67,7 +67,7 @@ class LocksStore implements HasPogodLocks, Store
 
     public function put(mixed $key, mixed $value, mixed $seconds): mixed
     {
-        if (Signals::include($key)) { // an endless pause from before the switch would return after this one
+        if (WorkerMarks::include($key)) { // an endless pause from before the switch would return after this one
             $this->values->forget($key);
         }
 

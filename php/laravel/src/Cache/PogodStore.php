@@ -25,20 +25,20 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
     private const LIST_TIMEOUT = 30.0;
 
     private Names $names;
-    private readonly Signals $signals;
+    private readonly WorkerMarks $signals;
 
     /** @param list<class-string>|bool|null $classes those that may be unserialized; null for all */
     public function __construct(string $prefix = '', private readonly array|bool|null $classes = null)
     {
         $this->names = new Names($prefix);
-        $this->signals = new Signals();
+        $this->signals = new WorkerMarks();
     }
 
     public function get(mixed $key): mixed
     {
         $name = $this->names->of($key);
         $read = static fn (): ?string => Node::store()->get($name);
-        $text = Signals::include($key) ? $this->signals->remember($name, $read) : $read();
+        $text = WorkerMarks::include($key) ? $this->signals->remember($name, $read) : $read();
 
         return $text === null ? null : $this->decode($text);
     }
@@ -138,7 +138,7 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
     /** pogod's name for a key that is about to change. */
     private function changing(mixed $key): string
     {
-        if (Signals::include($key)) {
+        if (WorkerMarks::include($key)) {
             $this->signals->forget();
         }
 

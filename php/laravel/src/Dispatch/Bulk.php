@@ -7,7 +7,7 @@ namespace Pogod\Laravel\Dispatch;
 use Illuminate\Support\Str;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
-use Pogod\Laravel\Queue\Payload;
+use Pogod\Laravel\Queue\RawPayload;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
 
@@ -59,7 +59,7 @@ final class Bulk
 
     public function mark(string $payload): string
     {
-        return Payload::with($payload, self::KEY, ['key' => $this->key, 'seconds' => $this->seconds]);
+        return RawPayload::with($payload, self::KEY, ['key' => $this->key, 'seconds' => $this->seconds]);
     }
 
     /** Shows workers that this PHP lives. False: one of them has dropped the bulk already. */

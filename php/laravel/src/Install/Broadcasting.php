@@ -70,7 +70,7 @@ final class Broadcasting
             $plan->testEnv[$variable] = $current === 'log' ? 'log' : 'null';
         }
 
-        $plan->todo[] = Pages::areServed($plan->toml)
+        $plan->todo[] = PagesSetup::areServed($plan->toml)
             ? "Give Echo the host and port of pogod's pages, and build the assets again."
             : 'Let nginx pass the WebSockets at /app/ to [websocket] listen, by default 127.0.0.1:8081. '
                 . 'If Echo needs another address or key for that, build the assets again.';

@@ -24,7 +24,7 @@ final class Dashboard
 
         $path = Routes::path();
         $plan->notes[] = "The dashboard is at {$config['domain']}/$path of this application.";
-        if ($plan->isRemote || !Pages::areServed($plan->toml)) {
+        if ($plan->isRemote || !PagesSetup::areServed($plan->toml)) {
             $plan->checks[] = "For the dashboard, nginx must pass all below /$path/ to PHP, even .js and .css. "
                 . "On the node's machine, `pogod dashboard` opens it without nginx.";
         }

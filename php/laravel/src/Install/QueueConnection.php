@@ -105,7 +105,7 @@ final class QueueConnection
         if (self::setting($former, 'driver') === 'database') {
             $database = (string) (self::setting($former, 'connection') ?: config('database.default'));
             try {
-                Outbox::addWithFallback($plan, $database);
+                OutboxSetup::addWithFallback($plan, $database);
                 $plan->notes[] = "The connection $former kept jobs in their transaction. An outbox now does that.";
             } catch (InvalidArgumentException) {
                 $waits = true;

@@ -71,7 +71,7 @@ final class Stages
             Schedule::takeOver($this->plan);
         }
         if ($this->has('pages', 'octane')) {
-            Pages::takeOver($this->plan);
+            PagesSetup::takeOver($this->plan);
         }
         if ($this->has('octane')) {
             Octane::takeOver($this->plan);
@@ -130,7 +130,7 @@ final class Stages
         Dashboard::mention($this->plan);
 
         if (!$this->before->hasWorkers()) {
-            $this->plan->todo[] = Pages::areServed($this->plan->toml)
+            $this->plan->todo[] = PagesSetup::areServed($this->plan->toml)
                 ? 'In deployments, replace queue:restart and horizon:terminate by `pogod php reload`.'
                 : "In deployments, run queue:restart, which reaches pogod's workers too.";
         }
@@ -172,15 +172,15 @@ final class Stages
 
     private function planPages(): void
     {
-        if (!$this->has('pages', 'octane') && !$this->includes(Pages::areServed((string) $this->before->toml))) {
+        if (!$this->has('pages', 'octane') && !$this->includes(PagesSetup::areServed((string) $this->before->toml))) {
             if ($this->replacing() !== Replacing::Nothing) {
-                Pages::leave($this->plan);
+                PagesSetup::leave($this->plan);
             }
 
             return;
         }
 
-        Pages::takeOver($this->plan);
+        PagesSetup::takeOver($this->plan);
         if ($this->has('octane')) {
             Octane::takeOver($this->plan);
         } elseif (Octane::isInstalled()) {
@@ -219,15 +219,16 @@ final class Stages
     {
         $default = (string) config('database.default');
         $question = "Add an outbox to $default, so that a job exists exactly when its transaction has committed?";
-        $present = Outbox::connections($this->plan);
+        $present = OutboxSetup::connections($this->plan);
 
         if ($this->asksForOutbox()) {
-            Outbox::add($this->plan, Outboxes::namesIn($this->input->getOption('outbox')) ?: $present ?: [$default]);
-        } elseif ($present !== [] || $this->before->names(Outbox::SCRIPT)) {
-            Outbox::add($this->plan, []);
-        } elseif (Outbox::isPossible()) {
+            $named = Outboxes::namesIn($this->input->getOption('outbox'));
+            OutboxSetup::add($this->plan, $named ?: $present ?: [$default]);
+        } elseif ($present !== [] || $this->before->names(OutboxSetup::SCRIPT)) {
+            OutboxSetup::add($this->plan, []);
+        } elseif (OutboxSetup::isPossible()) {
             ($this->agrees)($question)
-                ? Outbox::add($this->plan, [$default])
+                ? OutboxSetup::add($this->plan, [$default])
                 : $this->plan->notes[] = 'To commit jobs with your transactions, run pogod:install --outbox.';
         }
     }

@@ -7,10 +7,10 @@ namespace Pogod\Laravel\Move;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Move\Lock;
+use Pogod\Move\MovePlan;
 use Pogod\Move\NodeQueue;
-use Pogod\Move\Plan;
+use Pogod\Move\OtherQueue;
 use Pogod\Move\Route;
-use Pogod\Move\Store;
 use Pogod\Move\Tally;
 use Pogod\Node\Gateway;
 use RuntimeException;
@@ -20,15 +20,15 @@ use RuntimeException;
  *
  * @internal
  */
-final class ConnectionPlan implements Plan
+final class ConnectionPlan implements MovePlan
 {
     private readonly LaravelPayloads $payloads;
 
-    /** @param Store $store of the connection that is not pogod's */
+    /** @param OtherQueue $store of the connection that is not pogod's */
     public function __construct(
         private readonly string $from,
         private readonly string $to,
-        private readonly Store $store,
+        private readonly OtherQueue $store,
     ) {
         $this->payloads = new LaravelPayloads();
     }

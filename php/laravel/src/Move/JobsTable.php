@@ -10,15 +10,15 @@ use Illuminate\Database\Connection;
 use Illuminate\Support\Arr;
 use Illuminate\Support\Facades\DB;
 use InvalidArgumentException;
-use Pogod\Move\Job;
-use Pogod\Move\Table;
+use Pogod\Move\MovedJob;
+use Pogod\Move\SqlQueue;
 
 /**
  * The table of the queue driver "database".
  *
  * @internal
  */
-final class JobsTable extends Table
+final class JobsTable extends SqlQueue
 {
     private readonly Connection $database;
 
@@ -64,17 +64,17 @@ final class JobsTable extends Table
         return ['reserved_at > ?', time() - $this->retryAfter];
     }
 
-    protected function jobOf(array $row): Job
+    protected function jobOf(array $row): MovedJob
     {
         $payload = $row['payload'];
         if ($row['attempts'] > 0 || str_contains($payload, '"attempts"')) {
             $payload = Members::with($payload, ['attempts' => (int) $row['attempts']]);
         }
 
-        return new Job((int) $row['id'], $payload, (float) $row['available_at']);
+        return new MovedJob((int) $row['id'], $payload, (float) $row['available_at']);
     }
 
-    protected function rowOf(Job $job): array
+    protected function rowOf(MovedJob $job): array
     {
         return [
             'payload' => Members::with($job->payload, ['attempts' => null]),

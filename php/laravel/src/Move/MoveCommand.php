@@ -7,14 +7,14 @@ namespace Pogod\Laravel\Move;
 use InvalidArgumentException;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Move\MoveCommand as SharedCommand;
-use Pogod\Move\Plan;
+use Pogod\Move\MovePlan;
 use Symfony\Component\Console\Attribute\AsCommand;
 
 /** @internal */
 #[AsCommand('pogod:move', 'Move the waiting jobs of a redis or database queue into pogod, or out of it')]
 final class MoveCommand extends SharedCommand
 {
-    protected function plan(string $from, string $to): Plan
+    protected function plan(string $from, string $to): MovePlan
     {
         $known = array_keys((array) config('queue.connections'));
         foreach (array_diff([$from, $to], $known) as $unknown) {

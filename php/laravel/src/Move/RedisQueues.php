@@ -14,8 +14,8 @@ use Illuminate\Support\ConfigurationUrlParser;
 use Illuminate\Support\Str;
 use InvalidArgumentException;
 use Pogod\Move\Chunk;
-use Pogod\Move\Job;
-use Pogod\Move\Store;
+use Pogod\Move\MovedJob;
+use Pogod\Move\OtherQueue;
 use Pogod\Move\Token;
 use RuntimeException;
 
@@ -24,7 +24,7 @@ use RuntimeException;
  *
  * @internal
  */
-final class RedisQueues implements Store
+final class RedisQueues implements OtherQueue
 {
     /** How many payloads peek() has in memory. It does not know their sizes. */
     private const PEEK = 20;
@@ -82,7 +82,7 @@ final class RedisQueues implements Store
         foreach (['ready', 'delayed'] as $state) {
             $page = fn (int $at): array => $this->run(RedisScripts::PEEK, $queue, $state, $at, self::PEEK);
             for ($at = 0; $payloads = $page($at); $at += self::PEEK) {
-                yield from array_map(static fn (string $payload): Job => new Job(0, $payload, 0), $payloads);
+                yield from array_map(static fn (string $payload): MovedJob => new MovedJob(0, $payload, 0), $payloads);
             }
         }
     }
@@ -147,7 +147,7 @@ final class RedisQueues implements Store
     {
         $jobs = [];
         for ($index = 2; $index < count($list); $index += 2) {
-            $jobs[] = new Job($index, $list[$index], (float) $list[$index - 1]);
+            $jobs[] = new MovedJob($index, $list[$index], (float) $list[$index - 1]);
         }
 
         return $list === [] ? null : new Chunk(new Token($list[0]), $jobs);

@@ -6,7 +6,7 @@ namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\Console\RestartCommand as LaravelCommand;
 use Illuminate\Support\Facades\Cache;
-use Pogod\Laravel\Cache\Stores;
+use Pogod\Laravel\Cache\CacheStores;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
 use Throwable;
@@ -49,7 +49,7 @@ final class RestartCommand extends LaravelCommand
     /** A worker reads the store that was the default at its start. */
     private function signalOtherStores(mixed $time): void
     {
-        foreach (Stores::beforeSwitch() as $name) {
+        foreach (CacheStores::beforeSwitch() as $name) {
             try {
                 Cache::store($name)->forever(self::KEY, $time);
             } catch (Throwable $e) {

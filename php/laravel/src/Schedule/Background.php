@@ -7,12 +7,12 @@ namespace Pogod\Laravel\Schedule;
 use Illuminate\Console\Events\ScheduledBackgroundTaskFinished;
 use Illuminate\Contracts\Events\Dispatcher;
 use Pogod\Scheduled\Reporter;
-use Pogod\Scheduled\Run;
+use Pogod\Scheduled\TaskRun;
 
 /**
  * Follows a run with runInBackground(), which outlives the scheduler's process. A stop of the node waits for it.
  *
- * The run is the note of a Watch. schedule:finish reports its end, and deletes the note. So a note that is left when
+ * The run is the note of an ExitWatch. schedule:finish reports its end, and deletes the note. So a note left when
  * all its processes are gone is of a run that was cut off, or whose end the node has not confirmed.
  *
  * @internal
@@ -29,7 +29,7 @@ final class Background
 
     private function __construct(
         private readonly string $schedule,
-        private readonly Run $run,
+        private readonly TaskRun $run,
         private readonly OutputFile $output,
     ) {
     }
@@ -43,15 +43,15 @@ final class Background
     }
 
     /** Call it right before the command starts, and leave() when it has. */
-    public static function watch(string $schedule, Run $run, OutputFile $output): Watch
+    public static function watch(string $schedule, TaskRun $run, OutputFile $output): ExitWatch
     {
-        $watch = Watch::begin((new self($schedule, $run, $output))->note(), Watch::OF_RUNS);
+        $watch = ExitWatch::begin((new self($schedule, $run, $output))->note(), ExitWatch::OF_RUNS);
         $_ENV[self::VARIABLE] = $watch->path; // Symfony's Process passes that on
 
         return $watch;
     }
 
-    public static function leave(Watch $watch): void
+    public static function leave(ExitWatch $watch): void
     {
         unset($_ENV[self::VARIABLE]);
         $watch->handOver();
@@ -61,7 +61,7 @@ final class Background
     public static function sweep(): void
     {
         $isNodeAway = false; // then the others are left to the next sweep
-        Watch::sweep(static function (string $note) use (&$isNodeAway): bool {
+        ExitWatch::sweep(static function (string $note) use (&$isNodeAway): bool {
             $left = self::ofNote($note);
             $run = $left->run->hasEnded()
                 ? $left->run
@@ -69,7 +69,7 @@ final class Background
             $isNodeAway = $isNodeAway || !$left->report($run);
 
             return !$isNodeAway;
-        }, Watch::OF_RUNS);
+        }, ExitWatch::OF_RUNS);
 
         if (!$isNodeAway) { // the notes that are left need their output
             OutputFile::sweep();
@@ -80,7 +80,7 @@ final class Background
     /** A machine that shares the folder may never come back, and its locks cannot be seen from here. */
     private static function sweepLostMachines(): void
     {
-        $folder = Watch::directory(Watch::OF_RUNS);
+        $folder = ExitWatch::directory(ExitWatch::OF_RUNS);
         foreach (@scandir($folder) ?: [] as $name) {
             $isOwn = str_contains($name, gethostname() . '@');
             if (!$isOwn && is_file("$folder/$name") && @filemtime("$folder/$name") < time() - self::LOST_AFTER) {
@@ -105,7 +105,7 @@ final class Background
         }
     }
 
-    private function report(Run $ended): bool
+    private function report(TaskRun $ended): bool
     {
         $reporter = new Reporter($this->schedule);
         $reporter->end($ended);
@@ -122,6 +122,6 @@ final class Background
     {
         [$schedule, $run, $path, $from] = json_decode($note, true, flags: JSON_THROW_ON_ERROR);
 
-        return new self($schedule, new Run($run), new OutputFile($path, $from));
+        return new self($schedule, new TaskRun($run), new OutputFile($path, $from));
     }
 }

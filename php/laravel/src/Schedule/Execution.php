@@ -8,7 +8,7 @@ use Illuminate\Console\Scheduling\CallbackEvent;
 use Illuminate\Console\Scheduling\Event;
 use Pogod\Scheduled\Printed;
 use Pogod\Scheduled\Reporter;
-use Pogod\Scheduled\Run;
+use Pogod\Scheduled\TaskRun;
 use Throwable;
 
 /**
@@ -18,11 +18,11 @@ use Throwable;
  */
 final class Execution
 {
-    private readonly Run $run;
+    private readonly TaskRun $run;
 
     private ?Printed $printed = null;
     private ?OutputFile $file = null;
-    private ?Watch $watch = null;
+    private ?ExitWatch $watch = null;
     private string $output = '';
 
     public function __construct(private readonly Reporter $reporter, private readonly Event $task, string $key)
@@ -80,7 +80,7 @@ final class Execution
     public function fail(Throwable $e): void
     {
         $this->release();
-        $this->reporter->end($this->run->ended(Run::errorOf($e), $this->output));
+        $this->reporter->end($this->run->ended(TaskRun::errorOf($e), $this->output));
     }
 
     private function release(): void

@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Schedule;
 
 use Illuminate\Console\Scheduling\Event;
-use Pogod\Scheduled\Run;
+use Pogod\Scheduled\TaskRun;
 
 /**
  * The file in which the output of one run of a command can be read.
@@ -91,9 +91,9 @@ final class OutputFile
         }
 
         $size = (int) @filesize($this->path);
-        $from = max($size < $this->from ? 0 : $this->from, $size - Run::OUTPUT_BYTES); // it may have been rotated
+        $from = max($size < $this->from ? 0 : $this->from, $size - TaskRun::OUTPUT_BYTES); // it may have been rotated
 
-        return (string) @file_get_contents($this->path, offset: $from, length: Run::OUTPUT_BYTES);
+        return (string) @file_get_contents($this->path, offset: $from, length: TaskRun::OUTPUT_BYTES);
     }
 
     /** Deletes a temporary file, unless a process may still write to it. */
@@ -134,7 +134,7 @@ final class OutputFile
     {
         $first = @fopen($draft, 'xe');
         $isTrimmed = $first !== false && flock($first, LOCK_SH) && @chmod($draft, 0o600)
-            && Companion::start(self::TRIMMER_SCRIPT, $draft, [$this->path, (string) Run::OUTPUT_BYTES]);
+            && Companion::start(self::TRIMMER_SCRIPT, $draft, [$this->path, (string) TaskRun::OUTPUT_BYTES]);
         $this->lock = $isTrimmed ? (@fopen($draft, 'r') ?: null) : null;
 
         return $this->lock !== null && flock($this->lock, LOCK_SH);
@@ -142,6 +142,6 @@ final class OutputFile
 
     private static function prefix(): string
     {
-        return Watch::directory(Watch::OF_RUNS) . '/output-' . gethostname() . '@';
+        return ExitWatch::directory(ExitWatch::OF_RUNS) . '/output-' . gethostname() . '@';
     }
 }

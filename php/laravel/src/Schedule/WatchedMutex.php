@@ -13,14 +13,14 @@ use Illuminate\Support\Facades\Cache;
 /**
  * Laravel's mutex of one task, which is also released when the task is cut off.
  *
- * Each lock is taken under a Watch that notes its owner. So the release comes after the task's last process, and
+ * Each lock is taken under an ExitWatch that notes its owner. So the release comes after the task's last process, and
  * cannot free a lock that another run has taken since.
  *
  * @internal
  */
 final class WatchedMutex extends CacheEventMutex
 {
-    private ?Watch $watch = null;
+    private ?ExitWatch $watch = null;
     private bool $wasTaken = false;
 
     /** Gives a task such a mutex, unless the application has its own kind, or the cache has no locks. */
@@ -39,7 +39,7 @@ final class WatchedMutex extends CacheEventMutex
     /** Releases the mutexes of this machine's tasks that were cut off. */
     public static function releaseAbandoned(): void
     {
-        Watch::sweep(static function (string $note): void {
+        ExitWatch::sweep(static function (string $note): void {
             [$store, $name, $owner] = json_decode($note, flags: JSON_THROW_ON_ERROR);
             Cache::store($store)->getStore()->restoreLock($name, $owner)->release();
         });
@@ -104,7 +104,7 @@ final class WatchedMutex extends CacheEventMutex
 
         $lock = $store->lock($task->mutexName(), $task->expiresAt * 60);
         $note = json_encode([$this->store, $task->mutexName(), $lock->owner()], JSON_THROW_ON_ERROR);
-        $this->watch = rescue(static fn (): Watch => Watch::begin($note));
+        $this->watch = rescue(static fn (): ExitWatch => ExitWatch::begin($note));
 
         return $lock;
     }

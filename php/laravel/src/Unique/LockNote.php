@@ -4,12 +4,12 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Unique;
 
+use Pogod\Laravel\Cache\CacheStores;
 use Pogod\Laravel\Cache\Names;
 use Pogod\Laravel\Cache\PogodLock;
-use Pogod\Laravel\Cache\Stores;
 use Pogod\Laravel\Node;
-use Pogod\Laravel\Queue\Payload;
 use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Laravel\Queue\RawPayload;
 
 /**
  * Says in a unique job's payload that its lock is in pogod. Laravel frees the lock in the worker's own cache store,
@@ -23,14 +23,14 @@ final class LockNote
 
     public static function addTo(string $payload, PogodLock $lock, string $owner): string
     {
-        return Payload::with($payload, self::MEMBER, [$lock->key(), Names::owner($owner)]);
+        return RawPayload::with($payload, self::MEMBER, [$lock->key(), Names::owner($owner)]);
     }
 
     /** Frees the lock of a job, unless the worker's own store does that. */
     public static function release(PogodJob $job): void
     {
         $note = $job->payload()[self::MEMBER] ?? null;
-        if ($note !== null && !Stores::isOurs(config('cache.default'))) {
+        if ($note !== null && !CacheStores::isOurs(config('cache.default'))) {
             Node::store()->release(...$note);
         }
     }

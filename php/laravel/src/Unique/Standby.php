@@ -9,8 +9,8 @@ use Illuminate\Contracts\Cache\Store;
 use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\Log;
 use Pogod\Laravel\Node;
-use Pogod\Laravel\Queue\Payload;
 use Pogod\Laravel\Queue\PogodJob;
+use Pogod\Laravel\Queue\RawPayload;
 use Pogod\Node\Code;
 use Pogod\Outbox\Report;
 
@@ -71,7 +71,7 @@ final class Standby
 
     public function addTo(string $payload): string
     {
-        return Payload::with(Payload::with($payload, self::MEMBER, $this), self::ADMISSION_MEMBER, true);
+        return RawPayload::with(RawPayload::with($payload, self::MEMBER, $this), self::ADMISSION_MEMBER, true);
     }
 
     /** With this unique key, a queue keeps one standby of a lock, however many duplicates come. */

@@ -7,13 +7,13 @@ namespace Pogod\Laravel\Tests\Support;
 use Closure;
 use Error;
 use Pogod\Move\Chunk;
-use Pogod\Move\Store;
+use Pogod\Move\OtherQueue;
 use Pogod\Move\Token;
 
 /** A real store, before or after one of whose changes the mover dies. It catches no Error, so it cannot tidy up. */
-final class DyingStore implements Store
+final class DyingStore implements OtherQueue
 {
-    public function __construct(private readonly Store $real, private int $momentsLeft)
+    public function __construct(private readonly OtherQueue $real, private int $momentsLeft)
     {
     }
 

@@ -51,7 +51,7 @@ final class Deliveries
         $this->sources = array_fill_keys($queues, $source);
     }
 
-    public function take(Settings $from): ?Delivery
+    public function take(Dsn $from): ?Delivery
     {
         if ($this->held && min(array_column($this->held, 'flushAt')) <= Clock::now()) {
             $this->held = [];

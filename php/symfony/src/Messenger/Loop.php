@@ -78,9 +78,9 @@ final class Loop
     {
         $names = [];
         foreach ($this->transports as $name => [$dsn, $options]) {
-            $inner = Settings::unwrap($dsn);
-            if (str_starts_with($inner, Settings::SCHEME)) {
-                $names[(new Settings($inner, $options))->queue][] = (string) $name;
+            $inner = Dsn::unwrap($dsn);
+            if (str_starts_with($inner, Dsn::SCHEME)) {
+                $names[(new Dsn($inner, $options))->queue][] = (string) $name;
             }
         }
 

@@ -47,7 +47,7 @@ final class Queue
 
     public function __construct(
         private readonly Gateway $node,
-        public readonly Settings $settings,
+        public readonly Dsn $settings,
         private readonly ?Stores $outboxes = null,
         private readonly ?Deduplication $deduplication = null,
     ) {

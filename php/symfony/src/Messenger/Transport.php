@@ -149,7 +149,7 @@ class Transport implements
         });
     }
 
-    public function settings(): Settings
+    public function settings(): Dsn
     {
         return $this->queue->settings;
     }

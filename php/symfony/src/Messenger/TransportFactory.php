@@ -19,7 +19,7 @@ use Symfony\Component\Messenger\WorkerMetadata;
  */
 final class TransportFactory implements TransportFactoryInterface
 {
-    /** @var array<string, Settings> by Messenger's name for the transport */
+    /** @var array<string, Dsn> by Messenger's name for the transport */
     private array $made = [];
 
     public function __construct(
@@ -35,7 +35,7 @@ final class TransportFactory implements TransportFactoryInterface
     public function createTransport(string $dsn, array $options, SerializerInterface $serializer): Transport
     {
         $class = interface_exists(KeepaliveReceiverInterface::class) ? KeepaliveTransport::class : Transport::class;
-        $queue = new Queue($this->client->node(), new Settings($dsn, $options), $this->outboxes, $this->deduplication);
+        $queue = new Queue($this->client->node(), new Dsn($dsn, $options), $this->outboxes, $this->deduplication);
         $this->made[$options['transport_name'] ?? ''] = $queue->settings;
 
         return new $class($queue, $this->deliveries, $this->retries, $serializer);
@@ -44,7 +44,7 @@ final class TransportFactory implements TransportFactoryInterface
     /** @param array<string, mixed> $options */
     public function supports(string $dsn, array $options): bool
     {
-        return str_starts_with($dsn, Settings::SCHEME);
+        return str_starts_with($dsn, Dsn::SCHEME);
     }
 
     /** @return list<string> Messenger's names for the transports that were made so far */
@@ -54,13 +54,13 @@ final class TransportFactory implements TransportFactoryInterface
     }
 
     /**
-     * @return list<Settings|null> of the transports that a worker reads, in its order; null for one that is not pogod's
+     * @return list<Dsn|null> of the transports that a worker reads, in its order; null for one that is not pogod's
      *
      * @throws InvalidArgumentException if --queues names a queue that none of them can have
      */
     public function settingsOf(WorkerMetadata $worker): array
     {
-        $all = array_map(fn (int|string $name): ?Settings => $this->made[$name] ?? null, $worker->getTransportNames());
+        $all = array_map(fn (int|string $name): ?Dsn => $this->made[$name] ?? null, $worker->getTransportNames());
         $queues = array_column($all, 'queue');
         $wanted = $worker->getQueueNames() ?: $queues;
 
@@ -73,7 +73,7 @@ final class TransportFactory implements TransportFactoryInterface
             ));
         }
 
-        $isRead = static fn (?Settings $one): bool => $one === null || in_array($one->queue, $wanted, true);
+        $isRead = static fn (?Dsn $one): bool => $one === null || in_array($one->queue, $wanted, true);
 
         return array_values(array_filter($all, $isRead));
     }

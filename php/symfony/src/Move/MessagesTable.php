@@ -12,8 +12,8 @@ use Doctrine\DBAL\Connections\PrimaryReadReplicaConnection;
 use Doctrine\DBAL\Exception\TableNotFoundException;
 use Exception;
 use PDOException;
-use Pogod\Move\Job;
-use Pogod\Move\Table;
+use Pogod\Move\MovedJob;
+use Pogod\Move\SqlQueue;
 use Pogod\Symfony\Messenger\Payload;
 use Pogod\Symfony\Transactions\DbalConnections;
 use ReflectionProperty;
@@ -25,7 +25,7 @@ use Symfony\Component\Messenger\Bridge\Doctrine\Transport\DoctrineTransport;
  *
  * @internal
  */
-final class MessagesTable extends Table
+final class MessagesTable extends SqlQueue
 {
     private const TIME = 'Y-m-d H:i:s';
 
@@ -71,15 +71,15 @@ final class MessagesTable extends Table
         return ["delivered_at >= ? AND delivered_at < '9999-01-01 00:00:00'", $since];
     }
 
-    protected function jobOf(array $row): Job
+    protected function jobOf(array $row): MovedJob
     {
         $payload = new Payload(['body' => $row['body'], 'headers' => (array) json_decode($row['headers'], true)]);
         $dueAt = new DateTimeImmutable($row['available_at'], new DateTimeZone('UTC'));
 
-        return new Job((int) $row['id'], $payload->text(), $dueAt->getTimestamp());
+        return new MovedJob((int) $row['id'], $payload->text(), $dueAt->getTimestamp());
     }
 
-    protected function rowOf(Job $job): array
+    protected function rowOf(MovedJob $job): array
     {
         ['body' => $body, 'headers' => $headers] = Payload::read($job->payload)->encoded;
 

@@ -7,7 +7,7 @@ namespace Pogod\Symfony\Move;
 use InvalidArgumentException;
 use Pogod\Client;
 use Pogod\Move\MoveCommand as SharedCommand;
-use Pogod\Move\Plan;
+use Pogod\Move\MovePlan;
 use Psr\Container\ContainerInterface;
 use Symfony\Component\Console\Attribute\AsCommand;
 
@@ -22,7 +22,7 @@ final class MoveCommand extends SharedCommand
         parent::__construct();
     }
 
-    protected function plan(string $from, string $to): Plan
+    protected function plan(string $from, string $to): MovePlan
     {
         $node = $this->client->node();
 

@@ -6,8 +6,8 @@ namespace Pogod\Symfony\Move;
 
 use InvalidArgumentException;
 use Pogod\Move\Lock;
+use Pogod\Move\MovePlan;
 use Pogod\Move\NodeQueue;
-use Pogod\Move\Plan;
 use Pogod\Move\Route;
 use Pogod\Move\Tally;
 use Pogod\Node\Gateway;
@@ -19,7 +19,7 @@ use Symfony\Component\Messenger\Bridge\Doctrine\Transport\DoctrineTransport;
  *
  * @internal
  */
-final class TransportPlan implements Plan
+final class TransportPlan implements MovePlan
 {
     private readonly Route $route;
 

@@ -4,13 +4,12 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Outbox;
 
-use Doctrine\DBAL;
 use Doctrine\DBAL\Exception\TableExistsException;
 use Doctrine\DBAL\Schema\PrimaryKeyConstraint;
 use Doctrine\DBAL\Types\Types;
 use Doctrine\ORM\Tools\Event\GenerateSchemaEventArgs;
 use Pogod\Outbox\Database;
-use Pogod\Outbox\Keys;
+use Pogod\Outbox\RowKeys;
 
 /**
  * The table of an outbox, for Doctrine's schema tools. Pogod\Outbox\Table explains the columns.
@@ -45,7 +44,7 @@ final class Schema
     private static function addTo(DBAL\Schema\Schema $schema): DBAL\Schema\Table
     {
         $table = $schema->createTable(Database::TABLE);
-        $table->addColumn('id', Types::STRING, ['length' => Keys::LENGTH]);
+        $table->addColumn('id', Types::STRING, ['length' => RowKeys::LENGTH]);
         $table->addColumn('queue_hash', Types::STRING, ['length' => 16]);
         $table->addColumn('push', Types::TEXT);
         $table->addColumn('bytes', Types::INTEGER);

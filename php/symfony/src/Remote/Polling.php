@@ -10,7 +10,7 @@ use Pogod\Outbox\Pause;
 use Pogod\Remote\Poller;
 use Pogod\Remote\PollFailed;
 use Pogod\Symfony\Messenger\Deliveries;
-use Pogod\Symfony\Messenger\Settings;
+use Pogod\Symfony\Messenger\Dsn;
 use Psr\Log\LoggerInterface;
 
 /**
@@ -33,7 +33,7 @@ final class Polling implements Source
 
     private readonly Pause $untilNextError;
 
-    /** @param list<Settings|null> $transports the worker's, in its order; null for one that is not pogod's */
+    /** @param list<Dsn|null> $transports the worker's, in its order; null for one that is not pogod's */
     public function __construct(
         private readonly Poller $poller,
         private readonly Deliveries $deliveries,
@@ -67,7 +67,7 @@ final class Polling implements Source
         }
     }
 
-    /** @param list<Settings|null> $transports */
+    /** @param list<Dsn|null> $transports */
     private static function shortestWait(array $transports): float
     {
         $waits = array_filter(array_column($transports, 'blockFor'), is_float(...));

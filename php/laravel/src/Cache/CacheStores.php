@@ -18,7 +18,7 @@ use Mockery\LegacyMockInterface;
  *
  * @internal
  */
-final class Stores
+final class CacheStores
 {
     public const ALL = 'pogod';
     public const LOCKS = 'pogod-locks';
@@ -26,8 +26,8 @@ final class Stores
     public static function addDrivers(mixed $cache): void
     {
         if (self::isManager($cache)) {
-            $cache->extend(self::ALL, fn ($app, array $config) => Stores::all($cache, $config));
-            $cache->extend(self::LOCKS, fn ($app, array $config) => Stores::locks($cache, $config));
+            $cache->extend(self::ALL, fn ($app, array $config) => CacheStores::all($cache, $config));
+            $cache->extend(self::LOCKS, fn ($app, array $config) => CacheStores::locks($cache, $config));
         }
     }
 
@@ -88,7 +88,7 @@ final class Stores
             $requests = $cache->store($named);
         }
 
-        return new Limiter($stock, $requests, $cache->store($jobs)->getStore()->counters());
+        return new SplitLimiter($stock, $requests, $cache->store($jobs)->getStore()->counters());
     }
 
     /**

@@ -15,7 +15,7 @@ use RuntimeException;
  *
  * @internal
  */
-abstract class Table implements Store
+abstract class SqlQueue implements OtherQueue
 {
     private const PREFIX = 'pogod-move:';
 
@@ -45,10 +45,10 @@ abstract class Table implements Store
     abstract protected function overdue(): array;
 
     /** @param array<string, mixed> $row */
-    abstract protected function jobOf(array $row): Job;
+    abstract protected function jobOf(array $row): MovedJob;
 
     /** @return array<string, int|string|null> without the id and the queue */
-    abstract protected function rowOf(Job $job): array;
+    abstract protected function rowOf(MovedJob $job): array;
 
     /**
      * It reads from the primary.
@@ -167,7 +167,7 @@ abstract class Table implements Store
     public function write(string $queue, array $jobs, string $receipt, Closure $check): void
     {
         $name = self::name('receipt', $queue);
-        $this->insert([$this->payload => ''] + $this->rowOf(new Job(0, '{}', 0)), $name);
+        $this->insert([$this->payload => ''] + $this->rowOf(new MovedJob(0, '{}', 0)), $name);
         $empty = self::among($this->nextIds('1 = 1', [$name], 'id')) . " AND $this->payload = ''";
         $check();
 
@@ -252,7 +252,7 @@ abstract class Table implements Store
     /**
      * @param list<int|string> $values
      *
-     * @return list<Job>
+     * @return list<MovedJob>
      */
     private function jobs(string $condition, array $values): array
     {

@@ -18,7 +18,7 @@ use Throwable;
  *
  * @internal
  */
-final class Watch
+final class ExitWatch
 {
     /** Set in the environment of a cleaner. */
     public const CLEANER = 'POGO_CLEANUP';

@@ -14,7 +14,7 @@ use Symfony\Component\Console\Output\OutputInterface;
  *
  * @internal
  */
-final class Summary
+final class MoveReport
 {
     /** @var array<string, Tally> of the queues that have anything to tell */
     private readonly array $tallies;

@@ -22,7 +22,7 @@ use WeakMap;
  *
  * @internal
  */
-final class Reports
+final class TaskReports
 {
     private const OVERLAP = 'its last run has not ended';
     private const CONDITION = 'a condition such as when() or between(), or schedule:pause';

@@ -9,7 +9,7 @@ namespace Pogod\Move;
  *
  * @internal
  */
-final class Job
+final class MovedJob
 {
     /**
      * @param int|string $id      names it in the place that it comes from

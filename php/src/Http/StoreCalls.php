@@ -13,7 +13,7 @@ use ValueError;
  *
  * @internal
  */
-final class Store
+final class StoreCalls
 {
     private const MOST_WAIT = 86400;
 

@@ -17,7 +17,7 @@ use Pogod\Laravel\Queue\Worker as HostedWorker;
  *
  * @internal
  */
-final class Signals
+final class WorkerMarks
 {
     /** What their keys begin with. */
     public const KEYS = ['illuminate:queue:restart', 'illuminate:queue:paused:', 'illuminate:queues:paused'];

@@ -15,7 +15,7 @@ use RuntimeException;
  *
  * @internal
  */
-final class Pause
+final class QueuePause
 {
     private readonly string $key;
     private readonly CheckedStore $store;

@@ -12,7 +12,7 @@ use Closure;
  *
  * @internal
  */
-interface Store
+interface OtherQueue
 {
     /** Tells it from the stores of other connections and applications, in words. */
     public function place(): string;
@@ -32,7 +32,7 @@ interface Store
     /** Lets the overdue jobs wait again, as a worker would before it takes the next job. */
     public function releaseOverdue(string $queue): void;
 
-    /** @return iterable<Job> the jobs that wait; it changes nothing */
+    /** @return iterable<MovedJob> the jobs that wait; it changes nothing */
     public function peek(string $queue): iterable;
 
     /** Returns a chunk that is parked, if there is one. */
@@ -44,7 +44,7 @@ interface Store
     /**
      * Deletes a chunk, but sets some of its jobs aside. There the next park() does not find them.
      *
-     * @param list<Job> $aside
+     * @param list<MovedJob> $aside
      */
     public function finish(string $queue, Chunk $chunk, array $aside): void;
 
@@ -55,7 +55,7 @@ interface Store
      * Adds jobs, and a receipt that says so: both, or neither. It announces that first, and a receipt() after the
      * announcement calls the write off.
      *
-     * @param list<Job>       $jobs
+     * @param list<MovedJob>       $jobs
      * @param Closure(): void $check is called between the two, and throws if another mover may have come before
      */
     public function write(string $queue, array $jobs, string $receipt, Closure $check): void;

@@ -17,7 +17,7 @@ use Pogod\Pushes\Push;
  *
  * @internal
  */
-final class Relay
+final class RowPass
 {
     /** How often the same rows are read again, because the node asks for that. */
     private const MOST_REPEATS = 5;
@@ -31,11 +31,11 @@ final class Relay
     /** @var array<string, bool> by the hash of a queue that this pass has tried: whether it takes pushes */
     private array $takes = [];
 
-    /** @param Span $span the rows to push */
+    /** @param RowSet $span the rows to push */
     public function __construct(
         private readonly Table $table,
         private readonly OutboxCalls $node,
-        private readonly Span $span,
+        private readonly RowSet $span,
     ) {
         $this->now = Row::now();
     }

@@ -19,7 +19,7 @@ use WeakMap;
  *
  * @internal
  */
-final class Limiter extends RateLimiter
+final class SplitLimiter extends RateLimiter
 {
     /** Others may use these keys too: a callback of ThrottlesExceptions, or a command that ends its pause. */
     private const EXCEPTIONS = 'laravel_throttles_exceptions:';

@@ -11,7 +11,7 @@ use Pogod\Node\Gateway;
  *
  * @internal
  */
-interface Plan
+interface MovePlan
 {
     public function node(): Gateway;
 

@@ -11,7 +11,7 @@ use Illuminate\Support\Facades\File;
  *
  * @internal
  */
-final class Pages
+final class PagesSetup
 {
     public static function areServed(string $toml): bool
     {

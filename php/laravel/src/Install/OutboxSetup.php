@@ -14,7 +14,7 @@ use Pogod\Laravel\Outbox\Outboxes;
  *
  * @internal
  */
-final class Outbox
+final class OutboxSetup
 {
     /** The date of the migration. Any other one may dispatch a job. */
     private const FIRST = '0000_01_01_000000';

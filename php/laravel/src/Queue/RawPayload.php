@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 /** @internal */
-final class Payload
+final class RawPayload
 {
     /** Adds a member at the end of a job's JSON object, and leaves the rest byte for byte. */
     public static function with(string $payload, string $member, mixed $value): string

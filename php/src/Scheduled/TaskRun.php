@@ -12,7 +12,7 @@ use Throwable;
  *
  * @internal
  */
-final class Run implements JsonSerializable
+final class TaskRun implements JsonSerializable
 {
     /** The node keeps the beginning of an error, and the end of the output. */
     public const ERROR_BYTES = 2048;

@@ -16,7 +16,7 @@ use ValueError;
  *
  * @internal
  */
-final class Queues
+final class QueueCalls
 {
     /** No job has this id. */
     private const NO_JOB = '0-0';

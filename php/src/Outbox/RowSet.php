@@ -9,7 +9,7 @@ namespace Pogod\Outbox;
  *
  * @internal
  */
-final class Span
+final class RowSet
 {
     /**
      * @param list<int|string> $values   for the question marks
@@ -42,7 +42,7 @@ final class Span
     /** The rows that their own process is not about to push. Its clock may be ahead, so that is no upper bound. */
     public static function leftBehind(float $now): self
     {
-        return new self('id NOT BETWEEN ? AND ?', [Keys::at($now - 1), Keys::at($now + 1)]);
+        return new self('id NOT BETWEEN ? AND ?', [RowKeys::at($now - 1), RowKeys::at($now + 1)]);
     }
 
     public function after(string $key): self

@@ -12,7 +12,7 @@ namespace Pogod\Outbox;
  *
  * @internal
  */
-final class Keys
+final class RowKeys
 {
     public const LENGTH = 42;
 
@@ -40,9 +40,9 @@ final class Keys
     }
 
     /** The rows that have got one of these keys. */
-    public function span(): Span
+    public function span(): RowSet
     {
-        return Span::between(self::key($this->prefix, 0), self::key($this->prefix, self::LAST_SERIAL));
+        return RowSet::between(self::key($this->prefix, 0), self::key($this->prefix, self::LAST_SERIAL));
     }
 
     private static function prefix(float $time, int $random): string

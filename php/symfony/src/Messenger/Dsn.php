@@ -11,7 +11,7 @@ use Symfony\Component\Messenger\Exception\InvalidArgumentException;
  *
  * @internal
  */
-final class Settings
+final class Dsn
 {
     public const SCHEME = 'pogod://';
 
