@@ -10,7 +10,7 @@ import (
 // bundlesPattern returns the pattern by which the Symfony bundle finds pogod's DSN inside a wrapped one.
 func bundlesPattern(t *testing.T) *regexp.Regexp {
 	t.Helper()
-	source, err := os.ReadFile("../../../php/symfony/src/Messenger/Settings.php")
+	source, err := os.ReadFile("../../../php/symfony/src/Messenger/Dsn.php")
 	if err != nil {
 		t.Fatal(err)
 	}
