@@ -5,6 +5,7 @@
 #   scripts/test-packages-across.sh VERSION COMMIT
 #
 # VERSION is the number of the release, such as 0.5. The tests get it as RELEASED_NODE, and avoid what that node lacks.
+# With RELEASED_PACKAGES, they also finish the jobs that the release's packages have begun.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
@@ -15,7 +16,7 @@ release=$(dirname "$(scripts/release.sh --php "$2")")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-laravel='Tests.(Queue|Worker|FailedJobs|Steps|StepsRecipes|Outbox|Together|CacheLocks|WithoutExtension)Test::'
+laravel='Tests.(Queue|Worker|FailedJobs|Steps|StepsRecipes|Outbox|Together|CacheLocks|WithoutExtension|ReleasedJobs)Test::'
 symfony='Tests.(Transport|Worker|Steps|Outbox|OutboxStamps|Lock)Test::'
 
 # run PACKAGES PROGRAMS takes the directories of two checkouts.
@@ -36,7 +37,7 @@ run() {
 
 status=0
 say "These packages, with the node of $1:"
-RELEASED_NODE=$1 run . "$release" || status=1
+RELEASED_NODE=$1 RELEASED_PACKAGES=$release run . "$release" || status=1
 say "The packages of $1, with this node:"
 run "$release" . || status=1
 exit "$status"

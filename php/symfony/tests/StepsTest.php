@@ -62,6 +62,25 @@ final class StepsTest extends TestCase
         $this->assertSame([], $this->project->ledger('saw'));
     }
 
+    /** RELEASED_PACKAGES names the checkout of a release. */
+    public function testJobsOfAReleasedPackageFinish(): void
+    {
+        $release = getenv('RELEASED_PACKAGES') ?: $this->markTestSkipped('make test-packages-across runs this.');
+        $this->project->run('rm -r var/cache && ln -sfn ' . escapeshellarg($release) . ' vendor/pogod/pogod');
+        $this->serve(0);
+        $this->evaluate('$send(new Script(\'$once("before"); $steps->sleep("rest", 1); $once("after");\'));');
+        $this->project->run('pogod php bin/console messenger:consume async --limit=2'); // it sleeps at the second
+        $this->evaluate('$send(new Script(\'$once("queued");\'));');
+        $this->assertSame(['step before'], $this->project->ledger('step'));
+
+        // This command boots the container that the release has compiled.
+        $this->project->run('ln -sfn "$PACKAGE" vendor/pogod/pogod && pogod php bin/console cache:clear');
+        $this->project->run('pogod php bin/console messenger:consume async --limit=2');
+
+        $this->assertEqualsCanonicalizing(['step before', 'step after', 'step queued'], $this->project->ledger('step'));
+        $this->awaitJobs(2, 'completed');
+    }
+
     public function testSuspensionIsNoFailureWhateverTheHandlerMakesOfIt(): void
     {
         $this->serve(0);

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Outbox;
 
+use Doctrine\DBAL;
 use Doctrine\DBAL\Exception\TableExistsException;
 use Doctrine\DBAL\Schema\PrimaryKeyConstraint;
 use Doctrine\DBAL\Types\Types;

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Outbox\Driver;
 
+use Doctrine\DBAL;
 use Doctrine\DBAL\Driver\Middleware\AbstractConnectionMiddleware;
 use Pogod\Symfony\Outbox\Commits;
 
