@@ -8,6 +8,7 @@ use Pogod\Client;
 use Pogod\Dashboard\Guard;
 use Pogod\Dashboard\Refusal;
 use Pogod\Dashboard\Relay;
+use Pogod\Http\Api;
 use Symfony\Component\HttpFoundation\Request;
 use Symfony\Component\HttpFoundation\Response;
 
@@ -74,8 +75,11 @@ final class Controller
             $guard->checkToken($this->sessions->csrfToken($request));
         }
 
-        $api = (new Client(directory: $this->directory))->node()->http(Relay::SECONDS_TO_READ);
+        return new Relay($this->node(), $request, $role, $this->visitors->name($request));
+    }
 
-        return new Relay($api, $request, $role, $this->visitors->name($request));
+    private function node(): Api
+    {
+        return (new Client(directory: $this->directory))->node()->http(Relay::SECONDS_TO_READ);
     }
 }
