@@ -4,8 +4,12 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Dashboard;
 
+use Closure;
 use Illuminate\Http\Request;
-use Pogod\Dashboard\Relay as Shared;
+use Pogod\Dashboard\Paths;
+use Pogod\Dashboard\Refusal;
+use Pogod\Dashboard\Relay;
+use Pogod\Laravel\Node;
 use Symfony\Component\HttpFoundation\Response;
 
 /**
@@ -17,14 +21,14 @@ final class Controller
 {
     public function page(Request $request): Response
     {
-        return self::relay($request)->answer(fn (Shared $node) => $node->page());
+        return self::ask(self::visitor($request), fn (Relay $node) => $node->page());
     }
 
     public function asset(Request $request): Response
     {
-        $relay = new Relay(new Visitor(Visitor::READ, 'anybody'));
+        $anybody = new Visitor(Visitor::READ, 'anybody');
 
-        return $relay->answer(fn (Shared $node) => $node->asset(Paths::rest($request)));
+        return self::ask($anybody, fn (Relay $node) => $node->asset(Routes::rest($request)));
     }
 
     public function api(Request $request): Response
@@ -33,7 +37,7 @@ final class Controller
             $request->session()->reflash(); // it is meant for the visitor's next page
         }
 
-        $path = Paths::rest($request);
+        $path = Routes::rest($request);
         $method = $request->isMethod('HEAD') ? 'GET' : $request->getMethod();
 
         return match (true) {
@@ -41,28 +45,31 @@ final class Controller
             $method === 'GET' && $path === ['batches'] => self::json(Batches::page($request)),
             $method === 'POST' && Paths::is('batches/NAME/cancel', $path) =>
                 self::json(Batches::cancel($path[1], self::visitor($request))),
-            default => self::relay($request)->answer(fn (Shared $node) => $node->passOn($path)),
+            default => self::ask(self::visitor($request), fn (Relay $node) => $node->passOn($path)),
         };
     }
 
     private static function session(Request $request): Response
     {
-        return self::relay($request)->answer(fn (Shared $node) => $node->session([
+        return self::ask(self::visitor($request), fn (Relay $node) => $node->session([
             'csrf_token' => $request->hasSession() ? $request->session()->token() : null,
             'application' => ['name' => (string) config('app.name'), 'url' => url('/')],
             'batches' => Batches::exist(),
         ]));
     }
 
-    private static function relay(Request $request): Relay
+    /** @param Closure(Relay): Response $question for the node. A refusal ends the request. */
+    private static function ask(Visitor $visitor, Closure $question): Response
     {
-        return new Relay(self::visitor($request));
+        $node = new Relay(Node::gateway()->http(Relay::SECONDS_TO_READ), request(), $visitor->role, $visitor->name);
+
+        return Problem::unlessRefused(fn () => $question($node));
     }
 
     /** @param array<string, mixed> $document */
     private static function json(array $document): Response
     {
-        return response()->json($document, 200, Problem::HEADERS, JSON_INVALID_UTF8_SUBSTITUTE);
+        return response()->json($document, 200, Refusal::HEADERS, JSON_INVALID_UTF8_SUBSTITUTE);
     }
 
     private static function visitor(Request $request): Visitor

@@ -26,7 +26,7 @@ final class InBackground
         $request->headers->set('X-Requested-With', 'XMLHttpRequest'); // Laravel then keeps the previous URL
 
         // The answer of "session" has a CSRF token, which must be stored.
-        $mayWrite = !config('session.driver') || Paths::rest($request) === ['session'];
+        $mayWrite = !config('session.driver') || Routes::rest($request) === ['session'];
         $response = $mayWrite ? $next($request) : self::withoutWriting(app('session')->driver(), $request, $next);
 
         return Refusal::translate($response);

@@ -7,7 +7,6 @@ namespace Pogod\Laravel\Dashboard;
 use Closure;
 use Illuminate\Http\Exceptions\HttpResponseException;
 use Pogod\Dashboard\Refusal;
-use Symfony\Component\HttpFoundation\Response;
 
 /**
  * A refusal: a problem document as the node writes them, or plain text for a browser that wants a page.
@@ -16,21 +15,12 @@ use Symfony\Component\HttpFoundation\Response;
  */
 final class Problem
 {
-    public const TYPE = Refusal::TYPE;
-
-    public const HEADERS = Refusal::HEADERS;
-
     /** Ends the request, without a report in the application's log. */
     public static function raise(int $status, string $detail): never
     {
-        throw new HttpResponseException(self::response($status, $detail));
-    }
-
-    public static function response(int $status, string $detail): Response
-    {
         $refusal = new Refusal($status, $detail);
 
-        return request()->expectsJson() ? $refusal->asProblem() : $refusal->asText();
+        throw new HttpResponseException(request()->expectsJson() ? $refusal->asProblem() : $refusal->asText());
     }
 
     /** Returns what the step returns, or ends the request with its Refusal. */

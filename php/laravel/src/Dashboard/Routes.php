@@ -4,8 +4,10 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Dashboard;
 
+use Illuminate\Http\Request;
 use Illuminate\Routing\Route;
 use Illuminate\Routing\Router;
+use Illuminate\Support\Str;
 
 /**
  * Puts the node's dashboard into the application, as services.pogod.dashboard says.
@@ -41,6 +43,18 @@ final class Routes
     public static function has(Route $route): bool
     {
         return str_starts_with($route->getActionName(), Controller::class . '@');
+    }
+
+    /**
+     * What the route's {rest} stands for. The router has decoded the path as a whole, and lost which slashes were %2F.
+     *
+     * @return list<string> the segments, decoded
+     */
+    public static function rest(Request $request): array
+    {
+        $before = substr_count(Str::beforeLast($request->route()->uri(), '{rest}'), '/');
+
+        return array_map(rawurldecode(...), array_slice(explode('/', $request->getPathInfo()), 1 + $before));
     }
 
     /** Without slashes at its ends. Empty if the dashboard has a domain to itself. */
