@@ -68,22 +68,6 @@ final class Connection
         });
     }
 
-    /**
-     * Is ask() on a connection of its own.
-     *
-     * @return array{int, string, string}
-     *
-     * @throws Unsent|Lost
-     */
-    public static function exchange(
-        Address $address,
-        #[SensitiveParameter] string $request,
-        ?string $authority,
-        float $timeout,
-    ): array {
-        return (new self($address, $authority))->ask(new Request('', '', '', '', $timeout, Repeat::Never), $request);
-    }
-
     public function isOpen(): bool
     {
         return is_resource($this->stream);

@@ -209,10 +209,10 @@ final class QueueCalls
     }
 
     /** @param 'pause'|'resume' $action */
-    public function switch(string $queue, string $action): string
+    public function switch(string $queue, string $action, string $body = ''): string
     {
-        return $this->answer(function () use ($queue, $action): array {
-            $this->api->request('POST', self::path($queue, $action), 'paused');
+        return $this->answer(function () use ($queue, $action, $body): array {
+            $this->api->request('POST', self::path($queue, $action), 'paused', $body);
 
             return ['count' => 1];
         });
@@ -227,11 +227,7 @@ final class QueueCalls
         }
         $body = json_encode(['for' => max(round($seconds, 3), 0.001)], self::JSON);
 
-        return $this->answer(function () use ($queue, $body): array {
-            $this->api->request('POST', self::path($queue, 'pause'), 'paused', $body);
-
-            return ['count' => 1];
-        });
+        return $this->switch($queue, 'pause', $body);
     }
 
     private function sendPush(string $path, string $expected, string $body, array $options): array
