@@ -62,12 +62,12 @@ final class StoreCalls
         self::checkSeconds('locks/acquire', $seconds);
         $members = ['name' => $name, 'owner' => $owner, 'ttl' => $seconds] + array_filter(['delivery' => $tiedTo]);
         $left = self::wait($options);
-        $end = hrtime(true) / 1e9 + $left;
+        $end = Clock::now() + $left;
 
         do {
             $wait = min($left, self::WAIT_OF_REQUEST);
             $answer = $this->call('POST', 'locks/acquire', $members + ['wait' => $wait], $wait);
-            $left = min($left - $wait, $end - hrtime(true) / 1e9);
+            $left = min($left - $wait, $end - Clock::now());
         } while ($left > 0 && json_decode($answer)->code === Code::UNMET);
 
         return $answer;

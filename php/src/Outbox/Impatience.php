@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Outbox;
 
 use Closure;
+use Pogod\Http\Clock;
 use Pogod\Node\Answer;
 
 /**
@@ -36,9 +37,9 @@ final class Impatience
             return $this->failure;
         }
 
-        $began = Pause::clock();
+        $began = Clock::now();
         $json = ($this->call)($call, $arguments);
-        $took = Pause::clock() - $began;
+        $took = Clock::now() - $began;
         if ($took < self::LONG_SECONDS) {
             return $json;
         }

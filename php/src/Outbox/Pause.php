@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Outbox;
 
+use Pogod\Http\Clock;
+
 /**
  * A time that runs out, by a clock that nobody sets. A new one is over.
  *
@@ -21,19 +23,13 @@ final class Pause
         return $pause;
     }
 
-    /** Seconds from some point on. */
-    public static function clock(): float
-    {
-        return hrtime(true) / 1e9;
-    }
-
     public function begin(float $seconds): void
     {
-        $this->end = self::clock() + $seconds;
+        $this->end = Clock::now() + $seconds;
     }
 
     public function isOver(): bool
     {
-        return self::clock() >= $this->end;
+        return Clock::now() >= $this->end;
     }
 }

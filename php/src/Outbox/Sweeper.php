@@ -6,6 +6,7 @@ namespace Pogod\Outbox;
 
 use Closure;
 use LogicException;
+use Pogod\Http\Clock;
 use Throwable;
 
 /**
@@ -202,9 +203,9 @@ final class Sweeper
     private function summary(): Summary
     {
         if ($this->summary === null || $this->untilCount->isOver()) {
-            $began = Pause::clock();
+            $began = Clock::now();
             $this->summary = $this->table->summary();
-            $this->untilCount->begin(9 * (Pause::clock() - $began));
+            $this->untilCount->begin(9 * (Clock::now() - $began));
         }
 
         return $this->summary;

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Cache;
 
 use Closure;
+use Pogod\Http\Clock;
 use Pogod\Laravel\Node;
 use Pogod\Node\Limits;
 
@@ -49,7 +50,7 @@ final class Counters
 
         $taken = [];
         foreach ($limits as [$key, $most, $seconds]) {
-            $asked = hrtime(true) / 1e9;
+            $asked = Clock::now();
             $answer = $this->increment($key, 1, $seconds, $most);
             if (!$answer['ok']) {
                 $this->giveBack($taken);
@@ -81,7 +82,7 @@ final class Counters
     private function giveBack(array $taken): void
     {
         foreach ($taken as [$key, $end]) {
-            if ($end - hrtime(true) / 1e9 > self::MARGIN) {
+            if ($end - Clock::now() > self::MARGIN) {
                 $this->increment($key, -1, self::MARGIN, null);
             }
         }

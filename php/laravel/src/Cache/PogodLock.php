@@ -10,6 +10,7 @@ use Illuminate\Contracts\Cache\LockProvider;
 use Illuminate\Contracts\Cache\LockTimeoutException;
 use Illuminate\Database\Connection;
 use Illuminate\Support\Sleep;
+use Pogod\Http\Clock;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
 use Pogod\Node\Limits;
@@ -170,9 +171,9 @@ final class PogodLock extends Lock
     /** Counts real time: a test may have stopped Laravel's clock. */
     private function wait(float $seconds): bool
     {
-        $end = hrtime(true) / 1e9 + $seconds;
+        $end = Clock::now() + $seconds;
         while (!$this->take(max(0.0, min($seconds, self::MOST_WAIT)))) {
-            $seconds = $end - hrtime(true) / 1e9;
+            $seconds = $end - Clock::now();
             if ($seconds <= 0) {
                 return false;
             }

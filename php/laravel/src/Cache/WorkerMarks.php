@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Cache;
 use Closure;
 use Illuminate\Queue\Worker;
 use Illuminate\Support\Str;
+use Pogod\Http\Clock;
 use Pogod\Laravel\Caller;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Worker as HostedWorker;
@@ -22,7 +23,7 @@ final class WorkerMarks
     /** What their keys begin with. */
     public const KEYS = ['illuminate:queue:restart', 'illuminate:queue:paused:', 'illuminate:queues:paused'];
 
-    private const NANOSECONDS = 1_000_000_000;
+    private const SECONDS = 1;
 
     /** @var array<string, mixed> */
     private array $seen = [];
@@ -30,7 +31,7 @@ final class WorkerMarks
     /** @var array<string, mixed> the node's last ones, however old */
     private array $answers = [];
 
-    private int $until = 0;
+    private float $until = 0.0;
 
     public static function include(mixed $key): bool
     {
@@ -40,8 +41,8 @@ final class WorkerMarks
     /** @param Closure(): mixed $read */
     public function remember(string $name, Closure $read): mixed
     {
-        if (hrtime(true) >= $this->until) {
-            [$this->seen, $this->until] = [[], hrtime(true) + self::NANOSECONDS];
+        if (Clock::now() >= $this->until) {
+            [$this->seen, $this->until] = [[], Clock::now() + self::SECONDS];
         }
 
         if (!array_key_exists($name, $this->seen)) {

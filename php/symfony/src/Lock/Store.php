@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Lock;
 
+use Pogod\Http\Clock;
 use Pogod\Node\CheckedStore;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
@@ -109,11 +110,11 @@ final class Store implements BlockingStoreInterface
 
     private function refresh(Key $key, float $ttl): bool
     {
-        $asked = hrtime(true);
+        $asked = Clock::now();
         $held = $key->hasState($this->state)
             && $this->locks()->refresh((string) $key, $key->getState($this->state), $ttl);
         if ($held) {
-            $key->reduceLifetime($ttl - (hrtime(true) - $asked) / 1e9);
+            $key->reduceLifetime($ttl - (Clock::now() - $asked));
         }
 
         return $held;

@@ -6,6 +6,7 @@ namespace Pogod\Symfony\Remote;
 
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Source;
+use Pogod\Http\Clock;
 use Pogod\Outbox\Pause;
 use Pogod\Remote\Poller;
 use Pogod\Remote\PollFailed;
@@ -44,7 +45,7 @@ final class Polling implements Source
     ) {
         $this->queues = array_values(array_unique(array_column($transports, 'queue')));
         $this->blockFor = self::shortestWait($transports);
-        $this->endsAt = Pause::clock() + $timeLimit;
+        $this->endsAt = Clock::now() + $timeLimit;
         $this->untilNextError = new Pause();
         $poller->expect($this->queues);
     }
@@ -54,7 +55,7 @@ final class Polling implements Source
     {
         // Messenger flushes its batches after an empty round, so they would wait as long as the poll.
         $atMost = $this->deliveries->hasBatch() ? 0.0 : INF;
-        $seconds = max(0.0, min($this->blockFor, $atMost, $this->endsAt - Pause::clock()));
+        $seconds = max(0.0, min($this->blockFor, $atMost, $this->endsAt - Clock::now()));
         try {
             return $this->timeouts->suspendFor(fn (): ?Delivery => $this->poller->take($queue, $seconds));
         } catch (PollFailed $e) {
