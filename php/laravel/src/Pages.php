@@ -23,11 +23,6 @@ use Throwable;
  */
 final class Pages
 {
-    public static function areCounted(): bool
-    {
-        return Page::isCounted();
-    }
-
     public static function listen(Dispatcher $events): void
     {
         // The route is named early, because a fatal error may come before the response.

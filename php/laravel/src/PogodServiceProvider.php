@@ -51,6 +51,7 @@ use Pogod\Laravel\Steps\EncryptedResults;
 use Pogod\Laravel\Steps\Handler;
 use Pogod\Laravel\Unique\UniqueLocks;
 use Pogod\Node\Gateway;
+use Pogod\Node\Page;
 use Pogod\Pushes\Dropped;
 
 /**
@@ -75,7 +76,7 @@ final class PogodServiceProvider extends ServiceProvider
                 Connector::drives(config('queue.default')) ? RemoteWorker::replace($stock) : $stock);
             $this->app['events']->listen(JobTimedOut::class, static fn () => WorkCommands::timedOut());
         }
-        if (Pages::areCounted()) {
+        if (Page::isCounted()) {
             Pages::listen($this->app['events']);
             $this->callAfterResolving(ExceptionHandler::class, Pages::watch(...));
         }

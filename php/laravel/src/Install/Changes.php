@@ -18,7 +18,7 @@ final class Changes
     /** @var array<string, string> contents by path */
     private array $files = [];
 
-    private readonly Lines $env;
+    public readonly Lines $env;
 
     /** @throws InvalidArgumentException */
     public function __construct(private readonly Plan $plan, private readonly Replacing $replacing)
@@ -47,11 +47,6 @@ final class Changes
     public function areNone(): bool
     {
         return $this->files === [] && !$this->env->isChanged();
-    }
-
-    public function envFile(): Lines
-    {
-        return $this->env;
     }
 
     /**

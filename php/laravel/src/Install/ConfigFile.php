@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Install;
 
+use Illuminate\Support\Arr;
 use Illuminate\Support\Facades\File;
 
 /**
@@ -31,13 +32,7 @@ final class ConfigFile
             return $variables[0];
         }
 
-        foreach ($variables as $variable) {
-            if ($this->follows('default', $variable)) {
-                return $variable;
-            }
-        }
-
-        return null;
+        return Arr::first($variables, fn (string $variable): bool => $this->follows('default', $variable));
     }
 
     public function follows(string $key, string $variable): bool

@@ -55,7 +55,7 @@ final class InstallCommand extends Command
             $this->components->twoColumnDetail($name, 'written');
         }
 
-        $works = $this->saveEnv($plan, $changes->envFile());
+        $works = $this->saveEnv($plan, $changes->env);
         $this->tell($plan);
 
         return $works ? self::SUCCESS : self::FAILURE;

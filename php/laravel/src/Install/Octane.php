@@ -14,17 +14,11 @@ use InvalidArgumentException;
  */
 final class Octane
 {
-    private const WORKER = 'vendor/laravel/octane/bin/frankenphp-worker.php';
+    public const WORKER = 'vendor/laravel/octane/bin/frankenphp-worker.php';
 
     public static function isInstalled(): bool
     {
         return File::exists(base_path(self::WORKER));
-    }
-
-    /** Whether pogod.toml names the worker already. */
-    public static function isChosen(): bool
-    {
-        return (new Installation())->names(self::WORKER);
     }
 
     public static function takeOver(Plan $plan): void

@@ -24,7 +24,9 @@ final class OutboxSetup
     /** False if the default connection cannot have one. */
     public static function isPossible(): bool
     {
-        return rescue(fn () => self::database((string) config('database.default'))->isChosen(), false, report: false);
+        $default = (string) config('database.default');
+
+        return rescue(fn () => (new LaravelDatabase($default))->isChosen(), false, report: false);
     }
 
     /** @return list<string> the connections that have an outbox once the plan is carried out */
@@ -79,19 +81,13 @@ final class OutboxSetup
     private static function checked(array $names): array
     {
         foreach ($names as $name) {
-            self::database($name);
+            new LaravelDatabase($name); // throws if the connection cannot have an outbox
             if (!preg_match('/^[\w.-]+$/D', $name)) {
                 throw new InvalidArgumentException("For an outbox, rename [$name]: use letters, digits, . _ and -.");
             }
         }
 
         return array_values(array_unique($names));
-    }
-
-    /** @throws InvalidArgumentException if the connection cannot have an outbox */
-    private static function database(string $name): LaravelDatabase
-    {
-        return new LaravelDatabase($name);
     }
 
     /** @param list<string> $all */

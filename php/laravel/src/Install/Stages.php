@@ -185,7 +185,7 @@ final class Stages
             Octane::takeOver($this->plan);
         } elseif (Octane::isInstalled()) {
             $question = 'Octane is installed. Serve the pages with its worker?';
-            Octane::isChosen() || ($this->agrees)($question)
+            $this->before->names(Octane::WORKER) || ($this->agrees)($question)
                 ? Octane::takeOver($this->plan)
                 : $this->plan->checks[] = 'Each page boots Laravel anew. For Octane, run pogod:install --octane.';
         }

@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Queue;
 use DateInterval;
 use DateTimeInterface;
 use Illuminate\Queue\MaxAttemptsExceededException;
+use Pogod\Node\Wording;
 
 /**
  * A job that the node has failed, on its way through a worker: it does not run, but its failed() is called.
@@ -23,7 +24,7 @@ final class NoticedJob extends PogodJob
     public function __construct(private readonly PogodJob $carrier, array $notice)
     {
         // queue:work fails a job in the attempt that times out, and after a crash in the next one.
-        $attempts = $notice['attempts'] + (Reason::isTimeOut($notice['reason']) ? 0 : 1);
+        $attempts = $notice['attempts'] + (Wording::isTimeOut($notice['reason']) ? 0 : 1);
         $delivery = ['id' => null, 'job' => $notice['id'], 'attempts' => $attempts] + $notice; // no lease is left
         parent::__construct($carrier->getContainer(), $carrier->getConnectionName(), $delivery);
 

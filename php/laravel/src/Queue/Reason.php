@@ -30,24 +30,9 @@ final class Reason
         return self::PREFIX . $text;
     }
 
-    public static function headline(Throwable $e): string
-    {
-        return ExceptionText::headline($e);
-    }
-
     public static function isLaravels(string $reason): bool
     {
         return str_starts_with($reason, self::PREFIX);
-    }
-
-    public static function isTimeOut(string $reason): bool
-    {
-        return Wording::isTimeOut($reason);
-    }
-
-    public static function isInDoubt(string $reason): bool
-    {
-        return Wording::isInDoubt($reason);
     }
 
     /** The column `exception` of a failed job. If the node has failed it, the node's reason is the second line. */
@@ -66,8 +51,8 @@ final class Reason
     public static function toException(string $reason, PogodJob $job): MaxAttemptsExceededException
     {
         return match (true) {
-            self::isTimeOut($reason) => TimeoutExceededException::forJob($job),
-            self::isInDoubt($reason) => InDoubtException::forJob($job),
+            Wording::isTimeOut($reason) => TimeoutExceededException::forJob($job),
+            Wording::isInDoubt($reason) => InDoubtException::forJob($job),
             default => MaxAttemptsExceededException::forJob($job),
         };
     }

@@ -19,6 +19,7 @@ use Pogod\Laravel\Schedule\Background;
 use Pogod\Laravel\SharedCode;
 use Pogod\Node\HostedSource;
 use Pogod\Node\Script;
+use Pogod\Node\Wording;
 use RuntimeException;
 use Throwable;
 
@@ -243,7 +244,7 @@ final class Worker extends LaravelWorker
         // pogod keeps what an attempt prints, so it tells why the job was released. A failed job has its reason.
         $this->events->listen(function (JobExceptionOccurred $event) {
             $e = $event->exception;
-            echo $event->job->hasFailed() ? Reason::headline($e) : ExceptionText::of($e, self::TRACE_BYTES), "\n";
+            echo $event->job->hasFailed() ? ExceptionText::headline($e) : ExceptionText::of($e, self::TRACE_BYTES), "\n";
         });
 
         $this->events->listen(function (JobFailed $event) {
@@ -279,7 +280,7 @@ final class Worker extends LaravelWorker
     {
         $previous = $job->previousAttempt();
 
-        return $previous && ($previous['outcome'] === 'timed_out' || Reason::isInDoubt($previous['reason']))
+        return $previous && ($previous['outcome'] === 'timed_out' || Wording::isInDoubt($previous['reason']))
             ? Reason::toException($previous['reason'], $job)
             : parent::maxAttemptsExceededException($job);
     }

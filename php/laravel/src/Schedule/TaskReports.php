@@ -61,7 +61,7 @@ final class TaskReports
         rescue(function (): void {
             $this->list();
             foreach ($this->unannounced as $task => $reason) {
-                $this->reporter->skip($this->keys[$task], Description::next($task), $reason);
+                $this->skip($task, $reason);
             }
         });
     }

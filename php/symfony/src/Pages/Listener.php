@@ -30,7 +30,7 @@ final class Listener implements EventSubscriberInterface
     /** Leaves the present page out of pogod's figures. */
     public static function ignore(): void
     {
-        if (self::areCounted()) {
+        if (Page::isCounted()) {
             Page::ignore();
         }
     }
@@ -39,21 +39,16 @@ final class Listener implements EventSubscriberInterface
     {
         $attributes = $event->getRequest()->attributes;
         [$route, $locale] = [$attributes->get('_route'), $attributes->get('_locale')];
-        if ($event->isMainRequest() && is_string($route) && self::areCounted()) {
+        if ($event->isMainRequest() && is_string($route) && Page::isCounted()) {
             Page::route($this->patterns->of($route, is_string($locale) ? $locale : ''));
         }
     }
 
     public function blame(ExceptionEvent $event): void
     {
-        if ($event->isMainRequest() && self::areCounted()) {
+        if ($event->isMainRequest() && Page::isCounted()) {
             $e = $event->getThrowable();
             Page::error(get_debug_type($e) . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}");
         }
-    }
-
-    private static function areCounted(): bool
-    {
-        return Page::isCounted();
     }
 }
