@@ -31,7 +31,7 @@ use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Dispatch\DroppedJob;
 use Pogod\Laravel\Dispatch\Router;
 use Pogod\Laravel\Install\InstallCommand;
-use Pogod\Laravel\Move\MoveCommand;
+use Pogod\Laravel\Move\MoveJobsCommand;
 use Pogod\Laravel\Outbox\OutboxCommand;
 use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Outbox\ReturnedDispatch;
@@ -84,7 +84,7 @@ final class PogodServiceProvider extends ServiceProvider
 
     public function boot(): void
     {
-        $this->commands(InstallCommand::class, MoveCommand::class, OutboxCommand::class);
+        $this->commands(InstallCommand::class, MoveJobsCommand::class, OutboxCommand::class);
         $this->app['events']->listen(QueuePaused::class, [Pauses::class, 'paused']);
         $this->app['events']->listen(QueueResumed::class, [Pauses::class, 'resumed']);
         $this->app['events']->listen(QueuesPaused::class, [PauseOfAll::class, 'begin']);

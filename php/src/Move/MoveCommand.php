@@ -66,7 +66,7 @@ abstract class MoveCommand extends Command
             if (!$isDryRun) {
                 $this->remark("The move has ended after {$mover->countMoved()} jobs. Run the same command again: it "
                     . 'finishes what is half done.');
-                $this->remark($plan->goesIn() ? '' : 'Until then, resume no queue that it has paused.');
+                $this->remark($plan->goesIn ? '' : 'Until then, resume no queue that it has paused.');
             }
 
             return self::FAILURE;

@@ -11,19 +11,19 @@ use Pogod\Node\Gateway;
  *
  * @internal
  */
-interface MovePlan
+abstract class MovePlan
 {
-    public function node(): Gateway;
-
-    /** Whether the jobs go to pogod. */
-    public function goesIn(): bool;
+    /** @param bool $goesIn whether the jobs go to pogod */
+    protected function __construct(public readonly Gateway $node, public readonly bool $goesIn)
+    {
+    }
 
     /** @return list<Route> each queue that has jobs to move now, or that a mover may have left half done */
-    public function routes(): array;
+    abstract public function routes(): array;
 
     /** Moves the failed jobs of a queue that goes out, or notes why they stay. A dry run does not hold the lock. */
-    public function moveFailed(Route $route, Tally $tally, Lock $lock, bool $isDryRun): void;
+    abstract public function moveFailed(Route $route, Tally $tally, Lock $lock, bool $isDryRun): void;
 
     /** What the user may still have to do, or "". */
-    public function advice(): string;
+    abstract public function advice(): string;
 }

@@ -36,7 +36,7 @@ final class Mover
         private readonly array $only,
         private readonly bool $isForced,
     ) {
-        $this->lock = new Lock($plan->node());
+        $this->lock = new Lock($plan->node);
     }
 
     public function rehearse(): void
@@ -140,8 +140,10 @@ final class Mover
     /** @return list<Route> */
     private function search(): array
     {
+        $isChosen = fn (Route $route): bool => $this->only === [] || in_array($route->pogod->name, $this->only, true);
+
         $start = microtime(true);
-        $this->routes = $this->chosen($this->plan->routes());
+        $this->routes = array_values(array_filter($this->plan->routes(), $isChosen));
         $this->searchAt = $start + (microtime(true) - $start) * self::SEARCH_SHARE;
 
         return $this->routes;
@@ -149,7 +151,7 @@ final class Mover
 
     private function moveFailed(Route $route, bool $isDryRun): void
     {
-        if (!$this->plan->goesIn()) {
+        if (!$this->plan->goesIn) {
             $this->plan->moveFailed($route, $this->tallyOf($route), $this->lock, $isDryRun);
         }
     }
@@ -206,7 +208,7 @@ final class Mover
     {
         $tally = $this->tallyOf($route);
         $opposite = new Tally();
-        [$ofIn, $ofOut] = $this->plan->goesIn() ? [$tally, $opposite] : [$opposite, $tally];
+        [$ofIn, $ofOut] = $this->plan->goesIn ? [$tally, $opposite] : [$opposite, $tally];
 
         (new Out($route, $ofOut, $this->lock, $this->isForced))->recover();
         (new In($route, $ofIn, $this->lock, $this->isForced))->recover();
@@ -215,7 +217,7 @@ final class Mover
 
     private function directionOf(Route $route): Direction
     {
-        return $this->plan->goesIn()
+        return $this->plan->goesIn
             ? new In($route, $this->tallyOf($route), $this->lock, $this->isForced)
             : new Out($route, $this->tallyOf($route), $this->lock, $this->isForced);
     }
@@ -223,17 +225,5 @@ final class Mover
     private function tallyOf(Route $route): Tally
     {
         return $this->tallies[$route->pogod->name] ??= new Tally();
-    }
-
-    /**
-     * @param list<Route> $routes
-     *
-     * @return list<Route>
-     */
-    private function chosen(array $routes): array
-    {
-        $isChosen = fn (Route $route): bool => $this->only === [] || in_array($route->pogod->name, $this->only, true);
-
-        return array_values(array_filter($routes, $isChosen));
     }
 }

@@ -12,7 +12,6 @@ use Pogod\Move\NodeQueue;
 use Pogod\Move\OtherQueue;
 use Pogod\Move\Route;
 use Pogod\Move\Tally;
-use Pogod\Node\Gateway;
 use RuntimeException;
 
 /**
@@ -20,7 +19,7 @@ use RuntimeException;
  *
  * @internal
  */
-final class ConnectionPlan implements MovePlan
+final class ConnectionPlan extends MovePlan
 {
     private readonly LaravelPayloads $payloads;
 
@@ -30,26 +29,17 @@ final class ConnectionPlan implements MovePlan
         private readonly string $to,
         private readonly OtherQueue $store,
     ) {
+        parent::__construct(Node::gateway(), goesIn: Connector::drives($to));
         $this->payloads = new LaravelPayloads();
-    }
-
-    public function node(): Gateway
-    {
-        return Node::gateway();
-    }
-
-    public function goesIn(): bool
-    {
-        return Connector::drives($this->to);
     }
 
     /** A queue of pogod that is paused may have been left so by a mover. */
     public function routes(): array
     {
         $names = $this->store->queues();
-        foreach ($this->node()->figures(null, RuntimeException::class) as $queue) {
+        foreach ($this->node->figures(null, RuntimeException::class) as $queue) {
             $jobs = $queue['pending'] + $queue['delayed'] + $queue['reserved'] + $queue['failed'];
-            if ($queue['paused'] || (!$this->goesIn() && $jobs > 0)) {
+            if ($queue['paused'] || (!$this->goesIn && $jobs > 0)) {
                 $names[] = $queue['queue'];
             }
         }
@@ -66,7 +56,7 @@ final class ConnectionPlan implements MovePlan
     public function advice(): string
     {
         $ours = array_filter(array_keys((array) config('queue.connections')), Connector::drives(...));
-        $hasGivenItsName = $this->goesIn() ? count($ours) > 1 : !in_array('pogod', $ours, true);
+        $hasGivenItsName = $this->goesIn ? count($ours) > 1 : !in_array('pogod', $ours, true);
         if ($hasGivenItsName) {
             return '';
         }
@@ -77,6 +67,6 @@ final class ConnectionPlan implements MovePlan
 
     private function routeOf(string $name): Route
     {
-        return new Route($this->store, $name, new NodeQueue($this->node(), $name), $this->payloads);
+        return new Route($this->store, $name, new NodeQueue($this->node, $name), $this->payloads);
     }
 }

@@ -24,9 +24,7 @@ final class MoveCommand extends SharedCommand
 
     protected function plan(string $from, string $to): MovePlan
     {
-        $node = $this->client->node();
-
-        return new TransportPlan($node, $this->transport($from), $this->transport($to));
+        return new TransportPlan($this->client->node(), $this->transport($from), $this->transport($to));
     }
 
     private function transport(string $name): object

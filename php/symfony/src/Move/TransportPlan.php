@@ -19,15 +19,13 @@ use Symfony\Component\Messenger\Bridge\Doctrine\Transport\DoctrineTransport;
  *
  * @internal
  */
-final class TransportPlan implements MovePlan
+final class TransportPlan extends MovePlan
 {
     private readonly Route $route;
 
-    private readonly bool $goesIn;
-
-    public function __construct(private readonly Gateway $node, object $from, object $to)
+    public function __construct(Gateway $node, object $from, object $to)
     {
-        $this->goesIn = $to instanceof Transport;
+        parent::__construct($node, goesIn: $to instanceof Transport);
         [$ours, $other] = $this->goesIn ? [$to, $from] : [$from, $to];
         if (!$ours instanceof Transport || !$other instanceof DoctrineTransport) {
             throw new InvalidArgumentException('One of the two transports must be pogod://, and the other doctrine://. '
@@ -37,16 +35,6 @@ final class TransportPlan implements MovePlan
         $table = new MessagesTable($other);
         $queue = new NodeQueue($node, $ours->settings()->queue);
         $this->route = new Route($table, $table->queueName, $queue, new MessengerPayloads($ours->settings()->timeout));
-    }
-
-    public function node(): Gateway
-    {
-        return $this->node;
-    }
-
-    public function goesIn(): bool
-    {
-        return $this->goesIn;
     }
 
     public function routes(): array

@@ -6,13 +6,13 @@ namespace Pogod\Laravel\Move;
 
 use InvalidArgumentException;
 use Pogod\Laravel\Queue\Connector;
-use Pogod\Move\MoveCommand as SharedCommand;
+use Pogod\Move\MoveCommand;
 use Pogod\Move\MovePlan;
 use Symfony\Component\Console\Attribute\AsCommand;
 
 /** @internal */
 #[AsCommand('pogod:move', 'Move the waiting jobs of a redis or database queue into pogod, or out of it')]
-final class MoveCommand extends SharedCommand
+final class MoveJobsCommand extends MoveCommand
 {
     protected function plan(string $from, string $to): MovePlan
     {
