@@ -17,9 +17,20 @@ final class Limits
     /** The highest max_payload_bytes. */
     public const MOST_PAYLOAD_BYTES = 15 << 20;
 
+    /** Of a key, or the name of a lock. */
+    public const MOST_NAME_BYTES = 1024;
+
     /** Brings a time into the node's range. */
     public static function seconds(mixed $seconds): float
     {
         return max(0.0, min((float) $seconds, self::MOST_SECONDS));
+    }
+
+    /** Makes a name that the node takes of any bytes. If it must be hashed, its beginning stays readable. */
+    public static function name(string $text, int $bytes = self::MOST_NAME_BYTES): string
+    {
+        return strlen($text) <= $bytes && preg_match('//u', $text) === 1
+            ? $text
+            : preg_replace('/[^ -~]/', '?', substr($text, 0, 128)) . '#' . hash('sha256', $text);
     }
 }

@@ -6,6 +6,7 @@ namespace Pogod\Symfony\Lock;
 
 use Pogod\Client;
 use Pogod\Node\CheckedStore;
+use Pogod\Node\Limits;
 use RuntimeException;
 use Throwable;
 
@@ -16,8 +17,6 @@ use Throwable;
  */
 final class Folder
 {
-    private const NAME_BYTES = 1024;
-
     public function __construct(private readonly Client $client, public readonly string $prefix)
     {
     }
@@ -29,15 +28,8 @@ final class Folder
      */
     public function store(string $exception = RuntimeException::class): CheckedStore
     {
-        $nameOf = fn (string $name): string => self::fit("$this->prefix/$name");
+        $nameOf = fn (string $name): string => Limits::name("$this->prefix/$name");
 
         return new CheckedStore($this->client->node(), $exception, $nameOf);
-    }
-
-    private static function fit(string $name): string
-    {
-        return strlen($name) <= self::NAME_BYTES && preg_match('//u', $name) === 1
-            ? $name
-            : preg_replace('/[^ -~]/', '?', substr($name, 0, 128)) . '#' . hash('sha256', $name);
     }
 }
