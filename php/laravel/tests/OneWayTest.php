@@ -38,7 +38,7 @@ final class OneWayTest extends TestCase
         }
 
         $this->assertEqualsCanonicalizing([
-            'src/Http/Store.php calls the extension 1',                  // it only names the function in an error
+            'src/Http/StoreCalls.php calls the extension 1',             // it only names the function in an error
             'laravel/src/PogodException.php declares a code 4',          // public constants
             'laravel/src/Outbox/LaravelDatabase.php matches a message 1', // of SQLite
             'laravel/src/Queue/Reason.php matches a message 1',          // the package's own prefix

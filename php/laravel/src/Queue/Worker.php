@@ -244,7 +244,8 @@ final class Worker extends LaravelWorker
         // pogod keeps what an attempt prints, so it tells why the job was released. A failed job has its reason.
         $this->events->listen(function (JobExceptionOccurred $event) {
             $e = $event->exception;
-            echo $event->job->hasFailed() ? ExceptionText::headline($e) : ExceptionText::of($e, self::TRACE_BYTES), "\n";
+            $text = $event->job->hasFailed() ? ExceptionText::headline($e) : ExceptionText::of($e, self::TRACE_BYTES);
+            echo "$text\n";
         });
 
         $this->events->listen(function (JobFailed $event) {
