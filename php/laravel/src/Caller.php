@@ -6,6 +6,7 @@ namespace Pogod\Laravel;
 
 use Illuminate\Bus\UniqueLock;
 use Illuminate\Contracts\Cache\Store;
+use Illuminate\Database\DatabaseTransactionsManager;
 use Illuminate\Foundation\Bus\PendingDispatch;
 use Illuminate\Queue\Jobs\Job;
 
@@ -71,6 +72,14 @@ final class Caller
     public static function continuesChain(): bool
     {
         return in_array('dispatchNextJobInChain', array_column(self::frames(), 'function'), true);
+    }
+
+    /** Whether the callbacks of a rollback run. */
+    public static function rollsBack(): bool
+    {
+        $ofManager = collect(self::frames())->where('class', DatabaseTransactionsManager::class);
+
+        return $ofManager->contains('function', 'rollback');
     }
 
     /** Whether this object's failed() runs, whoever has called that. */

@@ -108,7 +108,7 @@ final class Databases implements Connections
                 $one->getName() === $record->connection && $one->transactionLevel() > 0;
 
             // A record is also still there while the callbacks of its rollback run.
-            if (!array_filter($connections, $isItsOpen) && !Caller::isWithin(DatabaseTransactionsManager::class)) {
+            if (!array_filter($connections, $isItsOpen) && !Caller::rollsBack()) {
                 $records->rollback($record->connection, 0);
             }
         }
@@ -126,7 +126,7 @@ final class Databases implements Connections
         $isOpenToo = static fn (Connection $one): bool =>
             $one !== $connection && $one->getName() === $name && $one->transactionLevel() > 0;
         $mayBeInUse = array_filter(self::current()->all(), $isOpenToo) || self::current()->levelOfTest() > 0
-            || Caller::isWithin(DatabaseTransactionsManager::class);
+            || Caller::rollsBack();
         if (!$mayBeInUse) {
             $records->rollback($name, 0);
             $records->begin($name, 1);

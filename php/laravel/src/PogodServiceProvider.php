@@ -75,6 +75,7 @@ final class PogodServiceProvider extends ServiceProvider
             $this->app->extend('queue.worker', static fn (object $stock): object =>
                 Connector::drives(config('queue.default')) ? RemoteWorker::replace($stock) : $stock);
             $this->app['events']->listen(JobTimedOut::class, static fn () => WorkCommands::timedOut());
+            $this->app['events']->listen(CommandStarting::class, [WorkCommands::class, 'replaceWorker']);
         }
         if (Page::isCounted()) {
             Pages::listen($this->app['events']);

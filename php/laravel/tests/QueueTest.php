@@ -23,6 +23,7 @@ use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\FailureNotice;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Laravel\Tests\Support\Workers;
+use Pogod\Node\ReservingSource;
 use RuntimeException;
 
 /** The contract of a queue connection, on a node without workers. */
@@ -281,5 +282,18 @@ final class QueueTest extends TestCase
 
         $this->assertStringContainsString('queued', $answer);
         $this->assertStringContainsString('fpm-fcgi', Queue::pop()->getRawBody());
+    }
+
+    #[Group(Workers::ON_NODE)]
+    public function testAnOutcomeThatFindsNoNodeIsNotReplaced(): void
+    {
+        $this->serve(workers: 0);
+        Queue::push(new Step('job'));
+        $attempt = (new ReservingSource())->take('default')->attempt;
+        $this->server->kill();
+        $this->thrownBy(fn () => Queue::size()); // the link is known to be lost
+
+        $this->assertSame(PogodException::UNAVAILABLE, $attempt->end(Outcome::release(0))->code);
+        $this->assertTrue($attempt->end(Outcome::ack())->says('not_held'));
     }
 }

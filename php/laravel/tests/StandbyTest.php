@@ -4,17 +4,25 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
+use App\Journey;
 use App\Ledger;
+use App\SelfQueuingStep;
+use App\Step;
 use App\UniqueStep;
 use Illuminate\Cache\ArrayStore;
 use Illuminate\Cache\FailoverStore;
+use Illuminate\Database\Events\TransactionCommitting;
 use Illuminate\Queue\WorkerOptions;
 use Illuminate\Support\Facades\Cache;
 use Illuminate\Support\Facades\DB;
+use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
+use PDO;
+use PDOException;
 use PHPUnit\Framework\Attributes\Group;
 use PHPUnit\Framework\Attributes\TestWith;
 use Pogod\Attempts\Outcome;
+use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Tests\Support\FailingStore;
 use Pogod\Laravel\Tests\Support\OutboxTestCase;
 use Pogod\Laravel\Tests\Support\Workers;
@@ -72,6 +80,70 @@ final class StandbyTest extends OutboxTestCase
         $this->assertSame(['standby' => ['throw', 'succeed']], Ledger::all());
     }
 
+    public function testAStandbyWithoutTriesLeavesNoLock(): void
+    {
+        $this->beginWithDuplicates(new SelfQueuingStep('standby', tries: 1));
+        DB::rollBack();
+        Queue::pop()->release();
+        $this->workOnce();
+
+        dispatch(new SelfQueuingStep('later'));
+
+        $this->assertSame([['standby'], ['later']], [$this->pushed('failed'), $this->pushed()]);
+    }
+
+    public function testACommitThatFailsAfterAnotherLosesNoJob(): void
+    {
+        $commits = 0;
+        Event::listen(TransactionCommitting::class, function () use (&$commits): void {
+            throw_if(++$commits === 2 && DB::getPdo()->rollBack(), new PDOException('deadlock detected', 40001));
+        });
+
+        DB::transaction(fn () => DB::afterCommit(fn () => DB::transaction(function (): void {
+            dispatch(new UniqueStep('job'));
+        }, attempts: 2)));
+
+        $this->assertSame([3, ['job']], [$commits, $this->pushed()]);
+    }
+
+    #[TestWith(['commit', 'first'])]
+    #[TestWith(['rollBack', 'twin'])]
+    public function testTheLockIgnoresAnotherConnectionOfTheSameName(string $end, string $queued): void
+    {
+        DB::beginTransaction();
+        dispatch(new UniqueStep('first'));
+        DB::connection('sqlite::write')->setPdo(new PDO('sqlite::memory:'))->transaction(fn () => null);
+        DB::$end();
+
+        dispatch(new UniqueStep('twin'));
+
+        $this->assertSame([$queued], $this->pushed());
+    }
+
+    public function testADroppedBulkSparesTheLockOfAnotherJob(): void
+    {
+        dispatch(new UniqueStep('holder'))->delay(600);
+        dispatch(new Journey(static function (Journey $job): void {
+            $job->step('spawn', fn () => [Queue::bulk([new UniqueStep('twin')]), $job->release(600)]);
+        }));
+
+        $this->workOnce();
+
+        $this->assertSame([[], 1], [$this->pushed(), count($this->store->uniqueLocks())]);
+    }
+
+    public function testARollbackFreesTheLockOfADriverThatPassesItsJobOn(): void
+    {
+        Queue::addConnector('passing', fn () => new Connector());
+        config(['queue.connections.other' => ['driver' => 'passing'], 'queue.connections.pogod.outbox' => null]);
+
+        DB::beginTransaction();
+        dispatch(new UniqueStep('undone'))->onConnection('other')->afterCommit();
+        DB::rollBack();
+
+        $this->assertSame([], $this->store->uniqueLocks());
+    }
+
     public function testARollbackFreesTheLockOfAStoreThatPassesItOn(): void
     {
         $passing = new class extends ArrayStore {
@@ -111,10 +183,10 @@ final class StandbyTest extends OutboxTestCase
         $this->assertSame([...$this->store->uniqueLocks(), ...$this->store->uniqueLocks()], $calls);
     }
 
-    private function beginWithDuplicates(UniqueStep $duplicate): void
+    private function beginWithDuplicates(Step $duplicate): void
     {
         DB::beginTransaction();
-        dispatch(new UniqueStep('holder'));
+        dispatch(new $duplicate('holder'));
         for ($i = 0; $i < 5; $i++) {
             dispatch(clone $duplicate)->beforeCommit();
         }

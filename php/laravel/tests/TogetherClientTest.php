@@ -203,4 +203,12 @@ final class TogetherClientTest extends TestCase
 
         $this->assertSame([[1, 5, 1], ['a', 'c']], [array_column($answers, 'code'), $this->payloads()]);
     }
+
+    public function testAJobMayHoldAClient(): void
+    {
+        $client = unserialize(serialize(new Client(token: 'unused')));
+        $client->push($this->queue, 'a');
+
+        $this->assertSame([['a'], null], [$this->payloads(), $client->lastError()]);
+    }
 }

@@ -78,10 +78,10 @@ final class Answer
         }
     }
 
-    /** An outcome has had no answer. "Unavailable" would say that it is forgotten. */
-    public static function owed(string $why): self
+    /** No node has decided about an outcome. */
+    public static function owed(string $why, int $code = Code::FAILED): self
     {
-        return new self(Code::FAILED, $why, ['owed' => true]);
+        return new self($code, $why, ['owed' => true]);
     }
 
     /** The push is a row of an outbox, and its job does not exist yet. */

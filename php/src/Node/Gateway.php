@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Node;
 
 use Generator;
+use LogicException;
 use Pogod\Http\Api;
 use Pogod\Http\Events;
 use Pogod\Http\QueueCalls;
@@ -30,6 +31,18 @@ final class Gateway
 
     public function __construct(private readonly Api $api)
     {
+    }
+
+    /** @return array<string, mixed> a job may hold a Client that needs no token */
+    public function __serialize(): array
+    {
+        return Extension::hasSteps() ? [] : throw new LogicException('Without pogo.so, a Client cannot be serialized.');
+    }
+
+    /** @param array<string, mixed> $data */
+    public function __unserialize(array $data): void
+    {
+        $this->api = new Api(null, null, null, null, null, self::SECONDS_TO_READ);
     }
 
     /** @param array<string, mixed> $options */

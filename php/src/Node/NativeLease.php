@@ -45,7 +45,13 @@ final class NativeLease implements Lease
             'postpone' => $this->postpone(...$outcome->members),
         };
 
-        return $code === Code::FAILED && !$outcome->isBinary() ? Answer::owed('') : new Answer($code);
+        $isOwed = match ($code) {
+            Code::FAILED => !$outcome->isBinary(),
+            Code::UNAVAILABLE => $outcome->verb !== 'postpone', // a node that is too old for that answers so
+            default => false,
+        };
+
+        return $isOwed ? Answer::owed('', $code) : new Answer($code);
     }
 
     public function touch(int $seconds = 0): int

@@ -10,6 +10,7 @@ use Pogod\Http\Api;
 use Pogod\Http\Clock;
 use Pogod\Http\RunningJob;
 use Pogod\Node\Answer;
+use Pogod\Node\Code;
 use ValueError;
 
 /**
@@ -157,6 +158,9 @@ final class RemoteLease implements Lease, RunningJob
         $this->mayHaveEnded = $isRepeat || $reply->wasInDoubt || $reply->answer->isAccepted();
 
         $answer = $reply->isFinal ? $reply->answer : Answer::owed($reply->answer->message);
+        if ($answer->code === Code::UNAVAILABLE) { // as for a refused token, which says nothing about the outcome
+            return Answer::owed($answer->message, $answer->code);
+        }
         if ($answer->leavesLease()) {
             $this->goOn();
         }

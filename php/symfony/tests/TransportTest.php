@@ -202,11 +202,11 @@ final class TransportTest extends TestCase
             ];
             $queues = [];
             foreach ($stock as $options) {
-                $queues[] = (new Settings("pogod://a", $options))->queue;
-                $queues[] = (new Settings("pogod://a?" . http_build_query($options), []))->queue;
+                $queues[] = (new Dsn("pogod://a", $options))->queue;
+                $queues[] = (new Dsn("pogod://a?" . http_build_query($options), []))->queue;
             }
 
-            return [...$queues, (new Settings("pogod://a", ["topic" => "t", "kafka_conf" => []]))->queue];');
+            return [...$queues, (new Dsn("pogod://a", ["topic" => "t", "kafka_conf" => []]))->queue];');
 
         $this->assertSame(['default', 'default', 'messages', 'messages', ...array_fill(0, 7, 'a')], $seen);
     }
@@ -216,16 +216,16 @@ final class TransportTest extends TestCase
         $this->serve(0);
         $said = $this->project->evaluate('use Pogod\Symfony\Messenger\Dsn;
             return array_map(function ($try) { try { return $try(); } catch (Exception $e) { return "$e"; } }, [
-                fn () => new Settings("pogod://a?retries=3", []),
-                fn () => new Settings("pogod://a", ["queueName" => "b"]),
-                fn () => new Settings("pogod://localhost:8082/mail", []),
-                fn () => new Settings("pogod://a", ["redeliver_timeout" => "1h"]),
-                fn () => new Settings("pogod://a?max_unfinished=0", []),
-                fn () => new Settings("pogod://a?block_for=5s", []),
+                fn () => new Dsn("pogod://a?retries=3", []),
+                fn () => new Dsn("pogod://a", ["queueName" => "b"]),
+                fn () => new Dsn("pogod://localhost:8082/mail", []),
+                fn () => new Dsn("pogod://a", ["redeliver_timeout" => "1h"]),
+                fn () => new Dsn("pogod://a?max_unfinished=0", []),
+                fn () => new Dsn("pogod://a?block_for=5s", []),
                 fn () => $bus->dispatch(new App\Task("t"), [new Pogod\Symfony\Stamp\PriorityStamp(10)]),
                 fn () => $bus->dispatch(new App\Task("t", data: str_repeat("x", 2 << 20))),
-                fn () => (new Settings("pogod://default?auto_setup=0", ["queue_name" => "high"]))->queue,
-                fn () => (new Settings("pogod://", ["use_notify" => true]))->queue,
+                fn () => (new Dsn("pogod://default?auto_setup=0", ["queue_name" => "high"]))->queue,
+                fn () => (new Dsn("pogod://", ["use_notify" => true]))->queue,
             ]);');
 
         $wanted = [

@@ -7,6 +7,8 @@ namespace Pogod\Laravel\Cache;
 use Closure;
 use Pogod\Http\Clock;
 use Pogod\Laravel\Node;
+use Pogod\Laravel\PogodException;
+use Pogod\Node\Code;
 use Pogod\Node\Limits;
 
 /**
@@ -101,7 +103,8 @@ final class Counters
     /** @return array<string, mixed> */
     private function increment(string $key, int $by, float $seconds, ?int $most): array
     {
-        return Node::store()->increment($this->name($key), $by, Limits::seconds($seconds), $most);
+        return Node::gateway()->kvIncrement($this->name($key), $by, Limits::seconds($seconds), $most)
+            ->expect("count a hit of [{$this->name($key)}]", PogodException::class, harmless: Code::UNMET);
     }
 
     private function name(string $key): string

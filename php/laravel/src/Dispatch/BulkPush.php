@@ -7,13 +7,13 @@ namespace Pogod\Laravel\Dispatch;
 use Generator;
 use Illuminate\Support\Collection;
 use Illuminate\Support\LazyCollection;
+use Pogod\Http\Clock;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Options;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use Pogod\Pushes\Push;
-use Pogod\Scopes\Scopes;
 use RuntimeException;
 use Throwable;
 
@@ -209,9 +209,9 @@ final class BulkPush
         rescue(fn () => $this->ids ? $this->bulk?->drop() : $this->bulk?->forget(), report: false);
 
         // Workers begin with the oldest.
-        $end = hrtime(true) + self::SECONDS_TO_DELETE * 1e9;
+        $end = Clock::now() + self::SECONDS_TO_DELETE;
         foreach (array_reverse(array_filter($this->ids), preserve_keys: true) as $i => $id) {
-            $mayDelete = hrtime(true) < $end && !$this->mayHaveBegun($id);
+            $mayDelete = Clock::now() < $end && !$this->mayHaveBegun($id);
             if ($mayDelete && Node::gateway()->delete($this->queue, $id) === Code::ACCEPTED) {
                 unset($this->ids[$i]);
             }
@@ -232,9 +232,8 @@ final class BulkPush
     /** @param array<int, mixed> $mayRun has the places of the jobs that keep their locks */
     private function settleLocks(array $mayRun): void
     {
-        $step = Scopes::step();
         foreach ($this->pushes as $i => $push) {
-            array_key_exists($i, $mayRun) ? $push->lock->follow($step) : $push->lock->free();
+            array_key_exists($i, $mayRun) ? $push->lock->keep() : $push->lock->free();
         }
     }
 

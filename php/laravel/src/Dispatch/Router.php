@@ -225,7 +225,8 @@ final class Router
             array_walk($locks, static fn (DispatchLock $lock) => $lock->free());
         };
         foreach (array_keys($open) as $name) {
-            OpenTransactions::scope((string) $name)->onDropped($drop);
+            $scope = ($this->outboxes[$name] ?? null)?->scope() ?? OpenTransactions::scope((string) $name);
+            $scope->onDropped($drop);
         }
 
         // The callbacks of a nested transaction would run before those of earlier dispatches.

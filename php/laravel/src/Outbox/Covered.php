@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Outbox;
 
 use Illuminate\Database\DatabaseTransactionRecord;
 use Illuminate\Database\Events\ConnectionEvent;
+use Illuminate\Database\Events\TransactionBeginning;
 use Illuminate\Database\Events\TransactionCommitted;
 use Illuminate\Database\Events\TransactionCommitting;
 use Illuminate\Support\Facades\Log;
@@ -19,6 +20,7 @@ use Pogod\Outbox\OutboxCalls;
 use Pogod\Outbox\Warnings;
 use Pogod\Pushes\Push;
 use Pogod\Scopes\Scope;
+use Pogod\Scopes\TransactionScope;
 use RuntimeException;
 
 /**
@@ -32,6 +34,9 @@ final class Covered
 
     /** Stands first among the nested transactions that Laravel has seen commit. So its callback runs before theirs. */
     private readonly DatabaseTransactionRecord $hook;
+
+    /** @var array<int, TransactionScope> of the open transaction and those within it */
+    private array $scopes = [];
 
     public function __construct(public readonly LaravelDatabase $database)
     {
@@ -86,11 +91,20 @@ final class Covered
             if ($dispatch->key !== null) { // another job may have the key, and then none would free the lock
                 $dispatch->lock->free();
             } elseif ($dispatch->lock->outlivesRollbackOf($connection)) {
-                $dispatch->lock->follow(OpenTransactions::scope($this->database->connectionName));
+                $dispatch->lock->follow($this->scope());
             } else {
                 $dispatch->lock->follow(null);
             }
         }
+    }
+
+    /** That of its innermost transaction. It also ends where Laravel's record of the transaction is wrong. */
+    public function scope(): TransactionScope
+    {
+        $this->awaitCommit();
+        $scope = OpenTransactions::scope($this->database->connectionName);
+
+        return $this->scopes[spl_object_id($scope)] = $scope;
     }
 
     /**
@@ -113,12 +127,14 @@ final class Covered
             return;
         }
 
+        // A failed commit and a lost connection have no event, so the next beginning tells of them.
+        $level = $event->connection->transactionLevel() - ($event instanceof TransactionBeginning ? 1 : 0);
         if ($event instanceof TransactionCommitting) {
             $this->dropIfDoomed();
         } elseif ($event instanceof TransactionCommitted) {
             $this->committed(); // if another connection has used up the hook
-        } elseif (!$this->database->inTransaction()) {
-            $this->outbox->rolledBack();
+        } elseif (OpenTransactions::isOutside($level)) {
+            $this->rolledBack();
         }
     }
 
@@ -126,33 +142,37 @@ final class Covered
     private function dropIfDoomed(): void
     {
         $connection = $this->database->connection();
-        $scopes = OpenTransactions::scopesOf($this->database->connectionName);
-        if ($scopes === [] || $connection->getDriverName() !== 'pgsql') {
+        if ($this->scopes === [] || $connection->getDriverName() !== 'pgsql') {
             return;
         }
 
         try {
             $connection->getPdo()->exec('SELECT 1');
         } catch (PDOException) {
-            array_map(static fn (Scope $scope) => $scope->drop(), $scopes);
+            $this->rolledBack();
         }
     }
 
     /** The locks become their jobs' before those can run, and before a callback of the application can throw. */
     private function committed(): void
     {
-        $name = $this->database->connectionName;
-        if (OpenTransactions::haveEnded($name)) {
-            array_map(static fn (Scope $scope) => $scope->keep(), OpenTransactions::scopesOf($name));
+        if (OpenTransactions::haveEnded($this->database->connectionName)) {
+            array_map(static fn (Scope $scope) => $scope->keep(), array_splice($this->scopes, 0));
             $this->outbox->committed();
         }
+    }
+
+    private function rolledBack(): void
+    {
+        array_map(static fn (Scope $scope) => $scope->drop(), array_splice($this->scopes, 0));
+        $this->outbox->rolledBack();
     }
 
     private function awaitCommit(): void
     {
         $records = app('db.transactions')->getCommittedTransactions();
         if (!$records->containsStrict($this->hook)) {
-            $this->outbox->rolledBack(); // a failed commit has no event
+            $this->rolledBack(); // if events are faked, nothing else has told of it
             $records->prepend($this->hook);
         }
     }

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Outbox;
 
 use Illuminate\Database\DatabaseTransactionRecord;
+use Pogod\Scopes\Scopes;
 use Pogod\Scopes\TransactionScope;
 use Pogod\Scopes\WhenFreed;
 use WeakMap;
@@ -16,7 +17,7 @@ use WeakMap;
  */
 final class OpenTransactions
 {
-    /** @var WeakMap<DatabaseTransactionRecord, array{string, TransactionScope}>|null each with its connection */
+    /** @var WeakMap<DatabaseTransactionRecord, TransactionScope>|null */
     private static ?WeakMap $scopes = null;
 
     /** @return array<string, DatabaseTransactionRecord> the innermost of each connection, as they have begun */
@@ -45,17 +46,8 @@ final class OpenTransactions
     {
         $record = self::now()[$connection];
         self::$scopes ??= new WeakMap();
-        self::$scopes[$record] ??= [$connection, self::follow($record, $connection)];
 
-        return self::$scopes[$record][1];
-    }
-
-    /** @return list<TransactionScope> all that wait for the commit of a connection */
-    public static function scopesOf(string $connection): array
-    {
-        $all = iterator_to_array(self::$scopes ?? [], preserve_keys: false);
-
-        return array_column(array_filter($all, static fn (array $one): bool => $one[0] === $connection), 1);
+        return self::$scopes[$record] ??= self::follow($record, $connection);
     }
 
     /** Laravel also runs the callbacks when another connection of the same name commits, such as "mysql::write". */
@@ -86,10 +78,8 @@ final class OpenTransactions
         $scope = new TransactionScope();
         $guard = new WhenFreed($scope->drop(...));
         $record->addCallback(static function () use ($scope, $guard, $connection): void {
-            if (self::haveEnded($connection)) {
-                $guard->cancel();
-                $scope->keep();
-            }
+            $guard->cancel();
+            self::haveEnded($connection) ? $scope->keep() : Scopes::close($scope); // then only Covered knows its end
         });
         if (method_exists($record, 'addCallbackForRollback')) {
             $record->addCallbackForRollback($scope->drop(...));

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Outbox;
 
+use Illuminate\Database\Events\TransactionBeginning;
 use Illuminate\Database\Events\TransactionCommitted;
 use Illuminate\Database\Events\TransactionCommitting;
 use Illuminate\Database\Events\TransactionRolledBack;
@@ -128,7 +129,7 @@ final class Outboxes
     {
         $covered = new Covered(new LaravelDatabase($name));
         $ends = [TransactionCommitting::class, TransactionCommitted::class, TransactionRolledBack::class];
-        app('events')->listen($ends, $covered->hear(...));
+        app('events')->listen([TransactionBeginning::class, ...$ends], $covered->hear(...));
         app('events')->listen(RequestHandled::class, static fn () => Databases::forgetFailedCommits()); // for Octane
 
         return $covered;

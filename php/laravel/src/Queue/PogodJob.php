@@ -432,10 +432,15 @@ class PogodJob extends Job implements JobContract
         return $this->outcome?->verb === 'postpone';
     }
 
-    /** A standby that is not admitted has deleted or postponed itself. */
+    /** A standby that is not admitted has deleted or postponed itself, or has timed out while it asked. */
     private function isAdmitted(): bool
     {
-        return $this->isAdmitted ??= !isset($this->payload()[Standby::MEMBER]) || Standby::admits($this);
+        if ($this->isAdmitted === null && isset($this->payload()[Standby::MEMBER])) {
+            $this->isAdmitted = false;
+            $this->isAdmitted = $this->phase === Phase::Running ? Standby::admits($this) : Standby::mayFail($this);
+        }
+
+        return $this->isAdmitted ?? true;
     }
 
     /** Calls failed() apart from the step that it may interrupt. */

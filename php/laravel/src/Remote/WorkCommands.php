@@ -8,9 +8,10 @@ use Illuminate\Console\Events\CommandStarting;
 use Illuminate\Foundation\Bootstrap\HandleExceptions;
 use Illuminate\Queue\Console\WorkCommand;
 use Illuminate\Queue\Events\WorkerStopping;
-use Illuminate\Queue\Worker;
+use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\Event;
 use Pogod\Laravel\Node;
+use Pogod\Laravel\Queue\Connector;
 use Pogod\Remote\Alarm;
 use Pogod\Remote\OpenAttempts;
 use Symfony\Component\Console\Output\ConsoleOutputInterface;
@@ -31,11 +32,6 @@ final class WorkCommands
 
     public static function starting(CommandStarting $event): void
     {
-        // If pogod is not the default connection, the command was made with Laravel's own worker.
-        $worker = app()->instance('queue.worker', RemoteWorker::replace(app('queue.worker')));
-        (fn () => $this->worker = $this->worker::class === Worker::class ? $worker : $this->worker)
-            ->call(app(WorkCommand::class));
-
         // Laravel frees this to report a lack of memory. If that report ran out too, no job would be given back.
         HandleExceptions::$reservedMemory = str_repeat(' ', self::SPARE_BYTES);
 
@@ -56,6 +52,22 @@ final class WorkCommands
         if (!Node::answers('default')) {
             $why = Node::gateway()->lastError();
             self::warn($event->output, "pogod gives this worker no jobs yet: $why. Check POGOD_URL and POGOD_TOKEN.");
+        }
+    }
+
+    /** Unless pogod is the default connection, queue:work and its subclasses are made with Laravel's own worker. */
+    public static function replaceWorker(CommandStarting $event): void
+    {
+        $connection = $event->input->hasArgument('connection') ? $event->input->getArgument('connection') : null;
+        if (!is_string($connection) || !Connector::drives($connection) || Connector::drives(config('queue.default'))) {
+            return;
+        }
+
+        $command = Artisan::all()[$event->command] ?? null;
+        if ($command instanceof WorkCommand) {
+            $stock = app('queue.worker');
+            $remote = app()->instance('queue.worker', RemoteWorker::replace($stock));
+            (fn () => $this->worker = $this->worker === $stock ? $remote : $this->worker)->call($command);
         }
     }
 

@@ -8,6 +8,7 @@ use Illuminate\Bus\Dispatcher;
 use Illuminate\Contracts\Bus\Dispatcher as Bus;
 use Illuminate\Queue\NullQueue;
 use Illuminate\Support\Testing\Fakes\Fake;
+use LogicException;
 use Pogod\Laravel\Queue\Connector;
 use UnitEnum;
 
@@ -43,7 +44,13 @@ final class Destination extends NullQueue
             return false;
         }
 
-        $name = self::of($job)->connection ?? config('queue.default');
+        // The dispatch ends here, before the job's own queue() could push it.
+        $resolver = static function (string|UnitEnum|null $connection) use (&$name): never {
+            $name = $connection ?? config('queue.default');
+
+            throw new LogicException();
+        };
+        rescue(static fn () => (new Dispatcher(app(), $resolver))->dispatchToQueue($job), report: false);
 
         return Connector::drives($name instanceof UnitEnum ? (string) ($name->value ?? $name->name) : $name);
     }

@@ -52,8 +52,7 @@ final class DispatchLock
      */
     public function __destruct()
     {
-        $isOwn = $this->claim || !empty($this->job->uniqueLockOwner) || !empty($this->job->debounceOwner);
-        if ($this->freesInDoubt || $isOwn) {
+        if ($this->freesInDoubt || $this->isOwn()) {
             $this->free();
         }
     }
@@ -68,7 +67,7 @@ final class DispatchLock
 
             throw $e;
         }
-        $this->follow(Scopes::step());
+        $this->keep();
 
         return $id;
     }
@@ -79,14 +78,14 @@ final class DispatchLock
         $mayBeStored = $answer->isAccepted() || ($answer->mayHaveTakenPlace() && !$this->freesInDoubt);
         $mayBeDuplicate = $answer->isDuplicate || ($hasKey && $answer->isAccepted() && $answer->id === '');
 
-        $mayBeStored && !$mayBeDuplicate ? $this->follow(Scopes::step()) : $this->free();
+        $mayBeStored && !$mayBeDuplicate ? $this->keep() : $this->free();
     }
 
     /** Call it before the push, which a step, a transaction or a block may make later, or never. */
     public function beforePush(): void
     {
-        if ($this->claim === null && $this->holdsUniqueLock()) {
-            ChildLocks::ofRunningStep()?->note($this->job, ($this->job->uniqueLockOwner ?? '') ?: null);
+        if (!$this->claim?->isTakenHere && $this->holdsUniqueLock()) {
+            ChildLocks::ofRunningStep()?->note($this->job, $this->owner());
         }
         if (!empty($this->job->debounceOwner) && Router::scopeOf($this->job) !== null) {
             $this->unmarkToken = (new Debounce($this->job))->mark();
@@ -138,6 +137,12 @@ final class DispatchLock
         $scope ? $scope->onKept($this->confirm(...)) : $this->confirm();
     }
 
+    /** Is follow() for a push that has been made, or that the running step holds. */
+    public function keep(): void
+    {
+        $this->follow($this->isOwn() ? Scopes::step() : null);
+    }
+
     /** Does nothing once the lock is the job's. */
     public function free(): void
     {
@@ -168,6 +173,17 @@ final class DispatchLock
                 $this->unmarkToken?->__invoke();
             });
         }
+    }
+
+    /** That of the unique lock, or null if it is not known. */
+    private function owner(): ?string
+    {
+        return $this->claim?->owner() ?? ($this->job->uniqueLockOwner ?? '') ?: null;
+    }
+
+    private function isOwn(): bool
+    {
+        return $this->owner() !== null || !empty($this->job->debounceOwner);
     }
 
     /** Chains, batches and Queue::push() take no lock. Where Laravel notes the owner, another job's lock is spared. */

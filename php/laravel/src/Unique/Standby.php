@@ -69,6 +69,18 @@ final class Standby
         return $verdict === Verdict::Run;
     }
 
+    /** Is admits() for one that is out of tries. Laravel would not free the lock of ShouldBeUniqueUntilProcessing. */
+    public static function mayFail(PogodJob $job): bool
+    {
+        $isAdmitted = self::admits($job);
+        if ($isAdmitted) {
+            ['store' => $store, 'lock' => $lock, 'owner' => $owner] = $job->payload()[self::MEMBER];
+            rescue(static fn () => Cache::store($store)->restoreLock($lock, $owner)->release());
+        }
+
+        return $isAdmitted;
+    }
+
     public function addTo(string $payload): string
     {
         return RawPayload::with(RawPayload::with($payload, self::MEMBER, $this), self::ADMISSION_MEMBER, true);

@@ -32,6 +32,9 @@ final class UniqueClaim
     /** @var array<string, string> what the provisional locks of this process wait for, by their owners */
     private static array $provisional = [];
 
+    /** False if Laravel has taken the lock itself. */
+    public bool $isTakenHere = false;
+
     private readonly Store $store;
 
     /** Ends the lock's time as a provisional one. */
@@ -55,6 +58,8 @@ final class UniqueClaim
     /** False: the dispatch is a duplicate. */
     public function take(object $job): bool
     {
+        $this->isTakenHere = true;
+
         // Such a lock is a row that no other process sees before the commit.
         if (UniqueLocks::connectionOf($this->lock)?->transactionLevel() > 0) {
             return (bool) $this->lock->get();

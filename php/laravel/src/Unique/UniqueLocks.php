@@ -48,7 +48,10 @@ final class UniqueLocks
     /** Returns a lock that only tells Laravel the outcome, or Laravel's own for a job that goes elsewhere. */
     public static function take(object $job, Repository $cache, Lock $lock, string $name, int $seconds): Lock
     {
+        self::$claims ??= new WeakMap();
         if (!Destination::isPogod($job) || Caller::dispatchesAfterResponse()) {
+            self::$claims[$job] = new UniqueClaim($cache, $lock, $name, $seconds); // that driver may pass the job on
+
             return $lock;
         }
 
@@ -63,7 +66,6 @@ final class UniqueLocks
             return self::refusal();
         }
 
-        self::$claims ??= new WeakMap();
         self::$claims[$job] = $claim;
 
         return new NoLock('', 0, $claim->owner());
@@ -85,7 +87,7 @@ final class UniqueLocks
     }
 
     /** The database connection of a lock that is a row, or null. */
-    public static function connectionOf(Lock $lock): ?ConnectionInterface
+    public static function connectionOf(object $lock): ?ConnectionInterface
     {
         return $lock instanceof DatabaseLock ? (fn (): ConnectionInterface => $this->connection)->call($lock) : null;
     }

@@ -23,4 +23,5 @@ $begin = static function (string $queue, array $options = []) use ($pogod, $poll
     return $poller->take($queue)->attempt;
 };
 
-eval('use Pogod\{Attempts\Outcome, Client, Job, Scopes\Scopes, Scopes\StepScope, Worker};' . file_get_contents($argv[1]));
+$imports = 'use Pogod\{Attempts\Outcome, Client, Job, Scopes\Scopes, Scopes\StepScope, Worker};';
+eval($imports . file_get_contents($argv[1]));

@@ -16,6 +16,7 @@ use Pogod\Remote\PollFailed;
 use Psr\Log\LoggerInterface;
 use Symfony\Component\Messenger\Exception\TransportException;
 use ValueError;
+use WeakMap;
 
 /**
  * Brings jobs to the transports of this process, and sees to it that none waits in a batch for too long.
@@ -36,6 +37,9 @@ final class Deliveries
     /** @var array<string, array{attempt: Attempt, flushAt: float}> by unsettled job, until its batch is flushed */
     private array $held = [];
 
+    /** @var WeakMap<Attempt, SentOn> */
+    private readonly WeakMap $sentOn;
+
     private bool $limited = false;
 
     /** @var array<string, true>|null not null: each queue gives nothing once, so Messenger flushes its batches */
@@ -43,6 +47,7 @@ final class Deliveries
 
     public function __construct(private readonly Client $client, private readonly LoggerInterface $logger)
     {
+        $this->sentOn = new WeakMap();
     }
 
     /** @param list<string> $queues */
@@ -99,6 +104,11 @@ final class Deliveries
             $this->limited = false;
             $this->touchAll(0);
         }
+    }
+
+    public function sentOn(JobStamp $from): SentOn
+    {
+        return $this->sentOn[$from->attempt] ??= new SentOn();
     }
 
     /** Notes the answer to an outcome. A worker goes on after any: the node repeats the call, or the job. */

@@ -59,12 +59,6 @@ final class JobStamp implements NonSendableStampInterface
         return $this->attempt->lease !== null && !$this->attempt->hasEnded();
     }
 
-    /** Whether the job is still in its queue, where it has its unique key. */
-    public function isQueued(): bool
-    {
-        return !in_array($this->attempt->verb(), ['ack', 'fail'], true);
-    }
-
     public function succession(Envelope $envelope): Succession
     {
         return new Succession($this->queue, $this->job, $envelope->last(UniqueKeyStamp::class)?->key);

@@ -245,7 +245,7 @@ final class Queue
         }
 
         // The job that it came from has the key until it ends, and several failed messages may have had one key.
-        $hasKey = $from?->queue === $this->name && $from->isQueued();
+        $hasKey = $from?->queue === $this->name && !$from->attempt->hasEnded();
         if ($hasKey || $envelope->last(SentToFailureTransportStamp::class)) {
             return null;
         }

@@ -6,7 +6,6 @@ namespace Pogod\Symfony\Messenger;
 
 use Pogod\Attempts\Attempt;
 use Pogod\Client;
-use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use Pogod\Symfony\Lock\Folder;
 use Psr\Log\LoggerInterface;
@@ -32,32 +31,16 @@ final class RetryGuard
     /** @var WeakMap<Attempt, bool> what claim() has said */
     private readonly WeakMap $claims;
 
-    /** @var WeakMap<Attempt, array{string, Answer}> the queue that the message was sent on to, and its answer */
-    private readonly WeakMap $copies;
-
     public function __construct(private readonly Client $client, private readonly LoggerInterface $logger)
     {
         $this->marks = new Folder($client, 'symfony:retried');
         $this->claims = new WeakMap();
-        $this->copies = new WeakMap();
     }
 
     /** Says whether the job may run, and if so removes the other. If not, the caller must remove the job. */
     public function claim(JobStamp $stamp): bool
     {
         return $this->claims[$stamp->attempt] ??= $this->decide($stamp);
-    }
-
-    /** Messenger sends a copy through one transport, and then rejects the message through another. */
-    public function noteCopy(JobStamp $from, string $queue, Answer $answer): void
-    {
-        $this->copies[$from->attempt] = [$queue, $answer];
-    }
-
-    /** @return array{string, Answer}|null */
-    public function copyOf(JobStamp $from): ?array
-    {
-        return $this->copies[$from->attempt] ?? null;
     }
 
     public function removeOther(Payload $payload): void

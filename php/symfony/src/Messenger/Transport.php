@@ -7,7 +7,6 @@ namespace Pogod\Symfony\Messenger;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
-use Pogod\Node\Answer;
 use Pogod\Node\Code;
 use Pogod\Symfony\Stamp\OutboxStamp;
 use Pogod\Symfony\Steps\FailedJobStamp;
@@ -27,8 +26,8 @@ use Throwable;
 /**
  * A queue of pogod as a transport of Messenger.
  *
- * For a retry, Messenger sends a changed envelope, and then acks or rejects the first. Here that send is a release
- * with a new payload. So the message stays one job, with its history and its place in an ordered group.
+ * For a retry, Messenger sends a changed envelope, and then acks or rejects the first. Here the two calls become one
+ * release with a new payload. So the message stays one job, with its history and its place in an ordered group.
  *
  * @internal
  */
@@ -60,8 +59,8 @@ class Transport implements
         $retries = RedeliveryStamp::getRetryCountFromEnvelope($envelope);
         $isRetry = $isFailing && $retries > $from->retries;
 
-        if ($isRetry && $from->queue === $this->queue->name) {
-            $this->deliveries->settled($from->job, $this->retry($envelope, $from));
+        if ($isRetry && $from->queue === $this->queue->name && !$this->deliveries->sentOn($from)->retry) {
+            $this->deliveries->sentOn($from)->retry = $envelope;
             $id = $from->job;
         } elseif ($isFailing && $retries === 0 && $envelope->last(SentToFailureTransportStamp::class)) {
             $id = $this->pushCopy($envelope, $from);
@@ -135,7 +134,8 @@ class Transport implements
         // A command has deleted the copy of a message with steps, so its failed job goes too.
         $stamp = JobStamp::of($envelope);
         $failed = $envelope->last(FailedJobStamp::class);
-        if ($failed && $stamp->reason === null && !$this->retries->copyOf($stamp) && !$stamp->attempt->hasEnded()) {
+        $isSentAgain = $this->deliveries->sentOn($stamp)->isSentAgain;
+        if ($failed && $stamp->reason === null && !$isSentAgain && !$stamp->attempt->hasEnded()) {
             $this->retries->forget($failed->queue, $failed->job);
         }
 
@@ -218,12 +218,12 @@ class Transport implements
     private function push(Envelope $envelope, ?JobStamp $from): Envelope
     {
         // A message that has failed is removed from its queue next, so no rollback may take this push back.
-        $hasFailed = ($from?->reason !== null && $from->isQueued())
+        $hasFailed = ($from?->reason !== null && !$from->attempt->hasEnded())
             || $envelope->last(SentToFailureTransportStamp::class);
         $payload = $this->encode($envelope);
         $stamps = $hasFailed ? $this->queue->sendNow($envelope, $payload) : $this->queue->send($envelope, $payload);
-        if ($from && $from->reason === null) {
-            $this->retries->noteCopy($from, $this->queue->name, Answer::later());
+        if ($from) {
+            $this->deliveries->sentOn($from)->isSentAgain = true;
         }
 
         return $envelope->withoutAll(OutboxStamp::class)->withoutAll(TransportMessageIdStamp::class)->with(...$stamps);
@@ -233,20 +233,24 @@ class Transport implements
     private function pushCopy(Envelope $envelope, JobStamp $from): string
     {
         $answer = $this->queue->push($envelope, $this->encode($envelope, [$from->queue, $from->job]));
-        if (!$answer->isDecided() || $answer->says('invalid')) {
+        if ($answer->isAccepted()) {
+            $this->deliveries->sentOn($from)->copy = [$this->queue->name, $answer->id];
+        } elseif ($answer->blamesQueue() || $answer->code === Code::TOO_LARGE) {
+            $this->deliveries->sentOn($from)->refusal = $this->queue->refusal($answer)->getMessage();
+        } else {
             throw $this->queue->refusal($answer);
         }
-        $this->retries->noteCopy($from, $this->queue->name, $answer);
 
         return $answer->id ?: $from->job;
     }
 
-    /** @param callable(JobStamp): int $end ends the attempt of a job that was delivered */
+    /** @param callable(JobStamp): int $end ends the attempt of a job that was delivered, and is not retried */
     private function settle(Envelope $envelope, callable $end): void
     {
         $stamp = JobStamp::of($envelope);
         if ($stamp->isRunning()) {
-            $this->deliveries->settled($stamp->job, $end($stamp));
+            $retry = $this->deliveries->sentOn($stamp)->takeRetry();
+            $this->deliveries->settled($stamp->job, $retry ? $this->retry($retry) : $end($stamp));
         } elseif (!$stamp->attempt->hasEnded()) {
             $this->queue->delete($stamp->job);
             $this->retries->removeOther($stamp->payload);
@@ -254,8 +258,9 @@ class Transport implements
         }
     }
 
-    private function retry(Envelope $retry, JobStamp $from): int
+    private function retry(Envelope $retry): int
     {
+        $from = JobStamp::of($retry);
         $payload = $this->encode($retry);
         $delay = Queue::delayOf($retry);
         $answer = $from->attempt->end(Outcome::releaseAs($payload->text(), $delay, $from->reason));
@@ -276,18 +281,16 @@ class Transport implements
     private function fail(Envelope $envelope, JobStamp $stamp): int
     {
         $reason = $stamp->reason ?? 'rejected by the application';
-        [$queue, $sent] = $this->retries->copyOf($stamp) ?? [null, Answer::later()];
-        if (!$sent->isAccepted()) {
-            $why = "pogod could not push to \"$queue\": $sent->message";
-            $reason = "Not in the failure transport, because $why\n$reason";
+        $sent = $this->deliveries->sentOn($stamp);
+        if ($sent->refusal !== null) {
+            $reason = "Not in the failure transport, because $sent->refusal\n$reason";
         }
 
         // No failed job may stay for a message that runs elsewhere without its knowledge.
-        $isHandedOver = $stamp->isHandedOver && $sent->isAccepted() && $sent->id === '';
-        $copy = $sent->id === '' ? null : [$queue, $sent->id];
-        $answer = $stamp->attempt->end(Outcome::fail($reason, $this->failedPayload($envelope, $stamp, $copy)));
+        $isHandedOver = $stamp->isHandedOver && $sent->copy === null && $sent->refusal === null;
+        $answer = $stamp->attempt->end(Outcome::fail($reason, $this->failedPayload($envelope, $stamp, $sent->copy)));
         if ($answer->leavesLease()) {
-            $isHandedOver = $isHandedOver || ($copy !== null && !$envelope->last(FailedJobStamp::class));
+            $isHandedOver = $isHandedOver || ($sent->copy !== null && !$envelope->last(FailedJobStamp::class));
             $answer = $stamp->attempt->end(Outcome::fail($reason));
         }
         if ($isHandedOver) {

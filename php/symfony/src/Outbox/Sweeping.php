@@ -7,7 +7,7 @@ namespace Pogod\Symfony\Outbox;
 use Pogod\Client;
 use Pogod\Node\Script;
 use Pogod\Outbox\Sweeper;
-use Pogod\Symfony\Messenger\Deliveries;
+use Pogod\Symfony\Messenger\Loop;
 use Pogod\Symfony\Remote\RestartWatch;
 use Psr\Cache\CacheItemPoolInterface;
 use Symfony\Bridge\Doctrine\Middleware\Debug\DebugDataHolder;
@@ -35,7 +35,7 @@ final class Sweeping
     /** Returns when the node stops or reloads. */
     public function run(): void
     {
-        Deliveries::needExtension();
+        Loop::checkExtension();
         $sweepers = [];
         foreach ($this->stores->all as $store) {
             $store->takeOver();
