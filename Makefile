@@ -117,7 +117,7 @@ test: programs ## install what is needed, build, and see that pogod works; .ci/r
 	echo "Passed: the state machines, the PHP functions, one node, three nodes and a kill."
 
 .PHONY: test-bare
-test-bare: ## make run on a bare system (SUITE=bookworm, trixie; TEST=yes: make test too; AS=user; needs root)
+test-bare: ## make run on a bare system (SUITE=bookworm, trixie; TEST=yes: make test too; WHO=user; needs root)
 	scripts/bare.sh $(SUITE) $(if $(TEST),test)
 
 .PHONY: test-dist

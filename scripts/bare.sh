@@ -3,7 +3,7 @@
 #
 #   scripts/bare.sh bookworm           debootstrap with git and make, then git clone and make run, timed
 #   scripts/bare.sh trixie test        and make test; further arguments are make's too
-#   AS=user scripts/bare.sh bookworm   as a user with sudo, from an archive without .git
+#   WHO=user scripts/bare.sh bookworm  as a user with sudo, from an archive without .git
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/progress.sh
@@ -18,7 +18,7 @@ inside() { # SUITE [ARGUMENT...]
 	finish
 	prepare_to_build
 	git clone --quiet "$here/.." "$root/root/pogod"
-	[ "${AS:-}" != user ] || become_user
+	[ "${WHO:-}" != user ] || become_user
 
 	local start=$SECONDS
 	first_page "$1" "$start"
