@@ -142,7 +142,7 @@ test-node: build setup-tests ## one node from outside: its commands, pages, work
 	$(GO_PHP) test $(ONCE) -parallel 4 $$($(GO_PHP) list ./cluster_test/... | grep -Ev '/(smoke|faults)$$')
 
 .PHONY: test-extension
-test-extension: setup-tests ## the C extension under valgrind and under thousands of interrupts, and the order of its files
+test-extension: setup-tests ## the C extension under valgrind and thousands of interrupts, and the order of its files
 	$(TAGGED) extension $(ONCE)
 
 .PHONY: test-faults
