@@ -71,7 +71,7 @@ func (h *History) view(r Range) view {
 
 	v := view{roster: h.roster, marks: []Mark{}}
 	v.steps, v.first = h.rings[r].last(h.clusterTime() / 1000)
-	for _, m := range h.marks {
+	for _, m := range h.marks.all {
 		if i := m.At/ranges[r].step - v.first; i >= 0 && i < ranges[r].steps {
 			v.marks = append(v.marks, m)
 		}

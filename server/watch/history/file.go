@@ -144,7 +144,7 @@ func (h *History) snapshot() (top head, steps []*step) {
 	steps = slices.DeleteFunc(steps, func(s *step) bool { return s == nil })
 
 	top.steps = uint64(len(steps))
-	top.series, top.marks, top.moments = encodeList(placed), encodeList(h.marks), encodeList(moments)
+	top.series, top.marks, top.moments = encodeList(placed), encodeList(h.marks.all), encodeList(moments)
 	return top, steps
 }
 
@@ -231,7 +231,7 @@ func (h *History) restore(top *head) error {
 	marks, err2 := decodeList[Mark](top.marks)
 	moments, err3 := decodeList[moment](top.moments)
 
-	h.log, h.index, h.marks, h.timeline = top.log, top.index, marks, moments
+	h.log, h.index, h.marks.all, h.timeline = top.log, top.index, marks, moments
 	h.places[ofQueue].lastID, h.places[ofName].lastID = top.lastQueue, top.lastName
 	for _, s := range placed {
 		p := &h.places[kindOf(s.id)]

@@ -2,7 +2,6 @@ package history
 
 import (
 	"maps"
-	"slices"
 	"sync"
 	"time"
 
@@ -13,19 +12,6 @@ import (
 const (
 	promoteEvery = 10 * time.Second
 	fadeEvery    = time.Hour
-	maxMarks     = 500 // the oldest are dropped
-)
-
-// Mark is something that happened to this node.
-type Mark struct {
-	At   int64  `json:"at"` // unix seconds
-	Kind string `json:"kind" schema:"enum: [start, reload]"`
-}
-
-// The kinds of marks.
-const (
-	Start  = "start"
-	Reload = "reload" // of PHP or of the configuration
 )
 
 // History is what one node has recorded. Its methods may be called from many goroutines at once.
@@ -37,19 +23,15 @@ type History struct {
 	answers answers
 
 	// kept guards the rest. Whoever needs recorder.mu too takes kept first.
-	kept         sync.Mutex
-	rings        [len(ranges)]ring
-	roster       *roster
-	marks        []Mark
-	markedAt     int64      // when this process made the last mark, in unix milliseconds
-	markedBefore int64      // and the one before it; 0: there was none
-	early        *earlyMark // the last mark, if it is still to be dated again
-	wasUpToDate  bool       // at some time since the start
-	hosts        map[string]*hostPeaks
-	lastTime     int64         // the last cluster time that an entry had, unix milliseconds; 0: there was none
-	timedAt      time.Duration // when that was, by Boot
-	promoted     time.Duration // likewise
-	faded        time.Duration
+	kept     sync.Mutex
+	rings    [len(ranges)]ring
+	roster   *roster
+	marks    markList
+	hosts    map[string]*hostPeaks
+	lastTime int64         // the last cluster time that an entry had, unix milliseconds; 0: there was none
+	timedAt  time.Duration // when that was, by Boot
+	promoted time.Duration // likewise
+	faded    time.Duration
 }
 
 // New returns an empty history.
@@ -73,9 +55,7 @@ func (h *History) Collect() {
 	h.kept.Lock()
 	defer h.kept.Unlock()
 	h.collect(func() {})
-	if h.early != nil {
-		h.early.boot = h.clock.Boot()
-	}
+	h.marks.noteWaiting(h.clock.Boot())
 }
 
 // Sample is Collect for a node whose state is up to date. The present then is no hole, even if nothing happens. Call
@@ -93,7 +73,7 @@ func (h *History) Sample(backlogs []queue.Backlog) {
 			h.places[ofQueue].find(s)
 		}
 	})
-	h.noteUpToDate()
+	h.marks.noteUpToDate(h.clusterTime(), h.clock.Boot())
 
 	waiting := map[uint64]uint64{}
 	for _, b := range backlogs {
@@ -184,43 +164,4 @@ func (h *History) present() time.Time {
 	h.kept.Lock()
 	defer h.kept.Unlock()
 	return time.UnixMilli(h.clusterTime())
-}
-
-// Marks returns the marks within a range.
-func (h *History) Marks(r Range) []Mark { return h.view(r).marks }
-
-// Mark notes that a Start or a Reload happens now. The mark is later than every entry that was applied before it.
-func (h *History) Mark(kind string) {
-	h.kept.Lock()
-	defer h.kept.Unlock()
-	h.collect(func() {}) // for the time of the last entry
-
-	h.markedBefore = h.markedAt
-	h.markedAt = max(h.clusterTime(), h.lastTime+1)
-	if !h.wasUpToDate {
-		h.noteEarlyMark()
-	}
-
-	h.marks = append(h.marks, Mark{h.markedAt / 1000, kind})
-	h.marks = slices.Delete(h.marks, 0, max(len(h.marks)-maxMarks, 0))
-}
-
-// LastReload returns the cluster time of the last Start or Reload: this node has run its present code since then.
-func (h *History) LastReload() time.Time {
-	h.kept.Lock()
-	defer h.kept.Unlock()
-	return time.UnixMilli(h.markedAt).UTC()
-}
-
-// PreviousReload returns the Start or Reload before LastReload. It is known to a second if it was before this start.
-func (h *History) PreviousReload() (at time.Time, known bool) {
-	h.kept.Lock()
-	defer h.kept.Unlock()
-	switch {
-	case h.markedBefore != 0:
-		return time.UnixMilli(h.markedBefore).UTC(), true
-	case len(h.marks) > 1:
-		return time.Unix(h.marks[len(h.marks)-2].At, 0).UTC(), true
-	}
-	return time.Time{}, false
 }

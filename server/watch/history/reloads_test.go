@@ -24,7 +24,7 @@ func TestTheLastTwoReloadsAreKnown(t *testing.T) {
 	}
 
 	restarted := New(c)
-	restarted.marks = h.marks
+	restarted.marks.all = h.marks.all
 	restarted.Mark(Start)
 	if before, _ := restarted.PreviousReload(); before.Unix() != h.LastReload().Unix() {
 		t.Errorf("after a restart, the reload before was at %s", before)
@@ -79,8 +79,8 @@ func TestAStartIsDatedAgainWhenTheNodeHasCaughtUp(t *testing.T) {
 			n.clock.Advance(time.Minute)
 			n.jobs(1, "mail", "Send")
 			n.Sample(nil)
-			if got := n.LastReload(); !got.Equal(want) || n.marks[0].At != want.Unix() {
-				t.Errorf("%s: a start at %s is dated %s, with the marks %v", name, want, got, n.marks)
+			if got := n.LastReload(); !got.Equal(want) || n.marks.all[0].At != want.Unix() {
+				t.Errorf("%s: a start at %s is dated %s, with the marks %v", name, want, got, n.marks.all)
 			}
 			n.ahead += time.Minute // a later leap of cluster time does not move the start
 		}
@@ -116,7 +116,7 @@ func TestAReloadIsDatedAgainWhenTheNodeHasCaughtUp(t *testing.T) {
 	if got := n.LastReload(); !got.Equal(noon) {
 		t.Errorf("a reload at %s is dated %s", noon, got)
 	}
-	if got, _ := n.PreviousReload(); !got.Equal(noon) || n.marks[0].At != noon.Unix() {
-		t.Errorf("the start before it is dated %s, with the marks %v", got, n.marks)
+	if got, _ := n.PreviousReload(); !got.Equal(noon) || n.marks.all[0].At != noon.Unix() {
+		t.Errorf("the start before it is dated %s, with the marks %v", got, n.marks.all)
 	}
 }
