@@ -13,7 +13,6 @@ import (
 
 var (
 	buildLine     = regexp.MustCompile(`(?m)^//go:build (.+)`)
-	taggedRun     = regexp.MustCompile(`test-tag\.sh --php (\w+)`)
 	foreignFolder = regexp.MustCompile(`^(\..+|_artifacts|bin|dist|node_modules)$`)
 
 	// builtWithPHP matches the files of the packages that stages build with the tag php.
@@ -46,19 +45,15 @@ func TestAStageRunsEachTaggedTest(t *testing.T) {
 }
 
 // tagsOfStages returns the tags whose tests the stages of .ci/run ask for.
-func tagsOfStages(t *testing.T) (tags []string) {
+func tagsOfStages(t *testing.T) []string {
 	t.Helper()
-	dryRun := exec.CommandContext(t.Context(), "sh", "-c", `make --dry-run $(.ci/run --list | tr '[",]' ' ')`)
-	dryRun.Dir = ".."
-	commands, err := dryRun.CombinedOutput()
+	list := exec.CommandContext(t.Context(), "../.ci/run", "--tags")
+	list.Stderr = t.Output()
+	tags, err := list.Output()
 	if err != nil {
-		t.Fatalf("%v\n%s", err, commands)
+		t.Fatal(err)
 	}
-
-	for _, call := range taggedRun.FindAllSubmatch(commands, -1) {
-		tags = append(tags, string(call[1]))
-	}
-	return tags
+	return strings.Split(strings.TrimSpace(string(tags)), ",")
 }
 
 func hasStage(path, tags string, ofStages []string) bool {

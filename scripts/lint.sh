@@ -14,7 +14,7 @@ actionlint=$("$here/tool.sh" actionlint)
 
 # The build with PHP and with the tags of all stages has every file of the build without them.
 golangci_lint=$("$here/tool.sh" golangci-lint)
-tags=$(.ci/run --list | grep -oP '"test-\K\w+' | grep -vx race | paste -sd ,)
+tags=$(.ci/run --tags)
 POGOD_TAGS=$tags "$here/env.sh" --php "$golangci_lint" run ./...
 
 # The stages build these tests with PHP. The manual also runs some without it.
