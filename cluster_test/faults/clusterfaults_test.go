@@ -90,12 +90,14 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	s.comparisons.finish()
 	for _, n := range s.c.Nodes {
 		if len(n.UnrulyStarts()) == 0 {
-			t.Error("a daemon has never started")
+			harness.Errorf(t, "a daemon has never started")
 		}
 	}
 	r.Consistent(t, err)
 	r.RequireFastWay(t)
-	t.Logf("seed %d, %s of faults, %d pushes/s\n\n%s", seed, total, pushRate, r.Markdown())
+	if !t.Failed() {
+		t.Logf("seed %d, %s of faults, %d pushes/s\n\n%s", seed, total, pushRate, r.Markdown())
+	}
 }
 
 // besiege brings faults over a cluster under load, lets all be worked off, and judges.
@@ -114,12 +116,12 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	term, begin := c.Term(), time.Now()
 	run := func(plan []strike) error { return s.run(c.T.Context(), plan) }
 	if err := s.tally.complete(seed, plan, run); err != nil {
-		c.T.Fatal(err)
+		harness.Fatalf(c.T, "%v", err)
 	}
 
 	c.T.Logf("faults that have struck:\n%s", listSigns(s.tally.counts))
 	if err := s.tally.verdict(); err != nil {
-		c.T.Error(err)
+		harness.Errorf(c.T, "%v", err)
 	}
 
 	if s.limits != nil {
@@ -176,7 +178,7 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	}
 	if s.compare != nil {
 		if r.Shared = s.compare.shared; r.Shared.Entries == 0 || r.Shared.States == 0 {
-			c.T.Errorf("the nodes were not compared: %+v", r.Shared)
+			harness.Errorf(c.T, "the nodes were not compared: %+v", r.Shared)
 		}
 	}
 	return r, err

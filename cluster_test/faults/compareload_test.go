@@ -47,7 +47,7 @@ func (l *compareLoad) ask(ctx context.Context, n *harness.Node) {
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+n.Admin+comparePath, nil)
 	if err != nil {
-		l.c.T.Error(err)
+		harness.Errorf(l.c.T, "%v", err)
 		return
 	}
 	req.Header.Set("Content-Type", "application/json")
@@ -66,7 +66,7 @@ func (l *compareLoad) ask(ctx context.Context, n *harness.Node) {
 		l.whole++
 	}
 	if int64(found.Differences) > l.allowed.Load() {
-		l.c.T.Errorf("the nodes have found that their states differ: %+v", found)
+		harness.Errorf(l.c.T, "the nodes have found that their states differ: %+v", found)
 		l.stop()
 	}
 }
@@ -89,7 +89,7 @@ func (l *compareLoad) finish() {
 	l.stop()
 	l.running.Wait()
 	if found := requireAllAgree(l.c.Nodes[0]); int64(found.Differences) > l.allowed.Load() {
-		l.c.T.Errorf("%d comparisons have found a difference, not %d", found.Differences, l.allowed.Load())
+		harness.Errorf(l.c.T, "%d comparisons have found a difference, not %d", found.Differences, l.allowed.Load())
 	}
 	l.c.T.Logf("comparisons: %d asked for, %d answered, %d with all members; %d states were made to differ",
 		l.asked, l.answered, l.whole, l.repaired)

@@ -243,7 +243,8 @@ func (l *keyLoad) requireEnough() {
 	for _, what := range slices.Sorted(maps.Keys(counts)) {
 		said = append(said, fmt.Sprint(what, ": ", counts[what]))
 		if counts[what] < int(l.lasts/(5*time.Second)) {
-			l.c.T.Errorf("the load of locks and counters was too thin: %s: %d in %s", what, counts[what], l.lasts)
+			harness.Errorf(l.c.T, "the load of locks and counters was too thin: %s: %d in %s",
+				what, counts[what], l.lasts)
 		}
 	}
 	l.c.T.Logf("%d clients on %d locks and as many counters; %s; outcome unknown: %d", keyClients, keysOfKind,

@@ -313,12 +313,12 @@ func (l *limitLoad) requireEnough(lasted time.Duration) {
 	_, signs := l.judge()
 	for sign, count := range signs {
 		if count < 3*int(lasted/time.Minute) {
-			l.c.T.Errorf("the load of limits was too thin: %s: %d in %s", sign, count, lasted)
+			harness.Errorf(l.c.T, "the load of limits was too thin: %s: %d in %s", sign, count, lasted)
 		}
 	}
 	for _, q := range limitQueues { // a history excuses attempts, which must stay the exception
 		if all := signs[q.name+": deliveries"]; lasted > time.Minute && 2*signs[q.name+unexcusedSign] < all {
-			l.c.T.Errorf("most jobs of %s have lost attempts", q.name)
+			harness.Errorf(l.c.T, "most jobs of %s have lost attempts", q.name)
 		}
 	}
 	l.c.T.Logf("limits, until the last fault was over:\n%s", listSigns(signs))

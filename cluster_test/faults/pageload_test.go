@@ -182,7 +182,7 @@ func (l *pageLoad) finish() []harness.Violation {
 
 		count := len(l.seen[domain]) - 1
 		if renewals += count; count < int(time.Since(l.began)/(4*certificateLife)) {
-			t.Errorf("%s was renewed only %d times", domain, count)
+			harness.Errorf(t, "%s was renewed only %d times", domain, count)
 		}
 	}
 	t.Logf("%d pages over HTTPS, and %d requests to nodes that were down; %d renewals in %d orders",

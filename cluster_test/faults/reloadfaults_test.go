@@ -168,7 +168,7 @@ func (r *reloads) finish() []harness.Violation {
 	harness.Eventually(t, "the state is shown", func() bool { return r.look(t.Context(), r.c.Nodes[0]) })
 	t.Logf("reloads: %d taken, %d refused, %d with an unknown outcome", r.taken, r.refused, r.unknown)
 	if r.taken < r.refused/3 {
-		t.Error("too few of the right files were taken")
+		harness.Errorf(t, "too few of the right files were taken")
 	}
 	return r.found
 }

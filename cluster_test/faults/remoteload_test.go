@@ -127,7 +127,7 @@ func (l *remoteLoad) windDown(lasted time.Duration) {
 	signs := l.signsSoFar()
 	t.Logf("remote workers, until the last fault was over:\n%s", listSigns(signs))
 	if signs[signDelivered] == 0 || minutes > 1 && min(rarest(), signs[signLongRun]) < minutes {
-		t.Errorf("the load of remote workers was too thin for %s", lasted)
+		harness.Errorf(t, "the load of remote workers was too thin for %s", lasted)
 	}
 
 	harness.Until(t, func() bool { return rarest() > 0 },

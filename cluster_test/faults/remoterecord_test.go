@@ -50,7 +50,7 @@ func (r *remoteRecord) note(e harness.RemoteEvent) {
 	e.At = r.now()
 	r.checker.Add(e)
 	if _, err := r.file.WriteString(asJSON(e) + "\n"); err != nil {
-		r.t.Error(err)
+		harness.Errorf(r.t, "%v", err)
 	}
 }
 

@@ -54,7 +54,7 @@ func (l *stepLoad) work(k *stepCaller) {
 func (l *stepLoad) handle(calls stepCalls, d stepDelivery, lost int) {
 	a := &stepAttempt{load: l, calls: calls, delivery: d, ended: map[string]string{}}
 	if err := json.Unmarshal([]byte(d.payload), &a.job); err != nil {
-		l.c.T.Errorf("job %s: %v", d.Job, err)
+		harness.Errorf(l.c.T, "job %s: %v", d.Job, err)
 	}
 
 	began := a.event(harness.JobBegan)

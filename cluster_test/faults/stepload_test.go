@@ -146,7 +146,7 @@ func (l *stepLoad) stayWith(n *harness.Node, rest time.Duration, turn func(*step
 
 func (l *stepLoad) note(e harness.StepEvent) {
 	if _, err := l.record.WriteString(asJSON(e) + "\n"); err != nil {
-		l.c.T.Error(err)
+		harness.Errorf(l.c.T, "%v", err)
 	}
 }
 
@@ -253,7 +253,7 @@ func (l *stepLoad) takeChild(k *stepCaller) {
 	}
 	var child stepChild
 	if err := json.Unmarshal([]byte(d.payload), &child); err != nil {
-		l.c.T.Errorf("child %s: %v", d.Job, err)
+		harness.Errorf(l.c.T, "child %s: %v", d.Job, err)
 	}
 	l.note(harness.StepEvent{
 		What: harness.ChildCame, Job: child.Job, ID: d.Job.String(), Step: child.Step, Value: child.Value,
@@ -314,7 +314,7 @@ func (l *stepLoad) requireEnough(lasted time.Duration) {
 
 	rarest := slices.Min(slices.Collect(maps.Values(signs)))
 	if minutes > 1 && (rarest < minutes || signs[harness.SignEnded] < jobsPerMinute*minutes) {
-		l.c.T.Errorf("the load of steps was too thin for %s", lasted)
+		harness.Errorf(l.c.T, "the load of steps was too thin for %s", lasted)
 	}
 }
 

@@ -178,7 +178,7 @@ func Until(t *testing.T, f func() bool, failure func() string) {
 	defer cancel()
 	for !f() {
 		if !Pause(ctx, 4*PollPause) {
-			t.Fatalf("after %s: %s", ReadyWithin, failure())
+			Fatalf(t, "after %s: %s", ReadyWithin, failure())
 		}
 	}
 }
@@ -363,13 +363,11 @@ func (r *Report) Consistent(t *testing.T, err error) {
 	t.Helper()
 	t.Logf("\n%s", r)
 	if err != nil {
-		t.Error(err)
+		Errorf(t, "%v", err)
 	}
-	if n := len(r.Violations); n > 0 {
-		t.Errorf("%d violations, see the table", n)
-	}
+	r.requireNoViolation(t)
 	if r.accepted == 0 || r.failed == 0 || r.justified() == 0 {
-		t.Error("the load was too thin: some of its kinds of job never came")
+		Errorf(t, "the load was too thin: some of its kinds of job never came")
 	}
 }
 
@@ -383,7 +381,7 @@ func Eventually(t *testing.T, what string, cond func() bool) {
 	defer cancel()
 	for !cond() {
 		if !Pause(ctx, LookPause) {
-			t.Fatalf("not within %s: %s", ReadyWithin, what)
+			Fatalf(t, "not within %s: %s", ReadyWithin, what)
 		}
 	}
 }

@@ -35,7 +35,7 @@ func (n *Node) UnrulyStarts() (dirs []string) {
 	for line := range strings.Lines(string(text)) {
 		dir, alone := strings.CutPrefix(strings.TrimSpace(line), "started in ")
 		if !alone {
-			n.T.Fatalf("a daemon ran twice:\n%s", text)
+			Fatalf(n.T, "a daemon ran twice:\n%s", text)
 		}
 		dirs = append(dirs, dir)
 	}

@@ -213,6 +213,6 @@ func (l *Loader) AwaitFastWay() {
 func (r *Report) RequireFastWay(t *testing.T) {
 	t.Helper()
 	if !r.use.isComplete() {
-		t.Fatalf("the fast way was not used: %+v", r.use)
+		Fatalf(t, "the fast way was not used: %+v", r.use)
 	}
 }

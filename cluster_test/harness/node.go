@@ -1,6 +1,7 @@
 package harness
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -73,6 +74,8 @@ func NewNode(t *testing.T, bin, dir string) *Node {
 	if dir == "" {
 		n.Dir = filepath.Join(home, "data")
 	}
+
+	endWithVerdict(t)
 	t.Cleanup(func() {
 		n.Kill()
 		if t.Failed() {
@@ -80,7 +83,7 @@ func NewNode(t *testing.T, bin, dir string) *Node {
 		}
 		keep(t, n.LogPath(), filepath.Base(home)+".log")
 		if err := os.RemoveAll(home); err != nil {
-			t.Error(err)
+			Errorf(t, "%v", err)
 		}
 	})
 	return n
@@ -317,7 +320,7 @@ func (n *Node) LastLine() string {
 	return s[strings.LastIndexByte(s, '\n')+1:]
 }
 
-// showLog shows the end of the node's log.
+// showLog shows the end of the node's log. It prints at once, so without -v it comes before all that the test says.
 func (n *Node) showLog() {
 	b, err := os.ReadFile(n.LogPath())
 	if err != nil {
@@ -329,7 +332,9 @@ func (n *Node) showLog() {
 		return strings.Contains(line, "a job was released") || strings.Contains(line, "an attempt timed out")
 	})
 	const show = 60
-	n.T.Logf("the last lines of the node's log:\n%s", strings.Join(lines[max(0, len(lines)-show):], "\n"))
+	last := strings.Join(lines[max(0, len(lines)-show):], "\n    ")
+	fmt.Fprintf(os.Stdout, "%s: the last lines of the log of node %s:\n    %s\n",
+		n.T.Name(), cmp.Or(n.Addr, n.Home), last)
 }
 
 // Reconfigured writes more into the configuration, before the first section that is not

@@ -379,13 +379,11 @@ func (r *Report) compare(queues map[string]QueueStatus) {
 func (r *Report) Require(t *testing.T) {
 	t.Helper()
 	t.Logf("\n%s", r)
-	if n := len(r.Violations); n > 0 {
-		t.Errorf("%d violations, see the table", n)
-	}
+	r.requireNoViolation(t)
 	if r.inFlight == 0 {
-		t.Error("no round was cut with pushes in flight: this has shown nothing")
+		Errorf(t, "no round was cut with pushes in flight: this has shown nothing")
 	}
 	if r.accepted == 0 || r.justified() == 0 || r.failed == 0 {
-		t.Error("the load was too thin: some of its kinds of job never came")
+		Errorf(t, "the load was too thin: some of its kinds of job never came")
 	}
 }
