@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"pogod/cluster_test/harness"
@@ -247,12 +248,18 @@ func (p *outboxProcess) push(round uint64, rows []outboxRow) (pushed []string) {
 func (p *outboxProcess) sweep() {
 	p.gets(&outbox.Swept{}, "sweep", map[string]any{"sweeper": p.nodes[0].Socket(), "waiting": p.table.count()})
 
-	isLeft := func(row outboxRow) bool { return time.Since(row.written) > leftAfter }
 	for pushed := 1; pushed > 0; {
 		p.forgetReceipts()
-		pushed = p.relay(isLeft)
+		pushed = p.relay(leftRows())
 		p.judge.count(signSwept, pushed)
 	}
+}
+
+// leftRows chooses the rows that are old enough now. If it read the clock for each row, it could leave one out and take
+// the next of the same group.
+func leftRows() func(outboxRow) bool {
+	now := time.Now()
+	return func(row outboxRow) bool { return now.Sub(row.written) > leftAfter }
 }
 
 func (p *outboxProcess) forgetReceipts() {
@@ -282,6 +289,23 @@ func (p *outboxProcess) work() {
 	if code, _ := p.call(d.request(link.Ack)); code != command.Accepted {
 		p.close() // that gives the job back, for its group waits for it
 	}
+}
+
+func TestASweeperThatStallsSkipsNoRow(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		var table outboxTable
+		table.commit([]outboxRow{{Key: "a", written: time.Now()}, {Key: "b", After: "a", written: time.Now()}})
+
+		isLeft := leftRows()
+		rows := table.read(func(row outboxRow) bool {
+			defer time.Sleep(2 * leftAfter)
+			return isLeft(row)
+		})
+		if len(rows) > 0 && rows[0].Key != "a" {
+			t.Errorf("it would push %q", rowKeys(rows))
+		}
+	})
 }
 
 // TestControlOutboxes takes a node that gets outboxes wrong: the load must find each bug.
