@@ -264,11 +264,13 @@ type client struct {
 func (l *load) dial(ctx context.Context, conn, node, step int, role link.Role, name string) *client {
 	for ; ; node += step {
 		node %= len(l.nodes)
-		l.mu.Lock()
-		cuts := l.nodes[node].cuts
-		l.mu.Unlock()
+		cuts := l.cutsOf(node)
 		c, err := link.Dial(ctx, l.spec.Sockets[node], role, name)
-		if err == nil {
+		switch {
+		case err != nil:
+		case l.cutsOf(node) != cuts: // the record must say which process has answered, and it may be either
+			c.Close()
+		default:
 			l.rec.add(Event{What: evDial, Conn: conn, Node: node, round: cuts})
 			return &client{c, conn, node}
 		}
@@ -276,6 +278,12 @@ func (l *load) dial(ctx context.Context, conn, node, step int, role link.Role, n
 			return nil
 		}
 	}
+}
+
+func (l *load) cutsOf(node int) int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.nodes[node].cuts
 }
 
 // Pause waits for d; false means that ctx ended.
