@@ -111,16 +111,19 @@ func (c *KeyCall) parse(body []byte) {
 	c.Fence, c.Holder, c.Expires = doc.Fence, doc.Owner, expiry(doc.Clock, int64(math.Round(doc.ExpiresIn*1000)))
 }
 
+// sessionTTL is how long a session lasts after the leader has last heard of it.
+const sessionTTL = 6 * time.Second
+
 // doubts returns how many commands of a call that was sent have an unknown outcome.
 func (c *KeyCall) doubts() (n int) {
 	if c.Verb == ReadHolder || c.Verb == ReadCount {
 		return 0
 	}
 
-	// A waiting acquire tries again after an unknown outcome, and its answer is only that of the last try.
-	if c.Wait > 0 {
-		n = int((c.Ended - c.Began) / PushTimeout)
-	}
+	// Within its wait, an acquire tries again after an unknown outcome, and its answer is only that of the last try.
+	// A try that was applied has such an outcome after PushTimeout, or sooner if its session ends.
+	n = int(min(c.Ended-c.Began, c.Wait) / sessionTTL)
+
 	notApplied := c.Code == command.ShuttingDown || strings.Contains(c.Message, command.ErrNotAccepted.Error())
 	if !c.Decided() && (c.Wait > 0 || !notApplied) {
 		n++

@@ -141,6 +141,21 @@ func TestLocksThatAreWrong(t *testing.T) {
 	}.require(t, NotLinearizable, FenceFell)
 }
 
+// The end of a session makes an outcome unknown before PushTimeout does.
+func TestAWaiterMayHaveTriedBefore(t *testing.T) {
+	tookTwice := func(wait, lasted time.Duration) []*KeyCall {
+		c := granted("a", 3, 0, 6)
+		c.Doubts = (&KeyCall{Verb: Acquire, Code: command.Accepted, Wait: wait, Ended: lasted}).doubts()
+		return []*KeyCall{c, beside(seenWith("a", 2, 5, 0))}
+	}
+
+	keyCases{"its session has ended": tookTwice(11*time.Second, 7*time.Second)}.require(t)
+	keyCases{
+		"too soon for that": tookTwice(11*time.Second, 5*time.Second),
+		"its wait was over": tookTwice(time.Second, 11*time.Second),
+	}.require(t, NotLinearizable)
+}
+
 func TestCounters(t *testing.T) {
 	keyCases{
 		"in turn":                  {denied(ReadCount, "", 0, 0, 0), added(1, 1), added(2, 3), counted(3)},
