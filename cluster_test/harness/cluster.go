@@ -183,29 +183,40 @@ func Until(t *testing.T, f func() bool, failure func() string) {
 	}
 }
 
-// askedFor bounds a question to a node that may be paused; HealedFor one to a node that was
-// struck and may lag: its status first waits a second for the node's own writes.
+// HealedFor bounds a question to a node that was struck and may lag: its status first waits a second for the node's own
+// writes.
+const HealedFor = 2 * time.Second
+
+// How long Leads waits. Even on an idle machine, a status waits 300 ms for a member that is paused or cut off.
 const (
-	askedFor  = 300 * time.Millisecond
-	HealedFor = 2 * time.Second
+	leaderWithin = 5 * time.Second        // for a node that says that it leads
+	rivalWithin  = 300 * time.Millisecond // after that, for one with a later term
 )
 
-// Leads returns the number of the node that leads, of those that answer; -1 when there is
-// none.
+// Leads returns the number of the node that leads, of those that run and answer; -1 when there is none.
 func (c *Cluster) Leads() int {
-	leader, term := -1, uint64(0)
+	ctx, cancel := context.WithTimeout(c.T.Context(), leaderWithin)
+	defer cancel()
+
+	terms := make([]uint64, len(c.Nodes)) // 0: it does not lead
+	var asking sync.WaitGroup
 	for i, n := range c.Nodes {
-		if n.Cmd == nil {
+		if !n.runs() {
 			continue
 		}
-		ctx, cancel := context.WithTimeout(c.T.Context(), askedFor)
-		doc, err := n.Document(ctx, "")
-		cancel()
-		if err == nil && doc.Raft.State == "Leader" && doc.Raft.Term > term {
-			leader, term = i, doc.Raft.Term
-		}
+		asking.Go(func() { // ended by the answer, or by ctx
+			if doc, err := n.Document(ctx, ""); err == nil && doc.Raft.State == "Leader" {
+				terms[i] = doc.Raft.Term
+				time.AfterFunc(rivalWithin, cancel)
+			}
+		})
 	}
-	return leader
+	asking.Wait()
+
+	if latest := slices.Max(terms); latest > 0 {
+		return slices.Index(terms, latest)
+	}
+	return -1
 }
 
 // Leader waits for one.

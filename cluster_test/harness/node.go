@@ -212,23 +212,26 @@ func (n *Node) Freeze() error {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), EndWithin)
 	defer cancel()
-	for {
-		stats, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/stat", n.Cmd.Process.Pid))
-		if err != nil {
-			return err
-		}
-		running := slices.ContainsFunc(stats, func(path string) bool {
-			b, err := os.ReadFile(path)
-			_, state, _ := strings.Cut(string(b), ") ") // behind the name: T stopped, Z ended
-			return err == nil && !strings.HasPrefix(state, "T") && !strings.HasPrefix(state, "Z")
-		})
-		if !running {
-			return nil
-		}
+	for n.runs() {
 		if !Pause(ctx, PollPause) {
 			return fmt.Errorf("the node was not stopped within %s", EndWithin)
 		}
 	}
+	return nil
+}
+
+// runs reports whether the node has a thread that is neither stopped nor ended.
+func (n *Node) runs() bool {
+	if n.Cmd == nil {
+		return false
+	}
+
+	stats, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/stat", n.Cmd.Process.Pid)) // the pattern is well-formed
+	return slices.ContainsFunc(stats, func(path string) bool {
+		b, err := os.ReadFile(path)
+		_, state, _ := strings.Cut(string(b), ") ") // behind the name: T stopped, Z ended
+		return err == nil && !strings.HasPrefix(state, "T") && !strings.HasPrefix(state, "Z")
+	})
 }
 
 // Stop ends the process with SIGTERM; it must leave well.
