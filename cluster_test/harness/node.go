@@ -323,7 +323,7 @@ func (n *Node) LastLine() string {
 	return s[strings.LastIndexByte(s, '\n')+1:]
 }
 
-// showLog shows the end of the node's log. It prints at once, so without -v it comes before all that the test says.
+// showLog shows the end of the node's log.
 func (n *Node) showLog() {
 	b, err := os.ReadFile(n.LogPath())
 	if err != nil {
@@ -335,9 +335,7 @@ func (n *Node) showLog() {
 		return strings.Contains(line, "a job was released") || strings.Contains(line, "an attempt timed out")
 	})
 	const show = 60
-	last := strings.Join(lines[max(0, len(lines)-show):], "\n    ")
-	fmt.Fprintf(os.Stdout, "%s: the last lines of the log of node %s:\n    %s\n",
-		n.T.Name(), cmp.Or(n.Addr, n.Home), last)
+	showOutput(n.T, "node "+cmp.Or(n.Addr, n.Home), strings.Join(lines[max(0, len(lines)-show):], "\n"))
 }
 
 // Reconfigured writes more into the configuration, before the first section that is not

@@ -98,10 +98,11 @@ func (p *Pebble) run(program string, args ...string) (stop func()) {
 	p.lan.Must(p.host.Do(cmd.Start))
 
 	stop = sync.OnceFunc(func() { _, _ = cmd.Process.Kill(), cmd.Wait() })
+	endWithVerdict(p.t)
 	p.t.Cleanup(func() {
 		if stop(); p.t.Failed() {
 			said := ReadFile(p.t, log.Name())
-			p.t.Logf("%s", said[max(0, len(said)-4000):])
+			showOutput(p.t, program, string(said[max(0, len(said)-4000):]))
 		}
 	})
 	return stop

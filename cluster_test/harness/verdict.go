@@ -59,6 +59,11 @@ func endWithVerdict(t testing.TB) {
 	})
 }
 
+// showOutput prints the end of a process's output at once. So without -v, it comes before all that the test says.
+func showOutput(t testing.TB, process, text string) {
+	fmt.Printf("%s: the last lines of %s:\n    %s\n", t.Name(), process, strings.ReplaceAll(text, "\n", "\n    "))
+}
+
 // requireNoViolation fails the test with the first violation of each kind.
 func (r *Report) requireNoViolation(t testing.TB) {
 	t.Helper()
