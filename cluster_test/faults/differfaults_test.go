@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -105,27 +106,40 @@ func (d *difference) await(what string, done func() bool) {
 // off, and one from a leader whose log has moved on meanwhile.
 const filesPerRepair = 3
 
-// awaitEnd gives each transfer of a data file its own time, because the files grow with the length of the run.
+// awaitEnd bounds the time in which a repair makes no progress. A transfer as a whole has no bound, because the files
+// grow with the length of the run.
 func (d *difference) awaitEnd() {
 	began := time.Now()
-	seen := map[string]bool{}
+	seen := map[string]int64{}
+	var incoming map[string]int64
 	for over := false; !over; {
-		before := len(seen)
-		d.await("the difference is over, or another transfer begins", func() bool {
-			for _, i := range d.odd {
-				for _, path := range incomingFiles(d.c.Nodes[i]) {
-					seen[path] = true
-				}
-			}
-			over = d.isOver()
-			return over || len(seen) > before
+		before := incoming
+		d.await("the difference is over, or a transfer begins, goes on or ends", func() bool {
+			incoming, over = d.incomingSizes(), d.isOver()
+			return over || !maps.Equal(incoming, before)
 		})
+		harness.Pause(d.c.T.Context(), harness.LookPause) // await does not rest while a file grows
+
+		maps.Copy(seen, incoming)
 		if len(seen) > filesPerRepair*len(d.odd) {
 			d.c.T.Fatalf("the repair does not end: the nodes %v have begun to receive %d files", d.odd, len(seen))
 		}
 	}
 	d.c.T.Logf("fault %d: the nodes %v were repaired in %s, with %d transfers",
 		d.fault.number, d.odd, time.Since(began).Round(time.Second), len(seen))
+}
+
+// incomingSizes returns those of the files that the odd nodes are receiving, by path.
+func (d *difference) incomingSizes() map[string]int64 {
+	sizes := map[string]int64{}
+	for _, i := range d.odd {
+		for _, path := range incomingFiles(d.c.Nodes[i]) {
+			if info, err := os.Stat(path); err == nil { // else its transfer has just ended
+				sizes[path] = info.Size()
+			}
+		}
+	}
+	return sizes
 }
 
 // found returns what the sound node knows, or nothing if it does not answer.
