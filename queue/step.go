@@ -85,6 +85,9 @@ type PushedJob struct {
 // Ended reports whether a handler goes past the step.
 func (s *Step) Ended() bool { return s.EndedAt != 0 }
 
+// IsNewerThan reports whether the job has got the step after that lease began.
+func (s *Step) IsNewerThan(lease uint64) bool { return s.order > lease }
+
 // TimedOut reports whether a wait has ended without its signal.
 func (s *Step) TimedOut() bool { return s.Kind == SignalStep && s.Ended() && s.Result == "" }
 

@@ -111,7 +111,8 @@ func (s *Stepper) Sleep(ctx context.Context, name, delivery, step string, d time
 }
 
 // WaitFor is Sleep for a job that a signal wakes. timeout may be queue.Forever. If the signal has come, or an earlier
-// wait has timed out, it settles nothing and returns that step.
+// wait has timed out, it settles nothing and returns that step. But a remote attempt during which the signal has come
+// is settled, and its job is ready at once.
 func (s *Stepper) WaitFor(
 	ctx context.Context, name, delivery, signal string, timeout time.Duration,
 ) (*queue.Step, error) {
@@ -147,6 +148,12 @@ func (s *Stepper) awaitable(ctx context.Context, cmd *command.Command) (ended *q
 
 	err = s.replica.readHeld(ctx, func(state *queue.State, tx *storage.Tx) error {
 		ended, err = state.Awaitable(tx, cmd)
+
+		// A remote worker may have asked another node before the signal came, and that command may still end the
+		// attempt. So this call ends it too.
+		if ended != nil && ended.IsNewerThan(cmd.Lease) && state.Remote().Has(cmd.Lease) {
+			ended = nil
+		}
 		return err
 	})
 	return ended, err

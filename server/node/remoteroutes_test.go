@@ -85,6 +85,20 @@ func TestEachWayToEndARemoteAttempt(t *testing.T) {
 	w.expect("POST /offers", pollMail, noOffer)
 }
 
+// The wait may be a repeat, whose first try another node has yet to commit. That would take the lease from a handler
+// that had gone on.
+func TestARemoteWaitSuspendsIfItsSignalCameDuringTheAttempt(t *testing.T) {
+	w := newRemoteWorker(t)
+	w.push(`{"payload":"a","unique_key":"order"}`)
+	d := w.accept(w.poll())
+	w.expect("POST /queues/mail/signals", `{"unique_key":"order","name":"paid"}`, d.Job)
+	w.call(d.ID, "wait", `{"name":"paid"}`, `"suspended":true`)
+
+	d = w.accept(w.poll(), `"attempts":1`)
+	w.call(d.ID, "wait", `{"name":"paid"}`, `"suspended":false`, `"result":"true"`)
+	w.call(d.ID, "ack", `{}`, isOK)
+}
+
 func TestAnAckBringsTheNextOfferUnderALimit(t *testing.T) {
 	w := newRemoteWorker(t)
 	w.expect("POST /queues/mail/jobs/batch", `{"payloads":["a","b"]}`, `"ids"`)
