@@ -67,14 +67,14 @@ final class Client
         // A script may have required this file without an autoloader.
         class_exists(Gateway::class) || require_once __DIR__ . '/autoload.php';
 
-        $this->node = new Gateway(new Api(
+        $this->node = new Gateway(static fn (): Api => new Api(
             Setting::of($url, 'POGOD_URL'),
             $tokenFile && !$token ? null : Setting::of($token, 'POGOD_TOKEN'),
             Setting::of($tokenFile, 'POGOD_TOKEN_FILE'),
             Setting::of($authority, 'POGOD_ADMIN_CA'),
             $directory,
             $timeout,
-        ));
+        ), $directory);
     }
 
     /** Why the last call over HTTP failed, or null. status(), delete() and publish() have no message of their own. */

@@ -11,6 +11,8 @@ use Pogod\Laravel\Tests\Support\TestCase;
 
 final class InstallTest extends TestCase
 {
+    private const OF_STEPS = "POGOD_STEPS_STRICT=true\nPOGOD_STEPS_ENCRYPT=true\n";
+
     protected function setUp(): void
     {
         $this->project = Project::withPackage();
@@ -68,7 +70,7 @@ final class InstallTest extends TestCase
         $this->install();
 
         $this->assertSame(
-            "BROADCAST_CONNECTION=ably\nQUEUE_CONNECTION=pogod\nDB_TRANSACTION_MODE=IMMEDIATE\n",
+            "BROADCAST_CONNECTION=ably\nQUEUE_CONNECTION=pogod\n" . self::OF_STEPS . "DB_TRANSACTION_MODE=IMMEDIATE\n",
             $this->project->read('.env'),
         );
     }
@@ -89,6 +91,7 @@ final class InstallTest extends TestCase
         $this->project->write('.env', implode("\r\n", array_keys($lines)));
         $this->project->write('.gitignore', "/.pogod\r\n\r\n/vendor");
         $expected = collect($lines)->map(fn ($new, $old) => $new ?? $old)->implode("\r\n");
+        $expected .= "\r\nPOGOD_STEPS_STRICT=true\r\nPOGOD_STEPS_ENCRYPT=true";
 
         foreach (['once', 'twice'] as $run) {
             $this->install();
@@ -239,7 +242,8 @@ final class InstallTest extends TestCase
 
             TOML, $this->project->read('pogod.toml'));
         $this->assertSame('hush', $this->project->read('storage/pogod-7.key'));
-        $this->assertSame("QUEUE_CONNECTION=pogod\nBROADCAST_DRIVER=pogod\n", $this->project->read('.env'));
+        $env = "QUEUE_CONNECTION=pogod\nBROADCAST_DRIVER=pogod\n" . self::OF_STEPS;
+        $this->assertSame($env, $this->project->read('.env'));
         $this->assertMatchesRegularExpression('/crontab.*connection redis.*balance.*ping_interval/s', $said);
         $this->project->run('pogod config check');
     }

@@ -62,7 +62,7 @@ final class RemoteCoreClientTest extends RemoteCoreTestCase
         $this->serve("[admin.tls]\ncert = 'admin.crt'\nkey = 'admin.key'");
 
         $notes = $this->evaluate('
-            $lease = $begin("q");
+            $attempt = $begin("q");
             $connects = fn () => substr_count(file_get_contents("proxy.log"), "connect");
             $before = $connects();
             $child = pcntl_fork() ?: exit(sleep(60));
@@ -77,10 +77,10 @@ final class RemoteCoreClientTest extends RemoteCoreTestCase
                 }
                 do {
                     $codes[json_decode($pogod->push("parent", ""))->code] = true;
-                    $codes[$lease->touch()] = true;
+                    $codes[$attempt->lease->touch()] = true;
                 } while (pcntl_wait($status, WNOHANG) === 0);
             }
-            $note(array_keys($codes), $lease->touch(), $lease->ack());
+            $note(array_keys($codes), $attempt->lease->touch(), $attempt->end(Outcome::ack())->code);
 
             pcntl_async_signals(true);
             pcntl_signal(SIGALRM, function () use ($pogod, &$pending) {

@@ -48,12 +48,12 @@ final class Api
     }
 
     /** A copy for no job. */
-    public function copy(?float $timeout = null, bool $overSocket = false): self
+    public function copy(?float $timeout = null): self
     {
-        $url = $overSocket ? null : $this->url;
+        $token = $this->token->getValue();
         $timeout ??= $this->timeout;
 
-        return new self($url, $this->token->getValue(), $this->tokenFile, $this->authority, $this->directory, $timeout);
+        return new self($this->url, $token, $this->tokenFile, $this->authority, $this->directory, $timeout);
     }
 
     /** A copy that may read what the application's dashboard may. */

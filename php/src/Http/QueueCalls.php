@@ -6,6 +6,7 @@ namespace Pogod\Http;
 
 use Closure;
 use JsonException;
+use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
 use TypeError;

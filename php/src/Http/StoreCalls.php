@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Http;
 
+use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
 use ValueError;

@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Node;
 
 use Closure;
-use Pogod\Http\Clock;
 use Throwable;
 use ValueError;
 use WeakMap;

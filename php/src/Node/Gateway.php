@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Node;
 
+use Closure;
 use Generator;
 use LogicException;
 use Pogod\Http\Api;
@@ -29,20 +30,23 @@ final class Gateway
 
     private const SECONDS_TO_READ = 10;
 
-    public function __construct(private readonly Api $api)
+    /** Null if the extension has all calls. */
+    private readonly ?Api $api;
+
+    /**
+     * @param Closure(): Api $api
+     * @param string|null    $directory where the search for the node's socket begins
+     */
+    public function __construct(Closure $api, private readonly ?string $directory)
     {
+        $this->api = Extension::hasStore() && Extension::hasSteps() ? null : $api();
     }
 
-    /** @return array<string, mixed> a job may hold a Client that needs no token */
-    public function __serialize(): array
-    {
-        return Extension::hasSteps() ? [] : throw new LogicException('Without pogo.so, a Client cannot be serialized.');
-    }
-
-    /** @param array<string, mixed> $data */
+    /** @param array<string, mixed> $data of any release: with the extension, a stored job may hold a Client */
     public function __unserialize(array $data): void
     {
-        $this->api = new Api(null, null, null, null, null, self::SECONDS_TO_READ);
+        $this->api = null;
+        $this->directory = null;
     }
 
     /** @param array<string, mixed> $options */
@@ -322,7 +326,9 @@ final class Gateway
     /** For what no native function does. It leads to the node that a push would reach. */
     public function http(float $timeout): Api
     {
-        return $this->api->copy($timeout, overSocket: Extension::isLoaded());
+        return self::isRemote()
+            ? $this->api->copy($timeout)
+            : new Api(null, null, null, null, $this->directory, $timeout);
     }
 
     /** Whether a worker in this PHP polls over HTTP. */
@@ -345,19 +351,19 @@ final class Gateway
 
     public function poller(): Poller
     {
-        return Poller::of($this->api);
+        return Poller::of($this->api ?? throw new LogicException('A PHP with pogo.so is no remote worker.'));
     }
 
     /** Why the last call over HTTP failed, or null. */
     public function lastError(): ?string
     {
-        return $this->api->error;
+        return $this->api?->error;
     }
 
     /** With the extension, all instances have the same node. */
     public function isSameAs(self $other): bool
     {
-        return $this === $other || Extension::hasSteps();
+        return $this->api === $other->api;
     }
 
     private function api(): Api

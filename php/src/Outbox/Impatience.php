@@ -5,8 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Outbox;
 
 use Closure;
-use Pogod\Http\Clock;
 use Pogod\Node\Answer;
+use Pogod\Node\Clock;
 
 /**
  * Spares the application a node that takes long to fail, such as one without a quorum. Its rows are safe without it.

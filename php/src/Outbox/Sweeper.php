@@ -6,7 +6,7 @@ namespace Pogod\Outbox;
 
 use Closure;
 use LogicException;
-use Pogod\Http\Clock;
+use Pogod\Node\Clock;
 use Throwable;
 
 /**

@@ -5,8 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Pushes;
 
 use Closure;
-use Pogod\Http\Clock;
 use Pogod\Node\Answer;
+use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
 

@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Remote;
 
 use Closure;
-use Pogod\Http\Clock;
+use Pogod\Node\Clock;
 
 /**
  * The alarm that ends a remote job at its time-out: a framework's, or the one of watch(). Without pcntl there is none.

@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Remote;
 
-use Pogod\Http\Clock;
+use Pogod\Node\Clock;
 use Pogod\Node\Limits;
 
 /**

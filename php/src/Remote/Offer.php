@@ -5,8 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Remote;
 
 use Pogod\Http\Api;
-use Pogod\Http\Clock;
 use Pogod\Http\QueueCalls;
+use Pogod\Node\Clock;
 
 /**
  * A job that a node holds for this worker for five seconds.

@@ -7,8 +7,8 @@ namespace Pogod\Remote;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Outcome;
 use Pogod\Http\Api;
-use Pogod\Http\Clock;
 use Pogod\Node\Answer;
+use Pogod\Node\Clock;
 use Pogod\Node\NativeLease;
 
 /**

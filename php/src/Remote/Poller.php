@@ -9,8 +9,8 @@ use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
 use Pogod\Attempts\Source;
 use Pogod\Http\Api;
-use Pogod\Http\Clock;
 use Pogod\Http\Interrupted;
+use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use ValueError;
 

@@ -7,9 +7,9 @@ namespace Pogod\Remote;
 use Pogod\Attempts\Lease;
 use Pogod\Attempts\Outcome;
 use Pogod\Http\Api;
-use Pogod\Http\Clock;
 use Pogod\Http\RunningJob;
 use Pogod\Node\Answer;
+use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use ValueError;
 

@@ -4,9 +4,9 @@ declare(strict_types=1);
 
 namespace Pogod\Remote;
 
-use Pogod\Http\Clock;
 use Pogod\Http\StoreCalls;
 use Pogod\Node\Answer;
+use Pogod\Node\Clock;
 use Pogod\Node\Code;
 
 /**

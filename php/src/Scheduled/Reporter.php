@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Scheduled;
 
 use DateTimeInterface;
-use Pogod\Http\Clock;
+use Pogod\Node\Clock;
 use Pogod\Node\TaskReport;
 
 /**

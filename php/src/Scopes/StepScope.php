@@ -4,9 +4,9 @@ declare(strict_types=1);
 
 namespace Pogod\Scopes;
 
-use Pogod\Http\Clock;
 use Pogod\Http\QueueCalls;
 use Pogod\Node\Answer;
+use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use Pogod\Node\Collector;
 use Pogod\Pushes\Push;

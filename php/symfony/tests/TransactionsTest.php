@@ -168,7 +168,7 @@ final class TransactionsTest extends TestCase
             PHP, $env);
 
         $this->assertEquals(['charge', 'count', 'paid', 7], $outcome);
-        $warnings = '/"charge" is kept, but has not flushed.*\n.*"count" is kept, but has not committed/';
+        $warnings = '/"charge" is kept, but has not flushed.*"count" is kept, but has not committed/s';
         $this->assertMatchesRegularExpression($warnings, $this->project->read('warnings.log'));
     }
 }

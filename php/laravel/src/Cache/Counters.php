@@ -5,9 +5,9 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Cache;
 
 use Closure;
-use Pogod\Http\Clock;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
+use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
 

@@ -10,9 +10,10 @@ use Illuminate\Contracts\Cache\LockProvider;
 use Illuminate\Contracts\Cache\LockTimeoutException;
 use Illuminate\Database\Connection;
 use Illuminate\Support\Sleep;
-use Pogod\Http\Clock;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Steps\ChildLocks;
+use Pogod\Node\Clock;
 use Pogod\Node\Limits;
 
 /** A lock of Cache::lock(). A call that pogod cannot answer throws PogodException. */
@@ -149,6 +150,7 @@ final class PogodLock extends Lock
     {
         $owner = Names::owner($this->owner);
         $options = ['wait' => $wait, 'tied' => str_starts_with($this->name, self::TIED)];
+        ChildLocks::ofRunningStep()?->noteOwn($this->name, $this->key, $owner);
 
         try {
             $answer = Node::store()->acquire($this->key, $owner, Limits::seconds($this->seconds), $options);

@@ -26,7 +26,7 @@ use Pogod\Steps\Kept;
  * So each lock is noted in pogod's store until the result is kept. If the step is cut off, the next attempt frees them.
  * In doubt a lock is freed: that may let a second job in, but loses none.
  *
- * @phpstan-type Note array{name: string, owner: ?string, store?: ?string, key?: ?string}
+ * @phpstan-type Note array{name: string, owner: ?string, store?: ?string, key?: string}
  *
  * @internal
  */
@@ -69,26 +69,30 @@ final class ChildLocks
                 . 'A unique job needs a signalKey() to dispatch its successor.');
         }
 
-        $this->note($job, $lock->owner(), $lock instanceof PogodLock ? $lock->key() : null);
+        if (!$lock instanceof PogodLock) {
+            $this->note($job, $lock->owner());
+        }
 
         return $lock;
     }
 
-    /**
-     * @param string|null $owner null if it is not known
-     * @param string|null $key   pogod's name for the lock, if pogod has it
-     */
-    public function note(object $job, ?string $owner, ?string $key = null): void
+    /** A lock of pogod's own store notes itself, so also if the application has its own macro for locks. */
+    public function noteOwn(string $name, string $key, string $owner): void
+    {
+        if (str_starts_with($name, UniqueLocks::PREFIX) && !isset($this->spared[$owner])) {
+            $this->add(['name' => bin2hex($name), 'owner' => $owner, 'key' => $key]);
+        }
+    }
+
+    /** @param string|null $owner null if it is not known */
+    public function note(object $job, ?string $owner): void
     {
         $name = bin2hex((fn () => $this->getKey($job))->call(app(UniqueLock::class)));
         $store = UniqueLocks::nameOf(method_exists($job, 'uniqueVia') ? $job->uniqueVia() : null);
-        $this->notes->add(compact('name', 'owner', 'store', 'key'));
-
-        // This throws if the job is another attempt's. That may have read the notes, and would find the lock taken.
-        ($this->kept)()->has('step', Scopes::step()->name);
+        $this->add(compact('name', 'owner', 'store'));
     }
 
-    /** For a job that a transaction within the step has stored. */
+    /** For a job that a transaction within the step has stored, or that goes to another driver. */
     public function spare(string $owner): void
     {
         $this->spared[$owner] = true;
@@ -103,6 +107,15 @@ final class ChildLocks
             }
         }
         $this->notes->clear();
+    }
+
+    /** @param Note $note */
+    private function add(array $note): void
+    {
+        $this->notes->add($note);
+
+        // This throws if the job is another attempt's. That may have read the notes, and would find the lock taken.
+        ($this->kept)()->has('step', Scopes::step()->name);
     }
 
     private static function isTaken(Lock $lock): bool

@@ -51,6 +51,7 @@ final class UniqueLocks
         self::$claims ??= new WeakMap();
         if (!Destination::isPogod($job) || Caller::dispatchesAfterResponse()) {
             self::$claims[$job] = new UniqueClaim($cache, $lock, $name, $seconds); // that driver may pass the job on
+            ChildLocks::ofRunningStep()?->spare((string) $lock->owner());
 
             return $lock;
         }

@@ -4,8 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Lock;
 
-use Pogod\Http\Clock;
 use Pogod\Node\CheckedStore;
+use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
 use Symfony\Component\Lock\BlockingStoreInterface;

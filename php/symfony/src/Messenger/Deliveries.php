@@ -8,7 +8,7 @@ use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Source;
 use Pogod\Client;
-use Pogod\Http\Clock;
+use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
 use Pogod\Node\ReservingSource;

@@ -6,7 +6,7 @@ namespace Pogod\Symfony\Remote;
 
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Source;
-use Pogod\Http\Clock;
+use Pogod\Node\Clock;
 use Pogod\Outbox\Pause;
 use Pogod\Remote\Poller;
 use Pogod\Remote\PollFailed;

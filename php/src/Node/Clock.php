@@ -2,7 +2,7 @@
 
 declare(strict_types=1);
 
-namespace Pogod\Http;
+namespace Pogod\Node;
 
 /**
  * A clock that nobody sets.
