@@ -35,7 +35,7 @@ final class Recorder
             $name = self::shorten($class);
             $stamps[$name] = "$name(" . implode(',', array_map(self::detail(...), $all)) . ')';
         }
-        unset($stamps['Job'], $stamps['Attempt'], $stamps['DoctrineReceived']);
+        unset($stamps['Job'], $stamps['HandlerSteps'], $stamps['DoctrineReceived']);
         ksort($stamps);
         $message = $envelope->getMessage();
 
