@@ -109,7 +109,7 @@ var spelled = []struct {
 	{pinned.Offered, "former", `/former\w*\.go$`, `\w += "(\w+)"|"([a-z]+)": +"`},
 	{pinned.Offered, "laravel-key", `^php/laravel/src/`, `\$config\['(\w+)'\]|setDefaults\('([\w.]+)'`},
 	{pinned.Offered, "laravel-driver", `^php/laravel/src/`, `(?:addConnector|broadcasters->extend)\('(\w+)'`},
-	{pinned.Offered, "symfony-option", `^php/symfony/src/Messenger/Settings\.php$`, `'([a-z_]+)'[,\]]`},
+	{pinned.Offered, "symfony-option", `^php/symfony/src/Messenger/Dsn\.php$`, `'([a-z_]+)'[,\]]`},
 	{pinned.Offered, "symfony-name", `^php/symfony/src/`, `(?:SCHEME|\$extensionAlias) = '([\w:/]+)'`},
 	{pinned.Offered, "hub-path", `^wshub/`, `"(/[a-z]+/?)"`},
 	{pinned.Offered, "hub-event", `^wshub/`, `"(pusher(?:_internal)?:\w+)"`},

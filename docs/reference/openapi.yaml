@@ -2123,7 +2123,7 @@ paths:
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
         default: {$ref: '#/components/responses/Problem'}
-      summary: Let a job wait for a signal, unless that has come or timed out
+      summary: Let a job wait for a signal, unless that came or timed out before this attempt
       tags: [workers]
       x-roles: [app, operate, admin]
   /api/v1/queues/{queue}/failed:

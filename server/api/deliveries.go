@@ -48,7 +48,7 @@ var (
 		Example: `{"name":"cool-off","delay":86400}`,
 	}))
 	AwaitSignal = post[Await, queuejson.Suspension](deliveryPath+"/wait", Operators|App, ofDelivery(Route{
-		ID: "awaitSignal", Summary: "Let a job wait for a signal, unless that has come or timed out",
+		ID: "awaitSignal", Summary: "Let a job wait for a signal, unless that came or timed out before this attempt",
 		Example: `{"name":"paid","timeout":3600}`,
 	}))
 )

@@ -80,7 +80,7 @@ func TestDoctrinesTransportBringsTheOutbox(t *testing.T) {
 func TestOnlyANewInstallationGetsStrictSteps(t *testing.T) {
 	t.Parallel()
 	const bundle = "vendor/pogod/pogod/php/symfony/src/PogodSymfonyBundle.php"
-	for name, all := range map[string]files{
+	for name, all := range map[string]map[string]string{
 		"new":          {bundle: "steps_strict"},
 		"older bundle": {bundle: fallbackKey},
 		"installed":    {bundle: "steps_strict", config.DefaultFile: ""},

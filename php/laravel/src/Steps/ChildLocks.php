@@ -79,7 +79,7 @@ final class ChildLocks
     /** A lock of pogod's own store notes itself, so also if the application has its own macro for locks. */
     public function noteOwn(string $name, string $key, string $owner): void
     {
-        if (str_starts_with($name, UniqueLocks::PREFIX) && !isset($this->spared[$owner])) {
+        if (str_starts_with($name, UniqueLocks::PREFIX)) {
             $this->add(['name' => bin2hex($name), 'owner' => $owner, 'key' => $key]);
         }
     }
