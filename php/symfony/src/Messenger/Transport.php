@@ -226,7 +226,11 @@ class Transport implements
             $this->deliveries->sentOn($from)->isSentAgain = true;
         }
 
-        return $envelope->withoutAll(OutboxStamp::class)->withoutAll(TransportMessageIdStamp::class)->with(...$stamps);
+        // An earlier id must not pass for that of a job which is pushed later.
+        $hasId = ($stamps[0] ?? null) instanceof TransportMessageIdStamp;
+        $envelope = $hasId ? $envelope : $envelope->withoutAll(TransportMessageIdStamp::class);
+
+        return $envelope->withoutAll(OutboxStamp::class)->with(...$stamps);
     }
 
     /** If this failure transport has no room for the copy, the failed job alone keeps the message. */
