@@ -287,7 +287,6 @@ final class QueueTest extends TestCase
     #[Group(Workers::ON_NODE)]
     public function testAnOutcomeThatFindsNoNodeIsNotReplaced(): void
     {
-        $this->serve(workers: 0);
         Queue::push(new Step('job'));
         $attempt = (new ReservingSource())->take('default')->attempt;
         $this->server->kill();

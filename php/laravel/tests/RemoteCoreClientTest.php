@@ -91,7 +91,7 @@ final class RemoteCoreClientTest extends RemoteCoreTestCase
             $start = time();
             $poller->await(["q"], 20);
             pcntl_alarm(0);
-            $note($pending, time() - $start < 15, $begin("other")->ack());
+            $note($pending, time() - $start < 15, $begin("other")->end(Outcome::ack())->code);
         ', ['POGOD_URL' => str_replace('http:', 'https:', $this->proxy), 'POGOD_ADMIN_CA' => 'admin.crt']);
 
         $this->assertSame([1, [1], 1, 1, 2, true, 1], $notes);

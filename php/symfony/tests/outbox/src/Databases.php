@@ -16,6 +16,7 @@ use Symfony\Component\DependencyInjection\Attribute\Exclude;
 use Symfony\Component\DependencyInjection\Compiler\CompilerPassInterface;
 use Symfony\Component\DependencyInjection\ContainerBuilder;
 use Symfony\Component\DependencyInjection\Reference;
+use Symfony\Component\HttpKernel\Kernel;
 
 /**
  * Stands for DoctrineBundle, which Debian lacks, with the same names of services and tags.
@@ -80,8 +81,12 @@ final class Databases implements CompilerPassInterface
     {
         $configuration = new ORM\Configuration();
         $configuration->setMetadataDriverImpl(new ORM\Mapping\Driver\AttributeDriver([__DIR__ . '/Entity']));
-        $configuration->setProxyDir(dirname(__DIR__) . '/var');
-        $configuration->setProxyNamespace('Proxies');
+        if (Kernel::MAJOR_VERSION >= 8) { // it has no lazy objects of its own
+            $configuration->enableNativeLazyObjects(true);
+        } else {
+            $configuration->setProxyDir(dirname(__DIR__) . '/var');
+            $configuration->setProxyNamespace('Proxies');
+        }
 
         return new ORM\EntityManager($connection, $configuration, $events);
     }
