@@ -231,7 +231,10 @@ func (h *History) restore(top *head) error {
 	marks, err2 := decodeList[Mark](top.marks)
 	moments, err3 := decodeList[moment](top.moments)
 
-	h.log, h.index, h.marks.all, h.timeline = top.log, top.index, marks, moments
+	h.log = top.log
+	h.index = top.index
+	h.marks.all = marks
+	h.timeline = moments
 	h.places[ofQueue].lastID, h.places[ofName].lastID = top.lastQueue, top.lastName
 	for _, s := range placed {
 		p := &h.places[kindOf(s.id)]
