@@ -60,6 +60,7 @@ final class Consumer implements EventSubscriberInterface
         $this->worker = $event->getWorker();
         $this->timeouts = new Timeouts($this->logger);
         $poller = $this->client->node()->poller();
+        $poller->stopWhen($this->isStopping(...));
         $timeLimit = (float) ($command->getInput()->getOption('time-limit') ?? INF);
         $polling = new Polling($poller, $this->deliveries, $transports, $timeLimit, $this->timeouts, $this->logger);
         $this->deliveries->takeFrom($polling, $polling->queues);
@@ -108,6 +109,12 @@ final class Consumer implements EventSubscriberInterface
         OpenAttempts::$causeAtExit = 'abandoned';
         $this->deliveries->takeFrom(null);
         $this->worker = null;
+    }
+
+    /** A signal that comes just before a poll's wait does not end that wait. Messenger has no getter for its effect. */
+    private function isStopping(): bool
+    {
+        return $this->worker !== null && (fn (): bool => $this->shouldStop ?? false)->call($this->worker);
     }
 
     /**
