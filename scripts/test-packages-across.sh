@@ -16,7 +16,8 @@ release=$(dirname "$(scripts/release.sh --php "$2")")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-laravel='Tests.(Queue|Worker|FailedJobs|Steps|StepsRecipes|Outbox|Together|CacheLocks|WithoutExtension|ReleasedJobs)Test::'
+laravel='Tests.(Queue|Worker|FailedJobs|Steps|StepsRecipes|Outbox|Together'
+laravel+='|CacheLocks|WithoutExtension|ReleasedJobs)Test::'
 symfony='Tests.(Transport|Worker|Steps|Outbox|OutboxStamps|Lock)Test::'
 
 # run PACKAGES PROGRAMS takes the directories of two checkouts.

@@ -21,6 +21,7 @@ use Pogod\Laravel\Unique\DispatchLock;
 use Pogod\Scopes\BlockScope;
 use Pogod\Scopes\Scope;
 use Pogod\Scopes\Scopes;
+use Pogod\Scopes\TransactionScope;
 
 /**
  * Decides when and how jobs are pushed: all bulks, and single jobs if there is an outbox or a block.
@@ -45,12 +46,15 @@ final class Router
         return Outboxes::areConfigured() || Scopes::holder() instanceof BlockScope;
     }
 
-    /** The scope for whose end the job's push has to wait, if it is made now. */
-    public static function scopeOf(object $job): ?Scope
+    /** @return class-string<Scope>|null the kind of scope for whose end the job's push waits, if it is made now */
+    public static function waitOf(object $job): ?string
     {
-        $covering = ($job->afterCommit ?? null) === false ? [] : Outboxes::inTransaction();
+        if (($job->afterCommit ?? null) !== false && Outboxes::inTransaction() !== []) {
+            return TransactionScope::class;
+        }
+        $holder = Scopes::holder();
 
-        return $covering === [] ? Scopes::holder() : OpenTransactions::scope($covering[0]);
+        return $holder ? $holder::class : null;
     }
 
     /** For a job that has timed out. Neither its transaction nor its block will end, so they must take no more jobs. */

@@ -87,7 +87,7 @@ final class DispatchLock
         if (!$this->claim?->isTakenHere && $this->holdsUniqueLock()) {
             ChildLocks::ofRunningStep()?->note($this->job, $this->owner());
         }
-        if (!empty($this->job->debounceOwner) && Router::scopeOf($this->job) !== null) {
+        if (!empty($this->job->debounceOwner) && Router::waitOf($this->job) !== null) {
             $this->unmarkToken = (new Debounce($this->job))->mark();
         }
     }

@@ -65,8 +65,7 @@ final class UniqueClaim
             return (bool) $this->lock->get();
         }
 
-        $scope = Router::scopeOf($job);
-        $this->wait = $scope ? $scope::class : null;
+        $this->wait = Router::waitOf($job);
 
         // A job with a signalKey() gives its lock up when it has to wait.
         $willWait = $this->wait !== null && Key::of($job) === null;

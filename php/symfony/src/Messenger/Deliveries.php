@@ -14,6 +14,7 @@ use Pogod\Node\Limits;
 use Pogod\Node\ReservingSource;
 use Pogod\Remote\PollFailed;
 use Psr\Log\LoggerInterface;
+use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
 use ValueError;
 use WeakMap;
@@ -109,6 +110,11 @@ final class Deliveries
     public function sentOn(JobStamp $from): SentOn
     {
         return $this->sentOn[$from->attempt] ??= new SentOn();
+    }
+
+    public function takeRetry(JobStamp $from): ?Envelope
+    {
+        return ($this->sentOn[$from->attempt] ?? null)?->takeRetry();
     }
 
     /** Notes the answer to an outcome. A worker goes on after any: the node repeats the call, or the job. */

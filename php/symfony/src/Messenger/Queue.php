@@ -28,7 +28,6 @@ use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
 use Symfony\Component\Messenger\Stamp\DelayStamp;
 use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
-use Symfony\Component\Messenger\Stamp\StampInterface;
 use Symfony\Component\Messenger\Stamp\TransportMessageIdStamp;
 use Throwable;
 use ValueError;
@@ -47,11 +46,11 @@ final class Queue
 
     public function __construct(
         private readonly Gateway $node,
-        public readonly Dsn $settings,
+        public readonly Dsn $dsn,
         private readonly ?Stores $outboxes = null,
         private readonly ?Deduplication $deduplication = null,
     ) {
-        $this->name = $settings->queue;
+        $this->name = $dsn->queue;
     }
 
     /** In seconds. A time in the past is now, and a back-off that has grown beyond all reason is cut. */
@@ -62,10 +61,9 @@ final class Queue
 
     /**
      * Sends a message of the application. The lock of its DeduplicateStamp is released unless the message is stored.
-     *
-     * @return list<StampInterface> they have no id if a scope or an outbox pushes the job later
+     * It gets no id if a scope or an outbox pushes the job later.
      */
-    public function send(Envelope $envelope, Payload $payload): array
+    public function send(Envelope $envelope, Payload $payload): Envelope
     {
         $release = $this->deduplication?->releaseOf($envelope);
         $then = static fn (Answer $said) => $said->isAccepted() && !$said->isDuplicate ? null : $release?->__invoke();
@@ -84,7 +82,7 @@ final class Queue
         }
 
         $then($answer);
-        $stamps = $this->stampsOf($push->explain($answer), $store);
+        $sent = $this->stamp($envelope, $push->explain($answer), $store);
         if ($answer->isDuplicate) {
             Dropped::asDuplicate($push, $answer->id);
         } elseif ($transaction) {
@@ -93,13 +91,13 @@ final class Queue
             Scopes::flush(); // in a block, the lock would outlive a kill
         }
 
-        return $stamps;
+        return $sent;
     }
 
-    /** @return list<StampInterface> as send(), but by push() */
-    public function sendNow(Envelope $envelope, Payload $payload): array
+    /** Is send() by push(). */
+    public function sendNow(Envelope $envelope, Payload $payload): Envelope
     {
-        return $this->stampsOf($this->push($envelope, $payload), null);
+        return $this->stamp($envelope, $this->push($envelope, $payload), null);
     }
 
     /** For a retry or a failed message, which needs the node's own answer. No block and no outbox holds it. */
@@ -195,15 +193,18 @@ final class Queue
         }
     }
 
-    /** @return list<StampInterface> */
-    private function stampsOf(Answer $answer, ?Store $store): array
+    /** An earlier id must not pass for that of a job which is pushed later. */
+    private function stamp(Envelope $envelope, Answer $answer, ?Store $store): Envelope
     {
+        $sent = $envelope->withoutAll(OutboxStamp::class);
+
         return match (true) {
             !$answer->isAccepted() => throw $this->refusal($answer),
-            $answer->isHeld() => [],
-            $answer->id === '' => [new OutboxStamp($store->name)],
-            $answer->isDuplicate => [new TransportMessageIdStamp($answer->id), new DuplicateStamp()],
-            default => [new TransportMessageIdStamp($answer->id)],
+            $answer->isHeld() => $sent->withoutAll(TransportMessageIdStamp::class),
+            $answer->id === '' => $sent->withoutAll(TransportMessageIdStamp::class)
+                ->with(new OutboxStamp($store->name)),
+            $answer->isDuplicate => $sent->with(new TransportMessageIdStamp($answer->id), new DuplicateStamp()),
+            default => $sent->with(new TransportMessageIdStamp($answer->id)),
         };
     }
 
@@ -218,7 +219,7 @@ final class Queue
             'priority' => $envelope->last(PriorityStamp::class)?->priority,
             'group' => $envelope->last(GroupStamp::class)?->group,
             'tags' => array_values(array_unique($tags)) ?: null,
-            'timeout' => $this->settings->timeout,
+            'timeout' => $this->dsn->timeout,
             'unique_key' => $this->keyOf($envelope, $payload),
             // Messenger decides when a message has failed.
             'max_attempts' => 0,

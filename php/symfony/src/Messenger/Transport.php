@@ -8,7 +8,6 @@ use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Outcome;
 use Pogod\Node\Code;
-use Pogod\Symfony\Stamp\OutboxStamp;
 use Pogod\Symfony\Steps\FailedJobStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\MessageDecodingFailedException;
@@ -78,12 +77,12 @@ class Transport implements
      */
     public function get(int $fetchSize = 1): iterable
     {
-        $job = $this->deliveries->take($this->queue->settings);
+        $job = $this->deliveries->take($this->queue->dsn);
         if ($job === null) {
             return [];
         }
 
-        $beyond = ($job->unfinished['attempts'] ?? 0) - $this->queue->settings->maxUnfinished;
+        $beyond = ($job->unfinished['attempts'] ?? 0) - $this->queue->dsn->maxUnfinished;
         if ($beyond >= self::TRIES_TO_GIVE_UP) {
             $this->failUnread($job, $job->unfinished['reason']);
 
@@ -149,9 +148,9 @@ class Transport implements
         });
     }
 
-    public function settings(): Dsn
+    public function dsn(): Dsn
     {
-        return $this->queue->settings;
+        return $this->queue->dsn;
     }
 
     /** Counts the messages that are ready, as Doctrine's transport does. */
@@ -221,16 +220,12 @@ class Transport implements
         $hasFailed = ($from?->reason !== null && !$from->attempt->hasEnded())
             || $envelope->last(SentToFailureTransportStamp::class);
         $payload = $this->encode($envelope);
-        $stamps = $hasFailed ? $this->queue->sendNow($envelope, $payload) : $this->queue->send($envelope, $payload);
+        $sent = $hasFailed ? $this->queue->sendNow($envelope, $payload) : $this->queue->send($envelope, $payload);
         if ($from) {
             $this->deliveries->sentOn($from)->isSentAgain = true;
         }
 
-        // An earlier id must not pass for that of a job which is pushed later.
-        $hasId = ($stamps[0] ?? null) instanceof TransportMessageIdStamp;
-        $envelope = $hasId ? $envelope : $envelope->withoutAll(TransportMessageIdStamp::class);
-
-        return $envelope->withoutAll(OutboxStamp::class)->with(...$stamps);
+        return $sent;
     }
 
     /** If this failure transport has no room for the copy, the failed job alone keeps the message. */
@@ -253,7 +248,7 @@ class Transport implements
     {
         $stamp = JobStamp::of($envelope);
         if ($stamp->isRunning()) {
-            $retry = $this->deliveries->sentOn($stamp)->takeRetry();
+            $retry = $this->deliveries->takeRetry($stamp);
             $this->deliveries->settled($stamp->job, $retry ? $this->retry($retry) : $end($stamp));
         } elseif (!$stamp->attempt->hasEnded()) {
             $this->queue->delete($stamp->job);

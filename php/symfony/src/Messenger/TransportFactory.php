@@ -36,7 +36,7 @@ final class TransportFactory implements TransportFactoryInterface
     {
         $class = interface_exists(KeepaliveReceiverInterface::class) ? KeepaliveTransport::class : Transport::class;
         $queue = new Queue($this->client->node(), new Dsn($dsn, $options), $this->outboxes, $this->deduplication);
-        $this->made[$options['transport_name'] ?? ''] = $queue->settings;
+        $this->made[$options['transport_name'] ?? ''] = $queue->dsn;
 
         return new $class($queue, $this->deliveries, $this->retries, $serializer);
     }
@@ -58,7 +58,7 @@ final class TransportFactory implements TransportFactoryInterface
      *
      * @throws InvalidArgumentException if --queues names a queue that none of them can have
      */
-    public function settingsOf(WorkerMetadata $worker): array
+    public function dsnsOf(WorkerMetadata $worker): array
     {
         $all = array_map(fn (int|string $name): ?Dsn => $this->made[$name] ?? null, $worker->getTransportNames());
         $queues = array_column($all, 'queue');

@@ -33,8 +33,8 @@ final class TransportPlan extends MovePlan
         }
 
         $table = new MessagesTable($other);
-        $queue = new NodeQueue($node, $ours->settings()->queue);
-        $this->route = new Route($table, $table->queueName, $queue, new MessengerPayloads($ours->settings()->timeout));
+        $queue = new NodeQueue($node, $ours->dsn()->queue);
+        $this->route = new Route($table, $table->queueName, $queue, new MessengerPayloads($ours->dsn()->timeout));
     }
 
     public function routes(): array

@@ -52,7 +52,7 @@ final class Consumer implements EventSubscriberInterface
     public function start(WorkerStartedEvent $event): void
     {
         $command = $this->commands->take();
-        $transports = $this->transports->settingsOf($event->getWorker()->getMetadata());
+        $transports = $this->transports->dsnsOf($event->getWorker()->getMetadata());
         if ($command === null || array_filter($transports) === []) {
             return;
         }
