@@ -79,6 +79,10 @@ final class Stage
      */
     public function awaitNoneReserved(): void
     {
+        if (self::isPogod()) {
+            Node::store()->set('barrier', '', 60); // a reservation that is on its way is in the log before this
+        }
+
         $reserved = fn () => collect(Node::status())->where('queue', '!=', 'gate')->sum('reserved');
         $this->await('no job is reserved', fn () => !self::isPogod() || $reserved() === 0);
     }
