@@ -84,6 +84,20 @@ func (s *State) lock(env *Env, c *command.Command, old *record) (command.Result,
 	return answer, err
 }
 
+// Confirm answers a Lock again, if the lock with that fence is still held. It then loses its ticket: the node of one try
+// must not give back what the caller has heard of from another.
+func (s *State) Confirm(env *Env, name string, fence uint64) (_ command.Result, isHeld bool, err error) {
+	old, err := s.find(env, &s.locks, name)
+	if err != nil || old == nil || old.fence != fence {
+		return command.Result{}, false, err
+	}
+
+	r := *old
+	r.ticket = 0
+	answer, err := s.store(env, &s.locks, old, &r)
+	return answer, true, err
+}
+
 func (s *State) set(env *Env, c *command.Command, old *record) (command.Result, error) {
 	if old != nil && c.Flags.Has(command.IfAbsent) {
 		return s.result(env, command.Unmet, old), nil

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/numbered"
 )
 
 // The client's calls for values. A time to live of 0 means for ever.
@@ -83,6 +84,9 @@ const refuseWithin = 3 * time.Second
 
 // overLimit reports whether this node's copy is enough to refuse an increment.
 func (c *Client) overLimit(ctx context.Context, key string, by, limit int64) (a Answer, over bool) {
+	if numbered.From(ctx).IsRepeat() { // its own first try may have reached the limit
+		return a, false
+	}
 	age, known := c.age()
 	if !known || !c.cfg.Alone && age > refuseWithin {
 		return a, false

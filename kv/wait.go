@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/numbered"
 	"pogod/internal/wake"
 )
 
@@ -19,14 +20,14 @@ func (c *Client) await(ctx context.Context, r *Request) (Grant, error) {
 	defer c.lines.leave(w)
 	end := c.cfg.Clock.Mono() + r.Wait
 
-	for {
+	for mayHaveIt := numbered.From(ctx).IsRepeat(); ; mayHaveIt = false {
 		left := end - c.cfg.Clock.Mono()
 		if left <= 0 {
 			return c.try(ctx, r, 0)
 		}
 
 		pause := c.lines.pause(w, c.cfg.Proposer.Session())
-		if pause == 0 {
+		if pause == 0 || mayHaveIt {
 			g, err := c.try(ctx, r, command.Waits)
 			switch {
 			case errors.Is(err, ErrHeld) && g.Expires != 0:

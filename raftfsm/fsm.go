@@ -76,6 +76,7 @@ type FSM struct {
 	kv          *kv.State    // likewise
 	lockWatcher kv.Watcher   // nil: there is none
 	backup      lastbackup.State
+	call        numberedCall
 	sessions    sessions
 	counter     uint64
 	now         int64 // cluster time of the last entry, unix milliseconds
@@ -294,12 +295,13 @@ func (f *FSM) applyNodeBatch(p []byte, o *Outcome) error {
 func (f *FSM) applyAll(p []byte, results []command.Result) ([]command.Result, error) {
 	c := &f.command
 	defer func() { *c = command.Command{} }() // it would keep the entry in memory
+	defer f.call.end()
 	for len(p) > 0 {
 		rest, err := c.Decode(p)
 		if err != nil {
 			return nil, err
 		}
-		r, err := f.applyOne(c)
+		r, err := f.call.apply(c)
 		if err != nil {
 			return nil, err
 		}

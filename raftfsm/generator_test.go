@@ -132,6 +132,9 @@ func (g *generator) playEntry(e plannedEntry) {
 	if g.oneIn(12) {
 		g.tickWhileDue()
 	}
+	if g.fsm.Features().KeepsAnswers() && g.sometimes("numbered calls", 10) {
+		g.callOnce()
+	}
 }
 
 func (g *generator) passTime() {

@@ -12,7 +12,7 @@ import (
 // machines are the state machines, in the order of their levels. Every hook is called in this order, which is
 // therefore part of the replicated rules. A further state machine is one more registration here: replication, Ticks,
 // snapshots, backups and recovery follow from it.
-var machines = []machine{queues, schedules, locksAndValues, secrets, backups, scheduledTasks}
+var machines = []machine{queues, schedules, locksAndValues, secrets, backups, scheduledTasks, keptAnswers}
 
 // machine is the registration of a state machine.
 type machine struct {

@@ -25,7 +25,7 @@ const longRun = 5 * time.Minute
 // find no difference but those that the test makes. A job that is retried again and again must stay one job. Jobs with
 // steps must do each of them, push each child once, and get the signals that were accepted. Each row of an outbox must
 // become one job. Remote workers must keep their leases and tied locks, and spend no attempt on an offer. A
-// daemon that leaves children must never run twice.
+// daemon that leaves children must never run twice. A numbered call must take effect once.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
 // are reloaded, members get twins, and states differ, too. There is a worker node then, and all nodes serve sockets,
@@ -74,6 +74,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	s.stepped = startStepLoad(s.c, seed, stepPace, stepQueues)
 	s.remote = startRemoteLoad(s.stepped, remotePace)
 	s.rows = startOutboxLoad(s.c, seed, transactionPace)
+	s.numbered = startNumberedLoad(s.c)
 	s.fills = startBackfillLoad(s.c)
 	s.comparisons = startCompareLoad(s.c)
 	plan := newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds)
@@ -151,6 +152,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	}
 	if s.remote != nil {
 		found = append(found, s.remote.finish()...)
+	}
+	if s.numbered != nil {
+		found = append(found, s.numbered.finish()...)
 	}
 	if s.rows != nil {
 		found = append(found, s.rows.finish()...)

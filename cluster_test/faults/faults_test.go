@@ -118,24 +118,25 @@ type ongoing struct {
 
 // siege brings planned faults over a cluster.
 type siege struct {
-	c       *harness.Cluster
-	l       *harness.Loader
-	disks   []*harness.FaultyDisk // of the nodes; nil: they cannot fail
-	compare *comparison           // of the nodes while they run; nil: they were not built for that
-	reloads *reloads              // of the nodes' files; nil: they were not made for that
-	keys    *keyLoad              // nil: there is no load of locks and counters
-	limits  *limitLoad            // nil: there is no load of queues with limits
-	stepped *stepLoad             // nil: there is no load of jobs with steps
-	remote  *remoteLoad           // nil: there are no remote workers
-	rows    *outboxLoad           // nil: there is no load of an outbox
-	fills   *backfillLoad         // nil: there is no load of back-fills
-	pages   *pageLoad             // nil: the nodes serve none
-	hub     *hubLoad              // nil: the siege has no load of events
-	found   []harness.Violation   // by the faults themselves
-	ongoing []*ongoing
-	number  int
-	struck  int       // the node that the last fault has struck
-	since   time.Time // when
+	c        *harness.Cluster
+	l        *harness.Loader
+	disks    []*harness.FaultyDisk // of the nodes; nil: they cannot fail
+	compare  *comparison           // of the nodes while they run; nil: they were not built for that
+	reloads  *reloads              // of the nodes' files; nil: they were not made for that
+	keys     *keyLoad              // nil: there is no load of locks and counters
+	limits   *limitLoad            // nil: there is no load of queues with limits
+	stepped  *stepLoad             // nil: there is no load of jobs with steps
+	remote   *remoteLoad           // nil: there are no remote workers
+	rows     *outboxLoad           // nil: there is no load of an outbox
+	numbered *numberedLoad
+	fills    *backfillLoad       // nil: there is no load of back-fills
+	pages    *pageLoad           // nil: the nodes serve none
+	hub      *hubLoad            // nil: the siege has no load of events
+	found    []harness.Violation // by the faults themselves
+	ongoing  []*ongoing
+	number   int
+	struck   int       // the node that the last fault has struck
+	since    time.Time // when
 
 	comparisons *compareLoad // nil: no state is made to differ
 

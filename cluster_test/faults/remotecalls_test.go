@@ -18,6 +18,7 @@ import (
 	"pogod/internal/command"
 	"pogod/kv"
 	"pogod/queue"
+	"pogod/server/api"
 )
 
 const (
@@ -60,6 +61,7 @@ type remoteRequest struct {
 	path string     // below /api/v1
 	body jsonObject // nil: it is a GET
 	wait time.Duration
+	call string // its api.CallHeader, if it has one
 }
 
 // remoteAnswer is the answer to any remoteRequest.
@@ -177,6 +179,9 @@ func (k *remoteCaller) send(ctx context.Context, r remoteRequest) (*http.Respons
 		return nil, err
 	}
 	request.Header.Set("Content-Type", "application/json")
+	if r.call != "" {
+		request.Header.Set(api.CallHeader, r.call)
+	}
 	if k.via.token != "" {
 		request.Header.Set("Authorization", "Bearer "+k.via.token)
 	}
@@ -253,7 +258,8 @@ func askingForHolder(lock string) remoteRequest {
 }
 
 func polling(worker string, wait time.Duration, queues ...string) remoteRequest {
-	return remoteRequest{"/offers", jsonObject{"worker": worker, "queues": queues, "wait": wait.Seconds()}, wait}
+	body := jsonObject{"worker": worker, "queues": queues, "wait": wait.Seconds()}
+	return remoteRequest{path: "/offers", body: body, wait: wait}
 }
 
 // pushingRemote pushes a job to QueueRemote, once for each payload.

@@ -83,6 +83,9 @@
 //	Read                                   does nothing: a node that has applied it may read
 //	SetSecret       key, payload, number   only if the vault has that revision; no payload deletes the key
 //	NoteBackup      payload, delay         payload describes the last good backup, and delay is its age
+//	Once            payload, number, from, count, flags  the next count commands are that call of the client payload;
+//	                                       from is a checksum of its request
+//	                time                   if set: it is a repeat, whose first try was sent then
 //
 // Numbers of commands and of fields are append-only. A node that finds an unknown command or field
 // in the log stops, because it must not guess. So the leader accepts none, and none above the

@@ -8,7 +8,7 @@ const (
 	IfAbsent Flags = 1  // SetValue: only if the key has no value
 	IfEqual  Flags = 2  // only if the value, or the lock's owner, is Payload
 	Limited  Flags = 4  // Increment: only if the sum is at most To
-	Tied     Flags = 8  // Lock: it is freed when the batch's session ends
+	Tied     Flags = 8  // Lock: it is freed when the batch's session ends; Once: a remote job makes the call
 	Waits    Flags = 16 // Lock: the caller waits if it is held
 
 	allFlags = 2*Waits - 1

@@ -139,7 +139,11 @@ var levels = []Features{
 			OutboxesIndependent, LargeValuesApart, KeyLeadsToLastJob, RetriesOverfill, ErasingBudgeted,
 			DuplicatesMarked, OffersUncharged),
 	},
-	{},
+	{
+		Commands: map[Op]Set{
+			Once: bits(tagPayload, tagNumber, tagFrom, tagCount, tagTime, tagFlags),
+		},
+	},
 }
 
 // Rule is a change of what a state machine does with the same command. Numbers are append-only.
@@ -289,6 +293,12 @@ func (f *Features) HasSteps() bool {
 // HasRemoteWorkers reports whether an offer may be accepted.
 func (f *Features) HasRemoteWorkers() bool {
 	_, ok := f.Commands[Accept]
+	return ok
+}
+
+// KeepsAnswers reports whether a call over HTTP may have a number.
+func (f *Features) KeepsAnswers() bool {
+	_, ok := f.Commands[Once]
 	return ok
 }
 

@@ -80,6 +80,8 @@ const (
 
 	NoteBackup  Op = 60
 	ReportTasks Op = 61
+
+	Once Op = 62
 )
 
 // names of the commands, for people.
@@ -146,6 +148,7 @@ var names = map[Op]string{
 
 	SetSecret:  "store a secret",
 	NoteBackup: "note a backup",
+	Once:       "number a call",
 }
 
 type knownOp struct {

@@ -5,6 +5,8 @@ import (
 	"errors"
 
 	"pogod/internal/command"
+	"pogod/internal/numbered"
+	"pogod/queue"
 )
 
 // OnePush is one of several pushes that share a commit.
@@ -41,6 +43,9 @@ func (p *Pusher) pushEach(
 	for i := range pushes {
 		push := &pushes[i]
 		outcomes[i].Err = p.checkOne(push.Queue, push.Payload, &push.Options)
+		if errors.Is(outcomes[i].Err, queue.ErrShuttingDown) && numbered.From(ctx) != nil {
+			return nil, queue.ErrShuttingDown // so that the caller takes all of them to another node
+		}
 		if outcomes[i].Err != nil {
 			continue
 		}

@@ -27,8 +27,9 @@ func unreadable(err error) error {
 	return call.BadRequest("this is not an HTTP request that can be read")
 }
 
-// withOutcome adds to the error of an application's change what has become of that change. route may be nil.
-func withOutcome(route *api.Route, err error) error {
+// withOutcome adds to the error of an application's change what has become of that change.
+func (c *incoming) withOutcome(err error) error {
+	route := c.Route
 	p, ok := errors.AsType[*call.Problem](err)
 	if !ok || route == nil || !route.IsChange() || !route.Roles.Has(api.RoleApp) {
 		return err
@@ -36,6 +37,9 @@ func withOutcome(route *api.Route, err error) error {
 
 	told := *p // some problems are shared
 	switch {
+	case c.isUndecided():
+		told.Outcome = "unknown"
+		told.NotAccepted = false
 	case p.Status == fasthttp.StatusGatewayTimeout || p.Status == fasthttp.StatusInternalServerError:
 		told.Outcome = "unknown"
 	case p.Partial:

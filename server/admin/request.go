@@ -11,6 +11,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/lists"
+	"pogod/internal/numbered"
 	"pogod/server/admin/call"
 	"pogod/server/api"
 )
@@ -23,6 +24,9 @@ type incoming struct {
 	handlers []call.Handler // of that path
 	reserved int            // bytes of the budget that Body holds
 	admitted bool           // the caller may learn which paths exist; only then is the request logged
+
+	isRepeat bool          // its path has begun with api.RepeatPrefix
+	number   numbered.Call // zero without an api.CallHeader
 }
 
 func (c *incoming) isProbe() bool { return c.path == api.Health.Path || c.path == api.Readiness.Path }
@@ -36,15 +40,16 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 				"path", string(ctx.Path()), "panic", p, "stack", string(debug.Stack()))
 			ctx.Response.Reset()
 			err := call.Fail(fasthttp.StatusInternalServerError, "this is a bug in pogod: its log has the details")
-			writeProblem(ctx, withOutcome(c.Route, err))
+			writeProblem(ctx, c.withOutcome(err))
 		}
 	}()
 	defer func() { s.budget.release(c.reserved) }()
 	private(ctx)
 
+	c.isRepeat = cutRepeat(ctx.URI())
 	s.router.find(c)
 	if err := s.answer(c); err != nil {
-		writeProblem(ctx, withOutcome(c.Route, err))
+		writeProblem(ctx, c.withOutcome(err))
 	}
 	if c.admitted && c.Who != (call.Caller{}) && c.path != "" {
 		audit(s.ctx, s.log, &c.Call)
@@ -143,7 +148,7 @@ func (s *Server) dispatch(c *incoming) error {
 	var cancel context.CancelFunc
 	c.Ctx, cancel = context.WithTimeout(s.ctx, c.Route.Timeout)
 	defer cancel()
-	return c.handlers[i].Run(&c.Call)
+	return c.runNumbered(c.handlers[i])
 }
 
 // checkChange refuses a change from another site, and one with options that its route would not read.

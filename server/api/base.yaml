@@ -29,6 +29,13 @@ info:
     accepts gzip. The `Sec-Fetch-Site` of a change must be `same-origin` or `none`. Without that header its
     `Origin`, if it has one, must be its `Host` or this machine.
 
+    A push, a signal, and a change of one lock or one value can be repeated, and take effect once. Give each
+    such call the header `Pogod-Call: CLIENT NUMBER`. CLIENT has 32 random hexadecimal digits. A client makes one call
+    at a time, and NUMBER grows with each, from 1 on. After an unknown outcome, send the same body to any node, with
+    `/api/v1/repeat/` in place of `/api/v1/`. Add a blank and the milliseconds since the first try to the header.
+    The repeat gets the first try's answer, or makes the change if that has not. It gets 409 with the outcome
+    `unknown` below feature level 5, and if the cluster may have dropped that answer.
+
     A read shows the state of the node that answers, with every change that this node has confirmed.
     Changes through other nodes may appear a moment later.
 

@@ -33,26 +33,26 @@ var (
 			"begins to stop. A client that closes the connection, or over TCP its sending side, gets no lock. After " +
 			"504 the node gives the lock back.",
 		Example: `{"name":"report","owner":"a1b2","ttl":60}`,
-		Routine: true, MaxBody: lockBody, Problems: []int{400, 409, 413, 504, 507},
+		Routine: true, Numbered: true, MaxBody: lockBody, Problems: []int{400, 409, 413, 504, 507},
 	})
 	ReleaseLock = post[LockRelease, kv.Fenced](v1+"/locks/release", Operators|App, Route{
 		ID: "releaseLock", Tag: "locks", Summary: "Release a lock as its owner",
 		Description: `The code "condition not met" (7) says that it is free, or has another owner.`,
 		Example:     `{"name":"report","owner":"a1b2"}`,
-		Routine:     true, MaxBody: lockBody, Problems: []int{400, 413, 504},
+		Routine:     true, Numbered: true, MaxBody: lockBody, Problems: []int{400, 409, 413, 504},
 	})
 	ForceReleaseLock = post[LockForceRelease, kv.Fenced](v1+"/locks/force-release", Operators|App, Route{
 		ID: "forceReleaseLock", Tag: "locks", Summary: "Release a lock, whoever holds it",
 		Description: `The holder is not told. The code "condition not met" (7) says that the lock is free, or has ` +
 			"another fence.",
 		Example: `{"name":"report","fence":57}`,
-		Relayed: true, Routine: true, MaxBody: lockBody, Problems: []int{400, 413, 504},
+		Relayed: true, Routine: true, Numbered: true, MaxBody: lockBody, Problems: []int{400, 409, 413, 504},
 	})
 	RefreshLock = post[LockRefresh, kv.Fenced](v1+"/locks/refresh", Operators|App, Route{
 		ID: "refreshLock", Tag: "locks", Summary: "Give a lock a new time to live",
 		Description: `The code "condition not met" (7) says that it is free, or has another owner.`,
 		Example:     `{"name":"report","owner":"a1b2","ttl":60}`,
-		Routine:     true, MaxBody: lockBody, Problems: []int{400, 409, 413, 504},
+		Routine:     true, Numbered: true, MaxBody: lockBody, Problems: []int{400, 409, 413, 504},
 	})
 )
 

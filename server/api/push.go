@@ -11,19 +11,19 @@ var (
 	PushJob = post[Push, Pushed](v1+"/queues/{queue}/jobs", Operators|App, Route{
 		ID: "pushJob", Tag: "queues", Summary: "Push a job",
 		Example: `{"payload":"{\"to\":\"ada@example.org\"}","delay":1.5,"tags":["welcome"]}`,
-		Routine: true, MaxBody: LongBody, Problems: []int{400, 404, 413, 504, 507},
+		Routine: true, Numbered: true, MaxBody: LongBody, Problems: []int{400, 404, 409, 413, 504, 507},
 	})
 	PushJobs = post[PushMany, PushedMany](v1+"/queues/{queue}/jobs/batch", Operators|App, Route{
 		ID: "pushJobs", Tag: "queues", Summary: "Push several jobs in one commit, all or none",
 		Example: `{"payloads":["a","b"],"priority":5}`,
-		Routine: true, MaxBody: LongBody, Problems: []int{400, 404, 413, 504, 507},
+		Routine: true, Numbered: true, MaxBody: LongBody, Problems: []int{400, 404, 409, 413, 504, 507},
 	})
 	PushEach = post[outbox.Pushes, outbox.Results](v1+"/pushes", Operators|App, Route{
 		ID: "pushEach", Tag: "queues", Summary: "Push jobs to any queues in one commit",
 		Description: "A push that is refused does not hold back the others. The status is 200 then too, and " +
 			"`results` has its code.",
 		Example: `{"pushes":[{"queue":"mail","payload":"a"},{"queue":"sms","payload":"b","options":{"delay":5}}]}`,
-		Routine: true, MaxBody: LongBody, Problems: []int{400, 413, 504},
+		Routine: true, Numbered: true, MaxBody: LongBody, Problems: []int{400, 409, 413, 504},
 	})
 	SignalJob = post[Signal, Signalled](v1+"/queues/{queue}/signals", Operators|App, Route{
 		ID: "signalJob", Tag: "queues", Summary: "Send a signal to a job, and wake the job if it waits for it",
@@ -31,7 +31,7 @@ var (
 			"done or deleted, 409 with code 7 after the wait has timed out, and 413 if the job would keep more than " +
 			"1,000 steps or 1 MiB. It needs feature level 3.",
 		Example: `{"unique_key":"order:1234","name":"paid","value":{"amount":1250}}`,
-		Relayed: true, Routine: true, MaxBody: LongBody, Problems: []int{400, 404, 409, 413, 504},
+		Relayed: true, Routine: true, Numbered: true, MaxBody: LongBody, Problems: []int{400, 404, 409, 413, 504},
 		Success: "The job has the signal.",
 	})
 )

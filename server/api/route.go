@@ -50,6 +50,8 @@ type Route struct {
 	LongAnswer bool
 	// OptionalBody takes a missing body for {}.
 	OptionalBody bool
+	// Numbered lets a call have a CallHeader. Its handler must make its whole change with one proposal.
+	Numbered bool
 
 	// Routine marks a change that applications make all day. For RoleApp it is logged only at the level debug. It does
 	// not outdate the views that dashboards share.

@@ -19,13 +19,13 @@ var (
 	SetValue = post[ValuePut, kv.Changed](v1+"/kv/set", Operators|App, Route{
 		ID: "setValue", Tag: "values", Summary: "Set a value",
 		Example: `{"key":"hits","value":"1","ttl":60}`,
-		Routine: true, MaxBody: valueBody, Problems: []int{400, 413, 504, 507},
+		Routine: true, Numbered: true, MaxBody: valueBody, Problems: []int{400, 409, 413, 504, 507},
 	})
 	AddValue = post[ValuePut, kv.Changed](v1+"/kv/add", Operators|App, Route{
 		ID: "addValue", Tag: "values", Summary: "Set a value if the key has none",
 		Description: `The code "condition not met" (7) says that it has one.`,
 		Example:     `{"key":"hits","value":"1","ttl":60}`,
-		Routine:     true, MaxBody: valueBody, Problems: []int{400, 413, 504, 507},
+		Routine:     true, Numbered: true, MaxBody: valueBody, Problems: []int{400, 409, 413, 504, 507},
 	})
 	IncrementValue = post[ValueIncrement, kv.Counted](v1+"/kv/increment", Operators|App, Route{
 		ID: "incrementValue", Tag: "values", Summary: "Add to a counter",
@@ -33,19 +33,19 @@ var (
 			`met" (7) says that the sum would be over the limit. 409 says that the value is no integer, or that the ` +
 			"sum does not fit into 64 bits.",
 		Example: `{"key":"hits","ttl":60,"limit":100}`,
-		Routine: true, MaxBody: valueBody, Problems: []int{400, 409, 413, 504, 507},
+		Routine: true, Numbered: true, MaxBody: valueBody, Problems: []int{400, 409, 413, 504, 507},
 	})
 	DeleteValue = post[ValueDelete, kv.Changed](v1+"/kv/delete", Operators|App, Route{
 		ID: "deleteValue", Tag: "values", Summary: "Delete a value",
 		Description: `The code "condition not met" (7) says that the key has none, or not the expected one.`,
 		Example:     `{"key":"hits"}`,
-		Routine:     true, MaxBody: valueBody, Problems: []int{400, 413, 504},
+		Routine:     true, Numbered: true, MaxBody: valueBody, Problems: []int{400, 409, 413, 504},
 	})
 	ExtendValue = post[ValueExtend, kv.Changed](v1+"/kv/extend", Operators|App, Route{
 		ID: "extendValue", Tag: "values", Summary: "Give a value a new time to live",
 		Description: `The code "condition not met" (7) says that the key has none, or not the expected one.`,
 		Example:     `{"key":"hits","ttl":60}`,
-		Routine:     true, MaxBody: valueBody, Problems: []int{400, 413, 504},
+		Routine:     true, Numbered: true, MaxBody: valueBody, Problems: []int{400, 409, 413, 504},
 	})
 	ClearValues = post[ValueClear, kv.Cleared](v1+"/kv/clear", Operators|App, Route{
 		ID: "clearValues", Tag: "values", Summary: "Delete the values whose keys begin with a prefix",

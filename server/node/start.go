@@ -207,12 +207,13 @@ func (n *node) startClients(ttl time.Duration) {
 		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.toLeader, Features: n.group.FSM.Features,
 		Clock: clock.System(), Gather: gatherFor, SessionTTL: ttl, Timeout: n.cfg.Node.PushTimeout, Log: n.log,
 	})
-	n.queue = client.New(n.proposer, n.group.FSM)
+	numbering := proposer.Numbering{Proposer: n.proposer, Replica: n.group.FSM}
+	n.queue = client.New(numbering, n.group.FSM)
 	n.queue.Now, n.queue.Features = n.group.FSM.Now, n.group.FSM.Features
 	n.queue.Outboxes.IsCutOff = n.isCutOff
 	n.cron = cron.NewClient(n.proposer, n.group.FSM)
 	n.kv = kv.NewClient(kv.Config{
-		Proposer: n.proposer, Reader: n.group.FSM, Alone: n.cluster == nil, Space: n.space.CheckSpace,
+		Proposer: numbering, Reader: n.group.FSM, Alone: n.cluster == nil, Space: n.space.CheckSpace,
 		Clock: clock.System(), Log: n.log,
 	})
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/numbered"
 	"pogod/internal/wake"
 	"pogod/kv"
 	"pogod/server/admin/call"
@@ -30,6 +31,9 @@ var (
 // awaitLock acquires a lock. A wait ends early if the client hangs up, or the node begins to stop.
 func (h *locks) awaitLock(c *call.Call, r kv.Request) (kv.Grant, error) {
 	r.Wait = min(r.Wait, maxLockWait)
+	if number := numbered.From(c.Ctx); number.IsRepeat() {
+		r.Wait = max(r.Wait-number.Age(), 0)
+	}
 	if r.Wait == 0 {
 		return h.store.Acquire(c.Ctx, r)
 	}

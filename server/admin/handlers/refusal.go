@@ -10,6 +10,7 @@ import (
 	"pogod/cron"
 	"pogod/cron/scheduled"
 	"pogod/internal/command"
+	"pogod/internal/numbered"
 	"pogod/kv"
 	"pogod/queue"
 	"pogod/queue/client"
@@ -38,7 +39,7 @@ func refusal(subject string, err error) *call.Problem {
 		status = fasthttp.StatusNotFound
 	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused),
 		isAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate, outboxes.ErrInUse),
-		isAny(err, queue.ErrNotHeld, queue.ErrNotRemote):
+		isAny(err, queue.ErrNotHeld, queue.ErrNotRemote, numbered.ErrForgotten, numbered.ErrOutdated):
 		status = fasthttp.StatusConflict
 	case isAny(err, queue.ErrTooManyQueues, queue.ErrOutboxLimit, queue.ErrRemoteLimit):
 		status = fasthttp.StatusInsufficientStorage
@@ -91,7 +92,7 @@ func storeProblem(err error) *call.Problem {
 		status = fasthttp.StatusRequestEntityTooLarge
 	case isAny(err, kv.ErrInvalid, errHungUp):
 		status = fasthttp.StatusBadRequest
-	case errors.Is(err, kv.ErrNotInteger):
+	case isAny(err, kv.ErrNotInteger, numbered.ErrForgotten, numbered.ErrOutdated):
 		status = fasthttp.StatusConflict
 	case errors.Is(err, command.ErrOutcomeUnknown):
 		status = fasthttp.StatusGatewayTimeout

@@ -1,0 +1,90 @@
+package raftfsm_test
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/internal/numbered"
+	"pogod/kv"
+	"pogod/raftfsm/answers"
+	"pogod/raftfsm/proposer"
+)
+
+func startNumbering(t *testing.T) (*node, *kv.Client) {
+	n, _, _ := startKV(t)
+	return n, kvClient(t, proposer.Numbering{Proposer: n.proposer, Replica: n.group.FSM}, n.group.FSM, true)
+}
+
+func keepAnswers(t *testing.T, n *node) {
+	if err := n.leader.Raise(answers.Level); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func firstTry(t *testing.T, number uint64) context.Context {
+	return numbered.With(t.Context(), &numbered.Call{Number: number})
+}
+
+func repeatOf(t *testing.T, number uint64) context.Context {
+	return numbered.With(t.Context(), &numbered.Call{Number: number, Age: func() time.Duration { return 0 }})
+}
+
+func TestRepeatOfACallFromBeforeTheLevelIsUnknown(t *testing.T) {
+	t.Parallel()
+	n, c := startNumbering(t)
+	if _, err := c.Increment(firstTry(t, 1), "n", 1, 0, nil); err != nil {
+		t.Fatal(err)
+	}
+	sent := time.Now().Add(-time.Second)
+	repeat := numbered.With(t.Context(), &numbered.Call{Number: 1, Age: func() time.Duration { return time.Since(sent) }})
+
+	for range 2 {
+		if a, err := c.Increment(repeat, "n", 1, 0, nil); !errors.Is(err, numbered.ErrForgotten) {
+			t.Errorf("at level %d, the repeat got %+v, %v", n.group.FSM.Level(), a, err)
+		}
+		keepAnswers(t, n)
+	}
+}
+
+// The node of a first try gives its lock back if it cannot answer. That may come before the repeat, or after it.
+func TestRepeatedAcquireHasTheLockThatItIsToldOf(t *testing.T) {
+	t.Parallel()
+	n, c := startNumbering(t)
+	keepAnswers(t, n)
+	take := func(ctx context.Context, name string) kv.Grant {
+		g, err := c.Acquire(ctx, kv.Request{Name: name, Owner: "me"})
+		if err != nil {
+			t.Fatal(name, err)
+		}
+		return g
+	}
+
+	c.GiveBack(take(firstTry(t, 1), "before"))
+	take(repeatOf(t, 1), "before")
+
+	first := take(firstTry(t, 2), "after")
+	if again := take(repeatOf(t, 2), "after"); again.Fence != first.Fence {
+		t.Errorf("the repeat has the fence %d, and the first try %d", again.Fence, first.Fence)
+	}
+	c.GiveBack(first)
+
+	for _, name := range []string{"before", "after"} { // a try first frees what the node owes
+		if _, err := c.Acquire(t.Context(), kv.Request{Name: name, Owner: "other"}); kv.Code(err) != command.Unmet {
+			t.Errorf("another asked for %q, and got %v", name, err)
+		}
+	}
+}
+
+func TestNumberedWaitGetsTheLockAtALaterTry(t *testing.T) {
+	t.Parallel()
+	n, c := startNumbering(t)
+	keepAnswers(t, n)
+
+	acquire(t, c, kv.Request{Name: "l", Owner: "other", TTL: 200 * time.Millisecond})
+	if _, err := c.Acquire(firstTry(t, 1), kv.Request{Name: "l", Owner: "me", Wait: time.Minute}); err != nil {
+		t.Error(err)
+	}
+}

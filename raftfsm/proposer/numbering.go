@@ -1,0 +1,102 @@
+package proposer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/internal/numbered"
+)
+
+// Replica is the part of *raftfsm.FSM that Numbering needs.
+type Replica interface {
+	Features() *command.Features
+	Now() int64
+	WaitApplied(ctx context.Context, index uint64) error
+}
+
+// Numbering is a Proposer that lets the change of a numbered call take effect once. It also fails with the errors of
+// package numbered.
+type Numbering struct {
+	*Proposer
+	Replica Replica
+}
+
+// Propose implements queue.Proposer.
+func (n Numbering) Propose(ctx context.Context, c *command.Command) (command.Result, error) {
+	return only(n.ProposeAll(ctx, []*command.Command{c}, nil))
+}
+
+// ProposeAll implements queue.Proposer.
+func (n Numbering) ProposeAll(
+	ctx context.Context, all []*command.Command, applied func([]command.Result),
+) ([]command.Result, error) {
+	call := numbered.From(ctx)
+	if call == nil || !isAskedFor(all[0]) {
+		return n.Proposer.ProposeAll(ctx, all, applied)
+	}
+
+	// A member that lags must not take a call without its number, nor date a repeat by an old time.
+	mayLag := n.cfg.SessionTTL > 0
+	if call.IsRepeat() || mayLag && !n.Replica.Features().KeepsAnswers() {
+		if err := n.catchUp(ctx); err != nil {
+			return nil, err
+		}
+	}
+
+	switch {
+	case n.Replica.Features().KeepsAnswers():
+		return n.proposeOnce(ctx, call, all)
+	case call.IsRepeat():
+		return nil, numbered.ErrForgotten
+	}
+	return n.Proposer.ProposeAll(ctx, all, applied)
+}
+
+// isAskedFor tells the caller's own change from what a node proposes on its way there: a command without effect that
+// lets it catch up, or an Unlock by ticket.
+func isAskedFor(c *command.Command) bool {
+	return c.Op != command.Count && c.Op != command.Read && (c.Op != command.Unlock || c.Number == 0)
+}
+
+func (n Numbering) catchUp(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, time.Duration(n.timeout.Load()))
+	defer cancel()
+
+	_, err := n.Proposer.Propose(ctx, &command.Command{Op: command.Count})
+	if err == nil {
+		err = n.Replica.WaitApplied(ctx, n.LastIndex())
+	}
+	if err == nil || errors.Is(err, command.ErrNotAccepted) || errors.Is(err, command.ErrClosed) {
+		return err
+	}
+	return fmt.Errorf("%w: this node has not caught up with its cluster", command.ErrNotTaken)
+}
+
+func (n Numbering) proposeOnce(
+	ctx context.Context, call *numbered.Call, all []*command.Command,
+) ([]command.Result, error) {
+	once := &command.Command{
+		Op: command.Once, Payload: call.Client[:], Number: call.Number, From: uint64(call.Sum), Count: uint64(len(all)),
+	}
+	if call.OfJob {
+		once.Flags = command.Tied
+	}
+	if call.IsRepeat() {
+		once.Time = max(n.Replica.Now()-call.Age().Milliseconds(), 1)
+	}
+
+	results, err := n.Proposer.ProposeAll(ctx, append([]*command.Command{once}, all...), nil)
+	switch {
+	case err != nil:
+		return nil, err
+	case results[0].Code == command.Unmet:
+		return nil, numbered.ErrOutdated
+	case results[0].Code != command.Accepted:
+		return nil, numbered.ErrForgotten
+	}
+	call.IsDecided = true
+	return results[1:], nil
+}
