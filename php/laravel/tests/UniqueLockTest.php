@@ -15,6 +15,7 @@ use Illuminate\Bus\Queueable;
 use Illuminate\Bus\UniqueLock;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Events\JobQueueing;
+use Illuminate\Support\Carbon;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
@@ -107,6 +108,7 @@ final class UniqueLockTest extends TestCase
         $unknown = fn () => throw new PogodException('the outcome is unknown', PogodException::FAILED);
         $this->thrownBy(fn () => (new DispatchLock(app(), $this->locked()))->handOver($unknown));
         $this->assertTrue($this->isLocked());
+        $this->assertFalse(Carbon::withTestNow(now()->addSeconds(21), $this->isLocked(...)));
     }
 
     public function testBulkThatIsPushedInPartsAndTakenBackKeepsNoLock(): void

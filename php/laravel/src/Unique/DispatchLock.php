@@ -22,7 +22,7 @@ use Throwable;
 
 /**
  * The lock that Laravel takes for a unique or debounced job before it pushes the job. A lock without its job would
- * silently drop other jobs, so it is freed unless the push may have stored something.
+ * silently drop other jobs, so it stays for long only if the push has stored the job.
  *
  * @internal
  */
@@ -75,10 +75,24 @@ final class DispatchLock
     /** Takes the answer to the push. If another job may have its key, none would free the lock, so it is freed now. */
     public function settle(Answer $answer, bool $hasKey = false): void
     {
-        $mayBeStored = $answer->isAccepted() || ($answer->mayHaveTakenPlace() && !$this->freesInDoubt);
-        $mayBeDuplicate = $answer->isDuplicate || ($hasKey && $answer->isAccepted() && $answer->id === '');
+        $mayBeDuplicate = $answer->isDuplicate || ($hasKey && $answer->id === '');
 
-        $mayBeStored && !$mayBeDuplicate ? $this->keep() : $this->free();
+        match (true) {
+            $answer->isAccepted() && !$mayBeDuplicate => $this->keep(),
+            $answer->mayHaveTakenPlace() && !$this->freesInDoubt => $this->shorten(),
+            default => $this->free(),
+        };
+    }
+
+    /** For a job that may not exist. A second run is better than none for ever. */
+    public function shorten(): void
+    {
+        if ($this->claim === null) {
+            $this->free();
+        } elseif ($this->pending) {
+            rescue($this->claim->shorten(...));
+            $this->keep();
+        }
     }
 
     /** Call it before the push, which a step, a transaction or a block may make later, or never. */

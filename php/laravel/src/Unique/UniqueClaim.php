@@ -29,6 +29,9 @@ final class UniqueClaim
     /** Of a call at the end of a scope. After a restart of the store, the first finds its connection gone. */
     private const TRIES = 2;
 
+    /** How long the lock lasts if nobody knows whether its job was stored. */
+    private const SECONDS_IN_DOUBT = 20;
+
     /** @var array<string, string> what the provisional locks of this process wait for, by their owners */
     private static array $provisional = [];
 
@@ -111,6 +114,15 @@ final class UniqueClaim
     {
         $this->change(fn () => retry(self::TRIES, fn () => $this->lock->release()));
         $this->end = null;
+    }
+
+    /** Not every store can change the life of a lock, so it is taken anew, unless its job has freed it. */
+    public function shorten(): void
+    {
+        $lastsLonger = $this->seconds === 0 || $this->seconds > self::SECONDS_IN_DOUBT;
+        if ($lastsLonger && $this->change($this->lock->release(...))) {
+            $this->store->lock($this->name, self::SECONDS_IN_DOUBT, $this->owner())->get();
+        }
     }
 
     /** No other process must see the lock before it is provisional. Most duplicates are spared that work. */
