@@ -19,8 +19,9 @@ use ValueError;
  *
  * Each method stands for a native function, and answers and throws as that does (see stubs/). Where pogo.so is
  * loaded, it calls the function. Elsewhere it uses HTTP: *unavailable* (2) says that nothing was done, and *failed* (5)
- * that the outcome may be unknown. A call that has done nothing goes on to the next address. After an unknown outcome,
- * only a question or a push with an `idempotency_key` does.
+ * that the outcome may be unknown. A call that has done nothing goes on to the next address. A question, a push, a
+ * signal and a change of a lock or a value are also repeated after an unknown outcome, and take effect once. The table
+ * has what is returned if no try succeeds.
  *
  * | Over HTTP | Code | The message ends |
  * |---|---|---|

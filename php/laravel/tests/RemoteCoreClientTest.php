@@ -9,21 +9,21 @@ use Pogod\Laravel\Tests\Support\RemoteCoreTestCase;
 /** Several addresses, and the connection that Pogod\Client keeps. */
 final class RemoteCoreClientTest extends RemoteCoreTestCase
 {
-    public function testOnlyASafeCallGoesOnToTheNextAddress(): void
+    public function testCallGoesOnToTheNextAddress(): void
     {
         $this->serve();
         $env = ['POGOD_URL' => " http://{$this->server->host}:1, $this->proxy/\n$this->url,"];
         $push = fn (string $arguments): array
             => $this->evaluate("touch('drop-POST-jobs'); \$note(json_decode(\$pogod->push($arguments))->code);", $env);
 
-        $this->assertSame([5], $push('"q", "plain"'));
+        $this->assertSame([1], $push('"q", "plain"'));
         array_map(rmdir(...), glob("{$this->dir->dir}/pogod-away-*")); // a slow machine has left one
         $this->assertSame([1], $push('"q", "keyed", ["idempotency_key" => "k"]'));
         $this->assertSame(['plain', 'keyed'], array_column($this->jobs('q'), 'payload'));
 
         // The refusal of the last address must not hide that the first may have done it.
         $this->assertSame([5], $this->evaluate(
-            'touch("drop-POST-jobs"); $note(json_decode($pogod->push("q", "", ["idempotency_key" => "l"]))->code);',
+            'touch("deny-POST-jobs"); $note(json_decode($pogod->push("q", "", ["idempotency_key" => "l"]))->code);',
             ['POGOD_URL' => "$this->proxy,http://{$this->server->host}:1"],
         ));
     }
@@ -42,17 +42,14 @@ final class RemoteCoreClientTest extends RemoteCoreTestCase
         $this->assertCount(1, $this->jobs('q'));
     }
 
-    public function testPushTakesOnlyAConnectionThatHasJustServedAChange(): void
+    public function testOnlyACallThatCannotBeRepeatedNeedsAFreshConnection(): void
     {
         $this->serve();
 
-        $this->evaluate('$pogod->status(); $pogod->push("q", ""); usleep(260_000); $pogod->status();
-            $pogod->push("q", "");');
-        $expected = 'connect GET-queues connect POST-jobs GET-queues connect POST-jobs ';
+        $this->evaluate('$pogod->status(); usleep(260_000); (new Client())->push("q", ""); usleep(260_000);
+            $pogod->pause("q");');
+        $expected = 'connect GET-queues POST-jobs connect POST-pause ';
         $this->assertSame($expected, strtr($this->dir->read('proxy.log'), "\n", ' '));
-
-        $this->evaluate('for ($i = 0; $i < 20; $i++) { (new Client())->push("q", ""); }');
-        $this->assertLessThan(14, $this->seen('connect')); // 4, and more after stalls
     }
 
     public function testForksAndSignalsOverTls(): void
@@ -63,23 +60,18 @@ final class RemoteCoreClientTest extends RemoteCoreTestCase
 
         $notes = $this->evaluate('
             $attempt = $begin("q");
-            $connects = fn () => substr_count(file_get_contents("proxy.log"), "connect");
-            $before = $connects();
-            $child = pcntl_fork() ?: exit(sleep(60));
-            $pogod->push("parent", "while a child could end the session");
-            $note($connects() - $before);
-            exec("kill -9 $child");
-            pcntl_wait($status);
-
+            $pushed = 0;
             for ($i = 0; $i < 4; $i++) {
                 if (pcntl_fork() === 0) {
                     exit($i % 2 ? $pogod->push("children", "child") : 0);
                 }
                 do {
                     $codes[json_decode($pogod->push("parent", ""))->code] = true;
+                    $pushed++;
                     $codes[$attempt->lease->touch()] = true;
                 } while (pcntl_wait($status, WNOHANG) === 0);
             }
+            $note(json_decode($pogod->status("parent"))->queues[0]->pending - $pushed);
             $note(array_keys($codes), $attempt->lease->touch(), $attempt->end(Outcome::ack())->code);
 
             pcntl_async_signals(true);
@@ -94,6 +86,6 @@ final class RemoteCoreClientTest extends RemoteCoreTestCase
             $note($pending, time() - $start < 15, $begin("other")->end(Outcome::ack())->code);
         ', ['POGOD_URL' => str_replace('http:', 'https:', $this->proxy), 'POGOD_ADMIN_CA' => 'admin.crt']);
 
-        $this->assertSame([1, [1], 1, 1, 2, true, 1], $notes);
+        $this->assertSame([0, [1], 1, 1, 2, true, 1], $notes);
     }
 }

@@ -239,7 +239,7 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
         $this->assertStringContainsString('has found its lease gone', $this->dir->read('processes.log'));
     }
 
-    public function testJobRepeatsOnlyWhatIsSafe(): void
+    public function testJobRepeatsItsOwnCalls(): void
     {
         $this->serve();
         pogo_lock_acquire('shared', 'me');
@@ -255,13 +255,13 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
             $lose("POST-acquire", "lockAcquire", "shared", "me");
             $lose("POST-refresh", "lockRefresh", "own", "me", 600);
             $lose("POST-release", "lockRelease", "own", "me");
-            $lose("POST-release", "lockForceRelease", "shared");
+            $lose("POST-force-release", "lockForceRelease", "shared");
             $lose("POST-set", "kvSet", "n", "1");
             $lose("GET-value", "kvGet", "n");
             $lose("POST-increment", "kvIncrement", "n");
             $lose("POST-jobs", "push", "children", "once");');
 
-        $this->assertSame([1, 7, 7, 1, 1, 1, 1, 1, 5, 5], $codes);
+        $this->assertSame([1, 7, 7, 1, 1, 1, 1, 1, 1, 1], $codes);
         $this->assertSame('2', json_decode(pogo_kv_get('n'))->value);
         $this->assertCount(1, $this->jobs('children'));
     }

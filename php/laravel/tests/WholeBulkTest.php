@@ -47,7 +47,7 @@ final class WholeBulkTest extends TestCase
     {
         $this->serve(workers: 0);
         $ways = [
-            ['jobs/batch', 2, 'lose', 'the outcome is unknown', 0],
+            ['jobs/batch', 2, 'lose', 'pushed', self::JOBS],
             ['jobs/batch', 2, 'lose and end', 'the outcome is unknown', 0],
             ['jobs/batch', 2, 'pass and end', 'nothing was done', 0],
             ['kv/delete', 1, 'lose', 'pushed', self::JOBS],

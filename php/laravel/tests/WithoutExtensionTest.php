@@ -16,7 +16,7 @@ final class WithoutExtensionTest extends TestCase
 {
     private const TOKEN = 'pogod_of-the-shop';
 
-    public function testPushThroughProxyIsSentOnce(): void
+    public function testPushThroughProxyTakesEffectOnce(): void
     {
         $this->serve(workers: 0);
         $proxy = $this->startProxy();

@@ -21,6 +21,9 @@ final class Api
     /** Seconds for which a remote job's own calls are repeated, not counting an outage. */
     private const PATIENCE_OF_JOB = 30.0;
 
+    /** Those for any other call. A longer wait would use up the processes of php-fpm during an outage. */
+    private const GRACE_OF_PAGE = 1.0;
+
     /** Why the last request failed; null if it did not. */
     public ?string $error = null;
 
@@ -140,10 +143,12 @@ final class Api
 
         // An outbox does not wait for a node: a transaction may be open, and the sweeper pushes what is left.
         $patience = $this->isForJob() && !str_starts_with($path, 'outbox/') ? self::PATIENCE_OF_JOB : 0.0;
-        $isTriedAgain = $patience > 0 && ($repeat === Repeat::Always || $path === 'locks/acquire');
+        $isTriedAgain = $patience > 0 && $repeat !== Repeat::Never;
         $timeout = $isTriedAgain ? min($this->timeout, Request::SHORT_TRY) : $this->timeout;
+        $timeout += ceil($longer);
+        $grace = $repeat === Repeat::Never ? 0.0 : self::GRACE_OF_PAGE;
 
-        return new Request($method, "/api/v1/$path", $body, $origin, $timeout + ceil($longer), $repeat, $patience);
+        return new Request($method, "/api/v1/$path", $body, $origin, $timeout, $repeat, $patience, grace: $grace);
     }
 
     /**
@@ -163,7 +168,9 @@ final class Api
 
         $this->error = null;
         try {
-            return $this->exchange($request, $read);
+            return $request->repeat === Repeat::Numbered
+                ? Numbering::next(fn (string $number): array => $this->exchange($request, $read, $number))
+                : $this->exchange($request, $read);
         } catch (Refused | Unsent | Lost $e) {
             $this->error = $e->getMessage() . match ($e::class) {
                 Unsent::class => ': nothing was done',
@@ -178,7 +185,7 @@ final class Api
     /**
      * Returns what a native function answers for a failure, and keeps its message as the last error.
      *
-     * @return array{ok: false, code: int, message: string, held_back?: true, not_accepted?: true, not_held?: true}
+     * @return array{ok: false, code: int, message: string, held_back?: true, not_accepted?: true, ...}
      */
     public function failure(Refused|Unsent|Lost $e): array
     {
@@ -189,7 +196,7 @@ final class Api
         };
 
         return ['ok' => false, 'code' => $code, 'message' => $this->error ??= $e->getMessage()]
-            + ($e instanceof Refused ? $e->marks() : []);
+            + ($e instanceof Lost ? [] : $e->marks());
     }
 
     /**
@@ -217,19 +224,18 @@ final class Api
     }
 
     /** @param Closure(Address, int, string, string): array $read gets status, body and head, and may refuse them */
-    private function exchange(Request $request, Closure $read): array
+    private function exchange(Request $request, Closure $read, ?string $number = null): array
     {
         $failover = new Failover($this->addresses(), $request, $request->patience > 0 ? $this->job : null);
-        $headers = "$this->headers$request->headers{$this->authorization()}Accept-Encoding: identity\r\n"
+        $headers = "$this->headers{$this->authorization()}Accept-Encoding: identity\r\n"
             . "Content-Type: application/json\r\nContent-Length: " . strlen($request->body) . "\r\n";
 
-        return $failover->run(function (Address $address) use ($request, $headers, $read): array {
-            // A new connection to the socket costs little, and no push could use a kept one.
+        return $failover->run(function (Address $address) use ($request, $number, $headers, $read): array {
+            // A new connection to the socket costs little.
             $close = $address->isSocket() && $request->patience <= 0 ? "Connection: close\r\n" : '';
-            $bytes = "$request->method $address->prefix$request->target HTTP/1.1\r\n"
-                . "Host: $address->host\r\n$close$headers\r\n$request->body";
+            $write = static fn (): string => $request->begin($address, $number) . "$close$headers\r\n$request->body";
 
-            return $read($address, ...Pool::exchange($address, $this->authority, $request, $bytes));
+            return $read($address, ...Pool::exchange($address, $this->authority, $request, $write));
         });
     }
 
@@ -277,8 +283,14 @@ final class Api
 
         // A proxy also says 502, 503 or 504 if it has passed the request on, and got no answer.
         $nothing = $outcome === null ? $status >= 300 && $status < 500 : $outcome === 'nothing';
-        $message = "$address->name answered $status" . ($detail === null ? ', but not as a node does' : " ($detail)");
+        $message = "$address->name answered $status" . match (true) {
+            $detail !== null => " ($detail)",
+            $status === 413 => " (the request is too large for a proxy; nginx's limit is client_max_body_size)",
+            default => ', but not as a node does',
+        };
 
-        throw $nothing ? new Unsent($message, $status) : new Lost($message, isLate: $status === 504);
+        throw $nothing
+            ? new Unsent($message, $status, isOfProxy: $detail === null)
+            : new Lost($message, isLate: $status === 504);
     }
 }

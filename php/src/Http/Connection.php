@@ -28,10 +28,6 @@ final class Connection
     private ?string $warning = null;
 
     private float $answeredAt = -INF;
-    private float $routineAt = -INF;
-
-    /** What children() has said when it was opened. */
-    private ?string $children = null;
 
     /** @param string|null $authority a file of the certificates to trust, in place of the system's */
     public function __construct(private readonly Address $address, private readonly ?string $authority)
@@ -61,9 +57,6 @@ final class Connection
             }
 
             $this->answeredAt = Clock::now();
-            if ($answer[0] === 200 && $request->isRoutine() && !$this->address->isSocket()) {
-                $this->routineAt = $this->answeredAt;
-            }
 
             return $answer;
         });
@@ -77,13 +70,9 @@ final class Connection
     /** A request that meets the end of its connection has an unknown outcome. Only a repeat can mend that. */
     public function isFitFor(Request $request): bool
     {
-        return $this->quietly(function () use ($request): bool {
-            $isFresh = $request->repeat === Repeat::Never
-                ? Clock::now() - $this->routineAt < self::SAFE_SECONDS && !$this->mayBeShared()
-                : Clock::now() - $this->answeredAt < self::IDLE_SECONDS;
+        $seconds = $request->repeat === Repeat::Never ? self::SAFE_SECONDS : self::IDLE_SECONDS;
 
-            return $isFresh && $this->isOpen() && $this->isSilent();
-        });
+        return Clock::now() - $this->answeredAt < $seconds && $this->isOpen() && $this->quietly($this->isSilent(...));
     }
 
     /** False if the other side has closed it, or has sent what nobody has asked for, such as a proxy's 408. */
@@ -94,24 +83,6 @@ final class Connection
         stream_set_blocking($this->stream, true);
 
         return $byte === '' && !stream_get_meta_data($this->stream)['eof'];
-    }
-
-    /** When a forked child exits, PHP ends each TLS session that it has inherited. No script can prevent that. */
-    private function mayBeShared(): bool
-    {
-        return $this->children === null || $this->children !== $this->children();
-    }
-
-    /** A text that changes with each fork that matters. Null if the system does not tell. */
-    private function children(): ?string
-    {
-        if (!str_starts_with($this->address->remote, 'tls:') || !function_exists('pcntl_fork')) {
-            return '';
-        }
-
-        $living = file_get_contents('/proc/self/task/' . getmypid() . '/children');
-
-        return $living === false ? null : $living . json_encode(getrusage(1)); // the usage of those that have ended
     }
 
     /** A child may have the descriptor too, and the node must see that nobody waits for its answer. */
@@ -152,7 +123,6 @@ final class Connection
 
         $this->stream = stream_socket_client($this->address->remote, $code, $error, $seconds, context: $context)
             ?: throw new Unsent("no node is reachable at {$this->address->name}: " . $this->explain($error));
-        $this->children = $this->children();
     }
 
     private function explain(string $error): string

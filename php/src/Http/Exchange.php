@@ -161,7 +161,7 @@ final class Exchange
     private function readChunks(): string
     {
         for ($body = '';; $this->readLine()) {
-            if (!preg_match('/^[\da-f]{1,7}\b/i', $this->readLine(), $digits)) {
+            if (!preg_match('/^0*[\da-f]{1,7}\b/i', $this->readLine(), $digits)) {
                 throw $this->lost('is not HTTP');
             }
             $size = hexdec($digits[0]);

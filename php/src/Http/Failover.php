@@ -22,6 +22,9 @@ final class Failover
     /** The failure that tells most: an answer says more than a dead address. */
     private Refused|Unsent|null $refusal = null;
 
+    /** When a node or a proxy has first failed it. A try that has reached neither does not count. */
+    private ?float $failedAt = null;
+
     /** @param non-empty-list<Address> $addresses */
     public function __construct(
         private readonly array $addresses,
@@ -41,30 +44,39 @@ final class Failover
      */
     public function run(#[SensitiveParameter] Closure $try): mixed
     {
-        $end = Clock::now() + $this->request->patience;
+        $begun = Clock::now();
 
         for ($pause = self::FIRST_PAUSE;; $pause = min(2 * $pause, self::LONGEST_PAUSE)) {
-            $end += $this->awaitNode();
+            $begun += $this->awaitNode();
             foreach (Ranking::sort($this->addresses) as $address) {
                 $start = Clock::now();
                 try {
                     return $try($address);
                 } catch (Refused | Unsent | Lost $e) {
-                    $this->noteFailure($e, $address, Clock::now() - $start);
+                    $roundEnded = Clock::now();
+                    $this->noteFailure($e, $address, $roundEnded - $start);
                 }
             }
 
-            if (Clock::now() >= $end) {
+            if ($roundEnded >= $this->endFrom($begun)) {
                 throw $this->request->doubt ?? $this->refusal;
             }
             $this->pause($pause);
         }
     }
 
-    /**
-     * Returns the seconds that a job has waited. It does so before its first try too: a push to a node that hangs, or
-     * to a balancer without nodes, has an unknown outcome and cannot be repeated.
-     */
+    /** After that time, no round begins. */
+    private function endFrom(float $begun): float
+    {
+        $request = $this->request;
+        $isWrongSetting = $this->refusal instanceof Unsent && !in_array($this->refusal->getCode(), [0, 503], true);
+        $mayPass = $request->doubt !== null || !($isWrongSetting || $this->addresses[0]->isSocket());
+        $ofPage = $mayPass ? min(($this->failedAt ?? $begun) + $request->grace, $begun + $request->timeout) : $begun;
+
+        return max($begun + $request->patience, $ofPage);
+    }
+
+    /** Returns the seconds that a job has waited. Unlike those of its tries, they do not count against its time. */
     private function awaitNode(): float
     {
         $start = Clock::now();
@@ -73,9 +85,12 @@ final class Failover
         return Clock::now() - $start;
     }
 
-    /** Throws it if there must be no further try. */
+    /** Throws if there must be no further try. */
     private function noteFailure(Refused|Unsent|Lost $e, Address $address, float $seconds): void
     {
+        if ($this->leavesDoubt($e)) {
+            throw $this->request->doubt;
+        }
         if (!$e instanceof Lost && $e->isFinal()) {
             throw $e;
         }
@@ -83,14 +98,26 @@ final class Failover
             Ranking::demote($address, $seconds);
         }
 
+        $isDead = $e instanceof Unsent && $e->getCode() === 0;
+        $this->failedAt ??= $isDead ? null : Clock::now();
         if ($e instanceof Lost || ($e instanceof Refused && $e->mayHaveTakenPlace())) {
             $this->request->doubt ??= $e;
-            if (!$this->request->repeat->isAllowedAfter($e)) {
+            if ($this->request->repeat === Repeat::Never) {
                 throw $e;
             }
-        } elseif ($this->refusal === null || $e->getCode() !== 0) {
+        } elseif ($this->refusal === null || !$isDead) {
             $this->refusal = $e;
         }
+    }
+
+    /** Whether a repeat has shown that nobody can tell what became of its first try. An older node answers 404. */
+    private function leavesDoubt(Refused|Unsent|Lost $e): bool
+    {
+        return $this->request->repeat === Repeat::Numbered && $this->request->doubt !== null && match ($e::class) {
+            Refused::class => $e->isFinal() && $e->mayHaveTakenPlace(),
+            Unsent::class => $e->isFinal() || (!$e->isOfProxy && $e->getCode() === 404),
+            Lost::class => false,
+        };
     }
 
     private function pause(float $seconds): void

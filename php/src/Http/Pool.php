@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Http;
 
+use Closure;
 use SensitiveParameter;
 
 /**
@@ -23,8 +24,8 @@ final class Pool
     private static array $idle = [];
 
     /**
-     * @param string|null $authority a file of the certificates to trust, in place of the system's
-     * @param string      $bytes     the whole request
+     * @param string|null       $authority a file of the certificates to trust, in place of the system's
+     * @param Closure(): string $write     returns the bytes of the next try
      *
      * @return array{int, string, string} status, body and head
      *
@@ -34,14 +35,14 @@ final class Pool
         Address $address,
         ?string $authority,
         Request $request,
-        #[SensitiveParameter] string $bytes,
+        #[SensitiveParameter] Closure $write,
     ): array {
         $key = getmypid() . " $address->name $authority";
         $kept = isset(self::$idle[$key]) ? array_pop(self::$idle[$key]) : null;
 
         try {
             if ($kept?->isFitFor($request)) {
-                return self::exchangeOn($kept, $key, $request, $bytes);
+                return self::exchangeOn($kept, $key, $request, $write());
             }
         } catch (Unsent) {
             // The other side has just closed it, which says nothing about a new one.
@@ -52,7 +53,7 @@ final class Pool
             $request->doubt ??= $e;
         }
 
-        return self::exchangeOn(new Connection($address, $authority), $key, $request, $bytes);
+        return self::exchangeOn(new Connection($address, $authority), $key, $request, $write());
     }
 
     /** @return array{int, string, string} */

@@ -73,7 +73,7 @@ final class QueueCalls
     public function pushEach(array $pushes): string
     {
         return array_is_list($pushes)
-            ? $this->postPushes('pushes', ['pushes' => $pushes])
+            ? $this->postPushes('pushes', ['pushes' => $pushes], Repeat::Numbered)
             : throw new ValueError('the pushes must be a list');
     }
 
@@ -81,7 +81,7 @@ final class QueueCalls
     public function outbox(string $call, array $arguments): string
     {
         return in_array($call, self::OUTBOX_CALLS, true)
-            ? $this->postPushes("outbox/$call", $arguments)
+            ? $this->postPushes("outbox/$call", $arguments, Repeat::Never)
             : throw new ValueError('unknown call: the calls are ' . implode(', ', self::OUTBOX_CALLS));
     }
 
@@ -234,7 +234,7 @@ final class QueueCalls
     private function sendPush(string $path, string $expected, string $body, array $options): array
     {
         self::$pushedAt = Clock::now();
-        $repeat = ($options['idempotency_key'] ?? '') === '' ? Repeat::Never : Repeat::Always;
+        $repeat = ($options['idempotency_key'] ?? '') === '' ? Repeat::Numbered : Repeat::Always;
 
         return $this->api->request('POST', $path, $expected, $body, repeat: $repeat);
     }
@@ -244,11 +244,12 @@ final class QueueCalls
      *
      * @param array<string, mixed> $arguments
      */
-    private function postPushes(string $path, array $arguments): string
+    private function postPushes(string $path, array $arguments, Repeat $repeat): string
     {
         self::$pushedAt = Clock::now();
+        $post = fn (): array => $this->api->request('POST', $path, 'code', self::document($arguments), repeat: $repeat);
 
-        return $this->answer(fn (): array => $this->api->request('POST', $path, 'code', self::document($arguments)));
+        return $this->answer($post);
     }
 
     /**
@@ -262,7 +263,7 @@ final class QueueCalls
 
         return $this->answer(function () use ($queue, $members, $value): array {
             $body = self::body($members, [$value], fn (array $encoded) => ['value' => $encoded[0]]);
-            $sent = $this->api->request('POST', self::path($queue, 'signals'), 'woken', $body);
+            $sent = $this->api->request('POST', self::path($queue, 'signals'), 'woken', $body, repeat: Repeat::Numbered);
 
             return ['code' => Code::ACCEPTED]
                 + self::only($sent, 'id', 'woken')

@@ -44,6 +44,6 @@ final class Refused extends RuntimeException
 
     public function mayHaveTakenPlace(): bool
     {
-        return !$this->isFinal() && ($this->problem['outcome'] ?? null) !== 'nothing';
+        return ($this->problem['outcome'] ?? null) !== 'nothing';
     }
 }

@@ -12,13 +12,10 @@ namespace Pogod\Http;
 enum Repeat
 {
     case Never;
+
+    /** It does no harm twice. */
     case Always;
 
-    /** Not after a time-out: a slow node may still make the change, and so undo a later one. */
-    case UnlessLate;
-
-    public function isAllowedAfter(Refused|Lost $e): bool
-    {
-        return $this === self::Always || ($this === self::UnlessLate && $e instanceof Lost && !$e->isLate);
-    }
+    /** It has a number, by which the cluster knows it. */
+    case Numbered;
 }

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Http;
 
 use Closure;
+use Pogod\Node\Clock;
 
 /**
  * One call of the API, and the rules for its tries.
@@ -16,11 +17,11 @@ final class Request
     /** Seconds for a try of a remote worker. Two nodes that hang still leave some of a lease's grace. */
     public const SHORT_TRY = 7.0;
 
-    private const ROUTINE = '~^/api/v1/(pushes|offers|locks/|kv/|outbox/|apps/[^/]+/events'
-        . '|queues/[^/]+/(jobs$|jobs/batch|signals|offers/|deliveries/))~';
-
     /** The failure of the first try that may have taken effect. */
     public Refused|Lost|null $doubt = null;
+
+    /** When that try began. */
+    private float $sentAt = 0.0;
 
     /**
      * @param string                 $target   the path and the query, encoded
@@ -28,6 +29,7 @@ final class Request
      * @param float                  $timeout  seconds for each try
      * @param float                  $patience seconds for further rounds, if no address has served it
      * @param (Closure(): bool)|null $stops    of a poll: ends it when it says so
+     * @param float                  $grace    of a page: seconds for further rounds after a failure, within $timeout
      */
     public function __construct(
         public readonly string $method,
@@ -38,6 +40,7 @@ final class Request
         public readonly Repeat $repeat,
         public readonly float $patience = 0.0,
         public readonly ?Closure $stops = null,
+        public readonly float $grace = 0.0,
     ) {
     }
 
@@ -47,9 +50,22 @@ final class Request
         return $this->stops !== null && $this->timeout > self::SHORT_TRY;
     }
 
-    /** After its answer to such a change, a node that stops leaves the connection open for a moment. */
-    public function isRoutine(): bool
+    /**
+     * Begins a try, and returns the first lines of its head.
+     *
+     * @param string|null $number from Numbering
+     */
+    public function begin(Address $address, ?string $number): string
     {
-        return $this->method === 'POST' && preg_match(self::ROUTINE, $this->target) === 1;
+        $target = $this->target;
+        if ($this->doubt === null) {
+            $this->sentAt = Clock::now();
+        } elseif ($number !== null) {
+            $target = substr_replace($target, '/repeat', strlen('/api/v1'), 0);
+            $number .= ' ' . (int) ceil((Clock::now() - $this->sentAt) * 1000);
+        }
+
+        return "$this->method $address->prefix$target HTTP/1.1\r\nHost: $address->host\r\n$this->headers"
+            . ($number === null ? '' : "Pogod-Call: $number\r\n");
     }
 }

@@ -34,19 +34,7 @@ final class StoreCalls
         'expected' => ['value', 1 << 20, true],
     ];
 
-    /** The changes that a remote job repeats after an unknown outcome. */
-    private const REPEATS = [
-        'locks/release' => Repeat::Always,
-        'locks/refresh' => Repeat::Always,
-        'kv/set' => Repeat::UnlessLate,
-        'kv/extend' => Repeat::UnlessLate,
-        'kv/delete' => Repeat::UnlessLate,
-    ];
-
     private const JSON = JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR;
-
-    /** Whether a try of the last call has had an unknown outcome. */
-    public bool $wasInDoubt = false;
 
     public function __construct(private readonly Api $api)
     {
@@ -121,37 +109,19 @@ final class StoreCalls
         string $expected = 'clock',
     ): string {
         $this->api->error = null;
-        $request = null;
 
         try {
             self::checkTexts($members);
             [$query, $body] = $method === 'GET'
                 ? ['?' . http_build_query($members, '', '&', PHP_QUERY_RFC3986), '']
                 : ['', json_encode($members, self::JSON)];
-            $request = $this->api->prepare($method, $path . $query, $body, $longer, $this->repeat($path, $members));
-            [$answer, $json] = $this->api->ask($request, $expected);
+            $repeat = $path === 'kv/clear' ? Repeat::Never : Repeat::Numbered;
+            $request = $this->api->prepare($method, $path . $query, $body, $longer, $repeat);
+
+            return $this->api->ask($request, $expected)[1];
         } catch (Refused | Unsent | Lost $e) {
             return json_encode($this->api->failure($e), self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
-        } finally {
-            $this->wasInDoubt = $request?->doubt !== null;
         }
-
-        // A repeat finds gone what its first try has removed.
-        if ($this->wasInDoubt && ($path === 'locks/release' || $path === 'kv/delete')) {
-            unset($answer['message']);
-
-            return json_encode(['ok' => true, 'code' => Code::ACCEPTED] + $answer, self::JSON);
-        }
-
-        return $json;
-    }
-
-    /** @param array<string, string|int|float> $members */
-    private function repeat(string $path, array $members): Repeat
-    {
-        $decidesRace = $path === 'kv/delete' && isset($members['expected']); // a repeat cannot tell who has won
-
-        return $this->api->isForJob() && !$decidesRace ? self::REPEATS[$path] ?? Repeat::Never : Repeat::Never;
     }
 
     /**

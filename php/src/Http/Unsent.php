@@ -16,9 +16,20 @@ final class Unsent extends RuntimeException
     /** In place of a status: the URL or the token cannot be used. */
     public const BAD_SETTING = -1;
 
+    public function __construct(string $message, int $status = 0, public readonly bool $isOfProxy = false)
+    {
+        parent::__construct($message, $status);
+    }
+
     /** The reason is in the request, so no other node would take it. */
     public function isFinal(): bool
     {
         return $this->getCode() === 400 || $this->getCode() === 413;
+    }
+
+    /** @return array<string, true> the further members of the call's answer */
+    public function marks(): array
+    {
+        return $this->isOfProxy && $this->getCode() === 413 ? ['proxy_limit' => true] : [];
     }
 }

@@ -60,7 +60,7 @@ final class RemoteLease implements Lease, RunningJob
         $this->cluster = $poller->cluster;
         $this->timeout = $message['timeout'] ?: self::YEAR;
         $this->deadline = new Deadline($this->timeout);
-        $this->locks = new TiedLocks($this->cluster, $this->deadline, $message['job'], $this->id);
+        $this->locks = new TiedLocks($this->cluster, $this->deadline, $this->id);
         $this->heardAt = Clock::now();
     }
 

@@ -6,8 +6,6 @@ namespace Pogod\Remote;
 
 use Pogod\Http\StoreCalls;
 use Pogod\Node\Answer;
-use Pogod\Node\Clock;
-use Pogod\Node\Code;
 
 /**
  * The lock calls of a remote job's handler.
@@ -19,16 +17,11 @@ use Pogod\Node\Code;
  */
 final class TiedLocks
 {
-    private const MOST_TRIES = 5;
-
     /** The least time to live, in seconds, for a handler that is overdue. */
     private const LEAST_SECONDS = 15.0;
 
     /** @var array<string, TiedLock> by name */
     private array $tied = [];
-
-    /** The highest fence that the handler has got. A lock with a higher one was taken later. */
-    private int $fence = 0;
 
     private StoreCalls $store;
 
@@ -36,7 +29,6 @@ final class TiedLocks
     public function __construct(
         private readonly Cluster $cluster,
         private readonly Deadline $deadline,
-        private readonly string $job,
         private ?string $delivery,
     ) {
     }
@@ -56,21 +48,12 @@ final class TiedLocks
         $delivery = $ties ? $this->delivery : null;
         $seconds = $ties && $delivery === null ? $this->bound($ttl) : $ttl;
 
-        for ($try = 1; $try <= self::MOST_TRIES; $try++) {
-            $start = Clock::now();
-            $json = $this->store->acquire($name, $owner, $seconds, $options, $delivery);
-            if (!$this->store->wasInDoubt || !$this->undoAcquire($name, $owner)) {
-                break;
-            }
-            $options['wait'] = max(0, ($options['wait'] ?? 0) - (Clock::now() - $start));
-        }
-
+        $json = $this->store->acquire($name, $owner, $seconds, $options, $delivery);
         $answer = Answer::decode($json);
         if (!$answer->isAccepted()) {
             return $json;
         }
 
-        $this->fence = max($this->fence, $answer->fields['fence']);
         unset($this->tied[$name]);
         if ($ties) {
             $this->tied[$name] = new TiedLock($name, $owner, self::expiry($ttl), $delivery !== null);
@@ -104,17 +87,14 @@ final class TiedLocks
         return $json;
     }
 
-    /** It releases the lock in its holder's name. Unlike force, that may be repeated: it spares the next holder. */
     public function forceRelease(string $name): string
     {
-        $holder = Answer::decode($this->store->holder($name));
-        if ($holder->isAccepted()) {
-            return $this->release($name, $holder->fields['lock']['owner']);
+        $json = $this->store->forceRelease($name);
+        if (!Answer::decode($json)->isWorthRepeating()) {
+            unset($this->tied[$name]);
         }
 
-        $ofFreeLock = $holder->code === Code::UNMET ? ['expires_in' => null, 'fence' => 0] : [];
-
-        return json_encode(array_diff_key($holder->fields, ['lock' => true]) + $ofFreeLock);
+        return $json;
     }
 
     /** Lets the tied locks outlast the lease. */
@@ -150,23 +130,6 @@ final class TiedLocks
         }
 
         return $this->tied === [];
-    }
-
-    /**
-     * Releases the lock if an acquire without an answer has taken it. The same owner may have had it before, in this
-     * process or in another, and must then keep it. False: no node answers.
-     */
-    private function undoAcquire(string $name, string $owner): bool
-    {
-        $answer = Answer::decode($this->store->holder($name));
-        $lock = $answer->fields['lock'] ?? null;
-
-        $isOfThisJob = ($lock['origin']['id'] ?? null) === $this->job;
-        if ($isOfThisJob && $lock['owner'] === $owner && $lock['fence'] > $this->fence) {
-            $answer = Answer::decode($this->release($name, $owner));
-        }
-
-        return $answer->isAccepted() || $answer->code === Code::UNMET;
     }
 
     /** @param array<string, mixed> $members */

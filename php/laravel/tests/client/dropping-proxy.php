@@ -5,6 +5,8 @@
 //
 //     drop-POST-ack   the next answer is dropped, and the file is removed
 //     deny-POST-ack   no request is passed on while the file is there
+//     hold-POST-ack   the next request is not passed on, but moved to the file "held"
+//     twin-POST-ack   the next request is passed on twice, and gets the second answer
 
 declare(strict_types=1);
 
@@ -32,7 +34,13 @@ while (true) {
     $bytes = (string) @stream_socket_recvfrom($from, 1 << 20);
     if (preg_match('~^(GET|POST) [^ ?]*/([\w-]+)[ ?]~', $bytes, $line)) {
         $call = "$line[1]-$line[2]";
-        $doomed[(int) $from] = file_exists("deny-$call");
+        $isHeld = @unlink("hold-$call") && file_put_contents('held', $bytes);
+        $doomed[(int) $from] = $isHeld || file_exists("deny-$call");
+        if (@unlink("twin-$call")) {
+            $twin = stream_socket_client("tcp://$argv[1]");
+            fwrite($twin, $bytes);
+            fgets($twin);
+        }
         $doomed[(int) $to] = @unlink("drop-$call");
         file_put_contents('proxy.log', "$call\n", FILE_APPEND);
     }

@@ -24,7 +24,8 @@ while ($client = stream_socket_accept($server, -1)) {
         fwrite($node, "$head\r\n\r\n" . strtr($sent, $unknown));
         $answer = stream_get_contents($node);
         $body = explode("\r\n\r\n", $answer, 2)[1];
-        $chunks = array_map(fn ($chunk) => dechex(strlen($chunk)) . ";x\r\n$chunk\r\n", [...str_split($body, 26), '']);
+        $pieces = [...str_split($body, 26), ''];
+        $chunks = array_map(fn ($chunk) => sprintf("%08x;x\r\n%s\r\n", strlen($chunk), $chunk), $pieces);
 
         fwrite($client, match ($way) {
             'whole' => $answer,
