@@ -6,6 +6,7 @@
 #   WORKERS=remote scripts/test-laravel.sh          only the tests of jobs, with remote workers and without pogo.so
 #   LARAVEL_SUITE=sid scripts/test-laravel.sh       with the Laravel of another Debian suite, see framework.sh
 #   JOB_SECONDS=90 scripts/test-laravel.sh --filter BalancerTest   jobs so long behind HAProxy, while nodes die
+#   RESTARTS=20 scripts/test-laravel.sh --filter RestartsTest      chains and batches behind HAProxy and nginx
 #   scripts/test-laravel.sh bench 5                 five rounds of jobs, beside Redis
 #   scripts/test-laravel.sh bench 5 --nodes 3       --help lists the options
 #   scripts/test-laravel.sh bench-locks 5           locks, beside SQLite, MariaDB and Redis
@@ -27,10 +28,11 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 need "the tests" curl ca-certificates git
 [[ ${1:-} == bench* ]] || need "the tests" openssl chromium e2fsprogs mount
 [ -n "${PHP_CONFIG:-}" ] || need "the tests" php-redis
-[ -z "${JOB_SECONDS:-}" ] || need "the tests" haproxy
+[ -n "${PHP_CONFIG:-}" ] || NGINX_BIN=$(scripts/fpm.sh)/usr/sbin/nginx
+[ -z "${JOB_SECONDS:-}${RESTARTS:-}" ] || need "the tests" haproxy
 DISTRIBUTION=$(scripts/framework.sh laravel "${LARAVEL_SUITE:-trixie}")
 DATABASES=$(scripts/databases.sh)
-export DISTRIBUTION DATABASES PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH
+export DISTRIBUTION DATABASES NGINX_BIN PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH
 unset POGOD_URL POGOD_TOKEN POGOD_TOKEN_FILE POGOD_ADMIN_CA
 
 work=$(mktemp -d)

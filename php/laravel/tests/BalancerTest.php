@@ -9,11 +9,11 @@ use App\Ledger;
 use Closure;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
 use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\Tests\Support\Balancer;
 use Pogod\Laravel\Tests\Support\Cluster;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
-use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Tests\Server;
 use Symfony\Component\Process\Process;
 
@@ -43,7 +43,7 @@ final class BalancerTest extends TestCase
         $this->project = Project::remote();
         $this->nodes = Cluster::start($this->project);
         $this->nodes[0]->connect();
-        $this->startBalancer();
+        (new Balancer($this->project, $this->nodes))->haproxy();
         $this->project->boot();
         $command = PlainPhp::command() . ' artisan queue:work --tries=1 --timeout=' . 3 * $this->seconds;
         $workers = array_map(fn () => $this->project->start($command), range(0, self::LONG_JOBS));
@@ -91,18 +91,5 @@ final class BalancerTest extends TestCase
         $this->project->await("$name runs", fn () => Ledger::of($name));
 
         return $name;
-    }
-
-    private function startBalancer(): void
-    {
-        $env = ['LISTEN' => "{$this->nodes[0]->host}:8090"];
-        foreach ($this->nodes as $i => $node) {
-            $env['NODE' . ($i + 1)] = $node->env['POGOD_ADMIN_LISTEN'];
-        }
-
-        $file = escapeshellarg(dirname(__DIR__, 3) . '/examples/remote/haproxy.cfg');
-        $this->project->start("/usr/sbin/haproxy -f $file", $env);
-        $this->project->await('HAProxy answers', fn () => @file_get_contents("http://{$env['LISTEN']}/readyz"));
-        Workers::setUrl($this->project, "http://{$env['LISTEN']}");
     }
 }

@@ -65,8 +65,7 @@ final class BulkPush
         $commits = [...$this->splitIntoCommits()];
         try {
             if (count($commits) > 1) {
-                $this->checkSizes();
-                $this->bulk = Bulk::open(collect($this->pushes)->max('options.delay'));
+                $this->openBulk();
             }
             $state = $this->commitAll($commits);
         } catch (Throwable $e) {
@@ -75,7 +74,7 @@ final class BulkPush
             throw $e;
         }
 
-        $this->settleLocks(mayRun: $this->ids);
+        $this->settleLocks($state === BulkState::Whole ? $this->ids : array_fill_keys(array_keys($this->ids), null));
 
         return $state === BulkState::Whole
             ? $this->ids
@@ -114,6 +113,12 @@ final class BulkPush
         yield $commit;
     }
 
+    private function openBulk(): void
+    {
+        $this->checkSizes();
+        $this->bulk = Bulk::open(collect($this->pushes)->max('options.delay'));
+    }
+
     /** The most common refusal is known beforehand, unless the queue is yet to be made. */
     private function checkSizes(): void
     {
@@ -135,20 +140,41 @@ final class BulkPush
     {
         $dropped = 'it was interrupted for too long, and none of its jobs runs';
 
-        foreach ($commits as $i => $commit) {
-            if ($i > 0 && $this->bulk?->keepOpen() === false) {
+        while ($commits !== []) {
+            if ($this->ids !== [] && $this->bulk?->keepOpen() === false) {
                 throw $this->failure($dropped);
             }
-            if (!$this->commit($commit, array_column($commit, 'options'))) {
-                foreach (self::splitByTimes($commit) as $part) {
-                    $this->commit($part->all(), Options::alike($part->pluck('options')->all()));
-                }
+            $halves = $this->commitOrHalve(array_shift($commits));
+            if ($halves !== [] && $commits === [] && $this->ids === []) {
+                $this->openBulk();
             }
+            array_unshift($commits, ...$halves);
         }
 
         $state = $this->bulk?->close() ?? BulkState::Whole;
 
         return $state === BulkState::Dropped ? throw $this->failure($dropped) : $state;
+    }
+
+    /**
+     * @param non-empty-array<int, Dispatch> $pushes
+     * @return list<non-empty-array<int, Dispatch>> none, unless the pushes are too much for a proxy
+     */
+    private function commitOrHalve(array $pushes): array
+    {
+        try {
+            $isCommitted = $this->commit($pushes, array_column($pushes, 'options'));
+        } catch (PogodException $e) {
+            throw_unless(count($pushes) > 1 && Answer::behind($e)->says('proxy_limit'), $e);
+
+            return array_chunk($pushes, intdiv(count($pushes) + 1, 2), preserve_keys: true);
+        }
+
+        foreach ($isCommitted ? [] : self::splitByTimes($pushes) as $part) {
+            $this->commit($part->all(), Options::alike($part->pluck('options')->all()));
+        }
+
+        return [];
     }
 
     /**
@@ -229,11 +255,15 @@ final class BulkPush
         return !$this->bulk && rescue($isReserved, true, report: false);
     }
 
-    /** @param array<int, mixed> $mayRun has the places of the jobs that keep their locks */
+    /** @param array<int, string|null> $mayRun by place, the id of each job that will run, and null for one that may */
     private function settleLocks(array $mayRun): void
     {
         foreach ($this->pushes as $i => $push) {
-            array_key_exists($i, $mayRun) ? $push->lock->keep() : $push->lock->free();
+            match (true) {
+                isset($mayRun[$i]) => $push->lock->keep(),
+                array_key_exists($i, $mayRun) => $push->lock->shorten(),
+                default => $push->lock->free(),
+            };
         }
     }
 
