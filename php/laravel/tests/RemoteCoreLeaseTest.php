@@ -123,6 +123,22 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
         $this->assertSame(['5', null, 'first', 1, 1], $this->notes());
     }
 
+    public function testOutcomeDoesNotHoldASignalHandlerForEver(): void
+    {
+        $this->serve();
+        $this->dir->write('token', self::TOKEN);
+
+        $isOwed = $this->evaluate('
+            $attempt = $begin("q");
+            unlink("token");
+            pcntl_signal(SIGALRM, fn () => $note($attempt->end(Outcome::fail("timed out"))->says("owed")));
+            posix_kill(getmypid(), SIGALRM);
+            pcntl_signal_dispatch();
+        ', ['POGOD_TOKEN' => '', 'POGOD_TOKEN_FILE' => 'token']);
+
+        $this->assertSame([true], $isOwed);
+    }
+
     public function testAlarmAndLeaseMakeUpForAPause(): void
     {
         $this->serve();

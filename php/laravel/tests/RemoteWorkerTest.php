@@ -131,6 +131,30 @@ final class RemoteWorkerTest extends TestCase
         $this->assertSame([true, true, []], [$busy->isRunning(), $idle->isRunning(), $this->jobs('failed')]);
     }
 
+    /** Without its token, a call fails at once as it would after a minute of outage. */
+    public function testAckIsSentUntilANodeAnswersOrTheWorkerIsToldToStop(): void
+    {
+        $this->project->replace('config/cache.php', "'default' => 'pogod'", "'default' => 'file'");
+        $this->project->write('token', Workers::TOKEN);
+        Queue::bulk([new Step('job', 'wait'), new Step('job', 'wait')]);
+        $env = ['POGOD_TOKEN' => 'null', 'POGOD_TOKEN_FILE' => 'token'];
+        $atItsLimit = $this->start('queue:work --timeout=600 --max-jobs=1', $env);
+        $stopped = $this->start('queue:work --timeout=600', $env);
+        $this->project->await('both jobs run', fn () => count(Ledger::of('job')) === 2);
+
+        $this->project->run('mv token away');
+        $atItsLimit->signal(SIGUSR2); // a pause is no stop
+        Ledger::add('gate', 'open');
+        $waits = fn (): int => substr_count($this->project->read('storage/logs/processes.log'), 'waits for a node');
+        $this->project->await('both acks wait', fn () => $waits() === 2 || !$atItsLimit->isRunning());
+        $stopped->signal(SIGTERM);
+        $this->awaitEnd($stopped);
+
+        $this->project->run('mv away token');
+        $this->awaitEnd($atItsLimit);
+        $this->assertSame([1, []], [count($this->jobs('reserved')), $this->jobs('ready')]);
+    }
+
     public function testJobThatEndsAPollAfterARestartIsLeftToTheNewCode(): void
     {
         $this->project->replace('config/cache.php', "'default' => 'pogod'", "'default' => 'file'");

@@ -152,6 +152,22 @@ final class Alarm
         }
     }
 
+    /** PHP blocks all signals while it calls a handler. */
+    public static function isInSignalHandler(): bool
+    {
+        if (!self::isAvailable()) {
+            return false;
+        }
+
+        pcntl_sigprocmask(SIG_BLOCK, [SIGTERM], $before); // the mask cannot be read without a change
+        if (in_array(SIGTERM, $before, true)) {
+            return true;
+        }
+        pcntl_sigprocmask(SIG_UNBLOCK, [SIGTERM]);
+
+        return false;
+    }
+
     /** False if there is nothing to undo, as within a signal handler. */
     private static function block(): bool
     {

@@ -62,7 +62,7 @@ final class OpenAttempts
         self::$running = null;
     }
 
-    /** Before a poll: ends the handlers that have given their verdicts, and repeats the outcomes that are owed. */
+    /** Before a poll: ends the handlers that have given their verdicts. */
     public static function tidyUp(): void
     {
         self::$running = null;
@@ -73,13 +73,10 @@ final class OpenAttempts
                 continue;
             }
 
-            $areLocksFree = $lease->locks->free();
-            $why = 'its handler has ended while no node answered';
-            $answer = $attempt->owed() ? self::finish($attempt, 'abandoned', $why, Clock::now()) : null;
-            if ($attempt->owed()) {
-                throw new PollFailed("delivery $lease->id is not settled yet: $answer->message");
+            if ($attempt->owed()) { // as after a signal handler has thrown in the middle of the report
+                self::finish($attempt, 'abandoned', 'its outcome was refused', null);
             }
-            if ($areLocksFree) {
+            if ($lease->locks->free() && !$attempt->owed()) {
                 unset(self::$open[(int) getmypid()][$key]);
             }
         }
@@ -98,7 +95,7 @@ final class OpenAttempts
             foreach (self::own() as $attempt) {
                 $lease = $attempt->lease;
                 $lease->locks->free();
-                self::finish($attempt, $cause, $reason, $until);
+                self::finish($attempt, $cause, $reason, max(0.0, $until - Clock::now()));
                 if ($attempt->owed()) {
                     error_log("pogod: no node has taken the outcome of delivery $lease->id of queue "
                         . "$lease->queue. Unsettled jobs of this worker run again after their time-outs.");
@@ -113,13 +110,17 @@ final class OpenAttempts
         });
     }
 
-    /** Sends the outcome that is owed, or else releases the job. Null: neither was needed. */
-    private static function finish(Attempt $attempt, string $cause, string $reason, float $until): ?Answer
+    /** Sends the outcome that is owed, or else releases the job. */
+    private static function finish(Attempt $attempt, string $cause, string $reason, ?float $patience): void
     {
-        $end = static fn (Outcome $outcome): Answer => $attempt->end($outcome, max(0.0, $until - Clock::now()));
-        $answer = $attempt->owed() ? Answer::to(static fn (): Answer => $end($attempt->owed())) : null;
+        if ($attempt->owed()) {
+            $answer = Answer::to(static fn (): Answer => $attempt->end($attempt->owed(), $patience));
+            $reason = $answer->message ?: $reason;
+        }
 
-        return $attempt->hasEnded() ? $answer : $end(Outcome::abandon($answer?->message ?: $reason, $cause));
+        if (!$attempt->hasEnded()) {
+            $attempt->end(Outcome::abandon($reason, $cause), $patience);
+        }
     }
 
     private static function running(): ?RemoteLease

@@ -58,6 +58,7 @@ final class PlainWorker
 
         OpenAttempts::$causeAtExit = 'crashed';
         $this->poller->stopWhen(fn (): bool => $this->stops);
+        $this->poller->giveUpWhen(fn (): bool => $this->stops);
         $formerHandlers = Alarm::isAvailable() ? $this->stopAt(SIGTERM, SIGINT) : [];
 
         try {

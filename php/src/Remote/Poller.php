@@ -54,6 +54,7 @@ final class Poller implements Source
     private bool $isPrompt = false;
 
     private ?Closure $stops = null;
+    private ?Closure $givesUp = null;
 
     private readonly int|false $pid;
 
@@ -141,6 +142,18 @@ final class Poller implements Source
     public function stopWhen(Closure $stops): void
     {
         $this->stops = $stops;
+    }
+
+    /** @param Closure(): bool $givesUp says that the worker was told to end, so no outcome may hold it for ever */
+    public function giveUpWhen(Closure $givesUp): void
+    {
+        $this->givesUp = $givesUp;
+    }
+
+    /** It is also true within a signal handler, where PHP would not hear that it is to end. */
+    public function givesUp(): bool
+    {
+        return ($this->givesUp !== null && ($this->givesUp)()) || Alarm::isInSignalHandler();
     }
 
     /** Gives back the offer that is kept. If that fails, it goes back by itself. */

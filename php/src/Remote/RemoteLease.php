@@ -96,9 +96,9 @@ final class RemoteLease implements Lease, RunningJob
             return Answer::invalid('the payload is not UTF-8');
         }
 
-        $end = fn (): Answer => $this->end($outcome, $patience);
-
-        return Alarm::suspendDuring($end, $patience === null ? $this->makeUpFor(...) : null);
+        return $patience === null
+            ? Alarm::suspendDuring(fn (): Answer => $this->insistOn($outcome), $this->makeUpFor(...))
+            : Alarm::suspendDuring(fn (): Answer => $this->end($outcome, $patience));
     }
 
     public function touch(int $seconds = 0): int
@@ -140,6 +140,23 @@ final class RemoteLease implements Lease, RunningJob
     public function hasRunOut(): bool
     {
         return $this->deadline->leftWithGrace() <= 0;
+    }
+
+    /** Holds the worker until a node has decided. Its loop might pause or end, and never come back to the outcome. */
+    private function insistOn(Outcome $outcome): Answer
+    {
+        $answer = $this->end($outcome, null);
+        if ($answer->says('owed')) {
+            error_log("pogod: the $outcome->verb of delivery $this->id of queue $this->queue waits for a node: "
+                . $answer->message);
+        }
+
+        while ($answer->says('owed') && !$this->poller->givesUp()) {
+            usleep(500_000);
+            $answer = $this->end($outcome, null);
+        }
+
+        return $answer;
     }
 
     private function end(Outcome $outcome, ?float $patience): Answer

@@ -101,6 +101,12 @@ final class Polls implements Source
         return $e === $this->wrongSetting;
     }
 
+    /** That may be a package's worker, which begins no rounds. */
+    private static function workerQuits(): bool
+    {
+        return app()->resolved('queue.worker') && (app('queue.worker')->shouldQuit ?? false);
+    }
+
     private function secondsToWait(float $default): float
     {
         return min($this->blockFor ?? $default, Outboxes::areConfigured() ? self::LONGEST_WITH_OUTBOX : INF);
@@ -111,6 +117,7 @@ final class Polls implements Source
     {
         $poller = Node::gateway()->poller();
         $poller->stopWhen($this->stops ?? static fn (): bool => false);
+        $poller->giveUpWhen(self::workerQuits(...));
         try {
             $result = $call($poller);
         } catch (ValueError $e) {

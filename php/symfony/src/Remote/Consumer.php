@@ -61,6 +61,7 @@ final class Consumer implements EventSubscriberInterface
         $this->timeouts = new Timeouts($this->logger);
         $poller = $this->client->node()->poller();
         $poller->stopWhen($this->isStopping(...));
+        $poller->giveUpWhen($this->isStopping(...));
         $timeLimit = (float) ($command->getInput()->getOption('time-limit') ?? INF);
         $polling = new Polling($poller, $this->deliveries, $transports, $timeLimit, $this->timeouts, $this->logger);
         $this->deliveries->takeFrom($polling, $polling->queues);
