@@ -31,10 +31,10 @@ final class Worker
      *
      * In a worker with `work_ahead`, the next job does not wait until the ack is on disk.
      *
-     * Without pogo.so, the script is a remote worker, and finds its nodes as Client does. It returns after SIGTERM or
-     * SIGINT, once its job has ended, and sits out any outage. Nobody would start it again, so an exception is logged
-     * and releases the job, and the script goes on. At the job's time-out an Error is thrown within the handler. If
-     * that has not ended 5 seconds later, the script exits with 1. Signals and time-outs need pcntl.
+     * Without pogo.so, the script is a remote worker, and finds its nodes as Client does. It returns after SIGTERM,
+     * SIGINT or SIGQUIT, once its job has ended, and sits out any outage. Nobody would start it again, so an exception
+     * is logged and releases the job, and the script goes on. At the job's time-out an Error is thrown within the
+     * handler. If that has not ended 5 seconds later, the script exits with 1. Signals and time-outs need pcntl.
      *
      * @param callable(Job): mixed     $handler what it returns is not used
      * @param list<string>|string|null $queues  of a remote worker, the most urgent first, such as "high,low". Without

@@ -93,6 +93,17 @@ final class RemoteCoreWorkerTest extends RemoteCoreTestCase
         $this->assertLessThan(15, time() - $start);
     }
 
+    public function testFinishesItsJobAfterSigquit(): void
+    {
+        $this->serve();
+        pogo_queue_push_many('default', ['first', 'second']);
+
+        $this->evaluate('Worker::run(fn () => posix_kill(getmypid(), SIGQUIT));');
+
+        $this->assertSame(['second'], array_column($this->jobs('default'), 'payload'));
+        $this->assertSame([], $this->jobs('default', 'reserved'));
+    }
+
     public function testJobOutlivesItsNode(): void
     {
         $this->serve();

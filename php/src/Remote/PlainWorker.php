@@ -59,7 +59,7 @@ final class PlainWorker
         OpenAttempts::$causeAtExit = 'crashed';
         $this->poller->stopWhen(fn (): bool => $this->stops);
         $this->poller->giveUpWhen(fn (): bool => $this->stops);
-        $formerHandlers = Alarm::isAvailable() ? $this->stopAt(SIGTERM, SIGINT) : [];
+        $formerHandlers = Alarm::isAvailable() ? $this->stopAt(SIGTERM, SIGINT, SIGQUIT) : [];
 
         try {
             while (!$this->stops) {
