@@ -89,9 +89,11 @@ final class RemoteWorkerTest extends TestCase
         $this->assertEqualsWithDelta([5000, 5000], [(int) $alarm, $this->secondsOfLease()], 200);
     }
 
-    #[TestWith(['alarm'])]
-    #[TestWith(['fatal error'])]
-    public function testJobAndItsLockAreFreeWhenTheWorkerHasEnded(string $end): void
+    #[TestWith(['alarm', 3600, ''])]
+    #[TestWith(['alarm', null, '--backoff=3600,0'])]
+    #[TestWith(['fatal error', 3600, ''])]
+    #[TestWith(['fatal error', null, '--backoff=3600'])]
+    public function testJobAndItsLockAreFreeWhenTheWorkerHasEnded(string $end, ?int $backoff, string $option): void
     {
         $job = new Journey(static function () use ($end): void {
             if ($end === 'alarm') {
@@ -101,13 +103,14 @@ final class RemoteWorkerTest extends TestCase
             for ($all = []; true;) {
                 $all = [$all, random_bytes(1000)];
             }
-        }, tries: 2, timeout: 3600, backoff: 3600);
+        }, tries: 2, timeout: 3600, backoff: $backoff);
         $overlapping = new WithoutOverlapping('key');
         dispatch($job->through([$overlapping]));
 
-        $this->awaitEnd($this->start('queue:work'));
+        $this->awaitEnd($this->start("queue:work $option"));
 
         $this->assertSame([1], array_column($this->jobs('delayed'), 'attempts'));
+        $this->assertEqualsWithDelta(time() + 3600, strtotime($this->jobs('delayed')[0]['due_at']), 1000);
         $this->assertFalse(cache()->lock($overlapping->getLockKey($job))->isLocked());
     }
 

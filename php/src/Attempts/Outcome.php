@@ -68,6 +68,12 @@ final class Outcome
         return new self('release', ['cause' => $cause, 'reason' => $reason]);
     }
 
+    /** Is abandon() with a back-off that the node does not know. A node takes no cause beside a delay. */
+    public static function abandonFor(int $seconds, string $reason): self
+    {
+        return new self('release', ['delay' => $seconds, 'reason' => $reason]);
+    }
+
     /** Its delay, for a release in its place. */
     public function wholeSeconds(): int
     {

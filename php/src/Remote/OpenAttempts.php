@@ -55,6 +55,15 @@ final class OpenAttempts
         return $running !== null && $running->cluster->destination === $api->destination() ? $running : null;
     }
 
+    /** Sets the seconds for which the running job waits after abandon(), in place of the node's back-off. */
+    public static function setBackoff(int $seconds): void
+    {
+        $lease = self::running();
+        if ($lease !== null) {
+            $lease->backoff = $seconds;
+        }
+    }
+
     /** Frees the tied locks of the handler that has run. */
     public static function endHandler(): void
     {
@@ -119,7 +128,9 @@ final class OpenAttempts
         }
 
         if (!$attempt->hasEnded()) {
-            $attempt->end(Outcome::abandon($reason, $cause), $patience);
+            $backoff = $attempt->lease->backoff;
+            $release = $backoff > 0 ? Outcome::abandonFor($backoff, $reason) : Outcome::abandon($reason, $cause);
+            $attempt->end($release, $patience);
         }
     }
 

@@ -35,6 +35,9 @@ final class RemoteLease implements Lease, RunningJob
     public readonly Cluster $cluster;
     public readonly TiedLocks $locks;
 
+    /** Seconds for which the job waits if its worker ends in the middle of it. 0: the node decides. */
+    public int $backoff = 0;
+
     private readonly string $origin;
     private readonly float $timeout;
     private readonly Deadline $deadline;

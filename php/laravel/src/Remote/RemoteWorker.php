@@ -5,11 +5,13 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Remote;
 
 use Closure;
+use Illuminate\Contracts\Queue\Job;
 use Illuminate\Queue\Worker;
 use Illuminate\Queue\WorkerOptions;
 use Pogod\Laravel\Node;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Connector;
+use Pogod\Laravel\Queue\Options;
 use Pogod\Laravel\Queue\PogodQueue;
 use Pogod\Remote\OpenAttempts;
 
@@ -93,12 +95,18 @@ final class RemoteWorker extends Worker
 
     protected function runJob(mixed $job, mixed $connectionName, WorkerOptions $options): void
     {
-        $this->polls?->endRound();
+        if ($this->polls === null) {
+            parent::runJob($job, $connectionName, $options);
+
+            return;
+        }
+
+        $this->polls->endRound();
+        OpenAttempts::setBackoff($this->backoffOfOption($job, $options));
+
         parent::runJob($job, $connectionName, $options);
 
-        if ($this->polls) {
-            OpenAttempts::endHandler();
-        }
+        OpenAttempts::endHandler();
     }
 
     /** Laravel calls this for each error. It would take a node's "reset by peer" for the loss of its database. */
@@ -125,6 +133,16 @@ final class RemoteWorker extends Worker
         $connection = $this->manager->connection($connectionName);
         $this->polls = $connection instanceof PogodQueue ? $connection->polls() : null;
         $this->polls?->beginRound($timeout, $stops);
+    }
+
+    /** The node knows a job's own back-off, but not --backoff. After its last try, a job only comes back to fail. */
+    private function backoffOfOption(Job $job, WorkerOptions $options): int
+    {
+        $payload = $job->payload();
+        $tries = empty($payload['retryUntil']) ? (int) ($job->maxTries() ?? $options->maxTries) : 0;
+        $isLastTry = $tries > 0 && $job->attempts() >= $tries;
+
+        return $isLastTry || isset($payload['backoff']) ? 0 : Options::seconds($this->calculateBackoff($job, $options));
     }
 
     /** False: the worker is still to sleep. */
