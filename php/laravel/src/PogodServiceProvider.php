@@ -138,6 +138,7 @@ final class PogodServiceProvider extends ServiceProvider
             'driver' => 'pogod',
             'queue' => env(Settings::QUEUE_VARIABLE) ?: 'default',
             'after_commit' => (bool) env(Settings::AFTER_COMMIT_VARIABLE, false),
+            'lease_without_timeout' => env(Settings::LEASE_VARIABLE),
             'worker' => Settings::given(),
             'outbox' => env(Outboxes::VARIABLE),
             'outbox_strict' => env(Outboxes::STRICT_VARIABLE, false),

@@ -147,6 +147,7 @@ final class InstallStagesTest extends TestCase
 
         $this->assertMatchesRegularExpression('/POGOD_URL.*artisan migrate.*artisan queue:work/s', $said);
         $this->assertMatchesRegularExpression('/QUEUE_CONNECTION=pogod.*POGOD_OUTBOX=/s', $this->project->read('.env'));
+        $this->assertStringContainsString("POGOD_LEASE_WITHOUT_TIMEOUT=90\n", $this->project->read('.env'));
         $this->assertSame([], preg_grep('/toml|worker/', scandir($this->project->dir)));
     }
 

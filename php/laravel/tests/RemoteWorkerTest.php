@@ -14,10 +14,15 @@ use Illuminate\Bus\UniqueLock;
 use Illuminate\Queue\Middleware\WithoutOverlapping;
 use Illuminate\Support\Facades\Queue;
 use PHPUnit\Framework\Attributes\TestWith;
+use Pogod\Attempts\Attempt;
+use Pogod\Attempts\Delivery;
+use Pogod\Attempts\Lease;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Laravel\Tests\Support\Workers;
+use Pogod\Node\Answer;
+use Pogod\Node\Code;
 use Pogod\Tests\Server;
 use Symfony\Component\Process\Process;
 
@@ -48,6 +53,33 @@ final class RemoteWorkerTest extends TestCase
         $this->assertEqualsWithDelta($seconds, $this->secondsOfLease(), 200);
         Ledger::add('gate', 'open');
         $this->awaitEmptyQueues();
+    }
+
+    #[TestWith([null, 700])]
+    #[TestWith([0, 700])]
+    #[TestWith([5000, 5000])]
+    public function testConnectionBoundsOnlyTheLeaseOfAJobWithoutATimeout(?int $own, int $seconds): void
+    {
+        config(['queue.connections.pogod.lease_without_timeout' => 700]);
+        dispatch(new Step('job', 'wait', timeout: $own));
+        $this->start('queue:work --timeout=0', ['POGOD_LEASE_WITHOUT_TIMEOUT' => '700']);
+        $this->project->await('the job runs', fn () => Ledger::of('job'));
+
+        $this->assertEqualsWithDelta($seconds, $this->secondsOfLease(), 200);
+    }
+
+    public function testWorkerOnANodeLiftsThatBound(): void
+    {
+        config(['queue.connections.pogod.lease_without_timeout' => 700]);
+        dispatch(new Step('job', timeout: 0));
+        $payload = $this->jobs('ready')[0]['payload'];
+        $ofNode = ['id' => '1-1:1', 'job' => '1-1', 'queue' => 'default', 'payload' => $payload, 'attempts' => 1];
+
+        $lease = $this->createMock(Lease::class);
+        $lease->method('report')->willReturn(new Answer(Code::ACCEPTED));
+        $lease->expects($this->once())->method('touch')->with(self::YEAR);
+
+        Queue::jobOf(new Delivery($ofNode, new Attempt($lease)))->fire();
     }
 
     public function testOnlyAWorkerOnPogodIsReplaced(): void

@@ -49,6 +49,7 @@ final class QueueConnection
         self::choose($plan, $current);
         self::keepQueueName($plan, $former);
         self::keepTransactions($plan, $former);
+        self::keepRetryAfter($plan, $former);
         self::mentionWaitingJobs($plan, $former);
         if (!(new Installation())->exists()) { // no older worker and no older code depends on the defaults
             $plan->choose(Handler::STRICT_VARIABLE, true, Handler::STRICT_SETTING);
@@ -117,6 +118,19 @@ final class QueueConnection
         if ($waits) {
             $plan->choose(Settings::AFTER_COMMIT_VARIABLE, true, 'queue.connections.pogod.after_commit');
         }
+    }
+
+    /** Only remote workers need it: a node sees the death of its own. */
+    private static function keepRetryAfter(Plan $plan, string $former): void
+    {
+        $seconds = (int) self::setting($former, 'retry_after');
+        if (!$plan->isRemote || $seconds <= 0 || self::setting('pogod', 'lease_without_timeout') !== null) {
+            return;
+        }
+
+        $plan->choose(Settings::LEASE_VARIABLE, (string) $seconds, 'queue.connections.pogod.lease_without_timeout');
+        $plan->notes[] = "A job without a time-out may go to another worker after $seconds s, as by retry_after of "
+            . "$former. If yours take longer, raise " . Settings::LEASE_VARIABLE . '.';
     }
 
     private static function mentionWaitingJobs(Plan $plan, string $former): void

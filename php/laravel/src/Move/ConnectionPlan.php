@@ -30,7 +30,7 @@ final class ConnectionPlan extends MovePlan
         private readonly OtherQueue $store,
     ) {
         parent::__construct(Node::gateway(), goesIn: Connector::drives($to));
-        $this->payloads = new LaravelPayloads();
+        $this->payloads = new LaravelPayloads($to);
     }
 
     /** A queue of pogod that is paused may have been left so by a mover. */

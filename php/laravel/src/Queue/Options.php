@@ -14,15 +14,17 @@ use Pogod\Pushes\NodeSender;
  */
 final class Options
 {
+    public const YEAR = 365 * 24 * 3600;
+
     /** Where the node is not told the tries, the worker counts them: the queue's limit must not come first. */
     private const DEFAULTS = ['max_attempts' => 0];
 
     private const LONGEST_NAME = 256;
     private const LONGEST_TAG = 128;
     private const MOST_WAITS = 100;
-    private const YEAR = 365 * 24 * 3600;
 
-    public static function of(string $payload): array
+    /** @param string|null $connection its settings apply */
+    public static function of(string $payload, ?string $connection = null): array
     {
         $job = json_decode($payload, true);
         if (!isset($job['job'])) {
@@ -39,7 +41,7 @@ final class Options
             $options['max_crashes'] = $tries;
         }
         if (isset($job['timeout'])) {
-            $options['timeout'] = self::timeout($job['timeout']);
+            $options['timeout'] = self::timeout($job['timeout'], $connection);
         }
         if (isset($job['backoff'])) {
             $options['backoff'] = self::backoff((string) $job['backoff'], $tries);
@@ -124,10 +126,18 @@ final class Options
         return array_slice($waits, 0, self::MOST_WAITS);
     }
 
-    /** Laravel's 0 is no limit. */
-    public static function timeout(mixed $seconds): int
+    /** Laravel's 0 is no limit. But only the end of its lease frees the job of a remote worker that was killed. */
+    public static function timeout(mixed $seconds, ?string $connection): int
     {
-        return self::seconds($seconds) ?: self::YEAR;
+        return self::seconds($seconds) ?: self::leaseWithoutTimeout($connection) ?? self::YEAR;
+    }
+
+    /** Null unless the connection sets one. */
+    public static function leaseWithoutTimeout(?string $connection): ?int
+    {
+        $config = $connection === null ? [] : config("queue.connections.$connection");
+
+        return self::seconds($config['lease_without_timeout'] ?? 0) ?: null;
     }
 
     /** A time within what the node takes. */

@@ -329,6 +329,7 @@ class PogodJob extends Job implements JobContract
     /** Throws only what the worker is to count against tries and maxExceptions. */
     private function run(): void
     {
+        $this->liftBoundOfLease();
         $this->transactions = new JobTransactions();
         try {
             if (Stepped::isIn($this->payload()) && !$this->attempt->hasEnded()) {
@@ -344,6 +345,16 @@ class PogodJob extends Job implements JobContract
             if (!$this->steps?->absorbs($e)) {
                 $this->isPostponed() ? report($e) : throw $e;
             }
+        }
+    }
+
+    /** A node sees the death of its own workers, and must not interrupt their jobs at lease_without_timeout. */
+    private function liftBoundOfLease(): void
+    {
+        $isOnNode = $this->delivery->timeout === null;
+        $hasNoLimit = $this->timeout() !== null && Options::seconds($this->timeout()) === 0;
+        if ($isOnNode && $hasNoLimit && Options::leaseWithoutTimeout($this->connectionName) !== null) {
+            $this->touch(Options::YEAR);
         }
     }
 
@@ -460,7 +471,7 @@ class PogodJob extends Job implements JobContract
     {
         $changes = ['attempts' => $attempts] + ($this->isRetried() ? ['retryUntil' => $this->retryUntil()] : []);
         $copy = json_encode($changes + $this->payload(), JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
-        $options = ['delay' => $delay, 'group' => $this->group()] + Options::of($copy);
+        $options = ['delay' => $delay, 'group' => $this->group()] + Options::of($copy, $this->connectionName);
 
         return Node::sender()->pushPastBlock(new Push($this->queue, $copy, $options));
     }

@@ -255,7 +255,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     /** @param array<string, mixed> $options */
     private function pushOf(string $payload, mixed $queue, array $options): Push
     {
-        $options += Options::of($payload) + array_filter(['unique_key' => Key::in($payload)]);
+        $options += Options::of($payload, $this->connectionName) + array_filter(['unique_key' => Key::in($payload)]);
 
         return new Push($this->getQueue($queue), $payload, $options);
     }
@@ -273,7 +273,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         return new Dispatch(
             $queue,
             $payload,
-            ['delay' => $this->delayInSeconds($delay)] + Options::of($payload),
+            ['delay' => $this->delayInSeconds($delay)] + Options::of($payload, $this->connectionName),
             $lock,
             $timing,
             queueing: fn () => $isLaravel10
@@ -288,7 +288,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     private function source(): Source
     {
         return $this->source ??= Gateway::isRemote()
-            ? new Polls($this->blockFor)
+            ? new Polls($this->connectionName, $this->blockFor)
             : new Reservations(new ReservingSource());
     }
 
@@ -296,10 +296,12 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     private static function fitLease(PogodJob $job, Delivery $delivery): void
     {
         $timeout = $job->timeout();
+        $lease = $timeout === null ? 0 : Options::timeout($timeout, $job->getConnectionName());
+
         if ($delivery->timeout === null && $timeout > 0) {
             $job->touch(Options::seconds($timeout) + self::TIME_TO_FAIL);
-        } elseif ($timeout !== null && Options::timeout($timeout) > ($delivery->timeout ?? INF)) {
-            $job->touch(Options::timeout($timeout));
+        } elseif ($lease > ($delivery->timeout ?? INF)) {
+            $job->touch($lease);
         }
     }
 

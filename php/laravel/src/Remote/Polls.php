@@ -41,7 +41,7 @@ final class Polls implements Source
     private ?Throwable $wrongSetting = null;
 
     /** @param float|null $blockFor the connection's block_for. As with Redis, 0 is as long as possible. */
-    public function __construct(?float $blockFor)
+    public function __construct(private readonly ?string $connection, ?float $blockFor)
     {
         $this->blockFor = $blockFor === null || $blockFor > 0 ? $blockFor : Poller::LONGEST_WAIT;
     }
@@ -56,7 +56,7 @@ final class Polls implements Source
     {
         $this->stops = $stops;
         $this->empty = [];
-        $this->timeout = Options::timeout($timeout);
+        $this->timeout = Options::timeout($timeout, $this->connection);
     }
 
     /** False: no round was open. */
