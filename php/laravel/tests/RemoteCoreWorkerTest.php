@@ -93,6 +93,27 @@ final class RemoteCoreWorkerTest extends RemoteCoreTestCase
         $this->assertLessThan(15, time() - $start);
     }
 
+    /** pcntl_sigwaitinfo() takes a signal away, as a call that throws does. */
+    public function testLostAlarmIsMadeUpForByAProcessThatIsNoChild(): void
+    {
+        $this->serve();
+        pogo_queue_push_with('default', 'job', ['max_attempts' => 1, 'timeout' => 1]);
+
+        $worker = $this->start('
+            Worker::run(function () {
+                pcntl_sigprocmask(SIG_BLOCK, [SIGALRM]);
+                pcntl_sigwaitinfo([SIGALRM]);
+                pcntl_sigprocmask(SIG_UNBLOCK, [SIGALRM]);
+                sleep(30);
+            });
+            $note(pcntl_wait($status, WNOHANG));');
+        $this->dir->await('the job has failed', fn () => $this->jobs('default', 'failed'));
+        $worker->signal(SIGTERM);
+
+        $this->assertSame([-1], $this->notes(1));
+        $this->assertStringContainsString('timed out after 1s', $this->dir->read('processes.log'));
+    }
+
     public function testFinishesItsJobAfterSigquit(): void
     {
         $this->serve();

@@ -146,6 +146,21 @@ final class RemoteWorkerTest extends TestCase
         $this->assertFalse(cache()->lock($overlapping->getLockKey($job))->isLocked());
     }
 
+    public function testAlarmThatFallsIntoAFailingQueryStillEndsTheJob(): void
+    {
+        dispatch(new Journey(static function (): void {
+            $holder = new \PDO('sqlite:storage/busy.sqlite');
+            $holder->exec('begin immediate');
+            $waiter = new \PDO('sqlite:storage/busy.sqlite', options: [\PDO::ATTR_TIMEOUT => 2]);
+            rescue(fn () => $waiter->exec('begin immediate'), report: false);
+            sleep(30);
+        }, tries: 1, timeout: 1));
+
+        $this->awaitEnd($this->start('queue:work --max-jobs=1'));
+
+        $this->assertStringContainsString('timed out', $this->jobs('failed')[0]['reason'] ?? '');
+    }
+
     public function testWorkerAndItsJobOutliveTheNode(): void
     {
         $job = (new UniqueStep('job', 'wait', tries: 1))->through([new WithoutOverlapping('key')]);

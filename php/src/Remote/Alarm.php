@@ -31,6 +31,9 @@ final class Alarm
     /** @var callable|int the handler from before watch() */
     private static mixed $former = 0;
 
+    /** From the first call of watch() or guardForeign() that has an alarm. */
+    private static ?Reminder $reminder = null;
+
     public static function isAvailable(): bool
     {
         return self::$isAvailable ??= array_filter(self::NEEDS, function_exists(...)) === self::NEEDS;
@@ -56,18 +59,35 @@ final class Alarm
             return;
         }
 
+        self::$reminder ??= new Reminder();
         self::$former = pcntl_signal_get_handler(SIGALRM);
         self::$deadline = new Deadline($seconds);
         pcntl_async_signals(true);
         pcntl_signal(SIGALRM, static function () use ($onTimeOut): void {
             $left = self::$deadline?->left();
             if ($left > 0) {
-                pcntl_alarm((int) ceil($left));
+                self::set((int) ceil($left));
             } elseif ($left !== null) {
                 $onTimeOut();
             }
         }, false);
-        pcntl_alarm((int) ceil($seconds));
+        self::set((int) ceil($seconds));
+    }
+
+    /** Runs a job for which a framework may just have set its alarm, and sees to it that this is not lost. */
+    public static function guardForeign(Closure $job): void
+    {
+        $seconds = self::isAvailable() ? pcntl_alarm(0) : 0;
+        if ($seconds > 0) {
+            self::$reminder ??= new Reminder();
+            self::set($seconds);
+        }
+
+        try {
+            $job();
+        } finally {
+            self::$reminder?->follow(0);
+        }
     }
 
     /** Leaves the job of watch() at least so many seconds from now on. */
@@ -75,7 +95,7 @@ final class Alarm
     {
         if (self::$deadline !== null && self::$deadline->left() < $seconds) {
             self::$deadline->allow($seconds);
-            pcntl_alarm((int) ceil($seconds));
+            self::set((int) ceil($seconds));
         }
     }
 
@@ -89,11 +109,12 @@ final class Alarm
         if (!$touch($seconds)) {
             return false;
         }
-
-        $left = self::isAvailable() ? pcntl_alarm(0) : 0;
-        if ($left > 0) {
-            pcntl_alarm(max($left, $seconds));
+        if (!self::isAvailable()) {
+            return true;
         }
+
+        $left = pcntl_alarm(0);
+        self::set($left > 0 ? max($left, $seconds) : 0);
 
         // Reading the alarm rounds it, so it could otherwise drift past the end of the lease.
         return $left <= $seconds || $touch($left);
@@ -103,7 +124,7 @@ final class Alarm
     {
         if (self::$deadline !== null) {
             self::$deadline = null;
-            pcntl_alarm(0);
+            self::set(0);
             pcntl_signal(SIGALRM, self::$former);
         }
     }
@@ -144,10 +165,10 @@ final class Alarm
         } finally {
             if ($untilAlarm > 0) {
                 self::$deadline?->allow($untilAlarm);
-                pcntl_alarm($untilAlarm);
+                self::set($untilAlarm);
             }
             if ($hasBlocked) {
-                pcntl_sigprocmask(SIG_UNBLOCK, [SIGALRM]);
+                pcntl_sigprocmask(SIG_UNBLOCK, [SIGALRM, SIGURG]);
             }
         }
     }
@@ -168,11 +189,18 @@ final class Alarm
         return false;
     }
 
-    /** False if there is nothing to undo, as within a signal handler. */
+    /** 0 seconds stop it. */
+    private static function set(int $seconds): void
+    {
+        pcntl_alarm($seconds);
+        self::$reminder?->follow($seconds);
+    }
+
+    /** Blocks the alarm and its reminder. False if there is nothing to undo, as within a signal handler. */
     private static function block(): bool
     {
         return self::isAvailable()
-            && pcntl_sigprocmask(SIG_BLOCK, [SIGALRM], $before)
+            && pcntl_sigprocmask(SIG_BLOCK, [SIGALRM, SIGURG], $before)
             && !in_array(SIGALRM, $before, true);
     }
 

@@ -13,6 +13,7 @@ use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\Options;
 use Pogod\Laravel\Queue\PogodQueue;
+use Pogod\Remote\Alarm;
 use Pogod\Remote\OpenAttempts;
 
 /**
@@ -103,9 +104,7 @@ final class RemoteWorker extends Worker
 
         $this->polls->endRound();
         OpenAttempts::setBackoff($this->backoffOfOption($job, $options));
-
-        parent::runJob($job, $connectionName, $options);
-
+        Alarm::guardForeign(fn (): mixed => parent::runJob($job, $connectionName, $options));
         OpenAttempts::endHandler();
     }
 

@@ -1,0 +1,54 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Remote;
+
+/**
+ * The other side of Reminder. It runs without an autoloader, a php.ini and extensions, and ends with its input.
+ *
+ * @internal
+ */
+final class ReminderProcess
+{
+    /** Seconds from the alarm to the first signal. With doubled pauses, three fall within a lease's grace. */
+    private const FIRST_PAUSE = 1.5;
+
+    /** Seconds of one wait. Some systems refuse a long one. */
+    private const LONGEST_WAIT = 600.0;
+
+    /** Each line of the input has the seconds until the worker's alarm, or 0 for none. */
+    public static function run(int $worker): void
+    {
+        $signalAt = INF;
+        $pause = self::FIRST_PAUSE;
+
+        while (!feof(STDIN)) {
+            if (self::awaitInput($signalAt)) {
+                $seconds = (int) fgets(STDIN);
+                $pause = self::FIRST_PAUSE;
+                $signalAt = $seconds > 0 ? self::now() + $seconds + $pause : INF;
+            } elseif (self::now() >= $signalAt) {
+                exec("kill -s URG $worker");
+
+                // PHP begins the time-out of a read anew at each signal. At a steady pace, it would never come.
+                $pause *= 2;
+                $signalAt = self::now() + $pause;
+            }
+        }
+    }
+
+    private static function awaitInput(float $until): bool
+    {
+        $seconds = max(0.0, min($until - self::now(), self::LONGEST_WAIT));
+        $streams = [STDIN];
+        $none = null;
+
+        return stream_select($streams, $none, $none, 0, (int) ceil($seconds * 1e6)) === 1;
+    }
+
+    private static function now(): float
+    {
+        return hrtime(true) / 1e9;
+    }
+}
