@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony;
 
-use Pogod\Client;
 use Pogod\Pushes\Dropped;
 use Pogod\Pushes\Push;
 use Pogod\Symfony\Lock\StoresPass;
@@ -70,7 +69,7 @@ final class PogodSymfonyBundle extends AbstractBundle
     /** @param array<string, mixed> $config */
     public function loadExtension(array $config, ContainerConfigurator $container, ContainerBuilder $builder): void
     {
-        $container->services()->set(Client::class)->arg('$directory', '%kernel.project_dir%');
+        $container->import('../config/client.php');
         $container->services()->alias('pogod.logger', 'logger')->public();
         $container->import('../config/pages.php');
 

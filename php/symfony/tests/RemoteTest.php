@@ -148,6 +148,19 @@ final class RemoteTest extends TestCase
         $this->assertSame([1], array_column($this->jobs('completed', 'low'), 'attempts'));
     }
 
+    public function testSettingsComeFromTheVault(): void
+    {
+        $this->send('low', 'Task("a")');
+        foreach (explode(' ', $this->project->read('var/remote.env')) as $setting) {
+            [$name, $value] = explode('=', $setting);
+            $this->project->run("printf %s $value | console secrets:set $name -");
+        }
+        $this->project->write('var/remote.env', '');
+
+        $this->console('messenger:consume low --limit=1 --time-limit=30');
+        $this->assertCount(1, $this->jobs('completed', 'low'));
+    }
+
     private function send(string $transport, string ...$messages): void
     {
         $this->project->evaluate('foreach ([new App\\' . implode(', new App\\', $messages) . "] as \$message) {

@@ -19,11 +19,13 @@ use Symfony\Component\HttpFoundation\Response;
  */
 final class Controller
 {
+    /** @param Client|null $client null in a container that an older release has cached */
     public function __construct(
         private readonly Visitors $visitors,
         private readonly Sessions $sessions,
         private readonly string $directory,
         private readonly ?string $host,
+        private readonly ?Client $client = null,
     ) {
     }
 
@@ -80,6 +82,6 @@ final class Controller
 
     private function node(): Api
     {
-        return (new Client(directory: $this->directory))->node()->http(Relay::SECONDS_TO_READ);
+        return ($this->client ?? new Client(directory: $this->directory))->node()->http(Relay::SECONDS_TO_READ);
     }
 }
