@@ -50,6 +50,21 @@ final class RemoteCoreWorkerTest extends RemoteCoreTestCase
         $this->assertFalse(json_decode(pogo_lock_get('l'))->ok);
     }
 
+    public function testWaitForALockEndsAtTheTimeOut(): void
+    {
+        $this->serve();
+        pogo_lock_acquire('l', 'another');
+        pogo_queue_push_with('default', 'job', ['max_attempts' => 1, 'timeout' => 1]);
+
+        $this->start('Worker::run(fn () => $pogod->lockAcquire("l", "me", 0, ["wait" => 600]));');
+        $this->dir->await('it takes the job', fn () => $this->seen('POST-accept'));
+        $start = time();
+        $this->dir->await('the job has failed', fn () => $this->jobs('default', 'failed'));
+
+        $this->assertLessThan(18, time() - $start); // a whole request lasts 20 s
+        $this->assertStringContainsString('timed out after 1s', $this->dir->read('processes.log'));
+    }
+
     public function testForkedChildLeavesTheJobToItsParent(): void
     {
         $this->serve();

@@ -90,6 +90,12 @@ final class Api
         return $this;
     }
 
+    /** See RunningJob. */
+    public function longestWait(): float
+    {
+        return $this->job?->longestWait() ?? INF;
+    }
+
     public function isForJob(): bool
     {
         return $this->job !== null;

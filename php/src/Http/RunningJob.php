@@ -14,6 +14,9 @@ interface RunningJob
     /** For the header that names who pushes, or takes a lock. */
     public function origin(): string;
 
+    /** Seconds for which one request may wait for a lock. PHP handles no alarm until the answer has come. */
+    public function longestWait(): float;
+
     /** Returns when a node has answered a moment ago. The job's time stands still meanwhile. */
     public function awaitNode(): void;
 }

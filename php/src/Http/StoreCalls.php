@@ -54,7 +54,7 @@ final class StoreCalls
         $end = Clock::now() + $left;
 
         do {
-            $wait = min($left, self::WAIT_OF_REQUEST);
+            $wait = min($left, self::WAIT_OF_REQUEST, $this->api->longestWait());
             $answer = $this->call('POST', 'locks/acquire', $members + ['wait' => $wait], $wait);
             $left = min($left - $wait, $end - Clock::now());
         } while ($left > 0 && json_decode($answer)->code === Code::UNMET);

@@ -23,6 +23,9 @@ final class RemoteLease implements Lease, RunningJob
     /** The node keeps no more. */
     private const MOST_REASON_BYTES = 8 << 10;
 
+    /** Seconds for which a job waits for a lock in one request, once its time is up. Its alarm may be a little late. */
+    private const SHORTEST_WAIT = 0.25;
+
     /** The lease of a job without a time-out. */
     private const YEAR = 365 * 86400;
 
@@ -70,6 +73,11 @@ final class RemoteLease implements Lease, RunningJob
     public function origin(): string
     {
         return $this->origin;
+    }
+
+    public function longestWait(): float
+    {
+        return max($this->deadline->left(), self::SHORTEST_WAIT);
     }
 
     public function log(string $line): void
