@@ -22,6 +22,9 @@ final class Alarm
     /** Seconds from which a call is a pause. A shorter one counts against the job's time, as on a node. */
     private const PAUSE = 1.0;
 
+    /** A job may stop its framework's alarm, which then looks lost. It gets so many seconds of its lease's grace. */
+    private const SLACK_OF_FOREIGN = 10;
+
     private static ?bool $isAvailable = null;
     private static bool $hasWarned = false;
 
@@ -193,7 +196,8 @@ final class Alarm
     private static function set(int $seconds): void
     {
         pcntl_alarm($seconds);
-        self::$reminder?->follow($seconds);
+        $isForeign = $seconds > 0 && self::$deadline === null;
+        self::$reminder?->follow($isForeign ? $seconds + self::SLACK_OF_FOREIGN : $seconds);
     }
 
     /** Blocks the alarm and its reminder. False if there is nothing to undo, as within a signal handler. */
