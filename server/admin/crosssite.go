@@ -20,10 +20,23 @@ func checkCrossSite(h *fasthttp.RequestHeader) error {
 		return call.Fail(fasthttp.StatusForbidden, "pages of other sites may not do this: send no Origin, "+
 			"or use the node's own page; a proxy without TLS must keep the header Host")
 	}
+	if isBareCallOfProgram(h) {
+		return nil
+	}
 	if kind, _, err := mime.ParseMediaType(string(h.ContentType())); err != nil || kind != "application/json" {
 		return call.Fail(fasthttp.StatusUnsupportedMediaType, "the request must have Content-Type: application/json")
 	}
 	return nil
+}
+
+// isBareCallOfProgram is true for a change with a token, and with neither a body nor its type, as generated clients
+// send it. A page needs a preflight request for a token too. But a proxy may add one, so nothing may hint at a browser.
+func isBareCallOfProgram(h *fasthttp.RequestHeader) bool {
+	const chunked = -1
+	hasBody := h.ContentLength() > 0 || h.ContentLength() == chunked
+	isOfBrowser := len(h.PeekAll("Origin")) > 0 || len(h.PeekAll("Sec-Fetch-Site")) > 0
+	_, hasToken := bearerToken(h)
+	return hasToken && !hasBody && len(h.ContentType()) == 0 && !isOfBrowser
 }
 
 // fromOwnOrigin is true for a request of the dashboard, and for one that no page has sent.

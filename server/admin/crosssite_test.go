@@ -85,3 +85,29 @@ func TestOtherHostsGetNothingWithoutSigningIn(t *testing.T) {
 		t.Error("with a session:", got)
 	}
 }
+
+func TestOnlyAProgramWithATokenNeedsNoContentType(t *testing.T) {
+	t.Parallel()
+	s, _ := serveComplete(t, newComplete(false, nil), io.Discard)
+	s.SetAccess(Access{Open: true}) // so only the guard against other sites refuses
+	const token = "Authorization: Bearer any\r\n"
+
+	for name, c := range map[string]struct {
+		headers, body string
+		status        int
+	}{
+		"a generated client":               {token, "", 200},
+		"a body":                           {token, "{}", 415},
+		"no token":                         {"", "", 415},
+		"a password that a browser adds":   {"Authorization: Basic YTpi\r\n", "", 415},
+		"a form, with a proxy's token":     {token + "Content-Type: text/plain\r\n", "", 415},
+		"a local page, with the same":      {token + "Origin: http://localhost:3000\r\n", "", 415},
+		"a browser that names no origin":   {token + "Sec-Fetch-Site: none\r\n", "", 415},
+		"another site, with proxy's token": {token + "Origin: https://other.example\r\n", "", 403},
+	} {
+		r, body := send(t, s, request("POST", admintest.QueuePath("mail", "pause"), c.headers, c.body))
+		if r.StatusCode != c.status {
+			t.Errorf("%s: %d %s", name, r.StatusCode, body)
+		}
+	}
+}

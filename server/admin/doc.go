@@ -24,8 +24,8 @@
 // Any web page can make a browser send a request to loopback. By rebinding its name to 127.0.0.1,
 // it could also read the answer. So a listener on loopback answers 403 if the Host is not localhost or
 // a loopback address, except where a token or a session is needed anyway. A change requires
-// Content-Type: application/json, which another site's page cannot send without a preflight. It is
-// also refused if the browser says that it comes from another origin (crosssite.go).
+// Content-Type: application/json, or a token if it has no body. Another site's page can send neither without a
+// preflight. A change is also refused if the browser says that it comes from another origin (crosssite.go).
 //
 // # Bounds
 //

@@ -83,8 +83,7 @@ func (g *guard) sender(h *fasthttp.RequestHeader) (call.Caller, error) {
 	}
 
 	access := g.access.Load()
-	scheme, token, _ := strings.Cut(string(h.Peek("Authorization")), " ")
-	token, given := strings.TrimSpace(token), strings.EqualFold(scheme, "Bearer")
+	token, given := bearerToken(h)
 	if bearer, known := access.bearerOf(token); given && known {
 		return call.Caller{Bearer: bearer}, nil
 	}
@@ -104,6 +103,11 @@ func (g *guard) sender(h *fasthttp.RequestHeader) (call.Caller, error) {
 		return call.Caller{}, errWrongToken
 	}
 	return call.Caller{}, errNoToken
+}
+
+func bearerToken(h *fasthttp.RequestHeader) (token string, given bool) {
+	scheme, token, _ := strings.Cut(string(h.Peek("Authorization")), " ")
+	return strings.TrimSpace(token), strings.EqualFold(scheme, "Bearer")
 }
 
 // refuseUnknown refuses a call whose sender is not known, for that reason. It lets those through who come to sign in.

@@ -19,7 +19,8 @@ info:
     The role app may send no filter: only `state`, `limit`, `cursor`, `queue` and `order` with GET, and `pretty`.
     It may name a lock or a key, and list locks by `prefix`.
 
-    POST and DELETE need `Content-Type: application/json`, also without a body. On loopback and on the
+    POST and DELETE need `Content-Type: application/json`. Without a body they may leave it out, if they have
+    a token, and neither `Origin` nor `Sec-Fetch-Site`. On loopback and on the
     sockets, `Host` must be localhost or a loopback address. Unless the address is open, a proxy may send
     its own name for the dashboard and with a token or a session. HEAD works like GET. A body may have 4 KiB,
     that for a lock or a sweep 16 KiB, that for a value just over 6 MiB, and that of pushes or an event 24 MiB.
@@ -179,7 +180,7 @@ components:
     Empty:
       type: object
       maxProperties: 0
-      description: No options. The body may be left out, but not its Content-Type.
+      description: No options. The body may be left out. With a token, so may its Content-Type.
     Pause: {dependentRequired: {group: [for]}}
     Notice:
       properties:
