@@ -61,7 +61,7 @@ func filter(name, description string) Parameter { return text(name, description)
 func flag(name, description string) Parameter { return text(name, description).with("type", "boolean") }
 
 func number(name, description string) Parameter {
-	return text(name, description).with("type", "integer")
+	return text(name, description).with("type", "integer").with("format", "int64")
 }
 
 func limit(description string, byDefault int) Parameter {

@@ -58,7 +58,7 @@ func (s *schemas) of(of reflect.Type, in side) object {
 	case of.Kind() == reflect.Bool:
 		schema["type"] = "boolean"
 	case zero.CanInt(), zero.CanUint():
-		schema["type"] = "integer"
+		schema = object{"type": "integer", "format": "int64"} // without a format, generators take 32 bits
 	case zero.CanFloat():
 		schema["type"] = "number"
 	default:

@@ -2,6 +2,7 @@ package generate
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -66,6 +67,17 @@ func TestBodiesHaveAllFiltersAndOptions(t *testing.T) {
 		for _, name := range members {
 			if at(schemas, body, "properties", name) == nil {
 				t.Errorf("api.%s lacks %q", body, name)
+			}
+		}
+	}
+}
+
+func TestIntegersHave64Bits(t *testing.T) {
+	t.Parallel()
+	for name, schema := range at(openAPI(t), "components", "schemas") {
+		for _, m := range membersOf(schema.(object)) {
+			if strings.Contains(fmt.Sprint(m.schema["type"]), "integer") && m.schema["format"] != "int64" {
+				t.Errorf("%s of %s lacks the format int64", m.name, name)
 			}
 		}
 	}
