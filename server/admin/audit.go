@@ -17,7 +17,7 @@ const maxName = 128
 // audit logs a request for a change, and its outcome. What an application does all day is only for debugging.
 func audit(life context.Context, log *slog.Logger, c *call.Call) {
 	ctx, level := c.HTTP, slog.LevelInfo
-	if c.Route != nil && isRoutine(c.Route, c.Who.Role) {
+	if c.Route != nil && isRoutine(c) {
 		level = slog.LevelDebug
 	}
 	if ctx.IsGet() || ctx.IsHead() || !log.Enabled(life, level) {
@@ -38,11 +38,23 @@ func audit(life context.Context, log *slog.Logger, c *call.Call) {
 	log.Log(life, level, "asked for a change", append(line, c.Details...)...)
 }
 
-func isRoutine(r *api.Route, role api.Role) bool {
-	if r.Poll || r.OfWorker {
-		return r.Roles.Has(role)
+func isRoutine(c *call.Call) bool {
+	if c.Route.Poll || c.Route.OfWorker {
+		return c.Route.Roles.Has(c.Who.Role)
 	}
-	return r.Routine && role == api.RoleApp
+	return c.Route.Routine && isApplication(c)
+}
+
+// phpClient is the User-Agent of the Composer package.
+const phpClient = "pogod-php"
+
+// isApplication says whether an application asks for itself. One that serves the dashboard has the role operate.
+func isApplication(c *call.Call) bool {
+	if c.Who.Role != api.RoleOperate {
+		return c.Who.Role == api.RoleApp
+	}
+	isForPerson := c.Who.PassedOnBy != "" || c.Who.Session != nil
+	return !isForPerson && string(c.HTTP.UserAgent()) == phpClient
 }
 
 // via says what vouches for the name of a caller. It is "" for a caller who has shown their own credential.

@@ -18,7 +18,7 @@
 // printed needs a role. With Access.Open and no token, clients on the same
 // machine may do everything. After ten wrong tokens within a minute from one address, the
 // answers to further wrong ones are delayed. A right token never waits. Every request for a change
-// is logged; the pushes, signals, events, locks and values of "app" only for debugging. An application
+// is logged; the pushes, signals, events, locks and values of an application only for debugging. An application
 // may ask for one of its users, with at most the role "operate" (passon.go).
 //
 // Any web page can make a browser send a request to loopback. By rebinding its name to 127.0.0.1,

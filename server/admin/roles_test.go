@@ -129,3 +129,31 @@ func TestNodeThatDoesNotServeHasDoneNothing(t *testing.T) {
 		t.Error(r.StatusCode, body)
 	}
 }
+
+func TestRoutineOfAnApplicationThatMayOperateIsNotLogged(t *testing.T) {
+	t.Parallel()
+	log := &journal{}
+	s, headers := serveComplete(t, newComplete(false, nil), log)
+	operator := headers[api.RoleOperate]
+	const agent = "User-Agent: pogod-php\r\n"
+	push := func(headers string) string {
+		return request("POST", api.GetQueue.At("mail")+"/jobs", headers, `{"payload":"a"}`)
+	}
+
+	for name, c := range map[string]struct {
+		request  string
+		isLogged bool
+	}{
+		"its push":            {push(operator + agent), false},
+		"its pause":           {request("POST", api.GetQueue.At("mail")+"/pause", operator+agent, ""), true},
+		"a push for its user": {push(operator + agent + "Pogod-Role: operate\r\n"), true},
+		"a push in a session": {push(signedIn(t, s, "token", tokenIn(operator)) + agent), true},
+		"a push of a reader":  {push(headers[api.RoleRead] + agent), true},
+	} {
+		before := log.String()
+		send(t, s, c.request)
+		if isLogged := log.String() != before; isLogged != c.isLogged {
+			t.Errorf("%s: the log is %s", name, log)
+		}
+	}
+}

@@ -51,7 +51,8 @@ info:
     After ten wrong tokens in a minute from one address (or IPv6 /64), more wrong ones are answered a
     second late and not logged. A valid token never waits. The log has an info line for each request
     for a change, with who asked, and never a token. Pushes, events, locks, values and outbox calls of the
-    role app are debug lines. So are the outbox calls check, look, sweep and receipts of operators,
+    role app are debug lines, as are those of a token with the role operate and `User-Agent: pogod-php`.
+    So are the outbox calls check, look, sweep and receipts of operators,
     and all calls of workers. Workers may have 4,096 connections, which count against no other limit.
 
     At `[node] socket`, other users than the node's and root may have 1,024 connections together, or a

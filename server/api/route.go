@@ -53,7 +53,7 @@ type Route struct {
 	// Numbered lets a call have a CallHeader. Its handler must make its whole change with one proposal.
 	Numbered bool
 
-	// Routine marks a change that applications make all day. For RoleApp it is logged only at the level debug. It does
+	// Routine marks a change that applications make all day. For them it is logged only at the level debug. It does
 	// not outdate the views that dashboards share.
 	Routine bool
 	// Poll marks a POST that changes no job, and comes each second. For all its roles it is logged only at that level.
