@@ -111,7 +111,7 @@ In the application of an instance (see "pogod instance"), it uses that instance'
 --admin names a node by its address or socket instead. The token comes from --token or
 --token-file, or else from POGOD_TOKEN, or else from POGOD_TOKEN_FILE. With a token and
 --config, a command asks at that file's [admin] listen, and accepts only the certificate
-that the file names.
+that the file names. POGOD_URL is for applications: commands ignore it.
 
 An error is one line on standard error. The exit code is 0 when done, 1 when the node
 refuses or does not answer a change, 2 for a wrong command line, and 3 when no node is

@@ -93,3 +93,28 @@ func TestSocketThatDoesNotAnswer(t *testing.T) {
 		}
 	}
 }
+
+func TestACommandSaysThatItIgnoresTheURLOfApplications(t *testing.T) { // not parallel: it changes the environment
+	home, socket := onSocket(t, "pogod-admin.sock")
+	t.Chdir(home)
+	t.Setenv("POGOD_DATA_DIR", home)
+	t.Setenv("POGOD_ADMIN_LISTEN", "127.0.0.1:1")
+
+	for _, c := range []struct {
+		url   string
+		args  []string
+		warns bool
+	}{
+		{"", nil, false},
+		{"http://127.0.0.1:2", nil, true},
+		{"http://127.0.0.1:2, http://127.0.0.1:1/", nil, false},
+		{"http://127.0.0.1:2", []string{"--admin", socket}, false},
+		{"http://127.0.0.1:2", []string{"--data", home}, false},
+	} {
+		t.Setenv("POGOD_URL", c.url)
+		code, _, errs := run(Deps{}, append([]string{"queue", "ls"}, c.args...)...)
+		if code != 0 || strings.Contains(errs, "commands ignore POGOD_URL") != c.warns {
+			t.Errorf("with %q and %q: %d %q", c.url, c.args, code, errs)
+		}
+	}
+}

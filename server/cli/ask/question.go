@@ -40,6 +40,8 @@ func Command(con *console.Console, cmd *cobra.Command, what []Arg, f Action) *co
 		if q.Node, err = q.from.Target(cmd); err != nil {
 			return err
 		}
+		con.Warn(q.from.Warnings(q.Node)...)
+
 		ctx, stop := console.Interruptible(cmd.Context())
 		defer stop()
 

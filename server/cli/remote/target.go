@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/user"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -35,6 +36,9 @@ const (
 	tokenEnv     = "POGOD_TOKEN"
 	tokenFileEnv = "POGOD_TOKEN_FILE"
 )
+
+// urlEnv names the nodes of an application. Commands do not follow it: scripts that have it rely on their own node.
+const urlEnv = "POGOD_URL"
 
 const exampleAdmin = "http://127.0.0.1:8082"
 
@@ -107,6 +111,26 @@ func (e *Endpoint) Target(cmd *cobra.Command) (*Target, error) {
 	t := &Target{URL: u, tls: authority}
 	t.token, err = e.bearer(cmd)
 	return t, err
+}
+
+// Warnings says that a command ignores urlEnv, unless the user has chosen its target, or the variable names that too.
+func (e *Endpoint) Warnings(t *Target) []string {
+	urls := strings.TrimSpace(os.Getenv(urlEnv))
+	isChosen := cmp.Or(e.admin, e.of.File, e.of.Data, os.Getenv(AdminEnv)) != ""
+	if urls == "" || isChosen || slices.ContainsFunc(strings.Split(urls, ","), t.listensAt) {
+		return nil
+	}
+	return []string{fmt.Sprintf("commands ignore %s, so this one asks the node at %s: name another with --admin or %s",
+		urlEnv, t, AdminEnv)}
+}
+
+// listensAt reports whether the target's node has that TCP address.
+func (t *Target) listensAt(address string) bool {
+	if t.Socket != "" {
+		return t.public != nil && t.public.listensAt(address)
+	}
+	u, err := AdminURL(address)
+	return err == nil && u.Host == t.Host
 }
 
 // checkOwn refuses an address from the environment in the application of an instance, unless it is a socket of that
