@@ -18,6 +18,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	"pogod/cluster_test/harness"
 )
@@ -66,6 +67,9 @@ func checkGuideWorker(t *testing.T, dir, worker string) {
 	stop := startRemoteWorker(t, command(token, worker))
 
 	harness.Eventually(t, "the worker tries to ack", proxy.refusedAck.Load)
+	if proxy.waitedTooLong.Load() {
+		t.Error("the worker waits longer for an answer than a short lease lasts")
+	}
 	n.Kill()
 	serveAsConfigured(n)
 	proxy.passesAcks.Store(true)
@@ -151,11 +155,13 @@ func startRemoteWorker(t *testing.T, cmd *exec.Cmd) (stop func() string) {
 	return stop
 }
 
-// lossyProxy lets a worker meet each answer that it must cope with: an offer that has gone, a 502, a lost answer to an
-// ack, and the 409 of the repeated ack.
+// lossyProxy lets a worker meet each answer that it must cope with: an offer that has gone, silence after an
+// accept, a proxy's own 404 and 502, a lost answer to an ack, and the 409 of the repeated ack.
 type lossyProxy struct {
-	node                                      *url.URL
-	declined, refusedAck, passesAcks, lostAck atomic.Bool
+	node *url.URL
+
+	declined, heldAccept, waitedTooLong          atomic.Bool
+	lackedRoute, refusedAck, passesAcks, lostAck atomic.Bool
 }
 
 func (p *lossyProxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -167,6 +173,17 @@ func (p *lossyProxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		decline := httptest.NewRequest("POST", p.node.String()+path.Dir(r.URL.Path)+"/decline", nil)
 		decline.Header = r.Header
 		forward.ServeHTTP(httptest.NewRecorder(), decline)
+	case call == "accept" && !p.heldAccept.Swap(true):
+		forward.ServeHTTP(httptest.NewRecorder(), r)
+		select {
+		case <-r.Context().Done():
+		case <-time.After(25 * time.Second): // the lease of a job with a time-out of 10 seconds
+			p.waitedTooLong.Store(true)
+		}
+		panic(http.ErrAbortHandler)
+	case call == "ack" && !p.lackedRoute.Swap(true):
+		http.NotFound(w, r)
+		return
 	case call == "ack" && !p.passesAcks.Load():
 		p.refusedAck.Store(true)
 		http.Error(w, "no node", http.StatusBadGateway)
