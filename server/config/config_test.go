@@ -42,7 +42,7 @@ func parsed(t *testing.T, text string, env vars) *Config {
 
 var defaultNotices = Notices{
 	Wait: 5 * time.Minute, Failures: 10, PageFailures: 10, FailuresWithin: 5 * time.Minute, OverAfter: 2 * time.Minute,
-	OutboxWait: time.Minute, BackupAge: 36 * time.Hour,
+	OutboxWait: time.Minute, BackupAge: 36 * time.Hour, RemoteSilence: time.Hour,
 }
 
 func TestWithoutFile(t *testing.T) {

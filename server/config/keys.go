@@ -347,6 +347,9 @@ func (n *Notices) keys() []key {
 		row("queue_waits", queueWaits(&n.QueueWaits), Live, `Another wait for some queues, as { reports = "1h" }.`),
 		row("outbox_wait", duration(&n.OutboxWait, time.Minute, aWait), Live,
 			"A row that has waited in an outbox for longer than this causes a notice. 0s turns this off."),
+		row("remote_silence", duration(&n.RemoteSilence, time.Hour, lasting(0, year)), Live,
+			"A remote worker's job that has neither ended nor got more time for this long causes a notice. "+
+				"0s turns this off."),
 		row("backup_age", duration(&n.BackupAge, 36*time.Hour, lasting(0, year)), Live,
 			"Once \"pogod backup --dir\" has run, a last good backup older than this causes a notice. 0s turns this off."),
 		row("failures", integer(&n.Failures, 10, upToMillion), Live,

@@ -15,6 +15,7 @@ type Notices struct {
 	Wait           time.Duration
 	QueueWaits     map[string]time.Duration
 	OutboxWait     time.Duration // 0: for ever
+	RemoteSilence  time.Duration // 0: for ever
 	BackupAge      time.Duration // 0: for ever
 	Failures       int
 	PageFailures   int

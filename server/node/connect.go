@@ -78,6 +78,7 @@ func (n *node) connectAdmin() {
 		Pages:        pages.PagesWithin,
 		Outboxes:     n.outboxes.Last,
 		OldBackup:    subjects.Backups.Overdue,
+		RemoteJobs:   state.Remote,
 
 		TroubledTasks: tasks.Troubled, FailingDaemons: (&survey.Daemons{Inquiries: n.inquiries}).Failing,
 	})

@@ -24,6 +24,7 @@ const (
 	PageFailures      Kind = "page_failures"
 	OutboxTrouble     Kind = "outbox_trouble"
 	DaemonFailing     Kind = "daemon_failing"
+	RemoteJobSilent   Kind = "remote_job_silent"
 
 	ScheduledTaskTrouble Kind = "scheduled_task_trouble"
 )
@@ -153,6 +154,7 @@ var titles = map[Kind]struct{ one, more string }{
 	CertificateFailed: {"the trouble with the certificate of ", "troubles with more certificates"},
 	OutboxTrouble:     {"the trouble with outbox ", "troubles with more outboxes"},
 	DaemonFailing:     {"the failures of daemon ", "failures of more daemons"},
+	RemoteJobSilent:   {"the silence of the remote job ", "more silent remote jobs"},
 
 	ScheduledTaskTrouble: {"the trouble with the scheduled task ", "troubles with more scheduled tasks"},
 }

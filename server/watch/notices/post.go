@@ -81,7 +81,7 @@ func (t topic) link(dashboard string) string {
 		t.Kind == BackupOverdue:
 	case t.Kind == PageFailures:
 		view = "pages"
-	case t.Kind == DaemonFailing:
+	case t.Kind == DaemonFailing, t.Kind == RemoteJobSilent:
 		view = "workers"
 	case t.Kind == ScheduledTaskTrouble:
 		view = taskView(t.Subject)

@@ -24,6 +24,7 @@ type sight struct {
 	schedules []cron.Status
 	tasks     []scheduled.Status // those with trouble
 
+	remoteJobs   []queue.Delivery
 	differences  []Difference
 	certificates []Certificate
 	oldBackup    *OldBackup
@@ -67,6 +68,7 @@ type memory struct {
 	places []sample // of the state's counter, the oldest first
 	queues map[string]*queueMemory
 	missed map[string]uint64 // by the id of a schedule
+	remote silences
 }
 
 type queueMemory struct {
@@ -113,6 +115,12 @@ func (m *memory) find(s *sight, rules *config.Notices) (found []finding) {
 		if !q.seen.Equal(s.now) {
 			delete(m.queues, name)
 		}
+	}
+
+	m.remote = m.remote.after(s.remoteJobs, s.now)
+	for i := range s.remoteJobs {
+		d := &s.remoteJobs[i]
+		add(silentJob(d, m.remote[d.Lease], s.now, rules.RemoteSilence))
 	}
 
 	missed := map[string]uint64{}

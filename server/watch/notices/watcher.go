@@ -9,6 +9,7 @@ import (
 
 	"pogod/cron"
 	"pogod/cron/scheduled"
+	"pogod/queue"
 	"pogod/server/config"
 	"pogod/server/watch/outboxes"
 	"pogod/server/web/traffic"
@@ -29,6 +30,7 @@ type Config struct {
 	Outboxes     func() outboxes.List
 	OldBackup    func() *OldBackup // nil: none is overdue
 
+	RemoteJobs     func() []queue.Delivery
 	TroubledTasks  func() ([]scheduled.Status, error)
 	FailingDaemons func(ctx context.Context) map[string][]string // by a daemon's name: the nodes where it fails
 }
@@ -83,6 +85,7 @@ func (w *Watcher) Check(ctx context.Context, rules *config.Notices, now time.Tim
 	s.certificates = w.cfg.Certificates()
 	s.oldBackup = w.cfg.OldBackup()
 	s.outboxes = w.cfg.Outboxes().Outboxes
+	s.remoteJobs = w.cfg.RemoteJobs()
 	s.daemons = w.cfg.FailingDaemons(ctx)
 	if rules.PageFailures > 0 {
 		s.pages = w.cfg.Pages(ctx, rules.FailuresWithin)

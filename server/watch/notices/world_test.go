@@ -34,6 +34,7 @@ type world struct {
 	rules     config.Notices
 	schedules []cron.Status
 	tasks     []scheduled.Status
+	remote    []queue.Delivery
 	daemons   map[string][]string
 	differing []Difference
 	oldBackup *OldBackup
@@ -110,6 +111,7 @@ func (w *world) restart() {
 		Pages:        func(context.Context, time.Duration) traffic.RecentPages { return w.pages },
 		Outboxes:     func() outboxes.List { return outboxes.List{Outboxes: w.outboxes} },
 
+		RemoteJobs:     func() []queue.Delivery { return w.remote },
 		TroubledTasks:  func() ([]scheduled.Status, error) { return w.tasks, nil },
 		FailingDaemons: func(context.Context) map[string][]string { return w.daemons },
 	}

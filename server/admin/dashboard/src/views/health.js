@@ -164,6 +164,8 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 				href: to("jobs", { state: "failed", queue: subject }),
 				advice: jobs.failed ? "Mend the cause, then retry them." : "None of them is left.",
 			};
+		} else if (kind === "remote_job_silent") {
+			yield { ...said, href: to("workers"), advice: "Otherwise a job stays reserved until its lease ends." };
 		} else if (kind === "schedule_missed") {
 			const href = to(subject ? "schedule" : "schedules", { name: subject });
 			const canFill = subject ? schedules.missed.includes(subject) : schedules.missed.length > 0;
