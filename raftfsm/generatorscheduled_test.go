@@ -13,7 +13,7 @@ import (
 
 // reportTasks reports for the slot of a run that a node holds, if there is one, so that its end finds tasks.
 func (g *generator) reportTasks() []command.Command {
-	schedule, slot := oneOf(g, "s0", "s1", "s2", "none"), g.now/1000*1000
+	schedule, slot := oneOf(g, "s0", "s1", "s2", "none", tasks.Remote("shop")), g.now/1000*1000
 	for _, session := range g.sessions {
 		held, _ := g.fsm.Reserved(nil, session)
 		for _, d := range held {

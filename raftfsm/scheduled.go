@@ -31,7 +31,7 @@ func openScheduledTasks(f *FSM) hooks {
 			s.Resumed(f.resumedBy(c))
 			return command.Result{Code: command.Accepted}, nil
 		},
-		load: s.Load, flush: s.Flush, unwritten: s.Unwritten,
+		load: s.Load, flush: s.Flush, unwritten: s.Unwritten, due: s.Due,
 
 		define: func(*command.Command) (command.Result, error) {
 			s.Prune()
@@ -78,6 +78,10 @@ type scheduledWorld struct{ f *FSM }
 func (w scheduledWorld) Now() int64                 { return w.f.now }
 func (w scheduledWorld) Sender() uint64             { return w.f.batchSession }
 func (w scheduledWorld) IsLive(session uint64) bool { return w.f.sessions.live(session) }
+
+func (w scheduledWorld) HasRemoteSchedulers() bool {
+	return w.f.Features().Follows(command.RemoteSchedulers)
+}
 
 func (w scheduledWorld) Schedule(id string) (name string, paused, ok bool) {
 	name, paused, ok = w.f.cron.Describe(id)

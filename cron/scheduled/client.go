@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"maps"
+	"regexp"
 	"slices"
 
 	"pogod/internal/command"
@@ -36,11 +37,13 @@ var (
 	ErrNoSchedule = errors.New("there is no schedule with this name")
 	// ErrInvalid is returned for a report that has a time before 1970 or after 9999.
 	ErrInvalid = errors.New("a time must be in unix milliseconds, from 1970 to 9999")
+	// ErrRemoteName is returned for a remote scheduler with a name that it cannot have.
+	ErrRemoteName = errors.New("the name of a remote scheduler has 1 to 100 letters, digits, '-', '_' and '.'")
 )
 
 // Report is what one process of an application has to tell. In its changes, Task is the application's own key.
 type Report struct {
-	Schedule string // its name
+	Schedule string // its name, or as from Remote
 	HasList  bool
 	List     []Change // all tasks that the application has, as Listed
 	Events   []Change // Ran and Skipped, in their order
@@ -64,15 +67,12 @@ type Client struct {
 // Report records a report, which may be repeated. Of its list, only what differs from this node's state goes into the
 // log. leftOut counts the tasks that found no room, and the events of tasks that are not listed.
 //
-// It fails with ErrNoSchedule, ErrInvalid, or an error of Proposer.
+// It fails with ErrNoSchedule, ErrInvalid, ErrRemoteName, command.ErrHeldBack, or an error of Proposer.
 func (c Client) Report(ctx context.Context, r Report) (leftOut int, err error) {
 	var schedule string
-	err = c.read(ctx, func(s *State, _ *storage.Tx) error {
-		var ok bool
-		if schedule, ok = s.world.ScheduleID(r.Schedule); !ok {
-			return ErrNoSchedule
-		}
-		return nil
+	err = c.read(ctx, func(s *State, _ *storage.Tx) (err error) {
+		schedule, err = s.scheduleID(r.Schedule)
+		return err
 	})
 	if err != nil {
 		return 0, err
@@ -96,6 +96,24 @@ func (c Client) Report(ctx context.Context, r Report) (leftOut int, err error) {
 
 	unlisted, err := c.propose(ctx, schedule, append(changes, events...))
 	return leftOut + unlisted, err
+}
+
+var remoteName = regexp.MustCompile(`^` + remotePrefix + `[\w.-]{1,100}$`)
+
+// scheduleID returns the id of the schedule that a report names.
+func (s *State) scheduleID(name string) (string, error) {
+	id, exists := s.world.ScheduleID(name)
+	switch {
+	case exists:
+		return id, nil
+	case !isRemote(name):
+		return "", ErrNoSchedule
+	case !remoteName.MatchString(name):
+		return "", ErrRemoteName
+	case !s.world.HasRemoteSchedulers():
+		return "", command.ErrHeldBack
+	}
+	return name, nil
 }
 
 func withIDs(schedule string, changes []Change) (all []Change) {

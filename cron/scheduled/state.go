@@ -22,6 +22,8 @@ type World interface {
 	Sender() uint64
 	// IsLive reports whether a session has not ended.
 	IsLive(session uint64) bool
+	// HasRemoteSchedulers reports whether the feature level has them.
+	HasRemoteSchedulers() bool
 }
 
 // State is the state machine. It is not safe for concurrent use: raftfsm calls it under its lock. All tasks are in
@@ -53,7 +55,7 @@ func (s *State) reset() {
 // not valid. Otherwise Count is the number of items that were left out: their task is not listed, or found no room.
 func (s *State) Apply(c *command.Command) command.Result {
 	changes, ok := decodeChanges(c.Items)
-	if _, _, exists := s.world.Schedule(c.Key); !ok || !exists {
+	if _, _, exists := s.describe(c.Key); !ok || !exists {
 		return command.Result{Code: command.Failure}
 	}
 
@@ -116,6 +118,9 @@ func (s *State) note(t *task, r Run, text Text) {
 	case !t.isNews(r, s.world.Now()):
 	case r.Outcome != Running:
 		s.end(t, r, text)
+	case isRemote(t.schedule):
+		s.giveUp(t)
+		t.begin(r)
 	case !r.Background && s.world.SlotIsOver(t.schedule, r.Slot):
 		// The report is late, and nothing would end this run.
 		r.Outcome, r.EndedAt = Unknown, s.world.Now()
@@ -203,7 +208,7 @@ func (s *State) excuse(schedule string, from, to int64) {
 // Prune removes the tasks of schedules that no longer exist.
 func (s *State) Prune() {
 	for schedule, tasks := range s.bySchedule {
-		if _, _, exists := s.world.Schedule(schedule); exists {
+		if _, _, exists := s.describe(schedule); exists {
 			continue
 		}
 		for _, t := range tasks {

@@ -123,7 +123,7 @@ type sight struct {
 
 func (s *State) sightOf(schedule string) *sight {
 	v := &sight{now: s.world.Now(), outage: s.outage, busyUntil: map[int64]int64{}}
-	v.schedule, v.paused, _ = s.world.Schedule(schedule)
+	v.schedule, v.paused, _ = s.describe(schedule)
 
 	for _, t := range s.bySchedule[schedule] {
 		if t.passed != 0 {
@@ -132,7 +132,11 @@ func (s *State) sightOf(schedule string) *sight {
 	}
 	for _, t := range s.bySchedule[schedule] {
 		for _, r := range t.running {
-			v.noteWork(r, v.now)
+			until := v.now
+			if isRemote(schedule) {
+				until = min(until, r.StartedAt+longestRemoteWork.Milliseconds())
+			}
+			v.noteWork(r, until)
 		}
 		for _, r := range t.ended {
 			v.noteWork(r, r.EndedAt)

@@ -18,6 +18,9 @@ type world struct {
 	over   int64           // a slot whose run has ended
 	sender uint64          // the session of reports; only later ones are live too
 
+	schedule string // of reports
+	isOlder  bool   // the feature level has no remote schedulers
+
 	state  *State
 	tx     *storage.Tx
 	client Client
@@ -37,7 +40,7 @@ func newWorld(t *testing.T) *world {
 	}
 	t.Cleanup(func() { _ = store.Close() })
 
-	w := &world{t: t, now: start, paused: map[string]bool{"app": false, "other": false}}
+	w := &world{t: t, now: start, schedule: "app", paused: map[string]bool{"app": false, "other": false}}
 	w.state, w.client = NewState(w), Client{w, w}
 	w.tx, err = store.Tx()
 	w.ok(err)
@@ -70,6 +73,8 @@ func (w *world) ScheduleID(name string) (id string, ok bool) {
 
 func (w *world) SlotIsOver(_ string, slot int64) bool { return slot == w.over }
 
+func (w *world) HasRemoteSchedulers() bool { return !w.isOlder }
+
 func (w *world) Propose(_ context.Context, c *command.Command) (command.Result, error) {
 	_, err := c.Append(nil)
 	w.items += c.Jobs()
@@ -98,14 +103,14 @@ func listed(key string, next int64) Change {
 
 func (w *world) list(tasks ...Change) (leftOut int) {
 	w.t.Helper()
-	leftOut, err := w.client.Report(w.t.Context(), Report{Schedule: "app", HasList: true, List: tasks})
+	leftOut, err := w.client.Report(w.t.Context(), Report{Schedule: w.schedule, HasList: true, List: tasks})
 	w.ok(err)
 	return leftOut
 }
 
 func (w *world) report(events ...Change) {
 	w.t.Helper()
-	_, err := w.client.Report(w.t.Context(), Report{Schedule: "app", Events: events})
+	_, err := w.client.Report(w.t.Context(), Report{Schedule: w.schedule, Events: events})
 	w.ok(err)
 }
 
@@ -123,7 +128,7 @@ func (w *world) ended(c Change, how Outcome, text string) Change {
 
 func (w *world) history(key string) History {
 	w.t.Helper()
-	h, err := w.client.History(w.t.Context(), ID("app", key))
+	h, err := w.client.History(w.t.Context(), ID(w.schedule, key))
 	w.ok(err)
 	return h
 }

@@ -143,6 +143,7 @@ var levels = []Features{
 		Commands: map[Op]Set{
 			Once: bits(tagPayload, tagNumber, tagFrom, tagCount, tagTime, tagFlags),
 		},
+		Rules: bits(RemoteSchedulers),
 	},
 }
 
@@ -202,6 +203,8 @@ const (
 	DuplicatesMarked Rule = 24
 	// OffersUncharged: a job that is only offered to a remote worker is given back, however its lease ends.
 	OffersUncharged Rule = 25
+	// RemoteSchedulers: a scheduler that no schedule runs may report its tasks.
+	RemoteSchedulers Rule = 26
 )
 
 // Features is what a feature level has.

@@ -111,6 +111,12 @@ components:
       required: true
       description: The name of a schedule.
       schema: {type: string}
+    scheduler:
+      name: scheduler
+      in: path
+      required: true
+      description: The name that a remote scheduler gives itself, of 1 to 100 letters, digits, -, _ and dots.
+      schema: {type: string}
     task:
       name: task
       in: path

@@ -32,12 +32,19 @@ var (
 			`"runs":[{"key":"a","started_at":1798686000020,"ended_at":1798686000950,"outcome":"ok"}]}`,
 		Routine: true, Poll: true, MaxBody: LongBody, Problems: []int{400, 404, 413, 504},
 	})
+	ReportRemoteTasks = post[TaskReport, TaskReported](v1+"/remote-schedulers/{scheduler}/tasks", Operators|App, Route{
+		ID: "reportRemoteTasks", Tag: "schedules", Summary: "Report the tasks of a scheduler that pogod does not run",
+		Description: "It works as the report of a schedule does, and needs feature level 5. The tasks are listed " +
+			"under the schedule remote/NAME. An empty list of tasks removes the scheduler.",
+		Example: `{"tasks":[{"key":"a","name":"Prune","rule":"0 3 * * *","next":1798772400000}]}`,
+		Routine: true, Poll: true, MaxBody: LongBody, Problems: []int{400, 413, 504},
+	})
 )
 
 // ScheduledTask is a task of Laravel's scheduler, or a recurring message of Symfony's.
 type ScheduledTask struct {
 	ID       string     `json:"id"`
-	Schedule string     `json:"schedule"` // the name of the schedule that runs it
+	Schedule string     `json:"schedule"` // the name of the schedule that runs it, or remote/NAME
 	Name     string     `json:"name"`     // several may have the same
 	Detail   string     `json:"detail"`   // such as its command; may be ""
 	Rule     string     `json:"rule"`     // when it is due, in the framework's words

@@ -130,3 +130,21 @@ func TestScheduledTasksNeedTheirLevel(t *testing.T) {
 	n.expect("GET /scheduled-tasks", "", `"tasks":[]`)
 	n.expect("GET /scheduled-tasks/a", "", `"status":404`)
 }
+
+func TestARemoteSchedulerNeedsNoScheduleButItsLevel(t *testing.T) {
+	t.Parallel()
+	const route, list = "POST /remote-schedulers/shop/tasks", `{"tasks":[{"key":"a","name":"A","next":1}]}`
+	newFounder(t, "feature_level = 4", "").overHTTP().expect(route, list, `"held_back":true`)
+
+	n := newFounder(t, "", quickNotices).overHTTP()
+	n.expect("POST /remote-schedulers/a%20b/tasks", list, `"status":400`)
+	n.expect(route, list, `"left_out":0`)
+	n.says("cron tasks A", "remote/shop", "overdue")
+	n.awaitTaskNotices(1)
+	if due, now := n.group.FSM.NextTick(); due-now > time.Minute.Milliseconds() {
+		t.Error("no Tick keeps the time of a quiet cluster going")
+	}
+
+	n.expect(route, `{"tasks":[]}`, `"left_out":0`)
+	n.awaitTaskNotices(0)
+}

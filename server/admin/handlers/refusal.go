@@ -49,7 +49,7 @@ func refusal(subject string, err error) *call.Problem {
 	case isAny(err, queue.ErrPayloadTooLarge, client.ErrTooMany, command.ErrTooLarge, queue.ErrStepLimit),
 		isAny(err, client.ErrStepPushesTooMany):
 		status = fasthttp.StatusRequestEntityTooLarge
-	case isAny(err, queue.ErrPayloadNotUTF8, cron.ErrRange, scheduled.ErrInvalid):
+	case isAny(err, queue.ErrPayloadNotUTF8, cron.ErrRange, scheduled.ErrInvalid, scheduled.ErrRemoteName):
 		status = fasthttp.StatusBadRequest
 
 	case isAny(err, command.ErrOutcomeUnknown):

@@ -30,6 +30,7 @@ func (h scheduledTasks) handlers() []call.Handler {
 		call.Answer(api.GetScheduledTask, h.history),
 		call.Answer(api.ForgetScheduledTask, h.forget),
 		call.WithReader(api.ReportScheduledTasks, readTaskReport, h.report),
+		call.WithReader(api.ReportRemoteTasks, readTaskReport, h.reportRemote),
 	}
 }
 
@@ -77,6 +78,11 @@ func (h scheduledTasks) forget(c *call.Call) (api.ForgottenTask, error) {
 func (h scheduledTasks) report(c *call.Call, r scheduled.Report) (api.TaskReported, error) {
 	leftOut, err := h.tasks.Report(c.Ctx, r)
 	return api.TaskReported{LeftOut: leftOut}, refused(c.Subject, err)
+}
+
+func (h scheduledTasks) reportRemote(c *call.Call, r scheduled.Report) (api.TaskReported, error) {
+	r.Schedule = scheduled.Remote(r.Schedule)
+	return h.report(c, r)
 }
 
 // mostReportValues bounds the memory that decoding takes. It has room for four times the tasks that can be listed.

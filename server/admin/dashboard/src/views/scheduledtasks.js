@@ -106,11 +106,12 @@ export function OneScheduledTask({ params: { id = "" } }) {
 
 	const { task, runs } = polled.data;
 	const toSchedule = to("schedule", { name: task.schedule });
+	const isRemote = task.schedule.startsWith("remote/"); // it has no schedule to show
 	const details = [
 		["What", task.detail && html`<code><bdi>${task.detail}</bdi></code>`],
 		["Rule", html`<code><bdi>${task.rule}</bdi></code>`],
 		["Next", task.next_at && `${moment(unix(task.next_at))}, ${relative(task.next_at)}`],
-		["Schedule", html`<a href=${toSchedule}>${task.schedule}</a>`],
+		["Schedule", isRemote ? task.schedule : html`<a href=${toSchedule}>${task.schedule}</a>`],
 		["Runs", count(task.runs)],
 		["Failed", task.failed > 0 && count(task.failed)],
 		["Failing since", task.failing_since && moment(unix(task.failing_since))],
@@ -124,7 +125,9 @@ export function OneScheduledTask({ params: { id = "" } }) {
 		<//>
 		${task.stayed_out_at && html`<${Note} tone="bad">
 			<b>It is overdue: it was due at ${moment(unix(task.stayed_out_at))}, and has not run.</b>${" "}
-			<a href=${toSchedule}>The runs of its schedule</a> may show why.
+			${isRemote
+				? "Check that its scheduler runs, and reaches pogod."
+				: html`<a href=${toSchedule}>The runs of its schedule</a> may show why.`}
 		<//>`}
 		<div class="job">
 			<${Card} title="Runs">
