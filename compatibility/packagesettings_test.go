@@ -18,6 +18,8 @@ var withheld = []string{
 	"POGOD_URL", "POGOD_TOKEN", "POGOD_TOKEN_FILE", "POGOD_ADMIN_CA", // the way to another node
 	"POGOD_SOCKET", // the node sets its own
 	"POGOD_MODE",   // a key of the node, which queue:listen sets
+
+	"POGOD_SCHEDULER", // only for a scheduler that no node runs
 }
 
 func TestEachVariableOfThePackagesIsPassedOnOrWithheld(t *testing.T) {

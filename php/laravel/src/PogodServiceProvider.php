@@ -47,6 +47,7 @@ use Pogod\Laravel\Queue\Settings;
 use Pogod\Laravel\Remote\RemoteWorker;
 use Pogod\Laravel\Remote\WorkCommands;
 use Pogod\Laravel\Schedule\Background;
+use Pogod\Laravel\Schedule\RemoteRun;
 use Pogod\Laravel\Steps\EncryptedResults;
 use Pogod\Laravel\Steps\Handler;
 use Pogod\Laravel\Unique\UniqueLocks;
@@ -93,6 +94,9 @@ final class PogodServiceProvider extends ServiceProvider
         $this->app['events']->listen(CommandStarting::class, $this->checkWorker(...));
         $this->app['events']->listen(JobTimedOut::class, static fn () => Router::close());
         Background::listen($this->app['events']);
+        if (Gateway::isRemote() && $this->app->runningInConsole()) {
+            $this->app['events']->subscribe(new RemoteRun());
+        }
         if (Outboxes::areConfigured()) {
             $this->bootOutbox();
         }

@@ -11,6 +11,7 @@ use Pogod\Http\Api;
 use Pogod\Http\Events;
 use Pogod\Http\QueueCalls;
 use Pogod\Http\StoreCalls;
+use Pogod\Http\Unsent;
 use Pogod\Remote\OpenAttempts;
 use Pogod\Remote\Poller;
 use Pogod\Remote\TiedLocks;
@@ -329,6 +330,16 @@ final class Gateway
         return self::isRemote()
             ? $this->api->copy($timeout)
             : new Api(null, null, null, null, $this->directory, $timeout);
+    }
+
+    /** Whether calls go to POGOD_URL, and not to a node's socket. */
+    public function usesUrl(): bool
+    {
+        try {
+            return self::isRemote() && str_contains($this->api->destination(), '://');
+        } catch (Unsent) { // of the search for a socket
+            return false;
+        }
     }
 
     /** Whether a worker in this PHP polls over HTTP. */

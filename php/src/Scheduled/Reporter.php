@@ -6,6 +6,7 @@ namespace Pogod\Scheduled;
 
 use DateTimeInterface;
 use Pogod\Node\Clock;
+use Pogod\Node\Gateway;
 use Pogod\Node\TaskReport;
 
 /**
@@ -50,14 +51,20 @@ final class Reporter
     /** The id of the last run of whose beginning the node was told. Its end must follow at once. */
     private ?string $announced = null;
 
+    /** The run in this process that has begun, and not ended. */
+    private ?TaskRun $running = null;
+
     private int $lastStart = 0;
     private float $listedAt = -INF;
     private float $sentAt = -INF;
     private TaskReport $lastReport = TaskReport::Recorded;
 
     /** @param int $slot of the schedule's run that this process is, in unix milliseconds */
-    public function __construct(public readonly string $schedule, private readonly int $slot = 0)
-    {
+    public function __construct(
+        public readonly string $schedule,
+        private int $slot = 0,
+        private readonly ?Gateway $node = null,
+    ) {
     }
 
     /** For a process that a [[schedule]] has started. */
@@ -66,6 +73,12 @@ final class Reporter
         $variable = static fn (string $name): string => (string) ($_SERVER[$name] ?? getenv($name));
 
         return new self($variable('POGO_SCHEDULE'), 1000 * (int) strtotime($variable('POGO_SCHEDULED_AT')));
+    }
+
+    /** Says for which due time the next runs are. A remote scheduler has no [[schedule]] that would. */
+    public function enterSlot(DateTimeInterface $due): void
+    {
+        $this->slot = Task::due($due);
     }
 
     /** @param list<Task> $tasks all that the application has; the node takes runs and skips only of these */
@@ -80,6 +93,7 @@ final class Reporter
     public function begin(string $key, ?DateTimeInterface $next): TaskRun
     {
         $run = $this->newRun($key, $next, []);
+        $this->running = $run;
         if (Clock::now() - ($this->announcedAt[$key] ?? -INF) >= self::GATHER) {
             $this->announcedAt[$key] = Clock::now();
             $this->announced = $run->id();
@@ -103,8 +117,18 @@ final class Reporter
     /** @param TaskRun $run one that has ended */
     public function end(TaskRun $run): void
     {
+        $this->running = null;
         $this->keep($run);
         $run->id() === $this->announced ? $this->send() : $this->sendIfDue();
+    }
+
+    /** Reports the run that this process leaves unfinished, if there is one. */
+    public function cutOff(string $why): void
+    {
+        if ($this->running !== null) {
+            $this->end($this->running->cutOff($why, ''));
+            $this->close();
+        }
     }
 
     public function skip(string $key, ?DateTimeInterface $next, string $reason): void
@@ -164,7 +188,7 @@ final class Reporter
 
         $isAway = $this->lastReport === TaskReport::Unconfirmed && Clock::now() - $this->sentAt < self::GATHER;
         $wait ??= $isAway ? self::WAIT_IN_OUTAGE : self::WAIT;
-        $this->lastReport = TaskReport::send($this->schedule, $report, $wait);
+        $this->lastReport = TaskReport::send($this->schedule, $report, $wait, $this->node);
         $this->sentAt = Clock::now();
 
         if ($this->lastReport !== TaskReport::Unconfirmed) {

@@ -6,6 +6,7 @@ namespace Symfony\Component\DependencyInjection\Loader\Configurator;
 
 use Pogod\Client;
 use Pogod\Symfony\Lock\Folder;
+use Pogod\Symfony\Scheduler\RemoteSchedules;
 use Pogod\Symfony\Scheduler\Run;
 use Pogod\Symfony\Scheduler\ScheduleCommand;
 
@@ -24,4 +25,13 @@ return static function (ContainerConfigurator $container): void {
     $services->set(ScheduleCommand::class)
         ->args([service(Run::class), service('event_dispatcher')])
         ->tag('console.command');
+
+    $services->set(RemoteSchedules::class)
+        ->args([
+            service(Client::class),
+            service('messenger.receiver_locator')->nullOnInvalid(),
+            service('event_dispatcher'),
+            service('clock'),
+        ])
+        ->tag('kernel.event_listener', ['method' => 'onStarted']);
 };

@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Schedule;
 
 use Illuminate\Console\Events\ScheduledBackgroundTaskFinished;
 use Illuminate\Contracts\Events\Dispatcher;
+use Pogod\Laravel\Node;
 use Pogod\Scheduled\Reporter;
 use Pogod\Scheduled\TaskRun;
 
@@ -107,7 +108,7 @@ final class Background
 
     private function report(TaskRun $ended): bool
     {
-        $reporter = new Reporter($this->schedule);
+        $reporter = new Reporter($this->schedule, node: Node::gateway());
         $reporter->end($ended);
 
         return $reporter->close();

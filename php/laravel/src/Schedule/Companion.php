@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Schedule;
 
+use Pogod\Node\Gateway;
+
 /**
  * A line of the shell that goes on beside a task, and learns of its end from the lock of a file.
  *
@@ -18,11 +20,12 @@ final class Companion
      * @param list<string>          $arguments from $2 on
      * @param array<string, string> $env       beside that of this process
      *
-     * @return bool false if PHP may start no program
+     * @return bool false if none was started
      */
     public static function start(string $script, string $path, array $arguments = [], array $env = []): bool
     {
-        if (!function_exists('proc_open')) {
+        // Only a node is sure to reap an orphan. In a container, each could stay as a zombie.
+        if (Gateway::isRemote() || !function_exists('proc_open')) {
             return false;
         }
 

@@ -128,7 +128,7 @@ final class Messages implements MessageGeneratorInterface
             return;
         }
 
-        $this->reports->begin($this->record->name, $place, $next);
+        $this->reports->begin($this->record->name, $place->message->getId(), $next);
 
         // One try more than a message has is to skip it. If even that has not ended, the provider is at fault.
         if ($place->tries > $this->mostTries) {

@@ -32,6 +32,12 @@ final class Place
     ) {
     }
 
+    /** It does not ask the trigger. */
+    public static function dueAt(RecurringMessage $message, ?DateTimeImmutable $next): self
+    {
+        return new self($message, new DateTimeImmutable('@0'), $next);
+    }
+
     public static function after(RecurringMessage $message, DateTimeImmutable $time): self
     {
         return new self($message, $time, $message->getTrigger()->getNextRunDate($time));

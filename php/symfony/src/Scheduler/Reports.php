@@ -74,15 +74,22 @@ final class Reports
         $this->reporter->list($list);
     }
 
-    /** $next is when the message is due after this time. */
-    public function begin(string $schedule, Place $place, ?DateTimeImmutable $next): void
+    /** $next is when the recurring message with that id is due after this time. */
+    public function begin(string $schedule, string $id, ?DateTimeImmutable $next): void
     {
-        $key = $this->keys[$schedule][$place->message->getId()] ?? null;
+        $key = $this->keys[$schedule][$id] ?? null;
         if ($key !== null && $this->run === null) { // a handler may run another worker
             $this->run = $this->reporter->begin($key, $next);
             $this->printed = new Printed();
             $this->receiver = "scheduler_$schedule";
             $this->error = $this->output = '';
+        }
+    }
+
+    public function skip(string $schedule, string $id, ?DateTimeImmutable $next, string $reason): void
+    {
+        if (isset($this->keys[$schedule][$id])) {
+            $this->reporter->skip($this->keys[$schedule][$id], $next, $reason);
         }
     }
 
