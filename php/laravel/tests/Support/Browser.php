@@ -13,10 +13,10 @@ final class Browser
     public readonly string $id;
     private $socket;
 
-    public function __construct(Server $server)
+    public function __construct(Server $server, int $port = 8080)
     {
         $key = config('broadcasting.connections.pogod.key');
-        $this->socket = stream_socket_client("tcp://$server->host:8080");
+        $this->socket = stream_socket_client("tcp://$server->host:$port");
         fwrite($this->socket, "GET /app/$key?protocol=7 HTTP/1.1\r\nHost: shop\r\n"
             . "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
             . 'Sec-WebSocket-Key: ' . base64_encode(random_bytes(16)) . "\r\n\r\n");
