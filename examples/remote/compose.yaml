@@ -26,6 +26,7 @@ services:
     environment:
       POGOD_URL: http://node:8082
       POGOD_TOKEN: ${TOKEN:?run ./make-token.sh}
+    init: true # as process 1, a worker could miss a time-out
     depends_on: [node] # so the node stops last, and takes the acks of the last jobs
     # The longest job, and a minute in which the worker repeats its ack.
     stop_grace_period: 150s

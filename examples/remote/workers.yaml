@@ -11,6 +11,7 @@ spec:
       labels: {app: worker}
     spec:
       enableServiceLinks: false
+      shareProcessNamespace: true # as process 1, a worker could miss a time-out
       automountServiceAccountToken: false
       # Kubernetes may choose a busy pod when it scales down. So allow for the longest job, and for a minute in which
       # the worker repeats its ack.

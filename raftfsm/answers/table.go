@@ -1,5 +1,5 @@
 // Package answers is the state machine that keeps the last answer of each client over HTTP, so that a call which is
-// sent again takes effect once. ../DESIGN.md gives the reasons.
+// sent again takes effect once. DESIGN.md gives the reasons.
 //
 //	answers          "state"   the table's clock; of each line, its next place and since when it is complete
 //	answers-pages    place     a record; places grow, so the oldest is first

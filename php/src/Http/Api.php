@@ -234,6 +234,7 @@ final class Api
     {
         $failover = new Failover($this->addresses(), $request, $request->patience > 0 ? $this->job : null);
         $headers = "$this->headers{$this->authorization()}Accept-Encoding: identity\r\n"
+            . "User-Agent: pogod-php\r\n" // with it, the node keeps an application's routine out of its log
             . "Content-Type: application/json\r\nContent-Length: " . strlen($request->body) . "\r\n";
 
         return $failover->run(function (Address $address) use ($request, $number, $headers, $read): array {
