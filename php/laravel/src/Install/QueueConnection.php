@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Install;
 
 use InvalidArgumentException;
+use Pogod\Laravel\Outbox\Outboxes;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\Settings;
 use Pogod\Laravel\Steps\EncryptedResults;
@@ -51,7 +52,8 @@ final class QueueConnection
         self::keepTransactions($plan, $former);
         self::keepRetryAfter($plan, $former);
         self::mentionWaitingJobs($plan, $former);
-        if (!(new Installation())->exists()) { // no older worker and no older code depends on the defaults
+        $isNew = !(new Installation())->exists() && !Outboxes::areConfigured();
+        if ($isNew) { // no older worker and no older code depends on the defaults
             $plan->choose(Handler::STRICT_VARIABLE, true, Handler::STRICT_SETTING);
             $plan->choose(EncryptedResults::VARIABLE, true, EncryptedResults::SETTING);
         }
