@@ -328,8 +328,9 @@ bench-symfony: build ## Messenger beside Redis (ROUNDS=5)
 	scripts/test-symfony.sh bench $(ROUNDS)
 
 .PHONY: bench-remote
-bench-remote: setup-tests ## what idle and busy remote workers cost the leader of three nodes
-	POGOD_MEASURE=1 $(GO) test -count=1 -vet=off -v -run '^TestCostOfRemoteWorkers$$' ./cluster_test/faults
+bench-remote: setup-tests ## what idle and busy remote workers cost a leader, and what a push's number costs
+	POGOD_MEASURE=1 $(GO) test -count=1 -vet=off -v -timeout 30m -run '^TestCostOf(RemoteWorkers|NumberedPushes)$$' \
+		./cluster_test/faults
 
 .PHONY: bench-web
 bench-web: build ## pages in both modes beside nginx with php-fpm, interleaved (ROUNDS=5)

@@ -96,7 +96,7 @@ func (l *numberedLoad) violations() []harness.Violation {
 	return slices.Clone(l.found)
 }
 
-// finish allows each client one unknown outcome: a node may date its first call before the rise of the level.
+// finish allows each client one unknown outcome: its first call may come just after the rise of the level.
 func (l *numberedLoad) finish() []harness.Violation {
 	l.stop()
 	l.clients.Wait()
