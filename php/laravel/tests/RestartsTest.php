@@ -74,6 +74,23 @@ final class RestartsTest extends TestCase
         $this->assertSame(20, Queue::size());
     }
 
+    public function testLockInTheNodeEndsSoonUnlessItsJobIsStored(): void
+    {
+        $nodes = $this->startNodes(1);
+        $lost = 'location ~ /queues/lost/ { return 504; } location ~ /release$ { return 504; } location / {';
+        (new Balancer($this->project, $nodes))->nginx(['location / {' => $lost]);
+
+        $said = $this->project->run($this->script('
+            foreach (["lost", "stored"] as $name) {
+                rescue(function () use ($name) {
+                    dispatch(new App\Errand($name))->onQueue($name);
+                }, report: false);
+            }') . ' && pogod lock ls --json', $nodes[0]->env);
+
+        $endless = collect(json_decode($said, true)['locks'])->whereNull('expires_in');
+        $this->assertStringEndsWith('stored', $endless->sole()['name']);
+    }
+
     /** @return list<Server> */
     private function startNodes(int $count): array
     {

@@ -88,7 +88,7 @@ final class DispatchLock
     public function shorten(): void
     {
         if ($this->claim === null) {
-            $this->free();
+            $this->isOwn() ? $this->free() : $this->keep();
         } elseif ($this->pending) {
             rescue($this->claim->shorten(...));
             $this->keep();

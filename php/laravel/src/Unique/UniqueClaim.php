@@ -10,8 +10,10 @@ use Illuminate\Cache\Repository;
 use Illuminate\Contracts\Cache\Store;
 use Pogod\Laravel\Cache\PogodLock;
 use Pogod\Laravel\Dispatch\Router;
+use Pogod\Laravel\Outbox\OpenTransactions;
 use Pogod\Laravel\Steps\ChildLocks;
 use Pogod\Laravel\Steps\Key;
+use Pogod\Node\Gateway;
 use Pogod\Scopes\WhenFreed;
 use Throwable;
 
@@ -43,6 +45,9 @@ final class UniqueClaim
     /** Ends the lock's time as a provisional one. */
     private ?WhenFreed $end = null;
 
+    /** The lock has a short life, until its job is known to be stored. */
+    private bool $awaitsPush = false;
+
     private ?Standby $standby = null;
 
     /** The class of the scope that holds the push, or null. */
@@ -73,7 +78,7 @@ final class UniqueClaim
         // A job with a signalKey() gives its lock up when it has to wait.
         $willWait = $this->wait !== null && Key::of($job) === null;
         for ($looks = 0; $looks < self::MOST_LOOKS; $looks++) {
-            $isQueued = ($willWait ? $this->takeProvisionally() : $this->lock->get()) ?: $this->meetHolder();
+            $isQueued = ($willWait ? $this->takeProvisionally() : $this->takeForPush()) ?: $this->meetHolder();
             if ($isQueued !== null) {
                 return $isQueued;
             }
@@ -104,6 +109,9 @@ final class UniqueClaim
     public function confirm(): void
     {
         ChildLocks::ofRunningStep()?->spare($this->owner());
+        if ($this->awaitsPush) {
+            rescue(fn () => $this->lock->refresh($this->seconds));
+        }
         if ($this->end) {
             rescue(fn () => retry(self::TRIES, (new ProvisionalLock($this->store, $this->owner()))->confirm(...)));
             $this->forget();
@@ -119,10 +127,33 @@ final class UniqueClaim
     /** Not every store can change the life of a lock, so it is taken anew, unless its job has freed it. */
     public function shorten(): void
     {
-        $lastsLonger = $this->seconds === 0 || $this->seconds > self::SECONDS_IN_DOUBT;
-        if ($lastsLonger && $this->change($this->lock->release(...))) {
-            $this->store->lock($this->name, self::SECONDS_IN_DOUBT, $this->owner())->get();
+        if ($this->awaitsPush) {
+            $this->awaitsPush = false;
+        } elseif ($this->lastsLong() && $this->change($this->lock->release(...))) {
+            $this->takeBriefly();
         }
+    }
+
+    /** If a remote node goes away before the push, nobody could free or shorten a lock that it has. */
+    private function takeForPush(): bool
+    {
+        $isOnNode = $this->lock instanceof PogodLock && Gateway::isRemote();
+        if (!$isOnNode || !$this->lastsLong() || $this->wait !== null || OpenTransactions::now() !== []) {
+            return (bool) $this->lock->get();
+        }
+        $this->awaitsPush = $this->takeBriefly();
+
+        return $this->awaitsPush;
+    }
+
+    private function takeBriefly(): bool
+    {
+        return (bool) $this->store->lock($this->name, self::SECONDS_IN_DOUBT, $this->owner())->get();
+    }
+
+    private function lastsLong(): bool
+    {
+        return $this->seconds === 0 || $this->seconds > self::SECONDS_IN_DOUBT;
     }
 
     /** No other process must see the lock before it is provisional. Most duplicates are spared that work. */
