@@ -74,6 +74,16 @@ final class RepeatedCallsTest extends RemoteCoreTestCase
         $this->assertSame([], $this->jobs('small'));
     }
 
+    public function testJobReleasesItsLockAlsoBelowTheLevel(): void
+    {
+        $this->serve("[node]\nfeature_level = 4");
+        pogo_lock_acquire('l', 'me');
+
+        $this->assertSame([1], $this->evaluate(
+            '$begin("q"); touch("hold-POST-release"); $note(json_decode($pogod->lockRelease("l", "me"))->code);',
+        ));
+    }
+
     /** test-packages-across runs it with the nodes of releases. */
     public function testOlderLevelLeavesTheOutcomeUnknown(): void
     {

@@ -151,7 +151,7 @@ final class Api
         $patience = $this->isForJob() && !str_starts_with($path, 'outbox/') ? self::PATIENCE_OF_JOB : 0.0;
         $isTriedAgain = $patience > 0 && $repeat !== Repeat::Never;
         $timeout = $isTriedAgain ? min($this->timeout, Request::SHORT_TRY) : $this->timeout;
-        $timeout += ceil($longer);
+        $timeout += ceil($longer) + ($isTriedAgain ? strlen($body) >> 20 : 0); // a second for each MiB
         $grace = $repeat === Repeat::Never ? 0.0 : self::GRACE_OF_PAGE;
 
         return new Request($method, "/api/v1/$path", $body, $origin, $timeout, $repeat, $patience, grace: $grace);

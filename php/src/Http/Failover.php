@@ -58,6 +58,9 @@ final class Failover
                 }
             }
 
+            if ($this->job !== null && $pause === self::FIRST_PAUSE) { // its first round may have met the outage
+                $begun = $roundEnded;
+            }
             if ($roundEnded >= $this->endFrom($begun)) {
                 throw $this->request->doubt ?? $this->refusal;
             }

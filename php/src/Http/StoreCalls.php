@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Http;
 
+use Pogod\Node\Answer;
 use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
@@ -33,6 +34,9 @@ final class StoreCalls
         'value' => ['value', 1 << 20, true],
         'expected' => ['value', 1 << 20, true],
     ];
+
+    /** A job need not fail where the cluster cannot tell what has become of these, as below feature level 5. */
+    private const HARMLESS_TWICE = ['locks/release', 'locks/refresh', 'kv/set', 'kv/extend'];
 
     private const JSON = JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR;
 
@@ -91,8 +95,14 @@ final class StoreCalls
     public function change(string $path, array $members): string
     {
         self::checkSeconds($path, $members['ttl'] ?? 0.0);
+        $given = array_filter($members, fn (mixed $value): bool => $value !== null);
+        $answer = $this->call('POST', $path, $given);
 
-        return $this->call('POST', $path, array_filter($members, fn (mixed $value): bool => $value !== null));
+        $triesAnew = $this->api->isForJob()
+            && in_array($path, self::HARMLESS_TWICE, true)
+            && Answer::decode($answer)->mayHaveTakenPlace();
+
+        return $triesAnew ? $this->call('POST', $path, $given) : $answer;
     }
 
     public function clear(string $prefix): string

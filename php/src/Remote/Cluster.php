@@ -72,6 +72,11 @@ final class Cluster
         return new Reply($answer, $isFinal, $request?->doubt !== null);
     }
 
+    public function isShutOut(): bool
+    {
+        return $this->isShutOut;
+    }
+
     /**
      * Is call() without an end, for a job that cannot go on without the answer. Its lease outlasts any outage, and to
      * give up would spend its attempt. Only a token that has been refused for a minute ends it.

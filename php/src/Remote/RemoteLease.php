@@ -162,7 +162,8 @@ final class RemoteLease implements Lease, RunningJob
                 . $answer->message);
         }
 
-        while ($answer->says('owed') && !$this->poller->givesUp()) {
+        // Only a new process may have a new token.
+        while ($answer->says('owed') && !$this->poller->givesUp() && !$this->cluster->isShutOut()) {
             usleep(500_000);
             $answer = $this->end($outcome, null);
         }
