@@ -119,6 +119,9 @@ func (s *State) Flush(tx *storage.Tx) error {
 	return b.Delete(stateKey)
 }
 
+// IsEmpty reports whether no lock and no value is stored.
+func (s *State) IsEmpty() bool { return s.locks.size.Keys+s.values.size.Keys == 0 }
+
 // clock returns the store's clock at a cluster time.
 func (s *State) clock(now int64) int64 { return now - s.shift }
 

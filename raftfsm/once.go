@@ -21,10 +21,10 @@ func openAnswers(f *FSM) hooks {
 			exists, err := t.Load(tx)
 			switch {
 			case exists:
-			case hasHadJobs(f.queue):
+			case hasHadJobs(f.queue) || !f.kv.IsEmpty():
 				t.Lack(f.now)
-			default:
-				t.Begin(f.now)
+			default: // a new cluster
+				t.Begin(1)
 			}
 			return err
 		},
@@ -92,26 +92,27 @@ func (n *numberedCall) apply(c *command.Command) (command.Result, error) {
 func (n *numberedCall) applyNew(c *command.Command) (command.Result, error) {
 	r, err := n.fsm.applyOne(c)
 	n.results = append(n.results, r)
-
-	stillWaits := c.Op == command.Lock && c.Flags.Has(command.Waits) && r.Code == command.Unmet
-	if err != nil || n.left > 0 || stillWaits {
+	if err != nil || n.left > 0 || c.WaitsAfter(r) {
 		return r, err
 	}
 	return r, n.table.Keep(n.fsm.env.Tx, n.fsm.now, &n.once, n.results)
 }
 
 // answerAgain returns the kept result. But nobody may hear that they have a lock which has expired since, or which
-// the node of an earlier try has given back. Such a lock is taken anew.
+// the node of an earlier try has given back. Such a lock is taken anew, and a refresh is always made anew.
 func (n *numberedCall) answerAgain(c *command.Command) (command.Result, error) {
 	kept := n.results[0]
 	n.results = n.results[1:]
-	if c.Op != command.Lock || kept.Code != command.Accepted || n.once.Count != 1 {
+	holdsLock := kept.Code == command.Accepted && (c.Op == command.Lock || c.Op == command.ExtendLock)
+	if !holdsLock || n.once.Count != 1 {
 		return kept, nil
 	}
 
-	r, isHeld, err := n.fsm.kv.Confirm(n.fsm.kvEnv(), c.Key, kept.Count)
-	if err != nil || isHeld {
-		return r, err
+	if c.Op == command.Lock {
+		r, isHeld, err := n.fsm.kv.Confirm(n.fsm.kvEnv(), c.Key, kept.Count)
+		if err != nil || isHeld {
+			return r, err
+		}
 	}
 	return n.applyNew(c)
 }

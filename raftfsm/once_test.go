@@ -78,6 +78,22 @@ func TestRepeatedAcquireHasTheLockThatItIsToldOf(t *testing.T) {
 	}
 }
 
+func TestRepeatedRefreshFindsItsLockGone(t *testing.T) {
+	t.Parallel()
+	n, c := startNumbering(t)
+	keepAnswers(t, n)
+
+	acquire(t, c, kv.Request{Name: "l", Owner: "me"})
+	if _, err := c.Refresh(firstTry(t, 1), "l", "me", time.Millisecond); err != nil {
+		t.Fatal(err)
+	}
+	acquire(t, c, kv.Request{Name: "l", Owner: "other", Wait: time.Minute})
+
+	if _, err := c.Refresh(repeatOf(t, 1), "l", "me", time.Millisecond); !errors.Is(err, kv.ErrNotOwner) {
+		t.Errorf("the repeat got %v", err)
+	}
+}
+
 func TestNumberedWaitGetsTheLockAtALaterTry(t *testing.T) {
 	t.Parallel()
 	n, c := startNumbering(t)

@@ -16,3 +16,8 @@ const (
 
 // Has reports whether a flag is set.
 func (f Flags) Has(flag Flags) bool { return f&flag != 0 }
+
+// WaitsAfter reports whether the command's caller goes on waiting after that result, and tries again.
+func (c *Command) WaitsAfter(r Result) bool {
+	return c.Op == Lock && c.Flags.Has(Waits) && r.Code == Unmet
+}

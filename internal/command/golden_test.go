@@ -34,7 +34,7 @@ var opNames = map[Op]string{
 	Postpone: "Postpone", SetLimits: "SetLimits", SetSecret: "SetSecret", Rerun: "Rerun", Correct: "Correct",
 	KeepStep: "KeepStep", Sleep: "Sleep", WaitFor: "WaitFor", Signal: "Signal",
 	SweepOutbox: "SweepOutbox", ForgetReceipts: "ForgetReceipts", RemoveOutbox: "RemoveOutbox", Accept: "Accept",
-	NoteBackup: "NoteBackup", ReportTasks: "ReportTasks",
+	NoteBackup: "NoteBackup", ReportTasks: "ReportTasks", Once: "Once",
 }
 
 // full holds each command with all its fields set.
@@ -117,6 +117,7 @@ var full = []Command{
 	{Op: Accept, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Worker: "pod-1:42", Delay: 60_000},
 	{Op: NoteBackup, Payload: []byte{4, 7}, Delay: 5000},
 	{Op: ReportTasks, Key: "laravel", Items: []byte{2, 2, 1}},
+	{Op: Once, Payload: []byte{7, 9}, Number: 2, From: 77, Count: 3, Time: 5000, Flags: Tied},
 }
 
 // described holds the commands with the fields that they got later.

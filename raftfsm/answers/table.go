@@ -84,10 +84,10 @@ func (t *Table) Flush(tx *storage.Tx) error {
 	return tx.Put(stateBucket, stateKey, t.fields().Append(nil))
 }
 
-// Begin notes that the table has the calls from now on.
-func (t *Table) Begin(now int64) {
-	t.pages.lackBefore(now + t.setBack)
-	t.jobs.lackBefore(now + t.setBack)
+// Begin notes that the table has the calls from a time on, which is above 0.
+func (t *Table) Begin(from int64) {
+	t.pages.lackBefore(from + t.setBack)
+	t.jobs.lackBefore(from + t.setBack)
 	t.dirty = true
 }
 

@@ -97,6 +97,6 @@ func (n Numbering) proposeOnce(
 	case results[0].Code != command.Accepted:
 		return nil, numbered.ErrForgotten
 	}
-	call.IsDecided = true
+	call.IsDecided = !all[0].WaitsAfter(results[1])
 	return results[1:], nil
 }

@@ -31,7 +31,7 @@ var (
 			"waits at most 20 s, so ask again to wait longer. While 256 requests wait at this address, a further one " +
 			`that would have to wait gets 503 with "full" (0). A wait ends with "shutting down" (4) when the node ` +
 			"begins to stop. A client that closes the connection, or over TCP its sending side, gets no lock. After " +
-			"504 the node gives the lock back.",
+			"504 the node gives the lock back, unless a repeat of the call has found it.",
 		Example: `{"name":"report","owner":"a1b2","ttl":60}`,
 		Routine: true, Numbered: true, MaxBody: lockBody, Problems: []int{400, 409, 413, 504, 507},
 	})
