@@ -481,7 +481,7 @@ func (l *Leader) takeOver() error {
 	if err := l.begin(); err != nil {
 		return err
 	}
-	l.outages = outages{endedAt: l.looked}
+	l.outages = outages{endedAt: l.looked, draining: l.outages.draining}
 	l.soft.begin(floor)
 	for id, node := range l.cfg.State.Sessions() {
 		l.soft.live(id, node == l.cfg.Node).hear(l.looked)

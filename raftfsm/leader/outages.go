@@ -17,13 +17,22 @@ const (
 // outages knows when remote workers were last cut off. All times are by Mono.
 type outages struct {
 	endedAt  time.Duration // the start of this leadership, or the end of its last standstill
+	draining bool          // the node shuts down, which is an outage that has not ended
 	watching bool          // there were remote leases at the last look
 	lastBeat time.Duration // of the leader's pulse, at that look
 }
 
+// Drain says that the node shuts down. Balancers no longer send it the workers' calls, and if it still leads, there may
+// be no other node. So from now on it ends no remote lease.
+func (l *Leader) Drain() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.outages.draining = true
+}
+
 // look notes an outage if the leader or its log has stood still since the last look.
 func (o *outages) look(now, lastBeat time.Duration, hasRemote bool) {
-	if o.watching && now-o.lastBeat > outageFrom {
+	if o.draining || (o.watching && now-o.lastBeat > outageFrom) {
 		o.endedAt = now
 	}
 	o.watching, o.lastBeat = hasRemote, lastBeat

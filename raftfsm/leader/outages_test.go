@@ -52,3 +52,15 @@ func TestTheSleepOfAnIdleLeaderIsNoOutage(t *testing.T) {
 	}
 	b.wantTickThatSpares(0)
 }
+
+func TestALeaderThatDrainsSparesRemoteLeases(t *testing.T) {
+	t.Parallel()
+	b := leading(t)
+	b.Drain()
+	b.clock.Stall(time.Minute)
+	b.remoteLease(watchEvery)
+	b.signal()
+	b.clock.await(t, watchEvery)
+	b.clock.Stall(watchEvery)
+	b.wantTickThatSpares(spareFor)
+}

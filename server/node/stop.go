@@ -57,6 +57,9 @@ func (n *node) stop(ctx context.Context) {
 // stopWork is the first half of stop: afterwards the node runs nothing, has no session, and does not lead.
 func (n *node) stopWork(ctx context.Context) {
 	n.leaving.Store(true)
+	if n.leader != nil {
+		n.leader.Drain()
+	}
 	n.handOver()
 	n.drainWork(ctx)
 	n.awaitJudged(ctx)
