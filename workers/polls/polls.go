@@ -22,12 +22,12 @@ const (
 	OfferLasts = 5 * time.Second
 	// MaxPolls is how many polls may wait on one node.
 	MaxPolls = 4096
-	// MaxLines is how many different lists of queues they may name. The leader reads them all for each entry.
-	MaxLines = 256
+	// MaxNames is how many queues their different lists may name in sum. The leader reads them all for each entry.
+	MaxNames = 4 * MaxPolls
 )
 
-// ErrTooMany is returned beyond MaxPolls or MaxLines.
-var ErrTooMany = errors.New("at most 4,096 polls wait on one node, for at most 256 different lists of queues")
+// ErrTooMany is returned beyond MaxPolls or MaxNames.
+var ErrTooMany = errors.New("at most 4,096 polls wait on one node, and their lists name at most 16,384 queues in sum")
 
 // Poll is one call that waits for an offer.
 type Poll struct {
@@ -53,6 +53,7 @@ type line struct {
 type Table struct {
 	lines  map[string]*line // by worker; none is empty
 	polls  int
+	names  int               // of the queues of all lines
 	offers map[uint64]*offer // by lease, until the state no longer has it
 	rounds uint64            // calls of BeginRound
 }
@@ -71,12 +72,13 @@ func New() *Table { return &Table{lines: map[string]*line{}, offers: map[uint64]
 func (t *Table) Add(queues []string) (*Poll, error) {
 	worker := queue.OfferWorker(queues)
 	l := t.lines[worker]
-	if t.polls >= MaxPolls || l == nil && len(t.lines) >= MaxLines {
+	if t.polls >= MaxPolls || l == nil && t.names+len(queues) > MaxNames {
 		return nil, ErrTooMany
 	}
 	if l == nil {
 		l = &line{worker: worker, queues: queues}
 		t.lines[worker] = l
+		t.names += len(queues)
 	}
 
 	p := &Poll{Done: make(chan struct{}), line: l, rounds: t.rounds}
@@ -111,6 +113,7 @@ func (t *Table) end(p *Poll) {
 	}
 	if len(l.polls) == 0 {
 		delete(t.lines, l.worker)
+		t.names -= len(l.queues)
 	}
 
 	t.polls--

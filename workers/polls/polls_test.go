@@ -3,6 +3,7 @@ package polls
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -119,13 +120,15 @@ func TestAnOfferGoesBackOnce(t *testing.T) {
 
 func TestPollsAreLimited(t *testing.T) {
 	n := newNode(t)
-	for most, name := range map[int]func(int) string{
-		MaxPolls: func(int) string { return "q" },
-		MaxLines: func(i int) string { return fmt.Sprint(i) },
+	for _, c := range []struct{ lists, queues, most int }{
+		{1, 64, MaxPolls},
+		{MaxPolls, 4, MaxPolls}, // each tenant has its own queues
+		{MaxPolls, 64, MaxNames / 64},
 	} {
-		for i := range most + 1 {
-			if _, err := n.Add([]string{name(i)}); errors.Is(err, ErrTooMany) != (i == most) {
-				t.Fatalf("poll %d of %d: %v", i, most, err)
+		for i := range c.most + 1 {
+			queues := slices.Repeat([]string{fmt.Sprint(i % c.lists)}, c.queues)
+			if _, err := n.Add(queues); errors.Is(err, ErrTooMany) != (i == c.most) {
+				t.Fatalf("poll %d of %+v: %v", i, c, err)
 			}
 		}
 		n.EndAll()
