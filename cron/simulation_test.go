@@ -63,6 +63,7 @@ func (p pushes) Push(_ string, _ *cron.Definition, payload []byte) (command.Resu
 }
 
 func (pushes) Progress(string, command.JobID) (waits, runs bool, err error) { return false, false, nil }
+func (pushes) DelayReplacement(string, command.JobID) error                 { return nil }
 func (pushes) MakeWay(*cron.Definition, command.JobID) error                { return nil }
 func (pushes) DropRuns(string) error                                        { return nil }
 

@@ -37,6 +37,8 @@ type Queues interface {
 	Progress(queue string, job command.JobID) (waits, runs bool, err error)
 	// MakeWay deletes a job, or asks it to stop, so that the next Push of that definition replaces it.
 	MakeWay(d *Definition, job command.JobID) error
+	// DelayReplacement lets a job that was just pushed wait for the end of the one that it replaces.
+	DelayReplacement(queue string, job command.JobID) error
 	// DropRuns removes a queue with its jobs, if it is a queue of runs.
 	DropRuns(queue string) error
 }
@@ -320,7 +322,12 @@ func (x *schedule) pushSlot(env *Env, late int64) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
-	return x.push(env, x.slot)
+
+	r, err := x.push(env, x.slot)
+	if err == nil && x.def.Overlap == OverlapReplace && r.Code == command.Accepted && !r.Duplicate {
+		err = env.Queues.DelayReplacement(x.def.Queue, r.Job)
+	}
+	return r, err
 }
 
 // takesTurn reports whether a slot that is this late is being caught up under CatchUpAll.

@@ -39,6 +39,9 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 		r.Worker = c.Worker
 		s.lease(env, r.Job)
 		leases.add(r.Job)
+		if !env.startsAtAccept(r.Job) {
+			q.start(env, r.Job)
+		}
 		env.reportStarted(r.Job)
 	}
 	return result, err
@@ -102,9 +105,12 @@ func (s *State) held(env *Env, q *queueState, c *command.Command) *Job {
 	return j
 }
 
-// settle applies a command that names a lease. It changes nothing unless that is held.
+// settle applies a command that names a lease. Only an ack can change anything if that is not held.
 func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	j := s.held(env, q, c)
+	if j == nil && c.Op == command.Ack {
+		return s.ackLate(env, q, c)
+	}
 	if j == nil {
 		return failure(command.Failure)
 	}
@@ -197,6 +203,7 @@ func (s *State) unreserve(j *Job) {
 	j.ReservedAt = 0
 	j.Deadline = 0
 	j.Stopping = false
+	j.turnBefore = 0
 	j.queue.gauges.Reserved--
 	j.queue.endTurn(j)
 	j.queue.dirty = true
@@ -210,7 +217,7 @@ func (s *State) unreserve(j *Job) {
 func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, reason string) error {
 	q := j.queue
 	if cause == command.Unstarted && env.Features.Follows(command.RatesRefunded) {
-		q.refundRates(j)
+		q.refundRates(env, j)
 	}
 
 	switch {
@@ -306,26 +313,38 @@ func (s *State) stopped(env *Env, j *Job) error {
 // keptPayload is how much of its payload a completed job keeps, in bytes. Only with all of it can it run again.
 const keptPayload = 16 << 10
 
-// complete ends a reserved job and keeps it as completed. If the queue keeps too many, the oldest
-// is deleted. j must not be used afterwards.
+// complete ends the last attempt of a reserved job. j must not be used afterwards.
 func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
-	defer j.Recycle()
-	env.reportEnded(j, outcome)
-	if j.Schedule != "" {
-		env.Ended(j, outcome, j.ReservedAt)
+	env.reportCompleted(j.queue, j, outcome, j.ReservedAt)
+	if j.queue.keepsCompleted(env, j) {
+		j.endAttempt(env.Now, outcome, "")
 	}
-
-	q := j.queue
-	if q.def.MaxCompleted == 0 && env.affordsErasing(j) {
-		env.Budget -= env.costOfErasing(j)
-		s.unreserve(j)
-		return errors.Join(q.leave(env, j), q.erase(env.Tx, j))
-	}
-
-	j.endAttempt(env.Now, outcome, "")
 	s.unreserve(j)
+	return j.queue.retire(env, j)
+}
+
+// reportCompleted tells the observer and the job's schedule of the end of its last attempt.
+func (e *Env) reportCompleted(q *queueState, j *Job, outcome Outcome, startedAt int64) {
+	e.reportAttempt(q, j, outcome, startedAt)
+	if j.Schedule != "" {
+		e.Ended(j, outcome, startedAt)
+	}
+}
+
+func (q *queueState) keepsCompleted(env *Env, j *Job) bool {
+	return q.def.MaxCompleted > 0 || !env.affordsErasing(j)
+}
+
+// retire keeps a job as completed, or deletes it. If the queue keeps too many, the oldest is deleted. The caller has
+// removed j from its previous state, and must not use it afterwards.
+func (q *queueState) retire(env *Env, j *Job) error {
+	defer j.Recycle()
 	if err := q.leave(env, j); err != nil {
 		return err
+	}
+	if !q.keepsCompleted(env, j) {
+		env.Budget -= env.costOfErasing(j)
+		return q.erase(env.Tx, j)
 	}
 
 	kept := cut.First(j.Payload, keptPayload)

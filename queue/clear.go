@@ -116,15 +116,24 @@ func (s *State) deleteIn(a *allowance, q *queueState, id command.JobID, states u
 	a.take(r.Job)
 
 	if r.State == IsReserved {
-		r.Stopping = true
-		s.rewrite(r.Job)
-		return command.Result{Code: command.Accepted, Count: 1, Running: true}, nil
+		return command.Result{Code: command.Accepted, Count: 1, Running: true}, s.askToStop(a.env, r.Job)
 	}
 	if !slices.Contains(s.failedChanged, q) {
 		s.failedChanged = append(s.failedChanged, q)
 	}
 	a.env.Tx.Scattered(1)
 	return command.Result{Code: command.Accepted, Count: 1}, q.discard(a.env, r)
+}
+
+// askToStop marks a reserved job as deleted. Its worker may go on for long, and a push with its unique key must not be
+// dropped meanwhile for a job that will not finish.
+func (s *State) askToStop(env *Env, j *Job) error {
+	j.Stopping = true
+	s.rewrite(j)
+	if !env.Features.Follows(command.DeletingFreesKey) {
+		return nil
+	}
+	return j.queue.freeUnique(env, j)
 }
 
 // lookUp is find in all states.

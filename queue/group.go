@@ -20,6 +20,7 @@ type group struct {
 	parked    uint64 // delayed jobs that keep their places
 	turn      uint64 // the lowest goes first
 	pace      pace   // of Limits.GroupRate
+	started   pace   // likewise, see meter
 	heldUntil int64  // steady time
 
 	// As of when it was last filed.
@@ -50,7 +51,7 @@ type groupSet struct {
 func (g *group) fields() tagged.Fields {
 	return tagged.Fields{
 		1: &g.name, 2: &g.ready, 3: &g.reserved, 4: &g.parked, 5: &g.turn, 6: (*int64)(&g.pace), 7: &g.heldUntil,
-		8: &g.offered, 9: &g.line,
+		8: &g.offered, 9: &g.line, 10: (*int64)(&g.started),
 	}
 }
 

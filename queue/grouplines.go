@@ -47,7 +47,7 @@ func (r *queueSet) fileGroups(env *Env) (err error) {
 // file stores a group in the line that the limits give it now, or deletes it if nothing is left of it.
 func (q *queueState) file(env *Env, g *group) error {
 	all, now := &q.groups, q.set.steady(env.Now)
-	g.pace = q.limits.GroupRate.adopt(g.pace, now)
+	g.meter().adopt(now)
 	if g.heldUntil <= now {
 		g.heldUntil = 0
 	}
@@ -68,7 +68,7 @@ func (q *queueState) file(env *Env, g *group) error {
 	}
 	defer q.show()
 	if g.empty() && line == "" {
-		return q.dropGroup(env.Tx, g)
+		return q.dropGroup(env, g)
 	}
 	return q.put(env.Tx, groupRecords, seqKey(g.number), g.encode())
 }
@@ -140,12 +140,18 @@ func (q *queueState) firstDrop(tx *storage.Tx) (int64, error) {
 	return int64(binary.BigEndian.Uint64(k[1:])), err
 }
 
-func (q *queueState) dropGroup(tx *storage.Tx, g *group) error {
+func (q *queueState) dropGroup(env *Env, g *group) error {
 	q.groups.count--
 	if q.groups.count == 0 {
+		turns := q.groups.turns
 		q.groups = groupSet{}
+		if q.gauges.Reserved > 0 && env.Features.Follows(command.OffersStartNothing) {
+			q.groups.turns = turns // an offer may bring back its turn, which must stay below all later ones
+		}
 		q.updateDue()
 	}
+
+	tx := env.Tx
 	tx.Scattered(1)
 	return errors.Join(q.delete(tx, groupNames, []byte(g.name)), q.delete(tx, groupRecords, seqKey(g.number)))
 }

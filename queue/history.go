@@ -61,6 +61,10 @@ const (
 
 // endAttempt adds a reserved job's current attempt to its history.
 func (j *Job) endAttempt(now int64, outcome Outcome, reason string) {
+	if j.lapsedLease != j.Lease { // it is that of an earlier attempt
+		j.lapsedLease = 0
+	}
+
 	earlier := j.History[max(len(j.History)-(keptAttempts-1), 0):]
 	j.History = append(earlier, Attempt{
 		Number: j.Attempts, StartedAt: j.ReservedAt, EndedAt: now, Node: j.Node, Worker: j.Worker,

@@ -87,17 +87,20 @@ type Job struct {
 	isDeadLetter  bool             // it reports a failed job, and gets no dead letter of its own when it fails
 	options       *command.Options // nil: none. Never changed: jobs share them
 	queue         *queueState
-	leaseList     *leaseList // only for a reserved job
-	before, after *Job       // its neighbours in leaseList
-	group         *group     // that counts it, or has until now in this command; not for a job that was only read
-	order         uint64     // its place in line before it was reserved
-	keptPlace     uint64     // the place to which it returns after its delay; 0: it joins the end
-	delayedAt     uint64     // the counter when its delay began, if cluster time lagged then
-	delayEndedAt  int64      // unix milliseconds; 0: it had no delay, or that ended before the rule DelayEndsKept
-	expiryShift   int64      // milliseconds by which leaps have moved its stored expiry
-	acceptedOffer uint64     // the lease that it had before its Accept; 0: no remote worker runs it
-	spared        int64      // milliseconds that outages have added to its remote lease
-	trailWeight   uint64     // see Trail.weight; 0: it has no trail
+	leaseList     *leaseList    // only for a reserved job
+	before, after *Job          // its neighbours in leaseList
+	group         *group        // that counts it, or has until now in this command; not for a job that was only read
+	order         uint64        // its place in line before it was reserved
+	keptPlace     uint64        // the place to which it returns after its delay; 0: it joins the end
+	delayedAt     uint64        // the counter when its delay began, if cluster time lagged then
+	delayEndedAt  int64         // unix milliseconds; 0: it had no delay, or that ended before the rule DelayEndsKept
+	expiryShift   int64         // milliseconds by which leaps have moved its stored expiry
+	acceptedOffer uint64        // the lease that it had before its Accept; 0: no remote worker runs it
+	spared        int64         // milliseconds that outages have added to its remote lease
+	trailWeight   uint64        // see Trail.weight; 0: it has no trail
+	turnBefore    uint64        // of an offer: the turn that its group had before
+	lapsedLease   uint64        // the remote lease of its last attempt, if that has run out; 0: it takes no late ack
+	replacement   command.JobID // of a job that stops: the delayed job that waits for its end; zero: none
 }
 
 var noOptions command.Options
@@ -225,6 +228,11 @@ const (
 	jobFailedWithKey = 37
 	jobAcceptedOffer = 38
 	jobSpared        = 39
+	jobTurnBefore    = 40
+	jobLapsedLease   = 41
+
+	jobReplacementMillis = 42
+	jobReplacementSeq    = 43
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -280,7 +288,12 @@ func (j *Job) encode() []byte {
 	b = tagged.Bool(b, jobKeyListed, j.keyListed)
 	b = tagged.Bool(b, jobFailedWithKey, j.failedWithKey)
 	b = tagged.Uint(b, jobAcceptedOffer, j.acceptedOffer)
-	return tagged.Uint(b, jobSpared, uint64(j.spared))
+	b = tagged.Uint(b, jobSpared, uint64(j.spared))
+
+	b = tagged.Uint(b, jobTurnBefore, j.turnBefore)
+	b = tagged.Uint(b, jobLapsedLease, j.lapsedLease)
+	b = tagged.Uint(b, jobReplacementMillis, uint64(j.replacement.Millis))
+	return tagged.Uint(b, jobReplacementSeq, j.replacement.Seq)
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -379,6 +392,15 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.acceptedOffer = r.Uint()
 		case jobSpared:
 			j.spared = int64(r.Uint())
+
+		case jobTurnBefore:
+			j.turnBefore = r.Uint()
+		case jobLapsedLease:
+			j.lapsedLease = r.Uint()
+		case jobReplacementMillis:
+			j.replacement.Millis = int64(r.Uint())
+		case jobReplacementSeq:
+			j.replacement.Seq = r.Uint()
 		default:
 			r.Unknown(tag)
 		}

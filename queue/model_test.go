@@ -70,6 +70,10 @@ type modelJob struct {
 	offer  uint64 // reserved: the lease that its remote worker has accepted
 	spared int64  // likewise: what outages have added to its deadline
 
+	turnBefore  int       // offered: that of its group
+	lapsed      uint64    // the remote lease that has run out, until another attempt ends
+	replacement *modelJob // stopping: it waits for this job's end
+
 	steps  modelSteps
 	awaits *modelStep // delayed: its sleep or its wait
 }
@@ -285,7 +289,7 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 		m.settle(j, c)
 		return command.Result{Code: command.Accepted}
 	}
-	return command.Result{Code: command.Failure}
+	return m.ackLate(q, c)
 }
 
 func (m *model) load(q *modelQueue) (jobs, bytes uint64) {
@@ -430,18 +434,21 @@ func (m *model) fail(j *modelJob, reason string) {
 }
 
 func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason string) {
-	m.toBack(j.group())
+	if m.isUnstarted(j) {
+		turn := min(j.group().turn, j.turnBefore)
+		defer func() { j.group().turn = turn }() // also if only its replacement is left in the group
+	} else {
+		m.toBack(j.group())
+	}
 	if cause == command.Unstarted && m.level > 2 {
-		j.queue.pace.refund(j.queue.inForce().rate, j.reservedAt)
-		if g := j.group(); g != nil {
-			g.pace.refund(j.queue.inForce().groupRate, j.reservedAt)
-		}
+		m.refund(j)
 	}
 	if j.stopping && cause == command.Unstarted && (m.level < 4 || m.mayErase(j)) {
 		if m.level > 3 {
 			m.rationed.room -= m.erasing(j)
 		}
 		j.queue.counters[deleted]++
+		m.promoteReplacement(j)
 		m.drop(j)
 		return
 	}

@@ -55,6 +55,7 @@ func (m *model) discard(j *modelJob) {
 	switch j.place {
 	case isReserved:
 		j.stopping = true
+		j.hasKey = j.hasKey && m.level < 5
 		return
 	case isFailed:
 		j.queue.counters[purged]++

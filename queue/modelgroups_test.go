@@ -9,10 +9,10 @@ import (
 
 // modelGroup is there for each name that was ever used. The jobs without a group have the one named "".
 type modelGroup struct {
-	name      string
-	turn      int // its place in line
-	heldUntil int64
-	pace      modelPace
+	name          string
+	turn          int // its place in line
+	heldUntil     int64
+	pace, started modelPace
 	modelFiling
 }
 
@@ -128,11 +128,13 @@ func (m *model) next(q *modelQueue) (first *modelJob) {
 
 // served charges a reservation to the job's queue and group.
 func (m *model) served(j *modelJob) {
-	q, g := j.queue, j.group()
-	m.toBack(g)
-	q.pace.spend(q.inForce().rate, m.now)
-	if g.name != "" {
-		g.pace.spend(q.inForce().groupRate, m.now)
+	j.turnBefore = j.group().turn
+	m.toBack(j.group())
+	for _, r := range j.rates() {
+		r.pace.spend(r.modelRate, m.now)
+	}
+	if !m.isOffered(j) {
+		m.start(j)
 	}
 }
 

@@ -78,7 +78,7 @@ type modelOverride struct {
 // modelThrottle is the part of a queue that holds jobs back. A time of 0 means none.
 type modelThrottle struct {
 	groups                                []*modelGroup
-	pace                                  modelPace
+	pace, started                         modelPace
 	override                              modelOverride
 	overrideUntil, pausedUntil, heldUntil int64
 
@@ -99,8 +99,10 @@ func (m *model) relimit(q *modelQueue, change func()) {
 	before := q.inForce()
 	change()
 	q.pace.change(before.rate, q.inForce().rate, m.now)
+	q.started.change(before.rate, q.inForce().rate, m.now)
 	for _, g := range q.groups {
 		g.pace.change(before.groupRate, q.inForce().groupRate, m.now)
+		g.started.change(before.groupRate, q.inForce().groupRate, m.now)
 	}
 
 	is := q.inForce()
@@ -203,8 +205,10 @@ func (q *modelQueue) timesDue() int64 {
 func (q *modelQueue) jump(millis int64) {
 	times := []*int64{&q.pausedUntil, &q.heldUntil, &q.overrideUntil}
 	q.pace.last += millis * 1000
+	q.started.last += millis * 1000
 	for _, g := range q.groups {
 		g.pace.last += millis * 1000
+		g.started.last += millis * 1000
 		times = append(times, &g.heldUntil, &g.dropAt)
 	}
 	for _, until := range times {

@@ -238,6 +238,7 @@ func (m *model) expireAll(q *modelQueue, r *ration) {
 
 // note ends an attempt.
 func (m *model) note(j *modelJob, outcome, reason string) {
+	j.lapsed = 0
 	a := modelAttempt{j.attempts, j.reservedAt, m.now, j.node(), j.worker, outcome, reason, j.output}
 	if j.history = append(j.history, a); len(j.history) > 10 {
 		j.history = j.history[1:]
@@ -276,14 +277,19 @@ func (m *model) erasing(j *modelJob) int {
 
 func (m *model) mayErase(j *modelJob) bool { return m.erasing(j) == 0 || m.rationed.room > 0 }
 
-// complete leaves it to a Tick to delete a job with steps or a trail if the entry has no room left.
 func (m *model) complete(j *modelJob, outcome string) {
+	m.note(j, outcome, "")
+	m.promoteReplacement(j)
+	m.retire(j)
+}
+
+// retire leaves it to a Tick to delete a job with steps or a trail if the entry has no room left.
+func (m *model) retire(j *modelJob) {
 	if j.queue.limits.completed == 0 && m.mayErase(j) {
 		m.rationed.room -= m.erasing(j)
 		m.drop(j)
 		return
 	}
-	m.note(j, outcome, "")
 	m.turn++
 	j.place, j.turn, j.endedAt, j.stopping = isCompleted, m.turn, m.now, false
 

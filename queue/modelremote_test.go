@@ -2,6 +2,7 @@ package queue_test
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"pogod/internal/command"
@@ -59,11 +60,12 @@ func (m *model) accept(q *modelQueue, c *command.Command, o observed) command.Re
 	if j == nil || !m.isOffered(j) {
 		return command.Result{Code: command.Failure}
 	}
-	if j.stopping {
+	if j.stopping || m.level > 4 && !m.mayStart(j) {
 		m.release(j, command.Unstarted, 0, "")
 		return command.Result{Code: command.Failure}
 	}
 
+	m.start(j)
 	j.offer, j.lease = j.lease, m.number(o.next)
 	j.session, j.worker = 0, "remote/"+c.Worker
 	m.begin(j, cmp.Or(j.options.Timeout.Milliseconds(), int64(c.Delay), q.limits.timeout))
@@ -85,4 +87,53 @@ func (m *model) takeBack(j *modelJob, cause command.Cause, reason string) {
 	}
 	j.output = ""
 	m.release(j, cause, 0, reason)
+}
+
+func (m *model) ackLate(q *modelQueue, c *command.Command) command.Result {
+	i := slices.IndexFunc(m.jobs, func(j *modelJob) bool {
+		waits := j.place < isReserved || j.place == isReserved && m.isOffered(j) && !j.stopping
+		return j.queue == q && j.id == c.Job && j.lapsed == c.Lease && waits
+	})
+	if c.Op != command.Ack || c.Lease == 0 || i < 0 {
+		return command.Result{Code: command.Failure}
+	}
+
+	j := m.jobs[i]
+	if j.place == isReserved {
+		m.release(j, command.Unstarted, 0, "")
+	}
+	last := &j.history[len(j.history)-1]
+	*last = modelAttempt{last.number, last.started, m.now, "", last.worker, "acked", "", c.Output}
+	j.reason, j.output = "", c.Output
+	q.counters[acked]++
+	m.retire(j)
+	return command.Result{Code: command.Accepted}
+}
+
+// delayReplacement takes all jobs for those of one schedule.
+func (m *model) delayReplacement(j *modelJob) {
+	i := slices.IndexFunc(m.jobs, func(old *modelJob) bool { return old.queue == j.queue && old.stopping })
+	if i < 0 || m.level < 5 {
+		return
+	}
+
+	old := m.jobs[i]
+	if m.isAwaited(old) {
+		m.discard(old.replacement)
+	}
+	old.replacement = j
+	j.place, j.due = isDelayed, m.now+command.MaxTime.Milliseconds()
+	m.fileChanged()
+}
+
+func (m *model) isAwaited(old *modelJob) bool {
+	j := old.replacement
+	return j != nil && slices.Contains(m.jobs, j) && j.place == isDelayed && len(j.history) == 0
+}
+
+func (m *model) promoteReplacement(old *modelJob) {
+	if m.isAwaited(old) {
+		old.place = isCompleted // it has left its group
+		m.ready(old.replacement)
+	}
 }

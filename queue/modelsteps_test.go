@@ -285,7 +285,7 @@ func (m *model) signal(q *modelQueue, c *command.Command) command.Result {
 	switch {
 	case !j.steps.with(signal).fit():
 		return command.Result{Code: command.TooLarge}
-	case wait == nil:
+	case wait == nil, m.level > 4 && j.place == isReserved && j.offer != 0:
 		j.steps = j.steps.with(signal)
 	default:
 		*wait = *signal

@@ -27,6 +27,9 @@ func (m *model) tick(c *command.Command) command.Result {
 			m.takeBack(j, command.Interrupted, "the node that ran it was lost")
 		default:
 			m.takeBack(j, command.TimedOut, modelTimeoutReason(j.mayRun()))
+			if j.offer != 0 && m.level > 4 {
+				j.lapsed = j.lease
+			}
 		}
 	}
 	answer := command.Result{Code: command.Accepted}

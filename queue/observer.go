@@ -51,16 +51,18 @@ func (e *Env) reportStarted(j *Job) {
 }
 
 // reportEnded is for a job that is still reserved.
-func (e *Env) reportEnded(j *Job, how Outcome) {
-	if !e.observes(j.queue) {
+func (e *Env) reportEnded(j *Job, how Outcome) { e.reportAttempt(j.queue, j, how, j.ReservedAt) }
+
+func (e *Env) reportAttempt(q *queueState, j *Job, how Outcome, startedAt int64) {
+	if !e.observes(q) {
 		return
 	}
 
-	ran := e.Now - j.ReservedAt
+	ran := e.Now - startedAt
 	if how == Acked && e.ByLeader {
 		ran = UnknownTime
 	}
-	e.Observer.Ended(observed(j.queue, j), how, ran)
+	e.Observer.Ended(observed(q, j), how, ran)
 }
 
 func (e *Env) reportFailed(q *queueState, j *Job) {

@@ -23,6 +23,7 @@ func TestRemoteWorkersAgreeWithModel(t *testing.T) {
 			"": p.compare, "with": p.pushWith, "groups": p.pushInGroups, "settle": p.settle, "postpone": p.postpone,
 			"offer2": p.offer, "offer3": p.offer, "handle": p.handle, "override": p.override, "delete": p.delete,
 			"tick": p.tick, "set": p.setTime, "session": p.replaceSession, "commit": p.commit, "restart": p.restart,
+			"pause": p.pause, "hold": p.hold,
 		}
 		maps.Copy(actions, p.remoteActions())
 		rt.Repeat(actions)
@@ -34,7 +35,9 @@ func (p *pair) remoteActions() map[string]func(*rapid.T) {
 	if p.m.Level < 4 {
 		return nil
 	}
-	return map[string]func(*rapid.T){"offer": p.offer, "accept": p.acceptAny, "outage": p.outage}
+	return map[string]func(*rapid.T){
+		"offer": p.offer, "accept": p.acceptAny, "outage": p.outage, "late": p.ackLate, "replace": p.replaceRunning,
+	}
 }
 
 // offer makes offers, of which most are accepted at once.
@@ -74,4 +77,39 @@ func (p *pair) outage(t *rapid.T) {
 	p.m.Now += oneOf[int64](drawer(t), 100_000, 15_500, 3000)
 	p.model.now = p.m.Now
 	p.apply(&command.Command{Op: command.Tick, Time: found, Delay: oneOf[uint64](drawer(t), 30_000, 1)})
+}
+
+// ackLate lets a lease run out, and acks it after something else has happened.
+func (p *pair) ackLate(t *rapid.T) {
+	j := p.someReserved(t)
+	ack := &command.Command{Op: command.Ack, Queue: j.queue.name, Job: j.id, Lease: j.lease, Output: "late"}
+	p.m.Now = max(p.m.Now, j.deadline)
+	p.model.now = p.m.Now
+	p.apply(&command.Command{Op: command.Tick})
+
+	for range drawer(t)(3) {
+		oneOf(drawer(t), p.offer, p.offer, p.reserve, p.settle, p.tick, p.restart)(t)
+	}
+	p.apply(ack)
+}
+
+// replaceRunning does what the slot of a schedule does.
+func (p *pair) replaceRunning(t *rapid.T) {
+	old := p.someReserved(t)
+	name := old.queue.name
+	p.apply(&command.Command{Op: command.Delete, Queue: name, Job: old.id})
+
+	r := p.apply(&command.Command{Op: command.Push, Queue: name, Options: old.options.Encode()})
+	if r.Code == command.Accepted && !r.Duplicate {
+		p.m.OK(p.m.State.DelayReplacement(p.m.Env(), name, r.Job))
+		p.model.delayReplacement(p.model.jobs[len(p.model.jobs)-1])
+	}
+}
+
+func (p *pair) someReserved(t *rapid.T) *modelJob {
+	held := p.model.in(nil, isReserved)
+	if len(held) == 0 {
+		t.Skip("nothing is reserved")
+	}
+	return oneOf(drawer(t), held...)
 }

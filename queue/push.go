@@ -178,10 +178,13 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 	return q.delayNew(env, j, delay)
 }
 
-// leave frees the bytes and the unique key of a job that will not run again.
+// leave frees the bytes and the unique key of a job that will not run again, and lets its replacement go.
 func (q *queueState) leave(env *Env, j *Job) error {
 	q.gauges.Bytes -= j.bytes()
-	return q.freeUnique(env, j)
+	if err := q.freeUnique(env, j); err != nil {
+		return err
+	}
+	return q.promoteReplacement(env, j)
 }
 
 func (q *queueState) delay(env *Env, j *Job, millis uint64) error {

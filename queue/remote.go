@@ -119,7 +119,7 @@ func (s *State) accept(env *Env, q *queueState, c *command.Command) (command.Res
 	switch {
 	case j == nil || !env.isOffer(j):
 		return failure(command.Failure)
-	case j.Stopping:
+	case j.Stopping || !q.mayStart(env, j):
 		return command.Result{Code: command.Failure}, s.giveBack(env, j)
 	case !s.remote.hasRoomFor(j):
 		return command.Result{Code: command.Full}, s.giveBack(env, j)
@@ -132,6 +132,7 @@ func (s *State) accept(env *Env, q *queueState, c *command.Command) (command.Res
 	j.Worker = worker
 	s.remote.add(j)
 
+	q.start(env, j)
 	j.ReservedAt = env.Now
 	j.Deadline = j.deadline(env.Now, cmp.Or(j.Options().Timeout, c.RunFor()))
 	s.firstDeadline = min(s.firstDeadline, j.Deadline)
@@ -157,8 +158,6 @@ func (s *State) settleOffer(env *Env, j *Job, c *command.Command) (command.Resul
 	return command.Result{Code: command.Accepted}, s.giveBack(env, j)
 }
 
-func (s *State) giveBack(env *Env, j *Job) error { return s.release(env, j, command.Unstarted, 0, "") }
-
 // spare lets a remote lease that has ended last so many milliseconds more.
 func (s *State) spare(env *Env, j *Job, millis int64) {
 	j.spared += env.Now + millis - j.Deadline
@@ -167,8 +166,13 @@ func (s *State) spare(env *Env, j *Job, millis int64) {
 	s.rewrite(j)
 }
 
-// freeRemote ends all remote leases of a state that is restored.
+// freeRemote ends all remote leases of a state that is restored. None of them takes a late ack.
 func (s *State) freeRemote(env *Env) (err error) {
+	if env.Features.Follows(command.LateAcksCount) {
+		s.restoredAt = *env.Counter
+		s.settingsDirty = true
+	}
+
 	for j := s.remote.list.first; j != nil; j = s.remote.list.first {
 		err = errors.Join(err, s.takeBack(env, j, command.Interrupted, ReasonInDoubt))
 	}

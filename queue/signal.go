@@ -42,7 +42,8 @@ func (s *State) signal(env *Env, q *queueState, c *command.Command) (command.Res
 		return failure(command.TooLarge)
 	}
 
-	if old == nil {
+	// A job that has expired in its wait still has that step after a retry. Step.IsNewerThan must not go by the wait.
+	if old == nil || (r.IsRemote() && env.Features.Follows(command.SignalsReordered)) {
 		step.order = env.next()
 	}
 	if err := steps.put(old, &step); err != nil {

@@ -54,9 +54,10 @@ type State struct {
 	defaults   Definition
 	autoCreate bool
 	defHash    string
-	moved      int64 // by how much MoveLeases has moved leases since the state began, milliseconds
+	moved      int64  // by how much MoveLeases has moved leases since the state began, milliseconds
+	restoredAt uint64 // the counter at the last restore
 
-	settingsDirty     bool          // the four fields above have changed
+	settingsDirty     bool          // the five fields above have changed
 	failedChanged     []*queueState // those that need loadFailedAt at the end of the command
 	deadLetters       []deadLetter  // for the jobs that the current command has failed
 	deadLettersStored bool          // the data file has a record of dead letters
@@ -171,6 +172,7 @@ func (s *State) reset() {
 	s.remote = RemoteLeases{byLease: map[uint64]*Job{}}
 	s.unwritten = 0
 	s.moved = 0
+	s.restoredAt = 0
 	s.failedChanged = nil
 	s.defaults = Definition{}
 	s.autoCreate = false
@@ -332,7 +334,7 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 func (s *State) settingsFields(defaults, leaps *[]byte, queues *uint64) tagged.Fields {
 	return tagged.Fields{
 		1: defaults, 2: &s.autoCreate, 3: &s.defHash, 5: &s.moved, 6: &s.queues.last, 7: queues,
-		8: &s.queues.lags.from, 9: &s.queues.lags.term, 10: leaps,
+		8: &s.queues.lags.from, 9: &s.queues.lags.term, 10: leaps, 11: &s.restoredAt,
 	}
 }
 

@@ -25,7 +25,7 @@ func TestTheTableIsWholeDuringLoad(t *testing.T) {
 	check(err)
 
 	s := NewState()
-	env := &Env{Tx: tx, Now: 1, Counter: new(uint64)}
+	env := &Env{Tx: tx, Now: 1, Counter: new(uint64), Features: command.At(command.MaxLevel())}
 	env.Live, env.Node = func(uint64) bool { return true }, func(uint64) string { return "n" }
 	encoded, hash := (&Definitions{AutoCreate: true, Default: Definition{VisibilityTimeout: time.Hour}}).Encode()
 	for _, c := range []command.Command{

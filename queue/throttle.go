@@ -14,11 +14,15 @@ type throttle struct {
 	overrideUntil int64
 	override      override
 	pace          pace // of Limits.Rate
+	started       pace // likewise, see meter
 }
 
 // fields has the tags of the throttle, given the encoded override. Append-only.
 func (t *throttle) fields(override *[]byte) tagged.Fields {
-	return tagged.Fields{1: &t.pausedUntil, 2: &t.heldUntil, 3: &t.overrideUntil, 4: override, 5: (*int64)(&t.pace)}
+	return tagged.Fields{
+		1: &t.pausedUntil, 2: &t.heldUntil, 3: &t.overrideUntil, 4: override, 5: (*int64)(&t.pace),
+		6: (*int64)(&t.started),
+	}
 }
 
 func (t *throttle) encode() []byte {
@@ -104,7 +108,8 @@ func (q *queueState) relimit(now int64) {
 		return
 	}
 
-	q.limits, q.throttle.pace = is, is.Rate.adopt(q.throttle.pace, q.set.steady(now))
+	q.limits = is
+	q.meter().adopt(q.set.steady(now))
 	if q.groups.count > 0 && (was.GroupConcurrency != is.GroupConcurrency || was.GroupRate != is.GroupRate) {
 		q.groups.unswept = 1
 		q.set.relimited = append(q.set.relimited, q)

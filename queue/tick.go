@@ -146,6 +146,8 @@ func (s *State) endLate(env *Env, j *Job, tick *command.Command) error {
 		return nil
 	case !j.IsRemote() && tick.Time > 0 && j.ReservedAt <= tick.Time:
 		return s.takeBack(env, j, command.Interrupted, reasonNodeLost)
+	case j.IsRemote() && env.Features.Follows(command.LateAcksCount):
+		j.lapsedLease = j.Lease
 	}
 	return s.takeBack(env, j, command.TimedOut, TimeoutReason(j.timeout()))
 }

@@ -151,6 +151,7 @@ func (q *queueState) nextOf(tx *storage.Tx, g *group) (next []byte, err error) {
 
 // beginTurn sends the group of a job that is being reserved to the back of the line.
 func (q *queueState) beginTurn(j *Job, now int64) {
+	j.turnBefore = *q.turnOf(j.group)
 	q.sendToBack(j.group)
 	if g := j.group; g != nil {
 		g.reserved++
@@ -167,13 +168,12 @@ func (q *queueState) endTurn(j *Job) {
 	}
 }
 
-// refundRates lets another job go in place of a reserved one that has never begun.
-func (q *queueState) refundRates(j *Job) {
-	went := q.set.steady(j.ReservedAt)
-	q.throttle.pace = q.limits.Rate.refund(q.throttle.pace, went)
-	if g := j.group; g != nil {
-		g.pace = q.limits.GroupRate.refund(g.pace, went)
+// turnOf points to the turn of a group, or with nil to that of the jobs without one.
+func (q *queueState) turnOf(g *group) *uint64 {
+	if g == nil {
+		return &q.groups.looseTurn
 	}
+	return &g.turn
 }
 
 // sendToBack gives g the last turn. nil stands for the jobs without a group, which share one turn.

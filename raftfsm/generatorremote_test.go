@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"pogod/cron"
 	"pogod/internal/command"
 	"pogod/queue"
 )
@@ -58,6 +59,84 @@ func stageRemoteWorker(g *generator) {
 	s.play(g.accepted)
 	s.tickAfter(time.Minute)
 	s.onQueue(command.Command{Op: command.Clear, From: job.Seq})
+}
+
+// offer returns the Accept for an offer of the next job.
+func (s stage) offer() command.Command {
+	s.onQueue(command.Command{Op: command.Reserve, Session: s.g.sessions[0], Worker: "offer/" + stageQueue, Count: 1})
+
+	accept := command.Command{Op: command.Accept, Queue: stageQueue, Worker: "pod", Delay: 1000}
+	for _, d := range s.g.held() {
+		if d.Queue == stageQueue && d.Lease > accept.Lease {
+			accept.Job, accept.Lease = d.Job, d.Lease
+		}
+	}
+	return accept
+}
+
+// stageLateWorkers accepts two offers at once under a rate. The first one's ack comes when its job is offered again.
+func stageLateWorkers(g *generator) {
+	rate := queue.Rate{Count: 1, Per: time.Second}
+	s := newStage(g, queue.Definition{MaxCompleted: g.below(2), Limits: queue.Limits{Rate: rate, GroupRate: rate}})
+	var accepts []command.Command
+	for _, group := range []string{"a", "b"} {
+		s.play(pushWith(command.Options{Group: group}))
+		accepts = append(accepts, s.offer())
+		s.tickAfter(2 * time.Second)
+	}
+	lease := s.play(accepts[0]).NewLease()
+	s.play(accepts[1])
+	s.onJob(accepts[1].Job, command.Command{Op: command.Delete})
+
+	s.tickAfter(20 * time.Second)
+	s.offer()
+	s.onJob(accepts[0].Job, command.Command{Op: command.Ack, Lease: lease})
+}
+
+// stageRemoteJobReplaced cancels a schedule's job, which still runs for two more slots.
+func stageRemoteJobReplaced(g *generator) {
+	s := newStage(g, queue.Definition{})
+	unique := command.Options{UniqueKey: s.key}
+	defer s.schedule(cron.Definition{Overlap: cron.OverlapReplace, Options: string(unique.Encode())})()
+	s.fire()
+	accept := s.offer()
+	s.play(accept)
+
+	s.onJob(accept.Job, command.Command{Op: command.Delete})
+	s.onJob(s.play(pushWith(unique)).Job, command.Command{Op: command.Delete})
+	s.fire()
+	s.fire()
+	s.inAttempt(accept.Job, command.Command{Op: command.Ack})
+}
+
+func stageSignalAfterExpiredWait(g *generator) {
+	s := newStage(g, queue.Definition{MaxCompleted: 1})
+	job := s.start(pushWith(command.Options{Expires: time.Minute}))
+	s.inAttempt(job, suspension(command.WaitFor, time.Hour))
+	s.tickAfter(time.Minute)
+
+	job = s.onJob(job, command.Command{Op: command.RetryFailed}).Job
+	s.play(s.offer())
+	s.onJob(job, approval(""))
+	s.inAttempt(job, command.Command{Op: command.Ack})
+}
+
+func acceptExceedsRate(m *moment) bool {
+	j := m.namedJob()
+	isOpen := j != nil && queue.IsOffer(j.Worker) && j.Lease == m.Lease && !j.Stopping
+	return m.Op == command.Accept && isOpen && j.limits.Rate.Count > 0 && m.result.Code == command.Failure
+}
+
+func lateAckEndsOffer(m *moment) bool {
+	j := m.namedJob()
+	return m.Op == command.Ack && m.result.Code == command.Accepted && j != nil && queue.IsOffer(j.Worker)
+}
+
+func ackPromotesReplacement(m *moment) bool {
+	return m.Op == command.Ack && m.before.hasJob(func(j *seenJob) bool {
+		after := m.after.jobs[j.ID]
+		return j.State == queue.IsDelayed && after != nil && after.State == queue.IsReady
+	})
 }
 
 func sessionEndsUnderRemoteWorkers(m *moment) bool {

@@ -38,6 +38,9 @@ var stagings = []staging{
 	{3, stageStalledPusher},
 	{4, stageSuccessor},
 	{4, stageRemoteWorker},
+	{4, stageLateWorkers},
+	{4, stageRemoteJobReplaced},
+	{4, stageSignalAfterExpiredWait},
 	{2, stageUnlockByFence},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }

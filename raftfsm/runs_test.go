@@ -1,6 +1,7 @@
 package raftfsm_test
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"testing"
@@ -17,6 +18,7 @@ const runsOfA = command.RunQueues + "a"
 type runner struct {
 	*applier
 	path    string
+	queue   string
 	session uint64
 }
 
@@ -33,7 +35,8 @@ func newRunnerAt(t *testing.T, level uint64, d cron.Definition) *runner {
 
 	r.leader(command.Command{Op: command.SetLevel, Number: level})
 	r.session = r.leader(command.Command{Op: command.OpenSession, Node: "n", Number: 1}).Session
-	d.Every, d.Queue, d.Payload, d.Window = time.Minute, runsOfA, cron.Slot, time.Hour
+	r.queue = cmp.Or(d.Queue, runsOfA)
+	d.Every, d.Queue, d.Payload, d.Window = time.Minute, r.queue, cron.Slot, time.Hour
 	r.define(map[string]string{"a": d.Encode()})
 	return r
 }
@@ -52,10 +55,10 @@ func (r *runner) minute(n int64) (running string) {
 	r.reopen(r.path)
 	r.time = n * 60_000
 
-	ready := r.fsm.Ready(runsOfA)
-	got := r.leader(command.Command{Op: command.Reserve, Session: r.session, Queue: runsOfA, Worker: "p", Count: 9})
-	if got.Count != ready || r.fsm.Ready(runsOfA) > 0 {
-		r.t.Errorf("the leader sees %d runs ready, gets %d, and then sees %d", ready, got.Count, r.fsm.Ready(runsOfA))
+	ready := r.fsm.Ready(r.queue)
+	got := r.leader(command.Command{Op: command.Reserve, Session: r.session, Queue: r.queue, Worker: "p", Count: 9})
+	if got.Count != ready || r.fsm.Ready(r.queue) > 0 {
+		r.t.Errorf("the leader sees %d runs ready, gets %d, and then sees %d", ready, got.Count, r.fsm.Ready(r.queue))
 	}
 	for _, d := range r.held(r.session) {
 		slot, _ := time.Parse(time.RFC3339, string(d.Payload))
@@ -93,6 +96,18 @@ func TestOverlap(t *testing.T) {
 		r.end(command.Release)
 		if got := fmt.Sprintf("%v, then [%s]; %d skipped", before, r.minute(3), r.status().Skipped); got != want {
 			t.Errorf("overlap %d: %s, want %s", overlap, got, want)
+		}
+	}
+}
+
+func TestAPushedReplacementWaitsForTheOldJob(t *testing.T) {
+	t.Parallel()
+	for level, want := range map[uint64]string{4: "[1 1!2 1!2!3], then [2!3]", 5: "[1 1! 1!], then [3]"} {
+		r := newRunnerAt(t, level, cron.Definition{Overlap: cron.OverlapReplace, Queue: "pushed"})
+		before := []string{r.minute(1), r.minute(2), r.minute(3)}
+		r.end(command.Ack)
+		if got := fmt.Sprintf("%v, then [%s]", before, r.minute(3)); got != want {
+			t.Errorf("level %d: %s, want %s", level, got, want)
 		}
 	}
 }

@@ -66,6 +66,10 @@ func (s scheduleQueues) MakeWay(d *cron.Definition, job command.JobID) error {
 	return s.f.queue.MakeWay(&s.f.env, d.Queue, job, []byte(d.Options))
 }
 
+func (s scheduleQueues) DelayReplacement(name string, job command.JobID) error {
+	return s.f.queue.DelayReplacement(&s.f.env, name, job)
+}
+
 func (s scheduleQueues) DropRuns(name string) error { return s.f.queue.DropRuns(&s.f.env, name) }
 
 var runOutcomes = map[queue.Outcome]cron.Outcome{

@@ -57,6 +57,9 @@ var meetings = []meeting{
 	{"an offer goes back with its session, while a remote lease stays", 4, 0, sessionEndsUnderRemoteWorkers},
 	{"an accept is repeated", 4, 0, func(m *moment) bool { return m.Op == command.Accept && m.result.Duplicate }},
 	{"a Tick spares a remote lease", 4, 0, tickSparesLease},
+	{"an accept is refused under a rate", 5, 0, acceptExceedsRate},
+	{"a late ack completes a job that is offered again", 5, 0, lateAckEndsOffer},
+	{"the end of a replaced job lets its replacement go", 5, 0, ackPromotesReplacement},
 
 	{"a session ends with more jobs than one command frees", 1, 0, sessionLeavesJobs},
 	{"a retry of all leaves jobs to the next command", 1, 0, leavesMore(command.RetryAll)},

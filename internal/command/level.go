@@ -143,7 +143,8 @@ var levels = []Features{
 		Commands: map[Op]Set{
 			Once: bits(tagPayload, tagNumber, tagFrom, tagCount, tagTime, tagFlags),
 		},
-		Rules: bits(RemoteSchedulers),
+		Rules: bits(
+			OffersStartNothing, LateAcksCount, DeletingFreesKey, ReplacementsWait, SignalsReordered, RemoteSchedulers),
 	},
 }
 
@@ -203,8 +204,18 @@ const (
 	DuplicatesMarked Rule = 24
 	// OffersUncharged: a job that is only offered to a remote worker is given back, however its lease ends.
 	OffersUncharged Rule = 25
+	// OffersStartNothing: Accept checks pause, hold, expiry and rates. An offer that goes back restores turn and rates.
+	OffersStartNothing Rule = 26
+	// LateAcksCount: a remote lease that has run out can still ack its job, until another attempt begins.
+	LateAcksCount Rule = 27
+	// DeletingFreesKey: a job that is deleted while it runs gives up its unique key at once.
+	DeletingFreesKey Rule = 28
+	// ReplacementsWait: in any queue, a schedule's job waits for the end of the job that it replaces.
+	ReplacementsWait Rule = 29
+	// SignalsReordered: a signal during a remote attempt is the job's newest step, even if a wait for it is older.
+	SignalsReordered Rule = 30
 	// RemoteSchedulers: a scheduler that no schedule runs may report its tasks.
-	RemoteSchedulers Rule = 26
+	RemoteSchedulers Rule = 31
 )
 
 // Features is what a feature level has.

@@ -150,6 +150,27 @@ func (r *Remote) Settle(ctx context.Context, d *queue.Delivery, e Ending) error 
 	return err
 }
 
+// AckLate acks a delivery that Held has not found. It fails with ErrNotHeld, unless that is a remote lease that has run
+// out, and its job still waits.
+func (r *Remote) AckLate(ctx context.Context, name, delivery, output string) error {
+	cmd := onLease(&command.Command{Op: command.Ack, Queue: name, Output: cut.LastValid(output, MaxOutput)}, delivery)
+	err := r.replica.Inspect(func(state *queue.State, tx *storage.Tx) error {
+		counts, err := state.TakesLateAck(tx, cmd)
+		if err == nil && !counts { // the command could ack the job of a node's own process
+			return queue.ErrNotHeld
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+
+	if err := r.replica.weigh(cmd); err != nil {
+		return err
+	}
+	return r.propose(ctx, cmd, queue.ErrNotHeld)
+}
+
 // Touch is Attempts.Touch for a delivery from Held.
 func (r *Remote) Touch(ctx context.Context, d *queue.Delivery, run time.Duration) error {
 	return r.propose(ctx, &command.Command{

@@ -41,6 +41,8 @@ func (r remote) Settle(context.Context, *queue.Delivery, client.Ending) error {
 	return r.c.did("settle")
 }
 
+func (r remote) AckLate(context.Context, string, string, string) error { return r.c.did("settle") }
+
 func (r remote) Touch(context.Context, *queue.Delivery, time.Duration) error { return r.c.did("touch") }
 
 func (r remote) Free(context.Context, string, string, string) (string, error) {

@@ -33,11 +33,17 @@ func (h deliveries) handlers() []call.Handler {
 
 // deliveryOf returns the delivery in a call's path. It refuses one that a node's own process holds.
 func deliveryOf(c *call.Call, leases Leases) (*queue.Delivery, error) {
+	d, err := findDelivery(c, leases)
+	return d, refused(c.Subject, err)
+}
+
+// findDelivery is deliveryOf with the errors of Leases.
+func findDelivery(c *call.Call, leases Leases) (*queue.Delivery, error) {
 	d, err := leases.Held(c.Ctx, c.ID)
 	if err == nil && d.Queue != c.Name {
 		err = queue.ErrNotHeld
 	}
-	return d, refused(c.Subject, err)
+	return d, err
 }
 
 func (h deliveries) ack(c *call.Call, asked api.Ack) (api.Offered, error) {
@@ -82,9 +88,12 @@ func (h deliveries) postpone(c *call.Call, asked api.Postpone) (api.Offered, err
 // settle ends an attempt. A queue in "next" that cannot be polled does not keep finished work from being settled: the
 // worker gets no offer, and its poll then says why.
 func (h deliveries) settle(c *call.Call, asked api.Ack, e client.Ending) (api.Offered, error) {
-	d, err := deliveryOf(c, h.leases)
+	d, err := findDelivery(c, h.leases)
+	if errors.Is(err, queue.ErrNotHeld) && e.Op == command.Ack {
+		return offered(nil), refused(c.Subject, h.leases.AckLate(c.Ctx, c.Name, c.ID, asked.Output))
+	}
 	if err != nil {
-		return api.Offered{}, err
+		return api.Offered{}, refused(c.Subject, err)
 	}
 
 	e.Output = asked.Output

@@ -27,6 +27,7 @@ type Leases interface {
 	Decline(ctx context.Context, name, offer string) error
 	Held(ctx context.Context, delivery string) (*queue.Delivery, error)
 	Settle(ctx context.Context, d *queue.Delivery, e client.Ending) error
+	AckLate(ctx context.Context, name, delivery, output string) error
 	Touch(ctx context.Context, d *queue.Delivery, run time.Duration) error
 	Free(ctx context.Context, name, job, only string) (worker string, err error)
 }

@@ -1,0 +1,71 @@
+package queue
+
+import (
+	"cmp"
+
+	"pogod/internal/command"
+	"pogod/internal/cut"
+	"pogod/storage"
+)
+
+// A remote worker may finish its job in time, and reach no node until its lease has run out. To run that job again
+// helps nobody, so the ack counts while the job only waits or is offered.
+
+// TakesLateAck reports whether an Ack would count although its lease has run out.
+func (s *State) TakesLateAck(tx *storage.Tx, c *command.Command) (bool, error) {
+	q := s.queues.byName[c.Queue]
+	if q == nil || c.Lease <= s.restoredAt {
+		return false, nil
+	}
+	if j := s.running(q, c.Job); j != nil {
+		return j.lapsedLease == c.Lease && IsOffer(j.Worker) && !j.Stopping, nil
+	}
+
+	r, err := q.find(tx, c.Job, IsReady, IsDelayed)
+	return r.Job != nil && r.lapsedLease == c.Lease, err
+}
+
+// ackLate applies an Ack whose lease is not held.
+func (s *State) ackLate(env *Env, q *queueState, c *command.Command) (command.Result, error) {
+	if counts, err := s.TakesLateAck(env.Tx, c); err != nil || !counts {
+		return command.Result{Code: command.Failure}, err
+	}
+	j, err := s.withdraw(env, q, c.Job)
+	if err != nil {
+		return command.Result{}, err
+	}
+
+	attempt := j.amendToAcked(env.Now, c.Output)
+	q.counters.Acked++
+	env.reportCompleted(q, j, Acked, attempt.StartedAt)
+	return command.Result{Code: command.Accepted}, q.retire(env, j)
+}
+
+// withdraw removes a job that waits or is offered.
+func (s *State) withdraw(env *Env, q *queueState, id command.JobID) (*Job, error) {
+	if offer := s.running(q, id); offer != nil {
+		if err := s.giveBack(env, offer); err != nil {
+			return nil, err
+		}
+	}
+
+	r, err := q.find(env.Tx, id, IsReady, IsDelayed)
+	if r.Job == nil {
+		return nil, cmp.Or(err, q.lacks("the waiting job "+id.String()))
+	}
+	env.Tx.Scattered(1)
+	return r.Job, q.remove(env.Tx, r)
+}
+
+// amendToAcked corrects the job's last attempt, which was taken for timed out, and returns it.
+func (j *Job) amendToAcked(now int64, output string) *Attempt {
+	j.Reason = ""
+	j.Output = output
+
+	last := &j.History[len(j.History)-1]
+	last.EndedAt = now
+	last.Outcome = Acked
+	last.Reason = ""
+	last.Output = cut.Last(output, keptText)
+	return last
+}

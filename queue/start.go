@@ -1,0 +1,68 @@
+package queue
+
+import "pogod/internal/command"
+
+// A job for a node's own process starts with its reservation. An offer starts with its Accept, which may come seconds
+// later, or never.
+
+// startsAtAccept reports whether a reserved job has yet to start.
+func (e *Env) startsAtAccept(j *Job) bool {
+	return IsOffer(j.Worker) && e.Features.Follows(command.OffersStartNothing)
+}
+
+// mayStart checks again what may have changed since a job was offered. The offer has kept its place under the limits
+// of concurrency.
+func (q *queueState) mayStart(env *Env, j *Job) bool {
+	if !env.startsAtAccept(j) {
+		return true
+	}
+
+	now := q.set.steady(env.Now)
+	for m := range j.meters {
+		if !m.allowsStart(now) {
+			return false
+		}
+	}
+	isHeld := q.throttle.heldUntil != 0 || (j.group != nil && j.group.heldUntil > now)
+	return !q.paused && !isHeld && !q.expired(j, env.Now)
+}
+
+// start charges a reserved job to its group's turn and to its rates.
+func (q *queueState) start(env *Env, j *Job) {
+	j.turnBefore = 0
+	if !env.Features.Follows(command.OffersStartNothing) {
+		return
+	}
+
+	for m := range j.meters {
+		m.start(q.set.steady(env.Now))
+		q.dirty = true
+		q.show()
+	}
+	if j.hasGroupRate() {
+		j.group.touch()
+	}
+}
+
+// refundRates lets another job go in place of a reserved one that has never begun.
+func (q *queueState) refundRates(env *Env, j *Job) {
+	for m := range j.meters {
+		if env.startsAtAccept(j) {
+			m.refundOffer()
+		} else {
+			m.refundStart(q.set.steady(j.ReservedAt))
+		}
+	}
+}
+
+// giveBack returns an offer to its place, and its group too.
+func (s *State) giveBack(env *Env, j *Job) error {
+	turn := j.queue.turnOf(j.group)
+	restored := min(*turn, j.turnBefore) // an earlier offer may have gone back first
+
+	err := s.release(env, j, command.Unstarted, 0, "")
+	if env.Features.Follows(command.OffersStartNothing) {
+		*turn = restored
+	}
+	return err
+}
