@@ -24,8 +24,9 @@ const longRun = 5 * time.Minute
 // their limits and their order, and spend no attempt on that. The nodes compare their states all the time, and must
 // find no difference but those that the test makes. A job that is retried again and again must stay one job. Jobs with
 // steps must do each of them, push each child once, and get the signals that were accepted. Each row of an outbox must
-// become one job. Remote workers must keep their leases and tied locks, and spend no attempt on an offer. A
-// daemon that leaves children must never run twice. A numbered call must take effect once.
+// become one job. Remote workers must keep their leases and tied locks, and spend no attempt on an offer. They
+// also take jobs with limits and options. A daemon that leaves children must never run twice.
+// A numbered call must take effect once.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
 // are reloaded, members get twins, and states differ, too. There is a worker node then, and all nodes serve sockets,
@@ -73,6 +74,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
 	s.stepped = startStepLoad(s.c, seed, stepPace, stepQueues)
 	s.remote = startRemoteLoad(s.stepped, remotePace)
+	s.limits.shareWithRemoteWorkers(startsLevel)
 	s.rows = startOutboxLoad(s.c, seed, transactionPace)
 	s.numbered = startNumberedLoad(s.c)
 	s.fills = startBackfillLoad(s.c)
@@ -114,6 +116,7 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 		Outstanding: harness.Outstanding, Rate: rate, Options: true,
 	})
 	options := startOptionLoad(c, seed)
+	options.hasRemoteWorkers.Store(s.remote != nil)
 	term, begin := c.Term(), time.Now()
 	run := func(plan []strike) error { return s.run(c.T.Context(), plan) }
 	if err := s.tally.complete(seed, plan, run); err != nil {

@@ -11,6 +11,7 @@ const (
 	limitsLevel = 2 // it adds groups and limits, and locks and values
 	stepsLevel  = 3 // it adds steps, trails and outboxes
 	remoteLevel = 4 // it adds remote workers, scheduled tasks and the last backup
+	startsLevel = 5 // an offer is no start, and a deleted job frees its key at once
 )
 
 // oldRelease is a release that can be replaced one node at a time.

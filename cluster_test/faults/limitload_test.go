@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -76,6 +77,7 @@ type limitLoad struct {
 	c                    *harness.Cluster
 	stopPushes, stop     context.CancelFunc
 	producers, consumers sync.WaitGroup
+	level                atomic.Int64 // see shareWithRemoteWorkers
 
 	mu       sync.Mutex                // guards the rest
 	counter  uint64                    // the highest id or lease that a client has got
@@ -119,6 +121,30 @@ func startLimitLoad(c *harness.Cluster, seed uint64) *limitLoad {
 		}
 	}
 	return l
+}
+
+// shareWithRemoteWorkers lets the consumers take remote turns in the queues whose limits hold for them at that level.
+func (l *limitLoad) shareWithRemoteWorkers(level int) {
+	hasAtLeast(l.c.Nodes[0], level)
+	l.level.Store(int64(level))
+}
+
+func (l *limitLoad) hasRemoteWorkers(q limitQueue) bool {
+	if q.limits.Rate.Count > 0 {
+		return l.level.Load() >= startsLevel
+	}
+	return l.level.Load() >= remoteLevel
+}
+
+// noNode is the node of a remote turn.
+const noNode = -1
+
+// hesitation is how late a remote worker accepts its offer. Only a rate is put to the test by that.
+func (q limitQueue) hesitation(r *rand.Rand) time.Duration {
+	if q.limits.Rate.Count == 0 || r.IntN(3) > 0 {
+		return 0
+	}
+	return time.Duration(r.Int64N(int64(time.Second)))
 }
 
 func awaitLimits(n *harness.Node) {
@@ -189,21 +215,24 @@ func asJSON(v any) string {
 
 // work takes a job, holds it for a moment, and ends its attempt in one of all ways.
 func (l *limitLoad) work(k *optionClient, q limitQueue, node int) {
-	var got struct {
-		ID, Payload, Group string
-		Attempts           int
+	where := node
+	if l.hasRemoteWorkers(q) && k.IntN(remoteTurns) == 0 {
+		defer k.asRemote(l.c, l.c.Nodes[node])()
+		where = noNode
 	}
-	k.ask(link.Request(nil, link.Reserve).String(q.name).Int(2000), &got)
+
+	got := k.take(q.name, 2*time.Second, q.hesitation(k.Rand))
 	id, lease, ok := queue.ParseDeliveryID(got.ID)
 	if !ok {
 		return
 	}
 	var job limitJob
 	err := json.Unmarshal([]byte(got.Payload), &job)
-	turn := harness.Turn{Job: id, Group: job.Group, Lease: lease, Attempts: got.Attempts, Node: node}
-	var request link.Builder
-	if turn.End = harness.EndLeave; !job.Hangs || got.Attempts > 1 {
-		turn.End, request = k.ending(&queue.Delivery{Queue: q.name, Job: id, Lease: lease})
+	turn := harness.Turn{Job: id, Group: job.Group, Lease: lease, Attempts: got.Attempts, Node: where}
+	ending := k.ending()
+	turn.End = ending.end
+	if job.Hangs && got.Attempts == 1 && k.remote == nil { // a remote lease would take its place for most of a run
+		turn.End = harness.EndLeave
 	}
 
 	l.mu.Lock()
@@ -219,7 +248,7 @@ func (l *limitLoad) work(k *optionClient, q limitQueue, node int) {
 	l.mu.Unlock()
 
 	if turn.Attempts > explained {
-		turn.Lost = lostAttempts(l.c.Nodes[node], q.name, id)
+		turn.Lost = lostAttempts(l.c.Nodes[node], q.name, id, turn.Attempts)
 	}
 
 	// The turn is on record before its end lets the next one begin.
@@ -235,7 +264,7 @@ func (l *limitLoad) work(k *optionClient, q limitQueue, node int) {
 	l.mu.Lock()
 	counter := l.counter
 	l.mu.Unlock()
-	if k.ask(request, nil) {
+	if k.settle(&queue.Delivery{Queue: q.name, Job: id, Lease: lease}, ending) {
 		l.mu.Lock()
 		l.turns[q.name][at].HeldAt = counter
 		l.mu.Unlock()
@@ -243,30 +272,33 @@ func (l *limitLoad) work(k *optionClient, q limitQueue, node int) {
 }
 
 // ending draws a call that settles a delivery.
-func (k *optionClient) ending(d *queue.Delivery) (harness.Ending, link.Builder) {
+func (k *optionClient) ending() settlement {
 	switch n := k.IntN(100); {
 	case n < 2:
-		return harness.EndRelease, settling(link.Release, d).Int(1)
+		return settlement{end: harness.EndRelease, delay: time.Second}
 	case n < 15:
-		return harness.EndRelease, settling(link.Release, d).Int(0)
+		return settlement{end: harness.EndRelease}
 	case n < 35:
 		holds := []string{"", "", "", "group", "group", "queue"}[k.IntN(6)]
-		return harness.EndPostpone, settling(link.Postpone, d).Int(50 * k.Int64N(3)).String(holds)
+		return settlement{harness.EndPostpone, time.Duration(k.IntN(3)) * 50 * time.Millisecond, holds}
 	case n < 40:
-		return harness.EndFail, settling(link.Fail, d).String("")
+		return settlement{end: harness.EndFail}
 	}
-	return harness.EndAck, settling(link.Ack, d)
+	return settlement{end: harness.EndAck}
 }
 
 // lostAttempts counts the interruptions and time-outs in a job's history. It returns -1 if that cannot be read, or
 // may have lost its beginning.
-func lostAttempts(n *harness.Node, name string, id command.JobID) (lost int) {
+func lostAttempts(n *harness.Node, name string, id command.JobID, attempts int) (lost int) {
 	const kept = 10
 	ctx, cancel := context.WithTimeout(n.T.Context(), harness.HealedFor)
 	defer cancel()
 	body, err := n.Get(ctx, fmt.Sprint(api.ListQueues.Path, "/", name, "/jobs/", id))
 	var job queuejson.JobStatus
 	if err != nil || json.Unmarshal(body, &job) != nil || len(job.History) >= kept {
+		return -1
+	}
+	if int(job.Attempts) < attempts { // a remote worker has got the job from another node, and n lags
 		return -1
 	}
 
@@ -292,8 +324,9 @@ func (l *limitLoad) judge() (found []harness.Violation, signs map[string]int) {
 			signs[q.name+": "+sign] = count
 		}
 
-		unexcused := 0
+		unexcused, byNode := 0, map[int]int{}
 		for _, t := range l.turns[q.name] {
+			byNode[t.Node]++
 			if t.Lost == 0 {
 				unexcused++
 			}
@@ -301,8 +334,10 @@ func (l *limitLoad) judge() (found []harness.Violation, signs map[string]int) {
 		signs[q.name+": deliveries"] = len(l.turns[q.name])
 		signs[q.name+unexcusedSign] = unexcused
 		for node := range l.c.Nodes {
-			signs[fmt.Sprint("deliveries on node ", node)] += len(slices.DeleteFunc(slices.Clone(l.turns[q.name]),
-				func(t harness.Turn) bool { return t.Node != node }))
+			signs[fmt.Sprint("deliveries on node ", node)] += byNode[node]
+		}
+		if l.hasRemoteWorkers(q) {
+			signs[q.name+": deliveries to remote workers"] = byNode[noNode]
 		}
 	}
 	return found, signs

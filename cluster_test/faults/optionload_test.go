@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -34,6 +35,8 @@ type optionLoad struct {
 	stop    context.CancelFunc
 	clients sync.WaitGroup
 	trail   *trailLoad
+
+	hasRemoteWorkers atomic.Bool // it needs startsLevel
 
 	mu         sync.Mutex            // guards the rest
 	unique     map[uint64]*uniqueJob // by number
@@ -74,15 +77,24 @@ func startOptionLoad(c *harness.Cluster, seed uint64) *optionLoad {
 type optionClient struct {
 	*link.Client
 	*rand.Rand
-	lost bool // the connection has ended
+	lost   bool          // the connection has ended
+	remote *remoteCaller // through which it takes and settles jobs; nil: through the link
+	polled *harness.Node // that of the link, whose status must include each offer that it has got
 }
 
 func (l *optionLoad) visit(r *rand.Rand, turn func(*optionClient)) {
-	conn, err := link.Dial(context.Background(), l.c.Nodes[r.IntN(len(l.c.Nodes))].Socket(), link.RolePHP, "")
-	if err == nil {
-		defer conn.Close()
-		turn(&optionClient{Client: conn, Rand: r})
+	n := l.c.Nodes[r.IntN(len(l.c.Nodes))]
+	conn, err := link.Dial(context.Background(), n.Socket(), link.RolePHP, "")
+	if err != nil {
+		return
 	}
+	defer conn.Close()
+
+	k := &optionClient{Client: conn, Rand: r}
+	if l.hasRemoteWorkers.Load() && r.IntN(remoteTurns) == 0 {
+		defer k.asRemote(l.c, n)()
+	}
+	turn(k)
 }
 
 func (k *optionClient) ask(request link.Builder, answer any) bool {
@@ -102,10 +114,8 @@ func (k *optionClient) push(name, options string) (id command.JobID, duplicate, 
 }
 
 func (k *optionClient) reserve(name string) (d queue.Delivery, ok bool) {
-	var answer struct{ ID string }
-	k.ask(link.Request(nil, link.Reserve).String(name).Int(0), &answer)
 	d.Queue = name
-	d.Job, d.Lease, ok = queue.ParseDeliveryID(answer.ID)
+	d.Job, d.Lease, ok = queue.ParseDeliveryID(k.take(name, 0, 0).ID)
 	return d, ok
 }
 
@@ -153,7 +163,7 @@ func (l *optionLoad) pushKey(k *optionClient, moreOptions string) (id command.Jo
 }
 
 // workUnique pushes the key in the middle of an attempt. If the attempt can be settled afterwards,
-// its job had the key all the time, unless it has got a successor.
+// its job had the key all the time, unless it has got a successor or was cancelled.
 func (l *optionLoad) workUnique(k *optionClient) {
 	d, ok := l.reserveUnique(k)
 	if !ok {
@@ -162,12 +172,14 @@ func (l *optionLoad) workUnique(k *optionClient) {
 	if k.IntN(8) == 0 {
 		l.pushSuccessor(k, d.Job)
 	}
+	if k.remote != nil && k.IntN(4) == 0 {
+		l.cancelUnique(k, d.Job)
+	}
+
 	holder, pushed := l.pushUnique(k)
 	l.note(d.Job, func(j *uniqueJob) { pushed = pushed && !j.succeeded })
-	ends := []link.Builder{
-		settling(link.Ack, &d), settling(link.Fail, &d).String(""), settling(link.Release, &d).Int(0),
-	}
-	if k.ask(ends[k.IntN(len(ends))], nil) && pushed && holder != d.Job {
+	ends := []harness.Ending{harness.EndAck, harness.EndFail, harness.EndRelease}
+	if k.settle(&d, settlement{end: ends[k.IntN(len(ends))]}) && pushed && holder != d.Job {
 		l.violate(harness.UniqueTwice, "job %s had the key while %s ran", holder, d.ID())
 	}
 }
@@ -180,6 +192,17 @@ func (l *optionLoad) pushSuccessor(k *optionClient, job command.JobID) {
 		if id, ok := l.pushKey(k, fmt.Sprintf(`,"takes_key_from":"%s"`, job)); ok && id == job {
 			l.violate(harness.UniqueStuck, "job %s has kept its key from its successor", job)
 		}
+	}
+}
+
+// cancelUnique deletes a job that runs, which must free its key at once.
+func (l *optionLoad) cancelUnique(k *optionClient, job command.JobID) {
+	l.note(job, func(j *uniqueJob) { j.succeeded = true })
+	if !k.ask(link.Request(nil, link.Delete).String(harness.QueueUnique).String(job.String()), nil) {
+		return
+	}
+	if id, ok := l.pushUnique(k); ok && id == job {
+		l.violate(harness.UniqueStuck, "job %s has kept its key after it was cancelled", job)
 	}
 }
 
@@ -214,7 +237,7 @@ func (l *optionLoad) round(k *optionClient) {
 			order = append(order, priority)
 		}
 		deliveries++
-		known = k.ask(settling(link.Ack, &d), nil) && known
+		known = k.settle(&d, settlement{end: harness.EndAck}) && known
 	}
 
 	// A reservation that was given back on its way lets another job go first.
@@ -234,6 +257,7 @@ func (l *optionLoad) round(k *optionClient) {
 func (l *optionLoad) finish() []harness.Violation {
 	l.stop()
 	l.clients.Wait()
+	l.hasRemoteWorkers.Store(false)
 
 	r, empty := rand.New(rand.NewPCG(0, 0)), false
 	harness.Until(l.c.T, func() bool {

@@ -110,10 +110,30 @@ func (a *remoteAttempt) noteEnd(request remoteRequest, answer remoteAnswer) {
 	a.note(harness.RemoteEvent{What: harness.RemoteEnded})
 }
 
-// ackTooLate is the ack of a worker that was only thought dead.
-func (a *remoteAttempt) ackTooLate() {
+// settleTooLate is the call of a worker that was only thought dead. If its lease may have run out, an ack may count.
+func (a *remoteAttempt) settleTooLate() {
+	switch {
+	case a.load.now() < a.until:
+		a.settleInVain("ack", jsonObject{})
+	case a.id.Queue == harness.QueueRemote:
+		a.ackLate()
+	default: // its steps are not done
+		a.settleInVain("release", jsonObject{"delay": 0})
+	}
+}
+
+func (a *remoteAttempt) ackLate() {
+	a.note(harness.RemoteEvent{What: harness.RemoteAckingLate})
 	if answer := a.ask(a.id.acking()); answer.accepted() {
-		a.note(harness.RemoteEvent{What: harness.RemoteRevived, Call: "ack"})
+		a.note(harness.RemoteEvent{What: harness.RemoteAckedLate})
+	} else if answer.NotHeld {
+		a.load.count(signStaleAck)
+	}
+}
+
+func (a *remoteAttempt) settleInVain(call string, body jsonObject) {
+	if answer := a.ask(a.id.calling(call, body)); answer.accepted() {
+		a.note(harness.RemoteEvent{What: harness.RemoteRevived, Call: call})
 	} else if answer.NotHeld {
 		a.load.count(signStaleAck)
 	}

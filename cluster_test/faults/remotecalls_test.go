@@ -73,6 +73,7 @@ type remoteAnswer struct {
 
 	Offer       *remoteID
 	Payload     string
+	Group       string
 	Attempts    int
 	Timeout     float64
 	Fence       uint64

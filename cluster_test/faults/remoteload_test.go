@@ -33,7 +33,7 @@ const (
 	signLocked        = "tied locks taken"
 	signContended     = "tied locks found held"
 	signUntied        = "locks untied"
-	signStaleAck      = "stale acks refused"
+	signStaleAck      = "stale settles refused"
 	signEndedBy       = "leases ended by "
 
 	// A short run may lack these.

@@ -208,7 +208,7 @@ func (w *remoteWorker) dieWith(a *remoteAttempt) {
 		harness.Pause(l.rough, after)
 		orphan.free()
 		orphan.lookAtLock()
-		orphan.ackTooLate()
+		orphan.settleTooLate()
 	})
 }
 

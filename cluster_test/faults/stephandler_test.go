@@ -45,7 +45,7 @@ func (l *stepLoad) work(k *stepCaller) {
 
 	lost := 0
 	if d.attempts > 1 {
-		lost = lostAttempts(k.nodes[0], d.Queue, d.Job)
+		lost = lostAttempts(k.nodes[0], d.Queue, d.Job, d.attempts)
 	}
 	l.handle(linkSteps{l, k, d}, d, lost)
 }

@@ -53,9 +53,9 @@ func (l *trailLoad) turn(k *optionClient) {
 
 	switch {
 	case reserved && mayRerun && k.IntN(2) == 0:
-		k.ask(settling(link.Ack, &d), nil)
+		k.settle(&d, settlement{end: harness.EndAck})
 	case reserved:
-		k.ask(settling(link.Fail, &d).String("on purpose"), nil)
+		k.settle(&d, settlement{end: harness.EndFail})
 	}
 	if len(recent) > 0 {
 		l.replace(k, recent[k.IntN(len(recent))])

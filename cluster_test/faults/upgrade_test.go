@@ -131,6 +131,7 @@ func (u *upgrade) startLoads(spec harness.LoadSpec) {
 	if u.from.level >= remoteLevel {
 		u.lease = keepLease(u.Nodes[0])
 		u.workers = startRemoteLoad(u.stepped, remotePace)
+		u.limits.shareWithRemoteWorkers(u.from.level)
 	} else {
 		u.remote = pushForRemote(u.Nodes[0])
 	}

@@ -44,6 +44,9 @@ const (
 	RemoteNotHeld   RemoteWhat = "not held" // and no earlier try of the call can be the reason
 	RemoteRevived   RemoteWhat = "revived"  // a call was accepted after RemoteEnded
 
+	RemoteAckingLate RemoteWhat = "acking late" // after RemoteEnded, with a lease that may have run out
+	RemoteAckedLate  RemoteWhat = "acked late"  // that has counted
+
 	RemoteLocked    RemoteWhat = "locked"
 	RemoteUntied    RemoteWhat = "untied"
 	RemoteUnlocking RemoteWhat = "unlocking"
@@ -126,6 +129,13 @@ func (c *RemoteChecker) Add(e RemoteEvent) {
 		}
 	case RemoteRevived:
 		c.violate(Stale, e, "its %s was accepted after its %s", e.Call, lease.ending)
+	case RemoteAckingLate:
+		job.mayBeEnded = true
+	case RemoteAckedLate:
+		if lease.isCertain || job.last.Lease > lease.Lease {
+			c.violate(Stale, e, "its late ack has counted after its %s, or after another lease", lease.ending)
+		}
+		lease.ending, lease.isCertain = "ack", true
 	default:
 		c.addOfLock(lease, e)
 	}

@@ -24,6 +24,7 @@ func TestRemoteChecker(t *testing.T) {
 	first, ack := got(2, 1), end(2, "ack")
 	brief := events{{What: RemoteDelivered, Lease: 2, Attempts: 1, Until: time.Second}}
 	again := func(attempts int) events { return slices.Concat(got(3, attempts), end(3, "ack")) }
+	late := slices.Concat(end(2, "free"), of(RemoteAckingLate, 2), of(RemoteAckedLate, 2))
 	rival := slices.Concat(got(20, 1), lock(20, 8), end(20, "ack"))
 	locked := slices.Concat(first, lock(2, 7))
 	untied := slices.Concat(locked, of(RemoteUntied, 2), ack)
@@ -38,6 +39,7 @@ func TestRemoteChecker(t *testing.T) {
 		"run out in a sleep":    {"", []events{brief, end(2, "sleep"), again(2)}},
 		"run out in an ack":     {"", []events{brief, ack, again(2)}},
 		"run out in an accept":  {"", []events{again(2), of(RemoteMissed, 0)}},
+		"acked late":            {"", []events{brief, late}},
 		"lock handed on":        {"", []events{locked, ack, of(RemoteLacksLock, 2), rival}},
 		"untied lock handed on": {"", []events{untied, of(RemoteHasLock, 2), of(RemoteUnlocking, 2), rival}},
 
@@ -55,6 +57,9 @@ func TestRemoteChecker(t *testing.T) {
 		"a release does not":    {attemptsKind, []events{first, end(2, "release"), again(1)}},
 		"refused in time":       {LeaseLost, []events{first, ack[:1], of(RemoteNotHeld, 2)}},
 		"acked after a free":    {Stale, []events{first, end(2, "free"), of(RemoteRevived, 2), again(2)}},
+		"late after a free":     {Stale, []events{first, late}},
+		"late after a lease":    {Stale, []events{brief, again(2), late}},
+		"after a late ack":      {Repeated, []events{brief, late, again(2)}},
 		"two holders":           {TwoHolders, []events{locked, rival, ack}},
 		"two of an untied lock": {TwoHolders, []events{untied, rival}},
 		"one fence twice":       {FenceFell, []events{first, lock(2, 8), ack, rival}},
