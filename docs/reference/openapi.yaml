@@ -17,7 +17,8 @@ info:
     The role app may send no filter: only `state`, `limit`, `cursor`, `queue` and `order` with GET, and `pretty`.
     It may name a lock or a key, and list locks by `prefix`.
 
-    POST and DELETE need `Content-Type: application/json`, also without a body. On loopback and on the
+    POST and DELETE need `Content-Type: application/json`. Without a body they may leave it out, if they have
+    a token, and neither `Origin` nor `Sec-Fetch-Site`. On loopback and on the
     sockets, `Host` must be localhost or a loopback address. Unless the address is open, a proxy may send
     its own name for the dashboard and with a token or a session. HEAD works like GET. A body may have 4 KiB,
     that for a lock or a sweep 16 KiB, that for a value just over 6 MiB, and that of pushes or an event 24 MiB.
@@ -41,7 +42,8 @@ info:
     After ten wrong tokens in a minute from one address (or IPv6 /64), more wrong ones are answered a
     second late and not logged. A valid token never waits. The log has an info line for each request
     for a change, with who asked, and never a token. Pushes, events, locks, values and outbox calls of the
-    role app are debug lines. So are the outbox calls check, look, sweep and receipts of operators,
+    role app are debug lines, as are those of a token with the role operate and `User-Agent: pogod-php`.
+    So are the outbox calls check, look, sweep and receipts of operators,
     and all calls of workers. Workers may have 4,096 connections, which count against no other limit.
 
     At `[node] socket`, other users than the node's and root may have 1,024 connections together, or a
@@ -99,7 +101,7 @@ paths:
         - description: How many channels.
           in: query
           name: limit
-          schema: {default: 100, maximum: 1000, minimum: 1, type: integer}
+          schema: {default: 100, format: int64, maximum: 1000, minimum: 1, type: integer}
         - {$ref: '#/components/parameters/pretty'}
       responses:
         "200":
@@ -541,7 +543,7 @@ paths:
         - description: How many rows to return. A number above 200 counts as 200. The member other adds up the remaining rows.
           in: query
           name: limit
-          schema: {default: 200, maximum: 1000, minimum: 1, type: integer}
+          schema: {default: 200, format: int64, maximum: 1000, minimum: 1, type: integer}
         - {$ref: '#/components/parameters/pretty'}
       responses:
         "200":
@@ -630,7 +632,7 @@ paths:
         - description: How many rows to return. A number above 200 counts as 200. The member other adds up the remaining rows.
           in: query
           name: limit
-          schema: {default: 200, maximum: 1000, minimum: 1, type: integer}
+          schema: {default: 200, format: int64, maximum: 1000, minimum: 1, type: integer}
         - {$ref: '#/components/parameters/pretty'}
       responses:
         "200":
@@ -712,7 +714,7 @@ paths:
         - description: The most jobs on a page.
           in: query
           name: limit
-          schema: {default: 50, maximum: 1000, minimum: 1, type: integer}
+          schema: {default: 50, format: int64, maximum: 1000, minimum: 1, type: integer}
         - description: The next_cursor of the previous page. Jobs that change meanwhile do not shift the pages.
           in: query
           name: cursor
@@ -1215,7 +1217,7 @@ paths:
         - description: The most locks on a page.
           in: query
           name: limit
-          schema: {default: 100, maximum: 1000, minimum: 1, type: integer}
+          schema: {default: 100, format: int64, maximum: 1000, minimum: 1, type: integer}
         - {$ref: '#/components/parameters/pretty'}
       responses:
         "200":
@@ -1781,11 +1783,11 @@ paths:
         - description: The most queues on a page, which may be two seconds old. With 0 the list is whole and current.
           in: query
           name: limit
-          schema: {default: 0, maximum: 1000, minimum: 0, type: integer}
+          schema: {default: 0, format: int64, maximum: 1000, minimum: 0, type: integer}
         - description: How many queues to skip.
           in: query
           name: offset
-          schema: {default: 0, minimum: 0, type: integer}
+          schema: {default: 0, format: int64, minimum: 0, type: integer}
         - description: Only this queue. An unknown one has zeros.
           in: query
           name: queue
@@ -2190,7 +2192,7 @@ paths:
         - description: The most jobs on a page. It has fewer if they exceed 8 MiB.
           in: query
           name: limit
-          schema: {default: 100, maximum: 1000, minimum: 1, type: integer}
+          schema: {default: 100, format: int64, maximum: 1000, minimum: 1, type: integer}
         - description: The next_cursor of the previous page. Jobs that change meanwhile do not shift the pages.
           in: query
           name: cursor
@@ -2423,7 +2425,7 @@ paths:
         - description: The most jobs on a page. It has fewer if they exceed 8 MiB.
           in: query
           name: limit
-          schema: {default: 100, maximum: 1000, minimum: 1, type: integer}
+          schema: {default: 100, format: int64, maximum: 1000, minimum: 1, type: integer}
         - {$ref: '#/components/parameters/pretty'}
       responses:
         "200":
@@ -2518,7 +2520,7 @@ paths:
         - description: The most jobs on a page. It has fewer if they exceed 8 MiB.
           in: query
           name: limit
-          schema: {default: 100, maximum: 1000, minimum: 1, type: integer}
+          schema: {default: 100, format: int64, maximum: 1000, minimum: 1, type: integer}
         - description: The next_cursor of the previous page. Jobs that change meanwhile do not shift the pages.
           in: query
           name: cursor
@@ -3139,6 +3141,38 @@ paths:
       summary: Send a signal to a job, and wake the job if it waits for it
       tags: [queues]
       x-roles: [app, operate, admin]
+  /api/v1/remote-schedulers/{scheduler}/tasks:
+    parameters:
+      - {$ref: '#/components/parameters/scheduler'}
+    post:
+      description: It works as the report of a schedule does, and needs feature level 5. The tasks are listed under the schedule remote/NAME. An empty list of tasks removes the scheduler.
+      operationId: reportRemoteTasks
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        content:
+          application/json:
+            example:
+              tasks:
+                - {key: a, name: Prune, next: 1798772400000, rule: 0 3 * * *}
+            schema: {$ref: '#/components/schemas/TaskReport'}
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TaskReported'}
+          description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
+        "401": {$ref: '#/components/responses/Unauthorized'}
+        "403": {$ref: '#/components/responses/Forbidden'}
+        "413": {$ref: '#/components/responses/TooLarge'}
+        "503": {$ref: '#/components/responses/Unavailable'}
+        "504": {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+      summary: Report the tasks of a scheduler that pogod does not run
+      tags: [schedules]
+      x-roles: [app, operate, admin]
   /api/v1/remote-workers:
     get:
       description: It has each worker of the cluster that holds a job, or has polled any node within 30 seconds. The answer is at most two seconds old. It needs no leader.
@@ -3155,11 +3189,11 @@ paths:
         - description: The most workers on a page.
           in: query
           name: limit
-          schema: {default: 100, maximum: 1000, minimum: 1, type: integer}
+          schema: {default: 100, format: int64, maximum: 1000, minimum: 1, type: integer}
         - description: How many workers to skip.
           in: query
           name: offset
-          schema: {default: 0, minimum: 0, type: integer}
+          schema: {default: 0, format: int64, minimum: 0, type: integer}
         - {$ref: '#/components/parameters/pretty'}
       responses:
         "200":
@@ -3190,11 +3224,11 @@ paths:
         - description: The most tasks on a page. By default the list is whole.
           in: query
           name: limit
-          schema: {maximum: 1000, minimum: 1, type: integer}
+          schema: {format: int64, maximum: 1000, minimum: 1, type: integer}
         - description: How many tasks to skip.
           in: query
           name: offset
-          schema: {default: 0, minimum: 0, type: integer}
+          schema: {default: 0, format: int64, minimum: 0, type: integer}
         - {$ref: '#/components/parameters/pretty'}
       responses:
         "200":
@@ -3396,7 +3430,7 @@ paths:
         - description: How many slots.
           in: query
           name: limit
-          schema: {default: 10, maximum: 1000, minimum: 1, type: integer}
+          schema: {default: 10, format: int64, maximum: 1000, minimum: 1, type: integer}
         - {$ref: '#/components/parameters/pretty'}
       responses:
         "200":
@@ -3743,6 +3777,12 @@ components:
       name: schedule
       required: true
       schema: {type: string}
+    scheduler:
+      description: The name that a remote scheduler gives itself, of 1 to 100 letters, digits, -, _ and dots.
+      in: path
+      name: scheduler
+      required: true
+      schema: {type: string}
     task:
       description: The id of a scheduled task, such as 5f2a90c41be7.
       in: path
@@ -3839,7 +3879,7 @@ components:
           oneOf:
             - {$ref: '#/components/schemas/RunningJob'}
             - {type: "null"}
-        pid: {description: '0: it has none yet, or the node does the work itself', type: integer}
+        pid: {description: '0: it has none yet, or the node does the work itself', format: int64, type: integer}
         state: {description: '"waiting", "running", "starting" or "draining"', type: string}
       required: [pid, state, job]
       type: object
@@ -3857,15 +3897,15 @@ components:
       type: object
     AppSize:
       properties:
-        channels: {description: with a subscriber, type: integer}
-        connections: {type: integer}
+        channels: {description: with a subscriber, format: int64, type: integer}
+        connections: {format: int64, type: integer}
         estimated: {description: channels may be off by a few percent, type: boolean}
         id: {type: string}
       required: [id, connections, channels, estimated]
       type: object
     Attempt:
       properties:
-        attempt: {type: integer}
+        attempt: {format: int64, type: integer}
         ended_at: {format: date-time, type: string}
         failed_step:
           description: The step that has thrown, if the job began no step after it. The PHP package names it in the output.
@@ -3906,8 +3946,8 @@ components:
       type: object
     Backup:
       properties:
-        age_seconds: {type: integer}
-        bytes: {type: integer}
+        age_seconds: {format: int64, type: integer}
+        bytes: {format: int64, type: integer}
         copied: {description: a command has copied it away, type: boolean}
         file: {description: on the machine that has saved it, type: string}
         node: {description: the id of the node that has made it, type: string}
@@ -3925,8 +3965,8 @@ components:
     BackupReport:
       additionalProperties: false
       properties:
-        age_ms: {description: since it began, type: integer}
-        bytes: {type: integer}
+        age_ms: {description: since it began, format: int64, type: integer}
+        bytes: {format: int64, type: integer}
         copied: {description: it was copied away, type: boolean}
         file: {description: where it was saved, type: string}
         node: {description: the id of the node that has made it, type: string}
@@ -3966,16 +4006,17 @@ components:
     ChangedJobs:
       properties:
         before: {description: 'that filter as a time, for the next requests', format: date-time, type: string}
-        count: {description: of this request alone, type: integer}
+        count: {description: of this request alone, format: int64, type: integer}
         next_cursor:
           description: 'where the search goes on; null: it is over'
           type: [string, "null"]
-        scanned: {description: jobs that this request has read, type: integer}
+        scanned: {description: jobs that this request has read, format: int64, type: integer}
         since: {description: 'that filter as a time, for the next requests', format: date-time, type: string}
         skipped:
           description: they had left their state, or another job has their unique key
+          format: int64
           type: integer
-        total: {description: jobs in the queues and states that are searched, type: integer}
+        total: {description: jobs in the queues and states that are searched, format: int64, type: integer}
         until: {description: later jobs stay, type: string}
       required: [count, skipped, scanned, total, next_cursor, until]
       type: object
@@ -3983,9 +4024,10 @@ components:
       properties:
         kind: {description: '"public", "private", "presence" or "encrypted"', type: string}
         name: {type: string}
-        subscribers: {type: integer}
+        subscribers: {format: int64, type: integer}
         users:
           description: null unless it is a presence channel
+          format: int64
           type: [integer, "null"]
       required: [name, kind, subscribers, users]
       type: object
@@ -3996,7 +4038,7 @@ components:
           items: {$ref: '#/components/schemas/Channel'}
           type: array
         estimated: {description: total may be off by a few percent, type: boolean}
-        total: {description: that match, type: integer}
+        total: {description: that match, format: int64, type: integer}
         unanswered:
           description: nodes whose sockets are not counted
           items: {type: string}
@@ -4005,7 +4047,7 @@ components:
       type: object
     Clock:
       properties:
-        ahead_ms: {description: how far time is ahead of the median, type: integer}
+        ahead_ms: {description: how far time is ahead of the median, format: int64, type: integer}
         median:
           description: 'of the voters'' clocks; null: no majority was measured recently'
           format: date-time
@@ -4022,24 +4064,25 @@ components:
       type: object
     ClockReset:
       properties:
-        back_ms: {description: how far cluster time was set back, type: integer}
+        back_ms: {description: how far cluster time was set back, format: int64, type: integer}
         time: {description: cluster time now, format: date-time, type: string}
       required: [back_ms, time]
       type: object
     ComparedMember:
       properties:
-        agreed_entry: {description: 'at which it last agreed; 0: it never has', type: integer}
+        agreed_entry: {description: 'at which it last agreed; 0: it never has', format: int64, type: integer}
         differed_at:
           description: 'when it last differed, also if it is repaired; null: never'
           format: date-time
           type: [string, "null"]
         doubted_entry:
           description: 'the last entry of a difference, if it has not agreed since; 0: none'
+          format: int64
           type: integer
-        entry: {description: 'at which that was found; 0: unchecked', type: integer}
+        entry: {description: 'at which that was found; 0: unchecked', format: int64, type: integer}
         hash: {description: 'of its state there, shortened; "" if it gave none', type: string}
         id: {type: string}
-        kept_files: {description: data files that it kept from repairs when it last took part, type: integer}
+        kept_files: {description: data files that it kept from repairs when it last took part, format: int64, type: integer}
         name: {type: string}
         parts:
           description: the buckets of the data file that differ
@@ -4047,6 +4090,7 @@ components:
           type: array
         received_entry:
           description: 'at which it last got the data file of another node; 0: it never has'
+          format: int64
           type: integer
         replaced:
           description: It got such a file while the states were undecided, so the next request to trust it is declined.
@@ -4070,15 +4114,15 @@ components:
           description: 'when all voters last took part; null: never'
           format: date-time
           type: [string, "null"]
-        differences: {description: how many comparisons have found one, type: integer}
-        entry: {description: 'of the log, at which the states were compared last', type: integer}
-        level: {description: the cluster's feature level then, type: integer}
+        differences: {description: how many comparisons have found one, format: int64, type: integer}
+        entry: {description: 'of the log, at which the states were compared last', format: int64, type: integer}
+        level: {description: the cluster's feature level then, format: int64, type: integer}
         members:
           description: sorted by id
           items: {$ref: '#/components/schemas/ComparedMember'}
           type: array
         problem: {description: 'for people: which states differ; "": none is known to', type: string}
-        took_ms: {description: milliseconds, type: integer}
+        took_ms: {description: milliseconds, format: int64, type: integer}
         trusted:
           description: 'the id of the node that was to count without a majority; "": none'
           type: string
@@ -4098,19 +4142,19 @@ components:
       properties:
         before: {description: 'that filter as a time, for the next requests', format: date-time, type: string}
         contents: {$ref: '#/components/schemas/JobContents', description: if they were asked for}
-        count: {description: of this request alone, type: integer}
+        count: {description: of this request alone, format: int64, type: integer}
         next_cursor:
           description: 'where the search goes on; null: it is over'
           type: [string, "null"]
-        scanned: {description: jobs that this request has read, type: integer}
+        scanned: {description: jobs that this request has read, format: int64, type: integer}
         since: {description: 'that filter as a time, for the next requests', format: date-time, type: string}
-        total: {description: jobs in the queues and states that are searched, type: integer}
+        total: {description: jobs in the queues and states that are searched, format: int64, type: integer}
         until: {description: 'the moment that is counted, for a change of these jobs', type: string}
       required: [count, scanned, total, next_cursor, until]
       type: object
     Daemon:
       properties:
-        dropped_lines: {description: 'of its output, which were too many for the log', type: integer}
+        dropped_lines: {description: 'of its output, which were too many for the log', format: int64, type: integer}
         failing: {description: 'it has crashed three times in a row, or cannot be killed', type: boolean}
         last_exit: {description: how the last of these ended; "" if none has, type: string}
         last_exit_at:
@@ -4121,9 +4165,10 @@ components:
           description: the last 2,000 bytes that it had printed; shown only with a role
           type: string
         name: {type: string}
-        pid: {description: of the shell that runs its command; 0 while it waits, type: integer}
+        pid: {description: of the shell that runs its command; 0 while it waits, format: int64, type: integer}
         restarts:
           description: after it exited by itself, or did not start; reloads do not count
+          format: int64
           type: integer
         started_at:
           description: of that process; null while it waits
@@ -4141,7 +4186,7 @@ components:
       type: object
     Delivery:
       properties:
-        attempts: {description: including this one, type: integer}
+        attempts: {description: including this one, format: int64, type: integer}
         group: {type: string}
         id: {description: of the delivery; all calls about this attempt name it, type: string}
         job: {description: 'its id, which is the same in each attempt', type: string}
@@ -4165,7 +4210,7 @@ components:
         replacing:
           description: a new key was requested, and its certificate is not there yet
           type: boolean
-        revoking: {description: keys whose certificates are yet to be revoked, type: integer}
+        revoking: {description: keys whose certificates are yet to be revoked, format: int64, type: integer}
         serial: {description: 'of the certificate, in hexadecimal; "": there is none', type: string}
         valid_from: {description: absent without a certificate, format: date-time, type: string}
       required: [domain, authority, configured, serial, next_order_at, held, replacing, revoking, failure]
@@ -4180,13 +4225,13 @@ components:
       type: object
     Done:
       properties:
-        code: {const: 1, type: integer}
+        code: {const: 1, format: int64, type: integer}
         ok: {const: true, type: boolean}
       required: [ok, code]
       type: object
     EarlierJob:
       properties:
-        attempts: {description: also those that history lacks, type: integer}
+        attempts: {description: also those that history lacks, format: int64, type: integer}
         corrected: {description: the job that replaced it got a corrected payload, type: boolean}
         ended_at: {format: date-time, type: string}
         history:
@@ -4200,7 +4245,7 @@ components:
       required: [id, pushed_at, ended_at, outcome, reason, attempts, corrected, history]
       type: object
     Empty:
-      description: No options. The body may be left out, but not its Content-Type.
+      description: No options. The body may be left out. With a token, so may its Content-Type.
       maxProperties: 0
       type: object
     Event:
@@ -4229,7 +4274,7 @@ components:
       type: object
     FailedJob:
       properties:
-        attempts: {type: integer}
+        attempts: {format: int64, type: integer}
         failed_at: {format: date-time, type: string}
         group: {description: '"": it has none', type: string}
         id: {type: string}
@@ -4259,7 +4304,7 @@ components:
       type: object
     FailedReason:
       properties:
-        count: {type: integer}
+        count: {format: int64, type: integer}
         key: {description: 'for the filter "reason"; "": all remaining jobs', type: string}
         label: {description: 'what the reasons share, with ‹…› where they differ', type: string}
         newest_at: {format: date-time, type: string}
@@ -4312,15 +4357,15 @@ components:
       type: object
     Formats:
       properties:
-        backup: {type: integer}
-        data: {description: of the data directory, type: integer}
-        feature_level: {type: integer}
-        log: {description: of the log's entries, type: integer}
+        backup: {format: int64, type: integer}
+        data: {description: of the data directory, format: int64, type: integer}
+        feature_level: {format: int64, type: integer}
+        log: {description: of the log's entries, format: int64, type: integer}
       required: [data, log, backup, feature_level]
       type: object
     FoundJob:
       properties:
-        attempts: {type: integer}
+        attempts: {format: int64, type: integer}
         awaits:
           description: the sleep or the signal for which it is delayed
           oneOf:
@@ -4335,12 +4380,12 @@ components:
           type: [string, "null"]
         group: {description: '"": it has none', type: string}
         id: {type: string}
-        max_attempts: {description: 'its own, or else its queue''s; 0: unlimited', type: integer}
+        max_attempts: {description: 'its own, or else its queue''s; 0: unlimited', format: int64, type: integer}
         name: {type: string}
         original_id: {description: the first of its chain of retries, type: string}
         payload: {description: the first 4 KiB, type: string}
-        payload_bytes: {type: integer}
-        priority: {type: integer}
+        payload_bytes: {format: int64, type: integer}
+        priority: {format: int64, type: integer}
         pushed_at: {format: date-time, type: string}
         queue: {type: string}
         reason: {description: 'the first line, up to 512 bytes', type: string}
@@ -4348,7 +4393,7 @@ components:
           format: date-time
           type: [string, "null"]
         state: {type: string}
-        step_count: {type: integer}
+        step_count: {format: int64, type: integer}
         stopped: {description: 'its state is completed, but it was deleted while it ran', type: boolean}
         stopping: {type: boolean}
         tags:
@@ -4356,6 +4401,7 @@ components:
           type: array
         uncounted_attempts:
           description: Those of its attempts that crashed or were interrupted. They do not count against max_attempts.
+          format: int64
           type: integer
         waits_for:
           description: why a ready job may not start. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
@@ -4371,8 +4417,8 @@ components:
         next_cursor:
           description: 'where the search goes on; null: it is over'
           type: [string, "null"]
-        scanned: {description: jobs that this request has read, type: integer}
-        total: {description: jobs in the queues and states that are searched, type: integer}
+        scanned: {description: jobs that this request has read, format: int64, type: integer}
+        total: {description: jobs in the queues and states that are searched, format: int64, type: integer}
       required: [jobs, scanned, total, next_cursor]
       type: object
     Free:
@@ -4403,8 +4449,8 @@ components:
         held_until:
           format: date-time
           type: [string, "null"]
-        pending: {description: ready jobs; a delayed one joins when it is due, type: integer}
-        reserved: {type: integer}
+        pending: {description: ready jobs; a delayed one joins when it is due, format: int64, type: integer}
+        reserved: {format: int64, type: integer}
         waits_for:
           description: why its ready jobs may not start; only a reason of the group's own. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
           type: string
@@ -4418,18 +4464,18 @@ components:
           items: {$ref: '#/components/schemas/Group'}
           type: array
         queue: {type: string}
-        total: {description: 'the queue''s groups, also those that only their rate keeps', type: integer}
+        total: {description: 'the queue''s groups, also those that only their rate keeps', format: int64, type: integer}
       required: [queue, at, total, groups]
       type: object
     HistoryRow:
       properties:
-        done: {description: acked jobs, type: integer}
-        failed: {description: jobs that failed or expired, type: integer}
+        done: {description: acked jobs, format: int64, type: integer}
+        failed: {description: jobs that failed or expired, format: int64, type: integer}
         name: {type: string}
-        postponed: {description: 'postponements, sleeps and waits: they spend no attempt', type: integer}
-        pushed: {description: new jobs and retries of failed ones, type: integer}
+        postponed: {description: 'postponements, sleeps and waits: they spend no attempt', format: int64, type: integer}
+        pushed: {description: new jobs and retries of failed ones, format: int64, type: integer}
         queue: {description: empty for a name, type: string}
-        released: {description: attempts that ended without ack or fail, type: integer}
+        released: {description: attempts that ended without ack or fail, format: int64, type: integer}
         run_p50:
           description: the median of the seconds that an attempt ran
           type: [number, "null"]
@@ -4455,7 +4501,7 @@ components:
           description: the busiest first
           items: {$ref: '#/components/schemas/HistoryRow'}
           type: array
-        seconds: {description: of the range that the node has recorded, type: integer}
+        seconds: {description: of the range that the node has recorded, format: int64, type: integer}
         total: {$ref: '#/components/schemas/HistoryRow', description: 'without dead letters, notices and webhooks'}
       required: [seconds, total, other, rows]
       type: object
@@ -4465,16 +4511,17 @@ components:
           description: 'Why it does not grow although work waits: memory, processor, failures or "".'
           type: string
         last_exit: {description: how the last of these ended; "" if none has, type: string}
-        max_processes: {description: the most under load; processes is the least, type: integer}
+        max_processes: {description: the most under load; processes is the least, format: int64, type: integer}
         name:
           description: '"worker/NAME", "pool/NAME", "pages", or "web", the HTTP server'
           type: string
         pid: {deprecated: true, type: integer}
         processes:
           description: 'as configured; 0: the remaining ones are finishing their work'
+          format: int64
           type: integer
-        ready: {description: processes that are ready for work, type: integer}
-        restarts: {description: 'since the node started: crashes, and failed starts', type: integer}
+        ready: {description: processes that are ready for work, format: int64, type: integer}
+        restarts: {description: 'since the node started: crashes, and failed starts', format: int64, type: integer}
         running:
           description: while they are replaced there are more than processes
           items: {$ref: '#/components/schemas/Process'}
@@ -4484,24 +4531,25 @@ components:
           format: date-time
           type: [string, "null"]
         state: {deprecated: true, type: string}
-        wanted: {description: how many the node keeps running now, type: integer}
+        wanted: {description: how many the node keeps running now, format: int64, type: integer}
       required: [name, processes, ready, started_at, restarts, last_exit, running]
       type: object
     Hub:
       properties:
-        channels: {description: with a subscriber, type: integer}
-        connections: {description: sockets, type: integer}
+        channels: {description: with a subscriber, format: int64, type: integer}
+        connections: {description: sockets, format: int64, type: integer}
         drops:
           description: times that another node could not accept a channel's events at once
+          format: int64
           type: integer
-        gaps: {description: 'times that a channel was sent pusher:missed', type: integer}
-        history_bytes: {description: of events kept for clients that were away, type: integer}
+        gaps: {description: 'times that a channel was sent pusher:missed', format: int64, type: integer}
+        history_bytes: {description: of events kept for clients that were away, format: int64, type: integer}
         listen: {description: 'host:port', type: string}
-        messages: {description: 'events published here, one for each channel', type: integer}
-        peers: {description: hubs of other nodes that are connected, type: integer}
-        pending_bytes: {description: that wait to be written to sockets, type: integer}
-        slow_closed: {description: sockets closed because their client did not read, type: integer}
-        webhooks_lost: {description: events dropped because the queue did not accept them, type: integer}
+        messages: {description: 'events published here, one for each channel', format: int64, type: integer}
+        peers: {description: hubs of other nodes that are connected, format: int64, type: integer}
+        pending_bytes: {description: that wait to be written to sockets, format: int64, type: integer}
+        slow_closed: {description: sockets closed because their client did not read, format: int64, type: integer}
+        webhooks_lost: {description: events dropped because the queue did not accept them, format: int64, type: integer}
       required: [listen, connections, channels, messages, slow_closed, pending_bytes, peers, history_bytes, gaps, drops, webhooks_lost]
       type: object
     Identity:
@@ -4520,7 +4568,7 @@ components:
     Job:
       properties:
         at_most_once: {type: boolean}
-        attempts: {description: 'so far, including a running one', type: integer}
+        attempts: {description: 'so far, including a running one', format: int64, type: integer}
         awaits:
           description: The sleep or the signal for which it is delayed, at most until due_at. A wait without a time-out is due in ten years.
           oneOf:
@@ -4548,8 +4596,8 @@ components:
           description: 'Only while a remote worker holds it: when the attempt times out, unless the worker touches the job.'
           format: date-time
           type: string
-        max_attempts: {type: integer}
-        max_crashes: {type: integer}
+        max_attempts: {format: int64, type: integer}
+        max_crashes: {format: int64, type: integer}
         name: {description: 'the kind of job; "": it has none', type: string}
         origin:
           description: 'what has pushed it; null: not known'
@@ -4559,9 +4607,9 @@ components:
         original_id: {description: the first of its chain of retries, type: string}
         output: {description: the end of what its last attempt printed, type: string}
         payload: {type: string}
-        payload_bytes: {description: a completed job may have kept fewer, type: integer}
+        payload_bytes: {description: a completed job may have kept fewer, format: int64, type: integer}
         payload_corrected: {description: One of the retries had a corrected payload., type: boolean}
-        priority: {type: integer}
+        priority: {format: int64, type: integer}
         pushed_at: {format: date-time, type: string}
         queue: {type: string}
         reason: {description: 'why it failed, or why an attempt last went wrong', type: string}
@@ -4570,7 +4618,7 @@ components:
           type: [string, "null"]
         reserved_by: {description: the id of that worker's node; "" for a remote worker, type: string}
         state: {type: string}
-        step_count: {description: 'how many steps, sleeps and signals it keeps', type: integer}
+        step_count: {description: 'how many steps, sleeps and signals it keeps', format: int64, type: integer}
         steps:
           description: Its steps, sleeps and signals, in the order in which they began.
           items: {$ref: '#/components/schemas/Step'}
@@ -4585,9 +4633,10 @@ components:
           description: The last 100 jobs that retries have replaced, oldest first. Lists leave out this member, trail_omitted, payload_corrected and steps.
           items: {$ref: '#/components/schemas/EarlierJob'}
           type: array
-        trail_omitted: {description: 'Jobs before those, which are no longer kept.', type: integer}
+        trail_omitted: {description: 'Jobs before those, which are no longer kept.', format: int64, type: integer}
         uncounted_attempts:
           description: Those of its attempts that crashed or were interrupted. They do not count against max_attempts.
+          format: int64
           type: integer
         unique_for: {description: seconds, type: number}
         unique_key: {type: string}
@@ -4632,7 +4681,7 @@ components:
     JobContents:
       description: What the jobs of one request are. Each list has the 50 most frequent of the first 1,000 texts.
       properties:
-        awaiting_signal: {description: delayed jobs that wait for a signal, type: integer}
+        awaiting_signal: {description: delayed jobs that wait for a signal, format: int64, type: integer}
         messages:
           description: the first lines of their reasons
           items: {$ref: '#/components/schemas/JobShare'}
@@ -4647,13 +4696,13 @@ components:
           description: the groups of failed jobs, with ‹…› for every value
           items: {$ref: '#/components/schemas/JobShare'}
           type: array
-        sleeping: {description: delayed jobs that sleep between their steps, type: integer}
+        sleeping: {description: delayed jobs that sleep between their steps, format: int64, type: integer}
       required: [reasons, messages, names, queues, sleeping, awaiting_signal]
       type: object
     JobOutput:
       properties:
         at: {format: date-time, type: string}
-        attempt: {description: 'so far, including a running one', type: integer}
+        attempt: {description: 'so far, including a running one', format: int64, type: integer}
         id: {type: string}
         node: {description: id of the node that runs it; otherwise "", type: string}
         output: {description: the last 8 KiB that this attempt has printed, type: string}
@@ -4676,7 +4725,7 @@ components:
       type: object
     JobReason:
       properties:
-        count: {type: integer}
+        count: {format: int64, type: integer}
         key: {description: for the filter "reason", type: string}
         label: {description: 'what the reasons share, with ‹…› where they differ', type: string}
         newest_at: {format: date-time, type: string}
@@ -4688,7 +4737,7 @@ components:
       properties:
         at: {format: date-time, type: string}
         complete: {description: 'false: the next request counts on', type: boolean}
-        other: {description: failed jobs in none of them, type: integer}
+        other: {description: failed jobs in none of them, format: int64, type: integer}
         reasons:
           description: the 200 most frequent, in that order
           items: {$ref: '#/components/schemas/JobReason'}
@@ -4697,7 +4746,7 @@ components:
       type: object
     JobShare:
       properties:
-        count: {type: integer}
+        count: {format: int64, type: integer}
         text: {type: string}
       required: [text, count]
       type: object
@@ -4705,7 +4754,7 @@ components:
       properties:
         approximate: {description: the job may be further on than the first frame says, type: boolean}
         at: {format: date-time, type: string}
-        attempt: {description: 'so far, including a running one', type: integer}
+        attempt: {description: 'so far, including a running one', format: int64, type: integer}
         cut: {description: 'there are more frames, further out', type: boolean}
         frames:
           description: at most 64, the innermost first
@@ -4737,8 +4786,8 @@ components:
       type: object
     KVSize:
       properties:
-        bytes: {type: integer}
-        keys: {type: integer}
+        bytes: {format: int64, type: integer}
+        keys: {format: int64, type: integer}
       required: [keys, bytes]
       type: object
     KVStatus:
@@ -4747,22 +4796,22 @@ components:
         locks: {$ref: '#/components/schemas/KVSize'}
         totals: {$ref: '#/components/schemas/KVTotals'}
         values: {$ref: '#/components/schemas/KVSize'}
-        waiters: {description: calls that wait for a lock on this node, type: integer}
+        waiters: {description: calls that wait for a lock on this node, format: int64, type: integer}
       required: [locks, values, capacity, waiters, totals]
       type: object
     KVTotals:
       properties:
-        acquired: {description: locks that were taken, type: integer}
-        contended: {description: tries that found their lock held, type: integer}
-        expired: {description: locks whose time to live has ended, type: integer}
-        forced: {description: locks that were released without their owner, type: integer}
-        full: {description: writes that were refused for the capacity, type: integer}
-        orphaned: {description: tied locks whose session has ended, type: integer}
+        acquired: {description: locks that were taken, format: int64, type: integer}
+        contended: {description: tries that found their lock held, format: int64, type: integer}
+        expired: {description: locks whose time to live has ended, format: int64, type: integer}
+        forced: {description: locks that were released without their owner, format: int64, type: integer}
+        full: {description: writes that were refused for the capacity, format: int64, type: integer}
+        orphaned: {description: tied locks whose session has ended, format: int64, type: integer}
       required: [acquired, contended, expired, orphaned, forced, full]
       type: object
     KeptStep:
       properties:
-        code: {const: 1, type: integer}
+        code: {const: 1, format: int64, type: integer}
         duplicate: {description: 'the job had this step already, so nothing was pushed', type: boolean}
         ok: {const: true, type: boolean}
         result: {description: the JSON that the job keeps, type: string}
@@ -4784,8 +4833,8 @@ components:
     Limits:
       description: For the whole cluster. 0 and "" mean no limit.
       properties:
-        concurrency: {description: jobs at a time, type: integer}
-        group_concurrency: {description: jobs at a time in each group; 1 also means order, type: integer}
+        concurrency: {description: jobs at a time, format: int64, type: integer}
+        group_concurrency: {description: jobs at a time in each group; 1 also means order, format: int64, type: integer}
         group_rate: {type: string}
         rate: {description: such as 10/s, type: string}
       required: [concurrency, rate, group_concurrency, group_rate]
@@ -4804,8 +4853,8 @@ components:
       type: object
     ListedSteps:
       properties:
-        code: {const: 1, type: integer}
-        max_steps: {description: so that a handler need not begin one that would be refused, type: integer}
+        code: {const: 1, format: int64, type: integer}
+        max_steps: {description: so that a handler need not begin one that would be refused, format: int64, type: integer}
         ok: {const: true, type: boolean}
         steps:
           items: {$ref: '#/components/schemas/Step'}
@@ -4817,7 +4866,7 @@ components:
         expires_in:
           description: 'seconds; null: never'
           type: [number, "null"]
-        fence: {description: each holder has a higher one, type: integer}
+        fence: {description: each holder has a higher one, format: int64, type: integer}
         holder:
           description: 'Only in the list: whether what took it is running, has ended, or is unknown.'
           type: string
@@ -4849,12 +4898,13 @@ components:
       properties:
         clock:
           description: when it was decided, in milliseconds of cluster time without its jumps
+          format: int64
           type: integer
-        code: {description: '1: done; 7: the condition does not hold', type: integer}
+        code: {description: '1: done; 7: the condition does not hold', format: int64, type: integer}
         expires_in:
           description: 'seconds; null: never, or there is nothing'
           type: [number, "null"]
-        fence: {description: 'the fencing number of the holder; 0: the lock was free', type: integer}
+        fence: {description: 'the fencing number of the holder; 0: the lock was free', format: int64, type: integer}
         message: {description: only with "condition not met" (7), type: string}
         ok: {type: boolean}
         tied: {description: 'over HTTP, only with a delivery', type: boolean}
@@ -4864,12 +4914,13 @@ components:
       properties:
         clock:
           description: when it was decided, in milliseconds of cluster time without its jumps
+          format: int64
           type: integer
-        code: {description: '1: done; 7: the condition does not hold', type: integer}
+        code: {description: '1: done; 7: the condition does not hold', format: int64, type: integer}
         expires_in:
           description: 'seconds; null: never, or there is nothing'
           type: [number, "null"]
-        fence: {description: 'the fencing number of the holder; 0: the lock was free', type: integer}
+        fence: {description: 'the fencing number of the holder; 0: the lock was free', format: int64, type: integer}
         message: {description: only with "condition not met" (7), type: string}
         ok: {type: boolean}
       required: [ok, code, expires_in, clock, fence]
@@ -4877,7 +4928,7 @@ components:
     LockForceRelease:
       additionalProperties: false
       properties:
-        fence: {description: only the holder with this fencing number, minimum: 1, type: integer}
+        fence: {description: only the holder with this fencing number, format: int64, minimum: 1, type: integer}
         name: {type: string}
       required: [name]
       type: object
@@ -4885,8 +4936,9 @@ components:
       properties:
         clock:
           description: when it was decided, in milliseconds of cluster time without its jumps
+          format: int64
           type: integer
-        code: {description: '1: done; 7: the condition does not hold', type: integer}
+        code: {description: '1: done; 7: the condition does not hold', format: int64, type: integer}
         lock: {$ref: '#/components/schemas/Lock'}
         message: {description: only with "condition not met" (7), type: string}
         ok: {type: boolean}
@@ -4922,7 +4974,7 @@ components:
       type: object
     Mark:
       properties:
-        at: {description: unix seconds, type: integer}
+        at: {description: unix seconds, format: int64, type: integer}
         kind:
           enum: [start, reload]
           type: string
@@ -4931,10 +4983,10 @@ components:
     Member:
       properties:
         address: {description: 'host:port of its cluster port; "" on a node without one', type: string}
-        applied_index: {description: last index that it has reported as applied, type: integer}
+        applied_index: {description: last index that it has reported as applied, format: int64, type: integer}
         credential: {description: the name of that with which a worker node has joined, type: string}
         id: {type: string}
-        lag: {description: 'entries behind the commit index, as far as this node knows', type: integer}
+        lag: {description: 'entries behind the commit index, as far as this node knows', format: int64, type: integer}
         last_heard_at:
           description: 'null: never, or the node that answers'
           format: date-time
@@ -5011,7 +5063,7 @@ components:
         id: {description: stable; not an address, type: string}
         mode: {description: '"development" or "production"', type: string}
         name: {description: 'what people call it, [node] name', type: string}
-        pid: {type: integer}
+        pid: {format: int64, type: integer}
         restart_for:
           description: The keys, such as "[web] listen", that the last reload found changed but that take effect only at the next start.
           items: {type: string}
@@ -5027,6 +5079,7 @@ components:
       properties:
         age_ms:
           description: 'since it was measured; null: no recent measurement'
+          format: int64
           type: [integer, "null"]
         error_ms: {description: 'the largest error of offset_ms, in either direction', type: number}
         node: {type: string}
@@ -5047,7 +5100,7 @@ components:
       type: object
     NodeSums:
       properties:
-        failed: {type: integer}
+        failed: {format: int64, type: integer}
         node: {type: string}
         p50:
           description: 'seconds; null: there was no page'
@@ -5055,21 +5108,21 @@ components:
         p95:
           description: 'seconds; null: there was no page'
           type: [number, "null"]
-        requests: {type: integer}
+        requests: {format: int64, type: integer}
         since: {format: date-time, type: string}
       required: [node, since, requests, failed, p50, p95]
       type: object
     NodeView:
       properties:
         address: {description: 'host:port of its cluster port; "" on a node without one', type: string}
-        applied_index: {description: last index that it has reported as applied, type: integer}
+        applied_index: {description: last index that it has reported as applied, format: int64, type: integer}
         clock_offset_ms:
           description: 'from the median of the voters'' clocks; null: not known'
           type: [number, "null"]
         credential: {description: the name of that with which a worker node has joined, type: string}
         error: {description: why there is no report, type: string}
         id: {type: string}
-        lag: {description: 'entries behind the commit index, as far as this node knows', type: integer}
+        lag: {description: 'entries behind the commit index, as far as this node knows', format: int64, type: integer}
         last_heard_at:
           description: 'null: never, or the node that answers'
           format: date-time
@@ -5090,7 +5143,7 @@ components:
     Notice:
       properties:
         kind:
-          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures, outbox_trouble, backup_overdue, scheduled_task_trouble, daemon_failing]
+          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures, outbox_trouble, backup_overdue, scheduled_task_trouble, daemon_failing, remote_job_silent]
           type: string
         since: {format: date-time, type: string}
         subject:
@@ -5116,7 +5169,7 @@ components:
       type: object
     Offered:
       properties:
-        code: {const: 1, type: integer}
+        code: {const: 1, format: int64, type: integer}
         offer:
           oneOf:
             - {$ref: '#/components/schemas/Offer'}
@@ -5159,9 +5212,9 @@ components:
           description: Seconds. It goes on growing after the last sweep. It is null if no row waits, and if a stale report had only rows that were being pushed.
           type: [number, "null"]
         problem: {description: the trouble in words, type: string}
-        receipts: {type: integer}
+        receipts: {format: int64, type: integer}
         refusal: {description: why one of them was refused, type: string}
-        refused: {description: those of them whose last push was refused, type: integer}
+        refused: {description: those of them whose last push was refused, format: int64, type: integer}
         stale:
           description: it has had no sweep for 15 seconds, so it may have other rows by now
           type: boolean
@@ -5172,20 +5225,20 @@ components:
         trouble:
           description: Empty, `piled_up` (the oldest row has waited for longer than `[notices] outbox_wait`), or `unswept` (it is in use, and has had no sweep for three minutes).
           type: string
-        waiting: {description: rows at the last sweep, type: integer}
+        waiting: {description: rows at the last sweep, format: int64, type: integer}
       required: [name, waiting, refused, refusal, oldest_age, sweeper, swept_ago, stale, receipts, trouble, problem, advice]
       type: object
     OutboxForget:
       additionalProperties: false
       properties:
         outbox: {maxLength: 256, minLength: 1, type: string}
-        up_to: {minimum: 0, type: integer}
+        up_to: {format: int64, minimum: 0, type: integer}
       required: [outbox, up_to]
       type: object
     OutboxForgotten:
       properties:
-        code: {const: 1, type: integer}
-        count: {type: integer}
+        code: {const: 1, format: int64, type: integer}
+        count: {format: int64, type: integer}
         ok: {const: true, type: boolean}
       required: [ok, code, count]
       type: object
@@ -5196,8 +5249,8 @@ components:
           description: those with trouble first, then by name
           items: {$ref: '#/components/schemas/Outbox'}
           type: array
-        total: {type: integer}
-        troubled: {type: integer}
+        total: {format: int64, type: integer}
+        troubled: {format: int64, type: integer}
       required: [outboxes, total, troubled, now]
       type: object
     OutboxLook:
@@ -5208,9 +5261,9 @@ components:
       type: object
     OutboxLooked:
       properties:
-        code: {const: 1, type: integer}
+        code: {const: 1, format: int64, type: integer}
         ok: {const: true, type: boolean}
-        round: {type: integer}
+        round: {format: int64, type: integer}
         sweeper: {description: who has the lease; empty if nobody has, type: string}
         swept_ago:
           description: 'seconds; null: never'
@@ -5230,18 +5283,18 @@ components:
           items: {$ref: '#/components/schemas/OnePush'}
           maxItems: 1000
           type: array
-        round: {description: from before the rows were read, minimum: 0, type: integer}
+        round: {description: from before the rows were read, format: int64, minimum: 0, type: integer}
       required: [outbox, round, keys, pushes]
       type: object
     OutboxReceipts:
       properties:
-        code: {const: 1, type: integer}
+        code: {const: 1, format: int64, type: integer}
         keys:
           items: {type: string}
           type: array
         more: {description: the page is full, type: boolean}
         ok: {const: true, type: boolean}
-        up_to: {description: send it to forget these receipts, type: integer}
+        up_to: {description: send it to forget these receipts, format: int64, type: integer}
       required: [ok, code, keys, up_to, more]
       type: object
     OutboxReceiptsQuery:
@@ -5263,14 +5316,14 @@ components:
         oldest: {description: 'the age of the oldest row, in seconds', type: number}
         outbox: {maxLength: 256, minLength: 1, type: string}
         refusal: {description: 'Why a row was refused. The first 1,000 bytes are kept.', type: string}
-        refused: {minimum: 0, type: integer}
+        refused: {format: int64, minimum: 0, type: integer}
         sweeper: {maxLength: 256, minLength: 1, type: string}
-        waiting: {minimum: 0, type: integer}
+        waiting: {format: int64, minimum: 0, type: integer}
       required: [outbox, sweeper]
       type: object
     OutboxSwept:
       properties:
-        code: {const: 1, type: integer}
+        code: {const: 1, format: int64, type: integer}
         leased:
           description: 'false: another sweeper has the outbox, and the report was dropped'
           type: boolean
@@ -5282,11 +5335,13 @@ components:
       description: At least one limit is required. One that is absent or null stays as configured; 0 or "" lifts it.
       properties:
         concurrency:
+          format: int64
           maximum: 1000000
           minimum: 0
           type: [integer, "null"]
         for: {description: seconds, exclusiveMinimum: 0, maximum: 315360000, minimum: 0, type: number}
         group_concurrency:
+          format: int64
           maximum: 1000000
           minimum: 0
           type: [integer, "null"]
@@ -5337,11 +5392,11 @@ components:
       type: object
     OverviewJobs:
       properties:
-        completed: {type: integer}
-        delayed: {type: integer}
-        failed: {type: integer}
-        ready: {type: integer}
-        reserved: {type: integer}
+        completed: {format: int64, type: integer}
+        delayed: {format: int64, type: integer}
+        failed: {format: int64, type: integer}
+        ready: {format: int64, type: integer}
+        reserved: {format: int64, type: integer}
       required: [ready, delayed, reserved, failed, completed]
       type: object
     OverviewNode:
@@ -5362,7 +5417,7 @@ components:
           description: they are connected, but gave no report
           items: {type: string}
           type: array
-        total: {type: integer}
+        total: {format: int64, type: integer}
       required: [total, down, silent, leader]
       type: object
     OverviewQueues:
@@ -5371,13 +5426,13 @@ components:
           description: the first of those that are not paused, yet may start no ready job
           items: {$ref: '#/components/schemas/LimitedQueue'}
           type: array
-        limited_total: {type: integer}
+        limited_total: {format: int64, type: integer}
         paused:
           description: the first of them
           items: {type: string}
           type: array
-        paused_total: {type: integer}
-        total: {type: integer}
+        paused_total: {format: int64, type: integer}
+        total: {format: int64, type: integer}
       required: [total, paused, paused_total, limited, limited_total]
       type: object
     OverviewSchedules:
@@ -5386,17 +5441,17 @@ components:
           description: the first of those whose last run has failed
           items: {type: string}
           type: array
-        failing_total: {type: integer}
+        failing_total: {format: int64, type: integer}
         missed:
           description: the first of those with missed slots that can be back-filled
           items: {type: string}
           type: array
-        paused: {type: integer}
+        paused: {format: int64, type: integer}
         paused_names:
           description: the first of those that are paused
           items: {type: string}
           type: array
-        total: {type: integer}
+        total: {format: int64, type: integer}
       required: [total, paused, failing, failing_total, paused_names, missed]
       type: object
     OwnOptions:
@@ -5411,8 +5466,8 @@ components:
               type: array
         delay: {description: Seconds in place of the shared ones., maximum: 315360000, minimum: 0, type: number}
         group: {description: In place of the shared one., maxLength: 128, minLength: 1, type: string}
-        max_attempts: {description: In place of the shared one., maximum: 1000000, minimum: 0, type: integer}
-        max_crashes: {description: In place of the shared one., maximum: 1000000, minimum: 0, type: integer}
+        max_attempts: {description: In place of the shared one., format: int64, maximum: 1000000, minimum: 0, type: integer}
+        max_crashes: {description: In place of the shared one., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: In place of the shared one., maxLength: 256, minLength: 1, type: string}
         tags:
           description: Added to the shared ones, up to 16 in all.
@@ -5440,16 +5495,17 @@ components:
         method: {description: 'a standard one, or "OTHER"', type: string}
         node: {description: its name, type: string}
         route: {description: 'such as /orders/{order}', type: string}
-        status: {description: below 500 if the answer had begun before the page broke off, type: integer}
+        status: {description: below 500 if the answer had begun before the page broke off, format: int64, type: integer}
       required: [at, node, method, route, guessed, status, message]
       type: object
     PageHistory:
       properties:
         failed:
           items:
+            format: int64
             type: [integer, "null"]
           type: array
-        from: {description: 'the beginning of the first step, unix seconds', type: integer}
+        from: {description: 'the beginning of the first step, unix seconds', format: int64, type: integer}
         marks:
           description: of the node that answers
           items: {$ref: '#/components/schemas/Mark'}
@@ -5470,9 +5526,10 @@ components:
         requests:
           description: 'null: no node that has answered ran then'
           items:
+            format: int64
             type: [integer, "null"]
           type: array
-        step: {description: seconds, type: integer}
+        step: {description: seconds, format: int64, type: integer}
       required: [from, step, requests, failed, p50, p95, missing, marks]
       type: object
     PageList:
@@ -5503,14 +5560,14 @@ components:
       type: object
     PageSums:
       properties:
-        failed: {type: integer}
+        failed: {format: int64, type: integer}
         p50:
           description: 'seconds; null: there was no page'
           type: [number, "null"]
         p95:
           description: 'seconds; null: there was no page'
           type: [number, "null"]
-        requests: {type: integer}
+        requests: {format: int64, type: integer}
       required: [requests, failed, p50, p95]
       type: object
     Pause:
@@ -5543,14 +5600,16 @@ components:
         done:
           description: acked jobs
           items:
+            format: int64
             type: [integer, "null"]
           type: array
         failed:
           description: jobs that failed or expired
           items:
+            format: int64
             type: [integer, "null"]
           type: array
-        from: {description: the beginning of the first step in unix seconds, type: integer}
+        from: {description: the beginning of the first step in unix seconds, format: int64, type: integer}
         marks:
           description: of this node
           items: {$ref: '#/components/schemas/Mark'}
@@ -5558,16 +5617,19 @@ components:
         postponed:
           description: 'postponements, sleeps and waits: they spend no attempt'
           items:
+            format: int64
             type: [integer, "null"]
           type: array
         pushed:
           description: new jobs and retries of failed ones
           items:
+            format: int64
             type: [integer, "null"]
           type: array
         released:
           description: attempts that ended without ack or fail
           items:
+            format: int64
             type: [integer, "null"]
           type: array
         run_p50:
@@ -5580,7 +5642,7 @@ components:
           items:
             type: [number, "null"]
           type: array
-        step: {description: seconds, type: integer}
+        step: {description: seconds, format: int64, type: integer}
         tracked:
           description: false if the queue or name has had no job or is not among the busiest
           type: boolean
@@ -5597,6 +5659,7 @@ components:
         waiting:
           description: the most ready jobs in a sample; null for a name
           items:
+            format: int64
             type: [integer, "null"]
           type: array
       required: [from, step, pushed, done, failed, released, postponed, waiting, wait_p50, wait_p95, run_p50, run_p95, marks, tracked]
@@ -5616,11 +5679,12 @@ components:
       type: object
     Pool:
       properties:
-        cancelled: {description: not awaited when their script ended, type: integer}
-        current_processes: {description: that are ready now, type: integer}
-        done: {description: tasks whose envelope says ok, type: integer}
+        cancelled: {description: not awaited when their script ended, format: int64, type: integer}
+        current_processes: {description: that are ready now, format: int64, type: integer}
+        done: {description: tasks whose envelope says ok, format: int64, type: integer}
         failed:
           description: the envelope is not ok, the worker failed, or the pool was full
+          format: int64
           type: integer
         host: {deprecated: true, type: string}
         last_error: {description: why the script last ended; "" if it never failed, type: string}
@@ -5628,19 +5692,19 @@ components:
           description: null if it never failed
           format: date-time
           type: [string, "null"]
-        max_processes: {description: the most under load; processes is the least, type: integer}
+        max_processes: {description: the most under load; processes is the least, format: int64, type: integer}
         name: {type: string}
-        processes: {description: as configured, type: integer}
-        queued: {description: tasks that wait for a process, type: integer}
-        reload_restarts: {description: those of restarts that a reload has caused, type: integer}
-        restarts: {description: of its script, type: integer}
+        processes: {description: as configured, format: int64, type: integer}
+        queued: {description: tasks that wait for a process, format: int64, type: integer}
+        reload_restarts: {description: those of restarts that a reload has caused, format: int64, type: integer}
+        restarts: {description: of its script, format: int64, type: integer}
         run_ms: {description: 'in a process, on average, in milliseconds', type: number}
-        running: {description: tasks that run, type: integer}
+        running: {description: tasks that run, format: int64, type: integer}
         script: {description: absolute path; "" when its processes come from outside, type: string}
         threads: {deprecated: true, type: integer}
-        timed_out: {description: 'past the caller''s time-out, or max_wait', type: integer}
+        timed_out: {description: 'past the caller''s time-out, or max_wait', format: int64, type: integer}
         wait_ms: {description: 'for a process, on average, in milliseconds', type: number}
-        waiting: {description: processes that wait for a task, type: integer}
+        waiting: {description: processes that wait for a task, format: int64, type: integer}
       required: [name, script, processes, waiting, running, queued, done, failed, timed_out, cancelled, wait_ms, run_ms, restarts, last_error, last_error_at]
       type: object
     Postpone:
@@ -5662,11 +5726,12 @@ components:
       properties:
         code:
           description: The result code of the PHP function; -1 for an invalid argument. Absent if the request was refused before that.
+          format: int64
           type: integer
-        count: {description: how many jobs or values were changed before the error, type: integer}
+        count: {description: how many jobs or values were changed before the error, format: int64, type: integer}
         detail: {description: 'what happened, and what to do', type: string}
         held_back: {description: the cluster's feature level does not have this yet, type: boolean}
-        index: {description: 'the payload that was refused, from 0', type: integer}
+        index: {description: 'the payload that was refused, from 0', format: int64, type: integer}
         message: {description: the message of the PHP function, type: string}
         newest_id: {description: the job that has replaced the one that a change has named, type: string}
         not_accepted:
@@ -5681,8 +5746,8 @@ components:
           type: string
         ready: {const: false, description: only from /readyz, type: boolean}
         reason: {description: only from /readyz, type: string}
-        skipped: {description: only from a change below /api/v1/jobs, type: integer}
-        status: {type: integer}
+        skipped: {description: only from a change below /api/v1/jobs, format: int64, type: integer}
+        status: {format: int64, type: integer}
         title: {type: string}
         type: {const: 'about:blank', type: string}
         until:
@@ -5692,7 +5757,7 @@ components:
       type: object
     Process:
       properties:
-        pid: {description: 0 before there is one, type: integer}
+        pid: {description: 0 before there is one, format: int64, type: integer}
         state: {description: '"starting", "ready" or "draining"', type: string}
       required: [pid, state]
       type: object
@@ -5701,18 +5766,20 @@ components:
       properties:
         busy:
           items:
+            format: int64
             type: [integer, "null"]
           type: array
         name: {description: 'pages, pool/NAME or worker/NAME', type: string}
         processes:
           items:
+            format: int64
             type: [integer, "null"]
           type: array
       required: [name, processes, busy]
       type: object
     ProcessPlots:
       properties:
-        from: {description: 'the beginning of the first step, unix seconds', type: integer}
+        from: {description: 'the beginning of the first step, unix seconds', format: int64, type: integer}
         hosts:
           description: sorted by name
           items: {$ref: '#/components/schemas/ProcessPlot'}
@@ -5720,19 +5787,19 @@ components:
         marks:
           items: {$ref: '#/components/schemas/Mark'}
           type: array
-        step: {description: seconds, type: integer}
+        step: {description: seconds, format: int64, type: integer}
       required: [from, step, marks, hosts]
       type: object
     Processes:
       properties:
-        running: {description: those in an attempt, type: integer}
-        total: {type: integer}
+        running: {description: those in an attempt, format: int64, type: integer}
+        total: {format: int64, type: integer}
       required: [total, running]
       type: object
     Published:
       properties:
         app: {type: string}
-        channels: {description: how many were named, type: integer}
+        channels: {description: how many were named, format: int64, type: integer}
       required: [app, channels]
       type: object
     Push:
@@ -5759,11 +5826,11 @@ components:
           maxLength: 256
           minLength: 1
           type: string
-        max_attempts: {description: Attempts until the job has failed., maximum: 1000000, minimum: 0, type: integer}
-        max_crashes: {description: Crashes until the job has failed., maximum: 1000000, minimum: 0, type: integer}
+        max_attempts: {description: Attempts until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
+        max_crashes: {description: Crashes until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: 'The kind of job, such as its class.', maxLength: 256, minLength: 1, type: string}
         payload: {description: UTF-8; it is delivered as it is, type: string}
-        priority: {description: Higher ones are delivered first., maximum: 9, minimum: 0, type: integer}
+        priority: {description: Higher ones are delivered first., format: int64, maximum: 9, minimum: 0, type: integer}
         tags:
           items: {maxLength: 128, minLength: 1, type: string}
           maxItems: 16
@@ -5819,15 +5886,15 @@ components:
           maxLength: 256
           minLength: 1
           type: string
-        max_attempts: {description: Attempts until the job has failed., maximum: 1000000, minimum: 0, type: integer}
-        max_crashes: {description: Crashes until the job has failed., maximum: 1000000, minimum: 0, type: integer}
+        max_attempts: {description: Attempts until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
+        max_crashes: {description: Crashes until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: 'The kind of job, such as its class.', maxLength: 256, minLength: 1, type: string}
         payloads:
           description: at most 15 MiB together
           items: {type: string}
           maxItems: 1000
           type: array
-        priority: {description: Higher ones are delivered first., maximum: 9, minimum: 0, type: integer}
+        priority: {description: Higher ones are delivered first., format: int64, maximum: 9, minimum: 0, type: integer}
         tags:
           items: {maxLength: 128, minLength: 1, type: string}
           maxItems: 16
@@ -5867,10 +5934,10 @@ components:
           maxLength: 256
           minLength: 1
           type: string
-        max_attempts: {description: Attempts until the job has failed., maximum: 1000000, minimum: 0, type: integer}
-        max_crashes: {description: Crashes until the job has failed., maximum: 1000000, minimum: 0, type: integer}
+        max_attempts: {description: Attempts until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
+        max_crashes: {description: Crashes until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: 'The kind of job, such as its class.', maxLength: 256, minLength: 1, type: string}
-        priority: {description: Higher ones are delivered first., maximum: 9, minimum: 0, type: integer}
+        priority: {description: Higher ones are delivered first., format: int64, maximum: 9, minimum: 0, type: integer}
         tags:
           items: {maxLength: 128, minLength: 1, type: string}
           maxItems: 16
@@ -5888,7 +5955,7 @@ components:
       type: object
     PushResult:
       properties:
-        code: {type: integer}
+        code: {format: int64, type: integer}
         duplicate: {type: boolean}
         id: {type: string}
         invalid: {description: 'an option or the payload is wrong, so no repeat can help', type: boolean}
@@ -5898,7 +5965,7 @@ components:
       type: object
     PushResults:
       properties:
-        code: {description: 'the result code of the first push that is refused, or 1', type: integer}
+        code: {description: 'the result code of the first push that is refused, or 1', format: int64, type: integer}
         message: {description: about that push, type: string}
         ok: {description: all pushes are accepted, type: boolean}
         results:
@@ -5934,31 +6001,32 @@ components:
     Queue:
       description: Gauges count jobs; counters start when the queue is created. Both cover the whole cluster.
       properties:
-        acked: {type: integer}
-        backend_errors: {description: calls answered 5 because of the node, type: integer}
+        acked: {format: int64, type: integer}
+        backend_errors: {description: calls answered 5 because of the node, format: int64, type: integer}
         backlog:
           description: 'The jobs that have or want a worker, to scale by: reserved, plus pending unless the queue is paused or held.'
+          format: int64
           type: integer
-        completed: {description: jobs that are kept after they ran, type: integer}
+        completed: {description: jobs that are kept after they ran, format: int64, type: integer}
         configured_limits: {$ref: '#/components/schemas/Limits', description: without the override}
-        delayed: {description: jobs that are not due yet, type: integer}
-        deleted: {description: jobs deleted while they waited or ran, type: integer}
-        dropped_full: {description: pushes answered 0, type: integer}
-        dropped_payload_too_large: {description: pushes answered 3, type: integer}
-        dropped_shutdown: {description: pushes answered 4, type: integer}
-        duplicates: {description: pushes whose key an earlier job had, type: integer}
-        enqueued: {description: jobs accepted, type: integer}
-        expired: {description: 'of failed_total, those that expired', type: integer}
-        failed: {type: integer}
-        failed_total: {type: integer}
-        groups: {description: how many exist, type: integer}
+        delayed: {description: jobs that are not due yet, format: int64, type: integer}
+        deleted: {description: jobs deleted while they waited or ran, format: int64, type: integer}
+        dropped_full: {description: pushes answered 0, format: int64, type: integer}
+        dropped_payload_too_large: {description: pushes answered 3, format: int64, type: integer}
+        dropped_shutdown: {description: pushes answered 4, format: int64, type: integer}
+        duplicates: {description: pushes whose key an earlier job had, format: int64, type: integer}
+        enqueued: {description: jobs accepted, format: int64, type: integer}
+        expired: {description: 'of failed_total, those that expired', format: int64, type: integer}
+        failed: {format: int64, type: integer}
+        failed_total: {format: int64, type: integer}
+        groups: {description: how many exist, format: int64, type: integer}
         held_until:
           description: a handler has held it back
           format: date-time
           type: [string, "null"]
-        idempotency_keys: {description: that are kept, type: integer}
+        idempotency_keys: {description: that are kept, format: int64, type: integer}
         limits: {$ref: '#/components/schemas/Limits', description: in force}
-        max_payload_bytes: {description: 'bytes; 0: no limit of the queue''s own', type: integer}
+        max_payload_bytes: {description: 'bytes; 0: no limit of the queue''s own', format: int64, type: integer}
         oldest_pending_at:
           description: 'The earliest push of the jobs that are next in line; null: none is ready, or the queue is parked.'
           format: date-time
@@ -5971,20 +6039,21 @@ components:
           description: null also for a pause without an end
           format: date-time
           type: [string, "null"]
-        pending: {description: ready jobs, type: integer}
-        postponed: {description: deliveries that spent no attempt, type: integer}
-        purged: {description: failed jobs deleted, type: integer}
+        pending: {description: ready jobs, format: int64, type: integer}
+        postponed: {description: deliveries that spent no attempt, format: int64, type: integer}
+        purged: {description: failed jobs deleted, format: int64, type: integer}
         queue: {type: string}
         ready: {description: the node is ready and the queue declared, type: boolean}
-        released: {type: integer}
-        reserved: {description: jobs in an attempt, type: integer}
-        reserved_total: {description: deliveries, type: integer}
-        retried: {description: failed jobs that were enqueued again, type: integer}
+        released: {format: int64, type: integer}
+        reserved: {description: jobs in an attempt, format: int64, type: integer}
+        reserved_total: {description: deliveries, format: int64, type: integer}
+        retried: {description: failed jobs that were enqueued again, format: int64, type: integer}
         suspects:
           deprecated: true
           description: It counted the ready jobs that had shared a PHP process with a crash. Each job has a process to itself, so there are none.
+          format: int64
           type: integer
-        trimmed: {description: deleted for max_failed or retain_failed, type: integer}
+        trimmed: {description: deleted for max_failed or retain_failed, format: int64, type: integer}
         waiting_since:
           description: Since when the jobs that are next in line have been ready, which leaves out delays and earlier attempts; null like oldest_pending_at.
           format: date-time
@@ -6003,33 +6072,36 @@ components:
         ready: {description: whether the node is ready, type: boolean}
         total:
           description: 'How many match, on all pages. Only with limit, offset or match: a whole list is the document of pogo_queue_status.'
+          format: int64
           type: integer
       required: [queues, ready]
       type: object
     Raft:
       properties:
-        applied_index: {description: 'last index applied, perhaps in an open transaction', type: integer}
-        commit_index: {description: last index on a quorum, type: integer}
-        committed_index: {description: 'last index that the data file holds, fsynced', type: integer}
+        applied_index: {description: 'last index applied, perhaps in an open transaction', format: int64, type: integer}
+        commit_index: {description: last index on a quorum, format: int64, type: integer}
+        committed_index: {description: 'last index that the data file holds, fsynced', format: int64, type: integer}
         feature_level:
           description: 'of the cluster: newer commands wait until all members know them'
+          format: int64
           type: integer
-        known_level: {description: of this node's pogod, type: integer}
+        known_level: {description: of this node's pogod, format: int64, type: integer}
         leader: {description: the leader's id; "" when none is known, type: string}
         members:
           description: sorted by id
           items: {$ref: '#/components/schemas/Member'}
           type: array
         state: {description: '"Leader", "Follower", "Candidate" or "Shutdown"', type: string}
-        term: {type: integer}
+        term: {format: int64, type: integer}
       required: [state, leader, term, commit_index, applied_index, committed_index, members, feature_level, known_level]
       type: object
     Read:
       properties:
         age_ms:
           description: 'milliseconds since a leader confirmed it; null: none has yet'
+          format: int64
           type: [integer, "null"]
-        applied_index: {description: last index of the log that it has, type: integer}
+        applied_index: {description: last index of the log that it has, format: int64, type: integer}
         consistent:
           description: it has every change that any node confirmed before the request
           type: boolean
@@ -6047,9 +6119,9 @@ components:
       type: object
     RecentPages:
       properties:
-        failed: {type: integer}
-        failed_since_reload: {description: 'since the last reload of each node, however long ago', type: integer}
-        failing: {description: the failed pages that are in both counts, type: integer}
+        failed: {format: int64, type: integer}
+        failed_since_reload: {description: 'since the last reload of each node, however long ago', format: int64, type: integer}
+        failing: {description: the failed pages that are in both counts, format: int64, type: integer}
         missing:
           description: the members whose pages are not counted here
           items: {$ref: '#/components/schemas/MissingNode'}
@@ -6060,8 +6132,8 @@ components:
         p95:
           description: 'seconds; null: there was no page'
           type: [number, "null"]
-        requests: {type: integer}
-        seconds: {description: how far the sums look back, type: integer}
+        requests: {format: int64, type: integer}
+        seconds: {description: how far the sums look back, format: int64, type: integer}
         worst:
           description: 'it has most of those; null: none is known'
           oneOf:
@@ -6113,14 +6185,14 @@ components:
       type: object
     RemoteCounts:
       properties:
-        jobs: {description: that they hold, type: integer}
-        running: {description: those that hold a job, type: integer}
-        total: {type: integer}
+        jobs: {description: that they hold, format: int64, type: integer}
+        running: {description: those that hold a job, format: int64, type: integer}
+        total: {format: int64, type: integer}
       required: [total, running, jobs]
       type: object
     RemoteJob:
       properties:
-        attempt: {description: the first is 1, type: integer}
+        attempt: {description: the first is 1, format: int64, type: integer}
         id: {type: string}
         lease_ends_at:
           description: the attempt times out then, unless the worker touches the job
@@ -6133,7 +6205,7 @@ components:
       type: object
     RemoteWorker:
       properties:
-        job_count: {description: all that it holds, type: integer}
+        job_count: {description: all that it holds, format: int64, type: integer}
         jobs:
           description: the ten that it has held longest, the oldest first
           items: {$ref: '#/components/schemas/RemoteJob'}
@@ -6154,9 +6226,9 @@ components:
         incomplete:
           description: 'Workers without a job may be missing: a member has not answered, or knows more of them than it can report.'
           type: boolean
-        jobs: {description: that they hold, type: integer}
-        running: {description: those that hold a job, type: integer}
-        total: {type: integer}
+        jobs: {description: that they hold, format: int64, type: integer}
+        running: {description: those that hold a job, format: int64, type: integer}
+        total: {format: int64, type: integer}
         workers:
           description: sorted by name
           items: {$ref: '#/components/schemas/RemoteWorker'}
@@ -6165,7 +6237,7 @@ components:
       type: object
     Removed:
       properties:
-        count: {description: 'jobs that were removed, or would be', type: integer}
+        count: {description: 'jobs that were removed, or would be', format: int64, type: integer}
         queue: {type: string}
         stopping: {description: 'the one job runs, and was asked to stop', type: boolean}
       required: [queue, count]
@@ -6173,7 +6245,7 @@ components:
     RemovedOutbox:
       properties:
         name: {type: string}
-        receipts: {description: how many went with it, type: integer}
+        receipts: {description: how many went with it, format: int64, type: integer}
       required: [name, receipts]
       type: object
     Replacement:
@@ -6224,24 +6296,24 @@ components:
       additionalProperties: false
       properties:
         background: {description: it may outlive the schedule's run, type: boolean}
-        ended_at: {type: integer}
+        ended_at: {format: int64, type: integer}
         error: {type: string}
         key: {type: string}
-        next: {description: 'when the task is due after this run; 0: never', type: integer}
+        next: {description: 'when the task is due after this run; 0: never', format: int64, type: integer}
         outcome:
           enum: [running, ok, failed, cut_off, unknown]
           type: string
         output: {type: string}
-        slot: {description: 'of the schedule''s run, whose end cuts this one off', type: integer}
-        started_at: {description: it tells the runs of a task apart, type: integer}
+        slot: {description: 'of the schedule''s run, whose end cuts this one off', format: int64, type: integer}
+        started_at: {description: it tells the runs of a task apart, format: int64, type: integer}
       required: [key, started_at, outcome]
       type: object
     ReportedSkip:
       additionalProperties: false
       properties:
-        at: {type: integer}
+        at: {format: int64, type: integer}
         key: {type: string}
-        next: {description: 'when the task is due after this; 0: never', type: integer}
+        next: {description: 'when the task is due after this; 0: never', format: int64, type: integer}
         reason: {type: string}
       required: [key, at]
       type: object
@@ -6251,7 +6323,7 @@ components:
         detail: {type: string}
         key: {description: 'it tells the tasks of a schedule apart, and stays the same', type: string}
         name: {type: string}
-        next: {description: 'when it is due; 0: never', type: integer}
+        next: {description: 'when it is due; 0: never', format: int64, type: integer}
         rule: {type: string}
       required: [key, name]
       type: object
@@ -6286,7 +6358,7 @@ components:
       type: object
     RouteSums:
       properties:
-        failed: {type: integer}
+        failed: {format: int64, type: integer}
         guessed: {description: 'from the path, because the page has named no route', type: boolean}
         method: {description: 'a standard one, or "OTHER"', type: string}
         p50:
@@ -6295,13 +6367,13 @@ components:
         p95:
           description: 'seconds; null: there was no page'
           type: [number, "null"]
-        requests: {type: integer}
+        requests: {format: int64, type: integer}
         route: {description: 'such as /orders/{order}', type: string}
       required: [method, route, guessed, requests, failed, p50, p95]
       type: object
     Run:
       properties:
-        duration_ms: {type: integer}
+        duration_ms: {format: int64, type: integer}
         ended_at:
           format: date-time
           type: [string, "null"]
@@ -6319,16 +6391,17 @@ components:
       type: object
     RunDetail:
       properties:
-        attempts: {type: integer}
+        attempts: {format: int64, type: integer}
         cut_off:
           description: 'the stop, lost node, crash or time-out that ended an attempt; "": none did'
           type: string
-        duration_ms: {type: integer}
+        duration_ms: {format: int64, type: integer}
         ended_at:
           format: date-time
           type: [string, "null"]
         exit_code:
           description: 'null: it did not exit, or is a job of a worker''s queue'
+          format: int64
           type: [integer, "null"]
         job: {type: string}
         node: {description: its id, type: string}
@@ -6347,7 +6420,7 @@ components:
       type: object
     RunningJob:
       properties:
-        attempt: {description: the first is 1, type: integer}
+        attempt: {description: the first is 1, format: int64, type: integer}
         id: {type: string}
         name: {type: string}
         queue: {type: string}
@@ -6363,14 +6436,14 @@ components:
           type: [string, "null"]
         cron: {description: 'only one of cron, every and at is set', type: string}
         every: {description: such as "15m0s", type: string}
-        failed: {description: runs, type: integer}
+        failed: {description: runs, format: int64, type: integer}
         failing_since:
           description: 'null: no run has failed since the last success'
           format: date-time
           type: [string, "null"]
-        fired: {description: slots whose job was pushed, type: integer}
+        fired: {description: slots whose job was pushed, format: int64, type: integer}
         id: {type: string}
-        jitter_ms: {description: how long after each slot its job is due, type: integer}
+        jitter_ms: {description: how long after each slot its job is due, format: int64, type: integer}
         last_fired_at:
           description: when it was
           format: date-time
@@ -6389,8 +6462,8 @@ components:
           description: 'whose job was pushed last; null: none was'
           format: date-time
           type: [string, "null"]
-        late_ms: {description: 'how long after the slot, in milliseconds', type: integer}
-        missed: {description: slots that had none, type: integer}
+        late_ms: {description: 'how long after the slot, in milliseconds', format: int64, type: integer}
+        missed: {description: slots that had none, format: int64, type: integer}
         missed_reason: {type: string}
         name: {type: string}
         next_at:
@@ -6400,10 +6473,10 @@ components:
         paused: {type: boolean}
         queue: {description: that its jobs are pushed to, type: string}
         refused: {description: 'why the job of next_at was not pushed; "": it was not tried', type: string}
-        skipped: {description: 'slots without a job, for overlap or a unique key', type: integer}
-        tasks: {description: the scheduled tasks that its runs have reported, type: integer}
+        skipped: {description: 'slots without a job, for overlap or a unique key', format: int64, type: integer}
+        tasks: {description: the scheduled tasks that its runs have reported, format: int64, type: integer}
         timezone: {type: string}
-        troubled_tasks: {description: those of them that fail or are overdue; 0 while it is paused, type: integer}
+        troubled_tasks: {description: those of them that fail or are overdue; 0 while it is paused, format: int64, type: integer}
         uncomputable: {description: 'why this node cannot compute its slots; "": it can', type: string}
       required: [name, cron, every, at, timezone, queue, paused, next_at, refused, fired, missed, last_slot, last_fired_at, last_job, late_ms, last_missed_at, missed_reason, id, jitter_ms, skipped, failed, failing_since, last_run, uncomputable, backfill_from, tasks, troubled_tasks]
       type: object
@@ -6439,7 +6512,7 @@ components:
     ScheduledTask:
       properties:
         detail: {description: such as its command; may be "", type: string}
-        failed: {description: those of them that failed or were cut off, type: integer}
+        failed: {description: those of them that failed or were cut off, format: int64, type: integer}
         failing_since:
           description: 'null: no run has failed since the last success'
           format: date-time
@@ -6458,8 +6531,8 @@ components:
         paused: {description: 'its schedule is, so it causes no notice', type: boolean}
         problem: {description: the first line of the last error since then, type: string}
         rule: {description: 'when it is due, in the framework''s words', type: string}
-        runs: {description: that have ended, type: integer}
-        schedule: {description: the name of the schedule that runs it, type: string}
+        runs: {description: that have ended, format: int64, type: integer}
+        schedule: {description: 'the name of the schedule that runs it, or remote/NAME', type: string}
         skip_reason: {description: why it did, type: string}
         skipped_at:
           description: 'when the application last chose not to run it; null: never'
@@ -6489,18 +6562,18 @@ components:
           description: those that fail or are overdue first, then by name
           items: {$ref: '#/components/schemas/ScheduledTask'}
           type: array
-        total: {description: on all pages, type: integer}
+        total: {description: on all pages, format: int64, type: integer}
       required: [tasks, total, full]
       type: object
     Scrub:
       properties:
-        bytes: {description: 'read, since the node started', type: integer}
+        bytes: {description: 'read, since the node started', format: int64, type: integer}
         last_end_at:
           description: 'null: no run has completed'
           format: date-time
           type: [string, "null"]
         running: {type: boolean}
-        runs: {description: completed since the node started, type: integer}
+        runs: {description: completed since the node started, format: int64, type: integer}
       required: [running, runs, bytes, last_end_at]
       type: object
     Session:
@@ -6559,7 +6632,7 @@ components:
         function:
           description: with its class, without arguments; {main} outside of functions
           type: string
-        line: {description: that the function is at; 0 without a file, type: integer}
+        line: {description: that the function is at; 0 without a file, format: int64, type: integer}
       required: [function, file, line]
       type: object
     Status:
@@ -6632,10 +6705,10 @@ components:
       type: object
     Step:
       properties:
-        attempt: {description: '0: a signal that came before any wait', type: integer}
+        attempt: {description: '0: a signal that came before any wait', format: int64, type: integer}
         duplicates:
           description: The places, counted from 0, of the step's jobs that were dropped because an earlier job had the key.
-          items: {type: integer}
+          items: {format: int64, type: integer}
           type: array
         ended_at:
           description: 'null: it has not ended'
@@ -6647,7 +6720,7 @@ components:
           description: the first 20 jobs that the step has pushed
           items: {$ref: '#/components/schemas/PushedJob'}
           type: array
-        pushed_count: {type: integer}
+        pushed_count: {format: int64, type: integer}
         result:
           description: The result, or the value of the signal. It is JSON in a string, so that no reader changes its numbers.
           type: [string, "null"]
@@ -6683,55 +6756,55 @@ components:
     Storage:
       properties:
         damage: {description: why the node is fetching another node's data file, type: string}
-        disk_free_bytes: {description: 'free for this user in data_dir, at most a second ago', type: integer}
+        disk_free_bytes: {description: 'free for this user in data_dir, at most a second ago', format: int64, type: integer}
         failure: {description: 'the disk''s error: the node waits until it can write again', type: string}
-        file_bytes: {description: size of the data file, type: integer}
-        free_bytes_in_file: {description: 'of these, pages that are free for reuse', type: integer}
+        file_bytes: {description: size of the data file, format: int64, type: integer}
+        free_bytes_in_file: {description: 'of these, pages that are free for reuse', format: int64, type: integer}
         kept:
           description: folders with data files that differed from the other nodes'
           items: {type: string}
           type: array
-        log_bytes: {description: size of the log's files, type: integer}
-        log_first_index: {description: '0: the log is empty', type: integer}
-        log_last_index: {type: integer}
+        log_bytes: {description: size of the log's files, format: int64, type: integer}
+        log_first_index: {description: '0: the log is empty', format: int64, type: integer}
+        log_last_index: {format: int64, type: integer}
         low_space: {description: 'less than that is free: as leader it refuses pushes', type: boolean}
-        min_free_bytes: {description: '[node] min_free_bytes; 0: no minimum', type: integer}
+        min_free_bytes: {description: '[node] min_free_bytes; 0: no minimum', format: int64, type: integer}
         scrub: {$ref: '#/components/schemas/Scrub'}
-        snapshot_index: {description: '0: there is none', type: integer}
+        snapshot_index: {description: '0: there is none', format: int64, type: integer}
         state_hash: {description: 'SHA-256 of the replicated state, hexadecimal', type: string}
-        state_hash_index: {description: last index that is in it, type: integer}
+        state_hash_index: {description: last index that is in it, format: int64, type: integer}
         streams:
           description: data files that are being sent or received
           items: {$ref: '#/components/schemas/Stream'}
           type: array
-        streams_received: {type: integer}
-        streams_sent: {description: completed since the node started, type: integer}
+        streams_received: {format: int64, type: integer}
+        streams_sent: {description: completed since the node started, format: int64, type: integer}
         syncs: {$ref: '#/components/schemas/Syncs'}
       required: [file_bytes, free_bytes_in_file, log_first_index, log_last_index, log_bytes, snapshot_index, disk_free_bytes, min_free_bytes, low_space, syncs, streams, streams_sent, streams_received, scrub]
       type: object
     StorageReport:
       properties:
-        disk_free_bytes: {type: integer}
-        file_bytes: {type: integer}
-        log_bytes: {type: integer}
+        disk_free_bytes: {format: int64, type: integer}
+        file_bytes: {format: int64, type: integer}
+        log_bytes: {format: int64, type: integer}
         low_space: {type: boolean}
-        min_free_bytes: {type: integer}
+        min_free_bytes: {format: int64, type: integer}
         slow: {type: boolean}
         sync_median_ms: {type: number}
       required: [file_bytes, log_bytes, disk_free_bytes, min_free_bytes, low_space, sync_median_ms, slow]
       type: object
     Stream:
       properties:
-        bytes: {description: so far, type: integer}
+        bytes: {description: so far, format: int64, type: integer}
         node: {description: the other one; "" when it is not known, type: string}
         sending: {description: else this node receives it, type: boolean}
         since: {format: date-time, type: string}
-        total: {description: '0: not known yet', type: integer}
+        total: {description: '0: not known yet', format: int64, type: integer}
       required: [node, sending, bytes, total, since]
       type: object
     Suspension:
       properties:
-        code: {const: 1, type: integer}
+        code: {const: 1, format: int64, type: integer}
         ok: {const: true, type: boolean}
         result:
           description: the JSON of the signal that has come
@@ -6745,10 +6818,10 @@ components:
           description: a cumulative histogram of all of them
           items: {$ref: '#/components/schemas/TimeBucket'}
           type: array
-        count: {description: since the node started, type: integer}
+        count: {description: since the node started, format: int64, type: integer}
         longest_ms: {description: the longest of those, type: number}
         median_ms: {description: 'the median of those, in milliseconds', type: number}
-        recent: {description: how many of the last 16 syncs were in the last 30 s, type: integer}
+        recent: {description: how many of the last 16 syncs were in the last 30 s, format: int64, type: integer}
         slow: {description: 'the median reached 100 ms, and is not yet below 50', type: boolean}
         total_seconds: {description: that all of them took, type: number}
       required: [slow, recent, median_ms, longest_ms, count, total_seconds, buckets]
@@ -6772,12 +6845,13 @@ components:
       properties:
         left_out:
           description: tasks that found no room, and runs and skips of tasks that are not listed
+          format: int64
           type: integer
       required: [left_out]
       type: object
     TaskRun:
       properties:
-        duration_ms: {type: integer}
+        duration_ms: {format: int64, type: integer}
         ended_at:
           description: 'null: it runs'
           format: date-time
@@ -6791,7 +6865,7 @@ components:
       type: object
     TaskRunDetail:
       properties:
-        duration_ms: {type: integer}
+        duration_ms: {format: int64, type: integer}
         ended_at:
           description: 'null: it runs'
           format: date-time
@@ -6807,7 +6881,7 @@ components:
       type: object
     TimeBucket:
       properties:
-        count: {type: integer}
+        count: {format: int64, type: integer}
         seconds: {type: number}
       required: [seconds, count]
       type: object
@@ -6816,7 +6890,7 @@ components:
         buckets:
           items: {$ref: '#/components/schemas/TimeBucket'}
           type: array
-        count: {type: integer}
+        count: {format: int64, type: integer}
         total_seconds: {type: number}
       required: [count, total_seconds, buckets]
       type: object
@@ -6846,27 +6920,27 @@ components:
           description: at most ten, by name
           items: {$ref: '#/components/schemas/ScheduledTask'}
           type: array
-        total: {type: integer}
+        total: {format: int64, type: integer}
       required: [first, total]
       type: object
     Unfinished:
       properties:
-        attempts: {description: at most keptAttempts, type: integer}
+        attempts: {description: at most keptAttempts, format: int64, type: integer}
         reason: {description: of the latest, type: string}
       required: [attempts, reason]
       type: object
     Upcoming:
       properties:
-        from: {description: unix seconds, type: integer}
+        from: {description: unix seconds, format: int64, type: integer}
         schedules:
           items: {$ref: '#/components/schemas/UpcomingSlots'}
           type: array
-        step: {description: seconds, type: integer}
+        step: {description: seconds, format: int64, type: integer}
       required: [from, step, schedules]
       type: object
     UpcomingSlots:
       properties:
-        count: {type: integer}
+        count: {format: int64, type: integer}
         more: {description: count is a lower bound, type: boolean}
         name: {type: string}
         quarters: {description: 'a character for each step: 1 if it has a slot, else 0', type: string}
@@ -6876,21 +6950,22 @@ components:
       description: Except for cores, only the difference of two readings has a meaning. What cannot be read is 0.
       properties:
         busy_seconds: {description: 'of those cores, for any process', type: number}
-        cores: {description: on which it may run, type: integer}
+        cores: {description: on which it may run, format: int64, type: integer}
         node_seconds: {description: processor time of the node's process, type: number}
-        periods: {description: of its cgroup's processor quota, type: integer}
+        periods: {description: of its cgroup's processor quota, format: int64, type: integer}
         seconds: {description: on a steady clock, type: number}
         sync_seconds: {description: that they took, type: number}
-        syncs: {description: of the log, type: integer}
-        throttled: {description: periods in which the quota ran out, type: integer}
+        syncs: {description: of the log, format: int64, type: integer}
+        throttled: {description: periods in which the quota ran out, format: int64, type: integer}
       required: [seconds, syncs, sync_seconds, node_seconds, cores, busy_seconds, periods, throttled]
       type: object
     Value:
       properties:
         clock:
           description: when it was decided, in milliseconds of cluster time without its jumps
+          format: int64
           type: integer
-        code: {description: '1: done; 7: the condition does not hold', type: integer}
+        code: {description: '1: done; 7: the condition does not hold', format: int64, type: integer}
         expires_in:
           description: 'seconds; null: never, or there is nothing'
           type: [number, "null"]
@@ -6903,8 +6978,9 @@ components:
       properties:
         clock:
           description: when it was decided, in milliseconds of cluster time without its jumps
+          format: int64
           type: integer
-        code: {description: '1: done; 7: the condition does not hold', type: integer}
+        code: {description: '1: done; 7: the condition does not hold', format: int64, type: integer}
         expires_in:
           description: 'seconds; null: never, or there is nothing'
           type: [number, "null"]
@@ -6921,9 +6997,10 @@ components:
       properties:
         clock:
           description: when it was decided, in milliseconds of cluster time without its jumps
+          format: int64
           type: integer
-        code: {description: '1: done; 7: the condition does not hold', type: integer}
-        count: {description: the value of the counter, type: integer}
+        code: {description: '1: done; 7: the condition does not hold', format: int64, type: integer}
+        count: {description: the value of the counter, format: int64, type: integer}
         expires_in:
           description: 'seconds; null: never, or there is nothing'
           type: [number, "null"]
@@ -6953,10 +7030,11 @@ components:
     ValueIncrement:
       additionalProperties: false
       properties:
-        by: {default: 1, type: integer}
+        by: {default: 1, format: int64, type: integer}
         key: {type: string}
         limit:
           description: the greatest sum
+          format: int64
           type: [integer, "null"]
         ttl: {description: 'Seconds from now; 0: for ever.', maximum: 315360000, minimum: 0, type: number}
       required: [key]
@@ -6971,65 +7049,66 @@ components:
       type: object
     ValuesCleared:
       properties:
-        code: {description: '1: done; 7: the condition does not hold', type: integer}
-        count: {type: integer}
+        code: {description: '1: done; 7: the condition does not hold', format: int64, type: integer}
+        count: {format: int64, type: integer}
         message: {description: only with "condition not met" (7), type: string}
         ok: {type: boolean}
       required: [ok, code, count]
       type: object
     Web:
       properties:
-        busy: {description: processes that answer a request, type: integer}
-        crashes: {description: 'exits of the worker by a fatal error, or with a status', type: integer}
-        current_processes: {description: that are ready now, type: integer}
-        failed_starts: {description: exits of the worker before it asked for a request, type: integer}
+        busy: {description: processes that answer a request, format: int64, type: integer}
+        crashes: {description: 'exits of the worker by a fatal error, or with a status', format: int64, type: integer}
+        current_processes: {description: that are ready now, format: int64, type: integer}
+        failed_starts: {description: exits of the worker before it asked for a request, format: int64, type: integer}
         failures:
           description: Pages that got a 5xx, or were cut off; absent from an older node, and in a node built without PHP.
+          format: int64
           type: integer
         last_error: {description: why it did not start; "" if it always did, type: string}
         last_error_at:
           description: null if it always did
           format: date-time
           type: [string, "null"]
-        max_processes: {description: the most under load; processes is the least, type: integer}
+        max_processes: {description: the most under load; processes is the least, format: int64, type: integer}
         mode: {description: '"classic" or "worker"; "" in a node built without PHP', type: string}
-        processes: {description: as configured, type: integer}
-        ready: {description: 'processes that can answer: their worker, if any, has started', type: integer}
-        requests: {description: that PHP answers or has answered, type: integer}
-        restarts: {description: 'of the worker, which ended by itself or by exit', type: integer}
+        processes: {description: as configured, format: int64, type: integer}
+        ready: {description: 'processes that can answer: their worker, if any, has started', format: int64, type: integer}
+        requests: {description: that PHP answers or has answered, format: int64, type: integer}
+        restarts: {description: 'of the worker, which ended by itself or by exit', format: int64, type: integer}
         script: {description: absolute path of the worker; "" in classic mode, type: string}
         threads: {deprecated: true, type: integer}
-        waiting: {description: requests that wait for a process, type: integer}
+        waiting: {description: requests that wait for a process, format: int64, type: integer}
       required: [mode, script, processes, ready, busy, waiting, requests, restarts, crashes, failed_starts, last_error, last_error_at]
       type: object
     Worker:
       properties:
-        current_processes: {description: that are ready now, type: integer}
+        current_processes: {description: that are ready now, format: int64, type: integer}
         host: {deprecated: true, type: string}
         last_error: {description: why the script last ended; "" if it never failed, type: string}
         last_error_at:
           description: null if it never failed
           format: date-time
           type: [string, "null"]
-        max_processes: {description: the most under load; processes is the least, type: integer}
+        max_processes: {description: the most under load; processes is the least, format: int64, type: integer}
         name: {type: string}
-        processes: {description: as configured, type: integer}
+        processes: {description: as configured, format: int64, type: integer}
         queues:
           description: the most urgent first
           items: {type: string}
           type: array
-        reload_restarts: {description: those of restarts that a reload has caused, type: integer}
-        restarts: {description: 'of its script, since the node started', type: integer}
-        running: {description: processes in an attempt, type: integer}
+        reload_restarts: {description: those of restarts that a reload has caused, format: int64, type: integer}
+        restarts: {description: 'of its script, since the node started', format: int64, type: integer}
+        running: {description: processes in an attempt, format: int64, type: integer}
         script: {description: absolute path, type: string}
         stalled: {description: its script has not asked for a job for 10 s, type: boolean}
         threads: {deprecated: true, type: integer}
-        waiting: {description: processes that wait for a job, type: integer}
+        waiting: {description: processes that wait for a job, format: int64, type: integer}
       required: [name, script, queues, processes, waiting, running, restarts, last_error, last_error_at, stalled]
       type: object
     WorkerReport:
       properties:
-        current_processes: {description: that are ready now, type: integer}
+        current_processes: {description: that are ready now, format: int64, type: integer}
         kind:
           description: '"worker", "schedule", "reserve" (pogo_queue_reserve) or "node"'
           type: string
@@ -7042,21 +7121,21 @@ components:
           description: sorted by pid
           items: {$ref: '#/components/schemas/Activity'}
           type: array
-        max_processes: {description: the most under load; processes is the least, type: integer}
+        max_processes: {description: the most under load; processes is the least, format: int64, type: integer}
         name: {type: string}
-        processes: {description: as configured, type: integer}
+        processes: {description: as configured, format: int64, type: integer}
         queues:
           description: the most urgent first
           items: {type: string}
           type: array
-        reload_restarts: {description: those of restarts that a reload has caused, type: integer}
-        restarts: {description: 'of its script, since the node started', type: integer}
-        running: {description: processes in an attempt, type: integer}
+        reload_restarts: {description: those of restarts that a reload has caused, format: int64, type: integer}
+        restarts: {description: 'of its script, since the node started', format: int64, type: integer}
+        running: {description: processes in an attempt, format: int64, type: integer}
         schedule: {description: 'its name, for that kind', type: string}
         script: {description: absolute path, type: string}
         stalled: {description: its script has not asked for a job for 10 s, type: boolean}
         sweeper: {description: 'it takes no job, but sweeps the outboxes', type: boolean}
-        waiting: {description: processes that wait for a job, type: integer}
+        waiting: {description: processes that wait for a job, format: int64, type: integer}
       required: [name, script, queues, processes, waiting, running, restarts, last_error, last_error_at, stalled, kind, schedule, list]
       type: object
   securitySchemes:
