@@ -221,6 +221,7 @@ func (l *limitLoad) work(k *optionClient, q limitQueue, node int) {
 		where = noNode
 	}
 
+	asked := time.Now()
 	got := k.take(q.name, 2*time.Second, q.hesitation(k.Rand))
 	id, lease, ok := queue.ParseDeliveryID(got.ID)
 	if !ok {
@@ -264,7 +265,8 @@ func (l *limitLoad) work(k *optionClient, q limitQueue, node int) {
 	l.mu.Lock()
 	counter := l.counter
 	l.mu.Unlock()
-	if k.settle(&queue.Delivery{Queue: q.name, Job: id, Lease: lease}, ending) {
+	mayBeLate := k.remote != nil && time.Since(asked) > harness.SureGrace // such an ack counts without a lease
+	if k.settle(&queue.Delivery{Queue: q.name, Job: id, Lease: lease}, ending) && !mayBeLate {
 		l.mu.Lock()
 		l.turns[q.name][at].HeldAt = counter
 		l.mu.Unlock()
@@ -344,10 +346,11 @@ func (l *limitLoad) judge() (found []harness.Violation, signs map[string]int) {
 }
 
 // requireEnough fails the test unless each sign has come some times in each whole minute of faults, on average.
+// The faults of a single minute may leave no time for that, and finish waits for each sign anyway.
 func (l *limitLoad) requireEnough(lasted time.Duration) {
 	_, signs := l.judge()
 	for sign, count := range signs {
-		if count < 3*int(lasted/time.Minute) {
+		if minutes := int(lasted / time.Minute); minutes > 1 && count < 3*minutes {
 			harness.Errorf(l.c.T, "the load of limits was too thin: %s: %d in %s", sign, count, lasted)
 		}
 	}

@@ -126,8 +126,8 @@ func outlastLeases(c *harness.Cluster, leave, comeBack func(*harness.Node)) erro
 	if is := n.Figures(harness.QueueRemote); is.Acked != 2 {
 		return fmt.Errorf("%w: the acks were answered %s, and the queue is %+v", errLeaseLost, acks, is)
 	}
-	if holder.Lock.Fence != late.fence {
-		return fmt.Errorf("a tied lock with fence %d has not outlived the outage: %s", late.fence, holder)
+	if holder.Lock.Fence != late.fence { // an ack also counts late, but a lock ends with its lease
+		return fmt.Errorf("%w: a tied lock with fence %d has not outlived the outage: %s", errLeaseLost, late.fence, holder)
 	}
 	return nil
 }
