@@ -342,6 +342,12 @@ final class Gateway
         }
     }
 
+    /** Whether calls go over HTTP, and are not those of a remote job, which wait for a node. */
+    public function givesUpInOutage(): bool
+    {
+        return self::isRemote() && !$this->api()->isForJob();
+    }
+
     /** Whether a worker in this PHP polls over HTTP. */
     public static function isRemote(): bool
     {

@@ -26,6 +26,9 @@ final class RemoteLease implements Lease, RunningJob
     /** Seconds for which a job waits for a lock in one request, once its time is up. Its alarm may be a little late. */
     private const SHORTEST_WAIT = 0.25;
 
+    /** Seconds for which an outcome is sent with a token that is refused. Only a new process may have a new one. */
+    private const LONGEST_SHUT_OUT = 60.0;
+
     /** The lease of a job without a time-out. */
     private const YEAR = 365 * 86400;
 
@@ -162,10 +165,13 @@ final class RemoteLease implements Lease, RunningJob
                 . $answer->message);
         }
 
-        // Only a new process may have a new token.
-        while ($answer->says('owed') && !$this->poller->givesUp() && !$this->cluster->isShutOut()) {
+        $shutOut = new Deadline(self::LONGEST_SHUT_OUT);
+        while ($answer->says('owed') && !$this->poller->givesUp() && $shutOut->left() > 0) {
             usleep(500_000);
             $answer = $this->end($outcome, null);
+            if (!$this->cluster->isShutOut()) {
+                $shutOut->allow(self::LONGEST_SHUT_OUT);
+            }
         }
 
         return $answer;

@@ -10,10 +10,11 @@ use Illuminate\Cache\Repository;
 use Illuminate\Contracts\Cache\Store;
 use Pogod\Laravel\Cache\PogodLock;
 use Pogod\Laravel\Dispatch\Router;
+use Pogod\Laravel\Node;
 use Pogod\Laravel\Outbox\OpenTransactions;
+use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\ChildLocks;
 use Pogod\Laravel\Steps\Key;
-use Pogod\Node\Gateway;
 use Pogod\Scopes\WhenFreed;
 use Throwable;
 
@@ -78,7 +79,7 @@ final class UniqueClaim
         // A job with a signalKey() gives its lock up when it has to wait.
         $willWait = $this->wait !== null && Key::of($job) === null;
         for ($looks = 0; $looks < self::MOST_LOOKS; $looks++) {
-            $isQueued = ($willWait ? $this->takeProvisionally() : $this->takeForPush()) ?: $this->meetHolder();
+            $isQueued = ($willWait ? $this->takeProvisionally() : $this->takeForPush($job)) ?: $this->meetHolder();
             if ($isQueued !== null) {
                 return $isQueued;
             }
@@ -134,16 +135,31 @@ final class UniqueClaim
         }
     }
 
-    /** If a remote node goes away before the push, nobody could free or shorten a lock that it has. */
-    private function takeForPush(): bool
+    private function takeForPush(object $job): bool
     {
-        $isOnNode = $this->lock instanceof PogodLock && Gateway::isRemote();
-        if (!$isOnNode || !$this->lastsLong() || $this->wait !== null || OpenTransactions::now() !== []) {
+        if (!$this->mayLoseNode($job)) {
             return (bool) $this->lock->get();
         }
-        $this->awaitsPush = $this->takeBriefly();
+
+        try {
+            $this->awaitsPush = $this->takeBriefly();
+        } catch (PogodException $e) {
+            rescue(fn () => $e->mayHaveTakenPlace() && $this->lock->release(), report: false);
+
+            throw $e;
+        }
 
         return $this->awaitsPush;
+    }
+
+    /**
+     * If a page's node goes away before the push, nobody can free or shorten a lock that it has. A remote job waits
+     * for its node. And a push that does not follow at once could outlast a short life.
+     */
+    private function mayLoseNode(object $job): bool
+    {
+        return $this->lock instanceof PogodLock && $this->lastsLong() && Node::gateway()->givesUpInOutage()
+            && $this->wait === null && OpenTransactions::now() === [] && !method_exists($job, 'queue');
     }
 
     private function takeBriefly(): bool
