@@ -23,7 +23,9 @@ func openAnswers(f *FSM) hooks {
 			case exists:
 			case hasHadJobs(f.queue) || !f.kv.IsEmpty():
 				t.Lack(f.now)
-			default: // a new cluster
+			case len(f.sessions.byNode) > 1: // a member's first call may be on its way
+				t.Begin(f.now)
+			default:
 				t.Begin(1)
 			}
 			return err

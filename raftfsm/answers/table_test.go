@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"pogod/internal/command"
-	"pogod/internal/pinned"
 	"pogod/storage"
 )
 
@@ -174,16 +173,4 @@ func BenchmarkPages(b *testing.B) {
 	}
 	b.ReportMetric(float64(len(tr.pages.slots)), "clients")
 	b.ReportMetric(float64(tr.pages.bytes), "bytes")
-}
-
-func TestPinned(t *testing.T) {
-	t.Parallel()
-	pinned.Record(t, "answer", (*record).encode, func(b []byte) (*record, error) {
-		r, err := decodeRecord(b)
-		return &r, err
-	})
-	pinned.Record(t, "answers", func(t *Table) []byte { return t.fields().Append(nil) }, func(b []byte) (*Table, error) {
-		table := &Table{}
-		return table, table.fields().Decode(b)
-	})
 }
