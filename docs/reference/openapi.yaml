@@ -28,6 +28,13 @@ info:
     accepts gzip. The `Sec-Fetch-Site` of a change must be `same-origin` or `none`. Without that header its
     `Origin`, if it has one, must be its `Host` or this machine.
 
+    A push, a signal, and a change of one lock or one value can be repeated, and take effect once. Give each
+    such call the header `Pogod-Call: CLIENT NUMBER`. CLIENT has 32 random hexadecimal digits. A client makes one call
+    at a time, and NUMBER grows with each, from 1 on. After an unknown outcome, send the same body to any node, with
+    `/api/v1/repeat/` in place of `/api/v1/`. Add a blank and the milliseconds since the first try to the header.
+    The repeat gets the first try's answer, or makes the change if that has not. It gets 409 with the outcome
+    `unknown` below feature level 5, and if the cluster may have dropped that answer.
+
     A read shows the state of the node that answers, with every change that this node has confirmed.
     Changes through other nodes may appear a moment later.
 
@@ -1024,6 +1031,7 @@ paths:
         "400": {$ref: '#/components/responses/BadRequest'}
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "413": {$ref: '#/components/responses/TooLarge'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
@@ -1081,6 +1089,7 @@ paths:
         "400": {$ref: '#/components/responses/BadRequest'}
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "413": {$ref: '#/components/responses/TooLarge'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
@@ -1109,6 +1118,7 @@ paths:
         "400": {$ref: '#/components/responses/BadRequest'}
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "413": {$ref: '#/components/responses/TooLarge'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
@@ -1166,6 +1176,7 @@ paths:
         "400": {$ref: '#/components/responses/BadRequest'}
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "413": {$ref: '#/components/responses/TooLarge'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
@@ -1236,7 +1247,7 @@ paths:
       x-roles: [app, read, operate, admin]
   /api/v1/locks/acquire:
     post:
-      description: The code "condition not met" (7) says that it is held, perhaps by the same owner. One request waits at most 20 s, so ask again to wait longer. While 256 requests wait at this address, a further one that would have to wait gets 503 with "full" (0). A wait ends with "shutting down" (4) when the node begins to stop. A client that closes the connection, or over TCP its sending side, gets no lock. After 504 the node gives the lock back.
+      description: The code "condition not met" (7) says that it is held, perhaps by the same owner. One request waits at most 20 s, so ask again to wait longer. While 256 requests wait at this address, a further one that would have to wait gets 503 with "full" (0). A wait ends with "shutting down" (4) when the node begins to stop. A client that closes the connection, or over TCP its sending side, gets no lock. After 504 the node gives the lock back, unless a repeat of the call has found it.
       operationId: acquireLock
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -1285,6 +1296,7 @@ paths:
         "400": {$ref: '#/components/responses/BadRequest'}
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "413": {$ref: '#/components/responses/TooLarge'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
@@ -1370,6 +1382,7 @@ paths:
         "400": {$ref: '#/components/responses/BadRequest'}
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "413": {$ref: '#/components/responses/TooLarge'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
@@ -1758,6 +1771,7 @@ paths:
         "400": {$ref: '#/components/responses/BadRequest'}
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "413": {$ref: '#/components/responses/TooLarge'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
@@ -1854,7 +1868,7 @@ paths:
       - {$ref: '#/components/parameters/queue'}
       - {$ref: '#/components/parameters/delivery'}
     post:
-      description: A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has settled it. With `next`, the answer may have an offer. If it has none, poll.
+      description: A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has settled it. With `next`, the answer may have an offer. If it has none, poll. From feature level 5 on, an ack also counts after its lease has run out, while the job still waits.
       operationId: ackDelivery
       parameters:
         - {$ref: '#/components/parameters/pretty'}
@@ -2602,6 +2616,7 @@ paths:
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
         "404": {$ref: '#/components/responses/NotFound'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "413": {$ref: '#/components/responses/TooLarge'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
@@ -2866,6 +2881,7 @@ paths:
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
         "404": {$ref: '#/components/responses/NotFound'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "413": {$ref: '#/components/responses/TooLarge'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}

@@ -10,7 +10,8 @@ var (
 	AckDelivery = post[Ack, Offered](deliveryPath+"/ack", Operators|App, ofDelivery(Route{
 		ID: "ackDelivery", Summary: "Say that a job is done",
 		Description: "A delivery that is not held gets 409 with `not_held`. So does the repeat of a call that has " +
-			"settled it. With `next`, the answer may have an offer. If it has none, poll.",
+			"settled it. With `next`, the answer may have an offer. If it has none, poll. From feature level 5 on, " +
+			"an ack also counts after its lease has run out, while the job still waits.",
 		Example: `{"next":{"worker":"pod-1:42","queues":["high","low"]}}`, OptionalBody: true, MaxBody: outputBody,
 	}))
 	ReleaseDelivery = post[Release, Offered](deliveryPath+"/release", Operators|App, ofDelivery(Route{
