@@ -263,7 +263,8 @@ final class QueueCalls
 
         return $this->answer(function () use ($queue, $members, $value): array {
             $body = self::body($members, [$value], fn (array $encoded) => ['value' => $encoded[0]]);
-            $sent = $this->api->request('POST', self::path($queue, 'signals'), 'woken', $body, repeat: Repeat::Numbered);
+            $path = self::path($queue, 'signals');
+            $sent = $this->api->request('POST', $path, 'woken', $body, repeat: Repeat::Numbered);
 
             return ['code' => Code::ACCEPTED]
                 + self::only($sent, 'id', 'woken')
