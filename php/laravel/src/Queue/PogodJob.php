@@ -9,6 +9,7 @@ use DateInterval;
 use DateTimeInterface;
 use Illuminate\Container\Container;
 use Illuminate\Contracts\Queue\Job as JobContract;
+use Illuminate\Queue\CallQueuedHandler;
 use Illuminate\Queue\Jobs\Job;
 use Illuminate\Queue\ManuallyFailedException;
 use Illuminate\Queue\MaxAttemptsExceededException;
@@ -315,7 +316,11 @@ class PogodJob extends Job implements JobContract
 
     protected function resolve($class)
     {
-        return JobHandler::replace(parent::resolve($class), $this);
+        // For the container to resolve itself takes 2% of an empty job. A parameter would pass over a singleton.
+        $isStock = $class === CallQueuedHandler::class && !$this->container->bound($class);
+        $handler = $this->container->make($class, $isStock ? ['container' => $this->container] : []);
+
+        return JobHandler::replace($handler, $this);
     }
 
     /** @param array<string, mixed> $delivery */
