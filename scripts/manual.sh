@@ -23,7 +23,7 @@ links() {
 
 # copy_example DIRECTORY takes only the kinds of file that examples have: one that has run leaves its secrets there.
 copy_example() {
-	find "$1" -maxdepth 1 -regextype posix-extended -regex '.*(/Dockerfile|\.(cfg|mjs|php|service|sh|toml|ya?ml))' \
+	find "$1" -maxdepth 1 -regextype posix-extended -regex '.*(/Dockerfile|\.(cfg|conf|mjs|php|service|sh|toml|ya?ml))' \
 		-exec cp --parents --no-preserve=mode --target-directory "$out" {} +
 }
 
