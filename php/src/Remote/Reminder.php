@@ -52,7 +52,7 @@ final class Reminder
 
         $this->dueAt = $seconds > 0 ? Clock::now() + $seconds : INF;
         $this->handler = pcntl_signal_get_handler(SIGALRM);
-        self::quietly(fn (): int|false => fwrite($this->pipe, "$seconds\n"));
+        self::quietly(fn (): mixed => fwrite($this->pipe, "$seconds\n"));
     }
 
     /** Process 1 adopts all orphans, so it would have a child after all. */

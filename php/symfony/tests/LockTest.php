@@ -109,14 +109,16 @@ final class LockTest extends TestCase
             'POGOD_TOKEN' => 'unused',
         ]);
 
-        // Each request takes place, and gets no answer.
+        // Each request takes place, and gets no answer. Its repeat meets a node that knows no repeats.
         foreach (['acquire' => pogo_lock_acquire(...), 'release' => pogo_lock_release(...)] as $route => $call) {
             $connection = stream_socket_accept($proxy);
-            $this->assertStringContainsString("locks/$route", stream_get_line($connection, 8192, "\r\n\r\n"));
-            for ($body = ''; !($request = json_decode($body)) && !feof($connection);) {
-                $body .= fread($connection, 1);
-            }
+            $request = $this->readRequest($connection, "v1/locks/$route");
             $this->assertTrue(json_decode($call($request->name, $request->owner))->ok);
+            fclose($connection);
+
+            $connection = stream_socket_accept($proxy);
+            $this->readRequest($connection, "v1/repeat/locks/$route");
+            fwrite($connection, "HTTP/1.0 404 Not Found\r\n\r\n" . '{"detail":"there is nothing at this path"}');
             fclose($connection);
         }
         $this->assertSame(255, $process->wait());
@@ -160,5 +162,15 @@ final class LockTest extends TestCase
             $this->awaitJobs(8, 'completed');
             $this->assertSame(['done once 0', 'done once 2'], $this->project->ledger('done once'));
         }
+    }
+
+    private function readRequest(mixed $connection, string $path): object
+    {
+        $this->assertStringContainsString($path, stream_get_line($connection, 8192, "\r\n\r\n"));
+        for ($body = ''; !($request = json_decode($body)) && !feof($connection);) {
+            $body .= fread($connection, 1);
+        }
+
+        return $request;
     }
 }
