@@ -56,15 +56,15 @@ func (l *numberedLoad) count(ctx context.Context, client int) {
 		r.call = fmt.Sprintf("%032x %d", client, number)
 		a := askAgain(k, r)
 
-		var counter struct{ Value int }
-		_ = json.Unmarshal([]byte(a.text), &counter) // otherwise the value is wrong
+		var counter struct{ Count int }
+		_ = json.Unmarshal([]byte(a.text), &counter) // otherwise the count is wrong
 		l.mu.Lock()
 		switch {
 		case ctx.Err() != nil:
 		case a.status == http.StatusConflict:
 			l.unknown++
 			before = number
-		case counter.Value != number-before:
+		case counter.Count != number-before:
 			detail := fmt.Sprintf("the numbered call %v was answered %s", r, a)
 			l.found = append(l.found, harness.Violation{Kind: harness.PushedTwice, Text: detail})
 			before = number
@@ -111,5 +111,12 @@ func (l *numberedLoad) finish() []harness.Violation {
 // TestControlForgottenClient takes a node that forgets the answer to one client: its repeats must count twice.
 func TestControlForgottenClient(t *testing.T) {
 	t.Parallel()
-	awaitViolation(t, harness.PushedTwice, startNumberedLoad(nodesForRemote(t, 1, "client-forgotten")).violations)
+	l := startNumberedLoad(nodesForRemote(t, 1, "client-forgotten"))
+	awaitViolation(t, harness.PushedTwice, l.violations)
+
+	harness.Eventually(t, "the calls of the other clients count once", func() bool {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		return l.counted > 0
+	})
 }

@@ -18,13 +18,27 @@ import (
 func TestControlSnapshotRace(t *testing.T) {
 	t.Parallel()
 	c := newShortLog(t, bugEnv+"="+bugSnapshotRace)
-	n, pause := lagging(c)
-	c.Nodes[c.Leader()].Caller(link.RoleTool, "test").MustPush(harness.QueueNow, "after the snapshot")
-	pause()
-	harness.Until(t, func() bool {
-		b, err := os.ReadFile(n.LogPath())
-		return err == nil && bytes.Contains(b, []byte("the received data file does not match its sender's description"))
-	}, func() string { return "the bug is not found" })
+
+	// A snapshot that is still due may follow the last push. It then names the file rightly, and the bug has no effect.
+	for range controlRounds {
+		n, goOn := lagging(c)
+		leader := c.Nodes[c.Leader()]
+		leader.Caller(link.RoleTool, "test").MustPush(harness.QueueNow, "after the snapshot")
+		last := lastEntry(leader)
+		goOn()
+
+		isFound := false
+		harness.Eventually(t, "the member has taken or refused the file", func() bool {
+			log, _ := os.ReadFile(n.LogPath()) // without it, nothing is found
+			isFound = bytes.Contains(log, []byte("the received data file does not match its sender's description"))
+			doc, err := n.Document(t.Context(), "")
+			return isFound || err == nil && doc.Raft.Applied >= last
+		})
+		if isFound {
+			return
+		}
+	}
+	t.Errorf("the bug was not found in %d transfers", controlRounds)
 }
 
 // TestControlRestoreSkipped takes nodes that do not use the data file that they received:
