@@ -413,6 +413,7 @@ func (s *siege) over(ctx context.Context, o *ongoing) (bool, error) {
 			n.Start()
 		}
 		o.starting = true
+		o.until = time.Now() // on a busy machine the start comes late, and its time to get ready begins only then
 		return false, nil
 	case o.kind == harness.FaultPause, o.kind == harness.FaultStop:
 		if err := n.Cmd.Process.Signal(unix.SIGCONT); err != nil {
