@@ -35,7 +35,10 @@ final class RemoteTest extends TestCase
     public function testOnePollWaitsForAllTransportsButNotWithABatch(): void
     {
         $this->recordRequests();
-        $worker = $this->consume('async low --sleep=3600');
+
+        // From Symfony 8.1 on, a batch waits while the worker sleeps, with any transport.
+        $keepsBatches = $this->project->evaluate('return Pogod\Symfony\Messenger\FlushMiddleware::isNeeded();');
+        $worker = $this->consume('async low --sleep=' . ($keepsBatches ? 1 : 3600));
 
         foreach ([['low', 'Task("0")'], ['async', 'Row("1")'], ['low', 'Task("2")']] as $i => [$transport, $message]) {
             $this->project->await('a poll waits', fn () => $this->countRequests('"wait":20') > $i);

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Symfony\Messenger;
 
+use Closure;
 use Pogod\Attempts\Attempt;
 use Pogod\Attempts\Delivery;
 use Pogod\Attempts\Source;
@@ -41,6 +42,7 @@ final class Deliveries
     /** @var WeakMap<Attempt, SentOn> */
     private readonly WeakMap $sentOn;
 
+    private ?Closure $beforeFlush = null;
     private bool $limited = false;
 
     /** @var array<string, true>|null not null: each queue gives nothing once, so Messenger flushes its batches */
@@ -51,10 +53,14 @@ final class Deliveries
         $this->sentOn = new WeakMap();
     }
 
-    /** @param list<string> $queues */
-    public function takeFrom(?Source $source, array $queues = []): void
+    /**
+     * @param list<string>           $queues
+     * @param (Closure(): void)|null $beforeFlush is called in a round that asks no source
+     */
+    public function takeFrom(?Source $source, array $queues = [], ?Closure $beforeFlush = null): void
     {
         $this->sources = array_fill_keys($queues, $source);
+        $this->beforeFlush = $beforeFlush;
     }
 
     public function take(Dsn $from): ?Delivery
@@ -65,6 +71,7 @@ final class Deliveries
         }
         if ($this->flushing !== null && !isset($this->flushing[$from->queue])) {
             $this->flushing[$from->queue] = true;
+            $this->beforeFlush?->__invoke();
 
             return null;
         }

@@ -64,7 +64,7 @@ final class Consumer implements EventSubscriberInterface
         $poller->giveUpWhen($this->isStopping(...));
         $timeLimit = (float) ($command->getInput()->getOption('time-limit') ?? INF);
         $polling = new Polling($poller, $this->deliveries, $transports, $timeLimit, $this->timeouts, $this->logger);
-        $this->deliveries->takeFrom($polling, $polling->queues);
+        $this->deliveries->takeFrom($polling, $polling->queues, $this->timeouts->resume(...));
 
         $this->restart = new RestartWatch($this->client->node());
         $this->events->addListener(WorkerRunningEvent::class, [$this, 'afterRound']);

@@ -86,7 +86,7 @@ final class Timeouts implements EventSubscriberInterface
         return $result;
     }
 
-    private function resume(): void
+    public function resume(): void
     {
         if ($this->open !== []) {
             $this->watch(max($this->open));
