@@ -17,6 +17,9 @@ import (
 const (
 	numberedClients = 3
 	numberedPace    = 200 * time.Millisecond
+
+	// answersCompleteAfter is the time from the rise of the level in which a repeat may get "unknown".
+	answersCompleteAfter = 10 * time.Second
 )
 
 // numberedLoad has clients that each count their own calls in the cluster. They repeat a call on any node until it is
@@ -50,10 +53,12 @@ func (l *numberedLoad) count(ctx context.Context, client int) {
 	k := &remoteCaller{ctx: ctx, nodes: l.c.Nodes, via: atPort}
 	defer k.close()
 
+	began := time.Now()
 	before := 0 // the last call whose outcome is unknown; a new counter begins after it
 	for number := 1; ctx.Err() == nil; number++ {
 		r := posting(jsonObject{"key": fmt.Sprintf("numbered-%d-%d", client, before), "by": 1}, "kv", "increment")
 		r.call = fmt.Sprintf("%032x %d", client, number)
+		isEarly := time.Since(began) < answersCompleteAfter
 		a := askAgain(k, r)
 
 		var counter struct{ Count int }
@@ -61,7 +66,10 @@ func (l *numberedLoad) count(ctx context.Context, client int) {
 		l.mu.Lock()
 		switch {
 		case ctx.Err() != nil:
+		case a.status == http.StatusConflict && isEarly:
+			before = number
 		case a.status == http.StatusConflict:
+			l.c.T.Logf("the numbered call %v was answered %s", r, a)
 			l.unknown++
 			before = number
 		case counter.Count != number-before:
@@ -96,7 +104,7 @@ func (l *numberedLoad) violations() []harness.Violation {
 	return slices.Clone(l.found)
 }
 
-// finish allows each client one unknown outcome: its first call may come just after the rise of the level.
+// finish allows each client one unknown outcome: a node that lags dates a first try too early.
 func (l *numberedLoad) finish() []harness.Violation {
 	l.stop()
 	l.clients.Wait()
