@@ -74,14 +74,26 @@ final class RepeatedCallsTest extends RemoteCoreTestCase
         $this->assertSame([], $this->jobs('small'));
     }
 
-    public function testJobReleasesItsLockAlsoBelowTheLevel(): void
+    public function testBelowTheLevelAJobMakesOnlyHarmlessCallsAnew(): void
     {
         $this->serve("[node]\nfeature_level = 4");
         pogo_lock_acquire('l', 'me');
 
-        $this->assertSame([1], $this->evaluate(
-            '$begin("q"); touch("hold-POST-release"); $note(json_decode($pogod->lockRelease("l", "me"))->code);',
-        ));
+        $notes = $this->evaluate('
+            $begin("q");
+            $call = function (string $fault, string $method, mixed ...$arguments) use ($pogod, $note) {
+                touch($fault);
+                $note(json_decode($pogod->$method(...$arguments))->code);
+            };
+            $call("drop-POST-release", "lockRelease", "l", "me");
+            $call("hold-POST-set", "kvSet", "v", "x");
+            $call("hold-POST-delete", "kvDelete", "v", "x");
+            $call("drop-POST-delete", "kvDelete", "v");
+            $call("late-POST-set", "kvSet", "v", "y");
+        ');
+
+        $this->assertSame([1, 1, 5, 1, 5], $notes);
+        $this->assertSame([7, 7], [json_decode(pogo_kv_get('v'))->code, json_decode(pogo_lock_get('l'))->code]);
     }
 
     /** test-packages-across runs it with the nodes of releases. */

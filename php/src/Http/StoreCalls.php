@@ -4,7 +4,6 @@ declare(strict_types=1);
 
 namespace Pogod\Http;
 
-use Pogod\Node\Answer;
 use Pogod\Node\Clock;
 use Pogod\Node\Code;
 use Pogod\Node\Limits;
@@ -34,9 +33,6 @@ final class StoreCalls
         'value' => ['value', 1 << 20, true],
         'expected' => ['value', 1 << 20, true],
     ];
-
-    /** A job need not fail where the cluster cannot tell what has become of these, as below feature level 5. */
-    private const HARMLESS_TWICE = ['locks/release', 'locks/refresh', 'kv/set', 'kv/extend'];
 
     private const JSON = JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR;
 
@@ -95,14 +91,8 @@ final class StoreCalls
     public function change(string $path, array $members): string
     {
         self::checkSeconds($path, $members['ttl'] ?? 0.0);
-        $given = array_filter($members, fn (mixed $value): bool => $value !== null);
-        $answer = $this->call('POST', $path, $given);
 
-        $triesAnew = $this->api->isForJob()
-            && in_array($path, self::HARMLESS_TWICE, true)
-            && Answer::decode($answer)->mayHaveTakenPlace();
-
-        return $triesAnew ? $this->call('POST', $path, $given) : $answer;
+        return $this->call('POST', $path, array_filter($members, fn (mixed $value): bool => $value !== null));
     }
 
     public function clear(string $prefix): string
@@ -126,9 +116,12 @@ final class StoreCalls
                 ? ['?' . http_build_query($members, '', '&', PHP_QUERY_RFC3986), '']
                 : ['', json_encode($members, self::JSON)];
             $repeat = $path === 'kv/clear' ? Repeat::Never : Repeat::Numbered;
-            $request = $this->api->prepare($method, $path . $query, $body, $longer, $repeat);
+            $send = fn (): string => $this->api->ask(
+                $this->api->prepare($method, $path . $query, $body, $longer, $repeat),
+                $expected,
+            )[1];
 
-            return $this->api->ask($request, $expected)[1];
+            return $this->api->isForJob() ? (new ChangeOfJob($path, $members))->make($send) : $send();
         } catch (Refused | Unsent | Lost $e) {
             return json_encode($this->api->failure($e), self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
         }

@@ -6,6 +6,7 @@
 //     drop-POST-ack   the next answer is dropped, and the file is removed
 //     deny-POST-ack   no request is passed on while the file is there
 //     hold-POST-ack   the next request is not passed on, but moved to the file "held"
+//     late-POST-ack   the next request is not passed on, but answered with 504
 //     twin-POST-ack   the next request is passed on twice, and gets the second answer
 
 declare(strict_types=1);
@@ -36,6 +37,10 @@ while (true) {
         $call = "$line[1]-$line[2]";
         $isHeld = @unlink("hold-$call") && file_put_contents('held', $bytes);
         $doomed[(int) $from] = $isHeld || file_exists("deny-$call");
+        if (@unlink("late-$call")) {
+            fwrite($from, "HTTP/1.1 504 Gateway Time-out\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
+            $doomed[(int) $from] = true;
+        }
         if (@unlink("twin-$call")) {
             $twin = stream_socket_client("tcp://$argv[1]");
             fwrite($twin, $bytes);
