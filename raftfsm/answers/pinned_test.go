@@ -1,6 +1,7 @@
 package answers
 
 import (
+	"fmt"
 	"testing"
 
 	"pogod/internal/pinned"
@@ -16,4 +17,7 @@ func TestPinned(t *testing.T) {
 		table := &Table{}
 		return table, table.fields().Decode(b)
 	})
+
+	ends := block{0: {1}, placesPerBlock - 1: {2}}
+	pinned.Formats.Check(t, "field answer-block", []string{fmt.Sprintf("first and last [%x]", ends.encode())})
 }

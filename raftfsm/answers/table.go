@@ -2,8 +2,8 @@
 // sent again takes effect once. DESIGN.md gives the reasons.
 //
 //	answers          "state"   the table's clock; of each line, its next place and since when it is complete
-//	answers-pages    place     a record; places grow, so the oldest is first
-//	answers-jobs     place     likewise, for the calls of remote jobs
+//	answers-pages    number    a block of records; numbers grow, so the oldest is first
+//	answers-jobs     number    likewise, for the calls of remote jobs
 package answers
 
 import (
@@ -77,8 +77,8 @@ func (t *Table) Load(tx *storage.Tx) (exists bool, err error) {
 
 // Flush writes what is only in memory.
 func (t *Table) Flush(tx *storage.Tx) error {
-	if !t.dirty {
-		return nil
+	if err := errors.Join(t.pages.blocks.flush(tx), t.jobs.blocks.flush(tx)); err != nil || !t.dirty {
+		return err
 	}
 	t.dirty = false
 	return tx.Put(stateBucket, stateKey, t.fields().Append(nil))
@@ -131,7 +131,7 @@ func (t *Table) Keep(tx *storage.Tx, now int64, once *command.Command, results [
 
 	l := t.lineFor(once)
 	err := l.add(tx, &record{client: client, number: once.Number, sum: once.From, at: now + t.setBack, results: results})
-	for err == nil && (len(l.slots) > t.capacity.Clients || l.bytes > t.capacity.Bytes) {
+	for err == nil && (len(l.places) > t.capacity.Clients || l.bytes > t.capacity.Bytes) {
 		err = l.dropOldest(tx)
 	}
 	t.dirty = true
@@ -140,7 +140,7 @@ func (t *Table) Keep(tx *storage.Tx, now int64, once *command.Command, results [
 
 // lineWith returns the line that has a client's answer, if any has.
 func (t *Table) lineWith(client numbered.Client) *line {
-	if _, has := t.jobs.slots[client]; has {
+	if _, has := t.jobs.places[client]; has {
 		return &t.jobs
 	}
 	return &t.pages

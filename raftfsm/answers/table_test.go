@@ -2,6 +2,7 @@ package answers
 
 import (
 	"encoding/binary"
+	"fmt"
 	"math/rand/v2"
 	"path/filepath"
 	"slices"
@@ -46,8 +47,13 @@ func (tr *trial) tx() *storage.Tx {
 
 func (tr *trial) reload() {
 	tr.must(tr.Flush(tr.tx()))
-	_, err := tr.Load(tr.tx())
+	before := fmt.Sprint(*tr.Table)
+
+	exists, err := tr.Load(tr.tx())
 	tr.must(err)
+	if after := fmt.Sprint(*tr.Table); exists && after != before {
+		tr.t.Fatalf("the table was\n%s\nand is loaded as\n%s", before, after)
+	}
 }
 
 // try keeps the results if the call is new, and returns those that its caller would get.
@@ -59,8 +65,8 @@ func (tr *trial) try(once command.Command, results []command.Result) (Verdict, [
 	}
 
 	tr.must(tr.Keep(tr.tx(), tr.now, &once, results))
-	if l := tr.lineFor(&once); len(l.slots) > tr.capacity.Clients || l.bytes > tr.capacity.Bytes {
-		tr.t.Fatalf("a line has %d clients and %d bytes", len(l.slots), l.bytes)
+	if l := tr.lineFor(&once); len(l.places) > tr.capacity.Clients || l.bytes > tr.capacity.Bytes {
+		tr.t.Fatalf("a line has %d clients and %d bytes", len(l.places), l.bytes)
 	}
 	return New, results
 }
@@ -135,6 +141,8 @@ func passTime(tr *trial, random *rand.Rand, model []modelCall) {
 	case 1:
 		tr.TimeSet(-60_000)
 		tr.now -= 60_000
+	case 2, 3:
+		tr.must(tr.Flush(tr.tx()))
 	}
 }
 
@@ -168,9 +176,10 @@ func BenchmarkPages(b *testing.B) {
 			b.Fatalf("page %d has the verdict %d", page, verdict)
 		}
 		if page%2048 == 0 {
+			tr.must(tr.Flush(tr.tx()))
 			tr.must(tr.store.Commit())
 		}
 	}
-	b.ReportMetric(float64(len(tr.pages.slots)), "clients")
+	b.ReportMetric(float64(len(tr.pages.places)), "clients")
 	b.ReportMetric(float64(tr.pages.bytes), "bytes")
 }
