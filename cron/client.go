@@ -146,7 +146,7 @@ func (c *Client) ByID(ctx context.Context, id string) (status Status, err error)
 
 // read is Reader.Schedules, once this node has applied its own writes.
 func (c *Client) read(ctx context.Context, f func(s *State, now int64)) error {
-	if err := c.reader.WaitApplied(ctx, c.proposer.LastIndex()); err != nil {
+	if err := c.reader.WaitApplied(ctx, c.proposer.LastIndex()); command.UnlessHalted(err) != nil {
 		return err
 	}
 	return c.reader.Schedules(f)

@@ -129,9 +129,6 @@ func (c *Client) view(ctx context.Context, f func(v View) error) error {
 		if err := c.cfg.Reader.WaitApplied(ctx, index); err != nil {
 			return err
 		}
-		if c.cfg.Reader.Applied() < index { // the group was halted
-			return command.ErrClosed
-		}
 	}
 	return c.cfg.Reader.ViewKV(f)
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/storage"
@@ -172,7 +173,7 @@ func (f *FSM) Sessions() map[uint64]string {
 func (f *FSM) Applied() uint64 { return f.lastIndex.Load() }
 
 // WaitApplied waits until the entry with that index is applied here. It fails when ctx ends or the
-// state machine has stopped. In a halted group it returns at once.
+// state machine has stopped. In a halted group it fails at once, with command.ErrHalted.
 func (f *FSM) WaitApplied(ctx context.Context, index uint64) error {
 	if f.lastIndex.Load() >= index {
 		return nil
@@ -184,13 +185,13 @@ func (f *FSM) WaitApplied(ctx context.Context, index uint64) error {
 		select {
 		case <-applied:
 		case <-f.halted:
-			return nil
+			return command.ErrHalted
 		case <-f.failed:
 			if err := f.Err(); !errors.Is(err, ErrDisk) {
 				return err
 			}
 			wake.Wait(ctx, f.halted) // the group is about to be halted
-			return nil
+			return command.ErrHalted
 		case <-ctx.Done():
 			return fmt.Errorf("entry %d is not applied on this node yet, which is at %d: %w",
 				index, f.lastIndex.Load(), ctx.Err())

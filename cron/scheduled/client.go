@@ -219,7 +219,7 @@ func (c Client) History(ctx context.Context, id string) (h History, err error) {
 
 // read is Reader.ViewScheduled, once this node has applied its own writes.
 func (c Client) read(ctx context.Context, f func(s *State, tx *storage.Tx) error) error {
-	if err := c.Reader.WaitApplied(ctx, c.Proposer.LastIndex()); err != nil {
+	if err := c.Reader.WaitApplied(ctx, c.Proposer.LastIndex()); command.UnlessHalted(err) != nil {
 		return err
 	}
 	return c.Reader.ViewScheduled(f)

@@ -129,7 +129,18 @@ var (
 	ErrOutcomeUnknown = errors.New("the outcome is unknown: the command was sent and not answered in time")
 	// ErrClosed is returned by a proposer that was closed. Nothing was accepted.
 	ErrClosed = errors.New("the node is shutting down")
+	// ErrHalted ends the wait for an entry that this node will not apply, as after its disk has failed. Its state may
+	// still be shown, but nothing may be concluded from what that state lacks.
+	ErrHalted = errors.New("this node has stopped following its cluster")
 )
+
+// UnlessHalted returns nil for ErrHalted. It is for a read that may show an old state.
+func UnlessHalted(err error) error {
+	if errors.Is(err, ErrHalted) {
+		return nil
+	}
+	return err
+}
 
 // Urgency says when a proposer must send a command that nobody waits for.
 type Urgency uint8

@@ -86,8 +86,14 @@ func (r *Replica) operateOnJob(ctx context.Context, cmd *command.Command) (comma
 // readTimeout bounds how long a read waits for this node to apply its own writes.
 const readTimeout = 5 * time.Second
 
-// AwaitOwnWrites waits until this node has applied every write that it has confirmed to a caller.
+// AwaitOwnWrites waits until this node has applied every write that it has confirmed to a caller. A node that has
+// halted does not wait, so that its operator can still read it.
 func (r *Replica) AwaitOwnWrites(ctx context.Context) error {
+	return command.UnlessHalted(r.requireOwnWrites(ctx))
+}
+
+// requireOwnWrites is AwaitOwnWrites for a read that decides something. It fails in a node that has halted without them.
+func (r *Replica) requireOwnWrites(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	return r.WaitApplied(ctx, r.proposer.LastIndex())
@@ -98,13 +104,13 @@ func (r *Replica) CatchUp(ctx context.Context) error {
 	if _, err := r.proposer.Propose(ctx, &command.Command{Op: command.Count}); err != nil {
 		return err
 	}
-	return r.AwaitOwnWrites(ctx)
+	return r.requireOwnWrites(ctx)
 }
 
 // readHeld reads about a lease. If this node does not know the lease, another node may have got it. So it catches up,
 // and reads again.
 func (r *Replica) readHeld(ctx context.Context, read func(*queue.State, *storage.Tx) error) error {
-	if err := r.AwaitOwnWrites(ctx); err != nil {
+	if err := r.requireOwnWrites(ctx); err != nil {
 		return err
 	}
 	if err := r.Inspect(read); !errors.Is(err, queue.ErrNotHeld) {
