@@ -52,7 +52,7 @@ final class Reminder
 
         $this->dueAt = $seconds > 0 ? Clock::now() + $seconds : INF;
         $this->handler = pcntl_signal_get_handler(SIGALRM);
-        self::quietly(fn (): mixed => fwrite($this->pipe, "$seconds\n"));
+        self::quietly(fn (): mixed => fprintf($this->pipe, "%F\n", $seconds > 0 ? $this->dueAt : 0));
     }
 
     /** Process 1 adopts all orphans, so it would have a child after all. */

@@ -11,13 +11,13 @@ namespace Pogod\Remote;
  */
 final class ReminderProcess
 {
-    /** Seconds from the alarm to the first signal. With doubled pauses, three fall within a lease's grace. */
+    /** Seconds from the alarm to the first signal. */
     private const FIRST_PAUSE = 1.5;
 
     /** Seconds of one wait. Some systems refuse a long one. */
     private const LONGEST_WAIT = 600.0;
 
-    /** Each line of the input has the seconds until the worker's alarm, or 0 for none. */
+    /** Each line of the input has the time of the worker's alarm by now(), or 0 for none. */
     public static function run(int $worker): void
     {
         $signalAt = INF;
@@ -25,9 +25,9 @@ final class ReminderProcess
 
         while (!feof(STDIN)) {
             if (self::awaitInput($signalAt)) {
-                $seconds = (int) fgets(STDIN);
+                $dueAt = (float) fgets(STDIN);
                 $pause = self::FIRST_PAUSE;
-                $signalAt = $seconds > 0 ? self::now() + $seconds + $pause : INF;
+                $signalAt = $dueAt > 0 ? $dueAt + $pause : INF;
             } elseif (self::now() >= $signalAt) {
                 exec("kill -s URG $worker");
 
