@@ -145,6 +145,7 @@ final class RemoteCoreLeaseTest extends RemoteCoreTestCase
         $this->dir->write('deny-GET-steps', '');
         $script = $this->start('
             $attempt = $begin("q");
+            file_put_contents("proxy.log", ""); // a slow accept has its own touch
             pcntl_async_signals(true);
             pcntl_signal(SIGALRM, fn () => exit(9));
             pcntl_alarm(1);

@@ -67,7 +67,7 @@ final class ScopesModelTest extends OutboxTestCase
         $fails = $this->nowAndThen();
         $store->fails = fn (string $name): bool => str_starts_with($name, 'pogod:') && $fails();
         $this->project->await('all jobs have ended', function (): bool {
-            $this->work();
+            $this->workOneRound();
 
             return Queue::size() === 0;
         });
@@ -75,6 +75,20 @@ final class ScopesModelTest extends OutboxTestCase
         $this->assertEquals(array_fill_keys($this->kept, ['succeed']), Ledger::all(), $this->story);
         $this->assertSame([], $store->uniqueLocks(), $this->story);
         $this->assertStringContainsString('the store is away', $this->log());
+    }
+
+    /** A postponed job waits for the next round, so the order of the jobs does not depend on the machine's speed. */
+    private function workOneRound(): void
+    {
+        $this->project->await('all jobs are ready', fn () => Queue::delayedSize() === 0);
+
+        $jobs = [];
+        while ($job = Queue::pop()) {
+            $jobs[] = $job;
+        }
+        foreach ($jobs as $job) {
+            $job->fire();
+        }
     }
 
     private function nowAndThen(): Closure

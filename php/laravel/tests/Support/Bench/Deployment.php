@@ -72,7 +72,11 @@ final class Deployment
 
     public function php(): Processes
     {
-        $parents = $this->way->usesRedis() ? $this->workers : [...$this->workers, ...$this->servers];
+        $parents = match (true) {
+            $this->way->usesRedis() => $this->workers,
+            $this->way === Way::Remote => $this->servers, // a worker's only child is a shell that ends at once
+            default => [...$this->workers, ...$this->servers],
+        };
 
         return new Processes([...$this->workers, ...Processes::below($parents)]);
     }
