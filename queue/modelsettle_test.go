@@ -1,0 +1,148 @@
+package queue_test
+
+import (
+	"cmp"
+	"slices"
+
+	"pogod/internal/command"
+)
+
+func (m *model) drop(j *modelJob) {
+	m.jobs = slices.DeleteFunc(m.jobs, func(o *modelJob) bool { return o == j })
+}
+
+func (m *model) settle(j *modelJob, c *command.Command) {
+	j.payload = cmp.Or(string(c.Payload), j.payload)
+	switch c.Op {
+	case command.Touch:
+		if later := m.now + cmp.Or(int64(c.Delay), j.limits().timeout) + j.grace(); later > j.deadline {
+			j.deadline, j.spared = later, 0
+		}
+	case command.Postpone:
+		j.output = c.Output
+		m.toBack(j.group())
+		m.postpone(j, c)
+	case command.Sleep, command.WaitFor:
+		j.output = c.Output
+		m.toBack(j.group())
+		m.suspend(j, c)
+	case command.Ack:
+		j.output = c.Output
+		m.toBack(j.group())
+		m.complete(j, "acked")
+		j.queue.counters[acked]++
+	case command.Fail:
+		j.output = c.Output
+		m.toBack(j.group())
+		if !m.stops(j) {
+			m.note(j, "failed", c.Reason)
+			m.fail(j, c.Reason)
+		}
+	default:
+		if c.Cause != command.Unstarted {
+			j.output = c.Output
+		}
+		m.release(j, c.Cause, int64(c.Delay), c.Reason)
+	}
+}
+
+func (m *model) fail(j *modelJob, reason string) {
+	m.turn++
+	j.place, j.turn, j.reason, j.endedAt = isFailed, m.turn, reason, m.now
+	j.awaits, j.failedLevel = nil, m.level
+	j.queue.counters[failedTotal]++
+	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice {
+		j.failedTo = to
+		m.notices = append(m.notices, j)
+	}
+}
+
+func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason string) {
+	if m.isUnstarted(j) {
+		turn := min(j.group().turn, j.turnBefore)
+		defer func() { j.group().turn = turn }() // also if only its replacement is left in the group
+	} else {
+		m.toBack(j.group())
+	}
+	if cause == command.Unstarted && m.level > 2 {
+		m.refund(j)
+	}
+	if j.stopping && cause == command.Unstarted && (m.level < 4 || m.mayErase(j)) {
+		if m.level > 3 {
+			m.rationed.room -= m.erasing(j)
+		}
+		j.queue.counters[deleted]++
+		m.promoteReplacement(j)
+		m.drop(j)
+		return
+	}
+	if m.stops(j) {
+		return
+	}
+	q, limits := j.queue, j.limits()
+	if reason != "" {
+		j.reason = reason
+	}
+	if cause == command.Unstarted {
+		j.attempts--
+		j.place = isReady // its turn is as it was
+		return
+	}
+	q.counters[released]++
+	m.note(j, modelOutcomes[cause], reason)
+	if cause == command.Interrupted {
+		j.interruptions++
+		j.place = isReady
+		return
+	}
+	if cause == command.Crashed { // no attempt is spent
+		j.interruptions++
+		j.crashes++
+		if limits.crashes > 0 && j.crashes >= limits.crashes {
+			m.fail(j, cmp.Or(reason, "PHP ended"))
+			return
+		}
+	} else if limits.attempts > 0 && j.spent() >= limits.attempts {
+		if cause == command.Asked || reason == "" {
+			reason = "max attempts exceeded"
+		}
+		m.fail(j, reason)
+		return
+	}
+	if cause != command.Asked {
+		delay = 0
+		if n := uint64(len(limits.backoff)); n > 0 {
+			delay = limits.backoff[min(j.spent()+j.crashes, n)-1]
+		}
+	}
+	if j.keepsPlace = j.ordered(); delay > 0 {
+		j.place, j.due = isDelayed, m.now+delay
+		return
+	}
+	m.ready(j)
+}
+
+func (m *model) endSession(session uint64) {
+	delete(m.live, session)
+	m.freeOrphans(m.ration())
+	m.fileChanged()
+}
+
+func (m *model) orphans() (jobs []*modelJob) {
+	for _, j := range m.in(nil, isReserved) {
+		if !m.isHeld(j) {
+			jobs = append(jobs, j)
+		}
+	}
+	slices.SortFunc(jobs, func(a, b *modelJob) int { return cmp.Compare(a.id.Seq, b.id.Seq) })
+	return jobs
+}
+
+func (m *model) freeOrphans(r *ration) {
+	for _, j := range m.orphans() {
+		if !r.take(j) {
+			break
+		}
+		m.takeBack(j, command.Interrupted, "the node that ran it was lost")
+	}
+}
