@@ -45,7 +45,7 @@ func (r *replica) env(session uint64) *Env {
 	}
 }
 
-func (r *replica) view() View { return View{r.state, r.env(0)} }
+func (r *replica) view() View { return View{State: r.state, Env: r.env(0)} }
 
 func (r *replica) apply(session uint64, c command.Command) command.Result {
 	r.t.Helper()

@@ -84,7 +84,8 @@ const refuseWithin = 3 * time.Second
 
 // overLimit reports whether this node's copy is enough to refuse an increment.
 func (c *Client) overLimit(ctx context.Context, key string, by, limit int64) (a Answer, over bool) {
-	if numbered.From(ctx).IsRepeat() { // its own first try may have reached the limit
+	call := numbered.From(ctx)
+	if call.IsRepeat() { // its own first try may have reached the limit
 		return a, false
 	}
 	age, known := c.age()
@@ -97,6 +98,9 @@ func (c *Client) overLimit(ctx context.Context, key string, by, limit int64) (a 
 		before, after, ok := sum(r, by)
 		a = Answer{Life: v.life(r), Count: before}
 		over = ok && after > limit && a.outlives(age)
+		if over && call != nil { // a proxy may have sent it twice
+			over = !v.Answers.Has(call)
+		}
 		return err
 	})
 	if c.cfg.Alone { // its age is that of its last batch, and no more has passed than that

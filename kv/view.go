@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/numbered"
 )
 
 // Life says when something was decided, and how long the lock or value had to live then. Both are milliseconds on the
@@ -59,8 +60,15 @@ type Stats struct {
 
 // View reads the state, as of the last entry. It is valid while the state machine is locked.
 type View struct {
-	State *State
-	Env   *Env // only Tx, Now and Live are set
+	State   *State
+	Env     *Env // only Tx, Now and Live are set
+	Answers Answers
+}
+
+// Answers are those that the cluster keeps for numbered calls.
+type Answers interface {
+	// Has reports whether a try of the call has been applied.
+	Has(c *numbered.Call) bool
 }
 
 // life is that of a record, which may be nil.

@@ -61,7 +61,7 @@ func (f *FSM) ViewKV(g func(v kv.View) error) error {
 		if f.err != nil { // after a failed commit, the file lacks entries that count as applied
 			return fmt.Errorf("%w: %w", command.ErrNotAccepted, f.err)
 		}
-		return g(kv.View{State: f.kv, Env: &kv.Env{Tx: tx, Now: f.now, Live: f.keepsLocks}})
+		return g(kv.View{State: f.kv, Env: &kv.Env{Tx: tx, Now: f.now, Live: f.keepsLocks}, Answers: f.call.table})
 	})
 }
 

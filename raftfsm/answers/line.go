@@ -8,7 +8,7 @@ import (
 // line has records in the order in which they were kept. Stored under their random ids, each would cost a page.
 type line struct {
 	blocks blocks
-	places map[numbered.Client]uint64
+	slots  map[numbered.Client]slot
 	bytes  int    // of all records
 	next   uint64 // the place of the next record
 
@@ -17,17 +17,20 @@ type line struct {
 	completeFrom int64
 }
 
+// slot is what a line knows of a record without reading it.
+type slot struct{ place, number uint64 }
+
 func newLine(bucket string) line {
 	return line{
 		blocks: blocks{bucket: []byte(bucket), inUse: map[uint64]*block{}},
-		places: map[numbered.Client]uint64{},
+		slots:  map[numbered.Client]slot{},
 	}
 }
 
 func (l *line) load(tx *storage.Tx) error {
 	return l.blocks.load(tx, func(place uint64, value []byte) error {
 		r, err := decodeRecord(value)
-		l.places[r.client] = place
+		l.slots[r.client] = slot{place, r.number}
 		l.bytes += len(value)
 		return err
 	})
@@ -37,12 +40,12 @@ func (l *line) lackBefore(clock int64) { l.completeFrom = max(l.completeFrom, cl
 
 // find returns the record of a client, or the zero record.
 func (l *line) find(tx *storage.Tx, client numbered.Client) (record, error) {
-	place, has := l.places[client]
+	s, has := l.slots[client]
 	if !has {
 		return record{}, nil
 	}
 
-	value, err := l.blocks.get(tx, place)
+	value, err := l.blocks.get(tx, s.place)
 	if err != nil {
 		return record{}, err
 	}
@@ -54,19 +57,19 @@ func (l *line) add(tx *storage.Tx, r *record) error {
 	place := l.next
 
 	l.next++
-	l.places[r.client] = place
+	l.slots[r.client] = slot{place, r.number}
 	l.bytes += len(value)
 	return l.blocks.add(tx, place, value)
 }
 
 func (l *line) remove(tx *storage.Tx, client numbered.Client) error {
-	place, has := l.places[client]
+	s, has := l.slots[client]
 	if !has {
 		return nil
 	}
 
-	size, err := l.blocks.remove(tx, place)
-	delete(l.places, client)
+	size, err := l.blocks.remove(tx, s.place)
+	delete(l.slots, client)
 	l.bytes -= size
 	return err
 }

@@ -122,6 +122,11 @@ func (t *Table) Judge(tx *storage.Tx, once *command.Command) (Verdict, []command
 	return Answered, last.results, nil
 }
 
+// Has implements kv.Answers.
+func (t *Table) Has(c *numbered.Call) bool {
+	return t.lineWith(c.Client).slots[c.Client].number == c.Number
+}
+
 // Keep stores the results of a call in place of its client's last ones. It never refuses: older answers make room.
 func (t *Table) Keep(tx *storage.Tx, now int64, once *command.Command, results []command.Result) error {
 	client := clientOf(once)
@@ -131,7 +136,7 @@ func (t *Table) Keep(tx *storage.Tx, now int64, once *command.Command, results [
 
 	l := t.lineFor(once)
 	err := l.add(tx, &record{client: client, number: once.Number, sum: once.From, at: now + t.setBack, results: results})
-	for err == nil && (len(l.places) > t.capacity.Clients || l.bytes > t.capacity.Bytes) {
+	for err == nil && (len(l.slots) > t.capacity.Clients || l.bytes > t.capacity.Bytes) {
 		err = l.dropOldest(tx)
 	}
 	t.dirty = true
@@ -140,7 +145,7 @@ func (t *Table) Keep(tx *storage.Tx, now int64, once *command.Command, results [
 
 // lineWith returns the line that has a client's answer, if any has.
 func (t *Table) lineWith(client numbered.Client) *line {
-	if _, has := t.jobs.places[client]; has {
+	if _, has := t.jobs.slots[client]; has {
 		return &t.jobs
 	}
 	return &t.pages

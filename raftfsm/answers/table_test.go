@@ -65,8 +65,8 @@ func (tr *trial) try(once command.Command, results []command.Result) (Verdict, [
 	}
 
 	tr.must(tr.Keep(tr.tx(), tr.now, &once, results))
-	if l := tr.lineFor(&once); len(l.places) > tr.capacity.Clients || l.bytes > tr.capacity.Bytes {
-		tr.t.Fatalf("a line has %d clients and %d bytes", len(l.places), l.bytes)
+	if l := tr.lineFor(&once); len(l.slots) > tr.capacity.Clients || l.bytes > tr.capacity.Bytes {
+		tr.t.Fatalf("a line has %d clients and %d bytes", len(l.slots), l.bytes)
 	}
 	return New, results
 }
@@ -180,6 +180,6 @@ func BenchmarkPages(b *testing.B) {
 			tr.must(tr.store.Commit())
 		}
 	}
-	b.ReportMetric(float64(len(tr.pages.places)), "clients")
+	b.ReportMetric(float64(len(tr.pages.slots)), "clients")
 	b.ReportMetric(float64(tr.pages.bytes), "bytes")
 }

@@ -36,7 +36,7 @@ final class RepeatedCallsTest extends RemoteCoreTestCase
             $call("pushes", "pushEach", [["queue" => "q", "payload" => "d"], ["queue" => "q", "payload" => "e"]]);
             $call("signals", "signal", "q", $id, "go");
             $call("add", "kvAdd", "n", "1");
-            $call("increment", "kvIncrement", "n", 1, 0, getenv("FAULT") === "twin" ? null : 2);
+            $call("increment", "kvIncrement", "n", 1, 0, 2);
             $call("set", "kvSet", "v", "x");
             $call("extend", "kvExtend", "v", 600);
             $call("delete", "kvDelete", "v", "x");
