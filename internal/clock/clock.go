@@ -139,19 +139,23 @@ func (c *Fake) Step(d time.Duration) {
 func (c *Fake) Stall(d time.Duration) {
 	c.mu.Lock()
 	c.now = c.now.Add(d)
+	c.runUntil(c.now)
 	c.mu.Unlock()
-	c.Advance(0)
 }
 
 // Advance moves the clock by d (a negative d sets it back) and makes the calls
 // that came due.
 func (c *Fake) Advance(d time.Duration) {
 	c.mu.Lock()
-	end := c.now.Add(d)
 	if d < 0 {
 		c.booted = c.booted.Add(d)
 	}
+	c.runUntil(c.now.Add(d))
+	c.mu.Unlock()
+}
 
+// runUntil makes the calls that are due by then. mu is held, but not during a call.
+func (c *Fake) runUntil(end time.Time) {
 	for {
 		c.timers = slices.DeleteFunc(c.timers, func(t *fakeTimer) bool { return !t.pending })
 		if len(c.timers) == 0 {
@@ -171,5 +175,4 @@ func (c *Fake) Advance(d time.Duration) {
 		c.mu.Lock()
 	}
 	c.now = end
-	c.mu.Unlock()
 }
