@@ -44,6 +44,8 @@ type Config struct {
 	Space    func() error // returns why the disk has no space for values, or nil; may be nil
 	Clock    clock.Clock
 	Log      *slog.Logger
+
+	CatchUp func(context.Context) error // waits until a member has applied all that is committed
 }
 
 // Client is a node's access to locks and values. Beside the errors that its methods name, they fail with ErrLevel,
@@ -82,9 +84,20 @@ func (c *Client) Available() error {
 	return nil
 }
 
+// needLevel is Available before a change. A member that is catching up sees a level that the cluster has long left.
+func (c *Client) needLevel(ctx context.Context) error {
+	if err := c.Available(); err == nil || c.cfg.Alone {
+		return err
+	}
+	if err := c.cfg.CatchUp(ctx); err != nil {
+		return err
+	}
+	return c.Available()
+}
+
 // propose proposes a command for one key. unmet is the error for a condition that does not hold.
 func (c *Client) propose(ctx context.Context, cmd *command.Command, unmet error) (Answer, error) {
-	if err := c.Available(); err != nil {
+	if err := c.needLevel(ctx); err != nil {
 		return Answer{}, err
 	}
 	r, err := c.cfg.Proposer.Propose(ctx, cmd)

@@ -102,6 +102,18 @@ func TestLocksAndValuesWaitForTheirLevel(t *testing.T) {
 	}
 }
 
+func TestAMemberCatchesUpBeforeItLacksTheLevel(t *testing.T) {
+	t.Parallel()
+	n := start(t, t.TempDir())
+	defer n.stop(t)
+	meetRise := func(context.Context) error { return n.leader.Raise(kv.Level) }
+	c := kv.NewClient(kv.Config{Proposer: n.proposer, Reader: n.group.FSM, CatchUp: meetRise, Clock: clock.System()})
+
+	if a, err := c.Increment(t.Context(), "k", 1, 0, nil); err != nil || a.Count != 1 {
+		t.Error(a, err)
+	}
+}
+
 func TestBadArgumentsForLocksAndValuesWriteNothing(t *testing.T) {
 	t.Parallel()
 	n, _, c := startKV(t)

@@ -41,7 +41,7 @@ func (n Numbering) ProposeAll(
 	// A member that lags must not take a call without its number, nor date a repeat by an old time.
 	mayLag := n.cfg.SessionTTL > 0
 	if call.IsRepeat() || mayLag && !n.Replica.Features().KeepsAnswers() {
-		if err := n.catchUp(ctx); err != nil {
+		if err := n.CatchUp(ctx); err != nil {
 			return nil, err
 		}
 	}
@@ -61,7 +61,9 @@ func isAskedFor(c *command.Command) bool {
 	return c.Op != command.Count && c.Op != command.Read && (c.Op != command.Unlock || c.Number == 0)
 }
 
-func (n Numbering) catchUp(ctx context.Context) error {
+// CatchUp waits until this node has applied all that is committed. It comes before a change, so each of its errors says
+// that nothing was done.
+func (n Numbering) CatchUp(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(n.timeout.Load()))
 	defer cancel()
 

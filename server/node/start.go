@@ -214,7 +214,7 @@ func (n *node) startClients(ttl time.Duration) {
 	n.cron = cron.NewClient(n.proposer, n.group.FSM)
 	n.kv = kv.NewClient(kv.Config{
 		Proposer: numbering, Reader: n.group.FSM, Alone: n.cluster == nil, Space: n.space.CheckSpace,
-		Clock: clock.System(), Log: n.log,
+		CatchUp: numbering.CatchUp, Clock: clock.System(), Log: n.log,
 	})
 
 	n.members = &status.Members{
