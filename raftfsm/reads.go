@@ -79,6 +79,17 @@ func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
 	return err
 }
 
+// Consult is Inspect for a read that decides something. It fails with command.ErrHalted after a failed commit, because
+// the data file then lacks entries that count as applied.
+func (f *FSM) Consult(g func(s *queue.State, tx *storage.Tx) error) error {
+	return f.Inspect(func(s *queue.State, tx *storage.Tx) error {
+		if f.err != nil {
+			return fmt.Errorf("%w: %w", command.ErrHalted, f.err)
+		}
+		return g(s, tx)
+	})
+}
+
 // View calls g with a view of the data file that includes everything applied so far.
 func (f *FSM) View(g func(tx *storage.Tx) error) error {
 	for {

@@ -129,6 +129,25 @@ func testFailingDiskOfASingleNode(t *testing.T) {
 	n.Stop()
 }
 
+// The data file then lacks the steps of its last moments, and a handler would run those again.
+func TestNoStepsAreListedAfterACommitHasFailed(t *testing.T) {
+	t.Parallel()
+	n := harness.NewNode(t, harness.Build(t, ""), "")
+	declareRemoteQueues(n)
+	d := onFaultyDisk(n)
+	n.Start()
+	n.Serving()
+	listing := startRemoteJob(n, "job", longTimeout).calling("steps", nil)
+
+	fault := harness.DiskFault{Files: "data/state.db", Sync: syscall.EIO}
+	outlives(n, d, fault, n.Caller(link.RoleTool, "test"), func() {
+		if a := remoteCallerAt(n).try(listing, harness.ReadyWithin); a.isFinal() {
+			t.Errorf("the list of steps was answered %s", a)
+		}
+	})
+	remoteCallerAt(n).must(listing)
+}
+
 // TestAnotherNodeLeadsWhenTheLeadersDiskHangs has the syncs of the leader's disk take longer than
 // they may. Another node leads, the others go on, and the node is back when its disk answers.
 func TestAnotherNodeLeadsWhenTheLeadersDiskHangs(t *testing.T) {

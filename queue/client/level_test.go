@@ -36,6 +36,7 @@ func (l *laggard) WaitApplied(context.Context, uint64) error {
 
 func (*laggard) LastIndex() uint64                                   { return 1 }
 func (*laggard) Queues() *queue.Table                                { return queue.NewState().Table() }
+func (*laggard) Consult(func(*queue.State, *storage.Tx) error) error { return nil }
 func (*laggard) Inspect(func(*queue.State, *storage.Tx) error) error { return nil }
 func (*laggard) View(func(*storage.Tx) error) error                  { return nil }
 

@@ -111,7 +111,7 @@ func (r *Remote) find(ctx context.Context, id command.JobID, lease uint64) (*que
 	}
 
 	// A lease that this copy has needs no wait for other writes. If it has ended, the log says so.
-	if r.replica.Inspect(read) == nil {
+	if r.replica.Consult(read) == nil {
 		return &d, nil
 	}
 	return &d, r.replica.readHeld(ctx, read)
@@ -154,7 +154,7 @@ func (r *Remote) Settle(ctx context.Context, d *queue.Delivery, e Ending) error 
 // out, and its job still waits.
 func (r *Remote) AckLate(ctx context.Context, name, delivery, output string) error {
 	cmd := onLease(&command.Command{Op: command.Ack, Queue: name, Output: cut.LastValid(output, MaxOutput)}, delivery)
-	err := r.replica.Inspect(func(state *queue.State, tx *storage.Tx) error {
+	err := r.replica.Consult(func(state *queue.State, tx *storage.Tx) error {
 		counts, err := state.TakesLateAck(tx, cmd)
 		if err == nil && !counts { // the command could ack the job of a node's own process
 			return queue.ErrNotHeld
@@ -208,7 +208,7 @@ func (r *Remote) running(ctx context.Context, name, job string) (d queue.Deliver
 	}
 
 	id, _ := command.ParseJobID(job) // no job has the zero id
-	err = r.replica.Inspect(func(state *queue.State, tx *storage.Tx) error {
+	err = r.replica.Consult(func(state *queue.State, tx *storage.Tx) error {
 		d, _ = state.Delivery(name, id)
 		_, err := state.Job(tx, name, id, r.replica.Now())
 		return err

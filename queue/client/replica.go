@@ -37,6 +37,8 @@ type Reader interface {
 	// Inspect calls f with the state and the transaction it was applied to, under the state
 	// machine's lock. f must be quick, and must keep no references.
 	Inspect(f func(s *queue.State, tx *storage.Tx) error) error
+	// Consult is Inspect for a read that decides something. It fails after a commit has failed.
+	Consult(f func(s *queue.State, tx *storage.Tx) error) error
 	// View calls f with a read transaction that includes everything applied so far.
 	View(f func(tx *storage.Tx) error) error
 }
@@ -113,14 +115,14 @@ func (r *Replica) readHeld(ctx context.Context, read func(*queue.State, *storage
 	if err := r.requireOwnWrites(ctx); err != nil {
 		return err
 	}
-	if err := r.Inspect(read); !errors.Is(err, queue.ErrNotHeld) {
+	if err := r.Consult(read); !errors.Is(err, queue.ErrNotHeld) {
 		return err
 	}
 
 	if err := r.CatchUp(ctx); err != nil {
 		return err
 	}
-	return r.Inspect(read)
+	return r.Consult(read)
 }
 
 // need fails with lacking if the cluster's feature level lacks something. A node that is catching up sees a level that

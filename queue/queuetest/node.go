@@ -27,6 +27,9 @@ type Node struct {
 // LastIndex is the number of proposals.
 func (n *Node) LastIndex() uint64 { return uint64(len(n.Proposed)) }
 
+// Consult implements client.Reader.
+func (n *Node) Consult(f func(s *queue.State, tx *storage.Tx) error) error { return n.Inspect(f) }
+
 // WaitApplied implements client.Reader.
 func (n *Node) WaitApplied(_ context.Context, index uint64) error {
 	n.Waited = index

@@ -150,6 +150,7 @@ func (w *world) Propose(_ context.Context, c *command.Command) (command.Result, 
 func (w *world) LastIndex() uint64                                     { return 0 }
 func (w *world) WaitApplied(context.Context, uint64) error             { return nil }
 func (w *world) Queues() *queue.Table                                  { return w.state.Table() }
+func (w *world) Consult(f func(*queue.State, *storage.Tx) error) error { return w.Inspect(f) }
 func (w *world) Inspect(f func(*queue.State, *storage.Tx) error) error { return f(w.state, w.tx) }
 func (w *world) View(f func(*storage.Tx) error) error                  { return f(w.tx) }
 
