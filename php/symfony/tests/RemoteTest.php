@@ -81,6 +81,19 @@ final class RemoteTest extends TestCase
         $this->assertSame([0, 0], [$busy->wait(), $late->wait()]);
     }
 
+    public function testWorkerFinishesItsMessageAfterSigquit(): void
+    {
+        $this->send('low', 'Task("a", ["hang"])', 'Task("b")');
+        $worker = $this->consume('low --limit=2');
+        $this->project->await('a runs', fn () => $this->project->ledger('begin a'));
+
+        $worker->signal(3);
+        $this->project->write('var/mended', '');
+
+        $this->assertSame(0, $worker->wait());
+        $this->assertCount(1, $this->jobs('completed', 'low'));
+    }
+
     public function testStopWorkersNeedsNoSharedCache(): void
     {
         $elsewhere = $this->project->copy();

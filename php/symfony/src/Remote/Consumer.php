@@ -74,6 +74,11 @@ final class Consumer implements EventSubscriberInterface
             $this->events->addSubscriber($this->timeouts);
         }
 
+        // php-fpm's image stops a container with this signal, which Symfony 6.4 does not handle.
+        if (Alarm::isAvailable() && pcntl_signal_get_handler(SIGQUIT) === SIG_DFL) {
+            pcntl_signal(SIGQUIT, $this->worker->stop(...));
+        }
+
         // As in a [[worker]], the job then keeps PHP's error as its reason.
         OpenAttempts::$causeAtExit = 'crashed';
         self::reserveMemory();
