@@ -76,9 +76,7 @@ final class RestartsTest extends TestCase
 
     public function testLockInTheNodeEndsSoonUnlessItsJobIsStored(): void
     {
-        $nodes = $this->startNodes(1);
-        $lost = 'location ~ /queues/lost/ { return 504; } location ~ /release$ { return 504; } location / {';
-        (new Balancer($this->project, $nodes))->nginx(['location / {' => $lost]);
+        $nodes = $this->startLosingCalls();
 
         $said = $this->project->run($this->script('
             foreach (["lost", "stored"] as $name) {
@@ -89,6 +87,38 @@ final class RestartsTest extends TestCase
 
         $endless = collect(json_decode($said, true)['locks'])->whereNull('expires_in');
         $this->assertStringEndsWith('stored', $endless->sole()['name']);
+    }
+
+    public function testLockInTheNodeDropsNoJobAfterATransactionHasLostItsPush(): void
+    {
+        $this->startLosingCalls();
+        $this->project->boot();
+        $dispatch = fn (string $queue, string $ago) => $this->project->run($this->script("
+            Illuminate\\Support\\Carbon::setTestNow('$ago ago');
+            rescue(fn () => app('db')->transaction(function () {
+                dispatch(new App\\Errand('lost'))->onQueue('$queue')->afterCommit();
+            }), report: false);
+            app('db')->transaction(function () {
+                dispatch(new App\\Errand('stored'))->afterCommit();
+            });"));
+
+        $dispatch('lost', '1 minute');
+        $dispatch('default', '0 minutes');
+        $this->assertSame(2, Queue::size());
+        Queue::pop()->fire();
+        Queue::pop()->fire();
+
+        $this->assertSame(['stored', 'lost'], Ledger::of('ran'));
+    }
+
+    /** @return list<Server> one node, behind a balancer that loses pushes to the queue "lost", and all releases */
+    private function startLosingCalls(): array
+    {
+        $nodes = $this->startNodes(1);
+        $lost = 'location ~ /queues/lost/ { return 504; } location ~ /release$ { return 504; } location / {';
+        (new Balancer($this->project, $nodes))->nginx(['location / {' => $lost]);
+
+        return $nodes;
     }
 
     /** @return list<Server> */

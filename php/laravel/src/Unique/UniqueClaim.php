@@ -15,6 +15,7 @@ use Pogod\Laravel\Outbox\OpenTransactions;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Steps\ChildLocks;
 use Pogod\Laravel\Steps\Key;
+use Pogod\Scopes\TransactionScope;
 use Pogod\Scopes\WhenFreed;
 use Throwable;
 
@@ -74,7 +75,7 @@ final class UniqueClaim
             return (bool) $this->lock->get();
         }
 
-        $this->wait = Router::waitOf($job);
+        $this->wait = Router::waitOf($job) ?? $this->waitWithoutOutbox();
 
         // A job with a signalKey() gives its lock up when it has to wait.
         $willWait = $this->wait !== null && Key::of($job) === null;
@@ -137,7 +138,8 @@ final class UniqueClaim
 
     private function takeForPush(object $job): bool
     {
-        if (!$this->mayLoseNode($job)) {
+        $isPushedAtOnce = $this->wait === null && !method_exists($job, 'queue'); // else it could outlast a short life
+        if (!$isPushedAtOnce || !$this->mayLoseNode()) {
             return (bool) $this->lock->get();
         }
 
@@ -152,14 +154,16 @@ final class UniqueClaim
         return $this->awaitsPush;
     }
 
-    /**
-     * If a page's node goes away before the push, nobody can free or shorten a lock that it has. A remote job waits
-     * for its node. And a push that does not follow at once could outlast a short life.
-     */
-    private function mayLoseNode(object $job): bool
+    /** Laravel itself may hold the push until the commit. */
+    private function waitWithoutOutbox(): ?string
     {
-        return $this->lock instanceof PogodLock && $this->lastsLong() && Node::gateway()->givesUpInOutage()
-            && $this->wait === null && OpenTransactions::now() === [] && !method_exists($job, 'queue');
+        return $this->mayLoseNode() && OpenTransactions::now() !== [] ? TransactionScope::class : null;
+    }
+
+    /** If a page's node goes away before the push, nobody can free a lock that it has. A remote job waits for it. */
+    private function mayLoseNode(): bool
+    {
+        return $this->lock instanceof PogodLock && $this->lastsLong() && Node::gateway()->givesUpInOutage();
     }
 
     private function takeBriefly(): bool
