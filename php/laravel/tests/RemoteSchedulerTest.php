@@ -29,7 +29,7 @@ final class RemoteSchedulerTest extends TestCase
             $schedule->exec('sh -c "exit 4"')->name('command');
             $schedule->exec('sh -c "exit 5"')->name('background')->runInBackground();
             $schedule->call(fn () => print('it has run'))->name('good');
-            $schedule->call(fn () => null)->name('skipped')->when(false);
+            $schedule->call(fn () => null)->name('skipped')->withoutOverlapping()->when(false);
             PHP);
         $this->runScheduler('off');
         $this->assertSame([], $this->tasks());
@@ -40,6 +40,7 @@ final class RemoteSchedulerTest extends TestCase
             array_filter(array_column($tasks, 'problem', 'name')),
         );
         $this->assertSame('remote/my-shop', $tasks['good']['schedule']);
+        $this->assertStringContainsString('the mutex', json_encode($tasks['skipped']));
 
         $this->server->kill();
         $this->assertStringContainsString('it has run', $this->runScheduler());

@@ -126,8 +126,11 @@ final class TaskReports
     {
         $task = $event->task;
         if ($this->meet($task)) {
-            $overlaps = $task->mutex instanceof WatchedMutex && $task->mutex->wasTaken();
-            $this->skip($task, $overlaps ? self::OVERLAP : self::CONDITION);
+            $this->skip($task, match (true) {
+                $task->mutex instanceof WatchedMutex => $task->mutex->wasTaken() ? self::OVERLAP : self::CONDITION,
+                (bool) $task->withoutOverlapping => 'the mutex of withoutOverlapping(), ' . self::CONDITION,
+                default => self::CONDITION,
+            });
         }
     }
 
