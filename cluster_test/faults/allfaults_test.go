@@ -106,6 +106,7 @@ func newBesieged(t *testing.T) *siege {
 		declareLimitQueues(n)
 		declareStepQueues(n)
 		admitRemoteWorkers(n)
+		declareOverdueQueue(n)
 		declareOutboxQueue(n)
 		declareBackfills(n)
 		declareStepWorker(n, s.pages.app)

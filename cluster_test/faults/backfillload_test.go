@@ -131,12 +131,14 @@ func (b *backfiller) consume(ctx context.Context, n *harness.Node) {
 		if !ok {
 			continue
 		}
-		b.judge.delivered(d.Job.String(), d.payload)
+		b.noteJob(d)
 		if code, _ := k.call(d.request(link.Ack)); code != command.Accepted {
 			k.close() // that gives the job back
 		}
 	}
 }
+
+func (b *backfiller) noteJob(d stepDelivery) { b.judge.delivered(d.Job.String(), d.payload) }
 
 func (b *backfiller) anyNode() *harness.Node { return b.nodes[rand.IntN(len(b.nodes))] }
 

@@ -13,6 +13,9 @@ import (
 // pushRate is how many pushes a second the load of a cluster makes.
 const pushRate = 300
 
+// runOfMinutes is the length from which a run must have a late ack, and a remote worker's job from each queue.
+const runOfMinutes = 2 * time.Minute
+
 // longRun is the length from which a run ends by the clock. A fault waits until those before it have healed, so on a
 // slow machine a plan takes several times its length.
 const longRun = 5 * time.Minute
@@ -25,7 +28,7 @@ const longRun = 5 * time.Minute
 // find no difference but those that the test makes. A job that is retried again and again must stay one job. Jobs with
 // steps must do each of them, push each child once, and get the signals that were accepted. Each row of an outbox must
 // become one job. Remote workers must keep their leases and tied locks, and spend no attempt on an offer. They
-// also take jobs with limits and options. A daemon that leaves children must never run twice.
+// take jobs of the other loads too, and their late acks must count. A daemon that leaves children must never run twice.
 // A numbered call must take effect once.
 //
 // With POGOD_FAULTS=all, disks fail and are full, data is wiped and flipped, clocks are set, calls are lost, files
@@ -64,6 +67,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 			declareLimitQueues(n)
 			declareStepQueues(n)
 			admitRemoteWorkers(n)
+			declareOverdueQueue(n)
 			declareOutboxQueue(n)
 			declareBackfills(n)
 			n.PHP += harness.UnrulyDaemon("sleep 5")
@@ -78,11 +82,14 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	s.rows = startOutboxLoad(s.c, seed, transactionPace)
 	s.numbered = startNumberedLoad(s.c)
 	s.fills = startBackfillLoad(s.c)
+	s.remote.share(s.rows, s.fills)
+	s.remote.startLateAcker()
 	s.comparisons = startCompareLoad(s.c)
 	plan := newStrikes(rand.New(rand.NewPCG(seed, 1)), total, kinds)
 	if names == "all" { // also a short run has a repair
 		plan = append(plan, strike{at: total, kind: harness.FaultDiffer, leader: true, pick: int(seed % (1 << 30))})
 	}
+	s.remote.needsSlowSigns = total >= runOfMinutes
 	if total >= longRun {
 		s.cutAfter = total
 	}
@@ -98,6 +105,9 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	}
 	r.Consistent(t, err)
 	r.RequireFastWay(t)
+	if total >= runOfMinutes {
+		r.RequireRemoteShares(t)
+	}
 	if !t.Failed() {
 		t.Logf("seed %d, %s of faults, %d pushes/s\n\n%s", seed, total, pushRate, r.Markdown())
 	}
@@ -113,7 +123,7 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	s.l = c.StartLoad(harness.LoadSpec{
 		Seed: seed, Producers: harness.Producers, Consumers: harness.Consumers, Late: harness.Lates, Long: 3,
 		Overlap:     s.overlap,
-		Outstanding: harness.Outstanding, Rate: rate, Options: true,
+		Outstanding: harness.Outstanding, Rate: rate, Options: true, Remote: s.remote != nil,
 	})
 	options := startOptionLoad(c, seed)
 	options.hasRemoteWorkers.Store(s.remote != nil)

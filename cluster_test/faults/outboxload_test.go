@@ -281,11 +281,7 @@ func (p *outboxProcess) work() {
 		return
 	}
 
-	var row outboxRow
-	if err := json.Unmarshal([]byte(d.payload), &row); err != nil {
-		p.judge.unexpected("reserve", d.payload)
-	}
-	p.judge.delivered(row, d.Job.String())
+	p.judge.noteJob(d)
 	if code, _ := p.call(d.request(link.Ack)); code != command.Accepted {
 		p.close() // that gives the job back, for its group waits for it
 	}

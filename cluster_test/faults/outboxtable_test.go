@@ -1,6 +1,7 @@
 package faults_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -107,6 +108,14 @@ func (j *rowJudge) sentBack(key string) {
 	if j.jobs[key] != "" {
 		j.signs[signStaleRound]++
 	}
+}
+
+func (j *rowJudge) noteJob(d stepDelivery) {
+	var row outboxRow
+	if err := json.Unmarshal([]byte(d.payload), &row); err != nil {
+		j.unexpected("reserve", d.payload)
+	}
+	j.delivered(row, d.Job.String())
 }
 
 // delivered is called before the ack. A group runs one job at a time, so the job before it has been noted.

@@ -90,6 +90,9 @@ func (a remoteAnswer) isFinal() bool {
 	return a.HeldBack || a.status != 0 && a.status < http.StatusInternalServerError
 }
 
+// hasSettled reports whether a call that settles was accepted, or an earlier try of it may have been.
+func (a remoteAnswer) hasSettled() bool { return a.accepted() || a.NotHeld && a.repeated }
+
 // remoteCaller makes one call at a time, over a connection that it keeps.
 type remoteCaller struct {
 	ctx    context.Context
@@ -144,6 +147,25 @@ func (k *remoteCaller) askUntil(ctx context.Context, r remoteRequest) remoteAnsw
 		if !harness.Pause(ctx, repeatAfter) {
 			return remoteAnswer{text: "the last try got " + a.String()}
 		}
+	}
+}
+
+// askImpatiently soon gives up on a node that is silent. A remote lease outlasts its node, and would keep its place
+// under the limits from all other consumers.
+func (k *remoteCaller) askImpatiently(r remoteRequest) remoteAnswer {
+	repeated := false
+	for patience := 500 * time.Millisecond; ; patience = min(patience+patience/4, answerWithin) {
+		a := k.try(r, patience)
+		a.repeated = repeated
+		if a.status == http.StatusBadRequest {
+			harness.Errorf(k.nodes[0].T, "%v was answered %s", r, a)
+		}
+		if a.isFinal() || !harness.Pause(k.ctx, repeatAfter) {
+			return a
+		}
+
+		repeated = repeated || !a.NotAccepted
+		k.close()
 	}
 }
 

@@ -55,6 +55,9 @@ type remoteLoad struct {
 	c       *harness.Cluster
 	stepped *stepLoad
 
+	slowSigns      []string // a short run may lack them
+	needsSlowSigns bool
+
 	ctx     context.Context
 	stop    context.CancelFunc
 	workers sync.WaitGroup
@@ -132,7 +135,24 @@ func (l *remoteLoad) windDown(lasted time.Duration) {
 
 	harness.Until(t, func() bool { return rarest() > 0 },
 		func() string { return "the load of remote workers is too thin:\n" + listSigns(l.signsSoFar()) })
+	if l.needsSlowSigns {
+		l.awaitSlowSigns()
+	}
 	l.calmDown()
+}
+
+// awaitSlowSigns follows the last fault. A lease may need 46 s without an election to run out.
+func (l *remoteLoad) awaitSlowSigns() {
+	ctx, cancel := context.WithTimeout(l.ctx, 2*harness.DrainWithin)
+	defer cancel()
+	for _, sign := range l.slowSigns {
+		for l.signsSoFar()[sign] == 0 {
+			if !harness.Pause(ctx, harness.LookPause) {
+				harness.Errorf(l.c.T, "the load of remote workers has no %s", sign)
+				break
+			}
+		}
+	}
 }
 
 // finish waits for the last jobs, and judges. The stepLoad must have finished.

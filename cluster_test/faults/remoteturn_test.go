@@ -1,7 +1,6 @@
 package faults_test
 
 import (
-	"net/http"
 	"time"
 
 	"pogod/cluster_test/harness"
@@ -38,21 +37,6 @@ func (k *optionClient) asRemote(c *harness.Cluster, n *harness.Node) (end func()
 	}
 }
 
-// askRemotely soon gives up on a node that is silent. A remote lease outlasts its node, and would keep its place under
-// the limits from all other consumers.
-func (k *optionClient) askRemotely(r remoteRequest) remoteAnswer {
-	for patience := 500 * time.Millisecond; ; patience = min(patience+patience/4, answerWithin) {
-		a := k.remote.try(r, patience)
-		if a.status == http.StatusBadRequest {
-			harness.Errorf(k.remote.nodes[0].T, "%v was answered %s", r, a)
-		}
-		if a.isFinal() || !harness.Pause(k.remote.ctx, repeatAfter) {
-			return a
-		}
-		k.remote.close()
-	}
-}
-
 // take asks for a job. A remote worker lets its offer wait for so long as it hesitates.
 func (k *optionClient) take(name string, wait, hesitates time.Duration) (got taken) {
 	if k.remote == nil {
@@ -68,11 +52,11 @@ func (k *optionClient) take(name string, wait, hesitates time.Duration) (got tak
 	}
 	harness.Pause(k.remote.ctx, hesitates)
 	if k.IntN(10) == 0 {
-		k.askRemotely(offer.declining())
+		k.remote.askImpatiently(offer.declining())
 		return got
 	}
 
-	a := k.askRemotely(offer.accepting("consumer", 0))
+	a := k.remote.askImpatiently(offer.accepting("consumer", 0))
 	return taken{a.ID, a.Payload, a.Group, a.Attempts}
 }
 
@@ -81,7 +65,7 @@ func (k *optionClient) settle(d *queue.Delivery, s settlement) bool {
 	if k.remote == nil {
 		return k.ask(s.frame(d), nil)
 	}
-	a := k.askRemotely(remoteID{d.Queue, d.ID()}.calling(string(s.end), s.body()))
+	a := k.remote.askImpatiently(remoteID{d.Queue, d.ID()}.calling(string(s.end), s.body()))
 	return a.accepted()
 }
 

@@ -247,10 +247,13 @@ func (l *stepLoad) signal(job int, to receiver, value uint64) stepAnswer {
 }
 
 func (l *stepLoad) takeChild(k *stepCaller) {
-	d, ok := k.reserve(harness.QueueChildren)
-	if !ok {
-		return
+	if d, ok := k.reserve(harness.QueueChildren); ok {
+		l.noteChild(d)
+		k.call(d.request(link.Ack))
 	}
+}
+
+func (l *stepLoad) noteChild(d stepDelivery) {
 	var child stepChild
 	if err := json.Unmarshal([]byte(d.payload), &child); err != nil {
 		harness.Errorf(l.c.T, "child %s: %v", d.Job, err)
@@ -266,7 +269,6 @@ func (l *stepLoad) takeChild(k *stepCaller) {
 		delete(l.cues, at)
 	}
 	l.mu.Unlock()
-	k.call(d.request(link.Ack))
 }
 
 func (l *stepLoad) retryFailed(k *stepCaller) {

@@ -29,6 +29,7 @@ type Report struct {
 	// Of a cluster.
 	faults    map[string]int // by kind
 	Losses    map[string]int // single calls between nodes, by kind and part
+	remote    map[string]int // deliveries to remote workers, by queue
 	atKills   int            // pushes that were outstanding on the nodes that were killed
 	Elections uint64
 	gap       time.Duration // between two accepted pushes, the longest
@@ -97,6 +98,7 @@ func (h *History) check(failed []FailedJob) *Report {
 			r.inFlight++
 		}
 	}
+	r.remote = h.remote
 	r.Violations = h.violations
 	return r
 }

@@ -144,11 +144,7 @@ func (k *consumer) handle(c *client, d *Delivery) bool {
 	case d.plan == planLate && l.spec.Overlap:
 		Pause(l.ctx, QueueRules[QueueLate].timeout-50*time.Millisecond)
 	}
-	if d.plan == planLate {
-		l.mu.Lock()
-		l.late = max(0, l.late-1)
-		l.mu.Unlock()
-	}
+	l.noteHandled(d)
 	if d.plan == planSlow && k.worker == workerAhead {
 		return k.keep(c, d) && k.settle(c, d, "ack", 0)
 	}
@@ -184,6 +180,15 @@ func (k *consumer) settle(c *client, d *Delivery, verb string, delay time.Durati
 		l.noteLoss(c, verb)
 	}
 	return ok
+}
+
+// noteHandled makes room for another push of planLate, if the delivery has that plan.
+func (l *load) noteHandled(d *Delivery) {
+	if d.plan == planLate {
+		l.mu.Lock()
+		l.late = max(0, l.late-1)
+		l.mu.Unlock()
+	}
 }
 
 // mayBeLate takes one of the few pushes of planLate, whose jobs hold a consumer for

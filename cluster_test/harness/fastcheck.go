@@ -21,7 +21,7 @@ func (u fastUse) isComplete() bool { return min(u.asyncAcks, u.reservedAhead, u.
 // it has consumers. Leases rise, so one exists once the load has seen a higher one.
 func (h *History) noteLease(e Event) {
 	h.highest = max(h.highest, e.Lease)
-	if e.Queue != queueAhead {
+	if e.Queue != queueAhead || e.Node == noNode {
 		return
 	}
 

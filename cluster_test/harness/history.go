@@ -129,6 +129,7 @@ type History struct {
 	conns      map[int]*connSeen
 	cuts       []Event
 	reserved   []Event
+	remote     map[string]int // deliveries to remote workers, by queue
 	violations []Violation
 
 	use       fastUse
@@ -190,7 +191,7 @@ type connSeen struct {
 func newHistory(rules map[string]Rule) *History {
 	return &History{
 		rules: rules, Pushes: map[int64]*PushSeen{}, jobs: map[string]*jobHistory{}, conns: map[int]*connSeen{},
-		highestAt: map[int][]uint64{},
+		highestAt: map[int][]uint64{}, remote: map[string]int{},
 	}
 }
 
@@ -322,4 +323,7 @@ func (h *History) got(c *connSeen, e Event) {
 	j.deliveries[e.Lease] = a
 	h.hold(c, a)
 	h.noteLease(e)
+	if e.Node == noNode {
+		h.remote[e.Queue]++
+	}
 }

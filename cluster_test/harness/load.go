@@ -31,6 +31,7 @@ type LoadSpec struct {
 	Plain       bool // neither planTight nor planLate
 	Options     bool // one push in four has options
 	FastWay     bool // more jobs, which are worked ahead and in batches
+	Remote      bool // remote workers take a share of the jobs; it needs FastWay
 	Outstanding int  // calls that must be outstanding before "loaded" is answered
 	Rate        int  // pushes a second, all producers together; 0: as fast as it goes
 }
@@ -138,6 +139,9 @@ func runLoad(spec string) error {
 	}
 	if l.spec.FastWay {
 		l.startFastWay(conn, &producers, &consumers)
+	}
+	if l.spec.Remote {
+		l.startRemoteConsumers(&consumers)
 	}
 
 	return l.obey(stop, finish, &producers, &consumers)

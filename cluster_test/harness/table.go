@@ -59,6 +59,10 @@ func (r *Report) rows() (rows [][2]string) {
 	row("jobs acked", fmt.Sprintf("%d, and %d by a call of unknown outcome", r.acked, r.AckedMaybe))
 	row("jobs failed", r.failed)
 	rows = append(rows, r.fastRows()...)
+	if len(r.remote) > 0 {
+		row("deliveries to remote workers")
+		parts(r.remote)
+	}
 	for _, k := range kinds {
 		row(string(k), r.Count(k))
 	}
