@@ -225,6 +225,9 @@ type ending struct {
 func (h *History) end(j *jobHistory, a, next *attempt) ending {
 	var e ending
 	timeout := h.rules[j.queue].timeout.Microseconds()
+	if a.Node == noNode {
+		timeout = remoteTimeout.Microseconds()
+	}
 	late := func(at int64) bool { return timeout > 0 && at-a.Asked >= timeout }
 	gone := func(c *settleCall) bool { // its lease, before the call was sent
 		return a.lost != 0 && a.lost < c.seq || next != nil && next.seq < c.seq
