@@ -107,6 +107,7 @@ func newBesieged(t *testing.T) *siege {
 		declareStepQueues(n)
 		admitRemoteWorkers(n)
 		declareOverdueQueue(n)
+		declareNumberedQueue(n)
 		declareOutboxQueue(n)
 		declareBackfills(n)
 		declareStepWorker(n, s.pages.app)

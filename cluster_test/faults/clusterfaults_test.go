@@ -68,6 +68,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 			declareStepQueues(n)
 			admitRemoteWorkers(n)
 			declareOverdueQueue(n)
+			declareNumberedQueue(n)
 			declareOutboxQueue(n)
 			declareBackfills(n)
 			n.PHP += harness.UnrulyDaemon("sleep 5")
@@ -153,6 +154,10 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 		c.T.Fatal(line, err)
 	}
 	options.stop()
+	if s.numbered != nil {
+		s.numbered.windDown()
+	}
+
 	found := slices.Concat(s.fills.finish(), s.found)
 	if s.keys != nil {
 		found = append(found, s.keys.finish()...)

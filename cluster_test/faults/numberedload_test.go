@@ -2,11 +2,10 @@ package faults_test
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
-	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -17,85 +16,61 @@ import (
 const (
 	numberedClients = 3
 	numberedPace    = 200 * time.Millisecond
-
-	// answersCompleteAfter is the time from the rise of the level in which a repeat may get "unknown".
-	answersCompleteAfter = 10 * time.Second
 )
 
-// numberedLoad has clients that each count their own calls in the cluster. They repeat a call on any node until it is
-// answered, and then once more. Each call must count once.
-type numberedLoad struct {
-	c       *harness.Cluster
-	stop    context.CancelFunc
-	clients sync.WaitGroup
-
-	mu               sync.Mutex // guards the rest
-	counted, unknown int
-	found            []harness.Violation
+func declareNumberedQueue(n *harness.Node) {
+	n.PHP += fmt.Sprintf(stepSection+"max_messages = 0\n", harness.QueueNumbered)
 }
 
-// startNumberedLoad needs nodes with admitRemoteWorkers.
+// numberedLoad has clients that push jobs and increment counters. Each of their calls must take effect once.
+type numberedLoad struct {
+	c       *harness.Cluster
+	clients sync.WaitGroup
+
+	windDown context.CancelFunc // the clients finish their calls, so that no job comes after the verdict
+	giveUp   context.CancelFunc
+
+	counted, unknown atomic.Int64
+
+	mu     sync.Mutex        // guards the rest
+	pushed map[string]string // the ids that were answered, by payload
+	found  []harness.Violation
+}
+
+// startNumberedLoad needs nodes with admitRemoteWorkers and declareNumberedQueue.
 func startNumberedLoad(c *harness.Cluster) *numberedLoad {
 	for _, n := range c.Nodes {
 		hasAtLeast(n, answers.Level)
 	}
 
-	ctx, stop := context.WithCancel(c.T.Context())
-	l := &numberedLoad{c: c, stop: stop}
+	ctx, giveUp := context.WithCancel(c.T.Context())
+	calling, windDown := context.WithCancel(ctx)
+	l := &numberedLoad{c: c, windDown: windDown, giveUp: giveUp, pushed: map[string]string{}}
 	c.T.Cleanup(l.clients.Wait)
-	for client := range numberedClients {
-		l.clients.Go(func() { l.count(ctx, client) }) // ended by finish
+
+	for id := range numberedClients {
+		k := &numberedClient{load: l, id: id, caller: &remoteCaller{ctx: ctx, nodes: c.Nodes, via: atPort}}
+		l.clients.Go(func() { // ended by windDown
+			defer k.caller.close()
+			for calling.Err() == nil {
+				k.push()
+				k.increment()
+			}
+		})
 	}
 	return l
 }
 
-func (l *numberedLoad) count(ctx context.Context, client int) {
-	k := &remoteCaller{ctx: ctx, nodes: l.c.Nodes, via: atPort}
-	defer k.close()
-
-	began := time.Now()
-	before := 0 // the last call whose outcome is unknown; a new counter begins after it
-	for number := 1; ctx.Err() == nil; number++ {
-		r := posting(jsonObject{"key": fmt.Sprintf("numbered-%d-%d", client, before), "by": 1}, "kv", "increment")
-		r.call = fmt.Sprintf("%032x %d", client, number)
-		isEarly := time.Since(began) < answersCompleteAfter
-		a := askAgain(k, r)
-
-		var counter struct{ Count int }
-		_ = json.Unmarshal([]byte(a.text), &counter) // otherwise the count is wrong
-		l.mu.Lock()
-		switch {
-		case ctx.Err() != nil:
-		case a.status == http.StatusConflict && isEarly:
-			before = number
-		case a.status == http.StatusConflict:
-			l.c.T.Logf("the numbered call %v was answered %s", r, a)
-			l.unknown++
-			before = number
-		case counter.Count != number-before:
-			detail := fmt.Sprintf("the numbered call %v was answered %s", r, a)
-			l.found = append(l.found, harness.Violation{Kind: harness.PushedTwice, Text: detail})
-			before = number
-		default:
-			l.counted++
-		}
-		l.mu.Unlock()
-	}
+func (l *numberedLoad) notePush(payload, id string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.pushed[payload] = id
 }
 
-// askAgain takes the answer to the first try for lost, and returns that to a repeat.
-func askAgain(k *remoteCaller, first remoteRequest) (a remoteAnswer) {
-	sent := time.Now()
-	k.try(first, answerWithin)
-
-	repeat := first
-	repeat.path = "/repeat" + first.path
-	for !a.isFinal() && harness.Pause(k.ctx, numberedPace) {
-		k.close()
-		repeat.call = fmt.Sprint(first.call, " ", time.Since(sent).Milliseconds())
-		a = k.try(repeat, answerWithin)
-	}
-	return a
+func (l *numberedLoad) violate(kind harness.Kind, format string, args ...any) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.found = append(l.found, harness.Violation{Kind: kind, Text: fmt.Sprintf(format, args...)})
 }
 
 func (l *numberedLoad) violations() []harness.Violation {
@@ -104,27 +79,56 @@ func (l *numberedLoad) violations() []harness.Violation {
 	return slices.Clone(l.found)
 }
 
-// finish allows each client one unknown outcome: a node that lags dates a first try too early.
+// finish follows windDown. It judges the jobs, and deletes them.
 func (l *numberedLoad) finish() []harness.Violation {
-	l.stop()
+	tooLong := time.AfterFunc(harness.DrainWithin, l.giveUp)
+	defer tooLong.Stop()
 	l.clients.Wait()
 
-	l.c.T.Logf("numbered calls: %d counted once, %d unknown", l.counted, l.unknown)
-	if l.counted == 0 || l.unknown > numberedClients {
-		harness.Errorf(l.c.T, "of the numbered calls, %d have counted and %d are unknown", l.counted, l.unknown)
+	n := l.c.Nodes[0]
+	n.Figures(harness.QueueNumbered) // so the node has the last job
+	jobs := readyJobsOf(n, harness.QueueNumbered)
+	l.findDoubles(jobs)
+	l.findLost(jobs)
+	n.Insist("queue", "clear", harness.QueueNumbered, "--yes")
+
+	l.c.T.Logf("numbered calls: %d pushed, %d counted, %d unknown", len(l.pushed), l.counted.Load(), l.unknown.Load())
+	if len(l.pushed) == 0 || l.counted.Load() == 0 {
+		harness.Errorf(l.c.T, "the load of numbered calls was too thin")
 	}
 	return l.found
 }
 
-// TestControlForgottenClient takes a node that forgets the answer to one client: its repeats must count twice.
+// findDoubles also judges the pushes whose outcome is unknown.
+func (l *numberedLoad) findDoubles(jobs []readyJob) {
+	ids := map[string]string{} // by payload
+	for _, j := range jobs {
+		if other, has := ids[j.Payload]; has {
+			l.violate(harness.PushedTwice, "the numbered push %s made the jobs %s and %s", j.Payload, other, j.ID)
+		}
+		ids[j.Payload] = j.ID
+	}
+}
+
+// findLost needs clients that have ended.
+func (l *numberedLoad) findLost(jobs []readyJob) {
+	for payload, id := range l.pushed {
+		if !slices.Contains(jobs, readyJob{id, payload}) {
+			l.violate(harness.LostJob, "the numbered push %s was answered with job %s, which is missing", payload, id)
+		}
+	}
+}
+
+// TestControlForgottenClient takes a node that forgets the answers to one client: its repeats must count twice, and
+// push twice.
 func TestControlForgottenClient(t *testing.T) {
 	t.Parallel()
 	l := startNumberedLoad(nodesForRemote(t, 1, "client-forgotten"))
-	awaitViolation(t, harness.PushedTwice, l.violations)
+	awaitViolation(t, harness.Miscounted, l.violations)
 
-	harness.Eventually(t, "the calls of the other clients count once", func() bool {
-		l.mu.Lock()
-		defer l.mu.Unlock()
-		return l.counted > 0
+	harness.Eventually(t, "the calls of the other clients count once", func() bool { return l.counted.Load() > 0 })
+	awaitViolation(t, harness.PushedTwice, func() []harness.Violation {
+		l.findDoubles(readyJobsOf(l.c.Nodes[0], harness.QueueNumbered))
+		return l.violations()
 	})
 }

@@ -63,6 +63,7 @@ func nodesForRemote(t *testing.T, nodes int, bug string) *harness.Cluster {
 	prepare := func(n *harness.Node) {
 		declareStepQueues(n)
 		admitRemoteWorkers(n)
+		declareNumberedQueue(n)
 		n.Env = []string{bugEnv + "=" + bug}
 	}
 

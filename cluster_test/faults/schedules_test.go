@@ -180,28 +180,38 @@ func TestControlSlotTwice(t *testing.T) {
 func firedSlots(t *testing.T, n *harness.Node) (slots map[string][]int64, late []time.Duration) {
 	t.Helper()
 	slots = map[string][]int64{}
+	for _, j := range readyJobsOf(n, harness.Scheduled) {
+		var millis int64
+		name, text, _ := strings.Cut(j.Payload, " ")
+		slot, err := time.Parse(time.RFC3339, text)
+		if _, bad := fmt.Sscanf(j.ID, "%d-", &millis); err != nil || bad != nil {
+			t.Fatalf("%+v", j)
+		}
+		slots[name] = append(slots[name], slot.Unix())
+		late = append(late, time.UnixMilli(millis).Sub(slot))
+	}
+	return slots, late
+}
+
+type readyJob struct{ ID, Payload string }
+
+// readyJobsOf reads all pages of a queue's list.
+func readyJobsOf(n *harness.Node, queue string) (jobs []readyJob) {
+	n.T.Helper()
 	query := url.Values{"limit": {"1000"}}
 	for {
-		status, body := n.Ask("GET", "/api/v1/queues/"+harness.Scheduled+"/jobs?"+query.Encode(), "")
+		status, body := n.Ask("GET", "/api/v1/queues/"+queue+"/jobs?"+query.Encode(), "")
 		var page struct {
-			Jobs       []struct{ ID, Payload string }
+			Jobs       []readyJob
 			NextCursor *string `json:"next_cursor"`
 		}
 		if err := json.Unmarshal([]byte(body), &page); err != nil || status != 200 {
-			t.Fatalf("%d %v: %s", status, err, body)
+			n.T.Fatalf("%d %v: %s", status, err, body)
 		}
-		for _, j := range page.Jobs {
-			var millis int64
-			name, text, _ := strings.Cut(j.Payload, " ")
-			slot, err := time.Parse(time.RFC3339, text)
-			if _, bad := fmt.Sscanf(j.ID, "%d-", &millis); err != nil || bad != nil {
-				t.Fatalf("%+v", j)
-			}
-			slots[name] = append(slots[name], slot.Unix())
-			late = append(late, time.UnixMilli(millis).Sub(slot))
-		}
+
+		jobs = append(jobs, page.Jobs...)
 		if page.NextCursor == nil {
-			return slots, late
+			return jobs
 		}
 		query.Set("cursor", *page.NextCursor)
 	}

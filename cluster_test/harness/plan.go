@@ -252,6 +252,9 @@ const (
 	QueueOverdue     = "overdue"      // its jobs are acked after their leases have run out
 )
 
+// QueueNumbered keeps the jobs of numberedLoad until they are judged.
+const QueueNumbered = "numbered"
+
 // QueueRows gets the rows of outboxLoad.
 const QueueRows = "rows"
 
