@@ -80,6 +80,9 @@ if [ "$workers" != remote ]; then
 fi
 if [ "$workers" != local ]; then
 	start "${suites[-1]}" remote --group jobs --group remote-only --exclude-group local-only "$@"
+	for suite in "${suites[@]::${#suites[@]}-1}"; do
+		start "$suite" remote --group each-symfony "$@"
+	done
 fi
 
 for i in "${!pids[@]}"; do

@@ -81,6 +81,7 @@ final class RemoteTest extends TestCase
         $this->assertSame([0, 0], [$busy->wait(), $late->wait()]);
     }
 
+    #[Group('each-symfony')]
     public function testWorkerFinishesItsMessageAfterSigquit(): void
     {
         $this->send('low', 'Task("a", ["hang"])', 'Task("b")');
