@@ -236,6 +236,7 @@ func (s *siege) overMore(ctx context.Context, o *ongoing) bool {
 			}
 		}
 		o.starting = true
+		o.until = time.Now()
 		return false
 	}
 	ask, cancel := context.WithTimeout(ctx, harness.HealedFor)

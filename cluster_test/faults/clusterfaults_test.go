@@ -90,7 +90,8 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	if names == "all" { // also a short run has a repair
 		plan = append(plan, strike{at: total, kind: harness.FaultDiffer, leader: true, pick: int(seed % (1 << 30))})
 	}
-	s.remote.needsSlowSigns = total >= runOfMinutes
+	s.isOfMinutes = total >= runOfMinutes
+	s.remote.needsSlowSigns = s.isOfMinutes
 	if total >= longRun {
 		s.cutAfter = total
 	}
@@ -106,7 +107,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	}
 	r.Consistent(t, err)
 	r.RequireFastWay(t)
-	if total >= runOfMinutes {
+	if s.isOfMinutes {
 		r.RequireRemoteShares(t)
 	}
 	if !t.Failed() {
@@ -139,14 +140,18 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 		harness.Errorf(c.T, "%v", err)
 	}
 
+	lasted := time.Since(begin)
+	if !s.isOfMinutes { // what has stalled a short plan has stalled its loads too, and must not raise their floors
+		lasted = min(lasted, runOfMinutes-time.Second)
+	}
 	if s.limits != nil {
-		s.limits.requireEnough(time.Since(begin))
+		s.limits.requireEnough(lasted)
 	}
 	if s.stepped != nil {
-		s.stepped.requireEnough(time.Since(begin))
+		s.stepped.requireEnough(lasted)
 	}
 	if s.remote != nil {
-		s.remote.windDown(time.Since(begin))
+		s.remote.windDown(lasted)
 	}
 
 	c.Whole()

@@ -143,6 +143,8 @@ type siege struct {
 	cutAfter time.Duration // then only the last fault of the plan still comes; 0: all do
 	tally    tally
 
+	isOfMinutes bool // it is planned for at least runOfMinutes
+
 	overlap bool // see harness.LoadSpec
 }
 
@@ -379,6 +381,10 @@ func (s *siege) over(ctx context.Context, o *ongoing) (bool, error) {
 	if time.Now().Before(o.until) {
 		return false, nil
 	}
+	if o.starting && len(s.ongoing) > 1 { // its time to get ready begins when nothing else is wrong
+		o.until = time.Now()
+	}
+
 	n := s.c.Nodes[o.node]
 	switch {
 	case slices.Contains([]string{
