@@ -90,6 +90,7 @@ var codes = []struct {
 	{ErrTooManyWaiters, command.Full},
 	{ErrTooLarge, command.TooLarge},
 	{command.ErrClosed, command.ShuttingDown},
+	{command.ErrHalted, command.ShuttingDown},
 }
 
 func errFull(what string) error {

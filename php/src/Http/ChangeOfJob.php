@@ -16,8 +16,11 @@ use Pogod\Node\Code;
 final class ChangeOfJob
 {
     /** @param array<string, string|int|float> $members */
-    public function __construct(private readonly string $path, private readonly array $members)
-    {
+    public function __construct(
+        private readonly Api $api,
+        private readonly string $path,
+        private readonly array $members,
+    ) {
     }
 
     /**
@@ -33,9 +36,12 @@ final class ChangeOfJob
             $this->isHarmlessAfter($doubt) || throw $doubt;
         }
 
+        $error = $this->api->error;
         try {
             $answer = $send();
         } catch (Refused | Unsent) { // they would say that nothing was done
+            $this->api->error = $error;
+
             throw $doubt;
         }
 

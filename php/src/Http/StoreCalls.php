@@ -121,7 +121,7 @@ final class StoreCalls
                 $expected,
             )[1];
 
-            return $this->api->isForJob() ? (new ChangeOfJob($path, $members))->make($send) : $send();
+            return $this->api->isForJob() ? (new ChangeOfJob($this->api, $path, $members))->make($send) : $send();
         } catch (Refused | Unsent | Lost $e) {
             return json_encode($this->api->failure($e), self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
         }
