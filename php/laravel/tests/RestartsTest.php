@@ -76,7 +76,7 @@ final class RestartsTest extends TestCase
 
     public function testLockInTheNodeEndsSoonUnlessItsJobIsStored(): void
     {
-        $nodes = $this->startLosingCalls();
+        $nodes = $this->startLosingCalls('/queues/lost/|/release$');
 
         $said = $this->project->run($this->script('
             foreach (["lost", "stored"] as $name) {
@@ -89,9 +89,11 @@ final class RestartsTest extends TestCase
         $this->assertStringEndsWith('stored', $endless->sole()['name']);
     }
 
-    public function testLockInTheNodeDropsNoJobAfterATransactionHasLostItsPush(): void
+    #[TestWith(['/queues/lost/'])]
+    #[TestWith(['/queues/lost/|/release$'])]
+    public function testLockInTheNodeDropsNoJobAfterATransactionHasLostItsPush(string $paths): void
     {
-        $this->startLosingCalls();
+        $this->startLosingCalls($paths);
         $this->project->boot();
         $dispatch = fn (string $queue, string $ago) => $this->project->run($this->script("
             Illuminate\\Support\\Carbon::setTestNow('$ago ago');
@@ -111,11 +113,11 @@ final class RestartsTest extends TestCase
         $this->assertSame(['stored', 'lost'], Ledger::of('ran'));
     }
 
-    /** @return list<Server> one node, behind a balancer that loses pushes to the queue "lost", and all releases */
-    private function startLosingCalls(): array
+    /** @return list<Server> one node, behind a balancer that loses the calls whose paths match */
+    private function startLosingCalls(string $paths): array
     {
         $nodes = $this->startNodes(1);
-        $lost = 'location ~ /queues/lost/ { return 504; } location ~ /release$ { return 504; } location / {';
+        $lost = "location ~ $paths { return 504; } location / {";
         (new Balancer($this->project, $nodes))->nginx(['location / {' => $lost]);
 
         return $nodes;

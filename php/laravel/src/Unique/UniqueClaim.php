@@ -129,7 +129,9 @@ final class UniqueClaim
     /** Not every store can change the life of a lock, so it is taken anew, unless its job has freed it. */
     public function shorten(): void
     {
-        if ($this->awaitsPush) {
+        if ($this->end) { // it stays provisional, so that a standby can take the job's place
+            $this->forget();
+        } elseif ($this->awaitsPush) {
             $this->awaitsPush = false;
         } elseif ($this->lastsLong() && $this->change($this->lock->release(...))) {
             $this->takeBriefly();
@@ -138,8 +140,8 @@ final class UniqueClaim
 
     private function takeForPush(object $job): bool
     {
-        $isPushedAtOnce = $this->wait === null && !method_exists($job, 'queue'); // else it could outlast a short life
-        if (!$isPushedAtOnce || !$this->mayLoseNode()) {
+        // A job's own queue() may push after a short life has ended. So may a scope, but then the job has a key.
+        if (!$this->mayLoseNode() || method_exists($job, 'queue')) {
             return (bool) $this->lock->get();
         }
 
