@@ -83,7 +83,10 @@ final class RestartsTest extends TestCase
                 rescue(function () use ($name) {
                     dispatch(new App\Errand($name))->onQueue($name);
                 }, report: false);
-            }') . ' && pogod lock ls --json', $nodes[0]->env);
+            }
+            rescue(fn () => app("db")->transaction(function () {
+                dispatch(new App\UniqueJourney(key: "k"))->onQueue("lost")->afterCommit();
+            }), report: false);') . ' && pogod lock ls --json', $nodes[0]->env);
 
         $endless = collect(json_decode($said, true)['locks'])->whereNull('expires_in');
         $this->assertStringEndsWith('stored', $endless->sole()['name']);
