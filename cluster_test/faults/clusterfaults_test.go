@@ -13,8 +13,12 @@ import (
 // pushRate is how many pushes a second the load of a cluster makes.
 const pushRate = 300
 
-// runOfMinutes is the length from which a run must have a late ack, and a remote worker's job from each queue.
+// runOfMinutes is the length from which the loads of a run have floors for each minute.
 const runOfMinutes = 2 * time.Minute
+
+// runWithAllShares is the length from which a run must have a late ack, and a remote worker's job from each queue. A
+// poll gets a job only while all consumers of its node are busy, which in some queues is rare.
+const runWithAllShares = 10 * time.Minute
 
 // longRun is the length from which a run ends by the clock. A fault waits until those before it have healed, so on a
 // slow machine a plan takes several times its length.
@@ -91,7 +95,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 		plan = append(plan, strike{at: total, kind: harness.FaultDiffer, leader: true, pick: int(seed % (1 << 30))})
 	}
 	s.isOfMinutes = total >= runOfMinutes
-	s.remote.needsSlowSigns = s.isOfMinutes
+	s.remote.needsSlowSigns = total >= runWithAllShares
 	if total >= longRun {
 		s.cutAfter = total
 	}
@@ -107,7 +111,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	}
 	r.Consistent(t, err)
 	r.RequireFastWay(t)
-	if s.isOfMinutes {
+	if total >= runWithAllShares {
 		r.RequireRemoteShares(t)
 	}
 	if !t.Failed() {

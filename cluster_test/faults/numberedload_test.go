@@ -90,7 +90,10 @@ func (l *numberedLoad) finish() []harness.Violation {
 	jobs := readyJobsOf(n, harness.QueueNumbered)
 	l.findDoubles(jobs)
 	l.findLost(jobs)
-	n.Insist("queue", "clear", harness.QueueNumbered, "--yes")
+	harness.Eventually(n.T, "the numbered jobs are deleted", func() bool {
+		_, err := n.Try("queue", "clear", harness.QueueNumbered, "--yes")
+		return err == nil
+	})
 
 	l.c.T.Logf("numbered calls: %d pushed, %d counted, %d unknown", len(l.pushed), l.counted.Load(), l.unknown.Load())
 	if len(l.pushed) == 0 || l.counted.Load() == 0 {

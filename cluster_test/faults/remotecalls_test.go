@@ -154,7 +154,7 @@ func (k *remoteCaller) askUntil(ctx context.Context, r remoteRequest) remoteAnsw
 // under the limits from all other consumers.
 func (k *remoteCaller) askImpatiently(r remoteRequest) remoteAnswer {
 	repeated := false
-	for patience := 500 * time.Millisecond; ; patience = min(patience+patience/4, answerWithin) {
+	for patience := 500 * time.Millisecond; ; patience = min(patience+patience/2, answerWithin) {
 		a := k.try(r, patience)
 		a.repeated = repeated
 		if a.status == http.StatusBadRequest {

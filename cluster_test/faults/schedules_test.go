@@ -200,7 +200,12 @@ func readyJobsOf(n *harness.Node, queue string) (jobs []readyJob) {
 	n.T.Helper()
 	query := url.Values{"limit": {"1000"}}
 	for {
-		status, body := n.Ask("GET", "/api/v1/queues/"+queue+"/jobs?"+query.Encode(), "")
+		status, body := 0, ""
+		harness.Until(n.T, func() bool { // the node may lag
+			status, body = n.Ask("GET", "/api/v1/queues/"+queue+"/jobs?"+query.Encode(), "")
+			return status != 503
+		}, func() string { return body })
+
 		var page struct {
 			Jobs       []readyJob
 			NextCursor *string `json:"next_cursor"`

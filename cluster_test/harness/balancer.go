@@ -55,7 +55,7 @@ func (b *balancer) ask(path string, body map[string]any) workerAnswer {
 	patience := time.Second
 	a := b.try(path, body, patience)
 	for a.code() == codeLost && Pause(b.ctx, remoteRest) {
-		patience = min(patience+patience/4, PushTimeout)
+		patience = min(2*patience, PushTimeout)
 		a = b.try(path, body, patience)
 		a.isRepeat = true
 	}
