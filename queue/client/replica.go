@@ -94,7 +94,7 @@ func (r *Replica) AwaitOwnWrites(ctx context.Context) error {
 	return command.UnlessHalted(r.requireOwnWrites(ctx))
 }
 
-// requireOwnWrites is AwaitOwnWrites for a read that decides something. It fails in a node that has halted without them.
+// requireOwnWrites is AwaitOwnWrites for a read that decides something. It fails if the node has halted first.
 func (r *Replica) requireOwnWrites(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
