@@ -6,6 +6,7 @@ namespace Pogod\Outbox;
 
 use Closure;
 use LogicException;
+use PDO;
 use Pogod\Node\Clock;
 use Throwable;
 
@@ -167,7 +168,19 @@ final class Sweeper
     /** The framework may not know of a transaction, whose rows this connection would read. */
     private function hasTransaction(): bool
     {
-        return $this->database->inTransaction() || $this->database->pdo()?->inTransaction();
+        if ($this->database->inTransaction()) {
+            return true;
+        }
+        $pdo = $this->database->pdo();
+
+        return $pdo?->inTransaction() && !self::isLost($pdo);
+    }
+
+    /** PDO takes a lost connection to PostgreSQL for one in a transaction. Only a statement would replace it. */
+    private static function isLost(PDO $pdo): bool
+    {
+        return $pdo->getAttribute(PDO::ATTR_DRIVER_NAME) === 'pgsql'
+            && $pdo->getAttribute(PDO::ATTR_CONNECTION_STATUS) === 'Bad connection.';
     }
 
     /** It does not throw. True: more is left. */
