@@ -117,7 +117,9 @@ func (k *remoteConsumer) call(d *Delivery, verb string, body map[string]any) wor
 }
 
 func (k *remoteConsumer) note(d *Delivery, e Event) {
-	e.Conn, e.Job, e.Lease = k.conn, word(d.Job), d.Lease
+	e.Conn = k.conn
+	e.Job = word(d.Job)
+	e.Lease = d.Lease
 	k.l.rec.add(e)
 }
 
