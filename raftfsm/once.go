@@ -55,8 +55,6 @@ type numberedCall struct {
 	left    uint64 // commands that are yet to come
 	verdict answers.Verdict
 	results []command.Result // the kept ones that are left, or the new ones so far
-
-	room [1]command.Result // for the new ones of most calls
 }
 
 // begin applies a Once.
@@ -66,8 +64,6 @@ func (n *numberedCall) begin(c *command.Command) (_ command.Result, err error) {
 	n.verdict, n.results, err = n.table.Judge(n.fsm.env.Tx, c)
 
 	switch n.verdict {
-	case answers.New:
-		n.results = n.room[:0]
 	case answers.Outdated:
 		return command.Result{Code: command.Unmet}, err
 	case answers.Forgotten:

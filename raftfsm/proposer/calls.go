@@ -139,14 +139,14 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 		features = p.cfg.Features()
 	}
 
-	k.enc = slices.Grow(k.enc, usualSize(all))
 	k.commands = len(all)
 	k.settles = len(all) > 0 && all[0].Op.Settles()
 	for _, c := range all {
 		if features != nil {
 			c = c.Within(features)
 		}
-		if k.enc, err = c.Append(k.enc); err != nil {
+		size := 96 + len(c.Payload) + len(c.Options) + len(c.Items) + len(c.Origin) + len(c.Each) + len(c.Key)
+		if k.enc, err = c.Append(slices.Grow(k.enc, size+len(c.Pushes))); err != nil {
 			return err
 		}
 
@@ -166,15 +166,6 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 		return command.ErrHeldBack
 	}
 	return nil
-}
-
-// usualSize is enough bytes to encode most commands.
-func usualSize(all []*command.Command) (size int) {
-	for _, c := range all {
-		size += 96 + len(c.Payload) + len(c.Options) + len(c.Items) + len(c.Origin) + len(c.Each) + len(c.Key)
-		size += len(c.Pushes)
-	}
-	return size
 }
 
 // notePush counts the ready jobs of the first queue that a call pushes to. The leader finds the others after the entry.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 	"time"
 
 	"pogod/internal/command"
@@ -78,19 +77,10 @@ func (n Numbering) CatchUp(ctx context.Context) error {
 	return fmt.Errorf("%w: this node has not caught up with its cluster", command.ErrNotTaken)
 }
 
-// onces spares each call a Command, which is larger than most pushes.
-var onces = sync.Pool{New: func() any { return new(command.Command) }}
-
 func (n Numbering) proposeOnce(
 	ctx context.Context, call *numbered.Call, all []*command.Command,
 ) ([]command.Result, error) {
-	once := onces.Get().(*command.Command)
-	defer func() {
-		once.Payload = nil // it would keep the request in memory
-		onces.Put(once)
-	}()
-
-	*once = command.Command{
+	once := &command.Command{
 		Op: command.Once, Payload: call.Client[:], Number: call.Number, From: uint64(call.Sum), Count: uint64(len(all)),
 	}
 	if call.OfJob {
