@@ -2,14 +2,13 @@ package hosts
 
 import (
 	"io/fs"
-	"math"
 	"os"
 	"path"
 	"strconv"
 	"strings"
 	"time"
 
-	"pogod/internal/cgroup"
+	"pogod/internal/memory"
 )
 
 // Machine says whether there are resources for more hosts.
@@ -46,51 +45,8 @@ func (k *kernel) Room(like []int) int {
 			each = max(each, (pages[1]-pages[2])*int64(os.Getpagesize())) // resident, less files and the opcache
 		}
 	}
-	return int(max(k.spareMemory(), 0) / each)
-}
-
-// spareMemory returns how many bytes new hosts may take: the least of what the machine, the node's cgroup and those
-// above it allow.
-func (k *kernel) spareMemory() int64 {
-	spare := int64(math.MaxInt64)
-	info := k.text("proc/meminfo")
-	if total := valueOf(info, "MemTotal:") << 10; total > 0 {
-		spare = valueOf(info, "MemAvailable:")<<10 - total/100*keptFree
-	}
-
-	for _, group := range cgroup.Limiting(k.root, "memory") {
-		spare = min(spare, k.spareIn(group))
-	}
-	return spare
-}
-
-// memoryFiles names what each version of cgroups says about memory.
-var memoryFiles = map[int]struct {
-	usage  string
-	limits []string
-	total  string // the prefix of the lines in memory.stat that include the groups below
-}{
-	1: {"memory.usage_in_bytes", []string{"memory.limit_in_bytes"}, "total_"},
-	2: {"memory.current", []string{"memory.max", "memory.high"}, ""},
-}
-
-// spareIn is spareMemory for one cgroup. Its cache of files counts as free, because it grows until it meets the limit.
-func (k *kernel) spareIn(group cgroup.Group) int64 {
-	files := memoryFiles[group.Version]
-	limit := int64(math.MaxInt64)
-	for _, name := range files.limits {
-		if n := k.numbers(path.Join(group.Dir, name)); len(n) == 1 { // otherwise "max"
-			limit = min(limit, n[0])
-		}
-	}
-	usage := k.numbers(path.Join(group.Dir, files.usage))
-	if limit == math.MaxInt64 || len(usage) != 1 {
-		return math.MaxInt64
-	}
-
-	stat := k.text(path.Join(group.Dir, "memory.stat"))
-	cache := valueOf(stat, files.total+"active_file") + valueOf(stat, files.total+"inactive_file")
-	return limit - limit/100*keptFree - max(usage[0]-cache, 0)
+	spare := memory.Machine{Root: k.root}.Spare(keptFree)
+	return int(max(spare, 0) / each)
 }
 
 // threadTimes is how long a thread has run, and how long it could have run but had no processor.
@@ -144,15 +100,4 @@ func (k *kernel) numbers(name string) (all []int64) {
 		all = append(all, n)
 	}
 	return all
-}
-
-// valueOf returns the number after name in lines of names and numbers, 0 if there is none.
-func valueOf(lines, name string) int64 {
-	for line := range strings.Lines(lines) {
-		if words := strings.Fields(line); len(words) > 1 && words[0] == name {
-			n, _ := strconv.ParseInt(words[1], 10, 64)
-			return n
-		}
-	}
-	return 0
 }

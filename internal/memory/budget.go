@@ -1,0 +1,161 @@
+// Package memory keeps a node within the memory that it may use. DESIGN.md says how.
+package memory
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sync/semaphore"
+)
+
+// The sizes of a body or an answer, in bytes.
+const (
+	Small  = 32 << 10 // up to this, it needs no Claim
+	Medium = 2 << 20  // up to this, it never waits for a larger one
+)
+
+// ErrBusy is returned when a call has waited for the budget until its deadline.
+var ErrBusy = errors.New("the node is busy: other large calls hold the memory that it has for them")
+
+// Budget bounds the bytes of the bodies that arrive at a node, and of the jobs that leave it. A nil Budget has no bound.
+type Budget struct {
+	limit             int64
+	arriving, leaving direction
+	patience          func() time.Duration
+	refused           atomic.Uint64
+}
+
+// direction has the lanes of one way. A call has at most one Claim in each, and takes the arriving one first. So no two
+// calls wait for each other.
+type direction struct{ medium, large lane }
+
+// lane is a part of the budget. Calls get it in the order in which they have come.
+type lane struct {
+	size    int64
+	free    *semaphore.Weighted
+	used    atomic.Int64
+	waiting atomic.Int64 // calls
+}
+
+// NewBudget returns the budget of a node that may use limit bytes. patience says how long a call waits for it.
+func NewBudget(limit int64, patience func() time.Duration) *Budget {
+	b := &Budget{limit: limit, patience: patience}
+	for _, d := range []*direction{&b.arriving, &b.leaving} {
+		d.medium.open(limit / 64)
+		d.large.open(limit / 32)
+	}
+	return b
+}
+
+func (l *lane) open(size int64) {
+	l.size = size
+	l.free = semaphore.NewWeighted(size)
+}
+
+// Stats says how a Budget is used.
+type Stats struct {
+	Limit   int64  // bytes that the whole node may use
+	Used    int64  // bytes
+	Waiting int64  // calls
+	Refused uint64 // calls, since the start
+}
+
+// Stats returns the present figures.
+func (b *Budget) Stats() (st Stats) {
+	if b == nil {
+		return st
+	}
+
+	st.Limit = b.limit
+	st.Refused = b.refused.Load()
+	for _, l := range []*lane{&b.arriving.medium, &b.arriving.large, &b.leaving.medium, &b.leaving.large} {
+		st.Used += l.used.Load()
+		st.Waiting += l.waiting.Load()
+	}
+	return st
+}
+
+// ForBody returns an empty Claim for bytes that arrive.
+func (b *Budget) ForBody() Claim {
+	if b == nil {
+		return Claim{}
+	}
+	return Claim{budget: b, direction: &b.arriving}
+}
+
+// ForAnswer returns an empty Claim for bytes that leave.
+func (b *Budget) ForAnswer() Claim {
+	if b == nil {
+		return Claim{}
+	}
+	return Claim{budget: b, direction: &b.leaving}
+}
+
+// Claim is what one call holds of a Budget. It is not safe for concurrent use.
+type Claim struct {
+	budget    *Budget
+	direction *direction
+	lane      *lane // nil: it holds nothing
+	bytes     int64
+}
+
+// Take waits until the call may have size bytes in memory, or fails with ErrBusy. It does nothing if the Claim is held.
+func (c *Claim) Take(ctx context.Context, size int) error {
+	if !c.lacks(size) {
+		return nil
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, c.budget.patience())
+	defer cancel()
+	return c.take(ctx, size)
+}
+
+// Await is Take for a call that cannot be refused.
+func (c *Claim) Await(size int) {
+	if c.lacks(size) {
+		_ = c.take(context.Background(), size) // only the end of its context fails it
+	}
+}
+
+func (c *Claim) lacks(size int) bool { return size > Small && c.budget != nil && !c.IsHeld() }
+
+func (c *Claim) take(ctx context.Context, size int) error {
+	l := &c.direction.large
+	if size <= Medium {
+		l = &c.direction.medium
+	}
+	bytes := min(int64(size), l.size) // what is larger than its lane passes alone
+
+	if !l.acquire(ctx, bytes) {
+		c.budget.refused.Add(1)
+		return ErrBusy
+	}
+	l.used.Add(bytes)
+	c.lane = l
+	c.bytes = bytes
+	return nil
+}
+
+func (l *lane) acquire(ctx context.Context, bytes int64) bool {
+	if l.free.TryAcquire(bytes) {
+		return true
+	}
+
+	l.waiting.Add(1)
+	defer l.waiting.Add(-1)
+	return l.free.Acquire(ctx, bytes) == nil
+}
+
+// IsHeld reports whether there is something to Free.
+func (c *Claim) IsHeld() bool { return c.lane != nil }
+
+// Free gives the bytes back. It may be called more than once.
+func (c *Claim) Free() {
+	if c.IsHeld() {
+		c.lane.used.Add(-c.bytes)
+		c.lane.free.Release(c.bytes)
+		c.lane = nil
+	}
+}

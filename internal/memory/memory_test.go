@@ -1,0 +1,124 @@
+package memory
+
+import (
+	"errors"
+	"io"
+	"testing"
+	"testing/fstest"
+	"testing/synctest"
+	"time"
+)
+
+const (
+	patience = 10 * time.Second
+	largest  = 15 << 20
+)
+
+func smallBudget() *Budget { return NewBudget(256<<20, func() time.Duration { return patience }) }
+
+func mustTake(t *testing.T, c Claim, size int) *Claim {
+	t.Helper()
+	if err := c.Take(t.Context(), size); err != nil {
+		t.Error(err)
+	}
+	return &c
+}
+
+func TestOnlyItsLikeWaitsForALargeBody(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b, began := smallBudget(), time.Now()
+		held := []*Claim{
+			mustTake(t, b.ForBody(), largest), mustTake(t, b.ForAnswer(), largest),
+			mustTake(t, b.ForBody(), Medium), mustTake(t, b.ForBody(), Medium), mustTake(t, b.ForBody(), Small),
+		}
+
+		late := b.ForBody()
+		if err := late.Take(t.Context(), Medium+1); !errors.Is(err, ErrBusy) || time.Since(began) != patience {
+			t.Error(err, time.Since(began))
+		}
+		for _, c := range append(held, &late, held[0]) {
+			c.Free()
+		}
+		if got := b.Stats(); got != (Stats{Limit: 256 << 20, Refused: 1}) {
+			t.Errorf("%+v", got)
+		}
+	})
+}
+
+func TestSmallerCallsDoNotStarveTheLargest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b, order := smallBudget(), make(chan int, 2)
+		first := mustTake(t, b.ForBody(), 3<<20)
+		for _, size := range []int{largest, 3 << 20} {
+			go func() {
+				defer mustTake(t, b.ForBody(), size).Free()
+				order <- size
+			}()
+			synctest.Wait()
+		}
+
+		first.Free()
+		if got := <-order; got != largest {
+			t.Error(got)
+		}
+	})
+}
+
+func TestAStalledPeerIsCutOnlyWhenOthersWait(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := smallBudget()
+		from, peer := io.Pipe()
+		held := mustTake(t, b.ForBody(), largest)
+		go func() {
+			transfer := held.Transfer(from, from)
+			_, _ = io.Copy(io.Discard, transfer)
+			transfer.End()
+			held.Free()
+		}()
+		send := func(bytes int) error {
+			_, err := peer.Write(make([]byte, bytes))
+			time.Sleep(stalledAfter - time.Second)
+			return err
+		}
+
+		time.Sleep(time.Hour)
+		if err := send(leastProgress); err != nil {
+			t.Fatal("it was cut while nobody waited:", err)
+		}
+		next := b.ForBody()
+		go next.Await(largest)
+		if err := errors.Join(send(leastProgress), send(leastProgress), send(1)); err != nil {
+			t.Fatal("it was cut although it made progress:", err)
+		}
+		synctest.Wait()
+		if send(1) == nil || !next.IsHeld() {
+			t.Error("a trickle keeps the budget")
+		}
+	})
+}
+
+func TestLimitIsTheLeastOfAll(t *testing.T) {
+	root := fstest.MapFS{}
+	for _, c := range []struct {
+		files map[string]string
+		want  int64
+	}{
+		{map[string]string{"proc/meminfo": "MemTotal: 1000 kB\n", "proc/self/cgroup": "0::/a/b\n"}, 1000 << 10},
+		{map[string]string{"sys/fs/cgroup/a/b/memory.max": "max\n", "sys/fs/cgroup/a/b/memory.current": "1\n"}, 1000 << 10},
+		{map[string]string{"sys/fs/cgroup/a/memory.max": "9000\n", "sys/fs/cgroup/a/memory.current": "1\n"}, 9000},
+		{map[string]string{"sys/fs/cgroup/a/b/memory.high": "8000\n"}, 8000},
+	} {
+		for name, text := range c.files {
+			root[name] = &fstest.MapFile{Data: []byte(text)}
+		}
+		if got := (Machine{root}).Limit(); got != c.want {
+			t.Errorf("with %v: %d", c.files, got)
+		}
+	}
+}
+
+func TestSoftLimitStaysAboveWhatIsNeeded(t *testing.T) {
+	if idle, full := softLimit(1000, 10), softLimit(1000, 600); idle != 500 || full <= 600 {
+		t.Error(idle, full)
+	}
+}
