@@ -28,6 +28,12 @@ func (a *allowance) take(j *Job) {
 	a.env.Budget -= j.Size() + j.indexed()*storage.PageSize + j.attached()
 }
 
+// affordsReserving reports whether an entry may reserve more. It has a Reserve for each node, worker and queue, and each
+// takes at least one job. What other commands have moved does not count, or they could keep all workers idle.
+func (e *Env) affordsReserving() bool {
+	return e.Leased < EntryBudget || !e.Features.Follows(command.ReservingBudgeted)
+}
+
 // affordsErasing reports whether an entry may still delete what is stored beside a job that has ended. An entry may
 // have a thousand acks. The jobs that it cannot afford stay as completed, until a Tick trims them.
 func (e *Env) affordsErasing(j *Job) bool { return e.Budget > 0 || e.costOfErasing(j) == 0 }
@@ -45,7 +51,7 @@ func (j *Job) attached() int { return j.Kept.weight() + int(j.trailWeight) }
 
 // Size is the size of a job in memory and in the data file, without its fixed part.
 func (j *Job) Size() int {
-	n := len(j.Payload) + len(j.Output) + len(j.Reason)
+	n := j.PayloadSize() + len(j.Output) + len(j.Reason)
 	for i := range j.History {
 		n += len(j.History[i].Reason) + len(j.History[i].Output)
 	}

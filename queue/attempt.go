@@ -16,7 +16,7 @@ import (
 func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 	result := command.Result{Code: command.Accepted}
 	q := s.queues.byName[c.Queue]
-	if q == nil || q.mayReserve(c.Count) == 0 || !env.Live(c.Session) {
+	if q == nil || q.mayReserve(c.Count) == 0 || !env.Live(c.Session) || !env.affordsReserving() {
 		return result, nil
 	}
 
@@ -75,12 +75,13 @@ func (q *queueState) takeReady(env *Env, n uint64) (first []Record, usable uint6
 // lease begins an attempt.
 func (s *State) lease(env *Env, j *Job) {
 	j.State, j.Lease = IsReserved, env.next()
-	j.Payload = append([]byte(nil), j.Payload...) // it outlives the transaction
+	j.keepSmallPayload()
 	j.ReservedAt, j.Deadline = env.Now, j.deadline(env.Now, 0)
 	j.Attempts++
 
 	s.reserved[j.ID.Seq] = j
-	s.unwritten += len(j.Payload)
+	s.unwritten += j.PayloadSize()
+	env.Leased += j.PayloadSize()
 	s.firstDeadline = min(s.firstDeadline, j.Deadline)
 	j.queue.gauges.Reserved++
 	j.queue.counters.ReservedTotal++
@@ -119,6 +120,10 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 	}
 	if c.Op == command.Touch {
 		return s.touch(env, j, c.RunFor())
+	}
+
+	if err := j.unshelve(env.Tx); err != nil {
+		return command.Result{}, err
 	}
 	if c.Cause != command.Unstarted { // an unstarted attempt printed nothing: keep the earlier output
 		j.Output = c.Output
@@ -178,7 +183,7 @@ func (s *State) touch(env *Env, j *Job, run time.Duration) (command.Result, erro
 func (s *State) rewrite(j *Job) {
 	if j.stored {
 		s.dropped = append(s.dropped, j.ID.Seq)
-		s.unwritten += len(j.Payload)
+		s.unwritten += j.PayloadSize()
 		j.stored = false
 	}
 }
@@ -194,7 +199,7 @@ func (s *State) unreserve(j *Job) {
 		s.dropped = append(s.dropped, j.ID.Seq)
 		j.stored = false
 	} else {
-		s.unwritten -= len(j.Payload)
+		s.unwritten -= j.PayloadSize()
 	}
 	j.Lease = 0
 	j.Session = 0
@@ -215,6 +220,10 @@ func (s *State) unreserve(j *Job) {
 
 // release takes a reserved job back: it waits again, or fails when this attempt was its last.
 func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, reason string) error {
+	if err := j.unshelve(env.Tx); err != nil {
+		return err
+	}
+
 	q := j.queue
 	if cause == command.Unstarted && env.Features.Follows(command.RatesRefunded) {
 		q.refundRates(env, j)

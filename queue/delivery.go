@@ -17,7 +17,8 @@ type Delivery struct {
 	Priority   uint64 // likewise
 	Lease      uint64
 	Worker     string
-	Payload    []byte        // must not be changed
+	Payload    []byte        // must not be changed; nil if it is shelved
+	Shelved    int           // bytes of a large payload, which State.PayloadOf reads; 0: Payload has it
 	Attempts   uint64        // including this one
 	ReservedAt int64         // unix milliseconds of cluster time
 	Waited     time.Duration // since then, in cluster time; set by raftfsm's FSM.Reserved
@@ -51,7 +52,7 @@ func ParseDeliveryID(s string) (id command.JobID, lease uint64, ok bool) {
 }
 
 func (j *Job) delivery() Delivery {
-	return Delivery{
+	d := Delivery{
 		Queue: j.queue.name, Job: j.ID, Lease: j.Lease, Worker: j.Worker, Payload: j.Payload, Name: j.Name(),
 		Group: j.Group(), Priority: j.Priority(), Attempts: j.Attempts, ReservedAt: j.ReservedAt, Timeout: j.timeout(),
 		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping, Unfinished: j.unfinished(),
@@ -59,7 +60,15 @@ func (j *Job) delivery() Delivery {
 		Backoff: time.Duration(j.backoff()) * time.Millisecond, Attached: j.attached(),
 		Extra: j.grace() - graceAfterTimeout + time.Duration(j.spared)*time.Millisecond,
 	}
+	if j.PayloadSize() > LargePayload {
+		d.Payload = nil
+		d.Shelved = j.PayloadSize()
+	}
+	return d
 }
+
+// PayloadSize is the length of the payload, also of a shelved one.
+func (d *Delivery) PayloadSize() int { return len(d.Payload) + d.Shelved }
 
 // Delivery returns the delivery of a job. ok is false if the queue has no such job that is reserved.
 func (s *State) Delivery(queue string, id command.JobID) (d Delivery, ok bool) {
@@ -79,7 +88,7 @@ func (d *Delivery) LeaseEnd() int64 {
 func (d *Delivery) Release(cause command.Cause, reason string) *command.Command {
 	c := &command.Command{
 		Op: command.Release, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Cause: cause, Reason: reason,
-		Moves: len(d.Payload),
+		Moves: d.PayloadSize(),
 	}
 	if cause == command.Unstarted { // the job may have been deleted meanwhile, and is erased then
 		c.Moves += d.Attached

@@ -87,6 +87,7 @@ type Job struct {
 	isDeadLetter  bool             // it reports a failed job, and gets no dead letter of its own when it fails
 	options       *command.Options // nil: none. Never changed: jobs share them
 	queue         *queueState
+	shelved       int           // bytes of a payload that only the data file has; see shelf.go
 	leaseList     *leaseList    // only for a reserved job
 	before, after *Job          // its neighbours in leaseList
 	group         *group        // that counts it, or has until now in this command; not for a job that was only read
@@ -136,7 +137,7 @@ func (j *Job) ExpiresAt() int64 {
 func (j *Job) FirstID() command.JobID { return cmp.Or(j.First, j.ID) }
 
 // bytes is what the job counts against its queue's max_bytes, while it waits or runs.
-func (j *Job) bytes() uint64 { return uint64(len(j.Payload)) + j.Kept.Bytes }
+func (j *Job) bytes() uint64 { return uint64(j.PayloadSize()) + j.Kept.Bytes }
 
 func bySeq(a, b *Job) int   { return cmp.Compare(a.ID.Seq, b.ID.Seq) }
 func byLease(a, b *Job) int { return cmp.Compare(a.Lease, b.Lease) }
@@ -244,7 +245,11 @@ func (j *Job) encode() []byte {
 	history := encodeHistory(j.History)
 
 	size := len(j.Payload) + len(j.Reason) + len(j.Output) + len(j.Worker) + len(j.Node) + len(options) + len(history)
-	b := make([]byte, 0, 64+size+len(j.Schedule)+len(j.PushedBy)+storage.SealSize)
+	numbers := 64 // bytes that most jobs need for their other fields
+	if size > LargePayload {
+		numbers = storage.PageSize // all do, so that this one is not copied again
+	}
+	b := make([]byte, 0, numbers+size+len(j.Schedule)+len(j.PushedBy)+storage.SealSize)
 	b = tagged.Uint(b, jobMillis, uint64(j.ID.Millis))
 	b = tagged.Uint(b, jobSeq, j.ID.Seq)
 	b = tagged.Bytes(b, jobPayload, j.Payload)
@@ -423,9 +428,7 @@ func seqKey(seq uint64) []byte { return binary.BigEndian.AppendUint64(make([]byt
 // Detached returns a copy that outlives the transaction and the state's lock.
 func (j *Job) Detached() *Job {
 	own := *j
-	if j.State != IsReserved { // a reserved job owns its payload, and never changes it
-		own.Payload = bytes.Clone(j.Payload)
-	}
+	own.Payload = bytes.Clone(j.Payload)
 	return &own
 }
 

@@ -88,19 +88,19 @@ func (r *RemoteLeases) All() []Delivery { return r.list.appendTo(make([]Delivery
 func (r *RemoteLeases) Ended() []uint64 { return r.ended }
 
 func (r *RemoteLeases) hasRoomFor(j *Job) bool {
-	return r.Len() < MaxRemoteJobs && r.bytes+len(j.Payload) <= MaxRemoteBytes
+	return r.Len() < MaxRemoteJobs && r.bytes+j.PayloadSize() <= MaxRemoteBytes
 }
 
 func (r *RemoteLeases) add(j *Job) {
 	r.list.add(j)
 	r.byLease[j.Lease] = j
-	r.bytes += len(j.Payload)
+	r.bytes += j.PayloadSize()
 }
 
 // end is for a job that has left its leaseList.
 func (r *RemoteLeases) end(j *Job) {
 	delete(r.byLease, j.Lease)
-	r.bytes -= len(j.Payload)
+	r.bytes -= j.PayloadSize()
 	r.ended = append(r.ended, j.Lease)
 	j.acceptedOffer, j.spared = 0, 0
 }

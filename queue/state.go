@@ -22,6 +22,7 @@ type Env struct {
 	Live    func(session uint64) bool
 	Node    func(session uint64) string // the node of a live session
 	Budget  int                         // bytes of jobs that this entry may still move, from EntryBudget
+	Leased  int                         // bytes of the payloads that this entry has reserved
 
 	// Features are those of the cluster's level at this command. They say which rules apply.
 	Features *command.Features
@@ -247,7 +248,8 @@ func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) err
 		j.queue = q
 		j.State = IsReserved
 		j.stored = true
-		j.Payload = slices.Clone(j.Payload) // it outlives the transaction
+		j.keepSmallPayload()
+		j.shelve()
 		j.ReservedAt += s.moved
 		j.Deadline += s.moved
 		s.reserved[j.ID.Seq] = j
@@ -301,12 +303,6 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 	if err != nil {
 		return err
 	}
-	for _, seq := range s.dropped {
-		if err := b.Delete(seqKey(seq)); err != nil {
-			return err
-		}
-	}
-	s.dropped = s.dropped[:0]
 
 	var fresh []*Job
 	for _, j := range s.reserved {
@@ -315,10 +311,23 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 		}
 	}
 	slices.SortFunc(fresh, bySeq)
+	for _, j := range fresh { // before their old records are deleted
+		if err := j.unshelve(tx); err != nil {
+			return err
+		}
+	}
+
+	for _, seq := range s.dropped {
+		if err := b.Delete(seqKey(seq)); err != nil {
+			return err
+		}
+	}
+	s.dropped = s.dropped[:0]
 
 	for _, j := range fresh {
 		j.stored = true
 		stored := *j
+		j.shelve()
 		stored.ReservedAt -= s.moved
 		stored.Deadline -= s.moved
 		if err := b.Put(seqKey(j.ID.Seq), stored.encode()); err != nil {

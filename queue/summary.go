@@ -67,20 +67,20 @@ func (m *Summary) Find(tx *storage.Tx, id command.JobID) (Record, error) {
 }
 
 // ReservedJobs returns copies of the reserved jobs that are wanted, in no order. wanted gets the state's own
-// job, and must not keep it.
+// job, and must not keep it. Large payloads are shelved.
 func (s *State) ReservedJobs(wanted func(*Job) bool) (jobs []*Job) {
 	for _, j := range s.reserved {
 		if wanted(j) {
-			jobs = append(jobs, j.Detached())
+			jobs = append(jobs, j.copyReserved())
 		}
 	}
 	return jobs
 }
 
-// ReservedJob returns a copy of a reserved job, or nil.
+// ReservedJob returns a copy of a reserved job, or nil. A large payload is shelved.
 func (s *State) ReservedJob(id command.JobID) *Job {
 	if j := s.reserved[id.Seq]; j != nil && j.ID == id {
-		return j.Detached()
+		return j.copyReserved()
 	}
 	return nil
 }
@@ -96,7 +96,10 @@ func (s *State) Job(tx *storage.Tx, queue string, id command.JobID, now int64) (
 		return nil, cmp.Or(err, ErrNoJob)
 	}
 
-	j := r.Detached()
+	j, err := r.copyWhole(tx)
+	if err != nil {
+		return nil, err
+	}
 	j.WaitsFor, err = q.jobWaitsFor(tx, j, now)
 	return j, err
 }

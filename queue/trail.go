@@ -203,6 +203,24 @@ func (s *State) Follow(tx *storage.Tx, queue string, id command.JobID, now int64
 	return j, t, err
 }
 
+// SizeOfFollowed returns about how many bytes Follow would copy, and 0 if there is no such job.
+func (s *State) SizeOfFollowed(tx *storage.Tx, queue string, id command.JobID) (int, error) {
+	q := s.queues.byName[queue]
+	if q == nil {
+		return 0, nil
+	}
+
+	newest, err := q.trails(tx).newest(id)
+	if err != nil {
+		return 0, err
+	}
+	r, err := s.lookUp(tx, q, newest)
+	if r.Job == nil {
+		return 0, err
+	}
+	return r.Size() + int(r.Kept.Bytes), nil
+}
+
 // Newest returns the id of the queue's job that has replaced the one with an id, or else that id itself.
 func (m *Summary) Newest(tx *storage.Tx, id command.JobID) (command.JobID, error) {
 	q := queueState{id: m.Number, gauges: m.Gauges} // the state's own may be used only under its lock

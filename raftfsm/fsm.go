@@ -246,6 +246,7 @@ func (f *FSM) applyCommands(tx *storage.Tx, l *raft.Log, o *Outcome) error {
 	before := f.now
 	f.now = max(f.now, e.Time)
 	f.env.Tx, f.env.Now, f.env.Budget = tx, f.now, queue.EntryBudget
+	f.env.Leased = 0
 	if f.beginObserving(l.Index) {
 		defer f.endObserving()
 	}

@@ -13,6 +13,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/workers/progress"
 )
@@ -29,6 +30,7 @@ type bench struct {
 	stop     func() // closes runners
 	path     string
 	alone    bool
+	budget   *memory.Budget
 	progress *progress.Record
 	closed   chan struct{} // Closed waits for it; nil: it does not
 }
@@ -53,6 +55,7 @@ func (b *bench) start(workers []Worker) {
 	s := b.state
 	b.runners = NewRunners(Config{
 		Workers: workers, Reservations: s, Session: s, Attempts: s, Offers: s, Processes: s,
+		Payloads: s, Budget: b.budget,
 		Untie: s.Untie, Alone: b.alone, Progress: b.progress, KillGrace: killGrace, Clock: ticks, Log: log,
 	})
 	b.stop = sync.OnceFunc(b.runners.Close)

@@ -1,11 +1,11 @@
 package workers
 
 import (
-	"bytes"
-	"encoding/json"
-	"fmt"
+	"context"
+	"errors"
 	"log/slog"
-	"strings"
+	"slices"
+	"time"
 
 	"pogod/internal/command"
 	"pogod/internal/link"
@@ -15,46 +15,6 @@ import (
 	"pogod/workers/joblog"
 	"pogod/workers/progress"
 )
-
-// message is what the worker's closure gets, as JSON. The extension reads the first two fields and the last by their
-// places: may_ack_async in phpext/ext/functions.c.
-type message struct {
-	queuejson.Message
-	Ahead bool `json:"ahead,omitempty"`
-}
-
-func newMessage(a *attempts.Attempt) message {
-	return message{queuejson.OfDelivery(&a.Delivery), a.Ahead}
-}
-
-// encode returns the body of the answer that delivers the attempt. It fails with link.ErrTooLong.
-func encode(a *attempts.Attempt) ([]byte, error) {
-	d := &a.Delivery
-	switch {
-	case runnerOf(a).reserver != nil:
-		return appendJSON(nil, newMessage(a))
-	case strings.HasPrefix(d.Queue, command.RunQueues): // for the extension itself: call_for_run in phpext/ext/worker.c
-		return link.AppendDelivery(nil, d.Lease, fmt.Appendf(nil, "%s %s", d.ID(), d.Payload)), nil
-	}
-	return appendJSON(link.AppendDelivery(nil, d.Lease, nil), newMessage(a))
-}
-
-// appendJSON appends a message, or a list of them, to the body of an answer. It fails with link.ErrTooLong.
-func appendJSON(body []byte, v any) ([]byte, error) {
-	b := bytes.NewBuffer(body)
-	e := json.NewEncoder(b)
-	e.SetEscapeHTML(false) // an escaped byte takes six
-	if err := e.Encode(v); err != nil {
-		return nil, fmt.Errorf("the message of a job: %w", err)
-	}
-
-	body = bytes.TrimSuffix(b.Bytes(), []byte{'\n'})
-	if len(body)+4 > link.MaxFrame {
-		return nil, fmt.Errorf("the payload takes %d bytes as JSON, more than a message may have: %w",
-			len(body), link.ErrTooLong)
-	}
-	return body, nil
-}
 
 // deliveryList is the answer to one call of pogo_queue_reserve_many. One round of reconcile fills it.
 type deliveryList struct {
@@ -77,9 +37,9 @@ func (l *deliveryList) add(a *attempts.Attempt) {
 const messageOverhead = 2 << 10
 
 func messageSize(d *queue.Delivery) int {
-	const worst = 6 // bytes of JSON for one
-	if len(d.Payload) <= messageOverhead {
-		return messageOverhead + worst*len(d.Payload)
+	const worst = 6                        // bytes of JSON for one
+	if len(d.Payload) <= messageOverhead { // or it is shelved
+		return messageOverhead + worst*d.PayloadSize()
 	}
 	return messageOverhead + queuejson.QuotedSize(d.Payload)
 }
@@ -95,31 +55,76 @@ func (rs *Runners) deliver(a *attempts.Attempt) {
 		})
 		return
 	}
-
-	body, err := encode(a)
-	if err != nil {
-		rs.undeliverable(a, err)
-		return
-	}
-	if r.reserver == nil && a.Delivery.Timeout > 0 { // nothing can interrupt a reserver: the state frees its job
-		rs.attempts.StartTimeout(a)
-	}
-	rs.answer(body, a)
+	rs.send(parcel{attempts: []*attempts.Attempt{a}})
 }
 
-// deliverList answers a call with the list of its messages.
-func (rs *Runners) deliverList(l *deliveryList) {
-	messages := make([]message, len(l.attempts))
-	for i, a := range l.attempts {
-		messages[i] = newMessage(a)
-	}
+// roomWithin is how long jobs wait for the node's memory before they go back. Their leases run meanwhile.
+const roomWithin = 1500 * time.Millisecond
 
-	body, err := appendJSON(nil, messages)
-	if err != nil { // only a job that is alone can be too large
-		rs.undeliverable(l.attempts[0], err)
+// send delivers a parcel. It waits neither for the data file, nor for the peer to read.
+func (rs *Runners) send(p parcel) {
+	if p.shelved() > 0 {
+		rs.wg.Go(func() { rs.sendShelved(p) }) // ended when the runner reads, or its connection closes
 		return
 	}
-	rs.answer(body, l.attempts...)
+
+	conn := runnerOf(p.attempts[0]).conn
+	switch body, begins := rs.begin(p); {
+	case !begins:
+	case len(body) <= link.InlineAnswer:
+		rs.sent(p, conn.Answer(1, body))
+	default:
+		rs.wg.Go(func() { rs.sent(p, conn.Answer(1, body)) }) // likewise
+	}
+}
+
+func (rs *Runners) sendShelved(p parcel) {
+	claim := rs.cfg.Budget.ForAnswer()
+	defer claim.Free()
+	ctx, cancel := context.WithTimeout(context.Background(), roomWithin)
+	defer cancel()
+	if claim.Take(ctx, p.shelved()) != nil {
+		rs.withhold(p.attempts, command.Unstarted, "")
+		return
+	}
+
+	if body, begins := rs.begin(p); begins {
+		rs.sent(p, link.Holding{Conn: runnerOf(p.attempts[0]).conn, Claim: &claim}.Answer(1, body))
+	}
+}
+
+// begin returns the body of a parcel's answer, and starts its attempts. If they cannot begin, it ends them.
+func (rs *Runners) begin(p parcel) (body []byte, begins bool) {
+	first := p.attempts[0]
+	body, err := p.pack(context.Background(), rs.cfg.Payloads)
+	if errors.Is(err, link.ErrTooLong) { // only a job that is alone can be too large
+		rs.undeliverable(first, err)
+		return nil, false
+	}
+
+	isUnrecorded := func(a *attempts.Attempt) bool { // an offer begins when it is accepted
+		return !rs.attempts.State(a).Offered && !recordBegun(rs.cfg.Progress, rs.cfg.Log, a)
+	}
+	if err != nil || slices.ContainsFunc(p.attempts, isUnrecorded) {
+		rs.withhold(p.attempts, command.Unstarted, "")
+		return nil, false
+	}
+
+	// Nothing can interrupt a reserver: the state frees its job.
+	if runnerOf(first).reserver == nil && first.Delivery.Timeout > 0 {
+		rs.attempts.StartTimeout(first)
+	}
+	return body, true
+}
+
+// sent takes the error of a parcel's answer.
+func (rs *Runners) sent(p parcel, err error) {
+	if err == nil {
+		return
+	}
+	for _, a := range p.attempts { // the runner is gone before it could start: Closed removes it
+		rs.wg.Go(func() { rs.finish(a, command.Unstarted, "") }) // ended by settleTimeout
+	}
 }
 
 // undeliverable ends an attempt whose message will never fit. It counts: if the job were given back, it would be
@@ -149,33 +154,6 @@ func (rs *Runners) finishUnseen(all []*attempts.Attempt, cause command.Cause, re
 	defer cancel()
 	rs.finishAll(ctx, all, cause, reason)
 	rs.signal()
-}
-
-// answer delivers attempts of one connection. It does not wait for the peer to read.
-func (rs *Runners) answer(body []byte, all ...*attempts.Attempt) {
-	for _, a := range all {
-		begins := !rs.attempts.State(a).Offered // an offer begins when it is accepted
-		if begins && !recordBegun(rs.cfg.Progress, rs.cfg.Log, a) {
-			rs.withhold(all, command.Unstarted, "")
-			return
-		}
-	}
-
-	write := func() {
-		err := runnerOf(all[0]).conn.Answer(1, body)
-		if err == nil {
-			return
-		}
-		for _, a := range all { // the runner is gone before it could start: Closed removes it
-			rs.wg.Go(func() { rs.finish(a, command.Unstarted, "") }) // ended by settleTimeout
-		}
-	}
-
-	if len(body) <= link.InlineAnswer {
-		write()
-	} else {
-		rs.wg.Go(write) // ended when the runner reads, or its connection closes
-	}
 }
 
 // recordBegun reports whether the attempt may begin. If the record lacked it, its job would be given back after a kill,

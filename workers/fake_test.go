@@ -3,6 +3,7 @@ package workers
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -188,6 +189,11 @@ func (s *fakeState) settle(lease uint64) {
 		s.settled[lease] = true
 		s.dropLocked(lease)
 	})
+}
+
+// PayloadOf makes up a shelved payload.
+func (s *fakeState) PayloadOf(_ context.Context, d *queue.Delivery) (string, error) {
+	return string(d.Payload) + strings.Repeat("s", d.Shelved), nil
 }
 
 func (s *fakeState) Reserved(buf []queue.Delivery, session uint64) ([]queue.Delivery, uint64) {

@@ -54,6 +54,7 @@ type programs struct {
 	clock  clock.Clock
 	log    *slog.Logger
 
+	payloads Payloads
 	progress *progress.Record
 
 	mu      sync.Mutex     // guards running; nothing else is called while it is held
@@ -150,7 +151,11 @@ func (p *programs) releaseFor(d *queue.Delivery, delay time.Duration, reason str
 func (p *programs) call(e *execution, a *attempts.Attempt) error {
 	program, d := e.program, &a.Delivery
 	if program.Func != nil {
-		return program.Func(e.ctx, d.Payload)
+		payload, err := p.payloads.PayloadOf(e.ctx, d)
+		if err != nil {
+			return err
+		}
+		return program.Func(e.ctx, []byte(payload))
 	}
 
 	output := &lineWriter{to: func(text string) { p.output(e.worker, d.Lease, text) }}

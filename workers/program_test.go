@@ -22,7 +22,8 @@ func (p askedPause) RetryAfter() time.Duration { return time.Duration(p) }
 // newPrograms has one worker, "run", whose jobs are acked without fail.
 func newPrograms(program *Program) *programs {
 	return &programs{
-		roster: newRoster(Worker{Name: "run", Program: program}), running: map[string]int{},
+		payloads: newFakeState(),
+		roster:   newRoster(Worker{Name: "run", Program: program}), running: map[string]int{},
 		ack: func(context.Context, string, string) error { return nil }, log: slog.New(slog.DiscardHandler),
 	}
 }

@@ -97,7 +97,7 @@ func (all *reservers) endWork(c *link.Conn) handling {
 func (all *reservers) hold(r *runner) {
 	d := &r.running.Delivery
 	r.reserver.held[d.Lease] = r.running
-	all.count(r, holding{1, len(d.Payload)})
+	all.count(r, holding{1, d.PayloadSize()})
 }
 
 // drop undoes hold, before r is freed of its attempt.

@@ -8,6 +8,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/internal/memory"
 	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/queue/client"
@@ -99,6 +100,9 @@ type Config struct {
 	Attempts     Attempts
 	Offers       Offers
 	Processes    Processes
+	Payloads     Payloads
+	// Budget is that of the node's memory; nil: none.
+	Budget *memory.Budget
 	// Ack settles the job of a Program that succeeded. Output receives what a Program prints.
 	Ack    func(ctx context.Context, queue, delivery string) error
 	Output func(worker string, lease uint64, text string)
@@ -159,7 +163,7 @@ func NewRunners(cfg Config) *Runners {
 	rs.owed = owed.New(owed.Config{Queue: cfg.Attempts, Timeout: settleTimeout, Clock: cfg.Clock, Log: cfg.Log})
 	rs.programs = &programs{
 		roster: &rs.roster, ack: cfg.Ack, settle: cfg.Settle, output: cfg.Output, clock: cfg.Clock, log: cfg.Log,
-		progress: cfg.Progress, running: map[string]int{},
+		payloads: cfg.Payloads, progress: cfg.Progress, running: map[string]int{},
 	}
 
 	rs.loops = newLoops(&rs.roster, cfg.Reservations)

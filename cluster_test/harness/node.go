@@ -45,6 +45,7 @@ type Node struct {
 	NoScripts bool         // the workers of the load have no processes of their own
 	Admin     string       // address of the admin endpoint
 	Space     *Netspace    // where it runs; nil: where the test does
+	Cgroup    *Cgroup      // likewise
 	Addr      string       // of the cluster port, in space
 	HTTP      *http.Client // over own, whatever the address
 	Cmd       *exec.Cmd
@@ -159,6 +160,7 @@ func (n *Node) Start() {
 	defer log.Close()
 	fmt.Fprintln(log, "--- start")
 	n.Cmd = n.Command("serve")
+	n.Cgroup.Enclose(n.Cmd)
 	n.Cmd.Stdout, n.Cmd.Stderr = log, log
 	if err := n.Within(n.Cmd.Start); err != nil {
 		n.T.Fatal(err)

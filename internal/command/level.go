@@ -144,7 +144,8 @@ var levels = []Features{
 			Once: bits(tagPayload, tagNumber, tagFrom, tagCount, tagTime, tagFlags),
 		},
 		Rules: bits(
-			OffersStartNothing, LateAcksCount, DeletingFreesKey, ReplacementsWait, SignalsReordered, RemoteSchedulers),
+			OffersStartNothing, LateAcksCount, DeletingFreesKey, ReplacementsWait, SignalsReordered, RemoteSchedulers,
+			ReservingBudgeted),
 	},
 }
 
@@ -216,6 +217,8 @@ const (
 	SignalsReordered Rule = 30
 	// RemoteSchedulers: a scheduler that no schedule runs may report its tasks.
 	RemoteSchedulers Rule = 31
+	// ReservingBudgeted: an entry that has reserved 8 MiB of payloads reserves no more.
+	ReservingBudgeted Rule = 32
 )
 
 // Features is what a feature level has.

@@ -1,4 +1,5 @@
-// Package jsontext finds what is valid JSON, but does not survive its decoder, in Go or in PHP.
+// Package jsontext finds what is valid JSON, but does not survive its decoder, in Go or in PHP. It also decodes
+// long values with few copies.
 package jsontext
 
 import (
@@ -30,6 +31,9 @@ func Depth(raw []byte) (deepest int) {
 // HasLoneSurrogate reports whether valid JSON has an escape for only half of a surrogate pair. The
 // decoder would replace it with another character.
 func HasLoneSurrogate(raw []byte) bool {
+	if !bytes.Contains(raw, []byte(`\u`)) {
+		return false
+	}
 	for i := 0; i < len(raw); i++ {
 		if raw[i] != '\\' {
 			continue

@@ -295,9 +295,12 @@ func readBody(r io.Reader, buf []byte, n int) ([]byte, error) {
 
 // appendAnswer appends one answer to b.
 func appendAnswer(b []byte, code int32, body []byte) []byte {
-	b = binary.LittleEndian.AppendUint32(b, uint32(4+len(body)))
-	b = binary.LittleEndian.AppendUint32(b, uint32(code))
-	return append(b, body...)
+	return append(appendAnswerHead(b, code, len(body)), body...)
+}
+
+func appendAnswerHead(b []byte, code int32, size int) []byte {
+	b = binary.LittleEndian.AppendUint32(b, uint32(4+size))
+	return binary.LittleEndian.AppendUint32(b, uint32(code))
 }
 
 // readAnswer reads one answer; the caller owns body.

@@ -1,9 +1,8 @@
 package link
 
 import (
-	"bufio"
-	"encoding/binary"
 	"fmt"
+	"io"
 	"os"
 	"sync/atomic"
 	"time"
@@ -14,20 +13,17 @@ import (
 // A guest is a process of another user than the node's and root. It may call the PHP functions, but cannot be a host.
 // These limits are for all guests together. The node's own processes never count, so guests cannot crowd them out.
 const (
-	maxGuests     = 1024             // connections, and no more than a quarter of the limit of open files
-	maxRefused    = 64               // further connections, which are told why; beyond them they are only closed
-	longFrame     = 1 << 20          // bytes
-	maxLongFrames = 8                // in memory at once; others wait
-	longWithin    = 30 * time.Second // for the bytes of a long frame
-	takenWithin   = 5 * time.Second  // for an answer, whose writer may have other processes to serve
-	warnEvery     = 10 * time.Second // at most one line in the log
+	maxGuests   = 1024             // connections, and no more than a quarter of the limit of open files
+	maxRefused  = 64               // further connections, which are told why; beyond them they are only closed
+	takenWithin = 5 * time.Second  // for an answer, whose writer may have other processes to serve
+	warnEvery   = 10 * time.Second // at most one line in the log
 )
 
 // guests counts what guests use. Each channel holds one value for each use.
 type guests struct {
 	is func(*unix.Ucred) bool
 
-	served, refused, long chan struct{}
+	served, refused chan struct{}
 
 	warned atomic.Pointer[time.Time] // nil: never
 }
@@ -38,7 +34,6 @@ func newGuests(most int) *guests {
 		is: func(cred *unix.Ucred) bool { return int(cred.Uid) != owner && cred.Uid != 0 },
 
 		served: make(chan struct{}, most), refused: make(chan struct{}, maxRefused),
-		long: make(chan struct{}, maxLongFrames),
 	}
 }
 
@@ -82,30 +77,12 @@ func take(places chan struct{}) bool {
 	}
 }
 
-// isLong waits for the length of the next frame. An error shows again when the frame is read.
-func isLong(r *bufio.Reader) bool {
-	head, err := r.Peek(4)
-	return err == nil && binary.LittleEndian.Uint32(head) > longFrame
-}
-
-// serveLong is serveFrame for a long frame of a guest.
-func (s *Server) serveLong(c *Conn, r *bufio.Reader) bool {
-	s.guests.long <- struct{}{} // each holder has a time limit
-	defer func() { <-s.guests.long }()
-
-	_ = c.nc.SetReadDeadline(time.Now().Add(longWithin))
-	_, ok := s.serveFrame(c, r, nil)
-	c.promised.Wait() // its copy is in memory until then
-	_ = c.nc.SetReadDeadline(time.Time{})
-	return ok
-}
-
-// write writes an answer. A guest that does not take it loses its connection.
-func (c *Conn) write(b []byte) error {
+// write writes the rest of an answer. A guest that does not take it loses its connection.
+func (c *Conn) write(rest io.Reader) error {
 	if c.Peer.Guest {
 		_ = c.nc.SetWriteDeadline(time.Now().Add(takenWithin))
 	}
-	_, err := c.nc.Write(b)
+	_, err := io.Copy(c.nc, rest)
 	if err != nil && c.Peer.Guest {
 		c.Close()
 	}

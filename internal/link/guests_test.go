@@ -10,8 +10,11 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/internal/memory"
 )
 
 // mirror stands for HTTP: it answers with all that it was sent.
@@ -35,6 +38,7 @@ func share(t *testing.T, group, mostGuests int) *shared {
 	t.Helper()
 	s := &shared{echo: &echo{closed: make(chan Peer, 100), waiting: make(chan *Conn, 1)}}
 	cfg := Config{Path: filepath.Join(t.TempDir(), "s"), Group: group, HTTP: mirror{}}
+	cfg.Budget = memory.NewBudget(64<<20, func() time.Duration { return time.Millisecond })
 	guests := newGuests(mostGuests)
 	guests.is = func(*unix.Ucred) bool { return s.guest.Load() }
 
@@ -105,8 +109,8 @@ func TestGuestsCallButAreNoHosts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for range maxLongFrames + 1 { // each gives its place back
-		long := make([]byte, longFrame)
+	for range 3 { // each gives the budget back
+		long := make([]byte, 1<<20)
 		if _, got, err := c.Call(Request(nil, Push).String("q").Bytes(long).Int(1)); err != nil || len(got) != len(long) {
 			t.Fatal(len(got), err)
 		}

@@ -34,7 +34,7 @@ func (p Promise) Answer(code int32, body []byte) error {
 		return nil
 	}
 	go func() { // ended when the peer reads, or by Close
-		_ = c.write(rest)
+		_ = c.write(bytes.NewReader(rest))
 		p.kept()
 	}()
 	return nil

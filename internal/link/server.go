@@ -2,6 +2,7 @@ package link
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +16,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/internal/memory"
 )
 
 // MaxSocketPath is the longest path of a unix socket on Linux, in bytes.
@@ -78,20 +81,16 @@ const InlineAnswer = 64 << 10
 // Answer sends an answer. It is safe from any goroutine and returns an error when
 // the peer is gone.
 func (c *Conn) Answer(code int32, body []byte) error {
-	if len(body)+4 > MaxFrame {
-		return ErrTooLong
+	if len(body) > InlineAnswer {
+		return Holding{c, &memory.Claim{}}.Answer(code, body)
 	}
 	c.wmu.Lock()
 	defer c.wmu.Unlock()
 
-	var err error
 	if rest := c.beginAnswer(code, body); len(rest) > 0 {
-		err = c.write(rest)
+		return c.write(bytes.NewReader(rest))
 	}
-	if cap(c.out) > 1<<20 {
-		c.out = nil // do not keep the buffer of one large answer
-	}
-	return err
+	return nil
 }
 
 // beginAnswer sends as much of an answer as the socket takes at once, and returns the rest. wmu is held.
@@ -144,6 +143,8 @@ type Config struct {
 	Path  string
 	Group int  // the id of the group whose members may connect too, or Nobody
 	HTTP  HTTP // serves the connections that begin with an HTTP request; nil: they are refused
+
+	Budget *memory.Budget // for which long frames wait; nil: none
 }
 
 // Listen serves a socket at path to this process's user alone. See Config.Listen.
@@ -345,8 +346,8 @@ func (s *Server) serveFrames(c *Conn, r *bufio.Reader) {
 
 	var buf []byte
 	for ok := true; ok; {
-		if c.Peer.Guest && isLong(r) {
-			ok = s.serveLong(c, r)
+		if op, length, isLong := peekLong(r); isLong {
+			ok = s.serveLong(c, r, op, length)
 		} else {
 			buf, ok = s.serveFrame(c, r, buf)
 		}
@@ -368,27 +369,27 @@ func (s *Server) serveFrame(c *Conn, r *bufio.Reader, buf []byte) (next []byte, 
 		}
 		return nil, false
 	}
-	if cap(buf) <= 1<<20 { // a larger one is for this frame only
-		next = buf
-	}
+	return buf, s.handle(c, op, body)
+}
 
+// handle passes a frame to the Handler. It returns false to end the connection.
+func (s *Server) handle(c *Conn, op Op, body []byte) (ok bool) {
 	if c.version == firstVersion {
 		body = fromFirstVersion(op, body)
 	}
 	c.Frames++
 	c.fields = Fields{b: body}
-	err = s.h.Serve(c, op, &c.fields)
+	err := s.h.Serve(c, op, &c.fields)
 	c.fields = Fields{} // it would keep a large frame in memory
 	if err != nil {
 		s.warn(c, "link: closed a connection", "op", op, "error", err)
-		return nil, false
 	}
-	return next, true
+	return err == nil
 }
 
 // admit reads Hello. It answers with refusal, if there is one.
 func (s *Server) admit(c *Conn, r *bufio.Reader, refusal error) error {
-	if c.Peer.Guest && isLong(r) {
+	if _, _, isLong := peekLong(r); isLong {
 		return ErrTooLong
 	}
 	op, body, err := readFrame(r, nil)

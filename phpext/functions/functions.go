@@ -9,7 +9,6 @@ package functions
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -17,10 +16,12 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/memory"
 	"pogod/kv"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/outbox"
+	"pogod/queue/queuejson"
 	"pogod/queue/search"
 )
 
@@ -87,6 +88,8 @@ type Server struct {
 	Steps Steps
 	// Outbox answers pogo_outbox and pogo_queue_push_each. Set it before the link listens.
 	Outbox *outbox.API
+	// Budget is that of the node's memory; nil: none. Set it before the link listens.
+	Budget *memory.Budget
 	// Taker describes who asks for a lock; nil: locks do not keep that. Set it before the link listens.
 	Taker func(c *link.Conn, origin command.OriginKind) string
 
@@ -234,7 +237,7 @@ func (s *Server) startPush(c *link.Conn, name string, payload []byte, o client.P
 	})
 }
 
-// caller is a *link.Conn or a link.Promise.
+// caller is a *link.Conn, a link.Promise or a link.Holding.
 type caller interface {
 	Answer(code int32, body []byte) error
 }
@@ -356,6 +359,11 @@ type refusal struct {
 
 func (s *Server) refuse(c caller, err error) error { return s.refuseAs(c, refusal{}, err) }
 
+// Refuse implements link.Refuser.
+func (s *Server) Refuse(c *link.Conn, why error) error {
+	return s.refuse(c, fmt.Errorf("%w: %w", command.ErrNotAccepted, why))
+}
+
 // refuseAs fills a refusal from err, and answers with it.
 func (s *Server) refuseAs(c caller, r refusal, err error) error {
 	if _, is := errors.AsType[client.OptionError](err); is {
@@ -371,23 +379,21 @@ func (s *Server) accept(c *link.Conn, v any) error {
 	return s.answerOr(c, int32(command.Accepted), v, refusal{})
 }
 
-// answerOr answers with v as JSON, or with the refusal when that is too large.
-func (s *Server) answerOr(c caller, code int32, v any, r refusal) error {
-	err := answerJSON(c, code, v)
+// answerOr answers with v as JSON, or with the refusal when that is too large. payloads are for queuejson.Append.
+func (s *Server) answerOr(c caller, code int32, v any, r refusal, payloads ...*string) error {
+	err := answerJSON(c, code, v, payloads...)
 	if errors.Is(err, link.ErrTooLong) {
 		return s.refuseAs(c, r, errors.New("the answer is too large: ask for fewer at once"))
 	}
 	return err
 }
 
-func answerJSON(c caller, code int32, v any) error {
-	var b bytes.Buffer
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false) // escaping turns one byte into six
-	if err := e.Encode(v); err != nil {
+func answerJSON(c caller, code int32, v any, payloads ...*string) error {
+	body, err := queuejson.Append(nil, v, payloads...)
+	if err != nil {
 		return err
 	}
-	return c.Answer(code, bytes.TrimSuffix(b.Bytes(), []byte{'\n'}))
+	return c.Answer(code, body)
 }
 
 func (s *Server) answerJob(c caller, job client.Pushed, err error) error {
@@ -453,7 +459,9 @@ func (s *Server) failed(c *link.Conn, f *link.Fields) error {
 		return err
 	}
 
-	jobs, err := s.queue.Failed(s.ctx, name, clamp(limit))
+	claim := s.Budget.ForAnswer()
+	defer claim.Free()
+	jobs, err := s.queue.Failed(memory.WithAnswer(s.ctx, &claim), name, clamp(limit))
 	none := refusal{Failed: []failedJob{}}
 	if err != nil {
 		return s.refuseAs(c, none, err)
@@ -472,5 +480,6 @@ func (s *Server) failed(c *link.Conn, f *link.Fields) error {
 			Output: j.Output, Name: j.Name(), Origin: command.StatusOfOrigin(j.PushedBy), Group: j.Group(),
 		})
 	}
-	return s.answerOr(c, doc.Code, doc, none)
+	payloads := queuejson.Payloads(doc.Failed, func(j *failedJob) *string { return &j.Payload })
+	return s.answerOr(link.Holding{Conn: c, Claim: &claim}, doc.Code, doc, none, payloads...)
 }

@@ -6,6 +6,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/queue/queuejson"
@@ -95,7 +96,10 @@ func (s *Server) list(c *link.Conn, f *link.Fields) error {
 		return c.Answer(link.BadArgument, []byte("cursor must be empty, or the cursor of the previous page"))
 	}
 
-	jobs, next, err := s.queue.List(s.ctx, name, search.Selection{State: state}, after, clamp(limit))
+	claim := s.Budget.ForAnswer()
+	defer claim.Free()
+	ctx := memory.WithAnswer(s.ctx, &claim)
+	jobs, next, err := s.queue.List(ctx, name, search.Selection{State: state}, after, clamp(limit))
 	if err != nil {
 		return s.refuse(c, err)
 	}
@@ -107,7 +111,8 @@ func (s *Server) list(c *link.Conn, f *link.Fields) error {
 	if next != (queue.Position{}) {
 		doc.Cursor = next.String()
 	}
-	return s.accept(c, doc)
+	payloads := queuejson.Payloads(doc.Jobs, func(j *queuejson.JobStatus) *string { return &j.Payload })
+	return s.answerOr(link.Holding{Conn: c, Claim: &claim}, int32(doc.Code), doc, refusal{}, payloads...)
 }
 
 func (s *Server) delete(c *link.Conn, f *link.Fields) error {

@@ -68,7 +68,7 @@ func (as *Attempts) Touch(ctx context.Context, name, delivery string, run time.D
 
 	as.mu.Lock()
 	if a := as.running[cmd.Lease]; a != nil { // the next commit stores the job again
-		cmd.Moves = len(a.delivery.Payload)
+		cmd.Moves = a.delivery.PayloadSize()
 	}
 	as.mu.Unlock()
 

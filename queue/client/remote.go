@@ -46,14 +46,17 @@ func (r *Remote) Pollable(ctx context.Context, queues []string) error {
 func (r *Remote) Offerable(queues []string) bool { return r.replica.checkQueues(queues) == nil }
 
 // Accept begins the attempt of an offered job. timeout is for a job that has none of its own; 0 means its queue's.
-// Errors: ErrUnknownQueue, ErrNoOffer, ErrRemoteLimit.
+// Errors: ErrUnknownQueue, ErrNoOffer, ErrRemoteLimit, memory.ErrBusy.
 func (r *Remote) Accept(ctx context.Context, name, offer, worker string, timeout time.Duration) (*queue.Delivery, error) {
 	if err := r.needLevel(ctx); err != nil {
 		return nil, err
 	}
 
 	cmd := onLease(&command.Command{Op: command.Accept, Queue: name, Worker: worker, Delay: millis(timeout)}, offer)
-	result, err := r.replica.operateOnJob(ctx, cmd)
+	if err := r.prepareAccept(ctx, cmd); err != nil {
+		return nil, err
+	}
+	result, err := r.replica.operate(ctx, cmd)
 	switch {
 	case err != nil:
 		return nil, err
@@ -64,10 +67,33 @@ func (r *Remote) Accept(ctx context.Context, name, offer, worker string, timeout
 	}
 
 	d, err := r.find(ctx, cmd.Job, result.NewLease())
-	if err != nil && !errors.Is(err, queue.ErrNotHeld) { // the worker has the job, and must ask for it again
-		return nil, command.ErrOutcomeUnknown
+	return d, afterAccept(err)
+}
+
+// prepareAccept weighs the command, and waits for the memory that its answer needs. An offer that runs out meanwhile
+// costs its job nothing, unlike a lease.
+func (r *Remote) prepareAccept(ctx context.Context, cmd *command.Command) error {
+	return r.replica.awaitRoom(ctx, func(state *queue.State, tx *storage.Tx) (size int, err error) {
+		cmd.Moves, _, err = state.Moves(tx, cmd)
+		if cmd.Moves > queue.LargePayload {
+			size = cmd.Moves
+		}
+		return size, err
+	})
+}
+
+// Payload returns that of a delivery from Accept. Errors: ErrNotHeld, command.ErrOutcomeUnknown.
+func (r *Remote) Payload(ctx context.Context, d *queue.Delivery) (string, error) {
+	payload, err := r.replica.PayloadOf(ctx, d)
+	return payload, afterAccept(err)
+}
+
+// afterAccept is for the error of a read. The worker has the job, and must ask for it again.
+func afterAccept(err error) error {
+	if err != nil && !errors.Is(err, queue.ErrNotHeld) {
+		return command.ErrOutcomeUnknown
 	}
-	return d, err
+	return err
 }
 
 // Decline gives an offer back. Errors: ErrNoOffer.
@@ -140,7 +166,7 @@ func (r *Remote) Settle(ctx context.Context, d *queue.Delivery, e Ending) error 
 		Delay: millis(e.Delay), Cause: e.Cause, Holds: e.Holds, Reason: CutReason(e.Reason), Payload: e.Payload,
 	}
 	if e.Op != command.Ack {
-		cmd.Moves = len(d.Payload)
+		cmd.Moves = d.PayloadSize()
 	}
 
 	err := r.propose(ctx, cmd, queue.ErrNotHeld)
@@ -174,7 +200,7 @@ func (r *Remote) AckLate(ctx context.Context, name, delivery, output string) err
 // Touch is Attempts.Touch for a delivery from Held.
 func (r *Remote) Touch(ctx context.Context, d *queue.Delivery, run time.Duration) error {
 	return r.propose(ctx, &command.Command{
-		Op: command.Touch, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Delay: millis(run), Moves: len(d.Payload),
+		Op: command.Touch, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Delay: millis(run), Moves: d.PayloadSize(),
 	}, queue.ErrNotHeld)
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/storage"
 )
@@ -75,6 +76,36 @@ func (r *Replica) weigh(cmd *command.Command) error {
 		}
 		return err
 	})
+}
+
+// awaitRoom waits until the node has memory for an answer of the size that measure finds. It fails with memory.ErrBusy.
+func (r *Replica) awaitRoom(ctx context.Context, measure func(*queue.State, *storage.Tx) (int, error)) error {
+	var size int
+	err := r.Inspect(func(state *queue.State, tx *storage.Tx) (err error) {
+		size, err = measure(state, tx)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return memory.TakeForAnswer(ctx, size)
+}
+
+// PayloadOf returns the payload of a delivery. A shelved one first waits for the node's budget of memory. Errors:
+// ErrNotHeld, memory.ErrBusy, those of Consult.
+func (r *Replica) PayloadOf(ctx context.Context, d *queue.Delivery) (payload string, err error) {
+	if d.Shelved == 0 {
+		return string(d.Payload), nil
+	}
+	if err := memory.TakeForAnswer(ctx, d.Shelved); err != nil {
+		return "", err
+	}
+
+	err = r.Consult(func(state *queue.State, tx *storage.Tx) error {
+		payload, err = state.PayloadOf(tx, d)
+		return err
+	})
+	return payload, err
 }
 
 // operateOnJob is operate for a command that rewrites or deletes one job.

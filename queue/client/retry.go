@@ -23,6 +23,13 @@ func (r *Retrier) Follow(ctx context.Context, name, id string) (j *queue.Job, t 
 	}
 	wanted, _ := command.ParseJobID(id) // an invalid id matches no job
 
+	err = r.replica.awaitRoom(ctx, func(s *queue.State, tx *storage.Tx) (int, error) {
+		return s.SizeOfFollowed(tx, name, wanted)
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+
 	err = r.replica.Inspect(func(s *queue.State, tx *storage.Tx) error {
 		j, t, err = s.Follow(tx, name, wanted, r.replica.ClusterTime())
 		return err

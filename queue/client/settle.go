@@ -177,7 +177,7 @@ func (as *Attempts) beginSettling(delivery string, asked *command.Command) (*att
 // adopt completes cmd, and makes it the verdict. Attempts.mu is held.
 func (a *attempt) adopt(cmd *command.Command, keepsCompleted bool) {
 	if cmd.Op != command.Ack && a.delivery != nil {
-		cmd.Moves = max(cmd.Moves, len(a.delivery.Payload))
+		cmd.Moves = max(cmd.Moves, a.delivery.PayloadSize())
 	}
 	if cmd.Op != command.Ack || keepsCompleted {
 		cmd.Output = a.printed.textFor(cmd.Reason)

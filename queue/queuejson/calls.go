@@ -30,8 +30,8 @@ type Message struct {
 }
 
 // OfDelivery returns the message of a delivery.
-func OfDelivery(d *queue.Delivery) Message {
-	return Message{d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String(), d.Retried, d.Group, d.Unfinished}
+func OfDelivery(d *queue.Delivery, payload string) Message {
+	return Message{d.ID(), d.Queue, payload, d.Attempts, d.Job.String(), d.Retried, d.Group, d.Unfinished}
 }
 
 // ListedSteps is the JSON of pogo_queue_steps.

@@ -118,7 +118,7 @@ func ofAttempts(history []queue.Attempt) []AttemptStatus {
 // JobSize estimates the size of a job's JobStatus. The estimate is never too low.
 func JobSize(j *queue.Job) int {
 	const keys = 1 << 9 // of a job or an attempt, with its numbers and times
-	size := func(texts ...string) int { return keys + QuotedSize([]byte(strings.Join(texts, ""))) }
+	size := func(texts ...string) int { return keys + QuotedSize(strings.Join(texts, "")) }
 
 	n := QuotedSize(j.Payload) + size(j.Reason, j.Output, j.Worker, j.Options().UniqueKey) + size(j.Options().Tags...)
 	n += size(j.Name(), j.Group(), j.PushedBy, j.Awaits.Name)

@@ -11,10 +11,10 @@ func Deliverable(payload []byte) bool {
 }
 
 // QuotedSize is the size of a payload in a JSON string.
-func QuotedSize(payload []byte) int {
+func QuotedSize[Text string | []byte](payload Text) int {
 	n := len(payload)
-	for i, c := range payload {
-		switch {
+	for i := range len(payload) {
+		switch c := payload[i]; {
 		case c == '"' || c == '\\' || c == '\n' || c == '\r' || c == '\t' || c == '\b' || c == '\f':
 			n++
 		case c < ' ':

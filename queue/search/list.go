@@ -3,10 +3,10 @@ package search
 import (
 	"cmp"
 	"context"
-	"slices"
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/queue/queuejson"
 	"pogod/storage"
@@ -25,8 +25,11 @@ type Lister struct{ replica Replica }
 // NewLister returns a Lister of the state that r shows.
 func NewLister(r Replica) *Lister { return &Lister{r} }
 
-// maxListed bounds the bytes of one page.
-const maxListed = 8 << 20
+// The sizes of a page, in bytes.
+const (
+	maxListed = 8 << 20
+	usualPage = 256 << 10 // a larger one waits for the node's budget of memory
+)
 
 // List returns the selected jobs of a queue that follow the position after. It returns at most limit, and fewer if they
 // exceed 8 MiB. next is zero when there are no more. Jobs that are added or removed between two pages do not shift the
@@ -36,18 +39,25 @@ func (l *Lister) List(
 ) (jobs []*queue.Job, next queue.Position, err error) {
 	var size, quoted int
 	var last queue.Position
+	var busy error
 	err = l.each(ctx, name, which, after, func(r queue.Record) bool {
 		quoted += queuejson.JobSize(r.Job)
 		if len(jobs) == limit || size >= maxListed || (len(jobs) > 0 && quoted > queuejson.MaxQuoted) {
 			next = last
 			return false
 		}
+		if size+r.Size() > usualPage {
+			if busy = memory.TakeForAnswer(ctx, maxListed+r.Size()); busy != nil {
+				return false
+			}
+		}
+
 		jobs = append(jobs, r.Detached())
 		last = r.Position()
 		size += r.Size()
 		return true
 	})
-	return jobs, next, cmp.Or(err, explain(l.replica, name, jobs))
+	return jobs, next, cmp.Or(err, busy, explain(l.replica, name, jobs))
 }
 
 // Failed is the first page of List of all failed jobs.
@@ -107,27 +117,20 @@ func (l *Lister) each(
 
 	var err error
 	if which.State == queue.IsReserved {
-		err = l.eachReserved(number, after, visit)
+		err = l.eachReserved(ctx, number, after, visit)
 	} else {
 		err = l.replica.View(func(tx *storage.Tx) error { return eachRecord(tx, number, which, after, visit) })
 	}
 	return cmp.Or(err, late)
 }
 
-func (l *Lister) eachReserved(number uint32, after queue.Position, f func(queue.Record) bool) error {
+func (l *Lister) eachReserved(ctx context.Context, number uint32, after queue.Position, f func(queue.Record) bool) error {
 	var jobs []*queue.Job
 	err := l.replica.Inspect(func(s *queue.State, _ *storage.Tx) error {
 		jobs = s.ReservedJobs(func(j *queue.Job) bool { return j.QueueNumber() == number && j.Lease > after.Place })
 		return nil
 	})
-
-	slices.SortFunc(jobs, byLease)
-	for _, j := range jobs {
-		if !f(queue.Record{Job: j}) {
-			break
-		}
-	}
-	return err
+	return cmp.Or(err, eachWhole(ctx, l.replica, jobs, f))
 }
 
 // eachRecord walks the jobs of a state in a read transaction.

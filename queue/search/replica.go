@@ -3,7 +3,10 @@ package search
 import (
 	"cmp"
 	"context"
+	"errors"
+	"slices"
 
+	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/storage"
 )
@@ -31,6 +34,37 @@ func explain(r Replica, name string, jobs []*queue.Job) error {
 		return nil
 	}
 	return r.Inspect(func(s *queue.State, tx *storage.Tx) error { return s.Explain(tx, name, jobs, r.ClusterTime()) })
+}
+
+// whole returns a reserved job with its payload, or nil if its lease has ended meanwhile.
+func whole(ctx context.Context, r Replica, j *queue.Job) (all *queue.Job, err error) {
+	if !j.IsShelved() {
+		return j, nil
+	}
+	if err := memory.TakeForAnswer(ctx, maxListed+j.Size()); err != nil {
+		return nil, err
+	}
+
+	err = r.Inspect(func(s *queue.State, tx *storage.Tx) error {
+		all, err = s.WithPayload(tx, j)
+		if errors.Is(err, queue.ErrNotHeld) {
+			return nil
+		}
+		return err
+	})
+	return all, err
+}
+
+// eachWhole calls f for reserved jobs, oldest lease first, until f returns false. It reads one large payload at a time.
+func eachWhole(ctx context.Context, r Replica, jobs []*queue.Job, f func(queue.Record) bool) error {
+	slices.SortFunc(jobs, byLease)
+	for _, j := range jobs {
+		all, err := whole(ctx, r, j)
+		if err != nil || (all != nil && !f(queue.Record{Job: all})) {
+			return err
+		}
+	}
+	return nil
 }
 
 func byLease(a, b *queue.Job) int { return cmp.Compare(a.Lease, b.Lease) }

@@ -129,7 +129,9 @@ func (s *Searcher) begin(ctx context.Context, q Query, from *Cursor) (*slice, er
 		return nil, err
 	}
 
-	sl := &slice{replica: s.backend, marker: s.marker, clock: s.clock, query: q, matches: q.matcher(), lasts: sliceTime}
+	sl := &slice{
+		ctx: ctx, replica: s.backend, marker: s.marker, clock: s.clock, query: q, matches: q.matcher(), lasts: sliceTime,
+	}
 	err := s.marker.Marked(func(state *queue.State, now queue.Mark) {
 		sl.at, sl.now = Cursor{State: q.states()[0], Until: now}, now.Time
 		sl.chooseQueues(state)

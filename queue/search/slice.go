@@ -1,6 +1,8 @@
 package search
 
 import (
+	"cmp"
+	"context"
 	"slices"
 	"time"
 
@@ -26,6 +28,7 @@ type visitor func(in *queue.Summary, r queue.Record) (taken bool)
 // slice is one call's part of a search.
 type slice struct {
 	Progress
+	ctx     context.Context // of the call
 	replica Replica
 	marker  Marker
 	clock   clock.Clock
@@ -133,14 +136,8 @@ func (sl *slice) walkReserved(visit visitor) error {
 	err := sl.marker.Marked(func(s *queue.State, _ queue.Mark) {
 		jobs = s.ReservedJobs(func(j *queue.Job) bool { return j.Lease > sl.at.After.Place && sl.queueOf(j) != nil })
 	})
-
-	slices.SortFunc(jobs, byLease)
-	for _, j := range jobs {
-		if !sl.step(sl.queueOf(j), queue.Record{Job: j}, visit) {
-			break
-		}
-	}
-	return err
+	step := func(r queue.Record) bool { return sl.step(sl.queueOf(r.Job), r, visit) }
+	return cmp.Or(err, eachWhole(sl.ctx, sl.replica, jobs, step))
 }
 
 // queueOf returns the queue of a reserved job, or nil if it is not searched.
@@ -175,7 +172,12 @@ func (sl *slice) lookUp(visit visitor) error {
 func (sl *slice) findReserved(id command.JobID, found func(*queue.Summary, queue.Record)) error {
 	var job *queue.Job
 	err := sl.marker.Marked(func(s *queue.State, _ queue.Mark) { job = s.ReservedJob(id) })
-	if job != nil && sl.queueOf(job) != nil {
+	if job == nil || sl.queueOf(job) == nil {
+		return err
+	}
+
+	job, err = whole(sl.ctx, sl.replica, job)
+	if job != nil {
 		found(sl.queueOf(job), queue.Record{Job: job})
 	}
 	return err

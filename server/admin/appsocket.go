@@ -7,6 +7,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
+	"pogod/internal/memory"
 	"pogod/server/admin/call"
 )
 
@@ -15,9 +16,10 @@ import (
 type AppSocket struct{ s *Server }
 
 // NewAppSocket returns an AppSocket. When ctx ends, requests in progress end too.
-func NewAppSocket(ctx context.Context, handlers []call.Handler, log *slog.Logger) AppSocket {
+func NewAppSocket(ctx context.Context, handlers []call.Handler, budget *memory.Budget, log *slog.Logger) AppSocket {
 	s := newServer(handlers, log)
 	s.ctx = ctx
+	s.budget = budget
 	s.guard.place, s.guard.loopback = onNodeSocket, true
 	s.http.Concurrency = fasthttp.DefaultConcurrency
 	return AppSocket{s}

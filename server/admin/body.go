@@ -2,84 +2,81 @@ package admin
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"io"
-	"sync"
 	"time"
 
 	"github.com/valyala/fasthttp"
 
+	"pogod/internal/memory"
 	"pogod/internal/textfile"
 	"pogod/server/admin/call"
 	"pogod/server/api"
 )
 
-// maxBodies bounds the total size of the long bodies (over api.ShortBody each) that the node holds at
-// once, across all connections.
-const maxBodies = 64 << 20
-
-// budget counts the bytes of maxBodies that are in use.
-type budget struct {
-	mu   sync.Mutex // guards used
-	used int
-}
-
-// take reserves bytes, if enough are left.
-func (b *budget) take(bytes int) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if b.used+bytes > maxBodies {
-		return false
-	}
-	b.used += bytes
-	return true
-}
-
-func (b *budget) release(bytes int) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.used -= bytes
-}
-
-// readBody fills c.Body with at most limit bytes. For a long body it takes c.reserved bytes from the budget, which
-// the caller releases, also after an error.
-func (b *budget) readBody(c *incoming, limit int) (err error) {
+// readBody fills c.Body with at most limit bytes. The caller frees c.forBody, also after an error.
+func (c *incoming) readBody(ctx context.Context, limit int) (err error) {
 	stream, length := c.HTTP.RequestBodyStream(), c.HTTP.Request.Header.ContentLength()
-	if stream == nil {
-		return nil
-	}
-
-	tooLong := call.Fail(fasthttp.StatusRequestEntityTooLarge, "the request's body is over %d bytes", limit)
-	size, chunked := length, length < 0
-	if chunked {
-		size = limit
-	}
-
 	switch {
-	case size <= api.ShortBody || size > limit:
-	case b.take(size):
-		c.reserved = size
-		_ = c.HTTP.Conn().SetReadDeadline(time.Now().Add(readTimeout + timeToCarry(length))) // an error shows in the read
-	default: // a chunked body may still turn out to be short
-		limit = api.ShortBody
-		tooLong = call.NotNow(1, "bodies of %d MiB are already in progress, so this one was not read; try again",
-			maxBodies>>20)
+	case stream == nil:
+		return nil
+	case length > limit:
+		return tooLong(limit)
+	case length < 0:
+		err = c.readChunked(ctx, io.LimitReader(stream, int64(limit)+1), limit)
+	default:
+		err = c.receive(ctx, stream, length, func(r io.Reader) error {
+			c.Body = make([]byte, length)
+			_, err := io.ReadFull(r, c.Body)
+			return err
+		})
 	}
 
-	if chunked {
-		c.Body, err = io.ReadAll(io.LimitReader(stream, int64(limit)+1))
-		length = len(c.Body)
-	} else if length <= limit {
-		c.Body = make([]byte, length)
-		_, err = io.ReadFull(stream, c.Body)
-	}
-
-	if length > limit {
-		return tooLong
+	if len(c.Body) > limit {
+		return tooLong(limit)
 	}
 	c.Body = bytes.TrimPrefix(c.Body, []byte(textfile.Mark)) // of a file that curl sends; RFC 8259, 8.1
-	return unreadable(err)
+	return err
 }
+
+func tooLong(limit int) error {
+	return call.Fail(fasthttp.StatusRequestEntityTooLarge, "the request's body is over %d bytes", limit)
+}
+
+// readChunked reads a body whose length is not known. Unless it is small, it counts as the longest.
+func (c *incoming) readChunked(ctx context.Context, stream io.Reader, limit int) (err error) {
+	c.Body, err = io.ReadAll(io.LimitReader(stream, memory.Small))
+	if err != nil || len(c.Body) < memory.Small {
+		return unreadable(err)
+	}
+
+	return c.receive(ctx, stream, limit, func(r io.Reader) error {
+		c.Body, err = io.ReadAll(io.MultiReader(bytes.NewReader(c.Body), r))
+		return err
+	})
+}
+
+// receive calls read, once the node has memory for size bytes.
+func (c *incoming) receive(ctx context.Context, stream io.Reader, size int, read func(io.Reader) error) error {
+	if size <= memory.Small || c.isPlainSettle(size) {
+		return unreadable(read(stream))
+	}
+
+	busy := c.forBody.Take(ctx, size)
+	_ = c.HTTP.Conn().SetReadDeadline(time.Now().Add(readTimeout + timeToCarry(size))) // an error shows in the read
+	if busy != nil {
+		_, _ = io.Copy(io.Discard, stream) // most clients read no answer until they have sent all
+		return call.Busy()
+	}
+
+	transfer := c.forBody.Transfer(stream, c.HTTP.Conn())
+	defer transfer.End()
+	return unreadable(read(transfer))
+}
+
+// isPlainSettle reports whether a worker's call has no more than an attempt's output. Finished work must not wait.
+func (c *incoming) isPlainSettle(size int) bool { return c.Route.OfWorker && size <= 4*memory.Small }
 
 // bodyLimit returns how long the body of a request may be. It may be long only if the headers give no reason to
 // refuse the request.

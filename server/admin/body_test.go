@@ -11,7 +11,9 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/memory"
 	"pogod/queue/client"
+	"pogod/server/admin/handlers"
 	"pogod/server/api"
 )
 
@@ -42,11 +44,18 @@ func answerOn(t *testing.T, c net.Conn) (*http.Response, string) {
 	return r, string(body)
 }
 
-func (b *budget) inUse() int {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.used
+// serveSmall serves with the budget of 64 MiB, in which a body of 1 MiB leaves no room for its like.
+func serveSmall(t *testing.T, src handlers.Source, patience time.Duration) *Server {
+	t.Helper()
+	s := onPort(t, src, nil)
+	s.Share(memory.NewBudget(64<<20, func() time.Duration { return patience }))
+	start(t, s)
+	return s
 }
+
+func (s *Server) inUse() int { return int(s.budget.Stats().Used) }
+
+var longPush = `{"payload":"` + strings.Repeat("x", 1_000_000) + `"}`
 
 // until waits for what has no other signal.
 func until(t *testing.T, what string, ok func() bool) {
@@ -58,81 +67,69 @@ func until(t *testing.T, what string, ok func() bool) {
 	}
 }
 
-// However many connections send long bodies, those that are held at once are bounded; a
-// push over the bound learns when to come again, and others are served.
+// A push without room learns why after it has sent all, and small ones are served.
 func TestBodiesAreBounded(t *testing.T) {
 	t.Parallel()
-	s := serve(t, &queued{fake: &fake{status: some}})
-	const long = 16 << 20
-	begin := `{"payload":"`
-	var under []net.Conn
-	for range maxBodies / long {
-		under = append(under, pushing(t, s, long, begin))
+	s := serveSmall(t, &queued{fake: &fake{status: some}}, time.Millisecond)
+	for _, size := range []int{1 << 20, 16 << 20} {
+		other := s.budget.ForBody()
+		other.Await(size)
 	}
-	until(t, "all are read", func() bool { return s.budget.inUse() == maxBodies })
-	for range 3 * maxBodies / long {
-		r, body := answerOn(t, pushing(t, s, long, begin))
-		got := problemOf(t, "a push too many", r, body)
-		if got != 503 || r.Header.Get("Retry-After") != "1" || !r.Close ||
-			!strings.Contains(body, "bodies of 64 MiB are already in progress") {
-			t.Fatal(r.StatusCode, r.Header, body)
-		}
+
+	r, body := answerOn(t, pushing(t, s, len(longPush), longPush))
+	if problemOf(t, "a push too many", r, body) != 503 || r.Header.Get("Retry-After") != "1" ||
+		!strings.Contains(body, "the node is busy") || !strings.Contains(body, `"not_accepted":true`) {
+		t.Fatal(r.StatusCode, r.Header, body)
 	}
 	short := `{"payload":"short"}`
 	if r, body := answerOn(t, pushing(t, s, len(short), short)); r.StatusCode != 200 {
 		t.Error(r.StatusCode, body)
 	}
-	chunked := "POST " + api.ListQueues.Path + "/mail/jobs HTTP/1.1\r\nHost: localhost\r\n" + asJSON +
-		"Transfer-Encoding: chunked\r\n\r\n"
-	if r, body := send(t, s, chunked+"13\r\n"+short+"\r\n0\r\n\r\n"); r.StatusCode != 200 {
-		t.Error(r.StatusCode, body)
+	for text, want := range map[string]int{short: 200, longPush: 503} {
+		if r, body := send(t, s, chunkedPush(text)); r.StatusCode != want {
+			t.Error(r.StatusCode, body)
+		}
 	}
-	if r, body := send(t, s, chunked+"2000\r\n"+strings.Repeat(" ", 0x2000)+"\r\n0\r\n\r\n"); r.StatusCode != 503 {
-		t.Error(r.StatusCode, body)
-	}
+}
 
-	// One that is answered, and one whose client goes, free their bytes; on a slow machine those that
-	// send nothing for the read time-out do, too.
-	rest := strings.Repeat("x", long-len(begin)-2) + `"}`
-	if _, err := io.WriteString(under[0], rest); err != nil {
-		t.Fatal(err)
-	}
-	if r, body := answerOn(t, under[0]); r.StatusCode != 200 {
-		t.Fatal(r.StatusCode, body)
-	}
-	until(t, "a share is given back", func() bool { return s.budget.inUse() <= maxBodies-long })
-	_ = under[1].Close()
-	until(t, "another is given back", func() bool { return s.budget.inUse() <= maxBodies-2*long })
-	// The connection that was answered is kept, its body is not.
-	next := pushing(t, s, long, begin)
-	if _, err := io.WriteString(next, rest); err != nil {
-		t.Fatal(err)
-	}
-	if r, body := answerOn(t, next); r.StatusCode != 200 {
+func chunkedPush(body string) string {
+	return fmt.Sprintf("POST %s/mail/jobs HTTP/1.1\r\nHost: localhost\r\n%sTransfer-Encoding: chunked\r\n\r\n"+
+		"%x\r\n%s\r\n0\r\n\r\n", api.ListQueues.Path, asJSON, len(body), body)
+}
+
+func TestABodyWaitsUntilAnotherClientGoes(t *testing.T) {
+	t.Parallel()
+	s := serveSmall(t, &queued{fake: &fake{status: some}}, time.Hour)
+	first := pushing(t, s, 16<<20, "{")
+	until(t, "it is read", func() bool { return s.inUse() > 0 })
+	go func() {
+		for s.budget.Stats().Waiting == 0 && t.Context().Err() == nil {
+			time.Sleep(time.Millisecond)
+		}
+		_ = first.Close()
+	}()
+
+	if r, body := send(t, s, chunkedPush(longPush)); r.StatusCode != 200 {
 		t.Error(r.StatusCode, body)
 	}
-	for _, c := range under[2:] {
-		_ = c.Close()
-	}
-	until(t, "all is given back", func() bool { return s.budget.inUse() == 0 })
+	until(t, "all is given back", func() bool { return s.inUse() == 0 })
 }
 
 // A share is held while its push is worked on, not only while it is read.
 func TestShareIsHeldUntilTheAnswer(t *testing.T) {
 	t.Parallel()
 	src := &slow{queued: &queued{fake: &fake{status: some}}, entered: make(chan struct{}), release: make(chan struct{})}
-	s := serve(t, src)
-	text := `{"payload":"` + strings.Repeat("x", 1<<20) + `"}`
-	c := pushing(t, s, len(text), text)
+	s := serveSmall(t, src, time.Hour)
+	c := pushing(t, s, len(longPush), longPush)
 	<-src.entered
-	if got := s.budget.inUse(); got != len(text) {
+	if got := s.inUse(); got != len(longPush) {
 		t.Error(got)
 	}
 	close(src.release)
 	if r, body := answerOn(t, c); r.StatusCode != 200 {
 		t.Error(r.StatusCode, body)
 	}
-	until(t, "it is given back", func() bool { return s.budget.inUse() == 0 })
+	until(t, "it is given back", func() bool { return s.inUse() == 0 })
 }
 
 type slow struct {
@@ -146,30 +143,15 @@ func (q *slow) PushWith(ctx context.Context, name string, payload []byte, o clie
 	return q.queued.PushWith(ctx, name, payload, o)
 }
 
-// The budget is exact, and a refusal takes nothing from it.
-func TestBudget(t *testing.T) {
-	t.Parallel()
-	var b budget
-	if !b.take(maxBodies-10) || b.take(11) || !b.take(10) || b.take(1) || b.used != maxBodies {
-		t.Errorf("%d are used", b.used)
-	}
-
-	b.release(maxBodies - 10)
-	b.release(10)
-	if b.used != 0 {
-		t.Errorf("%d are used", b.used)
-	}
-}
-
 // A body that ends before its Content-Length is not acted on, and its bytes return to the budget.
 func TestTruncatedBody(t *testing.T) {
 	t.Parallel()
-	s := serve(t, &queued{fake: &fake{status: some}})
+	s := serveSmall(t, &queued{fake: &fake{status: some}}, time.Hour)
 	c := pushing(t, s, 1<<20, `{"payload":"a"}`)
 	if err := c.(*net.TCPConn).CloseWrite(); err != nil {
 		t.Fatal(err)
 	}
-	if r, body := answerOn(t, c); r.StatusCode != 400 || !r.Close || s.budget.inUse() != 0 {
-		t.Error(r.StatusCode, body, s.budget.inUse())
+	if r, body := answerOn(t, c); r.StatusCode != 400 || !r.Close || s.inUse() != 0 {
+		t.Error(r.StatusCode, body, s.inUse())
 	}
 }

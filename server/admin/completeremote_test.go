@@ -64,3 +64,7 @@ func (r remote) Sleep(context.Context, string, string, string, time.Duration) (*
 func (r remote) WaitFor(context.Context, string, string, string, time.Duration) (*queue.Step, error) {
 	return sample[*queue.Step](r.c), r.c.did("wait")
 }
+
+func (remote) Payload(_ context.Context, d *queue.Delivery) (string, error) {
+	return string(d.Payload), nil
+}

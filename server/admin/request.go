@@ -11,6 +11,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/lists"
+	"pogod/internal/memory"
 	"pogod/internal/numbered"
 	"pogod/server/admin/call"
 	"pogod/server/api"
@@ -22,8 +23,9 @@ type incoming struct {
 
 	path     string         // of the routes that match; "": none does
 	handlers []call.Handler // of that path
-	reserved int            // bytes of the budget that Body holds
 	admitted bool           // the caller may learn which paths exist; only then is the request logged
+
+	forBody, forAnswer memory.Claim
 
 	isRepeat bool          // its path has begun with api.RepeatPrefix
 	number   numbered.Call // zero without an api.CallHeader
@@ -43,7 +45,10 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 			writeProblem(ctx, c.withOutcome(err))
 		}
 	}()
-	defer func() { s.budget.release(c.reserved) }()
+
+	c.forBody = s.budget.ForBody()
+	c.forAnswer = s.budget.ForAnswer()
+	defer c.freeMemory()
 	private(ctx)
 
 	c.isRepeat = cutRepeat(ctx.URI())
@@ -78,7 +83,7 @@ func (s *Server) answer(c *incoming) error {
 	wrongHost := s.guard.checkHost(c, unknown)
 
 	limit := c.bodyLimit(cmp.Or(unknown, notPassedOn, wrongHost))
-	if err := cmp.Or(s.budget.readBody(c, limit), checkFraming(header)); err != nil {
+	if err := cmp.Or(c.readBody(s.ctx, limit), checkFraming(header)); err != nil {
 		c.HTTP.SetConnectionClose() // it is not known where the next request begins
 		return err
 	}
@@ -148,6 +153,9 @@ func (s *Server) dispatch(c *incoming) error {
 	var cancel context.CancelFunc
 	c.Ctx, cancel = context.WithTimeout(s.ctx, c.Route.Timeout)
 	defer cancel()
+	if c.Route.LongAnswer || !c.Route.IsChange() {
+		c.Ctx = memory.WithAnswer(c.Ctx, &c.forAnswer)
+	}
 	return c.runNumbered(c.handlers[i])
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/keepalive"
+	"pogod/internal/memory"
 	"pogod/server/admin/call"
 )
 
@@ -36,7 +37,7 @@ type Server struct {
 	router  router
 	guard   guard
 	signIns signIns
-	budget  budget
+	budget  *memory.Budget // nil: none
 	reuse   reuse
 
 	ctx    context.Context // of every handler; ends when Shutdown stops waiting
@@ -89,6 +90,9 @@ func newServer(handlers []call.Handler, log *slog.Logger) *Server {
 
 // SetAccess sets who may use the server. It may be called at any time. Until then, Access is zero.
 func (s *Server) SetAccess(a Access) { s.guard.setAccess(a) }
+
+// Share makes long bodies and answers wait for the node's budget. Call it before Serve.
+func (s *Server) Share(budget *memory.Budget) { s.budget = budget }
 
 // SignInAt makes the links that a socket gives out work at tcp, where browsers ask. Call it before Serve.
 func (s *Server) SignInAt(tcp *Server) { s.signIns.front = tcp }

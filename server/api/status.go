@@ -77,6 +77,16 @@ type Node struct {
 
 	// Those of [web] domains that the node cannot serve yet. Absent if there are none.
 	Uncertified []string `json:"domains_without_certificate,omitempty"`
+
+	Memory Memory `json:"memory,omitzero"` // absent while the node does not serve
+}
+
+// Memory says how much a node may use, and how large calls share it.
+type Memory struct {
+	Limit   int64  `json:"limit_bytes"`       // for the node and its PHP
+	Used    int64  `json:"budget_used_bytes"` // by large bodies and answers that are on their way
+	Waiting int64  `json:"waiting_calls"`     // for the budget
+	Refused uint64 `json:"refused_calls"`     // after their wait, since the node's start
 }
 
 // IsStarting reports whether the node waits for something before it opens its data and its ports.

@@ -79,7 +79,8 @@ type Node struct {
 	ShutdownTimeout time.Duration
 	PushTimeout     time.Duration
 	MinFreeBytes    int64
-	FeatureLevel    int // 0: no limit
+	MemoryBytes     int64 // 0: not set; see MemoryLimit
+	FeatureLevel    int   // 0: no limit
 }
 
 // PHP is the section [php].

@@ -42,6 +42,9 @@ func (n *Node) keys() []key {
 			"How long a push waits for its commit."),
 		row("min_free_bytes", integer(&n.MinFreeBytes, 256<<20, anyCount), Live,
 			"While the leader has less free space in data_dir, pushes get the code failed (5). 0 turns this off."),
+		row("memory_bytes", integer(&n.MemoryBytes, 0, between(32<<20, 1<<40)).
+			optional("the limit of its cgroup, or the machine's memory"), Restart,
+			"How much memory the node and its PHP may use. Large calls wait for their share of it."),
 		row("feature_level", integer(&n.FeatureLevel, 0, upToMillion), Restart,
 			"Keeps the cluster's feature level from rising above this, so that an upgrade can be undone. 0: no limit."),
 		planned("id"),

@@ -56,7 +56,7 @@ func (n *node) connectStatus(times *status.Times, demand *workers.Demand) {
 	n.status = &status.Document{
 		Node: n.identity(), Subjects: subjects, Notes: notes, Queues: queues, Times: times,
 		Current: current, RestartFor: n.current.RestartFor, Definitions: n.differences.Compare, CatchUp: n.catchUp,
-		RemoteWorkers: remote.List,
+		RemoteWorkers: remote.List, Budget: n.budget,
 	}
 	n.reports = &status.Reports{Node: n.identity(), Subjects: subjects, Notes: notes}
 }

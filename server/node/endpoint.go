@@ -9,6 +9,7 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/link"
+	"pogod/internal/memory"
 	"pogod/server/admin"
 	"pogod/server/admin/access"
 	"pogod/server/admin/call"
@@ -20,9 +21,10 @@ import (
 // endpoint is the admin endpoint. It has two independent servers: one at [admin] listen, and one on a unix socket for
 // the commands on this machine. A start that waits opens them to say why, and closes them again before it goes on.
 type endpoint struct {
-	cfg  *config.Config // as at the start
-	log  *slog.Logger
-	gate access.Gate // says who may use the TCP side
+	cfg    *config.Config // as at the start
+	budget *memory.Budget
+	log    *slog.Logger
+	gate   access.Gate // says who may use the TCP side
 
 	tcp    *admin.Server // nil while the endpoint is closed
 	socket *admin.Server // likewise, or if the socket could not be created
@@ -61,6 +63,7 @@ func (e *endpoint) serve(a adminAccess, newHandlers func() []call.Handler) error
 	}
 
 	e.tcp = admin.New(ln, newHandlers(), e.log)
+	e.tcp.Share(e.budget)
 	e.gate.Guard(e.tcp)
 	if a.cert != nil {
 		e.tcp.Secure(a.cert.Get)
@@ -76,6 +79,7 @@ func (e *endpoint) serve(a adminAccess, newHandlers func() []call.Handler) error
 		return fmt.Errorf("[admin] socket: %w", err)
 	}
 	e.socket = admin.New(own, newHandlers(), e.log)
+	e.socket.Share(e.budget)
 	e.socket.SignInAt(e.tcp)
 	go e.run(e.socket) // likewise
 	return nil

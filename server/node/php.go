@@ -56,6 +56,7 @@ func (n *node) startPHP() (err error) {
 
 	handler := functions.New(n.life, n.queue, demand, n.tasks, n.hosts, func() bool { return n.status.Ready() == nil })
 	handler.QueueOrder = func() []string { return n.current.Config().Queue.Order }
+	handler.Budget = n.budget
 	handler.KV = n.kv
 	handler.Steps = n.queue
 	handler.Outbox = outbox.New(n.queue)
@@ -68,8 +69,8 @@ func (n *node) startPHP() (err error) {
 		handler.ServeHub(n.sockets.hub)
 	}
 
-	overHTTP := admin.NewAppSocket(n.life, n.forAdmin.Handlers(), n.log)
-	socket := link.Config{Path: n.cfg.Node.Socket, Group: n.appGroup, HTTP: overHTTP}
+	overHTTP := admin.NewAppSocket(n.life, n.forAdmin.Handlers(), n.budget, n.log)
+	socket := link.Config{Path: n.cfg.Node.Socket, Group: n.appGroup, HTTP: overHTTP, Budget: n.budget}
 	if n.link, err = socket.Listen(earlyCalls{handler, n.proposals}, n.log); err != nil {
 		return err
 	}
@@ -132,13 +133,13 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 		Workers: plan.Workers(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: attempts,
 		Offers: n.toLeader, Processes: n.hosts, Untie: n.kv.Untie, Alone: n.cluster == nil, Settle: n.queue.SettleMany,
 		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
-		Progress:  n.progress,
+		Progress: n.progress, Payloads: n.queue, Budget: n.budget,
 		SlowAfter: func() time.Duration { return n.current.Config().PHP.SlowJob },
 		OnSlow:    func(lease uint64, after time.Duration) { n.inspector().LogSlow(lease, after) },
 	})
 	n.tasks = tasks.NewDispatch(tasks.DispatchConfig{
 		Pools: plan.TaskPools(n.cfg), Processes: n.hosts, KillGrace: n.cfg.PHP.KillGrace,
-		Clock: clock.System(), Log: n.log,
+		Memory: n.budget.Stats().Limit, Clock: clock.System(), Log: n.log,
 	})
 }
 

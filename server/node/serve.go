@@ -15,6 +15,7 @@ import (
 	"pogod/cron"
 	"pogod/internal/datadir"
 	"pogod/internal/link"
+	"pogod/internal/memory"
 	"pogod/kv"
 	"pogod/queue/client"
 	"pogod/raftfsm"
@@ -46,6 +47,7 @@ type node struct {
 	cfg        *config.Config                 // as at the start; keys that a reload can change are read from current
 	reread     func() (*config.Config, error) // reads the configuration again
 	current    *reload.Current
+	budget     *memory.Budget
 	log        *slog.Logger
 	logging    *logging
 	supervisor supervisor
@@ -106,10 +108,12 @@ func (b *Build) hasPHP() bool { return b.PHPHost != "" }
 func newNode(
 	build Build, cfg *config.Config, reread func() (*config.Config, error), log *slog.Logger, settings *logging,
 ) *node {
+	current := reload.NewCurrent(cfg)
+	budget := memory.NewBudget(cfg.Node.MemoryLimit(), func() time.Duration { return current.Config().Node.PushTimeout })
 	return &node{
-		build: build, cfg: cfg, reread: reread, current: reload.NewCurrent(cfg), started: time.Now(),
+		build: build, cfg: cfg, reread: reread, current: current, budget: budget, started: time.Now(),
 		log: log, logging: settings, supervisor: supervisor{&systemd.Notifier{}, log},
-		admin: &endpoint{cfg: cfg, log: log}, departure: newDeparture(log),
+		admin: &endpoint{cfg: cfg, budget: budget, log: log}, departure: newDeparture(log),
 		outside: make(chan error, 1), hangups: make(chan os.Signal, 1),
 	}
 }

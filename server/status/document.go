@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"pogod/internal/memory"
 	"pogod/server/api"
 	"pogod/server/config"
 	"pogod/server/config/definitions"
@@ -28,6 +29,7 @@ type Document struct {
 	Notes    *Notes
 	Queues   *Queues
 	Times    *Times
+	Budget   *memory.Budget
 
 	Current     func() *config.Config // the configuration in effect
 	RestartFor  func() []string       // the changed keys that take effect at the next start
@@ -115,6 +117,7 @@ func (d *Document) node() api.Node {
 		Mode: d.Current().Node.Mode, Version: d.Node.Version,
 		StartedAt: d.Node.StartedAt, PID: os.Getpid(), DataDir: d.Node.DataDir, RestartFor: d.RestartFor(),
 		Certificates: certificates.all(), Uncertified: certificates.domainsWithoutCertificate(),
+		Memory: api.Memory(d.Budget.Stats()),
 	}
 	if members.Cluster != nil {
 		expires, _ := members.Cluster.Certificate()

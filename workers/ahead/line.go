@@ -35,7 +35,7 @@ type lines map[string]line
 
 func (all lines) add(r *reservation) {
 	l := all[r.delivery.Worker]
-	all[r.delivery.Worker] = line{append(l.jobs, r), l.bytes + len(r.delivery.Payload)}
+	all[r.delivery.Worker] = line{append(l.jobs, r), l.bytes + r.delivery.PayloadSize()}
 }
 
 // take removes a reservation, and those of its worker before it. It returns nil if that reservation is not pending.
@@ -48,7 +48,7 @@ func (all lines) take(d *queue.Delivery) (found *reservation) {
 	for len(l.jobs) > 0 && l.jobs[0].delivery.Lease <= d.Lease {
 		first := l.jobs[0]
 		l.jobs = l.jobs[1:]
-		l.bytes -= len(first.delivery.Payload)
+		l.bytes -= first.delivery.PayloadSize()
 		if first.delivery.Lease == d.Lease {
 			found = first
 		}

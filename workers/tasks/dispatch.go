@@ -44,6 +44,8 @@ type Processes interface {
 type DispatchConfig struct {
 	Pools     []TaskPool
 	Processes Processes
+	// Memory is how many bytes the whole node may use; 0: not known.
+	Memory int64
 	// KillGrace is how long after its interrupt a task may be stuck before its PHP process
 	// is killed.
 	KillGrace time.Duration
@@ -53,9 +55,8 @@ type DispatchConfig struct {
 
 // Limits on waiting tasks and results. A task that exceeds one fails at once, with a message that says so.
 const (
-	maxQueued     = 65_536    // tasks of one pool that wait for a runner
-	maxQueuedSize = 256 << 20 // bytes of their messages
-	maxKeptSize   = 256 << 20 // bytes of results that one connection has not awaited
+	maxQueued   = 65_536    // tasks of one pool that wait for a runner
+	maxKeptSize = 256 << 20 // bytes of their messages, and of the results that one connection has not awaited
 )
 
 // resultHeader is what link.AppendResult adds to a result, in bytes.
@@ -69,7 +70,7 @@ const resultHeader = 28
 // the lock, and unlock sends them.
 type Dispatch struct {
 	cfg     DispatchConfig
-	maxKept int          // maxKeptSize, except in tests
+	maxKept int          // maxKeptSize, or less in little memory
 	grace   atomic.Int64 // KillGrace, which Configure replaces
 
 	mu      sync.Mutex // guards the fields below; held briefly, never during a write
@@ -155,6 +156,9 @@ func NewDispatch(cfg DispatchConfig) *Dispatch {
 		cfg: cfg, maxKept: maxKeptSize, pools: map[string]*taskPool{}, callers: map[*link.Conn]*taskCaller{},
 		runners: map[*link.Conn]*taskRunner{}, retired: map[int]struct{}{}, running: map[uint64]*task{},
 	}
+	if cfg.Memory > 0 {
+		d.maxKept = int(min(cfg.Memory/4, maxKeptSize))
+	}
 	d.Configure(cfg.Pools, cfg.KillGrace)
 	return d
 }
@@ -219,7 +223,7 @@ func (d *Dispatch) refusalLocked(c *link.Conn, p *taskPool, name string, size in
 		return ""
 	case p.queue.Len() >= maxQueued:
 		return fmt.Sprintf("pool %q is full: %d tasks wait for a process", name, p.queue.Len())
-	case p.size+size > maxQueuedSize:
+	case p.size+size > d.maxKept:
 		return fmt.Sprintf("pool %q is full: the tasks that wait for a process take %d MiB", name, p.size>>20)
 	}
 	return ""

@@ -87,7 +87,7 @@ func membersOf(body reflect.Value) (all []member) {
 	return all
 }
 
-func (m member) read(raw json.RawMessage) (ok bool) {
+func (m member) read(raw jsontext.Raw) (ok bool) {
 	if string(raw) == "null" {
 		return m.field.Kind() == reflect.Pointer
 	}
@@ -129,7 +129,7 @@ func (m member) form() string {
 
 func readObject(body []byte, members []member) error {
 	const mostValues = 100 // so that decoding takes little memory
-	var parts map[string]json.RawMessage
+	var parts map[string]jsontext.Raw
 	isReadable := utf8.Valid(body) && !jsontext.HasMoreValues(body, mostValues)
 	if !isReadable || json.Unmarshal(body, &parts) != nil || parts == nil {
 		return errors.New(formOf(members))

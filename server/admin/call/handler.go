@@ -6,6 +6,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
+	"pogod/queue/queuejson"
 	"pogod/server/api"
 )
 
@@ -78,14 +79,15 @@ func Encode[A any](answer A, err error) (JSON[A], error) {
 	return body, nil
 }
 
-// EncodeLong is Encode for an answer with a whole payload. It leaves <, > and & as they are, for each would take six
-// bytes.
-func EncodeLong[A any](answer A) (JSON[A], error) {
-	var body bytes.Buffer
-	e := json.NewEncoder(&body)
-	e.SetEscapeHTML(false)
-	err := e.Encode(answer)
-	return body.Bytes(), err
+// WithPayloads is Answer for an answer that has whole payloads. payloads returns what queuejson.Append needs.
+func WithPayloads[B, A any](op api.Operation[B, A], handle func(*Call) (A, error), payloads func(*A) []*string) Handler {
+	return Encoded(op, func(c *Call) (JSON[A], error) {
+		answer, err := handle(c)
+		if err != nil {
+			return nil, err
+		}
+		return queuejson.Append(nil, &answer, payloads(&answer)...)
+	})
 }
 
 func (c *Call) write(body []byte) {

@@ -9,6 +9,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/server/api"
@@ -59,6 +60,14 @@ func NotNow(seconds int, format string, args ...any) error {
 	p := NewProblem(fasthttp.StatusServiceUnavailable, "not now: "+fmt.Sprintf(format, args...))
 	p.RetryAfter = seconds
 	return p
+}
+
+// Busy is the answer to a call whose body has found no room in the node's memory.
+func Busy() error {
+	err := fmt.Errorf("%w: %w", command.ErrNotAccepted, memory.ErrBusy)
+	p := NewProblem(fasthttp.StatusServiceUnavailable, err.Error()+"; try again, or try another node")
+	p.RetryAfter = 1
+	return p.WithCode(int(command.Failure), err)
 }
 
 // BadArgument is a bad request for which a PHP function throws ValueError, unless it has a code for it.

@@ -99,7 +99,7 @@ func readEvent(body []byte) (e wshub.Message, err error) {
 	for _, name := range doc.Channels {
 		e.Channels = append(e.Channels, []byte(*name))
 	}
-	e.Data, err = decoded("data", *doc.Data, doc.Base64)
+	e.Data, err = decoded("data", []byte(*doc.Data), doc.Base64)
 	return e, err
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/queue/queuejson"
 	"pogod/server/admin/call"
 	"pogod/server/api"
 )
@@ -19,7 +20,9 @@ type failedJobs struct {
 
 func (h failedJobs) handlers() []call.Handler {
 	return []call.Handler{
-		call.Answer(api.ListFailed, h.failed),
+		call.WithPayloads(api.ListFailed, h.failed, func(page *api.FailedPage) []*string {
+			return queuejson.Payloads(page.Failed, func(j *api.FailedJob) *string { return &j.Payload })
+		}),
 		call.Answer(api.ListReasons, h.reasons),
 		call.Answer(api.ForgetFailed, h.forget),
 		call.Answer(api.PurgeFailed, h.purge),

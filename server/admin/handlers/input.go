@@ -67,6 +67,7 @@ func checkParameters(given url.Values, known []string) error {
 func fromBody[In any](read func(body []byte) (In, error)) func(*call.Call) (In, error) {
 	return func(c *call.Call) (In, error) {
 		in, err := read(c.Body)
+		c.Body = nil // it need not stay in memory until the commit
 		if err != nil {
 			return in, call.BadArgument(err)
 		}

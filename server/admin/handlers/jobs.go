@@ -42,11 +42,13 @@ type jobs struct {
 
 func (h jobs) handlers() []call.Handler {
 	return []call.Handler{
-		call.Answer(api.ListJobs, h.jobs),
+		call.WithPayloads(api.ListJobs, h.jobs, func(page *api.JobPage) []*string {
+			return queuejson.Payloads(page.Jobs, func(j *api.ListedJob) *string { return &j.Payload })
+		}),
 		call.Answer(api.CountJobs, h.count),
 		call.Answer(api.DeleteJobs, h.clear),
-		call.Answer(api.GetJob, h.job),
-		call.Answer(api.GetJobSteps, h.steps),
+		call.WithPayloads(api.GetJob, h.job, func(j *api.JobWithTrail) []*string { return []*string{&j.Payload} }),
+		call.WithPayloads(api.GetJobSteps, h.steps, func(j *api.JobSteps) []*string { return []*string{&j.Payload} }),
 		call.Answer(api.DeleteJob, h.deleteJob),
 		call.Answer(api.RunJob, h.runJob),
 	}

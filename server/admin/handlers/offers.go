@@ -24,6 +24,7 @@ type Leases interface {
 	Pollable(ctx context.Context, queues []string) error
 	Offerable(queues []string) bool
 	Accept(ctx context.Context, name, offer, worker string, timeout time.Duration) (*queue.Delivery, error)
+	Payload(ctx context.Context, d *queue.Delivery) (string, error)
 	Decline(ctx context.Context, name, offer string) error
 	Held(ctx context.Context, delivery string) (*queue.Delivery, error)
 	Settle(ctx context.Context, d *queue.Delivery, e client.Ending) error
@@ -41,7 +42,7 @@ type offers struct {
 func (h offers) handlers() []call.Handler {
 	return []call.Handler{
 		call.WithBody(api.PollOffer, h.poll),
-		call.Encoded(api.AcceptOffer, h.accept),
+		call.WithPayloads(api.AcceptOffer, h.accept, func(d *api.Delivery) []*string { return []*string{&d.Payload} }),
 		call.Answer(api.DeclineOffer, h.decline),
 	}
 }
@@ -82,17 +83,19 @@ func offered(offer *queue.Delivery) api.Offered {
 	return doc
 }
 
-func (h offers) accept(c *call.Call) (call.JSON[api.Delivery], error) {
+func (h offers) accept(c *call.Call) (api.Delivery, error) {
 	asked, err := call.Object[api.Accept](c)
 	if err != nil {
-		return nil, err
+		return api.Delivery{}, err
 	}
 
 	d, err := h.leases.Accept(c.Ctx, c.Name, c.ID, string(asked.Worker), duration(asked.Timeout))
 	if err != nil {
-		return nil, refused(c.Subject, err)
+		return api.Delivery{}, refused(c.Subject, err)
 	}
-	return call.EncodeLong(api.Delivery{Message: queuejson.OfDelivery(d), Name: d.Name, Timeout: d.Timeout.Seconds()})
+	payload, err := h.leases.Payload(c.Ctx, d)
+	message := queuejson.OfDelivery(d, payload)
+	return api.Delivery{Message: message, Name: d.Name, Timeout: d.Timeout.Seconds()}, refused(c.Subject, err)
 }
 
 func (h offers) decline(c *call.Call) (queuejson.Done, error) {

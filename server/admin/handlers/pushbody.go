@@ -46,7 +46,7 @@ func readJobs(body []byte) (newJobs, error) {
 		return newJobs{}, err
 	}
 
-	var texts []*string
+	var texts []*jsontext.Bytes
 	if json.Unmarshal(p.data, &texts) != nil || texts == nil || slices.Contains(texts, nil) {
 		return newJobs{}, errors.New("payloads is required, and must be a list of strings")
 	}
@@ -61,14 +61,14 @@ func readJobs(body []byte) (newJobs, error) {
 
 // pushBody is what the bodies of both pushes have in common.
 type pushBody struct {
-	data    json.RawMessage // the payload or the payloads
+	data    jsontext.Raw // the payload or the payloads
 	base64  bool
 	options client.PushOptions
 }
 
 // payload reads the data of a single job.
 func (p pushBody) payload() ([]byte, error) {
-	var text *string
+	var text *jsontext.Bytes
 	if json.Unmarshal(p.data, &text) != nil || text == nil {
 		return nil, errors.New("payload is required, and must be a string: encode other values as JSON first")
 	}
@@ -86,7 +86,7 @@ func readPush(body []byte, key, example string) (p pushBody, err error) {
 	if jsontext.HasMoreValues(body, maxValues) {
 		return p, errManyValues
 	}
-	var parts map[string]json.RawMessage
+	var parts map[string]jsontext.Raw
 	if json.Unmarshal(body, &parts) != nil || parts == nil {
 		return p, fmt.Errorf(`the body must be an object {%q:%s,"delay":seconds}, with any options`, key, example)
 	}
@@ -94,7 +94,7 @@ func readPush(body []byte, key, example string) (p pushBody, err error) {
 }
 
 // pushOf reads the members of a body whose data is in the member key.
-func pushOf(parts map[string]json.RawMessage, key string) (p pushBody, err error) {
+func pushOf(parts map[string]jsontext.Raw, key string) (p pushBody, err error) {
 	options, bytesLeft := map[string]any{}, client.MaxOptions
 	for name, raw := range parts {
 		if jsontext.HasLoneSurrogate(raw) {
@@ -122,11 +122,11 @@ func pushOf(parts map[string]json.RawMessage, key string) (p pushBody, err error
 }
 
 // decoded returns the bytes of a text that may be in base64.
-func decoded(name, text string, inBase64 bool) ([]byte, error) {
+func decoded(name string, text []byte, inBase64 bool) ([]byte, error) {
 	if !inBase64 {
-		return []byte(text), nil
+		return text, nil
 	}
-	b, err := base64.StdEncoding.DecodeString(text)
+	b, err := base64.StdEncoding.AppendDecode([]byte{}, text)
 	if err != nil {
 		return nil, fmt.Errorf("%s is not base64: %w", name, err)
 	}

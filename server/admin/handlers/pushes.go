@@ -103,7 +103,7 @@ func readSignal(body []byte) (client.Signal, error) {
 	if json.Unmarshal(doc.Value, &text) != nil {
 		return client.Signal{}, errors.New(`with "base64":true, value must be a string with JSON in base64`)
 	}
-	value, err := decoded("value", text, doc.Base64)
+	value, err := decoded("value", []byte(text), doc.Base64)
 	signal.Value = value
 	return signal, err
 }

@@ -137,7 +137,7 @@ func readCorrection(body []byte) (asked correction, err error) {
 
 	errForm := errors.New(`the body must be {"payload":"..."}, with "base64":true if it is encoded so, ` +
 		`and may have "from_start":true: the job keeps its options`)
-	var members map[string]json.RawMessage
+	var members map[string]jsontext.Raw
 	if jsontext.HasMoreValues(body, maxValues) || json.Unmarshal(body, &members) != nil {
 		return asked, errForm
 	}

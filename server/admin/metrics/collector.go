@@ -45,6 +45,7 @@ func (n *Node) Collect(to chan<- prometheus.Metric) {
 	out.pages(n.Pages)
 	out.storage(&st.Storage)
 	out.backup(st.Backup)
+	out.memory(st.Node.Memory)
 	out.former(st)
 
 	if st.Hub != nil {

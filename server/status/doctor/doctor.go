@@ -69,7 +69,8 @@ type patient struct {
 	Options
 	starting bool // the node waits for something before it opens its ports and sockets
 	cfg      *config.Config
-	node     int // process id of the node that runs on the data directory; 0: none does
+	node     int        // process id of the node that runs on the data directory; 0: none does
+	status   api.Status // of that node; empty: it has given none
 	all      []Finding
 }
 
@@ -91,6 +92,7 @@ func Examine(ctx context.Context, o Options) []Finding {
 		p.php(ctx)
 		p.pages(ctx)
 		p.parent(ctx)
+		p.all = append(p.all, ofMemory(p.cfg, &p.status, p.HasPHP))
 	}
 	p.machine()
 	return p.all

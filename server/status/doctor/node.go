@@ -39,6 +39,7 @@ func (p *patient) running(ctx context.Context) bool {
 		return false
 	}
 
+	p.status = st
 	_, notReady := p.Get(ctx, p.cfg.Admin, api.Readiness.Route, "")
 	p.standing(ctx, &st, notReady)
 	p.failedPages(ctx)

@@ -1,0 +1,45 @@
+package link
+
+import (
+	"os"
+	"testing"
+	"time"
+
+	"pogod/internal/memory"
+)
+
+func (*echo) Refuse(c *Conn, why error) error { return c.Answer(5, []byte(why.Error())) }
+
+func TestOnlyAPushIsRefusedForMemory(t *testing.T) {
+	t.Parallel()
+	s := share(t, os.Getgid(), 5)
+	c, err := s.dial(t, RolePHP)
+	if err != nil {
+		t.Fatal(err)
+	}
+	call := func(op Op, size int) string {
+		_, body, _ := c.Call(Request(nil, op).String("q").Bytes(make([]byte, size)).Int(1))
+		return string(body)
+	}
+	other := s.cfg.Budget.ForBody()
+	other.Await(1 << 20)
+
+	if got := call(Push, 1<<20); got != memory.ErrBusy.Error() {
+		t.Errorf("%.100q", got)
+	}
+	if got := call(Push, 100); len(got) != 100 {
+		t.Errorf("a small push after a refused one: %q", got)
+	}
+
+	go func() {
+		for s.cfg.Budget.Stats().Waiting == 0 {
+			time.Sleep(time.Millisecond)
+		}
+		time.Sleep(20 * time.Millisecond) // beyond the budget's patience
+		other.Free()
+	}()
+	call(ReleaseAs, 1<<20)
+	if st := s.cfg.Budget.Stats(); st.Refused != 1 {
+		t.Errorf("%+v", st)
+	}
+}

@@ -1,0 +1,34 @@
+package doctor
+
+import (
+	"strings"
+	"testing"
+
+	"pogod/server/api"
+	"pogod/server/config"
+)
+
+func TestMemoryIsComparedWithTheSettings(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		mib, payloadMiB, pages, keys int
+		warns                        bool
+		says                         string
+	}{
+		{256, 15, 0, 0, false, "may use 256 MiB, and needs at least 244 MiB (jobs of up to 15 MiB)"},
+		{128, 15, 0, 0, true, "Linux may kill it"},
+		{128, 1, 0, 0, false, "76 MiB"},
+		{256, 15, 4, 0, true, "4 PHP processes"},
+		{256, 1, 0, 1_000_000, true, "1000000 locks and values"},
+	} {
+		cfg := &config.Config{Web: config.Web{Enabled: true, Processes: c.pages}}
+		cfg.Queue.Declared = []config.Queue{{MaxPayloadBytes: 100}, {MaxPayloadBytes: c.payloadMiB << 20}}
+		st := &api.Status{KV: &api.KVStatus{Values: api.KVSize{Keys: uint64(c.keys)}}}
+		st.Node.Memory.Limit = int64(c.mib) << 20
+
+		got := ofMemory(cfg, st, true)
+		if (got.Level == Warning) != c.warns || !strings.Contains(got.Text, c.says) {
+			t.Errorf("%+v: %+v", c, got)
+		}
+	}
+}
