@@ -30,7 +30,11 @@ func (g *generator) group() string {
 }
 
 func (g *generator) payload() []byte {
-	return []byte(strings.Repeat(oneOf(g, "y", "z\n"), g.random.IntN(100)))
+	unit, count := oneOf(g, "y", "z\n"), g.random.IntN(100)
+	if count == 99 { // just so large that it is not shelved, or twice that
+		count = queue.LargePayload
+	}
+	return []byte(strings.Repeat(unit, count))
 }
 
 func (g *generator) origin() string {

@@ -112,6 +112,9 @@ func newBesieged(t *testing.T) *siege {
 		declareBackfills(n)
 		declareStepWorker(n, s.pages.app)
 		n.FastWay, n.NoScripts, n.Settings = true, true, fmt.Sprintf("name = 'n%d'\n", i)
+		if i == 1 { // its large jobs take turns
+			n.Settings += "memory_bytes = '128M'\n"
+		}
 		n.Cluster = foundingKeys(c.LAN) + "worker_timeout = '30s'\ncompare_every = '3s'\n"
 		n.PHP += s.pages.settings() + hubApp + eachSecond() + "\n[queue." + harness.QueueBallast + "]\nmax_failed = 1\n" +
 			harness.Schedule(harness.RunsOften,

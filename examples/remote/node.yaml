@@ -34,6 +34,7 @@ spec:
             periodSeconds: 2
           resources:
             requests: {cpu: 250m, memory: 256Mi}
+            limits: {memory: 256Mi}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}

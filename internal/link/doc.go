@@ -43,6 +43,8 @@
 // With Config.Group, other users may connect. These guests may call every PHP function, but RoleHost is refused to
 // them, and with it every frame of a control connection. guests.go has their limits.
 //
+// A long frame waits for the node's memory before it is read (long.go).
+//
 // A connection that begins with an HTTP request goes to Config.HTTP, under the same limits.
 //
 // # Operations

@@ -160,7 +160,7 @@ components:
     Unavailable:
       description: Not now. Try again, or try another node. The node does not serve yet or shuts down, no leader took
         the change within push_timeout, the leader is low on space, or new PHP hosts did not start. Or the endpoint is
-        busy, with 64 MiB of pushes, 1,024 connections or 512 from one address (see Retry-After). Nothing was changed,
+        busy, with other large calls, 1,024 connections or 512 from one address (see Retry-After). Nothing was changed,
         unless a purge, clear or retry of many jobs says how far it got.
       content: *problem
     OutcomeUnknown:
