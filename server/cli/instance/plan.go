@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 
+	"pogod/internal/deployment"
 	"pogod/server/cli/console"
 	"pogod/server/cli/local"
 	"pogod/server/config"
@@ -76,6 +77,10 @@ func (p *Plan) findApp(dir string) error {
 	}
 	if p.Dir, err = filepath.EvalSymlinks(dir); err != nil {
 		return err
+	}
+	if r, ok := deployment.ReleaseAt(p.Dir); ok {
+		return fmt.Errorf("%s is only one release, and the next would not reach the instance: name %s, which has all "+
+			"releases", r.Dir, r.Top)
 	}
 
 	p.App = filepath.Join(p.Dir, "current")
