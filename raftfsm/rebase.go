@@ -46,7 +46,11 @@ func RestoreBackup(
 	if err != nil {
 		return h, err
 	}
+
 	s := &snapshotStore{dir: dir.Path}
+	if err := s.swap(); err != nil { // frees the space of a restore that was cut off
+		return h, err
+	}
 	return h, backupDamaged(s.begin(dir.NodeID(), func(w io.Writer) error {
 		_, err := io.Copy(io.MultiWriter(w, m), io.NewSectionReader(f, h.begin, size-h.begin))
 		return err

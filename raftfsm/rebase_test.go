@@ -135,6 +135,16 @@ func TestRestoreRefuses(t *testing.T) {
 // A restore that was killed before its end has restored nothing, or all.
 func TestRestoreThatWasKilled(t *testing.T) {
 	t.Parallel()
+	n := start(t, restoredButForTheSwap(t))
+	defer n.stop(t)
+	if n.stats(t).Gauges.Ready != 1 {
+		t.Errorf("%+v", n.stats(t))
+	}
+}
+
+// restoredButForTheSwap returns a data directory with one job.
+func restoredButForTheSwap(t *testing.T) string {
+	t.Helper()
 	a := start(t, t.TempDir())
 	a.push(t, "x")
 	_, b := takeBackup(t, a)
@@ -153,9 +163,26 @@ func TestRestoreThatWasKilled(t *testing.T) {
 		filepath.Join(path, string(m[i:i+len("received-0123456789abcdef.db")]))); err != nil {
 		t.Fatal(err)
 	}
-	n := start(t, path)
-	defer n.stop(t)
-	if n.stats(t).Gauges.Ready != 1 {
-		t.Errorf("%+v", n.stats(t))
+	return path
+}
+
+// A node looks for the data file before it opens it, to decide whether it is empty and may join a cluster.
+func TestFinishRestorePutsTheDataFileInPlace(t *testing.T) {
+	t.Parallel()
+	dir, err := datadir.Open(restoredButForTheSwap(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer dir.Close()
+
+	_, err = raftfsm.MarkRestore(dir.Path)
+	if err := errors.Join(err, raftfsm.FinishRestore(dir)); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := os.Stat(dir.File("state.db")); err != nil {
+		t.Error(err)
+	}
+	if _, err := os.Stat(dir.File("restoring")); err == nil {
+		t.Error("the mark is left")
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -241,6 +242,55 @@ func TestRestoreRefusals(t *testing.T) {
 		t.Errorf("%+v", q)
 	}
 	fresh.Stop()
+}
+
+func TestNoNodeStartsEmptyOnARestoreThatWasCutOff(t *testing.T) {
+	t.Parallel()
+	n := harness.NewNode(t, harness.Build(t, ""), "")
+	n.Up()
+	n.Done("push", harness.QueueNow, "kept")
+	file := filepath.Join(t.TempDir(), "b")
+	backup(n, file)
+	n.Stop()
+
+	fresh := harness.NewNode(t, harness.Build(t, ""), "")
+	if err := fresh.Configure(); err != nil {
+		t.Fatal(err)
+	}
+
+	// As in "pogod restore | head": SIGPIPE ends it when it says what it repeats and loses.
+	cut := fresh.Command("restore", file)
+	cut.Stdout = brokenOutput(t)
+	if cut.Run() == nil {
+		t.Fatal("the restore was not cut off")
+	}
+
+	const says = "a restore was cut off"
+	if doctor, _ := harness.Doctor(t, fresh.Command("doctor")); !strings.Contains(doctor, says) {
+		t.Fatal(doctor)
+	}
+	refusedCommand(fresh, says, "serve")
+
+	fresh.Run("restore", file)
+	fresh.Up()
+	if q := fresh.Figures(harness.QueueNow); q.Pending != 1 {
+		t.Errorf("%+v", q)
+	}
+}
+
+// brokenOutput is no pipe, whose other end the child of another test could hold open for a moment.
+func brokenOutput(t *testing.T) *os.File {
+	t.Helper()
+	ends, err := syscall.Socketpair(syscall.AF_UNIX, syscall.SOCK_STREAM|syscall.SOCK_CLOEXEC, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f := os.NewFile(uintptr(ends[0]), "broken")
+	t.Cleanup(func() { _ = f.Close() })
+	if err := errors.Join(syscall.Shutdown(ends[0], syscall.SHUT_WR), syscall.Close(ends[1])); err != nil {
+		t.Fatal(err)
+	}
+	return f
 }
 
 // TestClusterRecover loses two of three nodes for good. The third one goes on alone, with all

@@ -1,6 +1,9 @@
 package cli
 
 import (
+	"context"
+	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -42,6 +45,24 @@ func TestRestoreInACluster(t *testing.T) {
 		t.Errorf("%d %s", code, errs)
 	}
 	if err := raftfsm.Vacant(joined); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestARestoreThatIsInterruptedInItsCheckStaysUnfinished(t *testing.T) {
+	t.Parallel()
+	good, bad, dir := filepath.Join(t.TempDir(), "b"), filepath.Join(t.TempDir(), "b"), filepath.Join(t.TempDir(), "d")
+	if err := errors.Join(os.WriteFile(good, aBackup(t), 0o600), os.WriteFile(bad, nil, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	interrupted, interrupt := context.WithCancel(t.Context())
+	interrupt()
+	newProgram(Deps{Stdout: io.Discard, Stderr: io.Discard}).execute(interrupted, []string{"restore", good, "--data", dir})
+
+	// Neither of these finishes it.
+	run(Deps{}, "restore", bad, "--data", dir)
+	run(Deps{}, "restore", good, "--data", dir, "--dry-run")
+	if err := raftfsm.CheckRestore(dir); !errors.Is(err, raftfsm.ErrRestoreUnfinished) {
 		t.Error(err)
 	}
 }

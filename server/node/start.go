@@ -44,6 +44,9 @@ func (n *node) start(ctx context.Context) (err error) {
 	if n.dir.WasOpen {
 		n.log.Warn("the data directory was opened to others, as by chmod -R, and is closed again", "dir", n.dir.Path)
 	}
+	if err := raftfsm.FinishRestore(n.dir); err != nil {
+		return err
+	}
 
 	if err := addressesFree(n.cfg, &n.build); err != nil {
 		return err

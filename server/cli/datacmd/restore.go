@@ -45,9 +45,10 @@ func RestoreCommand(con *console.Console) *cobra.Command {
 		Use:   "restore FILE",
 		Short: "Make a new node from a backup",
 		Long: `restore makes a new node from a file that "pogod backup" saved. The node's data
-directory must be empty. The whole backup is checked before anything is written. A backup
+directory must be empty. The whole backup is checked before any data is written. A backup
 of an earlier format is migrated, and one of a newer pogod is refused. --dry-run restores
 into a temporary folder, so it needs as much space, and fails where the real run would.
+If a restore is cut off, run it again: until then, the node does not start empty.
 
 A restore turns back time, so it first says what it repeats and loses: the age of the
 backup, its jobs, and those with steps or awaited signals. Jobs and steps that were done
@@ -111,38 +112,62 @@ func restoreFrom(ctx context.Context, l *local.Node, path string, doc *restored)
 	}
 	doc.Bytes = st.Size()
 
-	if migrate.Unfinished(doc.DataDir) {
+	if err := checkRestorable(doc.DataDir); err != nil {
+		return err
+	}
+	if doc.DryRun {
+		return tryRestore(ctx, l, doc, f)
+	}
+	return restore(ctx, l, doc, f)
+}
+
+// checkRestorable fails unless a backup may be restored into a data directory, which need not exist.
+func checkRestorable(dir string) error {
+	if migrate.Unfinished(dir) {
 		return errUnfinished
 	}
-	if err := raftfsm.Vacant(doc.DataDir); errors.Is(err, raftfsm.ErrHasData) {
+	if err := raftfsm.Vacant(dir); errors.Is(err, raftfsm.ErrHasData) {
 		return fmt.Errorf("%w; a backup is restored into an empty data directory: "+
-			"name another one with --data, and keep %s", err, doc.DataDir)
+			"name another one with --data, and keep %s", err, dir)
 	} else if err != nil {
 		return err
 	}
-	err = l.Measured("check", func(m *console.Meter) (err error) {
-		doc.BackupHeader, err = raftfsm.VerifyBackup(f, doc.Bytes, m.Set)
+
+	if !local.Exists(filepath.Join(dir, "node.json")) { // as datadir names it
+		return nil
+	}
+	return withRestorable(dir, func(*datadir.Dir) error { return nil })
+}
+
+// verify checks the whole backup, and puts its header into doc.
+func verify(l *local.Node, doc *restored, backup *os.File) error {
+	err := l.Measured("check", func(m *console.Meter) (err error) {
+		doc.BackupHeader, err = raftfsm.VerifyBackup(backup, doc.Bytes, m.Set)
 		return err
 	})
 	if err != nil {
-		return fmt.Errorf("%s: %w; nothing was changed", path, err)
+		return fmt.Errorf("%s: %w; nothing was changed", backup.Name(), err)
 	}
+	return nil
+}
 
-	switch {
-	case ctx.Err() != nil:
-		return ctx.Err()
-	case doc.DryRun:
-		return tryRestore(ctx, l, doc, f)
+// restore marks the data directory first, because the check of a large backup may be cut off too.
+func restore(ctx context.Context, l *local.Node, doc *restored, backup *os.File) error {
+	mark, err := raftfsm.MarkRestore(doc.DataDir)
+	if err != nil {
+		return fmt.Errorf("the data directory cannot be written: %w", err)
 	}
-	return withRestorable(doc.DataDir, func(dir *datadir.Dir) error { return restoreInto(ctx, l, dir, doc, f) })
+	if err := verify(l, doc, backup); err != nil {
+		mark.Withdraw()
+		return err
+	}
+	return withRestorable(doc.DataDir, func(dir *datadir.Dir) error { return restoreInto(ctx, l, dir, doc, backup) })
 }
 
 // tryRestore restores into a temporary folder, as near to the data directory as there is one, and removes it.
 func tryRestore(ctx context.Context, l *local.Node, doc *restored, backup *os.File) error {
-	if _, err := os.Stat(filepath.Join(doc.DataDir, "node.json")); err == nil { // as datadir names it
-		if err := withRestorable(doc.DataDir, func(*datadir.Dir) error { return nil }); err != nil {
-			return err
-		}
+	if err := verify(l, doc, backup); err != nil {
+		return err
 	}
 
 	near := doc.DataDir
@@ -181,6 +206,10 @@ func withRestorable(path string, use func(dir *datadir.Dir) error) error {
 
 // restoreInto writes a verified backup into an empty data directory.
 func restoreInto(ctx context.Context, l *local.Node, dir *datadir.Dir, doc *restored, backup *os.File) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+
 	err := l.Measured("restore", func(m *console.Meter) error {
 		_, err := raftfsm.RestoreBackup(dir, clock.System(), backup, doc.Bytes, m.Set, func(path string) (err error) {
 			doc.Migrated, err = migrate.File(ctx, path, func(done, total int64) {
@@ -196,7 +225,10 @@ func restoreInto(ctx context.Context, l *local.Node, dir *datadir.Dir, doc *rest
 	if err != nil {
 		return err
 	}
-	return dir.Accept() // all that it holds is new
+	if err := dir.Accept(); err != nil { // all that it holds is new
+		return err
+	}
+	return raftfsm.FinishRestore(dir)
 }
 
 // prepare says what the restore of a data file repeats and loses, and pauses it if that was asked for. The data

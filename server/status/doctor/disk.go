@@ -15,6 +15,7 @@ import (
 
 	"pogod/internal/datadir"
 	"pogod/internal/private"
+	"pogod/raftfsm"
 	"pogod/raftfsm/disk"
 )
 
@@ -41,6 +42,10 @@ func (p *patient) dataDirectory() {
 		p.ok(check, "%s belongs to the node that runs as process %d", dir, p.node)
 	default:
 		p.ok(check, "%s exists, and no node runs on it", dir)
+	}
+
+	if err := raftfsm.CheckRestore(dir); err != nil {
+		p.problem(check, "do what the line says", "%v", err)
 	}
 
 	// A member's directory must be the one that the node wrote, not an older copy.
