@@ -14,6 +14,7 @@ import (
 	"pogod/server/cli/local"
 	"pogod/server/cli/view"
 	"pogod/server/config"
+	"pogod/server/config/backupdirs"
 )
 
 func configCommand(con *console.Console) *cobra.Command {
@@ -91,6 +92,7 @@ delimiters. A start and a reload only warn of such a rule.`,
 			c, err := config.Check(named(o, args))
 			if c != nil {
 				con.Warn(c.Inert...)
+				con.Warn(backupdirs.Warnings(c)...)
 				err = errors.Join(err, c.Web.MistakesError(), local.CheckInstance(c))
 			}
 			if err != nil {

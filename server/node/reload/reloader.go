@@ -12,6 +12,7 @@ import (
 	"pogod/server/admin/access"
 	"pogod/server/api"
 	"pogod/server/config"
+	"pogod/server/config/backupdirs"
 	"pogod/server/web/https"
 )
 
@@ -186,7 +187,7 @@ func (r *Reloader) reconfigure(ctx context.Context, allQueues bool) (done api.Re
 
 	done.Restart = restartFor
 	done.Applied = applied(before, next, slices.Concat(defined.Resets(), granted))
-	done.Notes = slices.Concat(read.Inert, read.Web.MistakeLines())
+	done.Notes = slices.Concat(read.Inert, read.Web.MistakeLines(), backupdirs.Warnings(read))
 	if note := defined.Note(); note != "" {
 		done.Notes = append(done.Notes, note)
 	}

@@ -1,6 +1,11 @@
 package doctor
 
 import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"time"
@@ -8,7 +13,15 @@ import (
 	"pogod/raftfsm/lastbackup"
 	"pogod/server/api"
 	"pogod/server/config"
+	"pogod/server/config/backupdirs"
 )
+
+// backupSchedules reports the schedules that lose backups.
+func (p *patient) backupSchedules() {
+	for _, text := range backupdirs.Warnings(p.cfg) {
+		p.warn("backup", "change the schedule, and move the files that it has made", "%s", text)
+	}
+}
 
 // backups reports the age of the last good backup.
 func (p *patient) backups(st *api.Status) {
@@ -35,11 +48,47 @@ func (p *patient) backups(st *api.Status) {
 			"the last good one is %s old: %q of node %s", age, last.File, last.Node)
 		return
 	}
+	p.backupFile(check, st)
+}
+
+// backupFile looks for the file of the last good backup. A missing one is only a warning: a command on another machine
+// may have saved it, or somebody may have moved it.
+func (p *patient) backupFile(check string, st *api.Status) {
+	const makeAnother = `unless you know that it is safe elsewhere, make a new one: "pogod backup --help" shows how`
+	last := st.Backup
+	about := describeBackup(last)
+	isItsPeer := func(m api.Member) bool { return !m.Self && m.ID == last.Node }
+
+	info, err := os.Stat(last.File)
+	isMissing := errors.Is(err, fs.ErrNotExist)
+	switch {
+	case err == nil && (info.Size() == last.Bytes || last.Copied): // --copy may encrypt it in its place
+		p.ok(check, "%s", about)
+	case slices.ContainsFunc(st.Raft.Members, isItsPeer):
+		p.ok(check, `%s; only "pogod doctor" on that node can tell whether the file is still there`, about)
+	case isMissing && last.Copied && exists(filepath.Dir(last.File)): // as after a --copy that moves it
+		p.ok(check, "%s; only the copy is left, which is not checked", about)
+	case isMissing:
+		p.warn(check, makeAnother, "%s; but this machine has no such file", about)
+	case err != nil:
+		p.warn(check, "check as another user that it is still there", "%s; but it cannot be seen: %v", about, err)
+	default:
+		p.warn(check, makeAnother, "%s; but the file has %d bytes, and had %d", about, info.Size(), last.Bytes)
+	}
+}
+
+func describeBackup(b *api.Backup) string {
 	where := "is not copied away"
-	if last.Copied {
+	if b.Copied {
 		where = "was copied away"
 	}
-	p.ok(check, "the last good one is %s old, and %s: %q of node %s", age, where, last.File, last.Node)
+	age := time.Duration(b.AgeSeconds) * time.Second
+	return fmt.Sprintf("the last good one is %s old, and %s: %q of node %s", age, where, b.File, b.Node)
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
 }
 
 // backupToFile does not match a backup to standard output, which is never reported.

@@ -132,6 +132,7 @@ func (p *patient) configuration(ctx context.Context) bool {
 
 	p.inert()
 	p.mistakes()
+	p.backupSchedules()
 
 	all := []error{err}
 	if joined, ok := err.(interface{ Unwrap() []error }); ok {
