@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"errors"
 	"io"
@@ -14,6 +15,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
+	"pogod/server/config"
 )
 
 // aBackup is one of a new node.
@@ -165,6 +167,23 @@ func TestBackupRefusesFlagsThatDoNotFit(t *testing.T) {
 	} {
 		code, _, errs := run(Deps{}, append([]string{"backup", "--admin", dir + ".sock"}, args...)...)
 		if _, err := os.Stat(dir); code == 0 || err == nil || !strings.Contains(errs, want) {
+			t.Errorf("%q: %d %s", args, code, errs)
+		}
+	}
+}
+
+func TestBackupWarning(t *testing.T) {
+	t.Parallel()
+	const rest = "every = '1h'\ncommand = 'pogod backup --dir b --keep 2'\n"
+	file := filepath.Join(t.TempDir(), "pogod.toml")
+	text := "[web]\nenabled = false\n[[schedule]]\nname = 'a'\n" + rest + "[[schedule]]\nname = 'b'\n" + rest
+	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	d := Deps{Serve: func(context.Context, *config.Config, func() (*config.Config, error)) error { return nil }}
+	for _, args := range [][]string{{"config", "check", file}, {"serve", "--config", file}} {
+		if code, _, errs := run(d, args...); code != 0 || !strings.Contains(errs, `the schedules "a" and "b"`) {
 			t.Errorf("%q: %d %s", args, code, errs)
 		}
 	}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"os/signal"
 	"syscall"
@@ -9,6 +10,8 @@ import (
 
 	"pogod/server/cli/local"
 	"pogod/server/config"
+	"pogod/server/config/backupdirs"
+	"pogod/server/node/systemd"
 )
 
 func (p *program) serve() *cobra.Command {
@@ -39,23 +42,12 @@ changes no stored data.`,
   pogod serve --app ~/shop --data /tmp/shop-data
   pogod serve --config /etc/pogod/pogod.toml`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			o := local.OrDefault(o)
-			c, err := local.Load(o)
+			supervisor := systemd.Peek()
+			err := p.runNode(cmd.Context(), local.OrDefault(o))
 			if err != nil {
-				return err
+				_ = supervisor.Failed(err) // the error is printed too
 			}
-			if err := local.CheckInstance(c); err != nil {
-				return err
-			}
-			p.Warn(c.Inert...)
-
-			if p.deps.Serve == nil {
-				return errors.New("this binary has no server in it: build pogod from its main package")
-			}
-			// Containers inherit SIGQUIT as their stop signal from nginx and php-fpm.
-			ctx, stop := signal.NotifyContext(cmd.Context(), syscall.SIGINT, syscall.SIGTERM, syscall.SIGQUIT)
-			defer stop()
-			return p.deps.Serve(ctx, c, func() (*config.Config, error) { return p.readAgain(o) })
+			return err
 		},
 	}
 
@@ -63,6 +55,27 @@ changes no stored data.`,
 	local.AppFlag(cmd, &o)
 	local.InsecureFlag(cmd, &o)
 	return cmd
+}
+
+// runNode reads the configuration, and serves until a signal to stop comes.
+func (p *program) runNode(ctx context.Context, o config.Options) error {
+	c, err := local.Load(o)
+	if err != nil {
+		return err
+	}
+	if err := local.CheckInstance(c); err != nil {
+		return err
+	}
+	p.Warn(c.Inert...)
+	p.Warn(backupdirs.Warnings(c)...)
+
+	if p.deps.Serve == nil {
+		return errors.New("this binary has no server in it: build pogod from its main package")
+	}
+	// Containers inherit SIGQUIT as their stop signal from nginx and php-fpm.
+	ctx, stop := signal.NotifyContext(ctx, syscall.SIGINT, syscall.SIGTERM, syscall.SIGQUIT)
+	defer stop()
+	return p.deps.Serve(ctx, c, func() (*config.Config, error) { return p.readAgain(o) })
 }
 
 // readAgain reads and checks the configuration of a running node.

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
+	"net"
 	"os"
 	"strings"
 	"syscall"
@@ -88,5 +89,32 @@ func TestServe(t *testing.T) { // not parallel: it changes the working directory
 	}
 	if code, _, errs := run(d, "serve"); code != 0 {
 		t.Error(code, errs)
+	}
+}
+
+// The unit restarts a node without end, so its status must say what is wrong.
+func TestSystemdLearnsWhyAStartFails(t *testing.T) { // not parallel: it changes the environment
+	unit, err := os.ReadFile("../../examples/systemd/pogod.service")
+	section, _, _ := strings.Cut(string(unit), "[Service]")
+	if !strings.Contains(section, "\nStartLimitIntervalSec=0\n") {
+		t.Error("the unit gives up", err)
+	}
+
+	t.Chdir(t.TempDir())
+	t.Setenv("NOTIFY_SOCKET", "notify")
+	manager, err := net.ListenPacket("unixgram", "notify")
+	if err := errors.Join(err, os.WriteFile("pogod.toml", []byte("[nod]\n"), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	defer manager.Close()
+
+	code, _, _ := run(Deps{}, "serve")
+	if _, err := manager.WriteTo([]byte("nothing"), manager.LocalAddr()); err != nil { // so that the read cannot hang
+		t.Fatal(err)
+	}
+	message := make([]byte, 4096)
+	n, _, err := manager.ReadFrom(message)
+	if got := string(message[:n]); code != ExitFailed || !strings.HasPrefix(got, "STATUS=failed: pogod.toml:1:") {
+		t.Error(code, got, err)
 	}
 }

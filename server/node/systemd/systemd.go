@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/internal/cut"
 )
 
 // Notifier speaks to the service manager. The zero Notifier has none.
@@ -24,7 +26,7 @@ type Notifier struct {
 // New reads the service manager's variables, and removes them from the environment, so that a child
 // process cannot report for this one.
 func New() *Notifier {
-	n := &Notifier{socket: os.Getenv("NOTIFY_SOCKET")}
+	n := Peek()
 	usec, err := strconv.ParseInt(os.Getenv("WATCHDOG_USEC"), 10, 64)
 	pid := os.Getenv("WATCHDOG_PID")
 	if err == nil && usec > 0 && n.socket != "" && (pid == "" || pid == strconv.Itoa(os.Getpid())) {
@@ -38,6 +40,9 @@ func New() *Notifier {
 	}
 	return n
 }
+
+// Peek returns a Notifier without a watchdog, and leaves the variables for a later New.
+func Peek() *Notifier { return &Notifier{socket: os.Getenv("NOTIFY_SOCKET")} }
 
 // Environment is what New took out of the environment, as NAME=VALUE, for a program that
 // takes this one's place under the same process id.
@@ -74,6 +79,13 @@ func (n *Notifier) Waiting(status string, within time.Duration) error {
 
 // Status says what the process does.
 func (n *Notifier) Status(status string) error { return n.send(state(status)) }
+
+// Failed says why the process is about to exit. The service manager shows that until the next start.
+func (n *Notifier) Failed(why error) error {
+	const longest = 2000 // systemd drops a message of more than 4 KiB
+	first, _, _ := strings.Cut(why.Error(), "\n")
+	return n.Status("failed: " + cut.FirstValid(first, longest))
+}
 
 // Ping says that the process is alive.
 func (n *Notifier) Ping() error { return n.send("WATCHDOG=1") }
