@@ -245,3 +245,32 @@ func TestOnlyVotersMakeBackups(t *testing.T) {
 	}
 	requireSameState(c)
 }
+
+func TestABackupGetsToEachPlaceOrFails(t *testing.T) {
+	t.Parallel()
+	n := harness.NewNode(t, harness.Build(t, ""), filepath.Join(t.TempDir(), "data"))
+	n.Up()
+	work := t.TempDir()
+	run := func(args ...string) error {
+		cmd := n.Command(append([]string{"backup"}, args...)...)
+		cmd.Dir = work
+		out, err := cmd.CombinedOutput()
+		t.Logf("%q: %s", args, out)
+		return err
+	}
+	has := func(pattern string) bool {
+		found, _ := filepath.Glob(filepath.Join(work, pattern))
+		return len(found) == 1
+	}
+
+	if err := run("--dir", "{{data_dir}}-backups"); err != nil || len(backupsIn(n.Dir+"-backups")) != 1 {
+		t.Error("beside the data:", err)
+	}
+	if err := run("--dir", "s3://bucket"); err == nil || !has("s3:/bucket/not-copied-*") {
+		t.Error("to a URL:", err)
+	}
+	err := run("--dir", "b", "--copy", "cp {{file}} first", "--copy", "false", "--copy", "cp {{file}} last")
+	if err == nil || !has("first") || !has("last") || !has("b/not-copied-*") {
+		t.Error("with three copies:", err)
+	}
+}

@@ -57,7 +57,8 @@ func TestARestoreThatIsInterruptedInItsCheckStaysUnfinished(t *testing.T) {
 	}
 	interrupted, interrupt := context.WithCancel(t.Context())
 	interrupt()
-	newProgram(Deps{Stdout: io.Discard, Stderr: io.Discard}).execute(interrupted, []string{"restore", good, "--data", dir})
+	p := newProgram(Deps{Stdout: io.Discard, Stderr: io.Discard})
+	p.execute(interrupted, []string{"restore", good, "--data", dir})
 
 	// Neither of these finishes it.
 	run(Deps{}, "restore", bad, "--data", dir)

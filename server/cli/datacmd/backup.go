@@ -74,7 +74,10 @@ With --dir in place of FILE, it makes the next backup of a series, as for a sche
 The node first catches up with its cluster. The file is named after the time and the
 node's id. It is refused unless twice [node] min_free_bytes stays free. Then the command
 of --copy runs, with the file's path in place of {{file}}, and its name in place of
-{{name}}. Only if all has gone well are this node's oldest files deleted, down to --keep.`,
+{{name}}. Only if all has gone well are this node's oldest files deleted, down to --keep.
+
+--dir is a directory of this machine, in which {{data_dir}} stands for the node's data
+directory. Give each schedule its own. Repeat --copy to make several copies.`,
 		Example: `  pogod backup pogod-monday.backup
   pogod backup --force /var/backups/pogod.backup
   pogod backup - | ssh vault 'cat > pogod.backup'
@@ -108,7 +111,7 @@ of --copy runs, with the file's path in place of {{file}}, and its name in place
 	cmd.Flags().BoolVar(&force, "force", false, "overwrite an existing file")
 	cmd.Flags().StringVar(&next.dir, "dir", "", "save a new file in this `directory`")
 	cmd.Flags().IntVar(&next.keep, "keep", 0, "with --dir: the `number` of this node's files to keep (default all)")
-	cmd.Flags().StringVar((*string)(&next.copy), "copy", "", "with --dir: a shell `command` that copies {{file}} away")
+	cmd.Flags().StringArrayVar(&next.copies, "copy", nil, "with --dir: a shell `command` that copies {{file}} away")
 	_ = cmd.MarkFlagDirname("dir") // fails only for a flag that does not exist
 	cmd.Flags().Lookup("json").Usage = "print a JSON document of what was saved"
 	return cmd
@@ -126,8 +129,12 @@ func checkRegular(cmd *cobra.Command, args []string, r *regular) error {
 		return console.Usage("--force has no use with --dir, where each backup gets a new name")
 	case given("keep") && r.keep < 1:
 		return console.Usage("--keep must be 1 or more: leave it out to keep all")
-	case given("copy"):
-		return r.copy.check()
+	}
+
+	for _, line := range r.copies {
+		if err := copyCommand(line).check(); err != nil {
+			return err
+		}
 	}
 	return nil
 }

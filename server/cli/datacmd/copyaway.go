@@ -2,13 +2,12 @@ package datacmd
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
-	"syscall"
 	"time"
 
 	"pogod/internal/cut"
@@ -47,19 +46,40 @@ func (c copyCommand) line(path string) string {
 	).Replace(string(c))
 }
 
-// pipesFail makes a pipeline fail if any part does, where the shell can: an upload of nothing must not count as a copy.
-const pipesFail = "(set -o pipefail) 2>/dev/null && set -o pipefail; "
-
 // run copies the file at path. All that the command prints goes to output.
 func (c copyCommand) run(ctx context.Context, path string, output io.Writer) error {
-	cmd := exec.CommandContext(ctx, shellWithPipefail(), "-c", pipesFail+c.line(path))
-	printed := &lastPrinted{w: output}
-	cmd.Stdout, cmd.Stderr = printed, printed
-	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
-	cmd.WaitDelay = copyStopsWithin
+	script, err := newCopyScript(ctx, c.line(path))
+	if err != nil {
+		return fmt.Errorf("--copy cannot start: %w", err)
+	}
+	defer script.close()
+	input, err := newEmptyInput()
+	if err != nil {
+		return fmt.Errorf("--copy cannot start: %w", err)
+	}
+	defer input.close()
+	backup := watchFile(path)
+	defer backup.close()
 
-	if err := cmd.Run(); err != nil && (cmd.ProcessState == nil || !cmd.ProcessState.Success()) {
+	printed := &lastPrinted{w: output}
+	if err := script.run(ctx, input.file, printed); err != nil {
 		return fmt.Errorf("--copy has failed with %w%s", err, printed.quoted())
+	}
+
+	// The exit status is only that of the last statement, and a copy of nothing succeeds too.
+	isUnused := backup.isSurelyUnused()
+	for _, f := range script.failures() {
+		if f.beginsWithUseOf(view.ShellWord(path)) || isUnused && !f.hasCondition() {
+			return fmt.Errorf("--copy has failed with exit status %d in its line %d%s",
+				f.status, f.line, printed.quoted())
+		}
+	}
+	if isUnused && input.wasRead() {
+		return errors.New("--copy has read its input, which is empty, and not the backup: give it {{file}}, " +
+			"as in 'gzip < {{file}}'")
+	}
+	if isUnused { // it may have started a copy that runs later
+		fmt.Fprintln(output, "pogod: --copy has not opened the backup: check that a copy arrives")
 	}
 	return nil
 }
@@ -83,12 +103,4 @@ func (l *lastPrinted) quoted() string {
 		return " (" + terminal.Line(line) + ")"
 	}
 	return ""
-}
-
-// shellWithPipefail prefers bash, because the /bin/sh of Debian 12 lacks that option.
-func shellWithPipefail() string {
-	if bash, err := exec.LookPath("bash"); err == nil {
-		return bash
-	}
-	return "/bin/sh"
 }

@@ -1,9 +1,11 @@
 package datacmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"slices"
 
@@ -12,13 +14,14 @@ import (
 	"pogod/server/cli/ask"
 	"pogod/server/cli/remote"
 	"pogod/server/cli/view"
+	"pogod/server/config/backupdirs"
 )
 
 // regular makes the next backup of a series, as "pogod backup --dir" does.
 type regular struct {
-	dir  string
-	keep int         // 0: all
-	copy copyCommand // "": none
+	dir    string
+	keep   int      // 0: all
+	copies []string // each is a copyCommand
 }
 
 // regularDoc is the JSON of such a backup.
@@ -34,24 +37,22 @@ func (r *regular) run(ctx context.Context, q *ask.Question) error {
 	if err != nil {
 		return err
 	}
-	s, err := openSeries(r.dir, node.Node.ID)
+	s, err := openSeries(backupdirs.Expand(r.dir, node.Node.DataDir), node.Node.ID)
 	if err != nil {
 		return err
 	}
 	defer s.close()
 
 	began := q.Now()
-	doc := regularDoc{Copied: r.copy != "", Deleted: []string{}}
+	doc := regularDoc{Copied: len(r.copies) > 0, Deleted: []string{}}
 	if doc.backupDoc, err = saveNext(ctx, q, s, &node); err != nil {
 		return err
 	}
 	if !isCurrent {
 		return setAside(s, doc.File, errors.New("the node cannot reach its cluster, so the backup may lack jobs"))
 	}
-	if doc.Copied {
-		if err := r.copy.run(ctx, doc.File, q.Stderr); err != nil {
-			return setAside(s, doc.File, err)
-		}
+	if err := r.copyAway(ctx, doc.File, q.Stderr); err != nil {
+		return setAside(s, doc.File, err)
 	}
 
 	if node.Raft.FeatureLevel >= lastbackup.Level {
@@ -68,6 +69,21 @@ func (r *regular) run(ctx context.Context, q *ask.Question) error {
 	}
 	doc.Deleted = append(doc.Deleted, deleted...)
 	return q.Report(doc, "%s\n", doc.summary())
+}
+
+// copyAway fails unless the backup at path gets to each place that the flags name. One copy that fails does not keep
+// the others from being made.
+func (r *regular) copyAway(ctx context.Context, path string, output io.Writer) error {
+	if len(r.copies) == 0 {
+		return backupdirs.CheckLocal(r.dir)
+	}
+
+	var first error
+	for _, line := range r.copies {
+		err := copyCommand(line).run(ctx, path, output)
+		first = cmp.Or(first, err)
+	}
+	return first
 }
 
 func (d *regularDoc) summary() string {

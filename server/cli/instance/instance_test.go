@@ -127,11 +127,14 @@ func TestTheDataOfAFormerNodeIsPointedOut(t *testing.T) {
 
 // Under sudo, "." in the link "current" is the release itself.
 func TestOneReleaseIsRefused(t *testing.T) {
-	newMachine(t, "a/releases/1/api", "a/releases/2", "b/blue", "b/other", "c/releases/1", "d/builds/1", "e/releases/shop")
+	newMachine(t, "a/releases/1/api", "a/releases/2", "b/blue", "b/other", "c/releases/1", "d/builds/1",
+		"e/releases/shop")
 	must(t, os.Symlink("releases/1", "a/current"), os.Symlink("blue", "b/current"),
 		os.Symlink("releases/1", "c/live"), os.Symlink("builds/1", "d/current"))
 
-	for _, dir := range []string{"a/releases/1", "a/releases/2", "a/current/api", "b/blue", "c/releases/1", "d/builds/1"} {
+	for _, dir := range []string{
+		"a/releases/1", "a/releases/2", "a/current/api", "b/blue", "c/releases/1", "d/builds/1",
+	} {
 		want := "name " + filepath.Join(local.InstanceRoot, dir[:1]) + ", which has all releases"
 		if _, err := NewPlan("shop", dir, nothingListens); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", dir, err)

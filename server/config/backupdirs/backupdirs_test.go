@@ -11,7 +11,7 @@ import (
 	"pogod/server/config"
 )
 
-// deployed returns a directory whose link "current" leads to a release with a shared storage, and "live" to one without.
+// deployed returns a directory with two links to releases. Only that of "current" shares its storage.
 func deployed(t *testing.T) string {
 	t.Helper()
 	top := t.TempDir()
