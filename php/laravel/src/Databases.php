@@ -13,6 +13,7 @@ use LogicException;
 use Mockery\LegacyMockInterface;
 use PDO;
 use Pogod\Transactions\Connections;
+use Pogod\Transactions\PdoState;
 use Pogod\Transactions\Watch;
 use Throwable;
 
@@ -63,7 +64,7 @@ final class Databases implements Connections
     {
         $pdo = $connection->getRawPdo();
 
-        return $pdo instanceof PDO && $pdo->inTransaction() && $connection->transactionLevel() === 0;
+        return $pdo instanceof PDO && PdoState::hasTransaction($pdo) && $connection->transactionLevel() === 0;
     }
 
     public function depths(): array
@@ -74,6 +75,8 @@ final class Databases implements Connections
                 $depths[$name] = $connection->transactionLevel() - $this->levelOfTest();
             } elseif (self::hasUncounted($connection)) {
                 $depths[$name] = 1 - $this->levelOfTest();
+            } else {
+                self::closeIfLost($connection);
             }
         }
 
@@ -130,6 +133,15 @@ final class Databases implements Connections
         if (!$mayBeInUse) {
             $records->rollback($name, 0);
             $records->begin($name, 1);
+        }
+    }
+
+    /** Laravel replaces such a connection for a query, but could begin no transaction on it. */
+    private static function closeIfLost(Connection $connection): void
+    {
+        $pdo = $connection->getRawPdo();
+        if ($pdo instanceof PDO && $pdo->inTransaction() && PdoState::isLost($pdo)) {
+            $connection->disconnect();
         }
     }
 

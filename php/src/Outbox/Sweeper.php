@@ -6,8 +6,8 @@ namespace Pogod\Outbox;
 
 use Closure;
 use LogicException;
-use PDO;
 use Pogod\Node\Clock;
+use Pogod\Transactions\PdoState;
 use Throwable;
 
 /**
@@ -168,19 +168,7 @@ final class Sweeper
     /** The framework may not know of a transaction, whose rows this connection would read. */
     private function hasTransaction(): bool
     {
-        if ($this->database->inTransaction()) {
-            return true;
-        }
-        $pdo = $this->database->pdo();
-
-        return $pdo?->inTransaction() && !self::isLost($pdo);
-    }
-
-    /** PDO takes a lost connection to PostgreSQL for one in a transaction. Only a statement would replace it. */
-    private static function isLost(PDO $pdo): bool
-    {
-        return $pdo->getAttribute(PDO::ATTR_DRIVER_NAME) === 'pgsql'
-            && $pdo->getAttribute(PDO::ATTR_CONNECTION_STATUS) === 'Bad connection.';
+        return $this->database->inTransaction() || PdoState::hasTransaction($this->database->pdo());
     }
 
     /** It does not throw. True: more is left. */

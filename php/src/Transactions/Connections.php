@@ -13,6 +13,7 @@ interface Connections
 {
     /**
      * It also asks each connection itself, because a framework's count is wrong after a failed commit. It opens none.
+     * It closes one that is lost, unless the framework counts a transaction on it.
      *
      * @return array<string, positive-int> how many transactions are open, for each connection that has one
      */

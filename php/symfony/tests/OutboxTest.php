@@ -206,6 +206,27 @@ final class OutboxTest extends OutboxTestCase
         $this->assertSame(['inside', 'outside'], $this->pushed());
     }
 
+    public function testLostConnectionNeitherRefusesAMessageNorHidesALaterTransaction(): void
+    {
+        $this->use(Databases::create('pgsql'));
+        $this->env['OUTBOX_STRICT'] = '1';
+
+        $this->assertSame(['default'], $this->evaluate(<<<'PHP'
+            $shop->migrate();
+            $lose = fn () => $db->getNativeConnection()->exec('SELECT pg_terminate_backend(pg_backend_pid())');
+            $shop->error($lose);
+            $shop->send('a');
+
+            $shop->error($lose);
+            $connections = new Pogod\Symfony\Transactions\DbalConnections(['default' => $db], isTest: false);
+            $watch = new Pogod\Transactions\Watch($connections);
+            $db->beginTransaction();
+
+            return $watch->rollBack();
+            PHP));
+        $this->assertSame(['a'], $this->pushed());
+    }
+
     public function testCommandShowsAndDeletesRefusedRows(): void
     {
         $this->use($database = Databases::create('sqlite'));

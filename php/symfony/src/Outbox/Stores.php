@@ -7,6 +7,7 @@ namespace Pogod\Symfony\Outbox;
 use Doctrine\ORM\UnitOfWork;
 use InvalidArgumentException;
 use Pogod\Scopes\Scopes;
+use Pogod\Transactions\PdoState;
 
 /**
  * The outboxes of the application, in the order of the setting.
@@ -55,7 +56,7 @@ final class Stores
         }
 
         foreach ($this->all as $store) {
-            if ($store->database->pdo()?->inTransaction()) {
+            if (PdoState::hasTransaction($store->database->pdo())) {
                 $store->tellOfUnprotected($class, self::UNKNOWN);
             }
         }

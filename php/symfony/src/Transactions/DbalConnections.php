@@ -7,6 +7,7 @@ namespace Pogod\Symfony\Transactions;
 use Doctrine\DBAL\Connection;
 use PDO;
 use Pogod\Transactions\Connections;
+use Pogod\Transactions\PdoState;
 use Throwable;
 
 /**
@@ -39,6 +40,7 @@ final class DbalConnections implements Connections
     {
         $depths = [];
         foreach ($this->connections as $name => $connection) {
+            $this->closeIfLost($connection);
             $depths[$name] = $this->hasUncounted($connection) ? 1 : self::counted($connection);
         }
 
@@ -56,6 +58,14 @@ final class DbalConnections implements Connections
                 self::pdoOf($connection)->rollBack();
             }
         } catch (Throwable) {
+            $connection->close();
+        }
+    }
+
+    /** It would seem to have a transaction, and DBAL does not always replace it. */
+    private function closeIfLost(Connection $connection): void
+    {
+        if ($this->hasUncounted($connection) && PdoState::isLost(self::pdoOf($connection))) {
             $connection->close();
         }
     }
