@@ -32,6 +32,20 @@ func repeatOf(t *testing.T, number uint64) context.Context {
 	return numbered.With(t.Context(), &numbered.Call{Number: number, Age: func() time.Duration { return 0 }})
 }
 
+func TestANumberedCallIsToldWhenItIsApplied(t *testing.T) {
+	t.Parallel()
+	n, _, _ := startKV(t)
+	keepAnswers(t, n)
+	p := proposer.Numbering{Proposer: n.proposer, Replica: n.group.FSM}
+
+	var told []command.Result
+	push := []*command.Command{{Op: command.Push, Queue: "nowhere"}}
+	results, err := p.ProposeAll(firstTry(t, 1), push, func(r []command.Result) { told = r })
+	if err != nil || len(told) != 1 || told[0].Code != results[0].Code {
+		t.Errorf("it was told %+v, and got %+v, %v", told, results, err)
+	}
+}
+
 func TestRepeatOfACallFromBeforeTheLevelIsUnknown(t *testing.T) {
 	t.Parallel()
 	n, c := startNumbering(t)

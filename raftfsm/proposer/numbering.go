@@ -48,7 +48,7 @@ func (n Numbering) ProposeAll(
 
 	switch {
 	case n.Replica.Features().KeepsAnswers():
-		return n.proposeOnce(ctx, call, all)
+		return n.proposeOnce(ctx, call, all, applied)
 	case call.IsRepeat():
 		return nil, numbered.ErrForgotten
 	}
@@ -78,7 +78,7 @@ func (n Numbering) CatchUp(ctx context.Context) error {
 }
 
 func (n Numbering) proposeOnce(
-	ctx context.Context, call *numbered.Call, all []*command.Command,
+	ctx context.Context, call *numbered.Call, all []*command.Command, applied func([]command.Result),
 ) ([]command.Result, error) {
 	once := &command.Command{
 		Op: command.Once, Payload: call.Client[:], Number: call.Number, From: uint64(call.Sum), Count: uint64(len(all)),
@@ -90,7 +90,7 @@ func (n Numbering) proposeOnce(
 		once.Time = max(n.Replica.Now()-call.Age().Milliseconds(), 1)
 	}
 
-	results, err := n.Proposer.ProposeAll(ctx, append([]*command.Command{once}, all...), nil)
+	results, err := n.Proposer.ProposeAll(ctx, append([]*command.Command{once}, all...), afterOnce(applied))
 	switch {
 	case err != nil:
 		return nil, err
@@ -101,4 +101,16 @@ func (n Numbering) proposeOnce(
 	}
 	call.IsDecided = !all[0].WaitsAfter(results[1])
 	return results[1:], nil
+}
+
+// afterOnce gives applied the results that follow an accepted Once.
+func afterOnce(applied func([]command.Result)) func([]command.Result) {
+	if applied == nil {
+		return nil
+	}
+	return func(results []command.Result) {
+		if results[0].Code == command.Accepted {
+			applied(results[1:])
+		}
+	}
 }
