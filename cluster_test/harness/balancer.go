@@ -15,14 +15,15 @@ import (
 // balancer sends each call of a remoteConsumer to any node.
 type balancer struct {
 	ctx   context.Context
-	nodes []*http.Transport
+	nodes []http.RoundTripper
 }
 
-// workerAnswer is the answer to such a call. It is zero if none came.
+// workerAnswer is the answer to such a call.
 type workerAnswer struct {
 	Delivery
-	Offer   *Offered
-	NotHeld bool `json:"not_held"`
+	Offer       *Offered
+	NotHeld     bool `json:"not_held"`
+	NotAccepted bool `json:"not_accepted"` // this try has had no effect
 
 	isAccepted bool
 	isRepeat   bool // an earlier try may have taken effect
@@ -56,8 +57,9 @@ func (b *balancer) ask(path string, body map[string]any) workerAnswer {
 	a := b.try(path, body, patience)
 	for a.code() == codeLost && Pause(b.ctx, remoteRest) {
 		patience = min(2*patience, PushTimeout)
+		isInDoubt := a.isRepeat || !a.NotAccepted
 		a = b.try(path, body, patience)
-		a.isRepeat = true
+		a.isRepeat = isInDoubt
 	}
 	return a
 }
