@@ -20,6 +20,7 @@ import (
 type reservation struct {
 	queue, job string
 	attempts   int
+	since      string // tells two offers of one attempt apart
 }
 
 // reservations lists those of the load's workers and of the schedules' runs. term is that in which the
@@ -43,15 +44,16 @@ func reservations(ctx context.Context, n *harness.Node) (all []reservation, term
 		}
 		var page struct {
 			Jobs []struct {
-				ID       string
-				Attempts int
+				ID         string
+				Attempts   int
+				ReservedAt string `json:"reserved_at"`
 			}
 		}
 		if err := errors.Join(err, json.Unmarshal(body, &page)); err != nil {
 			return nil, 0, err
 		}
 		for _, j := range page.Jobs {
-			all = append(all, reservation{name, j.ID, j.Attempts})
+			all = append(all, reservation{name, j.ID, j.Attempts, j.ReservedAt})
 		}
 	}
 	return all, doc.Raft.Term, nil

@@ -166,6 +166,8 @@ type attempt struct {
 	lost  int // seq: the connection was lost while it was held
 	calls []*settleCall
 	dark  bool
+
+	abandonedAt int64
 }
 
 type settleCall struct {
@@ -244,6 +246,10 @@ func (h *History) Add(e Event) {
 			a.left = h.seq
 		}
 		c.held = nil
+	case evAbandoned:
+		if a := h.attempt(e.Job, e.Lease); a != nil {
+			a.abandonedAt = e.At
+		}
 	case EvSettle:
 		call := &settleCall{Event: e, seq: h.seq, code: codeLost}
 		c.open = append(c.open, call)

@@ -63,11 +63,7 @@ func (h *History) checkReserved() {
 		running := false
 		if j := h.jobs[e.Job]; j != nil {
 			for _, a := range j.deliveries {
-				last := a.At
-				for _, c := range a.calls {
-					last = max(last, c.At, c.endAt)
-				}
-				running = running || a.Attempts == e.Attempts && Micros(e.At-last) < owedWithin
+				running = running || a.explains(e)
 			}
 		}
 		if !running {
@@ -75,4 +71,15 @@ func (h *History) checkReserved() {
 				e.Job, e.Queue, e.Attempts, Micros(e.At).Round(time.Millisecond))
 		}
 	}
+}
+
+// explains reports whether a handler had the attempt at about the time of a reservation. An offer spends no attempt,
+// so a much later delivery may have the same number.
+func (a *attempt) explains(reserved Event) bool {
+	last := max(a.At, a.abandonedAt)
+	for _, c := range a.calls {
+		last = max(last, c.At, c.endAt)
+	}
+	return a.Attempts == reserved.Attempts &&
+		Micros(a.At-reserved.At) < owedWithin && Micros(reserved.At-last) < owedWithin
 }

@@ -37,6 +37,13 @@ func TestCheckerOfLiveness(t *testing.T) {
 		},
 
 		{"reserved after its attempt", left + reserved + again, []Kind{stranded}},
+		{"reserved while it is given back", left + reserved + "abandoned 16000010 9 10-1 2\n" + again, nil},
+		{"reserved after it was given back", left + "abandoned 320 9 10-1 2\n" + reserved + again, []Kind{stranded}},
+		{
+			"offered, and delivered much later",
+			left + "reserved 11000000 now 10-1 2\n" + again,
+			[]Kind{stranded},
+		},
 		{"reserved and never started", acked + "reserved 16000000 schedule/a 10-7 1\n", []Kind{stranded}},
 		{
 			"reserved while its handler works",

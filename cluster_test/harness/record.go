@@ -62,7 +62,8 @@ const (
 	EvFault   = "fault"   // a fault is about to begin
 	evHeal    = "heal"    // it is over
 
-	EvReserved = "reserved" // a whole cluster has had this reservation for FreeWithin
+	evAbandoned = "abandoned" // a remote worker has given back what it has left
+	EvReserved  = "reserved"  // a whole cluster has had this reservation for FreeWithin
 )
 
 // fields returns pointers to the fields of the event's line, in order.
@@ -76,7 +77,7 @@ func (e *Event) fields() []any {
 		return []any{&e.At, &e.Conn, &e.N, &e.Code, &e.Job}
 	case EvGot:
 		return []any{&e.At, &e.Conn, &e.N, &e.Queue, &e.Job, &e.Lease, &e.Attempts, &e.Asked}
-	case evLeft:
+	case evLeft, evAbandoned:
 		return []any{&e.At, &e.Conn, &e.Job, &e.Lease}
 	case EvSettle:
 		return []any{&e.At, &e.Conn, &e.Verb, &e.Job, &e.Lease, &e.delay}

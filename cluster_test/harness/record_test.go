@@ -7,7 +7,7 @@ func TestRecordRoundTrip(t *testing.T) {
 	t.Parallel()
 	for _, what := range []string{
 		evDial, evPush, evPushed, EvGot, evLeft, EvSettle, EvSettled, evLost, evDark, evCut, EvFault, evHeal,
-		EvReserved,
+		evAbandoned, EvReserved,
 	} {
 		e := Event{What: what}
 		for i, f := range e.fields() {

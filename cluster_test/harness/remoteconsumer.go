@@ -83,6 +83,7 @@ func (k *remoteConsumer) handle(d *Delivery) {
 	case d.plan == planForget, d.plan == planLeave && first:
 		k.note(d, Event{What: evLeft})
 		k.call(d, "release", map[string]any{"cause": "abandoned"})
+		k.note(d, Event{What: evAbandoned})
 	case d.plan == planStale && first:
 		k.release(d, 0)
 		k.ackInVain(d)
