@@ -20,7 +20,8 @@ func TestControlSnapshotRace(t *testing.T) {
 	c := newShortLog(t, bugEnv+"="+bugSnapshotRace)
 
 	// A snapshot that is still due may follow the last push. It then names the file rightly, and the bug has no effect.
-	for range controlRounds {
+	const mostTransfers = 20
+	for range mostTransfers {
 		n, goOn := lagging(c)
 		leader := c.Nodes[c.Leader()]
 		leader.Caller(link.RoleTool, "test").MustPush(harness.QueueNow, "after the snapshot")
@@ -38,7 +39,7 @@ func TestControlSnapshotRace(t *testing.T) {
 			return
 		}
 	}
-	t.Errorf("the bug was not found in %d transfers", controlRounds)
+	t.Errorf("the bug was not found in %d transfers", mostTransfers)
 }
 
 // TestControlRestoreSkipped takes nodes that do not use the data file that they received:
