@@ -2,6 +2,7 @@ package faults_test
 
 import (
 	"context"
+	"crypto/rand"
 	"fmt"
 	"maps"
 	"os"
@@ -133,11 +134,12 @@ func (m *remoteCost) measureIdle() {
 func (m *remoteCost) timePushes(node int, delivered <-chan time.Time) (took []time.Duration) {
 	k := m.caller(m.c.T.Context(), node)
 	defer k.close()
-	push := posting(jsonObject{"payload": fmt.Sprintf("%*d", costPayload, 0)}, "queues", harness.QueueRemote, "jobs")
 
 	for range 34 / m.shortBy {
+		// Without a key, a push that is repeated could make a second job.
+		job := jsonObject{"payload": fmt.Sprintf("%*d", costPayload, 0), "idempotency_key": rand.Text()}
 		begin := time.Now()
-		k.must(push)
+		k.must(posting(job, "queues", harness.QueueRemote, "jobs"))
 		select {
 		case at := <-delivered:
 			took = append(took, at.Sub(begin))
