@@ -13,11 +13,12 @@ import (
 type natsClient struct{ spec *loadSpec }
 
 func (c *natsClient) dial(node int) (jetstream.JetStream, error) {
-	nc, err := nats.Connect(c.spec.Nodes[node], nats.NoReconnect(), nats.Timeout(10*time.Second))
+	nc, err := nats.Connect(c.spec.Nodes[node], nats.NoReconnect(), nats.Timeout(startWithin))
 	if err != nil {
 		return nil, err
 	}
-	return jetstream.New(nc, jetstream.WithPublishAsyncMaxPending(2*c.spec.Depth))
+	patience := jetstream.WithDefaultTimeout(startWithin) // a busy disk can outlast the usual 5 s
+	return jetstream.New(nc, patience, jetstream.WithPublishAsyncMaxPending(2*c.spec.Depth))
 }
 
 func (c *natsClient) producer(node int) (producer, error) {

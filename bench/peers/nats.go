@@ -81,22 +81,27 @@ func (c *natsSide) start(ctx context.Context) (err error) {
 		}
 	}
 
-	if c.conn, err = nats.Connect("nats://" + c.nodes[0].listen); err != nil {
+	if c.conn, err = nats.Connect("nats://"+c.nodes[0].listen, nats.Timeout(startWithin)); err != nil {
 		return err
 	}
 	if c.js, err = jetstream.New(c.conn); err != nil {
 		return err
 	}
-	return until(ctx, "JetStream", func() error { // that there is a leader does not mean that it knows all nodes
-		_, err := c.stream(ctx, "begin", jetstream.LimitsPolicy)
-		return err
-	})
+	_, err = c.stream(ctx, "begin", jetstream.LimitsPolicy)
+	return err
 }
 
 // stream makes a stream on all nodes and waits until they have it. It returns which node leads it.
 func (c *natsSide) stream(ctx context.Context, name string, keep jetstream.RetentionPolicy) (leader string, err error) {
-	s, err := c.js.CreateOrUpdateStream(ctx, jetstream.StreamConfig{
+	cfg := jetstream.StreamConfig{
 		Name: name, Subjects: []string{name}, Retention: keep, Storage: jetstream.FileStorage, Replicas: len(c.nodes),
+	}
+
+	// A leader may not know all nodes yet, and a busy one may not answer in time.
+	var s jetstream.Stream
+	err = until(ctx, "a new stream "+name, func() (err error) {
+		s, err = c.js.CreateOrUpdateStream(ctx, cfg)
+		return err
 	})
 	if err != nil || len(c.nodes) == 1 {
 		return c.nodes[0].name, err
