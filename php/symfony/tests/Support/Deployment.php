@@ -63,10 +63,13 @@ final class Deployment
         }
     }
 
+    /** It waits until the work has begun. A process that boots has short-lived children, which php() must not find. */
     public function work(): void
     {
         if (!$this->redis) {
+            $backlog = $this->count();
             pogo_queue_resume('default');
+            $this->project->await('a message is handled', fn () => $this->count() < $backlog);
 
             return;
         }
