@@ -23,6 +23,7 @@ use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Laravel\Tests\Support\Workers;
 use Pogod\Node\Answer;
 use Pogod\Node\Code;
+use Pogod\Tests\RequestLog;
 use Pogod\Tests\Server;
 use Symfony\Component\Process\Process;
 
@@ -233,16 +234,14 @@ final class RemoteWorkerTest extends TestCase
     public function testEmptyJobCostsTwoRequests(): void
     {
         Queue::bulk(array_fill(0, 50, new Nothing()));
-        $script = escapeshellarg(__DIR__ . '/counting-proxy.php');
-        $this->project->start(PlainPhp::command() . " $script {$this->server->env['POGOD_ADMIN_LISTEN']}");
-        $address = $this->project->await('it listens', fn () => $this->project->read('proxy.address'));
+        $requests = new RequestLog($this->project, $this->server->env['POGOD_ADMIN_LISTEN']);
 
         $command = 'queue:work --queue=failures,default --stop-when-empty --sleep=0';
-        $this->awaitEnd($this->start($command, ['POGOD_URL' => "http://$address"]));
+        $this->awaitEnd($this->start($command, ['POGOD_URL' => "http://$requests->address"]));
 
         $this->assertSame(0, Queue::size());
-        $requests = $this->project->read('proxy.requests');
-        $this->assertEqualsWithDelta(105, substr_count($requests, 'POST /'), 5, $requests);
+        $this->assertGreaterThanOrEqual(100, $requests->count('POST /'));
+        $this->assertLessThanOrEqual(110 + $requests->addedByStalls(), $requests->count('POST /'), $requests->text());
     }
 
     public function testWorkerWarnsOnceIfItLacksAFunctionOfPcntl(): void

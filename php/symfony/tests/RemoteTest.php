@@ -8,12 +8,15 @@ use PHPUnit\Framework\Attributes\Group;
 use Pogod\Symfony\Tests\Support\Project;
 use Pogod\Symfony\Tests\Support\RemoteWorkers;
 use Pogod\Symfony\Tests\Support\TestCase;
+use Pogod\Tests\RequestLog;
 use Symfony\Component\Process\Process;
 
 /** What only a remote worker does. */
 #[Group('remote-only')]
 final class RemoteTest extends TestCase
 {
+    private RequestLog $requests;
+
     protected function setUp(): void
     {
         $this->project = Project::installed('remote');
@@ -26,10 +29,11 @@ final class RemoteTest extends TestCase
         $this->send('low', ...array_fill(0, 30, 'Task("a")'));
         $this->console('messenger:consume async low --limit=30');
 
-        // A stalled machine may lose an offer.
         $this->assertCount(30, $this->jobs('completed', 'low'));
-        $this->assertEqualsWithDelta(63, $this->countRequests('/api/v1/(offers|queues)'), 3);
-        $this->assertLessThan(75, $this->countRequests('/api/v1/'));
+        $added = $this->requests->addedByStalls();
+        $this->assertGreaterThanOrEqual(60, $this->requests->count('/api/v1/(offers|queues)'));
+        $this->assertLessThanOrEqual(66 + $added, $this->requests->count('/api/v1/(offers|queues)'));
+        $this->assertLessThan(75 + $added, $this->requests->count('/api/v1/'));
     }
 
     public function testOnePollWaitsForAllTransportsButNotWithABatch(): void
@@ -41,13 +45,13 @@ final class RemoteTest extends TestCase
         $worker = $this->consume('async low --sleep=' . ($keepsBatches ? 1 : 3600));
 
         foreach ([['low', 'Task("0")'], ['async', 'Row("1")'], ['low', 'Task("2")']] as $i => [$transport, $message]) {
-            $this->project->await('a poll waits', fn () => $this->countRequests('"wait":20') > $i);
+            $this->project->await('a poll waits', fn () => $this->requests->count('"wait":20') > $i);
             $this->send($transport, $message);
             $this->project->await('it is done', fn () => $this->project->ledger("done $i"));
         }
-        $this->project->await('a poll waits', fn () => $this->countRequests('/ack .*/ack .*/ack .*"wait":20'));
+        $this->project->await('a poll waits', fn () => $this->requests->count('/ack .*/ack .*/ack .*"wait":20'));
 
-        $this->assertSame(4, $this->countRequests('"wait":20'));
+        $this->assertSame(4, $this->requests->count('"wait":20'));
         $this->assertTrue($worker->isRunning());
     }
 
@@ -55,13 +59,13 @@ final class RemoteTest extends TestCase
     {
         $this->recordRequests();
         $this->console('messenger:consume low memory --time-limit=1 --sleep=0.2');
-        $this->assertSame(0, $this->countRequests('"wait":[0.]*[1-9]'));
+        $this->assertSame(0, $this->requests->count('"wait":[0.]*[1-9]'));
 
         $this->console('messenger:consume low --time-limit=1 --sleep=0');
-        $this->assertSame(0, $this->countRequests('"wait":20'));
+        $this->assertSame(0, $this->requests->count('"wait":20'));
 
         $worker = $this->consume('low --sleep=0');
-        $this->project->await('a poll waits', fn () => $this->countRequests('"wait":20'));
+        $this->project->await('a poll waits', fn () => $this->requests->count('"wait":20'));
         $this->assertSame(0, $worker->stop(15));
     }
 
@@ -124,7 +128,7 @@ final class RemoteTest extends TestCase
         $this->recordRequests();
         $this->send('hasty', 'Task("a", ["hang"])');
         $this->consume('hasty --keepalive=1 -vv');
-        $this->project->await('it has asked for more time', fn () => $this->countRequests('/touch ') > 1);
+        $this->project->await('it has asked for more time', fn () => $this->requests->count('/touch ') > 1);
 
         // A touch that waited would hold the handler for a minute, and then fail.
         $this->server->kill();
@@ -192,14 +196,9 @@ final class RemoteTest extends TestCase
 
     private function recordRequests(): void
     {
-        $this->project->start("pogod php relay.php {$this->server->host}:8090 {$this->server->host}:8082");
-        $this->project->await('the relay listens', fn () => is_file("{$this->project->dir}/var/requests"));
-        $this->project->replace('var/remote.env', ':8082', ':8090');
-    }
-
-    private function countRequests(string $pattern): int
-    {
-        return preg_match_all("~$pattern~s", $this->project->read('var/requests'));
+        $node = "{$this->server->host}:8082";
+        $this->requests = new RequestLog($this->project, $node);
+        $this->project->replace('var/remote.env', $node, $this->requests->address);
     }
 
     private function log(): string
