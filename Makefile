@@ -32,8 +32,9 @@ ONCE        := -count=1 -vet=off -timeout 30m
 TAGGED      := scripts/test-tag.sh --php
 # The packages that start no nodes.
 UNITS        = $$($(GO) list ./... | grep -v /cluster_test)
-# Of those, queue starts no goroutine, and docs and compatibility only read the sources.
-RACED        = $$(printf '%s\n' $(UNITS) | grep -Evx 'pogod/(queue|docs|compatibility)')
+# These of them only compute, so the race detector would find nothing. So does queue, which make test has.
+UNRACED     := docs compatibility queue/queuejson server/api/generate
+RACED        = $$(printf '%s\n' $(UNITS) | grep -Fvx $(addprefix -e pogod/,queue $(UNRACED)))
 # The first example needs no extension of PHP. Any other application may.
 FOR_APP     := $(if $(filter examples/hello,$(APP)),programs,build)
 # Not every shell expands the ~ of APP=~/shop.
@@ -220,7 +221,7 @@ test-race: ## the packages that start no nodes, under the race detector
 
 .PHONY: test-norace
 test-norace: setup-tests ## the documents, the released names, and the tests that are too slow for the race detector
-	$(GO) test $(ONCE) ./docs ./compatibility
+	$(GO) test $(ONCE) $(addprefix ./,$(UNRACED))
 	scripts/test-tag.sh '!race' $(ONCE) -p 3
 
 # This fills Go's cache with the packages and their tests. It links nothing, because Go would not keep that.
