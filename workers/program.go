@@ -1,11 +1,9 @@
 package workers
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"os"
 	"os/exec"
@@ -18,6 +16,7 @@ import (
 	"pogod/internal/children"
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/queue/client"
 	"pogod/workers/attempts"
@@ -158,10 +157,8 @@ func (p *programs) call(e *execution, a *attempts.Attempt) error {
 		return program.Func(e.ctx, []byte(payload))
 	}
 
-	output := &lineWriter{to: func(text string) { p.output(e.worker, d.Lease, text) }}
-	state, err := program.run(e.ctx, string(d.Payload), output, &e.pid, p.stayingRun(e, a))
-	output.pass(len(output.rest))
-
+	printed := func(text string) { p.output(e.worker, d.Lease, text) }
+	state, err := program.run(e.ctx, string(d.Payload), printed, &e.pid, p.stayingRun(e, a))
 	switch {
 	case state == nil:
 		return fmt.Errorf("it could not be started in %s: %w", program.Dir, err)
@@ -171,37 +168,21 @@ func (p *programs) call(e *execution, a *attempts.Attempt) error {
 	return nil
 }
 
-// lineWriter passes on whole lines, so the log splits only lines longer than longestLine.
-type lineWriter struct {
-	to   func(text string)
-	rest []byte
-}
-
-const longestLine = 64 << 10
-
-func (w *lineWriter) Write(p []byte) (int, error) {
-	w.rest = append(w.rest, p...)
-	w.pass(bytes.LastIndexByte(w.rest, '\n') + 1)
-	if len(w.rest) > longestLine {
-		w.pass(len(w.rest))
-	}
-	return len(p), nil
-}
-
-func (w *lineWriter) pass(n int) {
-	if n > 0 {
-		w.to(string(w.rest[:n]))
-		w.rest = w.rest[n:]
-	}
-}
+// afterKill is how long a run waits for the processes that it has killed, and then for the rest of their output.
+const afterKill = 500 * time.Millisecond
 
 // run runs the program and waits for it to exit. state is nil if it did not start. When ctx ends,
-// the process group gets SIGTERM, and then SIGKILL before the cluster may give the job to another
+// its family gets SIGTERM, and then SIGKILL before the cluster may give the job to another
 // node. If the program exits by itself, its children keep running.
 func (g *Program) run(
-	ctx context.Context, slot string, output io.Writer, pid *atomic.Int64, staying *stayingRun,
+	ctx context.Context, slot string, printed func(string), pid *atomic.Int64, staying *stayingRun,
 ) (state *os.ProcessState, err error) {
-	cmd := exec.CommandContext(ctx, g.Args[0], g.Args[1:]...)
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+
+	cmd := exec.Command(g.Args[0], g.Args[1:]...)
+	cmd.Dir = g.Dir
 	cmd.Env = slices.Concat(hosts.Environment(), g.Env, []string{"POGO_SCHEDULED_AT=" + slot})
 	if staying != nil {
 		socket, stop, err := staying.listen(ctx)
@@ -213,24 +194,22 @@ func (g *Program) run(
 		cmd.ExtraFiles = []*os.File{socket}
 	}
 
-	group, err := children.NewGroup()
+	family, err := children.StartRun(cmd, printed)
 	if err != nil {
 		return nil, err
 	}
-	defer group.Release()
-
-	cmd.Dir = g.Dir
-	cmd.Stdout, cmd.Stderr = output, output
-	cmd.Cancel = func() error { return group.Signal(syscall.SIGTERM) }
-	cmd.WaitDelay = hosts.MinGrace
-	err = group.Start(cmd)
-	if err == nil {
-		pid.Store(int64(cmd.Process.Pid))
-		err = cmd.Wait()
+	pid.Store(int64(cmd.Process.Pid))
+	if wake.Wait(ctx, family.Exited) {
+		family.Release(hosts.MinGrace)
+		return cmd.ProcessState, nil
 	}
 
-	if ctx.Err() != nil {
-		_ = group.Signal(syscall.SIGKILL) // it fails only if all have exited already
-	}
-	return cmd.ProcessState, err
+	family.Stop(context.WithoutCancel(ctx), syscall.SIGTERM, hosts.MinGrace)
+	soon, cancel := context.WithTimeout(context.WithoutCancel(ctx), afterKill)
+	defer cancel()
+	family.Kill(soon)
+	_ = cmd.Process.Kill() // it has exited, unless it has left the family itself
+	<-family.Exited
+	family.Release(afterKill)
+	return cmd.ProcessState, nil
 }

@@ -1,10 +1,14 @@
 package workers
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
+	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -70,4 +74,27 @@ func TestAnErrorMayLengthenTheBackoff(t *testing.T) {
 			t.Errorf("%#v: a delay of %s, and then %v %q", failure, delay, cause, reason)
 		}
 	}
+}
+
+func TestTheEndOfARunReachesAProgramUnderTimeout(t *testing.T) {
+	t.Parallel()
+	program := &Program{Args: []string{"/bin/sh", "-c", `timeout 60 sh -c 'echo $$; exec sleep 60'; true`}}
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+
+	var pid string
+	printed := func(text string) {
+		pid = cmp.Or(pid, strings.TrimSpace(text))
+		stop()
+	}
+	if _, err := program.run(ctx, "", printed, new(atomic.Int64), nil); err != nil {
+		t.Fatal(err)
+	}
+
+	for end := time.Now().Add(30 * time.Second); time.Now().Before(end); time.Sleep(time.Millisecond) {
+		if _, err := os.Readlink("/proc/" + pid + "/exe"); err != nil {
+			return
+		}
+	}
+	t.Error("it still runs")
 }

@@ -1,5 +1,5 @@
-// Package children kills the processes that one attempt has started, and no others. A Group does that for the command
-// of a schedule, and a Family for that of a daemon.
+// Package children finds and ends the processes that one piece of work has started, and no others, and reads their
+// Output. That work is an Attempt in a PHP host, or the command of a daemon or a schedule, which has a Family.
 //
 // A process group cannot tell them apart: it also holds what earlier jobs left running, and programs
 // such as timeout and setsid leave it. An environment variable is lost when a script passes its own.
@@ -12,8 +12,6 @@ package children
 
 import (
 	"bytes"
-	"os"
-	"strconv"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -30,14 +28,12 @@ type Attempt struct {
 func Kill(host int, lease uint64) {
 	mark := uint64(host)<<32 | uint64(uint32(lease))
 	seen := map[int]bool{host: true}
+	isLeft := func(p process) bool { return !seen[p.pid] && markOf(p.pid) == mark && !cleans(p.pid) }
 
-	for again := true; again; { // one may have forked meanwhile
-		again = false
-		for _, pid := range processes() {
-			if !seen[pid] && markOf(pid) == mark && !cleans(pid) {
-				_ = unix.Kill(pid, unix.SIGKILL) // it may have exited
-				seen[pid], again = true, true
-			}
+	for pids := find(isLeft); len(pids) > 0; pids = find(isLeft) { // one may have forked meanwhile
+		for _, pid := range pids {
+			_ = unix.Kill(pid, unix.SIGKILL) // it may have exited
+			seen[pid] = true
 		}
 	}
 }
@@ -46,22 +42,12 @@ func Kill(host int, lease uint64) {
 // inherits each cleaner when its host has exited, at the latest.
 func Cleaned() map[Attempt]bool {
 	all := map[Attempt]bool{}
-	for _, pid := range processes() {
-		if mark := markOf(pid); mark != unix.RLIM_INFINITY && parentOf(pid) == os.Getpid() && cleans(pid) {
+	for _, pid := range find(process.isChild) {
+		if mark := markOf(pid); mark != unix.RLIM_INFINITY && cleans(pid) {
 			all[Attempt{int(mark >> 32), uint64(uint32(mark))}] = true
 		}
 	}
 	return all
-}
-
-func processes() (pids []int) {
-	entries, _ := os.ReadDir("/proc") // without it none is found
-	for _, entry := range entries {
-		if pid, err := strconv.Atoi(entry.Name()); err == nil {
-			pids = append(pids, pid)
-		}
-	}
-	return pids
 }
 
 // markOf returns RLIM_INFINITY for a process that has no mark, has exited, or is another user's.
@@ -73,14 +59,11 @@ func markOf(pid int) uint64 {
 	return limit.Cur
 }
 
-// parentOf returns 0 for a process that has exited.
-func parentOf(pid int) int { return readProcess(pid).parent }
-
 // cleans reports whether a process is a cleaner. The environment reads as empty during an exec, so it
 // looks again for a moment.
 func cleans(pid int) bool {
 	env := read(pid, "environ")
-	for try := 0; len(env) == 0 && try < execTries && parentOf(pid) != 0; try++ {
+	for try := 0; len(env) == 0 && try < execTries && readProcess(pid).runs; try++ {
 		time.Sleep(time.Millisecond)
 		env = read(pid, "environ")
 	}
@@ -88,8 +71,3 @@ func cleans(pid int) bool {
 }
 
 const execTries = 100
-
-func read(pid int, file string) []byte {
-	content, _ := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/" + file) // empty if it has exited
-	return content
-}

@@ -1,22 +1,24 @@
 package children
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"hash/fnv"
+	"math/rand/v2"
 	"os"
 	"os/exec"
-	"slices"
-	"strconv"
 	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
 
+	"pogod/internal/slack"
 	"pogod/internal/wake"
 )
 
-// A daemon's processes carry a mark too, in RLIMIT_RSS, which Linux ignores as well. RLIMIT_LOCKS would not do: a
+// A family's processes carry a mark too, in RLIMIT_RSS, which Linux ignores as well. RLIMIT_LOCKS would not do: a
 // daemon that takes jobs overwrites that. The shell sets this limit in KiB, and a mark has 53 bits:
 //
 //	1 | the Owner, 30 bits | the process id of the family's guard, 22 bits
@@ -28,6 +30,8 @@ const (
 	guardBits = 22 // Linux has no larger process ids
 	kibibyte  = 1024
 )
+
+const shell = "/bin/sh"
 
 // pollEvery is how often the processes that should end are looked at. Only a parent can wait for a process.
 const pollEvery = 10 * time.Millisecond
@@ -53,49 +57,93 @@ func (o Owner) Kill(ctx context.Context) (left []int) {
 	return killAll(ctx, func(p process) bool { return Owner(p.rssLimit/kibibyte>>guardBits) == o && p.isOurs() })
 }
 
-// Family is a program and all its descendants, also those that leave its process group or lose their parent. They are
+// Family is a command and its descendants, also those that leave its process group or lose their parent. They are
 // killed when this process exits.
 type Family struct {
-	group *Group
-	mark  uint64 // in KiB
+	Exited chan struct{} // closed when the command itself has exited, and has its ProcessState
+
+	guard   *guard
+	output  *Output
+	mark    uint64 // in KiB
+	session string // a process that leaves it leaves the family; "": none can leave
 }
 
-// NewFamily returns a family without processes. The caller must call Release.
-func (o Owner) NewFamily() (*Family, error) {
-	group, err := NewGroup()
-	if err != nil {
+// StartDaemon starts a command whose descendants all stay in its family. printed is as for NewOutput. The caller must
+// call Release.
+func StartDaemon(cmd *exec.Cmd, owner Owner, printed func(text string)) (*Family, error) {
+	var limit unix.Rlimit
+	if unix.Getrlimit(unix.RLIMIT_RSS, &limit) == nil && limit.Max != unix.RLIM_INFINITY {
+		return nil, errors.New(`the hard limit of "ulimit -m" must be unlimited`)
+	}
+	return startFamily(cmd, owner, "", printed)
+}
+
+// StartRun is like StartDaemon, but a process leaves the family by setsid. The owner is random, so that neither a later
+// run nor the node's next start finds what this run leaves behind.
+func StartRun(cmd *exec.Cmd, printed func(text string)) (*Family, error) {
+	nobody := 1<<ownerBits | rand.N[Owner](1<<ownerBits)
+	return startFamily(cmd, nobody, readProcess(os.Getpid()).session, printed)
+}
+
+func startFamily(cmd *exec.Cmd, owner Owner, session string, printed func(string)) (_ *Family, err error) {
+	if _, err := os.Stat(cmp.Or(cmd.Dir, ".")); err != nil { // the error of the start would blame the program
 		return nil, err
 	}
 
-	f := &Family{group: group, mark: uint64(o)<<guardBits | uint64(group.id())}
-	if _, err := fmt.Fprintln(group.input, f.mark*kibibyte); err != nil {
-		group.Release()
+	f := &Family{Exited: make(chan struct{}), session: session}
+	if f.guard, err = startGuard(); err != nil {
 		return nil, err
 	}
+	if f.output, err = NewOutput(printed); err != nil {
+		f.guard.release()
+		return nil, err
+	}
+	f.mark = uint64(owner)<<guardBits | uint64(f.guard.id())
+	if err := f.start(cmd); err != nil {
+		f.Release(0)
+		return nil, err
+	}
+
+	go func() { // ended with the command
+		_ = cmd.Wait() // its ProcessState says how it ended
+		close(f.Exited)
+	}()
 	return f, nil
 }
 
-// Start starts a command in the family. It changes the command's Path and Args.
-func (f *Family) Start(cmd *exec.Cmd) error {
-	// Go cannot set a limit between fork and exec, and afterwards the program may have forked already.
-	marking := []string{"/bin/sh", "-c", `ulimit -S -m "$1" && shift && exec "$@"`, "sh", strconv.FormatUint(f.mark, 10)}
-	cmd.Path, cmd.Args = marking[0], slices.Concat(marking, cmd.Args)
-	return f.group.Start(cmd)
-}
-
-// Signal sends a signal to each process of the family, once.
-func (f *Family) Signal(signal syscall.Signal) {
-	outside := find(func(p process) bool { return f.has(p) && p.group != f.group.id() })
-
-	// These fail for processes that have exited, or are another user's. Wait reports the latter.
-	_ = f.group.Signal(signal)
-	for _, pid := range outside {
-		_ = unix.Kill(pid, signal)
+// start starts the command with the mark. Under a hard limit it gets none, and only its group is known.
+func (f *Family) start(cmd *exec.Cmd) error {
+	if _, err := fmt.Fprintln(f.guard.input, f.mark*kibibyte, f.session); err != nil {
+		return err
 	}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: f.guard.id()}
+	cmd.Stdout, cmd.Stderr = f.output.Pipe, f.output.Pipe
+
+	// Go cannot set a limit between fork and exec, and a shell forks at once. So another shell sets it first.
+	if cmd.Path == shell {
+		marking := fmt.Sprintf(`ulimit -S -m %d 2>/dev/null; exec "$@"`, f.mark)
+		cmd.Args = append([]string{shell, "-c", marking, "sh"}, cmd.Args...)
+		return slack.Usual(cmd.Start)
+	}
+
+	// PHP gets it while it boots. A shell before it would drop variables with names such as "db.host".
+	if err := slack.Usual(cmd.Start); err != nil {
+		return err
+	}
+	_ = unix.Prlimit(cmd.Process.Pid, unix.RLIMIT_RSS, &unix.Rlimit{Cur: f.mark * kibibyte, Max: unix.RLIM_INFINITY}, nil)
+	return nil
 }
 
-// Wait waits until the family has no process. It returns false if ctx ends first.
-func (f *Family) Wait(ctx context.Context) bool {
+// Stop sends a signal to each process of the family, once, and waits until none is left. It returns false if that takes
+// longer than within, or ctx ends first.
+func (f *Family) Stop(ctx context.Context, signal syscall.Signal, within time.Duration) bool {
+	outside := find(func(p process) bool { return f.has(p) && p.group != f.guard.id() })
+	for _, pid := range append([]int{-f.guard.id()}, outside...) {
+		_ = unix.Kill(pid, signal) // it may have exited, or be another user's
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, within)
+	defer cancel()
 	ticks := time.Tick(pollEvery)
 	for pids := find(f.has); len(pids) > 0; pids = find(f.has) {
 		for p := readProcess(pids[0]); p.runs && f.has(p); p = readProcess(p.pid) {
@@ -111,12 +159,18 @@ func (f *Family) Wait(ctx context.Context) bool {
 // those that are left.
 func (f *Family) Kill(ctx context.Context) (left []int) { return killAll(ctx, f.has) }
 
-// Release ends the guard. Call it when the family has no process.
-func (f *Family) Release() { f.group.Release() }
+// Release ends the guard, and the output as Output.End does. Processes that are left keep running.
+func (f *Family) Release(readWithin time.Duration) {
+	f.guard.release()
+	f.output.End(readWithin)
+}
 
 // has also knows a process that has changed its limit, as long as that stays in the group.
 func (f *Family) has(p process) bool {
-	return p.pid != f.group.id() && (p.group == f.group.id() || p.rssLimit == f.mark*kibibyte && p.isOurs())
+	if p.group == f.guard.id() {
+		return p.pid != f.guard.id()
+	}
+	return p.rssLimit == f.mark*kibibyte && (f.session == "" || p.session == f.session) && p.isOurs()
 }
 
 func killAll(ctx context.Context, wanted func(process) bool) (left []int) {

@@ -3,6 +3,8 @@ package children
 import (
 	"bytes"
 	"errors"
+	"os"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -12,9 +14,10 @@ import (
 // process is what /proc/PID/stat says. Every user may read that.
 type process struct {
 	pid      int
-	runs     bool // it may hold files; the other fields are set only then
+	runs     bool // it may hold files
 	parent   int
 	group    int
+	session  string
 	rssLimit uint64 // in bytes
 }
 
@@ -23,6 +26,7 @@ const (
 	stateField    = 0
 	parentField   = 1
 	groupField    = 2
+	sessionField  = 3
 	threadsField  = 17
 	rssLimitField = 22
 )
@@ -36,16 +40,17 @@ func readProcess(pid int) process {
 	}
 
 	// A process is shown as a zombie once its first thread has ended. The others still hold its files.
-	if state := fields[stateField]; state == "X" || state == "Z" && fields[threadsField] == "1" {
-		return p
-	}
+	state := fields[stateField]
+	p.runs = state != "X" && (state != "Z" || fields[threadsField] != "1")
 
-	p.runs = true
 	p.parent, _ = strconv.Atoi(fields[parentField]) // the kernel writes numbers
 	p.group, _ = strconv.Atoi(fields[groupField])
+	p.session = fields[sessionField]
 	p.rssLimit, _ = strconv.ParseUint(fields[rssLimitField], 10, 64)
 	return p
 }
+
+func (p process) isChild() bool { return p.parent == os.Getpid() }
 
 // isOurs reports whether this user may signal the process. Anybody can read a mark, so that of another user's process
 // proves nothing, and must not keep a daemon from starting.
@@ -77,4 +82,27 @@ func find(wanted func(process) bool) (pids []int) {
 		}
 	}
 	return pids
+}
+
+// Zombies returns the children of this process that have exited, and that nobody has waited for yet.
+func Zombies() []int {
+	return slices.DeleteFunc(processes(), func(pid int) bool {
+		p := readProcess(pid)
+		return p.runs || !p.isChild()
+	})
+}
+
+func processes() (pids []int) {
+	entries, _ := os.ReadDir("/proc") // without it none is found
+	for _, entry := range entries {
+		if pid, err := strconv.Atoi(entry.Name()); err == nil {
+			pids = append(pids, pid)
+		}
+	}
+	return pids
+}
+
+func read(pid int, file string) []byte {
+	content, _ := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/" + file) // empty if it has exited
+	return content
 }

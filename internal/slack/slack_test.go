@@ -54,8 +54,8 @@ func TestChildrenGetTheSlackFromBefore(t *testing.T) {
 
 var startsProcess = regexp.MustCompile(`exec\.(Command|CommandContext|Cmd\{)|StartProcess|(syscall|unix)\.(Fork)?Exec`)
 
-// The groups and families of package children call Usual.
-var startsAsUsual = regexp.MustCompile(`slack\.Usual\(|\b(group|family)\.Start\(cmd\)`)
+// The families of package children call Usual.
+var startsAsUsual = regexp.MustCompile(`slack\.Usual\(|children\.Start(Run|Daemon)\(cmd,`)
 
 func TestTheNodeStartsEveryProcessThroughUsual(t *testing.T) {
 	root := os.DirFS("../..")

@@ -143,10 +143,10 @@ var details = map[string]string{
 	"[[schedule]] unique_key": "With overlap = replace, the new job takes the key from the one that it replaces. " +
 		"overlap = queue cannot have a key. A key that another job holds refuses pogod cron run, and ends a " +
 		"backfill.",
-	"[[schedule]] command": "At its time-out, the command's process group gets SIGTERM, and SIGKILL within two " +
-		"seconds. The group is also killed when its node dies. Programs that leave it, as timeout and setsid do, " +
-		"are never stopped. Nor are the background processes of a command that ends by itself, so redirect their " +
-		"output.",
+	"[[schedule]] command": "At its time-out, the command and all that it has started get SIGTERM, and SIGKILL " +
+		"within two seconds. That includes programs under timeout, if the hard limit of ulimit -m is unlimited. " +
+		"They are also killed when their node dies. Programs that leave the session, as under setsid, are never " +
+		"stopped. Nor are the background processes of a command that ends by itself, so redirect their output.",
 	"[[schedule]] overlap": "Runs from pogod cron run, a back-fill or catch_up = \"all\" wait for their turn, but " +
 		"pushed jobs do not.",
 	"[[schedule]] catch_up_window": "A job that a full queue or disk refuses is tried again within this time. " +

@@ -4,12 +4,18 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"os/exec"
 	"sync"
 	"time"
 
 	"pogod/internal/children"
 	"pogod/internal/wake"
 	"pogod/workers/hosts"
+)
+
+const (
+	killedWithin = 2 * time.Second // a process that outlives SIGKILL for longer is reported
+	readWithin   = time.Second     // for the rest of the output, whose pipe may have been passed to a stranger
 )
 
 // State is what a daemon does now.
@@ -80,35 +86,38 @@ func (d *daemon) next() (spec *Spec, wanted context.Context) {
 // run runs one process until it exits or wanted ends, and returns the pause before the next. By then its descendants
 // are gone too, unless grace has ended and they cannot be killed.
 func (d *daemon) run(wanted, grace context.Context, spec *Spec) (pause time.Duration) {
-	p, err := start(d.owner, spec, d.output)
+	cmd := exec.Command(spec.Args[0], spec.Args[1:]...)
+	cmd.Dir = spec.Dir
+	cmd.Env = append(hosts.Environment(), spec.Env...)
+	family, err := children.StartDaemon(cmd, d.owner, d.output.print)
 	if err != nil {
 		return d.ended(exit{how: "it could not be started: " + err.Error()})
 	}
-	began := time.Now()
-	d.show(func(s *Status) { s.State, s.PID, s.StartedAt = Running, p.pid, began })
-	d.log.Info("a daemon was started", "pid", p.pid)
 
-	byItself := wake.Wait(wanted, p.exited)
+	pid := cmd.Process.Pid
+	began := time.Now()
+	d.show(func(s *Status) { s.State, s.PID, s.StartedAt = Running, pid, began })
+	d.log.Info("a daemon was started", "pid", pid)
+
+	byItself := wake.Wait(wanted, family.Exited)
 	lived := time.Since(began)
-	d.stop(grace, p, spec)
-	printed := p.release()
+	d.stop(grace, family, pid, spec)
+	family.Release(readWithin)
+	printed := d.output.takeLast()
 	d.show(func(s *Status) { s.State, s.PID, s.StartedAt, s.Failing = Waiting, 0, time.Time{}, false })
 
 	if !byItself {
-		d.log.Info("a daemon was stopped", "pid", p.pid)
+		d.log.Info("a daemon was stopped", "pid", pid)
 		return 0
 	}
-	return d.ended(exit{how: hosts.ExitReason(p.state, ""), well: p.endedWell(), lived: lived, printed: printed})
+	well := cmd.ProcessState != nil && cmd.ProcessState.Success()
+	return d.ended(exit{how: hosts.ExitReason(cmd.ProcessState, ""), well: well, lived: lived, printed: printed})
 }
 
 // stop ends a process and its descendants: by the stop signal, and after the time-out by SIGKILL.
-func (d *daemon) stop(grace context.Context, p *process, spec *Spec) {
+func (d *daemon) stop(grace context.Context, family *children.Family, pid int, spec *Spec) {
 	d.show(func(s *Status) { s.State = Stopping })
-	p.family.Signal(spec.StopSignal)
-
-	limited, cancel := context.WithTimeout(grace, spec.StopTimeout)
-	defer cancel()
-	if p.family.Wait(limited) {
+	if family.Stop(grace, spec.StopSignal, spec.StopTimeout) {
 		return
 	}
 
@@ -116,8 +125,8 @@ func (d *daemon) stop(grace context.Context, p *process, spec *Spec) {
 	if grace.Err() != nil {
 		limit = "the node's time to stop"
 	}
-	d.log.Warn("a daemon has not stopped within "+limit+", and is killed", "pid", p.pid)
-	killUntilGone(grace, p.family.Kill, func(left []int) {
+	d.log.Warn("a daemon has not stopped within "+limit+", and is killed", "pid", pid)
+	killUntilGone(grace, family.Kill, func(left []int) {
 		d.log.Error("processes of a daemon cannot be killed, and it does not start again before they end", "pids", left)
 		d.show(func(s *Status) {
 			s.Failing = true
@@ -125,6 +134,17 @@ func (d *daemon) stop(grace context.Context, p *process, spec *Spec) {
 			s.LastExitAt = time.Now()
 		})
 	})
+}
+
+// killUntilGone calls kill, and reports the processes that survive it: they hang in the kernel, or are another user's.
+// It then goes on until they are gone, or ctx ends.
+func killUntilGone(ctx context.Context, kill func(context.Context) (left []int), report func(left []int)) {
+	soon, cancel := context.WithTimeout(context.WithoutCancel(ctx), killedWithin)
+	defer cancel()
+	if left := kill(soon); len(left) > 0 {
+		report(left)
+		kill(ctx)
+	}
 }
 
 // ended records an exit that the node has not asked for, and returns the pause before the next start.

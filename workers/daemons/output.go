@@ -1,11 +1,7 @@
 package daemons
 
 import (
-	"bufio"
-	"bytes"
 	"context"
-	"errors"
-	"io"
 	"log/slog"
 	"strings"
 	"sync/atomic"
@@ -34,50 +30,45 @@ type output struct {
 
 	began time.Time // of the period
 	lines int       // in the period, with the dropped ones
+
+	last   []byte // the last lines of the present process
+	inLine bool   // the last text has ended within a line
 }
 
-// copy logs the lines of r until that ends, and returns the last of them. Only one copy may run at a time.
-func (o *output) copy(r io.Reader) string {
-	in := bufio.NewReaderSize(r, longestLine+len("\n"))
-	var last []byte
-	for {
-		line, err := readLine(in)
-		if len(line) > 0 {
-			o.logLine(line)
-			last = append(append(last, line...), '\n')
-			last = last[max(len(last)-2*keptOutput, 0):] // the text below cuts it between two characters
+// print takes a text from a children.Output.
+func (o *output) print(text string) {
+	for line := range strings.Lines(text) {
+		isRest := o.inLine
+		o.inLine = !strings.HasSuffix(line, "\n")
+		line = strings.TrimRight(line, " \t\r\n")
+		if isRest || line == "" {
+			continue
 		}
-		if err != nil {
-			break
-		}
-	}
 
-	lines := strings.Split(strings.TrimSuffix(string(last), "\n"), "\n")
+		if len(line) > longestLine {
+			line = cut.First(line, longestLine) + "…"
+		}
+		o.logLine(line)
+		o.last = append(append(o.last, line...), '\n')
+		o.last = o.last[max(len(o.last)-2*keptOutput, 0):] // takeLast cuts it between two characters
+	}
+}
+
+// takeLast returns the last lines of a process whose output has ended.
+func (o *output) takeLast() string {
+	lines := strings.Split(strings.TrimSuffix(string(o.last), "\n"), "\n")
+	o.last, o.inLine = nil, false
 	return cut.Last(strings.Join(lists.Map(lines, terminal.Line), "\n"), keptOutput)
 }
 
-// readLine returns a line without the space at its end. It is valid until the next read.
-func readLine(in *bufio.Reader) ([]byte, error) {
-	line, err := in.ReadSlice('\n')
-	if !errors.Is(err, bufio.ErrBufferFull) {
-		return bytes.TrimRight(line, " \t\r\n"), err
-	}
-
-	line = append(bytes.Clone(cut.First(line, longestLine)), "…"...)
-	for errors.Is(err, bufio.ErrBufferFull) {
-		_, err = in.ReadSlice('\n')
-	}
-	return line, err
-}
-
-func (o *output) logLine(line []byte) {
+func (o *output) logLine(line string) {
 	if now := o.now(); now.Sub(o.began) >= period {
 		o.began, o.lines = now, 0
 	}
 	o.lines++
 
 	if o.lines <= mostLines {
-		text := terminal.Line(string(line)) // which also replaces what is not UTF-8
+		text := terminal.Line(line) // which also replaces what is not UTF-8
 		o.log.Log(context.Background(), hosts.PHPLevel(text), text)
 		return
 	}

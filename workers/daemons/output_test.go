@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 	"unicode/utf8"
+
+	"pogod/internal/children"
 )
 
 // copied returns the level and the message of each line that o logs of a text, and what it keeps.
@@ -15,7 +17,15 @@ func copied(t *testing.T, o *output, text string) (logged []string, kept string)
 	t.Helper()
 	var log strings.Builder
 	o.log = slog.New(slog.NewJSONHandler(&log, nil))
-	kept = o.copy(strings.NewReader(text))
+	out, err := children.NewOutput(o.print)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := out.Pipe.WriteString(text); err != nil {
+		t.Fatal(err)
+	}
+	out.End(time.Minute)
+	kept = o.takeLast()
 
 	for line := range strings.Lines(log.String()) {
 		var record struct{ Level, Msg string }

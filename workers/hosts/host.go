@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"pogod/internal/children"
 	"pogod/internal/link"
 )
 
@@ -25,7 +26,7 @@ type Exit struct {
 }
 
 // host is one process. Hosts.mu guards its fields, except banner and lastLine, which belong to
-// copyOutput until the process has exited.
+// logOutput until the process has exited.
 type host struct {
 	place      *place
 	startedAt  time.Time
@@ -133,23 +134,13 @@ func (x *host) ending(state *os.ProcessState, err error) *Exit {
 // run starts a host's process and waits until it exits. If it cannot be started, state is nil and
 // err says why.
 func (h *Hosts) run(x *host) (state *os.ProcessState, err error) {
-	r, w, err := os.Pipe()
+	output, err := children.NewOutput(h.logOutput(x.place.set.Spec.Name, x))
 	if err != nil {
 		return nil, err
 	}
-	copied := make(chan struct{})
-	go func() { // ended when all writers have closed the pipe, or by the deadline below
-		defer close(copied)
-		h.copyOutput(x.place.set.Spec.Name, x, r)
-	}()
-	defer func() {
-		_ = r.SetReadDeadline(time.Now().Add(endedWithin / 2)) // the host's children may keep the pipe open
-		<-copied
-		_ = r.Close()
-	}()
+	defer output.End(readWithin)
 
-	process, err := h.start(x, w)
-	_ = w.Close() // the host has its own
+	process, err := h.start(x, output.Pipe)
 	if err != nil {
 		return nil, fmt.Errorf("start PHP host %s: %w", x.place.set.Spec.Name, err)
 	}

@@ -1,12 +1,9 @@
 package hosts
 
 import (
-	"bufio"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"maps"
 	"regexp"
@@ -76,13 +73,18 @@ const lastWords = "pogod-host: "
 
 var fatalSignal = regexp.MustCompile(`^(SIG[A-Z]+)[: ]|^\[signal (SIG[A-Z]+)`)
 
-// copyOutput logs what a host writes to its standard output and error, longer lines in pieces of 64 KiB.
-func (h *Hosts) copyOutput(name string, x *host, r io.Reader) {
-	in := bufio.NewReaderSize(r, 64<<10)
+// readWithin is how long the rest of the output of a host that has exited is waited for.
+const readWithin = endedWithin / 2
+
+// logOutput returns what logs the standard output and error of a host, for a children.Output.
+func (h *Hosts) logOutput(name string, x *host) func(text string) {
 	crashed := false // in C code: Go's runtime then lists its goroutines, which helps nobody
-	for {
-		piece, err := in.ReadSlice('\n')
-		if level, line, attrs := parseLine(strings.TrimRight(string(piece), "\r\n")); line != "" {
+	return func(text string) {
+		for piece := range strings.Lines(text) {
+			level, line, attrs := parseLine(strings.TrimRight(piece, "\r\n"))
+			if line == "" {
+				continue
+			}
 			if crashed || strings.HasPrefix(line, lastWords) && !h.wasReady(x) {
 				level = slog.LevelDebug
 			}
@@ -95,10 +97,6 @@ func (h *Hosts) copyOutput(name string, x *host, r io.Reader) {
 				x.banner = m[1] + m[2]
 			}
 			crashed = crashed || strings.HasPrefix(line, "SIG") && x.banner != ""
-		}
-
-		if err != nil && !errors.Is(err, bufio.ErrBufferFull) {
-			return
 		}
 	}
 }

@@ -30,7 +30,7 @@ func TestAccessLinesAreLogged(t *testing.T) {
 func TestLastWordsOutlastLaterOutput(t *testing.T) {
 	t.Parallel()
 	h, x := New(Config{Log: slog.New(slog.DiscardHandler)}), &host{}
-	h.copyOutput("w", x, strings.NewReader("booting\n"+lastWords+"no database\na child's line\n"))
+	h.logOutput("w", x)("booting\n" + lastWords + "no database\na child's line\n")
 	if x.lastLine != lastWords+"no database" {
 		t.Error(x.lastLine)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"pogod/internal/children"
 	"pogod/internal/link"
 )
 
@@ -145,25 +146,19 @@ func (p *parent) launchLocked(spec []byte) error {
 	}
 	p.control = conn.(*net.UnixConn)
 
-	r, w, err := os.Pipe()
+	said := &host{} // for its last line
+	output, err := children.NewOutput(p.hosts.logOutput("parent of "+p.name, said))
 	if err != nil {
 		return err
 	}
-	said := &host{} // for its last line
-	copied := make(chan struct{})
-	go func() { // ended with the process
-		defer close(copied)
-		defer func() { _ = r.Close() }()
-		p.hosts.copyOutput("parent of "+p.name, said, r)
-	}()
 
 	// A host keeps its parent's first environment in /proc. A php whose own was cleared finds the socket there.
 	var first link.HostSpec
 	_ = json.Unmarshal(spec, &first) // the host reports a specification that is not valid
 	env := append(link.StartPHP("parent", p.ini), "POGOD_SOCKET="+first.Socket)
-	process, err := p.hosts.starter.start([]string{p.hosts.cfg.Program}, env, w, []*os.File{theirs})
-	_ = w.Close()
+	process, err := p.hosts.starter.start([]string{p.hosts.cfg.Program}, env, output.Pipe, []*os.File{theirs})
 	if err != nil {
+		output.End(0)
 		return err
 	}
 	_ = theirs.Close() // so that we notice when the process exits
@@ -177,7 +172,7 @@ func (p *parent) launchLocked(spec []byte) error {
 	if err != nil || kind != "ready" {
 		_ = process.Kill()
 		state, _ := process.Wait()
-		<-copied
+		output.End(parentWithin)
 		if kind == "plain" {
 			p.plain = text
 			return nil
@@ -186,12 +181,13 @@ func (p *parent) launchLocked(spec []byte) error {
 	}
 
 	p.process = process
-	p.hosts.wg.Go(func() { p.watch(process) }) // ended by end, at the latest with the last host
+	p.hosts.wg.Go(func() { p.watch(process, output) }) // ended by end, at the latest with the last host
 	return nil
 }
 
 // watch waits for the process to exit, and replaces its hosts if that was unexpected.
-func (p *parent) watch(process *os.Process) {
+func (p *parent) watch(process *os.Process, output *children.Output) {
+	defer output.End(readWithin)
 	state, _ := process.Wait()
 	p.mu.Lock()
 	p.failed = fmt.Errorf("the parent of %s has exited (%s)", p.name, ExitReason(state, ""))

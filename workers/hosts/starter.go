@@ -1,19 +1,16 @@
 package hosts
 
 import (
-	"bytes"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"runtime"
 	"slices"
-	"strconv"
-	"strings"
 	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
 
+	"pogod/internal/children"
 	"pogod/internal/slack"
 )
 
@@ -78,26 +75,12 @@ func reap(before []int) (dead []int) {
 		return nil // the usual case
 	}
 
-	files, _ := filepath.Glob("/proc/[0-9]*/stat") // the pattern is valid
-	for _, file := range files {
-		pid, _ := strconv.Atoi(filepath.Base(filepath.Dir(file)))
-		switch {
-		case !deadChild(file):
-		case slices.Contains(before, pid):
+	for _, pid := range children.Zombies() {
+		if slices.Contains(before, pid) {
 			_, _ = unix.Wait4(pid, nil, unix.WNOHANG, nil) // it is dead: this does not wait
-		default:
+		} else {
 			dead = append(dead, pid) // its owner may be about to wait for it
 		}
 	}
 	return dead
-}
-
-// deadChild reports whether file is the stat file of a zombie child of this process.
-func deadChild(file string) bool {
-	stat, err := os.ReadFile(file)
-	if err != nil {
-		return false // it has gone
-	}
-	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:])) // the fields after its name
-	return len(fields) > 1 && fields[0] == "Z" && fields[1] == strconv.Itoa(os.Getpid())
 }

@@ -9,8 +9,7 @@ import (
 	"pogod/server/config"
 )
 
-// The group of a run is killed once its shell has ended and its output is closed. So a shell that
-// SIGTERM kills leaves a program whose output goes to a file no time to clean up.
+// The shell waits for its program to clean up, and runs nothing further.
 func TestTheShellOfARunOutlivesSIGTERM(t *testing.T) {
 	t.Parallel()
 	s := config.Schedule{Command: `sh -c 'trap "echo clean" TERM; kill 0'; echo further`}
