@@ -17,6 +17,7 @@ type Daemon struct {
 	Env         map[string]string
 	StopSignal  string // its name without SIG
 	StopTimeout time.Duration
+	StdinOpen   bool
 }
 
 // daemon decodes one [[daemon]].
@@ -36,6 +37,15 @@ func (d *decoder) daemon(v *value) error {
 		return d.doc.fault(v.at, `[[daemon]] must have a command, such as command = "php artisan pulse:check"`)
 	}
 	return d.unique(v.spanOf("name"), "[[daemon]] name", daemon.Name, "a name")
+}
+
+// stopSignal takes the names that supervisor does, with or without SIG.
+func stopSignal(to *string) field {
+	r := oneOf("TERM", "INT", "QUIT", "HUP", "USR1", "USR2", "KILL")
+	return newField(to, "TERM", "string", r.words, func(d *decoder, key string, v *value) error {
+		*to = strings.TrimPrefix(strings.ToUpper(strings.TrimSpace(v.text)), "SIG")
+		return d.refuse(key, v, r.check(*to))
+	}).only(kindString, "a string in quotes")
 }
 
 func checkCommand(line string) error {

@@ -14,11 +14,13 @@ func TestDaemonsAreRead(t *testing.T) {
 	t.Parallel()
 	c := parsed(t, "[php]\napp = '/srv/current'\n[[daemon]]\nname = 'a'\ncommand = 'x'\n"+
 		"[[daemon]]\nname = 'b'\ncommand = 'y'\ndirectory = 'ssr'\nenv = { A = '1' }\n"+
-		"stop_signal = 'quit'\nstop_timeout = '1m'\n", vars{})
+		"stop_signal = 'quit'\nstop_timeout = '1m'\n"+
+		"[[daemon]]\nname = 'c'\ncommand = 'z'\nstop_signal = 'SIGKILL'\nstdin_open = true\n", vars{})
 
 	want := []Daemon{
-		{"a", "x", "/srv/current", map[string]string{}, "TERM", 10 * time.Second},
-		{"b", "y", "/srv/current/ssr", map[string]string{"A": "1"}, "QUIT", time.Minute},
+		{"a", "x", "/srv/current", map[string]string{}, "TERM", 10 * time.Second, false},
+		{"b", "y", "/srv/current/ssr", map[string]string{"A": "1"}, "QUIT", time.Minute, false},
+		{"c", "z", "/srv/current", map[string]string{}, "KILL", 10 * time.Second, true},
 	}
 	if !reflect.DeepEqual(c.Daemons, want) {
 		t.Errorf("%+v", c.Daemons)

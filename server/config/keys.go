@@ -272,8 +272,10 @@ func (d *Daemon) keys() []key {
 		row("directory", text(&d.Directory, ".", aPath).within("a directory, relative to app"), Live,
 			"Where the command starts."),
 		row("env", environment(&d.Env), Live, "Variables added to the environment of the command."),
-		row("stop_signal", text(&d.StopSignal, "TERM", oneOf("TERM", "INT", "QUIT", "HUP", "USR1", "USR2")), Live,
-			"The signal that asks the command, and all that it has started, to stop."),
+		row("stdin_open", boolean(&d.StdinOpen, false), Live,
+			"Keeps the command's standard input open, as supervisor does. Otherwise it is /dev/null."),
+		row("stop_signal", stopSignal(&d.StopSignal), Live,
+			"The signal that asks the command, and all that it has started, to stop. Its name may begin with SIG."),
 		row("stop_timeout", duration(&d.StopTimeout, 10*time.Second, lasting(0, time.Hour)), Live,
 			"How long after that signal they are killed. When the node stops, shutdown_timeout limits this too."),
 	}

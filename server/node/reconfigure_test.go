@@ -104,6 +104,7 @@ var samples = map[string]string{
 
 	"[[daemon]] name": `"d"`, "[[daemon]] command": `"false"`, "[[daemon]] directory": `"sub"`,
 	"[[daemon]] env": `{ A = "7" }`, "[[daemon]] stop_signal": `"INT"`, "[[daemon]] stop_timeout": `"7s"`,
+	"[[daemon]] stdin_open": `true`,
 
 	"[web] domains": "['shop.example']\nacme_directory = 'https://127.0.0.1:7'", "[web] acme_root": `"r"`,
 	"[web] acme_email": `"a@shop.example"`, "[web] acme_directory": `"https://127.0.0.1:7"`,

@@ -86,10 +86,7 @@ func (d *daemon) next() (spec *Spec, wanted context.Context) {
 // run runs one process until it exits or wanted ends, and returns the pause before the next. By then its descendants
 // are gone too, unless grace has ended and they cannot be killed.
 func (d *daemon) run(wanted, grace context.Context, spec *Spec) (pause time.Duration) {
-	cmd := exec.Command(spec.Args[0], spec.Args[1:]...)
-	cmd.Dir = spec.Dir
-	cmd.Env = append(hosts.Environment(), spec.Env...)
-	family, err := children.StartDaemon(cmd, d.owner, d.output.print)
+	cmd, family, err := d.start(spec)
 	if err != nil {
 		return d.ended(exit{how: "it could not be started: " + err.Error()})
 	}
@@ -112,6 +109,20 @@ func (d *daemon) run(wanted, grace context.Context, spec *Spec) (pause time.Dura
 	}
 	well := cmd.ProcessState != nil && cmd.ProcessState.Success()
 	return d.ended(exit{how: hosts.ExitReason(cmd.ProcessState, ""), well: well, lived: lived, printed: printed})
+}
+
+func (d *daemon) start(spec *Spec) (*exec.Cmd, *children.Family, error) {
+	cmd := exec.Command(spec.Args[0], spec.Args[1:]...)
+	cmd.Dir = spec.Dir
+	cmd.Env = append(hosts.Environment(), spec.Env...)
+	if spec.StdinOpen {
+		if _, err := cmd.StdinPipe(); err != nil { // it is closed when the command has exited
+			return nil, nil, err
+		}
+	}
+
+	family, err := children.StartDaemon(cmd, d.owner, d.output.print)
+	return cmd, family, err
 }
 
 // stop ends a process and its descendants: by the stop signal, and after the time-out by SIGKILL.

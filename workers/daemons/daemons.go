@@ -20,6 +20,7 @@ type Spec struct {
 	Args        []string
 	Dir         string
 	Env         []string // overrides the node's environment
+	StdinOpen   bool     // its input is a pipe without data, and not /dev/null
 	StopSignal  syscall.Signal
 	StopTimeout time.Duration // from StopSignal to SIGKILL
 }

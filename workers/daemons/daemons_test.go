@@ -192,3 +192,16 @@ func TestNoOtherDaemonIsTouched(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 }
+
+func TestTheInputStaysOpenOnlyIfAsked(t *testing.T) {
+	t.Parallel()
+	n := newNode(t)
+	n.configure("cat; echo ended; sleep 60")
+	n.Start()
+	n.untilSaid("ended")
+
+	n.configure("dd iflag=nonblock || echo open; sleep 60") // it fails if it would have to wait
+	(*n.specs.Load())[0].StdinOpen = true
+	n.Reload()
+	n.untilSaid("ended open")
+}

@@ -21,7 +21,7 @@ func (p *Plan) Daemons(cfg *config.Config) (all []daemons.Spec) {
 
 		all = append(all, daemons.Spec{
 			Name: d.Name, Args: p.shell(d.Command), Dir: hosts.Resolve(d.Directory), Env: assignments(env),
-			StopSignal: unix.SignalNum("SIG" + d.StopSignal), StopTimeout: d.StopTimeout,
+			StopSignal: unix.SignalNum("SIG" + d.StopSignal), StopTimeout: d.StopTimeout, StdinOpen: d.StdinOpen,
 		})
 	}
 	return all
