@@ -239,6 +239,8 @@ func (s *Schedule) keys() []key {
 			"Run this command in app instead of pushing a job."),
 		row("processes", integer(&s.Processes, notSet, aProcessCount).optional(`1; 4 with overlap = "allow"`), Live,
 			"How many runs this node has at once."),
+		row("max_processes", integer(&s.MaxProcesses, 0, between(1, MaxProcesses)).optional("as processes"), Live,
+			`With worker and overlap = "allow": processes are added up to this number while runs wait.`),
 		row("env", environment(&s.Env), Live, "Variables added to the environment of runs."),
 		row("voters_only", boolean(&s.VotersOnly, false), Live, "Worker nodes get none of its runs."),
 

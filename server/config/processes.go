@@ -11,6 +11,14 @@ func (h *Host) Most() int { return max(h.Processes, h.MaxProcesses) }
 // Most is how many processes may answer pages: max_processes, or processes without it.
 func (w *Web) Most() int { return max(w.Processes, w.MaxProcesses) }
 
+// Most is how many processes the schedule may have on this node. Only runs that overlap have a use for more.
+func (s *Schedule) Most() int {
+	if s.Processes == 0 || s.Overlap != OverlapAllow {
+		return s.Processes
+	}
+	return max(s.Processes, s.MaxProcesses)
+}
+
 // checkMaxProcesses checks max_processes against a processes that was set. most is 0 if it was not set itself.
 func checkMaxProcesses(least, most int) error {
 	switch {

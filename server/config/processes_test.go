@@ -29,12 +29,16 @@ func TestMaxProcesses(t *testing.T) {
 
 func TestWrongMaxProcesses(t *testing.T) {
 	t.Parallel()
+	const schedule = "[[schedule]]\nname = 's'\nevery = '1m'\nmax_processes = 2\n"
 	for file, want := range map[string]string{
 		"[web]\nprocesses = 3\nmax_processes = 2":      "[web] max_processes must be at least processes, 3, not 2",
 		"[[worker]]\nprocesses = 3\nmax_processes = 2": "[[worker]] max_processes must be at least processes, 3, not 2",
 		"[[pool]]\nprocesses = 0\nmax_processes = 2":   "[[pool]] max_processes must not be set with processes = 0",
 		"[[worker]]\nmax_processes = 0":                "[[worker]] max_processes must be 1 to 1024",
 		"[web]\nmax_processes = 1025":                  "[web] max_processes must be 1 to 1024",
+
+		schedule + "command = 'x'":               "max_processes needs a worker",
+		schedule + "worker = 'x'\nprocesses = 3": "max_processes must be at least processes, 3, not 2",
 	} {
 		doc := &document{name: "pogod.toml", data: []byte(file)}
 		o := Options{Dir: t.TempDir(), File: doc.name, Env: func(string) (string, bool) { return "", false }}

@@ -32,6 +32,7 @@ type Schedule struct {
 	// What it runs: at most one of the three.
 	Script, Worker, Command string
 	Processes               int
+	MaxProcesses            int // 0: not set; see Most
 	Env                     map[string]string
 	VotersOnly              bool
 
@@ -87,7 +88,7 @@ func (s *Schedule) complete() {
 	}
 	if s.Processes == notSet {
 		if s.Processes = 1; s.Overlap == OverlapAllow {
-			s.Processes = defaultProcesses
+			s.Processes = defaultWithin(defaultProcesses, s.MaxProcesses)
 		}
 	}
 }
@@ -158,6 +159,10 @@ func (s *Schedule) misfit(t *value) (key, why string) {
 		return ofRuns[0], "needs a script, a worker or a command: for a pushed job, set it in [[worker]]"
 	case !s.Runs() && s.Overlap == OverlapQueue:
 		return "overlap", `"queue" needs a script, a worker or a command: for a pushed job, use "skip"`
+	case s.MaxProcesses > 0 && s.Worker == "":
+		return "max_processes", "needs a worker: for a script or a command, processes is the limit"
+	case s.MaxProcesses > 0 && s.MaxProcesses < s.Processes:
+		return "max_processes", checkMaxProcesses(s.Processes, s.MaxProcesses).Error()
 	case s.AtMostOnce && s.Retries > 0:
 		return "retries", "must be 0 with at_most_once, which allows one attempt"
 	case s.AtMostOnce && s.MaxCrashes != notSet && s.MaxCrashes != 1:

@@ -100,7 +100,7 @@ var samples = map[string]string{
 	"[[schedule]] timeout": `"7s"`, "[[schedule]] retries": `7`, "[[schedule]] backoff": `["7s"]`,
 	"[[schedule]] max_crashes": `7`, "[[schedule]] expires": `"7s"`, "[[schedule]] priority": `7`,
 	"[[schedule]] unique_key": `"k"`, "[[schedule]] unique_for": `"7s"`, "[[schedule]] tags": `["t"]`,
-	"[[schedule]] at_most_once": `true`, "[[schedule]] voters_only": `true`,
+	"[[schedule]] at_most_once": `true`, "[[schedule]] voters_only": `true`, "[[schedule]] max_processes": `7`,
 
 	"[[daemon]] name": `"d"`, "[[daemon]] command": `"false"`, "[[daemon]] directory": `"sub"`,
 	"[[daemon]] env": `{ A = "7" }`, "[[daemon]] stop_signal": `"INT"`, "[[daemon]] stop_timeout": `"7s"`,
@@ -121,7 +121,8 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	needs := map[string]string{ // another key beside it
-		"[[schedule]] processes": "command = 'true'\n", "[[schedule]] env": "command = 'true'\n",
+		"[[schedule]] max_processes": "worker = 'w.php'\noverlap = 'allow'\n",
+		"[[schedule]] processes":     "command = 'true'\n", "[[schedule]] env": "command = 'true'\n",
 		"[[schedule]] unique_for": "unique_key = 'k'\n", "[[schedule]] voters_only": "command = 'true'\n",
 	}
 	tables := []string{

@@ -59,6 +59,7 @@ func (ps *Processes) workers() []api.Worker {
 	for _, s := range cfg.Schedules {
 		if s.Worker != "" {
 			counts[definitions.RunQueue(&s)] = s.Processes
+			most[definitions.RunQueue(&s)] = s.Most()
 		}
 	}
 
@@ -70,7 +71,7 @@ func (ps *Processes) workers() []api.Worker {
 			LastError: w.LastError, LastErrorAt: timeOrNil(w.LastErrorAt),
 			Stalled: stalled != nil && slices.Contains(*stalled, w.Name),
 
-			MaxProcesses: max(most[w.Name], counts[w.Name]), CurrentProcesses: w.Waiting + w.Running,
+			MaxProcesses: most[w.Name], CurrentProcesses: w.Waiting + w.Running,
 		}
 	})
 }

@@ -3,8 +3,10 @@ package hosts
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/internal/link"
 )
 
@@ -16,6 +18,9 @@ import (
 
 // lookEvery is the time between two looks. While no set has a Max there are none.
 const lookEvery = 50 * time.Millisecond
+
+// lookAtRunsEvery takes its place while only schedules have a Max. Their runs are rare, and an idle node should rest.
+const lookAtRunsEvery = time.Second
 
 // heldFor is how long the status shows a Hold, and warnEvery how often a set's Hold may be logged.
 const (
@@ -41,17 +46,32 @@ type census struct {
 
 func (s *Set) scales() bool { return s.Max > s.Size }
 
+func (s *Set) isOfSchedule() bool { return strings.HasPrefix(s.Spec.Name, command.RunQueues) }
+
+// yieldsToPages reports whether the set does not grow while pages lack processors. A job can wait, but a page waits for
+// its task, and a run may expire.
+func (s *Set) yieldsToPages() bool {
+	return s.Spec.Job != nil && !s.Spec.Job.Dispatch && !s.isOfSchedule()
+}
+
 // followLocked starts the looks, if the current generation needs them and they do not run. mu is held.
 func (h *Hosts) followLocked() {
 	if h.following || !h.current.scales() {
 		return
 	}
 	h.following = true
-	h.cfg.Clock.AfterFunc(lookEvery, h.follow)
+	h.cfg.Clock.AfterFunc(h.current.betweenLooks(), h.follow)
 }
 
 func (g *generation) scales() bool {
 	return slices.ContainsFunc(g.sets, func(s Set) bool { return s.scales() })
+}
+
+func (g *generation) betweenLooks() time.Duration {
+	if slices.ContainsFunc(g.sets, func(s Set) bool { return s.scales() && !s.isOfSchedule() }) {
+		return lookEvery
+	}
+	return lookAtRunsEvery
 }
 
 // pageLoadEvery returns how often the HTTP process must report its load, 0 for never. It is more often than the looks,
@@ -64,7 +84,7 @@ func (g *generation) pageLoadEvery() time.Duration {
 }
 
 // follow is one look at all sets. It sets the timer of the next, so no two run at once, and the last is at most
-// lookEvery after Drain.
+// one interval after Drain.
 func (h *Hosts) follow() {
 	h.mu.Lock()
 	sets := h.current.sets
@@ -99,7 +119,7 @@ func (h *Hosts) resize(s *Set) {
 	h.dismiss(link.Retire, retire)
 
 	// Ask one look before a worker may grow: the answer needs two readings.
-	yields := s.Spec.Job != nil && !s.Spec.Job.Dispatch && c.backlog > c.free && c.size() < s.Max
+	yields := s.yieldsToPages() && c.backlog > c.free && c.size() < s.Max
 	crowded := yields && h.cfg.Machine.Crowded(h.pagePIDs(), h.cfg.Clock.Mono())
 
 	switch {

@@ -65,6 +65,17 @@ func TestSetGrowsAsTheMachineAllows(t *testing.T) {
 	b.looks(3, 4, "")
 }
 
+func TestSetOfAScheduleIsLookedAtRarelyAndGrowsBesideBusyPages(t *testing.T) {
+	t.Parallel()
+	b := &scaleBench{crowded: true}
+	b.room.Store(100)
+	b.hostBench = newHostBench(t, "", b.scaled, func(c *Config) { c.Sets[0].Spec.Name = "schedule/s" })
+	b.load = link.Load{Backlog: 1, Working: []int{b.ready(0)}}
+
+	b.looks(int(lookAtRunsEvery/lookEvery), 1, "")
+	b.looks(int(lookAtRunsEvery/lookEvery), 2, "")
+}
+
 func TestSetRetiresOnlyIdleHosts(t *testing.T) {
 	t.Parallel()
 	b := newScaleBench(t, "")

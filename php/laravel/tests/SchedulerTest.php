@@ -94,6 +94,20 @@ final class SchedulerTest extends TestCase
         $this->assertSame(['', 'the node that ran it was lost'], array_column($runs, 'cut_off'));
     }
 
+    public function testARunThatHangsDoesNotStopTheNext(): void
+    {
+        $this->prepare('$schedule->exec("sh task.sh hangs");');
+        $this->project->replace('pogod.toml', "processes = 4\noverlap", "processes = 1\noverlap");
+        $this->project->replace('pogod.toml', '# max_processes = 64', 'max_processes = 64');
+        $this->server->start();
+
+        $this->runNow();
+        $this->awaitBegun('hangs 0');
+        $this->runNow();
+        $this->project->await('both run', fn () => substr_count($this->project->read('begun'), 'hangs') === 2);
+        $this->assertSame("hangs\n", $this->project->read('overlapped'));
+    }
+
     public function testStopLetsBackgroundTasksFinish(): void
     {
         $this->prepare(self::BACKGROUND . '$schedule->exec("sh task.sh unlocked")->runInBackground();');

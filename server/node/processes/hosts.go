@@ -49,7 +49,7 @@ func (p *Plan) Sets(cfg *config.Config) []hosts.Set {
 	}
 	for _, s := range cfg.Schedules {
 		if s.Worker != "" && !p.leavesToVoters(&s) {
-			add(definitions.RunQueue(&s), s.Processes, 0, link.WorkerSpec{
+			add(definitions.RunQueue(&s), s.Processes, s.Most(), link.WorkerSpec{
 				Name: definitions.RunQueue(&s), Script: s.Worker, Env: p.runEnv(cfg, &s),
 			})
 		}

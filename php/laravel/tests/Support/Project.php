@@ -50,6 +50,7 @@ final class Project extends Directory
             $project->run(Workers::php() . ' artisan pogod:install');
             $project->replace('pogod.toml', 'cron = "* * * * *"', 'at = "2099-01-01 00:00"');
             $project->replace('pogod.toml', "processes = 4\noverlap", "processes = 1\noverlap");
+            $project->replace('pogod.toml', 'max_processes = 64', '# max_processes = 64');
             $project->replace('pogod.toml', "[queue]\n", "[queue]\nbackoff = []\n");
             $project->replace('pogod.toml', '"90s"', '"10m"');
             $project->replace('pogod.toml', '8388608', '1048576');
