@@ -18,14 +18,17 @@ type Status struct {
 	FailingSince int64  // no run has succeeded since one failed at this time
 	Problem      string // the first line of the last error since then
 	StayedOut    int64  // it was due at this time, and has had no run and no skip since
+	HangingSince int64  // a run that began at this time takes far too long
 
 	Runs, Failed uint64 // that have ended
 	Last         Run    // the last that has ended, unless a newer one runs; zero: none
 	Skip         Skip   // the last
 }
 
-// HasTrouble reports whether a task fails or has stayed out, while its schedule is not paused.
-func (s *Status) HasTrouble() bool { return !s.Paused && (s.FailingSince != 0 || s.StayedOut != 0) }
+// HasTrouble reports whether a task fails, hangs or has stayed out, while its schedule is not paused.
+func (s *Status) HasTrouble() bool {
+	return !s.Paused && (s.FailingSince != 0 || s.HangingSince != 0 || s.StayedOut != 0)
+}
 
 // Compare orders tasks: those with trouble first, then by name.
 func Compare(a, b Status) int {
@@ -159,6 +162,7 @@ func (v *sight) status(t *task) Status {
 	st := Status{
 		ID: t.id, Schedule: v.schedule, Label: t.label, Paused: v.paused,
 		FailingSince: t.failingSince, Problem: t.problem, Runs: t.runs, Failed: t.failed, Skip: t.skip,
+		HangingSince: v.hangingSince(t),
 	}
 	if !v.paused {
 		st.Next, st.StayedOut = t.awaited(), v.stayedOut(t)
@@ -181,13 +185,16 @@ func (v *sight) stayedOut(t *task) int64 {
 		due, busy = t.awaited(), v.busy
 	}
 
-	grace := Grace.Milliseconds()
-	deadline := max(due, busy) + grace
-	if deadline > v.outage.from && !isAhead(v.outage.to, v.now) {
-		deadline = max(deadline, v.outage.to+grace)
-	}
-	if v.now <= deadline {
+	if !v.hasPassed(max(due, busy) + Grace.Milliseconds()) {
 		return 0
 	}
 	return due
+}
+
+// hasPassed reports whether a deadline has passed. One within an outage moves to Grace after it.
+func (v *sight) hasPassed(deadline int64) bool {
+	if deadline > v.outage.from && !isAhead(v.outage.to, v.now) {
+		deadline = max(deadline, v.outage.to+Grace.Milliseconds())
+	}
+	return v.now > deadline
 }

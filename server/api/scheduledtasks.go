@@ -54,6 +54,7 @@ type ScheduledTask struct {
 	FailingSince *time.Time `json:"failing_since"` // null: no run has failed since the last success
 	Problem      string     `json:"problem"`       // the first line of the last error since then
 	StayedOutAt  *time.Time `json:"stayed_out_at"` // it is overdue: it was due then, and was neither run nor skipped
+	HangingSince *time.Time `json:"hanging_since"` // a run that began then takes far too long; null: none does
 
 	Runs       uint64     `json:"runs"`        // that have ended
 	Failed     uint64     `json:"failed"`      // those of them that failed or were cut off
@@ -80,7 +81,7 @@ type TaskRunDetail struct {
 
 // ScheduledTaskList is the answer of ListScheduledTasks.
 type ScheduledTaskList struct {
-	Tasks []ScheduledTask `json:"tasks"` // those that fail or are overdue first, then by name
+	Tasks []ScheduledTask `json:"tasks"` // those that fail, hang or are overdue first, then by name
 	Total int             `json:"total"` // on all pages
 	Full  bool            `json:"full"`  // the cluster has 10,000 tasks, and leaves out any further ones
 }
@@ -139,7 +140,7 @@ type TaskReported struct {
 	LeftOut int `json:"left_out"` // tasks that found no room, and runs and skips of tasks that are not listed
 }
 
-// TroubledTasks names the scheduled tasks that fail or are overdue, unless their schedule is paused.
+// TroubledTasks names the scheduled tasks that fail, hang or are overdue, unless their schedule is paused.
 type TroubledTasks struct {
 	First []ScheduledTask `json:"first"` // at most ten, by name
 	Total int             `json:"total"`

@@ -91,7 +91,7 @@ type Schedule struct {
 	BackfillFrom *time.Time `json:"backfill_from"` // the first missed slot that has no job yet; null: there is none
 
 	Tasks         int `json:"tasks"`          // the scheduled tasks that its runs have reported
-	TroubledTasks int `json:"troubled_tasks"` // those of them that fail or are overdue; 0 while it is paused
+	TroubledTasks int `json:"troubled_tasks"` // those of them that fail, hang or are overdue; 0 while it is paused
 }
 
 // Run is one job of a schedule. Everybody who may see /status may see it.

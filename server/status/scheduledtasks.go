@@ -16,6 +16,7 @@ func ScheduledTaskDoc(t scheduled.Status) api.ScheduledTask {
 		Paused: t.Paused, NextAt: queuejson.Moment(t.Next),
 		FailingSince: queuejson.Moment(t.FailingSince), Problem: t.Problem, StayedOutAt: queuejson.Moment(t.StayedOut),
 		Runs: t.Runs, Failed: t.Failed, SkippedAt: queuejson.Moment(t.Skip.At), SkipReason: t.Skip.Reason,
+		HangingSince: queuejson.Moment(t.HangingSince),
 	}
 	if t.Last != (scheduled.Run{}) {
 		doc.LastRun = new(taskRunDoc(t.Last))

@@ -108,7 +108,7 @@ var (
 	scheduleRefused = gauge("cluster_schedule_refused",
 		"1 while the job of a slot that is due cannot be pushed.", "schedule")
 	scheduleTroubled = gauge("cluster_schedule_troubled_tasks",
-		"Its scheduled tasks that fail, or are overdue.", "schedule")
+		"Its scheduled tasks that fail, hang or are overdue.", "schedule")
 	scheduleSkipped = counter("cluster_schedule_skipped", "Slots left out for overlap or a unique key.", "schedule")
 	scheduleFailed  = counter("cluster_schedule_failed", "Runs that failed with no retry left.", "schedule")
 	scheduleTook    = gauge("cluster_schedule_duration_seconds", "How long the last run took, if any.", "schedule")

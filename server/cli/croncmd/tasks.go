@@ -24,7 +24,7 @@ func tasksCommand(con *console.Console) *cobra.Command {
 		Use:   "tasks [TASK]",
 		Short: "List the scheduled tasks of Laravel and Symfony, or show the runs of one",
 		Long: `tasks lists the tasks of Laravel's scheduler and the recurring messages of Symfony's.
-Those that fail or are overdue come first.
+Those that fail, hang or are overdue come first.
 
 With TASK it shows the last runs of one, and the error and output of the last that has
 failed, or else of the newest. --json has those of all runs. TASK is an id, a name, or a
@@ -152,6 +152,8 @@ func stateOf(t *api.ScheduledTask) view.Cell {
 	switch {
 	case t.Paused:
 		return view.Styled("paused", view.Yellow)
+	case t.HangingSince != nil:
+		return view.Styled("hanging", view.Red)
 	case t.FailingSince != nil:
 		return view.Styled("failing", view.Red)
 	case t.StayedOutAt != nil:
@@ -217,6 +219,9 @@ func printFacts(w io.Writer, t *api.ScheduledTask, now time.Time, p view.Paint) 
 
 	if t.Paused {
 		label("paused", p.In(view.Yellow, "with its schedule"))
+	}
+	if t.HangingSince != nil {
+		label("hanging", p.In(view.Red, "for "+view.Age(now, t.HangingSince)))
 	}
 	if t.FailingSince != nil {
 		label("failing", p.In(view.Red, "for "+view.Age(now, t.FailingSince)))

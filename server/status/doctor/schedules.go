@@ -35,7 +35,7 @@ func troubleOf(s *api.Schedule) (text, advice string) {
 		return "it has been failing since " + s.FailingSince.Format(time.RFC3339),
 			`"pogod cron history ` + s.Name + `" says why`
 	case s.TroubledTasks > 0:
-		return fmt.Sprintf("of its scheduled tasks, %d fail or are overdue", s.TroubledTasks),
+		return fmt.Sprintf("of its scheduled tasks, %d fail, hang or are overdue", s.TroubledTasks),
 			`"pogod cron tasks" says which`
 	case s.BackfillFrom != nil && isBehind(s):
 		return fmt.Sprintf("it has missed its run of %s: %s", s.BackfillFrom.Format(time.RFC3339), s.MissedReason),

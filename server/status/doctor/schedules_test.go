@@ -32,7 +32,7 @@ func TestSchedulesThatDoNotRunAreFindings(t *testing.T) {
 			`"pogod cron history broken" says why`,
 		`warning, schedule missed: it has missed its run of 1970-01-01T01:00:00Z: the disk is full; ` +
 			`if that work is still needed, run "pogod cron backfill missed --missed"`,
-		`warning, schedule laravel: of its scheduled tasks, 2 fail or are overdue; "pogod cron tasks" says which`,
+		`warning, schedule laravel: of its scheduled tasks, 2 fail, hang or are overdue; "pogod cron tasks" says which`,
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got:\n%s", strings.Join(got, "\n"))

@@ -16,13 +16,17 @@ const maxTaskName = 100
 // beforeTaskID is in a subject between the task's name and its id, because several tasks may have one name.
 const beforeTaskID = " #"
 
-// troubledTask finds the trouble of a scheduled task. Failing and being overdue are one incident, which lasts until the
-// task runs well. The text leaves out the error, which may quote the application's data.
+// troubledTask finds the trouble of a scheduled task. To hang, to fail and to be overdue are one incident, which lasts
+// until the task runs well. The text leaves out the error, which may quote the application's data.
 func troubledTask(t *scheduled.Status, now time.Time) finding {
 	name := cut.First(terminal.Line(t.Name), maxTaskName)
 	what := "has failed, and not succeeded since"
 	since := time.UnixMilli(t.FailingSince)
-	if t.FailingSince == 0 {
+	switch {
+	case t.HangingSince != 0:
+		since = time.UnixMilli(t.HangingSince)
+		what = fmt.Sprintf("hangs: a run began at %s UTC, and has not ended", since.UTC().Format(time.DateTime))
+	case t.FailingSince == 0:
 		since = time.UnixMilli(t.StayedOut)
 		what = fmt.Sprintf("is overdue: it was due at %s UTC, and has not run", since.UTC().Format(time.DateTime))
 	}

@@ -38,6 +38,19 @@ func TestTheTroubleOfAScheduledTask(t *testing.T) {
 	w.hears(3*minute, "over "+subject)
 }
 
+func TestANoticeNamesTheTaskThatHangs(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.tasks = []scheduled.Status{{
+		ID: "5f2a90c41be7", Schedule: "laravel", Label: scheduled.Label{Name: "import"}, HangingSince: 1_700_000_000_000,
+	}}
+
+	begun := w.hears(minute, "open scheduled_task_trouble import #5f2a90c41be7")[0]
+	if !strings.Contains(begun.Text, "“import” of schedule “laravel” hangs: a run began at 2023-11-14 22:13:20 UTC") {
+		t.Error(begun.Text)
+	}
+}
+
 func TestNoticesOfManyScheduledTasksAreFewAndSmall(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -24,6 +24,7 @@ const toTask = ({ id }) => to("scheduled-task", { id });
 /** @param {{task: Api.ScheduledTask}} props @returns {Drawn} */
 function TaskBadge({ task }) {
 	if (task.paused) return html`<${Badge} tone="warn">Paused<//>`;
+	if (task.hanging_since) return html`<${Badge} tone="bad">Hanging<//>`;
 	if (task.failing_since) return html`<${Badge} tone="bad">Failing<//>`;
 	return task.stayed_out_at && html`<${Badge} tone="bad">Overdue<//>`;
 }
@@ -114,6 +115,7 @@ export function OneScheduledTask({ params: { id = "" } }) {
 		["Schedule", isRemote ? task.schedule : html`<a href=${toSchedule}>${task.schedule}</a>`],
 		["Runs", count(task.runs)],
 		["Failed", task.failed > 0 && count(task.failed)],
+		["Hanging since", task.hanging_since && moment(unix(task.hanging_since))],
 		["Failing since", task.failing_since && moment(unix(task.failing_since))],
 		["Last skipped", task.skipped_at && `${relative(task.skipped_at)}: ${task.skip_reason}`],
 	];
@@ -170,6 +172,13 @@ function Run({ run, open }) {
 	</li>`;
 }
 
+/** @param {Api.ScheduledTask} task @returns {[string, string]} what is wrong, and a detail */
+function troubleOf(task) {
+	if (task.hanging_since) return ["hangs", `A run began ${relative(task.hanging_since)}, and has not ended.`];
+	if (task.failing_since) return ["is failing", task.problem];
+	return ["is overdue", `It was due ${relative(task.stayed_out_at ?? "")}.`];
+}
+
 /**
  * @param {Api.TroubledTasks} [troubled] a node of an older version sends none
  * @returns {Generator<import("./health.js").Finding>}
@@ -177,9 +186,7 @@ function Run({ run, open }) {
 export function* ofScheduledTasks(troubled) {
 	const { first = [], total = 0 } = troubled ?? {};
 	for (const task of first) {
-		const [what, advice] = task.failing_since
-			? ["is failing", task.problem]
-			: ["is overdue", `It was due ${relative(task.stayed_out_at ?? "")}.`];
+		const [what, advice] = troubleOf(task);
 		yield { tone: "warn", href: toTask(task), text: `The scheduled task “${task.name}” ${what}.`, advice };
 	}
 
