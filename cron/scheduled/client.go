@@ -130,11 +130,19 @@ func (s *State) differences(schedule string, list []Change) (changes []Change, l
 	for i := range list {
 		delete(gone, list[i].Task)
 	}
-	for id := range gone {
-		changes = append(changes, Change{Kind: Removed, Task: id})
+
+	room := MaxTasks - len(s.byID)
+	succession := s.successionOf(schedule, list)
+	for _, t := range gone {
+		c, ok := succession.change(t)
+		if ok {
+			changes = append(changes, c)
+		}
+		if c.Kind == Removed {
+			room++
+		}
 	}
 
-	room := MaxTasks - len(s.byID) + len(gone)
 	for _, c := range list {
 		switch t := s.byID[c.Task]; {
 		case t == nil && room == 0:

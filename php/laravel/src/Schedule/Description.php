@@ -28,8 +28,7 @@ final class Description
     /** How many times in a row may not exist in a zone: all minutes of a skipped hour, and the one after. */
     private const MOST_TRIES = 61;
 
-    /** Dates, times, timestamps and a closure's line. Other numbers, such as a tenant's, tell tasks apart. */
-    private const CHANGING = '/\d{4}-\d\d(-\d\d)?|\d\d(:\d\d){1,2}(\.\d+)?|\d{8,}(\.\d+)?|(?<=\.php):\d+$/';
+    private const LINE_OF_CLOSURE = '/(?<=\.php):\d+$/';
 
     public static function of(Event $task, Keys $keys): Task
     {
@@ -38,7 +37,8 @@ final class Description
         $rule = self::rule($task);
 
         // A task stays the same when its argument is today's date, and a closure when lines are added above it.
-        $key = $keys->next((string) $task->description ?: preg_replace(self::CHANGING, '', $detail), $rule);
+        $lasting = Dates::remove(preg_replace(self::LINE_OF_CLOSURE, '', $detail));
+        $key = $keys->next((string) $task->description ?: $lasting, $rule);
 
         return new Task($key, $name, $name === $detail ? '' : $detail, $rule, self::dueFrom($task, 0));
     }
