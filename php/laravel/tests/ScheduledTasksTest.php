@@ -50,6 +50,7 @@ final class ScheduledTasksTest extends TestCase
             $schedule->exec('echo new')->name('own')->appendOutputTo('own.log')
                 ->onSuccess(fn (Illuminate\Support\Stringable $output) => App\Ledger::add('seen', "$output"));
             $schedule->exec('sh -c "echo behind; exit 5"')->name('background')->runInBackground();
+            $schedule->exec('sh -c "exit 6"', [microtime()])->name('dated')->runInBackground();
             $schedule->exec('true')->name('unready')->before(fn () => throw new Exception('not ready'));
             $schedule->exec('true')->name('when')->when(false);
             $schedule->exec('true')->name('elsewhere')->environments('nowhere');
@@ -61,7 +62,9 @@ final class ScheduledTasksTest extends TestCase
         $this->server->start();
         $this->runSchedule();
         $this->project->await('the background task has ended', fn () => $this->task('background')['runs']);
+        $this->project->await('the dated one has ended', fn () => $this->task('dated')['runs']);
 
+        $this->assertLastRun('dated', 'failed', 'exit code 6', '');
         $this->assertLastRun('background', 'failed', 'exit code 5', "behind\n");
         $this->assertLastRun('own', 'ok', '', "new\n");
         $this->assertLastRun('long', 'failed', 'exit code 4', substr(implode("\n", range(1, 5000)) . "\n", -4096));

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Schedule;
 
+use Illuminate\Console\Events\CommandFinished;
 use Illuminate\Console\Events\ScheduledBackgroundTaskFinished;
 use Illuminate\Contracts\Events\Dispatcher;
 use Pogod\Laravel\Node;
@@ -40,6 +41,13 @@ final class Background
     {
         $events->listen(ScheduledBackgroundTaskFinished::class, static function (object $event): void {
             rescue(static fn () => self::finished((int) $event->task->exitCode));
+        });
+
+        // Laravel does not find a task whose command has changed since it began, and then sends no such event.
+        $events->listen(CommandFinished::class, static function (CommandFinished $event): void {
+            if ($event->command === 'schedule:finish' && $event->exitCode === 0) {
+                rescue(static fn () => self::finished((int) $event->input->getArgument('code')));
+            }
         });
     }
 
@@ -99,6 +107,10 @@ final class Background
         }
 
         $begun = self::ofNote($note);
+        if ($begun->run->hasEnded()) {
+            return;
+        }
+
         $run = $begun->run->ended(Execution::errorOfExit($exitCode), $begun->output->read());
         file_put_contents($path, (new self($begun->schedule, $run, $begun->output))->note());
         if ($begun->report($run)) {
