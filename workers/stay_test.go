@@ -51,8 +51,8 @@ func (w *stayWorld) shell(t *testing.T, line string) string {
 
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	program := &Program{Args: []string{"/bin/sh", "-c", line}}
-	if _, err := program.run(ctx, "", func(text string) { _, _ = output.WriteString(text) }, new(atomic.Int64), w.run()); err != nil {
+	program := &Program{Args: []string{"/bin/sh", "-c", `exec >"$0" 2>&1; ` + line, output.Name()}}
+	if _, err := program.run(ctx, "", func(string) {}, new(atomic.Int64), w.run()); err != nil {
 		t.Fatal(err)
 	}
 
