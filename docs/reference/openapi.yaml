@@ -6492,7 +6492,10 @@ components:
         skipped: {description: 'slots without a job, for overlap or a unique key', format: int64, type: integer}
         tasks: {description: the scheduled tasks that its runs have reported, format: int64, type: integer}
         timezone: {type: string}
-        troubled_tasks: {description: those of them that fail or are overdue; 0 while it is paused, format: int64, type: integer}
+        troubled_tasks:
+          description: those of them that fail, hang or are overdue; 0 while it is paused
+          format: int64
+          type: integer
         uncomputable: {description: 'why this node cannot compute its slots; "": it can', type: string}
       required: [name, cron, every, at, timezone, queue, paused, next_at, refused, fired, missed, last_slot, last_fired_at, last_job, late_ms, last_missed_at, missed_reason, id, jitter_ms, skipped, failed, failing_since, last_run, uncomputable, backfill_from, tasks, troubled_tasks]
       type: object
@@ -6533,6 +6536,10 @@ components:
           description: 'null: no run has failed since the last success'
           format: date-time
           type: [string, "null"]
+        hanging_since:
+          description: 'a run that began then takes far too long; null: none does'
+          format: date-time
+          type: [string, "null"]
         id: {type: string}
         last_run:
           description: 'the last that has ended, unless a newer one runs; null: none'
@@ -6558,7 +6565,7 @@ components:
           description: 'it is overdue: it was due then, and was neither run nor skipped'
           format: date-time
           type: [string, "null"]
-      required: [id, schedule, name, detail, rule, paused, next_at, failing_since, problem, stayed_out_at, runs, failed, last_run, skipped_at, skip_reason]
+      required: [id, schedule, name, detail, rule, paused, next_at, failing_since, problem, stayed_out_at, hanging_since, runs, failed, last_run, skipped_at, skip_reason]
       type: object
     ScheduledTaskHistory:
       properties:
@@ -6575,7 +6582,7 @@ components:
           description: the cluster has 10,000 tasks, and leaves out any further ones
           type: boolean
         tasks:
-          description: those that fail or are overdue first, then by name
+          description: those that fail, hang or are overdue first, then by name
           items: {$ref: '#/components/schemas/ScheduledTask'}
           type: array
         total: {description: on all pages, format: int64, type: integer}

@@ -1590,6 +1590,7 @@ declare namespace Api {
 		detail: string;
 		failed: number;
 		failing_since: Time | null;
+		hanging_since: Time | null;
 		id: string;
 		last_run: TaskRun | null;
 		name: string;
