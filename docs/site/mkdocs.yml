@@ -68,6 +68,7 @@ nav:
           - Installing: docs/install.md
           - Containers: docs/container.md
           - Configuration: docs/configuration.md
+          - Memory: docs/memory.md
           - Deploying: docs/deployments.md
           - Daemons: docs/daemons.md
           - Several applications: docs/several-applications.md
@@ -102,6 +103,7 @@ nav:
       - Metrics: docs/reference/metrics.md
       - Benchmarks: docs/benchmarks.md
       - Release notes: docs/release-notes.md
+      - Upgrading from 0.1: docs/upgrading-from-0.1.md
   - Internals:
       - Architecture: docs/architecture.md
       - Paths through the code: docs/code-paths.md
