@@ -29,7 +29,7 @@ type Config struct {
 	Log   *slog.Logger
 
 	// Transport connects to the other members, whose addresses are their ids. It is nil for a
-	// single node, which never has other members.
+	// single node, which never has other members. It must be a transport.Member.
 	Transport raft.Transport
 	// Joins makes a new node wait for the group that admitted it. Otherwise a new node starts a
 	// group of one.
@@ -123,6 +123,7 @@ func (g *Group) start() (err error) {
 
 	c := g.raftConfig()
 	id, peers := c.LocalID, g.cfg.Transport
+	log := wal.NewRecent(g.log)
 	var running atomic.Pointer[raft.Raft]
 
 	if peers == nil {
@@ -130,9 +131,11 @@ func (g *Group) start() (err error) {
 		// There is nobody to wait for.
 		const soon = 50 * time.Millisecond
 		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout, c.CommitTimeout = soon, soon, soon, soon
-	} else if m, ok := peers.(transport.Member); ok {
+	} else {
+		m := peers.(transport.Member)
 		t := transport.Wrap(streamed{unelectable{m, g.Soundness}, g.streams, g.FSM.Applied}, transport.Config{
 			Clock: g.cfg.Clock, Term: g.log.Term, AfterSnapshot: g.snaps.afterSnapshot, Screen: g.screen,
+			Load:    log.Load,
 			Members: func() []raft.Server { return membersOf(running.Load()) },
 			Leads: func(term uint64) bool {
 				r := running.Load() // nil: it has only just started
@@ -169,7 +172,7 @@ func (g *Group) start() (err error) {
 	}
 
 	g.log.RaftStarts()
-	if g.Raft, err = raft.NewRaft(c, g.FSM, wal.NewRecent(g.log), g.log, g.snaps, peers); err != nil {
+	if g.Raft, err = raft.NewRaft(c, loadingFSM{g.FSM, log}, log, g.log, g.snaps, peers); err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}
 	running.Store(g.Raft)

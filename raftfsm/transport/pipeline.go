@@ -24,23 +24,21 @@ import (
 type announcer struct {
 	Member
 	clock clock.Clock
-	leads func(term uint64) bool // whether this node is the leader of that term
+	leads func(term uint64) bool                 // whether this node is the leader of that term
+	load  func([]*raft.Log) ([]*raft.Log, error) // see Config.Load
 
 	mu        sync.Mutex // guards pipelines
 	pipelines map[*pipeline]struct{}
 }
 
-func newAnnouncer(t Member, leads func(term uint64) bool, c clock.Clock) *announcer {
-	return &announcer{Member: t, clock: c, leads: leads, pipelines: map[*pipeline]struct{}{}}
+func newAnnouncer(t Member, cfg Config) *announcer {
+	return &announcer{
+		Member: t, clock: cfg.Clock, leads: cfg.Leads, load: cfg.Load, pipelines: map[*pipeline]struct{}{},
+	}
 }
 
 // errDeposed is returned for an append of a node that does not lead.
 var errDeposed = errors.New("raftfsm: this node is no longer the leader")
-
-// appendBytes bounds the entries of one append, unless it has only one entry. raft bounds only
-// their number. But an append must arrive, be synced and be answered within seconds, so a member on
-// a slow network would never catch up.
-const appendBytes = 4 << 20
 
 // prepare makes an append safe to send. Without it the members' states can diverge.
 //
@@ -50,14 +48,10 @@ const appendBytes = 4 << 20
 //     next leader may be rewriting that log. And a halted node must not keep its followers from electing another.
 //
 // applied is the last index applied here, or 0. It is committed, even if raft did not know that when it made the
-// append. Entries beyond appendBytes are cut from args, and raft sends them next.
-func (a *announcer) prepare(args *raft.AppendEntriesRequest, applied uint64) error {
-	size := 0
-	for i, e := range args.Entries {
-		if size += len(e.Data); i > 0 && size > appendBytes {
-			args.Entries = args.Entries[:i]
-			break
-		}
+// append. The entries of args are replaced with those that Config.Load returns, which may be fewer.
+func (a *announcer) prepare(args *raft.AppendEntriesRequest, applied uint64) (err error) {
+	if args.Entries, err = a.load(args.Entries); err != nil {
+		return err
 	}
 	if index := min(max(args.LeaderCommitIndex, applied), LastOf(args)); index != args.LeaderCommitIndex {
 		args.LeaderCommitIndex = index
@@ -75,10 +69,12 @@ func (a *announcer) prepare(args *raft.AppendEntriesRequest, applied uint64) err
 func (a *announcer) AppendEntries(
 	id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse,
 ) error {
-	if err := a.prepare(args, 0); err != nil {
+	part := *args // raft keeps args for long, so that gets no data
+	if err := a.prepare(&part, 0); err != nil {
 		return err
 	}
-	return a.Member.AppendEntries(id, target, args, resp)
+	args.Entries = args.Entries[:len(part.Entries)] // raft sends the others next
+	return a.Member.AppendEntries(id, target, &part, resp)
 }
 
 // LastOf returns the index of an append's last entry, or of the previous entry if the append is empty.
@@ -150,14 +146,29 @@ type pipeline struct {
 	sent time.Time                 // the last append
 }
 
-// AppendEntries sends an append, unless it repeats the last one. raft ignores the returned future and reads Consumer,
-// where a skipped append never shows, so it does not count as contact.
+// AppendEntries sends all entries, in as many appends as they need: raft would send the rest only after its next entry
+// or CommitTimeout. raft ignores the response and the returned future, and reads Consumer.
 func (p *pipeline) AppendEntries(
-	args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse,
+	args *raft.AppendEntriesRequest, _ *raft.AppendEntriesResponse,
 ) (raft.AppendFuture, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
+	rest := *args
+	for {
+		part := rest
+		future, err := p.send(&part)
+		if err != nil || len(part.Entries) == len(rest.Entries) {
+			return future, err
+		}
+		rest.Entries = rest.Entries[len(part.Entries):]
+		rest.PrevLogEntry, rest.PrevLogTerm = p.next.PrevLogEntry, p.next.PrevLogTerm
+	}
+}
+
+// send prepares and sends an append, unless it repeats the last one. A skipped append never shows in Consumer, so it
+// does not count as contact. mu is held.
+func (p *pipeline) send(args *raft.AppendEntriesRequest) (raft.AppendFuture, error) {
 	if p.refused.Load() {
 		return nil, raft.ErrPipelineShutdown
 	}
@@ -176,7 +187,7 @@ func (p *pipeline) AppendEntries(
 	if n := len(args.Entries); n > 0 {
 		p.next.PrevLogEntry, p.next.PrevLogTerm = args.Entries[n-1].Index, args.Entries[n-1].Term
 	}
-	return p.AppendPipeline.AppendEntries(args, resp)
+	return p.AppendPipeline.AppendEntries(args, new(raft.AppendEntriesResponse))
 }
 
 // announce sends the commit index, if all entries that were sent are applied. Otherwise a later announcement or append

@@ -25,6 +25,9 @@ type Config struct {
 	Leads   func(term uint64) bool // whether this node is the leader of that term
 	Members func() []raft.Server   // this node's latest configuration
 
+	// Load returns as many of the first entries as fit into one append, at least one, with the data that raft's log
+	// has left out.
+	Load func(entries []*raft.Log) ([]*raft.Log, error)
 	// AfterSnapshot returns an append without the part that only this node's snapshot holds.
 	AfterSnapshot func(*raft.AppendEntriesRequest) *raft.AppendEntriesRequest
 	// Screen sees each request but a heartbeat before raft does. It may refuse any with an error, and an append also
@@ -41,7 +44,7 @@ type Transport struct {
 // Wrap wraps inner. The caller must call Close, as raft does when it shuts down, or Stop.
 func Wrap(inner Member, cfg Config) *Transport {
 	beats := newHeartbeats(inner, cfg)
-	return &Transport{newAnnouncer(beats, cfg.Leads, cfg.Clock), beats}
+	return &Transport{newAnnouncer(beats, cfg), beats}
 }
 
 // Applied announces that an entry is committed and applied here. urgent means that followers wait for it.

@@ -12,6 +12,7 @@
 //   - It only logs a failure to begin a segment. See logfiles.go.
 //   - A cut may close a segment under a read. The read is then repeated.
 //   - An empty log accepts any index. See Log.follows.
+//   - It keeps a buffer of the largest append for every segment. See buffers.go.
 //   - Its Close leaves the meta database locked. The log closes that itself.
 //
 // Do not go back to v0.4.0, which cannot reopen a truncated log.
@@ -57,6 +58,8 @@ type Log struct {
 	meta  *metadb.BoltMetaDB // ours to close: WAL.Close leaves it locked
 	syncs *disk.Syncs
 	term  atomic.Uint64 // raft's current term
+
+	outline outline // of what Check has read, and what was appended since
 
 	Pending disk.Pending // its writes
 
@@ -126,7 +129,7 @@ func OpenOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*Log, e
 			return nil, err
 		}
 		return raftwal.Open(dir, raftwal.WithMetaStore(s.meta), raftwal.WithLogger(logger),
-			raftwal.WithSegmentFiler(filer),
+			raftwal.WithSegmentFiler(releasingFiler{filer}),
 			raftwal.WithSegmentSize(int(limit))) // a truncated entry stays on disk until its segment is deleted
 	})
 	if err != nil {
@@ -170,13 +173,14 @@ func (s *Log) StoreLogs(logs []*raft.Log) error {
 		if s.Appending != nil && len(logs) > 0 {
 			s.Appending(logs[0].Index, logs[len(logs)-1].Index)
 		}
-		return s.WAL.StoreLogs(sealed(logs))
+		return s.storeInParts(sealed(logs))
 	})
 	if err != nil {
 		return err
 	}
 
 	s.cut = false
+	s.outline.add(logs...)
 	s.entries.Add(int64(len(logs)))
 	if s.bytes.Add(int64(size)) > s.limit {
 		wake.Signal(s.full)
@@ -241,6 +245,7 @@ func (s *Log) DeleteRange(first, last uint64) error {
 	if last == end { // a snapshot leaves the end in place
 		s.cut = true
 	}
+	s.outline.remove(first, last)
 	s.cutting.Lock()
 	err = s.write("cut the log", func() error { return s.WAL.DeleteRange(first, last) })
 	s.cutting.Unlock()
@@ -336,6 +341,7 @@ func (s *Log) Check(after uint64) error {
 		if err != nil {
 			return err
 		}
+		s.outline.add(&l)
 		if i > after {
 			s.entries.Add(1)
 			s.bytes.Add(int64(len(l.Data)))

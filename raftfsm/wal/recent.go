@@ -9,40 +9,98 @@ import (
 	"pogod/internal/command"
 )
 
-// The limits of Recent, which keeps the entries that followers get next. A single entry may exceed recentBytes.
-const (
-	recentEntries = 64
-	recentBytes   = 32 << 20
-)
+// loadBytes is the size at which Load stops. It bounds an append to a member too, which must arrive, be synced and be
+// answered within seconds.
+const loadBytes = 4 << 20
 
-// Recent is raft's log with its last entries cached in memory. raft's own cache bounds only their
-// number, and 64 entries of large jobs take a gigabyte on each node. An entry that was damaged in
-// memory is read from the disk. Otherwise it would be sent again and again, and every follower
-// would refuse it.
+// Recent is the log as raft sees it, with its last entries cached in memory.
+//
+// raft bounds only the number of the entries that it reads: 64 for each member that lags, and 8,192 that wait for the
+// state machine. It never looks at their commands. So it gets a stub for each entry with commands, which has only index,
+// term and type. Whoever sends or applies entries calls Load first.
 type Recent struct {
 	*Log // also provides IsMonotonic
 
-	mu    sync.RWMutex // guards the rest
-	last  []*raft.Log  // consecutive
-	bytes int          // of their data
+	cache   cache
+	reading sync.Mutex // held while Load reads the disk, where raft-wal needs twice the entry's size
 }
 
 // NewRecent returns log with an empty cache.
 func NewRecent(log *Log) *Recent { return &Recent{Log: log} }
 
-// GetLog implements raft.LogStore.
+// GetLog implements raft.LogStore. It returns a stub for an entry with commands.
 func (r *Recent) GetLog(index uint64, l *raft.Log) error {
-	r.mu.RLock()
-	var found *raft.Log
-	if n := len(r.last); n > 0 && index >= r.last[0].Index && index <= r.last[n-1].Index {
-		found = r.last[index-r.last[0].Index]
+	if term, ok := r.outline.termOf(index); ok {
+		*l = raft.Log{Index: index, Term: term, Type: raft.LogCommand}
+		return nil
 	}
-	r.mu.RUnlock()
-	if found == nil || found.Type == raft.LogCommand && command.CheckEntry(found.Data) != nil {
-		return r.Log.GetLog(index, l)
+	if found := r.cached(index); found != nil {
+		*l = *found
+		return nil
 	}
-	*l = *found
-	return nil
+	return r.Log.GetLog(index, l)
+}
+
+// Load returns the first of the entries, with whole ones in place of stubs. It stops after the entry that reaches
+// loadBytes. The entries are shared, and must not be changed. It fails with ErrDamaged, or with raft.ErrLogNotFound if
+// an entry was deleted or replaced after its stub was made.
+func (r *Recent) Load(entries []*raft.Log) (loaded []*raft.Log, err error) {
+	size := 0
+	for _, l := range entries {
+		if l.Type == raft.LogCommand && l.Data == nil {
+			if l, err = r.whole(l); err != nil {
+				return nil, err
+			}
+		}
+
+		loaded = append(loaded, l)
+		size += len(l.Data)
+		if size >= loadBytes {
+			break
+		}
+	}
+	return loaded, nil
+}
+
+// whole returns the entry that a stub stands for.
+func (r *Recent) whole(stub *raft.Log) (l *raft.Log, err error) {
+	l = r.cached(stub.Index)
+	if l == nil {
+		l, err = r.readShared(stub.Index)
+	}
+	if err == nil && l.Term != stub.Term {
+		err = raft.ErrLogNotFound
+	}
+	if err != nil {
+		return nil, fmt.Errorf("load entry %d of term %d: %w", stub.Index, stub.Term, err)
+	}
+	return l, nil
+}
+
+// cached returns an entry from memory, or nil. One that was damaged there must be read from the disk. Otherwise it
+// would be sent again and again, and every follower would refuse it.
+func (r *Recent) cached(index uint64) *raft.Log {
+	l := r.cache.find(index)
+	if l == nil || l.Type == raft.LogCommand && command.CheckEntry(l.Data) != nil {
+		return nil
+	}
+	return l
+}
+
+// readShared reads an entry from the disk, unless another caller has just done so.
+func (r *Recent) readShared(index uint64) (*raft.Log, error) {
+	r.reading.Lock()
+	defer r.reading.Unlock()
+	if l := r.cached(index); l != nil {
+		return l, nil
+	}
+
+	l := new(raft.Log)
+	if err := r.Log.GetLog(index, l); err != nil {
+		return nil, err
+	}
+	r.cache.share(l)
+	return l, nil
 }
 
 // StoreLog implements raft.LogStore.
@@ -54,29 +112,18 @@ func (r *Recent) StoreLogs(logs []*raft.Log) error {
 	if err := r.Log.StoreLogs(logs); err != nil {
 		return fmt.Errorf("store entries in the log: %v", err) //nolint:errorlint // see above
 	}
-
-	r.mu.Lock()
-	defer r.mu.Unlock()
 	for _, l := range logs {
-		if n := len(r.last); n > 0 && l.Index != r.last[n-1].Index+1 {
-			r.last, r.bytes = nil, 0
-		}
-		r.last = append(r.last, l)
-		r.bytes += len(l.Data)
-	}
-
-	for len(r.last) > recentEntries || len(r.last) > 1 && r.bytes > recentBytes {
-		r.bytes -= len(r.last[0].Data)
-		r.last[0] = nil
-		r.last = r.last[1:]
+		r.cache.add(l)
 	}
 	return nil
 }
 
 // DeleteRange implements raft.LogStore.
 func (r *Recent) DeleteRange(first, last uint64) error {
-	r.mu.Lock()
-	r.last, r.bytes = nil, 0
-	r.mu.Unlock()
-	return r.Log.DeleteRange(first, last)
+	err := r.Log.DeleteRange(first, last)
+
+	r.reading.Lock() // a read that began before the cut must not share its entry afterwards
+	defer r.reading.Unlock()
+	r.cache.remove(first, last)
+	return err
 }
