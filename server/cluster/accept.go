@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"slices"
 	"time"
@@ -117,7 +118,7 @@ func (c *Cluster) dispatch(k *conn) error {
 		if err := c.stream.exchangeOpenings(k); err != nil {
 			return err
 		}
-		c.stream.give(k)
+		go c.serveRaft(k) // ended by the peer, or with raft; Close does not wait, because raft may hang
 	case identity.ProtoState:
 		c.DataFiles.sendState(k)
 	case identity.ProtoMigration:
@@ -130,4 +131,13 @@ func (c *Cluster) dispatch(k *conn) error {
 		return errors.ErrUnsupported
 	}
 	return nil
+}
+
+// serveRaft answers raft's requests until the connection ends.
+func (c *Cluster) serveRaft(k *conn) {
+	err := c.transport.server.serve(&raftConn{conn: k})
+	_ = k.Close()
+	if !errors.Is(err, io.EOF) && c.ctx.Err() == nil {
+		c.log.Debug("a connection of raft ended", "node", k.node, "reason", err)
+	}
 }

@@ -208,7 +208,7 @@ func newCluster(cfg Config, own identity.Peer, formerAddress string) *Cluster {
 	// Peer connections.
 	c.connector = &connector{
 		thisNode: node, services: services, table: table, roster: c.Roster, port: c.port,
-		dir: cfg.Dir, holdLevel: cfg.HoldLevel,
+		dir: cfg.Dir, intake: newIntake(cfg.Dir.Path), holdLevel: cfg.HoldLevel,
 		responder: &responder{thisNode: node, services: services, admission: c.admission, membership: c.Membership},
 	}
 	c.Seeds = &Seeds{
@@ -222,7 +222,7 @@ func newCluster(cfg Config, own identity.Peer, formerAddress string) *Cluster {
 
 	// The other protocols of the port.
 	c.stream = &stream{
-		own: own, table: table, roster: c.Roster, port: c.port, conns: make(chan *conn), closed: make(chan struct{}),
+		own: own, table: table, roster: c.Roster, port: c.port, closed: make(chan struct{}),
 	}
 	c.DataFiles = &DataFiles{
 		thisNode: node, services: services, table: table, port: c.port,

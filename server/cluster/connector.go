@@ -29,6 +29,7 @@ type connector struct {
 	roster    *Roster
 	port      *port
 	responder *responder
+	intake    *intake
 	dir       *datadir.Dir
 	holdLevel uint64
 }
@@ -107,7 +108,8 @@ func (c *connector) run(k *conn) (up bool, err error) {
 	c.spawn(func() { c.pings(pc) })                                 // ended by the end of the connection
 	pc.post(appendPeers(newFrame(opPeers, 1024), c.table.all()), 0) // it may have changed since the hello
 
-	err = c.logMalformed(k, pc.read(r, c.handle))
+	receive := func() (frame, error) { return c.intake.read(c.ctx, r) }
+	err = c.logMalformed(k, pc.read(receive, c.handle))
 	pc.end()
 	c.detach(pc, err)
 	c.withdraw(pc)

@@ -30,7 +30,7 @@ const (
 	// but does not read, and ends the connection.
 	maxQueue = 8 * maxRequests
 
-	// largeRequest is the size above which a request is dear to send again: see setLeader.
+	// largeRequest is the size above which a request is dear to send again (setLeader), or to hold (intake).
 	largeRequest = 1 << 20
 )
 
@@ -274,9 +274,9 @@ func (pc *peerConn) write() {
 }
 
 // read hands each frame to handle, until the connection ends or handle fails.
-func (pc *peerConn) read(r *bufio.Reader, handle func(pc *peerConn, f frame) error) error {
+func (pc *peerConn) read(receive func() (frame, error), handle func(pc *peerConn, f frame) error) error {
 	for {
-		f, err := readFrame(r)
+		f, err := receive()
 		if err == nil {
 			err = handle(pc, f)
 		}

@@ -21,6 +21,7 @@ type responder struct {
 // running. A request that has begun must finish, so it begins only if Close will wait for it.
 func (rs *responder) answer(pc *peerConn, f frame) error {
 	if !rs.enter() {
+		f.share.release()
 		return net.ErrClosed
 	}
 	defer rs.wg.Done() // until then Close waits, so goroutines may be added
@@ -59,17 +60,7 @@ func (rs *responder) beginRequest(pc *peerConn, f frame, body *fields) func() (a
 	lead := rs.services.Leader
 	switch f.op {
 	case opSubmit:
-		s := body.submit()
-		if body.done() != nil {
-			return nil
-		}
-		if s.credits != nil {
-			pc.offered = *s.credits
-			lead.Offer(*s.credits)
-		}
-		wait := lead.Submit(s.batch, s.pushes)
-		return func() (answer, error) { return outcome(wait()) }
-
+		return rs.beginSubmit(pc, body, f.share)
 	case opOpenSession:
 		number := body.uint(math.MaxUint64)
 		return func() (answer, error) { return valueAnswer(lead.OpenSession(pc.node, number)) }
@@ -125,6 +116,25 @@ func (rs *responder) beginRequest(pc *peerConn, f frame, body *fields) func() (a
 	return func() (answer, error) {
 		return answer{}, declined("node %s runs an older pogod, which does not know request %d: "+
 			"upgrade it to the version of the other nodes first", rs.self, f.op)
+	}
+}
+
+// beginSubmit is beginRequest for opSubmit.
+func (rs *responder) beginSubmit(pc *peerConn, body *fields, held share) func() (answer, error) {
+	s := body.submit()
+	if body.done() != nil {
+		held.release()
+		return nil
+	}
+	if s.credits != nil {
+		pc.offered = *s.credits
+		rs.services.Leader.Offer(*s.credits)
+	}
+
+	wait := rs.services.Leader.Submit(s.batch, s.pushes)
+	return func() (answer, error) {
+		defer held.release()
+		return outcome(wait())
 	}
 }
 

@@ -35,7 +35,10 @@ const (
 // transport is raft's network transport. It repeats a vote request on a new connection if a pooled
 // connection is dead. Otherwise an election would miss a voter that has restarted, and would have
 // to start again.
-type transport struct{ *raft.NetworkTransport }
+type transport struct {
+	*raft.NetworkTransport // only sends
+	server                 *raftServer
+}
 
 func newTransport(s *stream, log *slog.Logger) transport {
 	logger := raftfsm.LibraryLog(log, "raft transport", slog.LevelDebug) // logDown already reports missing nodes
@@ -43,8 +46,14 @@ func newTransport(s *stream, log *slog.Logger) transport {
 		Logger: logger, Stream: s, MaxPool: raftPool, Timeout: raftTimeout, MsgpackUseNewTimeFormat: true,
 	})
 	t.TimeoutScale = raftScale
-	return transport{t}
+	return transport{t, &raftServer{rpcs: make(chan raft.RPC), closed: s.closed}}
 }
+
+// Consumer implements raft.Transport.
+func (t transport) Consumer() <-chan raft.RPC { return t.server.rpcs }
+
+// SetHeartbeatHandler implements raft.Transport.
+func (t transport) SetHeartbeatHandler(handle func(raft.RPC)) { t.server.heartbeat.Store(&handle) }
 
 // RequestVote implements raft.Transport.
 func (t transport) RequestVote(
@@ -85,7 +94,6 @@ type stream struct {
 	table  *peerTable
 	roster *Roster
 	port   *port
-	conns  chan *conn // unbuffered: raft takes each at once
 	closed chan struct{}
 	once   sync.Once
 }
@@ -156,26 +164,13 @@ func (s *stream) hearOpening(k *conn) error {
 	return nil
 }
 
-// give hands an accepted connection to raft, or closes it.
-func (s *stream) give(k *conn) {
-	select {
-	case s.conns <- k:
-	case <-s.closed:
-		_ = k.Close()
-	}
-}
-
-// Accept implements net.Listener.
+// Accept implements net.Listener. It only waits for Close, because raftServer gets the accepted connections.
 func (s *stream) Accept() (net.Conn, error) {
-	select {
-	case k := <-s.conns:
-		return &raftConn{conn: k}, nil
-	case <-s.closed:
-		return nil, net.ErrClosed
-	}
+	<-s.closed
+	return nil, net.ErrClosed
 }
 
-// Close implements net.Listener: raft accepts no more connections.
+// Close implements net.Listener: raft gets no more requests.
 func (s *stream) Close() error {
 	s.once.Do(func() { close(s.closed) })
 	return nil
@@ -189,7 +184,7 @@ type nodeAddr string
 func (nodeAddr) Network() string  { return "pogod" }
 func (a nodeAddr) String() string { return string(a) }
 
-// raftConn is a connection that raft accepted. The other side must not fall silent during an RPC,
+// raftConn is an accepted connection of raft. The other side must not fall silent during an RPC,
 // from its first byte until its answer, because that would block raft's only thread. It may be
 // silent between RPCs: raft keeps connections for the next vote.
 //
@@ -221,7 +216,7 @@ func (k *raftConn) Read(p []byte) (int, error) {
 	if n > 0 {
 		k.inside.Store(true)
 	} else if err != nil && !inside {
-		err = io.EOF // a node that went away is no error, and raft would log one
+		err = io.EOF // a node that went away is no error
 	}
 	return n, err
 }

@@ -71,9 +71,10 @@ var errMalformed = errors.New("malformed frame")
 
 // frame is one frame as it was read.
 type frame struct {
-	op   op
-	id   uint64 // of the request; 0: none
-	body []byte
+	op    op
+	id    uint64 // of the request; 0: none
+	body  []byte
+	share share // see intake
 }
 
 // newFrame begins a frame whose body has about that size. The body is appended, and seal
@@ -91,16 +92,24 @@ func seal(b []byte, id uint64) {
 
 // readFrame reads one frame. The caller owns its body.
 func readFrame(r io.Reader) (frame, error) {
+	f, size, err := readHead(r)
+	if err == nil {
+		f.body, err = readBody(r, size)
+	}
+	return f, err
+}
+
+// readHead reads a frame up to its body, and returns the size of that.
+func readHead(r io.Reader) (f frame, size int, err error) {
 	var head [headSize]byte
 	if _, err := io.ReadFull(r, head[:]); err != nil {
-		return frame{}, err
+		return f, 0, err
 	}
 	n := binary.LittleEndian.Uint32(head[:])
 	if n < headSize-4 || n > maxFrame {
-		return frame{}, fmt.Errorf("%w: a length of %d bytes", errMalformed, n)
+		return f, 0, fmt.Errorf("%w: a length of %d bytes", errMalformed, n)
 	}
-	body, err := readBody(r, int(n)-(headSize-4))
-	return frame{op(head[4]), binary.LittleEndian.Uint64(head[5:]), body}, err
+	return frame{op: op(head[4]), id: binary.LittleEndian.Uint64(head[5:])}, int(n) - (headSize - 4), nil
 }
 
 // readBody reads n bytes. Memory grows with the bytes that arrive, not with the announced length.

@@ -188,6 +188,7 @@ func loseRequest(pc *peerConn, f frame) error {
 	switch {
 	case !known:
 	case loses(call, "request"):
+		f.share.release()
 		return fmt.Errorf("%w: the request of %s", errSeededLoss, call)
 	case f.id != 0 && loses(call, "answer"):
 		unanswered.Store(requestID{pc, f.id}, true)
