@@ -17,6 +17,7 @@ import (
 // call is the commands that one caller wants in one batch.
 type call struct {
 	enc      []byte
+	large    *largeCall // holds enc; nil: enc may share a batch
 	commands int
 	push     string // the queue that it pushes to, or ""
 	ready    int    // jobs that it makes ready there
@@ -141,12 +142,12 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 
 	k.commands = len(all)
 	k.settles = len(all) > 0 && all[0].Op.Settles()
+	buf := make([]byte, command.BatchOverhead, command.BatchOverhead+expectedSize(all)) // see largeCall
 	for _, c := range all {
 		if features != nil {
 			c = c.Within(features)
 		}
-		size := 96 + len(c.Payload) + len(c.Options) + len(c.Items) + len(c.Origin) + len(c.Each) + len(c.Key)
-		if k.enc, err = c.Append(slices.Grow(k.enc, size+len(c.Pushes))); err != nil {
+		if buf, err = c.Append(buf); err != nil {
 			return err
 		}
 
@@ -159,6 +160,11 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 		}
 	}
 
+	k.enc = buf[command.BatchOverhead:]
+	if len(k.enc) > batchBytes {
+		k.large = &largeCall{buf: buf}
+	}
+
 	switch {
 	case len(all) > 1 && len(k.enc) > command.MaxCommand:
 		return command.ErrTooLarge
@@ -166,6 +172,15 @@ func (p *Proposer) encode(k *call, all ...*command.Command) (err error) {
 		return command.ErrHeldBack
 	}
 	return nil
+}
+
+// expectedSize is enough for the encoding of nearly all commands.
+func expectedSize(all []*command.Command) (size int) {
+	for _, c := range all {
+		size += 96 + len(c.Payload) + len(c.Options) + len(c.Items) + len(c.Origin) + len(c.Each) + len(c.Key)
+		size += len(c.Queue) + len(c.Pushes)
+	}
+	return size
 }
 
 // notePush counts the ready jobs of the first queue that a call pushes to. The leader finds the others after the entry.

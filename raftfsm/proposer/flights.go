@@ -22,7 +22,7 @@ type flight struct {
 	callers   int   // that wait for it
 	commands  int   // of all calls
 	ambiguous bool  // it may have been applied
-	refused   error // why the leader refused it; it is then sent without its calls
+	refused   error // why no leader takes it; it is then sent without its calls
 	started   time.Time
 	sent      time.Duration // when it was last sent, by clock.Boot
 }
@@ -193,23 +193,18 @@ func (p *Proposer) take() *flight {
 	return f
 }
 
-// submit encodes a batch and sends it. It encodes the calls again each time, so that a damaged copy is not sent twice.
+// submit encodes a batch and sends it.
 func (p *Proposer) submit(f *flight) func() (*raftfsm.Outcome, error) {
+	if f.refused == nil && f.large() {
+		f.refused = f.calls[0].large.damage()
+	}
 	calls := f.calls
 	if f.refused != nil {
 		calls = nil
 	}
-	size := command.BatchOverhead
-	for _, k := range calls {
-		size += len(k.enc)
-	}
 
-	b := command.BeginBatch(make([]byte, 0, size), command.Batch{
-		Session: f.session, Number: f.number, Watermark: f.number - 1, // all earlier ones are answered
-	})
 	var pushes []QueueCount
 	for _, k := range calls {
-		b = append(b, k.enc...)
 		if k.push == "" || f.ambiguous { // it may be in a log already, so no leader may refuse it for its pushes
 			continue
 		}
@@ -220,9 +215,32 @@ func (p *Proposer) submit(f *flight) func() (*raftfsm.Outcome, error) {
 		}
 	}
 
-	command.SealBatch(b)
+	b := encodeBatch(calls, command.Batch{
+		Session: f.session, Number: f.number, Watermark: f.number - 1, // all earlier ones are answered
+	})
 	f.sent = p.cfg.Clock.Boot()
 	return p.cfg.Submitter.Submit(b, pushes)
+}
+
+// encodeBatch returns the batch of some calls. Small ones are copied again each time, so that a damaged copy is not
+// sent twice.
+func encodeBatch(calls []*call, header command.Batch) []byte {
+	if len(calls) == 1 && calls[0].large != nil {
+		if b := calls[0].large.sealed(header); b != nil {
+			return b
+		}
+	}
+
+	size := command.BatchOverhead
+	for _, k := range calls {
+		size += len(k.enc)
+	}
+	b := command.BeginBatch(make([]byte, 0, size), header)
+	for _, k := range calls {
+		b = append(b, k.enc...)
+	}
+	command.SealBatch(b)
+	return b
 }
 
 // send sends a batch, and again with the same number, until it has an outcome.

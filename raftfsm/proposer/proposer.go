@@ -25,7 +25,7 @@ type Submitter interface {
 	// Submit sends a batch, in the order of the calls, and returns a function that waits for the
 	// outcome. pushes lists the queues that the batch pushes to and how many jobs become ready, so
 	// that the leader can reserve them in the same entry. pushes is nil for a batch that may
-	// already be in a log: such a batch is never refused because of its pushes.
+	// already be in a log: such a batch is never refused because of its pushes. Neither side changes batch afterwards.
 	Submit(batch []byte, pushes []QueueCount) (wait func() (*raftfsm.Outcome, error))
 	// OpenSession opens a session for this node; number as in command.OpenSession. It
 	// fails while there is no leader.
