@@ -135,8 +135,8 @@ func (f *Forwarder) onLeader(ctx context.Context, request []byte, here func() (a
 
 // ask sends a request to the leader. If the leader has changed since pc was chosen, setLeader has missed this request,
 // so it fails here.
-func (f *Forwarder) ask(pc *peerConn, frame []byte) *request {
-	r := pc.request(frame)
+func (f *Forwarder) ask(pc *peerConn, frame []byte, rest ...[]byte) *request {
+	r := pc.request(frame, rest...)
 	if f.roster.leaderNow() != pc.node {
 		pc.failPending(errLeaderChanged)
 	}
@@ -163,7 +163,8 @@ func (f *Forwarder) Submit(batch []byte, pushes []proposer.QueueCount) func() (*
 		return f.services.Leader.Submit(batch, pushes)
 	}
 
-	r := f.ask(pc, appendSubmit(newFrame(opSubmit, len(batch)+512), submit{batch, pushes, credits}))
+	before, after := submit{batch, pushes, credits}.around(newFrame(opSubmit, 512))
+	r := f.ask(pc, before, batch, after)
 	return func() (*raftfsm.Outcome, error) { return r.outcome(context.Background()) }
 }
 

@@ -71,8 +71,8 @@ type peerConn struct {
 
 // outgoing is a frame that waits to be written.
 type outgoing struct {
-	b []byte
-	r *request // nil: no answer is awaited
+	parts [][]byte
+	r     *request // nil: no answer is awaited
 }
 
 // request waits for its answer. begun is guarded by the connection's mu, the rest by done.
@@ -112,7 +112,7 @@ func (pc *peerConn) post(b []byte, id uint64) {
 	pc.mu.Lock()
 	full := len(pc.queue) >= maxQueue
 	if !pc.ended && !full {
-		pc.enqueue(outgoing{b: b})
+		pc.enqueue(outgoing{parts: [][]byte{b}})
 	}
 	pc.mu.Unlock()
 	if full {
@@ -126,9 +126,10 @@ func (pc *peerConn) enqueue(o outgoing) {
 	wake.Signal(pc.wake)
 }
 
-// request queues a frame that expects an answer. Frames are written in the order of the calls.
-func (pc *peerConn) request(b []byte) *request {
-	return pc.await(&request{pc: pc, large: len(b) > largeRequest, done: make(chan struct{})}, b)
+// request queues a frame that expects an answer, and consists of b and rest. Frames are written in the order of the
+// calls.
+func (pc *peerConn) request(b []byte, rest ...[]byte) *request {
+	return pc.await(&request{pc: pc, large: frameSize(b, rest) > largeRequest, done: make(chan struct{})}, b, rest...)
 }
 
 // requestOf is request for the peer itself: a change of the leader does not fail it.
@@ -136,7 +137,7 @@ func (pc *peerConn) requestOf(b []byte) *request {
 	return pc.await(&request{pc: pc, own: true, done: make(chan struct{})}, b)
 }
 
-func (pc *peerConn) await(r *request, b []byte) *request {
+func (pc *peerConn) await(r *request, b []byte, rest ...[]byte) *request {
 	pc.mu.Lock()
 	defer pc.mu.Unlock()
 
@@ -147,14 +148,14 @@ func (pc *peerConn) await(r *request, b []byte) *request {
 		r.err = fmt.Errorf("%w: %w", ErrDeclined, command.ErrHeldBack)
 	case len(pc.pending) >= maxRequests:
 		r.err = fmt.Errorf("%w: %d requests to node %s wait already", proposer.ErrNotSent, maxRequests, pc.node)
-	case len(b)-4 > maxFrame:
-		r.err = fmt.Errorf("%w: a frame of %d bytes", proposer.ErrNotSent, len(b))
+	case frameSize(b, rest)-4 > maxFrame:
+		r.err = fmt.Errorf("%w: a frame of %d bytes", proposer.ErrNotSent, frameSize(b, rest))
 	default:
 		pc.lastID++
 		r.id = pc.lastID
-		seal(b, r.id)
+		seal(b, r.id, rest...)
 		pc.pending[r.id] = r
-		pc.enqueue(outgoing{b, r})
+		pc.enqueue(outgoing{append([][]byte{b}, rest...), r})
 		return r
 	}
 	close(r.done)
@@ -232,7 +233,7 @@ func (pc *peerConn) end() {
 
 // next takes the next frame to be written, nil when there is none. A request that nobody
 // waits for any more is skipped.
-func (pc *peerConn) next() []byte {
+func (pc *peerConn) next() (parts [][]byte) {
 	pc.mu.Lock()
 	defer pc.mu.Unlock()
 	for len(pc.queue) > 0 {
@@ -240,11 +241,11 @@ func (pc *peerConn) next() []byte {
 		pc.queue[0] = outgoing{}
 		pc.queue = pc.queue[1:]
 		if o.r == nil {
-			return o.b
+			return o.parts
 		}
 		if pc.pending[o.r.id] == o.r {
 			o.r.begun = true
-			return o.b
+			return o.parts
 		}
 	}
 	return nil
@@ -255,9 +256,11 @@ func (pc *peerConn) write() {
 	defer pc.end()
 	w := bufio.NewWriterSize(paced{pc.k}, 64<<10)
 	for {
-		if b := pc.next(); b != nil {
-			if _, err := w.Write(b); err != nil {
-				return
+		if parts := pc.next(); parts != nil {
+			for _, b := range parts {
+				if _, err := w.Write(b); err != nil {
+					return
+				}
 			}
 			continue
 		}

@@ -85,9 +85,18 @@ func newFrame(o op, size int) []byte {
 	return b
 }
 
-func seal(b []byte, id uint64) {
-	binary.LittleEndian.PutUint32(b, uint32(len(b)-4))
+// seal ends a frame that consists of b and rest.
+func seal(b []byte, id uint64, rest ...[]byte) {
+	binary.LittleEndian.PutUint32(b, uint32(frameSize(b, rest)-4))
 	binary.LittleEndian.PutUint64(b[5:], id)
+}
+
+func frameSize(b []byte, rest [][]byte) int {
+	size := len(b)
+	for _, part := range rest {
+		size += len(part)
+	}
+	return size
 }
 
 // readFrame reads one frame. The caller owns its body.
@@ -305,15 +314,23 @@ type submit struct {
 }
 
 func appendSubmit(b []byte, s submit) []byte {
+	before, after := s.around(b)
+	return slices.Concat(before, s.batch, after)
+}
+
+// around returns what comes before the batch, appended to b, and what comes after it. So the batch need not be copied.
+func (s submit) around(b []byte) (before, after []byte) {
 	b = appendUint(b, uint64(len(s.pushes)))
 	for _, q := range s.pushes {
 		b = appendUint(appendBytes(b, q.Queue), uint64(q.Count))
 	}
-	b = appendBytes(b, s.batch)
+	b = appendUint(b, uint64(len(s.batch)))
+
+	at := len(b)
 	if s.credits != nil {
 		b = appendCredits(b, *s.credits)
 	}
-	return b
+	return b[:at], b[at:]
 }
 
 func (f *fields) submit() (s submit) {
