@@ -57,6 +57,8 @@ type answer struct {
 func (a *answer) Request() *raft.AppendEntriesRequest   { return &raft.AppendEntriesRequest{Term: 3} }
 func (a *answer) Response() *raft.AppendEntriesResponse { return &a.resp }
 
+func loadAll(entries []*raft.Log) ([]*raft.Log, error) { return entries, nil }
+
 // pipelineBench is a pipeline, raft's side of it in the test's hands.
 type pipelineBench struct {
 	raft.AppendPipeline
@@ -76,7 +78,7 @@ func newPipelineBench(t *testing.T) *pipelineBench {
 	}
 	b.term.Store(3)
 	b.a = newAnnouncer(&fakeTransport{sent: b.sent, answers: b.answers},
-		func(term uint64) bool { return term == b.term.Load() }, b.clock)
+		Config{Clock: b.clock, Leads: func(term uint64) bool { return term == b.term.Load() }, Load: loadAll})
 	var err error
 	if b.AppendPipeline, err = b.a.AppendEntriesPipeline("n", "n"); err != nil {
 		t.Fatal(err)
@@ -238,24 +240,47 @@ func TestNoAppendTellsOfCommitsBeyondItsLastEntry(t *testing.T) {
 	}
 }
 
-// raft bounds the number of entries alone, and goes on behind the last that was sent.
+// raft bounds the number of entries alone, and goes on behind the last that it sees in its request.
 func TestAnAppendIsBoundedInBytes(t *testing.T) {
 	t.Parallel()
 	b := newPipelineBench(t)
-	for _, size := range []int{appendBytes / 4, appendBytes, 2 * appendBytes} {
-		args := &raft.AppendEntriesRequest{Term: 3, PrevLogEntry: 7, PrevLogTerm: 3, LeaderCommitIndex: 40}
-		for i := range 10 {
-			args.Entries = append(args.Entries, &raft.Log{Index: uint64(8 + i), Term: 3, Data: make([]byte, size)})
+	b.a.load = func(stubs []*raft.Log) (loaded []*raft.Log, _ error) {
+		for _, l := range stubs[:min(4, len(stubs))] {
+			loaded = append(loaded, &raft.Log{Index: l.Index, Term: l.Term, Data: []byte("loaded")})
 		}
-		if _, err := b.AppendEntries(args, nil); err != nil {
-			t.Fatal(err)
+		return loaded, nil
+	}
+	args := &raft.AppendEntriesRequest{Term: 3, PrevLogEntry: 7, PrevLogTerm: 2, LeaderCommitIndex: 40}
+	for i := range uint64(10) {
+		args.Entries = append(args.Entries, &raft.Log{Index: 8 + i, Term: 3})
+	}
+	expect := func(previous, previousTerm, last uint64) {
+		t.Helper()
+		x := b.announced()
+		if x.PrevLogEntry != previous || x.PrevLogTerm != previousTerm || x.Entries[0].Index != previous+1 ||
+			LastOf(&x) != last || x.LeaderCommitIndex != last || x.Entries[0].Data == nil {
+			t.Errorf("the append after entry %d is %+v", previous, x)
 		}
-		want := max(appendBytes/size, 1)
-		x := <-b.sent
-		if len(x.Entries) != want || len(args.Entries) != want || x.LeaderCommitIndex != uint64(7+want) {
-			t.Errorf("entries of %d bytes: %d are sent, raft sees %d, with commits to %d",
-				size, len(x.Entries), len(args.Entries), x.LeaderCommitIndex)
-		}
+	}
+
+	if _, err := b.AppendEntries(args, nil); err != nil || len(args.Entries) != 10 {
+		t.Fatal("in a pipeline:", len(args.Entries), err)
+	}
+	expect(7, 2, 11)
+	expect(11, 3, 15)
+	expect(15, 3, 17)
+
+	if err := b.a.AppendEntries("n", "n", args, nil); err != nil || len(args.Entries) != 4 {
+		t.Fatal("alone:", len(args.Entries), err)
+	}
+	expect(7, 2, 11)
+	if args.Entries[0].Data != nil {
+		t.Error("raft keeps the data")
+	}
+
+	b.a.load = func([]*raft.Log) ([]*raft.Log, error) { return nil, raft.ErrLogNotFound }
+	if _, err := b.AppendEntries(args, nil); err == nil || len(b.sent) > 0 {
+		t.Error("entries that are gone were sent:", err)
 	}
 }
 

@@ -113,7 +113,9 @@ func newPlain(t testing.TB, id raft.ServerID) *plain {
 		Term: m.store.term.Load, Members: func() []raft.Server { return nil },
 		AfterSnapshot: func(a *raft.AppendEntriesRequest) *raft.AppendEntriesRequest { return a },
 	})
-	m.a = newAnnouncer(m.beats, func(term uint64) bool { return term == m.store.term.Load() }, clock.System())
+	m.a = newAnnouncer(m.beats, Config{
+		Clock: clock.System(), Leads: func(term uint64) bool { return term == m.store.term.Load() }, Load: loadAll,
+	})
 	return m
 }
 

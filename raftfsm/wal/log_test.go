@@ -188,8 +188,7 @@ func TestAnEntryThatChangedInMemoryIsReadFromTheLog(t *testing.T) {
 		t.Fatal(err)
 	}
 	l.Data[5] ^= 1
-	var got raft.Log
-	if err := errors.Join(r.GetLog(1, &got), command.CheckEntry(got.Data)); err != nil {
+	if err := command.CheckEntry(load(t, r, 1, 1)[0].Data); err != nil {
 		t.Error(err)
 	}
 }
@@ -217,22 +216,22 @@ func TestRecentEntriesAreBoundedInBytes(t *testing.T) {
 		}
 	}
 	for i := range uint64(6) {
-		store(i+1, 12<<20)
+		store(i+1, 6<<20)
 		read(1, i+1)
 	}
-	if len(r.last) != 2 || r.bytes != 24<<20 {
-		t.Errorf("%d entries of %d bytes are kept", len(r.last), r.bytes)
+	if len(r.cache.last) != 2 || r.cache.bytes != 12<<20 {
+		t.Errorf("%d entries of %d bytes are kept", len(r.cache.last), r.cache.bytes)
 	}
 	for i := range uint64(recentEntries + 5) {
 		store(i+7, 10)
-		read(5, i+7) // the first four have left the memory, and are slow to read
+		read(7, i+7)
 	}
-	read(1, 4)
-	if len(r.last) != recentEntries || r.bytes != 10*recentEntries {
-		t.Errorf("%d entries of %d bytes are kept", len(r.last), r.bytes)
+	read(1, 6)
+	if len(r.cache.last) != recentEntries || r.cache.bytes != 10*recentEntries {
+		t.Errorf("%d entries of %d bytes are kept", len(r.cache.last), r.cache.bytes)
 	}
 	// A leader's own take the place of the last ones.
-	if err := r.DeleteRange(70, 75); err != nil {
+	if err := r.DeleteRange(70, recentEntries+11); err != nil {
 		t.Fatal(err)
 	}
 	store(70, 1)

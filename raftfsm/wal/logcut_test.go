@@ -35,19 +35,19 @@ func TestTheLogKeepsWhatWasAppliedFromItsFirstEntryOn(t *testing.T) {
 	}
 }
 
-// interrupted is a file system that lets something happen at the beginning of one read.
+// interrupted is a file system that lets something happen at the beginning of one read of a sealed segment.
 type interrupted struct {
 	types.VFS
 	before atomic.Pointer[func()]
 }
 
 type interruptedFile struct {
-	types.WritableFile
+	types.ReadableFile
 	on *interrupted
 }
 
-func (d *interrupted) Create(dir, name string, size uint64) (types.WritableFile, error) {
-	f, err := d.VFS.Create(dir, name, size)
+func (d *interrupted) OpenReader(dir, name string) (types.ReadableFile, error) {
+	f, err := d.VFS.OpenReader(dir, name)
 	return interruptedFile{f, d}, err
 }
 
@@ -55,7 +55,7 @@ func (f interruptedFile) ReadAt(p []byte, off int64) (int, error) {
 	if before := f.on.before.Swap(nil); before != nil {
 		(*before)()
 	}
-	return f.WritableFile.ReadAt(p, off)
+	return f.ReadableFile.ReadAt(p, off)
 }
 
 // A leader reads an old entry for a member that lags, while a snapshot cuts it off and closes its segment.

@@ -16,8 +16,8 @@ const loadBytes = 4 << 20
 // Recent is the log as raft sees it, with its last entries cached in memory.
 //
 // raft bounds only the number of the entries that it reads: 64 for each member that lags, and 8,192 that wait for the
-// state machine. It never looks at their commands. So it gets a stub for each entry with commands, which has only index,
-// term and type. Whoever sends or applies entries calls Load first.
+// state machine. It never looks at their commands. So it gets a stub for each entry with commands, which has only
+// index, term and type. Whoever sends or applies entries calls Load first.
 type Recent struct {
 	*Log // also provides IsMonotonic
 

@@ -1,0 +1,76 @@
+package cluster
+
+import (
+	"errors"
+	"io"
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"pogod/internal/heapuse"
+)
+
+// The sender is raft's own, as on a node of any version.
+func TestRaftsRequestsArriveAsTheyWereSent(t *testing.T) {
+	a, b := raftPair(t)
+	id, to, sender := raft.ServerID(b.id), raft.ServerAddress(b.id), a.transport.NetworkTransport
+	beats := make(chan raft.RPC)
+	b.transport.SetHeartbeatHandler(func(rpc raft.RPC) { beats <- rpc })
+	requests := b.transport.Consumer()
+
+	exchange := func(at <-chan raft.RPC, request any, send func() error) {
+		t.Helper()
+		sent := make(chan error, 1)
+		go func() { sent <- send() }() // ended by the answer
+		rpc := get(t, at, "the request")
+		if !reflect.DeepEqual(rpc.Command, request) {
+			t.Errorf("a %T has changed", request)
+		}
+		if _, ok := request.(*raft.InstallSnapshotRequest); ok {
+			if file, err := io.ReadAll(rpc.Reader); string(file) != "file" {
+				t.Errorf("the file is %q, %v", file, err)
+			}
+		}
+		rpc.Respond(nil, errors.New("heard"))
+		if err := get(t, sent, "the answer"); err == nil || err.Error() != "heard" {
+			t.Errorf("a %T is answered with %v", request, err)
+		}
+	}
+
+	head := raft.RPCHeader{Addr: []byte(a.id)}
+	vote := &raft.RequestVoteRequest{Term: 2}
+	exchange(requests, vote, func() error { return sender.RequestVote(id, to, vote, new(raft.RequestVoteResponse)) })
+	preVote := &raft.RequestPreVoteRequest{Term: 2}
+	exchange(requests, preVote, func() error {
+		return sender.RequestPreVote(id, to, preVote, new(raft.RequestPreVoteResponse))
+	})
+	now := &raft.TimeoutNowRequest{RPCHeader: head}
+	exchange(requests, now, func() error { return sender.TimeoutNow(id, to, now, new(raft.TimeoutNowResponse)) })
+	install := &raft.InstallSnapshotRequest{Size: 4}
+	exchange(requests, install, func() error {
+		return sender.InstallSnapshot(id, to, install, new(raft.InstallSnapshotResponse), strings.NewReader("file"))
+	})
+
+	args := &raft.AppendEntriesRequest{RPCHeader: head, Term: 2}
+	exchange(beats, args, func() error { return sender.AppendEntries(id, to, args, new(raft.AppendEntriesResponse)) })
+
+	// A large append is allocated once, and its pipeline waits for the answer.
+	pipeline, err := a.transport.AppendEntriesPipeline(id, to)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer pipeline.Close()
+	args.Entries = []*raft.Log{{Index: 1, Data: make([]byte, aloneAbove+1), AppendedAt: time.Unix(5, 6).UTC()}}
+	allocated := heapuse.Allocated(func() {
+		exchange(requests, args, func() error {
+			_, err := pipeline.AppendEntries(args, new(raft.AppendEntriesResponse))
+			return err
+		})
+	})
+	if allocated > 4*aloneAbove { // TLS allocates too, under the race detector
+		t.Errorf("an entry of %d bytes allocates %d", aloneAbove, allocated)
+	}
+}
