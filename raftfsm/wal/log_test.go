@@ -224,9 +224,9 @@ func TestRecentEntriesAreBoundedInBytes(t *testing.T) {
 	}
 	for i := range uint64(recentEntries + 5) {
 		store(i+7, 10)
-		read(7, i+7)
+		read(i+7, i+7)
 	}
-	read(1, 6)
+	read(1, recentEntries+11)
 	if len(r.cache.last) != recentEntries || r.cache.bytes != 10*recentEntries {
 		t.Errorf("%d entries of %d bytes are kept", len(r.cache.last), r.cache.bytes)
 	}

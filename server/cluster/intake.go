@@ -7,7 +7,6 @@ import (
 	"os"
 
 	"golang.org/x/sync/semaphore"
-	"golang.org/x/sys/unix"
 )
 
 // intakeBytes bounds the large batches of other nodes that the leader has in memory. A larger one passes alone.
@@ -74,7 +73,11 @@ type spool struct {
 }
 
 func newSpool(dir string) *spool {
-	file, _ := os.OpenFile(dir, os.O_RDWR|unix.O_TMPFILE, 0o600) // see spool
+	file, err := os.CreateTemp(dir, ".batch-") // not every file system has O_TMPFILE
+	if err != nil {
+		return &spool{}
+	}
+	_ = os.Remove(file.Name()) // a disk that fails here stops the node at its next write
 	return &spool{file: file}
 }
 
