@@ -60,8 +60,8 @@ func (m RestoreMark) Withdraw() {
 func CheckRestore(dir string) error {
 	file := filepath.Join(dir, restoreMarkFile)
 	if !isMissing(file) && Vacant(dir) == nil {
-		return fmt.Errorf(`%w, so %s has none of the backup's jobs: run "pogod restore" again. `+
-			`To start without them, delete %s`, ErrRestoreUnfinished, dir, file)
+		return fmt.Errorf(`%w, so %s has none of the backup's jobs: stop the service, and `+
+			`run "pogod restore" again. To start without them, delete %s`, ErrRestoreUnfinished, dir, file)
 	}
 	return nil
 }

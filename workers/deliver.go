@@ -9,6 +9,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/queue/queuejson"
 	"pogod/workers/attempts"
@@ -20,7 +21,7 @@ import (
 type deliveryList struct {
 	attempts []*attempts.Attempt // never empty
 	most     int
-	bytes    int // of their messages, at most
+	bytes    int // of their messages; shelved payloads count unquoted
 }
 
 // hasRoomFor reports whether the caller wants another job, and its answer has room for this one.
@@ -37,9 +38,9 @@ func (l *deliveryList) add(a *attempts.Attempt) {
 const messageOverhead = 2 << 10
 
 func messageSize(d *queue.Delivery) int {
-	const worst = 6                        // bytes of JSON for one
-	if len(d.Payload) <= messageOverhead { // or it is shelved
-		return messageOverhead + worst*d.PayloadSize()
+	const worst = 6 // bytes of JSON for one
+	if len(d.Payload) <= messageOverhead {
+		return messageOverhead + worst*len(d.Payload) + d.Shelved
 	}
 	return messageOverhead + queuejson.QuotedSize(d.Payload)
 }
@@ -55,14 +56,14 @@ func (rs *Runners) deliver(a *attempts.Attempt) {
 		})
 		return
 	}
-	rs.send(parcel{attempts: []*attempts.Attempt{a}})
+	rs.send(&parcel{attempts: []*attempts.Attempt{a}})
 }
 
 // roomWithin is how long jobs wait for the node's memory before they go back. Their leases run meanwhile.
-const roomWithin = 1500 * time.Millisecond
+const roomWithin = 3 * time.Second
 
 // send delivers a parcel. It waits neither for the data file, nor for the peer to read.
-func (rs *Runners) send(p parcel) {
+func (rs *Runners) send(p *parcel) {
 	if p.shelved() > 0 {
 		rs.wg.Go(func() { rs.sendShelved(p) }) // ended when the runner reads, or its connection closes
 		return
@@ -78,8 +79,8 @@ func (rs *Runners) send(p parcel) {
 	}
 }
 
-func (rs *Runners) sendShelved(p parcel) {
-	claim := rs.cfg.Budget.ForAnswer()
+func (rs *Runners) sendShelved(p *parcel) {
+	claim := rs.cfg.Budget.For(memory.Local)
 	defer claim.Free()
 	ctx, cancel := context.WithTimeout(context.Background(), roomWithin)
 	defer cancel()
@@ -94,18 +95,23 @@ func (rs *Runners) sendShelved(p parcel) {
 }
 
 // begin returns the body of a parcel's answer, and starts its attempts. If they cannot begin, it ends them.
-func (rs *Runners) begin(p parcel) (body []byte, begins bool) {
+func (rs *Runners) begin(p *parcel) (body []byte, begins bool) {
 	first := p.attempts[0]
-	body, err := p.pack(context.Background(), rs.cfg.Payloads)
+	wasShelved := p.shelved() > 0
+	body, dropped, err := p.pack(rs.cfg.Payloads)
+	if len(dropped) > 0 {
+		rs.wg.Go(func() { rs.finishUnseen(dropped, command.Unstarted, "") }) // ended by settleTimeout
+	}
 	if errors.Is(err, link.ErrTooLong) { // only a job that is alone can be too large
 		rs.undeliverable(first, err)
 		return nil, false
 	}
 
+	isOver := func(a *attempts.Attempt) bool { return wasShelved && !rs.attempts.Loaded(a) }
 	isUnrecorded := func(a *attempts.Attempt) bool { // an offer begins when it is accepted
 		return !rs.attempts.State(a).Offered && !recordBegun(rs.cfg.Progress, rs.cfg.Log, a)
 	}
-	if err != nil || slices.ContainsFunc(p.attempts, isUnrecorded) {
+	if err != nil || slices.ContainsFunc(p.attempts, isOver) || slices.ContainsFunc(p.attempts, isUnrecorded) {
 		rs.withhold(p.attempts, command.Unstarted, "")
 		return nil, false
 	}
@@ -118,7 +124,7 @@ func (rs *Runners) begin(p parcel) (body []byte, begins bool) {
 }
 
 // sent takes the error of a parcel's answer.
-func (rs *Runners) sent(p parcel, err error) {
+func (rs *Runners) sent(p *parcel, err error) {
 	if err == nil {
 		return
 	}

@@ -32,33 +32,52 @@ type parcel struct {
 }
 
 // shelved returns how many bytes of its payloads must be read from the data file.
-func (p parcel) shelved() (size int) {
+func (p *parcel) shelved() (size int) {
 	for _, a := range p.attempts {
 		size += a.Delivery.Shelved
 	}
 	return size
 }
 
-// pack returns the body of the answer. It fails with link.ErrTooLong, or as PayloadOf does.
-func (p parcel) pack(ctx context.Context, from Payloads) ([]byte, error) {
-	messages := make([]message, len(p.attempts))
+// pack returns the body of the answer. A list drops the attempts that do not fit once they are quoted, and returns them.
+// It fails with link.ErrTooLong, or as PayloadOf does.
+func (p *parcel) pack(from Payloads) (body []byte, dropped []*attempts.Attempt, err error) {
+	messages, err := p.read(from)
+	if err != nil {
+		return nil, nil, err
+	}
+	dropped = p.attempts[len(messages):]
+	p.attempts = p.attempts[:len(messages)]
+
+	body, err = p.encode(messages)
+	if len(body)+4 > link.MaxFrame {
+		err = fmt.Errorf("the payload takes %d bytes as JSON, more than a message may have: %w",
+			len(body), link.ErrTooLong)
+	}
+	return body, dropped, err
+}
+
+// read returns the first message, and those after it that fit.
+func (p *parcel) read(from Payloads) ([]message, error) {
+	messages := make([]message, 0, len(p.attempts))
+	size := 0
 	for i, a := range p.attempts {
-		payload, err := from.PayloadOf(ctx, &a.Delivery)
+		payload, err := from.PayloadOf(context.Background(), &a.Delivery)
 		if err != nil {
 			return nil, err
 		}
-		messages[i] = message{queuejson.OfDelivery(&a.Delivery, payload), a.Ahead}
+		if p.isList {
+			size += messageOverhead + queuejson.QuotedSize(payload)
+		}
+		if i > 0 && size >= link.MaxFrame {
+			break
+		}
+		messages = append(messages, message{queuejson.OfDelivery(&a.Delivery, payload), a.Ahead})
 	}
-
-	body, err := p.encode(messages)
-	if len(body)+4 > link.MaxFrame {
-		return nil, fmt.Errorf("the payload takes %d bytes as JSON, more than a message may have: %w",
-			len(body), link.ErrTooLong)
-	}
-	return body, err
+	return messages, nil
 }
 
-func (p parcel) encode(messages []message) ([]byte, error) {
+func (p *parcel) encode(messages []message) ([]byte, error) {
 	first, lease := &messages[0], p.attempts[0].Delivery.Lease
 	switch {
 	case p.isList:

@@ -6,6 +6,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/memory"
+	"pogod/queue"
+	"pogod/workers/attempts"
 )
 
 func TestAJobWithoutRoomGoesBackWithoutATry(t *testing.T) {
@@ -13,7 +15,7 @@ func TestAJobWithoutRoomGoesBackWithoutATry(t *testing.T) {
 	b := &bench{t: t, state: newFakeState(), clock: newSpyClock()}
 	b.budget = memory.NewBudget(64<<20, func() time.Duration { return time.Millisecond })
 	b.start(nil)
-	other := b.budget.ForAnswer()
+	other := b.budget.For(memory.Local)
 	other.Await(1 << 20)
 
 	large := job("mail", "q", "")
@@ -30,4 +32,38 @@ func TestAJobWithoutRoomGoesBackWithoutATry(t *testing.T) {
 		t.Errorf("lease %d with %d bytes: %v", a.lease, len(a.msg), a.err)
 	}
 	other.Await(1 << 20) // it is free although the job still runs
+}
+
+func TestAJobThatLosesItsLeaseWhileItWaitsIsNotDelivered(t *testing.T) {
+	t.Parallel()
+	b := &bench{t: t, state: newFakeState(), clock: newSpyClock()}
+	b.budget = memory.NewBudget(64<<20, func() time.Duration { return time.Hour })
+	b.start(nil)
+	other := b.budget.For(memory.Local)
+	other.Await(1 << 20)
+
+	large := job("mail", "q", "")
+	large.Shelved = 100_000
+	call := b.runner("mail").next()
+	b.state.await(t, "a credit", func() bool { return b.state.free("mail") > 0 })
+	b.state.reserve(large)
+	b.reconciled()
+	b.runners.attempts.MarkAll(attempts.End{Cause: command.Interrupted})
+	other.Free()
+
+	b.state.await(t, "its end", func() bool { return len(b.state.ends) > 0 && b.state.free("mail") > 0 })
+	if next := b.state.reserve(job("mail", "q", "x")); get(t, call).lease != next.Lease {
+		t.Error("the script has got the job that was lost")
+	}
+}
+
+func TestAListDropsWhatDoesNotFit(t *testing.T) {
+	t.Parallel()
+	p := &parcel{isList: true}
+	for _, size := range []int{100, 100, 3 << 20} {
+		p.attempts = append(p.attempts, &attempts.Attempt{Delivery: queue.Delivery{Payload: make([]byte, size)}})
+	}
+	if _, dropped, err := p.pack(newFakeState()); len(p.attempts) != 2 || len(dropped) != 1 || err != nil {
+		t.Error(len(p.attempts), len(dropped), err)
+	}
 }

@@ -88,7 +88,7 @@ func (rs *Runners) carryOut(todo *plan) {
 		rs.deliver(a)
 	}
 	for _, list := range todo.lists {
-		rs.send(parcel{attempts: list.attempts, isList: true})
+		rs.send(&parcel{attempts: list.attempts, isList: true})
 	}
 
 	for _, a := range todo.stop.Lost {

@@ -13,9 +13,9 @@ import (
 // A long frame is read only when the node's budget has room for it. No connection keeps the buffer of a long frame or
 // answer.
 
-// Refuser is a Handler that can refuse a push without its fields.
+// Refuser is a Handler that can refuse a change without its fields.
 type Refuser interface {
-	// Refuse answers a push that has waited too long for memory. An error closes the connection.
+	// Refuse answers a change that has waited too long for memory. An error closes the connection.
 	Refuse(c *Conn, why error) error
 }
 
@@ -33,12 +33,12 @@ func peekLong(r *bufio.Reader) (op Op, length int, isLong bool) {
 // serveLong is serveFrame for a long frame.
 func (s *Server) serveLong(c *Conn, r *bufio.Reader, op Op, length int) (ok bool) {
 	c.promised.Wait()
-	claim := s.cfg.Budget.ForBody()
+	claim := s.cfg.Budget.For(op.use())
 	defer claim.Free()
 
 	switch refuser, refuses := s.h.(Refuser); {
-	case c.Peer.Role == RoleHost || op.onlySettles():
-	case refuses && op.pushes():
+	case c.Peer.Role == RoleHost: // it reports what PHP prints
+	case refuses && op.use() == memory.Change:
 		if busy := claim.Take(context.Background(), length); busy != nil {
 			c.Frames++
 			_, err := r.Discard(4 + length)
@@ -56,10 +56,16 @@ func (s *Server) serveLong(c *Conn, r *bufio.Reader, op Op, length int) (ok bool
 	return err == nil && s.handle(c, op, body)
 }
 
-func (op Op) pushes() bool { return op == Push || op == PushWith || op == PushMany || op == PushEach }
-
-// onlySettles reports whether the operation ends attempts, and has no payload. Finished work must not wait.
-func (op Op) onlySettles() bool { return op == Fail || op == SettleMany || op == Ended }
+// use says what a long frame of the operation is. All changes have the same form of refusal.
+func (op Op) use() memory.Use {
+	switch op {
+	case Push, PushWith, PushMany, PushEach, Outbox, Signal, KVSet, KVAdd:
+		return memory.Change
+	case Fail, FailAs, ReleaseAs, SettleMany, Ended, KeepStep:
+		return memory.Settle
+	}
+	return memory.Local
+}
 
 // Holding is a connection whose answer holds a Claim.
 type Holding struct {

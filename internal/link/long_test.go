@@ -10,7 +10,7 @@ import (
 
 func (*echo) Refuse(c *Conn, why error) error { return c.Answer(5, []byte(why.Error())) }
 
-func TestOnlyAPushIsRefusedForMemory(t *testing.T) {
+func TestOnlyAChangeIsRefusedForMemory(t *testing.T) {
 	t.Parallel()
 	s := share(t, os.Getgid(), 5)
 	c, err := s.dial(t, RolePHP)
@@ -21,7 +21,7 @@ func TestOnlyAPushIsRefusedForMemory(t *testing.T) {
 		_, body, _ := c.Call(Request(nil, op).String("q").Bytes(make([]byte, size)).Int(1))
 		return string(body)
 	}
-	other := s.cfg.Budget.ForBody()
+	other := s.cfg.Budget.For(memory.Change)
 	other.Await(1 << 20)
 
 	if got := call(Push, 1<<20); got != memory.ErrBusy.Error() {
@@ -31,12 +31,14 @@ func TestOnlyAPushIsRefusedForMemory(t *testing.T) {
 		t.Errorf("a small push after a refused one: %q", got)
 	}
 
+	settle := s.cfg.Budget.For(memory.Settle)
+	settle.Await(1 << 20)
 	go func() {
 		for s.cfg.Budget.Stats().Waiting == 0 {
 			time.Sleep(time.Millisecond)
 		}
 		time.Sleep(20 * time.Millisecond) // beyond the budget's patience
-		other.Free()
+		settle.Free()
 	}()
 	call(ReleaseAs, 1<<20)
 	if st := s.cfg.Budget.Stats(); st.Refused != 1 {

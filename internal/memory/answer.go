@@ -13,7 +13,7 @@ func WithAnswer(ctx context.Context, c *Claim) context.Context {
 }
 
 // TakeForAnswer is Claim.Take for the answer of the call that ctx belongs to. Call it before the bytes are read, and
-// under no lock.
+// never under the state machine's lock.
 func TakeForAnswer(ctx context.Context, size int) error {
 	if c, has := ctx.Value(answerKey{}).(*Claim); has {
 		return c.Take(ctx, size)

@@ -12,8 +12,9 @@ import (
 
 // The sizes of a body or an answer, in bytes.
 const (
-	Small  = 32 << 10 // up to this, it needs no Claim
-	Medium = 2 << 20  // up to this, it never waits for a larger one
+	Small  = 32 << 10  // up to this, it needs no Claim
+	output = 128 << 10 // nor does a Settle up to this, which has room for an attempt's output
+	Medium = 2 << 20   // up to this, it never waits for a larger one
 )
 
 // ErrBusy is returned when a call has waited for the budget until its deadline.
@@ -21,15 +22,27 @@ var ErrBusy = errors.New("the node is busy: other large calls hold the memory th
 
 // Budget bounds the bytes of the bodies that arrive at a node, and of the jobs that leave it. A nil Budget has no bound.
 type Budget struct {
-	limit             int64
-	arriving, leaving direction
-	patience          func() time.Duration
-	refused           atomic.Uint64
+	limit    int64
+	lanes    [uses]pair
+	patience func() time.Duration
+	refused  atomic.Uint64
 }
 
-// direction has the lanes of one way. A call has at most one Claim in each, and takes the arriving one first. So no two
-// calls wait for each other.
-type direction struct{ medium, large lane }
+// Use is what a Claim is for. No call waits for the bytes of another use.
+type Use int
+
+// The uses.
+const (
+	Change Use = iota // a body with new work, until its commit
+	Settle            // a body with work that is done, until its commit
+	Answer            // an answer with whole jobs, whose reader may be far away
+	Local             // bytes that wait neither for the log nor for the network
+
+	uses = iota
+)
+
+// pair has the lanes of one use.
+type pair struct{ medium, large lane }
 
 // lane is a part of the budget. Calls get it in the order in which they have come.
 type lane struct {
@@ -39,12 +52,15 @@ type lane struct {
 	waiting atomic.Int64 // calls
 }
 
+// lanesInLimit is how many lanes would fill the node's memory.
+const lanesInLimit = 64
+
 // NewBudget returns the budget of a node that may use limit bytes. patience says how long a call waits for it.
 func NewBudget(limit int64, patience func() time.Duration) *Budget {
 	b := &Budget{limit: limit, patience: patience}
-	for _, d := range []*direction{&b.arriving, &b.leaving} {
-		d.medium.open(limit / 64)
-		d.large.open(limit / 32)
+	for use := range b.lanes {
+		b.lanes[use].medium.open(limit / lanesInLimit)
+		b.lanes[use].large.open(limit / lanesInLimit)
 	}
 	return b
 }
@@ -70,38 +86,27 @@ func (b *Budget) Stats() (st Stats) {
 
 	st.Limit = b.limit
 	st.Refused = b.refused.Load()
-	for _, l := range []*lane{&b.arriving.medium, &b.arriving.large, &b.leaving.medium, &b.leaving.large} {
-		st.Used += l.used.Load()
-		st.Waiting += l.waiting.Load()
+	for use := range b.lanes {
+		p := &b.lanes[use]
+		st.Used += p.medium.used.Load() + p.large.used.Load()
+		st.Waiting += p.medium.waiting.Load() + p.large.waiting.Load()
 	}
 	return st
 }
 
-// ForBody returns an empty Claim for bytes that arrive.
-func (b *Budget) ForBody() Claim {
-	if b == nil {
-		return Claim{}
-	}
-	return Claim{budget: b, direction: &b.arriving}
-}
-
-// ForAnswer returns an empty Claim for bytes that leave.
-func (b *Budget) ForAnswer() Claim {
-	if b == nil {
-		return Claim{}
-	}
-	return Claim{budget: b, direction: &b.leaving}
-}
+// For returns an empty Claim.
+func (b *Budget) For(use Use) Claim { return Claim{budget: b, use: use} }
 
 // Claim is what one call holds of a Budget. It is not safe for concurrent use.
 type Claim struct {
-	budget    *Budget
-	direction *direction
-	lane      *lane // nil: it holds nothing
-	bytes     int64
+	budget *Budget
+	use    Use
+	lane   *lane // nil: it holds nothing
+	bytes  int64
 }
 
-// Take waits until the call may have size bytes in memory, or fails with ErrBusy. It does nothing if the Claim is held.
+// Take waits until the call may have size bytes in memory, or fails with ErrBusy. A Claim that is held changes only
+// if it grows beyond Medium.
 func (c *Claim) Take(ctx context.Context, size int) error {
 	if !c.lacks(size) {
 		return nil
@@ -119,19 +124,29 @@ func (c *Claim) Await(size int) {
 	}
 }
 
-func (c *Claim) lacks(size int) bool { return size > Small && c.budget != nil && !c.IsHeld() }
+func (c *Claim) lacks(size int) bool {
+	if size <= Small || c.budget == nil || c.use == Settle && size <= output {
+		return false
+	}
+	return !c.IsHeld() || size > Medium && c.lane != c.laneFor(size)
+}
+
+func (c *Claim) laneFor(size int) *lane {
+	if size <= Medium {
+		return &c.budget.lanes[c.use].medium
+	}
+	return &c.budget.lanes[c.use].large
+}
 
 func (c *Claim) take(ctx context.Context, size int) error {
-	l := &c.direction.large
-	if size <= Medium {
-		l = &c.direction.medium
-	}
+	l := c.laneFor(size)
 	bytes := min(int64(size), l.size) // what is larger than its lane passes alone
 
 	if !l.acquire(ctx, bytes) {
 		c.budget.refused.Add(1)
 		return ErrBusy
 	}
+	c.Free()
 	l.used.Add(bytes)
 	c.lane = l
 	c.bytes = bytes

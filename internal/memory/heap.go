@@ -16,10 +16,7 @@ func LimitHeap(life context.Context, limit int64) {
 		return
 	}
 
-	samples := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/memory/classes/heap/stacks:bytes"}}
-	metrics.Read(samples)
-	needed := int64(samples[0].Value.Uint64() + samples[1].Value.Uint64())
-	if soft := softLimit(limit, needed); soft != lastSoftLimit.Swap(soft) {
+	if soft := softLimit(limit, needed()); soft != lastSoftLimit.Swap(soft) {
 		debug.SetMemoryLimit(soft) // this stops all goroutines for a moment
 	}
 
@@ -29,6 +26,27 @@ func LimitHeap(life context.Context, limit int64) {
 
 var lastSoftLimit atomic.Int64
 
-// softLimit leaves half of the limit to PHP and to the cache of files. A node that needs more, as for many WebSockets,
-// gets more: below what is needed, Go would collect without a pause.
-func softLimit(limit, needed int64) int64 { return max(limit/2, needed+needed/4) }
+// softLimit leaves little room for garbage, because PHP shares the limit. It follows what is needed: below that, Go
+// would collect without a pause. It has coarse steps, so that it seldom changes.
+func softLimit(limit, needed int64) int64 {
+	step := limit / 64
+	room := max(limit/16, needed/4, leastRoom)
+	return (needed + room) / step * step
+}
+
+// leastRoom keeps collections rare under a load of small jobs.
+const leastRoom = 24 << 20
+
+// needed returns the bytes that no collection could have freed.
+func needed() (sum int64) {
+	samples := []metrics.Sample{
+		{Name: "/gc/heap/live:bytes"},
+		{Name: "/memory/classes/heap/stacks:bytes"},
+		{Name: "/memory/classes/metadata/other:bytes"},
+	}
+	metrics.Read(samples)
+	for _, s := range samples {
+		sum += int64(s.Value.Uint64())
+	}
+	return sum
+}

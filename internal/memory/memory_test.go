@@ -28,11 +28,14 @@ func TestOnlyItsLikeWaitsForALargeBody(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b, began := smallBudget(), time.Now()
 		held := []*Claim{
-			mustTake(t, b.ForBody(), largest), mustTake(t, b.ForAnswer(), largest),
-			mustTake(t, b.ForBody(), Medium), mustTake(t, b.ForBody(), Medium), mustTake(t, b.ForBody(), Small),
+			mustTake(t, b.For(Change), largest), mustTake(t, b.For(Answer), largest),
+			mustTake(t, b.For(Change), Medium), mustTake(t, b.For(Change), Medium), mustTake(t, b.For(Change), Small),
 		}
 
-		late := b.ForBody()
+		grown := mustTake(t, b.For(Settle), Medium)
+		held = append(held, mustTake(t, *grown, largest), mustTake(t, b.For(Local), largest))
+
+		late := b.For(Change)
 		if err := late.Take(t.Context(), Medium+1); !errors.Is(err, ErrBusy) || time.Since(began) != patience {
 			t.Error(err, time.Since(began))
 		}
@@ -48,10 +51,10 @@ func TestOnlyItsLikeWaitsForALargeBody(t *testing.T) {
 func TestSmallerCallsDoNotStarveTheLargest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b, order := smallBudget(), make(chan int, 2)
-		first := mustTake(t, b.ForBody(), 3<<20)
+		first := mustTake(t, b.For(Change), 3<<20)
 		for _, size := range []int{largest, 3 << 20} {
 			go func() {
-				defer mustTake(t, b.ForBody(), size).Free()
+				defer mustTake(t, b.For(Change), size).Free()
 				order <- size
 			}()
 			synctest.Wait()
@@ -68,7 +71,7 @@ func TestAStalledPeerIsCutOnlyWhenOthersWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := smallBudget()
 		from, peer := io.Pipe()
-		held := mustTake(t, b.ForBody(), largest)
+		held := mustTake(t, b.For(Change), largest)
 		go func() {
 			transfer := held.Transfer(from, from)
 			_, _ = io.Copy(io.Discard, transfer)
@@ -85,7 +88,7 @@ func TestAStalledPeerIsCutOnlyWhenOthersWait(t *testing.T) {
 		if err := send(leastProgress); err != nil {
 			t.Fatal("it was cut while nobody waited:", err)
 		}
-		next := b.ForBody()
+		next := b.For(Change)
 		go next.Await(largest)
 		if err := errors.Join(send(leastProgress), send(leastProgress), send(1)); err != nil {
 			t.Fatal("it was cut although it made progress:", err)
@@ -118,7 +121,9 @@ func TestLimitIsTheLeastOfAll(t *testing.T) {
 }
 
 func TestSoftLimitStaysAboveWhatIsNeeded(t *testing.T) {
-	if idle, full := softLimit(1000, 10), softLimit(1000, 600); idle != 500 || full <= 600 {
-		t.Error(idle, full)
+	for _, mib := range [][3]int64{{256, 8, 32}, {512, 80, 112}, {512, 400, 496}, {16384, 10, 1024}} {
+		if got := softLimit(mib[0]<<20, mib[1]<<20) >> 20; got != mib[2] {
+			t.Error(mib, got)
+		}
 	}
 }

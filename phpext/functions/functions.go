@@ -459,7 +459,7 @@ func (s *Server) failed(c *link.Conn, f *link.Fields) error {
 		return err
 	}
 
-	claim := s.Budget.ForAnswer()
+	claim := s.Budget.For(memory.Answer)
 	defer claim.Free()
 	jobs, err := s.queue.Failed(memory.WithAnswer(s.ctx, &claim), name, clamp(limit))
 	none := refusal{Failed: []failedJob{}}

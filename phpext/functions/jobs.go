@@ -96,7 +96,7 @@ func (s *Server) list(c *link.Conn, f *link.Fields) error {
 		return c.Answer(link.BadArgument, []byte("cursor must be empty, or the cursor of the previous page"))
 	}
 
-	claim := s.Budget.ForAnswer()
+	claim := s.Budget.For(memory.Answer)
 	defer claim.Free()
 	ctx := memory.WithAnswer(s.ctx, &claim)
 	jobs, next, err := s.queue.List(ctx, name, search.Selection{State: state}, after, clamp(limit))

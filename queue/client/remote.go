@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/cut"
+	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/storage"
 )
@@ -73,13 +75,14 @@ func (r *Remote) Accept(ctx context.Context, name, offer, worker string, timeout
 // prepareAccept weighs the command, and waits for the memory that its answer needs. An offer that runs out meanwhile
 // costs its job nothing, unlike a lease.
 func (r *Remote) prepareAccept(ctx context.Context, cmd *command.Command) error {
-	return r.replica.awaitRoom(ctx, func(state *queue.State, tx *storage.Tx) (size int, err error) {
-		cmd.Moves, _, err = state.Moves(tx, cmd)
-		if cmd.Moves > queue.LargePayload {
-			size = cmd.Moves
-		}
-		return size, err
-	})
+	err := r.replica.weigh(cmd)
+	if err == nil && cmd.Moves == 0 { // this node may lag behind the one that has made the offer
+		err = cmp.Or(r.replica.CatchUp(ctx), r.replica.weigh(cmd))
+	}
+	if err != nil || cmd.Moves <= queue.LargePayload {
+		return err
+	}
+	return memory.TakeForAnswer(ctx, cmd.Moves)
 }
 
 // Payload returns that of a delivery from Accept. Errors: ErrNotHeld, command.ErrOutcomeUnknown.

@@ -78,19 +78,6 @@ func (r *Replica) weigh(cmd *command.Command) error {
 	})
 }
 
-// awaitRoom waits until the node has memory for an answer of the size that measure finds. It fails with memory.ErrBusy.
-func (r *Replica) awaitRoom(ctx context.Context, measure func(*queue.State, *storage.Tx) (int, error)) error {
-	var size int
-	err := r.Inspect(func(state *queue.State, tx *storage.Tx) (err error) {
-		size, err = measure(state, tx)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	return memory.TakeForAnswer(ctx, size)
-}
-
 // PayloadOf returns the payload of a delivery. A shelved one first waits for the node's budget of memory. Errors:
 // ErrNotHeld, memory.ErrBusy, those of Consult.
 func (r *Replica) PayloadOf(ctx context.Context, d *queue.Delivery) (payload string, err error) {

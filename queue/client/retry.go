@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"pogod/internal/command"
+	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/storage"
 )
@@ -23,10 +24,12 @@ func (r *Retrier) Follow(ctx context.Context, name, id string) (j *queue.Job, t 
 	}
 	wanted, _ := command.ParseJobID(id) // an invalid id matches no job
 
-	err = r.replica.awaitRoom(ctx, func(s *queue.State, tx *storage.Tx) (int, error) {
-		return s.SizeOfFollowed(tx, name, wanted)
+	var size int
+	err = r.replica.Inspect(func(s *queue.State, tx *storage.Tx) error {
+		size, err = s.SizeOfFollowed(tx, name, wanted)
+		return err
 	})
-	if err != nil {
+	if err := cmp.Or(err, memory.TakeForAnswer(ctx, size)); err != nil {
 		return nil, nil, err
 	}
 

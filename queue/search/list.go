@@ -31,6 +31,17 @@ const (
 	usualPage = 256 << 10 // a larger one waits for the node's budget of memory
 )
 
+// awaitRoom waits for the memory of a page that has reached so many bytes, and may grow.
+func awaitRoom(ctx context.Context, size int) error {
+	switch {
+	case size <= usualPage:
+		return nil
+	case size <= memory.Medium:
+		return memory.TakeForAnswer(ctx, memory.Medium)
+	}
+	return memory.TakeForAnswer(ctx, size+maxListed)
+}
+
 // List returns the selected jobs of a queue that follow the position after. It returns at most limit, and fewer if they
 // exceed 8 MiB. next is zero when there are no more. Jobs that are added or removed between two pages do not shift the
 // list. List waits for this node's own writes. It fails with ErrUnknownQueue, or when the node does not catch up.
@@ -46,10 +57,8 @@ func (l *Lister) List(
 			next = last
 			return false
 		}
-		if size+r.Size() > usualPage {
-			if busy = memory.TakeForAnswer(ctx, maxListed+r.Size()); busy != nil {
-				return false
-			}
+		if busy = awaitRoom(ctx, size+r.Size()); busy != nil {
+			return false
 		}
 
 		jobs = append(jobs, r.Detached())

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"slices"
 
-	"pogod/internal/memory"
 	"pogod/queue"
 	"pogod/storage"
 )
@@ -41,7 +40,7 @@ func whole(ctx context.Context, r Replica, j *queue.Job) (all *queue.Job, err er
 	if !j.IsShelved() {
 		return j, nil
 	}
-	if err := memory.TakeForAnswer(ctx, maxListed+j.Size()); err != nil {
+	if err := awaitRoom(ctx, j.Size()); err != nil {
 		return nil, err
 	}
 

@@ -44,22 +44,23 @@ func tooLong(limit int) error {
 	return call.Fail(fasthttp.StatusRequestEntityTooLarge, "the request's body is over %d bytes", limit)
 }
 
-// readChunked reads a body whose length is not known. Unless it is small, it counts as the longest.
-func (c *incoming) readChunked(ctx context.Context, stream io.Reader, limit int) (err error) {
-	c.Body, err = io.ReadAll(io.LimitReader(stream, memory.Small))
-	if err != nil || len(c.Body) < memory.Small {
-		return unreadable(err)
+// readChunked reads a body whose length is not known. Its claim grows in steps.
+func (c *incoming) readChunked(ctx context.Context, stream io.Reader, limit int) error {
+	for _, size := range []int{memory.Small, memory.Medium, limit + 1} {
+		err := c.receive(ctx, stream, size, func(r io.Reader) (err error) {
+			c.Body, err = io.ReadAll(io.LimitReader(io.MultiReader(bytes.NewReader(c.Body), r), int64(size)))
+			return err
+		})
+		if err != nil || len(c.Body) < size {
+			return err
+		}
 	}
-
-	return c.receive(ctx, stream, limit, func(r io.Reader) error {
-		c.Body, err = io.ReadAll(io.MultiReader(bytes.NewReader(c.Body), r))
-		return err
-	})
+	return nil
 }
 
 // receive calls read, once the node has memory for size bytes.
 func (c *incoming) receive(ctx context.Context, stream io.Reader, size int, read func(io.Reader) error) error {
-	if size <= memory.Small || c.isPlainSettle(size) {
+	if size <= memory.Small {
 		return unreadable(read(stream))
 	}
 
@@ -74,9 +75,6 @@ func (c *incoming) receive(ctx context.Context, stream io.Reader, size int, read
 	defer transfer.End()
 	return unreadable(read(transfer))
 }
-
-// isPlainSettle reports whether a worker's call has no more than an attempt's output. Finished work must not wait.
-func (c *incoming) isPlainSettle(size int) bool { return c.Route.OfWorker && size <= 4*memory.Small }
 
 // bodyLimit returns how long the body of a request may be. It may be long only if the headers give no reason to
 // refuse the request.

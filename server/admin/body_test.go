@@ -72,7 +72,7 @@ func TestBodiesAreBounded(t *testing.T) {
 	t.Parallel()
 	s := serveSmall(t, &queued{fake: &fake{status: some}}, time.Millisecond)
 	for _, size := range []int{1 << 20, 16 << 20} {
-		other := s.budget.ForBody()
+		other := s.budget.For(memory.Change)
 		other.Await(size)
 	}
 
@@ -100,7 +100,7 @@ func chunkedPush(body string) string {
 func TestABodyWaitsUntilAnotherClientGoes(t *testing.T) {
 	t.Parallel()
 	s := serveSmall(t, &queued{fake: &fake{status: some}}, time.Hour)
-	first := pushing(t, s, 16<<20, "{")
+	first := pushing(t, s, 1<<20, "{")
 	until(t, "it is read", func() bool { return s.inUse() > 0 })
 	go func() {
 		for s.budget.Stats().Waiting == 0 && t.Context().Err() == nil {
@@ -109,7 +109,7 @@ func TestABodyWaitsUntilAnotherClientGoes(t *testing.T) {
 		_ = first.Close()
 	}()
 
-	if r, body := send(t, s, chunkedPush(longPush)); r.StatusCode != 200 {
+	if r, body := send(t, s, chunkedPush(strings.Repeat(" ", 2<<20)+longPush)); r.StatusCode != 200 {
 		t.Error(r.StatusCode, body)
 	}
 	until(t, "all is given back", func() bool { return s.inUse() == 0 })

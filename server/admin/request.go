@@ -46,8 +46,7 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 		}
 	}()
 
-	c.forBody = s.budget.ForBody()
-	c.forAnswer = s.budget.ForAnswer()
+	c.forAnswer = s.budget.For(memory.Answer)
 	defer c.freeMemory()
 	private(ctx)
 
@@ -82,6 +81,10 @@ func (s *Server) answer(c *incoming) error {
 	c.Who, notPassedOn = s.guard.passOn(sender, header)
 	wrongHost := s.guard.checkHost(c, unknown)
 
+	c.forBody = s.budget.For(memory.Change)
+	if c.Route != nil && c.Route.OfWorker {
+		c.forBody = s.budget.For(memory.Settle)
+	}
 	limit := c.bodyLimit(cmp.Or(unknown, notPassedOn, wrongHost))
 	if err := cmp.Or(c.readBody(s.ctx, limit), checkFraming(header)); err != nil {
 		c.HTTP.SetConnectionClose() // it is not known where the next request begins
@@ -151,11 +154,8 @@ func (s *Server) dispatch(c *incoming) error {
 	}
 
 	var cancel context.CancelFunc
-	c.Ctx, cancel = context.WithTimeout(s.ctx, c.Route.Timeout)
+	c.Ctx, cancel = context.WithTimeout(memory.WithAnswer(s.ctx, &c.forAnswer), c.Route.Timeout)
 	defer cancel()
-	if c.Route.LongAnswer || !c.Route.IsChange() {
-		c.Ctx = memory.WithAnswer(c.Ctx, &c.forAnswer)
-	}
 	return c.runNumbered(c.handlers[i])
 }
 

@@ -14,3 +14,20 @@ func (n *Node) MemoryLimit() int64 {
 	}
 	return limit
 }
+
+// LargestPayload returns the greatest max_payload_bytes of any queue.
+func (q *Queues) LargestPayload() (largest int) {
+	if q.AutoCreate {
+		largest = q.Defaults.MaxPayloadBytes
+	}
+	for i := range q.Declared {
+		largest = max(largest, q.Declared[i].MaxPayloadBytes)
+	}
+	return largest
+}
+
+// MemoryForJobs returns how many bytes a node needs for the jobs that are on their way through it.
+func (q *Queues) MemoryForJobs() int64 {
+	const copies = 12
+	return copies * int64(q.LargestPayload())
+}

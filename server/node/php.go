@@ -110,6 +110,7 @@ func (n *node) makeWorkers(plan *processes.Plan, attempts workers.Attempts) {
 		Program: n.build.PHPHost, Web: []string{n.build.Programs.Pogod.Path, "web-host"},
 		Locate: n.build.Programs.Locate, Fork: n.cfg.PHP.Fork, Sets: sets, Clock: clock.System(), Log: n.log,
 		Named:         func(lease uint64) (hosts.Named, bool) { return n.runners.Named(lease) },
+		ForJobs:       func() int64 { return n.current.Config().Queue.MemoryForJobs() },
 		Printed:       n.queue.Printed,
 		Tally:         n.history.History.Pages.Add,
 		RestartSignal: func() string { return n.kv.Peek(reload.RestartKey) },

@@ -17,7 +17,27 @@ func (t *Table) Offer(a *Attempt) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	a.state.Offered = true
+	if a.Delivery.Shelved == 0 {
+		t.startOfferLocked(a)
+	}
+}
+
+func (t *Table) startOfferLocked(a *Attempt) {
 	a.withdraw = t.cfg.Clock.AfterFunc(OfferLasts, func() { t.withdraw(a) })
+}
+
+// Loaded is for an attempt whose shelved payload was read, which may have taken long. It reports whether the attempt
+// may still be delivered. The time of an offer begins now.
+func (t *Table) Loaded(a *Attempt) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if a.ended || a.state.Interrupted != nil {
+		return false
+	}
+	if a.state.Offered {
+		t.startOfferLocked(a)
+	}
+	return true
 }
 
 // Accept reports whether the script may start the attempt, which is then no longer an offer.

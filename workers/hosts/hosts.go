@@ -53,6 +53,8 @@ type Config struct {
 	// Load returns the load of a worker or a pool whose set has a Max.
 	Load    func(of *link.WorkerSpec) link.Load
 	Machine Machine // nil: this one
+	// ForJobs returns how many bytes further hosts must leave for the jobs that pass through the node; nil: none.
+	ForJobs func() int64
 	Clock   clock.Clock
 	Log     *slog.Logger
 }
@@ -100,7 +102,7 @@ type record struct {
 // New returns the hosts, not yet started.
 func New(cfg Config) *Hosts {
 	if cfg.Machine == nil {
-		cfg.Machine = &kernel{root: os.DirFS("/")}
+		cfg.Machine = &kernel{root: os.DirFS("/"), forJobs: cfg.ForJobs}
 	}
 	return &Hosts{
 		cfg: cfg, wake: make(chan struct{}, 1), over: make(chan struct{}), byPID: map[int]*host{},

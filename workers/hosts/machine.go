@@ -22,7 +22,8 @@ type Machine interface {
 
 // kernel is the Machine that Linux describes in /proc and /sys. What cannot be read limits nothing.
 type kernel struct {
-	root fs.FS
+	root    fs.FS
+	forJobs func() int64 // see Config.ForJobs
 
 	threads      map[string]threadTimes // the last reading, by the file of the thread
 	readAt       time.Duration
@@ -46,6 +47,9 @@ func (k *kernel) Room(like []int) int {
 		}
 	}
 	spare := memory.Machine{Root: k.root}.Spare(keptFree)
+	if k.forJobs != nil {
+		spare -= k.forJobs()
+	}
 	return int(max(spare, 0) / each)
 }
 

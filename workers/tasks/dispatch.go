@@ -157,7 +157,7 @@ func NewDispatch(cfg DispatchConfig) *Dispatch {
 		runners: map[*link.Conn]*taskRunner{}, retired: map[int]struct{}{}, running: map[uint64]*task{},
 	}
 	if cfg.Memory > 0 {
-		d.maxKept = int(min(cfg.Memory/4, maxKeptSize))
+		d.maxKept = int(min(cfg.Memory/2, maxKeptSize))
 	}
 	d.Configure(cfg.Pools, cfg.KillGrace)
 	return d

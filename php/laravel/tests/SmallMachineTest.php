@@ -55,9 +55,14 @@ final class SmallMachineTest extends TestCase
         $seconds = (int) getenv('POGOD_MEMORY_SECONDS');
         $this->server->run("seq 4 | xargs -P 4 -n 1 sh enclosed pogod php dispatch.php $seconds");
 
-        $sent = file_get_contents("{$this->project->dir}/sent");
-        $this->project->await('all have run', fn () => @file_get_contents("{$this->project->dir}/handled") === $sent);
-        $events = $this->project->run("cat $this->group/memory.oom_control || cat $this->group/memory.events");
-        $this->assertStringContainsString('oom_kill 0', $events);
+        $hasKilled = fn () => !str_contains($this->events(), 'oom_kill 0');
+        $read = fn (string $name) => @file_get_contents("{$this->project->dir}/$name");
+        $this->project->await('all have run', fn () => $read('handled') === $read('sent') || $hasKilled());
+        $this->assertStringContainsString('oom_kill 0', $this->events());
+    }
+
+    private function events(): string
+    {
+        return @file_get_contents("$this->group/memory.oom_control") ?: file_get_contents("$this->group/memory.events");
     }
 }

@@ -40,6 +40,9 @@ const (
 // looksBack matches a script that looks at its last statement, and so deals with failures itself.
 var looksBack = regexp.MustCompile(`\$\{?(\?|_\b|PIPESTATUS)`)
 
+// hasFallback matches a statement that ends the script if it succeeds, so that the rest deals with its failure.
+var hasFallback = regexp.MustCompile(`(?s)&&.*\b(exit|exec)\b`)
+
 // noCommand matches an empty line, or a comment.
 var noCommand = regexp.MustCompile(`^\s*(#.*\n)?$`)
 
@@ -113,7 +116,7 @@ func (s *copyScript) failures() (all []failure) {
 		}
 
 		isEmpty := noCommand.MatchString(text) // it repeats the status before it
-		if status != 0 && !isEmpty {
+		if status != 0 && !isEmpty && !hasFallback.MatchString(text) {
 			all = append(all, failure{text: text, line: line, status: status})
 		}
 		line += strings.Count(text, "\n")

@@ -10,17 +10,16 @@ import (
 
 // What a node needs, in bytes. docs/memory.md has the same table.
 const (
-	nodeBytes       = 64 << 20
-	copiesOfPayload = 12
-	phpBytes        = 64 << 20 // the program, its opcache and the front
-	processBytes    = 8 << 20
-	keyBytes        = 200
+	nodeBytes    = 64 << 20
+	phpBytes     = 64 << 20 // the program, its opcache and the front
+	processBytes = 8 << 20
+	keyBytes     = 200
 )
 
 // ofMemory compares a node's memory with what its settings need. st is empty if the node does not run.
 func ofMemory(cfg *config.Config, st *api.Status, hasPHP bool) Finding {
-	largest := largestPayload(&cfg.Queue)
-	need := nodeBytes + copiesOfPayload*largest
+	largest := cfg.Queue.LargestPayload()
+	need := nodeBytes + cfg.Queue.MemoryForJobs()
 	reasons := fmt.Sprintf("jobs of up to %.3g MiB", float64(largest)/(1<<20))
 
 	if processes := phpProcesses(cfg); hasPHP && processes > 0 {
@@ -42,17 +41,6 @@ func ofMemory(cfg *config.Config, st *api.Status, hasPHP bool) Finding {
 		"memory", Warning, text + ": Linux may kill it under load",
 		"give it more memory, or lower max_payload_bytes or the numbers of processes",
 	}
-}
-
-func largestPayload(queues *config.Queues) int64 {
-	largest := 0
-	if queues.AutoCreate {
-		largest = queues.Defaults.MaxPayloadBytes
-	}
-	for _, q := range queues.Declared {
-		largest = max(largest, q.MaxPayloadBytes)
-	}
-	return int64(largest)
 }
 
 // phpProcesses counts those that always run. The node starts more only while it has room for them.
