@@ -30,6 +30,7 @@ func TestCopiesThatWork(t *testing.T) { // not parallel: it changes the working 
 		"mv b/{{name}} far && cat",
 		"ln b/{{name}} far && cat",
 		"mkdir far; cp {{file}} far",
+		"cp {{file}} no/ && exit 0; cp {{file}} far",
 		"\ncp {{file}} far\nrm far/old\n# {{file}}; is safe\n\ntrue\n",
 		"cp {{file}} no/ ||\ncp {{file}} far; true",
 		"cp {{file}} no/; if [ $? != 0 ]; then cp {{file}} far; fi",
