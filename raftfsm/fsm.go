@@ -28,6 +28,9 @@ const (
 	commitDelay    = 100 * time.Millisecond
 )
 
+// heldBytes bounds the open transaction together with the next entry. A commit needs as much memory again, for pages.
+const heldBytes = 2 * commitBytes
+
 // Nothing is applied during a commit. But right after an entry the state machine is idle anyway, until the next batch
 // is gathered and synced. So a commit that is nearly due begins then.
 const (
@@ -197,6 +200,12 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 		return nil
 	}
 
+	if f.uncommittedBytes()+len(l.Data) > heldBytes {
+		if err := f.commit(); err != nil {
+			return err
+		}
+	}
+
 	tx, err := f.store.Tx()
 	if err != nil {
 		return err
@@ -230,7 +239,7 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	if f.comparing.asked {
 		return f.beginDigest()
 	}
-	if f.cmds+f.inspected >= commitCommands || f.store.Written()+f.machines.unwritten() >= commitBytes {
+	if f.cmds+f.inspected >= commitCommands || f.uncommittedBytes() >= commitBytes {
 		return f.commit()
 	}
 	return nil

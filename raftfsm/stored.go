@@ -127,6 +127,9 @@ func (f *FSM) load() error {
 	return nil
 }
 
+// uncommittedBytes is the size of the values that the next commit writes. mu is held.
+func (f *FSM) uncommittedBytes() int { return f.store.Written() + f.machines.unwritten() }
+
 // commit writes everything applied so far to the disk. mu is held.
 func (f *FSM) commit() error { return storage.Guard(f.write) }
 
