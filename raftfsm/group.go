@@ -128,9 +128,7 @@ func (g *Group) start() (err error) {
 
 	if peers == nil {
 		_, peers = raft.NewInmemTransport(raft.ServerAddress(id))
-		// There is nobody to wait for.
-		const soon = 50 * time.Millisecond
-		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout, c.CommitTimeout = soon, soon, soon, soon
+		timeAsSingle(c)
 	} else {
 		m := peers.(transport.Member)
 		t := transport.Wrap(streamed{unelectable{m, g.Soundness}, g.streams, g.FSM.Applied}, transport.Config{
@@ -176,6 +174,9 @@ func (g *Group) start() (err error) {
 		return fmt.Errorf("start raft: %w", err)
 	}
 	running.Store(g.Raft)
+	if g.cfg.Transport == nil {
+		return electAtOnce(g.Raft)
+	}
 	return nil
 }
 
