@@ -90,7 +90,6 @@ func (g *Group) copyApplied() (*storage.Copy, *raft.SnapshotMeta, error) {
 	if err := g.Err(); err != nil {
 		return nil, nil, err
 	}
-	g.FSM.flush()
 	return g.snaps.copy()
 }
 

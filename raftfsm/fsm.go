@@ -21,23 +21,6 @@ import (
 	"pogod/storage"
 )
 
-// The open transaction is committed when it reaches one of these limits.
-const (
-	commitCommands = 4096
-	commitBytes    = 8 << 20 // of values
-	commitDelay    = 100 * time.Millisecond
-)
-
-// heldBytes bounds the open transaction together with the next entry. A commit needs as much memory again, for pages.
-const heldBytes = 2 * commitBytes
-
-// Nothing is applied during a commit. But right after an entry the state machine is idle anyway, until the next batch
-// is gathered and synced. So a commit that is nearly due begins then.
-const (
-	nearlyCommands = commitCommands * 7 / 8
-	nearlyDelay    = commitDelay * 7 / 8
-)
-
 // Status says what the state machine did with a batch.
 type Status uint8
 
@@ -89,8 +72,8 @@ type FSM struct {
 	confIdx     uint64        // of the last raft configuration
 	cmds        int           // commands since the last commit
 	inspected   int           // buckets that Inspect opened since then; each counts like a command
-	commitTimer clock.Timer   // commits after commitDelay; nil when nothing is open
-	openedAt    time.Duration // by Clock.Mono: when that timer was set
+	commitTimer clock.Timer   // commits after commitDelay; nil without changes
+	changedAt   time.Duration // by Clock.Mono: when that timer was set
 	err         error         // the first error that stops the state machine
 
 	batchSession uint64         // whose batch is being applied; 0: nobody's
@@ -213,10 +196,6 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	if f.Features().Follows(command.LargeValuesApart) {
 		tx.StoreLargeApart()
 	}
-	if f.commitTimer == nil {
-		f.commitTimer = f.clock.AfterFunc(commitDelay, f.flush)
-		f.openedAt = f.clock.Mono()
-	}
 
 	switch l.Type {
 	case raft.LogCommand:
@@ -239,9 +218,10 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	if f.comparing.asked {
 		return f.beginDigest()
 	}
-	if f.cmds+f.inspected >= commitCommands || f.uncommittedBytes() >= commitBytes {
+	if f.isFull() {
 		return f.commit()
 	}
+	f.startCommitTimer()
 	return nil
 }
 

@@ -37,6 +37,7 @@ func digestOf(tx *storage.Tx, read storage.Progress) (Digest, error) {
 // Nodes at the same entry have the same hash. Hash reads the whole state, and nothing is applied
 // until the read has begun.
 func (f *FSM) Hash() (sum [sha256.Size]byte, applied uint64, err error) {
+	f.flush() // empty batches count too
 	err = f.View(func(tx *storage.Tx) (err error) {
 		sum, applied, err = hashState(tx)
 		return err

@@ -60,7 +60,7 @@ func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
 	}
 
 	err := storage.Guard(func() error {
-		if f.store.Dirty() {
+		if f.store.Dirty() && f.hasChanges() {
 			tx, err := f.store.Tx()
 			if err != nil {
 				return err
@@ -90,11 +90,14 @@ func (f *FSM) Consult(g func(s *queue.State, tx *storage.Tx) error) error {
 	})
 }
 
-// View calls g with a view of the data file that includes everything applied so far.
+// View calls g with a view of the data file that includes every command applied so far. That may cost a commit, so
+// what runs for each job uses Inspect.
 func (f *FSM) View(g func(tx *storage.Tx) error) error {
 	for {
 		f.mu.Lock()
-		f.commitOrStop()
+		if f.hasChanges() {
+			f.commitOrStop()
+		}
 		err, store := f.unreadable(), f.store
 		f.mu.Unlock()
 		if err != nil {

@@ -74,8 +74,9 @@ func (f *FSM) withStore(use func(*storage.Store) error) error {
 	}
 }
 
-// copy begins a copy of the data file at its last commit.
+// copy begins a copy of the data file with all that is applied. A member refuses a file that is behind its own state.
 func (f *FSM) copy() (c *storage.Copy, err error) {
+	f.flush()
 	err = f.withStore(func(s *storage.Store) error {
 		c, err = s.Copy()
 		return err
@@ -115,10 +116,7 @@ func (f *FSM) Restore(rc io.ReadCloser) error {
 
 // swap replaces the data file with the file at path. mu is held.
 func (f *FSM) swap(path string) error {
-	if f.commitTimer != nil {
-		f.commitTimer.Stop()
-		f.commitTimer = nil
-	}
+	f.stopCommitTimer()
 	if err := f.store.Rollback(); err != nil {
 		return fmt.Errorf("drop the open transaction: %w", err)
 	}

@@ -26,14 +26,13 @@ func TestOpenReturnsTheMetaOfTheReadTransaction(t *testing.T) {
 	if meta, _ := b.stream(); meta.Index != 3 || meta.Term != 1 || meta.ConfigurationIndex != 2 {
 		t.Errorf("nothing was applied since: %+v", meta)
 	}
-	b.apply(5, 2, "a", "b")
-	b.fsm.flush()
-	b.apply(6, 2, "a", "b", "c") // not committed
+	b.apply(5, 2, "a", "b") // not committed
 	all, _ := b.snaps.List()
 	meta, r, err := b.snaps.Open(all[0].ID)
 	if err != nil {
 		t.Fatal(err)
 	}
+	b.apply(6, 2, "a", "b", "c")
 	b.apply(7, 3, "d")
 	b.fsm.flush()
 	p, err := io.ReadAll(r)

@@ -127,9 +127,6 @@ func (f *FSM) load() error {
 	return nil
 }
 
-// uncommittedBytes is the size of the values that the next commit writes. mu is held.
-func (f *FSM) uncommittedBytes() int { return f.store.Written() + f.machines.unwritten() }
-
 // commit writes everything applied so far to the disk. mu is held.
 func (f *FSM) commit() error { return storage.Guard(f.write) }
 
@@ -144,10 +141,7 @@ func (f *FSM) write() error {
 	if !f.store.Dirty() {
 		return nil
 	}
-	if f.commitTimer != nil {
-		f.commitTimer.Stop()
-		f.commitTimer = nil
-	}
+	f.stopCommitTimer()
 
 	tx, meta, err := f.openMeta()
 	if err != nil {
@@ -172,17 +166,7 @@ func (f *FSM) write() error {
 	return nil
 }
 
-// hastenCommit lets the commit begin now, if the open transaction is about to reach its age or its size. mu is held.
-func (f *FSM) hastenCommit() {
-	if f.commitTimer == nil || f.cmds < nearlyCommands && f.clock.Mono()-f.openedAt < nearlyDelay {
-		return
-	}
-	if hadNotFired := f.commitTimer.Stop(); hadNotFired {
-		f.commitTimer.Reset(0)
-	}
-}
-
-// flush commits when commitTimer fires.
+// flush commits everything applied so far.
 func (f *FSM) flush() {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -41,7 +41,6 @@ func (f *FSM) ReceiveFrom(sender *FSM) error {
 
 // WriteBackup writes a backup of all that is applied.
 func (f *FSM) WriteBackup(w io.Writer) error {
-	f.flush()
 	c, err := f.copy()
 	if err != nil {
 		return err

@@ -126,6 +126,23 @@ func (s *Store) Written() int {
 	return s.tx.written
 }
 
+// ChangedBytes is the size of the pages that the open transaction has changed, also by deleting. It leaves out what
+// they have grown by.
+func (s *Store) ChangedBytes() int {
+	if s.tx == nil {
+		return 0
+	}
+	stats := s.tx.tx.Stats()
+	return int(stats.GetNodeCount()) * PageSize
+}
+
+// FreeListBytes is the size of the list of free pages, which every commit writes whole.
+func (s *Store) FreeListBytes() int {
+	const idSize = 8
+	stats := s.db.Stats()
+	return (stats.FreePageN + stats.PendingPageN) * idSize
+}
+
 // Rollback drops the open transaction.
 func (s *Store) Rollback() error {
 	if s.tx == nil {

@@ -1,0 +1,70 @@
+package raftfsm
+
+import "time"
+
+// When the open transaction is committed. storage/DESIGN.md has the reasons. All of these methods need mu.
+
+// The open transaction is committed when it reaches one of these limits.
+const (
+	commitCommands = 4096
+	commitEntries  = 4096    // bounds the empty batches that a start applies again
+	commitBytes    = 8 << 20 // of values
+)
+
+// heldBytes bounds the open transaction together with the next entry. A commit needs as much memory again, for pages.
+const heldBytes = 2 * commitBytes
+
+// A change is committed after shortestDelay, or as much later as keeps the lists of free pages to freeListRate.
+const (
+	shortestDelay = 100 * time.Millisecond
+	freeListRate  = 128 << 10 // bytes per second
+)
+
+// hasChanges reports whether the data file lacks more than empty batches, which only move sessions and time.
+func (f *FSM) hasChanges() bool { return f.cmds > 0 || f.store.ChangedBytes() > 0 }
+
+// uncommittedBytes is the size of the values that the next commit writes.
+func (f *FSM) uncommittedBytes() int { return f.store.Written() + f.machines.unwritten() }
+
+// isFull reports whether the open transaction has reached a limit.
+func (f *FSM) isFull() bool {
+	return f.cmds+f.inspected >= commitCommands ||
+		f.applied.index-f.committed.Load() >= commitEntries ||
+		f.uncommittedBytes() >= commitBytes
+}
+
+// commitDelay is how long the first change may wait. Changed pages pay for as much of the free list, so a command
+// that deletes many jobs does not pile pages up in memory.
+func (f *FSM) commitDelay() time.Duration {
+	unpaid := f.store.FreeListBytes() - f.store.ChangedBytes()
+	return max(shortestDelay, time.Duration(unpaid)*(time.Second/freeListRate))
+}
+
+// startCommitTimer starts the timer at the first change.
+func (f *FSM) startCommitTimer() {
+	if f.commitTimer == nil && f.hasChanges() {
+		f.commitTimer = f.clock.AfterFunc(f.commitDelay(), f.flush)
+		f.changedAt = f.clock.Mono()
+	}
+}
+
+func (f *FSM) stopCommitTimer() {
+	if f.commitTimer != nil {
+		f.commitTimer.Stop()
+		f.commitTimer = nil
+	}
+}
+
+// hastenCommit lets a commit that is nearly due begin now. Nothing is applied during a commit, but right after an entry
+// the state machine is idle anyway, until the next batch is gathered and synced.
+func (f *FSM) hastenCommit() {
+	if f.commitTimer == nil {
+		return
+	}
+	if f.cmds < commitCommands*7/8 && f.clock.Mono()-f.changedAt < f.commitDelay()*7/8 {
+		return
+	}
+	if hadNotFired := f.commitTimer.Stop(); hadNotFired {
+		f.commitTimer.Reset(0)
+	}
+}
