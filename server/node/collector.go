@@ -26,7 +26,7 @@ func paceCollector(life context.Context) {
 
 	samples := []metrics.Sample{{Name: "/gc/heap/allocs:bytes"}, {Name: "/gc/heap/live:bytes"}}
 	metrics.Read(samples)
-	for ticks, percent := time.Tick(paceEvery), 100; wake.Wait(life, ticks); {
+	for percent := 100; wake.OnBeat(life, paceEvery); {
 		before := samples[0].Value.Uint64()
 		metrics.Read(samples)
 		if p := growthPercent(samples[0].Value.Uint64()-before, samples[1].Value.Uint64()); p != percent {

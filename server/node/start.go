@@ -127,13 +127,11 @@ func (n *node) startBackground(life context.Context) {
 // watchProblems logs the node's problems. At the same pace it replicates the counters of calls that were refused before
 // they reached raft.
 func (n *node) watchProblems(life context.Context) {
-	ticks := time.Tick(status.CheckEvery)
-
 	watch := &status.Watch{
 		Subjects: n.status.Subjects, Notes: n.status.Notes, Cron: n.cron, Queues: n.queue, Log: n.log,
 	}
 	watch.Begin(time.Now())
-	for wake.Wait(life, ticks) {
+	for wake.OnBeat(life, status.CheckEvery) {
 		watch.Check(life, time.Now())
 		if err := n.queue.Report(life); err != nil && life.Err() == nil {
 			n.log.Debug("counters were not reported", "error", err)
@@ -256,8 +254,7 @@ const spaceEvery = 250 * time.Millisecond
 func watchSpace(life context.Context, path string, floor int64) *disk.Space {
 	space := disk.NewSpace(path, floor)
 	go func() { // ended by life, or with the process
-		ticks := time.Tick(spaceEvery)
-		for wake.Wait(life, ticks) {
+		for wake.OnBeat(life, spaceEvery) {
 			space.Refresh()
 		}
 	}()

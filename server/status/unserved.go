@@ -68,7 +68,7 @@ func (u *Unserved) Unwanted(queues []string) (_ []string, known bool) {
 // Run looks for unserved queues until life ends.
 func (u *Unserved) Run(life context.Context) {
 	var since suspects
-	for ticks := time.Tick(CheckEvery); wake.Wait(life, ticks); {
+	for wake.OnBeat(life, CheckEvery) {
 		u.Demand.Refresh()
 		if !u.InTouch() {
 			continue

@@ -43,8 +43,7 @@ type renewable interface {
 
 // readRestartSignals runs until life ends.
 func (d deployments) readRestartSignals(life context.Context) {
-	ticks := time.Tick(restartSignalEvery)
-	for wake.Wait(life, ticks) {
+	for wake.OnBeat(life, restartSignalEvery) {
 		d.hosts.ReadRestartSignal()
 	}
 }
