@@ -12,15 +12,13 @@ import (
 	"time"
 
 	"github.com/fasthttp/websocket"
-	"go.uber.org/goleak"
 
+	"pogod/internal/leaktest"
 	"pogod/wshub/internal/pusher"
 )
 
 func TestMain(m *testing.M) {
-	goleak.VerifyTestMain(m,
-		// fasthttp keeps one ticking clock for the whole process, for the Date header.
-		goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"))
+	leaktest.Main(m)
 }
 
 var testApp = App{ID: "shop", Key: pusher.Key, Secret: pusher.Secret}

@@ -28,7 +28,7 @@ const (
 	refusalLimit = 2 * time.Second
 	// maxRequest bounds the header of that request, in bytes: it may hold cookies.
 	maxRequest = 16 << 10
-	idleWorker = 100 * time.Millisecond // fasthttp's sweeper of goroutines sleeps so long, after Close too
+	idleWorker = time.Second // fasthttp's sweeper of goroutines sleeps so long, after Close too
 )
 
 var upgrader = websocket.FastHTTPUpgrader{

@@ -11,10 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"go.uber.org/goleak"
-
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/internal/leaktest"
 	"pogod/internal/link"
 	"pogod/queue"
 	"pogod/queue/client"
@@ -22,9 +21,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	goleak.VerifyTestMain(m,
-		// fasthttp keeps one ticking clock for the whole process, for the Date header.
-		goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"))
+	leaktest.Main(m)
 }
 
 // fakeQueue answers every call with what the test set, and notes it.

@@ -23,8 +23,8 @@ const (
 	maxHeader      = 8 << 10
 	maxConns       = 1024
 	maxWorkerConns = 4096
-	maxStrangers   = 512                    // browsers behind one proxy, while they load the dashboard's files
-	idleWorker     = 250 * time.Millisecond // fasthttp's goroutine sweeper sleeps this long, even after Shutdown
+	maxStrangers   = 512         // browsers behind one proxy, while they load the dashboard's files
+	idleWorker     = time.Second // fasthttp's goroutine sweeper sleeps this long, even after Shutdown
 )
 
 // Server serves the endpoint on one listener.

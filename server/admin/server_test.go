@@ -15,17 +15,14 @@ import (
 	"testing"
 	"time"
 
-	"go.uber.org/goleak"
-
+	"pogod/internal/leaktest"
 	"pogod/server/admin/admintest"
 	"pogod/server/admin/handlers"
 	"pogod/server/api"
 )
 
 func TestMain(m *testing.M) {
-	goleak.VerifyTestMain(m,
-		// fasthttp keeps one ticking clock for the whole process, for the Date header.
-		goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"))
+	leaktest.Main(m)
 }
 
 // fake is a Source with fixed answers. Alone it is a node that does not serve. Other fakes embed it, and add the

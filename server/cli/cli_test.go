@@ -15,6 +15,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"pogod/internal/leaktest"
 	"pogod/server/cli/local"
 	"pogod/server/cli/view"
 )
@@ -26,9 +27,7 @@ func TestMain(m *testing.M) {
 	local.InstanceRoot = "/nonexistent"
 	_ = os.Unsetenv("NO_COLOR") // a test's terminal has colours, whatever the developer's has
 	_ = os.Unsetenv("TERM")
-	goleak.VerifyTestMain(m,
-		// fasthttp keeps one ticking clock for the whole process, for the Date header.
-		goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"),
+	leaktest.Main(m,
 		// The runtime's own, since a test asked os/signal for signals.
 		goleak.IgnoreTopFunction("os/signal.signal_recv"))
 }

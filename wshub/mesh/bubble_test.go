@@ -13,16 +13,16 @@ import (
 	"time"
 
 	"github.com/valyala/fasthttp"
-	"go.uber.org/goleak"
 	"golang.org/x/sys/unix"
 
+	"pogod/internal/leaktest"
 	"pogod/wshub"
 )
 
 func TestMain(m *testing.M) {
 	// fasthttp keeps one ticking clock for the whole process, for the Date header. It must not start in a bubble.
 	_ = new(fasthttp.ResponseHeader).Header()
-	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"))
+	leaktest.Main(m)
 }
 
 // bubble runs a test under testing/synctest: rounds take no real time, and none passes while a goroutine has work.
@@ -31,7 +31,7 @@ func TestMain(m *testing.M) {
 // waits meanwhile, runs without a bubble.
 func bubble(t *testing.T, test func(*testing.T)) {
 	synctest.Test(t, func(t *testing.T) {
-		t.Cleanup(func() { time.Sleep(time.Second) }) // what polls must see the end before the time stops
+		t.Cleanup(func() { time.Sleep(2 * time.Second) }) // what polls must see the end before the time stops
 		test(t)
 	})
 }

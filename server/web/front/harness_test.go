@@ -24,9 +24,9 @@ import (
 	"testing"
 	"time"
 
-	"go.uber.org/goleak"
 	"golang.org/x/sys/unix"
 
+	"pogod/internal/leaktest"
 	"pogod/internal/link"
 	"pogod/phpext/relay"
 	"pogod/server/web/traffic"
@@ -46,8 +46,7 @@ func TestMain(m *testing.M) {
 		}
 		os.Exit(0)
 	}
-	// The hub's fasthttp keeps one clock for the whole process.
-	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"))
+	leaktest.Main(m)
 }
 
 // beProcess serves scripts at descriptor 3 until SIGTERM.
