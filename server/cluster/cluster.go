@@ -208,7 +208,8 @@ func newCluster(cfg Config, own identity.Peer, formerAddress string) *Cluster {
 	// Peer connections.
 	c.connector = &connector{
 		thisNode: node, services: services, table: table, roster: c.Roster, port: c.port,
-		dir: cfg.Dir, intake: newIntake(cfg.Dir.Path), holdLevel: cfg.HoldLevel,
+		dir: cfg.Dir, holdLevel: cfg.HoldLevel,
+		intake:    newIntake(cfg.Dir.Path, func() bool { return services.LowSpace() }),
 		responder: &responder{thisNode: node, services: services, admission: c.admission, membership: c.Membership},
 	}
 	c.Seeds = &Seeds{

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bufio"
+	"context"
 	"errors"
 	"sync"
 	"time"
@@ -104,11 +105,17 @@ func (c *connector) run(k *conn) (up bool, err error) {
 	}
 	c.roster.heard(pc.node, h.applied)
 
-	c.spawn(pc.write)                                               // ended by the end of the connection
+	// A batch that waits for its turn must not keep the connection of a dead peer.
+	open, closed := context.WithCancel(c.ctx)
+	defer closed()
+	c.spawn(func() { // ended by the end of the connection
+		pc.write()
+		closed()
+	})
 	c.spawn(func() { c.pings(pc) })                                 // ended by the end of the connection
 	pc.post(appendPeers(newFrame(opPeers, 1024), c.table.all()), 0) // it may have changed since the hello
 
-	receive := func() (frame, error) { return c.intake.read(c.ctx, r) }
+	receive := func() (frame, error) { return c.intake.read(open, r) }
 	err = c.logMalformed(k, pc.read(receive, c.handle))
 	pc.end()
 	c.detach(pc, err)

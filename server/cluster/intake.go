@@ -18,11 +18,14 @@ const intakeBytes = 16 << 20
 // A large batch arrives in a file, and waits there. It cannot wait in the network, because its sender gives up a
 // connection that takes nothing. And if it had its turn while it arrives, one slow sender would hold up all others.
 type intake struct {
-	dir   string // for the files
-	bytes *semaphore.Weighted
+	dir      string      // for the files
+	lowSpace func() bool // the log needs what is left of the disk
+	bytes    *semaphore.Weighted
 }
 
-func newIntake(dir string) *intake { return &intake{dir, semaphore.NewWeighted(intakeBytes)} }
+func newIntake(dir string, lowSpace func() bool) *intake {
+	return &intake{dir, lowSpace, semaphore.NewWeighted(intakeBytes)}
+}
 
 // read is readFrame. The caller must release the frame's share when the batch has an outcome.
 func (in *intake) read(ctx context.Context, r io.Reader) (frame, error) {
@@ -35,7 +38,10 @@ func (in *intake) read(ctx context.Context, r io.Reader) (frame, error) {
 		return f, err
 	}
 
-	waiting := newSpool(in.dir)
+	waiting := &spool{}
+	if !in.lowSpace() {
+		waiting = newSpool(in.dir)
+	}
 	defer waiting.close()
 	if _, err := io.CopyN(waiting, r, int64(size)); err != nil {
 		return f, err

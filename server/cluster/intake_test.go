@@ -16,7 +16,7 @@ import (
 
 func TestLargeBatchesEnterMemoryInTurn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		in := newIntake(t.TempDir())
+		in := newIntake(t.TempDir(), func() bool { return false })
 		large := append(newFrame(opSubmit, 0), make([]byte, intakeBytes/2+1)...)
 		small := newFrame(opSubmit, 0)
 		seal(large, 1)

@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"sync/atomic"
+	"time"
 
 	msgpack "github.com/hashicorp/go-msgpack/v2/codec"
 	"github.com/hashicorp/raft"
@@ -106,6 +108,8 @@ func (s *raftServer) call(rpc raft.RPC) (raft.RPCResponse, error) {
 		select {
 		case s.rpcs <- rpc:
 		case <-s.closed:
+		case <-time.After(raftTimeout): // the sender has given up, and each new try would keep another copy here
+			return raft.RPCResponse{}, os.ErrDeadlineExceeded
 		}
 	}
 
