@@ -56,7 +56,8 @@ func (t *task) longestSuccess() (milliseconds int64, ok bool) {
 	return milliseconds, ok
 }
 
+// wasDueDuring also holds for a task that is never due again, as one that is now listed under another key.
 func (t *task) wasDueDuring(r Run, now int64) bool {
 	due := t.awaited()
-	return t.answered > r.StartedAt || due != 0 && due < now
+	return t.next == 0 || t.answered > r.StartedAt || due != 0 && due < now
 }

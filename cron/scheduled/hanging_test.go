@@ -8,9 +8,9 @@ import (
 func TestWhenATaskHangs(t *testing.T) {
 	const never = 20 * time.Hour
 	for name, c := range map[string]struct {
-		runs                        int
-		usual, after                time.Duration
-		background, skipped, remote bool
+		runs                                 int
+		usual, after                         time.Duration
+		background, skipped, remote, renamed bool
 	}{
 		"runs pile up":                  {runs: 3, after: Grace},
 		"they always overlap":           {runs: 3, usual: 4 * time.Minute, after: 8 * time.Minute},
@@ -18,6 +18,7 @@ func TestWhenATaskHangs(t *testing.T) {
 		"a slow task":                   {runs: 1, usual: 2 * time.Hour, after: 4 * time.Hour},
 		"its first run":                 {runs: 1, after: never},
 		"its first run blocks the next": {runs: 1, skipped: true, after: time.Hour},
+		"its key has changed":           {runs: 1, renamed: true, after: time.Hour},
 		"it is kept running":            {runs: 1, skipped: true, background: true, after: never},
 		"a remote end is lost":          {runs: 1, usual: time.Second, remote: true, after: never},
 		"remote runs pile up":           {runs: 3, remote: true, after: Grace},
@@ -41,6 +42,9 @@ func TestWhenATaskHangs(t *testing.T) {
 				run.Run.Background = c.background
 				w.report(run)
 				ends = append(ends, w.ended(run, OK, ""))
+			}
+			if c.renamed {
+				w.list(listed("b", tomorrow))
 			}
 			if c.skipped {
 				w.report(Change{Kind: Skipped, Task: "a", Next: tomorrow, Skip: Skip{At: w.now + 1}})

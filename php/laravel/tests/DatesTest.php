@@ -30,5 +30,6 @@ final class DatesTest extends TestCase
         $command = 'sync --tenant=123456 --limit=2000 --host=10.20.30.40 --version=1.2.3';
 
         $this->assertSame("$command  12", Dates::remove("$command 2030-01-02 12"));
+        $this->assertSame("$command  101", Dates::remove("$command 2030-01-02 101"));
     }
 }

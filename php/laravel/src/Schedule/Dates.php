@@ -26,7 +26,8 @@ final class Dates
             | \d{8,} (?:\.\d+)?                                         # 20300131, a timestamp
             | (?<!\d) \d\d-\d\d-\d\d (?!\d)                             # 30-01-31, 23-59-59
         )
-        (?: (?: [-_.T\ ]{1,2} (?&time) | [-_T] (?&hour) ) (?![\d:]) )?  # and then _23-59-59, -2359 or T23
+        (?: (?!\ +\d+(?:\s|$))                                          # not an argument of its own
+            (?: [-_.T\ ]{1,2} (?&time) | [-_T] (?&hour) ) (?![\d:]) )?  # and then _23-59-59, -2359 or T23
         | \d\d (?::\d\d){1,2} (?:\.\d+)?                                # 23:59:59.123
         ~x
         REGEX;
