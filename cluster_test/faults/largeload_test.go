@@ -176,6 +176,9 @@ func (l *largeLoad) handle(delivery []byte) (id string) {
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if l.done[number] > 0 {
+		l.t.Errorf("job %d was delivered twice", number)
+	}
 	l.done[number] = len(lines) / len(quotedLine)
 	return strings.Split(string(head), `"`)[3]
 }

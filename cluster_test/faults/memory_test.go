@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -27,7 +28,7 @@ func onSmallMachines(t *testing.T, nodes int) func(*harness.Node) {
 		n.Cgroup = groups[0]
 		groups = groups[1:]
 		for _, name := range largeQueues {
-			n.PHP += fmt.Sprintf("\n[queue.%s]\nmax_payload_bytes = '15M'\n", name)
+			n.PHP += fmt.Sprintf("\n[queue.%s]\nmax_payload_bytes = '15M'\nvisibility_timeout = '1h'\n", name)
 		}
 	}
 }
@@ -46,8 +47,8 @@ func TestLargeJobsFitOneSmallNode(t *testing.T) {
 
 func TestLargeJobsFitThreeSmallNodes(t *testing.T) {
 	c := harness.NewLoopbackCluster(t, harness.Build(t, ""), onSmallMachines(t, 3))
-	leader, term := c.Nodes[c.Leader()], c.Term()
-	wiped := c.Nodes[(c.Leader()+1)%3]
+	leads, term := c.Leader(), c.Term()
+	leader, wiped := c.Nodes[leads], c.Nodes[(leads+1)%3]
 	id := wiped.ID()
 
 	underLargeLoad(t, c.Nodes, func() {
@@ -61,7 +62,11 @@ func TestLargeJobsFitThreeSmallNodes(t *testing.T) {
 		})
 
 		began := time.Now()
-		leader.Lets(wiped)
+		harness.Eventually(t, "it joins again", func() bool { // the load may cause an election
+			made, _ := leader.Try("cluster", "token")
+			_, err := wiped.Try("cluster", "join", leader.Addr, regexp.MustCompile(`pogod1_\S+`).FindString(made))
+			return err == nil
+		})
 		wiped.Up()
 		t.Logf("the wiped node was ready after %s", time.Since(began).Round(time.Second))
 	})
@@ -113,6 +118,7 @@ func underLargeLoad(t *testing.T, nodes []*harness.Node, strike func()) {
 		t.Logf("pushes of %d bytes: %d accepted, the slowest in %s; %d failed",
 			lines*len(payloadLine), f.accepted, f.slowest.Round(time.Millisecond), f.failed)
 	}
+	t.Logf("%d jobs are left after %s", l.missing(), (lasts + time.Since(end)).Round(time.Second))
 	for left := l.missing(); left > 0; left = l.missing() {
 		harness.Eventually(t, fmt.Sprintf("one of the last %d jobs runs", left), func() bool { return l.missing() < left })
 	}

@@ -3862,7 +3862,7 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-      description: Not now. Try again, or try another node. The node does not serve yet or shuts down, no leader took the change within push_timeout, the leader is low on space, or new PHP hosts did not start. Or the endpoint is busy, with 64 MiB of pushes, 1,024 connections or 512 from one address (see Retry-After). Nothing was changed, unless a purge, clear or retry of many jobs says how far it got.
+      description: Not now. Try again, or try another node. The node does not serve yet or shuts down, no leader took the change within push_timeout, the leader is low on space, or new PHP hosts did not start. Or the endpoint is busy, with other large calls, 1,024 connections or 512 from one address (see Retry-After). Nothing was changed, unless a purge, clear or retry of many jobs says how far it got.
     Unprocessable:
       content:
         application/problem+json:
@@ -5024,6 +5024,14 @@ components:
           type: array
       required: [members]
       type: object
+    Memory:
+      properties:
+        budget_used_bytes: {description: by large bodies and answers that are on their way, format: int64, type: integer}
+        limit_bytes: {description: for the node and its PHP, format: int64, type: integer}
+        refused_calls: {description: 'after their wait, since the node''s start', format: int64, type: integer}
+        waiting_calls: {description: for the budget, format: int64, type: integer}
+      required: [limit_bytes, budget_used_bytes, waiting_calls, refused_calls]
+      type: object
     MissedSlots:
       properties:
         more: {description: 'there are later ones, which need another back-fill', type: boolean}
@@ -5077,6 +5085,7 @@ components:
           items: {type: string}
           type: array
         id: {description: stable; not an address, type: string}
+        memory: {$ref: '#/components/schemas/Memory', description: absent while the node does not serve}
         mode: {description: '"development" or "production"', type: string}
         name: {description: 'what people call it, [node] name', type: string}
         pid: {format: int64, type: integer}

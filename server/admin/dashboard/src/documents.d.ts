@@ -747,6 +747,13 @@ declare namespace Api {
 		members: Array<Member>;
 	}
 
+	interface Memory {
+		budget_used_bytes: number;
+		limit_bytes: number;
+		refused_calls: number;
+		waiting_calls: number;
+	}
+
 	interface MissedSlots {
 		more: boolean;
 		schedule: string;
@@ -774,6 +781,7 @@ declare namespace Api {
 		data_dir: string;
 		domains_without_certificate?: Array<string>;
 		id: string;
+		memory?: Memory;
 		mode: string;
 		name: string;
 		pid: number;
