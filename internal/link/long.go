@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/binary"
 	"io"
+	"sync"
 
 	"pogod/internal/memory"
 )
@@ -30,6 +31,9 @@ func peekLong(r *bufio.Reader) (op Op, length int, isLong bool) {
 	return Op(head[4]), length, length > memory.Small && length <= MaxFrame
 }
 
+// spareFrames has the buffers of medium frames, until the next collections.
+var spareFrames = sync.Pool{New: func() any { return new([]byte) }}
+
 // serveLong is serveFrame for a long frame.
 func (s *Server) serveLong(c *Conn, r *bufio.Reader, op Op, length int) (ok bool) {
 	c.promised.Wait()
@@ -48,8 +52,17 @@ func (s *Server) serveLong(c *Conn, r *bufio.Reader, op Op, length int) (ok bool
 		claim.Await(length) // each holder has a time limit
 	}
 
+	buf := new([]byte)
+	if length <= memory.Medium {
+		buf = spareFrames.Get().(*[]byte)
+		defer spareFrames.Put(buf)
+	}
+	if cap(*buf) < length || cap(*buf) > 2*length {
+		*buf = make([]byte, 0, length+length/64) // the next one may be a little longer
+	}
+
 	transfer := claim.Transfer(r, c.nc)
-	_, body, err := readFrame(transfer, make([]byte, 0, length))
+	_, body, err := readFrame(transfer, *buf)
 	transfer.End()
 
 	defer c.promised.Wait() // its copy is in memory until then

@@ -9,8 +9,10 @@ import (
 
 // encoding/json copies a long string several times, and keeps its largest buffer. So it gets long payloads in pieces.
 
-// piece is the most that it gets at once, in bytes.
-const piece = 64 << 10
+const (
+	piece   = 64 << 10  // bytes
+	longest = 512 << 10 // of the payloads that it gets whole, which is faster
+)
 
 // Append appends the JSON of doc to b. It leaves <, > and & as they are, for each would take six bytes.
 //
@@ -20,7 +22,7 @@ func Append(b []byte, doc any, payloads ...*string) ([]byte, error) {
 	for _, p := range payloads {
 		size += len(*p)
 	}
-	if size <= piece {
+	if size <= longest {
 		return appendWhole(b, doc)
 	}
 

@@ -10,7 +10,7 @@ func TestAppendInPiecesGivesTheSameJSON(t *testing.T) {
 	t.Parallel()
 	const hard = "é<\u2028😀\x01\n\\" + `"payload":"`
 	for shift := range len(hard) {
-		long := strings.Repeat("x", shift) + strings.Repeat(hard, piece/len(hard)+1)
+		long := strings.Repeat("x", shift) + strings.Repeat(hard, longest/len(hard)+1)
 		jobs := []JobStatus{{Name: hard, Payload: long}, {Reason: hard}, {Payload: hard}}
 		want, _ := appendWhole([]byte("head"), jobs)
 

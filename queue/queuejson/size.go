@@ -14,14 +14,26 @@ func Deliverable(payload []byte) bool {
 func QuotedSize[Text string | []byte](payload Text) int {
 	n := len(payload)
 	for i := range len(payload) {
-		switch c := payload[i]; {
-		case c == '"' || c == '\\' || c == '\n' || c == '\r' || c == '\t' || c == '\b' || c == '\f':
-			n++
-		case c < ' ':
-			n += 5
-		case c == 0xe2 && i+2 < len(payload) && payload[i+1] == 0x80 && payload[i+2]&^1 == 0xa8:
-			n += 3 // U+2028 and U+2029
+		switch more := growth[payload[i]]; {
+		case more == 0:
+		case payload[i] != separatorStart, i+2 < len(payload) && payload[i+1] == 0x80 && payload[i+2]&^1 == 0xa8:
+			n += int(more)
 		}
 	}
 	return n
 }
+
+// separatorStart is the first byte of U+2028 and U+2029, and of other characters, which do not grow.
+const separatorStart = 0xe2
+
+// growth says for each byte how many more it takes in JSON.
+var growth = func() (of [256]uint8) {
+	for c := range ' ' {
+		of[c] = 5
+	}
+	for _, c := range "\"\\\n\r\t\b\f" {
+		of[c] = 1
+	}
+	of[separatorStart] = 3
+	return of
+}()
