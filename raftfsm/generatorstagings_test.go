@@ -42,6 +42,7 @@ var stagings = []staging{
 	{4, stageRemoteJobReplaced},
 	{4, stageSignalAfterExpiredWait},
 	{2, stageUnlockByFence},
+	{5, stageReservingBeyondBudget},
 	{1, stageRise}, // the last, because a run that rises is past the lower levels afterwards
 }
 
@@ -199,6 +200,19 @@ func stageStepWithoutRoomForKeys(g *generator) {
 	job := s.start(pushWith(command.Options{}))
 	s.inAttempt(job, stepThatPushes(
 		pushWith(command.Options{IdempotencyKey: s.key + "a"}), pushWith(command.Options{IdempotencyKey: s.key + "b"})))
+}
+
+// stageReservingBeyondBudget lets one entry ask for a job after a large one, which is then stored again and given back.
+func stageReservingBeyondBudget(g *generator) {
+	s := newStage(g, queue.Definition{})
+	large := s.onQueue(command.Command{Op: command.Push, Payload: make([]byte, queue.EntryBudget)}).Job
+	s.play(pushWith(command.Options{}))
+
+	reserve := command.Command{Op: command.Reserve, Queue: stageQueue, Session: g.sessions[0], Count: 1}
+	s.playAll(reserve, reserve)
+	s.inAttempt(large, command.Command{Op: command.Touch, Delay: uint64(time.Hour.Milliseconds())})
+	s.inAttempt(large, command.Command{Op: command.Release, Cause: command.Unstarted})
+	s.onJob(large, command.Command{Op: command.Delete})
 }
 
 // stageLongPayload completes a job whose payload is too long to be kept, and tries to run it again.

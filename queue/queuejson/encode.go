@@ -10,8 +10,8 @@ import (
 // encoding/json copies a long string several times, and keeps its largest buffer. So it gets long payloads in pieces.
 
 const (
-	piece   = 64 << 10  // bytes
-	longest = 512 << 10 // of the payloads that it gets whole, which is faster
+	piece   = 64 << 10 // bytes
+	longest = 1 << 20  // of the payloads that it gets whole, which is faster
 )
 
 // Append appends the JSON of doc to b. It leaves <, > and & as they are, for each would take six bytes.
