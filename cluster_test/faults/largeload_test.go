@@ -183,10 +183,11 @@ func (l *largeLoad) handle(delivery []byte) (id string) {
 	return strings.Split(string(head), `"`)[3]
 }
 
-// browse lists whole jobs, as an operator does, until ctx ends.
+// browse lists and searches whole jobs, as an operator does, until ctx ends.
 func (l *largeLoad) browse(ctx context.Context) {
 	for i := 0; harness.Pause(ctx, 2*time.Second); i++ {
 		l.call(ctx, "GET", "queues/"+largeQueues[0]+"/jobs?state="+[]string{"ready", "reserved"}[i%2])
+		l.call(ctx, "GET", "jobs?q=order:+x")
 	}
 }
 

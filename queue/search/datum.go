@@ -9,8 +9,9 @@ import (
 
 // datum is a payload in JSON or in PHP's serialized form, or a part of one, as a tree of texts.
 type datum struct {
-	text    string // of an object: its class, if it has one
-	members []member
+	text    string   // of an object: its class, if it has one
+	members []member // those that a sieve has kept
+	values  int      // in those members, at any depth
 
 	isString         bool // and not yet opened
 	isList, isObject bool
@@ -24,26 +25,26 @@ type member struct {
 // deepest limits how far a payload is read.
 const deepest = 32
 
-// opened reads a string that holds one of the two forms, as Laravel's command does, and returns d. It keeps what comes
+// opened reads a string that holds one of the two forms, as Laravel's command does. It keeps what comes
 // before a fault, because a completed job may have only the beginning of its payload.
-func (d *datum) opened() *datum {
+func (p *printed) opened(d *datum) *datum {
 	if !d.isString {
 		return d
 	}
-	d.isString = false
 
 	var inside *datum
 	if text := strings.TrimSpace(d.text); strings.HasPrefix(text, "{") || strings.HasPrefix(text, "[") {
 		decoder := json.NewDecoder(strings.NewReader(text))
 		decoder.UseNumber()
-		inside, _ = readJSON(decoder, 0)
+		inside, _ = p.readJSON(decoder, 0)
 	} else {
-		inside = (&serialized{rest: text}).datum(0)
+		inside = (&serialized{rest: text, search: p}).datum(0)
 	}
 
 	if inside != nil && len(inside.members) > 0 {
-		*d = *inside
+		return inside
 	}
+	d.isString = false
 	return d
 }
 
@@ -64,7 +65,7 @@ func (d *datum) model() (class string, id *datum) {
 }
 
 // readJSON reads one value. If it is not whole, d is the part that was read, or nil.
-func readJSON(from *json.Decoder, depth int) (d *datum, whole bool) {
+func (p *printed) readJSON(from *json.Decoder, depth int) (d *datum, whole bool) {
 	token, err := from.Token()
 	if err != nil || depth > deepest {
 		return nil, false
@@ -77,12 +78,13 @@ func readJSON(from *json.Decoder, depth int) (d *datum, whole bool) {
 		return &datum{text: token, isString: true}, true
 	case json.Delim:
 		d = &datum{isList: token == '[', isObject: token == '{'}
-		return d, d.readJSONMembers(from, depth)
+		return d, p.readJSONMembers(d, from, depth)
 	}
 	return &datum{text: fmt.Sprint(token)}, true
 }
 
-func (d *datum) readJSONMembers(from *json.Decoder, depth int) (whole bool) {
+func (p *printed) readJSONMembers(d *datum, from *json.Decoder, depth int) (whole bool) {
+	members := sieve{into: d, search: p}
 	for from.More() {
 		var key string
 		if d.isObject {
@@ -93,9 +95,9 @@ func (d *datum) readJSONMembers(from *json.Decoder, depth int) (whole bool) {
 			key, _ = token.(string) // the decoder allows nothing else here
 		}
 
-		value, whole := readJSON(from, depth+1)
+		value, whole := p.readJSON(from, depth+1)
 		if value != nil {
-			d.members = append(d.members, member{key, value})
+			members.add(member{key, value})
 		}
 		if !whole {
 			return false
@@ -107,7 +109,10 @@ func (d *datum) readJSONMembers(from *json.Decoder, depth int) (whole bool) {
 }
 
 // serialized reads what PHP's serialize() writes. After a fault, nothing is left to read.
-type serialized struct{ rest string }
+type serialized struct {
+	rest   string
+	search *printed
+}
 
 // datum reads one value. It returns nil if there is none.
 func (s *serialized) datum(depth int) *datum {
@@ -130,9 +135,9 @@ func (s *serialized) datum(depth int) *datum {
 	case "E:":
 		return &datum{text: strings.Replace(s.counted(`"`, `";`), ":", "::", 1)}
 	case "a:":
-		return s.array(depth)
+		return s.fill(&datum{isList: true}, depth)
 	case "O:":
-		return &datum{text: s.counted(`"`, `":`), isObject: true, members: s.members(depth)}
+		return s.fill(&datum{text: s.counted(`"`, `":`), isObject: true}, depth)
 	case "C:":
 		class := s.counted(`"`, `":`)
 		data := &datum{text: s.counted("{", "}"), isString: true}
@@ -142,29 +147,25 @@ func (s *serialized) datum(depth int) *datum {
 	return nil
 }
 
-func (s *serialized) array(depth int) *datum {
-	d := &datum{members: s.members(depth)}
-	for i, m := range d.members {
-		d.isObject = d.isObject || m.key != strconv.Itoa(i)
-	}
-	d.isList = !d.isObject
-	return d
-}
-
-func (s *serialized) members(depth int) (all []member) {
+// fill reads the members of d, and returns d. A list becomes an object unless its keys count from 0.
+func (s *serialized) fill(d *datum, depth int) *datum {
+	members := sieve{into: d, search: s.search}
 	n := s.length()
 	s.expect("{")
-	for range n {
+	for i := range n {
 		key, value := s.datum(depth+1), s.datum(depth+1)
 		if key == nil || value == nil {
-			return all
+			return d
 		}
 
 		// A private or protected property has its class or a star before its name, between two zero bytes.
-		all = append(all, member{key.text[strings.LastIndexByte(key.text, 0)+1:], value})
+		name := key.text[strings.LastIndexByte(key.text, 0)+1:]
+		d.isList = d.isList && name == strconv.Itoa(i)
+		d.isObject = !d.isList
+		members.add(member{name, value})
 	}
 	s.expect("}")
-	return all
+	return d
 }
 
 func (s *serialized) counted(opening, closing string) string {

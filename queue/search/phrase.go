@@ -45,8 +45,12 @@ func (p *phrase) inPrint(payload []byte) bool {
 	if p.printed == nil {
 		return false
 	}
-	p.folded = appendFolded(p.folded[:0], payload)
-	return p.printed.in(payload, p.folded)
+	folded := appendFolded(p.folded[:0], payload)
+	if len(payload) > usualPage { // parsing it needs the room of the buffers
+		p.folded = nil
+		p.unescaped = nil
+	}
+	return p.printed.in(payload, folded)
 }
 
 func (p *phrase) in(text []byte) bool {
@@ -81,6 +85,7 @@ func (p *phrase) inJSON(text []byte) bool {
 
 // appendFolded appends text in lower case.
 func appendFolded(b, text []byte) []byte {
+	b = slices.Grow(b, len(text))
 	for i := 0; i < len(text); {
 		c := text[i]
 		if c >= utf8.RuneSelf {
@@ -102,6 +107,7 @@ func appendFolded(b, text []byte) []byte {
 // appendUnescaped appends text with JSON's escapes replaced. Unlike a decoder, it takes any text: what is no escape
 // stays. The result is never longer, so b may be the beginning of text itself.
 func appendUnescaped(b, text []byte) []byte {
+	b = slices.Grow(b, len(text))
 	for {
 		at := bytes.IndexByte(text, '\\')
 		if at < 0 {

@@ -18,7 +18,8 @@ type printed struct {
 // term is one "key: value". Both are folded.
 type term struct {
 	key, value string
-	hint       []byte // a word that the payload must contain, which saves most from being parsed
+	hint       []byte   // a word that the payload must contain, which saves most from being parsed
+	search     *printed // that it is a part of
 }
 
 var (
@@ -42,7 +43,7 @@ func newPrinted(text string) *printed {
 		if form == nil {
 			return nil
 		}
-		p.terms = append(p.terms, term{form[1], form[2], hintOf(form[1] + " " + form[2])})
+		p.terms = append(p.terms, term{form[1], form[2], hintOf(form[1] + " " + form[2]), p})
 	}
 	return p
 }
@@ -82,7 +83,7 @@ func (p *printed) in(payload, folded []byte) bool {
 		return false
 	}
 
-	whole := &datum{text: string(payload), isString: true}
+	whole := p.opened(&datum{text: string(payload), isString: true})
 	return !slices.ContainsFunc(p.terms, func(t term) bool { return !t.within(whole, 0) })
 }
 
@@ -91,15 +92,18 @@ func (t *term) within(d *datum, depth int) bool {
 	if depth > deepest {
 		return false
 	}
-	return slices.ContainsFunc(d.opened().members, func(m member) bool {
-		return (string(appendFolded(nil, []byte(m.key))) == t.key && t.describes(m.datum, depth)) ||
-			t.within(m.datum, depth+1)
-	})
+	return slices.ContainsFunc(t.search.opened(d).members, func(m member) bool { return t.inMember(m, depth) })
+}
+
+func (t *term) inMember(m member, depth int) bool {
+	hasKey := string(appendFolded(nil, []byte(m.key))) == t.key
+	return hasKey && t.describes(m.datum, depth) || t.within(m.datum, depth+1)
 }
 
 // describes reports whether the term's value is how a datum begins in print, or is its id or one of its elements.
 func (t *term) describes(d *datum, depth int) bool {
-	out := printer{room: len(t.value) + utf8Slack}
+	d = t.search.opened(d)
+	out := printer{search: t.search, room: len(t.value) + utf8Slack}
 	out.datum(d)
 	rest, begins := bytes.CutPrefix(appendFolded(nil, out.text), []byte(t.value))
 	if begins && !continuesNumber([]byte(t.value), rest) {
@@ -127,8 +131,9 @@ func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
 // printer prints the beginning of a datum.
 type printer struct {
-	text []byte
-	room int
+	search *printed
+	text   []byte
+	room   int
 }
 
 func (p *printer) write(text string) {
@@ -138,7 +143,8 @@ func (p *printer) write(text string) {
 func (p *printer) datum(d *datum) {
 	lastPart := func(class string) string { return class[strings.LastIndexByte(class, '\\')+1:] }
 
-	model, id := d.opened().model()
+	d = p.search.opened(d)
+	model, id := d.model()
 	switch {
 	case id != nil:
 		p.write(lastPart(model) + " ")

@@ -42,6 +42,7 @@ type slice struct {
 	at    Cursor
 	lasts time.Duration
 	end   time.Duration // on the clock; 0 until a job was read
+	busy  error         // why it has ended early
 }
 
 // chooseQueues lists the queues that have candidates. It runs under the state's lock.
@@ -63,6 +64,19 @@ func (sl *slice) chooseQueues(s *queue.State) {
 
 // run visits the jobs that match, until the slice is over. It sets Next if there may be more.
 func (sl *slice) run(visit visitor) error {
+	err := sl.walk(visit)
+	return cmp.Or(err, sl.busy)
+}
+
+// hasRoomFor waits for the memory in which words are looked for in a job.
+func (sl *slice) hasRoomFor(j *queue.Job) bool {
+	if sl.query.Words != "" {
+		sl.busy = awaitRoom(sl.ctx, j.PayloadSize())
+	}
+	return sl.busy == nil
+}
+
+func (sl *slice) walk(visit visitor) error {
 	if len(sl.queues) == 0 {
 		return nil
 	}
@@ -105,7 +119,7 @@ func (sl *slice) step(in *queue.Summary, r queue.Record, visit visitor) bool {
 	if sl.end == 0 {
 		sl.end = now + sl.lasts
 	}
-	if now >= sl.end || (sl.matches(r.Job) && !visit(in, r)) {
+	if now >= sl.end || !sl.hasRoomFor(r.Job) || (sl.matches(r.Job) && !visit(in, r)) {
 		sl.Next = &sl.at
 		return false
 	}
@@ -154,7 +168,7 @@ func (sl *slice) queueOf(j *queue.Job) *queue.Summary {
 func (sl *slice) lookUp(visit visitor) error {
 	found := func(in *queue.Summary, r queue.Record) {
 		sl.Scanned = 1
-		if slices.Contains(sl.query.states(), r.State) && sl.matches(r.Job) {
+		if slices.Contains(sl.query.states(), r.State) && sl.hasRoomFor(r.Job) && sl.matches(r.Job) {
 			visit(in, r)
 		}
 	}
