@@ -45,6 +45,14 @@ type topic struct {
 	Subject string `json:"subject"` // such as a queue, a schedule, a node or "pages"; "": a summary
 }
 
+// is reports whether two topics are the same. The name of a scheduled task may have a date, so only its id counts.
+func (t topic) is(other topic) bool {
+	if t.Kind == ScheduledTaskTrouble && other.Kind == t.Kind {
+		return taskID(t.Subject) == taskID(other.Subject)
+	}
+	return t == other
+}
+
 type incident struct {
 	ID string `json:"id"`
 	topic
@@ -66,7 +74,7 @@ type ledger struct {
 }
 
 func (l ledger) has(t topic) bool {
-	return slices.ContainsFunc(l.Open, func(i incident) bool { return i.topic == t })
+	return slices.ContainsFunc(l.Open, func(i incident) bool { return i.is(t) })
 }
 
 func (l ledger) count(kind Kind) (n int) {
@@ -84,7 +92,7 @@ func (l ledger) isNews(f *finding) bool { return f.begins || f.missed.After(l.Mi
 // behind returns the findings that a topic stands for: its own, or for a summary those without an incident.
 func (l ledger) behind(t topic, found []finding) (own []finding) {
 	for _, f := range found {
-		if f.topic == t || t.Subject == "" && f.Kind == t.Kind && !l.has(f.topic) {
+		if f.is(t) || t.Subject == "" && f.Kind == t.Kind && !l.has(f.topic) {
 			own = append(own, f)
 		}
 	}

@@ -130,7 +130,7 @@ func (q *noticeQueue) overtakes(n Notice) bool {
 			continue
 		}
 		for _, other := range q.waiting {
-			if other.topic == n.topic && other.order < own.order {
+			if other.is(n.topic) && other.order < own.order {
 				return true
 			}
 		}

@@ -84,7 +84,7 @@ func (t topic) link(dashboard string) string {
 	case t.Kind == DaemonFailing, t.Kind == RemoteJobSilent:
 		view = "workers"
 	case t.Kind == ScheduledTaskTrouble:
-		view = taskView(t.Subject)
+		view = "scheduled-task?id=" + taskID(t.Subject)
 	case t.Kind == Wait:
 		view = "jobs?queue=" + name + "&state=ready"
 	case t.Kind == Failures:

@@ -40,7 +40,5 @@ func troubledTask(t *scheduled.Status, now time.Time) finding {
 	}
 }
 
-// taskView returns the dashboard's view of the task that a subject names.
-func taskView(subject string) string {
-	return "scheduled-task?id=" + subject[strings.LastIndex(subject, "#")+1:]
-}
+// taskID returns the id of the task that a subject names.
+func taskID(subject string) string { return subject[strings.LastIndex(subject, "#")+1:] }

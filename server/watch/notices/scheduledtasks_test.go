@@ -25,7 +25,8 @@ func TestTheTroubleOfAScheduledTask(t *testing.T) {
 		t.Error(begun.Text)
 	}
 
-	// To stay out is the same incident.
+	// To stay out is the same incident, also under another name.
+	w.tasks[0].Name = "dump 2030-01-31"
 	w.tasks[0].FailingSince, w.tasks[0].StayedOut = 0, 1_800_000_000_000
 	w.restart()
 	w.hears(5 * minute)
