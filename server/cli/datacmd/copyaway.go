@@ -69,9 +69,9 @@ func (c copyCommand) run(ctx context.Context, path string, output io.Writer) err
 	// The exit status is only that of the last statement, and a copy of nothing succeeds too.
 	isUnused := backup.isSurelyUnused()
 	for _, f := range script.failures() {
-		if f.beginsWithUseOf(view.ShellWord(path)) || isUnused && !f.hasCondition() {
-			return fmt.Errorf("--copy has failed with exit status %d in its line %d%s",
-				f.status, f.line, printed.quoted())
+		mayBeMeant := strings.Contains(f.text, "&&") // as in "is-sunday && cp ..."
+		if !mayBeMeant && (isUnused || strings.Contains(f.text, view.ShellWord(path))) {
+			return fmt.Errorf("--copy has failed with exit status %d in its line %d", f.status, f.line)
 		}
 	}
 	if isUnused && input.wasRead() {

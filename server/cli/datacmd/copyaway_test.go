@@ -30,6 +30,8 @@ func TestCopiesThatWork(t *testing.T) { // not parallel: it changes the working 
 		"mv b/{{name}} far && cat",
 		"ln b/{{name}} far && cat",
 		"mkdir far; cp {{file}} far",
+		"cp {{file}} far && false && cp {{file}} weekly/; true",
+		"[ ! -s {{file}} ] && echo empty; cp {{file}} far",
 		"cp {{file}} no/ && exit 0; cp {{file}} far",
 		"\ncp {{file}} far\nrm far/old\n# {{file}}; is safe\n\ntrue\n",
 		"cp {{file}} no/ ||\ncp {{file}} far; true",
@@ -49,8 +51,8 @@ func TestCopiesThatWork(t *testing.T) { // not parallel: it changes the working 
 
 func TestACopyThatFailsBeforeTheLastStatement(t *testing.T) { // likewise
 	for command, want := range map[string]string{
-		"cp {{file}} no/\necho cleaned":                        "status 1 in its line 1 (cleaned)",
-		"\n# away\ncp {{file}} no/ && true; true":              "status 1 in its line 3",
+		"cp {{file}} no/\necho cleaned":                        "status 1 in its line 1",
+		"\n# away\ncp {{file}} no/; true":                      "status 1 in its line 3",
 		"cp {{file}} {{file}}.z\ncat {{file}}.z | false\ntrue": "in its line 2",
 		"cp {{file}} far\nfalse\n":                             "exit status 1",
 	} {
@@ -69,6 +71,7 @@ func TestACopyThatDoesNotReadTheBackup(t *testing.T) { // likewise
 
 	for command, want := range map[string]string{
 		"cat >far/{{name}}":     "has read its input",
+		"gzip >far/x":           "has read its input",
 		"dd | cat >far/x":       "has read its input",
 		"cp -R typo far; true ": "in its line 1",
 	} {

@@ -40,9 +40,6 @@ const (
 // looksBack matches a script that looks at its last statement, and so deals with failures itself.
 var looksBack = regexp.MustCompile(`\$\{?(\?|_\b|PIPESTATUS)`)
 
-// hasFallback matches a statement that ends the script if it succeeds, so that the rest deals with its failure.
-var hasFallback = regexp.MustCompile(`(?s)&&.*\b(exit|exec)\b`)
-
 // noCommand matches an empty line, or a comment.
 var noCommand = regexp.MustCompile(`^\s*(#.*\n)?$`)
 
@@ -116,21 +113,12 @@ func (s *copyScript) failures() (all []failure) {
 		}
 
 		isEmpty := noCommand.MatchString(text) // it repeats the status before it
-		if status != 0 && !isEmpty && !hasFallback.MatchString(text) {
+		if status != 0 && !isEmpty {
 			all = append(all, failure{text: text, line: line, status: status})
 		}
 		line += strings.Count(text, "\n")
 	}
 	return all
-}
-
-// hasCondition reports whether the statement may have skipped a part on purpose, as "is-sunday && cp ..." does.
-func (f failure) hasCondition() bool { return strings.Contains(f.text, "&&") }
-
-// beginsWithUseOf reports whether the statement names a file in the part that always runs.
-func (f failure) beginsWithUseOf(file string) bool {
-	first, _, _ := strings.Cut(f.text, "&&")
-	return strings.Contains(first, file)
 }
 
 // shellWithPipefail prefers bash, because the /bin/sh of Debian 12 lacks that option.

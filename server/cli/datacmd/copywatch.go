@@ -70,7 +70,7 @@ func newEmptyInput() (emptyInput, error) {
 	if err != nil {
 		return emptyInput{}, err
 	}
-	if err := unix.Futimes(int(f.Fd()), make([]unix.Timeval, 2)); err != nil {
+	if err := unix.Futimes(int(f.Fd()), []unix.Timeval{{}, {Sec: 1}}); err != nil { // gzip refuses a time of change of 0
 		return emptyInput{}, errors.Join(err, f.Close())
 	}
 	return emptyInput{f}, nil
