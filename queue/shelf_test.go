@@ -48,7 +48,7 @@ func TestALargePayloadSurvivesEachEndOfItsLease(t *testing.T) {
 		end(m, d, session)
 		m.Restart()
 		m.Check()
-		if j, err := m.State.Job(m.Tx(), "q", id, m.Now); err != nil || string(j.Payload) != payload {
+		if j, _, err := m.State.Follow(m.Tx(), "q", id, m.Now); err != nil || string(j.Payload) != payload {
 			t.Errorf("%s: the payload is lost: %v", name, err)
 		}
 		if _, err := m.State.PayloadOf(m.Tx(), d); !errors.Is(err, queue.ErrNotHeld) {

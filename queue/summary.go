@@ -85,8 +85,19 @@ func (s *State) ReservedJob(id command.JobID) *Job {
 	return nil
 }
 
-// Job returns a copy of one job, in whichever state. It fails with ErrUnknownQueue or ErrNoJob.
+// Job returns a copy of one job, in whichever state. A large payload is shelved: Follow returns that too. It fails with
+// ErrUnknownQueue or ErrNoJob.
 func (s *State) Job(tx *storage.Tx, queue string, id command.JobID, now int64) (*Job, error) {
+	j, err := s.borrow(tx, queue, id, now)
+	if err != nil {
+		return nil, err
+	}
+	j.shelve()
+	return j.Detached(), nil
+}
+
+// borrow is Job, but the payload stays where it is.
+func (s *State) borrow(tx *storage.Tx, queue string, id command.JobID, now int64) (*Job, error) {
 	q := s.queues.byName[queue]
 	if q == nil {
 		return nil, s.Table().Unknown(queue)
@@ -96,12 +107,9 @@ func (s *State) Job(tx *storage.Tx, queue string, id command.JobID, now int64) (
 		return nil, cmp.Or(err, ErrNoJob)
 	}
 
-	j, err := r.copyWhole(tx)
-	if err != nil {
-		return nil, err
-	}
-	j.WaitsFor, err = q.jobWaitsFor(tx, j, now)
-	return j, err
+	j := *r.Job
+	j.WaitsFor, err = q.jobWaitsFor(tx, &j, now)
+	return &j, err
 }
 
 // GroupStats holds the statistics of a group.

@@ -191,7 +191,11 @@ func (s *State) Follow(tx *storage.Tx, queue string, id command.JobID, now int64
 	if err != nil {
 		return nil, nil, err
 	}
-	j, err := s.Job(tx, queue, newest, now)
+	found, err := s.borrow(tx, queue, newest, now)
+	if err != nil {
+		return nil, nil, err
+	}
+	j, err := found.copyWhole(tx)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -1,7 +1,6 @@
 package client
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -77,7 +76,10 @@ func (r *Remote) Accept(ctx context.Context, name, offer, worker string, timeout
 func (r *Remote) prepareAccept(ctx context.Context, cmd *command.Command) error {
 	err := r.replica.weigh(cmd)
 	if err == nil && cmd.Moves == 0 { // this node may lag behind the one that has made the offer
-		err = cmp.Or(r.replica.CatchUp(ctx), r.replica.weigh(cmd))
+		if r.replica.CatchUp(ctx) != nil {
+			return fmt.Errorf("%w: this node does not know the job, and cannot catch up", command.ErrNotAccepted)
+		}
+		err = r.replica.weigh(cmd)
 	}
 	if err != nil || cmd.Moves <= queue.LargePayload {
 		return err

@@ -90,7 +90,7 @@ func (l *Lister) IDs(ctx context.Context, name string, which Selection) (ids []c
 	return ids, err
 }
 
-// Job returns one job, in whichever state. It fails with ErrNoJob, or as List does.
+// Job returns one job, in whichever state, without a large payload. It fails with ErrNoJob, or as List does.
 func (l *Lister) Job(ctx context.Context, name, id string) (j *queue.Job, err error) {
 	if err := l.replica.AwaitOwnWrites(ctx); err != nil {
 		return nil, err

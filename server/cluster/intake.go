@@ -39,7 +39,9 @@ func (in *intake) read(ctx context.Context, r io.Reader) (frame, error) {
 	}
 
 	waiting := &spool{}
-	if !in.lowSpace() {
+	if in.lowSpace() {
+		waiting.rest.Grow(size)
+	} else {
 		waiting = newSpool(in.dir)
 	}
 	defer waiting.close()
