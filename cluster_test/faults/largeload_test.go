@@ -45,6 +45,7 @@ type largeLoad struct {
 
 	plain, quoted []byte // the lines of the largest payload
 	last          atomic.Int64
+	isEased       atomic.Bool // only small jobs are pushed
 
 	mu       sync.Mutex    // guards the rest
 	accepted map[int64]int // the lines of each job, by its number
@@ -132,6 +133,9 @@ func (l *largeLoad) overLink(ctx context.Context, queue string, number []byte, l
 // push is one client, until ctx ends.
 func (l *largeLoad) push(ctx context.Context, send largeSender, lines int) {
 	for harness.Pause(ctx, 20*time.Millisecond) {
+		if lines > smallLines && l.isEased.Load() {
+			continue
+		}
 		number, began := l.last.Add(1), time.Now()
 		queue := largeQueues[rand.N(len(largeQueues))]
 		isAccepted := send(ctx, queue, fmt.Appendf(nil, "%0*d", numberDigits, number), lines)

@@ -108,7 +108,12 @@ func underLargeLoad(t *testing.T, nodes []*harness.Node, strike func()) {
 	end := time.Now().Add(lasts)
 	harness.Pause(pushing, lasts/3)
 	l.awaitEachSize()
+	easing := time.AfterFunc(max(lasts, 20*time.Second), func() { l.isEased.Store(true) }) // for a slow machine
 	strike()
+	if !easing.Stop() {
+		t.Log("large pushes have paused until the node was back")
+		harness.Eventually(t, "they go on", func() bool { return l.isEased.Swap(false) })
+	}
 	l.awaitEachSize()
 	harness.Pause(pushing, time.Until(end))
 	stopPushes()

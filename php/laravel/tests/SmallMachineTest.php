@@ -8,7 +8,7 @@ use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 use Pogod\Tests\Server;
 
-/** The node, its PHP and four dispatchers share a cgroup of 512 MiB. POGOD_MEMORY_SECONDS lengthens the test. */
+/** The node, its PHP and four dispatchers share a cgroup of 512 MiB, for POGOD_MEMORY_SECONDS (up to 100). */
 final class SmallMachineTest extends TestCase
 {
     private string $group;

@@ -73,6 +73,8 @@ func (c copyCommand) run(ctx context.Context, path string, output io.Writer) err
 		if !mayBeMeant && (isUnused || strings.Contains(f.text, view.ShellWord(path))) {
 			return fmt.Errorf("--copy has failed with exit status %d in its line %d", f.status, f.line)
 		}
+		fmt.Fprintf(output, "--copy has gone on after exit status %d in its line %d: check that a copy arrives\n",
+			f.status, f.line)
 	}
 	if isUnused && input.wasRead() {
 		return errors.New("--copy has read its input, which is empty, and not the backup: give it {{file}}, " +

@@ -60,6 +60,9 @@ func TestACopyThatFailsBeforeTheLastStatement(t *testing.T) { // likewise
 			t.Errorf("%q: %v", command, err)
 		}
 	}
+	if _, output, _ := copied(t, "cp {{file}} no/ && true; true"); !strings.Contains(output, "status 1 in its line 1") {
+		t.Errorf("a failure that may be meant is not shown: %s", output)
+	}
 }
 
 func TestACopyThatDoesNotReadTheBackup(t *testing.T) { // likewise
