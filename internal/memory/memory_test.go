@@ -61,7 +61,7 @@ func TestSmallerCallsDoNotStarveTheLargest(t *testing.T) {
 		}
 
 		first.Free()
-		if got := <-order; got != largest {
+		if got := [2]int{<-order, <-order}; got[0] != largest {
 			t.Error(got)
 		}
 	})
