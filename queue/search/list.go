@@ -57,7 +57,8 @@ func (l *Lister) List(
 			next = last
 			return false
 		}
-		if busy = awaitRoom(ctx, size+r.Size()); busy != nil {
+		busy = awaitRoom(ctx, size+r.Size())
+		if busy != nil {
 			return false
 		}
 
