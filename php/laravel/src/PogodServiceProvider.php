@@ -41,6 +41,7 @@ use Pogod\Laravel\Queue\FailedJobs;
 use Pogod\Laravel\Queue\ListenStandIn;
 use Pogod\Laravel\Queue\PauseOfAll;
 use Pogod\Laravel\Queue\Pauses;
+use Pogod\Laravel\Queue\Replaced;
 use Pogod\Laravel\Queue\RestartCommand;
 use Pogod\Laravel\Queue\RetryCommand;
 use Pogod\Laravel\Queue\Settings;
@@ -149,7 +150,9 @@ final class PogodServiceProvider extends ServiceProvider
             'outbox_fallback' => env(Outboxes::FALLBACK_VARIABLE, false),
             'steps_strict' => env(Handler::STRICT_VARIABLE, false),
             'steps_encrypt' => env(EncryptedResults::VARIABLE, false),
+            'replaces' => env(Replaced::VARIABLE),
         ]);
+        Replaced::apply();
         $this->app->instance(Outboxes::class, new Outboxes());
         Dropped::$listener = static fn (mixed ...$dropped) => DroppedJob::handle(...$dropped);
         $this->app['events']->listen(TransactionBeginning::class, static function (TransactionBeginning $event): void {
