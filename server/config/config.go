@@ -1,6 +1,7 @@
 package config
 
 import (
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -47,6 +48,8 @@ const (
 type Config struct {
 	// File is the path of the file that was read; "" means none was.
 	File string
+	// Files identifies the content of each file that was read, File first.
+	Files []FileDigest
 
 	Node      Node
 	PHP       PHP
@@ -65,6 +68,12 @@ type Config struct {
 	// [queue] rate is not built yet and has no effect`. Each is listed once, in the order of the
 	// file. Before them come former keys that have no effect, and after them such environment variables.
 	Inert []string
+}
+
+// FileDigest identifies what a file held when it was read.
+type FileDigest struct {
+	Path   string
+	SHA256 string // of its bytes as they were saved, in hexadecimal
 }
 
 // Node is the section [node].
@@ -334,6 +343,7 @@ func decode(o Options, doc *document) (*decoder, error) {
 		c.Node.Mode, c.Queue.AutoCreate = ModeDevelopment, true
 	} else {
 		c.File = resolve(o.Dir, o.File)
+		c.Files = []FileDigest{{c.File, fmt.Sprintf("%x", sha256.Sum256(doc.data))}}
 		d.base = filepath.Dir(c.File)
 		if err := d.document(); err != nil {
 			return nil, err
