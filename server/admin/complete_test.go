@@ -44,6 +44,10 @@ func (c *complete) Status(context.Context, api.StatusOptions) (*api.Status, erro
 	return new(sample[api.Status](c)), nil
 }
 
+func (c *complete) Setup(context.Context, []string) (api.Setup, error) {
+	return sample[api.Setup](c), c.err
+}
+
 func (c *complete) Backup() (io.ReadCloser, int64, error) {
 	return io.NopCloser(strings.NewReader("x")), 1, nil
 }

@@ -113,6 +113,7 @@ func (n *node) connectAdmin() {
 		Reloader: n.reloader, Bench: n.benchQueues, Clock: subjects.Time.Clock, ResetClock: n.toLeader.ResetTime,
 		Backup: func() (io.ReadCloser, int64, error) { return n.group.Backup(about) },
 
+		Setup:      status.Setup{Status: n.status, Tasks: tasks}.Of,
 		NoteBackup: lastbackup.Client{Proposer: n.proposer, Replica: state}.Note,
 	}
 

@@ -65,6 +65,13 @@ func (u *Unserved) Unwanted(queues []string) (_ []string, known bool) {
 	return u.Demand.Unwanted(queues), true
 }
 
+// Among returns those of the queues that no member takes, whether they have jobs or not. certain is false if a member
+// has not answered.
+func (u *Unserved) Among(ctx context.Context, queues []string) (_ []string, certain bool) {
+	u.Demand.Refresh()
+	return u.unwantedByAll(ctx, u.Demand.Unwanted(queues))
+}
+
 // Run looks for unserved queues until life ends.
 func (u *Unserved) Run(life context.Context) {
 	var since suspects

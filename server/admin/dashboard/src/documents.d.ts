@@ -1624,6 +1624,12 @@ declare namespace Api {
 		total: number;
 	}
 
+	interface Scheduler {
+		name: string;
+		overdue: boolean;
+		paused: boolean;
+	}
+
 	interface Scrub {
 		bytes: number;
 		last_end_at: Time | null;
@@ -1636,6 +1642,20 @@ declare namespace Api {
 		name: string;
 		role: "read" | "operate";
 		secret: string;
+	}
+
+	interface Setup {
+		certain: boolean;
+		files: Array<SetupFile>;
+		parked: Array<string>;
+		restart_for: Array<string>;
+		schedulers: Array<Scheduler>;
+		unserved: Array<string>;
+	}
+
+	interface SetupFile {
+		path: string;
+		sha256: string;
 	}
 
 	interface SignIn {
